@@ -35,4 +35,4 @@ jobs:
       - uses: actions/checkout@v7
       - uses: ./
         with:
-          files: scenarios examples/embed/split.raft
+          files: scenarios www/test/embeds/split.raft

@@ -1,5 +1,6 @@
 // The element for other websites. It adds a caption, links to the playground and events for the surrounding page.
 
+import { labelOf } from '../diagrams/appearance.ts';
 import { engine } from '../engine/engine.ts';
 import { RaftPlayground } from '../pages/play/element.ts';
 import { FIRST_PICTURE } from '../pages/play/element-content.ts';
@@ -8,15 +9,20 @@ import { belongsToFocus } from '../pages/play/shortcuts.ts';
 import { WORKBENCH } from '../panels/page.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../scenario/catalog.ts';
 import { LinkMaker } from '../scenario/links.ts';
+import { TIME } from '../scene/formats.ts';
 import type { Scene } from '../scene/scene.ts';
-import { readScene, withDefaults } from '../scene/scene.ts';
+import { isFigure, readScene, withDefaults } from '../scene/scene.ts';
 import { joinUrl, urlOf } from '../scene/url.ts';
-import { noticeOf } from '../state/problems.ts';
+import { problem } from '../state/actions.ts';
+import { roughHeight } from '../state/figure/outline.ts';
+import { invalidField, noticeOf } from '../state/problems.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { sheetOf } from '../style/sheets.ts';
+import figureStyle from './as-figure.css?inline';
 import style from './embed.css?inline';
 import articleStyle from './in-article.css?inline';
+import { followPageTheme, toggleSheet } from './page-theme.ts';
 import type { RaftCommandResult } from './raft-playground.d.ts';
 import unseenStyle from './unseen.css?inline';
 
@@ -35,6 +41,9 @@ const OPEN = 'Open in the playground';
 
 const sheet = sheetOf(style);
 const inArticle = sheetOf(articleStyle);
+const asFigure = sheetOf(figureStyle);
+/** Without controls, nothing may change the run. */
+const withoutHeal = sheetOf('.heal{display:none}');
 const unseen = sheetOf(unseenStyle);
 
 export class EmbeddedPlayground extends RaftPlayground {
@@ -43,6 +52,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     'caption',
     'home',
     'poster',
+    'theme',
   ];
   /** The address of the playground. Empty if nobody knows it; then there are no links. */
   static home = '';
@@ -57,17 +67,23 @@ export class EmbeddedPlayground extends RaftPlayground {
   /** The scene that the links lead to. */
   #linked: Scene | null = null;
   #isArticle = false;
+  #isFigure = false;
+  readonly #footer = document.createElement('div');
   readonly #sent = new Set<string>();
   #reported = { run: {}, text: '', branch: 0, playing: false, atUs: -1, seq: 0 };
 
   constructor() {
     super();
-    const footer = document.createElement('div');
+    const footer = this.#footer;
     footer.className = 'about';
     footer.part = 'caption';
     footer.append(this.#caption, this.#open, this.#remix);
     for (const type of ['pointerover', 'pointerdown', 'focusin', 'click'])
       footer.addEventListener(type, this.#setLinks);
+    // A caption can wrap.
+    new ResizeObserver(
+      () => this.#isFigure && this.#setLength('--about-height', footer.offsetHeight),
+    ).observe(footer);
     this.#poster.className = 'poster';
     this.#poster.alt = '';
     this.#poster.hidden = true;
@@ -83,16 +99,20 @@ export class EmbeddedPlayground extends RaftPlayground {
     super.connectedCallback();
     window.addEventListener('beforeprint', this.#print);
     this.#caption.hidden = this.querySelector(FIRST_PICTURE) !== null; // which has the caption too
+    this.#chooseLook();
     whenIdle(this.#prepare);
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     window.removeEventListener('beforeprint', this.#print);
+    followPageTheme(this, false);
   }
 
   /** Loads early what the playground needs, because a browser that prints does not wait for it. If this fails, the playground says so later. */
   readonly #prepare = (): void => {
+    // A figure finds its height now, so that the text does not move when it scrolls into view.
+    if (this.#isFigure && this.isConnected && !this.hasAttribute('chart')) void this.ready();
     const name = this.getAttribute('scenario') || DEFAULT_SCENARIO;
     Promise.all([engine(), this.#isArticle || WORKBENCH.load(), scenarioText(name)]).catch(() => {});
   };
@@ -106,6 +126,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   override attributeChangedCallback(name: string, before: string | null, value: string | null): void {
     if (name === 'caption') this.#caption.textContent = value;
     else if (name === 'home') void this.#setLinks();
+    else if (name === 'theme') this.#chooseLook();
     else if (name === 'poster') {
       this.#poster.src = value ?? '';
       this.#poster.hidden = value === null || this.#reported.text !== '';
@@ -124,11 +145,41 @@ export class EmbeddedPlayground extends RaftPlayground {
     return (controls === 'play' || controls === 'explore') && !isStage ? 'time' : controls;
   }
 
+  /** Until the run is open, only the attributes tell whether it is a figure. A `link` can make it one too. */
   #chooseLook(): void {
-    this.#isArticle = this.chosenControls() === 'play';
-    this.#removeSheet(inArticle);
-    if (this.#isArticle) this.shadowRoot?.adoptedStyleSheets.push(inArticle);
-    this.#open.textContent = this.#isArticle ? 'Open in Raft Playground' : OPEN;
+    const scene = this.#reported.text === '' ? this.statedScene() : this.state.scene;
+    const controls = this.chosenControls();
+    this.#isFigure = isFigure(scene);
+    this.#isArticle = this.#isFigure || controls === 'play';
+    toggleSheet(this, inArticle, this.#isArticle);
+    toggleSheet(this, asFigure, this.#isFigure);
+    toggleSheet(this, withoutHeal, controls === 'none');
+    const theme = this.getAttribute('theme') ?? (this.#isFigure ? 'page' : null);
+    followPageTheme(this, this.isConnected && theme === 'page');
+    this.#open.textContent = this.#isArticle && !this.#isFigure ? 'Open in Raft Playground' : OPEN;
+    this.#footer.classList.toggle('covered', this.#isFigure && this.querySelector(FIRST_PICTURE) !== null);
+    if (this.#isFigure) this.#setLength('--rough-height', roughHeight(scene, innerWidth));
+  }
+
+  #setLength(name: string, pixels: number): void {
+    this.shadowRoot?.querySelector<HTMLElement>('.root')?.style.setProperty(name, `${pixels}px`);
+  }
+
+  /** Does what the `data-` attributes of a link or button in the page's text ask for. */
+  async obey({ raftAt, raftCommand, raftPlay }: DOMStringMap): Promise<void> {
+    await this.ready();
+    const refuse = (reason: string) => this.act(problem({ type: 'fieldsInvalid', reason }));
+    if (raftAt !== undefined) {
+      const atUs = TIME.read(raftAt);
+      if (atUs === undefined) return refuse(invalidField({ name: 'data-raft-at', format: TIME }));
+      await this.seek(atUs / 1000);
+    }
+    if (raftCommand !== undefined) {
+      const result = await this.command(raftCommand);
+      if (!result.ok)
+        return refuse(`“data-raft-command” takes a command such as “crash leader”. ${result.error}`);
+    }
+    if (raftPlay !== undefined || (raftCommand !== undefined && !this.state.prefersStill)) await this.play();
   }
 
   /** The playhead, in milliseconds of simulated time. */
@@ -179,10 +230,14 @@ export class EmbeddedPlayground extends RaftPlayground {
     const { atUs, seq, branch, violations } = frame;
     this.#poster.hidden = true;
     const previous = this.#reported;
-    if (previous.text === '') this.#removeSheet(unseen);
+    if (previous.text === '') toggleSheet(this, unseen, false);
     this.#caption.hidden = false;
     const isOtherText = previous.text !== text || previous.branch !== branch;
     this.#reported = { run, text, branch, playing, atUs, seq };
+    if (isFigure(state.scene) !== this.#isFigure) this.#chooseLook();
+    this.#footer.classList.toggle('covered', false);
+    const open = labelOf(viewModel.ui, OPEN);
+    if (this.#isFigure && this.#open.textContent !== open) this.#open.textContent = open;
     if (isOtherText || state.scene.mode !== this.#linked?.mode || (this.#isArticle && !playing))
       void this.#setLinks();
     if (isOtherText || previous.playing !== playing || (!playing && previous.atUs !== atUs))
@@ -204,12 +259,6 @@ export class EmbeddedPlayground extends RaftPlayground {
       if (seq >= from) sendOnce('raft-violation', { seq, atUs, property, sentence: text });
   }
 
-  #removeSheet(sheet: CSSStyleSheet): void {
-    const { shadowRoot } = this;
-    if (shadowRoot)
-      shadowRoot.adoptedStyleSheets = shadowRoot.adoptedStyleSheets.filter((other) => other !== sheet);
-  }
-
   /** Points the links at what the element shows. Most changes wait until the reader is about to use one. */
   readonly #setLinks = async (): Promise<void> => {
     const { scene } = this.state;
@@ -224,11 +273,16 @@ export class EmbeddedPlayground extends RaftPlayground {
     const whole = this.#links.uncompressed(run ?? { text: this.#reported.text });
     // A single view opens as part of the workbench. The playground has its own speed, and plays a run that has not begun.
     const { view, speed: _, playing: __, ...shown } = link.scene;
-    const url = await urlOf(
-      { run, scene: view === 'stage' ? { view, ...shown } : shown },
-      this.#links,
-      false,
-    );
+    // A figure opens as its author made it, so that it can be edited.
+    const { atUs: ___, history: ____, ...fields } = link.scene;
+    const figure = {
+      ...fields,
+      narration: scene.narration ?? 'auto',
+      playing: this.hasAttribute('playing'),
+      ...(this.hasAttribute('at') && { atUs: this.state.startUs }),
+    };
+    const stage = view === 'stage' ? { view, ...shown } : shown;
+    const url = await urlOf({ run, scene: this.#isFigure ? figure : stage }, this.#links, false);
     const remixed = run && (await this.#links.make(run, {}, false));
     if (this.#linked !== scene) return;
     this.#open.href = joinUrl(home, url ?? { query: '', fragment: whole });

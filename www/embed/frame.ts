@@ -1,12 +1,13 @@
 // The page inside an `iframe`: reads the parameters of its address and reports its preferred height.
 
+import { FLAG } from '../scene/formats.ts';
 import type { View } from '../scene/scene.ts';
-import { readScene, withDefaults } from '../scene/scene.ts';
+import { ALL_FIELDS, isFigure, readScene, withDefaults } from '../scene/scene.ts';
 import { ARTICLE_HEIGHT, QUESTION_HEIGHT } from '../state/layout.ts';
 import { EmbeddedPlayground } from './element.ts';
 
 /** Attributes that can be set by address parameters of the same names. Not `home`: a frame links to its own playground. */
-const PARAMETERS = [...EmbeddedPlayground.observedAttributes.filter((name) => name !== 'home'), 'theme'];
+const PARAMETERS = EmbeddedPlayground.observedAttributes.filter((name) => name !== 'home');
 
 /** Release 0.2.0 shared a stage with all its controls, and named the view in the link too. Such frames keep their look. */
 const SHARED_WITH_CONTROLS = /\/by=0\.2\.0\/(.*\/)?view=stage\b/;
@@ -31,13 +32,22 @@ export function embed(element: Element | null, query: URLSearchParams): void {
   EmbeddedPlayground.home = new URL('./', location.href).href;
   for (const name of ['home', 'linked', 'playing']) element?.removeAttribute(name);
   for (const name of PARAMETERS) if (query.has(name)) element?.setAttribute(name, query.get(name) ?? '');
-  if (location.hash.length > 1) element?.setAttribute('link', location.hash.slice(1));
+  // An attribute is on whatever its value, but a parameter can be off. A damaged one goes into the link, which reports it.
+  const damaged = new URLSearchParams();
+  for (const { name } of ALL_FIELDS.filter(({ format }) => format === FLAG)) {
+    const text = query.get(name) ?? '0';
+    if (!FLAG.read(text)) element?.removeAttribute(name);
+    if (FLAG.read(text) === undefined) damaged.set(name, text);
+  }
+  const link = damaged.size > 0 ? `?${damaged}${location.hash}` : location.hash.slice(1);
+  if (link !== '') element?.setAttribute('link', link);
   if (!query.has('controls') && SHARED_WITH_CONTROLS.test(location.hash))
     element?.setAttribute('controls', 'all');
-  const { view, mode } = withDefaults(readScene(new Map(query)).stated);
+  const scene = withDefaults(readScene(new Map(query)).stated);
+  const { view, mode } = scene;
   const isArticle =
     view === 'stage' && mode.type === 'play' && (element?.getAttribute('controls') ?? 'play') === 'play';
-  if (isArticle) {
+  if (isArticle || isFigure(scene)) {
     // The page around the frame shows through beside the link, if both are light or both are dark.
     document.body.style.background = 'none';
     document.documentElement.style.colorScheme = query.get('theme') ?? '';
@@ -46,6 +56,8 @@ export function embed(element: Element | null, query: URLSearchParams): void {
   if (element instanceof HTMLElement) element.style.display = 'flex';
   customElements.define('raft-playground', EmbeddedPlayground);
   const height = (): number => {
+    if (element instanceof HTMLElement && element.shadowRoot?.querySelector('.figure'))
+      return contentHeight(element);
     if (isArticle) return ARTICLE_HEIGHT;
     if (query.has('logs')) return QUESTION_HEIGHT;
     return !query.has('view') || view === 'workbench'
@@ -63,9 +75,25 @@ export function embed(element: Element | null, query: URLSearchParams): void {
       typeof data === 'object' && data !== null && (data as { type?: unknown }).type === MESSAGE_TYPE;
     if (source === parent && isRequest && origin !== 'null') reportHeight(origin);
   });
-  let width = 0;
+  let reported = '';
+  const reportChange = () => {
+    const isLoading = isFigure(scene) && !element?.shadowRoot?.querySelector('.figure');
+    const size = `${innerWidth} ${height()}`;
+    if (isLoading || size === reported) return;
+    reported = size;
+    reportHeight('*');
+  };
   new ResizeObserver(() => {
-    if (innerWidth !== width) reportHeight('*');
-    width = innerWidth;
+    reportChange();
+    requestAnimationFrame(() => requestAnimationFrame(reportChange)); // a figure is redrawn in the next frame
   }).observe(document.documentElement);
+  element?.addEventListener('raft-change', reportChange);
+}
+
+/** The height that a figure would have if it did not fill the iframe. */
+function contentHeight(element: HTMLElement): number {
+  element.style.height = 'auto';
+  const { height } = element.getBoundingClientRect();
+  element.style.height = '';
+  return Math.ceil(height);
 }

@@ -3,8 +3,8 @@
 /** Each picture, with the layers that can follow it. docs/EMBEDDING.md describes them. */
 export const PICTURE_LAYERS = {
   cluster: ['leases', 'values', 'links', 'regions', 'voters', 'disks'],
-  logs: ['indexes', 'values', 'voters', 'disks'],
-  terms: ['indexes', 'voters', 'disks'],
+  logs: ['indexes', 'values', 'disks'],
+  terms: ['indexes', 'disks'],
   sequence: [],
   'space-time': [],
   compare: [],

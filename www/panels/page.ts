@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { ENGINE } from '../engine/engine.ts';
 import { Lazy } from '../engine/lazy.ts';
+import { isFigure } from '../scene/scene.ts';
 import type { Dispatch } from '../state/actions.ts';
 import { isLessonOnStage } from '../state/lesson.ts';
 import type { State } from '../state/state.ts';
@@ -14,6 +15,7 @@ import { stage } from './stage/stage.ts';
 export const WORKBENCH = styled(() => import('./workbench.ts'));
 export const LESSON_VIEW = styled(() => import('./lessons/lessons.ts'));
 export const ASK_VIEW = new Lazy(() => import('./ask/view.ts'));
+export const FIGURE_VIEW = new Lazy(() => import('./figure/live.ts'));
 
 const waitingFor = (part: Lazy<unknown>): TemplateResult =>
   html`<div class="page centred">${placeholder(part)}</div>`;
@@ -25,6 +27,7 @@ export function page(viewModel: ViewModel, state: State, dispatch: Dispatch): Te
     return view && state.asking ? view.askView(props, state.asking) : waitingFor(ASK_VIEW);
   }
   if (isLessonOnStage(state)) return LESSON_VIEW.request()?.lessonStage(props) ?? waitingFor(LESSON_VIEW);
+  if (isFigure(state.scene)) return FIGURE_VIEW.request()?.liveFigure(props) ?? waitingFor(FIGURE_VIEW);
   if (state.scene.view === 'stage') return stage(viewModel, state, dispatch);
   const line =
     state.scene.mode.type !== 'lesson'

@@ -1,6 +1,18 @@
 // Computes the steps of the slider of a setting.
 
+import type { Field } from '../engine/engine.ts';
 import type { SettingWord } from './language.ts';
+
+/** The kind of field for each kind of setting. A choice has words, which every field shows as they are. */
+export const VALUE_FIELDS: Readonly<Record<SettingWord['kind'], Field>> = {
+  range: 'time',
+  time: 'time',
+  share: 'share',
+  drift: 'share',
+  rate: 'rate',
+  number: 'number',
+  choice: 'number',
+};
 
 const DIGITS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8];
 /** The smallest step above 0: 10 µs or 0.01 %. */

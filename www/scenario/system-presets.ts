@@ -9,6 +9,8 @@ import type { Command, Frame, Scenario, ServerFrame } from '../generated/engine.
 import { DEFAULTS } from '../generated/settings.ts';
 
 export interface SystemPreset {
+  /** The name of its file. */
+  readonly id: string;
   readonly name: string;
   readonly settings: Settings;
   /** Where the value of each setting was found, in the same order. */
@@ -29,13 +31,13 @@ let presets: readonly SystemPreset[] | undefined;
 
 /** The systems, in the order of the file `order`. The engine must be loaded. */
 export function systemPresets(): readonly SystemPreset[] {
-  presets ??= Array.from(order.matchAll(/^(\S+) +(.+)$/gm), ([, file, name = '']) => {
+  presets ??= Array.from(order.matchAll(/^(\S+) +(.+)$/gm), ([, file = '', name = '']) => {
     const text = TEXTS[`../../scenarios/systems/${file}.raft`] ?? '';
     const comments = (part: string, place: RegExp) =>
       Array.from(part.matchAll(place), ([, words = '']) => words);
     const [summary = '', ...notes] = text.split(/^#$/m).map((part) => comments(part, /^# (.+)$/gm).join(' '));
     const sources = comments(text, /^[^#\n]+# (.+)$/gm);
-    return { name, settings: parseScenario(text).settings, sources, summary, notes };
+    return { id: file, name, settings: parseScenario(text).settings, sources, summary, notes };
   });
   return presets;
 }

@@ -107,7 +107,7 @@ export const SPEED: Format<number> = {
 
 export const PICTURES: Format<readonly Picture[]> = {
   expected:
-    'pictures, each followed by its layers: cluster (links, regions, voters, disks, leases, values), logs (indexes, values), terms, sequence, space-time or compare',
+    'pictures, each followed by its layers: cluster (links, regions, voters, disks, leases, values), logs (indexes, values, disks), terms, sequence, space-time or compare',
   read: readFigurePictures,
   write: (pictures) => pictures.join(' '),
 };

@@ -13,6 +13,7 @@ import type { ModeOf, Overlay, Pane, Scene, Sheet, StagePanel, Tab, View } from 
 import type { SceneLink } from '../scene/url.ts';
 import type { Answered, AskCommand } from './ask/asking.ts';
 import type { ExportRequest } from './export-request.ts';
+import type { FigureAction } from './figure/state.ts';
 import type { Divider, Layout } from './layout.ts';
 import type { Problem } from './problems.ts';
 import type { PanelResults, StagePanels } from './stage-panels.ts';
@@ -57,6 +58,7 @@ export type Action =
       readonly at: number;
       readonly seq: number;
     }
+  | FigureAction
   | { readonly type: 'playToggled' }
   | { readonly type: 'paused' }
   /** Playback moves on. It stops at `restUs`. */
@@ -177,6 +179,7 @@ export type Report =
   /** A link begins to open. */
   | { readonly type: 'sceneEntered'; readonly scene: Scene }
   | { readonly type: 'linkOpened' }
+  | { readonly type: 'figureChanged'; readonly figure: State['figure'] }
   | { readonly type: 'replayStarted'; readonly until: State['replay'] }
   | { readonly type: 'shareOpened'; readonly link: SceneLink }
   | { readonly type: 'exportProgressed'; readonly status: string };

@@ -5,7 +5,12 @@ import type { Field } from '../scene/fields.ts';
 export type Problem =
   /** The engine or a form gives the reason for these. */
   | {
-      readonly type: 'commandRefused' | 'programStopped' | 'fileUnreadable' | 'linkUnreadable';
+      readonly type:
+        | 'commandRefused'
+        | 'programStopped'
+        | 'fileUnreadable'
+        | 'linkUnreadable'
+        | 'fieldsInvalid';
       readonly reason: string;
     }
   /** A value from a form does not fit its command. The reader wrote no line, so there is no position to name. */
@@ -34,12 +39,16 @@ const NOTICES = {
     'After a split, these servers commit no new value in time. Try the usual timeouts, or one of the prepared cases.',
 };
 
+export const invalidField = ({ name, format }: Pick<Field<unknown>, 'name' | 'format'>): string =>
+  `“${name}” takes ${format.expected}.`;
+
 export function noticeOf(problem: Problem): string {
   switch (problem.type) {
     case 'commandRefused':
     case 'programStopped':
     case 'fileUnreadable':
     case 'linkUnreadable':
+    case 'fieldsInvalid':
       return problem.reason;
     case 'valueRefused':
       return `Expected ${problem.expected}${problem.found && `, not “${problem.found}”`}.`;

@@ -6,9 +6,10 @@ import type { ViolatingEvent } from '../explain/violations.ts';
 import type { DiagnosisFrame, ParseErrorFrame, ReadTable, Scenario } from '../generated/engine.ts';
 import type { LessonProgress } from '../lessons/progress.ts';
 import type { Mode, Scene, StagePanel, StatedScene } from '../scene/scene.ts';
-import { INITIAL_SCENE } from '../scene/scene.ts';
+import { INITIAL_SCENE, isFigure } from '../scene/scene.ts';
 import type { SceneLink } from '../scene/url.ts';
 import type { Answered } from './ask/asking.ts';
+import type { FigureState } from './figure/state.ts';
 import type { Divider, Layout } from './layout.ts';
 import type { Problem } from './problems.ts';
 import type { StagePanels } from './stage-panels.ts';
@@ -74,6 +75,10 @@ export interface State extends Host {
   /** What became of the last export. Empty while its file is being made. */
   readonly exportStatus: string | null;
   readonly problem: Problem | null;
+  /** `null` unless the scene has the fields of a figure. */
+  readonly figure: FigureState | null;
+  /** Where *Play again* begins: the `at` of an embed. */
+  readonly startUs: number;
 
   readonly phase: 'loading' | 'ready' | 'broken';
   /** The error message, if the engine failed or did not load. */
@@ -159,6 +164,8 @@ export const INITIAL_STATE: State = {
   sharing: null,
   exportStatus: null,
   problem: null,
+  figure: null,
+  startUs: 0,
   phase: 'loading',
   failure: null,
   preset: null,
@@ -200,6 +207,7 @@ export const tellsStory = ({ scene }: State): boolean => scene.view === 'stage' 
 /** Whether the stage has its five controls. Within another page, it has them only if that page asks for them. */
 export const showsControls = (state: State): boolean =>
   tellsStory(state) &&
+  !isFigure(state.scene) &&
   (state.scene.controls === 'explore' || (state.scene.controls === 'all' && !state.isEmbedded));
 
 export const stagePanelOf = ({ scene: { mode } }: State): StagePanel | null =>
@@ -228,6 +236,7 @@ export function uiOf(
     gesture,
     logFollows: scene.logFrom === null,
     isOnStage: scene.view === 'stage',
+    appearance: state.figure?.plan.appearance,
     glides: !prefersStill,
   };
 }

@@ -3,7 +3,7 @@
 import { clampWindow, followPlayhead } from '../diagrams/geometry.ts';
 import type { Selection } from '../diagrams/types.ts';
 import type { LessonCommand } from '../lessons/progress.ts';
-import { INITIAL_SCENE, type ModeOf, modeOf, type Scene } from '../scene/scene.ts';
+import { INITIAL_SCENE, type ModeOf, modeOf, NO_FIGURE, type Scene } from '../scene/scene.ts';
 import { SPEEDS } from '../scene/speed.ts';
 import type { Action, Report } from './actions.ts';
 import { isLive, playsAfterCommand, runsOn } from './running.ts';
@@ -74,7 +74,7 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
         atUs: action.atUs,
         playing,
         sinceUs: null,
-        window: followPlayhead(scene.window, action.atUs, playing),
+        window: scene.clip ? scene.window : followPlayhead(scene.window, action.atUs, playing),
       };
     }
     case 'speedChanged':
@@ -96,6 +96,7 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
       return { messagesOf: null, playing: scene.playing && !tellsStory(state) };
     case 'clusterStarted':
     case 'presetChosen':
+      if (state.figure) return NO_FIGURE; // its fields were chosen for another run
       return isLive(state) ? { playing: playsAfterCommand(state) } : {};
     case 'scenarioOpened':
       return action.typed ? onOtherBranch(scene) : inOtherRun(state, action.written !== null);
@@ -204,7 +205,7 @@ function inOtherRun({ scene, asking, covered }: State, isOtherScenario: boolean)
     logFrom: null,
     overlay: null,
     dismissedViolation: null,
-    window: INITIAL_SCENE.window,
+    window: scene.clip ? scene.window : INITIAL_SCENE.window,
   };
 }
 
@@ -216,7 +217,7 @@ function afterLessonCommand(state: State, command: LessonCommand): Changes {
     ...unselected(state),
     mode: modeOf('lesson', { name: command.name }),
     view: state.isEmbedded && view !== 'workbench' ? view : 'stage',
-    pictures: null,
+    ...NO_FIGURE,
     overlay: null,
     editing: false,
   };

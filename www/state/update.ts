@@ -53,12 +53,15 @@ function otherChanges(state: State, action: Action | Report): Changes {
         fields: selection?.type === 'link' ? { from: selection.from, to: selection.to } : {},
         pausedBy: null,
         asking: null,
+        startUs: state.isEmbedded || action.scene.controls !== 'all' ? action.scene.atUs : 0,
         sharing: null,
         replay: null,
       };
     }
     case 'replayStarted':
       return { replay: action.until, stagePanels: INITIAL_STATE.stagePanels };
+    case 'figureChanged':
+      return { figure: action.figure };
     case 'shareOpened':
       return { sharing: action.link };
     case 'overlayToggled':
@@ -238,6 +241,7 @@ function afterOpening({ preset, written, typed, names = {} }: Report & { type: '
     problem: null,
     replay: null,
     beginningNote: null,
+    ...(written && { startUs: 0, figure: null }),
     branches: { ...INITIAL_STATE.branches, names },
   };
   if (typed) return fresh;

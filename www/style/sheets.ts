@@ -42,6 +42,9 @@ export const laterSheets = {
 /** The styles of *Ask the logs*. The view fills this sheet when it loads. */
 export const askSheet = new CSSStyleSheet();
 
+/** The same for figures. */
+export const figureSheet = new CSSStyleSheet();
+
 const cache = new Map<string, CSSStyleSheet>();
 
 /** The page's style sheets. Between rules of the same specificity, the later sheet wins. */
@@ -77,6 +80,7 @@ export const sheets: CSSStyleSheet[] = [
   sheetOf(stagePicture),
   laterSheets.stagePanels,
   askSheet,
+  figureSheet,
   sheetOf(article),
   laterSheets.overlays,
 ];

@@ -95,8 +95,8 @@ fn every_example_in_the_documentation_can_be_parsed() {
             include_str!("../../../www/embed/README.md"),
         ),
         (
-            "examples/embed/blog.html",
-            include_str!("../../../examples/embed/blog.html"),
+            "www/test/embeds/blog.html",
+            include_str!("../../../www/test/embeds/blog.html"),
         ),
     ] {
         let bodies = page.split("<raft-playground").skip(1).filter_map(|tag| {

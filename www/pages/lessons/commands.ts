@@ -43,10 +43,10 @@ export class TaskHelper {
   }
 }
 
-const PLACEHOLDERS = /\b(LEADER|DEPOSED|FOLLOWERS|FOLLOWER|DOWN|CLIENT|PAIR)\b/g;
+export const PLACEHOLDERS = /\b(LEADER|DEPOSED|FOLLOWERS|FOLLOWER|DOWN|CLIENT|PAIR)\b/g;
 
 /** Replaces the words in capitals. Returns `null` if the cluster has nothing that one of them stands for. */
-function withNames(text: string, frame: Frame): string | null {
+export function withNames(text: string, frame: Frame): string | null {
   const followers = followersOf(frame);
   const client = frame.clients.find(({ current }) => current === null) ?? frame.clients[0];
   const { key, value } = suggestWrite(frame);

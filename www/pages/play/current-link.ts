@@ -34,7 +34,8 @@ export function currentLink(store: Store, run: Run, controller?: Controller): ((
   return () => {
     const stated = withoutDefaults(scene, {
       playing: playsByDefault(scene),
-      window: drawsTime ? followPlayhead(INITIAL_SCENE.window, scene.atUs, false) : scene.window,
+      window:
+        drawsTime && !scene.clip ? followPlayhead(INITIAL_SCENE.window, scene.atUs, false) : scene.window,
       ...ofMode.implied,
     });
     const canCheck = frame.live && run.session === session && store.state.moves === moves;

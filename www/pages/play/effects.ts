@@ -81,7 +81,7 @@ export class Effects {
         this.#play(action);
         return;
       }
-      if (!this.#openScenario(action)) this.#carryOut(action);
+      if (!this.#modes.figure?.handle(action) && !this.#openScenario(action)) this.#carryOut(action);
       const { session } = this.run;
       const { controller, isLoading } = this.#modes;
       if (session && this.#store.state.moves !== moves) controller?.moved?.(session);
@@ -105,7 +105,10 @@ export class Effects {
     const { scene, nextHint } = this.#store.state;
     try {
       this.#modes.follow();
-      if (!this.opener.isBusy) this.#modes.controller?.settled?.();
+      if (!this.opener.isBusy) {
+        this.#modes.controller?.settled?.();
+        this.#modes.figure?.settled();
+      }
       if (scene.overlay === 'verdict' && !scene.playing) void this.#diagnose();
     } catch (thrown) {
       this.run.broke(thrown);
@@ -118,8 +121,9 @@ export class Effects {
   #play({ atUs, restUs }: Action & { type: 'ticked' }): void {
     const { scene, replay } = this.#store.state;
     if (!scene.playing) return; // this frame was requested before the pause
-    const stopUs = replay?.atUs ?? (runsOn(this.#store.state) ? null : restUs) ?? Infinity;
-    this.run.play(Math.round(Math.min(atUs, stopUs)), atUs >= stopUs, this.#modes.controller);
+    const { figure, controller } = this.#modes;
+    const stopUs = replay?.atUs ?? (figure || runsOn(this.#store.state) ? null : restUs) ?? Infinity;
+    this.run.play(Math.round(Math.min(atUs, stopUs)), atUs >= stopUs, figure ?? controller);
     if (replay && !this.#store.state.scene.playing) void this.opener.show(replay);
   }
 

@@ -3,6 +3,9 @@
 /** The beginning of every scenario that Markdown has wrapped in paragraphs. */
 const SCENARIO = /^\s*raft \d/;
 
+/** Lines that only a scenario has. The engine can say what is wrong with such a text. */
+const LIKE_SCENARIO = /^\s*(raft ?\d|@\d\S* +\w|(servers|clients|seed) \d+\s*$)/im;
+
 /** Selects the picture that was drawn when the page was built. The element shows it until the engine draws. */
 export const FIRST_PICTURE = '[slot="first-picture"]';
 
@@ -14,7 +17,8 @@ export function ownText(element: Element): string {
   const marked = element.querySelector('script[type="text/raft"], pre');
   const text = textOf(marked ?? element);
   const isOwn = marked !== null || [...element.children].every(isFirstPicture) || SCENARIO.test(text);
-  return isOwn ? text.trim() : '';
+  const isMeant = !element.matches('[scenario], [src], [link]') && LIKE_SCENARIO.test(text);
+  return isOwn || isMeant ? text.trim() : '';
 }
 
 const isFirstPicture = (node: Node): boolean => node instanceof Element && node.matches(FIRST_PICTURE);

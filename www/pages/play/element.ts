@@ -20,7 +20,7 @@ import {
 import { hasReads } from '../../scenario/read-modes.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import type { Scene } from '../../scene/scene.ts';
-import { ALL_FIELDS, readScene, withDefaults } from '../../scene/scene.ts';
+import { ALL_FIELDS, isFigure, NO_FIGURE, readScene, withDefaults } from '../../scene/scene.ts';
 import { speedAt } from '../../scene/speed.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { Inactivity } from '../../shell/inactivity.ts';
@@ -39,7 +39,9 @@ import { earlyPresses } from './early-presses.ts';
 import { Effects } from './effects.ts';
 import { FIRST_PICTURE } from './element-content.ts';
 import { openPasted } from './files.ts';
+import { invalidAttributes } from './link-opener.ts';
 import { hasReadHints, rememberWorkbench } from './memory.ts';
+import { FIGURE } from './modes.ts';
 import { openingOf, sceneAttributes } from './opening.ts';
 import { Places } from './places.ts';
 import { belongsToFocus, shortcut } from './shortcuts.ts';
@@ -55,9 +57,9 @@ const RENDER_BEFORE = ['keydown', 'pointerdown', 'click', 'blur', 'submit'];
 
 /** The fields that change in place, by the names of their attributes. Any other attribute opens the run again. */
 const LIVE_FIELDS = new Map(
-  Object.entries(FIELDS.common).map(([key, { name }]) => [name, key as keyof Scene]),
+  Object.entries({ ...FIELDS.common, ...FIELDS.figure }).map(([key, { name }]) => [name, key as keyof Scene]),
 );
-LIVE_FIELDS.delete('at');
+for (const name of ['at', 'clip', 'follow', 'chart']) LIVE_FIELDS.delete(name);
 
 export class RaftPlayground extends HTMLElement {
   static readonly observedAttributes: readonly string[] = [
@@ -149,7 +151,9 @@ export class RaftPlayground extends HTMLElement {
   attributeChangedCallback(name: string, before: string | null, value: string | null): void {
     if (this.#effects === null) return; // loading reads all attributes
     const key = LIVE_FIELDS.get(name);
-    if (key !== undefined) void this.#changeField(key);
+    const hasErrors =
+      this.state.problem?.type === 'fieldsInvalid' || invalidAttributes(sceneAttributes(this)) !== '';
+    if (key !== undefined && !hasErrors) void this.#changeField(key);
     else if (before !== value) this.#reopen();
   }
 
@@ -159,7 +163,9 @@ export class RaftPlayground extends HTMLElement {
     const { view, editing, tab, sheet } = scene;
     const changes = {
       [key]: scene[key],
-      ...((key === 'view' || key === 'editing' || key === 'pictures') && { view, editing }),
+      ...((key === 'view' ||
+        key === 'editing' ||
+        (key in NO_FIGURE && key !== 'lang' && !this.hasAttribute('link'))) && { view, editing }),
       ...(key === 'selection' && { tab, sheet }),
       controls: this.chosenControls(),
     };
@@ -184,13 +190,16 @@ export class RaftPlayground extends HTMLElement {
   async #load(): Promise<void> {
     try {
       const opening = openingOf(this);
-      const needsWorkbench = opening.attributes?.get('view') !== 'stage' && !this.hasAttribute('logs');
+      const isPlainFigure = isFigure(this.statedScene());
+      if (isPlainFigure) FIGURE.request();
+      const needsWorkbench =
+        opening.attributes?.get('view') !== 'stage' && !this.hasAttribute('logs') && !isPlainFigure;
       const [loaded] = await Promise.all([engine(), needsWorkbench && WORKBENCH.load().catch(() => {})]);
       this.#effects = new Effects(loaded, this.#store);
       if (this.hasAttribute('linked')) this.#places = new Places(this.#store, this.#effects);
       await this.#open({});
       if (opening.url.fragment !== '') this.#places?.follow();
-      if (this.state.scene.view === 'stage' && this.state.scene.controls !== 'play') PARTS.menu.request();
+      if (this.state.scene.view === 'stage' && !this.#isBare) PARTS.menu.request();
     } catch (thrown) {
       console.error(thrown);
       this.#store.apply({ type: 'engineBroke', message: String(thrown) });
@@ -208,6 +217,16 @@ export class RaftPlayground extends HTMLElement {
 
   protected chosenControls(): Scene['controls'] {
     return readScene(sceneAttributes(this)).stated.controls ?? 'all';
+  }
+
+  /** The scene that the attributes describe. */
+  protected statedScene(): Scene {
+    return withDefaults({ ...readScene(sceneAttributes(this)).stated, controls: this.chosenControls() });
+  }
+
+  /** Whether the element has no menus, dialogs or shortcuts. */
+  get #isBare(): boolean {
+    return this.state.scene.controls === 'play' || isFigure(this.state.scene);
   }
 
   #changed(change: Action | Report): void {
@@ -317,7 +336,7 @@ export class RaftPlayground extends HTMLElement {
 
   #buildViewModel(): ViewModel | null {
     const session = this.#effects?.run.session ?? null;
-    if (session === null) {
+    if (session === null || (isFigure(this.state.scene) && this.state.figure === null)) {
       this.#builder = null;
       return null;
     }
@@ -442,8 +461,7 @@ export class RaftPlayground extends HTMLElement {
   /** After the reader's first action, the page's URL becomes a link to the run. */
   readonly #readerActed = (): void => {
     this.#places?.follow();
-    if (this.state.scene.controls !== 'play')
-      for (const part of [WORKBENCH, LESSON_VIEW, ...Object.values(PARTS)]) part.request();
+    if (!this.#isBare) for (const part of [WORKBENCH, LESSON_VIEW, ...Object.values(PARTS)]) part.request();
   };
 
   /** The element hears its own keys first, so that those of a guest do not reach the page around it. */
@@ -453,7 +471,7 @@ export class RaftPlayground extends HTMLElement {
     const isOutside = event.target instanceof Element && event.target.matches('body, .site-share');
     const wholePage = isOutside && this.clientHeight >= window.innerHeight * 0.8;
     if (event.currentTarget !== this && !wholePage) return;
-    if (this.state.scene.controls === 'play' && event.key !== ' ') return; // the other keys belong to the article
+    if (this.#isBare && event.key !== ' ') return; // the other keys belong to the article
     this.#readerActed();
     const isUsed = belongsToFocus(event) || this.#useShortcut(event);
     if (isUsed && this.guest) event.stopPropagation();
@@ -463,7 +481,9 @@ export class RaftPlayground extends HTMLElement {
     this.#renderActions();
     if (this.#viewModel === null) return false;
     const { frame, violation, story } = this.#viewModel;
-    const action = shortcut(event.key, this.state, frame, violation, story);
+    const action: Action | null | undefined = isFigure(this.state.scene)
+      ? { type: 'playToggled' }
+      : shortcut(event.key, this.state, frame, violation, story);
     if (!action) return false;
     event.preventDefault();
     const skipsText = event.repeat && action.type === 'lessonCommanded'; // the reader holds the key

@@ -9,6 +9,8 @@ import { LONGEST_TEXT } from '../../scenario/link-compression.ts';
 import { FIRST_RELEASE, isRunOf, type LinkNotes, openLink, titleSourceOf } from '../../scenario/links.ts';
 import { FIELDS, type Field } from '../../scene/fields.ts';
 import {
+  hasFigureFields,
+  NO_FIGURE,
   playsByDefault,
   readScene,
   type Scene,
@@ -18,7 +20,7 @@ import {
 } from '../../scene/scene.ts';
 import { fieldsIn, joinUrl, type UrlParts } from '../../scene/url.ts';
 import { problem } from '../../state/actions.ts';
-import type { Problem } from '../../state/problems.ts';
+import { invalidField, type Problem } from '../../state/problems.ts';
 import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
 import type { Modes } from './modes.ts';
@@ -89,7 +91,9 @@ export class LinkOpener {
       const missing = opens ? await this.#restore(stated, text, isCurrent) : [];
       if (!isCurrent()) return;
       const damaged = [...readScene(fields).damaged, ...missing.filter((field) => fields.has(field.name))];
+      const invalid = invalidAttributes(opening.attributes ?? new Map());
       if (found.problem) apply(problem(found.problem));
+      else if (invalid !== '') apply(problem({ type: 'fieldsInvalid', reason: invalid }));
       else if (damaged.length > 0) apply(problem({ type: 'fieldsDamaged', fields: damaged }));
       if ((opens && !found.problem) || found.problem?.type === 'unknownScenario')
         this.#compare(found, url).catch(() => {}); // the run of a lesson may be no scenario
@@ -164,12 +168,13 @@ export class LinkOpener {
     if (scene.mode.type === 'lesson') await restoreMode();
     if (!isCurrent()) return [];
     const atUs = stated.history?.seq ? Math.max(0, scene.atUs - 1) : scene.atUs; // from there it goes event by event
-    let journey = stated.atUs === undefined ? 'arrived' : await run.goTo(atUs, PATIENCE_MS);
+    let journey = stated.atUs === undefined && !scene.clip ? 'arrived' : await run.goTo(atUs, PATIENCE_MS);
     if (journey === 'arrived' && stated.history?.isPastEnd && run.session?.runPastEnd())
       journey = await run.goTo(atUs, PATIENCE_MS);
     if (journey === 'gave up') apply(problem({ type: 'momentTooFar' }));
     if (journey === 'arrived' && isCurrent()) missing.push(...restoreHistory(stated, this.#store, run));
     if (scene.mode.type !== 'lesson') await restoreMode();
+    if (isCurrent()) await this.#modes.figure?.open(stated);
     if (journey !== 'arrived' || !isCurrent() || run.session === null) return missing;
     if (scene.mode.type === 'lesson') this.#modes.controller?.moved?.(run.session);
 
@@ -177,10 +182,19 @@ export class LinkOpener {
     const isMissing = scene.selection !== null && !existsIn(run.session, scene.selection);
     if (isMissing) missing.push(FIELDS.common.selection);
     const { view, tab, sheet } = scene;
+    const isPartMissing = this.#store.state.problem?.type === 'partNotLoaded';
     const playing = scene.playing && !this.#store.state.prefersStill;
     apply({
       type: 'sceneChanged',
-      changes: { ...rest, view, tab, sheet, playing, ...(isMissing && { selection: null }) },
+      changes: {
+        ...rest,
+        view,
+        tab,
+        sheet,
+        playing,
+        ...(isMissing && { selection: null }),
+        ...(isPartMissing && NO_FIGURE),
+      },
     });
     if (playing && run.session.isOver()) run.seek(0); // as *Play* does
     return missing;
@@ -203,6 +217,14 @@ export class LinkOpener {
     if (original && this.#store.state.problem === notice)
       apply(problem({ ...notice, originalRun: original }));
   }
+}
+
+/** The message about a figure's invalid attributes. Other elements ignore theirs, as HTML does. */
+export function invalidAttributes(attributes: SceneText): string {
+  const { stated, damaged } = readScene(attributes);
+  return attributes.has('show') || hasFigureFields(withDefaults(stated))
+    ? damaged.map(invalidField).join(' ')
+    : '';
 }
 
 /** Combines the fields of a URL with the element's attributes. The URL wins, except for the moment and for whether to play at all. */

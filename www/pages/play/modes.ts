@@ -1,20 +1,28 @@
 // The controllers of the modes. Each loads on first use, and only that of the current mode steers the run.
 
 import { Lazy } from '../../engine/lazy.ts';
-import type { ModeName } from '../../scene/scene.ts';
+import { FIGURE_VIEW } from '../../panels/page.ts';
+import { hasFigureFields, type ModeName, NO_FIGURE } from '../../scene/scene.ts';
 import type { Action } from '../../state/actions.ts';
 import { problem } from '../../state/actions.ts';
 import type { Controller } from '../run/controller.ts';
 import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
+import type { FigureController } from './figure/controller.ts';
+
+export const FIGURE = new Lazy(
+  async () => (await Promise.all([import('./figure/controller.ts'), FIGURE_VIEW.load()]))[0],
+);
 
 export class Modes {
   readonly #store: Store;
   readonly #controllers: Readonly<Record<ModeName, Lazy<Controller>>>;
+  readonly #figure: Lazy<FigureController>;
   #current: ModeName = 'play';
 
   constructor(store: Store, run: Run) {
     this.#store = store;
+    this.#figure = new Lazy(async () => new (await FIGURE.load()).FigureController(store, run));
     this.#controllers = {
       play: new Lazy(async () => new (await import('./play-controller.ts')).PlayController(store, run)),
       lesson: new Lazy(
@@ -29,6 +37,16 @@ export class Modes {
     return this.#controllers[this.#store.state.scene.mode.type].value ?? undefined;
   }
 
+  /** In free play with the fields of a figure, this controller gets each action before the run does. */
+  get figure(): FigureController | null {
+    return this.#needsFigure ? this.#figure.value : null;
+  }
+
+  get #needsFigure(): boolean {
+    const { scene } = this.#store.state;
+    return scene.mode.type === 'play' && hasFigureFields(scene);
+  }
+
   /** The list of lessons can be open in any mode. */
   controllerFor({ type }: Action): Controller | null | undefined {
     return type === 'lessonCommanded' ? this.#controllers.lesson.value : this.controller;
@@ -37,6 +55,7 @@ export class Modes {
   /** Whether the mode is waiting for its controller. Free play needs one only for its panels. */
   get isLoading(): boolean {
     const { mode } = this.#store.state.scene;
+    if (this.#needsFigure && !this.figure) return true;
     return this.controller === undefined && (mode.type !== 'play' || mode.panel !== null);
   }
 
@@ -46,6 +65,8 @@ export class Modes {
     const previous = this.#current;
     this.#current = mode.type;
     if (previous !== mode.type) this.#controllers[previous].value?.leave?.();
+    if (this.#store.state.figure && !this.#needsFigure)
+      this.#store.apply({ type: 'figureChanged', figure: null });
     if (overlay === 'lessons') this.#controllers.lesson.request(); // it knows which ones are completed
   }
 
@@ -54,9 +75,11 @@ export class Modes {
     const { state, apply } = this.#store;
     const { mode } = state.scene;
     try {
+      if (this.#needsFigure) await this.#figure.load();
       if (this.isLoading) await this.#controllers[mode.type].load();
     } catch {
       apply({ type: 'modeLeft' });
+      apply({ type: 'sceneChanged', changes: NO_FIGURE });
       apply(problem({ type: 'partNotLoaded' }));
     }
     return this.#store.state.scene.mode.type === mode.type ? this.controller : undefined;

@@ -31,7 +31,9 @@ export function navigate(session: Session, action: Action, state: State): boolea
     case 'playToggled':
       // At the end of a run, *Play* runs on if it can, and otherwise starts again.
       if (!state.scene.playing || !session.isOver()) return false;
-      if (!runsOn(state) || !session.runPastEnd()) session.toStart();
+      if (runsOn(state) && session.runPastEnd()) return true;
+      if (state.startUs > 0 && state.startUs < session.atUs()) session.seek(state.startUs);
+      else session.toStart();
       return true;
     case 'steppedForward':
       session.stepForward();

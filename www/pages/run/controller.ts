@@ -9,6 +9,8 @@ import type { Action } from '../../state/actions.ts';
 export interface PlayResult {
   readonly atUs: number;
   readonly over: boolean;
+  /** Whether playback continues whatever the run does, as at the end of a loop. The controller has then reported the playhead itself. */
+  readonly goesOn?: boolean;
 }
 
 /** What a link needs from a mode, besides the mode's fields. */

@@ -185,13 +185,14 @@ export class Run {
   }
 
   /** Plays for one frame of the page. With `rests`, playback stops at `toUs`. */
-  play(toUs: number, rests: boolean, controller: Controller | undefined): void {
+  play(toUs: number, rests: boolean, controller: Pick<Controller, 'play'> | undefined): void {
     const session = this.#session;
     if (session === null) return;
     const { pausesAtViolation, replay, written } = this.#store.state;
     const unseenFrom = pausesAtViolation && replay === null ? this.#unseenFrom : undefined;
     const guided = controller?.play?.(session, toUs, PLAY_BUDGET_MS, unseenFrom);
     const reached = guided?.atUs ?? session.playTo(toUs, PLAY_BUDGET_MS, unseenFrom);
+    if (guided?.goesOn) return;
     let pauses = session.stoppedAtViolation();
     if (pauses) {
       this.#unseenFrom = session.seq();

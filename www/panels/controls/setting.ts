@@ -2,12 +2,12 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import { type Field, parseValue, valueText } from '../../engine/engine.ts';
+import { parseValue, valueText } from '../../engine/engine.ts';
 import { exceptions, isLink, resetValue, scopeText, settingValue, targetOf } from '../../engine/settings.ts';
 import type { Command, Scope, TimeRange, Value } from '../../generated/engine.ts';
 import { type Entered, entered, refusalOf } from '../../scenario/entered.ts';
 import { COMMANDS, canBeRare, SETTINGS, type SettingWord } from '../../scenario/language.ts';
-import { nearestStep, sliderSteps } from '../../scenario/slider-steps.ts';
+import { nearestStep, sliderSteps, VALUE_FIELDS } from '../../scenario/slider-steps.ts';
 import { type Group, isAvailable } from '../../scenario/vocabulary.ts';
 import { giving } from '../../state/actions.ts';
 import { UNSENT_SETTING } from '../../state/state.ts';
@@ -45,17 +45,6 @@ function scopesOf({ scope }: SettingWord, panel: Panel): readonly (Scope | null)
   return scope === 'server' ? viewModel.frame.servers.map(({ id }) => id) : [null];
 }
 
-/** The kind of field for each kind of setting. A choice has words, which every field shows as they are. */
-const FIELDS: Readonly<Record<SettingWord['kind'], Field>> = {
-  range: 'time',
-  time: 'time',
-  share: 'share',
-  drift: 'share',
-  rate: 'rate',
-  number: 'number',
-  choice: 'number',
-};
-
 export function settingRow(word: SettingWord, panel: Panel): TemplateResult {
   const { name, kind, label, description } = word;
   const { viewModel, state, dispatch } = panel;
@@ -67,7 +56,7 @@ export function settingRow(word: SettingWord, panel: Panel): TemplateResult {
   const apply = (value: Value) => dispatch(giving(commandsFor(value)));
   const fieldOf = (end: number) => `${UNSENT_SETTING}${targetOf({ name, scope })} ${end}`;
   const ends = (typeof current === 'object' ? [current.minUs, current.maxUs] : [current]).map((end) =>
-    valueText(FIELDS[kind], end),
+    valueText(VALUE_FIELDS[kind], end),
   );
   const shown = ends.map((text, end) => state.fields[fieldOf(end)] ?? text);
   /** The commands for these texts in the fields. A range keeps its rare part. */
@@ -77,7 +66,7 @@ export function settingRow(word: SettingWord, panel: Panel): TemplateResult {
       if (typeof current === 'object')
         return commandsFor({ ...current, minUs: read('time', first), maxUs: read('time', last) });
       const isWord = word.values.slice(word.limits.length).includes(first.trim());
-      return commandsFor(isWord ? first.trim() : read(FIELDS[kind], first, kind === 'drift'));
+      return commandsFor(isWord ? first.trim() : read(VALUE_FIELDS[kind], first, kind === 'drift'));
     });
   const fields: ValueFields = {
     shown,
@@ -99,7 +88,7 @@ export function settingRow(word: SettingWord, panel: Panel): TemplateResult {
 type Apply = (value: Value) => void;
 
 function resetButton({ kind, label }: SettingWord, value: Value, apply: Apply): TemplateResult {
-  const text = valueText(FIELDS[kind], value);
+  const text = valueText(VALUE_FIELDS[kind], value);
   return html`<button type="button" class="tool back" title="Reset to ${text}" aria-label="Reset ${label} to ${text}"
     @click=${() => apply(value)}>${icons.undo}</button>`;
 }
@@ -153,7 +142,7 @@ function quantity(word: SettingWord, { shown, isEdited, apply, edit }: ValueFiel
   const { kind, label, name } = word;
   const all = sliderSteps(word);
   /** On the slider, a word such as `never` is beyond all numbers. */
-  const numberIn = (text: string) => Number(parseValue(FIELDS[kind], text) ?? Infinity);
+  const numberIn = (text: string) => Number(parseValue(VALUE_FIELDS[kind], text) ?? Infinity);
   /** The texts with one end changed. If the ends would cross, the other end moves too. */
   const withEnd = (at: number, text: string): readonly string[] => {
     const texts = shown.with(at, text);
@@ -173,7 +162,7 @@ function quantity(word: SettingWord, { shown, isEdited, apply, edit }: ValueFiel
   };
   const sliderValue = (event: Event) => {
     const step = all[Number(inputValue(event))] ?? 0;
-    return valueText(FIELDS[kind], step === Infinity ? (word.values[2] ?? '') : step);
+    return valueText(VALUE_FIELDS[kind], step === Infinity ? (word.values[2] ?? '') : step);
   };
   return html`<span class="quantity">${shown.map(
     (
@@ -213,6 +202,6 @@ function exceptionChips(
   };
   return html`<div class="chips others" aria-label="${label}: exceptions">${others.map(
     ({ scope, value }) =>
-      html`<button type="button" class="link" @click=${() => choose(scope)}>${scopeText(scope)} ${valueText(FIELDS[kind], value)}</button>`,
+      html`<button type="button" class="link" @click=${() => choose(scope)}>${scopeText(scope)} ${valueText(VALUE_FIELDS[kind], value)}</button>`,
   )}</div>`;
 }

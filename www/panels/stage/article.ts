@@ -12,7 +12,6 @@ import { isTold } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { diagramArea, type PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
-import { drawChosen } from './chosen.ts';
 import { sentenceOf, showing, stageText } from './sentence.ts';
 import { ARTICLE_SHAPES, type Shapes, sizeFor } from './shapes.ts';
 
@@ -36,14 +35,11 @@ export function articleWith(area: Area, props: PageProps): TemplateResult {
   const { scenarioEndUs, servers } = viewModel.frame;
   const said =
     state.problem === null ? sentenceOf(viewModel) : { text: noticeOf(state.problem), isBad: true };
-  const { pictures } = state.scene;
-  const picture = pictures
-    ? html`<div class="fill" inert>${drawChosen({ ...props, viewModel: showing(said, viewModel) }, pictures)}</div>`
-    : stillPicture(
-        area,
-        viewModel,
-        hasCommand(viewModel.scenario, (command) => 'client' in command),
-      );
+  const picture = stillPicture(
+    area,
+    viewModel,
+    hasCommand(viewModel.scenario, (command) => 'client' in command),
+  );
   return html`<div class="page stage article">
     <div class="stage-picture" role="img" aria-label="A cluster of ${servers.length}. ${summary(viewModel.frame)}">${picture}</div>
     <progress aria-hidden="true" value=${moving(viewModel.ui, (atUs) => (scenarioEndUs ? (atUs / scenarioEndUs).toFixed(3) : 0))}></progress>
@@ -76,7 +72,11 @@ function button({ viewModel: { frame, story }, state, dispatch }: PageProps): Te
       : ['Play', icons.play];
   const press = () => {
     dispatch({ type: 'problemDismissed' });
-    dispatch(rests ? { type: 'stepChosen', atUs: 0, playing: true } : { type: 'playToggled' });
+    dispatch(
+      rests
+        ? { type: 'stepChosen', atUs: state.startUs < frame.atUs ? state.startUs : 0, playing: true }
+        : { type: 'playToggled' },
+    );
   };
   return html`<button type="button" class="button primary" aria-label=${label} title=${label} ?disabled=${state.phase === 'loading'} @click=${press}>${icon}</button>`;
 }

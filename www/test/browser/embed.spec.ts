@@ -1,4 +1,4 @@
-// The embedded element: examples/embed is served from one origin, the built files from another.
+// The embedded element: www/test/embeds is served from one origin, the built files from another.
 
 import { copyFileSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

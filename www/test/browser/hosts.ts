@@ -1,20 +1,23 @@
-// Serves pages with embedded elements: examples/embed from one origin, the built files from another.
+// Serves pages with embedded elements: www/test/embeds from one origin, the built files from another.
 
 import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { SITE } from '../../../scripts/lib/builds.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 
-const EXAMPLES = 'examples/embed';
+const EXAMPLES = 'www/test/embeds';
 
 /** Returns the addresses of the example page and of an empty page that only loads the script, under a strict policy. */
 export async function hosts(): Promise<{ blog: string; empty: string; close: () => void }> {
   const own = await serve(SITE, '0', { 'Access-Control-Allow-Origin': '*' });
   const folder = mkdtempSync(join(tmpdir(), 'embed-'));
-  for (const name of readdirSync(EXAMPLES)) {
-    const text = readFileSync(join(EXAMPLES, name), 'utf8');
-    writeFileSync(join(folder, name), text.replaceAll('https://playground.example/', own.address));
+  for (const file of [
+    ...readdirSync(EXAMPLES).map((name) => join(EXAMPLES, name)),
+    'examples/embed/height.js',
+  ]) {
+    const text = readFileSync(file, 'utf8');
+    writeFileSync(join(folder, basename(file)), text.replaceAll('https://playground.example/', own.address));
   }
   const policy = `default-src 'none'; script-src ${own.address} 'wasm-unsafe-eval'; connect-src ${own.address}; img-src data:`;
   const script = `<meta http-equiv="Content-Security-Policy" content="${policy}">

@@ -52,10 +52,11 @@ test('only the editors know the units of the language', () => {
   expect(filesWith(KNOWS_UNITS)).toEqual(['lessons/conditions.ts', 'lessons/lesson.ts', 'scene/formats.ts']);
 });
 
-test('only lessons and the page around the element give commands as text', () => {
+test('only lessons, figures and the page around the element give commands as text', () => {
   expect(filesWith(/\.command\(|type: 'commandsWritten',/)).toEqual([
     'embed/element.ts',
     'pages/lessons/controller.ts',
+    'pages/play/figure/changes.ts',
     'pages/play/navigation.ts',
   ]);
 });

@@ -1,0 +1,82 @@
+// The buttons of a figure: checks what the author wrote, and says which of them can be pressed at the playhead.
+
+import { parseCommands, type Session } from '../../../engine/engine.ts';
+import type { Frame } from '../../../generated/engine.ts';
+import { type ParsedCondition, parseCondition } from '../../../lessons/conditions.ts';
+import { Since } from '../../../lessons/since.ts';
+import type { SystemPreset } from '../../../scenario/system-presets.ts';
+import { FIELDS } from '../../../scene/fields.ts';
+import type { FigureButton } from '../../../scene/figure-formats.ts';
+import { FieldError } from '../../../state/figure/field-error.ts';
+import type { OfferedButton } from '../../../state/figure/state.ts';
+import { PLACEHOLDERS, withNames } from '../../lessons/commands.ts';
+
+interface ParsedButton {
+  readonly label: string;
+  readonly lines: string;
+  readonly when: ParsedCondition | null;
+  readonly preset: SystemPreset | null;
+}
+
+/** How many entries of each log a condition can see. */
+const ENTRIES = 64;
+
+export class Buttons {
+  readonly all: readonly ParsedButton[];
+  readonly #start: Frame;
+  /** The events from the figure's start to `seq`, for conditions such as `new-leader`. */
+  #read: { session: Session; seq: number; since: Since } | null = null;
+
+  /** Throws a `FieldError`. */
+  constructor(buttons: readonly FigureButton[], presets: readonly SystemPreset[], session: Session) {
+    this.#start = session.frame(1, ENTRIES, true);
+    this.all = buttons.map((button) => {
+      try {
+        return this.#parse(button, presets, session);
+      } catch (thrown) {
+        throw new FieldError(FIELDS.figure.buttons, `In “${button.label}”: ${(thrown as Error).message}`);
+      }
+    });
+  }
+
+  #parse({ label, action }: FigureButton, presets: readonly SystemPreset[], session: Session): ParsedButton {
+    const start = this.#start;
+    const [command = '', condition] = splitUnquoted(action, ' when ');
+    const when = condition === undefined ? null : parseCondition(condition);
+    when?.holds({ session, frame: start, start, since: new Since(start) }); // the engine checks its part only now
+    const lines = splitUnquoted(command, ';').join('\n');
+    const name = /^preset (.+)/.exec(command)?.[1]?.toLowerCase();
+    const preset = presets.find((one) => one.id === name || one.name.toLowerCase() === name) ?? null;
+    // Who will lead or be down is not known yet, so any server stands in.
+    const example = withNames(lines.replace(/\b(LEADER|DEPOSED|DOWN)\b/g, 'FOLLOWER'), start);
+    if (name !== undefined && !preset)
+      throw new Error(`the presets are ${presets.map(({ id }) => id).join(', ')}.`);
+    if (!preset && example !== null) parseCommands(session.text(), example.replace(/^\s*\+\S+/gm, ''));
+    return { label, lines, when, preset };
+  }
+
+  offered(session: Session): OfferedButton[] {
+    const frame = session.frame(1, this.all.some(({ when }) => when?.needsLogs) ? ENTRIES : 0, true);
+    return this.all.map(({ label, lines, when }) => {
+      const lacksLeader = splitUnquoted(lines, ' leader(?!\\S)').length > 1 && !session.hasLeader();
+      return {
+        label: withNames(label, frame) ?? label.replace(PLACEHOLDERS, (word) => word.toLowerCase()),
+        isShown: when?.holds({ session, frame, start: this.#start, since: this.#since(session) }) ?? true,
+        lines: lacksLeader ? null : withNames(lines, frame),
+      };
+    });
+  }
+
+  #since(session: Session): Since {
+    const seq = Math.max(session.seq(), this.#start.seq);
+    if (this.#read?.session !== session || seq < this.#read.seq)
+      this.#read = { session, seq: this.#start.seq, since: new Since(this.#start) };
+    for (const event of session.events(this.#read.seq, seq - this.#read.seq)) this.#read.since.add(event);
+    this.#read.seq = seq;
+    return this.#read.since;
+  }
+}
+
+/** Splits at a pattern, except within the quotes of a `say`. */
+const splitUnquoted = (text: string, pattern: string): string[] =>
+  text.split(new RegExp(`${pattern}(?=(?:[^"]*"[^"]*")*[^"]*$)`)).map((part) => part.trim());

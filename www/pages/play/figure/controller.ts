@@ -1,0 +1,243 @@
+// Steers the run of a figure: keeps it within its clip, loops it, and carries out its buttons and its slider.
+
+import type { Session } from '../../../engine/engine.ts';
+import { leaderWait } from '../../../engine/settings.ts';
+import { isFigure, NO_FIGURE, type Scene, type StatedScene } from '../../../scene/scene.ts';
+import { type Action, problem } from '../../../state/actions.ts';
+import { isTimeless } from '../../../state/figure/outline.ts';
+import { type FigurePlan, planFigure, withinClip } from '../../../state/figure/plan.ts';
+import { hasOwnStory, readingSeconds } from '../../../state/own-story.ts';
+import type { PlayResult } from '../../run/controller.ts';
+import type { Run } from '../../run/run.ts';
+import type { Store } from '../../run/store.ts';
+import { UserChanges } from './changes.ts';
+import { type FigureParts, loadFigureParts } from './parts.ts';
+
+/** How long a loop shows its last picture. */
+const LOOP_PAUSE_MS = 1200;
+/** After a change, the figure plays for at least this many election timeouts: enough for a leader to step down and another to win. */
+const AFTERMATH_TIMEOUTS = 3;
+/** The fields from which the plan follows. */
+const PLANNED = [...Object.keys(NO_FIGURE), 'view', 'controls'] as (keyof Scene)[];
+
+/** A figure whose parts have loaded. */
+interface OpenFigure extends FigureParts {
+  readonly changes: UserChanges;
+  /** The plan of the author's run, and that with the user's changes. */
+  readonly original: FigurePlan;
+  plan: FigurePlan;
+}
+
+export class FigureController {
+  readonly #store: Store;
+  readonly #run: Run;
+  #figure: OpenFigure | null = null;
+  /** What the latest plan is for. It may still be loading. */
+  #planned: { scene: Scene; session: Session | null } | null = null;
+  /** Where the author's figure opens. */
+  #opening = { atUs: 0, playing: false };
+  #dragged: number | null = null;
+  #reportedSeq = -1;
+  /** The real time at which a loop starts again. */
+  #loopsAtMs: number | null = null;
+
+  constructor(store: Store, run: Run) {
+    this.#store = store;
+    this.#run = run;
+  }
+
+  /** Plans a figure that a link or an element has just opened, and goes to its moment. */
+  async open(stated: StatedScene): Promise<void> {
+    this.#figure = null;
+    const playing = stated.playing === true && !this.#store.state.prefersStill;
+    const plan = await this.#prepare({ ...this.#store.state.scene, playing });
+    if (!plan) return;
+    const { atUs } = this.#store.state.scene;
+    this.#opening = { atUs: withinClip(plan, stated.atUs === undefined ? plan.atUs : atUs), playing };
+    if (this.#opening.atUs !== atUs) await this.#run.goTo(this.#opening.atUs, 0);
+    const figure = this.#current;
+    if (playing && figure && isAtEnd(figure)) this.#playAgain(figure);
+  }
+
+  async #prepare(scene: Scene): Promise<FigurePlan | null> {
+    const { session } = this.#run;
+    const planned = { scene, session };
+    this.#planned = planned;
+    const setUp = await loadFigureParts(scene);
+    if (!session || this.#planned !== planned || this.#run.session !== session) return null;
+    const parts = setUp(session);
+    const { plan, error: reason } = parts;
+    const before = this.#figure?.changes.session === session ? this.#figure : null;
+    const changes = before?.changes ?? new UserChanges(this.#run, session, this.#store.state.preset);
+    const original = before && !changes.isEmpty ? before.original : plan;
+    this.#figure = { ...parts, changes, original };
+    if (changes.isEmpty) this.#report(this.#figure);
+    else this.#replan(this.#figure);
+    if (reason !== '') this.#store.apply(problem({ type: 'fieldsInvalid', reason }));
+    return plan;
+  }
+
+  /** The figure, unless its run has been replaced. */
+  get #current(): OpenFigure | null {
+    return this.#figure?.changes.session === this.#run.session ? this.#figure : null;
+  }
+
+  /** Follows changes of the attributes and of the run. */
+  settled(): void {
+    const { scene, figure: shown } = this.#store.state;
+    const [planned, figure] = [this.#planned, this.#current];
+    if (planned?.session !== this.#run.session || PLANNED.some((key) => scene[key] !== planned.scene[key]))
+      this.#prepare(scene).catch(this.#run.broke);
+    else if (figure) {
+      const hasNews = (figure.buttons || figure.slider) && figure.changes.session.seq() !== this.#reportedSeq;
+      if (!shown || hasNews || (scene.playing && !shown.hasPlayed)) this.#report(figure);
+    }
+  }
+
+  #report({ plan, changes, buttons, slider }: OpenFigure): void {
+    const { state, apply } = this.#store;
+    const { session } = changes;
+    this.#reportedSeq = session.seq();
+    const controls = {
+      buttons: buttons?.offered(session) ?? [],
+      slider: slider?.shown(session, this.#dragged) ?? null,
+      isChanged: !changes.isEmpty,
+      hasPlayed: state.scene.playing || Boolean(state.figure?.hasPlayed),
+    };
+    const { plan: shownPlan, ...shown } = state.figure ?? { plan: null };
+    if (plan !== shownPlan || JSON.stringify(controls) !== JSON.stringify(shown))
+      apply({ type: 'figureChanged', figure: { plan, ...controls } });
+  }
+
+  /** Plans the changed run. It keeps the room of the author's run, so that no control moves. */
+  #replan(figure: OpenFigure): void {
+    const { changes, original, painters } = figure;
+    const { session } = changes;
+    const { scene } = this.#store.state;
+    const { fromUs, toUs, room, sentences } = original;
+    const aftermathUs = AFTERMATH_TIMEOUTS * leaderWait(session.frame(1, 0, true).settings).maxUs;
+    const clip =
+      changes.isEmpty || toUs === null
+        ? scene.clip
+        : { fromUs, toUs: Math.max(toUs, Math.max(fromUs, changes.lastUs) + aftermathUs) };
+    figure.plan = { ...planFigure(session, { ...scene, clip }, painters), room, sentences };
+    if (this.#planned) this.#planned.session = session;
+    this.#report(figure);
+  }
+
+  /** Carries out the actions that mean something else in a figure. Returns false for all others. */
+  handle(action: Action): boolean {
+    const figure = this.#current;
+    if (!figure) return false;
+    const { scene } = this.#store.state;
+    const { plan, changes } = figure;
+    switch (action.type) {
+      case 'scrubbed':
+      case 'stepChosen':
+        this.#run.seek(withinClip(plan, Math.round(action.atUs)));
+        return true;
+      case 'jumpedToStart':
+        this.#run.seek(plan.fromUs);
+        return true;
+      case 'playToggled':
+        if (scene.playing && isAtEnd(figure)) this.#playAgain(figure);
+        return true;
+      case 'commandsWritten':
+        if (!isFigure(scene)) return false;
+        changes.give(action.lines, false);
+        this.#replan(figure);
+        return true;
+      case 'figureButtonPressed':
+        this.#press(figure, action.index);
+        return true;
+      case 'figureSliderMoved':
+        this.#dragged = action.isReleased ? null : action.position;
+        if (action.isReleased) this.#slide(figure, action.position);
+        else this.#report(figure);
+        return true;
+      case 'figureReset':
+        this.#restart(figure, null);
+        this.#showChange(figure, this.#opening.playing);
+        return true;
+      default:
+        return false;
+    }
+  }
+
+  #press(figure: OpenFigure, index: number): void {
+    const { buttons, changes } = figure;
+    const offered = buttons?.offered(changes.session)[index];
+    const preset = buttons?.all[index]?.preset;
+    if (!offered?.isShown || offered.lines === null) return;
+    if (preset) this.#restart(figure, { preset: preset.settings });
+    else changes.give(offered.lines, false);
+    this.#showChange(figure, true);
+  }
+
+  #slide(figure: OpenFigure, position: number): void {
+    const { slider, changes } = figure;
+    const step = slider?.steps[position];
+    if (!slider || step === undefined) return;
+    if (slider.setting) changes.give(slider.command(slider.setting, step), true);
+    else this.#restart(figure, { servers: step });
+    this.#showChange(figure, true);
+  }
+
+  #restart(figure: OpenFigure, start: Parameters<UserChanges['restart']>[0]): void {
+    const isStill = start === null || isTimeless(this.#store.state.scene);
+    figure.changes.restart(start);
+    this.#run.seek(isStill ? this.#opening.atUs : this.#startUs(figure));
+  }
+
+  #showChange(figure: OpenFigure, plays: boolean): void {
+    const { state, apply } = this.#store;
+    this.#replan(figure);
+    apply({ type: 'problemDismissed' });
+    if (!state.prefersStill) apply({ type: 'sceneChanged', changes: { playing: plays } });
+  }
+
+  /** Where each round begins: at the start of the clip, or else where an embed opened. */
+  #startUs({ original }: OpenFigure): number {
+    const { scene, startUs } = this.#store.state;
+    return scene.clip || startUs >= (original.toUs ?? Infinity)
+      ? original.fromUs
+      : withinClip(original, startUs);
+  }
+
+  #playAgain(figure: OpenFigure): void {
+    const { changes } = figure;
+    const { session } = changes;
+    changes.keepSliderFrom(this.#startUs(figure));
+    this.#run.seek(this.#startUs(figure));
+    if (changes.session !== session) this.#replan(figure);
+    this.#loopsAtMs = null;
+  }
+
+  play(session: Session, toUs: number, budgetMs: number, unseenFrom?: number): PlayResult | null {
+    const figure = this.#current;
+    if (!figure) return null;
+    const { scene } = this.#store.state;
+    if (isTimeless(scene)) return { atUs: session.atUs(), over: true };
+    const stopsAt = hasOwnStory(scene) || scene.loop ? undefined : unseenFrom;
+    const atUs = session.playTo(withinClip(figure.plan, toUs), budgetMs, stopsAt);
+    if (!scene.loop || !isAtEnd(figure)) {
+      this.#loopsAtMs = null;
+      return { atUs, over: isAtEnd(figure) };
+    }
+    if (atUs !== scene.atUs) this.#run.moved();
+    this.#loopsAtMs ??= performance.now() + loopPauseMs(session);
+    if (performance.now() >= this.#loopsAtMs) this.#playAgain(figure);
+    return { atUs: figure.changes.session.atUs(), over: false, goesOn: true };
+  }
+}
+
+const isAtEnd = ({ plan, changes: { session } }: OpenFigure): boolean =>
+  session.atUs() >= (plan.toUs ?? Infinity) || session.isOver();
+
+/** A sentence at the very end has had no time to be read. */
+function loopPauseMs(session: Session): number {
+  const last = session
+    .scenario()
+    .script.findLast(({ atUs, command }) => atUs === session.atUs() && command.type === 'say')?.command;
+  return Math.max(LOOP_PAUSE_MS, last?.type === 'say' ? 1000 * readingSeconds(last.text) : 0);
+}

@@ -1,0 +1,56 @@
+// Loads the parts that a figure's scene asks for, and sets them up for its run.
+
+import type { Session } from '../../../engine/engine.ts';
+import { Lazy } from '../../../engine/lazy.ts';
+import type { Scene } from '../../../scene/scene.ts';
+import { FieldError } from '../../../state/figure/field-error.ts';
+import { loadPainters } from '../../../state/figure/load-painters.ts';
+import type { Painters } from '../../../state/figure/painters.ts';
+import { type FigurePlan, planFigure } from '../../../state/figure/plan.ts';
+import type { Buttons } from './buttons.ts';
+import type { Slider } from './slider.ts';
+
+const BUTTONS = new Lazy(async () => (await import('./buttons.ts')).Buttons);
+const SLIDER = new Lazy(async () => (await import('./slider.ts')).Slider);
+const PRESETS = new Lazy(async () => (await import('../../../scenario/system-presets.ts')).systemPresets());
+
+export interface FigureParts {
+  readonly plan: FigurePlan;
+  readonly painters: Painters;
+  readonly buttons: Buttons | null;
+  readonly slider: Slider | null;
+  /** Says which fields are invalid or could not be loaded. The figure does without them. */
+  readonly error: string;
+}
+
+/** The result is a function, because the run may be replaced while the parts load. */
+export async function loadFigureParts(scene: Scene): Promise<(session: Session) => FigureParts> {
+  const errors = new Set<string>();
+  function noted(thrown: Error): null {
+    errors.add(thrown.message);
+    return null;
+  }
+  function checked<Part>(create: () => Part): Part | null {
+    try {
+      return create();
+    } catch (thrown) {
+      if (thrown instanceof FieldError) return noted(thrown);
+      throw thrown;
+    }
+  }
+  const needsPresets = scene.buttons?.some(({ action }) => action.startsWith('preset '));
+  const [painters, presets, ButtonsClass, SliderClass] = await Promise.all([
+    loadPainters(scene).catch(noted),
+    needsPresets ? PRESETS.load().catch(noted) : null,
+    scene.buttons && BUTTONS.load().catch(noted),
+    scene.slider && SLIDER.load().catch(noted),
+  ]);
+  return (session) => {
+    const plan = planFigure(session, scene, painters ?? {});
+    const buttons = checked(
+      () => ButtonsClass && new ButtonsClass(scene.buttons ?? [], presets ?? [], session),
+    );
+    const slider = checked(() => SliderClass && scene.slider && new SliderClass(scene.slider, session));
+    return { plan, painters: painters ?? {}, buttons, slider, error: [...plan.errors, ...errors].join(' ') };
+  };
+}

@@ -1,0 +1,89 @@
+// The controls of a figure: play, reset and the time slider, and the author's slider and buttons.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { labelOf, translated, withNames } from '../../diagrams/appearance.ts';
+import { classes } from '../../diagrams/selectable.ts';
+import { hasInputs, hasPlayButton } from '../../state/figure/outline.ts';
+import type { FigureSlider, FigureState, OfferedButton } from '../../state/figure/state.ts';
+import type { PageProps } from '../card.ts';
+import { icons } from '../icons.ts';
+import { timeSlider } from '../stage/time-slider.ts';
+
+export function figureControls(props: PageProps, figure: FigureState): TemplateResult | typeof nothing {
+  const {
+    viewModel: { ui },
+    state: { scene },
+    dispatch,
+  } = props;
+  const {
+    plan: { fromUs, toUs },
+    buttons,
+    slider,
+    isChanged,
+  } = figure;
+  const hasPlayer = hasPlayButton({ ...scene, playing: scene.playing || figure.hasPlayed });
+  const hasReset = isChanged || hasInputs(scene);
+  if (!hasPlayer && !hasReset) return nothing;
+  const seek = (atUs: number) => dispatch({ type: 'scrubbed', atUs });
+  const hasTime = hasPlayer && toUs !== null && scene.controls !== 'none';
+  return html`<div class="figure-controls">
+    ${hasPlayer ? playButton(props, figure) : nothing}
+    ${hasTime ? timeSlider({ fromUs, toUs, atUs: ui.atUs }, seek, labelOf(ui, 'Time')) : nothing}
+    ${slider && settingSlider(props, slider)}
+    ${hasReset ? resetButton(props, isChanged) : nothing}
+    ${buttons.map((button, index) => authorButton(props, button, index))}
+  </div>`;
+}
+
+function playButton(
+  { viewModel: { ui, frame }, state, dispatch }: PageProps,
+  { plan }: FigureState,
+): TemplateResult {
+  const isAtEnd = frame.atUs >= (plan.toUs ?? Infinity);
+  const [label, icon] = state.scene.playing
+    ? [labelOf(ui, 'Pause'), icons.pause]
+    : isAtEnd
+      ? [labelOf(ui, 'Play again'), icons.again]
+      : [labelOf(ui, 'Play'), icons.play];
+  return html`<button type="button" class="tool" aria-label=${label} title=${label} ?disabled=${state.phase === 'loading'}
+    @click=${() => dispatch({ type: 'playToggled' })}>${icon}</button>`;
+}
+
+/** It keeps its place while it is hidden. */
+function resetButton({ viewModel: { ui }, dispatch }: PageProps, isChanged: boolean): TemplateResult {
+  const reset = ({ currentTarget }: Event) => {
+    // The button disappears, and the focus must not.
+    (currentTarget as Element).parentElement
+      ?.querySelector<HTMLElement>('input, button:not(.reset)')
+      ?.focus();
+    dispatch({ type: 'figureReset' });
+  };
+  const label = labelOf(ui, 'Reset');
+  return html`<button type="button" class=${classes('tool reset', !isChanged && 'absent')} aria-label=${label} title=${label} @click=${reset}>${icons.undo}</button>`;
+}
+
+function settingSlider(
+  { viewModel: { ui }, dispatch }: PageProps,
+  { label, texts, position }: FigureSlider,
+): TemplateResult {
+  const moved = ({ type, target }: Event) =>
+    dispatch({
+      type: 'figureSliderMoved',
+      position: Number((target as HTMLInputElement).value),
+      isReleased: type === 'change',
+    });
+  const longest = texts.reduce((a, b) => (b.length > a.length ? b : a));
+  return html`<label class="figure-slider"><span class="soft">${translated(ui, label)}</span>
+    <span class="time-track"><input type="range" class="time-slider" max=${texts.length - 1} value=${position} .value=${String(position)}
+      aria-valuetext=${texts[position]} @input=${moved} @change=${moved} /></span>
+    <b aria-hidden="true" data-text=${longest}>${texts[position]}</b></label>`;
+}
+
+function authorButton(
+  { viewModel: { ui }, dispatch }: PageProps,
+  { label, isShown, lines }: OfferedButton,
+  index: number,
+): TemplateResult {
+  return html`<button type="button" class=${classes('button primary', !isShown && 'absent')} aria-disabled=${lines === null}
+    @click=${() => dispatch({ type: 'figureButtonPressed', index })}>${withNames(ui, label)}</button>`;
+}

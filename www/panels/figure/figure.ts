@@ -1,0 +1,83 @@
+// A figure: its pictures, its sentence and its controls. The pictures take no clicks and no keys.
+
+import { html, nothing, svg, type TemplateResult } from 'lit-html';
+import { labelOf, nameOf, translated } from '../../diagrams/appearance.ts';
+import { classes } from '../../diagrams/selectable.ts';
+import { drawFigure, type FigureDrawing } from '../../state/figure/draw.ts';
+import { automaticLines, isTimeless } from '../../state/figure/outline.ts';
+import type { FigureState } from '../../state/figure/state.ts';
+import { noticeOf } from '../../state/problems.ts';
+import type { ViewModel } from '../../state/view-model.ts';
+import type { PageProps } from '../card.ts';
+import { problemButtons } from '../notice.ts';
+import { figureControls } from './controls.ts';
+
+/** A longer automatic sentence is set in smaller type, so that it fits its lines. */
+const LONG = 110;
+
+/** `table` is a picture that is not SVG. */
+export function figureCard(
+  props: PageProps,
+  figure: FigureState,
+  width: number,
+  table?: TemplateResult,
+): TemplateResult {
+  const { viewModel, state, dispatch } = props;
+  const { problem, scene } = state;
+  const drawing = drawFigure(figure.plan, viewModel, width);
+  return html`<div class="figure" lang=${scene.lang || nothing}>
+    ${problem && html`<p class="figure-problem" role="alert" lang="en">${noticeOf(problem)} ${problemButtons(problem, dispatch)}</p>`}
+    ${pictures(drawing, viewModel, width)}${table}
+    ${sentence(props, figure, drawing, width)}
+    ${figureControls(props, figure)}
+  </div>`;
+}
+
+/** One SVG holds all pictures, so they shrink together if the page gives the figure less height than it needs. */
+function pictures({ pictures, height }: FigureDrawing, viewModel: ViewModel, width: number): TemplateResult {
+  const layer = (shown: typeof pictures) =>
+    html`<svg width=${width} height=${height} viewBox="0 0 ${width} ${height}">${shown.map(
+      ({ name, box, svg: picture }) =>
+        svg`<g data-figure=${name} transform="translate(${box.x} ${box.y})">${picture}</g>`,
+    )}</svg>`;
+  // These describe themselves. The others have buttons, which must be inert.
+  const described = pictures.filter(
+    ({ name }) => name === 'sequence' || name === 'compare' || name === 'chart',
+  );
+  const others = pictures.filter((picture) => !described.includes(picture));
+  return html`<div class="figure-pictures">
+    ${others.length > 0 ? html`<div role="img" aria-label=${description(viewModel)}><div inert>${layer(others)}</div></div>` : nothing}
+    ${described.length > 0 ? html`<div>${layer(described)}</div>` : nothing}
+  </div>`;
+}
+
+/** The cluster for screen readers, with the figure's names and labels. */
+function description({ frame, ui }: ViewModel): string {
+  const servers = frame.servers.map(({ id, up, role, term, twoPhase }) => {
+    if (!up) return `${nameOf(ui, id)}: ${labelOf(ui, 'crashed')}`;
+    return twoPhase
+      ? nameOf(ui, id)
+      : `${nameOf(ui, id)}: ${translated(ui, role)}, ${labelOf(ui, 'term #', term)}`;
+  });
+  return servers.join('; ');
+}
+
+/** All of the author's sentences lie invisibly below the current one, so the place is as high as the longest. */
+function sentence(
+  { state: { scene } }: PageProps,
+  { plan }: FigureState,
+  drawing: FigureDrawing,
+  width: number,
+) {
+  const isAutomatic = automaticLines(scene, width) > 0;
+  if (!isAutomatic && (plan.sentences.length === 0 || (isTimeless(scene) && scene.narration !== 'own')))
+    return nothing;
+  const { text, aside, isBad } = drawing.sentence;
+  const isLong = !plan.sentences.includes(text) && text.length + (aside?.length ?? 0) > LONG;
+  // A loop would interrupt a screen reader forever.
+  const live = scene.loop && scene.playing ? 'off' : 'polite';
+  return html`<div class=${classes('figure-words', isAutomatic && 'automatic')}>
+    ${plan.sentences.map((one) => html`<span data-text=${one}></span>`)}
+    <p class=${classes('figure-sentence', isBad && 'bad', isLong && 'long')} dir="auto" aria-live=${live}>${text}${aside ? html` <span class="soft">${aside}</span>` : nothing}</p>
+  </div>`;
+}

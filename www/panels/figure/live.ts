@@ -1,0 +1,44 @@
+// A figure in an element. On the playground's own page, it comes with the ways to edit it and to explore its run.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { NO_FIGURE } from '../../scene/scene.ts';
+import style from '../../style/figure.css?inline';
+import { figureSheet } from '../../style/sheets.ts';
+import type { PageProps } from '../card.ts';
+import { openDialog, styled } from '../on-demand.ts';
+import { drawChosen } from '../stage/chosen.ts';
+import { isWholePage } from '../stage/parts.ts';
+import { figureCard } from './figure.ts';
+
+figureSheet.replaceSync(style);
+
+const SPACE_TIME_STYLES = styled(async () => true);
+/** In a wider element, the pictures are centred. */
+const WIDEST = 860;
+const PAGE_MARGIN = 16;
+
+export function liveFigure(props: PageProps): TemplateResult {
+  const { viewModel, state, dispatch } = props;
+  const { figure } = state;
+  if (
+    !figure ||
+    (figure.plan.pictures.includes('space-time') &&
+      !SPACE_TIME_STYLES.request() &&
+      SPACE_TIME_STYLES.failures === 0)
+  )
+    return html`${nothing}`;
+  const tables = figure.plan.show.filter((name) => name === 'reads' || name === 'costs');
+  const table =
+    tables.length > 0 ? html`<div class="figure-table">${drawChosen(props, tables)}</div>` : undefined;
+  const card = (margin: number) =>
+    figureCard(props, figure, Math.min(WIDEST, (state.page.width || WIDEST) - 2 * margin), table);
+  if (!isWholePage(state)) return card(0);
+  return html`<div class="page"><div class="figure-page" role="main">
+    <h1>${viewModel.frame.title || 'Figure'}</h1>
+    ${card(PAGE_MARGIN)}
+    <p>
+      <button type="button" class="button" @click=${() => dispatch({ type: 'shareRequested' })}>Edit this figure</button>
+      <button type="button" class="button" @click=${() => dispatch({ type: 'sceneChanged', changes: NO_FIGURE })}>Explore this run</button>
+    </p>
+  </div>${openDialog(props)}</div>`;
+}

@@ -1,0 +1,6 @@
+// The painters for the command line, which cannot load code on demand.
+
+import type { Painters } from './painters.ts';
+import { paintSpaceTime } from './space-time.ts';
+
+export const ALL_PAINTERS: Painters = { 'space-time': paintSpaceTime };

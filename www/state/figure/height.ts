@@ -1,0 +1,48 @@
+// The height that a page should reserve for a figure. It is an estimate, because fonts differ; the pictures make up the difference.
+
+import { textWidth, wrapped } from '../../diagrams/text-size.ts';
+import type { Scene } from '../../scene/scene.ts';
+import type { ToldMoment } from '../sentence.ts';
+import { drawFigure } from './draw.ts';
+import { automaticLines, HEIGHTS, hasInputs, hasPlayButton, NARROW, PADDING } from './outline.ts';
+import type { FigurePlan } from './plan.ts';
+
+/** The column of a typical blog, and that of a phone. */
+export const USUAL_WIDTHS = { wide: 680, narrow: 358 };
+/** The estimates of text-size.ts are for a wide font, so a smaller size gives the width in a usual one. */
+const FONT_SIZE = { sentence: 15.5, button: 14 };
+/** The least widths of the controls, with the gap after each. */
+const WIDTHS = { icon: 44, time: 148, slider: 328, buttonPadding: 40 };
+
+/** The height of the whole element, with its sentence, controls and link. */
+export function elementHeight(plan: FigurePlan, moment: ToldMoment, scene: Scene, width: number): number {
+  const inner = width - 2 * PADDING;
+  const ownLines = plan.sentences.map((text) => wrapped(text, inner, FONT_SIZE.sentence).length);
+  const lines = Math.max(automaticLines(scene, width), ...ownLines);
+  const below = lines * HEIGHTS.sentenceLine + controlRows(plan, scene, inner) * HEIGHTS.controlRow;
+  return Math.ceil(drawFigure(plan, moment, width).height + below + HEIGHTS.link);
+}
+
+function controlRows({ toUs }: FigurePlan, scene: Scene, room: number): number {
+  const widths: number[] = [];
+  if (hasPlayButton(scene)) widths.push(WIDTHS.icon + (toUs === null ? 0 : WIDTHS.time));
+  if (hasInputs(scene)) widths.push(WIDTHS.icon);
+  for (const { label } of scene.buttons ?? [])
+    widths.push(textWidth(label, FONT_SIZE.button) + WIDTHS.buttonPadding);
+  if (scene.slider) widths.push(WIDTHS.slider);
+  let [rows, left] = [0, 0];
+  for (const width of widths) {
+    if (width > left) [rows, left] = [rows + 1, room];
+    left -= width;
+  }
+  return rows;
+}
+
+/** A `style` attribute that gives the element its height before any script runs. */
+export function reservedStyle(plan: FigurePlan, moment: ToldMoment, scene: Scene): string {
+  const wide = elementHeight(plan, moment, scene, USUAL_WIDTHS.wide);
+  const narrow = elementHeight(plan, moment, scene, USUAL_WIDTHS.narrow);
+  if (narrow <= wide) return `display:block;height:${wide}px`;
+  // An attribute cannot hold a media query. This steep slope acts as one, for a page with margins of 20 px.
+  return `display:block;height:clamp(${wide}px,(${NARROW + 40}px - 100vw)*999,${narrow}px)`;
+}

@@ -1,0 +1,19 @@
+// The interface of a figure's pictures besides the cluster and the logs.
+
+import type { TemplateResult } from 'lit-html';
+import type { Ui } from '../../diagrams/types.ts';
+import type { Session } from '../../engine/engine.ts';
+import type { Frame } from '../../generated/engine.ts';
+import type { Scene } from '../../scene/scene.ts';
+import type { FigurePicture } from './outline.ts';
+
+export interface Painting {
+  /** The part of the run that the picture is about. It is the clip, unless the author has chosen one. */
+  readonly span?: Ui['window'];
+  /** The height must not depend on the moment. */
+  draw(ui: Ui, width: number, frame: Frame): { readonly height: number; readonly svg: TemplateResult };
+}
+
+/** Reads from the run what a picture needs for a range of time. Throws a `FieldError` if the scene does not fit the run. */
+export type Painter = (session: Session, scene: Scene, range: Ui['window']) => Painting;
+export type Painters = Partial<Record<FigurePicture, Painter>>;

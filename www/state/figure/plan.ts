@@ -1,0 +1,132 @@
+// Works out what stays the same while a figure plays: its clip, its pictures, and the room that they need.
+
+import { appearanceOf } from '../../diagrams/appearance/build.ts';
+import { isLabel } from '../../diagrams/appearance/labels.ts';
+import { type Appearance, withNames } from '../../diagrams/appearance.ts';
+import { clamp } from '../../diagrams/geometry.ts';
+import type { Session } from '../../engine/engine.ts';
+import { hasCommand } from '../../engine/scenario.ts';
+import { duration } from '../../explain/format.ts';
+import type { Frame, Scenario } from '../../generated/engine.ts';
+import { layersAfter, type Picture } from '../../lessons/pictures.ts';
+import { FIELDS } from '../../scene/fields.ts';
+import { isFigure, type Scene } from '../../scene/scene.ts';
+import { FieldError } from './field-error.ts';
+import { type FigurePicture, statedPictures } from './outline.ts';
+import type { Painters, Painting } from './painters.ts';
+
+export interface FigurePlan {
+  readonly fromUs: number;
+  /** `null` if the figure runs on. */
+  readonly toUs: number | null;
+  /** Where it opens if the scene names no moment. */
+  readonly atUs: number;
+  readonly pictures: readonly FigurePicture[];
+  /** The words of `show`, for the layers. */
+  readonly show: readonly Picture[];
+  readonly paintings: Partial<Record<FigurePicture, Painting>>;
+  readonly appearance: Appearance;
+  /** The key of the layer `values`. */
+  readonly key: string;
+  /** The pictures have room for this cluster, whole and in each of these partitions. */
+  readonly room: { readonly frame: Frame; readonly partitions: readonly Frame['groups'][] };
+  /** The author's sentences within the clip. */
+  readonly sentences: readonly string[];
+  /** Messages about the fields that do not fit the run. The plan does without those. */
+  readonly errors: readonly string[];
+}
+
+/** How long the page may block to simulate the clip for a picture that shows all of it. */
+const LOOK_AHEAD_MS = 2000;
+
+/** Leaves the playhead where it is. */
+export function planFigure(session: Session, scene: Scene, painters: Painters): FigurePlan {
+  const [scenario, frame] = [session.scenario(), session.frame(0, 3, true)];
+  const errors = unknownKeys(scene, scenario);
+  const endUs = frame.scenarioEndUs;
+  let clip = scene.clip && { ...scene.clip, toUs: Math.min(scene.clip.toUs, endUs ?? Infinity) };
+  if (clip && clip.toUs <= clip.fromUs) {
+    errors.push(new FieldError(FIELDS.figure.clip, `This scenario ends at ${duration(clip.toUs)}.`));
+    clip = null;
+  }
+  const range = clip ?? { fromUs: 0, toUs: scenario.endUs };
+  const hasClients = usesClients(scene, scenario);
+  const pictures = statedPictures(scene);
+  if (pictures.length === 0) {
+    const hasValues = frame.servers.some(({ log }) => log.some(({ kind }) => kind === 'command'));
+    pictures.push('cluster');
+    if (hasClients || hasValues) pictures.push('logs');
+  }
+
+  const paintings: FigurePlan['paintings'] = {};
+  for (const name of pictures) {
+    const paint = painters[name];
+    if (!paint) continue;
+    try {
+      if (name === 'sequence') session.lookAhead(range.toUs, LOOK_AHEAD_MS);
+      paintings[name] = paint(session, scene, range);
+      clip ??= paintings[name].span ?? null;
+    } catch (thrown) {
+      if (!(thrown instanceof FieldError)) throw thrown;
+      errors.push(thrown);
+    }
+  }
+  const { fromUs, toUs } = clip ?? { fromUs: 0, toUs: scene.loop || paintings.sequence ? range.toUs : endUs };
+  const appearance = appearanceFor(scene, scenario, hasClients);
+  const commands = scenario.script.map(({ command }) => command);
+  const sentences = scene.narration === 'none' ? [] : sentencesWithin(scenario, fromUs, toUs ?? Infinity);
+  return {
+    fromUs,
+    toUs,
+    // A sequence diagram is empty at its start.
+    atUs: paintings.sequence && !scene.playing ? (toUs ?? fromUs) : fromUs,
+    pictures,
+    show: scene.pictures ?? [],
+    paintings,
+    appearance,
+    key: commands.find((command) => command.type === 'operation')?.operation.key ?? 'x',
+    room: {
+      frame,
+      partitions: commands.flatMap((one) =>
+        one.type === 'partition' ? [one.groups.map((group) => [...group])] : [],
+      ),
+    },
+    sentences: sentences.map((text) => withNames({ appearance }, text)),
+    errors: errors.map(({ message }) => message),
+  };
+}
+
+export const withinClip = ({ fromUs, toUs }: FigurePlan, atUs: number): number =>
+  clamp(atUs, fromUs, toUs ?? Infinity);
+
+const usesClients = ({ buttons }: Scene, scenario: Scenario): boolean =>
+  hasCommand(scenario, (command) => 'client' in command) ||
+  (buttons ?? []).some(({ action }) => /\b(C\d|CLIENT)\b/.test(action));
+
+function appearanceFor(scene: Scene, _scenario: Scenario, hasClients: boolean): Appearance {
+  const hide = scene.hide ?? [];
+  return appearanceOf({
+    names: scene.names ?? {},
+    lang: scene.lang ?? '',
+    labels: scene.labels ?? {},
+    hide: hasClients || !isFigure(scene) ? hide : [...hide, 'clients'],
+    show: layersAfter('cluster', scene.pictures ?? []),
+  });
+}
+
+function unknownKeys({ labels }: Scene, _scenario: Scenario): FieldError[] {
+  const errors: FieldError[] = [];
+  const label = Object.keys(labels ?? {}).find((key) => !isLabel(key));
+  if (label !== undefined) errors.push(new FieldError(FIELDS.figure.labels, `There is no label “${label}”.`));
+  return errors;
+}
+
+function sentencesWithin({ script }: Scenario, fromUs: number, toUs: number): string[] {
+  let sentences: string[] = [];
+  for (const { atUs, command } of script) {
+    if (command.type !== 'say' || atUs > toUs) continue;
+    if (atUs <= fromUs) sentences = [];
+    if (command.text !== '') sentences.push(command.text);
+  }
+  return sentences;
+}

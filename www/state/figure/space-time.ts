@@ -1,0 +1,29 @@
+// The space-time diagram of a figure. Its window is the clip.
+
+import { clampWindow } from '../../diagrams/geometry.ts';
+import { drawnCount } from '../../diagrams/large-clusters.ts';
+import { areArrowsVisible } from '../../diagrams/message-rows.ts';
+import { maxSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
+import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
+import type { Painter } from './painters.ts';
+
+/** Above this height, the lanes of many servers move closer together. */
+const HIGHEST = 440;
+
+export const paintSpaceTime: Painter = (session, scene, range) => {
+  const start = session.frame(1, 0);
+  const height = Math.min(HIGHEST, maxSpaceTimeHeight(drawnCount(start), start.clients.length));
+  const clip = scene.clip && clampWindow(range.fromUs, range.toUs);
+  return {
+    draw(ui, width, frame) {
+      const window = clip ?? ui.window;
+      const { fromUs, toUs } = window;
+      const arrows = areArrowsVisible(window, width, frame.settings)
+        ? session.arrows(fromUs, toUs)
+        : new Float64Array();
+      const data = { frame, arrows, lanes: session.lanes(fromUs, toUs), chain: new Set<number>() };
+      const size = { ...ui.size, 'space-time': { width, height } };
+      return { height, svg: spaceTimeDiagram(data, { ...ui, window, size }, () => {}) };
+    },
+  };
+};

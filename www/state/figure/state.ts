@@ -1,0 +1,33 @@
+// What the controller of a figure tells its view.
+
+import type { FigurePlan } from './plan.ts';
+
+export interface OfferedButton {
+  readonly label: string;
+  /** Whether its condition holds. */
+  readonly isShown: boolean;
+  /** Its commands; `null` while the cluster lacks something that they name, such as a leader. */
+  readonly lines: string | null;
+}
+
+export interface FigureSlider {
+  readonly label: string;
+  /** The value of each position, as text. */
+  readonly texts: readonly string[];
+  readonly position: number;
+}
+
+export interface FigureState {
+  readonly plan: FigurePlan;
+  readonly buttons: readonly OfferedButton[];
+  readonly slider: FigureSlider | null;
+  /** Whether the user has changed the run. */
+  readonly isChanged: boolean;
+  readonly hasPlayed: boolean;
+}
+
+export type FigureAction =
+  | { readonly type: 'figureButtonPressed'; readonly index: number }
+  /** The run changes only when the handle is released. */
+  | { readonly type: 'figureSliderMoved'; readonly position: number; readonly isReleased: boolean }
+  | { readonly type: 'figureReset' };
