@@ -41,7 +41,7 @@ export interface RaftPlaygroundAttributes {
   src?: string;
   /** A link to the playground, or the part after its `#`. */
   link?: string;
-  theme?: 'light' | 'dark';
+  theme?: 'light' | 'dark' | 'page';
   /** A sentence below the playground. */
   caption?: string;
   /** The address of a picture that is shown until the playground has loaded. */

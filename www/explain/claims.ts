@@ -1,6 +1,6 @@
 // What a sentence of the stage claims, as data. Each claim has a sign in the picture, and names what the picture puts in the spotlight.
 
-import type { LogCell, OpOutcome, Role } from '../generated/engine.ts';
+import type { Frame, LogCell, OpOutcome, Role } from '../generated/engine.ts';
 
 type Names = readonly string[];
 
@@ -46,6 +46,8 @@ export interface Statement {
   readonly aside?: string | null;
   /** Without claims, the sentences are about the whole picture. */
   readonly claims?: readonly Claim[];
+  /** The subjects that an author has named with `say … about`. They replace those of the claims. */
+  readonly about?: Frame['saidAbout'];
   readonly unnamed?: readonly Thing[];
 }
 

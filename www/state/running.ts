@@ -23,7 +23,8 @@ function isHeld(state: State): boolean {
 
 /** Whether playback goes on when there is nothing more to tell. An answer about logs stops at the logs that prove it. */
 export const runsOn = (state: State): boolean =>
-  isLive(state) && stagePanelOf(state) !== 'reads' && !playsAnswer(state);
+  (isLive(state) && stagePanelOf(state) !== 'reads' && !playsAnswer(state)) ||
+  state.figure?.plan.toUs === null;
 
 /** Whether the run plays after a command. `isWanted` says that the control exists to show what follows. */
 export function playsAfterCommand(state: State, isWanted = false): boolean {

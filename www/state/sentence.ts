@@ -17,9 +17,14 @@ export type ToldMoment = Pick<ViewModel, 'frame' | 'ui' | 'story' | 'violation'>
 
 /** The sentence at the playhead, with the author's names. */
 export function sentenceOf(moment: ToldMoment): Sentence {
-  const { ui } = moment;
+  const { ui, frame } = moment;
   const said = chooseSentence(moment);
-  return { ...said, text: withNames(ui, said.text), ...(said.aside && { aside: withNames(ui, said.aside) }) };
+  return {
+    ...said,
+    ...(frame.saidAbout && said.text === frame.said && { about: frame.saidAbout }),
+    text: withNames(ui, said.text),
+    ...(said.aside && { aside: withNames(ui, said.aside) }),
+  };
 }
 
 /** Why the run cannot go on, a new violation, or else the current step of the story. */

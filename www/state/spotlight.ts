@@ -3,17 +3,23 @@
 import type { Spotlight } from '../diagrams/spotlight.ts';
 import { type Claim, type Statement, subjectsOf } from '../explain/claims.ts';
 
-export function spotlightOf({ claims = [], unnamed = [] }: Statement): Spotlight {
+export function spotlightOf({ claims = [], unnamed = [], about }: Statement): Spotlight {
   const all = <T extends Claim['type']>(type: T) =>
     claims.filter((claim): claim is Extract<Claim, { type: T }> => claim.type === type);
   const removed = all('removed').flatMap(({ names, entries }) =>
     names.flatMap((server) => entries.map((entry) => ({ ...entry, server }))),
   );
   // What has taken the place of a removed entry is a subject too.
-  const places = [...all('entry'), ...removed.map(({ server, index }) => ({ names: [server], index }))];
+  const places = [
+    ...all('entry'),
+    ...[...removed, ...(about?.entries ?? [])].map(({ server, index }) => ({ names: [server], index })),
+  ];
   const [value] = all('value');
   return {
-    names: subjectsOf(claims),
+    names: about
+      ? [...about.names, ...about.links.flatMap(({ from, to }) => [from, to])]
+      : subjectsOf(claims),
+    ...(about && { links: about.links }),
     unnamed,
     removed,
     votesOf: all('votes').flatMap(({ names }) => names),

@@ -237,7 +237,11 @@ export class ViewModelBuilder {
 
   /** A frame has only the end of long logs. If the step of the story is about earlier entries, this one begins with them. */
   #withClaimedEntries(frame: Frame, story: StoryView | null): Frame {
-    const first = Math.min(...indexesOf(story?.steps[story.at]?.claims ?? []));
+    const named = story ? (frame.saidAbout?.entries ?? []) : [];
+    const first = Math.min(
+      ...indexesOf(story?.steps[story.at]?.claims ?? []),
+      ...named.map(({ index }) => index),
+    );
     if (first >= this.#logFrom) return frame;
     return this.session.frame(first, Math.min(lastIndexOf(frame) + 1 - first, MOST_ENTRIES));
   }

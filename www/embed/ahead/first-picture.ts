@@ -6,23 +6,28 @@ import { articleWith } from '../../panels/stage/article.ts';
 import { ARTICLE_SHAPES } from '../../panels/stage/shapes.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../../scenario/catalog.ts';
 import { FIELDS } from '../../scene/fields.ts';
+import { isFigure, readScene, type StatedScene, withDefaults } from '../../scene/scene.ts';
 import { ARTICLE_HEIGHT } from '../../state/layout.ts';
 import { momentOf } from '../../state/moment.ts';
+import { invalidField } from '../../state/problems.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
 import article from '../../style/article.css?inline';
 import embed from '../embed.css?inline';
 import inArticle from '../in-article.css?inline';
 import type { FirstPictureOptions } from '../types/first-picture.d.ts';
 import { inAllShapes, stylesFor } from './drawing.ts';
+import { figureStyles, prerenderedFigure } from './figure.ts';
 import { markupOf } from './markup.ts';
 
 /** The picture is as high as the element will be. Its link only holds the place of the real one. */
 const PLACE = `:host{height:inherit;contain:size;contain-intrinsic-height:${ARTICLE_HEIGHT}px}
 .filling{position:absolute;inset:0;display:flex;flex-direction:column}.about a{visibility:hidden}`;
 
-export const styles = [stylesFor(ARTICLE_SHAPES), article, embed, inArticle, PLACE]
+const stageStyles = [stylesFor(ARTICLE_SHAPES), article, embed, inArticle, PLACE]
   .join('')
   .replaceAll('\n', '');
+
+export const styles = stageStyles + figureStyles;
 
 export async function firstPicture(options: FirstPictureOptions = {}): Promise<string> {
   const { scenario = DEFAULT_SCENARIO, at = '0', theme, caption, stylesheet } = options;
@@ -31,17 +36,25 @@ export async function firstPicture(options: FirstPictureOptions = {}): Promise<s
     throw new Error(`There is no scenario named “${scenario}”. Give your own scenario as “text”.`);
   const atUs = FIELDS.common.atUs.format.read(at);
   if (atUs === undefined) throw new Error(`“at” must be a time such as 600ms, not “${at}”.`);
-  const viewModel = await momentOf(text, { atUs });
-  const stage = articleWith(inAllShapes(ARTICLE_SHAPES), {
-    viewModel,
-    state: INITIAL_STATE,
-    dispatch: () => {},
-  });
+  const fields = Object.entries(options).filter(([, value]) => value !== undefined && value !== false);
+  const { stated: given, damaged } = readScene(
+    new Map(fields.map(([name, value]) => [name, value === true ? '' : String(value)])),
+  );
+  if (damaged.length > 0) throw new Error(damaged.map(invalidField).join(' '));
+  const stated: StatedScene = { controls: 'play', ...given };
+  const asFigure = isFigure(withDefaults(stated));
+  const stage = asFigure
+    ? await prerenderedFigure(text, stated)
+    : articleWith(inAllShapes(ARTICLE_SHAPES), {
+        viewModel: await momentOf(text, { atUs }),
+        state: INITIAL_STATE,
+        dispatch: () => {},
+      });
   const style = stylesheet
     ? `<link rel="stylesheet" href="${escapeXml(stylesheet)}">`
-    : `<style>${styles}</style>`;
+    : `<style>${asFigure ? styles : stageStyles}</style>`;
   // In a shadow root, the styles of the picture and those of the page do not meet.
-  return markupOf(html`<span slot="first-picture" theme=${theme ?? nothing}><template shadowrootmode="open"><div class="filling">
+  return markupOf(html`<span slot="first-picture" theme=${theme ?? nothing} class=${asFigure ? 'as-figure' : nothing}><template shadowrootmode="open"><div class="filling">
     <div class="root" lang="en" dir="ltr">${stage}</div>
     <div class="about"><span>${caption}</span><a>Open in Raft Playground</a></div>
   </div></template></span>`).replace('<div', () => `${style}<div`);

@@ -1,19 +1,18 @@
 // Draws the first picture of a stage while a page is built, for readers whose browser has not loaded the element yet.
 
-/** What the element shows. Give `scenario`, `at`, `theme` and `caption` the values of its attributes. */
-export interface FirstPictureOptions {
+import type { RaftPlaygroundAttributes } from '../raft-playground.d.ts';
+
+/** What the element shows. Give each option the value of its attribute. */
+export interface FirstPictureOptions extends Omit<RaftPlaygroundAttributes, 'src' | 'link'> {
   /** The name of a built-in scenario, such as `leader-crash`. */
   scenario?: string;
   /** The text of your own scenario. */
   text?: string;
-  at?: string;
-  theme?: 'light' | 'dark';
-  caption?: string;
   /** The address of a file with {@link styles}. Without it, the HTML contains them. */
   stylesheet?: string;
 }
 
-/** Returns HTML for the inside of `<raft-playground view="stage">`. Rejects if the scenario or the time is wrong. */
+/** Returns HTML for the inside of `<raft-playground view="stage">`. Rejects if the scenario or a field is wrong. */
 export function firstPicture(options?: FirstPictureOptions): Promise<string>;
 
 /** The style sheet of all first pictures. */

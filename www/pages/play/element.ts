@@ -305,7 +305,8 @@ export class RaftPlayground extends HTMLElement {
 
   #announce(): void {
     const { mode, playing } = this.state.scene;
-    if (this.#viewModel && mode.type !== 'logs')
+    // A figure has its own live region.
+    if (this.#viewModel && mode.type !== 'logs' && !isFigure(this.state.scene))
       this.#announcer.tell(this.#viewModel, playing, performance.now());
   }
 

@@ -28,7 +28,7 @@ export function figureControls(props: PageProps, figure: FigureState): TemplateR
   const hasTime = hasPlayer && toUs !== null && scene.controls !== 'none';
   return html`<div class="figure-controls">
     ${hasPlayer ? playButton(props, figure) : nothing}
-    ${hasTime ? timeSlider({ fromUs, toUs, atUs: ui.atUs }, seek, labelOf(ui, 'Time')) : nothing}
+    ${hasTime ? timeSlider({ fromUs, toUs, atUs: ui.atUs, motion: ui.motion }, seek, labelOf(ui, 'Time')) : nothing}
     ${slider && settingSlider(props, slider)}
     ${hasReset ? resetButton(props, isChanged) : nothing}
     ${buttons.map((button, index) => authorButton(props, button, index))}

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { NO_FIGURE } from '../../scene/scene.ts';
+import layers from '../../style/cluster-layers.css?inline';
 import style from '../../style/figure.css?inline';
 import { figureSheet } from '../../style/sheets.ts';
 import type { PageProps } from '../card.ts';
@@ -10,7 +11,7 @@ import { drawChosen } from '../stage/chosen.ts';
 import { isWholePage } from '../stage/parts.ts';
 import { figureCard } from './figure.ts';
 
-figureSheet.replaceSync(style);
+figureSheet.replaceSync(layers + style);
 
 const SPACE_TIME_STYLES = styled(async () => true);
 /** In a wider element, the pictures are centred. */

@@ -7,7 +7,7 @@ import { isHidden } from '../../diagrams/appearance.ts';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import type { Box } from '../../diagrams/geometry.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
-import { DETAILS } from '../../diagrams/logs/details.ts';
+import { STORAGE } from '../../diagrams/logs/details.ts';
 import { type LogsLook, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Spotlight } from '../../diagrams/spotlight.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
@@ -123,7 +123,7 @@ function drawLogs(
     hasOnlyTerms: name === 'terms',
     hasIndexes: layers.includes('indexes'),
     hasValues: layers.includes('values'),
-    layers: layers.includes('disks') ? DETAILS : [],
+    layers: layers.includes('disks') ? [STORAGE] : [],
   };
   const zoom = width + 2 * PADDING >= NARROW ? LOGS_ZOOM : 1;
   const size = {

@@ -6,8 +6,8 @@ import { type Appearance, withNames } from '../../diagrams/appearance.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import type { Session } from '../../engine/engine.ts';
 import { hasCommand } from '../../engine/scenario.ts';
-import { duration } from '../../explain/format.ts';
-import type { Frame, Scenario } from '../../generated/engine.ts';
+import { duration, serverName } from '../../explain/format.ts';
+import { type Frame, ONE_BY_ONE, type Scenario } from '../../generated/engine.ts';
 import { layersAfter, type Picture } from '../../lessons/pictures.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import { isFigure, type Scene } from '../../scene/scene.ts';
@@ -86,7 +86,7 @@ export function planFigure(session: Session, scene: Scene, painters: Painters): 
     appearance,
     key: commands.find((command) => command.type === 'operation')?.operation.key ?? 'x',
     room: {
-      frame,
+      frame: withMostServers(frame, scene),
       partitions: commands.flatMap((one) =>
         one.type === 'partition' ? [one.groups.map((group) => [...group])] : [],
       ),
@@ -103,10 +103,11 @@ const usesClients = ({ buttons }: Scene, scenario: Scenario): boolean =>
   hasCommand(scenario, (command) => 'client' in command) ||
   (buttons ?? []).some(({ action }) => /\b(C\d|CLIENT)\b/.test(action));
 
-function appearanceFor(scene: Scene, _scenario: Scenario, hasClients: boolean): Appearance {
+function appearanceFor(scene: Scene, { regions }: Scenario, hasClients: boolean): Appearance {
   const hide = scene.hide ?? [];
   return appearanceOf({
     names: scene.names ?? {},
+    regions,
     lang: scene.lang ?? '',
     labels: scene.labels ?? {},
     hide: hasClients || !isFigure(scene) ? hide : [...hide, 'clients'],
@@ -114,11 +115,30 @@ function appearanceFor(scene: Scene, _scenario: Scenario, hasClients: boolean): 
   });
 }
 
-function unknownKeys({ labels }: Scene, _scenario: Scenario): FieldError[] {
+function unknownKeys({ labels, names }: Scene, { regions }: Scenario): FieldError[] {
   const errors: FieldError[] = [];
+  // A name for a server that does not exist is harmless, and a slider may add that server.
+  const isKnown = (key: string) => /^[SC]\d+$/.test(key) || regions.some(({ name }) => name === key);
+  const name = Object.keys(names ?? {}).find((key) => !isKnown(key));
+  if (name !== undefined)
+    errors.push(
+      new FieldError(
+        FIELDS.figure.names,
+        `“${name}” is not a server, a client or a region of this scenario.`,
+      ),
+    );
   const label = Object.keys(labels ?? {}).find((key) => !isLabel(key));
   if (label !== undefined) errors.push(new FieldError(FIELDS.figure.labels, `There is no label “${label}”.`));
   return errors;
+}
+
+/** The pictures need room for the largest cluster that a slider can choose. */
+function withMostServers(frame: Frame, { slider }: Scene): Frame {
+  const servers = [...frame.servers];
+  const [first] = servers;
+  const most = slider?.setting === 'servers' ? Math.min(Number(slider.to), ONE_BY_ONE) : 0;
+  while (first && servers.length < most) servers.push({ ...first, id: serverName(servers.length + 1) });
+  return { ...frame, servers };
 }
 
 function sentencesWithin({ script }: Scenario, fromUs: number, toUs: number): string[] {

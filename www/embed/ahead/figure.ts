@@ -1,0 +1,65 @@
+// Prerenders a figure, once for a wide column and once for a narrow one. A style sheet shows the one that fits.
+
+import { html, type TemplateResult } from 'lit-html';
+import { engine, isRefusal } from '../../engine/engine.ts';
+import { loadFigureParts } from '../../pages/play/figure/parts.ts';
+import { figureCard } from '../../panels/figure/figure.ts';
+import { type StatedScene, withDefaults } from '../../scene/scene.ts';
+import { USUAL_WIDTHS } from '../../state/figure/height.ts';
+import { NARROW } from '../../state/figure/outline.ts';
+import { withinClip } from '../../state/figure/plan.ts';
+import { momentOf } from '../../state/moment.ts';
+import { INITIAL_STATE } from '../../state/state.ts';
+import chart from '../../style/chart.css?inline';
+import layers from '../../style/cluster-layers.css?inline';
+import compare from '../../style/compare.css?inline';
+import figure from '../../style/figure.css?inline';
+import sequence from '../../style/sequence.css?inline';
+import spaceTime from '../../style/space-time.css?inline';
+import timeSlider from '../../style/time-slider.css?inline';
+
+/** Without a script, only `color-scheme` can tell the colours of the page. */
+const PLACE = `:host(.as-figure){contain:none}:host(.as-figure:not([theme=light],[theme=dark])){color-scheme:inherit}
+:host(.as-figure) .filling{position:static;height:100%}:host(.as-figure) .root{flex:1 1 auto}:host(.as-figure) .about a{font-size:var(--size-small)}
+@container (width<${NARROW}px){.figure:first-child{display:none}}@container (width>=${NARROW}px){.figure+.figure{display:none}}`;
+
+export const figureStyles = [layers, sequence, compare, chart, spaceTime, timeSlider, figure, PLACE]
+  .join('')
+  .replaceAll('\n', '');
+
+/** Throws an error for the author if the scenario or a field is invalid. */
+export async function prerenderedFigure(text: string, stated: StatedScene): Promise<TemplateResult> {
+  const session = await openRun(text);
+  try {
+    const scene = withDefaults(stated);
+    session.seek(scene.atUs);
+    const { plan, buttons, slider, error } = (await loadFigureParts(scene))(session);
+    if (error !== '') throw new Error(error);
+    const atUs = withinClip(plan, stated.atUs ?? plan.atUs);
+    session.seek(atUs);
+    const moment = await momentOf(text, { ...stated, atUs, playing: false });
+    const props = {
+      viewModel: { ...moment, ui: { ...moment.ui, appearance: plan.appearance } },
+      state: { ...INITIAL_STATE, scene },
+      dispatch: () => {},
+    };
+    const shown = {
+      plan,
+      buttons: buttons?.offered(session) ?? [],
+      slider: slider?.shown(session, null) ?? null,
+      isChanged: false,
+      hasPlayed: false,
+    };
+    return html`${figureCard(props, shown, USUAL_WIDTHS.wide)}${figureCard(props, shown, USUAL_WIDTHS.narrow)}`;
+  } finally {
+    session.free();
+  }
+}
+
+async function openRun(text: string) {
+  try {
+    return (await engine()).open(text);
+  } catch (thrown) {
+    throw isRefusal(thrown) ? new Error(`This scenario cannot be prerendered. ${thrown.message}`) : thrown;
+  }
+}
