@@ -73,7 +73,7 @@ async function visit(network) {
   });
   await page.goto(address, { waitUntil: 'commit' });
   const drawn = await page.evaluate(() => window.seen('[aria-label^="S1, "]'));
-  const menu = page.evaluate(async () => (await window.seen('.stage-menu')) - (await window.tapped));
+  const menu = page.evaluate(async () => (await window.seen('.inspect-card')) - (await window.tapped));
   await page.locator('[aria-label^="S1, "]').tap({ force: true });
   const answered = await menu;
   // The page has no content before its first picture.

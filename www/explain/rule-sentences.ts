@@ -21,8 +21,11 @@ const SENTENCES = new Map<string, readonly [section: string, sentence: string]>(
   RULES.map(([name, section, , sentence]) => [name, [section, sentence]]),
 );
 
+export const ruleText = (rule: RuleName): readonly [section: string, sentence: string] =>
+  SENTENCES.get(rule) ?? ['', ''];
+
 /** Says that a rule is off, and what it demands. */
 export function offText(rule: RuleName): string {
-  const [section, sentence] = SENTENCES.get(rule) ?? ['', ''];
+  const [section, sentence] = ruleText(rule);
   return `This rule is off: ${sentence.charAt(0).toLowerCase()}${sentence.slice(1, -1)} (${section}).`;
 }

@@ -14,7 +14,7 @@ import type { Tab, View } from '../scene/scene.ts';
 import type { Dispatch } from '../state/actions.ts';
 import { VIEW_NAMES } from '../state/layout.ts';
 import { readsFitBelowLogs } from '../state/pane-sizes.ts';
-import { isInspecting, type State } from '../state/state.ts';
+import { hasCard, isInspecting, type State } from '../state/state.ts';
 import { showWholeRunAction } from '../state/time-window.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { askButton } from './ask-buttons.ts';
@@ -72,7 +72,9 @@ function wideLayout(parts: PageProps): TemplateResult {
     dispatch,
     editing
       ? scenarioCard(parts)
-      : html`<section class="card controls" aria-label="Controls">${viewContent('controls', viewModel, state, dispatch)}</section>`,
+      : isLowerCardTall(state)
+        ? html``
+        : html`<section class="card controls" aria-label="Controls">${viewContent('controls', viewModel, state, dispatch)}</section>`,
     lowerCard(parts),
   );
   return splitPane(
@@ -130,14 +132,21 @@ function logsAndReads({ viewModel, state, dispatch }: PageProps): TemplateResult
 const scenarioCard = ({ viewModel, state, dispatch }: PageProps): TemplateResult =>
   html`<section class="card scenario" aria-label="Scenario">${scenarioText(viewModel, state, dispatch)}</section>`;
 
+/** The card of a selection needs the height of the controls too, which then become a tab. */
+function isLowerCardTall(state: State): boolean {
+  const { editing, tab } = state.scene;
+  return hasCard(state) && !editing && (tab === 'inspector' || tab === 'controls');
+}
+
 /** The card below the controls, with the events and the inspector. If the text replaces the controls, they are a tab here. */
 function lowerCard({ viewModel, state, dispatch }: PageProps): TemplateResult {
   const items: { id: Tab; label: string }[] = [{ id: 'events', label: 'Events' }];
   if (isInspecting(state)) items.push({ id: 'inspector', label: 'Inspector' });
-  if (state.scene.editing) items.push({ id: 'controls', label: 'Controls' });
+  const isTall = isLowerCardTall(state);
+  if (state.scene.editing || isTall) items.push({ id: 'controls', label: 'Controls' });
   const chosen = items.find(({ id }) => id === state.scene.tab)?.id ?? 'events';
   const choose = (tab: Tab) => dispatch({ type: 'tabChosen', tab });
-  return html`<section class="card lower" aria-label=${items.map(({ label }) => label).join(', ')}>
+  return html`<section class="card lower ${isTall ? 'tall' : ''}" aria-label=${items.map(({ label }) => label).join(', ')}>
     <div class="card-head">
       ${items.length > 1 ? tabs('Details', items, chosen, 'lower', choose) : html`<h2>Events</h2>`}
       ${chosen === 'events' ? levels(state, dispatch) : nothing}
@@ -159,12 +168,15 @@ function mediumLayout(parts: PageProps): TemplateResult {
         clusterView,
         detailsCard(parts),
       );
+  const spaceTime = diagramCard('space-time', viewContent('space-time', viewModel, state, dispatch));
+  // The card of a message or entry takes the tab of the logs, but points at entries in them.
+  const movesLogs = !editing && state.scene.tab === 'inspector' && viewModel.ui.spotlight?.entries;
   const left = splitPane(
     { name: 'space-time', direction: 'rows', label: 'Height of the space-time diagram' },
     state,
     dispatch,
     upper,
-    diagramCard('space-time', viewContent('space-time', viewModel, state, dispatch)),
+    html`<div class="side-by-side">${spaceTime}${movesLogs ? diagramCard('logs', viewContent('logs', viewModel, state, dispatch, true)) : nothing}</div>`,
   );
   if (!editing) return left;
   const right = isInspecting(state)

@@ -30,6 +30,8 @@ export const SHORTCUTS: readonly (readonly [label: string, effect: string, ...ke
   ['D', 'Set the distance from the selected server to the others', 'd'],
   ['A', 'Write with a client', 'a'],
   ['R', 'Read with a client. At a selected server, the value may be stale', 'r'],
+  ['O', 'Open the card of the next message', 'o'],
+  ['Shift O', 'Open the card of the previous message', 'O'],
   ['S', 'Share the scenario', 's'],
   ['Z', 'Undo the last command or change', 'z'],
   ['E', 'Open or close the scenario’s text. Esc leaves the editor', 'e'],

@@ -2,8 +2,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { Lazy } from '../engine/lazy.ts';
-import { hasDialog } from '../state/state.ts';
-import { SEQUENCES } from '../state/view-model.ts';
+import { hasCard, hasDialog } from '../state/state.ts';
+import { INSPECTOR, SEQUENCES } from '../state/view-model.ts';
 import type { PageProps } from './card.ts';
 
 /** A part that needs the styles of the workbench. */
@@ -29,7 +29,9 @@ export const PARTS = {
   timeouts: styled(() => import('./stage/timeouts.ts')),
   /** The menu of a group of servers. */
   site: styled(() => import('./stage/site.ts')),
-  /** The menu of what the reader has selected on the stage. */
+  /** The cards of servers, messages and entries. */
+  cards: styled(async () => (await Promise.all([import('./cards/cards.ts'), INSPECTOR.load()]))[0]),
+  /** The menu of a client or link on the stage. */
   menu: new Lazy(() => import('./stage/menu.ts')),
 };
 
@@ -47,6 +49,15 @@ export function placeholder(part: Lazy<unknown>): TemplateResult {
       ? html`<button type="button" class="link" @click=${() => part.load().catch(() => {})}>Try again</button>`
       : html`<button type="button" class="link" @click=${() => location.reload()}>Reload the page</button>`;
   return html`<p class="soft pad" role="alert">This part of the page could not be loaded. Are you offline? ${retry}</p>`;
+}
+
+export const openCard = (props: PageProps): TemplateResult | typeof nothing =>
+  hasCard(props.state) ? withPart(PARTS.cards, ({ selectionCard }) => selectionCard(props)) : nothing;
+
+/** What follows without a rule. That holds only until the run is changed again. */
+export function openWhatIf(props: PageProps): TemplateResult | undefined {
+  const { whatIf } = props.state;
+  return whatIf?.text === props.viewModel.text ? PARTS.cards.value?.whatIfNote(whatIf, props) : undefined;
 }
 
 /** The open dialog. */

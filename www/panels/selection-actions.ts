@@ -1,7 +1,7 @@
 // What the reader can do with the cluster, a server, a client, a link or a message: the label, key, condition and effect of each action. The
 // footer and the menus of the stage, the inspector, the controls for faults, the keys and the help read this file.
 
-import { html, nothing, type TemplateResult } from 'lit-html';
+import { html, type TemplateResult } from 'lit-html';
 import { isPartitioned, sideOf } from '../diagrams/cluster/partition-sides.ts';
 import { siteWith } from '../diagrams/cluster/sites.ts';
 import { namesOrCount } from '../diagrams/large-clusters.ts';
@@ -24,7 +24,7 @@ export interface Item {
   /** The label in two parts, if a small page shows only the first. */
   readonly parts?: readonly [verb: string, detail: string];
   readonly key?: string;
-  readonly kind?: 'danger' | 'cut' | 'question' | 'primary';
+  readonly kind?: 'danger' | 'cut' | 'primary';
   /** Whether it has an effect now. If this is missing, it has. */
   readonly can?: boolean;
   /** Commands, or another action of the page. */
@@ -41,7 +41,7 @@ export const itemButtons = (items: readonly Item[], dispatch: Dispatch): readonl
   items.map(
     (
       item,
-    ) => html`<button type="button" class="button ${item.kind ?? ''}" title=${'type' in item.does ? nothing : linesOf(item.does)}
+    ) => html`<button type="button" class="button ${item.kind ?? ''}" title="${'type' in item.does ? item.label : linesOf(item.does)}${item.key ? ` (${item.key})` : ''}"
       ?disabled=${!isPossible(item)} @click=${() => dispatch(actionOf(item))}>${item.label}</button>`,
   );
 
@@ -121,7 +121,6 @@ export function serverActions(server: ServerFrame, frame: Frame) {
     askWhy: {
       label: `Why is ${entry?.text} not known to be committed?`,
       key: 'W',
-      kind: 'question',
       can: up && entry !== undefined && frame.protocol === 'raft',
       does: { type: 'entrySelected', server: id, index: entry?.index ?? 0 },
     },
@@ -176,13 +175,19 @@ export function operationItems(frame: Frame, server?: Name, client?: Name): read
 export const clientItems = (id: Name, frame: Frame): readonly Item[] =>
   [...operationItems(frame, undefined, id), splitOff(id, frame), ...moveItems(id, frame)].filter(isPossible);
 
-/** Cuts each direction of a link, or mends it. */
-export const linkItems = (a: Name, b: Name, { cuts }: Frame): readonly Item[] =>
-  [[a, b] as const, [b, a] as const].map(([from, to]) =>
-    cuts.some((cut) => cut.from === from && cut.to === to)
-      ? { label: `Mend ${from} → ${to}`, does: [{ type: 'mend', from, to }] }
-      : { label: `Cut ${from} → ${to}`, does: [{ type: 'cut', from, to }], kind: 'cut' },
-  );
+/** Cuts a link or mends it: both ways at once, and each direction alone. */
+export function linkItems(a: Name, b: Name, { cuts }: Frame): readonly Item[] {
+  const toggle = (from: Name, to: Name) =>
+    ({ type: cuts.some((cut) => cut.from === from && cut.to === to) ? 'mend' : 'cut', from, to }) as const;
+  const item = (what: string, ...does: Command[]): Item =>
+    does[0]?.type === 'cut' ? { label: `Cut ${what}`, does, kind: 'cut' } : { label: `Mend ${what}`, does };
+  const [there, back] = [toggle(a, b), toggle(b, a)];
+  return [
+    ...(there.type === back.type ? [item('both ways', there, back)] : []),
+    item(`${a} → ${b}`, there),
+    item(`${b} → ${a}`, back),
+  ];
+}
 
 /** Changes the fate of a message in flight. */
 export function messageItems({ id, heldUs }: MessageFrame): readonly Item[] {

@@ -18,7 +18,7 @@ import { branchButton, checkResults, editButton, helpButton, viewList } from './
 import { helpLink } from './help-link.ts';
 import { hint } from './hints.ts';
 import { problemButtons, replayButton } from './notice.ts';
-import { openDialog } from './on-demand.ts';
+import { openDialog, openWhatIf } from './on-demand.ts';
 import { undoButton } from './shared-tools.ts';
 import { tabs } from './tabs.ts';
 import { scenarioTitle, titleRow } from './title-row.ts';
@@ -36,15 +36,22 @@ export function workbench(
 ): TemplateResult {
   const { layout } = state;
   const { view, controls } = state.scene;
-  const parts = { viewModel, state, dispatch };
+  const parts = { viewModel: withCardInSpotlight(viewModel), state, dispatch };
   const isNarrow = layout === 'narrow';
   const hasToolbar = controls === 'all';
   const showsAllViews = view === 'workbench' && !isNarrow;
   return html`<div class="page ${layout} ${view === 'workbench' ? '' : 'alone'}">
-    ${hasToolbar ? header(parts) : nothing}${isNarrow || !hasToolbar ? nothing : layout === 'wide' ? timelineStrip(viewModel, dispatch) : timelineAndClock(viewModel, dispatch)}${lessonLine}${notes(viewModel, state, dispatch)}
+    ${hasToolbar ? header(parts) : nothing}${isNarrow || !hasToolbar ? nothing : layout === 'wide' ? timelineStrip(viewModel, dispatch) : timelineAndClock(viewModel, dispatch)}${lessonLine}${openWhatIf(parts)}${notes(viewModel, state, dispatch)}
     <div class="main" role=${state.isEmbedded ? nothing : 'main'}>${showsAllViews ? allViews(parts) : singleView(parts)}</div>
     ${controls === 'time' || (isNarrow && hasToolbar) ? footer(parts) : nothing}${openDialog(parts)}
   </div>`;
+}
+
+/** A server often stays selected while the cluster runs, so the others do not fade for it. */
+function withCardInSpotlight(viewModel: ViewModel): ViewModel {
+  const { inspection, ui } = viewModel;
+  if (!inspection || inspection.type === 'server') return viewModel;
+  return { ...viewModel, ui: { ...ui, spotlight: inspection.spotlight } };
 }
 
 function header(props: PageProps): TemplateResult {

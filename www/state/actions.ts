@@ -3,6 +3,7 @@
 import type { DiagramAction, Name, Size, Ui } from '../diagrams/types.ts';
 import type { ScenarioChanges } from '../engine/engine.ts';
 import type { EventLevel } from '../engine/trace-reader.ts';
+import type { RuleName } from '../explain/rules-off.ts';
 import type { ViolatingEvent } from '../explain/violations.ts';
 import type { Way } from '../explain/ways-to-read.ts';
 import type { Command, DiagnosisFrame, ParseErrorFrame, ReadTable, StaleRead } from '../generated/engine.ts';
@@ -48,6 +49,10 @@ export type Action =
   | { readonly type: 'commandsWritten'; readonly lines: string }
   /** Starts a fresh cluster of this size. */
   | { readonly type: 'clusterStarted'; readonly servers: number }
+  /** Replays the run from `fromUs` without a rule. For the selected entry, the engine finds that time. */
+  | { readonly type: 'ruleSkipped'; readonly rule: RuleName; readonly fromUs: number | null }
+  /** Selects the next or previous message. */
+  | { readonly type: 'messageStepped'; readonly by: 1 | -1 }
   | { readonly type: 'undoRequested' }
   | { readonly type: 'problemDismissed' }
   | { readonly type: 'pauseAtViolationToggled' }
@@ -180,6 +185,7 @@ export type Report =
   | { readonly type: 'sceneEntered'; readonly scene: Scene }
   | { readonly type: 'linkOpened' }
   | { readonly type: 'figureChanged'; readonly figure: State['figure'] }
+  | { readonly type: 'whatIfAnswered'; readonly whatIf: State['whatIf'] }
   | { readonly type: 'replayStarted'; readonly until: State['replay'] }
   | { readonly type: 'shareOpened'; readonly link: SceneLink }
   | { readonly type: 'exportProgressed'; readonly status: string };

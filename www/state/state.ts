@@ -2,8 +2,15 @@
 
 import type { Gesture, Name, Size, Ui } from '../diagrams/types.ts';
 import { NO_SCENARIO } from '../engine/scenario.ts';
+import type { RuleName } from '../explain/rules-off.ts';
 import type { ViolatingEvent } from '../explain/violations.ts';
-import type { DiagnosisFrame, ParseErrorFrame, ReadTable, Scenario } from '../generated/engine.ts';
+import type {
+  DiagnosisFrame,
+  ParseErrorFrame,
+  ReadTable,
+  Scenario,
+  ViolationFrame,
+} from '../generated/engine.ts';
 import type { LessonProgress } from '../lessons/progress.ts';
 import type { Mode, Scene, StagePanel, StatedScene } from '../scene/scene.ts';
 import { INITIAL_SCENE, isFigure } from '../scene/scene.ts';
@@ -52,6 +59,15 @@ export interface BranchesState {
   readonly comparedWith: number | null;
 }
 
+/** The answer to "What if nobody checked this?". */
+export interface WhatIf {
+  readonly rule: RuleName;
+  /** The first violation that the run with the rule does not have. */
+  readonly violation: ViolationFrame | null;
+  /** The scenario without the rule. */
+  readonly text: string;
+}
+
 /** Where the playground is. */
 export interface Host {
   /** Whether it is embedded in another page, which has its own title and landmarks. */
@@ -79,6 +95,7 @@ export interface State extends Host {
   readonly figure: FigureState | null;
   /** Where *Play again* begins: the `at` of an embed. */
   readonly startUs: number;
+  readonly whatIf: WhatIf | null;
 
   readonly phase: 'loading' | 'ready' | 'broken';
   /** The error message, if the engine failed or did not load. */
@@ -166,6 +183,7 @@ export const INITIAL_STATE: State = {
   problem: null,
   figure: null,
   startUs: 0,
+  whatIf: null,
   phase: 'loading',
   failure: null,
   preset: null,
@@ -222,6 +240,9 @@ export const hasDialog = ({ scene, sharing }: State): boolean => scene.overlay !
 /** Whether the inspector has something to show. Events are explained in the event list instead. */
 export const isInspecting = ({ scene: { selection } }: State): boolean =>
   selection !== null && selection.type !== 'event';
+
+export const hasCard = ({ scene: { selection } }: State): boolean =>
+  selection?.type === 'server' || selection?.type === 'message' || selection?.type === 'entry';
 
 /** The part of the state that diagrams use. */
 export function uiOf(

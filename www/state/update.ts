@@ -116,7 +116,9 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { problem: action.problem, fields: withoutUnsentSettings(fields) };
     case 'problemDismissed':
     case 'askCommanded':
-      return { problem: null };
+      return { problem: null, whatIf: null };
+    case 'whatIfAnswered':
+      return { whatIf: action.whatIf };
 
     case 'engineLoaded':
     case 'restartRequested':

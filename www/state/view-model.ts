@@ -11,7 +11,7 @@ import type { SpaceTimeData, Ui } from '../diagrams/types.ts';
 import type { Session } from '../engine/engine.ts';
 import { Lazy } from '../engine/lazy.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
-import { indexesOf } from '../explain/claims.ts';
+import { indexesOf, type Statement } from '../explain/claims.ts';
 import { type StaleAnswer, staleAnswerIn } from '../explain/stale-answer.ts';
 import { highlightOf } from '../explain/violation-highlight.ts';
 import { type Highlight, NO_HIGHLIGHT, type ShownViolation, violationAt } from '../explain/violations.ts';
@@ -23,11 +23,10 @@ import type {
   Frame,
   Lanes,
   Scenario,
-  Uncommitted,
 } from '../generated/engine.ts';
-import type { EntryFate } from '../generated/outlook.ts';
 import type { Scene } from '../scene/scene.ts';
 import { type EventList, EventListBuilder } from './event-list.ts';
+import type { Inspection, Inspector } from './inspection.ts';
 import { hasOwnStory, ownStory } from './own-story.ts';
 import { runsOn } from './running.ts';
 import { isOwnRun, type State, tellsStory, uiOf } from './state.ts';
@@ -43,13 +42,8 @@ export interface ViewModel extends EventList {
   readonly frame: Frame;
   readonly ui: Ui;
   readonly spaceTime: SpaceTimeData;
-  /** For the selected log entry: the logs around its index, for each server the event by which it learned that the entry is committed, and its fate. */
-  readonly entry: {
-    readonly frame: Frame;
-    readonly commits: ReadonlyMap<string, number>;
-    readonly fate: EntryFate | null;
-    readonly uncommitted: Uncommitted | null;
-  } | null;
+  /** What the card of the selection shows; `null` without one, and until the cards have loaded. */
+  readonly inspection: Inspection | null;
   /** The whole known run, for the timeline. */
   readonly outline: Lanes;
   readonly branches: readonly BranchFrame[];
@@ -77,6 +71,7 @@ export interface ViewModel extends EventList {
 }
 
 export const SEQUENCES = new Lazy(() => import('./sequences.ts'));
+export const INSPECTOR = new Lazy(() => import('./inspection.ts'));
 
 /** How many causes are followed back from the selected event. This covers some seconds of simulated time. */
 const LONGEST_CHAIN = 300;
@@ -130,9 +125,8 @@ export class ViewModelBuilder {
     stale: null,
   };
   #outline = { key: '', lanes: NO_LANES };
-  #entry: ViewModel['entry'] = null;
-  /** For the selected log entry: the event by which each server learned that it is committed. */
-  #commits = { index: 0, events: new Map<string, number>() };
+  #inspector: Inspector | undefined;
+  #inspection: Inspection | null = null;
   #comparison: { key: string; branch: BranchComparison | null } = { key: '', branch: null };
   #scenario: { moves: number; parts: ScenarioParts } | null = null;
 
@@ -182,8 +176,12 @@ export class ViewModelBuilder {
     this.#still = playsOnStage
       ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, story) }
       : null;
+    const inspection = this.#inspect(state, frame, parts.text);
     return {
-      frame: this.#withClaimedEntries(frame, story),
+      frame: this.#withClaimedEntries(
+        frame,
+        isOnStage && inspection ? inspection.conclusion : story?.steps[story.at],
+      ),
       violation,
       story,
       fingerprint: state.scene.overlay === 'verdict' ? this.session.fingerprint() : null,
@@ -202,8 +200,8 @@ export class ViewModelBuilder {
         highlight: violation === null ? NO_HIGHLIGHT : this.#violation.highlight,
       },
       spaceTime: { ...spaceTime, chain: this.#causingMessages(state) },
-      entry: this.#selectedEntry(state, frame, logCount),
       outline: playsOnStage ? NO_LANES : this.#runOutline(frame),
+      inspection,
       branchComparison,
       ...parts,
       trace: this.#trace,
@@ -220,7 +218,6 @@ export class ViewModelBuilder {
     this.#causes = { selection: null, messages: NO_MESSAGES };
     this.#eventList.reset();
     this.#scenario = null;
-    this.#commits = { index: 0, events: new Map() };
   }
 
   #fetchFrame({ view, logFrom, playing, selection }: Scene, logCount: number): Frame {
@@ -235,13 +232,10 @@ export class ViewModelBuilder {
     return logFrom !== null && logFrom > end ? this.session.frame(0, logCount + 1, withoutMessages) : frame;
   }
 
-  /** A frame has only the end of long logs. If the step of the story is about earlier entries, this one begins with them. */
-  #withClaimedEntries(frame: Frame, story: StoryView | null): Frame {
-    const named = story ? (frame.saidAbout?.entries ?? []) : [];
-    const first = Math.min(
-      ...indexesOf(story?.steps[story.at]?.claims ?? []),
-      ...named.map(({ index }) => index),
-    );
+  /** A frame has only the end of long logs. If the sentence is about earlier entries, this one begins with them. */
+  #withClaimedEntries(frame: Frame, said: Statement | undefined): Frame {
+    const named = said ? (frame.saidAbout?.entries ?? []) : [];
+    const first = Math.min(...indexesOf(said?.claims ?? []), ...named.map(({ index }) => index));
     if (first >= this.#logFrom) return frame;
     return this.session.frame(first, Math.min(lastIndexOf(frame) + 1 - first, MOST_ENTRIES));
   }
@@ -280,29 +274,12 @@ export class ViewModelBuilder {
     return this.#windowData;
   }
 
-  #selectedEntry({ scene: { selection } }: State, frame: Frame, logCount: number): ViewModel['entry'] {
-    if (selection?.type !== 'entry') return null;
-    if (!this.#schedule.isDue('inspector')) return this.#entry;
-    const { index } = selection;
-    const events = this.#commits.index === index ? this.#commits.events : new Map<string, number>();
-    frame.servers.forEach(({ id, commitIndex }, i) => {
-      if (commitIndex < index || events.has(id)) return;
-      const seq = this.session.committed(i + 1, index);
-      if (seq !== undefined) events.set(id, seq);
-    });
-    this.#commits = { index, events };
-    const from = Math.floor(this.#logFrom);
-    const isInFrame = index >= from && index <= from + logCount;
-    const server = frame.servers.findIndex(({ id }) => id === selection.server) + 1;
-    const fate = this.session.entryFate(server, index);
-    const uncommitted = this.session.whyUncommitted(server, index);
-    this.#entry = {
-      frame: isInFrame ? frame : this.session.frame(index, 1),
-      commits: events,
-      fate,
-      uncommitted,
-    };
-    return this.#entry;
+  #inspect({ scene: { selection } }: State, frame: Frame, text: string): Inspection | null {
+    if (selection === null || INSPECTOR.value === null) return null;
+    this.#inspector ??= new INSPECTOR.value.Inspector(this.session);
+    if (this.#schedule.isDue('inspector'))
+      this.#inspection = this.#inspector.inspect(selection, frame, text, this.#trace);
+    return this.#inspection;
   }
 
   /** The numbers of the events that sent the messages which led to the selected message or event. */

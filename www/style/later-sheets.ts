@@ -1,6 +1,7 @@
 // The styles of the workbench, of its panels and of the dialogs. Importing this file fills their sheets.
 
 import branches from './branches.css?inline';
+import cards from './cards.css?inline';
 import compare from './compare.css?inline';
 import events from './events.css?inline';
 import exporting from './export.css?inline';
@@ -26,6 +27,7 @@ import workbench from './workbench.css?inline';
 
 const texts: Record<keyof typeof laterSheets, string> = {
   branches,
+  cards,
   events,
   exporting,
   gallery,

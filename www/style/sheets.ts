@@ -18,6 +18,7 @@ import tokens from './tokens.css?inline';
 /** The style sheets of parts that the page loads on demand. Until then they are empty and hold their places. `later-sheets.ts` fills them. */
 export const laterSheets = {
   branches: new CSSStyleSheet(),
+  cards: new CSSStyleSheet(),
   events: new CSSStyleSheet(),
   exporting: new CSSStyleSheet(),
   gallery: new CSSStyleSheet(),
@@ -79,6 +80,7 @@ export const sheets: CSSStyleSheet[] = [
   sheetOf(titleRow),
   sheetOf(stagePicture),
   laterSheets.stagePanels,
+  laterSheets.cards,
   askSheet,
   figureSheet,
   sheetOf(article),

@@ -52,6 +52,7 @@ const COMMANDS: ReadonlySet<Action['type']> = new Set([
   'commandGiven',
   'commandsWritten',
   'gestureDone',
+  'ruleSkipped',
   'partitionConfirmed',
 ]);
 const NOT_FETCHED = 'This lesson could not be loaded. Are you offline?';

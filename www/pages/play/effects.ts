@@ -20,6 +20,7 @@ import { HINT_COUNT } from '../../state/state.ts';
 import { helpers } from '../run/helpers.ts';
 import { type OpenOptions, Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
+import { nextMessage, skipRule } from './card-actions.ts';
 import { currentLink } from './current-link.ts';
 import { exportRun } from './files.ts';
 import { LinkOpener } from './link-opener.ts';
@@ -146,6 +147,15 @@ export class Effects {
       case 'undoRequested':
         run.undo();
         break;
+      case 'ruleSkipped':
+        if (run.session) skipRule(run.session, action, this.#store);
+        run.moved();
+        break;
+      case 'messageStepped': {
+        const next = run.session && nextMessage(run.session, state.scene.selection, action.by);
+        if (next) this.#store.dispatch(next);
+        break;
+      }
       case 'readModeChosen':
         this.#openReadMode(action);
         break;

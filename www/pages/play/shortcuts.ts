@@ -79,6 +79,8 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
     act(operationItems(frame, state.scene.view === 'stage' ? selectedServer(state) : undefined)[0]),
   r: (state, frame) => act(operationItems(frame, selectedServer(state))[1]),
   h: () => ({ type: 'commandGiven', commands: [HEAL] }),
+  o: () => ({ type: 'messageStepped', by: 1 }),
+  O: () => ({ type: 'messageStepped', by: -1 }),
   z: 'undoRequested',
   e: 'editorToggled',
   l: () => SHOW_LESSONS,

@@ -4,15 +4,13 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { clamp } from '../../diagrams/geometry.ts';
 import { DETAILS } from '../../diagrams/logs/details.ts';
 import { stageLogs } from '../../diagrams/logs/stage-logs.ts';
-import { isSelected } from '../../diagrams/selectable.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import type { Spotlight } from '../../diagrams/spotlight.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import type { Picture } from '../../lessons/pictures.ts';
 import type { PageProps } from '../card.ts';
 import { diagramArea } from '../card.ts';
-import { PARTS, withPart } from '../on-demand.ts';
-import { actionOf, serverActions } from '../selection-actions.ts';
+import { openCard, PARTS, withPart } from '../on-demand.ts';
 import { stagePicture } from '../stage/picture.ts';
 import { costs } from './costs.ts';
 import { choosingInPicture, chosenInPicture, hasOptions } from './options.ts';
@@ -31,7 +29,10 @@ export function lessonPictures(lesson: LessonView): TemplateResult {
   const view = {
     ...lesson,
     dispatch: choosingInPicture(lesson),
-    viewModel: { ...viewModel, ui: { ...viewModel.ui, spotlight: spotlightOf(lesson) } },
+    viewModel: {
+      ...viewModel,
+      ui: { ...viewModel.ui, spotlight: viewModel.inspection?.spotlight ?? spotlightOf(lesson) },
+    },
   };
   const { width, height } = state.page;
   let pictures = state.scene.pictures ?? screen.pictures;
@@ -40,7 +41,7 @@ export function lessonPictures(lesson: LessonView): TemplateResult {
     pictures = pictures.filter((one) => one !== 'cluster');
   const hasSpareRoom = height > width && height >= TALL && pictures.includes('space-time');
   // The reader's commands take effect in the cluster.
-  return chosenPictures(view, pictures, hasSpareRoom || phase === 'own', handOver(view));
+  return chosenPictures(view, pictures, hasSpareRoom || phase === 'own');
 }
 
 /** Draws the pictures that a `show` names. */
@@ -48,7 +49,6 @@ export function chosenPictures(
   { viewModel, state, dispatch }: PageProps,
   pictures: readonly Picture[],
   needsCluster = false,
-  forServers: TemplateResult | typeof nothing = nothing,
 ): TemplateResult {
   const key = viewModel.frame.servers.flatMap((server) => server.state)[0]?.key;
   const hasValues = pictures.includes('values') && !pictures.includes('logs');
@@ -62,7 +62,8 @@ export function chosenPictures(
   const hasMenu = state.scene.selection !== null || state.site !== null; // menus open in the cluster
   const hasCluster = pictures.includes('cluster') || needsCluster || hasMenu || other === null;
   return html`<div class="lesson-scene ${state.page.height > state.page.width ? 'upright' : ''}">
-    ${hasCluster ? html`<div class="lesson-cluster">${stagePicture(props, { hasLogs: false, forServers })}</div>` : nothing}
+    ${hasCluster ? html`<div class="lesson-cluster">${stagePicture(props, { hasLogs: false, card: nothing })}</div>` : nothing}
+    ${openCard(props)}
     ${other === null ? nothing : html`<div class="lesson-picture">${other}</div>`}
   </div>`;
 }
@@ -78,20 +79,6 @@ function spotlightOf(view: LessonView): Spotlight {
     ...((isRead || phase === 'done') && { removed: progress.removed }),
     ...chosenInPicture(view),
   };
-}
-
-/** In a task about leadership transfer, the menu of a server offers it. */
-function handOver({
-  step,
-  viewModel: { frame },
-  state,
-  dispatch,
-}: LessonView): TemplateResult | typeof nothing {
-  const server = frame.servers.find(({ id }) => isSelected(state.scene.selection, id));
-  if (!server || !step.goal?.buttons.some(({ command }) => command.startsWith('transfer '))) return nothing;
-  const { transfer } = serverActions(server, frame);
-  if (!transfer.can) return nothing;
-  return html`<button type="button" class="menu-item" @click=${() => dispatch(actionOf(transfer))}>${transfer.label}</button>`;
 }
 
 function otherPicture(

@@ -8,7 +8,7 @@ import type { State } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 import { problemButtons } from '../notice.ts';
-import { openDialog } from '../on-demand.ts';
+import { openDialog, openWhatIf } from '../on-demand.ts';
 import { isLow } from './shapes.ts';
 
 /** A page of less than this width has no room for the list of systems in its toolbar, nor for a menu in a corner of the cluster. */
@@ -29,7 +29,7 @@ export function stagePage(
   { bar, main, look = '' }: { bar: Content; main: Content; look?: string },
 ): TemplateResult {
   return html`<div class="page stage ${state.layout} ${isLow(state.page) ? 'low' : ''} ${isWholePage(state) ? 'whole' : ''} ${look}">
-    ${bar}
+    ${bar}${openWhatIf({ viewModel, state, dispatch })}
     <div class="stage-main" role=${state.isEmbedded ? nothing : 'main'}>${main}</div>
     ${openDialog({ viewModel, state, dispatch })}
   </div>`;

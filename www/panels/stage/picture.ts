@@ -1,4 +1,4 @@
-// The picture of a stage: the cluster, its logs or a panel, and the menus of what the reader has selected.
+// The picture of a stage: the cluster, its logs or a panel, and the card or menu of what the reader has selected.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
@@ -10,7 +10,7 @@ import type { Size, Ui } from '../../diagrams/types.ts';
 import type { State } from '../../state/state.ts';
 import { diagramArea, type PageProps, renderIfChanged } from '../card.ts';
 import { openSite } from '../cluster-card.ts';
-import { PARTS, withPart } from '../on-demand.ts';
+import { openCard, PARTS, withPart } from '../on-demand.ts';
 import { isRoomy, isWholePage } from './parts.ts';
 import { isStacked, READABLE_ZOOM, type Shapes, sizeFor } from './shapes.ts';
 
@@ -25,8 +25,8 @@ interface Options {
   /** The shapes that the diagrams may have. Without them, each has the shape of its area. */
   readonly shapes?: Shapes;
   readonly hasLogs?: boolean;
-  /** What the menu of a server offers besides its actions. */
-  readonly forServers?: TemplateResult | typeof nothing;
+  /** What stands between the cluster and the logs. By default, that is the card of the selection. */
+  readonly card?: TemplateResult | typeof nothing;
   /** What stands beside the cluster instead of the logs. A wide panel gets more room than the cluster. */
   readonly panel?: { readonly content: TemplateResult; readonly isWide?: boolean } | null;
 }
@@ -34,16 +34,19 @@ interface Options {
 /** The cluster and its logs fill `.stage-picture`. On a page without room, the menu of a group of servers follows as a second element. */
 export function stagePicture(
   props: PageProps,
-  { shapes, hasLogs = true, forServers = nothing, panel = null }: Options = {},
+  { shapes, hasLogs = true, card = openCard(props), panel = null }: Options = {},
 ): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { frame } = viewModel;
   const { cluster: area, logs: logsArea } = viewModel.ui.size;
   const zoom = zoomOf(area, state);
+  const { selection } = state.scene;
+  const hasMenu = selection?.type === 'client' || selection?.type === 'link';
+  const hasShapes = shapes && card === nothing;
   const size = {
     ...viewModel.ui.size,
-    cluster: shapes && !panel ? sizeFor(shapes.cluster, area) : reduced(area, zoom),
-    logs: shapes ? sizeFor(shapes.logs, logsArea) : reduced(logsArea, zoom),
+    cluster: hasShapes && !panel ? sizeFor(shapes.cluster, area) : reduced(area, zoom),
+    logs: hasShapes ? sizeFor(shapes.logs, logsArea) : reduced(logsArea, zoom),
   };
   const ui: Ui = { ...viewModel.ui, size, isEnlarged: isWholePage(state) };
   const drawLogs = () =>
@@ -54,8 +57,9 @@ export function stagePicture(
   return html`<div class="stage-picture ${isStacked(state.page) ? 'stacked' : ''}">
       <div class="stage-cluster">
         ${diagramArea('cluster', ui, () => clusterDiagram(frame, ui, dispatch))}
-        ${area.width > 0 && state.scene.selection !== null ? withPart(PARTS.menu, ({ stageMenu }) => stageMenu(props, ui, forServers)) : nothing}
+        ${area.width > 0 && hasMenu ? withPart(PARTS.menu, ({ stageMenu }) => stageMenu(props, selection, ui)) : nothing}
       </div>
+      ${card}
       ${panel ? html`<div class="stage-aside ${panel.isWide ? 'broad' : ''}">${panel.content}</div>` : hasLogs ? logs() : nothing}
       ${hasRoom ? openSite(props, 'corner') : nothing}
     </div>

@@ -24,7 +24,7 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   const props = { viewModel, state, dispatch };
   const hasWayBack = playsAnswer(state);
   if (state.scene.controls === 'play' && !hasWayBack) return article(props);
-  const said = panelSentence(props) ?? sentenceOf(viewModel);
+  const said = viewModel.inspection?.conclusion ?? panelSentence(props) ?? sentenceOf(viewModel);
   return stagePage(props, {
     look: isWholePage(state) ? 'story' : '',
     bar: state.scene.controls === 'all' || hasWayBack ? bar(props) : nothing,
@@ -59,10 +59,10 @@ function serverCount({ viewModel, state, dispatch }: PageProps): TemplateResult 
 
 function picture(props: PageProps, said: Sentence): TemplateResult {
   const { viewModel, state } = props;
-  const panel = stagePanel(props);
+  const panel = viewModel.inspection ? null : stagePanel(props);
   // A reader who has selected something needs the whole picture. During a drag, nothing may move under the pointer.
   const isBusy = state.scene.selection !== null || state.site !== null;
-  const told: Sentence = isBusy ? { text: '' } : said;
+  const told: Sentence = isBusy && !viewModel.inspection ? { text: '' } : said;
   const claims = [...panelClaims(props), ...(told.claims ?? [])];
   const shown = showing(panel ? { ...told, claims, unnamed: [] } : told, viewModel);
   const { pictures } = state.scene;
@@ -76,6 +76,8 @@ function picture(props: PageProps, said: Sentence): TemplateResult {
 function sentence(props: PageProps, said: Sentence): TemplateResult {
   const { viewModel, state, dispatch } = props;
   if (state.problem !== null) return problemText(state.problem, dispatch);
+  if (viewModel.inspection)
+    return stageText(said, state.scene.sinceUs === null ? nothing : replayButton(dispatch));
   const invites = showsControls(state) && !state.hasSelected && stagePanelOf(state) === null && !said.isBad;
   const { story, frame } = viewModel;
   const isIdle = story !== null && isAtRest(story, frame);

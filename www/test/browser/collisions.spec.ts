@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { REFUSED_VOTE } from '../refused-vote.ts';
 import { collisions } from './collisions.ts';
 import { goThroughLesson, largeButton } from './lesson-moves.ts';
 import { expect, inTurn, rendered, sample, server, test } from './page.ts';
@@ -139,3 +140,56 @@ for (const [n, lesson] of sample(LESSONS, 7).entries())
       await expect(largeButton(page)).toBeFocused();
       await goThroughLesson(page, 'keyboard', () => expectClear(page));
     });
+
+/** The card is whole, and leaves each diagram room of its own. */
+async function expectCardClear(page: Page, title: RegExp): Promise<void> {
+  await expect(page.locator('.inspect-title')).toHaveText(title);
+  await expect(page.locator('.inspect-card')).toBeInViewport({ ratio: 0.99 });
+  await expectClear(page);
+  const covered = await page.locator('.inspect-card').evaluate((card) => {
+    const a = card.getBoundingClientRect();
+    return [...(card.getRootNode() as ShadowRoot).querySelectorAll('.drawing')].filter((area) => {
+      const b = area.getBoundingClientRect();
+      return b.height < 50 || (a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom);
+    }).length;
+  });
+  expect(covered).toBe(0);
+}
+
+const CARD_PAGES = [
+  ...[{ width: 1366, height: 768 }, ...WINDOWS.slice(0, 4)].map((size) => ({ size, query: '' })),
+  ...columns(520).map((size) => ({ size, query: '?embed&controls=explore' })),
+];
+
+for (const { size, query } of CARD_PAGES)
+  test(`the cards at ${sized(size)}${query && ' in an embed'}`, async ({ page }) => {
+    await page.setViewportSize(size);
+    await visit(page, `./${query}${REFUSED_VOTE}/view=stage/at=18ms`);
+    await server(page, /^S2 to S1/).click();
+    await expectCardClear(page, /^Why S2 refused/);
+    await expect(page.locator('.stops').first()).toBeInViewport({ ratio: 0.95 });
+    await expect(page.locator('.entry.marked')).toHaveCount(2);
+    await page.getByRole('button', { name: /^S2 entry 3/ }).click();
+    await expectCardClear(page, /^Entry 3 of S2/);
+    await page.keyboard.press('1');
+    await expectCardClear(page, /^S1, candidate/);
+    await expect(page.locator('.inspect-actions button').last()).toBeInViewport();
+  });
+
+for (const size of WINDOWS.slice(0, 2))
+  test(`the cards in a lesson at ${sized(size)}`, async ({ page }) => {
+    await page.setViewportSize(size);
+    await page.goto('./?lesson=05-repair');
+    await expect(largeButton(page)).toBeFocused();
+    await page.keyboard.press('o');
+    await expectCardClear(page, /S\d/);
+  });
+
+test('the cards show all fields and checks in the workbench at 1366×768', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await visit(page, `./${REFUSED_VOTE}/200ms+C1+put+x=1+via+S1/view=workbench/at=215ms`);
+  await server(page, /^S1 to S2, sends entries/).press('Enter');
+  await expect(page.locator('.checks-made li')).toHaveCount(4);
+  for (const part of ['.tiles', '.checks-made', '.inspect-actions'])
+    await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+});

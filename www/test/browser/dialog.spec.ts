@@ -57,8 +57,7 @@ test('the focus returns through a dialog that replaced another, and through a me
 });
 
 test('a menu stays within the picture when its text grows', async ({ page }) => {
-  await page.goto('./');
-  await page.getByRole('button', { name: /^S3, / }).click();
+  await page.goto('./?scenario=first-value&view=stage&at=500ms&select=C1');
   const menu = page.locator('.stage-menu');
   await menu.evaluate((element) => element.style.setProperty('font-size', '28px'));
   const isInside = (element: Element) => {

@@ -125,6 +125,7 @@ test('the inspector explains why a vote was refused and why an entry is not comm
   const refusal = server(page, /^S2 to S1, .*, no$/);
   await playUntil(page, refusal, 'ArrowRight');
   await refusal.press('Enter');
+  await expect(page.locator('#inspector .stops').first()).toContainText('It voted for itself');
   const answer = page.locator('#inspector .inspect-answer');
   await expect(answer).toHaveText(/^\s*Why was this refused\?.*vote/s);
   await playUntil(page, leader(page));
@@ -135,8 +136,8 @@ test('the inspector explains why a vote was refused and why an entry is not comm
   await entry.click();
   await expect(page.locator('#inspector').getByText('1 of 3 servers; 2 are needed').first()).toBeVisible();
   await expect(answer).toHaveText([
-    /^\s*What becomes of it\?/,
     /^\s*Why is this not known to be committed\?/,
+    /^\s*What becomes of it\?/,
   ]);
 });
 

@@ -83,15 +83,16 @@ test('a menu next to the selected server offers what can be done there, each wit
   await page.keyboard.press('End');
   await leader(page).focus();
   await page.keyboard.press('Enter');
-  const menu = page.locator('.stage-menu');
+  const menu = page.locator('.inspect-card');
   await expect(menu).toBeFocused();
-  await expect(menu.getByRole('button')).toHaveText([
-    /^$/,
-    /Crash\s*C/,
-    /Split off\s*I/,
-    /Move far away…\s*D/,
-    /Write .*A/,
-    /Read .*R/,
+  await expect(menu.locator('.inspect-actions button')).toHaveText([
+    'Crash',
+    'Power off',
+    'Pause',
+    'Split off',
+    'Move far away…',
+    /^Write /,
+    /^Read /,
   ]);
   await page.keyboard.press('Escape');
   await expect(menu).toHaveCount(0);
@@ -108,7 +109,7 @@ test('a menu next to the selected server offers what can be done there, each wit
 test('a follower that is cut off says why its entry is not committed', async ({ page }) => {
   await page.goto('./?embed&view=stage&controls=all&scenario=minority-partition');
   await expect(story(page)).toBeVisible();
-  const menu = page.locator('.stage-menu');
+  const menu = page.locator('.inspect-card');
   const question = menu.getByRole('button', { name: /^Why is .* not known to be committed\?/ });
   await expect(async () => {
     await page.keyboard.press('ArrowRight');
@@ -120,7 +121,7 @@ test('a follower that is cut off says why its entry is not committed', async ({ 
     expect(await question.count()).toBe(1);
   }).toPass({ intervals: [20] });
   await question.click();
-  await expect(menu.getByRole('paragraph')).toContainText(/^It is on \d of 5 servers/);
+  await expect(menu.locator('.inspect-answer p').first()).toContainText(/^It is on \d of 5 servers/);
 });
 
 test.describe('by touch', () => {
@@ -134,9 +135,8 @@ test.describe('by touch', () => {
       expect(await button(page, /^Crash the leader$/).count()).toBe(1);
     }).toPass({ intervals: [20] });
     await leader(page).tap();
-    await expect(page.locator('.stage-menu kbd').first()).toBeHidden();
-    await page.locator('.stage-menu').getByRole('button', { name: 'Crash' }).tap();
-    await expect(page.locator('.stage-menu')).toHaveCount(0);
+    await page.locator('.inspect-card').getByRole('button', { name: 'Crash' }).tap();
+    await expect(page.locator('.inspect-card')).toHaveCount(0);
     await expect(server(page, /^S3, .*crashed/)).toBeVisible();
   });
 });
@@ -300,7 +300,7 @@ test('no text is smaller than 16 px on a projector', async ({ page }) => {
     );
     await isReadableWith('.message .content');
     await page.keyboard.press('1');
-    await isReadableWith('.menu-item');
+    await isReadableWith('.inspect-actions');
     await page.keyboard.press('d');
     await page.locator('.site').getByRole('button', { name: 'Split off' }).click();
     await isReadableWith('.report p');

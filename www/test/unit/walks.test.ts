@@ -125,7 +125,7 @@ function drawn({ root }: DrawnPage) {
     sentence: words('.stage-text, .lesson-words, .lesson-options, .ask-text, .notes > *').filter(Boolean),
     mainButton: words('.lesson .primary, .ask .primary'),
     tabs: words('[aria-selected=true]'),
-    panels: words('.stage-menu, .read-rows, .panel:has(.inspect-title), .beside'),
+    panels: words('.stage-menu, .inspect-card, .read-rows, .panel:has(.inspect-title), .beside'),
     diagrams: all('[data-picture] > svg, .beside svg').flatMap(({ outerHTML }) =>
       plain(outerHTML).split(/(?=<[a-z])/),
     ),

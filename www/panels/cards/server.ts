@@ -1,42 +1,67 @@
-// The inspector for a server: its state, and buttons for faults and client operations.
+// The card of a server: the variables of Figure 2, where they are stored, and what can be done with it.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { PROGRESS_SHAPES } from '../diagrams/logs/logs.ts';
-import { termClass } from '../diagrams/types.ts';
-import { capitalized, duration, list } from '../explain/format.ts';
-import { currentConfiguration, majorities, membership, neededText } from '../explain/quorum.ts';
-import { type RulesOff, rulesOffIn } from '../explain/rules-off.ts';
-import { downReason } from '../explain/server-down.ts';
-import { clockError, DISK_FAULT_TEXTS, diskFault } from '../explain/server-health.ts';
-import type { Frame, ProgressFrame, ServerFrame, TimerFrame, TwoPhaseFrame } from '../generated/engine.ts';
-import type { Dispatch } from '../state/actions.ts';
-import { type Fact, facts } from './facts.ts';
-import { isPossible, itemButtons, moveItems, operationItems, serverActions } from './selection-actions.ts';
+import { PROGRESS_SHAPES } from '../../diagrams/logs/logs.ts';
+import { standing } from '../../explain/conclusions.ts';
+import { capitalized, duration, list } from '../../explain/format.ts';
+import { currentConfiguration, majorities, membership, neededText } from '../../explain/quorum.ts';
+import { type RulesOff, rulesOffIn } from '../../explain/rules-off.ts';
+import { clockError, DISK_FAULT_TEXTS, diskFault } from '../../explain/server-health.ts';
+import type { Frame, ProgressFrame, ServerFrame, TimerFrame, TwoPhaseFrame } from '../../generated/engine.ts';
+import type { Dispatch } from '../../state/actions.ts';
+import { type Fact, facts } from '../facts.ts';
+import { isPossible, moveItems, operationItems, serverActions } from '../selection-actions.ts';
+import { type CardContent, tiles } from './parts.ts';
 
-export function aboutServer(server: ServerFrame, frame: Frame, dispatch: Dispatch): TemplateResult {
+export function serverCard(server: ServerFrame, frame: Frame, dispatch: Dispatch): CardContent {
   const { id, up, paused } = server;
   const trouble = diskFault(server, frame);
   const can = serverActions(server, frame);
   const actions = [
     ...(up ? [can.crash, can['power-off']] : [can.restart]),
-    ...(up && !server.twoPhase ? [can.timeout] : []),
-    ...[can.transfer, can.pause, can.resume, can.splitOff, can.heal].filter(isPossible),
+    ...[can.pause, can.resume, can.timeout, can.splitOff, can.heal, can.transfer],
     ...moveItems(id, frame),
-  ];
-  return html`
-    <div class="row wrap">${itemButtons(actions, dispatch)}</div>
-    ${up ? html`<div class="row wrap"><span class="soft">As a client:</span>${itemButtons(operationItems(frame, id), dispatch)}</div>` : nothing}
+    can.moveAway,
+    ...(up ? operationItems(frame, id) : []),
+  ].filter(isPossible);
+  const body = html`
     ${up ? nothing : html`<p class="soft">${whatSurvives(server)}</p>`}
     ${paused ? html`<p class="notice">The process is paused. Its timers have no effect, and incoming messages wait.</p>` : nothing}
     ${trouble === null ? nothing : html`<p class="notice">${capitalized(DISK_FAULT_TEXTS[trouble][1])}.</p>`}
-    ${server.twoPhase ? facts(twoPhaseFacts(server, server.twoPhase, frame)) : raftFacts(server, frame)}
-    <h3>State machine</h3>
-    ${server.state.length === 0 ? html`<p class="soft">empty</p>` : html`<p class="mono">${server.state.map(({ key, value }) => `${key}=${value}`).join('  ')}</p>`}`;
+    ${server.twoPhase ? facts([...twoPhaseFacts(server, server.twoPhase, frame), storedValues(server)]) : variables(server, dispatch)}
+    ${can.askWhy.can ? html`<p><button type="button" class="link" @click=${() => dispatch(can.askWhy.does)}>${can.askWhy.label}</button></p>` : nothing}
+    ${server.progress.length > 0 ? progress(server) : nothing}
+    ${server.twoPhase ? nothing : raftFacts(server, frame)}`;
+  return { title: `${id}, ${standing(server, frame)}`, body, actions };
+}
+
+const storedValues = ({ state }: ServerFrame): Fact => [
+  'stored values',
+  state.map(({ key, value }) => `${key}=${value}`).join(', ') || 'none',
+];
+
+function variables(server: ServerFrame, dispatch: Dispatch): TemplateResult {
+  const { id, term, votedFor, lastIndex, syncedIndex, snapshot } = server;
+  const disk = server.onDisk ?? server;
+  const lag = (inMemory: unknown, onDisk: unknown) =>
+    inMemory === onDisk ? nothing : html` <span class="pending">(${onDisk ?? 'none'} on disk)</span>`;
+  const length = `${lastIndex} ${lastIndex === 1 ? 'entry' : 'entries'}`;
+  const log =
+    lastIndex > (snapshot?.lastIndex ?? 0)
+      ? html`<button type="button" class="link" title="Open the last entry" @click=${() => dispatch({ type: 'entrySelected', server: id, index: lastIndex })}>${length}</button>`
+      : length;
+  return html`<h3>On disk</h3>
+    ${tiles([
+      ['currentTerm', html`${term}${lag(term, disk.term)}`],
+      ['votedFor', html`${votedFor ?? 'none'}${lag(votedFor, disk.votedFor)}`],
+      ['log', html`${log}${lag(lastIndex, syncedIndex)}`],
+    ])}
+    <h3>In memory</h3>
+    ${tiles([['commitIndex', server.commitIndex], ['lastApplied', server.lastApplied], storedValues(server)])}`;
 }
 
 function twoPhaseFacts(server: ServerFrame, state: TwoPhaseFrame, frame: Frame): Fact[] {
   const { prepared, ballots } = state;
-  const role = state.coordinates ? 'coordinator and participant' : 'participant';
   const locks = prepared.map((one): Fact => {
     const waits = one.sinceUs === null ? '' : ` for ${duration(Math.max(0, frame.atUs - one.sinceUs))}`;
     const how = one.decision ?? (one.blocked ? `blocked${waits}` : `prepared${waits}`);
@@ -50,7 +75,6 @@ function twoPhaseFacts(server: ServerFrame, state: TwoPhaseFrame, frame: Frame):
     ];
   });
   return [
-    ['role', server.up ? html`<b>${role}</b>` : downReason(server)],
     ...locks,
     ...own,
     ['log', server.lastIndex === 0 ? 'empty' : `${server.lastIndex} records, ${server.syncedIndex} on disk`],
@@ -59,37 +83,27 @@ function twoPhaseFacts(server: ServerFrame, state: TwoPhaseFrame, frame: Frame):
 }
 
 function raftFacts(server: ServerFrame, frame: Frame): TemplateResult {
-  const { up, role, snapshot, unsynced, transfer } = server;
+  const { role, snapshot, unsynced, transfer, claimedIndex } = server;
   const clock = clockError(server, frame, { drift: ' pace', offset: ' off' });
   const apart = membership(server, frame);
-  return html`
-    ${facts([
-      ['role', up ? html`<b>${role}</b>` : downReason(server)],
-      ['currentTerm', html`<span class="chip ${termClass(server.term)}">${server.term}</span>`],
-      ['votedFor', server.votedFor ?? '–'],
-      ...(role === 'follower'
-        ? [['leader', server.leader ?? 'unknown'] as const]
-        : [['votes', votes(server, rulesOffIn(frame))] as const]),
-      ...(transfer ? [['transfers to', transfer] as const] : []),
-      ['log', logSummary(server)],
-      ...(snapshot
-        ? [['snapshot', `up to entry ${snapshot.lastIndex}, term ${snapshot.lastTerm}`] as const]
-        : []),
-      ['commitIndex', server.commitIndex],
-      ['lastApplied', server.lastApplied],
-      [
-        'disk',
-        unsynced === 0 ? 'all synced' : `${unsynced} ${unsynced === 1 ? 'write' : 'writes'} not synced`,
-      ],
-      ...(clock ? [['clock', clock.join(', ')] as const] : []),
-      [
-        'cluster',
-        apart === null ? members(server, frame) : `${MEMBERSHIP_TEXTS[apart]}; ${members(server, frame)}`,
-      ],
-      ...timerFact('election timer', server.electionTimer, frame),
-      ...timerFact('heartbeat timer', server.heartbeatTimer, frame),
-    ])}
-    ${server.progress.length > 0 ? progress(server) : nothing}`;
+  return facts([
+    ...(role === 'follower'
+      ? [['leader', server.leader ?? 'unknown'] as const]
+      : [['votes', votes(server, rulesOffIn(frame))] as const]),
+    ...(transfer ? [['transfers to', transfer] as const] : []),
+    ...(claimedIndex === null ? [] : [['relies on', `the log through entry ${claimedIndex}`] as const]),
+    ...(snapshot
+      ? [['snapshot', `up to entry ${snapshot.lastIndex}, term ${snapshot.lastTerm}`] as const]
+      : []),
+    ['disk', unsynced === 0 ? 'all synced' : `${unsynced} ${unsynced === 1 ? 'write' : 'writes'} not synced`],
+    ...(clock ? [['clock', clock.join(', ')] as const] : []),
+    [
+      'cluster',
+      apart === null ? members(server, frame) : `${MEMBERSHIP_TEXTS[apart]}; ${members(server, frame)}`,
+    ],
+    ...timerFact('election timer', server.electionTimer, frame),
+    ...timerFact('heartbeat timer', server.heartbeatTimer, frame),
+  ]);
 }
 
 const MEMBERSHIP_TEXTS = {
@@ -107,11 +121,6 @@ function members({ configuration }: ServerFrame, frame: Frame): string {
     outgoing.length > 0 ? ` and, until the membership change is complete, ${list(outgoing)}` : '';
   return `voters ${list(voters)}${before}${learners.length > 0 ? `; learners ${list(learners)}` : ''}`;
 }
-
-const logSummary = ({ lastIndex, syncedIndex, claimedIndex }: ServerFrame): string =>
-  lastIndex === 0
-    ? 'empty'
-    : `${lastIndex} entries, ${syncedIndex} on disk${claimedIndex === null ? '' : ` (the server relies on ${claimedIndex})`}`;
 
 /** Which data a server that is down still has. */
 const whatSurvives = ({ unpowered, lastIndex, syncedIndex }: ServerFrame): string => {
@@ -142,7 +151,7 @@ function progress({ id, progress }: ServerFrame): TemplateResult {
   const row = ({ server, matchIndex, nextIndex, state, flying }: ProgressFrame) =>
     html`<tr><th scope="row">${server}</th><td>${matchIndex}</td><td>${nextIndex}</td><td title=${`${id} ${PROGRESS_SHAPES[state].text}`}>${state}</td><td>${flying}</td></tr>`;
   return html`<table class="inspect-table">
-    <thead><tr><th scope="col">follower</th><th scope="col">match</th><th scope="col">next</th><th scope="col">state</th><th scope="col" title="Messages in flight with entries or a snapshot">in flight</th></tr></thead>
+    <thead><tr><th scope="col">to</th><th scope="col">matchIndex</th><th scope="col">nextIndex</th><th scope="col">state</th><th scope="col" title="Messages in flight with entries or a snapshot">in flight</th></tr></thead>
     <tbody>${progress.map(row)}</tbody>
   </table>`;
 }

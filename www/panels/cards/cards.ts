@@ -1,0 +1,75 @@
+// The card of the selected server, message or entry: Figure 2 with this moment's values. The stage and the workbench share it.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { keyed } from 'lit-html/directives/keyed.js';
+import { ref } from 'lit-html/directives/ref.js';
+import type { Size } from '../../diagrams/types.ts';
+import { capitalized } from '../../explain/format.ts';
+import type { PageProps } from '../card.ts';
+import { notAvailable } from '../facts.ts';
+import { icons } from '../icons.ts';
+import { popup } from '../popup.ts';
+import { itemButtons } from '../selection-actions.ts';
+import { isLow, isStacked } from '../stage/shapes.ts';
+import { entryCard } from './entry.ts';
+import { messageCard } from './message.ts';
+import type { CardContent } from './parts.ts';
+import { serverCard } from './server.ts';
+
+export { whatIfNote } from './what-if.ts';
+
+/** From this width on, the cluster and the logs stay readable with the card between them. */
+const THREE_COLUMNS = 1000;
+/** A low page cannot stack them, so it accepts narrower columns. */
+const THREE_LOW_COLUMNS = 720;
+/** A page of less than this height gives the card the room of the controls. */
+const ROOM_FOR_CONTROLS = 600;
+
+/** Where the card is among the pictures of a stage. style/cards.css makes room for it. */
+function placeOn(page: Size): string {
+  if (isStacked(page)) return 'at-bottom cramped';
+  const place = page.width >= (isLow(page) ? THREE_LOW_COLUMNS : THREE_COLUMNS) ? 'in-middle' : 'at-side';
+  return page.height < ROOM_FOR_CONTROLS ? `${place} cramped` : place;
+}
+
+export function selectionCard(props: PageProps): TemplateResult {
+  const { state, dispatch } = props;
+  const { title, body, actions } = contentOf(props);
+  const isOnStage = state.scene.view === 'stage';
+  // Another selection starts at the top, with its sections folded.
+  const scrolling = keyed(
+    JSON.stringify(state.scene.selection),
+    html`<div class="inspect-body scroll" tabindex="0" role="group" aria-label=${title} ${ref(revealFailedCheck)}>${body}</div>`,
+  );
+  return html`<section class="inspect-card ${isOnStage ? placeOn(state.page) : ''}" id="inspector" aria-label="Inspector" aria-describedby="inspected" tabindex="-1"
+      ${isOnStage ? popup({ isEmbedded: state.isEmbedded }) : nothing}>
+    <div class="titled">
+      <h2 class="inspect-title" id="inspected" aria-live=${state.scene.playing ? 'off' : 'polite'}>${title}</h2>
+      <button type="button" class="tool small" aria-label="Close the inspector" title="Close (Esc)" @click=${() => dispatch({ type: 'selectionCleared' })}>${icons.close}</button>
+    </div>
+    ${scrolling}
+    ${actions.length > 0 ? html`<div class="inspect-actions">${itemButtons(actions, dispatch)}</div>` : nothing}
+  </section>`;
+}
+
+/** A small card scrolls to the check that decides. `scrollIntoView` would also scroll the page around an embed. */
+function revealFailedCheck(body?: Element): void {
+  queueMicrotask(() => {
+    const failed = body?.querySelector<HTMLElement>(':scope > ol > .stops');
+    if (body && failed) body.scrollTop = failed.offsetTop + failed.offsetHeight - body.clientHeight;
+  });
+}
+
+function contentOf(props: PageProps): CardContent {
+  const { inspection, frame } = props.viewModel;
+  switch (inspection?.type) {
+    case 'server':
+      return serverCard(inspection.server, frame, props.dispatch);
+    case 'message':
+      return messageCard(inspection, inspection.conclusion.text, props);
+    case 'entry':
+      return entryCard(inspection, inspection.conclusion.text, props);
+    case undefined:
+      return { title: capitalized(props.state.scene.selection?.type ?? ''), body: notAvailable, actions: [] };
+  }
+}

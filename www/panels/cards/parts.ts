@@ -1,0 +1,57 @@
+// What the cards are made of: tiles with a name and a value, lists of checks, and sections that unfold.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { checkText, type Parties } from '../../explain/checks.ts';
+import { time } from '../../explain/format.ts';
+import { ruleText } from '../../explain/rule-sentences.ts';
+import type { RaftCheck } from '../../generated/engine.ts';
+import type { Dispatch } from '../../state/actions.ts';
+import type { Fact } from '../facts.ts';
+import { icons, lines } from '../icons.ts';
+import type { Item } from '../selection-actions.ts';
+
+export interface CardContent {
+  readonly title: string;
+  readonly body: TemplateResult;
+  readonly actions: readonly Item[];
+}
+
+export const tiles = (fields: readonly Fact[]): TemplateResult =>
+  html`<dl class="tiles">${fields.map(([name, value]) => html`<div><dt>${name}</dt> <dd>${value}</dd></div> `)}</dl>`;
+
+export const folded = (summary: string, content: TemplateResult | typeof nothing): TemplateResult =>
+  html`<details><summary>${summary}</summary>${content}</details>`;
+
+export const timeLink = (atUs: number, dispatch: Dispatch): TemplateResult =>
+  html`<button type="button" class="link" title="Go to this time" @click=${() => dispatch({ type: 'scrubbed', atUs })}>${time(atUs)}</button>`;
+
+const WHAT_IF = 'What if nobody checked this?';
+/** Marks a "no" that refuses nothing. */
+const DASH = lines('M4 8h8');
+
+/** `fromUs` is where a replay without a rule begins; `null` for the selected entry. */
+export function checkList(
+  checks: readonly RaftCheck[],
+  parties: Parties,
+  fromUs: number | null,
+  dispatch: Dispatch,
+): TemplateResult | typeof nothing {
+  const row = (check: RaftCheck) => {
+    const { passed, stops, rule, isOff } = check;
+    const [question, answer] = checkText(check, parties);
+    const offer =
+      rule === null || isOff
+        ? nothing
+        : html`<button type="button" class="link" aria-label=${WHAT_IF} title="Replay without this rule: ${ruleText(rule)[1]}"
+            @click=${() => dispatch({ type: 'ruleSkipped', rule, fromUs })}>${stops ? WHAT_IF : 'What if…'}</button>`;
+    return html`<li class=${stops ? 'stops' : isOff ? 'skipped' : passed ? 'passed' : ''}>
+      ${stops ? icons.bad : passed ? icons.good : DASH}
+      <p class="asks">${question} ${rule && stops ? ruleText(rule)[0] : nothing}<span class="visually-hidden"> ${passed ? 'Yes.' : 'No.'}</span></p>
+      <p class="finds">${answer} ${isOff ? html`<b>The rule is off.</b>` : nothing}</p>
+      ${offer}
+    </li>`;
+  };
+  return checks.length === 0
+    ? nothing
+    : html`<ol class="checks-made" aria-label="Checks">${checks.map(row)}</ol>`;
+}

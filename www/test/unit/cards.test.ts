@@ -1,0 +1,145 @@
+// @vitest-environment happy-dom
+// The cards of messages, servers and entries, as a user opens and uses them.
+
+import { readFileSync } from 'node:fs';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { TraceReader } from '../../engine/trace-reader.ts';
+import { checkText } from '../../explain/checks.ts';
+import { messageConclusion, partiesOf } from '../../explain/conclusions.ts';
+import { RULES } from '../../generated/rules.ts';
+import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
+import { ENGINE } from '../engine.ts';
+import { REFUSED_VOTE } from '../refused-vote.ts';
+import { sample } from '../sample.ts';
+
+beforeAll(loadPage, 60_000);
+
+const texts = ({ root }: DrawnPage, selector: string): string[] =>
+  [...root.querySelectorAll(selector)].map(({ textContent }) => textContent.replace(/\s+/g, ' ').trim());
+const text = (page: DrawnPage, selector: string): string => texts(page, selector).join(' ');
+const marked = ({ root }: DrawnPage, kind: string) =>
+  [...root.querySelectorAll(`.${kind}.marked`)].map(
+    (one) => one.getAttribute('aria-label')?.split(/[:,]/)[0],
+  );
+
+async function skipFailedCheck(page: DrawnPage): Promise<void> {
+  page.root.querySelector<HTMLElement>('.stops .link')?.click();
+  await page.settle();
+}
+
+describe.each(['stage', 'workbench'])('in the view %s', (view) => {
+  const at = (ms: number, more = '') => drawnPage(`${REFUSED_VOTE}/view=${view}/at=${ms}ms${more}`);
+
+  test('a refusal shows the request, the checks and the entries that were compared', async () => {
+    const page = await at(18);
+    await page.click('S2 to S1');
+    expect(text(page, '.inspect-title')).toBe('Why S2 refused its vote');
+    expect(text(page, '.inspect-body > .tiles')).toBe('term 4 lastLogIndex 4 lastLogTerm 2');
+    expect(texts(page, '.inspect-body > ol .finds')).toEqual([
+      '4 is later than 3, so S2 moves to term 4.',
+      'It has not voted in term 4.',
+      'It ends in term 2, and S2’s in term 3.',
+    ]);
+    expect(text(page, view === 'stage' ? '.stage-text' : '.conclusion')).toContain(
+      'S2 refuses: its own log ends in a later term.',
+    );
+    expect(marked(page, 'entry')).toEqual(['S1 entry 4', 'S2 entry 3']);
+    expect(marked(page, 'server')).toEqual(['S1', 'S2']);
+    expect(texts(page, '.inspect-actions button')).toEqual(['Drop', 'Hold', 'Deliver now', 'Duplicate']);
+  });
+
+  test('keys go through the messages, and a link opens one that has arrived', async () => {
+    const page = await at(5);
+    for (const key of 'ooO') await page.press(key);
+    expect(text(page, '.inspect-title')).toBe('RequestVote from S1 to S2');
+    expect(text(page, '.conclusion')).toMatch(/^On arrival, S2 refuses/);
+    const later = await at(200, `/${/select=[\w.]+/.exec(await page.url())}`);
+    expect(text(later, '.conclusion')).toMatch(/^At 14.1 ms, S2 refuses/);
+    expect(texts(later, '.inspect-actions')).toEqual([]);
+  });
+
+  test('a server says what is not on disk yet', async () => {
+    expect(text(await at(14.2, '/select=S3'), '.tiles')).toContain('votedFor S1 (none on disk)');
+    expect(text(await at(22, '/select=S3'), '.tiles')).toContain('currentTerm 4 votedFor S1 log 3 entries');
+  });
+
+  test('a harmless replay without a rule can be undone, and offers the counterexample', async () => {
+    const page = await at(18);
+    const before = page.text();
+    await page.click('S2 to S1');
+    await skipFailedCheck(page);
+    expect(page.scene().playing).toBe(true);
+    expect(text(page, '.what-if')).toContain('No harm follows here.');
+    page.dispatch({ type: 'scrubbed', atUs: 15_000 });
+    expect(page.frame().servers[1]?.votedFor).toBe('S1');
+    await page.click('Undo');
+    expect([page.text(), page.frame().atUs, text(page, '.what-if')]).toEqual([before, 18_000, '']);
+    await page.click('S2 to S1');
+    await skipFailedCheck(page);
+    await page.click('See the rule’s counterexample');
+    expect(page.state().preset).toBe('broken/up-to-date-vote');
+  });
+
+  test('a link is cut and mended both ways at once', async () => {
+    const page = await at(100, '/select=S1-S2');
+    await page.click('Cut both ways');
+    expect(page.frame().cuts).toHaveLength(2);
+    if (view === 'stage') page.dispatch({ type: 'linkSelected', from: 'S1', to: 'S2' });
+    await page.settle();
+    await page.click('Mend both ways');
+    expect(page.frame().cuts).toEqual([]);
+  });
+});
+
+test('an entry of an earlier term is committed by a later entry, not by its copies', async () => {
+  const page = await drawnPage(`${REFUSED_VOTE}/view=stage/at=200ms/select=S1.4`);
+  expect(text(page, '.stage-text')).toBe(
+    'Entry 4 is committed: an entry of the leader’s own term reached a majority.',
+  );
+  await page.click('S1 entry 5');
+  expect(text(page, '.stage-text')).toBe('Entry 5 is committed: a majority has it on disk.');
+});
+
+test('in Figure 8, skipping the check of the term loses a committed entry', async () => {
+  const scenario = readFileSync('scenarios/broken/own-term-commit.raft', 'utf8').replace(
+    /^(off|expect) .*$/gm,
+    '',
+  );
+  const page = await drawnPage(`#${ENGINE.linkOf(scenario)}/view=stage/at=391ms/select=S1.2`);
+  expect(text(page, '.stage-text')).toContain('Entry 2 of S1 is not committed.');
+  await skipFailedCheck(page);
+  expect(text(page, '.what-if')).toContain('A committed entry is lost');
+  await page.click('Skip to it');
+  expect(page.frame().violations.map(({ property }) => property)).toContain('LeaderCompleteness');
+});
+
+test.each(
+  sample(
+    RULES.map(([rule]) => rule),
+    9,
+  ),
+)('without %s, each conclusion agrees with the trace', (rule) => {
+  const session = ENGINE.open(readFileSync(`scenarios/broken/${rule}.raft`, 'utf8'));
+  session.seek(session.scenario().endUs);
+  const trace = new TraceReader(session);
+  const events = session.events(0, 1200);
+  const arrivals = events.slice(0, 1000).filter(({ event }) => event.type === 'Delivered');
+  expect(arrivals.length).toBeGreaterThan(0);
+  for (const { seq, cause } of arrivals) {
+    const message = session.inspectMessage(cause ?? 0);
+    if (!message?.checks.length) continue;
+    const notes = events.flatMap((one) =>
+      one.cause === seq && one.event.type === 'Noted' ? one.event.note : [],
+    );
+    const { text } = messageConclusion(message, null, trace);
+    const words = [text, ...message.checks.flatMap((check) => checkText(check, partiesOf(message)))];
+    expect(words.join(' ')).not.toMatch(/undefined|null|NaN/);
+    expect(/^S\d+ refuses/.test(text), text).toBe(notes.some(({ type }) => type.endsWith('Refused')));
+    expect(/^S\d+ votes for/.test(text), text).toBe(
+      notes.some((note) => note.type === 'VoteGranted' && `S${note.candidate}` === partiesOf(message).from),
+    );
+    expect(/wins/.test(text), text).toBe(
+      notes.some((note) => note.type === 'Became' && note.role === 'leader'),
+    );
+  }
+});
