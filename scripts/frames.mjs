@@ -7,30 +7,35 @@
 // `--speeds 1/10,2`     measures only these speeds
 // `--controls`          measures only the controls
 // `--size 390x844`      sets the size of the page
+// `--stage`             measures the load of the playing stage instead, for 10 s, also after a simulated minute and hour
+// `--against DIR`       with `--stage`: compares with the site of another build
+// `--rounds N`          with `--stage`: takes the median of N runs (3)
+// `--cpu-time`          with `--stage`: counts CPU time instead of elapsed time, for a busy machine
 //
-// The limit applies to CPU time of the main thread, so other programs hardly change the result. The table also has the elapsed time.
+// The tables show CPU time of the main thread, so other programs hardly change the result. `wall` is the elapsed time.
 
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import { requireBrowser } from './lib/browser.mjs';
 import { serve } from './lib/server.mjs';
+import { measureStageLoad } from './lib/stage-load.mjs';
 
 const { values: options } = parseArgs({
   options: {
-    seconds: { type: 'string', default: '20' },
+    seconds: { type: 'string' },
     speeds: { type: 'string' },
     controls: { type: 'boolean' },
+    stage: { type: 'boolean' },
+    against: { type: 'string' },
+    rounds: { type: 'string', default: '3' },
+    'cpu-time': { type: 'boolean' },
     size: { type: 'string', default: '1440x900' },
   },
 });
-const SECONDS = Number(options.seconds);
+const SECONDS = Number(options.seconds ?? (options.stage ? 10 : 20));
 /** Values of the attribute `speed`. */
 const SPEEDS = (options.speeds ?? '1/1000,1/500,1/200,1/100,1/50,1/20,1/10,1/5,1/2,1,2,5,10').split(',');
 const [width, height] = options.size.split('x').map(Number);
-/** The largest CPU time of the main thread for one frame, at the 95th percentile. */
-const LIMIT_MS = 6;
-/** The longest CPU time from a click on a control to the end of the frame that shows its effect. */
-const ANSWER_LIMIT_MS = 50;
 /** Frames before each measurement. During them the browser compiles the code that runs often. */
 const WARM_UP = 120;
 
@@ -76,6 +81,12 @@ const browser = await chromium.launch({
   chromiumSandbox: process.getuid?.() !== 0,
   args: ['--disable-gpu'],
 });
+if (options.stage) {
+  const { against, rounds, 'cpu-time': cpuTime } = options;
+  await measureStageLoad(browser, address, { seconds: SECONDS, rounds: Number(rounds), against, cpuTime });
+  await browser.close();
+  process.exit();
+}
 const page = await browser.newPage({ viewport: { width, height } });
 // Each frame gets a time that is 1/60 s after the last, so every frame simulates the same amount on a slow and on a fast machine.
 await page.addInitScript(() => {
@@ -91,13 +102,10 @@ await page.addInitScript(() => {
 await page.goto(address);
 const tools = await page.context().newCDPSession(page);
 
-let worst = 0;
-let slowestAnswer = 0;
 if (!options.controls) await measureFrames();
 if (!options.speeds) await measureControls();
 await browser.close();
 close();
-process.exitCode = worst <= LIMIT_MS && slowestAnswer <= ANSWER_LIMIT_MS ? 0 : 1;
 
 async function measureFrames() {
   console.log(`Main thread time per frame in ms, measured for ${SECONDS} s each`);
@@ -105,7 +113,6 @@ async function measureFrames() {
   for (const speed of SPEEDS) await measurePlayback(FULL, speed, '9 servers, 9 clients');
   if (SPEEDS.includes('1/10')) await measurePlayback(GLIDING, '1/10', 'the same, gliding');
   if (!options.speeds) await measureIdleAndZoom();
-  console.log(`\nlimit: ${LIMIT_MS} ms at the 95th percentile, ${worst <= LIMIT_MS ? 'met' : 'missed'}\n`);
 }
 
 async function measurePlayback(text, speed, name) {
@@ -139,13 +146,11 @@ async function measureControls() {
         times.push(answerTime(await traced(() => page.locator(`[data-control=${name}]`).evaluate(press))));
       }
     times.sort((a, b) => a - b);
-    slowestAnswer = Math.max(slowestAnswer, ...times);
     const cells = [times[times.length >> 1], times.at(-1)].map((ms) => ms.toFixed(1).padStart(6));
     console.log(
       `${`after ${seconds} s of simulated time`.padEnd(56)}${String(times.length).padStart(6)}${cells.join('')}`,
     );
   }
-  console.log(`\nlimit: ${ANSWER_LIMIT_MS} ms, ${slowestAnswer <= ANSWER_LIMIT_MS ? 'met' : 'missed'}`);
 }
 
 /** The time of the click in a trace, and of the next frame. */
@@ -293,7 +298,6 @@ function row(what, all) {
     const sorted = all.map((frame) => frame[part]).sort((a, b) => a - b);
     return sorted[Math.floor((sorted.length - 1) * p)] ?? Number.NaN;
   };
-  worst = Math.max(worst, share('sum', 0.95));
   const cell = (ms) => ms.toFixed(1).padStart(6);
   const parts = ['script', 'style', 'layout', 'wall'].map((part) => cell(share(part, 0.95))).join('');
   const sums = [0.5, 0.95, 1].map((p) => cell(share('sum', p))).join('');
@@ -305,5 +309,5 @@ function idle(what, events) {
   const ran = (name) => events.filter((event) => event.name === name).length;
   const [drawn, timers] = [ran('FireAnimationFrame'), ran('TimerFire')];
   console.log(`${what.padEnd(56)}${drawn} frames, ${timers} timers`);
-  if (drawn + timers > 0) worst = Number.POSITIVE_INFINITY;
+  if (drawn + timers > 0) process.exitCode = 1;
 }

@@ -1,0 +1,96 @@
+// Measures how busy the playing stage keeps the main thread, by Chromium's TaskDuration. docs/BENCHMARKS.md describes the method.
+
+import { serve } from './server.mjs';
+
+/** Five servers and a write every 200 ms, at 1/50×. @param {string} end @param {number} atMs */
+const linkTo = (end, atMs) =>
+  `#raft+1/0ms+timeout+S1/100ms+load+C1+put+every+200ms/${end}view=stage/speed=0.02/at=${atMs}ms/play=1`;
+
+/**
+ * @typedef {{ seconds: number, rounds: number, cpuTime?: boolean, against?: string }} LoadOptions
+ * @typedef {{ task: number, script: number, style: number, layout: number, fps: number, perFrame: number }} Load
+ */
+
+/** @param {import('@playwright/test').Browser} browser @param {string} address @param {LoadOptions} options */
+export async function measureStageLoad(browser, address, options) {
+  const other = options.against ? await serve(options.against, '0') : null;
+  const start = linkTo('60s+end/', 300);
+  console.log(
+    `\nMain thread ${options.cpuTime ? 'CPU ' : ''}time in ms per second, median of ${options.rounds} runs of ${options.seconds} s`,
+  );
+  printRow('', ['task', 'script', 'style', 'layout', 'frames/s', 'ms/frame']);
+  await compare(browser, options, {
+    ...(other && { 'other build': other.address + start }),
+    'this build': address + start,
+  });
+  await compare(browser, options, {
+    'after a minute': address + linkTo('', 60_300),
+    'after an hour': address + linkTo('', 3_600_300),
+  });
+  other?.close();
+}
+
+/**
+ * The pages take turns, so that a change in the machine's load affects both.
+ * @param {import('@playwright/test').Browser} browser @param {LoadOptions} options @param {Record<string, string>} urls
+ */
+async function compare(browser, options, urls) {
+  const cases = Object.entries(urls).map(([name, url]) => ({ name, url, runs: [] }));
+  for (let round = 0; round < options.rounds; round += 1)
+    for (const { url, runs } of cases) runs.push(await measure(browser, url, options));
+  const medians = [];
+  for (const { name, runs } of cases) {
+    const median = Object.values(runs.sort((a, b) => a.task - b.task)[runs.length >> 1]);
+    printRow(
+      name,
+      median.map((value) => value.toFixed(1)),
+    );
+    medians.push(median);
+  }
+  const [first, second] = medians;
+  if (second)
+    printRow(
+      'ratio',
+      second.map((value, i) => (value / first[i]).toFixed(2)),
+    );
+}
+
+/** @param {string} name @param {string[]} cells */
+const printRow = (name, cells) =>
+  console.log(name.padEnd(16) + cells.map((cell) => cell.padStart(10)).join(''));
+
+/** @param {import('@playwright/test').Browser} browser @param {string} url @param {LoadOptions} options @returns {Promise<Load>} */
+async function measure(browser, url, { seconds, cpuTime }) {
+  const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, serviceWorkers: 'block' });
+  // A link gives up if its time takes too long to reach, so the page's stopwatch stands still until then.
+  await page.addInitScript(() => {
+    performance.now = () => 0;
+  });
+  await page.goto(url);
+  await page.getByRole('button', { name: 'Pause', exact: true }).waitFor({ timeout: 100_000 });
+  await page.evaluate(() => delete performance.now);
+  await page.waitForTimeout(2000); // the page loads its other parts, and the story reads ahead
+  const tools = await page.context().newCDPSession(page);
+  await tools.send('Performance.enable', { timeDomain: cpuTime ? 'threadTicks' : 'timeTicks' });
+  const read = async () => {
+    const { metrics } = await tools.send('Performance.getMetrics');
+    return Object.fromEntries(metrics.map(({ name, value }) => [name, value]));
+  };
+  const before = await read();
+  const frames = await page.evaluate(countFrames, seconds);
+  const after = await read();
+  await page.close();
+  const elapsed = after.Timestamp - before.Timestamp;
+  const [task, script, style, layout] = ['Task', 'Script', 'RecalcStyle', 'Layout'].map(
+    (name) => (1000 * (after[`${name}Duration`] - before[`${name}Duration`])) / elapsed,
+  );
+  return { task, script, style, layout, fps: frames / elapsed, perFrame: (task * elapsed) / frames };
+}
+
+/** Runs in the page. @param {number} seconds */
+async function countFrames(seconds) {
+  const end = performance.now() + 1000 * seconds;
+  let frames = 0;
+  while ((await new Promise(requestAnimationFrame)) < end) frames += 1;
+  return frames;
+}
