@@ -23,8 +23,17 @@ export function stillUntilUs(state: State, frame: Frame, story: StoryView | null
     mayShow('space-time', state) ||
     (mayShowLeases && frame.servers.some(({ leaseLeft }) => leaseLeft)) ||
     frame.servers.some((server) => hasTimedLabel(server, frame));
-  if (showsTime || story?.isReading) return frame.atUs;
-  const changes = [step?.untilUs, story?.steps[story.at + 1]?.atUs, story?.restUs, lessonProgress?.atUs];
+  // At time 0, *Back* is disabled.
+  if (showsTime || frame.atUs === 0 || story?.isReading) return frame.atUs;
+  const changes = [
+    step?.untilUs,
+    story?.steps[story.at + 1]?.atUs,
+    step?.expiresUs,
+    story?.restUs,
+    story && story.horizonUs + 1,
+    frame.scenarioEndUs,
+    lessonProgress?.atUs,
+  ];
   let untilUs = Infinity;
   for (const atUs of changes) if (atUs && atUs > frame.atUs) untilUs = Math.min(untilUs, atUs);
   return untilUs;

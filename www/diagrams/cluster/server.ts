@@ -3,6 +3,7 @@
 // vote is small inside a wider, dashed ring.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
+import { settingValue } from '../../engine/settings.ts';
 import { membership } from '../../explain/quorum.ts';
 import { allFaults } from '../../explain/server-health.ts';
 import type { TwoPhaseFrame } from '../../generated/engine.ts';
@@ -28,6 +29,11 @@ import type { ServerLayout } from './server-room.ts';
 
 /** The distance between the circle and the election timer around it. */
 const RING_DISTANCE = 5.5;
+/**
+ * During playback the timers shrink together, in steps of about a pixel. Any change makes the browser repaint, which costs more than all
+ * scripts of a frame.
+ */
+const TIMER_STEPS = 240;
 
 export interface ServerProps extends Subject {
   readonly at: Point;
@@ -114,12 +120,15 @@ const marksAround = (props: ServerProps): TemplateResult => {
   if (s.twoPhase) return s.twoPhase.prepared.length > 0 ? lock(layout) : svg``;
   const dragged = ui.gesture?.type === 'timer' && ui.gesture.server === s.id ? ui.gesture.left : null;
   const { electionTimer } = s;
+  const stepUs = ui.motion
+    ? Math.ceil(settingValue(frame.settings, 'election-timeout', s.id).minUs / TIMER_STEPS)
+    : 1;
   // Servers that are drawn as one have different timers.
   const timer =
     alikeOf(s).length === 1 &&
     !isHidden(ui, 'timers') &&
     electionTimer &&
-    moving(ui, (atUs) => timerArc(electionTimer, layout.r, atUs, dragged), frame.atUs);
+    moving(ui, (atUs) => timerArc(electionTimer, layout.r, atUs - (atUs % stepUs), dragged), frame.atUs);
   return svg`${timer || nothing}${s.role === 'follower' ? nothing : voteDots(props)}`;
 };
 
@@ -144,14 +153,10 @@ const timerArc = (
 ): TemplateResult => {
   const remaining = clamp((timer.deadlineUs - atUs) / Math.max(1, timer.deadlineUs - timer.setUs), 0, 1);
   const left = Math.min(dragged ?? 1, remaining); // no scenario command makes a timer longer
-  const angle = left * 2 * Math.PI;
-  const [x, y] = [
-    round((r + RING_DISTANCE) * Math.sin(angle)),
-    round(-(r + RING_DISTANCE) * Math.cos(angle)),
-  ];
+  // The grip is hidden most of the time. Inside a hidden group, moving it needs no style recalculation.
   return svg`<circle class="timer-hit" r=${r + RING_DISTANCE}><title>Election timer: drag its end back to the top to let it fire</title></circle><circle class="timer-track" r=${r + RING_DISTANCE} />
     <path class=${classes('timer', (left < 0.25 || dragged !== null) && 'soon')} d=${arc(r + RING_DISTANCE, left)} />
-    <circle class=${classes('timer-grip', dragged !== null && 'held')} r="4.5" cx=${x} cy=${y} />`;
+    <g class=${classes('timer-grip', dragged !== null && 'held')}><circle r="4.5" cy=${-r - RING_DISTANCE} transform="rotate(${Math.round(360 * left)})" /></g>`;
 };
 
 /** With more voters than this, an arc shows the share of the votes. */

@@ -53,7 +53,7 @@ function countCopies(entry: LogCell, leader: ServerFrame, frame: Frame): Confirm
   return ids.length === 0 || wasCommittedByOtherVoters ? null : { leader: leader.id, entry, sets };
 }
 
-/** The dots are centred above the entry's column. The text goes on the side that has room. */
+/** The dots are centred above the entry's column. The text goes on the side that has more room. */
 export function copyDots(
   { leader, entry, sets }: ConfirmedCopies,
   grid: LogGrid,
@@ -77,8 +77,8 @@ export function copyDots(
   }
   if (dots.length > MOST_DOTS || length + width > right) dots.length = length = 0;
   const centred = clamp(columnAt(entry.index + 0.5, grid) - length / 2, 0, right - length);
-  const isTextAfter = centred + length + width <= right;
-  const x = isTextAfter ? centred : Math.max(centred, width);
+  const isTextAfter = centred <= right - centred - length;
+  const x = isTextAfter ? Math.min(centred, right - length - width) : Math.max(centred, width);
   return svg`<g class="copies ${termClass(entry.term)}" role="img" aria-label="Entry ${entry.index}, confirmed to ${nameOf(ui, leader)}: ${text}" transform=${translate({ x, y })}>
     ${dots}${label(text, { x: isTextAfter ? length : 0, y: 0 }, FONT_SIZE, isTextAfter ? 'soft start' : 'soft end')}</g>`;
 }

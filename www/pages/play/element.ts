@@ -297,10 +297,15 @@ export class RaftPlayground extends HTMLElement {
 
   /** Between two events only positions change. Returns false if more has changed, or if a render was requested anyway. */
   #moveOnly(): boolean {
-    if (this.#acted || this.#requestedFrame !== 0 || !this.#builder?.move(this.state)) return false;
+    if (this.#acted || this.#requestedFrame !== 0 || this.#isForgotten()) return false;
+    if (!this.#builder?.move(this.state)) return false;
     this.#requestedFrame = null;
     this.#announce();
     return true;
+  }
+
+  #isForgotten(): boolean {
+    return isLive(this.state) && this.#inactivity.isInactive;
   }
 
   #announce(): void {
@@ -358,8 +363,8 @@ export class RaftPlayground extends HTMLElement {
   /** Called after each rendering. Does the work that depends on it, such as measuring and scrolling. */
   #rendered(): void {
     const { playing, atUs, speed } = this.state.scene;
-    const isForgotten = isLive(this.state) && this.#inactivity.isInactive;
-    const running = playing && !isForgotten && this.#isVisible && document.visibilityState === 'visible';
+    const running =
+      playing && !this.#isForgotten() && this.#isVisible && document.visibilityState === 'visible';
     const pace = speed !== null ? undefined : (this.#viewModel?.story?.pace ?? lessonPace(this.state));
     this.#player.follow(atUs, running, pace ?? speedAt(speed));
     // Elements appear and disappear through actions, not through time. Searching for them in every frame would take a tenth of its time.

@@ -103,12 +103,13 @@ function storyControls(props: PageProps, story: StoryView, isFreePlay: boolean):
 }
 
 /** The story of a long run knows only its latest steps. Before them, the commands are marked. */
-function spanOf({ frame, scenario }: ViewModel, { steps, horizonUs }: StoryView): TimeSpan {
+function spanOf({ frame, scenario, ui }: ViewModel, { steps, horizonUs }: StoryView): TimeSpan {
   const earlier = scenario.script.filter(({ atUs }) => atUs < (steps[0]?.atUs ?? 0));
   return {
     fromUs: 0,
     toUs: horizonUs,
     atUs: frame.atUs,
+    motion: ui.motion,
     marksUs: [...earlier, ...steps].map(({ atUs }) => atUs),
   };
 }

@@ -26,7 +26,7 @@ export function timeSlider(
     if (us > fromUs && us < toUs) places.add(Math.round(((us - fromUs) / (toUs - fromUs)) * MARK_PLACES));
   const marks = Array.from(places, (x) => `M${x} 0v1`).join('');
   const moved = (event: Event) => seek(Math.round((event.target as HTMLInputElement).valueAsNumber));
-  // Moving the thumb needs a layout, so during playback it moves in steps of about a pixel.
+  // Moving the thumb needs a layout, so during playback it moves in small steps.
   const stepUs = motion ? Math.max(1, Math.round((toUs - fromUs) / MARK_PLACES)) : 1;
   const following = (format: (us: number) => string) =>
     moving({ atUs, motion }, (us) => format(us - (us % stepUs)));

@@ -31,6 +31,7 @@ function play(app: DrawnPage, frames: number, frameUs: number): number {
     draw(full, expected);
     expect(markup(screen), `at ${app.scene().atUs} µs`).toEqual(markup(expected));
   }
+  expect(screen.querySelector('svg.picture')).not.toBeNull();
   return moved;
 }
 
@@ -40,6 +41,9 @@ test.each([
   ['lost messages', linkTo('100ms cut S1->S2/100ms crash S3/100ms C1 put x=1 via S1')],
   ['a paused server', linkTo('100ms pause S3/100ms C1 put x=1 via S3')],
   ['a lease that is not shown', linkTo('1s end', 'set stickiness on/')],
+  ['the opening', '?scenario=two-may-crash&view=stage&at=202ms'],
+  ['a slider that gets longer', linkTo('100ms crash S3', '', 470)],
+  ['a figure', `${linkTo('100ms C1 put x=1 via S1/1s end')}/narration=none/show=cluster+sequence`],
   ['an article', `${linkTo('1s end')}/controls=play`],
 ])('%s: most frames only move things, and equal a full render', async (_, link) => {
   expect(play(await drawnPage(link), 60, 1_300)).toBeGreaterThan(30);
