@@ -18,7 +18,7 @@ import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import { requireBrowser } from './lib/browser.mjs';
 import { serve } from './lib/server.mjs';
-import { measureStageLoad } from './lib/stage-load.mjs';
+import { measureStageLoad, useSteadyFrames } from './lib/stage-load.mjs';
 
 const { values: options } = parseArgs({
   options: {
@@ -88,16 +88,9 @@ if (options.stage) {
   process.exit();
 }
 const page = await browser.newPage({ viewport: { width, height } });
-// Each frame gets a time that is 1/60 s after the last, so every frame simulates the same amount on a slow and on a fast machine.
+await page.addInitScript(useSteadyFrames);
 await page.addInitScript(() => {
   localStorage.setItem('raft-playground.workbench', '1'); // opens the workbench
-  const request = window.requestAnimationFrame.bind(window);
-  let [real, frame] = [0, 0];
-  window.requestAnimationFrame = (callback) =>
-    request((now) => {
-      if (now !== real) [real, frame] = [now, frame + 1];
-      callback((frame * 1000) / 60);
-    });
 });
 await page.goto(address);
 const tools = await page.context().newCDPSession(page);

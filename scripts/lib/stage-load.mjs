@@ -66,10 +66,11 @@ async function measure(browser, url, { seconds, cpuTime }) {
   await page.addInitScript(() => {
     performance.now = () => 0;
   });
+  if (cpuTime) await page.addInitScript(useSteadyFrames);
   await page.goto(url);
   await page.getByRole('button', { name: 'Pause', exact: true }).waitFor({ timeout: 100_000 });
   await page.evaluate(() => delete performance.now);
-  await page.waitForTimeout(2000); // the page loads its other parts, and the story reads ahead
+  await page.evaluate(countFrames, 2); // the page loads its other parts, and the story reads ahead
   const tools = await page.context().newCDPSession(page);
   await tools.send('Performance.enable', { timeDomain: cpuTime ? 'threadTicks' : 'timeTicks' });
   const read = async () => {
@@ -89,8 +90,19 @@ async function measure(browser, url, { seconds, cpuTime }) {
 
 /** Runs in the page. @param {number} seconds */
 async function countFrames(seconds) {
-  const end = performance.now() + 1000 * seconds;
+  const end = (await new Promise(requestAnimationFrame)) + 1000 * seconds;
   let frames = 0;
   while ((await new Promise(requestAnimationFrame)) < end) frames += 1;
   return frames;
+}
+
+/** Runs in the page. Each frame gets a time 1/60 s after the last, so it simulates the same amount on a slow and on a fast machine. */
+export function useSteadyFrames() {
+  const request = window.requestAnimationFrame.bind(window);
+  let [real, frame] = [0, 0];
+  window.requestAnimationFrame = (callback) =>
+    request((now) => {
+      if (now !== real) [real, frame] = [now, frame + 1];
+      callback((frame * 1000) / 60);
+    });
 }
