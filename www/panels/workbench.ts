@@ -41,7 +41,7 @@ export function workbench(
   const hasToolbar = controls === 'all';
   const showsAllViews = view === 'workbench' && !isNarrow;
   return html`<div class="page ${layout} ${view === 'workbench' ? '' : 'alone'}">
-    ${hasToolbar ? header(parts) : nothing}${isNarrow || !hasToolbar ? nothing : layout === 'wide' ? timelineStrip(viewModel, dispatch) : timelineAndClock(viewModel, dispatch)}${lessonLine}${openWhatIf(parts)}${notes(viewModel, state, dispatch)}
+    ${hasToolbar ? header(parts) : nothing}${isNarrow || !hasToolbar ? nothing : layout === 'wide' ? timelineStrip(viewModel, dispatch) : timelineAndClock(viewModel, dispatch, isCrowded(state) ? transport(parts) : nothing)}${lessonLine}${openWhatIf(parts)}${notes(viewModel, state, dispatch)}
     <div class="main" role=${state.isEmbedded ? nothing : 'main'}>${showsAllViews ? allViews(parts) : singleView(parts)}</div>
     ${controls === 'time' || (isNarrow && hasToolbar) ? footer(parts) : nothing}${openDialog(parts)}
   </div>`;
@@ -54,14 +54,22 @@ function withCardInSpotlight(viewModel: ViewModel): ViewModel {
   return { ...viewModel, ui: { ...ui, spotlight: inspection.spotlight } };
 }
 
+/** An embed and a single view have more tools. Below this width, their playback controls move next to the timeline. */
+const ROOMY_TOOLBAR = 900;
+
+const isCrowded = ({ isEmbedded, scene, page }: State): boolean =>
+  (isEmbedded || scene.view !== 'workbench') && page.width < ROOMY_TOOLBAR;
+
+const transport = ({ viewModel, state, dispatch }: PageProps): TemplateResult =>
+  html`${playbackButtons(state, viewModel.frame, dispatch)} ${state.page.width < 1400 ? speedList(state, dispatch) : speedSlider(state, dispatch)}`;
+
 function header(props: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = props;
-  const { frame } = viewModel;
   const { layout } = state;
   const isNarrow = layout === 'narrow';
   const left = () =>
     html`${isNarrow && state.scene.view !== 'workbench' ? nothing : editButton(state, dispatch)}
-    ${isNarrow ? nothing : html`${playbackButtons(state, frame, dispatch)} ${state.page.width < 1400 ? speedList(state, dispatch) : speedSlider(state, dispatch)}`}`;
+    ${isNarrow || isCrowded(state) ? nothing : transport(props)}`;
   const right = () =>
     html`${undoButton(viewModel, dispatch)} ${branchButton(viewModel, state, dispatch)}
     ${checkResults(viewModel, state, dispatch)} ${viewList(state, dispatch)} ${helpButton(state, dispatch)}`;
@@ -82,8 +90,12 @@ function footer({ viewModel, state, dispatch }: PageProps): TemplateResult {
 }
 
 /** The timeline with the current time, for layouts whose toolbar has no room for it. */
-const timelineAndClock = (viewModel: ViewModel, dispatch: Dispatch): TemplateResult =>
-  html`<div class="where">${timelineStrip(viewModel, dispatch)} ${clock(viewModel.ui.atUs)}</div>`;
+const timelineAndClock = (
+  viewModel: ViewModel,
+  dispatch: Dispatch,
+  controls: TemplateResult | typeof nothing = nothing,
+): TemplateResult =>
+  html`<div class="where">${controls}${timelineStrip(viewModel, dispatch)} ${clock(viewModel.ui.atUs)}</div>`;
 
 /** A single view, or all views as tabs. The inspector or the controls are next to it or below it. */
 function singleView(parts: PageProps): TemplateResult {

@@ -373,3 +373,15 @@ test('at 1280×720 the workbench shows two whole rows of faults', async ({ page 
   await open(page);
   await expect(page.getByRole('button', { name: /^Resume / })).toBeInViewport({ ratio: 1 });
 });
+
+test('the toolbar of an embed with a single view fits the width of an article', async ({ page }) => {
+  await page.goto('./?embed&scenario=leader-crash&view=space-time&at=900ms');
+  for (const width of [900, 680, 640, 358]) {
+    await page.setViewportSize({ width, height: 520 });
+    await settled(page);
+    await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeInViewport({ ratio: 1 });
+    await expect
+      .poll(() => page.locator('.title-row').evaluate((bar) => bar.scrollWidth - bar.clientWidth))
+      .toBe(0);
+  }
+});
