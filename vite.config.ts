@@ -11,6 +11,7 @@ import {
   referToLateModules,
   singleFilePage,
   siteBar,
+  withoutCharts,
   withoutPrograms,
 } from './scripts/lib/vite-plugins.ts';
 
@@ -71,7 +72,7 @@ const embed: UserConfig = {
 const whole: UserConfig = {
   ...common,
   ...published,
-  plugins: [withoutPrograms, inlineEngine],
+  plugins: [withoutCharts, withoutPrograms, inlineEngine],
   build: {
     ...target,
     emptyOutDir: false,
@@ -85,7 +86,7 @@ const whole: UserConfig = {
 /** The page as one file. */
 const single: UserConfig = {
   ...common,
-  plugins: [withoutPrograms, inlineEngine, singleFilePage],
+  plugins: [withoutCharts, withoutPrograms, inlineEngine, singleFilePage],
   build: {
     ...target,
     emptyOutDir: false,
@@ -165,7 +166,7 @@ const BUILDS: Readonly<Record<string, UserConfig>> = {
   reveal,
   reader: inQuickjs('reader'),
   host: inQuickjs('host'),
-  story: { ...drawingAhead('story'), plugins: [withoutPrograms, inlineEngine, plainImports] },
+  story: { ...drawingAhead('story'), plugins: [withoutCharts, withoutPrograms, inlineEngine, plainImports] },
   ahead: drawingAhead('first-picture'),
 };
 

@@ -105,6 +105,18 @@ export const withoutPrograms: Plugin = {
   },
 };
 
+/** Leaves out the charts of figures. Their WebAssembly module would add a third to a build that is one file. */
+export const withoutCharts: Plugin = {
+  name: 'without-charts',
+  apply: 'build',
+  enforce: 'pre',
+  load: {
+    filter: { id: /\bstate\/figure\/chart\.ts$/ },
+    handler: () =>
+      'export function loadChartPainter() { throw new Error("A chart needs raft-playground.js and its assets folder."); }',
+  },
+};
+
 /** Leaves out Vite's code that loads several files at once, because other bundlers cannot follow it. */
 export const plainImports: Plugin = {
   name: 'plain-imports',

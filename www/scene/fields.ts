@@ -136,7 +136,7 @@ export const FIELDS = {
     /** Replaces single labels, such as `leader=primary, follower=replica`. */
     labels: optional('labels', LABELS),
     /** Shows the chart of a built-in experiment, such as `batching`. If it is empty, the experiment is the element's content. */
-    chart: optional('chart', TEXT),
+    chart: optional('chart', { ...TEXT, expected: 'the name of an experiment, or nothing' }),
   },
 
   /** In free play, the default mode */

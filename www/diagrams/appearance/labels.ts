@@ -239,6 +239,8 @@ const CHINESE = {
 
 export type Label = keyof typeof CHINESE;
 
+export const isChinese = (lang: string): boolean => /^zh(-CN|-Hans(-\w+)?)?$/i.test(lang);
+
 export const isLabel = (text: string): text is Label => Object.hasOwn(CHINESE, text);
 
 /** An author who replaces one of these means it in longer labels too: `leader=primary` gives "stale primary". */
@@ -257,8 +259,7 @@ const NOUNS: readonly Label[] = [
 
 /** The labels that differ from the English ones, for a language and the author's replacements. */
 export function labelsFor(lang: string, own: ReadonlyMap<string, string>): Map<string, string> {
-  const isChinese = /^zh(-CN|-Hans(-\w+)?)?$/i.test(lang);
-  const inLanguage = (label: Label): string => (isChinese ? CHINESE[label] : label);
+  const inLanguage = (label: Label): string => (isChinese(lang) ? CHINESE[label] : label);
   const nouns = new Map(NOUNS.map((noun) => [inLanguage(noun), own.get(noun)]));
   const anyNoun = new RegExp([...nouns.keys()].join('|'), 'g');
   const labels = new Map<string, string>();

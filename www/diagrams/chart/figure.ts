@@ -3,7 +3,7 @@
 import { svg, type TemplateResult } from 'lit-html';
 import type { Plan } from '../../engine/experiment-task.ts';
 import { EMPTY } from '../../engine/samples.ts';
-import { clamp, round } from '../geometry.ts';
+import { round } from '../geometry.ts';
 import { wrapped } from '../text-size.ts';
 import { chart } from './chart.ts';
 import { type Distribution, quantile } from './distribution.ts';
@@ -26,21 +26,20 @@ const [TITLE_SIZE, LINE] = [15, 20];
 export function chartDiagram(
   { plan, cases, progress }: ChartResults,
   width: number,
+  minHeight: number,
 ): { height: number; svg: TemplateResult } {
   const [form = 'curves'] = formsOf(plan);
-  const plot = chart(
-    chartData(plan, form, (index) => cases?.[index] ?? EMPTY, []),
-    width,
-    clamp(0.42 * width, 230, 320),
-  );
-  const { title, note } = chartCaption(plan, form, plot.isLog);
+  const { title } = chartCaption(plan, form, false);
   const heading = wrapped(title, width, TITLE_SIZE + 2); // bold letters are wider
   const top = (heading.length + 1) * LINE + 4;
-  const height = top + plot.size.height;
+  const data = chartData(plan, form, (index) => cases?.[index] ?? EMPTY, []);
+  const plot = chart(data, width, minHeight - top);
+  const { note } = chartCaption(plan, form, plot.isLog);
+  const height = Math.max(minHeight, top + plot.size.height);
   const { unit } = measureOf(plan.measure);
   const medians = cases?.map(
-    (data, index) =>
-      `${caseName(plan, index)}: ${data.values.length > 0 ? quantity(quantile(data, MEDIAN), unit) : 'no value'}`,
+    (one, index) =>
+      `${caseName(plan, index)}: ${one.values.length > 0 ? quantity(quantile(one, MEDIAN), unit) : 'no value'}`,
   );
   const bar = (look: string, fraction: number) =>
     svg`<rect class=${look} x=${round(width / 4)} y=${round(height / 2)} width=${round((fraction * width) / 2)} height="4" rx="2" />`;

@@ -35,6 +35,7 @@ export async function prerenderedFigure(text: string, stated: StatedScene): Prom
     session.seek(scene.atUs);
     const { plan, buttons, slider, error } = (await loadFigureParts(scene))(session);
     if (error !== '') throw new Error(error);
+    plan.paintings.chart?.work?.(Infinity);
     const atUs = withinClip(plan, stated.atUs ?? plan.atUs);
     session.seek(atUs);
     const moment = await momentOf(text, { ...stated, atUs, playing: false });

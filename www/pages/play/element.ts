@@ -61,6 +61,9 @@ const LIVE_FIELDS = new Map(
 );
 for (const name of ['at', 'clip', 'follow', 'chart']) LIVE_FIELDS.delete(name);
 
+/** How long a chart's experiment runs in each frame. This leaves time for the article to scroll. */
+const CHART_SLICE_MS = 10;
+
 export class RaftPlayground extends HTMLElement {
   static readonly observedAttributes: readonly string[] = [
     ...ALL_FIELDS.map(({ name }) => name),
@@ -363,8 +366,8 @@ export class RaftPlayground extends HTMLElement {
   /** Called after each rendering. Does the work that depends on it, such as measuring and scrolling. */
   #rendered(): void {
     const { playing, atUs, speed } = this.state.scene;
-    const running =
-      playing && !this.#isForgotten() && this.#isVisible && document.visibilityState === 'visible';
+    const isSeen = this.#isVisible && document.visibilityState === 'visible';
+    const running = playing && !this.#isForgotten() && isSeen;
     const pace = speed !== null ? undefined : (this.#viewModel?.story?.pace ?? lessonPace(this.state));
     this.#player.follow(atUs, running, pace ?? speedAt(speed));
     // Elements appear and disappear through actions, not through time. Searching for them in every frame would take a tenth of its time.
@@ -375,6 +378,7 @@ export class RaftPlayground extends HTMLElement {
     if (this.#builder) this.shown(this.#viewModel, this.state, this.#builder);
     if (acted || !running) this.#compareReads(this.#viewModel);
     const { branchComparison, frame, story } = this.#viewModel;
+    if (isSeen && this.state.figure?.plan.paintings.chart?.work?.(CHART_SLICE_MS)) this.#requestRender();
     if (story?.isReading && !running) this.#requestRender();
     if (branchComparison !== null && isCatchingUp(branchComparison.frame, frame.atUs)) this.#requestRender();
     this.#announce();

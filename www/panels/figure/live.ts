@@ -2,8 +2,11 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { NO_FIGURE } from '../../scene/scene.ts';
+import chart from '../../style/chart.css?inline';
 import layers from '../../style/cluster-layers.css?inline';
+import compare from '../../style/compare.css?inline';
 import style from '../../style/figure.css?inline';
+import sequence from '../../style/sequence.css?inline';
 import { figureSheet } from '../../style/sheets.ts';
 import type { PageProps } from '../card.ts';
 import { openDialog, styled } from '../on-demand.ts';
@@ -11,7 +14,7 @@ import { drawChosen } from '../stage/chosen.ts';
 import { isWholePage } from '../stage/parts.ts';
 import { figureCard } from './figure.ts';
 
-figureSheet.replaceSync(layers + style);
+figureSheet.replaceSync(layers + sequence + compare + chart + style);
 
 const SPACE_TIME_STYLES = styled(async () => true);
 /** In a wider element, the pictures are centred. */

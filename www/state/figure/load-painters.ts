@@ -7,6 +7,9 @@ import type { Painter, Painters } from './painters.ts';
 
 const PAINTERS: Partial<Record<FigurePicture, Lazy<Painter>>> = {
   'space-time': new Lazy(async () => (await import('./space-time.ts')).paintSpaceTime),
+  sequence: new Lazy(async () => (await import('./sequence.ts')).paintSequence),
+  compare: new Lazy(async () => (await import('./compare.ts')).paintCompare),
+  chart: new Lazy(async () => (await import('./chart.ts')).loadChartPainter()),
 };
 
 export async function loadPainters(scene: Scene): Promise<Painters> {

@@ -37,7 +37,7 @@ export function automaticLines(scene: Scene, width: number): number {
 }
 
 /** The height of a typical picture. */
-const USUAL_HEIGHT = 280;
+export const USUAL_HEIGHT = 280;
 
 /** The room that an element keeps for its figure while it loads. */
 export function roughHeight(scene: Scene, width: number): number {

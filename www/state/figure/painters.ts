@@ -10,6 +10,10 @@ import type { FigurePicture } from './outline.ts';
 export interface Painting {
   /** The part of the run that the picture is about. It is the clip, unless the author has chosen one. */
   readonly span?: Ui['window'];
+  /** The moment that the picture is about. The figure opens there, unless it plays. */
+  readonly atUs?: number;
+  /** For a picture that takes long to compute: does a part of that. Returns false if nothing was left. */
+  work?(budgetMs: number): boolean;
   /** The height must not depend on the moment. */
   draw(ui: Ui, width: number, frame: Frame): { readonly height: number; readonly svg: TemplateResult };
 }

@@ -79,7 +79,7 @@ export function planFigure(session: Session, scene: Scene, painters: Painters): 
     fromUs,
     toUs,
     // A sequence diagram is empty at its start.
-    atUs: paintings.sequence && !scene.playing ? (toUs ?? fromUs) : fromUs,
+    atUs: scene.playing ? fromUs : ((paintings.sequence ? toUs : paintings.compare?.atUs) ?? fromUs),
     pictures,
     show: scene.pictures ?? [],
     paintings,

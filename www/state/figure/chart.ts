@@ -1,0 +1,103 @@
+// The chart of a figure. Its experiment runs in slices on the page's thread, because embeds have no workers.
+
+import type { Distribution } from '../../diagrams/chart/distribution.ts';
+import { type ChartResults, chartDiagram } from '../../diagrams/chart/figure.ts';
+import { isRefusal } from '../../engine/engine.ts';
+import { ExperimentRun, type Plan } from '../../engine/experiment-task.ts';
+import { EMPTY } from '../../engine/samples.ts';
+import { workerModule } from '../../engine/worker-module.ts';
+import { duration } from '../../explain/format.ts';
+import { FIELDS } from '../../scene/fields.ts';
+import { FieldError } from './field-error.ts';
+import { USUAL_HEIGHT } from './outline.ts';
+import type { Painter } from './painters.ts';
+
+const FILES = import.meta.glob<string>('../../../scenarios/experiments/*.raft', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+const BUILT_IN = new Map(
+  Object.entries(FILES).map(([path, text]) => [path.replace(/.*\/|\.raft$/g, ''), text]),
+);
+
+/** A run cannot be interrupted, so a longer one would freeze the article. The longest built-in experiment has this length. */
+const MAX_RUN_US = 120_000_000;
+
+class SlicedExperiment implements ChartResults {
+  readonly plan: Plan;
+  cases: Distribution[] | null = null;
+  readonly #experiment: ExperimentRun;
+  #values: number[][];
+  #done = 0;
+
+  constructor(experiment: ExperimentRun) {
+    this.#experiment = experiment;
+    this.plan = experiment.plan;
+    this.#values = this.plan.cases.map(() => []);
+  }
+
+  get progress(): number {
+    return this.#done / (this.plan.cases.length * this.plan.runs);
+  }
+
+  /** Takes the cases in turn, so that the progress is steady even if some are slower. */
+  work(budgetMs: number): void {
+    const untilMs = performance.now() + budgetMs;
+    const { length } = this.plan.cases;
+    while (this.progress < 1) {
+      const [index, from] = [this.#done % length, Math.floor(this.#done / length)];
+      for (const value of this.#experiment.run({ index, from, to: from + 1 }).values)
+        this.#values[index]?.push(value);
+      this.#done += 1;
+      if (performance.now() >= untilMs) return;
+    }
+    if (this.cases !== null) return;
+    this.cases = this.#values.map((values) => ({ ...EMPTY, values: Float64Array.from(values).sort() }));
+    this.#values = [];
+    this.#experiment.free();
+  }
+}
+
+/** By their text. A figure is planned again whenever an attribute changes, and for each export. */
+const experiments = new Map<string, SlicedExperiment>();
+
+function experimentOf(module: WebAssembly.Module, text: string): SlicedExperiment {
+  try {
+    const experiment = experiments.get(text) ?? new SlicedExperiment(new ExperimentRun(module, text));
+    experiments.set(text, experiment);
+    return experiment;
+  } catch (thrown) {
+    throw isRefusal(thrown) ? new FieldError(FIELDS.figure.chart, thrown.message) : thrown;
+  }
+}
+
+export async function loadChartPainter(): Promise<Painter> {
+  const module = await workerModule();
+  return (session, { chart }) => {
+    const text = chart ? BUILT_IN.get(chart.replace(/^experiments\//, '')) : session.text();
+    if (text === undefined)
+      throw new FieldError(
+        FIELDS.figure.chart,
+        `The built-in experiments are ${[...BUILT_IN.keys()].join(', ')}.`,
+      );
+    if (!chart && session.scenario().endUs > MAX_RUN_US)
+      throw new FieldError(
+        FIELDS.figure.chart,
+        `Each run of a figure’s experiment must end within ${duration(MAX_RUN_US)}.`,
+      );
+    const experiment = experimentOf(module, text);
+    // Another figure with the same experiment may finish it, and then this one must still be drawn again.
+    let isFinished = false;
+    return {
+      work(budgetMs) {
+        if (isFinished) return false;
+        experiment.work(budgetMs);
+        isFinished = experiment.cases !== null;
+        return true;
+      },
+      // The element has reserved this height while it loaded.
+      draw: (_, width) => chartDiagram(experiment, width, USUAL_HEIGHT),
+    };
+  };
+}

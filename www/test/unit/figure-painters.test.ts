@@ -1,0 +1,97 @@
+// The sequence diagram, Compare reads and charts as pictures of a figure, drawn without a browser.
+
+import { readFileSync } from 'node:fs';
+import { beforeAll, expect, test } from 'vitest';
+import { markupOf } from '../../embed/ahead/markup.ts';
+import { modules } from '../../engine/compiled.ts';
+import { drawElement } from '../../export/headless/elements.ts';
+import { type StatedScene, withDefaults } from '../../scene/scene.ts';
+import { drawFigure } from '../../state/figure/draw.ts';
+import { loadPainters } from '../../state/figure/load-painters.ts';
+import { planFigure } from '../../state/figure/plan.ts';
+import { INITIAL_STATE } from '../../state/state.ts';
+import { ViewModelBuilder } from '../../state/view-model.ts';
+import { ENGINE, startEngine } from '../engine.ts';
+
+beforeAll(() => {
+  startEngine();
+  modules.fetch = async () => new Response(readFileSync('www/pkg/raft_worker_wasm_bg.wasm'));
+});
+
+async function figureOf(text: string, stated: StatedScene) {
+  const [session, scene] = [ENGINE.open(text), withDefaults(stated)];
+  const plan = planFigure(session, scene, await loadPainters(scene));
+  const draw = (atUs = plan.atUs) => {
+    session.seek(atUs);
+    const { pictures, height } = drawFigure(
+      plan,
+      new ViewModelBuilder(session).build({ ...INITIAL_STATE, scene }, null),
+      680,
+    );
+    const markup = pictures.map(({ svg }) => markupOf(svg)).join('');
+    return {
+      height,
+      spoken: pictures.map(({ svg }) => drawElement(svg).getAttribute('aria-label')).join(),
+      text: markup.replace(/<[^>]*>/g, ' '),
+    };
+  };
+  return { plan, draw };
+}
+
+const SPLIT = `raft 1
+servers 3
+clients 2
+@0ms timeout S1
+@100ms C1 put x=1 via S1
+@300ms partition S1 C1 | S2 S3 C2
+@1s C2 put x=2 via S2
+@1500ms end`;
+
+test('a followed operation is the clip, and its diagram opens complete', async () => {
+  const { plan, draw } = await figureOf(SPLIT, { follow: { client: 'C1', nth: 1 } });
+  expect(plan.fromUs).toBe(100_000);
+  expect(draw().text).toContain('done');
+  expect(draw(plan.fromUs).text).not.toContain('done');
+  expect(draw(plan.fromUs).height).toBe(draw().height);
+});
+
+test('compare has the chosen rows with the author’s names, for the end of the scenario or another moment', async () => {
+  const { draw } = await figureOf(SPLIT, {
+    modes: ['read-index', 'leader-local'],
+    names: { S1: 'A', C1: 'Ann' },
+  });
+  expect(draw().spoken).toMatch(
+    /^Ann asks A for x\. ReadIndex: waits, never stale, A reaches nobody\. Leader alone: ✗ x is 1, [^.]*\.$/,
+  );
+  expect(draw(250_000).spoken).toContain('ReadIndex: x is 1');
+});
+
+test('compare in Chinese has no English', async () => {
+  const { draw } = await figureOf(SPLIT, { pictures: ['compare'], lang: 'zh' });
+  expect(draw().text).toContain('租约读');
+  expect(draw().text).not.toMatch(/[a-z]{3}/i);
+});
+
+const EXPERIMENT = 'raft 1\nvary servers 3, 5, 7\nruns 3\nmeasure elections\n@0ms timeout S1\n@500ms end';
+
+test('a chart runs its experiment in slices, and has its height before the first one', async () => {
+  const { plan, draw } = await figureOf(EXPERIMENT, { chart: '' });
+  const { height } = draw();
+  expect(plan.paintings.chart?.work?.(0)).toBe(true);
+  expect(draw().spoken).toContain('The experiment is running.');
+  while (plan.paintings.chart?.work?.(0));
+  expect(draw()).toMatchObject({
+    height,
+    spoken: 'Elections in a run, by servers. Medians: 3: 1; 5: 1; 7: 1.',
+  });
+});
+
+test.each<[string, StatedScene, RegExp]>([
+  [SPLIT, { follow: { client: 'C1', nth: 2 } }, /follow.*C1 has not started operation 2/],
+  ['raft 1\nprotocol two-phase-commit', { pictures: ['compare'] }, /show.*only one way to read/],
+  [SPLIT, { chart: 'batch' }, /chart.*batching/],
+  [SPLIT, { chart: '' }, /chart.*measure/],
+  [EXPERIMENT.replace('500ms', '600s'), { chart: '' }, /chart.*within 120 s/],
+])('a field that does not fit its scenario gets a message: %#', async (text, stated, message) => {
+  expect((await figureOf(text, stated)).plan.errors).toEqual([expect.stringMatching(message)]);
+});
