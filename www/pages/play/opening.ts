@@ -2,7 +2,7 @@
 
 import { FIRST_PICTURE_US } from '../../explain/opening.ts';
 import { DEFAULT_SCENARIO, OPENING } from '../../scenario/catalog.ts';
-import { FLAG, TIME } from '../../scene/formats.ts';
+import { FLAG, PICTURES, TIME } from '../../scene/formats.ts';
 import { ALL_FIELDS } from '../../scene/scene.ts';
 import type { UrlParts } from '../../scene/url.ts';
 import { splitUrl } from '../../scene/url.ts';
@@ -17,6 +17,9 @@ export function sceneAttributes(element: Element): Map<string, string> {
     // As in HTML, a boolean attribute is on whatever its value.
     if (value !== null) attributes.set(name, format === FLAG ? '' : value);
   }
+  // An invalid `show` still asks for a figure, which then explains the mistake.
+  if (!PICTURES.read(attributes.get('show') ?? 'cluster') && !attributes.has('narration'))
+    attributes.set('narration', 'auto');
   return attributes;
 }
 

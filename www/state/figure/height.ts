@@ -20,7 +20,9 @@ export function elementHeight(plan: FigurePlan, moment: ToldMoment, scene: Scene
   const ownLines = plan.sentences.map((text) => wrapped(text, inner, FONT_SIZE.sentence).length);
   const lines = Math.max(automaticLines(scene, width), ...ownLines);
   const below = lines * HEIGHTS.sentenceLine + controlRows(plan, scene, inner) * HEIGHTS.controlRow;
-  return Math.ceil(drawFigure(plan, moment, width).height + below + HEIGHTS.link);
+  return Math.ceil(
+    drawFigure(plan, moment, width).height + below + (below > 0 ? HEIGHTS.gaps : 0) + HEIGHTS.link,
+  );
 }
 
 function controlRows({ toUs }: FigurePlan, scene: Scene, room: number): number {

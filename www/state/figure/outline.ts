@@ -8,7 +8,7 @@ export type FigurePicture = PictureName | 'chart';
 /** A narrower figure stacks its pictures and controls. style/figure.css has the same sizes as this file. */
 export const NARROW = 560;
 export const PADDING = 12;
-export const HEIGHTS = { sentenceLine: 24, controlRow: 44, link: 28 };
+export const HEIGHTS = { sentenceLine: 24, controlRow: 44, link: 28, gaps: 12 };
 
 /** Empty if the scene leaves the choice to the scenario. */
 export function statedPictures({ pictures, chart, follow, modes }: Scene): FigurePicture[] {

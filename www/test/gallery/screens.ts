@@ -4,6 +4,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { type Page, test } from '@playwright/test';
+import { hosts } from '../browser/hosts.ts';
 import { chooseScenario, open, usedWorkbench } from '../browser/page.ts';
 
 const SCENARIO = 'In a partition, only the majority commits';
@@ -126,12 +127,28 @@ test.describe('the examples of the manual', () => {
     await page.screenshot({ path: 'docs/gallery/first.png' });
   });
 
-  test('the element', async ({ page }) => {
-    const [, text = ''] = /<raft-playground .*>([^<]+)/.exec(readFileSync('docs/EMBEDDING.md', 'utf8')) ?? [];
-    await page.setViewportSize({ width: 680, height: 428 });
-    await page.goto(`./?embed&view=stage&at=450ms${linkTo(text)}`);
-    await page.locator('.article .server').first().waitFor();
-    await page.screenshot({ path: 'docs/gallery/embed.png' });
+  test('the recipes for figures', async ({ page }) => {
+    const recipes = readFileSync('docs/EMBEDDING.md', 'utf8').matchAll(
+      /```html\n([^`]+)```\n\n!\[.*\]\((.+)\)/g,
+    );
+    /** In ms, for the recipes whose first moment shows little. */
+    const moments: Record<string, number> = { 'gallery/figure-loop.png': 121 };
+    const sites = await hosts();
+    await page.setViewportSize({ width: 696, height: 800 });
+    await page.goto(sites.empty);
+    for (const [, markup = '', file = ''] of recipes) {
+      await page.evaluate((html) => {
+        document.body.innerHTML = html;
+      }, markup);
+      const element = page.locator('raft-playground');
+      await element.getByRole('link').waitFor();
+      await element.evaluate(
+        (one: HTMLElementTagNameMap['raft-playground'], ms) => one.seek(ms ?? one.currentTime),
+        moments[file],
+      );
+      await element.screenshot({ path: `docs/${file}`, animations: 'disabled' });
+    }
+    sites.close();
   });
 
   test('the command line', () => {

@@ -83,7 +83,9 @@ test.each(['', '0', '999999999', 'S3.9', '<b>'])(
     const fields = ALL_FIELDS.filter(({ name }) => name !== 'logs' && name !== 'lesson');
     const query = new URLSearchParams(fields.map(({ name }) => [name, value]));
     for (const mode of ['scenario=split-vote', 'lesson=03-split-votes', 'logs=figure-8'])
-      expect((await drawnPage(`?${mode}&${query}`)).root.querySelector('[data-picture] svg')).not.toBeNull();
+      expect(
+        (await drawnPage(`?${mode}&${query}`)).root.querySelector('[data-picture] svg, .figure'),
+      ).not.toBeNull();
   },
 );
 

@@ -57,7 +57,7 @@ export class UserChanges {
 
   /** Lets the slider's last value hold from this time on, so that its handle stays where the user left it. */
   keepSliderFrom(fromUs: number): void {
-    const atUs = Math.max(1, fromUs);
+    const atUs = Math.max(1, fromUs - 1); // a command can take effect 1 µs late
     const last = this.#given.findLast(({ isSlider }) => isSlider);
     if (!last || last.atUs <= atUs) return;
     const others = this.#given.filter(({ isSlider }) => !isSlider);

@@ -178,7 +178,7 @@ export class FigureController {
     const { slider, changes } = figure;
     const step = slider?.steps[position];
     if (!slider || step === undefined) return;
-    if (slider.setting) changes.give(slider.command(slider.setting, step), true);
+    if (slider.setting) changes.give(slider.lineFor(slider.setting, step), true);
     else this.#restart(figure, { servers: step });
     this.#showChange(figure, true);
   }
@@ -208,7 +208,7 @@ export class FigureController {
     const { changes } = figure;
     const { session } = changes;
     changes.keepSliderFrom(this.#startUs(figure));
-    this.#run.seek(this.#startUs(figure));
+    this.#run.seek(Math.max(this.#startUs(figure), changes.isEmpty ? 0 : 1)); // the first time that a command can have
     if (changes.session !== session) this.#replan(figure);
     this.#loopsAtMs = null;
   }

@@ -58,7 +58,7 @@ export class Slider {
     return { label, position, texts: this.#texts.with(position, this.#text(value)) };
   }
 
-  command({ name }: SettingWord, step: number): string {
+  lineFor({ name }: SettingWord, step: number): string {
     return commandText({ type: 'set', setting: { name, scope: null, value: this.#scaled(step) } });
   }
 

@@ -1,0 +1,113 @@
+// Figures on another website, under a strict Content Security Policy. unit/figure.test.ts has what needs no browser.
+
+import { pathToFileURL } from 'node:url';
+import type { Page } from '@playwright/test';
+import { SITE } from '../../../scripts/lib/builds.mjs';
+import { hosts } from './hosts.ts';
+import { accessibilityProblems, expect, hold, freshTest as test } from './page.ts';
+import { strict } from './policy.mjs';
+
+const RUN =
+  'raft 1\nservers 3\n@0ms timeout S1\n@100ms say "S1 leads."\n@400ms partition S1 | S2 S3\n@2s end';
+
+let sites: Awaited<ReturnType<typeof hosts>>;
+test.beforeAll(async () => {
+  sites = await hosts();
+});
+test.afterAll(() => sites.close());
+
+async function post(page: Page, attributes: string, after = '') {
+  await page.goto(sites.empty);
+  await page.evaluate((markup) => {
+    document.body.innerHTML = markup;
+  }, `<raft-playground id="one" ${attributes}>${RUN}</raft-playground>${after}`);
+  await expect(page.locator('.server')).toHaveCount(3);
+  return page.locator('raft-playground');
+}
+
+test('a figure has the colours of its page, and loads only what it shows', async ({ page }) => {
+  const files: string[] = [];
+  page.on('request', (request) => files.push(request.url()));
+  await page.emulateMedia({ colorScheme: 'dark' });
+  const element = await post(page, 'narration="own" at="200ms"');
+  await expect(element).toHaveCSS('color-scheme', 'light');
+  await page.evaluate(() => document.body.style.setProperty('color', 'oklch(0.9 0 0)'));
+  await expect(element).toHaveCSS('color-scheme', 'dark');
+  await page.getByRole('slider').click();
+  await element.evaluate((one) => one.setAttribute('names', 'A, B, C'));
+  await expect(page.locator('.figure-sentence')).toHaveText('A leads.');
+  expect(files.join()).not.toMatch(/workbench|later-sheets|sequence|chart|space-time|buttons|slider|menu/);
+});
+
+test('the keyboard and the author’s text control a figure, which keeps its height', async ({ page }) => {
+  const element = await post(
+    page,
+    'narration="own" slider="heartbeat 10ms..90ms" buttons="Heal: heal"',
+    '<a href="#one" data-raft-at="500ms">later</a> <button data-raft-command="crash S2">crash</button> <button data-raft-at="soon">wrong</button>',
+  );
+  const box = await element.boundingBox();
+  await page.getByText('later').click();
+  await expect(page.locator('.island')).toHaveCount(2);
+  await page.getByRole('button', { name: 'crash' }).click();
+  await expect(page.getByRole('img')).toHaveAccessibleName(/S2: crashed/);
+  const slider = page.getByRole('slider', { name: /Heartbeat/ });
+  await slider.press('ArrowRight');
+  await expect(slider).toHaveAttribute('aria-valuetext', /^51/);
+  expect(await element.boundingBox()).toEqual(box);
+  expect(await accessibilityProblems(page, '.figure')).toEqual([]);
+  await page.getByRole('button', { name: 'Reset' }).press('Space');
+  await expect(slider).toHaveValue('40');
+  await expect(page.getByRole('button', { name: 'Play' })).toBeFocused();
+  await page.getByText('wrong').click();
+  await expect(page.getByRole('alert')).toContainText('“data-raft-at” takes a time');
+});
+
+test('a figure’s link opens it in the playground, and an iframe fits it into any height', async ({
+  page,
+}) => {
+  await post(page, 'names="A, B, C" narration="own" clip="200ms..900ms"');
+  const { hash } = new URL((await page.getByRole('link').getAttribute('href')) ?? '');
+  await page.goto(`./${hash}`);
+  await expect(page.locator('.figure-sentence')).toHaveText('A leads.');
+  await expect(page.getByRole('button', { name: 'Edit this figure' })).toBeVisible();
+  await page.setViewportSize({ width: 680, height: 260 });
+  await page.goto(`./?embed${hash}`);
+  for (const part of [page.locator('.server').first(), page.getByRole('slider'), page.getByRole('link')])
+    await expect(part).toBeInViewport({ ratio: 1 });
+});
+
+test('controls="none" offers no Heal', async ({ page }) => {
+  const element = await post(page, 'view="cluster" at="500ms"');
+  await expect(page.locator('.heal')).toBeVisible();
+  await element.evaluate((one) => one.setAttribute('controls', 'none'));
+  await expect(page.locator('.heal')).toBeHidden();
+});
+
+test('a prerendered figure has the height of the live one', async ({ page }) => {
+  const ahead: typeof import('../../embed/types/first-picture.d.ts') = await import(
+    pathToFileURL(`${SITE}/embed/first-picture.js`).href
+  );
+  await expect(ahead.firstPicture({ hide: 'all' })).rejects.toThrow('“hide” takes');
+  const fields = {
+    names: '<b>, B, C',
+    narration: 'own',
+    clip: '200ms..900ms',
+    buttons: 'Heal: heal',
+  } as const;
+  const attributes = Object.entries(fields).map(([name, value]) => `${name}="${value}"`);
+  const body = `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,"><script type="module" src="embed/raft-playground.js"></script>
+    <raft-playground ${attributes.join(' ')}><pre hidden>${RUN}</pre>${await ahead.firstPicture({ ...fields, text: RUN, stylesheet: 'post.css' })}</raft-playground><hr>`;
+  await page.route('**/post.html', (route) =>
+    route.fulfill({ body, contentType: 'text/html', headers: strict('/') }),
+  );
+  await page.route('**/post.css', (route) => route.fulfill({ body: ahead.styles, contentType: 'text/css' }));
+  await page.setViewportSize({ width: 696, height: 700 });
+  const release = await hold(page, /raft-playground\.js$/);
+  await page.goto('./post.html', { waitUntil: 'commit' });
+  await expect(page.locator('.figure-sentence:visible')).toHaveText(['<b> leads.']);
+  const below = await page.locator('hr').boundingBox();
+  release();
+  await expect(page.locator('[slot=first-picture]')).toHaveCount(0);
+  await expect(page.getByRole('link')).toBeVisible();
+  expect(await page.locator('hr').boundingBox()).toEqual(below);
+});

@@ -1,0 +1,301 @@
+// @vitest-environment happy-dom
+
+// Figures: their fields, their controls, and the twelve of the example article.
+
+import { readFileSync } from 'node:fs';
+import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
+import { settingValue } from '../../engine/settings.ts';
+import { ownText } from '../../pages/play/element-content.ts';
+import { openingOf, sceneAttributes } from '../../pages/play/opening.ts';
+import { isFigure, readScene, withDefaults } from '../../scene/scene.ts';
+import { drawFigure } from '../../state/figure/draw.ts';
+import type { FigurePlan } from '../../state/figure/plan.ts';
+import { advance } from '../../state/pace.ts';
+import { sentenceOf } from '../../state/sentence.ts';
+import { spotlightOf } from '../../state/spotlight.ts';
+import { drawnPage, loadPage } from '../drawn-page.ts';
+
+beforeAll(loadPage);
+afterEach(() => vi.useRealTimers());
+
+const ENDLESS = 'raft 1\nservers 3\n@0ms timeout S1\n';
+const RUN = `${ENDLESS}@100ms say "S1 leads."\n@400ms crash S3\n@400ms say "One is down."\n@2s end`;
+const ARTICLE = readFileSync('examples/embed/content/_index.md', 'utf8').replaceAll('<->', '&lt;->');
+
+function element(markup: string, selector = 'raft-playground'): Element {
+  const page = document.createElement('div');
+  page.innerHTML = markup;
+  return page.querySelector(selector) as Element;
+}
+
+async function opened(tag: Element) {
+  const page = await drawnPage('#raft+1', { width: 680, height: 400 });
+  const { controls = 'play' } = readScene(sceneAttributes(tag)).stated;
+  page.store.apply({ type: 'hostChanged', host: { isEmbedded: true } });
+  page.store.apply({ type: 'sceneChanged', changes: { controls } });
+  await page.effects.opener.open(openingOf(tag));
+  await page.settle();
+  const act: (...action: Parameters<typeof page.dispatch>) => Promise<void> = (action) => {
+    page.dispatch(action);
+    return page.settle();
+  };
+  return {
+    ...page,
+    plan: () => page.state().figure?.plan as FigurePlan,
+    seek: (ms: number) => act({ type: 'scrubbed', atUs: ms * 1000 }),
+    sentence: () => page.root.querySelector('.figure-sentence')?.textContent,
+    controls: () =>
+      Array.from(
+        page.root.querySelectorAll('button:not(.absent), input'),
+        (one) => one.getAttribute('aria-label') ?? one.getAttribute('aria-valuetext') ?? one.textContent,
+      ),
+    slide: (text: string) =>
+      act({
+        type: 'figureSliderMoved',
+        position: page.state().figure?.slider?.texts.findIndex((one) => one.startsWith(text)) ?? -1,
+        isReleased: true,
+      }),
+    /** Plays until this time, or until playback stops or starts again. */
+    async playTo(ms: number) {
+      for (let before = -1; page.scene().atUs > before; ) {
+        before = page.scene().atUs;
+        page.dispatch({ type: 'ticked', atUs: ms * 1000, restUs: page.view().story?.restUs ?? null });
+      }
+      await page.settle();
+    },
+    /** How long it takes to watch a part of the run. */
+    seconds(fromUs: number, toUs: number) {
+      const pace = page.view().story?.pace ?? [];
+      let seconds = 0;
+      while (advance(pace, fromUs, seconds) < toUs) seconds += 0.1;
+      return seconds;
+    },
+  };
+}
+
+const figure = (attributes: string, text = RUN) =>
+  opened(element(`<raft-playground ${attributes}>${text}</raft-playground>`));
+const example = (id: string) => opened(element(ARTICLE, `#${id}`));
+
+describe('the fields', () => {
+  test.each([
+    ['names=A', true],
+    ['loop', true],
+    ['show=cluster+links', true],
+    ['show=cluster&controls=play', true],
+    ['lang=zh&view=stage', false],
+    ['names=A&view=logs', false],
+    ['names=A&controls=explore', false],
+  ])('%s makes a figure: %s', (query, expected) => {
+    expect(isFigure(withDefaults(readScene(new Map(new URLSearchParams(query))).stated))).toBe(expected);
+  });
+
+  test.each([
+    'names="seventeen letters"',
+    'names="east=A"',
+    'names="S1=A, S1=B"',
+    'narration="mine"',
+    'hide="logs"',
+    'show="links cluster"',
+    'clip="1s..2s..3s"',
+    'clip="3s..4s"',
+    'follow="S1 1"',
+    'modes="fast"',
+    'labels="chief=boss"',
+    'buttons="crash S1"',
+    'buttons="Go: crahs S1"',
+    'buttons="Go: crash S9"',
+    'buttons="Go: heal when never"',
+    'buttons="Go: preset mine"',
+    'slider="pre-vote 0..1"',
+    'slider="heartbeat 9ms..1ms"',
+    'slider="servers 3..500"',
+    'slider="loss a..b"',
+    'at="soon" loop',
+  ])('%s gets a message, and the figure still appears', async (attribute) => {
+    const { root } = await figure(attribute);
+    expect(root.querySelector('[role=alert]')?.textContent).toContain(`“${attribute.split('=')[0]}” takes `);
+    expect(root.querySelectorAll('.figure .server')).toHaveLength(3);
+  });
+
+  test('a boolean attribute is on whatever its value, but a link reports a damaged flag', async () => {
+    expect((await figure('loop="0"')).scene().loop).toBe(true);
+    expect((await drawnPage('#raft+1/edit=maybe')).notice()).toContain('“edit” is damaged');
+  });
+
+  test('a link restores all of them, and the author’s text stays text', async () => {
+    const sender =
+      await figure(`names="&lt;i>a\\, b\\=c, 北京" narration="own" hide="" clip="100ms..900ms" loop lang="zh" labels="leader=&lt;i>"
+      show="cluster links logs" slider="loss 0%..50%" buttons="1: &lt;i>: crash leader\n Heal: heal"`);
+    const reader = await drawnPage(await sender.url());
+    expect({ ...reader.scene(), controls: 'play' }).toEqual(sender.scene());
+    expect(sender.sentence()).toBe('<i>a, b=c leads.');
+    expect(sender.controls()).toContain('1: <i>');
+    expect(sender.root.querySelector('i')).toBeNull();
+    await reader.click('Explore this run');
+    expect(reader.state().figure).toBeNull();
+  });
+
+  test('content that looks like a scenario goes to the parser, and a fallback does not', () => {
+    expect(ownText(element('<raft-playground><p>servers 3\n@1s crash S1</p></raft-playground>'))).toContain(
+      'crash',
+    );
+    expect(ownText(element('<raft-playground><a>Raft with 3 servers</a></raft-playground>'))).toBe('');
+  });
+});
+
+describe('playback', () => {
+  test.each([
+    ['narration="none"', RUN, ['Play', 'Time']],
+    ['narration="none" playing', ENDLESS, ['Pause']],
+    ['narration="none" controls="none"', RUN, []],
+    ['narration="none" controls="none" playing', RUN, ['Pause']],
+    ['narration="none" lang="zh-CN"', RUN, ['播放', '时间']],
+  ])('%s has only the controls that it needs', async (attributes, text, controls) => {
+    expect((await figure(attributes, text)).controls()).toEqual(controls);
+  });
+
+  test('stays within the clip', async () => {
+    const page = await figure('clip="200ms..500ms" playing');
+    expect(page.scene().atUs).toBe(200_000);
+    await page.playTo(900);
+    expect(page.scene()).toMatchObject({ atUs: 500_000, playing: false });
+    await page.click('Play again');
+    expect(page.scene()).toMatchObject({ atUs: 200_000, playing: true });
+    await page.seek(0);
+    expect(page.scene().atUs).toBe(200_000);
+  });
+
+  test.each(['view="stage"', 'narration="none"'])(
+    'with %s, Play again returns to `at`',
+    async (attribute) => {
+      const page = await figure(`${attribute} at="450ms" playing`);
+      await page.playTo(3000);
+      await page.click('Play again');
+      expect(page.scene()).toMatchObject({ atUs: 450_000, playing: true });
+    },
+  );
+
+  test('a loop shows its end for a moment, and keeps the value of the slider', async () => {
+    vi.useFakeTimers({ toFake: ['performance'] });
+    const page = await figure('loop playing at="100ms" slider="election-timeout 20ms..600ms"');
+    await page.playTo(300);
+    await page.slide('200');
+    await page.playTo(3000);
+    expect(page.scene()).toMatchObject({ atUs: 2_000_000, playing: true });
+    vi.advanceTimersByTime(2000);
+    await page.playTo(3000);
+    expect(page.scene().atUs).toBeLessThan(101_000);
+    expect(settingValue(page.frame().settings, 'election-timeout')).toMatchObject({
+      minUs: 200_000,
+      maxUs: 400_000,
+    });
+  });
+
+  test.each([
+    ['auto', false],
+    ['own', true],
+    ['none', true],
+  ])('narration="%s" plays past a violation: %s', async (narration, passes) => {
+    const page = await figure(`narration="${narration}" scenario="broken/truncate-on-conflict" playing`, '');
+    await page.playTo(340);
+    expect(page.scene().playing).toBe(passes);
+  });
+
+  test('a sentence without spaces gets time to be read', async () => {
+    const page = await figure(
+      'narration="own"',
+      `${ENDLESS}@100ms say "${'时钟偏慢'.repeat(10)}"\n@101ms end`,
+    );
+    expect(page.seconds(100_000, 101_000)).toBeGreaterThan(6);
+  });
+});
+
+describe('buttons and the slider', () => {
+  test('a command in the past keeps the author’s script, and reset removes it', async () => {
+    const page = await figure(
+      'at="200ms" buttons="Crash LEADER: crash LEADER when not crashed 1+" names="A, B, C"',
+    );
+    const original = page.text();
+    await page.seek(900);
+    await page.seek(300);
+    await page.click('Crash A');
+    expect(page.controls()).toEqual(['Pause', 'Time', 'Reset']);
+    await page.playTo(9000);
+    expect(page.scene().atUs).toBe(2_000_000);
+    expect(page.frame().servers.map(({ up }) => up)).toEqual([false, true, false]);
+    await page.click('Reset');
+    expect([page.text(), page.scene().atUs, page.controls()]).toEqual([
+      original,
+      200_000,
+      ['Play', 'Time', 'Crash A'],
+    ]);
+  });
+
+  test('a button at the end of the clip still shows what follows', async () => {
+    const page = await figure('clip="0ms..200ms" at="200ms" buttons="Crash: crash leader"', ENDLESS);
+    await page.click('Crash');
+    await page.playTo(9000);
+    expect([page.scene().playing, page.session().hasLeader()]).toEqual([false, true]);
+  });
+
+  test('a preset and the number of servers start the run again, at the same height', async () => {
+    const page = await figure('slider="servers 3..9" buttons="Like etcd: preset etcd"', ENDLESS);
+    const { height } = drawFigure(page.plan(), page.view(), 680);
+    await page.seek(500);
+    await page.slide('7');
+    await page.click('Like etcd');
+    const { atUs, servers, settings } = page.frame();
+    expect([atUs, servers.length, settingValue(settings, 'heartbeat')]).toEqual([0, 7, 100_000]);
+    expect(drawFigure(page.plan(), page.view(), 680).height).toBe(height);
+    await page.playTo(20_000);
+    expect(page.scene()).toMatchObject({ atUs: 20_000_000, playing: true });
+  });
+});
+
+describe('the example article', () => {
+  test.each([
+    'election',
+    'runaway',
+    'timeout',
+    'broken-link',
+    'few-links',
+    'pre-vote',
+    'read-index',
+    'lease',
+    'joint',
+    'truncate',
+  ])('%s keeps its height, and says only what its author wrote', async (id) => {
+    const page = await example(id);
+    const { fromUs, toUs, sentences } = page.plan();
+    expect(page.notice()).toBeNull();
+    const heights = new Set<string>();
+    for (const part of [0, 0.3, 0.6, 1]) {
+      await page.seek((fromUs + part * ((toUs ?? 2_000_000) - fromUs)) / 1000);
+      heights.add([680, 358].map((width) => drawFigure(page.plan(), page.view(), width).height).join());
+      expect(['', ...sentences]).toContain(page.sentence() ?? '');
+    }
+    expect(heights.size).toBe(1);
+  });
+
+  test('a sentence points at a link until CheckQuorum replaces the leader', async () => {
+    const page = await example('pre-vote');
+    expect(spotlightOf(sentenceOf(page.view())).links).toEqual([{ from: 'S4', to: 'S2' }]);
+    await page.click('Turn on CheckQuorum');
+    await page.playTo(3000);
+    expect([page.session().hasLeader(), page.session().holds('leader S4'), page.sentence()]).toEqual([
+      true,
+      false,
+      '',
+    ]);
+  });
+
+  test('the truncated entry is struck out within ten seconds', async () => {
+    const page = await example('truncate');
+    expect(page.seconds(275_000, 305_000)).toBeLessThan(10);
+    await page.playTo(305);
+    expect(Array.from(page.root.querySelectorAll('.removed'), (one) => one.textContent.trim())).toContain(
+      'x=2',
+    );
+  });
+});
