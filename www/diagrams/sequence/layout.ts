@@ -174,7 +174,7 @@ export class SequenceLayout {
     y = Math.max(y, this.#after(arrow.to, FAN), this.#floor(left, right) + FAN / 2);
     if (!sharesLabel) y = Math.max(y, this.#floor(x, x + size.width) + size.height + 8);
     y = Math.round(y);
-    const label = sharesLabel ? null : { ...size, x, y: y - size.height - 3 };
+    const label = sharesLabel ? null : { ...size, x, y: y - size.height - 4.5 };
     if (label) this.#taken.push({ left: x, right: x + size.width, bottom: y });
     this.#taken.push({ left, right, bottom: y + FAN / 2 });
 

@@ -6,7 +6,7 @@
 import type { Name } from '../types.ts';
 import type { SequenceArrow } from './model.ts';
 import type { SequenceNote } from './notes.ts';
-import { arrivalOf, isReply } from './trace.ts';
+import { arrivalOf, isReply, termOf } from './trace.ts';
 
 export type SequenceRow = { readonly seq: number; readonly atUs: number } & (
   | { readonly type: 'note'; readonly note: SequenceNote }
@@ -50,12 +50,14 @@ function flatten(
   // Nothing depends on a surplus message, so it is in nobody's way.
   const others = isSurplus ? [] : all.filter(({ arrow }) => !arrow.isSurplus);
   const isBetween = (seq: number) => seq > ends.leaves && seq < ends.arrives;
-  const changes = (id: Name) =>
-    notes.some(({ on, seq }) => (on === id || on === null) && isBetween(seq)) ||
-    others.some(({ arrow, arrives }) => arrow.to === id && isBetween(arrives));
+  const hasNote = (id: Name) => notes.some(({ on, seq }) => (on === id || on === null) && isBetween(seq));
+  const receivedBy = (id: Name) =>
+    others.filter(({ arrow, arrives }) => arrow.to === id && isBetween(arrives));
   const sends = (id: Name) => others.some(({ arrow, leaves }) => arrow.from === id && isBetween(leaves));
-  const canArriveEarly = !changes(to) && !sends(to);
-  const canLeaveLate = !changes(from);
+  const canArriveEarly = !hasNote(to) && receivedBy(to).length === 0 && !sends(to);
+  // Messages of one term cross all the time. It matters only if the sender hears from a client or of another term meanwhile.
+  const canLeaveLate =
+    !hasNote(from) && receivedBy(from).every(({ arrow }) => termOf(arrow.message) === termOf(message));
   // What matters about a reply is when it arrives. Requests stay together as a broadcast.
   if (canLeaveLate && (isReply(message.packet) || !canArriveEarly)) {
     ends.leaves = ends.arrives;

@@ -5,7 +5,7 @@ import { type Appearance, labelOf } from '../appearance.ts';
 import { clamp, type Point, round } from '../geometry.ts';
 import { moving } from '../motion.ts';
 import { classes } from '../selectable.ts';
-import { termClass, type Ui } from '../types.ts';
+import { TWO_PHASE_TERM, termClass, type Ui } from '../types.ts';
 import { LINE_HEIGHT, type PlacedArrow, SequenceLayout, type TextBlock, TIME_SIZE } from './layout.ts';
 import type { Lifeline, Sequence } from './model.ts';
 import type { SequenceNote } from './notes.ts';
@@ -95,7 +95,7 @@ function arrowLine({ arrow, points }: PlacedArrow, ui: Ui, lastUs: number): Temp
   const { sent, end, isHeld } = arrow.message;
   const endUs = end?.atUs ?? Math.min(lastUs, 'arrivesUs' in sent.event ? sent.event.arrivesUs : lastUs);
   const isLost = end?.event.type === 'Lost' && endUs <= ui.atUs;
-  const term = termOf(arrow.message);
+  const term = arrow.message.packet.type === 'TwoPhase' ? TWO_PHASE_TERM : termOf(arrow.message);
   const travelled = (atUs: number) =>
     partOf(points, atUs >= endUs ? 1 : clamp((atUs - sent.atUs) / (endUs - sent.atUs), 0.05, 1));
   const line = (atUs: number) =>
@@ -105,7 +105,7 @@ function arrowLine({ arrow, points }: PlacedArrow, ui: Ui, lastUs: number): Temp
   const tip = (atUs: number) => tipOf(travelled(atUs), isLost);
   const atPlayhead = (draw: (atUs: number) => string) => (endUs <= ui.atUs ? draw(endUs) : moving(ui, draw));
   return svg`<g class=${classes('transmission', term !== null && termClass(term), arrow.isSurplus && 'surplus', isLost && 'is-lost', (isHeld || end === null) && 'is-delayed')}>
-    <path class="shaft" d=${atPlayhead(line)} /><path class="shaft-tip" d=${atPlayhead(tip)} /></g>`;
+    <circle cx=${points[0]?.x} cy=${points[0]?.y} r="2.5" /><path class="shaft" d=${atPlayhead(line)} /><path class="shaft-tip" d=${atPlayhead(tip)} /></g>`;
 }
 
 /** The first part of a line whose segments are horizontal or vertical. */

@@ -119,6 +119,13 @@ describe('a clip', () => {
     expect(spoken(clip(session, atUs - 1000, atUs))).toMatch(/\(held\)\. S\d: truncates from entry/);
   });
 
+  test('the messages of a split vote cross, but stay horizontal', () => {
+    const session = played(readFileSync('scenarios/split-vote.raft', 'utf8'));
+    const { arrows } = new SequenceLayout(clip(session, 0, 150_000), {}, 680);
+    expect(arrows.length).toBeGreaterThan(20);
+    expect(arrows.filter(({ arrow, points }) => points.length > 2 && !arrow.isOvertaken)).toEqual([]);
+  });
+
   test('that is too long says so', () => {
     const sequence = clip(cluster('@100ms load C1 put every 20ms'), 0, 3_000_000);
     expect(sequence.arrows.length + sequence.notes.length).toBeLessThanOrEqual(MAX_ROWS + 1);
