@@ -11,7 +11,7 @@ import { icons } from '../icons.ts';
 import { popup } from '../popup.ts';
 
 /** In an area larger than this, the diagram is enlarged like the other pictures of the stage. */
-const DESIGN_SIZE = { width: 640, height: 340 };
+const DESIGN_SIZE = { width: 460, height: 320 };
 
 export function messagesPanel(props: PageProps): TemplateResult {
   const title = titleOf(props);
