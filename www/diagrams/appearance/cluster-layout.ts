@@ -2,13 +2,14 @@
 
 import type { Frame } from '../../generated/engine.ts';
 import { leftToRight } from '../../scenario/partition.ts';
-import { type ClusterUi, isHidden } from '../appearance.ts';
+import { type ClusterUi, isHidden, type Styled } from '../appearance.ts';
 import { arrangementOf, CAPTION_HEIGHT, type ClusterLayout, fitZones } from '../cluster/layout.ts';
 import { noteCount } from '../cluster/server-labels.ts';
 import { cellOf } from '../cluster/server-room.ts';
 import { type Zone, zonesOf } from '../cluster/zones.ts';
 import { clamp } from '../geometry.ts';
 import { summarizeBySide } from '../large-clusters.ts';
+import { textWidth } from '../text-size.ts';
 import type { Size, Ui } from '../types.ts';
 import { layOutInRows, rowsHeight } from './rows.ts';
 import { serverLook } from './server-looks.ts';
@@ -22,8 +23,17 @@ const HIGHEST_RING = 520;
 const zoomAt = (width: number, { isOnStage, isEnlarged }: ClusterUi): number =>
   isOnStage && !isEnlarged ? clamp(width / 500, 1, 1.25) : 1;
 
-const needsRows = ({ appearance }: ClusterUi): boolean =>
-  appearance?.layers.some(({ room }) => room) ?? false;
+const needsRows = ({ appearance }: Styled): boolean => appearance?.layers.some(({ room }) => room) ?? false;
+
+/** Beside the cluster, wider names would leave the logs no room for three entries. */
+const WIDEST_NAME_BESIDE = 70;
+
+/** Whether the cluster and the logs each need the whole width of a figure. */
+export const needsFullWidth = (ui: Styled): boolean =>
+  needsRows(ui) ||
+  [...(ui.appearance?.names ?? [])].some(
+    ([id, name]) => /^S\d+$/.test(id) && textWidth(name, 12, true) > WIDEST_NAME_BESIDE,
+  );
 
 function zonesFor(whole: Frame, ui: ClusterUi): readonly Zone[] {
   // Clients that a story has not introduced yet keep their room.

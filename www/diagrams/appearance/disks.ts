@@ -76,7 +76,7 @@ function stores(s: ServerFrame, box: Box, ui: Styled): TemplateResult {
       aria-label="Entries of ${nameOf(ui, s.id)}: ${inMemory} in memory, ${s.syncedIndex} on disk">
     ${store(classes('volatile', !hasMemory && 'wiped'), 0, hasMemory ? contents(s, inMemory, s, ui) : nothing)}
     ${label(fitted([`↓ ${labelOf(ui, 'fsync')}`], STORE.width, 10.5, true), { x: STORE.width / 2, y: DISK_TOP - 9 }, 10.5, isSyncing && s.up ? 'syncing' : 'note')}
-    ${store('durable', DISK_TOP, contents(s, s.syncedIndex, s, ui))}</g>`;
+    ${store('durable', DISK_TOP, contents(s, s.syncedIndex, s.onDisk ?? s, ui))}</g>`;
 }
 
 /** The last entry, the number of earlier ones, and the vote. Without term numbers, a vote would say nothing. */

@@ -33,8 +33,12 @@ function tally({ whole: frame, ui }: LayerView): { sets: readonly Majority[]; la
   const leader = leaderOf(frame);
   if (leader) {
     const copies = confirmedCopies(frame, ui);
-    if (copies?.leader === leader.id) return { sets: copies.sets, label: '# of # copies' };
-    return { sets: count(reachedBy(frame, leader.id)), label: '# of # reachable' };
+    const reachable = count(reachedBy(frame, leader.id));
+    // After a failure, the question is whether a majority is left, unless the sentence is about an entry.
+    const isAboutCopies =
+      ui.spotlight?.entries || reachable.every(({ counted, voters }) => counted.length === voters.length);
+    if (isAboutCopies && copies?.leader === leader.id) return { sets: copies.sets, label: '# of # copies' };
+    return { sets: reachable, label: '# of # reachable' };
   }
   const [candidate] = running
     .filter(({ role, votes }) => role === 'candidate' && votes.length > 0)

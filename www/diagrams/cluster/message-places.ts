@@ -5,6 +5,7 @@ import type { Frame, MessageFrame } from '../../generated/engine.ts';
 import { labelOf, operationText, translated } from '../appearance.ts';
 import { type Box, clamp, type Path, pointOnPath } from '../geometry.ts';
 import { boxAround, freeLength, freePlace, type Place } from '../keep-clear.ts';
+import { entryText } from '../logs/entries.ts';
 import { fitted, textWidth } from '../text-size.ts';
 import type { Size, Ui } from '../types.ts';
 import type { Scene } from './gestures.ts';
@@ -138,7 +139,9 @@ function contentOf(
       const entry = servers.find(({ id }) => id === from)?.log.find((cell) => cell.text === text);
       // The logs show only the term of such an entry.
       if (entry && isInitialEntry(entry)) return labelOf(ui, 'entry #', entry.index);
-      return shortened(entries > 1 ? labelOf(ui, '# entries', entries) : translated(ui, text));
+      return shortened(
+        entries > 1 ? labelOf(ui, '# entries', entries) : entry ? entryText(entry, ui) : translated(ui, text),
+      );
     }
     case 'Request':
     case 'Query':

@@ -160,6 +160,9 @@ const textBelow = (props: Subject): TextBelow => {
   );
   if (progress && s.up && layout.lines === 1) return [`m ${progress.matchIndex}  n ${progress.nextIndex}`];
   const fault = worstFault(s, frame);
+  // The sentence may be about this vote. A fault still has its badge.
+  const vote = !progress && ui.spotlight?.names?.includes(s.id) && voteText(props);
+  if (vote) return fault ? [undefined, vote, translated(ui, fault)] : [undefined, vote];
   if (fault !== null && layout.lines === 1 && s.role === 'follower' && s.up) return [translated(ui, fault)];
   if (showsVotes(s, ui)) return [undefined, votesText(s, ui)];
   const detail = progress ? `match ${progress.matchIndex}, next ${progress.nextIndex}` : detailOf(props);
@@ -184,7 +187,8 @@ const roleOf = ({ server: s, frame }: Subject): RoleLabel => {
   return place === 'learner' ? { name: 'learner', plural: 'learners' } : { name: place };
 };
 
-const detailOf = ({ server: s, frame, layout, ui }: Subject): string | null => {
+const detailOf = (subject: Subject): string | null => {
+  const { server: s, frame, ui } = subject;
   const fault = worstFault(s, frame);
   if (fault !== null || !s.up) return fault && translated(ui, fault);
   // Its own vote counts only once it is on disk.
@@ -193,7 +197,12 @@ const detailOf = ({ server: s, frame, layout, ui }: Subject): string | null => {
   const error = clockError(s, frame)?.[0];
   if (error) return labelOf(ui, 'clock #', error);
   if (s.transfer) return labelOf(ui, 'transfers to #', nameOf(ui, s.transfer));
-  if (s.role !== 'follower' || !s.votedFor || s.leader) return null;
+  return voteText(subject);
+};
+
+/** A follower's vote, until it knows the winner. */
+const voteText = ({ server: s, layout, ui }: Subject): string | null => {
+  if (!s.up || s.role !== 'follower' || !s.votedFor || s.leader) return null;
   return fitted(
     [labelOf(ui, 'voted for #', nameOf(ui, s.votedFor)), labelOf(ui, 'voted')],
     layout.margins?.text || Infinity,

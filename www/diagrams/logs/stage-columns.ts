@@ -41,6 +41,8 @@ export function columnsFor(frame: Frame, demands: Demands): Columns {
   const { width, subjects, hasOnlyTerms } = demands;
   const cells = frame.servers.flatMap(({ log }) => log);
   const last = Math.max(lastIndexOf(frame), ...subjects);
+  // Long names must not squeeze the columns: the logs shrink instead.
+  const fewest = demands.ui.appearance ? 2 : 0;
   const span =
     subjects.length > 0 ? Math.min(STAGE_COLUMNS, Math.max(...subjects) - Math.min(...subjects) + 1) : 0;
   const widths = cells.map((cell) =>
@@ -48,7 +50,10 @@ export function columnsFor(frame: Frame, demands: Demands): Columns {
   );
   const column = Math.max(cellWidth(1, USUAL_TEXT, FONT_SIZE), ...widths) + GAP;
   const roomy = arrange(frame, demands, column, Math.max(span, FEW_COLUMNS.count));
-  const usual = roomy.needed * FEW_COLUMNS.scale <= width ? roomy : arrange(frame, demands, column, span);
+  const usual =
+    roomy.needed * FEW_COLUMNS.scale <= width
+      ? roomy
+      : arrange(frame, demands, column, Math.max(span, fewest));
   const saysNothing =
     (usual.count < last || cells.some(isInitialEntry)) &&
     cells.every((cell) => cell.kind === 'noop' || isInitialEntry(cell));
@@ -59,7 +64,7 @@ export function columnsFor(frame: Frame, demands: Demands): Columns {
     frame,
     demands,
     Math.max(TERM_COLUMN.least, textWidth(highest, FONT_SIZE, true) + GAP),
-    hasOnlyTerms ? STAGE_COLUMNS : Math.min(last, STAGE_COLUMNS),
+    hasOnlyTerms ? STAGE_COLUMNS : clamp(last, fewest, STAGE_COLUMNS),
   );
   return { ...narrow, column: Math.min(narrow.column, TERM_COLUMN.most), isNarrow: true };
 }

@@ -4,6 +4,7 @@
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { leaderOf } from '../../explain/quorum.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import { leftToRight } from '../../scenario/partition.ts';
 import { isHidden, labelOf, nameOf, translated, withNames } from '../appearance.ts';
 import { arrangementOf } from '../cluster/layout.ts';
 import { zonesOf } from '../cluster/zones.ts';
@@ -135,7 +136,7 @@ function rowsOf(frame: Frame, ui: Ui, { isGrouped }: LogsLook): Row[] {
   const groups = isGrouped
     ? zonesOf(frame).map(({ servers }) => servers)
     : [frame.servers.map(({ id }) => id)];
-  const inOrder = groups
+  const inOrder = (ui.appearance && frame.groups ? leftToRight(groups) : groups)
     .filter(({ length }) => length > 0)
     .flatMap((group, gaps) => group.map((id) => ({ id, gaps })));
   const places = new Map(inOrder.map(({ id, gaps }, i) => [id, i + gaps * GROUP_GAP]));

@@ -69,7 +69,7 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
     ${selectedArrows(data, layout, ui.selection)}${ui.labels?.spaceTime(data, layout)}
     ${knownFuture(atUs, endUs, layout)}
     ${guard([frame.servers.map((s) => shownName(s)).join(), ui.appearance, frame.clients.length, width, height, ui.selection], () => laneNames(frame, layout, ui, dispatch))}
-    ${guard(inputs, () => zoomButtons(layout, ui, dispatch))}
+    ${ui.appearance && ui.isOnStage ? nothing : guard(inputs, () => zoomButtons(layout, ui, dispatch))}
     ${playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}${ui.isOnStage ? drawStagedLabels(data, layout, ui, atUs) : nothing}
   </svg>`;
 };

@@ -2,7 +2,7 @@
 
 import type { TemplateResult } from 'lit-html';
 import { svg } from 'lit-html';
-import { clusterHeight } from '../../diagrams/appearance/cluster-layout.ts';
+import { clusterHeight, needsFullWidth } from '../../diagrams/appearance/cluster-layout.ts';
 import { isHidden } from '../../diagrams/appearance.ts';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import type { Box } from '../../diagrams/geometry.ts';
@@ -78,11 +78,12 @@ export function drawFigure(plan: FigurePlan, moment: ToldMoment, width: number):
 }
 
 /** In a wide figure, the cluster and the logs share a row. */
-function rowsOf({ pictures, paintings }: FigurePlan, width: number): FigurePicture[][] {
+function rowsOf({ appearance, pictures, paintings }: FigurePlan, width: number): FigurePicture[][] {
   const rows: FigurePicture[][] = [];
   for (const name of pictures) {
     const last = rows.at(-1);
-    if (width >= NARROW && isLogs(name) && last?.at(-1) === 'cluster') last.push(name);
+    if (width >= NARROW && !needsFullWidth({ appearance }) && isLogs(name) && last?.at(-1) === 'cluster')
+      last.push(name);
     else if (name === 'cluster' || isLogs(name) || paintings[name]) rows.push([name]);
   }
   return rows;

@@ -193,3 +193,38 @@ test('the cards show all fields and checks in the workbench at 1366×768', async
   for (const part of ['.tiles', '.checks-made', '.inspect-actions'])
     await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
 });
+
+const namesLike = (name: (n: number) => string): string =>
+  ['S1', 'S2', 'S3', 'S4', 'S5', 'C1', 'north', 'south'].map((id, n) => `${id}=${name(n + 1)}`).join();
+/** Names that just fit into a circle, and the longest ones. */
+const NAMINGS = [
+  { names: namesLike((n) => `etcd-frankfurt-${n}`), labels: 'leader=primary replica, term=epoch' },
+  { names: namesLike((n) => `北京市朝阳区数据中心第${n}号服务器`), lang: 'zh' },
+  { names: namesLike((n) => `node ${n}`) },
+];
+const FIGURE =
+  'raft+1/voters+4/region+north+S1+S2+C1/region+south+S3+S4+S5/0ms+timeout+S1/100ms+C1+put+x=1/200ms+voters+S1+S3+S5/205ms+partition+S1+S2+C1+|+S3+S4+S5/600ms+end';
+const SHOWN = [
+  'cluster links leases values logs',
+  'cluster regions voters',
+  'cluster disks',
+  'space-time logs indexes',
+];
+
+for (const [n, show] of SHOWN.entries())
+  for (const naming of inTurn(NAMINGS, n))
+    test(`a figure of ${show} with ${naming.names.split(',')[0]}`, async ({ page }) => {
+      // Before the write has ended, the space-time diagram veils it on purpose.
+      for (const at of [show.startsWith('space-time') ? '600ms' : '20ms', '208ms']) {
+        await page.goto(
+          `./?embed&${new URLSearchParams({ show, at, narration: 'none' })}&${new URLSearchParams(Object.entries(naming))}#${FIGURE}`,
+        );
+        await expect(page.locator('.figure .picture').first()).toBeVisible();
+        await expect(page.locator('.figure-problem')).toHaveCount(0);
+        for (const width of [680, 390]) {
+          await page.setViewportSize({ width, height: 900 });
+          await rendered(page);
+          expect.soft(await collisions(page), `${at} at ${width} px`).toEqual([]);
+        }
+      }
+    });

@@ -65,6 +65,14 @@ describe('the cluster', () => {
     expect(drawn.values('.server', 'transform')).toEqual(cluster(frame).values('.server', 'transform'));
   });
 
+  test('shows the vote of a server in the spotlight before its fault', () => {
+    const frame = led({}, { votedFor: 'S1', leader: null, stalled: true }, 3);
+    expect(cluster(frame, { names: ['S2'] }).texts('.marked .detail')).toEqual([
+      'voted for S1',
+      'disk stalls',
+    ]);
+  });
+
   test('counts no votes before the candidate’s own is on disk', () => {
     expect(cluster(led({ role: 'candidate', votes: [] })).texts('.detail')).toEqual(['votes for itself']);
     expect(cluster(led({ role: 'candidate', votes: ['S1'] })).texts('.detail')).toEqual(['1 of 5 votes']);
