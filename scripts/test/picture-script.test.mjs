@@ -1,6 +1,7 @@
 // The script with which the command line draws pictures.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { runInNewContext } from 'node:vm';
 import { build } from 'vite';
 import { expect, test } from 'vitest';
 
@@ -9,6 +10,8 @@ const FILE = 'www/generated/pictures.js';
 test('the command line draws with the current functions of the page', async () => {
   const { output } = await build({ mode: 'pictures', logLevel: 'error', build: { write: false } });
   const wanted = output[0].code;
+  // Like QuickJS, an empty context has no API of a browser.
+  expect(runInNewContext(`${wanted};typeof pictures.draw`)).toBe('function');
   const committed = existsSync(FILE) ? readFileSync(FILE, 'utf8') : '';
   if (committed !== wanted) writeFileSync(FILE, wanted);
   expect(committed === wanted, `${FILE} was out of date and is written again: commit it`).toBe(true);

@@ -1,5 +1,6 @@
 // Reads what the author of a figure has chosen for its pictures. The folder appearance/ builds that value, and loads only with a figure.
 
+import { nothing } from 'lit-html';
 import { filledIn } from '../explain/format.ts';
 import { isRead, operationLabel, writtenValue } from '../explain/operation.ts';
 import type { Frame, Operation } from '../generated/engine.ts';
@@ -96,3 +97,7 @@ export function isHidden({ appearance, spotlight }: Styled, what: Hideable): boo
   if (what === 'term-numbers') return !isNamed('terms', spotlight);
   return (what === 'timers' || what === 'heartbeats' || what === 'clients') && !isNamed(what, spotlight);
 }
+
+/** The value of `data-name`, by which the editor of figures finds a name in a picture. */
+export const editableName = ({ appearance }: Styled, id: string | undefined): string | typeof nothing =>
+  (appearance && id) || nothing;

@@ -182,36 +182,6 @@ export class EmbeddedPlayground extends RaftPlayground {
     if (raftPlay !== undefined || (raftCommand !== undefined && !this.state.prefersStill)) await this.play();
   }
 
-  /** The playhead, in milliseconds of simulated time. */
-  get currentTime(): number {
-    return this.state.scene.atUs / 1000;
-  }
-
-  set currentTime(ms: number) {
-    void this.seek(ms);
-  }
-
-  get paused(): boolean {
-    return !this.state.scene.playing;
-  }
-
-  /** Plays the run from the playhead on, or from the start if it has ended. */
-  async play(): Promise<void> {
-    await this.ready();
-    if (this.paused) this.act({ type: 'playToggled' });
-  }
-
-  async pause(): Promise<void> {
-    await this.ready();
-    this.act({ type: 'paused' });
-  }
-
-  /** Moves the playhead to a time in milliseconds. */
-  async seek(ms: number): Promise<void> {
-    await this.ready();
-    this.act({ type: 'scrubbed', atUs: Math.round(ms * 1000) });
-  }
-
   /** Gives a command at the playhead, such as `crash S1`. If it is wrong, the playground and the result say why. */
   async command(line: string): Promise<RaftCommandResult> {
     await this.ready();

@@ -5,13 +5,24 @@ const PIXEL_RATIO = 2;
 
 export const svgBlob = (text: string): Blob => new Blob([text], { type: 'image/svg+xml' });
 
-export async function pngOf(svg: string): Promise<Blob> {
+/** Draws an SVG document on a canvas, which takes its size. */
+export async function rasterize(
+  svg: string,
+  canvas: HTMLCanvasElement,
+  pixelRatio: number,
+): Promise<CanvasRenderingContext2D> {
   const image = new Image();
   image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
   await image.decode();
+  [canvas.width, canvas.height] = [image.width * pixelRatio, image.height * pixelRatio];
+  const context = canvas.getContext('2d', { willReadFrequently: true }) as CanvasRenderingContext2D;
+  context.drawImage(image, 0, 0, canvas.width, canvas.height);
+  return context;
+}
+
+export async function pngOf(svg: string): Promise<Blob> {
   const canvas = document.createElement('canvas');
-  [canvas.width, canvas.height] = [image.width * PIXEL_RATIO, image.height * PIXEL_RATIO];
-  canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
+  await rasterize(svg, canvas, PIXEL_RATIO);
   return new Promise((resolve, reject) =>
     canvas.toBlob(
       (blob) => (blob ? resolve(blob) : reject(new Error('the browser could not create a PNG file'))),
@@ -28,3 +39,13 @@ export function download(name: string, content: Blob): void {
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }
+
+/** A file name of letters that every system and every address accepts. */
+export const fileStemOf = (title: string): string =>
+  title
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/^-|-$/g, '')
+    .slice(0, 60) || 'run';
+
+export const kB = ({ size }: Blob): string => `${(size / 1000).toFixed(size < 10_000 ? 1 : 0)} kB`;

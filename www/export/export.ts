@@ -15,12 +15,13 @@ import {
 import type { State } from '../state/state.ts';
 import { ViewModelBuilder } from '../state/view-model.ts';
 import { Animation, type AnimationScript, sampleTimes } from './animation.ts';
-import { download, pngOf, svgBlob } from './download.ts';
+import { download, fileStemOf, kB, pngOf, svgBlob } from './download.ts';
 import { History } from './jsonl.ts';
 import { mermaid } from './mermaid.ts';
 import { OffscreenRenderer } from './offscreen.ts';
 import { describePicture, drawPicture, sizesOf } from './picture.ts';
 import type { PictureTexts } from './renderer.ts';
+import { SLICE_MS, timeSlices } from './time-slices.ts';
 
 /** What an export needs from the page. */
 export interface ExportContext {
@@ -41,7 +42,6 @@ export interface ExportedFile {
 const MAX_EVENTS = 400_000;
 /** The number of events that are read at a time, so that the page stays responsive. */
 const BATCH_SIZE = 2_000;
-const SLICE_MS = 12;
 
 /** Creates a file, or returns a sentence that says why this is not possible. */
 export async function exportFile(
@@ -62,14 +62,6 @@ export async function exportFile(
       return picture(request, fileStem, context);
   }
 }
-
-/** A file name of letters that every system and every address accepts. */
-const fileStemOf = (title: string): string =>
-  title
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
-    .replace(/^-|-$/g, '')
-    .slice(0, 60) || 'run';
 
 async function picture(
   { source, format, theme }: ExportRequest,
@@ -107,16 +99,6 @@ function textsOf(source: Source, { session, state }: ExportContext): PictureText
   const { reads } = state;
   const { window } = state.scene;
   return describePicture(source, session.frame(1, 0), { window, reads, fingerprint: session.fingerprint() });
-}
-
-/** Keeps the page responsive during long work: the returned function pauses after each time slice. */
-function timeSlices(): () => Promise<void> {
-  let sliceStart = performance.now();
-  return async () => {
-    if (performance.now() - sliceStart < SLICE_MS) return;
-    await new Promise((resolve) => setTimeout(resolve));
-    sliceStart = performance.now();
-  };
 }
 
 function diagram(fileStem: string, { state, session }: ExportContext): ExportedFile {
@@ -246,5 +228,3 @@ export async function saveExport(
     report(`The export failed: ${thrown instanceof Error ? thrown.message : 'unknown error'}.`);
   }
 }
-
-const kB = ({ size }: Blob): string => `${(size / 1000).toFixed(size < 10_000 ? 1 : 0)} kB`;

@@ -20,7 +20,7 @@ export interface ClassNames {
 const INPUT_ONLY = ['hit', 'ground', 'timer-hit', 'timer-grip', 'axis-hit', 'zoom', 'follow', 'heal'];
 const INPUT_ATTRIBUTES = /^(tabindex|role|aria-(pressed|checked|hidden))$/;
 /** Attributes that are dropped if the document has classes of its own. */
-const PAGE_ATTRIBUTES = /^(tabindex|role|aria-.*|class|style)$/;
+const PAGE_ATTRIBUTES = /^(tabindex|role|aria-.*|class|style|data-name)$/;
 /** Elements in which white space matters. */
 const TEXT_ELEMENTS = new Set(['text', 'title', 'tspan']);
 

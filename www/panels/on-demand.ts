@@ -1,10 +1,11 @@
 // The parts of the playground that the first picture does not need. Each loads when it is first drawn, or after the reader's first action.
 
-import { html, nothing, type TemplateResult } from 'lit-html';
+import { nothing, type TemplateResult } from 'lit-html';
 import { Lazy } from '../engine/lazy.ts';
 import { hasCard, hasDialog } from '../state/state.ts';
 import { INSPECTOR, SEQUENCES } from '../state/view-model.ts';
 import type { PageProps } from './card.ts';
+import { placeholder } from './placeholder.ts';
 
 /** A part that needs the styles of the workbench. */
 export function styled<Part>(fetch: () => Promise<Part>): Lazy<Part> {
@@ -39,16 +40,6 @@ export const PARTS = {
 export function withPart<Part, Drawn>(part: Lazy<Part>, draw: (part: Part) => Drawn): Drawn | TemplateResult {
   const loaded = part.request();
   return loaded === null ? placeholder(part) : draw(loaded);
-}
-
-export function placeholder(part: Lazy<unknown>): TemplateResult {
-  if (part.failures === 0) return html`<p class="soft pad" role="status">Loading…</p>`;
-  // Chromium remembers a failed import until the page is reloaded.
-  const retry =
-    part.failures === 1
-      ? html`<button type="button" class="link" @click=${() => part.load().catch(() => {})}>Try again</button>`
-      : html`<button type="button" class="link" @click=${() => location.reload()}>Reload the page</button>`;
-  return html`<p class="soft pad" role="alert">This part of the page could not be loaded. Are you offline? ${retry}</p>`;
 }
 
 export const openCard = (props: PageProps): TemplateResult | typeof nothing =>

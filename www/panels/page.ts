@@ -8,7 +8,8 @@ import type { Dispatch } from '../state/actions.ts';
 import { isLessonOnStage } from '../state/lesson.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
-import { placeholder, styled, withPart } from './on-demand.ts';
+import { styled, withPart } from './on-demand.ts';
+import { placeholder } from './placeholder.ts';
 import { stage } from './stage/stage.ts';
 
 /** The workbench is half of the page's script, and the stage does not need it. */

@@ -95,6 +95,8 @@ export interface State extends Host {
   readonly figure: FigureState | null;
   /** Where *Play again* begins: the `at` of an embed. */
   readonly startUs: number;
+  /** The moment that the link named. The editor of figures starts from it. */
+  readonly linkedUs: number;
   readonly whatIf: WhatIf | null;
 
   readonly phase: 'loading' | 'ready' | 'broken';
@@ -183,6 +185,7 @@ export const INITIAL_STATE: State = {
   problem: null,
   figure: null,
   startUs: 0,
+  linkedUs: 0,
   whatIf: null,
   phase: 'loading',
   failure: null,

@@ -53,6 +53,7 @@ function otherChanges(state: State, action: Action | Report): Changes {
         fields: selection?.type === 'link' ? { from: selection.from, to: selection.to } : {},
         pausedBy: null,
         asking: null,
+        linkedUs: action.scene.atUs,
         startUs: state.isEmbedded || action.scene.controls !== 'all' ? action.scene.atUs : 0,
         sharing: null,
         replay: null,

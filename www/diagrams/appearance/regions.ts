@@ -3,6 +3,7 @@
 import { svg } from 'lit-html';
 import type { Frame } from '../../generated/engine.ts';
 import type { ClusterLayer } from '../appearance.ts';
+import { editableName, nameOf } from '../appearance.ts';
 import { areApart, type ClusterLayout } from '../cluster/layout.ts';
 import { sideOf } from '../cluster/partition-sides.ts';
 import { membersOf, type Zone } from '../cluster/zones.ts';
@@ -18,14 +19,15 @@ export interface NamedRegion {
 export const regionsLayer = (regions: readonly NamedRegion[]): ClusterLayer => ({
   room: {},
   zones: (frame) => regionZones(regions, frame),
-  place({ layout }) {
+  place({ layout, ui }) {
+    const idOf = (title: string) => regions.find(({ name }) => nameOf(ui, name) === title)?.name;
     const titles = layout.grounds.flatMap(({ title, box }) =>
       title ? { title, x: round(box.x + box.width / 2), y: round(box.y + TITLE.height) } : [],
     );
     return {
       boxes: titles.map((at) => lineBox(at, textWidth(at.title, TITLE.size, true))),
       draw: () => svg`<g class="regions" aria-hidden="true"><path class="divide" d=${divides(layout)} />
-        ${titles.map(({ title, x, y }) => svg`<text x=${x} y=${y} font-size=${TITLE.size}>${title}</text>`)}</g>`,
+        ${titles.map(({ title, x, y }) => svg`<text data-name=${editableName(ui, idOf(title))} x=${x} y=${y} font-size=${TITLE.size}>${title}</text>`)}</g>`,
     };
   },
 });

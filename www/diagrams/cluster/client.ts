@@ -5,7 +5,7 @@ import { isRead, writtenValue } from '../../explain/operation.ts';
 import { operationResult } from '../../explain/operation-result.ts';
 import type { ClientFrame, OpFrame } from '../../generated/engine.ts';
 import type { Label } from '../appearance/labels.ts';
-import { labelOf, nameOf, operationText, type Styled } from '../appearance.ts';
+import { editableName, labelOf, nameOf, operationText, type Styled } from '../appearance.ts';
 import { type Box, clamp, type Point, round } from '../geometry.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
 import { emphasisOf, spokenEmphasis } from '../spotlight.ts';
@@ -115,7 +115,7 @@ export function client({ client: c, room, at, isInMinority, ui, dispatch }: Clie
       transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
     <rect class="focus" x=${x - 3} y=${y - 3} width=${width + 6} height=${height + 6} rx=${radius + 3} />
     <rect class="body" x=${x} y=${y} width=${width} height=${height} rx=${radius} />
-    <text class="name" x=${round(x + 6 + nameWidth(c, ui) / 2)} y=${second ? -3 : 4}>${nameOf(ui, c.id)}</text>
+    <text class="name" data-name=${editableName(ui, c.id)} x=${round(x + 6 + nameWidth(c, ui) / 2)} y=${second ? -3 : 4}>${nameOf(ui, c.id)}</text>
     <text class="operation" x=${round(nameWidth(c, ui) / 2)} y=${second ? -3 : 4}>${first}</text>
     ${second && svg`<text class="operation" y="11">${second}</text>`}
   </g>`;

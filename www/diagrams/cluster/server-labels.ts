@@ -64,7 +64,7 @@ export function labelsOf(subject: Subject): ServerLabels {
   const skipped = title === undefined && role.isImplied ? 1 : 0;
   const top = layout.r + (layout.lines < 2 ? 19 : 21);
   const name = (hasNameBelow(s, layout) && layout.namesBelow?.get(s.id)) || [];
-  const lines = name.map((text, i) => nameLine(text, top + NOTE_HEIGHT * i));
+  const lines = name.map((text, i) => nameLine(s.id, text, top + NOTE_HEIGHT * i));
   const shown = isHidden(ui, 'roles') ? [] : words.slice(skipped, skipped + layout.lines);
   for (const [i, text] of shown.entries())
     lines.push(wordLine(text, skipped + i === 0, top + NOTE_HEIGHT * name.length + 13 * i, layout));
@@ -86,10 +86,10 @@ export function labelsOf(subject: Subject): ServerLabels {
 export const hasNameBelow = (s: ServerFrame, { namesBelow }: ServerLayout): boolean =>
   alikeOf(s).length === 1 && (namesBelow?.has(s.id) ?? false);
 
-const nameLine = (text: string, y: number): Line => ({
+const nameLine = (id: string, text: string, y: number): Line => ({
   y,
   width: textWidth(text, 12, true),
-  drawn: svg`<text class="long-name" y=${y}>${text}</text>`,
+  drawn: svg`<text class="long-name" data-name=${id} y=${y}>${text}</text>`,
 });
 
 function wordLine(whole: string, isRole: boolean, y: number, { lines, margins }: ServerLayout): Line {

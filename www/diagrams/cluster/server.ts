@@ -7,7 +7,7 @@ import { settingValue } from '../../engine/settings.ts';
 import { membership } from '../../explain/quorum.ts';
 import { allFaults } from '../../explain/server-health.ts';
 import type { TwoPhaseFrame } from '../../generated/engine.ts';
-import { isHidden, labelOf, type Styled } from '../appearance.ts';
+import { editableName, isHidden, labelOf, type Styled } from '../appearance.ts';
 import { arc, clamp, type Point, round } from '../geometry.ts';
 import { alikeOf, shownName, spokenName } from '../large-clusters.ts';
 import { moving } from '../motion.ts';
@@ -96,7 +96,7 @@ const nameAndTerm = ({ server: s, layout, ui }: ServerProps, r: number): Templat
   else if (hasTerm) under = s.twoPhase ? lockedKeys(s.twoPhase) : termText(s.term, r, small, ui);
   const look = hasTerm ? 'in-term' : 'stored';
   if (hasNameBelow(s, layout)) return svg`<text class=${look} font-size=${small} y="4">${under}</text>`;
-  return svg`<text class="name" font-size=${name} y=${under ? (r < 18 ? -2 : -1) : round(name * 0.36)}>${shownName(s, ui)}</text>
+  return svg`<text class="name" data-name=${editableName(ui, s.id)} font-size=${name} y=${under ? (r < 18 ? -2 : -1) : round(name * 0.36)}>${shownName(s, ui)}</text>
     ${under ? svg`<text class=${look} font-size=${small} y=${round(clamp(r * 0.42, 11, 17))}>${under}</text>` : nothing}`;
 };
 

@@ -49,7 +49,7 @@ export function logRow(
 ): TemplateResult {
   const drawn = view.layers.map((layer) => layer.draw(s, view));
   return svg`<g class=${classes('log-row', s.up ? s.role : 'crashed', serverColour(s))} role="group" aria-label=${name}
-    transform="translate(0 ${round(y)})">${head}${clipped(drawn, view.grid.row, view.grid)}</g>`;
+    transform="translate(0 ${round(y)})">${view.ui.appearance ? svg`<g data-name=${s.id}>${head}</g>` : head}${clipped(drawn, view.grid.row, view.grid)}</g>`;
 }
 
 const CROWN = svg`<path class="crown" d="M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z" />`;

@@ -1,13 +1,14 @@
 // Draws a sequence diagram up to the playhead. Everything has its place from the start, so nothing moves as the diagram fills in.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { type Appearance, labelOf } from '../appearance.ts';
+import { type Appearance, editableName, labelOf } from '../appearance.ts';
 import { clamp, type Point, round } from '../geometry.ts';
 import { moving } from '../motion.ts';
 import { classes } from '../selectable.ts';
 import { TWO_PHASE_TERM, termClass, type Ui } from '../types.ts';
 import { LINE_HEIGHT, type PlacedArrow, SequenceLayout, type TextBlock, TIME_SIZE } from './layout.ts';
 import type { Lifeline, Sequence } from './model.ts';
+import { OTHERS } from './model.ts';
 import type { SequenceNote } from './notes.ts';
 import { termOf } from './trace.ts';
 
@@ -37,7 +38,7 @@ export function sequenceDiagram(
     svg: svg`<svg class="picture sequence" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img"
         aria-label="${labelOf(ui, 'Sequence diagram')}. ${layout.description}">
       <path class="lifelines" d=${heads.map(({ x, block }) => `M${x} ${round(block.y + block.height)}V${height - 2}`).join('')} />
-      ${heads.map(({ lifeline, block }) => svg`<g class="lifeline-head ${headLook(lifeline, past)}">${boxed(block, fontSize)}</g>`)}
+      ${heads.map(({ lifeline, block }) => svg`<g class="lifeline-head ${headLook(lifeline, past)}" data-name=${lifeline.id === OTHERS ? nothing : editableName(ui, lifeline.id)}>${boxed(block, fontSize)}</g>`)}
       ${times.map(({ x, y, text }) => svg`<text class="row-time" x=${round(x)} y=${y + 4} font-size=${TIME_SIZE}>${text}</text>`)}
       <g>${arrows.map((placed) => arrowLine(placed, ui, sequence.toUs))}</g>
       <g>${arrows.map((placed) => arrowLabel(placed, fontSize))}</g>

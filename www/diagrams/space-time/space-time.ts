@@ -6,7 +6,7 @@ import { guard } from 'lit-html/directives/guard.js';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { time } from '../../explain/format.ts';
 import type { Frame } from '../../generated/engine.ts';
-import { nameOf } from '../appearance.ts';
+import { editableName, nameOf } from '../appearance.ts';
 import { clamp, pixelsPerUs, round, type SpaceTimeLayout, xOf, zoomWindow } from '../geometry.ts';
 import { shownName, spokenName, summarizeWindow } from '../large-clusters.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
@@ -128,7 +128,7 @@ const laneNames = (frame: Frame, layout: SpaceTimeLayout, ui: Ui, dispatch: Disp
         transform="translate(0 ${y})" @click=${select} @keydown=${select}>
       <rect class="hit" y="-12" width=${layout.scale.left - 2} height="24" />
       <rect class="focus" x="4" y="-10" width=${layout.scale.left - 10} height="20" rx="5" />
-      <text class=${type === 'serverSelected' ? 'name' : 'name client'} x=${round(end / zoom)} y="4.5" transform=${zoom < 1 ? `scale(${zoom.toFixed(3)})` : nothing}>${text}</text>
+      <text class=${type === 'serverSelected' ? 'name' : 'name client'} data-name=${editableName(ui, id)} x=${round(end / zoom)} y="4.5" transform=${zoom < 1 ? `scale(${zoom.toFixed(3)})` : nothing}>${text}</text>
     </g>`;
   };
   return svg`${frame.servers.map((s, i) => name(s.id, i, 'serverSelected', shownName(s, ui), spokenName(s, ui)))}

@@ -6,21 +6,26 @@ import { firstIndexAtEnd, logColumns } from '../../diagrams/logs/layout.ts';
 import { areArrowsVisible } from '../../diagrams/message-rows.ts';
 import { maxSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
+import type { Session } from '../../engine/engine.ts';
 import { highlightOf } from '../../explain/violation-highlight.ts';
 import { NO_HIGHLIGHT, violationAt } from '../../explain/violations.ts';
-import type { Frame, Lanes, ReadTable, TraceEvent, ViolationContext } from '../../generated/engine.ts';
+import type { Frame, ReadTable } from '../../generated/engine.ts';
 import type { Source, Theme } from '../../state/export-request.ts';
+import { USUAL_WIDTHS } from '../../state/figure/height.ts';
+import { withinClip } from '../../state/figure/plan.ts';
+import { figureSvg } from '../figure.ts';
 import { DEFAULT_SIZES, describePicture, drawPicture, type PictureData, sizesOf } from '../picture.ts';
 import { type Canvas, PictureRenderer } from '../renderer.ts';
 import { drawElement, type HeadlessElement } from './elements.ts';
+import { plannedFigure, toldMoment } from './figure.ts';
+import { type Ask, sessionOf } from './session.ts';
 import { Styles } from './styles.ts';
-
-/** Asks the engine. The questions are named after the methods of `Session` in `engine/engine.ts`. The answer is JSON. */
-type Ask = (question: string, first: number, second: number) => string;
 
 /** A picture of the moment at which the session is. */
 interface Request {
-  readonly view: Source;
+  readonly view: Source | 'stage';
+  /** The fields of a figure, as text. */
+  readonly scene?: Readonly<Record<string, string>>;
   readonly theme: Theme;
   /** `null` for the usual size. */
   readonly width: number | null;
@@ -51,19 +56,31 @@ class HeadlessCanvas implements Canvas {
 
 /** Returns a picture as an SVG document. */
 export function draw(ask: Ask, request: string): string {
-  const { view, theme, window, width, height, marksMoment }: Request = JSON.parse(request);
-  const get = <T>(question: string, first = 0, second = 0): T => JSON.parse(ask(question, first, second));
-  const frame = get<Frame>('frame', 1, 0);
-  const reads = view === 'reads' ? get<ReadTable>('reads') : null;
-  const data = dataOf(get, window, sizesFor(frame, width, height));
-  const template = drawPicture(view, { ...data, reads });
+  const { view, theme, window, width, height, marksMoment, scene = {} }: Request = JSON.parse(request);
+  const session = sessionOf(ask);
+  const renderer = new PictureRenderer(theme, new HeadlessCanvas());
+  const frame = session.frame(1, 0);
+  const sizes = sizesFor(frame, width, height);
+  if (view === 'stage') {
+    const figure = plannedFigure(session, scene, true);
+    const { plan } = figure;
+    // Without `--at`, a sequence diagram is complete.
+    session.seek(plan.paintings.sequence && !marksMoment ? plan.atUs : withinClip(plan, frame.atUs));
+    const moment = toldMoment(session, figure.scene, dataOf(session, window, sizes).ui);
+    return figureSvg(renderer, figure, moment, width ?? USUAL_WIDTHS.wide);
+  }
+  const reads: ReadTable | null = view === 'reads' ? JSON.parse(ask('reads')) : null;
+  const data = dataOf(session, window, sizes);
+  const appearance =
+    Object.keys(scene).length > 0 ? plannedFigure(session, scene, false).plan.appearance : undefined;
+  const template = drawPicture(view, { ...data, ui: { ...data.ui, appearance }, reads });
   const texts = describePicture(view, frame, {
     window,
     reads: { table: reads, running: false },
-    fingerprint: get('fingerprint'),
+    fingerprint: session.fingerprint(),
   });
   if (template === null) throw new Error('There is nothing to draw.');
-  return new PictureRenderer(theme, new HeadlessCanvas()).picture(template, texts, marksMoment ? [] : MOMENT);
+  return renderer.picture(template, texts, marksMoment ? [] : MOMENT);
 }
 
 /** Sizes with this width and height. Without a height, the cluster keeps its shape, and the other diagrams have no empty space. */
@@ -85,23 +102,19 @@ function sizesFor(frame: Frame, width: number | null, height: number | null): Ui
 }
 
 /** Asks the engine for what `state/view-model.ts` asks for, for a page on which nothing is selected. */
-function dataOf(
-  get: <T>(question: string, first?: number, second?: number) => T,
-  window: Ui['window'],
-  size: Ui['size'],
-): Omit<PictureData, 'reads'> {
+function dataOf(session: Session, window: Ui['window'], size: Ui['size']): Omit<PictureData, 'reads'> {
   const logCount = logColumns(size.logs.width);
-  const frame = get<Frame>('frame', 0, logCount + 1);
+  const frame = session.frame(0, logCount + 1);
   const hasArrows = areArrowsVisible(window, size['space-time'].width, frame.settings);
   const violation = violationAt(frame);
-  const event = (seq: number) => get<TraceEvent[]>('events', seq, 1)[0] ?? null;
+  const event = (seq: number) => session.events(seq, 1)[0] ?? null;
   return {
     frame,
-    outline: get<Lanes>('outline'),
+    outline: session.outline(),
     spaceTime: {
       frame,
-      arrows: new Float64Array(hasArrows ? get<number[]>('arrows', window.fromUs, window.toUs) : []),
-      lanes: get<Lanes>('lanes', window.fromUs, window.toUs),
+      arrows: hasArrows ? session.arrows(window.fromUs, window.toUs) : new Float64Array(),
+      lanes: session.lanes(window.fromUs, window.toUs),
       chain: new Set(),
     },
     ui: {
@@ -111,9 +124,7 @@ function dataOf(
       atUs: frame.atUs,
       logFrom: firstIndexAtEnd(frame, logCount),
       logFollows: true,
-      highlight: violation
-        ? highlightOf(get<ViolationContext>('violationContext', violation.seq), { event })
-        : NO_HIGHLIGHT,
+      highlight: violation ? highlightOf(session.violationContext(violation.seq), { event }) : NO_HIGHLIGHT,
       selection: null,
       flights: null,
       partitionChoice: null,

@@ -1,11 +1,13 @@
 // Computes the styles of elements without a browser, from the style sheets of the page.
 
 import cluster from '../../style/cluster.css?inline';
+import clusterLayers from '../../style/cluster-layers.css?inline';
 import logs from '../../style/logs.css?inline';
 import picture from '../../style/picture.css?inline';
 import reads from '../../style/reads.css?inline';
 import sequence from '../../style/sequence.css?inline';
 import spaceTime from '../../style/space-time.css?inline';
+import stagePicture from '../../style/stage-picture.css?inline';
 import terms from '../../style/terms.css?inline';
 import timeline from '../../style/timeline.css?inline';
 import tokens from '../../style/tokens.css?inline';
@@ -28,6 +30,8 @@ const SHEETS = [
   picture,
   sequence,
   reads,
+  stagePicture,
+  clusterLayers,
   exportSheet,
 ];
 

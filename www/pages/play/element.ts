@@ -240,6 +240,36 @@ export class RaftPlayground extends HTMLElement {
     this.#requestRender();
   }
 
+  /** The playhead, in milliseconds of simulated time. */
+  get currentTime(): number {
+    return this.state.scene.atUs / 1000;
+  }
+
+  set currentTime(ms: number) {
+    void this.seek(ms);
+  }
+
+  get paused(): boolean {
+    return !this.state.scene.playing;
+  }
+
+  /** Plays the run from the playhead on, or from the start if it has ended. */
+  async play(): Promise<void> {
+    await this.ready();
+    if (this.paused) this.act({ type: 'playToggled' });
+  }
+
+  async pause(): Promise<void> {
+    await this.ready();
+    this.act({ type: 'paused' });
+  }
+
+  /** Moves the playhead to a time in milliseconds. */
+  async seek(ms: number): Promise<void> {
+    await this.ready();
+    this.act({ type: 'scrubbed', atUs: Math.round(ms * 1000) });
+  }
+
   protected get state(): State {
     return this.#store.state;
   }

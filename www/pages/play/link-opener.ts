@@ -87,7 +87,8 @@ export class LinkOpener {
       // An unreadable link must not cost the reader their run.
       const keepsRun = isLost && isLink && found.notes === undefined && this.#run.session !== null;
       const isLesson = stated.mode?.type === 'lesson'; // it opens its run itself
-      const opens = !keepsRun && this.#openRun(isLesson ? undefined : isLost ? DEFAULT_TEXT : text, isLink);
+      const opens =
+        !keepsRun && this.#openRun(isLesson ? undefined : isLost ? DEFAULT_TEXT : text, isLink, stated);
       const missing = opens ? await this.#restore(stated, text, isCurrent) : [];
       if (!isCurrent()) return;
       const damaged = [...readScene(fields).damaged, ...missing.filter((field) => fields.has(field.name))];
@@ -129,12 +130,13 @@ export class LinkOpener {
   }
 
   /** Returns false if the text has errors. Those of a link are shown next to a running scenario. */
-  #openRun(text: string | undefined, isLink: boolean): boolean {
+  #openRun(text: string | undefined, isLink: boolean, stated: StatedScene): boolean {
     const run = this.#run;
     const needsDefault = text === undefined || (isLink && !isScenario(text));
     if (needsDefault && run.session === null) run.open(DEFAULT_TEXT);
     if (text === undefined) return true;
-    if (!isLink || !this.#isPrevious(text)) return run.open(text);
+    // The previous run may have other sentences, which matter in a figure.
+    if (!isLink || hasFigureFields(withDefaults(stated)) || !this.#isPrevious(text)) return run.open(text);
     run.resumePrevious('keep');
     run.seek(0); // like any other run, until the link names its moment
     return true;

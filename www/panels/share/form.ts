@@ -1,20 +1,19 @@
-// The content of the dialog *Share or embed*, on every page: the formats, the text to copy, and the options of what is shared.
+// The content of the dialog *Share*, on every page: its tabs, the text to copy, and the options of what is shared.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { AsyncDirective, directive } from 'lit-html/async-directive.js';
-import { copyField } from '../clipboard.ts';
-import { type ShareFormat, type Snippet, snippetText } from './snippets.ts';
+import { copyBox } from './copy-box.ts';
+import { isEmbedding, type ShareFormat, type Snippet } from './snippets.ts';
 
-export const SHARE_TITLE = 'Share or embed';
+export const SHARE_TITLE = 'Share';
 
-const FORMATS: Readonly<Record<ShareFormat, readonly [name: string, help: string]>> = {
-  link: ['Link', ''],
-  markdown: ['Markdown', 'For a README, an issue or a wiki.'],
-  frame: ['Embed: frame', 'For a blog or a course: a live playground inside your page.'],
-  tag: [
-    'Embed: tag',
-    'For your own page, without a frame. If that page is on another host, this one must send the header Access-Control-Allow-Origin (CORS). GitHub Pages does. A frame needs no header.',
-  ],
+const TABS = { link: 'Link', embed: 'Embed', picture: 'Picture or GIF' };
+export type ShareTab = keyof typeof TABS;
+
+export const TAB_FORMATS: Readonly<Record<ShareTab, readonly ShareFormat[]>> = {
+  link: ['link', 'markdown'],
+  embed: ['tag', 'frame'],
+  picture: [],
 };
 
 /** What the sender has chosen. An option that they have not touched is missing, because its default can depend on the others. */
@@ -27,7 +26,7 @@ export interface Shareable<Options> {
   readonly about: string;
   /** What to do if there is no link. */
   readonly ifTooLong: string;
-  /** A fingerprint takes time, so the snippet is first made without one. */
+  /** All formats of a tab use the snippet of the first one. */
   snippet(chosen: Chosen<Options>, withFingerprint: boolean): Promise<Snippet>;
   /** What follows the text to copy. */
   options?(
@@ -35,61 +34,58 @@ export interface Shareable<Options> {
     choose: (change: Partial<Options>) => void,
     snippet: Snippet | null,
   ): unknown;
+  /** The editor, if a figure can be made of what is shared. */
+  figureEditor?(tab: ShareTab, chooseFigure: (isFigure: boolean) => void): unknown;
+  /** Whether it is a figure already. */
+  readonly isFigure?: boolean;
 }
 
 /** Keeps the sender's choices for as long as the dialog is open. */
 class ShareForm<Options> extends AsyncDirective {
   #shared: Shareable<Options> | null = null;
+  #tab: ShareTab = 'link';
   #chosen = { format: 'link' } as Chosen<Options>;
-  #made: { readonly for: Chosen<Options>; readonly snippet: Snippet } | null = null;
-  #copied = { text: '', status: '' };
+  /** Until the sender chooses or edits a figure, a link opens their screen, and an embed is a figure. */
+  #isFigure: boolean | null = null;
 
   render(shared: Shareable<Options>): TemplateResult {
-    if (this.#shared === null) void this.#make(shared);
     this.#shared = shared;
-    const { formats = Object.keys(FORMATS) as ShareFormat[], about, ifTooLong } = shared;
-    const { format } = this.#chosen;
-    const page = location.href.replace(/[?#].*$/s, '');
-    const text = this.#made?.for === this.#chosen ? snippetText(format, this.#made.snippet, page) : '';
-    const choose = (change: Partial<Options> | { format: ShareFormat }) => {
-      this.#chosen = { ...this.#chosen, ...change };
-      this.#redraw();
-      void this.#make(shared);
+    const { figureEditor } = shared;
+    const tab = this.#tab;
+    const formatsOf = (one: ShareTab) =>
+      TAB_FORMATS[one].filter((format) => shared.formats?.includes(format) ?? true);
+    const tabs = (Object.keys(TABS) as ShareTab[]).filter((one) => figureEditor || formatsOf(one).length > 0);
+    const open = (one: ShareTab) => {
+      this.#tab = one;
+      this.#choose({ format: formatsOf(one)[0] ?? 'link' });
     };
-    return html`<div class="row wrap share-ways segments" role="group" aria-label="Share as">${formats.map(
-      (one) =>
-        html`<button type="button" aria-pressed=${one === format} @click=${() => choose({ format: one })}>${FORMATS[one][0]}</button>`,
-    )}</div>
-      ${text === null ? html`<p role="status">${ifTooLong}</p>` : this.#copyable(text, FORMATS[format][1] || about)}
-      ${shared.options?.(this.#chosen, choose, this.#made?.snippet ?? null) ?? nothing}`;
+    const isFigure = tab === 'picture' || (this.#isFigure ?? (shared.isFigure || tab === 'embed'));
+    return html`<div class="share-tabs share-buttons" role="group" aria-label="Share as">${tabs.map((one) => toggle(TABS[one], one === tab, () => open(one)))}</div>
+      ${figureEditor && isFigure ? figureEditor(tab, this.#chooseFigure) : this.#plainForm(shared, formatsOf(tab))}`;
   }
 
-  #copyable(text: string, help: string): TemplateResult {
-    const copy = async ({ currentTarget }: Event) => {
-      const field = (currentTarget as Element).parentElement?.previousElementSibling as HTMLTextAreaElement;
-      this.#copied = { text, status: await copyField(field) };
-      this.#redraw();
-    };
-    const status = this.#copied.text === text ? this.#copied.status : `${text.length} characters`;
-    return html`<p class="soft">${help}</p>
-      <textarea class="field mono share-text" aria-label="Text to copy" readonly rows="4" .value=${text} @focus=${(event: Event) => (event.target as HTMLTextAreaElement).select()}></textarea>
-      <div class="row wrap"><button type="button" class="button primary" ?disabled=${text === ''} @click=${copy}>Copy</button>
-        <span class="soft" role="status">${text === '' ? 'Creating the link…' : status}</span></div>`;
-  }
-
-  async #make(shared: Shareable<Options>): Promise<void> {
+  #plainForm(shared: Shareable<Options>, formats: readonly ShareFormat[]): TemplateResult {
     const chosen = this.#chosen;
-    for (const withFingerprint of [false, true]) {
-      const snippet = await shared.snippet(chosen, withFingerprint);
-      if (chosen !== this.#chosen) return;
-      this.#made = { for: chosen, snippet };
-      this.#redraw();
-    }
+    return html`<p class="soft">${isEmbedding(chosen.format) ? 'For a blog or a course: a live playground inside your page.' : shared.about}
+      ${this.#isFigure === false ? html`<button type="button" class="link" @click=${() => this.#chooseFigure(true)}>Back to the figure</button>` : nothing}</p>
+      ${copyBox({
+        key: chosen,
+        formats,
+        ifTooLong: shared.ifTooLong,
+        snippet: (withFingerprint) => shared.snippet(chosen, withFingerprint),
+        after: (snippet) => shared.options?.(chosen, this.#choose, snippet),
+      })}`;
   }
 
-  #redraw(): void {
+  readonly #chooseFigure = (isFigure: boolean): void => {
+    this.#isFigure = isFigure;
+    this.#choose({});
+  };
+
+  readonly #choose = (change: Partial<Options> | { format: ShareFormat }): void => {
+    this.#chosen = { ...this.#chosen, ...change };
     if (this.isConnected && this.#shared) this.setValue(this.render(this.#shared));
-  }
+  };
 }
 
 export const shareForm = directive(ShareForm) as <Options>(shared: Shareable<Options>) => unknown;
@@ -111,3 +107,6 @@ export function selectOption<Value>(
 
 export const checkbox = (label: string, isOn: boolean, choose: (isOn: boolean) => void): TemplateResult =>
   html`<label class="share-check"><input type="checkbox" .checked=${isOn} @change=${(event: Event) => choose((event.target as HTMLInputElement).checked)} /> ${label}</label>`;
+
+export const toggle = (label: string, isOn: boolean, press: () => void): TemplateResult =>
+  html`<button type="button" class="share-button" aria-pressed=${isOn} @click=${press}>${label}</button>`;

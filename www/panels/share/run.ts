@@ -6,7 +6,15 @@ import { engine } from '../../engine/engine.ts';
 import { LinkMaker } from '../../scenario/links.ts';
 import { readersStartUs } from '../../scenario/readers-start.ts';
 import { PANES } from '../../scene/fields.ts';
-import { modeOf, playsByDefault, type StatedScene, type View, withDefaults } from '../../scene/scene.ts';
+import {
+  isFigure,
+  modeOf,
+  NO_FIGURE,
+  playsByDefault,
+  type StatedScene,
+  type View,
+  withDefaults,
+} from '../../scene/scene.ts';
 import { DEFAULT_SPEED, SPEEDS, speedLabel } from '../../scene/speed.ts';
 import { joinUrl, type SceneLink, urlOf } from '../../scene/url.ts';
 import { VIEW_NAMES } from '../../state/layout.ts';
@@ -34,11 +42,13 @@ const VIEW_OPTIONS: readonly (readonly [View, string])[] = [
   ['workbench', 'Workbench: all views'],
   ...PANES.map((view) => [view, VIEW_NAMES[view]] as const),
 ];
-const THEMES = [
-  ['', 'As the reader’s system'],
+export const THEMES = [
+  ['', 'Like your page'],
   ['light', 'Light'],
   ['dark', 'Dark'],
 ] as const;
+
+export const TOO_LONG = 'This scenario is too long for a link. Save it as a file, or embed it as HTML.';
 
 /** It keeps the last fingerprint, so that an option does not run the scenario again. */
 let links: LinkMaker | undefined;
@@ -51,13 +61,17 @@ export async function snippetOf(link: SceneLink, title: string, withFingerprint:
   return { title, url, scene: link.scene, text: link.run?.text };
 }
 
-export function shareableRun(props: PageProps, shown: SceneLink): Shareable<Options> {
-  const { viewModel, state } = props;
+export function sharedTitle({ viewModel, state }: PageProps): string {
   const lesson = state.scene.mode.type === 'lesson' ? state.lessonProgress?.lesson : null;
-  const title = lesson?.title ?? (titleOf(viewModel, state) || 'Raft Playground');
+  return lesson?.title ?? (titleOf(viewModel, state) || 'Raft Playground');
+}
+
+export function shareableRun(props: PageProps, shown: SceneLink): Shareable<Options> {
+  const title = sharedTitle(props);
   return {
     about: 'For chats, emails and bookmarks. Nothing is uploaded.',
-    ifTooLong: 'This scenario is too long for a link. Save it as a file, or use the tag.',
+    ifTooLong: TOO_LONG,
+    isFigure: isFigure(props.state.scene),
     async snippet(chosen, withFingerprint) {
       const options = withDefaultOptions(chosen, props);
       return {
@@ -73,7 +87,7 @@ export function shareableRun(props: PageProps, shown: SceneLink): Shareable<Opti
 }
 
 /** When the sender's own part of the run begins. A link that is passed on keeps the time that it came with. */
-function storyUsOf({ viewModel, state }: PageProps): number {
+export function storyUsOf({ viewModel, state }: PageProps): number {
   if (state.scene.mode.type !== 'play') return 0;
   return state.scene.sinceUs ?? readersStartUs(viewModel.scenario, state.written.opened) ?? 0;
 }
@@ -102,6 +116,8 @@ function linkWith(options: Options, shown: SceneLink, props: PageProps): SceneLi
   const embeds = isEmbedding(format);
   const storyUs = storyUsOf(props);
   const { view: _, ...moment } = shown.scene;
+  if (isFigure(props.state.scene))
+    for (const key of Object.keys(NO_FIGURE)) delete moment[key as keyof typeof NO_FIGURE];
   const look: StatedScene = {
     ...(view !== withDefaults({ mode }).view && { view }),
     ...(embeds && explores && view === 'stage' && { controls: 'explore' }),

@@ -44,7 +44,9 @@ const share = (way: string): Look =>
   sheet(`share as ${way}`, async (page) => {
     if (way === 'Link') await page.keyboard.press('s');
     await page.getByRole('group', { name: 'Share as' }).getByRole('button', { name: way }).click();
-    await expect(page.getByRole('heading', { name: 'Preview' })).toBeVisible();
+    await expect(
+      way === 'Link' ? page.getByRole('heading', { name: 'Preview' }) : page.locator('.figure'),
+    ).toBeVisible();
   });
 
 const LOOKS: Readonly<Record<string, readonly Look[]>> = {
@@ -54,9 +56,8 @@ const LOOKS: Readonly<Record<string, readonly Look[]>> = {
     sheet('pictures and data', press('x')),
     sheet('branches', press('b')),
     share('Link'),
-    share('Markdown'),
-    share('Frame'),
-    share('Tag'),
+    share('Embed'),
+    share('Picture or GIF'),
     sheet('two branches', async (page) => {
       await page.keyboard.press('Escape');
       for (const key of ['1', 'c', 'n', 'p', 'p', '2', 'c', 'b']) await page.keyboard.press(key);

@@ -24,9 +24,12 @@ test('the share dialog offers the stage for other pages, also from the workbench
   await open(page);
   await page.keyboard.press('s');
   const text = page.getByRole('textbox', { name: 'Text to copy' });
-  await page.getByRole('button', { name: 'Embed: tag' }).click();
-  await expect(text).toHaveValue(/<raft-playground view="stage">/);
-  await page.getByRole('button', { name: 'Frame' }).click();
+  await page.getByRole('button', { name: 'Embed', exact: true }).click();
+  await page.getByRole('button', { name: 'Share the whole playground' }).click();
+  await expect(text).toHaveValue(
+    /<raft-playground view="stage" theme="page" style="display:flex;height:428px">/,
+  );
+  await page.getByRole('button', { name: 'Copy iframe' }).click();
   await expect(text).toHaveValue(/^<iframe .*\/by=/);
   const [, address = ''] = /src="(.*?)"/.exec(await text.inputValue()) ?? [];
   await page.goto(address.replaceAll('&amp;', '&'));

@@ -138,7 +138,8 @@ async function* looks(page: Page): AsyncGenerator<string> {
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Share' }).click();
   await expect(page.getByRole('heading', { name: 'Preview' })).toBeVisible();
-  await page.getByRole('button', { name: 'Embed: frame' }).click(); // this form has the most options
+  await page.getByRole('button', { name: 'Embed', exact: true }).click(); // this form has the most options
+  await expect(page.locator('.figure')).toBeVisible();
   yield 'share';
   await page.keyboard.press('Escape');
   await chooseScenario(page, 'Five ways to read');

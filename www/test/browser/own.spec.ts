@@ -125,7 +125,7 @@ test('a broken rule leads to the code, to the whole run, and to a link', async (
   const toCopy = page.getByRole('textbox', { name: 'Text to copy' });
   await expect(toCopy).toHaveValue(/\?own&show=built-in(&at=[\d.]+ms)?#raft\+1\//);
   const link = await toCopy.inputValue();
-  await page.getByRole('button', { name: 'Embed: frame' }).click();
+  await page.getByRole('button', { name: 'Embed', exact: true }).click();
   await expect(toCopy).toHaveValue(/^<iframe src="http\S+\?embed/);
   expect(await accessibilityProblems(page)).toEqual([]);
   await page.goto('./?own');

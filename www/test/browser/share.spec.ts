@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, freshTest, inTurn, open, rendered, scenarioTitle, server, test } from './page.ts';
+import { expect, freshTest, inTurn, open, scenarioTitle, server, test } from './page.ts';
 
 const TEXT = 'raft 1\ntitle A <b>small</b> one\nservers 3\nseed 7\n@100ms timeout S1\n@2s end\n';
 
@@ -47,18 +47,20 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
   await expect(toCopy(page)).toHaveValue(/\/view=space-time\//);
   await dialog.getByRole('button', { name: 'Markdown' }).click();
   await expect(toCopy(page)).toHaveValue(/^\[Electing a leader and committing a value\]\(http:\S+\)$/);
-  await dialog.getByRole('button', { name: 'Frame' }).click();
+  await dialog.getByRole('button', { name: 'Embed', exact: true }).click();
+  await dialog.getByRole('button', { name: 'Share the whole playground' }).click();
+  await dialog.getByRole('button', { name: 'Copy iframe' }).click();
   await expect(toCopy(page)).toHaveValue(
-    /^<iframe src="http:\S+\?embed&amp;view=space-time#raft\+1\S+" title="[^"]+"/,
+    /^<iframe src="http:\S+\?embed&amp;view=space-time&amp;theme=light#raft\+1\S+" title="[^"]+"/,
   );
-  await dialog.getByRole('button', { name: 'Tag' }).click();
+  await dialog.getByRole('button', { name: 'Copy HTML' }).click();
   await dialog.getByRole('radio', { name: 'This moment' }).check();
   await expect(toCopy(page)).toHaveValue(
-    /^<script type="module" .*\n<raft-playground view="space-time" at="[\d.]+ms">\n<pre hidden>raft 1.*<\/pre>\n<a href="http/s,
+    /^<script type="module" .*\n<raft-playground view="space-time" at="[\d.]+ms" theme="page" style="[^"]+">\n<pre hidden>raft 1.*<\/pre>\n<a href="http/s,
   );
   await dialog.getByRole('button', { name: 'Link', exact: true }).click();
   await expect(toCopy(page)).toHaveValue(/^http/); // it appears with the next frame
-  await dialog.getByRole('button', { name: 'Copy' }).press('Enter');
+  await dialog.getByRole('button', { name: 'Copy link' }).press('Enter');
   await expect(dialog.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.goto('about:blank');
@@ -74,7 +76,8 @@ test('a changed run has a title that says what happens, also in its link', async
   await page.keyboard.press('s');
   await expect(toCopy(page)).toHaveValue(/\/is=[\da-f]{8}\//);
   const link = await toCopy(page).inputValue();
-  await page.getByRole('button', { name: 'Frame' }).click();
+  await page.getByRole('button', { name: 'Embed', exact: true }).click();
+  await page.getByRole('button', { name: 'Copy iframe' }).click();
   await expect(toCopy(page)).toHaveValue(/ title="Your run: crash S2, write"/);
   await page.goto('about:blank');
   await page.goto(link);
@@ -110,12 +113,10 @@ for (const how of inTurn(['refused', 'missing'], 0))
       const dialog = page.getByRole('dialog', { name: 'Share' });
       const says = (words: string | RegExp) =>
         expect(dialog.getByRole('status').filter({ hasText: words })).toBeVisible();
-      await dialog.getByRole('button', { name: 'Copy' }).click();
+      await dialog.getByRole('button', { name: 'Copy link' }).click();
       await says('Copied'); // with the older browser command
-      await dialog.getByRole('button', { name: 'Markdown' }).click();
-      await rendered(page);
       await page.evaluate(() => Object.assign(window, { may: false }));
-      await dialog.getByRole('button', { name: 'Copy' }).click();
+      await dialog.getByRole('button', { name: 'Copy Markdown' }).click();
       await says(/is selected: press Ctrl\+C/);
       await expect(toCopy(page)).toBeFocused();
       const selected = await toCopy(page).evaluate((field: HTMLTextAreaElement) =>

@@ -30,9 +30,9 @@ test('a case of Compare reads is played, shared and left again @main', async ({ 
   await expect(button(page, stale)).toHaveAttribute('aria-pressed', 'true');
   await expect(page).toHaveURL(/C1\+get\+x\+leader-local\+via\+S1\/.*panel=reads\/ask=C1\.S1\.x/);
   await button(page, 'Share or embed').click();
-  await button(page, 'Embed: frame').click();
+  for (const name of [/^Embed$/, /^Share the whole/, /^Copy iframe/]) await button(page, name).click();
   const frame = page.getByRole('textbox', { name: 'Text to copy' });
-  await expect(frame).toHaveValue(/controls=explore#/);
+  await expect(frame).toHaveValue(/controls=explore&amp;theme=light#/);
   const embedded = await context.newPage();
   await embedded.goto(/src="(.*?)"/.exec(await frame.inputValue())?.[1]?.replaceAll('&amp;', '&') ?? '');
   await expect(button(embedded, stale)).toBeVisible();

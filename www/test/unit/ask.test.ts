@@ -299,9 +299,11 @@ test('a question is a link, a frame and a tag, with its answers or without them'
   };
   expect(await shared('link', null)).toBe('https://a.example/?logs=112/1/0');
   expect(await shared('frame', 'all')).toContain(
-    'src="https://a.example/?embed&amp;logs=112/1/0&amp;ask=all"',
+    'src="https://a.example/?embed&amp;theme=light&amp;logs=112/1/0&amp;ask=all"',
   );
-  expect(await shared('tag', 'win')).toContain('<raft-playground logs="112/1/0" ask="win">');
+  expect(await shared('tag', 'win')).toContain(
+    '<raft-playground logs="112/1/0" ask="win" theme="page" style="display:flex;height:640px">',
+  );
   expect([sharedAddress(puzzle, '').logs, sharedAddress(puzzle, null).logs]).toEqual([
     'puzzle-1',
     '1111/12/12',

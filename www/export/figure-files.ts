@@ -1,0 +1,179 @@
+// Makes an SVG, PNG or GIF file of a figure, from a session of its own.
+
+import { followPlayhead } from '../diagrams/geometry.ts';
+import { openSession } from '../engine/engine.ts';
+import { Lazy } from '../engine/lazy.ts';
+import { type StatedScene, withDefaults } from '../scene/scene.ts';
+import { speedAt } from '../scene/speed.ts';
+import { REST_S } from '../state/export-request.ts';
+import { loadPainters } from '../state/figure/load-painters.ts';
+import { planFigure, withinClip } from '../state/figure/plan.ts';
+import { readingSeconds } from '../state/own-story.ts';
+import { advance } from '../state/pace.ts';
+import type { ToldMoment } from '../state/sentence.ts';
+import { INITIAL_STATE } from '../state/state.ts';
+import { ViewModelBuilder } from '../state/view-model.ts';
+import { pngOf, rasterize, svgBlob } from './download.ts';
+import { figureSentence, figureSvg, type PlannedFigure, sentenceLines } from './figure.ts';
+import { OffscreenRenderer } from './offscreen.ts';
+import type { PictureRenderer } from './renderer.ts';
+import { SLICE_MS, timeSlices } from './time-slices.ts';
+
+export type FigureFormat = 'svg' | 'png' | 'gif';
+
+interface FigureRequest {
+  readonly format: FigureFormat;
+  readonly width: number;
+  readonly theme: 'light' | 'dark';
+  /** The moment of a still picture. */
+  readonly atUs: number;
+  readonly signal: AbortSignal;
+  /** Gets the progress of a GIF, from 0 to 1. */
+  report(progress: number): void;
+}
+
+interface RunningFigure extends PlannedFigure {
+  momentAt(atUs: number): ToldMoment;
+}
+
+interface GifFrame {
+  readonly atUs: number;
+  readonly sentence: string;
+  readonly delayMs: number;
+}
+
+const GIF = new Lazy(() => import('./gif.ts'));
+
+/** GIF counts in hundredths of a second, and this is 20 frames a second. */
+const FRAME_MS = 50;
+/** With the budget below, this stays within the 10 MB that GitHub accepts. */
+const LONGEST_GIF_S = 45;
+/** The size that a GIF should stay below: 2 MB for up to ten seconds, and as much for each further ten. */
+const BUDGET = { bytes: 2_000_000, durationMs: 10_000 };
+/** Text is sharpest at two pixels for each CSS pixel. A busy figure that exceeds its budget gets fewer pixels, and then fewer frames. */
+const QUALITIES = [
+  { pixelRatio: 2, stride: 1 },
+  { pixelRatio: 1, stride: 1 },
+  { pixelRatio: 1, stride: 2 },
+  { pixelRatio: 1, stride: 4 },
+];
+
+/** Runs a figure for as long as `use` takes. */
+export async function withFigure<Result>(
+  text: string,
+  stated: StatedScene,
+  use: (figure: RunningFigure) => Result | Promise<Result>,
+): Promise<Result> {
+  const scene = withDefaults({ controls: 'play', ...stated });
+  const painters = await loadPainters(scene);
+  const session = openSession(text);
+  try {
+    session.seek(scene.atUs);
+    const plan = planFigure(session, scene, painters);
+    const builder = new ViewModelBuilder(session);
+    const momentAt = (wantedUs: number) => {
+      const atUs = withinClip(plan, wantedUs);
+      const window = followPlayhead(scene.window, atUs, false);
+      const state = { ...INITIAL_STATE, scene: { ...scene, atUs, window, playing: false } };
+      session.seek(atUs);
+      for (;;) {
+        const moment = builder.build(state, null);
+        if (!moment.story?.isReading) return moment;
+      }
+    };
+    return await use({ plan, scene, momentAt });
+  } finally {
+    session.free();
+  }
+}
+
+/** Throws an error whose message is for the author. */
+export function figureFile(text: string, stated: StatedScene, request: FigureRequest): Promise<Blob> {
+  return withFigure(text, stated, async (figure) => {
+    const { errors, pictures, paintings } = figure.plan;
+    if (errors.length > 0) throw new Error(errors.join(' '));
+    if (pictures.includes('reads') || pictures.includes('costs'))
+      throw new Error(
+        'The tables “reads” and “costs” cannot be saved as a picture. Choose Compare reads instead.',
+      );
+    const pauseIfDue = timeSlices();
+    while (paintings.chart?.work?.(SLICE_MS)) {
+ await pauseIfDue();
+ request.signal.throwIfAborted();
+}
+    const renderer = new OffscreenRenderer(request.theme);
+    try {
+      if (request.format === 'gif') return await gifOf(figure, renderer, request);
+      const svg = figureSvg(renderer, figure, figure.momentAt(request.atUs), request.width);
+      return request.format === 'png' ? await pngOf(svg) : svgBlob(svg);
+    } finally {
+      renderer.remove();
+    }
+  });
+}
+
+/** The frames of the clip, at the pace of the element. Throws if it is too long. */
+export async function gifFrames(figure: RunningFigure, signal: AbortSignal): Promise<GifFrame[]> {
+  const { plan, scene } = figure;
+  const pauseIfDue = timeSlices();
+  const frames: GifFrame[] = [];
+  let exactUs = plan.fromUs;
+  while (frames.length * FRAME_MS <= LONGEST_GIF_S * 1000) {
+    const atUs = withinClip(plan, Math.round(exactUs));
+    const moment = figure.momentAt(atUs);
+    const sentence = figureSentence(figure, moment);
+    if (atUs === plan.toUs) {
+      const unread = sentence === frames.at(-1)?.sentence ? '' : sentence;
+      return [...frames, { atUs, sentence, delayMs: 1000 * Math.max(REST_S, readingSeconds(unread)) }];
+    }
+    frames.push({ atUs, sentence, delayMs: FRAME_MS });
+    const pace =
+      scene.speed === null && moment.story ? moment.story.pace : [{ fromUs: 0, speed: speedAt(scene.speed) }];
+    exactUs = advance(pace, exactUs, FRAME_MS / 1000);
+    await pauseIfDue();
+    signal.throwIfAborted();
+  }
+  throw new Error(
+    `A GIF can last at most ${LONGEST_GIF_S} seconds, and this clip is longer. End it at ${Math.floor((frames.at(-1)?.atUs ?? 0) / 1000)} ms or earlier, or choose a higher speed under More.`,
+  );
+}
+
+async function gifOf(
+  figure: RunningFigure,
+  renderer: PictureRenderer,
+  { width, signal, report }: FigureRequest,
+): Promise<Blob> {
+  const frames = await gifFrames(figure, signal);
+  const { GifWriter } = await GIF.load();
+  const sentences = new Set(frames.map(({ sentence }) => sentence));
+  const lines = Math.max(...[...sentences].map((sentence) => sentenceLines(sentence, width).length));
+  const last = frames.length - 1;
+  const budget = BUDGET.bytes * Math.max(1, (last * FRAME_MS) / BUDGET.durationMs);
+  const pauseIfDue = timeSlices();
+  const canvas = document.createElement('canvas');
+  // A further attempt fills the rest of the progress bar.
+  let progress = 0;
+  for (const { pixelRatio, stride } of QUALITIES) {
+    const gif = new GifWriter(figure.scene.loop);
+    const before = progress;
+    for (const [i, { atUs, delayMs }] of frames.entries()) {
+      if (i % stride !== 0 && i !== last) continue;
+      const context = await rasterize(
+        figureSvg(renderer, figure, figure.momentAt(atUs), width, lines),
+        canvas,
+        pixelRatio,
+      );
+      gif.add(
+        context.getImageData(0, 0, canvas.width, canvas.height),
+        i === last ? delayMs : delayMs * stride,
+      );
+      if (gif.size >= budget) break;
+      progress = before + ((1 - before) * (i + 1)) / frames.length;
+      report(progress);
+      await pauseIfDue();
+      signal.throwIfAborted();
+    }
+    if (gif.size < budget) return gif.finish();
+  }
+  throw new Error('Too much moves in this figure for a GIF. Choose fewer pictures, or a smaller width.');
+}

@@ -1,0 +1,64 @@
+// A whole figure as one picture, with its sentence. The page and the command line both use this.
+
+import { svg } from 'lit-html';
+import { nameOf, translated } from '../diagrams/appearance.ts';
+import { wrapped } from '../diagrams/text-size.ts';
+import type { Scene } from '../scene/scene.ts';
+import { drawFigure } from '../state/figure/draw.ts';
+import { isTimeless, PADDING } from '../state/figure/outline.ts';
+import type { FigurePlan } from '../state/figure/plan.ts';
+import { sentenceOf, type ToldMoment } from '../state/sentence.ts';
+import type { PictureRenderer } from './renderer.ts';
+
+const FONT_SIZE = 17;
+const LINE_HEIGHT = 24;
+
+export interface PlannedFigure {
+  readonly plan: FigurePlan;
+  readonly scene: Scene;
+}
+
+export function figureSentence({ plan, scene }: PlannedFigure, moment: ToldMoment): string {
+  if (isTimeless(scene) && scene.narration !== 'own') return '';
+  const { text, aside } = sentenceOf({ ...moment, ui: { ...moment.ui, appearance: plan.appearance } });
+  return aside ? `${text} ${aside}` : text;
+}
+
+/** Lines of about equal length, as `text-wrap: balance` makes them in the element. */
+export function sentenceLines(text: string, width: number): string[] {
+  let lines = wrapped(text, width - 2 * PADDING, FONT_SIZE);
+  for (let room = width - 2 * PADDING; lines.length > 1 && room > width / 2; room -= FONT_SIZE) {
+    const narrower = wrapped(text, room, FONT_SIZE);
+    if (narrower.length > lines.length) break;
+    lines = narrower;
+  }
+  return lines;
+}
+
+/** An SVG document. With `leastLines`, all frames of an animation get the same height. */
+export function figureSvg(
+  renderer: PictureRenderer,
+  figure: PlannedFigure,
+  moment: ToldMoment,
+  width: number,
+  leastLines = 0,
+): string {
+  const { plan } = figure;
+  const { pictures, height, sentence } = drawFigure(plan, moment, width);
+  const text = figureSentence(figure, moment);
+  const lines = sentenceLines(text, width);
+  const room = Math.max(lines.length, leastLines) * LINE_HEIGHT;
+  const top = height + (room - lines.length * LINE_HEIGHT) / 2;
+  const template = svg`<svg class="picture" width=${width} height=${Math.ceil(height + room + (room > 0 ? PADDING : 0))}>
+    ${pictures.map(({ box, svg: picture }) => svg`<g transform="translate(${box.x} ${box.y})">${picture}</g>`)}
+    ${lines.map((line, i) => svg`<text class="export-sentence ${sentence.isBad ? 'bad' : ''}" font-size=${FONT_SIZE} x=${width / 2} y=${top + FONT_SIZE + i * LINE_HEIGHT}>${line}</text>`)}
+  </svg>`;
+  const { title, servers } = moment.frame;
+  const roles = servers.map(
+    ({ id, up, role }) => `${nameOf(plan, id)}: ${translated(plan, up ? role : 'crashed')}`,
+  );
+  return renderer.picture(template, {
+    title: title || 'Raft Playground',
+    description: text || roles.join('; '),
+  });
+}

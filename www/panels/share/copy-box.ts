@@ -1,0 +1,88 @@
+// The text to copy, with a button for each of its formats.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { AsyncDirective, directive } from 'lit-html/async-directive.js';
+import { copyField } from '../clipboard.ts';
+import { fileName } from '../scenario-file.ts';
+import { isEmbedding, isLocalUrl, type ShareFormat, type Snippet, snippetText } from './snippets.ts';
+
+const LABELS: Readonly<Record<ShareFormat, string>> = {
+  link: 'Copy link',
+  markdown: 'Copy Markdown',
+  tag: 'Copy HTML',
+  frame: 'Copy iframe',
+};
+
+/** Discord's limit, in characters. */
+const LONGEST_MESSAGE = 2000;
+
+interface Copyable {
+  /** The snippet is made again when this changes. */
+  readonly key: unknown;
+  readonly formats: readonly ShareFormat[];
+  readonly ifTooLong: string;
+  /** A fingerprint takes time, so the snippet is first made without one. */
+  snippet(withFingerprint: boolean): Promise<Snippet>;
+  /** What follows the buttons. */
+  after?(snippet: Snippet | null): unknown;
+}
+
+class CopyBox extends AsyncDirective {
+  #given: Copyable | null = null;
+  #format: ShareFormat | null = null;
+  #made: { readonly key: unknown; readonly snippet: Snippet } | null = null;
+  #copied = { text: '', status: '' };
+
+  render(given: Copyable): TemplateResult {
+    const { key, formats, ifTooLong } = given;
+    if (key !== this.#given?.key) void this.#make(given);
+    this.#given = given;
+    const format = formats.find((one) => one === this.#format) ?? formats[0] ?? 'link';
+    const page = location.href.replace(/[?#].*$/s, '');
+    const made = this.#made;
+    const textOf = (one: ShareFormat) =>
+      made && made.key === key ? snippetText(one, made.snippet, page) : '';
+    const text = textOf(format);
+    const status = text && this.#copied.text === text ? this.#copied.status : '';
+    const button = (one: ShareFormat) =>
+      html`<button type="button" class="share-button ${one === format ? 'primary' : ''}" ?disabled=${!textOf(one)}
+        @click=${(event: Event) => this.#copy(one, event.target as Element)}>${LABELS[one]}</button>`;
+    return html`<div class="share-copy">
+      ${text === null ? nothing : html`<textarea class="mono share-text" aria-label="Text to copy" readonly rows=${isEmbedding(format) ? 7 : 4} .value=${text} @focus=${(event: Event) => (event.target as HTMLTextAreaElement).select()}></textarea>`}
+      <div class="share-buttons">${formats.map(button)}
+        <span class="soft" role="status">${status || (formats.map(textOf).includes(null) ? ifTooLong : '')}</span></div>
+      ${made && text && !isEmbedding(format) && text.length > LONGEST_MESSAGE ? lengthWarning(text, made.snippet) : nothing}
+      ${format === 'tag' && !isLocalUrl(page) ? html`<p class="soft aside">If your page is on another host, the HTML needs this host to allow CORS, as GitHub Pages does. The iframe does not.</p>` : nothing}
+      ${format === 'frame' && !made?.snippet.theme ? html`<p class="soft aside">An iframe cannot see your page’s colours. On a dark page, change <code>theme=light</code> to <code>theme=dark</code>.</p>` : nothing}
+      ${isLocalUrl(page) ? html`<p class="share-warning">Others cannot open this address, because the playground is running on your computer. Share a picture or a file instead, or publish the playground: run <code>npm run build</code>, upload <code>dist/</code> to any web host, and share from there.</p>` : nothing}
+    </div>${given.after?.(made?.snippet ?? null)}`;
+  }
+
+  async #copy(format: ShareFormat, button: Element): Promise<void> {
+    this.#format = format;
+    this.#redraw();
+    const field = button.closest('.share-copy')?.querySelector('textarea') as HTMLTextAreaElement;
+    this.#copied = { text: field.value, status: await copyField(field) };
+    this.#redraw();
+  }
+
+  async #make({ key, snippet: make }: Copyable): Promise<void> {
+    for (const withFingerprint of [false, true]) {
+      const snippet = await make(withFingerprint);
+      if (key !== this.#given?.key) return;
+      this.#made = { key, snippet };
+      this.#redraw();
+    }
+  }
+
+  #redraw(): void {
+    if (this.isConnected && this.#given) this.setValue(this.render(this.#given));
+  }
+}
+
+function lengthWarning({ length }: string, { title, text }: Snippet): TemplateResult {
+  return html`<p class="share-warning">This link has ${length} characters, which is too long for Discord (at most ${LONGEST_MESSAGE}).
+    ${text && html`<a class="link" download=${fileName(title)} href="data:text/plain;charset=utf-8,${encodeURIComponent(text)}">Download the scenario file</a> and attach it instead.`}</p>`;
+}
+
+export const copyBox = directive(CopyBox);

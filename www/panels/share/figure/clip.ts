@@ -1,0 +1,76 @@
+// The track on which an author trims the clip. The landmarks of the run are below it.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { live } from 'lit-html/directives/live.js';
+import { clamp } from '../../../diagrams/geometry.ts';
+import { time } from '../../../explain/format.ts';
+import { clipOf, type FigureDraft, isStill, STEP_US } from './draft.ts';
+import type { Landmark, RunSurvey } from './survey.ts';
+
+export type ClipEnd = 'fromUs' | 'toUs';
+
+interface ClipProps {
+  readonly draft: FigureDraft;
+  readonly survey: RunSurvey;
+  /** `isDone` is false while a handle is being dragged. */
+  trim(clip: FigureDraft['clip'], moved: ClipEnd, isDone: boolean): void;
+  goTo(atUs: number): void;
+}
+
+/** The part of the track that a label needs, in a wide dialog and on a phone. */
+const LABEL_SHARE = { wide: 0.09, narrow: 0.18 };
+
+/** How far a typed time can extend a run. The dialog must simulate it without a noticeable wait. */
+const LATEST_US = 60_000_000;
+
+function spacedOut(landmarks: readonly Landmark[], gapUs: number): Landmark[] {
+  const kept: Landmark[] = [];
+  for (const mark of landmarks)
+    if (kept.every(({ atUs }) => Math.abs(atUs - mark.atUs) >= gapUs)) kept.push(mark);
+  return kept;
+}
+
+export function clipTrack({ draft, survey, trim, goTo }: ClipProps): TemplateResult {
+  const { clip, playback, fields } = draft;
+  const endUs = Math.max(survey.endUs, STEP_US);
+  const isMoment =
+    isStill(draft) && !fields.pictures?.some((name) => name === 'sequence' || name === 'space-time');
+  const isEndless = !isStill(draft) && playback === 'endless';
+  const ends: [ClipEnd, string][] = isMoment ? [['toUs', 'Moment']] : [['fromUs', 'Start']];
+  if (!isMoment && !isEndless) ends.push(['toUs', 'End']);
+
+  // One handle pushes the other, so neither gets stuck beneath it.
+  const move =
+    (end: ClipEnd) =>
+    ({ type, target }: Event) => {
+      const { valueAsNumber } = target as HTMLInputElement;
+      const us = Number.isNaN(valueAsNumber)
+        ? clip[end]
+        : clamp(
+            Math.round(valueAsNumber * 1000),
+            0,
+            end === 'toUs' && !survey.hasEnd ? Math.max(endUs, LATEST_US) : endUs,
+          );
+      const moved =
+        end === 'toUs'
+          ? clipOf(clip.fromUs, us)
+          : clipOf(us, Math.min(Math.max(clip.toUs, us + STEP_US), endUs));
+      trim(moved, end, type === 'change');
+    };
+  const handle = ([end, label]: [ClipEnd, string]) =>
+    html`<input type="range" aria-label=${label} aria-valuetext=${time(clip[end])} max=${Math.ceil(endUs / 1000)} .value=${live(String(clip[end] / 1000))} @input=${move(end)} @change=${move(end)} />`;
+  const field = ([end, label]: [ClipEnd, string]) =>
+    html`<label>${label} <input type="number" class="field" min="0" step="any" .value=${live(String(clip[end] / 1000))} @change=${move(end)} /> ms</label>`;
+
+  const wide = spacedOut(survey.landmarks, LABEL_SHARE.wide * endUs);
+  const narrow = spacedOut(wide, LABEL_SHARE.narrow * endUs);
+  const mark = (one: Landmark) =>
+    html`<button type="button" class=${narrow.includes(one) ? nothing : 'crowded'} .style=${`--at:${one.atUs / endUs}`}
+      aria-label="${one.label} at ${time(one.atUs)}" title="Go to ${time(one.atUs)}" @click=${() => goTo(one.atUs)}><span>${one.label}</span></button>`;
+  const [from, to] = [isMoment ? clip.toUs : clip.fromUs, isEndless ? endUs : clip.toUs];
+  return html`<div class="clip" role="group" aria-label="Clip">
+    <div class="clip-track" .style=${`--from:${from / endUs};--to:${to / endUs}`}>${ends.map(handle)}</div>
+    <div class="clip-marks">${wide.toSorted((a, b) => a.atUs - b.atUs).map(mark)}</div>
+    <div class="clip-fields soft">${ends.map(field)}</div>
+  </div>`;
+}

@@ -1,0 +1,64 @@
+// The editor's preview. It is the real element, and this class finds the names and the sentence in it.
+
+import { engine } from '../../../engine/engine.ts';
+import { type StatedScene, writeScene } from '../../../scene/scene.ts';
+
+/** pages/play/element.ts defines it. */
+interface PreviewElement extends HTMLElement {
+  readonly currentTime: number;
+  readonly paused: boolean;
+  play(): Promise<void>;
+  pause(): Promise<void>;
+  seek(ms: number): Promise<void>;
+}
+
+/** Stands for the sentence among the ids of servers, clients and regions. None of those has a space. */
+export const SENTENCE = 'the sentence';
+
+/** A finger may miss a text by this many pixels. */
+const TOLERANCE = 12;
+
+export class FigurePreview {
+  readonly element = document.createElement('raft-playground') as PreviewElement;
+
+  get atUs(): number {
+    return Math.round(this.element.currentTime * 1000);
+  }
+
+  /** Shows a figure. With `pausedUs` it rests at that time, otherwise it does what it will do for readers. */
+  async show(text: string, scene: StatedScene, theme: string, pausedUs: number | null): Promise<void> {
+    const { element } = this;
+    const attributes = writeScene({ controls: 'play', ...scene });
+    attributes.set('link', (await engine()).linkOf(text));
+    if (!scene.playing) attributes.delete('playing');
+    if (theme) attributes.set('theme', theme);
+    for (const name of element.getAttributeNames()) if (!attributes.has(name)) element.removeAttribute(name);
+    for (const [name, value] of attributes)
+      if (element.getAttribute(name) !== value) element.setAttribute(name, value);
+    if (pausedUs !== null) await this.seek(pausedUs);
+    else if (scene.playing && !matchMedia('(prefers-reduced-motion: reduce)').matches) await element.play();
+    else await element.pause();
+  }
+
+  async seek(atUs: number): Promise<void> {
+    await this.element.pause();
+    await this.element.seek(atUs / 1000);
+  }
+
+  /** The texts that can be edited, with their boxes in the window. A name can occur in several pictures. */
+  texts(): { readonly id: string; readonly box: DOMRect }[] {
+    const all = this.element.shadowRoot?.querySelectorAll('[data-name], .figure-sentence') ?? [];
+    return Array.from(all, (one) => ({
+      id: one.getAttribute('data-name') ?? SENTENCE,
+      box: one.getBoundingClientRect(),
+    }));
+  }
+
+  /** The pictures are inert, so the event's target does not tell. */
+  textAt({ clientX: x, clientY: y }: MouseEvent): { readonly id: string; readonly box: DOMRect } | undefined {
+    return this.texts().find(({ id, box }) => {
+      const distance = Math.max(box.left - x, x - box.right, box.top - y, y - box.bottom);
+      return distance <= (id === SENTENCE ? 0 : TOLERANCE);
+    });
+  }
+}

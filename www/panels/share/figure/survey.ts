@@ -1,0 +1,99 @@
+// What the editor offers from a run: how far a clip can reach, the moments worth marking, and the clients' operations.
+
+import { openSession } from '../../../engine/engine.ts';
+import { time } from '../../../explain/format.ts';
+import { isRead } from '../../../explain/operation.ts';
+import type { MarkKind, OpFrame } from '../../../generated/engine.ts';
+import type { Scene } from '../../../scene/scene.ts';
+import { longest } from '../../../state/story.ts';
+
+export interface Landmark {
+  readonly atUs: number;
+  readonly label: string;
+}
+
+export interface RunSurvey {
+  readonly endUs: number;
+  /** Otherwise a clip can go beyond `endUs`. */
+  readonly hasEnd: boolean;
+  /** The end of the scenario, or shortly after the last landmark. */
+  readonly settledUs: number;
+  /** The most important ones come first. */
+  readonly landmarks: readonly Landmark[];
+  readonly operations: readonly { readonly invokedUs: number; readonly follow: NonNullable<Scene['follow']>; readonly label: string }[];
+  readonly servers: readonly string[];
+  readonly hasClients: boolean;
+  readonly hasValues: boolean;
+  readonly isRaft: boolean;
+}
+
+/** In the order of importance. */
+const LABELS: Partial<Record<MarkKind, string>> = {
+  violation: 'violation',
+  crashed: 'crash',
+  poweredOff: 'power off',
+  cut: 'cut',
+  healed: 'heal',
+  restarted: 'restart',
+  paused: 'pause',
+  elected: 'elected',
+  decided: 'decided',
+  configuration: 'members',
+  truncated: 'truncated',
+  timeout: 'timeout',
+};
+
+/** The consequences of a command, such as a split vote and a second election, take about this many election timeouts. */
+const AFTERMATH_TIMEOUTS = 3;
+/** How long the dialog may block to simulate the run. */
+const BUDGET_MS = 3000;
+/** A load has thousands of operations. */
+const MAX_OPERATIONS = 100;
+
+/** `seenUs` is how far the author has watched. */
+export function surveyRun(text: string, seenUs: number): RunSurvey {
+  const session = openSession(text);
+  const frame = session.frame(0, 3, true);
+  const { scenarioEndUs } = frame;
+  const commandedUs = session.scenario().script.at(-1)?.latestUs ?? 0;
+  const wantedUs =
+    scenarioEndUs ?? Math.max(seenUs, commandedUs + AFTERMATH_TIMEOUTS * longest(frame, 'election-timeout'));
+  const knownUs = Math.min(wantedUs, session.lookAhead(wantedUs, BUDGET_MS));
+  session.seek(knownUs);
+  const { marks, ops } = session.lanes(0, knownUs);
+  session.free();
+
+  const landmarks: Landmark[] = [];
+  for (const [kind, label] of Object.entries(LABELS))
+    for (const mark of marks) if (mark.kind === kind) landmarks.push({ atUs: mark.atUs, label });
+  for (const { invokedUs, operation } of ops)
+    landmarks.push({ atUs: invokedUs, label: isRead(operation) ? 'read' : 'write' });
+  const lastUs = Math.max(
+    commandedUs,
+    ...landmarks.map(({ atUs }) => atUs),
+    ...ops.map(({ returnedUs }) => returnedUs ?? 0),
+  );
+  const rounded = (us: number) => Math.ceil(us / 10_000) * 10_000;
+  // After two more heartbeats, every follower knows the result.
+  const settledUs = scenarioEndUs === null ? rounded(lastUs + 2 * longest(frame, 'heartbeat')) : knownUs;
+  return {
+    endUs: scenarioEndUs === null ? Math.max(settledUs, rounded(knownUs)) : knownUs,
+    hasEnd: scenarioEndUs !== null,
+    settledUs,
+    landmarks,
+    operations: numbered(ops),
+    servers: frame.servers.map(({ id }) => id),
+    hasClients: frame.clients.length > 0,
+    hasValues: ops.length > 0 || frame.servers.some(({ log }) => log.length > 0),
+    isRaft: frame.protocol === 'raft',
+  };
+}
+
+function numbered(operations: readonly OpFrame[]): RunSurvey['operations'] {
+  const counts = new Map<string, number>();
+  return operations.slice(0, MAX_OPERATIONS).map(({ client, text, invokedUs }) => {
+    const nth = (counts.get(client) ?? 0) + 1;
+    counts.set(client, nth);
+    return { invokedUs, follow: { client, nth }, label: `${client}: ${text}, at ${time(invokedUs)}` };
+  });
+}

@@ -1,0 +1,95 @@
+// Figures outside the playground: snippets, GIF files, and the pictures of the command line.
+
+import sharp from 'sharp';
+import { beforeAll, expect, test } from 'vitest';
+import { GifWriter } from '../../export/gif.ts';
+import { draw } from '../../export/headless/main.ts';
+import { isLocalUrl, snippetText } from '../../panels/share/snippets.ts';
+import { ENGINE, startEngine } from '../engine.ts';
+
+beforeAll(startEngine);
+
+test('a GIF keeps similar colours apart, so that nothing leaves a trail', async () => {
+  const [width, height] = [16, 16];
+  const frames = [0, 40, 40, 80].map((at) =>
+    new Uint8ClampedArray(width * height * 4).map((_, i) =>
+      i % 4 < 3 && i >= at && i < at + 60 ? 254 : 255,
+    ),
+  );
+  const gif = new GifWriter(false);
+  for (const data of frames) gif.add({ data, width, height }, 50);
+  const decoded = sharp(await gif.finish().arrayBuffer(), { animated: true });
+  expect(await decoded.metadata()).toMatchObject({ loop: 1, delay: [50, 50, 50, 50] });
+  expect([...(await decoded.ensureAlpha().raw().toBuffer())]).toEqual(frames.flatMap((frame) => [...frame]));
+});
+
+test('only URLs of this computer are local', () => {
+  const local = [
+    'http://localhost:8080/',
+    'http://raft.localhost/',
+    'http://127.0.0.1/',
+    'http://[::1]/',
+    'file:///a.html',
+  ];
+  const others = ['https://localhost.example/', 'https://127.example/', 'https://a.example/localhost'];
+  expect([...local, ...others].filter(isLocalUrl)).toEqual(local);
+});
+
+test('a tag stays one block of HTML in Markdown', () => {
+  const buttons = [
+    { label: 'A', action: 'heal' },
+    { label: 'B', action: 'heal' },
+  ];
+  const tag = snippetText(
+    'tag',
+    { title: '{% a %}', url: null, scene: { buttons }, text: 'raft 1\n\n \nservers 3' },
+    'https://a.example/',
+  );
+  expect(tag).toMatch(/^<raft-playground buttons="A: heal&#10;B: heal" .*>$/m);
+  expect(tag).not.toMatch(/\n\s*\n|[{}]/);
+});
+
+/** The texts that `raft picture` draws. The WebAssembly engine stands in for the native one. */
+function drawnTexts(scene: Record<string, string>, atUs: number, view = 'stage'): string {
+  const session = ENGINE.open(
+    'raft 1\nservers 3\n@0ms timeout S1\n@100ms C1 put x=1 via S1\n@300ms C1 get x read-index via S3\n@300ms say "a < b"\n@500ms end',
+  );
+  session.seek(atUs);
+  const answer = (name: string, numbers: number[]) => {
+    const [seq = 0, second = 0] = numbers;
+    if (name === 'majoritiesAt') return session.majoritiesAt(seq, numbers.slice(2), second);
+    if (name === 'canElectAt') return session.canElectAt(seq, numbers.slice(1));
+    return Reflect.get(session, name).apply(session, numbers) ?? null;
+  };
+  const request = {
+    view,
+    scene,
+    theme: 'light',
+    width: null,
+    height: null,
+    window: { fromUs: 0, toUs: 500_000 },
+  };
+  const svg = draw((name, ...numbers) => JSON.stringify(answer(name, numbers)), JSON.stringify(request));
+  return (
+    svg
+      .match(/[^>]*(?=<\/text>)/g)
+      ?.filter(Boolean)
+      .join(' ') ?? ''
+  );
+}
+
+test('the command line draws a figure with its names and its sentence', () => {
+  const names = 'Ann, Bob, Cy';
+  expect(drawnTexts({ names, show: 'cluster' }, 5000)).toMatch(/Ann .*Bob .*Cy .*Ann .*\.$/);
+  expect(drawnTexts({ narration: 'own' }, 350_000)).toMatch(/ a &lt; b$/);
+  expect(drawnTexts({ narration: 'none' }, 350_000)).not.toContain('a &lt; b');
+  expect(drawnTexts({ narration: 'own', clip: '0ms..200ms' }, 350_000)).not.toContain('a &lt; b');
+  expect(drawnTexts({ follow: 'C1 2', narration: 'none' }, 0)).toMatch(/ReadIndex\?.*x is 1/);
+  expect(drawnTexts({ names }, 350_000, 'logs')).toContain('Bob');
+});
+
+test('the command line says why it cannot draw a figure', () => {
+  expect(() => drawnTexts({ names: 'a'.repeat(17) }, 0)).toThrow(/names.*at most 16 characters/);
+  expect(() => drawnTexts({ clip: '1s..2s' }, 0)).toThrow(/clip.*ends at/);
+  expect(() => drawnTexts({ show: 'costs' }, 0)).toThrow('--view reads');
+});
