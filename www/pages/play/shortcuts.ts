@@ -202,7 +202,7 @@ export function belongsToFocus(event: KeyboardEvent, target = event.composedPath
     return true;
   // The previous action may have removed the focused element.
   if (!(target instanceof Element && target.isConnected)) return false;
-  if (event.key.startsWith('Page') && target.closest('.stage-footer, .title-row')) return false;
+  if (/^Page/.test(event.key) && target.closest('.stage-footer, .title-row')) return false;
   if (target.closest('[contenteditable]')) return true;
   if (target.closest('select, textarea')) return event.key !== 'Escape';
   const input = target.closest('input');
