@@ -98,9 +98,9 @@ export function figureFile(text: string, stated: StatedScene, request: FigureReq
       );
     const pauseIfDue = timeSlices();
     while (paintings.chart?.work?.(SLICE_MS)) {
- await pauseIfDue();
- request.signal.throwIfAborted();
-}
+      await pauseIfDue();
+      request.signal.throwIfAborted();
+    }
     const renderer = new OffscreenRenderer(request.theme);
     try {
       if (request.format === 'gif') return await gifOf(figure, renderer, request);

@@ -1,7 +1,7 @@
 // The figure that an author is editing, and the scenario and scene that follow from it.
 
 import type { Ui } from '../../../diagrams/types.ts';
-import { editScenario, parseScenario } from '../../../engine/engine.ts';
+import { editScenario, openSession, parseScenario } from '../../../engine/engine.ts';
 import type { Command } from '../../../generated/engine.ts';
 import {
   INITIAL_SCENE,
@@ -14,6 +14,7 @@ import {
 } from '../../../scene/scene.ts';
 import { isTimeless } from '../../../state/figure/outline.ts';
 import { stagePanelOf } from '../../../state/state.ts';
+import { sharedText } from '../../../state/your-run.ts';
 import type { PageProps } from '../../card.ts';
 import { storyUsOf } from '../run.ts';
 import type { RunSurvey } from './survey.ts';
@@ -39,6 +40,23 @@ export interface FigureDraft {
 }
 
 export type EditDraft = (changes: Partial<FigureDraft>) => void;
+
+/** The scenario that the editor starts from. If the stage shows the messages of a read that was only tried, it gets that read. */
+export function sourceOf({ viewModel, state }: PageProps): string {
+  if (isFigure(state.scene)) return viewModel.text;
+  const text = sharedText(viewModel, state);
+  const reads = state.stagePanels.fiveReads;
+  const tried = reads?.rows.find(({ way }) => way === state.scene.messagesOf && way !== reads.played);
+  if (!reads || !tried) return text;
+  const session = openSession(text);
+  try {
+    session.seek(reads.atUs);
+    session.branchWith(tried.commands);
+    return session.text();
+  } finally {
+    session.free();
+  }
+}
 
 /** The figure that the page shows, or else a loop of what the sender has done. */
 export function firstDraft(props: PageProps, source: string, survey: RunSurvey): FigureDraft {
@@ -78,12 +96,18 @@ export function firstDraft(props: PageProps, source: string, survey: RunSurvey):
 }
 
 /** The pictures that the sender was looking at. A comparison is about one moment, which is `toUs`. */
-function firstPictures({ state, viewModel }: PageProps, { operations, hasValues }: RunSurvey): { fields: Partial<Scene>; toUs?: number } {
+function firstPictures(
+  { state, viewModel }: PageProps,
+  { operations, hasValues }: RunSurvey,
+): { fields: Partial<Scene>; toUs?: number } {
   const { messagesOf, atUs } = state.scene;
   const reads = stagePanelOf(state) === 'reads' ? state.stagePanels.fiveReads : null;
   // The shared run may lack captions, which shifts the numbers of its events but not their times.
   const invokedUs = typeof messagesOf === 'number' ? viewModel.trace.event(messagesOf)?.atUs : undefined;
-  const open = reads?.played ? operations.at(-1) : operations.find((one) => one.invokedUs === invokedUs);
+  const open =
+    reads?.played || typeof messagesOf === 'string'
+      ? operations.at(-1)
+      : operations.find((one) => one.invokedUs === invokedUs);
   if (open) return { fields: { narration: 'none', pictures: ['sequence'], follow: open.follow } };
   if (reads) return { fields: { narration: 'none', pictures: ['compare'] }, toUs: atUs };
   return { fields: { narration: 'auto', pictures: hasValues ? ['cluster', 'logs'] : ['cluster'] } };

@@ -4,9 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { AsyncDirective, directive } from 'lit-html/async-directive.js';
 import { withFigure } from '../../../export/figure-files.ts';
 import type { Scenario } from '../../../generated/engine.ts';
-import { isFigure } from '../../../scene/scene.ts';
 import { elementHeight, reservedStyle, USUAL_WIDTHS } from '../../../state/figure/height.ts';
-import { sharedText } from '../../../state/your-run.ts';
 import type { PageProps } from '../../card.ts';
 import { copyBox } from '../copy-box.ts';
 import { type ShareTab, TAB_FORMATS } from '../form.ts';
@@ -23,6 +21,7 @@ import {
   firstDraft,
   isStill,
   sentenceAt,
+  sourceOf,
   withSentence,
 } from './draft.ts';
 import { FigurePreview } from './preview.ts';
@@ -99,8 +98,8 @@ class FigureEditor extends AsyncDirective {
   }
 
   #start(props: PageProps): void {
-    const { viewModel, state } = props;
-    const source = isFigure(state.scene) ? viewModel.text : sharedText(viewModel, state);
+    const { state } = props;
+    const source = sourceOf(props);
     const kept = drafts.get(state.written.opened);
     this.#survey = surveyRun(source, Math.max(state.scene.atUs, (kept ?? state.scene).clip?.toUs ?? 0));
     const fresh = firstDraft(props, source, this.#survey);

@@ -20,7 +20,11 @@ export interface RunSurvey {
   readonly settledUs: number;
   /** The most important ones come first. */
   readonly landmarks: readonly Landmark[];
-  readonly operations: readonly { readonly invokedUs: number; readonly follow: NonNullable<Scene['follow']>; readonly label: string }[];
+  readonly operations: readonly {
+    readonly invokedUs: number;
+    readonly follow: NonNullable<Scene['follow']>;
+    readonly label: string;
+  }[];
   readonly servers: readonly string[];
   readonly hasClients: boolean;
   readonly hasValues: boolean;
