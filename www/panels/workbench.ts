@@ -1,6 +1,7 @@
 // The workbench: toolbar, timeline, notes and all views, in each layout.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { withNames } from '../diagrams/appearance.ts';
 import { timeline } from '../diagrams/timeline.ts';
 import { summary } from '../explain/summary.ts';
 import { captionOf } from '../scenario/captions.ts';
@@ -144,11 +145,14 @@ function notes(viewModel: ViewModel, state: State, dispatch: Dispatch): Template
   const inLesson = state.scene.mode.type === 'lesson'; // the lesson explains the run itself
   const help = inLesson ? nothing : helpLink(frame, state, dispatch);
   const replay = state.scene.sinceUs === null ? null : replayButton(dispatch);
-  const caption = inLesson ? null : (captionOf(frame) ?? (help === nothing ? null : summary(frame)));
+  const caption =
+    inLesson || state.scene.narration === 'none'
+      ? null
+      : (captionOf(frame) ?? (help === nothing ? null : summary(frame)));
   const warnings = [state.beginningNote, limit].filter((text) => text !== null);
   if ((caption ?? replay) === null && warnings.length === 0 && note === nothing) return nothing;
   return html`<section class="notes" aria-label="Notes">
-    ${(caption ?? replay) === null ? nothing : html`<p class="said">${caption}${replay ?? help}</p>`}
+    ${(caption ?? replay) === null ? nothing : html`<p class="said">${withNames(viewModel.ui, caption ?? '')}${replay ?? help}</p>`}
     ${warnings.map((text) => html`<p class="said warn">${text}</p>`)}
     ${note}
   </section>`;

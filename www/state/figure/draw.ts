@@ -37,8 +37,8 @@ export interface FigureDrawing {
 const LOGS_SHARE = 0.4;
 /** Logs that have a wide figure to themselves are enlarged, to match the size of its other text. */
 const LOGS_ZOOM = 1.3;
-/** The heights of a log, of the legend, and of the indexes together with a line of replaced entries. */
-const LOGS = { row: 34, legend: 38, rest: 34 };
+/** The heights of a log alone and with a cluster, of the legend, and of the indexes together with a line of replaced entries. */
+const LOGS = { row: 34, compactRow: 26, legend: 38, rest: 34 };
 
 const isLogs = (name: FigurePicture | undefined) => name === 'logs' || name === 'terms';
 const ignoreInput = () => {};
@@ -129,7 +129,10 @@ function drawLogs(
   const zoom = width + 2 * PADDING >= NARROW ? LOGS_ZOOM : 1;
   const size = {
     width: Math.floor(width / zoom),
-    height: drawnCount(room.frame) * LOGS.row + LOGS.rest + (isHidden(ui, 'legend') ? 0 : LOGS.legend),
+    height:
+      drawnCount(room.frame) * (hasCluster ? LOGS.compactRow : LOGS.row) +
+      LOGS.rest +
+      (isHidden(ui, 'legend') ? 0 : LOGS.legend),
   };
   const height = Math.round(size.height * zoom);
   const logs = stageLogs(frame, sized(ui, size), look, ignoreInput);

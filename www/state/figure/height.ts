@@ -27,7 +27,8 @@ export function elementHeight(plan: FigurePlan, moment: ToldMoment, scene: Scene
 
 function controlRows({ toUs }: FigurePlan, scene: Scene, room: number): number {
   const widths: number[] = [];
-  if (hasPlayButton(scene)) widths.push(WIDTHS.icon + (toUs === null ? 0 : WIDTHS.time));
+  const time = scene.slider ? room - 2 * WIDTHS.icon : WIDTHS.time;
+  if (hasPlayButton(scene)) widths.push(WIDTHS.icon + (toUs === null ? 0 : time));
   if (hasInputs(scene)) widths.push(WIDTHS.icon);
   for (const { label } of scene.buttons ?? [])
     widths.push(textWidth(label, FONT_SIZE.button) + WIDTHS.buttonPadding);
@@ -44,7 +45,8 @@ function controlRows({ toUs }: FigurePlan, scene: Scene, room: number): number {
 export function reservedStyle(plan: FigurePlan, moment: ToldMoment, scene: Scene): string {
   const wide = elementHeight(plan, moment, scene, USUAL_WIDTHS.wide);
   const narrow = elementHeight(plan, moment, scene, USUAL_WIDTHS.narrow);
-  if (narrow <= wide) return `display:block;height:${wide}px`;
+  if (narrow === wide) return `display:block;height:${wide}px`;
   // An attribute cannot hold a media query. This steep slope acts as one, for a page with margins of 20 px.
-  return `display:block;height:clamp(${wide}px,(${NARROW + 40}px - 100vw)*999,${narrow}px)`;
+  const slope = `(100vw - ${NARROW + 40}px)*${narrow < wide ? 999 : -999}`;
+  return `display:block;height:clamp(${Math.min(wide, narrow)}px,${slope},${Math.max(wide, narrow)}px)`;
 }

@@ -7,7 +7,7 @@ import { clamp } from '../../diagrams/geometry.ts';
 import type { Session } from '../../engine/engine.ts';
 import { hasCommand } from '../../engine/scenario.ts';
 import { duration, serverName } from '../../explain/format.ts';
-import { type Frame, ONE_BY_ONE, type Scenario } from '../../generated/engine.ts';
+import { type Command, type Frame, ONE_BY_ONE, type Scenario } from '../../generated/engine.ts';
 import { layersAfter, type Picture } from '../../lessons/pictures.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import { isFigure, type Scene } from '../../scene/scene.ts';
@@ -74,7 +74,7 @@ export function planFigure(session: Session, scene: Scene, painters: Painters): 
   const { fromUs, toUs } = clip ?? { fromUs: 0, toUs: scene.loop || paintings.sequence ? range.toUs : endUs };
   const appearance = appearanceFor(scene, scenario, hasClients);
   const commands = scenario.script.map(({ command }) => command);
-  const sentences = scene.narration === 'none' ? [] : sentencesWithin(scenario, fromUs, toUs ?? Infinity);
+  const said = scene.narration === 'none' ? [] : inForce(scenario, ['say'], fromUs, toUs);
   return {
     fromUs,
     toUs,
@@ -87,11 +87,13 @@ export function planFigure(session: Session, scene: Scene, painters: Painters): 
     key: commands.find((command) => command.type === 'operation')?.operation.key ?? 'x',
     room: {
       frame: withMostServers(frame, scene),
-      partitions: commands.flatMap((one) =>
+      partitions: inForce(scenario, ['partition', 'heal'], fromUs, toUs).flatMap((one) =>
         one.type === 'partition' ? [one.groups.map((group) => [...group])] : [],
       ),
     },
-    sentences: sentences.map((text) => withNames({ appearance }, text)),
+    sentences: said.flatMap((one) =>
+      one.type === 'say' && one.text !== '' ? withNames({ appearance }, one.text) : [],
+    ),
     errors: errors.map(({ message }) => message),
   };
 }
@@ -141,12 +143,18 @@ function withMostServers(frame: Frame, { slider }: Scene): Frame {
   return { ...frame, servers };
 }
 
-function sentencesWithin({ script }: Scenario, fromUs: number, toUs: number): string[] {
-  let sentences: string[] = [];
+/** The commands of these types that are in force at some moment of a clip. Each replaces the one before. */
+function inForce(
+  { script }: Scenario,
+  types: readonly Command['type'][],
+  fromUs: number,
+  toUs: number | null,
+): Command[] {
+  let commands: Command[] = [];
   for (const { atUs, command } of script) {
-    if (command.type !== 'say' || atUs > toUs) continue;
-    if (atUs <= fromUs) sentences = [];
-    if (command.text !== '') sentences.push(command.text);
+    if (!types.includes(command.type) || atUs > (toUs ?? Infinity)) continue;
+    if (atUs <= fromUs) commands = [];
+    commands.push(command);
   }
-  return sentences;
+  return commands;
 }

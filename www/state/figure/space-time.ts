@@ -21,7 +21,9 @@ export const paintSpaceTime: Painter = (session, scene, range) => {
       const arrows = areArrowsVisible(window, width, frame.settings)
         ? session.arrows(fromUs, toUs)
         : new Float64Array();
-      const data = { frame, arrows, lanes: session.lanes(fromUs, toUs), chain: new Set<number>() };
+      const lanes = session.lanes(fromUs, toUs);
+      const marks = lanes.marks.filter(({ kind }) => kind !== 'said'); // nobody could point at them
+      const data = { frame, arrows, lanes: { ...lanes, marks }, chain: new Set<number>() };
       const size = { ...ui.size, 'space-time': { width, height } };
       return { height, svg: spaceTimeDiagram(data, { ...ui, window, size }, () => {}) };
     },

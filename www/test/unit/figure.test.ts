@@ -263,6 +263,7 @@ describe('the example article', () => {
     'pre-vote',
     'read-index',
     'lease',
+    'read-modes',
     'joint',
     'truncate',
   ])('%s keeps its height, and says only what its author wrote', async (id) => {

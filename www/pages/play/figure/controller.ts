@@ -114,13 +114,15 @@ export class FigureController {
     const { changes, original, painters } = figure;
     const { session } = changes;
     const { scene } = this.#store.state;
-    const { fromUs, toUs, room, sentences } = original;
+    const { fromUs, toUs, room, pictures, sentences } = original;
     const aftermathUs = AFTERMATH_TIMEOUTS * leaderWait(session.frame(1, 0, true).settings).maxUs;
     const clip =
       changes.isEmpty || toUs === null
         ? scene.clip
         : { fromUs, toUs: Math.max(toUs, Math.max(fromUs, changes.lastUs) + aftermathUs) };
-    figure.plan = { ...planFigure(session, { ...scene, clip }, painters), room, sentences };
+    const plan = planFigure(session, { ...scene, clip }, painters);
+    const kept = scene.pictures ? { room } : { room, pictures };
+    figure.plan = { ...plan, ...kept, sentences: [...new Set([...sentences, ...plan.sentences])] };
     if (this.#planned) this.#planned.session = session;
     this.#report(figure);
   }
