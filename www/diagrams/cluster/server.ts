@@ -153,10 +153,12 @@ const timerArc = (
 ): TemplateResult => {
   const remaining = clamp((timer.deadlineUs - atUs) / Math.max(1, timer.deadlineUs - timer.setUs), 0, 1);
   const left = Math.min(dragged ?? 1, remaining); // no scenario command makes a timer longer
-  // The grip is hidden most of the time. Inside a hidden group, moving it needs no style recalculation.
+  const angle = left * 2 * Math.PI;
+  const end = `${round((r + RING_DISTANCE) * Math.sin(angle))} ${round(-(r + RING_DISTANCE) * Math.cos(angle))}`;
+  // The grip is a line of length zero: unlike the centre of a circle, its points are not styles that must be recalculated.
   return svg`<circle class="timer-hit" r=${r + RING_DISTANCE}><title>Election timer: drag its end back to the top to let it fire</title></circle><circle class="timer-track" r=${r + RING_DISTANCE} />
     <path class=${classes('timer', (left < 0.25 || dragged !== null) && 'soon')} d=${arc(r + RING_DISTANCE, left)} />
-    <g class=${classes('timer-grip', dragged !== null && 'held')}><circle r="4.5" cy=${-r - RING_DISTANCE} transform="rotate(${Math.round(360 * left)})" /></g>`;
+    <polyline class=${classes('timer-grip', dragged !== null && 'held')} points="${end} ${end}" />`;
 };
 
 /** With more voters than this, an arc shows the share of the votes. */

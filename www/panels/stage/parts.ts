@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Dispatch } from '../../state/actions.ts';
 import type { Problem } from '../../state/problems.ts';
 import { noticeOf } from '../../state/problems.ts';
-import type { State } from '../../state/state.ts';
+import { hasCard, type State } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 import { problemButtons } from '../notice.ts';
@@ -30,7 +30,7 @@ export function stagePage(
 ): TemplateResult {
   return html`<div class="page stage ${state.layout} ${isLow(state.page) ? 'low' : ''} ${isWholePage(state) ? 'whole' : ''} ${look}">
     ${bar}${openWhatIf({ viewModel, state, dispatch })}
-    <div class="stage-main" role=${state.isEmbedded ? nothing : 'main'}>${main}</div>
+    <div class="stage-main ${hasCard(state) ? 'with-card' : ''}" role=${state.isEmbedded ? nothing : 'main'}>${main}</div>
     ${openDialog({ viewModel, state, dispatch })}
   </div>`;
 }
