@@ -92,8 +92,13 @@ async function measure(browser, url, { seconds, cpuTime }) {
 async function countFrames(seconds) {
   const end = (await new Promise(requestAnimationFrame)) + 1000 * seconds;
   let frames = 0;
-  while ((await new Promise(requestAnimationFrame)) < end) frames += 1;
-  return frames;
+  return new Promise((resolve) => {
+    requestAnimationFrame(function count(now) {
+      frames += 1;
+      if (now < end) requestAnimationFrame(count);
+      else resolve(frames);
+    });
+  });
 }
 
 /** Runs in the page. Each frame gets a time 1/60 s after the last, so it simulates the same amount on a slow and on a fast machine. */

@@ -3,6 +3,7 @@
 // vote is small inside a wider, dashed ring.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
+import { guard } from 'lit-html/directives/guard.js';
 import { settingValue } from '../../engine/settings.ts';
 import { membership } from '../../explain/quorum.ts';
 import { allFaults } from '../../explain/server-health.ts';
@@ -128,7 +129,14 @@ const marksAround = (props: ServerProps): TemplateResult => {
     alikeOf(s).length === 1 &&
     !isHidden(ui, 'timers') &&
     electionTimer &&
-    moving(ui, (atUs) => timerArc(electionTimer, layout.r, atUs - (atUs % stepUs), dragged), frame.atUs);
+    moving(
+      ui,
+      (atUs) => {
+        const shownUs = atUs - (atUs % stepUs);
+        return guard([props, shownUs], () => timerArc(electionTimer, layout.r, shownUs, dragged));
+      },
+      frame.atUs,
+    );
   return svg`${timer || nothing}${s.role === 'follower' ? nothing : voteDots(props)}`;
 };
 

@@ -56,6 +56,7 @@ test.each([
   ['a selected server', `${linkTo('1s end')}/select=S2`],
 ])('%s stays up to date', async (_, link) => {
   const app = await drawnPage(link);
+  await app.settle(); // chosen pictures load on use
   play(app, 20, 2_500);
   expect(app.refusals).toEqual([]);
   expect(app.scene()).toMatchObject({ view: 'stage', atUs: 150_000 });
