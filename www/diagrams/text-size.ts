@@ -70,15 +70,19 @@ export const fittedBy = (measure: TextMeasure, texts: readonly string[], room: n
 export const fitted = (texts: readonly string[], room: number, size = 11, isBold = false): string =>
   fittedBy((text) => textWidth(text, size, isBold), texts, room);
 
-/** Breaks a text into lines at spaces, or between letters where a line has no space, as in Chinese. */
+/** A space, or a Japanese or Chinese letter. Their punctuation must not start a line. */
+const CAN_START_LINE = /[ \u3041-\u30fa\u3400-\u9fff]/;
+
+/** Breaks a text into lines. A word that is longer than a line is broken anywhere. */
 export function wrapped(text: string, room: number, size: number): string[] {
   const lines: string[] = [];
   let rest = text.trim().replace(/[ \t\r\n]+/g, ' ');
   while (rest !== '') {
     const { length } = fittingPrefix(rest, room, (letter) => textWidth(letter, size));
-    const space = rest.lastIndexOf(' ', length);
-    const end = length < rest.length && space > 0 ? space : length;
-    lines.push(rest.slice(0, end));
+    let end = length;
+    while (end > 0 && end < rest.length && !CAN_START_LINE.test(rest.charAt(end))) end -= 1;
+    if (end === 0) end = length;
+    lines.push(rest.slice(0, end).trimEnd());
     rest = rest.slice(end).trimStart();
   }
   return lines;

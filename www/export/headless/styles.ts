@@ -87,8 +87,9 @@ export class Styles {
   valueOf(element: HeadlessElement | null, name: string): string {
     if (element === null) return INITIAL[name] ?? '';
     const specified = this.#declaredFor(element.path).get(name) ?? element.getAttribute(name);
-    if (specified !== null && specified !== 'inherit')
-      return computed(name, this.#evaluated(element, specified));
+    // An undefined custom property gives an empty value, which browsers treat as unset.
+    const value = this.#evaluated(element, specified ?? '');
+    if (value !== '' && value !== 'inherit') return computed(name, value);
     return this.valueOf(NOT_INHERITED.has(name) ? null : element.parent, name);
   }
 

@@ -2,6 +2,7 @@
 
 import sharp from 'sharp';
 import { beforeAll, expect, test } from 'vitest';
+import { sentenceLines } from '../../export/figure.ts';
 import { GifWriter } from '../../export/gif.ts';
 import { draw } from '../../export/headless/main.ts';
 import { isLocalUrl, snippetText } from '../../panels/share/snippets.ts';
@@ -21,6 +22,10 @@ test('a GIF keeps similar colours apart, so that nothing leaves a trail', async 
   const decoded = sharp(await gif.finish().arrayBuffer(), { animated: true });
   expect(await decoded.metadata()).toMatchObject({ loop: 1, delay: [50, 50, 50, 50] });
   expect([...(await decoded.ensureAlpha().raw().toBuffer())]).toEqual(frames.flatMap((frame) => [...frame]));
+});
+
+test('a Chinese sentence with a space gets lines of equal length', () => {
+  expect(sentenceLines('S1 的时钟偏慢，它以为租约仍然有效。', 300)).toEqual(['S1 的时钟偏慢，它', '以为租约仍然有效。']);
 });
 
 test('only URLs of this computer are local', () => {
