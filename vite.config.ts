@@ -100,7 +100,10 @@ const single: UserConfig = {
  */
 const pictures: UserConfig = {
   ...common,
-  resolve: { conditions: ['node'] }, // this version of lit-html needs no browser
+  resolve: {
+    conditions: ['node'], // this version of lit-html needs no browser
+    alias: [{ find: /\/engine\/engine\.ts$/, replacement: '/export/headless/engine.ts' }],
+  },
   css: { transformer: 'lightningcss', lightningcss: { include: NESTED_RULES, exclude: LIGHT_DARK } },
   build: {
     ...target,

@@ -11,7 +11,7 @@ test('the command line draws with the current functions of the page', async () =
   const { output } = await build({ mode: 'pictures', logLevel: 'error', build: { write: false } });
   const wanted = output[0].code;
   // Like QuickJS, an empty context has no API of a browser.
-  expect(runInNewContext(`${wanted};typeof pictures.draw`)).toBe('function');
+  expect(runInNewContext(`${wanted};typeof pictures.draw`, { Intl: undefined })).toBe('function');
   const committed = existsSync(FILE) ? readFileSync(FILE, 'utf8') : '';
   if (committed !== wanted) writeFileSync(FILE, wanted);
   expect(committed === wanted, `${FILE} was out of date and is written again: commit it`).toBe(true);

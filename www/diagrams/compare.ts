@@ -4,7 +4,7 @@ import { nothing, svg, type TemplateResult } from 'lit-html';
 import { answerText, isProven, type ReadRow, verdictOf } from '../explain/five-reads.ts';
 import { type ReadQuestion, reasonText } from '../explain/read-reasons.ts';
 import { WAYS_TO_READ } from '../explain/ways-to-read.ts';
-import { labelOf, nameOf, type Styled, translated, withNames } from './appearance.ts';
+import { editableName, labelOf, nameOf, type Styled, translated, withNames } from './appearance.ts';
 import { type Box, round } from './geometry.ts';
 import { axisUs, courseInBox } from './read-course.ts';
 import { fitted, textWidth, wrapped } from './text-size.ts';
@@ -62,7 +62,7 @@ export function compareDiagram(
       ${text('strong', 0, isWide ? top + 35 : baseline, size, name)}${isWide ? text('detail', 0, top + 53, SMALL, fitted([how], MODE, SMALL)) : nothing}
       ${text('strong result at-end', width, baseline, size, answer)}
       ${details.map((line, i) => text(isWide ? 'detail at-end' : 'detail', isWide ? width : 0, baseline + (i + 1) * LINE + 1, SMALL, line))}
-      ${lanes.map((lane, i) => text('detail at-end', left - 6, box.y + ((i + 0.5) * COURSE_HEIGHT) / 3 + 4, SMALL, lane))}
+      ${lanes.map((lane, i) => svg`<g data-name=${editableName(ui, [undefined, server, client][i])}>${text('detail at-end', left - 6, box.y + ((i + 0.5) * COURSE_HEIGHT) / 3 + 4, SMALL, lane)}</g>`)}
       ${courseInBox(row.read, reads.question, lengthUs, box)}</g>`;
   });
   const spoken = rows.map(

@@ -113,7 +113,7 @@ export function figureFile(text: string, stated: StatedScene, request: FigureReq
 }
 
 /** The frames of the clip, at the pace of the element. Throws if it is too long. */
-export async function gifFrames(figure: RunningFigure, signal: AbortSignal): Promise<GifFrame[]> {
+async function gifFrames(figure: RunningFigure, signal: AbortSignal): Promise<GifFrame[]> {
   const { plan, scene } = figure;
   const pauseIfDue = timeSlices();
   const frames: GifFrame[] = [];

@@ -6,11 +6,9 @@ import { wayName } from '../../explain/ways-to-read.ts';
 /** What a measured value counts. Times are in µs, shares in percent. */
 export type Unit = 'us' | 'count' | 'bytes' | 'per-second' | 'share';
 
-/** `toLocaleString` would make a new one each time, which takes longer than everything else in a chart. */
-const NUMBERS = new Intl.NumberFormat('en');
-
-/** A whole number: `6,000`. */
-export const whole = (value: number): string => NUMBERS.format(value);
+/** A number with its thousands grouped: `6,000`. The command line draws charts too, and has no `Intl`. */
+export const whole = (value: number): string =>
+  String(Number(value.toFixed(3))).replace(/\B(?=(\d{3})+\b)/g, ',');
 
 /** A value with its unit and at most three digits that matter: `287 ms`, `1.3 s`, `4.5`, `38 %`. */
 export function quantity(value: number, unit: Unit): string {
@@ -27,7 +25,7 @@ export function quantity(value: number, unit: Unit): string {
 
 function threeDigits(value: number): string {
   const digits = value === 0 ? 0 : Math.max(0, 2 - Math.floor(Math.log10(Math.abs(value)) + 1e-9));
-  return NUMBERS.format(Number(value.toFixed(Math.min(digits, 3))));
+  return whole(Number(value.toFixed(Math.min(digits, 3))));
 }
 
 /** A share as a whole percentage. It says `100 %` and `0 %` only if that is exact. */

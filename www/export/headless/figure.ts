@@ -1,14 +1,18 @@
 // Plans a figure from the fields that the command line passes as text, and finds its sentence.
 
+import { chartDiagram } from '../../diagrams/chart/figure.ts';
 import { firstIndexAtEnd, STAGE_COLUMNS } from '../../diagrams/logs/layout.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import type { Session } from '../../engine/engine.ts';
+import type { Plan } from '../../engine/experiment-task.ts';
+import { EMPTY, NEVER } from '../../engine/samples.ts';
 import { TraceReader } from '../../engine/trace-reader.ts';
 import { staleAnswerIn } from '../../explain/stale-answer.ts';
 import { type ShownViolation, violationAt } from '../../explain/violations.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { readScene, type Scene, withDefaults } from '../../scene/scene.ts';
-import { ALL_PAINTERS } from '../../state/figure/all-painters.ts';
+import { USUAL_HEIGHT } from '../../state/figure/outline.ts';
+import type { Painter, Painters } from '../../state/figure/painters.ts';
 import { planFigure } from '../../state/figure/plan.ts';
 import { hasOwnStory, ownStory } from '../../state/own-story.ts';
 import { invalidField } from '../../state/problems.ts';
@@ -16,11 +20,28 @@ import type { ToldMoment } from '../../state/sentence.ts';
 import { StoryBuilder } from '../../state/story.ts';
 import type { PlannedFigure } from '../figure.ts';
 
-/** Throws an error whose message is for the user. In views other than the stage, only the plan's names and labels matter. */
+export interface FinishedSweep extends Plan {
+  readonly unit: string;
+  /** Of each case. `null` if the measured thing did not end. */
+  readonly samples: readonly (readonly (number | null)[])[];
+}
+
+export function chartPainter(sweep: FinishedSweep): Painter {
+  const factor = sweep.unit === 'ms' ? 1000 : 1;
+  const cases = sweep.samples.map((samples) => ({
+    ...EMPTY,
+    values: Float64Array.from(samples, (value) => (value ?? NEVER) * factor).sort(),
+  }));
+  return () => ({
+    draw: (_, width) => chartDiagram({ plan: sweep, cases, progress: 1 }, width, USUAL_HEIGHT),
+  });
+}
+
+/** Throws an error whose message is for the user. Views other than the stage have no painters, and use only the names and labels. */
 export function plannedFigure(
   session: Session,
   fields: Readonly<Record<string, string>>,
-  isStage: boolean,
+  painters: Painters | null,
 ): PlannedFigure {
   const { stated, damaged } = readScene(new Map(Object.entries(fields)));
   if (damaged.length > 0) throw new Error(damaged.map(invalidField).join(' '));
@@ -28,18 +49,13 @@ export function plannedFigure(
     narration: 'auto',
     ...stated,
     atUs: session.atUs(),
-    view: isStage ? 'stage' : 'workbench',
+    view: painters ? 'stage' : 'workbench',
     controls: 'none',
   });
-  const plan = planFigure(session, scene, isStage ? ALL_PAINTERS : {});
+  const plan = planFigure(session, scene, painters ?? {});
   if (plan.errors.length > 0) throw new Error(plan.errors.join(' '));
-  const missing = plan.pictures.find(
-    (name) => !['cluster', 'logs', 'terms'].includes(name) && !plan.paintings[name],
-  );
-  if (isStage && (missing === 'reads' || missing === 'costs'))
-    throw new Error(`“${missing}” is a table. Use --view reads instead.`);
-  if (isStage && missing)
-    throw new Error(`“${missing}” needs a browser. Save it from Share in the playground.`);
+  if (painters && plan.pictures.some((name) => name === 'reads' || name === 'costs'))
+    throw new Error('“reads” and “costs” are tables. Use --view reads instead.');
   return { plan, scene };
 }
 

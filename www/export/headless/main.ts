@@ -11,14 +11,15 @@ import { highlightOf } from '../../explain/violation-highlight.ts';
 import { NO_HIGHLIGHT, violationAt } from '../../explain/violations.ts';
 import type { Frame, ReadTable } from '../../generated/engine.ts';
 import type { Source, Theme } from '../../state/export-request.ts';
+import { ALL_PAINTERS } from '../../state/figure/all-painters.ts';
 import { USUAL_WIDTHS } from '../../state/figure/height.ts';
 import { withinClip } from '../../state/figure/plan.ts';
 import { figureSvg } from '../figure.ts';
 import { DEFAULT_SIZES, describePicture, drawPicture, type PictureData, sizesOf } from '../picture.ts';
 import { type Canvas, PictureRenderer } from '../renderer.ts';
 import { drawElement, type HeadlessElement } from './elements.ts';
-import { plannedFigure, toldMoment } from './figure.ts';
-import { type Ask, sessionOf } from './session.ts';
+import { type Ask, connect } from './engine.ts';
+import { chartPainter, type FinishedSweep, plannedFigure, toldMoment } from './figure.ts';
 import { Styles } from './styles.ts';
 
 /** A picture of the moment at which the session is. */
@@ -26,6 +27,7 @@ interface Request {
   readonly view: Source | 'stage';
   /** The fields of a figure, as text. */
   readonly scene?: Readonly<Record<string, string>>;
+  readonly chart?: FinishedSweep | null;
   readonly theme: Theme;
   /** `null` for the usual size. */
   readonly width: number | null;
@@ -56,23 +58,30 @@ class HeadlessCanvas implements Canvas {
 
 /** Returns a picture as an SVG document. */
 export function draw(ask: Ask, request: string): string {
-  const { view, theme, window, width, height, marksMoment, scene = {} }: Request = JSON.parse(request);
-  const session = sessionOf(ask);
+  const { view, theme, window, width, height, marksMoment, scene = {}, chart }: Request = JSON.parse(request);
+  const session = connect(ask);
   const renderer = new PictureRenderer(theme, new HeadlessCanvas());
   const frame = session.frame(1, 0);
   const sizes = sizesFor(frame, width, height);
   if (view === 'stage') {
-    const figure = plannedFigure(session, scene, true);
+    const figure = plannedFigure(session, scene, {
+      ...ALL_PAINTERS,
+      ...(chart && { chart: chartPainter(chart) }),
+    });
     const { plan } = figure;
-    // Without `--at`, a sequence diagram is complete.
-    session.seek(plan.paintings.sequence && !marksMoment ? plan.atUs : withinClip(plan, frame.atUs));
+    // Without `--at`, a sequence diagram is complete, and a comparison chooses its moment.
+    session.seek(
+      (plan.paintings.sequence || plan.paintings.compare) && !marksMoment
+        ? plan.atUs
+        : withinClip(plan, frame.atUs),
+    );
     const moment = toldMoment(session, figure.scene, dataOf(session, window, sizes).ui);
     return figureSvg(renderer, figure, moment, width ?? USUAL_WIDTHS.wide);
   }
   const reads: ReadTable | null = view === 'reads' ? JSON.parse(ask('reads')) : null;
   const data = dataOf(session, window, sizes);
   const appearance =
-    Object.keys(scene).length > 0 ? plannedFigure(session, scene, false).plan.appearance : undefined;
+    Object.keys(scene).length > 0 ? plannedFigure(session, scene, null).plan.appearance : undefined;
   const template = drawPicture(view, { ...data, ui: { ...data.ui, appearance }, reads });
   const texts = describePicture(view, frame, {
     window,

@@ -1,7 +1,9 @@
 // Computes the styles of elements without a browser, from the style sheets of the page.
 
+import chart from '../../style/chart.css?inline';
 import cluster from '../../style/cluster.css?inline';
 import clusterLayers from '../../style/cluster-layers.css?inline';
+import compare from '../../style/compare.css?inline';
 import logs from '../../style/logs.css?inline';
 import picture from '../../style/picture.css?inline';
 import reads from '../../style/reads.css?inline';
@@ -32,6 +34,8 @@ const SHEETS = [
   reads,
   stagePicture,
   clusterLayers,
+  compare,
+  chart,
   exportSheet,
 ];
 
@@ -106,7 +110,10 @@ export class Styles {
   /** Replaces custom properties and functions by their values, the innermost first. */
   #evaluated(element: HeadlessElement, value: string): string {
     const simpler = value
-      .replace(/var\((--[\w-]+)\)/g, (_, name) => this.valueOf(element, name))
+      .replace(
+        /var\((--[\w-]+)(?:,\s*([^()]*))?\)/g,
+        (_, name, fallback = '') => this.valueOf(element, name) || fallback,
+      )
       .replace(/light-dark\(([^(),]*),([^(),]*)\)/g, (_, light, dark) =>
         (this.#isLight ? light : dark).trim(),
       )

@@ -25,7 +25,10 @@ test('a GIF keeps similar colours apart, so that nothing leaves a trail', async 
 });
 
 test('a Chinese sentence with a space gets lines of equal length', () => {
-  expect(sentenceLines('S1 的时钟偏慢，它以为租约仍然有效。', 300)).toEqual(['S1 的时钟偏慢，它', '以为租约仍然有效。']);
+  expect(sentenceLines('S1 的时钟偏慢，它以为租约仍然有效。', 300)).toEqual([
+    'S1 的时钟偏慢，它',
+    '以为租约仍然有效。',
+  ]);
 });
 
 test('only URLs of this computer are local', () => {
@@ -74,7 +77,10 @@ function drawnTexts(scene: Record<string, string>, atUs: number, view = 'stage')
     height: null,
     window: { fromUs: 0, toUs: 500_000 },
   };
-  const svg = draw((name, ...numbers) => JSON.stringify(answer(name, numbers)), JSON.stringify(request));
+  const svg = draw(
+    (name, ...numbers) => JSON.stringify(answer(name, numbers.map(Number))),
+    JSON.stringify(request),
+  );
   return (
     svg
       .match(/[^>]*(?=<\/text>)/g)

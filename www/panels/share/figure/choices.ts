@@ -76,7 +76,7 @@ const hasLayer = (name: PictureName, word: Picture) =>
 const STANDS_ALONE: readonly Picture[] = ['sequence', 'compare'];
 
 /** The words of `show` after a click on one of them. Each layer goes to the first picture that has it. */
-export function withWordToggled(show: readonly Picture[], word: Picture): readonly Picture[] {
+function withWordToggled(show: readonly Picture[], word: Picture): readonly Picture[] {
   const words = new Set(STANDS_ALONE.includes(word) && !show.includes(word) ? [word] : toggled(show, word));
   const result: Picture[] = [];
   for (const name of Object.keys(PICTURE_LAYERS) as PictureName[])

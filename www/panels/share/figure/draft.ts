@@ -138,8 +138,7 @@ export function draftScene(draft: FigureDraft): StatedScene {
   return { ...fields, ...(hasClip && { clip }), ...(playback === 'loop' && { loop: true }), playing };
 }
 
-export function draftText({ source, sentences, playback, fields }: FigureDraft): string {
-  if (typeof fields.chart === 'string') return source;
+export function draftText({ source, sentences, playback }: FigureDraft): string {
   const kept = parseScenario(source).script.filter(({ command: { type } }) => type !== 'say');
   const ends = kept.filter(({ command }) => command.type === 'end');
   // The sort is stable, so a sentence follows the commands of its moment, but not the end.

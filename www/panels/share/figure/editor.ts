@@ -126,7 +126,9 @@ class FigureEditor extends AsyncDirective {
     );
     const scene = { ...draftScene(draft), ...(isForFile && { buttons: null, slider: null }) };
     const theme = isForFile ? draft.theme || 'light' : draft.theme;
-    void this.#preview.show(text, scene, theme, isStill(draft) && !this.#dragged ? null : pausedUs);
+    // The element keeps the playhead within the operation that it follows.
+    const stillUs = draft.fields.follow ? this.#survey.endUs : draft.clip.toUs;
+    void this.#preview.show(text, scene, theme, isStill(draft) && !this.#dragged ? stillUs : pausedUs);
   }
 
   readonly #trim = (clip: FigureDraft['clip'], moved: ClipEnd, isDone: boolean): void => {
@@ -161,11 +163,7 @@ function keepKeys(event: KeyboardEvent): void {
   if (event.key !== 'Escape' && event.key !== 'Tab') event.stopPropagation();
 }
 
-export async function figureSnippet(
-  draft: FigureDraft,
-  title: string,
-  withFingerprint: boolean,
-): Promise<Snippet> {
+async function figureSnippet(draft: FigureDraft, title: string, withFingerprint: boolean): Promise<Snippet> {
   const [text, stated] = [draftText(draft), draftScene(draft)];
   const snippet = await snippetOf({ run: { text }, scene: stated }, title, withFingerprint);
   const room = await withFigure(text, stated, (figure) => {

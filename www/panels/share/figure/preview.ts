@@ -56,9 +56,9 @@ export class FigurePreview {
 
   /** The pictures are inert, so the event's target does not tell. */
   textAt({ clientX: x, clientY: y }: MouseEvent): { readonly id: string; readonly box: DOMRect } | undefined {
-    return this.texts().find(({ id, box }) => {
-      const distance = Math.max(box.left - x, x - box.right, box.top - y, y - box.bottom);
-      return distance <= (id === SENTENCE ? 0 : TOLERANCE);
-    });
+    const distance = ({ left, right, top, bottom }: DOMRect) =>
+      Math.max(left - x, x - right, top - y, y - bottom);
+    const near = this.texts().filter(({ id, box }) => distance(box) <= (id === SENTENCE ? 0 : TOLERANCE));
+    return near.sort((a, b) => distance(a.box) - distance(b.box))[0];
   }
 }

@@ -39,7 +39,7 @@ const MAX_SUBJECTS = 9;
 const byId = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
 
 /** The changes for a new name, or the reason why it is refused. An empty name restores the id. */
-export function renamed({ fields }: FigureDraft, id: string, name: string): Partial<FigureDraft> | string {
+function renamed({ fields }: FigureDraft, id: string, name: string): Partial<FigureDraft> | string {
   const { length } = [...name];
   if (length > LONGEST_NAME)
     return `A name can have at most ${LONGEST_NAME} characters. This one has ${length}.`;
@@ -51,7 +51,7 @@ export function renamed({ fields }: FigureDraft, id: string, name: string): Part
 }
 
 /** The changes for a new sentence, or the reason why the engine refuses it. */
-export function reworded(draft: FigureDraft, atUs: number, text: string): Partial<FigureDraft> | string {
+function reworded(draft: FigureDraft, atUs: number, text: string): Partial<FigureDraft> | string {
   const sentences = withSentence(draft, atUs, { text });
   try {
     parseScenario(draftText({ ...draft, sentences }));
