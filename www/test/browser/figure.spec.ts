@@ -49,7 +49,7 @@ test('the keyboard and the author’s text control a figure, which keeps its hei
   await page.getByText('later').click();
   await expect(page.locator('.island')).toHaveCount(2);
   await page.getByRole('button', { name: 'crash' }).click();
-  await expect(page.getByRole('img')).toHaveAccessibleName(/S2: crashed/);
+  await expect(page.getByRole('img').first()).toHaveAccessibleName(/S2: crashed/);
   const slider = page.getByRole('slider', { name: /Heartbeat/ });
   await slider.press('ArrowRight');
   await expect(slider).toHaveAttribute('aria-valuetext', /^51/);
