@@ -37,13 +37,19 @@ if (!isReadsOnly) await programs();
 function engine() {
   console.log('\nthe same in WebAssembly (Node):');
   speed(SCENARIO, false, MINUTE); // warm-up: the first seconds include compilation
-  row('without trace', speed(SCENARIO, false, 10 * MINUTE), '', 'at least 5,000');
-  row('trace kept', speed(SCENARIO, true, 10 * MINUTE), '', 'at least 2,000');
+  for (const [what, keepTrace] of [
+    ['without trace', false],
+    ['trace kept', true],
+  ]) {
+    const measured = speed(SCENARIO, keepTrace, 10 * MINUTE);
+    row(what, measured);
+    row('  of the native speed', measured / Number(native.match(`${what} +([\\d.]+)`)[1]));
+  }
   const idle = speed(SCENARIO.replace('@0ms load C1 put every 100ms', ''), false, 6 * MINUTE);
   const busy = speed(SCENARIO.replace('every 100ms', 'every 10ms'), false, 6 * MINUTE);
   row('no writes', idle);
   row('100 writes/s', busy);
-  row('  of the speed at none', busy / idle, '', 'at least a third');
+  row('  of the speed at none', busy / idle);
   history();
   judge();
 }
@@ -72,7 +78,7 @@ function history() {
   }
   times.sort((a, b) => a - b);
   row('seek, median', times[SEEKS / 2], 'ms');
-  row(`seek, worst of ${SEEKS}`, times[SEEKS - 1], 'ms', 'at most 16');
+  row(`seek, worst of ${SEEKS}`, times[SEEKS - 1], 'ms');
   edits(session);
   session.free();
 }
@@ -86,7 +92,7 @@ function remember(scenario, how) {
   const seconds = cpuSeconds(begun);
   console.log(`a history of 60 minutes ${how}, ${session.eventCount()} events:`);
   row('made at', until / 1e6 / seconds);
-  row('memory', (memory.buffer.byteLength - before) / 1e6, 'MB', 'at most 50');
+  row('memory', (memory.buffer.byteLength - before) / 1e6, 'MB');
   if (until < 60 * MINUTE) row('stopped after', until / MINUTE, 'minutes');
   return session;
 }
@@ -112,7 +118,7 @@ function edits(session) {
     }
     for (const [name, ms] of Object.entries(best)) worst[name] = Math.max(worst[name] ?? 0, ms);
   }
-  for (const [name, ms] of Object.entries(worst)) row(`${name}, worst of ${EDITS}`, ms, 'ms', 'at most 50');
+  for (const [name, ms] of Object.entries(worst)) row(`${name}, worst of ${EDITS}`, ms, 'ms');
 }
 
 /** Measures Compare reads with the page's own code: the best of three rounds at each place, and the worst place. */
@@ -137,7 +143,7 @@ async function fiveReads() {
       session.seek(place(n + 1) % untilUs);
       return Math.min(...Array.from({ length: TRIES }, () => milliseconds(() => askFiveWays(session, {}))));
     });
-    row(what, Math.max(...times), 'ms', 'at most 100');
+    row(what, Math.max(...times), 'ms');
     session.free();
   }
 }
@@ -172,10 +178,10 @@ function milliseconds(work) {
   return performance.now() - begun;
 }
 
-/** Prints one line: name, value, unit and required value. */
-function row(what, value, unit = '', bar = '') {
+/** Prints one line: name, value and unit. */
+function row(what, value, unit = '') {
   const figure = value.toFixed(value >= 100 ? 0 : 2).padStart(10);
-  console.log(`  ${what.padEnd(24)}${figure}   ${unit.padEnd(18)}${bar && `(${bar})`}`.trimEnd());
+  console.log(`  ${what.padEnd(24)}${figure}   ${unit}`.trimEnd());
 }
 
 /** Measures a complete Raft in JavaScript, and how much of the time the program itself needs. */
@@ -193,7 +199,7 @@ async function programs() {
   const [title, calls] = native.match(/^a Raft in JavaScript.* (\d+) calls:$/m);
   console.log(`\nin a tab of Chromium, ${title}`);
   row('calls', calls / whole, 'per second');
-  row('outside the program', 100 * (1 - own / whole), '% of the time', 'at most 50');
+  row('outside the program', 100 * (1 - own / whole), '% of the time');
 }
 
 /** Calls a function in a tab of Chromium, where it can import the page's sources. */
@@ -236,7 +242,7 @@ function judge() {
     best = Math.min(best, performance.now() - begun);
   }
   console.log('10,000 operations of clients on one key, 100 writes without an answer:');
-  row('judged', best, 'ms', 'at most 2');
+  row('judged', best, 'ms');
 }
 
 function cpuSeconds(since) {
