@@ -1,6 +1,7 @@
 /// <reference types="vitest/config" />
 import { defineConfig, type UserConfig } from 'vite';
 import { firstPicture } from './scripts/lib/first-picture.ts';
+import { thirdPartyNotices } from './scripts/lib/notices.mjs';
 import { projectAddress } from './scripts/lib/project-address.mjs';
 import {
   inlineEngine,
@@ -159,18 +160,25 @@ const reveal: UserConfig = {
   build: { ...target, rolldownOptions: { input: 'www/embed/ahead/reveal.ts', output: { format: 'iife' } } },
 };
 
+/** Adds third-party licence notices to a build that is published. */
+function withNotices(config: UserConfig): UserConfig {
+  const notices = thirdPartyNotices();
+  return { ...config, plugins: [config.plugins, notices], worker: { plugins: () => [notices] } };
+}
+
 /** The builds by Vite's `--mode`. scripts/lib/build.mjs says where each is written. */
 const BUILDS: Readonly<Record<string, UserConfig>> = {
   draft,
-  embed,
-  whole,
+  production: withNotices(page),
+  embed: withNotices(embed),
+  whole: withNotices(whole),
   single,
   pictures,
   reveal,
   reader: inQuickjs('reader'),
   host: inQuickjs('host'),
   story: { ...drawingAhead('story'), plugins: [withoutCharts, withoutPrograms, inlineEngine, plainImports] },
-  ahead: drawingAhead('first-picture'),
+  ahead: withNotices(drawingAhead('first-picture')),
 };
 
 export default defineConfig(({ mode }) => ({

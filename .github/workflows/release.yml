@@ -30,8 +30,31 @@ jobs:
           name: files
           path: target/release-files
           overwrite: true
+  program:
+    strategy:
+      fail-fast: false
+      matrix:
+        # Linux builds on Debian 12, because a program linked on Ubuntu 24.04 can need its newer glibc.
+        include:
+          - { os: ubuntu-24.04, container: 'rust:1.95.0-bookworm' }
+          - { os: ubuntu-24.04-arm, container: 'rust:1.95.0-bookworm' }
+          - { os: macos-latest }
+    runs-on: ${{ matrix.os }}
+    container: ${{ matrix.container }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+      - run: git config --global --add safe.directory "$PWD" # in a container, another user owns the checkout
+      - uses: ./.github/actions/prepare
+      - run: node scripts/run.mjs release program
+      - uses: actions/upload-artifact@v7
+        with:
+          name: files-${{ matrix.os }}
+          path: target/release-files
+          overwrite: true
+  # It waits for all files, because none can be added to an immutable release.
   release:
-    needs: [test, pack]
+    needs: [test, pack, program]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
@@ -42,25 +65,9 @@ jobs:
           node-version: 24
       - uses: actions/download-artifact@v8
         with:
-          name: files
+          pattern: files*
+          merge-multiple: true
           path: target/release-files
-      - run: node scripts/run.mjs release github
-        env:
-          GH_TOKEN: ${{ github.token }}
-  # Each system adds its own archive, so a failure on one holds up nothing else.
-  program:
-    needs: release
-    strategy:
-      fail-fast: false
-      matrix:
-        os: [ubuntu-24.04, ubuntu-24.04-arm, macos-latest]
-    runs-on: ${{ matrix.os }}
-    permissions:
-      contents: write
-    steps:
-      - uses: actions/checkout@v7
-      - uses: ./.github/actions/prepare
-      - run: node scripts/run.mjs release program
       - run: node scripts/run.mjs release github
         env:
           GH_TOKEN: ${{ github.token }}
@@ -92,7 +99,7 @@ jobs:
         with:
           node-version: 24
       - id: auth
-        uses: rust-lang/crates-io-auth-action@v1
+        uses: rust-lang/crates-io-auth-action@bbd81622f20ce9e2dd9622e3218b975523e45bbe # v1.0.4
       - run: node scripts/run.mjs release crate
         env:
           CARGO_REGISTRY_TOKEN: ${{ steps.auth.outputs.token }}

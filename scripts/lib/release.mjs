@@ -7,6 +7,8 @@ import { machine, type } from 'node:os';
 import { usingBuild } from './build.mjs';
 import { PUBLISHED } from './builds.mjs';
 import { cargoTarget } from './cargo-target.mjs';
+import { NOTICES_FILE, noticesText, programNotices } from './notices.mjs';
+import { installPackages } from './packages.mjs';
 import { releases } from './releases.mjs';
 import { ask, run, Stop, say } from './shell.mjs';
 
@@ -15,6 +17,9 @@ const FILES = 'target/release-files';
 
 const PACKAGE = 'raft-playground';
 const CRATE = 'raft-playground-core';
+
+/** Ubuntu 22.04 has glibc 2.35, and Debian 12 has 2.36. */
+const OLDEST_GLIBC = 'GLIBC_2.35';
 
 /** @typedef {{ version: string, tag: string, notes: string, dryRun: string[] }} Release */
 
@@ -75,14 +80,37 @@ async function website({ version }) {
 /** Packs `raft` for this system. scripts/install-raft.sh asks for the archive's name. */
 async function program() {
   await must('cargo', ['build', '--release', '--locked', '--package', 'raft-cli']);
+  const raft = cargoTarget('release/raft');
+  if (type() === 'Linux') checkGlibc(ask('readelf', ['--version-info', '--wide', raft]) ?? '');
+  await must(raft, ['check', 'scenarios']);
   const licences = ['LICENSE-MIT', 'LICENSE-APACHE'];
   for (const name of licences) copyFileSync(name, cargoTarget(`release/${name}`));
-  await must(cargoTarget('release/raft'), ['check', 'scenarios']);
-  await archive(`raft-${type()}-${machine()}`, cargoTarget('release'), ['raft', ...licences]);
+  await installPackages();
+  writeFileSync(cargoTarget(`release/${NOTICES_FILE}`), noticesText(await programNotices()));
+  await archive(`raft-${type()}-${machine()}`, cargoTarget('release'), ['raft', ...licences, NOTICES_FILE]);
 }
 
 /**
- * Creates the release on GitHub if it is missing, and adds the files that were packed here.
+ * Stops if a program would not start on the oldest supported Linux.
+ *
+ * @param {string} versionInfo the output of `readelf --version-info`
+ */
+export function checkGlibc(versionInfo) {
+  // Names sort after numbers. That is right for GLIBC_ABI_DT_RELR, which came with 2.36.
+  const { compare } = new Intl.Collator('en', { numeric: true });
+  const newest = versionInfo
+    .match(/\bGLIBC_[\w.]+/g)
+    ?.sort(compare)
+    .at(-1);
+  if (newest === undefined) throw new Stop('readelf found no glibc version in raft: is binutils installed?');
+  if (compare(newest, OLDEST_GLIBC) > 0)
+    throw new Stop(
+      `raft needs ${newest}, but must run with ${OLDEST_GLIBC}: build it on Debian 12 or Ubuntu 22.04.`,
+    );
+}
+
+/**
+ * Publishes the packed files as a release on GitHub. It starts as a draft, because an immutable release accepts no files once it is published.
  *
  * @param {Release} release
  */
@@ -90,9 +118,12 @@ async function github({ tag, notes, dryRun }) {
   if (!existsSync(FILES)) throw new Stop('No file is packed: take the step "website" or "program" first.');
   const files = readdirSync(FILES).map((name) => `${FILES}/${name}`);
   if (dryRun.length > 0) return say(`The release ${tag} would get:\n${files.join('\n')}\n\n${notes}`);
-  if (ask('gh', ['release', 'view', tag]) === undefined)
-    await must('gh', ['release', 'create', tag, '--verify-tag', '--title', tag, '--notes', notes]);
+  const isDraft = ask('gh', ['release', 'view', tag, '--json', 'isDraft', '--jq', '.isDraft']);
+  if (isDraft === 'false') return say(`GitHub has the release ${tag} already`);
+  if (isDraft === undefined)
+    await must('gh', ['release', 'create', tag, '--draft', '--verify-tag', '--title', tag, '--notes', notes]);
   await must('gh', ['release', 'upload', tag, '--clobber', ...files]);
+  await must('gh', ['release', 'edit', tag, '--draft=false']);
 }
 
 /**

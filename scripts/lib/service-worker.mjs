@@ -1,6 +1,7 @@
 // @ts-check
 // Bundles www/shell/service-worker.ts with the list of the files that it stores.
 
+import { bundleScript } from './bundle-script.mjs';
 import { Stop } from './shell.mjs';
 
 /**
@@ -21,7 +22,7 @@ const STORED = [
  * @param {string} folder with the built website
  */
 export async function writeServiceWorker(folder) {
-  const [{ getManifest }, { build }] = await Promise.all([import('workbox-build'), import('vite')]);
+  const { getManifest } = await import('workbox-build');
   const { manifestEntries, warnings } = await getManifest({
     globDirectory: folder,
     globPatterns: STORED,
@@ -29,20 +30,11 @@ export async function writeServiceWorker(folder) {
     maximumFileSizeToCacheInBytes: 10_000_000, // the engine of the draft is larger than the default allows
   });
   if (warnings.length > 0) throw new Stop(warnings.join('\n'));
-  const hadNodeEnv = 'NODE_ENV' in process.env;
-  await build({
-    configFile: false,
-    logLevel: 'warn',
-    define: { STORED_FILES: JSON.stringify(manifestEntries) },
-    build: {
-      outDir: folder,
-      emptyOutDir: false,
-      rolldownOptions: {
-        input: 'www/shell/service-worker.ts',
-        output: { format: 'iife', entryFileNames: 'sw.js' },
-      },
-    },
-  });
-  // Vite sets it to `production`. The tests that follow would inherit that, and Vitest cannot load the DOM tests with it.
-  if (!hadNodeEnv) delete process.env.NODE_ENV;
+  const define = { STORED_FILES: JSON.stringify(manifestEntries) };
+  await bundleScript(
+    folder,
+    'www/shell/service-worker.ts',
+    { format: 'iife', entryFileNames: 'sw.js' },
+    define,
+  );
 }

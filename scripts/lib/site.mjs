@@ -18,6 +18,7 @@ export async function writeSite(site, address = projectAddress()) {
   writeFrontPage(site, address?.homepage);
   await writeLinkPages(site, address?.homepage);
   writeDocs(site, address);
+  for (const name of ['LICENSE-MIT', 'LICENSE-APACHE']) copyFileSync(name, `${site}/${name}`);
   if (address) writeSitemap(site, address.homepage);
 }
 

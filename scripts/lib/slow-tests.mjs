@@ -82,8 +82,9 @@ function failure(error) {
 
 /** The published build gives the recorded fingerprints, and those of the native engine for random scenarios. `npm test` shows the same of the draft. */
 async function builds() {
-  await allSettled([compileRustTests(), installAndCompile(PUBLISHED)]);
-  return allSettled([unitTests(['unit/wasm.test', 'unit/own-programs.test']), sameAsNative()]);
+  await allSettled([compileRustTests(), buildAll(PUBLISHED)]);
+  const files = ['unit/wasm.test', 'unit/own-programs.test', 'test/notices.test'];
+  return allSettled([unitTests(files, { SITE: PUBLISHED.folder }), sameAsNative()]);
 }
 
 /**

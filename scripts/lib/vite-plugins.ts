@@ -7,6 +7,7 @@ import { bar } from './bar.mjs';
 import { elementsManifest } from './elements-manifest.ts';
 import { withPreview } from './html.mjs';
 import { lateModules } from './late-modules.mjs';
+import { bundleNotices, noticesText } from './notices.mjs';
 import { projectAddress } from './project-address.mjs';
 
 /**
@@ -146,7 +147,9 @@ export const singleFilePage: Plugin = {
           () => `<script type="module">${script.code.replaceAll('</script', '<\\/script')}</script>`,
         );
       delete bundle[script.fileName];
-      this.emitFile({ type: 'asset', fileName: 'raft-playground.html', source: page });
+      const licences = `${readFileSync('LICENSE-MIT', 'utf8')}\n${noticesText(bundleNotices(this.getModuleIds()))}`;
+      const source = `${page}<!--\n${licences.replaceAll('-->', '-- >')}-->\n`;
+      this.emitFile({ type: 'asset', fileName: 'raft-playground.html', source });
     },
   },
 };

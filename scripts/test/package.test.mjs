@@ -14,6 +14,7 @@ test('the package contains both forms of the element, its types and the files th
       'LICENSE-APACHE',
       'LICENSE-MIT',
       'README.md',
+      'THIRD-PARTY-NOTICES.txt',
       'assets',
       'custom-elements.json',
       'first-picture.js',

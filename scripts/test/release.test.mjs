@@ -1,10 +1,18 @@
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { machine, tmpdir, type } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { notesOf } from '../lib/release.mjs';
+import { checkGlibc, notesOf } from '../lib/release.mjs';
 
 test('the notes of a release are its section of the changelog, once it is released', () => {
   const changelog =
@@ -27,4 +35,24 @@ test('the action installs the program of a release only if its checksum is right
   expect(installs('whole')).toEqual([true, true]);
   appendFileSync(join(folder, archive), '\0');
   expect(installs('changed')).toEqual([false, false]);
+});
+
+test('a Linux program is packed only if the glibc of Ubuntu 22.04 is enough', () => {
+  const needing =
+    (...versions) =>
+    () =>
+      checkGlibc(versions.map((one) => `  0x0070:   Name: GLIBC_${one}  Flags: none`).join('\n'));
+  expect(needing('2.2.5', '2.35', '2.9')).not.toThrow();
+  expect(needing('2.39', '2.9')).toThrow('needs GLIBC_2.39');
+  expect(needing('ABI_DT_RELR', '2.34')).toThrow('needs GLIBC_ABI_DT_RELR');
+  expect(needing()).toThrow('no glibc version');
+});
+
+test('third-party actions are pinned by commit', () => {
+  const files = readdirSync('.github', { recursive: true }).filter((name) => name.endsWith('.yml'));
+  const text = ['action.yml', ...files.map((name) => `.github/${name}`)]
+    .map((file) => readFileSync(file, 'utf8'))
+    .join('');
+  const actions = text.match(/(?<=uses: )(?!actions\/|\.\/)\S+/g);
+  expect(actions.filter((action) => !/@[\da-f]{40}$/.test(action))).toEqual([]);
 });

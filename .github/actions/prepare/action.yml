@@ -15,7 +15,7 @@ runs:
       env:
         RUST: ${{ inputs.rust }}
       run: rustup toolchain install "$RUST" --profile minimal --no-self-update && rustup default "$RUST"
-    - uses: Swatinem/rust-cache@v2
+    - uses: Swatinem/rust-cache@c19371144df3bb44fab255c43d04cbc2ab54d1c4 # v2.9.1
       with:
         workspaces: |
           .
