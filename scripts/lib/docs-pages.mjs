@@ -3,39 +3,45 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, posix } from 'node:path';
 import { Marked, Renderer } from 'marked';
-import { escaped, htmlPage, summary } from './html.mjs';
+import { bundleScript } from './bundle-script.mjs';
+import { CONTENTS } from './docs-contents.mjs';
+import { escaped, htmlPage, summary, upFrom } from './html.mjs';
+import { NOTICES_FILE } from './notices.mjs';
 
 const DECISIONS = 'docs/decisions';
 /** The first page. It is for readers of the website, who have nothing to install. */
 const FIRST = 'docs/README.md';
 
+const TITLES = Object.assign({}, ...Object.values(CONTENTS));
+
 /** A link or a picture in HTML within Markdown. */
 const ADDRESS_IN_HTML = /\b(src|srcset|href)="([^"]+)"/g;
 
 /**
- * Writes the pages and the pictures that they show.
+ * Writes the pages, the pictures that they show, and the search.
  *
  * @param {string} site the folder of the website
  * @param {{ homepage: string, repository: string } | null} address A link to a file that is no page leads to the repository. If that is not
  * known, only the text of the link remains.
  */
-export function writeDocs(site, address) {
+export async function writeDocs(site, address) {
   const sources = markdownFiles();
   const pages = new Map(sources.map((source) => [source, pathOf(source)]));
   const texts = new Map(sources.map((source) => [source, readFileSync(source, 'utf8')]));
   pages.set(DECISIONS, 'docs/decisions/index.html');
   texts.set(DECISIONS, listOfDecisions(texts));
-  const menu = [...pages.keys()]
-    .filter((source) => dirname(source) !== DECISIONS)
-    .map((source) => ({ path: pages.get(source), title: titleOf(source, texts.get(source)) }));
+  const sections = [];
   for (const [source, path] of pages) {
-    const { html, description } = render(texts.get(source), { source, path, pages, site, address });
-    const title = `${titleOf(source, texts.get(source))} · Docs`;
+    const page = titleOf(source, texts.get(source));
+    const { html, description } = render(texts.get(source), { source, path, page, pages, site, address });
+    sections.push(...sectionsOf(html, source, path, page));
+    const title = `${page} · Docs`;
     const body = `<div class="docs">
+${searchField(path)}
 <main class="text">
 <a class="to-pages" href="#pages">All pages of the docs</a>
 ${html}</main>
-${navigation(menu, path)}
+${navigation(pages, path)}
 </div>`;
     mkdirSync(dirname(`${site}/${path}`), { recursive: true });
     const picture = 'start/pictures/playground.png';
@@ -44,19 +50,20 @@ ${navigation(menu, path)}
       htmlPage({ title, description, path, picture, body, current: 'docs' }, address?.homepage),
     );
   }
+  writeFileSync(`${site}/docs/search.json`, JSON.stringify(sections));
+  await bundleScript(site, 'www/start/search.ts', { entryFileNames: 'docs/search.js' });
 }
 
-/** The first page, then the README's table of documentation from top to bottom, then the README and all others. */
+/** The pages of the sidebar, and all others in `docs/`. */
 function markdownFiles() {
-  const readme = readFileSync('README.md', 'utf8');
-  const linked = [...readme.matchAll(/^\| \[.*?\]\((?<file>[^)]+\.md)\)/gm)].map(({ groups }) => groups.file);
+  const listed = Object.keys(TITLES).filter((source) => source !== DECISIONS);
   const others = ['docs', DECISIONS].flatMap((folder) =>
     readdirSync(folder)
       .filter((name) => name.endsWith('.md'))
       .sort()
       .map((name) => `${folder}/${name}`),
   );
-  return [...new Set([FIRST, ...linked, 'README.md', 'bench/README.md', 'CHANGELOG.md', ...others])];
+  return [...new Set([...listed, ...others])];
 }
 
 /** `docs/CLI.md` becomes `docs/cli.html`, and the README of a folder gets the folder's name. */
@@ -67,8 +74,7 @@ function pathOf(source) {
   return `docs/${name.replace(/\.md$/, '.html').toLowerCase()}`;
 }
 
-const titleOf = (source, text) =>
-  source === 'README.md' ? 'About the project' : plain(/^# (?<title>.+)/m.exec(text).groups.title);
+const titleOf = (source, text) => TITLES[source] ?? plain(/^# (?<title>.+)/m.exec(text).groups.title);
 
 function listOfDecisions(texts) {
   const entries = [...texts]
@@ -96,7 +102,7 @@ function render(text, place) {
       heading({ tokens, depth, text: title }) {
         const id = anchor(title, used);
         const content = this.parser.parseInline(tokens);
-        if (depth === 1) return `<h1>${content}</h1>\n`;
+        if (depth === 1) return `<h1>${escaped(place.page)}</h1>\n`;
         return `<h${depth} id="${id}"><a href="#${id}">${content}</a></h${depth}>\n`;
       },
       link({ href, tokens }) {
@@ -152,10 +158,54 @@ function picture(href, { source, path, site }) {
 
 const relative = (from, to) => posix.relative(dirname(from), to);
 
-function navigation(menu, path) {
-  const links = menu.map(({ path: page, title }) => {
-    const current = page === path ? ' aria-current="page"' : '';
-    return `<li><a href="${relative(path, page)}"${current}>${escaped(title)}</a></li>`;
+/** @type {(pages: Map<string, string>, path: string) => string} */
+function navigation(pages, path) {
+  const groups = Object.entries(CONTENTS).map(([group, titles]) => {
+    const links = Object.entries(titles).map(([source, title]) => {
+      const page = pages.get(source);
+      const current = page === path ? ' aria-current="page"' : '';
+      return `<li><a href="${relative(path, page)}"${current}>${escaped(title)}</a></li>`;
+    });
+    return `<h2>${group}</h2>\n<ul>${links.join('\n')}</ul>\n`;
   });
-  return `<nav id="pages" aria-label="Docs">\n<ul>${links.join('\n')}</ul>\n</nav>`;
+  const notices = `<a href="${relative(path, NOTICES_FILE)}">Third-party licences</a>`;
+  return `<nav id="pages" aria-label="Docs">\n${groups.join('')}${notices}\n</nav>`;
 }
+
+/** @type {(path: string) => string} */
+const searchField = (path) => `<div class="search" role="search" data-site="${upFrom(path)}">
+<input type="search" placeholder="Search the docs" aria-label="Search the docs" autocomplete="off" autocapitalize="off" spellcheck="false" />
+<div class="results"><p role="status"></p><ul></ul></div>
+<script type="module" src="${relative(path, 'docs/search.js')}"></script>
+</div>`;
+
+/**
+ * What the search indexes of a page: the text below each heading.
+ *
+ * @type {(html: string, source: string, path: string, page: string) => import('../../www/start/search-index.ts').ManualSection[]}
+ */
+function sectionsOf(html, source, path, page) {
+  // The changelog, the presets and the contributors' pages mention everything, but are seldom the answer.
+  const isPrimary =
+    !/CHANGELOG|presets/.test(source) && (source in CONTENTS.Guides || source in CONTENTS.Reference);
+  const sections = html.matchAll(/<h\d(?: id="([^"]*)")?>(.*?)<\/h\d>(.*?)(?=<h\d|$)/gs);
+  return Array.from(sections, ([, id, heading, text]) => ({
+    url: id ? `${path}#${id}` : path,
+    page,
+    heading: textOf(heading),
+    text: textOf(text),
+    weight: isPrimary ? 1 : 0.3,
+  }));
+}
+
+const ENTITIES = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'", nbsp: ' ' };
+
+/** @type {(html: string) => string} */
+const textOf = (html) =>
+  html
+    .replace(/<thead>.*?<\/thead>/gs, '')
+    .replaceAll('</tr>\n<tr>', ' · ')
+    .replace(/<[^>]*>/g, '')
+    .replace(/&([#\w]+);/g, (entity, name) => ENTITIES[name] ?? entity)
+    .replace(/\s+/g, ' ')
+    .trim();

@@ -13,7 +13,7 @@ const STORED = [
   'assets/*',
   'start/{index.html,start.css}',
   'start/pictures/*.svg',
-  'docs/**/*.{html,svg}',
+  'docs/**/*.{html,svg,js,json}',
 ];
 
 /**

@@ -17,7 +17,7 @@ export async function writeSite(site, address = projectAddress()) {
     copyFileSync(`docs/gallery/links/${name}`, `${site}/start/pictures/${name}`);
   writeFrontPage(site, address?.homepage);
   await writeLinkPages(site, address?.homepage);
-  writeDocs(site, address);
+  await writeDocs(site, address);
   for (const name of ['LICENSE-MIT', 'LICENSE-APACHE']) copyFileSync(name, `${site}/${name}`);
   if (address) writeSitemap(site, address.homepage);
 }

@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { FIGURES } from '../../www/scenario/logs/prepared.ts';
+import { searchOf } from '../../www/start/search-index.ts';
+import { CONTENTS } from '../lib/docs-contents.mjs';
 import { summary } from '../lib/html.mjs';
 import { writeSite } from '../lib/site.mjs';
 
@@ -110,6 +112,41 @@ test('the docs begin with the page, not with a command to install it', () => {
   expect(first).toContain('<h1>Start here</h1>');
   expect(first).not.toContain('npm ');
   expect(readFileSync(join(sites.elsewhere, 'docs/project.html'), 'utf8')).toContain('npm start');
+});
+
+test('the sidebar lists every page of the manual', () => {
+  const listed = Object.values(CONTENTS).flatMap(Object.keys);
+  const files = readdirSync('docs', { recursive: true }).filter((name) => /^(?!decisions).*\.md$/.test(name));
+  expect(files.filter((name) => !listed.includes(`docs/${name}`))).toEqual([]);
+});
+
+test('the published URLs of the manual keep working', () => {
+  const names =
+    `architecture bench benchmarks changelog cli contributing decisions/index embedding glossary index lessons libraries own
+    pictures playground project releasing scenario scene sections traces verification`.split(/\s+/);
+  expect(names.filter((name) => !existsSync(join(sites.published, `docs/${name}.html`)))).toEqual([]);
+});
+
+test('the search finds flags, rules, half-typed and misspelt words, and has no dead link', () => {
+  const sections = JSON.parse(readFileSync(join(sites.published, 'docs/search.json'), 'utf8'));
+  expect(sections.filter(({ url }) => problem(sites.published, 'index.html', url))).toEqual([]);
+  const search = searchOf(sections);
+  for (const [query, url] of [
+    ['--ladder', 'flags.html#raft-run'],
+    ['count-voters-once', 'rules.html#elections'],
+    ['TiKV', 'presets.html#tikv'],
+    ['keyboard shortc', 'keys.html'],
+    ['keybord', 'keys.html'],
+  ]) {
+    expect(
+      search(query)
+        .slice(0, 3)
+        .map((result) => result.url),
+      query,
+    ).toContain(`docs/reference/${url}`);
+  }
+  expect(search('--ladder')[0].excerpt[1]).toBe('ladder');
+  for (const query of ['', '([*\\', 'zzzzqq']) expect(search(query)).toEqual([]);
 });
 
 test('every page has the bar', () => {

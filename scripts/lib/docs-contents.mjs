@@ -1,0 +1,43 @@
+// @ts-check
+// The manual's table of contents. A page's URL follows from its file's name, so a new title or group breaks no link.
+
+/**
+ * The groups of the sidebar, with the source and the title of each page.
+ *
+ * @type {Record<string, Record<string, string>>}
+ */
+export const CONTENTS = {
+  Guides: {
+    'docs/README.md': 'Start here',
+    'README.md': 'Overview and installation',
+    'docs/PLAYGROUND.md': 'Use the playground',
+    'docs/EMBEDDING.md': 'Embed a simulation',
+    'docs/PICTURES.md': 'Export images and data',
+    'docs/CLI.md': 'Use the command line',
+    'docs/OWN.md': 'Write your own Raft',
+    'docs/TRACES.md': 'Check your Raft’s traces',
+    'docs/LIBRARIES.md': 'Test a Raft library',
+  },
+  Reference: {
+    'docs/SCENARIO.md': 'Scenario language',
+    'docs/SCENE.md': 'Attributes and URL options',
+    'docs/reference/flags.md': 'Commands and flags',
+    'docs/reference/json.md': 'JSON output examples',
+    'docs/reference/presets.md': 'System presets',
+    'docs/reference/rules.md': 'Protocol rules',
+    'docs/reference/keys.md': 'Keyboard shortcuts',
+    'docs/GLOSSARY.md': 'Glossary',
+    'docs/VERIFICATION.md': 'How it is verified',
+    'docs/BENCHMARKS.md': 'Benchmarks',
+    'CHANGELOG.md': 'Changelog',
+  },
+  'For contributors': {
+    'CONTRIBUTING.md': 'Contributing',
+    'docs/ARCHITECTURE.md': 'Architecture',
+    'docs/decisions': 'Design decisions',
+    'lessons/README.md': 'Write a lesson',
+    'docs/SECTIONS.md': 'Cite the paper and thesis',
+    'bench/README.md': 'Compare with other Rafts',
+    'docs/RELEASING.md': 'Publish a release',
+  },
+};

@@ -1,0 +1,142 @@
+// @ts-check
+// Generates the pages in docs/reference/ from the code. If a page changes, its test fails once to say so.
+
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { withSpaces } from '../../www/explain/violations.ts';
+import { RULES } from '../../www/generated/rules.ts';
+import { SHORTCUTS } from '../../www/panels/help.ts';
+import { RULE_CHAPTERS } from '../../www/scenario/rules.ts';
+import { cargoTarget } from '../lib/cargo-target.mjs';
+import { CONTENTS } from '../lib/docs-contents.mjs';
+
+const RAFT = cargoTarget('debug/raft');
+
+/** @type {(...command: string[]) => string} */
+const helpOf = (...command) => execFileSync(RAFT, [...command, '--help'], { encoding: 'utf8' }).trim();
+const commands = () =>
+  helpOf()
+    .split('Commands:')[1]
+    .split('\n\n')[0]
+    .match(/(?<=^ {2})(?!help\b)\S+/gm) ?? [];
+
+/** @type {(text: string) => string} */
+const code = (text) => `\`${text}\``;
+/** @type {(language: string, text: string) => string} */
+const block = (language, text) => `~~~${language}\n${text}\n~~~`;
+
+/** @type {(head: string[], rows: string[][]) => string} */
+function table(head, rows) {
+  expect(rows.length, head.join()).toBeGreaterThan(0);
+  const lines = [head, head.map(() => '---'), ...rows];
+  return lines
+    .map((cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`)
+    .join('\n');
+}
+
+function flags() {
+  const parts = [
+    'The arguments and flags of each `raft` command, as `--help` prints them. [The guide](../CLI.md) explains the results.',
+    block('text', helpOf()),
+  ];
+  for (const command of commands()) {
+    const [about, usage, ...paragraphs] = helpOf(command).split('\n\n');
+    const rows = [];
+    const notes = [];
+    for (const paragraph of paragraphs) {
+      if (!/^.+:\n +[-<[]/.test(paragraph)) {
+        notes.push(/^ /m.test(paragraph) ? block('text', paragraph) : paragraph);
+        continue;
+      }
+      // A description that continues on the next line is indented further than any flag.
+      for (const line of paragraph.split(/\n {2,6}(?=\S)/).slice(1)) {
+        const [name, ...meaning] = line.split(/\s{2,}/);
+        rows.push([code(name), meaning.join(' ')]);
+      }
+    }
+    parts.push(`## raft ${command}`, `${about}.`, block('text', usage), table(['argument', 'meaning'], rows));
+    parts.push(...notes);
+  }
+  return parts;
+}
+
+/** @type {Record<string, string[]>} */
+const JSON_EXAMPLES = {
+  run: ['leader-crash'],
+  reads: ['four-ways-to-read'],
+  judge: ['examples/trace/outputs/candidate-without-own-vote.txt'],
+  own: ['--stage', '1', 'crates/raft-own/src/course/solution.js'],
+  sweep: ['raft 1;vary servers 3, 5;runs 2;measure leaderless;@1s crash leader;@3s end'],
+  hunt: ['--off', 'one-vote'],
+};
+
+function json() {
+  const withJson = commands().filter((command) => /^ +--json\b/m.test(helpOf(command)));
+  expect(Object.keys(JSON_EXAMPLES), 'each command with --json needs an example').toEqual(withJson);
+  const parts = [
+    'With `--json`, a command prints one object per line. Each example shows the first object, indented, with only the first item of each array of objects. [The guide](../CLI.md) defines the fields.',
+  ];
+  for (const [command, args] of Object.entries(JSON_EXAMPLES)) {
+    const { stdout } = spawnSync(RAFT, [command, '--json', ...args], { encoding: 'utf8' }); // a violation exits with 1
+    const first = JSON.parse(stdout.split('\n')[0], (_, value) =>
+      Array.isArray(value) && value[0] instanceof Object ? value.slice(0, 1) : value,
+    );
+    const line = `raft ${command} --json ${args.map((arg) => (arg.includes(' ') ? `'${arg}'` : arg)).join(' ')}`;
+    parts.push(`## raft ${command}`, block('sh', line), block('json', JSON.stringify(first, null, 2)));
+  }
+  return parts;
+}
+
+function presets() {
+  const parts = [
+    'A preset gives the simulated Raft the default [settings](../SCENARIO.md) of a real system. Choose one under *Timeouts* in the playground, or copy the `set` lines of its file into a scenario.',
+  ];
+  for (const [, name, title] of readFileSync('scenarios/systems/order', 'utf8').matchAll(/^(\S+) +(.+)$/gm)) {
+    const file = `scenarios/systems/${name}.raft`;
+    const text = readFileSync(file, 'utf8');
+    const notes = text.split(/^#$/m).map((part) => part.match(/(?<=^# ).+/gm)?.join(' ') ?? '');
+    const rows = Array.from(text.matchAll(/^(set .+?)(?: +# (.+))?$/gm), ([, line, source = '']) => [
+      code(line),
+      source,
+    ]);
+    parts.push(`## ${title}`, ...notes, table(['setting', 'source'], rows), `File: [${file}](../../${file})`);
+  }
+  return parts;
+}
+
+function rules() {
+  const parts = [
+    'Each rule of the protocol can be switched off, to see which [property](../VERIFICATION.md) it protects. `raft run broken/RULE` runs its counterexample. Sections refer to [the paper and the thesis](../SECTIONS.md).',
+  ];
+  for (const chapter of RULE_CHAPTERS) {
+    const rows = RULES.filter(([name]) => chapter.rules.some((rule) => rule.name === name)).map(
+      ([name, section, property, text]) => [code(name), withSpaces(property), `${text} (${section})`],
+    );
+    parts.push(`## ${chapter.title}`, table(['rule', 'protects', 'meaning'], rows));
+  }
+  return parts;
+}
+
+const keys = () => [
+  'The keys of [the playground](../PLAYGROUND.md). The digits 1 to 9 select a server, or choose an answer in a lesson.',
+  table(
+    ['key', 'effect'],
+    SHORTCUTS.map(([label, effect]) => [`<kbd>${label}</kbd>`, effect]),
+  ),
+];
+
+test.each(Object.entries({ flags, json, presets, rules, keys }))(
+  'the reference of %s is up to date',
+  (name, parts) => {
+    const file = `docs/reference/${name}.md`;
+    const head = [
+      `# ${CONTENTS.Reference[file]}`,
+      '<!-- Generated by scripts/test/reference.test.mjs. Do not edit. -->',
+    ];
+    const wanted = `${[...head, ...parts()].join('\n\n')}\n`;
+    const committed = existsSync(file) ? readFileSync(file, 'utf8') : '';
+    if (committed !== wanted) writeFileSync(file, wanted);
+    expect(committed === wanted, `${file} was out of date. Check and commit it.`).toBe(true);
+  },
+);
