@@ -1,6 +1,7 @@
-// Finds or installs Chromium and Firefox for the browser tests.
+// Finds or installs Chromium, Firefox and WebKitGTK for the browser tests.
 
 import { existsSync } from 'node:fs';
+import { machine } from 'node:os';
 import { debianInstall, isDebianRoot } from './debian.mjs';
 import { locked } from './lock.mjs';
 import { ask, npmBin, runQuietly, Stop, which } from './shell.mjs';
@@ -63,4 +64,13 @@ async function findOrInstallFirefox() {
   if (found) return found;
   if (isDebianRoot()) await debianInstall('firefox-esr');
   return findFirefox();
+}
+
+/** The path of WebKitGTK's MiniBrowser as Debian and Ubuntu install it, or `undefined` if it or a program that starts it is missing. */
+export function findWebKit() {
+  if (!['WebKitWebDriver', 'xvfb-run', 'xauth', 'dbus-run-session'].every(which)) return undefined;
+  const places = ['webkit2gtk-4.1', 'webkitgtk-6.0'].map(
+    (name) => `/usr/lib/${machine()}-linux-gnu/${name}/MiniBrowser`,
+  );
+  return places.find(existsSync);
 }

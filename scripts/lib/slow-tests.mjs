@@ -10,7 +10,15 @@ import { fuzzFor } from './fuzz.mjs';
 import { releases } from './releases.mjs';
 import { requireRust } from './rust.mjs';
 import { allSettled, Stop, say, secondsSince } from './shell.mjs';
-import { chromiumTests, compileRustTests, firefoxTests, QUICKLY, rustTests, unitTests } from './suites.mjs';
+import {
+  chromiumTests,
+  compileRustTests,
+  firefoxTests,
+  QUICKLY,
+  rustTests,
+  unitTests,
+  webkitTests,
+} from './suites.mjs';
 
 /** @import { Count } from './counts.mjs' */
 
@@ -30,7 +38,7 @@ const PARTS = {
   browsers: () => usingBuild(PUBLISHED, () => inBrowsers({})),
   'browser-sweeps': () => usingBuild(PUBLISHED, () => inBrowsers(SWEEP)),
   'page-sweeps': async () => {
-    await usingBuild(DRAFT, () => buildAll(DRAFT));
+    await usingBuild(DRAFT, () => allSettled([buildAll(DRAFT), compileRustTests()]));
     return usingBuild(PUBLISHED, async () => {
       await installAndCompile(PUBLISHED); // its engine is faster
       return [await unitTests([], SWEEP)];
@@ -88,7 +96,7 @@ async function builds() {
 }
 
 /**
- * The published build in Chromium and in Firefox.
+ * The published build in Chromium, and meanwhile in Firefox and then WebKit.
  *
  * @param {Record<string, string>} sweep
  */
@@ -97,7 +105,8 @@ async function inBrowsers(sweep) {
   await requireBrowser();
   await tryFirefox();
   const env = { ...sweep, SITE: PUBLISHED.folder };
-  return allSettled([chromiumTests('tests', env), firefoxTests(env)]);
+  const others = async () => sum([await firefoxTests(env), await webkitTests(env)]);
+  return allSettled([chromiumTests('tests', env), others()]);
 }
 
 /** All Rust tests with more seeds, and the ignored ones that no other part runs. They keep the assertions of a debug build. */

@@ -3,7 +3,7 @@
 
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { requireBrowser, tryFirefox } from './browser.mjs';
+import { findWebKit, requireBrowser, tryFirefox } from './browser.mjs';
 import { honest, inWords, one, without } from './counts.mjs';
 import { locked } from './lock.mjs';
 import { BARE, cargoFor } from './rust.mjs';
@@ -110,9 +110,23 @@ export async function chromiumTests(project, env = {}) {
 export async function firefoxTests(env) {
   const firefox = await tryFirefox();
   if (firefox === undefined) return without('Firefox');
-  const tests = ['--test', '--test-reporter=spec', 'www/test/firefox/firefox.test.mjs'];
-  const { ok, output } = await runAndRead(process.execPath, tests, { ...env, FIREFOX_PATH: firefox });
-  say(`Tests in Firefox\n${output}`);
+  return nodeTests('Firefox', 'www/test/firefox/firefox.test.mjs', { ...env, FIREFOX_PATH: firefox });
+}
+
+/**
+ * The stage, links and embeds in WebKitGTK.
+ *
+ * @type {(env: Environment) => Promise<Count>}
+ */
+export async function webkitTests(env) {
+  if (findWebKit() === undefined) return without('WebKitGTK');
+  return nodeTests('WebKitGTK', 'www/test/webkit/webkit.test.mjs', env);
+}
+
+/** @type {(browser: string, file: string, env: Environment) => Promise<Count>} */
+async function nodeTests(browser, file, env) {
+  const { ok, output } = await runAndRead(process.execPath, ['--test', '--test-reporter=spec', file], env);
+  say(`Tests in ${browser}\n${output}`);
   /** @param {string} what */
   const of = (what) => Number(output.match(new RegExp(`^\\W*${what} (\\d+)`, 'm'))?.[1] ?? 0);
   return honest(ok, { passed: of('pass'), failed: of('fail'), skipped: of('skipped') });

@@ -70,13 +70,14 @@ function courseOf(
   const answer = answerOf(read, client);
   const losses = shown.filter(({ lost }) => lost).map(endOf);
   const isAnswered = verdictOf(read) !== 'unanswered';
+  // The dot at the end is a very short line. With a length of 0, WebKit would stretch it with the drawing.
   return {
     lines: svg`<path class="lanes" d=${lanes.map((lane) => `M0 ${lane}H${width}`).join('')} />
       ${read.beganUs === null || isAnswered ? nothing : svg`<path class="waits" d="M0 ${y(client)}H${Math.min(width, x(read.endedUs))}" />`}
       ${lines('sent', (message) => !message.lost && message !== answer)}
       ${lines('lost', ({ lost }) => lost)}
       ${lines('answer', (message) => message === answer)}
-      ${isAnswered ? svg`<path class="end" d="M${x(read.endedUs)} ${y(client)}h0" />` : nothing}`,
+      ${isAnswered ? svg`<path class="end" d="M${x(read.endedUs)} ${y(client)}h.01" />` : nothing}`,
     crosses: spacedOut(losses),
   };
 }

@@ -12,6 +12,7 @@ import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { initSync, linkOf } from '../../pkg/raft_wasm.js';
 import { strict } from '../browser/policy.mjs';
+import { STAGE_WITH_LEADER, useFiveControls } from '../cross-browser.mjs';
 import { browserSuite, CHROMIUM, FIREFOX, launch, Playground, resize, SLOW, until } from './playground.mjs';
 
 const LEADER = /^S\d, .*leader/;
@@ -47,30 +48,13 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
 
   slowPageTest('each of the five controls of the stage takes one click, tap or key', async (app) => {
     const { page } = app;
-    await page.goto(`${running.server.address}?stage#raft+1/0ms+timeout+S1/view=stage/at=100ms`);
+    await page.goto(running.server.address + STAGE_WITH_LEADER);
     const tap = async (name) => {
       const { x, y } = await app.centre('button', name);
       await page.touchscreen.tap(x, y);
     };
     for (const press of [(name) => app.click('button', name), tap, (_, key) => app.press(key)]) {
-      for (const [name, key, sentence] of [
-        [/^Crash S1$/, 'c', /^S1 crashed/],
-        [/^Split$/, 'i', /can no longer reach/],
-        [/^Write on each side$/, 'a', /^C\d (asks|will) /],
-      ]) {
-        await press(name, key);
-        await app.find('text', sentence);
-      }
-      for (let n = 0; n < 3; n += 1) await app.click('button', /^Undo /);
-      for (const [name, key, control] of [
-        [/^Timeouts$/, 't', 'timeouts'],
-        [/^Compare reads$/, 'm', 'reads'],
-      ]) {
-        await press(name, key);
-        await app.box(`[data-control=${control}][aria-expanded=true]`);
-        await press(name, key);
-        await app.box(`[data-control=${control}][aria-expanded=false]`);
-      }
+      await useFiveControls(app, press);
     }
   });
 

@@ -8,6 +8,7 @@ import { findBrowser, findFirefox } from '../../../scripts/lib/browser.mjs';
 import { SITE } from '../../../scripts/lib/builds.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { strict } from '../browser/policy.mjs';
+import { findByName, SELECTORS } from '../cross-browser.mjs';
 
 /** A browser to test. If it is not installed, `skip` says so, and its tests are skipped. */
 const browser = (name, path) => ({
@@ -217,27 +218,4 @@ export class Playground {
       selector,
     );
   }
-}
-
-const SELECTORS = {
-  button: 'button:not([role=tab]), [role=button]',
-  tab: '[role=tab]',
-  link: 'a',
-  field: 'input, textarea, [role=textbox]',
-  list: 'select',
-  option: '[role=option]',
-  status: '[role=status]',
-  text: 'p, li, dd, text',
-  image: '[role=img]',
-};
-
-/** Runs in the page. Returns the first element that the selector finds and whose name matches, or the number of such elements. */
-function findByName(selector, source, counts = false) {
-  const root = document.querySelector('raft-playground')?.shadowRoot;
-  if (!root) return counts ? 0 : null;
-  const name = (element) =>
-    element.getAttribute('aria-label') ?? element.labels?.[0]?.textContent ?? element.textContent ?? '';
-  const matches = (element) => new RegExp(source).test(name(element).trim());
-  const found = [...root.querySelectorAll(selector)].filter(matches);
-  return counts ? found.length : (found[0] ?? null);
 }

@@ -1,0 +1,53 @@
+// What the tests in Firefox and in WebKit share.
+
+export const SELECTORS = {
+  button: 'button:not([role=tab]), [role=button]',
+  tab: '[role=tab]',
+  link: 'a',
+  field: 'input, textarea, [role=textbox]',
+  list: 'select',
+  option: '[role=option]',
+  status: '[role=status]',
+  text: 'p, li, dd, text',
+  image: '[role=img]',
+};
+
+/** Runs in the page. Returns the first element that the selector finds and whose name matches, or the number of such elements. */
+export function findByName(selector, source, counts = false) {
+  const root = document.querySelector('raft-playground')?.shadowRoot;
+  if (!root) return counts ? 0 : null;
+  const name = (element) =>
+    element.getAttribute('aria-label') ?? element.labels?.[0]?.textContent ?? element.textContent ?? '';
+  const matches = (element) => new RegExp(source).test(name(element).trim());
+  const found = [...root.querySelectorAll(selector)].filter(matches);
+  return counts ? found.length : (found[0] ?? null);
+}
+
+export const STAGE_WITH_LEADER = '?stage#raft+1/0ms+timeout+S1/view=stage/at=100ms';
+
+/**
+ * Uses each of the five controls on `STAGE_WITH_LEADER`, and undoes their commands.
+ *
+ * @param {import('./firefox/playground.mjs').Playground | import('./webkit/driver.mjs').WebKit} app
+ * @param {(name: RegExp, key: string) => Promise<void>} press
+ */
+export async function useFiveControls(app, press) {
+  for (const [name, key, sentence] of [
+    [/^Crash S1$/, 'c', /^S1 crashed/],
+    [/^Split$/, 'i', /can no longer reach/],
+    [/^Write on each side$/, 'a', /^C\d (asks|will) /],
+  ]) {
+    await press(name, key);
+    await app.find('text', sentence);
+  }
+  for (let n = 0; n < 3; n += 1) await app.click('button', /^Undo /);
+  for (const [name, key, control] of [
+    [/^Timeouts$/, 't', 'timeouts'],
+    [/^Compare reads$/, 'm', 'reads'],
+  ]) {
+    await press(name, key);
+    await app.box(`[data-control=${control}][aria-expanded=true]`);
+    await press(name, key);
+    await app.box(`[data-control=${control}][aria-expanded=false]`);
+  }
+}
