@@ -1,4 +1,4 @@
-# The parts of `npm run test:slow` that no other workflow runs. No publication waits for them.
+# The parts of `npm run test:slow` that more-tests.yml leaves out. No publication waits for them.
 name: Slow tests
 
 on:
@@ -14,10 +14,14 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [browser-sweeps, page-sweeps, rust-sweeps, limits, searches, programs, libraries, fuzz]
+        part: [browser-sweeps, page-sweeps, rust-sweeps, limits, searches, programs, libraries, fuzz, website]
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # earlier releases are built from the history
       - uses: ./.github/actions/prepare
+      - if: matrix.part == 'website'
+        run: sudo apt-get update && sudo apt-get install --yes hugo
       - run: npm run test:slow -- ${{ matrix.part }}
