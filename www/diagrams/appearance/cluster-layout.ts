@@ -3,7 +3,13 @@
 import type { Frame } from '../../generated/engine.ts';
 import { leftToRight } from '../../scenario/partition.ts';
 import { type ClusterUi, isHidden, type Styled } from '../appearance.ts';
-import { arrangementOf, CAPTION_HEIGHT, type ClusterLayout, fitZones } from '../cluster/layout.ts';
+import {
+  arrangementOf,
+  CAPTION_HEIGHT,
+  type ClusterLayout,
+  fitZones,
+  LOWEST_WITH_CAPTION,
+} from '../cluster/layout.ts';
 import { noteCount } from '../cluster/server-labels.ts';
 import { cellOf } from '../cluster/server-room.ts';
 import { type Zone, zonesOf } from '../cluster/zones.ts';
@@ -14,8 +20,10 @@ import type { Size, Ui } from '../types.ts';
 import { layOutInRows, rowsHeight } from './rows.ts';
 import { serverLook } from './server-looks.ts';
 
-/** The radii that a figure's height allows for, and those to which servers shrink in a partition that nobody foresaw. */
+/** The radii that a figure's height allows for, and those to which servers shrink in a crowded partition. */
 const RADII = { planned: [29, 27, 25], crowded: [23, 21, 19, 17] };
+/** In a low picture of a fixed height, servers lose their labels before the whole drawing is scaled down. */
+const BARE_RADII = [20, 17, 14, 11, 9];
 /** A higher ring would not fit on a phone's screen together with its sentence. */
 const HIGHEST_RING = 520;
 
@@ -52,7 +60,7 @@ export function cachedLayouts(): (frame: Frame, size: Size, ui: ClusterUi) => Cl
       width: Math.max(1, Math.round(given.width / zoom)),
       height: Math.max(1, Math.round(given.height / zoom)),
     };
-    const hasCaption = !ui.isOnStage && !isHidden(ui, 'legend');
+    const hasCaption = !ui.isOnStage && !isHidden(ui, 'legend') && size.height >= LOWEST_WITH_CAPTION;
     const { groups } = frame;
     const arrangement = arrangementOf(zones);
     const key = JSON.stringify([arrangement, groups, size, hasCaption, noteCount(ui, Infinity)]);
@@ -73,6 +81,8 @@ function layOut(zones: readonly Zone[], size: Size, hasCaption: boolean, ui: Clu
     ...RADII.planned.map((r) => serverLook(r, 2, zones, ui)),
     ...RADII.crowded.map((r) => serverLook(r, 1, zones, ui)),
   ];
+  if (rowsHeight(zones, size.width, ui) > size.height)
+    looks.push(...BARE_RADII.map((r) => serverLook(r, 0, zones, ui)));
   const ring = needsRows(ui) ? undefined : fitZones(zones, size, hasCaption, looks);
   return ring ?? layOutInRows(zones, size, hasCaption ? CAPTION_HEIGHT : 0, ui);
 }
@@ -98,7 +108,20 @@ function findHeight(frame: Frame, ui: Ui, partitions: readonly Frame['groups'][]
   for (const groups of [null, ...partitions]) {
     const zones = zonesFor(summarizeBySide({ ...frame, groups }, ui), ui);
     const ring = needsRows(ui) ? undefined : ringHeight(zones, width, height, ui);
-    height = Math.max(height, ring ?? rowsHeight(zones, width, ui));
+    const needed = ring ?? rowsHeight(zones, width, ui);
+    // Servers shrink during a partition if the figure would otherwise be much higher all the time.
+    const mayShrink = groups && !needsRows(ui) && needed > 1.2 * height;
+    if (
+      mayShrink &&
+      fitZones(
+        zones,
+        { width, height },
+        false,
+        RADII.crowded.map((r) => serverLook(r, 1, zones, ui)),
+      )
+    )
+      continue;
+    height = Math.max(height, needed);
   }
   return Math.ceil(height * zoom);
 }

@@ -21,7 +21,7 @@ function nameLines(name: string): string[] {
 }
 
 /** All names have one size, and all stand inside their circles or all below them. */
-export function serverLook(r: number, lines: 1 | 2, zones: readonly Zone[], ui: Styled) {
+export function serverLook(r: number, lines: ServerLayout['lines'], zones: readonly Zone[], ui: Styled) {
   const ids = zones.flatMap(({ servers }) => servers);
   const nameSize = (NAME_ROOM * r) / Math.max(...ids.map((id) => textWidth(nameOf(ui, id), 1, true)));
   const namesBelow = new Map(
@@ -45,6 +45,6 @@ export function serverLook(r: number, lines: 1 | 2, zones: readonly Zone[], ui: 
     nameSize,
     namesBelow,
     clientExtra: Math.max(0, ...extras),
-    margins: { above: 19, below: 10 + count * NOTE_HEIGHT, beside: 11, text },
+    margins: { above: lines === 0 ? 16 : 19, below: 10 + count * NOTE_HEIGHT, beside: 11, text },
   } satisfies ServerLayout;
 }

@@ -32,6 +32,7 @@ import { pathOf } from './message-paths.ts';
 import { clickMessage, pressMessage, recordPositions, releaseMessage } from './message-picking.ts';
 import { placeMessages, type Traffic } from './message-places.ts';
 import { flightPositions, movingMessages } from './moving-messages.ts';
+import { isCut } from './partition-sides.ts';
 import { server } from './server.ts';
 import { noteCount, type ServerLabels } from './server-labels.ts';
 import { violationMarks } from './violation.ts';
@@ -121,7 +122,8 @@ function drawTraffic(scene: Scene, { messages, texts }: Traffic, atUs: number): 
   const { frame, layout, ui, dispatch } = scene;
   // Messages are keyed by id, so that clicks and the focus stay with their message.
   return svg`${repeat(
-    frame.lost.filter(({ lostUs }) => atUs - lostUs < FADE_US),
+    // In a figure, the cross of a cut link also stands for the messages that it drops.
+    frame.lost.filter((m) => atUs - m.lostUs < FADE_US && !(ui.appearance && isCut(m, frame))),
     (m) => m.id,
     (m) => mapIfPresent(pathOf(layout, m), (path) => lostMessage(m, path, texts, scene, atUs)),
   )}

@@ -33,7 +33,7 @@ export interface ClusterLayout extends ServerLayout {
 
 export const CAPTION_HEIGHT = 22;
 /** A lower diagram has no room for a caption. */
-const LOWEST_WITH_CAPTION = 180;
+export const LOWEST_WITH_CAPTION = 180;
 /** In an enlarged diagram, larger circles than these would leave no way for the messages. */
 const ENLARGED_RADIUS = 29;
 /** The search takes about a millisecond, and playback asks for the same layout in every frame. A storyboard shows several at once. */

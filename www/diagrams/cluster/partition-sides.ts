@@ -3,9 +3,12 @@
 import type { Frame } from '../../generated/engine.ts';
 import type { Name } from '../types.ts';
 
+export const isCut = ({ from, to }: { from: Name; to: Name }, { cuts }: Frame): boolean =>
+  cuts.some((cut) => cut.from === from && cut.to === to);
+
 /** Whether no message gets from `from` to `to`. */
 export const isBlocked = (from: Name, to: Name, frame: Frame): boolean => {
-  if (frame.cuts.some((cut) => cut.from === from && cut.to === to)) return true;
+  if (isCut({ from, to }, frame)) return true;
   const [a, b] = [sideOf(from, frame), sideOf(to, frame)];
   return a >= 0 && b >= 0 && a !== b;
 };

@@ -82,8 +82,8 @@ const nameAndTerm = ({ server: s, layout, ui }: ServerProps, r: number): Templat
   const smallest = ui.isEnlarged ? 11 : 10;
   const hasTerm = !isHidden(ui, 'term-numbers');
   const value = s.up && hasValueInside(ui, layout.r) ? valueAt(s, ui) : undefined;
-  if (r < 15 && value === undefined && !ui.appearance) {
-    const size = round(Math.max(smallest, r * 0.85));
+  if (r < 15 && value === undefined && !hasNameBelow(s, layout)) {
+    const size = round(Math.min(Math.max(smallest, r * 0.85), layout.nameSize ?? Infinity));
     const out = round(Math.max(r * 0.86, 10.8)); // clear of the name
     const name = svg`<text class="name" font-size=${size} y=${round(size * 0.36)}>${shownName(s, ui)}</text>`;
     if (s.twoPhase || !hasTerm) return name;

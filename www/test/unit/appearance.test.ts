@@ -228,3 +228,24 @@ test.each([1, 2, 3, 4, 5, 7, 9, 30])(
         }
   },
 );
+
+test('in a low picture, servers with short names get small instead of the whole drawing', () => {
+  const frame = aFrame(
+    [1, 2, 3].map((n) => aServer(n)),
+    { clients: [aClient(1)] },
+  );
+  const appearance = appearanceOf({ names: { S1: 'A', S2: 'B', S3: 'C' } });
+  expect(layoutOf(frame, aUi(650, 100, { appearance })).size).toEqual({ width: 650, height: 100 });
+});
+
+test('on a phone, partitions of five servers keep a figure below half of the screen', () => {
+  const frame = aFrame(
+    [1, 2, 3, 4, 5].map((n) => aServer(n)),
+    { clients: [aClient(1)] },
+  );
+  const partitions = ['S1 S2|S3 S4 S5', 'S1 C1|S2 S3 S4 S5'].map((text) =>
+    text.split('|').map((side) => side.split(' ')),
+  );
+  const ui = aUi(334, 0, { isOnStage: true, appearance: appearanceOf({}) });
+  expect(clusterHeight(frame, ui, partitions)).toBeLessThan(400);
+});
