@@ -55,7 +55,7 @@ const published: UserConfig = {
   define: { PUBLISHED_AT: JSON.stringify(projectAddress()?.homepage ?? '') },
 };
 
-/** The element for other websites. Its script contains the engine. Parts that load on demand are separate files next to it. */
+/** The element for other websites. Its first chunk contains the engine. Parts that load on demand are separate files next to it. */
 const embed: UserConfig = {
   ...common,
   ...published,
@@ -64,7 +64,13 @@ const embed: UserConfig = {
     ...target,
     rolldownOptions: {
       input: 'www/embed/main.ts',
-      output: { entryFileNames: 'raft-playground.js' },
+      output: {
+        entryFileNames: 'raft-playground.js',
+        // One request instead of dozens. The entry stays apart, because it finds the playground by its own URL.
+        codeSplitting: {
+          groups: [{ name: 'first', tags: ['$initial'], test: (id) => !id.endsWith('main.ts') }],
+        },
+      },
     },
   },
 };

@@ -1,7 +1,7 @@
 // Measures how much data the built page transfers, and prints it as Markdown tables. Sizes are in kB (1,000 bytes), with and without gzip.
 
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
 /** The files that other websites use or download. */
@@ -23,11 +23,21 @@ export function firstVisit(folder) {
 export function sizeTable(folder) {
   const files = firstVisit(folder).sort((a, b) => b.gzip - a.gzip);
   const sum = total('**a first visit**', files);
-  const embeds = EMBEDS.map((name) => weigh(folder, name));
+  const embeds = EMBEDS.map((name) => withImports(folder, name));
   const rows = [...files, sum, ...embeds].map(
     ({ name, bytes, gzip }) => `| ${name.replace(/-[\w-]{8}\./, '.')} | ${kB(bytes)} | ${kB(gzip)} |`,
   );
   return ['| file | kB | kB gzip |', '|---|---|---|', ...rows].join('\n');
+}
+
+/** A script together with the chunks that it needs to start. */
+function withImports(folder, name) {
+  const imports = readFileSync(join(folder, name), 'utf8').matchAll(/(?:from|import)"\.\/(assets\/[^"]+)"/g);
+  const names = [name, ...Array.from(imports, ([, chunk]) => join(dirname(name), chunk))];
+  return total(
+    name,
+    names.map((one) => weigh(folder, one)),
+  );
 }
 
 function total(name, files) {

@@ -2,21 +2,12 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { NO_FIGURE } from '../../scene/scene.ts';
-import chart from '../../style/chart.css?inline';
-import layers from '../../style/cluster-layers.css?inline';
-import compare from '../../style/compare.css?inline';
-import style from '../../style/figure.css?inline';
-import sequence from '../../style/sequence.css?inline';
-import { figureSheet } from '../../style/sheets.ts';
 import type { PageProps } from '../card.ts';
-import { openDialog, styled } from '../on-demand.ts';
+import { openDialog } from '../on-demand.ts';
 import { drawChosen } from '../stage/chosen.ts';
 import { isWholePage } from '../stage/parts.ts';
 import { figureCard } from './figure.ts';
 
-figureSheet.replaceSync(layers + sequence + compare + chart + style);
-
-const SPACE_TIME_STYLES = styled(async () => true);
 /** In a wider element, the pictures are centred. */
 const WIDEST = 860;
 const PAGE_MARGIN = 16;
@@ -24,13 +15,7 @@ const PAGE_MARGIN = 16;
 export function liveFigure(props: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { figure } = state;
-  if (
-    !figure ||
-    (figure.plan.pictures.includes('space-time') &&
-      !SPACE_TIME_STYLES.request() &&
-      SPACE_TIME_STYLES.failures === 0)
-  )
-    return html`${nothing}`;
+  if (!figure) return html`${nothing}`;
   const tables = figure.plan.show.filter((name) => name === 'reads' || name === 'costs');
   const table =
     tables.length > 0 ? html`<div class="figure-table">${drawChosen(props, tables)}</div>` : undefined;

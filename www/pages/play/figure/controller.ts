@@ -2,6 +2,7 @@
 
 import type { Session } from '../../../engine/engine.ts';
 import { leaderWait } from '../../../engine/settings.ts';
+import { loadFigureStyles } from '../../../panels/figure/styles.ts';
 import { isFigure, NO_FIGURE, type Scene, type StatedScene } from '../../../scene/scene.ts';
 import { type Action, problem } from '../../../state/actions.ts';
 import { isTimeless } from '../../../state/figure/outline.ts';
@@ -63,7 +64,7 @@ export class FigureController {
     const { session } = this.#run;
     const planned = { scene, session };
     this.#planned = planned;
-    const setUp = await loadFigureParts(scene);
+    const [setUp] = await Promise.all([loadFigureParts(scene), loadFigureStyles(scene)]);
     if (!session || this.#planned !== planned || this.#run.session !== session) return null;
     const parts = setUp(session);
     const { plan, error: reason } = parts;
