@@ -190,3 +190,19 @@ fn a_replay_without_a_rule_does_the_predicted_harm_and_is_one_step_of_undo() {
     assert_eq!(session.undo(), Ok(true));
     assert_eq!(session.frame(Index(1), 9), run_to(text, 400).frame(Index(1), 9));
 }
+
+#[test]
+fn a_reply_finds_its_request_across_checkpoints() {
+    let session = run_to(
+        "raft 1;@0ms timeout S1;@20s stall S2 30s;@20s C1 put x=1 via S1",
+        51_000,
+    );
+    let events = session.events(session.trace().seq_at(WorldTime(50_000_000)), u32::MAX);
+    let synced = events
+        .iter()
+        .find(|it| matches!(it.event, Event::Synced { .. }))
+        .unwrap();
+    let request = session.inspect_request(Seq(synced.seq.0 + 1)).unwrap();
+    assert!(synced.seq.0 - request.seq.0 > 10_000);
+    assert_eq!(request.entries[0].text, "x=1");
+}

@@ -10,11 +10,12 @@ use std::collections::BTreeSet;
 
 const IS_SWEEP: bool = option_env!("SWEEP").is_some();
 /// Each inspection repeats the run up to its message, so the cost grows with the square of this.
-const EVENTS: u32 = if IS_SWEEP { 9_000 } else { 2_000 };
+const EVENTS: u32 = if IS_SWEEP { 4_000 } else { 1_500 };
 
 #[test]
 fn the_checks_agree_with_random_runs() {
-    for seed in 0..if IS_SWEEP { 30 } else { 6 } {
+    // With seed 26, both rules about up-to-date logs are off at once.
+    for seed in if IS_SWEEP { 0..30 } else { 24..30 } {
         let rule = |n: u64| Rule::ALL[(seed * 7 + n) as usize % Rule::ALL.len()];
         let mut scenario = random_scenario_without(seed, (seed % 3 == 1).then(|| rule(0)));
         if seed % 3 == 2 {

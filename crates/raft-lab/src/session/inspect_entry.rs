@@ -53,11 +53,7 @@ impl Session {
             if let Some((at, step)) = self.commit_of(index, entry.term) {
                 (leader, committed_us) = (Some(step.before.id()), Some(at.0));
                 checks.clear();
-                ConfirmedCopies::during(&ReplayedStep::new(&step, None)).check(
-                    index,
-                    entry.term,
-                    &mut checks,
-                );
+                ConfirmedCopies::during(&ReplayedStep::new(&step, &[])).check(index, entry.term, &mut checks);
             }
         }
         Some(EntryInspection {

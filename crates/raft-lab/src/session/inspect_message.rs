@@ -226,7 +226,7 @@ impl MessageInspection {
                 if let Input::Message(message) = &step.input
                     && Some(step.cause) == delivered
                 {
-                    let replayed = ReplayedStep::new(step, None);
+                    let replayed = ReplayedStep::new(step, &[]);
                     self.delivery = MessageDelivery::Handled;
                     self.checks = message_checks(&replayed, message);
                     // A full disk stops the server before it replies.

@@ -58,6 +58,8 @@ pub struct Session {
     stopped_at_violation: bool,
     /// Where the facts were asked for last.
     cursor: FactsCursor,
+    /// The branch, position and time of the event that `next_event_at` found last.
+    next_event: Option<(u32, Seq, WorldTime)>,
 }
 
 impl Session {
@@ -96,6 +98,7 @@ impl Session {
             user_commands: Vec::new(),
             stopped_at_violation: false,
             cursor: FactsCursor::default(),
+            next_event: None,
         }
     }
 
@@ -179,12 +182,26 @@ impl Session {
 
     /// Moves the playhead to a time in the known history, or to its end if that is earlier.
     fn seek_known(&mut self, at: WorldTime) {
-        let trace = self.history.trace();
-        // While the page plays in small slices, the playhead is at the end already and there is nothing to search.
-        if self.state.seq != self.history.end() || at < trace.last_at() {
-            self.go_to(trace.seq_at(at));
+        // While the page plays, most frames pass no event, and there is nothing to search.
+        if at < self.at || self.next_event_at().is_some_and(|next| next <= at) {
+            self.go_to(self.trace().seq_at(at));
         }
         self.at = at.min(self.history.known_until());
+    }
+
+    /// The time of the next known event. It is cached, because reading one event decodes hundreds.
+    fn next_event_at(&mut self) -> Option<WorldTime> {
+        let (branch, seq) = (self.current_id(), self.state.seq);
+        if seq == self.history.end() {
+            return None;
+        }
+        if self
+            .next_event
+            .is_none_or(|(id, position, _)| (id, position) != (branch, seq))
+        {
+            self.next_event = Some((branch, seq, self.trace().get(seq)?.at));
+        }
+        self.next_event.map(|(.., at)| at)
     }
 
     /// Moves the playhead to the start, when the servers have just started.

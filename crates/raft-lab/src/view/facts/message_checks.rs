@@ -98,7 +98,7 @@ impl CheckList<'_> {
 
     /// Adds a check with the core's answer.
     fn ask(&mut self, question: CheckQuestion, rule: Option<Rule>) -> &mut RaftCheck {
-        let passed = !objects(&ReplayedStep::new(self.replayed.step, rule), &question);
+        let passed = !objects(&ReplayedStep::new(self.replayed.step, rule.as_slice()), &question);
         let can_stop = !matches!(question, CheckQuestion::NoConflict { .. });
         let stops = can_stop && objects(self.replayed, &question);
         let check = RaftCheck::add(&mut self.checks, question, passed);
@@ -163,11 +163,15 @@ impl CheckList<'_> {
             our_term,
             our_index,
         };
+        let correct = ReplayedStep::new(self.replayed.step, &[Rule::UpToDateVote, Rule::TermBeforeIndex]);
+        let is_up_to_date = !objects(&correct, &question);
         let check = self.ask(question, Some(Rule::UpToDateVote));
         check
             .about(message.from, their_index)
             .about(message.to, our_index);
-        if !check.is_off && !receiver.config().rules.enforces(Rule::TermBeforeIndex) {
+        if check.is_off {
+            check.passed = is_up_to_date;
+        } else if !receiver.config().rules.enforces(Rule::TermBeforeIndex) {
             check.required_by(Rule::TermBeforeIndex, receiver);
         }
         None
@@ -267,10 +271,7 @@ impl CheckList<'_> {
                 .iter()
                 .any(|output| matches!(output, Output::Restore(_)))
         };
-        let is_needed = restores(&ReplayedStep::new(
-            self.replayed.step,
-            Some(Rule::KeepWhatFollows),
-        ));
+        let is_needed = restores(&ReplayedStep::new(self.replayed.step, &[Rule::KeepWhatFollows]));
         let ours = self.receiver.log().term_at(index);
         let question = CheckQuestion::SnapshotNeeded {
             index,

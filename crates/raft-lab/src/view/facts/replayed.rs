@@ -11,10 +11,10 @@ pub(crate) struct ReplayedStep<'a> {
 }
 
 impl<'a> ReplayedStep<'a> {
-    /// Repeats the step as it was, or with one more rule switched on.
-    pub(crate) fn new(step: &'a RaftStep, with: Option<Rule>) -> ReplayedStep<'a> {
+    /// Repeats the step as it was, or with more rules switched on.
+    pub(crate) fn new(step: &'a RaftStep, with: &[Rule]) -> ReplayedStep<'a> {
         let (mut after, mut outputs) = (step.before.clone(), Vec::new());
-        if let Some(rule) = with {
+        for &rule in with {
             let mut config = after.config().clone();
             config.rules = config.rules.with(rule);
             after.step(step.now, Input::Configure(config), &mut outputs);
