@@ -1,6 +1,7 @@
 //! Links to the playground, as the page makes them (`www/scenario/links.ts`).
 
 use crate::packed;
+use crate::picture::SceneText;
 use raft_scenario::{Permalink, Scenario};
 use raft_trace::WorldTime;
 
@@ -14,11 +15,12 @@ const LONGEST: usize = 8000;
 /// How many digits of the fingerprint a link contains.
 const DIGITS: usize = 8;
 
-/// The part of a link after the `#`, with the moment to show.
+/// The part of a link after the `#`, with the moment to show and further fields of the scene.
 pub(crate) fn fragment(
     scenario: &Scenario,
     fingerprint: Option<&str>,
     at: Option<WorldTime>,
+    scene: &SceneText,
 ) -> Result<String, String> {
     let mut fragment = scenario.fragment();
     if fragment.len() > LONGEST_UNPACKED {
@@ -37,11 +39,14 @@ pub(crate) fn fragment(
     let proof =
         fingerprint.map(|is| format!("/by={}/is={}{length}", env!("CARGO_PKG_VERSION"), &is[..DIGITS]));
     let at = at.map(|at| format!("/at={}ms", at.0 as f64 / 1000.0));
-    let link = format!(
+    let mut link = format!(
         "{format}{}{rest}{}",
         proof.unwrap_or_default(),
         at.unwrap_or_default()
     );
+    for (name, value) in scene {
+        link += &format!("/{name}={}", escaped(value));
+    }
     if link.len() > LONGEST {
         return Err(
             "this scenario is too long for a link: shorten it, or use --home '' for pictures without links"
@@ -49,4 +54,17 @@ pub(crate) fn fragment(
         );
     }
     Ok(link)
+}
+
+/// A field's value in characters that chats and Markdown leave alone. The page reads UTF-16, and takes one space for an empty value.
+fn escaped(value: &str) -> String {
+    let value = if value.is_empty() { " " } else { value };
+    let mut text = String::new();
+    for unit in value.encode_utf16() {
+        match u8::try_from(unit) {
+            Ok(byte) if byte.is_ascii_alphanumeric() => text.push(byte.into()),
+            _ => text += &format!(".x{unit:02x}x"),
+        }
+    }
+    text
 }

@@ -120,8 +120,9 @@ fn picture_path(target: &Path, number: usize) -> PathBuf {
 
 /// Draws a block. Returns the picture, and the Markdown that shows it.
 fn draw(block: &Block, file: &str, path: &Path, home: &str) -> Result<(String, String), String> {
-    let flags = Flags::try_parse_from(block.flags.split_whitespace());
     let in_line = |error| format!("line {}: {error}", block.line(file));
+    let words = shlex::split(&block.flags).ok_or_else(|| in_line("a quotation mark is not closed".into()))?;
+    let flags = Flags::try_parse_from(words);
     let Flags { look } = flags.map_err(|error| in_line(input::problem(&error)))?;
     let scenario = Scenario::parse(&block.text).map_err(|error| {
         let (line, column) = block.place(file, error.line, error.column);
@@ -133,7 +134,12 @@ fn draw(block: &Block, file: &str, path: &Path, home: &str) -> Result<(String, S
         }
         .to_string()
     })?;
-    let Picture { svg, at, fingerprint } = picture::draw(&scenario, &look).map_err(in_line)?;
+    let Picture {
+        svg,
+        at,
+        scene,
+        fingerprint,
+    } = picture::draw(&scenario, &look).map_err(in_line)?;
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     let is_plain = name.chars().all(|c| c.is_alphanumeric() || "._-".contains(c));
     let address = if is_plain {
@@ -146,7 +152,7 @@ fn draw(block: &Block, file: &str, path: &Path, home: &str) -> Result<(String, S
         return Ok((svg, picture));
     }
     let moment = (at < scenario.ends_at()).then_some(at);
-    let fragment = link::fragment(&scenario, fingerprint.as_deref(), moment).map_err(in_line)?;
+    let fragment = link::fragment(&scenario, fingerprint.as_deref(), moment, &scene).map_err(in_line)?;
     Ok((svg, format!("[{picture}]({home}#{fragment})")))
 }
 
@@ -159,7 +165,7 @@ fn describe(scenario: &Scenario, look: &Look, at: WorldTime) -> String {
             _ => None,
         })
         .collect();
-    if look.view == View::Cluster {
+    if matches!(look.view(), View::Cluster | View::Stage) {
         captions.drain(..captions.len().saturating_sub(1));
     }
     let title = if scenario.title.is_empty() {

@@ -5,6 +5,7 @@ mod report;
 use crate::input::Files;
 use crate::link;
 use crate::out::{out, outln};
+use crate::picture::SceneText;
 use raft_lab::Run;
 use raft_own::course::{Exam, NoteFrame, STARTER, Stage, WrongStepFrame, stages};
 use raft_own::host::Refusal;
@@ -250,7 +251,12 @@ fn link_to(scenario: &Scenario, wrong: Option<WorldTime>, home: &str) -> Result<
     let mut run = Run::new(scenario);
     run.until(scenario.ends_at());
     let broken = wrong.or(run.violations().first().map(|violation| violation.at));
-    let fragment = link::fragment(scenario, Some(&run.fingerprint().to_string()), broken);
+    let fragment = link::fragment(
+        scenario,
+        Some(&run.fingerprint().to_string()),
+        broken,
+        &SceneText::new(),
+    );
     let fragment = fragment.map_err(|_| "this program is too long for a link: --save FILE keeps the run")?;
     Ok(format!("{home}#{fragment}"))
 }

@@ -1,12 +1,15 @@
 //! `raft picture`
 
+mod figure;
 mod script;
 
+pub(crate) use figure::SceneText;
 pub(crate) use script::SCRIPT;
 
 use crate::input::{Files, Named, time};
 use crate::out::out;
 use clap::ValueEnum;
+use figure::FigureFlags;
 use raft_lab::experiments::ReadComparison;
 use raft_lab::session::Session;
 use raft_scenario::{Command, Scenario};
@@ -28,21 +31,22 @@ pub(crate) struct Arguments {
 }
 
 const AFTER_HELP: &str = "\
-Example:
-  raft picture leader-crash --from 750ms --to 1100ms -o crash.svg";
+Examples:
+  raft picture leader-crash --from 750ms --to 1100ms -o crash.svg
+  raft picture leader-crash --view stage --names A,B,C,D,E --hide timers -o figure.svg";
 
 /// What a picture shows, and how.
 #[derive(clap::Args, Clone)]
 pub(crate) struct Look {
-    /// The diagram
-    #[arg(long, value_enum, default_value = "space-time")]
-    pub(crate) view: View,
-    /// The moment to show, such as 600ms [default: the end; for the cluster the last violation, or else the last caption]
+    /// The diagram [default: space-time; with --show, --narration, --follow or --modes the stage]
+    #[arg(long, value_enum)]
+    view: Option<View>,
+    /// The moment to show, such as 600ms [default: the end; for the cluster and the stage the start of the clip, the last violation, or else the last caption]
     #[arg(long, value_name = "TIME", value_parser = time, allow_hyphen_values = true)]
     pub(crate) at: Option<WorldTime>,
-    /// Start the space-time diagram at this time
-    #[arg(long, value_name = "TIME", value_parser = time, allow_hyphen_values = true, default_value = "0ms")]
-    from: WorldTime,
+    /// Start the space-time diagram at this time [default: 0ms]
+    #[arg(long, value_name = "TIME", value_parser = time, allow_hyphen_values = true)]
+    from: Option<WorldTime>,
     /// End the space-time diagram at this time [default: the end of the run]
     #[arg(long, value_name = "TIME", value_parser = time, allow_hyphen_values = true)]
     to: Option<WorldTime>,
@@ -55,6 +59,19 @@ pub(crate) struct Look {
     /// The height in pixels. It grows if the content needs more.
     #[arg(long, value_name = "PIXELS", value_parser = clap::value_parser!(u32).range(20..=4000))]
     height: Option<u32>,
+    #[command(flatten)]
+    figure: FigureFlags,
+}
+
+impl Look {
+    pub(crate) fn view(&self) -> View {
+        let default = if self.figure.need_stage() {
+            View::Stage
+        } else {
+            View::SpaceTime
+        };
+        self.view.unwrap_or(default)
+    }
 }
 
 /// The diagrams, by the names that the page uses.
@@ -65,6 +82,7 @@ pub(crate) enum View {
     Logs,
     Terms,
     Reads,
+    Stage,
 }
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -88,6 +106,8 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
 pub(crate) struct Picture {
     pub(crate) svg: String,
     pub(crate) at: WorldTime,
+    /// The fields with which the page shows the same figure. Empty for a plain diagram.
+    pub(crate) scene: SceneText,
     /// The fingerprint of the whole run. `None` if the run has too many events to draw its end.
     pub(crate) fingerprint: Option<String>,
 }
@@ -95,19 +115,24 @@ pub(crate) struct Picture {
 /// Runs a scenario and draws it.
 pub(crate) fn draw(scenario: &Scenario, look: &Look) -> Result<Picture, String> {
     let end = scenario.ends_at();
-    let to = look.to.unwrap_or(end);
-    if look.from >= to {
+    let view = look.view();
+    let (clip_from, clip_to) = look.figure.clip.unwrap_or((WorldTime(0), end));
+    let (from, to) = (look.from.unwrap_or(clip_from), look.to.unwrap_or(clip_to));
+    let has_clip = look.figure.clip.is_some() || (view == View::Stage && look.from.or(look.to).is_some());
+    if from >= to {
         return Err("--from must be before --to, and before the end of the run".into());
     }
     let mut session = Session::open(scenario.clone());
     session.play_to(end);
     let fingerprint = (session.at() == end).then(|| session.fingerprint().to_string());
-    let at = look.at.unwrap_or_else(|| match look.view {
-        View::Cluster => notable_moment(&session, scenario).unwrap_or(end),
+    let at = look.at.unwrap_or_else(|| match view {
+        View::Cluster | View::Stage if has_clip => from,
+        View::Cluster | View::Stage => notable_moment(&session, scenario).unwrap_or(end),
+        _ if has_clip => to,
         _ => end,
     });
     session.seek(at);
-    let reads = (look.view == View::Reads).then(|| {
+    let reads = (view == View::Reads).then(|| {
         let mut comparison = ReadComparison::new(scenario);
         while comparison.run_some(u32::MAX) {}
         comparison.table()
@@ -117,16 +142,26 @@ pub(crate) fn draw(scenario: &Scenario, look: &Look) -> Result<Picture, String> 
     {
         return Err("there are no reads to compare: add some, such as @500ms C1 get x".into());
     }
+    let mut scene = look.figure.scene(has_clip.then_some((from, to)));
     let request = serde_json::json!({
-        "view": name(&look.view),
+        "view": name(&view),
+        "scene": scene,
         "theme": name(&look.theme),
         "width": look.width,
         "height": look.height,
-        "window": { "fromUs": look.from.0, "toUs": to.0 },
+        "window": { "fromUs": from.0, "toUs": to.0 },
         "marksMoment": look.at.is_some(),
     });
     let svg = script::draw(session, reads, request.to_string())?;
-    Ok(Picture { svg, at, fingerprint })
+    if view == View::Stage || !scene.is_empty() {
+        scene.insert("view", name(&view));
+    }
+    Ok(Picture {
+        svg,
+        at,
+        scene,
+        fingerprint,
+    })
 }
 
 /// The name of a value on the command line.

@@ -136,6 +136,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
             "rquickjs",
             "serde",
             "serde_json",
+            "shlex",
             "signal-hook",
         ],
     ),

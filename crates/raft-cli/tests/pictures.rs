@@ -42,6 +42,19 @@ fn flags_choose_the_moment_the_range_and_the_look() {
             .contains("<desc id=\"desc\">90.0 ms. S1: follower, term 1; S2: leader")
     );
     assert!(draw("--from 10ms --to 40ms").contains("<desc id=\"desc\">10.0 ms to 40.0 ms."));
+    assert_eq!(
+        draw("--clip 5ms..40ms --from 10ms"),
+        draw("--clip 10ms..90ms --to 40ms")
+    );
+    assert!(draw("--clip 10ms..40ms").contains("<desc id=\"desc\">10.0 ms to 40.0 ms."));
+    assert!(draw("--view stage").contains(">asks<") && !draw("--narration none").contains(">asks<"));
+    for view in ["stage", "cluster", "space-time"] {
+        let svg = draw(&format!("--view {view} --names A,<B>,北京"));
+        assert!(
+            svg.contains("&lt;B") && svg.contains(">北京<") && !svg.contains(">S2<"),
+            "{view}"
+        );
+    }
     assert!(draw("--width 700").starts_with("<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"700\" "));
     assert!(!draw("").contains("50.0 ms</text>") && draw("--at 50ms").contains("50.0 ms</text>"));
     let (light, dark) = (draw("--theme light"), draw("--theme dark"));
@@ -64,6 +77,15 @@ fn mistakes_are_named() {
             vec!["picture", "once", "first-value"],
             "expected one scenario, found 2",
         ),
+        (
+            vec!["picture", "once", "--clip", "2s..1s"],
+            "expected a time and a later one",
+        ),
+        (vec!["picture", "once", "--hide", "moon"], "any of timers"),
+        (
+            vec!["picture", "once", "--names", "seventeen-letters"],
+            "at most 16 characters",
+        ),
         (vec!["picture", "once", "-o", "missing/x.svg"], "missing/x.svg: "),
         (vec!["markdown", "-", "--home", ""], "name the new file with -o"),
         (vec!["markdown", "x.md", "--home", "a b"], "expected an address"),
@@ -72,6 +94,24 @@ fn mistakes_are_named() {
         assert_eq!(output.status.code(), Some(2), "{arguments:?}");
         assert!(stderr(&output).contains(message), "{}", stderr(&output));
     }
+}
+
+#[test]
+fn a_figure_in_markdown_keeps_its_fields_in_the_picture_the_link_and_the_comment() {
+    let folder = Folder::new("figure");
+    let post = "```raft --view stage --names \"A -->, 北京\"\nraft 1;servers 2;@1s end\n```\n";
+    write(folder.file("post.md"), post).unwrap();
+    let arguments = ["post.md", "--home", "https://raft.example/"];
+    let text = folder.markdown(&arguments);
+    assert!(text.starts_with("<!-- raft --view stage --names \"A --&gt;, 北京\"\n"));
+    assert!(text.contains(".x5317x.x4eacx/view=stage)"), "{text}");
+    assert!(
+        read_to_string(folder.file("post.1.svg"))
+            .unwrap()
+            .contains(">北京<")
+    );
+    write(folder.file("post.md"), &text).unwrap();
+    assert_eq!(folder.markdown(&arguments), text);
 }
 
 const POST: &str = "\

@@ -38,7 +38,10 @@ impl Block {
     pub(super) fn with_picture(&self, file: &str, picture: &str) -> String {
         let flags = if self.flags.is_empty() { "" } else { " " };
         let text = escape(self.text.trim_end());
-        let all = format!("{START}{flags}{}\n{text}\n-->\n\n{picture}\n\n{END}", self.flags);
+        let all = format!(
+            "{START}{flags}{}\n{text}\n-->\n\n{picture}\n\n{END}",
+            escape(&self.flags)
+        );
         // Inside a list or a quotation, each line begins like the first one.
         let before = &file[..self.range.start];
         let line_start = before.rfind('\n').map_or(0, |end| end + 1);
@@ -133,7 +136,7 @@ impl Block {
         let (first, rest) = self.text.split_once('\n')?;
         let flags = flags_of(first.trim_start().strip_prefix("<!-- ")?)?;
         let (text, _) = rest.rsplit_once("-->")?;
-        (self.flags, self.text) = (flags.into(), unescape(text));
+        (self.flags, self.text) = (unescape(flags), unescape(text));
         self.lines.remove(0);
         Some(self)
     }
