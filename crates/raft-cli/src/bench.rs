@@ -29,8 +29,6 @@ pub(crate) struct Arguments {
 }
 
 const AFTER_HELP: &str = "\
-Prints each figure with the limit that it should keep, in parentheses.
-
 Example:
   raft bench --quick";
 
@@ -60,16 +58,11 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     history(scenario.clone(), minutes, if quick { 100 } else { 1_000 })?;
     outln!("5 servers, 10 writes/s; simulated seconds per CPU-second:");
     let [judged, kept, unjudged] = best(&scenario, [Run::new, Run::with_trace, Run::unchecked]);
-    row("without trace", judged.speed, "", "at least 10,000");
-    row("trace kept", kept.speed, "", "at least 4,000");
-    row(
-        "messages",
-        judged.messages / 1e6,
-        "M per CPU-second",
-        "at least 1",
-    );
+    row("without trace", judged.speed, "");
+    row("trace kept", kept.speed, "");
+    row("messages", judged.messages / 1e6, "M per CPU-second");
     let cost = 100.0 * (1.0 - judged.speed / unjudged.speed);
-    row("judging all properties", cost, "% of the time", "at most 10");
+    row("judging all properties", cost, "% of the time");
     loads(&judged)?;
     flatness(&scenario, minutes);
     judge();
@@ -111,15 +104,10 @@ fn loads(ten: &Pace) -> Result<(), String> {
     let idle = parse(&SCENARIO.replace("@0ms load C1 put every 100ms", ""))?;
     let busy = parse(&SCENARIO.replace("every 100ms", "every 10ms"))?;
     let ([idle], [busy]) = (best(&idle, [Run::new]), best(&busy, [Run::new]));
-    row("no writes", idle.speed, "", "");
-    row("100 writes/s", busy.speed, "", "");
-    row(
-        "  of the speed at none",
-        busy.speed / idle.speed,
-        "",
-        "at least a third",
-    );
-    row("  of the speed at ten", busy.speed / ten.speed, "", "");
+    row("no writes", idle.speed, "");
+    row("100 writes/s", busy.speed, "");
+    row("  of the speed at none", busy.speed / idle.speed, "");
+    row("  of the speed at ten", busy.speed / ten.speed, "");
     Ok(())
 }
 
@@ -139,9 +127,9 @@ fn flatness(scenario: &Scenario, minutes: u64) {
             }
         }
     }
-    row("an event in minute 1", first * 1e9, "ns", "");
-    row(&format!("an event in minute {minutes}"), last * 1e9, "ns", "");
-    row("  of that in minute 1", last / first, "", "flat");
+    row("an event in minute 1", first * 1e9, "ns");
+    row(&format!("an event in minute {minutes}"), last * 1e9, "ns");
+    row("  of that in minute 1", last / first, "");
 }
 
 /// Measures time travel in a session like that of the web page: jumps to many places, and changes of the past.
@@ -161,9 +149,9 @@ fn history(scenario: Scenario, minutes: u64, seeks: u64) -> Result<(), String> {
         }
     }
     times.sort_by(f64::total_cmp);
-    row("seek, median", times[times.len() / 2], "ms", "");
+    row("seek, median", times[times.len() / 2], "ms");
     let worst = times[times.len() - 1];
-    row(&format!("seek, worst of {seeks}"), worst, "ms", "at most 16");
+    row(&format!("seek, worst of {seeks}"), worst, "ms");
     edits(&mut session, minutes, seeks / 20);
     Ok(())
 }
@@ -177,13 +165,13 @@ fn remember(scenario: Scenario, minutes: u64, how: &str) -> Session {
     let made = begun.elapsed();
     let events = session.trace().len();
     outln!("a history of {minutes} minutes {how}, {events} events:");
-    row("made at", session.known_until().0 as f64 / 1e6 / made, "", "");
+    row("made at", session.known_until().0 as f64 / 1e6 / made, "");
     if let (Some(before), Some(after)) = (before, resident_bytes()) {
         let bytes = after.saturating_sub(before) as f64;
-        row("memory", bytes / 1e6, "MB", "at most 50 for an hour");
+        row("memory", bytes / 1e6, "MB");
     }
-    row("counted", session.heap_bytes() as f64 / 1e6, "MB", "");
-    row("until", session.known_until().0 as f64 / MINUTE as f64, "min", "");
+    row("counted", session.heap_bytes() as f64 / 1e6, "MB");
+    row("until", session.known_until().0 as f64 / MINUTE as f64, "min");
     session
 }
 
@@ -216,7 +204,7 @@ fn edits(session: &mut Session, minutes: u64, count: u64) {
         .iter()
         .zip(worst)
     {
-        row(&format!("{what}, worst of {count}"), worst, "ms", "at most 50");
+        row(&format!("{what}, worst of {count}"), worst, "ms");
     }
 }
 
@@ -233,7 +221,7 @@ fn judge() {
     });
     let best = tries.fold(f64::INFINITY, f64::min);
     outln!("10,000 operations of clients on one key, 100 writes without an answer:");
-    row("judged", best, "ms", "at most 2");
+    row("judged", best, "ms");
 }
 
 /// Seeks to a time, builds the frame there, and returns the milliseconds that this took.
@@ -250,15 +238,10 @@ fn milliseconds(work: impl FnOnce()) -> f64 {
     begun.elapsed().as_secs_f64() * 1e3
 }
 
-/// Prints one figure with its unit and its limit.
-fn row(label: &str, value: f64, unit: &str, limit: &str) {
+/// Prints one figure with its unit.
+fn row(label: &str, value: f64, unit: &str) {
     let places = if value >= 100.0 { 0 } else { 2 };
-    let limit = if limit.is_empty() {
-        String::new()
-    } else {
-        format!("({limit})")
-    };
-    let line = format!("  {label:<24}{value:>10.places$}   {unit:<18}{limit}");
+    let line = format!("  {label:<24}{value:>10.places$}   {unit}");
     outln!("{}", line.trim_end());
 }
 

@@ -45,8 +45,8 @@ pub(super) fn measure(Library { command, mut adapter }: Library, quick: bool) ->
     drop(input);
     cat.wait().map_err(of_cat)?;
     outln!("{command}, {events} events in random scenarios, one process:");
-    row("events", events as f64 / in_world, "per second", "");
-    row("round trips to cat", events as f64 / in_pipe, "per second", "");
-    row("events per round trip", in_pipe / in_world, "", "at least 0.25");
+    row("events", events as f64 / in_world, "per second");
+    row("round trips to cat", events as f64 / in_pipe, "per second");
+    row("events per round trip", in_pipe / in_world, "");
     Ok(())
 }

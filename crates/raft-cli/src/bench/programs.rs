@@ -41,13 +41,12 @@ pub(super) fn measure(quick: bool) -> Result<(), String> {
     let [whole, refereed, without_copies, with_copies] = best;
     let own = (with_copies - without_copies) / f64::from(COPIES);
     outln!("a Raft in JavaScript, 3 servers, 5 writes/s, {calls} calls:");
-    row("calls", calls as f64 / whole, "per CPU-second", "");
-    row("with the referee", calls as f64 / refereed, "per CPU-second", "");
+    row("calls", calls as f64 / whole, "per CPU-second");
+    row("with the referee", calls as f64 / refereed, "per CPU-second");
     row(
         "outside the program",
         100.0 * (1.0 - own / whole),
         "% of the time",
-        "at most 50",
     );
     Ok(())
 }
