@@ -20,6 +20,9 @@ export const OUTLOOK = 'raft-outlook-wasm';
 /** The engine, what the page runs in workers, the reader of traces, and the answers about logs. */
 const MODULES = [ENGINE, 'raft-worker-wasm', 'raft-import-wasm', OUTLOOK];
 
+/** Makes a first visit 11 kB smaller. Only the published engine gets it, because it would slow the workers' experiments. */
+const SMALL_LAB = "profile.page.package.raft-lab.opt-level='z'";
+
 /** What the modules are compiled from. */
 export const RUST = [
   'Cargo.toml',
@@ -76,9 +79,16 @@ async function compile(profile, names) {
   requireRust();
   const { program, args, env } = await cargoFor(WASM);
   say(`Compiling ${names.join(', ')} to WebAssembly`);
-  const packages = names.flatMap((name) => ['--package', name]);
+  /** @type {(modules: string[], ...options: string[]) => Promise<boolean>} */
+  const build = async (modules, ...options) => {
+    if (modules.length === 0) return true;
+    const packages = modules.flatMap((name) => ['--package', name]);
+    return run(program, ['build', '--profile', profile, ...packages, ...options, '--locked', ...args], env);
+  };
+  const small = profile === PUBLISHED.profile && names.includes(ENGINE) ? [ENGINE] : [];
+  const others = names.filter((name) => !small.includes(name));
   const compiled = await allSettled([
-    run(program, ['build', '--profile', profile, ...packages, '--locked', ...args], env),
+    build(small, '--config', SMALL_LAB).then((isBuilt) => isBuilt && build(others)),
     run('cargo', ['build', ...xtaskOptions()]),
   ]);
   if (compiled.includes(false)) throw new Stop('The Rust code could not be compiled: see above.');
