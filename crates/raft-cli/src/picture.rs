@@ -1,6 +1,8 @@
 //! `raft picture`
 
+mod chart;
 mod figure;
+mod read_commands;
 mod script;
 
 pub(crate) use figure::SceneText;
@@ -38,7 +40,7 @@ Examples:
 /// What a picture shows, and how.
 #[derive(clap::Args, Clone)]
 pub(crate) struct Look {
-    /// The diagram [default: space-time; with --show, --narration, --follow or --modes the stage]
+    /// The diagram [default: space-time; with --show, --narration, --follow, --modes or --chart the stage]
     #[arg(long, value_enum)]
     view: Option<View>,
     /// The moment to show, such as 600ms [default: the end; for the cluster and the stage the start of the clip, the last violation, or else the last caption]
@@ -146,6 +148,7 @@ pub(crate) fn draw(scenario: &Scenario, look: &Look) -> Result<Picture, String> 
     let request = serde_json::json!({
         "view": name(&view),
         "scene": scene,
+        "chart": look.figure.chart.then(|| chart::results(scenario)).transpose()?,
         "theme": name(&look.theme),
         "width": look.width,
         "height": look.height,

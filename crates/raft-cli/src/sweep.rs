@@ -71,7 +71,11 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         let last = sweep.runs() - 1;
         return Err(format!("{}: expected runs from 0 to {last}", named.name));
     }
-    let measured = run(&sweep, &runs).map_err(|error| format!("{}: {error}", named.name))?;
+    let records = run(&sweep, &runs).map_err(|error| format!("{}: {error}", named.name))?;
+    let measured: Vec<_> = records
+        .into_iter()
+        .map(|record| Measured::new(&sweep, record))
+        .collect();
     if arguments.json {
         measured.iter().for_each(|one| outln!("{}", one.json()));
     } else {
@@ -81,7 +85,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
 }
 
 /// Runs every case on all cores. The results have the order of the cases and runs.
-fn run(sweep: &Sweep, runs: &Range<u64>) -> Result<Vec<Measured>, TooLong> {
+pub(crate) fn run(sweep: &Sweep, runs: &Range<u64>) -> Result<Vec<Record>, TooLong> {
     let of_each = runs.end - runs.start;
     let all = 0..of_each * sweep.cases().len() as u64;
     let refusal = OnceLock::new();
@@ -98,8 +102,7 @@ fn run(sweep: &Sweep, runs: &Range<u64>) -> Result<Vec<Measured>, TooLong> {
         return Err(refusal);
     }
     records.sort_by_key(|record| (record.case, record.run));
-    let measured = records.into_iter().map(|record| Measured::new(sweep, record));
-    Ok(measured.collect())
+    Ok(records)
 }
 
 fn runs(text: &str) -> Result<Range<u64>, String> {

@@ -1,6 +1,6 @@
 //! Experiments: many runs of a scenario, which the page divides among workers.
 
-use raft_lab::experiments::sweep::{Sweep, Unit, unit_of};
+use raft_lab::experiments::sweep::{Sweep, unit_of};
 use raft_scenario::{Scenario, Varied};
 use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -55,7 +55,7 @@ impl Experiment {
     /// The unit of the values: `ms`, `%`, `bytes`, or nothing if they count something.
     #[wasm_bindgen(getter)]
     pub fn unit(&self) -> String {
-        let (_, name) = scale(unit_of(self.sweep.measure()));
+        let (_, name) = unit_of(self.sweep.measure()).scale();
         name.into()
     }
 
@@ -93,7 +93,7 @@ impl Experiment {
     /// Runs a case with the numbers from `from` to `to` − 1.
     pub fn run(&self, case: u32, from: u32, to: u32) -> Result<MeasuredRuns, JsError> {
         self.check(case)?;
-        let (divisor, _) = scale(unit_of(self.sweep.measure()));
+        let (divisor, _) = unit_of(self.sweep.measure()).scale();
         let mut measured = MeasuredRuns::default();
         for run in from..to {
             let record = self.sweep.run(case, run)?;
@@ -120,16 +120,5 @@ impl Experiment {
             true => Ok(()),
             false => Err(JsError::new("there is no such case")),
         }
-    }
-}
-
-/// How many units of the engine make one that people read, and its name.
-const fn scale(unit: Unit) -> (f64, &'static str) {
-    match unit {
-        Unit::Microsecond => (1_000.0, "ms"),
-        Unit::One => (1.0, ""),
-        Unit::Thousandth => (1_000.0, ""),
-        Unit::Byte => (1.0, "bytes"),
-        Unit::Ppm => (10_000.0, "%"),
     }
 }

@@ -22,11 +22,14 @@ pub(super) struct FigureFlags {
     /// The rows of `--show compare`, such as "lease read-index"
     #[arg(long)]
     modes: Option<String>,
+    /// Run the scenario as an experiment, and draw its chart
+    #[arg(long)]
+    pub(super) chart: bool,
     /// What to leave out, such as "timers heartbeats"
     #[arg(long, value_name = "PARTS")]
     hide: Option<String>,
     /// Names for servers, clients and regions, such as "A, B, C" or "S1=primary, C1=app"
-    #[arg(long)]
+    #[arg(long = "names", id = "figure_names", value_name = "NAMES")] // `Files` has the id `names`
     names: Option<String>,
     /// The language of the labels: zh gives simplified Chinese, any other English
     #[arg(long, value_name = "LANGUAGE")]
@@ -42,7 +45,11 @@ pub(super) struct FigureFlags {
 impl FigureFlags {
     /// Whether a flag was given that only the stage has.
     pub(super) fn need_stage(&self) -> bool {
-        self.show.is_some() || self.narration.is_some() || self.follow.is_some() || self.modes.is_some()
+        self.show.is_some()
+            || self.narration.is_some()
+            || self.follow.is_some()
+            || self.modes.is_some()
+            || self.chart
     }
 
     /// The fields that were given, with this clip.
@@ -59,6 +66,7 @@ impl FigureFlags {
             ("lang", &self.lang),
             ("labels", &self.labels),
             ("clip", &clip),
+            ("chart", &self.chart.then(String::new)),
         ];
         fields
             .into_iter()

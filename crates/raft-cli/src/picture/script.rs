@@ -1,25 +1,26 @@
 //! Runs the script that draws diagrams. It consists of the functions with which the page draws (`www/export/headless/main.ts`).
 
+use super::read_commands;
 use raft_core::{Index, NodeId, Term};
 use raft_lab::experiments::ReadTable;
 use raft_lab::session::Session;
 use raft_lab::view::scenario::{ScenarioFrame, SettingFrame};
 use raft_trace::{OpId, Seq, WorldTime};
 use rquickjs::function::{MutFn, Rest};
-use rquickjs::{CatchResultExt, CaughtError, Context, Ctx, Function, Object, Runtime};
+use rquickjs::{CatchResultExt, CaughtError, Coerced, Context, Ctx, Exception, Function, Object, Runtime};
 use serde_json::to_string as json;
+use std::error::Error;
 
 /// `scripts/test/picture-script.test.mjs` writes this file.
 pub(crate) const SCRIPT: &str = include_str!("../../../../www/generated/pictures.js");
 
 /// Draws the moment at which the session is.
-pub(super) fn draw(
-    mut session: Session,
-    reads: Option<ReadTable>,
-    request: String,
-) -> Result<String, String> {
-    let ask = move |question: String, numbers: Rest<f64>| {
-        answer(&mut session, reads.as_ref(), &question, &numbers).unwrap_or_default()
+pub(super) fn draw(session: Session, reads: Option<ReadTable>, request: String) -> Result<String, String> {
+    let mut sessions = vec![session];
+    let ask = move |context: Ctx<'_>, question: String, arguments: Rest<Coerced<String>>| {
+        let arguments: Vec<&str> = arguments.iter().map(|text| text.as_str()).collect();
+        answer(&mut sessions, reads.as_ref(), &question, &arguments)
+            .map_err(|error| Exception::throw_message(&context, &error.to_string()))
     };
     let drawn = Runtime::new()
         .and_then(|runtime| Context::full(&runtime))
@@ -40,19 +41,35 @@ pub(super) fn draw(
 }
 
 /// Answers what the script asks about the run, as JSON. `raft-wasm` describes the questions. A list of servers comes last.
+/// Questions go to the newest copy of the session that has not been freed.
 fn answer(
-    session: &mut Session,
+    sessions: &mut Vec<Session>,
     reads: Option<&ReadTable>,
     question: &str,
-    numbers: &[f64],
-) -> serde_json::Result<String> {
-    let number = |i: usize| numbers.get(i).map_or(0, |number| *number as u64);
+    arguments: &[&str],
+) -> Result<String, Box<dyn Error>> {
+    let session = sessions.last_mut().ok_or("the session was freed")?;
+    let lines = || read_commands::lines(&arguments.concat()).ok_or("unknown command");
+    let number = |i: usize| {
+        arguments
+            .get(i)
+            .and_then(|text| text.parse().ok())
+            .unwrap_or(0_f64) as u64
+    };
     let count = |i| number(i) as u32;
     let (time, server) = (|i| WorldTime(number(i)), |i| NodeId(count(i)));
     let (index, term) = (|i| Index(number(i)), |i| Term(number(i)));
-    let servers = |first| (first..numbers.len()).map(count).collect::<Vec<_>>();
+    let servers = |first| (first..arguments.len()).map(count).collect::<Vec<_>>();
     let seq = Seq(count(0));
-    match question {
+    let answer = match question {
+        "copy" => {
+            let copy = session.copy();
+            sessions.push(copy);
+            json(&())
+        }
+        "free" => json(&sessions.pop().is_some()),
+        "tryRead" => json(&session.try_read(&lines()?)?),
+        "branchWith" => json(&session.branch_with(&lines()?)?),
         "seek" => {
             session.seek(time(0));
             json(&())
@@ -70,6 +87,7 @@ fn answer(
         "flights" => json(&session.messages_in_flight()),
         "arrows" => json(&session.arrows(time(0), time(1))),
         "lanes" => json(&session.lanes(time(0), time(1))),
+        "violationMarks" => json(&session.violation_marks(time(0), time(1))),
         "outline" => json(&session.outline()),
         "events" => json(&session.events(seq, count(1))),
         "eventCount" => json(&session.trace().len()),
@@ -92,6 +110,7 @@ fn answer(
         "whyUncommitted" => json(&session.facts().why_uncommitted(server(0), index(1))),
         "fingerprint" => json(&session.fingerprint().to_string()),
         "reads" => json(&reads),
-        _ => json(&()),
-    }
+        _ => return Err(format!("the script asks for {question}, which only the page has").into()),
+    };
+    Ok(answer?)
 }

@@ -18,6 +18,20 @@ pub enum Unit {
     Ppm,
 }
 
+impl Unit {
+    /// How many units of the engine make one that people read, and its name.
+    #[must_use]
+    pub const fn scale(self) -> (f64, &'static str) {
+        match self {
+            Unit::Microsecond => (1_000.0, "ms"),
+            Unit::One => (1.0, ""),
+            Unit::Thousandth => (1_000.0, ""),
+            Unit::Byte => (1.0, "bytes"),
+            Unit::Ppm => (10_000.0, "%"),
+        }
+    }
+}
+
 /// The unit in which a measure is given.
 #[must_use]
 pub const fn unit_of(measure: Measure) -> Unit {
