@@ -151,7 +151,8 @@ fn draw(block: &Block, file: &str, path: &Path, home: &str) -> Result<(String, S
     if home.is_empty() {
         return Ok((svg, picture));
     }
-    let moment = (at < scenario.ends_at()).then_some(at);
+    let plays = look.view() == View::Stage && look.at.is_none();
+    let moment = (!plays && at < scenario.ends_at()).then_some(at);
     let fragment = link::fragment(&scenario, fingerprint.as_deref(), moment, &scene).map_err(in_line)?;
     Ok((svg, format!("[{picture}]({home}#{fragment})")))
 }

@@ -67,7 +67,7 @@ fn a_figure_can_be_a_sequence_a_comparison_of_reads_or_a_chart() {
     let run = "raft 1;servers 3;@0ms timeout S1;@100ms C1 put x=7;@300ms partition S1 S2 C1 | S3;@400ms end";
     let experiment = "raft 1;vary heartbeat 30ms, 70ms;runs 3;measure leaderless;@1s crash leader;@2s end";
     for (scenario, flags, text) in [
-        (run, "--show sequence --follow C1", "AppendEntries"),
+        (run, "--show sequence --follow C1", "append x=7"),
         (run, "--show compare --modes lease,read-index", "ReadIndex"),
         (experiment, "--chart", "70"),
     ] {

@@ -29,6 +29,7 @@ test('each command is the same after it has come to the page and gone back', () 
     'set latency a<->b 1ms..3ms sometimes 2000ms 0.1%',
     'set bandwidth S1->C2 unlimited',
     'set drift S2 -200ppm',
+    'say "Look." about S2 leader C1 S1->S3 S2:4 entry 5',
     'say "A \\"leader\\"." while role leader on S1',
   ];
   for (const line of lines) expect(parseCommands(start, line).map(commandText)).toEqual([line]);

@@ -4,7 +4,8 @@ use super::read_commands;
 use raft_core::{Index, NodeId, Term};
 use raft_lab::experiments::ReadTable;
 use raft_lab::session::Session;
-use raft_lab::view::scenario::{ScenarioFrame, SettingFrame};
+use raft_lab::view::scenario::{ScenarioFrame, SettingFrame, ValueFrame};
+use raft_scenario::Field;
 use raft_trace::{OpId, Seq, WorldTime};
 use rquickjs::function::{MutFn, Rest};
 use rquickjs::{CatchResultExt, CaughtError, Coerced, Context, Ctx, Exception, Function, Object, Runtime};
@@ -109,8 +110,20 @@ fn answer(
         ),
         "whyUncommitted" => json(&session.facts().why_uncommitted(server(0), index(1))),
         "fingerprint" => json(&session.fingerprint().to_string()),
+        "parseValue" => json(&parse_value(arguments)),
         "reads" => json(&reads),
         _ => return Err(format!("the script asks for {question}, which only the page has").into()),
     };
     Ok(answer?)
+}
+
+/// A value on the axis of a chart.
+fn parse_value(arguments: &[&str]) -> Option<ValueFrame> {
+    let value = match *arguments {
+        ["time", text] => Field::Time.parse(text),
+        ["share", text] => Field::Share.parse(text),
+        ["number", text] => Field::Count.parse(text),
+        _ => None,
+    };
+    value.map(ValueFrame::from)
 }
