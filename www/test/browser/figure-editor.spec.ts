@@ -136,7 +136,7 @@ test.describe('from a first visit, 20 clicks are enough for', () => {
     await button(page, /^Client C1, .*(ok|done|✓)/).waitFor();
     await author.press('Compare reads');
     await author.select('Server', a);
-    await author.press(/^ReadIndex .*x is/, 'Share or embed', 'Embed');
+    await author.press('Show the messages: ReadIndex', 'Share or embed', 'Embed');
     await author.rename({ C1: 'client', [id]: 'leader', [a]: 'follower A', [b]: 'follower B' });
     const figure = await author.publish();
     await expect(figure.locator('[data-name]')).toHaveText(['client', 'follower A', 'leader', 'follower B']);

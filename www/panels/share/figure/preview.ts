@@ -32,6 +32,9 @@ export class FigurePreview {
     attributes.set('link', (await engine()).linkOf(text));
     if (!scene.playing) attributes.delete('playing');
     if (theme) attributes.set('theme', theme);
+    // What the author has tried with these controls must not outlast them. Setting the link anew opens the run again.
+    if (['buttons', 'slider'].some((name) => element.hasAttribute(name) && !attributes.has(name)))
+      element.removeAttribute('link');
     for (const name of element.getAttributeNames()) if (!attributes.has(name)) element.removeAttribute(name);
     for (const [name, value] of attributes)
       if (element.getAttribute(name) !== value) element.setAttribute(name, value);
