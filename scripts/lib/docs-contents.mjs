@@ -21,6 +21,7 @@ export const CONTENTS = {
   Reference: {
     'docs/SCENARIO.md': 'Scenario language',
     'docs/SCENE.md': 'Attributes and URL options',
+    'docs/LAYERS.md': 'Layers, names and labels',
     'docs/reference/flags.md': 'Commands and flags',
     'docs/reference/json.md': 'JSON output examples',
     'docs/reference/presets.md': 'System presets',

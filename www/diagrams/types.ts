@@ -106,7 +106,8 @@ export interface Labels {
 /** The actions that diagrams dispatch. The page has more actions (see state/actions.ts). */
 export type DiagramAction =
   | { readonly type: 'serverSelected'; readonly id: Name }
-  | { readonly type: 'clientSelected'; readonly id: Name }
+  /** `operationSeq` is the event that started the operation which the client shows. */
+  | { readonly type: 'clientSelected'; readonly id: Name; readonly operationSeq?: number | undefined }
   | { readonly type: 'messageSelected'; readonly id: number; readonly seq: number }
   | { readonly type: 'entrySelected'; readonly server: Name; readonly index: number }
   | { readonly type: 'linkSelected'; readonly from: Name; readonly to: Name }

@@ -27,7 +27,8 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
     case 'serverSelected':
     case 'clientSelected':
       if (state.partitionChoice !== null) return {};
-      return select(state, { type: action.type === 'serverSelected' ? 'server' : 'client', id: action.id });
+      if (action.type === 'serverSelected') return select(state, { type: 'server', id: action.id });
+      return select(state, { type: 'client', id: action.id }, tellsStory(state) ? action.operationSeq : null);
     case 'messageSelected':
       return select(state, { type: 'message', id: action.id, seq: action.seq });
     case 'entrySelected':
@@ -173,9 +174,9 @@ const withEditor = ({ view }: Scene, editing: boolean): Changes => ({
 });
 
 /** Selects something and opens the inspector. Selecting the same thing again clears the selection. */
-function select(state: State, selection: Selection): Changes {
+function select(state: State, selection: Selection, messagesOf: number | null = null): Changes {
   if (JSON.stringify(state.scene.selection) === JSON.stringify(selection)) return unselected(state);
-  return { selection, tab: 'inspector', sheet: 'inspector' };
+  return { selection, messagesOf, tab: 'inspector', sheet: 'inspector' };
 }
 
 function unselected({ scene: { tab, sheet }, layout }: State): Changes {

@@ -109,7 +109,7 @@ export function client({ client: c, room, at, isInMinority, ui, dispatch }: Clie
   ];
   const [x, y, radius] = [-width / 2, -height / 2, Math.min(ONE_LINE, height) / 2];
   const selected = isSelected(ui.selection, c.id) || (ui.partitionChoice ?? ui.site ?? []).includes(c.id);
-  const select = dispatching(dispatch, { type: 'clientSelected', id: c.id });
+  const select = dispatching(dispatch, { type: 'clientSelected', id: c.id, operationSeq: op?.seq });
   return svg`<g class=${classes('client', op?.stale ? 'stale' : (op?.outcome ?? 'idle'), isInMinority && 'minority', emphasis, selected && 'selected')}
       role="button" tabindex="0" aria-label="Client ${nameOf(ui, c.id)}, ${result}${spokenEmphasis(emphasis)}" aria-pressed=${selected}
       transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>

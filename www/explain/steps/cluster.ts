@@ -12,6 +12,7 @@ import type {
 } from '../../generated/engine.ts';
 import type { PlacedEntry } from '../claims.ts';
 import { serverNumber } from '../format.ts';
+import { isInitialEntry } from '../operation.ts';
 import { reachOf } from '../quorum.ts';
 
 export type Groups = readonly (readonly string[])[];
@@ -24,11 +25,11 @@ export const entriesAt = (
   from: number,
   through: number,
 ): PlacedEntry[] =>
-  session.logAt(seq, server, from, through - from + 1).map(({ index, term, kind, text }) => ({
-    index,
-    term,
-    text: kind === 'configuration' ? 'a configuration' : text,
-  }));
+  session.logAt(seq, server, from, through - from + 1).map((cell) => {
+    const { index, term, kind, text } = cell;
+    if (isInitialEntry(cell)) return { index, term, text: `entry ${index}` };
+    return { index, term, text: kind === 'configuration' ? 'a configuration' : text };
+  });
 
 /** What has happened to data on disks that Raft does not survive. */
 const DISK_FAILURES: Partial<Record<Event['type'], string>> = {

@@ -1,13 +1,10 @@
 // The menu next to the selected client or link on the stage: what can be done there, each with its key.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { shownOp } from '../../diagrams/cluster/client.ts';
 import { layoutOf } from '../../diagrams/cluster/cluster.ts';
 import { type ClusterLayout, centredIn, centreOf } from '../../diagrams/cluster/layout.ts';
 import type { Box, Point } from '../../diagrams/geometry.ts';
-import { isSelected } from '../../diagrams/selectable.ts';
 import type { Selection, Size, Ui } from '../../diagrams/types.ts';
-import { operationLabel } from '../../explain/operation.ts';
 import type { Frame } from '../../generated/engine.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
@@ -28,25 +25,11 @@ export function stageMenu(
   return html`<div class="stage-menu" role="group" aria-label=${menu.title} tabindex="-1" ${anchored({ anchor, isEmbedded: state.isEmbedded })}>
     <div class="titled"><h2>${menu.title}</h2>
       <button type="button" class="tool small" aria-label="Close the menu" title="Close (Esc)" @click=${() => dispatch({ type: 'selectionCleared' })}>${icons.close}</button></div>
-    ${[...sequenceItems({ viewModel, state, dispatch }), ...menu.items].map(
+    ${menu.items.map(
       (item) =>
         html`<button type="button" class="menu-item ${item.kind ?? ''}" @click=${() => dispatch(actionOf(item))}><span>${item.label}</span>${item.key ? html`<kbd>${item.key}</kbd>` : nothing}</button>`,
     )}
   </div>`;
-}
-
-/** Shows the messages of the selected client's operation. A lesson has no place for that panel. */
-function sequenceItems({ viewModel, state: { scene } }: PageProps): Item[] {
-  const client = viewModel.frame.clients.find(({ id }) => isSelected(scene.selection, id));
-  const op = client && shownOp(client);
-  if (!op || scene.mode.type !== 'play') return [];
-  const changes = { selection: null, messagesOf: op.seq };
-  return [
-    {
-      label: `Show the messages of ${operationLabel(op.operation)}`,
-      does: { type: 'sceneChanged', changes },
-    },
-  ];
 }
 
 /** The box around the selection, in the pixels of the diagram's area. */

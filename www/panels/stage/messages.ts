@@ -9,16 +9,19 @@ import { WAYS_TO_READ } from '../../explain/ways-to-read.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 import { popup } from '../popup.ts';
+import { clientItems, itemButtons } from '../selection-actions.ts';
 
 /** In an area larger than this, the diagram is enlarged like the other pictures of the stage. */
 const DESIGN_SIZE = { width: 460, height: 320 };
 
 export function messagesPanel(props: PageProps): TemplateResult {
   const title = titleOf(props);
+  const { selection } = props.state.scene;
   return html`<section class="stage-panel messages-panel" aria-label=${title} tabindex="-1" ${popup({ isEmbedded: props.state.isEmbedded })}>
     <div class="read-head"><h2>${title}</h2>
       <button type="button" class="tool small" aria-label="Close the messages" title="Close (Esc)" @click=${() => props.dispatch({ type: 'selectionCleared' })}>${icons.close}</button></div>
     ${sequencePicture(props)}
+    ${selection?.type === 'client' ? html`<div class="buttons">${itemButtons(clientItems(selection.id, props.viewModel.frame), props.dispatch)}</div>` : nothing}
   </section>`;
 }
 

@@ -41,7 +41,9 @@ export function stagePicture(
   const { cluster: area, logs: logsArea } = viewModel.ui.size;
   const zoom = zoomOf(area, state);
   const { selection } = state.scene;
-  const hasMenu = selection?.type === 'client' || selection?.type === 'link';
+  // The panel with a client's messages has its actions too.
+  const hasMenu =
+    (selection?.type === 'client' && state.scene.messagesOf === null) || selection?.type === 'link';
   const hasShapes = shapes && card === nothing;
   const size = {
     ...viewModel.ui.size,

@@ -11,8 +11,8 @@ const diagram = ({ root }: DrawnPage) => root.querySelector('svg.sequence');
 const spoken = (page: DrawnPage) => diagram(page)?.getAttribute('aria-label');
 
 test('a client shows the messages of its operation, a link restores them, and Escape closes them', async () => {
-  const page = await drawnPage(`${RUN}/at=300ms/select=C1`);
-  await page.click('Show the messages of x=1');
+  const page = await drawnPage(`${RUN}/at=300ms`);
+  await page.click('Client C1');
   expect(spoken(page)).toMatch(/C1 to S1: put x=1\..*2 of 3: commits entry 2.*S1 to C1: done/);
   expect(spoken(await drawnPage(await page.share()))).toBe(spoken(page));
   await page.press('Escape');
@@ -20,8 +20,8 @@ test('a client shows the messages of its operation, a link restores them, and Es
 });
 
 test('the diagram of an operation in progress fills in, and keeps its height', async () => {
-  const page = await drawnPage(`${RUN}/at=105ms/select=C1`);
-  await page.click('Show the messages');
+  const page = await drawnPage(`${RUN}/at=105ms`);
+  await page.click('Client C1');
   const height = diagram(page)?.getAttribute('height');
   expect(diagram(page)?.querySelectorAll('.transmission')).toHaveLength(1);
   page.dispatch({ type: 'scrubbed', atUs: 300_000 });
