@@ -2,8 +2,8 @@
 
 import { expect } from 'vitest';
 import { actionOf, isPossible, type MainAction, mainActions } from '../panels/selection-actions.ts';
-import { sentenceOf } from '../panels/stage/sentence.ts';
 import { advance } from '../state/pace.ts';
+import { sentenceOf } from '../state/sentence.ts';
 import { ViewModelBuilder } from '../state/view-model.ts';
 import { given } from './engine.ts';
 import { unrenderedPage } from './unrendered-page.ts';

@@ -8,11 +8,12 @@ import type { Size, Ui } from '../../diagrams/types.ts';
 import { hasCommand } from '../../engine/scenario.ts';
 import { summary } from '../../explain/summary.ts';
 import { noticeOf } from '../../state/problems.ts';
+import { sentenceOf, showing } from '../../state/sentence.ts';
 import { isTold } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { diagramArea, type PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
-import { sentenceOf, showing, stageText } from './sentence.ts';
+import { stageText } from './sentence.ts';
 import { ARTICLE_SHAPES, type Shapes, sizeFor } from './shapes.ts';
 
 /** A longer sentence needs more than two lines. */

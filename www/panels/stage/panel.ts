@@ -4,11 +4,11 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { settingValue } from '../../engine/settings.ts';
 import type { Claim } from '../../explain/claims.ts';
 import { readClaims } from '../../explain/stale-answer.ts';
+import type { Sentence } from '../../state/sentence.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
 import { type State, showsControls, stagePanelOf } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { PARTS, withPart } from '../on-demand.ts';
-import type { Sentence } from './sentence.ts';
 
 /** The open panel, as `stagePicture` takes it. */
 export function stagePanel(props: PageProps): { content: TemplateResult; isWide: boolean } | null {

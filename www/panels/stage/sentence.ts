@@ -3,8 +3,6 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Sentence } from '../../state/sentence.ts';
 
-export { type Sentence, sentenceOf, showing } from '../../state/sentence.ts';
-
 /** A text of more characters than this is set in smaller type, so that the picture keeps its room. */
 const LONG = 150;
 

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Dispatch } from '../../state/actions.ts';
+import { type Sentence, sentenceOf, showing } from '../../state/sentence.ts';
 import { playsAnswer, type State, showsControls, stagePanelOf } from '../../state/state.ts';
 import { isAtRest } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
@@ -17,7 +18,7 @@ import { footer } from './footer.ts';
 import { panelClaims, panelSentence, stagePanel } from './panel.ts';
 import { isWholePage, problemText, stagePage } from './parts.ts';
 import { stagePicture } from './picture.ts';
-import { type Sentence, sentenceOf, showing, stageText } from './sentence.ts';
+import { stageText } from './sentence.ts';
 import { STORY_SHAPES } from './shapes.ts';
 
 export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {

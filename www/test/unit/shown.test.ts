@@ -7,7 +7,6 @@ import { render, type TemplateResult } from 'lit-html';
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { type Claim, hasRole } from '../../explain/claims.ts';
 import { FIRST_PICTURE_US } from '../../explain/opening.ts';
-import { scenarioTexts } from '../scenarios.ts';
 import { wordCount } from '../../explain/steps.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { LESSONS } from '../../lessons/lesson.ts';
@@ -15,15 +14,16 @@ import type { QuestionOption } from '../../lessons/question.ts';
 import { lessonPictures } from '../../panels/lessons/pictures.ts';
 import { lessonView } from '../../panels/lessons/view.ts';
 import { actionOf, isPossible, mainActions } from '../../panels/selection-actions.ts';
-import { sentenceOf } from '../../panels/stage/sentence.ts';
 import { stage as stagePage } from '../../panels/stage/stage.ts';
 import { scenarioText } from '../../scenario/catalog.ts';
 import { choiceCommands, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
 import type { Action } from '../../state/actions.ts';
 import { advance } from '../../state/pace.ts';
+import { sentenceOf } from '../../state/sentence.ts';
 import { type ViewModel, ViewModelBuilder } from '../../state/view-model.ts';
 import { type LessonPage, openLesson, resetBrowser, startLessons } from '../lessons.ts';
 import { sample } from '../sample.ts';
+import { scenarioTexts } from '../scenarios.ts';
 import { stage } from '../stage.ts';
 import { randomOf } from '../truth/interventions.ts';
 import { claimsWithoutSign, entryAt, figure, mismatches } from '../truth/signs.ts';
@@ -145,18 +145,23 @@ test.each(SEEDS)('random story %i with the controls shows what it says in every 
   }
 });
 
-test.each(sample(scenarioTexts(), 16))('in $name, each sentence is still true just before it goes', ({ text }) => {
-  const page = stage(text, 0);
-  page.dispatch(LAPTOP);
-  while (page.view().story?.isReading);
-  for (const { atUs, untilUs, expiresUs = untilUs } of page.view().story?.steps ?? []) {
-    page.dispatch({ type: 'scrubbed', atUs: Math.max(atUs, Math.min(untilUs, expiresUs) - 1) });
-    const viewModel = withoutGlides(page.view());
-    const said = sentenceOf(viewModel);
-    const picture = drawn(stagePage(viewModel, page.state(), () => {}));
-    expect(claimsWithoutSign(picture, said.claims ?? []), `${said.text} at ${page.scene().atUs}`).toEqual([]);
-  }
-});
+test.each(sample(scenarioTexts(), 16))(
+  'in $name, each sentence is still true just before it goes',
+  ({ text }) => {
+    const page = stage(text, 0);
+    page.dispatch(LAPTOP);
+    while (page.view().story?.isReading);
+    for (const { atUs, untilUs, expiresUs = untilUs } of page.view().story?.steps ?? []) {
+      page.dispatch({ type: 'scrubbed', atUs: Math.max(atUs, Math.min(untilUs, expiresUs) - 1) });
+      const viewModel = withoutGlides(page.view());
+      const said = sentenceOf(viewModel);
+      const picture = drawn(stagePage(viewModel, page.state(), () => {}));
+      expect(claimsWithoutSign(picture, said.claims ?? []), `${said.text} at ${page.scene().atUs}`).toEqual(
+        [],
+      );
+    }
+  },
+);
 
 test('the check finds a sentence that its picture does not show', () => {
   const page = checkedStage(FIVE_SERVERS, 639_000, LAPTOP);

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { sentenceOf } from '../../panels/stage/sentence.ts';
+import { sentenceOf } from '../../state/sentence.ts';
 import { ViewModelBuilder } from '../../state/view-model.ts';
 import { startEngine } from '../engine.ts';
 import { unrenderedPage } from '../unrendered-page.ts';
