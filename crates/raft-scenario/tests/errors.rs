@@ -117,7 +117,7 @@ fn columns_count_characters() {
     );
     assert_eq!(
         refusal("@0ms say \"é\" é"),
-        "column 14: found \"é\", expected while or the end of the line"
+        "column 14: found \"é\", expected about, while or the end of the line"
     );
 }
 

@@ -159,3 +159,15 @@ test('a search for harm says between its pieces that it goes on', async () => {
   }
   expect(outputs.slice(-2)).toEqual(['failed', null]);
 });
+
+test('the messages and entries of a program have fields, but no checks', () => {
+  const session = Session.open(
+    `raft 1\nprotocol own\n@0ms timeout S1\n@100ms C1 put x=1\nprogram\n${COMPLETE}`,
+  );
+  session.seek(300_000);
+  const requests = session.events(0, session.seq()).flatMap(({ seq }) => session.inspectRequest(seq) ?? []);
+  expect(requests[0]?.packet).toMatchObject({ message: { body: { type: 'RequestVote' } } });
+  for (const request of requests) expect(request).toMatchObject({ delivery: 'handled', checks: [] });
+  expect(session.inspectEntry(1, 1)).toMatchObject({ leader: 'S1', checks: [] });
+  session.free();
+});

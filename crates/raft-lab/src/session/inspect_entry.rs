@@ -46,7 +46,7 @@ impl Session {
                 let is_compacted =
                     index <= raft.log().base().0 && self.was_committed(index, entry.term, self.seq());
                 if is_compacted || raft.log().term_at(index) == Some(entry.term) {
-                    confirmed = names(&copies.servers(index));
+                    confirmed = names(copies.servers(index));
                 }
                 copies.check(index, entry.term, &mut checks);
             }

@@ -159,10 +159,10 @@ impl Session {
                 _ if event.seq == sent => break,
                 (Event::Sent { packet, .. }, _) if can_answer(reply, packet) => attempts.push(event.seq),
                 (Event::Duplicated { .. }, Some(cause)) if attempts.contains(&cause) => {
-                    attempts.push(event.seq)
+                    attempts.push(event.seq);
                 }
                 (Event::Delivered { .. }, Some(cause)) if attempts.contains(&cause) => {
-                    delivered = Some(cause)
+                    delivered = Some(cause);
                 }
                 _ => {}
             }
@@ -205,7 +205,7 @@ impl MessageInspection {
                 match event.event {
                     Event::Held { message } if message == self.id => self.delivery = MessageDelivery::Held,
                     Event::Hastened { message } if message == self.id => {
-                        self.delivery = MessageDelivery::Waiting
+                        self.delivery = MessageDelivery::Waiting;
                     }
                     Event::Lost { message, because } if message == self.id => {
                         (self.delivery, self.lost_because) = (MessageDelivery::Lost, Some(because));

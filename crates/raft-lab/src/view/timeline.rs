@@ -198,7 +198,7 @@ impl Timeline {
                 self.lane(*server).claim_sync(*through);
             }
             Event::Partitioned { .. } | Event::Healed | Event::LinkCut { .. } | Event::LinkMended { .. } => {
-                self.update_partition(at, event)
+                self.update_partition(at, event);
             }
             _ => {}
         }
