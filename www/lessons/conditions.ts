@@ -39,7 +39,7 @@ function parseCount(word: string | undefined): (n: number) => boolean {
   return word?.endsWith('+') ? (n) => n >= wanted : (n) => n === wanted;
 }
 
-function parseTime(word = ''): number {
+export function parseTime(word = ''): number {
   if (!/^\d+ms$/.test(word)) throw new Error(`expected a time such as 600ms, found "${word}"`);
   return Number.parseInt(word, 10) * 1000;
 }

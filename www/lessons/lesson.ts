@@ -3,9 +3,8 @@
 import order from '../../lessons/order?raw';
 import { type Condition, type ParsedCondition, parseCondition } from './conditions.ts';
 import { errorAt, joinParagraphs, type NumberedLine, parseAt, splitAtColon, splitAtTime } from './lines.ts';
-import type { Picture } from './pictures.ts';
 import { ASK, type LessonQuestion, parseQuestion } from './question.ts';
-import { type Screen, ScreenReader } from './screen.ts';
+import { FIRST_LOOK, SCREEN_KEYWORDS, type Screen, type ScreenLook, ScreenReader } from './screen.ts';
 
 /** A lesson in the list. */
 export interface LessonSummary {
@@ -107,8 +106,8 @@ export function parseLesson(text: string): Lesson {
     );
   const parsed: LessonStep[] = [];
   for (const part of steps) {
-    const pictures = parsed.at(-1)?.screens.at(-1)?.pictures ?? ['cluster'];
-    const step = parseStep(part, pictures, part === steps.at(-1));
+    const shown = parsed.at(-1)?.screens.at(-1) ?? FIRST_LOOK;
+    const step = parseStep(part, shown, part === steps.at(-1));
     // After a task, the run is the reader's, and no explanation could describe it.
     if (step.question && parsed.some(({ goal }) => goal?.isTask))
       throw errorAt(part[0]?.[0] ?? 0, 'a question must come before the first task');
@@ -128,7 +127,7 @@ export function parseLesson(text: string): Lesson {
   };
 }
 
-const KEYWORD = /^(until|task|button|replay|show|mark next|mark) (.*)$/;
+const KEYWORD = new RegExp(`^(until|task|button|replay|${SCREEN_KEYWORDS}) (.*)$`);
 
 /** The place of the line with which the question of a step begins; the number of lines if it has none. */
 function questionStart(lines: readonly NumberedLine[]): number {
@@ -136,8 +135,8 @@ function questionStart(lines: readonly NumberedLine[]): number {
   return at < 0 ? lines.length : at;
 }
 
-/** `shown` are the pictures of the screen before this step. */
-function parseStep(lines: NumberedLine[], shown: readonly Picture[], isLast: boolean): LessonStep {
+/** `shown` is the screen before this step. */
+function parseStep(lines: NumberedLine[], shown: ScreenLook, isLast: boolean): LessonStep {
   const [[first, heading] = [0, '']] = lines;
   const asksAt = questionStart(lines);
   const reader = new ScreenReader(shown);
@@ -158,7 +157,7 @@ function parseStep(lines: NumberedLine[], shown: readonly Picture[], isLast: boo
     throw errorAt(first, 'a task needs at least one "button" or "replay", and only a task has them');
   const last = screens.at(-1);
   if (!last) throw errorAt(first, 'a step needs a paragraph');
-  const question = asksAt < lines.length ? parseQuestion(lines.slice(asksAt), last.pictures) : null;
+  const question = asksAt < lines.length ? parseQuestion(lines.slice(asksAt), last) : null;
   if (question && isLast) throw errorAt(first, 'the last step cannot have a question');
   if (question && goal)
     throw errorAt(first, 'a step with "ask" has no "task", and its "until" follows "ask"');

@@ -28,7 +28,7 @@ export function layersAfter(name: PictureName, words: readonly Picture[]): Pictu
 const COMBINATIONS =
   /^(cluster( leases)?( values)?|(cluster( leases)? )?((logs|terms)( indexes)?|logs values|space-time|sequence|reads)|costs)$/;
 
-/** Returns `undefined` if the stage of a lesson cannot draw these words. */
+/** Returns `undefined` if these words need a figure instead of the stage. */
 export const readPictures = (text: string): readonly Picture[] | undefined =>
   COMBINATIONS.test(text) ? (text.split(' ') as Picture[]) : undefined;
 

@@ -3,8 +3,7 @@
 
 import { type ParsedCondition, parseCondition } from './conditions.ts';
 import { errorAt, joinParagraphs, type NumberedLine, parseAt, splitAtColon, splitAtTime } from './lines.ts';
-import type { Picture } from './pictures.ts';
-import { parseServers, type Screen, ScreenReader } from './screen.ts';
+import { parseServers, SCREEN_KEYWORDS, type Screen, type ScreenLook, ScreenReader } from './screen.ts';
 
 /** What the reader chooses: one outcome, or any number of servers, or of the entries of one server. */
 export type QuestionSubject =
@@ -45,12 +44,12 @@ export interface LessonQuestion {
 /** The line with which a question begins. Any other line that begins with `ask` is text. */
 export const ASK = /^ask (?:outcome$|(servers|entries of (S\d+)): (.+)$)/;
 
-const KEYWORD = /^(try|until|option|show|mark next|mark) (.*)$/;
+const KEYWORD = new RegExp(`^(try|until|option|${SCREEN_KEYWORDS}) (.*)$`);
 /** Longer labels do not fit side by side on a phone. */
 const LONGEST_LABEL = 32;
 
-/** Parses the lines of a step from its line `ask` on. `shown` are the pictures beside the question. */
-export function parseQuestion(lines: readonly NumberedLine[], shown: readonly Picture[]): LessonQuestion {
+/** Parses the lines of a step from its line `ask` on. `shown` is the screen with the question. */
+export function parseQuestion(lines: readonly NumberedLine[], shown: ScreenLook): LessonQuestion {
   const [[first, ask] = [0, '']] = lines;
   const [, many, server, ofEach = ''] = ASK.exec(ask) ?? [];
   const subject: QuestionSubject = server
@@ -89,7 +88,7 @@ export function parseQuestion(lines: readonly NumberedLine[], shown: readonly Pi
 function parseBody(
   first: number,
   lines: readonly NumberedLine[],
-  shown: readonly Picture[],
+  shown: ScreenLook,
 ): Pick<QuestionOption, 'tried' | 'until' | 'explanation'> {
   const reader = new ScreenReader(shown);
   const tried: TriedCommands[] = [];

@@ -1,15 +1,35 @@
 // What the stage shows at one time in a lesson: a short text, its pictures, and the log entries that the text is about.
 
 import type { LogCell } from '../generated/engine.ts';
+import { type ParsedCondition, parseCondition, parseTime } from './conditions.ts';
 import { errorAt, hasContent, parseAt } from './lines.ts';
-import { type Picture, readPictures } from './pictures.ts';
+import { isPictureName, type Picture, readFigurePictures } from './pictures.ts';
 
 /** Whether a text is about this entry of a server's log. */
 export type Mark = (server: string, entry: LogCell) => boolean;
 
-export interface Screen {
-  readonly text: string;
+const HIDEABLE = ['timers', 'term-numbers', 'roles', 'clients', 'heartbeats', 'legend'] as const;
+
+/** What a screen draws. The following screens inherit it. */
+export interface ScreenLook {
   readonly pictures: readonly Picture[];
+  readonly hidden: readonly (typeof HIDEABLE)[number][];
+  /** The operation or the time range of the sequence diagram; `null` for the latest operation. */
+  readonly follow:
+    | { readonly client: string; readonly nth: number }
+    | { readonly fromUs: number; readonly toUs: number }
+    | null;
+}
+
+export const FIRST_LOOK: ScreenLook = { pictures: ['cluster'], hidden: [], follow: null };
+
+/** A pattern for the first words of the lines that describe a screen. A sentence that begins with one of the last three is text. */
+export const SCREEN_KEYWORDS = 'show|mark next|mark|(?:hide|follow|claim)(?!.*[.,?!](?: |$))';
+
+export interface Screen extends ScreenLook {
+  readonly text: string;
+  /** What the text says about the moment on the screen. Tests check it against the run and the picture. */
+  readonly claim: (ParsedCondition & { readonly text: string }) | null;
   /** `null` if the text is about no entry in particular. */
   readonly mark: Mark | null;
   /** The servers whose nextIndex the text is about. */
@@ -19,20 +39,26 @@ export interface Screen {
 /** More characters do not fit into two lines on a projector. */
 const LONGEST_TEXT = 130;
 
-/** Makes screens of paragraphs, and of the lines `show` and `mark` before them. */
+/** Makes screens of paragraphs, and of the lines such as `show` and `mark` before them. */
 export class ScreenReader {
-  #pictures: readonly Picture[];
+  #look: ScreenLook;
+  #claim: Screen['claim'] = null;
   #mark: Mark | null = null;
   #nextIndexOf: readonly string[] = [];
 
-  /** `shown` are the pictures of the screen before. */
-  constructor(shown: readonly Picture[]) {
-    this.#pictures = shown;
+  /** `shown` is the screen before. */
+  constructor(shown: ScreenLook) {
+    this.#look = shown;
   }
 
-  /** Reads a line that begins with `show`, `mark next` or `mark`. */
+  /** Reads a line that begins with one of {@link SCREEN_KEYWORDS}. */
   direct(number: number, word: string, rest: string): void {
-    if (word === 'show') this.#pictures = parseAt(number, parsePictures, rest);
+    const look = this.#look;
+    if (word === 'show')
+      this.#look = { ...look, pictures: parseAt(number, parsePictures, rest), follow: null };
+    else if (word === 'hide') this.#look = { ...look, hidden: parseAt(number, parseHidden, rest) };
+    else if (word === 'follow') this.#look = { ...look, follow: parseAt(number, parseFollow, rest) };
+    else if (word === 'claim') this.#claim = { text: rest, ...parseAt(number, parseCondition, rest) };
     else if (word === 'mark next') this.#nextIndexOf = parseAt(number, parseServers, rest);
     else this.#mark = parseAt(number, parseMark, rest);
   }
@@ -41,20 +67,42 @@ export class ScreenReader {
     const { length } = text.replace(/[*`]/g, '');
     if (length > LONGEST_TEXT)
       throw errorAt(number, `a paragraph can have ${LONGEST_TEXT} characters, this one has ${length}`);
-    const screen = { text, pictures: this.#pictures, mark: this.#mark, nextIndexOf: this.#nextIndexOf };
-    [this.#mark, this.#nextIndexOf] = [null, []];
+    const screen = {
+      ...this.#look,
+      text,
+      claim: this.#claim,
+      mark: this.#mark,
+      nextIndexOf: this.#nextIndexOf,
+    };
+    [this.#claim, this.#mark, this.#nextIndexOf] = [null, null, []];
     return screen;
   }
 }
 
 /** Parses the words after `show`. Throws an error message if they are wrong. */
 function parsePictures(text: string): readonly Picture[] {
-  const pictures = readPictures(text);
-  if (pictures === undefined)
-    throw new Error(
-      `expected "cluster", one of "logs", "terms", "space-time" and "reads", or both, or "costs", found "${text}"`,
-    );
+  const pictures = readFigurePictures(text) ?? [];
+  const names = pictures.filter(isPictureName);
+  const most = names[0] === 'cluster' && !names.includes('costs') ? 2 : 1;
+  if (names.length === 0 || names.length > most)
+    throw new Error(`expected "cluster", one other picture such as "logs", or both, found "${text}"`);
   return pictures;
+}
+
+function parseHidden(text: string): ScreenLook['hidden'] {
+  const words = text === 'nothing' ? [] : text.split(' ');
+  const hidden = HIDEABLE.filter((word) => words.includes(word));
+  if (hidden.length < words.length)
+    throw new Error(`expected "nothing", or any of ${HIDEABLE.join(', ')}, found "${text}"`);
+  return hidden;
+}
+
+function parseFollow(text: string): ScreenLook['follow'] {
+  const [, client, nth = 1] = /^(C\d)(?: ([1-9]\d*))?$/.exec(text) ?? [];
+  if (client) return { client, nth: Number(nth) };
+  const [fromUs = 0, toUs = 0] = /^(\w+)\.\.(\w+)$/.exec(text)?.slice(1).map(parseTime) ?? [];
+  if (fromUs < toUs) return { fromUs, toUs };
+  throw new Error(`expected an operation such as "C1 2", or times such as "400ms..450ms", found "${text}"`);
 }
 
 /** Parses the words after `mark next`, such as `S4 S5`. Throws an error message if they are wrong. */

@@ -5,6 +5,7 @@ import type { Session } from '../engine/engine.ts';
 import type { ReadRow } from '../explain/five-reads.ts';
 import type { Frame } from '../generated/engine.ts';
 import { inCopy } from './five-ways.ts';
+import { shownScreen } from './lesson-screen.ts';
 import type { FiveReads } from './stage-panels.ts';
 import type { State } from './state.ts';
 
@@ -16,12 +17,8 @@ const ofRuns = new WeakMap<Session, { key: string; untilUs: number; sequence: Se
 const ofRows = new WeakMap<ReadRow, Sequence | null>();
 
 /** The messages that the scene names. If it names none, those of the latest operation, or else of the whole run. `text` is the scenario. */
-export function shownSequence(
-  session: Session,
-  { scene, stagePanels }: State,
-  frame: Frame,
-  text: string,
-): Sequence | null {
+export function shownSequence(session: Session, state: State, frame: Frame, text: string): Sequence | null {
+  const { scene, stagePanels } = state;
   const { messagesOf } = scene;
   if (typeof messagesOf === 'string') {
     const reads = stagePanels.fiveReads;
@@ -30,12 +27,19 @@ export function shownSequence(
     if (!ofRows.has(row)) ofRows.set(row, sequenceOfRow(session, reads, row));
     return ofRows.get(row) ?? null;
   }
-  const follow = messagesOf === null ? (scene.follow ?? latestOperation(frame)) : { seq: messagesOf };
-  const key = JSON.stringify([follow, frame.branch, text]);
+  const ofLesson = shownScreen(state)?.screen.follow;
+  const subject =
+    messagesOf === null ? (scene.follow ?? ofLesson ?? latestOperation(frame)) : { seq: messagesOf };
+  const key = JSON.stringify([subject, frame.branch, text]);
   const known = ofRuns.get(session);
   if (known?.key === key && (known.sequence.isComplete || frame.atUs <= known.untilUs)) return known.sequence;
   const untilUs = session.lookAhead(frame.atUs + AHEAD_US, LOOK_AHEAD_MS);
-  const sequence = sequenceOf(session, { follow, range: { fromUs: 0, toUs: untilUs } });
+  const sequence = sequenceOf(
+    session,
+    subject && 'toUs' in subject
+      ? { follow: null, range: subject }
+      : { follow: subject, range: { fromUs: 0, toUs: untilUs } },
+  );
   ofRuns.set(session, { key, untilUs, sequence });
   return sequence;
 }

@@ -1,13 +1,14 @@
 // The pictures that a lesson's screen or a scene chooses: the cluster, another picture, or both side by side.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { appearanceOf } from '../../diagrams/appearance/build.ts';
 import { clamp } from '../../diagrams/geometry.ts';
-import { DETAILS } from '../../diagrams/logs/details.ts';
+import { DETAILS, STORAGE } from '../../diagrams/logs/details.ts';
 import { stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import type { Spotlight } from '../../diagrams/spotlight.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
-import type { Picture } from '../../lessons/pictures.ts';
+import { layersAfter, type Picture } from '../../lessons/pictures.ts';
 import type { PageProps } from '../card.ts';
 import { diagramArea } from '../card.ts';
 import { openCard, PARTS, withPart } from '../on-demand.ts';
@@ -31,7 +32,11 @@ export function lessonPictures(lesson: LessonView): TemplateResult {
     dispatch: choosingInPicture(lesson),
     viewModel: {
       ...viewModel,
-      ui: { ...viewModel.ui, spotlight: viewModel.inspection?.spotlight ?? spotlightOf(lesson) },
+      ui: {
+        ...viewModel.ui,
+        appearance: appearanceFor(lesson),
+        spotlight: viewModel.inspection?.spotlight ?? spotlightOf(lesson),
+      },
     },
   };
   const { width, height } = state.page;
@@ -44,6 +49,16 @@ export function lessonPictures(lesson: LessonView): TemplateResult {
   return chosenPictures(view, pictures, hasSpareRoom || phase === 'own');
 }
 
+/** A screen that hides nothing and has none of a figure's layers looks like the stage. */
+function appearanceFor({ screen, viewModel }: LessonView): Ui['appearance'] {
+  const appearance = appearanceOf({
+    hide: screen.hidden,
+    show: layersAfter('cluster', screen.pictures),
+    regions: viewModel.scenario.regions,
+  });
+  return appearance.hidden.length + appearance.layers.length > 0 ? appearance : undefined;
+}
+
 /** Draws the pictures that a `show` names. */
 export function chosenPictures(
   { viewModel, state, dispatch }: PageProps,
@@ -51,7 +66,7 @@ export function chosenPictures(
   needsCluster = false,
 ): TemplateResult {
   const key = viewModel.frame.servers.flatMap((server) => server.state)[0]?.key;
-  const hasValues = pictures.includes('values') && !pictures.includes('logs');
+  const hasValues = layersAfter('cluster', pictures).includes('values');
   const spotlight = {
     ...viewModel.ui.spotlight,
     ...(pictures.includes('leases') && { hasLeases: true }),
@@ -94,12 +109,13 @@ function otherPicture(
   if (pictures.includes('space-time'))
     return html`<div class="fill" role="img" aria-label="Space-time diagram"><div class="fill" inert>${diagramArea('space-time', ui, () => spaceTimeDiagram(spaceTime, zoomed('space-time', ui), dispatch))}</div></div>`;
   if (!pictures.includes('logs') && !pictures.includes('terms')) return null;
+  const termsLayers = layersAfter('terms', pictures).includes('disks') ? [STORAGE] : [];
   const look = {
     hasOnlyTerms: pictures.includes('terms'),
-    layers: pictures.includes('terms') ? [] : DETAILS,
+    layers: pictures.includes('terms') ? termsLayers : DETAILS,
     hasIndexes: pictures.includes('indexes'),
     isGrouped: pictures.includes('cluster'),
-    hasValues: pictures.includes('values'),
+    hasValues: layersAfter('logs', pictures).includes('values'),
   };
   return diagramArea('logs', ui, () => stageLogs(frame, zoomed('logs', ui), look, dispatch));
 }
