@@ -501,7 +501,8 @@ export class RaftPlayground extends HTMLElement {
   /** After the reader's first action, the page's URL becomes a link to the run. */
   readonly #readerActed = (): void => {
     this.#places?.follow();
-    if (!this.#isBare) for (const part of [WORKBENCH, LESSON_VIEW, ...Object.values(PARTS)]) part.request();
+    if (!this.#isBare)
+      for (const part of [PARTS.cards, WORKBENCH, LESSON_VIEW, ...Object.values(PARTS)]) part.request();
   };
 
   /** The element hears its own keys first, so that those of a guest do not reach the page around it. */

@@ -173,7 +173,9 @@ for (const { size, query } of CARD_PAGES)
     await expectCardClear(page, /^Entry 3 of S2/);
     await page.keyboard.press('1');
     await expectCardClear(page, /^S1, candidate/);
-    await expect(page.locator('.inspect-actions button').last()).toBeInViewport();
+    await expect(page.locator('.tiles dd').first()).toBeInViewport();
+    // On the smallest phones, the later actions scroll.
+    await expect(page.locator('.inspect-actions button').nth(size.width > 320 ? -1 : 0)).toBeInViewport();
   });
 
 for (const size of WINDOWS.slice(0, 2))

@@ -95,6 +95,7 @@ test('faults apply to the leader, to one server, or to several servers at once',
   await page.getByRole('button', { name: `Resume ${first}` }).click();
   const others = ['S1', 'S2', 'S3', 'S4', 'S5'].filter((id) => id !== first).slice(0, 2);
   await server(page, new RegExp(`^${others[0]}, `)).click(); // selecting a server in the cluster also selects it in the controls
+  await page.getByRole('tab', { name: 'Controls', exact: true }).click();
   await page.getByRole('button', { name: others[1] ?? '', exact: true }).click();
   await page.getByRole('button', { name: `Power off ${others.join(' ')}` }).click();
   for (const id of others) await expect(server(page, new RegExp(`^${id}, .*no power`))).toBeVisible();

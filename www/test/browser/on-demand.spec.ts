@@ -43,12 +43,12 @@ test('a panel whose part cannot be loaded says so, and loads it later', async ({
 test.describe('on a first visit', () => {
   test.use({ isFirstVisit: true });
 
-  test('the menu of a server loads before the first action', async ({ page, context }) => {
-    await page.goto('./', { waitUntil: 'networkidle' });
+  test('the menu of a client loads before the first action', async ({ page, context }) => {
+    await page.goto('./?scenario=first-value&view=stage&at=500ms', { waitUntil: 'networkidle' });
     await context.setOffline(true);
-    await page.getByRole('button', { name: /^S1, / }).click();
+    await page.getByRole('button', { name: /^Client C1/ }).click();
     await expect(
-      page.getByRole('group', { name: /^S1, / }).getByRole('button', { name: 'Crash' }),
+      page.getByRole('group', { name: 'Client C1' }).getByRole('button', { name: /^Write/ }),
     ).toBeVisible();
     expectProblems(page);
   });

@@ -143,3 +143,25 @@ test.each(
     );
   }
 });
+
+test('a refusal names the later term, also if the other log is longer than the candidate’s', async () => {
+  const page = await drawnPage('#raft+1/begin+S1+log+1/begin+S2+log+1+1+3/1ms+timeout+S1/view=stage/at=6ms');
+  await page.click('S1 to S2');
+  expect(text(page, '.stage-text')).toContain('its own log ends in a later term');
+});
+
+test('an entry stays committed after all servers have restarted', async () => {
+  const all = 'S1+S2+S3+S4+S5';
+  const page = await drawnPage(
+    `${REFUSED_VOTE}/300ms+crash+${all}/310ms+restart+${all}/view=stage/at=320ms/select=S2.5`,
+  );
+  expect(text(page, '.stage-text')).toMatch(/^Entry 5 is committed.* S2 does not know that\.$/);
+  expect(text(page, '.inspect-answer')).toContain('commitIndex is not kept on disk');
+});
+
+test('a request to a server that will be down has no checks', async () => {
+  const page = await drawnPage(`${REFUSED_VOTE}/9ms+crash+S2/view=stage/at=6ms`);
+  await page.click('S1 to S2');
+  expect(text(page, '.notice')).toMatch(/^It never reaches S2\. \w/);
+  expect(texts(page, '.checks-made')).toEqual([]);
+});
