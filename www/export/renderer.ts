@@ -17,6 +17,7 @@ export const PAINT_PROPERTIES: Readonly<Record<string, string>> = {
   'fill-opacity': '1',
   'fill-rule': 'nonzero',
   stroke: 'none',
+  'stroke-opacity': '1',
   'stroke-width': '1px',
   'stroke-dasharray': 'none',
   'stroke-linecap': 'butt',
@@ -176,6 +177,8 @@ function declarations(element: SvgElement, canvas: Canvas): string | null {
     if (hasLine || !/^(stroke-|vector|paint)/.test(name)) add(name, initial);
   if (element.localName === 'text')
     for (const [name, initial] of Object.entries(TEXT_PROPERTIES)) add(name, initial);
+  // Browsers compute this shorthand differently, and only this value occurs.
+  if (value('text-decoration').includes('line-through')) all.push('text-decoration:line-through');
   return all.join(';');
 }
 

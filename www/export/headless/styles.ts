@@ -44,6 +44,7 @@ const INITIAL: Readonly<Record<string, string>> = {
   display: 'inline',
   visibility: 'visible',
   opacity: '1',
+  'text-decoration': 'none',
   ...PAINT_PROPERTIES,
   ...TEXT_PROPERTIES,
   'font-family': 'serif',

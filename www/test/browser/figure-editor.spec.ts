@@ -249,3 +249,10 @@ test('a GIF plays the clip, can be cancelled, and is refused if it is too long',
     0.0005,
   );
 });
+
+test('replaced entries are struck out in a file too', async ({ page }) => {
+  const author = await edit(page, './?scenario=figure-8&show=logs&narration=auto', 'Picture or GIF');
+  await author.press('Still');
+  await expect(preview(page).locator('.removed').first()).toBeVisible();
+  expect(String(await saved(page, 'SVG'))).toContain('text-decoration:line-through');
+});

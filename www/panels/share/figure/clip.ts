@@ -18,7 +18,7 @@ interface ClipProps {
 }
 
 /** The part of the track that a label needs, in a wide dialog and on a phone. */
-const LABEL_SHARE = { wide: 0.09, narrow: 0.18 };
+const LABEL_SHARE = { wide: 0.11, narrow: 0.21 };
 
 /** How far a typed time can extend a run. The dialog must simulate it without a noticeable wait. */
 const LATEST_US = 60_000_000;
@@ -66,7 +66,7 @@ export function clipTrack({ draft, survey, trim, goTo }: ClipProps): TemplateRes
   const narrow = spacedOut(wide, LABEL_SHARE.narrow * endUs);
   const mark = (one: Landmark) =>
     html`<button type="button" class=${narrow.includes(one) ? nothing : 'crowded'} .style=${`--at:${one.atUs / endUs}`}
-      aria-label="${one.label} at ${time(one.atUs)}" title="Go to ${time(one.atUs)}" @click=${() => goTo(one.atUs)}><span>${one.label}</span></button>`;
+      aria-label="${one.label} at ${time(one.atUs)}" title="Go to ${time(one.atUs)}" @click=${() => goTo(one.atUs)}>${one.label}</button>`;
   const [from, to] = [isMoment ? clip.toUs : clip.fromUs, isEndless ? endUs : clip.toUs];
   return html`<div class="clip" role="group" aria-label="Clip">
     <div class="clip-track" .style=${`--from:${from / endUs};--to:${to / endUs}`}>${ends.map(handle)}</div>
