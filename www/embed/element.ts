@@ -249,13 +249,15 @@ export class EmbeddedPlayground extends RaftPlayground {
       ...fields,
       narration: scene.narration ?? 'auto',
       playing: this.hasAttribute('playing'),
-      ...(this.hasAttribute('at') && { atUs: this.state.startUs }),
+      ...(this.state.startUs > (scene.clip?.fromUs ?? 0) && { atUs: this.state.startUs }),
     };
     const stage = view === 'stage' ? { view, ...shown } : shown;
     const url = await urlOf({ run, scene: this.#isFigure ? figure : stage }, this.#links, false);
     const remixed = run && (await this.#links.make(run, {}, false));
     if (this.#linked !== scene) return;
-    this.#open.href = joinUrl(home, url ?? { query: '', fragment: whole });
+    this.#open.href = scene.chart
+      ? `${home}?experiments=${encodeURIComponent(scene.chart)}`
+      : joinUrl(home, url ?? { query: '', fragment: whole });
     this.#remix.href = `${home}?edit#${remixed ?? whole}`;
     this.#open.hidden = false;
     this.#remix.hidden = scene.mode.type === 'logs';

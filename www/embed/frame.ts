@@ -1,5 +1,6 @@
 // The page inside an `iframe`: reads the parameters of its address and reports its preferred height.
 
+import { FIELDS } from '../scene/fields.ts';
 import { FLAG } from '../scene/formats.ts';
 import type { View } from '../scene/scene.ts';
 import { ALL_FIELDS, isFigure, readScene, withDefaults } from '../scene/scene.ts';
@@ -47,7 +48,12 @@ export function embed(element: Element | null, query: URLSearchParams): void {
   const { view, mode } = scene;
   const isArticle =
     view === 'stage' && mode.type === 'play' && (element?.getAttribute('controls') ?? 'play') === 'play';
-  if (isArticle || isFigure(scene)) {
+  // Only the engine can decode the fragment, but the names of its fields are plain.
+  const isFigureLink = Object.values(FIELDS.figure).some(
+    ({ name }) => name !== 'lang' && location.hash.includes(`/${name}=`),
+  );
+  const expectsFigure = isFigure(scene) || isFigureLink;
+  if (isArticle || expectsFigure) {
     // The page around the frame shows through beside the link, if both are light or both are dark.
     document.body.style.background = 'none';
     document.documentElement.style.colorScheme = query.get('theme') ?? '';
@@ -77,7 +83,7 @@ export function embed(element: Element | null, query: URLSearchParams): void {
   });
   let reported = '';
   const reportChange = () => {
-    const isLoading = isFigure(scene) && !element?.shadowRoot?.querySelector('.figure');
+    const isLoading = expectsFigure && !element?.shadowRoot?.querySelector('.figure, .page:not(.centred)');
     const size = `${innerWidth} ${height()}`;
     if (isLoading || size === reported) return;
     reported = size;

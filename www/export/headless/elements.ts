@@ -98,6 +98,7 @@ function readAttributes(text: string, next: () => unknown): Map<string, string> 
   for (const [, name = '', quoted, plain = ''] of text.matchAll(ATTRIBUTE)) {
     const parts = (quoted ?? plain).split(HOLE);
     const values = parts.slice(1).map(() => resolved(next(), PartType.ATTRIBUTE));
+    if (name === '.value') computed.set('value', String(values[0])); // the position of a prerendered slider
     if (/^[@.]/.test(name)) continue; // a listener or a property
     if (name.startsWith('?')) {
       if (values[0]) computed.set(name.slice(1), '');

@@ -74,7 +74,7 @@ function settingSlider(
     });
   const longest = texts.reduce((a, b) => (b.length > a.length ? b : a));
   return html`<label class="figure-slider"><span class="soft">${translated(ui, label)}</span>
-    <span class="time-track"><input type="range" class="time-slider" max=${texts.length - 1} value=${position} .value=${String(position)}
+    <span class="time-track"><input type="range" class="time-slider" max=${texts.length - 1} .value=${String(position)}
       aria-valuetext=${texts[position]} @input=${moved} @change=${moved} /></span>
     <b aria-hidden="true" data-text=${longest}>${texts[position]}</b></label>`;
 }
