@@ -15,10 +15,9 @@ export interface Sentence extends Statement {
 /** The part of a view model from which the sentence and its picture follow. */
 export type ToldMoment = Pick<ViewModel, 'frame' | 'ui' | 'story' | 'violation'>;
 
-/** The sentence at the playhead, with the author's names. */
-export function sentenceOf(moment: ToldMoment): Sentence {
+/** The sentence at the playhead, or the given one, with the author's names. */
+export function sentenceOf(moment: ToldMoment, said = chooseSentence(moment)): Sentence {
   const { ui, frame } = moment;
-  const said = chooseSentence(moment);
   return {
     ...said,
     ...(frame.saidAbout && said.text === frame.said && { about: frame.saidAbout }),

@@ -1,9 +1,11 @@
 // The card of the selected server, message or entry: Figure 2 with this moment's values. The stage and the workbench share it.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { isTemplateResult } from 'lit-html/directive-helpers.js';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { ref } from 'lit-html/directives/ref.js';
-import type { Size } from '../../diagrams/types.ts';
+import { withNames } from '../../diagrams/appearance.ts';
+import type { Size, Ui } from '../../diagrams/types.ts';
 import { capitalized } from '../../explain/format.ts';
 import type { PageProps } from '../card.ts';
 import { notAvailable } from '../facts.ts';
@@ -34,12 +36,14 @@ function placeOn(page: Size): string {
 
 export function selectionCard(props: PageProps): TemplateResult {
   const { state, dispatch } = props;
-  const { title, body, actions } = contentOf(props);
+  const { ui } = props.viewModel;
+  const { body, actions, ...content } = contentOf(props);
+  const title = withNames(ui, content.title);
   const isOnStage = state.scene.view === 'stage';
   // Another selection starts at the top, with its sections folded.
   const scrolling = keyed(
     JSON.stringify(state.scene.selection),
-    html`<div class="inspect-body scroll" tabindex="0" role="group" aria-label=${title} ${ref(revealFailedCheck)}>${body}</div>`,
+    html`<div class="inspect-body scroll" tabindex="0" role="group" aria-label=${title} ${ref(revealFailedCheck)}>${renamed(body, ui)}</div>`,
   );
   return html`<section class="inspect-card ${isOnStage ? placeOn(state.page) : ''}" id="inspector" aria-label="Inspector" aria-describedby="inspected" tabindex="-1"
       ${isOnStage ? popup({ isEmbedded: state.isEmbedded }) : nothing}>
@@ -48,8 +52,15 @@ export function selectionCard(props: PageProps): TemplateResult {
       <button type="button" class="tool small" aria-label="Close the inspector" title="Close (Esc)" @click=${() => dispatch({ type: 'selectionCleared' })}>${icons.close}</button>
     </div>
     ${scrolling}
-    ${actions.length > 0 ? html`<div class="inspect-actions">${itemButtons(actions, dispatch)}</div>` : nothing}
+    ${actions.length > 0 ? html`<div class="inspect-actions">${renamed(itemButtons(actions, dispatch), ui)}</div>` : nothing}
   </section>`;
+}
+
+/** Puts the author's names for servers and clients into every string of a template. */
+function renamed(part: unknown, ui: Ui): unknown {
+  if (typeof part === 'string') return withNames(ui, part);
+  if (Array.isArray(part)) return part.map((one) => renamed(one, ui));
+  return isTemplateResult(part) ? { ...part, values: renamed(part.values, ui) } : part;
 }
 
 /** A small card scrolls to the check that decides. `scrollIntoView` would also scroll the page around an embed. */

@@ -25,7 +25,7 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   const props = { viewModel, state, dispatch };
   const hasWayBack = playsAnswer(state);
   if (state.scene.controls === 'play' && !hasWayBack) return article(props);
-  const said = viewModel.inspection?.conclusion ?? panelSentence(props) ?? sentenceOf(viewModel);
+  const said = sentenceOf(viewModel, viewModel.inspection?.conclusion ?? panelSentence(props) ?? undefined);
   return stagePage(props, {
     look: isWholePage(state) ? 'story' : '',
     bar: state.scene.controls === 'all' || hasWayBack ? bar(props) : nothing,

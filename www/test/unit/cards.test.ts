@@ -165,3 +165,12 @@ test('a request to a server that will be down has no checks', async () => {
   expect(text(page, '.notice')).toMatch(/^It never reaches S2\. \w/);
   expect(texts(page, '.checks-made')).toEqual([]);
 });
+
+test('a card and its sentence use the author’s names', async () => {
+  const page = await drawnPage(`?controls=explore&names=A,B,C,D,E${REFUSED_VOTE}/view=stage/at=18ms`);
+  page.dispatch({ type: 'sceneChanged', changes: { controls: 'explore' } });
+  await page.settle();
+  await page.click('B to A');
+  expect(text(page, '.inspect-title')).toBe('Why B refused its vote');
+  expect(text(page, '.inspect-card, .stage-text')).not.toMatch(/S\d/);
+});
