@@ -112,6 +112,412 @@ var pictures = (function(exports) {
 	};
 	/** The kinds of messages, in the order in which the engine numbers them. */
 	var KINDS = Object.keys(MESSAGES);
+	// node_modules/lit-html/node/lit-html.js
+	/**
+	* @license
+	* Copyright 2017 Google LLC
+	* SPDX-License-Identifier: BSD-3-Clause
+	*/
+	var t$2 = globalThis;
+	var i$4 = (t) => t;
+	var s$2 = t$2.trustedTypes;
+	var e$3 = s$2 ? s$2.createPolicy("lit-html", { createHTML: (t) => t }) : void 0;
+	var h$2 = "$lit$";
+	var o$1 = `lit$${Math.random().toFixed(9).slice(2)}$`;
+	var n$2 = "?" + o$1;
+	var r$2 = `<${n$2}>`;
+	var l$1 = void 0 === t$2.document ? { createTreeWalker: () => ({}) } : document;
+	var c$3 = () => l$1.createComment("");
+	var a = (t) => null === t || "object" != typeof t && "function" != typeof t;
+	var u$2 = Array.isArray;
+	var d$1 = (t) => u$2(t) || "function" == typeof t?.[Symbol.iterator];
+	var f$2 = "[ 	\n\f\r]";
+	var v$1 = /<(?:(!--|\/[^a-zA-Z])|(\/?[a-zA-Z][^>\s]*)|(\/?$))/g;
+	var _ = /-->/g;
+	var m$1 = />/g;
+	var p$1 = RegExp(`>|${f$2}(?:([^\\s"'>=/]+)(${f$2}*=${f$2}*(?:[^ \t\n\f\r"'\`<>=]|("|')|))|$)`, "g");
+	var g = /'/g;
+	var $ = /"/g;
+	var y = /^(?:script|style|textarea|title)$/i;
+	var x = (t) => (i, ...s) => ({
+		_$litType$: t,
+		strings: i,
+		values: s
+	});
+	var T = x(1);
+	var b = x(2);
+	var E$1 = Symbol.for("lit-noChange");
+	var A$1 = Symbol.for("lit-nothing");
+	var C$1 = /* @__PURE__ */ new WeakMap();
+	var P = l$1.createTreeWalker(l$1, 129);
+	function V(t, i) {
+		if (!u$2(t) || !t.hasOwnProperty("raw")) throw Error("invalid template strings array");
+		return void 0 !== e$3 ? e$3.createHTML(i) : i;
+	}
+	var N = (t, i) => {
+		const s = t.length - 1, e = [];
+		let n, l = 2 === i ? "<svg>" : 3 === i ? "<math>" : "", c = v$1;
+		for (let i = 0; i < s; i++) {
+			const s = t[i];
+			let a, u, d = -1, f = 0;
+			for (; f < s.length && (c.lastIndex = f, u = c.exec(s), null !== u);) f = c.lastIndex, c === v$1 ? "!--" === u[1] ? c = _ : void 0 !== u[1] ? c = m$1 : void 0 !== u[2] ? (y.test(u[2]) && (n = RegExp("</" + u[2], "g")), c = p$1) : void 0 !== u[3] && (c = p$1) : c === p$1 ? ">" === u[0] ? (c = n ?? v$1, d = -1) : void 0 === u[1] ? d = -2 : (d = c.lastIndex - u[2].length, a = u[1], c = void 0 === u[3] ? p$1 : "\"" === u[3] ? $ : g) : c === $ || c === g ? c = p$1 : c === _ || c === m$1 ? c = v$1 : (c = p$1, n = void 0);
+			const x = c === p$1 && t[i + 1].startsWith("/>") ? " " : "";
+			l += c === v$1 ? s + r$2 : d >= 0 ? (e.push(a), s.slice(0, d) + h$2 + s.slice(d) + o$1 + x) : s + o$1 + (-2 === d ? i : x);
+		}
+		return [V(t, l + (t[s] || "<?>") + (2 === i ? "</svg>" : 3 === i ? "</math>" : "")), e];
+	};
+	var S = class S {
+		constructor({ strings: t, _$litType$: i }, e) {
+			let r;
+			this.parts = [];
+			let l = 0, a = 0;
+			const u = t.length - 1, d = this.parts, [f, v] = N(t, i);
+			if (this.el = S.createElement(f, e), P.currentNode = this.el.content, 2 === i || 3 === i) {
+				const t = this.el.content.firstChild;
+				t.replaceWith(...t.childNodes);
+			}
+			for (; null !== (r = P.nextNode()) && d.length < u;) {
+				if (1 === r.nodeType) {
+					if (r.hasAttributes()) for (const t of r.getAttributeNames()) if (t.endsWith(h$2)) {
+						const i = v[a++], s = r.getAttribute(t).split(o$1), e = /([.?@])?(.*)/.exec(i);
+						d.push({
+							type: 1,
+							index: l,
+							name: e[2],
+							strings: s,
+							ctor: "." === e[1] ? I : "?" === e[1] ? L : "@" === e[1] ? z : H
+						}), r.removeAttribute(t);
+					} else t.startsWith(o$1) && (d.push({
+						type: 6,
+						index: l
+					}), r.removeAttribute(t));
+					if (y.test(r.tagName)) {
+						const t = r.textContent.split(o$1), i = t.length - 1;
+						if (i > 0) {
+							r.textContent = s$2 ? s$2.emptyScript : "";
+							for (let s = 0; s < i; s++) r.append(t[s], c$3()), P.nextNode(), d.push({
+								type: 2,
+								index: ++l
+							});
+							r.append(t[i], c$3());
+						}
+					}
+				} else if (8 === r.nodeType) if (r.data === n$2) d.push({
+					type: 2,
+					index: l
+				});
+				else {
+					let t = -1;
+					for (; -1 !== (t = r.data.indexOf(o$1, t + 1));) d.push({
+						type: 7,
+						index: l
+					}), t += o$1.length - 1;
+				}
+				l++;
+			}
+		}
+		static createElement(t, i) {
+			const s = l$1.createElement("template");
+			return s.innerHTML = t, s;
+		}
+	};
+	function M$1(t, i, s = t, e) {
+		if (i === E$1) return i;
+		let h = void 0 !== e ? s._$Co?.[e] : s._$Cl;
+		const o = a(i) ? void 0 : i._$litDirective$;
+		return h?.constructor !== o && (h?._$AO?.(!1), void 0 === o ? h = void 0 : (h = new o(t), h._$AT(t, s, e)), void 0 !== e ? (s._$Co ??= [])[e] = h : s._$Cl = h), void 0 !== h && (i = M$1(t, h._$AS(t, i.values), h, e)), i;
+	}
+	var k = class {
+		constructor(t, i) {
+			this._$AV = [], this._$AN = void 0, this._$AD = t, this._$AM = i;
+		}
+		get parentNode() {
+			return this._$AM.parentNode;
+		}
+		get _$AU() {
+			return this._$AM._$AU;
+		}
+		u(t) {
+			const { el: { content: i }, parts: s } = this._$AD, e = (t?.creationScope ?? l$1).importNode(i, !0);
+			P.currentNode = e;
+			let h = P.nextNode(), o = 0, n = 0, r = s[0];
+			for (; void 0 !== r;) {
+				if (o === r.index) {
+					let i;
+					2 === r.type ? i = new R(h, h.nextSibling, this, t) : 1 === r.type ? i = new r.ctor(h, r.name, r.strings, this, t) : 6 === r.type && (i = new W(h, this, t)), this._$AV.push(i), r = s[++n];
+				}
+				o !== r?.index && (h = P.nextNode(), o++);
+			}
+			return P.currentNode = l$1, e;
+		}
+		p(t) {
+			let i = 0;
+			for (const s of this._$AV) void 0 !== s && (void 0 !== s.strings ? (s._$AI(t, s, i), i += s.strings.length - 2) : s._$AI(t[i])), i++;
+		}
+	};
+	var R = class R {
+		get _$AU() {
+			return this._$AM?._$AU ?? this._$Cv;
+		}
+		constructor(t, i, s, e) {
+			this.type = 2, this._$AH = A$1, this._$AN = void 0, this._$AA = t, this._$AB = i, this._$AM = s, this.options = e, this._$Cv = e?.isConnected ?? !0;
+		}
+		get parentNode() {
+			let t = this._$AA.parentNode;
+			const i = this._$AM;
+			return void 0 !== i && 11 === t?.nodeType && (t = i.parentNode), t;
+		}
+		get startNode() {
+			return this._$AA;
+		}
+		get endNode() {
+			return this._$AB;
+		}
+		_$AI(t, i = this) {
+			t = M$1(this, t, i), a(t) ? t === A$1 || null == t || "" === t ? (this._$AH !== A$1 && this._$AR(), this._$AH = A$1) : t !== this._$AH && t !== E$1 && this._(t) : void 0 !== t._$litType$ ? this.$(t) : void 0 !== t.nodeType ? this.T(t) : d$1(t) ? this.k(t) : this._(t);
+		}
+		O(t) {
+			return this._$AA.parentNode.insertBefore(t, this._$AB);
+		}
+		T(t) {
+			this._$AH !== t && (this._$AR(), this._$AH = this.O(t));
+		}
+		_(t) {
+			this._$AH !== A$1 && a(this._$AH) ? this._$AA.nextSibling.data = t : this.T(l$1.createTextNode(t)), this._$AH = t;
+		}
+		$(t) {
+			const { values: i, _$litType$: s } = t, e = "number" == typeof s ? this._$AC(t) : (void 0 === s.el && (s.el = S.createElement(V(s.h, s.h[0]), this.options)), s);
+			if (this._$AH?._$AD === e) this._$AH.p(i);
+			else {
+				const t = new k(e, this), s = t.u(this.options);
+				t.p(i), this.T(s), this._$AH = t;
+			}
+		}
+		_$AC(t) {
+			let i = C$1.get(t.strings);
+			return void 0 === i && C$1.set(t.strings, i = new S(t)), i;
+		}
+		k(t) {
+			u$2(this._$AH) || (this._$AH = [], this._$AR());
+			const i = this._$AH;
+			let s, e = 0;
+			for (const h of t) e === i.length ? i.push(s = new R(this.O(c$3()), this.O(c$3()), this, this.options)) : s = i[e], s._$AI(h), e++;
+			e < i.length && (this._$AR(s && s._$AB.nextSibling, e), i.length = e);
+		}
+		_$AR(t = this._$AA.nextSibling, s) {
+			for (this._$AP?.(!1, !0, s); t !== this._$AB;) {
+				const s = i$4(t).nextSibling;
+				i$4(t).remove(), t = s;
+			}
+		}
+		setConnected(t) {
+			void 0 === this._$AM && (this._$Cv = t, this._$AP?.(t));
+		}
+	};
+	var H = class {
+		get tagName() {
+			return this.element.tagName;
+		}
+		get _$AU() {
+			return this._$AM._$AU;
+		}
+		constructor(t, i, s, e, h) {
+			this.type = 1, this._$AH = A$1, this._$AN = void 0, this.element = t, this.name = i, this._$AM = e, this.options = h, s.length > 2 || "" !== s[0] || "" !== s[1] ? (this._$AH = Array(s.length - 1).fill(/* @__PURE__ */ new String()), this.strings = s) : this._$AH = A$1;
+		}
+		_$AI(t, i = this, s, e) {
+			const h = this.strings;
+			let o = !1;
+			if (void 0 === h) t = M$1(this, t, i, 0), o = !a(t) || t !== this._$AH && t !== E$1, o && (this._$AH = t);
+			else {
+				const e = t;
+				let n, r;
+				for (t = h[0], n = 0; n < h.length - 1; n++) r = M$1(this, e[s + n], i, n), r === E$1 && (r = this._$AH[n]), o ||= !a(r) || r !== this._$AH[n], r === A$1 ? t = A$1 : t !== A$1 && (t += (r ?? "") + h[n + 1]), this._$AH[n] = r;
+			}
+			o && !e && this.j(t);
+		}
+		j(t) {
+			t === A$1 ? this.element.removeAttribute(this.name) : this.element.setAttribute(this.name, t ?? "");
+		}
+	};
+	var I = class extends H {
+		constructor() {
+			super(...arguments), this.type = 3;
+		}
+		j(t) {
+			this.element[this.name] = t === A$1 ? void 0 : t;
+		}
+	};
+	var L = class extends H {
+		constructor() {
+			super(...arguments), this.type = 4;
+		}
+		j(t) {
+			this.element.toggleAttribute(this.name, !!t && t !== A$1);
+		}
+	};
+	var z = class extends H {
+		constructor(t, i, s, e, h) {
+			super(t, i, s, e, h), this.type = 5;
+		}
+		_$AI(t, i = this) {
+			if ((t = M$1(this, t, i, 0) ?? A$1) === E$1) return;
+			const s = this._$AH, e = t === A$1 && s !== A$1 || t.capture !== s.capture || t.once !== s.once || t.passive !== s.passive, h = t !== A$1 && (s === A$1 || e);
+			e && this.element.removeEventListener(this.name, this, s), h && this.element.addEventListener(this.name, this, t), this._$AH = t;
+		}
+		handleEvent(t) {
+			"function" == typeof this._$AH ? this._$AH.call(this.options?.host ?? this.element, t) : this._$AH.handleEvent(t);
+		}
+	};
+	var W = class {
+		constructor(t, i, s) {
+			this.element = t, this.type = 6, this._$AN = void 0, this._$AM = i, this.options = s;
+		}
+		get _$AU() {
+			return this._$AM._$AU;
+		}
+		_$AI(t) {
+			M$1(this, t);
+		}
+	};
+	var Z = {
+		M: h$2,
+		P: o$1,
+		A: n$2,
+		C: 1,
+		L: N,
+		R: k,
+		D: d$1,
+		V: M$1,
+		I: R,
+		H,
+		N: L,
+		U: z,
+		B: I,
+		F: W
+	};
+	var j$1 = t$2.litHtmlPolyfillSupport;
+	j$1?.(S, R), (t$2.litHtmlVersions ??= []).push("3.3.3");
+	var B$1 = (t, i, s) => {
+		const e = s?.renderBefore ?? i;
+		let h = e._$litPart$;
+		if (void 0 === h) {
+			const t = s?.renderBefore ?? null;
+			e._$litPart$ = h = new R(i.insertBefore(c$3(), t), t, void 0, s ?? {});
+		}
+		return h._$AI(t), h;
+	};
+	// www/explain/format.ts
+	var THIN = " ";
+	/** The name of a server: `S3`. */
+	var serverName = (id) => `S${id}`;
+	/** The number by which the engine knows a server. */
+	var serverNumber = (name) => Number(name.slice(1));
+	/** The name of a client: `C1`. */
+	var clientName = (id) => `C${id}`;
+	/** A point in time for the reader, always with the same number of decimals: `0.4 ms`, `1 284.6 ms`, `12.35 s`. */
+	function time(us) {
+		if (us < 1e7) return `${inGroups((us / 1e3).toFixed(1))} ms`;
+		return `${inGroups((us / 1e6).toFixed(2))} s`;
+	}
+	/** A duration for the reader, without trailing zeros: `50 ms`, `213.4 ms`, `2 s`. */
+	var duration = (us) => durationParts(us).join(" ");
+	function durationParts(us) {
+		if (us < 1e3) return [String(us), "µs"];
+		return us < 1e6 ? [withoutZeros(us / 1e3), "ms"] : [withoutZeros(us / 1e6), "s"];
+	}
+	/** Parts per million as a percentage for the reader: `2.5 %`. */
+	var percent = (ppm) => `${withoutZeros(ppm / 1e4, 2)} %`;
+	/** A range of log entries: `entry 4`, `entries 4–6`. */
+	var entries = (from, through) => from === through ? `entry ${from}` : `entries ${from}–${through}`;
+	var NUMBERS$1 = [
+		"none",
+		"one",
+		"two",
+		"three",
+		"four",
+		"five",
+		"six",
+		"seven",
+		"eight",
+		"nine"
+	];
+	var inWords = (n) => NUMBERS$1[n] ?? String(n);
+	/** The form of a verb that fits these names: `verb(names, 'is', 'are')`. */
+	var verb = (names, ofOne, ofSeveral) => names.length > 1 ? ofSeveral : ofOne;
+	/** A longer list has ranges. */
+	var LONGEST_LIST = 12;
+	/** A list of names: `S1`, `S1 and S2`, `S1, S2 and S3`, `S1–S50 and C1`. */
+	function list(all, last = "and") {
+		const names = all.length > LONGEST_LIST ? inRanges(all) : all;
+		if (names.length < 2) return names.join("");
+		return `${names.slice(0, -1).join(", ")} ${last} ${names[names.length - 1]}`;
+	}
+	function inRanges(names) {
+		const isServer = (name) => /^S\d+$/.test(name);
+		const ids = new Set(names.filter(isServer).map((name) => Number(name.slice(1))));
+		const sorted = [...ids].sort((a, b) => a - b);
+		const lasts = sorted.filter((id) => !ids.has(id + 1));
+		return [...sorted.filter((id) => !ids.has(id - 1)).map((first, i) => first === lasts[i] ? `S${first}` : `S${first}–S${lasts[i]}`), ...names.filter((name) => !isServer(name))];
+	}
+	function withoutZeros(n, digits = 1) {
+		return inGroups(String(Number(n.toFixed(digits))));
+	}
+	function inGroups(digits) {
+		const [whole = "", fraction] = digits.split(".");
+		const spaced = whole.replace(/\B(?=(\d{3})+$)/g, THIN);
+		return fraction === void 0 ? spaced : `${spaced}.${fraction}`;
+	}
+	/** Starts a text with a capital letter. */
+	var capitalized = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+	/** A label with a value in place of each `#`. */
+	var filledIn = (label, ...values) => label.replace(/#/g, (sign) => String(values.shift() ?? sign));
+	// www/explain/explanation.ts
+	/** Ends a `switch` over all types of a value. The compiler reports every type that the `switch` forgets, so this never runs. */
+	function undescribed(value) {
+		throw new Error(`No description for ${JSON.stringify(value)}`);
+	}
+	// www/explain/operation.ts
+	/** What an operation writes: a value, or `null` if it deletes or reads. */
+	var writtenValue = (op) => "value" in op ? op.value : null;
+	var isRead = ({ type }) => type === "Get" || type === "Read";
+	/** An operation in as few characters as possible: `x=1`, `del x`, `get x`. */
+	function operationLabel(op) {
+		if (isRead(op)) return `get ${op.key}`;
+		const value = writtenValue(op);
+		return value === null ? `del ${op.key}` : `${op.key}=${value}`;
+	}
+	/** Whether an entry comes from a `begin` line. Such an entry only repeats its index and term: `k8=6`. */
+	var isInitialEntry = ({ operation: op, index, term }) => op?.type === "Put" && op.key === `k${index}` && op.value === String(term);
+	// www/diagrams/spotlight.ts
+	var isNamed = (thing, spotlight) => !spotlight?.unnamed?.includes(thing);
+	var emphasisOf = (name, { names = [], links = [] } = {}) => {
+		if (names.length + links.length === 0) return void 0;
+		return names.includes(name) || links.some(({ from, to }) => from === name || to === name) ? "marked" : "faded";
+	};
+	var emphasisOfEntry = (server, cell, { entries } = {}) => entries && (entries(server, cell) ? "marked" : "faded");
+	/** What the description of a part for screen readers ends with. */
+	var spokenEmphasis = (emphasis) => emphasis === "marked" ? ", in the spotlight" : "";
+	// www/diagrams/appearance.ts
+	var nameOf$1 = ({ appearance }, id) => appearance?.names.get(id) ?? id;
+	/** Puts the author's names into a generated text. Keys and values, as in `x=S1`, stay. */
+	var withNames = (ui, text) => ui.appearance ? text.replace(/=?\b[SC]\d+\b=?/g, (id) => nameOf$1(ui, id)) : text;
+	/** Translates a text if it is one of the labels. For texts from the engine or from explain/. */
+	var translated = ({ appearance }, text) => appearance?.labels.get(text) ?? text;
+	/** A label in the figure's language, with a value in place of each `#`. */
+	var labelOf = (ui, label, ...values) => filledIn(translated(ui, label), ...values);
+	/** `x=1`, `del x` or `get x`, in the figure's language. */
+	function operationText(ui, op) {
+		if (writtenValue(op) !== null) return operationLabel(op);
+		return labelOf(ui, isRead(op) ? "get #" : "del #", op.key);
+	}
+	/** Whether the author hides something, or the story has not introduced it yet. */
+	function isHidden({ appearance, spotlight }, what) {
+		if (appearance?.hidden.includes(what)) return true;
+		if (what === "term-numbers") return !isNamed("terms", spotlight);
+		return (what === "timers" || what === "heartbeats" || what === "clients") && !isNamed(what, spotlight);
+	}
+	/** The value of `data-name`, by which the editor of figures finds a name in a picture. */
+	var editableName = ({ appearance }, id) => appearance && id || A$1;
 	// www/generated/settings.ts
 	/** The default of each setting. */
 	var DEFAULTS = {
@@ -195,60 +601,24 @@ var pictures = (function(exports) {
 	}
 	/** The value of a setting: `settingValue(settings, 'latency', { from: 'S1', to: 'S2' }).maxUs`. */
 	var settingValue = (settings, name, scope = null) => givenFor(settings, name, scope)?.value ?? DEFAULTS[name];
+	/** How long a follower waits for a silent leader. One that polls can just miss the silence, and then needs another timeout. */
+	function leaderWait(settings, server = null) {
+		const { minUs, maxUs } = settingValue(settings, "election-timeout", server);
+		return {
+			minUs,
+			maxUs: settingValue(settings, "follower-timer") === "polling" ? minUs + maxUs : maxUs
+		};
+	}
 	/** The servers, links or rules that have their own value of a setting. */
 	var exceptions = (settings, name) => settings.flatMap((one) => one.name === name && one.scope ? [{
 		scope: one.scope,
 		value: one.value
 	}] : []);
-	// www/explain/format.ts
-	var THIN = " ";
-	/** The name of a server: `S3`. */
-	var serverName = (id) => `S${id}`;
-	/** The name of a client: `C1`. */
-	var clientName = (id) => `C${id}`;
-	/** A point in time for the reader, always with the same number of decimals: `0.4 ms`, `1 284.6 ms`, `12.35 s`. */
-	function time(us) {
-		if (us < 1e7) return `${inGroups((us / 1e3).toFixed(1))} ms`;
-		return `${inGroups((us / 1e6).toFixed(2))} s`;
-	}
-	/** A duration for the reader, without trailing zeros: `50 ms`, `213.4 ms`, `2 s`. */
-	var duration = (us) => durationParts(us).join(" ");
-	function durationParts(us) {
-		if (us < 1e3) return [String(us), "µs"];
-		return us < 1e6 ? [withoutZeros(us / 1e3), "ms"] : [withoutZeros(us / 1e6), "s"];
-	}
-	/** Parts per million as a percentage for the reader: `2.5 %`. */
-	var percent = (ppm) => `${withoutZeros(ppm / 1e4, 2)} %`;
-	/** A range of log entries: `entry 4`, `entries 4–6`. */
-	var entries = (from, through) => from === through ? `entry ${from}` : `entries ${from}–${through}`;
-	/** A longer list has ranges. */
-	var LONGEST_LIST = 12;
-	/** A list of names: `S1`, `S1 and S2`, `S1, S2 and S3`, `S1–S50 and C1`. */
-	function list(all, last = "and") {
-		const names = all.length > LONGEST_LIST ? inRanges(all) : all;
-		if (names.length < 2) return names.join("");
-		return `${names.slice(0, -1).join(", ")} ${last} ${names[names.length - 1]}`;
-	}
-	function inRanges(names) {
-		const isServer = (name) => /^S\d+$/.test(name);
-		const ids = new Set(names.filter(isServer).map((name) => Number(name.slice(1))));
-		const sorted = [...ids].sort((a, b) => a - b);
-		const lasts = sorted.filter((id) => !ids.has(id + 1));
-		return [...sorted.filter((id) => !ids.has(id - 1)).map((first, i) => first === lasts[i] ? `S${first}` : `S${first}–S${lasts[i]}`), ...names.filter((name) => !isServer(name))];
-	}
-	function withoutZeros(n, digits = 1) {
-		return inGroups(String(Number(n.toFixed(digits))));
-	}
-	function inGroups(digits) {
-		const [whole = "", fraction] = digits.split(".");
-		const spaced = whole.replace(/\B(?=(\d{3})+$)/g, THIN);
-		return fraction === void 0 ? spaced : `${spaced}.${fraction}`;
-	}
 	// www/diagrams/cluster/sites.ts
 	/** With more sites than this, a picture of them says nothing. */
 	var MOST_SITES = 3;
 	/** The sites of the servers; `null` if all servers are at one. */
-	var sitesOf = ({ servers, clients, settings }) => {
+	var sitesOf = ({ servers, clients, settings }, to = " to ") => {
 		const distances = /* @__PURE__ */ new Map();
 		const usual = settingValue(settings, "latency").maxUs;
 		for (const { scope, value } of exceptions(settings, "latency")) if (value.minUs > usual && isLink(scope)) distances.set(`${scope.from} ${scope.to}`, {
@@ -271,7 +641,7 @@ var pictures = (function(exports) {
 		return {
 			groups,
 			clients: groups.map((site) => clients.map(({ id }) => id).filter((id) => isAt(id, site))),
-			latency: [...new Set(ends)].map(duration).join(" to ")
+			latency: [...new Set(ends)].map(duration).join(to)
 		};
 	};
 	/** Added to the kind of a reply that refuses, and to the kind of a copy. */
@@ -313,14 +683,14 @@ var pictures = (function(exports) {
 	/** The servers for which this one stands: itself, and in a summary all servers that are drawn as one with it. */
 	var alikeOf = (server) => server.alike ?? [server.id];
 	/** What a diagram writes at a server: `S3`, or `+93` for 93 servers that are drawn as one. */
-	var shownName = (server) => {
+	var shownName = (server, ui = {}) => {
 		const { length } = alikeOf(server);
-		return length > 1 ? `+${length}` : server.id;
+		return length > 1 ? `+${length}` : nameOf$1(ui, server.id);
 	};
 	/** The name for screen readers. */
-	var spokenName = (server) => {
+	var spokenName = (server, ui = {}) => {
 		const { length } = alikeOf(server);
-		return length > 1 ? `${length} more servers, such as ${server.id}` : server.id;
+		return length > 1 ? `${length} more servers, such as ${nameOf$1(ui, server.id)}` : nameOf$1(ui, server.id);
 	};
 	/** How many servers the diagrams draw. */
 	var drawnCount = ({ servers }) => Math.min(servers.length, 9);
@@ -383,15 +753,16 @@ var pictures = (function(exports) {
 		const chosen = partitionChoice ?? site ?? [];
 		return [
 			...names,
-			...subjectsOf(spotlight),
+			...subjectsOf$2(spotlight),
 			...highlight.names,
 			...chosen.length < MOST_CHOSEN ? chosen : []
 		];
 	};
-	var subjectsOf = ({ names = [], removed = [], nextIndexOf = [], votesOf = [] } = {}) => [
+	var subjectsOf$2 = ({ names = [], links = [], removed = [], nextIndexOf = [], votesOf = [] } = {}) => [
 		...votesOf,
 		...removed.map(({ server }) => server),
 		...nextIndexOf,
+		...links.flatMap(({ from, to }) => [from, to]),
 		...names
 	];
 	/** Chooses the servers to draw: those in focus, leaders, candidates, and one for all others of each state. */
@@ -425,7 +796,7 @@ var pictures = (function(exports) {
 			...chosen,
 			...examples,
 			...representatives
-		].sort((a, b) => numberOf(a.id) - numberOf(b.id));
+		].sort((a, b) => numberOf$1(a.id) - numberOf$1(b.id));
 	};
 	/** What must be the same in servers that are drawn as one. Small differences that pass are ignored. */
 	var stateOf = (s, { servers }) => {
@@ -440,7 +811,7 @@ var pictures = (function(exports) {
 	};
 	/** A server that lacks more committed entries than this differs from the others. */
 	var FAR_BEHIND = 20;
-	var numberOf = (name) => Number(name.slice(1));
+	var numberOf$1 = (name) => Number(name.slice(1));
 	var groupBy = (servers, keyOf) => {
 		const groups = /* @__PURE__ */ new Map();
 		for (const server of servers) {
@@ -547,8 +918,8 @@ var pictures = (function(exports) {
 	var minLogsHeight = (servers) => 34 + servers * 20 + 2;
 	// www/diagrams/geometry.ts
 	/** Rounds to one decimal. A finer position is invisible and would only make the document longer. */
-	var round = (n) => Math.round(n * 10) / 10;
-	var clamp = (n, low, high) => Math.min(high, Math.max(low, n));
+	var round$1 = (n) => Math.round(n * 10) / 10;
+	var clamp$1 = (n, low, high) => Math.min(high, Math.max(low, n));
 	/**
 	* Memoizes a function of integers. All arguments but the first must be below 600. Meant for arguments that take few
 	* values, while the result is used in thousands of shapes.
@@ -575,8 +946,8 @@ var pictures = (function(exports) {
 		const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
 		const [ux, uy] = [(b.x - a.x) / length, (b.y - a.y) / length];
 		const at = (along) => ({
-			x: round(a.x + ux * along - uy * aside),
-			y: round(a.y + uy * along + ux * aside)
+			x: round$1(a.x + ux * along - uy * aside),
+			y: round$1(a.y + uy * along + ux * aside)
 		});
 		return [at(start), at(length - end)];
 	};
@@ -621,7 +992,7 @@ var pictures = (function(exports) {
 	var arc = (r, fraction) => {
 		if (fraction <= 0) return "";
 		const angle = Math.min(fraction, 1) * 2 * Math.PI;
-		const [x, y] = [round(r * Math.sin(angle)), round(-r * Math.cos(angle))];
+		const [x, y] = [round$1(r * Math.sin(angle)), round$1(-r * Math.cos(angle))];
 		if (x === 0 && fraction > .75) return `M0 ${-r}A${r} ${r} 0 1 1 0 ${r}A${r} ${r} 0 1 1 0 ${-r}`;
 		return `M0 ${-r}A${r} ${r} 0 ${fraction > .5 ? 1 : 0} 1 ${x} ${y}`;
 	};
@@ -637,11 +1008,11 @@ var pictures = (function(exports) {
 		y: box.y + box.height / 2
 	}, target);
 	/** Boxes that only touch do not overlap, even after rounding errors. */
-	var overlap = (a, b) => Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > .01 && Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > .01;
+	var overlap$1 = (a, b) => Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > .01 && Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > .01;
 	/** The nearest point that is at least `margin` from the edges of an area of this size. */
 	var within = (size, { x, y }, margin) => ({
-		x: clamp(x, margin, size.width - margin),
-		y: clamp(y, margin, size.height - margin)
+		x: clamp$1(x, margin, size.width - margin),
+		y: clamp$1(y, margin, size.height - margin)
 	});
 	var isInBox = ({ x, y }, box) => x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
 	/** Whether a point lies inside a closed polygon. */
@@ -659,7 +1030,7 @@ var pictures = (function(exports) {
 	};
 	/** A window `factor` times as long, in which the moment `aroundUs` keeps its place on the screen. */
 	var zoomWindow = ({ fromUs, toUs }, factor, aroundUs) => {
-		const by = clamp((toUs - fromUs) * factor, WINDOW_LENGTH_US.least, WINDOW_LENGTH_US.most) / (toUs - fromUs);
+		const by = clamp$1((toUs - fromUs) * factor, WINDOW_LENGTH_US.least, WINDOW_LENGTH_US.most) / (toUs - fromUs);
 		return {
 			fromUs: aroundUs - (aroundUs - fromUs) * by,
 			toUs: aroundUs + (toUs - aroundUs) * by
@@ -678,7 +1049,7 @@ var pictures = (function(exports) {
 	}
 	/** A window with an allowed length that does not begin before time 0. */
 	function clampWindow(fromUs, toUs) {
-		const span = clamp(Math.round(toUs - fromUs), WINDOW_LENGTH_US.least, WINDOW_LENGTH_US.most);
+		const span = clamp$1(Math.round(toUs - fromUs), WINDOW_LENGTH_US.least, WINDOW_LENGTH_US.most);
 		const from = Math.max(0, Math.round(fromUs));
 		return {
 			fromUs: from,
@@ -687,7 +1058,7 @@ var pictures = (function(exports) {
 	}
 	// www/diagrams/space-time/layout.ts
 	/** Round times within the scale, far enough apart for labels of `labelWidth` pixels. */
-	var ticks = (s, labelWidth) => {
+	var ticks$1 = (s, labelWidth) => {
 		const minStepUs = labelWidth / pixelsPerUs(s);
 		const power = 10 ** Math.floor(Math.log10(Math.max(1, minStepUs)));
 		const stepUs = ([
@@ -715,11 +1086,11 @@ var pictures = (function(exports) {
 	var minSpaceTimeHeight = (servers, clients) => FIRST_LANE + (servers - 1) * MIN_ROW_HEIGHT + NOTES_HEIGHT + clients * MIN_ROW_HEIGHT + FOOTER_HEIGHT;
 	/** The height above which only empty space is added. */
 	var maxSpaceTimeHeight = (servers, clients) => FIRST_LANE + (servers - 1) * MAX_PITCH + NOTES_HEIGHT + clients * MAX_ROW_HEIGHT + FOOTER_HEIGHT;
-	var layOutSpaceTime = (servers, clients, size, fromUs, toUs) => {
-		const left = size.width < 500 ? 38 : 56;
+	var layOutSpaceTime = (servers, clients, size, fromUs, toUs, nameWidth = 0) => {
+		const left = Math.max(size.width < 500 ? 38 : 56, Math.ceil(Math.min(nameWidth + 14, .45 * size.width)));
 		const available = size.height - FIRST_LANE - NOTES_HEIGHT - FOOTER_HEIGHT;
-		const rowHeight = clamp((available - servers * 24) / Math.max(1, clients), MIN_ROW_HEIGHT, MAX_ROW_HEIGHT);
-		const pitch = clamp((available - clients * rowHeight) / Math.max(1, servers - 1), 8, MAX_PITCH);
+		const rowHeight = clamp$1((available - servers * 24) / Math.max(1, clients), MIN_ROW_HEIGHT, MAX_ROW_HEIGHT);
+		const pitch = clamp$1((available - clients * rowHeight) / Math.max(1, servers - 1), 8, MAX_PITCH);
 		const last = FIRST_LANE + (servers - 1) * pitch;
 		const serverLanes = Array.from({ length: servers }, (_, i) => FIRST_LANE + i * pitch);
 		const clientLanes = Array.from({ length: clients }, (_, i) => last + NOTES_HEIGHT + (i + .5) * rowHeight);
@@ -730,10 +1101,10 @@ var pictures = (function(exports) {
 				left,
 				right: size.width - 12
 			},
-			lanes: [...serverLanes, ...clientLanes].map(round),
+			lanes: [...serverLanes, ...clientLanes].map(round$1),
 			pitch,
 			barHeight: rowHeight - (rowHeight > 20 ? 6 : 3),
-			notesY: round(last + 20),
+			notesY: round$1(last + 20),
 			top: AXIS_HEIGHT,
 			bottom: size.height - FOOTER_HEIGHT
 		};
@@ -764,25 +1135,117 @@ var pictures = (function(exports) {
 		if ("message" in packet) return serverName(packet.message.from);
 		return packet.type === "Request" || packet.type === "Query" ? clientName(packet.from) : serverName(packet.from);
 	}
-	// www/explain/operation.ts
-	/** What an operation writes: a value, or `null` if it deletes or reads. */
-	var writtenValue = (op) => "value" in op ? op.value : null;
-	var isRead = ({ type }) => type === "Get" || type === "Read";
-	/** An operation in as few characters as possible: `x=1`, `del x`, `get x`. */
-	function operationLabel(op) {
-		if (isRead(op)) return `get ${op.key}`;
-		const value = writtenValue(op);
-		return value === null ? `del ${op.key}` : `${op.key}=${value}`;
+	// www/engine/causes.ts
+	/** Follows causes back to the event that sent a message. The network may have duplicated the message, and its copies, in between. */
+	function sendingOf(cause, lookup) {
+		for (let seq = cause; seq !== null;) {
+			const earlier = lookup.event(seq);
+			if (earlier?.event.type === "Sent") return earlier;
+			seq = earlier?.event.type === "Delivered" || earlier?.event.type === "Duplicated" ? earlier.cause : null;
+		}
+		return null;
 	}
+	/** The packet that an event is about, found by the event's cause. */
+	var packetOf = (cause, lookup) => sendingOf(cause, lookup)?.event.packet ?? null;
+	// www/engine/scenario.ts
+	/** Stands for the scenario before one is open, and for that of a trace from elsewhere. */
+	var NO_SCENARIO = {
+		title: "",
+		protocol: "raft",
+		program: null,
+		servers: 0,
+		voters: null,
+		clients: 0,
+		seed: "",
+		regions: [],
+		settings: [],
+		script: [],
+		expectedViolation: null,
+		endUs: 0
+	};
+	/** Whether the script has such a command. */
+	var hasCommand = ({ script }, isIt) => script.some(({ command }) => isIt(command));
+	/** Each setting that a scenario gives, in the order of time. Those of its start come first. */
+	var timedSettings = ({ settings, script }) => [...settings.map((setting) => ({
+		atUs: 0,
+		setting
+	})), ...script.flatMap(({ atUs, command }) => command.type === "set" ? [{
+		atUs,
+		setting: command.setting
+	}] : [])];
 	// www/explain/rules-off.ts
 	var ALL_ON = /* @__PURE__ */ new Set();
+	/** The rule that a setting switches, and whether it is off then. Empty for other settings. */
+	function switchOf({ name, scope, value }) {
+		if (name === "sync-every") return [{
+			rule: name,
+			isOff: value !== 0
+		}];
+		return name === "rule" ? [{
+			rule: String(scope),
+			isOff: value === "off"
+		}] : [];
+	}
+	/** The rules that are off at the time of a frame. */
+	var rulesOffIn = ({ settings }) => new Set(settings.flatMap(switchOf).flatMap(({ rule, isOff }) => isOff ? [rule] : []));
+	var known$2 = /* @__PURE__ */ new WeakMap();
+	var losesData = (command) => command.type === "recover" || command.type === "fault" && ["wipe", "restore-backup"].includes(command.fault);
+	function breachesOf(scenario) {
+		let breaches = known$2.get(scenario);
+		if (!breaches) {
+			const settings = timedSettings(scenario);
+			const switches = settings.flatMap(({ atUs, setting }) => switchOf(setting).map((one) => ({
+				atUs,
+				...one
+			})));
+			breaches = {
+				switches,
+				isSound: !settings.some(({ setting }) => setting.name === "disk" && setting.value === "lies") && !switches.some(({ isOff }) => isOff) && !hasCommand(scenario, losesData)
+			};
+			known$2.set(scenario, breaches);
+		}
+		return breaches;
+	}
+	/** The rules that were off when an event happened. At equal times, commands come first. */
+	function rulesOffAt(event, lookup) {
+		const { switches } = breachesOf(lookup.scenario());
+		if (switches.length === 0) return ALL_ON;
+		const off = /* @__PURE__ */ new Set();
+		for (const { atUs, rule, isOff } of switches) {
+			if (atUs > event.atUs) break;
+			if (isOff) off.add(rule);
+			else off.delete(rule);
+		}
+		return off;
+	}
 	// www/explain/quorum.ts
 	/** The running servers that consider themselves the leader. */
 	var leadersOf = ({ servers }) => servers.filter(({ up, role }) => up && role === "leader");
 	/** The running leader with the highest term. A leader of an earlier term may not know yet that it has been replaced. */
 	var leaderOf = (cluster) => leadersOf(cluster).sort((a, b) => b.term - a.term)[0];
+	/** For a frame that the engine has not made. */
+	var UNKNOWN_REACH = {
+		from: [],
+		unreachable: [],
+		canElect: true,
+		canCommit: true
+	};
+	var reachOf = (all, name) => all.find(({ from }) => from.includes(name)) ?? all[0] ?? UNKNOWN_REACH;
+	/** The running servers that a server or client reaches in both directions. A server reaches itself. */
+	function reachedBy({ reach, servers }, name) {
+		const { unreachable } = reachOf(reach, name);
+		return servers.map(({ id }) => id).filter((id) => !unreachable.includes(id));
+	}
+	var hasMajority = ({ reach }, server) => reachOf(reach, server).canCommit;
 	/** Whether a majority of its voters is in a higher term than this leader. Such a leader has been replaced or soon will be, but does not know it. */
 	var isDeposed = ({ role, term, configuration }, frame) => role === "leader" && isMajority(majorities(configuration, frame.servers.filter((other) => other.term > term).map(({ id }) => id)));
+	/**
+	* Whether these servers are enough for a decision. Servers can have different configurations during a membership change, so it is enough
+	* that one of them decides by its own.
+	*/
+	function canDecide(frame, ids, decision, off = rulesOffIn(frame)) {
+		return frame.servers.filter(({ id, up, configuration }) => up && ids.includes(id) && configuration.voters.length > 0).map(({ configuration }) => configuration).some((one) => isMajority(majorities(one, ids, off, decision)));
+	}
 	/** The leader's configuration. Without a leader, that of the running server with the longest log; if none runs, all servers are voters. */
 	function currentConfiguration(frame) {
 		const longestLog = frame.servers.filter(({ up }) => up).sort((a, b) => b.lastIndex - a.lastIndex)[0];
@@ -806,6 +1269,8 @@ var pictures = (function(exports) {
 	}
 	/** Whether every set of voters has a majority. */
 	var isMajority = (sets) => sets.every(({ counted, needed }) => counted.length >= needed);
+	/** How many of the voters are counted: `two of five`. */
+	var shareOf = (sets) => sets.map(({ counted, voters }) => `${inWords(counted.length)} of ${inWords(voters.length)}`).join(" and ");
 	/** A server's place in the cluster, unless it is an ordinary voter. */
 	function membership({ id }, frame) {
 		if (frame.protocol !== "raft") return null;
@@ -814,7 +1279,100 @@ var pictures = (function(exports) {
 		if (outgoing.includes(id)) return "leaves";
 		return learners.includes(id) ? "learner" : "not a member";
 	}
+	// www/explain/stale-answer.ts
+	/** The cause of an old value that a server gave without asking the others. */
+	function staleCause(server, way, { servers, groups }, clocks = []) {
+		const self = servers.find(({ id }) => id === server);
+		const ahead = servers.filter(({ term }) => term > (self?.term ?? 0));
+		const leader = leaderOf({ servers });
+		const sideOf = (id = "") => groups?.find((group) => group.includes(id));
+		const [side, leadersSide] = [sideOf(server), sideOf(leader?.id)];
+		const isCutOff = side !== void 0 && leadersSide !== void 0 && side !== leadersSide;
+		const successor = leader && ahead.includes(leader) ? leader.id : null;
+		if (way === "stale" || successor === null && 2 * ahead.length <= servers.length) return {
+			kind: "behind",
+			leader: leader && isCutOff ? leader.id : null
+		};
+		if (way !== "lease") return {
+			kind: "replaced",
+			successor,
+			isCutOff
+		};
+		const aheadUs = clocks.find(({ id }) => id === server)?.clockAheadUs ?? 0;
+		return {
+			kind: "lease",
+			successor,
+			isClockBehind: clocks.some((other) => other.clockAheadUs > aheadUs)
+		};
+	}
+	/** The stale read that a violation is about. `null` if it is about something else, or if the two values do not show it. */
+	function staleAnswerIn({ stale, events }, trace, run, frame) {
+		const read = stale === null ? null : trace.operation(stale);
+		const involved = events.flatMap((seq) => trace.event(seq) ?? []);
+		const last = involved.at(-1);
+		const sent = last && sendingOf(last.event.type === "Sent" ? last.seq : last.cause, trace);
+		const packet = sent?.event.packet;
+		if (!read || !sent || packet?.type !== "Response" || packet.op !== stale || packet.reply.type !== "Done") return null;
+		const { value } = packet.reply;
+		const current = involved.flatMap((event) => valuesTold(event, read.key, trace)).findLast((other) => other !== value);
+		if (current === void 0) return null;
+		const server = serverName(packet.from);
+		const isAlone = read.type === "Read" && sendingOf(sent.cause, trace)?.event.packet.type === "Query";
+		const standing = () => standingIn(run.lanes(sent.atUs, sent.atUs));
+		const cause = isAlone ? staleCause(server, read.mode, standing(), frame.servers) : null;
+		return {
+			client: clientName(packet.to),
+			server,
+			key: read.key,
+			value,
+			current,
+			cause
+		};
+	}
+	/** The value of a key that a client learns with this event, if any. */
+	function valuesTold({ event }, key, trace) {
+		if (event.type !== "Returned" || event.outcome.type !== "Ok") return [];
+		const operation = trace.operation(event.op);
+		if (operation?.key !== key) return [];
+		return [isRead(operation) ? event.outcome.value : writtenValue(operation)];
+	}
+	var standingIn = ({ spans, walls }) => ({
+		servers: [...new Map(spans.map((span) => [span.server, {
+			...span,
+			id: span.server
+		}])).values()],
+		groups: walls.at(-1)?.groups ?? null
+	});
+	/** What a stale read answered, and in a second sentence why. */
+	function staleSentence(answer) {
+		const { server, key, value, current, cause } = answer;
+		return {
+			text: `${server} ${value === null ? `finds no ${key}` : `answers ${value}`}, but ${`${key} ${cause === null ? "should be" : "is already"} ${current ?? "deleted"}`}.`,
+			aside: causeSentence(answer),
+			claims: readClaims(key, cause?.kind === "lease")
+		};
+	}
+	/** To judge a read, the reader compares the values of all servers. So none of them is singled out. */
+	var readClaims = (key, hasLeases) => [{
+		type: "value",
+		names: [],
+		key
+	}, ...hasLeases ? [{
+		type: "lease",
+		names: []
+	}] : []];
+	function causeSentence({ client, server, key, current, cause }) {
+		switch (cause?.kind) {
+			case void 0: return `A client was told that ${key} is ${current ?? "deleted"} before ${client} asked.`;
+			case "behind": return cause.leader === null ? `${server} answers from its own copy, which lacks the newest write.` : `${server} is cut off from the leader ${cause.leader}, and answers from its own old copy.`;
+			case "replaced": return `${server} ${cause.isCutOff ? "is cut off, and " : ""}does not know that ${replacement(cause.successor)}.`;
+			case "lease": return cause.isClockBehind ? `${server}’s clock is behind, so it still trusts its lease after ${replacement(cause.successor)}.` : `${server} still trusts its lease after ${replacement(cause.successor)}.`;
+		}
+	}
+	var replacement = (successor) => successor === null ? "it has been replaced" : `${successor} has replaced it`;
 	// www/explain/violations.ts
+	/** A violation as the stage tells it. A stale read has its reason in the second sentence. */
+	var violationSentence = ({ text, stale }) => stale === null ? { text } : staleSentence(stale);
 	var NO_HIGHLIGHT = {
 		names: /* @__PURE__ */ new Set(),
 		entries: /* @__PURE__ */ new Set(),
@@ -851,514 +1409,614 @@ var pictures = (function(exports) {
 	}
 	/** `ElectionSafety` as `Election Safety`. */
 	var withSpaces = (name) => name.replace(/(?<=[a-z])(?=[A-Z])/g, " ");
-	// node_modules/lit-html/node/lit-html.js
-	/**
-	* @license
-	* Copyright 2017 Google LLC
-	* SPDX-License-Identifier: BSD-3-Clause
-	*/
-	var t$2 = globalThis;
-	var i$4 = (t) => t;
-	var s$1 = t$2.trustedTypes;
-	var e$3 = s$1 ? s$1.createPolicy("lit-html", { createHTML: (t) => t }) : void 0;
-	var h$1 = "$lit$";
-	var o = `lit$${Math.random().toFixed(9).slice(2)}$`;
-	var n$1 = "?" + o;
-	var r$1 = `<${n$1}>`;
-	var l$1 = void 0 === t$2.document ? { createTreeWalker: () => ({}) } : document;
-	var c$2 = () => l$1.createComment("");
-	var a = (t) => null === t || "object" != typeof t && "function" != typeof t;
-	var u$2 = Array.isArray;
-	var d$1 = (t) => u$2(t) || "function" == typeof t?.[Symbol.iterator];
-	var f$1 = "[ 	\n\f\r]";
-	var v$1 = /<(?:(!--|\/[^a-zA-Z])|(\/?[a-zA-Z][^>\s]*)|(\/?$))/g;
-	var _ = /-->/g;
-	var m$1 = />/g;
-	var p$1 = RegExp(`>|${f$1}(?:([^\\s"'>=/]+)(${f$1}*=${f$1}*(?:[^ \t\n\f\r"'\`<>=]|("|')|))|$)`, "g");
-	var g = /'/g;
-	var $ = /"/g;
-	var y = /^(?:script|style|textarea|title)$/i;
-	var x = (t) => (i, ...s) => ({
-		_$litType$: t,
-		strings: i,
-		values: s
-	});
-	var T = x(1);
-	var b = x(2);
-	var E = Symbol.for("lit-noChange");
-	var A = Symbol.for("lit-nothing");
-	var C = /* @__PURE__ */ new WeakMap();
-	var P = l$1.createTreeWalker(l$1, 129);
-	function V(t, i) {
-		if (!u$2(t) || !t.hasOwnProperty("raw")) throw Error("invalid template strings array");
-		return void 0 !== e$3 ? e$3.createHTML(i) : i;
+	// www/diagrams/appearance/labels.ts
+	var CHINESE = {
+		leader: "领导者",
+		"stale leader": "旧领导者",
+		follower: "跟随者",
+		followers: "跟随者",
+		candidate: "候选者",
+		candidates: "候选者",
+		"pre-candidate": "预候选者",
+		"pre-candidates": "预候选者",
+		learner: "学习者",
+		learners: "学习者",
+		joins: "正在加入",
+		leaves: "正在退出",
+		"not a member": "非成员",
+		term: "任期",
+		"term #": "任期 #",
+		"t#": "#",
+		"# of #": "#/#",
+		"# of # votes": "#/# 票",
+		"votes for itself": "投给自己",
+		"voted for #": "已投给 #",
+		voted: "已投票",
+		"transfers to #": "移交给 #",
+		lease: "租约",
+		"no lease": "无租约",
+		"# is #": "# 为 #",
+		"no #": "无 #",
+		"# (old)": "#（旧）",
+		none: "无",
+		"times out now": "立即超时",
+		"drag to the top": "拖到顶端",
+		crashed: "已宕机",
+		"no power": "已断电",
+		paused: "已暂停",
+		"clock #": "时钟 #",
+		"torn write": "写入不完整",
+		"disk full": "磁盘已满",
+		"disk lies": "虚假落盘",
+		"waits for disk": "等待磁盘",
+		"disk stalls": "磁盘卡顿",
+		idle: "空闲",
+		waits: "等待中",
+		failed: "失败",
+		unknown: "结果未知",
+		done: "已完成",
+		written: "已写入",
+		read: "已读取",
+		stale: "旧值",
+		"# more to do": "还有 # 个",
+		"# more": "另 # 个",
+		"get #": "读 #",
+		"put #": "写 #",
+		"del #": "删 #",
+		"a majority": "多数派",
+		"no majority": "不足多数",
+		"no servers": "无节点",
+		"# up": "# 在线",
+		"# new": "新 #",
+		"# old": "旧 #",
+		"# and #": "# 和 #",
+		to: "至",
+		"with #": "含 #",
+		"# in between": "# 个中间节点",
+		"# away": "相距 #",
+		"far away": "远距离",
+		"vote?": "投票？",
+		yes: "同意",
+		no: "拒绝",
+		ok: "成功",
+		heartbeat: "心跳",
+		"# entries": "# 条日志",
+		entries: "日志",
+		reply: "回复",
+		request: "请求",
+		vote: "投票",
+		refused: "已拒绝",
+		"client reply": "客户端回复",
+		"pre-vote": "预投票",
+		"timeout now": "立即选举",
+		"read index": "读索引",
+		held: "已扣留",
+		copy: "副本",
+		members: "成员",
+		"no-op": "空操作",
+		joint: "联合共识",
+		"1 voter": "1 个投票者",
+		"# voters": "# 个投票者",
+		snapshot: "快照",
+		replicates: "正在复制",
+		probes: "正在探测",
+		"last applied": "已应用",
+		"not on disk, but relied on": "被依赖但未落盘",
+		"sends a snapshot": "发送快照",
+		stores: "状态",
+		committed: "已提交",
+		"not known to be committed": "尚未确认提交",
+		"not known to be": "未确认",
+		"term of the entry": "日志的任期",
+		"commit index": "提交索引",
+		"on disk": "已落盘",
+		"not on disk": "未落盘",
+		"not on disk yet": "尚未落盘",
+		"not yet": "未落盘",
+		nextIndex: "下一索引",
+		matchIndex: "匹配索引",
+		"# waiting": "# 条等待中",
+		"entry #": "日志 #",
+		"# of # old, # of # new": "旧 #/#，新 #/#",
+		"# of # copies": "#/# 个副本",
+		voters: "投票者",
+		"old voters": "旧投票者",
+		"new voters": "新投票者",
+		"# of # reachable": "#/# 可达",
+		"# of # up": "#/# 在线",
+		memory: "内存",
+		"lost without power": "断电即丢失",
+		disk: "磁盘",
+		survives: "断电不丢失",
+		fsync: "落盘",
+		timeout: "超时",
+		"leader of term #": "任期 # 的领导者",
+		"follower, term #": "跟随者，任期 #",
+		"removes entries": "删除日志",
+		crash: "宕机",
+		restart: "重启",
+		pause: "暂停",
+		resume: "继续",
+		clock: "时钟",
+		configuration: "成员变更",
+		cut: "网络中断",
+		healed: "网络恢复",
+		setting: "设置",
+		violation: "违反性质",
+		"zoom in to see messages": "放大以查看消息",
+		"zoom in to see heartbeats": "放大以查看心跳",
+		coordinator: "协调者",
+		participant: "参与者",
+		prepared: "已准备",
+		blocked: "阻塞",
+		"in doubt": "未决",
+		"# locked": "# 已锁定",
+		prepare: "准备",
+		acknowledged: "已确认",
+		inquiry: "询问",
+		uncertain: "不确定",
+		decision: "决定",
+		commit: "提交",
+		abort: "中止",
+		end: "结束",
+		everybody: "全部可达",
+		"needs all": "需要全部节点",
+		"Sequence diagram": "时序图",
+		others: "其他节点",
+		"append #": "追加 #",
+		"pre-vote?": "预投票？",
+		"ReadIndex?": "读索引？",
+		"index #": "索引 #",
+		TimeoutNow: "立即选举",
+		"prepare #": "准备 #",
+		"decision?": "决定？",
+		accepted: "已接受",
+		"not the leader": "不是领导者",
+		"try #": "请找 #",
+		"# (held)": "#（滞留）",
+		"# (duplicate)": "#（重复）",
+		"# (overtaken)": "#（乱序）",
+		"# (sent earlier)": "#（此前发出）",
+		"# (lost)": "#（丢失）",
+		"# (in flight)": "#（传输中）",
+		"# (not needed)": "#（非必需）",
+		"# to #: #": "# 发给 #：#",
+		"#: still the leader": "#：仍是领导者",
+		"#: commits entry #": "#：提交日志 #",
+		"commits entry #": "提交日志 #",
+		"truncates from entry #": "从日志 # 起截断",
+		"candidate in term #": "任期 # 的候选者",
+		"steps down": "退位",
+		restarted: "已重启",
+		resumed: "已恢复",
+		"disk wiped": "磁盘已清空",
+		"gives up": "放弃等待",
+		"reads its own copy": "读取本地副本",
+		"lease read: asks nobody": "租约读：无需确认",
+		"partition: #": "网络分区：#",
+		"network healed": "网络已恢复",
+		"link # → # cut": "链路 # → # 中断",
+		"link # → # restored": "链路 # → # 恢复",
+		"further messages omitted": "其余消息已省略",
+		"no messages to show": "没有可显示的消息",
+		"# has not started operation #": "# 尚未发起第 # 个操作",
+		"# asks # for #": "# 向 # 读取 #",
+		"Any server": "任意节点",
+		"answers at once": "立即回答",
+		"Leader alone": "领导者本地读",
+		"believes that it leads": "自认为仍是领导者",
+		Lease: "租约读",
+		"trusts its clock": "依赖本地时钟",
+		ReadIndex: "读索引",
+		"asks a majority first": "先向多数派确认",
+		"Through the log": "日志读",
+		"commits the read": "先提交读请求",
+		"not asked": "未发起",
+		"waits, never stale": "等待，不返回旧值",
+		"no value": "无值",
+		"#, after #": "#，耗时 #",
+		Servers: "节点数",
+		"Election timeout": "选举超时",
+		Heartbeat: "心跳间隔",
+		"Entries per message": "每条消息的日志数",
+		"Messages in flight": "在途消息数",
+		"Apply an entry": "应用日志耗时",
+		"Snapshot every": "快照间隔",
+		"Entries kept": "保留日志数",
+		"Snapshot restore": "快照恢复耗时",
+		"Quorum timeout": "多数派超时",
+		"Learner’s share": "学习者进度",
+		"Maximum clock drift": "最大时钟漂移",
+		"Cost of a message": "消息处理耗时",
+		"Vote timeout": "投票超时",
+		"Retry after": "重试间隔",
+		"Client timeout": "客户端超时",
+		"Client retry": "客户端重试间隔",
+		"Operations at once": "并发操作数",
+		Latency: "网络延迟",
+		Loss: "丢包率",
+		Duplication: "重复率",
+		Bandwidth: "带宽",
+		Write: "写盘耗时",
+		Fsync: "落盘耗时",
+		"Sync every": "落盘间隔",
+		Play: "播放",
+		Pause: "暂停",
+		"Play again": "重播",
+		Reset: "重置",
+		Time: "时间",
+		"Open in the playground": "在演练场中打开"
+	};
+	var isChinese = (lang) => /^zh(-CN|-Hans(-\w+)?)?$/i.test(lang);
+	var isLabel = (text) => Object.hasOwn(CHINESE, text);
+	/** An author who replaces one of these means it in longer labels too: `leader=primary` gives "stale primary". */
+	var NOUNS = [
+		"leader",
+		"follower",
+		"candidate",
+		"learner",
+		"voters",
+		"term",
+		"lease",
+		"disk",
+		"heartbeat",
+		"snapshot"
+	];
+	/** The labels that differ from the English ones, for a language and the author's replacements. */
+	function labelsFor(lang, own) {
+		const inLanguage = (label) => isChinese(lang) ? CHINESE[label] : label;
+		const nouns = new Map(NOUNS.map((noun) => [inLanguage(noun), own.get(noun)]));
+		const anyNoun = new RegExp([...nouns.keys()].join("|"), "g");
+		const labels = /* @__PURE__ */ new Map();
+		if (own.has("term")) labels.set("t#", "#");
+		for (const label of Object.keys(CHINESE)) {
+			const text = own.get(label) ?? inLanguage(label).replace(anyNoun, (noun) => nouns.get(noun) ?? noun);
+			if (text !== label) labels.set(label, text);
+		}
+		return labels;
 	}
-	var N = (t, i) => {
-		const s = t.length - 1, e = [];
-		let n, l = 2 === i ? "<svg>" : 3 === i ? "<math>" : "", c = v$1;
-		for (let i = 0; i < s; i++) {
-			const s = t[i];
-			let a, u, d = -1, f = 0;
-			for (; f < s.length && (c.lastIndex = f, u = c.exec(s), null !== u);) f = c.lastIndex, c === v$1 ? "!--" === u[1] ? c = _ : void 0 !== u[1] ? c = m$1 : void 0 !== u[2] ? (y.test(u[2]) && (n = RegExp("</" + u[2], "g")), c = p$1) : void 0 !== u[3] && (c = p$1) : c === p$1 ? ">" === u[0] ? (c = n ?? v$1, d = -1) : void 0 === u[1] ? d = -2 : (d = c.lastIndex - u[2].length, a = u[1], c = void 0 === u[3] ? p$1 : "\"" === u[3] ? $ : g) : c === $ || c === g ? c = p$1 : c === _ || c === m$1 ? c = v$1 : (c = p$1, n = void 0);
-			const x = c === p$1 && t[i + 1].startsWith("/>") ? " " : "";
-			l += c === v$1 ? s + r$1 : d >= 0 ? (e.push(a), s.slice(0, d) + h$1 + s.slice(d) + o + x) : s + o + (-2 === d ? i : x);
-		}
-		return [V(t, l + (t[s] || "<?>") + (2 === i ? "</svg>" : 3 === i ? "</math>" : "")), e];
+	// www/explain/operation-result.ts
+	/** An operation with its result: `get x → 1`, `put x=1 ✓`, `del x ✗`. */
+	var operationResult = (op, none = "none") => {
+		if (op.outcome === "waiting") return `${op.text} …`;
+		if (op.outcome === "failed") return `${op.text} ✗`;
+		if (op.outcome === "unknown") return `${op.text} ?`;
+		return isRead(op.operation) ? `${op.text} → ${op.value ?? none}` : `${op.text} ✓`;
 	};
-	var S = class S {
-		constructor({ strings: t, _$litType$: i }, e) {
-			let r;
-			this.parts = [];
-			let l = 0, a = 0;
-			const u = t.length - 1, d = this.parts, [f, v] = N(t, i);
-			if (this.el = S.createElement(f, e), P.currentNode = this.el.content, 2 === i || 3 === i) {
-				const t = this.el.content.firstChild;
-				t.replaceWith(...t.childNodes);
-			}
-			for (; null !== (r = P.nextNode()) && d.length < u;) {
-				if (1 === r.nodeType) {
-					if (r.hasAttributes()) for (const t of r.getAttributeNames()) if (t.endsWith(h$1)) {
-						const i = v[a++], s = r.getAttribute(t).split(o), e = /([.?@])?(.*)/.exec(i);
-						d.push({
-							type: 1,
-							index: l,
-							name: e[2],
-							strings: s,
-							ctor: "." === e[1] ? I : "?" === e[1] ? L : "@" === e[1] ? z : H
-						}), r.removeAttribute(t);
-					} else t.startsWith(o) && (d.push({
-						type: 6,
-						index: l
-					}), r.removeAttribute(t));
-					if (y.test(r.tagName)) {
-						const t = r.textContent.split(o), i = t.length - 1;
-						if (i > 0) {
-							r.textContent = s$1 ? s$1.emptyScript : "";
-							for (let s = 0; s < i; s++) r.append(t[s], c$2()), P.nextNode(), d.push({
-								type: 2,
-								index: ++l
-							});
-							r.append(t[i], c$2());
-						}
-					}
-				} else if (8 === r.nodeType) if (r.data === n$1) d.push({
-					type: 2,
-					index: l
-				});
-				else {
-					let t = -1;
-					for (; -1 !== (t = r.data.indexOf(o, t + 1));) d.push({
-						type: 7,
-						index: l
-					}), t += o.length - 1;
-				}
-				l++;
-			}
-		}
-		static createElement(t, i) {
-			const s = l$1.createElement("template");
-			return s.innerHTML = t, s;
-		}
-	};
-	function M$1(t, i, s = t, e) {
-		if (i === E) return i;
-		let h = void 0 !== e ? s._$Co?.[e] : s._$Cl;
-		const o = a(i) ? void 0 : i._$litDirective$;
-		return h?.constructor !== o && (h?._$AO?.(!1), void 0 === o ? h = void 0 : (h = new o(t), h._$AT(t, s, e)), void 0 !== e ? (s._$Co ??= [])[e] = h : s._$Cl = h), void 0 !== h && (i = M$1(t, h._$AS(t, i.values), h, e)), i;
-	}
-	var k = class {
-		constructor(t, i) {
-			this._$AV = [], this._$AN = void 0, this._$AD = t, this._$AM = i;
-		}
-		get parentNode() {
-			return this._$AM.parentNode;
-		}
-		get _$AU() {
-			return this._$AM._$AU;
-		}
-		u(t) {
-			const { el: { content: i }, parts: s } = this._$AD, e = (t?.creationScope ?? l$1).importNode(i, !0);
-			P.currentNode = e;
-			let h = P.nextNode(), o = 0, n = 0, r = s[0];
-			for (; void 0 !== r;) {
-				if (o === r.index) {
-					let i;
-					2 === r.type ? i = new R(h, h.nextSibling, this, t) : 1 === r.type ? i = new r.ctor(h, r.name, r.strings, this, t) : 6 === r.type && (i = new W(h, this, t)), this._$AV.push(i), r = s[++n];
-				}
-				o !== r?.index && (h = P.nextNode(), o++);
-			}
-			return P.currentNode = l$1, e;
-		}
-		p(t) {
-			let i = 0;
-			for (const s of this._$AV) void 0 !== s && (void 0 !== s.strings ? (s._$AI(t, s, i), i += s.strings.length - 2) : s._$AI(t[i])), i++;
-		}
-	};
-	var R = class R {
-		get _$AU() {
-			return this._$AM?._$AU ?? this._$Cv;
-		}
-		constructor(t, i, s, e) {
-			this.type = 2, this._$AH = A, this._$AN = void 0, this._$AA = t, this._$AB = i, this._$AM = s, this.options = e, this._$Cv = e?.isConnected ?? !0;
-		}
-		get parentNode() {
-			let t = this._$AA.parentNode;
-			const i = this._$AM;
-			return void 0 !== i && 11 === t?.nodeType && (t = i.parentNode), t;
-		}
-		get startNode() {
-			return this._$AA;
-		}
-		get endNode() {
-			return this._$AB;
-		}
-		_$AI(t, i = this) {
-			t = M$1(this, t, i), a(t) ? t === A || null == t || "" === t ? (this._$AH !== A && this._$AR(), this._$AH = A) : t !== this._$AH && t !== E && this._(t) : void 0 !== t._$litType$ ? this.$(t) : void 0 !== t.nodeType ? this.T(t) : d$1(t) ? this.k(t) : this._(t);
-		}
-		O(t) {
-			return this._$AA.parentNode.insertBefore(t, this._$AB);
-		}
-		T(t) {
-			this._$AH !== t && (this._$AR(), this._$AH = this.O(t));
-		}
-		_(t) {
-			this._$AH !== A && a(this._$AH) ? this._$AA.nextSibling.data = t : this.T(l$1.createTextNode(t)), this._$AH = t;
-		}
-		$(t) {
-			const { values: i, _$litType$: s } = t, e = "number" == typeof s ? this._$AC(t) : (void 0 === s.el && (s.el = S.createElement(V(s.h, s.h[0]), this.options)), s);
-			if (this._$AH?._$AD === e) this._$AH.p(i);
-			else {
-				const t = new k(e, this), s = t.u(this.options);
-				t.p(i), this.T(s), this._$AH = t;
-			}
-		}
-		_$AC(t) {
-			let i = C.get(t.strings);
-			return void 0 === i && C.set(t.strings, i = new S(t)), i;
-		}
-		k(t) {
-			u$2(this._$AH) || (this._$AH = [], this._$AR());
-			const i = this._$AH;
-			let s, e = 0;
-			for (const h of t) e === i.length ? i.push(s = new R(this.O(c$2()), this.O(c$2()), this, this.options)) : s = i[e], s._$AI(h), e++;
-			e < i.length && (this._$AR(s && s._$AB.nextSibling, e), i.length = e);
-		}
-		_$AR(t = this._$AA.nextSibling, s) {
-			for (this._$AP?.(!1, !0, s); t !== this._$AB;) {
-				const s = i$4(t).nextSibling;
-				i$4(t).remove(), t = s;
-			}
-		}
-		setConnected(t) {
-			void 0 === this._$AM && (this._$Cv = t, this._$AP?.(t));
-		}
-	};
-	var H = class {
-		get tagName() {
-			return this.element.tagName;
-		}
-		get _$AU() {
-			return this._$AM._$AU;
-		}
-		constructor(t, i, s, e, h) {
-			this.type = 1, this._$AH = A, this._$AN = void 0, this.element = t, this.name = i, this._$AM = e, this.options = h, s.length > 2 || "" !== s[0] || "" !== s[1] ? (this._$AH = Array(s.length - 1).fill(/* @__PURE__ */ new String()), this.strings = s) : this._$AH = A;
-		}
-		_$AI(t, i = this, s, e) {
-			const h = this.strings;
-			let o = !1;
-			if (void 0 === h) t = M$1(this, t, i, 0), o = !a(t) || t !== this._$AH && t !== E, o && (this._$AH = t);
-			else {
-				const e = t;
-				let n, r;
-				for (t = h[0], n = 0; n < h.length - 1; n++) r = M$1(this, e[s + n], i, n), r === E && (r = this._$AH[n]), o ||= !a(r) || r !== this._$AH[n], r === A ? t = A : t !== A && (t += (r ?? "") + h[n + 1]), this._$AH[n] = r;
-			}
-			o && !e && this.j(t);
-		}
-		j(t) {
-			t === A ? this.element.removeAttribute(this.name) : this.element.setAttribute(this.name, t ?? "");
-		}
-	};
-	var I = class extends H {
-		constructor() {
-			super(...arguments), this.type = 3;
-		}
-		j(t) {
-			this.element[this.name] = t === A ? void 0 : t;
-		}
-	};
-	var L = class extends H {
-		constructor() {
-			super(...arguments), this.type = 4;
-		}
-		j(t) {
-			this.element.toggleAttribute(this.name, !!t && t !== A);
-		}
-	};
-	var z = class extends H {
-		constructor(t, i, s, e, h) {
-			super(t, i, s, e, h), this.type = 5;
-		}
-		_$AI(t, i = this) {
-			if ((t = M$1(this, t, i, 0) ?? A) === E) return;
-			const s = this._$AH, e = t === A && s !== A || t.capture !== s.capture || t.once !== s.once || t.passive !== s.passive, h = t !== A && (s === A || e);
-			e && this.element.removeEventListener(this.name, this, s), h && this.element.addEventListener(this.name, this, t), this._$AH = t;
-		}
-		handleEvent(t) {
-			"function" == typeof this._$AH ? this._$AH.call(this.options?.host ?? this.element, t) : this._$AH.handleEvent(t);
-		}
-	};
-	var W = class {
-		constructor(t, i, s) {
-			this.element = t, this.type = 6, this._$AN = void 0, this._$AM = i, this.options = s;
-		}
-		get _$AU() {
-			return this._$AM._$AU;
-		}
-		_$AI(t) {
-			M$1(this, t);
-		}
-	};
-	var Z = {
-		M: h$1,
-		P: o,
-		A: n$1,
-		C: 1,
-		L: N,
-		R: k,
-		D: d$1,
-		V: M$1,
-		I: R,
-		H,
-		N: L,
-		U: z,
-		B: I,
-		F: W
-	};
-	var j$1 = t$2.litHtmlPolyfillSupport;
-	j$1?.(S, R), (t$2.litHtmlVersions ??= []).push("3.3.3");
-	var B = (t, i, s) => {
-		const e = s?.renderBefore ?? i;
-		let h = e._$litPart$;
-		if (void 0 === h) {
-			const t = s?.renderBefore ?? null;
-			e._$litPart$ = h = new R(i.insertBefore(c$2(), t), t, void 0, s ?? {});
-		}
-		return h._$AI(t), h;
-	};
-	// node_modules/lit-html/node/directive.js
-	/**
-	* @license
-	* Copyright 2017 Google LLC
-	* SPDX-License-Identifier: BSD-3-Clause
-	*/
-	var t$1 = {
-		ATTRIBUTE: 1,
-		CHILD: 2,
-		PROPERTY: 3,
-		BOOLEAN_ATTRIBUTE: 4,
-		EVENT: 5,
-		ELEMENT: 6
-	};
-	var e$2 = (t) => (...e) => ({
-		_$litDirective$: t,
-		values: e
-	});
-	var i$3 = class {
-		constructor(t) {}
-		get _$AU() {
-			return this._$AM._$AU;
-		}
-		_$AT(t, e, i) {
-			this._$Ct = t, this._$AM = e, this._$Ci = i;
-		}
-		_$AS(t, e) {
-			return this.update(t, e);
-		}
-		update(t, e) {
-			return this.render(...e);
-		}
-	};
-	// node_modules/lit-html/node/directives/guard.js
-	/**
-	* @license
-	* Copyright 2018 Google LLC
-	* SPDX-License-Identifier: BSD-3-Clause
-	*/
-	var e$1 = {};
-	var i$2 = e$2(class extends i$3 {
-		constructor() {
-			super(...arguments), this.ot = e$1;
-		}
-		render(r, t) {
-			return t();
-		}
-		update(t, [s, e]) {
-			if (Array.isArray(s)) {
-				if (Array.isArray(this.ot) && this.ot.length === s.length && s.every((r, t) => r === this.ot[t])) return E;
-			} else if (this.ot === s) return E;
-			return this.ot = Array.isArray(s) ? Array.from(s) : s, this.render(s, e);
-		}
-	}), { I: t } = Z, i$1 = (o) => o, s = () => document.createComment(""), v = (o, n, e) => {
-		/**
-		* @license
-		* Copyright 2020 Google LLC
-		* SPDX-License-Identifier: BSD-3-Clause
-		*/
-		const l = o._$AA.parentNode, d = void 0 === n ? o._$AB : n._$AA;
-		if (void 0 === e) e = new t(l.insertBefore(s(), d), l.insertBefore(s(), d), o, o.options);
-		else {
-			const t = e._$AB.nextSibling, n = e._$AM, c = n !== o;
-			if (c) {
-				let t;
-				e._$AQ?.(o), e._$AM = o, void 0 !== e._$AP && (t = o._$AU) !== n._$AU && e._$AP(t);
-			}
-			if (t !== d || c) {
-				let o = e._$AA;
-				for (; o !== t;) {
-					const t = i$1(o).nextSibling;
-					i$1(l).insertBefore(o, d), o = t;
-				}
-			}
-		}
-		return e;
-	}, u$1 = (o, t, i = o) => (o._$AI(t, i), o), m = {}, p = (o, t = m) => o._$AH = t, M = (o) => o._$AH, h = (o) => {
-		o._$AR(), o._$AA.remove();
-	};
-	// node_modules/lit-html/node/directives/repeat.js
-	/**
-	* @license
-	* Copyright 2017 Google LLC
-	* SPDX-License-Identifier: BSD-3-Clause
-	*/
-	var u = (e, s, t) => {
-		const r = /* @__PURE__ */ new Map();
-		for (let l = s; l <= t; l++) r.set(e[l], l);
-		return r;
-	};
-	var c = e$2(class extends i$3 {
-		constructor(e) {
-			if (super(e), e.type !== t$1.CHILD) throw Error("repeat() can only be used in text expressions");
-		}
-		dt(e, s, t) {
-			let r;
-			void 0 === t ? t = s : void 0 !== s && (r = s);
-			const l = [], o = [];
-			let i = 0;
-			for (const s of e) l[i] = r ? r(s, i) : i, o[i] = t(s, i), i++;
+	/** Shortens a text to a number of characters. The last one is then an ellipsis. */
+	var shortened$1 = (text, length) => text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
+	// www/explain/read-reasons.ts
+	/** The message that brought the client its answer. */
+	var answerOf = ({ messages, endedUs }, client) => messages.find(({ to, success, lost, arrivesUs }) => to === client && success && !lost && arrivesUs <= endedUs);
+	/** The value that a server has for a key. */
+	var valueOn = ({ state }, key) => state.find((pair) => pair.key === key)?.value ?? null;
+	function reasonOf(trial) {
+		const { way, read, question, frame } = trial;
+		const answer = answerOf(read, question.client);
+		if (!answer || read.outcome?.type !== "Ok") return whyNoAnswer(trial);
+		const relayed = read.messages.findLast(({ to, kind, success, arrivesUs }) => to === answer.from && kind === "Response" && success && arrivesUs <= answer.sentUs);
+		const { from: server, sentUs } = relayed ?? answer;
+		const isConfirmed = read.messages.some(({ to, kind }) => to === server && kind === "AppendEntriesReply");
+		const isAlone = way === "lease" ? !isConfirmed : way === "stale" || way === "leader-local";
+		if (read.missed !== null) {
+			const then = isAlone ? trial.frameAt(sentUs) : null;
 			return {
-				values: o,
-				keys: l
+				kind: "stale",
+				server,
+				cause: then && staleCause(server, way, then, then.servers)
 			};
 		}
-		render(e, s, t) {
-			return this.dt(e, s, t).values;
+		if (way !== "stale" && !leaderOf(frame)) return {
+			kind: "election",
+			server
+		};
+		if (relayed) return {
+			kind: "forwarded",
+			server,
+			via: answer.from
+		};
+		if (server !== question.server) return {
+			kind: "detour",
+			server,
+			silence: silenceOf(trial)
+		};
+		if (isAlone) return {
+			kind: way !== "lease" && isLucky(trial, read.outcome.value) ? "lucky" : "alone",
+			server
+		};
+		if (rulesOffIn(frame).size > 0) return {
+			kind: "rule-off",
+			server
+		};
+		return {
+			kind: "majority",
+			server,
+			isRelayed: read.messages.some(({ from, kind }) => from === server && kind === "ReadIndex")
+		};
+	}
+	function isLucky({ frame, question: { server, key } }, value) {
+		const newest = frame.servers.reduce((a, b) => b.lastApplied > a.lastApplied ? b : a);
+		return !hasMajority(frame, server) && valueOn(newest, key) === value;
+	}
+	/** A client that joins for this read gets its side of the network only in the trial. */
+	function reachedByClient({ frame, frameAt, read, question: { client } }) {
+		return reachedBy(!frame.clients.some(({ id }) => id === client) ? frameAt(read.beganUs ?? frame.atUs) : frame, client);
+	}
+	function whyNoAnswer(trial) {
+		const { way, read, question, frame } = trial;
+		const { client, server } = question;
+		if (read.beganUs === null) return {
+			kind: "busy",
+			server
+		};
+		const near = reachedByClient(trial);
+		if (near.length === 0) return {
+			kind: "no-server",
+			server
+		};
+		const silence = silenceOf(trial);
+		const named = read.messages.find(({ from, to }) => from === client && near.includes(to))?.to;
+		if (named === void 0) return {
+			kind: "unheard",
+			server,
+			silence
+		};
+		const lack = lackOf(named, trial);
+		if (way !== "stale" && (way !== "leader-local" || lack === "no leader") && !near.some((id) => hasMajority(frame, id))) return {
+			kind: "no-majority",
+			server: named,
+			reached: reachedBy(frame, named).filter((id) => id !== named),
+			lack
+		};
+		return refusalsOf(trial).length > 0 ? {
+			kind: "no-leader",
+			server
+		} : {
+			kind: "unheard",
+			server,
+			silence
+		};
+	}
+	function lackOf(server, { way, frame }) {
+		const leader = frame.servers.find(({ id, role }) => id === server && role === "leader");
+		if (!leader) return "no leader";
+		if (way !== "lease") return null;
+		const answered = leader.progress.filter(({ matchIndex }) => matchIndex > 0).map((one) => one.server);
+		return isMajority(majorities(leader.configuration, [server, ...answered])) && settingValue(frame.settings, "stickiness") === "on" ? "lease ran out" : "no lease";
+	}
+	var refusalsOf = ({ read, question }) => read.messages.filter(({ to, success }) => to === question.client && success === false);
+	function silenceOf(trial) {
+		const { frame, question } = trial;
+		const asked = frame.servers.find(({ id }) => id === question.server);
+		if (refusalsOf(trial).some(({ from }) => from === question.server)) return "refuses";
+		if (!asked?.up) return "down";
+		if (asked.paused) return "paused";
+		return reachedByClient(trial).includes(asked.id) ? "silent" : "apart";
+	}
+	/** A reason in a few words. */
+	function reasonText(reason, way, question) {
+		const { server } = reason;
+		const { client, key } = question;
+		switch (reason.kind) {
+			case "stale": return staleText(server, reason.cause);
+			case "alone":
+				if (way === "lease") return `${server}’s lease still runs`;
+				return way === "stale" ? `${server} reads its own copy` : `${server} asks nobody else`;
+			case "lucky": return `by luck: ${key} has not changed`;
+			case "majority":
+				if (way === "log") return "a majority stored the read";
+				if (way === "lease") return `no lease, so ${server} asks first`;
+				return reason.isRelayed ? `${server} asks its leader first` : `a majority confirms ${server}`;
+			case "rule-off": return "a rule of Raft is off";
+			case "election": return `from ${server}, after an election`;
+			case "detour": return `${silenceText(reason.silence, question)}; ${server} answers`;
+			case "forwarded": return `${reason.via} forwards it to ${server}`;
+			case "busy": return `${client} stays busy`;
+			case "no-server": return `${client} reaches no running server`;
+			case "no-majority": return `${reason.lack === null ? "" : `${reason.lack}: `}${reachText(server, reason.reached)}`;
+			case "no-leader": return `${client} finds no leader that answers`;
+			case "unheard": return silenceText(reason.silence, question);
 		}
-		update(s, [t, r, c]) {
-			const d = M(s), { values: p$2, keys: a } = this.dt(t, r, c);
-			if (!Array.isArray(d)) return this.ut = a, p$2;
-			const h$2 = this.ut ??= [], v$2 = [];
-			let m, y, x = 0, j = d.length - 1, k = 0, w = p$2.length - 1;
-			for (; x <= j && k <= w;) if (null === d[x]) x++;
-			else if (null === d[j]) j--;
-			else if (h$2[x] === a[k]) v$2[k] = u$1(d[x], p$2[k]), x++, k++;
-			else if (h$2[j] === a[w]) v$2[w] = u$1(d[j], p$2[w]), j--, w--;
-			else if (h$2[x] === a[w]) v$2[w] = u$1(d[x], p$2[w]), v(s, v$2[w + 1], d[x]), x++, w--;
-			else if (h$2[j] === a[k]) v$2[k] = u$1(d[j], p$2[k]), v(s, d[x], d[j]), j--, k++;
-			else if (void 0 === m && (m = u(a, k, w), y = u(h$2, x, j)), m.has(h$2[x])) if (m.has(h$2[j])) {
-				const e = y.get(a[k]), t = void 0 !== e ? d[e] : null;
-				if (null === t) {
-					const e = v(s, d[x]);
-					u$1(e, p$2[k]), v$2[k] = e;
-				} else v$2[k] = u$1(t, p$2[k]), v(s, d[x], t), d[e] = null;
-				k++;
-			} else h(d[j]), j--;
-			else h(d[x]), x++;
-			for (; k <= w;) {
-				const e = v(s, v$2[w + 1]);
-				u$1(e, p$2[k]), v$2[k++] = e;
-			}
-			for (; x <= j;) {
-				const e = d[x++];
-				null !== e && h(e);
-			}
-			return this.ut = a, p(s, v$2), E;
-		}
-	});
-	/** What glides. */
-	var MOVING = ".server, .client, .log-row";
-	/** What connects them. It is drawn at their new places, so it appears as they arrive. */
-	var FOLLOWING = ".link, .message, .cut-mark, .bridge, .in-violation";
-	var placeOf = (element) => (element.getAttribute("transform")?.match(/-?[\d.]+/g) ?? []).map(Number);
-	var Glide = class extends i$3 {
-		#arrangement = null;
-		#wasDragged = false;
-		#running = [];
-		/** Whether the last glide followed a change of the arrangement, and not only a drag. */
-		#wasRearranged = false;
-		/** `arrangement` changes when parts go elsewhere; it is `null` if they should jump. A part that was dragged glides from the pointer. */
-		render(_arrangement, _isDragged = false) {
-			return E;
-		}
-		update({ element }, [arrangement, isDragged = false]) {
-			const hasChanged = arrangement !== this.#arrangement;
-			if (arrangement !== null && this.#arrangement !== null && (hasChanged || this.#wasDragged && !isDragged)) {
-				const before = [...element.querySelectorAll(MOVING)].map((part) => [part, placeOf(part)]);
-				queueMicrotask(() => this.#start(element, before, hasChanged));
-			}
-			[this.#arrangement, this.#wasDragged] = [arrangement, isDragged];
-			return E;
-		}
-		#start(diagram, before, hasChanged) {
-			const isHurried = this.#wasRearranged && this.#running.some(({ playState }) => playState === "running");
-			this.#wasRearranged = hasChanged;
-			for (const animation of this.#running) animation.cancel();
-			if (isHurried) return;
-			const timing = {
-				duration: 500,
-				easing: "ease-in-out"
-			};
-			const fade = (selector, opacity) => [...hasChanged ? diagram.querySelectorAll(selector) : []].map((part) => part.animate({ opacity }, timing));
-			this.#running = [
-				...before.map(([part, [x = 0, y = 0]]) => {
-					const [toX = 0, toY = 0] = placeOf(part);
-					return part.animate({ translate: [`${x - toX}px ${y - toY}px`, "0 0"] }, timing);
-				}),
-				...fade(".island", [0, 1]),
-				...fade(FOLLOWING, [
-					0,
-					0,
-					0,
-					1
-				])
-			];
+	}
+	function staleText(server, cause) {
+		if (cause?.kind === "lease") return cause.isClockBehind ? `${server}’s clock is behind` : `${server}’s lease lasts too long`;
+		if (cause?.kind === "replaced") return `${server} does not know ${cause.successor === null ? "it was replaced" : `that ${cause.successor} leads`}`;
+		return `${server} has only the old value`;
+	}
+	function silenceText(silence, { client, server }) {
+		if (silence === "apart") return `${client} cannot reach ${server}`;
+		return `${server} ${silence === "refuses" ? "does not lead" : `is ${silence}`}`;
+	}
+	/** More names than this are counted. */
+	var MOST_NAMED = 2;
+	function reachText(server, reached) {
+		if (reached.length === 0) return `${server} reaches nobody`;
+		return `${server} reaches only ${reached.length > MOST_NAMED ? `${reached.length} others` : list(reached)}`;
+	}
+	// www/explain/ways-to-read.ts
+	var WAYS_TO_READ = {
+		stale: {
+			name: "Any server",
+			how: "answers at once",
+			isSafe: false
+		},
+		"leader-local": {
+			name: "Leader alone",
+			how: "believes that it leads",
+			isSafe: false
+		},
+		lease: {
+			name: "Lease",
+			how: "trusts its clock",
+			isSafe: true
+		},
+		"read-index": {
+			name: "ReadIndex",
+			how: "asks a majority first",
+			isSafe: true
+		},
+		log: {
+			name: "Through the log",
+			how: "commits the read",
+			isSafe: true
 		}
 	};
-	/** To be bound to any property of the diagram's element. */
-	var glide$1 = e$2(Glide);
-	// www/diagrams/selectable.ts
-	/** A listener for `click` and `keydown` that dispatches an action on a click, Enter or Space. */
-	var dispatching = (dispatch, action) => (event) => {
-		if (event instanceof KeyboardEvent && event.key !== "Enter" && event.key !== " ") return;
-		event.preventDefault();
-		event.stopPropagation();
-		dispatch(action);
-	};
-	/** Whether this server or client is selected. */
-	var isSelected = (selection, id) => (selection?.type === "server" || selection?.type === "client") && selection.id === id;
-	/** The value of a class attribute, made of the names that apply. */
-	var classes = (...names) => names.filter(Boolean).join(" ");
-	/**
-	* The shapes of each look, sorted by look. A fixed order keeps each SVG element at the same look between renderings.
-	*/
-	var sortedByLook = (looks) => [...looks].sort(([a], [b]) => a < b ? -1 : 1);
-	/** The selected server, if it is a leader. The diagrams then show what it knows about its followers. */
-	var selectedLeader = (frame, ui) => frame.servers.find((s) => s.up && s.role === "leader" && isSelected(ui.selection, s.id));
-	// www/diagrams/spotlight.ts
-	var isNamed = (thing, spotlight) => !spotlight?.unnamed?.includes(thing);
-	var emphasisOf = (name, { names = [] } = {}) => names.length === 0 ? void 0 : names.includes(name) ? "marked" : "faded";
-	var emphasisOfEntry = (server, cell, { entries } = {}) => entries && (entries(server, cell) ? "marked" : "faded");
-	/** What the description of a part for screen readers ends with. */
-	var spokenEmphasis = (emphasis) => emphasis === "marked" ? ", in the spotlight" : "";
+	/** The ways, those with the weakest guarantee first. */
+	var WAYS$1 = Object.keys(WAYS_TO_READ);
+	/** The name of a way that the engine gives as a word. Any other word stays as it is. */
+	var wayName = (word) => WAYS_TO_READ[word]?.name ?? word;
+	// www/explain/five-reads.ts
+	var verdictOf$1 = ({ outcome, missed }) => outcome?.type !== "Ok" ? "unanswered" : missed === null ? "fresh" : "stale";
+	var having = (verdict, rows) => rows.filter(({ read }) => verdictOf$1(read) === verdict);
+	var hasStale = (rows) => having("stale", rows).length > 0;
+	/** Whether a way deserves a tick. A right answer proves nothing if the way cannot know it, or if every way is right. */
+	var isProven = ({ way, read }, rows) => verdictOf$1(read) === "fresh" && WAYS_TO_READ[way].isSafe && hasStale(rows);
+	/** How long the client waited. */
+	var tookUs = ({ beganUs, endedUs }) => endedUs - (beganUs ?? endedUs);
+	/** The same for the reader. Tenths of a millisecond matter only in fast networks. */
+	var roughly = (us) => duration(us < 1e4 ? us : Math.round(us / 1e3) * 1e3);
+	var valueIn = ({ outcome }) => outcome?.type === "Ok" ? outcome.value : null;
+	/** A row has room for this many characters of a key and its value. */
+	var LONGEST_STATE = 10;
+	/** What the client got: `x is 10, after 27 ms`. A figure translates the labels, in which `#` stands for a value. */
+	function answerText({ way, read }, { key }, translate = (label) => label) {
+		const text = (label, ...values) => translate(label).replace(/#/g, () => values.shift() ?? "");
+		if (read.beganUs === null) return text("not asked");
+		if (read.outcome?.type === "Failed") return text("refused");
+		if (verdictOf$1(read) === "unanswered") return text(way === "read-index" || way === "log" ? "waits, never stale" : "waits");
+		const value = valueIn(read);
+		const state = value === null ? text("no #", key) : text("# is #", key, value);
+		return text("#, after #", state.length <= LONGEST_STATE ? state : shortened$1(value ?? text("no value"), LONGEST_STATE), roughly(tookUs(read)));
+	}
+	var NUMBERS = [
+		"no",
+		"one",
+		"two",
+		"three",
+		"four",
+		"all five"
+	];
+	/** What some ways got, after a subject that counts them: `answer 10`, `gets no answer`. */
+	function deedOf(rows, key) {
+		const s = rows.length === 1 ? "s" : "";
+		const [value, ...others] = new Set(having("fresh", rows).map(({ read }) => valueIn(read)));
+		if (value === void 0) return `get${s} no answer`;
+		if (others.length > 0) return "give a current value";
+		return value === null ? `find${s} no ${key}` : `answer${s} ${value}`;
+	}
+	/** What the ways without a stale answer got: `two ways answer 10, and three get no answer`. */
+	var tally$1 = (rows, key) => [having("fresh", rows), having("unanswered", rows)].filter(({ length }) => length > 0).map((some, i) => {
+		const noun = i > 0 ? "" : some.length === 1 ? " way" : " ways";
+		return `${NUMBERS[some.length]}${noun} ${deedOf(some, key)}`;
+	}).join(", and ");
+	/** The stale answer of the way that promises most. */
+	function worstAnswer(rows, { client, key }) {
+		const { read, reason } = having("stale", rows).at(-1) ?? {};
+		if (!read?.missed || reason?.kind !== "stale") return null;
+		const { server, cause } = reason;
+		return {
+			client,
+			server,
+			key,
+			value: valueIn(read),
+			current: writtenValue(read.missed),
+			cause
+		};
+	}
+	function comparisonOf(rows, question) {
+		const worst = worstAnswer(rows, question);
+		if (worst === null) return {
+			text: `${capitalized(tally$1(rows, question.key))}.`,
+			aside: whyNoneIsStale(rows, question)
+		};
+		const { text, aside } = staleSentence(worst);
+		const others = rows.filter(({ read }) => verdictOf$1(read) !== "stale");
+		if (others.length === 0) return {
+			text,
+			aside
+		};
+		return {
+			text,
+			aside: `${aside} ${capitalized(others.every(({ reason }) => reason.kind === "no-majority") ? `${NUMBERS[others.length]} ${others.length > 1 ? "ways wait" : "way waits"} for a majority` : tally$1(others, question.key))}.`
+		};
+	}
+	function whyNoneIsStale(rows, question) {
+		const has = (kind) => rows.some(({ reason }) => reason.kind === kind);
+		const waiting = having("unanswered", rows).at(-1);
+		if (waiting?.reason.kind === "no-majority") {
+			const { server, reached } = waiting.reason;
+			const luck = has("lucky") ? ` Its answer is right only because ${question.key} has not changed yet.` : "";
+			return `${reachText(server, reached)}, so it has no majority.${luck}`;
+		}
+		if (waiting) return `${capitalized(reasonText(waiting.reason, waiting.way, question))}.`;
+		if (has("election")) return "Nobody leads now, so four of them must wait for an election.";
+		const times = rows.map(({ read }) => tookUs(read));
+		const [fastest, slowest] = [roughly(Math.min(...times)), roughly(Math.max(...times))];
+		return fastest === slowest ? `Each takes ${fastest}.` : `So far they differ only in time: from ${fastest} to ${slowest}.`;
+	}
+	/** Why a scenario has no ways to compare; `null` if its servers run the built-in Raft. */
+	function whyNoWays({ protocol, program }) {
+		if (protocol !== "raft") return "Two-phase commit has only one way to read, so there is nothing to compare.";
+		return program !== null ? "These servers run a program, which decides for itself how it reads. The five ways belong to the built-in Raft." : null;
+	}
+	// www/diagrams/read-course.ts
+	/** The heights of the lanes, in percent, each in the middle of a third. */
+	var LANES = [
+		17,
+		50,
+		83
+	];
+	/** Crosses that are closer than this would cover each other. */
+	var NEAR$1 = 8;
+	/** The length of the axis that some reads share. It shows every answer, and that the reads without one wait much longer. */
+	function axisUs(reads) {
+		const answered = reads.filter((read) => verdictOf$1(read) !== "unanswered").map(tookUs);
+		return Math.max(1, ...answered.length > 0 ? answered : reads.map(tookUs)) * (answered.length === 0 ? 1 : answered.length < reads.length ? 3 : 1.1);
+	}
+	var CROSS$3 = "m-4 -4l8 8m0 -8l-8 8";
+	/** For a picture of a known size. */
+	function courseInBox(read, question, lengthUs, box) {
+		const { lines, crosses } = courseOf(read, question, lengthUs, {
+			...box,
+			width: round$1(box.width)
+		});
+		return b`<svg class="read-course" x=${round$1(box.x)} y=${box.y} width=${round$1(box.width)} height=${box.height}>
+    ${lines}<path class="loss" d=${crosses.map(({ x, y }) => `M${x} ${y}${CROSS$3}`).join("")} /></svg>`;
+	}
+	function courseOf(read, { client, server }, lengthUs, { width, height }) {
+		const beganUs = read.beganUs ?? 0;
+		const lanes = LANES.map((percent) => round$1(percent * height / 100));
+		const x = (us) => round$1(width * (us - beganUs) / lengthUs);
+		const y = (name) => lanes[name === client ? 2 : name === server ? 1 : 0] ?? 0;
+		const endOf = ({ from, to, arrivesUs, lost }) => ({
+			x: x(arrivesUs),
+			y: lost ? (y(from) + y(to)) / 2 : y(to)
+		});
+		const line = (message) => {
+			const end = endOf(message);
+			return `M${x(message.sentUs)} ${y(message.from)}L${end.x} ${end.y}`;
+		};
+		const shown = read.messages.filter(({ sentUs }) => sentUs - beganUs < lengthUs);
+		const lines = (look, is) => b`<path class=${look} d=${shown.filter(is).map(line).join("")} />`;
+		const answer = answerOf(read, client);
+		const losses = shown.filter(({ lost }) => lost).map(endOf);
+		const isAnswered = verdictOf$1(read) !== "unanswered";
+		return {
+			lines: b`<path class="lanes" d=${lanes.map((lane) => `M0 ${lane}H${width}`).join("")} />
+      ${read.beganUs === null || isAnswered ? A$1 : b`<path class="waits" d="M0 ${y(client)}H${Math.min(width, x(read.endedUs))}" />`}
+      ${lines("sent", (message) => !message.lost && message !== answer)}
+      ${lines("lost", ({ lost }) => lost)}
+      ${lines("answer", (message) => message === answer)}
+      ${isAnswered ? b`<path class="end" d="M${x(read.endedUs)} ${y(client)}h.01" />` : A$1}`,
+			crosses: spacedOut(losses)
+		};
+	}
+	/** One cross for the lost messages that end near each other. */
+	function spacedOut(places) {
+		const shown = [];
+		for (const place of places) if (!shown.some(({ x, y }) => y === place.y && Math.abs(x - place.x) < NEAR$1)) shown.push(place);
+		return shown;
+	}
 	// www/diagrams/text-size.ts
 	/** The widths of letters, in em. All others, such as Chinese characters, take 1 em. */
 	var WIDTHS = [
@@ -1417,6 +2075,1793 @@ var pictures = (function(exports) {
 	/** The first text that is at most this wide, or else the last one with an ellipsis for what does not fit. */
 	var fittedBy = (measure, texts, room) => texts.find((text) => measure(text) <= room) ?? `${fittingPrefix(texts.at(-1) ?? "", room - measure("…"), measure)}…`;
 	var fitted = (texts, room, size = 11, isBold = false) => fittedBy((text) => textWidth(text, size, isBold), texts, room);
+	/** A space, or a Japanese or Chinese letter. Their punctuation must not start a line. */
+	var CAN_START_LINE = /[ \u3041-\u30fa\u3400-\u9fff]/;
+	/** Breaks a text into lines. A word that is longer than a line is broken anywhere. */
+	function wrapped(text, room, size) {
+		const lines = [];
+		let rest = text.trim().replace(/[ \t\r\n]+/g, " ");
+		while (rest !== "") {
+			const { length } = fittingPrefix(rest, room, (letter) => textWidth(letter, size));
+			let end = length;
+			while (end > 0 && end < rest.length && !CAN_START_LINE.test(rest.charAt(end))) end -= 1;
+			if (end === 0) end = length;
+			lines.push(rest.slice(0, end).trimEnd());
+			rest = rest.slice(end).trimStart();
+		}
+		return lines;
+	}
+	// www/diagrams/compare.ts
+	var [LARGE, SMALL, LINE$2] = [
+		15,
+		12.5,
+		17
+	];
+	/** From this width on, the messages stand between the mode and its answer. Below it, they stand under both. */
+	var WIDE$1 = 600;
+	/** The widths of the columns for the mode and for the answer. */
+	var [MODE, ANSWER] = [145, 215];
+	var COURSE_HEIGHT = 54;
+	var text = (look, x, y, size, content) => b`<text class=${look} x=${round$1(x)} y=${round$1(y)} font-size=${size}>${content}</text>`;
+	function compareDiagram(reads, ui, width) {
+		const { client, server, key } = reads.question;
+		const title = labelOf(ui, "# asks # for #", nameOf$1(ui, client), nameOf$1(ui, server), key);
+		const heading = wrapped(title, width, LARGE + 2);
+		const rows = reads.rows.map((row) => ({
+			row,
+			...textsOf(row, reads, ui)
+		}));
+		const isWide = width >= WIDE$1;
+		const lanes = [
+			labelOf(ui, "others"),
+			nameOf$1(ui, server),
+			nameOf$1(ui, client)
+		].map((name) => fitted([name], 130, SMALL));
+		const left = (isWide ? MODE : 0) + Math.max(...lanes.map((name) => textWidth(name, SMALL))) + 8;
+		const lengthUs = axisUs(reads.rows.map(({ read }) => read));
+		let height = heading.length * 20 + 12;
+		const drawn = rows.map(({ row, name, how, verdict, answer, reason }) => {
+			const top = height;
+			const details = wrapped(isWide ? reason : reason || how, isWide ? ANSWER : width, SMALL);
+			const baseline = top + (isWide && details.length < 2 ? 35 : 25);
+			const textBottom = baseline + details.length * LINE$2 + 8;
+			const box = {
+				x: left,
+				y: isWide ? top + 11 : textBottom,
+				width: width - left - (isWide ? ANSWER : 0),
+				height: COURSE_HEIGHT
+			};
+			height = Math.max(textBottom, box.y + COURSE_HEIGHT + 11);
+			const size = isWide ? LARGE : Math.min(LARGE, Math.floor(width / textWidth(`${name} ${answer}`, 1, true)));
+			return b`<g class="compared ${verdict}"><path class="rule" d="M0 ${top}H${width}" />
+      ${text("strong", 0, isWide ? top + 35 : baseline, size, name)}${isWide ? text("detail", 0, top + 53, SMALL, fitted([how], MODE, SMALL)) : A$1}
+      ${text("strong result at-end", width, baseline, size, answer)}
+      ${details.map((line, i) => text(isWide ? "detail at-end" : "detail", isWide ? width : 0, baseline + (i + 1) * LINE$2 + 1, SMALL, line))}
+      ${lanes.map((lane, i) => b`<g data-name=${editableName(ui, [
+				void 0,
+				server,
+				client
+			][i])}>${text("detail at-end", left - 6, box.y + (i + .5) * COURSE_HEIGHT / 3 + 4, SMALL, lane)}</g>`)}
+      ${courseInBox(row.read, reads.question, lengthUs, box)}</g>`;
+		});
+		const spoken = rows.map(({ name, answer, reason, verdict }) => `${name}: ${[
+			answer,
+			verdict === "stale" && labelOf(ui, "stale"),
+			reason
+		].filter(Boolean).join(", ")}.`);
+		return {
+			height,
+			svg: b`<svg class="picture compare" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img" aria-label="${title}. ${spoken.join(" ")}">
+      ${heading.map((line, i) => text("strong", 0, 18 + i * 20, LARGE, line))}${drawn}</svg>`
+		};
+	}
+	var MARKS$1 = {
+		proven: "✓ ",
+		stale: "✗ ",
+		fresh: "",
+		unanswered: ""
+	};
+	function textsOf(row, { question, rows, hasReasons }, ui) {
+		const { name, how } = WAYS_TO_READ[row.way];
+		const verdict = isProven(row, rows) ? "proven" : verdictOf$1(row.read);
+		return {
+			verdict,
+			name: translated(ui, name),
+			how: translated(ui, how),
+			answer: MARKS$1[verdict] + answerText(row, question, (label) => translated(ui, label)),
+			reason: hasReasons ? withNames(ui, reasonText(row.reason, row.way, question)) : ""
+		};
+	}
+	// www/generated/faults.ts
+	/** For each fault of a server, or its end: its word, the group of its control, the only protocol that has it, its label and its description. */
+	var FAULTS$1 = [
+		[
+			"crash",
+			"faults",
+			"",
+			"Crash",
+			"The process ends. What it has written survives, synced or not."
+		],
+		[
+			"restart",
+			"faults",
+			"",
+			"Restart",
+			"The server starts again. It first syncs what was written but not synced."
+		],
+		[
+			"power-off",
+			"faults",
+			"",
+			"Power off",
+			"The machine loses power. Data that are not synced are lost."
+		],
+		[
+			"power-on",
+			"faults",
+			"",
+			"Power on",
+			"The machine starts again with what is on its disk."
+		],
+		[
+			"wipe",
+			"disk",
+			"raft",
+			"Wipe",
+			"The server starts again with an empty disk. Raft assumes that disks keep what they acknowledged (Figure 2)."
+		],
+		[
+			"pause",
+			"faults",
+			"",
+			"Pause",
+			"The process stops running. Messages wait; the disk and the clock continue."
+		],
+		[
+			"freeze",
+			"faults",
+			"",
+			"Freeze",
+			"The machine stands still, with its clock, as when it is migrated. After resume its clock is behind."
+		],
+		[
+			"resume",
+			"faults",
+			"",
+			"Resume",
+			"The process continues. It first handles everything that is due."
+		],
+		[
+			"backup",
+			"disk",
+			"raft",
+			"Back up",
+			"Copies what the server’s disk has synced."
+		],
+		[
+			"restore-backup",
+			"disk",
+			"raft",
+			"Restore backup",
+			"The server starts again with the last copy of its disk. It has forgotten what it promised since then (Figure 2)."
+		]
+	];
+	// www/scenario/vocabulary.ts
+	/** The groups of controls, in the order of their tabs. */
+	var GROUPS = {
+		faults: "Faults",
+		clients: "Clients",
+		network: "Network",
+		timing: "Timing",
+		log: "Log",
+		reads: "Reading",
+		disk: "Disk",
+		clocks: "Clocks",
+		members: "Members",
+		rules: "Rules",
+		start: "Start"
+	};
+	[...FAULTS$1.map(([name, group, protocol, label, description]) => {
+		return {
+			name,
+			example: "S1 S2",
+			group,
+			protocol,
+			label,
+			description
+		};
+	})];
+	/** Some labels are short phrases. */
+	var LONGEST_LABEL = 40;
+	function someOf(choices) {
+		return {
+			expected: `any of ${choices.join(", ")}`,
+			read(text) {
+				const words = text.split(/[\s,]+/).filter(Boolean);
+				return words.every((word) => choices.includes(word)) ? words : void 0;
+			},
+			write: (words) => words.join(" ")
+		};
+	}
+	var escaped = (text) => text.replace(/[\\,，=]/g, "\\$&");
+	/** Reads `key=text, key=text`. A backslash escapes the next character. `keyAt` gives the key of an item that has none. */
+	function readTexts(list, longest, keyAt) {
+		const texts = /* @__PURE__ */ new Map();
+		for (const item of list.trim().match(/(?:\\.|[^,，])+/g) ?? []) {
+			const [, key = keyAt?.(texts.size), written = ""] = /^(?:([^\\=]*)=)?(.*)$/s.exec(item) ?? [];
+			const text = written.trim().replace(/\\([\\,，=])/g, "$1");
+			if (!key || text === "" || [...text].length > longest || texts.has(key.trim())) return void 0;
+			texts.set(key.trim(), text);
+		}
+		return Object.fromEntries(texts);
+	}
+	var LABELS = {
+		expected: `labels of at most ${LONGEST_LABEL} characters, such as “leader=primary, follower=replica”`,
+		read: (text) => readTexts(text, LONGEST_LABEL),
+		write: (texts) => Object.entries(texts).map(([key, text]) => `${key}=${escaped(text)}`).join(", ")
+	};
+	var NAMES$1 = {
+		expected: `names of at most 16 characters, such as “A, B, C” or “S1=leader, C1=client”`,
+		read: (text) => readTexts(text, 16, (i) => `S${i + 1}`),
+		write(names) {
+			return Object.keys(names).every((id, i) => id === `S${i + 1}`) ? Object.values(names).map(escaped).join(", ") : LABELS.write(names);
+		}
+	};
+	/** `nth` counts the client's operations from 1. */
+	var FOLLOW = {
+		expected: "a client and the number of one of its operations, such as “C1 2”",
+		read(text) {
+			const [, client, nth = 1] = /^(C\d)(?:\s+([1-9]\d{0,5}))?$/.exec(text.trim()) ?? [];
+			return client === void 0 ? void 0 : {
+				client,
+				nth: Number(nth)
+			};
+		},
+		write: ({ client, nth }) => `${client} ${nth}`
+	};
+	var BUTTONS = {
+		expected: "a label and a command on each line, such as “Crash the leader: crash leader”",
+		read(text) {
+			const buttons = [];
+			for (const line of text.match(/\S.*/g) ?? []) {
+				const [, label, action] = /^(.{1,80})(?:: |：)((?:[^"]|"[^"]*")+)$/.exec(line.trim()) ?? [];
+				if (!label || !action) return void 0;
+				buttons.push({
+					label,
+					action: action.trim()
+				});
+			}
+			return buttons;
+		},
+		write: (buttons) => buttons.map(({ label, action }) => `${label}: ${action}`).join("\n")
+	};
+	/** The engine parses `from` and `to`, because it knows the unit of each setting. */
+	var SLIDER = {
+		expected: "a numeric setting and a range, such as “election-timeout 20ms..600ms” or “servers 3..9”",
+		read(text) {
+			const [, setting, from, to] = /^([a-z-]+)\s+(\S{1,20}) ?\.\. ?(\S{1,20})$/.exec(text.trim()) ?? [];
+			return setting && from && to ? {
+				setting,
+				from,
+				to
+			} : void 0;
+		},
+		write: ({ setting, from, to }) => `${setting} ${from}..${to}`
+	};
+	// www/lessons/pictures.ts
+	/** Each picture, with the layers that can follow it. docs/EMBEDDING.md describes them. */
+	var PICTURE_LAYERS = {
+		cluster: [
+			"leases",
+			"values",
+			"links",
+			"regions",
+			"voters",
+			"disks"
+		],
+		logs: [
+			"indexes",
+			"values",
+			"disks"
+		],
+		terms: ["indexes", "disks"],
+		sequence: [],
+		"space-time": [],
+		compare: [],
+		reads: [],
+		costs: []
+	};
+	var isPictureName = (word) => Object.hasOwn(PICTURE_LAYERS, word);
+	/** The layers that follow a picture. */
+	function layersAfter(name, words) {
+		return words.filter((word, i) => !isPictureName(word) && words.slice(0, i).findLast(isPictureName) === name);
+	}
+	var COMBINATIONS = /^(cluster( leases)?( values)?|(cluster( leases)? )?((logs|terms)( indexes)?|logs values|space-time|sequence|reads)|costs)$/;
+	/** Returns `undefined` if these words need a figure instead of the stage. */
+	var readPictures = (text) => COMBINATIONS.test(text) ? text.split(" ") : void 0;
+	/** A figure grows with its content, so it can combine any pictures. Each may appear once. */
+	function readFigurePictures(text) {
+		const words = text.trim().split(/[\s,]+/);
+		let layers = [];
+		for (const [i, word] of words.entries()) if (isPictureName(word) && words.indexOf(word) === i) layers = PICTURE_LAYERS[word];
+		else if (!layers.includes(word)) return void 0;
+		return words;
+	}
+	// www/scene/speed.ts
+	/** Simulated seconds per second. */
+	var SPEEDS$1 = [
+		.001,
+		.002,
+		.005,
+		.01,
+		.02,
+		.05,
+		.1,
+		.2,
+		.5,
+		1,
+		2,
+		5,
+		10
+	];
+	/** The position of the speed that is nearest to this one. */
+	function nearestSpeed(requested) {
+		const distances = SPEEDS$1.map((speed) => Math.abs(Math.log(speed / requested)));
+		return distances.indexOf(Math.min(...distances));
+	}
+	// www/scene/formats.ts
+	function oneOf(choices) {
+		return {
+			expected: `one of ${choices.join(", ")}`,
+			choices,
+			read: (text) => choices.find((word) => word.toLowerCase() === text.trim().toLowerCase()),
+			write: (word) => word.toLowerCase()
+		};
+	}
+	function listOf(item) {
+		return {
+			expected: item.expected,
+			read(text) {
+				const items = text.split("_").map(item.read);
+				return items.every((one) => one !== void 0) ? items : void 0;
+			},
+			write: (items) => items.map(item.write).join("_")
+		};
+	}
+	var TEXT = {
+		expected: "text",
+		read: (text) => text,
+		write: (text) => text
+	};
+	/** The name alone switches a flag on. */
+	var FLAG = {
+		expected: "1 or 0",
+		read(text) {
+			if (/^(1|true|)$/i.test(text)) return true;
+			return /^(0|false)$/i.test(text) ? false : void 0;
+		},
+		write: (isOn) => isOn ? "" : "0"
+	};
+	/** The engine counts in 32 bits, so nine digits always fit. */
+	var COUNT = {
+		expected: "a whole number",
+		read: (text) => /^\d{1,9}$/.test(text) ? Number(text) : void 0,
+		write: (count) => String(Math.round(count))
+	};
+	/** People count from 1, and arrays from 0. */
+	var POSITION = {
+		expected: "a number from 1",
+		read: (text) => /^[1-9]\d{0,3}$/.test(text) ? Number(text) - 1 : void 0,
+		write: (index) => String(index + 1)
+	};
+	/** In µs. A number without a unit means milliseconds. */
+	var TIME = {
+		expected: "a time such as 600ms",
+		read(text) {
+			const [, number, unit] = /^\s*(\d{0,15}\.?\d{1,20})\s*(ms|s)?\s*$/.exec(text) ?? [];
+			if (number === void 0) return void 0;
+			return Math.round(Number(number) * (unit === "s" ? 1e6 : 1e3));
+		},
+		write: (us) => `${us / 1e3}ms`
+	};
+	var CLIP = {
+		expected: "a range such as 100ms..500ms",
+		read(text) {
+			const [fromUs, toUs, ...rest] = text.split("..").map(TIME.read);
+			if (fromUs === void 0 || toUs === void 0 || toUs <= fromUs || rest.length > 0) return void 0;
+			return {
+				fromUs,
+				toUs
+			};
+		},
+		write: ({ fromUs, toUs }) => `${TIME.write(fromUs)}..${TIME.write(toUs)}`
+	};
+	/** A range that the space-time diagram can show. */
+	var TIME_RANGE = {
+		...CLIP,
+		read(text) {
+			const range = CLIP.read(text);
+			return range && clampWindow(range.fromUs, range.toUs);
+		}
+	};
+	/** A position in {@link SPEEDS}. */
+	var SPEED = {
+		expected: "a speed such as 0.1",
+		read(text) {
+			const [, over, under = "1"] = /^\s*([\d.]+)(?:\s*\/\s*([\d.]+))?\s*[x×]?\s*$/.exec(text) ?? [];
+			const speed = Number(over) / Number(under);
+			return speed > 0 ? nearestSpeed(speed) : void 0;
+		},
+		write: (position) => String(SPEEDS$1[position])
+	};
+	var PICTURES = {
+		expected: "pictures, each followed by its layers: cluster (links, regions, voters, disks, leases, values), logs (indexes, values, disks), terms, sequence, space-time or compare",
+		read: readFigurePictures,
+		write: (pictures) => pictures.join(" ")
+	};
+	var SELECTION = {
+		expected: "something in this run, such as S2, or S2.3 for an entry",
+		read(text) {
+			const [name = "", first = "", second = ""] = text.split(/[.-]/);
+			if (/^S\d+$/.test(text)) return {
+				type: "server",
+				id: name
+			};
+			if (/^C\d+$/.test(text)) return {
+				type: "client",
+				id: name
+			};
+			if (/^S\d+\.[1-9]\d{0,8}$/.test(text)) return {
+				type: "entry",
+				server: name,
+				index: Number(first)
+			};
+			if (/^[SC]\d+-[SC]\d+$/.test(text)) return {
+				type: "link",
+				from: name,
+				to: first
+			};
+			if (/^event\.\d{1,9}$/.test(text)) return {
+				type: "event",
+				seq: Number(first)
+			};
+			if (/^message(\.\d{1,9}){2}$/.test(text)) return {
+				type: "message",
+				id: Number(first),
+				seq: Number(second)
+			};
+		},
+		write(selection) {
+			switch (selection.type) {
+				case "server":
+				case "client": return selection.id;
+				case "entry": return `${selection.server}.${selection.index}`;
+				case "link": return `${selection.from}-${selection.to}`;
+				case "event": return `event.${selection.seq}`;
+				case "message": return `message.${selection.id}.${selection.seq}`;
+			}
+		}
+	};
+	/** Index 0 stands for the server itself. */
+	var CELL$1 = {
+		expected: "a server or entry of these logs, such as S2 or S2.3",
+		read(text) {
+			const [, server, index = 0] = /^S([1-9]\d?)(?:\.(\d{1,3}))?$/.exec(text) ?? [];
+			return server === void 0 ? void 0 : {
+				server: Number(server),
+				index: Number(index)
+			};
+		},
+		write: ({ server, index }) => index === 0 ? `S${server}` : `S${server}.${index}`
+	};
+	var READ = {
+		expected: "a client, a server and a key, such as C1.S3.x",
+		read(text) {
+			const [, client, server, key] = /^(C\d+)(?:\.(S\d+)(?:\.(.+))?)?$/.exec(text) ?? [];
+			return client === void 0 ? void 0 : {
+				client,
+				...server && { server },
+				...key && { key }
+			};
+		},
+		write: ({ client = "C1", server, key }) => [
+			client,
+			server,
+			key
+		].filter(Boolean).join(".")
+	};
+	/** How a branch began: `300ms.child.crash S1`. */
+	var FORK = {
+		expected: "a time and a command",
+		read(text) {
+			const [, time = "", child, undo, command = ""] = /^([\d.]+ms)\.(child\.)?(undo\.)?(.+)$/s.exec(text) ?? [];
+			const forkUs = TIME.read(time);
+			return forkUs === void 0 ? void 0 : {
+				forkUs,
+				command,
+				isChild: Boolean(child),
+				isUndo: Boolean(undo)
+			};
+		},
+		write: ({ forkUs, command, isChild, isUndo }) => `${TIME.write(forkUs)}.${isChild ? "child." : ""}${isUndo ? "undo." : ""}${command}`
+	};
+	// www/scene/fields.ts
+	function field(name, format, initial, options) {
+		return {
+			name,
+			format,
+			initial,
+			...options
+		};
+	}
+	function optional(name, format, options) {
+		return {
+			name,
+			format,
+			initial: null,
+			...options
+		};
+	}
+	/** The views that the workbench shows side by side. Each of them can be shown alone. */
+	var PANES = [
+		"cluster",
+		"logs",
+		"space-time",
+		"events",
+		"reads",
+		"controls",
+		"scenario"
+	];
+	var VIEWS$1 = [
+		"workbench",
+		...PANES,
+		"stage"
+	];
+	var WAYS = [
+		"log",
+		"read-index",
+		"lease",
+		"leader-local",
+		"stale"
+	];
+	var OPERATION = {
+		expected: "an event number or a read mode",
+		read: (text) => COUNT.read(text) ?? oneOf(WAYS).read(text),
+		write: String
+	};
+	var WORKBENCH = { only: "workbench" };
+	var FIELDS = {
+		/** In every mode */
+		common: {
+			/** The stage, the workbench, or one of its views alone. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
+			view: field("view", oneOf(VIEWS$1), "workbench"),
+			/** The pictures on the stage, each followed by its layers, such as `cluster links`, `logs indexes` or `sequence`. */
+			pictures: optional("show", PICTURES),
+			/** The controls of an embed. `play` is one button, and `explore` the stage's five controls; other views get `time` for both. The default is `play` on the stage, otherwise `all`. */
+			controls: field("controls", oneOf([
+				"all",
+				"explore",
+				"time",
+				"play",
+				"none"
+			]), "all", { only: "embed" }),
+			/** The playhead, such as `600ms`. */
+			atUs: field("at", TIME, 0),
+			/** Plays while visible, unless the user prefers reduced motion. */
+			playing: field("playing", FLAG, false, { inFragment: "play" }),
+			/** Simulated time per real time, from `0.001` to `10`. An attribute also takes `1/10`, which is the default. The stage adapts to its story instead. */
+			speed: optional("speed", SPEED),
+			/** Offers *Play how it came about*, which plays from this time to `at`. */
+			sinceUs: optional("since", TIME),
+			/** The selection: a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`), or a message and the event that sent it (`message.12.57`). */
+			selection: optional("select", SELECTION),
+			/** Shows the messages of one operation on the stage: the number of the event that starts it, or a row of *Compare reads*, such as `lease`. */
+			messagesOf: optional("messages", OPERATION),
+			/** The range of the space-time diagram, such as `100ms..500ms`. By default it follows the playhead. */
+			window: field("zoom", TIME_RANGE, {
+				fromUs: 0,
+				toUs: 4e5
+			}),
+			/** The first log index shown. By default the logs show their end. */
+			logFrom: optional("index", COUNT),
+			/** The number of an event whose violation is not pointed out. */
+			dismissedViolation: optional("dismissed", COUNT),
+			/** The open dialog. */
+			overlay: optional("dialog", oneOf([
+				"help",
+				"verdict",
+				"branches",
+				"export",
+				"lessons",
+				"scenarios"
+			])),
+			/** Opens the editor, in the workbench. */
+			editing: field("edit", FLAG, false, WORKBENCH),
+			/** The chosen tab, where views share a place. */
+			tab: field("tab", oneOf([...PANES, "inspector"]), "logs", WORKBENCH),
+			/** The view that a narrow workbench shows. */
+			activeView: field("pane", oneOf(PANES), "cluster", WORKBENCH),
+			/** The panel beside a single view. */
+			sheet: field("dock", oneOf([
+				"none",
+				"controls",
+				"inspector"
+			]), "none", WORKBENCH),
+			/** The open group of controls. */
+			group: field("group", oneOf(Object.keys(GROUPS)), "faults", WORKBENCH),
+			/** How much the list of events shows. */
+			level: field("detail", oneOf([
+				"story",
+				"messages",
+				"everything"
+			]), "story", WORKBENCH),
+			/** The read mode whose stale reads the view `reads` lists. */
+			staleReadsOf: optional("stale", TEXT)
+		},
+		/** In a figure */
+		figure: {
+			/** Which sentences appear: automatic ones too (the default), only your `say` lines, or none. The last two do not pause at a violation. */
+			narration: optional("narration", oneOf([
+				"auto",
+				"own",
+				"none"
+			])),
+			/** Names for servers, clients and regions, of at most 16 characters: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario keeps `S1`. */
+			names: optional("names", NAMES$1),
+			/** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `clients`, `heartbeats` and `legend`. */
+			hide: optional("hide", someOf([
+				"timers",
+				"term-numbers",
+				"roles",
+				"clients",
+				"heartbeats",
+				"legend"
+			])),
+			/** The part of the run that plays, such as `450ms..1200ms`. `at` defaults to its start. */
+			clip: optional("clip", CLIP),
+			/** Starts again at the end. */
+			loop: field("loop", FLAG, false),
+			/** Limits the sequence diagram to one operation: `C1 2` is the second one of C1. */
+			follow: optional("follow", FOLLOW),
+			/** The rows of `show="compare"`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */
+			modes: optional("modes", someOf(WAYS)),
+			/** One button on each line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. */
+			buttons: optional("buttons", BUTTONS),
+			/** A slider for one setting, such as `election-timeout 20ms..600ms`, or `servers 3..9`. */
+			slider: optional("slider", SLIDER),
+			/** The language of a figure's labels: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, any other English. On its own, it has no effect. */
+			lang: optional("lang", TEXT),
+			/** Replaces single labels, such as `leader=primary, follower=replica`. */
+			labels: optional("labels", LABELS),
+			/** Shows the chart of a built-in experiment, such as `batching`. If it is empty, the experiment is the element's content. */
+			chart: optional("chart", {
+				...TEXT,
+				expected: "the name of an experiment, or nothing"
+			})
+		},
+		/** In free play, the default mode */
+		play: {
+			/** Opens *Timeouts* or *Compare reads* on a stage that has the five controls. */
+			panel: optional("panel", oneOf(["timeouts", "reads"])),
+			/** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
+			read: field("read", READ, {}, { inFragment: "ask" }),
+			/** Offers *Back to the question*, which opens *Ask the logs* with these logs. */
+			question: optional("question", TEXT)
+		},
+		/** In a lesson */
+		lesson: {
+			/** Opens a lesson, such as `01-consensus`. If it is empty, it opens the list of lessons. */
+			name: field("lesson", TEXT, ""),
+			/** The step of the lesson, from 1. */
+			step: field("step", POSITION, 0),
+			/** The paragraph of that step, from 1. */
+			screen: field("screen", POSITION, 0),
+			/** Confirms the task before this step. */
+			isJustDone: field("done", FLAG, false),
+			/** The chosen options of the step's question, such as `1_3`. */
+			options: field("options", listOf(POSITION), []),
+			/** Shows the answer, and explains this option. */
+			explained: optional("explain", POSITION)
+		},
+		/** In *Ask the logs* */
+		logs: {
+			/** Opens *Ask the logs* with these logs, such as `1 1 2 / 1 1 / 1 3`, `figure-8` or `puzzle-3`. If it is empty, the logs are those of the run. */
+			logs: field("logs", TEXT, ""),
+			/** Asks the user before the answers show: `all`, or some of `win`, `safe`, `lost` and `arise`. */
+			ask: optional("ask", TEXT),
+			/** The server or entry that the sentence explains, such as `S2` or `S2.3`. */
+			cursor: optional("cell", CELL$1),
+			/** The servers or entries that the user has chosen as an answer, such as `S1_S3`. */
+			chosen: field("chosen", listOf(CELL$1), []),
+			/** The user's answer to a multiple-choice question. */
+			guess: optional("guess", oneOf([
+				"Safe",
+				"CanBeLost",
+				"WillBeLost",
+				"CanArise",
+				"CannotArise"
+			])),
+			/** Whether the answer was checked or revealed. */
+			phase: field("answer", oneOf([
+				"open",
+				"checked",
+				"told"
+			]), "open"),
+			/** Shows how the logs arose. */
+			showsStory: field("origin", FLAG, false)
+		},
+		/** Written by *Share* */
+		history: {
+			/** The number of the next event, if the playhead is between two events of the same time. */
+			seq: optional("event", COUNT),
+			/** How far the run was simulated beyond the playhead. */
+			knownUs: optional("known", TIME),
+			/** The run has continued past the scenario's `end`. */
+			isPastEnd: optional("pastend", FLAG),
+			/** The event of the violation whose evidence is selected. */
+			evidenceOf: optional("evidence", COUNT),
+			/** The name of the current branch. */
+			branchName: optional("branch", TEXT),
+			/** The compared branch, as its difference from the scenario. */
+			otherBranch: optional("versus", TEXT),
+			/** How the current branch began. */
+			fork: optional("fork", FORK),
+			/** How the compared branch began. */
+			otherFork: optional("versusfork", FORK),
+			/** The name of the compared branch. */
+			otherBranchName: optional("versusname", TEXT),
+			/** The row of *Compare reads* that the run plays. */
+			playedWay: optional("way", oneOf(WAYS)),
+			/** When that row began, or the lesson's step. A lesson uses the link's scenario only with this field. */
+			beganUs: optional("began", TIME),
+			/** The lesson's run with the user's solutions, as its difference from the scenario. */
+			solution: optional("solution", TEXT)
+		}
+	};
+	// www/export/headless/engine.ts
+	var ask$2;
+	/** Only the methods that `raft-cli/src/picture/script.rs` answers work. */
+	function connect(native) {
+		ask$2 = native;
+		return session;
+	}
+	var session = new Proxy({}, { get: (_, name) => (...args) => call(name, args) });
+	function call(name, args) {
+		if (name === "tryRead" || name === "branchWith") return JSON.parse(ask$2(name, JSON.stringify(args[0])));
+		const numbers = args.filter((one) => typeof one === "number");
+		const servers = args.find((one) => typeof one === "object") ?? [];
+		const answer = JSON.parse(ask$2(name, ...numbers, ...servers));
+		if (name === "copy") return session;
+		return name === "arrows" || name === "flights" ? new Float64Array(answer) : answer;
+	}
+	var parseValue = (field, text) => JSON.parse(ask$2("parseValue", field, text));
+	var isRefusal = (thrown) => thrown instanceof Error && thrown.name === "Error";
+	// www/scenario/commands.ts
+	var HEAL = { type: "heal" };
+	var partition = (...groups) => ({
+		type: "partition",
+		groups
+	});
+	/** Changes a setting for one server, link or rule, or else for all. */
+	var set = (name, value, scope = null) => ({
+		type: "set",
+		setting: {
+			name,
+			scope,
+			value
+		}
+	});
+	/** A client begins an operation, at the server `via` or else where it believes the leader to be. */
+	var ask$1 = (client, operation, via = null) => ({
+		type: "operation",
+		client,
+		operation,
+		via
+	});
+	var MOST_CLIENTS = 9;
+	var exists = ({ clients }, client) => clients.some(({ id }) => id === client);
+	/** The clients that can ask at once: those that wait for nothing, and a new one. Without any, the read has to queue. */
+	function askers({ clients }) {
+		const idle = clients.filter(({ current }) => current === null).map(({ id }) => id);
+		if (clients.length < MOST_CLIENTS) return [...idle, `C${clients.length + 1}`];
+		return idle.length > 0 ? idle : clients.map(({ id }) => id);
+	}
+	/** The keys that clients have used last, the latest first, and then those that servers store. */
+	function keysOf({ clients, servers }) {
+		const used = clients.flatMap(({ current, last }) => [current ?? [], last ?? []].flat()).sort((a, b) => b.seq - a.seq).map(({ operation }) => operation.key);
+		const keys = [.../* @__PURE__ */ new Set([...used, ...servers.flatMap(({ state }) => state.map(({ key }) => key))])];
+		return keys.length > 0 ? keys : ["x"];
+	}
+	/**
+	* The question to ask at this moment: what the reader wishes, as far as that is possible. Otherwise a client asks on its own side of the
+	* network, and it asks the leader of the oldest term, whose answers differ most.
+	*/
+	function questionAt(frame, wish) {
+		const running = frame.servers.filter(({ up }) => up);
+		const leaders = running.filter(({ role }) => role === "leader").sort((a, b) => a.term - b.term);
+		const server = (frame.servers.find(({ id }) => id === wish.server) ?? leaders[0] ?? running[0])?.id ?? "S1";
+		const side = frame.groups?.find((group) => group.includes(server));
+		const possible = askers(frame);
+		return {
+			client: possible.find((id) => id === wish.client) ?? possible.find((id) => !side || side.includes(id) || !exists(frame, id)) ?? possible[0] ?? "C1",
+			server,
+			key: (wish.key !== void 0 && /^[\w.-]{1,32}$/.test(wish.key) ? wish.key : keysOf(frame)[0]) ?? "x"
+		};
+	}
+	/** The time in which a leader sends a heartbeat and gets the replies, rounded up to milliseconds. */
+	function roundUs({ settings }) {
+		const us = settingValue(settings, "heartbeat") + 2 * settingValue(settings, "latency").maxUs;
+		return Math.ceil(us / 1e3) * 1e3;
+	}
+	/** The commands that ask a question in one way. */
+	function readCommands(frame, { client, server, key }, way) {
+		const setup = exists(frame, client) ? [] : newClient(frame, client, server);
+		if (way === "log" && settingValue(frame.settings, "reads") !== "log") setup.push(set("reads", "log"));
+		if (way === "lease" && settingValue(frame.settings, "stickiness") === "off") {
+			setup.push(set("stickiness", "on"));
+			if (leaderOf(frame)) setup.push({
+				type: "wait",
+				us: roundUs(frame)
+			});
+		}
+		return [...setup, ask$1(client, way === "log" ? {
+			type: "Get",
+			key
+		} : {
+			type: "Read",
+			key,
+			mode: way
+		}, server)];
+	}
+	/** Adds a client on the side of a server. */
+	function newClient({ groups, clients }, client, server) {
+		const add = {
+			type: "clients",
+			count: clients.length + 1
+		};
+		if (!groups?.some((group) => group.includes(server))) return [add];
+		return [add, partition(...groups.map((group) => group.includes(server) ? [...group, client] : group))];
+	}
+	// www/state/five-ways.ts
+	/** With fewer than three voters, no side of a split has a majority. In a large cluster, the bare majority of a split seldom elects a leader. */
+	var suitsASplit = (frame) => currentConfiguration(frame).voters.length >= 3 && frame.servers.length <= 9;
+	/** The five answers to a question at the playhead. The session does not change. */
+	function askFiveWays(session, wish) {
+		const frame = session.frame(1, 0);
+		const question = questionAt(frame, wish);
+		const asked = {
+			atUs: frame.atUs,
+			seq: frame.seq,
+			question,
+			clients: askers(frame),
+			keys: keysOf(frame)
+		};
+		const none = (text) => ({
+			...asked,
+			rows: [],
+			comparison: {
+				text,
+				aside: null
+			},
+			canDiffer: false
+		});
+		const why = whyNoWays(session.scenario()) ?? frame.limit;
+		if (why !== null) return none(why);
+		try {
+			const rows = inCopy(session, (moment) => WAYS$1.map((way) => ask(moment, frame, question, way)));
+			const canDiffer = !hasStale(rows) && suitsASplit(frame);
+			return {
+				...asked,
+				rows,
+				comparison: comparisonOf(rows, question),
+				canDiffer
+			};
+		} catch (thrown) {
+			if (!isRefusal(thrown)) throw thrown;
+			return none(thrown.message);
+		}
+	}
+	function ask(moment, frame, question, way) {
+		const commands = readCommands(frame, question, way);
+		const read = moment.tryRead(commands);
+		const frameAt = (atUs) => inCopy(moment, (copy) => {
+			copy.branchWith(commands);
+			copy.seek(atUs);
+			return copy.frame(1, 0, true);
+		});
+		return {
+			way,
+			commands,
+			read,
+			reason: reasonOf({
+				way,
+				read,
+				question,
+				frame,
+				frameAt
+			})
+		};
+	}
+	/** Does something with a copy of the present moment, and frees the copy. */
+	function inCopy(session, use) {
+		const copy = session.copy();
+		try {
+			return use(copy);
+		} finally {
+			copy.free();
+		}
+	}
+	// www/state/problems.ts
+	var invalidField = ({ name, format }) => `“${name}” takes ${format.expected}.`;
+	// www/state/figure/field-error.ts
+	/** Its message is for the author. It names the field and what it takes. */
+	var FieldError = class extends Error {
+		constructor(field, reason = "") {
+			super(`${invalidField(field)} ${reason}`.trim());
+		}
+	};
+	// www/state/figure/outline.ts
+	/** Empty if the scene leaves the choice to the scenario. */
+	function statedPictures({ pictures, chart, follow, modes }) {
+		if (chart !== null) return ["chart"];
+		if (pictures) return pictures.filter(isPictureName);
+		if (follow) return ["sequence"];
+		return modes ? ["compare"] : [];
+	}
+	/** Whether no picture changes as the run plays. */
+	function isTimeless(scene) {
+		const pictures = statedPictures(scene);
+		return pictures.length > 0 && pictures.every((name) => name === "chart" || name === "compare");
+	}
+	// www/state/figure/compare.ts
+	/** The question is asked at the playhead. At time 0 there is nothing to read yet, so the default is the last moment of the clip. */
+	var paintCompare = (session, scene, range) => {
+		const { mode, modes, lang } = scene;
+		const ask = () => askFiveWays(session, mode.type === "play" ? mode.read : {});
+		const playheadUs = session.atUs();
+		const atUs = Math.max(0, Math.min(playheadUs || range.toUs, (session.frame(1, 0).scenarioEndUs ?? Infinity) - 1));
+		if (atUs !== playheadUs) session.seek(atUs);
+		let reads = ask();
+		if (atUs !== playheadUs) session.seek(playheadUs);
+		if (reads.rows.length === 0) throw new FieldError(FIELDS.common.pictures, reads.comparison.text);
+		return {
+			atUs,
+			draw(ui, width, frame) {
+				if (isTimeless(scene) && frame.atUs !== reads.atUs && frame.atUs > 0 && !frame.ended) reads = ask();
+				const rows = modes?.length ? modes.flatMap((way) => reads.rows.filter((row) => row.way === way)) : reads.rows;
+				return compareDiagram({
+					question: reads.question,
+					rows,
+					hasReasons: !isChinese(lang ?? "")
+				}, ui, width);
+			}
+		};
+	};
+	// www/explain/two-phase-names.ts
+	/** The name of a transaction: `C1.7`. */
+	var transactionName = ({ client, number }) => `C${client}.${number}`;
+	/** What a transaction changes: `x=1` or `del x`. */
+	var changeText = ({ key, value }) => value === null ? `del ${key}` : `${key}=${value}`;
+	/** The sender, the receiver and the name of a message, such as `decision to commit C1.7`. */
+	function twoPhaseNoun({ from, to, transaction, body }) {
+		const name = transactionName(transaction);
+		const noun = () => {
+			switch (body.type) {
+				case "Prepare": return `request to vote on ${name}`;
+				case "Vote": return `vote ${body.refused === null ? "for" : "against"} ${name}`;
+				case "Decided": return `decision to ${body.decision} ${name}`;
+				case "Acknowledged": return `acknowledgement of ${name}`;
+				case "Inquiry": return `question about the decision on ${name}`;
+				case "Uncertain": return `reply that it does not know the decision on ${name}`;
+				default: return undescribed(body);
+			}
+		};
+		return {
+			from: serverName(from),
+			noun: noun(),
+			to: serverName(to)
+		};
+	}
+	/** The state of a server that runs two-phase commit, in short labels. The most important label comes first. */
+	function twoPhaseState({ coordinates, prepared, ballots }, { atUs, servers }, say = filledIn) {
+		if (coordinates) {
+			const ballot = ballots[0];
+			if (ballot === void 0) return [say("coordinator")];
+			return ballot.committed ? [say("coordinator"), `${say("commit")}: ${say("# of #", ballot.acknowledged.length, servers.length)}`] : [say("coordinator"), say("# of # votes", ballot.votes.length, servers.length)];
+		}
+		const undecided = prepared.find(({ blocked }) => blocked) ?? prepared.find(({ decision }) => decision === null);
+		if (undecided === void 0) return [say("participant")];
+		const waited = undecided.sinceUs === null ? "" : ` ${(Math.max(0, atUs - undecided.sinceUs) / 1e6).toFixed(1)} s`;
+		return [undecided.blocked ? say("blocked") + waited : say("prepared"), say("# locked", undecided.key)];
+	}
+	var RECORD_LABELS = {
+		committed: "commit",
+		aborted: "abort",
+		ended: "end"
+	};
+	/** A log record, short enough for a cell. A prepared write is `x=1?`. */
+	function recordText({ record, operation, text }) {
+		if (record === "prepared") return operation ? `${operationLabel(operation)}?` : text;
+		return record ? RECORD_LABELS[record] : text;
+	}
+	// www/diagrams/sequence/trace.ts
+	/** The engine decodes its trace in chunks of this many events. */
+	var CHUNK = 512;
+	/** Reading this many events takes about half a second, and no diagram could show more. */
+	var MAX_EVENTS = 1e5;
+	/** Consecutive events of a trace, and the messages that are sent or arrive during them. */
+	var TraceExcerpt = class TraceExcerpt {
+		source;
+		events = [];
+		#chunks = /* @__PURE__ */ new Map();
+		/** By the number of the event that sent them. */
+		#messages = /* @__PURE__ */ new Map();
+		/** The delivered requests that have no reply yet, by link. */
+		#unanswered = /* @__PURE__ */ new Map();
+		/** In the order of sending. */
+		messages;
+		/** Reads from the event `first` until a time, or until the operation `op` ends. */
+		constructor(source, first, toUs, op) {
+			this.source = source;
+			for (let seq = first; !this.isCutShort; seq++) {
+				const next = this.event(seq);
+				if (next === null || next.atUs > toUs) break;
+				this.events.push(next);
+				this.#track(next);
+				if (next.event.type === "Returned" && next.event.op === op) break;
+			}
+			this.messages = [...this.#messages.values()].sort((a, b) => a.sent.seq - b.sent.seq);
+		}
+		static between(source, { fromUs, toUs }) {
+			let [low, high] = [0, source.eventCount()];
+			while (low < high) {
+				const middle = low + high >> 1;
+				if ((source.events(middle, 1)[0]?.atUs ?? Infinity) < fromUs) low = middle + 1;
+				else high = middle;
+			}
+			return new TraceExcerpt(source, low, toUs);
+		}
+		get isCutShort() {
+			return this.events.length >= MAX_EVENTS;
+		}
+		/** Any event of the trace, also outside the excerpt. */
+		event(seq) {
+			if (seq === null || seq < 0) return null;
+			const first = seq - seq % CHUNK;
+			const chunk = this.#chunks.get(first) ?? this.source.events(first, CHUNK);
+			this.#chunks.set(first, chunk);
+			return chunk[seq - first] ?? null;
+		}
+		/** The events before this one, the latest first. */
+		*before({ seq }) {
+			for (let at = seq - 1; at >= Math.max(0, seq - MAX_EVENTS); at--) yield this.event(at);
+		}
+		/** The message that this event delivers, or whose delivery led to it with no timer or disk in between. */
+		triggerOf(event) {
+			for (let at = event; at !== null; at = this.event(at.cause)) {
+				const { type } = at.event;
+				if (type === "Delivered") return this.#message(at.cause);
+				if (at !== event && type !== "Applied" && type !== "Committed" && type !== "Restored") break;
+			}
+			return null;
+		}
+		#message(seq) {
+			const sent = this.event(seq);
+			if (sent === null) return null;
+			const known = this.#messages.get(sent.seq);
+			if (known) return known;
+			const original = sent.event.type === "Duplicated" ? this.#message(sent.cause) : null;
+			const packet = sent.event.type === "Sent" ? sent.event.packet : original?.packet;
+			if (!packet) return null;
+			const [from, to] = endsOf(packet);
+			const next = this.event(sent.seq + 1);
+			const message = {
+				packet,
+				from,
+				to,
+				sent,
+				end: null,
+				isHeld: next?.event.type === "Held" && next.cause === sent.seq,
+				request: original?.request ?? null
+			};
+			this.#messages.set(sent.seq, message);
+			return message;
+		}
+		#track(event) {
+			const { type } = event.event;
+			if (type === "Sent" || type === "Duplicated") {
+				const message = this.#message(event.seq);
+				if (message && type === "Sent") message.request = this.#takeRequest(message);
+			} else if (type === "Held" || type === "Delivered" || type === "Lost") {
+				const message = this.#message(event.cause);
+				if (message === null) return;
+				if (type === "Held") message.isHeld = true;
+				else message.end = event;
+				if (type === "Delivered" && !isReply(message.packet)) this.#waiting(message.from, message.to).push(message);
+			}
+		}
+		#waiting(from, to) {
+			const waiting = this.#unanswered.get(from + to) ?? [];
+			this.#unanswered.set(from + to, waiting);
+			return waiting;
+		}
+		/** The cause of a reply that waited for the disk is the last write of its batch. So such a reply is matched by content. */
+		#takeRequest(reply) {
+			if (!isReply(reply.packet)) return null;
+			const waiting = this.#waiting(reply.to, reply.from);
+			let at = waiting.findIndex(({ end }) => end?.seq === reply.sent.cause);
+			if (at < 0) at = waiting.findIndex((request) => answers(reply, request));
+			return at < 0 ? null : waiting.splice(at, 1)[0] ?? null;
+		}
+	};
+	function answers(reply, request) {
+		const [answer, append] = [bodyOf(reply), bodyOf(request)];
+		if (answer?.type !== "AppendEntriesReply" || append?.type !== "AppendEntries") return opOf(reply) !== null && opOf(reply) === opOf(request);
+		const index = append.prevLogIndex + (answer.success ? append.entries.length : 0);
+		return answer.round === append.round && answer.index === index;
+	}
+	function endsOf(packet) {
+		switch (packet.type) {
+			case "Request":
+			case "Query": return [clientName(packet.from), serverName(packet.to)];
+			case "Response": return [serverName(packet.from), clientName(packet.to)];
+			case "Forwarded": return [serverName(packet.from), serverName(packet.to)];
+			default: return [serverName(packet.message.from), serverName(packet.message.to)];
+		}
+	}
+	var isClient = (name) => name.startsWith("C");
+	/** A packet without the envelope in which a follower forwards it. */
+	var unwrapped = (packet) => packet.type === "Forwarded" ? unwrapped(packet.packet) : packet;
+	var isReply = (packet) => unwrapped(packet).type === "Response" || packet.type === "Raft" && packet.message.body.type.endsWith("Reply");
+	var bodyOf = ({ packet }) => packet.type === "Raft" ? packet.message.body : null;
+	var termOf = ({ packet }) => packet.type === "Raft" ? packet.message.term : null;
+	/** The operation of a client's request, or of the reply to it. */
+	function opOf({ packet }) {
+		const inner = unwrapped(packet);
+		return "op" in inner ? inner.op : null;
+	}
+	/** The number of the event that delivered a message; infinite if none did. */
+	var arrivalOf = ({ end }) => end?.event.type === "Delivered" ? end.seq : Infinity;
+	/** Heartbeats and the successful replies to them: the most frequent messages, and the least informative. */
+	function isHeartbeat(message) {
+		const body = bodyOf(message);
+		if (body?.type === "AppendEntries") return body.entries.length === 0;
+		return body?.type === "AppendEntriesReply" && body.success && (!message.request || isHeartbeat(message.request));
+	}
+	/** The event that starts a client's operation, counted from 1; `null` if the run has none until this time. */
+	function findInvocation(source, client, nth, toUs) {
+		let count = 0;
+		for (let first = 0; first < source.eventCount(); first += CHUNK) for (const { seq, atUs, event } of source.events(first, CHUNK)) {
+			if (atUs > toUs) return null;
+			if (event.type === "Invoked" && clientName(event.client) === client && ++count === nth) return seq;
+		}
+		return null;
+	}
+	// www/diagrams/sequence/notes.ts
+	/** How many of the leader's voters these servers are. */
+	function countAt(trace, seq, leader, servers) {
+		return trace.source.majoritiesAt(seq, [], serverNumber(leader)).map((set) => ({
+			...set,
+			counted: set.voters.filter((voter) => servers.includes(voter))
+		}));
+	}
+	/** Which copies of an entry a server knew of when it committed the entry. `null` if it is not the leader that created it. */
+	function commitOf(trace, committed, index) {
+		if (committed.event.type !== "Committed") return null;
+		const { seq, atUs } = committed;
+		const { server } = committed.event;
+		const leader = trace.source.roleAt(seq, server);
+		if (leader?.role !== "leader") return null;
+		const replies = /* @__PURE__ */ new Map();
+		let synced = 0;
+		for (const earlier of trace.before(committed)) {
+			const { event } = earlier;
+			const reply = event.type === "Delivered" ? trace.triggerOf(earlier) : null;
+			if (reply?.to === leader.name && termOf(reply) === leader.term) {
+				const body = bodyOf(reply);
+				if (body?.type === "AppendEntriesReply" && body.success && body.index >= index) replies.set(reply.from, reply);
+			}
+			if (!("server" in event) || event.server !== server) continue;
+			if (event.type === "Noted" && event.note.type === "Became" && event.note.role !== "leader") break;
+			if (event.type === "Synced" || event.type === "SyncClaimed" || event.type === "SyncPostponed") synced = Math.max(synced, event.through);
+			if (event.type === "Written" && event.write.append && event.write.append.first <= index) {
+				const own = synced >= event.write.id ? [leader.name] : [];
+				return quorumDecision({
+					kind: "commits",
+					index,
+					count: countAt(trace, seq, leader.name, [...own, ...replies.keys()]),
+					on: leader.name,
+					seq,
+					atUs
+				}, replies);
+			}
+		}
+		return null;
+	}
+	/** Leaves out the replies of learners, which do not count. */
+	function quorumDecision(note, replies) {
+		const voters = note.count.flatMap(({ counted }) => counted);
+		return {
+			note,
+			replies: [...replies.values()].filter(({ from }) => voters.includes(from))
+		};
+	}
+	/** The note for an event, if it has one. */
+	function noteOf$1(trace, traced) {
+		const { seq, atUs, event } = traced;
+		const content = contentOf$1(trace, traced);
+		if (content === null) return null;
+		if ("server" in event) return {
+			...content,
+			on: serverName(event.server),
+			seq,
+			atUs
+		};
+		return {
+			...content,
+			on: "client" in event ? clientName(event.client) : null,
+			seq,
+			atUs
+		};
+	}
+	function contentOf$1({ source }, { seq, atUs, event }) {
+		switch (event.type) {
+			case "Crashed":
+			case "PoweredOff": return { kind: "crashes" };
+			case "Restarted": return { kind: "restarts" };
+			case "Paused":
+			case "Frozen": return { kind: "pauses" };
+			case "Resumed": return { kind: "resumes" };
+			case "Wiped": return { kind: "loses-disk" };
+			case "Partitioned": return {
+				kind: "partition",
+				groups: event.groups
+			};
+			case "Healed": return { kind: "healed" };
+			case "LinkCut": return {
+				kind: "link-cut",
+				from: event.from,
+				to: event.to
+			};
+			case "LinkMended": return {
+				kind: "link-restored",
+				from: event.from,
+				to: event.to
+			};
+			case "TwoPhaseNoted": return event.note.type === "Blocked" ? { kind: "blocked" } : null;
+			case "Returned":
+				if (event.outcome.type === "Unknown") return { kind: "gives-up" };
+				return source.lanes(atUs, atUs).ops.some(({ op, stale }) => op === event.op && stale) ? { kind: "stale" } : null;
+			case "Noted": {
+				const { note, server } = event;
+				if (note.type === "Truncated") return {
+					kind: "truncates",
+					index: note.from
+				};
+				if (note.type !== "Became") return null;
+				if (note.role === "leader") return {
+					kind: "elected",
+					term: note.term
+				};
+				if (note.role === "candidate") return {
+					kind: "starts-election",
+					term: note.term
+				};
+				return source.roleAt(seq, server)?.role === "leader" ? { kind: "steps-down" } : null;
+			}
+			default: return null;
+		}
+	}
+	// www/diagrams/sequence/follow.ts
+	var OperationMessages = class {
+		all = /* @__PURE__ */ new Set();
+		/** The messages that completed a majority or released the answer. They are never folded into earlier ones. */
+		decisive = /* @__PURE__ */ new Set();
+		/** The messages that the majority did not need. */
+		surplus = /* @__PURE__ */ new Set();
+		notes = [];
+		#trace;
+		constructor(trace, op) {
+			this.#trace = trace;
+			const own = this.#add((message) => opOf(message) === op);
+			const request = own.map(({ packet }) => unwrapped(packet)).find((packet) => !isReply(packet));
+			const answers = own.filter(isAnswer);
+			if (request?.type === "Request") this.#followWrite(idOf(request.command), answers);
+			else if (request?.type === "Query") {
+				const lease = request.mode === "lease";
+				if (lease || request.mode === "read-index") this.#followRead(own);
+				for (const { from, sent, request: query } of answers) if (query !== null && sent.cause === arrivalOf(query)) this.notes.push({
+					kind: lease ? "lease-read" : "local-read",
+					on: from,
+					seq: sent.seq - .5,
+					atUs: sent.atUs
+				});
+			}
+			for (const answer of [...this.all].filter(isAnswer)) {
+				const trigger = trace.triggerOf(answer.sent);
+				if (trigger && !isClient(trigger.from)) this.#needs(trigger);
+			}
+		}
+		/** Adds the messages that match, and the replies to them. */
+		#add(matches) {
+			const found = this.#trace.messages.filter((one) => matches(one) || one.request !== null && matches(one.request));
+			for (const message of found) this.all.add(message);
+			return found;
+		}
+		#needs(message) {
+			this.all.add(message);
+			this.decisive.add(message);
+			this.surplus.delete(message);
+			if (message.request) this.#needs(message.request);
+		}
+		/** Earlier attempts to reach a server that was counted are not surplus: they explain the wait. */
+		#decide({ note, replies }, attempts) {
+			if (!this.notes.some(({ seq }) => seq === note.seq)) this.notes.push(note);
+			for (const reply of replies) this.#needs(reply);
+			for (const message of attempts) {
+				const request = message.request ?? message;
+				if (request.from !== note.on || this.decisive.has(message)) continue;
+				const counted = replies.find(({ from }) => from === request.to);
+				if (!counted || request.sent.seq >= (counted.request ?? counted).sent.seq) this.surplus.add(message);
+			}
+		}
+		#followWrite(id, answers) {
+			const trace = this.#trace;
+			const attempts = this.#add((message) => carries(message, id));
+			for (const { sent, from } of answers) {
+				const applied = trace.event(sent.cause);
+				const committed = applied && trace.event(applied.cause);
+				if (applied?.event.type !== "Applied" || !committed) continue;
+				const { index } = applied.event;
+				const commit = commitOf(trace, committed, index);
+				if (commit) this.#decide(commit, attempts);
+				else this.notes.push({
+					kind: "learns-commit",
+					index,
+					on: from,
+					seq: committed.seq,
+					atUs: committed.atUs
+				});
+			}
+		}
+		#followRead(own) {
+			const { messages } = this.#trace;
+			for (const query of own.filter(({ packet }) => !isReply(packet))) {
+				const forwarded = messages.find((one) => bodyOf(one)?.type === "ReadIndex" && one.sent.cause === arrivalOf(query));
+				if (forwarded) this.#add((one) => readIdOf(one) === readIdOf(forwarded));
+			}
+			const related = [...this.all].sort((a, b) => a.sent.seq - b.sent.seq);
+			for (const request of related.filter(({ packet }) => !isReply(packet))) {
+				const reply = related.find((one) => isReply(one.packet) && one.from === request.to && one.sent.seq > arrivalOf(request));
+				if (!this.notes.some(({ on, seq }) => on === request.to && seq > arrivalOf(request))) this.#followRounds(request, reply?.sent.seq ?? Infinity);
+			}
+		}
+		/** The rounds of heartbeats that a leader starts after a read has arrived, until a majority has answered one (thesis 6.4). */
+		#followRounds({ to: leader, end }, repliedSeq) {
+			if (end?.event.type !== "Delivered") return;
+			const trace = this.#trace;
+			const appends = trace.messages.filter((one) => one.from === leader && bodyOf(one)?.type === "AppendEntries" && one.sent.seq > end.seq && one.sent.seq < repliedSeq);
+			const [first] = appends;
+			if (first === void 0) return;
+			const oldRound = roundBefore(trace, first);
+			const fresh = new Set(appends.filter((one) => termOf(one) === termOf(first) && roundOf(one) > oldRound));
+			const confirmation = confirmationBy(trace, trace.messages.filter((one) => one.request && fresh.has(one.request) && termOf(one) === termOf(first) && arrivalOf(one) < repliedSeq).sort((a, b) => arrivalOf(a) - arrivalOf(b)));
+			const lastRound = confirmation ? Math.max(...confirmation.replies.map(roundOf)) : Infinity;
+			const attempts = this.#add((one) => fresh.has(one) && isHeartbeat(one) && roundOf(one) <= lastRound);
+			if (confirmation) this.#decide(confirmation, attempts);
+		}
+	};
+	/** The first of these replies that make a majority with their receiver, while it still leads. */
+	function confirmationBy(trace, replies) {
+		const counted = /* @__PURE__ */ new Map();
+		for (const reply of replies) {
+			const { from, to, end } = reply;
+			if (end === null || counted.has(from)) continue;
+			if (trace.source.roleAt(end.seq, serverNumber(to))?.role !== "leader") break;
+			counted.set(from, reply);
+			const count = countAt(trace, end.seq, to, [to, ...counted.keys()]);
+			if (isMajority(count)) return quorumDecision({
+				kind: "still-leader",
+				count,
+				on: to,
+				seq: end.seq + .5,
+				atUs: end.atUs
+			}, counted);
+		}
+		return null;
+	}
+	/** The round of the AppendEntries that the same leader sent before this one; -1 if this is its first. */
+	function roundBefore(trace, append) {
+		const leader = serverNumber(append.from);
+		for (const { event } of trace.before(append.sent)) {
+			if (event.type === "Noted" && event.server === leader && event.note.type === "Became") break;
+			if (event.type !== "Sent" || event.packet.type !== "Raft") continue;
+			const { from, body } = event.packet.message;
+			if (from === leader && body.type === "AppendEntries") return body.round;
+		}
+		return -1;
+	}
+	function roundOf(message) {
+		const body = bodyOf(message);
+		return body && "round" in body ? body.round : 0;
+	}
+	/** Identifies a read that a follower has forwarded. Each follower numbers its own. */
+	function readIdOf(message) {
+		const body = bodyOf(message);
+		if (body?.type === "ReadIndex") return `${message.from} ${body.id}`;
+		return body?.type === "ReadIndexReply" ? `${message.to} ${body.id}` : null;
+	}
+	/** The client and the number with which a command begins, such as `C1.7`. */
+	var idOf = (command) => /C\d+\.\d+/.exec(command)?.[0];
+	function carries(message, id) {
+		if (message.packet.type === "TwoPhase") return transactionName(message.packet.message.transaction) === id;
+		const body = bodyOf(message);
+		return body?.type === "AppendEntries" && body.entries.some(({ payload }) => payload.type === "command" && idOf(payload.text) === id);
+	}
+	/** Whether a message has the result of an operation, or its read index. */
+	function isAnswer(message) {
+		const [packet, body] = [unwrapped(message.packet), bodyOf(message)];
+		if (packet.type === "Response") return packet.reply.type === "Done";
+		return body?.type === "ReadIndexReply" && body.index !== null;
+	}
+	// www/diagrams/sequence/model.ts
+	/** The lifeline that stands for most servers of a large cluster. */
+	var OTHERS = "others";
+	/** In a large cluster, this many servers have a lifeline of their own. */
+	var NAMED_SERVERS = 4;
+	/** The run must be simulated up to the end of the range. */
+	function sequenceOf(source, { follow, range }) {
+		if (follow === null) {
+			const trace = TraceExcerpt.between(source, range);
+			return {
+				...assemble(trace, clipContent(trace), false),
+				...range
+			};
+		}
+		const seq = "seq" in follow ? follow.seq : findInvocation(source, follow.client, follow.nth, range.toUs);
+		const invoked = seq === null || seq >= source.eventCount() ? void 0 : source.events(seq, 1)[0];
+		if (invoked?.event.type !== "Invoked") return {
+			lifelines: [],
+			arrows: [],
+			notes: [{
+				..."seq" in follow ? { kind: "no-messages" } : {
+					kind: "no-operation",
+					...follow
+				},
+				on: null,
+				seq: 0,
+				atUs: 0
+			}],
+			isOperation: true,
+			isComplete: false,
+			...range
+		};
+		const trace = new TraceExcerpt(source, invoked.seq, range.toUs, invoked.event.op);
+		const content = new OperationMessages(trace, invoked.event.op);
+		let isComplete = trace.isCutShort;
+		for (const traced of trace.events) {
+			if (traced.event.type === "Returned") {
+				if (traced.event.op !== invoked.event.op) continue;
+				isComplete = true;
+			}
+			const note = noteOf$1(trace, traced);
+			if (note && note.kind !== "starts-election") content.notes.push(note);
+		}
+		const toUs = trace.events.at(-1)?.atUs ?? invoked.atUs;
+		return {
+			...assemble(trace, content, true),
+			isComplete,
+			fromUs: invoked.atUs,
+			toUs
+		};
+	}
+	/** Everything but idle heartbeats. A heartbeat is not idle if it confirms a read, has an effect, or the network interferes with it. */
+	function clipContent(trace) {
+		const [decisive, surplus] = [/* @__PURE__ */ new Set(), /* @__PURE__ */ new Set()];
+		const all = new Set(trace.messages.filter((one) => !isHeartbeat(one) || one.isHeld || isLostOnTheWay(one)));
+		const notes = /* @__PURE__ */ new Map();
+		let operations = 0;
+		for (const traced of trace.events) {
+			if (notes.size + operations > 140) break;
+			const { event } = traced;
+			if (event.type === "Invoked") {
+				operations += 1;
+				const operation = new OperationMessages(trace, event.op);
+				for (const message of operation.all) all.add(message);
+				for (const message of operation.decisive) decisive.add(message);
+				for (const note of operation.notes) notes.set(note.seq, note);
+			}
+			const late = event.type === "Noted" && event.note.type === "Ignored" && event.note.because === "notWaiting" ? trace.triggerOf(traced) : null;
+			if (late) surplus.add(late);
+			const commit = event.type === "Committed" ? commitOf(trace, traced, event.through) : null;
+			const note = commit?.note ?? noteOf$1(trace, traced);
+			if (note) notes.set(note.seq, note);
+			const trigger = note !== null || event.type === "Noted" && event.note.type === "LeaderKnown" ? trace.triggerOf(traced) : null;
+			for (const message of commit?.replies ?? (trigger ? [trigger] : [])) {
+				all.add(message);
+				decisive.add(message);
+			}
+		}
+		for (const { request, sent } of all) {
+			const cause = request ?? trace.triggerOf(sent);
+			if (cause) all.add(cause);
+		}
+		return {
+			all,
+			decisive,
+			surplus,
+			notes: [...notes.values()]
+		};
+	}
+	var isLostOnTheWay = ({ end }) => end?.event.type === "Lost" && end.event.because !== "receiverDown";
+	function assemble(trace, content, isOperation) {
+		const messages = trace.messages.filter((message) => content.all.has(message));
+		const ids = lifelineIds(trace, messages, content.notes, isOperation);
+		let notes = content.notes.filter(({ on }) => on === null || ids.includes(on)).sort((a, b) => a.seq - b.seq);
+		let arrows = foldedArrows(messages, {
+			...content,
+			notes
+		}, ids);
+		const rows = [...notes, ...arrows.map(({ message }) => message.sent)].sort((a, b) => a.seq - b.seq);
+		const isLong = rows.length > 70;
+		const cutFrom = isLong ? rows[isOperation ? 35 : 70] : trace.isCutShort && trace.events.at(-1);
+		if (cutFrom) {
+			const cutTo = isLong && isOperation && rows.at(-35)?.seq || Infinity;
+			const isKept = ({ seq }) => seq < cutFrom.seq || seq >= cutTo;
+			arrows = arrows.filter(({ message }) => isKept(message.sent));
+			notes = [...notes.filter(isKept), {
+				kind: "omitted",
+				on: null,
+				seq: cutTo - .25,
+				atUs: cutFrom.atUs
+			}];
+		}
+		if (rows.length === 0) notes = [{
+			kind: "no-messages",
+			on: null,
+			seq: 0,
+			atUs: 0
+		}];
+		const firstSeq = trace.events[0]?.seq ?? 0;
+		for (const arrow of arrows) {
+			arrow.isOvertaken = arrows.some((other) => overtakes(other.message, arrow.message));
+			arrow.isEarlier = isOperation && arrow.message.sent.seq < firstSeq;
+		}
+		return {
+			lifelines: ids.map((id) => {
+				const server = id === "others" || isClient(id) ? null : trace.source.roleAt(firstSeq, serverNumber(id));
+				return {
+					id,
+					ledTerm: server?.role === "leader" ? server.term : null,
+					isUp: server?.isUp ?? true
+				};
+			}),
+			arrows,
+			notes,
+			isOperation,
+			isComplete: Boolean(cutFrom)
+		};
+	}
+	var overtakes = (later, earlier) => later.from === earlier.from && later.to === earlier.to && later.sent.seq > earlier.sent.seq && arrivalOf(later) < arrivalOf(earlier) && arrivalOf(earlier) < Infinity;
+	/** Clients stand on the left. An operation then reads from left to right, in the order in which it reaches the servers. */
+	function lifelineIds(trace, messages, notes, isOperation) {
+		const began = trace.event(0)?.event;
+		const all = Array.from({ length: began?.type === "Began" ? began.servers : 0 }, (_, i) => serverName(i + 1));
+		const involved = [.../* @__PURE__ */ new Set([...messages.flatMap(({ from, to }) => [from, to]), ...all])];
+		const clients = involved.filter(isClient).sort();
+		const servers = isOperation ? involved.filter((id) => !isClient(id)) : all;
+		if (all.length <= 9) return [...clients, ...servers];
+		const leaders = notes.filter((note) => "count" in note || note.kind === "elected").map(({ on }) => on);
+		const active = messages.filter(({ packet }) => !isReply(packet)).map(({ from, to }) => isClient(from) ? to : from);
+		const named = [.../* @__PURE__ */ new Set([...leaders, ...active])].slice(0, NAMED_SERVERS);
+		return [
+			...clients,
+			...servers.filter((id) => named.includes(id)),
+			OTHERS
+		];
+	}
+	/** One arrow for the messages that have the same content, fate and reply, unless a note stands between them. */
+	function foldedArrows(messages, { decisive, surplus, notes }, ids) {
+		const replies = new Map(messages.map((message) => [message.request, message]));
+		const lifelineOf = (name) => ids.includes(name) ? name : OTHERS;
+		const arrows = /* @__PURE__ */ new Map();
+		let notesBefore = 0;
+		for (const message of messages) {
+			const [from, to, isSurplus] = [
+				lifelineOf(message.from),
+				lifelineOf(message.to),
+				surplus.has(message)
+			];
+			if (from === to) continue;
+			while ((notes[notesBefore]?.seq ?? Infinity) < message.sent.seq) notesBefore += 1;
+			const key = decisive.has(message) && from !== "others" && to !== "others" ? `${message.sent.seq}` : [
+				from,
+				to,
+				isSurplus,
+				notesBefore,
+				signature(message),
+				signature(replies.get(message))
+			].join();
+			const first = arrows.get(key);
+			if (first) first.count += 1;
+			else arrows.set(key, {
+				message,
+				from,
+				to,
+				isSurplus,
+				isOvertaken: false,
+				isEarlier: false,
+				count: 1
+			});
+		}
+		return [...arrows.values()];
+	}
+	/** The fields in which repeats of a message may differ. Its ends are compared as lifelines. */
+	var VARYING_FIELDS = /* @__PURE__ */ new Set([
+		"from",
+		"to",
+		"round",
+		"leaderCommit"
+	]);
+	function signature(message) {
+		if (message === void 0) return "";
+		return [
+			JSON.stringify(message.packet, (field, value) => VARYING_FIELDS.has(field) ? void 0 : value),
+			message.sent.event.type,
+			message.end?.event.type,
+			message.isHeld
+		].join();
+	}
+	// node_modules/lit-html/node/directive-helpers.js
+	/**
+	* @license
+	* Copyright 2020 Google LLC
+	* SPDX-License-Identifier: BSD-3-Clause
+	*/ var { I: t$1 } = Z, i$3 = (o) => o, r$1 = (o) => void 0 === o.strings, s$1 = () => document.createComment(""), v = (o, n, e) => {
+		const l = o._$AA.parentNode, d = void 0 === n ? o._$AB : n._$AA;
+		if (void 0 === e) e = new t$1(l.insertBefore(s$1(), d), l.insertBefore(s$1(), d), o, o.options);
+		else {
+			const t = e._$AB.nextSibling, n = e._$AM, c = n !== o;
+			if (c) {
+				let t;
+				e._$AQ?.(o), e._$AM = o, void 0 !== e._$AP && (t = o._$AU) !== n._$AU && e._$AP(t);
+			}
+			if (t !== d || c) {
+				let o = e._$AA;
+				for (; o !== t;) {
+					const t = i$3(o).nextSibling;
+					i$3(l).insertBefore(o, d), o = t;
+				}
+			}
+		}
+		return e;
+	}, u$1 = (o, t, i = o) => (o._$AI(t, i), o), m = {}, p = (o, t = m) => o._$AH = t, M = (o) => o._$AH, h$1 = (o) => {
+		o._$AR(), o._$AA.remove();
+	};
+	// node_modules/lit-html/node/directive.js
+	/**
+	* @license
+	* Copyright 2017 Google LLC
+	* SPDX-License-Identifier: BSD-3-Clause
+	*/
+	var t = {
+		ATTRIBUTE: 1,
+		CHILD: 2,
+		PROPERTY: 3,
+		BOOLEAN_ATTRIBUTE: 4,
+		EVENT: 5,
+		ELEMENT: 6
+	};
+	var e$1 = (t) => (...e) => ({
+		_$litDirective$: t,
+		values: e
+	});
+	var i$2 = class {
+		constructor(t) {}
+		get _$AU() {
+			return this._$AM._$AU;
+		}
+		_$AT(t, e, i) {
+			this._$Ct = t, this._$AM = e, this._$Ci = i;
+		}
+		_$AS(t, e) {
+			return this.update(t, e);
+		}
+		update(t, e) {
+			return this.render(...e);
+		}
+	};
+	// node_modules/lit-html/node/async-directive.js
+	/**
+	* @license
+	* Copyright 2017 Google LLC
+	* SPDX-License-Identifier: BSD-3-Clause
+	*/ var s = (i, t) => {
+		const e = i._$AN;
+		if (void 0 === e) return !1;
+		for (const i of e) i._$AO?.(t, !1), s(i, t);
+		return !0;
+	};
+	var o = (i) => {
+		let t, e;
+		do {
+			if (void 0 === (t = i._$AM)) break;
+			e = t._$AN, e.delete(i), i = t;
+		} while (0 === e?.size);
+	};
+	var r = (i) => {
+		for (let t; t = i._$AM; i = t) {
+			let e = t._$AN;
+			if (void 0 === e) t._$AN = e = /* @__PURE__ */ new Set();
+			else if (e.has(i)) break;
+			e.add(i), c$1(t);
+		}
+	};
+	function h(i) {
+		void 0 !== this._$AN ? (o(this), this._$AM = i, r(this)) : this._$AM = i;
+	}
+	function n(i, t = !1, e = 0) {
+		const r = this._$AH, h = this._$AN;
+		if (void 0 !== h && 0 !== h.size) if (t) if (Array.isArray(r)) for (let i = e; i < r.length; i++) s(r[i], !1), o(r[i]);
+		else null != r && (s(r, !1), o(r));
+		else s(this, i);
+	}
+	var c$1 = (i) => {
+		i.type == t.CHILD && (i._$AP ??= n, i._$AQ ??= h);
+	};
+	var f = class extends i$2 {
+		constructor() {
+			super(...arguments), this._$AN = void 0;
+		}
+		_$AT(i, t, e) {
+			super._$AT(i, t, e), r(this), this.isConnected = i._$AU;
+		}
+		_$AO(i, t = !0) {
+			i !== this.isConnected && (this.isConnected = i, i ? this.reconnected?.() : this.disconnected?.()), t && (s(this, i), o(this));
+		}
+		setValue(t) {
+			if (r$1(this._$Ct)) this._$Ct._$AI(t, this);
+			else {
+				const i = [...this._$Ct._$AH];
+				i[this._$Ci] = t, this._$Ct._$AI(i, this, 0);
+			}
+		}
+		disconnected() {}
+		reconnected() {}
+	};
+	// www/diagrams/motion.ts
+	var Moving = class extends f {
+		render(ui, valueAt, atUs = ui.atUs) {
+			return valueAt(atUs);
+		}
+		update(_part, [ui, valueAt, atUs = ui.atUs]) {
+			if (ui.motion?.renderedUs === atUs) ui.motion.parts.set(this, valueAt);
+			return valueAt(atUs);
+		}
+	};
+	/**
+	* `moving(ui, valueAt)` binds an attribute, a property or a child to the time. A third argument replaces `ui.atUs` as the time to draw.
+	* A `guard` around it must list `ui.motion`.
+	*/
+	var moving = e$1(Moving);
+	// www/diagrams/selectable.ts
+	/** A listener for `click` and `keydown` that dispatches an action on a click, Enter or Space. */
+	var dispatching = (dispatch, action) => (event) => {
+		if (event instanceof KeyboardEvent && event.key !== "Enter" && event.key !== " ") return;
+		event.preventDefault();
+		event.stopPropagation();
+		dispatch(action);
+	};
+	/** Whether this server or client is selected. */
+	var isSelected = (selection, id) => (selection?.type === "server" || selection?.type === "client") && selection.id === id;
+	/** The value of a class attribute, made of the names that apply. */
+	var classes = (...names) => names.filter(Boolean).join(" ");
+	/**
+	* The shapes of each look, sorted by look. A fixed order keeps each SVG element at the same look between renderings.
+	*/
+	var sortedByLook = (looks) => [...looks].sort(([a], [b]) => a < b ? -1 : 1);
+	/** The selected server, if it is a leader. The diagrams then show what it knows about its followers. */
+	var selectedLeader = (frame, ui) => frame.servers.find((s) => s.up && s.role === "leader" && isSelected(ui.selection, s.id));
 	/** The class that sets a term's colours. Term 0 is grey, because nothing happens in it. */
 	var termClass = (n) => n === 0 ? "term-none" : `term-${(n - 1) % 8}`;
 	/** The newest term in the cluster. It sets the colour of legends. */
@@ -1428,6 +3873,2594 @@ var pictures = (function(exports) {
 	};
 	/** The class that sets a server's colour: the colour of its term. */
 	var serverColour = (server) => termClass(server.twoPhase ? 1 : server.term);
+	// www/diagrams/sequence/order.ts
+	function rowsOf$5(arrows, notes) {
+		const all = arrows.map((arrow) => ({
+			arrow,
+			leaves: arrow.message.sent.seq,
+			arrives: arrivalOf(arrow.message)
+		}));
+		const rows = notes.map((note) => ({
+			type: "note",
+			note,
+			seq: note.seq,
+			atUs: note.atUs
+		}));
+		for (const ends of all) {
+			const { arrow } = ends;
+			const { sent, end } = arrow.message;
+			const place = end?.event.type === "Delivered" ? flatten(ends, all, notes) : "sending";
+			if (place !== "arrival") rows.push({
+				type: place ? "arrow" : "departure",
+				arrow,
+				seq: sent.seq,
+				atUs: sent.atUs
+			});
+			if (place !== "sending" && end) rows.push({
+				type: place ? "arrow" : "arrival",
+				arrow,
+				seq: end.seq,
+				atUs: end.atUs
+			});
+		}
+		return rows.sort((a, b) => a.seq - b.seq);
+	}
+	/** Moves one end of an arrow to the other, and returns where both are. `null` if the arrow cannot be horizontal. */
+	function flatten(ends, all, notes) {
+		const { from, to, message, isOvertaken, isSurplus } = ends.arrow;
+		if (message.isHeld || isOvertaken) return null;
+		const others = isSurplus ? [] : all.filter(({ arrow }) => !arrow.isSurplus);
+		const isBetween = (seq) => seq > ends.leaves && seq < ends.arrives;
+		const hasNote = (id) => notes.some(({ on, seq }) => (on === id || on === null) && isBetween(seq));
+		const receivedBy = (id) => others.filter(({ arrow, arrives }) => arrow.to === id && isBetween(arrives));
+		const sends = (id) => others.some(({ arrow, leaves }) => arrow.from === id && isBetween(leaves));
+		const canArriveEarly = !hasNote(to) && receivedBy(to).length === 0 && !sends(to);
+		if (!hasNote(from) && receivedBy(from).every(({ arrow }) => termOf(arrow.message) === termOf(message)) && (isReply(message.packet) || !canArriveEarly)) {
+			ends.leaves = ends.arrives;
+			return "arrival";
+		}
+		if (!canArriveEarly) return null;
+		ends.arrives = ends.leaves;
+		return "sending";
+	}
+	// www/explain/message-names.ts
+	/** The name of a message, such as `S1’s heartbeat`, and its receiver. */
+	function messageNoun(packet) {
+		const { from, noun, to } = messageParts(packet);
+		return {
+			the: `${from}’s ${noun}`,
+			to
+		};
+	}
+	/** The sender, the receiver and the name of a message, such as `heartbeat`. */
+	function messageParts(packet) {
+		switch (packet.type) {
+			case "Raft": return {
+				from: serverName(packet.message.from),
+				noun: raftNoun(packet.message),
+				to: serverName(packet.message.to)
+			};
+			case "TwoPhase": return twoPhaseNoun(packet.message);
+			case "Request": return {
+				from: clientName(packet.from),
+				noun: `request “${plainCommand(packet.command)}”`,
+				to: serverName(packet.to)
+			};
+			case "Query": return {
+				from: clientName(packet.from),
+				noun: `request “get ${packet.key}”`,
+				to: serverName(packet.to)
+			};
+			case "Response": return {
+				from: serverName(packet.from),
+				noun: "reply",
+				to: clientName(packet.to)
+			};
+			case "Forwarded": return {
+				...messageParts(packet.packet),
+				to: serverName(packet.to)
+			};
+			default: return undescribed(packet);
+		}
+	}
+	/** A command without its client and its number, which the log stores with it: `C1.7 put x=1` becomes `put x=1`. */
+	var plainCommand = (command) => command.replace(/^C\d+\.\d+(\+\d+)? /, "");
+	function raftNoun({ term, body }) {
+		switch (body.type) {
+			case "RequestVote": return `RequestVote of term ${term}`;
+			case "RequestVoteReply": return body.granted ? `vote in term ${term}` : `refusal to vote in term ${term}`;
+			case "AppendEntries": return body.entries.length === 0 ? "heartbeat" : `AppendEntries with ${entries(body.prevLogIndex + 1, body.prevLogIndex + body.entries.length)}`;
+			case "AppendEntriesReply": return body.success ? `acknowledgement through entry ${body.index}` : `refusal of AppendEntries at entry ${body.index}`;
+			case "PreVote": return `PreVote for term ${term + 1}`;
+			case "PreVoteReply": return body.granted ? "pre-vote" : "refusal of a pre-vote";
+			case "TimeoutNow": return "TimeoutNow message";
+			case "InstallSnapshot": return `snapshot through entry ${body.snapshot.lastIndex}`;
+			case "InstallSnapshotReply": return body.index === 0 ? "refusal of a snapshot" : `acknowledgement of the snapshot through entry ${body.index}`;
+			case "ReadIndex": return "ReadIndex request";
+			case "ReadIndexReply": return body.index === null ? "refusal of a ReadIndex request" : `reply that the read index is ${body.index}`;
+			default: return undescribed(body);
+		}
+	}
+	// www/diagrams/sequence/words.ts
+	/** A longer key or value would take several lines on a phone. */
+	var MAX_VALUE_LENGTH = 20;
+	var lifelineName = (ui, id) => id === "others" ? labelOf(ui, "others") : nameOf$1(ui, id);
+	function arrowText(ui, { message, isOvertaken, isEarlier, count }) {
+		let text = messageText(ui, message);
+		if (message.isHeld) text = labelOf(ui, "# (held)", text);
+		else if (message.sent.event.type === "Duplicated") text = labelOf(ui, "# (duplicate)", text);
+		else if (isEarlier) text = labelOf(ui, "# (sent earlier)", text);
+		else if (isOvertaken) text = labelOf(ui, "# (overtaken)", text);
+		return count > 1 ? `${text} ×${count}` : text;
+	}
+	function messageText(ui, message) {
+		const packet = unwrapped(message.packet);
+		switch (packet.type) {
+			case "Raft": return raftText(ui, packet.message);
+			case "TwoPhase": return twoPhaseText(ui, packet.message.body);
+			case "Request": return commandText(ui, packet.command);
+			case "Query": return labelOf(ui, "get #", shortened$1(packet.key, MAX_VALUE_LENGTH));
+			case "Response": return replyText(ui, packet.reply, keyReadBy(message.request));
+			default: return undescribed(packet);
+		}
+	}
+	/** The trace has commands as the log stores them: `C1.7 put x=1`. */
+	function decoded(command) {
+		const [verb = "", argument = ""] = plainCommand(command).split(" ");
+		return {
+			verb,
+			argument: shortened$1(argument, MAX_VALUE_LENGTH)
+		};
+	}
+	function commandText(ui, command) {
+		const { verb, argument } = decoded(command);
+		if (verb === "put" || verb === "get" || verb === "del") return labelOf(ui, `${verb} #`, argument);
+		return shortened$1(command, MAX_VALUE_LENGTH);
+	}
+	function keyReadBy(request) {
+		const packet = request && unwrapped(request.packet);
+		if (packet?.type === "Query") return shortened$1(packet.key, MAX_VALUE_LENGTH);
+		if (packet?.type !== "Request") return null;
+		const { verb, argument } = decoded(packet.command);
+		return verb === "get" ? argument : null;
+	}
+	function replyText(ui, reply, key) {
+		switch (reply.type) {
+			case "Done": {
+				const value = reply.value && shortened$1(reply.value, MAX_VALUE_LENGTH);
+				if (key === null) return value ?? labelOf(ui, "done");
+				return value === null ? labelOf(ui, "no #", key) : labelOf(ui, "# is #", key, value);
+			}
+			case "Accepted": return labelOf(ui, "accepted");
+			case "Aborted": return labelOf(ui, "failed");
+			case "NotLeader": return reply.leader === null ? labelOf(ui, "not the leader") : labelOf(ui, "try #", nameOf$1(ui, serverName(reply.leader)));
+			case "NotCoordinator": return labelOf(ui, "try #", nameOf$1(ui, serverName(reply.coordinator)));
+		}
+	}
+	function raftText(ui, { body }) {
+		switch (body.type) {
+			case "RequestVote": return labelOf(ui, "vote?");
+			case "PreVote": return labelOf(ui, "pre-vote?");
+			case "RequestVoteReply":
+			case "PreVoteReply": return labelOf(ui, body.granted ? "yes" : "no");
+			case "AppendEntries": {
+				const [first] = body.entries;
+				if (first === void 0) return labelOf(ui, "heartbeat");
+				return labelOf(ui, "append #", body.entries.length > 1 ? labelOf(ui, "# entries", body.entries.length) : entryText$1(ui, first));
+			}
+			case "AppendEntriesReply": return labelOf(ui, body.success ? "ok" : "no");
+			case "InstallSnapshot": return labelOf(ui, "snapshot");
+			case "InstallSnapshotReply": return labelOf(ui, body.index > 0 ? "ok" : "no");
+			case "TimeoutNow": return labelOf(ui, "TimeoutNow");
+			case "ReadIndex": return labelOf(ui, "ReadIndex?");
+			case "ReadIndexReply": return body.index === null ? labelOf(ui, "not the leader") : labelOf(ui, "index #", body.index);
+		}
+	}
+	function entryText$1(ui, { payload }) {
+		if (payload.type !== "command") return labelOf(ui, payload.type === "noop" ? "no-op" : "configuration");
+		const { verb, argument } = decoded(payload.text);
+		return verb === "put" ? argument : commandText(ui, payload.text);
+	}
+	function twoPhaseText(ui, body) {
+		switch (body.type) {
+			case "Prepare": return labelOf(ui, "prepare #", shortened$1(changeText(body.change), MAX_VALUE_LENGTH));
+			case "Vote": return labelOf(ui, body.refused === null ? "yes" : "no");
+			case "Decided": return labelOf(ui, body.decision);
+			case "Acknowledged": return labelOf(ui, "ok");
+			case "Inquiry": return labelOf(ui, "decision?");
+			case "Uncertain": return labelOf(ui, "in doubt");
+		}
+	}
+	/** `2 of 3`, or `2 of 3 new, 2 of 3 old` during joint consensus. */
+	function countText(ui, sets) {
+		const [current = "", old] = sets.map(({ counted, voters }) => labelOf(ui, "# of #", counted.length, voters.length));
+		return old === void 0 ? current : `${labelOf(ui, "# new", current)}, ${labelOf(ui, "# old", old)}`;
+	}
+	var PLAIN_NOTES = {
+		crashes: "crashed",
+		restarts: "restarted",
+		pauses: "paused",
+		resumes: "resumed",
+		"loses-disk": "disk wiped",
+		"steps-down": "steps down",
+		healed: "network healed",
+		blocked: "blocked",
+		"gives-up": "gives up",
+		stale: "stale",
+		"local-read": "reads its own copy",
+		"lease-read": "lease read: asks nobody",
+		omitted: "further messages omitted",
+		"no-messages": "no messages to show"
+	};
+	function noteText(ui, note) {
+		const hidesTerms = isHidden({ appearance: ui.appearance }, "term-numbers");
+		switch (note.kind) {
+			case "starts-election": return hidesTerms ? labelOf(ui, "candidate") : labelOf(ui, "candidate in term #", note.term);
+			case "elected": return hidesTerms ? labelOf(ui, "leader") : labelOf(ui, "leader of term #", note.term);
+			case "truncates": return labelOf(ui, "truncates from entry #", note.index);
+			case "learns-commit": return labelOf(ui, "commits entry #", note.index);
+			case "commits": return labelOf(ui, "#: commits entry #", countText(ui, note.count), note.index);
+			case "still-leader": return labelOf(ui, "#: still the leader", countText(ui, note.count));
+			case "partition": return labelOf(ui, "partition: #", note.groups.map((group) => group.map((id) => nameOf$1(ui, id)).join(", ")).join(" | "));
+			case "link-cut": return labelOf(ui, "link # → # cut", nameOf$1(ui, note.from), nameOf$1(ui, note.to));
+			case "link-restored": return labelOf(ui, "link # → # restored", nameOf$1(ui, note.from), nameOf$1(ui, note.to));
+			case "no-operation": return labelOf(ui, "# has not started operation #", nameOf$1(ui, note.client), note.nth);
+			default: return labelOf(ui, PLAIN_NOTES[note.kind]);
+		}
+	}
+	/** An arrow or a note for a screen reader, with what the picture shows only by its shape. */
+	function spokenText(ui, item) {
+		if ("kind" in item) return item.on === null ? noteText(ui, item) : `${nameOf$1(ui, item.on)}: ${noteText(ui, item)}`;
+		const { from, to, message, isSurplus } = item;
+		const text = labelOf(ui, "# to #: #", lifelineName(ui, from), lifelineName(ui, to), arrowText(ui, item));
+		if (message.end === null) return labelOf(ui, "# (in flight)", text);
+		if (message.end.event.type === "Lost") return labelOf(ui, "# (lost)", text);
+		return isSurplus ? labelOf(ui, "# (not needed)", text) : text;
+	}
+	// www/diagrams/sequence/layout.ts
+	/** Below this distance between lifelines, a label such as "append x=1" needs the smaller font. */
+	var NARROW_GAP = 110;
+	/** Longer arrows only make the eye travel. */
+	var MAX_GAP = 220;
+	var MARGIN = 4;
+	/** The vertical distance between the arrows of one broadcast, and between two arrivals. */
+	var FAN = 11;
+	/** How far from its receiver an arrow runs down, or ends if it does not arrive. */
+	var SHORT_OF = 18;
+	var LINE_HEIGHT$1 = 1.25;
+	var SequenceLayout = class {
+		heads = [];
+		arrows = [];
+		notes = [];
+		/** Each ends at `x`. */
+		times = [];
+		fontSize;
+		width;
+		height;
+		/** The whole diagram as text. */
+		description;
+		#ui;
+		#ids;
+		/** The first lifeline, and the distance to the next. */
+		#left;
+		#gap;
+		/** What is drawn so far. Nothing else is placed above the bottom of any of these. */
+		#taken = [];
+		/** The last row that touches each lifeline. For `null`, the last note or late arrival, which ends a broadcast. */
+		#lastY = /* @__PURE__ */ new Map();
+		#y = 0;
+		constructor(sequence, ui, width) {
+			const author = { appearance: ui.appearance };
+			const lifelines = sequence.lifelines.filter(({ id }) => !(isClient(id) && isHidden(author, "clients")));
+			const ids = lifelines.map(({ id }) => id);
+			const rows = rowsOf$5(sequence.arrows.filter(({ from, to, message }) => ids.includes(from) && ids.includes(to) && !(isHidden(author, "heartbeats") && isHeartbeat(message))), sequence.notes.filter(({ on }) => on === null || ids.includes(on)));
+			const times = rows.map((row) => timeOf$1(row, sequence));
+			const gutter = Math.max(0, ...times.map((text) => textWidth(text, 12))) + 12;
+			const count = Math.max(1, ids.length);
+			this.width = width;
+			this.#ui = ui;
+			this.#ids = ids;
+			this.#gap = Math.min(MAX_GAP, width / count, (width - gutter) / (count - .5));
+			this.#left = Math.max(gutter, (width - this.#gap * (count - 1)) / 2);
+			this.fontSize = this.#gap < NARROW_GAP ? 12 : 14;
+			this.#placeHeads(lifelines);
+			for (const [i, row] of rows.entries()) {
+				const [text = "", last] = [times[i], this.times.at(-1)];
+				const isNewTime = text !== "" && text !== last?.text;
+				if (isNewTime) this.#y += 12 * LINE_HEIGHT$1;
+				else if (last && row.atUs !== last.atUs) this.#y = Math.max(this.#y, last.y + FAN);
+				let y;
+				if (row.type === "note") y = this.#placeNote(row.note);
+				else if (row.type === "arrival") y = this.#placeArrival(row.arrow);
+				else y = this.#placeArrow(row.arrow, row.type === "departure");
+				this.#y = Math.max(this.#y, y);
+				if (isNewTime) this.times.push({
+					text,
+					atUs: row.atUs,
+					x: this.#left - 10,
+					y
+				});
+			}
+			this.height = Math.ceil(this.#floor(0, width) + 18);
+			this.description = rows.filter(({ type }) => type !== "departure").map((row) => `${spokenText(ui, row.type === "note" ? row.note : row.arrow)}.`).join(" ");
+		}
+		#x(id) {
+			return Math.round(this.#left + this.#ids.indexOf(id) * this.#gap);
+		}
+		#floor(left, right) {
+			let floor = 0;
+			for (const taken of this.#taken) if (taken.left < right && taken.right > left) floor = Math.max(floor, taken.bottom);
+			return floor;
+		}
+		#after(id, distance) {
+			return (this.#lastY.get(id) ?? 0) + distance;
+		}
+		#measure(text, room, size = this.fontSize) {
+			const lines = wrapped(text, room, size);
+			return {
+				lines,
+				width: Math.max(0, ...lines.map((line) => textWidth(line, size))),
+				height: lines.length * size * LINE_HEIGHT$1
+			};
+		}
+		/** Names that are too wide for their columns alternate between two tiers, where each has twice the room. */
+		#placeHeads(lifelines) {
+			const names = lifelines.map(({ id }) => lifelineName(this.#ui, id));
+			const tiers = names.flatMap((name) => name.split(" ")).every((word) => textWidth(word, this.fontSize) <= this.#gap - 12) ? 1 : 2;
+			const reach = tiers * this.#gap / 2 - 3;
+			const heads = lifelines.map((lifeline, i) => {
+				const x = this.#x(lifeline.id);
+				const [left, right] = [Math.max(1, x - reach), Math.min(this.width - 1, x + reach)];
+				return {
+					lifeline,
+					x,
+					left,
+					right,
+					text: this.#measure(names[i] ?? "", right - left - 6)
+				};
+			});
+			const height = Math.max(0, ...heads.map(({ text }) => text.height + 12));
+			const widest = Math.max(.6 * this.#gap, ...heads.map(({ text }) => text.width + 16));
+			for (const [i, { lifeline, x, left, right, text }] of heads.entries()) {
+				const width = Math.min(tiers === 1 ? widest : text.width + 16, right - left);
+				const y = MARGIN + i % tiers * (height + MARGIN);
+				this.heads.push({
+					lifeline,
+					x,
+					block: {
+						lines: text.lines,
+						x: clamp$1(x - width / 2, left, right - width),
+						y,
+						width,
+						height
+					}
+				});
+			}
+			this.#taken.push({
+				left: 0,
+				right: this.width,
+				bottom: tiers * (height + MARGIN) + 8
+			});
+		}
+		#placeArrow(arrow, runsDown) {
+			const [from, to] = [this.#x(arrow.from), this.#x(arrow.to)];
+			const direction = Math.sign(to - from);
+			const [left, right] = [Math.min(from, to), Math.max(from, to)];
+			const text = arrowText(this.#ui, arrow);
+			const group = this.#broadcastBefore(arrow);
+			const above = group.findLast((other) => other.label && Math.sign(this.#x(other.arrow.to) - from) === direction);
+			const sharesLabel = above !== void 0 && arrowText(this.#ui, above.arrow) === text;
+			if (sharesLabel) above.isFaint &&= arrow.isSurplus;
+			const longestWord = Math.max(...text.split(" ").map((word) => textWidth(word, this.fontSize)));
+			const room = Math.min(Math.max(right - left - 8, longestWord + 1, NARROW_GAP), this.width - this.#left - 8);
+			const size = this.#measure(text, room);
+			const x = clamp$1(from + direction * Math.max(this.#gap / 2, size.width / 2 + MARGIN) - size.width / 2, this.#left + MARGIN, this.width - MARGIN - size.width);
+			const step = 2.4 * this.fontSize;
+			let y = group[0]?.points[0]?.y ?? Math.max(this.#y, this.#after(arrow.from, step));
+			y = Math.max(y, this.#after(arrow.to, FAN), this.#floor(left, right) + FAN / 2);
+			if (!sharesLabel) y = Math.max(y, this.#floor(x, x + size.width) + size.height + 8);
+			y = Math.round(y);
+			const label = sharesLabel ? null : {
+				...size,
+				x,
+				y: y - size.height - 4.5
+			};
+			if (label) this.#taken.push({
+				left: x,
+				right: x + size.width,
+				bottom: y
+			});
+			this.#taken.push({
+				left,
+				right,
+				bottom: y + FAN / 2
+			});
+			const arrives = !runsDown && arrow.message.end?.event.type === "Delivered";
+			const short = arrives ? 1 : Math.min(SHORT_OF + (runsDown ? 6 * this.#runningDownTo(arrow.to) : 0), this.#gap / 2);
+			this.arrows.push({
+				arrow,
+				label,
+				isFaint: arrow.isSurplus,
+				points: [{
+					x: from,
+					y
+				}, {
+					x: to - direction * short,
+					y
+				}]
+			});
+			this.#lastY.set(arrow.from, Math.max(y, this.#after(arrow.from, 0)));
+			if (arrives) this.#lastY.set(arrow.to, y);
+			return y;
+		}
+		/** The latest arrows, as far as their sender sent them together with this one. */
+		#broadcastBefore({ from, message }) {
+			const last = this.arrows.findLastIndex(({ arrow }) => arrow.from !== from || arrow.message.sent.cause !== message.sent.cause || arrow.message.sent.atUs !== message.sent.atUs);
+			return this.arrows.slice(last + 1).filter(({ points }) => (points[0]?.y ?? 0) > this.#after(null, 0));
+		}
+		/** How many arrows are still on their way down beside a lifeline. */
+		#runningDownTo(id) {
+			return this.arrows.filter(({ arrow, points }) => arrow.to === id && arrow.message.end?.event.type === "Delivered" && Math.abs((points.at(-1)?.x ?? 0) - this.#x(id)) > 1).length;
+		}
+		#placeArrival(arrow) {
+			const points = this.arrows.find((placed) => placed.arrow === arrow)?.points ?? [];
+			const [corner, to] = [points.at(-1)?.x ?? 0, this.#x(arrow.to)];
+			const [left, right] = [Math.min(corner, to), Math.max(corner, to)];
+			const y = Math.round(Math.max(this.#y, this.#after(arrow.to, FAN), this.#floor(left, right) + FAN));
+			points.push({
+				x: corner,
+				y
+			}, {
+				x: to - Math.sign(to - corner),
+				y
+			});
+			this.#taken.push({
+				left,
+				right,
+				bottom: y + FAN / 2
+			});
+			this.#lastY.set(arrow.to, y).set(null, y);
+			return y;
+		}
+		/** A note stands to the right of its lifeline if it fits there. One without a lifeline spans them all. */
+		#placeNote(note) {
+			const [text, fontSize, padding, offset] = [
+				noteText(this.#ui, note),
+				this.noteSize,
+				10,
+				8
+			];
+			const at = note.on === null ? null : this.#x(note.on);
+			const start = this.#ids.length > 1 ? this.#left - 6 : MARGIN;
+			let [x, room, isOnLeft] = [
+				start,
+				Math.max(this.width - 2 * start, (this.#ids.length - 1) * this.#gap + 12),
+				false
+			];
+			if (at !== null) {
+				const [onLeft, onRight] = [at - offset - this.#left, this.width - MARGIN - at - offset];
+				isOnLeft = onLeft > onRight && textWidth(text, fontSize) + padding > onRight;
+				room = isOnLeft ? onLeft : onRight;
+			}
+			const size = this.#measure(text, room - padding, fontSize);
+			const [width, height] = [at === null ? room : size.width + padding, size.height + 10];
+			if (at !== null) x = isOnLeft ? at - offset - width : at + offset;
+			const y = Math.round(Math.max(this.#y, this.#after(note.on, FAN), this.#floor(x, x + width) + 5 + height / 2));
+			this.notes.push({
+				note,
+				x: at,
+				block: {
+					lines: size.lines,
+					x,
+					y: y - height / 2,
+					width,
+					height
+				}
+			});
+			this.#taken.push({
+				left: x,
+				right: x + width,
+				bottom: y + height / 2
+			});
+			this.#lastY.set(note.on, y).set(null, y);
+			return y;
+		}
+		get noteSize() {
+			return Math.max(12, this.fontSize - 1);
+		}
+	};
+	/** The time beside a row, or nothing. An operation shows only the times that its client sees. */
+	function timeOf$1(row, { isOperation, fromUs, toUs }) {
+		if (row.type === "note") {
+			if (row.note.kind === "omitted" || row.seq === 0 || isOperation && !isClient(row.note.on ?? "")) return "";
+		} else if (!isClient(row.seq === row.arrow.message.sent.seq ? row.arrow.from : row.arrow.to)) return "";
+		const ms = (row.atUs - (isOperation ? fromUs : 0)) / 1e3;
+		return ms >= 1e4 ? duration(ms * 1e3) : `${Number(ms.toFixed(toUs - fromUs < 1e4 ? 1 : 0))} ms`;
+	}
+	// www/diagrams/sequence/sequence.ts
+	var layouts = /* @__PURE__ */ new WeakMap();
+	function layoutOf$1(sequence, { appearance }, width) {
+		const known = layouts.get(sequence);
+		if (known && known.appearance === appearance && known.layout.width === width) return known.layout;
+		const layout = new SequenceLayout(sequence, { appearance }, width);
+		layouts.set(sequence, {
+			appearance,
+			layout
+		});
+		return layout;
+	}
+	function sequenceDiagram(sequence, ui, width) {
+		const layout = layoutOf$1(sequence, ui, width);
+		const { height, heads, fontSize, noteSize } = layout;
+		const arrows = layout.arrows.filter(({ arrow }) => arrow.message.sent.atUs <= ui.atUs);
+		const notes = layout.notes.filter(({ note }) => note.atUs <= ui.atUs);
+		const times = layout.times.filter(({ atUs }) => atUs <= ui.atUs);
+		const past = notes.map(({ note }) => note);
+		return {
+			height,
+			svg: b`<svg class="picture sequence" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img"
+        aria-label="${labelOf(ui, "Sequence diagram")}. ${layout.description}">
+      <path class="lifelines" d=${heads.map(({ x, block }) => `M${x} ${round$1(block.y + block.height)}V${height - 2}`).join("")} />
+      ${heads.map(({ lifeline, block }) => b`<g class="lifeline-head ${headLook(lifeline, past)}" data-name=${lifeline.id === "others" ? A$1 : editableName(ui, lifeline.id)}>${boxed(block, fontSize)}</g>`)}
+      ${times.map(({ x, y, text }) => b`<text class="row-time" x=${round$1(x)} y=${y + 4} font-size=${12}>${text}</text>`)}
+      <g>${arrows.map((placed) => arrowLine(placed, ui, sequence.toUs))}</g>
+      <g>${arrows.map((placed) => arrowLabel(placed, fontSize))}</g>
+      <g>${notes.map(({ note, x, block }) => b`<g class=${classes("lifeline-note", NOTE_LOOKS[note.kind])}>
+          ${x === null ? A$1 : b`<circle cx=${x} cy=${round$1(block.y + block.height / 2)} r="3.5" />`}${boxed(block, noteSize)}</g>`)}</g>
+    </svg>`
+		};
+	}
+	var NOTE_LOOKS = {
+		crashes: "of-fault",
+		pauses: "of-fault",
+		"loses-disk": "of-fault",
+		partition: "of-fault",
+		"link-cut": "of-fault",
+		truncates: "of-fault",
+		blocked: "of-fault",
+		"gives-up": "of-fault",
+		stale: "of-error",
+		omitted: "of-diagram",
+		"no-messages": "of-diagram",
+		"no-operation": "of-diagram"
+	};
+	/** As in the cluster, a leader is filled with the colour of its term, and a server that is down is dashed. */
+	function headLook({ id, ledTerm, isUp }, past) {
+		let look = classes(!isUp && "is-down", ledTerm !== null && `leads ${termClass(ledTerm)}`);
+		for (const note of past.filter(({ on }) => on === id)) if (note.kind === "elected") look = `leads ${termClass(note.term)}`;
+		else if (note.kind === "crashes") look = "is-down";
+		else if (note.kind === "steps-down" || note.kind === "restarts" || note.kind === "starts-election") look = "";
+		return look;
+	}
+	function centred$1({ x, y, width, height, lines }, size) {
+		const first = y + height / 2 + size * (.35 - (lines.length - 1) * LINE_HEIGHT$1 / 2);
+		return lines.map((line, i) => b`<text x=${round$1(x + width / 2)} y=${round$1(first + i * size * LINE_HEIGHT$1)} font-size=${size}>${line}</text>`);
+	}
+	var boxed = (block, size) => b`<rect x=${round$1(block.x)} y=${round$1(block.y)} width=${round$1(block.width)} height=${round$1(block.height)} rx="7" />${centred$1(block, size)}`;
+	var arrowLabel = ({ label, isFaint }, size) => label ? b`<g class=${classes("arrow-label", isFaint && "surplus")}>${centred$1(label, size)}</g>` : A$1;
+	/** An arrow grows while its message travels. `lastUs` is the end of the diagram. */
+	function arrowLine({ arrow, points }, ui, lastUs) {
+		const { sent, end, isHeld } = arrow.message;
+		const endUs = end?.atUs ?? Math.min(lastUs, "arrivesUs" in sent.event ? sent.event.arrivesUs : lastUs);
+		const isLost = end?.event.type === "Lost" && endUs <= ui.atUs;
+		const term = arrow.message.packet.type === "TwoPhase" ? 1 : termOf(arrow.message);
+		const travelled = (atUs) => partOf(points, atUs >= endUs ? 1 : clamp$1((atUs - sent.atUs) / (endUs - sent.atUs), .05, 1));
+		const line = (atUs) => `M${travelled(atUs).map(({ x, y }) => `${round$1(x)} ${round$1(y)}`).join("L")}`;
+		const tip = (atUs) => tipOf(travelled(atUs), isLost);
+		const atPlayhead = (draw) => endUs <= ui.atUs ? draw(endUs) : moving(ui, draw);
+		return b`<g class=${classes("transmission", term !== null && termClass(term), arrow.isSurplus && "surplus", isLost && "is-lost", (isHeld || end === null) && "is-delayed")}>
+    <circle cx=${points[0]?.x} cy=${points[0]?.y} r="2.5" /><path class="shaft" d=${atPlayhead(line)} /><path class="shaft-tip" d=${atPlayhead(tip)} /></g>`;
+	}
+	/** The first part of a line whose segments are horizontal or vertical. */
+	function partOf(points, fraction) {
+		const segments = points.slice(1).map((to, i) => {
+			const from = points[i] ?? to;
+			return {
+				from,
+				to,
+				length: Math.abs(to.x - from.x) + Math.abs(to.y - from.y)
+			};
+		});
+		let rest = fraction * segments.reduce((sum, { length }) => sum + length, 0);
+		const part = points.slice(0, 1);
+		for (const { from, to, length } of segments) {
+			if (rest <= 0) break;
+			const done = Math.min(1, rest / length);
+			part.push({
+				x: from.x + done * (to.x - from.x),
+				y: from.y + done * (to.y - from.y)
+			});
+			rest -= length;
+		}
+		return part;
+	}
+	/** The arrowhead at the end of a line, or the cross of a lost message. */
+	function tipOf(points, isLost) {
+		const [from, to] = points.slice(-2);
+		if (!from || !to) return "";
+		const start = `M${round$1(to.x)} ${round$1(to.y)}`;
+		if (isLost) return `${start}m-4 -4l8 8m0 -8l-8 8`;
+		const back = 7 * Math.sign(from.x - to.x);
+		return back === 0 ? `${start}m-4 -7l4 7l4 -7` : `${start}m${back} -4l${-back} 4l${back} 4`;
+	}
+	// www/state/figure/sequence.ts
+	var paintSequence = (session, { follow, buttons }, range) => {
+		const sequence = sequenceOf(session, {
+			follow,
+			range
+		});
+		const { fromUs, toUs, notes } = sequence;
+		if (follow && !buttons && notes[0]?.kind === "no-operation") throw new FieldError(FIELDS.figure.follow, `${follow.client} has not started operation ${follow.nth} by ${duration(toUs)}.`);
+		return {
+			...follow && toUs > fromUs && { span: {
+				fromUs,
+				toUs
+			} },
+			draw: (ui, width) => sequenceDiagram(sequence, ui, width)
+		};
+	};
+	// node_modules/lit-html/node/directives/guard.js
+	/**
+	* @license
+	* Copyright 2018 Google LLC
+	* SPDX-License-Identifier: BSD-3-Clause
+	*/
+	var e = {};
+	var i$1 = e$1(class extends i$2 {
+		constructor() {
+			super(...arguments), this.ot = e;
+		}
+		render(r, t) {
+			return t();
+		}
+		update(t, [s, e]) {
+			if (Array.isArray(s)) {
+				if (Array.isArray(this.ot) && this.ot.length === s.length && s.every((r, t) => r === this.ot[t])) return E$1;
+			} else if (this.ot === s) return E$1;
+			return this.ot = Array.isArray(s) ? Array.from(s) : s, this.render(s, e);
+		}
+	});
+	// node_modules/lit-html/node/directives/repeat.js
+	/**
+	* @license
+	* Copyright 2017 Google LLC
+	* SPDX-License-Identifier: BSD-3-Clause
+	*/
+	var u = (e, s, t) => {
+		const r = /* @__PURE__ */ new Map();
+		for (let l = s; l <= t; l++) r.set(e[l], l);
+		return r;
+	};
+	var c = e$1(class extends i$2 {
+		constructor(e) {
+			if (super(e), e.type !== t.CHILD) throw Error("repeat() can only be used in text expressions");
+		}
+		dt(e, s, t) {
+			let r;
+			void 0 === t ? t = s : void 0 !== s && (r = s);
+			const l = [], o = [];
+			let i = 0;
+			for (const s of e) l[i] = r ? r(s, i) : i, o[i] = t(s, i), i++;
+			return {
+				values: o,
+				keys: l
+			};
+		}
+		render(e, s, t) {
+			return this.dt(e, s, t).values;
+		}
+		update(s, [t, r, c]) {
+			const d = M(s), { values: p$2, keys: a } = this.dt(t, r, c);
+			if (!Array.isArray(d)) return this.ut = a, p$2;
+			const h = this.ut ??= [], v$2 = [];
+			let m, y, x = 0, j = d.length - 1, k = 0, w = p$2.length - 1;
+			for (; x <= j && k <= w;) if (null === d[x]) x++;
+			else if (null === d[j]) j--;
+			else if (h[x] === a[k]) v$2[k] = u$1(d[x], p$2[k]), x++, k++;
+			else if (h[j] === a[w]) v$2[w] = u$1(d[j], p$2[w]), j--, w--;
+			else if (h[x] === a[w]) v$2[w] = u$1(d[x], p$2[w]), v(s, v$2[w + 1], d[x]), x++, w--;
+			else if (h[j] === a[k]) v$2[k] = u$1(d[j], p$2[k]), v(s, d[x], d[j]), j--, k++;
+			else if (void 0 === m && (m = u(a, k, w), y = u(h, x, j)), m.has(h[x])) if (m.has(h[j])) {
+				const e = y.get(a[k]), t = void 0 !== e ? d[e] : null;
+				if (null === t) {
+					const e = v(s, d[x]);
+					u$1(e, p$2[k]), v$2[k] = e;
+				} else v$2[k] = u$1(t, p$2[k]), v(s, d[x], t), d[e] = null;
+				k++;
+			} else h$1(d[j]), j--;
+			else h$1(d[x]), x++;
+			for (; k <= w;) {
+				const e = v(s, v$2[w + 1]);
+				u$1(e, p$2[k]), v$2[k++] = e;
+			}
+			for (; x <= j;) {
+				const e = d[x++];
+				null !== e && h$1(e);
+			}
+			return this.ut = a, p(s, v$2), E$1;
+		}
+	});
+	// www/diagrams/space-time/arrows.ts
+	var LOST$1 = 2;
+	var LOST_ON_ARRIVAL$1 = 3;
+	var IN_FLIGHT$1 = 0;
+	/** The largest number of arrows that a browser draws smoothly. */
+	var MAX_ARROWS = 1500;
+	var [HEARTBEAT, APPEND_REPLY] = [KINDS.indexOf("Heartbeat"), KINDS.indexOf("AppendEntriesReply")];
+	/** Heartbeats and their replies: the most frequent messages, and the least informative. */
+	var isRoutine$1 = ({ kind, refused }) => kind === HEARTBEAT || kind === APPEND_REPLY && !refused;
+	var ZOOM_HINT$1 = "zoom in to see messages";
+	/** The arrows to draw: all, all but heartbeats, or none. `hint` tells how to see the others. */
+	var visibleArrows = (rows, layout) => {
+		const all = Array.from({ length: arrowCount(rows) }, (_, i) => arrowAt(rows, i));
+		const averageWidth = all.reduce((sum, arrow) => sum + arrow.endUs - arrow.sentUs, 0) / Math.max(1, all.length) * pixelsPerUs(layout.scale);
+		if (all.length === 0 || all.length <= MAX_ARROWS && averageWidth >= MIN_ARROW_WIDTH.routine) return {
+			arrows: all,
+			hint: null
+		};
+		const informative = all.filter((arrow) => !isRoutine$1(arrow));
+		if (informative.length > MAX_ARROWS || averageWidth < MIN_ARROW_WIDTH.any) return {
+			arrows: [],
+			hint: ZOOM_HINT$1
+		};
+		return {
+			arrows: informative,
+			hint: informative.length < all.length ? "zoom in to see heartbeats" : null
+		};
+	};
+	/**
+	* The ends of an arrow in pixels. The arrow of a lost message, or of one in flight, ends where the message was last.
+	*/
+	var arrowEnds = (a, layout, endUs) => {
+		const { scale, lanes } = layout;
+		const perUs = pixelsPerUs(scale);
+		const x = (us) => scale.left + (us - scale.fromUs) * perUs;
+		const [y1, y2] = [lanes[a.from] ?? 0, lanes[a.to] ?? 0];
+		if (a.fate === LOST$1) return [
+			x(a.sentUs),
+			y1,
+			x(a.endUs),
+			(y1 + y2) / 2
+		];
+		if (a.fate === 4) return [
+			x(a.sentUs),
+			y1,
+			x((a.sentUs + a.endUs) / 2),
+			(y1 + y2) / 2
+		];
+		if (a.fate !== IN_FLIGHT$1) return [
+			x(a.sentUs),
+			y1,
+			x(a.endUs),
+			y2
+		];
+		const covered = Math.min(1, (endUs - a.sentUs) / Math.max(1, a.endUs - a.sentUs));
+		return [
+			x(a.sentUs),
+			y1,
+			x(a.sentUs + (a.endUs - a.sentUs) * covered),
+			y1 + (y2 - y1) * covered
+		];
+	};
+	var drawArrows = ({ arrows: rows, frame, lacksLatency }, layout, ui = {}) => {
+		const shown = visibleArrows(rows, layout);
+		const { left, right } = layout.scale;
+		const { arrows } = shown;
+		const hint = lacksLatency || areArrowsVisible(layout.scale, right - left, frame.settings) ? shown.hint : ZOOM_HINT$1;
+		const looks = /* @__PURE__ */ new Map();
+		let [crosses, bars] = ["", ""];
+		for (const arrow of arrows) {
+			const ends = arrowEnds(arrow, layout, frame.endUs);
+			const classNames = lookOf$2(arrow.term, arrow.kind, (isRoutine$1(arrow) ? ROUTINE_FLAG : 0) + (arrow.refused ? REFUSED_FLAG : 0) + (isLost(arrow) ? LOST_FLAG : 0));
+			const strokes = looks.get(classNames) ?? {
+				lines: "",
+				heads: ""
+			};
+			looks.set(classNames, strokes);
+			strokes.lines += arrow.fate === 5 ? wave(ends) : line$2(ends);
+			if (isLost(arrow)) crosses += cross$2(ends[2], ends[3]);
+			else if (arrow.fate === 4) bars += bar(ends[2], ends[3]);
+			else if (arrow.fate !== IN_FLIGHT$1) strokes.heads += head(ends);
+		}
+		return b`<g clip-path="url(#space-time-window)">
+      ${sortedByLook(looks).map(([classNames, { lines, heads }]) => b`<path class="arrow ${classNames}" d=${lines} /><path class="arrow-head ${classNames}" d=${heads} />`)}
+      <path class="lost-mark" d=${crosses} />${bars === "" ? A$1 : b`<path class="held-mark" d=${bars} />`}
+    </g>
+    ${hint === null ? A$1 : b`<text class="caption zoom-hint" x=${layout.scale.left} y=${layout.bottom + 16}>${translated(ui, hint)}</text>`}`;
+	};
+	var isLost = ({ fate }) => fate === LOST$1 || fate === LOST_ON_ARRIVAL$1;
+	var [ROUTINE_FLAG, REFUSED_FLAG, LOST_FLAG] = [
+		1,
+		2,
+		4
+	];
+	/** The classes of an arrow: the colour of its term, faint or strong, solid or dashed. */
+	var lookOf$2 = memoize((term, kindNumber, flags) => {
+		const kind = KINDS[kindNumber];
+		return classes(messageColour({
+			kind,
+			term
+		}), flags & ROUTINE_FLAG ? "faint" : "strong", MESSAGES[kind].isReply ? "answer" : "ask", (flags & REFUSED_FLAG) > 0 && "refused", (flags & LOST_FLAG) > 0 && "lost");
+	});
+	var line$2 = ([x1, y1, x2, y2]) => `M${round$1(x1)} ${round$1(y1)}L${round$1(x2)} ${round$1(y2)}`;
+	/** A wavy line, for an arrow that is guessed. */
+	var wave = ([x1, y1, x2, y2]) => {
+		const bends = clamp$1(Math.round(Math.hypot(x2 - x1, y2 - y1) / 6), 2, 200);
+		const [dx, dy] = [(x2 - x1) / bends, (y2 - y1) / bends];
+		const bend = `${dx.toFixed(2)} ${dy.toFixed(2)}`;
+		return `M${round$1(x1)} ${round$1(y1)}q${round$1((dx - dy) / 2)} ${round$1((dy + dx) / 2)} ${bend}${`t${bend}`.repeat(bends - 1)}`;
+	};
+	/** An arrowhead with its tip just before the lane. */
+	var head = ([x1, y1, x2, y2], size = 6) => `M${round$1(x2)} ${round$1(y2)}${headOf(Math.round(Math.atan2(y2 - y1, x2 - x1) * 180 / Math.PI), size)}`;
+	/** Formatting numbers is the most expensive part of an arrow, so each direction's head is made only once. */
+	var headOf = memoize((degrees, size) => {
+		const [ux, uy] = [Math.cos(degrees * Math.PI / 180), Math.sin(degrees * Math.PI / 180)];
+		const [bx, by, half] = [
+			ux * size,
+			uy * size,
+			size * .42
+		];
+		return `m${round$1(-ux * 1.5)} ${round$1(-uy * 1.5)}l${round$1(-bx - uy * half)} ${round$1(-by + ux * half)}l${round$1(2 * uy * half)} ${round$1(-2 * ux * half)}z`;
+	});
+	var cross$2 = (x, y) => {
+		const [l, r, t, b] = [
+			round$1(x - 3.5),
+			round$1(x + 3.5),
+			round$1(y - 3.5),
+			round$1(y + 3.5)
+		];
+		return `M${l} ${t}L${r} ${b}M${r} ${t}L${l} ${b}`;
+	};
+	var bar = (x, y) => `M${round$1(x)} ${round$1(y - 5)}V${round$1(y + 5)}`;
+	// www/diagrams/space-time/client-lanes.ts
+	/** Narrower bars are too small to click. They share one path per outcome, except those involved in a violation. */
+	var MIN_BAR_WIDTH = 7;
+	var labelWidth$2 = (text) => monospaceWidth(text, 10.5);
+	/** How far bars extend beyond the visible window, in pixels. */
+	var OVERHANG$1 = 12;
+	var drawOperations = (data, layout, ui, dispatch) => {
+		const bars = barsOf(data, layout, ui.highlight);
+		const narrow = /* @__PURE__ */ new Map();
+		for (const { op, from, to, y, height } of bars.filter(isNarrow)) {
+			const bar = `M${round$1(from)} ${round$1(y)}H${round$1(to)}V${round$1(y + height)}H${round$1(from)}Z`;
+			narrow.set(op.outcome, `${narrow.get(op.outcome) ?? ""}${bar}`);
+		}
+		const wide = bars.filter((bar) => !isNarrow(bar));
+		return b`${sortedByLook(narrow).map(([outcome, d]) => b`<g class="op ${outcome} inert"><path class="body" d=${d} /></g>`)}
+    ${c(wide, ({ op }, i) => ui.flights ? i : op.op, (bar) => drawBar(bar, layout, ui, dispatch))}`;
+	};
+	var isNarrow = ({ inViolation, from, to }) => to - from < MIN_BAR_WIDTH && !inViolation;
+	var barsOf = ({ lanes, frame }, layout, highlight) => {
+		const { scale, barHeight } = layout;
+		const rows = rowsOf$4(lanes.ops);
+		return lanes.ops.map((op, i) => {
+			const lane = frame.servers.length + frame.clients.findIndex((c) => c.id === op.client);
+			const from = Math.max(scale.left - OVERHANG$1, xOf(scale, op.invokedUs));
+			const end = Math.min(scale.right + OVERHANG$1, xOf(scale, op.returnedUs ?? frame.endUs));
+			const height = barHeight / (rows.counts.get(op.client) ?? 1);
+			const to = end < scale.left ? end : Math.max(from + 2, end);
+			return {
+				op,
+				inViolation: highlight.ops.has(op.op),
+				from,
+				to,
+				y: layout.lanes[lane] - barHeight / 2 + rows.of[i] * height,
+				height
+			};
+		}).filter(({ from, to }) => to >= scale.left && from <= scale.right);
+	};
+	/** Operations of a client that are under way at once share its lane: for each operation its row, and for each client the number of rows. */
+	var rowsOf$4 = (ops) => {
+		const ends = /* @__PURE__ */ new Map();
+		return {
+			of: ops.map(({ client, invokedUs, returnedUs }) => {
+				const rows = ends.get(client) ?? [];
+				ends.set(client, rows);
+				const free = rows.findIndex((end) => end <= invokedUs);
+				const row = free < 0 ? rows.length : free;
+				rows[row] = returnedUs ?? Infinity;
+				return row;
+			}),
+			counts: new Map([...ends].map(([client, rows]) => [client, rows.length]))
+		};
+	};
+	/** In lower bars there is no room for text. */
+	var MIN_TEXT_HEIGHT = 11;
+	var drawBar = ({ op, inViolation, from, to, y, height }, layout, ui, dispatch) => {
+		const { scale } = layout;
+		const start = Math.max(scale.left, from);
+		const room = Math.min(scale.right, to) - start - 10;
+		const isStale = op.stale || ui.highlight.stale === op.op;
+		const result = isStale ? `${operationResult({
+			...op,
+			text: labelOf(ui, "get #", op.operation.key)
+		}, labelOf(ui, "none"))} ✗ ${labelOf(ui, "stale")}` : operationResult(op, labelOf(ui, "none"));
+		const fits = labelWidth$2(result) <= room && height >= MIN_TEXT_HEIGHT;
+		const shownText = fits || inViolation ? result : room >= labelWidth$2("put …") && height >= MIN_TEXT_HEIGHT ? fittedBy(labelWidth$2, [result], room) : "";
+		const x = round$1(fits || !inViolation ? start + 6 : Math.min(scale.right, to) + 6);
+		const isSelected = ui.selection?.type === "event" && ui.selection.seq === op.seq;
+		const select = dispatching(dispatch, {
+			type: "eventSelected",
+			seq: op.seq
+		});
+		return b`<g class=${classes("op", op.outcome, inViolation && "in-violation", isStale && "stale", isSelected && "selected")} role="button" tabindex=${shownText ? 0 : -1} aria-label=${`${nameOf$1(ui, op.client)}: ${result}${inViolation ? ", involved in the violation" : ""}`}
+      transform="translate(${round$1(from)} ${round$1(y)})" @click=${select} @keydown=${select}>
+    <rect class="focus" x="-2.5" y="-2.5" width=${round$1(to - from + 5)} height=${round$1(height + 5)} rx="6" />
+    <rect class="body" width=${round$1(to - from)} height=${round$1(height)} rx="4" />
+    ${shownText ? b`<text class=${classes("label", x > to && "beside")} x=${round$1(x - from)} y=${round$1(height / 2 + 3.8)}>${shownText}</text>` : A$1}
+    <title>${`${result}${inViolation ? ": not linearizable together with the other marked operations" : ""}`}</title>
+  </g>`;
+	};
+	var SIGNS = {
+		timeout: {
+			path: "M0 -5L5 0L0 5L-5 0Z",
+			text: "election timeout"
+		},
+		elected: {
+			path: "M-7 4L-8 -5L-3.5 -1.5L0 -7L3.5 -1.5L8 -5L7 4Z",
+			text: "leader"
+		},
+		steppedDown: {
+			path: "M-4.5 -3H4.5L0 4Z",
+			text: "steps down"
+		},
+		committed: {
+			path: "M0 -4V4",
+			text: "commit",
+			isHollow: true
+		},
+		truncated: {
+			path: "M5.5 -4H-1L-5.5 0L-1 4H5.5ZM.5 -1.8L4 1.8M4 -1.8L.5 1.8",
+			text: "removes entries",
+			isHollow: true
+		},
+		crashed: {
+			path: "M-5 -5L5 5M5 -5L-5 5",
+			text: "crash",
+			isHollow: true
+		},
+		poweredOff: {
+			path: "M-3 -3.5A4.8 4.8 0 1 0 3 -3.5M0 -6.5V-.5",
+			text: "no power",
+			isHollow: true
+		},
+		restarted: {
+			path: "M-4.5 0A4.5 4.5 0 1 1 4.5 0A4.5 4.5 0 1 1 -4.5 0Z",
+			text: "restart",
+			isHollow: true
+		},
+		paused: {
+			path: "M-2.8 -5V5M2.8 -5V5",
+			text: "pause",
+			isHollow: true
+		},
+		resumed: {
+			path: "M-3.5 -5L5 0L-3.5 5Z",
+			text: "resume"
+		},
+		clockJumped: {
+			path: "M-5 0A5 5 0 1 1 5 0A5 5 0 1 1 -5 0ZM0 -3V0H2.5",
+			text: "clock",
+			isHollow: true
+		},
+		disk: {
+			path: "M-4.5 -3A4.5 1.8 0 0 1 4.5 -3V3A4.5 1.8 0 0 1 -4.5 3ZM-4.5 -3A4.5 1.8 0 0 0 4.5 -3",
+			text: "disk",
+			isHollow: true
+		},
+		configuration: {
+			path: "M-5.5 0L-2.8 -4.8H2.8L5.5 0L2.8 4.8H-2.8Z",
+			text: "configuration",
+			isHollow: true
+		},
+		cut: {
+			path: "M-7 0H-2.5M2.5 0H7M-2.5 -5V5M2.5 -5V5",
+			text: "cut",
+			isHollow: true
+		},
+		healed: {
+			path: "M-7 0H7M-2.5 -3V3M2.5 -3V3",
+			text: "healed",
+			isHollow: true
+		},
+		setting: {
+			path: "M-4 -4H4V4H-4Z",
+			text: "setting"
+		},
+		said: {
+			path: "M-5 -4.5H5V2H0L-3 5V2H-5Z",
+			text: "comment"
+		},
+		violation: {
+			path: "M0 -6.5L7 5.5H-7ZM0 -2.5V1.5M0 3.2V3.5",
+			text: "violation",
+			isHollow: true
+		},
+		decided: {
+			path: "M-5 0L-1.5 4L5 -4.5",
+			text: "decision",
+			isHollow: true
+		},
+		blocked: {
+			path: "M-4 -1H4V5H-4ZM-2.5 -1V-3A2.5 2.5 0 0 1 2.5 -3V-1",
+			text: "blocked"
+		}
+	};
+	var drawSign = (mark) => drawShape(SIGNS[mark.kind]);
+	var drawShape = ({ path, isHollow }) => b`<path class=${classes("sign", isHollow && "hollow")} d=${path} />`;
+	var OUTAGES = {
+		paused: "paused",
+		unpowered: "no power",
+		prepared: "in doubt",
+		blocked: "blocked"
+	};
+	var outageLabel = (outage) => OUTAGES[outage];
+	/** Whether writes are long enough to be visible. */
+	var areWritesVisible = ({ settings }, pixelsPerUs) => (settingValue(settings, "fsync").maxUs + settingValue(settings, "write").maxUs) * pixelsPerUs >= 3;
+	// www/diagrams/space-time/disk-writes.ts
+	/** The x coordinate of a time, limited to the window. */
+	var xWithinWindow = ({ scale }, us) => round$1(Math.min(scale.right, Math.max(scale.left, xOf(scale, us))));
+	/**
+	* Draws a thin line from each write to the drum that marks its sync. The line is dotted while the write is not on disk.
+	*/
+	var drawWrites = (data, layout) => {
+		const { lanes, frame } = data;
+		if (lanes.writes.length === 0 || !areWritesVisible(frame, pixelsPerUs(layout.scale))) return A$1;
+		let [lines, unsynced, synced] = [
+			"",
+			"",
+			""
+		];
+		for (const [lane, writtenUs, syncedUs] of lanes.writes) {
+			const [from, to] = [xWithinWindow(layout, writtenUs), xWithinWindow(layout, syncedUs || frame.endUs)];
+			if (to < from || to === layout.scale.left) continue;
+			const y = layout.lanes[lane] + 6;
+			if (!syncedUs) unsynced += `M${from} ${y}H${to}`;
+			else if (to - from >= 3) {
+				lines += `M${from} ${y}H${to}`;
+				if (syncedUs <= layout.scale.toUs) synced += `M${to - 2} ${y - 2.2}h4v4.4h-4z`;
+			}
+		}
+		return b`<path class="write" d=${lines} /><path class="write waiting" d=${unsynced} /><path class="synced" d=${synced} />`;
+	};
+	// www/diagrams/space-time/gestures.ts
+	var drags$2 = /* @__PURE__ */ new WeakMap();
+	/** A pointer that moves less than this, in pixels, is a click and not a drag. */
+	var CLICK_TOLERANCE$2 = 4;
+	var gestureListeners$1 = (layout, data, ui, dispatch) => {
+		const context = {
+			layout,
+			data,
+			ui,
+			dispatch
+		};
+		return {
+			scrub: (event) => onScrub(event, context),
+			key: (event) => onKey$1(event, context),
+			down: (event) => onDown(event, context),
+			move: (event) => onMove(event, context),
+			up: (event) => onUp(event, context),
+			wheel: (event) => onWheel$1(event, context),
+			/** Zooms in at a double click, or out with Shift. */
+			twice: (event) => zoom$1(event.shiftKey ? 2 : .5, usAt(layout.scale, localPoint$1(event).x), context)
+		};
+	};
+	var onScrub = (event, context) => {
+		if (event.type === "pointermove" && event.buttons === 0) return;
+		if (event.type === "pointerdown") capturePointer(event);
+		scrubTo(usAt(context.layout.scale, localPoint$1(event).x), context);
+	};
+	var onKey$1 = (event, context) => {
+		const { ui } = context;
+		const windowLength = ui.window.toUs - ui.window.fromUs;
+		const command = KEYS$1[event.key];
+		if (!command) return;
+		command({
+			context,
+			windowLength,
+			step: windowLength * (event.shiftKey ? .1 : .01),
+			atUs: ui.atUs
+		});
+		event.preventDefault();
+		event.stopPropagation();
+	};
+	/** Captures the pointer. Replayed events have no active pointer that could be captured. */
+	var capturePointer = ({ currentTarget, isTrusted, pointerId }) => {
+		if (isTrusted) currentTarget.setPointerCapture(pointerId);
+	};
+	var onDown = (event, { ui }) => {
+		const element = event.currentTarget;
+		capturePointer(event);
+		const drag = drags$2.get(element) ?? {
+			fingers: /* @__PURE__ */ new Map(),
+			window: ui.window,
+			moved: false
+		};
+		drags$2.set(element, drag);
+		drag.fingers.set(event.pointerId, {
+			start: localPoint$1(event).x,
+			now: localPoint$1(event).x
+		});
+		restartFrom(drag, ui);
+	};
+	var onMove = (event, { layout, dispatch }) => {
+		const drag = drags$2.get(event.currentTarget);
+		const finger = drag?.fingers.get(event.pointerId);
+		if (!drag || !finger) return;
+		finger.now = localPoint$1(event).x;
+		if (!drag.moved && Math.abs(finger.now - finger.start) < CLICK_TOLERANCE$2) return;
+		drag.moved = true;
+		dispatch({
+			type: "windowMoved",
+			...windowUnderFingers([...drag.fingers.values()], drag.window, layout)
+		});
+	};
+	var onUp = (event, { layout, data, ui, dispatch }) => {
+		const element = event.currentTarget;
+		const drag = drags$2.get(element);
+		if (!drag) return;
+		drag.fingers.delete(event.pointerId);
+		restartFrom(drag, ui);
+		if (drag.fingers.size > 0) return;
+		drags$2.delete(element);
+		if (drag.moved || event.type === "pointercancel") return;
+		const { x, y } = localPoint$1(event);
+		const arrow = arrowAtPoint(x, y, data, layout);
+		dispatch(arrow ? {
+			type: "messageSelected",
+			id: arrow.id,
+			seq: arrow.seq
+		} : { type: "selectionCleared" });
+	};
+	var onWheel$1 = (event, context) => {
+		const { layout, ui } = context;
+		const deltaX = event.shiftKey ? event.deltaX + event.deltaY : event.deltaX;
+		if (event.ctrlKey || event.metaKey) {
+			const delta = Math.max(-60, Math.min(60, event.deltaY));
+			zoom$1(Math.exp(delta * .01), usAt(layout.scale, localPoint$1(event).x), context);
+		} else if (Math.abs(deltaX) > Math.abs(event.shiftKey ? 0 : event.deltaY)) pan(deltaX * (ui.window.toUs - ui.window.fromUs) / (layout.scale.right - layout.scale.left), context);
+		else return;
+		event.preventDefault();
+	};
+	var localPoint$1 = (event) => {
+		const target = event.currentTarget;
+		const box = (target.ownerSVGElement ?? target).getBoundingClientRect();
+		return {
+			x: event.clientX - box.left,
+			y: event.clientY - box.top
+		};
+	};
+	/** Makes the current position of each finger the start of its movement. */
+	var restartFrom = (drag, ui) => {
+		for (const finger of drag.fingers.values()) finger.start = finger.now;
+		drag.window = ui.window;
+	};
+	var scrubTo = (us, { data, dispatch }) => dispatch({
+		type: "scrubbed",
+		atUs: Math.round(clamp$1(us, 0, data.frame.endUs))
+	});
+	var pan = (shiftUs, { ui, dispatch }) => dispatch({
+		type: "windowMoved",
+		fromUs: ui.window.fromUs + shiftUs,
+		toUs: ui.window.toUs + shiftUs
+	});
+	var zoom$1 = (factor, aroundUs, { ui, dispatch }) => dispatch({
+		type: "windowMoved",
+		...zoomWindow(ui.window, factor, aroundUs)
+	});
+	/** The window in which each finger is at the same simulated time as when it touched the diagram. */
+	var windowUnderFingers = (fingers, window, layout) => {
+		const scale = {
+			...layout.scale,
+			fromUs: window.fromUs,
+			toUs: window.toUs
+		};
+		const perPixel = (window.toUs - window.fromUs) / (scale.right - scale.left);
+		const [first, second] = fingers;
+		if (!first) return window;
+		if (!second || Math.abs(first.now - second.now) < 10 || Math.abs(first.start - second.start) < 10) {
+			const by = (first.start - first.now) * perPixel;
+			return {
+				fromUs: window.fromUs + by,
+				toUs: window.toUs + by
+			};
+		}
+		const [t1, t2] = [usAt(scale, first.start), usAt(scale, second.start)];
+		const zoomed = Math.abs((t2 - t1) / (second.now - first.now));
+		const fromUs = t1 - (first.now - scale.left) * zoomed;
+		return {
+			fromUs,
+			toUs: fromUs + zoomed * (scale.right - scale.left)
+		};
+	};
+	var KEYS$1 = {
+		ArrowLeft: ({ context, atUs, step }) => scrubTo(atUs - step, context),
+		ArrowRight: ({ context, atUs, step }) => scrubTo(atUs + step, context),
+		Home: ({ context }) => scrubTo(0, context),
+		End: ({ context }) => scrubTo(context.data.frame.endUs, context),
+		PageUp: ({ context, windowLength }) => pan(-windowLength / 2, context),
+		PageDown: ({ context, windowLength }) => pan(windowLength / 2, context),
+		"+": ({ context, atUs }) => zoom$1(.8, atUs, context),
+		"=": ({ context, atUs }) => zoom$1(.8, atUs, context),
+		"-": ({ context, atUs }) => zoom$1(1.25, atUs, context)
+	};
+	/** The message whose arrow is nearest to a point, if one is within reach of a finger. */
+	var arrowAtPoint = (x, y, { arrows: rows, frame }, layout, reach = 8) => {
+		let [found, nearest] = [void 0, reach];
+		for (const arrow of visibleArrows(rows, layout).arrows) {
+			const [x1, y1, x2, y2] = arrowEnds(arrow, layout, frame.endUs);
+			const [dx, dy] = [x2 - x1, y2 - y1];
+			const along = Math.min(1, Math.max(0, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)));
+			const distance = Math.hypot(x - x1 - along * dx, y - y1 - along * dy);
+			if (distance < nearest) [found, nearest] = [arrow, distance];
+		}
+		return found;
+	};
+	// www/diagrams/cluster/partition-sides.ts
+	var isCut = ({ from, to }, { cuts }) => cuts.some((cut) => cut.from === from && cut.to === to);
+	/** Whether no message gets from `from` to `to`. */
+	var isBlocked = (from, to, frame) => {
+		if (isCut({
+			from,
+			to
+		}, frame)) return true;
+		const [a, b] = [sideOf(from, frame), sideOf(to, frame)];
+		return a >= 0 && b >= 0 && a !== b;
+	};
+	/** The side of the partition on which a server or client is; -1 if it reaches all sides. */
+	var sideOf = (name, frame) => frame.groups?.findIndex((group) => group.includes(name)) ?? -1;
+	/** The size of the button that heals the network. */
+	var HEAL_BUTTON = {
+		width: 52,
+		height: 24
+	};
+	/** Whether the network is partitioned or a link is cut. */
+	var isPartitioned = ({ groups, cuts }) => groups !== null || cuts.length > 0;
+	// www/diagrams/open-spans.ts
+	/** The spans, with the last span of each server extended to `endUs`: its state has not changed since. */
+	var openSpans = (spans, endUs) => {
+		const last = new Map(spans.map((span) => [span.server, span]));
+		const lasts = (span) => last.get(span.server) === span && span.toUs < endUs;
+		return spans.map((span) => lasts(span) ? {
+			...span,
+			toUs: endUs
+		} : span);
+	};
+	// www/diagrams/space-time/outages.ts
+	/** Half the height of a band, so that neighbouring bands never touch. */
+	var halfBandHeight = ({ pitch }) => Math.min(7, pitch / 2 - 1);
+	/** The least distance between lanes that leaves room for text below them. */
+	var MIN_TEXT_PITCH = 44;
+	/** A hatching for each kind of outage. */
+	var hatchings = b`<pattern id="bars" width="7" height="7" patternUnits="userSpaceOnUse"><path class="hatching paused" d="M1.5 0V7M4 0V7" /></pattern>
+  <pattern id="doubt" width="8" height="8" patternUnits="userSpaceOnUse"><path class="hatching doubt" d="M-1 9L9 -1" /></pattern>
+  <pattern id="stuck" width="5" height="5" patternUnits="userSpaceOnUse"><path class="hatching doubt" d="M0 0L5 5M0 5L5 0" /></pattern>`;
+	/** Draws bands over the lanes of servers that are paused, have no power, or wait for a decision. */
+	var drawOutages = ({ lanes, frame }, layout) => {
+		const bands = /* @__PURE__ */ new Map();
+		for (const { server, outage, fromUs, toUs } of openSpans(lanes.spans, frame.endUs)) {
+			if (outage === null) continue;
+			const [from, to] = [xWithinWindow(layout, fromUs), xWithinWindow(layout, toUs)];
+			if (to <= from) continue;
+			const y = layout.lanes[frame.servers.findIndex(({ id }) => id === server)];
+			const box = `M${from} ${round$1(y - halfBandHeight(layout))}H${to}V${round$1(y + halfBandHeight(layout))}H${from}Z`;
+			bands.set(outage, (bands.get(outage) ?? "") + box);
+		}
+		return b`${[...bands].map(([outage, d]) => b`<path class="outage ${outage}" d=${d} />`)}`;
+	};
+	/** Names each outage below its lane and above the arrows. */
+	var drawOutageLabels = ({ lanes, frame }, layout, ui) => {
+		if (layout.pitch < MIN_TEXT_PITCH) return [];
+		return openSpans(lanes.spans, frame.endUs).flatMap(({ server, outage, fromUs, toUs }) => {
+			const [from, text] = [xWithinWindow(layout, fromUs), outage === null ? "" : translated(ui, outageLabel(outage))];
+			if (outage === null || xWithinWindow(layout, toUs) - from < textWidth(text, 10.5) + 8) return [];
+			const y = layout.lanes[frame.servers.findIndex(({ id }) => id === server)] + halfBandHeight(layout) + 11;
+			return b`<text class="outage-label ${outage}" x=${from + 5} y=${y}>${text}</text>`;
+		});
+	};
+	/**
+	* Draws a wall between neighbouring lanes that cannot reach each other, and a line below all lanes while any link is
+	* cut.
+	*/
+	var drawWalls = ({ lanes, frame }, layout) => {
+		if (lanes.walls.length === 0) return A$1;
+		let [walls, lowerLine] = ["", ""];
+		for (const { fromUs, toUs, groups } of lanes.walls) {
+			const isLast = lanes.walls.at(-1)?.fromUs === fromUs;
+			const [from, to] = [xWithinWindow(layout, fromUs), xWithinWindow(layout, isLast && isPartitioned(frame) ? frame.endUs : toUs)];
+			if (to <= from) continue;
+			const sides = frame.servers.map(({ id }) => groups.findIndex((group) => group.includes(id)));
+			for (const [i, side] of sides.entries()) {
+				const next = sides[i + 1] ?? -1;
+				if (side < 0 || next < 0 || side === next) continue;
+				walls += `M${from} ${round$1((layout.lanes[i] + layout.lanes[i + 1]) / 2)}H${to}`;
+			}
+			lowerLine += `M${from} ${layout.notesY - 12}H${to}`;
+		}
+		return b`<path class="wall" d=${walls} /><path class="wall below" d=${lowerLine} />`;
+	};
+	// www/diagrams/space-time/selection.ts
+	/** Draws the selected message, the messages that led to it, and the time between them on the lanes. */
+	var selectedArrows = ({ arrows: rows, frame, chain }, layout, selection) => {
+		if (chain.size === 0 || selection?.type !== "message" && selection?.type !== "event") return A$1;
+		const causes = [];
+		for (let i = 0; i < arrowCount(rows); i += 1) if (chain.has(rows[i * 10])) causes.push(arrowAt(rows, i));
+		const isSelected = (arrow) => selection.type === "message" && arrow.id === selection.id;
+		const [selected] = causes.filter(isSelected);
+		const others = causes.filter((arrow) => !isSelected(arrow)).map((arrow) => arrowEnds(arrow, layout, frame.endUs));
+		const pauses = causes.slice(1).map((arrow, i) => pauseBetween(causes[i], arrow, layout));
+		const ends = selected && arrowEnds(selected, layout, frame.endUs);
+		return b`<g class="inert" clip-path="url(#space-time-window)">
+    <path class="chain" d=${others.map(line$2).join("") + pauses.join("")} />
+    <path class="selected-head" d=${others.map((other) => head(other, 7)).join("")} />
+    ${ends ? b`<path class="selected-arrow" d=${line$2(ends)} /><path class="selected-head" d=${head(ends, 9)} />` : A$1}</g>`;
+	};
+	/** The line along a lane from one message's arrival to the sending of the next. */
+	var pauseBetween = (previous, next, { scale, lanes }) => previous.to === next.from && previous.endUs <= next.sentUs ? `M${round$1(xOf(scale, previous.endUs))} ${lanes[next.from]}H${round$1(xOf(scale, next.sentUs))}` : "";
+	/** Circles the events involved in a violation. */
+	var drawViolationEvents = ({ servers, clients }, { scale, lanes, notesY }, { highlight, selection, appearance }, dispatch) => {
+		const names = [...servers, ...clients].map(({ id }) => id);
+		return highlight.places.filter(({ atUs }) => atUs >= scale.fromUs && atUs <= scale.toUs).map(({ seq, atUs, name }) => {
+			const select = dispatching(dispatch, {
+				type: "eventSelected",
+				seq
+			});
+			const isSelected = selection?.type === "event" && selection.seq === seq;
+			const y = name === null ? notesY : lanes[names.indexOf(name)] ?? notesY;
+			return b`<g class=${classes("violation-event", isSelected && "selected")} role="button" tabindex="0" aria-label="${name ? nameOf$1({ appearance }, name) : "Cluster"}: involved in the violation" transform="translate(${round$1(xOf(scale, atUs))} ${y})"
+        @click=${select} @keydown=${select}><circle class="outline" r="9" /><circle class="focus" r="12" /><title>Evidence of the violation</title></g>`;
+		});
+	};
+	// www/diagrams/space-time/server-lanes.ts
+	/**
+	* Draws a thin line for a follower, a thick one for a leader, a dotted one for a candidate, and a gap while a server is
+	* down.
+	*/
+	var drawLanes = ({ lanes, frame }, layout) => {
+		const y = new Map(frame.servers.map((s, i) => [s.id, layout.lanes[i]]));
+		const byLook = /* @__PURE__ */ new Map();
+		for (const span of openSpans(lanes.spans, frame.endUs)) {
+			const look = span.up ? `${span.role} ${termClass(span.term)}` : "down";
+			const from = Math.max(layout.scale.left, xOf(layout.scale, span.fromUs));
+			const to = Math.min(layout.scale.right, xOf(layout.scale, span.toUs));
+			if (to > from) byLook.set(look, `${byLook.get(look) ?? ""}M${round$1(from)} ${y.get(span.server)}H${round$1(to)}`);
+		}
+		const commits = lanes.commits.map(([lane, atUs]) => `M${round$1(xOf(layout.scale, atUs))} ${layout.lanes[lane]}m0 -3.5v7`);
+		return b`${sortedByLook(byLook).map(([look, d]) => b`<path class="lane ${look}" d=${d} />`)}
+    <path class="commits" clip-path="url(#space-time-window)" d=${commits.join("")} />`;
+	};
+	/** The marks whose labels are bold in space-time.css. */
+	var BOLD_MARKS = [
+		"elected",
+		"crashed",
+		"poweredOff",
+		"violation"
+	];
+	var labelWidth$1 = ({ kind, text }) => textWidth(text, 11, BOLD_MARKS.includes(kind));
+	/** The least distance between signs that do not touch. */
+	var MIN_SIGN_DISTANCE = 15;
+	/**
+	* Places the text of each mark to the right of its sign, otherwise to its left, otherwise nowhere: it must not hide
+	* other signs or text.
+	*/
+	var placeMarks = ({ lanes, frame }, { scale }, { isOnStage }) => {
+		let nextFree = -Infinity;
+		const signs = lanes.marks.map((mark) => mark.kind === "violation" ? {
+			...mark,
+			text: withSpaces(mark.text)
+		} : mark).map((mark) => {
+			const lane = frame.servers.findIndex(({ id }) => id === mark.server);
+			const at = round$1(xOf(scale, mark.atUs));
+			const x = lane < 0 && at < nextFree && nextFree <= Math.min(at + MIN_SIGN_DISTANCE, scale.right) ? nextFree : at;
+			if (lane < 0) nextFree = x + MIN_SIGN_DISTANCE;
+			return {
+				mark,
+				lane,
+				x,
+				offset: round$1(x - at)
+			};
+		}).filter(({ x }) => x >= scale.left - 1 && x <= scale.right + 1);
+		const next = /* @__PURE__ */ new Map();
+		const ends = signs.map(() => 0);
+		for (const [i, { lane, x }] of [...signs.entries()].reverse()) {
+			ends[i] = Math.min(scale.right, (next.get(lane) ?? Infinity) - 4);
+			next.set(lane, x);
+		}
+		const named = /* @__PURE__ */ new Set();
+		const covered = /* @__PURE__ */ new Map();
+		return signs.map((sign, i) => {
+			const { mark, lane, x } = sign;
+			const width = (isOnStage ? groundWidth(mark) : labelWidth$1(mark)) + 14;
+			const from = covered.get(lane) ?? scale.left;
+			const right = x >= from - 8 && x + width <= ends[i];
+			const left = x - width >= from;
+			const isRepeated = mark.kind === "configuration" && named.has(mark.text);
+			named.add(mark.text);
+			const textSide = isRepeated ? "none" : left && (mark.kind === "timeout" || !right) ? "left" : right ? "right" : "none";
+			covered.set(lane, Math.max(from, textSide === "right" ? x + width : x + 8));
+			return {
+				...sign,
+				textSide
+			};
+		});
+	};
+	var colourOf = ({ server, atUs }, { lanes }) => termClass(lanes.spans.findLast((span) => span.server === server && span.fromUs <= atUs)?.term ?? 0);
+	var label$1 = ({ mark, lane, textSide }) => b`<text class="label ${textSide}" x=${textSide === "left" ? -8 : 8} y=${lane < 0 ? 4 : -6}>${mark.text}</text>`;
+	var groundWidth = ({ kind, text }) => round$1(textWidth(text, 11, kind !== "said") + 3);
+	/** On a stage, the texts of the events so far are drawn last, each on a ground that hides the lines behind it. */
+	function drawStagedLabels(data, layout, ui, atUs) {
+		return placeMarks(data, layout, ui).filter(({ mark, textSide }) => textSide !== "none" && mark.atUs <= atUs).map((placed) => {
+			const { mark, lane, x, textSide } = placed;
+			const width = groundWidth(mark);
+			return b`<g class=${classes("mark inert", mark.kind, colourOf(mark, data))} aria-hidden="true" transform="translate(${x} ${layout.lanes[lane] ?? layout.notesY})">
+      <rect class="paper" x=${textSide === "left" ? -6.5 - width : 6.5} y=${lane < 0 ? -6 : -16} width=${width} height="13" />${label$1(placed)}</g>`;
+		});
+	}
+	/** Draws events as signs on the lanes, with text where there is room. */
+	var drawMarks = (data, layout, ui, dispatch) => {
+		const draw = ({ mark, lane, x, offset, textSide }) => {
+			const isSelected = ui.selection?.type === "event" && ui.selection.seq === mark.seq;
+			const select = dispatching(dispatch, {
+				type: "eventSelected",
+				seq: mark.seq
+			});
+			const y = lane < 0 ? layout.notesY : layout.lanes[lane];
+			const width = textSide === "right" ? labelWidth$1(mark) + 20 : 16;
+			return b`<g class=${classes("mark", mark.kind, colourOf(mark, data), isSelected && "selected")} role="button" tabindex=${textSide === "none" ? -1 : 0}
+        aria-label="${mark.server ? nameOf$1(ui, mark.server) : "Cluster"}: ${mark.text}" transform="translate(${x} ${y})" @click=${select} @keydown=${select}>
+      ${lane < 0 ? b`<path class="across" d="M${-offset} -14V${round$1(layout.lanes[0] - layout.notesY - 12)}" />` : A$1}
+      <rect class="hit" x="-8" y=${lane < 0 ? -14 : -12} width=${round$1(width)} height="24" />
+      <circle class="focus" r="8" />
+      ${drawSign(mark)}
+      ${textSide === "none" || ui.isOnStage ? A$1 : label$1({
+				mark,
+				lane,
+				textSide
+			})}
+      <title>${mark.text}</title>
+    </g>`;
+		};
+		return b`${c(placeMarks(data, layout, ui), ({ mark }, i) => ui.flights ? i : mark.seq, draw)}`;
+	};
+	// www/diagrams/appearance/heartbeats.ts
+	/** The fate of a message that has arrived. */
+	var ARRIVED = 1;
+	function withoutHeartbeats(frame) {
+		const server = (name) => frame.servers.find(({ id }) => id === name);
+		const isNews = (message) => {
+			const { kind, from, to } = message;
+			if (kind !== "AppendEntriesReply") return kind !== "Heartbeat";
+			if ("success" in message && !message.success) return true;
+			return ((server(to)?.progress.find((progress) => progress.server === from))?.matchIndex ?? server(to)?.committedAtStop ?? Infinity) < (server(from)?.lastIndex ?? 0);
+		};
+		return {
+			...frame,
+			messages: frame.messages.filter(isNews),
+			lost: frame.lost.filter(isNews)
+		};
+	}
+	/** The same for the rows of `Session.arrows`. A reply stays if entries have reached its sender and are not answered yet. */
+	function arrowsWithoutHeartbeats(rows) {
+		const unanswered = /* @__PURE__ */ new Map();
+		const isKept = Array.from({ length: arrowCount(rows) }, (_, i) => {
+			const { kind, from, to, sentUs, endUs, refused, fate } = arrowAt(rows, i);
+			if (KINDS[kind] === "AppendEntries" && fate === ARRIVED) unanswered.set(`${from} ${to}`, [...unanswered.get(`${from} ${to}`) ?? [], endUs]);
+			if (KINDS[kind] !== "AppendEntriesReply") return KINDS[kind] !== "Heartbeat";
+			const arrivals = unanswered.get(`${to} ${from}`) ?? [];
+			const answered = arrivals.findIndex((us) => us <= sentUs);
+			if (answered >= 0) arrivals.splice(answered, 1);
+			return refused || answered >= 0;
+		});
+		return rows.filter((_, i) => isKept[Math.floor(i / 10)]);
+	}
+	// www/diagrams/space-time/styled.ts
+	function styledWindow(data, ui) {
+		if (!ui.appearance) return data;
+		const { frame, lanes } = data;
+		const clients = isHidden(ui, "clients") ? [] : frame.clients;
+		const rows = isHidden(ui, "heartbeats") ? arrowsWithoutHeartbeats(data.arrows) : data.arrows;
+		const hasLanes = Array.from({ length: arrowCount(rows) }, (_, i) => {
+			const { from, to } = arrowAt(rows, i);
+			return Math.max(from, to) < frame.servers.length + clients.length;
+		});
+		const marks = lanes.marks.filter(({ kind }) => kind !== "timeout" || !isHidden(ui, "timers"));
+		return {
+			...data,
+			frame: {
+				...frame,
+				clients
+			},
+			arrows: hasLanes.includes(false) ? rows.filter((_, i) => hasLanes[Math.floor(i / 10)]) : rows,
+			lanes: {
+				...lanes,
+				marks: marks.map((mark) => ({
+					...mark,
+					text: markText(mark, lanes, ui)
+				})),
+				ops: clients.length > 0 ? lanes.ops.map((op) => ({
+					...op,
+					text: opText(op, ui)
+				})) : []
+			}
+		};
+	}
+	/** The engine's texts are English. In another language, a mark says only of which kind it is. */
+	function markText({ kind, text, server, atUs }, { spans }, ui) {
+		if (kind === "said") return text;
+		if (kind === "timeout") return labelOf(ui, "timeout");
+		if (kind !== "elected" && kind !== "steppedDown") return ui.appearance?.labels.get(SIGNS[kind].text) ?? withNames(ui, text);
+		const term = spans.findLast((span) => span.server === server && span.fromUs <= atUs)?.term;
+		if (term === void 0 || isHidden(ui, "term-numbers")) return labelOf(ui, kind === "elected" ? "leader" : "follower");
+		if (isHidden(ui, "roles")) return labelOf(ui, "term #", term);
+		return labelOf(ui, kind === "elected" ? "leader of term #" : "follower, term #", term);
+	}
+	function opText({ operation, text }, ui) {
+		if (![
+			"get #",
+			"put #",
+			"del #"
+		].some((label) => ui.appearance?.labels.has(label))) return text;
+		const short = operationText(ui, operation);
+		return writtenValue(operation) === null ? short : labelOf(ui, "put #", short);
+	}
+	// www/diagrams/space-time/space-time.ts
+	var spaceTimeDiagram = (whole, ui, dispatch) => {
+		const summary = summarizeWindow(whole, ui);
+		const data = styledWindow(summary, ui);
+		const { frame } = data;
+		const atUs = data.atUs ?? ui.atUs;
+		const endUs = Math.max(frame.endUs, atUs);
+		const { width, height } = ui.size["space-time"];
+		const layout = layOutSpaceTime(frame.servers.length, frame.clients.length, ui.size["space-time"], ui.window.fromUs, ui.window.toUs, Math.max(...[...frame.servers, ...frame.clients].map(({ id }) => ownNameWidth(id, ui))));
+		const { left, right } = layout.scale;
+		const listeners = gestureListeners$1(layout, data, ui, dispatch);
+		const inputs = [
+			summary.arrows,
+			summary.lanes,
+			ui.appearance,
+			ui.window.fromUs,
+			ui.window.toUs,
+			width,
+			height,
+			frame.endUs
+		];
+		return b`<svg class="picture space-time" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group"
+      aria-label="Space-time diagram" @wheel=${listeners.wheel}>
+    <defs>
+      ${hatchings}
+      <clipPath id="space-time-window"><rect x=${left} y="0" width=${right - left} height=${height} /></clipPath>
+      <clipPath id="space-time-signs"><rect x=${left - 9} y="0" width=${right - left + 18} height=${height} /></clipPath>
+    </defs>
+    <rect class="pan-area" x=${left} y="0" width=${right - left} height=${height} @pointerdown=${listeners.down} @pointermove=${listeners.move}
+      @pointerup=${listeners.up} @pointercancel=${listeners.up} @dblclick=${listeners.twice} />
+    ${unknownFuture(endUs, layout)}
+    <g class="inert">${i$1(inputs, () => b`${axis(layout, ui)}${drawWalls(data, layout)}${drawLanes(data, layout)}${drawOutages(data, layout)}${drawWrites(data, layout)}${drawArrows(data, layout, ui)}${drawOutageLabels(data, layout, ui)}`)}</g>
+    ${i$1([
+			...inputs,
+			ui.selection,
+			ui.highlight
+		], () => {
+			return b`<g clip-path="url(#space-time-window)">${drawOperations(data, layout, ui, dispatch)}</g>
+        <g clip-path="url(#space-time-signs)">${drawMarks(data, layout, ui, dispatch)}${drawViolationEvents(frame, layout, ui, dispatch)}</g>`;
+		})}
+    ${selectedArrows(data, layout, ui.selection)}${ui.labels?.spaceTime(data, layout)}
+    ${knownFuture(atUs, endUs, layout)}
+    ${i$1([
+			frame.servers.map((s) => shownName(s)).join(),
+			ui.appearance,
+			frame.clients.length,
+			width,
+			height,
+			ui.selection
+		], () => laneNames(frame, layout, ui, dispatch))}
+    ${ui.appearance && ui.isOnStage ? A$1 : i$1(inputs, () => zoomButtons(layout, ui, dispatch))}
+    ${playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}${ui.isOnStage ? drawStagedLabels(data, layout, ui, atUs) : A$1}
+  </svg>`;
+	};
+	/** The number of axis steps that share one origin. */
+	var STEPS_PER_ORIGIN = 64;
+	/** Draws the times at the top, and faint lines below them. */
+	var axis = (layout, ui) => {
+		const hasLongLabels = pixelsPerUs(layout.scale) > .02 || layout.scale.toUs >= 1e8;
+		const { stepUs, at } = ticks$1(layout.scale, hasLongLabels ? 112 : 84);
+		const first = Math.floor((at[0] ?? 0) / stepUs / STEPS_PER_ORIGIN) * STEPS_PER_ORIGIN * stepUs;
+		const x = (us) => round$1((us - first) * pixelsPerUs(layout.scale));
+		const from = round$1(xOf(layout.scale, first));
+		return b`<g transform="translate(${from} 0)"><path class="grid" d=${at.map((us) => `M${x(us)} ${layout.top}V${layout.bottom}`).join("")} />
+    ${c(at, Number, (us) => {
+			const position = from + x(us);
+			if (position > layout.scale.right - 24) return A$1;
+			return b`<text class=${classes("tick", position < layout.scale.left + 24 && "start")} x=${x(us)} y="14">${lineLabel(us, ui) ?? tickLabel(us, stepUs, layout.scale.toUs)}</text>`;
+		})}</g>`;
+	};
+	/** In a trace without times, the line that stands for a time. Otherwise `null`. */
+	var lineLabel = (us, { lineAtStart = null }) => lineAtStart === null ? null : `line ${lineAtStart + Math.floor(us / 1e3)}`;
+	var THIN_SPACE = " ";
+	/** Formats a time with as many digits as the steps need, in seconds if the playhead's time is in seconds. */
+	var tickLabel = (us, stepUs, toUs) => {
+		const [unit, name] = toUs >= 1e7 ? [1e6, "s"] : [1e3, "ms"];
+		const digits = Math.max(0, Math.ceil(Math.log10(unit / stepUs)));
+		const [whole = "", rest] = (us / unit).toFixed(digits).split(".");
+		return `${whole.replace(/\B(?=(\d{3})+$)/g, THIN_SPACE)}${rest ? `.${rest}` : ""} ${name}`;
+	};
+	var ownNameWidth = (id, { appearance }) => textWidth(appearance?.names.get(id) ?? "", 13, true);
+	/** Draws the names at the left. Clicking one selects its server or client. */
+	var laneNames = (frame, layout, ui, dispatch) => {
+		const name = (id, i, type, text = nameOf$1(ui, id), spoken = text) => {
+			const select = dispatching(dispatch, {
+				type,
+				id
+			});
+			const y = layout.lanes[i];
+			const end = layout.scale.left - 12;
+			const zoom = Math.min(1, end / ownNameWidth(id, ui));
+			return b`<g class=${classes("lane-name", isSelected(ui.selection, id) && "selected")} role="button" tabindex="0" aria-label="Lane of ${spoken}"
+        transform="translate(0 ${y})" @click=${select} @keydown=${select}>
+      <rect class="hit" y="-12" width=${layout.scale.left - 2} height="24" />
+      <rect class="focus" x="4" y="-10" width=${layout.scale.left - 10} height="20" rx="5" />
+      <text class=${type === "serverSelected" ? "name" : "name client"} data-name=${editableName(ui, id)} x=${round$1(end / zoom)} y="4.5" transform=${zoom < 1 ? `scale(${zoom.toFixed(3)})` : A$1}>${text}</text>
+    </g>`;
+		};
+		return b`${frame.servers.map((s, i) => name(s.id, i, "serverSelected", shownName(s, ui), spokenName(s, ui)))}
+    ${frame.clients.map((c, i) => name(c.id, frame.servers.length + i, "clientSelected"))}`;
+	};
+	/** Draws the zoom buttons below the lanes. */
+	var zoomButtons = ({ scale, bottom }, ui, dispatch) => [{
+		label: "Zoom out",
+		x: scale.left - 37,
+		sign: "M-4 0H4",
+		factor: 2
+	}, {
+		label: "Zoom in",
+		x: scale.left - 17,
+		sign: "M-4 0H4M0 -4V4",
+		factor: .5
+	}].map(({ label, x, sign, factor }) => {
+		const middle = (ui.window.fromUs + ui.window.toUs) / 2;
+		const zoom = dispatching(dispatch, {
+			type: "windowMoved",
+			...zoomWindow(ui.window, factor, middle)
+		});
+		return b`<g class="zoom" role="button" tabindex="0" aria-label=${label} transform="translate(${x} ${bottom + 12})" @click=${zoom} @keydown=${zoom}>
+      <rect class="body" x="-9" y="-9" width="18" height="18" rx="5" /><path class="sign" d=${sign} /><rect class="focus" x="-9" y="-9" width="18" height="18" rx="5" />
+      <title>${label}</title></g>`;
+	});
+	/** Covers the known future, to the right of the playhead. */
+	var knownFuture = (atUs, endUs, layout) => {
+		const [from, to] = [xWithinWindow(layout, atUs), xWithinWindow(layout, endUs)];
+		if (to <= from) return A$1;
+		return b`<rect class="known" x=${from} y=${layout.top} width=${round$1(to - from)} height=${layout.bottom - layout.top} />`;
+	};
+	/** Marks the time of which nothing is known yet. */
+	var unknownFuture = (endUs, layout) => {
+		const [from, to] = [xWithinWindow(layout, endUs), layout.scale.right];
+		if (to <= from) return A$1;
+		return b`<rect class="not-yet" x=${from} y=${layout.top} width=${round$1(to - from)} height=${layout.bottom - layout.top} />`;
+	};
+	/** Draws the playhead. Its line, its label and the axis can be dragged, and the keyboard moves it. */
+	var playhead = (atUs, endUs, label, layout, listeners) => {
+		const { scale, top, bottom } = layout;
+		const x = round$1(xOf(scale, atUs));
+		const halfWidth = round$1(monospaceWidth(label, 10.5) / 2 + 9);
+		const labelOffset = round$1(clamp$1(x, scale.left + halfWidth, scale.right - halfWidth) - x);
+		const isVisible = x >= scale.left - .5 && x <= scale.right + .5;
+		return b`<rect class="axis-hit" x=${scale.left} y="0" width=${scale.right - scale.left} height=${top} @pointerdown=${listeners.scrub}
+      @pointermove=${listeners.scrub} />
+    ${isVisible ? b`<g class="playhead" role="slider" tabindex="0" aria-label="Playhead" aria-valuemin="0" aria-valuemax=${endUs}
+          aria-valuenow=${atUs} aria-valuetext=${label} transform="translate(${x} 0)" @pointerdown=${listeners.scrub} @pointermove=${listeners.scrub} @keydown=${listeners.key}>
+        <rect class="hit" x="-5" y=${top} width="10" height=${bottom + 20 - top} />
+        <path class="line" d="M0 ${top}V${bottom + 4}" />
+        <path class="grip" d="M-5 ${top - 3}H5V${top + 1}L0 ${top + 7}L-5 ${top + 1}Z" />
+        <g transform="translate(${labelOffset} ${bottom})">
+          <rect class="flag" x=${round$1(-halfWidth)} y="3" width=${round$1(2 * halfWidth)} height="18" rx="9" />
+          <text class="flag-text" y="16">${label}</text>
+          <rect class="focus" x=${round$1(-halfWidth - 2.5)} y="0.5" width=${round$1(2 * halfWidth + 5)} height="23" rx="11.5" />
+        </g>
+      </g>` : A$1}`;
+	};
+	// www/state/figure/space-time.ts
+	/** Above this height, the lanes of many servers move closer together. */
+	var HIGHEST = 440;
+	var paintSpaceTime = (session, scene, range) => {
+		const start = session.frame(1, 0);
+		const height = Math.min(HIGHEST, maxSpaceTimeHeight(drawnCount(start), start.clients.length));
+		const clip = scene.clip && clampWindow(range.fromUs, range.toUs);
+		return { draw(ui, width, frame) {
+			const window = clip ?? ui.window;
+			const { fromUs, toUs } = window;
+			const arrows = areArrowsVisible(window, width, frame.settings) ? session.arrows(fromUs, toUs) : /* @__PURE__ */ new Float64Array();
+			const lanes = session.lanes(fromUs, toUs);
+			const marks = lanes.marks.filter(({ kind }) => kind !== "said");
+			const data = {
+				frame,
+				arrows,
+				lanes: {
+					...lanes,
+					marks
+				},
+				chain: /* @__PURE__ */ new Set()
+			};
+			const size = {
+				...ui.size,
+				"space-time": {
+					width,
+					height
+				}
+			};
+			return {
+				height,
+				svg: spaceTimeDiagram(data, {
+					...ui,
+					window,
+					size
+				}, () => {})
+			};
+		} };
+	};
+	// www/state/figure/all-painters.ts
+	var ALL_PAINTERS = {
+		"space-time": paintSpaceTime,
+		sequence: paintSequence,
+		compare: paintCompare
+	};
+	// www/scenario/partition.ts
+	/** The commands that move servers or clients to another side of the network; `null` if nothing would change. */
+	function moveCommand({ groups, cuts, servers, clients }, who, to) {
+		const before = groups ?? [[...servers, ...clients].map(({ id }) => id)];
+		const stays = (name) => !who.includes(name);
+		const after = before.map((group, i) => [...group.filter(stays), ...i === to ? who : []]).concat(to === "alone" ? [[...who]] : []).filter((group) => group.length > 0).map(inOrder);
+		const sides = (all) => String(all.map((group) => inOrder(group).join(" ")).sort());
+		if (sides(after) === sides(before)) return null;
+		if (after.length > 1) return [partition(...groups ? after : leftToRight(after))];
+		return groups && [HEAL, ...cuts.map((link) => ({
+			type: "cut",
+			...link
+		}))];
+	}
+	/** Where a group is on the ring of all servers, which runs clockwise from the top: the sum of its servers' unit vectors. */
+	function ringDirection(group, all) {
+		const ring = inOrder(all.filter((name) => name.startsWith("S")));
+		const sum = {
+			x: 0,
+			y: 0
+		};
+		for (const [i, name] of ring.entries()) {
+			if (!group.includes(name)) continue;
+			sum.x += Math.sin(2 * Math.PI * i / ring.length);
+			sum.y -= Math.cos(2 * Math.PI * i / ring.length);
+		}
+		return sum;
+	}
+	/** Islands are drawn in the order of a partition's groups. In this order, each appears on the side of the ring where its servers are. */
+	function leftToRight(groups) {
+		const place = (group) => Math.round(100 * ringDirection(group, groups.flatMap((names) => names)).x);
+		return [...groups].sort((a, b) => place(a) - place(b));
+	}
+	/** Servers before clients, each by number. */
+	var inOrder = (names) => [...names].sort((a, b) => b.charCodeAt(0) - a.charCodeAt(0) || Number(a.slice(1)) - Number(b.slice(1)));
+	// www/diagrams/cluster/server-room.ts
+	/** The width of a name inside a circle, in radii. */
+	var NAME_ROOM = 1.75;
+	var sizes = (largest, smallest, lines) => Array.from({ length: largest - smallest + 1 }, (_, i) => ({
+		r: largest - i,
+		lines
+	}));
+	/** From the largest to the smallest. Text lines are dropped before circles get too small for their name. */
+	var SERVER_SIZES = [
+		...sizes(44, 24, 2),
+		...sizes(27, 14, 1),
+		...sizes(20, 9, 0)
+	];
+	/** Servers of this size are not crowded: there is room for messages between them. */
+	var isSpacious = ({ r, lines }) => r > 20 && lines > 0;
+	/** The space outside the circle, by the number of text lines: timer ring, votes or crown above, and text of a width below. */
+	var MARGINS = [
+		{
+			above: 16,
+			below: 8,
+			beside: 8,
+			text: 0
+		},
+		{
+			above: 17,
+			below: 23,
+			beside: 8,
+			text: 72
+		},
+		{
+			above: 19,
+			below: 38,
+			beside: 11,
+			text: 88
+		}
+	];
+	function marginsOf({ lines, notes = 0, margins = MARGINS[lines] }) {
+		if (notes === 0) return margins;
+		const below = Math.max(margins.below, 9) + notes * 14;
+		return {
+			...margins,
+			below,
+			text: Math.max(margins.text, MARGINS[1].text)
+		};
+	}
+	/** How wide the text below a server may be. */
+	var textRoom = (look) => cellOf(look).width;
+	/** The size of a server with all that belongs to it, and how far below its top the centre of the circle is. */
+	function cellOf(look) {
+		const [{ r }, { above, below, beside, text }] = [look, marginsOf(look)];
+		return {
+			width: Math.max(2 * (r + beside), text),
+			height: 2 * r + above + below,
+			top: r + above
+		};
+	}
+	/** The boxes that a server covers: its circle with the marks around it, and its text. */
+	function boxesOf({ x, y }, look) {
+		const [{ r }, { above, below, beside, text }] = [look, marginsOf(look)];
+		const circle = {
+			x: x - r - beside,
+			y: y - r - above,
+			width: 2 * (r + beside),
+			height: 2 * r + above + 8
+		};
+		return text === 0 ? [circle] : [circle, {
+			x: x - text / 2,
+			y: y + r + 8,
+			width: text,
+			height: below - 8
+		}];
+	}
+	/** Whether no servers overlap and, for large circles, enough of the links between them is visible. */
+	function hasEnoughSpace(points, look) {
+		const least = isSpacious(look) ? look.r * (points.length > 6 ? 2.9 : 3.5) : 0;
+		return points.every((a, i) => points.slice(i + 1).every((b) => Math.hypot(a.x - b.x, a.y - b.y) >= least && !boxesOf(a, look).some((part) => boxesOf(b, look).some((other) => overlap$1(part, other)))));
+	}
+	// www/diagrams/cluster/ring.ts
+	/** With more servers than this, using the available space matters more than a round shape. */
+	var MAX_ROUND = 6;
+	/** How many times as wide as high a ring may be. The roundest one that fits is chosen. */
+	var ASPECTS = [
+		1.5,
+		1.9,
+		2.4,
+		3.2
+	];
+	/** Servers with a larger radius rather shrink than stand on a flat ring. */
+	var FLATTENS_UP_TO = 25;
+	/** The centres of `count` servers on a ring; `undefined` if they do not fit. */
+	function inRing(count, box, look) {
+		const cell = cellOf(look);
+		const room = {
+			x: (box.width - cell.width) / 2,
+			y: box.height - cell.height
+		};
+		if (room.x <= 0 || room.y <= 0) return void 0;
+		const longest = count > 4 ? Infinity : look.r * (1.5 + .7 * count);
+		const roundest = look.margins && count === 3 ? 1 : 0;
+		for (const exponent of count > MAX_ROUND && look.r < 18 ? [
+			2,
+			3,
+			5
+		] : [2]) for (const aspect of look.r > FLATTENS_UP_TO ? ASPECTS.slice(roundest, 2) : ASPECTS) {
+			const wide = Math.min(room.x, room.y / 1.8 * aspect, longest * 1.15);
+			const high = Math.min(room.y / 1.8, room.x * 1.7, longest);
+			const unit = unitRing(Math.round(50 * wide / high), count, exponent);
+			const span = 1 + Math.max(...unit.map(({ y }) => y));
+			const rx = wide / Math.max(...unit.map(({ x }) => Math.abs(x)));
+			const ry = Math.min(room.y / span, high * 1.8 / Math.min(span, 1.8));
+			const top = box.y + cell.top + (room.y - ry * span) / 2;
+			const points = unit.map(({ x, y }) => ({
+				x: box.x + box.width / 2 + rx * x,
+				y: top + ry * (1 + y)
+			}));
+			if (hasEnoughSpace(points, look)) return points;
+		}
+	}
+	/** Gives each server the seat that is most like its place on the ring of `all`, so that servers do not cross on the way to an island. */
+	function asOnRing(servers, seats, all) {
+		const homes = servers.map((id) => ringDirection([id], all));
+		const chosen = [...seats];
+		for (let pass = 0; pass < seats.length; pass += 1) for (const [i, home] of homes.entries()) for (const [k, other] of homes.slice(0, i).entries()) {
+			const [a, b] = [chosen[i], chosen[k]];
+			if ((a.x - b.x) * (home.x - other.x) + (a.y - b.y) * (home.y - other.y) < -.01) [chosen[i], chosen[k]] = [b, a];
+		}
+		return chosen;
+	}
+	var STEPS$1 = 180;
+	/** Points on a superellipse of radius 1. They are equally far apart once it is `aspect50` / 50 times as wide as high. */
+	var unitRing = memoize((aspect50, count, exponent) => {
+		const at = (step) => {
+			const angle = step / STEPS$1 * 2 * Math.PI;
+			const [x, y] = [Math.sin(angle), -Math.cos(angle)];
+			const out = (Math.abs(x) ** exponent + Math.abs(y) ** exponent) ** (-1 / exponent);
+			return {
+				x: x * out,
+				y: y * out
+			};
+		};
+		const outline = Array.from({ length: 181 }, (_, step) => at(step));
+		let whole = 0;
+		const lengths = outline.map(({ x, y }, step) => {
+			const before = outline[step - 1];
+			if (before) whole += Math.hypot((x - before.x) * aspect50 / 50, y - before.y);
+			return whole;
+		});
+		return Array.from({ length: count }, (_, i) => {
+			const length = i / count * whole;
+			const after = lengths.findIndex((one) => one > length);
+			const [from = 0, to = 1] = lengths.slice(after - 1);
+			return at(after - 1 + (length - from) / (to - from));
+		});
+	});
+	/** The centres of `count` servers in rows, as far apart as possible; `undefined` if they do not fit. */
+	function inRows(count, box, look) {
+		const cell = cellOf(look);
+		const most = isSpacious(look) ? 2 : look.lines > 0 ? 3 : count;
+		const grids = Array.from({ length: most }, (_, i) => ({
+			columns: i + 1,
+			rows: Math.ceil(count / (i + 1))
+		}));
+		const roominess = ({ columns, rows }) => Math.min(box.width / columns / cell.width, box.height / rows / cell.height);
+		const [best] = grids.filter(({ rows }) => rows <= most).sort((a, b) => roominess(b) - roominess(a));
+		if (!best || roominess(best) < 1) return void 0;
+		const { columns, rows } = best;
+		const pitch = (room, cells, least) => Math.min(room / Math.max(1, cells - 1), Math.max(least, 6.5 * look.r));
+		const dx = pitch(box.width - cell.width, columns, cell.width);
+		const dy = pitch(box.height - cell.height, rows, cell.height);
+		const top = box.y + cell.top + (box.height - cell.height - dy * (rows - 1)) / 2;
+		const missing = columns * rows - count;
+		const points = Array.from({ length: count }, (_, i) => {
+			const row = Math.floor((i + missing) / columns);
+			const column = row === 0 ? i + missing / 2 : (i + missing) % columns;
+			return {
+				x: box.x + box.width / 2 + dx * (column - (columns - 1) / 2),
+				y: top + dy * row
+			};
+		});
+		return hasEnoughSpace(points, look) ? points : void 0;
+	}
+	// www/diagrams/cluster/zones.ts
+	var cache$3 = /* @__PURE__ */ new WeakMap();
+	/** The zones in the order in which they stand. The islands are in the order of the partition's groups. */
+	function zonesOf(frame) {
+		const zones = cache$3.get(frame) ?? divide(frame);
+		cache$3.set(frame, zones);
+		return zones;
+	}
+	function divide(frame) {
+		const zone = (kind, has) => ({
+			kind,
+			servers: frame.servers.map(({ id }) => id).filter(has),
+			clients: frame.clients.map(({ id }) => id).filter(has)
+		});
+		const sites = frame.groups ? null : sitesOf(frame);
+		const groups = frame.groups ?? sites?.groups.map((servers, i) => [...servers, ...sites.clients[i] ?? []]) ?? [];
+		const zones = groups.map((group) => zone(sites ? "site" : "island", (name) => group.includes(name))).filter((one) => membersOf(one).length > 0);
+		if (zones.length < 2) return [zone("whole", () => true)];
+		const between = zone("between", (name) => !groups.some((group) => group.includes(name)));
+		if (membersOf(between).length > 0) zones.splice(Math.ceil(zones.length / 2), 0, between);
+		return zones;
+	}
+	var membersOf = ({ servers, clients }) => [...servers, ...clients];
+	/** Whether a zone is drawn as a piece of land. */
+	var isLand = ({ kind }) => kind === "island" || kind === "site";
+	// www/diagrams/cluster/seats.ts
+	var PADDING$2 = 5;
+	var GAP$1 = 4;
+	/** The least sizes of a heading: one line, two lines, or a few signs. */
+	var HEADINGS = {
+		line: {
+			width: 132,
+			height: 16
+		},
+		lines: {
+			width: 76,
+			height: 28
+		},
+		signs: {
+			width: 36,
+			height: 14
+		}
+	};
+	/** The least sizes of a client: one line, two lines, or one line with signs for words. */
+	var CLIENTS = {
+		line: {
+			width: 126,
+			height: 24
+		},
+		lines: {
+			width: 80,
+			height: 34
+		},
+		signs: {
+			width: 80,
+			height: 20
+		}
+	};
+	var WIDEST_CLIENT = 260;
+	/** `undefined` if the zone does not fit into the box. */
+	function seatsIn(zone, box, look) {
+		const width = box.width - 10;
+		const height = isLand(zone) ? headingsFor(look).find((one) => one.width <= width)?.height : 0;
+		if (height === void 0) return void 0;
+		const heading = {
+			x: box.x + PADDING$2,
+			y: box.y + PADDING$2,
+			width,
+			height
+		};
+		const inside = {
+			...heading,
+			y: heading.y + height,
+			height: box.height - 10 - height
+		};
+		for (const { clients, rest } of waysToSeat(zone.clients.length, inside, look)) {
+			if (rest.width < 0 || rest.height < 0) continue;
+			if (zone.servers.length === 0) return {
+				heading,
+				servers: [],
+				clients: centred(clients, inside)
+			};
+			const servers = serversIn(zone, rest, look);
+			if (servers) return {
+				heading,
+				servers,
+				clients
+			};
+		}
+	}
+	/** The ways to place clients in a box, the best first. They stand below the servers, unless the box is low. */
+	function waysToSeat(count, box, look) {
+		if (count === 0) return [{
+			clients: [],
+			rest: box
+		}];
+		const sizes = [
+			CLIENTS.line,
+			CLIENTS.lines,
+			...isSpacious(look) ? [] : [CLIENTS.signs]
+		];
+		const isHigh = isSpacious(look) && box.height > 2 * cellOf(look).height;
+		return sizes.flatMap((size) => {
+			const ways = clientsIn(count, box, {
+				...size,
+				width: size.width + (look.clientExtra ?? 0)
+			});
+			return isHigh ? ways.slice(0, 1) : box.width > 2 * box.height && box.height > cellOf(look).height ? ways.reverse() : ways;
+		});
+	}
+	/** Moves boxes together to the middle of an area. */
+	function centred(boxes, area) {
+		const shift = (at, length) => {
+			const [from, to] = [Math.min(...boxes.map((box) => box[at])), Math.max(...boxes.map((box) => box[at] + box[length]))];
+			return area[at] + (area[length] - from - to) / 2;
+		};
+		const [dx, dy] = [shift("x", "width"), shift("y", "height")];
+		return boxes.map((box) => ({
+			...box,
+			x: box.x + dx,
+			y: box.y + dy
+		}));
+	}
+	var headingsFor = ({ lines }) => lines > 0 ? [HEADINGS.line, HEADINGS.lines] : Object.values(HEADINGS);
+	/** A whole cluster always stands on a ring. */
+	function serversIn({ kind, servers: { length } }, box, look) {
+		if (length < 3) return inRows(length, box, look);
+		return inRing(length, box, look) ?? (kind === "whole" ? void 0 : inRows(length, box, look));
+	}
+	/** The ways to place clients of at least this size, each with the rest of the box: in rows at the bottom, and in columns on the left. */
+	function clientsIn(count, box, { width, height }) {
+		const [across, down] = [width + GAP$1, height + GAP$1];
+		const [perRow, perColumn] = [Math.floor((box.width + GAP$1) / across), Math.floor((box.height + GAP$1) / down)];
+		if (perRow < 1 || perColumn < 1) return [];
+		const grid = (columns, pitch, middle, top) => Array.from({ length: count }, (_, i) => {
+			const row = Math.floor(i / columns);
+			return {
+				x: middle + pitch * (i % columns - Math.min(columns, count - row * columns) / 2) + GAP$1 / 2,
+				y: top + row * down,
+				width: pitch - GAP$1,
+				height
+			};
+		});
+		const rows = Math.ceil(count / perRow);
+		const inRow = Math.ceil(count / rows);
+		const above = box.height - rows * down + GAP$1;
+		const pitch = Math.min((box.width + GAP$1) / inRow, count === 1 ? Math.max(WIDEST_CLIENT, across) : 1.4 * across);
+		const columns = Math.ceil(count / perColumn);
+		const left = columns * across - GAP$1;
+		const top = box.y + (box.height + GAP$1 - Math.ceil(count / columns) * down) / 2;
+		return [{
+			clients: grid(inRow, pitch, box.x + box.width / 2, box.y + above),
+			rest: {
+				...box,
+				height: above
+			}
+		}, {
+			clients: grid(columns, across, box.x + left / 2, top),
+			rest: {
+				...box,
+				x: box.x + left,
+				width: box.width - left
+			}
+		}];
+	}
+	/** About how wide a zone of this height must be. */
+	function widthFor(zone, height, look) {
+		const [servers, clients] = [zone.servers.length, zone.clients.length];
+		const cell = cellOf(look);
+		const room = height - 10 - (isLand(zone) ? HEADINGS.line.height : 0);
+		const fitting = (free, one) => Math.max(1, Math.floor(free / one));
+		const clientHeight = CLIENTS.lines.height + GAP$1;
+		const clientsWidth = Math.ceil(clients / fitting(servers > 0 ? room / 3 : room, clientHeight)) * (CLIENTS.lines.width + (look.clientExtra ?? 0) + GAP$1);
+		const isBeside = clients > 0 && room - clientHeight < cell.height;
+		const rows = fitting(room - (clients > 0 ? clientHeight : 0), cell.height);
+		const serversWidth = Math.max(Math.ceil(servers / rows), Math.min(3, Math.ceil(servers / 2))) * cell.width;
+		const heading = isLand(zone) ? headingsFor(look).at(-1)?.width ?? 0 : 0;
+		const content = isBeside ? serversWidth + clientsWidth : Math.max(serversWidth, clientsWidth);
+		return Math.max(content, heading) + 10;
+	}
+	/** The height of a zone of this width that has only clients. */
+	function stripHeight({ clients }, width, { clientExtra = 0 }) {
+		const perRow = Math.max(1, Math.floor((width - 10 + GAP$1) / (CLIENTS.line.width + clientExtra + GAP$1)));
+		return Math.ceil(clients.length / perRow) * (CLIENTS.line.height + GAP$1) - GAP$1 + 10;
+	}
+	/** In an enlarged diagram, larger circles than these would leave no way for the messages. */
+	var ENLARGED_RADIUS = 29;
+	/** The search takes about a millisecond, and playback asks for the same layout in every frame. A storyboard shows several at once. */
+	var cache$2 = /* @__PURE__ */ new Map();
+	var MOST_CACHED$2 = 32;
+	/** Places the zones in rows, with servers as large as possible. Nothing overlaps. An enlarged diagram has no caption. */
+	function layOutCluster(zones, size, isEnlarged = false, notesAt = () => 0) {
+		const arrangement = arrangementOf(zones);
+		const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged} ${notesAt(0)} ${notesAt(ENLARGED_RADIUS)}`;
+		const known = cache$2.get(key);
+		if (known) return known;
+		if (cache$2.size >= MOST_CACHED$2) cache$2.clear();
+		const hasCaption = !isEnlarged && size.height >= 180;
+		const layout = {
+			...search(zones, size, hasCaption, SERVER_SIZES.filter(({ r }) => !isEnlarged || r <= ENLARGED_RADIUS).map((look) => ({
+				...look,
+				notes: notesAt(look.r)
+			}))),
+			arrangement,
+			hasCaption
+		};
+		cache$2.set(key, layout);
+		return layout;
+	}
+	var arrangementOf = (zones) => zones.map((zone) => `${zone.kind} ${membersOf(zone).join(" ")}`).join();
+	function search(zones, given, hasCaption, looks) {
+		for (let scale = 1;; scale *= 1.15) {
+			const enlarged = (length) => Math.round(Math.max(1, length) * scale);
+			const placed = fitZones(zones, {
+				width: enlarged(given.width),
+				height: enlarged(given.height)
+			}, hasCaption, looks);
+			if (placed) return placed;
+		}
+	}
+	/** Places the zones with the first look that fits; `undefined` if none does. */
+	function fitZones(zones, size, hasCaption, looks) {
+		const area = {
+			x: 1,
+			y: 1,
+			width: size.width - 2,
+			height: size.height - 2 - (hasCaption ? 22 : 0)
+		};
+		for (const look of looks) for (let rows = 1; rows <= zones.length; rows += 1) {
+			const placed = place(zones, boxesFor(zones, rows, area, look), look);
+			if (placed) return {
+				...look,
+				...placed,
+				size
+			};
+		}
+	}
+	/** Whether a zone has only clients that reach all islands. It gets no more room than they need. */
+	var isPassage = ({ kind, servers }) => kind === "between" && servers.length === 0;
+	/** The boxes of the zones if they stand in this many rows; none if they cannot fit. */
+	function boxesFor(zones, count, area, look) {
+		const water = clamp$1(area.width * .05, 10, 30);
+		const end = (row) => Math.ceil(row * zones.length / count);
+		const rows = Array.from({ length: count }, (_, row) => zones.slice(end(row), end(row + 1)));
+		const isAside = (row) => row.length > 1 && row.some((zone, i) => isPassage(zone) && i % (row.length - 1) === 0);
+		if (rows.some(isAside)) return [];
+		const strip = rows.find((row) => row.every(isPassage))?.[0];
+		const stripsHeight = strip ? stripHeight(strip, area.width, look) : 0;
+		const rowGap = Math.min(water, 16);
+		const landHeight = (area.height - (count - 1) * rowGap - stripsHeight) / (count - (strip ? 1 : 0));
+		if (landHeight < cellOf(look).height) return [];
+		const boxes = [];
+		let y = area.y;
+		for (const row of rows) {
+			const isStrip = row.every(isPassage);
+			const height = isStrip ? stripsHeight : landHeight;
+			const needs = row.map((zone) => widthFor(zone, height, look));
+			const gap = row.some(isPassage) ? water / 2 : water;
+			const spare = area.width - (row.length - 1) * gap - sum$2(needs);
+			if (spare < 0 && row.length > 1) return [];
+			const weights = row.map((zone, i) => isPassage(zone) && !isStrip ? 0 : Math.sqrt(needs[i]));
+			let x = area.x;
+			needs.forEach((need, i) => {
+				const width = need + spare * weights[i] / sum$2(weights);
+				boxes.push({
+					x,
+					y,
+					width,
+					height
+				});
+				x += width + gap;
+			});
+			y += height + rowGap;
+		}
+		return boxes;
+	}
+	var sum$2 = (numbers) => numbers.reduce((a, b) => a + b, 0);
+	/** Seats everybody in the box of their zone; `undefined` if somebody has no room. */
+	function place(zones, boxes, look) {
+		const grounds = [];
+		const seats = [];
+		const all = zones.flatMap(({ servers }) => servers);
+		for (const [i, zone] of zones.entries()) {
+			const box = boxes[i];
+			const found = box && seatsIn(zone, box, look);
+			if (!found) return void 0;
+			grounds.push({
+				...zone,
+				box,
+				heading: found.heading
+			});
+			seats.push(zone.kind === "island" ? {
+				...found,
+				servers: asOnRing(zone.servers, found.servers, all)
+			} : found);
+		}
+		return {
+			grounds,
+			...byNumber(zones, seats)
+		};
+	}
+	/** The names and places of all servers and clients, from the seats of each zone. */
+	function byNumber(zones, seats) {
+		const sorted = (kind) => zones.flatMap((zone, i) => zone[kind].map((name, k) => ({
+			name,
+			at: seats[i]?.[kind][k]
+		}))).sort((a, b) => Number(a.name.slice(1)) - Number(b.name.slice(1)));
+		const [servers, clients] = [sorted("servers"), sorted("clients")];
+		return {
+			names: [...servers, ...clients].map(({ name }) => name),
+			servers: servers.map(({ at }) => at),
+			clients: clients.map(({ at }) => at)
+		};
+	}
+	/** The centre of a server or client; of the whole diagram if it has nobody of this name. */
+	function centreOf(name, { names, servers, clients, size }) {
+		const lane = names.indexOf(name);
+		const { x, y, width, height } = clients[lane - servers.length] ?? {
+			x: 0,
+			y: 0,
+			...size
+		};
+		return servers[lane] ?? {
+			x: x + width / 2,
+			y: y + height / 2
+		};
+	}
+	var groundOf = (name, { grounds }) => grounds.find(({ servers, clients }) => servers.includes(name) || clients.includes(name));
+	/** Whether two servers or clients stand on different islands. */
+	function areApart(a, b, layout) {
+		if (layout.groups) return layout.groups.filter((group) => group.includes(a) !== group.includes(b)).length > 1;
+		const [one, other] = [groundOf(a, layout), groundOf(b, layout)];
+		return one !== other && one?.kind === "island" && other?.kind === "island";
+	}
+	/** Where a diagram of this size is if it is shown as large as possible in the middle of an area. */
+	var centredIn = (area, { width, height }) => {
+		const zoom = Math.min(area.width / width, area.height / height);
+		return {
+			zoom,
+			left: (area.width - zoom * width) / 2,
+			top: (area.height - zoom * height) / 2
+		};
+	};
+	// www/explain/server-down.ts
+	/** Why a server is down. */
+	var downReason = ({ unpowered }) => unpowered ? "no power" : "crashed";
+	// www/explain/server-health.ts
+	/** The fault of a server's disk, if it has one. */
+	function diskFault(server, frame) {
+		const { id, stalled, torn } = server;
+		if (torn) return "torn";
+		const mode = settingValue(frame.settings, "disk", id);
+		if (mode === "full" || mode === "lies") return mode;
+		if (waitsForDisk(server, frame)) return "blocks";
+		return stalled ? "stalls" : null;
+	}
+	/** A server that waits for its disk for a shorter time is not worth a sign. */
+	var NOTICEABLE_US = 1e4;
+	/** Whether a server does nothing because it waits for its disk, and a timer or a message has been waiting for that. */
+	function waitsForDisk(server, { settings, messages, atUs }) {
+		const { id, up, paused, unsynced, electionTimer, heartbeatTimer } = server;
+		if (!up || paused || unsynced === 0 || settingValue(settings, "storage") !== "blocking") return false;
+		const isLate = (dueUs) => dueUs !== void 0 && atUs - dueUs >= NOTICEABLE_US;
+		return isLate(electionTimer?.deadlineUs) || isLate(heartbeatTimer?.deadlineUs) || messages.some(({ to, heldUs, arrivesUs }) => to === id && heldUs === null && isLate(arrivesUs));
+	}
+	/** Each disk fault as a label and as a clause. */
+	var DISK_FAULT_TEXTS = {
+		torn: ["torn write", "the power failed while the disk wrote a record: recovery will remove the incomplete record"],
+		full: ["disk full", "its disk is full: the server stops itself at its next write"],
+		lies: ["disk lies", "its disk reports writes as synced before they are"],
+		blocks: ["waits for disk", "it waits for its disk: until then, its timers and messages wait too"],
+		stalls: ["disk stalls", "its disk takes longer than usual"]
+	};
+	/** The label of the fault that matters most; `null` if the server has none. */
+	function worstFault(server, frame) {
+		if (server.paused) return "paused";
+		const disk = diskFault(server, frame);
+		return disk && (server.up || disk === "torn") ? DISK_FAULT_TEXTS[disk][0] : null;
+	}
+	/** How much faster a server's clock runs than real time, in ppm. */
+	var driftOf = ({ id }, { settings }) => settingValue(settings, "drift", id);
+	/** The labels of all faults of a server. */
+	function allFaults(server, frame) {
+		const disk = diskFault(server, frame);
+		const clock = clockError(server, frame);
+		return [
+			...server.paused ? ["paused"] : [],
+			...disk ? [DISK_FAULT_TEXTS[disk][0]] : [],
+			...clock ? [`clock ${clock.join(", ")}`] : []
+		];
+	}
+	var withSign = (n, text) => `${n < 0 ? "−" : "+"}${text}`;
+	/** How a server's clock differs from real time: its drift and its offset, such as `+1 %` and `−500 ms`. `null` if it does not differ. */
+	function clockError(server, frame, suffix = {
+		drift: "",
+		offset: ""
+	}) {
+		const [drift, aheadUs] = [driftOf(server, frame), server.clockAheadUs];
+		if (drift === 0 && aheadUs === 0) return null;
+		const offset = Math.round(Math.abs(aheadUs) / 1e3) * 1e3;
+		return [...drift === 0 ? [] : [withSign(drift, percent(Math.abs(drift))) + suffix.drift], ...Math.abs(aheadUs) < 1e3 ? [] : [withSign(aheadUs, duration(offset)) + suffix.offset]];
+	}
+	// www/diagrams/cluster/gestures.ts
+	/** A pointer that moves less than this, in pixels, is a click and not a drag. */
+	var CLICK_TOLERANCE$1 = 6;
+	/** How far outside a server's circle its timer can be grabbed. */
+	var TIMER_REACH = 11;
+	/** The distance between the points of a loop. */
+	var POINT_DISTANCE = 5;
+	var drags$1 = /* @__PURE__ */ new WeakMap();
+	var gestureListeners = (context) => {
+		return {
+			down: (event) => down(event, context),
+			move: (event) => move$1(event, context),
+			up: (event) => up(event, context),
+			/** Keeps the page still while a finger draws. Chromium ignores `touch-action` within an SVG. */
+			hold: (event) => {
+				if (drags$1.has(event.currentTarget)) event.preventDefault();
+			},
+			/** Whether a click only ends a drag. */
+			endsDrag: (event) => {
+				const drag = drags$1.get(event.currentTarget);
+				drags$1.delete(event.currentTarget);
+				return drag?.moved ?? false;
+			}
+		};
+	};
+	var down = (event, context) => {
+		const diagram = event.currentTarget;
+		drags$1.delete(diagram);
+		if (event.button !== 0 || !event.isPrimary) return;
+		const start = localPoint(event, context.layout);
+		const gesture = gestureAt(start, context);
+		const scrolls = event.pointerType === "touch" && !context.ui.isEnlarged && context.ui.partitionChoice === null;
+		if (gesture.type === "loop" && scrolls) return;
+		drags$1.set(diagram, {
+			start,
+			gesture,
+			moved: false
+		});
+	};
+	var gestureAt = (at, { frame, layout }) => {
+		const nearest = nearestServer(at, layout);
+		const server = frame.servers[nearest.i];
+		if (server && nearest.distance < layout.r) return {
+			type: "line",
+			from: server.id,
+			to: null,
+			at
+		};
+		if (server?.up && server.electionTimer && nearest.distance < layout.r + TIMER_REACH) return {
+			type: "timer",
+			server: server.id,
+			left: 1
+		};
+		const client = frame.clients[layout.clients.findIndex((box) => isInBox(at, box))];
+		return client ? {
+			type: "line",
+			from: client.id,
+			to: null,
+			at
+		} : {
+			type: "loop",
+			points: [at]
+		};
+	};
+	var move$1 = (event, context) => {
+		const diagram = event.currentTarget;
+		const drag = drags$1.get(diagram);
+		if (!drag || event.buttons === 0) return;
+		const at = localPoint(event, context.layout);
+		if (!drag.moved && Math.hypot(at.x - drag.start.x, at.y - drag.start.y) < CLICK_TOLERANCE$1) return;
+		if (event.isTrusted && !diagram.hasPointerCapture(event.pointerId)) diagram.setPointerCapture(event.pointerId);
+		drag.moved = true;
+		drag.gesture = follow(drag.gesture, at, context);
+		context.dispatch({
+			type: "gestured",
+			gesture: drag.gesture
+		});
+	};
+	var follow = (gesture, at, context) => {
+		switch (gesture.type) {
+			case "timer": return {
+				...gesture,
+				left: timerLeftAt(gesture, at, context)
+			};
+			case "line": {
+				const to = targetOf(gesture.from, at, context);
+				return {
+					...gesture,
+					at,
+					to: to !== null && areApart(gesture.from, to, context.layout) ? null : to
+				};
+			}
+			case "loop": {
+				const last = gesture.points[gesture.points.length - 1];
+				return Math.hypot(at.x - last.x, at.y - last.y) >= POINT_DISTANCE ? {
+					...gesture,
+					points: [...gesture.points, at]
+				} : gesture;
+			}
+		}
+	};
+	/** The share of a timer that is left when its end is dragged to `at`. It cannot jump over the top. */
+	var timerLeftAt = ({ server, left }, at, { frame, layout }) => {
+		const middle = layout.servers[frame.servers.findIndex(({ id }) => id === server)];
+		const turn = Math.atan2(at.x - middle.x, middle.y - at.y) / (2 * Math.PI);
+		const share = turn < 0 ? turn + 1 : turn;
+		if (left < .4 && share > .6) return 0;
+		return left > .7 && share < .2 && left < 1 ? 1 : share;
+	};
+	/** The server or client at which a line from `from` may end here. Clients are linked to servers only. */
+	var targetOf = (from, at, { frame, layout }) => {
+		const nearest = nearestServer(at, layout);
+		const server = nearest.distance < layout.r + TIMER_REACH ? frame.servers[nearest.i]?.id : void 0;
+		if (server !== void 0) return server === from ? null : server;
+		if (from.startsWith("C")) return null;
+		return frame.clients[layout.clients.findIndex((box) => isInBox(at, box))]?.id ?? null;
+	};
+	var up = (event, context) => {
+		const drag = drags$1.get(event.currentTarget);
+		if (!drag?.moved) return;
+		context.dispatch({
+			type: "gestured",
+			gesture: null
+		});
+		const effect = event.type === "pointercancel" ? null : effectOf(drag.gesture, context);
+		if (effect) context.dispatch(effect.action);
+	};
+	var giving = (commands, hint) => ({
+		action: {
+			type: "gestureDone",
+			commands
+		},
+		hint
+	});
+	var effectOf = (gesture, scene) => {
+		const { frame, layout, ui } = scene;
+		switch (gesture.type) {
+			case "timer": return gesture.left < .07 ? giving([{
+				type: "timeout",
+				server: gesture.server
+			}], `time out ${gesture.server}`) : null;
+			case "line": {
+				const { from, to, at } = gesture;
+				if (to === null) return moveTo$1(at, from, scene);
+				const type = frame.cuts.some((cut) => cut.from === from && cut.to === to) ? "mend" : "cut";
+				return giving([{
+					type,
+					from,
+					to
+				}], `${type} ${from} → ${to}`);
+			}
+			case "loop": {
+				const split = partitionCommand(gesture.points, frame, layout);
+				if (split === null) return null;
+				const { servers, clients } = splitByLoop(gesture.points, frame, layout).inside;
+				const names = [...servers, ...clients];
+				if (ui.partitionChoice !== null) return giving([split], `split off ${namesOrCount(names)}`);
+				return {
+					action: {
+						type: "siteChosen",
+						names
+					},
+					hint: `${namesOrCount(names)}: split off, or far away?`
+				};
+			}
+		}
+	};
+	/** What happens to a server or client that is dropped here. In the water a server is alone, and a client reaches all sides. */
+	var moveTo$1 = (at, name, { whole, frame, layout }) => {
+		const server = frame.servers.find(({ id }) => id === name);
+		const who = server ? alikeOf(server) : [name];
+		const island = layout.grounds.find((ground) => isLand(ground) && isInBox(at, ground.box));
+		if (whole.groups === null && (island || isWithinRing(at, layout))) return null;
+		const commands = moveCommand(whole, who, island ? sideOf(membersOf(island)[0], whole) : server ? "alone" : "between");
+		if (commands === null) return null;
+		const names = namesOrCount(who);
+		return {
+			...giving(commands, island ? `move ${names} here` : server ? `split off ${names}` : `${names} reaches all sides`),
+			island
+		};
+	};
+	/** Whether a point is among the servers of a whole cluster or next to one. The water begins beyond. */
+	var isWithinRing = (at, layout) => {
+		const { servers, grounds, r } = layout;
+		const [first = at, second = first] = servers;
+		const middle = interpolate(first, second, .5);
+		const isNear = nearestServer(at, layout).distance < 2 * r || Math.hypot(at.x - middle.x, at.y - middle.y) < 2 * r;
+		return grounds.length === 1 && (isNear || isWithin(at, servers));
+	};
+	/**
+	* A partition between the servers inside the loop and all others. Clients are included only if the loop holds one:
+	* otherwise they reach every server.
+	*/
+	var partitionCommand = (loop, frame, layout) => {
+		const { inside, outside } = splitByLoop(loop, frame, layout);
+		return inside.servers.length === 0 || outside.servers.length === 0 ? null : partition([...inside.servers, ...inside.clients], [...outside.servers, ...inside.clients.length > 0 ? outside.clients : []]);
+	};
+	/** The servers and clients inside a loop and outside of it. */
+	var splitByLoop = (loop, frame, layout) => {
+		const middle = ({ x, y, width, height }) => ({
+			x: x + width / 2,
+			y: y + height / 2
+		});
+		const servers = frame.servers.map((server, i) => ({
+			names: alikeOf(server),
+			isInside: isWithin(layout.servers[i], loop)
+		}));
+		const clients = frame.clients.map(({ id }, i) => ({
+			names: [id],
+			isInside: isWithin(middle(layout.clients[i]), loop)
+		}));
+		const of = (all, isInside) => all.filter((one) => one.isInside === isInside).flatMap(({ names }) => names);
+		return {
+			inside: {
+				servers: of(servers, true),
+				clients: of(clients, true)
+			},
+			outside: {
+				servers: of(servers, false),
+				clients: of(clients, false)
+			}
+		};
+	};
+	var nearestServer = (at, { servers }) => {
+		const distances = servers.map((p) => Math.hypot(at.x - p.x, at.y - p.y));
+		const distance = Math.min(...distances);
+		return {
+			i: distances.indexOf(distance),
+			distance
+		};
+	};
+	/** The position of the pointer in the units of the diagram, which may be enlarged and centred in its element. */
+	var localPoint = (event, { size }) => {
+		const box = event.currentTarget.getBoundingClientRect();
+		const { zoom, left, top } = centredIn(box.width > 0 ? box : size, size);
+		return {
+			x: (event.clientX - box.left - left) / zoom,
+			y: (event.clientY - box.top - top) / zoom
+		};
+	};
 	// www/diagrams/keep-clear.ts
 	/** The part of the line from `a` to `b` that is inside a box; `undefined` if there is none. */
 	function stretchIn(box, a, b) {
@@ -1451,7 +6484,7 @@ var pictures = (function(exports) {
 	}
 	/** The path data of a line through these points, with a gap at each box. */
 	function lineWithGaps(points, boxes) {
-		const written = ({ x, y }) => `${round(x)} ${round(y)}`;
+		const written = ({ x, y }) => `${round$1(x)} ${round$1(y)}`;
 		return points.slice(1).flatMap((b, i) => {
 			const a = points[i];
 			const at = (share) => written(interpolate(a, b, share));
@@ -1493,7 +6526,7 @@ var pictures = (function(exports) {
 	function freePlace(path, wanted, shape, boxes, area) {
 		const isFree = (at) => {
 			const box = boxAround(at, shape);
-			return box.x >= 0 && box.y >= 0 && box.x + box.width <= area.width && box.y + box.height <= area.height && !boxes.some((other) => overlap(box, other));
+			return box.x >= 0 && box.y >= 0 && box.x + box.width <= area.width && box.y + box.height <= area.height && !boxes.some((other) => overlap$1(box, other));
 		};
 		const best = pointOnPath(path, wanted);
 		if (isFree(best)) return best;
@@ -1509,6 +6542,707 @@ var pictures = (function(exports) {
 			if (isFree(at)) return at;
 		}
 	}
+	// www/diagrams/cluster/islands.ts
+	/**
+	* The frame with only those servers from which one side of a partition can know the members of the cluster. During a change of members
+	* the sides may disagree, and each acts on what it knows.
+	*/
+	function asKnownTo(name, frame) {
+		const side = sideOf(name, frame);
+		if (side < 0) return frame;
+		const servers = frame.servers.filter(({ id, up, configuration }) => up && configuration.voters.length > 0 && [side, -1].includes(sideOf(id, frame)));
+		return servers.length > 0 ? {
+			...frame,
+			servers
+		} : frame;
+	}
+	/** Counts the running voters of a group. Servers that are in no group reach it, so they count too: `3 of 5, with S3`. */
+	function censusOf(group, frame, ui = {}) {
+		const isBetween = (id) => frame.groups?.every((one) => !one.includes(id)) ?? false;
+		const reached = frame.servers.filter(({ id }) => group.includes(id) || isBetween(id));
+		if (reached.length === 0) return {
+			counts: [labelOf(ui, "no servers"), "0"],
+			verdicts: [""],
+			isMinority: true
+		};
+		const running = reached.filter(({ up }) => up);
+		const isRaft = frame.protocol === "raft";
+		const configuration = isRaft ? currentConfiguration(asKnownTo(group[0] ?? "", frame)) : {
+			voters: frame.servers.map(({ id }) => id),
+			outgoing: [],
+			learners: []
+		};
+		const ids = running.map(({ id }) => id);
+		const sets = majorities(configuration, ids);
+		const shared = ids.filter((id) => isBetween(id) && sets.some(({ counted }) => counted.includes(id)));
+		const sharedNames = shared.map((id) => nameOf$1(ui, id)).reduce((all, name) => all ? labelOf(ui, "# and #", all, name) : name, "");
+		const withShared = labelOf(ui, "with #", shared.length > 2 ? labelOf(ui, "# in between", shared.length) : sharedNames);
+		const isAnyDown = reached.some(({ id, up }) => !up && sets.some(({ voters }) => voters.includes(id)));
+		const up = (text) => isAnyDown ? labelOf(ui, "# up", text) : text;
+		const joint = (counts) => counts.map((count, i) => labelOf(ui, i === 0 ? "# new" : "# old", count)).join(", ");
+		const words = sets.map(({ counted, voters }) => labelOf(ui, "# of #", counted.length, voters.length));
+		const fractions = sets.map(({ counted, voters }) => `${counted.length}/${voters.length}`);
+		const [count = ""] = words;
+		const ofVoters = configuration.voters.length < frame.servers.length ? labelOf(ui, "# voters", count) : count;
+		const [long, short] = sets.length > 1 ? [up(joint(words)), joint(fractions)] : [up(ofVoters), up(count)];
+		const isEnough = isRaft ? isMajority(sets) : running.length === frame.servers.length;
+		const [yes, no] = isRaft ? ["a majority", "no majority"] : ["everybody", "needs all"];
+		return {
+			counts: [
+				...shared.length > 0 ? [`${long}, ${withShared}`] : [],
+				long,
+				short,
+				fractions.join(", ")
+			],
+			verdicts: isEnough ? [labelOf(ui, yes), "✓"] : [labelOf(ui, no), "✗"],
+			isMinority: !isEnough
+		};
+	}
+	/** The census of each ground that is land. `whole` has every server, also those that are drawn as one. */
+	function censuses({ grounds }, whole, ui) {
+		const sites = whole.groups ? null : sitesOf(whole, ` ${labelOf(ui, "to")} `);
+		const groups = whole.groups ?? sites?.groups ?? [];
+		return new Map(grounds.filter(isLand).map((ground) => {
+			if (ground.title && ground.kind === "site") return [ground, {
+				counts: [""],
+				verdicts: [""],
+				isMinority: false
+			}];
+			const [name = ""] = membersOf(ground);
+			const census = censusOf(groups.find((group) => group.includes(name)) ?? [], whole, ui);
+			if (!sites) return [ground, census];
+			return [ground, {
+				...census,
+				verdicts: [
+					labelOf(ui, "# away", sites.latency),
+					labelOf(ui, "far away"),
+					""
+				],
+				isMinority: false
+			}];
+		}));
+	}
+	/** The height of a line in a heading. */
+	var LINE$1 = 13;
+	/** The lines of a heading, as detailed as its size allows. */
+	function headingLines({ counts, verdicts }, { width, height }) {
+		const fitting = (texts) => fitted(texts, width + 4, 11, true);
+		if (height >= 26) return [fitting(counts), fitting(verdicts)];
+		if (counts[0] === "") return [];
+		return [fitting([...verdicts.flatMap((verdict) => counts.map((count) => `${count}${verdict.length > 1 ? " · " : " "}${verdict}`.trim())), verdicts.at(-1) ?? ""])];
+	}
+	var lineAt = ({ x, y, width }, line) => ({
+		x: round$1(x + width / 2),
+		y: round$1(y + 11 + line * LINE$1)
+	});
+	var headingBoxes = (all) => [...all].flatMap(([{ heading }, census]) => headingLines(census, heading).map((line, i) => lineBox(lineAt(heading, i), textWidth(line, 11, true))));
+	/** The islands. `target` is the one on which a dragged server or client would land. */
+	var islands = (all, target, ui) => [...all].map(([ground, census]) => {
+		const { box, heading, kind, title } = ground;
+		const members = membersOf(ground).map((id) => nameOf$1(ui, id)).join(" ");
+		const said = [
+			title,
+			census.counts[0],
+			census.verdicts[0]
+		].filter(Boolean).join(", ");
+		return b`<g class=${classes("island", title ? "region" : kind === "site" && "distant", census.isMinority && "minority", ground === target && "target")}
+        role="img" aria-label="${kind === "site" ? "Site" : "Side"} of ${members}: ${said}">
+      <rect class="land" x=${round$1(box.x)} y=${round$1(box.y)} width=${round$1(box.width)} height=${round$1(box.height)} rx=${round$1(Math.min(14, box.width / 6))} />
+      ${headingLines(census, heading).map((line, i) => b`<text x=${lineAt(heading, i).x} y=${lineAt(heading, i).y}>${line}</text>`)}
+    </g>`;
+	});
+	/** A line from each client between the islands to each of them. A server there has its links instead. */
+	function bridges(layout, texts) {
+		const lines = layout.grounds.find(({ kind }) => kind === "between")?.clients.flatMap((name) => {
+			const { x, y } = centreOf(name, layout);
+			return layout.grounds.filter(isLand).map(({ box }) => {
+				const shore = {
+					x: clamp$1(x, box.x, box.x + box.width),
+					y: clamp$1(y, box.y, box.y + box.height)
+				};
+				return `${lineWithGaps([{
+					x,
+					y
+				}, shore], texts)}M${round$1(shore.x)} ${round$1(shore.y)}m-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0`;
+			});
+		});
+		return lines && b`<path class="bridge" d=${lines.join("")} />`;
+	}
+	// www/diagrams/cluster/server-labels.ts
+	/** A smaller circle has no room for a value below its name. */
+	var SMALLEST_WITH_VALUE = 17;
+	/** Whether the value stands in the circle, in place of the term. */
+	var hasValueInside = (ui, r) => ui.spotlight?.key !== void 0 && isHidden(ui, "term-numbers") && r >= SMALLEST_WITH_VALUE;
+	/** How many lines the spotlight needs below each server of this radius. */
+	var noteCount = (ui, r) => (ui.spotlight?.key === void 0 || hasValueInside(ui, r) ? 0 : 1) + (ui.spotlight?.hasLeases ? 1 : 0);
+	/** The server's value of the key in the spotlight. */
+	var valueAt = ({ state }, { spotlight }) => state.find(({ key }) => key === spotlight?.key)?.value;
+	function labelsOf$1(subject) {
+		const { server: s, layout, ui } = subject;
+		const role = roleOf(subject);
+		const isPile = alikeOf(s).length > 1;
+		const roleName = translated(ui, role.name);
+		const [title, ...details] = isPile ? [translated(ui, role.plural ?? role.name)] : textBelow(subject);
+		const words = [title ?? roleName, ...details];
+		const skipped = title === void 0 && role.isImplied ? 1 : 0;
+		const top = layout.r + (layout.lines < 2 ? 19 : 21);
+		const name = hasNameBelow(s, layout) && layout.namesBelow?.get(s.id) || [];
+		const lines = name.map((text, i) => nameLine(s.id, text, top + 14 * i));
+		const shown = isHidden(ui, "roles") ? [] : words.slice(skipped, skipped + layout.lines);
+		for (const [i, text] of shown.entries()) lines.push(wordLine(text, skipped + i === 0, top + 14 * name.length + 13 * i, layout));
+		const spoken = [...s.twoPhase && s.up ? [] : [roleName], ...words];
+		const add = (note) => {
+			const last = lines.at(-1);
+			const { said, ...line } = note(subject, last ? last.y + 14 : top);
+			lines.push(line);
+			spoken.push(said);
+		};
+		if (ui.spotlight?.hasLeases && s.up && s.role === "leader") add(leaseNote);
+		if (ui.spotlight?.key !== void 0 && s.up) {
+			if (hasValueInside(ui, layout.r)) spoken.push(valueText(s, ui));
+			else add(valueNote);
+		}
+		return {
+			lines,
+			spoken
+		};
+	}
+	var hasNameBelow = (s, { namesBelow }) => alikeOf(s).length === 1 && (namesBelow?.has(s.id) ?? false);
+	var nameLine = (id, text, y) => ({
+		y,
+		width: textWidth(text, 12, true),
+		drawn: b`<text class="long-name" data-name=${id} y=${y}>${text}</text>`
+	});
+	function wordLine(whole, isRole, y, { lines, margins }) {
+		const size = isRole && lines === 2 ? 12 : 11;
+		const text = margins ? fitted([whole], margins.text + 8, size, isRole && lines === 2) : whole;
+		return {
+			y,
+			width: textWidth(text, size, isRole),
+			drawn: b`<text class=${isRole ? "role" : "detail"} y=${y}>${text}</text>`
+		};
+	}
+	/** The word, and beside it a bar that runs out. */
+	function leaseNote({ server: { leaseLeft }, layout, ui }, y) {
+		const word = fitted([labelOf(ui, leaseLeft ? "lease" : "no lease")], 60);
+		const wordWidth = textWidth(word);
+		const width = Math.min(textRoom(layout) - 2, 86);
+		const [x, length] = [round$1(wordWidth + 3 - width / 2), round$1(width - wordWidth - 3)];
+		const said = leaseLeft ? `${leaseLeft} % of its lease left by its own clock` : "no lease";
+		return {
+			y,
+			width,
+			drawn: b`<g class=${classes("lease", !leaseLeft && "over")}><title>${said}</title>
+    <text x=${x - 3} y=${y}>${word}</text>
+    <rect class="track" x=${x} y=${y - 7} width=${length} height="7" rx="3.5" />
+    <rect class="left" x=${x} y=${y - 7} width=${round$1(length * (leaseLeft ?? 0) / 100)} height="7" rx="3.5" /></g>`,
+			said
+		};
+	}
+	function valueText(s, ui) {
+		const [key = "", value] = [ui.spotlight?.key, valueAt(s, ui)];
+		return value === void 0 ? labelOf(ui, "no #", key) : labelOf(ui, "# is #", key, value);
+	}
+	/** The server's value of the key. It is old if a server that has applied more entries has another one. */
+	function valueNote({ server: s, frame, layout, ui }, y) {
+		const newest = frame.servers.reduce((a, b) => b.lastApplied > a.lastApplied ? b : a, s);
+		const value = valueAt(s, ui);
+		const isOld = value !== valueAt(newest, ui) && !isHidden(ui, "term-numbers");
+		const said = valueText(s, ui);
+		const text = fitted(isOld ? [
+			labelOf(ui, "# (old)", said),
+			`${said} ✗`,
+			`${value ?? labelOf(ui, "none")} ✗`
+		] : [said, value ?? labelOf(ui, "none")], textRoom(layout), 12, true);
+		const drawn = b`<text class=${classes("value", isOld && "old")} y=${y}>${text}</text>`;
+		return {
+			y,
+			width: textWidth(text, 12, true),
+			drawn,
+			said: isOld ? `${said}, an old value` : said
+		};
+	}
+	/** Whether a leader shows the votes that elected it. */
+	var showsVotes = ({ id, up, role }, { spotlight }) => up && role === "leader" && (spotlight?.votesOf?.includes(id) ?? false);
+	var textBelow = (props) => {
+		const { server: s, frame, ui, layout } = props;
+		if (s.up && s.twoPhase) return twoPhaseState(s.twoPhase, frame, (label, ...values) => labelOf(ui, label, ...values));
+		if (ui.isRecorded && s.role !== "follower" && s.votes.length === 0) return [];
+		const { gesture } = ui;
+		if (gesture?.type === "timer" && gesture.server === s.id) {
+			const hint = labelOf(ui, gesture.left < .07 ? "times out now" : "drag to the top");
+			return layout.lines === 1 ? [hint] : [void 0, hint];
+		}
+		const progress = (ui.isOnStage ? void 0 : selectedLeader(frame, ui))?.progress.find(({ server }) => server === s.id);
+		if (progress && s.up && layout.lines === 1) return [`m ${progress.matchIndex}  n ${progress.nextIndex}`];
+		const fault = worstFault(s, frame);
+		const vote = !progress && ui.spotlight?.names?.includes(s.id) && voteText(props);
+		if (vote) return fault ? [
+			void 0,
+			vote,
+			translated(ui, fault)
+		] : [void 0, vote];
+		if (fault !== null && layout.lines === 1 && s.role === "follower" && s.up) return [translated(ui, fault)];
+		if (showsVotes(s, ui)) return [void 0, votesText(s, ui)];
+		const detail = progress ? `match ${progress.matchIndex}, next ${progress.nextIndex}` : detailOf(props);
+		return detail === null ? [] : [void 0, detail];
+	};
+	var roleOf = ({ server: s, frame }) => {
+		if (!s.up) return { name: downReason(s) };
+		if (s.role === "leader") return { name: isDeposed(s, frame) ? "stale leader" : "leader" };
+		if (s.role === "candidate") return {
+			name: "candidate",
+			plural: "candidates"
+		};
+		if (s.role === "preCandidate") return {
+			name: "pre-candidate",
+			plural: "pre-candidates"
+		};
+		if (s.role !== "follower") return { name: s.role };
+		const place = membership(s, asKnownTo(s.id, frame));
+		if (place === null) return {
+			name: "follower",
+			plural: "followers",
+			isImplied: true
+		};
+		return place === "learner" ? {
+			name: "learner",
+			plural: "learners"
+		} : { name: place };
+	};
+	var detailOf = (subject) => {
+		const { server: s, frame, ui } = subject;
+		const fault = worstFault(s, frame);
+		if (fault !== null || !s.up) return fault && translated(ui, fault);
+		if (s.role === "candidate" && s.votes.length === 0) return labelOf(ui, "votes for itself");
+		if (s.role === "candidate" || s.role === "preCandidate") return votesText(s, ui);
+		const error = clockError(s, frame)?.[0];
+		if (error) return labelOf(ui, "clock #", error);
+		if (s.transfer) return labelOf(ui, "transfers to #", nameOf$1(ui, s.transfer));
+		return voteText(subject);
+	};
+	/** A follower's vote, until it knows the winner. */
+	var voteText = ({ server: s, layout, ui }) => {
+		if (!s.up || s.role !== "follower" || !s.votedFor || s.leader) return null;
+		return fitted([labelOf(ui, "voted for #", nameOf$1(ui, s.votedFor)), labelOf(ui, "voted")], layout.margins?.text || Infinity);
+	};
+	/** The votes received and needed, according to the candidate's own configuration. */
+	var votesText = (s, ui) => {
+		const sets = majorities(s.configuration, s.votes);
+		const label = sets.length > 1 ? "# of #" : "# of # votes";
+		return sets.map(({ counted, voters }) => labelOf(ui, label, counted.length, voters.length)).join(", ");
+	};
+	// www/diagrams/appearance/server-looks.ts
+	/** Names that would be smaller than this stand below their circles. */
+	var SMALLEST_NAME = 10.5;
+	/** Two servers with texts this wide fit side by side on a phone. Most Latin names of 16 letters need no second line then. */
+	var WIDEST_TEXT = 136;
+	var boldWidth$1 = (text) => textWidth(text, 12, true);
+	function nameLines(name) {
+		if (boldWidth$1(name) <= WIDEST_TEXT) return [name];
+		return wrapped(name, textWidth(name, 12) / 2 + 11, 12);
+	}
+	/** All names have one size, and all stand inside their circles or all below them. */
+	function serverLook(r, lines, zones, ui) {
+		const ids = zones.flatMap(({ servers }) => servers);
+		const nameSize = NAME_ROOM * r / Math.max(...ids.map((id) => textWidth(nameOf$1(ui, id), 1, true)));
+		const namesBelow = new Map(nameSize < SMALLEST_NAME ? ids.map((id) => [id, nameLines(nameOf$1(ui, id))]) : []);
+		const names = [...namesBelow.values()];
+		const roleLines = isHidden(ui, "roles") ? 0 : lines;
+		const count = Math.max(0, ...names.map(({ length }) => length)) + roleLines + noteCount(ui, r);
+		const roles = roleLines > 0 ? [
+			"leader",
+			"stale leader",
+			"candidate"
+		] : [];
+		const widest = Math.max(...names.flat().map((line) => boldWidth$1(line) + 4), ...roles.map((role) => textWidth(labelOf(ui, role), lines === 2 ? 12 : 11, lines === 2)));
+		const text = count === 0 ? 0 : clamp$1(widest, lines === 2 ? 96 : 72, 140);
+		const extras = zones.flatMap(({ clients }) => clients.map((id) => textWidth(nameOf$1(ui, id), 11, true) - textWidth(id, 11, true)));
+		return {
+			r,
+			lines,
+			nameSize,
+			namesBelow,
+			clientExtra: Math.max(0, ...extras),
+			margins: {
+				above: lines === 0 ? 16 : 19,
+				below: 10 + count * 14,
+				beside: 11,
+				text
+			}
+		};
+	}
+	// www/diagrams/appearance/rows.ts
+	var PADDING$1 = 5;
+	var TITLE$1 = {
+		size: 13,
+		height: 20
+	};
+	var HEADING_HEIGHT = 16;
+	/** A client with the space around it, and the way that its messages have to the servers. */
+	var CLIENT = {
+		width: 126,
+		height: 28,
+		distance: 14
+	};
+	/** The room above a row for the messages that pass over servers. */
+	var HEADROOM = 18;
+	var WIDEST_PITCH = 150;
+	var sum$1 = (numbers) => numbers.reduce((a, b) => a + b, 0);
+	/** The room that all layers need on one side. */
+	var roomFor = ({ appearance }, side) => sum$1(appearance?.layers.map(({ room }) => room?.[side] ?? 0) ?? []);
+	/** The size of a server with its labels and layers, and how far below its top the centre of the circle is. */
+	function cellWithLayers(look, ui) {
+		const { width, height, top } = cellOf(look);
+		return {
+			width: Math.max(width, roomFor(ui, "width")) + 2 * roomFor(ui, "beside"),
+			height: height + roomFor(ui, "above") + roomFor(ui, "below"),
+			top: top + roomFor(ui, "above")
+		};
+	}
+	/** The least size of a zone that has at most `most` servers or clients in a row. */
+	function blockOf(zone, most, head, look, ui) {
+		const cell = cellWithLayers(look, ui);
+		const rows = Math.ceil(zone.servers.length / most);
+		const columns = Math.ceil(zone.servers.length / Math.max(1, rows));
+		const clientWidth = zone.clients.length > 0 ? CLIENT.width + (look.clientExtra ?? 0) : 0;
+		const width = Math.max(columns * cell.width, clientWidth, textWidth(zone.title ?? "", TITLE$1.size, true));
+		const clientColumns = Math.max(1, Math.floor(width / Math.max(1, clientWidth)));
+		const clientsHeight = Math.ceil(zone.clients.length / clientColumns) * CLIENT.height;
+		const distance = rows > 0 && clientsHeight > 0 ? CLIENT.distance : 0;
+		const height = (rows > 0 || isLand(zone) ? head : 0) + rows * cell.height + distance + clientsHeight;
+		return {
+			zone,
+			cell,
+			head,
+			columns,
+			clientColumns,
+			clientsHeight,
+			width: width + 10,
+			height: height + 10
+		};
+	}
+	var bandWidth = (band) => sum$1(band.map(({ width }) => width + 14)) - 14;
+	var bandHeight = (band) => Math.max(...band.map(({ height }) => height));
+	/** A drawing may be this much wider than its picture, and so scaled down, if that saves a row. */
+	var OVERFLOW = 1.18;
+	function planOf(zones, most, look, width, ui) {
+		let head = HEADROOM;
+		if (zones.some(isLand)) head = HEADING_HEIGHT + (zones.some(({ title }) => title) ? TITLE$1.height : 4);
+		const margins = roomFor(ui, "left") + 2;
+		const bands = [];
+		for (const zone of zones) {
+			const [block, band] = [blockOf(zone, most, head, look, ui), bands.at(-1)];
+			if (band && zone.kind !== "whole" && margins + bandWidth([...band, block]) <= width * OVERFLOW) band.push(block);
+			else bands.push([block]);
+		}
+		return {
+			look,
+			bands,
+			scale: Math.max(1, (margins + Math.max(...bands.map(bandWidth))) / width),
+			height: sum$1(bands.map(bandHeight)) + (bands.length - 1) * 14 + 2 * roomFor(ui, "edge") + 2
+		};
+	}
+	/** In a longer row, most messages and links would have to pass over other servers. */
+	var LONG_ROW = 4;
+	/** The lowest plan. Small servers must save about a row to be chosen. */
+	function bestPlan(zones, width, ui) {
+		const longest = Math.max(1, ...zones.map(({ servers }) => servers.length));
+		const plans = [serverLook(29, 2, zones, ui), serverLook(23, 1, zones, ui)].flatMap((look) => Array.from({ length: longest }, (_, i) => planOf(zones, longest - i, look, width, ui)));
+		const cost = ({ look, bands, scale, height }) => {
+			if (scale > OVERFLOW) return 1e6 * scale;
+			const isCrowded = roomFor(ui, "below") === 0 && bands.some((band) => sum$1(band.map(({ columns }) => columns)) > LONG_ROW);
+			return height * (look.lines === 1 ? 1.35 : 1) * (isCrowded ? 1.8 : 1);
+		};
+		return plans.reduce((best, plan) => cost(plan) < cost(best) ? plan : best);
+	}
+	function rowsHeight(zones, width, ui) {
+		const { height, scale } = bestPlan(zones, width, ui);
+		return Math.ceil(height / scale);
+	}
+	/** `footer` is the height that stays empty at the bottom. */
+	function layOutInRows(zones, given, footer, ui) {
+		let reduction = 1;
+		while (rowsHeight(zones, given.width * reduction, ui) + footer > given.height * reduction) reduction *= 1.08;
+		const { look, bands, scale, height } = bestPlan(zones, given.width * reduction, ui);
+		const size = {
+			width: Math.ceil(given.width * reduction * scale),
+			height: Math.ceil(given.height * reduction * scale)
+		};
+		const spare = (size.height - footer - height) / bands.length;
+		const grounds = [];
+		const seats = [];
+		let y = 1 + roomFor(ui, "edge");
+		for (const band of bands) {
+			let x = 1 + roomFor(ui, "left");
+			const gaps = (band.length - 1) * 14;
+			const stretch = (size.width - 1 - x - gaps) / (bandWidth(band) - gaps);
+			for (const block of band) {
+				const box = {
+					x,
+					y,
+					width: block.width * stretch,
+					height: bandHeight(band) + spare
+				};
+				const found = seatsOf(block, box, spare / 2);
+				grounds.push({
+					...block.zone,
+					box,
+					heading: found.heading
+				});
+				seats.push(found);
+				x += box.width + 14;
+			}
+			y += bandHeight(band) + spare + 14;
+		}
+		const places = byNumber(zones, seats);
+		return {
+			...look,
+			...places,
+			grounds,
+			size,
+			arch: (a, b) => arch(a, b, places.servers, look.r)
+		};
+	}
+	function seatsOf({ zone, cell, head, columns, clientColumns, clientsHeight }, box, spare) {
+		const width = box.width - 10;
+		const centres = (count, perRow, pitch, top) => Array.from({ length: count }, (_, i) => {
+			const row = Math.floor(i / perRow);
+			const column = i % perRow - (Math.min(perRow, count - row * perRow) - 1) / 2;
+			return {
+				x: box.x + box.width / 2 + column * pitch.width,
+				y: top + row * pitch.height
+			};
+		});
+		const top = box.y + PADDING$1;
+		const server = {
+			...cell,
+			width: Math.min(width / columns, Math.max(WIDEST_PITCH, cell.width))
+		};
+		const client = {
+			...CLIENT,
+			width: width / Math.min(clientColumns, zone.clients.length)
+		};
+		const clients = centres(zone.clients.length, clientColumns, client, box.y + box.height - PADDING$1 - clientsHeight);
+		return {
+			heading: {
+				x: box.x + PADDING$1,
+				y: top + (zone.title ? TITLE$1.height : 0),
+				width,
+				height: HEADING_HEIGHT
+			},
+			servers: centres(zone.servers.length, columns, server, top + spare + head + cell.top),
+			clients: clients.map(({ x, y }) => ({
+				x: x - client.width / 2 + 2,
+				y: y + 2,
+				width: client.width - 4,
+				height: client.height - 4
+			}))
+		};
+	}
+	/** The way between two servers of a row, if others stand between them or a message would not fit there. */
+	function arch(a, b, all, r) {
+		const between = all.filter(({ x, y }) => y === a.y && (x - a.x) * (x - b.x) < 0).length;
+		if (a.y !== b.y || between === 0 && Math.abs(b.x - a.x) > 2 * r + 44) return void 0;
+		const out = .71 * (r + 9);
+		const aside = Math.sign(b.x - a.x) * out;
+		const apex = r + (between === 0 ? 4 : Math.min(32, 20 + 4 * between));
+		return {
+			start: {
+				x: a.x + aside,
+				y: a.y - out
+			},
+			control: {
+				x: (a.x + b.x) / 2,
+				y: a.y + out - 2 * apex
+			},
+			end: {
+				x: b.x - aside,
+				y: b.y - out
+			}
+		};
+	}
+	// www/diagrams/appearance/cluster-layout.ts
+	/** The radii that a figure's height allows for, and those to which servers shrink in a crowded partition. */
+	var RADII = {
+		planned: [
+			29,
+			27,
+			25
+		],
+		crowded: [
+			23,
+			21,
+			19,
+			17
+		]
+	};
+	/** In a low picture of a fixed height, servers lose their labels before the whole drawing is scaled down. */
+	var BARE_RADII = [
+		20,
+		17,
+		14,
+		11,
+		9
+	];
+	/** A higher ring would not fit on a phone's screen together with its sentence. */
+	var HIGHEST_RING = 520;
+	/** In the column of an article, the labels are about as large as its captions. */
+	var zoomAt = (width, { isOnStage, isEnlarged }) => isOnStage && !isEnlarged ? clamp$1(width / 500, 1, 1.25) : 1;
+	var needsRows = ({ appearance }) => appearance?.layers.some(({ room }) => room) ?? false;
+	/** Beside the cluster, wider names would leave the logs no room for three entries. */
+	var WIDEST_NAME_BESIDE = 70;
+	/** Whether the cluster and the logs each need the whole width of a figure. */
+	var needsFullWidth = (ui) => needsRows(ui) || [...ui.appearance?.names ?? []].some(([id, name]) => /^S\d+$/.test(id) && textWidth(name, 12, true) > WIDEST_NAME_BESIDE);
+	function zonesFor(whole, ui) {
+		const clients = ui.appearance?.hidden.includes("clients") ? [] : whole.clients;
+		const frame = {
+			...whole,
+			clients,
+			groups: whole.groups && leftToRight(whole.groups)
+		};
+		return (ui.appearance?.layers.find(({ zones }) => zones)?.zones ?? zonesOf)(frame);
+	}
+	/** Returns a function that lays out clusters for one appearance. Playback asks for the same layout in every frame. */
+	function cachedLayouts() {
+		const cache = /* @__PURE__ */ new Map();
+		return (frame, given, ui) => {
+			const zones = zonesFor(frame, ui);
+			const zoom = zoomAt(given.width, ui);
+			const size = {
+				width: Math.max(1, Math.round(given.width / zoom)),
+				height: Math.max(1, Math.round(given.height / zoom))
+			};
+			const hasCaption = !ui.isOnStage && !isHidden(ui, "legend") && size.height >= 180;
+			const { groups } = frame;
+			const arrangement = arrangementOf(zones);
+			const key = JSON.stringify([
+				arrangement,
+				groups,
+				size,
+				hasCaption,
+				noteCount(ui, Infinity)
+			]);
+			const layout = cache.get(key) ?? {
+				...layOut(zones, size, hasCaption, ui),
+				arrangement,
+				hasCaption,
+				groups
+			};
+			if (cache.size > 32) cache.clear();
+			cache.set(key, layout);
+			return layout;
+		};
+	}
+	function layOut(zones, size, hasCaption, ui) {
+		const looks = [...RADII.planned.map((r) => serverLook(r, 2, zones, ui)), ...RADII.crowded.map((r) => serverLook(r, 1, zones, ui))];
+		if (rowsHeight(zones, size.width, ui) > size.height) looks.push(...BARE_RADII.map((r) => serverLook(r, 0, zones, ui)));
+		return (needsRows(ui) ? void 0 : fitZones(zones, size, hasCaption, looks)) ?? layOutInRows(zones, size, hasCaption ? 22 : 0, ui);
+	}
+	/** A figure asks for its height whenever it is drawn, always with the same frame. */
+	var heights = /* @__PURE__ */ new WeakMap();
+	/** The height at which the cluster fits into `ui.size.cluster.width`, whole and in each of these partitions. */
+	function clusterHeight(frame, ui, partitions = []) {
+		const { appearance, size, isOnStage } = ui;
+		const key = JSON.stringify([
+			size.cluster.width,
+			isOnStage,
+			noteCount(ui, Infinity),
+			partitions
+		]);
+		const known = heights.get(frame);
+		if (known?.key === key && known.appearance === appearance) return known.height;
+		const height = findHeight(frame, ui, partitions);
+		heights.set(frame, {
+			key,
+			appearance,
+			height
+		});
+		return height;
+	}
+	function findHeight(frame, ui, partitions) {
+		const zoom = zoomAt(ui.size.cluster.width, ui);
+		const width = Math.max(1, Math.round(ui.size.cluster.width / zoom));
+		let height = 0;
+		for (const groups of [null, ...partitions]) {
+			const zones = zonesFor(summarizeBySide({
+				...frame,
+				groups
+			}, ui), ui);
+			const needed = (needsRows(ui) ? void 0 : ringHeight(zones, width, height, ui)) ?? rowsHeight(zones, width, ui);
+			if (groups && !needsRows(ui) && needed > 1.2 * height && fitZones(zones, {
+				width,
+				height
+			}, false, RADII.crowded.map((r) => serverLook(r, 1, zones, ui)))) continue;
+			height = Math.max(height, needed);
+		}
+		return Math.ceil(height * zoom);
+	}
+	/** The least height from `least` on at which the servers are large, and have room for messages between them. */
+	function ringHeight(zones, width, least, ui) {
+		const count = Math.max(...zones.map(({ servers }) => servers.length));
+		const span = count < 3 || zones.length > 1 ? 0 : Math.min(35 * count, 130 + 12 * count);
+		const clients = zones.some(({ clients }) => clients.length > 0) ? 34 : 0;
+		for (const r of RADII.planned) {
+			const look = serverLook(r, 2, zones, ui);
+			const first = Math.max(least, cellOf(look).height + span + clients + 12);
+			for (let height = first; height <= HIGHEST_RING; height += 12) if (fitZones(zones, {
+				width,
+				height
+			}, false, [look])) return height;
+		}
+	}
+	/** What glides. */
+	var MOVING = ".server, .client, .log-row";
+	/** What connects them. It is drawn at their new places, so it appears as they arrive. */
+	var FOLLOWING = ".link, .message, .cut-mark, .bridge, .in-violation";
+	var placeOf = (element) => (element.getAttribute("transform")?.match(/-?[\d.]+/g) ?? []).map(Number);
+	var Glide = class extends i$2 {
+		#arrangement = null;
+		#wasDragged = false;
+		#running = [];
+		/** Whether the last glide followed a change of the arrangement, and not only a drag. */
+		#wasRearranged = false;
+		/** `arrangement` changes when parts go elsewhere; it is `null` if they should jump. A part that was dragged glides from the pointer. */
+		render(_arrangement, _isDragged = false) {
+			return E$1;
+		}
+		update({ element }, [arrangement, isDragged = false]) {
+			const hasChanged = arrangement !== this.#arrangement;
+			if (arrangement !== null && this.#arrangement !== null && (hasChanged || this.#wasDragged && !isDragged)) {
+				const before = [...element.querySelectorAll(MOVING)].map((part) => [part, placeOf(part)]);
+				queueMicrotask(() => this.#start(element, before, hasChanged));
+			}
+			[this.#arrangement, this.#wasDragged] = [arrangement, isDragged];
+			return E$1;
+		}
+		#start(diagram, before, hasChanged) {
+			const isHurried = this.#wasRearranged && this.#running.some(({ playState }) => playState === "running");
+			this.#wasRearranged = hasChanged;
+			for (const animation of this.#running) animation.cancel();
+			if (isHurried) return;
+			const timing = {
+				duration: 500,
+				easing: "ease-in-out"
+			};
+			const fade = (selector, opacity) => [...hasChanged ? diagram.querySelectorAll(selector) : []].map((part) => part.animate({ opacity }, timing));
+			this.#running = [
+				...before.map(([part, [x = 0, y = 0]]) => {
+					const [toX = 0, toY = 0] = placeOf(part);
+					return part.animate({ translate: [`${x - toX}px ${y - toY}px`, "0 0"] }, timing);
+				}),
+				...fade(".island", [0, 1]),
+				...fade(FOLLOWING, [
+					0,
+					0,
+					0,
+					1
+				])
+			];
+		}
+	};
+	/** To be bound to any property of the diagram's element. */
+	var glide$1 = e$1(Glide);
 	// www/diagrams/cluster/message-shapes.ts
 	var plain = {
 		entries: 1,
@@ -1732,7 +7466,7 @@ var pictures = (function(exports) {
 			case "InstallSnapshot": return request(square(7.5), LETTER_S);
 			case "Prepare": return request(hexagon(8.5), QUESTION_MARK);
 			case "Vote": return reply(hexagon(8), success);
-			case "Decision": return request(hexagon(8.5), success ? TICK : CROSS$1);
+			case "Decision": return request(hexagon(8.5), success ? TICK : CROSS$2);
 			case "Uncertain": return {
 				...request(circle(7), QUESTION_MARK),
 				solid: false
@@ -1755,7 +7489,7 @@ var pictures = (function(exports) {
 	var reply = (body, accepts) => ({
 		solid: false,
 		body,
-		signs: accepts === null ? [] : [[accepts ? TICK : CROSS$1, 0]]
+		signs: accepts === null ? [] : [[accepts ? TICK : CROSS$2, 0]]
 	});
 	var diamond = (r) => `m${-r} 0l${r} ${-r}l${r} ${r}l${-r} ${r}z`;
 	var circle = (r) => `m${-r} 0a${r} ${r} 0 1 1 ${2 * r} 0a${r} ${r} 0 1 1 ${-2 * r} 0z`;
@@ -1765,7 +7499,7 @@ var pictures = (function(exports) {
 	};
 	var square = (r) => `m${-r} ${-r}h${2 * r}v${2 * r}h${-2 * r}z`;
 	var TICK = "m-3 0.2l2.1 2.2l4.1 -4.8";
-	var CROSS$1 = "m-2.5 -2.5l5 5m0 -5l-5 5";
+	var CROSS$2 = "m-2.5 -2.5l5 5m0 -5l-5 5";
 	var QUESTION_MARK = "m-2.2 -2c0 -3 4.6 -3 4.6 -0.2c0 1.6 -2.3 1.6 -2.3 3.4m0 2.2v0.4";
 	var EXCLAMATION_MARK = "m0 -4.2v5m0 2.8v0.4";
 	var LETTER_S = "m2.4 -2.9c-1.5 -1.3 -5 -1 -5 0.8c0 2.3 5 1.6 5 3.9c0 1.9 -3.6 2 -5 0.6";
@@ -1800,10 +7534,10 @@ var pictures = (function(exports) {
 			id: m.id,
 			seq: m.seq
 		});
-		const description = describe(m, ui);
+		const description = withNames(ui, describe(m, ui)) + (placed.isWaiting ? `, ${placed.words || "waiting"}` : "");
 		return b`<g class=${classes("message", messageColour(m), m.heldUs !== null && "held", isSelected && "selected")} role="button" tabindex="0"
-      aria-label=${description} transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
-    <path class="tail" d=${tail$1(tailLength, m.kind === "Heartbeat" ? 2 : 3.2)} transform="rotate(${round(at.turn)})" />
+      aria-label=${description} transform="translate(${round$1(at.x)} ${round$1(at.y)})" @click=${select} @keydown=${select}>
+    <path class="tail" d=${tail$1(tailLength, m.kind === "Heartbeat" ? 2 : 3.2)} transform="rotate(${round$1(at.turn)})" />
     <circle class="hit" r=${HIT_RADIUS} />
     ${words === "" ? b`<circle class="focus" r="12" />${glyph(m)}` : labelled(placed)}
     <title>${description}</title>
@@ -1815,26 +7549,26 @@ var pictures = (function(exports) {
 		return b`<rect class="focus" x=${-width / 2 - 3} y="-12" width=${width + 6} height="24" rx="12" />
     <rect class=${classes("glyph", !isRequest && "answer")} x=${-width / 2} y="-9" width=${width} height="18" rx="9" />
     <text class=${classes("content", isRequest && "on-solid", m.success === false && "no")} y="4">${words}</text>
-    ${m.heldUs === null ? A : b`<path class="held-mark" d="M${-width / 2 - 1} -10v20m${width + 2} -20v20" />`}`;
+    ${m.heldUs === null ? A$1 : b`<path class="held-mark" d="M${-width / 2 - 1} -10v20m${width + 2} -20v20" />`}`;
 	};
 	/** How long the cross of a lost message takes to fade, in µs of simulated time. */
 	var FADE_US = 3e4;
-	var CROSS = {
+	var CROSS$1 = {
 		width: 11,
 		height: 11
 	};
 	/** The share of its path after which a message was lost. */
 	var lossOf = ({ onArrival }, { endsAtShore }) => onArrival || endsAtShore ? 1 : .5;
 	/** Draws a cross where a message was lost a moment ago. A trail leads from the sender to a cross at the shore. */
-	var lostMessage = (m, path, texts, { frame: { atUs }, layout, ui, dispatch }) => {
+	var lostMessage = (m, path, texts, { layout, ui, dispatch }, atUs) => {
 		const share = lossOf(m, path);
-		const at = freePlace(path, share, CROSS, texts, layout.size) ?? pointOnPath(path, share);
+		const at = freePlace(path, share, CROSS$1, texts, layout.size) ?? pointOnPath(path, share);
 		const trail = () => lineWithGaps([...[
 			0,
 			.25,
 			.5
 		].map((t) => pointOnPath(path, t)), at], texts);
-		const opacity = clamp(1 - (atUs - m.lostUs) / FADE_US, 0, 1);
+		const opacity = clamp$1(1 - (atUs - m.lostUs) / FADE_US, 0, 1);
 		const select = dispatching(dispatch, {
 			type: "messageSelected",
 			id: m.id,
@@ -1842,16 +7576,16 @@ var pictures = (function(exports) {
 		});
 		const isSelected = ui.selection?.type === "message" && ui.selection.id === m.id;
 		return b`<g class=${classes("message lost", messageColour(m), isSelected && "selected")} role="button" tabindex="-1"
-      aria-label="${m.from} to ${m.to}, lost" opacity=${round(opacity)}
-      transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
-    ${path.endsAtShore ? b`<path class="trail" d=${trail()} transform="translate(${round(-at.x)} ${round(-at.y)})" />` : b`<path class="tail" d=${tail$1(freeLength(at, at.turn + 180, 20, texts), 2.5)} transform="rotate(${round(at.turn)})" />`}
+      aria-label="${nameOf$1(ui, m.from)} to ${nameOf$1(ui, m.to)}, lost" opacity=${round$1(opacity)}
+      transform="translate(${round$1(at.x)} ${round$1(at.y)})" @click=${select} @keydown=${select}>
+    ${path.endsAtShore ? b`<path class="trail" d=${trail()} transform="translate(${round$1(-at.x)} ${round$1(-at.y)})" />` : b`<path class="tail" d=${tail$1(freeLength(at, at.turn + 180, 20, texts), 2.5)} transform="rotate(${round$1(at.turn)})" />`}
     <circle class="hit" r=${HIT_RADIUS} />
     <circle class="focus" r="12" />
     <path class="lost-mark" d="M-5 -5L5 5M5 -5L-5 5" />
   </g>`;
 	};
 	/** A tail that gets thinner towards the sender. */
-	var tail$1 = (length, halfWidth) => `M0 ${-halfWidth}L${round(-length)} 0L0 ${halfWidth}Z`;
+	var tail$1 = (length, halfWidth) => `M0 ${-halfWidth}L${round$1(-length)} 0L0 ${halfWidth}Z`;
 	/** The shape of a message with its sign and marks. */
 	var glyph = (m) => {
 		const parts = noParts();
@@ -1870,42 +7604,30 @@ var pictures = (function(exports) {
 		if (isRecorded && m.text) return `${m.from} to ${m.to}, ${m.text}${marks}`;
 		return `${m.from} to ${m.to}, ${MESSAGES[m.kind].does}${term}${verdict}${marks}${m.text && ": "}${m.text}`;
 	};
-	// www/diagrams/cluster/partition-sides.ts
-	/** Whether no message gets from `from` to `to`. */
-	var isBlocked = (from, to, frame) => {
-		if (frame.cuts.some((cut) => cut.from === from && cut.to === to)) return true;
-		const [a, b] = [sideOf(from, frame), sideOf(to, frame)];
-		return a >= 0 && b >= 0 && a !== b;
-	};
-	/** The side of the partition on which a server or client is; -1 if it reaches all sides. */
-	var sideOf = (name, frame) => frame.groups?.findIndex((group) => group.includes(name)) ?? -1;
-	/** The size of the button that heals the network. */
-	var HEAL_BUTTON = {
-		width: 52,
-		height: 24
-	};
-	/** Whether the network is partitioned or a link is cut. */
-	var isPartitioned = ({ groups, cuts }) => groups !== null || cuts.length > 0;
 	// www/diagrams/cluster/caption.ts
 	/** `hint` says what the gesture will do. Without a line of its own, it stands above the pointer. */
-	function caption(frame, { size, hasCaption, r }, { flights, gesture, isOnStage, isRecorded }, hint) {
+	function caption(frame, { size, hasCaption, r }, ui, hint) {
+		const { gesture, isOnStage, isRecorded } = ui;
 		const bottom = {
-			x: round(size.width / 2),
-			y: round(size.height - 8)
+			x: round$1(size.width / 2),
+			y: round$1(size.height - 8)
 		};
-		if (hint === null) return hasCaption && !isOnStage && !isRecorded ? legend(frame, flights, bottom.x, bottom.y) : void 0;
+		if (hint === null) return hasCaption && !isOnStage && !isRecorded ? legend$1(frame, ui, bottom.x, bottom.y) : void 0;
 		const width = textWidth(hint, 11, true) + 20;
 		const pointer = hasCaption ? void 0 : gesture?.type === "line" ? gesture.at : void 0;
-		const x = pointer ? round(clamp(pointer.x, width / 2, size.width - width / 2)) : bottom.x;
-		const y = pointer ? round(clamp(pointer.y - r - 16, 16, bottom.y)) : bottom.y;
-		return b`<rect class="hint-ground" x=${round(x - width / 2)} y=${y - 15} width=${round(width)} height="22" rx="11" />
+		const x = pointer ? round$1(clamp$1(pointer.x, width / 2, size.width - width / 2)) : bottom.x;
+		const y = pointer ? round$1(clamp$1(pointer.y - r - 16, 16, bottom.y)) : bottom.y;
+		return b`<rect class="hint-ground" x=${round$1(x - width / 2)} y=${y - 15} width=${round$1(width)} height="22" rx="11" />
     <text class="caption cut-text" x=${x} y=${y}>${hint}</text>`;
 	}
 	/** Whether a message is held, and whether there are copies. Copies come and go, so a setting that allows them is enough. */
 	var activeMarks = ({ messages, settings }, flights) => [messages.some(({ heldUs }) => heldUs !== null) || (flights?.some((value, i) => i % 10 === 8 && value >= 0) ?? false), messages.some(({ copy }) => copy) || settingValue(settings, "duplicate") > 0];
-	var legend = (frame, flights, x, y) => {
+	var legend$1 = (frame, ui, x, y) => {
 		const newest = newestTerm(frame);
-		const all = legendOf(frame.protocol, ...activeMarks(frame, flights));
+		const all = legendOf(frame.protocol, ...activeMarks(frame, ui.flights)).map(({ shape, text }) => ({
+			shape,
+			text: translated(ui, text)
+		}));
 		const halfWidth = (shape) => shape.heldUs === null ? 9 : 14;
 		const itemWidth = ({ shape, text }) => textWidth(text) + 7 + 2 * halfWidth(shape);
 		const ends = all.map((_, i) => all.slice(0, i + 1).reduce((sum, item) => sum + itemWidth(item), 0));
@@ -1915,529 +7637,21 @@ var pictures = (function(exports) {
 		return b`<g class="legend ${termClass(newest)}" aria-hidden="true">${items.map((item) => {
 			const at = left + halfWidth(item.shape);
 			left += itemWidth(item);
-			return b`<g class="message" transform="translate(${round(at)} ${y - 4})">${glyph(item.shape)}</g>
-      <text class="caption start" x=${round(at + halfWidth(item.shape) + 2)} y=${y}>${item.text}</text>`;
+			return b`<g class="message" transform="translate(${round$1(at)} ${y - 4})">${glyph(item.shape)}</g>
+      <text class="caption start" x=${round$1(at + halfWidth(item.shape) + 2)} y=${y}>${item.text}</text>`;
 		})}</g>`;
-	};
-	// www/explain/operation-result.ts
-	/** An operation with its result: `get x → 1`, `put x=1 ✓`, `del x ✗`. */
-	var operationResult = (op) => {
-		if (op.outcome === "waiting") return `${op.text} …`;
-		if (op.outcome === "failed") return `${op.text} ✗`;
-		if (op.outcome === "unknown") return `${op.text} ?`;
-		return isRead(op.operation) ? `${op.text} → ${op.value ?? "none"}` : `${op.text} ✓`;
-	};
-	/** Shortens a text to a number of characters. The last one is then an ellipsis. */
-	var shortened$1 = (text, length) => text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
-	// www/diagrams/cluster/server-room.ts
-	var sizes = (largest, smallest, lines) => Array.from({ length: largest - smallest + 1 }, (_, i) => ({
-		r: largest - i,
-		lines
-	}));
-	/** From the largest to the smallest. Text lines are dropped before circles get too small for their name. */
-	var SERVER_SIZES = [
-		...sizes(44, 24, 2),
-		...sizes(27, 14, 1),
-		...sizes(20, 9, 0)
-	];
-	/** Servers of this size are not crowded: there is room for messages between them. */
-	var isSpacious = ({ r, lines }) => r > 20 && lines > 0;
-	/** The space outside the circle, by the number of text lines: timer ring, votes or crown above, and text of a width below. */
-	var MARGINS = [
-		{
-			above: 16,
-			below: 8,
-			beside: 8,
-			text: 0
-		},
-		{
-			above: 17,
-			below: 23,
-			beside: 8,
-			text: 72
-		},
-		{
-			above: 19,
-			below: 38,
-			beside: 11,
-			text: 88
-		}
-	];
-	function marginsOf({ lines, notes = 0 }) {
-		const margins = MARGINS[lines];
-		if (notes === 0) return margins;
-		const below = Math.max(margins.below, 9) + notes * 14;
-		return {
-			...margins,
-			below,
-			text: Math.max(margins.text, MARGINS[1].text)
-		};
-	}
-	/** How wide the text below a server may be. */
-	var textRoom = (look) => cellOf(look).width;
-	/** The size of a server with all that belongs to it, and how far below its top the centre of the circle is. */
-	function cellOf(look) {
-		const [{ r }, { above, below, beside, text }] = [look, marginsOf(look)];
-		return {
-			width: Math.max(2 * (r + beside), text),
-			height: 2 * r + above + below,
-			top: r + above
-		};
-	}
-	/** The boxes that a server covers: its circle with the marks around it, and its text. */
-	function boxesOf({ x, y }, look) {
-		const [{ r }, { above, below, beside, text }] = [look, marginsOf(look)];
-		const circle = {
-			x: x - r - beside,
-			y: y - r - above,
-			width: 2 * (r + beside),
-			height: 2 * r + above + 8
-		};
-		return text === 0 ? [circle] : [circle, {
-			x: x - text / 2,
-			y: y + r + 8,
-			width: text,
-			height: below - 8
-		}];
-	}
-	/** Whether no servers overlap and, for large circles, enough of the links between them is visible. */
-	function hasEnoughSpace(points, look) {
-		const least = isSpacious(look) ? look.r * (points.length > 6 ? 2.9 : 3.5) : 0;
-		return points.every((a, i) => points.slice(i + 1).every((b) => Math.hypot(a.x - b.x, a.y - b.y) >= least && !boxesOf(a, look).some((part) => boxesOf(b, look).some((other) => overlap(part, other)))));
-	}
-	// www/diagrams/cluster/ring.ts
-	/** With more servers than this, using the available space matters more than a round shape. */
-	var MAX_ROUND = 6;
-	/** How many times as wide as high a ring may be. The roundest one that fits is chosen. */
-	var ASPECTS = [
-		1.5,
-		1.9,
-		2.4,
-		3.2
-	];
-	/** Servers with a larger radius rather shrink than stand on a flat ring. */
-	var FLATTENS_UP_TO = 25;
-	/** The centres of `count` servers on a ring; `undefined` if they do not fit. */
-	function inRing(count, box, look) {
-		const cell = cellOf(look);
-		const room = {
-			x: (box.width - cell.width) / 2,
-			y: box.height - cell.height
-		};
-		if (room.x <= 0 || room.y <= 0) return void 0;
-		const longest = count > 4 ? Infinity : look.r * (1.5 + .7 * count);
-		for (const exponent of count > MAX_ROUND && look.r < 18 ? [
-			2,
-			3,
-			5
-		] : [2]) for (const aspect of look.r > FLATTENS_UP_TO ? ASPECTS.slice(0, 2) : ASPECTS) {
-			const wide = Math.min(room.x, room.y / 1.8 * aspect, longest * 1.15);
-			const high = Math.min(room.y / 1.8, room.x * 1.7, longest);
-			const unit = unitRing(Math.round(50 * wide / high), count, exponent);
-			const span = 1 + Math.max(...unit.map(({ y }) => y));
-			const rx = wide / Math.max(...unit.map(({ x }) => Math.abs(x)));
-			const ry = Math.min(room.y / span, high * 1.8 / Math.min(span, 1.8));
-			const top = box.y + cell.top + (room.y - ry * span) / 2;
-			const points = unit.map(({ x, y }) => ({
-				x: box.x + box.width / 2 + rx * x,
-				y: top + ry * (1 + y)
-			}));
-			if (hasEnoughSpace(points, look)) return points;
-		}
-	}
-	var STEPS = 180;
-	/** Points on a superellipse of radius 1. They are equally far apart once it is `aspect50` / 50 times as wide as high. */
-	var unitRing = memoize((aspect50, count, exponent) => {
-		const at = (step) => {
-			const angle = step / STEPS * 2 * Math.PI;
-			const [x, y] = [Math.sin(angle), -Math.cos(angle)];
-			const out = (Math.abs(x) ** exponent + Math.abs(y) ** exponent) ** (-1 / exponent);
-			return {
-				x: x * out,
-				y: y * out
-			};
-		};
-		const outline = Array.from({ length: 181 }, (_, step) => at(step));
-		let whole = 0;
-		const lengths = outline.map(({ x, y }, step) => {
-			const before = outline[step - 1];
-			if (before) whole += Math.hypot((x - before.x) * aspect50 / 50, y - before.y);
-			return whole;
-		});
-		return Array.from({ length: count }, (_, i) => {
-			const length = i / count * whole;
-			const after = lengths.findIndex((one) => one > length);
-			const [from = 0, to = 1] = lengths.slice(after - 1);
-			return at(after - 1 + (length - from) / (to - from));
-		});
-	});
-	/** The centres of `count` servers in rows, as far apart as possible; `undefined` if they do not fit. */
-	function inRows(count, box, look) {
-		const cell = cellOf(look);
-		const most = isSpacious(look) ? 2 : look.lines > 0 ? 3 : count;
-		const grids = Array.from({ length: most }, (_, i) => ({
-			columns: i + 1,
-			rows: Math.ceil(count / (i + 1))
-		}));
-		const roominess = ({ columns, rows }) => Math.min(box.width / columns / cell.width, box.height / rows / cell.height);
-		const [best] = grids.filter(({ rows }) => rows <= most).sort((a, b) => roominess(b) - roominess(a));
-		if (!best || roominess(best) < 1) return void 0;
-		const { columns, rows } = best;
-		const pitch = (room, cells, least) => Math.min(room / Math.max(1, cells - 1), Math.max(least, 6.5 * look.r));
-		const dx = pitch(box.width - cell.width, columns, cell.width);
-		const dy = pitch(box.height - cell.height, rows, cell.height);
-		const top = box.y + cell.top + (box.height - cell.height - dy * (rows - 1)) / 2;
-		const missing = columns * rows - count;
-		const points = Array.from({ length: count }, (_, i) => {
-			const row = Math.floor((i + missing) / columns);
-			const column = row === 0 ? i + missing / 2 : (i + missing) % columns;
-			return {
-				x: box.x + box.width / 2 + dx * (column - (columns - 1) / 2),
-				y: top + dy * row
-			};
-		});
-		return hasEnoughSpace(points, look) ? points : void 0;
-	}
-	// www/diagrams/cluster/zones.ts
-	var cache$2 = /* @__PURE__ */ new WeakMap();
-	/** The zones in the order in which they stand. The islands are in the order of the partition's groups. */
-	function zonesOf(frame) {
-		const zones = cache$2.get(frame) ?? divide(frame);
-		cache$2.set(frame, zones);
-		return zones;
-	}
-	function divide(frame) {
-		const zone = (kind, has) => ({
-			kind,
-			servers: frame.servers.map(({ id }) => id).filter(has),
-			clients: frame.clients.map(({ id }) => id).filter(has)
-		});
-		const sites = frame.groups ? null : sitesOf(frame);
-		const groups = frame.groups ?? sites?.groups.map((servers, i) => [...servers, ...sites.clients[i] ?? []]) ?? [];
-		const zones = groups.map((group) => zone(sites ? "site" : "island", (name) => group.includes(name))).filter((one) => membersOf(one).length > 0);
-		if (zones.length < 2) return [zone("whole", () => true)];
-		const between = zone("between", (name) => !groups.some((group) => group.includes(name)));
-		if (membersOf(between).length > 0) zones.splice(Math.ceil(zones.length / 2), 0, between);
-		return zones;
-	}
-	var membersOf = ({ servers, clients }) => [...servers, ...clients];
-	/** Whether a zone is drawn as a piece of land. */
-	var isLand = ({ kind }) => kind === "island" || kind === "site";
-	// www/diagrams/cluster/seats.ts
-	var PADDING$1 = 5;
-	var GAP = 4;
-	/** The least sizes of a heading: one line, two lines, or a few signs. */
-	var HEADINGS = {
-		line: {
-			width: 132,
-			height: 16
-		},
-		lines: {
-			width: 76,
-			height: 28
-		},
-		signs: {
-			width: 36,
-			height: 14
-		}
-	};
-	/** The least sizes of a client: one line, two lines, or one line with signs for words. */
-	var CLIENTS = {
-		line: {
-			width: 126,
-			height: 24
-		},
-		lines: {
-			width: 80,
-			height: 34
-		},
-		signs: {
-			width: 80,
-			height: 20
-		}
-	};
-	var WIDEST_CLIENT = 260;
-	/** `undefined` if the zone does not fit into the box. */
-	function seatsIn(zone, box, look) {
-		const width = box.width - 10;
-		const height = isLand(zone) ? headingsFor(look).find((one) => one.width <= width)?.height : 0;
-		if (height === void 0) return void 0;
-		const heading = {
-			x: box.x + PADDING$1,
-			y: box.y + PADDING$1,
-			width,
-			height
-		};
-		const inside = {
-			...heading,
-			y: heading.y + height,
-			height: box.height - 10 - height
-		};
-		for (const { clients, rest } of waysToSeat(zone.clients.length, inside, look)) {
-			if (rest.width < 0 || rest.height < 0) continue;
-			if (zone.servers.length === 0) return {
-				heading,
-				servers: [],
-				clients: centred(clients, inside)
-			};
-			const servers = serversIn(zone, rest, look);
-			if (servers) return {
-				heading,
-				servers,
-				clients
-			};
-		}
-	}
-	/** The ways to place clients in a box, the best first. They stand below the servers, unless the box is low. */
-	function waysToSeat(count, box, look) {
-		if (count === 0) return [{
-			clients: [],
-			rest: box
-		}];
-		const sizes = [
-			CLIENTS.line,
-			CLIENTS.lines,
-			...isSpacious(look) ? [] : [CLIENTS.signs]
-		];
-		const isHigh = isSpacious(look) && box.height > 2 * cellOf(look).height;
-		return sizes.flatMap((size) => {
-			const ways = clientsIn(count, box, size);
-			return isHigh ? ways.slice(0, 1) : box.width > 2 * box.height && box.height > cellOf(look).height ? ways.reverse() : ways;
-		});
-	}
-	/** Moves boxes together to the middle of an area. */
-	function centred(boxes, area) {
-		const shift = (at, length) => {
-			const [from, to] = [Math.min(...boxes.map((box) => box[at])), Math.max(...boxes.map((box) => box[at] + box[length]))];
-			return area[at] + (area[length] - from - to) / 2;
-		};
-		const [dx, dy] = [shift("x", "width"), shift("y", "height")];
-		return boxes.map((box) => ({
-			...box,
-			x: box.x + dx,
-			y: box.y + dy
-		}));
-	}
-	var headingsFor = ({ lines }) => lines > 0 ? [HEADINGS.line, HEADINGS.lines] : Object.values(HEADINGS);
-	/** A whole cluster always stands on a ring. */
-	function serversIn({ kind, servers: { length } }, box, look) {
-		if (length < 3) return inRows(length, box, look);
-		return inRing(length, box, look) ?? (kind === "whole" ? void 0 : inRows(length, box, look));
-	}
-	/** The ways to place clients of at least this size, each with the rest of the box: in rows at the bottom, and in columns on the left. */
-	function clientsIn(count, box, { width, height }) {
-		const [across, down] = [width + GAP, height + GAP];
-		const [perRow, perColumn] = [Math.floor((box.width + GAP) / across), Math.floor((box.height + GAP) / down)];
-		if (perRow < 1 || perColumn < 1) return [];
-		const grid = (columns, pitch, middle, top) => Array.from({ length: count }, (_, i) => {
-			const row = Math.floor(i / columns);
-			return {
-				x: middle + pitch * (i % columns - Math.min(columns, count - row * columns) / 2) + GAP / 2,
-				y: top + row * down,
-				width: pitch - GAP,
-				height
-			};
-		});
-		const rows = Math.ceil(count / perRow);
-		const inRow = Math.ceil(count / rows);
-		const above = box.height - rows * down + GAP;
-		const pitch = Math.min((box.width + GAP) / inRow, count === 1 ? WIDEST_CLIENT : 1.4 * across);
-		const columns = Math.ceil(count / perColumn);
-		const left = columns * across - GAP;
-		const top = box.y + (box.height + GAP - Math.ceil(count / columns) * down) / 2;
-		return [{
-			clients: grid(inRow, pitch, box.x + box.width / 2, box.y + above),
-			rest: {
-				...box,
-				height: above
-			}
-		}, {
-			clients: grid(columns, across, box.x + left / 2, top),
-			rest: {
-				...box,
-				x: box.x + left,
-				width: box.width - left
-			}
-		}];
-	}
-	/** About how wide a zone of this height must be. */
-	function widthFor(zone, height, look) {
-		const [servers, clients] = [zone.servers.length, zone.clients.length];
-		const cell = cellOf(look);
-		const room = height - 10 - (isLand(zone) ? HEADINGS.line.height : 0);
-		const fitting = (free, one) => Math.max(1, Math.floor(free / one));
-		const clientHeight = CLIENTS.lines.height + GAP;
-		const clientsWidth = Math.ceil(clients / fitting(servers > 0 ? room / 3 : room, clientHeight)) * (CLIENTS.lines.width + GAP);
-		const isBeside = clients > 0 && room - clientHeight < cell.height;
-		const rows = fitting(room - (clients > 0 ? clientHeight : 0), cell.height);
-		const serversWidth = Math.max(Math.ceil(servers / rows), Math.min(3, Math.ceil(servers / 2))) * cell.width;
-		const heading = isLand(zone) ? headingsFor(look).at(-1)?.width ?? 0 : 0;
-		const content = isBeside ? serversWidth + clientsWidth : Math.max(serversWidth, clientsWidth);
-		return Math.max(content, heading) + 10;
-	}
-	/** The height of a zone of this width that has only clients. */
-	function stripHeight({ clients }, width) {
-		const perRow = Math.max(1, Math.floor((width - 10 + GAP) / (CLIENTS.line.width + GAP)));
-		return Math.ceil(clients.length / perRow) * (CLIENTS.line.height + GAP) - GAP + 10;
-	}
-	// www/diagrams/cluster/layout.ts
-	var CAPTION_HEIGHT = 22;
-	/** A lower diagram has no room for a caption. */
-	var LOWEST_WITH_CAPTION = 180;
-	/** In an enlarged diagram, larger circles than these would leave no way for the messages. */
-	var ENLARGED_RADIUS = 29;
-	/** The search takes about a millisecond, and playback asks for the same layout in every frame. A storyboard shows several at once. */
-	var cache$1 = /* @__PURE__ */ new Map();
-	var MOST_CACHED = 32;
-	/** Places the zones in rows, with servers as large as possible. Nothing overlaps. An enlarged diagram has no caption. */
-	function layOutCluster(zones, size, isEnlarged = false, notes = 0) {
-		const arrangement = arrangementOf(zones);
-		const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged} ${notes}`;
-		const known = cache$1.get(key);
-		if (known) return known;
-		if (cache$1.size >= MOST_CACHED) cache$1.clear();
-		const hasCaption = !isEnlarged && size.height >= LOWEST_WITH_CAPTION;
-		const layout = {
-			...search(zones, size, hasCaption, SERVER_SIZES.filter(({ r }) => !isEnlarged || r <= ENLARGED_RADIUS).map((look) => ({
-				...look,
-				notes
-			}))),
-			arrangement,
-			hasCaption
-		};
-		cache$1.set(key, layout);
-		return layout;
-	}
-	var arrangementOf = (zones) => zones.map((zone) => `${zone.kind} ${membersOf(zone).join(" ")}`).join();
-	function search(zones, given, hasCaption, looks) {
-		for (let scale = 1;; scale *= 1.15) {
-			const enlarged = (length) => Math.round(Math.max(1, length) * scale);
-			const size = {
-				width: enlarged(given.width),
-				height: enlarged(given.height)
-			};
-			const area = {
-				x: 1,
-				y: 1,
-				width: size.width - 2,
-				height: size.height - 2 - (hasCaption ? CAPTION_HEIGHT : 0)
-			};
-			for (const look of looks) for (let rows = 1; rows <= zones.length; rows += 1) {
-				const placed = place(zones, boxesFor(zones, rows, area, look), look);
-				if (placed) return {
-					...look,
-					...placed,
-					size
-				};
-			}
-		}
-	}
-	/** Whether a zone has only clients that reach all islands. It gets no more room than they need. */
-	var isPassage = ({ kind, servers }) => kind === "between" && servers.length === 0;
-	/** The boxes of the zones if they stand in this many rows; none if they cannot fit. */
-	function boxesFor(zones, count, area, look) {
-		const water = clamp(area.width * .05, 10, 30);
-		const end = (row) => Math.ceil(row * zones.length / count);
-		const rows = Array.from({ length: count }, (_, row) => zones.slice(end(row), end(row + 1)));
-		const isAside = (row) => row.length > 1 && row.some((zone, i) => isPassage(zone) && i % (row.length - 1) === 0);
-		if (rows.some(isAside)) return [];
-		const strip = rows.find((row) => row.every(isPassage))?.[0];
-		const stripsHeight = strip ? stripHeight(strip, area.width) : 0;
-		const rowGap = Math.min(water, 16);
-		const landHeight = (area.height - (count - 1) * rowGap - stripsHeight) / (count - (strip ? 1 : 0));
-		if (landHeight < cellOf(look).height) return [];
-		const boxes = [];
-		let y = area.y;
-		for (const row of rows) {
-			const isStrip = row.every(isPassage);
-			const height = isStrip ? stripsHeight : landHeight;
-			const needs = row.map((zone) => widthFor(zone, height, look));
-			const gap = row.some(isPassage) ? water / 2 : water;
-			const spare = area.width - (row.length - 1) * gap - sum(needs);
-			if (spare < 0 && row.length > 1) return [];
-			const weights = row.map((zone, i) => isPassage(zone) && !isStrip ? 0 : Math.sqrt(needs[i]));
-			let x = area.x;
-			needs.forEach((need, i) => {
-				const width = need + spare * weights[i] / sum(weights);
-				boxes.push({
-					x,
-					y,
-					width,
-					height
-				});
-				x += width + gap;
-			});
-			y += height + rowGap;
-		}
-		return boxes;
-	}
-	var sum = (numbers) => numbers.reduce((a, b) => a + b, 0);
-	/** Seats everybody in the box of their zone; `undefined` if somebody has no room. */
-	function place(zones, boxes, look) {
-		const grounds = [];
-		const seats = [];
-		for (const [i, zone] of zones.entries()) {
-			const box = boxes[i];
-			const found = box && seatsIn(zone, box, look);
-			if (!found) return void 0;
-			grounds.push({
-				...zone,
-				box,
-				heading: found.heading
-			});
-			seats.push(found);
-		}
-		const byNumber = (kind) => zones.flatMap((zone, i) => zone[kind].map((name, k) => ({
-			name,
-			at: seats[i]?.[kind][k]
-		}))).sort((a, b) => Number(a.name.slice(1)) - Number(b.name.slice(1)));
-		const [servers, clients] = [byNumber("servers"), byNumber("clients")];
-		return {
-			grounds,
-			names: [...servers, ...clients].map(({ name }) => name),
-			servers: servers.map(({ at }) => at),
-			clients: clients.map(({ at }) => at)
-		};
-	}
-	/** The centre of a server or client; of the whole diagram if it has nobody of this name. */
-	function centreOf(name, { names, servers, clients, size }) {
-		const lane = names.indexOf(name);
-		const { x, y, width, height } = clients[lane - servers.length] ?? {
-			x: 0,
-			y: 0,
-			...size
-		};
-		return servers[lane] ?? {
-			x: x + width / 2,
-			y: y + height / 2
-		};
-	}
-	var groundOf = (name, { grounds }) => grounds.find(({ servers, clients }) => servers.includes(name) || clients.includes(name));
-	/** Whether two servers or clients stand on different islands. */
-	function areApart(a, b, layout) {
-		const [one, other] = [groundOf(a, layout), groundOf(b, layout)];
-		return one !== other && one?.kind === "island" && other?.kind === "island";
-	}
-	/** Where a diagram of this size is if it is shown as large as possible in the middle of an area. */
-	var centredIn = (area, { width, height }) => {
-		const zoom = Math.min(area.width / width, area.height / height);
-		return {
-			zoom,
-			left: (area.width - zoom * width) / 2,
-			top: (area.height - zoom * height) / 2
-		};
 	};
 	// www/diagrams/cluster/message-paths.ts
 	/** How far a message keeps to the right of its link, so that the two directions do not overlap. */
 	var SIDE_OFFSET = 4;
-	var cache = /* @__PURE__ */ new WeakMap();
+	var cache$1 = /* @__PURE__ */ new WeakMap();
 	/** The path of a message between two lanes: servers from 0, then clients. `null` if one of them is not in the diagram. */
 	function messagePath(layout, from, to) {
 		const { names } = layout;
 		const [sender, receiver] = [names[from], names[to]];
 		if (sender === void 0 || receiver === void 0) return null;
-		const paths = cache.get(layout) ?? [];
-		cache.set(layout, paths);
+		const paths = cache$1.get(layout) ?? [];
+		cache$1.set(layout, paths);
 		paths[from * names.length + to] ??= findPath(layout, sender, receiver);
 		return paths[from * names.length + to];
 	}
@@ -2446,6 +7660,11 @@ var pictures = (function(exports) {
 	function findPath(layout, from, to) {
 		const [a, b] = [linkEnd(layout, from, to), linkEnd(layout, to, from)];
 		const island = areApart(from, to, layout) ? groundOf(from, layout) : void 0;
+		const arch = island ? void 0 : layout.arch?.(a.at, b.at);
+		if (arch) return {
+			...arch,
+			endsAtShore: false
+		};
 		const [start, end] = island ? shorten(a.at, exitPoint(island.box, a.at, b.at), a.distance, 0) : shorten(a.at, b.at, a.distance, b.distance, SIDE_OFFSET);
 		return {
 			...pathAround(start, end, layout.servers.filter((_, i) => ![from, to].includes(layout.names[i])), layout.r + 10),
@@ -2473,11 +7692,11 @@ var pictures = (function(exports) {
 	var PADDING = 14;
 	var ONE_LINE = 24;
 	/** The width of the name, with the space after it. */
-	var nameWidth = ({ id }) => textWidth(id, 11, true) + 3;
+	var nameWidth = ({ id }, ui) => textWidth(nameOf$1(ui, id), 11, true) + 3;
 	/** What the operation is about, its state as a word and as a sign, and a shorter subject if there is one. */
-	function partsOf({ operation, outcome, value, stale }) {
+	function partsOf$1({ operation, outcome, value, stale }, ui) {
 		const [{ key }, written] = [operation, writtenValue(operation)];
-		const subject = isRead(operation) ? `${key}?` : written === null ? `del ${key}` : `${key}=${written}`;
+		const subject = isRead(operation) ? `${key}?` : operationText(ui, operation);
 		if (outcome === "waiting") return [
 			subject,
 			"waits",
@@ -2498,7 +7717,7 @@ var pictures = (function(exports) {
 			written === null ? "done" : "written",
 			"✓"
 		];
-		const answer = value === null ? `no ${key}` : `${key} is ${value}`;
+		const answer = value === null ? labelOf(ui, "no #", key) : labelOf(ui, "# is #", key, value);
 		const brief = value === null ? answer : `${key}→${value}`;
 		return stale ? [
 			answer,
@@ -2515,16 +7734,17 @@ var pictures = (function(exports) {
 	/** The current operation, or else the last one. A stale answer stays in sight while the operation that was queued behind it runs. */
 	var shownOp = ({ current, last }) => last?.stale && current?.invokedUs === last.returnedUs ? last : current ?? last;
 	/** The text after the name, and the second line if the room has one. The value is the last thing to be shortened. */
-	function clientLines(client, room) {
+	function clientLines(client, room, ui = {}) {
 		const op = shownOp(client);
-		if (!op) return ["idle"];
-		const [subject, word, sign, brief = subject] = partsOf(op);
+		if (!op) return [labelOf(ui, "idle")];
+		const [subject, state, sign, brief = subject] = partsOf$1(op, ui);
+		const word = labelOf(ui, state);
 		const whole = room.width - PADDING;
-		const besideName = whole - nameWidth(client);
+		const besideName = whole - nameWidth(client, ui);
 		const fits = (text) => textWidth(text) <= besideName;
 		const words = client.waiting > 0 ? [
-			`${word}, ${client.waiting} more to do`,
-			`${word}, ${client.waiting} more`,
+			`${word}, ${labelOf(ui, "# more to do", client.waiting)}`,
+			`${word}, ${labelOf(ui, "# more", client.waiting)}`,
 			word
 		] : [word];
 		if (room.height > 30) return fits(subject) ? [subject, fitted(words, whole)] : [fits(word) ? word : sign, fitted([subject], whole)];
@@ -2534,10 +7754,10 @@ var pictures = (function(exports) {
 			`${brief} ${sign}`
 		].find(fits) ?? `${fitted([brief], besideName - textWidth(sign))}${sign}`];
 	}
-	var widthOf = (client, [first = "", second = ""], room) => Math.floor(clamp(Math.max(nameWidth(client) + textWidth(first), textWidth(second)) + PADDING + 6, 60, room.width));
+	var widthOf = (client, [first = "", second = ""], room, ui) => Math.floor(clamp$1(Math.max(nameWidth(client, ui) + textWidth(first), textWidth(second)) + PADDING + 6, 60, room.width));
 	/** The part of its room that a client covers. */
-	function clientBounds(client, room) {
-		const width = widthOf(client, clientLines(client, room), room);
+	function clientBounds(client, room, ui = {}) {
+		const width = widthOf(client, clientLines(client, room, ui), room, ui);
 		return {
 			...room,
 			x: room.x + (room.width - width) / 2,
@@ -2549,9 +7769,9 @@ var pictures = (function(exports) {
 		const op = shownOp(c);
 		const emphasis = emphasisOf(c.id, ui.spotlight);
 		const result = op ? `${operationResult(op)}${op.stale ? ", stale" : ""}${c.waiting > 0 ? `, ${c.waiting} more to do` : ""}` : "idle";
-		const lines = clientLines(c, room);
+		const lines = clientLines(c, room, ui);
 		const [first, second] = lines;
-		const [width, height] = [widthOf(c, lines, room), second ? room.height : Math.min(ONE_LINE, room.height)];
+		const [width, height] = [widthOf(c, lines, room, ui), second ? room.height : Math.min(ONE_LINE, room.height)];
 		const [x, y, radius] = [
 			-width / 2,
 			-height / 2,
@@ -2560,392 +7780,75 @@ var pictures = (function(exports) {
 		const selected = isSelected(ui.selection, c.id) || (ui.partitionChoice ?? ui.site ?? []).includes(c.id);
 		const select = dispatching(dispatch, {
 			type: "clientSelected",
-			id: c.id
+			id: c.id,
+			operationSeq: op?.seq
 		});
 		return b`<g class=${classes("client", op?.stale ? "stale" : op?.outcome ?? "idle", isInMinority && "minority", emphasis, selected && "selected")}
-      role="button" tabindex="0" aria-label="Client ${c.id}, ${result}${spokenEmphasis(emphasis)}" aria-pressed=${selected}
-      transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
+      role="button" tabindex="0" aria-label="Client ${nameOf$1(ui, c.id)}, ${result}${spokenEmphasis(emphasis)}" aria-pressed=${selected}
+      transform="translate(${round$1(at.x)} ${round$1(at.y)})" @click=${select} @keydown=${select}>
     <rect class="focus" x=${x - 3} y=${y - 3} width=${width + 6} height=${height + 6} rx=${radius + 3} />
     <rect class="body" x=${x} y=${y} width=${width} height=${height} rx=${radius} />
-    <text class="name" x=${round(x + 6 + nameWidth(c) / 2)} y=${second ? -3 : 4}>${c.id}</text>
-    <text class="operation" x=${round(nameWidth(c) / 2)} y=${second ? -3 : 4}>${first}</text>
+    <text class="name" data-name=${editableName(ui, c.id)} x=${round$1(x + 6 + nameWidth(c, ui) / 2)} y=${second ? -3 : 4}>${nameOf$1(ui, c.id)}</text>
+    <text class="operation" x=${round$1(nameWidth(c, ui) / 2)} y=${second ? -3 : 4}>${first}</text>
     ${second && b`<text class="operation" y="11">${second}</text>`}
   </g>`;
 	}
-	// www/scenario/commands.ts
-	var HEAL = { type: "heal" };
-	var partition = (...groups) => ({
-		type: "partition",
-		groups
-	});
-	// www/scenario/partition.ts
-	/** The commands that move servers or clients to another side of the network; `null` if nothing would change. */
-	function moveCommand({ groups, cuts, servers, clients }, who, to) {
-		const before = groups ?? [[...servers, ...clients].map(({ id }) => id)];
-		const stays = (name) => !who.includes(name);
-		const after = before.map((group, i) => [...group.filter(stays), ...i === to ? who : []]).concat(to === "alone" ? [[...who]] : []).filter((group) => group.length > 0).map(inOrder);
-		const sides = (all) => String(all.map((group) => inOrder(group).join(" ")).sort());
-		if (sides(after) === sides(before)) return null;
-		if (after.length > 1) return [partition(...after)];
-		return groups && [HEAL, ...cuts.map((link) => ({
-			type: "cut",
-			...link
-		}))];
+	// www/diagrams/cluster/links.ts
+	/** Describes a link: whole, cut in this direction, cut in the other one, cut in both. */
+	var CUT_TEXTS = [
+		"",
+		", cut in this direction",
+		", cut in the other direction",
+		", cut"
+	];
+	var joins = ({ from, to }, a, b) => from === a && to === b || from === b && to === a;
+	var leads = (leader, other) => leader.up && other.up && leader.role === "leader" && other.leader === leader.id && other.term === leader.term;
+	/** Whether a layer draws the links and their cuts. */
+	var hasLinkLayer = ({ appearance }) => appearance?.layers.some(({ drawsLinks }) => drawsLinks) ?? false;
+	function linkEmphasis(a, b, { spotlight }) {
+		if (!spotlight?.links?.length) return void 0;
+		return spotlight.links.some((link) => joins(link, a, b)) ? "marked" : "faded";
 	}
-	/** Servers before clients, each by number. */
-	var inOrder = (names) => [...names].sort((a, b) => b.charCodeAt(0) - a.charCodeAt(0) || Number(a.slice(1)) - Number(b.slice(1)));
-	// www/diagrams/cluster/gestures.ts
-	/** A pointer that moves less than this, in pixels, is a click and not a drag. */
-	var CLICK_TOLERANCE$2 = 6;
-	/** How far outside a server's circle its timer can be grabbed. */
-	var TIMER_REACH = 11;
-	/** The distance between the points of a loop. */
-	var POINT_DISTANCE = 5;
-	var drags$2 = /* @__PURE__ */ new WeakMap();
-	var gestureListeners$1 = (context) => {
-		return {
-			down: (event) => down(event, context),
-			move: (event) => move(event, context),
-			up: (event) => up(event, context),
-			/** Keeps the page still while a finger draws. Chromium ignores `touch-action` within an SVG. */
-			hold: (event) => {
-				if (drags$2.has(event.currentTarget)) event.preventDefault();
-			},
-			/** Whether a click only ends a drag. */
-			endsDrag: (event) => {
-				const drag = drags$2.get(event.currentTarget);
-				drags$2.delete(event.currentTarget);
-				return drag?.moved ?? false;
-			}
-		};
-	};
-	var down = (event, context) => {
-		const diagram = event.currentTarget;
-		drags$2.delete(diagram);
-		if (event.button !== 0 || !event.isPrimary) return;
-		const start = localPoint$1(event, context.layout);
-		const gesture = gestureAt(start, context);
-		const scrolls = event.pointerType === "touch" && !context.ui.isEnlarged && context.ui.partitionChoice === null;
-		if (gesture.type === "loop" && scrolls) return;
-		drags$2.set(diagram, {
-			start,
-			gesture,
-			moved: false
-		});
-	};
-	var gestureAt = (at, { frame, layout }) => {
-		const nearest = nearestServer(at, layout);
-		const server = frame.servers[nearest.i];
-		if (server && nearest.distance < layout.r) return {
-			type: "line",
-			from: server.id,
-			to: null,
-			at
-		};
-		if (server?.up && server.electionTimer && nearest.distance < layout.r + TIMER_REACH) return {
-			type: "timer",
-			server: server.id,
-			left: 1
-		};
-		const client = frame.clients[layout.clients.findIndex((box) => isInBox(at, box))];
-		return client ? {
-			type: "line",
-			from: client.id,
-			to: null,
-			at
-		} : {
-			type: "loop",
-			points: [at]
-		};
-	};
-	var move = (event, context) => {
-		const diagram = event.currentTarget;
-		const drag = drags$2.get(diagram);
-		if (!drag || event.buttons === 0) return;
-		const at = localPoint$1(event, context.layout);
-		if (!drag.moved && Math.hypot(at.x - drag.start.x, at.y - drag.start.y) < CLICK_TOLERANCE$2) return;
-		if (event.isTrusted && !diagram.hasPointerCapture(event.pointerId)) diagram.setPointerCapture(event.pointerId);
-		drag.moved = true;
-		drag.gesture = follow(drag.gesture, at, context);
-		context.dispatch({
-			type: "gestured",
-			gesture: drag.gesture
-		});
-	};
-	var follow = (gesture, at, context) => {
-		switch (gesture.type) {
-			case "timer": return {
-				...gesture,
-				left: timerLeftAt(gesture, at, context)
-			};
-			case "line": {
-				const to = targetOf(gesture.from, at, context);
-				return {
-					...gesture,
-					at,
-					to: to !== null && areApart(gesture.from, to, context.layout) ? null : to
-				};
-			}
-			case "loop": {
-				const last = gesture.points[gesture.points.length - 1];
-				return Math.hypot(at.x - last.x, at.y - last.y) >= POINT_DISTANCE ? {
-					...gesture,
-					points: [...gesture.points, at]
-				} : gesture;
-			}
-		}
-	};
-	/** The share of a timer that is left when its end is dragged to `at`. It cannot jump over the top. */
-	var timerLeftAt = ({ server, left }, at, { frame, layout }) => {
-		const middle = layout.servers[frame.servers.findIndex(({ id }) => id === server)];
-		const turn = Math.atan2(at.x - middle.x, middle.y - at.y) / (2 * Math.PI);
-		const share = turn < 0 ? turn + 1 : turn;
-		if (left < .4 && share > .6) return 0;
-		return left > .7 && share < .2 && left < 1 ? 1 : share;
-	};
-	/** The server or client at which a line from `from` may end here. Clients are linked to servers only. */
-	var targetOf = (from, at, { frame, layout }) => {
-		const nearest = nearestServer(at, layout);
-		const server = nearest.distance < layout.r + TIMER_REACH ? frame.servers[nearest.i]?.id : void 0;
-		if (server !== void 0) return server === from ? null : server;
-		if (from.startsWith("C")) return null;
-		return frame.clients[layout.clients.findIndex((box) => isInBox(at, box))]?.id ?? null;
-	};
-	var up = (event, context) => {
-		const drag = drags$2.get(event.currentTarget);
-		if (!drag?.moved) return;
-		context.dispatch({
-			type: "gestured",
-			gesture: null
-		});
-		const effect = event.type === "pointercancel" ? null : effectOf(drag.gesture, context);
-		if (effect) context.dispatch(effect.action);
-	};
-	var giving = (commands, hint) => ({
-		action: {
-			type: "gestureDone",
-			commands
-		},
-		hint
-	});
-	var effectOf = (gesture, scene) => {
-		const { frame, layout, ui } = scene;
-		switch (gesture.type) {
-			case "timer": return gesture.left < .07 ? giving([{
-				type: "timeout",
-				server: gesture.server
-			}], `time out ${gesture.server}`) : null;
-			case "line": {
-				const { from, to, at } = gesture;
-				if (to === null) return moveTo$1(at, from, scene);
-				const type = frame.cuts.some((cut) => cut.from === from && cut.to === to) ? "mend" : "cut";
-				return giving([{
-					type,
-					from,
-					to
-				}], `${type} ${from} → ${to}`);
-			}
-			case "loop": {
-				const split = partitionCommand(gesture.points, frame, layout);
-				if (split === null) return null;
-				const { servers, clients } = splitByLoop(gesture.points, frame, layout).inside;
-				const names = [...servers, ...clients];
-				if (ui.partitionChoice !== null) return giving([split], `split off ${namesOrCount(names)}`);
-				return {
-					action: {
-						type: "siteChosen",
-						names
-					},
-					hint: `${namesOrCount(names)}: split off, or far away?`
-				};
-			}
-		}
-	};
-	/** What happens to a server or client that is dropped here. In the water a server is alone, and a client reaches all sides. */
-	var moveTo$1 = (at, name, { whole, frame, layout }) => {
-		const server = frame.servers.find(({ id }) => id === name);
-		const who = server ? alikeOf(server) : [name];
-		const island = layout.grounds.find((ground) => isLand(ground) && isInBox(at, ground.box));
-		if (whole.groups === null && (island || isWithinRing(at, layout))) return null;
-		const commands = moveCommand(whole, who, island ? sideOf(membersOf(island)[0], whole) : server ? "alone" : "between");
-		if (commands === null) return null;
-		const names = namesOrCount(who);
-		return {
-			...giving(commands, island ? `move ${names} here` : server ? `split off ${names}` : `${names} reaches all sides`),
-			island
-		};
-	};
-	/** Whether a point is among the servers of a whole cluster or next to one. The water begins beyond. */
-	var isWithinRing = (at, layout) => {
-		const { servers, grounds, r } = layout;
-		const [first = at, second = first] = servers;
-		const middle = interpolate(first, second, .5);
-		const isNear = nearestServer(at, layout).distance < 2 * r || Math.hypot(at.x - middle.x, at.y - middle.y) < 2 * r;
-		return grounds.length === 1 && (isNear || isWithin(at, servers));
-	};
+	/** In rows, a straight link could run through a third server. */
+	function linkPath(from, to, layout) {
+		const [a, b] = [centreOf(from, layout), centreOf(to, layout)];
+		const clearance = layout.r + 10;
+		return layout.arch?.(a, b) ?? pathAround(...shorten(a, b, clearance, clearance), layout.arch ? layout.servers : [], clearance);
+	}
+	/** The path data of a link, with a gap at each text. */
+	function wireOf(path, texts) {
+		const { start, control, end } = path;
+		return lineWithGaps(Math.hypot(start.x + end.x - 2 * control.x, start.y + end.y - 2 * control.y) < 1 ? [start, end] : Array.from({ length: 17 }, (_, i) => pointOnPath(path, i / 16)), texts);
+	}
 	/**
-	* A partition between the servers inside the loop and all others. Clients are included only if the loop holds one:
-	* otherwise they reach every server.
+	* Draws a line for every pair of servers that no partition separates, in the leader's colour if one follows the other. Only the links of
+	* the selected server are in the tab order. On the stage, an idle link shows only when the reader points at it.
 	*/
-	var partitionCommand = (loop, frame, layout) => {
-		const { inside, outside } = splitByLoop(loop, frame, layout);
-		return inside.servers.length === 0 || outside.servers.length === 0 ? null : partition([...inside.servers, ...inside.clients], [...outside.servers, ...inside.clients.length > 0 ? outside.clients : []]);
-	};
-	/** The servers and clients inside a loop and outside of it. */
-	var splitByLoop = (loop, frame, layout) => {
-		const middle = ({ x, y, width, height }) => ({
-			x: x + width / 2,
-			y: y + height / 2
+	var links = ({ frame, layout, ui, dispatch }, texts) => frame.servers.flatMap((one, i) => frame.servers.slice(i + 1).flatMap((other) => {
+		const { selection, isOnStage } = ui;
+		const emphasis = linkEmphasis(one.id, other.id, ui);
+		const isMarked = emphasis === "marked";
+		if (areApart(one.id, other.id, layout) && !isMarked) return [];
+		const path = linkPath(one.id, other.id, layout);
+		const isNear = selection?.type === "server" && (selection.id === one.id || selection.id === other.id);
+		const [from, to] = isNear && selection.id === other.id ? [other.id, one.id] : [one.id, other.id];
+		const cutState = (isBlocked(from, to, frame) ? 1 : 0) + (isBlocked(to, from, frame) ? 2 : 0);
+		const isChosen = selection?.type === "link" && joins(selection, from, to);
+		const isLed = cutState === 0 && (leads(one, other) || leads(other, one));
+		const isIdle = hasLinkLayer(ui) || isOnStage && cutState === 0 && !isMarked && !frame.messages.some((m) => joins(m, from, to));
+		const select = dispatching(dispatch, {
+			type: "linkSelected",
+			from,
+			to
 		});
-		const servers = frame.servers.map((server, i) => ({
-			names: alikeOf(server),
-			isInside: isWithin(layout.servers[i], loop)
-		}));
-		const clients = frame.clients.map(({ id }, i) => ({
-			names: [id],
-			isInside: isWithin(middle(layout.clients[i]), loop)
-		}));
-		const of = (all, isInside) => all.filter((one) => one.isInside === isInside).flatMap(({ names }) => names);
-		return {
-			inside: {
-				servers: of(servers, true),
-				clients: of(clients, true)
-			},
-			outside: {
-				servers: of(servers, false),
-				clients: of(clients, false)
-			}
-		};
-	};
-	var nearestServer = (at, { servers }) => {
-		const distances = servers.map((p) => Math.hypot(at.x - p.x, at.y - p.y));
-		const distance = Math.min(...distances);
-		return {
-			i: distances.indexOf(distance),
-			distance
-		};
-	};
-	/** The position of the pointer in the units of the diagram, which may be enlarged and centred in its element. */
-	var localPoint$1 = (event, { size }) => {
-		const box = event.currentTarget.getBoundingClientRect();
-		const { zoom, left, top } = centredIn(box.width > 0 ? box : size, size);
-		return {
-			x: (event.clientX - box.left - left) / zoom,
-			y: (event.clientY - box.top - top) / zoom
-		};
-	};
-	// www/diagrams/cluster/islands.ts
-	/**
-	* The frame with only those servers from which one side of a partition can know the members of the cluster. During a change of members
-	* the sides may disagree, and each acts on what it knows.
-	*/
-	function asKnownTo(name, frame) {
-		const side = sideOf(name, frame);
-		if (side < 0) return frame;
-		const servers = frame.servers.filter(({ id, up, configuration }) => up && configuration.voters.length > 0 && [side, -1].includes(sideOf(id, frame)));
-		return servers.length > 0 ? {
-			...frame,
-			servers
-		} : frame;
-	}
-	/** Counts the running voters of a group. Servers that are in no group reach it, so they count too: `3 of 5, with S3`. */
-	function censusOf(group, frame) {
-		const isBetween = (id) => frame.groups?.every((one) => !one.includes(id)) ?? false;
-		const reached = frame.servers.filter(({ id }) => group.includes(id) || isBetween(id));
-		if (reached.length === 0) return {
-			counts: ["no servers", "0"],
-			verdicts: [""],
-			isMinority: true
-		};
-		const running = reached.filter(({ up }) => up);
-		const isRaft = frame.protocol === "raft";
-		const configuration = isRaft ? currentConfiguration(asKnownTo(group[0] ?? "", frame)) : {
-			voters: frame.servers.map(({ id }) => id),
-			outgoing: [],
-			learners: []
-		};
-		const ids = running.map(({ id }) => id);
-		const sets = majorities(configuration, ids);
-		const count = (of, words) => sets.map(({ counted, voters }, i) => `${counted.length}${of}${voters.length}${words[i] ?? ""}`).join(", ");
-		const shared = ids.filter((id) => isBetween(id) && sets.some(({ counted }) => counted.includes(id)));
-		const withShared = `, with ${shared.length > 2 ? `${shared.length} in between` : shared.join(" and ")}`;
-		const noun = configuration.voters.length < frame.servers.length ? " voters" : "";
-		const up = reached.some(({ id, up }) => !up && sets.some(({ voters }) => voters.includes(id))) ? " up" : "";
-		const [long, short] = sets.length > 1 ? [[" new", ` old${up}`], [" new", " old"]] : [[noun + up], [up]];
-		const isEnough = isRaft ? isMajority(sets) : running.length === frame.servers.length;
-		const [yes, no] = isRaft ? ["a majority", "no majority"] : ["everybody", "needs all"];
-		return {
-			counts: [
-				...shared.length > 0 ? [count(" of ", long) + withShared] : [],
-				count(" of ", long),
-				count(sets.length > 1 ? "/" : " of ", short),
-				count("/", [])
-			],
-			verdicts: isEnough ? [yes, "✓"] : [no, "✗"],
-			isMinority: !isEnough
-		};
-	}
-	/** The census of each ground that is land. `whole` has every server, also those that are drawn as one. */
-	function censuses({ grounds }, whole) {
-		const sites = whole.groups ? null : sitesOf(whole);
-		const groups = whole.groups ?? sites?.groups ?? [];
-		return new Map(grounds.filter(isLand).map((ground) => {
-			const [name = ""] = membersOf(ground);
-			const census = censusOf(groups.find((group) => group.includes(name)) ?? [], whole);
-			if (!sites) return [ground, census];
-			return [ground, {
-				...census,
-				verdicts: [
-					`${sites.latency} away`,
-					"far away",
-					""
-				],
-				isMinority: false
-			}];
-		}));
-	}
-	/** The height of a line in a heading. */
-	var LINE = 13;
-	/** The lines of a heading, as detailed as its size allows. */
-	function headingLines({ counts, verdicts }, { width, height }) {
-		const fitting = (texts) => fitted(texts, width + 4, 11, true);
-		if (height >= 26) return [fitting(counts), fitting(verdicts)];
-		return [fitting([...verdicts.flatMap((verdict) => counts.map((count) => `${count}${verdict.length > 1 ? " · " : " "}${verdict}`.trim())), verdicts.at(-1) ?? ""])];
-	}
-	var lineAt = ({ x, y, width }, line) => ({
-		x: round(x + width / 2),
-		y: round(y + 11 + line * LINE)
-	});
-	var headingBoxes = (all) => [...all].flatMap(([{ heading }, census]) => headingLines(census, heading).map((line, i) => lineBox(lineAt(heading, i), textWidth(line, 11, true))));
-	/** The islands. `target` is the one on which a dragged server or client would land. */
-	var islands = (all, target) => [...all].map(([ground, census]) => {
-		const { box, heading, kind } = ground;
-		const said = [census.counts[0], census.verdicts[0]].filter(Boolean).join(", ");
-		return b`<g class=${classes("island", kind === "site" && "distant", census.isMinority && "minority", ground === target && "target")}
-        role="img" aria-label="${kind === "site" ? "Site" : "Side"} of ${membersOf(ground).join(" ")}: ${said}">
-      <rect class="land" x=${round(box.x)} y=${round(box.y)} width=${round(box.width)} height=${round(box.height)} rx=${round(Math.min(14, box.width / 6))} />
-      ${headingLines(census, heading).map((line, i) => b`<text x=${lineAt(heading, i).x} y=${lineAt(heading, i).y}>${line}</text>`)}
-    </g>`;
-	});
-	/** A line from each client between the islands to each of them. A server there has its links instead. */
-	function bridges(layout, texts) {
-		const lines = layout.grounds.find(({ kind }) => kind === "between")?.clients.flatMap((name) => {
-			const { x, y } = centreOf(name, layout);
-			return layout.grounds.filter(isLand).map(({ box }) => {
-				const shore = {
-					x: clamp(x, box.x, box.x + box.width),
-					y: clamp(y, box.y, box.y + box.height)
-				};
-				return `${lineWithGaps([{
-					x,
-					y
-				}, shore], texts)}M${round(shore.x)} ${round(shore.y)}m-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0`;
-			});
-		});
-		return lines && b`<path class="bridge" d=${lines.join("")} />`;
-	}
+		return b`<g class=${classes("link", isIdle && "idle", cutState === 3 && "cut", !(one.up && other.up) && "down", isLed && `led ${serverColour(one)}`, isChosen && "selected")} role="button"
+          tabindex=${isNear || isChosen ? 0 : -1} aria-label="Link ${nameOf$1(ui, from)} to ${nameOf$1(ui, to)}${CUT_TEXTS[cutState]}${spokenEmphasis(emphasis)}" @click=${select} @keydown=${select}>
+        <path class="hit" d=${wireOf(path, [])} />${isMarked ? b`<path class="glow" d=${wireOf(path, texts)} />` : A$1}
+        <path class="wire" d=${wireOf(path, texts)} />
+      </g>`;
+	}));
 	// www/diagrams/cluster/marks.ts
-	var cutMarks = ({ cuts }, layout, texts) => cuts.map((cut) => cutMark(pathOf(layout, cut), layout, texts));
+	var cutMarks = ({ cuts }, layout, ui, texts) => cuts.filter(({ from, to }) => !hasLinkLayer(ui) || from.startsWith("C") || to.startsWith("C")).map((cut) => cutMark(pathOf(layout, cut), layout, texts));
 	/** The room for the head of the arrow and the cross, in any direction. */
 	var CUT_SIGN = {
 		width: 22,
@@ -2958,254 +7861,48 @@ var pictures = (function(exports) {
 		const at = freePlace(path, near, CUT_SIGN, texts, size) ?? pointOnPath(path, near);
 		const shaft = shorten(path.start, at, 0, 5);
 		return b`<g class="cut-mark"><path d=${Math.hypot(at.x - path.start.x, at.y - path.start.y) > 5 ? lineWithGaps(shaft, texts) : ""} />
-    <path transform="translate(${round(at.x)} ${round(at.y)}) rotate(${round(at.turn)})" d="M-11 -4.5L-5 0L-11 4.5M0 -5L10 5M0 5L10 -5" /></g>`;
+    <path transform="translate(${round$1(at.x)} ${round$1(at.y)}) rotate(${round$1(at.turn)})" d="M-11 -4.5L-5 0L-11 4.5M0 -5L10 5M0 5L10 -5" /></g>`;
 	};
 	/** Draws the line of a gesture. It is effective if the gesture would give a command now. */
 	var drawGesture = (gesture, isEffective, layout) => {
 		if (gesture === null || gesture.type === "timer") return void 0;
-		const path = `M${(gesture.type === "line" ? [centreOf(gesture.from, layout), gesture.at] : gesture.points).map((p) => `${round(p.x)} ${round(p.y)}`).join("L")}${gesture.type === "loop" ? "Z" : ""}`;
+		const path = `M${(gesture.type === "line" ? [centreOf(gesture.from, layout), gesture.at] : gesture.points).map((p) => `${round$1(p.x)} ${round$1(p.y)}`).join("L")}${gesture.type === "loop" ? "Z" : ""}`;
 		return b`<path class=${classes("gesture", isEffective && "effective")} d=${path} />`;
 	};
-	/** The place of the button that ends partitions and cuts: the corner, if no server or client is there. */
-	function healBox(frame, layout) {
-		if (!isPartitioned(frame)) return void 0;
+	/** The place of the button that ends partitions and cuts: the corner, if no server or client is there. A figure has none. */
+	function healBox(frame, layout, ui) {
+		if (!isPartitioned(frame) || ui.appearance && ui.isOnStage) return void 0;
 		const { width, height } = layout.size;
 		const box = {
 			x: width - HEAL_BUTTON.width,
 			y: height - HEAL_BUTTON.height,
 			...HEAL_BUTTON
 		};
-		return [...layout.clients, ...layout.servers.flatMap((p) => boxesOf(p, layout))].some((one) => overlap(one, box)) ? void 0 : box;
+		return [...layout.clients, ...layout.servers.flatMap((p) => boxesOf(p, layout))].some((one) => overlap$1(one, box)) ? void 0 : box;
 	}
-	var healButton = (frame, layout, dispatch) => {
-		const box = healBox(frame, layout);
+	var healButton = (frame, layout, ui, dispatch) => {
+		const box = healBox(frame, layout, ui);
 		if (!box) return void 0;
 		const activate = dispatching(dispatch, {
 			type: "gestureDone",
 			commands: [HEAL]
 		});
-		return b`<g class="heal" role="button" tabindex="0" aria-label="Heal the network" transform="translate(${round(box.x)} ${round(box.y)})" @click=${activate} @keydown=${activate}>
+		return b`<g class="heal" role="button" tabindex="0" aria-label="Heal the network" transform="translate(${round$1(box.x)} ${round$1(box.y)})" @click=${activate} @keydown=${activate}>
     <title>Reconnect all servers and clients (H)</title>
     <rect class="focus" width="52" height="24" rx="8" /><rect class="body" x="2" y="2" width="48" height="20" rx="6" /><text x="26" y="16">Heal</text>
   </g>`;
 	};
-	// www/explain/server-down.ts
-	/** Why a server is down. */
-	var downReason = ({ unpowered }) => unpowered ? "no power" : "crashed";
-	// www/explain/server-health.ts
-	/** The fault of a server's disk, if it has one. */
-	function diskFault(server, frame) {
-		const { id, stalled, torn } = server;
-		if (torn) return "torn";
-		const mode = settingValue(frame.settings, "disk", id);
-		if (mode === "full" || mode === "lies") return mode;
-		if (waitsForDisk(server, frame)) return "blocks";
-		return stalled ? "stalls" : null;
-	}
-	/** A server that waits for its disk for a shorter time is not worth a sign. */
-	var NOTICEABLE_US = 1e4;
-	/** Whether a server does nothing because it waits for its disk, and a timer or a message has been waiting for that. */
-	function waitsForDisk(server, { settings, messages, atUs }) {
-		const { id, up, paused, unsynced, electionTimer, heartbeatTimer } = server;
-		if (!up || paused || unsynced === 0 || settingValue(settings, "storage") !== "blocking") return false;
-		const isLate = (dueUs) => dueUs !== void 0 && atUs - dueUs >= NOTICEABLE_US;
-		return isLate(electionTimer?.deadlineUs) || isLate(heartbeatTimer?.deadlineUs) || messages.some(({ to, heldUs, arrivesUs }) => to === id && heldUs === null && isLate(arrivesUs));
-	}
-	/** Each disk fault as a label and as a clause. */
-	var DISK_FAULT_TEXTS = {
-		torn: ["torn write", "the power failed while the disk wrote a record: recovery will remove the incomplete record"],
-		full: ["disk full", "its disk is full: the server stops itself at its next write"],
-		lies: ["disk lies", "its disk reports writes as synced before they are"],
-		blocks: ["waits for disk", "it waits for its disk: until then, its timers and messages wait too"],
-		stalls: ["disk stalls", "its disk takes longer than usual"]
-	};
-	/** The label of the fault that matters most; `null` if the server has none. */
-	function worstFault(server, frame) {
-		if (server.paused) return "paused";
-		const disk = diskFault(server, frame);
-		return disk && (server.up || disk === "torn") ? DISK_FAULT_TEXTS[disk][0] : null;
-	}
-	/** How much faster a server's clock runs than real time, in ppm. */
-	var driftOf = ({ id }, { settings }) => settingValue(settings, "drift", id);
-	/** The labels of all faults of a server. */
-	function allFaults(server, frame) {
-		const disk = diskFault(server, frame);
-		const clock = clockError(server, frame);
-		return [
-			...server.paused ? ["paused"] : [],
-			...disk ? [DISK_FAULT_TEXTS[disk][0]] : [],
-			...clock ? [`clock ${clock.join(", ")}`] : []
-		];
-	}
-	var withSign = (n, text) => `${n < 0 ? "−" : "+"}${text}`;
-	/** How a server's clock differs from real time: its drift and its offset, such as `+1 %` and `−500 ms`. `null` if it does not differ. */
-	function clockError(server, frame, suffix = {
-		drift: "",
-		offset: ""
-	}) {
-		const [drift, aheadUs] = [driftOf(server, frame), server.clockAheadUs];
-		if (drift === 0 && aheadUs === 0) return null;
-		const offset = Math.round(Math.abs(aheadUs) / 1e3) * 1e3;
-		return [...drift === 0 ? [] : [withSign(drift, percent(Math.abs(drift))) + suffix.drift], ...Math.abs(aheadUs) < 1e3 ? [] : [withSign(aheadUs, duration(offset)) + suffix.offset]];
-	}
-	// www/explain/two-phase-names.ts
-	/** The state of a server that runs two-phase commit, in short labels. The most important label comes first. */
-	function twoPhaseState({ coordinates, prepared, ballots }, { atUs, servers }) {
-		if (coordinates) {
-			const ballot = ballots[0];
-			if (ballot === void 0) return ["coordinator"];
-			return ballot.committed ? ["coordinator", `commit: ${ballot.acknowledged.length} of ${servers.length}`] : ["coordinator", `${ballot.votes.length} of ${servers.length} votes`];
-		}
-		const undecided = prepared.find(({ blocked }) => blocked) ?? prepared.find(({ decision }) => decision === null);
-		if (undecided === void 0) return ["participant"];
-		const waited = undecided.sinceUs === null ? "" : ` ${(Math.max(0, atUs - undecided.sinceUs) / 1e6).toFixed(1)} s`;
-		return [undecided.blocked ? `blocked${waited}` : "prepared", `${undecided.key} locked`];
-	}
-	var RECORD_LABELS = {
-		committed: "commit",
-		aborted: "abort",
-		ended: "end"
-	};
-	/** A log record, short enough for a cell. A prepared write is `x=1?`. */
-	function recordText({ record, operation, text }) {
-		if (record === "prepared") return operation ? `${operationLabel(operation)}?` : text;
-		return record ? RECORD_LABELS[record] : text;
-	}
-	// www/diagrams/cluster/server-labels.ts
-	/** How many lines the spotlight needs below each server. */
-	var noteCount = ({ key, hasLeases } = {}) => (key === void 0 ? 0 : 1) + (hasLeases ? 1 : 0);
-	function labelsOf$1(subject) {
-		const { server: s, layout, ui } = subject;
-		const role = roleOf(subject);
-		const [title, ...details] = alikeOf(s).length > 1 ? [role.plural ?? role.name] : textBelow(subject);
-		const words = [title ?? role.name, ...details];
-		const skipped = title === void 0 && role.isImplied ? 1 : 0;
-		const top = layout.r + (layout.lines < 2 ? 19 : 21);
-		const lines = words.slice(skipped, skipped + layout.lines).map((text, i) => wordLine(text, skipped + i === 0, top + 13 * i, layout));
-		const spoken = [...s.twoPhase && s.up ? [] : [role.name], ...words];
-		const add = (note) => {
-			const last = lines.at(-1);
-			const { said, ...line } = note(subject, last ? last.y + 14 : top);
-			lines.push(line);
-			spoken.push(said);
-		};
-		if (ui.spotlight?.hasLeases && s.up && s.role === "leader") add(leaseNote);
-		if (ui.spotlight?.key !== void 0 && s.up) add(valueNote);
-		return {
-			lines,
-			spoken
-		};
-	}
-	function wordLine(text, isRole, y, { lines }) {
-		return {
-			y,
-			width: textWidth(text, isRole && lines === 2 ? 12 : 11, isRole),
-			drawn: b`<text class=${isRole ? "role" : "detail"} y=${y}>${text}</text>`
-		};
-	}
-	/** The word, and beside it a bar that runs out. */
-	function leaseNote({ server: { leaseLeft }, layout }, y) {
-		const word = leaseLeft ? "lease" : "no lease";
-		const wordWidth = textWidth(word);
-		const width = Math.min(textRoom(layout) - 2, 86);
-		const [x, length] = [round(wordWidth + 3 - width / 2), round(width - wordWidth - 3)];
-		const said = leaseLeft ? `${leaseLeft} % of its lease left by its own clock` : "no lease";
-		return {
-			y,
-			width,
-			drawn: b`<g class=${classes("lease", !leaseLeft && "over")}><title>${said}</title>
-    <text x=${x - 3} y=${y}>${word}</text>
-    <rect class="track" x=${x} y=${y - 7} width=${length} height="7" rx="3.5" />
-    <rect class="left" x=${x} y=${y - 7} width=${round(length * (leaseLeft ?? 0) / 100)} height="7" rx="3.5" /></g>`,
-			said
-		};
-	}
-	/** The server's value of the key. It is old if a server that has applied more entries has another one. */
-	function valueNote({ server: s, frame, layout, ui }, y) {
-		const key = ui.spotlight?.key;
-		const valueAt = ({ state }) => state.find((pair) => pair.key === key)?.value;
-		const newest = frame.servers.reduce((a, b) => b.lastApplied > a.lastApplied ? b : a, s);
-		const value = valueAt(s);
-		const isOld = value !== valueAt(newest);
-		const said = value === void 0 ? `no ${key}` : `${key} is ${value}`;
-		const text = fitted(isOld ? [
-			`${said} (old)`,
-			`${said} ✗`,
-			`${value ?? "none"} ✗`
-		] : [said, value ?? "none"], textRoom(layout), 12, true);
-		const drawn = b`<text class=${classes("value", isOld && "old")} y=${y}>${text}</text>`;
-		return {
-			y,
-			width: textWidth(text, 12, true),
-			drawn,
-			said: isOld ? `${said}, an old value` : said
-		};
-	}
-	/** Whether a leader shows the votes that elected it. */
-	var showsVotes = ({ id, up, role }, { spotlight }) => up && role === "leader" && (spotlight?.votesOf?.includes(id) ?? false);
-	var textBelow = (props) => {
-		const { server: s, frame, ui, layout } = props;
-		if (s.up && s.twoPhase) return twoPhaseState(s.twoPhase, frame);
-		if (ui.isRecorded && s.role !== "follower" && s.votes.length === 0) return [];
-		const { gesture } = ui;
-		if (gesture?.type === "timer" && gesture.server === s.id) {
-			const hint = gesture.left < .07 ? "times out now" : "drag to the top";
-			return layout.lines === 1 ? [hint] : [void 0, hint];
-		}
-		const progress = (ui.isOnStage ? void 0 : selectedLeader(frame, ui))?.progress.find(({ server }) => server === s.id);
-		if (progress && s.up && layout.lines === 1) return [`m ${progress.matchIndex}  n ${progress.nextIndex}`];
-		const fault = worstFault(s, frame);
-		if (fault !== null && layout.lines === 1 && s.role === "follower" && s.up) return [fault];
-		if (showsVotes(s, ui)) return [void 0, votesText(s)];
-		const detail = progress ? `match ${progress.matchIndex}, next ${progress.nextIndex}` : detailOf(s, frame);
-		return detail === null ? [] : [void 0, detail];
-	};
-	var roleOf = ({ server: s, frame }) => {
-		if (!s.up) return { name: downReason(s) };
-		if (s.role === "leader") return { name: isDeposed(s, frame) ? "stale leader" : "leader" };
-		if (s.role === "candidate") return {
-			name: "candidate",
-			plural: "candidates"
-		};
-		if (s.role === "preCandidate") return {
-			name: "pre-candidate",
-			plural: "pre-candidates"
-		};
-		if (s.role !== "follower") return { name: s.role };
-		const place = membership(s, asKnownTo(s.id, frame));
-		if (place === null) return {
-			name: "follower",
-			plural: "followers",
-			isImplied: true
-		};
-		return place === "learner" ? {
-			name: "learner",
-			plural: "learners"
-		} : { name: place };
-	};
-	var detailOf = (s, frame) => {
-		const fault = worstFault(s, frame);
-		if (fault !== null || !s.up) return fault;
-		if (s.role === "candidate" || s.role === "preCandidate") return votesText(s);
-		const error = clockError(s, frame)?.[0];
-		if (error) return `clock ${error}`;
-		if (s.transfer) return `transfers to ${s.transfer}`;
-		return s.role === "follower" && s.votedFor && !s.leader ? `voted for ${s.votedFor}` : null;
-	};
-	/** The votes received and needed, according to the candidate's own configuration. */
-	var votesText = (s) => {
-		const counts = majorities(s.configuration, s.votes).map(({ counted, voters }) => `${counted.length} of ${voters.length}`);
-		return counts.length > 1 ? counts.join(", ") : `${counts[0] ?? "no"} votes`;
-	};
 	// www/diagrams/cluster/lettering.ts
-	function letteringOf({ whole, frame, layout, ui }) {
+	function letteringOf(scene) {
+		const { whole, frame, layout, ui } = scene;
+		const layers = ui.appearance?.layers.map((layer) => layer.place(scene)) ?? [];
 		const labels = frame.servers.map((server) => labelsOf$1({
 			server,
 			layout,
 			frame: whole,
 			ui
 		}));
-		const lands = censuses(layout, whole);
+		const lands = censuses(layout, whole, ui);
 		const side = layout.r < 15 ? 2 * layout.r + 14 : 2 * layout.r + 4;
 		const ofServer = (at, i) => [
 			boxAround(at, {
@@ -3221,11 +7918,13 @@ var pictures = (function(exports) {
 		return {
 			labels,
 			lands,
+			layers,
 			boxes: [
 				...layout.servers.flatMap(ofServer),
-				...frame.clients.map((client, i) => clientBounds(client, layout.clients[i])),
+				...frame.clients.map((client, i) => clientBounds(client, layout.clients[i], ui)),
 				...headingBoxes(lands),
-				...[healBox(frame, layout) ?? []].flat()
+				...[healBox(frame, layout, ui) ?? []].flat(),
+				...layers.flatMap((layer) => layer.boxes)
 			]
 		};
 	}
@@ -3240,66 +7939,428 @@ var pictures = (function(exports) {
 			height: 16
 		})];
 	}
-	// www/diagrams/cluster/links.ts
-	/** Describes a link: whole, cut in this direction, cut in the other one, cut in both. */
-	var CUT_TEXTS = [
-		"",
-		", cut in this direction",
-		", cut in the other direction",
-		", cut"
-	];
-	var joins = ({ from, to }, a, b) => from === a && to === b || from === b && to === a;
-	var leads = (leader, other) => leader.up && other.up && leader.role === "leader" && other.leader === leader.id && other.term === leader.term;
-	/**
-	* Draws a line for every pair of servers that no partition separates, in the leader's colour if one follows the other. Only the links of
-	* the selected server are in the tab order. On the stage, an idle link shows only when the reader points at it.
-	*/
-	var links = ({ frame, layout, ui: { selection, isOnStage }, dispatch }, texts) => frame.servers.flatMap((one, i) => frame.servers.slice(i + 1).flatMap((other, j) => {
-		if (areApart(one.id, other.id, layout)) return [];
-		const [a, b$1] = [layout.servers[i], layout.servers[i + 1 + j]];
-		const [start, end] = shorten(a, b$1, layout.r + 10, layout.r + 10);
-		const isNear = selection?.type === "server" && (selection.id === one.id || selection.id === other.id);
-		const [from, to] = isNear && selection.id === other.id ? [other.id, one.id] : [one.id, other.id];
-		const cutState = (isBlocked(from, to, frame) ? 1 : 0) + (isBlocked(to, from, frame) ? 2 : 0);
-		const isChosen = selection?.type === "link" && joins(selection, from, to);
-		const isLed = cutState === 0 && (leads(one, other) || leads(other, one));
-		const isIdle = isOnStage && cutState === 0 && !frame.messages.some((m) => joins(m, from, to));
-		const select = dispatching(dispatch, {
-			type: "linkSelected",
-			from,
-			to
+	// www/diagrams/cluster/message-picking.ts
+	/** A typical visual reaction time, with the latency of a screen. */
+	var REACTION_MS = 300;
+	/** How far a press may be from a message, and its release from the press. A fingertip is about 48 px wide. */
+	var REACH = {
+		pointer: 18,
+		finger: 24
+	};
+	/** An older position counts as farther away, in pixels per ms: a request and its reply pass the same place. */
+	var AGE_PENALTY = .02;
+	var recentFrames = /* @__PURE__ */ new WeakMap();
+	var presses = /* @__PURE__ */ new WeakMap();
+	var RecordPositions = class extends i$2 {
+		render(_positions) {
+			return E$1;
+		}
+		update({ element }, [positions]) {
+			const ms = performance.now();
+			const kept = (recentFrames.get(element) ?? []).filter((frame) => ms - frame.ms < REACTION_MS);
+			recentFrames.set(element, positions ? [...kept, {
+				ms,
+				positions
+			}] : []);
+			return E$1;
+		}
+	};
+	/** To be bound to any property of the diagram's element. `null` while messages stand still: then each is an ordinary button. */
+	var recordPositions = e$1(RecordPositions);
+	function pressMessage(event, { layout, ui }) {
+		const diagram = event.currentTarget;
+		presses.delete(diagram);
+		const target = event.target;
+		if (event.button !== 0 || ui.partitionChoice || target.closest(".server, .client, .heal")) return;
+		const pointer = localPoint(event, layout);
+		const frames = recentFrames.get(diagram) ?? [];
+		const reach = target.matches("rect.glyph") ? Infinity : event.pointerType === "touch" ? REACH.finger : REACH.pointer;
+		let best = Infinity;
+		for (const { ms, positions } of frames) for (const { message, at } of positions()) {
+			const distance = Math.hypot(at.x - pointer.x, at.y - pointer.y);
+			const score = distance - ms * AGE_PENALTY;
+			if (distance > reach || score >= best) continue;
+			best = score;
+			presses.set(diagram, {
+				message,
+				at: pointer
+			});
+		}
+	}
+	/** A mouse selects on release, because no click follows if the pressed element is gone. A tap always ends with a click. */
+	function releaseMessage(event, { layout, dispatch }) {
+		const diagram = event.currentTarget;
+		const press = presses.get(diagram);
+		if (!press) return;
+		const { x, y } = localPoint(event, layout);
+		const { id, seq } = press.message;
+		if (Math.hypot(x - press.at.x, y - press.at.y) > REACH.finger) presses.delete(diagram);
+		else if (event.pointerType === "mouse") dispatch({
+			type: "messageSelected",
+			id,
+			seq
 		});
-		return b`<g class=${classes("link", isIdle && "idle", cutState === 3 && "cut", !(one.up && other.up) && "down", isLed && `led ${serverColour(one)}`, isChosen && "selected")} role="button"
-          tabindex=${isNear || isChosen ? 0 : -1} aria-label="Link ${from} to ${to}${CUT_TEXTS[cutState]}" @click=${select} @keydown=${select}>
-        <line class="hit" x1=${start.x} y1=${start.y} x2=${end.x} y2=${end.y} />
-        <path class="wire" d=${lineWithGaps([start, end], texts)} />
-      </g>`;
+	}
+	/** Returns whether the click belongs to a press on a message. */
+	function clickMessage(event, { ui: { selection }, dispatch }) {
+		const diagram = event.currentTarget;
+		const press = presses.get(diagram);
+		presses.delete(diagram);
+		if (!press || event.detail === 0) return false;
+		const { id, seq } = press.message;
+		if (selection?.type !== "message" || selection.id !== id) dispatch({
+			type: "messageSelected",
+			id,
+			seq
+		});
+		return true;
+	}
+	// www/diagrams/logs/grid.ts
+	var columnAt = (index, { left, from, column }) => round$1(left + (index - from) * column);
+	/** The corner of a cell within its row. */
+	var cellAt = (index, grid) => ({
+		x: round$1(columnAt(index, grid) + (grid.column - grid.cell.width) / 2),
+		y: round$1((grid.row - grid.cell.height) / 2)
+	});
+	var isInView = (index, { from, count }) => index > from - 1 && index < from + count;
+	/** The visible indexes. */
+	function columns({ from, count }) {
+		const first = Math.floor(from);
+		return Array.from({ length: count + (first === from ? 0 : 1) }, (_, i) => first + i);
+	}
+	var translate = ({ x, y }) => `translate(${round$1(x)} ${round$1(y)})`;
+	/** A text whose middle is at the height of the point. */
+	var label = (text, { x, y }, size, look) => b`<text class=${look} x=${round$1(x)} y=${round$1(y + .36 * size)} font-size=${size}>${text}</text>`;
+	/** How far marks may extend beyond the columns. */
+	var OVERHANG = 3;
+	function clipped(content, height, { scrolls, left, count, column }) {
+		if (!scrolls) return content;
+		return b`<svg x=${left - OVERHANG} width=${round$1(count * column + 6)} height=${round$1(height)}><g transform="translate(${OVERHANG - left} 0)">${content}</g></svg>`;
+	}
+	/** The indexes above the columns. A table that skips entries numbers its columns with `numberOf`. */
+	function indexHeader(grid, y, numberOf = (index) => index) {
+		const indexes = columns(grid);
+		const widest = textWidth(String(numberOf(indexes.at(-1) ?? 1)), 1);
+		const size = Math.min(grid.fontSize, Math.floor((grid.column - 4) / widest));
+		return b`<g aria-hidden="true">${clipped(indexes.map((index) => label(String(numberOf(index)), {
+			x: columnAt(index, grid) + grid.column / 2,
+			y
+		}, size, "log-index")), y + size, grid)}</g>`;
+	}
+	var NAME_INSET = 5;
+	/** A lower row has no room for a note below its name. */
+	var TWO_LINES = 30;
+	var nameSize = (fontSize) => Math.max(12, fontSize);
+	/** The x coordinate at which a name ends. */
+	var nameEnd = (name, fontSize) => Math.ceil(NAME_INSET + textWidth(name, nameSize(fontSize), true));
+	/** The name of a row, a note below it, and a badge of about 16 px beside it. */
+	function rowHead(name, { row, fontSize }, note = "", badge) {
+		const hasNote = note !== "" && row >= TWO_LINES;
+		const y = row / 2 - (hasNote ? 5.5 : 0);
+		return b`${label(name, {
+			x: NAME_INSET,
+			y
+		}, nameSize(fontSize), "name start")}
+    ${badge ? b`<g transform=${translate({
+			x: nameEnd(name, fontSize) + 8,
+			y
+		})}>${badge}</g>` : A$1}
+    ${hasNote ? label(note, {
+			x: NAME_INSET,
+			y: y + 13.5
+		}, fontSize, "in-term start") : A$1}`;
+	}
+	var TEXT_PADDING = 4;
+	var dividerAt = (term, fontSize) => term === void 0 ? 0 : Math.round(textWidth(String(term), fontSize, true) + 5);
+	/** The width that a cell needs for a term and a text. */
+	var cellWidth = (term, text, fontSize) => Math.ceil(dividerAt(term, fontSize) + monospaceWidth(text, fontSize) + TEXT_PADDING);
+	/** The font size of a term that has the cell to itself. */
+	var termSize = (term, { cell, fontSize }) => Math.floor(clamp$1(Math.min(.58 * cell.height, .6 * cell.width / textWidth(String(term), 1, true)), 11, fontSize + 3));
+	/** The shapes of a cell, with its corner at the origin. The classes of the group around them choose the signs. */
+	function cellShapes({ term, texts, isRound, isWrong }, grid) {
+		const { cell: { width, height }, fontSize } = grid;
+		const y = height / 2;
+		const radius = round$1(isRound ? Math.min(9, y) : Math.min(fontSize / 2.75, height / 4));
+		const margin = round$1(clamp$1((grid.column - width) / 2, 2, 3.5));
+		const outer = {
+			width: round$1(width + 2 * margin),
+			height: round$1(height + 2 * margin)
+		};
+		const divider = texts ? dividerAt(term, fontSize) : width;
+		const text = texts && fittedBy((one) => monospaceWidth(one, fontSize), texts, width - divider - TEXT_PADDING);
+		return b`<rect class="body" width=${width} height=${height} rx=${radius} />
+    ${term === void 0 ? A$1 : label(String(term), {
+			x: divider / 2,
+			y
+		}, texts ? fontSize : termSize(term, grid), "of-term")}
+    ${texts && divider > 0 ? b`<path class="term-divider" d="M${divider} ${round$1(.15 * height)}V${round$1(.85 * height)}" />` : A$1}
+    ${text ? label(text, {
+			x: (divider + width) / 2,
+			y
+		}, fontSize, "content") : A$1}
+    <rect class="focus" x=${-margin} y=${-margin} width=${outer.width} height=${outer.height} rx=${round$1(radius + margin)} />
+    ${isWrong ? b`<path class="violation-mark" d="M${-margin} ${-margin}h${outer.width}v${outer.height}h${-outer.width}zm-3 -3l6 6m0 -6l-6 6" />` : A$1}`;
+	}
+	/** The width of a mark, with the space after it. */
+	var MARK = 19;
+	/** A small cell with the signs of this class. */
+	var sample = (look) => b`<g class=${look}><rect class="body" x="-6.5" y="-5" width="13" height="10" rx="2" /></g>`;
+	/** Places the items in at most this many lines. If they need more, they get shorter texts, and the last ones are left out. */
+	function logLegend(items, width, lines) {
+		const flow = (way) => {
+			let [x, line] = [0, 0];
+			return items.map((item) => {
+				const text = item.texts.at(way) ?? "";
+				const length = MARK + textWidth(text, 11);
+				if (x > 0 && x + length > width) [x, line] = [0, line + 1];
+				const place = {
+					item,
+					text,
+					x,
+					end: x + length,
+					line
+				};
+				x += length + 8;
+				return place;
+			}).filter(({ end, line }) => line < lines && end <= width);
+		};
+		const [long, short] = [flow(0), flow(-1)];
+		const best = long[1]?.item === short[1]?.item ? long : short;
+		const kept = best.length < 2 ? [] : best;
+		return {
+			width: Math.max(0, ...kept.map(({ end }) => end)),
+			height: ((kept.at(-1)?.line ?? -1) + 1) * 17,
+			draw: (transform) => b`<g class="log-legend term-none" aria-hidden="true" transform=${transform}>${kept.map(({ item, text, x, line }) => item.isShown === false ? A$1 : b`<g transform=${translate({
+				x: x + 8,
+				y: (line + .5) * 17
+			})}>${item.mark}${label(text, {
+				x: 11,
+				y: 0
+			}, 11, "soft start")}</g>`)}</g>`
+		};
+	}
+	var legendItems = (layers, frame, ui) => layers.flatMap((layer) => layer.legend?.(frame, ui) ?? []);
+	/** The items in the language of a figure; none if it hides the legend. */
+	var styledLegend = (items, ui) => isHidden(ui, "legend") ? [] : items.map((item) => ({
+		...item,
+		texts: item.texts.map((text) => translated(ui, text))
 	}));
+	function logRow(s, y, head, name, view) {
+		const drawn = view.layers.map((layer) => layer.draw(s, view));
+		return b`<g class=${classes("log-row", s.up ? s.role : "crashed", serverColour(s))} role="group" aria-label=${name}
+    transform="translate(0 ${round$1(y)})">${view.ui.appearance ? b`<g data-name=${s.id}>${head}</g>` : head}${clipped(drawn, view.grid.row, view.grid)}</g>`;
+	}
+	var CROWN = b`<path class="crown" d="M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z" />`;
+	function noteOf(s, ui) {
+		if (!s.up) return translated(ui, downReason(s));
+		return s.twoPhase || isHidden(ui, "term-numbers") ? "" : labelOf(ui, "term #", s.term);
+	}
+	/** The name and term of a server. A leader has a crown in place of the badge. */
+	var serverHead = (s, grid, ui, badge) => rowHead(shownName(s, ui), grid, noteOf(s, ui), s.up && s.role === "leader" ? CROWN : badge);
+	/** The width of the row heads. A detailed one has room for a badge, and for the longest note. */
+	function headWidth({ servers }, isDetailed, ui) {
+		const names = Math.max(...servers.map((s) => nameEnd(shownName(s, ui), 11)));
+		const notes = ui.appearance ? servers.map((s) => textWidth(noteOf(s, ui)) + 6) : [];
+		return isDetailed ? Math.max(names + 16, 58, ...notes) : names + 2;
+	}
+	// www/diagrams/logs/entries.ts
+	var ENTRIES = {
+		draw(s, view) {
+			const { grid, ui } = view;
+			const shown = s.log.filter(({ index }) => isInView(index, grid));
+			const cells = grid.scrolls && ui.flights !== null && !isSelectedRow(s, ui) ? columns(grid).map((_, i) => shown[i]) : shown;
+			const keyOf = (cell, i) => ui.flights || !cell ? i : cell.index % (grid.count + 1);
+			return b`<path class="empty" d=${emptyPlaces(s, shown, grid)} />${snapshotBlock(s, view)}${c(cells, keyOf, (cell) => b`<g aria-hidden=${cell ? A$1 : true} transform=${translate(cell ? cellAt(cell.index, grid) : {
+				x: -999,
+				y: 0
+			})}>${cell ? entry$1(cell, s, view) : E$1}</g>`)}`;
+		},
+		legend: ({ protocol }) => [{
+			mark: sample("committed"),
+			texts: [protocol === "raft" ? "committed" : "on disk"]
+		}, {
+			mark: sample("open"),
+			texts: protocol === "raft" ? ["not known to be committed", "not known to be"] : ["not on disk"]
+		}]
+	};
+	var isSelectedRow = ({ id }, { selection }) => isSelected(selection, id) || selection?.type === "entry" && selection.server === id;
+	var STORAGE_NAMES = {
+		"on-disk": "on disk",
+		claimed: "relied on, but not on disk",
+		"in-cache": "only in the page cache",
+		"in-memory": "only in memory"
+	};
+	function storageOf(index, s) {
+		if (index <= s.syncedIndex) return "on-disk";
+		if (index <= (s.claimedIndex ?? 0)) return "claimed";
+		return index <= s.writtenIndex ? "in-cache" : "in-memory";
+	}
+	/** The text for which a column should have room. Of a configuration, that is the number of voters, and in a figure its members. */
+	function entryText(cell, ui) {
+		if (cell.record) return translated(ui, recordText(cell));
+		if (!cell.configuration) return cell.operation && ui.appearance ? operationText(ui, cell.operation) : translated(ui, cell.text);
+		const { voters, outgoing } = cell.configuration;
+		if (ui.appearance && voters.length <= 9) return membersText(cell.configuration, ui);
+		if (outgoing.length > 0) return labelOf(ui, "joint");
+		return labelOf(ui, voters.length === 1 ? "1 voter" : "# voters", voters.length);
+	}
+	/** `1,2,3→1,2,4` for a joint configuration, and `1,2,3+4` with a learner. A name of one letter replaces its number. */
+	function membersText({ voters, outgoing, learners }, ui) {
+		const list = (ids) => ids.map((id) => nameOf$1(ui, id).length === 1 ? nameOf$1(ui, id) : id.slice(1)).join();
+		return `${outgoing.length > 0 ? `${list(outgoing)}→` : ""}${list(voters)}${learners.length > 0 ? `+${list(learners)}` : ""}`;
+	}
+	function entryTexts(cell, ui) {
+		const text = entryText(cell, ui);
+		if (!cell.configuration) return [text];
+		if (ui.appearance) return [text, text.replaceAll(",", "")];
+		const { voters, outgoing } = cell.configuration;
+		return [
+			cell.text,
+			text,
+			...outgoing.length > 0 ? [] : [`${voters.length}×S`]
+		];
+	}
+	function entry$1(cell, s, view) {
+		const { grid, ui, dispatch } = view;
+		const hasOnlyTerms = view.hasOnlyTerms || ui.isOnStage && isInitialEntry(cell);
+		const { index, term, text } = cell;
+		const storage = storageOf(index, s);
+		const isCommitted = s.twoPhase ? storage === "on-disk" : index <= (s.committedAtStop ?? s.commitIndex);
+		const isApplied = index <= s.lastApplied || !s.up;
+		const isTabStop = isSelectedRow(s, ui);
+		const isChosen = isTabStop && ui.selection?.type === "entry" && ui.selection.index === index;
+		const isWrong = ui.highlight.entries.has(`${s.id} ${index}`);
+		const emphasis = emphasisOfEntry(s.id, cell, ui.spotlight);
+		const hasTerm = hasOnlyTerms || !s.twoPhase && !isHidden(ui, "term-numbers");
+		const state = [
+			storage,
+			isCommitted,
+			isApplied,
+			isTabStop,
+			isChosen,
+			isWrong,
+			emphasis,
+			hasTerm,
+			ui.appearance
+		];
+		return i$1([
+			s.id,
+			index,
+			term,
+			text,
+			grid.cell.width,
+			grid.cell.height,
+			hasOnlyTerms,
+			...state
+		], () => {
+			const isRound = cell.kind === "configuration";
+			const facts = [`${index}: ${isRound ? "voters " : ""}${text}`];
+			if (!s.twoPhase) facts.push(`term ${term}`, isCommitted ? "committed" : "not known to be committed");
+			if (!s.twoPhase && isCommitted && !isApplied) facts.push("not applied yet");
+			if (!ui.isRecorded) facts.push(STORAGE_NAMES[storage]);
+			const description = withNames(ui, facts.join(", "));
+			const select = dispatching(dispatch, {
+				type: "entrySelected",
+				server: s.id,
+				index
+			});
+			return b`<g class=${classes("entry", s.twoPhase ? serverColour(s) : termClass(term), isCommitted ? "committed" : "open", emphasis, isChosen && "selected")}
+        role="button" tabindex=${isTabStop ? 0 : -1} @click=${select} @keydown=${select}
+        aria-label=${`${nameOf$1(ui, s.id)} entry ${description}${isWrong ? ", involved in the violation" : ""}${spokenEmphasis(emphasis)}`}>
+      ${cellShapes({
+				term: hasTerm ? term : void 0,
+				texts: hasOnlyTerms ? void 0 : entryTexts(cell, ui),
+				isRound,
+				isWrong
+			}, grid)}
+      <title>${description}</title>
+    </g>`;
+		});
+	}
+	/** The places without an entry, as one path. */
+	function emptyPlaces({ snapshot }, cells, grid) {
+		const r = 4;
+		const [width, side] = [round$1(grid.cell.width - 8), round$1(grid.cell.height - 8)];
+		const corner = (x, y) => `a${r} ${r} 0 0 1 ${x} ${y}`;
+		const box = `h${width}${corner(r, r)}v${side}${corner(-4, r)}h${-width}${corner(-4, -4)}v${-side}${corner(r, -4)}z`;
+		return columns(grid).filter((index) => index > (snapshot?.lastIndex ?? 0) && !cells.some((cell) => cell.index === index)).map((index) => cellAt(index, grid)).map(({ x, y }) => `M${round$1(x + r)} ${y}${box}`).join("");
+	}
+	/** The width of the visible part of a snapshot. */
+	var snapshotWidth = ({ snapshot }, { from, count, column }) => round$1(Math.min(count, (snapshot?.lastIndex ?? 0) + 1 - from) * column - 4);
+	/** One wide cell in place of all entries that a snapshot covers. */
+	function snapshotBlock(s, { grid, ui, dispatch }) {
+		const width = snapshotWidth(s, grid);
+		if (s.snapshot === null || width < 4) return A$1;
+		const { lastIndex, lastTerm } = s.snapshot;
+		return b`<g class="snapshot ${termClass(lastTerm)}" transform=${translate(cellAt(grid.from, grid))} @click=${dispatching(dispatch, {
+			type: "serverSelected",
+			id: s.id
+		})}>
+    ${cellShapes({ texts: [
+			`${labelOf(ui, "snapshot")} ≤ ${lastIndex}`,
+			`≤ ${lastIndex}`,
+			""
+		] }, {
+			...grid,
+			cell: {
+				...grid.cell,
+				width
+			}
+		})}
+    <path class="pile" d="M3 -3H${round$1(width - 3)}M6 -5.5H${round$1(width - 6)}" />
+    <title>This snapshot replaces all entries up to ${lastIndex}, the last one of term ${lastTerm}</title>
+  </g>`;
+	}
 	// www/diagrams/cluster/message-places.ts
 	/** How far from both ends a held message is drawn, as a share of its path. */
 	var HELD_MARGIN = .3;
 	/** The share of its path that a message has covered. A held message stays clear of both ends, where a server would hide it. */
 	var progressOf = ({ sentUs, arrivesUs, heldUs }, atUs) => {
-		const done = clamp(((heldUs ?? atUs) - sentUs) / Math.max(1, arrivesUs - sentUs), 0, 1);
-		return heldUs === null ? done : clamp(done, HELD_MARGIN, .7);
+		const done = clamp$1(((heldUs ?? atUs) - sentUs) / Math.max(1, arrivesUs - sentUs), 0, 1);
+		return heldUs === null ? done : clamp$1(done, HELD_MARGIN, .7);
 	};
 	/** Nobody reads the words of more messages than this. */
 	var MOST_WORDED = 16;
+	/**
+	* The messages to draw, each with the number of messages that wait in its place. On the stage, the oldest message that has reached a
+	* paused server stands for all others on its link, because they pile up without limit.
+	*/
+	function withQueues({ frame, ui }, atUs) {
+		const paused = frame.servers.filter((s) => ui.isOnStage && s.up && s.paused).map(({ id }) => id);
+		const drawn = /* @__PURE__ */ new Map();
+		for (const message of frame.messages) {
+			const { id, from, to, heldUs, arrivesUs } = message;
+			const waits = paused.includes(to) && heldUs === null && arrivesUs <= atUs;
+			const key = waits ? `${from} ${to}` : id;
+			const queue = drawn.get(key) ?? {
+				message,
+				waiting: 0
+			};
+			if (waits) queue.waiting += 1;
+			if (ui.selection?.type === "message" && ui.selection.id === id) queue.message = message;
+			drawn.set(key, queue);
+		}
+		return [...drawn.values()];
+	}
 	/** On the stage, messages say what they contain. Those choose their places first, and one that finds none becomes a shape. */
-	function placeMessages({ frame, layout, ui }, lettering) {
+	function placeMessages(scene, lettering, atUs) {
+		const { frame, layout, ui } = scene;
 		const texts = [...lettering];
-		const flying = frame.messages.flatMap((message) => {
+		const flying = withQueues(scene, atUs).flatMap(({ message, waiting }) => {
 			const path = pathOf(layout, message);
+			const isWaiting = waiting > 0;
+			const words = isWaiting ? labelOf(ui, "# waiting", waiting) : contentOf(message, frame, ui);
 			return path ? {
 				message,
 				path,
-				progress: progressOf(message, frame.atUs)
+				words,
+				isWaiting,
+				progress: progressOf(message, atUs)
 			} : [];
 		});
 		const worded = /* @__PURE__ */ new Map();
-		const speaking = ui.isOnStage ? flying.filter(({ message }) => contentOf(message, frame.clients) !== "") : [];
-		for (const { message, path, progress } of speaking.slice(0, MOST_WORDED)) {
-			const words = contentOf(message, frame.clients);
+		const speaking = ui.isOnStage ? flying.filter(({ words }) => words !== "") : [];
+		for (const { message, path, progress, words } of speaking.slice(0, MOST_WORDED)) {
 			const { width, height } = sizeOf(message, words);
 			const room = {
 				width: width + 2,
@@ -3317,7 +8378,7 @@ var pictures = (function(exports) {
 		}
 		const avoided = ui.labels ? [] : texts;
 		return {
-			messages: flying.map(({ message, path, progress }) => {
+			messages: flying.map(({ message, path, progress, isWaiting }) => {
 				const own = worded.get(message);
 				const words = own?.words ?? "";
 				const size = sizeOf(message, words);
@@ -3328,7 +8389,8 @@ var pictures = (function(exports) {
 					at,
 					size,
 					words,
-					tailLength: freeLength(at, at.turn + 180, longestTail(message, path, at), others)
+					tailLength: freeLength(at, at.turn + 180, longestTail(message, path, at), others),
+					isWaiting
 				};
 			}).sort((a, b) => Number(a.words !== "") - Number(b.words !== "")),
 			texts
@@ -3350,30 +8412,31 @@ var pictures = (function(exports) {
 	var WIDEST_CONTENT = 125;
 	var shortened = (text) => fitted([text], WIDEST_CONTENT, 11, true);
 	/** Small messages such as heartbeats have no words. */
-	function contentOf({ kind, success, text, to, configuration, operation, value }, clients) {
+	function contentOf({ kind, success, text, entries, from, to, configuration, operation, value }, { servers, clients }, ui) {
 		switch (kind) {
 			case "RequestVote":
-			case "PreVote": return "vote?";
+			case "PreVote": return labelOf(ui, "vote?");
 			case "RequestVoteReply":
-			case "PreVoteReply": return success ? "yes" : "no";
-			case "AppendEntries":
-				if (configuration) return configuration.outgoing.length > 0 ? "joint" : "members";
-				return shortened(text);
+			case "PreVoteReply": return labelOf(ui, success ? "yes" : "no");
+			case "AppendEntries": {
+				if (configuration) return labelOf(ui, configuration.outgoing.length > 0 ? "joint" : "members");
+				const entry = servers.find(({ id }) => id === from)?.log.find((cell) => cell.text === text);
+				if (entry && isInitialEntry(entry)) return labelOf(ui, "entry #", entry.index);
+				return shortened(entries > 1 ? labelOf(ui, "# entries", entries) : entry ? entryText(entry, ui) : translated(ui, text));
+			}
 			case "Request":
-			case "Query": return shortened(operation ? operationLabel(operation) : text);
+			case "Query": return shortened(operation ? operationText(ui, operation) : text);
 			case "Response": {
-				if (!success) return "no";
+				if (!success) return labelOf(ui, "no");
 				const asked = clients.find(({ id }) => id === to)?.current?.operation;
 				if (!asked) return "";
-				if (writtenValue(asked) !== null) return "ok";
-				return isRead(asked) && value !== void 0 ? shortened(`${asked.key} is ${value}`) : "";
+				if (writtenValue(asked) !== null) return labelOf(ui, "ok");
+				return isRead(asked) && value !== void 0 ? shortened(labelOf(ui, "# is #", asked.key, value)) : "";
 			}
-			default: return success === false ? "no" : "";
+			default: return success === false ? labelOf(ui, "no") : "";
 		}
 	}
 	// www/diagrams/cluster/moving-messages.ts
-	/** How near to a message a click must be, in pixels. */
-	var CLICK_REACH = 13;
 	/** Draws `flights`, as `Session.flights` returns them. */
 	var movingMessages = (flights, layout, atUs) => {
 		const byColour = /* @__PURE__ */ new Map();
@@ -3388,15 +8451,17 @@ var pictures = (function(exports) {
 		});
 		return b`<g aria-hidden="true">${sortedByLook(byColour).map(([colour, parts]) => b`<g class="message moving ${colour}">${drawParts(parts)}</g>`)}</g>`;
 	};
-	/** The message nearest to a point, if one is within reach of a finger. */
-	var messageAt = (flights, layout, atUs, at) => {
-		let [found, nearest] = [void 0, CLICK_REACH];
-		forEachMessage(flights, layout, atUs, (flight, x, y) => {
-			const distance = Math.hypot(x - at.x, y - at.y);
-			if (distance < nearest) [found, nearest] = [flight, distance];
-		});
-		return found;
-	};
+	function flightPositions(flights, layout, atUs) {
+		const positions = [];
+		forEachMessage(flights, layout, atUs, (message, x, y) => positions.push({
+			message,
+			at: {
+				x,
+				y
+			}
+		}));
+		return positions;
+	}
 	/** Calls `visit` for each message with its position, its direction in degrees and the distance covered. */
 	var forEachMessage = (flights, layout, atUs, visit) => {
 		for (let i = 0; i < arrowCount(flights); i += 1) {
@@ -3409,7 +8474,7 @@ var pictures = (function(exports) {
 				arrivesUs: endUs,
 				heldUs: fate < 0 ? null : fate
 			}, atUs));
-			const [x, y] = [round(at.x), round(at.y)];
+			const [x, y] = [round$1(at.x), round$1(at.y)];
 			visit(flight, x, y, at.turn, Math.hypot(x - path.start.x, y - path.start.y));
 		}
 	};
@@ -3444,7 +8509,7 @@ var pictures = (function(exports) {
 			x * halfWidth / 10,
 			y * halfWidth / 10
 		];
-		return `m${round(sy)} ${round(-sx)}l${round(-bx - sy)} ${round(-by + sx)}l${round(bx - sy)} ${round(by + sx)}z`;
+		return `m${round$1(sy)} ${round$1(-sx)}l${round$1(-bx - sy)} ${round$1(-by + sx)}l${round$1(bx - sy)} ${round$1(by + sx)}z`;
 	});
 	// www/diagrams/cluster/disk.ts
 	/**
@@ -3453,27 +8518,30 @@ var pictures = (function(exports) {
 	*/
 	var cornerTransform = (x, y, { r }) => {
 		const out = r * .71 + (r < 20 ? 3 : 4);
-		return `translate(${round(x * out)} ${round(y * out)})${r < 26 ? " scale(0.8)" : ""}`;
+		return `translate(${round$1(x * out)} ${round$1(y * out)})${r < 26 ? " scale(0.8)" : ""}`;
 	};
 	/**
 	* A drum, filled if everything is synced. An outlined drum holds the number of entries that are only in the page cache.
 	*/
-	var DRUM$1 = "M-7 -4.5c0 -3.2 14 -3.2 14 0v9c0 3.2 -14 3.2 -14 0z";
+	var DRUM = "M-7 -4.5c0 -3.2 14 -3.2 14 0v9c0 3.2 -14 3.2 -14 0z";
 	var LID = "M-7 -4.5c0 3.2 14 3.2 14 0";
-	var diskIcon = (s, layout, fault = null) => {
+	var diskIcon = (s, name, layout, fault = null) => {
 		const unsynced = s.lastIndex - s.syncedIndex;
-		if (layout.r < 18 && fault === null && s.unsynced === 0 && unsynced <= 0) return A;
+		if (layout.r < 18 && fault === null && s.unsynced === 0 && unsynced <= 0) return A$1;
 		const isCached = unsynced > 0 || s.unsynced > 0;
 		const description = [unsynced > 0 ? `${unsynced === 1 ? "one entry is" : `${unsynced} entries are`} not on disk yet` : isCached ? "term or vote is not on disk yet" : "all data is on disk", ...fault ? [fault.description] : []].join("; ");
 		const digits = unsynced > 0 ? signsAt({ signs: strokesOf(unsynced) }, fault ? 14 : 0, 1.6) : "";
 		return b`<g class=${classes("disk", fault?.name, isCached && "cached")} transform=${cornerTransform(-1, 1, layout)}>
-    ${fault && digits ? b`<rect class="tag" x="6" y="-5" width=${unsynced > 9 ? 16 : 13} height="13" rx="3" />` : A}
-    <path class="drum" d=${DRUM$1} /><path class="lid" d=${LID} />
-    ${fault ? b`<path class="sign" d="M0 0.5${fault.sign}" />` : A}${digits && b`<path class="sign count" d=${digits} />`}
-    <title>${s.id}: ${description}</title></g>`;
+    ${fault && digits ? b`<rect class="tag" x="6" y="-5" width=${unsynced > 9 ? 16 : 13} height="13" rx="3" />` : A$1}
+    <path class="drum" d=${DRUM} /><path class="lid" d=${LID} />
+    ${fault ? b`<path class="sign" d="M0 0.5${fault.sign}" />` : A$1}${digits && b`<path class="sign count" d=${digits} />`}
+    <title>${name}: ${description}</title></g>`;
 	};
 	// www/diagrams/cluster/badges.ts
-	var badges = (s, frame, layout) => b`${diskIcon(s, layout, diskMarkOf(s, frame))}${clockBadge(s, frame, layout)}${powerBadge(s, layout)}`;
+	function badges(server, frame, layout, ui) {
+		const [name, fault] = [nameOf$1(ui, server.id), diskMarkOf(server, frame)];
+		return b`${fault || !(ui.appearance && ui.isOnStage) ? diskIcon(server, name, layout, fault) : A$1}${clockBadge(server, name, frame, layout)}${powerBadge(server, name, layout)}`;
+	}
 	var DISK_SIGNS = {
 		lies: "m0 -1.5v4m0 2.6v0.4",
 		full: "m-4 5.5h8m-8 -2.7h8m-8 -2.7h8",
@@ -3490,24 +8558,29 @@ var pictures = (function(exports) {
 		};
 	};
 	/** A clock face. Its hand leans right if the clock is fast, left if it is slow. */
-	var clockBadge = (s, frame, layout) => {
+	var clockBadge = (s, name, frame, layout) => {
 		const errors = clockError(s, frame);
-		if (errors === null) return A;
+		if (errors === null) return A$1;
 		const isFast = (driftOf(s, frame) || s.clockAheadUs) > 0;
 		return b`<g class="wrong-clock" transform=${cornerTransform(-1, -1, layout)}>
     <circle class="face" r="7" /><path class="sign" d="M${isFast ? "3.6 -2.4" : "-3.6 -2.4"}L0 0V-4.6" />
-    <title>${s.id}: its clock is wrong: ${errors.join(", ")}</title></g>`;
+    <title>${name}: its clock is wrong: ${errors.join(", ")}</title></g>`;
 	};
 	/** Two bars for a paused process, a power switch for a machine without power. */
-	var powerBadge = (s, layout) => {
-		if (!s.paused && !s.unpowered) return A;
+	var powerBadge = (s, name, layout) => {
+		if (!s.paused && !s.unpowered) return A$1;
 		const [d, description] = s.paused ? ["M-2.6 -3.5V3.5M2.6 -3.5V3.5", "its process is paused"] : ["M-3 -2.6a4.3 4.3 0 1 0 6 0M0 -5V-0.5", "its machine has no power"];
 		return b`<g class=${classes("power", s.paused && "paused")} transform=${cornerTransform(1, -1, layout)}>
-    <circle class="face" r="8" /><path class="sign" d=${d} /><title>${s.id}: ${description}</title></g>`;
+    <circle class="face" r="8" /><path class="sign" d=${d} /><title>${name}: ${description}</title></g>`;
 	};
 	// www/diagrams/cluster/server.ts
 	/** The distance between the circle and the election timer around it. */
 	var RING_DISTANCE = 5.5;
+	/**
+	* During playback the timers shrink together, in steps of about a pixel. Any change makes the browser repaint, which costs more than all
+	* scripts of a frame.
+	*/
+	var TIMER_STEPS = 240;
 	var server = (props) => {
 		const { server: s, at, labels, layout, frame, ui, dispatch } = props;
 		const emphasis = emphasisOf(s.id, ui.spotlight);
@@ -3519,53 +8592,59 @@ var pictures = (function(exports) {
 		});
 		const memberRole = membership(s, asKnownTo(s.id, frame));
 		const isNonVoter = memberRole === "learner" || memberRole === "not a member";
-		const r = isNonVoter ? round(layout.r * .8) : layout.r;
+		const r = isNonVoter ? round$1(layout.r * .8) : layout.r;
 		const role = !s.up ? "crashed" : s.twoPhase?.prepared.some(({ blocked }) => blocked) ? "blocked" : s.role;
 		const label = [.../* @__PURE__ */ new Set([
-			spokenName(s),
-			...s.twoPhase ? [] : [`term ${s.term}`],
+			spokenName(s, ui),
+			...s.twoPhase ? [] : [labelOf(ui, "term #", s.term)],
 			...labels.spoken,
 			...allFaults(s, frame),
 			...s.lastIndex > s.syncedIndex ? [`${s.lastIndex - s.syncedIndex} not on disk`] : []
 		])].join(", ") + spokenEmphasis(emphasis);
 		return b`<g class=${classes("server", role, s.up && s.twoPhase?.coordinates && "coordinator", s.unpowered && "unpowered", s.paused && "paused", isNonVoter && "non-voter", serverColour(s), layout.lines < 2 && "compact", emphasis, isMarked && "selected")}
       role="button" tabindex="0" aria-label=${label} aria-pressed=${isMarked}
-      transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
+      transform="translate(${round$1(at.x)} ${round$1(at.y)})" @click=${select} @keydown=${select}>
     <circle class="focus" r=${layout.r + 9.5} />
-    ${isNonVoter ? b`<circle class="border" r=${layout.r} />` : A}
-    ${alikeOf(s).length > 1 ? pile(r) : A}
+    ${isNonVoter ? b`<circle class="border" r=${layout.r} />` : A$1}
+    ${alikeOf(s).length > 1 ? pile(r) : A$1}
     <circle class="body" r=${r} />
-    ${s.up ? marksAround(props) : s.unpowered ? A : cross$2(layout)}
+    ${s.up ? marksAround(props) : s.unpowered ? A$1 : cross$1(layout)}
     ${nameAndTerm(props, r)}
-    ${ui.isRecorded ? A : badges(s, frame, layout)}
+    ${ui.isRecorded ? A$1 : badges(s, frame, layout, ui)}
     ${labels.lines.map(({ drawn }) => drawn)}
   </g>`;
 	};
 	/**
 	* The name and term inside the circle, as large as it allows. In the smallest circles the term stands beside the name.
 	*/
-	var nameAndTerm = ({ server: s, ui }, r) => {
+	var nameAndTerm = ({ server: s, layout, ui }, r) => {
 		const smallest = ui.isEnlarged ? 11 : 10;
-		const hasTerm = isNamed("terms", ui.spotlight);
-		if (r < 15) {
-			const size = round(Math.max(smallest, r * .85));
-			const out = round(Math.max(r * .86, 10.8));
-			const name = b`<text class="name" font-size=${size} y=${round(size * .36)}>${shownName(s)}</text>`;
+		const hasTerm = !isHidden(ui, "term-numbers");
+		const value = s.up && hasValueInside(ui, layout.r) ? valueAt(s, ui) : void 0;
+		if (r < 15 && value === void 0 && !hasNameBelow(s, layout)) {
+			const size = round$1(Math.min(Math.max(smallest, r * .85), layout.nameSize ?? Infinity));
+			const out = round$1(Math.max(r * .86, 10.8));
+			const name = b`<text class="name" font-size=${size} y=${round$1(size * .36)}>${shownName(s, ui)}</text>`;
 			if (s.twoPhase || !hasTerm) return name;
 			const width = Math.ceil(6 + textWidth(String(s.term), 9, true));
-			return b`${name}<rect class="term-dot" x=${round(out - width / 2)} y=${round(out - 6.5)} width=${width} height="13" rx="6.5" /><text class="term-number" x=${out} y=${round(out + 3.2)}>${s.term}</text>`;
+			return b`${name}<rect class="term-dot" x=${round$1(out - width / 2)} y=${round$1(out - 6.5)} width=${width} height="13" rx="6.5" /><text class="term-number" x=${out} y=${round$1(out + 3.2)}>${s.term}</text>`;
 		}
-		const [name, small] = [round(clamp(r * .5, 12, 19)), round(clamp(r * .33, smallest, 13))];
-		const under = s.twoPhase ? lockedKeys(s.twoPhase) : termText(s.term, r, small);
-		return b`<text class=${classes("name", !hasTerm && "alone")} font-size=${name} y=${under ? r < 18 ? -2 : -1 : round(name * .36)}>${shownName(s)}</text>
-    ${under && hasTerm ? b`<text class="in-term" font-size=${small} y=${round(clamp(r * .42, 11, 17))}>${under}</text>` : A}`;
+		const name = round$1(Math.min(clamp$1(r * .5, 12, 19), (layout.nameSize ?? Infinity) * r / layout.r));
+		const small = round$1(clamp$1(r * .33, smallest, 13));
+		let under = "";
+		if (value !== void 0) under = fitted([`${ui.spotlight?.key}=${value}`, value], 1.6 * r, small);
+		else if (hasTerm) under = s.twoPhase ? lockedKeys(s.twoPhase) : termText(s.term, r, small, ui);
+		const look = hasTerm ? "in-term" : "stored";
+		if (hasNameBelow(s, layout)) return b`<text class=${look} font-size=${small} y="4">${under}</text>`;
+		return b`<text class="name" data-name=${editableName(ui, s.id)} font-size=${name} y=${under ? r < 18 ? -2 : -1 : round$1(name * .36)}>${shownName(s, ui)}</text>
+    ${under ? b`<text class=${look} font-size=${small} y=${round$1(clamp$1(r * .42, 11, 17))}>${under}</text>` : A$1}`;
 	};
 	/** The word is left out if the lower half of the circle has no room for it. */
-	var termText = (term, r, size) => textWidth(`term ${term}`, size) <= 1.72 * r ? `term ${term}` : `t${term}`;
+	var termText = (term, r, size, ui) => labelOf(ui, textWidth(labelOf(ui, "term #", term), size) <= 1.72 * r ? "term #" : "t#", term);
 	/** More circles behind the first one, because it stands for many servers. */
 	var pile = (r) => b`<circle class="pile" r=${r} cx="9" cy="-5" /><circle class="pile" r=${r} cx="4.5" cy="-2.5" />`;
 	/** A cross in place of the crown. Across the circle, it would run through the name. */
-	var cross$2 = ({ r }) => b`<path class="crossed" d="M-4.5 ${-r - 14}l9 9m0 -9l-9 9" />`;
+	var cross$1 = ({ r }) => b`<path class="crossed" d="M-4.5 ${-r - 14}l9 9m0 -9l-9 9" />`;
 	/** The marks around the circle: crown, lock, election timer or votes. */
 	var marksAround = (props) => {
 		const { server: s, layout, frame, ui } = props;
@@ -3573,7 +8652,12 @@ var pictures = (function(exports) {
 		if (s.role === "leader" || s.twoPhase?.coordinates) return crown(layout);
 		if (s.twoPhase) return s.twoPhase.prepared.length > 0 ? lock(layout) : b``;
 		const dragged = ui.gesture?.type === "timer" && ui.gesture.server === s.id ? ui.gesture.left : null;
-		return b`${alikeOf(s).length === 1 && isNamed("timers", ui.spotlight) && s.electionTimer && timerArc(s.electionTimer, layout.r, frame.atUs, dragged) || A}${s.role === "follower" ? A : voteDots(props)}`;
+		const { electionTimer } = s;
+		const stepUs = ui.motion ? Math.ceil(settingValue(frame.settings, "election-timeout", s.id).minUs / TIMER_STEPS) : 1;
+		return b`${alikeOf(s).length === 1 && !isHidden(ui, "timers") && electionTimer && moving(ui, (atUs) => {
+			const shownUs = atUs - atUs % stepUs;
+			return i$1([props, shownUs], () => timerArc(electionTimer, layout.r, shownUs, dragged));
+		}, frame.atUs) || A$1}${s.role === "follower" ? A$1 : voteDots(props)}`;
 	};
 	var crown = ({ r, lines }) => b`<path class="crown" d="M-9 0L-10.5 -10L-4.5 -5.5L0 -12L4.5 -5.5L10.5 -10L9 0Z"
       transform="translate(0 ${-r - 4}) scale(${lines < 2 ? .75 : 1})" />`;
@@ -3584,16 +8668,16 @@ var pictures = (function(exports) {
     transform="translate(0 ${-r - RING_DISTANCE - 3}) scale(${lines < 2 ? .75 : 1})" />`;
 	/** The election timer as a shrinking arc, with a handle at its end. */
 	var timerArc = (timer, r, atUs, dragged) => {
-		const remaining = clamp((timer.deadlineUs - atUs) / Math.max(1, timer.deadlineUs - timer.setUs), 0, 1);
+		const remaining = clamp$1((timer.deadlineUs - atUs) / Math.max(1, timer.deadlineUs - timer.setUs), 0, 1);
 		const left = Math.min(dragged ?? 1, remaining);
 		const angle = left * 2 * Math.PI;
-		const [x, y] = [round((r + RING_DISTANCE) * Math.sin(angle)), round(-(r + RING_DISTANCE) * Math.cos(angle))];
+		const end = `${round$1((r + RING_DISTANCE) * Math.sin(angle))} ${round$1(-(r + RING_DISTANCE) * Math.cos(angle))}`;
 		return b`<circle class="timer-hit" r=${r + RING_DISTANCE}><title>Election timer: drag its end back to the top to let it fire</title></circle><circle class="timer-track" r=${r + RING_DISTANCE} />
     <path class=${classes("timer", (left < .25 || dragged !== null) && "soon")} d=${arc(r + RING_DISTANCE, left)} />
-    <circle class=${classes("timer-grip", dragged !== null && "held")} r="4.5" cx=${x} cy=${y} />`;
+    <polyline class=${classes("timer-grip", dragged !== null && "held")} points="${end} ${end}" />`;
 	};
 	/** With more voters than this, an arc shows the share of the votes. */
-	var MOST_DOTS = 9;
+	var MOST_DOTS$1 = 9;
 	/** One dot per voter. A candidate has them above its circle, a leader on the right of its crown. */
 	var voteDots = ({ server: s, layout }) => {
 		const [dotDistance, out, r] = layout.lines < 2 ? [
@@ -3609,13 +8693,13 @@ var pictures = (function(exports) {
 		const distance = layout.r + (isLeader ? 7 : out);
 		const { voters, outgoing } = s.configuration;
 		const all = [.../* @__PURE__ */ new Set([...outgoing, ...voters])].sort();
-		if (all.length > MOST_DOTS) {
+		if (all.length > MOST_DOTS$1) {
 			const given = all.filter((id) => s.votes.includes(id)).length;
 			return b`<circle class="votes" r=${distance - 4} /><path class="votes given" d=${arc(distance - 4, given / all.length)} />`;
 		}
 		return b`${all.map((id, i) => {
 			const angle = (isLeader ? i + 2 : i - (all.length - 1) / 2) * dotDistance / distance;
-			const [x, y] = [round(distance * Math.sin(angle)), round(-distance * Math.cos(angle))];
+			const [x, y] = [round$1(distance * Math.sin(angle)), round$1(-distance * Math.cos(angle))];
 			return b`<circle class=${classes("vote", s.votes.includes(id) && "given")} r=${r} cx=${x} cy=${y} />`;
 		})}`;
 	};
@@ -3623,27 +8707,27 @@ var pictures = (function(exports) {
 	var violationMarks = (frame, layout, ui, messages) => {
 		const { names, events } = ui.highlight;
 		if (events.size === 0) return [];
-		const mark = (name, outline, x, y) => b`<g class="in-violation inert" role="img" aria-label="${name}: involved in the violation">${outline}<g transform="translate(${round(x)} ${round(y)})"><circle class="badge" r="7" /><path class="sign" d="M-3 -3L3 3M3 -3L-3 3" /></g></g>`;
+		const mark = (name, outline, x, y) => b`<g class="in-violation inert" role="img" aria-label="${nameOf$1(ui, name)}: involved in the violation">${outline}<g transform="translate(${round$1(x)} ${round$1(y)})"><circle class="badge" r="7" /><path class="sign" d="M-3 -3L3 3M3 -3L-3 3" /></g></g>`;
 		const r = layout.r + 9;
-		const [top, bottom] = [round(-r * .866), layout.r < 15 ? 2 : layout.r + 5];
-		const side = (sign) => `M${round(sign * r * .5)} ${top}A${r} ${r} 0 0 ${sign > 0 ? 1 : 0} ${round(sign * Math.sqrt(r * r - bottom * bottom))} ${bottom}`;
+		const [top, bottom] = [round$1(-r * .866), layout.r < 15 ? 2 : layout.r + 5];
+		const side = (sign) => `M${round$1(sign * r * .5)} ${top}A${r} ${r} 0 0 ${sign > 0 ? 1 : 0} ${round$1(sign * Math.sqrt(r * r - bottom * bottom))} ${bottom}`;
 		return [
 			...frame.servers.map(({ id }, i) => {
 				const { x, y } = layout.servers[i];
-				return names.has(id) ? mark(id, b`<path class="outline" transform="translate(${round(x)} ${round(y)})" d="${side(1)}${side(-1)}" />`, x + r * .71, y - r * .71) : null;
+				return names.has(id) ? mark(id, b`<path class="outline" transform="translate(${round$1(x)} ${round$1(y)})" d="${side(1)}${side(-1)}" />`, x + r * .71, y - r * .71) : null;
 			}),
 			...frame.clients.map((client, i) => {
 				const { id } = client;
-				const { x, y, width, height } = clientBounds(client, layout.clients[i]);
-				const box = b`<rect class="outline" x=${round(x - 1)} y=${round(y - 1)} width=${round(width + 2)} height=${height + 2} rx="13" />`;
+				const { x, y, width, height } = clientBounds(client, layout.clients[i], ui);
+				const box = b`<rect class="outline" x=${round$1(x - 1)} y=${round$1(y - 1)} width=${round$1(width + 2)} height=${height + 2} rx="13" />`;
 				return names.has(id) ? mark(id, box, x + width, y + 3) : null;
 			}),
-			...messages.map(({ message, at, size: { width, height } }) => events.has(message.seq) ? b`<rect class="in-violation outline inert" x=${round(at.x - width / 2 - 2)} y=${round(at.y - height / 2 - 2)} width=${width + 4} height=${height + 4} rx="11" />` : null)
+			...messages.map(({ message, at, size: { width, height } }) => events.has(message.seq) ? b`<rect class="in-violation outline inert" x=${round$1(at.x - width / 2 - 2)} y=${round$1(at.y - height / 2 - 2)} width=${width + 4} height=${height + 4} rx="11" />` : null)
 		].filter((drawn) => drawn !== null);
 	};
 	// www/diagrams/cluster/cluster.ts
 	/** Where the diagram has the servers and clients of this frame. */
-	var layoutOf = (whole, ui) => layOutCluster(zonesOf(summarizeBySide(whole, ui)), ui.size.cluster, ui.isEnlarged, noteCount(ui.spotlight));
+	var layoutOf = (whole, ui) => ui.appearance?.layOutCluster(summarizeBySide(whole, ui), ui.size.cluster, ui) ?? layOutCluster(zonesOf(summarizeBySide(whole, ui)), ui.size.cluster, ui.isEnlarged, (r) => noteCount(ui, r));
 	var clusterDiagram = (whole, wholeUi, dispatch) => {
 		const summary = summarizeBySide(whole, wholeUi);
 		const flights = wholeUi.flights && summarizeRows(wholeUi.flights, whole, summary);
@@ -3651,7 +8735,8 @@ var pictures = (function(exports) {
 			...wholeUi,
 			flights
 		};
-		const frame = isNamed("clients", ui.spotlight) ? summary : withoutClients(summary);
+		const visible = isHidden(ui, "heartbeats") ? withoutHeartbeats(summary) : summary;
+		const frame = isHidden(ui, "clients") ? withoutClients(visible) : visible;
 		const layout = layoutOf(whole, ui);
 		const scene = {
 			whole,
@@ -3661,8 +8746,9 @@ var pictures = (function(exports) {
 			dispatch
 		};
 		const lettering = once(() => letteringOf(scene));
-		const traffic = once(() => placeMessages(scene, lettering().boxes));
-		const listeners = gestureListeners$1(scene);
+		const trafficAt = (atUs) => placeMessages(scene, lettering().boxes, atUs);
+		const positionsAt = (atUs) => () => flights ? flightPositions(flights, layout, atUs) : trafficAt(atUs).messages;
+		const listeners = pointerListeners(scene);
 		const { width, height } = ui.size.cluster;
 		const inputs = [
 			frame,
@@ -3672,17 +8758,21 @@ var pictures = (function(exports) {
 			ui.site,
 			ui.gesture,
 			ui.highlight,
-			ui.spotlight
+			ui.spotlight,
+			ui.motion,
+			flights === null
 		];
-		return b`<svg class=${classes("picture cluster", ui.isEnlarged && "enlarged", ui.partitionChoice && "choosing-sides", ui.gesture && "gesturing")} width=${width} height=${height} viewBox="0 0 ${layout.size.width} ${layout.size.height}"
-      role="group" aria-label="Cluster" @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.up} @touchmove=${listeners.hold}
+		return b`<svg class=${classes("picture cluster", ui.isEnlarged && "enlarged", ui.partitionChoice && "choosing-sides", ui.gesture && (ui.gesture.type === "loop" ? "gesturing" : "dragging"))} width=${width} height=${height} viewBox="0 0 ${layout.size.width} ${layout.size.height}"
+      role="group" aria-label="Cluster" @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.cancel} @touchmove=${listeners.hold}
+      .positions=${moving(ui, (atUs) => recordPositions(flights || ui.motion ? positionsAt(atUs) : null))}
       @click=${{
-			handleEvent: clickListener(listeners.endsDrag, scene),
+			handleEvent: listeners.click,
 			capture: true
 		}} .glides=${glide$1(ui.glides ? arrangementOf(zonesOf(whole)) : null, ui.gesture?.type === "line")} >
-    ${i$2(inputs, () => belowMessages(scene, lettering(), traffic()))}
-    ${flights ? movingMessages(flights, layout, ui.atUs) : c(traffic().messages, (placed) => placed.message.id, (placed) => message(placed, ui, dispatch))}
-    ${i$2(inputs, () => aboveMessages(scene, traffic()))}
+    ${i$1(inputs, () => belowMessages(scene, lettering()))}
+    ${flights ? movingMessages(flights, layout, ui.atUs) : A$1}
+    ${i$1(inputs, () => moving(ui, (atUs) => drawTraffic(scene, trafficAt(atUs), atUs), frame.atUs))}
+    ${i$1(inputs, () => aboveMessages(scene))}
   </svg>`;
 	};
 	/** Computes a value when it is first needed. */
@@ -3704,17 +8794,17 @@ var pictures = (function(exports) {
 			cuts: frame.cuts.filter(isBetweenServers)
 		};
 	}
-	function belowMessages(scene, { labels, lands, boxes }, { texts }) {
+	function belowMessages(scene, { labels, lands, layers, boxes }) {
 		const { whole, frame, layout, ui, dispatch } = scene;
 		const { gesture } = ui;
 		const effect = gesture && effectOf(gesture, scene);
 		const placeOf = (name) => gesture?.type === "line" && gesture.from === name && gesture.to === null ? within(layout.size, gesture.at, layout.r) : centreOf(name, layout);
 		const isInMinority = (name) => lands.get(groundOf(name, layout))?.isMinority ?? false;
 		return b`<rect class="ground" width=${layout.size.width} height=${layout.size.height} @click=${dispatching(dispatch, { type: "selectionCleared" })} />
-    ${frame.clients.length > 0 ? bridges(layout, boxes) : A}
-    ${islands(lands, effect?.island)}
-    ${ui.isRecorded ? A : links(scene, boxes)}
-    ${cutMarks(frame, layout, boxes)}
+    ${frame.clients.length > 0 ? bridges(layout, boxes) : A$1}
+    ${islands(lands, effect?.island, ui)}${layers.map((layer) => layer.draw(boxes))}
+    ${ui.isRecorded ? A$1 : links(scene, boxes)}
+    ${cutMarks(frame, layout, ui, boxes)}
     ${drawGesture(gesture, effect !== null, layout)}
     ${frame.servers.map((s, i) => server({
 			server: s,
@@ -3732,306 +8822,43 @@ var pictures = (function(exports) {
 			room: layout.clients[i],
 			ui,
 			dispatch
-		}))}
-    ${c(frame.lost, (m) => m.id, (m) => mapIfPresent(pathOf(layout, m), (path) => lostMessage(m, path, texts, scene)))}`;
+		}))}`;
 	}
-	function aboveMessages(scene, { messages }) {
+	function drawTraffic(scene, { messages, texts }, atUs) {
 		const { frame, layout, ui, dispatch } = scene;
-		return b`${violationMarks(frame, layout, ui, messages)}
-    ${caption(frame, layout, ui, (ui.gesture && effectOf(ui.gesture, scene)?.hint) ?? null)}
-    ${ui.isRecorded ? ui.labels?.cluster(scene.whole, ui) : ui.isEnlarged ? A : healButton(frame, layout, dispatch)}`;
+		return b`${c(frame.lost.filter((m) => atUs - m.lostUs < 3e4 && !(ui.appearance && isCut(m, frame))), (m) => m.id, (m) => mapIfPresent(pathOf(layout, m), (path) => lostMessage(m, path, texts, scene, atUs)))}
+    ${c(ui.flights ? [] : messages, (placed) => placed.message.id, (placed) => message(placed, ui, dispatch))}
+    ${violationMarks(frame, layout, ui, messages)}`;
+	}
+	function aboveMessages(scene) {
+		const { frame, layout, ui, dispatch } = scene;
+		const hint = ui.gesture && effectOf(ui.gesture, scene)?.hint;
+		return b`${caption(frame, layout, ui, hint ? withNames(ui, hint) : null)}
+    ${ui.isRecorded ? ui.labels?.cluster(scene.whole, ui) : ui.isEnlarged ? A$1 : healButton(frame, layout, ui, dispatch)}`;
 	}
 	var mapIfPresent = (value, draw) => value === null ? void 0 : draw(value);
-	/**
-	* Handles clicks before the parts of the diagram do. The click that ends a drag selects nothing. During playback a
-	* click near a message selects it.
-	*/
-	var clickListener = (endsDrag, { layout, ui, dispatch }) => (event) => {
-		const { flights, atUs } = ui;
-		const isDragEnd = endsDrag(event);
-		const message = isDragEnd || flights === null ? void 0 : messageAt(flights, layout, atUs, localPoint$1(event, layout));
-		if (message) dispatch({
-			type: "messageSelected",
-			id: message.id,
-			seq: message.seq
-		});
-		if (isDragEnd || message) event.stopPropagation();
-	};
-	// www/diagrams/logs/grid.ts
-	var columnAt = (index, { left, from, column }) => round(left + (index - from) * column);
-	/** The corner of a cell within its row. */
-	var cellAt = (index, grid) => ({
-		x: round(columnAt(index, grid) + (grid.column - grid.cell.width) / 2),
-		y: round((grid.row - grid.cell.height) / 2)
-	});
-	var isInView = (index, { from, count }) => index > from - 1 && index < from + count;
-	/** The visible indexes. */
-	function columns({ from, count }) {
-		const first = Math.floor(from);
-		return Array.from({ length: count + (first === from ? 0 : 1) }, (_, i) => first + i);
-	}
-	var translate = ({ x, y }) => `translate(${round(x)} ${round(y)})`;
-	/** A text whose middle is at the height of the point. */
-	var label$1 = (text, { x, y }, size, look) => b`<text class=${look} x=${round(x)} y=${round(y + .36 * size)} font-size=${size}>${text}</text>`;
-	/** How far marks may extend beyond the columns. */
-	var OVERHANG$1 = 3;
-	function clipped(content, height, { scrolls, left, count, column }) {
-		if (!scrolls) return content;
-		return b`<svg x=${left - OVERHANG$1} width=${round(count * column + 6)} height=${round(height)}><g transform="translate(${OVERHANG$1 - left} 0)">${content}</g></svg>`;
-	}
-	/** The indexes above the columns. A table that skips entries numbers its columns with `numberOf`. */
-	function indexHeader(grid, y, numberOf = (index) => index) {
-		const indexes = columns(grid);
-		const widest = textWidth(String(numberOf(indexes.at(-1) ?? 1)), 1);
-		const size = Math.min(grid.fontSize, Math.floor((grid.column - 4) / widest));
-		return b`<g aria-hidden="true">${clipped(indexes.map((index) => label$1(String(numberOf(index)), {
-			x: columnAt(index, grid) + grid.column / 2,
-			y
-		}, size, "log-index")), y + size, grid)}</g>`;
-	}
-	var NAME_INSET = 5;
-	/** A lower row has no room for a note below its name. */
-	var TWO_LINES = 30;
-	var nameSize = (fontSize) => Math.max(12, fontSize);
-	/** The x coordinate at which a name ends. */
-	var nameEnd = (name, fontSize) => Math.ceil(NAME_INSET + textWidth(name, nameSize(fontSize), true));
-	/** The name of a row, a note below it, and a badge of about 16 px beside it. */
-	function rowHead(name, { row, fontSize }, note = "", badge) {
-		const hasNote = note !== "" && row >= TWO_LINES;
-		const y = row / 2 - (hasNote ? 5.5 : 0);
-		return b`${label$1(name, {
-			x: NAME_INSET,
-			y
-		}, nameSize(fontSize), "name start")}
-    ${badge ? b`<g transform=${translate({
-			x: nameEnd(name, fontSize) + 8,
-			y
-		})}>${badge}</g>` : A}
-    ${hasNote ? label$1(note, {
-			x: NAME_INSET,
-			y: y + 13.5
-		}, fontSize, "in-term start") : A}`;
-	}
-	var TEXT_PADDING = 4;
-	var dividerAt = (term, fontSize) => term === void 0 ? 0 : Math.round(textWidth(String(term), fontSize, true) + 5);
-	/** The font size of a term that has the cell to itself. */
-	var termSize = (term, { cell, fontSize }) => Math.floor(clamp(Math.min(.58 * cell.height, .6 * cell.width / textWidth(String(term), 1, true)), 11, fontSize + 3));
-	/** The shapes of a cell, with its corner at the origin. The classes of the group around them choose the signs. */
-	function cellShapes({ term, texts, isRound, isWrong }, grid) {
-		const { cell: { width, height }, fontSize } = grid;
-		const y = height / 2;
-		const radius = round(isRound ? Math.min(9, y) : Math.min(fontSize / 2.75, height / 4));
-		const margin = round(clamp((grid.column - width) / 2, 2, 3.5));
-		const outer = {
-			width: round(width + 2 * margin),
-			height: round(height + 2 * margin)
-		};
-		const divider = texts ? dividerAt(term, fontSize) : width;
-		const text = texts && fittedBy((one) => monospaceWidth(one, fontSize), texts, width - divider - TEXT_PADDING);
-		return b`<rect class="body" width=${width} height=${height} rx=${radius} />
-    ${term === void 0 ? A : label$1(String(term), {
-			x: divider / 2,
-			y
-		}, texts ? fontSize : termSize(term, grid), "of-term")}
-    ${texts && divider > 0 ? b`<path class="term-divider" d="M${divider} ${round(.15 * height)}V${round(.85 * height)}" />` : A}
-    ${text ? label$1(text, {
-			x: (divider + width) / 2,
-			y
-		}, fontSize, "content") : A}
-    <rect class="focus" x=${-margin} y=${-margin} width=${outer.width} height=${outer.height} rx=${round(radius + margin)} />
-    ${isWrong ? b`<path class="violation-mark" d="M${-margin} ${-margin}h${outer.width}v${outer.height}h${-outer.width}zm-3 -3l6 6m0 -6l-6 6" />` : A}`;
-	}
-	/** The width of a mark, with the space after it. */
-	var MARK = 19;
-	/** A small cell with the signs of this class. */
-	var sample = (look) => b`<g class=${look}><rect class="body" x="-6.5" y="-5" width="13" height="10" rx="2" /></g>`;
-	/** Places the items in at most this many lines. If they need more, they get shorter texts, and the last ones are left out. */
-	function logLegend(items, width, lines) {
-		const flow = (way) => {
-			let [x, line] = [0, 0];
-			return items.map((item) => {
-				const text = item.texts.at(way) ?? "";
-				const length = MARK + textWidth(text, 11);
-				if (x > 0 && x + length > width) [x, line] = [0, line + 1];
-				const place = {
-					item,
-					text,
-					x,
-					end: x + length,
-					line
-				};
-				x += length + 8;
-				return place;
-			}).filter(({ end, line }) => line < lines && end <= width);
-		};
-		const [long, short] = [flow(0), flow(-1)];
-		const best = long[1]?.item === short[1]?.item ? long : short;
-		const kept = best.length < 2 ? [] : best;
+	function pointerListeners(scene) {
+		const gestures = gestureListeners(scene);
 		return {
-			width: Math.max(0, ...kept.map(({ end }) => end)),
-			height: ((kept.at(-1)?.line ?? -1) + 1) * 17,
-			draw: (transform) => b`<g class="log-legend term-none" aria-hidden="true" transform=${transform}>${kept.map(({ item, text, x, line }) => item.isShown === false ? A : b`<g transform=${translate({
-				x: x + 8,
-				y: (line + .5) * 17
-			})}>${item.mark}${label$1(text, {
-				x: 11,
-				y: 0
-			}, 11, "soft start")}</g>`)}</g>`
-		};
-	}
-	var legendItems = (layers, frame, ui) => layers.flatMap((layer) => layer.legend?.(frame, ui) ?? []);
-	function logRow(s, y, head, name, view) {
-		const drawn = view.layers.map((layer) => layer.draw(s, view));
-		return b`<g class=${classes("log-row", s.up ? s.role : "crashed", serverColour(s))} role="group" aria-label=${name}
-    transform="translate(0 ${round(y)})">${head}${clipped(drawn, view.grid.row, view.grid)}</g>`;
-	}
-	var CROWN = b`<path class="crown" d="M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z" />`;
-	var noteOf = (s) => !s.up ? downReason(s) : s.twoPhase ? "" : `term ${s.term}`;
-	/** The name and term of a server. A leader has a crown in place of the badge. */
-	var serverHead = (s, grid, badge) => rowHead(shownName(s), grid, noteOf(s), s.up && s.role === "leader" ? CROWN : badge);
-	/** The width of the row heads. A detailed one has room for a badge, and for the longest note. */
-	function headWidth({ servers }, isDetailed) {
-		const names = Math.max(...servers.map((s) => nameEnd(shownName(s), 11)));
-		return isDetailed ? Math.max(names + 16, 58) : names + 2;
-	}
-	// www/diagrams/logs/entries.ts
-	var ENTRIES = {
-		draw(s, view) {
-			const { grid, ui } = view;
-			const shown = s.log.filter(({ index }) => isInView(index, grid));
-			const cells = grid.scrolls && ui.flights !== null && !isSelectedRow(s, ui) ? columns(grid).map((_, i) => shown[i]) : shown;
-			const keyOf = (cell, i) => ui.flights || !cell ? i : cell.index % (grid.count + 1);
-			return b`<path class="empty" d=${emptyPlaces(s, shown, grid)} />${snapshotBlock(s, view)}${c(cells, keyOf, (cell) => b`<g aria-hidden=${cell ? A : true} transform=${translate(cell ? cellAt(cell.index, grid) : {
-				x: -999,
-				y: 0
-			})}>${cell ? entry(cell, s, view) : E}</g>`)}`;
-		},
-		legend: ({ protocol }) => [{
-			mark: sample("committed"),
-			texts: [protocol === "raft" ? "committed" : "on disk"]
-		}, {
-			mark: sample("open"),
-			texts: protocol === "raft" ? ["not known to be committed", "not known to be"] : ["not on disk"]
-		}]
-	};
-	var isSelectedRow = ({ id }, { selection }) => isSelected(selection, id) || selection?.type === "entry" && selection.server === id;
-	var STORAGE_NAMES = {
-		"on-disk": "on disk",
-		claimed: "relied on, but not on disk",
-		"in-cache": "only in the page cache",
-		"in-memory": "only in memory"
-	};
-	function storageOf(index, s) {
-		if (index <= s.syncedIndex) return "on-disk";
-		if (index <= (s.claimedIndex ?? 0)) return "claimed";
-		return index <= s.writtenIndex ? "in-cache" : "in-memory";
-	}
-	/** The text for which a column should have room. Of a configuration, that is the number of voters. */
-	function entryText(cell) {
-		if (!cell.configuration) return cell.record ? recordText(cell) : cell.text;
-		const { voters, outgoing } = cell.configuration;
-		if (outgoing.length > 0) return "joint";
-		return voters.length === 1 ? "1 voter" : `${voters.length} voters`;
-	}
-	function entryTexts(cell) {
-		if (!cell.configuration) return [entryText(cell)];
-		const { voters, outgoing } = cell.configuration;
-		return [
-			cell.text,
-			entryText(cell),
-			...outgoing.length > 0 ? [] : [`${voters.length}×S`]
-		];
-	}
-	function entry(cell, s, { grid, hasOnlyTerms, ui, dispatch }) {
-		const { index, term, text } = cell;
-		const storage = storageOf(index, s);
-		const isCommitted = s.twoPhase ? storage === "on-disk" : index <= (s.committedAtStop ?? s.commitIndex);
-		const isApplied = index <= s.lastApplied || !s.up;
-		const isTabStop = isSelectedRow(s, ui);
-		const isChosen = isTabStop && ui.selection?.type === "entry" && ui.selection.index === index;
-		const isWrong = ui.highlight.entries.has(`${s.id} ${index}`);
-		const emphasis = emphasisOfEntry(s.id, cell, ui.spotlight);
-		const hasTerm = hasOnlyTerms || !s.twoPhase && isNamed("terms", ui.spotlight);
-		const state = [
-			storage,
-			isCommitted,
-			isApplied,
-			isTabStop,
-			isChosen,
-			isWrong,
-			emphasis,
-			hasTerm
-		];
-		return i$2([
-			s.id,
-			index,
-			term,
-			text,
-			grid.cell.width,
-			grid.cell.height,
-			hasOnlyTerms,
-			...state
-		], () => {
-			const isRound = cell.kind === "configuration";
-			const facts = [`${index}: ${isRound ? "voters " : ""}${text}`];
-			if (!s.twoPhase) facts.push(`term ${term}`, isCommitted ? "committed" : "not known to be committed");
-			if (!s.twoPhase && isCommitted && !isApplied) facts.push("not applied yet");
-			if (!ui.isRecorded) facts.push(STORAGE_NAMES[storage]);
-			const description = facts.join(", ");
-			const select = dispatching(dispatch, {
-				type: "entrySelected",
-				server: s.id,
-				index
-			});
-			return b`<g class=${classes("entry", s.twoPhase ? serverColour(s) : termClass(term), isCommitted ? "committed" : "open", emphasis, isChosen && "selected")}
-        role="button" tabindex=${isTabStop ? 0 : -1} @click=${select} @keydown=${select}
-        aria-label=${`${s.id} entry ${description}${isWrong ? ", involved in the violation" : ""}${spokenEmphasis(emphasis)}`}>
-      ${cellShapes({
-				term: hasTerm ? term : void 0,
-				texts: hasOnlyTerms ? void 0 : entryTexts(cell),
-				isRound,
-				isWrong
-			}, grid)}
-      <title>${description}</title>
-    </g>`;
-		});
-	}
-	/** The places without an entry, as one path. */
-	function emptyPlaces({ snapshot }, cells, grid) {
-		const r = 4;
-		const [width, side] = [round(grid.cell.width - 8), round(grid.cell.height - 8)];
-		const corner = (x, y) => `a${r} ${r} 0 0 1 ${x} ${y}`;
-		const box = `h${width}${corner(r, r)}v${side}${corner(-4, r)}h${-width}${corner(-4, -4)}v${-side}${corner(r, -4)}z`;
-		return columns(grid).filter((index) => index > (snapshot?.lastIndex ?? 0) && !cells.some((cell) => cell.index === index)).map((index) => cellAt(index, grid)).map(({ x, y }) => `M${round(x + r)} ${y}${box}`).join("");
-	}
-	/** The width of the visible part of a snapshot. */
-	var snapshotWidth = ({ snapshot }, { from, count, column }) => round(Math.min(count, (snapshot?.lastIndex ?? 0) + 1 - from) * column - 4);
-	/** One wide cell in place of all entries that a snapshot covers. */
-	function snapshotBlock(s, { grid, dispatch }) {
-		const width = snapshotWidth(s, grid);
-		if (s.snapshot === null || width < 4) return A;
-		const { lastIndex, lastTerm } = s.snapshot;
-		return b`<g class="snapshot ${termClass(lastTerm)}" transform=${translate(cellAt(grid.from, grid))} @click=${dispatching(dispatch, {
-			type: "serverSelected",
-			id: s.id
-		})}>
-    ${cellShapes({ texts: [
-			`snapshot ≤ ${lastIndex}`,
-			`≤ ${lastIndex}`,
-			""
-		] }, {
-			...grid,
-			cell: {
-				...grid.cell,
-				width
+			...gestures,
+			cancel: gestures.up,
+			down(event) {
+				gestures.down(event);
+				pressMessage(event, scene);
+			},
+			up(event) {
+				gestures.up(event);
+				releaseMessage(event, scene);
+			},
+			/** Runs before the listeners of the diagram's parts. They get no click that ends a drag or picks a moving message. */
+			click(event) {
+				const isDragEnd = gestures.endsDrag(event);
+				if (clickMessage(event, scene) || isDragEnd) event.stopPropagation();
 			}
-		})}
-    <path class="pile" d="M3 -3H${round(width - 3)}M6 -5.5H${round(width - 6)}" />
-    <title>This snapshot replaces all entries up to ${lastIndex}, the last one of term ${lastTerm}</title>
-  </g>`;
+		};
 	}
 	// www/diagrams/logs/details.ts
-	var underline = (storage, x, y, width) => `M${round(x + 2)} ${round(y)}${storage === "claimed" ? "q2 -3.5 4 0t4 0".repeat(Math.max(1, (width - 4) / 8)) : `h${round(width - 4)}`}`;
+	var underline = (storage, x, y, width) => `M${round$1(x + 2)} ${round$1(y)}${storage === "claimed" ? "q2 -3.5 4 0t4 0".repeat(Math.max(1, (width - 4) / 8)) : `h${round$1(width - 4)}`}`;
 	var storageItem = (storage, texts, isShown = true) => ({
 		mark: b`<path class=${storage} d=${underline(storage, -8.5, 1, 17)} />`,
 		texts,
@@ -4041,7 +8868,7 @@ var pictures = (function(exports) {
 	var STORAGE = {
 		draw(s, { grid }) {
 			const first = cellAt(grid.from, grid);
-			const y = first.y + grid.cell.height + clamp(first.y - 1, 3, 5);
+			const y = first.y + grid.cell.height + clamp$1(first.y - 1, 3, 5);
 			const paths = {
 				"on-disk": "",
 				claimed: "",
@@ -4069,15 +8896,68 @@ var pictures = (function(exports) {
 	var COMMIT_INDEX = {
 		draw(s, { grid }) {
 			const bar = (index, look) => {
-				if (s.twoPhase || index === 0 || index + 1 < grid.from || index + 1 > grid.from + grid.count) return A;
-				return b`<path class=${look} d="M${columnAt(index + 1, grid)} ${round(cellAt(index, grid).y - 3)}v${round(grid.cell.height + 6)}" />`;
+				if (s.twoPhase || index === 0 || index + 1 < grid.from || index + 1 > grid.from + grid.count) return A$1;
+				return b`<path class=${look} d="M${columnAt(index + 1, grid)} ${round$1(cellAt(index, grid).y - 3)}v${round$1(grid.cell.height + 6)}" />`;
 			};
-			return [bar(s.commitIndex, "commit-bar"), s.lastApplied < s.commitIndex ? bar(s.lastApplied, "applied-bar") : A];
+			return [bar(s.commitIndex, "commit-bar"), s.lastApplied < s.commitIndex ? bar(s.lastApplied, "applied-bar") : A$1];
 		},
 		legend: ({ protocol }) => protocol === "raft" ? [barItem("commit-bar", "commit index")] : []
 	};
+	// www/diagrams/logs/copies.ts
+	var DOT_PITCH$1 = 9;
+	/** More dots than those of two sets of five voters cannot be counted at a glance. */
+	var MOST_DOTS = 10;
+	/** The copies of a leader's last entry in the spotlight, or else of its newest entry while that is uncommitted. */
+	function confirmedCopies(frame, { spotlight }) {
+		const leaders = leadersOf(frame).sort((a, b) => b.term - a.term);
+		const marked = ({ id, log }) => log.findLast((cell) => spotlight?.entries?.(id, cell));
+		const uncommitted = ({ log, lastIndex, commitIndex }) => log.find(({ index }) => index === lastIndex && index > commitIndex);
+		for (const entryOf of [marked, uncommitted]) for (const leader of leaders) {
+			const entry = entryOf(leader);
+			if (entry?.term === leader.term) return countCopies(entry, leader, frame);
+		}
+		return null;
+	}
+	function countCopies(entry, leader, frame) {
+		if (leader.progress.length === 0) return null;
+		const off = rulesOffIn(frame);
+		const ids = leader.progress.filter((one) => one.matchIndex >= entry.index).map((one) => one.server);
+		if ((off.has("synced-own-copy") ? leader.lastIndex : leader.claimedIndex ?? leader.syncedIndex) >= entry.index) ids.push(leader.id);
+		const sets = majorities(leader.configuration, ids, off);
+		const wasCommittedByOtherVoters = entry.index <= leader.commitIndex && !isMajority(sets);
+		return ids.length === 0 || wasCommittedByOtherVoters ? null : {
+			leader: leader.id,
+			entry,
+			sets
+		};
+	}
+	/** The dots are centred above the entry's column. The text goes on the side that has more room. */
+	function copyDots({ leader, entry, sets }, grid, y, ui) {
+		const [current = [], old] = sets.map(({ counted, voters }) => [counted.length, voters.length]);
+		const text = old ? labelOf(ui, "# of # old, # of # new", ...old, ...current) : labelOf(ui, "# of # copies", ...current);
+		const width = textWidth(text, 11);
+		const right = columnAt(grid.from + grid.count, grid);
+		const dots = [];
+		let length = 0;
+		for (const { counted, voters } of [...sets].reverse()) {
+			for (let i = 0; i < voters.length; i += 1) dots.push(b`<circle class=${classes("copy", i < counted.length && "confirmed")} cx=${length + (i + 1) * DOT_PITCH$1} r="3" />`);
+			length += (voters.length + 1) * DOT_PITCH$1;
+		}
+		if (dots.length > MOST_DOTS || length + width > right) dots.length = length = 0;
+		const centred = clamp$1(columnAt(entry.index + .5, grid) - length / 2, 0, right - length);
+		const isTextAfter = centred <= right - centred - length;
+		const x = isTextAfter ? Math.min(centred, right - length - width) : Math.max(centred, width);
+		return b`<g class="copies ${termClass(entry.term)}" role="img" aria-label="Entry ${entry.index}, confirmed to ${nameOf$1(ui, leader)}: ${text}" transform=${translate({
+			x,
+			y
+		})}>
+    ${dots}${label(text, {
+			x: isTextAfter ? length : 0,
+			y: 0
+		}, 11, isTextAfter ? "soft start" : "soft end")}</g>`;
+	}
 	// www/diagrams/logs/progress.ts
-	var TRIANGLES = {
+	var TRIANGLES$1 = {
 		next: "M-5.5 -4.5H5.5L0 4Z",
 		match: "M-5.5 4.5H5.5L0 -4Z"
 	};
@@ -4085,40 +8965,3798 @@ var pictures = (function(exports) {
 	var progressLayer = (leader, isShown) => ({
 		draw({ id }, { grid, ui }) {
 			const progress = leader?.progress.find(({ server }) => server === id);
-			if (!leader || !progress || !isShown(id)) return A;
+			if (!leader || !progress || !isShown(id)) return A$1;
 			const { nextIndex, matchIndex } = progress;
 			const top = cellAt(1, grid).y - (grid.scrolls ? 1 : 2.5);
 			const mark = (index, look, y, description) => {
-				if (!isInView(index, grid)) return A;
+				if (!isInView(index, grid)) return A$1;
 				const x = columnAt(index, grid) + grid.column / 2;
-				return b`<path class=${look} d=${TRIANGLES[look]} transform="${translate({
+				return b`<path class=${look} d=${TRIANGLES$1[look]} transform="${translate({
 					x,
 					y
-				})}${grid.cell.height > 20 ? "" : " scale(0.72)"}"><title>${description}</title></path>`;
+				})}${grid.cell.height > 20 ? "" : " scale(0.72)"}"><title>${withNames(ui, description)}</title></path>`;
 			};
 			return b`<g class="progress ${termClass(leader.term)}">
       ${mark(nextIndex, "next", top, `Next index: ${leader.id} sends entry ${nextIndex} to ${id} next`)}
       ${mark(matchIndex, "match", grid.row - top, `Match index: ${leader.id} knows that the log of ${id} matches its own up to entry ${matchIndex}`)}
-      ${ui.spotlight?.nextIndexOf?.includes(id) ? b`<g role="img" aria-label="The nextIndex of ${leader.id} for ${id} is ${nextIndex}">${nextIndexLabel(nextIndex, top, grid)}</g>` : A}
+      ${ui.spotlight?.nextIndexOf?.includes(id) ? b`<g role="img" aria-label="The nextIndex of ${nameOf$1(ui, leader.id)} for ${nameOf$1(ui, id)} is ${nextIndex}">${nextIndexLabel(labelOf(ui, "nextIndex"), nextIndex, top, grid)}</g>` : A$1}
     </g>`;
 		},
 		legend: () => [{
-			mark: b`<path class="next" d=${TRIANGLES.next} />`,
+			mark: b`<path class="next" d=${TRIANGLES$1.next} />`,
 			texts: ["nextIndex"]
 		}, {
-			mark: b`<path class="match" d=${TRIANGLES.match} />`,
+			mark: b`<path class="match" d=${TRIANGLES$1.match} />`,
 			texts: ["matchIndex"]
 		}]
 	});
 	/** The label stands above the triangle, as far as the edges allow. */
-	function nextIndexLabel(index, top, grid) {
+	function nextIndexLabel(word, index, top, grid) {
 		const { left, count, column, fontSize } = grid;
-		const text = `nextIndex ${index}`;
+		const text = `${word} ${index}`;
 		const half = textWidth(text, fontSize, true) / 2;
-		return label$1(text, {
-			x: clamp(columnAt(index, grid) + column / 2, left + half, left + count * column - half),
+		return label(text, {
+			x: clamp$1(columnAt(index, grid) + column / 2, left + half, left + count * column - half),
 			y: top - 10.5
 		}, fontSize, "next-index");
+	}
+	// www/diagrams/logs/stage-columns.ts
+	/** Columns have room for this from the start, so that the first writes do not move them. */
+	var USUAL_TEXT = "x=10";
+	/** The widths of a column that shows only terms. */
+	var TERM_COLUMN = {
+		least: 19,
+		most: 48
+	};
+	/** Entries rather show only their terms than get smaller than this. */
+	var LEAST_SCALE = .75;
+	/** Two columns show little of a run, so the logs in an article get slightly smaller to fit a third. */
+	var FEW_COLUMNS = {
+		count: 3,
+		scale: .85
+	};
+	function columnsFor(frame, demands) {
+		const { width, subjects, hasOnlyTerms } = demands;
+		const cells = frame.servers.flatMap(({ log }) => log);
+		const last = Math.max(lastIndexOf(frame), ...subjects);
+		const fewest = demands.ui.appearance ? 2 : 0;
+		const span = subjects.length > 0 ? Math.min(12, Math.max(...subjects) - Math.min(...subjects) + 1) : 0;
+		const widths = cells.map((cell) => cellWidth(cell.record ? void 0 : cell.term, entryText(cell, demands.ui), 11));
+		const column = Math.max(cellWidth(1, USUAL_TEXT, 11), ...widths) + 4;
+		const roomy = arrange(frame, demands, column, Math.max(span, FEW_COLUMNS.count));
+		const usual = roomy.needed * FEW_COLUMNS.scale <= width ? roomy : arrange(frame, demands, column, Math.max(span, fewest));
+		const saysNothing = (usual.count < last || cells.some(isInitialEntry)) && cells.every((cell) => cell.kind === "noop" || isInitialEntry(cell));
+		const needsTerms = frame.protocol === "raft" && (saysNothing || usual.needed * LEAST_SCALE > width);
+		if (!hasOnlyTerms && !needsTerms) return usual;
+		const highest = String(Math.max(last, ...cells.map(({ term }) => term)));
+		const narrow = arrange(frame, demands, Math.max(TERM_COLUMN.least, textWidth(highest, 11, true) + 4), hasOnlyTerms ? 12 : clamp$1(last, fewest, 12));
+		return {
+			...narrow,
+			column: Math.min(narrow.column, TERM_COLUMN.most),
+			isNarrow: true
+		};
+	}
+	/** As many columns of at least this width as fit, and `fewest` in any case. */
+	function arrange(frame, { width, isPlain, subjects, ui }, least, fewest) {
+		const last = Math.max(lastIndexOf(frame), ...subjects);
+		const names = headWidth(frame, !isPlain, ui);
+		const counter = textWidth(`+${last}`, 11) + 4;
+		const between = (left, after) => {
+			const room = width - left - after - 2;
+			const count = clamp$1(Math.floor(room / least), Math.max(2, fewest), 12);
+			return {
+				left,
+				after,
+				count,
+				from: Math.max(1, Math.min(last + 1 - count, ...subjects)),
+				needed: left + after + 2 + fewest * least,
+				column: Math.max(room / count, fewest > 0 ? least : 0)
+			};
+		};
+		const hasLater = ({ from, count }) => from + count <= last;
+		const whole = between(names, 0);
+		if (whole.from === 1 && !hasLater(whole)) return whole;
+		const atEnd = between(names + counter, 0);
+		return hasLater(atEnd) ? between(atEnd.from === 1 ? names : names + counter, counter) : atEnd;
+	}
+	// www/diagrams/logs/stage-logs.ts
+	var HEADER_HEIGHT = 16;
+	var LOWEST_ROW = 16;
+	/** The legend gets no room that the rows need to be this high. */
+	var EASY_ROW = 24;
+	/** The space between two groups, in rows. */
+	var GROUP_GAP = .4;
+	/** The space between two entries that the triangles of nextIndex and matchIndex need. */
+	var TRIANGLES = 8;
+	/** The height of the line above a log for the label of its nextIndex, and of the line below it for replaced entries. */
+	var ADDED_LINE = 18;
+	var VALUES_WIDTH = 46;
+	var VALUE_LINE = 14;
+	function stageLogs(whole, ui, look, dispatch) {
+		const frame = summarizeBySide(whole, ui);
+		const rows = rowsOf$3(frame, ui, look);
+		const { hasIndexes = false, layers = [] } = look;
+		const labelled = rows.filter(({ above }) => above > 0).map(({ server }) => server.id);
+		const hasProgress = hasIndexes || labelled.length > 0;
+		const progress = hasProgress ? [progressLayer(leaderOf(frame), (id) => hasIndexes || labelled.includes(id))] : [];
+		const items = legendItems([...progress, ENTRIES], frame, ui);
+		if (frame.protocol === "raft" && !look.hasOnlyTerms) items.push(termItem(frame, ui, look));
+		items.push(...legendItems(layers, frame, ui));
+		const plan = planFor(frame, rows, styledLegend(items, ui), ui, {
+			...look,
+			hasIndexes: hasProgress
+		});
+		const { grid, isNarrow, width, height, right } = plan;
+		const view = {
+			grid,
+			layers: [
+				ENTRIES,
+				REMOVED,
+				...layers,
+				...progress
+			],
+			hasOnlyTerms: isNarrow,
+			ui,
+			dispatch
+		};
+		const given = ui.size.logs;
+		const isShown = isNamed("logs", ui.spotlight);
+		const topOf = (row) => HEADER_HEIGHT + row.place * grid.row + row.above + addedHeight(rows.filter(({ place }) => place < row.place));
+		const arrangement = `${look.isGrouped ? arrangementOf(zonesOf(whole)) : ""} ${rows.map(({ above, below }) => above + below)}`;
+		const copies = look.hasCopies ? confirmedCopies(whole, ui) : null;
+		const dots = copies && isInView(copies.entry.index, grid) && copyDots(copies, grid, 7 - plan.copiesHeight, ui);
+		const content = () => b`<g transform=${translate(plan)}>
+      ${dots && plan.copiesHeight === 0 ? A$1 : indexHeader(grid, 7)}${dots || A$1}
+      ${look.hasValues ? label(labelOf(ui, "stores"), {
+			x: right + VALUES_WIDTH / 2,
+			y: 7
+		}, 11, "log-index") : A$1}
+      ${rows.map((row) => stageRow(row.server, topOf(row), right, look, view))}
+      ${lastIndexOf(frame) > 0 && isNamed("commits", ui.spotlight) ? plan.legend.draw(translate({
+			x: 0,
+			y: plan.legendTop
+		})) : A$1}
+    </g>`;
+		return b`<svg class=${classes("picture logs", !isShown && "unnamed")} width=${given.width} height=${given.height} viewBox="0 0 ${round$1(width)} ${round$1(height)}"
+      role="group" aria-label="Logs" .glides=${glide$1(ui.glides ? arrangement : null)}>${isShown ? content() : A$1}</svg>`;
+	}
+	function rowsOf$3(frame, ui, { isGrouped }) {
+		const groups = isGrouped ? zonesOf(frame).map(({ servers }) => servers) : [frame.servers.map(({ id }) => id)];
+		const inOrder = (ui.appearance && frame.groups ? leftToRight(groups) : groups).filter(({ length }) => length > 0).flatMap((group, gaps) => group.map((id) => ({
+			id,
+			gaps
+		})));
+		const places = new Map(inOrder.map(({ id, gaps }, i) => [id, i + gaps * GROUP_GAP]));
+		const known = leaderOf(frame)?.progress ?? [];
+		return frame.servers.map((server) => {
+			const nextIndex = ui.spotlight?.nextIndexOf?.includes(server.id) ? known.find((one) => one.server === server.id)?.nextIndex : void 0;
+			const above = nextIndex === void 0 ? 0 : ADDED_LINE;
+			const below = hasReplaced(server, ui) ? ADDED_LINE : 0;
+			return {
+				server,
+				place: places.get(server.id) ?? 0,
+				nextIndex,
+				above,
+				below
+			};
+		});
+	}
+	var addedHeight = (rows) => rows.reduce((sum, { above, below }) => sum + above + below, 0);
+	/** The indexes that the spotlight is on, as far as the frame has their entries. */
+	function subjectsOf$1(rows, ui) {
+		const first = Math.min(...rows.map(({ server }) => server.snapshot ? Infinity : server.log[0]?.index ?? Infinity));
+		const indexes = rows.flatMap(({ server, nextIndex }) => [
+			...server.log.filter((cell) => emphasisOfEntry(server.id, cell, ui.spotlight) === "marked").map(({ index }) => index),
+			...removedFrom(server, ui).map(({ index }) => index),
+			...nextIndex === void 0 ? [] : [nextIndex]
+		]);
+		return Number.isFinite(first) ? indexes.filter((index) => index >= first) : indexes;
+	}
+	/** The sizes and places of everything. The drawing is larger than the diagram, and so scaled down, if it does not fit otherwise. */
+	function planFor(frame, rows, items, ui, look) {
+		const { isPlain = false, hasOnlyTerms = false, hasValues, hasIndexes } = look;
+		const given = ui.size.logs;
+		const count = Math.max(...rows.map(({ place }) => place)) + 1;
+		const [added, valuesWidth] = [addedHeight(rows), hasValues ? VALUES_WIDTH : 0];
+		const triangles = hasIndexes ? TRIANGLES : 0;
+		const lowestRow = hasValues && frame.servers.some(({ state }) => state.length > 1) ? 28 : LOWEST_ROW + Math.max(0, triangles - 3);
+		const subjects = subjectsOf$1(rows, ui);
+		const leastHeight = HEADER_HEIGHT + added + count * lowestRow;
+		const copiesHeight = look.hasCopies && given.height >= leastHeight + 14 ? 14 : 0;
+		const at = (scale) => {
+			const [width, height] = [given.width * scale, given.height * scale];
+			const free = height - copiesHeight - HEADER_HEIGHT - added;
+			const easyRow = Math.max(lowestRow, isPlain || hasIndexes ? EASY_ROW : 20);
+			const legend = logLegend(items, width, Math.floor((free + copiesHeight - count * easyRow - 3) / 17));
+			const legendHeight = legend.height > 0 ? legend.height + 3 : 0;
+			const row = Math.min((free - legendHeight) / count, isPlain ? 36 : 50);
+			const cellHeight = round$1(Math.max(13, Math.min(row * (isPlain ? .84 : .74), row - triangles)));
+			const { after, needed, isNarrow = false, ...chosen } = columnsFor(frame, {
+				width: width - valuesWidth,
+				isPlain,
+				hasOnlyTerms,
+				subjects,
+				ui
+			});
+			const cell = {
+				width: round$1(chosen.column - 4),
+				height: cellHeight
+			};
+			const grid = {
+				...chosen,
+				row,
+				cell,
+				fontSize: 11
+			};
+			const right = grid.left + grid.count * grid.column + after;
+			const legendTop = HEADER_HEIGHT + count * row + added + 3.5;
+			const spare = free - count * row - legendHeight;
+			const y = copiesHeight + clamp$1((spare + added) / 2, 0, spare);
+			return {
+				grid,
+				isNarrow,
+				width,
+				height,
+				x: (width - Math.max(right + valuesWidth, legend.width)) / 2,
+				y,
+				right,
+				legend,
+				legendTop,
+				needed: needed + valuesWidth
+			};
+		};
+		const plan = at(Math.max(1, leastHeight / given.height));
+		return {
+			...plan.needed > plan.width ? at(plan.needed / given.width) : plan,
+			copiesHeight
+		};
+	}
+	/** A row, with the numbers of the entries that are left out on both sides. */
+	function stageRow(s, y, right, look, view) {
+		const { from, count, row, left } = view.grid;
+		const [before, after] = [Math.min(s.lastIndex, from - 1), s.lastIndex + 1 - from - count];
+		const counter = (side, n, x) => n > 0 ? label(`+${n}`, {
+			x,
+			y: row / 2
+		}, 11, `${side} soft end`) : A$1;
+		const name = `Log of ${spokenName(s, view.ui)}${before > 0 ? `, ${before} earlier entries not shown` : ""}${after > 0 ? `, ${after} later entries not shown` : ""}`;
+		return logRow(s, y, b`${look.isPlain ? rowHead(shownName(s, view.ui), view.grid) : serverHead(s, view.grid, view.ui)}
+    ${counter("before", before, left - 2)}${counter("after", after, right)}${look.hasValues ? values(s, right + 8, row) : A$1}`, name, view);
+	}
+	/** The values of a server, in at most two lines. */
+	function values({ state, up }, x, row) {
+		const pairs = up ? state.map(({ key, value }) => `${key}=${value}`) : [];
+		const lines = pairs.length > 2 ? [...pairs.slice(0, 1), "…"] : pairs;
+		return lines.map((line, i) => {
+			return label(fittedBy((one) => monospaceWidth(one, 12), [line], 38), {
+				x,
+				y: row / 2 + VALUE_LINE * (i + .5 - lines.length / 2)
+			}, 12, "value start");
+		});
+	}
+	function termItem({ servers }, ui, { isPlain }) {
+		const shortTerms = servers.map(({ log }) => log.findLast(({ term }) => term < 10)?.term ?? 1);
+		return {
+			mark: label(String(Math.max(...shortTerms)), {
+				x: 0,
+				y: 0
+			}, 11, "term-sample soft strong"),
+			texts: isPlain ? ["term of the entry", "term"] : ["term"],
+			isShown: !isHidden(ui, "term-numbers")
+		};
+	}
+	var removedFrom = ({ id }, { spotlight }) => spotlight?.removed?.filter(({ server }) => server === id) ?? [];
+	var hasReplaced = (s, ui) => removedFrom(s, ui).some(({ index }) => index <= s.lastIndex);
+	/** Removed entries are struck out in their empty places, or below the entries that replaced them. */
+	var REMOVED = { draw(s, { grid, hasOnlyTerms, ui }) {
+		const isBelow = hasReplaced(s, ui);
+		const cell = isBelow ? {
+			...grid.cell,
+			height: 15
+		} : grid.cell;
+		return removedFrom(s, ui).filter(({ index }) => isInView(index, grid)).map(({ index, term, text }) => {
+			const { x, y } = cellAt(index, grid);
+			return b`<g class="removed" role="img" aria-label="${nameOf$1(ui, s.id)} has removed entry ${index}: ${withNames(ui, text)}, term ${term}"
+        transform=${translate({
+				x,
+				y: isBelow ? grid.row + 1.5 : y
+			})}>${cellShapes(hasOnlyTerms ? { term } : { texts: [withNames(ui, translated(ui, text))] }, {
+				...grid,
+				cell
+			})}</g>`;
+		});
+	} };
+	// www/explain/claims.ts
+	/** The servers and clients that these claims are about. */
+	var subjectsOf = (claims) => [...new Set(claims.flatMap((claim) => [...claim.names, ...claim.type === "votedFor" ? [claim.candidate] : []]))];
+	var mentions = (...names) => ({
+		type: "mentions",
+		names
+	});
+	/** These servers have this role, and perhaps this term. */
+	var hasRole = (names, is, term) => [{
+		type: "role",
+		names,
+		is
+	}, ...term === void 0 ? [] : [{
+		type: "term",
+		names,
+		term
+	}]];
+	// www/explain/summary.ts
+	/** Names the leader, servers that wrongly act as leader, servers that do not run, and groups without a majority. */
+	function summary(frame) {
+		const { servers, protocol } = frame;
+		const idsOf = (condition) => servers.filter(condition).map(({ id }) => id);
+		const stopped = [
+			sentence(idsOf(({ up }) => !up), "is down", "are down"),
+			sentence(idsOf(({ up, paused }) => up && paused), "is paused", "are paused"),
+			sentence(idsOf((server) => waitsForDisk(server, frame)), "waits for its disk", "wait for their disks")
+		];
+		return (protocol === "raft" ? [
+			...leaders(frame),
+			...stopped,
+			...minorities(frame)
+		] : ["S1 is the coordinator.", ...stopped]).filter((one) => one !== "").join(" ");
+	}
+	var sentence = (ids, singular, plural) => ids.length === 0 ? "" : `${list(ids)} ${ids.length === 1 ? singular : plural}.`;
+	/** While one of these rules is off, a leader may commit entries although a majority is in a higher term. */
+	var COMMIT_RULES = ["commit-majority", "removed-does-not-count"];
+	function leaders(frame) {
+		const acting = leadersOf(frame);
+		const off = rulesOffIn(frame);
+		const isPowerless = (server) => isDeposed(server, frame) && !COMMIT_RULES.some((rule) => off.has(rule));
+		const powerless = acting.filter(isPowerless).map(({ id }) => id);
+		const others = acting.filter(({ id }) => !powerless.includes(id));
+		const term = leaderOf({
+			...frame,
+			servers: others
+		})?.term;
+		const current = others.filter((server) => server.term === term).map(({ id }) => id);
+		return [
+			term === void 0 ? noLeader$1(frame) : leading(current, term),
+			...others.filter((server) => server.term !== term).map(({ id, term }) => `${id} also acts as leader, in term ${term}.`),
+			sentence(powerless, "believes it is the leader, but cannot commit new entries", "believe they are the leader, but cannot commit new entries")
+		];
+	}
+	var leading = (ids, term) => ids.length === 1 ? `${ids[0]} is the leader in term ${term}.` : `${list(ids)} are all leaders in term ${term}.`;
+	function noLeader$1({ servers }) {
+		const [newest] = servers.filter(({ up, role }) => up && role === "candidate").sort((a, b) => b.term - a.term);
+		return `There is no leader${newest ? `: ${newest.id} asks for votes in term ${newest.term}` : ""}.`;
+	}
+	/** A sentence for each group of servers that can reach each other and have no majority. */
+	function minorities(frame) {
+		const grouped = frame.groups?.flat() ?? [];
+		return (frame.groups ?? [grouped]).map((group) => {
+			const members = frame.servers.filter(({ id, up }) => up && (group.includes(id) || !grouped.includes(id)));
+			return members.some((server) => isDeposed(server, frame)) ? "" : minority(frame, members.map(({ id }) => id), rulesOffIn(frame));
+		});
+	}
+	function minority(frame, ids, off) {
+		const decisions = [["election-majority", "win a new election"], ["commit-majority", "commit new entries"]];
+		if (ids.length === 0 || decisions.some(([decision]) => canDecide(frame, ids, decision, ALL_ON))) return "";
+		const possible = decisions.filter(([decision]) => canDecide(frame, ids, decision, off)).map(([, words]) => words);
+		return possible.length === 0 ? sentence(ids, "has no majority, so it cannot win a new election or commit new entries", "have no majority, so they cannot win a new election or commit new entries") : sentence(ids, `has no majority, but can ${possible.join(" and ")}, because the rule about it is off`, `have no majority, but can ${possible.join(" and ")}, because the rule about it is off`);
+	}
+	// www/explain/timing.ts
+	function badTiming(settings) {
+		if (exceptions(settings, "election-timeout").length > 0) return null;
+		const timeout = settingValue(settings, "election-timeout");
+		const latency = settingValue(settings, "latency");
+		const heartbeatUs = settingValue(settings, "heartbeat");
+		if (timeout.maxUs < heartbeatUs) return {
+			doLeadersLast: false,
+			cause: `The timeout is shorter than the ${duration(heartbeatUs)} between heartbeats.`
+		};
+		if (timeout.maxUs < 2 * latency.minUs) return {
+			doLeadersLast: true,
+			cause: "The timeout is over before a vote can come back."
+		};
+		if (timeout.maxUs - timeout.minUs < latency.minUs) return {
+			doLeadersLast: true,
+			cause: "The timeouts are so alike that the votes split."
+		};
+		return null;
+	}
+	// www/explain/outcome.ts
+	var idsOf = (all) => all.map(({ id }) => id);
+	/** While the cluster is not settled, this leaves out what would come and go with each write. */
+	function outcome$1(frame, isSettled = true) {
+		const { protocol, servers, clients, cuts } = frame;
+		if (protocol !== "raft" || cuts.length > 0 || servers.some(({ up, paused }) => up && paused)) return {
+			text: summary(frame),
+			aside: null,
+			claims: []
+		};
+		const { claims = [], ...words } = stuckWrite(frame) ?? noMajority(frame) ?? noLeader(frame) ?? led(frame, isSettled);
+		return {
+			aside: null,
+			...words,
+			claims: [...claims, mentions(...idsOf([...servers, ...clients]))]
+		};
+	}
+	/** The leader that can commit. */
+	var ableLeader = (frame) => leaderOf({
+		...frame,
+		servers: frame.servers.filter(({ id }) => hasMajority(frame, id))
+	});
+	var areDown = ({ servers }) => ({
+		type: "process",
+		names: idsOf(servers.filter(({ up }) => !up)),
+		is: "down"
+	});
+	/** A leader has a client's write, and too few servers for it. */
+	function stuckWrite(frame) {
+		for (const server of leadersOf(frame)) {
+			const { id, log, commitIndex, configuration } = server;
+			const entry = log.findLast(({ index, kind }) => index > commitIndex && kind === "command");
+			if (!entry || hasMajority(frame, id)) continue;
+			const reached = shareOf(majorities(configuration, reachedBy(frame, server.id)));
+			const able = ableLeader(frame);
+			const other = able && able.term > server.term ? able.id : void 0;
+			return {
+				text: `${id} reaches only ${reached} servers, so it cannot commit ${entry.text}.`,
+				aside: other ? `${other} leads the majority.` : null,
+				claims: [...hasRole(other ? [id, other] : [id], "leader"), {
+					type: "entry",
+					names: [id],
+					index: entry.index,
+					is: "open"
+				}]
+			};
+		}
+		return null;
+	}
+	/** Too few servers run, or too few on each side of a split. */
+	function noMajority(frame) {
+		const { servers } = frame;
+		const running = idsOf(servers.filter(({ up }) => up));
+		const canElect = (one) => one.up && reachOf(frame.reach, one.id).canElect;
+		if (ableLeader(frame) || servers.some(canElect)) return null;
+		if (running.length === 0) return {
+			text: "No server runs.",
+			claims: [areDown(frame)]
+		};
+		const share = shareOf(majorities(currentConfiguration(frame), running));
+		const leaders = idsOf(leadersOf(frame));
+		return {
+			text: canDecide(frame, running, "election-majority") ? "No side of the split has a majority of running servers." : `Only ${share} servers ${verb(running, "runs", "run")}. That is no majority.`,
+			aside: leaders.length > 0 ? `${list(leaders)} still ${verb(leaders, "acts", "act")} as leader, but can commit nothing.` : "Nobody can be elected, and nothing can be committed.",
+			claims: [areDown(frame), ...hasRole(leaders, "leader")]
+		};
+	}
+	/** A majority could elect a leader, but has none, or none that lasts. */
+	function noLeader(frame) {
+		const timing = frame.servers.length > 1 ? badTiming(frame.settings) : null;
+		const leader = ableLeader(frame);
+		const isBusy = leader?.log.some(({ kind, term }) => kind === "command" && term === leader.term);
+		if (timing?.doLeadersLast === false && !isBusy) return {
+			text: "No leader lasts.",
+			aside: timing.cause
+		};
+		if (leader) return null;
+		return {
+			text: `${frame.groups === null ? "There is" : "The majority has"} no leader yet.`,
+			aside: timing?.cause ?? "A server whose timer runs out starts an election."
+		};
+	}
+	function led(frame, isSettled) {
+		const { servers } = frame;
+		const leader = ableLeader(frame);
+		const text = `${leader.id} is the leader in term ${leader.term}.`;
+		const leads = hasRole([leader.id], "leader", leader.term);
+		const old = idsOf(leadersOf(frame).filter((one) => one !== leader));
+		if (old.length > 0) return {
+			text,
+			aside: `${list(old)} still ${verb(old, "believes that it leads", "believe that they lead")}.`,
+			claims: [...leads, ...hasRole(old, "leader")]
+		};
+		if (isSettled && servers.length > 1 && haveSameLog(servers)) return {
+			text,
+			aside: `All ${inWords(servers.length)} servers have the same log.`,
+			claims: [...leads, {
+				type: "sameLogs",
+				names: idsOf(servers)
+			}]
+		};
+		const reached = reachedBy(frame, leader.id);
+		const sets = majorities(leader.configuration, reached);
+		const isAll = sets.every(({ counted, voters }) => counted.length === voters.length);
+		const aside = `${capitalized(shareOf(sets))} servers are still a majority.`;
+		return {
+			text,
+			aside: !isAll && isMajority(sets) ? aside : null,
+			claims: [...leads, areDown(frame)]
+		};
+	}
+	/** Whether all servers run and their logs are equal as far as the frame has them, which includes their ends. */
+	function haveSameLog(servers) {
+		const cells = ({ log }) => log.map(({ index, term, text }) => [
+			index,
+			term,
+			text
+		]).join();
+		const hasEnd = ({ up, log, lastIndex }) => up && log.at(-1)?.index === lastIndex;
+		return servers.every(hasEnd) && new Set(servers.map(cells)).size === 1;
+	}
+	// www/state/spotlight.ts
+	function spotlightOf({ claims = [], unnamed = [], about }) {
+		const all = (type) => claims.filter((claim) => claim.type === type);
+		const removed = all("removed").flatMap(({ names, entries }) => names.flatMap((server) => entries.map((entry) => ({
+			...entry,
+			server
+		}))));
+		const places = [...all("entry"), ...[...removed, ...about?.entries ?? []].map(({ server, index }) => ({
+			names: [server],
+			index
+		}))];
+		const [value] = all("value");
+		return {
+			names: about ? [...about.names, ...about.links.flatMap(({ from, to }) => [from, to])] : subjectsOf(claims),
+			...about && { links: about.links },
+			unnamed,
+			removed,
+			votesOf: all("votes").flatMap(({ names }) => names),
+			nextIndexOf: all("nextIndex").flatMap(({ names }) => names),
+			hasLeases: all("lease").length > 0,
+			...value && { key: value.key },
+			...places.length > 0 && { entries: (server, { index }) => places.some((one) => one.index === index && one.names.includes(server)) }
+		};
+	}
+	// www/explain/opening.ts
+	var ALL = [
+		"S1",
+		"S2",
+		"S3",
+		"S4",
+		"S5"
+	];
+	var [CRASHED, REST] = [["S3", "S5"], [
+		"S1",
+		"S2",
+		"S4"
+	]];
+	var LEADER = ["S3"];
+	var FOLLOWERS = [
+		"S1",
+		"S2",
+		"S4",
+		"S5"
+	];
+	var entry = (index, names, is) => ({
+		type: "entry",
+		names,
+		index,
+		is
+	});
+	var VALUES = {
+		type: "value",
+		names: ALL,
+		key: "x"
+	};
+	var TWO_DOWN = {
+		type: "process",
+		names: CRASHED,
+		is: "down"
+	};
+	var TWO_MAY_CRASH = [
+		{
+			atUs: 0,
+			text: "Five servers start, and store a first value.",
+			claims: [VALUES]
+		},
+		{
+			atUs: 201500,
+			text: "Five servers keep the same data.",
+			aside: "Each change goes to all of them.",
+			claims: [VALUES]
+		},
+		{
+			atUs: 25e4,
+			text: "Two crash, and nothing is lost.",
+			claims: [VALUES, TWO_DOWN]
+		},
+		{
+			atUs: 301e3,
+			text: "The other three keep working, and store a new value.",
+			claims: [VALUES, TWO_DOWN]
+		},
+		{
+			atUs: 345e3,
+			text: "That is Raft. Now see how it works.",
+			claims: [VALUES, TWO_DOWN]
+		},
+		{
+			atUs: 36e4,
+			names: ["logs"],
+			text: "Each server keeps a log of changes.",
+			aside: "A no-op changes nothing.",
+			claims: [VALUES]
+		},
+		{
+			atUs: 385e3,
+			names: ["clients"],
+			text: "A client asks the leader to store x=4.",
+			claims: [
+				VALUES,
+				{
+					type: "sends",
+					names: ["C1"]
+				},
+				...hasRole(["S1"], "leader")
+			]
+		},
+		{
+			atUs: 397665,
+			text: "S1 sends x=4 to the others.",
+			aside: "One copy is not safe yet.",
+			claims: [
+				VALUES,
+				entry(5, ["S1"], "open"),
+				{
+					type: "lacks",
+					names: ALL.slice(1),
+					index: 5
+				},
+				{
+					type: "sends",
+					names: ["S1"]
+				}
+			]
+		},
+		{
+			atUs: 407667,
+			text: "They add it to their logs, and reply.",
+			claims: [VALUES, entry(5, ["S1", "S2"], "open")]
+		},
+		{
+			atUs: 419556,
+			text: "S2 has confirmed it. S1 needs three copies.",
+			claims: [VALUES, entry(5, REST, "open")]
+		},
+		{
+			atUs: 426351,
+			names: ["commits"],
+			text: "Three of five are a majority, so x=4 is committed.",
+			claims: [
+				VALUES,
+				entry(5, ["S1"], "committed"),
+				entry(5, REST, "present"),
+				mentions("C1")
+			]
+		},
+		{
+			atUs: 46e4,
+			text: "S3 and S5 restart, and get what they missed.",
+			claims: [VALUES, {
+				type: "process",
+				names: CRASHED,
+				is: "up"
+			}]
+		},
+		{
+			atUs: 56e4,
+			names: ["timers", "heartbeats"],
+			text: "Each ring is a timer, which the leader’s heartbeats reset.",
+			claims: [VALUES, ...hasRole(["S1"], "leader")]
+		},
+		{
+			atUs: 65e4,
+			text: "The leader crashes, so the timers run down.",
+			claims: [VALUES, {
+				type: "process",
+				names: ["S1"],
+				is: "down"
+			}]
+		},
+		{
+			atUs: 800868,
+			names: ["terms"],
+			text: "S3 times out first, and asks for votes.",
+			aside: "It is a candidate for term 2.",
+			claims: [...hasRole(LEADER, "candidate", 2), mentions(...ALL)]
+		},
+		{
+			atUs: 827604,
+			text: "S3 wins with three votes.",
+			aside: "A term has at most one leader.",
+			claims: [
+				...hasRole(LEADER, "leader", 2),
+				{
+					type: "votes",
+					names: LEADER,
+					count: 3
+				},
+				mentions(...ALL)
+			]
+		},
+		{
+			atUs: 92e4,
+			text: "S1 restarts as a follower.",
+			claims: [...hasRole(["S1"], "follower"), mentions(...ALL)]
+		},
+		{
+			atUs: 966e3,
+			text: "All five logs agree. Now it is your turn.",
+			claims: [{
+				type: "sameLogs",
+				names: ALL
+			}, mentions("C1")]
+		}
+	];
+	var FIVE_SERVERS = [
+		{
+			atUs: 0,
+			text: "Five servers keep the same data, so that two may crash and nothing is lost.",
+			aside: "Raft is how they agree on each change."
+		},
+		{
+			atUs: 1e3,
+			names: ["clients"],
+			text: "C1 is a client. It will ask for a change.",
+			claims: [mentions("C1")]
+		},
+		{
+			atUs: 2e3,
+			names: ["logs"],
+			text: "Each server keeps a log: the list of all changes, in order."
+		},
+		{
+			atUs: 3e3,
+			names: ["timers"],
+			text: "One server must lead, and decide that order.",
+			aside: "Each ring is a timer, set at random."
+		},
+		{
+			atUs: 206283,
+			text: "S3’s timer ran out first. It is a candidate now, and asks for votes.",
+			claims: hasRole(LEADER, "candidate")
+		},
+		{
+			atUs: 226e3,
+			names: ["terms"],
+			text: "An election begins a term: a numbered period with at most one leader.",
+			aside: "Each server votes once in it.",
+			claims: [{
+				type: "term",
+				names: ALL,
+				term: 1
+			}, {
+				type: "votedFor",
+				names: FOLLOWERS,
+				candidate: "S3"
+			}]
+		},
+		{
+			atUs: 236165,
+			text: "S3 has a majority of the votes, so it leads term 1.",
+			aside: "Its first log entry, no-op, changes nothing.",
+			claims: [
+				...hasRole(LEADER, "leader", 1),
+				{
+					type: "votes",
+					names: LEADER,
+					count: 3
+				},
+				{
+					type: "entry",
+					names: LEADER,
+					index: 1,
+					is: "present"
+				},
+				mentions(...FOLLOWERS)
+			]
+		},
+		{
+			atUs: 341e3,
+			text: "The leader sends heartbeats, which reset the timers.",
+			claims: [...hasRole(LEADER, "leader"), mentions(...FOLLOWERS)]
+		},
+		{
+			atUs: 604e3,
+			text: "C1 asks the leader to store x=10.",
+			claims: [{
+				type: "client",
+				names: ["C1"],
+				is: "waiting"
+			}, ...hasRole(LEADER, "leader")]
+		},
+		{
+			atUs: 610534,
+			text: "S3 adds x=10 to its log, and sends it on.",
+			aside: "One copy is not safe yet.",
+			claims: [entry(2, LEADER, "open"), {
+				type: "lacks",
+				names: FOLLOWERS,
+				index: 2
+			}]
+		},
+		{
+			atUs: 622774,
+			text: "The others add it too, and reply.",
+			claims: [entry(2, LEADER, "open"), mentions(...FOLLOWERS)]
+		},
+		{
+			atUs: 636709,
+			names: ["commits"],
+			text: "A majority has x=10, so it is committed: safe for good.",
+			aside: "If two servers crash, a third still has it.",
+			claims: [entry(2, LEADER, "committed"), entry(2, FOLLOWERS, "present")]
+		},
+		{
+			atUs: 705e3,
+			text: "All five logs agree. Now crash the leader.",
+			claims: [
+				{
+					type: "sameLogs",
+					names: ALL
+				},
+				entry(2, ALL, "committed"),
+				{
+					type: "client",
+					names: ["C1"],
+					is: "ok"
+				}
+			]
+		}
+	];
+	var STORIES = /* @__PURE__ */ new Map([["two-may-crash", TWO_MAY_CRASH], ["five-servers", FIVE_SERVERS]]);
+	/** The steps of a built-in scenario that ends at this time, if they are written by hand. */
+	var openingSteps = (scenario, endUs) => STORIES.get(scenario)?.map(({ atUs, text, aside = null, claims = [] }, i, moments) => {
+		return {
+			seq: i,
+			atUs,
+			untilUs: moments[i + 1]?.atUs ?? endUs,
+			kind: "opening",
+			text,
+			aside,
+			claims,
+			unnamed: moments.slice(i + 1).flatMap(({ names }) => names ?? [])
+		};
+	});
+	// www/engine/trace-reader.ts
+	/** The number of events that are cached. The oldest chunks are dropped first. */
+	var MOST_CACHED$1 = 32768;
+	/** How many events the search for a message's fate reads, from the event that sent it. */
+	var FATE_SEARCH_LIMIT = 8e3;
+	/** How many events a search reads per requested event. Without a limit, a long stretch without matching events would block the page. */
+	var SEARCH_LIMIT = 100;
+	var VOTE_NOTES = [
+		"VoteGranted",
+		"VoteRefused",
+		"VoteCounted"
+	];
+	/** Reads the trace of one branch. History never changes, so a full chunk stays valid. */
+	var TraceReader = class {
+		#source;
+		#chunkSize;
+		#chunks = /* @__PURE__ */ new Map();
+		/** The scenario when so many events were known. Each command of the reader adds events. */
+		#known = {
+			events: -1,
+			scenario: NO_SCENARIO
+		};
+		/** Larger chunks are faster for a reader that needs every event. */
+		constructor(source, chunkSize = 16) {
+			this.#source = source;
+			this.#chunkSize = chunkSize;
+		}
+		event(seq) {
+			if (seq < 0) return null;
+			return this.#chunk(Math.floor(seq / this.#chunkSize))[seq % this.#chunkSize] ?? null;
+		}
+		operation(op) {
+			return this.#source.operation(op);
+		}
+		scenario() {
+			const events = this.#source.eventCount();
+			if (events !== this.#known.events) this.#known = {
+				events,
+				scenario: this.#source.scenario()
+			};
+			return this.#known.scenario;
+		}
+		/** The event by which a message arrived or was lost; `null` if it is not known. `seq` is the event that sent the message. */
+		fateOf(message, seq) {
+			for (let at = seq + 1; at < seq + FATE_SEARCH_LIMIT; at++) {
+				const event = this.event(at);
+				if (event === null) return null;
+				const { type } = event.event;
+				if ((type === "Delivered" || type === "Lost") && event.event.message === message) return event;
+			}
+			return null;
+		}
+		/** At most `count` events of a level from `first` up to `seq`, without `seq`, in order. A larger `count` also searches further back. */
+		before(seq, level, count, first = 0) {
+			const found = [];
+			const isLarge = () => isLargeCluster(this.event(0));
+			const last = Math.min(seq, this.#source.eventCount()) - 1;
+			for (let at = last; at >= first && at > last - count * SEARCH_LIMIT && found.length < count; at--) {
+				const event = this.event(at);
+				if (event && isShownAt(event.event, level, isLarge)) found.push(event);
+			}
+			return found.reverse();
+		}
+		/** At most `count` known events of a level, from `seq` on. */
+		from(seq, level, count) {
+			const found = [];
+			const isLarge = () => isLargeCluster(this.event(0));
+			const end = Math.min(this.#source.eventCount(), seq + count * SEARCH_LIMIT);
+			for (let at = seq; at < end && found.length < count; at++) {
+				const event = this.event(at);
+				if (event && isShownAt(event.event, level, isLarge)) found.push(event);
+			}
+			return found;
+		}
+		#chunk(number) {
+			const cached = this.#chunks.get(number);
+			if (cached?.length === this.#chunkSize) return cached;
+			if (cached && cached.length >= this.#source.eventCount() - number * this.#chunkSize) return cached;
+			const chunk = this.#source.events(number * this.#chunkSize, this.#chunkSize);
+			this.#chunks.delete(number);
+			this.#chunks.set(number, chunk);
+			const oldest = this.#chunks.keys().next();
+			if (this.#chunks.size * this.#chunkSize > MOST_CACHED$1 && !oldest.done) this.#chunks.delete(oldest.value);
+			return chunk;
+		}
+	};
+	/** Whether a run that begins with this event has so many servers that its story leaves out what each follower does. */
+	var isLargeCluster = (first) => first?.event.type === "Began" && first.event.servers > 9;
+	/** Whether the event list shows an event at a level. `isLarge` tells whether the run is that of a large cluster. */
+	function isShownAt(event, level, isLarge = () => false) {
+		const rank = {
+			story: 0,
+			messages: 1,
+			everything: 2
+		};
+		return rank[isRoutine(event) && isLarge() ? "messages" : levelOf(event)] <= rank[level];
+	}
+	/** Whether nearly every server has such an event, for each entry or each election. */
+	var isRoutine = (event) => event.type === "Committed" || event.type === "Noted" && (VOTE_NOTES.includes(event.note.type) || event.note.type === "Became" && event.note.role === "follower");
+	/** The first level that shows an event. */
+	function levelOf(event) {
+		switch (event.type) {
+			case "TimerFired": return event.timer === "election" ? "story" : "everything";
+			case "ReminderSet":
+			case "ReminderFired":
+			case "TimerSet":
+			case "TimerStopped":
+			case "Written":
+			case "Kept":
+			case "Synced":
+			case "Applied": return "everything";
+			case "Sent":
+			case "Duplicated":
+			case "Delivered":
+			case "Lost":
+			case "Queued": return "messages";
+			case "Said": return event.text === "" ? "everything" : "story";
+			case "Noted": return levelOfNote(event.note);
+			default: return "story";
+		}
+	}
+	function levelOfNote(note) {
+		switch (note.type) {
+			case "Progress":
+			case "Ignored": return "everything";
+			case "LeaderKnown": return "messages";
+			default: return "story";
+		}
+	}
+	// www/explain/refusals.ts
+	/** Whether the last terms decided between two logs, and not their lengths. An empty log has no last term. */
+	var hasLaterTerm = ({ ourTerm, theirTerm, ourIndex, theirIndex }, off) => off.has("term-before-index") ? ourIndex === theirIndex : ourTerm !== theirTerm && theirIndex > 0;
+	var brief = (kind, ofOne, ofSeveral = ofOne) => ({
+		kind,
+		ofOne,
+		ofSeveral
+	});
+	/** Why servers in this term refuse to vote for a candidate; `null` if that is not worth a step of a story. */
+	function briefRefusal(because, off, candidate, term) {
+		switch (because.type) {
+			case "AlreadyVoted": return brief("voted", `It has already voted in term ${term}.`, `They have already voted in term ${term}.`);
+			case "LogBehind": return hasLaterTerm(because, off) ? brief("laterTerm", "Its own log ends in a later term.", "Their logs end in a later term.") : brief("longer", `${candidate}’s log lacks entries that it has.`, `${candidate}’s log lacks entries that they have.`);
+			case "HearsLeader": return because.leader === null ? brief("mayHear", "There may still be a leader.") : brief("hears", "It hears from a leader.", "They hear from a leader.");
+			case "StaleTerm":
+			case "NoVote":
+			case "LogTooShort":
+			case "TermMismatch": return null;
+		}
+	}
+	/** One sentence that is true of all these refusals; `null` if their reasons have nothing in common. */
+	function sharedRefusal(reasons) {
+		const [first] = reasons;
+		if (first && reasons.every(({ kind }) => kind === first.kind)) return reasons.length === 1 ? first.ofOne : first.ofSeveral;
+		return reasons.every(({ kind }) => kind === "laterTerm" || kind === "longer") ? "Their logs are more up to date." : null;
+	}
+	/** Why a server refuses a leader's message, as a clause. */
+	function appendRefusal(because) {
+		switch (because.type) {
+			case "StaleTerm": return `it is from term ${because.theirs}`;
+			case "LogTooShort": return `it lacks entry ${because.prevLogIndex}`;
+			case "TermMismatch": return `its entry ${because.prevLogIndex} is different`;
+		}
+	}
+	// www/explain/steps/elections.ts
+	/** How many failed elections in a row are told. */
+	var MOST_FAILURES = 2;
+	var TOO_SHORT = "The timeout is shorter than the heartbeat";
+	var Elections = class {
+		#story;
+		#election = null;
+		/** How many elections have failed in a row since the latest change from outside. */
+		#failures = 0;
+		/** How many such changes there had been when the last election began. */
+		#changes = -1;
+		/** When the only leader stopped, if nobody has led since. */
+		#stoppedUs = null;
+		/** The latest reason of each voter to refuse each candidate. */
+		#refusals = /* @__PURE__ */ new Map();
+		constructor(story) {
+			this.#story = story;
+		}
+		/** Whether the story has said that elections go on and on. */
+		get #isOldNews() {
+			return this.#story.isRestless || this.#failures >= MOST_FAILURES && this.#changes === this.#story.changes;
+		}
+		/** Whether the requests for votes and the votes of this candidate are steps of their own. */
+		#isInDetail(candidate, traceEvent) {
+			return !this.#story.hadLeader && !this.#isOldNews && !this.#isHopeless(candidate, traceEvent);
+		}
+		/** Whether a server reaches too few others to win an election. */
+		#isHopeless(id, traceEvent) {
+			const { cluster, lookup } = this.#story;
+			const { name, isUp } = cluster.server(id);
+			return isUp && !cluster.sideOf(name).canElect && rulesOffAt(traceEvent, lookup).size === 0;
+		}
+		read(traceEvent) {
+			const { event } = traceEvent;
+			if (event.type === "Sent" && event.packet.type === "Raft") {
+				const { from, to, term, body } = event.packet.message;
+				if (!isAboutVotes(body) || this.#isOldNews || this.#isHopeless(from, traceEvent)) return;
+				this.#story.watch(traceEvent.atUs, event);
+				if (body.type === "RequestVote") this.#requested(traceEvent, from);
+				if (body.type === "RequestVoteReply" && body.granted) this.#granted(traceEvent, from, to, term);
+			} else if (event.type === "TimerFired" && event.timer === "heartbeat") this.#heartbeats(traceEvent, serverName(event.server));
+			else if (event.type === "Crashed" || event.type === "PoweredOff") {
+				const { cluster } = this.#story;
+				if (!cluster.servers.some(({ isUp, role }) => isUp && role === "leader") && cluster.previous?.role === "leader") this.#stoppedUs ??= traceEvent.atUs;
+			} else if (event.type === "Noted" && !this.#story.isRestless) this.#note(traceEvent, event);
+		}
+		#heartbeats(traceEvent, leader) {
+			if (this.#story.isRestless) return;
+			const say = () => ({
+				text: `${leader} sends heartbeats, so that no other server starts an election.`,
+				claims: hasRole([leader], "leader")
+			});
+			this.#story.tell(traceEvent, "heartbeats", [leader], say, { once: "heartbeats" });
+		}
+		#note(traceEvent, { server: id, note }) {
+			const server = this.#story.cluster.server(id);
+			const { name, term } = server;
+			const isNews = () => !this.#isOldNews && !this.#isHopeless(id, traceEvent);
+			const stepsDown = (text, ...claims) => this.#story.tell(traceEvent, "steppedDown", [name], () => ({
+				text,
+				claims
+			}), { once: `${name} ${traceEvent.atUs}` });
+			if (note.type === "VoteRefused" && isNews()) this.#refused(traceEvent, server, note);
+			if (note.type === "Ignored" && note.because === "staleTerm" && isNews()) this.#ignored(traceEvent, server);
+			if (note.type === "QuorumLost") stepsDown(`${name} gets no replies from a majority, so it steps down.`, ...hasRole([name], "follower"));
+			if (note.type !== "Became") return;
+			if (note.role === "leader") this.#won(traceEvent, server);
+			else if (note.role === "follower") {
+				if (this.#story.cluster.previous?.role === "leader") stepsDown(`${name} learns of term ${term} and steps down.`, ...hasRole([name], "follower", term));
+			} else if (this.#isHopeless(id, traceEvent)) this.#cannotWin(traceEvent, server);
+			else if (note.role === "candidate") this.#stood(traceEvent, server);
+			else this.#story.tell(traceEvent, "timeout", [name], (names) => ({
+				text: `${list(names)} ${verb(names, "asks", "ask")} first whether a majority would vote for a new leader.`,
+				claims: hasRole(names, "preCandidate")
+			}), {
+				topic: "preVote",
+				once: `${name} ${term} preVote`
+			});
+		}
+		/** Tells once for each side that its candidates are too few. */
+		#cannotWin(traceEvent, { name, role }) {
+			const { cluster, changes } = this.#story;
+			const reached = cluster.reachedBy(name).map((one) => one.name);
+			const say = () => ({
+				text: `${name} wants to lead, but cannot win.`,
+				aside: `It reaches only ${shareOf(cluster.count(reached, name))} servers.`,
+				claims: [...hasRole([name], role), mentions(...reached)]
+			});
+			this.#story.tell(traceEvent, "stalemate", [name], say, { once: `${reached} cannot win ${changes}` });
+		}
+		/** A server has become a candidate. */
+		#stood(traceEvent, { name, term }) {
+			const story = this.#story;
+			const last = this.#election;
+			const isOpen = last !== null && !last.isWon;
+			const isNext = last === null || term > last.term;
+			const timing = badTiming(story.script.settingsAt(traceEvent.atUs));
+			if (isNext) {
+				const isRepeated = this.#changes === story.changes;
+				this.#election = {
+					term,
+					isWon: false,
+					failed: isOpen ? last.term : null
+				};
+				this.#changes = story.changes;
+				this.#failures = isOpen && isRepeated ? this.#failures + 1 : 0;
+				story.isRestless = isRepeated && timing?.doLeadersLast === false;
+				const text = story.isRestless ? "No leader lasts." : "One election after another fails.";
+				if (story.isRestless || this.#failures === MOST_FAILURES) story.tell(traceEvent, "stalemate", [], () => ({
+					text,
+					aside: timing?.cause ?? null
+				}));
+			}
+			if (this.#isOldNews) return;
+			const isTooShort = timing?.doLeadersLast === false;
+			const why = this.#whyCandidate(traceEvent, isTooShort);
+			const failed = this.#election?.term === term ? this.#election.failed : null;
+			const words = (names) => {
+				if (names.length > 1 && failed !== null) return { text: `Nobody has won term ${failed}, so ${list(names)} become candidates together.` };
+				if (names.length > 1) return {
+					text: `${list(names)} become candidates at the same time.`,
+					aside: isTooShort ? `${TOO_SHORT}.` : null
+				};
+				if (isOpen && isNext) return { text: `Nobody has won term ${last.term}, so ${name} starts an election in term ${term}.` };
+				if (isOpen && term === last.term) return { text: `${name} is a candidate in term ${term} too.` };
+				if (this.#story.hadLeader) return { text: `${why} ${name} starts an election in term ${term}.` };
+				return { text: `${name} times out first and becomes a candidate in term ${term}.` };
+			};
+			story.tell(traceEvent, "timeout", [name], (names) => ({
+				...words(names),
+				claims: hasRole(names, "candidate", term)
+			}), { topic: `timeout ${term}` });
+		}
+		/** Why a server starts an election although there has been a leader. */
+		#whyCandidate(traceEvent, isTooShort) {
+			const packet = this.#story.packetOf(traceEvent);
+			if (packet?.type === "Raft" && packet.message.body.type === "TimeoutNow") return "The leader has asked it to take over:";
+			if (packet?.type === "Raft" && packet.message.body.type === "PreVoteReply") return "A majority would vote for it:";
+			const timer = traceEvent.cause === null ? null : this.#story.lookup.event(traceEvent.cause);
+			if (timer?.event.type !== "TimerFired" || timer.cause === null) return "A timer runs out:";
+			return isTooShort ? `${TOO_SHORT}:` : "No heartbeat came in time:";
+		}
+		#requested(traceEvent, from) {
+			const { cluster } = this.#story;
+			const { name, term, role } = cluster.server(from);
+			if (role !== "candidate" || !this.#isInDetail(from, traceEvent)) return;
+			if (!this.#story.isNew(`${name} asks in ${term}`)) return;
+			const [set] = cluster.count([], name);
+			const say = (names) => ({
+				text: `${list(names)} ${verb(names, "votes for itself and asks", "vote for themselves and ask")} the others.`,
+				aside: set ? `${capitalized(inWords(set.needed))} of ${inWords(set.voters.length)} are a majority.` : null,
+				claims: hasRole(names, "candidate")
+			});
+			this.#story.tell(traceEvent, "votesRequested", [name], say, { topic: "votesRequested" });
+		}
+		/** A vote is on its way to the candidate. All votes that follow each other are one step, because the picture shows them all. */
+		#granted(traceEvent, from, to, term) {
+			const { cluster } = this.#story;
+			const { name: candidate, role } = cluster.server(to);
+			if (!(this.#election?.term === term && cluster.server(from).term === term) || role !== "candidate" || !this.#isInDetail(to, traceEvent)) return;
+			const say = (names) => ({
+				text: `${list(names)} ${verb(names, "votes", "vote")} for ${candidate}.`,
+				aside: "A server votes once in a term.",
+				claims: [{
+					type: "votedFor",
+					names,
+					candidate
+				}]
+			});
+			this.#story.tell(traceEvent, "votesGranted", [serverName(from)], say, {
+				topic: `votes for ${candidate} in ${term}`,
+				withinUs: Number.POSITIVE_INFINITY
+			});
+		}
+		#refused(traceEvent, { name, term }, { candidate, because }) {
+			const asks = serverName(candidate);
+			const reason = briefRefusal(because, rulesOffAt(traceEvent, this.#story.lookup), asks, term);
+			if (reason === null) return;
+			this.#refusals.set(`${name} ${asks}`, reason);
+			this.#story.tell(traceEvent, "refused", [name], (names) => ({
+				text: `${list(names)} ${verb(names, "refuses", "refuse")} to vote for ${asks}.`,
+				aside: sharedRefusal(names.flatMap((one) => this.#refusals.get(`${one} ${asks}`) ?? [])),
+				claims: [mentions(...names, asks)]
+			}), {
+				topic: `refused ${asks}`,
+				once: because.type === "LogBehind" ? `${asks} ${term}` : because.type
+			});
+		}
+		/** Tells that a vote comes too late. */
+		#ignored(traceEvent, { name }) {
+			const packet = this.#story.packetOf(traceEvent);
+			if (packet?.type !== "Raft" || packet.message.body.type !== "RequestVoteReply") return;
+			const { from, term, body } = packet.message;
+			if (!body.granted) return;
+			const text = `${name} ignores ${serverName(from)}’s vote, because it is for term ${term}.`;
+			const claims = [mentions(name, serverName(from))];
+			this.#story.tell(traceEvent, "refused", [name], () => ({
+				text,
+				claims
+			}), { once: "old vote" });
+		}
+		#won(traceEvent, { name, term, votes }) {
+			const { cluster } = this.#story;
+			this.#story.hadLeader = true;
+			this.#failures = 0;
+			if (this.#election?.term === term) this.#election.isWon = true;
+			const gapUs = this.#stoppedUs === null ? null : traceEvent.atUs - this.#stoppedUs;
+			this.#stoppedUs = null;
+			const sets = cluster.count(votes, name);
+			const old = cluster.servers.filter((other) => other.isUp && other.role === "leader" && other.name !== name).map((other) => other.name);
+			const aside = !isMajority(sets) ? "No majority: a rule is off." : old.length > 0 ? `${list(old)} still ${verb(old, "believes that it leads", "believe that they lead")}.` : gapUs === null ? null : `Nobody led for ${duration(Math.round(gapUs / 1e3) * 1e3)}.`;
+			this.#story.tell(traceEvent, "elected", [name], () => ({
+				text: `${name} wins term ${term} with ${shareOf(sets)} votes.`,
+				aside,
+				claims: [
+					...hasRole([name], "leader", term),
+					{
+						type: "votes",
+						names: [name],
+						count: votes.length
+					},
+					...hasRole(old, "leader"),
+					mentions(...votes)
+				]
+			}));
+		}
+	};
+	var isAboutVotes = ({ type }) => type === "RequestVote" || type === "RequestVoteReply";
+	// www/explain/interventions.ts
+	/** `isFreeze`: the event belongs to a machine that stands still. */
+	function interventionText(event, isFreeze = false) {
+		switch (event.type) {
+			case "Ordered": return event.order.type === "Command" ? `${serverName(event.server)} gets the command “${event.order.command}”.` : `${serverName(event.server)} is told to ${orderWords(event.order).join(" ")}.`;
+			case "OrderLost": return lostOrderText(event);
+			case "Recovered": {
+				const names = event.voters.map(serverName);
+				return `${list(names)} ${verb(names, "becomes", "become")} a new cluster.`;
+			}
+			case "Restored": return `${serverName(event.server)} set its state machine to the state in the snapshot, after entry ${event.through}.`;
+			case "ClockJumped": {
+				const how = isFreeze ? "is behind" : `jumped ${event.byUs < 0 ? "back" : "forward"}`;
+				return `${serverName(event.server)}’s clock ${how} by ${duration(Math.abs(event.byUs))}.`;
+			}
+			case "DiskStalled": return `${serverName(event.server)}’s disk stalls for ${duration(event.byUs)}.`;
+			case "Partitioned": return `The network is split: ${event.groups.map((group) => list(group)).join(" | ")}.`;
+			case "Healed": return "The network is healed.";
+			case "ClientsAdded": return event.clients === 1 ? "There is a client now." : `There are ${event.clients} clients now.`;
+			default: return undescribed(event);
+		}
+	}
+	function orderWords(order) {
+		switch (order.type) {
+			case "Snapshot": return ["take", "a snapshot"];
+			case "Stop": return ["stop"];
+			case "Command": return ["get", `the command “${order.command}”`];
+			case "Transfer": return ["transfer", `its leadership to ${serverName(order.to)}`];
+			case "Change": return changeWords(order.change);
+			default: return undescribed(order);
+		}
+	}
+	function changeWords(change) {
+		switch (change.type) {
+			case "addVoter": return ["make", `${serverName(change.servers)} a voter`];
+			case "addLearner": return ["make", `${serverName(change.servers)} a learner`];
+			case "remove": return ["remove", `${serverName(change.servers)} from the cluster`];
+			case "voters": {
+				const names = change.servers.map(serverName);
+				return ["make", `${list(names)} the only ${verb(names, "voter", "voters")}`];
+			}
+			default: return undescribed(change);
+		}
+	}
+	var OBSTACLES = {
+		Down: "is down",
+		Paused: "is paused",
+		NoBackup: "has no backup",
+		IsLeader: "is the leader itself"
+	};
+	function lostOrderText({ order, because }) {
+		const [does, ...rest] = orderWords(order);
+		return because.type === "NoLeader" ? `Nobody leads, so nobody ${[`${does}s`, ...rest].join(" ")}.` : `${serverName(because.server)} ${OBSTACLES[because.type]}, so it does not ${[does, ...rest].join(" ")}.`;
+	}
+	/** What a server does with an order. */
+	function orderNoteText(server, note) {
+		if (note.type === "ChangeRefused") return `${server} refuses to change the cluster.`;
+		return `${server} ${{
+			TransferStarted: "starts to transfer",
+			TransferRefused: "does not transfer",
+			TransferAborted: "cancels the transfer of"
+		}[note.type]} its leadership to ${serverName(note.to)}.`;
+	}
+	/** What happens to a message after it was sent. */
+	function deliveryText(event, cause, lookup) {
+		const packet = packetOf(cause, lookup);
+		const { the: message, to } = packet ? messageNoun(packet) : {
+			the: `Message ${event.message}`,
+			to: ""
+		};
+		const messageTo = `${message}${to && ` to ${to}`}`;
+		switch (event.type) {
+			case "Duplicated": return `The network duplicated ${messageTo}.`;
+			case "Delivered": return to ? `${to} received ${message}.` : `${message} arrived.`;
+			case "Lost": return `${messageTo} was lost.`;
+			case "Held": return `The network holds back ${message}${to && ` on its way to ${to}`}.`;
+			case "Hastened": return `The network now delivers ${messageTo}.`;
+			default: return undescribed(event);
+		}
+	}
+	// www/explain/steps/settings.ts
+	/** More changes than this are not listed. */
+	var MOST_LISTED = 3;
+	/** The settings of the panel Timeouts: each as a sentence, and as a short one after another. */
+	var TIMES = [
+		[
+			"election-timeout",
+			(time) => `Servers now wait ${time} for a leader.`,
+			"Timeout"
+		],
+		[
+			"heartbeat",
+			(time) => `A leader now sends a heartbeat every ${time}.`,
+			"Heartbeat"
+		],
+		[
+			"latency",
+			(time) => `A message now takes ${time}.`,
+			"Latency"
+		]
+	];
+	/** The new time or range of a setting for all servers and links, in words. */
+	function timeOf(name, settings) {
+		const value = settings.find((one) => one.name === name && !one.scope)?.value;
+		if (typeof value === "number") return duration(value);
+		if (typeof value !== "object" || value.rare) return null;
+		const { minUs, maxUs } = name === "election-timeout" ? leaderWait(settings) : value;
+		return [.../* @__PURE__ */ new Set([minUs, maxUs])].map(duration).join(" to ");
+	}
+	/** The settings that have changed in a story. A step knows each by the words of its event. */
+	var SettingChanges = class {
+		#byWords = /* @__PURE__ */ new Map();
+		add(words, setting) {
+			if (setting) this.#byWords.set(words, setting);
+		}
+		say = (words) => sayChanges(words.flatMap((one) => this.#byWords.get(one) ?? []), words);
+	};
+	function sayChanges(settings, words) {
+		const links = settings.filter(({ name, scope }) => name === "latency" && isLink(scope));
+		const distance = sayDistance(links);
+		if (distance !== null) return links.length === settings.length ? distance : {
+			...distance,
+			aside: "More settings changed."
+		};
+		const [first, second] = TIMES.flatMap(([name, say, label]) => {
+			const time = timeOf(name, settings);
+			return time === null ? [] : [{
+				long: say(time),
+				short: `${label}: ${time}.`
+			}];
+		});
+		if (first && settings.length === (second ? 2 : 1)) return {
+			text: first.long,
+			aside: second?.short ?? null
+		};
+		if (settings.length <= MOST_LISTED) return { text: `${verb(words, "A setting", "The settings")} changed: ${list(words)}.` };
+		return {
+			text: `${capitalized(inWords(settings.length))} settings changed.`,
+			aside: first?.long ?? null
+		};
+	}
+	/** Says a distance between two groups of servers, if that is all that changes. */
+	function sayDistance(settings) {
+		const [us = null, ...rest] = settings.map(({ value }) => typeof value === "object" && value.minUs === value.maxUs && !value.rare ? value.minUs : null);
+		if (us === null || rest.some((other) => other !== us)) return null;
+		const between = settings.map(({ scope }) => scope).filter(isLink).filter(({ from, to }) => from.startsWith("S") && to.startsWith("S"));
+		const farFrom = (id) => between.filter(({ from }) => from === id).map(({ to }) => to);
+		const others = farFrom(between[0]?.from);
+		const group = farFrom(others[0]);
+		if (between.length !== 2 * group.length * others.length || between.length === 0) return null;
+		const [few = [], many = []] = [group, others].sort((a, b) => a.length - b.length);
+		return {
+			text: `${list(few)} ${verb(few, "is", "are")} now ${duration(us)} from ${list(many)}.`,
+			aside: `Round trip: ${duration(2 * us)}.`
+		};
+	}
+	// www/explain/steps/incidents.ts
+	var Incidents = class {
+		#story;
+		#settings = new SettingChanges();
+		/** Whether the scenario duplicates a message on purpose. */
+		#isDuplicating = false;
+		constructor(story) {
+			this.#story = story;
+		}
+		read(traceEvent) {
+			const { event } = traceEvent;
+			switch (event.type) {
+				case "Restored":
+					if (this.#story.isNew(`S${event.server} restored ${event.through}`)) this.#describe(traceEvent, event);
+					break;
+				case "Ordered":
+					if (event.order.type !== "Change" || ![...this.#story.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
+					break;
+				case "LinkCut":
+				case "LinkMended":
+					this.#tell(traceEvent, [`${event.from} to ${event.to}`], sayLinks(event.type), event.type);
+					break;
+				case "SettingChanged":
+					this.#settings.add(event.setting, this.#story.changedSetting(traceEvent.seq));
+					this.#tell(traceEvent, [event.setting], this.#settings.say, "settings");
+					break;
+				case "OrderLost":
+				case "Recovered":
+				case "ClockJumped":
+				case "DiskStalled":
+					this.#describe(traceEvent, event);
+					break;
+				case "Held":
+				case "Hastened":
+					this.#delivery(traceEvent, event);
+					break;
+				case "Healed":
+					this.#describe(traceEvent, event, [{
+						type: "apart",
+						names: []
+					}]);
+					break;
+				case "Partitioned":
+					this.#partitioned(traceEvent, event);
+					break;
+				case "ClientsAdded":
+					if (![...this.#story.rest(traceEvent)].some(concernsClients)) this.#describe(traceEvent, event);
+					break;
+				case "Planned":
+					this.#isDuplicating ||= event.handling === "duplicate";
+					break;
+				case "Duplicated":
+					if (this.#isDuplicating) this.#delivery(traceEvent, event);
+					break;
+				case "Lost":
+					this.#lost(traceEvent, event);
+					break;
+				case "Written":
+					this.#caughtUp(traceEvent, this.#story.cluster.server(event.server), event.write);
+					break;
+				case "Noted": this.#note(traceEvent, this.#story.cluster.server(event.server), event.note);
+			}
+		}
+		#tell(traceEvent, names, say, topic, once) {
+			this.#story.tell(traceEvent, "incident", names, say, once === void 0 ? { topic } : {
+				topic,
+				once
+			});
+		}
+		/** Tells an event in the words of the event list. */
+		#describe(traceEvent, event, claims = []) {
+			const text = interventionText(event, traceEvent.cause !== null);
+			this.#tell(traceEvent, [], () => ({
+				text,
+				claims
+			}), text);
+		}
+		#delivery(traceEvent, event, once) {
+			const text = deliveryText(event, traceEvent.cause, this.#story.lookup);
+			this.#tell(traceEvent, [], () => ({ text }), once ?? text, once);
+		}
+		#partitioned(traceEvent, event) {
+			const { cluster } = this.#story;
+			const sides = sidesOf(cluster.groups);
+			if (sides.join("|") === sidesOf(cluster.lastGroups).join("|") && this.#movedClient(traceEvent)) return;
+			const [small, large] = sides;
+			if (!small || !large || sides.length > 2) {
+				this.#describe(traceEvent, event);
+				return;
+			}
+			const deciding = sides.filter((side) => side.some((name) => cluster.sideOf(name).canElect));
+			const [leader, rival] = cluster.servers.filter(({ isUp, role }) => isUp && role === "leader");
+			const aside = ["Neither side has a majority.", leader && !rival && sides.some((side) => side.includes(leader.name) && !deciding.includes(side)) ? "The leader has no majority." : "One side has a majority."][deciding.length] ?? "Each side has a majority.";
+			this.#tell(traceEvent, [], () => ({
+				text: `${list(small)} can no longer reach ${list(large)}.`,
+				aside: cluster.isRaft ? aside : null,
+				claims: [{
+					type: "apart",
+					names: small
+				}, mentions(...large)]
+			}), "partition");
+		}
+		/** Tells that a client has changed sides, unless it has done so for a request. Returns false if none has. */
+		#movedClient(traceEvent) {
+			const { groups, lastGroups } = this.#story.cluster;
+			const sideOf = (name, all) => all.find((group) => group.includes(name))?.filter(isServer);
+			const client = [...groups, ...lastGroups].flat().find((name) => !isServer(name) && String(sideOf(name, groups)) !== String(sideOf(name, lastGroups)));
+			if (client === void 0) return false;
+			const side = sideOf(client, groups);
+			const where = side ? `on the side of ${list(side) || "no server"}` : "between the sides";
+			if (![...this.#story.rest(traceEvent)].some(concernsClients)) this.#tell(traceEvent, [], () => ({
+				text: `${client} is now ${where}.`,
+				claims: [mentions(client, ...side ?? [])]
+			}), "partition");
+			return true;
+		}
+		/** Tells messages that the scenario drops, and answers that never reach their client. */
+		#lost(traceEvent, event) {
+			const { because } = event;
+			const packet = because === "dropped" || because === "cut" ? this.#story.packetOf(traceEvent) : null;
+			if (packet === null || because === "cut" && packet.type !== "Response") return;
+			const once = packet.type === "Response" ? `lost ${packet.op}` : `lost ${traceEvent.seq}`;
+			this.#delivery(traceEvent, event, once);
+		}
+		#note(traceEvent, server, note) {
+			if (this.#story.isRestless) return;
+			switch (note.type) {
+				case "Truncated":
+					this.#truncated(traceEvent, server, note);
+					break;
+				case "AppendRefused":
+					this.#refused(traceEvent, server, note);
+					break;
+				case "ConfigurationChanged":
+					if (server.role === "leader" && note.index > 0) this.#reconfigured(traceEvent, server, note);
+					break;
+				case "ChangeRefused":
+				case "TransferStarted":
+				case "TransferRefused":
+				case "TransferAborted": {
+					const text = orderNoteText(server.name, note);
+					this.#tell(traceEvent, [], () => ({ text }), text);
+					break;
+				}
+			}
+		}
+		/** Tells when a server receives entries that were committed without it. */
+		#caughtUp(traceEvent, { name, term }, { append }) {
+			if (!append || append.entries.length === 0 || this.#story.isRestless) return;
+			const packet = this.#story.packetOf(traceEvent);
+			const body = packet?.type === "Raft" ? packet.message.body : null;
+			if (body?.type !== "AppendEntries" || body.leaderCommit < append.first) return;
+			const say = (names) => ({
+				text: `${list(names)} ${verb(names, "receives", "receive")} committed entries that ${verb(names, "it", "they")} missed.`,
+				claims: [{
+					type: "entry",
+					names,
+					index: append.first + append.entries.length - 1,
+					is: "present"
+				}]
+			});
+			this.#story.tell(traceEvent, "learned", [name], say, {
+				topic: `missed ${append.first + append.entries.length}`,
+				once: `${name} ${term} missed`
+			});
+		}
+		#truncated(traceEvent, server, { from, through }) {
+			const { cluster } = this.#story;
+			const { removed } = cluster;
+			const isNamed = through - from < 2 && removed.length > through - from;
+			const texts = removed.map(({ text }) => text);
+			const what = isNamed ? list(texts) : entries(from, through);
+			const isHarmless = removed.length > 0 && !removed.some((entry) => cluster.wasCommitted(entry));
+			const packet = this.#story.packetOf(traceEvent);
+			const leader = packet?.type === "Raft" ? [serverName(packet.message.from)] : [];
+			const claim = (names) => ({
+				type: "removed",
+				names,
+				entries: removed
+			});
+			this.#story.removals.push({
+				atUs: traceEvent.atUs,
+				claim: claim([server.name])
+			});
+			const say = (names) => ({
+				text: `${list(names)} ${verb(names, "removes", "remove")} ${what} to match the leader’s log.`,
+				aside: isHarmless ? `${verb(texts, "It was", "They were")} never committed.` : null,
+				claims: [claim(names), mentions(...leader)]
+			});
+			this.#tell(traceEvent, [server.name], say, `removed ${from} ${removed.map(({ term }) => term)}`);
+		}
+		#refused(traceEvent, { name }, { leader, because }) {
+			const sender = this.#story.cluster.server(leader);
+			const once = `${name} ${because.type} ${sender.name} ${sender.term}`;
+			if (because.type === "StaleTerm") {
+				const text = `${name} refuses a message from ${sender.name}, because ${appendRefusal(because)}.`;
+				const claims = [mentions(name, sender.name)];
+				this.#tell(traceEvent, [name], () => ({
+					text,
+					claims
+				}), once, `${sender.name} is old in ${because.theirs}`);
+				return;
+			}
+			if (because.type !== "LogTooShort" && because.type !== "TermMismatch") return;
+			const index = because.prevLogIndex;
+			const say = () => ({
+				text: `${name} refuses ${sender.name}’s message: ${appendRefusal(because)}.`,
+				aside: `${sender.name} continues from an earlier entry.`,
+				claims: [because.type === "LogTooShort" ? {
+					type: "lacks",
+					names: [name],
+					index
+				} : {
+					type: "entry",
+					names: [name],
+					index,
+					is: "present"
+				}, {
+					type: "entry",
+					names: [sender.name],
+					index,
+					is: "present"
+				}]
+			});
+			this.#tell(traceEvent, [name], say, once, once);
+		}
+		#reconfigured(traceEvent, { name }, { index, configuration }) {
+			const { voters, outgoing, learners } = configuration;
+			const named = (ids) => list(ids.map(serverName));
+			const text = learners.length > 0 ? `${named(learners)} ${learners.length > 1 ? "receive" : "receives"} the log, but cannot vote.` : outgoing.length > 0 ? `The change to ${named(voters)} begins: both groups of voters must agree.` : `The voters are now ${named(voters)}.`;
+			this.#tell(traceEvent, [name], () => ({ text }), `configuration ${index}`);
+		}
+	};
+	var isServer = (name) => name.startsWith("S");
+	/** The servers of each group, the fewest first. None if all servers are together. */
+	function sidesOf(groups) {
+		const sides = groups.map((group) => group.filter(isServer)).filter((side) => side.length > 0);
+		return sides.length > 1 ? sides.sort((a, b) => a.length - b.length) : [];
+	}
+	var concernsClients = ({ type }) => type === "Partitioned" || type === "Invoked";
+	var isReconfiguration = (event) => event.type === "Noted" && event.note.type === "ConfigurationChanged";
+	var sayLinks = (type) => (links) => {
+		const change = type === "LinkCut" ? verb(links, "is cut", "are cut") : verb(links, "works again", "work again");
+		return { text: `The ${verb(links, "link", "links")} from ${list(links)} ${change}.` };
+	};
+	// www/explain/steps/mishaps.ts
+	var MISHAPS = {
+		Crashed: [
+			" crashed",
+			" crashed",
+			"down"
+		],
+		PoweredOff: [
+			" lost power",
+			" lost power",
+			"down"
+		],
+		Restarted: [
+			" restarted",
+			" restarted",
+			"up"
+		],
+		Paused: [
+			" is paused",
+			" are paused",
+			"paused"
+		],
+		Frozen: [
+			"’s machine freezes, and its clock with it",
+			" freeze, and their clocks with them",
+			"paused"
+		],
+		Resumed: [
+			" resumed",
+			" resumed",
+			"up"
+		],
+		DiskFull: ["’s disk is full, so a write failed", " have full disks, so their writes failed"],
+		Wiped: [" gets an empty disk", " get empty disks"],
+		BackedUp: ["’s disk is backed up", " have their disks backed up"],
+		BackupRestored: [" gets an older copy of its disk", " get older copies of their disks"]
+	};
+	/** The commit index is not on disk. */
+	var FORGOTTEN_COMMITS = "Committed entries look dashed until a leader confirms them.";
+	var Mishaps = class {
+		#story;
+		/** The servers that were leaders when they stopped, as they were then. */
+		#stoppedLeaders = /* @__PURE__ */ new Map();
+		constructor(story) {
+			this.#story = story;
+		}
+		read(traceEvent) {
+			const { event } = traceEvent;
+			const { previous } = this.#story.cluster;
+			switch (event.type) {
+				case "Crashed":
+				case "PoweredOff":
+					if (previous?.role === "leader") this.#stoppedLeaders.set(event.server, previous);
+					if (![...this.#story.rest(traceEvent)].some(restarts(event.server))) this.#befalls(traceEvent, event);
+					break;
+				case "Restarted":
+				case "Paused":
+					this.#stoppedLeaders.delete(event.server);
+					if (traceEvent.cause === null) this.#befalls(traceEvent, event);
+					break;
+				case "Frozen":
+				case "BackedUp":
+				case "BackupRestored":
+				case "Resumed":
+				case "DiskFull":
+				case "Wiped": this.#befalls(traceEvent, event);
+			}
+		}
+		/** Tells what befalls a server. The same for several servers becomes one step. */
+		#befalls(traceEvent, { type, server }) {
+			const [ofOne, ofSeveral, is] = MISHAPS[type];
+			const left = this.#story.cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
+			const forgets = type === "Restarted" && this.#story.cluster.isRaft && this.#story.hadLeader;
+			const say = (names) => ({
+				text: `${list(names)}${verb(names, ofOne, ofSeveral)}.`,
+				aside: is === "down" ? this.#afterLossOf(names, left) : forgets ? FORGOTTEN_COMMITS : null,
+				claims: [is ? {
+					type: "process",
+					names,
+					is
+				} : mentions(...names), mentions(...is === "down" ? left : [])]
+			});
+			this.#story.tell(traceEvent, "incident", [serverName(server)], say, { topic: type });
+		}
+		/** What the loss of these servers means for those that are left. */
+		#afterLossOf(names, left) {
+			const { cluster, script } = this.#story;
+			if (left.length === 0 || !cluster.isRaft) return null;
+			const sets = cluster.count(left);
+			const are = `${shareOf(sets)} ${verb(left, "is", "are")} left`;
+			const [areEnough, canElect] = [isMajority(sets), cluster.canElect(left)];
+			if (!areEnough && !canElect) return `Only ${are}: no majority.`;
+			const leaders = [...this.#stoppedLeaders.values(), ...cluster.servers.filter(({ role }) => role === "leader")];
+			const newest = Math.max(...leaders.map(({ term }) => term));
+			const leader = leaders.find(({ name, term }) => names.includes(name) && term === newest);
+			return [leader && `${verb(names, "It", leader.name)} was the leader.`, areEnough && canElect && script.isOpen && cluster.groups.length === 0 && `${capitalized(are)}: still a majority.`].filter(Boolean).join(" ") || null;
+		}
+	};
+	var restarts = (id) => (event) => event.type === "Restarted" && event.server === id;
+	// www/explain/steps/cluster.ts
+	/** The entries of a server just before an event, as sentences name them. */
+	var entriesAt = (session, seq, server, from, through) => session.logAt(seq, server, from, through - from + 1).map((cell) => {
+		const { index, term, kind, text } = cell;
+		if (isInitialEntry(cell)) return {
+			index,
+			term,
+			text: `entry ${index}`
+		};
+		return {
+			index,
+			term,
+			text: kind === "configuration" ? "a configuration" : text
+		};
+	});
+	/** What has happened to data on disks that Raft does not survive. */
+	var DISK_FAILURES = {
+		Wiped: "A disk was wiped.",
+		BackupRestored: "A disk is an older copy of itself.",
+		SyncClaimed: "A disk has lied.",
+		SyncPostponed: "Servers rely on copies that are not synced."
+	};
+	var Cluster = class {
+		/** Only Raft needs majorities. */
+		isRaft;
+		failureOfDisk = null;
+		/** The groups of the partition. */
+		groups = [];
+		/** The groups before the latest change. */
+		lastGroups = [];
+		/** Whether the story has followed the run from its start. */
+		knowsAll = true;
+		/** If the event stops a server or changes its role: the server as it was. */
+		previous = null;
+		/** If the event truncates a log: the entries that it removes. */
+		removed = [];
+		#session;
+		/** The event after the one that is being read. */
+		#seq = 0;
+		#servers;
+		#sides = null;
+		constructor(session) {
+			const { protocol, servers } = session.scenario();
+			this.#session = session;
+			this.isRaft = protocol === "raft";
+			this.#servers = new Array(servers).fill(null);
+		}
+		get servers() {
+			return this.#servers.map((_, i) => this.server(i + 1));
+		}
+		server(id) {
+			const server = this.#servers[id - 1] ?? this.#session.roleAt(this.#seq, id);
+			if (server === null) throw new Error(`There is no server ${id}.`);
+			this.#servers[id - 1] = server;
+			return server;
+		}
+		/** How many of the voters these servers are, by the configuration of one server, or else by the current one. */
+		count(names, knownTo) {
+			return this.#session.majoritiesAt(this.#seq, Uint32Array.from(names, serverNumber), knownTo ? serverNumber(knownTo) : 0);
+		}
+		/** Whether these servers can elect a leader. Each goes by the members that it knows. */
+		canElect(names) {
+			return this.#session.canElectAt(this.#seq, Uint32Array.from(names, serverNumber));
+		}
+		/** The side of the split on which a server or client is. */
+		sideOf(name) {
+			this.#sides ??= this.#session.sidesAt(this.#seq);
+			return reachOf(this.#sides, name);
+		}
+		/** The running servers on that side. */
+		reachedBy(name) {
+			const { unreachable } = this.sideOf(name);
+			return this.servers.filter((server) => !unreachable.includes(server.name));
+		}
+		copies({ index, term }) {
+			return this.#session.copiesAt(this.#seq, index, term);
+		}
+		wasCommitted({ index, term }) {
+			return this.#session.wasCommittedAt(this.#seq, index, term);
+		}
+		/** `null` if the leader does not have the entry. */
+		whyCommitted(leader, { index, term }) {
+			return this.#session.whyCommittedAt(this.#seq, leader, index, term);
+		}
+		/** Moves past an event. What the event erases is asked for first, because the engine is slow to go back. */
+		apply({ seq, event }) {
+			this.#seq = seq;
+			this.failureOfDisk = DISK_FAILURES[event.type] ?? this.failureOfDisk;
+			switch (event.type) {
+				case "Partitioned":
+				case "Healed":
+					this.lastGroups = this.groups;
+					this.groups = event.type === "Healed" ? [] : event.groups;
+					this.#sides = null;
+					break;
+				case "ClientsAdded":
+					this.#sides = null;
+					break;
+				case "Crashed":
+				case "PoweredOff":
+				case "Restarted":
+				case "Wiped":
+				case "BackupRestored":
+				case "BeganWith":
+					this.#forget(event.server);
+					this.#sides = null;
+					break;
+				case "Noted": {
+					const { note, server } = event;
+					if (note.type === "Became" || note.type === "VoteCounted") this.#forget(server);
+					if (note.type === "ConfigurationChanged") this.#sides = null;
+					if (note.type === "Truncated") this.removed = entriesAt(this.#session, seq, server, note.from, note.through);
+					break;
+				}
+			}
+			this.#seq = seq + 1;
+		}
+		#forget(id) {
+			this.previous = this.server(id);
+			this.#servers[id - 1] = null;
+		}
+	};
+	// www/explain/steps/expiry.ts
+	/** `cluster` is the state just after the event. */
+	function endsClaim(event, claim, cluster) {
+		if (claim.type === "apart") return event.type === "Healed" || event.type === "Partitioned" || event.type === "LinkCut" && claim.names.length === 0;
+		if (claim.type === "client") return (event.type === "Invoked" || event.type === "Returned") && claim.names.includes(clientName(event.client));
+		return "server" in event && claim.names.includes(serverName(event.server)) && endsServerClaim(event, claim, cluster);
+	}
+	function endsServerClaim(event, claim, cluster) {
+		const stops = event.type === "Crashed" || event.type === "PoweredOff";
+		const note = event.type === "Noted" ? event.note : null;
+		const append = event.type === "Written" ? event.write.append : null;
+		switch (claim.type) {
+			case "process":
+				if (claim.is === "down") return event.type === "Restarted";
+				return stops || event.type === (claim.is === "up" ? "Paused" : "Resumed");
+			case "role": return stops || note?.type === "Became" && note.role !== claim.is;
+			case "term": return note?.type === "Became" && cluster.server(event.server).term !== claim.term;
+			case "votedFor": return stops || note?.type === "Became" || note?.type === "LeaderKnown";
+			case "entry":
+				if (note?.type === "Truncated") return note.from <= claim.index;
+				if (event.type === "Written") return (event.write.snapshot?.lastIndex ?? 0) >= claim.index;
+				if (event.type === "Committed") return claim.is === "open" && event.through >= claim.index;
+				return claim.is === "committed" && event.type === "Restarted";
+			case "lacks": return event.type === "Restored" || append !== null && append.first + append.entries.length > claim.index;
+			case "sameLogs": return append !== null;
+			default: return false;
+		}
+	}
+	// www/explain/steps/loads.ts
+	var Loads = class {
+		#script;
+		/** The number of commands whose time has come. */
+		#passed = 0;
+		/** For each client with a load: how many single operations it has not begun yet. */
+		#waiting = /* @__PURE__ */ new Map();
+		constructor({ script }) {
+			this.#script = script;
+		}
+		/** Whether the request that this client begins now belongs to a load. Must be asked once for each request, in the order of time. */
+		claims(client, atUs) {
+			this.#passTo(atUs);
+			const waiting = this.#waiting.get(client);
+			if (waiting) this.#waiting.set(client, waiting - 1);
+			return waiting === 0;
+		}
+		#passTo(atUs) {
+			for (let next = this.#script[this.#passed]; next && next.atUs <= atUs; next = this.#script[++this.#passed]) {
+				const { command } = next;
+				if (!("client" in command)) continue;
+				const waiting = this.#waiting.get(command.client);
+				if (command.type === "stopLoad") this.#waiting.delete(command.client);
+				else if (command.type === "load") this.#waiting.set(command.client, waiting ?? 0);
+				else if (waiting !== void 0) this.#waiting.set(command.client, waiting + 1);
+			}
+		}
+	};
+	// www/explain/steps/script.ts
+	var Script = class {
+		/** Whether the scenario has no end. A command of the reader removes the end. */
+		isOpen;
+		/** The time of the last command. */
+		lastUs;
+		#times;
+		#scenario;
+		constructor(scenario) {
+			this.#scenario = scenario;
+			const times = scenario.script.map(({ latestUs }) => latestUs);
+			this.isOpen = scenario.script.at(-1)?.command.type !== "end";
+			this.lastUs = Math.max(0, ...times);
+			this.#times = new Set(times);
+		}
+		/** The settings that are in force at a time. */
+		settingsAt(atUs) {
+			return timedSettings(this.#scenario).flatMap((one) => one.atUs <= atUs ? [one.setting] : []);
+		}
+		/** Whether the reader may have given a command at this time. Then the story must answer it, whatever it has just said. */
+		isByHand(atUs) {
+			return this.isOpen && this.#times.has(atUs);
+		}
+	};
+	// www/explain/steps/narration.ts
+	/** Events of one kind belong to one step if no more time than this passes between the first and the last of them. */
+	var TOGETHER_US = 5e3;
+	/** Between two steps there is at least this much time. Otherwise the second one is left out, or becomes the aside of the first. */
+	var SHORTEST_US = 50;
+	/** A caption shows the entries that were removed at most this long before it. */
+	var RECENT_US = 15e4;
+	/** The reader has five seconds for a step, and reads 200 words a minute. */
+	var MOST_WORDS = 16;
+	/** The number of words that a reader has to read. In scripts without spaces, a word has about two characters; in Thai and its neighbours, five. */
+	var wordCount = (text) => text.replace(/[\p{sc=Han}\p{sc=Hira}\p{sc=Kana}]{1,2}|[\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Mymr}]{1,5}/gu, " $& ").split(/\s+/).filter(Boolean).length;
+	/** S2 comes before S10. */
+	var byName = (a, b) => a.length - b.length || (a < b ? -1 : 1);
+	var fits = (text, aside) => wordCount(`${text} ${aside}`) <= MOST_WORDS;
+	/** Steps of these kinds are told rather than others of the same moment. */
+	var TURNING_POINTS = /* @__PURE__ */ new Set([
+		"elected",
+		"committed",
+		"violation",
+		"violating",
+		"stalemate"
+	]);
+	var CHANGES = /* @__PURE__ */ new Set([
+		"Crashed",
+		"PoweredOff",
+		"Restarted",
+		"Paused",
+		"Resumed",
+		"Partitioned",
+		"Healed",
+		"LinkCut",
+		"LinkMended",
+		"SettingChanged"
+	]);
+	var Narration = class {
+		cluster;
+		loads;
+		script;
+		lookup;
+		steps = [];
+		/** The setting that an event has changed. */
+		changedSetting;
+		flights = [];
+		/** The entries that servers have removed since the last caption. */
+		removals = [];
+		/** When the latest incident happened. */
+		incidentUs = -1;
+		/** How often servers, the network or the settings have been changed from outside. */
+		changes = 0;
+		/** Whether the story has said that no leader lasts. Until the next change, the comings and goings of leaders are no news then. */
+		isRestless = false;
+		/** Whether there has been a leader before. */
+		hadLeader = false;
+		#told = /* @__PURE__ */ new Set();
+		/** The messages in flight that a step is about. */
+		#inFlight = /* @__PURE__ */ new Map();
+		constructor(lookup, session) {
+			this.cluster = new Cluster(session);
+			this.changedSetting = (seq) => session.changedSetting(seq);
+			this.lookup = lookup;
+			this.loads = new Loads(lookup.scenario());
+			this.script = new Script(lookup.scenario());
+		}
+		/** Adds a step, or adds these names to the last step if that has the same topic. */
+		tell({ seq, atUs }, kind, names, say, { topic, once, withinUs = TOGETHER_US } = {}) {
+			if (kind === "incident") this.incidentUs = atUs;
+			const previous = this.steps.at(-1);
+			const last = previous && previous.atUs < atUs && this.script.isByHand(atUs) ? void 0 : previous;
+			if (last?.kind === "caption") {
+				const silentUs = TURNING_POINTS.has(kind) ? 49 : TOGETHER_US;
+				if (atUs - last.atUs <= silentUs) return;
+			}
+			const joins = last !== void 0 && topic !== void 0 && last.topic === topic && atUs - last.beganUs <= withinUs && !names.some((name) => last.names.includes(name));
+			if (once !== void 0 && !this.isNew(once) && !joins) return;
+			const all = joins ? [...last.names, ...names].sort(byName) : names;
+			const { text, aside: more = null, claims = [] } = say(all);
+			const step = {
+				seq,
+				atUs,
+				untilUs: atUs,
+				kind,
+				text,
+				aside: more !== null && fits(text, more) ? more : null,
+				claims,
+				names: all,
+				topic,
+				beganUs: joins ? last.beganUs : atUs
+			};
+			const isSameMoment = last !== void 0 && atUs - last.atUs < SHORTEST_US;
+			const told = isSameMoment && !joins ? asOneStep(last, step) : step;
+			if (told === last) return;
+			if (joins || isSameMoment) this.steps.pop();
+			const before = this.steps.at(-1);
+			if (before) before.untilUs = atUs;
+			this.steps.push(told);
+		}
+		/** Adds a caption of the author. It replaces what the story would say about the same moment. */
+		caption({ seq, atUs }, text) {
+			const last = this.steps.at(-1);
+			if (last && last.kind !== "caption" && atUs - last.atUs <= TOGETHER_US) this.steps.pop();
+			const removed = this.removals.splice(0).flatMap((one) => atUs - one.atUs <= RECENT_US ? one.claim : []);
+			const claims = removed.length > 0 ? [...removed, mentions(...this.cluster.servers.map(({ name }) => name))] : [];
+			const before = this.steps.at(-1);
+			if (before) before.untilUs = atUs;
+			const draft = {
+				aside: null,
+				claims,
+				names: [],
+				topic: void 0,
+				beganUs: atUs
+			};
+			this.steps.push({
+				seq,
+				atUs,
+				untilUs: atUs,
+				kind: "caption",
+				text,
+				...draft
+			});
+		}
+		/** Whether this is asked for the first time. */
+		isNew(what) {
+			const isNew = !this.#told.has(what);
+			this.#told.add(what);
+			return isNew;
+		}
+		/** Whether `isNew` has been asked for this. */
+		hasTold(what) {
+			return this.#told.has(what);
+		}
+		/** Records that a step is about this message, so that the reader should see it travel. */
+		watch(atUs, { message, arrivesUs }) {
+			const flight = {
+				sentUs: atUs,
+				arrivesUs
+			};
+			this.#inFlight.set(message, flight);
+			this.flights.push(flight);
+		}
+		/** The message that led to an event. */
+		packetOf({ cause }) {
+			return packetOf(cause, this.lookup);
+		}
+		/** The other events of the same moment, after this one. */
+		*rest({ seq, atUs }) {
+			for (let next = seq + 1;; next++) {
+				const event = this.lookup.event(next);
+				if (event?.atUs !== atUs) return;
+				yield event.event;
+			}
+		}
+		/** Follows the run. Must see every event before the steps about it are told. */
+		apply(traceEvent) {
+			this.cluster.apply(traceEvent);
+			const { event, atUs } = traceEvent;
+			for (const step of this.steps.slice(-2)) if (step.expiresUs === void 0 && step.atUs < atUs && step.claims.some((claim) => endsClaim(event, claim, this.cluster))) step.expiresUs = atUs;
+			if (CHANGES.has(event.type)) {
+				this.changes += 1;
+				this.isRestless = false;
+			}
+			if (event.type !== "Delivered" && event.type !== "Lost" && event.type !== "Held") return;
+			const flight = this.#inFlight.get(event.message);
+			if (flight) flight.arrivesUs = atUs;
+			this.#inFlight.delete(event.message);
+		}
+	};
+	/** Tells two steps of one moment as one. If the second cannot be the aside of the first, returns the one that matters more. */
+	function asOneStep(last, next) {
+		const { kind, names, text, seq, atUs } = next;
+		const [name] = names;
+		const aside = name !== void 0 && last.names.join() === name && [last.text, text].every((one) => one.startsWith(name)) ? `It${text.slice(name.length)}` : text;
+		const isViolation = kind === "violation" && last.kind !== "violation" && last.kind !== "violating";
+		if (fits(last.text, aside) && (last.aside === null || isViolation && last.kind !== "answered")) {
+			const later = atUs > last.atUs && {
+				seq,
+				atUs,
+				untilUs: atUs
+			};
+			const claims = [...overtaken(last.claims, next.claims), ...next.claims];
+			const { expiresUs: _, ...earlier } = last;
+			return {
+				...earlier,
+				...later,
+				aside,
+				claims,
+				kind: isViolation ? "violating" : last.kind
+			};
+		}
+		return TURNING_POINTS.has(kind) && !TURNING_POINTS.has(last.kind) ? next : last;
+	}
+	/** The earlier claims of one moment. The picture shows only the later state of a server or client, so the earlier one is merely mentioned. */
+	function overtaken(earlier, later) {
+		const changed = subjectsOf(later.filter(({ type }) => type !== "mentions"));
+		return earlier.map((claim) => claim.type !== "removed" && claim.names.some((name) => changed.includes(name)) ? {
+			type: "mentions",
+			names: claim.names
+		} : claim);
+	}
+	// www/explain/commit-reasons.ts
+	function committedSentence(reason, leader, entries, onDisk) {
+		const committed = `${list(entries)} ${verb(entries, "is", "are")} committed`;
+		switch (reason) {
+			case "majority": return `${committed}: a majority has ${verb(entries, "it", "them")} on disk.`;
+			case "laterEntry": return `${committed}: an entry of the leader’s own term reached a majority.`;
+			case "earlierTermCounted": return `${leader} commits ${list(entries)} without an entry of its own term.`;
+			case "tooFewCopies": return `${leader} commits ${list(entries)} with ${shareOf(onDisk)} copies on disk.`;
+		}
+	}
+	// www/explain/steps/operations.ts
+	/** Requests that follow each other this quickly are one stream. */
+	var STREAM_US = 15e4;
+	/** If an entry is not committed after this time, something prevents it. */
+	var STUCK_US = 12e4;
+	/** An answer that takes longer than this is worth telling. */
+	var LATE_US = 3e5;
+	/** What an operation does, after "to": `write x=1`. */
+	function wish(operation) {
+		const { key } = operation;
+		if (isRead(operation)) return `read ${key}`;
+		const value = writtenValue(operation);
+		return value === null ? `delete ${key}` : `write ${key}=${value}`;
+	}
+	var Operations = class {
+		#story;
+		#requests = /* @__PURE__ */ new Map();
+		/** The last request of each client. */
+		#last = /* @__PURE__ */ new Map();
+		/** The latest confirmed write of each key. */
+		#confirmed = /* @__PURE__ */ new Map();
+		#open = [];
+		/** The write that is told in detail. */
+		#example = null;
+		#exampleEntry = null;
+		constructor(story) {
+			this.#story = story;
+		}
+		read(traceEvent) {
+			const { event } = traceEvent;
+			if (event.type === "Invoked") this.#invoked(traceEvent, event);
+			else if (event.type === "Queued") this.#queued(traceEvent, event);
+			else if (event.type === "Sent") this.#sent(traceEvent, event);
+			else if (event.type === "Written") this.#appended(traceEvent, event);
+			else if (event.type === "Synced") this.#synced(traceEvent);
+			else if (event.type === "Committed") this.#committed(traceEvent, event);
+			else if (event.type === "Returned") this.#returned(traceEvent, event);
+			const stuck = this.#open.find((entry) => !entry.isStuck && traceEvent.atUs - entry.atUs > STUCK_US);
+			if (stuck) this.#stuck(traceEvent, stuck);
+		}
+		#invoked({ seq, atUs }, { client, op, operation }) {
+			const last = this.#last.get(client);
+			const isOfLoad = this.#story.loads.claims(clientName(client), atUs);
+			const isQuick = (isOfLoad || !this.#story.script.isOpen) && last !== void 0 && atUs - last.atUs <= STREAM_US && isRead(last.operation) === isRead(operation);
+			const followsIncident = last?.isOfLoad === true && last.atUs < this.#story.incidentUs;
+			const request = {
+				client: clientName(client),
+				operation,
+				atUs,
+				seq,
+				isOfLoad,
+				isRepetition: isQuick || isOfLoad && !followsIncident,
+				confirmed: this.#confirmed.get(operation.key) ?? null,
+				asked: [],
+				isCommitted: false,
+				doneSeq: null,
+				staleCause: null
+			};
+			this.#requests.set(op, request);
+			this.#last.set(client, request);
+			if (!isRead(operation) && !isOfLoad) this.#example ??= request;
+		}
+		#queued(traceEvent, { client, operation }) {
+			if (!this.#story.script.isByHand(traceEvent.atUs)) return;
+			const name = clientName(client);
+			this.#story.tell(traceEvent, "requested", [], () => ({
+				text: `${name} will ${wish(operation)} after its earlier request.`,
+				claims: [mentions(name)]
+			}));
+		}
+		#sent(traceEvent, event) {
+			const { packet } = event;
+			if (packet.type === "Request" || packet.type === "Query") {
+				const request = this.#requests.get(packet.op);
+				if (request) this.#asked(traceEvent, event, request, serverName(packet.to));
+			} else if (packet.type === "Response") {
+				const request = this.#requests.get(packet.op);
+				if (!request || request.isRepetition) return;
+				this.#story.watch(traceEvent.atUs, event);
+				request.staleCause = this.#staleCause(traceEvent, serverName(packet.from));
+			} else if (packet.type === "Forwarded" && "op" in packet.packet) {
+				const request = this.#requests.get(packet.packet.op);
+				if (request && !request.isRepetition) this.#story.watch(traceEvent.atUs, event);
+			} else if (packet.type === "Raft" && this.#isAboutOpenEntry(packet.message)) this.#story.watch(traceEvent.atUs, event);
+		}
+		#staleCause(response, server) {
+			const query = this.#story.packetOf(response);
+			if (query?.type !== "Query") return null;
+			const { servers, groups } = this.#story.cluster;
+			const standing = servers.map(({ name, isUp, role, term }) => ({
+				id: name,
+				up: isUp,
+				role,
+				term
+			}));
+			return staleCause(server, query.mode, {
+				servers: standing,
+				groups
+			});
+		}
+		/** Whether a message carries or acknowledges the entry of a told write for the first time. */
+		#isAboutOpenEntry({ from, to, body }) {
+			const carries = (index) => body.type === "AppendEntries" ? body.prevLogIndex < index && index <= body.prevLogIndex + body.entries.length : body.type === "AppendEntriesReply" && body.success && body.index >= index;
+			return this.#open.some(({ index, term }) => carries(index) && this.#story.isNew(`${from} ${to} ${index} ${term}`));
+		}
+		#asked(traceEvent, event, request, server) {
+			const { client, operation, asked } = request;
+			const isAgain = asked.length > 0;
+			const givesUp = (next) => next.type === "Returned" && clientName(next.client) === client;
+			if (request.isRepetition) this.#stream(traceEvent, client);
+			else if ([...this.#story.rest(traceEvent)].some(givesUp)) return;
+			else if (isAgain) this.#askedAgain(traceEvent, event, request, server);
+			else {
+				this.#story.watch(traceEvent.atUs, event);
+				const isStale = operation.type === "Read" && operation.mode === "stale";
+				const asks = `${client} asks ${server} to ${wish(operation)}.`;
+				const before = this.#story.steps.at(-1);
+				const say = (names) => {
+					const claims = [
+						...names.length > 1 ? before?.claims ?? [] : [],
+						waits(client),
+						mentions(server)
+					];
+					if (names.length > 2) return {
+						text: `${list(names)} send requests.`,
+						claims
+					};
+					if (names.length > 1 && before) return {
+						text: before.text,
+						aside: asks,
+						claims
+					};
+					return {
+						text: asks,
+						aside: isStale ? "Any server may answer, even with a stale value." : null,
+						claims
+					};
+				};
+				const kind = isRead(operation) ? "readRequested" : "requested";
+				this.#story.tell(traceEvent, kind, [client], say, { topic: "requested" });
+			}
+			asked.push(server);
+		}
+		#stream(traceEvent, client) {
+			if (traceEvent.atUs === this.#story.incidentUs) return;
+			const say = (names) => ({
+				text: `${list(names)} ${verb(names, "sends", "send")} one request after another.`,
+				claims: [mentions(...names)]
+			});
+			this.#story.tell(traceEvent, "requested", [client], say, {
+				topic: "stream",
+				once: `stream ${client}`
+			});
+		}
+		/** A client tries one server after another. The story is about its request: that it has to wait, and that it finds a leader. */
+		#askedAgain(traceEvent, event, request, server) {
+			const { cluster, isRestless } = this.#story;
+			const { client, operation, asked, seq } = request;
+			const leaders = cluster.reachedBy(client).filter(({ role, name }) => cluster.isRaft ? role === "leader" : name === "S1").map(({ name }) => name);
+			const hasIt = server === asked.at(-1) || this.#open.some((entry) => entry.request === request && serverName(entry.leader) === server);
+			const tell = (once, text, ...others) => {
+				if (!this.#story.isNew(`${seq} ${once}`)) return;
+				this.#story.watch(traceEvent.atUs, event);
+				const claims = [waits(client), mentions(...others)];
+				this.#story.tell(traceEvent, "requested", [client], () => ({
+					text,
+					claims
+				}));
+			};
+			const boss = cluster.isRaft ? "leader" : "coordinator";
+			if (leaders.length === 0) tell("waits", `${client} finds no ${boss}, so it cannot ${wish(operation)} yet.`);
+			else if (leaders.includes(server) && !hasIt && !isRestless) tell(server, `${client} finds the ${boss} ${server}, and asks it to ${wish(operation)}.`, server);
+		}
+		/** A server has written something. If it is a leader and a request led to it, that is the entry of the request. */
+		#appended(traceEvent, { server: id, write: { append } }) {
+			if (append === null) return;
+			const leader = this.#story.cluster.server(id);
+			const arrived = leader.role === "leader" ? this.#story.packetOf(traceEvent) : null;
+			const packet = arrived?.type === "Forwarded" ? arrived.packet : arrived;
+			const request = packet?.type === "Request" ? this.#requests.get(packet.op) : void 0;
+			if (!request || request.isRepetition || request.isCommitted || isRead(request.operation)) return;
+			const index = append.first + append.entries.length - 1;
+			const { atUs } = traceEvent;
+			const entry = {
+				request,
+				leader: id,
+				index,
+				term: leader.term,
+				atUs,
+				isStuck: false
+			};
+			this.#open.push(entry);
+			const isExample = request === this.#example && this.#exampleEntry === null;
+			if (isExample) this.#exampleEntry = entry;
+			else if (!this.#story.script.isByHand(request.atUs) || !this.#story.isNew(`${request.seq} appended by ${id}`)) return;
+			const label = operationLabel(request.operation);
+			this.#story.tell(traceEvent, "appended", [leader.name], () => ({
+				text: isExample ? `${leader.name} adds ${label} to its log and sends it on.` : `${leader.name} waits for a majority to confirm ${label}.`,
+				aside: isExample ? "It is not committed yet." : null,
+				claims: [{
+					type: "entry",
+					names: [leader.name],
+					index,
+					is: "open"
+				}]
+			}));
+		}
+		/** Tells the example when a majority has it on disk. */
+		#synced(traceEvent) {
+			const entry = this.#exampleEntry;
+			if (entry === null || !this.#open.includes(entry) || this.#story.hasTold("written")) return;
+			const { cluster } = this.#story;
+			const { index, request } = entry;
+			const leader = serverName(entry.leader);
+			const { holders, onDisk } = cluster.copies(entry);
+			const others = holders.filter((name) => name !== leader);
+			const isStored = isMajority(cluster.count(onDisk));
+			if (others.length === 0 || !isStored || !this.#story.isNew("written")) return;
+			this.#story.tell(traceEvent, "written", others, () => ({
+				text: `${list(others)} ${verb(others, "has", "have")} ${operationLabel(request.operation)} too.`,
+				aside: `${leader} waits until a majority has answered.`,
+				claims: [{
+					type: "entry",
+					names: holders,
+					index,
+					is: "present"
+				}, mentions(leader)]
+			}));
+		}
+		#committed(traceEvent, { server: id, through }) {
+			const { cluster } = this.#story;
+			const server = cluster.server(id);
+			if (server.role !== "leader") {
+				this.#learned(traceEvent, id, through);
+				return;
+			}
+			const done = this.#open.filter((entry) => entry.index <= through && cluster.whyCommitted(id, entry) !== null);
+			const last = done.at(-1);
+			if (last === void 0) return;
+			const requests = new Set(done.map(({ request }) => request));
+			for (const request of requests) request.isCommitted = true;
+			this.#open = this.#open.filter(({ request }) => !requests.has(request));
+			const names = done.map(({ request }) => operationLabel(request.operation));
+			const answers = [...this.#story.rest(traceEvent)].flatMap((event) => event.type === "Sent" && event.packet.type === "Response" ? [clientName(event.packet.to)] : []);
+			const claims = done.flatMap(({ index, term }) => [{
+				type: "entry",
+				names: [server.name],
+				index,
+				is: "committed"
+			}, {
+				type: "entry",
+				names: cluster.copies({
+					index,
+					term
+				}).holders,
+				index,
+				is: "present"
+			}]);
+			const before = this.#story.steps.at(-1)?.claims ?? [];
+			const reason = done.map((entry) => cluster.whyCommitted(id, entry)).findLast((one) => one !== "majority") ?? "majority";
+			const copies = cluster.count(cluster.copies(last).onDisk, server.name);
+			let aside = answers.length > 0 ? `${server.name} has answered ${list(answers)}.` : null;
+			if (reason === "earlierTermCounted") aside = "A rule is off.";
+			if (reason === "tooFewCopies") aside = cluster.failureOfDisk ?? (cluster.knowsAll ? "A rule is off." : null);
+			const say = (all) => ({
+				text: committedSentence(reason, server.name, all, copies),
+				aside,
+				claims: [
+					...all.length > names.length ? before : [],
+					...claims,
+					mentions(...answers)
+				]
+			});
+			this.#story.tell(traceEvent, "committed", names, say, { topic: `committed ${reason}` });
+		}
+		/** Tells when all servers know that the example is committed. */
+		#learned(traceEvent, id, through) {
+			const entry = this.#exampleEntry;
+			if (entry === null || this.#open.includes(entry) || through < entry.index) return;
+			if (!this.#story.isNew(`${id} has learned ${this.#story.changes}`)) return;
+			const { servers } = this.#story.cluster;
+			const { informed } = this.#story.cluster.copies(entry);
+			if (informed.length < servers.length) return;
+			this.#story.tell(traceEvent, "learned", [], () => ({
+				text: `All ${inWords(servers.length)} servers know that ${operationLabel(entry.request.operation)} is committed.`,
+				aside: "The leader’s next message told the others.",
+				claims: [{
+					type: "entry",
+					names: informed,
+					index: entry.index,
+					is: "committed"
+				}]
+			}), { once: "learned" });
+		}
+		/** Tells why an entry is not committed. */
+		#stuck(traceEvent, entry) {
+			entry.isStuck = true;
+			const { cluster } = this.#story;
+			const { name, isUp, role, term } = cluster.server(entry.leader);
+			if (!isUp || role !== "leader" || term !== entry.term) return;
+			const { index } = entry;
+			const holders = cluster.copies(entry).onDisk;
+			const sets = cluster.count(holders, name);
+			const before = this.#story.steps.at(-1)?.claims ?? [];
+			this.#story.tell(traceEvent, "written", [operationLabel(entry.request.operation)], (names) => ({
+				text: `${name} cannot commit ${list(names)}.`,
+				aside: isMajority(sets) ? "It has not heard from a majority." : `${verb(names, "It is", "They are")} on only ${shareOf(sets)} disks.`,
+				claims: [
+					...names.length > 1 ? before : [],
+					{
+						type: "entry",
+						names: [name],
+						index,
+						is: "open"
+					},
+					{
+						type: "entry",
+						names: holders,
+						index,
+						is: "present"
+					}
+				]
+			}), { topic: `${name} is stuck` });
+		}
+		#returned(traceEvent, { op, outcome }) {
+			const request = this.#requests.get(op);
+			if (!request) return;
+			const { client, operation, isRepetition, atUs } = request;
+			const isWrite = !isRead(operation);
+			if (!isWrite) this.#requests.delete(op);
+			else if (outcome.type === "Ok") {
+				request.doneSeq = traceEvent.seq;
+				this.#confirmed.set(operation.key, request);
+			}
+			const isLate = traceEvent.atUs - atUs > LATE_US;
+			const isUsual = isWrite && outcome.type === "Ok" && request !== this.#example && !isLate;
+			if (isRepetition || isUsual && operation.type !== "LeaderWrite") return;
+			const goesOn = [...this.#story.rest(traceEvent)].some((next) => next.type === "Invoked" && clientName(next.client) === client);
+			const { claims = [], ...words } = this.#aboutAnswer(request, outcome, goesOn);
+			const result = goesOn ? mentions(client) : {
+				type: "client",
+				names: [client],
+				is: RESULTS[outcome.type]
+			};
+			this.#story.tell(traceEvent, "answered", [client], () => ({
+				...words,
+				claims: [result, ...claims]
+			}));
+		}
+		/** If the client goes on at once, the picture no longer shows what it had asked for. So the sentence does not name that. */
+		#aboutAnswer(request, outcome, goesOn) {
+			const { client, operation } = request;
+			const isUnseen = goesOn && !isRead(operation);
+			if (outcome.type === "Failed") return { text: `${client} learns that ${isUnseen ? "its write has failed" : `it could not ${wish(operation)}`}.` };
+			if (outcome.type === "Unknown") return {
+				text: `${client} stops waiting for an answer.`,
+				aside: isRead(operation) ? null : `It cannot know whether ${isUnseen ? "its change" : operationLabel(operation)} will be written.`
+			};
+			if (isRead(operation)) return this.#aboutRead(request, outcome);
+			return {
+				text: `${client} has its answer: ${writtenValue(operation) === null ? `${operation.key} is deleted` : `${operationLabel(operation)} is written`}.`,
+				aside: operation.type === "LeaderWrite" ? "It did not wait for a majority." : null
+			};
+		}
+		/** The result of a read. `tag` is the write whose value it returned. */
+		#aboutRead(request, { value, tag }) {
+			const { client, operation, confirmed, asked, staleCause: cause } = request;
+			const [{ key }, server = ""] = [operation, asked.at(-1)];
+			const source = tag === null ? void 0 : this.#requests.get(tag);
+			const mode = operation.type === "Read" ? operation.mode : null;
+			const claims = [{
+				type: "value",
+				names: [server],
+				key
+			}];
+			if (mode === "lease") claims.push({
+				type: "lease",
+				names: [server]
+			});
+			const isOld = tag === null || (source?.doneSeq ?? Number.POSITIVE_INFINITY) < (confirmed?.seq ?? 0);
+			const current = confirmed && isOld ? writtenValue(confirmed.operation) : value;
+			if (confirmed && current !== value) {
+				const knowers = mentions(confirmed.client, ...confirmed.asked.slice(-1));
+				return {
+					...staleSentence({
+						client,
+						server,
+						key,
+						value,
+						current,
+						cause
+					}),
+					claims: [...claims, knowers]
+				};
+			}
+			const isAlone = mode !== null && mode !== "read-index";
+			return {
+				text: `${client} reads ${key} and ${value === null ? "finds no value" : `gets ${value}`}.`,
+				aside: isAlone ? `${server} has answered without asking the others.` : null,
+				claims
+			};
+		}
+	};
+	var RESULTS = {
+		Ok: "ok",
+		Failed: "failed",
+		Unknown: "unknown"
+	};
+	var waits = (client) => ({
+		type: "client",
+		names: [client],
+		is: "waiting"
+	});
+	// www/explain/steps/transactions.ts
+	var Transactions = class {
+		#story;
+		/** What each transaction changes, by its name. */
+		#changes = /* @__PURE__ */ new Map();
+		constructor(story) {
+			this.#story = story;
+		}
+		read(traceEvent) {
+			const { event, atUs } = traceEvent;
+			if (event.type === "TwoPhaseNoted") this.#note(traceEvent, serverName(event.server), event.note);
+			if (event.type !== "Sent" || event.packet.type !== "TwoPhase") return;
+			const { from, to, transaction, body } = event.packet.message;
+			const name = transactionName(transaction);
+			const isNew = this.#story.isNew(`${name} ${from} ${to} ${body.type}`);
+			if (isNew) this.#story.watch(atUs, event);
+			if (!isNew || body.type !== "Vote") return;
+			const key = this.#changes.get(name)?.key;
+			const isYes = body.refused === null;
+			this.#story.tell(traceEvent, isYes ? "votesGranted" : "refused", [serverName(from)], (names) => ({
+				text: `${list(names)} ${verb(names, "votes", "vote")} ${isYes ? "yes" : "no"}.`,
+				aside: isYes ? `Until the decision, ${key} is locked.` : null,
+				claims: [mentions(...names)]
+			}), { topic: `${name} ${isYes}` });
+		}
+		#note(traceEvent, server, note) {
+			const name = transactionName(note.transaction);
+			if (note.type === "Began") this.#changes.set(name, note.change);
+			const change = this.#changes.get(name);
+			if (change === void 0) return;
+			const story = this.#story;
+			const what = changeText(change);
+			switch (note.type) {
+				case "Began":
+					story.tell(traceEvent, "votesRequested", [server], () => ({
+						text: `${server} asks every server to vote on ${what}.`,
+						aside: "A single no stops it."
+					}));
+					break;
+				case "GaveUp":
+					story.tell(traceEvent, "refused", [server], () => ({
+						text: `${server} aborts ${what}.`,
+						aside: whyAborted(note.because)
+					}));
+					break;
+				case "AcknowledgementCounted":
+					if (serverName(note.from) === server) story.tell(traceEvent, "committed", [server], () => ({ text: `All have voted yes, so ${server} commits ${what} and tells the others.` }));
+					break;
+				case "Blocked":
+					story.tell(traceEvent, "incident", [server], (names) => ({
+						text: `${list(names)} ${verb(names, "is blocked: it has", "are blocked: they have")} no decision on ${what}.`,
+						aside: `${change.key} stays locked.`,
+						claims: [mentions(...names)]
+					}), {
+						topic: `blocked ${name}`,
+						once: `blocked ${name} ${server}`
+					});
+					break;
+				case "ReadWaits": story.tell(traceEvent, "incident", [server], () => ({ text: `A read of ${note.key} has to wait: ${note.key} is locked.` }), { once: `${name} delays a read` });
+			}
+		}
+	};
+	function whyAborted(because) {
+		if (because.type === "VotedNo") return `${serverName(because.by)} has voted no.`;
+		return because.type === "TimeIsUp" ? "Some votes are missing." : "Its disk has no decision.";
+	}
+	// www/explain/steps.ts
+	/** Reads a run and tells its story so far. When more of the run is known, it reads on. After a command, another teller is needed. */
+	var StoryTeller = class {
+		#run;
+		#trace;
+		#narration;
+		#tellers;
+		/** The next event to read. */
+		seq;
+		/** Until when the run has been read. */
+		knownUs;
+		/** When a log, a commit index, a role or a client changed last. */
+		changedUs = 0;
+		/** Without a frame, the story begins with the run. */
+		constructor(run, from) {
+			this.#run = run;
+			this.#trace = new TraceReader(run, 128);
+			this.#narration = new Narration(this.#trace, run);
+			this.seq = from?.seq ?? 0;
+			this.knownUs = from?.atUs ?? 0;
+			if (from) this.#resume(from);
+			this.#tellers = [
+				Mishaps,
+				Incidents,
+				Elections,
+				Operations,
+				Transactions
+			].map((Teller) => new Teller(this.#narration));
+		}
+		get steps() {
+			return this.#narration.steps;
+		}
+		get flights() {
+			return this.#narration.flights.filter(({ sentUs, arrivesUs }) => arrivesUs > sentUs);
+		}
+		/** The time of the scenario's last command. */
+		get commandedUs() {
+			return this.#narration.script.lastUs;
+		}
+		/** Reads on until a time that has been simulated. It stops earlier at the first moment that begins after `mostEvents`. */
+		readOn(untilUs, mostEvents = Number.POSITIVE_INFINITY) {
+			const marks = this.#run.violationMarks(this.knownUs, untilUs);
+			const violated = new Map(marks.flatMap(({ seq, property }) => property ? [[seq, property]] : []));
+			const last = this.seq + mostEvents;
+			let event = this.#trace.event(this.seq);
+			while (event !== null && event.atUs <= untilUs && (this.seq < last || event.atUs === this.knownUs)) {
+				this.#read(event, violated.get(event.seq));
+				this.knownUs = event.atUs;
+				this.seq += 1;
+				event = this.#trace.event(this.seq);
+			}
+			if (event === null || event.atUs > untilUs) this.knownUs = Math.max(this.knownUs, untilUs);
+			const step = this.#narration.steps.at(-1);
+			if (step) step.untilUs = Math.max(step.atUs, this.knownUs);
+		}
+		#resume(frame) {
+			const { cluster } = this.#narration;
+			cluster.knowsAll = false;
+			cluster.groups = frame.groups ?? [];
+			this.#narration.hadLeader = frame.servers.some(({ lastIndex }) => lastIndex > 0);
+			this.#narration.isNew("heartbeats");
+			this.#narration.tell({
+				seq: frame.seq - 1,
+				atUs: frame.atUs
+			}, "start", [], () => outcome$1(frame));
+		}
+		#read(event, violated) {
+			this.#narration.apply(event);
+			if (isChange(event.event)) this.changedUs = event.atUs;
+			if (event.event.type === "Began") this.#begin(event);
+			for (const teller of this.#tellers) teller.read(event);
+			if (event.event.type === "Said" && event.event.text !== "") this.#narration.caption(event, event.event.text);
+			if (violated !== void 0) this.#narration.tell(event, "violation", [], () => ({ text: violated === "Linearizability" ? "What the clients saw is no longer linearizable." : `This violates ${withSpaces(violated)}.` }));
+		}
+		#begin(event) {
+			const { servers, isRaft } = this.#narration.cluster;
+			const names = `${inWords(servers.length)} server${servers.length === 1 ? "" : "s"}`;
+			const { lookup } = this.#narration;
+			const waiting = lookup.scenario().script.some(({ latestUs, command }) => latestUs === 0 && command.type === "timeout") ? "Each has an election timer." : "Each waits for a random time.";
+			this.#narration.tell(event, "start", [], () => ({
+				text: `${capitalized(names)} start${servers.length === 1 ? "s" : ""}${isRaft ? " without a leader" : ""}.`,
+				aside: isRaft ? waiting : "S1 coordinates all writes."
+			}));
+		}
+	};
+	var isChange = (event) => event.type === "Committed" || event.type === "Returned" || event.type === "Noted" && event.note.type === "Became" || event.type === "Written" && event.write.append !== null;
+	// www/state/pace.ts
+	/** Silent reading: 200 words a minute. */
+	var S_PER_WORD = 60 / 200;
+	/** How long a step lasts, in seconds. */
+	var SHORTEST_STEP_S = 1.5;
+	var LONGEST_STEP_S = 5;
+	/** How long a message takes to cross; and how long at least, where a step would otherwise last too long. */
+	var CROSSING_S$1 = 1;
+	var SHORTEST_CROSSING_S = .7;
+	/** How long repetition takes if there is no time left in the step. */
+	var REPETITION_S = [.3, 1.5];
+	/** The speed where no message is on its way and nothing repeats itself, and beyond the known part of the run. */
+	var SLOW = 1 / 80;
+	/** An interlude of this length is skipped. At the default latency, a message moves a quarter of its way meanwhile. */
+	var SKIPPED_US = 3e3;
+	/** Repetition begins and ends gently: it is played in this many pieces of equal duration. */
+	var PIECES = 12;
+	var sum = (numbers) => numbers.reduce((total, n) => total + n, 0);
+	var clamp = (n, least, most) => Math.min(Math.max(n, least), most);
+	/** The pace at which a story is told. After its last step, the run plays at `lastSpeed`. */
+	function paceOf({ steps, flights }, lastSpeed = SLOW) {
+		const inOrder = [...flights].sort((a, b) => a.sentUs - b.sentUs);
+		let passed = 0;
+		let open = [];
+		return [...steps.flatMap((step) => {
+			open = open.filter(({ arrivesUs }) => arrivesUs > step.atUs);
+			for (let next = inOrder[passed]; next && next.sentUs < step.untilUs; next = inOrder[passed]) {
+				open.push(next);
+				passed += 1;
+			}
+			const { untilUs, expiresUs = untilUs } = step;
+			if (expiresUs >= untilUs) return stretchesOf(step, partsOf(step, open));
+			return [...stretchesOf(step, partsOf({
+				...step,
+				untilUs: expiresUs
+			}, open)), ...interlude({
+				...step,
+				atUs: expiresUs
+			}, open)];
+		}), {
+			fromUs: steps.at(-1)?.untilUs ?? 0,
+			speed: lastSpeed
+		}];
+	}
+	/** The rest of a step whose sentence has expired. The sentence that replaces it must be readable too, or not appear at all. */
+	function interlude(rest, flights) {
+		if (rest.untilUs - rest.atUs <= SKIPPED_US) return [{
+			fromUs: rest.atUs,
+			speed: Infinity
+		}];
+		return stretchesOf({
+			...rest,
+			text: "",
+			aside: null
+		}, partsOf(rest, flights));
+	}
+	/** Divides a step wherever an important message leaves or arrives. */
+	function partsOf({ atUs, untilUs }, flights) {
+		const inside = flights.flatMap(({ sentUs, arrivesUs }) => [sentUs, arrivesUs]).filter((us) => us > atUs && us < untilUs);
+		const bounds = [.../* @__PURE__ */ new Set([
+			atUs,
+			...inside,
+			untilUs
+		])].sort((a, b) => a - b);
+		return bounds.slice(1).map((toUs, i) => {
+			const fromUs = bounds[i] ?? atUs;
+			const lengths = flights.filter((flight) => flight.sentUs < toUs && flight.arrivesUs > fromUs).map(({ sentUs, arrivesUs }) => arrivesUs - sentUs);
+			const speed = lengths.length === 0 ? null : Math.min(...lengths) / 1e6 / CROSSING_S$1;
+			return {
+				fromUs,
+				us: toUs - fromUs,
+				speed
+			};
+		});
+	}
+	/** The speeds of one step. */
+	function stretchesOf({ text, aside }, parts) {
+		const seconds = ({ us, speed }) => us / 1e6 / (speed ?? SLOW);
+		const reading = Math.max(SHORTEST_STEP_S, wordCount(`${text} ${aside ?? ""}`) * S_PER_WORD);
+		const longest = Math.max(reading, LONGEST_STEP_S);
+		const slow = sum(parts.map(seconds));
+		if (slow <= reading) return parts.map(({ fromUs, speed }) => ({
+			fromUs,
+			speed: (speed ?? SLOW) * slow / reading
+		}));
+		const crossing = sum(parts.filter(({ speed }) => speed !== null).map(seconds));
+		const idle = slow - crossing;
+		const [least, most] = REPETITION_S;
+		const left = Math.min(idle, Math.max(reading - crossing, clamp(longest - crossing, least, most)));
+		const haste = clamp(crossing / (longest - left), 1, CROSSING_S$1 / SHORTEST_CROSSING_S);
+		return parts.flatMap((part) => part.speed === null ? repetition(part, seconds(part) / idle * left) : [{
+			fromUs: part.fromUs,
+			speed: part.speed * haste
+		}]);
+	}
+	/** Plays a part in which nothing new happens within this time. It speeds up and slows down gently. */
+	function repetition({ fromUs, us }, seconds) {
+		const passed = (piece) => (piece / PIECES) ** 2 * (3 - 2 * piece / PIECES);
+		return Array.from({ length: PIECES }, (_, piece) => ({
+			fromUs: fromUs + us * passed(piece),
+			speed: us / 1e6 * (passed(piece + 1) - passed(piece)) * PIECES / seconds
+		}));
+	}
+	/** Where the playhead is after this many more seconds. */
+	function advance(pace, atUs, seconds) {
+		let [at, left] = [atUs, seconds];
+		for (let i = indexAt(pace, atUs); i < pace.length - 1; i++) {
+			const [{ speed }, { fromUs: end }] = [pace[i], pace[i + 1]];
+			const needed = (end - at) / 1e6 / speed;
+			if (needed > left) return at + left * speed * 1e6;
+			[at, left] = [end, left - needed];
+		}
+		return at + left * (pace.at(-1)?.speed ?? SLOW) * 1e6;
+	}
+	function indexAt(pace, atUs) {
+		let [low, high] = [0, pace.length];
+		while (high - low > 1) {
+			const middle = low + high >> 1;
+			if ((pace[middle]?.fromUs ?? 0) <= atUs) low = middle;
+			else high = middle;
+		}
+		return low;
+	}
+	// www/scene/scene.ts
+	var rowsOf$2 = (section) => Object.entries(FIELDS[section]);
+	Object.values(FIELDS).flatMap(Object.values);
+	function initial(section) {
+		return Object.fromEntries(rowsOf$2(section).map(([key, field]) => [key, field.initial]));
+	}
+	function modeOf(type, values = {}) {
+		return {
+			...initial(type),
+			...values,
+			type
+		};
+	}
+	/** The changes that turn a figure into an ordinary stage. */
+	var NO_FIGURE = {
+		...initial("figure"),
+		pictures: null
+	};
+	var INITIAL_SCENE = {
+		...initial("common"),
+		...NO_FIGURE,
+		mode: modeOf("play")
+	};
+	/** `lang` is missing, because any HTML element can have it. */
+	var FIGURE_ROWS = rowsOf$2("figure").filter(([key]) => key !== "lang");
+	/** Whether an author has set a field of figures. Names, labels and the clip then apply in every view. */
+	function hasFigureFields(scene) {
+		if (FIGURE_ROWS.some(([key, field]) => scene[key] !== field.initial)) return true;
+		const { pictures, controls } = scene;
+		return pictures !== null && (controls === "play" || controls === "none" || !readPictures(pictures.join(" ")));
+	}
+	/** Whether the stage is a figure: it has only the pictures, sentences and controls that its author chose. */
+	var isFigure = (scene) => scene.view === "stage" && scene.mode.type === "play" && scene.controls !== "explore" && hasFigureFields(scene);
+	/** Completes a stated scene. A few defaults depend on other fields. */
+	function withDefaults({ history: _, ...stated }) {
+		const isGuided = stated.mode !== void 0 && stated.mode.type !== "play";
+		const inspects = stated.selection && stated.selection.type !== "event";
+		const scene = {
+			...INITIAL_SCENE,
+			...(isGuided || stated.pictures || hasFigureFields({
+				...INITIAL_SCENE,
+				...stated
+			})) && { view: "stage" },
+			...stated.clip && {
+				atUs: stated.clip.fromUs,
+				window: stated.clip
+			},
+			...inspects && {
+				tab: "inspector",
+				sheet: "inspector"
+			},
+			...stated
+		};
+		return scene.editing && scene.view === "stage" ? {
+			...scene,
+			view: "workbench"
+		} : scene;
+	}
+	/** Reads the fields. One that is damaged is left out and reported; unknown names are ignored. */
+	function readScene(text) {
+		const damaged = [];
+		function read(section) {
+			const values = {};
+			for (const [key, field] of rowsOf$2(section)) {
+				const written = text.get(field.name);
+				if (written === void 0) continue;
+				const value = field.format.read(written);
+				if (value === void 0) damaged.push(field);
+				else values[key] = value;
+			}
+			return values;
+		}
+		let mode;
+		if (text.has("logs")) mode = modeOf("logs", read("logs"));
+		else if (text.get("lesson")) mode = modeOf("lesson", read("lesson"));
+		else mode = modeOf("play", read("play"));
+		let stated = {
+			...read("common"),
+			...read("figure"),
+			mode,
+			history: read("history")
+		};
+		if (FIGURE_ROWS.some(([, field]) => damaged.includes(field))) stated = {
+			narration: "auto",
+			...stated
+		};
+		return {
+			stated: text.get("lesson") === "" ? {
+				...stated,
+				overlay: "lessons"
+			} : stated,
+			damaged
+		};
+	}
+	INITIAL_SCENE.mode;
+	// www/state/story.ts
+	/**
+	* How long the engine may look ahead within one frame of the page, and how many events the story reads then. The frame that answers
+	* a command has other work too.
+	*/
+	var BUDGET_MS = 8;
+	var BUDGET_EVENTS = {
+		answering: 100,
+		playing: 500,
+		paused: 2500
+	};
+	/** The engine looks ahead in slices of this length, so that it simulates little more than the story reads. */
+	var SLICE_US = 1e6;
+	/** The story of a scenario with an end is read this many events ahead of the playhead. */
+	var AHEAD_EVENTS = 2e4;
+	/** The story of a long run begins this many events before the playhead, so that it is as quick to tell as a short one. */
+	var PAST_EVENTS = 1e3;
+	/** How many entries at the end of the logs such a story knows. */
+	var PAST_ENTRIES = 16;
+	/** The logs get this much time after the last step to become equal. */
+	var SETTLING_US = [1e3, 1e6];
+	/** A run that never calms down stands still after this many steps. */
+	var MOST_STEPS = 12;
+	/** Where there is nothing more to tell, *Continue* shows this many heartbeats, one each second. */
+	var HEARTBEATS = 4;
+	/** A stage that runs on shows a heartbeat this often. A message then takes most of a second, so it can be clicked. */
+	var HEARTBEAT_S = 3;
+	/** Such a stage reads ahead, and extends its time slider, by this many heartbeats at once. */
+	var STRIDE = 10;
+	/** An endless story starts afresh after this many events, so that its cost does not grow. */
+	var LONGEST_EVENTS = 2e4;
+	var StoryBuilder = class {
+		#branch = -1;
+		#text = "";
+		#teller = null;
+		/** The steps that have been read, and the outcome if nothing follows them. */
+		#steps = [];
+		#pace = [];
+		#options = {};
+		#horizonUs = 0;
+		/** The story at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
+		build(session, frame, text, options = {}) {
+			const { playing, builtIn, runsOn } = options;
+			if (builtIn !== this.#options.builtIn || runsOn !== this.#options.runsOn) this.#teller = null;
+			if (text !== this.#text) this.#horizonUs = 0;
+			this.#options = options;
+			const teller = this.#tellerFor(session, frame, text);
+			const knownUs = teller.knownUs;
+			const isReading = readAhead(teller, session, frame, BUDGET_EVENTS[!playing ? "paused" : this.#steps.length === 0 ? "answering" : "playing"]);
+			if (teller.knownUs > knownUs || this.#steps.length === 0) this.#arrange(teller, frame);
+			const next = this.#steps.findIndex((step) => step.atUs > frame.atUs);
+			const at = Math.max(0, (next < 0 ? this.#steps.length : next) - 1);
+			const steps = this.#steps.map((step, i) => i === at ? asOfNow(step, frame, teller) : step);
+			const restUs = isEndless(frame) ? nextRest(steps, teller.commandedUs, frame) : null;
+			const lastUs = Math.max(frame.atUs, teller.commandedUs, steps.at(-1)?.atUs ?? 0);
+			this.#horizonUs = Math.max(this.#horizonUs, isEndless(frame) ? nextStride(lastUs, frame) : lastUs);
+			return {
+				steps,
+				at,
+				pace: this.#pace,
+				restUs,
+				horizonUs: this.#horizonUs,
+				isReading,
+				flights: teller.flights
+			};
+		}
+		/** The teller so far, or a new one if the run has changed or the playhead has left its part of the run. */
+		#tellerFor(session, frame, text) {
+			const { branch, seq, atUs } = frame;
+			const teller = this.#teller;
+			const isNear = teller && (teller.steps[0]?.atUs ?? 0) <= atUs && seq < teller.seq + 2 * PAST_EVENTS;
+			const isLong = teller && isEndless(frame) && seq > (teller.steps[0]?.seq ?? 0) + LONGEST_EVENTS;
+			if (isNear && !isLong && branch === this.#branch && text === this.#text) return teller;
+			this.#branch = branch;
+			this.#text = text;
+			this.#teller = new StoryTeller(session, earlierFrame(session));
+			this.#teller.readOn(atUs);
+			this.#steps = [];
+			return this.#teller;
+		}
+		#arrange(teller, frame) {
+			const { steps, flights, changedUs, commandedUs, knownUs } = teller;
+			const last = steps.at(-1);
+			const endUs = frame.scenarioEndUs ?? -1;
+			const idleSpeed = longest(frame, "heartbeat") / 1e6 / (this.#options.runsOn ? HEARTBEAT_S : 1);
+			const written = openingSteps(this.#options.builtIn ?? "", endUs);
+			if (!last || written || Math.max(changedUs, last.atUs) <= endUs) {
+				this.#steps = written ?? steps.map((step) => ({
+					...step,
+					untilUs: Math.min(step.untilUs, endUs)
+				}));
+				this.#pace = paceOf({
+					steps: this.#steps,
+					flights: written ? [] : flights
+				}, knownUs >= endUs ? idleSpeed : void 0);
+				return;
+			}
+			const isCalm = knownUs >= calmUs(teller, frame);
+			const [least, most] = SETTLING_US;
+			const toldUs = isCalm ? Math.max(last.atUs, commandedUs) : last.atUs;
+			const settlingUs = this.#options.runsOn && changedUs - toldUs > most ? longest(frame, "heartbeat") : Math.max(changedUs - toldUs, least);
+			const atUs = toldUs + (isCalm ? Math.min(settlingUs, most) : least);
+			const told = [...steps.slice(0, -1), {
+				...last,
+				untilUs: atUs
+			}];
+			const end = {
+				seq: last.seq + 1,
+				atUs,
+				untilUs: atUs,
+				kind: "outcome",
+				text: "",
+				aside: null,
+				claims: []
+			};
+			this.#steps = isCalm ? [...told, end] : told;
+			this.#pace = paceOf({
+				steps: told,
+				flights
+			}, isCalm ? idleSpeed : void 0);
+		}
+	};
+	/** The step at the playhead, with a sentence that is true there. */
+	function asOfNow(step, frame, { changedUs }) {
+		const hasExpired = frame.atUs >= (step.expiresUs ?? Infinity);
+		if (step.kind === "outcome" || hasExpired) return {
+			...step,
+			...outcome$1(frame, changedUs <= frame.atUs)
+		};
+		if (!hasEnded(frame) || step.atUs > (frame.scenarioEndUs ?? 0) || frame.ended) return step;
+		return {
+			...step,
+			claims: [...step.claims, mentions(...[...frame.servers, ...frame.clients].map(({ id }) => id))]
+		};
+	}
+	/** Whether the playhead is at the scenario's end, or past it. */
+	var hasEnded = ({ atUs, scenarioEndUs }) => atUs >= (scenarioEndUs ?? Infinity);
+	/** Whether the scenario has no end, or the run has gone past it. */
+	var isEndless = (frame) => frame.scenarioEndUs === null || hasEnded(frame) && !frame.ended;
+	function nextStride(atUs, frame) {
+		const strideUs = STRIDE * longest(frame, "heartbeat");
+		return Math.ceil(Math.max(atUs, 1) / strideUs) * strideUs;
+	}
+	/** Simulates and reads what the stage needs to know, but at most about this many events. Returns whether it needs more. */
+	function readAhead(teller, session, frame, events) {
+		const { atUs, seq } = frame;
+		const scenarioEndUs = isEndless(frame) ? null : frame.scenarioEndUs;
+		const lastSeq = teller.seq + events;
+		for (;;) {
+			const wantedUs = scenarioEndUs ?? Math.max(calmUs(teller, frame), nextStride(atUs + longest(frame, "heartbeat"), frame));
+			const knowsEnough = scenarioEndUs === null ? (teller.steps.at(-12)?.atUs ?? 0) > atUs : teller.seq > seq + AHEAD_EVENTS;
+			const { knownUs } = teller;
+			if (knownUs >= wantedUs || knowsEnough) return false;
+			if (teller.seq >= lastSeq) return true;
+			const toUs = Math.min(wantedUs, knownUs + SLICE_US);
+			teller.readOn(Math.min(toUs, session.lookAhead(toUs, BUDGET_MS)), lastSeq - teller.seq);
+			if (teller.knownUs === knownUs) return false;
+		}
+	}
+	/** The value of a setting in µs. Of a range, the end; of several servers, the longest. */
+	var longest = ({ settings }, name) => Math.max(...[settingValue(settings, name), ...exceptions(settings, name).map(({ value }) => value)].map((value) => typeof value === "number" ? value : value.maxUs));
+	/** Nobody waits for a client that tries longer than this. */
+	var LONGEST_WAIT_US = 1e7;
+	/** If nothing is to be told until this time, no election and no client's timeout is still to come. */
+	function calmUs({ steps, commandedUs }, frame) {
+		const waitUs = Math.min(longest(frame, "client-timeout"), LONGEST_WAIT_US);
+		return Math.max(steps.at(-1)?.atUs ?? 0, commandedUs) + 2 * longest(frame, "election-timeout") + waitUs;
+	}
+	function nextRest(steps, commandedUs, frame) {
+		const rests = steps.filter(({ atUs }) => atUs >= commandedUs).filter(({ kind }, i) => kind === "outcome" || (i + 1) % MOST_STEPS === 0);
+		const next = rests.find(({ atUs }) => atUs > frame.atUs);
+		const last = rests.at(-1);
+		if (next || last?.kind !== "outcome") return next?.atUs ?? null;
+		const everyUs = HEARTBEATS * longest(frame, "heartbeat");
+		return frame.atUs + everyUs - (frame.atUs - last.atUs) % everyUs;
+	}
+	/** The frame with which the story of a long run begins. */
+	function earlierFrame(session) {
+		const [seq, atUs] = [session.seq(), session.atUs()];
+		const fromUs = seq > 2 * PAST_EVENTS ? session.events(seq - PAST_EVENTS, 1)[0]?.atUs : void 0;
+		if (fromUs === void 0) return void 0;
+		session.seek(Math.max(0, fromUs - 1));
+		const frame = session.frame(0, PAST_ENTRIES, true);
+		session.seek(atUs);
+		while (session.seq() > seq) session.stepBack();
+		return frame;
+	}
+	/** Whether the story has told nothing since this event, apart from the author's captions and the outcome. */
+	var isLatest = (seq, { steps, at }) => steps.slice(0, at + 1).every((step) => step.seq <= seq || step.kind === "caption" || step.kind === "outcome");
+	// www/state/sentence.ts
+	/** The sentence at the playhead, with the author's names. */
+	function sentenceOf$1(moment) {
+		const { ui, frame } = moment;
+		const said = chooseSentence(moment);
+		return {
+			...said,
+			...frame.saidAbout && said.text === frame.said && { about: frame.saidAbout },
+			text: withNames(ui, said.text),
+			...said.aside && { aside: withNames(ui, said.aside) }
+		};
+	}
+	/** Why the run cannot go on, a new violation, or else the current step of the story. */
+	function chooseSentence({ story, violation, frame }) {
+		if (frame.live && frame.limit !== null) return {
+			text: frame.limit,
+			isBad: true
+		};
+		const step = story?.steps[story.at];
+		if (step && story.isOwn) return step;
+		const isCaption = step?.kind === "caption";
+		if (violation !== null && (story === null || isLatest(violation.seq, story))) return {
+			...violationSentence(violation),
+			...isCaption && { aside: step.text },
+			isBad: true
+		};
+		if (isCaption && (frame.said === "" || frame.saidHolds === false)) return outcome$1(frame);
+		return step ?? { text: "" };
+	}
+	// www/state/figure/draw.ts
+	/** The part of the width that the logs get beside the cluster. */
+	var LOGS_SHARE = .4;
+	/** Logs that have a wide figure to themselves are enlarged, to match the size of its other text. */
+	var LOGS_ZOOM = 1.3;
+	/** The heights of a log alone and with a cluster, of the legend, and of the indexes together with a line of replaced entries. */
+	var LOGS = {
+		row: 34,
+		compactRow: 26,
+		legend: 38,
+		rest: 34
+	};
+	var isLogs = (name) => name === "logs" || name === "terms";
+	var ignoreInput = () => {};
+	function drawFigure(plan, moment, width) {
+		const { frame } = moment;
+		const base = {
+			...moment.ui,
+			appearance: plan.appearance,
+			isOnStage: true,
+			...moment.story?.isOwn && { highlight: NO_HIGHLIGHT }
+		};
+		const sentence = sentenceOf$1({
+			...moment,
+			ui: base
+		});
+		const ui = {
+			...base,
+			spotlight: {
+				...spotlightOf(sentence),
+				...layerSpotlight(plan, frame)
+			}
+		};
+		const inner = Math.max(1, width - 24);
+		const logsWidth = Math.round(inner * LOGS_SHARE);
+		const pictures = [];
+		let y = 12;
+		for (const row of rowsOf$1(plan, width)) {
+			const widthOf = (name) => row.length === 1 ? inner : isLogs(name) ? logsWidth : inner - logsWidth - 12;
+			const drawn = row.map((name) => ({
+				name,
+				...drawPicture$1(name, plan, frame, ui, widthOf(name))
+			}));
+			const rowHeight = Math.max(...drawn.map(({ height }) => height));
+			let x = 12;
+			for (const { name, height, svg } of drawn) {
+				pictures.push({
+					name,
+					svg,
+					box: {
+						x,
+						y: y + Math.round((rowHeight - height) / 2),
+						width: widthOf(name),
+						height
+					}
+				});
+				x += widthOf(name) + 12;
+			}
+			y += rowHeight + 12;
+		}
+		return {
+			pictures,
+			height: y,
+			sentence
+		};
+	}
+	/** In a wide figure, the cluster and the logs share a row. */
+	function rowsOf$1({ appearance, pictures, paintings }, width) {
+		const rows = [];
+		for (const name of pictures) {
+			const last = rows.at(-1);
+			if (width >= 560 && !needsFullWidth({ appearance }) && isLogs(name) && last?.at(-1) === "cluster") last.push(name);
+			else if (name === "cluster" || isLogs(name) || paintings[name]) rows.push([name]);
+		}
+		return rows;
+	}
+	function layerSpotlight({ show, key }, { servers }) {
+		const layers = layersAfter("cluster", show);
+		const stored = servers.flatMap(({ state }) => state.map((pair) => pair.key));
+		return {
+			...layers.includes("leases") && { hasLeases: true },
+			...layers.includes("values") && { key: stored.includes(key) ? key : stored[0] ?? key }
+		};
+	}
+	var sized = (ui, size) => ({
+		...ui,
+		size: {
+			...ui.size,
+			cluster: size,
+			logs: size
+		}
+	});
+	function drawPicture$1(name, plan, frame, ui, width) {
+		const { paintings, room } = plan;
+		if (paintings[name]) return paintings[name].draw(ui, width, frame);
+		if (isLogs(name)) return drawLogs(name, plan, frame, ui, width);
+		const steady = sized({
+			...ui,
+			spotlight: layerSpotlight(plan, frame)
+		}, {
+			width,
+			height: 0
+		});
+		const height = clusterHeight(room.frame, steady, room.partitions);
+		return {
+			height,
+			svg: clusterDiagram(frame, sized(ui, {
+				width,
+				height
+			}), ignoreInput)
+		};
+	}
+	function drawLogs(name, { show, pictures, room }, frame, ui, width) {
+		const layers = layersAfter(name, show);
+		const hasCluster = pictures.includes("cluster");
+		const look = {
+			isPlain: hasCluster || isHidden(ui, "roles"),
+			isGrouped: hasCluster,
+			hasOnlyTerms: name === "terms",
+			hasIndexes: layers.includes("indexes"),
+			hasValues: layers.includes("values"),
+			layers: layers.includes("disks") ? [STORAGE] : []
+		};
+		const zoom = width + 24 >= 560 ? LOGS_ZOOM : 1;
+		const size = {
+			width: Math.floor(width / zoom),
+			height: drawnCount(room.frame) * (hasCluster ? LOGS.compactRow : LOGS.row) + LOGS.rest + (isHidden(ui, "legend") ? 0 : LOGS.legend)
+		};
+		const height = Math.round(size.height * zoom);
+		const logs = stageLogs(frame, sized(ui, size), look, ignoreInput);
+		return {
+			height,
+			svg: b`<svg width=${width} height=${height} viewBox="0 0 ${size.width} ${size.height}">${logs}</svg>`
+		};
+	}
+	// www/state/figure/height.ts
+	/** The column of a typical blog, and that of a phone. */
+	var USUAL_WIDTHS = {
+		wide: 680,
+		narrow: 358
+	};
+	// www/diagrams/appearance/disks.ts
+	var STORE = {
+		width: 96,
+		height: 50
+	};
+	/** The distance from the top of the memory to the top of the disk. */
+	var DISK_TOP = STORE.height + 17;
+	var HEIGHT$1 = DISK_TOP + STORE.height;
+	var LEGEND_WIDTH = 70;
+	var CELL = {
+		width: 62,
+		height: 23
+	};
+	var GRID = {
+		left: 0,
+		from: 1,
+		count: 1,
+		column: CELL.width,
+		row: CELL.height,
+		cell: CELL,
+		fontSize: 11
+	};
+	var DISKS = {
+		room: {
+			below: HEIGHT$1 + 6,
+			width: STORE.width + 4,
+			left: LEGEND_WIDTH
+		},
+		place({ frame, layout, ui }) {
+			const below = layout.r + (layout.margins?.below ?? 0) + 2;
+			const boxes = layout.servers.map(({ x, y }) => ({
+				x: x - STORE.width / 2,
+				y: y + below,
+				width: STORE.width,
+				height: HEIGHT$1
+			}));
+			const legends = [...new Set(boxes.map(({ y }) => y))].map((y) => ({
+				x: 2,
+				y,
+				width: LEGEND_WIDTH,
+				height: HEIGHT$1
+			}));
+			return {
+				boxes: [...boxes, ...legends],
+				draw: () => [...legends.map((box) => legend(box, ui)), ...frame.servers.map((s, i) => stores(s, boxes[i], ui))]
+			};
+		}
+	};
+	function legend(box, ui) {
+		const item = (title, note, top) => {
+			const lines = wrapped(note, 68, 10.5).slice(0, 3);
+			const y = top + STORE.height / 2 - 6.5 * lines.length;
+			return [label(fitted([title], 68, 12, true), {
+				x: 0,
+				y
+			}, 12, "heading"), lines.map((line, i) => label(line, {
+				x: 0,
+				y: y + 14 + 12 * i
+			}, 10.5, "note"))];
+		};
+		return b`<g class="stores-legend" aria-hidden="true" transform=${translate(box)}>
+    ${item(labelOf(ui, "memory"), labelOf(ui, "lost without power"), 0)}${item(labelOf(ui, "disk"), labelOf(ui, "survives"), DISK_TOP)}</g>`;
+	}
+	function stores(s, box, ui) {
+		const isSyncing = s.lastIndex > s.syncedIndex || s.unsynced > 0;
+		const hasMemory = s.up || !s.unpowered && isSyncing;
+		const inMemory = hasMemory ? s.lastIndex : 0;
+		const store = (kind, y, content) => b`<g transform="translate(0 ${y})"><rect class=${kind} width=${STORE.width} height=${STORE.height} rx="7" />${content}</g>`;
+		return b`<g class="stores" role="img" transform=${translate(box)}
+      aria-label="Entries of ${nameOf$1(ui, s.id)}: ${inMemory} in memory, ${s.syncedIndex} on disk">
+    ${store(classes("volatile", !hasMemory && "wiped"), 0, hasMemory ? contents(s, inMemory, s, ui) : A$1)}
+    ${label(fitted([`↓ ${labelOf(ui, "fsync")}`], STORE.width, 10.5, true), {
+			x: STORE.width / 2,
+			y: DISK_TOP - 9
+		}, 10.5, isSyncing && s.up ? "syncing" : "note")}
+    ${store("durable", DISK_TOP, contents(s, s.syncedIndex, s.onDisk ?? s, ui))}</g>`;
+	}
+	/** The last entry, the number of earlier ones, and the vote. Without term numbers, a vote would say nothing. */
+	function contents(s, last, { term, votedFor }, ui) {
+		const hasTerm = !s.twoPhase && !isHidden(ui, "term-numbers");
+		const vote = votedFor ? `, ${labelOf(ui, "vote")} ${nameOf$1(ui, votedFor)}` : "";
+		const state = fitted([
+			labelOf(ui, "term #", term) + vote,
+			labelOf(ui, "t#", term) + vote,
+			`${labelOf(ui, "t#", term)}${votedFor ? `, ${labelOf(ui, "voted")}` : ""}`
+		], STORE.width - 6, 10.5);
+		const y = hasTerm ? 7 : (STORE.height - CELL.height) / 2;
+		const cell = s.log.find(({ index }) => index === last);
+		const earlier = cell ? last - 1 : last;
+		const x = earlier > 0 ? STORE.width - CELL.width - 6 : (STORE.width - CELL.width) / 2;
+		const count = cell ? fitted([`+${earlier}`, "…"], x - 2, 10.5) : labelOf(ui, "# entries", earlier);
+		const isCommitted = last <= (s.twoPhase ? s.syncedIndex : s.committedAtStop ?? s.commitIndex);
+		return b`${earlier > 0 ? label(count, {
+			x: (cell ? x : STORE.width) / 2,
+			y: y + CELL.height / 2
+		}, 10.5, "note") : A$1}
+    ${cell ? b`<g class=${classes("last-entry", termClass(cell.term), isCommitted ? "committed" : "open")} transform=${translate({
+			x,
+			y
+		})}>
+          ${cellShapes({
+			term: hasTerm ? cell.term : void 0,
+			texts: entryTexts(cell, ui)
+		}, GRID)}</g>` : A$1}
+    ${hasTerm ? label(state, {
+			x: STORE.width / 2,
+			y: STORE.height - 10
+		}, 10.5, "note") : A$1}`;
+	}
+	// www/diagrams/appearance/links.ts
+	var LINKS = {
+		drawsLinks: true,
+		place: (view) => ({
+			boxes: [],
+			draw: (texts) => view.frame.servers.flatMap((one, i, all) => all.slice(i + 1).map((other) => connection(one, other, texts, view)))
+		})
+	};
+	var CROSS = "M-4.5 -4.5l9 9m0 -9l-9 9";
+	var ARROWHEAD = "M-4 -5L4 0L-4 5";
+	function connection(a, b$1, texts, { frame, layout, ui }) {
+		if (areApart(a.id, b$1.id, layout)) return void 0;
+		const [there, back] = [!isBlocked(a.id, b$1.id, frame), !isBlocked(b$1.id, a.id, frame)];
+		const path = there ? linkPath(a.id, b$1.id, layout) : linkPath(b$1.id, a.id, layout);
+		let state = there && back ? "works" : there || back ? "one-way" : "broken";
+		if (!a.up || !b$1.up) state = "down";
+		const isLed = state === "works" && (leads(a, b$1) || leads(b$1, a));
+		const middle = frame.servers.length % 2 === 0 && frame.servers.length > 2 ? .38 : .5;
+		const at = (state === "broken" || state === "one-way") && freePlace(path, state === "broken" ? middle : .9, {
+			width: 13,
+			height: 13
+		}, texts, layout.size);
+		return b`<g class=${classes("connection", state, isLed && `led ${serverColour(a)}`, linkEmphasis(a.id, b$1.id, ui))}>
+    <path class="wire" d=${wireOf(path, texts)} />
+    ${at ? b`<path class="sign" d=${state === "broken" ? CROSS : ARROWHEAD} transform="translate(${round$1(at.x)} ${round$1(at.y)}) rotate(${state === "broken" ? 0 : round$1(at.turn)})" />` : A$1}
+  </g>`;
+	}
+	// www/diagrams/appearance/regions.ts
+	var regionsLayer = (regions) => ({
+		room: {},
+		zones: (frame) => regionZones(regions, frame),
+		place({ layout, ui }) {
+			const idOf = (title) => regions.find(({ name }) => nameOf$1(ui, name) === title)?.name;
+			const titles = layout.grounds.flatMap(({ title, box }) => title ? {
+				title,
+				x: round$1(box.x + box.width / 2),
+				y: round$1(box.y + TITLE$1.height)
+			} : []);
+			return {
+				boxes: titles.map((at) => lineBox(at, textWidth(at.title, TITLE$1.size, true))),
+				draw: () => b`<g class="regions" aria-hidden="true"><path class="divide" d=${divides(layout)} />
+        ${titles.map(({ title, x, y }) => b`<text data-name=${editableName(ui, idOf(title))} x=${x} y=${y} font-size=${TITLE$1.size}>${title}</text>`)}</g>`
+			};
+		}
+	});
+	/** A partition that runs through a region gives it a box on each side. The boxes of one side stand together. */
+	function regionZones(regions, frame) {
+		const ids = [...frame.servers, ...frame.clients].map(({ id }) => id);
+		const others = {
+			name: "",
+			members: ids.filter((id) => !regions.some(({ members }) => members.includes(id)))
+		};
+		const bySide = /* @__PURE__ */ new Map();
+		for (const { name: title, members } of [...regions, others]) {
+			const present = ids.filter((id) => members.includes(id));
+			const placeOf = (id) => sideOf(id.startsWith("C") && sideOf(id, frame) < 0 ? present[0] ?? id : id, frame);
+			for (const side of new Set(present.map(placeOf))) {
+				const here = (letter) => present.filter((id) => id.startsWith(letter) && placeOf(id) === side);
+				const kind = side >= 0 ? "island" : title ? "site" : "whole";
+				bySide.set(side, [...bySide.get(side) ?? [], {
+					kind,
+					title,
+					servers: here("S"),
+					clients: here("C")
+				}]);
+			}
+		}
+		return [...bySide.values()].flat();
+	}
+	/** Regions stand apart anyway, so a line shows where a partition separates two neighbours. */
+	function divides(layout) {
+		let path = "";
+		for (const [i, one] of layout.grounds.entries()) for (const other of layout.grounds.slice(i + 1)) {
+			if (!areApart(membersOf(one)[0] ?? "", membersOf(other)[0] ?? "", layout)) continue;
+			const [a, b] = [one.box, other.box];
+			const [left, right] = [Math.max(a.x, b.x), Math.min(a.x + a.width, b.x + b.width)];
+			if (a.y === b.y && left - right < 15) path += `M${round$1(b.x - 7)} ${round$1(a.y)}v${round$1(a.height)}`;
+			else if (left < right && b.y - a.y - a.height < 15) path += `M${round$1(left)} ${round$1(b.y - 7)}H${round$1(right)}`;
+		}
+		return path;
+	}
+	// www/diagrams/appearance/voters.ts
+	var DOT_PITCH = 11;
+	var VOTERS = {
+		room: {
+			above: 11,
+			below: 11,
+			beside: 3,
+			edge: 20
+		},
+		place(view) {
+			const { sets, label } = tally(view);
+			const titles = sets.length > 1 ? ["old voters", "new voters"] : ["voters"];
+			const placed = [...sets].reverse().map((set, i) => voterSet(set, titles[i], label, i > 0, view));
+			return {
+				boxes: placed.map(({ box }) => box),
+				draw: () => placed.map(({ drawn }) => drawn)
+			};
+		}
+	};
+	/** Counts what the cluster waits for: votes in an election, or confirmed copies of the leader's last entry. Otherwise, who is available. */
+	function tally({ whole: frame, ui }) {
+		const running = frame.servers.filter(({ up }) => up);
+		const off = rulesOffIn(frame);
+		const count = (ids) => majorities(currentConfiguration(frame), ids, off);
+		const leader = leaderOf(frame);
+		if (leader) {
+			const copies = confirmedCopies(frame, ui);
+			const reachable = count(reachedBy(frame, leader.id));
+			if ((ui.spotlight?.entries || reachable.every(({ counted, voters }) => counted.length === voters.length)) && copies?.leader === leader.id) return {
+				sets: copies.sets,
+				label: "# of # copies"
+			};
+			return {
+				sets: reachable,
+				label: "# of # reachable"
+			};
+		}
+		const [candidate] = running.filter(({ role, votes }) => role === "candidate" && votes.length > 0).sort((a, b) => b.term - a.term || b.votes.length - a.votes.length);
+		if (!candidate) return {
+			sets: count(running.map(({ id }) => id)),
+			label: "# of # up"
+		};
+		return {
+			sets: majorities(candidate.configuration, candidate.votes, off, "election-majority"),
+			label: "# of # votes"
+		};
+	}
+	/** The count of the new voters stands at the bottom right, the other one at the top left. */
+	function voterSet({ voters, counted, needed }, title, label, isNew, view) {
+		const { layout, ui } = view;
+		const dots = voters.length > 9 ? [] : voters;
+		const dotsWidth = dots.length * DOT_PITCH + 4;
+		const count = `${labelOf(ui, label, counted.length, voters.length)}${counted.length >= needed ? " ✓" : ""}`;
+		const text = fitted([`${labelOf(ui, title)}: ${count}`], layout.size.width - dotsWidth - 28, 11.5, true);
+		const width = dotsWidth + textWidth(text, 11.5, true);
+		const [start, direction] = isNew ? [layout.size.width - 14, -1] : [14, 1];
+		const y = isNew ? round$1(Math.max(...layout.grounds.map(({ box }) => box.y + box.height)) + 15) : 14;
+		return {
+			drawn: b`<g class=${classes("voters", isNew && "incoming")} role="img" aria-label="${labelOf(ui, title)} ${voters.map((id) => nameOf$1(ui, id)).join(", ")}: ${count}">
+    <path class=${classes("set", layout.grounds.some(isLand) && "on-land")} d=${outline(voters, isNew, view)} />
+    ${dots.map((_, i) => b`<circle class=${classes("dot", i < counted.length && "counted")} r="3.6" cx=${start + (isNew ? 8 - dotsWidth : 4) + i * DOT_PITCH} cy=${y - 4} />`)}
+    <text x=${start + direction * dotsWidth} y=${y}>${text}</text></g>`,
+			box: {
+				x: isNew ? start - width : start,
+				y: y - 12,
+				width,
+				height: 16
+			}
+		};
+	}
+	/** One shape for the members in each row. It passes the servers between them as a narrow band: the new set below, the old one above. */
+	function outline(members, isNew, { layout, ui }) {
+		const cell = cellWithLayers(layout, ui);
+		const half = cell.width / 2 + (isNew ? -2 : 2);
+		const seats = layout.servers.map((at, i) => ({
+			...at,
+			isMember: members.includes(layout.names[i] ?? "")
+		}));
+		let path = "";
+		for (const y of new Set(seats.map((seat) => seat.y))) {
+			const [top, bottom] = [y - cell.top, y - cell.top + cell.height];
+			const [base, band, far] = isNew ? [
+				bottom - 1,
+				bottom - 4,
+				top + 8
+			] : [
+				top + 1,
+				top + 4,
+				bottom - 8
+			];
+			const row = seats.filter((seat) => seat.y === y).sort((a, b) => a.x - b.x);
+			const corners = [];
+			for (const [i, { x, isMember }] of row.entries()) {
+				if (isMember && !row[i - 1]?.isMember) corners.push({
+					x: x - half,
+					y: band
+				}, {
+					x: x - half,
+					y: far
+				});
+				if (isMember && !row[i + 1]?.isMember) corners.push({
+					x: x + half,
+					y: far
+				}, {
+					x: x + half,
+					y: band
+				});
+			}
+			if (corners.length > 0) path += rounded(corners.map((at, i) => i === 0 || i === corners.length - 1 ? {
+				...at,
+				y: base
+			} : at));
+		}
+		return path;
+	}
+	/** A rounder corner would cut the last line of a server's labels. */
+	var CORNER = 22;
+	function rounded(corners) {
+		const written = ({ x, y }) => `${round$1(x)} ${round$1(y)}`;
+		return `M${corners.map((at, i) => {
+			const towards = (step) => {
+				const other = corners.at((i + step) % corners.length);
+				return written(interpolate(at, other, Math.min(.5, CORNER / Math.hypot(other.x - at.x, other.y - at.y))));
+			};
+			return `${towards(-1)}Q${written(at)} ${towards(1)}`;
+		}).join("L")}Z`;
+	}
+	// www/diagrams/appearance/build.ts
+	var cache = /* @__PURE__ */ new Map();
+	/** More than the figures of a long article. An author who types a name adds one with each key. */
+	var MOST_CACHED = 64;
+	/** Equal fields give the same object, so that the diagrams can tell when to draw again. */
+	function appearanceOf(fields) {
+		const key = JSON.stringify(fields);
+		const appearance = cache.get(key) ?? build(fields);
+		if (cache.size >= MOST_CACHED) cache.clear();
+		cache.set(key, appearance);
+		return appearance;
+	}
+	function build(fields) {
+		const { lang = "", labels = {}, hide = [], show = [], regions = [] } = fields;
+		const names = new Map(Object.entries(fields.names ?? {}));
+		const layers = [];
+		if (show.includes("regions") && regions.length > 0) layers.push(regionsLayer(regions.map(({ name, members }) => ({
+			name: names.get(name) ?? name,
+			members
+		}))));
+		if (show.includes("voters")) layers.push(VOTERS);
+		if (show.includes("links")) layers.push(LINKS);
+		if (show.includes("disks")) layers.push(DISKS);
+		return {
+			names,
+			labels: labelsFor(lang, new Map(Object.entries(labels))),
+			hidden: hide,
+			layers,
+			layOutCluster: cachedLayouts()
+		};
+	}
+	// www/state/figure/plan.ts
+	/** How long the page may block to simulate the clip for a picture that shows all of it. */
+	var LOOK_AHEAD_MS = 2e3;
+	/** Leaves the playhead where it is. */
+	function planFigure(session, scene, painters) {
+		const [scenario, frame] = [session.scenario(), session.frame(0, 3, true)];
+		const errors = unknownKeys(scene, scenario);
+		const endUs = frame.scenarioEndUs;
+		let clip = scene.clip && {
+			...scene.clip,
+			toUs: Math.min(scene.clip.toUs, endUs ?? Infinity)
+		};
+		if (clip && clip.toUs <= clip.fromUs) {
+			errors.push(new FieldError(FIELDS.figure.clip, `This scenario ends at ${duration(clip.toUs)}.`));
+			clip = null;
+		}
+		const range = clip ?? {
+			fromUs: 0,
+			toUs: scenario.endUs
+		};
+		const hasClients = usesClients(scene, scenario);
+		const pictures = statedPictures(scene);
+		if (pictures.length === 0) {
+			const hasValues = frame.servers.some(({ log }) => log.some(({ kind }) => kind === "command"));
+			pictures.push("cluster");
+			if (hasClients || hasValues) pictures.push("logs");
+		}
+		const paintings = {};
+		for (const name of pictures) {
+			const paint = painters[name];
+			if (!paint) continue;
+			try {
+				if (name === "sequence") session.lookAhead(range.toUs, LOOK_AHEAD_MS);
+				paintings[name] = paint(session, scene, range);
+				clip ??= paintings[name].span ?? null;
+			} catch (thrown) {
+				if (!(thrown instanceof FieldError)) throw thrown;
+				errors.push(thrown);
+			}
+		}
+		const { fromUs, toUs } = clip ?? {
+			fromUs: 0,
+			toUs: scene.loop || paintings.sequence ? range.toUs : endUs
+		};
+		const appearance = appearanceFor(scene, scenario, hasClients);
+		const commands = scenario.script.map(({ command }) => command);
+		const said = scene.narration === "none" ? [] : inForce(scenario, ["say"], fromUs, toUs);
+		return {
+			fromUs,
+			toUs,
+			atUs: scene.playing ? fromUs : (paintings.sequence ? toUs : paintings.compare?.atUs) ?? fromUs,
+			pictures,
+			show: scene.pictures ?? [],
+			paintings,
+			appearance,
+			key: commands.find((command) => command.type === "operation")?.operation.key ?? "x",
+			room: {
+				frame: withMostServers(frame, scene),
+				partitions: inForce(scenario, ["partition", "heal"], fromUs, toUs).flatMap((one) => one.type === "partition" ? [one.groups.map((group) => [...group])] : [])
+			},
+			sentences: said.flatMap((one) => one.type === "say" && one.text !== "" ? withNames({ appearance }, one.text) : []),
+			errors: errors.map(({ message }) => message)
+		};
+	}
+	var withinClip = ({ fromUs, toUs }, atUs) => clamp$1(atUs, fromUs, toUs ?? Infinity);
+	var usesClients = ({ buttons }, scenario) => hasCommand(scenario, (command) => "client" in command) || (buttons ?? []).some(({ action }) => /\b(C\d|CLIENT)\b/.test(action));
+	function appearanceFor(scene, { regions }, hasClients) {
+		const hide = scene.hide ?? [];
+		return appearanceOf({
+			names: scene.names ?? {},
+			regions,
+			lang: scene.lang ?? "",
+			labels: scene.labels ?? {},
+			hide: hasClients || !isFigure(scene) ? hide : [...hide, "clients"],
+			show: layersAfter("cluster", scene.pictures ?? [])
+		});
+	}
+	function unknownKeys({ labels, names }, { regions }) {
+		const errors = [];
+		const isKnown = (key) => /^[SC]\d+$/.test(key) || regions.some(({ name }) => name === key);
+		const name = Object.keys(names ?? {}).find((key) => !isKnown(key));
+		if (name !== void 0) errors.push(new FieldError(FIELDS.figure.names, `“${name}” is not a server, a client or a region of this scenario.`));
+		const label = Object.keys(labels ?? {}).find((key) => !isLabel(key));
+		if (label !== void 0) errors.push(new FieldError(FIELDS.figure.labels, `There is no label “${label}”.`));
+		return errors;
+	}
+	/** The pictures need room for the largest cluster that a slider can choose. */
+	function withMostServers(frame, { slider }) {
+		const servers = [...frame.servers];
+		const [first] = servers;
+		const most = slider?.setting === "servers" ? Math.min(Number(slider.to), 9) : 0;
+		while (first && servers.length < most) servers.push({
+			...first,
+			id: serverName(servers.length + 1)
+		});
+		return {
+			...frame,
+			servers
+		};
+	}
+	/** The commands of these types that are in force at some moment of a clip. Each replaces the one before. */
+	function inForce({ script }, types, fromUs, toUs) {
+		let commands = [];
+		for (const { atUs, command } of script) {
+			if (!types.includes(command.type) || atUs > (toUs ?? Infinity)) continue;
+			if (atUs <= fromUs) commands = [];
+			commands.push(command);
+		}
+		return commands;
+	}
+	// www/export/figure.ts
+	var FONT_SIZE$2 = 17;
+	var LINE_HEIGHT = 24;
+	function figureSentence({ plan, scene }, moment) {
+		if (isTimeless(scene) && scene.narration !== "own") return "";
+		const { text, aside } = sentenceOf$1({
+			...moment,
+			ui: {
+				...moment.ui,
+				appearance: plan.appearance
+			}
+		});
+		return aside ? `${text} ${aside}` : text;
+	}
+	/** Lines of about equal length, as `text-wrap: balance` makes them in the element. */
+	function sentenceLines(text, width) {
+		let lines = wrapped(text, width - 24, FONT_SIZE$2);
+		for (let room = width - 24; lines.length > 1 && room > width / 2; room -= FONT_SIZE$2) {
+			const narrower = wrapped(text, room, FONT_SIZE$2);
+			if (narrower.length > lines.length) break;
+			lines = narrower;
+		}
+		return lines;
+	}
+	/** An SVG document. With `leastLines`, all frames of an animation get the same height. */
+	function figureSvg(renderer, figure, moment, width, leastLines = 0) {
+		const { plan } = figure;
+		const { pictures, height, sentence } = drawFigure(plan, moment, width);
+		const text = figureSentence(figure, moment);
+		const lines = sentenceLines(text, width);
+		const room = Math.max(lines.length, leastLines) * LINE_HEIGHT;
+		const top = height + (room - lines.length * LINE_HEIGHT) / 2;
+		const template = b`<svg class="picture" width=${width} height=${Math.ceil(height + room + (room > 0 ? 12 : 0))}>
+    ${pictures.map(({ box, svg: picture }) => b`<g transform="translate(${box.x} ${box.y})">${picture}</g>`)}
+    ${lines.map((line, i) => b`<text class="export-sentence ${sentence.isBad ? "bad" : ""}" font-size=${FONT_SIZE$2} x=${width / 2} y=${top + FONT_SIZE$2 + i * LINE_HEIGHT}>${line}</text>`)}
+  </svg>`;
+		const { title, servers } = moment.frame;
+		const roles = servers.map(({ id, up, role }) => `${nameOf$1(plan, id)}: ${translated(plan, up ? role : "crashed")}`);
+		return renderer.picture(template, {
+			title: title || "Raft Playground",
+			description: text || (plan.paintings.chart ? "The chart of an experiment." : roles.join("; "))
+		});
 	}
 	// www/diagrams/logs/scroll.ts
 	var scrollTo = (from, { maxFrom }, dispatch) => dispatch({
@@ -4126,23 +12764,23 @@ var pictures = (function(exports) {
 		from: from >= maxFrom ? null : Math.max(1, from)
 	});
 	/** A pointer that moves less than this, in pixels, is a click and not a drag. */
-	var CLICK_TOLERANCE$1 = 5;
+	var CLICK_TOLERANCE = 5;
 	/**
 	* A released drag continues and slows down: `GLIDE_FACTOR` is the share of its speed left after each millisecond. It stops
 	* below `MIN_GLIDE_SPEED` columns per ms.
 	*/
 	var GLIDE_FACTOR = .996;
 	var MIN_GLIDE_SPEED = 8e-4;
-	var drags$1 = /* @__PURE__ */ new WeakMap();
+	var drags = /* @__PURE__ */ new WeakMap();
 	var scrollListeners = (range, dispatch) => ({
-		wheel: (event) => onWheel$1(event, range, dispatch),
+		wheel: (event) => onWheel(event, range, dispatch),
 		down: (event) => {
 			const diagram = event.currentTarget;
-			cancelAnimationFrame(drags$1.get(diagram)?.frame ?? 0);
-			drags$1.delete(diagram);
+			cancelAnimationFrame(drags.get(diagram)?.frame ?? 0);
+			drags.delete(diagram);
 			if (event.button !== 0 || !event.isPrimary || range.maxFrom <= 1) return;
 			const { clientX: x, timeStamp: at } = event;
-			drags$1.set(diagram, {
+			drags.set(diagram, {
 				x,
 				at,
 				from: range.from,
@@ -4152,24 +12790,24 @@ var pictures = (function(exports) {
 			});
 		},
 		move: (event) => {
-			const drag = drags$1.get(event.currentTarget);
+			const drag = drags.get(event.currentTarget);
 			if (!drag || event.buttons === 0) return;
 			const columns = (drag.x - event.clientX) / range.columnWidth;
-			if (!drag.moved && Math.abs(columns * range.columnWidth) < CLICK_TOLERANCE$1) return;
+			if (!drag.moved && Math.abs(columns * range.columnWidth) < CLICK_TOLERANCE) return;
 			if (!drag.moved) event.currentTarget.setPointerCapture(event.pointerId);
 			drag.moved = true;
 			drag.speed = columns / Math.max(1, event.timeStamp - drag.at);
-			drag.from = clamp(drag.from + columns, 1, range.maxFrom);
+			drag.from = clamp$1(drag.from + columns, 1, range.maxFrom);
 			[drag.x, drag.at] = [event.clientX, event.timeStamp];
 			scrollTo(drag.from, range, dispatch);
 		},
 		up: (event) => {
-			const drag = drags$1.get(event.currentTarget);
+			const drag = drags.get(event.currentTarget);
 			if (drag?.moved && event.timeStamp - drag.at < 60 && !prefersReducedMotion()) glide(drag, range, dispatch);
 		},
 		/** The click that ends a drag selects nothing. */
 		click: (event) => {
-			if (drags$1.get(event.currentTarget)?.moved) event.stopImmediatePropagation();
+			if (drags.get(event.currentTarget)?.moved) event.stopImmediatePropagation();
 		}
 	});
 	var prefersReducedMotion = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
@@ -4177,7 +12815,7 @@ var pictures = (function(exports) {
 		const step = (now) => {
 			const elapsed = Math.max(0, now - drag.at);
 			drag.at = now;
-			drag.from = clamp(drag.from + drag.speed * elapsed, 1, range.maxFrom);
+			drag.from = clamp$1(drag.from + drag.speed * elapsed, 1, range.maxFrom);
 			drag.speed *= GLIDE_FACTOR ** elapsed;
 			scrollTo(drag.from, range, dispatch);
 			if (Math.abs(drag.speed) > MIN_GLIDE_SPEED && drag.from > 1 && drag.from < range.maxFrom) drag.frame = requestAnimationFrame(step);
@@ -4185,7 +12823,7 @@ var pictures = (function(exports) {
 		drag.frame = requestAnimationFrame(step);
 	};
 	/** A vertical wheel scrolls the logs too, unless the page or the card can scroll vertically. */
-	var onWheel$1 = (event, range, dispatch) => {
+	var onWheel = (event, range, dispatch) => {
 		const [x, y] = event.shiftKey ? [event.deltaX + event.deltaY, 0] : [event.deltaX, event.deltaY];
 		const isVertical = Math.abs(y) >= Math.abs(x);
 		if (event.ctrlKey || isVertical && (y === 0 || isInsideScroller(event.currentTarget))) return;
@@ -4194,7 +12832,7 @@ var pictures = (function(exports) {
 			20,
 			400
 		][event.deltaMode] ?? 1;
-		const from = clamp(range.from + (isVertical ? y : x) * unit / range.columnWidth, 1, range.maxFrom);
+		const from = clamp$1(range.from + (isVertical ? y : x) * unit / range.columnWidth, 1, range.maxFrom);
 		if (from === range.from) return;
 		event.preventDefault();
 		scrollTo(from, range, dispatch);
@@ -4208,15 +12846,15 @@ var pictures = (function(exports) {
 	*/
 	var overview = (frame, range, x, width, dispatch) => {
 		const { from, maxFrom, count } = range;
-		if (maxFrom <= 1) return A;
+		if (maxFrom <= 1) return A$1;
 		const all = maxFrom + count - 1;
-		const at = (index) => round((index - 1) / all * width);
+		const at = (index) => round$1((index - 1) / all * width);
 		const thumb = Math.max(22, width * count / all);
-		const left = round((from - 1) / (maxFrom - 1) * (width - thumb));
+		const left = round$1((from - 1) / (maxFrom - 1) * (width - thumb));
 		const pitch = OVERVIEW_HEIGHT / frame.servers.length;
 		const lines = (part) => frame.servers.map((s, i) => {
 			const [a, b] = part(s);
-			return b > a ? `M${at(a)} ${round((i + .5) * pitch)}H${at(b)}` : "";
+			return b > a ? `M${at(a)} ${round$1((i + .5) * pitch)}H${at(b)}` : "";
 		}).join("");
 		const onDrag = (event) => {
 			event.stopPropagation();
@@ -4224,20 +12862,20 @@ var pictures = (function(exports) {
 			const track = event.currentTarget;
 			if (event.type === "pointerdown") track.setPointerCapture(event.pointerId);
 			const box = track.getBoundingClientRect();
-			scrollTo(1 + clamp((event.clientX - box.left - thumb / 2) / (width - thumb), 0, 1) * (maxFrom - 1), range, dispatch);
+			scrollTo(1 + clamp$1((event.clientX - box.left - thumb / 2) / (width - thumb), 0, 1) * (maxFrom - 1), range, dispatch);
 		};
 		const [first, last] = [Math.ceil(from - .3), Math.min(lastIndexOf(frame), Math.floor(from + count - .7))];
 		return b`<g class="overview" role="slider" tabindex="0" aria-label="First entry shown" aria-valuemin="1" aria-valuemax=${maxFrom}
-      aria-valuenow=${round(from)} aria-valuetext="entries ${first} to ${last} of ${lastIndexOf(frame)}" transform="translate(${x} 5)"
-      @keydown=${(event) => onKey$1(event, range, dispatch)} @click=${(e) => e.stopPropagation()}>
-    <path class="all" d=${lines((s) => [s.commitIndex + 1, s.lastIndex + 1])} stroke-width=${round(pitch * .65)} />
-    <path class="done" d=${lines((s) => [1, s.commitIndex + 1])} stroke-width=${round(pitch * .65)} />
-    <rect class="thumb" x=${left} y="-1" width=${round(thumb)} height=${14} rx="3" />
-    <rect class="focus" x=${left - 2} y="-3" width=${round(thumb + 4)} height=${18} rx="5" />
+      aria-valuenow=${round$1(from)} aria-valuetext="entries ${first} to ${last} of ${lastIndexOf(frame)}" transform="translate(${x} 5)"
+      @keydown=${(event) => onKey(event, range, dispatch)} @click=${(e) => e.stopPropagation()}>
+    <path class="all" d=${lines((s) => [s.commitIndex + 1, s.lastIndex + 1])} stroke-width=${round$1(pitch * .65)} />
+    <path class="done" d=${lines((s) => [1, s.commitIndex + 1])} stroke-width=${round$1(pitch * .65)} />
+    <rect class="thumb" x=${left} y="-1" width=${round$1(thumb)} height=${14} rx="3" />
+    <rect class="focus" x=${left - 2} y="-3" width=${round$1(thumb + 4)} height=${18} rx="5" />
     <rect class="hit" y="-5" width=${width} height="24" @pointerdown=${onDrag} @pointermove=${onDrag} />
   </g>`;
 	};
-	var onKey$1 = (event, range, dispatch) => {
+	var onKey = (event, range, dispatch) => {
 		const { from, maxFrom, count } = range;
 		const target = {
 			ArrowLeft: Math.ceil(from) - 1,
@@ -4254,7 +12892,7 @@ var pictures = (function(exports) {
 	};
 	/** The switch beside the overview that follows the end of the logs. Scrolling turns it off. */
 	var followSwitch = (ui, range, width, dispatch) => {
-		if (range.maxFrom <= 1) return A;
+		if (range.maxFrom <= 1) return A$1;
 		const toggle = dispatching(dispatch, {
 			type: "logScrolled",
 			from: ui.logFollows ? range.from : null
@@ -4272,10 +12910,10 @@ var pictures = (function(exports) {
 		const frame = summarize(whole, ui);
 		const { width, height } = ui.size.logs;
 		const { logFrom: from, logCount: count, selection } = ui;
-		const left = headWidth(frame, true);
+		const left = headWidth(frame, true, ui);
 		const column = Math.min(MAX_COLUMN_WIDTH, (width - left - 6) / Math.max(1, count));
 		const hasLegend = height >= minLogsHeight(frame.servers.length) + LEGEND_HEIGHT;
-		const row = clamp((height - 34 - (hasLegend ? LEGEND_HEIGHT : 2)) / Math.max(1, frame.servers.length), 20, 76);
+		const row = clamp$1((height - 34 - (hasLegend ? LEGEND_HEIGHT : 2)) / Math.max(1, frame.servers.length), 20, 76);
 		const grid = {
 			left,
 			from,
@@ -4283,8 +12921,8 @@ var pictures = (function(exports) {
 			column,
 			row,
 			cell: {
-				width: round(column - 4),
-				height: round(Math.min(row - (row > 30 ? 14 : 8), 46))
+				width: round$1(column - 4),
+				height: round$1(Math.min(row - (row > 30 ? 14 : 8), 46))
 			},
 			fontSize: 11,
 			scrolls: true
@@ -4313,7 +12951,7 @@ var pictures = (function(exports) {
 		const items = legendItems(selected ? [...progress, ...state] : view.layers, frame, ui);
 		if (!ui.isRecorded) items.push(...rareItems(frame, leader));
 		const shownItems = items.map(({ texts, isShown = true }) => isShown && texts[0]).join();
-		const legend = () => logLegend(items, width - 8, 1).draw(translate({
+		const legend = () => logLegend(styledLegend(items, ui), width - 8, 1).draw(translate({
 			x: 4,
 			y: height - LEGEND_HEIGHT + 3
 		}));
@@ -4325,14 +12963,15 @@ var pictures = (function(exports) {
       @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.up}>
     <rect class="hit" width=${width} height=${height} @click=${dispatching(dispatch, { type: "selectionCleared" })} />
     ${followSwitch(ui, range, left - 10, dispatch)}${overview(frame, range, left, width - left - 8, dispatch)}
-    ${selection?.type === "entry" ? clipped(b`<rect class="band" x=${columnAt(selection.index, grid)} y=${18} width=${round(column)} height=${round(16 + frame.servers.length * row)} rx="6" />`, height, grid) : A}
+    ${selection?.type === "entry" ? clipped(b`<rect class="band" x=${columnAt(selection.index, grid)} y=${18} width=${round$1(column)} height=${round$1(16 + frame.servers.length * row)} rx="6" />`, height, grid) : A$1}
     ${indexHeader(grid, 26)}
-    ${frame.servers.map((s, i) => logRow(s, 34 + i * row, headButton(s, leader, view), spokenName(s), view))}
-    ${hasLegend ? i$2([
+    ${frame.servers.map((s, i) => logRow(s, 34 + i * row, headButton(s, leader, view), spokenName(s, ui), view))}
+    ${hasLegend ? i$1([
 			shownItems,
+			ui.appearance,
 			width,
 			height
-		], legend) : A}
+		], legend) : A$1}
   </svg>`;
 	};
 	/** A row head that selects its server. A follower's badge shows how the leader sends to it, and how many messages are in flight. */
@@ -4342,15 +12981,15 @@ var pictures = (function(exports) {
 		let badge;
 		if (leader && progress) {
 			const { state, flying } = progress;
-			const hasCount = flying > 0 && nameEnd(shownName(s), 11) + 15 + textWidth(String(flying), 9.5) < grid.left;
-			sending = `${leader.id} ${PROGRESS_SHAPES[state].text}, ${flying === 1 ? "1 message" : `${flying} messages`} in flight`;
-			badge = b`<g class=${termClass(leader.term)}>${sendingMark(state)}${hasCount ? label$1(String(flying), {
+			const hasCount = flying > 0 && nameEnd(shownName(s, ui), 11) + 15 + textWidth(String(flying), 9.5) < grid.left;
+			sending = `${nameOf$1(ui, leader.id)} ${PROGRESS_SHAPES[state].text}, ${flying === 1 ? "1 message" : `${flying} messages`} in flight`;
+			badge = b`<g class=${termClass(leader.term)}>${sendingMark(state)}${hasCount ? label(String(flying), {
 				x: 7,
 				y: 0
-			}, 9.5, "in-flight start") : A}</g>`;
+			}, 9.5, "in-flight start") : A$1}</g>`;
 		}
 		const name = [
-			`Log of ${spokenName(s)}`,
+			`Log of ${spokenName(s, ui)}`,
 			!s.up && downReason(s),
 			sending
 		].filter(Boolean).join(", ");
@@ -4358,12 +12997,12 @@ var pictures = (function(exports) {
 			type: "serverSelected",
 			id: s.id
 		});
-		const height = round(grid.row - 2);
-		return b`${isSelectedRow(s, ui) ? b`<rect class="band" y="1" width=${ui.size.logs.width - 2} height=${height} rx="6" />` : A}
+		const height = round$1(grid.row - 2);
+		return b`${isSelectedRow(s, ui) ? b`<rect class="band" y="1" width=${ui.size.logs.width - 2} height=${height} rx="6" />` : A$1}
     <g class="row-name" role="button" tabindex="0" aria-label=${name} @click=${select} @keydown=${select}>
       <rect class="focus" x="1" y="1" width=${grid.left - 3} height=${height} rx="5" />
       <rect class="hit" y="1" width=${grid.left - 2} height=${height} />
-      ${serverHead(s, grid, badge)}${sending ? b`<title>${sending}</title>` : A}
+      ${serverHead(s, grid, ui, badge)}${sending ? b`<title>${sending}</title>` : A$1}
     </g>`;
 	}
 	/** The signs that the legend explains only while they are drawn. */
@@ -4399,37 +13038,6 @@ var pictures = (function(exports) {
 			text: "sends a snapshot first"
 		}
 	};
-	// www/explain/ways-to-read.ts
-	var WAYS_TO_READ = {
-		stale: {
-			name: "Any server",
-			how: "answers at once",
-			isSafe: false
-		},
-		"leader-local": {
-			name: "Leader alone",
-			how: "believes that it leads",
-			isSafe: false
-		},
-		lease: {
-			name: "Lease",
-			how: "trusts its clock",
-			isSafe: true
-		},
-		"read-index": {
-			name: "ReadIndex",
-			how: "asks a majority first",
-			isSafe: true
-		},
-		log: {
-			name: "Through the log",
-			how: "commits the read",
-			isSafe: true
-		}
-	};
-	Object.keys(WAYS_TO_READ);
-	/** The name of a way that the engine gives as a word. Any other word stays as it is. */
-	var wayName = (word) => WAYS_TO_READ[word]?.name ?? word;
 	// www/diagrams/read-latencies.ts
 	/** The columns of the comparison: heading, explanation and formatted value. */
 	var COLUMNS = [
@@ -4464,8 +13072,8 @@ var pictures = (function(exports) {
 		return {
 			from,
 			to,
-			x: (us) => clamp(Math.log(Math.max(us, 1) / from) / span, 0, 1),
-			us: (x) => Math.round(from * Math.exp(clamp(x, 0, 1) * span))
+			x: (us) => clamp$1(Math.log(Math.max(us, 1) / from) / span, 0, 1),
+			us: (x) => Math.round(from * Math.exp(clamp$1(x, 0, 1) * span))
 		};
 	}
 	/** The least distance between two labels, as a share of the axis. */
@@ -4473,12 +13081,12 @@ var pictures = (function(exports) {
 	/** A histogram of latencies, with a line at the median and a shorter line at the 99th percentile. */
 	function histogram({ took, reads }, axis, pointUs) {
 		const highest = Math.max(1, ...took.map(([, count]) => count));
-		const x = (us) => round(axis.x(us) * 200);
+		const x = (us) => round$1(axis.x(us) * 200);
 		const bars = took.map(([us, count]) => {
 			const [left, right] = [x(us), Math.max(x(binEnd(us)), x(us) + .8)];
-			return `M${left} 18V${round(16 - count / highest * 13)}H${right}V18z`;
+			return `M${left} 18V${round$1(16 - count / highest * 13)}H${right}V18z`;
 		});
-		const line = (us, look, from) => us === null ? A : b`<path class=${look} d="M${x(us)} ${from}V${18}" />`;
+		const line = (us, look, from) => us === null ? A$1 : b`<path class=${look} d="M${x(us)} ${from}V${18}" />`;
 		return b`<path class="base" d="M0 ${17.5}H200" /><path class="hill" d=${bars.join("")} />
     ${line(reads.p50Us, "p50", 0)}${line(reads.p99Us, "p99", 8)}${line(pointUs, "point", 0)}`;
 	}
@@ -4514,14 +13122,14 @@ var pictures = (function(exports) {
 			], "export-text start")}
       <g class="hills" transform="translate(${left} ${y}) scale(${axisWidth / 200} ${(pitch - 6) / 18})">${histogram(way, axis, null)}</g>`;
 		};
-		const marks = axisMarks(axis).map((us) => b`<text class="caption" x=${round(left + axis.x(us) * axisWidth)} y=${top - 12}>${duration(us)}</text>`);
+		const marks = axisMarks(axis).map((us) => b`<text class="caption" x=${round$1(left + axis.x(us) * axisWidth)} y=${top - 12}>${duration(us)}</text>`);
 		const bottom = top + pitch * ways.length;
 		return b`<svg class="picture" width=${left + axisWidth + 16} height=${bottom + (warning === null ? 8 : pitch)}>
     ${textRow(top - 12, [
 			atUs < endUs ? `to ${time(atUs)}` : "reads",
 			...shown.map(([heading]) => heading),
 			"verdict"
-		], "caption start")}${marks}${ways.map(row)}${warning === null ? A : textRow(bottom + 18, [warning], "caption start")}</svg>`;
+		], "caption start")}${marks}${ways.map(row)}${warning === null ? A$1 : textRow(bottom + 18, [warning], "caption start")}</svg>`;
 	}
 	/** Round times for the axis, far enough apart for their labels. */
 	function axisMarks(axis) {
@@ -4536,877 +13144,6 @@ var pictures = (function(exports) {
 	var percentage = (part, whole) => whole === 0 ? "–" : `${(100 * part / whole).toFixed(part === whole || part === 0 ? 0 : 1)} %`;
 	/** Formats a latency in ms. */
 	var formatLatency = (us) => us === null ? "–" : us >= 99950 ? String(Math.round(us / 1e3)) : (us / 1e3).toFixed(1);
-	// www/diagrams/space-time/arrows.ts
-	var LOST$1 = 2;
-	var LOST_ON_ARRIVAL$1 = 3;
-	var IN_FLIGHT$1 = 0;
-	/** The largest number of arrows that a browser draws smoothly. */
-	var MAX_ARROWS = 1500;
-	var [HEARTBEAT, APPEND_REPLY] = [KINDS.indexOf("Heartbeat"), KINDS.indexOf("AppendEntriesReply")];
-	/** Heartbeats and their replies: the most frequent messages, and the least informative. */
-	var isRoutine = ({ kind, refused }) => kind === HEARTBEAT || kind === APPEND_REPLY && !refused;
-	var ZOOM_HINT$1 = "zoom in to see messages";
-	/** The arrows to draw: all, all but heartbeats, or none. `hint` tells how to see the others. */
-	var visibleArrows = (rows, layout) => {
-		const all = Array.from({ length: arrowCount(rows) }, (_, i) => arrowAt(rows, i));
-		const averageWidth = all.reduce((sum, arrow) => sum + arrow.endUs - arrow.sentUs, 0) / Math.max(1, all.length) * pixelsPerUs(layout.scale);
-		if (all.length === 0 || all.length <= MAX_ARROWS && averageWidth >= MIN_ARROW_WIDTH.routine) return {
-			arrows: all,
-			hint: null
-		};
-		const informative = all.filter((arrow) => !isRoutine(arrow));
-		if (informative.length > MAX_ARROWS || averageWidth < MIN_ARROW_WIDTH.any) return {
-			arrows: [],
-			hint: ZOOM_HINT$1
-		};
-		return {
-			arrows: informative,
-			hint: informative.length < all.length ? "zoom in to see heartbeats" : null
-		};
-	};
-	/**
-	* The ends of an arrow in pixels. The arrow of a lost message, or of one in flight, ends where the message was last.
-	*/
-	var arrowEnds = (a, layout, endUs) => {
-		const { scale, lanes } = layout;
-		const perUs = pixelsPerUs(scale);
-		const x = (us) => scale.left + (us - scale.fromUs) * perUs;
-		const [y1, y2] = [lanes[a.from] ?? 0, lanes[a.to] ?? 0];
-		if (a.fate === LOST$1) return [
-			x(a.sentUs),
-			y1,
-			x(a.endUs),
-			(y1 + y2) / 2
-		];
-		if (a.fate === 4) return [
-			x(a.sentUs),
-			y1,
-			x((a.sentUs + a.endUs) / 2),
-			(y1 + y2) / 2
-		];
-		if (a.fate !== IN_FLIGHT$1) return [
-			x(a.sentUs),
-			y1,
-			x(a.endUs),
-			y2
-		];
-		const covered = Math.min(1, (endUs - a.sentUs) / Math.max(1, a.endUs - a.sentUs));
-		return [
-			x(a.sentUs),
-			y1,
-			x(a.sentUs + (a.endUs - a.sentUs) * covered),
-			y1 + (y2 - y1) * covered
-		];
-	};
-	var drawArrows = ({ arrows: rows, frame, lacksLatency }, layout) => {
-		const shown = visibleArrows(rows, layout);
-		const { left, right } = layout.scale;
-		const { arrows } = shown;
-		const hint = lacksLatency || areArrowsVisible(layout.scale, right - left, frame.settings) ? shown.hint : ZOOM_HINT$1;
-		const looks = /* @__PURE__ */ new Map();
-		let [crosses, bars] = ["", ""];
-		for (const arrow of arrows) {
-			const ends = arrowEnds(arrow, layout, frame.endUs);
-			const classNames = lookOf(arrow.term, arrow.kind, (isRoutine(arrow) ? ROUTINE_FLAG : 0) + (arrow.refused ? REFUSED_FLAG : 0) + (isLost(arrow) ? LOST_FLAG : 0));
-			const strokes = looks.get(classNames) ?? {
-				lines: "",
-				heads: ""
-			};
-			looks.set(classNames, strokes);
-			strokes.lines += arrow.fate === 5 ? wave(ends) : line(ends);
-			if (isLost(arrow)) crosses += cross$1(ends[2], ends[3]);
-			else if (arrow.fate === 4) bars += bar(ends[2], ends[3]);
-			else if (arrow.fate !== IN_FLIGHT$1) strokes.heads += head(ends);
-		}
-		return b`<g clip-path="url(#space-time-window)">
-      ${sortedByLook(looks).map(([classNames, { lines, heads }]) => b`<path class="arrow ${classNames}" d=${lines} /><path class="arrow-head ${classNames}" d=${heads} />`)}
-      <path class="lost-mark" d=${crosses} />${bars === "" ? A : b`<path class="held-mark" d=${bars} />`}
-    </g>
-    ${hint === null ? A : b`<text class="caption zoom-hint" x=${layout.scale.left} y=${layout.bottom + 16}>${hint}</text>`}`;
-	};
-	var isLost = ({ fate }) => fate === LOST$1 || fate === LOST_ON_ARRIVAL$1;
-	var [ROUTINE_FLAG, REFUSED_FLAG, LOST_FLAG] = [
-		1,
-		2,
-		4
-	];
-	/** The classes of an arrow: the colour of its term, faint or strong, solid or dashed. */
-	var lookOf = memoize((term, kindNumber, flags) => {
-		const kind = KINDS[kindNumber];
-		return classes(messageColour({
-			kind,
-			term
-		}), flags & ROUTINE_FLAG ? "faint" : "strong", MESSAGES[kind].isReply ? "answer" : "ask", (flags & REFUSED_FLAG) > 0 && "refused", (flags & LOST_FLAG) > 0 && "lost");
-	});
-	var line = ([x1, y1, x2, y2]) => `M${round(x1)} ${round(y1)}L${round(x2)} ${round(y2)}`;
-	/** A wavy line, for an arrow that is guessed. */
-	var wave = ([x1, y1, x2, y2]) => {
-		const bends = clamp(Math.round(Math.hypot(x2 - x1, y2 - y1) / 6), 2, 200);
-		const [dx, dy] = [(x2 - x1) / bends, (y2 - y1) / bends];
-		const bend = `${dx.toFixed(2)} ${dy.toFixed(2)}`;
-		return `M${round(x1)} ${round(y1)}q${round((dx - dy) / 2)} ${round((dy + dx) / 2)} ${bend}${`t${bend}`.repeat(bends - 1)}`;
-	};
-	/** An arrowhead with its tip just before the lane. */
-	var head = ([x1, y1, x2, y2], size = 6) => `M${round(x2)} ${round(y2)}${headOf(Math.round(Math.atan2(y2 - y1, x2 - x1) * 180 / Math.PI), size)}`;
-	/** Formatting numbers is the most expensive part of an arrow, so each direction's head is made only once. */
-	var headOf = memoize((degrees, size) => {
-		const [ux, uy] = [Math.cos(degrees * Math.PI / 180), Math.sin(degrees * Math.PI / 180)];
-		const [bx, by, half] = [
-			ux * size,
-			uy * size,
-			size * .42
-		];
-		return `m${round(-ux * 1.5)} ${round(-uy * 1.5)}l${round(-bx - uy * half)} ${round(-by + ux * half)}l${round(2 * uy * half)} ${round(-2 * ux * half)}z`;
-	});
-	var cross$1 = (x, y) => {
-		const [l, r, t, b] = [
-			round(x - 3.5),
-			round(x + 3.5),
-			round(y - 3.5),
-			round(y + 3.5)
-		];
-		return `M${l} ${t}L${r} ${b}M${r} ${t}L${l} ${b}`;
-	};
-	var bar = (x, y) => `M${round(x)} ${round(y - 5)}V${round(y + 5)}`;
-	// www/diagrams/space-time/client-lanes.ts
-	/** Narrower bars are too small to click. They share one path per outcome, except those involved in a violation. */
-	var MIN_BAR_WIDTH = 7;
-	var labelWidth$1 = (text) => monospaceWidth(text, 10.5);
-	/** How far bars extend beyond the visible window, in pixels. */
-	var OVERHANG = 12;
-	var drawOperations = (data, layout, ui, dispatch) => {
-		const bars = barsOf(data, layout, ui.highlight);
-		const narrow = /* @__PURE__ */ new Map();
-		for (const { op, from, to, y, height } of bars.filter(isNarrow)) {
-			const bar = `M${round(from)} ${round(y)}H${round(to)}V${round(y + height)}H${round(from)}Z`;
-			narrow.set(op.outcome, `${narrow.get(op.outcome) ?? ""}${bar}`);
-		}
-		const wide = bars.filter((bar) => !isNarrow(bar));
-		return b`${sortedByLook(narrow).map(([outcome, d]) => b`<g class="op ${outcome} inert"><path class="body" d=${d} /></g>`)}
-    ${c(wide, ({ op }, i) => ui.flights ? i : op.op, (bar) => drawBar(bar, layout, ui, dispatch))}`;
-	};
-	var isNarrow = ({ inViolation, from, to }) => to - from < MIN_BAR_WIDTH && !inViolation;
-	var barsOf = ({ lanes, frame }, layout, highlight) => {
-		const { scale, barHeight } = layout;
-		const rows = rowsOf$1(lanes.ops);
-		return lanes.ops.map((op, i) => {
-			const lane = frame.servers.length + frame.clients.findIndex((c) => c.id === op.client);
-			const from = Math.max(scale.left - OVERHANG, xOf(scale, op.invokedUs));
-			const end = Math.min(scale.right + OVERHANG, xOf(scale, op.returnedUs ?? frame.endUs));
-			const height = barHeight / (rows.counts.get(op.client) ?? 1);
-			const to = end < scale.left ? end : Math.max(from + 2, end);
-			return {
-				op,
-				inViolation: highlight.ops.has(op.op),
-				from,
-				to,
-				y: layout.lanes[lane] - barHeight / 2 + rows.of[i] * height,
-				height
-			};
-		}).filter(({ from, to }) => to >= scale.left && from <= scale.right);
-	};
-	/** Operations of a client that are under way at once share its lane: for each operation its row, and for each client the number of rows. */
-	var rowsOf$1 = (ops) => {
-		const ends = /* @__PURE__ */ new Map();
-		return {
-			of: ops.map(({ client, invokedUs, returnedUs }) => {
-				const rows = ends.get(client) ?? [];
-				ends.set(client, rows);
-				const free = rows.findIndex((end) => end <= invokedUs);
-				const row = free < 0 ? rows.length : free;
-				rows[row] = returnedUs ?? Infinity;
-				return row;
-			}),
-			counts: new Map([...ends].map(([client, rows]) => [client, rows.length]))
-		};
-	};
-	/** In lower bars there is no room for text. */
-	var MIN_TEXT_HEIGHT = 11;
-	var drawBar = ({ op, inViolation, from, to, y, height }, layout, ui, dispatch) => {
-		const { scale } = layout;
-		const start = Math.max(scale.left, from);
-		const room = Math.min(scale.right, to) - start - 10;
-		const isStale = op.stale || ui.highlight.stale === op.op;
-		const result = isStale ? `${operationResult({
-			...op,
-			text: `get ${op.operation.key}`
-		})} ✗ stale` : operationResult(op);
-		const fits = labelWidth$1(result) <= room && height >= MIN_TEXT_HEIGHT;
-		const shownText = fits || inViolation ? result : room >= labelWidth$1("put …") && height >= MIN_TEXT_HEIGHT ? fittedBy(labelWidth$1, [result], room) : "";
-		const x = round(fits || !inViolation ? start + 6 : Math.min(scale.right, to) + 6);
-		const isSelected = ui.selection?.type === "event" && ui.selection.seq === op.seq;
-		const select = dispatching(dispatch, {
-			type: "eventSelected",
-			seq: op.seq
-		});
-		return b`<g class=${classes("op", op.outcome, inViolation && "in-violation", isStale && "stale", isSelected && "selected")} role="button" tabindex=${shownText ? 0 : -1} aria-label=${`${op.client}: ${result}${inViolation ? ", involved in the violation" : ""}`}
-      transform="translate(${round(from)} ${round(y)})" @click=${select} @keydown=${select}>
-    <rect class="focus" x="-2.5" y="-2.5" width=${round(to - from + 5)} height=${round(height + 5)} rx="6" />
-    <rect class="body" width=${round(to - from)} height=${round(height)} rx="4" />
-    ${shownText ? b`<text class=${classes("label", x > to && "beside")} x=${round(x - from)} y=${round(height / 2 + 3.8)}>${shownText}</text>` : A}
-    <title>${`${result}${inViolation ? ": not linearizable together with the other marked operations" : ""}`}</title>
-  </g>`;
-	};
-	var SIGNS = {
-		timeout: {
-			path: "M0 -5L5 0L0 5L-5 0Z",
-			text: "election timeout"
-		},
-		elected: {
-			path: "M-7 4L-8 -5L-3.5 -1.5L0 -7L3.5 -1.5L8 -5L7 4Z",
-			text: "leader"
-		},
-		steppedDown: {
-			path: "M-4.5 -3H4.5L0 4Z",
-			text: "steps down"
-		},
-		committed: {
-			path: "M0 -4V4",
-			text: "commit",
-			isHollow: true
-		},
-		truncated: {
-			path: "M5.5 -4H-1L-5.5 0L-1 4H5.5ZM.5 -1.8L4 1.8M4 -1.8L.5 1.8",
-			text: "removes entries",
-			isHollow: true
-		},
-		crashed: {
-			path: "M-5 -5L5 5M5 -5L-5 5",
-			text: "crash",
-			isHollow: true
-		},
-		poweredOff: {
-			path: "M-3 -3.5A4.8 4.8 0 1 0 3 -3.5M0 -6.5V-.5",
-			text: "no power",
-			isHollow: true
-		},
-		restarted: {
-			path: "M-4.5 0A4.5 4.5 0 1 1 4.5 0A4.5 4.5 0 1 1 -4.5 0Z",
-			text: "restart",
-			isHollow: true
-		},
-		paused: {
-			path: "M-2.8 -5V5M2.8 -5V5",
-			text: "pause",
-			isHollow: true
-		},
-		resumed: {
-			path: "M-3.5 -5L5 0L-3.5 5Z",
-			text: "resume"
-		},
-		clockJumped: {
-			path: "M-5 0A5 5 0 1 1 5 0A5 5 0 1 1 -5 0ZM0 -3V0H2.5",
-			text: "clock",
-			isHollow: true
-		},
-		disk: {
-			path: "M-4.5 -3A4.5 1.8 0 0 1 4.5 -3V3A4.5 1.8 0 0 1 -4.5 3ZM-4.5 -3A4.5 1.8 0 0 0 4.5 -3",
-			text: "disk",
-			isHollow: true
-		},
-		configuration: {
-			path: "M-5.5 0L-2.8 -4.8H2.8L5.5 0L2.8 4.8H-2.8Z",
-			text: "configuration",
-			isHollow: true
-		},
-		cut: {
-			path: "M-7 0H-2.5M2.5 0H7M-2.5 -5V5M2.5 -5V5",
-			text: "cut",
-			isHollow: true
-		},
-		healed: {
-			path: "M-7 0H7M-2.5 -3V3M2.5 -3V3",
-			text: "healed",
-			isHollow: true
-		},
-		setting: {
-			path: "M-4 -4H4V4H-4Z",
-			text: "setting"
-		},
-		said: {
-			path: "M-5 -4.5H5V2H0L-3 5V2H-5Z",
-			text: "comment"
-		},
-		violation: {
-			path: "M0 -6.5L7 5.5H-7ZM0 -2.5V1.5M0 3.2V3.5",
-			text: "violation",
-			isHollow: true
-		},
-		decided: {
-			path: "M-5 0L-1.5 4L5 -4.5",
-			text: "decision",
-			isHollow: true
-		},
-		blocked: {
-			path: "M-4 -1H4V5H-4ZM-2.5 -1V-3A2.5 2.5 0 0 1 2.5 -3V-1",
-			text: "blocked"
-		}
-	};
-	var drawSign = (mark) => drawShape(SIGNS[mark.kind]);
-	var drawShape = ({ path, isHollow }) => b`<path class=${classes("sign", isHollow && "hollow")} d=${path} />`;
-	var OUTAGES = {
-		paused: "paused",
-		unpowered: "no power",
-		prepared: "in doubt",
-		blocked: "blocked"
-	};
-	var outageLabel = (outage) => OUTAGES[outage];
-	/** Whether writes are long enough to be visible. */
-	var areWritesVisible = ({ settings }, pixelsPerUs) => (settingValue(settings, "fsync").maxUs + settingValue(settings, "write").maxUs) * pixelsPerUs >= 3;
-	// www/diagrams/space-time/disk-writes.ts
-	/** The x coordinate of a time, limited to the window. */
-	var xWithinWindow = ({ scale }, us) => round(Math.min(scale.right, Math.max(scale.left, xOf(scale, us))));
-	/**
-	* Draws a thin line from each write to the drum that marks its sync. The line is dotted while the write is not on disk.
-	*/
-	var drawWrites = (data, layout) => {
-		const { lanes, frame } = data;
-		if (lanes.writes.length === 0 || !areWritesVisible(frame, pixelsPerUs(layout.scale))) return A;
-		let [lines, unsynced, synced] = [
-			"",
-			"",
-			""
-		];
-		for (const [lane, writtenUs, syncedUs] of lanes.writes) {
-			const [from, to] = [xWithinWindow(layout, writtenUs), xWithinWindow(layout, syncedUs || frame.endUs)];
-			if (to < from || to === layout.scale.left) continue;
-			const y = layout.lanes[lane] + 6;
-			if (!syncedUs) unsynced += `M${from} ${y}H${to}`;
-			else if (to - from >= 3) {
-				lines += `M${from} ${y}H${to}`;
-				if (syncedUs <= layout.scale.toUs) synced += `M${to - 2} ${y - 2.2}h4v4.4h-4z`;
-			}
-		}
-		return b`<path class="write" d=${lines} /><path class="write waiting" d=${unsynced} /><path class="synced" d=${synced} />`;
-	};
-	// www/diagrams/space-time/gestures.ts
-	var drags = /* @__PURE__ */ new WeakMap();
-	/** A pointer that moves less than this, in pixels, is a click and not a drag. */
-	var CLICK_TOLERANCE = 4;
-	var gestureListeners = (layout, data, ui, dispatch) => {
-		const context = {
-			layout,
-			data,
-			ui,
-			dispatch
-		};
-		return {
-			scrub: (event) => onScrub(event, context),
-			key: (event) => onKey(event, context),
-			down: (event) => onDown(event, context),
-			move: (event) => onMove(event, context),
-			up: (event) => onUp(event, context),
-			wheel: (event) => onWheel(event, context),
-			/** Zooms in at a double click, or out with Shift. */
-			twice: (event) => zoom(event.shiftKey ? 2 : .5, usAt(layout.scale, localPoint(event).x), context)
-		};
-	};
-	var onScrub = (event, context) => {
-		if (event.type === "pointermove" && event.buttons === 0) return;
-		if (event.type === "pointerdown") capturePointer(event);
-		scrubTo(usAt(context.layout.scale, localPoint(event).x), context);
-	};
-	var onKey = (event, context) => {
-		const { ui } = context;
-		const windowLength = ui.window.toUs - ui.window.fromUs;
-		const command = KEYS$1[event.key];
-		if (!command) return;
-		command({
-			context,
-			windowLength,
-			step: windowLength * (event.shiftKey ? .1 : .01),
-			atUs: ui.atUs
-		});
-		event.preventDefault();
-		event.stopPropagation();
-	};
-	/** Captures the pointer. Replayed events have no active pointer that could be captured. */
-	var capturePointer = ({ currentTarget, isTrusted, pointerId }) => {
-		if (isTrusted) currentTarget.setPointerCapture(pointerId);
-	};
-	var onDown = (event, { ui }) => {
-		const element = event.currentTarget;
-		capturePointer(event);
-		const drag = drags.get(element) ?? {
-			fingers: /* @__PURE__ */ new Map(),
-			window: ui.window,
-			moved: false
-		};
-		drags.set(element, drag);
-		drag.fingers.set(event.pointerId, {
-			start: localPoint(event).x,
-			now: localPoint(event).x
-		});
-		restartFrom(drag, ui);
-	};
-	var onMove = (event, { layout, dispatch }) => {
-		const drag = drags.get(event.currentTarget);
-		const finger = drag?.fingers.get(event.pointerId);
-		if (!drag || !finger) return;
-		finger.now = localPoint(event).x;
-		if (!drag.moved && Math.abs(finger.now - finger.start) < CLICK_TOLERANCE) return;
-		drag.moved = true;
-		dispatch({
-			type: "windowMoved",
-			...windowUnderFingers([...drag.fingers.values()], drag.window, layout)
-		});
-	};
-	var onUp = (event, { layout, data, ui, dispatch }) => {
-		const element = event.currentTarget;
-		const drag = drags.get(element);
-		if (!drag) return;
-		drag.fingers.delete(event.pointerId);
-		restartFrom(drag, ui);
-		if (drag.fingers.size > 0) return;
-		drags.delete(element);
-		if (drag.moved || event.type === "pointercancel") return;
-		const { x, y } = localPoint(event);
-		const arrow = arrowAtPoint(x, y, data, layout);
-		dispatch(arrow ? {
-			type: "messageSelected",
-			id: arrow.id,
-			seq: arrow.seq
-		} : { type: "selectionCleared" });
-	};
-	var onWheel = (event, context) => {
-		const { layout, ui } = context;
-		const deltaX = event.shiftKey ? event.deltaX + event.deltaY : event.deltaX;
-		if (event.ctrlKey || event.metaKey) {
-			const delta = Math.max(-60, Math.min(60, event.deltaY));
-			zoom(Math.exp(delta * .01), usAt(layout.scale, localPoint(event).x), context);
-		} else if (Math.abs(deltaX) > Math.abs(event.shiftKey ? 0 : event.deltaY)) pan(deltaX * (ui.window.toUs - ui.window.fromUs) / (layout.scale.right - layout.scale.left), context);
-		else return;
-		event.preventDefault();
-	};
-	var localPoint = (event) => {
-		const target = event.currentTarget;
-		const box = (target.ownerSVGElement ?? target).getBoundingClientRect();
-		return {
-			x: event.clientX - box.left,
-			y: event.clientY - box.top
-		};
-	};
-	/** Makes the current position of each finger the start of its movement. */
-	var restartFrom = (drag, ui) => {
-		for (const finger of drag.fingers.values()) finger.start = finger.now;
-		drag.window = ui.window;
-	};
-	var scrubTo = (us, { data, dispatch }) => dispatch({
-		type: "scrubbed",
-		atUs: Math.round(clamp(us, 0, data.frame.endUs))
-	});
-	var pan = (shiftUs, { ui, dispatch }) => dispatch({
-		type: "windowMoved",
-		fromUs: ui.window.fromUs + shiftUs,
-		toUs: ui.window.toUs + shiftUs
-	});
-	var zoom = (factor, aroundUs, { ui, dispatch }) => dispatch({
-		type: "windowMoved",
-		...zoomWindow(ui.window, factor, aroundUs)
-	});
-	/** The window in which each finger is at the same simulated time as when it touched the diagram. */
-	var windowUnderFingers = (fingers, window, layout) => {
-		const scale = {
-			...layout.scale,
-			fromUs: window.fromUs,
-			toUs: window.toUs
-		};
-		const perPixel = (window.toUs - window.fromUs) / (scale.right - scale.left);
-		const [first, second] = fingers;
-		if (!first) return window;
-		if (!second || Math.abs(first.now - second.now) < 10 || Math.abs(first.start - second.start) < 10) {
-			const by = (first.start - first.now) * perPixel;
-			return {
-				fromUs: window.fromUs + by,
-				toUs: window.toUs + by
-			};
-		}
-		const [t1, t2] = [usAt(scale, first.start), usAt(scale, second.start)];
-		const zoomed = Math.abs((t2 - t1) / (second.now - first.now));
-		const fromUs = t1 - (first.now - scale.left) * zoomed;
-		return {
-			fromUs,
-			toUs: fromUs + zoomed * (scale.right - scale.left)
-		};
-	};
-	var KEYS$1 = {
-		ArrowLeft: ({ context, atUs, step }) => scrubTo(atUs - step, context),
-		ArrowRight: ({ context, atUs, step }) => scrubTo(atUs + step, context),
-		Home: ({ context }) => scrubTo(0, context),
-		End: ({ context }) => scrubTo(context.data.frame.endUs, context),
-		PageUp: ({ context, windowLength }) => pan(-windowLength / 2, context),
-		PageDown: ({ context, windowLength }) => pan(windowLength / 2, context),
-		"+": ({ context, atUs }) => zoom(.8, atUs, context),
-		"=": ({ context, atUs }) => zoom(.8, atUs, context),
-		"-": ({ context, atUs }) => zoom(1.25, atUs, context)
-	};
-	/** The message whose arrow is nearest to a point, if one is within reach of a finger. */
-	var arrowAtPoint = (x, y, { arrows: rows, frame }, layout, reach = 8) => {
-		let [found, nearest] = [void 0, reach];
-		for (const arrow of visibleArrows(rows, layout).arrows) {
-			const [x1, y1, x2, y2] = arrowEnds(arrow, layout, frame.endUs);
-			const [dx, dy] = [x2 - x1, y2 - y1];
-			const along = Math.min(1, Math.max(0, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)));
-			const distance = Math.hypot(x - x1 - along * dx, y - y1 - along * dy);
-			if (distance < nearest) [found, nearest] = [arrow, distance];
-		}
-		return found;
-	};
-	// www/diagrams/open-spans.ts
-	/** The spans, with the last span of each server extended to `endUs`: its state has not changed since. */
-	var openSpans = (spans, endUs) => {
-		const last = new Map(spans.map((span) => [span.server, span]));
-		const lasts = (span) => last.get(span.server) === span && span.toUs < endUs;
-		return spans.map((span) => lasts(span) ? {
-			...span,
-			toUs: endUs
-		} : span);
-	};
-	// www/diagrams/space-time/outages.ts
-	/** Half the height of a band, so that neighbouring bands never touch. */
-	var halfBandHeight = ({ pitch }) => Math.min(7, pitch / 2 - 1);
-	/** The least distance between lanes that leaves room for text below them. */
-	var MIN_TEXT_PITCH = 44;
-	/** A hatching for each kind of outage. */
-	var hatchings = b`<pattern id="bars" width="7" height="7" patternUnits="userSpaceOnUse"><path class="hatching paused" d="M1.5 0V7M4 0V7" /></pattern>
-  <pattern id="doubt" width="8" height="8" patternUnits="userSpaceOnUse"><path class="hatching doubt" d="M-1 9L9 -1" /></pattern>
-  <pattern id="stuck" width="5" height="5" patternUnits="userSpaceOnUse"><path class="hatching doubt" d="M0 0L5 5M0 5L5 0" /></pattern>`;
-	/** Draws bands over the lanes of servers that are paused, have no power, or wait for a decision. */
-	var drawOutages = ({ lanes, frame }, layout) => {
-		const bands = /* @__PURE__ */ new Map();
-		for (const { server, outage, fromUs, toUs } of openSpans(lanes.spans, frame.endUs)) {
-			if (outage === null) continue;
-			const [from, to] = [xWithinWindow(layout, fromUs), xWithinWindow(layout, toUs)];
-			if (to <= from) continue;
-			const y = layout.lanes[frame.servers.findIndex(({ id }) => id === server)];
-			const box = `M${from} ${round(y - halfBandHeight(layout))}H${to}V${round(y + halfBandHeight(layout))}H${from}Z`;
-			bands.set(outage, (bands.get(outage) ?? "") + box);
-		}
-		return b`${[...bands].map(([outage, d]) => b`<path class="outage ${outage}" d=${d} />`)}`;
-	};
-	/** Names each outage below its lane and above the arrows. */
-	var drawOutageLabels = ({ lanes, frame }, layout) => {
-		if (layout.pitch < MIN_TEXT_PITCH) return [];
-		return openSpans(lanes.spans, frame.endUs).flatMap(({ server, outage, fromUs, toUs }) => {
-			const [from, text] = [xWithinWindow(layout, fromUs), outage === null ? "" : outageLabel(outage)];
-			if (outage === null || xWithinWindow(layout, toUs) - from < textWidth(text, 10.5) + 8) return [];
-			const y = layout.lanes[frame.servers.findIndex(({ id }) => id === server)] + halfBandHeight(layout) + 11;
-			return b`<text class="outage-label ${outage}" x=${from + 5} y=${y}>${text}</text>`;
-		});
-	};
-	/**
-	* Draws a wall between neighbouring lanes that cannot reach each other, and a line below all lanes while any link is
-	* cut.
-	*/
-	var drawWalls = ({ lanes, frame }, layout) => {
-		if (lanes.walls.length === 0) return A;
-		let [walls, lowerLine] = ["", ""];
-		for (const { fromUs, toUs, groups } of lanes.walls) {
-			const isLast = lanes.walls.at(-1)?.fromUs === fromUs;
-			const [from, to] = [xWithinWindow(layout, fromUs), xWithinWindow(layout, isLast && isPartitioned(frame) ? frame.endUs : toUs)];
-			if (to <= from) continue;
-			const sides = frame.servers.map(({ id }) => groups.findIndex((group) => group.includes(id)));
-			for (const [i, side] of sides.entries()) {
-				const next = sides[i + 1] ?? -1;
-				if (side < 0 || next < 0 || side === next) continue;
-				walls += `M${from} ${round((layout.lanes[i] + layout.lanes[i + 1]) / 2)}H${to}`;
-			}
-			lowerLine += `M${from} ${layout.notesY - 12}H${to}`;
-		}
-		return b`<path class="wall" d=${walls} /><path class="wall below" d=${lowerLine} />`;
-	};
-	// www/diagrams/space-time/selection.ts
-	/** Draws the selected message, the messages that led to it, and the time between them on the lanes. */
-	var selectedArrows = ({ arrows: rows, frame, chain }, layout, selection) => {
-		if (chain.size === 0 || selection?.type !== "message" && selection?.type !== "event") return A;
-		const causes = [];
-		for (let i = 0; i < arrowCount(rows); i += 1) if (chain.has(rows[i * 10])) causes.push(arrowAt(rows, i));
-		const isSelected = (arrow) => selection.type === "message" && arrow.id === selection.id;
-		const [selected] = causes.filter(isSelected);
-		const others = causes.filter((arrow) => !isSelected(arrow)).map((arrow) => arrowEnds(arrow, layout, frame.endUs));
-		const pauses = causes.slice(1).map((arrow, i) => pauseBetween(causes[i], arrow, layout));
-		const ends = selected && arrowEnds(selected, layout, frame.endUs);
-		return b`<g class="inert" clip-path="url(#space-time-window)">
-    <path class="chain" d=${others.map(line).join("") + pauses.join("")} />
-    <path class="selected-head" d=${others.map((other) => head(other, 7)).join("")} />
-    ${ends ? b`<path class="selected-arrow" d=${line(ends)} /><path class="selected-head" d=${head(ends, 9)} />` : A}</g>`;
-	};
-	/** The line along a lane from one message's arrival to the sending of the next. */
-	var pauseBetween = (previous, next, { scale, lanes }) => previous.to === next.from && previous.endUs <= next.sentUs ? `M${round(xOf(scale, previous.endUs))} ${lanes[next.from]}H${round(xOf(scale, next.sentUs))}` : "";
-	/** Circles the events involved in a violation. */
-	var drawViolationEvents = ({ servers, clients }, { scale, lanes, notesY }, { highlight, selection }, dispatch) => {
-		const names = [...servers, ...clients].map(({ id }) => id);
-		return highlight.places.filter(({ atUs }) => atUs >= scale.fromUs && atUs <= scale.toUs).map(({ seq, atUs, name }) => {
-			const select = dispatching(dispatch, {
-				type: "eventSelected",
-				seq
-			});
-			const isSelected = selection?.type === "event" && selection.seq === seq;
-			const y = name === null ? notesY : lanes[names.indexOf(name)] ?? notesY;
-			return b`<g class=${classes("violation-event", isSelected && "selected")} role="button" tabindex="0" aria-label="${name ?? "Cluster"}: involved in the violation" transform="translate(${round(xOf(scale, atUs))} ${y})"
-        @click=${select} @keydown=${select}><circle class="outline" r="9" /><circle class="focus" r="12" /><title>Evidence of the violation</title></g>`;
-		});
-	};
-	// www/diagrams/space-time/server-lanes.ts
-	/**
-	* Draws a thin line for a follower, a thick one for a leader, a dotted one for a candidate, and a gap while a server is
-	* down.
-	*/
-	var drawLanes = ({ lanes, frame }, layout) => {
-		const y = new Map(frame.servers.map((s, i) => [s.id, layout.lanes[i]]));
-		const byLook = /* @__PURE__ */ new Map();
-		for (const span of openSpans(lanes.spans, frame.endUs)) {
-			const look = span.up ? `${span.role} ${termClass(span.term)}` : "down";
-			const from = Math.max(layout.scale.left, xOf(layout.scale, span.fromUs));
-			const to = Math.min(layout.scale.right, xOf(layout.scale, span.toUs));
-			if (to > from) byLook.set(look, `${byLook.get(look) ?? ""}M${round(from)} ${y.get(span.server)}H${round(to)}`);
-		}
-		const commits = lanes.commits.map(([lane, atUs]) => `M${round(xOf(layout.scale, atUs))} ${layout.lanes[lane]}m0 -3.5v7`);
-		return b`${sortedByLook(byLook).map(([look, d]) => b`<path class="lane ${look}" d=${d} />`)}
-    <path class="commits" clip-path="url(#space-time-window)" d=${commits.join("")} />`;
-	};
-	/** The marks whose labels are bold in space-time.css. */
-	var BOLD_MARKS = [
-		"elected",
-		"crashed",
-		"poweredOff",
-		"violation"
-	];
-	var labelWidth = ({ kind, text }) => textWidth(text, 11, BOLD_MARKS.includes(kind));
-	/** The least distance between signs that do not touch. */
-	var MIN_SIGN_DISTANCE = 15;
-	/**
-	* Places the text of each mark to the right of its sign, otherwise to its left, otherwise nowhere: it must not hide
-	* other signs or text.
-	*/
-	var placeMarks = ({ lanes, frame }, { scale }, { isOnStage }) => {
-		let nextFree = -Infinity;
-		const signs = lanes.marks.map((mark) => mark.kind === "violation" ? {
-			...mark,
-			text: withSpaces(mark.text)
-		} : mark).map((mark) => {
-			const lane = frame.servers.findIndex(({ id }) => id === mark.server);
-			const at = round(xOf(scale, mark.atUs));
-			const x = lane < 0 && at < nextFree && nextFree <= Math.min(at + MIN_SIGN_DISTANCE, scale.right) ? nextFree : at;
-			if (lane < 0) nextFree = x + MIN_SIGN_DISTANCE;
-			return {
-				mark,
-				lane,
-				x,
-				offset: round(x - at)
-			};
-		}).filter(({ x }) => x >= scale.left - 1 && x <= scale.right + 1);
-		const next = /* @__PURE__ */ new Map();
-		const ends = signs.map(() => 0);
-		for (const [i, { lane, x }] of [...signs.entries()].reverse()) {
-			ends[i] = Math.min(scale.right, (next.get(lane) ?? Infinity) - 4);
-			next.set(lane, x);
-		}
-		const named = /* @__PURE__ */ new Set();
-		const covered = /* @__PURE__ */ new Map();
-		return signs.map((sign, i) => {
-			const { mark, lane, x } = sign;
-			const width = (isOnStage ? groundWidth(mark) : labelWidth(mark)) + 14;
-			const from = covered.get(lane) ?? scale.left;
-			const right = x >= from - 8 && x + width <= ends[i];
-			const left = x - width >= from;
-			const isRepeated = mark.kind === "configuration" && named.has(mark.text);
-			named.add(mark.text);
-			const textSide = isRepeated ? "none" : left && (mark.kind === "timeout" || !right) ? "left" : right ? "right" : "none";
-			covered.set(lane, Math.max(from, textSide === "right" ? x + width : x + 8));
-			return {
-				...sign,
-				textSide
-			};
-		});
-	};
-	var colourOf = ({ server, atUs }, { lanes }) => termClass(lanes.spans.findLast((span) => span.server === server && span.fromUs <= atUs)?.term ?? 0);
-	var label = ({ mark, lane, textSide }) => b`<text class="label ${textSide}" x=${textSide === "left" ? -8 : 8} y=${lane < 0 ? 4 : -6}>${mark.text}</text>`;
-	var groundWidth = ({ kind, text }) => round(textWidth(text, 11, kind !== "said") + 3);
-	/** On a stage, the texts of the events so far are drawn last, each on a ground that hides the lines behind it. */
-	function drawStagedLabels(data, layout, ui, atUs) {
-		return placeMarks(data, layout, ui).filter(({ mark, textSide }) => textSide !== "none" && mark.atUs <= atUs).map((placed) => {
-			const { mark, lane, x, textSide } = placed;
-			const width = groundWidth(mark);
-			return b`<g class=${classes("mark inert", mark.kind, colourOf(mark, data))} aria-hidden="true" transform="translate(${x} ${layout.lanes[lane] ?? layout.notesY})">
-      <rect class="paper" x=${textSide === "left" ? -6.5 - width : 6.5} y=${lane < 0 ? -6 : -16} width=${width} height="13" />${label(placed)}</g>`;
-		});
-	}
-	/** Draws events as signs on the lanes, with text where there is room. */
-	var drawMarks = (data, layout, ui, dispatch) => {
-		const draw = ({ mark, lane, x, offset, textSide }) => {
-			const isSelected = ui.selection?.type === "event" && ui.selection.seq === mark.seq;
-			const select = dispatching(dispatch, {
-				type: "eventSelected",
-				seq: mark.seq
-			});
-			const y = lane < 0 ? layout.notesY : layout.lanes[lane];
-			const width = textSide === "right" ? labelWidth(mark) + 20 : 16;
-			return b`<g class=${classes("mark", mark.kind, colourOf(mark, data), isSelected && "selected")} role="button" tabindex=${textSide === "none" ? -1 : 0}
-        aria-label="${mark.server ?? "Cluster"}: ${mark.text}" transform="translate(${x} ${y})" @click=${select} @keydown=${select}>
-      ${lane < 0 ? b`<path class="across" d="M${-offset} -14V${round(layout.lanes[0] - layout.notesY - 12)}" />` : A}
-      <rect class="hit" x="-8" y=${lane < 0 ? -14 : -12} width=${round(width)} height="24" />
-      <circle class="focus" r="8" />
-      ${drawSign(mark)}
-      ${textSide === "none" || ui.isOnStage ? A : label({
-				mark,
-				lane,
-				textSide
-			})}
-      <title>${mark.text}</title>
-    </g>`;
-		};
-		return b`${c(placeMarks(data, layout, ui), ({ mark }, i) => ui.flights ? i : mark.seq, draw)}`;
-	};
-	// www/diagrams/space-time/space-time.ts
-	var spaceTimeDiagram = (whole, ui, dispatch) => {
-		const data = summarizeWindow(whole, ui);
-		const { frame } = data;
-		const atUs = data.atUs ?? ui.atUs;
-		const endUs = Math.max(frame.endUs, atUs);
-		const { width, height } = ui.size["space-time"];
-		const layout = layOutSpaceTime(frame.servers.length, frame.clients.length, ui.size["space-time"], ui.window.fromUs, ui.window.toUs);
-		const { left, right } = layout.scale;
-		const listeners = gestureListeners(layout, data, ui, dispatch);
-		const inputs = [
-			data.arrows,
-			data.lanes,
-			ui.window.fromUs,
-			ui.window.toUs,
-			width,
-			height,
-			frame.endUs
-		];
-		return b`<svg class="picture space-time" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group"
-      aria-label="Space-time diagram" @wheel=${listeners.wheel}>
-    <defs>
-      ${hatchings}
-      <clipPath id="space-time-window"><rect x=${left} y="0" width=${right - left} height=${height} /></clipPath>
-      <clipPath id="space-time-signs"><rect x=${left - 9} y="0" width=${right - left + 18} height=${height} /></clipPath>
-    </defs>
-    <rect class="pan-area" x=${left} y="0" width=${right - left} height=${height} @pointerdown=${listeners.down} @pointermove=${listeners.move}
-      @pointerup=${listeners.up} @pointercancel=${listeners.up} @dblclick=${listeners.twice} />
-    ${unknownFuture(endUs, layout)}
-    <g class="inert">${i$2(inputs, () => b`${axis(layout, ui)}${drawWalls(data, layout)}${drawLanes(data, layout)}${drawOutages(data, layout)}${drawWrites(data, layout)}${drawArrows(data, layout)}${drawOutageLabels(data, layout)}`)}</g>
-    ${i$2([
-			...inputs,
-			ui.selection,
-			ui.highlight
-		], () => {
-			return b`<g clip-path="url(#space-time-window)">${drawOperations(data, layout, ui, dispatch)}</g>
-        <g clip-path="url(#space-time-signs)">${drawMarks(data, layout, ui, dispatch)}${drawViolationEvents(frame, layout, ui, dispatch)}</g>`;
-		})}
-    ${selectedArrows(data, layout, ui.selection)}${ui.labels?.spaceTime(data, layout)}
-    ${knownFuture(atUs, endUs, layout)}
-    ${i$2([
-			frame.servers.map(shownName).join(),
-			frame.clients.length,
-			width,
-			height,
-			ui.selection
-		], () => laneNames(frame, layout, ui, dispatch))}
-    ${i$2(inputs, () => zoomButtons(layout, ui, dispatch))}
-    ${playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}${ui.isOnStage ? drawStagedLabels(data, layout, ui, atUs) : A}
-  </svg>`;
-	};
-	/** The number of axis steps that share one origin. */
-	var STEPS_PER_ORIGIN = 64;
-	/** Draws the times at the top, and faint lines below them. */
-	var axis = (layout, ui) => {
-		const hasLongLabels = pixelsPerUs(layout.scale) > .02 || layout.scale.toUs >= 1e8;
-		const { stepUs, at } = ticks(layout.scale, hasLongLabels ? 112 : 84);
-		const first = Math.floor((at[0] ?? 0) / stepUs / STEPS_PER_ORIGIN) * STEPS_PER_ORIGIN * stepUs;
-		const x = (us) => round((us - first) * pixelsPerUs(layout.scale));
-		const from = round(xOf(layout.scale, first));
-		return b`<g transform="translate(${from} 0)"><path class="grid" d=${at.map((us) => `M${x(us)} ${layout.top}V${layout.bottom}`).join("")} />
-    ${c(at, Number, (us) => {
-			const position = from + x(us);
-			if (position > layout.scale.right - 24) return A;
-			return b`<text class=${classes("tick", position < layout.scale.left + 24 && "start")} x=${x(us)} y="14">${lineLabel(us, ui) ?? tickLabel(us, stepUs, layout.scale.toUs)}</text>`;
-		})}</g>`;
-	};
-	/** In a trace without times, the line that stands for a time. Otherwise `null`. */
-	var lineLabel = (us, { lineAtStart = null }) => lineAtStart === null ? null : `line ${lineAtStart + Math.floor(us / 1e3)}`;
-	var THIN_SPACE = " ";
-	/** Formats a time with as many digits as the steps need, in seconds if the playhead's time is in seconds. */
-	var tickLabel = (us, stepUs, toUs) => {
-		const [unit, name] = toUs >= 1e7 ? [1e6, "s"] : [1e3, "ms"];
-		const digits = Math.max(0, Math.ceil(Math.log10(unit / stepUs)));
-		const [whole = "", rest] = (us / unit).toFixed(digits).split(".");
-		return `${whole.replace(/\B(?=(\d{3})+$)/g, THIN_SPACE)}${rest ? `.${rest}` : ""} ${name}`;
-	};
-	/** Draws the names at the left. Clicking one selects its server or client. */
-	var laneNames = (frame, layout, ui, dispatch) => {
-		const name = (id, i, type, text = id, spoken = id) => {
-			const select = dispatching(dispatch, {
-				type,
-				id
-			});
-			const y = layout.lanes[i];
-			return b`<g class=${classes("lane-name", isSelected(ui.selection, id) && "selected")} role="button" tabindex="0" aria-label="Lane of ${spoken}"
-        transform="translate(0 ${y})" @click=${select} @keydown=${select}>
-      <rect class="hit" y="-12" width=${layout.scale.left - 2} height="24" />
-      <rect class="focus" x="4" y="-10" width=${layout.scale.left - 10} height="20" rx="5" />
-      <text class=${type === "serverSelected" ? "name" : "name client"} x=${layout.scale.left - 12} y="4.5">${text}</text>
-    </g>`;
-		};
-		return b`${frame.servers.map((s, i) => name(s.id, i, "serverSelected", shownName(s), spokenName(s)))}
-    ${frame.clients.map((c, i) => name(c.id, frame.servers.length + i, "clientSelected"))}`;
-	};
-	/** Draws the zoom buttons below the lanes. */
-	var zoomButtons = ({ scale, bottom }, ui, dispatch) => [{
-		label: "Zoom out",
-		x: scale.left - 37,
-		sign: "M-4 0H4",
-		factor: 2
-	}, {
-		label: "Zoom in",
-		x: scale.left - 17,
-		sign: "M-4 0H4M0 -4V4",
-		factor: .5
-	}].map(({ label, x, sign, factor }) => {
-		const middle = (ui.window.fromUs + ui.window.toUs) / 2;
-		const zoom = dispatching(dispatch, {
-			type: "windowMoved",
-			...zoomWindow(ui.window, factor, middle)
-		});
-		return b`<g class="zoom" role="button" tabindex="0" aria-label=${label} transform="translate(${x} ${bottom + 12})" @click=${zoom} @keydown=${zoom}>
-      <rect class="body" x="-9" y="-9" width="18" height="18" rx="5" /><path class="sign" d=${sign} /><rect class="focus" x="-9" y="-9" width="18" height="18" rx="5" />
-      <title>${label}</title></g>`;
-	});
-	/** Covers the known future, to the right of the playhead. */
-	var knownFuture = (atUs, endUs, layout) => {
-		const [from, to] = [xWithinWindow(layout, atUs), xWithinWindow(layout, endUs)];
-		if (to <= from) return A;
-		return b`<rect class="known" x=${from} y=${layout.top} width=${round(to - from)} height=${layout.bottom - layout.top} />`;
-	};
-	/** Marks the time of which nothing is known yet. */
-	var unknownFuture = (endUs, layout) => {
-		const [from, to] = [xWithinWindow(layout, endUs), layout.scale.right];
-		if (to <= from) return A;
-		return b`<rect class="not-yet" x=${from} y=${layout.top} width=${round(to - from)} height=${layout.bottom - layout.top} />`;
-	};
-	/** Draws the playhead. Its line, its label and the axis can be dragged, and the keyboard moves it. */
-	var playhead = (atUs, endUs, label, layout, listeners) => {
-		const { scale, top, bottom } = layout;
-		const x = round(xOf(scale, atUs));
-		const halfWidth = round(monospaceWidth(label, 10.5) / 2 + 9);
-		const labelOffset = round(clamp(x, scale.left + halfWidth, scale.right - halfWidth) - x);
-		const isVisible = x >= scale.left - .5 && x <= scale.right + .5;
-		return b`<rect class="axis-hit" x=${scale.left} y="0" width=${scale.right - scale.left} height=${top} @pointerdown=${listeners.scrub}
-      @pointermove=${listeners.scrub} />
-    ${isVisible ? b`<g class="playhead" role="slider" tabindex="0" aria-label="Playhead" aria-valuemin="0" aria-valuemax=${endUs}
-          aria-valuenow=${atUs} aria-valuetext=${label} transform="translate(${x} 0)" @pointerdown=${listeners.scrub} @pointermove=${listeners.scrub} @keydown=${listeners.key}>
-        <rect class="hit" x="-5" y=${top} width="10" height=${bottom + 20 - top} />
-        <path class="line" d="M0 ${top}V${bottom + 4}" />
-        <path class="grip" d="M-5 ${top - 3}H5V${top + 1}L0 ${top + 7}L-5 ${top + 1}Z" />
-        <g transform="translate(${labelOffset} ${bottom})">
-          <rect class="flag" x=${round(-halfWidth)} y="3" width=${round(2 * halfWidth)} height="18" rx="9" />
-          <text class="flag-text" y="16">${label}</text>
-          <rect class="focus" x=${round(-halfWidth - 2.5)} y="0.5" width=${round(2 * halfWidth + 5)} height="23" rx="11.5" />
-        </g>
-      </g>` : A}`;
-	};
 	// www/diagrams/timeline.ts
 	var STRIP = {
 		y: 4,
@@ -5422,7 +13159,7 @@ var pictures = (function(exports) {
 			left: 8,
 			right: width - 8
 		};
-		const x = (us) => round(clamp(xOf(scale, us), scale.left, scale.right));
+		const x = (us) => round$1(clamp$1(xOf(scale, us), scale.left, scale.right));
 		const playheadX = x(atUs);
 		const [from, to] = [x(ui.window.fromUs), x(Math.min(ui.window.toUs, scale.toUs))];
 		const seconds = `${(atUs / 1e6).toFixed(3)} of ${(endUs / 1e6).toFixed(3)} seconds`;
@@ -5433,7 +13170,7 @@ var pictures = (function(exports) {
       @pointerdown=${onScrub} @pointermove=${onScrub} @keydown=${keyListener(atUs, endUs, ui, dispatch)}>
     <rect class="hit" width=${width} height=${height} />
     <rect class="track" x=${scale.left} y=${STRIP.y} width=${scale.right - scale.left} height=${STRIP.height} rx="3" />
-    ${i$2([
+    ${i$1([
 			lanes,
 			scale.toUs,
 			width
@@ -5501,8 +13238,8 @@ var pictures = (function(exports) {
 			""
 		], Math.max(0, to - from - 7), 10, true);
 		return b`<g class=${classes("band", termClass(band.term), band.hasLeader && "led")}>
-    <rect x=${from} y=${STRIP.y} width=${round(Math.max(1, to - from))} height=${STRIP.height} />
-    ${label && band.term > 0 ? b`<text x=${round((from + to) / 2)} y=${STRIP.y + 10.5}>${label}</text>` : A}
+    <rect x=${from} y=${STRIP.y} width=${round$1(Math.max(1, to - from))} height=${STRIP.height} />
+    ${label && band.term > 0 ? b`<text x=${round$1((from + to) / 2)} y=${STRIP.y + 10.5}>${label}</text>` : A$1}
   </g>`;
 	};
 	var TICKS = {
@@ -5545,7 +13282,7 @@ var pictures = (function(exports) {
 		const us = usAt(scale, event.clientX - strip.getBoundingClientRect().left);
 		dispatch({
 			type: "scrubbed",
-			atUs: Math.round(clamp(us, 0, endUs))
+			atUs: Math.round(clamp$1(us, 0, endUs))
 		});
 	};
 	var keyListener = (atUs, endUs, ui, dispatch) => (event) => {
@@ -5565,7 +13302,7 @@ var pictures = (function(exports) {
 		event.stopPropagation();
 		dispatch({
 			type: "scrubbed",
-			atUs: Math.round(clamp(target, 0, endUs))
+			atUs: Math.round(clamp$1(target, 0, endUs))
 		});
 	};
 	// www/export/picture.ts
@@ -5652,7 +13389,7 @@ var pictures = (function(exports) {
 	];
 	var INPUT_ATTRIBUTES = /^(tabindex|role|aria-(pressed|checked|hidden))$/;
 	/** Attributes that are dropped if the document has classes of its own. */
-	var PAGE_ATTRIBUTES = /^(tabindex|role|aria-.*|class|style)$/;
+	var PAGE_ATTRIBUTES = /^(tabindex|role|aria-.*|class|style|data-name)$/;
 	/** Elements in which white space matters. */
 	var TEXT_ELEMENTS = /* @__PURE__ */ new Set([
 		"text",
@@ -5702,6 +13439,7 @@ var pictures = (function(exports) {
 		"fill-opacity": "1",
 		"fill-rule": "nonzero",
 		stroke: "none",
+		"stroke-opacity": "1",
 		"stroke-width": "1px",
 		"stroke-dasharray": "none",
 		"stroke-linecap": "butt",
@@ -5835,11 +13573,12 @@ ${lines.join("\n")}
 		const hasLine = !TRANSPARENT.test(value("stroke"));
 		for (const [name, initial] of Object.entries(PAINT_PROPERTIES)) if (hasLine || !/^(stroke-|vector|paint)/.test(name)) add(name, initial);
 		if (element.localName === "text") for (const [name, initial] of Object.entries(TEXT_PROPERTIES)) add(name, initial);
+		if (value("text-decoration").includes("line-through")) all.push("text-decoration:line-through");
 		return all.join(";");
 	}
 	/** Converts colours to a form that every program understands, and removes links to external resources. */
-	var plainValue = (value) => value.replace(/color\(srgb ([\d.e-]+) ([\d.e-]+) ([\d.e-]+)\)/g, (_, ...parts) => hex$1(parts.slice(0, 3).map((part) => 255 * Number(part)))).replace(/rgb\((\d+), (\d+), (\d+)\)/g, (_, ...parts) => hex$1(parts.slice(0, 3).map(Number))).replace(/"/g, "'").replace(/url\((?!'?#)[^)]*\)/g, "none");
-	var hex$1 = (parts) => `#${parts.map((part) => Math.round(part).toString(16).padStart(2, "0")).join("")}`;
+	var plainValue = (value) => value.replace(/color\(srgb ([\d.e-]+) ([\d.e-]+) ([\d.e-]+)\)/g, (_, ...parts) => hex$2(parts.slice(0, 3).map((part) => 255 * Number(part)))).replace(/rgb\((\d+), (\d+), (\d+)\)/g, (_, ...parts) => hex$2(parts.slice(0, 3).map(Number))).replace(/"/g, "'").replace(/url\((?!'?#)[^)]*\)/g, "none");
+	var hex$2 = (parts) => `#${parts.map((part) => Math.round(part).toString(16).padStart(2, "0")).join("")}`;
 	// www/export/headless/elements.ts
 	/** An element of a drawn diagram. */
 	var HeadlessElement = class {
@@ -5903,10 +13642,10 @@ ${lines.join("\n")}
 		});
 	}
 	function appendValue(parent, given) {
-		const value = resolved(given, t$1.CHILD);
+		const value = resolved(given, t.CHILD);
 		if (isTemplate(value)) appendTemplate(parent, value);
 		else if (typeof value === "object" && value !== null && Symbol.iterator in value) for (const one of value) appendValue(parent, one);
-		else if (value !== A && value !== E) parent.append(String(value ?? ""));
+		else if (value !== A$1 && value !== E$1) parent.append(String(value ?? ""));
 	}
 	/** Reads the attributes of a tag. Like in a browser, those with values from outside the template come last. */
 	function readAttributes(text, next) {
@@ -5914,12 +13653,13 @@ ${lines.join("\n")}
 		const computed = /* @__PURE__ */ new Map();
 		for (const [, name = "", quoted, plain = ""] of text.matchAll(ATTRIBUTE)) {
 			const parts = (quoted ?? plain).split(HOLE);
-			const values = parts.slice(1).map(() => resolved(next(), t$1.ATTRIBUTE));
+			const values = parts.slice(1).map(() => resolved(next(), t.ATTRIBUTE));
+			if (name === ".value") computed.set("value", String(values[0]));
 			if (/^[@.]/.test(name)) continue;
 			if (name.startsWith("?")) {
 				if (values[0]) computed.set(name.slice(1), "");
 			} else if (values.length === 0) fixed.set(name, parts.join(""));
-			else if (!values.includes(A)) computed.set(name, parts.map((part, i) => (i === 0 ? "" : String(values[i - 1] ?? "")) + part).join(""));
+			else if (!values.includes(A$1)) computed.set(name, parts.map((part, i) => (i === 0 ? "" : String(values[i - 1] ?? "")) + part).join(""));
 		}
 		return new Map([...fixed, ...computed]);
 	}
@@ -5930,16 +13670,2289 @@ ${lines.join("\n")}
 		const { _$litDirective$: Class, values } = value;
 		return resolved(new Class({ type }).render(...values), type);
 	}
+	var EMPTY$1 = {
+		values: /* @__PURE__ */ new Float64Array(),
+		runs: /* @__PURE__ */ new Uint32Array(),
+		begins: /* @__PURE__ */ new Float64Array()
+	};
+	// node_modules/d3-array/dist/d3-array.mjs
+	function ascending(a, b) {
+		return a == null || b == null ? NaN : a < b ? -1 : a > b ? 1 : a >= b ? 0 : NaN;
+	}
+	function descending(a, b) {
+		return a == null || b == null ? NaN : b < a ? -1 : b > a ? 1 : b >= a ? 0 : NaN;
+	}
+	function bisector(f) {
+		let compare1, compare2, delta;
+		if (f.length !== 2) {
+			compare1 = ascending;
+			compare2 = (d, x) => ascending(f(d), x);
+			delta = (d, x) => f(d) - x;
+		} else {
+			compare1 = f === ascending || f === descending ? f : zero$1;
+			compare2 = f;
+			delta = f;
+		}
+		function left(a, x, lo = 0, hi = a.length) {
+			if (lo < hi) {
+				if (compare1(x, x) !== 0) return hi;
+				do {
+					const mid = lo + hi >>> 1;
+					if (compare2(a[mid], x) < 0) lo = mid + 1;
+					else hi = mid;
+				} while (lo < hi);
+			}
+			return lo;
+		}
+		function right(a, x, lo = 0, hi = a.length) {
+			if (lo < hi) {
+				if (compare1(x, x) !== 0) return hi;
+				do {
+					const mid = lo + hi >>> 1;
+					if (compare2(a[mid], x) <= 0) lo = mid + 1;
+					else hi = mid;
+				} while (lo < hi);
+			}
+			return lo;
+		}
+		function center(a, x, lo = 0, hi = a.length) {
+			const i = left(a, x, lo, hi - 1);
+			return i > lo && delta(a[i - 1], x) > -delta(a[i], x) ? i - 1 : i;
+		}
+		return {
+			left,
+			center,
+			right
+		};
+	}
+	function zero$1() {
+		return 0;
+	}
+	function number$2(x) {
+		return x === null ? NaN : +x;
+	}
+	var ascendingBisect = bisector(ascending);
+	var bisectRight = ascendingBisect.right;
+	ascendingBisect.left;
+	bisector(number$2).center;
+	Array.prototype.slice;
+	var e10 = Math.sqrt(50);
+	var e5 = Math.sqrt(10);
+	var e2 = Math.sqrt(2);
+	function tickSpec(start, stop, count) {
+		const step = (stop - start) / Math.max(0, count), power = Math.floor(Math.log10(step)), error = step / Math.pow(10, power), factor = error >= e10 ? 10 : error >= e5 ? 5 : error >= e2 ? 2 : 1;
+		let i1, i2, inc;
+		if (power < 0) {
+			inc = Math.pow(10, -power) / factor;
+			i1 = Math.round(start * inc);
+			i2 = Math.round(stop * inc);
+			if (i1 / inc < start) ++i1;
+			if (i2 / inc > stop) --i2;
+			inc = -inc;
+		} else {
+			inc = Math.pow(10, power) * factor;
+			i1 = Math.round(start / inc);
+			i2 = Math.round(stop / inc);
+			if (i1 * inc < start) ++i1;
+			if (i2 * inc > stop) --i2;
+		}
+		if (i2 < i1 && .5 <= count && count < 2) return tickSpec(start, stop, count * 2);
+		return [
+			i1,
+			i2,
+			inc
+		];
+	}
+	function ticks(start, stop, count) {
+		stop = +stop, start = +start, count = +count;
+		if (!(count > 0)) return [];
+		if (start === stop) return [start];
+		const reverse = stop < start, [i1, i2, inc] = reverse ? tickSpec(stop, start, count) : tickSpec(start, stop, count);
+		if (!(i2 >= i1)) return [];
+		const n = i2 - i1 + 1, ticks = new Array(n);
+		if (reverse) {
+			if (inc < 0) for (let i = 0; i < n; ++i) ticks[i] = (i2 - i) / -inc;
+			else for (let i = 0; i < n; ++i) ticks[i] = (i2 - i) * inc;
+		} else if (inc < 0) for (let i = 0; i < n; ++i) ticks[i] = (i1 + i) / -inc;
+		else for (let i = 0; i < n; ++i) ticks[i] = (i1 + i) * inc;
+		return ticks;
+	}
+	function tickIncrement(start, stop, count) {
+		stop = +stop, start = +start, count = +count;
+		return tickSpec(start, stop, count)[2];
+	}
+	function tickStep(start, stop, count) {
+		stop = +stop, start = +start, count = +count;
+		const reverse = stop < start, inc = reverse ? tickIncrement(stop, start, count) : tickIncrement(start, stop, count);
+		return (reverse ? -1 : 1) * (inc < 0 ? 1 / -inc : inc);
+	}
+	// node_modules/d3-color/dist/d3-color.mjs
+	function define(constructor, factory, prototype) {
+		constructor.prototype = factory.prototype = prototype;
+		prototype.constructor = constructor;
+	}
+	function extend(parent, definition) {
+		var prototype = Object.create(parent.prototype);
+		for (var key in definition) prototype[key] = definition[key];
+		return prototype;
+	}
+	function Color() {}
+	var darker = .7;
+	var brighter = 1 / darker;
+	var reI = "\\s*([+-]?\\d+)\\s*";
+	var reN = "\\s*([+-]?(?:\\d*\\.)?\\d+(?:[eE][+-]?\\d+)?)\\s*";
+	var reP = "\\s*([+-]?(?:\\d*\\.)?\\d+(?:[eE][+-]?\\d+)?)%\\s*";
+	var reHex = /^#([0-9a-f]{3,8})$/;
+	var reRgbInteger = new RegExp(`^rgb\\(${reI},${reI},${reI}\\)$`);
+	var reRgbPercent = new RegExp(`^rgb\\(${reP},${reP},${reP}\\)$`);
+	var reRgbaInteger = new RegExp(`^rgba\\(${reI},${reI},${reI},${reN}\\)$`);
+	var reRgbaPercent = new RegExp(`^rgba\\(${reP},${reP},${reP},${reN}\\)$`);
+	var reHslPercent = new RegExp(`^hsl\\(${reN},${reP},${reP}\\)$`);
+	var reHslaPercent = new RegExp(`^hsla\\(${reN},${reP},${reP},${reN}\\)$`);
+	var named = {
+		aliceblue: 15792383,
+		antiquewhite: 16444375,
+		aqua: 65535,
+		aquamarine: 8388564,
+		azure: 15794175,
+		beige: 16119260,
+		bisque: 16770244,
+		black: 0,
+		blanchedalmond: 16772045,
+		blue: 255,
+		blueviolet: 9055202,
+		brown: 10824234,
+		burlywood: 14596231,
+		cadetblue: 6266528,
+		chartreuse: 8388352,
+		chocolate: 13789470,
+		coral: 16744272,
+		cornflowerblue: 6591981,
+		cornsilk: 16775388,
+		crimson: 14423100,
+		cyan: 65535,
+		darkblue: 139,
+		darkcyan: 35723,
+		darkgoldenrod: 12092939,
+		darkgray: 11119017,
+		darkgreen: 25600,
+		darkgrey: 11119017,
+		darkkhaki: 12433259,
+		darkmagenta: 9109643,
+		darkolivegreen: 5597999,
+		darkorange: 16747520,
+		darkorchid: 10040012,
+		darkred: 9109504,
+		darksalmon: 15308410,
+		darkseagreen: 9419919,
+		darkslateblue: 4734347,
+		darkslategray: 3100495,
+		darkslategrey: 3100495,
+		darkturquoise: 52945,
+		darkviolet: 9699539,
+		deeppink: 16716947,
+		deepskyblue: 49151,
+		dimgray: 6908265,
+		dimgrey: 6908265,
+		dodgerblue: 2003199,
+		firebrick: 11674146,
+		floralwhite: 16775920,
+		forestgreen: 2263842,
+		fuchsia: 16711935,
+		gainsboro: 14474460,
+		ghostwhite: 16316671,
+		gold: 16766720,
+		goldenrod: 14329120,
+		gray: 8421504,
+		green: 32768,
+		greenyellow: 11403055,
+		grey: 8421504,
+		honeydew: 15794160,
+		hotpink: 16738740,
+		indianred: 13458524,
+		indigo: 4915330,
+		ivory: 16777200,
+		khaki: 15787660,
+		lavender: 15132410,
+		lavenderblush: 16773365,
+		lawngreen: 8190976,
+		lemonchiffon: 16775885,
+		lightblue: 11393254,
+		lightcoral: 15761536,
+		lightcyan: 14745599,
+		lightgoldenrodyellow: 16448210,
+		lightgray: 13882323,
+		lightgreen: 9498256,
+		lightgrey: 13882323,
+		lightpink: 16758465,
+		lightsalmon: 16752762,
+		lightseagreen: 2142890,
+		lightskyblue: 8900346,
+		lightslategray: 7833753,
+		lightslategrey: 7833753,
+		lightsteelblue: 11584734,
+		lightyellow: 16777184,
+		lime: 65280,
+		limegreen: 3329330,
+		linen: 16445670,
+		magenta: 16711935,
+		maroon: 8388608,
+		mediumaquamarine: 6737322,
+		mediumblue: 205,
+		mediumorchid: 12211667,
+		mediumpurple: 9662683,
+		mediumseagreen: 3978097,
+		mediumslateblue: 8087790,
+		mediumspringgreen: 64154,
+		mediumturquoise: 4772300,
+		mediumvioletred: 13047173,
+		midnightblue: 1644912,
+		mintcream: 16121850,
+		mistyrose: 16770273,
+		moccasin: 16770229,
+		navajowhite: 16768685,
+		navy: 128,
+		oldlace: 16643558,
+		olive: 8421376,
+		olivedrab: 7048739,
+		orange: 16753920,
+		orangered: 16729344,
+		orchid: 14315734,
+		palegoldenrod: 15657130,
+		palegreen: 10025880,
+		paleturquoise: 11529966,
+		palevioletred: 14381203,
+		papayawhip: 16773077,
+		peachpuff: 16767673,
+		peru: 13468991,
+		pink: 16761035,
+		plum: 14524637,
+		powderblue: 11591910,
+		purple: 8388736,
+		rebeccapurple: 6697881,
+		red: 16711680,
+		rosybrown: 12357519,
+		royalblue: 4286945,
+		saddlebrown: 9127187,
+		salmon: 16416882,
+		sandybrown: 16032864,
+		seagreen: 3050327,
+		seashell: 16774638,
+		sienna: 10506797,
+		silver: 12632256,
+		skyblue: 8900331,
+		slateblue: 6970061,
+		slategray: 7372944,
+		slategrey: 7372944,
+		snow: 16775930,
+		springgreen: 65407,
+		steelblue: 4620980,
+		tan: 13808780,
+		teal: 32896,
+		thistle: 14204888,
+		tomato: 16737095,
+		turquoise: 4251856,
+		violet: 15631086,
+		wheat: 16113331,
+		white: 16777215,
+		whitesmoke: 16119285,
+		yellow: 16776960,
+		yellowgreen: 10145074
+	};
+	define(Color, color, {
+		copy(channels) {
+			return Object.assign(new this.constructor(), this, channels);
+		},
+		displayable() {
+			return this.rgb().displayable();
+		},
+		hex: color_formatHex,
+		formatHex: color_formatHex,
+		formatHex8: color_formatHex8,
+		formatHsl: color_formatHsl,
+		formatRgb: color_formatRgb,
+		toString: color_formatRgb
+	});
+	function color_formatHex() {
+		return this.rgb().formatHex();
+	}
+	function color_formatHex8() {
+		return this.rgb().formatHex8();
+	}
+	function color_formatHsl() {
+		return hslConvert(this).formatHsl();
+	}
+	function color_formatRgb() {
+		return this.rgb().formatRgb();
+	}
+	function color(format) {
+		var m, l;
+		format = (format + "").trim().toLowerCase();
+		return (m = reHex.exec(format)) ? (l = m[1].length, m = parseInt(m[1], 16), l === 6 ? rgbn(m) : l === 3 ? new Rgb(m >> 8 & 15 | m >> 4 & 240, m >> 4 & 15 | m & 240, (m & 15) << 4 | m & 15, 1) : l === 8 ? rgba(m >> 24 & 255, m >> 16 & 255, m >> 8 & 255, (m & 255) / 255) : l === 4 ? rgba(m >> 12 & 15 | m >> 8 & 240, m >> 8 & 15 | m >> 4 & 240, m >> 4 & 15 | m & 240, ((m & 15) << 4 | m & 15) / 255) : null) : (m = reRgbInteger.exec(format)) ? new Rgb(m[1], m[2], m[3], 1) : (m = reRgbPercent.exec(format)) ? new Rgb(m[1] * 255 / 100, m[2] * 255 / 100, m[3] * 255 / 100, 1) : (m = reRgbaInteger.exec(format)) ? rgba(m[1], m[2], m[3], m[4]) : (m = reRgbaPercent.exec(format)) ? rgba(m[1] * 255 / 100, m[2] * 255 / 100, m[3] * 255 / 100, m[4]) : (m = reHslPercent.exec(format)) ? hsla(m[1], m[2] / 100, m[3] / 100, 1) : (m = reHslaPercent.exec(format)) ? hsla(m[1], m[2] / 100, m[3] / 100, m[4]) : named.hasOwnProperty(format) ? rgbn(named[format]) : format === "transparent" ? new Rgb(NaN, NaN, NaN, 0) : null;
+	}
+	function rgbn(n) {
+		return new Rgb(n >> 16 & 255, n >> 8 & 255, n & 255, 1);
+	}
+	function rgba(r, g, b, a) {
+		if (a <= 0) r = g = b = NaN;
+		return new Rgb(r, g, b, a);
+	}
+	function rgbConvert(o) {
+		if (!(o instanceof Color)) o = color(o);
+		if (!o) return new Rgb();
+		o = o.rgb();
+		return new Rgb(o.r, o.g, o.b, o.opacity);
+	}
+	function rgb$1(r, g, b, opacity) {
+		return arguments.length === 1 ? rgbConvert(r) : new Rgb(r, g, b, opacity == null ? 1 : opacity);
+	}
+	function Rgb(r, g, b, opacity) {
+		this.r = +r;
+		this.g = +g;
+		this.b = +b;
+		this.opacity = +opacity;
+	}
+	define(Rgb, rgb$1, extend(Color, {
+		brighter(k) {
+			k = k == null ? brighter : Math.pow(brighter, k);
+			return new Rgb(this.r * k, this.g * k, this.b * k, this.opacity);
+		},
+		darker(k) {
+			k = k == null ? darker : Math.pow(darker, k);
+			return new Rgb(this.r * k, this.g * k, this.b * k, this.opacity);
+		},
+		rgb() {
+			return this;
+		},
+		clamp() {
+			return new Rgb(clampi(this.r), clampi(this.g), clampi(this.b), clampa(this.opacity));
+		},
+		displayable() {
+			return -.5 <= this.r && this.r < 255.5 && -.5 <= this.g && this.g < 255.5 && -.5 <= this.b && this.b < 255.5 && 0 <= this.opacity && this.opacity <= 1;
+		},
+		hex: rgb_formatHex,
+		formatHex: rgb_formatHex,
+		formatHex8: rgb_formatHex8,
+		formatRgb: rgb_formatRgb,
+		toString: rgb_formatRgb
+	}));
+	function rgb_formatHex() {
+		return `#${hex$1(this.r)}${hex$1(this.g)}${hex$1(this.b)}`;
+	}
+	function rgb_formatHex8() {
+		return `#${hex$1(this.r)}${hex$1(this.g)}${hex$1(this.b)}${hex$1((isNaN(this.opacity) ? 1 : this.opacity) * 255)}`;
+	}
+	function rgb_formatRgb() {
+		const a = clampa(this.opacity);
+		return `${a === 1 ? "rgb(" : "rgba("}${clampi(this.r)}, ${clampi(this.g)}, ${clampi(this.b)}${a === 1 ? ")" : `, ${a})`}`;
+	}
+	function clampa(opacity) {
+		return isNaN(opacity) ? 1 : Math.max(0, Math.min(1, opacity));
+	}
+	function clampi(value) {
+		return Math.max(0, Math.min(255, Math.round(value) || 0));
+	}
+	function hex$1(value) {
+		value = clampi(value);
+		return (value < 16 ? "0" : "") + value.toString(16);
+	}
+	function hsla(h, s, l, a) {
+		if (a <= 0) h = s = l = NaN;
+		else if (l <= 0 || l >= 1) h = s = NaN;
+		else if (s <= 0) h = NaN;
+		return new Hsl(h, s, l, a);
+	}
+	function hslConvert(o) {
+		if (o instanceof Hsl) return new Hsl(o.h, o.s, o.l, o.opacity);
+		if (!(o instanceof Color)) o = color(o);
+		if (!o) return new Hsl();
+		if (o instanceof Hsl) return o;
+		o = o.rgb();
+		var r = o.r / 255, g = o.g / 255, b = o.b / 255, min = Math.min(r, g, b), max = Math.max(r, g, b), h = NaN, s = max - min, l = (max + min) / 2;
+		if (s) {
+			if (r === max) h = (g - b) / s + (g < b) * 6;
+			else if (g === max) h = (b - r) / s + 2;
+			else h = (r - g) / s + 4;
+			s /= l < .5 ? max + min : 2 - max - min;
+			h *= 60;
+		} else s = l > 0 && l < 1 ? 0 : h;
+		return new Hsl(h, s, l, o.opacity);
+	}
+	function hsl$1(h, s, l, opacity) {
+		return arguments.length === 1 ? hslConvert(h) : new Hsl(h, s, l, opacity == null ? 1 : opacity);
+	}
+	function Hsl(h, s, l, opacity) {
+		this.h = +h;
+		this.s = +s;
+		this.l = +l;
+		this.opacity = +opacity;
+	}
+	define(Hsl, hsl$1, extend(Color, {
+		brighter(k) {
+			k = k == null ? brighter : Math.pow(brighter, k);
+			return new Hsl(this.h, this.s, this.l * k, this.opacity);
+		},
+		darker(k) {
+			k = k == null ? darker : Math.pow(darker, k);
+			return new Hsl(this.h, this.s, this.l * k, this.opacity);
+		},
+		rgb() {
+			var h = this.h % 360 + (this.h < 0) * 360, s = isNaN(h) || isNaN(this.s) ? 0 : this.s, l = this.l, m2 = l + (l < .5 ? l : 1 - l) * s, m1 = 2 * l - m2;
+			return new Rgb(hsl2rgb(h >= 240 ? h - 240 : h + 120, m1, m2), hsl2rgb(h, m1, m2), hsl2rgb(h < 120 ? h + 240 : h - 120, m1, m2), this.opacity);
+		},
+		clamp() {
+			return new Hsl(clamph(this.h), clampt(this.s), clampt(this.l), clampa(this.opacity));
+		},
+		displayable() {
+			return (0 <= this.s && this.s <= 1 || isNaN(this.s)) && 0 <= this.l && this.l <= 1 && 0 <= this.opacity && this.opacity <= 1;
+		},
+		formatHsl() {
+			const a = clampa(this.opacity);
+			return `${a === 1 ? "hsl(" : "hsla("}${clamph(this.h)}, ${clampt(this.s) * 100}%, ${clampt(this.l) * 100}%${a === 1 ? ")" : `, ${a})`}`;
+		}
+	}));
+	function clamph(value) {
+		value = (value || 0) % 360;
+		return value < 0 ? value + 360 : value;
+	}
+	function clampt(value) {
+		return Math.max(0, Math.min(1, value || 0));
+	}
+	function hsl2rgb(h, m1, m2) {
+		return (h < 60 ? m1 + (m2 - m1) * h / 60 : h < 180 ? m2 : h < 240 ? m1 + (m2 - m1) * (240 - h) / 60 : m1) * 255;
+	}
+	var radians = Math.PI / 180;
+	var degrees$1 = 180 / Math.PI;
+	var K = 18;
+	var Xn = .96422;
+	var Yn = 1;
+	var Zn = .82521;
+	var t0 = 4 / 29;
+	var t1 = 6 / 29;
+	var t2 = 3 * t1 * t1;
+	var t3 = t1 * t1 * t1;
+	function labConvert(o) {
+		if (o instanceof Lab) return new Lab(o.l, o.a, o.b, o.opacity);
+		if (o instanceof Hcl) return hcl2lab(o);
+		if (!(o instanceof Rgb)) o = rgbConvert(o);
+		var r = rgb2lrgb(o.r), g = rgb2lrgb(o.g), b = rgb2lrgb(o.b), y = xyz2lab((.2225045 * r + .7168786 * g + .0606169 * b) / Yn), x, z;
+		if (r === g && g === b) x = z = y;
+		else {
+			x = xyz2lab((.4360747 * r + .3850649 * g + .1430804 * b) / Xn);
+			z = xyz2lab((.0139322 * r + .0971045 * g + .7141733 * b) / Zn);
+		}
+		return new Lab(116 * y - 16, 500 * (x - y), 200 * (y - z), o.opacity);
+	}
+	function lab(l, a, b, opacity) {
+		return arguments.length === 1 ? labConvert(l) : new Lab(l, a, b, opacity == null ? 1 : opacity);
+	}
+	function Lab(l, a, b, opacity) {
+		this.l = +l;
+		this.a = +a;
+		this.b = +b;
+		this.opacity = +opacity;
+	}
+	define(Lab, lab, extend(Color, {
+		brighter(k) {
+			return new Lab(this.l + K * (k == null ? 1 : k), this.a, this.b, this.opacity);
+		},
+		darker(k) {
+			return new Lab(this.l - K * (k == null ? 1 : k), this.a, this.b, this.opacity);
+		},
+		rgb() {
+			var y = (this.l + 16) / 116, x = isNaN(this.a) ? y : y + this.a / 500, z = isNaN(this.b) ? y : y - this.b / 200;
+			x = Xn * lab2xyz(x);
+			y = Yn * lab2xyz(y);
+			z = Zn * lab2xyz(z);
+			return new Rgb(lrgb2rgb(3.1338561 * x - 1.6168667 * y - .4906146 * z), lrgb2rgb(-.9787684 * x + 1.9161415 * y + .033454 * z), lrgb2rgb(.0719453 * x - .2289914 * y + 1.4052427 * z), this.opacity);
+		}
+	}));
+	function xyz2lab(t) {
+		return t > t3 ? Math.pow(t, 1 / 3) : t / t2 + t0;
+	}
+	function lab2xyz(t) {
+		return t > t1 ? t * t * t : t2 * (t - t0);
+	}
+	function lrgb2rgb(x) {
+		return 255 * (x <= .0031308 ? 12.92 * x : 1.055 * Math.pow(x, 1 / 2.4) - .055);
+	}
+	function rgb2lrgb(x) {
+		return (x /= 255) <= .04045 ? x / 12.92 : Math.pow((x + .055) / 1.055, 2.4);
+	}
+	function hclConvert(o) {
+		if (o instanceof Hcl) return new Hcl(o.h, o.c, o.l, o.opacity);
+		if (!(o instanceof Lab)) o = labConvert(o);
+		if (o.a === 0 && o.b === 0) return new Hcl(NaN, 0 < o.l && o.l < 100 ? 0 : NaN, o.l, o.opacity);
+		var h = Math.atan2(o.b, o.a) * degrees$1;
+		return new Hcl(h < 0 ? h + 360 : h, Math.sqrt(o.a * o.a + o.b * o.b), o.l, o.opacity);
+	}
+	function hcl$1(h, c, l, opacity) {
+		return arguments.length === 1 ? hclConvert(h) : new Hcl(h, c, l, opacity == null ? 1 : opacity);
+	}
+	function Hcl(h, c, l, opacity) {
+		this.h = +h;
+		this.c = +c;
+		this.l = +l;
+		this.opacity = +opacity;
+	}
+	function hcl2lab(o) {
+		if (isNaN(o.h)) return new Lab(o.l, 0, 0, o.opacity);
+		var h = o.h * radians;
+		return new Lab(o.l, Math.cos(h) * o.c, Math.sin(h) * o.c, o.opacity);
+	}
+	define(Hcl, hcl$1, extend(Color, {
+		brighter(k) {
+			return new Hcl(this.h, this.c, this.l + K * (k == null ? 1 : k), this.opacity);
+		},
+		darker(k) {
+			return new Hcl(this.h, this.c, this.l - K * (k == null ? 1 : k), this.opacity);
+		},
+		rgb() {
+			return hcl2lab(this).rgb();
+		}
+	}));
+	var A = -.14861;
+	var B = 1.78277;
+	var C = -.29227;
+	var D = -.90649;
+	var E = 1.97294;
+	var ED = E * D;
+	var EB = E * B;
+	var BC_DA = B * C - D * A;
+	function cubehelixConvert(o) {
+		if (o instanceof Cubehelix) return new Cubehelix(o.h, o.s, o.l, o.opacity);
+		if (!(o instanceof Rgb)) o = rgbConvert(o);
+		var r = o.r / 255, g = o.g / 255, b = o.b / 255, l = (BC_DA * b + ED * r - EB * g) / (BC_DA + ED - EB), bl = b - l, k = (E * (g - l) - C * bl) / D, s = Math.sqrt(k * k + bl * bl) / (E * l * (1 - l)), h = s ? Math.atan2(k, bl) * degrees$1 - 120 : NaN;
+		return new Cubehelix(h < 0 ? h + 360 : h, s, l, o.opacity);
+	}
+	function cubehelix$1(h, s, l, opacity) {
+		return arguments.length === 1 ? cubehelixConvert(h) : new Cubehelix(h, s, l, opacity == null ? 1 : opacity);
+	}
+	function Cubehelix(h, s, l, opacity) {
+		this.h = +h;
+		this.s = +s;
+		this.l = +l;
+		this.opacity = +opacity;
+	}
+	define(Cubehelix, cubehelix$1, extend(Color, {
+		brighter(k) {
+			k = k == null ? brighter : Math.pow(brighter, k);
+			return new Cubehelix(this.h, this.s, this.l * k, this.opacity);
+		},
+		darker(k) {
+			k = k == null ? darker : Math.pow(darker, k);
+			return new Cubehelix(this.h, this.s, this.l * k, this.opacity);
+		},
+		rgb() {
+			var h = isNaN(this.h) ? 0 : (this.h + 120) * radians, l = +this.l, a = isNaN(this.s) ? 0 : this.s * l * (1 - l), cosh = Math.cos(h), sinh = Math.sin(h);
+			return new Rgb(255 * (l + a * (A * cosh + B * sinh)), 255 * (l + a * (C * cosh + D * sinh)), 255 * (l + a * (E * cosh)), this.opacity);
+		}
+	}));
+	var constant = (x) => () => x;
+	function linear$1(a, d) {
+		return function(t) {
+			return a + t * d;
+		};
+	}
+	function exponential(a, b, y) {
+		return a = Math.pow(a, y), b = Math.pow(b, y) - a, y = 1 / y, function(t) {
+			return Math.pow(a + t * b, y);
+		};
+	}
+	function hue$1(a, b) {
+		var d = b - a;
+		return d ? linear$1(a, d > 180 || d < -180 ? d - 360 * Math.round(d / 360) : d) : constant(isNaN(a) ? b : a);
+	}
+	function gamma(y) {
+		return (y = +y) === 1 ? nogamma : function(a, b) {
+			return b - a ? exponential(a, b, y) : constant(isNaN(a) ? b : a);
+		};
+	}
+	function nogamma(a, b) {
+		var d = b - a;
+		return d ? linear$1(a, d) : constant(isNaN(a) ? b : a);
+	}
+	var rgb = (function rgbGamma(y) {
+		var color = gamma(y);
+		function rgb(start, end) {
+			var r = color((start = rgb$1(start)).r, (end = rgb$1(end)).r), g = color(start.g, end.g), b = color(start.b, end.b), opacity = nogamma(start.opacity, end.opacity);
+			return function(t) {
+				start.r = r(t);
+				start.g = g(t);
+				start.b = b(t);
+				start.opacity = opacity(t);
+				return start + "";
+			};
+		}
+		rgb.gamma = rgbGamma;
+		return rgb;
+	})(1);
+	function numberArray(a, b) {
+		if (!b) b = [];
+		var n = a ? Math.min(b.length, a.length) : 0, c = b.slice(), i;
+		return function(t) {
+			for (i = 0; i < n; ++i) c[i] = a[i] * (1 - t) + b[i] * t;
+			return c;
+		};
+	}
+	function isNumberArray(x) {
+		return ArrayBuffer.isView(x) && !(x instanceof DataView);
+	}
+	function genericArray(a, b) {
+		var nb = b ? b.length : 0, na = a ? Math.min(nb, a.length) : 0, x = new Array(na), c = new Array(nb), i = 0;
+		for (; i < na; ++i) x[i] = value(a[i], b[i]);
+		for (; i < nb; ++i) c[i] = b[i];
+		return function(t) {
+			for (i = 0; i < na; ++i) c[i] = x[i](t);
+			return c;
+		};
+	}
+	function date(a, b) {
+		var d = /* @__PURE__ */ new Date();
+		return a = +a, b = +b, function(t) {
+			return d.setTime(a * (1 - t) + b * t), d;
+		};
+	}
+	function number(a, b) {
+		return a = +a, b = +b, function(t) {
+			return a * (1 - t) + b * t;
+		};
+	}
+	function object(a, b) {
+		var i = {}, c = {}, k;
+		if (a === null || typeof a !== "object") a = {};
+		if (b === null || typeof b !== "object") b = {};
+		for (k in b) if (k in a) i[k] = value(a[k], b[k]);
+		else c[k] = b[k];
+		return function(t) {
+			for (k in i) c[k] = i[k](t);
+			return c;
+		};
+	}
+	var reA = /[-+]?(?:\d+\.?\d*|\.?\d+)(?:[eE][-+]?\d+)?/g;
+	var reB = new RegExp(reA.source, "g");
+	function zero(b) {
+		return function() {
+			return b;
+		};
+	}
+	function one(b) {
+		return function(t) {
+			return b(t) + "";
+		};
+	}
+	function string(a, b) {
+		var bi = reA.lastIndex = reB.lastIndex = 0, am, bm, bs, i = -1, s = [], q = [];
+		a = a + "", b = b + "";
+		while ((am = reA.exec(a)) && (bm = reB.exec(b))) {
+			if ((bs = bm.index) > bi) {
+				bs = b.slice(bi, bs);
+				if (s[i]) s[i] += bs;
+				else s[++i] = bs;
+			}
+			if ((am = am[0]) === (bm = bm[0])) {
+				if (s[i]) s[i] += bm;
+				else s[++i] = bm;
+			} else {
+				s[++i] = null;
+				q.push({
+					i,
+					x: number(am, bm)
+				});
+			}
+			bi = reB.lastIndex;
+		}
+		if (bi < b.length) {
+			bs = b.slice(bi);
+			if (s[i]) s[i] += bs;
+			else s[++i] = bs;
+		}
+		return s.length < 2 ? q[0] ? one(q[0].x) : zero(b) : (b = q.length, function(t) {
+			for (var i = 0, o; i < b; ++i) s[(o = q[i]).i] = o.x(t);
+			return s.join("");
+		});
+	}
+	function value(a, b) {
+		var t = typeof b, c;
+		return b == null || t === "boolean" ? constant(b) : (t === "number" ? number : t === "string" ? (c = color(b)) ? (b = c, rgb) : string : b instanceof color ? rgb : b instanceof Date ? date : isNumberArray(b) ? numberArray : Array.isArray(b) ? genericArray : typeof b.valueOf !== "function" && typeof b.toString !== "function" || isNaN(b) ? object : number)(a, b);
+	}
+	function round(a, b) {
+		return a = +a, b = +b, function(t) {
+			return Math.round(a * (1 - t) + b * t);
+		};
+	}
+	var epsilon2 = 1e-12;
+	function cosh(x) {
+		return ((x = Math.exp(x)) + 1 / x) / 2;
+	}
+	function sinh(x) {
+		return ((x = Math.exp(x)) - 1 / x) / 2;
+	}
+	function tanh(x) {
+		return ((x = Math.exp(2 * x)) - 1) / (x + 1);
+	}
+	(function zoomRho(rho, rho2, rho4) {
+		function zoom(p0, p1) {
+			var ux0 = p0[0], uy0 = p0[1], w0 = p0[2], ux1 = p1[0], uy1 = p1[1], w1 = p1[2], dx = ux1 - ux0, dy = uy1 - uy0, d2 = dx * dx + dy * dy, i, S;
+			if (d2 < epsilon2) {
+				S = Math.log(w1 / w0) / rho;
+				i = function(t) {
+					return [
+						ux0 + t * dx,
+						uy0 + t * dy,
+						w0 * Math.exp(rho * t * S)
+					];
+				};
+			} else {
+				var d1 = Math.sqrt(d2), b0 = (w1 * w1 - w0 * w0 + rho4 * d2) / (2 * w0 * rho2 * d1), b1 = (w1 * w1 - w0 * w0 - rho4 * d2) / (2 * w1 * rho2 * d1), r0 = Math.log(Math.sqrt(b0 * b0 + 1) - b0);
+				S = (Math.log(Math.sqrt(b1 * b1 + 1) - b1) - r0) / rho;
+				i = function(t) {
+					var s = t * S, coshr0 = cosh(r0), u = w0 / (rho2 * d1) * (coshr0 * tanh(rho * s + r0) - sinh(r0));
+					return [
+						ux0 + u * dx,
+						uy0 + u * dy,
+						w0 * coshr0 / cosh(rho * s + r0)
+					];
+				};
+			}
+			i.duration = Math.abs(S) * 1e3 * rho / Math.SQRT2;
+			return i;
+		}
+		zoom.rho = function(_) {
+			var _1 = Math.max(.001, +_), _2 = _1 * _1;
+			return zoomRho(_1, _2, _2 * _2);
+		};
+		return zoom;
+	})(Math.SQRT2, 2, 4);
+	function cubehelix(hue) {
+		return (function cubehelixGamma(y) {
+			y = +y;
+			function cubehelix(start, end) {
+				var h = hue((start = cubehelix$1(start)).h, (end = cubehelix$1(end)).h), s = nogamma(start.s, end.s), l = nogamma(start.l, end.l), opacity = nogamma(start.opacity, end.opacity);
+				return function(t) {
+					start.h = h(t);
+					start.s = s(t);
+					start.l = l(Math.pow(t, y));
+					start.opacity = opacity(t);
+					return start + "";
+				};
+			}
+			cubehelix.gamma = cubehelixGamma;
+			return cubehelix;
+		})(1);
+	}
+	cubehelix(hue$1);
+	cubehelix(nogamma);
+	// node_modules/d3-format/dist/d3-format.mjs
+	function formatDecimal(x) {
+		return Math.abs(x = Math.round(x)) >= 1e21 ? x.toLocaleString("en").replace(/,/g, "") : x.toString(10);
+	}
+	function formatDecimalParts(x, p) {
+		if (!isFinite(x) || x === 0) return null;
+		var i = (x = p ? x.toExponential(p - 1) : x.toExponential()).indexOf("e"), coefficient = x.slice(0, i);
+		return [coefficient.length > 1 ? coefficient[0] + coefficient.slice(2) : coefficient, +x.slice(i + 1)];
+	}
+	function exponent(x) {
+		return x = formatDecimalParts(Math.abs(x)), x ? x[1] : NaN;
+	}
+	function formatGroup(grouping, thousands) {
+		return function(value, width) {
+			var i = value.length, t = [], j = 0, g = grouping[0], length = 0;
+			while (i > 0 && g > 0) {
+				if (length + g + 1 > width) g = Math.max(1, width - length);
+				t.push(value.substring(i -= g, i + g));
+				if ((length += g + 1) > width) break;
+				g = grouping[j = (j + 1) % grouping.length];
+			}
+			return t.reverse().join(thousands);
+		};
+	}
+	function formatNumerals(numerals) {
+		return function(value) {
+			return value.replace(/[0-9]/g, function(i) {
+				return numerals[+i];
+			});
+		};
+	}
+	var re = /^(?:(.)?([<>=^]))?([+\-( ])?([$#])?(0)?(\d+)?(,)?(\.\d+)?(~)?([a-z%])?$/i;
+	function formatSpecifier(specifier) {
+		if (!(match = re.exec(specifier))) throw new Error("invalid format: " + specifier);
+		var match;
+		return new FormatSpecifier({
+			fill: match[1],
+			align: match[2],
+			sign: match[3],
+			symbol: match[4],
+			zero: match[5],
+			width: match[6],
+			comma: match[7],
+			precision: match[8] && match[8].slice(1),
+			trim: match[9],
+			type: match[10]
+		});
+	}
+	formatSpecifier.prototype = FormatSpecifier.prototype;
+	function FormatSpecifier(specifier) {
+		this.fill = specifier.fill === void 0 ? " " : specifier.fill + "";
+		this.align = specifier.align === void 0 ? ">" : specifier.align + "";
+		this.sign = specifier.sign === void 0 ? "-" : specifier.sign + "";
+		this.symbol = specifier.symbol === void 0 ? "" : specifier.symbol + "";
+		this.zero = !!specifier.zero;
+		this.width = specifier.width === void 0 ? void 0 : +specifier.width;
+		this.comma = !!specifier.comma;
+		this.precision = specifier.precision === void 0 ? void 0 : +specifier.precision;
+		this.trim = !!specifier.trim;
+		this.type = specifier.type === void 0 ? "" : specifier.type + "";
+	}
+	FormatSpecifier.prototype.toString = function() {
+		return this.fill + this.align + this.sign + this.symbol + (this.zero ? "0" : "") + (this.width === void 0 ? "" : Math.max(1, this.width | 0)) + (this.comma ? "," : "") + (this.precision === void 0 ? "" : "." + Math.max(0, this.precision | 0)) + (this.trim ? "~" : "") + this.type;
+	};
+	function formatTrim(s) {
+		out: for (var n = s.length, i = 1, i0 = -1, i1; i < n; ++i) switch (s[i]) {
+			case ".":
+				i0 = i1 = i;
+				break;
+			case "0":
+				if (i0 === 0) i0 = i;
+				i1 = i;
+				break;
+			default:
+				if (!+s[i]) break out;
+				if (i0 > 0) i0 = 0;
+		}
+		return i0 > 0 ? s.slice(0, i0) + s.slice(i1 + 1) : s;
+	}
+	var prefixExponent;
+	function formatPrefixAuto(x, p) {
+		var d = formatDecimalParts(x, p);
+		if (!d) return prefixExponent = void 0, x.toPrecision(p);
+		var coefficient = d[0], exponent = d[1], i = exponent - (prefixExponent = Math.max(-8, Math.min(8, Math.floor(exponent / 3))) * 3) + 1, n = coefficient.length;
+		return i === n ? coefficient : i > n ? coefficient + new Array(i - n + 1).join("0") : i > 0 ? coefficient.slice(0, i) + "." + coefficient.slice(i) : "0." + new Array(1 - i).join("0") + formatDecimalParts(x, Math.max(0, p + i - 1))[0];
+	}
+	function formatRounded(x, p) {
+		var d = formatDecimalParts(x, p);
+		if (!d) return x + "";
+		var coefficient = d[0], exponent = d[1];
+		return exponent < 0 ? "0." + new Array(-exponent).join("0") + coefficient : coefficient.length > exponent + 1 ? coefficient.slice(0, exponent + 1) + "." + coefficient.slice(exponent + 1) : coefficient + new Array(exponent - coefficient.length + 2).join("0");
+	}
+	var formatTypes = {
+		"%": (x, p) => (x * 100).toFixed(p),
+		"b": (x) => Math.round(x).toString(2),
+		"c": (x) => x + "",
+		"d": formatDecimal,
+		"e": (x, p) => x.toExponential(p),
+		"f": (x, p) => x.toFixed(p),
+		"g": (x, p) => x.toPrecision(p),
+		"o": (x) => Math.round(x).toString(8),
+		"p": (x, p) => formatRounded(x * 100, p),
+		"r": formatRounded,
+		"s": formatPrefixAuto,
+		"X": (x) => Math.round(x).toString(16).toUpperCase(),
+		"x": (x) => Math.round(x).toString(16)
+	};
+	function identity(x) {
+		return x;
+	}
+	var map = Array.prototype.map;
+	var prefixes = [
+		"y",
+		"z",
+		"a",
+		"f",
+		"p",
+		"n",
+		"µ",
+		"m",
+		"",
+		"k",
+		"M",
+		"G",
+		"T",
+		"P",
+		"E",
+		"Z",
+		"Y"
+	];
+	function formatLocale(locale) {
+		var group = locale.grouping === void 0 || locale.thousands === void 0 ? identity : formatGroup(map.call(locale.grouping, Number), locale.thousands + ""), currencyPrefix = locale.currency === void 0 ? "" : locale.currency[0] + "", currencySuffix = locale.currency === void 0 ? "" : locale.currency[1] + "", decimal = locale.decimal === void 0 ? "." : locale.decimal + "", numerals = locale.numerals === void 0 ? identity : formatNumerals(map.call(locale.numerals, String)), percent = locale.percent === void 0 ? "%" : locale.percent + "", minus = locale.minus === void 0 ? "−" : locale.minus + "", nan = locale.nan === void 0 ? "NaN" : locale.nan + "";
+		function newFormat(specifier, options) {
+			specifier = formatSpecifier(specifier);
+			var fill = specifier.fill, align = specifier.align, sign = specifier.sign, symbol = specifier.symbol, zero = specifier.zero, width = specifier.width, comma = specifier.comma, precision = specifier.precision, trim = specifier.trim, type = specifier.type;
+			if (type === "n") comma = true, type = "g";
+			else if (!formatTypes[type]) precision === void 0 && (precision = 12), trim = true, type = "g";
+			if (zero || fill === "0" && align === "=") zero = true, fill = "0", align = "=";
+			var prefix = (options && options.prefix !== void 0 ? options.prefix : "") + (symbol === "$" ? currencyPrefix : symbol === "#" && /[boxX]/.test(type) ? "0" + type.toLowerCase() : ""), suffix = (symbol === "$" ? currencySuffix : /[%p]/.test(type) ? percent : "") + (options && options.suffix !== void 0 ? options.suffix : "");
+			var formatType = formatTypes[type], maybeSuffix = /[defgprs%]/.test(type);
+			precision = precision === void 0 ? 6 : /[gprs]/.test(type) ? Math.max(1, Math.min(21, precision)) : Math.max(0, Math.min(20, precision));
+			function format(value) {
+				var valuePrefix = prefix, valueSuffix = suffix, i, n, c;
+				if (type === "c") {
+					valueSuffix = formatType(value) + valueSuffix;
+					value = "";
+				} else {
+					value = +value;
+					var valueNegative = value < 0 || 1 / value < 0;
+					value = isNaN(value) ? nan : formatType(Math.abs(value), precision);
+					if (trim) value = formatTrim(value);
+					if (valueNegative && +value === 0 && sign !== "+") valueNegative = false;
+					valuePrefix = (valueNegative ? sign === "(" ? sign : minus : sign === "-" || sign === "(" ? "" : sign) + valuePrefix;
+					valueSuffix = (type === "s" && !isNaN(value) && prefixExponent !== void 0 ? prefixes[8 + prefixExponent / 3] : "") + valueSuffix + (valueNegative && sign === "(" ? ")" : "");
+					if (maybeSuffix) {
+						i = -1, n = value.length;
+						while (++i < n) if (c = value.charCodeAt(i), 48 > c || c > 57) {
+							valueSuffix = (c === 46 ? decimal + value.slice(i + 1) : value.slice(i)) + valueSuffix;
+							value = value.slice(0, i);
+							break;
+						}
+					}
+				}
+				if (comma && !zero) value = group(value, Infinity);
+				var length = valuePrefix.length + value.length + valueSuffix.length, padding = length < width ? new Array(width - length + 1).join(fill) : "";
+				if (comma && zero) value = group(padding + value, padding.length ? width - valueSuffix.length : Infinity), padding = "";
+				switch (align) {
+					case "<":
+						value = valuePrefix + value + valueSuffix + padding;
+						break;
+					case "=":
+						value = valuePrefix + padding + value + valueSuffix;
+						break;
+					case "^":
+						value = padding.slice(0, length = padding.length >> 1) + valuePrefix + value + valueSuffix + padding.slice(length);
+						break;
+					default: value = padding + valuePrefix + value + valueSuffix;
+				}
+				return numerals(value);
+			}
+			format.toString = function() {
+				return specifier + "";
+			};
+			return format;
+		}
+		function formatPrefix(specifier, value) {
+			var e = Math.max(-8, Math.min(8, Math.floor(exponent(value) / 3))) * 3, k = Math.pow(10, -e), f = newFormat((specifier = formatSpecifier(specifier), specifier.type = "f", specifier), { suffix: prefixes[8 + e / 3] });
+			return function(value) {
+				return f(k * value);
+			};
+		}
+		return {
+			format: newFormat,
+			formatPrefix
+		};
+	}
+	var locale;
+	var format;
+	var formatPrefix;
+	defaultLocale({
+		thousands: ",",
+		grouping: [3],
+		currency: ["$", ""]
+	});
+	function defaultLocale(definition) {
+		locale = formatLocale(definition);
+		format = locale.format;
+		formatPrefix = locale.formatPrefix;
+		return locale;
+	}
+	function precisionFixed(step) {
+		return Math.max(0, -exponent(Math.abs(step)));
+	}
+	function precisionPrefix(step, value) {
+		return Math.max(0, Math.max(-8, Math.min(8, Math.floor(exponent(value) / 3))) * 3 - exponent(Math.abs(step)));
+	}
+	function precisionRound(step, max) {
+		step = Math.abs(step), max = Math.abs(max) - step;
+		return Math.max(0, exponent(max) - exponent(step)) + 1;
+	}
+	// node_modules/d3-scale/dist/d3-scale.mjs
+	function initRange(domain, range) {
+		switch (arguments.length) {
+			case 0: break;
+			case 1:
+				this.range(domain);
+				break;
+			default: this.range(range).domain(domain);
+		}
+		return this;
+	}
+	function constants(x) {
+		return function() {
+			return x;
+		};
+	}
+	function number$1(x) {
+		return +x;
+	}
+	var unit = [0, 1];
+	function identity$1(x) {
+		return x;
+	}
+	function normalize(a, b) {
+		return (b -= a = +a) ? function(x) {
+			return (x - a) / b;
+		} : constants(isNaN(b) ? NaN : .5);
+	}
+	function clamper(a, b) {
+		var t;
+		if (a > b) t = a, a = b, b = t;
+		return function(x) {
+			return Math.max(a, Math.min(b, x));
+		};
+	}
+	function bimap(domain, range, interpolate) {
+		var d0 = domain[0], d1 = domain[1], r0 = range[0], r1 = range[1];
+		if (d1 < d0) d0 = normalize(d1, d0), r0 = interpolate(r1, r0);
+		else d0 = normalize(d0, d1), r0 = interpolate(r0, r1);
+		return function(x) {
+			return r0(d0(x));
+		};
+	}
+	function polymap(domain, range, interpolate) {
+		var j = Math.min(domain.length, range.length) - 1, d = new Array(j), r = new Array(j), i = -1;
+		if (domain[j] < domain[0]) {
+			domain = domain.slice().reverse();
+			range = range.slice().reverse();
+		}
+		while (++i < j) {
+			d[i] = normalize(domain[i], domain[i + 1]);
+			r[i] = interpolate(range[i], range[i + 1]);
+		}
+		return function(x) {
+			var i = bisectRight(domain, x, 1, j) - 1;
+			return r[i](d[i](x));
+		};
+	}
+	function copy$1(source, target) {
+		return target.domain(source.domain()).range(source.range()).interpolate(source.interpolate()).clamp(source.clamp()).unknown(source.unknown());
+	}
+	function transformer$2() {
+		var domain = unit, range = unit, interpolate$1 = value, transform, untransform, unknown, clamp = identity$1, piecewise, output, input;
+		function rescale() {
+			var n = Math.min(domain.length, range.length);
+			if (clamp !== identity$1) clamp = clamper(domain[0], domain[n - 1]);
+			piecewise = n > 2 ? polymap : bimap;
+			output = input = null;
+			return scale;
+		}
+		function scale(x) {
+			return x == null || isNaN(x = +x) ? unknown : (output || (output = piecewise(domain.map(transform), range, interpolate$1)))(transform(clamp(x)));
+		}
+		scale.invert = function(y) {
+			return clamp(untransform((input || (input = piecewise(range, domain.map(transform), number)))(y)));
+		};
+		scale.domain = function(_) {
+			return arguments.length ? (domain = Array.from(_, number$1), rescale()) : domain.slice();
+		};
+		scale.range = function(_) {
+			return arguments.length ? (range = Array.from(_), rescale()) : range.slice();
+		};
+		scale.rangeRound = function(_) {
+			return range = Array.from(_), interpolate$1 = round, rescale();
+		};
+		scale.clamp = function(_) {
+			return arguments.length ? (clamp = _ ? true : identity$1, rescale()) : clamp !== identity$1;
+		};
+		scale.interpolate = function(_) {
+			return arguments.length ? (interpolate$1 = _, rescale()) : interpolate$1;
+		};
+		scale.unknown = function(_) {
+			return arguments.length ? (unknown = _, scale) : unknown;
+		};
+		return function(t, u) {
+			transform = t, untransform = u;
+			return rescale();
+		};
+	}
+	function continuous() {
+		return transformer$2()(identity$1, identity$1);
+	}
+	function tickFormat(start, stop, count, specifier) {
+		var step = tickStep(start, stop, count), precision;
+		specifier = formatSpecifier(specifier == null ? ",f" : specifier);
+		switch (specifier.type) {
+			case "s":
+				var value = Math.max(Math.abs(start), Math.abs(stop));
+				if (specifier.precision == null && !isNaN(precision = precisionPrefix(step, value))) specifier.precision = precision;
+				return formatPrefix(specifier, value);
+			case "":
+			case "e":
+			case "g":
+			case "p":
+			case "r":
+				if (specifier.precision == null && !isNaN(precision = precisionRound(step, Math.max(Math.abs(start), Math.abs(stop))))) specifier.precision = precision - (specifier.type === "e");
+				break;
+			case "f":
+			case "%": if (specifier.precision == null && !isNaN(precision = precisionFixed(step))) specifier.precision = precision - (specifier.type === "%") * 2;
+		}
+		return format(specifier);
+	}
+	function linearish(scale) {
+		var domain = scale.domain;
+		scale.ticks = function(count) {
+			var d = domain();
+			return ticks(d[0], d[d.length - 1], count == null ? 10 : count);
+		};
+		scale.tickFormat = function(count, specifier) {
+			var d = domain();
+			return tickFormat(d[0], d[d.length - 1], count == null ? 10 : count, specifier);
+		};
+		scale.nice = function(count) {
+			if (count == null) count = 10;
+			var d = domain();
+			var i0 = 0;
+			var i1 = d.length - 1;
+			var start = d[i0];
+			var stop = d[i1];
+			var prestep;
+			var step;
+			var maxIter = 10;
+			if (stop < start) {
+				step = start, start = stop, stop = step;
+				step = i0, i0 = i1, i1 = step;
+			}
+			while (maxIter-- > 0) {
+				step = tickIncrement(start, stop, count);
+				if (step === prestep) {
+					d[i0] = start;
+					d[i1] = stop;
+					return domain(d);
+				} else if (step > 0) {
+					start = Math.floor(start / step) * step;
+					stop = Math.ceil(stop / step) * step;
+				} else if (step < 0) {
+					start = Math.ceil(start * step) / step;
+					stop = Math.floor(stop * step) / step;
+				} else break;
+				prestep = step;
+			}
+			return scale;
+		};
+		return scale;
+	}
+	function linear() {
+		var scale = continuous();
+		scale.copy = function() {
+			return copy$1(scale, linear());
+		};
+		initRange.apply(scale, arguments);
+		return linearish(scale);
+	}
+	function nice(domain, interval) {
+		domain = domain.slice();
+		var i0 = 0, i1 = domain.length - 1, x0 = domain[i0], x1 = domain[i1], t;
+		if (x1 < x0) {
+			t = i0, i0 = i1, i1 = t;
+			t = x0, x0 = x1, x1 = t;
+		}
+		domain[i0] = interval.floor(x0);
+		domain[i1] = interval.ceil(x1);
+		return domain;
+	}
+	function transformLog(x) {
+		return Math.log(x);
+	}
+	function transformExp(x) {
+		return Math.exp(x);
+	}
+	function transformLogn(x) {
+		return -Math.log(-x);
+	}
+	function transformExpn(x) {
+		return -Math.exp(-x);
+	}
+	function pow10(x) {
+		return isFinite(x) ? +("1e" + x) : x < 0 ? 0 : x;
+	}
+	function powp(base) {
+		return base === 10 ? pow10 : base === Math.E ? Math.exp : (x) => Math.pow(base, x);
+	}
+	function logp(base) {
+		return base === Math.E ? Math.log : base === 10 && Math.log10 || base === 2 && Math.log2 || (base = Math.log(base), (x) => Math.log(x) / base);
+	}
+	function reflect(f) {
+		return (x, k) => -f(-x, k);
+	}
+	function loggish(transform) {
+		const scale = transform(transformLog, transformExp);
+		const domain = scale.domain;
+		let base = 10;
+		let logs;
+		let pows;
+		function rescale() {
+			logs = logp(base), pows = powp(base);
+			if (domain()[0] < 0) {
+				logs = reflect(logs), pows = reflect(pows);
+				transform(transformLogn, transformExpn);
+			} else transform(transformLog, transformExp);
+			return scale;
+		}
+		scale.base = function(_) {
+			return arguments.length ? (base = +_, rescale()) : base;
+		};
+		scale.domain = function(_) {
+			return arguments.length ? (domain(_), rescale()) : domain();
+		};
+		scale.ticks = (count) => {
+			const d = domain();
+			let u = d[0];
+			let v = d[d.length - 1];
+			const r = v < u;
+			if (r) [u, v] = [v, u];
+			let i = logs(u);
+			let j = logs(v);
+			let k;
+			let t;
+			const n = count == null ? 10 : +count;
+			let z = [];
+			if (!(base % 1) && j - i < n) {
+				i = Math.floor(i), j = Math.ceil(j);
+				if (u > 0) for (; i <= j; ++i) for (k = 1; k < base; ++k) {
+					t = i < 0 ? k / pows(-i) : k * pows(i);
+					if (t < u) continue;
+					if (t > v) break;
+					z.push(t);
+				}
+				else for (; i <= j; ++i) for (k = base - 1; k >= 1; --k) {
+					t = i > 0 ? k / pows(-i) : k * pows(i);
+					if (t < u) continue;
+					if (t > v) break;
+					z.push(t);
+				}
+				if (z.length * 2 < n) z = ticks(u, v, n);
+			} else z = ticks(i, j, Math.min(j - i, n)).map(pows);
+			return r ? z.reverse() : z;
+		};
+		scale.tickFormat = (count, specifier) => {
+			if (count == null) count = 10;
+			if (specifier == null) specifier = base === 10 ? "s" : ",";
+			if (typeof specifier !== "function") {
+				if (!(base % 1) && (specifier = formatSpecifier(specifier)).precision == null) specifier.trim = true;
+				specifier = format(specifier);
+			}
+			if (count === Infinity) return specifier;
+			const k = Math.max(1, base * count / scale.ticks().length);
+			return (d) => {
+				let i = d / pows(Math.round(logs(d)));
+				if (i * base < base - .5) i *= base;
+				return i <= k ? specifier(d) : "";
+			};
+		};
+		scale.nice = () => {
+			return domain(nice(domain(), {
+				floor: (x) => pows(Math.floor(logs(x))),
+				ceil: (x) => pows(Math.ceil(logs(x)))
+			}));
+		};
+		return scale;
+	}
+	function log$1() {
+		const scale = loggish(transformer$2()).domain([1, 10]);
+		scale.copy = () => copy$1(scale, log$1()).base(scale.base());
+		initRange.apply(scale, arguments);
+		return scale;
+	}
+	// www/diagrams/chart/quantities.ts
+	/** A number with its thousands grouped: `6,000`. The command line draws charts too, and has no `Intl`. */
+	var whole = (value) => String(Number(value.toFixed(3))).replace(/\B(?=(\d{3})+\b)/g, ",");
+	/** A value with its unit and at most three digits that matter: `287 ms`, `1.3 s`, `4.5`, `38 %`. */
+	function quantity(value, unit) {
+		if (!Number.isFinite(value)) return "never";
+		if (unit === "share") return `${threeDigits(value)} %`;
+		if (unit === "bytes") return value < 1e3 ? `${threeDigits(value)} B` : `${threeDigits(value / 1e3)} kB`;
+		if (unit === "per-second") return `${threeDigits(value)}/s`;
+		if (unit === "count") return threeDigits(value);
+		if (value === 0) return "0 ms";
+		if (value < 999.5) return `${threeDigits(value)} µs`;
+		if (value < 999500) return `${threeDigits(value / 1e3)} ms`;
+		return `${threeDigits(value / 1e6)} s`;
+	}
+	function threeDigits(value) {
+		const digits = value === 0 ? 0 : Math.max(0, 2 - Math.floor(Math.log10(Math.abs(value)) + 1e-9));
+		return whole(Number(value.toFixed(Math.min(digits, 3))));
+	}
+	/** A varied value as the reader sees it: `150ms..300ms` becomes `150–300 ms`. */
+	function shownValue(value) {
+		const [, from, fromUnit, to, toUnit] = /^([\d.]+)([a-z%]*)\.\.([\d.]+)([a-z%]*)$/.exec(value) ?? [];
+		if (from !== void 0 && fromUnit === toUnit) return `${from}–${to} ${toUnit}`.trim();
+		return wayName(value).replaceAll("..", "–").replace(/(?<=\d)(?=[a-z%])/gi, " ");
+	}
+	/** A varied value as a number, if it is one: a time in µs, a percentage, or a plain number. A range has no single number. */
+	function numberOf(value) {
+		const [number, ppm] = [parseValue("number", value) ?? parseValue("time", value), parseValue("share", value)];
+		if (typeof number === "number") return number;
+		return typeof ppm === "number" ? ppm / 1e4 : null;
+	}
+	// www/diagrams/chart/axis.ts
+	/** If the largest value is so many times the smallest, equal steps of the axis multiply. */
+	var LOG_FROM = 12;
+	/** The least distance of two varied numbers, as a share of the axis. */
+	var CLOSEST = .0125;
+	/** How many labels an axis with equal steps should have. */
+	var NICE = 6;
+	/** As in chart.css. */
+	var FONT_SIZE$1 = 12.5;
+	var BETWEEN_LABELS = 14;
+	var ROW$1 = 22;
+	/** The width of a text in a chart, in px. It is an estimate, because charts are drawn without measuring. */
+	var labelWidth = (text) => textWidth(text, FONT_SIZE$1);
+	/** The width of a bold text. */
+	var boldWidth = (text) => textWidth(text, FONT_SIZE$1, true);
+	/** An axis for measured values. */
+	function valueAxis([low, high], unit, span, logFrom = LOG_FROM) {
+		const isLog = low > 0 && high / low >= logFrom;
+		const start = isLog ? low : 0;
+		const end = high > start ? high : start + 1;
+		const scale = isLog ? log$1([start, end], [...span]).clamp(true) : linear([start, end], [...span]).nice(NICE).clamp(true);
+		const tick = (value) => ({
+			at: scale(value),
+			text: quantity(value, unit)
+		});
+		return {
+			at: (value) => scale(Math.min(value, end)),
+			value: (at) => scale.invert(at),
+			ticks: (isLog ? [
+				[
+					1,
+					2,
+					5
+				],
+				[1, 3],
+				[1]
+			].map((digits) => powers(digits, start, end)) : [
+				NICE,
+				4,
+				3,
+				2
+			].map((count) => scale.ticks(count))).map((values) => values.map(tick)).find((ticks) => haveRoom(ticks, span)) ?? [tick(start), tick(end)],
+			isLog
+		};
+	}
+	/** The numbers with one of these digits and otherwise zeros, such as 10, 20, 50, 100. */
+	function powers(digits, from, to) {
+		const all = [];
+		for (let power = 10 ** Math.floor(Math.log10(from)); power <= to; power *= 10) all.push(...digits.map((digit) => digit * power).filter((value) => value >= from && value <= to));
+		return all;
+	}
+	function haveRoom(ticks, [from, to]) {
+		const room = ({ text }) => to < from ? ROW$1 : labelWidth(text) + BETWEEN_LABELS;
+		return ticks.every((tick, n) => {
+			const next = ticks[n + 1];
+			return next === void 0 || Math.abs(next.at - tick.at) >= (room(tick) + room(next)) / 2;
+		});
+	}
+	/**
+	* The positions of varied numbers. Equal distances are equal steps, so that a cost that grows evenly is a straight line. Only numbers that would
+	* cover each other, such as 1, 10, 100 and 1000, have equal factors instead.
+	*/
+	function numberAxis(cases, span) {
+		const [from, to] = span;
+		const numbers = [...new Set(cases.map(({ x }) => x))].sort((a, b) => a - b);
+		const [low = 0, high = 1] = [numbers[0], numbers.at(-1)];
+		const steps = linear([low, high], [from, to]);
+		const start = low > 0 ? from : from + (to - from) / numbers.length;
+		const factors = log$1([numbers.find((x) => x > 0) ?? 1, high], [start, to]);
+		const byFactor = (x) => x > 0 ? factors(x) : from;
+		const isLog = Math.min(...numbers.slice(1).map((x, n) => x - (numbers[n] ?? 0))) / (high - low) < CLOSEST;
+		const at = (x) => low === high ? (from + to) / 2 : isLog ? byFactor(x) : steps(x);
+		const ticks = [];
+		for (const { x, name } of [...cases].sort((a, b) => a.x - b.x)) {
+			const tick = {
+				at: at(x),
+				text: name
+			};
+			const last = ticks.at(-1);
+			if (last === void 0 || haveRoom([last, tick], span)) ticks.push(tick);
+		}
+		return {
+			at,
+			ticks
+		};
+	}
+	// www/diagrams/chart/distribution.ts
+	/** The place of a percentile by the nearest-rank method: the first value that at least this share of all values does not exceed. */
+	var rankOf = ({ values }, share) => Math.min(values.length - 1, Math.max(0, Math.ceil(share * values.length - 1e-9) - 1));
+	/** The percentile for a share from 0 to 1; `NEVER` if too little ended, or if there are no values. */
+	var quantile = (data, share) => data.values[rankOf(data, share)] ?? Infinity;
+	/** How many values are at most `limit`. */
+	function countWithin({ values }, limit) {
+		let [low, high] = [0, values.length];
+		while (low < high) {
+			const middle = low + high >> 1;
+			if ((values[middle] ?? Infinity) <= limit) low = middle + 1;
+			else high = middle;
+		}
+		return low;
+	}
+	/** How many of the values are finite. */
+	var countEnded = (data) => countWithin(data, Number.MAX_VALUE);
+	// www/diagrams/chart/labels.ts
+	/** Half the height of a name. */
+	var HALF$1 = 8;
+	/** The distance between a name and its curve. */
+	var GAP = 7;
+	var DISTANCES = [
+		0,
+		12,
+		24,
+		40,
+		60,
+		85,
+		115,
+		150,
+		190
+	];
+	var SHARES = Array.from({ length: 23 }, (_, n) => .06 + n * .04);
+	/** What one crossing of a curve by a line costs, as a distance in px. */
+	var CROSSING = 26;
+	/**
+	* A place for each name; `null` if there is no free one. The names with the best places come first. Names keep away from `others` too, which have
+	* no names.
+	*/
+	function placeLabels(curves, area, others = []) {
+		const placed = /* @__PURE__ */ new Map();
+		const waiting = new Map(curves.map((curve) => [curve, candidates(curve, [...curves, ...others], area)]));
+		while (waiting.size > 0) {
+			let best = null;
+			for (const [curve, all] of waiting) {
+				const taken = [...placed.values()];
+				const free = all.find(({ box }) => !taken.some((other) => other !== null && overlap(box, other.box)));
+				if (best === null || (free?.cost ?? Infinity) < (best[1]?.cost ?? Infinity)) best = [curve, free ?? null];
+			}
+			if (best === null) break;
+			placed.set(...best);
+			waiting.delete(best[0]);
+		}
+		return curves.map((curve) => placed.get(curve) ?? null);
+	}
+	/** All places for a name that are within the area and on no curve, the best ones first. */
+	function candidates(curve, curves, area) {
+		const width = boldWidth(curve.name);
+		const half = HALF$1 / area.height;
+		const all = curve.end < 1 ? atEnd(curve, curves, area, width) : [];
+		for (const share of SHARES) for (const anchor of ["start", "end"]) for (const distance of DISTANCES) {
+			const side = anchor === "start" ? 1 : -1;
+			const own = curve.xAt(share);
+			const x = curve.xAt(share + side * half) + side * (GAP + distance);
+			const y = area.y + area.height * (1 - share);
+			const box = {
+				x: side > 0 ? x : x - width,
+				y: y - HALF$1,
+				width,
+				height: 16
+			};
+			if (own > area.x + area.width || !isInside(box, area)) continue;
+			if (curves.some((other) => isCrossed(other, box, share, half))) continue;
+			const cost = distance + curves.filter((other) => other !== curve && isBetween(other.xAt(share), own, x)).length * CROSSING + Math.abs(share - .6) * 20;
+			const leader = Math.abs(x - own) > 21 ? own : null;
+			all.push({
+				x,
+				y,
+				anchor,
+				leader,
+				box,
+				cost
+			});
+		}
+		return all.sort((a, b) => a.cost - b.cost);
+	}
+	/** Places above the end of a curve that does not reach the top. */
+	function atEnd({ end }, curves, area, width) {
+		const half = HALF$1 / area.height;
+		return DISTANCES.flatMap((distance) => {
+			const x = area.x + area.width - 2 - distance;
+			const y = area.y + area.height * (1 - end) - HALF$1 - 4;
+			const box = {
+				x: x - width,
+				y: y - HALF$1,
+				width,
+				height: 16
+			};
+			const share = 1 - (y - area.y) / area.height;
+			if (!isInside(box, area) || curves.some((other) => isCrossed(other, box, share, half))) return [];
+			const isOnEnd = (other) => other.end < 1 && Math.abs(other.end - share) < half && other.xAt(other.end - .005) < x;
+			if (curves.some(isOnEnd)) return [];
+			return [{
+				x,
+				y,
+				anchor: "end",
+				leader: null,
+				box,
+				cost: distance / 10
+			}];
+		});
+	}
+	var isInside = (box, area) => box.x >= area.x + 2 && box.x + box.width <= area.x + area.width && box.y >= area.y;
+	/** Whether a curve passes through a box around this share. */
+	var isCrossed = (curve, { x, width }, share, half) => curve.xAt(share + half) > x - 3 && curve.xAt(share - half) < x + width + 3;
+	var isBetween = (x, a, b) => x > Math.min(a, b) && x < Math.max(a, b);
+	var overlap = (a, b) => a.x < b.x + b.width + 4 && b.x < a.x + a.width + 4 && a.y < b.y + b.height && b.y < a.y + a.height;
+	/** Moves positions on a line apart until neighbours have at least this distance, and keeps their order. */
+	function spread(positions, distance, [low, high]) {
+		const order = positions.map((_, at) => at).sort((a, b) => (positions[a] ?? 0) - (positions[b] ?? 0));
+		const result = [...positions];
+		let last = low - distance;
+		for (const at of order) last = result[at] = Math.max(positions[at] ?? 0, last + distance);
+		let next = high + distance;
+		for (const at of order.reverse()) next = result[at] = Math.min(result[at] ?? 0, next - distance);
+		return result;
+	}
+	// www/diagrams/chart/types.ts
+	/** The shares that the charts name. */
+	var [LOW, MEDIAN, HIGH] = [
+		.1,
+		.5,
+		.9
+	];
+	/** The colour of a case, and for curves a dash pattern. Neighbours differ in both. */
+	var lookOf = (look, form = "curves") => `term-${look % 8} dash-${form === "curves" ? look % 3 : 0}`;
+	// www/diagrams/chart/curves.ts
+	/** A curve needs no more points than this, whatever the number of runs. */
+	var POINTS = 240;
+	/** The shares at which the positions of a curve are kept. */
+	var STEPS = Array.from({ length: 201 }, (_, step) => step / 200);
+	var LEVELS = [
+		0,
+		.1,
+		.5,
+		.9,
+		1
+	];
+	/** Where a curve is that does not get this far. */
+	var BEYOND = 1e5;
+	function curvesPlot({ series }, published, axis, area) {
+		const shown = series.filter(({ data }) => data.values.length > 0);
+		const compared = published.filter(({ index }) => shown.some((one) => one.index === index));
+		const y = (share) => round$1(area.y + area.height * (1 - share));
+		const xAt = ({ data }, share) => {
+			const value = quantile(data, clamp$1(share, 0, 1));
+			return value === Infinity ? BEYOND : axis.at(value);
+		};
+		const positions = new Map(shown.map((one) => [one, STEPS.map((share) => xAt(one, share))]));
+		const near = (one, share) => positions.get(one)?.[Math.round(clamp$1(share, 0, 1) * (STEPS.length - 1))] ?? BEYOND;
+		const labels = placeLabels(shown.map((one) => ({
+			name: one.name,
+			xAt: (share) => near(one, share),
+			end: countEnded(one.data) / one.data.values.length
+		})), area, compared.map(({ quantiles }) => between(quantiles, axis)));
+		const lookOfCase = (index) => lookOf(shown.find((one) => one.index === index)?.look ?? 0);
+		const right = area.x + area.width;
+		return {
+			area,
+			draw: (mark) => b`${levels(area, y)}
+      ${compared.map((one) => publishedCurve(one, lookOfCase(one.index), axis, y, mark))}
+      ${shown.map((one) => curve(one, path(one, axis, y, area), mark))}
+      ${shown.map((one, n) => name(one, labels[n] ?? null, mark))}`,
+			pointOf({ index, share }) {
+				const one = shown.find((other) => other.index === index);
+				return one === void 0 ? null : {
+					x: Math.min(right, xAt(one, share)),
+					y: y(share)
+				};
+			},
+			nearest(point) {
+				const share = clamp$1(1 - (point.y - area.y) / area.height, .001, 1);
+				return shown.flatMap((one) => {
+					const beside = Math.abs(xAt(one, share) - point.x);
+					const { length } = one.data.values;
+					const below = clamp$1(countWithin(one.data, axis.value(point.x)) / length, 1 / length, 1);
+					const above = Math.abs(y(below) - point.y);
+					return [{
+						mark: {
+							index: one.index,
+							share
+						},
+						distance: beside
+					}, {
+						mark: {
+							index: one.index,
+							share: below
+						},
+						distance: above
+					}];
+				}).sort((a, b) => a.distance - b.distance)[0] ?? null;
+			}
+		};
+	}
+	var levels = ({ x, width }, y) => LEVELS.map((share) => b`<path class="grid" d="M${x} ${y(share)}h${width}" />
+      <text class="tick end" x=${x - 8} y=${y(share) + 4}>${100 * share} %</text>`);
+	/** The curve through the percentiles. If some runs never ended, it goes on at its height to the edge. */
+	function path({ data }, axis, y, { x, width }) {
+		const { length } = data.values;
+		const points = [];
+		const steps = Math.min(length, POINTS);
+		for (let step = 0; step <= steps; step += 1) {
+			const share = step / steps;
+			const value = quantile(data, share);
+			if (value === Infinity) return `${line$1(points) || `M${x} ${y(0)}`}H${x + width}`;
+			points.push({
+				x: round$1(axis.at(value)),
+				y: y(share)
+			});
+		}
+		return line$1(points);
+	}
+	var line$1 = (points) => points.map(({ x, y }, n) => `${n === 0 ? "M" : "L"}${x} ${y}`).join("");
+	var standing = (index, mark) => mark === null ? "" : mark.index === index ? "strong" : "faint";
+	var curve = ({ index, look }, d, mark) => b`<path class="curve ${lookOf(look)} ${standing(index, mark)}" d=${d} />`;
+	function name({ index, look, name }, label, mark) {
+		if (label === null) return A$1;
+		const { x, y, anchor, leader } = label;
+		const end = x + (anchor === "start" ? -3 : 3);
+		return b`<g class="name ${lookOf(look)} ${standing(index, mark)}">
+    ${leader === null ? A$1 : b`<path class="leader" d="M${round$1(leader)} ${round$1(y)}H${round$1(end)}" /><circle class="joint" cx=${round$1(leader)} cy=${round$1(y)} r="2.5" />`}
+    <text class=${anchor} x=${round$1(x)} y=${round$1(y + 4)}>${name}</text></g>`;
+	}
+	/** The line between published percentiles, as an obstacle for names. */
+	function between(quantiles, axis) {
+		const xAt = (share) => {
+			const next = quantiles.findIndex((one) => one.share >= share);
+			const [a, b] = [quantiles[next - 1], quantiles[next]];
+			if (b === void 0 || quantiles.length === 1) return BEYOND;
+			if (a === void 0) return axis.at(b.value);
+			return axis.at(a.value) + (share - a.share) / (b.share - a.share) * (axis.at(b.value) - axis.at(a.value));
+		};
+		return {
+			name: "",
+			end: 1,
+			xAt
+		};
+	}
+	function publishedCurve({ index, quantiles }, look, axis, y, mark) {
+		const points = quantiles.filter(({ value }) => value <= axis.value(Number.MAX_SAFE_INTEGER) * 1.001).map(({ share, value }) => ({
+			x: round$1(axis.at(value)),
+			y: y(share)
+		}));
+		return b`<g class="published ${look} ${standing(index, mark)}"><path d=${line$1(points)} />
+    ${points.map(({ x, y }) => b`<circle cx=${x} cy=${y} r="2.5" />`)}</g>`;
+	}
+	// www/diagrams/chart/ranges.ts
+	/** Half the height of a bar. */
+	var HALF = 9;
+	/** How much of a row its name and its bar need. */
+	var ROW = 52;
+	var rangesHeight = ({ series }) => series.length * ROW;
+	function rangesPlot({ series }, axis, unit, area) {
+		const pitch = area.height / Math.max(1, series.length);
+		const shown = series.map((one, row) => ({
+			...one,
+			y: round$1(area.y + (row + .5) * pitch + 9)
+		}));
+		const drawn = shown.filter(({ data }) => data.values.length > 0);
+		const place = (one, share) => ({
+			x: round$1(axis.at(quantile(one.data, share))),
+			y: one.y
+		});
+		return {
+			area,
+			draw: (mark) => b`${shown.map(({ name, y }) => b`<text class="row-name" x=${area.x} y=${y - HALF - 6}>${name}</text>`)}
+      ${drawn.map((one) => row$1(one, [
+				LOW,
+				MEDIAN,
+				HIGH
+			].map((share) => place(one, share).x), unit, mark, area))}`,
+			pointOf({ index, share }) {
+				const one = drawn.find((other) => other.index === index);
+				return one === void 0 ? null : place(one, share);
+			},
+			nearest(point) {
+				return drawn.flatMap((one) => [
+					LOW,
+					MEDIAN,
+					HIGH
+				].map((share) => {
+					const { x, y } = place(one, share);
+					const distance = Math.abs(y - point.y) + Math.abs(x - point.x) / 20;
+					return {
+						mark: {
+							index: one.index,
+							share
+						},
+						distance
+					};
+				})).sort((a, b) => a.distance - b.distance)[0] ?? null;
+			}
+		};
+	}
+	/** A bar from the tenth to the ninetieth percentile, a line at the median, and the median as text. */
+	function row$1({ index, look, data, y }, [low = 0, median = 0, high = 0], unit, mark, area) {
+		const text = quantity(quantile(data, MEDIAN), unit);
+		const isLeft = high + 8 + labelWidth(text) > area.x + area.width;
+		const width = Math.max(2, round$1(high - low));
+		return b`<g class="row ${lookOf(look)} ${mark?.index === index ? "strong" : ""}">
+    <path class="grid" d="M${area.x} ${y}h${area.width}" />
+    <rect class="band" x=${low} y=${y - HALF} width=${width} height=${18} rx="3" />
+    <path class="curve dash-0" d="M${median} ${y - HALF - 2}v${22}" />
+    <text class="value ${isLeft ? "end" : "start"}" x=${round$1(isLeft ? low - 8 : low + width + 8)} y=${y + 4}>${text}</text></g>`;
+	}
+	// www/diagrams/chart/trend.ts
+	var LINES = [
+		[HIGH, "9 of 10 below"],
+		[MEDIAN, "median"],
+		[LOW, "1 of 10 below"]
+	];
+	var NAME_HEIGHT = 16;
+	/** The distance between the first and last number and the edges. */
+	var INSET = 18;
+	/** `others` are the other panels. Their medians stand behind this one, to compare. */
+	function trendPlot({ series }, others, axis, area, hasNames) {
+		const cases = series.map((one) => ({
+			...one,
+			x: one.x ?? 0
+		}));
+		const { at, ticks } = numberAxis(cases, [area.x + INSET, area.x + area.width - INSET]);
+		const shown = cases.filter(({ data }) => data.values.length > 0).sort((a, b) => a.x - b.x);
+		const look = lookOf(series[0]?.look ?? 0);
+		const place = (one, share) => ({
+			x: round$1(at(one.x)),
+			y: round$1(axis.at(quantile(one.data, share)))
+		});
+		const all = (share) => shown.map((one) => place(one, share));
+		const behind = others.map(({ title, series }) => {
+			const known = series.map((one) => ({
+				...one,
+				x: one.x ?? 0
+			})).filter(({ data }) => data.values.length > 0);
+			return {
+				title: title ?? "",
+				points: known.sort((a, b) => a.x - b.x).map((one) => place(one, MEDIAN))
+			};
+		});
+		/** The right ends of all lines with their names. Where the median and the range meet, one name is enough. */
+		const ends = () => {
+			const last = shown.at(-1);
+			const own = last === void 0 ? [] : LINES.map(([share, name]) => ({
+				...place(last, share),
+				name,
+				isStrong: share === MEDIAN
+			}));
+			const isOne = Math.abs((own[0]?.y ?? 0) - (own[2]?.y ?? 0)) < 6;
+			const foreign = behind.flatMap(({ title, points }) => points.slice(-1).map((point) => ({
+				...point,
+				name: title,
+				isStrong: false
+			})));
+			return [...own.filter(({ isStrong }) => isStrong || !isOne), ...foreign];
+		};
+		return {
+			area,
+			draw: (mark) => b`${grid(axis.ticks, area)}${caseTicks(ticks, area)}
+      ${behind.map(({ points }) => b`<path class="other" d=${line(points)} />`)}
+      <g class=${look}>
+        <path class="band" d="${line(all(HIGH))}${line(all(LOW).reverse()).replace("M", "L")}Z" />
+        <path class="edge" d=${line(all(HIGH))} /><path class="edge" d=${line(all(LOW))} />
+        <path class="curve dash-0" d=${line(all(MEDIAN))} />
+        ${all(MEDIAN).map(({ x, y }, n) => b`<circle class="dot ${isAt(mark, shown[n]) ? "strong" : ""}" cx=${x} cy=${y} r="4" />`)}
+        ${hasNames ? lineNames(ends(), area) : ""}
+      </g>`,
+			pointOf({ index, share }) {
+				const one = shown.find((other) => other.index === index);
+				return one === void 0 ? null : place(one, share);
+			},
+			nearest(point) {
+				return shown.flatMap((one) => LINES.map(([share]) => {
+					const { x, y } = place(one, share);
+					const distance = Math.abs(x - point.x) + Math.abs(y - point.y) / 4;
+					return {
+						mark: {
+							index: one.index,
+							share
+						},
+						distance
+					};
+				})).sort((a, b) => a.distance - b.distance)[0] ?? null;
+			}
+		};
+	}
+	var isAt = (mark, series) => mark?.index === series?.index;
+	var line = (points) => points.map(({ x, y }, n) => `${n === 0 ? "M" : "L"}${x} ${y}`).join("") || "M0 0";
+	/** Horizontal lines at the round values, with their labels. */
+	var grid = (ticks, { x, width }) => ticks.map(({ at, text }) => b`<path class="grid" d="M${x} ${round$1(at)}h${width}" />
+      <text class="tick end" x=${x - 8} y=${round$1(at + 4)}>${text}</text>`);
+	var caseTicks = (ticks, { y, height }) => ticks.map(({ at, text }) => b`<path class="grid" d="M${round$1(at)} ${y + height}v5" />
+      <text class="tick" x=${round$1(at)} y=${y + height + 20}>${text}</text>`);
+	/** The names of lines at their right ends, one below the other. */
+	function lineNames(ends, area) {
+		const ys = spread(ends.map(({ y }) => y), NAME_HEIGHT, [area.y + 4, area.y + area.height]);
+		return ends.map(({ x, name, isStrong }, n) => b`<text class="line-name ${isStrong ? "strong" : ""}" x=${round$1(x + 10)} y=${round$1((ys[n] ?? 0) + 4)}>${name}</text>`);
+	}
+	// www/diagrams/chart/chart.ts
+	/** A panel needs at least this width. */
+	var PANEL = 250;
+	var [TOP, BOTTOM, LEFT, RIGHT, TITLE, BETWEEN] = [
+		14,
+		30,
+		56,
+		24,
+		22,
+		12
+	];
+	/** If the largest value is so many times the smallest, the axis of a trend is logarithmic. */
+	var LOG_TREND = 60;
+	/** The shares that the keyboard visits. */
+	var STOPS = [
+		.01,
+		.05,
+		.1,
+		.25,
+		.5,
+		.75,
+		.9,
+		.95,
+		.99,
+		1
+	];
+	/** Arranges a chart in a width. Its height follows from its panels, but is at most `highest` for a single one. */
+	function chart(data, width, highest) {
+		const { form, panels } = data;
+		const columns = Math.max(1, Math.min(panels.length, Math.floor(width / PANEL)));
+		const rows = Math.ceil(panels.length / columns);
+		const title = panels.some((panel) => panel.title !== null) ? TITLE : 0;
+		const inner = form === "ranges" ? Math.max(...panels.map(rangesHeight)) : highest / (rows > 1 ? 1.5 : 1) - TOP - BOTTOM;
+		const height = TOP + title + inner + BOTTOM;
+		const extent = extentOf(data);
+		const left = form === "ranges" ? RIGHT : form === "curves" ? LEFT : labelRoom(data, extent, inner);
+		const cell = (width - BETWEEN * (columns - 1)) / columns;
+		const hasNames = form === "trend" && cell > PANEL + 112;
+		const areas = panels.map((_, n) => ({
+			x: round$1(n % columns * (cell + BETWEEN) + left),
+			y: round$1(Math.floor(n / columns) * height + TOP + title),
+			width: round$1(cell - left - RIGHT - (hasNames ? 112 : 0)),
+			height: round$1(inner)
+		}));
+		const drawn = panels.map((panel, n) => plotOf(data, panel, extent, areas[n], hasNames));
+		const size = {
+			width,
+			height: Math.round(rows * height)
+		};
+		const plots = drawn.map(({ plot }) => plot);
+		const pointOf = (mark) => plots.map((plot) => plot.pointOf(mark)).find((point) => point !== null);
+		return {
+			size,
+			isLog: drawn[0]?.axis.isLog ?? false,
+			draw: (mark, words) => b`<svg class="picture chart" width=${size.width} height=${size.height}>
+      ${drawn.map(({ plot, axis }, n) => panelFrame(panels[n], plot.area, form === "trend" ? null : axis, plot.draw(mark)))}
+      ${mark === null ? A$1 : pointer(pointOf(mark), words(mark), size)}</svg>`,
+			markAt: (point) => markAt(plots, point),
+			move: (mark, key) => move(data, mark, key)
+		};
+	}
+	/** The smallest and largest value to show. Extremes that hardly any run reaches would squeeze the rest. */
+	function extentOf({ form, panels, published }) {
+		const [low, high] = form === "curves" ? [.002, .998] : [LOW, HIGH];
+		const ends = panels.flatMap(({ series }) => series).filter(({ data }) => data.values.length > 0).map(({ data }) => {
+			const last = data.values[countEnded(data) - 1] ?? 0;
+			return [quantile(data, low), Math.min(quantile(data, high), last)];
+		});
+		const largest = Math.max(0, ...ends.map(([, to]) => to));
+		const smallest = Math.min(largest, ...ends.map(([from]) => from));
+		const others = published.flatMap(({ quantiles }) => quantiles.map(({ value }) => value));
+		return [Math.min(smallest, ...others), largest];
+	}
+	/** The width of the labels on the left of a trend. */
+	var labelRoom = (data, extent, height) => Math.max(...axisOf(data, extent, {
+		x: 0,
+		y: 0,
+		width: 0,
+		height
+	}).ticks.map(({ text }) => labelWidth(text))) + 14;
+	/** The axis of the measured values. A straight line is easy to read, so a trend has a logarithmic one only if it must. */
+	var axisOf = ({ form, unit }, extent, { x, y, width, height }) => form === "trend" ? valueAxis(extent, unit, [y + height, y], LOG_TREND) : valueAxis(extent, unit, [x, x + width]);
+	function plotOf(data, panel, extent, area, hasNames) {
+		const { form, unit, published } = data;
+		const axis = axisOf(data, extent, area);
+		const others = data.panels.filter((other) => other !== panel);
+		if (form === "trend") return {
+			axis,
+			plot: trendPlot(panel, others, axis, area, hasNames)
+		};
+		if (form === "ranges") return {
+			axis,
+			plot: rangesPlot(panel, axis, unit, area)
+		};
+		return {
+			axis,
+			plot: curvesPlot(panel, published, axis, area)
+		};
+	}
+	/** The title of a panel and its horizontal axis of values, behind its content. */
+	function panelFrame(panel, { x, y, height }, axis, content) {
+		const title = panel?.title ?? null;
+		const ticks = axis?.ticks.map(({ at, text }) => b`<path class="grid" d="M${round$1(at)} ${y}v${height}" />
+      <text class="tick" x=${round$1(at)} y=${y + height + 20}>${text}</text>`);
+		return b`<g>${title === null ? A$1 : b`<text class="panel-title" x=${x} y=${y - 12}>${title}</text>`}
+    ${ticks ?? A$1}${content}</g>`;
+	}
+	/** The point under the pointer, with its description beside it. */
+	function pointer(point, lines, size) {
+		if (point === void 0) return A$1;
+		const width = Math.max(...lines.map(boldWidth)) + 20;
+		const height = 18 * lines.length + 12;
+		const x = round$1(clamp$1(point.x > size.width / 2 ? point.x - width - 14 : point.x + 14, 0, size.width - width));
+		const y = round$1(clamp$1(point.y - height - 8, 0, size.height - height));
+		return b`<g class="pointer"><circle class="point" cx=${round$1(point.x)} cy=${round$1(point.y)} r="5" />
+    <rect class="tip" x=${x} y=${y} width=${round$1(width)} height=${height} rx="6" />
+    ${lines.map((text, n) => b`<text class=${n === 0 ? "strong" : ""} x=${x + 10} y=${y + 20 + 18 * n}>${text}</text>`)}</g>`;
+	}
+	/** How far from a curve the pointer may be. */
+	var NEAR = 60;
+	function markAt(plots, point) {
+		const isOver = ({ area: { x, y, width, height } }) => point.x >= x - LEFT && point.x <= x + width + RIGHT && point.y >= y - TOP && point.y <= y + height + BOTTOM;
+		const found = plots.find(isOver)?.nearest(point);
+		return found && found.distance <= NEAR ? found.mark : null;
+	}
+	function move({ form, panels }, mark, key) {
+		const cases = panels.flatMap(({ series }) => series).filter(({ data }) => data.values.length > 0);
+		const at = cases.findIndex(({ index }) => index === mark?.index);
+		const first = cases[0];
+		if (mark === null || at < 0) return first === void 0 ? null : {
+			index: first.index,
+			share: MEDIAN
+		};
+		const alongCases = form === "trend" ? ["ArrowLeft", "ArrowRight"] : ["ArrowUp", "ArrowDown"];
+		if (alongCases.includes(key)) {
+			const next = cases[clamp$1(at + (key === alongCases[1] ? 1 : -1), 0, cases.length - 1)];
+			return {
+				...mark,
+				index: next?.index ?? mark.index
+			};
+		}
+		const stops = form === "curves" ? STOPS : [
+			LOW,
+			MEDIAN,
+			HIGH
+		];
+		const nearest = stops.reduce((a, b) => Math.abs(b - mark.share) < Math.abs(a - mark.share) ? b : a);
+		const step = key === "ArrowRight" || key === "ArrowUp" ? 1 : -1;
+		const share = stops[clamp$1(stops.indexOf(nearest) + step, 0, stops.length - 1)];
+		return {
+			...mark,
+			share: share ?? mark.share
+		};
+	}
+	// www/diagrams/chart/measures.ts
+	var latency = (what) => ({
+		unit: "us",
+		share: `Share of ${what}s that were answered within a time`,
+		value: `How long a ${what} takes`,
+		things: `${what}s`,
+		isCost: true,
+		never: "not answered",
+		raw: 1
+	});
+	var MEASURES = {
+		leaderless: {
+			unit: "us",
+			share: "Share of crashes after which there was a new leader",
+			value: "Time without a leader",
+			things: "runs",
+			isCost: true,
+			never: "no new leader",
+			raw: 1
+		},
+		elections: cost("count", "elections", "Elections in a run"),
+		"write-latency": latency("write"),
+		"read-latency": latency("read"),
+		"messages-per-commit": {
+			...cost("count", "messages per commit", "Messages per committed entry"),
+			raw: 1e3
+		},
+		"bytes-per-commit": cost("bytes", "bytes per commit", "Bytes per committed entry"),
+		throughput: gain("per-second", "operations per second", "Successful operations per second", 1e3),
+		availability: gain("share", "availability", "Share of the time with a leader", 1e4),
+		"stale-reads": cost("count", "stale reads", "Stale reads in a run"),
+		"lost-writes": cost("count", "lost writes", "Lost writes in a run")
+	};
+	function cost(unit, name, value) {
+		return {
+			unit,
+			share: `Share of runs with at most so many ${name}`,
+			value,
+			things: "runs",
+			isCost: true,
+			never: "no value",
+			raw: 1
+		};
+	}
+	function gain(unit, name, value, raw) {
+		return {
+			...cost(unit, name, value),
+			share: `Share of runs with at most this ${name}`,
+			isCost: false,
+			raw
+		};
+	}
+	/** A measure by its name in the scenario language. */
+	var measureOf = (name) => MEASURES[name];
+	// www/diagrams/chart/model.ts
+	/** More panels than this are not readable. */
+	var MOST_PANELS = 6;
+	/** Fewer numbers than this are no trend. */
+	var LEAST_TREND = 3;
+	/** If two settings vary, the one with fewer values makes the panels. */
+	function rolesOf({ varied, cases }) {
+		if (varied.length < 2) return {
+			panel: null,
+			own: 0
+		};
+		const count = (setting) => new Set(cases.map((values) => values[setting])).size;
+		const panel = count(1) <= count(0) ? 1 : 0;
+		return count(panel) > MOST_PANELS ? {
+			panel: null,
+			own: 0
+		} : {
+			panel,
+			own: 1 - panel
+		};
+	}
+	/** The kinds of chart that suit an experiment, the best one first. */
+	function formsOf(plan) {
+		const { panel, own } = rolesOf(plan);
+		const numbers = plan.cases.map((values) => numberOf(values[own] ?? ""));
+		if ((plan.varied.length < 2 || panel !== null) && numbers.every((x) => x !== null) && new Set(numbers).size >= LEAST_TREND) return ["trend", "curves"];
+		return measureOf(plan.measure).unit === "us" ? ["curves", "ranges"] : ["ranges", "curves"];
+	}
+	/** The setting on the horizontal axis of a trend. */
+	var trendOver = (plan) => plan.varied[rolesOf(plan).own] ?? "";
+	/** The name of a case: its values. With two settings, each value needs the name of its setting. */
+	function caseName({ varied, cases }, index) {
+		const values = cases[index] ?? [];
+		if (values.length === 0) return "all runs";
+		return values.map((value, n) => values.length === 1 ? shownValue(value) : `${varied[n]} ${shownValue(value)}`).join(", ");
+	}
+	/** The data of a chart. */
+	function chartData(plan, form, dataOf, published) {
+		const { panel, own } = rolesOf(plan);
+		const isNamed = plan.varied.length < 2 || panel !== null;
+		const panels = /* @__PURE__ */ new Map();
+		for (const [index, values] of plan.cases.entries()) {
+			const common = panel === null ? null : values[panel] ?? "";
+			if (!panels.has(common)) panels.set(common, []);
+			const series = panels.get(common) ?? [];
+			series.push({
+				index,
+				name: isNamed && values.length > 0 ? shownValue(values[own] ?? "") : caseName(plan, index),
+				x: numberOf(values[own] ?? ""),
+				look: form === "trend" ? [...panels.keys()].indexOf(common) : series.length,
+				data: dataOf(index)
+			});
+		}
+		const title = (common) => common === null || panel === null ? null : `${plan.varied[panel]} ${shownValue(common)}`;
+		return {
+			form,
+			unit: measureOf(plan.measure).unit,
+			panels: [...panels].map(([common, series]) => ({
+				title: title(common),
+				series
+			})),
+			published: form === "curves" ? published : []
+		};
+	}
+	/** The title of a chart, and how to read it. */
+	function chartCaption(plan, form, isLog) {
+		const { share, value, things } = measureOf(plan.measure);
+		const notes = [form === "curves" ? "" : `band: 8 of 10 ${things}`, isLog ? "log scale" : ""];
+		return {
+			title: {
+				curves: share,
+				ranges: value,
+				trend: `${value}, by ${trendOver(plan)}`
+			}[form],
+			note: notes.filter(Boolean).join(" · ")
+		};
+	}
+	// www/diagrams/chart/figure.ts
+	var [TITLE_SIZE, LINE] = [15, 20];
+	/** The height depends only on the plan. A progress bar holds the chart's place, because its axes would jump with every result. */
+	function chartDiagram({ plan, cases, progress }, width, minHeight) {
+		const [form = "curves"] = formsOf(plan);
+		const { title } = chartCaption(plan, form, false);
+		const heading = wrapped(title, width, TITLE_SIZE + 2);
+		const top = (heading.length + 1) * LINE + 4;
+		const plot = chart(chartData(plan, form, (index) => cases?.[index] ?? EMPTY$1, []), width, minHeight - top);
+		const { note } = chartCaption(plan, form, plot.isLog);
+		const height = Math.max(minHeight, top + plot.size.height);
+		const { unit } = measureOf(plan.measure);
+		const medians = cases?.map((one, index) => `${caseName(plan, index)}: ${one.values.length > 0 ? quantity(quantile(one, MEDIAN), unit) : "no value"}`);
+		const bar = (look, fraction) => b`<rect class=${look} x=${round$1(width / 4)} y=${round$1(height / 2)} width=${round$1(fraction * width / 2)} height="4" rx="2" />`;
+		const content = cases ? b`<text class="subtitle" y=${top - 9}>${note}</text><g transform="translate(0 ${top})">${plot.draw(null, () => [])}</g>` : b`${bar("runs-left", 1)}${bar("runs-done", progress)}`;
+		return {
+			height,
+			svg: b`<svg class="picture chart" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img"
+        aria-label="${title}. ${medians ? `Medians: ${medians.join("; ")}.` : "The experiment is running."}">
+      ${heading.map((line, i) => b`<text class="panel-title" y=${16 + i * LINE} font-size=${TITLE_SIZE}>${line}</text>`)}${content}</svg>`
+		};
+	}
+	// www/state/own-story.ts
+	/** How many seconds it takes to watch the longest election timeout, and an important message. */
+	var TIMEOUT_S = 4;
+	var CROSSING_S = .7;
+	/** Apart from reading, a clip lasts at least and at most this many seconds. */
+	var CLIP_S = {
+		least: 3,
+		most: 40
+	};
+	/** On a very fast network, full slow motion would look like a frozen picture. */
+	var MOST_SLOWDOWN = 50;
+	/** 200 words a minute, and a moment to notice the sentence. */
+	var readingSeconds = (text) => text === "" ? 0 : .6 + .3 * wordCount(text);
+	var hasOwnStory = ({ narration }) => narration === "own" || narration === "none";
+	/** Replaces the automatic story. Only its important messages and its claims about the author's sentences are kept. */
+	function ownStory(automatic, frame, scenario, scene) {
+		const isSilent = scene.narration === "none";
+		const { fromUs, toUs } = scene.clip ?? {
+			fromUs: 0,
+			toUs: frame.scenarioEndUs ?? Infinity
+		};
+		const sentences = /* @__PURE__ */ new Map([[0, ""]]);
+		for (const { atUs, command } of scenario.script) if (command.type === "say" && !isSilent) sentences.set(atUs, command.text);
+		const times = [...sentences.keys()];
+		const at = times.findLastIndex((atUs) => atUs <= frame.atUs);
+		const current = isSilent || frame.saidHolds === false ? "" : frame.said ?? "";
+		const steps = [...sentences].map(([atUs, text], i) => {
+			const told = i === at && current !== "" ? automatic.steps.find((one) => one.kind === "caption" && one.atUs === atUs) : void 0;
+			return {
+				seq: i,
+				kind: "caption",
+				atUs,
+				untilUs: times[i + 1] ?? toUs,
+				text: i === at ? current : text,
+				aside: null,
+				claims: told?.claims ?? []
+			};
+		});
+		const reading = steps.map(({ atUs, untilUs, text }) => {
+			const shownUs = Math.min(untilUs, toUs) - Math.max(atUs, fromUs);
+			return {
+				fromUs: atUs,
+				speed: shownUs > 0 ? shownUs / 1e6 / readingSeconds(text) : Infinity
+			};
+		});
+		const motion = motionPace(automatic.flights ?? [], scenario, (toUs - fromUs) / 1e6);
+		return {
+			...automatic,
+			steps,
+			at,
+			pace: slowerOf(motion, reading),
+			restUs: null,
+			isOwn: true
+		};
+	}
+	/** `length` is that of the clip, in simulated seconds. */
+	function motionPace(flights, { settings }, length) {
+		const even = Math.min(settingValue(settings, "election-timeout").maxUs / 1e6 / TIMEOUT_S, length / CLIP_S.least);
+		const slowest = Math.max(even / MOST_SLOWDOWN, Number.isFinite(length) ? length / CLIP_S.most : 0, 1e-6);
+		const from = (fromUs, speed) => ({
+			fromUs,
+			speed: Math.max(slowest, Math.min(speed, even))
+		});
+		const pace = [from(0, even)];
+		let busyUntilUs = 0;
+		for (const { sentUs, arrivesUs } of flights) {
+			if (arrivesUs <= busyUntilUs) continue;
+			pace.push(from(Math.max(sentUs, busyUntilUs), (arrivesUs - sentUs) / 1e6 / CROSSING_S), from(arrivesUs, even));
+			busyUntilUs = arrivesUs;
+		}
+		return pace;
+	}
+	/** At each moment, the lowest speed of these paces. */
+	function slowerOf(...paces) {
+		const changes = paces.flatMap((pace, which) => pace.map((stretch) => ({
+			...stretch,
+			which
+		})));
+		const speeds = paces.map(() => Infinity);
+		const slower = [];
+		for (const { fromUs, speed, which } of changes.sort((a, b) => a.fromUs - b.fromUs)) {
+			speeds[which] = speed;
+			slower.push({
+				fromUs,
+				speed: Math.min(...speeds)
+			});
+		}
+		return slower;
+	}
+	// www/export/headless/figure.ts
+	function chartPainter(sweep) {
+		const factor = sweep.unit === "ms" ? 1e3 : 1;
+		const cases = sweep.samples.map((samples) => ({
+			...EMPTY$1,
+			values: Float64Array.from(samples, (value) => (value ?? Infinity) * factor).sort()
+		}));
+		return () => ({ draw: (_, width) => chartDiagram({
+			plan: sweep,
+			cases,
+			progress: 1
+		}, width, 280) });
+	}
+	/** Throws an error whose message is for the user. Views other than the stage have no painters, and use only the names and labels. */
+	function plannedFigure(session, fields, painters) {
+		const { stated, damaged } = readScene(new Map(Object.entries(fields)));
+		if (damaged.length > 0) throw new Error(damaged.map(invalidField).join(" "));
+		const scene = withDefaults({
+			narration: "auto",
+			...stated,
+			atUs: session.atUs(),
+			view: painters ? "stage" : "workbench",
+			controls: "none"
+		});
+		const plan = planFigure(session, scene, painters ?? {});
+		if (plan.errors.length > 0) throw new Error(plan.errors.join(" "));
+		if (painters && plan.pictures.some((name) => name === "reads" || name === "costs")) throw new Error("“reads” and “costs” are tables. Use --view reads instead.");
+		return {
+			plan,
+			scene
+		};
+	}
+	/** What `state/view-model.ts` builds for a paused stage. */
+	function toldMoment(session, scene, ui) {
+		const logCount = 14;
+		const frame = session.frame(0, 15);
+		const builder = new StoryBuilder();
+		let story = builder.build(session, frame, "");
+		while (story.isReading) story = builder.build(session, frame, "");
+		return {
+			frame,
+			ui: {
+				...ui,
+				logCount,
+				logFrom: firstIndexAtEnd(frame, logCount)
+			},
+			story: hasOwnStory(scene) ? ownStory(story, frame, session.scenario(), scene) : story,
+			violation: shownViolation(session, frame)
+		};
+	}
+	function shownViolation(session, frame) {
+		const violation = violationAt(frame);
+		if (violation === null) return null;
+		const context = session.violationContext(violation.seq);
+		const stale = staleAnswerIn(context, new TraceReader(session), session, frame);
+		return {
+			...violation,
+			events: context.events,
+			at: context.events.length - 1,
+			isSteppedThrough: false,
+			stale
+		};
+	}
+	// www/style/chart.css?inline
+	var chart_default = ".chart {\n  font-size: 12.5px;\n}\n\n.chart .grid {\n  fill: none;\n  stroke: var(--line);\n}\n\n.chart .tick {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n}\n\n.chart .end {\n  text-anchor: end;\n}\n\n.chart .panel-title, .chart .row-name {\n  font-weight: 600;\n}\n\n.chart .curve {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 2.5px;\n  stroke-linejoin: round;\n}\n\n.chart .curve.strong {\n  stroke-width: 3.5px;\n}\n\n.chart .faint {\n  opacity: .3;\n}\n\n.chart .curve.dash-1 {\n  stroke-dasharray: 8 4;\n}\n\n.chart .curve.dash-2 {\n  stroke-dasharray: 2.5 3;\n}\n\n.chart .name text {\n  fill: var(--term-text);\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 4px;\n  stroke-linejoin: round;\n  font-weight: 600;\n}\n\n.chart .leader {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1px;\n}\n\n.chart .joint {\n  fill: var(--term);\n}\n\n.chart .band {\n  fill: var(--term);\n  opacity: .16;\n}\n\n.chart .edge {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1px;\n  opacity: .6;\n}\n\n.chart .dot {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2.5px;\n}\n\n.chart .dot.strong {\n  fill: var(--term);\n}\n\n.chart .line-name {\n  fill: var(--ink-soft);\n}\n\n.chart .line-name.strong {\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.chart .published path {\n  fill: none;\n  stroke: var(--term, var(--ink-soft));\n  stroke-width: 1px;\n}\n\n.chart .published circle {\n  fill: var(--card);\n  stroke: var(--term, var(--ink-soft));\n  stroke-width: 1.5px;\n}\n\n.chart .other {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n}\n\n.chart .pointer .point {\n  fill: var(--card);\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\n.chart .tip {\n  fill: var(--ink);\n}\n\n.chart .pointer text {\n  fill: var(--card);\n}\n\n.chart .pointer .strong {\n  font-weight: 600;\n}\n\n.chart .heading {\n  font-size: 17px;\n  font-weight: 700;\n}\n\n.chart .subtitle {\n  fill: var(--ink-soft);\n}\n\n.chart .runs-left {\n  fill: var(--line);\n}\n\n.chart .runs-done {\n  fill: var(--accent);\n}\n";
 	// www/style/cluster.css?inline
-	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server .in-term {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .name.alone {\n  translate: 0 .43em;\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 10.5px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  opacity: 0;\n  pointer-events: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  opacity: 1;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed .role {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server .value {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client:is(.failed, .stale) {\n  --state: var(--bad);\n}\n\nsvg.cluster .client.unknown, svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .faded > :not(text, .focus, .lease) {\n  opacity: .4;\n}\n\nsvg.cluster .faded > .timer-grip {\n  opacity: 0;\n}\n\nsvg.cluster .server.faded .term-dot, svg.cluster .server.faded:is(.leader, .coordinator):not(.paused) .body {\n  fill: var(--term-soft);\n  stroke-opacity: .4;\n  opacity: 1;\n}\n\nsvg.cluster .server.faded:is(.leader, .coordinator):not(.paused) :is(.name, .in-term), svg.cluster .server.faded :is(.name, .in-term, .term-number, .role, .detail), svg.cluster .client.faded text.name, svg.cluster .client.faded text.operation {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
+	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 10.5px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed .role {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client:is(.failed, .stale) {\n  --state: var(--bad);\n}\n\nsvg.cluster .client.unknown, svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .faded > :not(text, .focus, .lease) {\n  opacity: .4;\n}\n\nsvg.cluster .server.faded .term-dot, svg.cluster .server.faded:is(.leader, .coordinator):not(.paused) .body {\n  fill: var(--term-soft);\n  stroke-opacity: .4;\n  opacity: 1;\n}\n\nsvg.cluster .server.faded:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored), svg.cluster .server.faded :is(.name, .in-term, .stored, .term-number, .role, .detail, .long-name), svg.cluster .client.faded text.name, svg.cluster .client.faded text.operation {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
+	// www/style/cluster-layers.css?inline
+	var cluster_layers_default = "svg.cluster :is(.connection, .regions, .voters, .stores) {\n  pointer-events: none;\n}\n\nsvg.cluster .connection {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.6px;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .connection.led {\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .connection:is(.broken, .down) .wire {\n  stroke: var(--line-strong);\n  stroke-width: 1.2px;\n  stroke-dasharray: 3 4;\n}\n\nsvg.cluster .connection.down .wire {\n  opacity: .5;\n}\n\nsvg.cluster .connection.one-way, svg.cluster .connection .sign {\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\nsvg.cluster .island.region .land {\n  stroke: none;\n}\n\nsvg.cluster .regions text {\n  text-anchor: middle;\n  font-weight: 700;\n}\n\nsvg.cluster .regions .divide {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .voters {\n  --set: var(--accent);\n}\n\nsvg.cluster .voters.incoming {\n  --set: var(--warn);\n  text-anchor: end;\n}\n\nsvg.cluster .voters .set {\n  fill: var(--set);\n  fill-opacity: .07;\n  stroke: var(--set);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster .voters .set.on-land {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .voters.incoming .set {\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .voters text {\n  fill: var(--set);\n  font-size: 11.5px;\n  font-weight: 600;\n}\n\nsvg.cluster .voters .dot {\n  fill: none;\n  stroke: var(--set);\n  stroke-width: 1.4px;\n}\n\nsvg.cluster .voters .dot.counted {\n  fill: var(--set);\n}\n\nsvg.cluster .stores {\n  text-anchor: middle;\n}\n\nsvg.cluster .stores .volatile {\n  fill: var(--warn-soft);\n  stroke: light-dark(#ecd2b2, #5c4223);\n}\n\nsvg.cluster .stores .volatile.wiped {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .stores .durable {\n  fill: var(--quiet);\n  stroke: var(--ink-soft);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster :is(.stores, .stores-legend) .note {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .stores .syncing {\n  fill: var(--warn);\n}\n\nsvg.cluster .stores-legend .heading, svg.cluster .stores :is(.syncing, .of-term) {\n  font-weight: 700;\n}\n\nsvg.cluster .last-entry {\n  fill: var(--term-text);\n}\n\nsvg.cluster .last-entry .content {\n  font-family: var(--mono);\n}\n\nsvg.cluster .last-entry .term-divider {\n  stroke: var(--term);\n  opacity: .5;\n}\n\nsvg.cluster .last-entry.open .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.cluster .last-entry.committed {\n  fill: var(--on-term);\n}\n\nsvg.cluster .last-entry.committed .body {\n  fill: var(--term);\n}\n\nsvg.cluster .last-entry.committed .term-divider {\n  stroke: var(--on-term);\n}\n";
+	// www/style/compare.css?inline
+	var compare_default = ".read-row, .compared {\n  --verdict: var(--ink);\n}\n\n:is(.read-row, .compared).proven {\n  --verdict: var(--good);\n}\n\n:is(.read-row, .compared).stale {\n  --verdict: var(--bad);\n}\n\n.compared .rule {\n  stroke: var(--line);\n}\n\n.compare .strong {\n  font-weight: 600;\n}\n\n.compare .detail {\n  fill: var(--ink-soft);\n}\n\n.compare .at-end {\n  text-anchor: end;\n}\n\n.compare .result {\n  fill: var(--verdict);\n}\n\n.read-course path {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  vector-effect: non-scaling-stroke;\n}\n\n.read-course .lanes {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\n.read-course :is(.lost, .loss) {\n  stroke: var(--cut);\n}\n\n.read-course .loss {\n  stroke-width: 2.2px;\n}\n\n.read-course .waits {\n  stroke: var(--accent);\n  stroke-width: 2.5px;\n  stroke-dasharray: 1 7;\n}\n\n.read-course :is(.answer, .end) {\n  stroke: var(--verdict);\n  stroke-width: 2.2px;\n}\n\n.read-course .end {\n  stroke-width: 9px;\n}\n";
 	// www/style/logs.css?inline
-	var logs_default = "svg.logs {\n  touch-action: pan-y;\n  text-anchor: middle;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .start {\n  text-anchor: start;\n}\n\nsvg.logs .end {\n  text-anchor: end;\n}\n\nsvg.logs :is(.strong, .name, .of-term, .next-index) {\n  font-weight: 700;\n}\n\nsvg.logs :is(.soft, .log-index) {\n  fill: var(--ink-soft);\n}\n\nsvg.logs :is(.of-term, .content, .in-term, .in-flight, .next-index), svg.logs .leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs :is(.content, .value) {\n  font-family: var(--mono);\n}\n\nsvg.logs .band {\n  fill: var(--accent);\n  fill-opacity: .1;\n}\n\nsvg.logs .crown {\n  fill: var(--term);\n}\n\nsvg.logs .crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs :is(.body, .pile) {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .term-divider {\n  stroke: var(--term);\n  opacity: .5;\n}\n\nsvg.logs .open .body {\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .committed .body {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.logs .committed text {\n  fill: var(--on-term);\n}\n\nsvg.logs .committed .term-divider {\n  stroke: var(--on-term);\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .removed .body {\n  stroke: var(--bad);\n}\n\nsvg.logs .removed text {\n  fill: var(--bad);\n  text-decoration: line-through;\n}\n\nsvg.logs .entry:hover:not(.selected, .marked, .cursor, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .marked:not(.selected, :focus-visible) .focus {\n  stroke: var(--ink);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .selected .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .sending {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
+	var logs_default = "svg.logs {\n  touch-action: pan-y;\n  text-anchor: middle;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .start {\n  text-anchor: start;\n}\n\nsvg.logs .end {\n  text-anchor: end;\n}\n\nsvg.logs :is(.strong, .name, .of-term, .next-index) {\n  font-weight: 700;\n}\n\nsvg.logs :is(.soft, .log-index) {\n  fill: var(--ink-soft);\n}\n\nsvg.logs :is(.of-term, .content, .in-term, .in-flight, .next-index), svg.logs .leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs :is(.content, .value) {\n  font-family: var(--mono);\n}\n\nsvg.logs .band {\n  fill: var(--accent);\n  fill-opacity: .1;\n}\n\nsvg.logs .crown {\n  fill: var(--term);\n}\n\nsvg.logs .crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs :is(.body, .pile) {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .term-divider {\n  stroke: var(--term);\n  opacity: .5;\n}\n\nsvg.logs .open .body {\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .committed .body {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.logs .committed text {\n  fill: var(--on-term);\n}\n\nsvg.logs .committed .term-divider {\n  stroke: var(--on-term);\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .removed .body {\n  stroke: var(--bad);\n}\n\nsvg.logs .removed text {\n  fill: var(--bad);\n  text-decoration: line-through;\n}\n\nsvg.logs .entry:hover:not(.selected, .marked, .cursor, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .marked:not(.selected, :focus-visible) .focus {\n  stroke: var(--ink);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .selected .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs .copy {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .copy.confirmed {\n  fill: var(--term);\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .sending {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
 	// www/style/picture.css?inline
 	var picture_default = ".picture {\n  font-family: var(--font);\n  fill: var(--ink);\n  -webkit-user-select: none;\n  user-select: none;\n  display: block;\n}\n\n.picture text {\n  pointer-events: none;\n}\n\n.picture .hit {\n  fill: #0000;\n  stroke: none;\n}\n\n.picture [role=\"button\"] {\n  cursor: pointer;\n  outline: none;\n}\n\n.picture .focus {\n  fill: none;\n  stroke: none;\n  stroke-width: 2px;\n}\n\n.picture .selected > .focus {\n  stroke: var(--accent);\n}\n\n.picture [role=\"button\"]:focus-visible > .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n\n.picture .caption {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\n.picture .caption.start {\n  text-anchor: start;\n}\n\n.picture .lost-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\n.picture .known {\n  fill: var(--card);\n  opacity: .6;\n  pointer-events: none;\n}\n\n.paper {\n  fill: var(--card);\n}\n\n.picture .cut-text {\n  fill: var(--cut);\n  font-weight: 600;\n}\n\n.picture .held-mark {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n";
 	// www/style/reads.css?inline
 	var reads_default = ".reads-card {\n  position: relative;\n  container-type: size;\n}\n\n.ways {\n  min-height: 0;\n  font-size: var(--size-small);\n  flex: 1 1 0;\n  grid-template-columns: auto repeat(4, auto) auto minmax(72px, 1fr);\n  grid-auto-rows: max-content;\n  align-content: start;\n  gap: 0 8px;\n  padding: 2px 14px 8px;\n  display: grid;\n}\n\n.ways > [role=\"row\"] {\n  grid-column: 1 / -1;\n  grid-template-columns: subgrid;\n  align-items: center;\n  min-height: 22px;\n  display: grid;\n}\n\n.ways > .way + .way {\n  border-top: 1px solid var(--line);\n}\n\n.ways > .current [role=\"rowheader\"] {\n  font-weight: 650;\n}\n\n.ways [role=\"rowheader\"] button {\n  text-decoration: none;\n}\n\n.ways [role=\"rowheader\"] button:hover {\n  text-decoration: underline;\n}\n\n.ways [role=\"rowheader\"] {\n  white-space: nowrap;\n}\n\n.ways [role=\"columnheader\"] {\n  color: var(--ink-faint);\n}\n\n.ways :is([role=\"columnheader\"]:nth-child(n+2), [role=\"cell\"]):not(.verdict, .took, .listed > div) {\n  text-align: right;\n}\n\n.ways .verdict {\n  white-space: nowrap;\n}\n\n.ways :is(.verdict, .link).good {\n  color: var(--good);\n}\n\n.ways :is(.verdict, .link).bad {\n  color: var(--bad);\n}\n\n.took {\n  cursor: crosshair;\n  min-height: var(--hill, 18px);\n  align-self: stretch;\n  position: relative;\n}\n\n.hills {\n  width: 100%;\n  height: var(--hill, 18px);\n  position: absolute;\n  inset: auto 0 0;\n}\n\n.hills path {\n  fill: none;\n  vector-effect: non-scaling-stroke;\n}\n\n.hills .base {\n  stroke: var(--line);\n}\n\n.hills .hill {\n  fill: color-mix(in srgb, var(--accent) 45%, var(--card));\n}\n\n.hills .p50 {\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\n.hills .p99 {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n}\n\n.hills .point {\n  stroke: var(--accent);\n}\n\n.within {\n  background: var(--card);\n  border-radius: 3px;\n  padding: 0 2px;\n  position: absolute;\n  inset: 2px 2px auto auto;\n}\n\n.within.left {\n  inset: 2px auto auto 2px;\n}\n\n.scale {\n  outline-offset: -2px;\n  border-radius: 3px;\n  position: absolute;\n  inset: 0;\n}\n\n.scale > span {\n  top: 50%;\n  left: calc(var(--x) * 1%);\n  transform: translate(calc(var(--x) * -1%), -50%);\n  white-space: nowrap;\n  position: absolute;\n}\n\n.listed > div {\n  grid-column: 1 / -1;\n  margin-bottom: 4px;\n}\n\n.stale-read[aria-pressed=\"true\"] {\n  background: var(--bad-soft);\n}\n\n.pad.none {\n  flex-direction: column;\n  align-items: flex-start;\n  gap: 10px;\n  display: flex;\n}\n\n.reads-card > progress {\n  width: auto;\n  height: 3px;\n  accent-color: var(--accent);\n  position: absolute;\n  inset: 0 14px auto;\n}\n\n@container (width <= 470px) {\n  .ways {\n    grid-template-columns: auto repeat(4, auto) auto;\n    justify-content: space-between;\n    gap: 0 6px;\n    padding: 2px 10px 8px;\n  }\n\n  .ways [role=\"rowheader\"] button {\n    white-space: normal;\n    text-align: left;\n  }\n\n  .ways .took {\n    grid-column: 1 / -1;\n  }\n\n  .ways .heads .took {\n    grid-row: 1;\n  }\n\n  .ways .heads > :not(.took) {\n    grid-row: 2;\n  }\n}\n\n.ways > .caveat {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 6px;\n}\n\n.ways > .key {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 10px;\n  display: none;\n}\n\n@container (height >= 330px) {\n  .ways {\n    --hill: 28px;\n  }\n\n  .ways > [role=\"row\"] {\n    min-height: 30px;\n  }\n\n  .ways > .key {\n    display: block;\n  }\n}\n";
+	// www/style/sequence.css?inline
+	var sequence_default = ".picture.sequence {\n  --term: var(--ink-soft);\n  text-anchor: middle;\n}\n\n.sequence .lifelines {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 2px;\n  opacity: .5;\n}\n\n.sequence .lifeline-head rect {\n  fill: var(--card);\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n}\n\n.sequence .lifeline-head text {\n  font-weight: 500;\n}\n\n.sequence .leads rect {\n  fill: var(--term);\n  stroke: var(--term);\n}\n\n.sequence .leads text {\n  fill: var(--on-term);\n}\n\n.sequence .is-down rect {\n  fill: var(--quiet);\n  stroke-dasharray: 4 3;\n}\n\n.sequence .row-time {\n  fill: var(--ink-soft);\n  text-anchor: end;\n}\n\n.sequence .transmission path {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.sequence .transmission circle {\n  fill: var(--term);\n}\n\n.sequence .transmission.surplus {\n  opacity: .4;\n}\n\n.sequence .is-delayed .shaft {\n  stroke-dasharray: 4 5;\n}\n\n.sequence .is-lost path {\n  stroke: var(--cut);\n}\n\n.sequence .arrow-label text {\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 5px;\n  stroke-linejoin: round;\n}\n\n.sequence :is(.surplus, .is-down) text {\n  fill: var(--ink-faint);\n}\n\n.sequence .lifeline-note {\n  --note: var(--accent);\n  --note-soft: var(--accent-soft);\n}\n\n.sequence .of-fault {\n  --note: var(--warn);\n  --note-soft: var(--warn-soft);\n}\n\n.sequence .of-error {\n  --note: var(--bad);\n  --note-soft: var(--bad-soft);\n  fill: var(--bad);\n}\n\n.sequence .of-diagram {\n  --note-soft: var(--quiet);\n}\n\n.sequence .lifeline-note rect {\n  fill: var(--note-soft);\n}\n\n.sequence .lifeline-note circle {\n  fill: var(--note);\n}\n";
 	// www/style/space-time.css?inline
 	var space_time_default = "svg.space-time {\n  touch-action: pan-y;\n}\n\nsvg.space-time .inert {\n  pointer-events: none;\n}\n\nsvg.space-time .pan-area {\n  fill: #0000;\n  cursor: grab;\n}\n\nsvg.space-time .pan-area:active {\n  cursor: grabbing;\n}\n\nsvg.space-time .grid {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.space-time .tick {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.space-time .tick.start {\n  text-anchor: start;\n}\n\nsvg.space-time .zoom .body {\n  fill: var(--quiet);\n}\n\nsvg.space-time .zoom:hover .body {\n  fill: var(--quiet-hover);\n}\n\nsvg.space-time .zoom .sign {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .not-yet {\n  fill: var(--quiet);\n  opacity: .7;\n  pointer-events: none;\n}\n\nsvg.space-time .axis-hit {\n  fill: #0000;\n  cursor: ew-resize;\n}\n\nsvg.space-time .zoom-hint {\n  text-anchor: start;\n  font-style: italic;\n}\n\nsvg.space-time .lane {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.space-time .lane.leader {\n  stroke-width: 6px;\n}\n\nsvg.space-time .lane.candidate {\n  stroke-width: 4px;\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .lane-name text {\n  text-anchor: end;\n}\n\nsvg.space-time .lane-name .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.space-time .lane-name .name.client {\n  fill: var(--ink-soft);\n  font-size: 12px;\n  font-weight: 400;\n}\n\nsvg.space-time .lane.down {\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1 5;\n}\n\nsvg.space-time .hatching {\n  fill: none;\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .hatching.paused {\n  stroke: var(--ink-faint);\n}\n\nsvg.space-time .hatching.doubt {\n  stroke: var(--warn);\n  opacity: .55;\n}\n\nsvg.space-time .outage {\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .outage.paused {\n  fill: url(\"#bars\");\n}\n\nsvg.space-time .outage.unpowered {\n  fill: none;\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .outage.prepared {\n  fill: url(\"#doubt\");\n}\n\nsvg.space-time .outage.blocked {\n  fill: url(\"#stuck\");\n  stroke: var(--warn);\n}\n\nsvg.space-time .outage-label {\n  fill: var(--ink-soft);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n  font-size: 10.5px;\n}\n\nsvg.space-time .outage-label:is(.prepared, .blocked) {\n  fill: var(--warn);\n}\n\nsvg.space-time .wall {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-dasharray: 6 4;\n}\n\nsvg.space-time .wall.below {\n  stroke-dasharray: none;\n  opacity: .5;\n}\n\nsvg.space-time .write {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .write.waiting {\n  stroke-dasharray: 1.5 2.5;\n}\n\nsvg.space-time .synced {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .arrow {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .arrow.answer {\n  stroke-dasharray: 3 2.5;\n}\n\nsvg.space-time .arrow.faint {\n  opacity: .5;\n}\n\nsvg.space-time .arrow-head {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .arrow-head.faint {\n  opacity: .65;\n}\n\nsvg.space-time .arrow-head.refused {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time :is(.arrow, .arrow-head).of-client {\n  --term: var(--ink-faint);\n}\n\nsvg.space-time .arrow.lost {\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .mark .sign {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.2px;\n  paint-order: stroke;\n}\n\nsvg.space-time .mark .label {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  stroke-linejoin: round;\n  paint-order: stroke;\n  font-size: 11px;\n}\n\nsvg.space-time .mark .label.left {\n  text-anchor: end;\n}\n\nsvg.space-time .mark:is(.elected, .crashed, .poweredOff, .violation) .label {\n  font-weight: 700;\n}\n\nsvg.space-time .commits {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .mark .sign.hollow {\n  fill: var(--card);\n  stroke: var(--term-text);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .paused, .cut, .healed, .decided, .committed) .sign {\n  fill: none;\n  stroke-width: 2.4px;\n}\n\nsvg.space-time .mark .across {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 2 4;\n}\n\nsvg.space-time .mark.blocked .sign, svg.space-time .mark.blocked .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .truncated, .violation) .sign {\n  stroke: var(--bad);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .violation) .label {\n  fill: var(--bad);\n}\n\nsvg.space-time .mark.restarted .sign {\n  stroke: var(--good);\n  stroke-width: 2px;\n}\n\nsvg.space-time .mark:is(.restarted, .healed) .label {\n  fill: var(--good);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped, .setting) :is(.across, .sign) {\n  stroke: var(--cut);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped) .label {\n  fill: var(--cut);\n}\n\nsvg.space-time .mark.resumed .sign {\n  fill: var(--good);\n}\n\nsvg.space-time .mark.healed :is(.across, .sign) {\n  stroke: var(--good);\n}\n\nsvg.space-time .mark.setting .sign {\n  fill: var(--card);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .op .body {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .op .label {\n  font-family: var(--mono);\n  fill: var(--ink);\n  font-size: 10.5px;\n}\n\nsvg.space-time .op.ok .body {\n  fill: var(--good-soft);\n  stroke: var(--good);\n}\n\nsvg.space-time .op.ok .label {\n  fill: var(--good);\n}\n\nsvg.space-time .op .label.beside {\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  paint-order: stroke;\n}\n\nsvg.space-time .op.failed .body {\n  fill: var(--bad-soft);\n  stroke: var(--bad);\n}\n\nsvg.space-time .op.failed .label {\n  fill: var(--bad);\n}\n\nsvg.space-time .op.unknown .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .op.unknown .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.in-violation .body {\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n}\n\nsvg.space-time .op.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.space-time .op.stale .label {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.space-time .selected-arrow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 3px;\n}\n\nsvg.space-time .chain {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 2.4px;\n  opacity: .75;\n}\n\nsvg.space-time .selected-head {\n  fill: var(--accent);\n}\n\nsvg.space-time .violation-event {\n  cursor: pointer;\n}\n\nsvg.space-time .violation-event .outline {\n  fill: #0000;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n}\n\nsvg.space-time .playhead {\n  cursor: ew-resize;\n  outline: none;\n}\n\nsvg.space-time .playhead .line {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .playhead :is(.grip, .flag) {\n  fill: var(--ink);\n}\n\nsvg.space-time .playhead .flag-text {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--card);\n  font-size: 10.5px;\n}\n\nsvg.space-time .playhead:focus-visible .focus {\n  stroke: var(--accent);\n}\n\n.card-head:has(.signs) {\n  flex-wrap: wrap;\n}\n\n.signs {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  margin-left: auto;\n}\n\n.signs[open] {\n  flex: 1 0 100%;\n  order: 3;\n}\n\n.signs summary {\n  cursor: pointer;\n}\n\n.signs:not([open]) ul {\n  display: none;\n}\n\n.signs ul {\n  flex-wrap: wrap;\n  gap: 2px 14px;\n  padding-top: 4px;\n  list-style: none;\n  display: flex;\n}\n\n.signs li {\n  align-items: center;\n  gap: 5px;\n  display: flex;\n}\n";
+	// www/style/stage-picture.css?inline
+	var stage_picture_default = ".stage-picture {\n  flex: 1;\n  align-self: stretch;\n  gap: 4px 1.5%;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(27%, 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: 38%;\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n.stage-picture:not(.stacked) > .stage-cluster:has( + .stage-logs .unnamed) {\n  translate: 25.5%;\n}\n\n.stage-picture.stacked > .stage-cluster:has( + .stage-logs .unnamed) {\n  translate: 0 18%;\n}\n\n.stage-logs:has(.unnamed) {\n  opacity: 0;\n  pointer-events: none;\n}\n\n@media (prefers-reduced-motion: no-preference) {\n  .stage-cluster {\n    transition: translate .5s ease-in-out;\n  }\n\n  .stage-logs {\n    transition: opacity .3s .35s;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n.stage .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n:is(.stage-picture, .lesson-scene):has( ~ .stage-footer) .heal {\n  display: none;\n}\n\n.stage .disk:not(.lies, .full, .blocks, .stalls, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
 	// www/style/terms.css?inline
 	var terms_default = ".term-none {\n  --term: light-dark(#85837b, #8d8b84);\n  --on-term: #141412;\n  --term-text: var(--ink-soft);\n}\n\n.term-0 {\n  --term: light-dark(#2a6fd6, #5b97fa);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#1b61c7, #70a6ff);\n}\n\n.term-1 {\n  --term: light-dark(#106861, #4fdcc8);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#106861, #4fdcc8);\n}\n\n.term-2 {\n  --term: light-dark(#733ca8, #906dc7);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#733ca8, #b28eec);\n}\n\n.term-3 {\n  --term: light-dark(#a79301, #d0b405);\n  --on-term: #141412;\n  --term-text: light-dark(#7c6700, #d0b405);\n}\n\n.term-4 {\n  --term: light-dark(#131c96, #5e7ffd);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#131c96, #799dff);\n}\n\n.term-5 {\n  --term: light-dark(#01a1c2, #35c2e6);\n  --on-term: #141412;\n  --term-text: light-dark(#007191, #35c2e6);\n}\n\n.term-6 {\n  --term: light-dark(#607f00, #bae33b);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#516f00, #bae33b);\n}\n\n.term-7 {\n  --term: light-dark(#5e0169, #b483b6);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#5e0169, #c795c9);\n}\n\n[class*=\"term-\"] {\n  --term-soft: light-dark(color-mix(in srgb, var(--term) 16%, var(--card)), color-mix(in srgb, var(--term) 22%, var(--card)));\n}\n";
 	// www/style/timeline.css?inline
@@ -5947,10 +15960,11 @@ ${lines.join("\n")}
 	// www/style/tokens.css?inline
 	var tokens_default = ":host, :root {\n  color-scheme: light dark;\n  --font: system-ui, -apple-system, \"Segoe UI\", Roboto, \"Helvetica Neue\", Arial, sans-serif;\n  --mono: ui-monospace, SFMono-Regular, Menlo, Consolas, \"DejaVu Sans Mono\", monospace;\n  --size-small: 12px;\n  --size: 13.5px;\n  --size-large: 16px;\n  --radius: 10px;\n  --radius-small: 6px;\n  --gap: 12px;\n  --page: light-dark(#f7f6f2, #151619);\n  --card: light-dark(#fff, #1e2024);\n  --quiet: light-dark(#f3f2ed, #282a2f);\n  --quiet-hover: light-dark(#e9e7e0, #33363c);\n  --line: light-dark(#e7e5de, #32353b);\n  --line-strong: light-dark(#c4c1b7, #555961);\n  --ink: light-dark(#1f1e1b, #eceae4);\n  --ink-soft: light-dark(#57554e, #b4b2ab);\n  --ink-faint: light-dark(#6a675f, #9c9a93);\n  --accent: light-dark(#1f5fbf, #86b4ff);\n  --on-accent: light-dark(#fff, #10131a);\n  --accent-soft: light-dark(#e8effb, #22314b);\n  --good: light-dark(#1b6e3c, #7fd69b);\n  --good-soft: light-dark(#e4f3e9, #1d3526);\n  --bad: light-dark(#b3261e, #ff9d94);\n  --bad-soft: light-dark(#fbe8e6, #43211f);\n  --warn: light-dark(#9a4300, #ffb169);\n  --warn-soft: light-dark(#fdf0e1, #3b2914);\n  --cut: light-dark(#bd4a00, #ff9d4d);\n  --shade: 0 1px 2px light-dark(#2823140f, #0000004d);\n  --shade-high: 0 8px 30px light-dark(#2823142e, #0000008c);\n}\n\n:host([theme=\"light\"]) {\n  color-scheme: light;\n}\n\n:host([theme=\"dark\"]) {\n  color-scheme: dark;\n}\n";
 	// www/export/pictures.css?inline
-	var pictures_default = ".export-text {\n  text-anchor: middle;\n  font-size: 14px;\n}\n\n.export-text.start {\n  text-anchor: start;\n}\n\n.elapsed {\n  fill: var(--accent);\n}\n";
+	var pictures_default = ".export-text {\n  text-anchor: middle;\n  font-size: 14px;\n}\n\n.export-text.start {\n  text-anchor: start;\n}\n\n.elapsed {\n  fill: var(--accent);\n}\n\n.export-sentence {\n  text-anchor: middle;\n}\n\ntext.export-sentence.bad {\n  fill: var(--bad);\n}\n";
 	// www/export/headless/selectors.ts
 	var PART = /:(is|not)\(([^)]*)\)|\.([\w-]+)|\[class\*="([^"]*)"\]|(:root)|(::?[\w-]+|\[[^\]]*\])|([\w-]+)|\*|(.)/g;
 	function patternOf(selector) {
+		if (selector.includes(":has(")) return /(?!)/;
 		const steps = selector.trim().replace(/,\s+/g, ",").replace(/\s*>\s*/g, " >").split(/\s+/).map((one) => one.startsWith(">") ? `/${conditions(one.slice(1))}[^/]*` : `/${conditions(one)}[^/]*(?:/[^/]*)*`);
 		return new RegExp(`^${steps.reverse().join("")}$`);
 	}
@@ -5979,7 +15993,12 @@ ${lines.join("\n")}
 		logs_default,
 		space_time_default,
 		picture_default,
+		sequence_default,
 		reads_default,
+		stage_picture_default,
+		cluster_layers_default,
+		compare_default,
+		chart_default,
 		pictures_default
 	];
 	/** The properties that pictures use, with their initial values. */
@@ -5987,6 +16006,7 @@ ${lines.join("\n")}
 		display: "inline",
 		visibility: "visible",
 		opacity: "1",
+		"text-decoration": "none",
 		...PAINT_PROPERTIES,
 		...TEXT_PROPERTIES,
 		"font-family": "serif",
@@ -6019,7 +16039,8 @@ ${lines.join("\n")}
 		valueOf(element, name) {
 			if (element === null) return INITIAL[name] ?? "";
 			const specified = this.#declaredFor(element.path).get(name) ?? element.getAttribute(name);
-			if (specified !== null && specified !== "inherit") return computed(name, this.#evaluated(element, specified));
+			const value = this.#evaluated(element, specified ?? "");
+			if (value !== "" && value !== "inherit") return computed(name, value);
 			return this.valueOf(NOT_INHERITED.has(name) ? null : element.parent, name);
 		}
 		/** What the rules say about the elements with a path. */
@@ -6033,7 +16054,7 @@ ${lines.join("\n")}
 		}
 		/** Replaces custom properties and functions by their values, the innermost first. */
 		#evaluated(element, value) {
-			const simpler = value.replace(/var\((--[\w-]+)\)/g, (_, name) => this.valueOf(element, name)).replace(/light-dark\(([^(),]*),([^(),]*)\)/g, (_, light, dark) => (this.#isLight ? light : dark).trim()).replace(/color-mix\(in srgb,([^(),]*) ([\d.]+)%,([^(),]*)\)/g, (_, a, share, b) => mix(a, b, share / 100));
+			const simpler = value.replace(/var\((--[\w-]+)(?:,\s*([^()]*))?\)/g, (_, name, fallback = "") => this.valueOf(element, name) || fallback).replace(/light-dark\(([^(),]*),([^(),]*)\)/g, (_, light, dark) => (this.#isLight ? light : dark).trim()).replace(/color-mix\(in srgb,([^(),]*) ([\d.]+)%,([^(),]*)\)/g, (_, a, share, b) => mix(a, b, share / 100));
 			return simpler === value ? value : this.#evaluated(element, simpler);
 		}
 	};
@@ -6089,12 +16110,29 @@ ${lines.join("\n")}
 	};
 	/** Returns a picture as an SVG document. */
 	function draw(ask, request) {
-		const { view, theme, window, width, height, marksMoment } = JSON.parse(request);
-		const get = (question, first = 0, second = 0) => JSON.parse(ask(question, first, second));
-		const frame = get("frame", 1, 0);
-		const reads = view === "reads" ? get("reads") : null;
+		const { view, theme, window, width, height, marksMoment, scene = {}, chart } = JSON.parse(request);
+		const session = connect(ask);
+		const renderer = new PictureRenderer(theme, new HeadlessCanvas());
+		const frame = session.frame(1, 0);
+		const sizes = sizesFor(frame, width, height);
+		if (view === "stage") {
+			const figure = plannedFigure(session, scene, {
+				...ALL_PAINTERS,
+				...chart && { chart: chartPainter(chart) }
+			});
+			const { plan } = figure;
+			session.seek((plan.paintings.sequence || plan.paintings.compare) && !marksMoment ? plan.atUs : withinClip(plan, frame.atUs));
+			return figureSvg(renderer, figure, toldMoment(session, figure.scene, dataOf(session, window, sizes).ui), width ?? USUAL_WIDTHS.wide);
+		}
+		const reads = view === "reads" ? JSON.parse(ask("reads")) : null;
+		const data = dataOf(session, window, sizes);
+		const appearance = Object.keys(scene).length > 0 ? plannedFigure(session, scene, null).plan.appearance : void 0;
 		const template = drawPicture(view, {
-			...dataOf(get, window, sizesFor(frame, width, height)),
+			...data,
+			ui: {
+				...data.ui,
+				appearance
+			},
 			reads
 		});
 		const texts = describePicture(view, frame, {
@@ -6103,10 +16141,10 @@ ${lines.join("\n")}
 				table: reads,
 				running: false
 			},
-			fingerprint: get("fingerprint")
+			fingerprint: session.fingerprint()
 		});
 		if (template === null) throw new Error("There is nothing to draw.");
-		return new PictureRenderer(theme, new HeadlessCanvas()).picture(template, texts, marksMoment ? [] : MOMENT);
+		return renderer.picture(template, texts, marksMoment ? [] : MOMENT);
 	}
 	/** Sizes with this width and height. Without a height, the cluster keeps its shape, and the other diagrams have no empty space. */
 	function sizesFor(frame, width, height) {
@@ -6128,19 +16166,19 @@ ${lines.join("\n")}
 		}, frame);
 	}
 	/** Asks the engine for what `state/view-model.ts` asks for, for a page on which nothing is selected. */
-	function dataOf(get, window, size) {
+	function dataOf(session, window, size) {
 		const logCount = logColumns(size.logs.width);
-		const frame = get("frame", 0, logCount + 1);
+		const frame = session.frame(0, logCount + 1);
 		const hasArrows = areArrowsVisible(window, size["space-time"].width, frame.settings);
 		const violation = violationAt(frame);
-		const event = (seq) => get("events", seq, 1)[0] ?? null;
+		const event = (seq) => session.events(seq, 1)[0] ?? null;
 		return {
 			frame,
-			outline: get("outline"),
+			outline: session.outline(),
 			spaceTime: {
 				frame,
-				arrows: new Float64Array(hasArrows ? get("arrows", window.fromUs, window.toUs) : []),
-				lanes: get("lanes", window.fromUs, window.toUs),
+				arrows: hasArrows ? session.arrows(window.fromUs, window.toUs) : /* @__PURE__ */ new Float64Array(),
+				lanes: session.lanes(window.fromUs, window.toUs),
 				chain: /* @__PURE__ */ new Set()
 			},
 			ui: {
@@ -6150,7 +16188,7 @@ ${lines.join("\n")}
 				atUs: frame.atUs,
 				logFrom: firstIndexAtEnd(frame, logCount),
 				logFollows: true,
-				highlight: violation ? highlightOf$1(get("violationContext", violation.seq), { event }) : NO_HIGHLIGHT,
+				highlight: violation ? highlightOf$1(session.violationContext(violation.seq), { event }) : NO_HIGHLIGHT,
 				selection: null,
 				flights: null,
 				partitionChoice: null,
@@ -6163,7 +16201,7 @@ ${lines.join("\n")}
 	// www/style/arrangement.css?inline
 	var arrangement_default = ":host {\n  all: initial;\n  visibility: inherit;\n  height: 580px;\n  font: var(--size) / 1.4 var(--font);\n  font-variant-numeric: tabular-nums;\n  color: var(--ink);\n  background: var(--page);\n  -webkit-text-size-adjust: 100%;\n  -moz-text-size-adjust: 100%;\n  text-size-adjust: 100%;\n  display: block;\n  container-type: inline-size;\n}\n\n:host([hidden]) {\n  display: none;\n}\n\n*, :before, :after {\n  box-sizing: border-box;\n}\n\nh1, h2, h3, p, ul, ol, dl, dd, pre {\n  margin: 0;\n  padding: 0;\n}\n\nul, ol {\n  list-style: none;\n}\n\n.root, .page {\n  height: 100%;\n}\n\n.root:focus-visible {\n  outline: none;\n}\n\n.page {\n  flex-direction: column;\n  display: flex;\n  position: relative;\n  overflow: hidden;\n}\n\n.page.centred {\n  justify-content: center;\n  align-items: center;\n  padding: 16px;\n}\n\n.bar {\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 8px;\n  min-width: 0;\n  padding: 8px 14px;\n  display: flex;\n}\n\n@container (width >= 1700px) {\n  .bar {\n    gap: 12px;\n  }\n}\n\n.bar h1 {\n  letter-spacing: -.01em;\n  flex: none;\n  font-size: 15px;\n  font-weight: 700;\n}\n\n.spring {\n  flex: 1 1 0;\n}\n\n.narrow > .bar {\n  border-bottom: 1px solid var(--line);\n  gap: 3px;\n}\n\n.narrow .bar {\n  padding: 8px 12px;\n}\n\n.narrow > .bar > :is(.tool, .badge) {\n  width: auto;\n  min-width: min(34px, 9.4cqw);\n  padding: 0 5px;\n}\n\n.card {\n  background: var(--card);\n  border: 1px solid var(--line);\n  border-radius: var(--radius);\n  min-width: 0;\n  min-height: 0;\n  box-shadow: var(--shade);\n  flex-direction: column;\n  display: flex;\n  position: relative;\n}\n\nh2 {\n  color: var(--ink-soft);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.drawing {\n  flex: 1 1 0;\n  min-width: 0;\n  min-height: 0;\n  margin: 0 10px 8px;\n  position: relative;\n  overflow: hidden;\n}\n\n.drawing > svg {\n  position: absolute;\n  inset: 0;\n}\n\n.medium .bar {\n  padding: 6px 12px;\n}\n\n.medium .drawing, .narrow .drawing {\n  margin: 0 6px 6px;\n}\n\n.trouble {\n  gap: 12px;\n  max-width: 560px;\n  padding: 20px 24px;\n}\n\n.trouble h2 {\n  color: var(--ink);\n  font-size: 18px;\n}\n\n.trouble pre {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  max-height: 160px;\n  padding: 8px 10px;\n  overflow: auto;\n}\n\n.trouble .button {\n  align-self: flex-start;\n}\n\n.visually-hidden {\n  clip-path: inset(50%);\n  white-space: nowrap;\n  width: 1px;\n  height: 1px;\n  margin: -1px;\n  position: absolute;\n  overflow: hidden;\n}\n\n:focus-visible {\n  outline: 2px solid var(--accent);\n  outline-offset: 2px;\n}\n\n@media (prefers-reduced-motion: no-preference) {\n  .button, .tool, .tabs button {\n    transition: background-color .12s;\n  }\n}\n\nh3 {\n  font-size: var(--size-small);\n  color: var(--ink-soft);\n}\n\n.pad {\n  padding: 6px 14px 12px;\n}\n";
 	// www/style/controls.css?inline
-	var controls_default = "button, input, select, textarea {\n  font: inherit;\n  color: inherit;\n}\n\nbutton {\n  cursor: pointer;\n}\n\nbutton:disabled {\n  cursor: default;\n}\n\n.mono {\n  font-family: var(--mono);\n  font-size: .93em;\n}\n\n.soft {\n  color: var(--ink-soft);\n}\n\n.icon {\n  fill: currentColor;\n  width: 16px;\n  height: 16px;\n  display: block;\n}\n\n.icon .stroke {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.8px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.button, .tool {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  color: var(--ink);\n  border: 0;\n  flex: none;\n}\n\n.button:hover:not(:disabled), .tool:hover:not([aria-disabled=\"true\"]) {\n  background: var(--quiet-hover);\n}\n\n.button:disabled, .tool[aria-disabled=\"true\"] {\n  color: var(--ink-faint);\n  opacity: .55;\n}\n\n.button {\n  min-height: 30px;\n  padding: 3px 12px;\n}\n\na.button {\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.button.danger:not(:disabled) {\n  color: var(--warn);\n}\n\n.button.danger:hover:not(:disabled) {\n  background: var(--warn-soft);\n}\n\n.tool {\n  justify-content: center;\n  align-items: center;\n  gap: 5px;\n  min-width: 34px;\n  height: 34px;\n  padding: 0 8px;\n  font-weight: 600;\n  display: inline-flex;\n}\n\n.tool.small {\n  min-width: 28px;\n  height: 28px;\n  color: var(--ink-soft);\n  background: none;\n  padding: 0 5px;\n}\n\n.narrow .tool {\n  min-width: min(40px, 10.4cqw);\n  height: 40px;\n}\n\n.narrow .tool.small {\n  min-width: 34px;\n  height: 34px;\n}\n\n.link {\n  color: var(--accent);\n  text-align: left;\n  text-decoration: underline;\n  -webkit-text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-underline-offset: 2px;\n  background: none;\n  border: 0;\n  padding: 0;\n}\n\n.link:hover {\n  text-decoration-color: currentColor;\n}\n\n.picker, .speed-list, .field {\n  border: 1px solid var(--line-strong);\n  border-radius: var(--radius-small);\n  background: var(--card);\n  min-width: 0;\n  min-height: 30px;\n  padding: 3px 8px;\n}\n\n.picker {\n  background: var(--quiet);\n  text-overflow: ellipsis;\n  border-color: #0000;\n  flex: 0 360px;\n  width: 100%;\n  min-width: 60px;\n  height: 34px;\n}\n\n.narrow .picker {\n  height: 40px;\n}\n\n.speed-list {\n  background: var(--quiet);\n  border-color: #0000;\n  flex: none;\n  height: 34px;\n}\n\n.narrow .speed-list {\n  height: 40px;\n  padding: 3px 4px;\n}\n\n.medium > .bar {\n  gap: 4px;\n}\n\n.medium > .bar > .speed-list {\n  width: 78px;\n  padding: 3px 4px;\n}\n\n.medium > .bar .tool {\n  min-width: 32px;\n  padding: 0 6px;\n}\n\ninput[type=\"range\"] {\n  accent-color: var(--accent);\n  min-width: 0;\n}\n\n@media (forced-colors: active) {\n  .button, .tool, .badge, .switch, .chip {\n    border: 1px solid;\n  }\n\n  button:is([aria-pressed=\"true\"], [aria-selected=\"true\"], [aria-checked=\"true\"], [aria-current]) {\n    forced-color-adjust: none;\n  }\n\n  .switch:before {\n    background: buttontext;\n  }\n}\n\n.button.small {\n  min-height: 26px;\n  font-size: var(--size-small);\n  padding: 2px 9px;\n}\n\n.button.primary {\n  background: var(--accent);\n  color: var(--on-accent);\n}\n\n.button.primary:hover:not(:disabled) {\n  background: color-mix(in srgb, var(--accent) 88%, var(--ink));\n}\n\n.tool[aria-pressed=\"true\"] {\n  background: var(--accent-soft);\n  color: var(--accent);\n}\n\nkbd {\n  border: 1px solid var(--line-strong);\n  min-width: 24px;\n  font: inherit;\n  font-size: var(--size-small);\n  text-align: center;\n  border-bottom-width: 2px;\n  border-radius: 5px;\n  padding: 1px 6px;\n  display: inline-block;\n}\n\n.aside {\n  font-size: var(--size-small);\n}\n\n.titled {\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 8px;\n  display: flex;\n}\n";
+	var controls_default = "button, input, select, textarea {\n  font: inherit;\n  color: inherit;\n}\n\n@supports (background: -webkit-named-image(i)) {\n  select {\n    appearance: none;\n    background-image: conic-gradient(from -45deg at bottom, currentColor 25%, transparent 0) !important;\n    background-position: right 8px center !important;\n    background-repeat: no-repeat !important;\n    background-size: 10px 5px !important;\n    padding-right: 22px !important;\n  }\n}\n\nbutton {\n  cursor: pointer;\n}\n\nbutton:disabled {\n  cursor: default;\n}\n\n.mono {\n  font-family: var(--mono);\n  font-size: .93em;\n}\n\n.soft {\n  color: var(--ink-soft);\n}\n\n.icon {\n  fill: currentColor;\n  width: 16px;\n  height: 16px;\n  display: block;\n}\n\n.icon .stroke {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.8px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.button, .tool {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  color: var(--ink);\n  border: 0;\n  flex: none;\n}\n\n.button:hover:not(:disabled), .tool:hover:not([aria-disabled=\"true\"]) {\n  background: var(--quiet-hover);\n}\n\n.button:disabled, .tool[aria-disabled=\"true\"] {\n  color: var(--ink-faint);\n  opacity: .55;\n}\n\n.button {\n  min-height: 30px;\n  padding: 3px 12px;\n}\n\na.button {\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.button.danger:not(:disabled) {\n  color: var(--warn);\n}\n\n.button.danger:hover:not(:disabled) {\n  background: var(--warn-soft);\n}\n\n.tool {\n  justify-content: center;\n  align-items: center;\n  gap: 5px;\n  min-width: 34px;\n  height: 34px;\n  padding: 0 8px;\n  font-weight: 600;\n  display: inline-flex;\n}\n\n.tool.small {\n  min-width: 28px;\n  height: 28px;\n  color: var(--ink-soft);\n  background: none;\n  padding: 0 5px;\n}\n\n.narrow .tool {\n  min-width: min(40px, 10.4cqw);\n  height: 40px;\n}\n\n.narrow .tool.small {\n  min-width: 34px;\n  height: 34px;\n}\n\n.link {\n  color: var(--accent);\n  text-align: left;\n  text-decoration: underline;\n  -webkit-text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-underline-offset: 2px;\n  background: none;\n  border: 0;\n  padding: 0;\n}\n\n.link:hover {\n  text-decoration-color: currentColor;\n}\n\n.picker, .speed-list, .field {\n  border: 1px solid var(--line-strong);\n  border-radius: var(--radius-small);\n  background: var(--card);\n  min-width: 0;\n  min-height: 30px;\n  padding: 3px 8px;\n}\n\n.picker {\n  background: var(--quiet);\n  text-overflow: ellipsis;\n  border-color: #0000;\n  flex: 0 360px;\n  width: 100%;\n  min-width: 60px;\n  height: 34px;\n}\n\n.narrow .picker {\n  height: 40px;\n}\n\n.speed-list {\n  background: var(--quiet);\n  border-color: #0000;\n  flex: none;\n  height: 34px;\n}\n\n.narrow .speed-list {\n  height: 40px;\n  padding: 3px 4px;\n}\n\n.medium > .bar {\n  gap: 4px;\n}\n\n.medium > .bar > .speed-list {\n  width: 78px;\n  padding: 3px 4px;\n}\n\n.medium > .bar .tool {\n  min-width: 32px;\n  padding: 0 6px;\n}\n\ninput[type=\"range\"] {\n  accent-color: var(--accent);\n  min-width: 0;\n}\n\n@media (forced-colors: active) {\n  .button, .tool, .badge, .switch, .chip {\n    border: 1px solid;\n  }\n\n  button:is([aria-pressed=\"true\"], [aria-selected=\"true\"], [aria-checked=\"true\"], [aria-current]) {\n    forced-color-adjust: none;\n  }\n\n  .switch:before {\n    background: buttontext;\n  }\n}\n\n.button.small {\n  min-height: 26px;\n  font-size: var(--size-small);\n  padding: 2px 9px;\n}\n\n.button.primary {\n  background: var(--accent);\n  color: var(--on-accent);\n}\n\n.button.primary:hover:not(:disabled) {\n  background: color-mix(in srgb, var(--accent) 88%, var(--ink));\n}\n\n.tool[aria-pressed=\"true\"] {\n  background: var(--accent-soft);\n  color: var(--accent);\n}\n\nkbd {\n  border: 1px solid var(--line-strong);\n  min-width: 24px;\n  font: inherit;\n  font-size: var(--size-small);\n  text-align: center;\n  border-bottom-width: 2px;\n  border-radius: 5px;\n  padding: 1px 6px;\n  display: inline-block;\n}\n\n.aside {\n  font-size: var(--size-small);\n}\n\n.titled {\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 8px;\n  display: flex;\n}\n";
 	// www/style/events.css?inline
 	var events_default = ".events {\n  contain: strict;\n  flex: 1 1 0;\n  min-height: 0;\n  margin-top: 6px;\n  padding: 0 6px 8px;\n}\n\n.events.playing {\n  flex-direction: column;\n  justify-content: flex-end;\n  display: flex;\n  overflow: hidden;\n}\n\n.event > button, .branch, .stale-read {\n  border-radius: var(--radius-small);\n  text-align: left;\n  overflow-wrap: anywhere;\n  background: none;\n  border: 0;\n  padding: 4px 8px;\n}\n\n.event > button:hover, .branch:hover, .stale-read:hover {\n  background: var(--quiet);\n}\n\n.event > button, .stale-read, .because li {\n  grid-template-columns: 74px minmax(0, 1fr);\n  gap: 8px;\n  width: 100%;\n  display: grid;\n}\n\n:is(.event, .because, .stale-read) .when {\n  color: var(--ink-faint);\n  font-size: var(--size-small);\n  text-align: right;\n  line-height: 19px;\n}\n\n.why, .event .why {\n  color: var(--ink-soft);\n}\n\n.event .why {\n  font-size: var(--size-small);\n  display: block;\n}\n\n.event.current > button {\n  background: var(--accent-soft);\n}\n\n:is(.blame, .fall b) .icon {\n  vertical-align: -3px;\n  display: inline-block;\n}\n\n.event.future .what {\n  color: var(--ink-soft);\n}\n\n.event.future .why {\n  display: none;\n}\n\n.event.guilty > button {\n  background: var(--bad-soft);\n}\n\n.event .blame {\n  color: var(--bad);\n}\n\n.event > button[aria-pressed=\"true\"] {\n  box-shadow: inset 0 0 0 1.5px var(--accent);\n}\n\n.because {\n  font-size: var(--size-small);\n  padding: 4px 8px 8px;\n}\n\n.because p {\n  margin-left: 82px;\n}\n\n.because li {\n  margin-top: 3px;\n}\n\n.extend {\n  text-align: center;\n  width: 100%;\n  font-size: var(--size-small);\n  padding: 6px;\n  display: block;\n}\n";
 	// www/style/inspector.css?inline
@@ -6171,7 +16209,7 @@ ${lines.join("\n")}
 	// www/style/panels.css?inline
 	var panels_default = ".panel {\n  flex-direction: column;\n  flex: 1 1 0;\n  gap: 10px;\n  min-height: 0;\n  padding: 12px 14px 14px;\n  display: flex;\n}\n\n:is(.field:user-invalid, .field[aria-invalid=\"true\"]) {\n  border-color: var(--bad);\n}\n\n.chip {\n  background: var(--term, var(--quiet));\n  min-width: 30px;\n  color: var(--on-term, var(--ink));\n  text-align: center;\n  border: 0;\n  border-radius: 12px;\n  padding: 2px 8px;\n  font-weight: 650;\n  display: inline-block;\n}\n\n.chip.toggle {\n  background: var(--card);\n  min-width: 38px;\n  min-height: 30px;\n  box-shadow: inset 0 0 0 1px var(--line-strong);\n  border-radius: 15px;\n}\n\n.chip.toggle[aria-pressed=\"true\"] {\n  background: var(--accent);\n  color: var(--on-accent);\n}\n\n.chips, .buttons {\n  flex-wrap: wrap;\n  gap: 6px;\n  display: flex;\n}\n\n.segments {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  display: flex;\n}\n\n.segments button {\n  border-radius: var(--radius-small);\n  min-height: 26px;\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  background: none;\n  border: 0;\n  padding: 2px 8px;\n}\n\n:is(.segments, .tools) [aria-pressed=\"true\"] {\n  background: var(--card);\n  box-shadow: inset 0 0 0 1px var(--line-strong);\n  color: var(--ink);\n}\n";
 	// www/style/toolbar.css?inline
-	var toolbar_default = ".tool.absent {\n  visibility: hidden;\n}\n\n.transport {\n  flex: none;\n  gap: 4px;\n  display: flex;\n}\n\n.tool.play {\n  background: var(--accent);\n  min-width: 48px;\n  color: var(--on-accent);\n}\n\n.tool.play:hover {\n  background: color-mix(in srgb, var(--accent) 88%, var(--ink));\n}\n\n.narrow .tool.play {\n  min-width: 52px;\n}\n\n.medium > .bar > .views {\n  width: 64px;\n}\n\n.speed {\n  align-items: center;\n  gap: 8px;\n  display: flex;\n}\n\n.speed-label {\n  text-align: right;\n  width: 6.2ch;\n  color: var(--ink-soft);\n}\n\n.speed input {\n  width: 110px;\n}\n\n.clock {\n  width: 11ch;\n  height: 1.4em;\n  font-family: var(--mono);\n  text-align: right;\n  white-space: nowrap;\n  flex: none;\n  position: relative;\n}\n\n.clock > span {\n  contain: strict;\n  position: absolute;\n  inset: 0;\n}\n\n.medium .clock, .narrow .clock {\n  font-size: 12.5px;\n}\n\n.badge {\n  white-space: nowrap;\n  border: 0;\n  border-radius: 17px;\n  flex: none;\n  justify-content: center;\n  align-items: center;\n  gap: 6px;\n  width: 34px;\n  height: 34px;\n  padding: 0;\n  display: inline-flex;\n}\n\n.badge-words {\n  display: none;\n}\n\n@container (width >= 1440px) {\n  .wide .badge.clients {\n    width: 152px;\n  }\n\n  .wide .clients .badge-words {\n    display: inline;\n  }\n}\n\n@container (width >= 1700px) {\n  .wide .badge {\n    width: 170px;\n  }\n\n  .wide .badge-words {\n    display: inline;\n  }\n}\n\n.badge.good {\n  background: var(--good-soft);\n  color: var(--good);\n}\n\n.narrow .badge {\n  height: 40px;\n}\n\n.tabs {\n  flex: none;\n  gap: 2px;\n  min-width: 0;\n  display: flex;\n}\n\n.tabs button {\n  min-width: 0;\n  min-height: 28px;\n  color: var(--ink-soft);\n  white-space: nowrap;\n  background: none;\n  border: 0;\n  border-radius: 14px;\n  flex: 0 auto;\n  padding: 3px 9px;\n  font-size: 12.5px;\n}\n\n.narrow .tabs button {\n  border-radius: 18px;\n  flex: auto;\n  min-height: 36px;\n  padding: 3px clamp(1px, 10cqw - 34px, 5px);\n}\n\n.medium .tabs button {\n  padding: 3px 8px;\n}\n\n.tabs button:hover {\n  background: var(--quiet);\n}\n\n.tabs button[aria-selected=\"true\"] {\n  background: var(--ink);\n  color: var(--card);\n}\n\n.row {\n  align-items: center;\n  gap: 6px;\n  display: flex;\n}\n\n.row > .button {\n  justify-content: center;\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.badge.bad {\n  background: var(--bad-soft);\n  color: var(--bad);\n}\n\n.badge.open {\n  background: var(--warn-soft);\n  color: var(--warn);\n}\n\n.fill > .tabs {\n  padding: 2px 10px 0;\n}\n\n.fill > .tabs button[aria-selected=\"true\"] {\n  background: var(--quiet-hover);\n  color: var(--ink);\n}\n\n.medium .card-head .speed-list {\n  height: 28px;\n  min-height: 28px;\n}\n\n.row.wrap {\n  flex-wrap: wrap;\n}\n\n.row.wrap:empty {\n  display: none;\n}\n";
+	var toolbar_default = ".tool.absent {\n  visibility: hidden;\n}\n\n.transport {\n  flex: none;\n  gap: 4px;\n  display: flex;\n}\n\n.tool.play {\n  background: var(--accent);\n  min-width: 48px;\n  color: var(--on-accent);\n}\n\n.tool.play:hover {\n  background: color-mix(in srgb, var(--accent) 88%, var(--ink));\n}\n\n.narrow .tool.play {\n  min-width: 52px;\n}\n\n.medium > .bar > .views {\n  width: 64px;\n}\n\n.medium.alone > .bar > .views {\n  width: auto;\n}\n\n.where > .speed-list {\n  margin: 4px 8px;\n}\n\n.page.narrow:not(.stage) > .bar.title-row {\n  flex-wrap: wrap;\n  justify-content: end;\n  height: auto;\n  min-height: 48px;\n}\n\n.page.narrow.low:not(.stage) > .bar.title-row {\n  min-height: 40px;\n}\n\n.page.narrow:not(.stage) > .title-row .title {\n  flex: 99 56px;\n}\n\n.page.narrow.alone > .title-row .title {\n  flex-basis: 140px;\n}\n\n.speed {\n  align-items: center;\n  gap: 8px;\n  display: flex;\n}\n\n.speed-label {\n  text-align: right;\n  width: 6.2ch;\n  color: var(--ink-soft);\n}\n\n.speed input {\n  width: 110px;\n}\n\n.clock {\n  width: 11ch;\n  height: 1.4em;\n  font-family: var(--mono);\n  text-align: right;\n  white-space: nowrap;\n  flex: none;\n  position: relative;\n}\n\n.clock > span {\n  contain: strict;\n  position: absolute;\n  inset: 0;\n}\n\n.medium .clock, .narrow .clock {\n  font-size: 12.5px;\n}\n\n.badge {\n  white-space: nowrap;\n  border: 0;\n  border-radius: 17px;\n  flex: none;\n  justify-content: center;\n  align-items: center;\n  gap: 6px;\n  width: 34px;\n  height: 34px;\n  padding: 0;\n  display: inline-flex;\n}\n\n.badge-words {\n  display: none;\n}\n\n@container (width >= 1440px) {\n  .wide .badge.clients {\n    width: 152px;\n  }\n\n  .wide .clients .badge-words {\n    display: inline;\n  }\n}\n\n@container (width >= 1700px) {\n  .wide .badge {\n    width: 170px;\n  }\n\n  .wide .badge-words {\n    display: inline;\n  }\n}\n\n.badge.good {\n  background: var(--good-soft);\n  color: var(--good);\n}\n\n.narrow .badge {\n  height: 40px;\n}\n\n.tabs {\n  flex: none;\n  gap: 2px;\n  min-width: 0;\n  display: flex;\n}\n\n.tabs button {\n  min-width: 0;\n  min-height: 28px;\n  color: var(--ink-soft);\n  white-space: nowrap;\n  background: none;\n  border: 0;\n  border-radius: 14px;\n  flex: 0 auto;\n  padding: 3px 9px;\n  font-size: 12.5px;\n}\n\n.narrow .tabs button {\n  border-radius: 18px;\n  flex: auto;\n  min-height: 36px;\n  padding: 3px clamp(1px, 10cqw - 34px, 5px);\n}\n\n.medium .tabs button {\n  padding: 3px 8px;\n}\n\n.tabs button:hover {\n  background: var(--quiet);\n}\n\n.tabs button[aria-selected=\"true\"] {\n  background: var(--ink);\n  color: var(--card);\n}\n\n.row {\n  align-items: center;\n  gap: 6px;\n  display: flex;\n}\n\n.row > .button {\n  justify-content: center;\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.badge.bad {\n  background: var(--bad-soft);\n  color: var(--bad);\n}\n\n.badge.open {\n  background: var(--warn-soft);\n  color: var(--warn);\n}\n\n.fill > .tabs {\n  padding: 2px 10px 0;\n}\n\n.fill > .tabs button[aria-selected=\"true\"] {\n  background: var(--quiet-hover);\n  color: var(--ink);\n}\n\n.medium .card-head .speed-list {\n  height: 28px;\n  min-height: 28px;\n}\n\n.row.wrap {\n  flex-wrap: wrap;\n}\n\n.row.wrap:empty {\n  display: none;\n}\n";
 	// www/style/violations.css?inline
 	var violations_default = ".fall {\n  border-left: 3px solid var(--bad);\n  border-radius: var(--radius-small);\n  background: var(--bad-soft);\n  flex-wrap: wrap;\n  flex: 100%;\n  align-items: center;\n  gap: 4px 16px;\n  padding: 5px 6px 5px 12px;\n  display: flex;\n}\n\n.fall p {\n  flex: 340px;\n}\n\n.fall b {\n  color: var(--bad);\n}\n\n.fall .when {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n}\n\n.fall .row {\n  flex-wrap: wrap;\n}\n\n.narrow .fall :is(.when, .check) {\n  display: none;\n}\n\n.narrow .fall {\n  flex: none;\n}\n\n.fall .count {\n  font-size: var(--size-small);\n  white-space: nowrap;\n}\n\n.verdict-properties {\n  flex-direction: column;\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties li {\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties .icon {\n  flex: none;\n  margin-top: 2px;\n}\n\n.verdict-properties li.good > .icon {\n  color: var(--good);\n}\n\n.verdict-properties li.bad :is(.icon, .verdict-word) {\n  color: var(--bad);\n}\n\n.check {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.troubles li {\n  flex-direction: column;\n  gap: 6px;\n}\n\n.troubles .row {\n  flex-wrap: wrap;\n  gap: 4px 12px;\n}\n\n:is(.troubles, .remedies) code {\n  display: inline-block;\n}\n\n.remedies {\n  flex-direction: column;\n  gap: 12px;\n  display: flex;\n}\n\n.remedies li {\n  flex-wrap: wrap;\n  justify-content: space-between;\n  align-items: center;\n  gap: 4px 12px;\n  display: flex;\n}\n\n.remedies span {\n  flex: 100%;\n}\n";
 	// www/pages/judge/recording.css?inline
@@ -6251,29 +16289,6 @@ ${lines.join("\n")}
 				draw();
 			});
 		};
-	}
-	// www/state/pace.ts
-	/** The speed where no message is on its way and nothing repeats itself, and beyond the known part of the run. */
-	var SLOW = 1 / 80;
-	/** Where the playhead is after this many more seconds. */
-	function advance(pace, atUs, seconds) {
-		let [at, left] = [atUs, seconds];
-		for (let i = indexAt(pace, atUs); i < pace.length - 1; i++) {
-			const [{ speed }, { fromUs: end }] = [pace[i], pace[i + 1]];
-			const needed = (end - at) / 1e6 / speed;
-			if (needed > left) return at + left * speed * 1e6;
-			[at, left] = [end, left - needed];
-		}
-		return at + left * (pace.at(-1)?.speed ?? SLOW) * 1e6;
-	}
-	function indexAt(pace, atUs) {
-		let [low, high] = [0, pace.length];
-		while (high - low > 1) {
-			const middle = low + high >> 1;
-			if ((pace[middle]?.fromUs ?? 0) <= atUs) low = middle;
-			else high = middle;
-		}
-		return low;
 	}
 	// www/shell/playback.ts
 	/** A longer frame was an interruption (another tab, a busy machine). Playback goes on from there and does not jump. */
@@ -6369,9 +16384,9 @@ ${lines.join("\n")}
 	* @license
 	* Copyright 2021 Google LLC
 	* SPDX-License-Identifier: BSD-3-Clause
-	*/ var i = e$2(class extends i$3 {
+	*/ var i = e$1(class extends i$2 {
 		constructor() {
-			super(...arguments), this.key = A;
+			super(...arguments), this.key = A$1;
 		}
 		render(r, t) {
 			return this.key = r, t;
@@ -7102,7 +17117,7 @@ ${lines.join("\n")}
 					height: HEIGHT
 				}
 			}))).filter(({ at, box }) => Math.min(at.x, box.x) >= left && Math.max(at.x, box.x + width) <= right);
-			const { at, box } = places.find(({ box }) => !taken.some((other) => overlap(other, box))) ?? (isInFocus ? places[0] : void 0) ?? {};
+			const { at, box } = places.find(({ box }) => !taken.some((other) => overlap$1(other, box))) ?? (isInFocus ? places[0] : void 0) ?? {};
 			if (!at || !box) return [];
 			taken.push({
 				...box,
@@ -7110,9 +17125,9 @@ ${lines.join("\n")}
 				width: width + 2 * margin
 			});
 			return b`<g class=${classes("message-label", termClass(term), isInFocus && "chosen")}>
-      <rect x=${round(box.x - 2)} y=${round(box.y)} width=${round(width + 4)} height=${HEIGHT} rx="3" />
-      <circle cx=${round(at.x)} cy=${round(at.y)} r=${hasDots ? 2.6 : 0} />
-      <text x=${round(box.x + width / 2)} y=${round(box.y + 10)}>${text}</text></g>`;
+      <rect x=${round$1(box.x - 2)} y=${round$1(box.y)} width=${round$1(width + 4)} height=${HEIGHT} rx="3" />
+      <circle cx=${round$1(at.x)} cy=${round$1(at.y)} r=${hasDots ? 2.6 : 0} />
+      <text x=${round$1(box.x + width / 2)} y=${round$1(box.y + 10)}>${text}</text></g>`;
 		})}</g>`;
 	}
 	// www/pages/judge/parts.ts
@@ -7121,7 +17136,7 @@ ${lines.join("\n")}
 	/** The area of a diagram, which is drawn once the area has been measured. */
 	function area({ sizes }, name, draw) {
 		const size = sizes.get(name);
-		return T`${i(name, T`<div class="drawing" data-area=${name}>${size && size.width >= NARROWEST ? draw(size) : A}</div>`)}`;
+		return T`${i(name, T`<div class="drawing" data-area=${name}>${size && size.width >= NARROWEST ? draw(size) : A$1}</div>`)}`;
 	}
 	/** The state of the view for a diagram of this size. One with many rows gets the height that it needs, and scrolls. */
 	function uiFor({ replay, state, at }, moment, size) {
@@ -7182,7 +17197,7 @@ ${lines.join("\n")}
 	var lineCount = (lines, unit = "line") => `${lines.toLocaleString("en")} ${unit}${lines === 1 ? "" : "s"}`;
 	/** The lines of a file that could not be read, with what was expected. */
 	var brokenLines = ({ brokenLines, brokenCount }) => T`<ul class="broken-lines">${brokenLines.map(([line, expected]) => T`<li>Line ${line}: ${expected}</li>`)}
-    ${brokenCount > brokenLines.length ? T`<li>… and ${brokenCount - brokenLines.length} more</li>` : A}</ul>`;
+    ${brokenCount > brokenLines.length ? T`<li>… and ${brokenCount - brokenLines.length} more</li>` : A$1}</ul>`;
 	/** What a program printed when it failed. */
 	var failedOutput = ({ test, line, output }) => T`<h2>Failed in line ${line}${test === null ? "" : `: ${test}`}</h2><pre class="quoted output">${output.join("\n")}</pre>`;
 	// www/pages/judge/continuation.ts
@@ -7307,12 +17322,12 @@ ${lines.join("\n")}
 		const last = steps.at(-1) ?? at;
 		return T`<div class="told"><h2>What happened${finding ? "" : " next"}</h2>
       <ol>${steps.map((step) => T`<li>${lineLink(props, step)} ${sentenceOf(replay, step)}</li>`)}</ol>
-      ${steps.length === 0 ? T`<p class="soft">No later ${replay.unit} changes a server.</p>` : A}
-      ${finding ? outcome(false, `${brokenCheck(replay, finding.property)}.`) : A}</div>
+      ${steps.length === 0 ? T`<p class="soft">No later ${replay.unit} changes a server.</p>` : A$1}
+      ${finding ? outcome(false, `${brokenCheck(replay, finding.property)}.`) : A$1}</div>
     ${replay.showsLogs(last) ? logs$1({
 			...props,
 			at: last
-		}, "happened", momentAt(replay, last)) : A}`;
+		}, "happened", momentAt(replay, last)) : A$1}`;
 	}
 	/** The evidence of a finding, with all votes of its election. */
 	function stepsTo(replay, finding) {
@@ -7328,7 +17343,7 @@ ${lines.join("\n")}
 		};
 		return T`<div class="told"><h2>What the built-in Raft does</h2>
       <p class="soft">${continuation.start}</p>
-      ${answer ? T`<ol>${answer.story.map((sentence) => T`<li>${sentence}</li>`)}</ol>${finding ? outcome(...verdictOf(props.replay, finding, answer)) : A}` : T`<p>This file contains no simulation. Paste this scenario into the playground, or give it to <code class="mono">raft run</code>.</p>`}</div>
+      ${answer ? T`<ol>${answer.story.map((sentence) => T`<li>${sentence}</li>`)}</ol>${finding ? outcome(...verdictOf(props.replay, finding, answer)) : A$1}` : T`<p>This file contains no simulation. Paste this scenario into the playground, or give it to <code class="mono">raft run</code>.</p>`}</div>
     ${answer ? logs$1({
 			...props,
 			state: {
@@ -7337,7 +17352,7 @@ ${lines.join("\n")}
 			}
 		}, "answer", answer) : T`<pre class="quoted">${continuation.text}</pre>`}
     <div class="row wrap">
-      ${link ? T`<a class="button primary" href=${link} target="_blank" rel="noopener" title="Play this run, crash servers, cut links and write values">Take over in the playground</a>` : A}
+      ${link ? T`<a class="button primary" href=${link} target="_blank" rel="noopener" title="Play this run, crash servers, cut links and write values">Take over in the playground</a>` : A$1}
       <button type="button" class="button" aria-live="polite" @click=${() => clipboard.copy(link ?? continuation.text)}>${copy[clipboard.copied ?? "idle"]}</button>
       <span class="soft aside">${differences(continuation)}</span>
     </div>`;
@@ -7699,7 +17714,7 @@ ${lines.join("\n")}
 	}
 	var neighbour = (steps, at, by) => by > 0 ? steps.find((step) => step > at) : steps.findLast((step) => step < at);
 	function moveTo(replay, state, wantedUs, playing = false) {
-		const atUs = clamp(wantedUs, 0, replay.endUs);
+		const atUs = clamp$1(wantedUs, 0, replay.endUs);
 		return {
 			...state,
 			atUs,
@@ -7798,7 +17813,7 @@ ${lines.join("\n")}
         aria-controls=${panel}
         tabindex=${id === chosen ? 0 : -1}
         @click=${() => choose(id)}
-      >${text}${mark ? T`<span class="mark" title="This tab has a warning">!</span>` : A}</button>`)}
+      >${text}${mark ? T`<span class="mark" title="This tab has a warning">!</span>` : A$1}</button>`)}
   </div>`;
 	}
 	// www/explain/properties.ts
@@ -7839,33 +17854,33 @@ ${lines.join("\n")}
 		const isPartial = file.brokenCount > 0 || run.gaps.length > 0 || run.question !== null;
 		const skipped = run.skipped === 0 ? [] : [`Skipped: ${lineCount(run.skipped)} of killed servers.`];
 		return T`<div class="panel" tabindex="0" role="region" aria-label="Checks of the whole run">
-    ${run.simulation ? simulated(props, run.simulation) : run.failedTest ? failedOutput(run.failedTest) : A}
+    ${run.simulation ? simulated(props, run.simulation) : run.failedTest ? failedOutput(run.failedTest) : A$1}
     ${section("Observations", run.observations)}
-    ${run.observations.length === 0 ? A : T`<p class="soft">The test may have cut links or stopped servers, and a trace does not show that.</p>`}
+    ${run.observations.length === 0 ? A$1 : T`<p class="soft">The test may have cut links or stopped servers, and a trace does not show that.</p>`}
     ${file.otherFailedTests.map(failedOutput)}
     ${run.safeSteps.map((step) => note(props, step))}
-    ${file.brokenCount === 0 ? A : T`<h2>Not read in full</h2>${brokenLines(file)}`}
+    ${file.brokenCount === 0 ? A$1 : T`<h2>Not read in full</h2>${brokenLines(file)}`}
     ${section("Notes", [...run.notes, ...skipped])}
     <h2>Not judged</h2>
     ${run.gaps.map(paragraph)}${lacking(run)}
     <p>${run.simulation ? NOT_DRAWN : "A trace does not show disks, timers and cut links. They are neither drawn nor judged."}</p>
     <h2>Judged${isPartial ? `, as far as the ${props.replay.unit}s could be read` : " in the whole run"}</h2>
     <ul class="verdict-properties">${[...judged].map((name) => result(props, name, isPartial))}</ul>
-    ${renamed.length === 0 ? A : T`<h2>Names</h2><p>${list(renamed.map(({ id, printed }) => `${id} is ${printed}`))}.</p>`}
+    ${renamed.length === 0 ? A$1 : T`<h2>Names</h2><p>${list(renamed.map(({ id, printed }) => `${id} is ${printed}`))}.</p>`}
   </div>`;
 	}
 	var NOT_DRAWN = "The world does not read the messages, so the page shows only their labels. It draws no disks, timers and clients. It shows a new state of a server once its writes are on disk.";
 	/** What has ended a simulated run, and how to repeat it. The name of its file is the command of the adapter. */
 	function simulated({ file, replay }, { scenario }) {
 		const { failedTest } = replay.run;
-		return T`${failedTest ? T`<h2>${failedTest.test}</h2><pre class="quoted output">${failedTest.output.join("\n")}</pre>` : A}
+		return T`${failedTest ? T`<h2>${failedTest.test}</h2><pre class="quoted output">${failedTest.output.join("\n")}</pre>` : A$1}
     <h2>Repeat this run</h2>
     <p>Save this scenario as <code>run.raft</code>, and run the command below it.</p>
     <pre class="quoted output">${scenario.trimEnd()}</pre>
     <code class="quoted">raft run run.raft --program '${file.file.replaceAll("'", "'\\''")}'</code>`;
 	}
 	var paragraph = (text) => T`<p>${withCode(text)}</p>`;
-	var section = (title, texts) => texts.length === 0 ? A : T`<h2>${title}</h2>${texts.map(paragraph)}`;
+	var section = (title, texts) => texts.length === 0 ? A$1 : T`<h2>${title}</h2>${texts.map(paragraph)}`;
 	var note = (props, { step, text, reason, cost }) => T`<h2>Note on ${lineLink(props, step)}</h2><p>${text}</p>
     <p><b>Why it is safe:</b> ${reason}</p><p><b>What it can cost:</b> ${cost}</p>`;
 	function lacking(run) {
@@ -7886,7 +17901,7 @@ ${lines.join("\n")}
 	// www/panels/facts.ts
 	/** A question about the selection with its answer. Renders nothing if there is no answer. */
 	function answer(question, given, dispatch) {
-		if (given === null) return A;
+		if (given === null) return A$1;
 		const { text, seq } = typeof given === "string" ? {
 			text: given,
 			seq: null
@@ -7896,14 +17911,14 @@ ${lines.join("\n")}
 			seq: seq ?? 0
 		});
 		return T`<div class="inspect-answer"><h3>${question}</h3>
-    <p>${text} ${seq !== null && dispatch ? T`<button type="button" class="link" @click=${show}>Show the event</button>` : A}</p></div>`;
+    <p>${text} ${seq !== null && dispatch ? T`<button type="button" class="link" @click=${show}>Show the event</button>` : A$1}</p></div>`;
 	}
 	var notAvailable = T`<p class="soft">This does not exist at the current time.</p>`;
 	var facts = (rows) => T`<dl class="inspect-facts">${rows.map(([name, value]) => T`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`;
 	// www/pages/judge/inspector.ts
 	function inspector(props) {
 		const [title, body] = about(props, props.state.selection) ?? [];
-		if (title === void 0) return A;
+		if (title === void 0) return A$1;
 		return T`<section class="card selection" aria-label="Inspector"><div class="panel" tabindex="0">
     <div class="titled"><h2 class="inspect-title">${title}</h2>
       <button type="button" class="tool small" aria-label="Close the inspector" title="Close (Esc)" @click=${() => props.dispatch({ type: "selectionCleared" })}>${icons.close}</button></div>
@@ -7975,7 +17990,7 @@ ${lines.join("\n")}
 		const evidence = state.finding ? evidenceOf(replay, state.finding) : [];
 		const rows = withFaults(props, rowsOf(props));
 		return T`<div class="events" tabindex="0" role="region" aria-label="${capital(replay.unit)}s around the playhead">
-    ${rows.length === 0 ? T`<p class="soft pad">No ${replay.unit} changes a server.</p>` : A}
+    ${rows.length === 0 ? T`<p class="soft pad">No ${replay.unit} changes a server.</p>` : A$1}
     <ol>${c(rows, Number, (at) => at < 0 ? faultRow(props, at) : row(props, at, evidence.includes(at)))}</ol></div>`;
 	}
 	function rowsOf({ replay: { changes, run }, state, at }) {
@@ -8012,18 +18027,18 @@ ${lines.join("\n")}
 			seq: at
 		})}>
       <span class="when">${replay.step(at).line}</span>
-      <span class="what">${isEvidence ? T`<b class="blame">${icons.bad}<span class="visually-hidden">evidence:</span></b> ` : A}${sentenceOf(replay, at)}</span>
+      <span class="what">${isEvidence ? T`<b class="blame">${icons.bad}<span class="visually-hidden">evidence:</span></b> ` : A$1}${sentenceOf(replay, at)}</span>
     </button>
-    ${isCurrent && !state.playing ? details(props) : A}
+    ${isCurrent && !state.playing ? details(props) : A$1}
   </li>`;
 	}
 	function details(props) {
 		const { replay, at } = props;
 		const causes = causesOf(replay, at).slice(0, MOST_CAUSES);
 		return T`<div class="line-details">
-    ${deedsOf(replay, at).map(({ why, isWrong }) => why ? T`<p class=${isWrong ? "wrong" : "soft"}>${why}</p>` : A)}
+    ${deedsOf(replay, at).map(({ why, isWrong }) => why ? T`<p class=${isWrong ? "wrong" : "soft"}>${why}</p>` : A$1)}
     <code class="quoted">${replay.step(at).text}</code>
-    ${causes.length === 0 ? A : T`<b>What led to it</b><ul>${causes.map((cause) => T`<li>${lineLink(props, cause)} ${sentenceOf(replay, cause)}</li>`)}</ul>`}
+    ${causes.length === 0 ? A$1 : T`<b>What led to it</b><ul>${causes.map((cause) => T`<li>${lineLink(props, cause)} ${sentenceOf(replay, cause)}</li>`)}</ul>`}
   </div>`;
 	}
 	// www/pages/judge/verdict.ts
@@ -8044,7 +18059,7 @@ ${lines.join("\n")}
 	}
 	/** How a simulated run fails without a step that breaks a rule. A panic or a flood ends it early. */
 	var endingOf = ({ run, endUs }) => `${run.simulation?.stuckUs ? "Progress is violated" : "The run breaks off"} at ${time(run.simulation?.stuckUs ?? endUs)}`;
-	var toScenario = (props) => props.replay.run.simulation ? toChecks(props, "Repeat this run") : A;
+	var toScenario = (props) => props.replay.run.simulation ? toChecks(props, "Repeat this run") : A$1;
 	function verdictNote(props) {
 		const { run, unit } = props.replay;
 		if (props.state.finding) return findingNote(props, props.state.finding);
@@ -8056,11 +18071,11 @@ ${lines.join("\n")}
 		return T`<div class="fall holds"><p><b>${icons.good} No broken rule in this run.</b>
     ${toChecks(props, `${run.judged.length} rules`)} were judged in ${lineCount(run.lines, unit)}.${lacking} Another run may still show a bug.
     ${safeStep(props)}
-    ${run.notes.length === 0 ? A : T`See ${notes}.`} ${toScenario(props)}</p></div>`;
+    ${run.notes.length === 0 ? A$1 : T`See ${notes}.`} ${toScenario(props)}</p></div>`;
 	}
 	function safeStep(props) {
 		const [first] = props.replay.run.safeSteps;
-		if (first === void 0) return A;
+		if (first === void 0) return A$1;
 		return T`Note on ${lineLink(props, first.step)}: ${first.text} ${toChecks(props, "Why it is safe")}`;
 	}
 	var findingLink = ({ replay, dispatch }, finding) => T`<button type="button" class="link" @click=${() => dispatch({
@@ -8071,7 +18086,7 @@ ${lines.join("\n")}
 	function findingsToo(props) {
 		const { findings } = props.replay.run;
 		const finding = findings.find(isViolation) ?? findings[0];
-		if (finding === void 0) return A;
+		if (finding === void 0) return A$1;
 		const other = isViolation(finding) ? "" : " That may have nothing to do with the failure.";
 		return T`${brokenCheck(props.replay, finding.property)} in ${findingLink(props, finding)}.${other}`;
 	}
@@ -8094,12 +18109,12 @@ ${lines.join("\n")}
 		const but = failedTest ? `the ${failedTest.test ? "test" : "program"} failed in line ${failedTest.line}` : other ? `${other.test ?? "the program"} failed in line ${other.line}` : "not all was judged";
 		return T`<div class="fall open">
     <p><b>${WARNING} ${findings.length === 0 ? `No broken rule, but ${but}` : capital(but)}.</b>
-      ${observations[0] === void 0 ? A : withCode(observations[0])}
+      ${observations[0] === void 0 ? A$1 : withCode(observations[0])}
       ${findingsToo(props)}
       ${withCode(gaps[0] ?? "")}
-      ${firstBroken ? withCode(`${lineCount(file.brokenCount)} could not be read in full. Line ${firstBroken[0]}: ${firstBroken[1]}.`) : A}
+      ${firstBroken ? withCode(`${lineCount(file.brokenCount)} could not be read in full. Line ${firstBroken[0]}: ${firstBroken[1]}.`) : A$1}
       ${toChecks(props, "All details")}</p>
-    ${question ? asked(props, question) : A}</div>`;
+    ${question ? asked(props, question) : A$1}</div>`;
 	}
 	function asked({ answer }, { text, answers }) {
 		if (answer === null) return T`<p class="question">${withCode(text)} Answer with <code>raft judge --read ${answers.map(([one]) => one).join(" | ")}</code>.</p>`;
@@ -8124,14 +18139,14 @@ ${lines.join("\n")}
 		return T`<div class="fall">
     <p><b>${icons.bad} ${isViolation(finding) ? "" : "Wrong step. "}${brokenCheck(replay, finding.property)} in ${findingLink(props, finding)}${simulation ? `, at ${time(replay.timeOf(finding.step))}` : ""}:</b>
       ${withCode(finding.text)} ${withCode(finding.conflict ?? "")} ${demand}
-      ${finding.contradicts === null ? A : T`This contradicts ${lineLink(props, finding.contradicts)}.`}
-      ${vote === void 0 ? A : T`Raft forbids the vote in ${lineLink(props, vote)}.`}
-      ${cause ? T`It follows from the wrong step in ${findingLink(props, cause)}.` : A}
+      ${finding.contradicts === null ? A$1 : T`This contradicts ${lineLink(props, finding.contradicts)}.`}
+      ${vote === void 0 ? A$1 : T`Raft forbids the vote in ${lineLink(props, vote)}.`}
+      ${cause ? T`It follows from the wrong step in ${findingLink(props, cause)}.` : A$1}
       ${consequence ? T`What follows: ${brokenCheck(replay, consequence.property)} in ${findingLink(props, consequence)}.` : finding.risk && `What can follow: ${finding.risk}`}
-      ${failedTest ? T`<button type="button" class="link" @click=${() => dispatch({ type: "failureShown" })}>${simulation ? endingOf(replay) : "The test failed"}.</button>` : A}
-      ${limits.length === 0 ? A : toChecks(props, limits.join(" "))} ${toScenario(props)}</p>
-    ${NOT_REPEATED.includes(finding.property) ? A : T`<button type="button" class="button primary" aria-expanded=${state.continues && props.at === finding.step} @click=${ask}>What should have happened?</button>`}
-    ${question ? asked(props, question) : A}
+      ${failedTest ? T`<button type="button" class="link" @click=${() => dispatch({ type: "failureShown" })}>${simulation ? endingOf(replay) : "The test failed"}.</button>` : A$1}
+      ${limits.length === 0 ? A$1 : toChecks(props, limits.join(" "))} ${toScenario(props)}</p>
+    ${NOT_REPEATED.includes(finding.property) ? A$1 : T`<button type="button" class="button primary" aria-expanded=${state.continues && props.at === finding.step} @click=${ask}>What should have happened?</button>`}
+    ${question ? asked(props, question) : A$1}
   </div>`;
 	}
 	// www/pages/judge/view.ts
@@ -8149,9 +18164,9 @@ ${lines.join("\n")}
 		const isNarrow = (props.sizes.get("page")?.width ?? WIDE) < WIDE;
 		return T`<div class="page recording ${isNarrow ? "narrow" : "wide"}" data-area="page">
     <section class="bar" aria-label="Trace">${bar}</section>
-    ${isNarrow ? A : timeControls(props)}
+    ${isNarrow ? A$1 : timeControls(props)}
     <main>${verdictNote(props)}${comparison ?? (isNarrow ? oneView(props) : allViews(props))}</main>
-    ${isNarrow ? timeControls(props) : A}
+    ${isNarrow ? timeControls(props) : A$1}
   </div>`;
 	}
 	function timeControls(props) {
@@ -8215,18 +18230,18 @@ ${lines.join("\n")}
 	/** What stands beside the name of a view. */
 	function tools({ replay: { run: { messages, simulation } }, state, dispatch }, tab) {
 		if (tab === "lines" && messages.length > 0) return T`<label class="check aside"><input type="checkbox" .checked=${state.listsMessages} @change=${() => dispatch({ type: "messagesToggled" })} /> Messages</label>`;
-		if (tab !== "space-time") return A;
+		if (tab !== "space-time") return A$1;
 		const sign = (path, words) => T`<span class="key"><svg width="26" height="12" aria-hidden="true"><path d=${path} /></svg>${words}</span>`;
 		const hasArrows = messages.some(({ received, fate }) => received !== null || fate);
 		return T`<div class="row soft aside">
-    ${hasArrows ? A : `The trace shows no ${messages.length > 0 ? "arrivals of " : ""}messages`}
+    ${hasArrows ? A$1 : `The trace shows no ${messages.length > 0 ? "arrivals of " : ""}messages`}
     ${messages.some(({ isGuessed }) => isGuessed) ? sign(wave([
 			1,
 			6,
 			25,
 			6
-		]), "guessed") : A}
-    ${hasArrows && messages.some(({ received, fate }) => received === null && fate?.kind !== "underway") ? sign("M17 2l8 8m0 -8l-8 8", simulation ? "never received" : "no line shows its arrival") : A}
+		]), "guessed") : A$1}
+    ${hasArrows && messages.some(({ received, fate }) => received === null && fate?.kind !== "underway") ? sign("M17 2l8 8m0 -8l-8 8", simulation ? "never received" : "no line shows its arrival") : A$1}
     <button type="button" class="tool small" aria-label="Show the whole run" title="Show the whole run (0)" @click=${() => dispatch({ type: "wholeRunShown" })}>${icons.whole}</button>
   </div>`;
 	}
@@ -8345,7 +18360,7 @@ ${lines.join("\n")}
 			};
 			const compared = state.continues ? comparison(props, this.#continued, this.#clipboard) : null;
 			const told = state.playing ? "" : toldAt(replay, state.atUs);
-			B(T`${recordingPage(props, this.#bar(), compared)}<p class="visually-hidden" role="status">${told}</p>`, this.element);
+			B$1(T`${recordingPage(props, this.#bar(), compared)}<p class="visually-hidden" role="status">${told}</p>`, this.element);
 			for (const area of this.element.querySelectorAll("[data-area]")) this.#measurer.observe(area);
 			this.#scrollLines();
 		}
@@ -8362,7 +18377,7 @@ ${lines.join("\n")}
 				return T`<option .selected=${choice.run === replay.run}>${choiceLabel(choice, isOneFile ? name : `${choice.file.file}: ${name}`)}</option>`;
 			};
 			return T`<h1>${file.file}${this.#choices.length === 1 && replay.run.name ? `: ${replay.run.name}` : ""}</h1>
-      ${this.#choices.length === 1 ? A : T`<select class="picker" aria-label="Run" @change=${choose}>${this.#choices.map(option)}</select>`}
+      ${this.#choices.length === 1 ? A$1 : T`<select class="picker" aria-label="Run" @change=${choose}>${this.#choices.map(option)}</select>`}
       <span class="spring"></span>${this.#host.buttons()}`;
 		}
 		/** Scrolls the list to the current line, but only once, so that the reader can scroll away. */
@@ -8420,7 +18435,7 @@ ${lines.join("\n")}
 		const packed = new Blob([Uint8Array.from(atob(runs), (character) => character.charCodeAt(0))]);
 		const files = await new Response(packed.stream().pipeThrough(new DecompressionStream("deflate"))).json();
 		const viewer = new Viewer(files, {
-			buttons: () => T`<a class="brand wide-only" href=${home || A}>Raft Playground</a>`,
+			buttons: () => T`<a class="brand wide-only" href=${home || A$1}>Raft Playground</a>`,
 			answer: null,
 			carryOn: async (_, continuation) => ({
 				continuation,
