@@ -33,15 +33,10 @@ export function embed(element: Element | null, query: URLSearchParams): void {
   EmbeddedPlayground.home = new URL('./', location.href).href;
   for (const name of ['home', 'linked', 'playing']) element?.removeAttribute(name);
   for (const name of PARAMETERS) if (query.has(name)) element?.setAttribute(name, query.get(name) ?? '');
-  // An attribute is on whatever its value, but a parameter can be off. A damaged one goes into the link, which reports it.
-  const damaged = new URLSearchParams();
-  for (const { name } of ALL_FIELDS.filter(({ format }) => format === FLAG)) {
-    const text = query.get(name) ?? '0';
-    if (!FLAG.read(text)) element?.removeAttribute(name);
-    if (FLAG.read(text) === undefined) damaged.set(name, text);
-  }
-  const link = damaged.size > 0 ? `?${damaged}${location.hash}` : location.hash.slice(1);
-  if (link !== '') element?.setAttribute('link', link);
+  // Like an attribute, a parameter is on whatever its value, unless that is 0 or false.
+  for (const { name, format } of ALL_FIELDS)
+    if (format === FLAG && FLAG.read(query.get(name) ?? '') === false) element?.removeAttribute(name);
+  if (location.hash !== '') element?.setAttribute('link', location.hash.slice(1));
   if (!query.has('controls') && SHARED_WITH_CONTROLS.test(location.hash))
     element?.setAttribute('controls', 'all');
   const scene = withDefaults(readScene(new Map(query)).stated);

@@ -83,7 +83,10 @@ const TWO_MAY_CRASH: readonly Moment[] = [
   {
     atUs: 460_000,
     text: 'S3 and S5 restart, and get what they missed.',
-    claims: [VALUES, { type: 'process', names: CRASHED, is: 'up' }],
+    claims: [
+      { ...VALUES, names: REST },
+      { type: 'process', names: CRASHED, is: 'up' },
+    ],
   },
   {
     atUs: 560_000,

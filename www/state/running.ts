@@ -1,15 +1,7 @@
 // When the stage runs, and when it rests.
 
 import type { Action, Report } from './actions.ts';
-import {
-  hasDialog,
-  isInspecting,
-  playsAnswer,
-  type State,
-  showsControls,
-  stagePanelOf,
-  tellsStory,
-} from './state.ts';
+import { hasDialog, isInspecting, playsAnswer, type State, showsControls, stagePanelOf } from './state.ts';
 
 /** Whether this is the stage of the playground's own page, where the cluster keeps running. An embedded stage stops when its story is told. */
 export const isLive = (state: State): boolean =>
@@ -17,7 +9,7 @@ export const isLive = (state: State): boolean =>
 
 /** Whether the user is looking at something that is about one moment. */
 function isHeld(state: State): boolean {
-  if (!tellsStory(state)) return false;
+  if (state.scene.view !== 'stage') return false;
   return isInspecting(state) || (isLive(state) && (hasDialog(state) || stagePanelOf(state) === 'reads'));
 }
 
@@ -46,6 +38,7 @@ export function withPauses(before: State, after: State, action: Action | Report)
   if (opens && (before.scene.playing || scene.playing)) return set(false, 'inspection');
   if (scene.playing) return pausedBy === null ? after : set(true, null);
   if (action.type === 'playToggled') return set(false, 'user');
-  if (pausedBy === 'inspection' && isHeld(before) && !isHeld(after)) return set(tellsStory(after), null);
+  if (pausedBy === 'inspection' && isHeld(before) && !isHeld(after))
+    return set(scene.view === 'stage' && action.type !== 'lessonCommanded', null);
   return after;
 }

@@ -41,6 +41,9 @@ export class SettingChanges {
 }
 
 function sayChanges(settings: Settings, words: readonly string[]): Statement {
+  const [only] = settings;
+  if (only?.name === 'rule' && settings.length === 1)
+    return { text: `The rule ${only.scope} is now ${only.value}.` };
   const links = settings.filter(({ name, scope }) => name === 'latency' && isLink(scope));
   const distance = sayDistance(links);
   if (distance !== null)

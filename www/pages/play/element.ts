@@ -116,6 +116,8 @@ export class RaftPlayground extends HTMLElement {
     for (const type of RENDER_BEFORE)
       this.#root.addEventListener(type, this.#renderActions, { capture: true });
     this.addEventListener('keydown', this.#keyPressed);
+    // The first click on a message should not have to wait for a download.
+    this.addEventListener('pointermove', () => this.#viewModel && !this.#isBare && PARTS.cards.request());
     // Safari does not focus a clicked button, but the nearest element that can take the focus. The keys need it inside.
     this.#root.tabIndex = -1;
     this.#store.subscribe((change) => this.#changed(change));

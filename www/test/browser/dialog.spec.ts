@@ -40,18 +40,18 @@ for (const url of ['./', '?break', '?logs=112/11/13'])
     }
   });
 
-test('the focus returns through a dialog that replaced another, and through a menu', async ({ page }) => {
+test('the focus returns through a dialog that replaced another, and through a card', async ({ page }) => {
   await page.goto('./');
   const server = page.getByRole('button', { name: /^S1, / });
-  const menu = page.getByRole('group', { name: /^S1, / });
+  const card = page.getByRole('region', { name: 'Inspector' });
   await server.press('Enter');
-  await expect(menu).toBeFocused();
+  await expect(card).toBeFocused();
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog', { name: 'Help' })).toBeFocused();
   await page.keyboard.press('x');
   await expect(page.getByRole('dialog', { name: 'Pictures and data' })).toBeFocused();
   await page.keyboard.press('Escape');
-  await expect(menu).toBeFocused();
+  await expect(card).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(server).toBeFocused();
 });
@@ -96,14 +96,14 @@ test.describe('within another page', () => {
   test('a dialog that the reader opens traps the focus, but covers only the element', async ({ page }) => {
     await embed(page, 'view="stage" controls="all"');
     await page.getByRole('button', { name: /^S1, / }).click();
-    const menu = page.getByRole('group', { name: /^S1, / });
-    await expect(menu).toBeFocused();
+    const card = page.getByRole('region', { name: 'Inspector' });
+    await expect(card).toBeFocused();
     await page.keyboard.press('?');
     await expectTrap(page);
     await page.locator('#after').click();
     await expect(page.locator('#after')).toBeFocused();
     await page.locator('.veil').click({ position: { x: 20, y: 200 } });
     await expect(page.getByRole('dialog')).toHaveCount(0);
-    await expect(menu).toBeFocused();
+    await expect(card).toBeFocused();
   });
 });

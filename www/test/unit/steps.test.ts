@@ -231,6 +231,10 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     /^(.+) still acts? as leader, but can commit nothing\./,
     (frame, ids) => names(ids).every((id) => !canDecide(frame, reachedBy(frame, id), 'commit-majority')),
   ],
+  [
+    /^The rule (\S+) is now (on|off)\./,
+    (frame, rule = '', state) => rulesOffIn(frame).has(rule) === (state === 'off'),
+  ],
   [/^(S\d) adds (.+) to its log/, each(isPending)],
   [/^(S\d) waits for a majority to confirm (.+)\./, each(isPending)],
   [/^(.+) ha(?:ve|s) (.+) too\./, each((one, entry) => placesOf(one, entry).length > 0)],
