@@ -7,6 +7,7 @@ import { Since } from '../../../lessons/since.ts';
 import type { SystemPreset } from '../../../scenario/system-presets.ts';
 import { FIELDS } from '../../../scene/fields.ts';
 import type { FigureButton } from '../../../scene/figure-formats.ts';
+import type { Scene } from '../../../scene/scene.ts';
 import { FieldError } from '../../../state/figure/field-error.ts';
 import type { OfferedButton } from '../../../state/figure/state.ts';
 import { PLACEHOLDERS, withNames } from '../../lessons/commands.ts';
@@ -16,6 +17,8 @@ interface ParsedButton {
   readonly lines: string;
   readonly when: ParsedCondition | null;
   readonly preset: SystemPreset | null;
+  /** The part of the author's run that `play 1s..2s` plays. */
+  readonly clip: Scene['clip'];
 }
 
 /** How many entries of each log a condition can see. */
@@ -45,6 +48,11 @@ export class Buttons {
     const when = condition === undefined ? null : parseCondition(condition);
     when?.holds({ session, frame: start, start, since: new Since(start) }); // the engine checks its part only now
     const lines = splitUnquoted(command, ';').join('\n');
+    if (command.startsWith('play ')) {
+      const clip = FIELDS.figure.clip.format.read(command.slice('play '.length));
+      if (!clip) throw new Error('“play” takes a range of time, such as 300ms..600ms.');
+      return { label, lines, when, preset: null, clip };
+    }
     const name = /^preset (.+)/.exec(command)?.[1]?.toLowerCase();
     const preset = presets.find((one) => one.id === name || one.name.toLowerCase() === name) ?? null;
     // Who will lead or be down is not known yet, so any server stands in.
@@ -52,7 +60,7 @@ export class Buttons {
     if (name !== undefined && !preset)
       throw new Error(`the presets are ${presets.map(({ id }) => id).join(', ')}.`);
     if (!preset && example !== null) parseCommands(session.text(), example.replace(/^\s*\+\S+/gm, ''));
-    return { label, lines, when, preset };
+    return { label, lines, when, preset, clip: null };
   }
 
   offered(session: Session): OfferedButton[] {

@@ -41,6 +41,8 @@ export class FigureController {
   #reportedSeq = -1;
   /** The real time at which a loop starts again. */
   #loopsAtMs: number | null = null;
+  /** The end of the part that a button plays. */
+  #pausesAtUs = Infinity;
 
   constructor(store: Store, run: Run) {
     this.#store = store;
@@ -50,6 +52,7 @@ export class FigureController {
   /** Plans a figure that a link or an element has just opened, and goes to its moment. */
   async open(stated: StatedScene): Promise<void> {
     this.#figure = null;
+    this.#pausesAtUs = Infinity;
     const playing = stated.playing === true && !this.#store.state.prefersStill;
     const plan = await this.#prepare({ ...this.#store.state.scene, playing });
     if (!plan) return;
@@ -114,6 +117,7 @@ export class FigureController {
   #replan(figure: OpenFigure): void {
     const { changes, original, painters } = figure;
     const { session } = changes;
+    this.#pausesAtUs = Infinity;
     const { scene } = this.#store.state;
     const { fromUs, toUs, room, pictures, sentences } = original;
     const aftermathUs = AFTERMATH_TIMEOUTS * leaderWait(session.frame(1, 0, true).settings).maxUs;
@@ -137,6 +141,7 @@ export class FigureController {
     switch (action.type) {
       case 'scrubbed':
       case 'stepChosen':
+        this.#pausesAtUs = Infinity;
         this.#run.seek(withinClip(plan, Math.round(action.atUs)));
         return true;
       case 'jumpedToStart':
@@ -170,11 +175,24 @@ export class FigureController {
   #press(figure: OpenFigure, index: number): void {
     const { buttons, changes } = figure;
     const offered = buttons?.offered(changes.session)[index];
-    const preset = buttons?.all[index]?.preset;
+    const { preset, clip } = buttons?.all[index] ?? {};
     if (!offered?.isShown || offered.lines === null) return;
+    if (clip) {
+      this.#playPart(figure, clip);
+      return;
+    }
     if (preset) this.#restart(figure, { preset: preset.settings });
     else changes.give(offered.lines, false);
     this.#showChange(figure, true);
+  }
+
+  /** Plays a part of the author's run. With reduced motion, it shows the result at once. */
+  #playPart(figure: OpenFigure, { fromUs, toUs }: NonNullable<Scene['clip']>): void {
+    const { prefersStill } = this.#store.state;
+    if (!figure.changes.isEmpty) figure.changes.restart(null);
+    this.#run.seek(withinClip(figure.original, prefersStill ? toUs : fromUs));
+    this.#showChange(figure, true);
+    if (!prefersStill) this.#pausesAtUs = withinClip(figure.original, toUs);
   }
 
   #slide(figure: OpenFigure, position: number): void {
@@ -222,7 +240,11 @@ export class FigureController {
     const { scene } = this.#store.state;
     if (isTimeless(scene)) return { atUs: session.atUs(), over: true };
     const stopsAt = hasOwnStory(scene) || scene.loop ? undefined : unseenFrom;
-    const atUs = session.playTo(withinClip(figure.plan, toUs), budgetMs, stopsAt);
+    const atUs = session.playTo(withinClip(figure.plan, Math.min(toUs, this.#pausesAtUs)), budgetMs, stopsAt);
+    if (atUs >= this.#pausesAtUs) {
+      this.#pausesAtUs = Infinity;
+      return { atUs, over: true };
+    }
     if (!scene.loop || !isAtEnd(figure)) {
       this.#loopsAtMs = null;
       return { atUs, over: isAtEnd(figure) };
