@@ -3,6 +3,7 @@
 
 /** The name of each page, its title, and its address within the website. */
 export const PAGES = [
+  ['article', 'Intro', 'start/'],
   ['play', 'Play', ''],
   ['lessons', 'Lessons', '?lesson'],
   ['break', 'Break Raft', '?break'],

@@ -141,7 +141,7 @@ function resolved(href, { source, path, pages, address }) {
   if (/^(#|[a-z]+:)/.test(href)) return href;
   const [file, hash] = href.split('#');
   const target = posix.join(source === DECISIONS ? 'docs' : dirname(source), file);
-  const page = pages.get(target);
+  const page = target === 'www/start/article.md' ? 'start/index.html' : pages.get(target);
   if (page !== undefined) return relative(path, page) + (hash ? `#${hash}` : '');
   return address ? `${address.repository}/blob/HEAD/${target}` : null;
 }

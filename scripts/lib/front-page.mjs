@@ -1,41 +1,73 @@
-// The front page introduces the playground and links to its lessons and scenarios. Each scenario has a small picture, drawn from its run.
+// The front page: the article in www/start/article.md with its figures prerendered, and an index of the lessons and scenarios.
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { bar } from './bar.mjs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { Marked } from 'marked';
 import { lessons, scenarioGroups } from './catalog.mjs';
-import { escaped, withPreview } from './html.mjs';
-import { HEIGHT, WIDTH } from './run-picture.mjs';
+import { escaped, htmlPage } from './html.mjs';
+
+const FIGURE = /<raft-playground(?<attributes>(?:[^">]|"[^"]*")*)>\s*<pre hidden>(?<text>.*?)<\/pre>/gs;
+
+const SHEETS = ['style/tokens', 'shell/bar', 'start/start', 'start/text', 'start/article'];
+
+const HEAD = `<link rel="preload" as="style" href="figures.css" />
+    <script type="module" src="../embed/raft-playground.js"></script>`;
 
 /**
- * Writes the front page and the style sheet of the website. `link-pages.mjs` draws the pictures.
+ * Writes the front page and the style sheet of the website.
  *
  * @param {string} site the folder of the website
  * @param {string | undefined} address of the website, if it is known
+ * @param {typeof import('../../www/embed/types/first-picture.d.ts')} prerenderer
  */
-export function writeFrontPage(site, address) {
+export async function writeFrontPage(site, address, { firstPicture, styles }) {
+  let article = new Marked({ renderer: { heading } }).parse(readFileSync('www/start/article.md', 'utf8'));
+  for (const [figure, attributes, text] of article.matchAll(FIGURE)) {
+    const options = { text, stylesheet: 'figures.css' };
+    for (const [, name, value] of attributes.matchAll(/([\w-]+)(?:="([^"]*)")?/g))
+      options[name] = value ?? true;
+    const picture = await firstPicture(options);
+    article = article.replace(figure, () => figure + picture);
+  }
+  const page = {
+    title: 'How Raft works',
+    description:
+      'An interactive explanation of the Raft consensus algorithm. Crash the leader, cut the network and pull the plug on a cluster in your browser.',
+    path: 'start/',
+    picture: 'start/pictures/playground.png',
+    current: 'article',
+    head: HEAD,
+    body: `<main class="text explainer">\n${article}${index()}\n</main>`,
+  };
+  writeFileSync(`${site}/start/index.html`, htmlPage(page, address));
+  writeFileSync(`${site}/start/figures.css`, styles);
+  writeFileSync(
+    `${site}/start/start.css`,
+    SHEETS.map((name) => readFileSync(`www/${name}.css`, 'utf8')).join('\n'),
+  );
+}
+
+/** A section's heading links to itself. */
+function heading({ text, depth }) {
+  if (depth === 1) return false;
+  const id = text.toLowerCase().match(/\w+/g).join('-');
+  return `<h${depth} id="${id}"><a href="#${id}">${escaped(text)}</a></h${depth}>\n`;
+}
+
+function index() {
+  const links = (parameter, entries) =>
+    entries
+      .map(({ name, title }) => `<li><a href="../?${parameter}=${name}">${escaped(title)}</a></li>`)
+      .join('\n');
   const groups = scenarioGroups().map(
     ({ question, entries }) =>
-      `<h3>${escaped(question)}</h3>\n<ul class="scenarios">${entries.map(scenarioCard).join('\n')}</ul>`,
+      `<details><summary>${escaped(question)}</summary><ul>${links('scenario', entries)}</ul></details>`,
   );
-  const page = readFileSync('www/start/index.html', 'utf8')
-    .replace('BAR', () => bar('../'))
-    .replace('LESSONS', () => lessons().map(lessonCard).join('\n'))
-    .replace('SCENARIOS', () => groups.join('\n'));
-  mkdirSync(`${site}/start`, { recursive: true });
-  const preview = { path: 'start/', picture: 'start/pictures/playground.png' };
-  writeFileSync(`${site}/start/index.html`, withPreview(page, preview, address));
-  // The website uses the playground's colours.
-  const sheets = ['www/style/tokens.css', 'www/shell/bar.css', 'www/start/start.css', 'www/start/text.css'];
-  writeFileSync(`${site}/start/start.css`, sheets.map((file) => readFileSync(file, 'utf8')).join('\n'));
+  return `<nav id="lessons" aria-labelledby="lessons-title">
+<h2 id="lessons-title">Lessons</h2>
+<ol>${links('lesson', lessons())}</ol>
+</nav>
+<nav id="scenarios" aria-labelledby="scenarios-title">
+<h2 id="scenarios-title">Scenarios</h2>
+${groups.join('\n')}
+</nav>`;
 }
-
-function scenarioCard({ name, title }) {
-  // A scenario without a rule has no picture here: the violation is a single event, which a picture of this size does not show.
-  const picture = name.startsWith('broken/')
-    ? ''
-    : `<img src="pictures/${name}.svg" alt="" loading="lazy" width="${WIDTH}" height="${HEIGHT}" />`;
-  return `<li><a href="../?scenario=${name}">${picture}<span>${escaped(title)}</span></a></li>`;
-}
-
-const lessonCard = ({ name, title, length }) =>
-  `<li><a href="../?lesson=${name}"><span>${escaped(title)}<small>${length}</small></span></a></li>`;

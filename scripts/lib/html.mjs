@@ -38,10 +38,10 @@ export function withPreview(html, { path, picture }, address) {
 /**
  * A page below `start/` or `docs/`.
  *
- * @param {{ title: string, description: string, path: string, picture: string, body: string, current?: string }} page `current` is its name in the bar
+ * @param {{ title: string, description: string, path: string, picture: string, body: string, current?: string, head?: string }} page `current` is its name in the bar
  * @param {string | undefined} address of the website
  */
-export function htmlPage({ title, description, path, picture, body, current }, address) {
+export function htmlPage({ title, description, path, picture, body, current, head = '' }, address) {
   const up = upFrom(path);
   const page = `<!doctype html>
 <html lang="en">
@@ -53,6 +53,7 @@ export function htmlPage({ title, description, path, picture, body, current }, a
     <title>${escaped(title)} · Raft Playground</title>
     ${ICON}
     <link rel="stylesheet" href="${up}start/start.css" />
+    ${head}
   </head>
   <body>
     ${bar(up, current)}

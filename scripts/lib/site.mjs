@@ -1,6 +1,7 @@
 // The website around the playground: the front page, a page for each link that people share, and the documentation.
 
 import { copyFileSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
 import { writeDocs } from './docs-pages.mjs';
 import { writeFrontPage } from './front-page.mjs';
 import { writeLinkPages } from './link-pages.mjs';
@@ -10,12 +11,14 @@ import { projectAddress } from './project-address.mjs';
  * Writes `start/` and `docs/`. If the address of the website is known, search engines get a list of all pages.
  *
  * @param {string} site the folder of the website
+ * @param [prerenderer] draws the front page's figures; by default, the one that was built into `site`
  */
-export async function writeSite(site, address = projectAddress()) {
+export async function writeSite(site, address = projectAddress(), prerenderer = undefined) {
   mkdirSync(`${site}/start/pictures`, { recursive: true });
   for (const name of readdirSync('docs/gallery/links'))
     copyFileSync(`docs/gallery/links/${name}`, `${site}/start/pictures/${name}`);
-  writeFrontPage(site, address?.homepage);
+  prerenderer ??= await import(pathToFileURL(`${site}/embed/first-picture.js`).href);
+  await writeFrontPage(site, address?.homepage, prerenderer);
   await writeLinkPages(site, address?.homepage);
   await writeDocs(site, address);
   for (const name of ['LICENSE-MIT', 'LICENSE-APACHE']) copyFileSync(name, `${site}/${name}`);

@@ -2,8 +2,10 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } 
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import * as prerenderer from '../../www/embed/ahead/first-picture.ts';
 import { FIGURES } from '../../www/scenario/logs/prepared.ts';
 import { searchOf } from '../../www/start/search-index.ts';
+import { startEngine } from '../../www/test/engine.ts';
 import { CONTENTS } from '../lib/docs-contents.mjs';
 import { summary } from '../lib/html.mjs';
 import { writeSite } from '../lib/site.mjs';
@@ -28,8 +30,9 @@ const sites = {
 };
 
 beforeAll(async () => {
-  await writeSite(sites.published, ADDRESS);
-  await writeSite(sites.elsewhere, null);
+  startEngine();
+  await writeSite(sites.published, ADDRESS, prerenderer);
+  await writeSite(sites.elsewhere, null, prerenderer);
 });
 
 afterAll(() => {

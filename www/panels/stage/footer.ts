@@ -93,7 +93,7 @@ function storyControls(props: PageProps, story: StoryView, isFreePlay: boolean):
   return html`<div class="stage-controls" role="group" aria-label="Story">
     <button type="button" class=${isFreePlay ? 'tool' : 'button'} aria-label="Back" title="Back (←)" aria-disabled=${frame.atUs === 0} @click=${() => dispatch(rewindStory(state, story))}>${isFreePlay ? BACK : 'Back'}</button>
     ${mainButton(props, story, isFreePlay)}
-    ${invites ? lessonButton(props) : nothing}
+    ${invites ? readMoreLink(props) : nothing}
     ${invites && !isFreePlay ? nothing : playButton(props)}
     ${isFreePlay || isOwn || invites ? nothing : progressDots(story, ({ atUs }) => pauseAt(atUs))}
     ${isOwn ? html`<button type="button" class="button undo" aria-label="Undo ${undoable}" title="Undo ${undoable} (Z)" @click=${undo}>${icons.undo}Undo</button>` : nothing}
@@ -118,7 +118,9 @@ function spanOf({ frame, scenario, ui }: ViewModel, { steps, horizonUs }: StoryV
 const isInvitation = ({ state, viewModel }: PageProps, story: StoryView): boolean =>
   showsControls(state) && story.steps[story.at]?.kind === 'opening' && isAtRest(story, viewModel.frame);
 
-function lessonButton({ dispatch }: PageProps): TemplateResult {
+/** An embed and the single file have no article, so they offer the first lesson. */
+function readMoreLink({ state: { home }, dispatch }: PageProps): TemplateResult {
+  if (home !== '') return html`<a class="button link" href=${home} title="How Raft works">Intro</a>`;
   const open = () => dispatch({ type: 'lessonCommanded', command: { type: 'open', name: FIRST_LESSON } });
   return html`<button type="button" class="button link" @click=${open}>Lesson 1</button>`;
 }

@@ -9,9 +9,9 @@ const FONTS = {
 };
 
 /** What collides with a text, with either font. */
-export async function collisions(page: Page): Promise<string[]> {
+export async function collisions(page: Page, selector = 'raft-playground'): Promise<string[]> {
   const found: string[] = [];
-  const host = await page.evaluateHandle(() => document.querySelector('raft-playground') as HTMLElement);
+  const host = await page.evaluateHandle((one) => document.querySelector(one) as HTMLElement, selector);
   for (const [name, font] of Object.entries(FONTS))
     found.push(...(await host.evaluate(measure, font)).map((one) => `${one} (${name} font)`));
   return found;

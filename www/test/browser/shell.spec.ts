@@ -5,7 +5,16 @@ import { expect, goToPage, scenarioTitle, server, test } from './page.ts';
 
 test.use({ isFirstVisit: true });
 
-const PAGES = ['Play', 'Lessons', 'Break Raft', 'Experiments', 'Write Raft', 'Judge a trace', 'Docs'];
+const PAGES = [
+  'Intro',
+  'Play',
+  'Lessons',
+  'Break Raft',
+  'Experiments',
+  'Write Raft',
+  'Judge a trace',
+  'Docs',
+];
 
 const bar = (page: Page) => page.getByRole('banner');
 const current = (page: Page) => page.locator('.site-bar [aria-current=page]');
@@ -19,7 +28,7 @@ test('every page has the same bar, which is a menu on a phone, and a frame has n
     await goToPage(page, name);
     await expect(current(page)).toHaveText(name);
     await expect(bar(page).getByRole('navigation').getByRole('link')).toHaveText(PAGES);
-    const shares = name !== 'Judge a trace' && name !== 'Docs';
+    const shares = !['Intro', 'Judge a trace', 'Docs'].includes(name);
     await expect(bar(page).getByRole('button', { name: 'Share or embed' })).toHaveCount(shares ? 1 : 0);
   }
   await page.goBack();

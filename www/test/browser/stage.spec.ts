@@ -61,8 +61,8 @@ test('the first story can be completed by keyboard, and ends with a crash of the
   await crash.press('Enter');
   await expect(sentence(page)).toContainText('S3 crashed');
   await page.keyboard.press('z');
-  await button(page, 'Lesson 1').press('Enter');
-  await expect(page.getByRole('heading', { name: 'One service, five servers' })).toBeVisible();
+  await page.getByRole('group', { name: 'Story' }).getByRole('link', { name: 'Intro' }).press('Enter');
+  await expect(page.getByRole('heading', { name: 'How Raft works' })).toBeVisible();
 });
 
 test('other stories end with their sequel, or with a broken rule', async ({ page }) => {

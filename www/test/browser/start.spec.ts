@@ -1,38 +1,86 @@
 // The front page.
 
-import { readFileSync } from 'node:fs';
-import { accessibilityProblems, expect, inTurn, sample, scenarioTitle, server, test } from './page.ts';
+import type { Page } from '@playwright/test';
+import { lessons, scenarioGroups } from '../../../scripts/lib/catalog.mjs';
+import { collisions } from './collisions.ts';
+import {
+  accessibilityProblems,
+  expect,
+  freshTest,
+  hold,
+  inTurn,
+  sample,
+  scenarioTitle,
+  test,
+} from './page.ts';
 
-test('the front page shows a running cluster and links to every scenario', async ({ page }) => {
-  await page.goto('./start/');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Raft Playground');
-  await expect(page.locator('raft-playground').getByRole('button', { name: /^S1, / })).toBeVisible();
-  const lines = readFileSync('scenarios/order', 'utf8').trim().split(/\n+/);
-  const questions = lines.filter((line) => line.startsWith('# '));
-  const region = page.getByRole('region', { name: 'Scenarios' });
-  await expect(region.getByRole('heading', { level: 3 })).toHaveText(questions.map((line) => line.slice(2)));
-  await expect(region.getByRole('link')).toHaveCount(lines.length - questions.length);
-  const lessons = readFileSync('lessons/order', 'utf8').trim().split('\n').length;
-  await expect(page.locator('.lessons li')).toHaveCount(lessons);
-  const picture = await (await page.request.get('./start/pictures/leader-crash.svg')).text();
-  expect(picture).toContain('class="t1"'); // its second term has a colour of its own
-  expect(picture).toMatch(/\.t1\{stroke:#/);
-  await page.getByRole('link', { name: 'The leader crashes' }).click();
-  await expect(server(page, /^S5, /)).toBeVisible();
-  await expect(scenarioTitle(page)).toHaveText('The leader crashes');
-});
+const FIGURES = 14;
+const pictures = (page: Page) => page.locator('.figure-pictures:visible');
+const heights = (page: Page) =>
+  page.locator('figure').evaluateAll((all) => all.map((one) => one.clientHeight));
 
-for (const colorScheme of inTurn(['light', 'dark'] as const, 0))
-  test(`the front page is accessible, ${colorScheme}`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme });
-    await page.goto('./start/');
-    await expect(page.locator('raft-playground').getByRole('button', { name: /^S1, / })).toBeVisible();
-    for (const width of [1920, 1440, 800, 390]) {
+/** The sum of all layout shifts since the page began to load. */
+function layoutShift(): number {
+  const observer = new PerformanceObserver(() => {});
+  observer.observe({ type: 'layout-shift', buffered: true });
+  return observer.takeRecords().reduce((sum, entry) => sum + entry.toJSON().value, 0);
+}
+
+for (const [width, colorScheme] of inTurn(
+  [
+    [1280, 'light'],
+    [390, 'dark'],
+  ] as const,
+  0,
+))
+  freshTest(
+    `the article loads without moving, is accessible and prints, at ${width} px`,
+    async ({ page }) => {
+      freshTest.slow();
       await page.setViewportSize({ width, height: 844 });
-      expect.soft(await page.evaluate(() => document.documentElement.scrollWidth), `${width}`).toBe(width);
-    }
-    expect(await accessibilityProblems(page)).toEqual([]);
+      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+      const release = await hold(page, /\.wasm/);
+      await page.goto('./start/');
+      await expect(pictures(page)).toHaveCount(FIGURES);
+      const before = await heights(page);
+      release();
+      for (const figure of await page.locator('raft-playground').all()) {
+        await figure.scrollIntoViewIfNeeded();
+        await expect(figure.locator('[slot=first-picture]')).toHaveCount(0);
+      }
+      expect.soft(await heights(page)).toEqual(before);
+      expect.soft(await page.evaluate(layoutShift)).toBeLessThan(0.02);
+      expect.soft(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+      expect.soft(await accessibilityProblems(page)).toEqual([]);
+
+      for (const figure of await page.locator('raft-playground').all()) {
+        const id = `#${await figure.getAttribute('id')}`;
+        await figure.scrollIntoViewIfNeeded();
+        expect.soft(await collisions(page, id), id).toEqual([]);
+        for (const button of await figure.locator('.button').all()) {
+          await button.click();
+          expect.soft(await collisions(page, id), `${id}, ${await button.textContent()}`).toEqual([]);
+        }
+      }
+
+      await page.emulateMedia({ media: 'print' });
+      await expect(pictures(page)).toHaveCount(FIGURES);
+      await expect(page.getByRole('button')).toHaveCount(0);
+    },
+  );
+
+freshTest.describe('without JavaScript', () => {
+  freshTest.use({ javaScriptEnabled: false });
+  freshTest('the article has still pictures, and links to every lesson and scenario', async ({ page }) => {
+    await page.goto('./start/');
+    await expect(pictures(page)).toHaveCount(FIGURES);
+    await expect(page.locator('.figure-controls:visible')).toHaveCount(0);
+    await expect(page.locator('#lessons a')).toHaveCount(lessons().length);
+    await expect(page.locator('#scenarios a')).toHaveCount(
+      scenarioGroups().flatMap(({ entries }) => entries).length,
+    );
   });
+});
 
 for (const colorScheme of inTurn(['light', 'dark'] as const, 0))
   test(`the documentation and the pages for links are accessible, ${colorScheme}`, async ({ page }) => {
@@ -59,6 +107,9 @@ for (const colorScheme of inTurn(['light', 'dark'] as const, 0))
 
 test('a page for a link opens its scenario', async ({ page }) => {
   await page.goto('./start/scenarios/leader-crash.html');
+  const picture = await (await page.request.get('./start/pictures/leader-crash.svg')).text();
+  expect(picture).toContain('class="t1"'); // its second term has a colour of its own
+  expect(picture).toMatch(/\.t1\{stroke:#/);
   await page.getByRole('link', { name: 'Play it' }).click();
   await expect(scenarioTitle(page)).toHaveText('The leader crashes');
 });

@@ -6,13 +6,11 @@ import { readFileSync } from 'node:fs';
 import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { settingValue } from '../../engine/settings.ts';
 import { ownText } from '../../pages/play/element-content.ts';
-import { openingOf, sceneAttributes } from '../../pages/play/opening.ts';
 import { isFigure, readScene, withDefaults } from '../../scene/scene.ts';
 import { drawFigure } from '../../state/figure/draw.ts';
-import type { FigurePlan } from '../../state/figure/plan.ts';
-import { advance } from '../../state/pace.ts';
 import { sentenceOf } from '../../state/sentence.ts';
 import { spotlightOf } from '../../state/spotlight.ts';
+import { element, opened } from '../drawn-figure.ts';
 import { drawnPage, loadPage } from '../drawn-page.ts';
 
 beforeAll(loadPage);
@@ -21,57 +19,6 @@ afterEach(() => vi.useRealTimers());
 const ENDLESS = 'raft 1\nservers 3\n@0ms timeout S1\n';
 const RUN = `${ENDLESS}@100ms say "S1 leads."\n@400ms crash S3\n@400ms say "One is down."\n@2s end`;
 const ARTICLE = readFileSync('examples/embed/content/_index.md', 'utf8').replaceAll('<->', '&lt;->');
-
-function element(markup: string, selector = 'raft-playground'): Element {
-  const page = document.createElement('div');
-  page.innerHTML = markup;
-  return page.querySelector(selector) as Element;
-}
-
-async function opened(tag: Element) {
-  const page = await drawnPage('#raft+1', { width: 680, height: 400 });
-  const { controls = 'play' } = readScene(sceneAttributes(tag)).stated;
-  page.store.apply({ type: 'hostChanged', host: { isEmbedded: true } });
-  page.store.apply({ type: 'sceneChanged', changes: { controls } });
-  await page.effects.opener.open(openingOf(tag));
-  await page.settle();
-  const act: (...action: Parameters<typeof page.dispatch>) => Promise<void> = (action) => {
-    page.dispatch(action);
-    return page.settle();
-  };
-  return {
-    ...page,
-    plan: () => page.state().figure?.plan as FigurePlan,
-    seek: (ms: number) => act({ type: 'scrubbed', atUs: ms * 1000 }),
-    sentence: () => page.root.querySelector('.figure-sentence')?.textContent,
-    controls: () =>
-      Array.from(
-        page.root.querySelectorAll('button:not(.absent), input'),
-        (one) => one.getAttribute('aria-label') ?? one.getAttribute('aria-valuetext') ?? one.textContent,
-      ),
-    slide: (text: string) =>
-      act({
-        type: 'figureSliderMoved',
-        position: page.state().figure?.slider?.texts.findIndex((one) => one.startsWith(text)) ?? -1,
-        isReleased: true,
-      }),
-    /** Plays until this time, or until playback stops or starts again. */
-    async playTo(ms: number) {
-      for (let before = -1; page.scene().atUs > before; ) {
-        before = page.scene().atUs;
-        page.dispatch({ type: 'ticked', atUs: ms * 1000, restUs: page.view().story?.restUs ?? null });
-      }
-      await page.settle();
-    },
-    /** How long it takes to watch a part of the run. */
-    seconds(fromUs: number, toUs: number) {
-      const pace = page.view().story?.pace ?? [];
-      let seconds = 0;
-      while (advance(pace, fromUs, seconds) < toUs) seconds += 0.1;
-      return seconds;
-    },
-  };
-}
 
 const figure = (attributes: string, text = RUN) =>
   opened(element(`<raft-playground ${attributes}>${text}</raft-playground>`));

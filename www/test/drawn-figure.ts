@@ -1,0 +1,58 @@
+// A figure in happy-dom, opened from its markup.
+
+import { openingOf, sceneAttributes } from '../pages/play/opening.ts';
+import { readScene } from '../scene/scene.ts';
+import type { FigurePlan } from '../state/figure/plan.ts';
+import { advance } from '../state/pace.ts';
+import { drawnPage } from './drawn-page.ts';
+
+export function element(markup: string, selector = 'raft-playground'): Element {
+  const page = document.createElement('div');
+  page.innerHTML = markup;
+  return page.querySelector(selector) as Element;
+}
+
+export async function opened(tag: Element) {
+  const page = await drawnPage('#raft+1', { width: 680, height: 400 });
+  const { controls = 'play' } = readScene(sceneAttributes(tag)).stated;
+  page.store.apply({ type: 'hostChanged', host: { isEmbedded: true } });
+  page.store.apply({ type: 'sceneChanged', changes: { controls } });
+  await page.effects.opener.open(openingOf(tag));
+  await page.settle();
+  const act: (...action: Parameters<typeof page.dispatch>) => Promise<void> = (action) => {
+    page.dispatch(action);
+    return page.settle();
+  };
+  return {
+    ...page,
+    plan: () => page.state().figure?.plan as FigurePlan,
+    seek: (ms: number) => act({ type: 'scrubbed', atUs: ms * 1000 }),
+    sentence: () => page.root.querySelector('.figure-sentence')?.textContent,
+    controls: () =>
+      Array.from(
+        page.root.querySelectorAll('button:not(.absent), input'),
+        (one) => one.getAttribute('aria-label') ?? one.getAttribute('aria-valuetext') ?? one.textContent,
+      ),
+    slide: (text: string) =>
+      act({
+        type: 'figureSliderMoved',
+        position: page.state().figure?.slider?.texts.findIndex((one) => one.startsWith(text)) ?? -1,
+        isReleased: true,
+      }),
+    /** Plays until this time, or until playback stops or starts again. */
+    async playTo(ms: number) {
+      for (let before = -1; page.scene().atUs > before; ) {
+        before = page.scene().atUs;
+        page.dispatch({ type: 'ticked', atUs: ms * 1000, restUs: page.view().story?.restUs ?? null });
+      }
+      await page.settle();
+    },
+    /** How long it takes to watch a part of the run. */
+    seconds(fromUs: number, toUs: number) {
+      const pace = page.view().story?.pace ?? [];
+      let seconds = 0;
+      while (advance(pace, fromUs, seconds) < toUs) seconds += 0.1;
+      return seconds;
+    },
+  };
+}
