@@ -65,7 +65,7 @@ for (const [width, colorScheme] of inTurn(
 
       await page.emulateMedia({ media: 'print' });
       await expect(pictures(page)).toHaveCount(FIGURES);
-      await expect(page.getByRole('button')).toHaveCount(0);
+      await expect(page.locator('button:visible')).toHaveCount(0);
     },
   );
 
