@@ -31,7 +31,7 @@ export function figureControls(props: PageProps, figure: FigureState): TemplateR
     ${hasTime ? timeSlider({ fromUs, toUs, atUs: ui.atUs, motion: ui.motion }, seek, labelOf(ui, 'Time')) : nothing}
     ${slider && settingSlider(props, slider)}
     ${hasReset ? resetButton(props, isChanged) : nothing}
-    ${buttons.map((button, index) => authorButton(props, button, index))}
+    ${buttons.length > 0 ? html`<div class="figure-buttons">${buttons.map((button, index) => authorButton(props, button, index))}</div>` : nothing}
   </div>`;
 }
 

@@ -30,9 +30,16 @@ function controlRows({ toUs }: FigurePlan, scene: Scene, room: number): number {
   const time = scene.slider ? room - 2 * WIDTHS.icon : WIDTHS.time;
   if (hasPlayButton(scene)) widths.push(WIDTHS.icon + (toUs === null ? 0 : time));
   if (hasInputs(scene)) widths.push(WIDTHS.icon);
-  for (const { label } of scene.buttons ?? [])
-    widths.push(textWidth(label, FONT_SIZE.button) + WIDTHS.buttonPadding);
+  const buttons = (scene.buttons ?? []).map(
+    ({ label }) => textWidth(label, FONT_SIZE.button) + WIDTHS.buttonPadding,
+  );
+  const together = buttons.reduce((sum, width) => sum + width, 0);
   if (scene.slider) widths.push(WIDTHS.slider);
+  if (together > room) return rowCount(widths, room) + rowCount(buttons, room);
+  return rowCount(together > 0 ? [...widths, together] : widths, room);
+}
+
+function rowCount(widths: readonly number[], room: number): number {
   let [rows, left] = [0, 0];
   for (const width of widths) {
     if (width > left) [rows, left] = [rows + 1, room];
