@@ -14,6 +14,8 @@ export interface ComparedReads {
   readonly rows: readonly ReadRow[];
   /** The reasons exist only in English. */
   readonly hasReasons: boolean;
+  /** Lower rows, for a stage of a fixed height. */
+  readonly isCompact?: boolean;
 }
 
 const [LARGE, SMALL, LINE] = [15, 12.5, 17];
@@ -36,6 +38,8 @@ export function compareDiagram(
   const heading = wrapped(title, width, LARGE + 2); // bold letters are wider
   const rows = reads.rows.map((row) => ({ row, ...textsOf(row, reads, ui) }));
   const isWide = width >= WIDE;
+  const padding = reads.isCompact ? 3 : 11;
+  const answerWidth = reads.isCompact ? Math.max(ANSWER, 0.36 * width) : ANSWER;
   const lanes = [labelOf(ui, 'others'), nameOf(ui, server), nameOf(ui, client)].map((name) =>
     fitted([name], 130, SMALL),
   );
@@ -44,22 +48,22 @@ export function compareDiagram(
   let height = heading.length * 20 + 12;
   const drawn = rows.map(({ row, name, how, verdict, answer, reason }) => {
     const top = height;
-    const details = wrapped(isWide ? reason : reason || how, isWide ? ANSWER : width, SMALL);
-    const baseline = top + (isWide && details.length < 2 ? 35 : 25);
+    const details = wrapped(isWide ? reason : reason || how, isWide ? answerWidth : width, SMALL);
+    const baseline = top + padding + (isWide && details.length < 2 ? 24 : 14);
     const textBottom = baseline + details.length * LINE + 8;
     const box: Box = {
       x: left,
-      y: isWide ? top + 11 : textBottom,
-      width: width - left - (isWide ? ANSWER : 0),
+      y: isWide ? top + padding : textBottom,
+      width: width - left - (isWide ? answerWidth : 0),
       height: COURSE_HEIGHT,
     };
-    height = Math.max(textBottom, box.y + COURSE_HEIGHT + 11);
+    height = Math.max(textBottom, box.y + COURSE_HEIGHT + padding);
     // On a phone, a long answer would reach the name of its mode.
     const size = isWide
       ? LARGE
       : Math.min(LARGE, Math.floor(width / textWidth(`${name} ${answer}`, 1, true)));
     return svg`<g class="compared ${verdict}"><path class="rule" d="M0 ${top}H${width}" />
-      ${text('strong', 0, isWide ? top + 35 : baseline, size, name)}${isWide ? text('detail', 0, top + 53, SMALL, fitted([how], MODE, SMALL)) : nothing}
+      ${text('strong', 0, isWide ? top + padding + 24 : baseline, size, name)}${isWide ? text('detail', 0, top + padding + 42, SMALL, fitted([how], MODE, SMALL)) : nothing}
       ${text('strong result at-end', width, baseline, size, answer)}
       ${details.map((line, i) => text(isWide ? 'detail at-end' : 'detail', isWide ? width : 0, baseline + (i + 1) * LINE + 1, SMALL, line))}
       ${lanes.map((lane, i) => svg`<g data-name=${editableName(ui, [undefined, server, client][i])}>${text('detail at-end', left - 6, box.y + ((i + 0.5) * COURSE_HEIGHT) / 3 + 4, SMALL, lane)}</g>`)}

@@ -74,6 +74,7 @@ const SERVER_CONDITIONS: Readonly<Record<string, (words: Words) => ServerConditi
   voters: (words) => (server) => server.configuration.voters.join(' ') === words.join(' '),
   down: () => (server) => !server.up,
   up: () => (server) => server.up,
+  lease: () => (server) => (server.leaseLeft ?? 0) > 0,
   unlocked: () => (server) => server.twoPhase?.prepared.length === 0,
 };
 
@@ -86,6 +87,11 @@ const GLOBAL_CONDITIONS: Readonly<Record<string, (words: Words) => FrameConditio
     leadersOf(frame)
       .slice(-1)
       .some((one) => one.lastIndex > one.commitIndex),
+  'deposed-lease': () => (frame) => (leadersOf(frame)[1]?.leaseLeft ?? 0) > 0,
+  'deposed-stale': () => (frame) => {
+    const [latest, deposed] = leadersOf(frame);
+    return latest?.state.some(({ key, value }) => deposed && !hasPair(deposed, `${key}=${value}`)) ?? false;
+  },
   split: () => (frame) => frame.groups !== null,
   whole: () => (frame) => frame.groups === null && frame.cuts.length === 0,
   setting: (words) => (frame) =>

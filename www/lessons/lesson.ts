@@ -32,6 +32,8 @@ export interface Goal extends ParsedCondition {
   readonly isTask: boolean;
   /** The buttons that a task shows. Pressed in this order, they make the condition true. */
   readonly buttons: readonly TaskButton[];
+  /** Commands for the reader to choose from, useful or not. A task that has them shows its buttons only as hints. */
+  readonly controls: readonly TaskButton[];
 }
 
 /** A button with a command. Words in capitals, such as `LEADER`, stand for what the cluster has at that moment. */
@@ -127,7 +129,7 @@ export function parseLesson(text: string): Lesson {
   };
 }
 
-const KEYWORD = new RegExp(`^(until|task|button|replay|${SCREEN_KEYWORDS}) (.*)$`);
+const KEYWORD = new RegExp(`^(until|task|button|control(?=.*: )|replay|${SCREEN_KEYWORDS}) (.*)$`);
 
 /** The place of the line with which the question of a step begins; the number of lines if it has none. */
 function questionStart(lines: readonly NumberedLine[]): number {
@@ -142,19 +144,22 @@ function parseStep(lines: NumberedLine[], shown: ScreenLook, isLast: boolean): L
   const reader = new ScreenReader(shown);
   let goal: Goal | null = null;
   const buttons: TaskButton[] = [];
+  const controls: TaskButton[] = [];
   const screens: Screen[] = [];
   for (const [number, line] of joinParagraphs(lines.slice(1, asksAt), KEYWORD)) {
     const [, word, rest = ''] = KEYWORD.exec(line) ?? [];
     if (word === undefined) screens.push(reader.screen(number, line));
     else if (word === 'button' || word === 'replay') buttons.push(parseButton(number, word, rest));
+    else if (word === 'control') controls.push(parseButton(number, 'button', rest));
     else if (word === 'until' || word === 'task') {
       if (goal !== null) throw errorAt(number, 'a step can have only one "until" or "task"');
-      goal = { ...parseGoal(number, rest), isTask: word === 'task', buttons };
+      goal = { ...parseGoal(number, rest), isTask: word === 'task', buttons, controls };
     } else reader.direct(number, word, rest);
   }
   if (goal !== null && isLast) throw errorAt(first, 'the last step cannot have "until" or "task"');
   if ((goal?.isTask ?? false) !== buttons.length > 0)
     throw errorAt(first, 'a task needs at least one "button" or "replay", and only a task has them');
+  if (controls.length > 0 && !goal?.isTask) throw errorAt(first, 'only a task can have a "control"');
   const last = screens.at(-1);
   if (!last) throw errorAt(first, 'a step needs a paragraph');
   const question = asksAt < lines.length ? parseQuestion(lines.slice(asksAt), last) : null;

@@ -42,6 +42,12 @@ export interface LessonProgress extends LessonResults {
   readonly isRestoring: boolean;
   /** The commands that help with the current task, for the cluster as it is. */
   readonly offered: readonly OfferedCommand[];
+  /** The commands that the task lets the reader choose from. If there are any, `offered` is only a hint. */
+  readonly controls: readonly OfferedCommand[];
+  /** Whether the reader has asked for the next move. */
+  readonly isHintShown: boolean;
+  /** Whether *Next lesson* follows the short path. */
+  readonly isOnShortPath: boolean;
   /** The options of the current question that the reader has chosen. */
   readonly chosen: readonly string[];
   /** Counts how often the reader has tried to go on without a choice. */
@@ -72,6 +78,9 @@ export const NO_PROGRESS: LessonProgress = {
   isSearching: false,
   isRestoring: false,
   offered: [],
+  controls: [],
+  isHintShown: false,
+  isOnShortPath: false,
   chosen: [],
   reminders: 0,
   verdict: null,
@@ -107,11 +116,11 @@ export interface OfferedCommand {
 }
 
 export type LessonCommand =
-  | { readonly type: 'open'; readonly name: string }
+  | { readonly type: 'open'; readonly name: string; readonly isOnShortPath?: boolean }
   | { readonly type: 'press'; readonly offered: OfferedCommand }
   | { readonly type: 'importResults'; readonly json: string }
   | { readonly type: 'goTo'; readonly step: number }
   /** Chooses an option of a question, or takes the choice back. After the answer, it shows why this option is right or wrong. */
   | { readonly type: 'choose'; readonly option: string }
   /** `again` returns to the current screen, without the reader's changes. `help` does a task or answers a question for the reader. */
-  | { readonly type: 'next' | 'back' | 'again' | 'help' | 'focus' };
+  | { readonly type: 'next' | 'back' | 'again' | 'help' | 'hint' | 'focus' };

@@ -41,6 +41,10 @@ export interface LessonQuestion {
   readonly options: readonly QuestionOption[];
 }
 
+/** Whether the next step begins where the question was asked, because every trial leaves the lesson's run. */
+export const isRewoundAfter = (question: LessonQuestion | null | undefined): boolean =>
+  question?.options.every(({ tried }) => tried.length > 0) ?? false;
+
 /** The line with which a question begins. Any other line that begins with `ask` is text. */
 export const ASK = /^ask (?:outcome$|(servers|entries of (S\d+)): (.+)$)/;
 

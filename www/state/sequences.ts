@@ -1,10 +1,11 @@
-// Finds the sequence diagram for the stage and for lessons, and keeps it while it is valid.
+// Finds the sequence diagram and the compared reads for the stage and for lessons, and keeps them while they are valid.
 
+import type { ComparedReads } from '../diagrams/compare.ts';
 import { type Sequence, type SequenceRequest, sequenceOf } from '../diagrams/sequence/model.ts';
 import type { Session } from '../engine/engine.ts';
 import type { ReadRow } from '../explain/five-reads.ts';
 import type { Frame } from '../generated/engine.ts';
-import { inCopy } from './five-ways.ts';
+import { askFiveWays, inCopy } from './five-ways.ts';
 import { shownScreen } from './lesson-screen.ts';
 import type { FiveReads } from './stage-panels.ts';
 import type { State } from './state.ts';
@@ -14,6 +15,7 @@ const AHEAD_US = 3_000_000;
 const LOOK_AHEAD_MS = 100;
 
 const ofRuns = new WeakMap<Session, { key: string; untilUs: number; sequence: Sequence }>();
+const comparisons = new WeakMap<Session, { key: string; reads: ComparedReads }>();
 const ofRows = new WeakMap<ReadRow, Sequence | null>();
 
 /** The messages that the scene names. If it names none, those of the latest operation, or else of the whole run. `text` is the scenario. */
@@ -42,6 +44,16 @@ export function shownSequence(session: Session, state: State, frame: Frame, text
   );
   ofRuns.set(session, { key, untilUs, sequence });
   return sequence;
+}
+
+/** A read at the playhead in each mode. During playback the rows stay, because five simulations are too slow for each frame. */
+export function shownReads(session: Session, { scene }: State): ComparedReads {
+  const key = `${session.atUs()} ${session.seq()}`;
+  const known = comparisons.get(session);
+  if (known && (known.key === key || scene.playing)) return known.reads;
+  const reads = { ...askFiveWays(session, {}), hasReasons: true, isCompact: true };
+  comparisons.set(session, { key, reads });
+  return reads;
 }
 
 function latestOperation({ clients }: Frame): SequenceRequest['follow'] {

@@ -3,6 +3,7 @@
 // The builder asks the engine only for what may have changed since the last render. Diagrams and panels get plain data, and a page on
 // which nothing happens asks for nothing. While time runs, update-schedule.ts says which parts get new data in which frame.
 
+import type { ComparedReads } from '../diagrams/compare.ts';
 import { firstIndexAtEnd, lastIndexOf, logColumns, STAGE_COLUMNS } from '../diagrams/logs/layout.ts';
 import { areArrowsVisible } from '../diagrams/message-rows.ts';
 import { Motion } from '../diagrams/motion.ts';
@@ -68,6 +69,8 @@ export interface ViewModel extends EventList {
   readonly trace: TraceReader;
   /** What the stage's sequence diagram shows. It is computed on use, and needs {@link SEQUENCES}. */
   sequence(): Sequence | null;
+  /** The same for a lesson's picture `compare`. */
+  reads(): ComparedReads | undefined;
 }
 
 export const SEQUENCES = new Lazy(() => import('./sequences.ts'));
@@ -205,6 +208,7 @@ export class ViewModelBuilder {
       branchComparison,
       ...parts,
       trace: this.#trace,
+      reads: () => SEQUENCES.value?.shownReads(this.session, state),
       sequence: () => SEQUENCES.value?.shownSequence(this.session, state, frame, parts.text) ?? null,
       ...(playing
         ? this.#eventList.whilePlaying(state.scene.level, frame.seq, this.#schedule)

@@ -43,7 +43,7 @@ export class TaskHelper {
   }
 }
 
-export const PLACEHOLDERS = /\b(LEADER|DEPOSED|FOLLOWERS|FOLLOWER|DOWN|CLIENT|PAIR)\b/g;
+export const PLACEHOLDERS = /\b(LEADER|DEPOSED|OLDEST|FOLLOWERS|FOLLOWER|DOWN|CLIENT|PAIR)\b/g;
 
 /** Replaces the words in capitals. Returns `null` if the cluster has nothing that one of them stands for. */
 export function withNames(text: string, frame: Frame): string | null {
@@ -53,6 +53,7 @@ export function withNames(text: string, frame: Frame): string | null {
   const names: Readonly<Record<string, () => string | undefined>> = {
     LEADER: () => leaderOf(frame)?.id,
     DEPOSED: () => deposedLeader(frame)?.id,
+    OLDEST: () => (deposedLeader(frame) ?? leaderOf(frame))?.id,
     FOLLOWER: () => followers.pop()?.id, // each one stands for another server
     FOLLOWERS: () => joined(followers),
     DOWN: () => joined(frame.servers.filter(({ up }) => !up)),

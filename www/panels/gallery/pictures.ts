@@ -1,6 +1,7 @@
 // The eight pictures with which the gallery begins. The engine runs each scenario to its telling moment, and the stage's diagrams draw it.
 
 import type { TemplateResult } from 'lit-html';
+import type { Styled } from '../../diagrams/appearance.ts';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import { BESIDE_CLUSTER, type LogsLook, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
@@ -11,9 +12,19 @@ import { FEATURED, type Featured } from './featured.ts';
 /** The size for which a picture is drawn. It is shown as large as its card. */
 const SIZE: Size = { width: 324, height: 220 };
 
-async function draw({ name, atMs, shows }: Featured): Promise<TemplateResult> {
-  const moment = await momentOf((await scenarioText(name)) ?? '', { atUs: atMs * 1000 });
-  const ui: Ui = { ...moment.ui, size: { ...moment.ui.size, cluster: SIZE, logs: SIZE }, isEnlarged: true };
+/** A small picture of a scenario at one moment. */
+export async function drawThumbnail(
+  text: string,
+  { atMs, shows }: Pick<Featured, 'atMs' | 'shows'>,
+  style: Styled = {},
+): Promise<TemplateResult> {
+  const moment = await momentOf(text, { atUs: atMs * 1000 });
+  const ui: Ui = {
+    ...moment.ui,
+    ...style,
+    size: { ...moment.ui.size, cluster: SIZE, logs: SIZE },
+    isEnlarged: true,
+  };
   const frame = { ...moment.frame, clients: [], lost: [] };
   const ignoreInput = () => {};
   const logs = (look: LogsLook) => stageLogs(frame, ui, look, ignoreInput);
@@ -32,4 +43,5 @@ async function draw({ name, atMs, shows }: Featured): Promise<TemplateResult> {
 }
 
 /** The pictures, in the order of {@link FEATURED}. */
-export const drawPictures = (): Promise<TemplateResult[]> => Promise.all(FEATURED.map(draw));
+export const drawPictures = (): Promise<TemplateResult[]> =>
+  Promise.all(FEATURED.map(async (one) => drawThumbnail((await scenarioText(one.name)) ?? '', one)));

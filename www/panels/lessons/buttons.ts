@@ -1,13 +1,15 @@
 // The buttons of a lesson. One large button always leads on. It stays the same element in the same place, so it keeps the focus.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { LESSONS } from '../../lessons/lesson.ts';
+import { nextLesson } from '../../lessons/course.ts';
 import { SHOW_LESSONS } from '../../state/actions.ts';
 import { isTimeHeld } from '../../state/lesson.ts';
 import { hasDialog } from '../../state/state.ts';
 import { playButton, progressDots } from '../stage/parts.ts';
 import { takeFocus } from './take-focus.ts';
 import type { LessonView } from './view.ts';
+
+const HINT = 'Show a hint';
 
 export function stageControls(view: LessonView): TemplateResult {
   const { lesson, step, screen, explained, phase, state, act } = view;
@@ -31,6 +33,15 @@ export function stageControls(view: LessonView): TemplateResult {
       ${progressDots(dots, choose)}
     </div>
   </div>`;
+}
+
+/** The commands that a task lets the reader choose from. */
+export function taskControls({ phase, progress, act }: LessonView): TemplateResult | typeof nothing {
+  if (phase !== 'task' || progress.controls.length === 0) return nothing;
+  return html`<div class="lesson-options task-controls" role="group" aria-label="Your moves">${progress.controls.map(
+    (offered) =>
+      html`<button type="button" class="option" @click=${() => act({ type: 'press', offered })}>${offered.label}</button>`,
+  )}</div>`;
 }
 
 /** *Back*, or *Undo* in the reader's own run. */
@@ -60,7 +71,7 @@ export function largeButton(view: LessonView): TemplateResult {
   const isOnStage = state.scene.view === 'stage';
   const key = phase === 'task' || phase === 'end' ? 'Enter' : isOnStage ? '→' : 'G';
   // Neither a double click nor a held key skips a text.
-  return html`<button type="button" class="button primary" title="Key: ${key}" data-keys="enter"
+  return html`<button type="button" class="button primary ${label === HINT ? 'gives-hint' : ''}" title="Key: ${key}" data-keys="enter"
     ${takeFocus(progress.focusRequests, isOnStage && !state.isEmbedded && !hasDialog(state) && state.scene.selection === null && state.site === null)}
     @keydown=${(event: KeyboardEvent) => event.repeat && event.key === 'Enter' && event.preventDefault()}
     @click=${(event: MouseEvent) => event.detail !== 2 && press()}>${label}</button>`;
@@ -71,22 +82,27 @@ function wayOn({
   screen,
   phase,
   progress,
-  number,
+  step,
   state,
   viewModel,
   dispatch,
   act,
 }: LessonView): [label: string, press: () => void] {
   const next = () => act({ type: 'next' });
-  const [offered, following] = [progress.offered[0], LESSONS[number]];
+  const [offered, following] = [progress.offered[0], nextLesson(progress)];
   if (phase === 'own') return ['Back to the lesson', next];
   if (phase === 'question') return ['Check my answer', next];
   const isLast = phase === 'text' && screen === lesson.steps.at(-1)?.screens.at(-1);
   if (isLast && lesson.endsInLogs !== null) return ['Ask the logs ▸', next];
   if (phase === 'end' && following)
-    return ['Next lesson ▸', () => act({ type: 'open', name: following.name })];
+    return [
+      'Next lesson ▸',
+      () => act({ type: 'open', name: following.name, isOnShortPath: progress.isOnShortPath }),
+    ];
   if (phase === 'end') return ['All lessons', () => dispatch(SHOW_LESSONS)];
   if (phase === 'task' && viewModel.frame.ended) return ['Try again', () => act({ type: 'again' })];
+  if (phase === 'task' && offered && step.goal?.controls.length && !progress.isHintShown)
+    return [HINT, () => act({ type: 'hint' })];
   if (phase === 'task' && offered) return [`${offered.label} ▸`, () => act({ type: 'press', offered })];
   if (state.scene.playing) return ['Skip ahead ▸', next];
   return [phase === 'task' ? 'Let time run ▸' : 'Continue ▸', next];

@@ -5,7 +5,7 @@ import type { PageProps } from '../card.ts';
 import { isRoomy, problemText, stagePage } from '../stage/parts.ts';
 import { titleButton, titleRow } from '../title-row.ts';
 import '../figure/styles.ts';
-import { backButton, helpButton, largeButton, stageControls } from './buttons.ts';
+import { backButton, helpButton, largeButton, stageControls, taskControls } from './buttons.ts';
 import { hasOptions, options } from './options.ts';
 import { lessonPictures } from './pictures.ts';
 import { type LessonView, lessonView } from './view.ts';
@@ -18,10 +18,10 @@ export function lessonStage(props: PageProps): TemplateResult {
       ? null
       : html`<div class="lesson-words">${problemText(props.state.problem, props.dispatch)}</div>`;
   return stagePage(props, {
-    look: `lesson lesson-${view?.phase ?? 'loading'} ${view && hasOptions(view) ? 'asks' : ''}`,
+    look: `lesson lesson-${view?.phase ?? 'loading'} ${view && (hasOptions(view) || taskControls(view) !== nothing) ? 'asks' : ''}`,
     bar: props.state.scene.controls === 'all' ? bar(props, view) : nothing,
     main: view
-      ? html`${lessonPictures(view)}${refusal ?? words(view)}${options(view)}${stageControls(view)}`
+      ? html`${lessonPictures(view)}${refusal ?? words(view)}${options(view)}${taskControls(view)}${stageControls(view)}`
       : (refusal ?? html`<p class="soft pad" role="status">Loading…</p>`),
   });
 }
@@ -42,7 +42,7 @@ export function lessonLine(props: PageProps): TemplateResult | typeof nothing {
   const view = lessonView(props);
   if (view === null) return nothing;
   return html`<section class="lesson-line lesson-${view.phase}" aria-label="Lesson">
-    ${words(view)}${options(view)}
+    ${words(view)}${options(view)}${taskControls(view)}
     <div class="lesson-moves">${backButton(view)}${largeButton(view)}${helpButton(view)}</div>
   </section>`;
 }

@@ -1,18 +1,24 @@
-// The dialog with all lessons.
+// The dialog with all lessons: the short path, and the chapters.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { Lazy } from '../../engine/lazy.ts';
+import { list } from '../../explain/format.ts';
+import { CHAPTERS, lessonsOf, SHORT_PATH } from '../../lessons/course.ts';
 import { LESSONS, type LessonSummary } from '../../lessons/lesson.ts';
 import type { LessonCommand, LessonScore } from '../../lessons/progress.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 import { importButton, unsavedNotice } from './results-file.ts';
 
+const pictures = new Lazy(async () => (await import('./chapter-pictures.ts')).drawChapters());
+
 export function lessonList({ state, dispatch }: PageProps): TemplateResult {
   const { completed = [], scores = {}, error = null } = state.lessonProgress ?? {};
   const { mode } = state.scene;
   const act = (command: LessonCommand) => dispatch({ type: 'lessonCommanded', command });
   // Each lesson is a link, so that readers can copy its address.
-  const item = ({ name, title, minutes }: LessonSummary, i: number) => {
+  const item = (lesson: LessonSummary) => {
+    const { name, title, minutes } = lesson;
     const open = (event: MouseEvent) => {
       if (event.ctrlKey || event.metaKey || event.shiftKey) return;
       event.preventDefault();
@@ -20,15 +26,40 @@ export function lessonList({ state, dispatch }: PageProps): TemplateResult {
       act({ type: 'focus' });
     };
     return html`<li><a href="?lesson=${name}" aria-current=${mode.type === 'lesson' && name === mode.name} @click=${open}>
-      <span class="soft" aria-hidden="true">${i + 1}</span><span>${title}${scoreText(scores[name])}</span>
+      <span class="soft" aria-hidden="true">${LESSONS.indexOf(lesson) + 1}</span><span>${title}${scoreText(scores[name])}</span>
       ${completed.includes(name) ? html`<span role="img" aria-label="done">${icons.good}</span>` : html`<span class="soft">${minutes} min</span>`}</a></li>`;
   };
   return html`<div class="lesson-list">
     ${error === null ? nothing : html`<p role="alert">${error}</p>`}
     ${unsavedNotice(state.lessonProgress)}
     ${mode.type !== 'lesson' ? nothing : html`<button type="button" class="button" @click=${() => dispatch({ type: 'modeLeft' })}>Leave the lesson</button>`}
-    <ol>${LESSONS.map(item)}</ol>
+    ${shortPath(completed, act)}
+    <div class="lesson-chapters">${CHAPTERS.map(
+      (chapter, i) => html`<section>
+        <div class="still" inert aria-hidden="true">${pictures.request()?.[i] ?? nothing}</div>
+        <h3>${chapter.title}</h3>
+        <ol>${lessonsOf(chapter).map(item)}</ol>
+      </section>`,
+    )}</div>
     ${importButton(act)}
+  </div>`;
+}
+
+function shortPath(
+  completed: readonly string[],
+  act: (command: LessonCommand) => void,
+): TemplateResult | typeof nothing {
+  const next = SHORT_PATH.find(({ name }) => !completed.includes(name));
+  if (!next) return nothing;
+  const minutes = SHORT_PATH.reduce((sum, lesson) => sum + lesson.minutes, 0);
+  const numbers = SHORT_PATH.map((lesson) => String(LESSONS.indexOf(lesson) + 1));
+  const open = () => {
+    act({ type: 'open', name: next.name, isOnShortPath: true });
+    act({ type: 'focus' });
+  };
+  return html`<div class="short-path">
+    <p><b>Raft in ${minutes} minutes</b> Lessons ${list(numbers)}: the log, elections, commits and partitions.</p>
+    <button type="button" class="button primary" @click=${open}>${next === SHORT_PATH[0] ? 'Start' : 'Continue'} the short path ▸</button>
   </div>`;
 }
 

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { appearanceOf } from '../../diagrams/appearance/build.ts';
 import { clamp } from '../../diagrams/geometry.ts';
-import { DETAILS, STORAGE } from '../../diagrams/logs/details.ts';
+import { COMMIT_INDEX, STORAGE } from '../../diagrams/logs/details.ts';
 import { stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import type { Spotlight } from '../../diagrams/spotlight.ts';
@@ -105,14 +105,18 @@ function otherPicture(
     return html`<div class="reads-card fill">${withPart(PARTS.reads, ({ reads }) => reads(viewModel, state, dispatch))}</div>`;
   if (pictures.includes('sequence'))
     return withPart(PARTS.messages, ({ sequencePicture }) => sequencePicture({ viewModel, state, dispatch }));
+  if (pictures.includes('compare'))
+    return withPart(PARTS.messages, ({ comparePicture }) => comparePicture(viewModel));
   if (pictures.includes('costs')) return costs(frame);
   if (pictures.includes('space-time'))
     return html`<div class="fill" role="img" aria-label="Space-time diagram"><div class="fill" inert>${diagramArea('space-time', ui, () => spaceTimeDiagram(spaceTime, zoomed('space-time', ui), dispatch))}</div></div>`;
   if (!pictures.includes('logs') && !pictures.includes('terms')) return null;
-  const termsLayers = layersAfter('terms', pictures).includes('disks') ? [STORAGE] : [];
+  const layers = pictures.includes('logs') ? [COMMIT_INDEX] : [];
+  // As in a figure, a screen that chooses its details has to ask for the disks.
+  if (pictures.includes('disks') || (pictures.includes('logs') && !ui.appearance)) layers.push(STORAGE);
   const look = {
     hasOnlyTerms: pictures.includes('terms'),
-    layers: pictures.includes('terms') ? termsLayers : DETAILS,
+    layers,
     hasIndexes: pictures.includes('indexes'),
     isGrouped: pictures.includes('cluster'),
     hasValues: layersAfter('logs', pictures).includes('values'),

@@ -5,8 +5,9 @@ import { list, verb } from '../../explain/format.ts';
 import { summary } from '../../explain/summary.ts';
 import { type ShownViolation, violationSentence } from '../../explain/violations.ts';
 import type { Command } from '../../generated/engine.ts';
+import { nextLesson } from '../../lessons/course.ts';
 import { LESSONS } from '../../lessons/lesson.ts';
-import type { QuestionSubject } from '../../lessons/question.ts';
+import { isRewoundAfter, type QuestionSubject } from '../../lessons/question.ts';
 import { makesClientRead } from '../../scenario/read-modes.ts';
 import { labelOf } from '../../scenario/rules.ts';
 import { breakLink } from '../break-link.ts';
@@ -77,7 +78,15 @@ function wordsOf(view: LessonView): Words {
   const { frame, violation } = viewModel;
   const goal = (step.goal ?? explained?.until)?.text ?? '';
   switch (phase) {
-    case 'text':
+    case 'text': {
+      const isRewound =
+        progress.screen === 0 && isRewoundAfter(view.lesson.steps[progress.step - 1]?.question);
+      return {
+        heading: step.title,
+        text: screen.text,
+        aside: isRewound ? 'Rewound to the moment of the question.' : null,
+      };
+    }
     case 'question':
       return { heading: step.title, text: screen.text };
     case 'verdict':
@@ -88,7 +97,10 @@ function wordsOf(view: LessonView): Words {
       return { heading, text: `Time runs until ${goal}.`, aside: isNew ? frame.said : null };
     }
     case 'task': {
-      const standing = progress.isChanged ? `It is done when ${goal}.` : null;
+      const [move] = progress.isHintShown ? progress.offered : [];
+      if (move) return { heading: step.title, text: `Hint: **${move.label}**.` };
+      const standing =
+        progress.isChanged && progress.controls.length === 0 ? `It is done when ${goal}.` : null;
       return { heading: step.title, text: screen.text, aside: frame.ended ? 'The run has ended.' : standing };
     }
     case 'done': {
@@ -106,10 +118,12 @@ function wordsOf(view: LessonView): Words {
       return { heading: 'Your own run', text, aside: violation ? toldOf(violation) : summary(frame) };
     }
     case 'end': {
-      const next = LESSONS[number];
+      const next = nextLesson(progress);
       return {
         heading: `✓ Lesson ${number} is complete`,
-        text: next ? `Next: **${next.title}**` : 'This was the last lesson.',
+        text: next
+          ? `Next: **${next.title}**`
+          : `That was the last lesson${progress.isOnShortPath ? ' of the short path' : ''}.`,
       };
     }
   }

@@ -1,8 +1,10 @@
-// The sequence diagram on the stage: as a panel for one operation, and as a picture of a lesson.
+// The sequence diagram on the stage: as a panel for one operation, and as a picture of a lesson, which can also compare reads.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { compareDiagram } from '../../diagrams/compare.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { sequenceDiagram } from '../../diagrams/sequence/sequence.ts';
+import type { Ui } from '../../diagrams/types.ts';
 import { clientName } from '../../explain/format.ts';
 import { operation } from '../../explain/operation.ts';
 import { WAYS_TO_READ } from '../../explain/ways-to-read.ts';
@@ -13,6 +15,8 @@ import { clientItems, itemButtons } from '../selection-actions.ts';
 
 /** In an area larger than this, the diagram is enlarged like the other pictures of the stage. */
 const DESIGN_SIZE = { width: 460, height: 320 };
+/** A long diagram shrinks to fit, down to this scale. A longer one scrolls, so that it stays readable. */
+const LEAST_ZOOM = 0.9;
 
 export function messagesPanel(props: PageProps): TemplateResult {
   const title = titleOf(props);
@@ -34,16 +38,32 @@ function titleOf({ state: { scene }, viewModel }: PageProps): string {
     : 'Messages';
 }
 
-/** It is measured as the space-time diagram, whose place it takes. A long diagram scrolls. */
 export function sequencePicture({ viewModel, state }: PageProps): TemplateResult {
   const sequence = viewModel.sequence();
   if (sequence === null) return html`<p class="soft">There are no messages to show.</p>`;
-  const area = viewModel.ui.size['space-time'];
-  const zoom = clamp(Math.min(area.width / DESIGN_SIZE.width, area.height / DESIGN_SIZE.height), 1, 1.8);
   // A row of Compare reads has run to its end in a copy.
   const ui =
     typeof state.scene.messagesOf === 'string' ? { ...viewModel.ui, atUs: sequence.toUs } : viewModel.ui;
-  return html`<div class="sequence-area" data-picture="space-time" role="group" aria-label="Messages" tabindex="0">
-    ${area.width > 0 ? sequenceDiagram(sequence, ui, Math.floor(area.width / zoom)).svg : nothing}
+  return fittedArea('Messages', ui, (width) => sequenceDiagram(sequence, ui, width));
+}
+
+export function comparePicture({ reads, ui }: PageProps['viewModel']): TemplateResult {
+  const compared = reads();
+  if (!compared?.rows.length) return html`<p class="soft">There are no reads to compare.</p>`;
+  return fittedArea('Read modes', ui, (width) => compareDiagram(compared, ui, width));
+}
+
+/** It is measured as the space-time diagram, whose place it takes. */
+function fittedArea(
+  label: string,
+  ui: Ui,
+  draw: (width: number) => { svg: TemplateResult; height: number },
+): TemplateResult {
+  const area = ui.size['space-time'];
+  const zoom = clamp(Math.min(area.width / DESIGN_SIZE.width, area.height / DESIGN_SIZE.height), 1, 1.8);
+  const drawn = area.width > 0 ? draw(Math.floor(area.width / zoom)) : null;
+  const fits = drawn && drawn.height * LEAST_ZOOM <= area.height;
+  return html`<div class="sequence-area ${fits ? 'fits' : ''}" data-picture="space-time" role="group" aria-label=${label} tabindex="0">
+    ${drawn?.svg ?? nothing}
   </div>`;
 }

@@ -210,6 +210,36 @@ test('the menu of a server hands over in the task about it @slow', async ({ page
   await expect(told(page)).toContainText('Another server leads after a transfer.');
 });
 
+test('a task with controls tells the next move only on request', async ({ page }) => {
+  await openLesson(page, '12-leases&step=7');
+  await button(page, 'Cut off S2 and C1').click();
+  await button(page, 'Show a hint').click();
+  await expect(told(page)).toContainText('Hint: Write a new x');
+  await expectAccessible(page, '.stage');
+  await largeButton(page).click();
+  await expect(largeButton(page)).toHaveText('Show a hint');
+  await button(page, "S2's clock −10 s").click();
+  await button(page, 'Lease read').click();
+  await expect(told(page)).toContainText('You broke it');
+});
+
+test('the chapters have pictures, and the short path skips lessons', async ({ page }) => {
+  await page.goto('./?lesson');
+  await expect(list(page).locator('.still > svg')).toHaveCount(6);
+  await button(page, 'Start the short path ▸').click();
+  for (const number of [1, 2]) {
+    await expect(page).toHaveURL(new RegExp(`lesson=0${number}`));
+    await page
+      .getByRole('button', { name: /^Step \d+:/ })
+      .last()
+      .click();
+    await expect(page.getByRole('button', { name: /still ahead/ })).toHaveCount(0);
+    await goThrough(page, 'keyboard');
+    await largeButton(page).click();
+  }
+  await expect(page).toHaveURL(/lesson=04-commitment/);
+});
+
 test('the last lesson leads on to writing a Raft', async ({ page }) => {
   await openLesson(page, LESSONS.at(-1) ?? '');
   await goToStep(page, 'Only the coordinator can end it');

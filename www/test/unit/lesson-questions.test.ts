@@ -26,7 +26,7 @@ const ANSWERS: Readonly<Record<string, readonly string[]>> = {
   '08-clients': ['It writes `x=2`', 'C1 hears ok, but `y` stays 8'],
   '09-quorums': ['S3'],
   '10-durability': ['S2', 'None has a value'],
-  '11-reading': ['No answer'],
+  '11-reading': ['The old value, 1', 'No answer'],
   '12-leases': ['It answers at once', "S1's clock back"],
   '13-transfer': ['It starts an election at once', 'S3 goes on leading'],
   '14-prevote': ['S1 steps down, and S5 loses'],

@@ -230,3 +230,38 @@ describe('a task is complete when its goal is reached, no matter how', () => {
     expect(progress().step).toBe(9);
   });
 });
+
+describe('a task with controls', () => {
+  async function afterPressing(...labels: string[]): Promise<LessonPage> {
+    const page = await openLesson('12-leases');
+    goToStep(page, 6);
+    for (const label of labels) {
+      const offered = page.progress().controls.find((one) => one.label.includes(label));
+      if (!offered) throw new Error(`no control says "${label}"`);
+      page.act({ type: 'press', offered });
+      vi.runAllTimers();
+    }
+    return page;
+  }
+
+  test('is solved with its controls alone', async () => {
+    (await afterPressing('Cut off', 'Write', '−10', 'Lease')).expectStep(7);
+  });
+
+  test.each([
+    ['Write', 'Cut off', '−10', 'Lease'],
+    ['Cut off', 'Write', '+10', 'Lease'],
+    ['Cut off', 'Write', '−10', 'ReadIndex'],
+    ['−10', 'Lease', 'Write', 'Lease'],
+    ['+10', '+10', 'Cut off', 'Cut off'],
+  ])('is solved by its hints after %s, %s, %s, %s', async (...labels) => {
+    const page = await afterPressing(...labels);
+    page.expectStep(6);
+    for (let moves = 0; moves < 10 && page.progress().step === 6; moves++) {
+      const [offered] = page.progress().offered;
+      page.act(offered ? { type: 'press', offered } : { type: 'next' });
+      vi.runAllTimers();
+    }
+    expect(page.progress().step, stateOf(page)).toBe(7);
+  });
+});

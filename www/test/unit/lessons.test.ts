@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Frame } from '../../generated/engine.ts';
 import { parseCondition } from '../../lessons/conditions.ts';
+import { CHAPTERS, lessonsOf, nextLesson, SHORT_PATH } from '../../lessons/course.ts';
 import { fetchLesson, LESSONS, parseLesson } from '../../lessons/lesson.ts';
 import { Since } from '../../lessons/since.ts';
 import { firstDifferenceUs, withCommands } from '../../pages/lessons/original-run.ts';
@@ -28,6 +29,14 @@ test('the list agrees with the text of every lesson', async () => {
       `${name} asks a question`,
     ).toBe(true);
   }
+});
+
+test('the chapters list each lesson once, and the short path takes about twenty minutes', () => {
+  expect(CHAPTERS.flatMap(lessonsOf)).toEqual(LESSONS);
+  expect(Math.abs(SHORT_PATH.reduce((sum, { minutes }) => sum + minutes, 0) - 20)).toBeLessThan(4);
+  expect(nextLesson({ name: '02-elections', isOnShortPath: false })?.name).toBe('03-split-votes');
+  expect(nextLesson({ name: '02-elections', isOnShortPath: true })?.name).toBe('04-commitment');
+  expect(nextLesson({ name: '07-partitions', isOnShortPath: true })).toBeUndefined();
 });
 
 test('lessons name rules by the labels that the page shows', async () => {
@@ -69,7 +78,7 @@ test('a lesson’s text is parsed completely', () => {
   const { title, minutes, reading, steps } = parseLesson(LESSON);
   expect([title, minutes, reading]).toEqual(['A title', 3, [['a paper, §1', 'https://example.org/paper']]]);
   expect(steps.map((step) => step.title)).toEqual(['First', 'Second', 'Last']);
-  expect(steps.flatMap(({ screens }) => screens).slice(0, 3)).toEqual([
+  expect(steps.flatMap(({ screens }) => screens).slice(0, 3)).toMatchObject([
     { text: 'One line until its end.', pictures: ['cluster'], mark: null, nextIndexOf: [] },
     { text: 'Another one.', pictures: ['cluster', 'logs'], mark: expect.any(Function), nextIndexOf: [] },
     { text: 'Do it.', pictures: ['cluster', 'logs'], mark: null, nextIndexOf: [] },
@@ -90,6 +99,19 @@ test('a lesson’s text is parsed completely', () => {
     { label: 'Without a rule', command: 'off one-vote', when: null, replayFromUs: 20_000 },
   ]);
   expect(steps[2]?.goal).toBeNull();
+});
+
+test('hide lasts, follow lasts until the next show, and a claim is for one paragraph', () => {
+  const lines = 'show cluster disks sequence\nhide timers\nfollow C1 2\nclaim split';
+  const { steps } = parseLesson(
+    LESSON.replace('show cluster logs', lines).replace('Done.', 'show compare\nfollow the leader.'),
+  );
+  expect(steps.flatMap(({ screens }) => screens)).toMatchObject([
+    { hidden: [], follow: null, claim: null },
+    { hidden: ['timers'], follow: { client: 'C1', nth: 2 }, claim: { text: 'split' } },
+    { hidden: ['timers'], follow: { client: 'C1', nth: 2 }, claim: null },
+    { hidden: ['timers'], follow: null, text: 'follow the leader.' },
+  ]);
 });
 
 test.each([
@@ -114,7 +136,11 @@ test.each([
   ['button Crash LEADER: ', 'button ', 'line 17: expected LABEL: COMMAND'],
   ['when leaders 1+', 'when leeder', 'line 17: there is no condition "leeder"'],
   ['replay 20ms ', 'replay ', 'line 18: expected "button LABEL: COMMAND" or "replay 500ms LABEL: COMMAND"'],
-  ['cluster logs', 'logs reads', 'line 9: expected "cluster", one of'],
+  ['cluster logs', 'logs reads', 'line 9: expected "cluster", one other picture'],
+  ['show cluster logs', 'hide servers', 'line 9: expected "nothing", or any of timers'],
+  ['show cluster logs', 'follow 9ms..2ms', 'line 9: expected an operation'],
+  ['show cluster logs', 'claim leeder', 'line 9: there is no condition "leeder"'],
+  ['show cluster logs', 'control Heal: heal', 'line 5: only a task can have a "control"'],
   ['2..3', '2-3', 'line 10: expected servers or entries'],
   ['Another one.', 'x'.repeat(131), 'line 11: a paragraph can have 130 characters, this one has 131'],
   ['Done.', '', 'line 21: a step needs a paragraph'],

@@ -51,7 +51,7 @@ test('only the editors know the units of the language', () => {
 test('only lessons, figures and the page around the element give commands as text', () => {
   expect(filesWith(/\.command\(|type: 'commandsWritten',/)).toEqual([
     'embed/element.ts',
-    'pages/lessons/controller.ts',
+    'pages/lessons/player.ts',
     'pages/play/figure/changes.ts',
     'pages/play/navigation.ts',
   ]);

@@ -9,10 +9,13 @@ import { type Claim, hasRole } from '../../explain/claims.ts';
 import { FIRST_PICTURE_US } from '../../explain/opening.ts';
 import { wordCount } from '../../explain/steps.ts';
 import type { Frame } from '../../generated/engine.ts';
+import { parseCondition } from '../../lessons/conditions.ts';
 import { LESSONS } from '../../lessons/lesson.ts';
-import type { QuestionOption } from '../../lessons/question.ts';
+import { isRewoundAfter, type QuestionOption } from '../../lessons/question.ts';
+import type { Screen } from '../../lessons/screen.ts';
+import { Since } from '../../lessons/since.ts';
 import { lessonPictures } from '../../panels/lessons/pictures.ts';
-import { lessonView } from '../../panels/lessons/view.ts';
+import { type LessonView, lessonView } from '../../panels/lessons/view.ts';
 import { actionOf, isPossible, mainActions } from '../../panels/selection-actions.ts';
 import { stage as stagePage } from '../../panels/stage/stage.ts';
 import { scenarioText } from '../../scenario/catalog.ts';
@@ -21,7 +24,7 @@ import type { Action } from '../../state/actions.ts';
 import { advance } from '../../state/pace.ts';
 import { sentenceOf } from '../../state/sentence.ts';
 import { type ViewModel, ViewModelBuilder } from '../../state/view-model.ts';
-import { type LessonPage, openLesson, resetBrowser, startLessons } from '../lessons.ts';
+import { goToStep, type LessonPage, openLesson, resetBrowser, startLessons } from '../lessons.ts';
 import { sample } from '../sample.ts';
 import { scenarioTexts } from '../scenarios.ts';
 import { stage } from '../stage.ts';
@@ -214,6 +217,8 @@ function claimsOf(clause: string, { servers }: Frame): Claim[] {
       return [{ type: 'entry', names, index, is: 'present' }];
     case 'log':
       return [{ type: 'entry', names, index: values.split(' ').length, is: 'present' }];
+    case 'lease':
+      return [{ type: 'lease', names }];
     case 'next':
       return [{ type: 'nextIndex', names }];
     case 'split':
@@ -237,32 +242,90 @@ function clausesOf(step: string, option?: QuestionOption): { atEnd: string[]; if
   };
 }
 
-/** What the screen of a lesson says, and its picture lacks. */
+/** The clauses that a text states outright. Suppositions, questions and announcements state nothing. */
+function clausesInWords(text: string, { servers }: Frame): string[] {
+  const clauses: string[] = [];
+  for (const sentence of text.replace(/[*`]/g, '').split(/(?<=[.?]) /)) {
+    if (/\b(if|once|when|until|suppose|next|then|would)\b|\?/i.test(sentence)) continue;
+    for (const [, id] of sentence.matchAll(/(S\d) (?:leads|is (?:still |now )?the leader)/g))
+      clauses.push(`role leader on ${id}`);
+    for (const [, id] of sentence.matchAll(/(S\d) (?:is down|has crashed)/g)) clauses.push(`down on ${id}`);
+    for (const [, id, pair] of sentence.matchAll(/(S\d) (?:still )?has (\w=\w)/g))
+      clauses.push(`entry ${pair} on ${id}`);
+    for (const [, pair] of sentence.matchAll(/(\w=\w) is committed/g)) {
+      const index = servers.flatMap(({ log }) => log).find(({ text }) => text === pair)?.index;
+      clauses.push(index ? `some committed ${index}+` : `some entry ${pair}`);
+    }
+  }
+  return clauses;
+}
+
+/** What a paragraph says or claims that is false at the moment on the screen. */
+function falseClauses(page: LessonPage, { text, claim }: Pick<Screen, 'text' | 'claim'>): string[] {
+  const [session, frame] = [page.session(), page.frame()];
+  return [...(claim?.text.split(' and ') ?? []), ...clausesInWords(text, frame)].filter(
+    (clause) => !parseCondition(clause).holds({ session, frame, start: frame, since: new Since(frame) }),
+  );
+}
+
+/** Whether a screen has the picture in which this claim has its sign. */
+function canShow({ pictures, hidden }: Screen, claim: Claim): boolean {
+  if (claim.type === 'nextIndex') return pictures.includes('indexes');
+  if (claim.type === 'entry') return pictures.includes('logs') || pictures.includes('terms');
+  if (claim.type === 'lease') return pictures.includes('leases');
+  return pictures.includes('cluster') && !(claim.type === 'client' && hidden.includes('clients'));
+}
+
+/** What the screen of a lesson says, and its run or its picture lacks. */
 function problemsOf(page: LessonPage, steps: readonly string[]): string[] {
   const state = page.state();
   const viewModel = withoutGlides(new ViewModelBuilder(page.session()).build(state, null));
   const view = lessonView({ viewModel, state, dispatch: () => {} });
   if (view === null) return ['the lesson has closed'];
-  const { screen, phase, progress, explained } = view;
+  const { lesson, step, screen, phase, progress, explained } = view;
+  if (phase === 'done') return [];
+  const text = explained ? screen.text : `${step.title.replace(/[^?]$/, '$&.')} ${screen.text}`;
+  const problems = falseClauses(page, { ...screen, text }).map((clause) => `"${clause}" is false`);
+  if (
+    screen === step.screens[0] &&
+    isRewoundAfter(lesson.steps[progress.step - 1]?.question) &&
+    !screen.claim
+  )
+    problems.push('the run was rewound, so this paragraph needs a claim');
+  return [...problems, ...missingInPicture(view, page.frame(), steps)].map(
+    (problem) => `${screen.text.slice(0, 50)}: ${problem}`,
+  );
+}
+
+function missingInPicture(view: LessonView, frame: Frame, steps: readonly string[]): string[] {
+  const { screen, step, phase, progress, explained } = view;
+  const shows = (...names: Screen['pictures']) => names.some((name) => screen.pictures.includes(name));
   // These have texts and tests of their own.
-  if (screen.pictures.includes('reads') || screen.pictures.includes('space-time') || phase === 'done')
-    return [];
-  const [picture, frame] = [drawn(lessonPictures(view)), page.frame()];
-  if (screen.pictures.includes('costs')) return numbersNotShown(screen.text, picture);
+  if (shows('reads', 'space-time', 'compare', 'sequence')) return [];
+  const picture = drawn(lessonPictures(view));
+  if (shows('costs')) return numbersNotShown(screen.text, picture);
   const marked = frame.servers.flatMap(({ id, log }) =>
     log.filter((cell) => screen.mark?.(id, cell)).map(({ index }) => [id, index] as const),
   );
   const { atEnd, ifRight } = clausesOf(steps[explained ? progress.step : progress.step - 1] ?? '', explained);
   const isRight = explained && progress.verdict?.right.includes(explained.id);
-  const clauses = [...(explained || progress.screen === 0 ? atEnd : []), ...(isRight ? ifRight : [])];
-  const claims = clauses.flatMap((clause) => claimsOf(clause, frame));
+  const showsReplayStart = phase === 'task' && step.goal?.buttons[0]?.replayFromUs !== null;
+  // The paragraph that reports a result must draw it. Later ones may turn to another picture, and the disks replace the logs.
+  const mustShowAll = (explained || progress.screen === 0) && !shows('disks');
+  const claims = [
+    ...(showsReplayStart ? [] : atEnd),
+    ...(isRight ? ifRight : []),
+    ...(screen.claim?.text.split(' and ') ?? []),
+  ]
+    .flatMap((clause) => claimsOf(clause, frame))
+    .filter((claim) => mustShowAll || canShow(screen, claim));
   return [
     ...(screen.mark && marked.length === 0 ? ['nothing is marked'] : []),
     ...marked
       .filter(([id, index]) => !entryAt(picture, id, index)?.closest('.marked'))
       .map((one) => `${one} is not marked`),
     ...claimsWithoutSign(picture, [...claims, { type: 'nextIndex', names: screen.nextIndexOf }]),
-  ].map((problem) => `${screen.text.slice(0, 50)}: ${problem}`);
+  ];
 }
 
 /** The stressed counts and the times of a text that the picture of costs lacks. */
@@ -275,7 +338,14 @@ function numbersNotShown(text: string, picture: Element): string[] {
 describe('lessons', () => {
   beforeEach(resetBrowser);
 
-  test.each(sample(LESSONS, 4))(
+  test('the check finds a paragraph that describes a trial after it was rewound', async () => {
+    const page = await openLesson('01-consensus');
+    goToStep(page, 4);
+    const text = 'S1 leads. S4 is down, and `x=1` is **committed**. If S2 is down, S3 has `x=1`.';
+    expect(falseClauses(page, { text, claim: null })).toEqual(['down on S4', 'some committed 2+']);
+  });
+
+  test.each(LESSONS)(
     '$name shows its marks, its conditions and its answers',
     { timeout: 0 },
     async ({ name }) => {
@@ -284,7 +354,8 @@ describe('lessons', () => {
       page.dispatch(resized([1280, 668], [620, 440], [620, 440]));
       const steps = readFileSync(`lessons/${name}/lesson.md`, 'utf8').split(/^## /m).slice(1);
       const problems: string[] = [];
-      while (page.phase() !== 'end') {
+      // Some lessons end in Ask the logs.
+      while (page.phase() !== 'end' && page.state().scene.mode.type === 'lesson') {
         const [phase, { lesson, step }] = [page.phase(), page.progress()];
         problems.push(...problemsOf(page, steps));
         page.act({ type: phase === 'task' || phase === 'question' ? 'help' : 'next' });

@@ -1,0 +1,243 @@
+// The reader's place in a lesson. It remembers where each step began, and puts the run and the moment of a screen on the page.
+
+import type { Session } from '../../engine/engine.ts';
+import type { Goal, Lesson, LessonStep } from '../../lessons/lesson.ts';
+import { type LessonProgress, NO_PROGRESS, type OfferedCommand } from '../../lessons/progress.ts';
+import { requestPersistence } from '../../shell/storage.ts';
+import { type LessonPhase, lessonPhase } from '../../state/lesson.ts';
+import type { Run } from '../run/run.ts';
+import type { Store } from '../run/store.ts';
+import { offeredCommands } from './commands.ts';
+import { syncResults } from './completed.ts';
+import { firstDifferenceUs } from './original-run.ts';
+import { positionOf, windowBefore } from './position.ts';
+import { Quiz } from './quiz.ts';
+import { StepEvents, type StepStart } from './step-events.ts';
+
+/** A step that the reader has reached. */
+interface ReachedStep extends StepStart {
+  readonly removed: LessonProgress['removed'];
+}
+
+/**
+ * Who steers the run in a task: the `reader`; the lesson, which presses the offered buttons to `help`; or nobody, while the lesson's run
+ * is repeated with one change (`replay`).
+ */
+type Steering = 'reader' | 'help' | 'replay';
+
+export class LessonCursor {
+  readonly #store: Store;
+  readonly #run: Run;
+  readonly #onMove: (session: Session) => void;
+  progress: LessonProgress = { ...NO_PROGRESS, ...syncResults() };
+  /** The scenario as its author wrote it, and in canonical form. */
+  scenario = { text: '', canonical: '' };
+  /** The lesson's own run in canonical form: its scenario, with the commands that completed its tasks so far. */
+  ownText = '';
+  /** The run that the page shows instead, to explain an option of a question. */
+  trialText: string | null = null;
+  /** The questions that the reader has reached, by their steps. */
+  quizzes = new Map<number, Quiz>();
+  /** Where each step began, for the steps that the reader has reached. */
+  starts: ReachedStep[] = [];
+  /** The time up to which the condition of a step without a task was checked. */
+  checkedUs = 0;
+  steering: Steering = 'reader';
+  /** The run that `#events` follows. */
+  #followedText = '';
+  #events: StepEvents | null = null;
+
+  constructor(store: Store, run: Run, onMove: (session: Session) => void) {
+    this.#store = store;
+    this.#run = run;
+    this.#onMove = onMove;
+  }
+
+  update(change: Partial<LessonProgress>): void {
+    this.progress = { ...this.progress, ...change };
+    this.#store.apply({
+      type: 'lessonProgressChanged',
+      progress: this.progress,
+      mode: positionOf(this.progress),
+    });
+  }
+
+  /** Opens the lesson's scenario and shows its first screen. */
+  begin(lesson: Lesson, scenario: string): void {
+    this.#run.open(scenario, { isLesson: true });
+    this.ownText = this.#run.text;
+    this.scenario = { text: scenario, canonical: this.ownText };
+    this.starts = [];
+    this.quizzes = new Map();
+    this.update({ lesson, isOriginalRun: true });
+    this.#run.session?.seek(lesson.fromUs);
+    if (this.#run.session) this.start(this.#run.session, 0);
+    this.reportMove();
+  }
+
+  /** Whether the page runs the lesson's scenario, perhaps with commands of the reader. */
+  isLessonRun(session = this.#run.session): boolean {
+    const first = this.starts[0]?.frame;
+    const { title, seed } = session?.frame(1, 0) ?? {};
+    return first !== undefined && title === first.title && seed === first.seed;
+  }
+
+  get step(): LessonStep | undefined {
+    return this.progress.lesson?.steps[this.progress.step];
+  }
+
+  get phase(): LessonPhase | null {
+    return lessonPhase(this.#store.state);
+  }
+
+  /** The question of the current step, if it has one. */
+  get quiz(): Quiz | undefined {
+    return this.quizzes.get(this.progress.step);
+  }
+
+  /** The condition of the current step, while the page shows its own scenario. */
+  goalOf(): Goal | null {
+    return this.progress.isOriginalRun ? (this.step?.goal ?? null) : null;
+  }
+
+  /** Starts a step at the playhead, and stores the place so that the reader can return to it. */
+  start(session: Session, step: number, isJustDone = false): void {
+    const frame = session.frame(1, 0);
+    const last = session.events(frame.seq - 1, 1)[0]?.atUs ?? 0;
+    const atUs = last === frame.atUs ? frame.atUs : frame.atUs - 1;
+    const removed = step > 0 ? (this.stepEvents?.removed(session) ?? []) : [];
+    this.starts = [...this.starts.slice(0, step), { atUs, frame, text: this.ownText, removed }];
+    const question = this.progress.lesson?.steps[step]?.question;
+    if (question && !this.quizzes.has(step))
+      this.quizzes.set(step, new Quiz(question, { text: this.scenario.canonical, atUs }));
+    this.enter(step, 0, isJustDone);
+    const goal = this.goalOf();
+    if (goal !== null) this.offer(session, goal);
+  }
+
+  /** Shows a screen of a step that the reader has reached, and moves the playhead to the moment that it describes. */
+  enter(step: number, screen: number, isJustDone = false): void {
+    const { lesson, name, completed } = this.progress;
+    const [start, session] = [this.starts[step], this.#run.session];
+    if (!start || !session || !lesson || name === null) return;
+    this.#events = null;
+    this.checkedUs = start.frame.atUs;
+    this.steering = 'reader';
+    this.trialText = null;
+    if (step === lesson.steps.length - 1 && !completed.includes(name) && !this.progress.isRestoring) {
+      this.update(syncResults(this.progress, { completed: [name] }));
+      if (!this.#store.state.isEmbedded) requestPersistence(); // an embed must not prompt on another site
+    }
+    // A question about a replay shows the moment at which the replay will begin.
+    const asks = !isJustDone && screen === this.lastScreenOf(step);
+    const atUs = (asks ? lesson.steps[step]?.goal?.buttons[0]?.replayFromUs : null) ?? start.atUs;
+    if (session.atUs() !== atUs) session.seek(atUs);
+    const captionAtStart = session.frame(1, 0).said;
+    this.update({
+      step,
+      screen,
+      atUs,
+      slowUntilUs: null,
+      isJustDone,
+      removed: start.removed,
+      captionAtStart,
+      isChanged: false,
+      offered: [],
+      controls: [],
+      isHintShown: false,
+      chosen: this.quizzes.get(step)?.chosen ?? [],
+      reminders: 0,
+      verdict: null,
+    });
+    this.#store.apply({ type: 'windowMoved', ...windowBefore(this.#store.state.scene.window, atUs) });
+  }
+
+  lastScreenOf(step: number): number {
+    return (this.progress.lesson?.steps[step]?.screens.length ?? 1) - 1;
+  }
+
+  /** Compares the run on the page with the lesson's own run. */
+  compare(session: Session): void {
+    const text = session.text();
+    if (text !== this.#followedText) this.#events = null;
+    this.#followedText = text;
+    const { isOriginalRun, isChanged } = this.progress;
+    const isOurs = this.isLessonRun(session);
+    const differs = isOurs && Number.isFinite(firstDifferenceUs(text, this.trialText ?? this.ownText));
+    if (isOurs !== isOriginalRun || differs !== isChanged)
+      this.update({ isOriginalRun: isOurs, isChanged: differs });
+  }
+
+  /** The events since the current step began, in the run on the page. */
+  get stepEvents(): StepEvents | null {
+    const start = this.starts[this.progress.step];
+    if (start) this.#events ??= new StepEvents(start);
+    return this.#events;
+  }
+
+  offeredNow(session: Session, buttons: Goal['buttons']): readonly OfferedCommand[] {
+    return buttons.length > 0
+      ? offeredCommands(buttons, this.stepEvents?.context(session, false) ?? null)
+      : [];
+  }
+
+  /** Keeps the buttons of a task up to date with the cluster. */
+  offer(session: Session, goal: Goal): void {
+    const offered = this.steering === 'reader' ? this.offeredNow(session, goal.buttons) : [];
+    const controls = this.offeredNow(session, goal.controls);
+    if (
+      JSON.stringify([offered, controls]) !== JSON.stringify([this.progress.offered, this.progress.controls])
+    )
+      this.update({ offered, controls });
+  }
+
+  /** Makes this the lesson's own run, and starts a step in it. */
+  startWith(text: string, atUs: number, step: number): void {
+    this.ownText = text;
+    this.show(text, atUs);
+    if (this.#run.session) this.start(this.#run.session, step);
+  }
+
+  /** Shows a screen in the lesson's own run. What the reader did in tasks after that happens again when time goes on. */
+  returnTo(step: number, screen: number): void {
+    const start = this.starts[step];
+    if (!start || this.progress.lesson === null) return;
+    // A solution cannot stay if it changes the moment at which its step began, because the steps before it lead there.
+    const isChanged = ({ text, frame }: StepStart) => firstDifferenceUs(this.ownText, text) <= frame.atUs;
+    if (this.starts.slice(step).some(isChanged)) this.ownText = start.text;
+    this.trialText = null;
+    this.starts = this.starts.slice(0, step + 1);
+    this.show(this.ownText, start.atUs);
+    this.enter(step, screen);
+    this.reportMove();
+  }
+
+  /** Returns to the current screen, without anything that the reader did since. */
+  restartStep(): void {
+    const { step, screen } = this.progress;
+    this.ownText = this.starts[step]?.text ?? this.ownText;
+    this.returnTo(step, screen);
+  }
+
+  /** Shows a run of the lesson's scenario at a time. */
+  show(text: string, atUs: number): void {
+    this.pause();
+    const shown = this.#run.session?.text() ?? '';
+    if (!this.isLessonRun() || Number.isFinite(firstDifferenceUs(shown, text))) {
+      const { canonical, text: written } = this.scenario;
+      this.#run.open(text === canonical ? written : text, { isLesson: true });
+    }
+    const { session } = this.#run;
+    session?.seek(atUs);
+    if (session) this.compare(session);
+  }
+
+  reportMove(): void {
+    this.#run.moved();
+    if (this.#run.session) this.#onMove(this.#run.session);
+  }
+
+  pause(): void {
+    this.#store.apply({ type: 'paused' });
+  }
+}
