@@ -108,7 +108,7 @@ const CHINESE = {
   stores: '状态',
   committed: '已提交',
   'not known to be committed': '尚未确认提交',
-  'not known to be': '未确认',
+  unconfirmed: '未确认',
   'term of the entry': '日志的任期',
   'commit index': '提交索引',
   'on disk': '已落盘',

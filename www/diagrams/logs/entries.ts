@@ -49,7 +49,7 @@ export const ENTRIES: LogLayer = {
     { mark: sample('committed'), texts: [protocol === 'raft' ? 'committed' : 'on disk'] },
     {
       mark: sample('open'),
-      texts: protocol === 'raft' ? ['not known to be committed', 'not known to be'] : ['not on disk'],
+      texts: protocol === 'raft' ? ['not known to be committed', 'unconfirmed'] : ['not on disk'],
     },
   ],
 };
@@ -161,9 +161,11 @@ function snapshotBlock(s: ServerFrame, { grid, ui, dispatch }: LogsView): Templa
   const width = snapshotWidth(s, grid);
   if (s.snapshot === null || width < GAP) return nothing;
   const { lastIndex, lastTerm } = s.snapshot;
+  // The lines above the cell would cover the indexes or the previous row.
+  const isCramped = ui.isOnStage && grid.row - grid.cell.height < 7;
   return svg`<g class="snapshot ${termClass(lastTerm)}" transform=${translate(cellAt(grid.from, grid))} @click=${dispatching(dispatch, { type: 'serverSelected', id: s.id })}>
     ${cellShapes({ texts: [`${labelOf(ui, 'snapshot')} ≤ ${lastIndex}`, `≤ ${lastIndex}`, ''] }, { ...grid, cell: { ...grid.cell, width } })}
-    <path class="pile" d="M3 -3H${round(width - 3)}M6 -5.5H${round(width - 6)}" />
+    ${isCramped ? nothing : svg`<path class="pile" d="M3 -3H${round(width - 3)}M6 -5.5H${round(width - 6)}" />`}
     <title>This snapshot replaces all entries up to ${lastIndex}, the last one of term ${lastTerm}</title>
   </g>`;
 }

@@ -5,8 +5,9 @@ import { svg } from 'lit-html';
 import { clusterHeight, needsFullWidth } from '../../diagrams/appearance/cluster-layout.ts';
 import { isHidden } from '../../diagrams/appearance.ts';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
-import type { Box } from '../../diagrams/geometry.ts';
+import { type Box, clamp } from '../../diagrams/geometry.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
+import { COPIES_HEIGHT } from '../../diagrams/logs/copies.ts';
 import { STORAGE } from '../../diagrams/logs/details.ts';
 import { type LogsLook, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Spotlight } from '../../diagrams/spotlight.ts';
@@ -34,7 +35,9 @@ export interface FigureDrawing {
 }
 
 /** The part of the width that the logs get beside the cluster. */
-const LOGS_SHARE = 0.4;
+const LOGS_SHARE = { least: 0.4, most: 0.46 };
+/** The logs get their larger share if that leaves the cluster as much room as on a phone. */
+const CLUSTER_WIDTH = 340;
 /** Logs that have a wide figure to themselves are enlarged, to match the size of its other text. */
 const LOGS_ZOOM = 1.3;
 /** The heights of a log alone and with a cluster, of the legend, and of the indexes together with a line of replaced entries. */
@@ -55,7 +58,9 @@ export function drawFigure(plan: FigurePlan, moment: ToldMoment, width: number):
   const sentence = sentenceOf({ ...moment, ui: base });
   const ui = { ...base, spotlight: { ...spotlightOf(sentence), ...layerSpotlight(plan, frame) } };
   const inner = Math.max(1, width - 2 * PADDING);
-  const logsWidth = Math.round(inner * LOGS_SHARE);
+  const logsWidth = Math.round(
+    clamp(inner - PADDING - CLUSTER_WIDTH, inner * LOGS_SHARE.least, inner * LOGS_SHARE.most),
+  );
   const pictures: PlacedPicture[] = [];
   let y = PADDING;
   for (const row of rowsOf(plan, width)) {
@@ -121,6 +126,7 @@ function drawLogs(
   const look: LogsLook = {
     isPlain: hasCluster || isHidden(ui, 'roles'),
     isGrouped: hasCluster,
+    hasCopies: name === 'logs' && frame.protocol === 'raft' && !isHidden(ui, 'legend'),
     hasOnlyTerms: name === 'terms',
     hasIndexes: layers.includes('indexes'),
     hasValues: layers.includes('values'),
@@ -132,6 +138,7 @@ function drawLogs(
     height:
       drawnCount(room.frame) * (hasCluster ? LOGS.compactRow : LOGS.row) +
       LOGS.rest +
+      (look.hasCopies ? COPIES_HEIGHT : 0) +
       (isHidden(ui, 'legend') ? 0 : LOGS.legend),
   };
   const height = Math.round(size.height * zoom);

@@ -72,6 +72,12 @@ test('compare in Chinese has no English', async () => {
   expect(draw().text).not.toMatch(/[a-z]{3}/i);
 });
 
+test('the logs count the copies of an uncommitted entry, unless the legend is hidden', async () => {
+  const text = `${SPLIT}\n@400ms C1 put x=3 via S1`;
+  expect((await figureOf(text, { hide: [] })).draw(430_000).text).toContain('1 of 3 copies');
+  expect((await figureOf(text, { hide: ['legend'] })).draw(430_000).text).not.toContain('copies');
+});
+
 const EXPERIMENT = 'raft 1\nvary servers 3, 5, 7\nruns 3\nmeasure elections\n@0ms timeout S1\n@500ms end';
 
 test('a chart runs its experiment in slices, and has its height before the first one', async () => {
