@@ -63,7 +63,8 @@ export function planFigure(session: Session, scene: Scene, painters: Painters): 
     const paint = painters[name];
     if (!paint) continue;
     try {
-      if (name === 'sequence') session.lookAhead(range.toUs, LOOK_AHEAD_MS);
+      if (name === 'sequence' || (name === 'space-time' && clip))
+        session.lookAhead(range.toUs, LOOK_AHEAD_MS);
       paintings[name] = paint(session, scene, range);
       clip ??= paintings[name].span ?? null;
     } catch (thrown) {
@@ -79,7 +80,9 @@ export function planFigure(session: Session, scene: Scene, painters: Painters): 
     fromUs,
     toUs,
     // A sequence diagram is empty at its start.
-    atUs: scene.playing ? fromUs : ((paintings.sequence ? toUs : paintings.compare?.atUs) ?? fromUs),
+    atUs: scene.playing
+      ? fromUs
+      : ((paintings.sequence ? toUs : (paintings.compare ?? paintings['space-time'])?.atUs) ?? fromUs),
     pictures,
     show: scene.pictures ?? [],
     paintings,

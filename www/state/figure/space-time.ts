@@ -1,10 +1,12 @@
-// The space-time diagram of a figure. Its window is the clip.
+// The space-time diagram of a figure. Its window is the clip, or all of a short scenario. Otherwise it follows the playhead.
 
+import { isHidden } from '../../diagrams/appearance.ts';
 import { clampWindow } from '../../diagrams/geometry.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
 import { areArrowsVisible } from '../../diagrams/message-rows.ts';
 import { maxSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
+import { NARROW, statedPictures } from './outline.ts';
 import type { Painter } from './painters.ts';
 
 /** Above this height, the lanes of many servers move closer together. */
@@ -12,10 +14,14 @@ const HIGHEST = 440;
 
 export const paintSpaceTime: Painter = (session, scene, range) => {
   const start = session.frame(1, 0);
-  const height = Math.min(HIGHEST, maxSpaceTimeHeight(drawnCount(start), start.clients.length));
-  const clip = scene.clip && clampWindow(range.fromUs, range.toUs);
+  const isShort = start.scenarioEndUs !== null && areArrowsVisible(range, NARROW, start.settings);
+  const clip = scene.clip || isShort ? clampWindow(range.fromUs, range.toUs) : null;
   return {
+    // At its start, the whole diagram is faint and has no labels.
+    ...(clip && statedPictures(scene).length === 1 && { atUs: range.toUs }),
     draw(ui, width, frame) {
+      const clients = isHidden(ui, 'clients') ? 0 : start.clients.length;
+      const height = Math.min(HIGHEST, maxSpaceTimeHeight(drawnCount(start), clients));
       const window = clip ?? ui.window;
       const { fromUs, toUs } = window;
       const arrows = areArrowsVisible(window, width, frame.settings)

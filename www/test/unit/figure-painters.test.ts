@@ -78,6 +78,12 @@ test('the logs count the copies of an uncommitted entry, unless the legend is hi
   expect((await figureOf(text, { hide: ['legend'] })).draw(430_000).text).not.toContain('copies');
 });
 
+test('a space-time diagram opens with all of a short scenario, unless it plays', async () => {
+  const { draw } = await figureOf(SPLIT, { pictures: ['space-time'] });
+  expect(draw().text).toMatch(/leader of term 1.*leader of term [2-9]/s);
+  expect((await figureOf(SPLIT, { pictures: ['space-time'], playing: true })).plan.atUs).toBe(0);
+});
+
 const EXPERIMENT = 'raft 1\nvary servers 3, 5, 7\nruns 3\nmeasure elections\n@0ms timeout S1\n@500ms end';
 
 test('a chart runs its experiment in slices, and has its height before the first one', async () => {
