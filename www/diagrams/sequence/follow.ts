@@ -6,8 +6,16 @@
 import { serverNumber } from '../../explain/format.ts';
 import { isMajority } from '../../explain/quorum.ts';
 import { transactionName } from '../../explain/two-phase-names.ts';
+import type { Entry } from '../../generated/engine.ts';
 import type { Name } from '../types.ts';
-import { commitOf, countAt, type QuorumDecision, quorumDecision, type SequenceNote } from './notes.ts';
+import {
+  commitOf,
+  countAt,
+  type QuorumDecision,
+  quorumDecision,
+  type SequenceNote,
+  slowSyncOf,
+} from './notes.ts';
 import {
   arrivalOf,
   bodyOf,
@@ -88,6 +96,12 @@ export class OperationMessages {
   #followWrite(id: string | undefined, answers: readonly Transmission[]): void {
     const trace = this.#trace;
     const attempts = this.#add((message) => carries(message, id));
+    for (const traced of trace.events) {
+      if (traced.event.type !== 'Written' || !includesCommand(traced.event.write.append?.entries ?? [], id))
+        continue;
+      const note = slowSyncOf(trace, traced);
+      if (note && !this.notes.some(({ seq }) => seq === note.seq)) this.notes.push(note);
+    }
     for (const { sent, from } of answers) {
       const applied = trace.event(sent.cause);
       const committed = applied && trace.event(applied.cause);
@@ -196,13 +210,13 @@ function readIdOf(message: Transmission): string | null {
 /** The client and the number with which a command begins, such as `C1.7`. */
 const idOf = (command: string): string | undefined => /C\d+\.\d+/.exec(command)?.[0];
 
+const includesCommand = (entries: readonly Entry[], id: string | undefined): boolean =>
+  entries.some(({ payload }) => payload.type === 'command' && idOf(payload.text) === id);
+
 function carries(message: Transmission, id: string | undefined): boolean {
   if (message.packet.type === 'TwoPhase') return transactionName(message.packet.message.transaction) === id;
   const body = bodyOf(message);
-  return (
-    body?.type === 'AppendEntries' &&
-    body.entries.some(({ payload }) => payload.type === 'command' && idOf(payload.text) === id)
-  );
+  return body?.type === 'AppendEntries' && includesCommand(body.entries, id);
 }
 
 /** Whether a message has the result of an operation, or its read index. */

@@ -4,7 +4,7 @@ import { serverName, serverNumber } from '../../explain/format.ts';
 import { ONE_BY_ONE } from '../../generated/engine.ts';
 import type { Name, Ui } from '../types.ts';
 import { OperationMessages } from './follow.ts';
-import { commitOf, noteOf, type SequenceNote } from './notes.ts';
+import { catchUpOf, commitOf, noteOf, type SequenceNote } from './notes.ts';
 import {
   arrivalOf,
   findInvocation,
@@ -119,7 +119,7 @@ function clipContent(trace: TraceExcerpt): Content {
     const late = isLate ? trace.triggerOf(traced) : null;
     if (late) surplus.add(late);
     const commit = event.type === 'Committed' ? commitOf(trace, traced, event.through) : null;
-    const note = commit?.note ?? noteOf(trace, traced);
+    const note = commit?.note ?? noteOf(trace, traced) ?? catchUpOf(trace, traced);
     if (note) notes.set(note.seq, note);
     const hasEffect = note !== null || (event.type === 'Noted' && event.note.type === 'LeaderKnown');
     const trigger = hasEffect ? trace.triggerOf(traced) : null;

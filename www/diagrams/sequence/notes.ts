@@ -20,11 +20,14 @@ type NoteContent =
         | 'stale'
         | 'local-read'
         | 'lease-read'
+        | 'unsynced'
         | 'omitted'
         | 'no-messages';
     }
   | { readonly kind: 'starts-election' | 'elected'; readonly term: number }
-  | { readonly kind: 'truncates' | 'learns-commit'; readonly index: number }
+  | { readonly kind: 'truncates' | 'learns-commit' | 'snapshot'; readonly index: number }
+  | { readonly kind: 'backs-up'; readonly follower: Name; readonly index: number }
+  | { readonly kind: 'synced'; readonly afterUs: number }
   | { readonly kind: 'commits'; readonly index: number; readonly count: readonly Majority[] }
   | { readonly kind: 'still-leader'; readonly count: readonly Majority[] }
   | { readonly kind: 'partition'; readonly groups: readonly (readonly Name[])[] }
@@ -95,6 +98,53 @@ export function quorumDecision(
 ): QuorumDecision {
   const voters = note.count.flatMap(({ counted }) => counted);
   return { note, replies: [...replies.values()].filter(({ from }) => voters.includes(from)) };
+}
+
+/** A faster disk takes less time than a message does by default, so it explains no wait. */
+const SLOW_SYNC_US = 10_000;
+
+/** Says when a slow write reached the disk, or that it has not by the end of the excerpt. */
+export function slowSyncOf({ events }: TraceExcerpt, written: TraceEvent): SequenceNote | null {
+  const [first, last] = [events[0], events.at(-1)];
+  if (written.event.type !== 'Written' || !first || !last) return null;
+  const { server, write } = written.event;
+  const on = serverName(server);
+  for (let i = written.seq - first.seq; i < events.length; i++) {
+    const { event, seq, atUs } = events[i] as TraceEvent;
+    if (!('server' in event) || event.server !== server) continue;
+    if (['Crashed', 'PoweredOff', 'Wiped', 'Restarted', 'SyncClaimed', 'SyncPostponed'].includes(event.type))
+      return null;
+    if (event.type !== 'Synced' || event.through < write.id) continue;
+    const afterUs = atUs - written.atUs;
+    return afterUs < SLOW_SYNC_US ? null : { kind: 'synced', afterUs, on, seq, atUs };
+  }
+  if (last.atUs - written.atUs < SLOW_SYNC_US) return null;
+  return { kind: 'unsynced', on, seq: last.seq + server / 1000, atUs: last.atUs };
+}
+
+/** The note for a snapshot, or for a leader's step back after a refusal. They concern no single operation. */
+export function catchUpOf(trace: TraceExcerpt, traced: TraceEvent): SequenceNote | null {
+  const { seq, atUs, event } = traced;
+  if (event.type === 'Written' && event.write.snapshot)
+    return {
+      kind: 'snapshot',
+      index: event.write.snapshot.lastIndex,
+      on: serverName(event.server),
+      seq,
+      atUs,
+    };
+  if (event.type !== 'Noted' || event.note.type !== 'Progress' || event.note.state !== 'probe') return null;
+  const reply = trace.triggerOf(traced);
+  const body = reply && bodyOf(reply);
+  if (!reply || body?.type !== 'AppendEntriesReply' || body.success) return null;
+  return {
+    kind: 'backs-up',
+    follower: serverName(event.note.follower),
+    index: event.note.nextIndex,
+    on: reply.to,
+    seq,
+    atUs,
+  };
 }
 
 /** The note for an event, if it has one. */

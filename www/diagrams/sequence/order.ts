@@ -30,13 +30,26 @@ export function rowsOf(arrows: readonly SequenceArrow[], notes: readonly Sequenc
   for (const ends of all) {
     const { arrow } = ends;
     const { sent, end } = arrow.message;
-    const place = end?.event.type === 'Delivered' ? flatten(ends, all, notes) : 'sending';
+    const place =
+      end?.event.type === 'Delivered' ? flatten(ends, all, notes) : placeOfUndelivered(arrow, notes);
     if (place !== 'arrival')
       rows.push({ type: place ? 'arrow' : 'departure', arrow, seq: sent.seq, atUs: sent.atUs });
     if (place !== 'sending' && end)
       rows.push({ type: place ? 'arrow' : 'arrival', arrow, seq: end.seq, atUs: end.atUs });
   }
   return rows.sort((a, b) => a.seq - b.seq);
+}
+
+/** A message that a crash or a cut destroys on its way is drawn below that fault, unless its sender has changed meanwhile. */
+function placeOfUndelivered(
+  { from, to, message: { sent, end } }: SequenceArrow,
+  notes: readonly SequenceNote[],
+): 'sending' | 'arrival' {
+  const meanwhile = notes.filter(({ seq }) => seq > sent.seq && seq < (end?.seq ?? 0));
+  const hasFault = meanwhile.some(
+    ({ kind, on }) => kind === 'partition' || kind === 'link-cut' || (kind === 'crashes' && on === to),
+  );
+  return hasFault && meanwhile.every(({ on }) => on !== from) ? 'arrival' : 'sending';
 }
 
 /** Moves one end of an arrow to the other, and returns where both are. `null` if the arrow cannot be horizontal. */

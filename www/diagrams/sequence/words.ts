@@ -1,7 +1,7 @@
 // The texts of a sequence diagram, with the figure's names and in its language.
 
 import { undescribed } from '../../explain/explanation.ts';
-import { serverName } from '../../explain/format.ts';
+import { duration, serverName } from '../../explain/format.ts';
 import { plainCommand } from '../../explain/message-names.ts';
 import { shortened } from '../../explain/operation-result.ts';
 import { changeText } from '../../explain/two-phase-names.ts';
@@ -162,6 +162,7 @@ const PLAIN_NOTES = {
   stale: 'stale',
   'local-read': 'reads its own copy',
   'lease-read': 'lease read: asks nobody',
+  unsynced: 'not on disk yet',
   omitted: 'further messages omitted',
   'no-messages': 'no messages to show',
 } as const;
@@ -175,6 +176,17 @@ export function noteText(ui: Styled, note: SequenceNote): string {
       return hidesTerms ? labelOf(ui, 'leader') : labelOf(ui, 'leader of term #', note.term);
     case 'truncates':
       return labelOf(ui, 'truncates from entry #', note.index);
+    case 'snapshot':
+      return `${labelOf(ui, 'snapshot')} ≤ ${note.index}`;
+    case 'backs-up':
+      return `${labelOf(ui, 'nextIndex')}[${nameOf(ui, note.follower)}] = ${note.index}`;
+    case 'synced':
+      return labelOf(
+        ui,
+        '#, after #',
+        labelOf(ui, 'on disk'),
+        duration(Math.round(note.afterUs / 1000) * 1000),
+      );
     case 'learns-commit':
       return labelOf(ui, 'commits entry #', note.index);
     case 'commits':

@@ -79,6 +79,19 @@ describe('one operation', () => {
     expect(text.split('. ').length).toBeLessThan(12);
   });
 
+  test('slow disks get notes, and fast ones do not', () => {
+    const session = cluster('@150ms set fsync S1 40ms\n@150ms set fsync S3 200ms\n@200ms C1 put x=1 via S1');
+    expect(spoken(followed(session, 1)).match(/S\d: [^.]*disk[^.]*/g)).toEqual([
+      'S1: on disk, after 40 ms',
+      'S3: not on disk yet',
+    ]);
+  });
+
+  test('replies are lost below the crash of their receiver', () => {
+    const text = spoken(followed(cluster('@200ms C1 put x=1 via S1\n@235ms crash S1'), 1));
+    expect(text).toMatch(/S1: crashed\.( S\d to S1: ok \(lost\)\.){2}/);
+  });
+
   test('a large cluster has one lifeline for most servers', () => {
     const sequence = followed(cluster('@300ms C1 put x=1 via S1', 21), 1);
     expect(sequence.lifelines.map(({ id }) => id)).toEqual(['C1', 'S1', OTHERS]);
@@ -124,6 +137,18 @@ describe('a clip', () => {
     const { arrows } = new SequenceLayout(clip(session, 0, 150_000), {}, 680);
     expect(arrows.length).toBeGreaterThan(20);
     expect(arrows.filter(({ arrow, points }) => points.length > 2 && !arrow.isOvertaken)).toEqual([]);
+  });
+
+  test('shows how nextIndex goes back, and who gets a snapshot', () => {
+    const repair = cluster('begin S1 log 1 1 2 3\nbegin S2 log 1 1 2 3\nbegin S3 log 1 1 1');
+    expect(spoken(clip(repair, 0, 200_000)).match(/nextIndex[^.]*/g)).toEqual([
+      'nextIndex[S3] = 4',
+      'nextIndex[S3] = 3',
+    ]);
+    const lagging = cluster(
+      '@90ms crash S3\n@100ms C1 put x=1 via S1\n@600ms snapshot S1\n@650ms restart S3',
+    );
+    expect(spoken(clip(lagging, 590_000, 900_000))).toMatch(/^S1: snapshot ≤ 2.*S3: snapshot ≤ 2/);
   });
 
   test('that is too long says so', () => {
