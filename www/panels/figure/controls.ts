@@ -81,9 +81,9 @@ function settingSlider(
 
 function authorButton(
   { viewModel: { ui }, dispatch }: PageProps,
-  { label, isShown, lines }: OfferedButton,
+  { label, isShown, lines, isChosen }: OfferedButton,
   index: number,
 ): TemplateResult {
-  return html`<button type="button" class=${classes('button primary', !isShown && 'absent')} aria-disabled=${lines === null}
-    @click=${() => dispatch({ type: 'figureButtonPressed', index })}>${withNames(ui, label)}</button>`;
+  return html`<button type="button" class=${classes('button', isChosen !== false && 'primary', !isShown && 'absent')} aria-disabled=${lines === null}
+    aria-pressed=${isChosen ?? nothing} @click=${() => dispatch({ type: 'figureButtonPressed', index })}>${withNames(ui, label)}</button>`;
 }

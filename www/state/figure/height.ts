@@ -29,12 +29,13 @@ function controlRows({ toUs }: FigurePlan, scene: Scene, room: number): number {
   const widths: number[] = [];
   const time = scene.slider ? room - 2 * WIDTHS.icon : WIDTHS.time;
   if (hasPlayButton(scene)) widths.push(WIDTHS.icon + (toUs === null ? 0 : time));
+  if (scene.slider && room + 2 * PADDING < NARROW) widths.unshift(room);
+  else if (scene.slider) widths.push(WIDTHS.slider);
   if (hasInputs(scene)) widths.push(WIDTHS.icon);
   const buttons = (scene.buttons ?? []).map(
     ({ label }) => textWidth(label, FONT_SIZE.button) + WIDTHS.buttonPadding,
   );
   const together = buttons.reduce((sum, width) => sum + width, 0);
-  if (scene.slider) widths.push(WIDTHS.slider);
   if (together > room) return rowCount(widths, room) + rowCount(buttons, room);
   return rowCount(together > 0 ? [...widths, together] : widths, room);
 }

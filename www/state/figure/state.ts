@@ -8,6 +8,8 @@ export interface OfferedButton {
   readonly isShown: boolean;
   /** Its commands; `null` while the cluster lacks something that they name, such as a leader. */
   readonly lines: string | null;
+  /** Whether the run has its preset; `null` if it gives commands instead. */
+  readonly isChosen: boolean | null;
 }
 
 export interface FigureSlider {

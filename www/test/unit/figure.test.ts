@@ -179,6 +179,26 @@ describe('buttons and the slider', () => {
     ]);
   });
 
+  test('the chosen preset is marked until a reset', async () => {
+    const page = await figure('buttons="etcd: preset etcd\nConsul: preset consul"', ENDLESS);
+    const chosen = () =>
+      Array.from(page.root.querySelectorAll('[aria-pressed=true]'), (one) => one.textContent);
+    await page.click('etcd');
+    await page.click('Consul');
+    expect(chosen()).toEqual(['Consul']);
+    await page.click('Reset');
+    expect(chosen()).toEqual([]);
+  });
+
+  test('a button that repairs everything heals while no server is down', async () => {
+    const page = await figure(
+      'at="200ms" buttons="Repair: restart DOWN; heal"',
+      `${ENDLESS}@100ms partition S1 | S2 S3`,
+    );
+    await page.click('Repair');
+    expect(page.frame().groups).toBeNull();
+  });
+
   test('a button at the end of the clip still shows what follows', async () => {
     const page = await figure('clip="0ms..200ms" at="200ms" buttons="Crash: crash leader"', ENDLESS);
     await page.click('Crash');

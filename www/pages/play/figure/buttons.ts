@@ -63,14 +63,17 @@ export class Buttons {
     return { label, lines, when, preset, clip: null };
   }
 
-  offered(session: Session): OfferedButton[] {
+  offered(session: Session, chosen?: SystemPreset['settings']): OfferedButton[] {
     const frame = session.frame(1, this.all.some(({ when }) => when?.needsLogs) ? ENTRIES : 0, true);
-    return this.all.map(({ label, lines, when }) => {
+    return this.all.map(({ label, lines, when, preset }) => {
       const lacksLeader = splitUnquoted(lines, ' leader(?!\\S)').length > 1 && !session.hasLeader();
+      // `restart DOWN; heal` must still heal while all servers are up.
+      const needed = frame.servers.every(({ up }) => up) ? lines.replace(/^\S+ DOWN$/gm, '').trim() : lines;
       return {
         label: withNames(label, frame) ?? label.replace(PLACEHOLDERS, (word) => word.toLowerCase()),
         isShown: when?.holds({ session, frame, start: this.#start, since: this.#since(session) }) ?? true,
-        lines: lacksLeader ? null : withNames(lines, frame),
+        lines: lacksLeader || needed === '' ? null : withNames(needed, frame),
+        isChosen: preset && preset.settings === chosen,
       };
     });
   }

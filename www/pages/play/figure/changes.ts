@@ -37,6 +37,10 @@ export class UserChanges {
     return this.#start === null && this.#given.length === 0;
   }
 
+  get preset(): Settings | undefined {
+    return this.#start?.preset;
+  }
+
   /** The time of the last command. */
   get lastUs(): number {
     return this.#given.at(-1)?.atUs ?? 0;

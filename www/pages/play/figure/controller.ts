@@ -103,7 +103,7 @@ export class FigureController {
     const { session } = changes;
     this.#reportedSeq = session.seq();
     const controls = {
-      buttons: buttons?.offered(session) ?? [],
+      buttons: buttons?.offered(session, changes.preset) ?? [],
       slider: slider?.shown(session, this.#dragged) ?? null,
       isChanged: !changes.isEmpty,
       hasPlayed: state.scene.playing || Boolean(state.figure?.hasPlayed),
