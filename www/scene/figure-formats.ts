@@ -83,11 +83,12 @@ export const BUTTONS: Format<readonly FigureButton[]> = {
   write: (buttons) => buttons.map(({ label, action }) => `${label}: ${action}`).join('\n'),
 };
 
-/** The engine parses `from` and `to`, because it knows the unit of each setting. */
+/** The engine parses `from` and `to`, because it knows the unit of each setting. `setting` can end with a server: `fsync S3`. */
 export const SLIDER: Format<{ readonly setting: string; readonly from: string; readonly to: string }> = {
   expected: 'a numeric setting and a range, such as “election-timeout 20ms..600ms” or “servers 3..9”',
   read(text) {
-    const [, setting, from, to] = /^([a-z-]+)\s+(\S{1,20}) ?\.\. ?(\S{1,20})$/.exec(text.trim()) ?? [];
+    const [, setting, from, to] =
+      /^([a-z-]+(?: S\d+)?)\s+(\S{1,20}) ?\.\. ?(\S{1,20})$/.exec(text.trim()) ?? [];
     return setting && from && to ? { setting, from, to } : undefined;
   },
   write: ({ setting, from, to }) => `${setting} ${from}..${to}`,

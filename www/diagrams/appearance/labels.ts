@@ -247,6 +247,7 @@ const CHINESE = {
   'Client timeout': '客户端超时',
   'Client retry': '客户端重试间隔',
   'Operations at once': '并发操作数',
+  Drift: '时钟漂移',
   Latency: '网络延迟',
   Loss: '丢包率',
   Duplication: '重复率',

@@ -1,7 +1,7 @@
 // The controls of a figure: play, reset and the time slider, and the author's slider and buttons.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { labelOf, translated, withNames } from '../../diagrams/appearance.ts';
+import { labelOf, nameOf, translated, withNames } from '../../diagrams/appearance.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import { hasInputs, hasPlayButton } from '../../state/figure/outline.ts';
 import type { FigureSlider, FigureState, OfferedButton } from '../../state/figure/state.ts';
@@ -64,7 +64,7 @@ function resetButton({ viewModel: { ui }, dispatch }: PageProps, isChanged: bool
 
 function settingSlider(
   { viewModel: { ui }, dispatch }: PageProps,
-  { label, texts, position }: FigureSlider,
+  { label, server, texts, position }: FigureSlider,
 ): TemplateResult {
   const moved = ({ type, target }: Event) =>
     dispatch({
@@ -73,7 +73,7 @@ function settingSlider(
       isReleased: type === 'change',
     });
   const longest = texts.reduce((a, b) => (b.length > a.length ? b : a));
-  return html`<label class="figure-slider"><span class="soft">${translated(ui, label)}</span>
+  return html`<label class="figure-slider"><span class="soft">${translated(ui, label)}${server && ` (${nameOf(ui, server)})`}</span>
     <span class="time-track"><input type="range" class="time-slider" max=${texts.length - 1} .value=${String(position)}
       aria-valuetext=${texts[position]} @input=${moved} @change=${moved} /></span>
     <b aria-hidden="true" data-text=${longest}>${texts[position]}</b></label>`;

@@ -14,6 +14,8 @@ export interface OfferedButton {
 
 export interface FigureSlider {
   readonly label: string;
+  /** The server whose setting it changes; `null` for all. */
+  readonly server: string | null;
   /** The value of each position, as text. */
   readonly texts: readonly string[];
   readonly position: number;

@@ -58,6 +58,8 @@ describe('the fields', () => {
     'slider="heartbeat 9ms..1ms"',
     'slider="servers 3..500"',
     'slider="loss a..b"',
+    'slider="loss S1 0%..9%"',
+    'slider="fsync S9 1ms..9ms"',
     'at="soon" loop',
   ])('%s gets a message, and the figure still appears', async (attribute) => {
     const { root } = await figure(attribute);
@@ -197,6 +199,13 @@ describe('buttons and the slider', () => {
     );
     await page.click('Repair');
     expect(page.frame().groups).toBeNull();
+  });
+
+  test('a slider can change one server', async () => {
+    const page = await figure('slider="drift S2 -50%..0%" names="A, B, C" lang="zh"');
+    await page.slide('-20%');
+    expect(['S1', 'S2'].map((id) => settingValue(page.frame().settings, 'drift', id))).toEqual([0, -200_000]);
+    expect(page.root.querySelector('.figure-slider .soft')?.textContent).toBe('时钟漂移 (B)');
   });
 
   test('a button at the end of the clip still shows what follows', async () => {

@@ -21,19 +21,26 @@ export class Slider {
   readonly steps: readonly number[];
   /** `undefined` for the number of servers. */
   readonly setting: SettingWord | undefined;
+  /** `null` for the whole cluster. */
+  readonly #server: string | null;
   readonly #initial: Value;
   readonly #texts: readonly string[];
 
   /** Throws a `FieldError`. */
   constructor({ setting, from, to }: NonNullable<Scene['slider']>, session: Session) {
     const frame = session.frame(1, 0, true);
+    const [word, server = null] = setting.split(' ');
+    if (server && !frame.servers.some(({ id }) => id === server))
+      throw new FieldError(FIELDS.figure.slider, `This scenario has no ${server}.`);
+    this.#server = server;
     this.setting = SETTINGS.find(
-      ({ name, kind, scope }) => name === setting && kind !== 'choice' && scope !== 'server',
+      ({ name, kind, scope }) =>
+        name === word && kind !== 'choice' && (server ? scope.includes('server') : scope !== 'server'),
     );
     if (!this.setting && setting !== 'servers')
       throw new FieldError(
         FIELDS.figure.slider,
-        `“${setting}” is not a numeric setting of the whole cluster.`,
+        `“${word}” is not a numeric setting of ${server ? 'one server' : 'the whole cluster'}.`,
       );
     const { kind, limits, values } = this.setting ?? SERVERS;
     const read = (text: string) => Number(parseValue(VALUE_FIELDS[kind], text) ?? Number.NaN);
@@ -51,19 +58,20 @@ export class Slider {
   /** The slider at the playhead, or with its handle dragged to a position. */
   shown(session: Session, dragged: number | null): FigureSlider {
     const { label } = this.setting ?? SERVERS;
-    if (dragged !== null) return { label, texts: this.#texts, position: dragged };
+    const server = this.#server;
+    if (dragged !== null) return { label, server, texts: this.#texts, position: dragged };
     // The scenario or a button can set a value that no position has.
     const value = this.#valueIn(session.frame(1, 0, true));
     const position = nearestStep(this.steps, lowerEnd(value));
-    return { label, position, texts: this.#texts.with(position, this.#text(value)) };
+    return { label, server, position, texts: this.#texts.with(position, this.#text(value)) };
   }
 
   lineFor({ name }: SettingWord, step: number): string {
-    return commandText({ type: 'set', setting: { name, scope: null, value: this.#scaled(step) } });
+    return commandText({ type: 'set', setting: { name, scope: this.#server, value: this.#scaled(step) } });
   }
 
   #valueIn({ settings, servers }: Frame): Value {
-    return this.setting ? settingValue(settings, this.setting.name) : servers.length;
+    return this.setting ? settingValue(settings, this.setting.name, this.#server) : servers.length;
   }
 
   /** A range keeps the ratio of its ends. */
