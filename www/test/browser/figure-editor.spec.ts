@@ -220,6 +220,13 @@ test('an author’s text stays text in an SVG and in both snippets, which ignore
   await expect(onDark.locator('.figure')).toHaveCSS('background-color', 'rgb(30, 32, 36)');
 });
 
+test('the editor names a slider that it does not offer itself, and the way to a GIF', async ({ page }) => {
+  const author = await edit(page, `${ELECTION}/slider=fsync+S3+1ms..200ms`, 'Embed');
+  await expect(page.getByRole('combobox', { name: 'Slider' })).toHaveValue('fsync S3');
+  await author.press('Picture or GIF', 'Still');
+  await expect(page.getByText('For a GIF, choose Once or Loop.')).toBeVisible();
+});
+
 test('a GIF plays the clip, can be cancelled, and is refused if it is too long', async ({ page }) => {
   const author = await edit(page, `${ELECTION}/clip=100ms..2s/speed=0.02`, 'Picture or GIF');
   const endAt = async (ms: string) => {

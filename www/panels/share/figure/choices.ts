@@ -212,7 +212,11 @@ function readerRow(props: ChoiceProps, scene: Scene): TemplateResult {
         )
       : nothing;
   };
-  const sliders = SLIDERS.map(({ setting, label }) => [setting, label] as const);
+  const sliders: (readonly [string, string])[] = SLIDERS.map(
+    ({ setting, label }) => [setting, label] as const,
+  );
+  const own = scene.slider?.setting;
+  if (own && !sliders.some(([setting]) => setting === own)) sliders.push([own, own]);
   return choiceRow('Readers can', [
     offer('Crash', isRaft),
     offer('Write', hasClients),

@@ -3,6 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { download, fileStemOf, kB } from '../../../export/download.ts';
 import { type FigureFormat, figureFile } from '../../../export/figure-files.ts';
+import { withDefaults } from '../../../scene/scene.ts';
+import { isTimeless } from '../../../state/figure/outline.ts';
 import { choiceRow, exclusive } from './choices.ts';
 import { draftScene, draftText, type FigureDraft, isStill } from './draft.ts';
 import type { FigurePreview } from './preview.ts';
@@ -29,6 +31,11 @@ export class FigureSaver {
 
   render(draft: FigureDraft, title: string): TemplateResult {
     const formats: FigureFormat[] = isStill(draft) ? ['png', 'svg'] : ['gif', 'png', 'svg'];
+    const gifHint = isTimeless(withDefaults(draft.fields))
+      ? ''
+      : isStill(draft)
+        ? 'For a GIF, choose Once or Loop.'
+        : 'A GIF plays the clip.';
     const button = (format: FigureFormat, i: number) =>
       html`<button type="button" class="share-button ${i === 0 ? 'primary' : ''}" aria-disabled=${this.#running !== null}
         @click=${() => this.#save(format, draft, title)}>Save ${format.toUpperCase()}</button>`;
@@ -42,7 +49,7 @@ export class FigureSaver {
     };
     return html`${choiceRow('Width', exclusive(WIDTHS, this.#width, chooseWidth))}
       <div class="share-copy">
-        <p class="soft">For Medium, Substack, slides and READMEs. A GIF plays the clip. A PNG or SVG shows the moment that you see in the preview.</p>
+        <p class="soft">For Medium, Substack, slides and READMEs. ${gifHint} A PNG or SVG shows the moment that you see in the preview.</p>
         <div class="share-buttons">${formats.map(button)}</div>
         ${this.#running ? html`<div class="share-buttons"><progress aria-label="Creating the file" value=${this.#progress}></progress><button type="button" class="share-button" @click=${cancel}>Cancel</button></div>` : nothing}
         <p class=${this.#status.isError ? 'share-warning' : 'soft'} role="status">${this.#status.text}</p>
