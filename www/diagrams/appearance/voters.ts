@@ -65,12 +65,26 @@ function voterSet(
   const text = fitted([`${labelOf(ui, title)}: ${count}`], layout.size.width - dotsWidth - 28, 11.5, true);
   const width = dotsWidth + textWidth(text, 11.5, true);
   const [start, direction] = isNew ? [layout.size.width - 14, -1] : [14, 1];
-  const y = isNew ? round(Math.max(...layout.grounds.map(({ box }) => box.y + box.height)) + 15) : 14;
+  const y = round(countBaseline(isNew, view));
   const drawn = svg`<g class=${classes('voters', isNew && 'incoming')} role="img" aria-label="${labelOf(ui, title)} ${voters.map((id) => nameOf(ui, id)).join(', ')}: ${count}">
     <path class=${classes('set', layout.grounds.some(isLand) && 'on-land')} d=${outline(voters, isNew, view)} />
     ${dots.map((_, i) => svg`<circle class=${classes('dot', i < counted.length && 'counted')} r="3.6" cx=${start + (isNew ? 8 - dotsWidth : 4) + i * DOT_PITCH} cy=${y - 4} />`)}
     <text x=${start + direction * dotsWidth} y=${y}>${text}</text></g>`;
   return { drawn, box: { x: isNew ? start - width : start, y: y - 12, width, height: 16 } };
+}
+
+/** Above the servers, a count leaves this much room for the messages that arc over them. */
+const MESSAGE_ROOM = 36;
+
+/** A count is at the edge of the picture, but stays near its set if the picture is much higher than the servers. */
+function countBaseline(isNew: boolean, { layout, ui }: LayerView): number {
+  const edge = isNew ? Math.max(...layout.grounds.map(({ box }) => box.y + box.height)) + 15 : 14;
+  if (layout.grounds.some(isLand) || !ui.appearance?.hidden.includes('clients')) return edge;
+  const cell = cellWithLayers(layout, ui);
+  const tops = layout.servers.map(({ y }) => y - cell.top);
+  return isNew
+    ? Math.min(edge, Math.max(...tops) + cell.height + 24)
+    : Math.max(edge, Math.min(...tops) - MESSAGE_ROOM);
 }
 
 /** One shape for the members in each row. It passes the servers between them as a narrow band: the new set below, the old one above. */

@@ -242,11 +242,11 @@ function clausesOf(step: string, option?: QuestionOption): { atEnd: string[]; if
   };
 }
 
-/** The clauses that a text states outright. Suppositions, questions and announcements state nothing. */
+/** The clauses that a text states outright. Suppositions, questions, announcements and what a server knows state nothing. */
 function clausesInWords(text: string, { servers }: Frame): string[] {
   const clauses: string[] = [];
   for (const sentence of text.replace(/[*`]/g, '').split(/(?<=[.?]) /)) {
-    if (/\b(if|once|when|until|suppose|next|then|would)\b|\?/i.test(sentence)) continue;
+    if (/\b(if|once|when|until|suppose|next|then|would|that)\b|\?/i.test(sentence)) continue;
     for (const [, id] of sentence.matchAll(/(S\d) (?:leads|is (?:still |now )?the leader)/g))
       clauses.push(`role leader on ${id}`);
     for (const [, id] of sentence.matchAll(/(S\d) (?:is down|has crashed)/g)) clauses.push(`down on ${id}`);
@@ -354,10 +354,12 @@ describe('lessons', () => {
       page.dispatch(resized([1280, 668], [620, 440], [620, 440]));
       const steps = readFileSync(`lessons/${name}/lesson.md`, 'utf8').split(/^## /m).slice(1);
       const problems: string[] = [];
-      // Some lessons end in Ask the logs.
-      while (page.phase() !== 'end' && page.state().scene.mode.type === 'lesson') {
-        const [phase, { lesson, step }] = [page.phase(), page.progress()];
+      while (page.phase() !== 'end') {
+        const [phase, { lesson, step, screen }] = [page.phase(), page.progress()];
         problems.push(...problemsOf(page, steps));
+        // Ask the logs would fetch its own engine.
+        const isLast = lesson?.steps[step]?.screens[screen] === lesson?.steps.at(-1)?.screens.at(-1);
+        if (isLast && phase === 'text' && lesson?.endsInLogs) break;
         page.act({ type: phase === 'task' || phase === 'question' ? 'help' : 'next' });
         page.expectStep(page.progress().isSearching ? step + 1 : page.progress().step);
         if (phase === 'question')
