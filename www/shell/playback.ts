@@ -27,12 +27,16 @@ export class Player {
 
   /** Sets where the playhead is, whether it runs, and how fast: in simulated seconds per second, or at the pace of a story. */
   follow(atUs: number, running: boolean, speed: number | Pace): void {
-    // If the playhead is elsewhere than the last tick put it, the reader moved it or the engine could not keep up.
-    if (Math.abs(atUs - this.#wantedUs) >= 1) this.#wantedUs = atUs;
-    this.#atUs = atUs;
+    this.continueFrom(atUs);
     this.#speed = speed;
     if (running && this.#handle === null) this.#request();
     if (!running) this.stop();
+  }
+
+  continueFrom(atUs: number): void {
+    // If the playhead is elsewhere than the last tick put it, the reader moved it or the engine could not keep up.
+    if (Math.abs(atUs - this.#wantedUs) >= 1) this.#wantedUs = atUs;
+    this.#atUs = atUs;
   }
 
   stop(): void {

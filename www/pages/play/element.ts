@@ -129,7 +129,11 @@ export class RaftPlayground extends HTMLElement {
         this.act({ type: 'ticked', atUs, restUs });
         if (this.state.scene.atUs !== atUs || !this.#moveOnly()) this.#render();
       },
-      requestFrame: (callback) => requestAnimationFrame(callback),
+      requestFrame: (callback) =>
+        requestAnimationFrame((now) => {
+          this.#player.continueFrom(this.state.scene.atUs); // a seek may not have been rendered yet
+          callback(now);
+        }),
       cancelFrame: (handle) => cancelAnimationFrame(handle),
     });
   }
