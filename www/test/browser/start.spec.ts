@@ -69,6 +69,33 @@ for (const [width, colorScheme] of inTurn(
     },
   );
 
+freshTest(
+  'figures print before the engine loads, and a button rewinds one that is playing',
+  async ({ page }) => {
+    await page.emulateMedia({ media: 'print', reducedMotion: 'no-preference' });
+    const release = await hold(page, /\.wasm/);
+    await page.goto('./start/');
+    await expect(page.locator('raft-playground:defined')).toHaveCount(FIGURES);
+    await expect(pictures(page)).toHaveCount(FIGURES);
+    await page.emulateMedia({ media: 'screen' });
+    release();
+    const figure = page.locator('#systems');
+    await figure.scrollIntoViewIfNeeded();
+    await figure.getByRole('button', { name: 'etcd' }).click();
+    await expect(figure.getByRole('img', { name: /leader, term 2/ })).toBeVisible();
+    const rewoundMs = await figure
+      .getByRole('button', { name: 'TiKV' })
+      .evaluate(async (button: HTMLElement) => {
+        const element = document.querySelector('#systems') as Element & { currentTime: number };
+        const before = element.currentTime;
+        button.click();
+        await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+        return before - element.currentTime;
+      });
+    expect(rewoundMs).toBeGreaterThan(1000);
+  },
+);
+
 freshTest.describe('without JavaScript', () => {
   freshTest.use({ javaScriptEnabled: false });
   freshTest('the article has still pictures, and links to every lesson and scenario', async ({ page }) => {
