@@ -2,7 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Marked } from 'marked';
-import { lessons, scenarioGroups } from './catalog.mjs';
+import { lessons, listedScenarioGroups } from './catalog.mjs';
 import { escaped, htmlPage } from './html.mjs';
 
 const FIGURE = /<raft-playground(?<attributes>(?:[^">]|"[^"]*")*)>\s*<pre hidden>(?<text>.*?)<\/pre>/gs;
@@ -58,7 +58,7 @@ function index() {
     entries
       .map(({ name, title }) => `<li><a href="../?${parameter}=${name}">${escaped(title)}</a></li>`)
       .join('\n');
-  const groups = scenarioGroups().map(
+  const groups = listedScenarioGroups().map(
     ({ question, entries }) =>
       `<details><summary>${escaped(question)}</summary><ul>${links('scenario', entries)}</ul></details>`,
   );

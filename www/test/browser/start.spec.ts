@@ -1,7 +1,7 @@
 // The front page.
 
 import type { Page } from '@playwright/test';
-import { lessons, scenarioGroups } from '../../../scripts/lib/catalog.mjs';
+import { lessons, listedScenarioGroups } from '../../../scripts/lib/catalog.mjs';
 import { collisions } from './collisions.ts';
 import {
   accessibilityProblems,
@@ -104,7 +104,7 @@ freshTest.describe('without JavaScript', () => {
     await expect(page.locator('.figure-controls:visible')).toHaveCount(0);
     await expect(page.locator('#lessons a')).toHaveCount(lessons().length);
     await expect(page.locator('#scenarios a')).toHaveCount(
-      scenarioGroups().flatMap(({ entries }) => entries).length,
+      listedScenarioGroups().flatMap(({ entries }) => entries).length,
     );
   });
 });
