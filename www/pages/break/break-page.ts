@@ -16,6 +16,7 @@ import { sheetOf, sheets } from '../../style/sheets.ts';
 import sidePageSheet from '../../style/side-page.css?inline';
 import breakSheet from './break.css?inline';
 import { createChallenge } from './challenge.ts';
+import { EXAMPLE_RULE, exampleRun } from './example.ts';
 import { tellHarm, withRule } from './rescue.ts';
 import { linksTo } from './run-links.ts';
 import { type Asked, ScenarioSearch } from './scenario-search.ts';
@@ -32,6 +33,7 @@ class BreakPage extends Page {
   #off: string | null = null;
   #shown: BreakView['shown'] = null;
   #prefersPlain = false;
+  #showsExample = false;
   #compares = false;
   readonly #own = new ScenarioSearch(() => this.#changed());
   /** Why the engine did not load. */
@@ -47,12 +49,13 @@ class BreakPage extends Page {
   }
 
   #openUrl(): void {
-    const { break: rule = RULES[0][0], search } = readParameters({
+    const { break: rule, search } = readParameters({
       break: oneOf(['none', ...RULES.map(([name]) => name)]).read,
       search: oneOf(['around', 'shrink']).read,
     });
-    this.#off = rule === 'none' ? null : rule;
+    this.#off = rule === 'none' ? null : (rule ?? EXAMPLE_RULE);
     this.#prefersPlain = query().has('plain');
+    this.#showsExample = rule === undefined && !this.#prefersPlain;
     this.#compares = query().has('compare');
     this.render();
     this.#showRule();
@@ -93,6 +96,7 @@ class BreakPage extends Page {
   readonly #choose = (rule: string | null): void => {
     this.#off = rule;
     this.#prefersPlain = false;
+    this.#showsExample = false;
     this.#searches?.choose(rule);
     this.#changed();
     if (this.#failure !== null) location.reload(); // the engine loads only once
@@ -106,7 +110,8 @@ class BreakPage extends Page {
       compare: this.#compares,
       search: fragment && asked,
     });
-    const url = `?break=${this.#off ?? 'none'}${parameters}${fragment === null ? '' : `#${fragment}`}`;
+    const rule = this.#showsExample ? '' : `=${this.#off ?? 'none'}`;
+    const url = `?break${rule}${parameters}${fragment === null ? '' : `#${fragment}`}`;
     if (url !== location.search + location.hash) this.#history.replace(url);
     this.requestRender();
   }
@@ -122,6 +127,7 @@ class BreakPage extends Page {
       failure: searches?.failure ?? this.#failure,
       shown: this.#shown,
       prefersPlain: this.#prefersPlain,
+      showsExample: this.#showsExample,
       compares: this.#compares,
       own: this.#own.view,
     };
@@ -132,6 +138,7 @@ class BreakPage extends Page {
       stopSweep: () => searches?.stopSweep(),
       preferPlain: (plain: boolean) => {
         this.#prefersPlain = plain;
+        this.#showsExample = false;
         this.#changed();
       },
       compare: () => {
@@ -151,7 +158,8 @@ class BreakPage extends Page {
   #tell(): void {
     const rule = this.#off;
     const report = rule === null ? undefined : this.#searches?.reports.get(rule);
-    const run = (this.#prefersPlain ? report?.plain : null) ?? report?.best ?? null;
+    const found = (this.#prefersPlain ? report?.plain : null) ?? report?.best ?? null;
+    const run = this.#showsExample && this.#engine ? exampleRun() : found;
     if (rule === null || run === null || this.#engine === null) this.#shown = null;
     else if (run.text !== this.#shown?.run.text)
       this.#shown = {

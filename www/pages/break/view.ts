@@ -33,6 +33,8 @@ export interface BreakView {
   } | null;
   /** Whether the reader wants the run in which nothing is luck, if there is one. */
   readonly prefersPlain: boolean;
+  /** Whether the run is the opening example rather than a search result. */
+  readonly showsExample: boolean;
   /** Whether the same run with the rule on is shown below. */
   readonly compares: boolean;
   readonly own: SearchedScenario;
@@ -129,14 +131,15 @@ function result(view: BreakView, rule: string, actions: BreakActions): TemplateR
   const [, section = '', , sentence = ''] = entry(rule) ?? [];
   const isSearching = view.isSearching(rule);
   const isPlain = shown !== null && shown.run.text === report?.plain?.text;
-  const standing = isPlain ? 'plain' : isSearching ? 'searching' : 'searched';
+  const progress = isSearching ? 'searching' : 'searched';
+  const standing = view.showsExample ? 'example' : isPlain ? 'plain' : progress;
   return html`<section class="card found" aria-labelledby="harm">
       <div class="top">
         <div class="headline">
           <h2 id="harm" class=${shown ? 'bad' : ''}>${shown ? headline(shown.run) : isSearching ? 'Looking for a disaster…' : 'Nothing found yet'}</h2>
-          <p>${shown ? effort(shown.run, standing) : nothing} ${shown?.run.isFigure8 ? html`<b>This is Figure 8 of the Raft paper.</b>` : nothing} <span class="soft">${report ? `${tried(report)}.` : nothing}</span>
-            ${isSearching ? html`<button type="button" class="link" @click=${actions.stop}>Stop</button>` : report?.done ? nothing : html`<button type="button" class="link" @click=${() => actions.choose(rule)}>Search on</button>`}
-            ${luck(report, view.prefersPlain, actions)}
+          <p>${shown ? effort(shown.run, standing) : nothing} ${shown?.run.isFigure8 ? html`<b>This is Figure 8 of the Raft paper.</b>` : nothing} <span class="soft">${report ? `${tried(report)}.` : nothing}</span></p>
+          <p class="choices">${isSearching ? html`<button type="button" class="link" @click=${actions.stop}>Stop</button>` : report?.done ? nothing : html`<button type="button" class="link" @click=${() => actions.choose(rule)}>Search on</button>`}
+            ${luck(report, view, actions)}
             ${challenge(rule, report)}</p>
         </div>
         <p class="visually-hidden" role="status">${shown && !isSearching ? `${headline(shown.run)}. ${effort(shown.run, standing)}` : nothing}</p>
@@ -151,10 +154,12 @@ function result(view: BreakView, rule: string, actions: BreakActions): TemplateR
 /** Switches between the shortest run and the shortest one in which nothing is luck, if both are known. */
 function luck(
   report: SearchReport | undefined,
-  prefersPlain: boolean,
+  { prefersPlain, showsExample }: BreakView,
   actions: BreakActions,
 ): TemplateResult | typeof nothing {
   const { best, plain } = report ?? {};
+  if (showsExample)
+    return html`<button type="button" class="link" @click=${() => actions.preferPlain(false)}>Show the shortest run</button>`;
   if (!best || !plain || best.text === plain.text) return nothing;
   const other = prefersPlain
     ? 'Show the shortest run'

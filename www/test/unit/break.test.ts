@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { parseScenario } from '../../engine/engine.ts';
 import { headline } from '../../explain/harm.ts';
+import { EXAMPLE_RULE, exampleRun } from '../../pages/break/example.ts';
 import { tellHarm, withRule } from '../../pages/break/rescue.ts';
 import { beginSearch, type FoundRun, type SearchTask } from '../../pages/break/search-task.ts';
 import { commandsOf, commandsUsed, solutionOf, startOf } from '../../pages/break/solution.ts';
@@ -39,6 +40,14 @@ describe('a storyboard', () => {
     expect(leaders.length).toBe(2);
     expect(rescue.instead).toMatch(/refuses? to vote .* already voted in term/);
     expect(rescue.from).toBeLessThanOrEqual(panels.length);
+  });
+
+  test('of the opening example loses a value that a client wrote', () => {
+    const { panels } = tellHarm(ENGINE, exampleRun(), EXAMPLE_RULE);
+    expect(panels.at(-1)?.frame.clients[0]?.last?.outcome).toBe('ok');
+    const leader = panels.at(-1)?.frame.servers.find(({ role }) => role === 'leader');
+    expect(leader?.log.map(({ text }) => text)).toEqual(['no-op', 'no-op']);
+    expect(panels.map(({ text }) => text).join()).toContain('x=1 is committed');
   });
 
   test('shows every read that returns an old value, with its command', () => {

@@ -1,0 +1,17 @@
+// The run that the page opens with. The shortest run without its rule loses only a no-op; this one loses a client's write.
+
+import text from '../../../scenarios/broken/up-to-date-vote.raft?raw';
+import type { FoundRun } from './search.ts';
+import { commandsOf } from './solution.ts';
+
+export const EXAMPLE_RULE = 'up-to-date-vote';
+
+/** Needs the engine. The captions are removed because they are false once the rule is back on. */
+export const exampleRun = (): FoundRun => ({
+  text: text.replace(/^(#|@\S+ +say ).*\n/gm, ''),
+  harm: 'violation',
+  property: 'LeaderCompleteness',
+  commands: commandsOf(text).length,
+  fewest: false,
+  isFigure8: false,
+});
