@@ -21,7 +21,7 @@ const entriesOf = (lines: readonly string[]): readonly CatalogEntry[] =>
   });
 
 /** All built-in scenarios, in the recommended order. In the file, a line with a question starts with `#`, and its scenarios follow. */
-export const SCENARIO_GROUPS: readonly CatalogGroup[] = order
+const ALL_GROUPS: readonly CatalogGroup[] = order
   .trim()
   .split(/^# /m)
   .slice(1)
@@ -30,4 +30,7 @@ export const SCENARIO_GROUPS: readonly CatalogGroup[] = order
     return { question, scenarios: entriesOf(lines) };
   });
 
-export const SCENARIOS: readonly CatalogEntry[] = SCENARIO_GROUPS.flatMap(({ scenarios }) => scenarios);
+/** Unlisted scenarios have been replaced, and remain so that their links keep working. */
+export const SCENARIO_GROUPS = ALL_GROUPS.filter(({ question }) => question !== 'Unlisted');
+
+export const SCENARIOS: readonly CatalogEntry[] = ALL_GROUPS.flatMap(({ scenarios }) => scenarios);

@@ -47,11 +47,12 @@ test('changing the number of servers or the seed restarts the scenario', async (
 test('preset scenarios have the recorded fingerprint @slow', async ({ page }) => {
   const known = readFileSync('crates/raft-lab/tests/fingerprints.txt', 'utf8').trim().split('\n');
   await open(page);
-  const order = readFileSync('scenarios/order', 'utf8');
+  const order = readFileSync('scenarios/order', 'utf8').replace(/^# Unlisted.*/ms, '');
+  const listed = known.filter((line) => order.includes(`\n${line.split(' ')[0]} `));
   // A short polling interval, because each result appears within a few milliseconds.
   const soon = { intervals: [5] };
   // The unit tests compare all scenarios with the same module.
-  for (const line of sample(known, 18)) {
+  for (const line of sample(listed, 18)) {
     const [name = '', fingerprint = '', events = ''] = line.split(' ');
     await chooseScenario(page, new RegExp(`^${name} +(.*)`, 'm').exec(order)?.[1] ?? '');
     await page.keyboard.press('End');
