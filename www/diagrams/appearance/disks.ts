@@ -36,8 +36,9 @@ export const DISKS: ClusterLayer = {
       width: STORE.width,
       height: HEIGHT,
     }));
+    const legendX = Math.max(2, Math.min(...boxes.map(({ x }) => x)) - LEGEND_WIDTH - 16);
     const legends = [...new Set(boxes.map(({ y }) => y))].map((y) => ({
-      x: 2,
+      x: legendX,
       y,
       width: LEGEND_WIDTH,
       height: HEIGHT,
@@ -102,7 +103,8 @@ function contents(
   const earlier = cell ? last - 1 : last;
   const x = earlier > 0 ? STORE.width - CELL.width - 6 : (STORE.width - CELL.width) / 2;
   const count = cell ? fitted([`+${earlier}`, '…'], x - 2, 10.5) : labelOf(ui, '# entries', earlier);
-  const isCommitted = last <= (s.twoPhase ? s.syncedIndex : (s.committedAtStop ?? s.commitIndex));
+  // The commit index is not on disk, so a stopped server shows none.
+  const isCommitted = last <= (s.twoPhase ? s.syncedIndex : s.commitIndex);
   return svg`${earlier > 0 ? label(count, { x: (cell ? x : STORE.width) / 2, y: y + CELL.height / 2 }, 10.5, 'note') : nothing}
     ${
       cell

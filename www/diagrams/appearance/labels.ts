@@ -174,6 +174,7 @@ const CHINESE = {
   'Sequence diagram': '时序图',
   others: '其他节点',
   'append #': '追加 #',
+  'have entry #?': '有条目 # 吗？',
   'pre-vote?': '预投票？',
   'ReadIndex?': '读索引？',
   'index #': '索引 #',

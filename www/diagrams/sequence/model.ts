@@ -100,6 +100,7 @@ export function sequenceOf(source: SequenceSource, { follow, range }: SequenceRe
 function clipContent(trace: TraceExcerpt): Content {
   const [decisive, surplus] = [new Set<Transmission>(), new Set<Transmission>()];
   const all = new Set(trace.messages.filter((one) => !isHeartbeat(one) || one.isHeld || isLostOnTheWay(one)));
+  for (const message of trace.messages) if ((message.request ?? message).isProbe) all.add(message);
   const notes = new Map<number, SequenceNote>();
   let operations = 0;
   for (const traced of trace.events) {

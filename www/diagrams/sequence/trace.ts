@@ -18,6 +18,8 @@ export interface Transmission {
   /** `Delivered` or `Lost`; `null` if it is still in flight when the excerpt ends. */
   end: TraceEvent | null;
   isHeld: boolean;
+  /** An empty AppendEntries that searches for the last matching entry: it fails the consistency check, or follows one that did. */
+  isProbe?: boolean;
   /** For a reply to AppendEntries or to a client: the message that it answers. */
   request: Transmission | null;
 }
@@ -111,6 +113,7 @@ export class TraceExcerpt {
     if (type === 'Sent' || type === 'Duplicated') {
       const message = this.#message(event.seq);
       if (message && type === 'Sent') message.request = this.#takeRequest(message);
+      if (message) this.#markProbe(message);
     } else if (type === 'Held' || type === 'Delivered' || type === 'Lost') {
       const message = this.#message(event.cause);
       if (message === null) return;
@@ -119,6 +122,17 @@ export class TraceExcerpt {
       if (type === 'Delivered' && !isReply(message.packet))
         this.#waiting(message.from, message.to).push(message);
     }
+  }
+
+  #markProbe(message: Transmission): void {
+    const [append, reply] = message.request
+      ? [message.request, message]
+      : [message, this.triggerOf(message.sent)];
+    if (reply === null || reply.from !== append.to || !isHeartbeat(append)) return;
+    const body = bodyOf(reply);
+    // A rejection from a later term says nothing about the log.
+    if (body?.type === 'AppendEntriesReply' && !body.success && termOf(reply) === termOf(append))
+      append.isProbe = true;
   }
 
   #waiting(from: Name, to: Name): Transmission[] {

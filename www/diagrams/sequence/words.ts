@@ -31,7 +31,7 @@ function messageText(ui: Styled, message: Transmission): string {
   const packet = unwrapped(message.packet);
   switch (packet.type) {
     case 'Raft':
-      return raftText(ui, packet.message);
+      return raftText(ui, packet.message, message.isProbe);
     case 'TwoPhase':
       return twoPhaseText(ui, packet.message.body);
     case 'Request':
@@ -85,7 +85,7 @@ function replyText(ui: Styled, reply: Reply, key: string | null): string {
   }
 }
 
-function raftText(ui: Styled, { body }: Message): string {
+function raftText(ui: Styled, { body }: Message, isProbe = false): string {
   switch (body.type) {
     case 'RequestVote':
       return labelOf(ui, 'vote?');
@@ -95,6 +95,7 @@ function raftText(ui: Styled, { body }: Message): string {
     case 'PreVoteReply':
       return labelOf(ui, body.granted ? 'yes' : 'no');
     case 'AppendEntries': {
+      if (isProbe) return labelOf(ui, 'have entry #?', body.prevLogIndex);
       const [first] = body.entries;
       if (first === undefined) return labelOf(ui, 'heartbeat');
       return labelOf(

@@ -156,7 +156,7 @@ test('a double click and a held key skip no text, and Space plays and pauses', a
 test('the reader’s own run and the workbench lead back to the same screen @slow', async ({ page }) => {
   await openLesson(page, '06-figure-8');
   await goToStep(page, '(c) S1 leads term 4');
-  await expect(page.locator('.marked .content')).toHaveText(['x=1', 'x=1', 'x=1']);
+  await expect(page.locator('.marked .entry, .marked.entry')).toHaveCount(3);
   await expectAccessible(page, '.stage');
   await largeButton(page).click();
   await server(page, /^S2, /).click();

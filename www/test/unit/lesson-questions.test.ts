@@ -21,7 +21,7 @@ const ANSWERS: Readonly<Record<string, readonly string[]>> = {
   '04-commitment': ['S1', 'About 40 ms'],
   '05-repair': ['Entry 5, its newest', 'It refuses the entry'],
   '19-figure-7': ['S7 would vote for S3', 'S1 S2 S4 S5', 'Entry 11 Entry 12'],
-  '06-figure-8': ['S1 S2 S5', 'Entry 1'],
+  '06-figure-8': ['S1 S2 S3 S5', 'S5 overwrites it everywhere'],
   '07-partitions': ['Still a leader', 'It is removed from both logs'],
   '08-clients': ['It writes `x=2`', 'C1 hears ok, but `y` stays 8'],
   '09-quorums': ['S3'],

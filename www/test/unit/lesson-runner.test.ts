@@ -263,12 +263,12 @@ test('replays its run with a rule switched off, and returns to the original run'
   const { act, expectStep, progress, session, frame } = page;
   goToStep(page, 8);
   const { seq } = frame();
-  expect(frame().atUs, 'the question shows its moment').toBe(534_000);
+  expect(frame().atUs, 'the question shows its moment').toBe(540_000);
   const [replay] = progress().offered;
-  expect(replay).toMatchObject({ line: 'off own-term-commit', replayFromUs: 534_000 });
+  expect(replay).toMatchObject({ line: 'off own-term-commit\ncut S1->S2 S1->S3', replayFromUs: 540_000 });
   if (replay) act({ type: 'press', offered: replay });
   expectStep(9);
-  expect(session().text()).toMatch(/@534ms +off own-term-commit/);
+  expect(session().text()).toMatch(/@540ms +off own-term-commit/);
   expect(frame().violations.map(({ property }) => property)).toContain('LeaderCompleteness');
   act({ type: 'back' });
   expectStep(8);

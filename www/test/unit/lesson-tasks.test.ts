@@ -145,7 +145,7 @@ const OTHER_SOLUTIONS: readonly (readonly [lesson: string, step: number, solutio
   [
     '06-figure-8',
     9,
-    '@500 off own-term-commit; @534 cut S1->S3; @545 crash S1; @565 heal; @585 restart S5; @605 timeout S5; @645 timeout S5',
+    '@500 off own-term-commit; @545 crash S1; @565 heal; @585 restart S5; @605 timeout S5; @645 timeout S5; @700 restart S1',
   ],
   ['19-figure-7', 9, '@200 timeout S2'],
   ['07-partitions', 8, 'partition S4 S5 | S1 S2 S3'],

@@ -132,6 +132,15 @@ describe('a clip', () => {
     expect(spoken(clip(session, atUs - 1000, atUs))).toMatch(/\(held\)\. S\d: truncates from entry/);
   });
 
+  test('shows each step of the search for the last matching entry', () => {
+    const session = played(readFileSync('lessons/05-repair/scenario.raft', 'utf8'));
+    expect(
+      spoken(clip(session, 600_000, 740_000))
+        .match(/have entry \d|(?<=S5 to S3: )\w+/g)
+        ?.join(', '),
+    ).toBe('have entry 4, no, have entry 3, no, have entry 2, no, have entry 1, ok, ok');
+  });
+
   test('the messages of a split vote cross, but stay horizontal', () => {
     const session = played(readFileSync('scenarios/split-vote.raft', 'utf8'));
     const { arrows } = new SequenceLayout(clip(session, 0, 150_000), {}, 680);
