@@ -90,7 +90,10 @@ export function placeMessages(scene: Scene, lettering: readonly Box[], atUs: num
     const words = own?.words ?? '';
     const size = sizeOf(message, words);
     const at =
-      own?.at ?? freePlace(path, progress, size, avoided, layout.size) ?? pointOnPath(path, progress);
+      own?.at ??
+      freePlace(path, progress, size, avoided, layout.size) ??
+      freePlace(path, progress, size, lettering, layout.size) ??
+      pointOnPath(path, progress);
     const others = own ? texts.filter((box) => box !== own.box) : texts;
     const tailLength = freeLength(at, at.turn + 180, longestTail(message, path, at), others);
     return { message, at, size, words, tailLength, isWaiting };

@@ -69,9 +69,10 @@ export function draw(ask: Ask, request: string): string {
       ...(chart && { chart: chartPainter(chart) }),
     });
     const { plan } = figure;
-    // Without `--at`, a sequence diagram is complete, and a comparison chooses its moment.
+    // Without `--at`, a sequence or space-time diagram is complete, and a comparison chooses its moment.
     session.seek(
-      (plan.paintings.sequence || plan.paintings.compare) && !marksMoment
+      (plan.paintings.sequence || plan.paintings.compare || plan.paintings['space-time']?.atUs) &&
+        !marksMoment
         ? plan.atUs
         : withinClip(plan, frame.atUs),
     );
