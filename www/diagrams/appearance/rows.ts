@@ -1,7 +1,7 @@
 // Lays out a cluster in rows instead of on a ring: for the layers that group servers or draw below them, and for many long names.
 // The zones flow from left to right like words, and each line of them is a band.
 
-import type { LayerRoom, Styled } from '../appearance.ts';
+import type { ClusterUi, LayerRoom, Styled } from '../appearance.ts';
 import { byNumber, type Ground } from '../cluster/layout.ts';
 import type { Seats } from '../cluster/seats.ts';
 import { cellOf, type ServerLayout } from '../cluster/server-room.ts';
@@ -88,7 +88,7 @@ function planOf(zones: readonly Zone[], most: number, look: ServerLayout, width:
 const LONG_ROW = 4;
 
 /** The lowest plan. Small servers must save about a row to be chosen. */
-function bestPlan(zones: readonly Zone[], width: number, ui: Styled) {
+function bestPlan(zones: readonly Zone[], width: number, ui: Partial<ClusterUi>) {
   const longest = Math.max(1, ...zones.map(({ servers }) => servers.length));
   const plans = [serverLook(29, 2, zones, ui), serverLook(23, 1, zones, ui)].flatMap((look) =>
     Array.from({ length: longest }, (_, i) => planOf(zones, longest - i, look, width, ui)),
@@ -98,7 +98,9 @@ function bestPlan(zones: readonly Zone[], width: number, ui: Styled) {
     // What a layer draws below the servers is easier to compare in one row, however long.
     const isCrowded =
       roomFor(ui, 'below') === 0 && bands.some((band) => sum(band.map(({ columns }) => columns)) > LONG_ROW);
-    return height * (look.lines === 1 ? 1.35 : 1) * (isCrowded ? 1.8 : 1);
+    // On a projector, smaller servers are better than smaller text.
+    const shrinksText = ui.isEnlarged && scale > 1;
+    return height * (look.lines === 1 || shrinksText ? 1.35 : 1) * (isCrowded ? 1.8 : 1);
   };
   return plans.reduce((best, plan) => (cost(plan) < cost(best) ? plan : best));
 }

@@ -4,7 +4,7 @@
 
 import { readFileSync } from 'node:fs';
 import { render, type TemplateResult } from 'lit-html';
-import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { type Claim, hasRole } from '../../explain/claims.ts';
 import { FIRST_PICTURE_US } from '../../explain/opening.ts';
 import { wordCount } from '../../explain/steps.ts';
@@ -337,6 +337,10 @@ function numbersNotShown(text: string, picture: Element): string[] {
 
 describe('lessons', () => {
   beforeEach(resetBrowser);
+  // A scenario that starts from given logs loads the module that checks them.
+  beforeAll(() => {
+    vi.stubGlobal('fetch', async () => new Response(readFileSync('www/pkg/raft_outlook_wasm_bg.wasm')));
+  });
 
   test('the check finds a paragraph that describes a trial after it was rewound', async () => {
     const page = await openLesson('01-consensus');
@@ -357,7 +361,7 @@ describe('lessons', () => {
       while (page.phase() !== 'end') {
         const [phase, { lesson, step, screen }] = [page.phase(), page.progress()];
         problems.push(...problemsOf(page, steps));
-        // Ask the logs would fetch its own engine.
+        // The next press would leave the lesson for Ask the logs.
         const isLast = lesson?.steps[step]?.screens[screen] === lesson?.steps.at(-1)?.screens.at(-1);
         if (isLast && phase === 'text' && lesson?.endsInLogs) break;
         page.act({ type: phase === 'task' || phase === 'question' ? 'help' : 'next' });
