@@ -32,12 +32,13 @@ export function sequenceDiagram(
   const arrows = layout.arrows.filter(({ arrow }) => arrow.message.sent.atUs <= ui.atUs);
   const notes = layout.notes.filter(({ note }) => note.atUs <= ui.atUs);
   const times = layout.times.filter(({ atUs }) => atUs <= ui.atUs);
+  const labels = arrows.flatMap(({ label }) => label ?? []).sort((a, b) => a.y - b.y);
   const past = notes.map(({ note }) => note);
   return {
     height,
     svg: svg`<svg class="picture sequence" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img"
         aria-label="${labelOf(ui, 'Sequence diagram')}. ${layout.description}">
-      <path class="lifelines" d=${heads.map(({ x, block }) => `M${x} ${round(block.y + block.height)}V${height - 2}`).join('')} />
+      <path class="lifelines" d=${heads.map(({ x, block }) => lifelinePath(x, block.y + block.height, height - 2, labels)).join('')} />
       ${heads.map(({ lifeline, block }) => svg`<g class="lifeline-head ${headLook(lifeline, past)}" data-name=${lifeline.id === OTHERS ? nothing : editableName(ui, lifeline.id)}>${boxed(block, fontSize)}</g>`)}
       ${times.map(({ x, y, text }) => svg`<text class="row-time" x=${round(x)} y=${y + 4} font-size=${TIME_SIZE}>${text}</text>`)}
       <g>${arrows.map((placed) => arrowLine(placed, ui, sequence.toUs))}</g>
@@ -48,6 +49,14 @@ export function sequenceDiagram(
       )}</g>
     </svg>`,
   };
+}
+
+/** A vertical line with a gap for each label that crosses it. The labels are sorted from the top. */
+function lifelinePath(x: number, top: number, bottom: number, labels: readonly TextBlock[]): string {
+  let path = `M${x} ${round(top)}`;
+  for (const label of labels)
+    if (label.x <= x && x <= label.x + label.width) path += `V${round(label.y)}m0 ${round(label.height)}`;
+  return `${path}V${bottom}`;
 }
 
 const NOTE_LOOKS: Partial<Record<SequenceNote['kind'], string>> = {
