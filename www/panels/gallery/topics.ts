@@ -29,7 +29,7 @@ export const TOPICS: Readonly<Record<string, string>> = {
   '16-snapshots':
     'log compaction, InstallSnapshot, lastIncludedIndex, lastIncludedTerm, log grows forever, log size, large log, big log, §7',
   '17-membership':
-    'membership change, add a server, remove a server, remove the leader, scale the cluster, grow, shrink, §6',
+    'membership change, add a server, catch up a new server, remove a server, remove the leader, scale the cluster, grow, shrink, §6',
   '15-cost':
     'performance, latency, throughput, speed, fast, slow write, batching, pipelining, round trip, bottleneck, overhead, more servers, scalability, slow, optimization, benchmark, geo-distributed, multi-region, WAN, distance, data centres',
   '18-two-phase-commit': 'two-phase commit, difference, distributed transaction, atomic commit, coordinator',

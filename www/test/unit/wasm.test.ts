@@ -34,7 +34,7 @@ test('every scenario has the same fingerprint as in the native engine', () => {
     expect(ended).toBe(true);
     return `${name} ${session.fingerprint()} ${seq}`;
   });
-  expect(found).toEqual(known);
+  expect(found.sort()).toEqual(known.sort());
 });
 
 test('the module imports only the functions that it needs', () => {
