@@ -14,7 +14,9 @@ const STORE = { width: 96, height: 50 };
 /** The distance from the top of the memory to the top of the disk. */
 const DISK_TOP = STORE.height + 17;
 const HEIGHT = DISK_TOP + STORE.height;
-const LEGEND_WIDTH = 70;
+const LEGEND_WIDTH = 73;
+/** The stage enlarges this to 16 px on a projector. */
+const NOTE_SIZE = 11;
 const CELL = { width: 62, height: 23 };
 const GRID: LogGrid = {
   left: 0,
@@ -55,11 +57,11 @@ export const DISKS: ClusterLayer = {
 
 function legend(box: Box, ui: Styled): TemplateResult {
   const item = (title: string, note: string, top: number) => {
-    const lines = wrapped(note, LEGEND_WIDTH - 2, 10.5).slice(0, 3);
+    const lines = wrapped(note, LEGEND_WIDTH - 2, NOTE_SIZE).slice(0, 3);
     const y = top + STORE.height / 2 - 6.5 * lines.length;
     return [
       label(fitted([title], LEGEND_WIDTH - 2, 12, true), { x: 0, y }, 12, 'heading'),
-      lines.map((line, i) => label(line, { x: 0, y: y + 14 + 12 * i }, 10.5, 'note')),
+      lines.map((line, i) => label(line, { x: 0, y: y + 14 + 12 * i }, NOTE_SIZE, 'note')),
     ];
   };
   return svg`<g class="stores-legend" aria-hidden="true" transform=${translate(box)}>
@@ -76,7 +78,7 @@ function stores(s: ServerFrame, box: Box, ui: Styled): TemplateResult {
   return svg`<g class="stores" role="img" transform=${translate(box)}
       aria-label="Entries of ${nameOf(ui, s.id)}: ${inMemory} in memory, ${s.syncedIndex} on disk">
     ${store(classes('volatile', !hasMemory && 'wiped'), 0, hasMemory ? contents(s, inMemory, s, ui) : nothing)}
-    ${label(fitted([`↓ ${labelOf(ui, 'fsync')}`], STORE.width, 10.5, true), { x: STORE.width / 2, y: DISK_TOP - 9 }, 10.5, isSyncing && s.up ? 'syncing' : 'note')}
+    ${label(fitted([`↓ ${labelOf(ui, 'fsync')}`], STORE.width, NOTE_SIZE, true), { x: STORE.width / 2, y: DISK_TOP - 9 }, NOTE_SIZE, isSyncing && s.up ? 'syncing' : 'note')}
     ${store('durable', DISK_TOP, contents(s, s.syncedIndex, s.onDisk ?? s, ui))}</g>`;
 }
 
@@ -95,22 +97,22 @@ function contents(
       labelOf(ui, 't#', term) + vote,
       `${labelOf(ui, 't#', term)}${votedFor ? `, ${labelOf(ui, 'voted')}` : ''}`,
     ],
-    STORE.width - 6,
-    10.5,
+    STORE.width - 2,
+    NOTE_SIZE,
   );
   const y = hasTerm ? 7 : (STORE.height - CELL.height) / 2;
   const cell = s.log.find(({ index }) => index === last);
   const earlier = cell ? last - 1 : last;
   const x = earlier > 0 ? STORE.width - CELL.width - 6 : (STORE.width - CELL.width) / 2;
-  const count = cell ? fitted([`+${earlier}`, '…'], x - 2, 10.5) : labelOf(ui, '# entries', earlier);
+  const count = cell ? fitted([`+${earlier}`, '…'], x - 2, NOTE_SIZE) : labelOf(ui, '# entries', earlier);
   // The commit index is not on disk, so a stopped server shows none.
   const isCommitted = last <= (s.twoPhase ? s.syncedIndex : s.commitIndex);
-  return svg`${earlier > 0 ? label(count, { x: (cell ? x : STORE.width) / 2, y: y + CELL.height / 2 }, 10.5, 'note') : nothing}
+  return svg`${earlier > 0 ? label(count, { x: (cell ? x : STORE.width) / 2, y: y + CELL.height / 2 }, NOTE_SIZE, 'note') : nothing}
     ${
       cell
         ? svg`<g class=${classes('last-entry', termClass(cell.term), isCommitted ? 'committed' : 'open')} transform=${translate({ x, y })}>
           ${cellShapes({ term: hasTerm ? cell.term : undefined, texts: entryTexts(cell, ui) }, GRID)}</g>`
         : nothing
     }
-    ${hasTerm ? label(state, { x: STORE.width / 2, y: STORE.height - 10 }, 10.5, 'note') : nothing}`;
+    ${hasTerm ? label(state, { x: STORE.width / 2, y: STORE.height - 10 }, NOTE_SIZE, 'note') : nothing}`;
 }

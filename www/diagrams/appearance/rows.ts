@@ -88,7 +88,7 @@ function planOf(zones: readonly Zone[], most: number, look: ServerLayout, width:
 const LONG_ROW = 4;
 
 /** The lowest plan. Small servers must save about a row to be chosen. */
-function bestPlan(zones: readonly Zone[], width: number, ui: Partial<ClusterUi>) {
+function bestPlan(zones: readonly Zone[], width: number, ui: Partial<ClusterUi>, room = Infinity) {
   const longest = Math.max(1, ...zones.map(({ servers }) => servers.length));
   const plans = [serverLook(29, 2, zones, ui), serverLook(23, 1, zones, ui)].flatMap((look) =>
     Array.from({ length: longest }, (_, i) => planOf(zones, longest - i, look, width, ui)),
@@ -99,8 +99,8 @@ function bestPlan(zones: readonly Zone[], width: number, ui: Partial<ClusterUi>)
     const isCrowded =
       roomFor(ui, 'below') === 0 && bands.some((band) => sum(band.map(({ columns }) => columns)) > LONG_ROW);
     // On a projector, smaller servers are better than smaller text.
-    const shrinksText = ui.isEnlarged && scale > 1;
-    return height * (look.lines === 1 || shrinksText ? 1.35 : 1) * (isCrowded ? 1.8 : 1);
+    const shrinksText = ui.isEnlarged && (scale > 1 || height > room);
+    return height * (look.lines === 1 ? 1.35 : 1) * (shrinksText ? 1.5 : 1) * (isCrowded ? 1.8 : 1);
   };
   return plans.reduce((best, plan) => (cost(plan) < cost(best) ? plan : best));
 }
@@ -113,9 +113,12 @@ export function rowsHeight(zones: readonly Zone[], width: number, ui: Styled): n
 /** `footer` is the height that stays empty at the bottom. */
 export function layOutInRows(zones: readonly Zone[], given: Size, footer: number, ui: Styled) {
   let reduction = 1;
-  while (rowsHeight(zones, given.width * reduction, ui) + footer > given.height * reduction)
+  let plan = bestPlan(zones, given.width, ui, given.height - footer);
+  while (Math.ceil(plan.height / plan.scale) + footer > given.height * reduction) {
     reduction *= 1.08;
-  const { look, bands, scale, height } = bestPlan(zones, given.width * reduction, ui);
+    plan = bestPlan(zones, given.width * reduction, ui, given.height * reduction - footer);
+  }
+  const { look, bands, scale, height } = plan;
   const size = {
     width: Math.ceil(given.width * reduction * scale),
     height: Math.ceil(given.height * reduction * scale),
