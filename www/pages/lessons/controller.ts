@@ -92,13 +92,9 @@ export class LessonController implements Controller {
   ): Promise<Field<unknown>[]> {
     if (mode?.type !== 'lesson' || !(await this.#open(mode.name, true)) || !this.#cursor.progress.lesson)
       return [];
-    const { step, screen, isJustDone, chosen, explained, missing } = fitPosition(
-      mode,
-      this.#cursor.progress.lesson,
-    );
+    const { step, screen, isJustDone, chosen, explained } = fitPosition(mode, this.#cursor.progress.lesson);
     const { beganUs = null, solution } = history ?? {};
     const solved = text && solution ? withDifference(this.#run.engine, text, solution) : null;
-    if (solution && !solved) missing.push(FIELDS.history.solution);
     const visit = this.#visits;
     await new Promise<void>((resolve) => {
       this.#arrived = resolve;
@@ -113,7 +109,7 @@ export class LessonController implements Controller {
     if (text && beganUs !== null) this.#cursor.show(text, Math.min(atUs, this.#cursor.progress.atUs));
     this.#run.moved();
     this.#cursor.update({ isRestoring: false });
-    return missing;
+    return solution && !solved ? [FIELDS.history.solution] : [];
   }
 
   /** Carries out what the reader asks of the lesson. */

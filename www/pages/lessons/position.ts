@@ -3,7 +3,6 @@
 import { clampWindow, followPlayhead } from '../../diagrams/geometry.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import type { LessonProgress } from '../../lessons/progress.ts';
-import { FIELDS, type Field } from '../../scene/fields.ts';
 import type { ModeOf, Scene } from '../../scene/scene.ts';
 import { INITIAL_SCENE } from '../../scene/scene.ts';
 
@@ -24,25 +23,17 @@ export function positionOf(progress: LessonProgress): ModeOf<'lesson'> | null {
   };
 }
 
-/** A link's position without what this lesson does not have. Options are given by their ids. */
+/** The position nearest to a link's, which may be from an earlier version of the lesson. Options are given by their ids. */
 export function fitPosition(wanted: ModeOf<'lesson'>, { steps }: Lesson) {
-  const missing: Field<unknown>[] = [];
-  const check = (field: Field<unknown>, fits: boolean) => {
-    if (!fits) missing.push(field);
-    return fits;
-  };
-  const step = check(FIELDS.lesson.step, wanted.step < steps.length) ? wanted.step : 0;
+  const step = Math.min(wanted.step, steps.length - 1);
   const { screens = [], question } = steps[step] ?? {};
   const count = screens.length + (step === steps.length - 1 ? 1 : 0); // the end is a screen too
-  const screen = check(FIELDS.lesson.screen, wanted.screen < count) ? wanted.screen : 0;
   const ids = question?.options.map(({ id }) => id) ?? [];
   const chosen = wanted.options.flatMap((position) => ids[position] ?? []);
   const explained = wanted.explained === null ? undefined : ids[wanted.explained];
-  check(FIELDS.lesson.options, chosen.length === wanted.options.length);
-  check(FIELDS.lesson.explained, wanted.explained === null || explained !== undefined);
-  const isJustDone =
-    wanted.isJustDone && check(FIELDS.lesson.isJustDone, steps[step - 1]?.goal?.isTask === true);
-  return { step, screen, isJustDone, chosen, explained, missing };
+  const screen = explained ? count - 1 : Math.min(wanted.screen, count - 1);
+  const isJustDone = wanted.isJustDone && steps[step - 1]?.goal?.isTask === true;
+  return { step, screen, isJustDone, chosen, explained };
 }
 
 /** Moves the window of the space-time diagram, so that most of it shows the time before a moment. */

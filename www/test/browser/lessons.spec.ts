@@ -119,7 +119,7 @@ test('a question can be answered on the workbench, and Tell me keeps the focus i
   await page.keyboard.press('ArrowRight');
   await expect(page.getByRole('radio', { name: 'They wait in term 1' })).toBeChecked();
   await page.keyboard.press('Enter');
-  await expect(told(page)).toContainText(/✗ Not quite.*They cannot know/);
+  await expect(told(page)).toContainText(/✗ Not quite.*They cannot tell/);
 });
 
 test('a double click and a held key skip no text, and Space plays and pauses', async ({ page }) => {

@@ -65,11 +65,10 @@ test.each([
   [`${RUN}/at=300ms/event=99999`, 'event', { atUs: 300_000 }],
   [`${RUN}/at=300ms/versus=1.0.x0axcrahs`, 'versus', { atUs: 300_000 }],
   [
-    '?lesson=02-elections&step=99&view=logs',
+    '?lesson=02-elections&step=x&view=logs',
     'step',
     { view: 'logs', mode: { name: '02-elections', step: 0 } },
   ],
-  ['?lesson=02-elections&step=2&screen=99', 'screen', { mode: { step: 1, screen: 0 } }],
   ['?logs=112/11/13&cell=S9.9', 'cell', { mode: { logs: '112/11/13', cursor: null } }],
 ])('%s loses only “%s”, and says so', async (link, field, scene) => {
   const page = await drawnPage(link);
@@ -117,6 +116,15 @@ test('a link restores two compared branches with their names', async () => {
   const { textContent } = (await drawnPage(link)).root.querySelector('.beside') ?? {};
   expect(textContent).toContain('北京 a/b .x41x 100%_');
   expect(textContent).toBe(sender.root.querySelector('.beside')?.textContent);
+});
+
+test.each([
+  ['step=99', { step: 8, screen: 0 }],
+  ['step=4&screen=99', { step: 3, screen: 1 }],
+])('a link to %s, which a lesson no longer has, opens the nearest screen', async (position, mode) => {
+  const page = await drawnPage(`?lesson=11-reading&${position}`);
+  expect(page.scene().mode).toMatchObject(mode);
+  expect(page.state().problem).toBeNull();
 });
 
 test('a link to the end of a lesson does not complete it, and Back leads through it', async () => {
