@@ -92,6 +92,7 @@ export const TOPICS: Readonly<Record<string, string>> = {
 
   'broken/one-vote': 'votedFor, split brain',
   'broken/durable-vote': 'votedFor',
+  'broken/synced-ack': 'acknowledged entries, acknowledge before fsync',
   'broken/log-check': 'prevLogIndex, prevLogTerm',
   'broken/timer-only-when-heard': 'reset the election timer',
   'broken/one-change-at-a-time': 'single-server change',
