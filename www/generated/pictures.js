@@ -1506,7 +1506,7 @@ var pictures = (function(exports) {
 		stores: "状态",
 		committed: "已提交",
 		"not known to be committed": "尚未确认提交",
-		"not known to be": "未确认",
+		unconfirmed: "未确认",
 		"term of the entry": "日志的任期",
 		"commit index": "提交索引",
 		"on disk": "已落盘",
@@ -1564,6 +1564,7 @@ var pictures = (function(exports) {
 		"Sequence diagram": "时序图",
 		others: "其他节点",
 		"append #": "追加 #",
+		"have entry #?": "有条目 # 吗？",
 		"pre-vote?": "预投票？",
 		"ReadIndex?": "读索引？",
 		"index #": "索引 #",
@@ -1633,6 +1634,7 @@ var pictures = (function(exports) {
 		"Client timeout": "客户端超时",
 		"Client retry": "客户端重试间隔",
 		"Operations at once": "并发操作数",
+		Drift: "时钟漂移",
 		Latency: "网络延迟",
 		Loss: "丢包率",
 		Duplication: "重复率",
@@ -2112,6 +2114,8 @@ var pictures = (function(exports) {
 			...textsOf(row, reads, ui)
 		}));
 		const isWide = width >= WIDE$1;
+		const padding = reads.isCompact ? 3 : 11;
+		const answerWidth = reads.isCompact ? Math.max(ANSWER, .36 * width) : ANSWER;
 		const lanes = [
 			labelOf(ui, "others"),
 			nameOf$1(ui, server),
@@ -2122,19 +2126,19 @@ var pictures = (function(exports) {
 		let height = heading.length * 20 + 12;
 		const drawn = rows.map(({ row, name, how, verdict, answer, reason }) => {
 			const top = height;
-			const details = wrapped(isWide ? reason : reason || how, isWide ? ANSWER : width, SMALL);
-			const baseline = top + (isWide && details.length < 2 ? 35 : 25);
+			const details = wrapped(isWide ? reason : reason || how, isWide ? answerWidth : width, SMALL);
+			const baseline = top + padding + (isWide && details.length < 2 ? 24 : 14);
 			const textBottom = baseline + details.length * LINE$2 + 8;
 			const box = {
 				x: left,
-				y: isWide ? top + 11 : textBottom,
-				width: width - left - (isWide ? ANSWER : 0),
+				y: isWide ? top + padding : textBottom,
+				width: width - left - (isWide ? answerWidth : 0),
 				height: COURSE_HEIGHT
 			};
-			height = Math.max(textBottom, box.y + COURSE_HEIGHT + 11);
+			height = Math.max(textBottom, box.y + COURSE_HEIGHT + padding);
 			const size = isWide ? LARGE : Math.min(LARGE, Math.floor(width / textWidth(`${name} ${answer}`, 1, true)));
 			return b`<g class="compared ${verdict}"><path class="rule" d="M0 ${top}H${width}" />
-      ${text("strong", 0, isWide ? top + 35 : baseline, size, name)}${isWide ? text("detail", 0, top + 53, SMALL, fitted([how], MODE, SMALL)) : A$1}
+      ${text("strong", 0, isWide ? top + padding + 24 : baseline, size, name)}${isWide ? text("detail", 0, top + padding + 42, SMALL, fitted([how], MODE, SMALL)) : A$1}
       ${text("strong result at-end", width, baseline, size, answer)}
       ${details.map((line, i) => text(isWide ? "detail at-end" : "detail", isWide ? width : 0, baseline + (i + 1) * LINE$2 + 1, SMALL, line))}
       ${lanes.map((lane, i) => b`<g data-name=${editableName(ui, [
@@ -2335,11 +2339,11 @@ var pictures = (function(exports) {
 		},
 		write: (buttons) => buttons.map(({ label, action }) => `${label}: ${action}`).join("\n")
 	};
-	/** The engine parses `from` and `to`, because it knows the unit of each setting. */
+	/** The engine parses `from` and `to`, because it knows the unit of each setting. `setting` can end with a server: `fsync S3`. */
 	var SLIDER = {
 		expected: "a numeric setting and a range, such as “election-timeout 20ms..600ms” or “servers 3..9”",
 		read(text) {
-			const [, setting, from, to] = /^([a-z-]+)\s+(\S{1,20}) ?\.\. ?(\S{1,20})$/.exec(text.trim()) ?? [];
+			const [, setting, from, to] = /^([a-z-]+(?: S\d+)?)\s+(\S{1,20}) ?\.\. ?(\S{1,20})$/.exec(text.trim()) ?? [];
 			return setting && from && to ? {
 				setting,
 				from,
@@ -3172,6 +3176,7 @@ var pictures = (function(exports) {
 			if (type === "Sent" || type === "Duplicated") {
 				const message = this.#message(event.seq);
 				if (message && type === "Sent") message.request = this.#takeRequest(message);
+				if (message) this.#markProbe(message);
 			} else if (type === "Held" || type === "Delivered" || type === "Lost") {
 				const message = this.#message(event.cause);
 				if (message === null) return;
@@ -3179,6 +3184,12 @@ var pictures = (function(exports) {
 				else message.end = event;
 				if (type === "Delivered" && !isReply(message.packet)) this.#waiting(message.from, message.to).push(message);
 			}
+		}
+		#markProbe(message) {
+			const [append, reply] = message.request ? [message.request, message] : [message, this.triggerOf(message.sent)];
+			if (reply === null || reply.from !== append.to || !isHeartbeat(append)) return;
+			const body = bodyOf(reply);
+			if (body?.type === "AppendEntriesReply" && !body.success && termOf(reply) === termOf(append)) append.isProbe = true;
 		}
 		#waiting(from, to) {
 			const waiting = this.#unanswered.get(from + to) ?? [];
@@ -3284,6 +3295,66 @@ var pictures = (function(exports) {
 		return {
 			note,
 			replies: [...replies.values()].filter(({ from }) => voters.includes(from))
+		};
+	}
+	/** A faster disk takes less time than a message does by default, so it explains no wait. */
+	var SLOW_SYNC_US = 1e4;
+	/** Says when a slow write reached the disk, or that it has not by the end of the excerpt. */
+	function slowSyncOf({ events }, written) {
+		const [first, last] = [events[0], events.at(-1)];
+		if (written.event.type !== "Written" || !first || !last) return null;
+		const { server, write } = written.event;
+		const on = serverName(server);
+		for (let i = written.seq - first.seq; i < events.length; i++) {
+			const { event, seq, atUs } = events[i];
+			if (!("server" in event) || event.server !== server) continue;
+			if ([
+				"Crashed",
+				"PoweredOff",
+				"Wiped",
+				"Restarted",
+				"SyncClaimed",
+				"SyncPostponed"
+			].includes(event.type)) return null;
+			if (event.type !== "Synced" || event.through < write.id) continue;
+			const afterUs = atUs - written.atUs;
+			return afterUs < SLOW_SYNC_US ? null : {
+				kind: "synced",
+				afterUs,
+				on,
+				seq,
+				atUs
+			};
+		}
+		if (last.atUs - written.atUs < SLOW_SYNC_US) return null;
+		return {
+			kind: "unsynced",
+			on,
+			seq: last.seq + server / 1e3,
+			atUs: last.atUs
+		};
+	}
+	/** The note for a snapshot, or for a leader's step back after a refusal. They concern no single operation. */
+	function catchUpOf(trace, traced) {
+		const { seq, atUs, event } = traced;
+		if (event.type === "Written" && event.write.snapshot) return {
+			kind: "snapshot",
+			index: event.write.snapshot.lastIndex,
+			on: serverName(event.server),
+			seq,
+			atUs
+		};
+		if (event.type !== "Noted" || event.note.type !== "Progress" || event.note.state !== "probe") return null;
+		const reply = trace.triggerOf(traced);
+		const body = reply && bodyOf(reply);
+		if (!reply || body?.type !== "AppendEntriesReply" || body.success) return null;
+		return {
+			kind: "backs-up",
+			follower: serverName(event.note.follower),
+			index: event.note.nextIndex,
+			on: reply.to,
+			seq,
+			atUs
 		};
 	}
 	/** The note for an event, if it has one. */
@@ -3408,6 +3479,11 @@ var pictures = (function(exports) {
 		#followWrite(id, answers) {
 			const trace = this.#trace;
 			const attempts = this.#add((message) => carries(message, id));
+			for (const traced of trace.events) {
+				if (traced.event.type !== "Written" || !includesCommand(traced.event.write.append?.entries ?? [], id)) continue;
+				const note = slowSyncOf(trace, traced);
+				if (note && !this.notes.some(({ seq }) => seq === note.seq)) this.notes.push(note);
+			}
 			for (const { sent, from } of answers) {
 				const applied = trace.event(sent.cause);
 				const committed = applied && trace.event(applied.cause);
@@ -3493,10 +3569,11 @@ var pictures = (function(exports) {
 	}
 	/** The client and the number with which a command begins, such as `C1.7`. */
 	var idOf = (command) => /C\d+\.\d+/.exec(command)?.[0];
+	var includesCommand = (entries, id) => entries.some(({ payload }) => payload.type === "command" && idOf(payload.text) === id);
 	function carries(message, id) {
 		if (message.packet.type === "TwoPhase") return transactionName(message.packet.message.transaction) === id;
 		const body = bodyOf(message);
-		return body?.type === "AppendEntries" && body.entries.some(({ payload }) => payload.type === "command" && idOf(payload.text) === id);
+		return body?.type === "AppendEntries" && includesCommand(body.entries, id);
 	}
 	/** Whether a message has the result of an operation, or its read index. */
 	function isAnswer(message) {
@@ -3559,6 +3636,7 @@ var pictures = (function(exports) {
 	function clipContent(trace) {
 		const [decisive, surplus] = [/* @__PURE__ */ new Set(), /* @__PURE__ */ new Set()];
 		const all = new Set(trace.messages.filter((one) => !isHeartbeat(one) || one.isHeld || isLostOnTheWay(one)));
+		for (const message of trace.messages) if ((message.request ?? message).isProbe) all.add(message);
 		const notes = /* @__PURE__ */ new Map();
 		let operations = 0;
 		for (const traced of trace.events) {
@@ -3574,7 +3652,7 @@ var pictures = (function(exports) {
 			const late = event.type === "Noted" && event.note.type === "Ignored" && event.note.because === "notWaiting" ? trace.triggerOf(traced) : null;
 			if (late) surplus.add(late);
 			const commit = event.type === "Committed" ? commitOf(trace, traced, event.through) : null;
-			const note = commit?.note ?? noteOf$1(trace, traced);
+			const note = commit?.note ?? noteOf$1(trace, traced) ?? catchUpOf(trace, traced);
 			if (note) notes.set(note.seq, note);
 			const trigger = note !== null || event.type === "Noted" && event.note.type === "LeaderKnown" ? trace.triggerOf(traced) : null;
 			for (const message of commit?.replies ?? (trigger ? [trigger] : [])) {
@@ -3889,7 +3967,7 @@ var pictures = (function(exports) {
 		for (const ends of all) {
 			const { arrow } = ends;
 			const { sent, end } = arrow.message;
-			const place = end?.event.type === "Delivered" ? flatten(ends, all, notes) : "sending";
+			const place = end?.event.type === "Delivered" ? flatten(ends, all, notes) : placeOfUndelivered(arrow, notes);
 			if (place !== "arrival") rows.push({
 				type: place ? "arrow" : "departure",
 				arrow,
@@ -3904,6 +3982,11 @@ var pictures = (function(exports) {
 			});
 		}
 		return rows.sort((a, b) => a.seq - b.seq);
+	}
+	/** A message that a crash or a cut destroys on its way is drawn below that fault, unless its sender has changed meanwhile. */
+	function placeOfUndelivered({ from, to, message: { sent, end } }, notes) {
+		const meanwhile = notes.filter(({ seq }) => seq > sent.seq && seq < (end?.seq ?? 0));
+		return meanwhile.some(({ kind, on }) => kind === "partition" || kind === "link-cut" || kind === "crashes" && on === to) && meanwhile.every(({ on }) => on !== from) ? "arrival" : "sending";
 	}
 	/** Moves one end of an arrow to the other, and returns where both are. `null` if the arrow cannot be horizontal. */
 	function flatten(ends, all, notes) {
@@ -3996,7 +4079,7 @@ var pictures = (function(exports) {
 	function messageText(ui, message) {
 		const packet = unwrapped(message.packet);
 		switch (packet.type) {
-			case "Raft": return raftText(ui, packet.message);
+			case "Raft": return raftText(ui, packet.message, message.isProbe);
 			case "TwoPhase": return twoPhaseText(ui, packet.message.body);
 			case "Request": return commandText(ui, packet.command);
 			case "Query": return labelOf(ui, "get #", shortened$1(packet.key, MAX_VALUE_LENGTH));
@@ -4037,13 +4120,14 @@ var pictures = (function(exports) {
 			case "NotCoordinator": return labelOf(ui, "try #", nameOf$1(ui, serverName(reply.coordinator)));
 		}
 	}
-	function raftText(ui, { body }) {
+	function raftText(ui, { body }, isProbe = false) {
 		switch (body.type) {
 			case "RequestVote": return labelOf(ui, "vote?");
 			case "PreVote": return labelOf(ui, "pre-vote?");
 			case "RequestVoteReply":
 			case "PreVoteReply": return labelOf(ui, body.granted ? "yes" : "no");
 			case "AppendEntries": {
+				if (isProbe) return labelOf(ui, "have entry #?", body.prevLogIndex);
 				const [first] = body.entries;
 				if (first === void 0) return labelOf(ui, "heartbeat");
 				return labelOf(ui, "append #", body.entries.length > 1 ? labelOf(ui, "# entries", body.entries.length) : entryText$1(ui, first));
@@ -4089,6 +4173,7 @@ var pictures = (function(exports) {
 		stale: "stale",
 		"local-read": "reads its own copy",
 		"lease-read": "lease read: asks nobody",
+		unsynced: "not on disk yet",
 		omitted: "further messages omitted",
 		"no-messages": "no messages to show"
 	};
@@ -4098,6 +4183,9 @@ var pictures = (function(exports) {
 			case "starts-election": return hidesTerms ? labelOf(ui, "candidate") : labelOf(ui, "candidate in term #", note.term);
 			case "elected": return hidesTerms ? labelOf(ui, "leader") : labelOf(ui, "leader of term #", note.term);
 			case "truncates": return labelOf(ui, "truncates from entry #", note.index);
+			case "snapshot": return `${labelOf(ui, "snapshot")} ≤ ${note.index}`;
+			case "backs-up": return `${labelOf(ui, "nextIndex")}[${nameOf$1(ui, note.follower)}] = ${note.index}`;
+			case "synced": return labelOf(ui, "#, after #", labelOf(ui, "on disk"), duration(Math.round(note.afterUs / 1e3) * 1e3));
 			case "learns-commit": return labelOf(ui, "commits entry #", note.index);
 			case "commits": return labelOf(ui, "#: commits entry #", countText(ui, note.count), note.index);
 			case "still-leader": return labelOf(ui, "#: still the leader", countText(ui, note.count));
@@ -4395,12 +4483,13 @@ var pictures = (function(exports) {
 		const arrows = layout.arrows.filter(({ arrow }) => arrow.message.sent.atUs <= ui.atUs);
 		const notes = layout.notes.filter(({ note }) => note.atUs <= ui.atUs);
 		const times = layout.times.filter(({ atUs }) => atUs <= ui.atUs);
+		const labels = arrows.flatMap(({ label }) => label ?? []).sort((a, b) => a.y - b.y);
 		const past = notes.map(({ note }) => note);
 		return {
 			height,
 			svg: b`<svg class="picture sequence" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img"
         aria-label="${labelOf(ui, "Sequence diagram")}. ${layout.description}">
-      <path class="lifelines" d=${heads.map(({ x, block }) => `M${x} ${round$1(block.y + block.height)}V${height - 2}`).join("")} />
+      <path class="lifelines" d=${heads.map(({ x, block }) => lifelinePath(x, block.y + block.height, height - 2, labels)).join("")} />
       ${heads.map(({ lifeline, block }) => b`<g class="lifeline-head ${headLook(lifeline, past)}" data-name=${lifeline.id === "others" ? A$1 : editableName(ui, lifeline.id)}>${boxed(block, fontSize)}</g>`)}
       ${times.map(({ x, y, text }) => b`<text class="row-time" x=${round$1(x)} y=${y + 4} font-size=${12}>${text}</text>`)}
       <g>${arrows.map((placed) => arrowLine(placed, ui, sequence.toUs))}</g>
@@ -4409,6 +4498,12 @@ var pictures = (function(exports) {
           ${x === null ? A$1 : b`<circle cx=${x} cy=${round$1(block.y + block.height / 2)} r="3.5" />`}${boxed(block, noteSize)}</g>`)}</g>
     </svg>`
 		};
+	}
+	/** A vertical line with a gap for each label that crosses it. The labels are sorted from the top. */
+	function lifelinePath(x, top, bottom, labels) {
+		let path = `M${x} ${round$1(top)}`;
+		for (const label of labels) if (label.x <= x && x <= label.x + label.width) path += `V${round$1(label.y)}m0 ${round$1(label.height)}`;
+		return `${path}V${bottom}`;
 	}
 	var NOTE_LOOKS = {
 		crashes: "of-fault",
@@ -5563,39 +5658,44 @@ var pictures = (function(exports) {
 	var HIGHEST = 440;
 	var paintSpaceTime = (session, scene, range) => {
 		const start = session.frame(1, 0);
-		const height = Math.min(HIGHEST, maxSpaceTimeHeight(drawnCount(start), start.clients.length));
-		const clip = scene.clip && clampWindow(range.fromUs, range.toUs);
-		return { draw(ui, width, frame) {
-			const window = clip ?? ui.window;
-			const { fromUs, toUs } = window;
-			const arrows = areArrowsVisible(window, width, frame.settings) ? session.arrows(fromUs, toUs) : /* @__PURE__ */ new Float64Array();
-			const lanes = session.lanes(fromUs, toUs);
-			const marks = lanes.marks.filter(({ kind }) => kind !== "said");
-			const data = {
-				frame,
-				arrows,
-				lanes: {
-					...lanes,
-					marks
-				},
-				chain: /* @__PURE__ */ new Set()
-			};
-			const size = {
-				...ui.size,
-				"space-time": {
-					width,
-					height
-				}
-			};
-			return {
-				height,
-				svg: spaceTimeDiagram(data, {
-					...ui,
-					window,
-					size
-				}, () => {})
-			};
-		} };
+		const isShort = start.scenarioEndUs !== null && areArrowsVisible(range, 560, start.settings);
+		const clip = scene.clip || isShort ? clampWindow(range.fromUs, range.toUs) : null;
+		return {
+			...clip && statedPictures(scene).length === 1 && { atUs: range.toUs },
+			draw(ui, width, frame) {
+				const clients = isHidden(ui, "clients") ? 0 : start.clients.length;
+				const height = Math.min(HIGHEST, maxSpaceTimeHeight(drawnCount(start), clients));
+				const window = clip ?? ui.window;
+				const { fromUs, toUs } = window;
+				const arrows = areArrowsVisible(window, width, frame.settings) ? session.arrows(fromUs, toUs) : /* @__PURE__ */ new Float64Array();
+				const lanes = session.lanes(fromUs, toUs);
+				const marks = lanes.marks.filter(({ kind }) => kind !== "said");
+				const data = {
+					frame,
+					arrows,
+					lanes: {
+						...lanes,
+						marks
+					},
+					chain: /* @__PURE__ */ new Set()
+				};
+				const size = {
+					...ui.size,
+					"space-time": {
+						width,
+						height
+					}
+				};
+				return {
+					height,
+					svg: spaceTimeDiagram(data, {
+						...ui,
+						window,
+						size
+					}, () => {})
+				};
+			}
+		};
 	};
 	// www/state/figure/all-painters.ts
 	var ALL_PAINTERS = {
@@ -6946,13 +7046,14 @@ var pictures = (function(exports) {
 	/** In a longer row, most messages and links would have to pass over other servers. */
 	var LONG_ROW = 4;
 	/** The lowest plan. Small servers must save about a row to be chosen. */
-	function bestPlan(zones, width, ui) {
+	function bestPlan(zones, width, ui, room = Infinity) {
 		const longest = Math.max(1, ...zones.map(({ servers }) => servers.length));
 		const plans = [serverLook(29, 2, zones, ui), serverLook(23, 1, zones, ui)].flatMap((look) => Array.from({ length: longest }, (_, i) => planOf(zones, longest - i, look, width, ui)));
 		const cost = ({ look, bands, scale, height }) => {
 			if (scale > OVERFLOW) return 1e6 * scale;
 			const isCrowded = roomFor(ui, "below") === 0 && bands.some((band) => sum$1(band.map(({ columns }) => columns)) > LONG_ROW);
-			return height * (look.lines === 1 ? 1.35 : 1) * (isCrowded ? 1.8 : 1);
+			const shrinksText = ui.isEnlarged && (scale > 1 || height > room);
+			return height * (look.lines === 1 ? 1.35 : 1) * (shrinksText ? 1.5 : 1) * (isCrowded ? 1.8 : 1);
 		};
 		return plans.reduce((best, plan) => cost(plan) < cost(best) ? plan : best);
 	}
@@ -6963,8 +7064,12 @@ var pictures = (function(exports) {
 	/** `footer` is the height that stays empty at the bottom. */
 	function layOutInRows(zones, given, footer, ui) {
 		let reduction = 1;
-		while (rowsHeight(zones, given.width * reduction, ui) + footer > given.height * reduction) reduction *= 1.08;
-		const { look, bands, scale, height } = bestPlan(zones, given.width * reduction, ui);
+		let plan = bestPlan(zones, given.width, ui, given.height - footer);
+		while (Math.ceil(plan.height / plan.scale) + footer > given.height * reduction) {
+			reduction *= 1.08;
+			plan = bestPlan(zones, given.width * reduction, ui, given.height * reduction - footer);
+		}
+		const { look, bands, scale, height } = plan;
 		const size = {
 			width: Math.ceil(given.width * reduction * scale),
 			height: Math.ceil(given.height * reduction * scale)
@@ -8180,7 +8285,7 @@ var pictures = (function(exports) {
 			texts: [protocol === "raft" ? "committed" : "on disk"]
 		}, {
 			mark: sample("open"),
-			texts: protocol === "raft" ? ["not known to be committed", "not known to be"] : ["not on disk"]
+			texts: protocol === "raft" ? ["not known to be committed", "unconfirmed"] : ["not on disk"]
 		}]
 	};
 	var isSelectedRow = ({ id }, { selection }) => isSelected(selection, id) || selection?.type === "entry" && selection.server === id;
@@ -8292,6 +8397,7 @@ var pictures = (function(exports) {
 		const width = snapshotWidth(s, grid);
 		if (s.snapshot === null || width < 4) return A$1;
 		const { lastIndex, lastTerm } = s.snapshot;
+		const isCramped = ui.isOnStage && grid.row - grid.cell.height < 7;
 		return b`<g class="snapshot ${termClass(lastTerm)}" transform=${translate(cellAt(grid.from, grid))} @click=${dispatching(dispatch, {
 			type: "serverSelected",
 			id: s.id
@@ -8307,7 +8413,7 @@ var pictures = (function(exports) {
 				width
 			}
 		})}
-    <path class="pile" d="M3 -3H${round$1(width - 3)}M6 -5.5H${round$1(width - 6)}" />
+    ${isCramped ? A$1 : b`<path class="pile" d="M3 -3H${round$1(width - 3)}M6 -5.5H${round$1(width - 6)}" />`}
     <title>This snapshot replaces all entries up to ${lastIndex}, the last one of term ${lastTerm}</title>
   </g>`;
 	}
@@ -8382,7 +8488,7 @@ var pictures = (function(exports) {
 				const own = worded.get(message);
 				const words = own?.words ?? "";
 				const size = sizeOf(message, words);
-				const at = own?.at ?? freePlace(path, progress, size, avoided, layout.size) ?? pointOnPath(path, progress);
+				const at = own?.at ?? freePlace(path, progress, size, avoided, layout.size) ?? freePlace(path, progress, size, lettering, layout.size) ?? pointOnPath(path, progress);
 				const others = own ? texts.filter((box) => box !== own.box) : texts;
 				return {
 					message,
@@ -8857,52 +8963,6 @@ var pictures = (function(exports) {
 			}
 		};
 	}
-	// www/diagrams/logs/details.ts
-	var underline = (storage, x, y, width) => `M${round$1(x + 2)} ${round$1(y)}${storage === "claimed" ? "q2 -3.5 4 0t4 0".repeat(Math.max(1, (width - 4) / 8)) : `h${round$1(width - 4)}`}`;
-	var storageItem = (storage, texts, isShown = true) => ({
-		mark: b`<path class=${storage} d=${underline(storage, -8.5, 1, 17)} />`,
-		texts,
-		isShown
-	});
-	/** The line under an entry is solid on disk, dotted in the page cache, and wavy if a lying disk claims it. In memory it has none. */
-	var STORAGE = {
-		draw(s, { grid }) {
-			const first = cellAt(grid.from, grid);
-			const y = first.y + grid.cell.height + clamp$1(first.y - 1, 3, 5);
-			const paths = {
-				"on-disk": "",
-				claimed: "",
-				"in-cache": ""
-			};
-			const snapshot = snapshotWidth(s, grid);
-			if (snapshot > 0) paths["on-disk"] = underline("on-disk", first.x, y, snapshot);
-			for (const { index } of s.log) {
-				const storage = storageOf(index, s);
-				if (storage !== "in-memory" && isInView(index, grid)) paths[storage] += underline(storage, cellAt(index, grid).x, y, grid.cell.width);
-			}
-			return Object.entries(paths).map(([storage, d]) => b`<path class=${storage} d=${d} />`);
-		},
-		legend({ protocol, servers }, { isOnStage }) {
-			const cached = storageItem("in-cache", ["not on disk yet", "not yet"], !isOnStage || servers.some((s) => s.writtenIndex > s.syncedIndex));
-			return protocol === "raft" ? [storageItem("on-disk", ["on disk"]), cached] : [cached];
-		}
-	};
-	var barItem = (look, text, isShown = true) => ({
-		mark: b`<path class=${look} d="M2 -5V5" />`,
-		texts: [text],
-		isShown
-	});
-	/** A bar behind the last committed entry, and a thin one behind the last applied entry if it is an earlier one. */
-	var COMMIT_INDEX = {
-		draw(s, { grid }) {
-			const bar = (index, look) => {
-				if (s.twoPhase || index === 0 || index + 1 < grid.from || index + 1 > grid.from + grid.count) return A$1;
-				return b`<path class=${look} d="M${columnAt(index + 1, grid)} ${round$1(cellAt(index, grid).y - 3)}v${round$1(grid.cell.height + 6)}" />`;
-			};
-			return [bar(s.commitIndex, "commit-bar"), s.lastApplied < s.commitIndex ? bar(s.lastApplied, "applied-bar") : A$1];
-		},
-		legend: ({ protocol }) => protocol === "raft" ? [barItem("commit-bar", "commit index")] : []
-	};
 	// www/diagrams/logs/copies.ts
 	var DOT_PITCH$1 = 9;
 	/** More dots than those of two sets of five voters cannot be counted at a glance. */
@@ -8956,6 +9016,52 @@ var pictures = (function(exports) {
 			y: 0
 		}, 11, isTextAfter ? "soft start" : "soft end")}</g>`;
 	}
+	// www/diagrams/logs/details.ts
+	var underline = (storage, x, y, width) => `M${round$1(x + 2)} ${round$1(y)}${storage === "claimed" ? "q2 -3.5 4 0t4 0".repeat(Math.max(1, (width - 4) / 8)) : `h${round$1(width - 4)}`}`;
+	var storageItem = (storage, texts, isShown = true) => ({
+		mark: b`<path class=${storage} d=${underline(storage, -8.5, 1, 17)} />`,
+		texts,
+		isShown
+	});
+	/** The line under an entry is solid on disk, dotted in the page cache, and wavy if a lying disk claims it. In memory it has none. */
+	var STORAGE = {
+		draw(s, { grid }) {
+			const first = cellAt(grid.from, grid);
+			const y = first.y + grid.cell.height + clamp$1(first.y - 1, 3, 5);
+			const paths = {
+				"on-disk": "",
+				claimed: "",
+				"in-cache": ""
+			};
+			const snapshot = snapshotWidth(s, grid);
+			if (snapshot > 0) paths["on-disk"] = underline("on-disk", first.x, y, snapshot);
+			for (const { index } of s.log) {
+				const storage = storageOf(index, s);
+				if (storage !== "in-memory" && isInView(index, grid)) paths[storage] += underline(storage, cellAt(index, grid).x, y, grid.cell.width);
+			}
+			return Object.entries(paths).map(([storage, d]) => b`<path class=${storage} d=${d} />`);
+		},
+		legend({ protocol, servers }, { isOnStage }) {
+			const cached = storageItem("in-cache", ["not on disk yet", "not yet"], !isOnStage || servers.some((s) => s.writtenIndex > s.syncedIndex));
+			return protocol === "raft" ? [storageItem("on-disk", ["on disk"]), cached] : [cached];
+		}
+	};
+	var barItem = (look, text, isShown = true) => ({
+		mark: b`<path class=${look} d="M2 -5V5" />`,
+		texts: [text],
+		isShown
+	});
+	/** A bar behind the last committed entry, and a thin one behind the last applied entry if it is an earlier one. */
+	var COMMIT_INDEX = {
+		draw(s, { grid }) {
+			const bar = (index, look) => {
+				if (s.twoPhase || index === 0 || index + 1 < grid.from || index + 1 > grid.from + grid.count) return A$1;
+				return b`<path class=${look} d="M${columnAt(index + 1, grid)} ${round$1(cellAt(index, grid).y - 3)}v${round$1(grid.cell.height + 6)}" />`;
+			};
+			return [bar(s.commitIndex, "commit-bar"), s.lastApplied < s.commitIndex ? bar(s.lastApplied, "applied-bar") : A$1];
+		},
+		legend: ({ protocol }) => protocol === "raft" ? [barItem("commit-bar", "commit index")] : []
+	};
 	// www/diagrams/logs/progress.ts
 	var TRIANGLES$1 = {
 		next: "M-5.5 -4.5H5.5L0 4Z",
@@ -9628,7 +9734,10 @@ var pictures = (function(exports) {
 		{
 			atUs: 46e4,
 			text: "S3 and S5 restart, and get what they missed.",
-			claims: [VALUES, {
+			claims: [{
+				...VALUES,
+				names: REST
+			}, {
 				type: "process",
 				names: CRASHED,
 				is: "up"
@@ -10323,6 +10432,8 @@ var pictures = (function(exports) {
 		say = (words) => sayChanges(words.flatMap((one) => this.#byWords.get(one) ?? []), words);
 	};
 	function sayChanges(settings, words) {
+		const [only] = settings;
+		if (only?.name === "rule" && settings.length === 1) return { text: `The rule ${only.scope} is now ${only.value}.` };
 		const links = settings.filter(({ name, scope }) => name === "latency" && isLink(scope));
 		const distance = sayDistance(links);
 		if (distance !== null) return links.length === settings.length ? distance : {
@@ -12088,10 +12199,9 @@ var pictures = (function(exports) {
 	/** Whether the story has told nothing since this event, apart from the author's captions and the outcome. */
 	var isLatest = (seq, { steps, at }) => steps.slice(0, at + 1).every((step) => step.seq <= seq || step.kind === "caption" || step.kind === "outcome");
 	// www/state/sentence.ts
-	/** The sentence at the playhead, with the author's names. */
-	function sentenceOf$1(moment) {
+	/** The sentence at the playhead, or the given one, with the author's names. */
+	function sentenceOf$1(moment, said = chooseSentence(moment)) {
 		const { ui, frame } = moment;
-		const said = chooseSentence(moment);
 		return {
 			...said,
 			...frame.saidAbout && said.text === frame.said && { about: frame.saidAbout },
@@ -12118,7 +12228,12 @@ var pictures = (function(exports) {
 	}
 	// www/state/figure/draw.ts
 	/** The part of the width that the logs get beside the cluster. */
-	var LOGS_SHARE = .4;
+	var LOGS_SHARE = {
+		least: .4,
+		most: .46
+	};
+	/** The logs get their larger share if that leaves the cluster as much room as on a phone. */
+	var CLUSTER_WIDTH = 340;
 	/** Logs that have a wide figure to themselves are enlarged, to match the size of its other text. */
 	var LOGS_ZOOM = 1.3;
 	/** The heights of a log alone and with a cluster, of the legend, and of the indexes together with a line of replaced entries. */
@@ -12150,7 +12265,7 @@ var pictures = (function(exports) {
 			}
 		};
 		const inner = Math.max(1, width - 24);
-		const logsWidth = Math.round(inner * LOGS_SHARE);
+		const logsWidth = Math.round(clamp$1(inner - 12 - CLUSTER_WIDTH, inner * LOGS_SHARE.least, inner * LOGS_SHARE.most));
 		const pictures = [];
 		let y = 12;
 		for (const row of rowsOf$1(plan, width)) {
@@ -12234,6 +12349,7 @@ var pictures = (function(exports) {
 		const look = {
 			isPlain: hasCluster || isHidden(ui, "roles"),
 			isGrouped: hasCluster,
+			hasCopies: name === "logs" && frame.protocol === "raft" && !isHidden(ui, "legend"),
 			hasOnlyTerms: name === "terms",
 			hasIndexes: layers.includes("indexes"),
 			hasValues: layers.includes("values"),
@@ -12242,7 +12358,7 @@ var pictures = (function(exports) {
 		const zoom = width + 24 >= 560 ? LOGS_ZOOM : 1;
 		const size = {
 			width: Math.floor(width / zoom),
-			height: drawnCount(room.frame) * (hasCluster ? LOGS.compactRow : LOGS.row) + LOGS.rest + (isHidden(ui, "legend") ? 0 : LOGS.legend)
+			height: drawnCount(room.frame) * (hasCluster ? LOGS.compactRow : LOGS.row) + LOGS.rest + (look.hasCopies ? 14 : 0) + (isHidden(ui, "legend") ? 0 : LOGS.legend)
 		};
 		const height = Math.round(size.height * zoom);
 		const logs = stageLogs(frame, sized(ui, size), look, ignoreInput);
@@ -12265,7 +12381,9 @@ var pictures = (function(exports) {
 	/** The distance from the top of the memory to the top of the disk. */
 	var DISK_TOP = STORE.height + 17;
 	var HEIGHT$1 = DISK_TOP + STORE.height;
-	var LEGEND_WIDTH = 70;
+	var LEGEND_WIDTH = 73;
+	/** The stage enlarges this to 16 px on a projector. */
+	var NOTE_SIZE = 11;
 	var CELL = {
 		width: 62,
 		height: 23
@@ -12293,8 +12411,9 @@ var pictures = (function(exports) {
 				width: STORE.width,
 				height: HEIGHT$1
 			}));
+			const legendX = Math.max(2, Math.min(...boxes.map(({ x }) => x)) - LEGEND_WIDTH - 16);
 			const legends = [...new Set(boxes.map(({ y }) => y))].map((y) => ({
-				x: 2,
+				x: legendX,
 				y,
 				width: LEGEND_WIDTH,
 				height: HEIGHT$1
@@ -12307,15 +12426,15 @@ var pictures = (function(exports) {
 	};
 	function legend(box, ui) {
 		const item = (title, note, top) => {
-			const lines = wrapped(note, 68, 10.5).slice(0, 3);
+			const lines = wrapped(note, 71, NOTE_SIZE).slice(0, 3);
 			const y = top + STORE.height / 2 - 6.5 * lines.length;
-			return [label(fitted([title], 68, 12, true), {
+			return [label(fitted([title], 71, 12, true), {
 				x: 0,
 				y
 			}, 12, "heading"), lines.map((line, i) => label(line, {
 				x: 0,
 				y: y + 14 + 12 * i
-			}, 10.5, "note"))];
+			}, NOTE_SIZE, "note"))];
 		};
 		return b`<g class="stores-legend" aria-hidden="true" transform=${translate(box)}>
     ${item(labelOf(ui, "memory"), labelOf(ui, "lost without power"), 0)}${item(labelOf(ui, "disk"), labelOf(ui, "survives"), DISK_TOP)}</g>`;
@@ -12328,10 +12447,10 @@ var pictures = (function(exports) {
 		return b`<g class="stores" role="img" transform=${translate(box)}
       aria-label="Entries of ${nameOf$1(ui, s.id)}: ${inMemory} in memory, ${s.syncedIndex} on disk">
     ${store(classes("volatile", !hasMemory && "wiped"), 0, hasMemory ? contents(s, inMemory, s, ui) : A$1)}
-    ${label(fitted([`↓ ${labelOf(ui, "fsync")}`], STORE.width, 10.5, true), {
+    ${label(fitted([`↓ ${labelOf(ui, "fsync")}`], STORE.width, NOTE_SIZE, true), {
 			x: STORE.width / 2,
 			y: DISK_TOP - 9
-		}, 10.5, isSyncing && s.up ? "syncing" : "note")}
+		}, NOTE_SIZE, isSyncing && s.up ? "syncing" : "note")}
     ${store("durable", DISK_TOP, contents(s, s.syncedIndex, s.onDisk ?? s, ui))}</g>`;
 	}
 	/** The last entry, the number of earlier ones, and the vote. Without term numbers, a vote would say nothing. */
@@ -12342,17 +12461,17 @@ var pictures = (function(exports) {
 			labelOf(ui, "term #", term) + vote,
 			labelOf(ui, "t#", term) + vote,
 			`${labelOf(ui, "t#", term)}${votedFor ? `, ${labelOf(ui, "voted")}` : ""}`
-		], STORE.width - 6, 10.5);
+		], STORE.width - 2, NOTE_SIZE);
 		const y = hasTerm ? 7 : (STORE.height - CELL.height) / 2;
 		const cell = s.log.find(({ index }) => index === last);
 		const earlier = cell ? last - 1 : last;
 		const x = earlier > 0 ? STORE.width - CELL.width - 6 : (STORE.width - CELL.width) / 2;
-		const count = cell ? fitted([`+${earlier}`, "…"], x - 2, 10.5) : labelOf(ui, "# entries", earlier);
-		const isCommitted = last <= (s.twoPhase ? s.syncedIndex : s.committedAtStop ?? s.commitIndex);
+		const count = cell ? fitted([`+${earlier}`, "…"], x - 2, NOTE_SIZE) : labelOf(ui, "# entries", earlier);
+		const isCommitted = last <= (s.twoPhase ? s.syncedIndex : s.commitIndex);
 		return b`${earlier > 0 ? label(count, {
 			x: (cell ? x : STORE.width) / 2,
 			y: y + CELL.height / 2
-		}, 10.5, "note") : A$1}
+		}, NOTE_SIZE, "note") : A$1}
     ${cell ? b`<g class=${classes("last-entry", termClass(cell.term), isCommitted ? "committed" : "open")} transform=${translate({
 			x,
 			y
@@ -12364,7 +12483,7 @@ var pictures = (function(exports) {
     ${hasTerm ? label(state, {
 			x: STORE.width / 2,
 			y: STORE.height - 10
-		}, 10.5, "note") : A$1}`;
+		}, NOTE_SIZE, "note") : A$1}`;
 	}
 	// www/diagrams/appearance/links.ts
 	var LINKS = {
@@ -12503,7 +12622,7 @@ var pictures = (function(exports) {
 		const text = fitted([`${labelOf(ui, title)}: ${count}`], layout.size.width - dotsWidth - 28, 11.5, true);
 		const width = dotsWidth + textWidth(text, 11.5, true);
 		const [start, direction] = isNew ? [layout.size.width - 14, -1] : [14, 1];
-		const y = isNew ? round$1(Math.max(...layout.grounds.map(({ box }) => box.y + box.height)) + 15) : 14;
+		const y = round$1(countBaseline(isNew, view));
 		return {
 			drawn: b`<g class=${classes("voters", isNew && "incoming")} role="img" aria-label="${labelOf(ui, title)} ${voters.map((id) => nameOf$1(ui, id)).join(", ")}: ${count}">
     <path class=${classes("set", layout.grounds.some(isLand) && "on-land")} d=${outline(voters, isNew, view)} />
@@ -12516,6 +12635,16 @@ var pictures = (function(exports) {
 				height: 16
 			}
 		};
+	}
+	/** Above the servers, a count leaves this much room for the messages that arc over them. */
+	var MESSAGE_ROOM = 36;
+	/** A count is at the edge of the picture, but stays near its set if the picture is much higher than the servers. */
+	function countBaseline(isNew, { layout, ui }) {
+		const edge = isNew ? Math.max(...layout.grounds.map(({ box }) => box.y + box.height)) + 15 : 14;
+		if (layout.grounds.some(isLand) || !ui.appearance?.hidden.includes("clients")) return edge;
+		const cell = cellWithLayers(layout, ui);
+		const tops = layout.servers.map(({ y }) => y - cell.top);
+		return isNew ? Math.min(edge, Math.max(...tops) + cell.height + 24) : Math.max(edge, Math.min(...tops) - MESSAGE_ROOM);
 	}
 	/** One shape for the members in each row. It passes the servers between them as a narrow band: the new set below, the old one above. */
 	function outline(members, isNew, { layout, ui }) {
@@ -12637,7 +12766,7 @@ var pictures = (function(exports) {
 			const paint = painters[name];
 			if (!paint) continue;
 			try {
-				if (name === "sequence") session.lookAhead(range.toUs, LOOK_AHEAD_MS);
+				if (name === "sequence" || name === "space-time" && clip) session.lookAhead(range.toUs, LOOK_AHEAD_MS);
 				paintings[name] = paint(session, scene, range);
 				clip ??= paintings[name].span ?? null;
 			} catch (thrown) {
@@ -12655,7 +12784,7 @@ var pictures = (function(exports) {
 		return {
 			fromUs,
 			toUs,
-			atUs: scene.playing ? fromUs : (paintings.sequence ? toUs : paintings.compare?.atUs) ?? fromUs,
+			atUs: scene.playing ? fromUs : (paintings.sequence ? toUs : (paintings.compare ?? paintings["space-time"])?.atUs) ?? fromUs,
 			pictures,
 			show: scene.pictures ?? [],
 			paintings,
@@ -15940,7 +16069,7 @@ ${lines.join("\n")}
 	// www/style/cluster-layers.css?inline
 	var cluster_layers_default = "svg.cluster :is(.connection, .regions, .voters, .stores) {\n  pointer-events: none;\n}\n\nsvg.cluster .connection {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.6px;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .connection.led {\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .connection:is(.broken, .down) .wire {\n  stroke: var(--line-strong);\n  stroke-width: 1.2px;\n  stroke-dasharray: 3 4;\n}\n\nsvg.cluster .connection.down .wire {\n  opacity: .5;\n}\n\nsvg.cluster .connection.one-way, svg.cluster .connection .sign {\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\nsvg.cluster .island.region .land {\n  stroke: none;\n}\n\nsvg.cluster .regions text {\n  text-anchor: middle;\n  font-weight: 700;\n}\n\nsvg.cluster .regions .divide {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .voters {\n  --set: var(--accent);\n}\n\nsvg.cluster .voters.incoming {\n  --set: var(--warn);\n  text-anchor: end;\n}\n\nsvg.cluster .voters .set {\n  fill: var(--set);\n  fill-opacity: .07;\n  stroke: var(--set);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster .voters .set.on-land {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .voters.incoming .set {\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .voters text {\n  fill: var(--set);\n  font-size: 11.5px;\n  font-weight: 600;\n}\n\nsvg.cluster .voters .dot {\n  fill: none;\n  stroke: var(--set);\n  stroke-width: 1.4px;\n}\n\nsvg.cluster .voters .dot.counted {\n  fill: var(--set);\n}\n\nsvg.cluster .stores {\n  text-anchor: middle;\n}\n\nsvg.cluster .stores .volatile {\n  fill: var(--warn-soft);\n  stroke: light-dark(#ecd2b2, #5c4223);\n}\n\nsvg.cluster .stores .volatile.wiped {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .stores .durable {\n  fill: var(--quiet);\n  stroke: var(--ink-soft);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster :is(.stores, .stores-legend) .note {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .stores .syncing {\n  fill: var(--warn);\n}\n\nsvg.cluster .stores-legend .heading, svg.cluster .stores :is(.syncing, .of-term) {\n  font-weight: 700;\n}\n\nsvg.cluster .last-entry {\n  fill: var(--term-text);\n}\n\nsvg.cluster .last-entry .content {\n  font-family: var(--mono);\n}\n\nsvg.cluster .last-entry .term-divider {\n  stroke: var(--term);\n  opacity: .5;\n}\n\nsvg.cluster .last-entry.open .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.cluster .last-entry.committed {\n  fill: var(--on-term);\n}\n\nsvg.cluster .last-entry.committed .body {\n  fill: var(--term);\n}\n\nsvg.cluster .last-entry.committed .term-divider {\n  stroke: var(--on-term);\n}\n";
 	// www/style/compare.css?inline
-	var compare_default = ".read-row, .compared {\n  --verdict: var(--ink);\n}\n\n:is(.read-row, .compared).proven {\n  --verdict: var(--good);\n}\n\n:is(.read-row, .compared).stale {\n  --verdict: var(--bad);\n}\n\n.compared .rule {\n  stroke: var(--line);\n}\n\n.compare .strong {\n  font-weight: 600;\n}\n\n.compare .detail {\n  fill: var(--ink-soft);\n}\n\n.compare .at-end {\n  text-anchor: end;\n}\n\n.compare .result {\n  fill: var(--verdict);\n}\n\n.read-course path {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  vector-effect: non-scaling-stroke;\n}\n\n.read-course .lanes {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\n.read-course :is(.lost, .loss) {\n  stroke: var(--cut);\n}\n\n.read-course .loss {\n  stroke-width: 2.2px;\n}\n\n.read-course .waits {\n  stroke: var(--accent);\n  stroke-width: 2.5px;\n  stroke-dasharray: 1 7;\n}\n\n.read-course :is(.answer, .end) {\n  stroke: var(--verdict);\n  stroke-width: 2.2px;\n}\n\n.read-course .end {\n  stroke-width: 9px;\n}\n";
+	var compare_default = ".read-row, .compared {\n  --verdict: var(--ink);\n}\n\n:is(.read-row, .compared).proven {\n  --verdict: var(--good);\n}\n\n:is(.read-row, .compared).stale {\n  --verdict: var(--bad);\n}\n\n.compared .rule {\n  stroke: var(--line);\n}\n\n.compare .strong {\n  font-weight: 600;\n}\n\n.compare .detail {\n  fill: var(--ink-soft);\n}\n\n.compare .at-end {\n  text-anchor: end;\n}\n\n.compare .result {\n  fill: var(--verdict);\n}\n\n.read-course path {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n}\n\n.read-course > svg path {\n  vector-effect: non-scaling-stroke;\n}\n\n.read-course .lanes {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\n.read-course :is(.lost, .loss) {\n  stroke: var(--cut);\n}\n\n.read-course .loss {\n  stroke-width: 2.2px;\n}\n\n.read-course .waits {\n  stroke: var(--accent);\n  stroke-width: 2.5px;\n  stroke-dasharray: 1 7;\n}\n\n.read-course :is(.answer, .end) {\n  stroke: var(--verdict);\n  stroke-width: 2.2px;\n}\n\n.read-course .end {\n  stroke-width: 9px;\n}\n";
 	// www/style/logs.css?inline
 	var logs_default = "svg.logs {\n  touch-action: pan-y;\n  text-anchor: middle;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .start {\n  text-anchor: start;\n}\n\nsvg.logs .end {\n  text-anchor: end;\n}\n\nsvg.logs :is(.strong, .name, .of-term, .next-index) {\n  font-weight: 700;\n}\n\nsvg.logs :is(.soft, .log-index) {\n  fill: var(--ink-soft);\n}\n\nsvg.logs :is(.of-term, .content, .in-term, .in-flight, .next-index), svg.logs .leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs :is(.content, .value) {\n  font-family: var(--mono);\n}\n\nsvg.logs .band {\n  fill: var(--accent);\n  fill-opacity: .1;\n}\n\nsvg.logs .crown {\n  fill: var(--term);\n}\n\nsvg.logs .crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs :is(.body, .pile) {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .term-divider {\n  stroke: var(--term);\n  opacity: .5;\n}\n\nsvg.logs .open .body {\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .committed .body {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.logs .committed text {\n  fill: var(--on-term);\n}\n\nsvg.logs .committed .term-divider {\n  stroke: var(--on-term);\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .removed .body {\n  stroke: var(--bad);\n}\n\nsvg.logs .removed text {\n  fill: var(--bad);\n  text-decoration: line-through;\n}\n\nsvg.logs .entry:hover:not(.selected, .marked, .cursor, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .marked:not(.selected, :focus-visible) .focus {\n  stroke: var(--ink);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .selected .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs .copy {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .copy.confirmed {\n  fill: var(--term);\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .sending {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
 	// www/style/picture.css?inline
@@ -16121,7 +16250,7 @@ ${lines.join("\n")}
 				...chart && { chart: chartPainter(chart) }
 			});
 			const { plan } = figure;
-			session.seek((plan.paintings.sequence || plan.paintings.compare) && !marksMoment ? plan.atUs : withinClip(plan, frame.atUs));
+			session.seek((plan.paintings.sequence || plan.paintings.compare || plan.paintings["space-time"]?.atUs) && !marksMoment ? plan.atUs : withinClip(plan, frame.atUs));
 			return figureSvg(renderer, figure, toldMoment(session, figure.scene, dataOf(session, window, sizes).ui), width ?? USUAL_WIDTHS.wide);
 		}
 		const reads = view === "reads" ? JSON.parse(ask("reads")) : null;
@@ -16306,11 +16435,14 @@ ${lines.join("\n")}
 		}
 		/** Sets where the playhead is, whether it runs, and how fast: in simulated seconds per second, or at the pace of a story. */
 		follow(atUs, running, speed) {
-			if (Math.abs(atUs - this.#wantedUs) >= 1) this.#wantedUs = atUs;
-			this.#atUs = atUs;
+			this.continueFrom(atUs);
 			this.#speed = speed;
 			if (running && this.#handle === null) this.#request();
 			if (!running) this.stop();
+		}
+		continueFrom(atUs) {
+			if (Math.abs(atUs - this.#wantedUs) >= 1) this.#wantedUs = atUs;
+			this.#atUs = atUs;
 		}
 		stop() {
 			if (this.#handle !== null) this.#host.cancelFrame(this.#handle);
