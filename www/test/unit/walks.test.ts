@@ -109,7 +109,7 @@ const plain = (text: string) =>
     .trim();
 
 /** These depend on what the viewer has tried before. */
-const HINTS = /You can also click a server\.|Choose (one|an answer).*?\./;
+const HINTS = /Click a message, or drag a server\.|Choose (one|an answer).*?\./;
 
 /** Every diagram, shape by shape, and every text about the run. */
 function drawn({ root }: DrawnPage) {
