@@ -248,13 +248,18 @@ describe('a task with controls', () => {
     (await afterPressing('Cut off', 'Write', '−10', 'Lease')).expectStep(7);
   });
 
-  test.each([
-    ['Write', 'Cut off', '−10', 'Lease'],
-    ['Cut off', 'Write', '+10', 'Lease'],
-    ['Cut off', 'Write', '−10', 'ReadIndex'],
-    ['−10', 'Lease', 'Write', 'Lease'],
-    ['+10', '+10', 'Cut off', 'Cut off'],
-  ])('is solved by its hints after %s, %s, %s, %s', async (...labels) => {
+  test.each(
+    sample(
+      [
+        ['Write', 'Cut off', '−10', 'Lease'],
+        ['Cut off', 'Write', '+10', 'Lease'],
+        ['Cut off', 'Write', '−10', 'ReadIndex'],
+        ['−10', 'Lease', 'Write', 'Lease'],
+        ['+10', '+10', 'Cut off', 'Cut off'],
+      ],
+      5,
+    ),
+  )('is solved by its hints after %s, %s, %s, %s', async (...labels) => {
     const page = await afterPressing(...labels);
     page.expectStep(6);
     for (let moves = 0; moves < 10 && page.progress().step === 6; moves++) {

@@ -27,7 +27,9 @@ describe.each(scenarioTexts())('$name', ({ text }) => {
     for (const { atUs, untilUs, expiresUs = untilUs, text, aside } of steps) {
       if (atUs === endUs) continue; // playback stops here, so the sentence stays
       const words = wordCount(`${text} ${aside ?? ''}`);
-      expect(seconds(pace, atUs, Math.min(untilUs, expiresUs)), text).toBeGreaterThanOrEqual((words / 200) * 60 - 1e-6);
+      expect(seconds(pace, atUs, Math.min(untilUs, expiresUs)), text).toBeGreaterThanOrEqual(
+        (words / 200) * 60 - 1e-6,
+      );
     }
   });
 

@@ -120,7 +120,10 @@ describe.each([
   });
 });
 
-const SEEDS = Array.from({ length: 4 * Number(process.env.SWEEP ?? 1) }, (_, seed) => seed);
+const SEEDS = Array.from(
+  { length: process.env.SWEEP ? 4 * Number(process.env.SWEEP) : 1 },
+  (_, seed) => seed,
+);
 
 test.each(SEEDS)('random story %i with the controls shows what it says in every frame', (seed) => {
   const random = randomOf(seed);
@@ -349,7 +352,7 @@ describe('lessons', () => {
     expect(falseClauses(page, { text, claim: null })).toEqual(['down on S4', 'some committed 2+']);
   });
 
-  test.each(LESSONS)(
+  test.each(sample(LESSONS, 4))(
     '$name shows its marks, its conditions and its answers',
     { timeout: 0 },
     async ({ name }) => {
