@@ -197,13 +197,13 @@ test('a reader chooses a lesson in the list, and completes a task on the workben
   await expect(largeButton(page)).toHaveText('Let time run ▸');
   await server(page, /^S1, /).focus();
   await page.keyboard.press('g');
-  await expect(told(page)).toContainText('The cluster has a leader of a later term.');
+  await expect(told(page)).toContainText('The cluster has a leader in a later term.');
   await expect(server(page, /^S1, /)).toBeFocused(); // the focus stays where the reader works
 });
 
 test('the menu of a server hands over in the task about it @slow', async ({ page }) => {
   await openLesson(page, '13-transfer');
-  await goToStep(page, 'Hand over the leadership');
+  await goToStep(page, 'Transfer leadership');
   await server(page, /^S1, /).click();
   await button(page, 'Hand over to it').click();
   await page.keyboard.press('g');
