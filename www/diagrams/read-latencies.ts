@@ -12,11 +12,15 @@ export const COLUMNS: readonly (readonly [
   explanation: string,
   format: (mode: WayRow) => string,
 ])[] = [
-  ['answered', 'The share of reads that were answered', ({ reads }) => percentage(reads.ok, reads.asked)],
+  [
+    'answered',
+    'The percentage of reads that were answered',
+    ({ reads }) => percentage(reads.ok, reads.asked),
+  ],
   ['p50', 'Half of the answered reads took at most this long', ({ reads }) => formatLatency(reads.p50Us)],
   [
     'p99',
-    '99 % of the answered reads took at most this long. It needs 100 of them',
+    '99 % of the answered reads took at most this long. Requires at least 100 reads',
     ({ reads }) => formatLatency(reads.p99Us),
   ],
   [

@@ -20,7 +20,7 @@ export function checkText(check: RaftCheck, { from, to }: Parties): [question: s
     case 'member':
       return [`Is ${from} a member?`, `It is not in ${to}’s configuration.`];
     case 'noLeader':
-      return [`Is ${to} without a leader?`, leaderAnswer(q, passed, to)];
+      return [`Is ${to} leaderless?`, leaderAnswer(q, passed, to)];
     case 'term':
       return ['Is the message’s term current?', termAnswer(q, to)];
     case 'voteFree':
@@ -113,14 +113,14 @@ function logEnds(q: Of<'upToDate'>, isByLength: boolean, to: string): string {
   if (q.ourIndex === 0) return q.theirIndex === 0 ? 'Both logs are empty.' : `${to}’s log is empty.`;
   if (q.theirIndex === 0) return `It is empty, and ${to}’s ends at index ${q.ourIndex}.`;
   if (q.theirTerm === q.ourTerm)
-    return `Both end in term ${q.ourTerm}: it at index ${q.theirIndex}, ${to}’s at ${q.ourIndex}.`;
+    return `Both end in term ${q.ourTerm}: its log at index ${q.theirIndex}, ${to}’s at ${q.ourIndex}.`;
   return isByLength && q.theirIndex !== q.ourIndex
     ? `It ends at index ${q.theirIndex}, and ${to}’s at ${q.ourIndex}.`
     : `It ends in term ${q.theirTerm}, and ${to}’s in term ${q.ourTerm}.`;
 }
 
 function previousAnswer(q: Of<'previousEntry'>, passed: boolean, from: string): string {
-  if (q.index === 0) return 'No entry comes before, so any log matches.';
+  if (q.index === 0) return 'With no previous entry, any log matches.';
   if (q.ours !== null)
     return `Its entry ${q.index} has term ${q.ours}, ${passed ? `like ${from}’s` : `but ${from}’s has term ${q.theirs}`}.`;
   if (passed) return `Its snapshot covers entry ${q.index}.`;

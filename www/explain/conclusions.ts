@@ -162,7 +162,7 @@ function decision(message: MessageInspection, parties: Parties, off: RulesOff): 
     if (question.type === 'snapshotNeeded')
       return question.installs ? 'installs the snapshot' : 'keeps its log';
     if (question.type === 'votes') {
-      if (!passed) return `counts ${from}, and needs more votes`;
+      if (!passed) return `counts ${from} but needs more votes`;
       return isPreVote ? 'starts an election' : 'wins the election';
     }
     if (question.type === 'progress' && !commits) {

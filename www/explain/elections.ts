@@ -23,10 +23,10 @@ export function describeElectionTimeout(
   const what =
     cause === null ? `A command made ${name}’s election timer expire.` : `${name}’s election timer expired.`;
   if (reaction === null)
-    return { what, why: 'It starts no election: only a voter that is not the leader does (§5.2).' };
+    return { what, why: 'It does not start an election: only a voter that is not the leader does (§5.2).' };
   return cause === null
     ? { what, why: `The server ${reaction}.` }
-    : { what, why: `It heard from no leader in that time, so it ${reaction}.` };
+    : { what, why: `It did not hear from a leader in that time, so it ${reaction}.` };
 }
 
 /** What a server does when its election timer expires; `null` if nothing. The next event shows it, as the server changes its role first. */
@@ -56,7 +56,7 @@ export function describeRole(
       };
     case 'preCandidate': {
       const asks =
-        'It asks the other voters whether it could win, and raises its term only if a majority says yes.';
+        'It asks the other voters whether it could win, and increments its term only if a majority says yes.';
       return {
         what: `${name} is a pre-candidate in term ${term}.`,
         why: `${ifOn(off, ['election-majority'], asks)} ${ifOn(off, ['pre-vote-stickiness'], 'This way it does not disturb a working leader (thesis 9.6).')}`,
@@ -65,7 +65,7 @@ export function describeRole(
     case 'candidate':
       return {
         what: `${name} is a candidate in term ${term}.`,
-        why: 'It has raised its term and asks the other voters for their votes (§5.2).',
+        why: 'It has incremented its term and asks the other voters for their votes (§5.2).',
       };
     case 'leader':
       return {
@@ -196,7 +196,7 @@ export function describeVote(
             ),
       }
     : {
-        what: `${name} counts the vote of ${serverName(note.voter)}.`,
+        what: `${name} counts the vote from ${serverName(note.voter)}.`,
         why: ifOn(
           off,
           ['election-majority', 'votes-of-this-term'],

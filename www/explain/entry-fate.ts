@@ -8,7 +8,7 @@ import { list, serverName } from './format.ts';
 export function whatBecomesOf(cell: LogCell, answer: EntryFate | null, frame: Frame): string | null {
   if (answer === null) return null;
   const rivals = answer.rivals.map(serverName);
-  const begin = 'By the logs on the disks, it';
+  const begin = 'Given the logs on disk, it';
   switch (answer.fate) {
     case 'Safe':
       return frame.servers.some(({ commitIndex }) => commitIndex >= cell.index)
@@ -16,8 +16,8 @@ export function whatBecomesOf(cell: LogCell, answer: EntryFate | null, frame: Fr
         : `${begin} is safe: no server without it can ever win an election. Safe is not the same as committed.`;
     case 'CanBeLost':
       return rivals.length === 0
-        ? `${begin} can be lost: a server without it can win after a leader has cut other logs back.`
-        : `${begin} can be lost: ${list(rivals)} ${rivals.length === 1 ? 'lacks' : 'lack'} it, and can win an election.`;
+        ? `${begin} can be lost: a server without it can win after a leader has truncated other logs.`
+        : `${begin} can be lost: ${list(rivals)} ${rivals.length === 1 ? 'lacks' : 'lack'} it and can win an election.`;
     case 'WillBeLost':
       return `${begin} will be lost: no server that has it can ever win an election.`;
   }

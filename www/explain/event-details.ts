@@ -36,7 +36,7 @@ export function describeDetail(
     case 'Ordered':
       return { what: interventionText(event), why: whyOrdered(event, off) };
     case 'OrderLost':
-      return { what: interventionText(event), why: 'Nobody repeats an order: give it again later.' };
+      return { what: interventionText(event), why: 'Admin commands are not retried: issue it again later.' };
     case 'Recovered':
       return { what: interventionText(event), why: whyRecovered(event) };
     case 'Sent':
@@ -50,7 +50,7 @@ export function describeDetail(
     case 'Queued':
       return {
         what: `${clientName(event.client)} also wants to ${operation(event.operation)}.`,
-        why: 'The client still waits for the results of earlier operations, so this one begins later.',
+        why: 'The client is still waiting for the results of earlier operations, so this one begins later.',
       };
     case 'Invoked':
       return {
@@ -91,7 +91,7 @@ function describeTimer(
       return {
         what: `${server} set its ${event.timer} timer to ${duration(event.deadlineUs - atUs)}.`,
         why: isElection
-          ? 'A voter that hears from no leader in this time tries to become the leader. The time is random, so that servers rarely start elections together (§5.2).'
+          ? 'A voter that does not hear from a leader in this time tries to become the leader. The timeout is randomised, so servers rarely start elections at the same time (§5.2).'
           : 'A leader sends regular heartbeats, so that no other server starts an election (§5.2).',
       };
     case 'TimerMoved':
@@ -155,7 +155,7 @@ export function describeNote(
         why: `${ifOn(
           off,
           ['pre-vote-stickiness', 'up-to-date-vote', 'term-before-index'],
-          'It hears from no leader, and the candidate’s log is at least as up to date as its own.',
+          'It is not hearing from a leader, and the candidate’s log is at least as up to date as its own.',
         )} This is not yet a vote (thesis 9.6).`,
       };
     case 'LeaderKnown':
@@ -263,7 +263,7 @@ function describeTransfer(
     case 'TransferAborted':
       return {
         what,
-        why: `The transfer has taken the shortest election timeout. ${ifOn(
+        why: `The transfer did not finish within the minimum election timeout. ${ifOn(
           off,
           ['transfer-refuses-proposals'],
           'The leader accepts commands again (thesis 3.10).',
@@ -277,9 +277,9 @@ function whyIgnored(because: IgnoredBecause): string {
     case 'staleTerm':
       return 'The message belongs to an earlier term (§5.1).';
     case 'notWaiting':
-      return 'The server no longer waits for this reply.';
+      return 'The server is no longer waiting for this reply.';
     case 'nothingNew':
-      return 'The message says nothing new: it was repeated, or a later one overtook it.';
+      return 'The message says nothing new: it is a duplicate, or a later one overtook it.';
     case 'impossible':
       return 'Such a message cannot occur while every server follows the rules.';
     case 'stranger':
@@ -306,7 +306,7 @@ function whyLost(because: Of<'Lost'>['because'], to: string): string {
     case 'loss':
       return 'The network loses some messages at random.';
     case 'cut':
-      return 'A partition or a cut link blocked its way.';
+      return 'A partition or a cut link blocked it.';
     case 'receiverDown':
       return `${to || 'Its receiver'} was down.`;
     case 'linkFull':
@@ -328,7 +328,10 @@ function describeNetwork(
         why: 'No message gets from one group to another. At most one group can contain a majority.',
       };
     case 'Healed':
-      return { what: interventionText(event), why: 'The split and all cuts have ended.' };
+      return {
+        what: interventionText(event),
+        why: 'The partition is healed and all cut links are restored.',
+      };
     case 'LinkCut':
       return {
         what: `The link from ${event.from} to ${event.to} is cut.`,

@@ -60,7 +60,7 @@ function describe(traceEvent: TraceEvent, lookup: EventLookup): Explanation {
       return describeResult(event, cause, lookup);
     case 'Said':
       return {
-        what: event.text === '' ? 'The caption before this no longer describes the run.' : event.text,
+        what: event.text === '' ? 'The previous caption no longer describes the run.' : event.text,
         why: null,
       };
     case 'Ended':
@@ -133,7 +133,7 @@ function describeResult(
     case 'Unknown':
       return {
         what: `${name} ended without a reply.`,
-        why: `${cause === null ? '' : 'The client’s timeout is over. '}The operation may have taken effect, or may still do so.`,
+        why: `${cause === null ? '' : 'The client timed out. '}The operation may have taken effect, or may still do so.`,
       };
     default:
       return undescribed(outcome);

@@ -82,7 +82,7 @@ const tally = (rows: readonly ReadRow[], key: string): string =>
   [having('fresh', rows), having('unanswered', rows)]
     .filter(({ length }) => length > 0)
     .map((some, i) => {
-      const noun = i > 0 ? '' : some.length === 1 ? ' way' : ' ways';
+      const noun = i > 0 ? '' : some.length === 1 ? ' mode' : ' modes';
       return `${NUMBERS[some.length]}${noun} ${deedOf(some, key)}`;
     })
     .join(', and ');
@@ -104,7 +104,7 @@ export function comparisonOf(rows: readonly ReadRow[], question: ReadQuestion): 
   if (others.length === 0) return { text, aside };
   const wait = others.every(({ reason }) => reason.kind === 'no-majority');
   const rest = wait
-    ? `${NUMBERS[others.length]} ${others.length > 1 ? 'ways wait' : 'way waits'} for a majority`
+    ? `${NUMBERS[others.length]} ${others.length > 1 ? 'modes wait' : 'mode waits'} for a majority`
     : tally(others, question.key);
   return { text, aside: `${aside} ${capitalized(rest)}.` };
 }
@@ -118,19 +118,18 @@ function whyNoneIsStale(rows: readonly ReadRow[], question: ReadQuestion): strin
     return `${reachText(server, reached)}, so it has no majority.${luck}`;
   }
   if (waiting) return `${capitalized(reasonText(waiting.reason, waiting.way, question))}.`;
-  if (has('election')) return 'Nobody leads now, so four of them must wait for an election.';
+  if (has('election')) return 'There is no leader, so four of them must wait for an election.';
   const times = rows.map(({ read }) => tookUs(read));
   const [fastest, slowest] = [roughly(Math.min(...times)), roughly(Math.max(...times))];
   return fastest === slowest
     ? `Each takes ${fastest}.`
-    : `So far they differ only in time: from ${fastest} to ${slowest}.`;
+    : `So far they differ only in latency: from ${fastest} to ${slowest}.`;
 }
 
 /** Why a scenario has no ways to compare; `null` if its servers run the built-in Raft. */
 export function whyNoWays({ protocol, program }: Scenario): string | null {
-  if (protocol !== 'raft')
-    return 'Two-phase commit has only one way to read, so there is nothing to compare.';
+  if (protocol !== 'raft') return 'Two-phase commit has only one read mode, so there is nothing to compare.';
   return program !== null
-    ? 'These servers run a program, which decides for itself how it reads. The five ways belong to the built-in Raft.'
+    ? 'These servers run a program, which decides for itself how it reads. The five read modes belong to the built-in Raft.'
     : null;
 }

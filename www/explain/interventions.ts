@@ -93,7 +93,7 @@ const OBSTACLES = {
 function lostOrderText({ order, because }: Of<'OrderLost'>): string {
   const [does, ...rest] = orderWords(order);
   return because.type === 'NoLeader'
-    ? `Nobody leads, so nobody ${[`${does}s`, ...rest].join(' ')}.`
+    ? `With no leader, nobody ${[`${does}s`, ...rest].join(' ')}.`
     : `${serverName(because.server)} ${OBSTACLES[because.type]}, so it does not ${[does, ...rest].join(' ')}.`;
 }
 

@@ -49,7 +49,7 @@ export const plainCommand = (command: string): string => command.replace(/^C\d+\
 function raftNoun({ term, body }: Message): string {
   switch (body.type) {
     case 'RequestVote':
-      return `RequestVote of term ${term}`;
+      return `RequestVote for term ${term}`;
     case 'RequestVoteReply':
       return body.granted ? `vote in term ${term}` : `refusal to vote in term ${term}`;
     case 'AppendEntries':

@@ -111,18 +111,18 @@ export function readModeSummary(mode: ReadMode, off: RulesOff = ALL_ON): string 
     case 'stale':
       return 'Any server replies with what it has applied, however old (thesis 6.4).';
     case 'leader-local':
-      return 'A server that believes it is the leader replies without asking the others. If it is wrong, the value may be old (§8).';
+      return 'A server that believes it is the leader replies without asking the others. If it is wrong, the value may be stale (§8).';
     case 'read-index':
       return ifOn(
         off,
         ROUND_RULES,
-        'The leader first confirms with a round of heartbeats that it still leads (§8, thesis 6.4).',
+        'The leader first confirms with a round of heartbeats that it is still the leader (§8, thesis 6.4).',
       );
     case 'lease':
       return `A leader with a lease replies without asking the others. ${ifOn(
         off,
         LEASE_RULES,
-        'The lease is meant to end before another server can be elected (thesis 6.4.1).',
+        'The lease is meant to expire before another server can be elected (thesis 6.4.1).',
       )}`;
     default:
       return undescribed(mode);
@@ -153,11 +153,11 @@ function describeRaftMessage(message: Message, off: RulesOff): Explanation {
               'A server writes its vote to disk before it sends it, so that a restart does not erase the vote (Figure 2, thesis 3.8).',
             ),
           }
-        : { what: `${from} tells ${to} that it does not vote for it in term ${term}.`, why: null };
+        : { what: `${from} tells ${to} that it will not vote for it in term ${term}.`, why: null };
     case 'PreVote':
       return {
         what: `${from} asks ${to} whether it would vote for it in term ${term + 1}.`,
-        why: `${endOfLog(body.lastLogIndex, body.lastLogTerm)} The question changes no term, so it does not disturb a working leader (thesis 9.6).`,
+        why: `${endOfLog(body.lastLogIndex, body.lastLogTerm)} A pre-vote does not change any term, so it does not disturb a working leader (thesis 9.6).`,
       };
     case 'PreVoteReply':
       return {
@@ -189,7 +189,7 @@ function describeRaftMessage(message: Message, off: RulesOff): Explanation {
             why: ifOn(
               off,
               [...ROUND_RULES, 'own-term-read'],
-              'The leader has confirmed that it still led after the read began (thesis 6.4).',
+              'The leader has confirmed that it was still the leader after the read began (thesis 6.4).',
             ),
           };
     default:
@@ -211,7 +211,7 @@ function describeReplicationMessage(
       const { prevLogIndex, prevLogTerm } = body;
       const condition =
         prevLogIndex === 0
-          ? 'No entry comes before, so the message fits every log (§5.3).'
+          ? 'There is no previous entry, so any log matches (§5.3).'
           : ifOn(
               off,
               ['log-check'],
@@ -219,7 +219,7 @@ function describeReplicationMessage(
             );
       return body.entries.length === 0
         ? {
-            what: `${from} sends ${to} a heartbeat of term ${term}.`,
+            what: `${from} sends ${to} a heartbeat for term ${term}.`,
             why: `A heartbeat is an AppendEntries without entries. It is meant to prevent elections (§5.2), and the reply shows whether the logs match (§5.3). ${condition}`,
           }
         : {
@@ -241,7 +241,7 @@ function describeReplicationMessage(
         what: `${from} refuses AppendEntries from ${to} at entry ${body.index}.`,
         why:
           body.conflict === null
-            ? `If ${to} is still the leader, it continues from an earlier entry (§5.3).`
+            ? `If ${to} is still the leader, it retries from an earlier entry (§5.3).`
             : `Their logs can match through entry ${body.conflict.index} of term ${body.conflict.term} at most, so the leader skips the entries after it (§5.3).`,
       };
     case 'InstallSnapshot':

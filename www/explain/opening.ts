@@ -30,7 +30,7 @@ const TWO_DOWN: Claim = { type: 'process', names: CRASHED, is: 'down' };
 export const FIRST_PICTURE_US = 201_500;
 
 const TWO_MAY_CRASH: readonly Moment[] = [
-  { atUs: 0, text: 'Five servers start, and store a first value.', claims: [VALUES] },
+  { atUs: 0, text: 'Five servers start and store their first value.', claims: [VALUES] },
   {
     atUs: FIRST_PICTURE_US,
     text: 'Five servers keep the same data.',
@@ -38,7 +38,7 @@ const TWO_MAY_CRASH: readonly Moment[] = [
     claims: [VALUES],
   },
   { atUs: 250_000, text: 'Two crash, and nothing is lost.', claims: [VALUES, TWO_DOWN] },
-  { atUs: 301_000, text: 'The other three keep working, and store a new value.', claims: [VALUES, TWO_DOWN] },
+  { atUs: 301_000, text: 'The other three keep working and store a new value.', claims: [VALUES, TWO_DOWN] },
   { atUs: 345_000, text: 'That is Raft. Now see how it works.', claims: [VALUES, TWO_DOWN] },
   {
     atUs: 360_000,
@@ -66,7 +66,7 @@ const TWO_MAY_CRASH: readonly Moment[] = [
   },
   {
     atUs: 407_667,
-    text: 'They add it to their logs, and reply.',
+    text: 'They add it to their logs and reply.',
     claims: [VALUES, entry(5, ['S1', 'S2'], 'open')],
   },
   {
@@ -82,7 +82,7 @@ const TWO_MAY_CRASH: readonly Moment[] = [
   },
   {
     atUs: 460_000,
-    text: 'S3 and S5 restart, and get what they missed.',
+    text: 'S3 and S5 restart and get what they missed.',
     claims: [
       { ...VALUES, names: REST },
       { type: 'process', names: CRASHED, is: 'up' },
@@ -102,7 +102,7 @@ const TWO_MAY_CRASH: readonly Moment[] = [
   {
     atUs: 800_868,
     names: ['terms'],
-    text: 'S3 times out first, and asks for votes.',
+    text: 'S3 times out first and asks for votes.',
     aside: 'It is a candidate for term 2.',
     claims: [...hasRole(LEADER, 'candidate', 2), mentions(...ALL)],
   },
@@ -140,19 +140,19 @@ const FIVE_SERVERS: readonly Moment[] = [
   {
     atUs: 3_000,
     names: ['timers'],
-    text: 'One server must lead, and decide that order.',
+    text: 'One server must lead and decide that order.',
     aside: 'Each ring is a timer, set at random.',
   },
   {
     atUs: 206_283,
-    text: 'S3’s timer ran out first. It is a candidate now, and asks for votes.',
+    text: 'S3’s timer ran out first. It is now a candidate and asks for votes.',
     claims: hasRole(LEADER, 'candidate'),
   },
   {
     atUs: 226_000,
     names: ['terms'],
     text: 'An election begins a term: a numbered period with at most one leader.',
-    aside: 'Each server votes once in it.',
+    aside: 'Each server votes once per term.',
     claims: [
       { type: 'term', names: ALL, term: 1 },
       { type: 'votedFor', names: FOLLOWERS, candidate: 'S3' },
@@ -181,13 +181,13 @@ const FIVE_SERVERS: readonly Moment[] = [
   },
   {
     atUs: 610_534,
-    text: 'S3 adds x=10 to its log, and sends it on.',
+    text: 'S3 adds x=10 to its log and sends it out.',
     aside: 'One copy is not safe yet.',
     claims: [entry(2, LEADER, 'open'), { type: 'lacks', names: FOLLOWERS, index: 2 }],
   },
   {
     atUs: 622_774,
-    text: 'The others add it too, and reply.',
+    text: 'The others add it too and reply.',
     claims: [entry(2, LEADER, 'open'), mentions(...FOLLOWERS)],
   },
   {

@@ -27,8 +27,10 @@ export function whyOrdered({ order }: Of<'Ordered'>, off: RulesOff): string {
 /** What it means that the operator gives up a majority of the servers. */
 export function whyRecovered({ voters, from }: Of<'Recovered'>): string {
   const log =
-    voters.length === 1 ? 'It keeps its log' : `All get the log of ${serverName(from)}, the most up to date`;
-  return `The operator gives up the other servers. ${log}. Committed entries that only the others had are lost.`;
+    voters.length === 1
+      ? 'It keeps its log'
+      : `They all get the log of ${serverName(from)}, the most up to date`;
+  return `The operator abandons the other servers. ${log}. Committed entries that only the others had are lost.`;
 }
 
 export function whyChangeRefused(because: ChangeRefusal): string {

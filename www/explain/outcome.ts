@@ -71,13 +71,13 @@ function noMajority(frame: Frame): Statement | null {
   const running = idsOf(servers.filter(({ up }) => up));
   const canElect = (one: ServerFrame) => one.up && reachOf(frame.reach, one.id).canElect;
   if (ableLeader(frame) || servers.some(canElect)) return null;
-  if (running.length === 0) return { text: 'No server runs.', claims: [areDown(frame)] };
+  if (running.length === 0) return { text: 'No server is running.', claims: [areDown(frame)] };
   const share = shareOf(majorities(currentConfiguration(frame), running));
   const leaders = idsOf(leadersOf(frame));
   return {
     text: canDecide(frame, running, 'election-majority')
       ? 'No side of the split has a majority of running servers.'
-      : `Only ${share} servers ${verb(running, 'runs', 'run')}. That is no majority.`,
+      : `Only ${share} servers ${verb(running, 'is', 'are')} up: not a majority.`,
     aside:
       leaders.length > 0
         ? `${list(leaders)} still ${verb(leaders, 'acts', 'act')} as leader, but can commit nothing.`
@@ -92,7 +92,8 @@ function noLeader(frame: Frame): Statement | null {
   const leader = ableLeader(frame);
   // The entries of a busy leader do the work of heartbeats.
   const isBusy = leader?.log.some(({ kind, term }) => kind === 'command' && term === leader.term);
-  if (timing?.doLeadersLast === false && !isBusy) return { text: 'No leader lasts.', aside: timing.cause };
+  if (timing?.doLeadersLast === false && !isBusy)
+    return { text: 'Leadership is unstable.', aside: timing.cause };
   if (leader) return null;
   const side = frame.groups === null ? 'There is' : 'The majority has';
   return {
@@ -110,7 +111,7 @@ function led(frame: Frame, isSettled: boolean): Statement {
   if (old.length > 0)
     return {
       text,
-      aside: `${list(old)} still ${verb(old, 'believes that it leads', 'believe that they lead')}.`,
+      aside: `${list(old)} still ${verb(old, 'thinks it is leader', 'think they are leaders')}.`,
       claims: [...leads, ...hasRole(old, 'leader')],
     };
   if (isSettled && servers.length > 1 && haveSameLog(servers))

@@ -17,10 +17,10 @@ const RAFT: Readonly<Record<Exclude<Property, 'Atomicity'>, string>> = {
     'The term, the vote and the entries that a server reported to others survive its crashes and power losses (§5.2, thesis 3.8).',
   ReadFreshness: 'A linearizable read sees all writes that were acknowledged before it began (§8).',
   Progress:
-    'A majority that is up and connected has a leader that lasts and serves clients. The check allows ten election timeouts, and at least 10 s (§5.6).',
+    'A majority that is up and connected has a stable leader that serves clients. The check allows ten election timeouts, and at least 10 s (§5.6).',
   ExactlyOnce:
-    'An operation of a client takes effect at most once, however often the client sends it (§8, thesis 6.3).',
-  MonotonicTerm: 'The term of a server never decreases (§5.1).',
+    'A client operation takes effect at most once, however often the client sends it (§8, thesis 6.3).',
+  MonotonicTerm: 'A server’s term never decreases (§5.1).',
   OneVotePerTerm: 'A server votes for at most one candidate in a term (§5.2).',
   MonotonicCommit:
     'While a server runs, its commit index never decreases, and the committed entries stay in its log.',
@@ -32,7 +32,7 @@ const RAFT: Readonly<Record<Exclude<Property, 'Atomicity'>, string>> = {
 
 const TWO_PHASE: Readonly<Partial<Record<Property, string>>> = {
   Atomicity:
-    'All servers end a transaction in the same way, and a transaction commits only with the votes of all.',
+    'All servers end a transaction in the same way, and a transaction commits only if all vote for it.',
   Durability: 'A vote or a decision is on disk before a server tells others about it.',
   Linearizability: LINEARIZABILITY,
 };

@@ -19,7 +19,7 @@ export interface ReadQuestion {
 export type Silence = 'down' | 'paused' | 'apart' | 'refuses' | 'silent';
 
 /** What a server without a majority also lacks for this way to read. */
-type Lack = 'no leader' | 'no lease' | 'lease ran out' | null;
+type Lack = 'no leader' | 'no lease' | 'lease expired' | null;
 
 /** `server` is the one that answered, or else the one that should have. */
 export type Reason = { readonly server: string } & (
@@ -133,7 +133,7 @@ function lackOf(server: string, { way, frame }: Trial): Lack {
   // With stickiness, a leader gets a lease when a majority answers it.
   const answered = leader.progress.filter(({ matchIndex }) => matchIndex > 0).map((one) => one.server);
   const wasConfirmed = isMajority(majorities(leader.configuration, [server, ...answered]));
-  return wasConfirmed && settingValue(frame.settings, 'stickiness') === 'on' ? 'lease ran out' : 'no lease';
+  return wasConfirmed && settingValue(frame.settings, 'stickiness') === 'on' ? 'lease expired' : 'no lease';
 }
 
 const refusalsOf = ({ read, question }: Trial): readonly ReadMessage[] =>
@@ -156,7 +156,7 @@ export function reasonText(reason: Reason, way: Way, question: ReadQuestion): st
     case 'stale':
       return staleText(server, reason.cause);
     case 'alone':
-      if (way === 'lease') return `${server}’s lease still runs`;
+      if (way === 'lease') return `${server}’s lease is valid`;
       return way === 'stale' ? `${server} reads its own copy` : `${server} asks nobody else`;
     case 'lucky':
       return `by luck: ${key} has not changed`;
@@ -165,7 +165,7 @@ export function reasonText(reason: Reason, way: Way, question: ReadQuestion): st
       if (way === 'lease') return `no lease, so ${server} asks first`;
       return reason.isRelayed ? `${server} asks its leader first` : `a majority confirms ${server}`;
     case 'rule-off':
-      return 'a rule of Raft is off';
+      return 'a Raft rule is off';
     case 'election':
       return `from ${server}, after an election`;
     case 'detour':
@@ -195,7 +195,7 @@ function staleText(server: string, cause: StaleCause | null): string {
 
 function silenceText(silence: Silence, { client, server }: ReadQuestion): string {
   if (silence === 'apart') return `${client} cannot reach ${server}`;
-  return `${server} ${silence === 'refuses' ? 'does not lead' : `is ${silence}`}`;
+  return `${server} ${silence === 'refuses' ? 'is not leader' : `is ${silence}`}`;
 }
 
 /** More names than this are counted. */

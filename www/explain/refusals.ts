@@ -30,9 +30,9 @@ export function refusal(because: Refusal, off: RulesOff, ruleOff: (rule: RuleNam
         ? 'It heard from a leader recently, or may have done so just before it restarted. No election is needed (thesis 4.2.3, 9.6).'
         : `As far as it knows, ${serverName(because.leader)} is still the leader. No election is needed (thesis 4.2.3, 9.6).`;
     case 'LogTooShort':
-      return `It has no entry ${because.prevLogIndex}: its log ends at entry ${because.lastIndex}. The leader will continue from an earlier entry (§5.3).`;
+      return `It has no entry ${because.prevLogIndex}: its log ends at entry ${because.lastIndex}. The leader will retry from an earlier entry (§5.3).`;
     case 'TermMismatch':
-      return `Its entry ${because.prevLogIndex} has term ${because.ours}, but the leader’s has term ${because.theirs}. The leader will continue from an earlier entry (§5.3).`;
+      return `Its entry ${because.prevLogIndex} has term ${because.ours}, but the leader’s has term ${because.theirs}. The leader will retry from an earlier entry (§5.3).`;
     default:
       return undescribed(because);
   }
@@ -76,7 +76,7 @@ export function briefRefusal(
     case 'HearsLeader':
       return because.leader === null
         ? brief('mayHear', 'There may still be a leader.')
-        : brief('hears', 'It hears from a leader.', 'They hear from a leader.');
+        : brief('hears', 'It has a live leader.', 'They have a live leader.');
     case 'StaleTerm':
     case 'NoVote':
     case 'LogTooShort':
@@ -110,10 +110,10 @@ export function appendRefusal(because: Of<'StaleTerm' | 'LogTooShort' | 'TermMis
 /** What follows "refuses to vote for S1". */
 export const CANDIDATE_CLAUSES: Readonly<Record<Refusal['type'], string>> = {
   LogBehind: ', whose log is less up to date (§5.4.1)',
-  AlreadyVoted: ', because a server has one vote in a term (§5.2)',
+  AlreadyVoted: ', because a server has one vote per term (§5.2)',
   StaleTerm: ', whose term is over (§5.1)',
   NoVote: ', because only voters vote (§6)',
-  HearsLeader: ', because a leader has just been heard (§6)',
+  HearsLeader: ', because it just heard from a leader (§6)',
   // These refuse entries, not votes.
   LogTooShort: '',
   TermMismatch: '',

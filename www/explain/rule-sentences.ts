@@ -5,7 +5,7 @@ import type { RuleName, RulesOff } from './rules-off.ts';
 
 /** Replaces sentences about what a server syncs first. */
 export const SYNCS_LATER =
-  'Servers sync only every so often in this run, so a power loss can erase what they rely on.';
+  'Servers sync only periodically in this run, so a power loss can erase what they rely on.';
 
 /**
  * A sentence that is true while all these rules are on. If some of them are off, the result says so instead:

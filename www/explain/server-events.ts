@@ -50,7 +50,7 @@ export function describeServerEvent(
     case 'PoweredOff':
       return {
         what: `${server} lost power${event.entries === 0 ? '' : ` during a write: ${event.entries === 1 ? 'one entry' : `${event.entries} entries`} of it reached the disk`}.`,
-        why: `Data that were written but not synced can be lost. ${ifOn(
+        why: `Data that was written but not synced can be lost. ${ifOn(
           off,
           ['durable-vote', 'synced-vote', 'synced-ack'],
           'This is why a server syncs its vote and its entries before it replies (Figure 2).',
@@ -70,19 +70,19 @@ export function describeServerEvent(
       return {
         what: `${server} is paused.`,
         why: isFreeze
-          ? 'Its process does not run and does not notice it.'
-          : 'Its process does not run and does not notice it, as in a long garbage collection. Its clock continues.',
+          ? 'Its process is suspended without noticing.'
+          : 'Its process is suspended without noticing, as in a long garbage collection pause. Its clock keeps running.',
       };
     case 'Resumed':
       return {
         what: `${server} resumed.`,
-        why: 'It first handles the timers and disk operations that are due, then the messages that arrived. A leader that was paused may not know yet that another server leads.',
+        why: 'It first handles the timers and disk operations that are due, then the messages that arrived. A leader that was paused may not know yet that it has been replaced.',
       };
     case 'ClockJumped':
       if (isFreeze)
         return {
           what: interventionText(event, true),
-          why: 'It stood still with the machine. A leader with a lease cannot notice that the lease has ended (thesis 6.4.1).',
+          why: 'It was frozen along with the machine. A leader with a lease cannot notice that the lease has expired (thesis 6.4.1).',
         };
       return {
         what: interventionText(event),
@@ -111,17 +111,17 @@ function describeDisk(event: DiskEvent, off: RulesOff): Explanation {
         what: `${server}’s disk has synced write ${event.through} and all writes before it.`,
         why: off.has('sync-every')
           ? 'A power loss no longer erases them.'
-          : 'The server can send the replies that waited for it.',
+          : 'The server can send the replies that were waiting for it.',
       };
     case 'SyncClaimed':
       return {
         what: `${server}’s disk falsely reports that it has synced write ${event.through} and all writes before it.`,
-        why: 'The server believes it and sends the replies that waited. A power loss would erase the data that these replies promise.',
+        why: 'The server believes it and sends the replies that were waiting. A power loss would erase the data that these replies promise.',
       };
     case 'SyncPostponed':
       return {
         what: `${server} relies on write ${event.through} and all writes before it, and syncs them later.`,
-        why: 'It sends the replies that waited. A power loss would erase the data that these replies promise.',
+        why: 'It sends the replies that were waiting. A power loss would erase the data that these replies promise.',
       };
     case 'DiskFull':
       return {
@@ -136,7 +136,7 @@ function describeDisk(event: DiskEvent, off: RulesOff): Explanation {
     case 'BackedUp':
       return {
         what: `${server}’s disk is backed up.`,
-        why: 'The backup has everything that the disk has synced until now.',
+        why: 'The backup has everything that the disk has synced so far.',
       };
     case 'BackupRestored':
       return {
@@ -146,7 +146,7 @@ function describeDisk(event: DiskEvent, off: RulesOff): Explanation {
     case 'BeganWith':
       return {
         what: `${server} begins with ${contentOf(event.write)} on its disk.`,
-        why: 'The scenario says so. The server starts as after a restart: as a follower that does not know which entries are committed.',
+        why: 'The scenario says so. The server starts as if it had restarted: as a follower that does not know which entries are committed.',
       };
     case 'Kept': {
       const { first, entries: kept } = event.append;
@@ -154,7 +154,7 @@ function describeDisk(event: DiskEvent, off: RulesOff): Explanation {
         what:
           kept.length > 0
             ? `${server} has ${entries(first, first + kept.length - 1)} only in memory.`
-            : `${server} removes its entries from ${first} on only in memory.`,
+            : `${server} removes its entries from ${first} onwards, but only in memory.`,
         why: 'Its program has not saved the log. After a crash, the server starts with what is on its disk.',
       };
     }

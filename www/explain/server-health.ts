@@ -35,11 +35,11 @@ export function waitsForDisk(server: ServerFrame, { settings, messages, atUs }: 
 export const DISK_FAULT_TEXTS: Record<DiskFault, readonly [label: string, clause: string]> = {
   torn: [
     'torn write',
-    'the power failed while the disk wrote a record: recovery will remove the incomplete record',
+    'the power failed while the disk was writing a record: recovery will remove the incomplete record',
   ],
   full: ['disk full', 'its disk is full: the server stops itself at its next write'],
   lies: ['disk lies', 'its disk reports writes as synced before they are'],
-  blocks: ['waits for disk', 'it waits for its disk: until then, its timers and messages wait too'],
+  blocks: ['waits for disk', 'it is waiting for its disk, so its timers and messages wait too'],
   stalls: ['disk stalls', 'its disk takes longer than usual'],
 };
 

@@ -121,9 +121,9 @@ function causeSentence({ client, server, key, current, cause }: StaleAnswer): st
     case 'behind':
       return cause.leader === null
         ? `${server} answers from its own copy, which lacks the newest write.`
-        : `${server} is cut off from the leader ${cause.leader}, and answers from its own old copy.`;
+        : `${server} is cut off from the leader ${cause.leader} and answers from its own stale copy.`;
     case 'replaced':
-      return `${server} ${cause.isCutOff ? 'is cut off, and ' : ''}does not know that ${replacement(cause.successor)}.`;
+      return `${server} ${cause.isCutOff ? 'is cut off and ' : ''}does not know that ${replacement(cause.successor)}.`;
     case 'lease':
       return cause.isClockBehind
         ? `${server}’s clock is behind, so it still trusts its lease after ${replacement(cause.successor)}.`

@@ -24,8 +24,8 @@ export function summary(frame: Frame): string {
     ),
     sentence(
       idsOf((server) => waitsForDisk(server, frame)),
-      'waits for its disk',
-      'wait for their disks',
+      'is waiting for its disk',
+      'are waiting for their disks',
     ),
   ];
   const all =
@@ -71,7 +71,7 @@ const leading = (ids: readonly string[], term: number): string =>
 function noLeader({ servers }: Frame): string {
   const candidates = servers.filter(({ up, role }) => up && role === 'candidate');
   const [newest] = candidates.sort((a, b) => b.term - a.term);
-  return `There is no leader${newest ? `: ${newest.id} asks for votes in term ${newest.term}` : ''}.`;
+  return `There is no leader${newest ? `: ${newest.id} is requesting votes in term ${newest.term}` : ''}.`;
 }
 
 /** A sentence for each group of servers that can reach each other and have no majority. */
@@ -107,7 +107,7 @@ function minority(frame: Frame, ids: readonly string[], off: RulesOff): string {
       )
     : sentence(
         ids,
-        `has no majority, but can ${possible.join(' and ')}, because the rule about it is off`,
-        `have no majority, but can ${possible.join(' and ')}, because the rule about it is off`,
+        `has no majority, but can ${possible.join(' and ')}, because that rule is off`,
+        `have no majority, but can ${possible.join(' and ')}, because that rule is off`,
       );
 }

@@ -21,8 +21,8 @@ export function badTiming(settings: Settings): BadTiming | null {
       cause: `The timeout is shorter than the ${duration(heartbeatUs)} between heartbeats.`,
     };
   if (timeout.maxUs < 2 * latency.minUs)
-    return { doLeadersLast: true, cause: 'The timeout is over before a vote can come back.' };
+    return { doLeadersLast: true, cause: 'The timeout expires before a vote can come back.' };
   if (timeout.maxUs - timeout.minUs < latency.minUs)
-    return { doLeadersLast: true, cause: 'The timeouts are so alike that the votes split.' };
+    return { doLeadersLast: true, cause: 'The timeouts are so similar that the votes split.' };
   return null;
 }

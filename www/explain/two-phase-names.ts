@@ -37,7 +37,7 @@ export function twoPhaseNoun({ from, to, transaction, body }: TwoPhaseMessage): 
       case 'Acknowledged':
         return `acknowledgement of ${name}`;
       case 'Inquiry':
-        return `question about the decision on ${name}`;
+        return `request for the decision on ${name}`;
       case 'Uncertain':
         return `reply that it does not know the decision on ${name}`;
       default:

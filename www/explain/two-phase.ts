@@ -95,7 +95,7 @@ function describeNote(server: string, note: TwoPhaseNote): Explanation {
       };
     case 'VoteCounted':
       return {
-        what: `${server} counts ${serverName(note.from) === server ? 'its own vote' : `the vote of ${serverName(note.from)}`} for ${name}.`,
+        what: `${server} counts ${serverName(note.from) === server ? 'its own vote' : `the vote from ${serverName(note.from)}`} for ${name}.`,
         why: 'The coordinator needs the vote of every server. A majority is not enough.',
       };
     case 'GaveUp':

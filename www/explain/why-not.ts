@@ -55,7 +55,7 @@ export function whyNotCommitted(
     case 'noLeader':
       return `${where}, but there is no leader to commit it. ${ifOn(rulesOffIn(frame), ['own-term-commit'], 'A new leader that has this entry commits it together with the first entry of its own term (§5.4.2).')}`;
     case 'earlierTerm':
-      return `${where}, but it is of term ${cell.term} and the leader is in term ${leader?.term}. A leader counts copies only for entries of its own term. This entry is committed together with the next one of those (§5.4.2).`;
+      return `${where}, but it is from term ${cell.term} and the leader is in term ${leader?.term}. A leader counts copies only for entries of its own term. This entry is committed together with the next one of those (§5.4.2).`;
     case 'notSynced': {
       const counts = synced.map(({ counted }) => counted.length).join(' and ');
       return `${where}, but only ${counts} of them synced it to disk; ${neededText(synced)} (§5.3, Figure 2).`;
@@ -71,7 +71,7 @@ function whyReplaced(where: string, owner: ServerFrame, leader: ServerFrame, { i
   const other = leader.log.find((entry) => entry.index === index);
   const name = `${leader.id}, the leader of term ${leader.term},`;
   return other
-    ? `${where}, but ${name} has another entry at ${index}, of term ${other.term}. When ${owner.id} receives that entry, it replaces this one (§5.3).`
+    ? `${where}, but ${name} has a different entry at ${index}, from term ${other.term}. When ${owner.id} receives that entry, it replaces this one (§5.3).`
     : `${where}, but ${name} does not have it. The next entry that ${owner.id} receives at ${index} replaces it (§5.3).`;
 }
 
@@ -86,7 +86,7 @@ function whyNotCounted(why: Uncommitted, frame: Frame, leader: ServerFrame, wher
       ? where
       : `${where}, and enough disks report it as synced`;
   if (leader.paused) return `${stored}, but ${leader.id}, the leader, is paused.`;
-  if (waitsForDisk(leader, frame)) return `${stored}, but ${leader.id}, the leader, waits for its disk.`;
+  if (waitsForDisk(leader, frame)) return `${stored}, but ${leader.id}, the leader, is waiting for its disk.`;
   if (why.reason === 'ready')
     return `${where}, and ${leader.id} knows it. It can commit the entry in its next step.`;
   const unreachable = missingBecause(why, 'unreachable');
@@ -108,7 +108,7 @@ function whyMissing(why: Uncommitted, frame: Frame, leader: ServerFrame | null):
   const are = (ids: readonly string[]): string => `${list(ids)} ${ids.length === 1 ? 'is' : 'are'}`;
   const reasons = [
     ...(leader.paused ? [`${leader.id}, the leader, is paused`] : []),
-    ...(waitsForDisk(leader, frame) ? [`${leader.id}, the leader, waits for its disk`] : []),
+    ...(waitsForDisk(leader, frame) ? [`${leader.id}, the leader, is waiting for its disk`] : []),
     ...(down.length > 0 ? [`${are(down)} down`] : []),
     ...(cutOff.length > 0 ? [`${leader.id} cannot reach ${list(cutOff)}`] : []),
     ...(paused.length > 0 ? [`${are(paused)} paused`] : []),

@@ -124,7 +124,7 @@ function parseOutcome(
   const [label, condition] = splitAtColon(number, text, 'LABEL: CONDITION');
   const { length } = label.replaceAll('`', '');
   if (length > LONGEST_LABEL)
-    throw errorAt(number, `a label can have ${LONGEST_LABEL} characters, this one has ${length}`);
+    throw errorAt(number, `a label can have at most ${LONGEST_LABEL} characters, but this one has ${length}`);
   return { id: String(place + 1), label, condition: parseAt(number, parseCondition, condition) };
 }
 

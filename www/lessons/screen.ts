@@ -66,7 +66,10 @@ export class ScreenReader {
   screen(number: number, text: string): Screen {
     const { length } = text.replace(/[*`]/g, '');
     if (length > LONGEST_TEXT)
-      throw errorAt(number, `a paragraph can have ${LONGEST_TEXT} characters, this one has ${length}`);
+      throw errorAt(
+        number,
+        `a paragraph can have at most ${LONGEST_TEXT} characters, but this one has ${length}`,
+      );
     const screen = {
       ...this.#look,
       text,

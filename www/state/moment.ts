@@ -26,6 +26,6 @@ export async function momentOf(
     session.free();
     return viewModel;
   } catch (thrown) {
-    throw isRefusal(thrown) ? new Error(`This scenario cannot be drawn ahead. ${thrown.message}`) : thrown;
+    throw isRefusal(thrown) ? new Error(`This scenario cannot be prerendered. ${thrown.message}`) : thrown;
   }
 }

@@ -27,16 +27,16 @@ export type Problem =
   | { readonly type: keyof typeof NOTICES };
 
 const NOTICES = {
-  partNotLoaded: 'This part of the page could not be loaded. Are you offline?',
+  partNotLoaded: 'This part of the playground could not be loaded. Are you offline?',
   scenarioNotLoaded: 'This scenario could not be loaded. Are you offline?',
-  noScenarioInLink: 'This URL links to no scenario: after the #, a link begins with “raft+1”.',
-  linkTooLong: 'This link is longer than a link can be. The page keeps the current run.',
+  noScenarioInLink: 'This URL does not contain a scenario: the part after the # must begin with “raft+1”.',
+  linkTooLong: 'This link is too long. The current run is unchanged.',
   linkCutOff: 'This link was cut off or changed, so you may not see what its author saw.',
   momentTooFar:
-    'It takes long to reach the moment of this link, so the page has stopped earlier. You can play on.',
-  answerTooLong: 'This takes more steps than a scenario can have, so it cannot be played.',
+    'Reaching the linked moment was taking too long, so the run stopped early. You can play on from here.',
+  answerTooLong: 'This takes more steps than a scenario allows, so it cannot be played.',
   readsDoNotDiffer:
-    'After a split, these servers commit no new value in time. Try the usual timeouts, or one of the prepared cases.',
+    'After a split, these servers do not commit a new value in time. Try the default timeouts, or one of the prepared cases.',
 };
 
 export const invalidField = ({ name, format }: Pick<Field<unknown>, 'name' | 'format'>): string =>
@@ -57,13 +57,13 @@ export function noticeOf(problem: Problem): string {
     case 'fieldsDamaged': {
       const [first, second] = problem.fields;
       const names = problem.fields.map(({ name }) => `“${name}”`).join(', ');
-      if (second) return `These fields of the link are damaged and were ignored: ${names}.`;
-      return `The link’s field ${names} is damaged and was ignored. Expected ${first?.format.expected}.`;
+      if (second) return `These fields of the link are invalid and were ignored: ${names}.`;
+      return `The link’s field ${names} is invalid and was ignored. Expected ${first?.format.expected}.`;
     }
     case 'runDiffers':
       if (problem.theirs === problem.ours)
         return 'This run differs from the one that the author of the link saw.';
-      return `This link was made with release ${problem.theirs.slice(0, 20)}. This page is release ${problem.ours}, and runs the same scenario differently.`;
+      return `This link was made with release ${problem.theirs.slice(0, 20)}. This is release ${problem.ours}, which runs the same scenario differently.`;
     default:
       return NOTICES[problem.type];
   }

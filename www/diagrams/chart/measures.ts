@@ -23,7 +23,7 @@ export interface Measure {
 
 const latency = (what: 'write' | 'read'): Measure => ({
   unit: 'us',
-  share: `Share of ${what}s that were answered within a time`,
+  share: `Percentage of ${what}s answered within a given time`,
   value: `How long a ${what} takes`,
   things: `${what}s`,
   isCost: true,
@@ -34,14 +34,14 @@ const latency = (what: 'write' | 'read'): Measure => ({
 const MEASURES: Readonly<Record<(typeof NAMES)[number], Measure>> = {
   leaderless: {
     unit: 'us',
-    share: 'Share of crashes after which there was a new leader',
+    share: 'Percentage of crashes followed by a new leader',
     value: 'Time without a leader',
     things: 'runs',
     isCost: true,
     never: 'no new leader',
     raw: 1,
   },
-  elections: cost('count', 'elections', 'Elections in a run'),
+  elections: cost('count', 'elections', 'Elections per run'),
   'write-latency': latency('write'),
   'read-latency': latency('read'),
   'messages-per-commit': {
@@ -50,18 +50,23 @@ const MEASURES: Readonly<Record<(typeof NAMES)[number], Measure>> = {
   },
   'bytes-per-commit': cost('bytes', 'bytes per commit', 'Bytes per committed entry'),
   throughput: gain('per-second', 'operations per second', 'Successful operations per second', 1000),
-  availability: gain('share', 'availability', 'Share of the time with a leader', 10_000),
-  'stale-reads': cost('count', 'stale reads', 'Stale reads in a run'),
-  'lost-writes': cost('count', 'lost writes', 'Lost writes in a run'),
+  availability: gain('share', 'availability', 'Percentage of time with a leader', 10_000),
+  'stale-reads': cost('count', 'stale reads', 'Stale reads per run'),
+  'lost-writes': cost('count', 'lost writes', 'Lost writes per run'),
 };
 
 function cost(unit: Unit, name: string, value: string): Measure {
-  const share = `Share of runs with at most so many ${name}`;
+  const share = `Percentage of runs with at most this many ${name}`;
   return { unit, share, value, things: 'runs', isCost: true, never: 'no value', raw: 1 };
 }
 
 function gain(unit: Unit, name: string, value: string, raw: number): Measure {
-  return { ...cost(unit, name, value), share: `Share of runs with at most this ${name}`, isCost: false, raw };
+  return {
+    ...cost(unit, name, value),
+    share: `Percentage of runs at or below a given ${name}`,
+    isCost: false,
+    raw,
+  };
 }
 
 /** A measure by its name in the scenario language. */

@@ -112,7 +112,7 @@ function row(server: number, drawing: Drawing): TemplateResult {
   const isChosen = table.chosen?.some((cell) => isSameCell(cell, own)) ?? false;
   const isWrong = table.wrong?.some((cell) => isSameCell(cell, own)) ?? false;
   const look = classes('server-name', isDown(table.asked, server) && 'stays-down', isWrong && 'wrong');
-  const name = `S${server}${candidacy ? `: ${spokenVerdict(candidacy, table.asked)}` : ''}${isWrong ? '; you answered otherwise' : ''}`;
+  const name = `S${server}${candidacy ? `: ${spokenVerdict(candidacy, table.asked)}` : ''}${isWrong ? '; you answered differently' : ''}`;
   const choose = () => act({ type: 'chosen', cell: own });
   const head = svg`<rect class="hit" width=${round(layout.left)} height=${layout.row} />
     <rect class="focus" x="1.5" y="1.5" width=${round(layout.left - 3)} height=${layout.row - 3} rx="5" />${rowHead(`S${server}`, layout)}`;
@@ -141,7 +141,7 @@ function entry(cell: Cell, drawing: Drawing): TemplateResult {
   const isWrong = table.wrong?.some((other) => isSameCell(other, cell)) ?? false;
   const name = [
     `S${cell.server}, index ${shownIndex(table.asked, cell.index)}`,
-    term === 0 ? 'a hole' : `term ${term}`,
+    term === 0 ? 'a gap' : `term ${term}`,
     ...(fate ? [FATE_NAMES[fate]] : []),
     ...(isWrong ? ['marked red'] : []),
   ].join(', ');

@@ -14,7 +14,7 @@ const NUMBERED_DOT = 19;
 
 /** Why a server takes no part in the election, or `null`. */
 const absenceOf = (asked: AskedLogs, server: number): string | null =>
-  isDown(asked, server) ? 'down' : asked.learners.includes(server) ? 'no voter' : null;
+  isDown(asked, server) ? 'down' : asked.learners.includes(server) ? 'non-voter' : null;
 
 const wordsOf = ({ wins }: Candidacy): string => (wins ? 'can win' : LONGEST_VERDICT);
 

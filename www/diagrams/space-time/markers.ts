@@ -78,7 +78,7 @@ export const legend = (
   const outages = new Set(spans.flatMap(({ outage }) => outage ?? []));
   const item = (shape: TemplateResult, classNames: string, text: string) =>
     html`<li><svg class="picture space-time" width="20" height="16" viewBox="-10 -8 20 16" aria-hidden="true"><g class=${classNames}>${shape}</g></svg>${text}</li>`;
-  return html`<details class="signs"><summary title="Explain the visible signs">Signs</summary><ul>
+  return html`<details class="signs"><summary title="Explain the visible symbols">Legend</summary><ul>
     ${(Object.keys(SIGNS) as Kind[]).map((kind) => (kinds.has(kind) ? item(drawShape(SIGNS[kind]), `mark ${kind} term-none`, SIGNS[kind].text) : nothing))}
     ${[...outages].map((outage) => item(svg`<rect class="outage ${outage}" x="-9" y="-5" width="18" height="10" />`, '', OUTAGES[outage]))}
     ${isHeld ? item(svg`<path class="held-mark" d="M0 -5V5" />`, '', 'held message') : nothing}

@@ -22,8 +22,8 @@ export const FATE_NAMES: Readonly<Record<Fate, string>> = {
 /** What all answers assume, and what they do not say. */
 export const scopeOf = ({ down = [] }: AskedLogs): string =>
   down.length > 0
-    ? `The next election is without ${servers(down)}. For what is safe, all servers can come back.`
-    : 'About the logs alone: all servers restart, and no message is under way. Safe is not the same as committed.';
+    ? `The next election excludes ${servers(down)}. Safety assumes that any server can come back.`
+    : 'From the logs alone: all servers restart, and no message is in flight. Safe is not the same as committed.';
 
 const votersOf = ({ logs, learners }: AskedLogs): number => logs.length - learners.length;
 
@@ -71,12 +71,12 @@ export function aboutServer(outlook: Outlook, asked: AskedLogs, server: number):
   const candidacy = outlook.candidacies[server - 1];
   if (candidacy === undefined || asked.learners.includes(server))
     return {
-      text: `S${server} is no voter.`,
-      aside: 'A learner, or a server outside the cluster, neither votes nor stands.',
+      text: `S${server} is not a voter.`,
+      aside: 'A learner, or a server outside the cluster, cannot vote or be elected.',
     };
   if (isDown(asked, server))
     return {
-      text: `S${server} is down, so it neither votes nor stands.`,
+      text: `S${server} is down, so it cannot vote or be elected.`,
       aside: `It is still a member, so a majority is still ${inWords(outlook.majority)}. ${aboutWinners(outlook, asked)}`,
     };
   const others = candidacy.votes.filter((voter) => voter !== server);
@@ -102,8 +102,8 @@ function whyRefused({ refusals }: Candidacy, { down = [] }: AskedLogs): string {
     ...reason('LaterTerm', 'refuses: its last term is later', 'refuse: their last terms are later'),
     ...reason(
       'LongerLog',
-      'refuses: its log ends in the same term, and is longer',
-      'refuse: their logs end in the same term, and are longer',
+      'refuses: its log ends in the same term and is longer',
+      'refuse: their logs end in the same term and are longer',
     ),
   ].join('. ')} (§5.4.1).`;
 }
@@ -126,7 +126,7 @@ export function aboutEntry(entry: EntryOutlook, outlook: Outlook, asked: AskedLo
     case 'WillBeLost':
       return {
         text: `${name} will be lost.`,
-        aside: `Too many servers will always refuse ${servers(entry.holders) || 'a server that is no voter'} (§5.4.1). Whoever wins lacks the entry, and overwrites it (§5.3).`,
+        aside: `Too many servers will always refuse ${servers(entry.holders) || 'a server that is not a voter'} (§5.4.1). Whoever wins lacks the entry and overwrites it (§5.3).`,
       };
   }
 }
@@ -138,7 +138,7 @@ function whySafe({ holders }: EntryOutlook, { logs, learners }: AskedLogs): stri
   if (without.length === 0)
     return 'Every possible leader has it, and a leader never removes its own entries (§5.3).';
   const lack =
-    without.length > 1 ? 'lack it, and can never win without it' : 'lacks it, and can never win without it';
+    without.length > 1 ? 'lack it and can never win without it' : 'lacks it and can never win without it';
   return `${servers(without)} ${lack}: too many logs are more up to date (§5.4.1).`;
 }
 
@@ -152,8 +152,8 @@ function howLost(reigns: readonly Reign[], asked: AskedLogs): string {
     return `${leader} lacks it, and ${servers(voters)} would vote for ${leader}: ${whyGranted(last.leader, voters, asked)} (§5.4.1).`;
   const before = reigns.slice(0, -1).map(({ leader, copies }) => {
     const cut = copies.filter(({ removes }) => removes > 0).map(({ server }) => server);
-    if (cut.length === 0) return `S${leader} wins, and writes an entry.`;
-    return `S${leader} wins, and cuts back the ${cut.length > 1 ? 'logs' : 'log'} of ${servers(cut)}.`;
+    if (cut.length === 0) return `S${leader} wins and writes an entry.`;
+    return `S${leader} wins and truncates the ${cut.length > 1 ? 'logs' : 'log'} of ${servers(cut)}.`;
   });
   return `It takes ${inWords(reigns.length)} elections. ${before.join(' ')} Then ${leader}, which lacks it, wins with ${servers(voters)}.`;
 }

@@ -12,24 +12,25 @@ export function aboutBroken({ rule, term, cells }: BrokenLogRule, asked: AskedLo
   switch (rule) {
     case 'Hole':
       return {
-        text: `The log of S${cell.server} has a hole at index ${index}.`,
-        aside: 'No Raft writes this: a server takes an entry only if it has the one before (§5.3).',
+        text: `S${cell.server}’s log has a gap at index ${index}.`,
+        aside: 'Raft never does this: a server accepts an entry only if it has the previous one (§5.3).',
       };
     case 'FallingTerm':
       return {
-        text: `In the log of S${cell.server}, the term falls from ${termAt(asked, { ...cell, index: cell.index - 1 })} to ${termAt(asked, cell)} at index ${index}.`,
-        aside: 'No Raft writes this: a leader appends entries of its own term, and terms only rise (§5.1).',
+        text: `In S${cell.server}’s log, the term drops from ${termAt(asked, { ...cell, index: cell.index - 1 })} to ${termAt(asked, cell)} at index ${index}.`,
+        aside:
+          'Raft never does this: a leader appends entries of its own term, and terms only increase (§5.1).',
       };
     case 'LogMatching':
       return {
         text: `S${other.server} and S${cell.server} both have term ${term} at index ${index}, but differ before it.`,
-        aside: 'No Raft writes this: logs that share an entry are equal up to it (Log Matching, §5.3).',
+        aside: 'Raft never does this: logs that share an entry are identical up to it (Log Matching, §5.3).',
       };
     case 'TwoLeaders':
       return {
         text: `Term ${term} begins at ${entryName(asked, cell)}, and also at ${entryName(asked, other)}.`,
         aside:
-          'No Raft writes this: it takes two leaders, and a term has at most one (Election Safety, §5.2).',
+          'Raft never does this: it takes two leaders, and a term has at most one (Election Safety, §5.2).',
       };
   }
 }
@@ -38,7 +39,7 @@ export function aboutBroken({ rule, term, cells }: BrokenLogRule, asked: AskedLo
 export function aboutOrigin(origin: Origin | null, asked: AskedLogs): Words {
   switch (origin?.type) {
     case undefined:
-      return { text: 'Searching for a way in which these logs arise…', aside: '' };
+      return { text: 'Searching for a run that produces these logs…', aside: '' };
     case 'Story':
       return aboutStory(origin, Math.max(asked.term, highestTerm(asked)));
     case 'Broken': {
@@ -50,7 +51,7 @@ export function aboutOrigin(origin: Origin | null, asked: AskedLogs): Words {
       const earlier = list(others.map((cell) => entryName(asked, cell)));
       return {
         text: 'These logs cannot arise.',
-        aside: `Nobody can have won term ${origin.term} and written ${entryName(asked, first)}: the servers with ${earlier} were more up to date, and refused (§5.4.1).`,
+        aside: `No server could have won term ${origin.term} and written ${entryName(asked, first)}: the servers with ${earlier} were more up to date, and refused (§5.4.1).`,
       };
     }
     case 'NoRun':
@@ -60,8 +61,8 @@ export function aboutOrigin(origin: Origin | null, asked: AskedLogs): Words {
       };
     case 'NotDecided':
       return {
-        text: 'Whether these logs can arise is not decided.',
-        aside: 'The search ran out of steps. Fewer terms without an entry make it shorter.',
+        text: 'It is unknown whether these logs can arise.',
+        aside: 'The search ran out of steps. It needs fewer if the logs skip fewer terms.',
       };
   }
 }
@@ -71,10 +72,12 @@ function aboutStory({ reigns, needsLaterTerm }: Origin & { type: 'Story' }, late
   const last = reigns.at(-1)?.term;
   if (last === undefined) return { text: 'Every cluster begins with these logs.', aside: '' };
   if (last > latest) {
-    const earlier = needsLaterTerm ? `, but not by term ${latest}` : `. By term ${latest}, it is not decided`;
+    const earlier = needsLaterTerm
+      ? `, but not in term ${latest} or earlier`
+      : `. For term ${latest} or earlier, it is unknown`;
     return {
       text: `These logs can arise in term ${last}${earlier}.`,
-      aside: 'A later leader copies old entries, and leaves none of its own.',
+      aside: 'A later leader replicates old entries and adds none of its own.',
     };
   }
   if (reigns.length < last)
@@ -103,6 +106,6 @@ export function aboutReign({ leader, votes, writes, copies, logs }: Reign): Word
     return `${who} ${ids.length > 1 ? 'get' : 'gets'} ${range}`;
   });
   const cut = copies.filter(({ removes }) => removes > 0).map(({ server }) => server);
-  const loses = cut.length === 0 ? '' : ` This overwrites entries of ${servers(cut)}.`;
+  const loses = cut.length === 0 ? '' : ` This overwrites entries on ${servers(cut)}.`;
   return { text, aside: `${capitalized(told.join('; '))}.${loses}` };
 }

@@ -13,7 +13,7 @@ export type Prompt =
   /** What becomes of one entry. */
   | { readonly about: 'fate'; readonly cell: Cell };
 
-const RESTART = 'All servers restart, and no message is under way.';
+const RESTART = 'All servers restart, and no message is in flight.';
 
 export function promptWords(prompt: Prompt, asked: AskedLogs): Words {
   switch (prompt.about) {
@@ -27,7 +27,7 @@ export function promptWords(prompt: Prompt, asked: AskedLogs): Words {
     case 'lost':
       return { text: 'Which entries will be lost?', aside: `${RESTART} No future leader has such an entry.` };
     case 'fate':
-      return { text: `What becomes of ${entryName(asked, prompt.cell)}?`, aside: RESTART };
+      return { text: `What happens to ${entryName(asked, prompt.cell)}?`, aside: RESTART };
     case 'arise':
       return {
         text: 'Can these logs arise in Raft?',
@@ -42,7 +42,7 @@ export function aboutGap(gap: Gap): string {
     ...(gap.fates ? [] : ['what is safe']),
     ...(gap.origin ? [] : ['how the logs arise']),
   ];
-  return `${causeOf(gap)}, so the logs alone do not tell ${list(missing, 'or')}.`;
+  return `${causeOf(gap)}, so the logs alone do not show ${list(missing, 'or')}.`;
 }
 
 function causeOf({ because, rule, server }: Gap): string {
@@ -55,7 +55,7 @@ function causeOf({ because, rule, server }: Gap): string {
     case 'ChangingMembers':
       return 'The servers do not agree on who is a member';
     case 'ChangedMembers':
-      return 'The members of this cluster have changed';
+      return 'The cluster’s membership has changed';
     case 'RuleOff':
       return `The rule “${rule}” is or was off`;
     case 'LyingDisk':

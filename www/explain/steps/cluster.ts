@@ -34,7 +34,7 @@ export const entriesAt = (
 /** What has happened to data on disks that Raft does not survive. */
 const DISK_FAILURES: Partial<Record<Event['type'], string>> = {
   Wiped: 'A disk was wiped.',
-  BackupRestored: 'A disk is an older copy of itself.',
+  BackupRestored: 'A disk was restored from an older backup.',
   SyncClaimed: 'A disk has lied.',
   SyncPostponed: 'Servers rely on copies that are not synced.',
 };

@@ -144,7 +144,7 @@ export class Elections {
       this.#changes = story.changes;
       this.#failures = isOpen && isRepeated ? this.#failures + 1 : 0;
       story.isRestless = isRepeated && timing?.doLeadersLast === false;
-      const text = story.isRestless ? 'No leader lasts.' : 'One election after another fails.';
+      const text = story.isRestless ? 'Leadership is unstable.' : 'One election after another fails.';
       if (story.isRestless || this.#failures === MOST_FAILURES)
         story.tell(traceEvent, 'stalemate', [], () => ({ text, aside: timing?.cause ?? null }));
     }
@@ -213,7 +213,7 @@ export class Elections {
     if (!isCurrent || role !== 'candidate' || !this.#isInDetail(to, traceEvent)) return;
     const say = (names: readonly string[]): Statement => ({
       text: `${list(names)} ${verb(names, 'votes', 'vote')} for ${candidate}.`,
-      aside: 'A server votes once in a term.',
+      aside: 'A server votes only once per term.',
       claims: [{ type: 'votedFor', names, candidate }],
     });
     this.#story.tell(traceEvent, 'votesGranted', [serverName(from)], say, {
@@ -273,10 +273,10 @@ export class Elections {
     const aside = !isMajority(sets)
       ? 'No majority: a rule is off.'
       : old.length > 0
-        ? `${list(old)} still ${verb(old, 'believes that it leads', 'believe that they lead')}.`
+        ? `${list(old)} still ${verb(old, 'thinks it is leader', 'think they are leaders')}.`
         : gapUs === null
           ? null
-          : `Nobody led for ${duration(Math.round(gapUs / 1000) * 1000)}.`;
+          : `No leader for ${duration(Math.round(gapUs / 1000) * 1000)}.`;
     this.#story.tell(traceEvent, 'elected', [name], () => ({
       text: `${name} wins term ${term} with ${shareOf(sets)} votes.`,
       aside,

@@ -234,7 +234,7 @@ export class Incidents {
     const index = because.prevLogIndex;
     const say = (): Statement => ({
       text: `${name} refuses ${sender.name}’s message: ${appendRefusal(because)}.`,
-      aside: `${sender.name} continues from an earlier entry.`,
+      aside: `${sender.name} retries from an earlier entry.`,
       claims: [
         because.type === 'LogTooShort'
           ? { type: 'lacks', names: [name], index }

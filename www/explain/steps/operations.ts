@@ -240,7 +240,7 @@ export class Operations {
     const label = operationLabel(request.operation);
     this.#story.tell(traceEvent, 'appended', [leader.name], () => ({
       text: isExample
-        ? `${leader.name} adds ${label} to its log and sends it on.`
+        ? `${leader.name} adds ${label} to its log and sends it out.`
         : `${leader.name} waits for a majority to confirm ${label}.`,
       aside: isExample ? 'It is not committed yet.' : null,
       claims: [{ type: 'entry', names: [leader.name], index, is: 'open' }],

@@ -57,7 +57,7 @@ export function fromRun({ question, indices, gap }: DiskLogs): Asking {
   // The records of two-phase commit have no terms.
   const logs = question.logs.map((log) => (gap?.because === 'OtherProtocol' ? [] : log));
   if (length <= MOST_SERVERS) return { ...BLANK, source: 'run', asked: { ...question, logs, indices }, gap };
-  const notice = `Your run has ${length} servers, and there is room for nine. So this is the paper’s Figure 7.`;
+  const notice = `Your run has ${length} servers but only nine fit, so this is the paper’s Figure 7.`;
   return { ...fromFigure('figure-7'), notice };
 }
 

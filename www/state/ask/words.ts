@@ -121,7 +121,7 @@ function story({ origin, asked }: Answered): AskWords {
   const others: Offer[] = [{ label: 'Back to the logs', command: { type: 'storyToggled' } }];
   if (origin?.type !== 'Story' || origin.reigns.length === 0) return { text, aside, main: null, others };
   const main = play('Play the story', { type: 'Story', reigns: origin.reigns });
-  const cut = isCut(asked) ? ' It has only the entries of the table.' : '';
+  const cut = isCut(asked) ? ' It includes only the entries in the table.' : '';
   return { text, aside: `${aside}${cut} Choose a term to watch it.`, main, others };
 }
 
@@ -135,7 +135,7 @@ function question(exercise: Exercise, { asked }: Answered): AskWords {
   if (choosingIn(exercise))
     return {
       text,
-      aside: `${aside} Choose every one.`,
+      aside: `${aside} Select all that apply.`,
       main: guessing('Check my answer', null),
       others: [TELL],
     };

@@ -44,7 +44,7 @@ test('the keyboard edits the table, and Back of the browser returns from an answ
   for (const key of ['ArrowDown', 'End', '2', '2']) await page.keyboard.press(key);
   await expect(cell(page, 'S1, index 3, term 2, can be lost')).toHaveAttribute('aria-selected', 'true');
   await page.keyboard.press('1');
-  await expect(sentence(page)).toContainText('In the log of S1, the term falls from 2 to 1 at index 4.');
+  await expect(sentence(page)).toContainText('In S1’s log, the term drops from 2 to 1 at index 4.');
   for (const key of ['Backspace', 'Escape']) await page.keyboard.press(key);
   await button(page, 'Let S2 win').click();
   await expect(page).toHaveURL(/#raft/);

@@ -258,7 +258,7 @@ test('copies of a message and held messages are labelled @slow', async ({ page }
   await inspector.getByRole('button', { name: 'Hold' }).click();
   await expect(asks(', a copy, held')).toHaveCount(1);
   await expect(legend).toContainText('held');
-  await page.getByText('Signs', { exact: true }).click();
+  await page.getByText('Legend', { exact: true }).click();
   await expect(page.getByRole('listitem').filter({ hasText: 'held message' })).toBeVisible();
 });
 

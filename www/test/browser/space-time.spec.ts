@@ -45,7 +45,7 @@ test('faults, configurations and partitions are marked, can be selected, and are
 
   const legend = page.locator('.signs');
   await expect(legend.getByText('paused')).toBeHidden();
-  await legend.getByText('Signs').click();
+  await legend.getByText('Legend').click();
   for (const text of ['paused', 'no power', 'configuration', 'clock', 'disk', 'partition'])
     await expect(legend.getByRole('listitem').filter({ hasText: text }).first()).toBeVisible();
   await expect(legend.getByText('blocked')).toHaveCount(0);
@@ -63,7 +63,7 @@ test('a server that waits for a decision is hatched until the decision arrives @
   const diagram = page.getByRole('group', { name: 'Space-time diagram' });
   for (const outage of ['prepared', 'blocked'])
     await expect(diagram.locator(`.outage.${outage}`)).toHaveAttribute('d', /^(M[^M]+Z){4,}$/);
-  await page.locator('.signs').getByText('Signs').click();
+  await page.locator('.signs').getByText('Legend').click();
   await expect(page.locator('.signs').getByText('in doubt', { exact: true })).toBeVisible();
   await diagram.getByRole('button', { name: 'S3: blocked by C1.1' }).click();
   await expect.poll(() => timeMs(page)).toBeGreaterThanOrEqual(1300);

@@ -22,7 +22,7 @@ test('a case of Compare reads is played, shared and left again @main', async ({ 
   await expect(panel.getByRole('button', { name: / x is 10, after \d+ ms / })).toHaveCount(5);
   await panel.getByRole('combobox', { name: 'Case' }).selectOption('Leader cut off');
   await expect(page.locator('.stage-text')).toContainText(
-    'S1 answers 1, but x is already 2. S1 is cut off, and does not know that S4 has replaced it.',
+    'S1 answers 1, but x is already 2. S1 is cut off and does not know that S4 has replaced it.',
   );
   expect([...(await accessibilityProblems(page)), ...(await smallTexts(page))]).toEqual([]);
   const stale = /^Leader alone .* stale: x is 1, after 21 ms S1 does not know that S4 leads$/;
@@ -54,7 +54,7 @@ test('one button makes the reads differ, and a stranger who opens the link sees 
   const stranger = await context.newPage();
   await stranger.goto(page.url());
   await expect(stranger.locator('.stage-text')).toContainText(
-    /S3 answers 10, but x is already 11\. S3 is cut off, and does not know that S\d has replaced it\./,
+    /S3 answers 10, but x is already 11\. S3 is cut off and does not know that S\d has replaced it\./,
   );
   await expect(stranger.locator('.server .value')).toHaveCount(5);
   await expect(stranger.locator('.server .value.old')).toHaveText([/x is 10/, /x is 10/]);

@@ -184,7 +184,7 @@ test.describe('the five controls', () => {
   }) => {
     await page.goto('./?embed&view=stage&controls=explore#raft+1/servers+1/0ms+timeout+S1/at=1000ms');
     await button(page, 'Crash S1').click();
-    await expect(sentence(page)).toHaveText(/^No server runs\./);
+    await expect(sentence(page)).toHaveText(/^No server is running\./);
     await expect(button(page, /^Play$/)).toBeVisible();
   });
 });

@@ -107,7 +107,7 @@ function hasHeardLeader({ event, trace, frame }: Moment): boolean {
 export const ELECTION_KINDS: Kinds = {
   '{S}’s election timer expired.': happened('TimerFired'),
   'A command made {S}’s election timer expire.': happened('TimerFired'),
-  'It starts no election: only a voter that is not the leader does (§5.2).': (_, moment) => {
+  'It does not start an election: only a voter that is not the leader does (§5.2).': (_, moment) => {
     const { event } = moment.event ?? {};
     if (event?.type !== 'TimerFired') return false;
     const server = serverIn(moment, `S${event.server}`);
@@ -116,9 +116,9 @@ export const ELECTION_KINDS: Kinds = {
   },
   'The server starts an election (§5.2).': startsElection,
   'The server asks whether it could win an election (thesis 9.6).': startsElection,
-  'It heard from no leader in that time, so it starts an election (§5.2).': (parts, moment) =>
+  'It did not hear from a leader in that time, so it starts an election (§5.2).': (parts, moment) =>
     startsElection(parts, moment) && !hasHeardLeader(moment),
-  'It heard from no leader in that time, so it asks whether it could win an election (thesis 9.6).': (
+  'It did not hear from a leader in that time, so it asks whether it could win an election (thesis 9.6).': (
     parts,
     moment,
   ) => startsElection(parts, moment) && !hasHeardLeader(moment),
@@ -173,7 +173,7 @@ export const ELECTION_KINDS: Kinds = {
   '{S} counts itself.': (parts, moment) => noteOf(moment, parts[0])?.type === 'VoteCounted',
   '{S} counts {S}, which would vote for it.': ([id], moment) => messageOf(moment)?.to === numberOf(id),
   '{S} counts its own vote.': hasCounted,
-  '{S} counts the vote of {S}.': hasCounted,
+  '{S} counts the vote from {S}.': hasCounted,
   '{S} refuses to vote for {S}.': ([id, candidate], moment) => {
     const note = noteOf(moment, id);
     return note?.type === 'VoteRefused' && note.candidate === numberOf(candidate);
@@ -272,7 +272,7 @@ export const SERVER_KINDS: Kinds = {
   'The cluster starts: {n} servers and {n} clients.': hasStarted,
   '{S} begins with {any} on its disk.': serverIs('BeganWith', ({ up }) => up),
   '{S} has {any} only in memory.': happened('Kept'),
-  '{S} removes its entries from {n} on only in memory.': happened('Kept'),
+  '{S} removes its entries from {n} onwards, but only in memory.': happened('Kept'),
   '{S} crashed.': ([id], moment) => !serverIn(moment, id).up || isLaterChange(moment, id),
   '{S} lost power.': serverIs('PoweredOff', ({ unpowered }) => unpowered),
   '{S} lost power during a write: {any} of it reached the disk.': serverIs(
@@ -319,7 +319,7 @@ export const SERVER_KINDS: Kinds = {
   '{S} is told to transfer its leadership to {S}.': happened('Ordered'),
   '{S} is the leader itself, so it does not {any}.': ([id], moment) =>
     moment.event?.event.type === 'OrderLost' && serverIn(moment, id).role === 'leader',
-  'Nobody leads, so nobody {any}.': (_, { event, frame }) =>
+  'With no leader, nobody {any}.': (_, { event, frame }) =>
     event?.event.type === 'OrderLost' &&
     frame.servers.every(({ role, up, paused }) => role !== 'leader' || !up || paused),
   '{S} is down, so it does not {any}.': ([id], moment) =>
@@ -328,14 +328,14 @@ export const SERVER_KINDS: Kinds = {
     moment.event?.event.type === 'OrderLost' && serverIn(moment, id).paused,
   '{names} becomes a new cluster.': isNewCluster,
   '{names} become a new cluster.': isNewCluster,
-  'The operator gives up the other servers.': happened('Recovered'),
+  'The operator abandons the other servers.': happened('Recovered'),
   'It keeps its log.': happened('Recovered'),
-  'All get the log of {S}, the most up to date.': ([id], moment) =>
+  'They all get the log of {S}, the most up to date.': ([id], moment) =>
     moment.frame.servers
       .filter((one) => serverIn(moment, id).configuration.voters.includes(one.id))
       .every(({ lastIndex }) => lastIndex === serverIn(moment, id).lastIndex),
   'Committed entries that only the others had are lost.': happened('Recovered'),
-  'Nobody repeats an order: give it again later.': happened('OrderLost'),
+  'Admin commands are not retried: issue it again later.': happened('OrderLost'),
   '{S} knows that it is the leader.': ([id], moment) =>
     serverIn(moment, id).leader === id || isLaterChange(moment, id),
   '{S} follows {S}.': ([id, leader], moment) =>
@@ -376,7 +376,7 @@ export const MESSAGE_KINDS: Kinds = {
     'RequestVoteReply',
     ({ term, body }, [n]) => term === Number(n) && 'granted' in body && body.granted,
   ),
-  '{S} tells {S} that it does not vote for it in term {n}.': sends(
+  '{S} tells {S} that it will not vote for it in term {n}.': sends(
     'RequestVoteReply',
     ({ body }) => 'granted' in body && !body.granted,
   ),
@@ -390,7 +390,7 @@ export const MESSAGE_KINDS: Kinds = {
   '{S} asks {S} for the commit index, to answer a read.': sends('ReadIndex'),
   '{S} tells {S} that it cannot confirm the read.': sends('ReadIndexReply'),
   '{S} tells {S} that it can answer the read once it has applied entry {n}.': sends('ReadIndexReply'),
-  '{S} sends {S} a heartbeat of term {n}.': sends('AppendEntries', ({ term }, [n]) => term === Number(n)),
+  '{S} sends {S} a heartbeat for term {n}.': sends('AppendEntries', ({ term }, [n]) => term === Number(n)),
   '{S} sends {S} {entries}.': sends(
     'AppendEntries',
     ({ body }) => 'entries' in body && body.entries.length > 0,
@@ -415,12 +415,12 @@ export const MESSAGE_KINDS: Kinds = {
     );
   },
   '{S} compares this with its own log (§5.4.1).': areOn('up-to-date-vote'),
-  'No entry comes before, so the message fits every log (§5.3).': (_, moment) => {
+  'There is no previous entry, so any log matches (§5.3).': (_, moment) => {
     const { body } = messageOf(moment) ?? {};
     return body?.type === 'AppendEntries' && body.prevLogIndex === 0;
   },
   '{S} accepts this message only if its log has entry {n} with term {n} (§5.3).': areOn('log-check'),
-  'If {S} is still the leader, it continues from an earlier entry (§5.3).': always,
+  'If {S} is still the leader, it retries from an earlier entry (§5.3).': always,
   'Their logs can match through entry {n} of term {n} at most, so the leader skips the entries after it (§5.3).':
     always,
 };
@@ -463,7 +463,7 @@ export const NETWORK_KINDS: Kinds = {
   'The network holds back {any}.': happened('Held'),
   'The network now delivers {any}.': happened('Hastened'),
   '{S} was down.': ([id], moment) => wasDown(numberOf(id), moment),
-  'A partition or a cut link blocked its way.': wasBlocked,
+  'A partition or a cut link blocked it.': wasBlocked,
   'The network is split: {any}.': ([groups = ''], { frame }) =>
     groups === frame.groups?.map((group) => group.join(', ').replace(/, (?=[^,]*$)/, ' and ')).join(' | '),
   'The network is healed.': (_, { frame }) => frame.groups === null && frame.cuts.length === 0,
@@ -477,7 +477,7 @@ export const NETWORK_KINDS: Kinds = {
   'A setting changed: {any}.': ([setting = ''], { event }) =>
     event?.event.type === 'SettingChanged' && event.event.setting === setting,
   'The scenario has ended.': (_, { frame }) => frame.ended,
-  'The caption before this no longer describes the run.': (_, { frame }) => frame.said === '',
+  'The previous caption no longer describes the run.': (_, { frame }) => frame.said === '',
 };
 
 /** Whether the network was cut while the message was on its way. */

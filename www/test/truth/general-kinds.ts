@@ -21,19 +21,17 @@ export const RAFT_KINDS: Kinds = {
     ),
   'Every server starts as a follower and waits to hear from a leader (§5.2).': always,
   'A server that sees a higher term adopts it and becomes a follower (§5.1).': always,
-  'It asks the other voters whether it could win, and raises its term only if a majority says yes.': areOn(
-    'pre-vote',
-    'election-majority',
-  ),
+  'It asks the other voters whether it could win, and increments its term only if a majority says yes.':
+    areOn('pre-vote', 'election-majority'),
   'This way it does not disturb a working leader (thesis 9.6).': areOn('pre-vote-stickiness'),
-  'It has raised its term and asks the other voters for their votes (§5.2).': always,
+  'It has incremented its term and asks the other voters for their votes (§5.2).': always,
   'A candidate becomes leader when it has the votes of a majority (§5.2).': areOn('election-majority'),
   'It starts an election when a majority would vote for it (thesis 9.6).': areOn('election-majority'),
   'A candidate’s own vote counts once its disk has reported it as synced (Figure 2, thesis 3.8).': (
     parts,
     moment,
   ) => areOn('durable-vote')(parts, moment) && !syncsLater(moment.frame),
-  'Servers sync only every so often in this run, so a power loss can erase what they rely on.': (
+  'Servers sync only periodically in this run, so a power loss can erase what they rely on.': (
     _,
     { frame },
   ) => syncsLater(frame),
@@ -48,12 +46,12 @@ export const RAFT_KINDS: Kinds = {
   'Only a leader accepts commands (§8).': always,
   'The server that replied had marked its entry as committed and applied it (§5.3).': always,
   'Every server that the client asked refused it, so it never takes effect.': always,
-  'The client’s timeout is over.': always,
+  'The client timed out.': always,
   'The operation may have taken effect, or may still do so.': always,
-  'The client still waits for the results of earlier operations, so this one begins later.': always,
+  'The client is still waiting for the results of earlier operations, so this one begins later.': always,
   // Timers, disks and processes.
-  'A voter that hears from no leader in this time tries to become the leader.': always,
-  'The time is random, so that servers rarely start elections together (§5.2).': always,
+  'A voter that does not hear from a leader in this time tries to become the leader.': always,
+  'The timeout is randomised, so servers rarely start elections at the same time (§5.2).': always,
   'A leader sends regular heartbeats, so that no other server starts an election (§5.2).': always,
   'A timer follows its server’s own clock, and that clock has changed.': always,
   'A leader does not wait for another leader.': always,
@@ -67,7 +65,7 @@ export const RAFT_KINDS: Kinds = {
     always,
   'The operating system still has everything that the server wrote.': always,
   'So its term, vote and log survive (Figure 2).': areOn('durable-vote'),
-  'Data that were written but not synced can be lost.': always,
+  'Data that was written but not synced can be lost.': always,
   'This is why a server syncs its vote and its entries before it replies (Figure 2).': areOn(
     'durable-vote',
     'synced-vote',
@@ -75,24 +73,24 @@ export const RAFT_KINDS: Kinds = {
   ),
   'It reads from its disk what is left of its term, vote and log, and starts as a follower.': always,
   'It first syncs what was written but not synced.': always,
-  'Its process does not run and does not notice it.': always,
+  'Its process is suspended without noticing.': always,
   'This happens when a virtual machine is migrated or suspended.': always,
   'Its timers do not run either.': always,
-  'It stood still with the machine.': (_, { event }) =>
+  'It was frozen along with the machine.': (_, { event }) =>
     event?.event.type === 'ClockJumped' && event.cause !== null,
-  'A leader with a lease cannot notice that the lease has ended (thesis 6.4.1).': always,
-  'The backup has everything that the disk has synced until now.': always,
+  'A leader with a lease cannot notice that the lease has expired (thesis 6.4.1).': always,
+  'The backup has everything that the disk has synced so far.': always,
   'It has forgotten what it has written and promised since then.': always,
-  'Its process does not run and does not notice it, as in a long garbage collection.': always,
-  'Its clock continues.': always,
+  'Its process is suspended without noticing, as in a long garbage collection pause.': always,
+  'Its clock keeps running.': always,
   'It first handles the timers and disk operations that are due, then the messages that arrived.': always,
-  'A leader that was paused may not know yet that another server leads.': always,
+  'A leader that was paused may not know yet that it has been replaced.': always,
   'Its timers follow this clock.': always,
   'Raft stays safe with any clock error, except for lease reads (thesis 6.4.1).': isSound,
   'Replies that depend on this write wait until it is synced (Figure 2).': areOn('synced-vote', 'synced-ack'),
-  'The server can send the replies that waited for it.': always,
-  'It sends the replies that waited.': always,
-  'The server believes it and sends the replies that waited.': always,
+  'The server can send the replies that were waiting for it.': always,
+  'It sends the replies that were waiting.': always,
+  'The server believes it and sends the replies that were waiting.': always,
   'A power loss would erase the data that these replies promise.': always,
   'A server must not promise what it cannot write, so it stops itself.': always,
   'Its current operation, or else the next one, takes this much longer.': always,
@@ -113,7 +111,7 @@ export const RAFT_KINDS: Kinds = {
     areOn('effective-when-appended', 'roll-back-configuration', 'configuration-from-disk'),
   'A follower removes entries that conflict with the leader’s log (§5.3).': areOn('truncate-on-conflict'),
   'Only a leader sends entries and heartbeats (§5.2).': always,
-  'It hears from no leader, and the candidate’s log is at least as up to date as its own.': areOn(
+  'It is not hearing from a leader, and the candidate’s log is at least as up to date as its own.': areOn(
     'pre-vote-stickiness',
     'up-to-date-vote',
     'term-before-index',
@@ -124,7 +122,7 @@ export const RAFT_KINDS: Kinds = {
   'A leader accepts no commands during the transfer, so that the other server can catch up with its log (thesis 3.10).':
     areOn('transfer-refuses-proposals'),
   'Only another voter can become the leader (thesis 3.10).': always,
-  'The transfer has taken the shortest election timeout.': areOn('transfer-aborts'),
+  'The transfer did not finish within the minimum election timeout.': areOn('transfer-aborts'),
   'The leader accepts commands again (thesis 3.10).': areOn('transfer-refuses-proposals'),
   // Refusals.
   'It is not the leader.': always,
@@ -143,23 +141,25 @@ export const RAFT_KINDS: Kinds = {
   'It is not a voter in the configuration that it uses (thesis 4.2.1).': always,
   'It heard from a leader recently, or may have done so just before it restarted.': always,
   'No election is needed (thesis 4.2.3, 9.6).': always,
-  'The leader will continue from an earlier entry (§5.3).': always,
+  'The leader will retry from an earlier entry (§5.3).': always,
   'The message belongs to an earlier term (§5.1).': always,
-  'The server no longer waits for this reply.': always,
-  'The message says nothing new: it was repeated, or a later one overtook it.': always,
+  'The server is no longer waiting for this reply.': always,
+  'The message says nothing new: it is a duplicate, or a later one overtook it.': always,
   'Such a message cannot occur while every server follows the rules.': always,
   'The sender is not a member of the cluster.': always,
   // Messages.
   'A server writes its vote to disk before it sends it, so that a restart does not erase the vote (Figure 2, thesis 3.8).':
     areOn('durable-vote', 'synced-vote'),
-  'The question changes no term, so it does not disturb a working leader (thesis 9.6).': always,
+  'A pre-vote does not change any term, so it does not disturb a working leader (thesis 9.6).': always,
   'This is not yet a vote, so it does not bind the server (thesis 9.6).': always,
   'A leader does this to transfer its leadership, once the other server has its whole log (thesis 3.10).':
     areOn('transfer-caught-up'),
   'A follower can answer a read once it has applied all entries through the leader’s commit index (thesis 6.4).':
     always,
   'It is not the leader (thesis 6.4).': always,
-  'The leader has confirmed that it still led after the read began (thesis 6.4).': areOn(...ROUNDS),
+  'The leader has confirmed that it was still the leader after the read began (thesis 6.4).': areOn(
+    ...ROUNDS,
+  ),
   'A heartbeat is an AppendEntries without entries.': always,
   'It is meant to prevent elections (§5.2), and the reply shows whether the logs match (§5.3).': always,
   'A follower acknowledges entries only after its disk has reported them as synced (Figure 2, thesis 3.8).':
@@ -169,12 +169,12 @@ export const RAFT_KINDS: Kinds = {
   'Replication continues after this entry (§7).': always,
   'Any server replies with what it has applied, however old (thesis 6.4).': always,
   'A server that believes it is the leader replies without asking the others.': always,
-  'If it is wrong, the value may be old (§8).': always,
-  'The leader first confirms with a round of heartbeats that it still leads (§8, thesis 6.4).': areOn(
+  'If it is wrong, the value may be stale (§8).': always,
+  'The leader first confirms with a round of heartbeats that it is still the leader (§8, thesis 6.4).': areOn(
     ...ROUNDS,
   ),
   'A leader with a lease replies without asking the others.': always,
-  'The lease is meant to end before another server can be elected (thesis 6.4.1).': areOn(
+  'The lease is meant to expire before another server can be elected (thesis 6.4.1).': areOn(
     'leader-stickiness',
     'lease-drift',
     'lease-from-sending',
@@ -189,7 +189,7 @@ export const RAFT_KINDS: Kinds = {
   'The message waits on the link until it is delivered or dropped.': always,
   'No message gets from one group to another.': always,
   'At most one group can contain a majority.': always,
-  'The split and all cuts have ended.': always,
+  'The partition is healed and all cut links are restored.': always,
   'Messages in this direction are lost.': always,
   'The other direction is not affected.': always,
 };
@@ -207,7 +207,7 @@ export const TWO_PHASE_KINDS: Kinds = Object.fromEntries(
     '{S} starts transaction {tx}: {any}.',
     'Every server takes part and must vote for it.',
     '{S} counts its own vote for {tx}.',
-    '{S} counts the vote of {S} for {tx}.',
+    '{S} counts the vote from {S} for {tx}.',
     'The coordinator needs the vote of every server.',
     'A majority is not enough.',
     '{S} decides to abort {tx}.',

@@ -72,7 +72,7 @@ export const SUMMARY_KINDS: Kinds = {
     ),
   'There is no leader.': (_, { frame }) =>
     !hasLeader(frame) && frame.servers.every(({ up, role }) => !up || role !== 'candidate'),
-  'There is no leader: {S} asks for votes in term {n}.': ([id, term], moment) => {
+  'There is no leader: {S} is requesting votes in term {n}.': ([id, term], moment) => {
     const { up, role, term: own } = serverIn(moment, id);
     return !hasLeader(moment.frame) && up && role === 'candidate' && own === Number(term);
   },
@@ -86,12 +86,12 @@ export const SUMMARY_KINDS: Kinds = {
   '{names} are down.': areDown,
   '{names} is paused.': arePaused,
   '{names} are paused.': arePaused,
-  '{names} waits for its disk.': waitForDisks,
-  '{names} wait for their disks.': waitForDisks,
+  '{names} is waiting for its disk.': waitForDisks,
+  '{names} are waiting for their disks.': waitForDisks,
   '{names} has no majority, so it cannot win a new election or commit new entries.': arePowerless,
   '{names} have no majority, so they cannot win a new election or commit new entries.': arePowerless,
-  '{names} has no majority, but can {any}, because the rule about it is off.': areEnoughWithoutRule,
-  '{names} have no majority, but can {any}, because the rule about it is off.': areEnoughWithoutRule,
+  '{names} has no majority, but can {any}, because that rule is off.': areEnoughWithoutRule,
+  '{names} have no majority, but can {any}, because that rule is off.': areEnoughWithoutRule,
   'S1 is the coordinator.': (_, { frame }) =>
     frame.protocol === 'twoPhaseCommit' && frame.servers[0]?.twoPhase?.coordinates === true,
 };
@@ -181,7 +181,7 @@ const MISSING_REASONS: Kinds = {
   '{names} are paused': ([names], moment) => namesIn(names).every((id) => serverIn(moment, id).paused),
   '{S}, the leader, is paused': ([id], moment) =>
     isLeader(serverIn(moment, id)) && serverIn(moment, id).paused,
-  '{S}, the leader, waits for its disk': ([id], moment) =>
+  '{S}, the leader, is waiting for its disk': ([id], moment) =>
     isLeader(serverIn(moment, id)) && isBlocked(id, moment),
   '{S} cannot reach {names}': ([id = '', names], { frame }) =>
     namesIn(names).every((to) => !isReached(id, to, frame)),
@@ -206,7 +206,7 @@ export const ENTRY_KINDS: Kinds = {
     serverIn(moment, id).commitIndex < subject.index,
   'It is on {any}; {any} needed (§5.3).': needsMore,
   'It is on {any}; {any} needed (§5.3, §6).': needsMore,
-  'It is on {any}, but {S}, the leader of term {n}, has another entry at {n}, of term {n}.': (
+  'It is on {any}, but {S}, the leader of term {n}, has a different entry at {n}, from term {n}.': (
     [where = '', id, term, index, other],
     moment,
   ) => {
@@ -224,8 +224,10 @@ export const ENTRY_KINDS: Kinds = {
     isCount(where, moment) && leaderIn(moment) === undefined,
   'A new leader that has this entry commits it together with the first entry of its own term (§5.4.2).':
     areOn('own-term-commit'),
-  'It is on {any}, but it is of term {n} and the leader is in term {n}.': ([where = '', term, own], moment) =>
-    isCount(where, moment) && Number(term) === subject.term && leaderIn(moment)?.term === Number(own),
+  'It is on {any}, but it is from term {n} and the leader is in term {n}.': (
+    [where = '', term, own],
+    moment,
+  ) => isCount(where, moment) && Number(term) === subject.term && leaderIn(moment)?.term === Number(own),
   'A leader counts copies only for entries of its own term.': areOn('own-term-commit'),
   'This entry is committed together with the next one of those (§5.4.2).': areOn('own-term-commit'),
   'It is on {any}, but only {any} of them synced it to disk; {any} needed (§5.3, Figure 2).': (
@@ -233,7 +235,7 @@ export const ENTRY_KINDS: Kinds = {
     moment,
   ) => isCount(where, moment) && isNotCommitted(moment),
   'It is on {any}, but {S}, the leader, is paused.': ([, id], moment) => serverIn(moment, id).paused,
-  'It is on {any}, but {S}, the leader, waits for its disk.': ([, id], moment) => isBlocked(id, moment),
+  'It is on {any}, but {S}, the leader, is waiting for its disk.': ([, id], moment) => isBlocked(id, moment),
   'It is on {any}, and {S} knows it.': ([where = ''], moment) =>
     isCount(where.replace(/, and enough.*/, ''), moment) && isNotCommitted(moment),
   'It can commit the entry in its next step.': (_, moment) => leaderIn(moment) !== undefined,

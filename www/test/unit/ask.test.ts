@@ -72,7 +72,7 @@ describe('the words', () => {
     );
     view.choose(1);
     expect(view.said()).toContain(
-      'S5 refuses: its last term is later. S4 refuses: its log ends in the same term, and is longer',
+      'S5 refuses: its last term is later. S4 refuses: its log ends in the same term and is longer',
     );
     view.choose(1, 9);
     expect(view.said()).toMatch(
@@ -88,35 +88,35 @@ describe('the words', () => {
     const view = await asking('1144/22/133/-/114');
     view.choose(1, 1);
     expect(view.said()).toMatch(
-      /on three of five servers, and can still be lost. It takes two elections. S\d wins, and cuts back the log of S3. Then S2/,
+      /on three of five servers, and can still be lost. It takes two elections. S\d wins and truncates the log of S3. Then S2/,
     );
   });
 
   test('a leader that only writes on the way to a loss says so', async () => {
     const view = await asking('113/113/113/14/113/113/2');
     view.choose(1, 1);
-    expect(view.said()).toMatch(/It takes four elections.* wins, and writes an entry\./);
+    expect(view.said()).toMatch(/It takes four elections.* wins and writes an entry\./);
   });
 
   test.each([
-    ['1 _ 2 / 1', 'The log of S1 has a hole at index 2.', { server: 1, index: 2 }],
-    ['1 / 1 3 2', 'In the log of S2, the term falls from 3 to 2 at index 3.', { server: 2, index: 3 }],
+    ['1 _ 2 / 1', 'S1’s log has a gap at index 2.', { server: 1, index: 2 }],
+    ['1 / 1 3 2', 'In S2’s log, the term drops from 3 to 2 at index 3.', { server: 2, index: 3 }],
     ['113/123', 'S1 and S2 both have term 3 at index 3, but differ before it.', { server: 2, index: 3 }],
     ['12/112', 'Term 2 begins at entry 3 of S2, and also at entry 2 of S1.', { server: 2, index: 3 }],
   ])('%s gets its rule at its cell', async (logs, sentence, cell) => {
     const view = await asking(logs);
-    expect(view.said()).toContain(`${sentence} No Raft writes this`);
+    expect(view.said()).toContain(`${sentence} Raft never does this`);
     expect(view.table().wrong?.[0]).toEqual(cell);
     expect(view.table().fates).toBeUndefined();
   });
 
   test('the story says how far the search went', async () => {
     const view = await asking('12/12/13');
-    expect(view.said()).toContain('These logs can arise in term 4, but not by term 3.');
+    expect(view.said()).toContain('These logs can arise in term 4, but not in term 3 or earlier.');
     expect(askWords({ ...view.answered(), origin: { type: 'NoRun', byTerm: 6 } }).aside).toContain(
       'No run reaches these logs by term 6.',
     );
-    expect(askWords({ ...view.answered(), origin: { type: 'NotDecided' } }).aside).toContain('not decided');
+    expect(askWords({ ...view.answered(), origin: { type: 'NotDecided' } }).aside).toContain('is unknown');
   });
 });
 
@@ -189,7 +189,7 @@ describe('a run', () => {
   test('without a rule says which answers are missing, and its link needs the run', async () => {
     const view = await asking('', { run: RUN.replace('\n@', '\noff up-to-date-vote\n@'), atUs: 900_000 });
     expect(view.said()).toMatch(
-      /^The rule “up-to-date-vote” is or was off, so the logs alone do not tell who can win/,
+      /^The rule “up-to-date-vote” is or was off, so the logs alone do not show who can win/,
     );
     expect(view.table().fates).toBeUndefined();
     expect(sharedAddress(view.answered(), null).logs).toBe('');
@@ -252,7 +252,7 @@ describe('exercises', () => {
       'Entry 3 of S3 is on two of three servers, and can still be lost.',
       'Entry 3 of S3 is safe, whether or not a leader has committed it.',
       'Entries 3–4 of S3 and entry 3 of S5 will be lost.',
-      'These logs can arise in term 4, but not by term 3.',
+      'These logs can arise in term 4, but not in term 3 or earlier.',
       'These logs cannot arise.',
       'Entry 2 of S1 is on three of five servers, and can still be lost.',
     ]);

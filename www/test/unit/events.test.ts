@@ -69,11 +69,11 @@ test('an election timer that a command made expire is described as such', () => 
 });
 
 test('a message is named when it is sent, received, lost, held, delivered and duplicated', () => {
-  expect(describeLast(sent).what).toBe('S1 sends S2 a heartbeat of term 3.');
+  expect(describeLast(sent).what).toBe('S1 sends S2 a heartbeat for term 3.');
   expect(describeLast(sent, { type: 'Delivered', message: 7 }).what).toBe('S2 received S1’s heartbeat.');
   expect(describeLast(sent, { type: 'Lost', message: 7, because: 'cut' })).toEqual({
     what: 'S1’s heartbeat to S2 was lost.',
-    why: 'A partition or a cut link blocked its way.',
+    why: 'A partition or a cut link blocked it.',
   });
   expect(describeLast(sent, { type: 'Lost', message: 7, because: 'dropped' }).why).toBe(
     'A command dropped it.',

@@ -105,9 +105,9 @@ describe('Mermaid', () => {
     });
     const arrows = text.split('\n').filter((line) => /->>|-x/.test(line));
     expect(arrows.slice(0, 3)).toEqual([
-      '  S5-xS1: RequestVote of term 2, lost',
-      '  S5->>S2: RequestVote of term 2',
-      '  S5->>S4: RequestVote of term 2',
+      '  S5-xS1: RequestVote for term 2, lost',
+      '  S5->>S2: RequestVote for term 2',
+      '  S5->>S4: RequestVote for term 2',
     ]);
     expect(text).toContain('S2-->>S5: vote in term 2');
   });

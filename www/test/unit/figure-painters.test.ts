@@ -94,13 +94,13 @@ test('a chart runs its experiment in slices, and has its height before the first
   while (plan.paintings.chart?.work?.(0));
   expect(draw()).toMatchObject({
     height,
-    spoken: 'Elections in a run, by servers. Medians: 3: 1; 5: 1; 7: 1.',
+    spoken: 'Elections per run, by servers. Medians: 3: 1; 5: 1; 7: 1.',
   });
 });
 
 test.each<[string, StatedScene, RegExp]>([
   [SPLIT, { follow: { client: 'C1', nth: 2 } }, /follow.*C1 has not started operation 2/],
-  ['raft 1\nprotocol two-phase-commit', { pictures: ['compare'] }, /show.*only one way to read/],
+  ['raft 1\nprotocol two-phase-commit', { pictures: ['compare'] }, /show.*only one read mode/],
   [SPLIT, { chart: 'batch' }, /chart.*batching/],
   [SPLIT, { chart: '' }, /chart.*measure/],
   [EXPERIMENT.replace('500ms', '600s'), { chart: '' }, /chart.*within 120 s/],

@@ -69,7 +69,7 @@ describe('the fields', () => {
 
   test('a boolean attribute is on whatever its value, but a link reports a damaged flag', async () => {
     expect((await figure('loop="0"')).scene().loop).toBe(true);
-    expect((await drawnPage('#raft+1/edit=maybe')).notice()).toContain('“edit” is damaged');
+    expect((await drawnPage('#raft+1/edit=maybe')).notice()).toContain('“edit” is invalid');
   });
 
   test('a link restores all of them, and the author’s text stays text', async () => {

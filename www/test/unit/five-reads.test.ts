@@ -77,21 +77,21 @@ test('each prepared case makes one more way fail, and the reader can return to t
     {
       "A follower lags": [
         "✗ x is 1, after 28 ms | S3 has only the old value",
-        "x is 2, after 55 ms | S3 does not lead; S1 answers",
-        "✓ x is 2, after 55 ms | S3 does not lead; S1 answers",
+        "x is 2, after 55 ms | S3 is not leader; S1 answers",
+        "✓ x is 2, after 55 ms | S3 is not leader; S1 answers",
         "✓ x is 2, after 456 ms | S3 is silent; S1 answers",
-        "✓ x is 2, after 85 ms | S3 does not lead; S1 answers",
+        "✓ x is 2, after 85 ms | S3 is not leader; S1 answers",
         "S3 answers 1, but x is already 2.",
-        "S3 answers from its own copy, which lacks the newest write. Four ways answer 2.",
+        "S3 answers from its own copy, which lacks the newest write. Four modes answer 2.",
       ],
       "All is well": [
         "x is 1, after 21 ms | S1 reads its own copy",
         "x is 1, after 21 ms | S1 asks nobody else",
-        "x is 1, after 21 ms | S1’s lease still runs",
+        "x is 1, after 21 ms | S1’s lease is valid",
         "x is 1, after 48 ms | a majority confirms S1",
         "x is 1, after 49 ms | a majority stored the read",
-        "All five ways answer 1.",
-        "So far they differ only in time: from 21 ms to 49 ms.",
+        "All five modes answer 1.",
+        "So far they differ only in latency: from 21 ms to 49 ms.",
       ],
       "Clocks drift": [
         "✗ x is 1, after 2 ms | S1 has only the old value",
@@ -100,7 +100,7 @@ test('each prepared case makes one more way fail, and the reader can return to t
         "waits, never stale | S1 reaches nobody",
         "waits, never stale | S1 reaches nobody",
         "S1 answers 1, but x is already 2.",
-        "S1’s clock is behind, so it still trusts its lease after S2 has replaced it. Two ways wait for a majority.",
+        "S1’s clock is behind, so it still trusts its lease after S2 has replaced it. Two modes wait for a majority.",
       ],
       "Leader cut off": [
         "✗ x is 1, after 21 ms | S1 has only the old value",
@@ -109,7 +109,7 @@ test('each prepared case makes one more way fail, and the reader can return to t
         "waits, never stale | S1 reaches only S2",
         "waits, never stale | S1 reaches only S2",
         "S1 answers 1, but x is already 2.",
-        "S1 is cut off, and does not know that S4 has replaced it. Three ways wait for a majority.",
+        "S1 is cut off and does not know that S4 has replaced it. Three modes wait for a majority.",
       ],
     }
   `);
@@ -133,7 +133,7 @@ test('until the new leader has written, the old one is right by luck, and gets n
       "waits | no lease: S1 reaches only S2",
       "waits, never stale | S1 reaches only S2",
       "waits, never stale | S1 reaches only S2",
-      "Two ways answer 1, and three get no answer.",
+      "Two modes answer 1, and three get no answer.",
       "S1 reaches only S2, so it has no majority. Its answer is right only because x has not changed yet.",
     ]
   `);
@@ -149,8 +149,8 @@ test('without a leader, only one way answers before the election', () => {
       "x is 1, after 473 ms | from S5, after an election",
       "x is 1, after 327 ms | from S2, after an election",
       "x is 1, after 498 ms | from S5, after an election",
-      "All five ways answer 1.",
-      "Nobody leads now, so four of them must wait for an election.",
+      "All five modes answer 1.",
+      "There is no leader, so four of them must wait for an election.",
     ]
   `);
 });
@@ -163,7 +163,7 @@ test('with three of five servers down, a follower has only its own copy', () => 
       "waits | no leader: S4 reaches only S5",
       "waits, never stale | no leader: S4 reaches only S5",
       "waits, never stale | no leader: S4 reaches only S5",
-      "One way finds no x, and four get no answer.",
+      "One mode finds no x, and four get no answer.",
       "S4 reaches only S5, so it has no majority. Its answer is right only because x has not changed yet.",
     ]
   `);
@@ -172,7 +172,7 @@ test('with three of five servers down, a follower has only its own copy', () => 
 test('a leader that is cut off has no lease any more', () => {
   const { rows, question } = asked(SPLIT.replace('clients 2', 'clients 2\nset stickiness on'), 1_190_000);
   const reasons = rows.map(({ reason, way }) => reasonText(reason, way, question));
-  expect(reasons[WAYS.indexOf('lease')]).toBe('lease ran out: S1 reaches only S2');
+  expect(reasons[WAYS.indexOf('lease')]).toBe('lease expired: S1 reaches only S2');
 });
 
 test.each([
@@ -196,7 +196,10 @@ test('if the other side elects nobody, the button says so and changes nothing', 
   const page = await opened('raft 1\nset election-timeout 200ms\nset latency 10ms', 100_000);
   const text = page.text();
   page.dispatch({ type: 'readsMadeToDiffer' });
-  expect([page.refusals, page.text()]).toEqual([[expect.stringContaining('commit no new value')], text]);
+  expect([page.refusals, page.text()]).toEqual([
+    [expect.stringContaining('do not commit a new value')],
+    text,
+  ]);
   expect(asked('raft 1\nservers 2', 1_000_000).canDiffer).toBe(false);
 });
 
@@ -223,7 +226,7 @@ test.each([
 
 test('two-phase commit gets a sentence instead of rows', () => {
   const { rows, comparison } = asked('raft 1\nprotocol two-phase-commit', 0);
-  expect([rows, comparison.text]).toEqual([[], expect.stringContaining('only one way to read')]);
+  expect([rows, comparison.text]).toEqual([[], expect.stringContaining('only one read mode')]);
 });
 
 test.each(scenarioTexts())('$name: a played row gives the answer that it showed', ({ name, text }) => {

@@ -329,7 +329,11 @@ Done.
     ['try 20ms timeout IT', 'until then: at 9ms', 'line 15: a question can have only one "until"'],
     ['until IT has its answers: at 50ms', '', 'line 14: a question with "try" needs "until"'],
     ['Nothing: no-leader', 'Nothing', 'line 28: expected LABEL: CONDITION'],
-    ['Nothing:', `${'x'.repeat(33)}:`, 'line 28: a label can have 32 characters, this one has 33'],
+    [
+      'Nothing:',
+      `${'x'.repeat(33)}:`,
+      'line 28: a label can have at most 32 characters, but this one has 33',
+    ],
     ['What follows?', 'until x: split\nWhat follows?', 'line 22: a step with "ask" has no "task"'],
     [
       '## Second',

@@ -142,7 +142,11 @@ test.each([
   ['show cluster logs', 'claim leeder', 'line 9: there is no condition "leeder"'],
   ['show cluster logs', 'control Heal: heal', 'line 5: only a task can have a "control"'],
   ['2..3', '2-3', 'line 10: expected servers or entries'],
-  ['Another one.', 'x'.repeat(131), 'line 11: a paragraph can have 130 characters, this one has 131'],
+  [
+    'Another one.',
+    'x'.repeat(131),
+    'line 11: a paragraph can have at most 130 characters, but this one has 131',
+  ],
   ['Done.', '', 'line 21: a step needs a paragraph'],
   ['Done.', '\nuntil x: leader', 'line 21: the last step cannot have "until" or "task"'],
 ])('the error for a text with %j replaced by %j names the problem', (right, put, says) => {

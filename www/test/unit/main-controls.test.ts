@@ -32,7 +32,7 @@ test('after the first story, each control names what it does, and the stage tell
     [
       "S3 crashed. It was the leader. Four of five are left: still a majority.",
       "No heartbeat came in time: S1 starts an election in term 2.",
-      "S1 wins term 2 with three of five votes. Nobody led for 195 ms.",
+      "S1 wins term 2 with three of five votes. No leader for 195 ms.",
       "S1 is the leader in term 2. Four of five servers are still a majority.",
     ]
   `);
@@ -53,25 +53,25 @@ test('two servers may fail and three may not: that takes three clicks', () => {
       [
         "S3 crashed. It was the leader. Four of five are left: still a majority.",
         "No heartbeat came in time: S5 starts an election in term 2.",
-        "S5 wins term 2 with three of five votes. Nobody led for 182 ms.",
+        "S5 wins term 2 with three of five votes. No leader for 182 ms.",
         "S5 is the leader in term 2. Four of five servers are still a majority.",
       ],
       [
         "S5 crashed. It was the leader. Three of five are left: still a majority.",
         "No heartbeat came in time: S4 starts an election in term 3.",
-        "S4 wins term 3 with three of five votes. Nobody led for 181 ms.",
+        "S4 wins term 3 with three of five votes. No leader for 181 ms.",
         "S4 is the leader in term 3. Three of five servers are still a majority.",
       ],
       [
         "S4 crashed. Only two of five are left: no majority.",
         "S2 wants to lead, but cannot win. It reaches only two of five servers.",
-        "Only two of five servers run. That is no majority. Nobody can be elected, and nothing can be committed.",
+        "Only two of five servers are up: not a majority. Nobody can be elected, and nothing can be committed.",
       ],
       [
         "C1 asks S3 to write x=11.",
         "C1 finds no leader, so it cannot write x=11 yet.",
         "C1 stops waiting for an answer. It cannot know whether x=11 will be written.",
-        "Only two of five servers run. That is no majority. Nobody can be elected, and nothing can be committed.",
+        "Only two of five servers are up: not a majority. Nobody can be elected, and nothing can be committed.",
       ],
     ]
   `);
@@ -99,7 +99,7 @@ test('writes on each side stay the subject while the majority has no leader yet'
       "C2 finds no leader, so it cannot write x=12 yet.",
       "No heartbeat came in time: S4 starts an election in term 2.",
       "S3 cannot commit x=11. It is on only two of five disks.",
-      "S4 wins term 2 with three of five votes. S3 still believes that it leads.",
+      "S4 wins term 2 with three of five votes. S3 still thinks it is leader.",
       "C2 finds the leader S4, and asks it to write x=12.",
       "S4 waits for a majority to confirm x=12.",
       "x=12 is committed: a majority has it on disk. S4 has answered C2.",
@@ -112,7 +112,7 @@ test('writes on each side stay the subject while the majority has no leader yet'
 
 test.each([
   ['Too short', 'The timeout is shorter than the 50 ms between heartbeats.'],
-  ['Too alike', 'The timeouts are so alike that the votes split.'],
+  ['Too alike', 'The timeouts are so similar that the votes split.'],
 ])('with the timeouts %s, the story names the cause once, and no term that has passed', (name, cause) => {
   const { dispatch, frame, watch, sentence } = stage(FIRST, 1_200_000);
   const [choice] = TIMEOUT_CHOICES.filter((one) => one.name === name);
@@ -134,8 +134,8 @@ test('Split puts the leader into the minority, and Write shows what each side ca
     [
       "S2 and S3 can no longer reach S1, S4 and S5. The leader has no majority.",
       "No heartbeat came in time: S4 starts an election in term 2.",
-      "S4 wins term 2 with three of five votes. S3 still believes that it leads.",
-      "S4 is the leader in term 2. S3 still believes that it leads.",
+      "S4 wins term 2 with three of five votes. S3 still thinks it is leader.",
+      "S4 is the leader in term 2. S3 still thinks it is leader.",
     ]
   `);
   expect(session(), 'the run has not started again').toBe(run);
@@ -222,7 +222,7 @@ test.each(TIMEOUT_CHOICES)(
 
 test('a new leader says for how long nobody led', () => {
   const { press, session } = stage(FIRST, 1_200_000);
-  const told = /Nobody led for (\d+) ms/.exec(press('crash').join())?.[1];
+  const told = /No leader for (\d+) ms/.exec(press('crash').join())?.[1];
   session().seek(1_200_000 + Number(told) * 1000 - 1000);
   expect(session().hasLeader()).toBe(false);
   session().seek(1_200_000 + Number(told) * 1000 + 1000);

@@ -47,11 +47,11 @@ test('a run that begins with logs that cannot arise gets a note', async () => {
 test('an entry is safe although it is not committed, or can be lost although a majority has it', () => {
   const session = sample('safe-or-not');
   expect(sentence(session, 1, 1)).toMatch(/it is safe: .* Safe is not the same as committed\.$/);
-  expect(sentence(session, 1, 2)).toMatch(/it can be lost: S3 lacks it, and can win/);
+  expect(sentence(session, 1, 2)).toMatch(/it can be lost: S3 lacks it and can win/);
   session.seek(9_000_000);
   expect(sentence(session, 1, 1)).toBeNull();
   expect(sentence(sample('lost-after-two-elections'), 1, 1)).toMatch(
-    /after a leader has cut other logs back/,
+    /after a leader has truncated other logs/,
   );
   const doomed = Session.open('raft 1;servers 3;begin S1 S2 log 1 3;begin S3 log 1 2');
   expect(sentence(doomed, 3, 2)).toMatch(/it will be lost/);

@@ -71,12 +71,12 @@ test.each(PUBLISHED_LINKS.map((line) => line.split(' ')))(
   },
 );
 
-test('a link to a moment that takes too long to reach says that the page has stopped earlier', async () => {
+test('a link to a moment that takes too long to reach says that the run stopped early', async () => {
   let now = 0;
   const slowClock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 1000));
   const { refusals } = await openLink('raft+1/0ms+load+C1+put+every+10ms/at=3000000ms');
   slowClock.mockRestore();
-  expect(refusals).toEqual([expect.stringContaining('the page has stopped earlier')]);
+  expect(refusals).toEqual([expect.stringContaining('the run stopped early')]);
 });
 
 test('a link for five servers and twenty commands is at most 700 characters long', async () => {
@@ -173,10 +173,10 @@ test('an invalid or damaged link gives an error message and does not change the 
   const page = await openLink(ENGINE.linkOf(TEXT));
   const text = page.text();
   for (const [link, sentence] of [
-    ['top', /no scenario/],
+    ['top', /does not contain a scenario/],
     ['raft+1/deflate=AAAA/length=9', /damaged/],
     ['raft+1/title+.y', /known escape/],
-    [`raft+1/${'x'.repeat(300_000)}`, /longer than a link can be/],
+    [`raft+1/${'x'.repeat(300_000)}`, /link is too long/],
   ] as const) {
     address.hash = `#${link}`;
     onArrival();

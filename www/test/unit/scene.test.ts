@@ -73,7 +73,7 @@ test.each([
 ])('%s loses only “%s”, and says so', async (link, field, scene) => {
   const page = await drawnPage(link);
   expect(page.scene()).toMatchObject(scene);
-  expect(page.root.textContent).toContain(`The link’s field “${field}” is damaged`);
+  expect(page.root.textContent).toContain(`The link’s field “${field}” is invalid`);
 });
 
 test.each(['', '0', '999999999', 'S3.9', '<b>'])(

@@ -34,7 +34,7 @@ test.each([
   ],
   [
     'leader-local-read',
-    'S1 answers 1, but x is already 2. S1 is cut off, and does not know that S4 has replaced it.',
+    'S1 answers 1, but x is already 2. S1 is cut off and does not know that S4 has replaced it.',
   ],
   [
     'lease-beyond-drift',
@@ -51,7 +51,7 @@ test.each([
 test('a follower that is cut off finds no value, or one that is deleted', () => {
   const split =
     'raft 1\nclients 2\n@0ms timeout S1\n@400ms C1 put x=1\n@600ms partition S2 C2 | S1 S3 S4 S5 C1';
-  const why = 'S2 is cut off from the leader S1, and answers from its own old copy.';
+  const why = 'S2 is cut off from the leader S1 and answers from its own stale copy.';
   expect(toldAbout(`${split}\n@700ms C1 put y=2\n@900ms C2 get y stale via S2`)).toEqual([
     `S2 finds no y, but y is already 2. ${why}`,
   ]);

@@ -60,11 +60,11 @@ test('the first story is an election and a write', () => {
     'Five servers start without a leader. Each waits for a random time.',
     'S3 times out first and becomes a candidate in term 1.',
     'S3 votes for itself and asks the others. Three of five are a majority.',
-    'S1, S2, S4 and S5 vote for S3. A server votes once in a term.',
+    'S1, S2, S4 and S5 vote for S3. A server votes only once per term.',
     'S3 wins term 1 with three of five votes.',
     'S3 sends heartbeats, so that no other server starts an election.',
     'C1 asks S3 to write x=10.',
-    'S3 adds x=10 to its log and sends it on. It is not committed yet.',
+    'S3 adds x=10 to its log and sends it out. It is not committed yet.',
     'S1, S2, S4 and S5 have x=10 too. S3 waits until a majority has answered.',
     'x=10 is committed: a majority has it on disk. S3 has answered C1.',
     'C1 has its answer: x=10 is written.',
@@ -199,17 +199,17 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     (frame, id = '') => !canDecide(frame, reachedBy(frame, id), 'election-majority'),
   ],
   [
-    /^No leader lasts\.|^The timeout is shorter than the heartbeat/,
+    /^Leadership is unstable\.|^The timeout is shorter than the heartbeat/,
     (frame) => longest(frame, 'election-timeout') < longest(frame, 'heartbeat'),
   ],
   [/^The timeout is shorter than the (.+) between heartbeats\./, isSetTo('heartbeat')],
   [
-    /^The timeout is over before/,
+    /^The timeout expires before/,
     (frame) => longest(frame, 'election-timeout') < 2 * settingValue(frame.settings, 'latency').maxUs,
   ],
-  [/^No server runs\./, ({ servers }) => servers.every(({ up }) => !up)],
+  [/^No server is running\./, ({ servers }) => servers.every(({ up }) => !up)],
   [
-    /^Only .+ servers runs?\. That is no majority\.|^No side of the split has|^Nobody can be elected/,
+    /^Only .+ servers (?:is|are) up: not a majority\.|^No side of the split has|^Nobody can be elected/,
     (frame) =>
       frame.servers.every(
         ({ id, up }) => !up || !canDecide(frame, reachedBy(frame, id), 'election-majority'),
@@ -292,7 +292,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
       return own !== undefined && own.term !== theirs?.term;
     },
   ],
-  [/^Nobody leads, so/, ({ servers }) => servers.every(({ role, paused }) => role !== 'leader' || paused)],
+  [/^With no leader,/, ({ servers }) => servers.every(({ role, paused }) => role !== 'leader' || paused)],
   [/^(S\d) is down, so/, each(({ up }) => !up)],
   [/^(S\d) is paused, so/, each(({ paused }) => paused)],
   [/^.+ can no longer reach/, ({ groups }) => groups !== null],
@@ -387,7 +387,7 @@ const sidesWithMajority = (frame: Frame): number => majoritySides(frame).length;
 
 /** Reasons and consequences that leave no trace in the state. */
 const PASSING_ASIDES =
-  /lacks entries|in a later term|more up to date|^S\d reaches only .+ servers\.$|never committed|waits until a majority|^A server (votes|whose)|so alike|continues from an earlier|will be written|has not heard|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|has answered C|look dashed until|may still be|^They |hears from|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|^Nobody led for|^A client was told|from its own copy|^Any server may answer|voted no|no decision/;
+  /lacks entries|in a later term|more up to date|^S\d reaches only .+ servers\.$|never committed|waits until a majority|^A server (votes|whose)|so similar|retries from an earlier|will be written|has not heard|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|has answered C|look dashed until|may still be|^They |has a live leader|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|older backup|^No leader for|^A client was told|from its own copy|^Any server may answer|voted no|no decision/;
 
 /** What each second sentence claims. */
 const ASIDES: readonly (readonly [RegExp, Claim])[] = [
@@ -400,7 +400,7 @@ const ASIDES: readonly (readonly [RegExp, Claim])[] = [
     (frame, old = '', successor = '') => server(frame, successor).term > server(frame, old).term,
   ],
   [/^(S\d) is cut off from the leader (S\d)/, (frame, id = '', leader = '') => isBlocked(id, leader, frame)],
-  [/^(.+) still believes? that/, each(({ role }) => role === 'leader')],
+  [/^(.+) still thinks? (?:it is|they are) leader/, each(({ role }) => role === 'leader')],
   [/^(?:No majority: )?a rule is off\./i, hasRuleOff],
   [
     /^Only .+ left: no majority\./,

@@ -15,7 +15,7 @@ test('the summary names the leader, deposed leaders, servers that are down, and 
     if (line) session.command(line);
     return summary(session.frame(1, 10));
   };
-  expect(told(5)).toBe('There is no leader: S1 asks for votes in term 1.');
+  expect(told(5)).toBe('There is no leader: S1 is requesting votes in term 1.');
   expect(told(100)).toBe('S1 is the leader in term 1.');
   expect(told(200, 'crash S5')).toBe('S1 is the leader in term 1. S5 is down.');
   expect(told(300, 'partition S1 | S2 S3 S4')).toBe(
@@ -44,6 +44,8 @@ test('the summary names a server that waits for its disk, but not for a usual wr
     session.playTo(ms * 1000, 1e6);
     return summary(session.frame(1, 10));
   };
-  expect(told('@400ms set fsync S1 300ms', 600)).toBe('S1 is the leader in term 1. S1 waits for its disk.');
+  expect(told('@400ms set fsync S1 300ms', 600)).toBe(
+    'S1 is the leader in term 1. S1 is waiting for its disk.',
+  );
   expect(told('@400ms set fsync S1 10ms', 520)).toBe('S1 is the leader in term 1.');
 });

@@ -33,7 +33,7 @@ test('an entry on a minority names the unreachable servers, and later its replac
   expect(answerAt(session, 'S1', 2)).toBeNull();
   session.playTo(940_000, 1e6);
   expect(answerAt(session, 'S1', 3)).toContain(
-    'has another entry at 3, of term 2. When S1 receives that entry, it replaces this one',
+    'has a different entry at 3, from term 2. When S1 receives that entry, it replaces this one',
   );
 });
 
@@ -51,7 +51,7 @@ test('an entry of an earlier term is not committed by counting copies', () => {
   }
   const reasons = [...answers].filter((answer) => answer.includes('§5.4.2'));
   expect(reasons.join('\n')).toMatch(
-    /It is on 3 of 5 servers, but it is of term \d and the leader is in term \d\. A leader counts copies only for entries of its own term/,
+    /It is on 3 of 5 servers, but it is from term \d and the leader is in term \d\. A leader counts copies only for entries of its own term/,
   );
 });
 
@@ -117,7 +117,7 @@ test('an entry that the leader does not have will be replaced', () => {
   const script =
     'servers 3\n@100ms partition S1 C1 | S2 S3\n@110ms load C1 put every 12ms queue 9 via S1 within 10ms\n@150ms timeout S2\n';
   expect(reasonFor(script, 250, 'S1', 2)).toBe(
-    'It is on 1 of 3 servers, but S2, the leader of term 2, has another entry at 2, of term 2. When S1 receives that entry, it replaces this one (§5.3).',
+    'It is on 1 of 3 servers, but S2, the leader of term 2, has a different entry at 2, from term 2. When S1 receives that entry, it replaces this one (§5.3).',
   );
   expect(reasonFor(script, 250, 'S1', 3)).toBe(
     'It is on 1 of 3 servers, but S2, the leader of term 2, does not have it. The next entry that S1 receives at 3 replaces it (§5.3).',
