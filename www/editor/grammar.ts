@@ -106,26 +106,26 @@ const VARIABLES: Record<string, readonly [RegExp, string]> = {
   VALUE: [/^\S/, 'The values to try, separated by commas.'],
   SERVER: [
     /^(S\d+(\.\.S\d+)?|leader)$/,
-    'A server, or all from one to another: S1..S50. In a command also leader: whoever leads at that time.',
+    'A server, or a range of servers: S1..S50. Commands also accept leader: the leader at that time.',
   ],
   CLIENT: [/^C\d$/, 'A client.'],
   LINK: [
     /^(([SC]\d+|leader)->([SC]\d+|leader)|[\w-]+<->[\w-]+)$/,
-    'A link between two servers, or a server and a client: -> is one direction, <-> both. Latency: also two regions, as in europe<->us.',
+    'A link between two servers, or a server and a client: -> is one direction, <-> both. Latency also accepts two regions, as in europe<->us.',
   ],
   ENTRY: [/^S\d+:\d+$/, 'A server and an index in its log: S2:4.'],
-  MESSAGE: [/^m\d+$/, 'The number of a message that is travelling.'],
+  MESSAGE: [/^m\d+$/, 'The number of a message in flight.'],
   TIME: [new RegExp(`^${TIME}$`), 'A number with us, ms, s, m or h.'],
   JUMP: [new RegExp(`^[+-]${TIME}$`), 'The size of the jump: + or - and a number with us, ms, s, m or h.'],
-  RANGE: [new RegExp(`^${RANGE}$`), 'A range such as 150ms..300ms. One time stands for both ends.'],
+  RANGE: [new RegExp(`^${RANGE}$`), 'A range such as 150ms..300ms. A single value sets both ends.'],
   NUMBER: [/^\d+$/, 'A whole number.'],
   SHARE: [/^\d+(\.\d+)?(%|ppm)$/, 'A number with % or ppm.'],
   DRIFT: [/^-?\d+(\.\d+)?(%|ppm)$/, 'A number with % or ppm. A negative number means slower.'],
   RATE: [/^\d+(\.\d+)?[kMG]?(B|bit)\/s$/, 'A number with a unit such as kB/s, MB/s or Mbit/s.'],
   KEY: [/^[\w.-]{1,32}$/, 'Up to 32 letters, digits, _ . or -.'],
   PAIR: [/^[\w.-]{1,32}=[\w.-]{1,32}$/, 'A key, = and a value, each up to 32 letters, digits, _ . or -.'],
-  QUOTED: [new RegExp(`^["${QUOTE}]`), 'A text in quotes.'],
-  TEXT: [/./, 'A text up to the end of the line.'],
+  QUOTED: [new RegExp(`^["${QUOTE}]`), 'A quoted string.'],
+  TEXT: [/./, 'Text up to the end of the line.'],
   BAR: [/^\|$/, 'Starts the next group.'],
 };
 
@@ -151,7 +151,7 @@ for (const { name, kind, values, initial, description } of SETTINGS)
 for (const [name, section, , description] of RULES)
   for (const word of ['off', 'on']) addHelp(word, name, section, description);
 for (const { name, example, description } of COMMANDS) addHelp('@', name, example, description);
-for (const [alias, name] of Object.entries(ALIASES)) addHelp('@', alias, 'S6', `Another name for “${name}”.`);
+for (const [alias, name] of Object.entries(ALIASES)) addHelp('@', alias, 'S6', `Alias for “${name}”.`);
 for (const { name, example, description } of OPERATIONS) addHelp('C', name, example, description);
 for (const { name, example, description } of EXPECTATIONS) addHelp('expect', name, example, description);
 for (const protocol of ['twoPhaseCommit', 'raft'] as const)

@@ -141,7 +141,7 @@ class Deadline {
   refuse(key: string, subject: string): string {
     const seconds = (ms: number) => `${Math.round(ms) / 1000} s`;
     const whyLate = () => {
-      if (this.#isReading) return `The program could not be read within ${seconds(READER_MS)}.`;
+      if (this.#isReading) return `The program could not be parsed within ${seconds(READER_MS)}.`;
       return performance.now() - this.#callBegan >= this.#callMs
         ? `${subject} did not end within ${seconds(this.#callMs)}.`
         : `The program is too slow: it kept the page busy for ${seconds(this.#taskMs)}.`;
@@ -270,7 +270,7 @@ class Machine {
   /** Begins with an empty memory. */
   begin(limit: number): void {
     this.#quickjs._initialize();
-    if (this.#quickjs.qjs_init() !== 0) throw new Error('QuickJS does not start.');
+    if (this.#quickjs.qjs_init() !== 0) throw new Error('QuickJS failed to start.');
     this.#quickjs.qjs_set_memory_limit(limit);
     this.#quickjs.qjs_set_max_stack_size(STACK);
     this.#quickjs.qjs_set_interrupt_handler(1);

@@ -175,5 +175,5 @@ async function gifOf(
     }
     if (gif.size < budget) return gif.finish();
   }
-  throw new Error('Too much moves in this figure for a GIF. Choose fewer pictures, or a smaller width.');
+  throw new Error('This figure has too much motion for a GIF. Choose fewer pictures, or a smaller width.');
 }

@@ -27,7 +27,7 @@ const NAMES: Readonly<Record<Source, string>> = {
   cluster: 'Cluster',
   'space-time': 'Space-time diagram',
   logs: 'Logs',
-  reads: 'Ways to read',
+  reads: 'Read modes',
   terms: 'Terms of the whole run',
   trace: 'Trace',
   history: 'History',

@@ -117,10 +117,10 @@ function logsAndReads({ viewModel, state, dispatch }: PageProps): TemplateResult
     </section>`;
   }
   const below = html`<section class="card" aria-label="Reads">
-    <div class="card-head"><h2>Ways to read</h2><span class="soft aside">compared with the same seed and faults</span></div>${viewContent('reads', viewModel, state, dispatch)}
+    <div class="card-head"><h2>Read modes</h2><span class="soft aside">compared with the same seed and faults</span></div>${viewContent('reads', viewModel, state, dispatch)}
   </section>`;
   return splitPane(
-    { name: 'reads', direction: 'rows', label: 'Height of the ways to read' },
+    { name: 'reads', direction: 'rows', label: 'Height of the read modes' },
     state,
     dispatch,
     ownLogs,

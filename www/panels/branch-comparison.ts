@@ -109,7 +109,7 @@ export function summarizeDifference(here: Frame, there: Frame): string {
   const [wrong, itsWrong] = [firstViolation(here), firstViolation(there)];
   if (wrong !== itsWrong)
     return `${both}, but ${wrong ? `on this one ${wrong}` : `on the other one ${itsWrong}`}.`;
-  return `${both}, and the same data are committed.`;
+  return `${both}, and the same data is committed.`;
 }
 
 /** The first violation, as a clause; empty if there is none. */

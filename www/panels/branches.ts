@@ -139,7 +139,7 @@ function renameForm(id: number, name: string, dispatch: Dispatch): TemplateResul
     const field = row?.querySelector('input');
     if (field) dispatch({ type: 'branchNamed', id, name: field.value });
   };
-  return html`<input class="field" aria-label="Name of the branch" maxlength=${MAX_BRANCH_NAME} .value=${shortened(name, MAX_BRANCH_NAME)} @keydown=${key} />
+  return html`<input class="field" aria-label="Branch name" maxlength=${MAX_BRANCH_NAME} .value=${shortened(name, MAX_BRANCH_NAME)} @keydown=${key} />
     <button type="button" class="button small primary" @click=${(event: Event) => give((event.currentTarget as Element).closest('li'))}>Save name</button>
     <button type="button" class="button small" @click=${() => dispatch({ type: 'branchPrompted', prompt: null })}>Cancel</button>`;
 }

@@ -22,7 +22,7 @@ export function diagnosisOf(
   if (result === null)
     return viewModel.scenario.protocol !== 'raft' || viewModel.scenario.program !== null
       ? nothing
-      : html`<h3>Leaders and voters</h3><p class="soft">No causes were looked for. Either the run has more than 2 million events until here, or this part of the page could not be loaded.</p>`;
+      : html`<h3>Leaders and voters</h3><p class="soft">No diagnosis is available. Either the run has more than 2 million events up to this point, or this part of the page could not be loaded.</p>`;
   const { voters, remarks, troubles, remedies, longestChangeUs } = result;
   return html`<h3>Leaders and voters</h3>
     <p>${voters}.</p>
@@ -36,7 +36,7 @@ export function diagnosisOf(
     ${
       troubles.length === 0 || longestChangeUs === null
         ? nothing
-        : html`<p class="soft">The longest change of leader took ${duration(longestChangeUs)}.</p>`
+        : html`<p class="soft">The longest failover took ${duration(longestChangeUs)}.</p>`
     }`;
 }
 

@@ -23,7 +23,7 @@ const THEMES: readonly (readonly [Theme, string])[] = [
 
 type Button = readonly [format: Format, words: string, details: string];
 const SVG: Button = ['svg', 'SVG', 'A vector image without scripts, sharp at any size'];
-const PNG: Button = ['png', 'PNG', 'A pixel image at twice the size on the page'];
+const PNG: Button = ['png', 'PNG', 'A bitmap at twice the on-screen size'];
 const JSONL: Button = ['jsonl', 'JSON Lines', 'One record per line, in the format of raft run'];
 
 interface Row {
@@ -64,7 +64,7 @@ const PICTURES: readonly Row[] = [
   },
   { source: 'logs', name: 'Logs', details: ({ frame }) => `at ${time(frame.atUs)}`, formats: [SVG, PNG] },
   { source: 'terms', name: 'Terms', details: ({ frame }) => `to ${time(frame.endUs)}`, formats: [SVG, PNG] },
-  { source: 'reads', name: 'Ways to read', details: () => 'the whole run', formats: [SVG, PNG] },
+  { source: 'reads', name: 'Read modes', details: () => 'the whole run', formats: [SVG, PNG] },
 ];
 
 const DATA: readonly Row[] = [

@@ -82,7 +82,7 @@ export function viewList(
       type: 'viewChosen',
       view: VIEWS[(event.target as HTMLSelectElement).selectedIndex] ?? 'workbench',
     });
-  return html`<select class="speed-list views" aria-label="Views shown" title="Show one view alone (V)" @change=${choose}>
+  return html`<select class="speed-list views" aria-label="Views shown" title="Show a single view (V)" @change=${choose}>
     <option value="" .selected=${scene.view === 'workbench'}>${layout === 'wide' ? 'All views' : 'All'}</option>
     ${PANES.map((view) => html`<option .selected=${view === scene.view}>${VIEW_NAMES[view]}</option>`)}
   </select>`;

@@ -46,7 +46,7 @@ export function hintText(frame: Frame, state: State): string | null {
   if (!text || frame.protocol !== 'raft' || state.scene.mode.type === 'lesson') return null;
   const tellsItsOwn = state.nextHint === 0 && !frame.ended && hasCommand(state.written.opened, isFault);
   if (!tellsItsOwn) return text(frame, state);
-  return `This run has faults of its own. ${state.scene.playing ? 'Watch' : `Press Play${keyHint(state)('Space')} and watch`} how the servers react.`;
+  return `This run has its own faults. ${state.scene.playing ? 'Watch' : `Press Play${keyHint(state)('Space')} and watch`} how the servers react.`;
 }
 
 /** Adds a key to a hint, except on narrow pages, whose devices rarely have a keyboard. */

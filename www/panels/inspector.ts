@@ -60,7 +60,7 @@ function aboutClient(
       ...(waiting > 0 ? [['queued', waiting] as const] : []),
       ['last', last ? operation(last) : 'nothing yet'],
     ])}
-    ${answer(current ? 'Why is it not done?' : 'Why was it not done?', why, dispatch)}`;
+    ${answer(current ? 'Why is it pending?' : 'Why did it not succeed?', why, dispatch)}`;
 }
 
 function operation({ operation: asked, text, outcome, value }: OpFrame): TemplateResult {

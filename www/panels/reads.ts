@@ -34,7 +34,7 @@ export function reads(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   if (!hasReads(scenario)) return noReads(frame.protocol === 'raft', frame.clients.length, dispatch);
   const { table } = state.reads;
   if (table === null)
-    return html`${progress(state.reads)}<p class="soft pad">Running the scenario once for each way to read…</p>`;
+    return html`${progress(state.reads)}<p class="soft pad">Running the scenario once for each read mode…</p>`;
   return html`${guard([state.reads, state.scene.staleReadsOf, state.scene.selection, scenario], () => comparisonTable(table, viewModel, state, dispatch))}`;
 }
 
@@ -55,8 +55,8 @@ function noReads(raft: boolean, clients: number, dispatch: Dispatch): TemplateRe
   };
   return html`<div class="pad none"><p class="soft">${
     raft
-      ? 'No client reads in this scenario. Raft has five ways to read. The fast ones may return old values. When clients read, this table compares the ways.'
-      : 'Two-phase commit has one way to read: the server that receives a read replies from its own data.'
+      ? 'No client reads in this scenario. Raft has five read modes, and the fast ones may return stale values. Once clients read, this table compares them.'
+      : 'Two-phase commit has one read mode: the server that receives a read replies from its own data.'
   }</p>
   ${
     raft && clients > 0
@@ -96,17 +96,17 @@ function comparisonTable(
       }</span>
     </div>
     ${way.mode === state.scene.staleReadsOf ? staleReadList(way, state, dispatch) : nothing}`;
-  return html`${progress(state.reads)}<div class="ways scroll" tabindex="0" role="table" aria-label="Comparison of the ways to read">
+  return html`${progress(state.reads)}<div class="ways scroll" tabindex="0" role="table" aria-label="Comparison of read modes">
     <div role="row" class="heads">
       <span role="columnheader">reads</span>
       ${COLUMNS.map(([head, says]) => html`<span role="columnheader" title=${says}>${head}</span>`)}
-      <span role="columnheader" class="verdict" title="Whether the writes and the reads in this way are linearizable, as if there were a single copy of the data">verdict</span>
+      <span role="columnheader" class="verdict" title="Whether the writes and reads in this mode are linearizable, as if there were a single copy of the data">verdict</span>
       <span role="columnheader" class="took" @pointermove=${point} @pointerleave=${leave}>${scale(table.ways, axis, state, dispatch)}</span>
     </div>
     ${table.ways.map(row)}
     ${table.warning === null ? nothing : html`<p class="caveat">${table.warning}</p>`}
     <p class="key">Each histogram shows how the latencies are distributed. The thick line marks the median, the thin line the 99th percentile.
-      Times are in ms. Click a way to run this scenario with it. <kbd>Z</kbd> undoes this.</p>
+      Times are in ms. Click a mode to run this scenario with it. <kbd>Z</kbd> undoes this.</p>
   </div>`;
 }
 
@@ -174,7 +174,7 @@ function scale(ways: readonly WayRow[], axis: Axis, state: State, dispatch: Disp
     .map((way) => `${wayName(way.mode)} ${percentage(answeredWithin(way, now), way.reads.ok)}`)
     .join(', ');
   return html`<span class="scale" role="slider" tabindex="0" aria-label="Answered within" aria-valuemin=${Math.round(axis.from)} aria-valuemax=${Math.round(axis.to)}
-    aria-valuenow=${now} aria-valuetext="${formatLatency(now)} ms: ${said}" title="Latency of reads, in ms. Point at a latency, or use the arrow keys, to see the share of reads that were at most that slow"
+    aria-valuenow=${now} aria-valuetext="${formatLatency(now)} ms: ${said}" title="Latency of reads, in ms. Point at a latency, or use the arrow keys, to see the percentage of reads answered within that time"
     @keydown=${key} @focus=${() => to(now)} @blur=${() => to(null)}>${
       pointUs === null
         ? axisMarks(axis).map((us) => axisLabel(axis.x(us), duration(us)))

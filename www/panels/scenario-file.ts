@@ -34,10 +34,10 @@ export async function readFile(file: File): Promise<Action> {
   const text = await textOf(file);
   if (text === null)
     return refusal(
-      `“${file.name}” is too large: it has ${Math.ceil(file.size / 1024)} KiB, and a scenario has at most 64 KiB.`,
+      `“${file.name}” is too large: it is ${Math.ceil(file.size / 1024)} KiB, and a scenario can be at most 64 KiB.`,
     );
   if (text !== undefined) return { type: 'scenarioApplied', text };
-  return refusal(`“${file.name}” is not a text file. A scenario is a text that begins with “raft 1”.`);
+  return refusal(`“${file.name}” is not a text file. A scenario is plain text that begins with “raft 1”.`);
 }
 
 /** The action for a dropped or pasted text. `null` if it is not a scenario, because the text was probably not meant for the playground. */
@@ -50,7 +50,7 @@ function readText(text: string): Action | null {
   }
   if (!/^(\s*(#|```).*\n)*[\s>*`-]*raft\s+\d/i.test(text)) return null;
   if (text.length > LONGEST_TEXT)
-    return refusal('The pasted text is too long: a scenario has at most 64 KiB.');
+    return refusal('The pasted text is too long: a scenario can be at most 64 KiB.');
   return { type: 'scenarioApplied', text };
 }
 

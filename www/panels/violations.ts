@@ -88,7 +88,7 @@ function clientHistory(
 
 const CLIENT_HISTORY_TEXTS: Readonly<Record<Frame['linearizable']['verdict'], string>> = {
   yes: 'All results that clients received are possible with a single copy of the data.',
-  no: 'The results that clients received are impossible with a single copy of the data. Some ways to read allow this. The space-time diagram marks the operations that are involved.',
+  no: 'The results that clients received are impossible with a single copy of the data. Some read modes allow this. The space-time diagram marks the operations involved.',
   unknown:
     'Too many writes got no reply, or too many deletions could explain what was read. So the playground cannot decide whether the results are possible with a single copy of the data.',
 };

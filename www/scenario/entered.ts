@@ -11,10 +11,10 @@ export type ReadNumber = (field: Field, text: string, isSigned?: boolean) => num
 
 const EXAMPLES: Readonly<Record<Field, string>> = {
   time: 'a time, such as 50ms',
-  share: 'a share, such as 10%',
+  share: 'a percentage, such as 10%',
   rate: 'a bandwidth, such as 100kB/s',
   number: 'a whole number, such as 10',
-  rare: 'a time and a share, such as 500ms 1%',
+  rare: 'a time and a percentage, such as 500ms 1%',
 };
 
 /** Says that a field cannot hold this text. */

@@ -51,22 +51,22 @@ export const EXPECTATIONS: readonly Word[] = [
   {
     name: 'can-win',
     example: 'S1 S2',
-    description: 'With the logs on the disks, exactly these servers can win the next election. Or: nobody.',
+    description: 'Given the logs on disk, exactly these servers can win the next election. Or: nobody.',
   },
   {
     name: 'entry',
     example: '2 safe',
     description:
-      'This becomes of the entry that the server’s disk has at this index: safe, can-be-lost or will-be-lost.',
+      'The fate of the entry at this index on the server’s disk: safe, can-be-lost or will-be-lost.',
   },
   {
     name: 'can-arise',
     example: '',
-    description: 'Some run reaches the logs on the disks by the highest term that a server has.',
+    description: 'Some run can produce the logs on disk without exceeding the servers’ highest term.',
   },
   {
     name: 'cannot-arise',
     example: '',
-    description: 'No run reaches the logs on the disks by the highest term that a server has.',
+    description: 'No run can produce the logs on disk without exceeding the servers’ highest term.',
   },
 ];

@@ -14,7 +14,7 @@ export async function fetchText(address: string): Promise<string> {
     );
   }
   const text = (await engine()).decodeFile(new Uint8Array(await response.arrayBuffer()));
-  if (text === undefined) throw new Error(`The file at ${address} is not a text.`);
+  if (text === undefined) throw new Error(`The file at ${address} is not a text file.`);
   if (text.length > LONGEST) throw new Error(`The text at ${address} is too long for a scenario.`);
   return text;
 }

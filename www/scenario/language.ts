@@ -89,7 +89,7 @@ export const COMMANDS: readonly CommandWord[] = [
     protocol: 'raft',
     label: 'Remove',
     description:
-      'The leader removes the server from the cluster. The server gets no notice and continues to run (thesis 4.1).',
+      'The leader removes the server from the cluster. The server is not notified and keeps running (thesis 4.1).',
   },
   {
     name: 'voters',
@@ -115,7 +115,7 @@ export const COMMANDS: readonly CommandWord[] = [
     protocol: '',
     label: 'Split',
     description:
-      'Messages travel only within a group. A server or client that is in no group reaches all others.',
+      'Messages travel only within a group. A server or client not in any group can reach all others.',
   },
   {
     name: 'heal',
@@ -239,7 +239,7 @@ export const HEADERS: readonly HeaderWord[] = [
     values: ['raft', 'two-phase-commit'],
     initial: 'raft',
     label: 'Protocol',
-    description: 'The protocol of the servers.',
+    description: 'The protocol that the servers run.',
   },
   {
     name: 'servers',
@@ -301,7 +301,7 @@ export const EXPERIMENT_WORDS: readonly HeaderWord[] = [
     name: 'runs',
     values: ['number', '1', '1000000'],
     initial: '1000',
-    description: 'How often each case of the experiment runs, each time with another seed.',
+    description: 'How many times each case of the experiment runs, each with a different seed.',
   },
   {
     name: 'measure',

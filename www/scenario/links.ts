@@ -71,7 +71,7 @@ const nameInLink = (name: string): string => name.replace('/', '.s');
 
 const builtInText = (name: string): Promise<string | null> =>
   scenarioText(name.replace('.s', '/')).catch(() => {
-    throw new Error('The scenario of this link could not be loaded. Are you offline?');
+    throw new Error('This link’s scenario could not be loaded. Are you offline?');
   });
 
 /** As in the rest of a link, only characters remain that chats and mails leave alone, and the last one is a letter or digit. */

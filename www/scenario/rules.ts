@@ -31,7 +31,7 @@ const RULE_LABELS = {
     'durable-vote': 'Write votes to disk',
     'synced-vote': 'Sync a vote before sending it',
     'synced-ack': 'Sync before acknowledging',
-    'synced-own-copy': 'Count the own copy once synced',
+    'synced-own-copy': 'Count own copy only once synced',
     'synced-as-stands': 'A sync does not cover replaced entries',
   },
   Replication: {

@@ -92,7 +92,7 @@ function outage(frame: Frame, site: Names, left: Names, goesOn: boolean): Remark
   const keepsLeader = left.includes(leaderOf(frame)?.id ?? '');
   const result = goesOn
     ? `writes go on${keepsLeader ? '' : ' after an election'} with ${countText(sets, frame)}`
-    : `writes stop: ${isMajority(sets) ? 'the others do not reach each other' : `${countText(sets, frame)} is no majority`}`;
+    : `writes stop: ${isMajority(sets) ? 'the others cannot reach each other' : `${countText(sets, frame)} is not a majority`}`;
   return {
     text: `If ${named(site)} ${site.length > 1 ? 'go' : 'goes'} dark, ${result}.`,
     isWarning: !goesOn,

@@ -194,7 +194,7 @@ function heartbeatWarning({ network, leaders, heartbeatUs, timeout: [min] }: Tim
   return (
     late.length > 0 && {
       group: 'timing',
-      text: `Heartbeats can arrive ${duration(longest)} apart${where}, but the shortest election timeout is ${duration(min)}. Followers will start elections although the leader works. Shorten the heartbeat interval or lengthen the election timeout.`,
+      text: `Heartbeats can arrive ${duration(longest)} apart${where}, but the shortest election timeout is ${duration(min)}. Followers will start elections even though the leader is healthy. Shorten the heartbeat interval or lengthen the election timeout.`,
     }
   );
 }
@@ -224,7 +224,7 @@ function* electionWarnings({ network, timeout: [min, max] }: Timing): Generator<
   yield tooSlow.length > 0 &&
     tooSlow.length < voters.length && {
       group: 'timing',
-      text: `${list(tooSlow.map(({ id }) => id))} can need ${duration(slowest)} for the votes of a majority, longer than the shortest election timeout of ${duration(min)}. Such elections can time out before they are won. Lengthen the election timeout, or make these links and disks faster.`,
+      text: `${list(tooSlow.map(({ id }) => id))} can take ${duration(slowest)} to collect a majority of votes, longer than the shortest election timeout of ${duration(min)}. Such elections can time out before they are won. Lengthen the election timeout, or make these links and disks faster.`,
     };
   yield fastest < min &&
     fastest * 1.5 > min && {
@@ -258,11 +258,11 @@ function* leaseWarnings({
   const leases = network.voters.map((id) => settingValue(settings, 'election-timeout', id).minUs);
   yield Math.max(...leases) > timeout[0] && {
     group: 'reads',
-    text: 'The servers have different election timeouts. A leader takes its lease from its own, so the others can elect a new leader before it ends, and reads can be stale.',
+    text: 'The servers have different election timeouts. A leader derives its lease from its own timeout, so the others can elect a new leader before it ends, and reads can be stale.',
   };
   const drifts = exceptions(settings, 'drift').map(({ value }) => Math.abs(value));
   yield Math.max(0, ...drifts) > boundPpm && {
     group: 'reads',
-    text: 'The drift of a clock is larger than the maximum that leases allow for. A lease can outlast the election of a new leader, and reads can be stale (thesis 6.4.1).',
+    text: 'A clock’s drift exceeds the maximum that leases allow for. A lease can outlast the election of a new leader, and reads can be stale (thesis 6.4.1).',
   };
 }

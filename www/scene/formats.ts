@@ -59,7 +59,7 @@ export const COUNT: Format<number> = {
 
 /** People count from 1, and arrays from 0. */
 export const POSITION: Format<number> = {
-  expected: 'a number from 1',
+  expected: 'a positive integer',
   read: (text) => (/^[1-9]\d{0,3}$/.test(text) ? Number(text) - 1 : undefined),
   write: (index) => String(index + 1),
 };

@@ -10,7 +10,7 @@ export async function fetchWhenBuilt(address: string): Promise<Response> {
   const asked = await fetch(address, { method: 'HEAD' }).catch(() => null); // offline
   if (asked?.status !== BUILDING) return fetch(address);
   const notice = showNotice(
-    'Searches, experiments, programs and traces are still being built. This page goes on by itself when they are ready.',
+    'Searches, experiments, programs and traces are still being built. This page will continue automatically when they are ready.',
   );
   return fetch(address).finally(() => notice.remove());
 }

@@ -25,7 +25,7 @@ const reloadedFor = new Stored('reloaded for release', 'tab');
 export async function newerRelease(): Promise<string | null> {
   const scriptOf = (page: Document) => page.querySelector('script[type=module]')?.getAttribute('src') ?? null;
   const answer = await fetch('./', { cache: 'no-store' });
-  if (!answer.ok) throw new Error(`The server answered with status ${answer.status}.`);
+  if (!answer.ok) throw new Error(`The server responded with status ${answer.status}.`);
   const script = scriptOf(new DOMParser().parseFromString(await answer.text(), 'text/html'));
   return script === scriptOf(document) ? null : script;
 }

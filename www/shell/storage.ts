@@ -7,7 +7,7 @@ export type StorageFailure = 'full' | 'blocked';
 /** What to tell the reader. `what` is not stored, such as `your program`. */
 export const notStored = (failure: StorageFailure, what: string): string =>
   failure === 'full'
-    ? `The browser has no room to store ${what}.`
+    ? `The browser has no space to store ${what}.`
     : `The browser does not let this page store ${what}.`;
 
 export const failureOf = (thrown: unknown): StorageFailure =>

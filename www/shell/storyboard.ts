@@ -193,7 +193,7 @@ function violationPanel(
 
 /** What never happens in a run, where that needs more words than its headline. */
 const NEVER_HAPPENS: Readonly<Partial<Record<NonNullable<FoundRun['harm']>, string>>> = {
-  noService: 'Clients have asked for ten seconds. Nobody answers.',
+  noService: 'Clients have had no reply for ten seconds.',
   noHandover: 'The chosen server never becomes leader.',
 };
 

@@ -84,8 +84,7 @@ export class TaskRunner<Input, Output> {
       const heard = async (message: Message<Output>) => {
         this.#signal.throwIfAborted();
         clearTimeout(deadline);
-        const late = () =>
-          reject(new Error(`${name} did not end: it gave no answer for ${deadlineMs / 1000} s.`));
+        const late = () => reject(new Error(`${name} timed out: no response for ${deadlineMs / 1000} s.`));
         deadline = setTimeout(late, deadlineMs);
         if (message.type === 'output') received(message.output);
         else if (message.type === 'done') resolve(true);

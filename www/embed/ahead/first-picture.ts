@@ -33,7 +33,7 @@ export async function firstPicture(options: FirstPictureOptions = {}): Promise<s
   const { scenario = DEFAULT_SCENARIO, at = '0', theme, caption, stylesheet } = options;
   const text = options.text ?? (await scenarioText(scenario));
   if (text === null)
-    throw new Error(`There is no scenario named “${scenario}”. Give your own scenario as “text”.`);
+    throw new Error(`There is no scenario named “${scenario}”. Pass your own scenario as “text”.`);
   const atUs = FIELDS.common.atUs.format.read(at);
   if (atUs === undefined) throw new Error(`“at” must be a time such as 600ms, not “${at}”.`);
   const fields = Object.entries(options).filter(([, value]) => value !== undefined && value !== false);

@@ -44,7 +44,7 @@ async function draw(): Promise<string> {
   const viewModel = await momentOf(loadedText(OPENING) ?? '', { atUs: FIRST_PICTURE_US }, OPENING);
   const starting = html`<div class="waiting soft">
     <p class="starting">Starting the cluster…</p>
-    <noscript>This page simulates servers that agree with the Raft consensus protocol. It needs JavaScript to run them.
+    <noscript>This page simulates a cluster running the Raft consensus protocol. It requires JavaScript.
       <a class="link" href="start/">About the playground</a></noscript>
   </div>`;
   const { frame } = viewModel;

@@ -82,7 +82,7 @@ class ChallengePage extends Page {
           this.#solution = solutionOf(report);
           if (this.#solution === null)
             this.#failure =
-              'There is no challenge for this rule. “Show the solution” tells what happens without it.';
+              'There is no challenge for this rule. “Show the solution” explains what happens without it.';
           this.requestRender();
         },
         failed: (thrown) => this.#fail(thrown),

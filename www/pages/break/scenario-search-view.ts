@@ -25,7 +25,7 @@ export function scenarioCard(own: SearchedScenario, actions: ScenarioActions): T
       <div><h2 id="own">Your own scenario</h2><p class="soft">Does anything break it? Paste a scenario or a link.</p></div>
       <div class="buttons">
         <button type="button" class="button" title="Run it with other seeds and with up to three more faults" ?disabled=${isSearching} @click=${() => actions.ask('around')}>Try 10,000 seeds and faults</button>
-        <button type="button" class="button" title="Remove everything that its violation does not need" ?disabled=${isSearching} @click=${() => actions.ask('shrink')}>Shrink this run</button>
+        <button type="button" class="button" title="Remove everything that is not needed to reproduce the violation" ?disabled=${isSearching} @click=${() => actions.ask('shrink')}>Shrink this run</button>
       </div>
     </div>
     <textarea class="scenario" rows="7" spellcheck="false" autocapitalize="off" aria-label="Your scenario" .value=${live(text)} @input=${type}></textarea>
@@ -63,13 +63,13 @@ function answer({
   }
   if (isSearching || report === null) return nothing;
   return asked === 'shrink'
-    ? html`<p><b>This run violates nothing.</b> So there is nothing to shorten.</p>`
-    : html`<p><b class="good">Nothing broke it.</b> ${report.worlds.toLocaleString('en')} runs with other seeds and faults kept all promises of Raft.</p>`;
+    ? html`<p><b>This run has no violation.</b> So there is nothing to shrink.</p>`
+    : html`<p><b class="good">Nothing broke it.</b> ${report.worlds.toLocaleString('en')} runs with other seeds and faults violated none of Raft’s guarantees.</p>`;
 }
 
 const howBroken = (added: number): string =>
   added === 0
-    ? 'No more command is needed.'
+    ? 'No extra commands are needed.'
     : added === 1
       ? 'One more command is enough.'
       : `${added} more commands are enough.`;

@@ -70,7 +70,7 @@ function ruleList(view: BreakView, actions: BreakActions): TemplateResult {
   const broken = [...reports.values()].filter(({ best }) => best !== null).length;
   const choose = (event: Event) => actions.choose((event.target as HTMLSelectElement).value || null);
   return html`<section class="card rules" aria-label="The rules of Raft">
-    <label class="chooser"><span>Rule that is off</span>
+    <label class="chooser"><span>Disabled rule</span>
       <select class="field" @change=${choose}>
         <option value="" .selected=${live(off === null)}>None</option>
         ${RULE_CHAPTERS.map(
@@ -119,7 +119,7 @@ function moveFocus(event: KeyboardEvent): void {
 
 const allRulesOn = (): TemplateResult => html`<section class="card hint">
     <h2>All rules are on</h2>
-    <p>Raft keeps its promises: at most one leader in a term, no committed entry is lost, and no read is out of date. Switch a rule off to see which promise it protects.</p>
+    <p>Raft’s guarantees hold: there is at most one leader per term, no committed entry is lost, and no read is stale. Switch a rule off to see which one it protects.</p>
   </section>`;
 
 function result(view: BreakView, rule: string, actions: BreakActions): TemplateResult {
@@ -138,7 +138,7 @@ function result(view: BreakView, rule: string, actions: BreakActions): TemplateR
         <div class="headline">
           <h2 id="harm" class=${shown ? 'bad' : ''}>${shown ? headline(shown.run) : isSearching ? 'Looking for a disaster…' : 'Nothing found yet'}</h2>
           <p>${shown ? effort(shown.run, standing) : nothing} ${shown?.run.isFigure8 ? html`<b>This is Figure 8 of the Raft paper.</b>` : nothing} <span class="soft">${report ? `${tried(report)}.` : nothing}</span></p>
-          <p class="choices">${isSearching ? html`<button type="button" class="link" @click=${actions.stop}>Stop</button>` : report?.done ? nothing : html`<button type="button" class="link" @click=${() => actions.choose(rule)}>Search on</button>`}
+          <p class="choices">${isSearching ? html`<button type="button" class="link" @click=${actions.stop}>Stop</button>` : report?.done ? nothing : html`<button type="button" class="link" @click=${() => actions.choose(rule)}>Keep searching</button>`}
             ${luck(report, view, actions)}
             ${challenge(rule, report)}</p>
         </div>
@@ -190,7 +190,7 @@ function rescue(
   actions: BreakActions,
 ): TemplateResult {
   const start =
-    from === panels.length ? 'The last step does not happen' : `From step ${from} on, it goes differently`;
+    from === panels.length ? 'The last step does not happen' : `From step ${from} on, the runs diverge`;
   const because = `${sentence.slice(0, 1).toLowerCase()}${sentence.slice(1)}`;
   return html`<section class="card rescue" aria-labelledby="rescue">
     <div class="top">

@@ -87,7 +87,7 @@ class ExperimentsPage extends Page {
     return {
       link: this.#isTooLong ? null : location.href,
       about: this.#isTooLong
-        ? 'This experiment is too long for a link. Pass its text on instead.'
+        ? 'This experiment is too long for a link. Share its text instead.'
         : 'It runs this experiment again, with the same results.',
       embedding: html`<p class="soft">Put the chart into your page as a picture. <button type="button" class="link" @click=${save}>Save it as SVG</button></p>`,
     };
@@ -111,7 +111,7 @@ class ExperimentsPage extends Page {
     try {
       const link = await openLink(this.#engine, hash);
       if (link === null)
-        throw new Error('This address links to no experiment: after the #, a link begins with “raft+1”.');
+        throw new Error('This URL does not contain an experiment: after the #, a link begins with “raft+1”.');
       this.#chosen = null;
       this.#draft = draftOf(link.text);
       await this.#run(this.#form);
@@ -265,7 +265,7 @@ class ExperimentsPage extends Page {
     await save(format, stem, this.#results, outcome.chart, {
       heading: this.#chosen?.question ?? 'An experiment',
       title: outcome.title,
-      note: `${whole(this.#results.plan.runs)} runs for each case. Made with Raft Playground.${outcome.publication ? ` Thin lines: ${outcome.publication.source}, Diego Ongaro, CC BY 4.0.` : ''}`,
+      note: `${whole(this.#results.plan.runs)} runs per case. Made with Raft Playground.${outcome.publication ? ` Thin lines: ${outcome.publication.source}, Diego Ongaro, CC BY 4.0.` : ''}`,
     });
   }
 }

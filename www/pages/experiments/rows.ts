@@ -22,10 +22,10 @@ export interface Row {
 const shares = ({ isCost }: Measure) => (isCost ? [0.5, 0.9, 1] : [0.5, 0.1, 0]);
 
 export function headings({ varied }: Plan, measure: Measure, isPublished: boolean): readonly string[] {
-  const within = measure.unit === 'us' ? ['half within', '9 of 10 within', 'slowest'] : null;
+  const within = measure.unit === 'us' ? ['median', '90 % within', 'slowest'] : null;
   const others = measure.isCost
-    ? ['median', '9 of 10 at most', 'highest']
-    : ['median', '9 of 10 at least', 'lowest'];
+    ? ['median', '90 % at most', 'highest']
+    : ['median', '90 % at least', 'lowest'];
   const means = isPublished ? ['mean (published)'] : [];
   return [varied.join(', ') || 'case', ...(within ?? others), ...means];
 }

@@ -120,7 +120,7 @@ function own(view: ExperimentsView, actions: ExperimentsActions): TemplateResult
           : html`<button type="button" class="button primary" title="Ctrl + Enter" @click=${actions.run}>Run</button>`
       }
       ${save('csv', 'CSV', 'Save the table for a spreadsheet')}
-      ${save('svg', 'SVG', 'Save the chart as a picture of any size')}
+      ${save('svg', 'SVG', 'Save the chart as a vector image')}
       <details class="more" @click=${closeAfterChoice} @focusout=${closeIfLeft}><summary class="button" aria-label="More formats" title="More formats">⋯</summary>
         <div>${save('png', 'PNG', 'Save the chart as a picture')}${save('jsonl', 'JSON Lines', 'Save every run as one line')}</div></details>
     </div>
@@ -162,7 +162,7 @@ function figure(outcome: ShownResults, actions: ExperimentsActions): TemplateRes
       <span class="soft">${note}</span>
       <span class="spring"></span>
       <span class="soft progress-text" role="status">${isRunning ? `${whole(done)} of ${whole(total)} runs` : `${whole(done)} runs${done < total ? ', stopped' : ''}`}</span>
-      <div class="segments" role="group" aria-label="Kind of chart">${forms.map(
+      <div class="segments" role="group" aria-label="Chart type">${forms.map(
         (one) =>
           html`<button type="button" aria-pressed=${one === form} @click=${() => actions.chooseForm(one)}>${FORMS[one]}</button>`,
       )}</div>

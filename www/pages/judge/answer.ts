@@ -49,7 +49,7 @@ export function answerTo(
     };
   } catch (thrown) {
     if (!isRefusal(thrown)) throw thrown;
-    return `The built-in Raft cannot begin like this: ${thrown.message}`;
+    return `The built-in Raft cannot start from this state: ${thrown.message}`;
   }
 }
 

@@ -21,17 +21,17 @@ export function checks(props: Props): TemplateResult {
   const judged = new Set([...gravestFirst.map(({ property }) => property), ...run.judged]);
   const isPartial = file.brokenCount > 0 || run.gaps.length > 0 || run.question !== null;
   const skipped = run.skipped === 0 ? [] : [`Skipped: ${lineCount(run.skipped)} of killed servers.`];
-  return html`<div class="panel" tabindex="0" role="region" aria-label="Checks of the whole run">
+  return html`<div class="panel" tabindex="0" role="region" aria-label="Whole-run checks">
     ${run.simulation ? simulated(props, run.simulation) : run.failedTest ? failedOutput(run.failedTest) : nothing}
     ${section('Observations', run.observations)}
     ${run.observations.length === 0 ? nothing : html`<p class="soft">The test may have cut links or stopped servers, and a trace does not show that.</p>`}
     ${file.otherFailedTests.map(failedOutput)}
     ${run.safeSteps.map((step) => note(props, step))}
-    ${file.brokenCount === 0 ? nothing : html`<h2>Not read in full</h2>${brokenLines(file)}`}
+    ${file.brokenCount === 0 ? nothing : html`<h2>Only partly parsed</h2>${brokenLines(file)}`}
     ${section('Notes', [...run.notes, ...skipped])}
     <h2>Not judged</h2>
     ${run.gaps.map(paragraph)}${lacking(run)}
-    <p>${run.simulation ? NOT_DRAWN : 'A trace does not show disks, timers and cut links. They are neither drawn nor judged.'}</p>
+    <p>${run.simulation ? NOT_DRAWN : 'A trace does not show disks, timers or cut links. They are neither drawn nor judged.'}</p>
     <h2>Judged${isPartial ? `, as far as the ${props.replay.unit}s could be read` : ' in the whole run'}</h2>
     <ul class="verdict-properties">${[...judged].map((name) => result(props, name, isPartial))}</ul>
     ${renamed.length === 0 ? nothing : html`<h2>Names</h2><p>${list(renamed.map(({ id, printed }) => `${id} is ${printed}`))}.</p>`}
@@ -39,7 +39,7 @@ export function checks(props: Props): TemplateResult {
 }
 
 const NOT_DRAWN =
-  'The world does not read the messages, so the page shows only their labels. It draws no disks, timers and clients. It shows a new state of a server once its writes are on disk.';
+  'The simulator does not parse messages, so only their labels are shown. Disks, timers and clients are not drawn. A server’s new state appears once its writes are on disk.';
 
 /** What has ended a simulated run, and how to repeat it. The name of its file is the command of the adapter. */
 function simulated({ file, replay }: Props, { scenario }: Simulation): TemplateResult {

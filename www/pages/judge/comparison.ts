@@ -79,7 +79,7 @@ function builtIn(
       ${
         answer
           ? html`<ol>${answer.story.map((sentence) => html`<li>${sentence}</li>`)}</ol>${finding ? outcome(...verdictOf(props.replay, finding, answer)) : nothing}`
-          : html`<p>This file contains no simulation. Paste this scenario into the playground, or give it to <code class="mono">raft run</code>.</p>`
+          : html`<p>This file contains no simulation. Paste this scenario into the playground, or pass it to <code class="mono">raft run</code>.</p>`
       }</div>
     ${answer ? logs({ ...props, state: { ...props.state, finding: null } }, 'answer', answer) : html`<pre class="quoted">${continuation.text}</pre>`}
     <div class="row wrap">
@@ -98,7 +98,7 @@ export function verdictOf(
   const [name, leader] = [...cluster].find(([, { role }]) => role === 'leader') ?? [];
   if (leader === undefined) return [false, 'These servers elect no leader.'];
   const demand = demandOf(replay, property);
-  if (demand) return [true, `The built-in Raft keeps the rule. ${demand}`];
+  if (demand) return [true, `The built-in Raft follows the rule. ${demand}`];
   const states = [contradicts ?? step - 1, step].flatMap((at) =>
     servers.map((server) => replay.stateOf(server, at)),
   );

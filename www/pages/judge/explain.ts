@@ -107,7 +107,7 @@ export const logEnd = ({ index, term }: LinkedEntry): string =>
 export const titleOf = ({ label, kind }: RecordedMessage): string => label || kind || 'a message';
 
 const FATES: Readonly<Record<FateKind, string>> = {
-  underway: 'It is still on its way when the run ends.',
+  underway: 'It is still in flight when the run ends.',
   held: 'The scenario holds it back.',
   lost: 'The network loses it.',
   cut: 'A partition or a cut link stops it.',
@@ -133,7 +133,7 @@ const sending = (message: RecordedMessage): Deed => ({
 const receipt = (message: RecordedMessage): Deed => ({
   what: `receives ${message.original === undefined ? '' : 'a copy of '}${nameOf(message)} from ${message.from}`,
   causes: [message.sent],
-  ...(message.isGuessed && { why: 'Several messages fit this line. The newest one is a guess.' }),
+  ...(message.isGuessed && { why: 'Several messages match this line. The most recent one is assumed.' }),
 });
 
 function role({ replay, at, server, before, after: { role, term, voters } }: Change): Deed[] {
@@ -165,12 +165,15 @@ function role({ replay, at, server, before, after: { role, term, voters } }: Cha
       return [
         {
           what: `becomes a candidate in term ${term}`,
-          why: 'A server starts an election when it hears from no leader (§5.2).',
+          why: 'A server starts an election when it does not hear from a leader (§5.2).',
         },
       ];
     case 'preCandidate':
       return [
-        { what: 'asks whether it could win an election', why: 'A pre-vote changes no term (thesis 9.6).' },
+        {
+          what: 'asks whether it could win an election',
+          why: 'A pre-vote does not change the term (thesis 9.6).',
+        },
       ];
     case 'follower':
       return [
@@ -297,5 +300,5 @@ export function whyNotCommitted(replay: Replay, at: number, server: Name, entry:
   );
   return leads
     ? 'A majority has it. The leader may commit it once it has their replies (§5.3).'
-    : `A majority has it, but nobody leads its term ${entry.term}. A later leader may commit it only with an entry of its own term (§5.4.2).`;
+    : `A majority has it, but its term ${entry.term} has no leader now. A later leader may commit it only with an entry of its own term (§5.4.2).`;
 }

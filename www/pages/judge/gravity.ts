@@ -18,7 +18,7 @@ const OUTCOMES: readonly (readonly [sign: string, words: string, applies: (choic
   ['!', 'wrong step', ({ run }) => run.findings.some((finding) => !isViolation(finding))],
   [
     '?',
-    'not all judged',
+    'partly judged',
     ({ run, file }) => run.gaps.length > 0 || run.question !== null || file.brokenCount > 0,
   ],
   ['✓', 'note', ({ run }) => run.safeSteps.length > 0],

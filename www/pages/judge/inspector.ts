@@ -84,11 +84,11 @@ function aboutMessage(props: Props, message: RecordedMessage): TemplateResult {
   const { kind, term, entries, success, sent, received, isGuessed, original } = message;
   return html`${known([
     [kind ? 'term' : 'sender’s term', term],
-    ['copy', original !== undefined && 'made by the network'],
+    ['copy', original !== undefined && 'created by the network'],
     ['entries', entries > 0 && entries],
     ['answer', success !== null && (success ? 'yes' : 'no')],
     ['sent in', lineLink(props, sent)],
     ['received in', received === null ? `no ${props.replay.unit}` : lineLink(props, received)],
-  ])}${answer('Why does it not arrive?', fateOf(message))}${answer('Why is this a guess?', isGuessed ? 'Several equal messages were sent, and no id tells them apart. Each arrival is paired with the newest one.' : null)}
+  ])}${answer('Why does it not arrive?', fateOf(message))}${answer('Why is this a guess?', isGuessed ? 'Several identical messages were sent, and no id tells them apart. Each arrival is paired with the newest one.' : null)}
     <code class="quoted">${props.replay.step(sent).text}</code>`;
 }

@@ -234,11 +234,11 @@ const carryOn: ViewerHost['carryOn'] = async (replay, continuation) => {
   return { continuation, answer, link: fragment && new URL(`./#${fragment}`, location.href).href };
 };
 
-const NO_ACCESS = html`<p>The browser refused access to the kept traces. Reload the page to try again.</p>`;
+const NO_ACCESS = html`<p>The browser refused access to the saved traces. Reload the page to try again.</p>`;
 const NOT_KEPT = html`<p>This browser does not have that trace. A trace stays in the browser that kept it: to share one, send its file.</p>`;
 
 const noTrace = (read: Recordings): TemplateResult =>
-  html`<p><b>No line of a trace was found in “${read.file}”.</b></p>${read.brokenCount > 0 ? brokenLines(read) : nothing}
+  html`<p><b>No trace lines were found in “${read.file}”.</b></p>${read.brokenCount > 0 ? brokenLines(read) : nothing}
     ${read.otherFailedTests.slice(0, 1).map(failedOutput)}
     <p>Expected lines such as</p><code class="quoted">${EXAMPLE_LINE}</code>`;
 

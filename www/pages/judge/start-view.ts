@@ -25,10 +25,10 @@ export function startPage(kept: readonly Kept[], actions: StartActions): Templat
   };
   return html`<div class="page opening">
     <main>
-      <h1>Judge a trace. <span>See the line in which your own Raft breaks a rule.</span></h1>
+      <h1>Judge a trace. <span>Find the line where your own Raft breaks a rule.</span></h1>
       <form class="card drop" @submit=${typed}>
         <label for="lines"><b>Drop the output of your test here, or paste it.</b> <span class="soft">It stays on your machine.</span></label>
-        <textarea id="lines" name="lines" class="field mono" rows="4" required spellcheck="false" autocapitalize="off" placeholder="Lines of a trace"></textarea>
+        <textarea id="lines" name="lines" class="field mono" rows="4" required spellcheck="false" autocapitalize="off" placeholder="Trace lines"></textarea>
         <div class="row wrap">
           <button class="button primary judge">Judge these lines</button>
           <label class="button primary">Choose a file<input class="visually-hidden" type="file" multiple @change=${chosen} /></label>
@@ -37,10 +37,10 @@ export function startPage(kept: readonly Kept[], actions: StartActions): Templat
       </form>
       ${kept.length === 0 ? nothing : html`<section class="card"><h2>Kept in this browser</h2><ul class="kept">${kept.toReversed().map((one) => keptRow(one, actions))}</ul></section>`}
       <section class="card"><h2>How to get a trace</h2>
-        <p>Let each server print its state after each step, as one line of JSON. Of the other output, failures and panics are shown.
-          If each server has a file of its own, choose them all.</p>
+        <p>Have each server print its state after each step, as one line of JSON. Failures and panics in the other output are shown too.
+          If each server has its own file, choose them all.</p>
         <code class="quoted">${EXAMPLE_LINE}</code>
-        <p><a class="link" href="docs/traces.html">The format</a> comes with a file for the labs of MIT 6.5840, and with examples in Go, Rust, Java and Python. The traces of etcd/raft are read as they are.</p>
+        <p><a class="link" href="docs/traces.html">The format</a> comes with a file for the MIT 6.5840 labs, and with examples in Go, Rust, Java and Python. Traces from etcd/raft need no conversion.</p>
       </section>
     </main>
   </div>`;

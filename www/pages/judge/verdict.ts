@@ -37,7 +37,7 @@ export function verdictIn(
 
 /** How a simulated run fails without a step that breaks a rule. A panic or a flood ends it early. */
 const endingOf = ({ run, endUs }: Replay): string =>
-  `${run.simulation?.stuckUs ? 'Progress is violated' : 'The run breaks off'} at ${time(run.simulation?.stuckUs ?? endUs)}`;
+  `${run.simulation?.stuckUs ? 'Progress is violated' : 'The run aborts'} at ${time(run.simulation?.stuckUs ?? endUs)}`;
 
 const toScenario = (props: Props) =>
   props.replay.run.simulation ? toChecks(props, 'Repeat this run') : nothing;
@@ -51,7 +51,7 @@ export function verdictNote(props: Props): TemplateResult {
   if (verdictIn(props.file, run) !== 'holds') return openNote(props);
   const lacking = run.lacking.length === 0 ? '' : ` ${run.lacking.length} need more than the ${unit}s show.`;
   const notes = toChecks(props, `${run.notes.length} ${run.notes.length === 1 ? 'note' : 'notes'}`);
-  return html`<div class="fall holds"><p><b>${icons.good} No broken rule in this run.</b>
+  return html`<div class="fall holds"><p><b>${icons.good} No rule broken in this run.</b>
     ${toChecks(props, `${run.judged.length} rules`)} were judged in ${lineCount(run.lines, unit)}.${lacking} Another run may still show a bug.
     ${safeStep(props)}
     ${run.notes.length === 0 ? nothing : html`See ${notes}.`} ${toScenario(props)}</p></div>`;
@@ -93,13 +93,13 @@ function openNote(props: Props): TemplateResult {
     ? `the ${failedTest.test ? 'test' : 'program'} failed in line ${failedTest.line}`
     : other
       ? `${other.test ?? 'the program'} failed in line ${other.line}`
-      : 'not all was judged';
+      : 'some checks were skipped';
   return html`<div class="fall open">
-    <p><b>${WARNING} ${findings.length === 0 ? `No broken rule, but ${but}` : capital(but)}.</b>
+    <p><b>${WARNING} ${findings.length === 0 ? `No rule broken, but ${but}` : capital(but)}.</b>
       ${observations[0] === undefined ? nothing : withCode(observations[0])}
       ${findingsToo(props)}
       ${withCode(gaps[0] ?? '')}
-      ${firstBroken ? withCode(`${lineCount(file.brokenCount)} could not be read in full. Line ${firstBroken[0]}: ${firstBroken[1]}.`) : nothing}
+      ${firstBroken ? withCode(`${lineCount(file.brokenCount)} could not be fully parsed. Line ${firstBroken[0]}: ${firstBroken[1]}.`) : nothing}
       ${toChecks(props, 'All details')}</p>
     ${question ? asked(props, question) : nothing}</div>`;
 }
@@ -123,8 +123,8 @@ function findingNote(props: Props, finding: RecordedFinding): TemplateResult {
   const consequence = findings[finding.leadsTo ?? -1];
   const cause = findings.find(({ leadsTo }) => findings[leadsTo ?? -1] === finding);
   const limits = [
-    file.brokenCount > 0 && `${lineCount(file.brokenCount)} could not be read in full.`,
-    (gaps.length > 0 || question) && 'Not all was judged.',
+    file.brokenCount > 0 && `${lineCount(file.brokenCount)} could not be fully parsed.`,
+    (gaps.length > 0 || question) && 'Some checks were skipped.',
   ].filter(Boolean);
   return html`<div class="fall">
     <p><b>${icons.bad} ${isViolation(finding) ? '' : 'Wrong step. '}${brokenCheck(replay, finding.property)} in ${findingLink(props, finding)}${simulation ? `, at ${time(replay.timeOf(finding.step))}` : ''}:</b>
@@ -132,7 +132,7 @@ function findingNote(props: Props, finding: RecordedFinding): TemplateResult {
       ${finding.contradicts === null ? nothing : html`This contradicts ${lineLink(props, finding.contradicts)}.`}
       ${vote === undefined ? nothing : html`Raft forbids the vote in ${lineLink(props, vote)}.`}
       ${cause ? html`It follows from the wrong step in ${findingLink(props, cause)}.` : nothing}
-      ${consequence ? html`What follows: ${brokenCheck(replay, consequence.property)} in ${findingLink(props, consequence)}.` : finding.risk && `What can follow: ${finding.risk}`}
+      ${consequence ? html`Consequence: ${brokenCheck(replay, consequence.property)} in ${findingLink(props, consequence)}.` : finding.risk && `Possible consequence: ${finding.risk}`}
       ${failedTest ? html`<button type="button" class="link" @click=${() => dispatch({ type: 'failureShown' })}>${simulation ? endingOf(replay) : 'The test failed'}.</button>` : nothing}
       ${limits.length === 0 ? nothing : toChecks(props, limits.join(' '))} ${toScenario(props)}</p>
     ${NOT_REPEATED.includes(finding.property) ? nothing : html`<button type="button" class="button primary" aria-expanded=${state.continues && props.at === finding.step} @click=${ask}>What should have happened?</button>`}

@@ -21,7 +21,7 @@ import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
 import { exporting } from './files.ts';
 
-const NOT_SAVED = 'The picture could not be made. Are you offline?';
+const NOT_SAVED = 'The picture could not be created. Are you offline?';
 
 const pictures = new Lazy(() => import('../../export/question.ts'));
 

@@ -12,7 +12,7 @@ export async function noteOnBeginning(
   if (gap !== null || question.logs.every((log) => log.every((term, i) => term === longest[i]))) return null;
   const { answers } = await import('../../engine/outlook.ts');
   const origin = await (await answers()).origin(question, signal);
-  const note = 'No Raft reaches the logs with which this run begins';
+  const note = 'Raft cannot produce this run’s initial logs';
   switch (origin.type) {
     case 'Story':
       return origin.needsLaterTerm ? `${note} by term ${question.term}.` : null;

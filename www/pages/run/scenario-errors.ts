@@ -11,7 +11,7 @@ const MOST_ERRORS = 5;
 const HEADER = /^\s*(raft|protocol|servers|voters|clients)\b/i;
 
 const A_TRACE =
-  'This looks like the trace of another Raft. To judge it, drop its file on the page, or paste it outside this editor.';
+  'This looks like a trace from another Raft implementation. To judge it, drop its file on the page, or paste it outside this editor.';
 
 /** The first error of the text, and the errors that remain when the lines with errors are left out. */
 export function scenarioErrors(text: string, engine: Pick<Engine, 'open'>): ParseErrorFrame[] {

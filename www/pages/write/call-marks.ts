@@ -34,7 +34,7 @@ function gotPieces({ name, server, from, argument }: Call): readonly Piece[] {
   const who = { strong: `S${server}` };
   if (from !== null) return [who, ' got this from ', { strong: `S${from}` }, ': ', { code: argument }];
   if (name === 'Command') return [who, ' got this from a client: ', { code: argument }];
-  if (name === 'ElectionTimeout') return [who, ' has waited in vain.'];
+  if (name === 'ElectionTimeout') return [who, ' timed out.'];
   if (name === 'ChangeServers') return [who, ' got this from the operator: ', { code: argument }];
   if (name === 'Snapshot') return [who, ' got this from its state machine: ', { code: argument }];
   return [who, ' ran this.'];

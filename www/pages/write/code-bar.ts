@@ -33,7 +33,7 @@ function content(state: WriteState, { dispatch }: Actions): TemplateResult | typ
       next === undefined
         ? html`<span class="soft">Line ${line} did not run.</span>`
         : html`<span class="soft">Line ${line} ran ${times}.</span>
-          <button type="button" class="link" @click=${() => show(next.atUs)}>${call?.lines.includes(line) && here.length > 1 ? 'Show the next time' : 'Show when'}</button>`
+          <button type="button" class="link" @click=${() => show(next.atUs)}>${call?.lines.includes(line) && here.length > 1 ? 'Show next call' : 'Show when'}</button>`
     }`;
 }
 

@@ -41,7 +41,7 @@ const CALLS: readonly Completion[] = [
   ...options({
     me: 'the state of this server',
     'save()': 'writes the term, the vote and the log',
-    'resetElectionTimer()': 'waits for a new timeout',
+    'resetElectionTimer()': 'restarts the election timer',
   }),
   {
     label: 'send RequestVote',

@@ -17,7 +17,7 @@ export function filesPanel(state: WriteState, actions: Actions): TemplateResult 
     <div class="own-files-do">
       <button type="button" class="button" @click=${actions.saveFile}>Save as a file</button>
       <label class="button">Open a file<input class="visually-hidden" type="file" accept=".js,.mjs,.txt,.raft,text/*" @change=${open}></label>
-      <button type="button" class="button" @click=${() => course && actions.replace(course.starter)}>Begin anew</button>
+      <button type="button" class="button" @click=${() => course && actions.replace(course.starter)}>Start over</button>
     </div>
     <p class="soft">A browser can clear its storage, so save important work as a file.</p>
     <h2>Earlier versions</h2>

@@ -149,7 +149,7 @@ const extensions = (listener: EditorListener): Extension => [
   highlightActiveLine(),
   EditorView.lineWrapping,
   EditorView.contentAttributes.of({
-    'aria-label': 'Your program. Escape, then Tab leaves it.',
+    'aria-label': 'Your program. Press Escape, then Tab to leave the editor.',
     tabindex: '0',
     spellcheck: 'false',
     autocapitalize: 'off',

@@ -18,7 +18,7 @@ export function solutionPane(state: WriteState, stage: Stage, actions: Actions):
   const { removal } = state;
   const { solution } = stage;
   return html`<div class="own-words"><h2>Stage ${stage.number} · ${stage.title}</h2><p class="ask">One solution</p>
-      <p class="sub">What this stage adds. Take a part away to see what it is for.</p></div>
+      <p class="sub">What this stage adds. Remove a part to see what it is for.</p></div>
     <ol class="own-solution" tabindex="0" aria-label="What the solution adds">${solution.parts.map((part) => {
       const isRemoved = removal?.first === part.first;
       return html`<li class=${isRemoved ? 'removed' : ''}>
@@ -29,7 +29,7 @@ export function solutionPane(state: WriteState, stage: Stage, actions: Actions):
     })}</ol>
     <div class="own-go">
       <button type="button" class="button primary" @click=${() => actions.dispatch({ type: 'solutionToggled' })}>Back to my program</button>
-      <button type="button" class="button quiet" title="Your program stays among the earlier versions" @click=${() => actions.replace(solution.program)}>Continue with this solution</button>
+      <button type="button" class="button quiet" title="Your program is kept under Earlier versions" @click=${() => actions.replace(solution.program)}>Continue with this solution</button>
     </div>`;
 }
 

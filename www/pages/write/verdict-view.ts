@@ -21,7 +21,7 @@ export function words(
   const showsNeeds =
     verdict.type === 'error' ? !state.isByHand : ['begun', 'passed', 'missed'].includes(verdict.type);
   return html`<div class="own-words">
-    ${isOld ? html`<h2 class="judging">Judging your change… This was the verdict before it:</h2>` : nothing}
+    ${isOld ? html`<h2 class="judging">Judging your change… Previous verdict:</h2>` : nothing}
     ${wordsAbout(verdict, stage, state)}
     ${notes.length === 0 ? nothing : html`<div class="own-safe">${notes.map((one) => note(one, isOpen, actions))}</div>`}
     ${showsNeeds ? needs(stage) : nothing}
@@ -77,10 +77,10 @@ const needs = ({ needs }: Stage): TemplateResult =>
 function aboutPicture(state: WriteState): TemplateResult | typeof nothing {
   const error = failedCall(state)?.error;
   if (error)
-    return html`<p class="sub">This has ended S${error.server}, at ${Math.round(error.atUs / 1000)} ms.</p>`;
+    return html`<p class="sub">This crashed S${error.server} at ${Math.round(error.atUs / 1000)} ms.</p>`;
   return state.running === null || state.running === state.judged
     ? nothing
-    : html`<p class="sub">Your last program that worked still runs.</p>`;
+    : html`<p class="sub">Your last working program is still running.</p>`;
 }
 
 /** What the paper demands, and what the step leads to: in this run, or else in one of the built-in Raft. */
@@ -93,8 +93,8 @@ const reasons = (
     <dt>The rule</dt><dd>${demand} <span class="section">${section}</span></dd>
     ${
       violationFollows
-        ? html`<dt>What follows</dt><dd>The violation above.</dd>`
-        : html`<dt>What can follow</dt><dd>${risk}
+        ? html`<dt>Consequence</dt><dd>The violation above.</dd>`
+        : html`<dt>Risk</dt><dd>${risk}
             ${breakRaft === null ? nothing : html`<a class="link" href="?break=${breakRaft}">See it in Break Raft</a>`}</dd>`
     }
   </dl>`;

@@ -65,7 +65,7 @@ const guest = ({ guest, notice }: WriteState, actions: Actions): TemplateResult 
     ? html`<p class="own-notice" role="alert">${notice} <button type="button" class="link" @click=${() => actions.dispatch({ type: 'noticed', notice: null })}>Close</button></p>`
     : guest === null
       ? nothing
-      : html`<p class="own-notice">This program came with a link. Yours is safe.
+      : html`<p class="own-notice">This program came from a link. Yours is safe.
           <button type="button" class="link" @click=${() => actions.replace(guest.mine)}>Back to mine</button>
           <button type="button" class="link" @click=${actions.keepGuest}>Continue with this one</button></p>`;
 

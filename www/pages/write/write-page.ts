@@ -52,7 +52,7 @@ const SHORTEST_STEP_MS = 120;
 
 const TOO_LONG = 'This program is too long for a link. Save it as a file instead: Versions, Save as a file.';
 const FROM_OTHER_TAB = 'This program was last edited in another tab.';
-const NEWER_IN_OTHER_TAB = 'This is the program of this tab. A newer one from another tab is under Versions.';
+const NEWER_IN_OTHER_TAB = 'This is this tab’s version. A newer one from another tab is under Versions.';
 
 export function create(): HTMLElement {
   customElements.define('raft-own-run', ProgramCluster);

@@ -32,9 +32,9 @@ export function textField({
     ({ about, sentence, other }) =>
       html`${sentence} <button type="button" @click=${() => command({ type: 'readingSwitched', about })}>${other}</button>. `,
   );
-  const hint = readings.length === 0 ? 'One log on each line, or a pasted table.' : '';
+  const hint = readings.length === 0 ? 'One log per line, or a pasted table.' : '';
   return html`<div class="ask-field">
-    <textarea class="field mono" aria-label="Logs as text, one on each line" aria-describedby="ask-reading" aria-invalid=${'error' in read} placeholder=${'S1: 1 1 2\nS2: 1 1\nS3: 1 3'}
+    <textarea class="field mono" aria-label="Logs as text, one per line" aria-describedby="ask-reading" aria-invalid=${'error' in read} placeholder=${'S1: 1 1 2\nS2: 1 1\nS3: 1 3'}
       wrap="off" spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(text)} @input=${edited} ${ref(state.isQuestionSet ? undefined : selectAll)}></textarea>
     <p class="soft" id="ask-reading">${readings}${('error' in read ? '' : howRead(read)) || hint}</p>
   </div>`;

@@ -36,7 +36,7 @@ export function entryCard(entry: InspectedEntry, conclusion: string, props: Page
   const isKnown = index <= owner.commitIndex;
   const isForgotten = committedUs !== null && frame.servers.every(({ commitIndex }) => commitIndex < index);
   const why = isForgotten
-    ? 'Every server that knew has stopped since, and commitIndex is not kept on disk (Figure 2).'
+    ? 'Every server that knew has since stopped, and commitIndex is not kept on disk (Figure 2).'
     : whyNotCommitted(uncommitted, frame, owner, cell);
   const heading =
     committedUs === null
@@ -48,7 +48,7 @@ export function entryCard(entry: InspectedEntry, conclusion: string, props: Page
     ['committed', isKnown || committedUs !== null ? 'yes' : 'no'],
     ['applied', index <= owner.lastApplied ? 'yes' : isKnown ? 'not yet' : 'no'],
   ])}
-    ${cell.kind === 'noop' ? html`<p class="soft">A no-op starts the term of its leader.</p>` : nothing}
+    ${cell.kind === 'noop' ? html`<p class="soft">A leader starts its term with a no-op.</p>` : nothing}
     ${checks.length > 0 ? html`<h3>${heading}</h3>` : nothing}
     ${checkList(checks, { from: owner.id, to: leader }, null, props.dispatch)}
     <p class="conclusion">${conclusion}</p>

@@ -124,10 +124,10 @@ function members({ configuration }: ServerFrame, frame: Frame): string {
 
 /** Which data a server that is down still has. */
 const whatSurvives = ({ unpowered, lastIndex, syncedIndex }: ServerFrame): string => {
-  if (unpowered) return 'The server has no power. Only data that were synced to disk are left.';
+  if (unpowered) return 'The server has no power. Only data synced to disk survives.';
   return syncedIndex < lastIndex
-    ? 'The server has crashed. All data that it wrote are left. The end of its log is not synced and would be lost if the power failed.'
-    : 'The server has crashed. All data that it wrote are left.';
+    ? 'The server has crashed. Everything it wrote survives. The end of its log is not synced and would be lost if the power failed.'
+    : 'The server has crashed. Everything it wrote survives.';
 };
 
 const votes = ({ votes, configuration }: ServerFrame, off: RulesOff): string => {

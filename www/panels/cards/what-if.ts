@@ -16,7 +16,7 @@ export function whatIfNote({ rule, violation }: WhatIf, { state, dispatch }: Pag
   const result = violation
     ? html`<b>${HEADLINES[violation.property]} at ${time(violation.atUs)}.</b>
         <button type="button" class="link" @click=${() => dispatch({ type: 'scrubbed', atUs: violation.atUs })}>Skip to it</button>`
-    : html`<b>No harm follows here.</b>
+    : html`<b>No violation follows.</b>
         <button type="button" class="link" @click=${openCounterexample}>See the rule’s counterexample</button>`;
   return html`<div class="what-if ${violation ? 'harms' : ''}" role="alert">
     <p>Replay without the rule “${labelOf(rule)}”. ${result}</p>

@@ -87,10 +87,10 @@ function load(names: readonly string[], panel: Panel): TemplateResult {
   return html`<div class="form" role="group" aria-label="Load">
       ${selectField(panel, 'load-client', 'Client', names)}
       ${selectField(panel, 'load-kind', 'Operation', LOAD_KINDS, { del: 'delete', mixed: 'gets and puts' })}
-      ${kind === 'mixed' ? textField(panel, 'share', 'Share of gets', '90%') : nothing}
-      ${selectField(panel, 'pace', 'Pace', ['every', 'after'], { every: 'at a fixed interval', after: 'after the last one ended' })}
+      ${kind === 'mixed' ? textField(panel, 'share', 'Percent gets', '90%') : nothing}
+      ${selectField(panel, 'pace', 'Pace', ['every', 'after'], { every: 'at a fixed interval', after: 'after the previous one' })}
       ${textField(panel, 'pace-time', 'Time', '100ms')}
-      ${pace === 'every' ? textField(panel, 'queue', 'Longest queue', '1') : nothing}
+      ${pace === 'every' ? textField(panel, 'queue', 'Queue limit', '1') : nothing}
       ${selectField(panel, 'keys', 'Keys', [IN_TURN, 'one', 'many'])}
       ${keys === 'one' ? textField(panel, 'on', 'Key', 'x') : nothing}
       ${keys === 'many' ? textField(panel, 'of', 'How many', '10') : nothing}

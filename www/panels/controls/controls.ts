@@ -61,7 +61,7 @@ function searchField(panel: Panel): TemplateResult {
 /** The groups as a drop-down list, where there is no room for tabs. */
 function groupList(groups: readonly TabItem<Group>[], group: Group, panel: Panel): TemplateResult {
   const change = (event: Event) => chooseGroup(panel)((event.target as HTMLSelectElement).value as Group);
-  return html`<select class="field" aria-label="Group of controls" @change=${change}>${groups.map(
+  return html`<select class="field" aria-label="Control group" @change=${change}>${groups.map(
     ({ id, label, mark }) =>
       html`<option value=${id} .selected=${id === group}>${label}${mark ? ' (!)' : ''}</option>`,
   )}</select>`;

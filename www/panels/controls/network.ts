@@ -49,7 +49,7 @@ export function partitions(
   return [
     {
       name: `${role} split off`,
-      description: 'The leader can reach no other server. The others can reach each other.',
+      description: 'The leader cannot reach any other server. The others can reach each other.',
       commands: [partition([leader], others)],
     },
     {
@@ -65,7 +65,7 @@ export function partitions(
     },
     {
       name: `${role} cannot send`,
-      description: 'It receives the messages of the other servers, but they receive none of its own.',
+      description: 'It receives the other servers’ messages, but nothing it sends reaches them.',
       commands: cuts([leader], others),
     },
     {

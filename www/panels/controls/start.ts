@@ -37,8 +37,8 @@ export function start(panel: Panel): TemplateResult {
     ${isRaft ? stepper('voters', voters, 1, frame.servers.length, panel) : ''}
     ${stepper('clients', scenario.clients, 0, 9, panel)}
     <div class="seeded">${typed('seed', frame.seed)}${dice}</div>
-    <p class="soft">A change of these restarts the scenario.</p>
-    ${isRaft ? html`<h3>Settings of real systems</h3>${presetPicker(panel)}` : ''}
+    <p class="soft">Changing these restarts the scenario.</p>
+    ${isRaft ? html`<h3>Presets for real systems</h3>${presetPicker(panel)}` : ''}
     <h3>Caption at the current time</h3>
     <div class="form two">${textField(panel, 'say', 'Text', '')}
       ${commandControl('say', [{ type: 'say', text: caption }], panel, { disabled: caption === '' })}</div>

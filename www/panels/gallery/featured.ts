@@ -17,6 +17,6 @@ export const FEATURED: readonly Featured[] = [
   { name: 'minority-partition', question: 'What if the network splits?', atMs: 940, shows: 'servers' },
   { name: 'split-vote', question: 'What if the votes are tied?', atMs: 140, shows: 'servers' },
   { name: 'figure-7', question: 'How are logs repaired?', atMs: 0, shows: 'terms' },
-  { name: 'leader-local-read', question: 'Can a read be old?', atMs: 1650, shows: 'values' },
+  { name: 'leader-local-read', question: 'Can a read be stale?', atMs: 1650, shows: 'values' },
   { name: 'figure-8-overwritten', question: 'Is a majority enough?', atMs: 544, shows: 'terms' },
 ];

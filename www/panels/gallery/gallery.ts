@@ -95,7 +95,7 @@ function nothingFound(props: PageProps): TemplateResult {
     };
     return html`<button type="button" class="button" @click=${choose}>${query}</button>`;
   };
-  return html`<p>No scenario, lesson or rule has these words. Ask about something that can happen to a cluster, or for a name from the Raft paper:</p>
+  return html`<p>No scenario, lesson or rule matches these words. Ask about something that can happen to a cluster, or search for a term from the Raft paper:</p>
     <div class="row wrap">${EXAMPLES.map(example)}</div>
     ${overview(props)}`;
 }

@@ -94,13 +94,13 @@ function wordsOf(view: LessonView): Words {
     case 'running': {
       const isNew = frame.said !== progress.captionAtStart && frame.saidHolds !== false;
       const heading = state.scene.playing || progress.isSearching ? 'Watch' : 'Paused';
-      return { heading, text: `Time runs until ${goal}.`, aside: isNew ? frame.said : null };
+      return { heading, text: `Running until ${goal}.`, aside: isNew ? frame.said : null };
     }
     case 'task': {
       const [move] = progress.isHintShown ? progress.offered : [];
       if (move) return { heading: step.title, text: `Hint: **${move.label}**.` };
       const standing =
-        progress.isChanged && progress.controls.length === 0 ? `It is done when ${goal}.` : null;
+        progress.isChanged && progress.controls.length === 0 ? `You are done when ${goal}.` : null;
       return { heading: step.title, text: screen.text, aside: frame.ended ? 'The run has ended.' : standing };
     }
     case 'done': {

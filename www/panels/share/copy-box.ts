@@ -54,7 +54,7 @@ class CopyBox extends AsyncDirective {
       ${made && text && !isEmbedding(format) && text.length > LONGEST_MESSAGE ? lengthWarning(text, made.snippet) : nothing}
       ${format === 'tag' && !isLocalUrl(page) ? html`<p class="soft aside">If your page is on another host, the HTML needs this host to allow CORS, as GitHub Pages does. The iframe does not.</p>` : nothing}
       ${format === 'frame' && !made?.snippet.theme ? html`<p class="soft aside">An iframe cannot see your page’s colours. On a dark page, change <code>theme=light</code> to <code>theme=dark</code>.</p>` : nothing}
-      ${isLocalUrl(page) ? html`<p class="share-warning">Others cannot open this address, because the playground is running on your computer. Share a picture or a file instead, or publish the playground: run <code>npm run build</code>, upload <code>dist/</code> to any web host, and share from there.</p>` : nothing}
+      ${isLocalUrl(page) ? html`<p class="share-warning">Others cannot open this URL, because the playground is running on your computer. Share a picture or a file instead, or publish the playground: run <code>npm run build</code>, upload <code>dist/</code> to any web host, and share from there.</p>` : nothing}
     </div>${given.after?.(made?.snippet ?? null)}`;
   }
 

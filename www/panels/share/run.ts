@@ -43,7 +43,7 @@ const VIEW_OPTIONS: readonly (readonly [View, string])[] = [
   ...PANES.map((view) => [view, VIEW_NAMES[view]] as const),
 ];
 export const THEMES = [
-  ['', 'Like your page'],
+  ['', 'Match your page'],
   ['light', 'Light'],
   ['dark', 'Dark'],
 ] as const;

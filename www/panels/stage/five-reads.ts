@@ -25,7 +25,7 @@ export function fiveReadsPanel(props: PageProps): TemplateResult {
 
 function answers(reads: FiveReads, props: PageProps): TemplateResult {
   if (reads.rows.length === 0)
-    return html`<h2>Compare reads</h2><p class="soft">The prepared cases run Raft’s five ways to read.</p>`;
+    return html`<h2>Compare reads</h2><p class="soft">The built-in cases compare Raft’s five read modes.</p>`;
   const { viewModel, state, dispatch } = props;
   const { text, aside } = reads.comparison;
   const lengthUs = axisUs(reads.rows.map(({ read }) => read));

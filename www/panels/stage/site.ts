@@ -69,7 +69,7 @@ export function siteMenu(props: PageProps, place: SitePlace): TemplateResult {
     ${popup({ isEmbedded: state.isEmbedded, field: 'input' })}>
     <div class="titled"><h2>${title}</h2>
       <button type="button" class="tool small" aria-label="Close the menu" title="Close (Esc)" @click=${close}>${icons.close}</button></div>
-    <div class="chips" role="group" aria-label="Servers of the group">${frame.servers.map(
+    <div class="chips" role="group" aria-label="Servers in the group">${frame.servers.map(
       ({ id }) =>
         html`<button type="button" class="chip toggle" aria-pressed=${site.includes(id)} @click=${() => dispatch({ type: 'siteChosen', names: toggleName(site, id) })}>${id}</button>`,
     )}</div>

@@ -28,7 +28,7 @@ export function timeoutsPanel(props: PageProps): TemplateResult {
     <h2>Timeouts</h2>
     ${SLIDERS.filter((one) => isAvailable(one, protocol)).map((one) => slider(one, props))}
     ${protocol === 'raft' ? choices(props) : nothing}
-    <p class="outcome" role="status" aria-live=${state.scene.playing ? 'off' : 'polite'}>${state.stagePanels.report || 'A change counts from now on.'}</p>
+    <p class="outcome" role="status" aria-live=${state.scene.playing ? 'off' : 'polite'}>${state.stagePanels.report || 'Changes apply from now on.'}</p>
   </section>`;
 }
 

@@ -23,7 +23,7 @@ export interface ReadLogs {
 /** The logs or the error, with the readings that have led to it. */
 export type ReadResult = (ReadLogs | Unreadable) & { readonly readings: readonly Reading[] };
 
-const EXAMPLE = 'Write one log on each line, such as “S1: 1 1 2”.';
+const EXAMPLE = 'Write one log per line, such as “S1: 1 1 2”.';
 const TERM = /^t?(\d+)$/i;
 /** What stands for a missing entry. */
 const GAP = /^([-_.?*x∅]*|0|empty|none|nil|null)$/i;
@@ -42,7 +42,7 @@ function logsIn(text: string, readings: Readings): ReadLogs | Unreadable {
   if (text.length > LONGEST_LOGS_TEXT)
     return { error: `This text is too long for ${MOST_SERVERS} logs of ${MOST_ENTRIES} entries.` };
   if (/^\s*raft \d\s*$/m.test(text))
-    return { error: 'This is a scenario. Close this view, paste it there, and ask its logs.' };
+    return { error: 'This is a scenario. Close this view, paste it there, then choose Ask the logs.' };
   const isHeader = (row: Row): boolean =>
     row.isAboveRule || (NAMES_INDEXES.test(row.name) && termsIn(row).length > 0);
   const all = withoutStrays(rowsOf(text, readings), isHeader, readings);
@@ -59,7 +59,7 @@ function logsIn(text: string, readings: Readings): ReadLogs | Unreadable {
     const log = logOf(row, highest, areDigits);
     if (typeof log === 'string') return { error: `${row.place}: ${log}` };
     if (logs.push(log) > MOST_SERVERS)
-      return { error: `${row.place}: this is the tenth log. There is room for nine servers.` };
+      return { error: `${row.place}: this is the tenth log. The limit is nine servers.` };
   }
   const indexes = hasHeader && all[0] ? termsIn(all[0]) : [];
   const firstIndex = countsUp(indexes) ? Math.min(indexes[0] || ofPairs || 1, HIGHEST_TERM) : 1;
@@ -149,6 +149,6 @@ function logOf(row: Row, highest: number, areDigits: boolean): number[] | string
   if (wrong !== undefined && TERM.test(wrong)) return `${wrong.slice(0, 20)} is too high for a term.`;
   if (wrong !== undefined) return `expected a term, such as 2, but found “${wrong.slice(0, 20)}”.`;
   if (cells.length > MOST_ENTRIES)
-    return `this log has ${cells.length} entries. There is room for ${MOST_ENTRIES}.`;
+    return `this log has ${cells.length} entries. The limit is ${MOST_ENTRIES}.`;
   return cells.map((cell) => Number(TERM.exec(cell)?.[1] ?? 0));
 }

@@ -27,7 +27,7 @@ test('a branch is renamed, compared with another one and deleted', async ({ page
   await page.keyboard.press('b');
   const sheet = page.getByRole('dialog', { name: 'Branches' });
   await sheet.getByRole('button', { name: `Rename: what if: crash ${first}` }).click();
-  await expect(sheet.getByLabel('Name of the branch')).toBeFocused();
+  await expect(sheet.getByLabel('Branch name')).toBeFocused();
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('what? no leader');
   await page.keyboard.press('Enter');

@@ -28,7 +28,7 @@ test('the page is accessible, also with the keyboard and on a phone', async ({ p
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/\?break=election-majority$/);
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.getByRole('combobox', { name: 'Rule that is off' }).selectOption('read-round');
+  await page.getByRole('combobox', { name: 'Disabled rule' }).selectOption('read-round');
   await expect(page.getByRole('heading', { name: 'A read returns a stale value' })).toBeVisible();
   expect(await accessibilityProblems(page)).toEqual([]);
 });
@@ -48,7 +48,7 @@ freshTest('the page searches without workers where they are not allowed @slow', 
 test('a search can be stopped', async ({ page }) => {
   await page.goto('./?break=keep-what-follows'); // takes seconds
   await page.getByRole('button', { name: 'Stop' }).click();
-  await page.getByRole('button', { name: 'Search on' }).click();
+  await page.getByRole('button', { name: 'Keep searching' }).click();
   await expect(page.getByRole('button', { name: 'Stop' })).toBeVisible();
 });
 

@@ -17,6 +17,6 @@ test('a key opens the card of a message while the cluster runs, and a replay pla
   await expect(pause).toHaveCount(0);
   expect(await accessibilityProblems(page, '.inspect-card')).toEqual([]);
   await card.getByRole('button', { name: 'What if nobody checked this?' }).first().press('Enter');
-  await expect(page.getByRole('alert')).toContainText('No harm follows here.');
+  await expect(page.getByRole('alert')).toContainText('No violation follows.');
   await expect(pause).toBeVisible();
 });

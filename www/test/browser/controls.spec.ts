@@ -144,9 +144,9 @@ test('a continuous load starts and stops', async ({ page }) => {
   await chooseControls(page, 'Clients');
   const form = page.getByRole('group', { name: 'Load' });
   await form.getByLabel('Operation').selectOption('mixed');
-  await form.getByLabel('Share of gets').fill('80');
+  await form.getByLabel('Percent gets').fill('80');
   await form.getByLabel('Time', { exact: true }).fill('20');
-  await form.getByLabel('Longest queue').fill('5');
+  await form.getByLabel('Queue limit').fill('5');
   await form.getByLabel('Keys', { exact: true }).selectOption('many');
   const line = 'load C1 mixed 80% every 20ms queue 5 of 10 keys';
   await expect(page.getByText(line)).toBeVisible();
@@ -231,7 +231,9 @@ test('the panel warns about timing settings that do not fit together', async ({ 
   const heartbeat = page.getByLabel('Heartbeat', { exact: true });
   await heartbeat.fill('400ms');
   await heartbeat.press('Enter');
-  await expect(page.getByText('Followers will start elections although the leader works')).toBeVisible();
+  await expect(
+    page.getByText('Followers will start elections even though the leader is healthy'),
+  ).toBeVisible();
   await chooseControls(page, 'Faults');
   await expect(page.getByRole('tab', { name: /^Timing ?!/ })).toBeVisible();
   await page.keyboard.press('z');

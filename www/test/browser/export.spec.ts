@@ -226,10 +226,10 @@ test('the trace and the history can be saved as JSON Lines with the keyboard', a
 test('the comparison of the read modes can be saved as a picture @slow', async ({ page, browser }) => {
   await open(page);
   await chooseScenario(page, 'Five ways to read');
-  await expect(page.getByRole('table', { name: 'Comparison of the ways to read' })).toBeVisible();
+  await expect(page.getByRole('table', { name: 'Comparison of read modes' })).toBeVisible();
   await expect(page.getByRole('progressbar', { name: 'Progress of the runs' })).toHaveCount(0);
   await openDialog(page);
-  const { text } = await save(page, 'Ways to read: SVG');
+  const { text } = await save(page, 'Read modes: SVG');
   expect(await faults(page, text)).toEqual([]);
   expect(text).toContain('>✗ 82 stale<');
   for (const way of ['Any server', 'Leader alone', 'Lease', 'ReadIndex', 'Through the log'])

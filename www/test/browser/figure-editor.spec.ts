@@ -206,7 +206,7 @@ test('an author’s text stays text in an SVG and in both snippets, which ignore
   expect(texts).toEqual(expect.arrayContaining(['"><i>', MARKUP]));
 
   await author.press('Embed', 'Copy HTML');
-  await expect(page.getByText(/^Others cannot open this address/)).toBeVisible();
+  await expect(page.getByText(/^Others cannot open this URL/)).toBeVisible();
   const tag = await toCopy(page).inputValue();
   await author.press('Copy iframe');
   const both = tag + (await toCopy(page).inputValue());

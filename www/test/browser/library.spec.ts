@@ -32,7 +32,7 @@ test('the page of a library shows its labels, the faults of the world and the sc
   await page.getByRole('button', { name: 'Network: partition S2 | S3.' }).click();
   await expect(server(page, /^S3, .*paused/)).toHaveCount(0);
   await page.getByRole('button', { name: 'Repeat this run' }).click();
-  const checks = page.getByRole('region', { name: 'Checks of the whole run' });
+  const checks = page.getByRole('region', { name: 'Whole-run checks' });
   await expect(checks).toContainText('crash S1');
   await expect(checks).toContainText(`--program '${program}'`);
 });

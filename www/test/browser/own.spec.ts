@@ -65,9 +65,9 @@ test('an error marks its line beside its run, and the last program goes on if th
     page.getByRole('region', { name: 'Run' }).getByText(/^Line \d+: RequestVote needs lastLogIndex/),
   ).toBeVisible();
   await expect(page.locator('.own-note.error')).toContainText('RequestVote needs lastLogIndex');
-  await expect(page.getByText('This has ended S1, at 100 ms.')).toBeVisible();
+  await expect(page.getByText('This crashed S1 at 100 ms.')).toBeVisible();
   await page.keyboard.insertText(' )');
-  await expect(page.getByText('Your last program that worked still runs.')).toBeVisible();
+  await expect(page.getByText('Your last working program is still running.')).toBeVisible();
   expect(await accessibilityProblems(page)).toEqual([]);
 });
 
@@ -108,7 +108,7 @@ test('a broken rule leads to the code, to the whole run, and to a link', async (
     'true',
   );
   await expect(page.getByText("A server's vote stands until its term ends.")).toBeVisible();
-  await expect(page.getByText('What follows')).toBeVisible();
+  await expect(page.getByText('Consequence')).toBeVisible();
   expect(await pictures.getByRole('button').count()).toBeLessThanOrEqual(4);
   await expect(page.locator('.own-note.harm')).toContainText('me.');
   expect(await accessibilityProblems(page)).toEqual([]);
@@ -134,7 +134,7 @@ test('a broken rule leads to the code, to the whole run, and to a link', async (
   await page.keyboard.insertText(' // mine');
   await page.goto('./');
   await page.goto(link);
-  await expect(page.getByText('This program came with a link. Yours is safe.')).toBeVisible();
+  await expect(page.getByText('This program came from a link. Yours is safe.')).toBeVisible();
   await expect(line(page, '// mine')).toHaveCount(0);
   await page.getByRole('button', { name: 'Back to mine' }).click();
   await expect(line(page, '// mine')).toBeVisible();
@@ -177,7 +177,7 @@ test('a program comes from a file in any encoding, and earlier versions come bac
   await page.getByRole('button', { name: 'Run it' }).click();
   await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
   await page.getByRole('button', { name: 'Versions' }).click();
-  await page.getByRole('button', { name: 'Begin anew' }).click();
+  await page.getByRole('button', { name: 'Start over' }).click();
   await expect(line(page, 'été')).toHaveCount(0);
   await page.getByRole('button', { name: 'Versions' }).click();
   await page.getByRole('button', { name: /3 lines/ }).click();

@@ -68,7 +68,7 @@ export async function chooseControls(page: Page, group: string): Promise<void> {
   const tab = page
     .getByRole('tablist', { name: 'Controls' })
     .getByRole('tab', { name: new RegExp(`^${group}!?$`) });
-  const list = page.getByRole('combobox', { name: 'Group of controls' });
+  const list = page.getByRole('combobox', { name: 'Control group' });
   if ((await tab.or(list).count()) === 0) {
     // The controls are a tab on a medium page, and a panel on a phone.
     const inTabs = page.getByRole('tab', { name: 'Controls', exact: true });

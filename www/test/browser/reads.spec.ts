@@ -6,7 +6,7 @@ test.use({ viewport: { width: 1440, height: 900 } });
 
 test('all read modes are compared, and a click on a stale read opens its run', async ({ page }) => {
   await open(page, 'Five ways to read');
-  const table = page.getByRole('table', { name: 'Comparison of the ways to read' });
+  const table = page.getByRole('table', { name: 'Comparison of read modes' });
   await expect(
     table.getByRole('row', { name: /^ReadIndex 95\.7 % 76\.7 313 11\.1 linearizable/ }),
   ).toBeVisible();

@@ -33,7 +33,7 @@ test('a trace that is pasted on the playground leads to the bug, the right outco
 }) => {
   await open(page);
   await write(await openEditor(page), '{"s":1,"term":2}');
-  await expect(page.locator('#mistake')).toContainText('the trace of another Raft');
+  await expect(page.locator('#mistake')).toContainText('a trace from another Raft implementation');
   await paste(page, EXAMPLE);
   await expect(page.getByText(VERDICT)).toBeVisible();
   await expect(server(page, /^S1, term 9, leader/)).toBeVisible();
@@ -75,12 +75,12 @@ freshTest(
     await button(page, 'Keep').click();
     await expect(page).toHaveURL(/\?run=1$/);
     await page.reload();
-    await expect(page.getByText('No broken rule in this run')).toBeVisible();
+    await expect(page.getByText('No rule broken in this run')).toBeVisible();
     await expect(button(page, 'Continue from here')).toBeInViewport({ ratio: 1 });
     expect(await accessibilityProblems(page)).toEqual([]);
     await button(page, 'Open another').click();
     await page.goBack();
-    await expect(page.getByText('No broken rule in this run')).toBeVisible();
+    await expect(page.getByText('No rule broken in this run')).toBeVisible();
     await page.goForward();
     await button(page, 'Remove etcd-raft').click();
     await expect(page.getByText('Kept in this browser')).toHaveCount(0);
@@ -115,7 +115,7 @@ test('the page asks what it cannot tell, judges the files of one cluster, and sh
   });
   await page.goto('./?run');
   await page.getByLabel('Choose a file').setInputFiles([file(1), file(2)]);
-  await expect(page.getByText('No broken rule, but not all was judged.')).toBeVisible();
+  await expect(page.getByText('No rule broken, but some checks were skipped.')).toBeVisible();
   await page.getByRole('group', { name: 'Which number' }).getByRole('button', { name: '2' }).click();
   await expect(page.getByText('Election Safety is violated')).toBeVisible();
   await button(page, 'Keep').click();

@@ -33,7 +33,7 @@ async function openWithFullStore(page: Page, url: string): Promise<void> {
 /** Downloads the file that the notice about a full store offers. */
 async function rescue(page: Page): Promise<string> {
   const download = page.waitForEvent('download');
-  const notice = page.getByRole('alert').filter({ hasText: 'The browser has no room' });
+  const notice = page.getByRole('alert').filter({ hasText: 'The browser has no space' });
   await notice.getByRole('button').first().click();
   return (await download).path();
 }
@@ -114,7 +114,7 @@ test('with a full store, a trace opens from its download', async ({ page }) => {
   await button(page, 'Close').click();
   await button(page, 'Open another').click();
   await page.getByLabel('Choose a file').setInputFiles(file);
-  await expect(page.getByText('No broken rule in this run')).toBeVisible();
+  await expect(page.getByText('No rule broken in this run')).toBeVisible();
 });
 
 test('with a full store, lesson results open from their download', async ({ page }) => {

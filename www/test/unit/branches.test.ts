@@ -102,7 +102,7 @@ test('one sentence compares the leaders and the committed entries of two branche
     'On both branches S1 leads term 2. On this one x=2 is committed, on the other one x has no value.',
   );
   expect(of(aFrame([leads(1, 2)]), aFrame([leads(1, 2)]))).toBe(
-    'On both branches S1 leads term 2, and the same data are committed.',
+    'On both branches S1 leads term 2, and the same data is committed.',
   );
   const broken: Partial<Frame> = { linearizable: { verdict: 'no', atUs: 1, seq: 1, text: '' } };
   expect(of(aFrame([leads(1, 2)], broken), aFrame([leads(1, 2)]))).toBe(

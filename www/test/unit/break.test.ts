@@ -96,7 +96,7 @@ off up-to-date-vote
     expect(shrunk.text.length).toBeLessThan(broken.text.length);
   });
 
-  test('has nothing to shorten if it violates nothing', () => {
+  test('has nothing to shrink if it violates nothing', () => {
     const correct = scenario.replace('off up-to-date-vote\n', '');
     expect(beginSearch(module, { type: 'shrink', scenario: correct }).advance(1).best).toBeNull();
   });

@@ -69,7 +69,7 @@ describe.each(['stage', 'workbench'])('in the view %s', (view) => {
     await page.click('S2 to S1');
     await skipFailedCheck(page);
     expect(page.scene().playing).toBe(true);
-    expect(text(page, '.what-if')).toContain('No harm follows here.');
+    expect(text(page, '.what-if')).toContain('No violation follows.');
     page.dispatch({ type: 'scrubbed', atUs: 15_000 });
     expect(page.frame().servers[1]?.votedFor).toBe('S1');
     await page.click('Undo');

@@ -9,7 +9,7 @@ beforeAll(startEngine);
 
 test.each([
   ['@0ms timeout S1', 500, /^S1 is the leader.*crash it/],
-  ['@0ms timeout S1\n@600ms crash S1', 500, /^This run has faults of its own/],
+  ['@0ms timeout S1\n@600ms crash S1', 500, /^This run has its own faults/],
   ['@0ms timeout S1\n@600ms crash S2', 1000, /^S1 is the leader.*crash it/],
   ['servers 2\n@0ms timeout S1', 500, /^$/], // nobody could lead next
   ['servers 3\n@0ms crash S1\n@0ms crash S2', 1000, /^$/], // no election can succeed

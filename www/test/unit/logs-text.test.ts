@@ -116,8 +116,8 @@ test.each([
 ])('%j is %s', (text, logs) => expect(read(text)).toBe(logs));
 
 test.each([
-  ['', 'There is no log yet. Write one log on each line, such as “S1: 1 1 2”.'],
-  ['what is this?', 'There is no log yet. Write one log on each line, such as “S1: 1 1 2”.'],
+  ['', 'There is no log yet. Write one log per line, such as “S1: 1 1 2”.'],
+  ['what is this?', 'There is no log yet. Write one log per line, such as “S1: 1 1 2”.'],
   ['S1: 1 1\n\nS2: 1 two 3', 'Line 3: expected a term, such as 2, but found “two”.'],
   ['1 1 / 1 -2', 'Log 2: expected a term, such as 2, but found “-2”.'],
   ['1 1 / 1 2.5', 'Log 2: expected a term, such as 2, but found “2.5”.'],
@@ -127,10 +127,10 @@ test.each([
     'Line 2: “112” can be one term or several, because another log has term 12. Put spaces between the terms.',
   ],
   ['S1: 1 99999999999', 'Log 1: 99999999999 is too high for a term.'],
-  ['1\n'.repeat(10), 'Line 10: this is the tenth log. There is room for nine servers.'],
-  [`1\n${'1 '.repeat(65)}`, 'Line 2: this log has 65 entries. There is room for 64.'],
+  ['1\n'.repeat(10), 'Line 10: this is the tenth log. The limit is nine servers.'],
+  [`1\n${'1 '.repeat(65)}`, 'Line 2: this log has 65 entries. The limit is 64.'],
   ['1 '.repeat(20_000), 'This text is too long for 9 logs of 64 entries.'],
-  ['raft 1\nservers 3', 'This is a scenario. Close this view, paste it there, and ask its logs.'],
+  ['raft 1\nservers 3', 'This is a scenario. Close this view, paste it there, then choose Ask the logs.'],
 ])('an error says where it is and what was expected: %#', (text, error) => expect(read(text)).toBe(error));
 
 test.each<[string, Ambiguity, string, string]>([

@@ -351,11 +351,11 @@ describe('the output of tests', () => {
     ['parallel-tests.txt', '✓ run', ''],
     ['one-stale-first-entry.txt', '! run (wrong step)', ''],
     ['entries-with-their-index.jsonl', '✓ run', ''],
-    ['lines-without-a-role.jsonl', '? run (not all judged)', ''],
+    ['lines-without-a-role.jsonl', '? run (partly judged)', ''],
     ['short-role-names.txt', '✓ run', ''],
     [
       'snapshot-index-not-saved.txt',
-      '✗ run (failed, not all judged)',
+      '✗ run (failed, partly judged)',
       'S2 restarted in line 18 with snapshot index 0',
     ],
     ['two-failed-tests.txt', '✗ run (failed)', ''],
@@ -364,7 +364,7 @@ describe('the output of tests', () => {
     ['best-log-ignores-higher-terms.txt', '✗ run (failed)', 'Does S1 adopt a later term'],
     ['apply-error.txt', '✗ run (failed)', 'what a server applied'],
     ['log-with-spare-room.txt', '✓ run', ''],
-    ['others-print-late.jsonl', '? run (not all judged)', ''],
+    ['others-print-late.jsonl', '? run (partly judged)', ''],
   ])('%s is listed as %s', async (name, label, observation) => {
     const choices = await choicesOf(sample(name));
     expect([...new Set(choices.map((choice) => choiceLabel(choice, 'run')))]).toEqual([label]);

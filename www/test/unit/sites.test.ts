@@ -132,7 +132,7 @@ test('the page warns if the round trip is too long for the election timeout', ()
 test.each([
   ['S1', 0, 'If S4 and S5 go dark, writes go on with 3 of 5 servers.'],
   ['S4', 0, 'If S4 and S5 go dark, writes go on after an election with 3 of 5 servers.'],
-  ['S4', 1, 'If S1, S2 and S3 go dark, writes stop: 2 of 5 servers is no majority.'],
+  ['S4', 1, 'If S1, S2 and S3 go dark, writes stop: 2 of 5 servers is not a majority.'],
 ])('with %s as leader, site %i goes dark as the page says', (leader, site, text) => {
   const session = twoSites(leader);
   expect(reportOf(session)[2 + site]?.text).toBe(text);

@@ -185,7 +185,7 @@ describe('a failed write', () => {
   test('of lesson results is reported, and their file adds to other results', () => {
     const results = { completed: ['a'], scores: { a: { unaided: 2, questions: 2 } } };
     const fault = fillWebStorage();
-    expect(syncResults(results)).toEqual({ ...results, unsaved: expect.stringContaining('no room') });
+    expect(syncResults(results)).toEqual({ ...results, unsaved: expect.stringContaining('no space') });
     fault.mockRestore();
     const known = syncResults({ completed: ['b'], scores: { a: { unaided: 1, questions: 2 } } });
     for (const json of ['', 'null', '{"scores":"x"}'])

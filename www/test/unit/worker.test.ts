@@ -69,7 +69,7 @@ test('a worker that stays silent is ended at the deadline', async () => {
   await vi.advanceTimersByTimeAsync(4_999);
   expect(ended).toBe(0);
   await vi.advanceTimersByTimeAsync(1);
-  expect(await outcome).toBe('The count did not end: it gave no answer for 5 s.');
+  expect(await outcome).toBe('The count timed out: no response for 5 s.');
   expect(ended).toBe(1);
 });
 

@@ -48,7 +48,7 @@ export class Slider {
     if (!(least >= (limits[0] ?? 0) && least < most && most <= (limits[1] ?? 0)))
       throw new FieldError(
         FIELDS.figure.slider,
-        `For ${setting}, it must rise within ${values[0]}..${values[1]}.`,
+        `For ${setting}, the range must be ascending and within ${values[0]}..${values[1]}.`,
       );
     this.#initial = this.#valueIn(frame);
     this.steps = evenSteps(least, most, lowerEnd(this.#initial));
