@@ -53,10 +53,10 @@ test('the first scenario as an animated and as a static picture', async ({ page 
 /** The moments of the stage that the gallery shows: how many steps to continue, then what to do. */
 const MOMENTS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   '1-start': () => Promise.resolve(),
-  '2-timers': (page) => goOn(page, 3),
-  '3-leader': (page) => goOn(page, 3),
-  '4-write': (page) => goOn(page, 3),
-  '5-majority': (page) => goOn(page, 1),
+  '2-crash': (page) => goOn(page, 2),
+  '3-write': (page) => goOn(page, 4),
+  '4-majority': (page) => goOn(page, 3),
+  '5-election': (page) => goOn(page, 4),
   '6-menu': async (page) => {
     await page.keyboard.press('3');
     await page.keyboard.press('ArrowRight');
@@ -95,7 +95,7 @@ for (const colorScheme of ['light', 'dark'] as const)
       }
     });
 
-test('the stage for the README', async ({ page }) => {
+test('the first experiment of the guide', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
   await page.goto('./');
@@ -116,6 +116,21 @@ const linkTo = (text: string): string => `#${encodeURIComponent(text.trim().repl
 
 test.describe('the examples of the manual', () => {
   test.use({ colorScheme: 'light', contextOptions: { reducedMotion: 'reduce' } });
+
+  test('the figure of the README', async ({ page }) => {
+    test.slow();
+    const scene = '?show=cluster+logs&narration=own&hide=legend&clip=100ms..700ms&loop';
+    await page.goto(
+      `./${scene}${linkTo(readFileSync('examples/failover.raft', 'utf8').replace(/^#.*/, ''))}`,
+    );
+    for (const name of ['Edit this figure', 'Picture or GIF'])
+      await page.getByRole('button', { name }).click();
+    for (const format of ['GIF', 'PNG']) {
+      const download = page.waitForEvent('download');
+      await page.getByRole('button', { name: `Save ${format}` }).click();
+      await (await download).saveAs(`docs/gallery/failover.${format.toLowerCase()}`);
+    }
+  });
 
   test('the first scenario', async ({ page }) => {
     await page.setViewportSize({ width: 1280, height: 720 });
@@ -183,7 +198,7 @@ const PREVIEWS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   playground: async (page) => {
     await page.goto('./');
     await page.getByRole('button', { name: /^S1, / }).waitFor();
-    await goOn(page, 10);
+    await goOn(page, 9);
   },
   break: async (page) => {
     await page.goto('./?break=one-vote');
