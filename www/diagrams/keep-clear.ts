@@ -56,9 +56,9 @@ export const boxAround = ({ x, y }: Point, { width, height }: Size): Box => ({
 /** A point on or beside a path, and the direction of the path there in degrees. */
 export type Place = ReturnType<typeof pointOnPath>;
 
-/** The places that are tried: so far apart along a path, and so far beside it. */
+/** The places that are tried: so far apart along a path, and so far beside it. The farthest clears a wide label such as "stale leader". */
 const STEP = 3;
-const ASIDE = [0, 10, -10, 20, -20, 32, -32, 46, -46];
+const ASIDE = [0, 10, -10, 20, -20, 32, -32, 46, -46, 60, -60];
 
 /**
  * The place nearest to the share `wanted` of a path at which a shape covers no box and stays inside the area; `undefined` if there is none.
