@@ -15,7 +15,7 @@ export interface WayToRead {
 
 export const WAYS_TO_READ: Readonly<Record<Way, WayToRead>> = {
   stale: { name: 'Any server', how: 'answers at once', isSafe: false },
-  'leader-local': { name: 'Leader alone', how: 'believes that it leads', isSafe: false },
+  'leader-local': { name: 'Leader alone', how: 'thinks it is leader', isSafe: false },
   lease: { name: 'Lease', how: 'trusts its clock', isSafe: true },
   'read-index': { name: 'ReadIndex', how: 'asks a majority first', isSafe: true },
   log: { name: 'Through the log', how: 'commits the read', isSafe: true },

@@ -217,7 +217,7 @@ const CHINESE = {
   'Any server': '任意节点',
   'answers at once': '立即回答',
   'Leader alone': '领导者本地读',
-  'believes that it leads': '自认为仍是领导者',
+  'thinks it is leader': '自认为仍是领导者',
   Lease: '租约读',
   'trusts its clock': '依赖本地时钟',
   ReadIndex: '读索引',

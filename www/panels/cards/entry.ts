@@ -55,7 +55,7 @@ export function entryCard(entry: InspectedEntry, conclusion: string, props: Page
     ${answer('Why is this not known to be committed?', why)}
     <h3>Held by ${countText(sets, frame)}; ${neededText(sets)}.</h3>
     ${holders(entry, props)}
-    ${answer('What becomes of it?', whatBecomesOf(cell, fate, frame))}`;
+    ${answer('What happens to it?', whatBecomesOf(cell, fate, frame))}`;
   return { title, body, actions: [] };
 }
 

@@ -137,7 +137,7 @@ test('the inspector explains why a vote was refused and why an entry is not comm
   await expect(page.locator('#inspector').getByText('1 of 3 servers; 2 are needed').first()).toBeVisible();
   await expect(answer).toHaveText([
     /^\s*Why is this not known to be committed\?/,
-    /^\s*What becomes of it\?/,
+    /^\s*What happens to it\?/,
   ]);
 });
 
