@@ -36,14 +36,14 @@ export class StoryTeller implements Story {
   changedUs = 0;
 
   /** Without a frame, the story begins with the run. */
-  constructor(run: Session, from?: Frame) {
+  constructor(run: Session, from?: Frame, omitsClients = false) {
     this.#run = run;
     this.#trace = new TraceReader(run, 128);
     this.#narration = new Narration(this.#trace, run);
     this.seq = from?.seq ?? 0;
     this.knownUs = from?.atUs ?? 0;
     if (from) this.#resume(from);
-    this.#tellers = [Mishaps, Incidents, Elections, Operations, Transactions].map(
+    this.#tellers = [Mishaps, Incidents, Elections, ...(omitsClients ? [] : [Operations]), Transactions].map(
       (Teller) => new Teller(this.#narration),
     );
   }

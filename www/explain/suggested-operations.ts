@@ -8,7 +8,8 @@ export function suggestWrite({ clients, servers }: Frame, wanted?: string): { ke
   const operations = clients.flatMap(({ current, last }) =>
     [current?.operation ?? [], last?.operation ?? []].flat(),
   );
-  const key = wanted ?? operations[0]?.key ?? 'x';
+  // A key such as `k4` is generated, and means nothing to the user.
+  const key = wanted ?? operations.find((one) => !/^k\d+$/.test(one.key))?.key ?? 'x';
   const written = operations.map((one) => ({ key: one.key, value: writtenValue(one) }));
   const values = [...written, ...servers.flatMap(({ state }) => state)]
     .filter((pair) => pair.key === key)

@@ -63,6 +63,8 @@ interface StoryOptions {
   /** The name of the built-in scenario, as long as the user has not changed it. */
   readonly builtIn?: string | null;
   readonly runsOn?: boolean;
+  /** Clients are neither mentioned nor drawn. */
+  readonly omitsClients?: boolean;
 }
 
 export class StoryBuilder {
@@ -77,8 +79,10 @@ export class StoryBuilder {
 
   /** The story at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
   build(session: Session, frame: Frame, text: string, options: StoryOptions = {}): StoryView {
-    const { playing, builtIn, runsOn } = options;
-    if (builtIn !== this.#options.builtIn || runsOn !== this.#options.runsOn) this.#teller = null;
+    const { playing, builtIn, runsOn, omitsClients } = options;
+    const before = this.#options;
+    if (builtIn !== before.builtIn || runsOn !== before.runsOn || omitsClients !== before.omitsClients)
+      this.#teller = null;
     if (text !== this.#text) this.#horizonUs = 0;
     this.#options = options;
     const teller = this.#tellerFor(session, frame, text);
@@ -89,6 +93,7 @@ export class StoryBuilder {
     const next = this.#steps.findIndex((step) => step.atUs > frame.atUs);
     const at = Math.max(0, (next < 0 ? this.#steps.length : next) - 1);
     const steps = this.#steps.map((step, i) => (i === at ? asOfNow(step, frame, teller) : step));
+    if (omitsClients && steps[at]) steps[at] = { ...steps[at], unnamed: ['clients'] };
     const restUs = isEndless(frame) ? nextRest(steps, teller.commandedUs, frame) : null;
     // It does not shrink while the user drags the slider back.
     const lastUs = Math.max(frame.atUs, teller.commandedUs, steps.at(-1)?.atUs ?? 0);
@@ -113,7 +118,7 @@ export class StoryBuilder {
     if (isNear && !isLong && branch === this.#branch && text === this.#text) return teller;
     this.#branch = branch;
     this.#text = text;
-    this.#teller = new StoryTeller(session, earlierFrame(session));
+    this.#teller = new StoryTeller(session, earlierFrame(session), this.#options.omitsClients);
     this.#teller.readOn(atUs);
     this.#steps = [];
     return this.#teller;

@@ -30,7 +30,7 @@ import { type EventList, EventListBuilder } from './event-list.ts';
 import type { Inspection, Inspector } from './inspection.ts';
 import { hasOwnStory, ownStory } from './own-story.ts';
 import { runsOn } from './running.ts';
-import { isOwnRun, type State, tellsStory, uiOf } from './state.ts';
+import { isOwnRun, playsAnswer, type State, tellsStory, uiOf } from './state.ts';
 import { mayShow, stillUntilUs } from './still-until.ts';
 import { StoryBuilder, type StoryView } from './story.ts';
 import { type UpdatedPart, UpdateSchedule } from './update-schedule.ts';
@@ -172,8 +172,15 @@ export class ViewModelBuilder {
     const unusedSpaceTime = playsOnStage && !mayShow('space-time', state) ? this.#spaceTime : null;
     const spaceTime = unusedSpaceTime ?? this.#spaceTimeData(state, frame, parts.scenario);
     const builtIn = isOwnRun(undoable) ? null : state.preset;
+    // An answer about logs needs a client only to create entries. The user's first command removes the end.
+    const omitsClients = playsAnswer(state) && frame.scenarioEndUs !== null;
     let story = tellsStory(state)
-      ? this.#story.build(this.session, frame, parts.text, { playing, builtIn, runsOn: runsOn(state) })
+      ? this.#story.build(this.session, frame, parts.text, {
+          playing,
+          builtIn,
+          runsOn: runsOn(state),
+          omitsClients,
+        })
       : null;
     if (story && hasOwnStory(state.scene)) story = ownStory(story, frame, parts.scenario, state.scene);
     this.#still = playsOnStage

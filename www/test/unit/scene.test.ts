@@ -141,3 +141,16 @@ test('a scene chooses the pictures of the stage as a lesson does', async () => {
   const pictures = [...page.root.querySelectorAll<HTMLElement>('[data-picture]')];
   expect(pictures.map(({ dataset }) => dataset.picture)).toEqual(['space-time']);
 });
+
+test('a played answer about logs shows terms, not the writes that create its entries', async () => {
+  const page = await drawnPage('?logs=1+1+2/1+1/1+3&origin');
+  await page.click('Play the story');
+  const steps = page.view().story?.steps ?? [];
+  expect(steps.length).toBeGreaterThan(5);
+  for (const { atUs } of steps) {
+    page.dispatch({ type: 'stepChosen', atUs, playing: false });
+    await page.settle();
+    for (const part of page.root.querySelectorAll('text, button, .stage-text'))
+      expect(part.textContent).not.toMatch(/k\d=|C1/);
+  }
+});
