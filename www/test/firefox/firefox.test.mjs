@@ -201,7 +201,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
         document.querySelector('raft-playground').shadowRoot.querySelector('textarea')?.value ?? '',
       ),
     );
-    await app.click('button', /^Copy$/);
+    await app.click('button', /^Copy link$/);
     await app.find('status', /^Copied$/);
     await app.press('Escape');
     const copied = await app.clipboardText();
