@@ -1,8 +1,8 @@
 name: Check Raft scenarios
-description: Runs scenarios of the Raft Playground and checks what they expect.
+description: Runs Raft Playground scenarios and checks their expectations.
 inputs:
   files:
-    description: Scenarios or folders, separated by blanks
+    description: Scenario files or directories, separated by spaces
     default: .
 runs:
   using: composite

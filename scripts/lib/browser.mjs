@@ -10,7 +10,8 @@ import { ask, npmBin, runQuietly, Stop, which } from './shell.mjs';
 export async function findBrowser() {
   const given = process.env.BROWSER_PATH;
   if (given) {
-    if (!existsSync(given)) throw new Stop(`BROWSER_PATH=${given} is no file: name a Chromium or Chrome.`);
+    if (!existsSync(given))
+      throw new Stop(`BROWSER_PATH=${given} is not a file: set it to a Chromium or Chrome executable.`);
     return given;
   }
   const { chromium } = await import('@playwright/test');
@@ -38,15 +39,14 @@ async function findOrInstallChromium() {
   await runQuietly('Downloading a browser for the tests', npmBin('playwright'), ['install', 'chromium']);
   const downloaded = await findBrowser();
   if (downloaded) return downloaded;
-  throw new Stop(
-    'A browser for the tests is missing: install Chromium or Chrome, or name one by BROWSER_PATH=…',
-  );
+  throw new Stop('A browser for the tests is missing: install Chromium or Chrome, or set BROWSER_PATH=…');
 }
 
 /** The path of a working Firefox, or `undefined`. */
 export function findFirefox() {
   const given = process.env.FIREFOX_PATH;
-  if (given && !existsSync(given)) throw new Stop(`FIREFOX_PATH=${given} is no file: name a Firefox.`);
+  if (given && !existsSync(given))
+    throw new Stop(`FIREFOX_PATH=${given} is not a file: set it to a Firefox executable.`);
   const places = [
     given,
     which('firefox-esr'),

@@ -18,7 +18,7 @@ export async function debianInstall(...packages) {
     if (readdirSync('/var/lib/dpkg/updates').length > 0)
       await runQuietly('Finishing an interrupted installation', 'dpkg', ['--configure', '--pending'], env);
     return (
-      (await runQuietly("Reading Debian's list of packages", 'apt-get', ['update'], env)) &&
+      (await runQuietly("Updating Debian's package lists", 'apt-get', ['update'], env)) &&
       (await runQuietly(`Installing Debian's ${packages.join(', ')}`, 'apt-get', install, env))
     );
   });

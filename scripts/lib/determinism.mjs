@@ -88,7 +88,8 @@ function wandered(session, known) {
     session.stepForward();
     session.toEnd();
   }
-  if (now() !== known.fingerprint) return `played and sought: ${now()} instead of ${known.fingerprint}`;
+  if (now() !== known.fingerprint)
+    return `after playing and seeking: ${now()} instead of ${known.fingerprint}`;
   session.seek(known.branch_us);
   session.command(known.command);
   session.seek(known.branch_until_us);

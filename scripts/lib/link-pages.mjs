@@ -23,12 +23,12 @@ const PARTS = [
   {
     name: 'own',
     title: 'Write Raft',
-    text: 'Write the functions of the Raft paper in JavaScript, right in the browser. Simulated servers run them, and the page finds the shortest run that breaks them.',
+    text: 'Write the functions of the Raft paper in JavaScript, right in the browser. Simulated servers run them, and the playground finds the shortest run that breaks them.',
   },
   {
     name: 'run',
     title: 'Judge a trace',
-    text: 'Drop what the servers of your Raft print. The page opens at the line that breaks a rule, and shows what should have happened.',
+    text: 'Drop in the output of your Raft servers. The playground opens at the line that breaks a rule, and shows what should have happened.',
   },
 ];
 

@@ -6,7 +6,7 @@ import { Stop } from './shell.mjs';
 export function requireNode(version = process.versions.node) {
   const [major, minor] = version.split('.').map(Number);
   if (major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19)) return;
-  throw new Stop(`Node ${version} does not work: install Node 22.12 or newer. Of Node 20, 20.19 works too.`);
+  throw new Stop(`Node ${version} is not supported: install Node 22.12 or newer. Node 20.19 also works.`);
 }
 
 /** Stops on Windows, where the programs that these commands start have other names. */

@@ -115,7 +115,8 @@ export function checkGlibc(versionInfo) {
  * @param {Release} release
  */
 async function github({ tag, notes, dryRun }) {
-  if (!existsSync(FILES)) throw new Stop('No file is packed: take the step "website" or "program" first.');
+  if (!existsSync(FILES))
+    throw new Stop('Nothing has been packaged: run the step "website" or "program" first.');
   const files = readdirSync(FILES).map((name) => `${FILES}/${name}`);
   if (dryRun.length > 0) return say(`The release ${tag} would get:\n${files.join('\n')}\n\n${notes}`);
   const isDraft = ask('gh', ['release', 'view', tag, '--json', 'isDraft', '--jq', '.isDraft']);

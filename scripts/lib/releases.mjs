@@ -46,7 +46,7 @@ async function buildRelease({ name, commit, hasSiblings }, output) {
   const folder = mkdtempSync(join(tmpdir(), 'raft-release-'));
   try {
     if (!(await run('git', ['worktree', 'add', '--detach', '--force', folder, commit]))) {
-      throw new Stop(`Commit ${commit} is missing: clone the whole history, not only its end.`);
+      throw new Stop(`Commit ${commit} is missing: use a full clone, not a shallow one.`);
     }
     // The scripts of earlier releases look for Cargo's output only there.
     const env = { CARGO_TARGET_DIR: join(folder, 'target') };

@@ -19,7 +19,7 @@ export function requireRust() {
   const found = version('rustc');
   if (older(found, wanted())) {
     throw new Stop(
-      `Rust ${found} is too old: get ${wanted()} or newer by "rustup update" or from https://rustup.rs.`,
+      `Rust ${found} is too old: get ${wanted()} or newer with "rustup update" or from https://rustup.rs.`,
     );
   }
   if (!which('cc')) {

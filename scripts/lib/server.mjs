@@ -38,7 +38,7 @@ export async function serve(folder, port, headers = {}, builtBy = () => undefine
     answer(resolve(folder), headers, request, response);
   });
   const address = await (port === undefined ? listenNear(server, FIRST_PORT) : listenAt(server, port));
-  console.log(`\nRaft Playground is at ${address} (Ctrl-C ends it)`);
+  console.log(`\nRaft Playground is at ${address} (Ctrl-C to stop)`);
   return {
     address,
     close: () => {
@@ -59,7 +59,7 @@ export function openInBrowser(address) {
 /** What a tab shows in place of a page that is not built yet. It asks again each second. */
 const NOT_READY = `<!doctype html><html lang="en"><title>Not ready yet</title>
 <meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark"><meta http-equiv="refresh" content="1">
-<p style="margin: 40vh 1em 0; font: 1.2em system-ui; text-align: center">This page is still being built. It opens by itself when it is ready.`;
+<p style="margin: 40vh 1em 0; font: 1.2em system-ui; text-align: center">This page is still being built. It will open automatically when it is ready.`;
 
 /**
  * Waits for a build step, and returns whether the file can be sent. A tab, and a script that asks with HEAD, do not wait: they get the status 202
@@ -107,10 +107,10 @@ function locate(folder, url) {
 async function listenAt(server, wish) {
   const port = Number(wish);
   if (!/^\d+$/.test(wish) || port > 65535)
-    throw new Stop(`PORT=${wish} is no port: choose a number from 1024 to 65535.`);
+    throw new Stop(`PORT=${wish} is not a valid port: choose a number from 1024 to 65535.`);
   return listen(server, port).catch((error) => {
     const why = error.code === 'EADDRINUSE' ? 'is busy' : `cannot be used (${error.code})`;
-    throw new Stop(`Port ${wish} ${why}: choose another by PORT=….`);
+    throw new Stop(`Port ${wish} ${why}: choose another with PORT=….`);
   });
 }
 
@@ -122,7 +122,7 @@ async function listenNear(server, first) {
       if (error.code !== 'EADDRINUSE') throw error;
     }
   }
-  throw new Stop(`Ports ${first} to ${first + 19} are all busy: choose another by PORT=….`);
+  throw new Stop(`Ports ${first} to ${first + 19} are all busy: choose another with PORT=….`);
 }
 
 function listen(server, port) {

@@ -62,7 +62,7 @@ export async function slowTests(names = process.argv.slice(3)) {
   const unknown = names.find((name) => !Object.hasOwn(PARTS, name));
   if (unknown !== undefined)
     throw new Stop(
-      `"${unknown}" is no part of the slow tests: choose from ${Object.keys(PARTS).join(', ')}.`,
+      `"${unknown}" is not a part of the slow tests: choose from ${Object.keys(PARTS).join(', ')}.`,
     );
   requireRust();
   const results = [];

@@ -73,7 +73,7 @@ export async function withoutStd() {
  * @returns {Promise<Count>}
  */
 export async function unitTests(files = [], env = {}) {
-  say("Tests of the page's parts");
+  say('Unit tests');
   return locked('vitest', async () => {
     const report = freshReport('vitest');
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];

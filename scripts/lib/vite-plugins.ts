@@ -114,7 +114,7 @@ export const withoutCharts: Plugin = {
   load: {
     filter: { id: /\bstate\/figure\/chart\.ts$/ },
     handler: () =>
-      'export function loadChartPainter() { throw new Error("A chart needs raft-playground.js and its assets folder."); }',
+      'export function loadChartPainter() { throw new Error("A chart needs raft-playground.js and its assets directory."); }',
   },
 };
 

@@ -9,7 +9,9 @@ test.each(['20.19.0', '20.20.2', '22.12.0', '23.0.0', '24.16.0'])('Node %s works
 });
 
 test.each(['18.20.0', '20.18.3', '21.7.0', '22.11.0'])('Node %s is refused', (version) => {
-  expect(() => requireNode(version)).toThrow(`Node ${version} does not work: install Node 22.12 or newer.`);
+  expect(() => requireNode(version)).toThrow(
+    `Node ${version} is not supported: install Node 22.12 or newer.`,
+  );
 });
 
 test("the package asks for the versions of Node that Vite's package names", () => {

@@ -53,11 +53,11 @@ test.each([
 
 test('if the requested port is busy, the error message names it', async () => {
   const { port } = new URL(server.address);
-  await expect(serve('.', port)).rejects.toThrow(`Port ${port} is busy: choose another by PORT=….`);
+  await expect(serve('.', port)).rejects.toThrow(`Port ${port} is busy: choose another with PORT=….`);
 });
 
 test('if the requested port is invalid, the error message names it', async () => {
-  await expect(serve('.', '80a')).rejects.toThrow('PORT=80a is no port');
+  await expect(serve('.', '80a')).rejects.toThrow('PORT=80a is not a valid port');
 });
 
 test('a file that is being built is sent when it is ready, and HEAD says that it is not', async () => {

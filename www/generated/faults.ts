@@ -4,11 +4,11 @@
 export const FAULTS = [
   ['crash', 'faults', '', 'Crash', 'The process ends. What it has written survives, synced or not.'],
   ['restart', 'faults', '', 'Restart', 'The server starts again. It first syncs what was written but not synced.'],
-  ['power-off', 'faults', '', 'Power off', 'The machine loses power. Data that are not synced are lost.'],
+  ['power-off', 'faults', '', 'Power off', 'The machine loses power. Unsynced data is lost.'],
   ['power-on', 'faults', '', 'Power on', 'The machine starts again with what is on its disk.'],
   ['wipe', 'disk', 'raft', 'Wipe', 'The server starts again with an empty disk. Raft assumes that disks keep what they acknowledged (Figure 2).'],
   ['pause', 'faults', '', 'Pause', 'The process stops running. Messages wait; the disk and the clock continue.'],
-  ['freeze', 'faults', '', 'Freeze', 'The machine stands still, with its clock, as when it is migrated. After resume its clock is behind.'],
+  ['freeze', 'faults', '', 'Freeze', 'The machine and its clock stop, as during a VM migration. After resume its clock is behind.'],
   ['resume', 'faults', '', 'Resume', 'The process continues. It first handles everything that is due.'],
   ['backup', 'disk', 'raft', 'Back up', 'Copies what the server’s disk has synced.'],
   ['restore-backup', 'disk', 'raft', 'Restore backup', 'The server starts again with the last copy of its disk. It has forgotten what it promised since then (Figure 2).'],

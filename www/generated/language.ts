@@ -108,7 +108,7 @@ export const SETTINGS = [
     group: "log",
     protocol: "raft",
     label: "Entries kept",
-    description: "How many of the latest applied entries the log keeps then. A follower that is not further behind needs no snapshot.",
+    description: "How many of the latest applied entries stay in the log after a snapshot. A follower that is not further behind needs no snapshot.",
   },
   {
     name: "restore",
@@ -203,8 +203,8 @@ export const SETTINGS = [
     initial: "100%",
     group: "log",
     protocol: "raft",
-    label: "Learner’s share",
-    description: "Which share of the committed entries a learner needs before it can become a voter. Under load it hardly ever has all of them (thesis 4.2.1).",
+    label: "Learner catch-up",
+    description: "What percentage of the committed entries a learner needs before it can become a voter. Under load it hardly ever has all of them (thesis 4.2.1).",
   },
   {
     name: "membership",
@@ -215,8 +215,8 @@ export const SETTINGS = [
     initial: "when-appended",
     group: "log",
     protocol: "raft",
-    label: "A change of members counts",
-    description: "From when a server uses a change of members. when-appended: as soon as its log has the entry (§6). when-applied: when it has applied the entry, as in etcd.",
+    label: "Membership takes effect",
+    description: "When a server adopts a membership change. when-appended: as soon as its log has the entry (§6). when-applied: when it has applied the entry, as in etcd.",
   },
   {
     name: "no-op",
@@ -227,7 +227,7 @@ export const SETTINGS = [
     initial: "on",
     group: "log",
     protocol: "raft",
-    label: "No-op of a new leader",
+    label: "New leader’s no-op",
     description: "A leader begins its term with an entry without a command. Without it, the leader commits nothing until a client writes (§8).",
   },
   {
@@ -240,7 +240,7 @@ export const SETTINGS = [
     group: "reads",
     protocol: "raft",
     label: "Maximum clock drift",
-    description: "How far the speeds of clocks may differ. Leases are shorter by this share (thesis 6.4.1).",
+    description: "How much clock rates may differ. Leases are shortened by this percentage (thesis 6.4.1).",
   },
   {
     name: "reads",
@@ -336,7 +336,7 @@ export const SETTINGS = [
     group: "clients",
     protocol: "",
     label: "Operations at once",
-    description: "How many operations of a client can be under way at once. The others wait.",
+    description: "How many operations a client can have in flight. The others wait.",
   },
   {
     name: "contact",
@@ -360,7 +360,7 @@ export const SETTINGS = [
     group: "clients",
     protocol: "raft",
     label: "Forwarding",
-    description: "A follower sends a client’s request on to the leader that it knows, and the answer back. Otherwise it refuses and names the leader (§8).",
+    description: "A follower forwards a client’s request to the leader that it knows, and relays the answer. Otherwise it refuses and names the leader (§8).",
   },
   {
     name: "read-forwarding",
@@ -384,7 +384,7 @@ export const SETTINGS = [
     group: "network",
     protocol: "",
     label: "Latency",
-    description: "How long a message travels. “sometimes 500ms 1%” after it: one in a hundred takes that long.",
+    description: "How long a message takes to arrive. Add “sometimes 500ms 1%”, and one in a hundred takes that long.",
   },
   {
     name: "loss",
@@ -396,7 +396,7 @@ export const SETTINGS = [
     group: "network",
     protocol: "",
     label: "Loss",
-    description: "The share of messages that are lost.",
+    description: "The percentage of messages that are lost.",
   },
   {
     name: "duplicate",
@@ -408,7 +408,7 @@ export const SETTINGS = [
     group: "network",
     protocol: "",
     label: "Duplication",
-    description: "The share of messages that arrive twice.",
+    description: "The percentage of messages that arrive twice.",
   },
   {
     name: "bandwidth",
@@ -432,7 +432,7 @@ export const SETTINGS = [
     group: "disk",
     protocol: "",
     label: "Write",
-    description: "How long a disk takes to write to its cache. “sometimes 1s 0.1%” after it: one write in a thousand takes that long.",
+    description: "How long a disk takes to write to its cache. Add “sometimes 1s 0.1%”, and one write in a thousand takes that long.",
   },
   {
     name: "fsync",
@@ -444,7 +444,7 @@ export const SETTINGS = [
     group: "disk",
     protocol: "",
     label: "Fsync",
-    description: "How long a disk takes to sync what was written. Votes and acknowledgements wait for this (thesis 3.8). “sometimes 2s..5s 0.1%” after it: one sync in a thousand takes that long.",
+    description: "How long a disk takes to sync what was written. Votes and acknowledgements wait for this (thesis 3.8). Add “sometimes 2s..5s 0.1%”, and one sync in a thousand takes that long.",
   },
   {
     name: "disk",
@@ -480,7 +480,7 @@ export const SETTINGS = [
     group: "disk",
     protocol: "raft",
     label: "While writing",
-    description: "What a server does while its disk writes. parallel: all that does not depend on the write (thesis 10.2.1). write-first: a leader sends entries only from its disk. blocking: nothing, so a slow disk delays heartbeats.",
+    description: "What a server does while its disk writes. parallel: everything that does not depend on the write (thesis 10.2.1). write-first: a leader sends entries only from its disk. blocking: nothing, so a slow disk delays heartbeats.",
   },
   {
     name: "sync-every",

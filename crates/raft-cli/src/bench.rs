@@ -21,7 +21,7 @@ pub(crate) struct Arguments {
     /// Do a tenth of the work
     #[arg(long)]
     quick: bool,
-    /// Measure only how fast a Raft in JavaScript runs
+    /// Measure only the speed of a Raft written in JavaScript
     #[arg(long)]
     programs: bool,
     #[command(flatten)]

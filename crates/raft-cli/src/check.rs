@@ -19,9 +19,9 @@ pub(crate) struct Arguments {
 }
 
 const AFTER_HELP: &str = "\
-A folder stands for every scenario below it.
+Directories are searched recursively.
 Prints a sentence for each expectation that does not hold, and then exits with status 1.
-A run stops after 20,000,000 events, and what is expected of a later time does not hold.
+A run stops after 20,000,000 events, and expectations about later times then fail.
 
 Example:
   raft check scenarios lessons";

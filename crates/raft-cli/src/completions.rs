@@ -5,7 +5,7 @@ use clap::{Arg, Command, ValueHint};
 use clap_complete::Shell;
 use std::process::ExitCode;
 
-/// Print a script with which your shell completes commands and flags
+/// Print a shell completion script
 #[derive(clap::Args)]
 #[command(after_help = AFTER_HELP)]
 pub(crate) struct Arguments {

@@ -5,7 +5,7 @@ use crate::seeds::Seeds;
 use serde::Serialize;
 use std::process::ExitCode;
 
-/// Check that random scenarios run the same in one go, in slices, after seeks and in branches
+/// Check that random scenarios are deterministic: in one go, in slices, after seeks and in branches
 #[derive(clap::Args)]
 #[command(mut_arg("count", |count| count.default_value("1000")), after_help = AFTER_HELP)]
 pub(crate) struct Arguments {

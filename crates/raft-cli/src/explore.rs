@@ -91,13 +91,13 @@ struct Changes {
     /// Whether a message can overtake another on the same link
     #[arg(long, value_name = "BOOL", allow_hyphen_values = true)]
     reorder: Option<bool>,
-    /// Whether every write is durable at once
+    /// Whether every write is durable immediately
     #[arg(long, value_name = "BOOL", allow_hyphen_values = true)]
     instant_disk: Option<bool>,
     /// Use pre-votes
     #[arg(long)]
     pre_vote: bool,
-    /// Refuse votes while a leader is heard
+    /// Refuse votes while in contact with a leader
     #[arg(long)]
     stickiness: bool,
     /// Repair a follower's log with conflict hints instead of one entry at a time
@@ -207,9 +207,9 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         counts.max_waiting
     );
     outln!(
-        "  {:.1} bytes a state in the table{}",
+        "  {:.1} bytes per state in the table{}",
         counts.table_bytes as f64 / counts.states as f64,
-        peak_memory().map_or(String::new(), |mib| format!(", {mib} MiB in all"))
+        peak_memory().map_or(String::new(), |mib| format!(", {mib} MiB in total"))
     );
     let Some(found) = search.counterexample() else {
         outln!("  complete, nothing violated");

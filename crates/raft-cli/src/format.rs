@@ -8,7 +8,7 @@ use std::io::{self, Write};
 use std::path::Path;
 use std::process::ExitCode;
 
-/// Write scenarios in their canonical spelling
+/// Rewrite scenarios in canonical form
 #[derive(clap::Args)]
 #[command(override_usage = "raft format [OPTIONS] <FILE>...", after_help = AFTER_HELP)]
 pub(crate) struct Arguments {
@@ -50,7 +50,7 @@ fn format(source: &Source, checks: bool) -> Result<bool, String> {
     let (text, link) = source.text()?;
     if link.is_some() && source.path.is_some() {
         return Err(format!(
-            "{}: this file has a link, so it stays as it is; `raft format - < FILE` writes its scenario",
+            "{}: this file contains a link, so it was left unchanged; `raft format - < FILE` writes its scenario",
             source.name
         ));
     }
@@ -76,7 +76,7 @@ fn format(source: &Source, checks: bool) -> Result<bool, String> {
 fn replace(path: &Path, old: &[u8], new: &str) -> Result<(), String> {
     // UTF-16 has zeros. Any other encoding is a guess, and a wrong one would damage the comments.
     if std::str::from_utf8(old).is_err() && !old.contains(&0) {
-        return Err("this file is not in UTF-8, so it stays as it is; `raft format - < FILE` reads it as Windows-1252".into());
+        return Err("this file is not in UTF-8, so it was left unchanged; `raft format - < FILE` reads it as Windows-1252".into());
     }
     write(path, new).map_err(|error| error.to_string())
 }

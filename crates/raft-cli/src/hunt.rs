@@ -30,7 +30,7 @@ pub(crate) struct Arguments {
     /// Break the protocol without each rule in turn, and print a table
     #[arg(long)]
     all: bool,
-    /// The seeds to try, both ends included
+    /// The seeds to try (inclusive range)
     #[arg(long, value_name = "A..B", value_parser = seeds, allow_hyphen_values = true)]
     seeds: Option<Range<u64>>,
     /// Print one JSON object per search, on one line
@@ -44,7 +44,7 @@ pub(crate) struct Arguments {
     merge: bool,
     #[command(flatten)]
     program: library::Program,
-    /// With --program: end after this time, such as 90s or 5min, and print the best find so far
+    /// With --program: stop after this time, such as 90s or 5min, and print the best counterexample so far
     #[arg(long, value_name = "TIME", requires = "program", conflicts_with_all = ["off", "all", "control", "merge"], value_parser = library::budget, allow_hyphen_values = true)]
     budget: Option<Duration>,
     #[command(flatten)]
@@ -52,10 +52,10 @@ pub(crate) struct Arguments {
 }
 
 const AFTER_HELP: &str = "\
-With --off, prints the shortest run it finds that does harm without the rule and none with
+With --off, prints the shortest counterexample it finds: a run that fails without the rule but not with
 it. With a FILE, looks for seeds and faults that break this scenario. With --program, looks
 for a run that breaks a Raft library: in random scenarios, or in FILE with other seeds.
-Ctrl-C then prints the best find so far.
+Ctrl-C then prints the best counterexample so far.
 
 Example:
   raft hunt --off own-term-commit";

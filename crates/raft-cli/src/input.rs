@@ -16,7 +16,7 @@ const BUILT_IN: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/scenarios.
 /// The arguments that name scenarios.
 #[derive(clap::Args)]
 pub(crate) struct Files {
-    /// Scenarios: files, folders, names such as `leader-crash`, links, or `-` for standard input
+    /// Scenarios: files, directories, names such as `leader-crash`, links, or `-` for standard input
     #[arg(value_name = "FILE")]
     names: Vec<String>,
 }
@@ -90,7 +90,8 @@ impl Files {
     pub(crate) fn sources(&self) -> Result<Vec<Source>, String> {
         if self.names.is_empty() {
             return Err(
-                "expected at least one scenario: a file, a folder, a link, or `-` for standard input".into(),
+                "expected at least one scenario: a file, a directory, a link, or `-` for standard input"
+                    .into(),
             );
         }
         let source = |name: &str, bytes| Source {
@@ -129,7 +130,7 @@ impl Source {
     /// The text of the scenario. A link is decoded.
     pub(crate) fn text(&self) -> Result<(String, Option<Permalink>), String> {
         let in_place = |error: &dyn std::fmt::Display| format!("{}: {error}", self.name);
-        let text = decode(&self.bytes).ok_or_else(|| in_place(&"this is not a text"))?;
+        let text = decode(&self.bytes).ok_or_else(|| in_place(&"this is not a text file"))?;
         let Some(link) = Permalink::read(&text).map_err(|e| in_place(&e))? else {
             return Ok((text, None));
         };
@@ -196,7 +197,7 @@ fn expand(path: &Path) -> Result<Vec<PathBuf>, String> {
         }
     }
     if found.is_empty() {
-        return Err(format!("{}: no .raft file in this folder", path.display()));
+        return Err(format!("{}: no .raft file in this directory", path.display()));
     }
     Ok(found)
 }

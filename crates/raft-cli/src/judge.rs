@@ -12,20 +12,20 @@ use std::fs::File;
 use std::io::{self, IsTerminal, Read, stdin};
 use std::process::ExitCode;
 
-/// Judge the trace of another Raft implementation: which rule broke, and in which line
+/// Judge the trace of another Raft implementation: which rule was broken, and on which line
 #[derive(clap::Args)]
 #[command(override_usage = "raft judge [OPTIONS] [FILE]...", after_help = AFTER_HELP)]
 pub(crate) struct Arguments {
-    /// Outputs of a program that prints traces [default: standard input]
+    /// Files containing a program's trace output [default: standard input]
     #[arg(value_name = "FILE")]
     files: Vec<String>,
     /// Print one JSON object per file instead of text
     #[arg(long)]
     json: bool,
-    /// Also write a web page with all runs, which opens at the first failed test or broken rule
+    /// Also write an HTML report of all runs, which opens at the first failed test or broken rule
     #[arg(long, value_name = "PAGE", allow_hyphen_values = true)]
     html: Option<String>,
-    /// Say how the lines are meant, such as index-from-0 or leader=2. The verdict asks if it needs this
+    /// How to interpret the trace, such as index-from-0 or leader=2. The verdict says when this is needed
     #[arg(
         long,
         value_name = "ANSWER",
@@ -36,13 +36,13 @@ pub(crate) struct Arguments {
 }
 
 const AFTER_HELP: &str = "\
-A program prints a trace if each server prints its state after each step, as a line of JSON:
+To produce a trace, have each server print its state after each step, as a line of JSON:
   {\"s\":1,\"term\":2,\"role\":\"leader\",\"vote\":1,\"commit\":1,\"log\":[[1,\"x=1\"],[2,\"x=2\"]]}
-Of all other lines, failures and panics are shown. docs/TRACES.md has a file for the labs of
+Other lines are ignored, except failures and panics. docs/TRACES.md has a file for the labs of
 MIT 6.5840, and examples in Go, Rust, Java and Python.
 
 Exit status: 0 no broken rule, 1 a broken rule, 2 no trace or too large, 3 no broken rule, but a
-test failed or not all was judged.
+test failed or not everything was judged.
 
 Example:
   raft judge output.txt
@@ -103,7 +103,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     match (worst, reports.iter().find(|report| report.clusters.is_empty())) {
         (TraceVerdict::Broken, _) => Ok(ExitCode::from(1)),
         (_, Some(report)) => Err(format!(
-            "{}: no line of a trace found. Expected lines such as {EXAMPLE}",
+            "{}: no trace lines found. Expected lines such as {EXAMPLE}",
             safe(&report.file)
         )),
         (TraceVerdict::Failed | TraceVerdict::Incomplete, None) => Ok(ExitCode::from(3)),
@@ -141,7 +141,7 @@ struct Unpacked<R>(MultiGzDecoder<R>);
 
 impl<R: Read> Read for Unpacked<R> {
     fn read(&mut self, bytes: &mut [u8]) -> io::Result<usize> {
-        let damaged = |error| io::Error::other(format!("expected a whole file of gzip: {error}"));
+        let damaged = |error| io::Error::other(format!("expected a complete gzip file: {error}"));
         self.0.read(bytes).map_err(damaged)
     }
 }
@@ -227,7 +227,7 @@ impl<'a> Judging<'a> {
             report.skipped_lines += self.reader.leftovers(file);
             let more = report.broken_lines.len().saturating_sub(MOST_NAMED);
             if more > 0 {
-                eprintln!("raft: {}: {more} more lines are broken", safe(&report.file));
+                eprintln!("raft: {}: {more} more lines are malformed", safe(&report.file));
             }
             if report.clusters.is_empty() {
                 report.verdict = report.verdict.max(TraceVerdict::Incomplete);

@@ -30,7 +30,7 @@ pub(crate) struct Program {
     /// Run a Raft library on all servers. COMMAND starts its adapter; see docs/LIBRARIES.md
     #[arg(long, value_name = "COMMAND", allow_hyphen_values = true)]
     program: Option<String>,
-    /// How many seconds the adapter has for one answer [default: 5]
+    /// Timeout for each response from the adapter, in seconds [default: 5]
     #[arg(long, value_name = "SECONDS", requires = "program", value_parser = clap::value_parser!(u64).range(1..=86_400), allow_hyphen_values = true)]
     timeout: Option<u64>,
 }
@@ -38,7 +38,7 @@ pub(crate) struct Program {
 /// The flag for a page.
 #[derive(clap::Args)]
 pub(crate) struct Page {
-    /// With --program: also write a web page with the run, which opens at the failure
+    /// With --program: also write an HTML report of the run, which opens at the failure
     #[arg(long, value_name = "PAGE", requires = "program", allow_hyphen_values = true)]
     html: Option<String>,
 }
@@ -71,7 +71,7 @@ impl Page {
         let Some(path) = &self.html else { return Ok(()) };
         let mut begun = runs.iter().filter(|run| !run.trace.events.is_empty()).peekable();
         if begun.peek().is_none() {
-            eprintln!("raft: {path} is not written, because no server has reported a state");
+            eprintln!("raft: {path} was not written, because no server reported a state");
             return Ok(());
         }
         let mut recorder = Recorder::new(&[command.into()]);

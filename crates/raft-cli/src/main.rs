@@ -52,18 +52,21 @@ Example:
 
 A scenario (FILE) is one of:
   scenarios/leader-crash.raft  a file
-  scenarios                    a folder: all .raft files in it, or in its subfolders if it has none;
-                               for `check`, all below it
+  scenarios                    a directory: its .raft files, or those in its subdirectories if it has none;
+                               `check` always searches recursively
   -                            standard input
   'raft 1;servers 3;@1s end'   a scenario on one line
   'https://…#raft+1/1s+end'    a link to a scenario
 
 Exit status:
-  0    success
-  1    an expectation does not hold, or a property is violated
-  2    the input cannot be used
+  0    success; `run` exits with 0 even if a property is violated
+  1    a check failed (an expectation, property, stage, comparison or `format --check`),
+       or `hunt --off` found no counterexample
+  2    invalid input
   3    `judge` only: no rule is broken, but a test has failed or something was not judged
-  141  the reader of standard output has closed it";
+  130  interrupted by Ctrl-C (SIGINT)
+  141  standard output was closed (broken pipe)
+  143  terminated by SIGTERM";
 
 #[derive(Subcommand)]
 enum Command {

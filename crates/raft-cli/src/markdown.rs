@@ -14,22 +14,22 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-/// Replace the scenarios in a Markdown file by pictures that link to the playground
+/// Replace the scenarios in a Markdown file with pictures that link to the playground
 #[derive(clap::Args)]
 #[command(override_usage = "raft markdown [OPTIONS] <POST>", after_help = AFTER_HELP)]
 pub(crate) struct Arguments {
     /// The Markdown file, or `-` for standard input
     post: PathBuf,
-    /// Write the new text to this file instead of standard output. It can be the same file.
+    /// Write the result to this file instead of standard output. It can be the input file.
     #[arg(short, long, value_name = "FILE", allow_hyphen_values = true)]
     output: Option<PathBuf>,
-    /// The address of the playground to which the pictures link. If it is empty, they have no links.
+    /// The playground URL that the pictures link to. Leave it empty for no links.
     #[arg(long, value_name = "ADDRESS")]
     home: Option<String>,
 }
 
 const AFTER_HELP: &str = "\
-A scenario is a block of code in the language `raft`. Flags of `raft picture` can follow this word:
+A scenario is a code block tagged `raft`. Flags of `raft picture` can follow this word:
 
   ```raft --view cluster --at 600ms
   raft 1
@@ -37,7 +37,7 @@ A scenario is a block of code in the language `raft`. Flags of `raft picture` ca
   @1s end
   ```
 
-The pictures are written next to the new text. A comment in it keeps the scenario, so it can be edited
+The pictures are written next to the output file. A comment in it keeps the scenario, so it can be edited
 and drawn again.
 
 Example:
@@ -70,9 +70,11 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         std::fs::read(post)
     };
     let bytes = read.map_err(|error| format!("{name}: {error}"))?;
-    let file = decode(&bytes).ok_or_else(|| format!("{name}: this is not a text"))?;
+    let file = decode(&bytes).ok_or_else(|| format!("{name}: this is not a text file"))?;
     let target = match output {
-        None if is_piped => return Err("the pictures need a place: name the new file with -o".into()),
+        None if is_piped => {
+            return Err("there is nowhere to write the pictures: name the output file with -o".into());
+        }
         output => output.as_ref().unwrap_or(post),
     };
     let (mut text, mut copied, mut pictures) = (String::new(), 0, Vec::new());
@@ -102,11 +104,11 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
 /// The address of the playground: the given one, or else that of the project's website.
 fn checked_home(given: Option<&str>) -> Result<&str, String> {
     let home = given.or(link::HOME).ok_or(
-        "the address of the playground is not known: add --home https://…/, or --home '' for pictures without links",
+        "the playground's URL is unknown: add --home https://…/, or --home '' for pictures without links",
     )?;
     if home.contains(|c: char| c.is_whitespace() || c.is_control() || "<>()#".contains(c)) {
         return Err(format!(
-            "--home {home}: expected an address without #, spaces and brackets"
+            "--home {home}: expected a URL without #, spaces or brackets"
         ));
     }
     Ok(home)

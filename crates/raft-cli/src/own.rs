@@ -30,16 +30,16 @@ pub(crate) struct Arguments {
     /// Start this command instead. It reads events and prints answers, as lines of JSON.
     #[arg(long, value_name = "COMMAND", conflicts_with_all = ["file", "new"])]
     program: Option<String>,
-    /// How many seconds the program has for one call [default: 3, and 5 with --program]
+    /// Timeout for each call to the program, in seconds [default: 3, and 5 with --program]
     #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(1..=86_400), allow_hyphen_values = true)]
     timeout: Option<u64>,
-    /// Write a program to begin with. Never replaces a file.
+    /// Write a starter program. Never overwrites a file.
     #[arg(long, value_name = "FILE", allow_hyphen_values = true, conflicts_with_all = ["file", "stage", "json", "save", "link"])]
     new: Option<String>,
     /// Run only this stage, 1 to 14
     #[arg(long, value_name = "STAGE", allow_hyphen_values = true)]
     stage: Option<usize>,
-    /// How many random runs a stage tries at most
+    /// Maximum number of random runs per stage
     #[arg(long, value_name = "N", default_value_t = Exam::RUNS, value_parser = clap::value_parser!(u64).range(..=1_000_000), allow_hyphen_values = true)]
     runs: u64,
     /// Run only this scenario, such as one that --save wrote for an earlier version of the program
@@ -48,10 +48,10 @@ pub(crate) struct Arguments {
     /// Write the run that breaks a rule to FILE, as a scenario with the program
     #[arg(long, value_name = "FILE", allow_hyphen_values = true)]
     save: Option<String>,
-    /// Print a link that opens the run on the page, with the program
+    /// Print a link that opens the run in the playground, with the program
     #[arg(long)]
     link: bool,
-    /// The playground of the link [default: the project's website, if `raft` was built in a clone from GitHub]
+    /// The playground URL for the link [default: the project's website, if `raft` was built in a clone from GitHub]
     #[arg(long, value_name = "ADDRESS", requires = "link", allow_hyphen_values = true)]
     home: Option<String>,
     /// Print one JSON object per stage, on one line
@@ -65,11 +65,11 @@ raft own [OPTIONS] <FILE>
        raft own --new <FILE>";
 
 const AFTER_HELP: &str = "\
-Runs the program on all servers of a simulated cluster, from the first election to changes of the
-members. From stage 3 on, there are also runs with random faults. A referee judges each call.
+Runs the program on all servers of a simulated cluster, from the first election to membership
+changes. From stage 3 on, there are also runs with random faults. A referee judges each call.
 Stops at the first stage that the program does not pass.
 
-docs/OWN.md has the lines that a command gets and prints. examples/own has a Raft in Python and in Rust.
+docs/OWN.md describes the JSON protocol for --program. examples/own has a Raft in Python and in Rust.
 
 Example:
   raft own my-raft.js";
@@ -77,10 +77,10 @@ Example:
 const HOW_TO_BEGIN: &str = "\
 Write your own Raft in JavaScript, and see which run breaks it:
 
-  raft own --new my-raft.js   writes a program to begin with
+  raft own --new my-raft.js   writes a starter program
   raft own my-raft.js         runs it, stage by stage
 
-The file says what to write. Have Figure 2 of the Raft paper beside you.
+The file says what to write. Keep Figure 2 of the Raft paper to hand.
 A Raft in another language runs with: raft own --program './my-raft'
 ";
 
@@ -92,7 +92,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     }
     let home = arguments.link.then(|| {
         let home = arguments.home.as_deref().or(link::HOME);
-        home.ok_or("the address of the playground is not known: add --home https://…/")
+        home.ok_or("the playground's URL is unknown: add --home https://…/")
     });
     let home = home.transpose()?;
     let timeout = arguments.timeout.map(Duration::from_secs);
@@ -142,11 +142,13 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
 fn remark(stage: &Stage, runs: u64) -> Option<String> {
     let usual = Exam::RUNS;
     let why = match stage.saved_by() {
-        Some(saved) => format!("stage {saved} has saved this run, so the rules of later stages do not count"),
+        Some(saved) => {
+            format!("this run was saved at stage {saved}, so the rules of later stages do not apply")
+        }
         None if stage.runs(runs) < stage.runs(usual) => format!("--runs is {runs} instead of {usual}"),
         None => return None,
     };
-    Some(format!("That says less than usual: {why}."))
+    Some(format!("This is a weaker test than usual: {why}."))
 }
 
 /// Prints the result of an exam. If the program has failed, saves and links the run as the user has asked.
@@ -265,7 +267,7 @@ fn link_to(scenario: &Scenario, wrong: Option<WorldTime>, home: &str) -> Result<
 fn begin(file: &str) -> Result<ExitCode, String> {
     let written = File::create_new(file).and_then(|mut new| new.write_all(STARTER.as_bytes()));
     written.map_err(|error| match error.kind() {
-        ErrorKind::AlreadyExists => format!("{file} exists already, and stays as it is"),
+        ErrorKind::AlreadyExists => format!("{file} already exists and was left unchanged"),
         _ => format!("{file}: {error}"),
     })?;
     outln!("{file} is ready. It says what to write. Then run: raft own {file}");
@@ -290,5 +292,5 @@ fn read(file: &str) -> Result<String, String> {
             limits::PROGRAM
         ));
     }
-    decode(&bytes).ok_or_else(|| format!("{file}: this is not a text. {OTHER_LANGUAGE}"))
+    decode(&bytes).ok_or_else(|| format!("{file}: this is not a text file. {OTHER_LANGUAGE}"))
 }

@@ -19,7 +19,7 @@ use raft_trace::WorldTime;
 use raft_trace::linearizability::Verdict;
 use std::process::ExitCode;
 
-/// Draw a scenario as SVG, as the page shows it
+/// Draw a scenario as SVG, as the playground shows it
 #[derive(clap::Args)]
 #[command(override_usage = "raft picture [OPTIONS] <FILE>", after_help = AFTER_HELP)]
 pub(crate) struct Arguments {
@@ -52,7 +52,7 @@ pub(crate) struct Look {
     /// End the space-time diagram at this time [default: the end of the run]
     #[arg(long, value_name = "TIME", value_parser = time, allow_hyphen_values = true)]
     to: Option<WorldTime>,
-    /// The pages for which the colours are made. With `both`, the reader's system decides.
+    /// The colour scheme. With `both`, it follows the viewer's system setting.
     #[arg(long, value_enum, default_value = "both")]
     theme: Theme,
     /// The width in pixels

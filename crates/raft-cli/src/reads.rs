@@ -6,7 +6,7 @@ use raft_lab::experiments::{AnswersRow, ReadComparison, ReadTable, WayRow};
 use std::fmt::Write;
 use std::process::ExitCode;
 
-/// Compare the ways to read: run each scenario once with each of them
+/// Compare read modes: run each scenario once in each mode
 #[derive(clap::Args)]
 #[command(override_usage = "raft reads [OPTIONS] <FILE>...", after_help = AFTER_HELP)]
 pub(crate) struct Arguments {
@@ -18,12 +18,12 @@ pub(crate) struct Arguments {
 }
 
 const AFTER_HELP: &str = "\
-The table has the answers, latency, messages and stale reads of each way to read.
+The table has the answers, latency, messages and stale reads of each read mode.
 
 Example:
   raft reads scenarios/four-ways-to-read.raft";
 
-/// How many stale reads are described for each way to read. The others are only counted.
+/// How many stale reads are described for each read mode. The others are only counted.
 const MAX_DESCRIBED: usize = 3;
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
@@ -45,7 +45,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
 
 fn text(table: &ReadTable) -> String {
     let mut out = format!(
-        "{}\n  {} ms simulated, once for each way to read\n",
+        "{}\n  {} ms simulated, once for each read mode\n",
         table.title,
         table.at_us / 1000
     );
@@ -108,7 +108,7 @@ fn describe_stale_reads(way: &WayRow, out: &mut String) {
     if way.cut_short {
         let _ = writeln!(
             out,
-            "  {}: too much happens; stopped at {} ms",
+            "  {}: too many events; stopped at {} ms",
             way.mode,
             way.at_us / 1000
         );

@@ -53,8 +53,8 @@ pub(crate) struct Arguments {
 }
 
 const AFTER_HELP: &str = "\
-The result has the role, term, log and state of each server, who votes, figures such as the time
-without a leader, the lines that cause each trouble and what helps, every violated property, whether
+The result shows each server's role, term, log and state, the voters, metrics such as the time
+without a leader, the lines that cause each outage and what helps, every violated property, whether
 the clients' operations are linearizable, and the fingerprint of the run. A run stops after
 20,000,000 events.
 

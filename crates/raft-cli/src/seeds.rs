@@ -97,7 +97,7 @@ pub(crate) fn in_batches<T: Default + Send>(
     total
 }
 
-/// Parses `1..100`, both ends included. `None` if the range is empty.
+/// Parses `1..100` (inclusive range). `None` if the range is empty.
 pub(crate) fn whole_range(text: &str) -> Option<Range<u64>> {
     let (first, last) = text.split_once("..")?;
     let (first, last): (u64, u64) = (first.parse().ok()?, last.parse().ok()?);

@@ -13,7 +13,7 @@ use std::process::ExitCode;
 pub(crate) struct Arguments {
     #[command(flatten)]
     files: input::Files,
-    /// The property whose violation must stay, such as LeaderCompleteness
+    /// The property whose violation to preserve, such as LeaderCompleteness
     #[arg(long, value_name = "PROPERTY", value_parser = property, allow_hyphen_values = true)]
     property: Option<Property>,
     #[command(flatten)]
@@ -21,8 +21,8 @@ pub(crate) struct Arguments {
 }
 
 const AFTER_HELP: &str = "\
-Prints the scenario without everything that the violation does not need. Without --property, the
-first violation that the scenario expects must stay, or else the first one of the run.
+Prints the scenario with everything removed that the violation does not need. Without --property, the
+first violation that the scenario expects is preserved, or else the first one in the run.
 
 Example:
   raft shrink scenarios/broken/client-session.raft";

@@ -29,8 +29,8 @@ pub(crate) struct Arguments {
 }
 
 const AFTER_HELP: &str = "\
-The scenarios have 3 to 7 servers, all kinds of faults, all optional features and all ways to
-read. A violation is printed with its seed, and the exit status is then 1.
+The scenarios have 3 to 7 servers, all kinds of faults, all optional features and all read
+modes. A violation is printed with its seed, and the exit status is then 1.
 
 Example:
   raft soak --count 1000 --off own-term-commit";
@@ -68,7 +68,7 @@ fn within_assumptions(arguments: &Arguments) -> ExitCode {
         total.duplicated
     );
     outln!(
-        "  {} snapshots sent, {} servers told to take over, {} configurations taken on, {} reads without the log",
+        "  {} snapshots sent, {} servers told to take over, {} configurations adopted, {} reads without the log",
         total.snapshots,
         total.transfers,
         total.configuration_changes,
@@ -77,10 +77,10 @@ fn within_assumptions(arguments: &Arguments) -> ExitCode {
     let done: Vec<String> = (total.commands.iter())
         .map(|(kind, count)| format!("{count} {kind}"))
         .collect();
-    outln!("  done to them: {}", done.join(", "));
+    outln!("  injected: {}", done.join(", "));
     for (mode, counts) in &total.linearizable {
         let VerdictCounts { yes, no, unknown } = counts;
-        outln!("  read by {mode}: {yes} worlds linearizable, {no} not, {unknown} unknown");
+        outln!("  read by {mode}: {yes} runs linearizable, {no} not, {unknown} unknown");
     }
     for (seed, violation) in &total.violations {
         outln!("  seed {seed}: {}: {violation}", violation.property());
@@ -115,22 +115,18 @@ fn all_beyond(seeds: &Seeds) -> ExitCode {
         let broken: Vec<String> = (found.violated.iter())
             .map(|(property, count)| format!("{property} {count}"))
             .collect();
-        outln!(
-            "  broken in so many of {} worlds: {}",
-            found.scenarios,
-            broken.join(", ")
-        );
+        outln!("  violations in {} runs: {}", found.scenarios, broken.join(", "));
         for (seed, violation) in &found.unexpected {
-            outln!("  seed {seed}, though it cannot: {violation}");
+            outln!("  seed {seed}, unexpected violation: {violation}");
         }
         let missing = found.missing(expected(*kind));
         for (property, seen, least) in &missing {
-            outln!("  {property} was broken in {seen} worlds only, not in {least}");
+            outln!("  {property} was violated in only {seen} runs, expected at least {least}");
         }
         as_theory_says &= found.unexpected.is_empty() && missing.is_empty();
     }
     if as_theory_says {
-        outln!("what broke is what may, and what must did");
+        outln!("all expected violations occurred, and no others");
         ExitCode::SUCCESS
     } else {
         ExitCode::FAILURE

@@ -11,7 +11,7 @@ use std::ops::Range;
 use std::process::ExitCode;
 use std::sync::OnceLock;
 
-/// Run an experiment: a scenario many times, with other values and seeds
+/// Run an experiment: a scenario many times, with different values and seeds
 #[derive(clap::Args)]
 #[command(
     override_usage = "raft sweep [OPTIONS] <FILE>\n       raft sweep [--json] --merge <PART>...",
@@ -20,7 +20,7 @@ use std::sync::OnceLock;
 pub(crate) struct Arguments {
     #[command(flatten)]
     files: input::Files,
-    /// Only these runs of each case, both ends included; the first run is 0
+    /// Only these runs of each case (inclusive range); the first run is 0
     #[arg(long, value_name = "A..B", value_parser = runs, allow_hyphen_values = true)]
     runs: Option<Range<u64>>,
     /// Print one JSON object per run, on one line
@@ -46,7 +46,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         let results = Results::read(arguments.files.names())?;
         if results.has_unchecked_runs() {
             eprintln!(
-                "raft: not checked that all runs are of one scenario, because files from before 0.5.0 do not name theirs"
+                "raft: cannot check that all runs come from one scenario, because files from before 0.5.0 do not name theirs"
             );
         }
         match arguments.json {

@@ -45,7 +45,7 @@ const ACCEPTED: &[(&str, i32, &str)] = &[
     (
         "reads SCENARIO",
         0,
-        "the command line\n  900 ms simulated, once for each way to read\n",
+        "the command line\n  900 ms simulated, once for each read mode\n",
     ),
     (
         "reads SCENARIO --json",

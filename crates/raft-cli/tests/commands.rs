@@ -390,7 +390,7 @@ fn unusable_input_gives_one_line_of_error() {
         (
             &["run"],
             "",
-            "expected at least one scenario: a file, a folder, a link, or `-`",
+            "expected at least one scenario: a file, a directory, a link, or `-`",
         ),
         (
             &["run", "https://example.org/"],
@@ -494,9 +494,9 @@ fn run_tells_a_leader_that_is_cut_off_from_no_leader_and_says_that_it_has_no_rem
 #[test]
 fn run_prints_whether_the_operations_are_linearizable() {
     let text = stdout(&raft(&["run", "-"], SCENARIO));
-    assert!(text.ends_with("  what clients saw is linearizable\n"), "{text}");
+    assert!(text.ends_with("  the client history is linearizable\n"), "{text}");
     let text = stdout(&raft(&["run", "-"], STALE));
-    let said = "  not linearizable: get x stale returned 1 at 1.9";
+    let said = "  not linearizable: get x stale returned 1 at 19";
     assert!(
         text.contains(said)
             && text.contains("no property violated")

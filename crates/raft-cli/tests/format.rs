@@ -51,11 +51,11 @@ fn a_file_that_cannot_be_formatted_stays_as_it_is() {
             b"raft 1 # Gr\xf6\xdfe\n@ 1s end\n",
             "this file is not in UTF-8",
         ),
-        ("c.raft", b"\x89PNG\0\n", "this is not a text"),
+        ("c.raft", b"\x89PNG\0\n", "this is not a text file"),
         (
             "d.raft",
             b"https://example.org/#raft+1/1s+end/at=5ms",
-            "this file has a link",
+            "this file contains a link",
         ),
     ];
     for (name, text, _) in texts {

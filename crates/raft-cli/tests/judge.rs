@@ -137,7 +137,7 @@ fn a_compressed_file_is_read_as_far_as_it_is_whole() {
     );
     let cut = raft(&["judge"], &packed[..packed.len() - 4]);
     assert_eq!(cut.status.code(), Some(2));
-    assert!(text(&cut.stderr).contains("expected a whole file of gzip"));
+    assert!(text(&cut.stderr).contains("expected a complete gzip file"));
     assert!(
         text(&cut.stdout)
             .contains("a rule is broken, and a test failed, and the rest of the file was not read")

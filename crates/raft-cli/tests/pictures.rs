@@ -99,7 +99,7 @@ fn mistakes_are_named() {
         ),
         (
             vec!["picture", "once", "--clip", "2s..1s"],
-            "expected a time and a later one",
+            "expected a start time and a later end time",
         ),
         (vec!["picture", "once", "--hide", "moon"], "any of timers"),
         (
@@ -107,8 +107,11 @@ fn mistakes_are_named() {
             "at most 16 characters",
         ),
         (vec!["picture", "once", "-o", "missing/x.svg"], "missing/x.svg: "),
-        (vec!["markdown", "-", "--home", ""], "name the new file with -o"),
-        (vec!["markdown", "x.md", "--home", "a b"], "expected an address"),
+        (
+            vec!["markdown", "-", "--home", ""],
+            "name the output file with -o",
+        ),
+        (vec!["markdown", "x.md", "--home", "a b"], "expected a URL"),
     ] {
         let output = raft(Path::new("."), &arguments);
         assert_eq!(output.status.code(), Some(2), "{arguments:?}");

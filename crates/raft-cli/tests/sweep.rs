@@ -144,7 +144,7 @@ fn runs_of_earlier_releases_are_merged_with_a_notice() {
         printed(&["sweep", experiment])
     );
     assert!(
-        String::from_utf8_lossy(&output.stderr).contains("not checked that all runs are of one scenario")
+        String::from_utf8_lossy(&output.stderr).contains("cannot check that all runs come from one scenario")
     );
 }
 
@@ -155,7 +155,7 @@ fn the_table_says_in_how_many_runs_a_command_found_no_leader() {
     let missed = lines.matches(r#""values":[]"#).count();
     assert!((1..40).contains(&missed), "{missed}");
     let table = printed(&["sweep", experiment]);
-    let warning = format!("In {missed} of 40 runs, `crash leader` was not carried out: nobody led.");
+    let warning = format!("In {missed} of 40 runs, `crash leader` was not carried out: there was no leader.");
     assert!(table.contains(&warning), "{table}");
     assert_eq!(String::from_utf8_lossy(&merged(&lines).stdout), table);
 }

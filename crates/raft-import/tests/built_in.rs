@@ -98,7 +98,7 @@ fn no_alarms(seeds: Range<u64>, steps: usize) {
             for alarm in [
                 "with snapshot index",
                 "vote for itself",
-                "unused room",
+                "unused capacity",
                 "was not checked",
             ] {
                 assert!(

@@ -31,12 +31,12 @@ fn elections(rows: &str) -> String {
 #[rustfmt::skip] // a table
 fn elections_without_a_winner_say_who_did_not_do_what() {
     let cases = [
-        ("2 C T 2 0 1; 3 F T - 0 11", "S3 has the best log among the servers that answer, and never became a candidate in terms 2 to 9, for 2.8 s. S2 stood instead, with a log that is behind"),
+        ("2 C T 2 0 1; 3 F T - 0 11", "S3 has the best log among the servers that answer, and never became a candidate in terms 2 to 9, for 2.8 s. S2 started elections instead, with a log that is behind"),
         ("2 C T 2 0 -; 3 F T - 0 1; 4 C T 4 0 11", "S3 has the best log among the servers that answer"),
         ("2 C T 2 0 1; 5 C T 5 0 -; 3 F T - 0 11; 4 F T - 0 11", "S3 and S4 have the best log"),
         ("2 C T 2 0 11; 3 F T - 0 1", "S3 voted for nobody in 8 terms, although the candidate's log was up to date."),
         ("2 C T 2 0 11; 3 F T 2 0 11; 2 F T 2 0 11", "In 8 terms a candidate got the votes of a majority, and did not become leader."),
-        ("2 C T 2 0 11; 3 C T 3 0 11", "S2 and S3 repeatedly became candidates of the same term within less than 1 ms of each other. Their timeouts are alike: about 400 ms. Only random timeouts keep candidates apart (§5.2).\nThe term rose from 1 to 9 without a winner. In 8 of these terms, several servers stood."),
+        ("2 C T 2 0 11; 3 C T 3 0 11", "S2 and S3 repeatedly became candidates of the same term within less than 1 ms of each other. Their timeouts are nearly equal: about 400 ms. Only random timeouts keep candidates apart (§5.2).\nThe term rose from 1 to 9 without a winner. In 8 of these terms, several servers were candidates."),
         ("2 C T 2 0 11; 3 F T 1 0 11", "S3 entered 7 terms with its vote from an earlier term"),
         ("2 F 1 1 0 11; 3 F 1 1 0 11", "The leader S1 is silent, and no server is a candidate. S2 and S3 should have started an election in the last 2.8 s, and did not."),
         ("2 C 2 2 0 11; 3 F 2 - 0 11", "Nobody has won term 2. S2 and S3 should have started an election"),

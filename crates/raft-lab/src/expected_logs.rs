@@ -75,7 +75,7 @@ fn refute_origin(can_arise: bool, disks: &DiskLogs) -> Option<String> {
         return Some(unknown(gap));
     }
     match OriginSearch::by_highest_term(&disks.question).finish() {
-        Origin::NotDecided => Some("this is not decided, because the search has used up its steps".into()),
+        Origin::NotDecided => Some("this is undecided, because the search reached its step limit".into()),
         Origin::Story { by_term, .. } => {
             (!can_arise).then(|| format!("the logs can arise by term {}", by_term.0))
         }
@@ -128,5 +128,5 @@ fn unknown(gap: Gap) -> String {
         GapCause::LyingDisk => "a server could rely on what its disk had not synced",
         GapCause::ReplacedDisk => "a disk was replaced",
     };
-    format!("the logs alone do not tell, because {because}")
+    format!("the logs alone cannot answer this, because {because}")
 }

@@ -39,7 +39,7 @@ impl RefusedOrder {
     pub fn text(&self) -> String {
         let at = self.at.0 / 1000;
         let order = match self.command.as_str() {
-            STOP => format!("The order to {STOP}"),
+            STOP => format!("The command to {STOP}"),
             line => format!("`{line}`"),
         };
         format!("{order} at {at} ms was not carried out: {}.", self.why)
@@ -114,7 +114,7 @@ fn command(order: &Order, server: NodeId) -> String {
 /// The server for which the order was, and why it did nothing.
 fn why_lost(because: OrderLostBecause) -> (NodeId, String) {
     match because {
-        OrderLostBecause::NoLeader => (LEADER, "nobody led".into()),
+        OrderLostBecause::NoLeader => (LEADER, "there was no leader".into()),
         OrderLostBecause::Down { server } => (server, format!("{server} was down")),
         OrderLostBecause::Paused { server } => (server, format!("{server} was paused")),
         OrderLostBecause::NoBackup { server } => (server, format!("{server} had no backup")),
@@ -127,7 +127,7 @@ fn why_refused(note: &Note, server: NodeId) -> Option<String> {
         Note::ChangeRefused { because } => match because {
             ChangeRefusal::NotLeader => "it was not the leader",
             ChangeRefusal::HandingOver => "it was handing over to another leader",
-            ChangeRefusal::ChangeUnderWay => "the change of members before it was not complete",
+            ChangeRefusal::ChangeUnderWay => "the previous membership change was not complete",
             ChangeRefusal::NothingCommitted => "it had not yet committed an entry of its term",
             ChangeRefusal::NoVoters => "no voter would have been left",
             ChangeRefusal::NothingToChange => "there was nothing to change",

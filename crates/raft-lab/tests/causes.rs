@@ -128,19 +128,19 @@ fn orders_that_come_to_nothing_are_told() {
     assert_eq!(
         refused("servers 4;voters 3;@0s timeout S1;@1s add S4;@1s remove S2;@3s end"),
         [
-            "`remove S2` at 1000 ms was not carried out: S1 refused, because the change of members before it was not complete."
+            "`remove S2` at 1000 ms was not carried out: S1 refused, because the previous membership change was not complete."
         ]
     );
     assert_eq!(
         refused("servers 3;@1ms crash leader;@1s end"),
-        ["The order to stop the leader at 1 ms was not carried out: nobody led."]
+        ["The command to stop the leader at 1 ms was not carried out: there was no leader."]
     );
     assert_eq!(
         refused(
             "servers 3;set storage blocking;@0s remove S2;@0s timeout S1;@1s crash S3;@1s transfer S1->S3;@2s stall S1 50ms;@2s C1 put x=1;@2030ms transfer S1->S3;@2030ms remove S3;@3s end"
         ),
         [
-            "`remove S2` at 0 ms was not carried out: nobody led.",
+            "`remove S2` at 0 ms was not carried out: there was no leader.",
             "`transfer S1->S3` at 1000 ms was not carried out: S1 gave up, because S3 did not take over in time.",
             "`remove S3` at 2030 ms was not carried out: S1 refused, because it was handing over to another leader.",
             "`transfer S1->S3` at 2030 ms was not carried out: S1 gave up, because S3 did not take over in time.",

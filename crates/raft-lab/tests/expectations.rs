@@ -96,9 +96,9 @@ fn a_run_is_not_linearizable_from_the_first_invalid_read_on() {
     let holds: Vec<bool> = results.iter().map(|result| result.holds).collect();
     assert_eq!(holds, [true, true, true, false]);
     let why = &results[3].sentence;
-    let start = "expect linearizable does not hold: get x stale returned 1 at 1.9";
+    let start = "expect linearizable does not hold: get x stale returned 1 at 19";
     assert!(
-        why.starts_with(start) && why.contains(" although put x=2 was acknowledged at 1."),
+        why.starts_with(start) && why.contains(" although put x=2 was acknowledged at 15"),
         "{why}"
     );
 }

@@ -198,7 +198,7 @@ fn a_run_warns_of_what_its_values_do_not_show() {
     assert_eq!(
         warnings("measure elections;@1ms..9ms pause leader;@10ms timeout S1;@500ms add S2;@1s end"),
         [
-            "`pause leader` was not carried out: nobody led",
+            "`pause leader` was not carried out: there was no leader",
             "`add S2` was not carried out: S1 refused, because there was nothing to change"
         ]
     );

@@ -98,9 +98,9 @@ fn orders_and_their_refusals_have_a_line() {
         "Nobody leads, so nobody adds S4",
         "S4 is told to take a snapshot",
         "S1 is told to add S4 as learner",
-        "S1 refuses: a change is under way",
+        "S1 refuses: a change is pending",
         "S2 refuses: it is not the leader",
-        "S1 refuses: S4 is no other voter",
+        "S1 refuses: S4 is not another voter",
         "S3 is down, so it does not take a snapshot",
     ] {
         assert!(text.contains(line), "{line}: {text}");

@@ -137,7 +137,7 @@ fn what_cannot_work_is_named() {
         ),
         (
             election("function Heartbeet(me) {}", ""),
-            "line 1: the world never calls Heartbeet",
+            "line 1: the simulator never calls Heartbeet",
         ),
         (
             "function onElectionTimeout(me) {}".into(),
@@ -150,7 +150,7 @@ fn what_cannot_work_is_named() {
         (election("import a from 'a'", ""), "line 1: import cannot work"),
         (
             election("", "me.state = 'candidate'"),
-            "line 2: me.state means nothing to the world. Did you mean me.role?",
+            "line 2: me.state is unknown to the simulator. Did you mean me.role?",
         ),
         (election("  let n = 0", "n++"), "line 2: \"n\" would be shared"),
         (
@@ -214,7 +214,7 @@ fn an_unused_helper_with_a_name_of_the_interface_gets_a_remark_when_the_world_mi
     assert_eq!(fingerprint, run(&without).0);
     assert_eq!(
         console,
-        ["The world never calls onCommand in line 1. Did you mean Command?"]
+        ["The simulator never calls onCommand in line 1. Did you mean Command?"]
     );
 }
 

@@ -53,7 +53,7 @@ faults! {
     Restart "restart" Ends faults [] "Restart"
         "The server starts again. It first syncs what was written but not synced.";
     PowerOff "power-off" Begins faults [] "Power off"
-        "The machine loses power. Data that are not synced are lost.";
+        "The machine loses power. Unsynced data is lost.";
     PowerOn "power-on" Ends faults [] "Power on"
         "The machine starts again with what is on its disk.";
     Wipe "wipe" Begins disk [Raft] "Wipe"
@@ -61,7 +61,7 @@ faults! {
     Pause "pause" Begins faults [] "Pause"
         "The process stops running. Messages wait; the disk and the clock continue.";
     Freeze "freeze" Begins faults [] "Freeze"
-        "The machine stands still, with its clock, as when it is migrated. After resume its clock is behind.";
+        "The machine and its clock stop, as during a VM migration. After resume its clock is behind.";
     Resume "resume" Ends faults [] "Resume"
         "The process continues. It first handles everything that is due.";
     Backup "backup" Begins disk [Raft] "Back up"

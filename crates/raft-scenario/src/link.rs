@@ -244,7 +244,7 @@ fn unknown(text: &str, sign: char) -> ParseError {
         text,
         text.len(),
         &format!(".{}", printable(sign)),
-        "a known escape after the point, such as .t for -> or .q for a quotation mark",
+        "a known escape after the dot, such as .t for -> or .q for a quotation mark",
     )
 }
 
@@ -274,14 +274,9 @@ fn fragment(text: &str) -> Result<Option<String>, ParseError> {
         return Ok(None); // a comment in a scenario may mention a link
     }
     if is_address(line) {
-        let (_, fragment) = line.split_once('#').ok_or_else(|| {
-            error(
-                line,
-                line.len(),
-                "",
-                "a # and a scenario at the end of the address",
-            )
-        })?;
+        let (_, fragment) = line
+            .split_once('#')
+            .ok_or_else(|| error(line, line.len(), "", "a # and a scenario at the end of the URL"))?;
         return Ok(Some(fragment.into()));
     }
     let fragment = line.strip_prefix('#').unwrap_or(line);
@@ -554,7 +549,7 @@ mod tests {
     fn mistakes_in_a_link_are_explained() {
         assert_eq!(
             refusal("https://example.org/"),
-            "line 1, column 21: found nothing, expected a # and a scenario at the end of the address"
+            "line 1, column 21: found nothing, expected a # and a scenario at the end of the URL"
         );
         assert_eq!(
             refusal("raft%201;title%20%C3%9C%FF"),
@@ -566,7 +561,7 @@ mod tests {
         );
         assert_eq!(
             refusal("#raft+1/title+a.yb"),
-            "line 2, column 8: found \".y\", expected a known escape after the point, such as .t for -> or .q for a quotation mark"
+            "line 2, column 8: found \".y\", expected a known escape after the dot, such as .t for -> or .q for a quotation mark"
         );
         for broken in [".x", ".xx", ".x110000x", ".xd800x", ".x41"] {
             assert!(refusal(&format!("#raft+1/title+{broken}")).contains("found \".x\""));

@@ -173,11 +173,11 @@ settings! {
         "Before a server increases its term, it asks whether it could win an election (thesis 9.6).";
     Apply apply "apply" Span = millis(0, 0), limits::APPLY, RAFT, log "Apply an entry"
         "How long a server needs to apply an entry to its state machine. Replies wait for this."
-        "It applies one entry after another. Reads wait too, but Raft goes on.";
+        "It applies one entry after another. Reads wait too, but replication continues.";
     SnapshotEvery snapshot_every "snapshot-every" Option<u32> = None, Or("never", 1..=limits::SNAPSHOT_EVERY), RAFT, log "Snapshot every"
         "A server takes a snapshot when this many applied entries can leave its log (§7).";
     SnapshotKeep snapshot_keep "snapshot-keep" u32 = 0, 0..=limits::SNAPSHOT_EVERY, RAFT, log "Entries kept"
-        "How many of the latest applied entries the log keeps then. A follower that is not further behind needs no snapshot."
+        "How many of the latest applied entries stay in the log after a snapshot. A follower that is not further behind needs no snapshot."
         "The snapshot ends before these entries. The command `snapshot` keeps none.";
     Restore restore "restore" Duration = Duration(0), limits::RESTORE, RAFT, log "Snapshot restore"
         "How long a server needs to restore a received snapshot. It acknowledges the snapshot only then."
@@ -198,16 +198,16 @@ settings! {
     ResumeOrder random_resume "resume-order" bool = false, RESUME_ORDER, RAFT, timing "Order after a pause"
         "What a paused server handles first when it resumes. timers-first: expired timers, then messages in order of arrival. random: timers and connections race, as in a server with several threads."
         "With random, the timers run before or after the waiting messages, with equal probability. The senders are served in random order, and each sender’s messages keep their order.";
-    PromoteAt promote_at "promote-at" Ppm = Ppm::ALL, Share, RAFT, log "Learner’s share"
-        "Which share of the committed entries a learner needs before it can become a voter. Under load it hardly ever has all of them (thesis 4.2.1).";
-    Membership changes_when_applied "membership" bool = false, MEMBERSHIP, RAFT, log "A change of members counts"
-        "From when a server uses a change of members. when-appended: as soon as its log has the entry (§6). when-applied: when it has applied the entry, as in etcd."
-        "With when-applied, the old voters must commit the change, so a cluster without a majority cannot remove a voter. A server that has a committed change starts no election before it has applied it. If you switch to when-applied during a run, that concerns only later changes of members.";
-    Noop noop "no-op" bool = true, ON_OFF, RAFT, log "No-op of a new leader"
+    PromoteAt promote_at "promote-at" Ppm = Ppm::ALL, Share, RAFT, log "Learner catch-up"
+        "What percentage of the committed entries a learner needs before it can become a voter. Under load it hardly ever has all of them (thesis 4.2.1).";
+    Membership changes_when_applied "membership" bool = false, MEMBERSHIP, RAFT, log "Membership takes effect"
+        "When a server adopts a membership change. when-appended: as soon as its log has the entry (§6). when-applied: when it has applied the entry, as in etcd."
+        "With when-applied, the old voters must commit the change, so a cluster without a majority cannot remove a voter. A server that has a committed change does not start an election until it has applied it. If you switch to when-applied during a run, only later membership changes are affected.";
+    Noop noop "no-op" bool = true, ON_OFF, RAFT, log "New leader’s no-op"
         "A leader begins its term with an entry without a command. Without it, the leader commits nothing until a client writes (§8)."
-        "Until then, it commits no entries of earlier terms, answers no linearizable reads and changes no members.";
+        "Until then, it cannot commit entries from earlier terms, answer linearizable reads or change the membership.";
     DriftBound drift_bound "drift-bound" Ppm = Ppm(0), InPpm, RAFT, reads "Maximum clock drift"
-        "How far the speeds of clocks may differ. Leases are shorter by this share (thesis 6.4.1).";
+        "How much clock rates may differ. Leases are shortened by this percentage (thesis 6.4.1).";
     Reads reads "reads" Option<ReadMode> = None, READS, RAFT, reads "Default read mode"
         "How a get without a mode reads. log: as a command in the log. stale: from any server. leader-local: from a server that believes it is the leader. read-index: from the leader, after a round of heartbeats. lease: from the leader, without that round while its lease lasts (thesis 6.4).";
     MessageCost message_cost "message-cost" Duration = Duration(0), limits::MESSAGE_COST, BOTH, timing "Cost of a message"
@@ -225,39 +225,39 @@ settings! {
         "How long a client waits for a reply before it tries another server. With never, it sends each operation only once."
         "If a server refuses because it knows no leader, the client waits an eighth of this time.";
     ClientWindow client_window "client-window" u32 = 1, 1..=limits::CLIENT_WINDOW, BOTH, clients "Operations at once"
-        "How many operations of a client can be under way at once. The others wait."
+        "How many operations a client can have in flight. The others wait."
         "A few clients with many operations can keep a cluster busy.";
     Contact contact "contact" Contact = Contact::Leader, CONTACTS, BOTH, clients "Asks first"
         "The server that a client tries first: the leader that it last knew, or a random server for each operation.";
     Forwarding forwarding "forwarding" bool = false, ON_OFF, RAFT, clients "Forwarding"
-        "A follower sends a client’s request on to the leader that it knows, and the answer back. Otherwise it refuses and names the leader (§8)."
-        "This concerns put, del and a get for the log, as in CockroachDB and Consul. If such an operation ends without success, its client does not know whether it took effect.";
+        "A follower forwards a client’s request to the leader that it knows, and relays the answer. Otherwise it refuses and names the leader (§8)."
+        "This applies to put, del and reads through the log, as in CockroachDB and Consul. If such an operation ends without success, its client does not know whether it took effect.";
     ReadForwarding read_forwarding "read-forwarding" bool = false, ON_OFF, RAFT, clients "Read forwarding"
         "A follower forwards leader-local and lease reads to the leader that it knows, and relays the answer, as in Consul. Otherwise it refuses them and names the leader.";
     Latency(Scope in LinksOrRegions) latency "latency" Delay = millis(10, 15).into(), LATENCY, BOTH, network "Latency"
-        "How long a message travels. “sometimes 500ms 1%” after it: one in a hundred takes that long."
+        "How long a message takes to arrive. Add “sometimes 500ms 1%”, and one in a hundred takes that long."
         "A link carries at most 128 messages in each direction. Further messages are lost. In place of a link, `europe<->us` stands for all links between these regions, in both directions, and `us<->us` for those within one.";
     Loss(Scope in Links) loss "loss" Ppm = Ppm(0), Share, BOTH, network "Loss"
-        "The share of messages that are lost.";
+        "The percentage of messages that are lost.";
     Duplicate(Scope in Links) duplicate "duplicate" Ppm = Ppm(0), Share, BOTH, network "Duplication"
-        "The share of messages that arrive twice.";
+        "The percentage of messages that arrive twice.";
     Bandwidth(Scope in Links) bandwidth "bandwidth" Option<Rate> = None, Or("unlimited", RATE), BOTH, network "Bandwidth"
         "How fast a link accepts messages, one after another. A message has 100 bytes plus its content."
         "The content is 16 bytes and the text for each entry, a whole snapshot, or a client’s request. The latency is added. Snapshots travel on a connection of their own, one at a time, so heartbeats and entries do not wait for them.";
     Write(Scope in Servers) write "write" Delay = micros(100, 200).into(), DISK, BOTH, disk "Write"
-        "How long a disk takes to write to its cache. “sometimes 1s 0.1%” after it: one write in a thousand takes that long.";
+        "How long a disk takes to write to its cache. Add “sometimes 1s 0.1%”, and one write in a thousand takes that long.";
     Fsync(Scope in Servers) fsync "fsync" Delay = millis(1, 3).into(), DISK, BOTH, disk "Fsync"
-        "How long a disk takes to sync what was written. Votes and acknowledgements wait for this (thesis 3.8). “sometimes 2s..5s 0.1%” after it: one sync in a thousand takes that long."
+        "How long a disk takes to sync what was written. Votes and acknowledgements wait for this (thesis 3.8). Add “sometimes 2s..5s 0.1%”, and one sync in a thousand takes that long."
         "A write and its sync together take at least 1 µs, even with `write 0ms` and `fsync 0ms`.";
     Disk(Scope in OneServer) disk "disk" DiskMode = DiskMode::Honest, DISKS, BOTH, disk "The disk"
         "lies: the disk reports writes as synced, but a power loss erases them. full: a write finds no space, and the server stops itself."
         "When a disk becomes honest again, its next sync also stores everything that it had only reported as synced.";
     TornWrites torn_writes "torn-writes" bool = false, ON_OFF, BOTH, disk "Torn writes"
         "After a power loss, the disk has the first part of the data that were not synced."
-        "That is some complete writes, and some entries of the next write. Recovery removes the incomplete end. Data on which the server relied although they were not synced are lost completely.";
+        "That is some complete writes, and some entries of the next write. Recovery removes the incomplete end. Unsynced data that the server relied on is lost completely.";
     Storage storage "storage" Storage = Storage::Parallel, STORAGE, RAFT, disk "While writing"
-        "What a server does while its disk writes. parallel: all that does not depend on the write (thesis 10.2.1). write-first: a leader sends entries only from its disk. blocking: nothing, so a slow disk delays heartbeats."
-        "With blocking, timers, messages and orders wait too.";
+        "What a server does while its disk writes. parallel: everything that does not depend on the write (thesis 10.2.1). write-first: a leader sends entries only from its disk. blocking: nothing, so a slow disk delays heartbeats."
+        "With blocking, timers, messages and admin commands wait too.";
     SyncEvery sync_every "sync-every" Duration = Duration(0), limits::SYNC_EVERY, BOTH, disk "Sync every"
         "How long a server may rely on a write before it syncs it. A power loss erases what is not synced. 0 ms: it syncs first."
         "Otherwise it replies as soon as the write is in the page cache.";

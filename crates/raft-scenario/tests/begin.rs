@@ -65,7 +65,7 @@ fn the_latest_term_is_that_of_the_last_entry_in_any_log() {
 fn what_raft_cannot_have_written_is_refused() {
     assert_eq!(
         refusal("begin S1 log 1 2 1"),
-        "column 18: found \"1\", expected a term from 2 on, because terms never fall in a log"
+        "column 18: found \"1\", expected a term from 2 on, because terms never decrease in a log"
     );
     assert!(refusal("begin S1 log 0 1").contains("expected a term from 1 on"));
     assert_eq!(

@@ -111,7 +111,7 @@ fn a_disk_or_link_can_sometimes_be_slow() {
     assert!(printed.contains(text.lines().nth(1).unwrap()), "{printed}");
     assert_eq!(
         refusal("set fsync 1ms sometimes 2s"),
-        "column 27: found nothing, expected a share from 0% to 100%, such as 10% or 200ppm"
+        "column 27: found nothing, expected a percentage from 0% to 100%, such as 10% or 200ppm"
     );
     assert_eq!(
         refusal("set fsync 1ms sometimes 2m 1%"),

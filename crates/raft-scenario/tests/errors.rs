@@ -272,7 +272,7 @@ fn mistakes_in_a_load_are_explained() {
     );
     assert_eq!(
         refusal("@0ms load C1 mixed every 50ms"),
-        "column 20: found \"every\", expected a share from 0% to 100%, such as 10% or 200ppm"
+        "column 20: found \"every\", expected a percentage from 0% to 100%, such as 10% or 200ppm"
     );
     assert_eq!(
         refusal("@0ms load C1 get after 0ms of 1001 keys"),
@@ -323,7 +323,7 @@ fn bandwidths_are_within_limits() {
 #[test]
 fn shares_and_drifts_are_within_limits() {
     for bad in ["101%", "1000001ppm", "0.00001%", "-1%", "1.5ppm"] {
-        let expected = "expected a share from 0% to 100%, such as 10% or 200ppm";
+        let expected = "expected a percentage from 0% to 100%, such as 10% or 200ppm";
         assert_eq!(
             refusal(&format!("set loss {bad}")),
             format!("column 10: found \"{bad}\", {expected}")
@@ -433,7 +433,7 @@ fn keys_and_values_are_short_words() {
 
 #[test]
 fn comments_are_in_quotes_and_short() {
-    let quotes = "expected a text in quotes, such as \"Hello.\"";
+    let quotes = "expected a quoted string, such as \"Hello.\"";
     assert_eq!(
         refusal("@0ms say hello there"),
         format!("column 10: found \"hello there\", {quotes}; did you mean \"hello there\"?")
@@ -489,7 +489,7 @@ fn texts_are_of_limited_size() {
         Scenario::parse(&text)
             .unwrap_err()
             .to_string()
-            .contains("expected a text of at most 65536 bytes")
+            .contains("expected a scenario of at most 65536 bytes")
     );
     let terms = format!("{HEAD}expect log{}", " 1".repeat(limits::LOG + 1));
     assert!(

@@ -44,7 +44,7 @@ safe_forms! {
         "The server stays behind in its term, which can delay elections for a long time.";
     ReplyIgnored LaterTermInReply
         "The network could have lost the reply with the same result."
-        "A leader that was replaced goes on taking writes, which are never committed.";
+        "A deposed leader keeps accepting writes, which are never committed.";
     StepsDown OldRequest
         "A server may become a follower at any time."
         "A late message can cause a needless election.";
@@ -54,49 +54,49 @@ safe_forms! {
 
     // Elections.
     VoteAfterElection VoteStands
-        "The term has its leader, and this was no vote for it. The leader's majority keeps its votes, so nobody else can win."
-        "Nothing in this form. But the same line is unsafe if it ever changes a vote for the winner.";
+        "The term has its leader, and this was not a vote for it. The leader's majority keeps its votes, so nobody else can win."
+        "Nothing in this case. But the same code is unsafe if it ever changes a vote for the winner.";
     LoyalVoter VoteGranted
         "The server has heard from a leader since its last timeout, so it may ignore candidates (thesis 4.2.3)."
         "No election succeeds until a majority has timed out.";
     CandidateStays CandidateGivesWay
         "The leader's majority keeps its votes, so this candidate cannot win the term."
-        "The candidate goes on with an election that is over, and can start a needless one.";
+        "The candidate continues an election that is over, and can start a needless one.";
     TimerNotRestarted TimerRestarts
         "Safety does not depend on timing (§5.6)."
-        "Needless elections can replace a leader that works.";
+        "Needless elections can replace a healthy leader.";
     TimerRestarted TimerRunsOn
         "Safety does not depend on timing (§5.6)."
-        "It can delay elections: a server that cannot win keeps the others from standing.";
+        "It can delay elections: a server that cannot win keeps the others from starting one.";
 
     // Replication.
     StaleTailRemoved RemoveOnlyConflicts
         "These entries are of earlier terms, and the leader does not have them. So none of them is committed."
-        "Nothing in this form. But the same line is unsafe if a message is late, or ends before the leader's log does.";
+        "Nothing in this case. But the same code is unsafe if a message is late, or ends before the leader's log does.";
     RefusedOnce EntriesAccepted
         "A refusal promises nothing, and the follower can accept the next message."
         "The leader goes back, and sends entries again.";
 
     // Commitment.
     MatchIndexCommitted MatchIndexConfirmed
-        "That index is committed already, so counting it commits nothing new."
+        "That index is already committed, so counting it commits nothing new."
         "matchIndex no longer says what the follower has. A leader that sends only what follows it never repairs that log.";
     MatchIndexBeforeTerm MatchIndexConfirmed
         "The leader counts copies only of entries of its own term, and those come after that index."
         "matchIndex no longer says what the follower has. A leader that sends only what follows it never repairs that log.";
     CommitIndexFalls CommitNeverFalls
-        "What is committed stays committed, whoever forgets it. Raft's specification in TLA+ lets the index fall too."
+        "What is committed stays committed, whoever forgets it. Raft's TLA+ specification also lets the index decrease."
         "A state machine that follows commitIndex back applies entries twice.";
     StoredEverywhere CommitOwnTerm
         "Every server has the entry, so every later leader has it (§5.4.2)."
-        "Nothing in this form. But the same line is unsafe if a majority is enough for it.";
+        "Nothing in this case. But the same code is unsafe if a majority is enough for it.";
     KnownToMatch CommitWhatWasSent
-        "The leader has committed that index, and an earlier message has shown that their logs are equal up to there."
-        "Nothing in this form. But the same line is unsafe if the follower has entries that this leader has not checked.";
+        "The leader has committed that index, and an earlier message has shown that their logs match up to there."
+        "Nothing in this case. But the same code is unsafe if the follower has entries that this leader has not checked.";
 
     // Stable storage.
     RefusalNotSaved VoteSaved
-        "A refusal promises nothing. After a restart, the server is as if it had never got the request."
+        "A refusal promises nothing. After a restart, it is as if the server had never received the request."
         "After a restart, the server has to learn of the term again.";
 }
 

@@ -166,7 +166,7 @@ fn a_stale_read() {
     let one = clients.put("1");
     let two = clients.put("2");
     let stale = clients.get(2, Some("1"), Some(one));
-    let sentence = "get x returned 1 at 0.6 s, although put x=2 was acknowledged at 0.4 s.";
+    let sentence = "get x returned 1 at 600 ms, although put x=2 was acknowledged at 400 ms.";
     clients.is_broken(&[one, two, stale], sentence);
 }
 
@@ -176,7 +176,7 @@ fn a_stale_read_of_a_value_that_was_written_twice() {
     let one = clients.put("1");
     let two = clients.put("1");
     let stale = clients.get(2, Some("1"), Some(one));
-    let sentence = "get x returned 1 at 0.6 s, although put x=1 was acknowledged at 0.4 s and this 1 is from an earlier write.";
+    let sentence = "get x returned 1 at 600 ms, although put x=1 was acknowledged at 400 ms and this 1 is from an earlier write.";
     clients.is_broken(&[one, two, stale], sentence);
 }
 
@@ -185,7 +185,7 @@ fn a_lost_write() {
     let mut clients = Clients::new();
     let one = clients.put("1");
     let lost = clients.get(2, None, None);
-    let sentence = "get x found no value at 0.4 s, although put x=1 was acknowledged at 0.2 s.";
+    let sentence = "get x found no value at 400 ms, although put x=1 was acknowledged at 200 ms.";
     clients.is_broken(&[one, lost], sentence);
 }
 
@@ -197,7 +197,7 @@ fn reads_that_return_an_older_value() {
     let new = clients.get(2, Some("2"), Some(two));
     let old = clients.get(3, Some("1"), Some(one));
     let sentence =
-        "get x returned 1 at 0.7 s, although C2's get x had already returned the later value 2 at 0.5 s.";
+        "get x returned 1 at 700 ms, although C2's get x had already returned the later value 2 at 500 ms.";
     clients.is_broken(&[one, new, old], sentence);
 }
 
@@ -209,7 +209,7 @@ fn a_read_of_a_failed_write_whichever_is_known_first() {
     let read = clients.get(2, Some("1"), Some(one));
     clients.is_broken(
         &[one, read],
-        "get x returned 1 at 0.4 s, although put x=1 failed.",
+        "get x returned 1 at 400 ms, although put x=1 failed.",
     );
 
     let mut clients = Clients::new();
@@ -219,7 +219,7 @@ fn a_read_of_a_failed_write_whichever_is_known_first() {
     clients.ends(1, one, Outcome::Failed);
     clients.is_broken(
         &[one, read],
-        "get x returned 1 at 0.3 s, although put x=1 failed.",
+        "get x returned 1 at 300 ms, although put x=1 failed.",
     );
 }
 
@@ -229,7 +229,7 @@ fn a_read_of_what_nobody_wrote() {
     let read = clients.get(2, Some("1"), Some(OpId(1)));
     clients.is_broken(
         &[read],
-        "get x returned 1 at 0.2 s, a value that no client had begun to write.",
+        "get x returned 1 at 200 ms, a value that no client had begun to write.",
     );
 }
 
@@ -246,7 +246,7 @@ fn an_anomaly_may_involve_four_operations() {
     clients.is_fine();
     clients.finds(1, again, Some("1"), Some(one));
     let sentence =
-        "get x returned 1 at 0.9 s, although C3's get x had already returned the later value 2 at 0.4 s.";
+        "get x returned 1 at 900 ms, although C3's get x had already returned the later value 2 at 400 ms.";
     clients.is_broken(&[one, first, late, again], sentence);
 }
 
@@ -261,7 +261,7 @@ fn an_unknown_write_may_be_done_at_any_time_or_never_but_not_undone() {
     clients.is_fine();
     let back = clients.get(2, Some("2"), Some(two));
     let sentence =
-        "get x returned 2 at 1.0 s, although C2's get x had already returned the later value 1 at 0.8 s.";
+        "get x returned 2 at 1000 ms, although C2's get x had already returned the later value 1 at 800 ms.";
     clients.is_broken(&[two, seen, back], sentence);
 }
 
@@ -295,7 +295,7 @@ fn a_read_that_finds_nothing_may_have_seen_any_deletion() {
     clients.is_fine();
     let stale = clients.get(3, Some("2"), Some(two));
     let sentence =
-        "get x returned 2 at 1.6 s, although C2's get x had already seen its later deletion at 1.4 s.";
+        "get x returned 2 at 1600 ms, although C2's get x had already seen its later deletion at 1400 ms.";
     let seen = OpId(stale.0 - 1);
     clients.is_broken(&[two, seen, stale], sentence);
 }
@@ -308,7 +308,7 @@ fn a_deletion_explains_only_reads_until_the_next_put() {
     clients.done(1, gone);
     let two = clients.put("2");
     let stale = clients.get(2, None, Some(gone));
-    let sentence = "get x found no value at 0.8 s, although put x=2 was acknowledged at 0.6 s.";
+    let sentence = "get x found no value at 800 ms, although put x=2 was acknowledged at 600 ms.";
     clients.is_broken(&[two, stale], sentence);
 }
 
@@ -323,7 +323,7 @@ fn one_deletion_takes_effect_once() {
     clients.is_fine();
     let two = clients.put("2");
     let second = clients.get(2, None, Some(gone));
-    let sentence = "get x found no value at 1.0 s, although put x=2 was acknowledged at 0.8 s.";
+    let sentence = "get x found no value at 1000 ms, although put x=2 was acknowledged at 800 ms.";
     let one = OpId(0);
     clients.is_broken(&[one, first, two, second], sentence);
 }
@@ -336,7 +336,7 @@ fn a_failed_deletion_explains_nothing() {
     let read = clients.get(2, None, Some(gone));
     clients.is_fine();
     clients.ends(1, gone, Outcome::Failed);
-    let sentence = "get x found no value at 0.5 s, although del x failed.";
+    let sentence = "get x found no value at 500 ms, although del x failed.";
     clients.is_broken(&[gone, read], sentence);
 }
 
@@ -401,7 +401,7 @@ fn a_read_of_what_was_applied_twice_says_so() {
     };
     assert!(matches!(because.although, Contradiction::Acknowledged { .. }) && because.twice);
     assert_eq!(because.guilty, [one, two, old]);
-    let sentence = "get x returned 1 at 0.6 s, although put x=2 was acknowledged at 0.4 s (the write was applied twice).";
+    let sentence = "get x returned 1 at 600 ms, although put x=2 was acknowledged at 400 ms (the write was applied twice).";
     assert_eq!(because.to_string(), sentence);
     let evidence = Evidence::NotLinearizable {
         because: because.clone(),

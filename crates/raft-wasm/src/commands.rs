@@ -26,7 +26,7 @@ pub(crate) fn lines(commands: JsValue, scenario: &Scenario) -> Result<String, Js
 
 /// The error for an object that is no command or value.
 pub(crate) fn malformed() -> JsValue {
-    plain_error("This value is not possible here.")
+    plain_error("This value is not valid here.")
 }
 
 pub(crate) fn timed(timed: &Object, scenario: &Scenario) -> Option<Timed> {

@@ -121,7 +121,7 @@ pub(crate) fn parse_scenario(text: &str) -> Result<Scenario, JsValue> {
 pub(crate) fn runnable_scenario(text: &str) -> Result<Scenario, JsValue> {
     let scenario = parse_scenario(text)?;
     if scenario.program.is_some() && !raft_own::js::is_loaded() {
-        return Err(plain_error("The page has not loaded what runs programs yet."));
+        return Err(plain_error("The JavaScript runtime has not loaded yet."));
     }
     Ok(scenario)
 }

@@ -240,7 +240,7 @@ const CHINESE = {
   'Entries kept': '保留日志数',
   'Snapshot restore': '快照恢复耗时',
   'Quorum timeout': '多数派超时',
-  'Learner’s share': '学习者进度',
+  'Learner catch-up': '学习者进度',
   'Maximum clock drift': '最大时钟漂移',
   'Cost of a message': '消息处理耗时',
   'Vote timeout': '投票超时',

@@ -24,7 +24,7 @@ test('a setting can be typed, changed with a slider, reset and undone, and expla
   await chooseControls(page, 'Network');
   const loss = page.getByLabel('Loss', { exact: true });
   await loss.hover();
-  await expect(page.getByText('The share of messages that are lost.')).toBeVisible();
+  await expect(page.getByText('The percentage of messages that are lost.')).toBeVisible();
   await expect(page.getByText(/^@\d+\w+ set loss 0%$/)).toBeVisible();
   await loss.fill('12'); // a number alone is a percentage
   await expect(page.getByText(/^@\d+\w+ set loss 12%$/)).toBeVisible();

@@ -96,7 +96,7 @@ test('a broken rule leads to the code, to the whole run, and to a link', async (
   await page.goto('./?own');
   await page.getByRole('button', { name: 'One vote a term' }).click();
   await page.getByRole('button', { name: 'Show a solution' }).click();
-  await expect(page.getByText('One vote a term. The same candidate may ask again')).toBeVisible();
+  await expect(page.getByText('One vote per term. The same candidate may ask again')).toBeVisible();
   await page.getByRole('button', { name: 'Continue with this solution' }).click();
   await expect(page.getByRole('button', { name: /^One vote a term.*passed$/ })).toBeVisible();
   await line(page, 'me.votedFor !== null').click();

@@ -23,7 +23,7 @@ test('runs in which `crash leader` found no leader are counted and saved', () =>
   }
   collected.merge();
   const missed = 20 - collected.of(0).values.length;
-  const warning = '`crash leader` was not carried out: nobody led';
+  const warning = '`crash leader` was not carried out: there was no leader';
   expect(warningTexts(collected)).toContain(`In ${missed} of 20 runs, ${warning}.`);
 
   const saved = jsonLines({

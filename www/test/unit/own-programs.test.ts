@@ -26,7 +26,7 @@ const [first = { name: '', text: '' }] = scenarios;
 
 beforeAll(() => {
   initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
-  expect(() => Session.open(first.text)).toThrow('has not loaded what runs programs');
+  expect(() => Session.open(first.text)).toThrow('JavaScript runtime has not loaded');
   runProgramsWith(new Machines(modules.quickjs, { deadlineMs: Number.POSITIVE_INFINITY })); // the machine may be busy
 });
 

@@ -121,7 +121,7 @@ test('a branch can be compared with another and removed', () => {
   expect(comparison?.logs[0]).toMatchObject({ server: 'S1', index: 2, here: null, there: { text: 'x=1' } });
   expect(session.compareBranch(1, 1, 100)).toBeNull();
   expect(frame(session)).toEqual(here);
-  expect(() => session.removeBranch(0)).toThrow('The first branch stays');
+  expect(() => session.removeBranch(0)).toThrow('The first branch cannot be removed');
   session.removeBranch(1);
   expect(session.branches()).toMatchObject([{ id: 0, current: true }]);
 });

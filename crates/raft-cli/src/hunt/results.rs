@@ -162,7 +162,7 @@ impl Hunted {
         };
         let more = if self.file.is_some() { " more" } else { "" };
         let plural = if commands == 1 { "" } else { "s" };
-        let proven = if self.fewest { ", the fewest there are" } else { "" };
+        let proven = if self.fewest { ", the fewest possible" } else { "" };
         format!("{commands}{more} command{plural}{proven}: {harm}")
     }
 

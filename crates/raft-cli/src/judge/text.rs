@@ -220,7 +220,7 @@ fn verdict(report: &Report) -> String {
         limits.push("the question above needs an answer".into());
     }
     if clusters().any(|cluster| !cluster.gaps.is_empty()) {
-        limits.push("not all was judged (see above)".into());
+        limits.push("not everything was judged (see above)".into());
     }
     if report.error.is_some() {
         limits.push("the rest of the file was not read".into());
@@ -249,11 +249,14 @@ fn finding(name: &str, run: &JudgedRun, found: &TraceFinding) -> Vec<String> {
     lines.extend(found.check.demand());
     lines.extend(match run.consequence(found).map(|place| &run.findings[place]) {
         Some(later) => Some(format!(
-            "What follows: {} is violated in {}.",
+            "Consequence: {} is violated in {}.",
             later.check.name(),
             run.place_of(later.seq)
         )),
-        None => found.check.risk().map(|risk| format!("What can follow: {risk}")),
+        None => found
+            .check
+            .risk()
+            .map(|risk| format!("Possible consequence: {risk}")),
     });
     if let Some((event, step)) = (found.contradicts).and_then(|event| Some((event, run.step(event)?))) {
         lines.push(format!(

@@ -110,7 +110,7 @@ impl Library {
         let (find, stopped_by) = (find.transpose()?, stop.reason());
         drop(news);
         if tally.runs == 0 && stopped_by == Some(StoppedBy::Budget) {
-            return Err("the --budget was over before the first run had ended".into());
+            return Err("the --budget ran out before the first run finished".into());
         }
         if let Some(find) = &find {
             page.write(&self.command, &[&find.run])?;

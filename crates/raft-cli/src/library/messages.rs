@@ -54,7 +54,7 @@ pub(super) fn print(run: &LibraryRun, times: &RangeInclusive<WorldTime>) {
 fn fate(run: &LibraryRun, id: EnvelopeId) -> &'static str {
     let fate = (run.trace.simulation.as_ref()).and_then(|world| world.fates.get(&id.0.into()));
     match fate.map(|fate| fate.kind) {
-        None | Some(FateKind::Underway) => " (on its way)",
+        None | Some(FateKind::Underway) => " (in flight)",
         Some(FateKind::Held) => " (held)",
         Some(FateKind::Lost) => " (lost)",
         Some(FateKind::Cut) => " (cut off)",

@@ -65,7 +65,7 @@ pub(super) fn not_checked(Named { name, scenario, .. }: &Named, run: &LibraryRun
     let is_test = (scenario.expects.iter()).any(|expect| expect.what == Expected::NoViolation);
     let other_seeds = (is_test && run.findings.is_empty()).then(|| {
         format!(
-            "Not checked: other seeds than {}. A library whose timing has changed can pass one run and keep its bug. {RETRY}",
+            "Not checked: seeds other than {}. A library whose timing has changed can pass one run and keep its bug. {RETRY}",
             scenario.seed
         )
     });
@@ -149,7 +149,7 @@ pub(super) fn found(
         .map(|(kind, (seed, ..))| format!("{} (seed {seed})", kind.name()))
         .collect();
     let others = (!others.is_empty()).then(|| format!("Other findings: {}", others.join(", ")));
-    let retry = format!("To test a repair: {RETRY}");
+    let retry = format!("To test a fix: {RETRY}");
     let lines = findings(run)
         .into_iter()
         .chain([origin])
@@ -271,7 +271,7 @@ fn evidence(trace: &JudgedRun, kind: FindingKind) -> Vec<String> {
         found
             .check
             .risk()
-            .map(|risk| format!("  What can follow: {risk}")),
+            .map(|risk| format!("  Possible consequence: {risk}")),
     );
     lines
 }
@@ -338,8 +338,8 @@ fn limits(
     });
     let gaps = gaps
         .iter()
-        .map(|(sentence, runs)| format!("Not all was judged in {runs} of the runs. {sentence}"));
-    let never_at_all = "Not checked: changes of the members, and the values that clients get".into();
+        .map(|(sentence, runs)| format!("Not everything was judged in {runs} of the runs. {sentence}"));
+    let never_at_all = "Not checked: membership changes, and the values returned to clients".into();
     let has_reads = checked.contains_key(&Check::Property(Property::ReadFreshness));
     let no_write = (has_reads && !has_write).then(|| {
         "No read could be stale, because no committed entry showed the `command` of a client.".into()

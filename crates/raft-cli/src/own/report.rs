@@ -82,17 +82,13 @@ fn wrong_step(step: &WrongStepFrame, &StageResult { stage, judged, .. }: &StageR
     let _ = writeln!(out, "  The rule ({}): {}", step.section, step.demand);
     let follows = judged.violations.first().filter(|_| judged.violation_follows);
     let _ = match (follows, step.break_raft) {
-        (Some(first), _) => writeln!(
-            out,
-            "  What follows: the violation of {} above.",
-            first.property()
-        ),
+        (Some(first), _) => writeln!(out, "  Consequence: the violation of {} above.", first.property()),
         (None, Some(rule)) => writeln!(
             out,
-            "  What can follow: {} `raft hunt --off {rule}` shows that with the built-in Raft.",
+            "  Possible consequence: {} `raft hunt --off {rule}` shows that with the built-in Raft.",
             step.risk
         ),
-        (None, None) => writeln!(out, "  What can follow: {}", step.risk),
+        (None, None) => writeln!(out, "  Possible consequence: {}", step.risk),
     };
     out
 }

@@ -34,7 +34,7 @@ pub(super) struct FigureFlags {
     /// The language of the labels: zh gives simplified Chinese, any other English
     #[arg(long, value_name = "LANGUAGE")]
     lang: Option<String>,
-    /// Replace single labels, such as "leader=primary"
+    /// Replace individual labels, such as "leader=primary"
     #[arg(long)]
     labels: Option<String>,
     /// The part of the run to show, such as 450ms..1200ms. --from and --to override its ends.
@@ -78,6 +78,6 @@ impl FigureFlags {
 fn range(text: &str) -> Result<(WorldTime, WorldTime), String> {
     match text.split_once("..").map(|(from, to)| (time(from), time(to))) {
         Some((Ok(from), Ok(to))) if from < to => Ok((from, to)),
-        _ => Err("expected a time and a later one, such as 450ms..1200ms".into()),
+        _ => Err("expected a start time and a later end time, such as 450ms..1200ms".into()),
     }
 }

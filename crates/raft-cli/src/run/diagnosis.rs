@@ -46,7 +46,7 @@ pub(crate) fn text(Diagnosed { diagnosis, remedies }: &Diagnosed) -> String {
         .longest_change
         .filter(|_| !diagnosis.troubles.is_empty())
     {
-        let _ = writeln!(out, "  the longest change of leader took {} ms", longest.0 / 1000);
+        let _ = writeln!(out, "  the longest leader change took {} ms", longest.0 / 1000);
     }
     out
 }

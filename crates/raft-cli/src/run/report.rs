@@ -38,7 +38,7 @@ pub(crate) fn text(named: &Named, run: &Run, figures: &Figures, diagnosed: Optio
     out.push_str(&servers_text(&run.state().servers));
     out.push_str(&own::errors(&run.console()));
     if let Some(limit) = run.limit() {
-        let _ = writeln!(out, "  {limit}: too much happens in it");
+        let _ = writeln!(out, "  {limit}: it reached the event limit");
     }
     if let Some(wait) = run.longest_wait() {
         let _ = writeln!(out, "{}", longest_wait(&wait));
@@ -49,32 +49,27 @@ pub(crate) fn text(named: &Named, run: &Run, figures: &Figures, diagnosed: Optio
         let _ = writeln!(out, "  no property violated");
     }
     for violation in run.violations() {
-        let _ = writeln!(
-            out,
-            "  {}: {violation} ({} µs)",
-            violation.property(),
-            violation.at.0
-        );
+        let _ = writeln!(out, "  {violation} (at {} ms)", violation.at.0 as f64 / 1000.0);
     }
     let mut broken = run.violations().iter().map(raft_trace::Violation::property);
     let reported = broken.any(|property| property == Property::Linearizability);
     let _ = match run.linearizable() {
-        Verdict::Yes => writeln!(out, "  what clients saw is linearizable"),
-        Verdict::No { .. } if reported => writeln!(out, "  so what clients saw is not linearizable"),
+        Verdict::Yes => writeln!(out, "  the client history is linearizable"),
+        Verdict::No { .. } if reported => writeln!(out, "  so the client history is not linearizable"),
         Verdict::No { since, because } if !run.violations().is_empty() => writeln!(
             out,
-            "  not linearizable: {because} ({} µs)\n    That is not a further violation: these clients use reads or writes that need not be linearizable.",
-            since.at.0
+            "  not linearizable: {because} (at {} ms)\n    That is not a further violation: these clients use reads or writes that need not be linearizable.",
+            since.at.0 as f64 / 1000.0
         ),
         Verdict::No { since, because } => writeln!(
             out,
-            "  not linearizable: {because} ({} µs)\n    That violates no property: these clients use reads or writes that need not be linearizable.",
-            since.at.0
+            "  not linearizable: {because} (at {} ms)\n    That violates no property: these clients use reads or writes that need not be linearizable.",
+            since.at.0 as f64 / 1000.0
         ),
         Verdict::Unknown { since } => writeln!(
             out,
-            "  whether what clients saw is linearizable nobody knows: too many writes got no answer ({} µs)",
-            since.at.0
+            "  whether the client history is linearizable is unknown: too many writes got no answer (at {} ms)",
+            since.at.0 as f64 / 1000.0
         ),
     };
     out

@@ -28,7 +28,7 @@ fn assert_says(trace: &str, status: i32, parts: &[&str], others: &[&str]) {
 #[rustfmt::skip] // a table
 fn each_sample_has_its_result() {
     let samples: [(&str, i32, &[&str], &[&str]); 19] = [
-        ("erased-vote-hides-the-stall.txt", 1, &["The test failed", "S2 voted for nobody in 6 terms", "Wrong step: vote-stands is broken in line 5"], &["What follows"]),
+        ("erased-vote-hides-the-stall.txt", 1, &["The test failed", "S2 voted for nobody in 6 terms", "Wrong step: vote-stands is broken in line 5"], &["Consequence"]),
         ("best-log-never-campaigns.txt", 3, &["* S2 has the best log among the servers that answer, and never became a candidate", "Does a refused vote reset its election timer?"], &["voted for nobody"]),
         ("slow-catch-up.txt", 3, &["S1 and S2 gain 1 entry every 2 s, and are 8 entries behind.", "The last commit took 7.7 s"], &["at commit index"]),
         ("timeout-hides-own-frames.txt", 3, &["[sync.Mutex.Lock]", "lab.(*Raft).makeArgs()", "waits for a lock in `(*Raft).send.func1`. `(*Raft).makeArgs` has panicked"], &["testing.wait", "applied"]),
@@ -38,13 +38,13 @@ fn each_sample_has_its_result() {
         ("entries-with-their-index.jsonl", 0, &["read as [index, term, command]"], &[]),
         ("lines-without-a-role.jsonl", 3, &["2 lines have a server and a term, but no `role`, and were skipped."], &[]),
         ("short-role-names.txt", 0, &["4 lines of traces, no broken rule"], &[]),
-        ("snapshot-index-not-saved.txt", 3, &["* S2 restarted in line 18 with snapshot index 0. It was 3, and the log is still cut", "not all was judged"], &["`base`", "at commit index"]),
+        ("snapshot-index-not-saved.txt", 3, &["* S2 restarted in line 18 with snapshot index 0. It was 3, and the log is still cut", "not everything was judged"], &["`base`", "at commit index"]),
         ("two-failed-tests.txt", 3, &["TestOne: The test failed in line 15", "TestTwo: The test failed in line 31"], &[]),
         ("term-falls-to-0-in-one-process.txt", 1, &["MonotonicTerm is violated in line 15"], &["starts again"]),
         ("stale-first-entry-after-install.txt", 1, &["snapshot-replaces is broken in line 27", "is read as the snapshot's last entry"], &[]),
         ("best-log-ignores-higher-terms.txt", 3, &["* S1 has the best log, but", "that S2 had already used. Does S1 adopt a later term when it refuses a vote"], &["timeouts"]),
         ("apply-error.txt", 3, &["* The tester complains about what a server applied"], &["The leader S0"]),
-        ("log-with-spare-room.txt", 0, &["look like unused room, and are ignored"], &["expected", "Repair"]),
+        ("log-with-spare-room.txt", 0, &["look like unused capacity, and are ignored"], &["expected", "Repair"]),
         ("candidate-without-own-vote.txt", 0, &["In line 17, S1 is leader in term 2 while its vote is still S0."], &[]),
         ("others-print-late.jsonl", 3, &["In line 3, S1 leads term 1 with 2 of 5 votes", "S3, S4 and S5 first printed later", "Not checked without", "`voters`: leader-has-votes"], &[", leader-has-votes"]),
     ];
@@ -64,7 +64,7 @@ fn the_json_of_a_sample_has_the_same_result() {
         ("stale-first-entry-after-install.txt", "/0/violations/0/property", "snapshot-replaces"),
         ("best-log-ignores-higher-terms.txt", "/0/failure/observations/0", "adopt a later term"),
         ("apply-error.txt", "/0/failure/observations/0", "what a server applied"),
-        ("log-with-spare-room.txt", "/0/notes", "unused room"),
+        ("log-with-spare-room.txt", "/0/notes", "unused capacity"),
         ("candidate-without-own-vote.txt", "/0/notes", "its vote is still S0"),
         ("others-print-late.jsonl", "/0/not_checked", "leader-has-votes"),
     ] {
@@ -119,7 +119,7 @@ fn the_gravest_comes_first_and_a_rule_is_said_once() {
         "TestStall: The test failed",
         "ElectionSafety is also violated in 1 other run (TestLeaders: line 49)",
         "TestA: Wrong step: vote-stands is broken in line 10",
-        "What can follow: Two candidates win the same term.",
+        "Possible consequence: Two candidates win the same term.",
         "The same happens in 2 other runs (TestB: line 16; TestStall: line 26)",
         "TestLoser: Note on line 4: S0 changed its vote in term 1 from S0 to S1, after S1 had won that term.",
         "Why it is safe:",
@@ -138,7 +138,7 @@ fn a_violation_follows_only_from_a_step_about_the_same_election() {
             &format!("{line}\n{}\n--- PASS", line.replace(":3,", ":4,")),
         )
     };
-    let follows = "What follows: ElectionSafety is violated in line 6.";
+    let follows = "Consequence: ElectionSafety is violated in line 6.";
     assert_says(
         &then_leads(1),
         1,
@@ -149,7 +149,7 @@ fn a_violation_follows_only_from_a_step_about_the_same_election() {
         &then_leads(5),
         1,
         &["ElectionSafety is violated in line 7", "Wrong step"],
-        &["What follows"],
+        &["Consequence"],
     );
 
     let json = |trace: &str| -> serde_json::Value {

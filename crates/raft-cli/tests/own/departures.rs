@@ -142,12 +142,12 @@ fn a_beginner_is_told_the_values_and_the_line_of_a_mistake() {
         (
             unset,
             "2",
-            "me.log[prevLogIndex] is no entry: the index is NaN. me.nextIndex[2] has no value.",
+            "me.log[prevLogIndex] is not an entry: the index is NaN. me.nextIndex[2] has no value.",
         ),
         (
             compact.replace("me.log[n - 1]", "me.log[n]"),
             "2",
-            "me.log[n] is no entry: the index is 1, and the log ends at 0",
+            "me.log[n] is not an entry: the index is 1, and the log ends at 0",
         ),
         (
             compact.replace("    let i = Math", "    if (q) {\n      q.x;\n    let i = Math"),

@@ -73,7 +73,7 @@ fn a_hunt_shows_its_progress_without_a_terminal_and_does_not_pass_when_it_is_int
 #[test]
 fn a_budget_ends_a_hunt_that_has_made_a_run() {
     let hunt = |budget: &str| with(&core(""), &["hunt", "--budget", budget]);
-    assert_says(Some(hunt("0.001ms")), 2, &["before the first run had ended"]);
+    assert_says(Some(hunt("0.001ms")), 2, &["before the first run finished"]);
     assert_says(Some(hunt("soon")), 2, &["such as 90s"]);
     let mut longer_and_longer = (7..).map(|power| hunt(&format!("{}ms", 1 << power)));
     let ended = longer_and_longer.find(|(_, text)| !text.contains("before the first run"));

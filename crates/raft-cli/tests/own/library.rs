@@ -65,7 +65,7 @@ fn the_core_has_no_finding_and_the_verdict_says_what_was_checked() {
         "In 6 of 6 runs",
         "ReadFreshness",
         "commit-own-term",
-        "Not checked: changes",
+        "Not checked: membership changes",
     ];
     assert_says(Some(with(&core(""), &["hunt", "--seeds", "1..6"])), 0, &parts);
 }
@@ -188,7 +188,7 @@ fn progress_is_demanded_of_a_majority_that_nobody_disturbs() {
         "@1s partition S1 | S2 S3",
         "@1s crash S1;@5500ms restart S1",
     ] {
-        assert_says(check(faults), 1, &["Progress", "S2 and S3 are a majority"]);
+        assert_says(check(faults), 1, &["Progress", "S2 and S3 form a majority"]);
     }
     for faults in [
         "@1s crash S1 S2",
@@ -206,7 +206,7 @@ fn progress_is_demanded_of_a_majority_that_nobody_disturbs() {
 #[test]
 fn two_servers_that_stay_pre_candidates_are_found() {
     let soak = ["soak", "--seed", "258", "--count", "1"];
-    let parts = ["Progress in 1 runs", "Nobody leads", "are a majority"];
+    let parts = ["Progress in 1 runs", "Nobody leads", "form a majority"];
     assert_says(Some(with(&core("pre-vote-answered"), &soak)), 1, &parts);
     let parts = ["In 1 of these, a minority stayed down"];
     assert_says(Some(with(&core("with-pre-vote"), &soak)), 0, &parts);
@@ -249,7 +249,7 @@ fn a_find_that_passes_with_other_timing_is_found_again_with_other_seeds() {
     let (changed, repaired) = (core("up-to-date-vote other-timing"), core("other-timing"));
     let parts = [
         "1 of 1 hold",
-        "Not checked: other seeds than ",
+        "Not checked: seeds other than ",
         "`raft hunt --program",
     ];
     assert_says(Some(with(&changed, &["check", LOST_WRITE])), 0, &parts);
@@ -412,7 +412,7 @@ fn a_panic_an_exit_and_a_flood_are_findings_that_name_the_event() {
 #[test]
 fn an_adapter_that_breaks_the_protocol_gets_a_sentence_that_names_the_event() {
     for (mode, sentence) in [
-        ("chance", "A run must repeat"),
+        ("chance", "Runs must be deterministic"),
         ("[1]", "expected a JSON object"),
         (r#"{"sned":[]}"#, "unknown field `sned`, expected one of"),
         (r#"{"wake":120}"#, "wake must be later than now"),
@@ -420,7 +420,7 @@ fn an_adapter_that_breaks_the_protocol_gets_a_sentence_that_names_the_event() {
             r#"{"send":[{"to":4,"label":"x","body":0}]}"#,
             "there is no other server 4",
         ),
-        (r#"{"reads":[[7,0]]}"#, "S2 has got no read 7"),
+        (r#"{"reads":[[7,0]]}"#, "S2 has not received read 7"),
         (r#"{"state":{"term":1}}"#, "missing field `role`"),
         (r#"{"state":{"term":1,"role":"boss","commit":0}}"#, "boss"),
         (

@@ -104,7 +104,7 @@ const MISTAKES: &[(&str, &str, &str)] = &[
     (
         "place-0",
         "me.log = []",
-        "ElectionTimeout, LINE: me.log must be a list whose place 0 holds { term: 0 }",
+        "ElectionTimeout, LINE: me.log must be a list whose index 0 holds { term: 0 }",
     ),
     (
         "commit",
@@ -154,26 +154,30 @@ const MISTAKES: &[(&str, &str, &str)] = &[
     (
         "random",
         "Math.random()",
-        "LINE: Math.random is not there: a run must repeat",
+        "LINE: Math.random is not available: runs must be deterministic",
     ),
-    ("date", "Date.now()", "LINE: Date is not there: a run must repeat"),
+    (
+        "date",
+        "Date.now()",
+        "LINE: Date is not available: runs must be deterministic",
+    ),
     (
         "timer",
         "setTimeout(save, 100)",
-        "LINE: setTimeout is not there: a run must repeat",
+        "LINE: setTimeout is not available: runs must be deterministic",
     ),
     ("unknown", "me.x.y = 1", "ElectionTimeout, LINE: "),
     (
         "misspelt",
         "me.curentTerm = 1",
-        "ElectionTimeout, LINE: me.curentTerm means nothing to the world. Did you mean me.currentTerm?",
+        "ElectionTimeout, LINE: me.curentTerm is unknown to the simulator. Did you mean me.currentTerm?",
     ),
+    ("global", "globalThis.count = 1", "top-level values are immutable"),
     (
-        "global",
-        "globalThis.count = 1",
-        "what is outside the functions, never change",
+        "global-date",
+        "globalThis.Date.now()",
+        "LINE: Date is not available",
     ),
-    ("global-date", "globalThis.Date.now()", "LINE: Date is not there"),
     (
         "entry",
         "me.log.push({ command: \"x\" }); save()",
@@ -276,7 +280,7 @@ fn a_storm_of_messages_ends_with_a_sentence() {
     let line = "  for (const read of me.reads) {";
     let (status, text) = own("storm", &with(line, &format!("  Heartbeat(me);\n{line}")), "1");
     assert!(
-        status == 1 && text.contains("AppendEntriesReply: each message leads to further ones"),
+        status == 1 && text.contains("AppendEntriesReply: each message triggers more messages"),
         "{text}"
     );
 }
@@ -307,7 +311,7 @@ fn a_program_that_cannot_work_is_refused_before_it_runs() {
             "name",
             "function RequestVoteReply",
             "function RequestVoteResponse",
-            "line 39: the world never calls RequestVoteResponse",
+            "line 39: the simulator never calls RequestVoteResponse",
         ),
         (
             "reply",
@@ -319,7 +323,7 @@ fn a_program_that_cannot_work_is_refused_before_it_runs() {
             "silent",
             "  return { term: me.currentTerm, voteGranted: true };\n",
             "",
-            "RequestVote returned nothing, so the world sends no reply",
+            "RequestVote returned nothing, so the simulator sends no reply",
         ),
     ] {
         let (status, text) = own(name, &with(old, new), "1");
@@ -341,7 +345,7 @@ fn a_beginner_gets_a_program_that_is_never_replaced() {
     assert_eq!(raft(&["own", "--new", &name]).0, 0);
     std::fs::write(&file, "mine").expect("a file");
     let (status, text) = raft(&["own", "--new", &name]);
-    assert!(status == 2 && text.contains("exists already"), "{text}");
+    assert!(status == 2 && text.contains("already exists"), "{text}");
     assert_eq!(std::fs::read_to_string(&file).expect("a file"), "mine");
 }
 
@@ -455,5 +459,5 @@ fn each_added_line_has_a_sentence() {
         .iter()
         .find(|part| lines[part.first - 1] == "function Heartbeat(me) {" && lines[part.last - 1] == "}");
     let why = heartbeat.expect("the function").why;
-    assert_eq!(why, "While the leader lives, all others must hear from it.");
+    assert_eq!(why, "While the leader is alive, all others must hear from it.");
 }

@@ -87,7 +87,7 @@ fn a_bug_gives_a_short_run_that_repeats_without_the_program_and_tests_the_repair
     }
     assert_eq!(
         own(&right, &["--scenario", &file]),
-        (0, "✓ Who may lead\nThat says less than usual: stage 7 has saved this run, so the rules of later stages do not count.\n".into())
+        (0, "✓ Who may lead\nThis is a weaker test than usual: this run was saved at stage 7, so the rules of later stages do not apply.\n".into())
     );
 }
 
@@ -137,7 +137,7 @@ const MISTAKES: &[(&str, &str)] = &[
     (r#"echo '{"server":2}'"#, "Print exactly one line for each event"),
     (
         r#"say '"term":1'"#,
-        r#""term" means nothing to the world. An answer can have server, role, currentTerm"#,
+        r#""term" is unknown to the simulator. An answer can have server, role, currentTerm"#,
     ),
     (
         r#"say '"role":"Leader"'"#,

@@ -80,8 +80,8 @@ fn a_failure_says_the_step_with_its_line_the_rule_and_what_follows() {
     assert_eq!(status, 1, "{text}");
     for part in [
         "S1 leads term 4, and committed the entry of term 2 at index 2 by counting its copies.\n    line ",
-        "me.commitIndex = index;\n  The rule (§5.4.2): A leader commits by counting copies only an entry of its own term.\n",
-        "What follows: the violation of LeaderCompleteness above.",
+        "me.commitIndex = index;\n  The rule (§5.4.2): A leader commits an entry by counting copies only if it is from its own term.\n",
+        "Consequence: the violation of LeaderCompleteness above.",
     ] {
         assert!(text.contains(part), "{text}");
     }
@@ -100,7 +100,7 @@ fn a_wrong_step_without_a_violation_leads_to_a_run_of_the_built_in_raft() {
         "7",
     );
     assert!(
-        text.contains("What can follow: ") && text.contains("`raft hunt --off learners-vote`"),
+        text.contains("Possible consequence: ") && text.contains("`raft hunt --off learners-vote`"),
         "{text}"
     );
 }
@@ -261,14 +261,14 @@ fn a_flaw_counts_even_if_its_run_does_not_show_it_again() {
     exam.finish();
     let missed = exam.judged().missed.join(" ");
     assert!(
-        missed.contains("the first time an error ended a server") && exam.found().is_some(),
+        missed.contains("the first time an error crashed a server") && exam.found().is_some(),
         "{missed}"
     );
 }
 
 #[test]
 fn fewer_runs_than_usual_are_remarked_in_every_form() {
-    let remark = "That says less than usual: --runs is 10 instead of 100.";
+    let remark = "This is a weaker test than usual: --runs is 10 instead of 100.";
     let (status, text) = own("fewer", &solution(LAST).program, "5");
     assert_eq!((status, text), (0, format!("✓ 5 Replicate\n{remark}\n")));
     let file = temporary("fewer.js").to_string_lossy().into_owned();

@@ -149,7 +149,7 @@ fn withdraw_findings(run: &mut JudgedRun) {
     if let Some(found) = mem::take(&mut run.findings).first() {
         let (name, line) = (found.check.name(), run.place_of(found.seq));
         run.add_gap(format!(
-            "Tests ran at the same time, and their lines do not say which test has printed them. As one cluster, they would break {name} in {line}. Print `cluster`, print with `t.Log`, or run `go test -parallel 1`."
+            "Tests ran at the same time, and their lines do not say which test printed them. As one cluster, they would break {name} in {line}. Print `cluster`, print with `t.Log`, or run `go test -parallel 1`."
         ));
     }
 }
@@ -301,7 +301,7 @@ impl Test<'_> {
         for run in runs {
             run.notes.extend(self.transcript.layout.note().map(String::from));
             if self.transcript.has_unused_slots {
-                run.notes.push("Entries of term 0 at the end of `log` look like unused room, and are ignored. To leave them out, print only the used part, such as `rf.log[:n]`.".into());
+                run.notes.push("Entries of term 0 at the end of `log` look like unused capacity, and are ignored. To leave them out, print only the used part, such as `rf.log[:n]`.".into());
             }
             let habits = Habit::ALL.into_iter().filter(|habit| style.has(*habit));
             run.notes.extend(habits.map(|habit| habit.note().into()));

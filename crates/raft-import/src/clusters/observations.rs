@@ -236,7 +236,7 @@ impl Moment<'_> {
     fn silence(&self) -> Option<String> {
         let shortest = self.seen().filter_map(|server| self.silent_for(server)).min()?;
         Some(format!(
-            "{} printed nothing in the last {shortest}. A running server sends heartbeats, gets them or times out. A silent one may be stopped, or wait for a lock.",
+            "{} printed nothing in the last {shortest}. A running server sends heartbeats, gets them or times out. A silent one may be stopped or waiting for a lock.",
             names(self.seen().filter(|server| self.is_silent(*server)))
         ))
     }

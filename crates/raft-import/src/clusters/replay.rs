@@ -451,7 +451,7 @@ impl<'a> Cluster<'a> {
                 }
                 (
                     "becomes leader with a log that cannot be read",
-                    "Repair the broken lines.",
+                    "Fix the malformed lines.",
                 )
             }
         };

@@ -60,7 +60,7 @@ impl Display for LineError {
             Log(Some(found)) => write!(f, "`log` to be a list of [term, command], found {found}"),
             Entry { index, found } => write!(f, "[term, command] at index {index} of `log`, found {found}"),
             EmptyEntry => f.write_str("[term, command] in `log`, found {}. Go prints no unexported fields: name them Term and Command"),
-            Same { most } => write!(f, "`same` to be at most {most}, the number of known entries in the server's line before"),
+            Same { most } => write!(f, "`same` to be at most {most}, the number of known entries in the server's previous line"),
             ReadNotBegun(read) => write!(f, "an earlier line of this server in which read {read} begins"),
             Base => f.write_str("`base` to be [index, term] of the last entry in the snapshot"),
             From { least, most, found } => write!(f, "`from` to be between {least} and {most}, where the known log ends, found {found}"),

@@ -332,7 +332,7 @@ fn observations(stacks: &[Stack]) -> Vec<String> {
     });
     let sends = places(Doing::Sends).map(|places| {
         let wait = wait(Doing::Sends);
-        format!("{wait} to send on a channel in {places}. A sender that holds the lock stops its server until somebody receives.")
+        format!("{wait} to send on a channel in {places}. A sender that holds the lock blocks its server until the value is received.")
     });
     let crash = places(Doing::Crashes).map(|place| format!("The program crashed in {place}."));
     let race = places(Doing::Races).map(|places| format!("Go found a data race in {places}."));

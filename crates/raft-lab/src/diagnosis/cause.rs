@@ -62,8 +62,8 @@ impl Cause {
             match (place, set.len()) {
                 (0, 1) => format!("The cause is {lines}."),
                 (0, _) => format!("The cause is {lines} together."),
-                (_, 1) => format!("{lines} alone does the same."),
-                _ => format!("{lines} alone do the same."),
+                (_, 1) => format!("{lines} alone has the same effect."),
+                _ => format!("{lines} alone have the same effect."),
             }
         };
         match self {

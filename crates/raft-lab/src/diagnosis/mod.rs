@@ -138,7 +138,7 @@ impl Diagnosis {
         if let Some(more @ 1..) = self.refused.len().checked_sub(MOST_ORDERS) {
             remarks.push(format!(
                 "The same goes for {}.",
-                plural(more as u64, "more order")
+                plural(more as u64, "more admin command")
             ));
         }
         let is_told = |server| {

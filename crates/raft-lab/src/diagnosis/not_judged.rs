@@ -86,7 +86,7 @@ impl NotJudged {
             OpenQuestion::Cause => format!("the cause of {problems}"),
             OpenQuestion::BlamedLines => format!("whether every line blamed for {problems} is needed"),
             OpenQuestion::OtherSeeds => format!("whether the cause of {problems} holds with more seeds"),
-            OpenQuestion::OtherCauses => format!("whether still other lines cause {problems}"),
+            OpenQuestion::OtherCauses => format!("whether any other lines cause {problems}"),
             OpenQuestion::Remedies => format!("possible remedies for {problems}"),
             OpenQuestion::ViolationRemedy => "what prevents the violation".into(),
             OpenQuestion::MayFail => "whether more voters may fail".into(),

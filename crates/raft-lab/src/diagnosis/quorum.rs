@@ -151,7 +151,7 @@ impl Quorum {
         let mut missing = missing_text(&self.missing, true);
         if let Some((a, b)) = self.apart {
             let and = if missing.is_empty() { "" } else { ", and " };
-            missing = format!("{missing}{and}{a} and {b} do not hear each other in time");
+            missing = format!("{missing}{and}{a} and {b} cannot reach each other in time");
         }
         match (self.may_fail, missing.is_empty()) {
             (None, _) => format!("{voters}; {missing}, so nobody can lead"),

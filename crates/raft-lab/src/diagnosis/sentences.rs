@@ -22,7 +22,7 @@ impl Mechanism {
                 format!("{leader}, the leader, was removed and stepped down.")
             }
             Mechanism::LeaderPaused { leader } => {
-                format!("{leader}, the leader, {} still.", verb("stands", "stood"))
+                format!("{leader}, the leader, {} paused.", verb("is", "was"))
             }
             Mechanism::LeaderCutOff { leader } => {
                 format!(
@@ -31,8 +31,8 @@ impl Mechanism {
                 )
             }
             Mechanism::DeafLeader { leader } => format!(
-                "{leader}, the leader, {} from no majority. Its heartbeats still {} a majority, and {} an election.",
-                verb("hears", "heard"),
+                "{leader}, the leader, {} not hear from a majority. Its heartbeats still {} a majority, and {} an election.",
+                verb("does", "did"),
                 verb("reach", "reached"),
                 verb("prevent", "prevented")
             ),
@@ -60,11 +60,11 @@ impl Mechanism {
                 let old = quorum.outgoing.len();
                 match quorum.voters.len() {
                     voters if old > 0 => format!(
-                        "{missing}. A change of members needs {} of the {voters} new voters and {} of the {old} old ones.",
+                        "{missing}. A membership change needs {} of the {voters} new voters and {} of the {old} old ones.",
                         quorum.needed(),
                         needed(old)
                     ),
-                    1 => format!("{missing}, and there is no other voter."),
+                    1 => format!("{missing}, and there is not another voter."),
                     2 => format!("{missing}, and both voters are needed."),
                     voters => format!(
                         "{missing}, and {} of {voters} voters are needed.",
@@ -77,7 +77,7 @@ impl Mechanism {
                 waited_for_disks(servers)
             ),
             Mechanism::SilentFollowers { leader, servers } => format!(
-                "{} and sent nothing meanwhile. So {leader}, the leader, heard from no majority and stepped down.",
+                "{} and sent nothing meanwhile. So {leader}, the leader, lost contact with the majority and stepped down.",
                 waited_for_disks(servers)
             ),
             Mechanism::AskedServer { server } => {
@@ -102,25 +102,25 @@ impl Mechanism {
                 "A follower got no heartbeat within its election timeout. The shortest election timeout was {timeout}."
             ),
             Mechanism::SlowLinks => format!(
-                "Message latency was up to {link}. To get a vote takes two messages and two writes to disk, and the shortest election timeout was {timeout}."
+                "Message latency was up to {link}. Getting a vote takes two messages and two writes to disk, and the shortest election timeout was {timeout}."
             ),
             Mechanism::SlowDisks => format!(
-                "A disk took up to {disk}. To get a vote takes two writes to disk and two messages, and the shortest election timeout was {timeout}."
+                "A disk took up to {disk}. Getting a vote takes two writes to disk and two messages, and the shortest election timeout was {timeout}."
             ),
             // Who deposes a leader.
             Mechanism::Removed { server } => format!(
-                "{server} {} not a voter of this cluster, but {} not know it. It was removed and heard no leader, so it asked for votes, and its higher term deposed the leader.",
+                "{server} {} not a voter of this cluster, but {} not know it. It was removed and heard from no leader, so it asked for votes, and its higher term deposed the leader.",
                 verb("is", "was"),
                 verb("does", "did")
             ),
             Mechanism::Returned { server } => format!(
-                "{server} had been cut off from the leader and had raised its term. When it was back, its higher term deposed the leader."
+                "{server} had been cut off from the leader and had raised its term. When it rejoined, its higher term deposed the leader."
             ),
             Mechanism::Deaf { server } => format!(
-                "{server} did not hear the leader, so it asked for votes. Its higher term deposed the leader."
+                "{server} did not hear from the leader, so it asked for votes. Its higher term deposed the leader."
             ),
             Mechanism::Apart { a, b } => format!(
-                "{a} and {b} did not hear each other. While one of them led, the other asked for votes and deposed it."
+                "{a} and {b} could not reach each other. While one of them led, the other asked for votes and deposed it."
             ),
             Mechanism::StoodStill { server } => format!(
                 "The election timer of {server} expired while it was paused. When it resumed, it asked for votes and deposed the leader."
@@ -131,7 +131,7 @@ impl Mechanism {
                 "Several servers asked for votes at the same time, and none got a majority.".into()
             }
             Mechanism::NeverCatchesUp { server } => format!(
-                "{server} got one snapshot after the other. When one had arrived, the leader had already removed the entries that follow it."
+                "{server} received one snapshot after another. By the time each arrived, the leader had already removed the entries that follow it."
             ),
             Mechanism::FallsBehind { server } => {
                 format!("{server} stored entries more slowly than the others committed them.")
@@ -141,7 +141,7 @@ impl Mechanism {
                 format!("The pending requests had not reached {leader}, the leader.")
             }
             Mechanism::LateReplies { leader } => {
-                format!("{leader}, the leader, heard from no majority in time, so it stepped down.")
+                format!("{leader}, the leader, did not hear from a majority in time, so it stepped down.")
             }
             Mechanism::Unknown => return None,
         })

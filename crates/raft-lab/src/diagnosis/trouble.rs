@@ -138,9 +138,9 @@ impl Trouble {
                     format!("from {} to {} ms", period.start.0 / 1000, period.end.0 / 1000)
                 };
                 let periods: Vec<String> = self.occurrences.iter().map(text).collect();
-                format!("in {count} periods, {}, {total} in all", list(&periods))
+                format!("in {count} periods, {}, {total} in total", list(&periods))
             }
-            count => format!("in {count} periods between {first} and {last}, {total} in all"),
+            count => format!("in {count} periods between {first} and {last}, {total} in total"),
         }
     }
 

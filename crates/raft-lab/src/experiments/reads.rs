@@ -66,25 +66,25 @@ pub struct StaleRead {
     pub missed_us: u64,
 }
 
-/// For example: `C2 get x returned 1 at 2.004 s although put x=2 was acknowledged at 1.7 s`
+/// For example: `C2 get x returned 1 at 2004 ms although put x=2 was acknowledged at 1700 ms`
 impl fmt::Display for StaleRead {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let value = self.value.as_deref().unwrap_or("nothing");
         write!(
             f,
-            "{} get {} returned {value} at {} s although {} was acknowledged at {} s",
+            "{} get {} returned {value} at {} ms although {} was acknowledged at {} ms",
             self.client,
             self.key,
-            seconds(self.at_us),
+            milliseconds(self.at_us),
             self.missed_text,
-            seconds(self.missed_us)
+            milliseconds(self.missed_us)
         )
     }
 }
 
-/// Microseconds as seconds, without trailing zeros.
-fn seconds(us: u64) -> String {
-    let text = format!("{}.{:06}", us / 1_000_000, us % 1_000_000);
+/// Microseconds as milliseconds, without trailing zeros.
+fn milliseconds(us: u64) -> String {
+    let text = format!("{}.{:03}", us / 1_000, us % 1_000);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
@@ -336,7 +336,7 @@ mod tests {
         assert_eq!((stale.op, stale.seq, stale.missed), (OpId(4), Seq(5), OpId(2)));
         assert_eq!(
             stale.to_string(),
-            "C2 get x returned 1 at 0.005 s although put x=2 was acknowledged at 0.003 s"
+            "C2 get x returned 1 at 5 ms although put x=2 was acknowledged at 3 ms"
         );
     }
 

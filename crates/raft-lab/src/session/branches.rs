@@ -112,7 +112,7 @@ impl Session {
             },
         ) = self.branches[index].origin.clone()
         else {
-            let sentence = "The first branch stays, because all others come from it.";
+            let sentence = "The first branch cannot be removed, because all others descend from it.";
             return Err(CommandError::Refused(sentence.into()));
         };
         if index == self.current {

@@ -59,7 +59,7 @@ pub(super) fn answer(note: &Note) -> Option<String> {
         Note::ChangeRefused { because } => format!("refuses: {}", why_no_change(*because)),
         Note::TransferRefused { to, because } => match because {
             TransferRefusal::NotLeader => "refuses: it is not the leader".into(),
-            TransferRefusal::NotAnotherVoter => format!("refuses: {to} is no other voter"),
+            TransferRefusal::NotAnotherVoter => format!("refuses: {to} is not another voter"),
         },
         Note::TransferAborted { to } => format!("gives up the transfer to {to}"),
         _ => return None,
@@ -69,8 +69,8 @@ pub(super) fn answer(note: &Note) -> Option<String> {
 fn why_no_change(because: ChangeRefusal) -> &'static str {
     match because {
         ChangeRefusal::NotLeader => "it is not the leader",
-        ChangeRefusal::HandingOver => "it hands over",
-        ChangeRefusal::ChangeUnderWay => "a change is under way",
+        ChangeRefusal::HandingOver => "it is handing over",
+        ChangeRefusal::ChangeUnderWay => "a change is pending",
         ChangeRefusal::NothingCommitted => "no commit in its term",
         ChangeRefusal::NoVoters => "no voter would be left",
         ChangeRefusal::NothingToChange => "nothing to change",

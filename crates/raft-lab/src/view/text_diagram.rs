@@ -22,7 +22,7 @@ const TEXT: usize = 38;
 /// The number of lines after which the names of the lanes are repeated.
 const PAGE: usize = 40;
 /// The meaning of the symbols. A client's lane is solid while the client waits for a reply.
-const LEGEND: &str = "┃ leader  │ follower, or client that waits  ╎ candidate  ┊ paused  ✗ lost";
+const LEGEND: &str = "┃ leader  │ follower, or waiting client  ╎ candidate  ┊ paused  ✗ lost";
 
 /// Draws a period of a run as text, line by line. It needs every event of the run from the start.
 ///

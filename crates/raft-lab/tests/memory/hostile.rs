@@ -215,7 +215,7 @@ fn the_parser_refuses_extreme_values_with_a_sentence() {
         ("@99999999999999999999s end", "expected a time from 0"),
         (
             &*format!("title {long}"),
-            "expected a text of at most 65536 bytes",
+            "expected a scenario of at most 65536 bytes",
         ),
         (&*commands, "expected at most 2000 commands"),
     ] {

@@ -1,4 +1,4 @@
-//! What scenarios can expect of the logs on the disks, and when the logs alone do not tell.
+//! What scenarios can expect of the logs on the disks, and when the logs alone cannot answer this.
 
 use super::{parsed, refuted};
 use raft_core::{Index, NodeId, Term};
@@ -53,7 +53,7 @@ fn a_wrong_expectation_gets_the_right_answer() {
     }
     assert_eq!(why("cannot-arise"), None);
     let lying = refuted("raft 1;set disk S2 lies;@1s end;expect entry 1 safe on S1").concat();
-    assert!(lying.contains("the logs alone do not tell"), "{lying}");
+    assert!(lying.contains("the logs alone cannot answer this"), "{lying}");
 }
 
 #[test]

@@ -117,11 +117,11 @@ impl Exam {
 fn does_not_repeat(finding: Finding) -> String {
     let first_time = match finding {
         Finding::WrongStep(rule) => format!("a step broke the rule {rule:?}"),
-        Finding::Error => "an error ended a server".into(),
+        Finding::Error => "an error crashed a server".into(),
         Finding::Violation(property) => format!("it violated {}", property.name()),
         Finding::Trouble(_) => "the cluster stayed stuck".into(),
     };
     format!(
-        "A run should go the same way each time. But the first time {first_time}, and the second time nothing went wrong."
+        "A run should be deterministic. But the first time {first_time}, and the second time nothing went wrong."
     )
 }

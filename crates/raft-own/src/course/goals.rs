@@ -124,7 +124,7 @@ fn other_commands(server: &ServerState) -> Option<String> {
         .filter_map(|text| Some(text.split_once(" put ")?.1.into()))
         .collect();
     let found = if writes.is_empty() {
-        "no command of a client".into()
+        "no client command".into()
     } else {
         writes.join(", ")
     };

@@ -16,7 +16,7 @@ function enterTerm(me, term) {
   save();
 }
 
-// 1: No leader was heard of: become a candidate in a new term.
+// 1: No word from a leader: become a candidate in a new term.
 function ElectionTimeout(me) {
   me.role = "candidate";
   me.currentTerm += 1;
@@ -26,7 +26,7 @@ function ElectionTimeout(me) {
   me.votedFor = me.id;
   // 9: The new term and the vote must be on disk before anybody hears of them.
   save();
-  // 1: Ask all others for their votes, and say where the log ends.
+  // 1: Ask all peers for their votes, and say where the log ends.
   const lastLogIndex = me.log.length - 1;
   const lastLogTerm = me.log[lastLogIndex].term;
   for (const peer of me.peers) {
@@ -41,9 +41,9 @@ function RequestVote(me, request) {
   const refusal = { term: me.currentTerm, voteGranted: false };
   // 3: Do not waste the vote of this term on a candidate of an old one.
   if (request.term < me.currentTerm) return refusal;
-  // 3: One vote a term. The same candidate may ask again, as its answer can be lost.
+  // 3: One vote per term. The same candidate may ask again, as its answer can be lost.
   if (me.votedFor !== null && me.votedFor !== request.from) return refusal;
-  // 7: Refuse whoever may lack a committed entry. The later last term decides, then the longer log.
+  // 7: Refuse a candidate that may lack a committed entry. Compare last terms first, then log lengths.
   const lastLogIndex = me.log.length - 1;
   const lastLogTerm = me.log[lastLogIndex].term;
   if (request.lastLogTerm < lastLogTerm) return refusal;
@@ -83,7 +83,7 @@ function RequestVoteReply(me, reply) {
   Heartbeat(me);
 }
 
-// 2: While the leader lives, all others must hear from it.
+// 2: While the leader is alive, all others must hear from it.
 function Heartbeat(me) {
   for (const peer of me.peers) replicate(me, peer);
 }
@@ -100,7 +100,7 @@ function replicate(me, peer) {
   const prevLogTerm = me.log[prevLogIndex].term;
   const entries = me.log.slice(prevLogIndex + 1);
   const request = { term: me.currentTerm, prevLogIndex, prevLogTerm, entries, leaderCommit: me.commitIndex };
-  // 13: The answer will say to which round it belongs.
+  // 13: The reply will identify its round.
   request.round = me.round;
   // 2: Send it.
   send(peer, "AppendEntries", request);
@@ -124,14 +124,14 @@ function AppendEntries(me, request) {
   if (request.term < me.currentTerm) return { term: me.currentTerm, success: false };
   // 4: Another server has won the election of this term.
   me.role = "follower";
-  // 2: The leader lives, so wait for another timeout.
+  // 2: The leader is alive, so reset the election timer.
   resetElectionTimer();
-  // 5: Put the entries behind the one that they follow.
+  // 5: Put the entries after the one at prevLogIndex.
   const { prevLogIndex, prevLogTerm, entries, leaderCommit } = request;
-  // 8: If that one is missing or of another term, the logs part earlier. The leader has to go back.
+  // 8: If that one is missing or of another term, the logs diverge earlier. The leader has to go back.
   if (me.log[prevLogIndex]?.term !== prevLogTerm) {
     const refusal = { term: me.currentTerm, success: false };
-    // 11: Say where the log ends, or where the wrong term begins. What is committed is right.
+    // 11: Say where the log ends, or where the wrong term begins. Committed entries always match.
     const committed = me.commitIndex + 1;
     refusal.conflictTerm = me.log[prevLogIndex]?.term;
     refusal.conflictIndex = Math.max(committed, Math.min(prevLogIndex, me.log.length));
@@ -146,7 +146,7 @@ function AppendEntries(me, request) {
     const index = prevLogIndex + 1 + i;
     // 8: Keep an entry that is there already, and all after it: this message may be an old one.
     if (me.log[index]?.term === entry.term) return;
-    // 5: What another leader has left there gives way.
+    // 5: Overwrite what another leader left there.
     me.log.length = index;
     me.log.push(entry);
   });
@@ -158,22 +158,22 @@ function AppendEntries(me, request) {
   return { term: me.currentTerm, success: true };
 }
 
-// 4: Hear a follower's answer.
+// 4: Handle a follower's reply.
 function AppendEntriesReply(me, reply, request) {
   // 4: A leader that was replaced learns it here, before it hears from the new one.
   enterTerm(me, reply.term);
-  // 6: An answer to a request of an earlier term says nothing about today, whatever term the follower has reached since.
+  // 6: An answer to a request of an earlier term is stale, whatever term the follower has reached since.
   if (me.role !== "leader" || request.term !== me.currentTerm) return;
   const peer = reply.from;
   // 13: The follower still follows, so that counts for all reads that came before this round.
   for (const read of me.reads) {
     if (request.round >= read.round && !read.heard.includes(peer)) read.heard.push(peer);
   }
-  // 8: The logs part earlier: try again one entry before. An answer that came late changes nothing.
+  // 8: The logs diverge earlier: try again one entry before. An answer that came late changes nothing.
   if (!reply.success) {
     if (request.prevLogIndex !== me.nextIndex[peer] - 1) return;
     me.nextIndex[peer] = request.prevLogIndex;
-    // 11: The follower says where to go on, so nobody needs to go back one by one. This line only makes it faster.
+    // 11: The follower says where to resume, so nobody needs to go back one by one. This line only makes it faster.
     if (reply.conflictIndex) me.nextIndex[peer] = reply.conflictIndex;
     // 8: Do not wait for the next heartbeat.
     replicate(me, peer);
@@ -183,7 +183,7 @@ function AppendEntriesReply(me, reply, request) {
   me.matchIndex[peer] = Math.max(me.matchIndex[peer], request.prevLogIndex + request.entries.length);
   // 8: Next time, send only what follows. This line only makes it faster.
   me.nextIndex[peer] = me.matchIndex[peer] + 1;
-  // 6: Commit the last entry that a majority has, and with it all before.
+  // 6: Commit the last entry that a majority has, and with it all earlier ones.
   for (let index = me.log.length - 1; index > me.commitIndex; index--) {
     const holders = me.peers.filter((other) => me.matchIndex[other] >= index);
     // 10: An entry of an earlier term can still be replaced, even if a majority has it. It is committed with the first entry of this term.
@@ -200,7 +200,7 @@ function AppendEntriesReply(me, reply, request) {
   });
 }
 
-// 12: The world has copied the state machine: { lastIncludedIndex, lastIncludedTerm, data }.
+// 12: The simulator has copied the state machine: { lastIncludedIndex, lastIncludedTerm, data }.
 function Snapshot(me, snapshot) {
   keepSnapshot(me, snapshot);
 }
@@ -263,7 +263,7 @@ function ChangeServers(me, servers) {
   if (me.log.findLastIndex((entry) => entry?.servers) > me.commitIndex) return;
   // 14: A leader before this one may have begun a change that this one does not know.
   if (me.log[me.commitIndex].term !== me.currentTerm) return;
-  // 14: The change holds as soon as it is in the log.
+  // 14: The change takes effect as soon as it is in the log.
   const old = me.peers;
   me.log.push({ term: me.currentTerm, servers });
   save();

@@ -1,10 +1,10 @@
-// Your own Raft. Have Figure 2 of the Raft paper beside you.
+// Your own Raft. Keep Figure 2 of the Raft paper to hand.
 //
-// Each server has its own state, `me`. Keep everything in it: what is outside the functions is the same for all servers.
+// Each server has its own state, `me`. Keep everything in it: top-level values are shared by all servers.
 //   me.id, me.peers              the number of this server, and those of all others
 //   me.role                      "follower", "candidate" or "leader": set it yourself
-//   me.currentTerm, me.votedFor, me.log   what a restart leaves, as of your last save()
-//   me.commitIndex               raise it, and the world applies the entries up to there and answers the clients
+//   me.currentTerm, me.votedFor, me.log   what survives a restart, as of your last save()
+//   me.commitIndex               raise it, and the simulator applies the entries up to there and answers the clients
 //   me.votes                     the numbers of the servers that voted for this candidate, such as [1, 3]
 //   me.nextIndex, me.matchIndex  what a leader knows of each peer: me.nextIndex[peer]
 // The log holds { term, command }. Its first entry has index 1: me.log[0] is there only for its term 0.
@@ -14,19 +14,19 @@
 //   send(peer, "RequestVote", { term, lastLogIndex, lastLogTerm })
 //   send(peer, "AppendEntries", { term, prevLogIndex, prevLogTerm, entries, leaderCommit })
 //   save()                       writes the term, the vote and the log to disk. Messages wait for that.
-//   resetElectionTimer()         waits for a new timeout: after a vote for another server, and after a message of the current leader
-//   console.log(...)             prints a text, which you see if a stage fails
+//   resetElectionTimer()         restarts the timer: call it after voting for another server or hearing from the current leader
+//   console.log(...)             prints a message, which you see if a stage fails
 //
-// The world calls the functions below. `from` in a message is its sender.
+// The simulator calls the functions below. `from` in a message is its sender.
 
-// No leader was heard of for a while.
+// This server has not heard from a leader for a while.
 function ElectionTimeout(me) {
-  // Stage 1: become a candidate of a new term, vote for yourself, and ask each peer for its vote.
+  // Stage 1: become a candidate in a new term, vote for yourself, and ask each peer for its vote.
 }
 
 // A candidate asks for this server's vote.
 function RequestVote(me, request) {
-  // Stage 1: vote for the candidate. Stage 3 will allow one vote a term.
+  // Stage 1: vote for the candidate. Stage 3 will allow one vote per term.
   return { term: me.currentTerm, voteGranted: false };
 }
 
@@ -35,9 +35,9 @@ function RequestVoteReply(me, reply) {
   // Stage 1: with the votes of a majority, become the leader.
 }
 
-// The leader is called again and again, more often than any election timeout ends.
+// Called periodically on the leader, at an interval shorter than any election timeout.
 function Heartbeat(me) {
-  // Stage 2: tell every peer that this leader lives.
+  // Stage 2: tell every peer that this leader is alive.
 }
 
 // A client has a command for this server. It is accepted if you append { term, command } to me.log.
@@ -45,9 +45,9 @@ function Command(me, command) {
   // Stage 5: only the leader accepts commands.
 }
 
-// A leader sends entries, or none to show that it lives.
+// A leader sends entries, or none to show that it is alive.
 function AppendEntries(me, request) {
-  // Stage 2: the leader lives, so wait for another timeout.
+  // Stage 2: the leader is alive, so reset the election timer.
   return { term: me.currentTerm, success: false };
 }
 
@@ -56,5 +56,5 @@ function AppendEntriesReply(me, reply, request) {
   // Stage 6: an entry that a majority has is committed.
 }
 
-// From stage 12 on, the world also calls Snapshot, InstallSnapshot, InstallSnapshotReply, Read and ChangeServers, if you write them.
-// docs/OWN.md says what they get.
+// From stage 12 on, the simulator also calls Snapshot, InstallSnapshot, InstallSnapshotReply, Read and ChangeServers, if you write them.
+// docs/OWN.md describes their arguments.

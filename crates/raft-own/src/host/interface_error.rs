@@ -135,7 +135,7 @@ impl Display for Sentence<'_> {
             Entry { list, place, part, value } => {
                 let needs = match part {
                     EntryPart::Term => "a term, but is",
-                    EntryPart::Command => "the command as a text, but it is",
+                    EntryPart::Command => "the command as a string, but it is",
                     EntryPart::Servers => "the servers as a list, as in [1, 2, 3], but it is",
                 };
                 self.name(f, *list)?;
@@ -154,7 +154,7 @@ impl Display for Sentence<'_> {
             Kind(kind) => write!(f, "there is no message \"{kind}\": send RequestVote, AppendEntries or InstallSnapshot"),
             NoRequest => f.write_str("only RequestVote, AppendEntries and InstallSnapshot have a reply"),
             Read(value) => write!(f, "answer: expected the number of a read, not {value}"),
-            Storm => f.write_str("each message leads to further ones, thousands in a second. \
+            Storm => f.write_str("each message triggers more messages, thousands per second. \
                 After a reply, send only to its sender, and only if it lacks entries"),
         }
     }

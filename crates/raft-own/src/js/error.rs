@@ -6,7 +6,7 @@ const WORDING: Wording = Wording {
     me: "me.",
     missing: "undefined",
     save: "call save()",
-    texts: ": `for … of` gives the servers in a list, `for … in` their positions as texts",
+    texts: ": `for … of` gives the servers in a list, `for … in` their indices as strings",
 };
 
 /// Why a call has failed.
@@ -79,9 +79,9 @@ impl Error {
             Reason::Thrown(message) if message.is_empty() => "it threw an error without a message".into(),
             Reason::Thrown(message) => message,
             Reason::StepLimit => format!("{during} did not end"),
-            Reason::OutOfMemory => "the memory is full".into(),
+            Reason::OutOfMemory => "out of memory".into(),
             Reason::TooManyEffects => "one call does too much: it may send about 1,800 messages".into(),
-            Reason::Unreadable => "the program has changed the functions of the language".into(),
+            Reason::Unreadable => "the program has modified JavaScript's built-in functions".into(),
             Reason::Interface(error) => error.sentence(&WORDING),
         };
         let text = match line {

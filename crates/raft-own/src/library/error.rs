@@ -8,7 +8,7 @@ use std::process::ExitStatus;
 /// Of what a process has printed before its end, so many last lines are shown.
 const PRINTED: usize = 12;
 
-const FOR_STAGES: &str = "this program leaves timers and messages to the world, so test it with `raft own --program`. \
+const FOR_STAGES: &str = "this program leaves timers and messages to the simulator, so test it with `raft own --program`. \
     An adapter for a library answers Start with electionTimeout";
 
 /// Why a run with a library does not go on.

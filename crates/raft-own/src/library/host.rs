@@ -413,7 +413,7 @@ impl Host {
                 .and_then(|number| number.try_into().ok().map(OpId))
                 .filter(|number| self.server(me).reads.contains_key(number));
             call.news.push(News::Read(
-                known.ok_or(format!("reads: {me} has got no read {read}"))?,
+                known.ok_or(format!("reads: {me} has not received read {read}"))?,
                 index,
             ));
         }

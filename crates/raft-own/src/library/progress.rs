@@ -250,7 +250,7 @@ impl ProgressWatch {
         {
             let others: Vec<String> = others.iter().map(ToString::to_string).collect();
             sentence += &format!(
-                " {} and {last} are a majority, and reach each other.",
+                " {} and {last} form a majority and can reach each other.",
                 others.join(", ")
             );
         }

@@ -48,7 +48,7 @@ impl Display for Error {
             Process(error) => error.fmt(f),
             Stopped(event) => write!(f, "the program was stopped, because it did not answer {event}"),
             NoServer(server) => write!(f, r#"the answer needs "server":{}, as in the event"#, server.0),
-            UnknownField(name, known) => write!(f, r#""{}" means nothing to the world. An answer can have {}"#, shown(name), known.join(", ")),
+            UnknownField(name, known) => write!(f, r#""{}" is unknown to the simulator. An answer can have {}"#, shown(name), known.join(", ")),
             Unaddressed => f.write_str(r#"each message in send needs a receiver and a kind, as in {"to":2,"kind":"RequestVote",…}"#),
             TermZero => f.write_str("log begins with an entry of term 0. Leave it out: the first entry has index 1"),
             NoList(name, value) => write!(f, "{name} must be a list, but it is {value}"),

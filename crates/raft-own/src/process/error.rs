@@ -82,9 +82,9 @@ impl Display for ProcessError {
             LateStart(timeout) => write!(f, "no answer within {} s. End each answer with a line break, and flush standard output. \
                 If the program starts slowly, raise --timeout", timeout.as_secs()),
             Late(timeout) => write!(f, "no answer within {} s. \
-                The program hangs, or it has not printed and flushed a line for this event", timeout.as_secs()),
-            Changed => f.write_str("the program has answered the same events differently before. A run must repeat: \
-                use no clock, chance or order of a hash map, and forget everything about a server at Start"),
+                The program is hanging, or it has not printed and flushed a line for this event", timeout.as_secs()),
+            Changed => f.write_str("the program has answered the same events differently before. Runs must be deterministic: \
+                do not depend on clocks, randomness or hash map order, and forget everything about a server at Start"),
             NoObject => f.write_str("expected a JSON object. Print everything else to standard error"),
             BrokenObject(error) => write!(f, "expected one JSON object on one line: {error}"),
             OtherServer(other) => write!(f, "the answer is for server {other}. Print exactly one line for each event"),

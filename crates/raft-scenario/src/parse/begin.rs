@@ -49,7 +49,10 @@ impl<'a> Parser<'a> {
         for &(term, token) in log {
             let least = earlier.last().copied().unwrap_or(Term(1));
             if !(least.0..=limits::TERM).contains(&term.0) {
-                let expected = format!("a term from {} on, because terms never fall in a log", least.0);
+                let expected = format!(
+                    "a term from {} on, because terms never decrease in a log",
+                    least.0
+                );
                 return Err(token.unexpected(expected));
             }
             // The entries of a term come from one leader, so the same entries are before them in every log.

@@ -239,7 +239,7 @@ impl Parser<'_> {
         let key = ahead.token();
         if key.text.starts_with(char::is_alphabetic) && ahead.name(&names(PACES)).is_some() {
             return Err(key.unexpected(format!(
-                "the key after the pace, as in \"{kind} every 100ms on x\""
+                "the key after the interval, as in \"{kind} every 100ms on x\""
             )));
         }
         let load = Load {

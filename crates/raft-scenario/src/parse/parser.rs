@@ -27,7 +27,7 @@ pub(crate) fn read<T>(
     parse: impl FnOnce(Parser<'_>) -> Result<T, ParseError>,
 ) -> Result<T, ParseError> {
     if text.len() > limits::TEXT {
-        let expected = format!("a text of at most {} bytes", limits::TEXT);
+        let expected = format!("a scenario of at most {} bytes", limits::TEXT);
         return Err(Cursor::new(text).rest_of_line().unexpected(expected));
     }
     parse(Parser::new(&plain(text), world)).map_err(|error| in_original(text, error))

@@ -203,7 +203,7 @@ impl<'a> Cursor<'a> {
         let first = rest.next().filter(|c| matches!(similar(*c), '"' | '\''));
         let Some((first, length)) = first.and_then(|c| Some((c, quotation(c, rest.as_str())?))) else {
             let line = self.rest_of_line();
-            let expected = "a text in quotes, such as \"Hello.\"";
+            let expected = "a quoted string, such as \"Hello.\"";
             return Err(match line.text.is_empty() || line.text.contains(['"', '\\']) {
                 true => line.unexpected(expected),
                 false => line.rather(expected, format!("\"{}\"", line.text)),

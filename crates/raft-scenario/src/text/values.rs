@@ -40,7 +40,7 @@ pub(crate) fn span(token: Token<'_>, range: &RangeInclusive<Duration>) -> Result
 
 /// Parses `10%`, `0.5%` or `200ppm`.
 pub(crate) fn share(token: Token<'_>) -> Result<Ppm, ParseError> {
-    let expected = "a share from 0% to 100%, such as 10% or 200ppm".to_owned();
+    let expected = "a percentage from 0% to 100%, such as 10% or 200ppm".to_owned();
     let ppm = within(token, token.text, SHARES, 0..=u64::from(Ppm::ALL.0), expected)?;
     Ok(Ppm(ppm as u32)) // at most a million
 }

@@ -97,24 +97,16 @@ fn left(record: &Record) -> Option<&Text> {
     }
 }
 
-fn ended(record: &Record) -> Seconds {
+fn ended(record: &Record) -> Milliseconds {
     let returned = record.returned.as_ref();
-    Seconds(returned.map_or(record.invoked.at, |(when, _)| when.at))
+    Milliseconds(returned.map_or(record.invoked.at, |(when, _)| when.at))
 }
 
-/// Formats a time as `2.0 s` or `1.725 s`: whole milliseconds with at least one decimal.
-struct Seconds(WorldTime);
+/// Formats a time in whole milliseconds, like the other times in a report.
+struct Milliseconds(WorldTime);
 
-impl fmt::Display for Seconds {
+impl fmt::Display for Milliseconds {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let ms = self.0.0 / 1_000;
-        let decimals = format!("{:03}", ms % 1_000);
-        let decimals = decimals.trim_end_matches('0');
-        write!(
-            f,
-            "{}.{} s",
-            ms / 1_000,
-            if decimals.is_empty() { "0" } else { decimals }
-        )
+        write!(f, "{} ms", self.0.0 / 1_000)
     }
 }

@@ -82,16 +82,16 @@ pub(super) fn commit_what_was_sent(call @ &Call { me, after, .. }: &Call<'_>) ->
         .filter(|_| index > call.known_committed())?;
     let leader = got.from;
     let reason = match (call.append(), call.snapshot()) {
-        (Some(append), _) if !append.fits => format!("its log does not fit the message of {leader}"),
+        (Some(append), _) if !append.fits => format!("its log does not match the message from {leader}"),
         (Some(append), _) if index > append.leader_commit => {
             format!("{leader} has committed only {}", append.leader_commit.0)
         }
         (Some(append), _) if index > append.end => format!(
-            "the message of {leader} shows that their logs are equal only up to {}",
+            "the message from {leader} shows that their logs match only up to {}",
             append.end.0
         ),
         (_, Some(snapshot)) if index > snapshot.last_index => {
-            format!("the snapshot of {leader} ends at {}", snapshot.last_index.0)
+            format!("the snapshot from {leader} ends at {}", snapshot.last_index.0)
         }
         _ => return None,
     };
@@ -174,8 +174,9 @@ fn answered<'a>(call: &Call<'a>) -> impl Iterator<Item = &'a Read> {
 pub(super) fn read_confirmed(call @ &Call { me, told, .. }: &Call<'_>) -> Objection {
     let read = answered(call).find(|read| !read.is_confirmed)?;
     let heard = call.tally(|id| id == me || told.answers(id).asked > read.came);
-    let sentence =
-        format!("{me} answered a read. Since the read came, its leadership was confirmed only by {heard}.");
+    let sentence = format!(
+        "{me} answered a read. Since the read arrived, its leadership was confirmed only by {heard}."
+    );
     Some((Effect::Answer, sentence))
 }
 

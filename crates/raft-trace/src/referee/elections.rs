@@ -81,7 +81,7 @@ pub(super) fn old_request(
     } else if call.grants_vote() {
         (Effect::Reply, "granted its vote".into())
     } else if call.confirms().is_some() {
-        (Effect::Reply, "reported a success".into())
+        (Effect::Reply, "reported success".into())
     } else {
         (after.role != before.role).then(|| (Effect::Role, format!("became {}", role_name(after.role))))?
     };
@@ -270,7 +270,7 @@ fn void_votes(&Call { after, told, .. }: &Call<'_>) -> String {
             (Some(VoidVote::Old(term)), true) => {
                 votes += &format!(" Another vote of {voter} is from term {}.", term.0);
             }
-            (Some(VoidVote::Repeated), _) => votes += &format!(" The vote of {voter} came twice."),
+            (Some(VoidVote::Repeated), _) => votes += &format!(" The vote of {voter} arrived twice."),
             (Some(VoidVote::Refused), false) => refusals += &format!(" {voter} has refused."),
             _ => {}
         }

@@ -129,7 +129,7 @@ pub(super) fn log_check(call @ &Call { me, before, .. }: &Call<'_>) -> Objection
 pub(super) fn remove_only_conflicts(call @ &Call { me, before, .. }: &Call<'_>) -> Objection {
     let first = call.removed.filter(|_| call.snapshot().is_none())?;
     let reason = match call.append() {
-        None => "although no leader had sent others".into(),
+        None => "although no leader had sent replacements".into(),
         Some(Append {
             leader,
             prev,
@@ -145,7 +145,7 @@ pub(super) fn remove_only_conflicts(call @ &Call { me, before, .. }: &Call<'_>) 
             if conflict.is_some_and(|conflict| conflict <= first) {
                 return None;
             }
-            format!("although that entry does not conflict with the message of {leader}")
+            format!("although that entry does not conflict with the message from {leader}")
         }
     };
     Some((
@@ -202,7 +202,7 @@ pub(super) fn log_as_sent(call @ &Call { me, after, .. }: &Call<'_>) -> Objectio
         .find(|(index, entry)| sent_for(*index) != Some(entry))
     {
         let sentence = format!(
-            "{me} has an entry at index {} that {leader} has not sent for that place.",
+            "{me} has an entry at index {} that {leader} has not sent for that index.",
             index.0
         );
         return Some((Effect::Log, sentence));
@@ -210,11 +210,11 @@ pub(super) fn log_as_sent(call @ &Call { me, after, .. }: &Call<'_>) -> Objectio
     let confirmed = call.confirms()?;
     let sentence = match first_missing(&after.log, prev, entries) {
         Some(index) => format!(
-            "{me} reported a success to {leader}, but it lacks the entry that was sent for index {}.",
+            "{me} reported success to {leader}, but it lacks the entry that was sent for index {}.",
             index.0
         ),
         None if confirmed > end => format!(
-            "{me} confirmed its log up to index {}, but the message of {leader} ends at {}.",
+            "{me} confirmed its log up to index {}, but the message from {leader} ends at {}.",
             confirmed.0, end.0
         ),
         None => return None,
@@ -230,7 +230,7 @@ pub(super) fn entries_accepted(call @ &Call { me, before, .. }: &Call<'_>) -> Ob
     let is_news = prev >= before.commit_index.max(before.log.base().0);
     let sentence = || {
         format!(
-            "{me} did not report a success to its leader {leader}, although their logs are equal up to prevLogIndex {}.",
+            "{me} did not report success to its leader {leader}, although their logs match up to prevLogIndex {}.",
             prev.0
         )
     };
@@ -248,7 +248,7 @@ pub(super) fn snapshot_keeps(
         .is_some_and(|sent| (sent.last_index, sent.last_term) == (index, term));
     let sentence = if index < old {
         format!(
-            "{me} replaced its snapshot up to index {} by an older one up to index {}.",
+            "{me} replaced its snapshot up to index {} with an older one up to index {}.",
             old.0, index.0
         )
     } else if before.log.term_at(index) != Some(term) {
@@ -264,7 +264,7 @@ pub(super) fn snapshot_keeps(
         let is_cut = (index > old || call.snapshot().is_some()) && (has < had || call.removed.is_some());
         is_cut.then(|| {
             format!(
-                "{me} removed entries behind a snapshot up to index {}, although its log fits the snapshot.",
+                "{me} removed entries after a snapshot up to index {}, although its log matches the snapshot.",
                 index.0
             )
         })?
@@ -290,7 +290,7 @@ pub(super) fn snapshot_replaces(
             .map(|_| (Effect::Reply, "It replied, and did not take the snapshot"))?
     } else {
         (after.log.last_index() > index)
-            .then_some((Effect::Snapshot, "It kept the entries behind the snapshot"))?
+            .then_some((Effect::Snapshot, "It kept the entries after the snapshot"))?
     };
     let own = entry_at(&before.log, index);
     Some((
@@ -328,7 +328,7 @@ pub(super) fn one_change_at_a_time(
     let changed = old.all_voters().chain(new.all_voters()).filter(differs).count();
     let sentence = match open.find(|index| after.log.get(*index).is_some_and(names_members)) {
         Some(earlier) => format!(
-            "{me} began a change of members, although the one at index {} is not committed.",
+            "{me} began a membership change, although the one at index {} is not committed.",
             earlier.0
         ),
         None if changed > 1 && !new.is_joint() => {
@@ -342,7 +342,7 @@ pub(super) fn one_change_at_a_time(
 pub(super) fn own_term_change(call @ &Call { me, after, .. }: &Call<'_>) -> Objection {
     begun_change(call).filter(|_| after.log.term_at(after.commit_index) != Some(after.term))?;
     let sentence = format!(
-        "{me} began a change of members before it had committed an entry of its term {}.",
+        "{me} began a membership change before it had committed an entry of its term {}.",
         after.term.0
     );
     Some((Effect::Log, sentence))

@@ -167,7 +167,10 @@ impl Moment<'_> {
             true => ", with a log that is behind (§5.4.1)",
             false => "",
         };
-        let instead = format!(" {} stood instead{with_worse_log}.", names(rivals.into_values()));
+        let instead = format!(
+            " {} started elections instead{with_worse_log}.",
+            names(rivals.into_values())
+        );
         Some(format!(
             "{}{with_log} never became a candidate in terms {first} to {last}{lasted}.{instead} Does a refused vote reset {its} election timer? Only a granted vote and the leader's messages may (Figure 2).",
             names(waiting)
@@ -184,7 +187,7 @@ impl Moment<'_> {
             stood.for_each(|(term, _)| *candidates.entry(term).or_default() += 1);
             let split = match candidates.values().filter(|count| **count > 1).count() {
                 ..REPEATED => String::new(),
-                terms => format!(" In {terms} of these terms, several servers stood."),
+                terms => format!(" In {terms} of these terms, several servers were candidates."),
             };
             format!(
                 "The term rose from {} to {top} without a winner.{split}{overdue} A server grants its vote to the first candidate whose log is up to date (§5.2).",

@@ -125,7 +125,7 @@ impl<'a> Reign<'a> {
             false => String::new(),
         };
         Some(format!(
-            "The leader {} has committed {}. {} {entries}{stay} at commit index {most}{}. A follower takes the commit index from each AppendEntries that it accepts, also from a heartbeat (Figure 2).",
+            "The leader {} has committed {}. {} {entries}{stay} at commit index {most}{}. A follower takes the commit index from each AppendEntries that it accepts, including heartbeats (Figure 2).",
             leader.label(),
             leader.commit,
             names(late.iter().copied()),

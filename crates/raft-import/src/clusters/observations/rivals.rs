@@ -65,7 +65,7 @@ impl Moment<'_> {
         // Scheduling alone makes a fixed timeout vary by up to a tenth.
         let reason = if spread <= longest / 10 {
             format!(
-                "Their timeouts are alike: about {}. Only random timeouts keep candidates apart (§5.2).",
+                "Their timeouts are nearly equal: about {}. Only random timeouts keep candidates apart (§5.2).",
                 Lapse::Micros(shortest.midpoint(longest))
             )
         } else if spread > 4 * gap {

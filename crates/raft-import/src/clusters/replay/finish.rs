@@ -53,7 +53,7 @@ impl Cluster<'_> {
         if let Some(name) = self.without_log().map(|server| label(&server.name)) {
             self.logs_until = Some(0);
             self.gap = self.shows_logs().then(|| {
-                format!("{name} does not print its log. So only terms, leaders, votes and commit indices are judged. Let every server print `log`.")
+                format!("{name} does not print its log. So only terms, leaders, votes and commit indices are judged. Make every server print `log`.")
             });
         }
         self.gap.take().into_iter().for_each(|gap| run.add_gap(gap));
@@ -107,7 +107,7 @@ impl Cluster<'_> {
             .push((check, "a line from each server at its start, or `voters`"));
         let (line, ..) = self.events[majority.seq.0 as usize];
         let sentence = format!(
-            "In {}, {}. So {} was not checked there. Let each server print when it starts, or print `voters`.",
+            "In {}, {}. So {} was not checked there. Make each server print when it starts, or print `voters`.",
             place(self.context.sources, line),
             run.with_names(&majority.why),
             check.name()

@@ -152,7 +152,7 @@ impl Cluster<'_> {
             });
         } else if term == saved.term && saved.vote.is_some() && vote.is_none() {
             self.remark(Remark::LostVote, at, |name| {
-                format!("{name} loses its vote of term {term} in a restart. That is a bug if the candidate had got it (Figure 2).")
+                format!("{name} loses its vote of term {term} in a restart. That is a bug if the candidate had received it (Figure 2).")
             });
         }
         let Some(Committed { index, seq, .. }) = self.committed.filter(|_| saved.has_committed_entry) else {

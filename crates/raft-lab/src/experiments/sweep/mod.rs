@@ -99,7 +99,7 @@ impl Display for TooLong {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         write!(
             f,
-            "a run has more than {MAX_EVENTS} events, which is the limit: let it end earlier, or give it fewer servers, a lighter load or longer timers"
+            "a run has more than {MAX_EVENTS} events, which is the limit: end it earlier, or give it fewer servers, a lighter load or longer timers"
         )
     }
 }

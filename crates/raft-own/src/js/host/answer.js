@@ -67,7 +67,7 @@ export function write(value) {
 /** Ends the call behind a wrong value. */
 export function stop() {
   out.isStopped = true;
-  fail('the world cannot use a value');
+  fail('the simulator cannot use a value');
 }
 
 export function refuse(value) {

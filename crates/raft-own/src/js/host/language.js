@@ -38,7 +38,7 @@ export function forgetDepth() {
 
 function takeAway(names, why) {
   for (const name of names) {
-    const get = () => fail(`${name} is not there: ${why}`);
+    const get = () => fail(`${name} is not available: ${why}`);
     Object.defineProperty(globalThis, name, { get, configurable: true });
   }
 }
@@ -56,9 +56,13 @@ function makeConsole() {
 }
 
 export function prepareLanguage() {
-  Math.random = () => fail('Math.random is not there: a run must repeat. The world draws the timeouts');
+  Math.random = () =>
+    fail('Math.random is not available: runs must be deterministic. The simulator picks the timeouts');
   const timers = ['setTimeout', 'setInterval', 'setImmediate', 'clearTimeout', 'clearInterval'];
-  takeAway(['Date', 'performance', ...timers], 'a run must repeat. The world has the clocks and timers');
+  takeAway(
+    ['Date', 'performance', ...timers],
+    'runs must be deterministic. The simulator controls the clocks and timers',
+  );
   takeAway(['Promise', 'queueMicrotask'], 'nothing runs after a function has ended');
   for (const name of ['WeakRef', 'FinalizationRegistry', 'Atomics']) delete globalThis[name];
   const structuredClone = (value) => copy(value, new Map(), () => false);
@@ -75,5 +79,5 @@ export function prepareLanguage() {
 /** A better sentence, if the program has asked for something of Node. */
 export const aboutNode = (message) =>
   /^(?:require|process) is not defined$/.test(message)
-    ? `${message}: a program is one file, and does not run in Node. send, save and the others are there already`
+    ? `${message}: a program is one file, and does not run in Node. send, save and the others are already defined`
     : undefined;

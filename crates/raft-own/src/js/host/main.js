@@ -58,7 +58,7 @@ function remarkOnce(sentence) {
 /** Whether a function has returned a reply. */
 function replies(name, reply) {
   if (reply === undefined || reply === null) {
-    if (reply === undefined) remarkOnce(`${name} returned nothing, so the world sends no reply`);
+    if (reply === undefined) remarkOnce(`${name} returned nothing, so the simulator sends no reply`);
     return false;
   }
   if (isLogTouched) finishLog();
@@ -186,7 +186,7 @@ function afterwards(operation) {
 function describe(error) {
   endRecord();
   if (!(error instanceof Error))
-    return `\n${typeof error === 'string' ? error : 'it threw something that is no error'}`;
+    return `\n${typeof error === 'string' ? error : 'it threw something that is not an Error'}`;
   const { message } = error;
   const line = lineOfError(error);
   const hint = message.endsWith("'term' of undefined") ? aboutNextIndex() : '';
@@ -204,7 +204,7 @@ function begin(variables, nones, facts) {
     return run && isWatched ? watched(name, run) : run;
   });
   if (program.every((run) => run === undefined))
-    fail(`the world finds no function to call. ${habits.hint}`, '');
+    fail(`the simulator finds no function to call. ${habits.hint}`, '');
   globalThis.raftOutside = undefined;
   freezeOutside(holders);
   Object.freeze(module);

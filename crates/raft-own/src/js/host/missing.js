@@ -11,7 +11,7 @@ export function raftNoEntry(code, index) {
   if (index > end) why += `, and the log ends at ${end}`;
   else if (index >= 0 && index < begins())
     why += `, and the snapshot has replaced the entries up to ${begins()}`;
-  throw new TypeError(`${code} is no entry: ${why}${Number.isInteger(index) ? '' : aboutNextIndex()}`);
+  throw new TypeError(`${code} is not an entry: ${why}${Number.isInteger(index) ? '' : aboutNextIndex()}`);
 }
 
 /** A further sentence, if a leader uses `nextIndex` and has not set it. */

@@ -61,5 +61,5 @@ export function aboutFrozenValue(message, line) {
   const name = frozenNames.has(habits.touched[line]) ? habits.touched[line] : !isOfEntry && owners.get(field);
   return name
     ? sharedSentence(name)
-    : `${message}. Entries, and what is outside the functions, never change. Keep what changes in me`;
+    : `${message}. Entries and top-level values are immutable. Keep mutable state in me`;
 }

@@ -8,7 +8,7 @@ import { serversIn, writeEntries } from './entries.js';
 import { habits } from './habits.js';
 import { asInteger } from './values.js';
 
-export const PLACE_0 = 'me.log must be a list whose place 0 holds { term: 0 }: the first entry has index 1';
+export const PLACE_0 = 'me.log must be a list whose index 0 holds { term: 0 }: the first entry has index 1';
 const UNCHANGED = 0x7fffffff;
 
 /**

@@ -41,7 +41,7 @@ export const during = {
 };
 
 const meansNothing = (name, meant, line) =>
-  fail(`me.${name} means nothing to the world. Did you mean me.${meant}?`, line);
+  fail(`me.${name} is unknown to the simulator. Did you mean me.${meant}?`, line);
 
 const forEachPeer = (name) => (value) => {
   if (typeof value !== 'object' && value !== undefined)
@@ -52,7 +52,7 @@ const forEachPeer = (name) => (value) => {
 const SET = {
   __proto__: null,
   id: () => fail('me.id never changes'),
-  peers: () => fail('the world sets me.peers'),
+  peers: () => fail('the simulator sets me.peers'),
   role(value) {
     word(ROLE);
     write(value);

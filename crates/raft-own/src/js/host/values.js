@@ -35,7 +35,7 @@ export function show(value) {
   try {
     return JSON.stringify(value, listed);
   } catch {
-    return 'an object that JSON cannot show';
+    return 'an object that JSON cannot represent';
   }
 }
 

@@ -10,7 +10,7 @@ export function refuseWhatCannotWork(tree) {
   const exports = all('ExportNamedDeclaration', 'ExportAllDeclaration').filter((node) => node.source);
   for (const node of [...all('ImportDeclaration', 'ImportExpression'), ...exports])
     fail(
-      'import cannot work here: a program is one file. send, save and the others are there already',
+      'import cannot work here: a program is one file. send, save and the others are already defined',
       lineOf(node),
     );
   for (const node of all(...FUNCTION_TYPES)) {
@@ -92,8 +92,8 @@ function misnamedFunctions(names, { lineOf }) {
     if (meant === undefined || names.has(meant)) continue;
     const line = lineOf(node);
     if (FUNCTIONS.some((known) => isMisspelt(name, known)))
-      fail(`the world never calls ${name}. Did you mean ${meant}?`, line);
-    misnamed[meant] = `The world never calls ${name} in line ${line}. Did you mean ${meant}?`;
+      fail(`the simulator never calls ${name}. Did you mean ${meant}?`, line);
+    misnamed[meant] = `The simulator never calls ${name} in line ${line}. Did you mean ${meant}?`;
   }
   return misnamed;
 }

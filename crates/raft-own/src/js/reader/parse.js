@@ -12,8 +12,8 @@ const OPTIONS = {
 };
 
 export const NO_WAITING =
-  'cannot work here: a function must end before the world goes on. Send a message and return. ' +
-  'The world calls another function when the reply arrives';
+  'cannot work here: a function must return before the simulation continues. Send a message and return. ' +
+  'The simulator calls another function when the reply arrives';
 
 /** Says what it has found, and what it has expected. */
 class TellingParser extends Parser {
@@ -23,11 +23,11 @@ class TellingParser extends Parser {
 
   unexpected(at = this.start) {
     const isHere = at === null || at === this.start;
-    this.raise(at ?? this.start, isHere ? `the syntax is wrong: ${this.found()}` : 'the syntax is wrong');
+    this.raise(at ?? this.start, isHere ? `syntax error: ${this.found()}` : 'syntax error');
   }
 
   found() {
-    if (this.type.label === 'eof') return 'the program ends. Is a bracket not closed?';
+    if (this.type.label === 'eof') return 'the program ends. Is a closing bracket missing?';
     return `found "${this.input.slice(this.start, this.end).slice(0, 30)}"`;
   }
 }
@@ -49,7 +49,7 @@ function sentenceAbout(error, text) {
   const before = text.slice(text.lastIndexOf('\n', error.pos - 1) + 1, error.pos).slice(-80);
   const behind = text.slice(error.pos, error.pos + 80);
   if (TYPESCRIPT.some(([first, second]) => first.test(before) && second.test(behind)))
-    return 'this is TypeScript, but the world runs JavaScript. Remove the types';
+    return 'this is TypeScript, but the simulator runs JavaScript. Remove the types';
   if (/\bawait\s+$/.test(before)) return `await ${NO_WAITING}`;
   return error.message.replace(/ \(\d+:\d+\)$/, '');
 }
