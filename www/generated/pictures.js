@@ -1364,8 +1364,8 @@ var pictures = (function(exports) {
 	function causeSentence({ client, server, key, current, cause }) {
 		switch (cause?.kind) {
 			case void 0: return `A client was told that ${key} is ${current ?? "deleted"} before ${client} asked.`;
-			case "behind": return cause.leader === null ? `${server} answers from its own copy, which lacks the newest write.` : `${server} is cut off from the leader ${cause.leader}, and answers from its own old copy.`;
-			case "replaced": return `${server} ${cause.isCutOff ? "is cut off, and " : ""}does not know that ${replacement(cause.successor)}.`;
+			case "behind": return cause.leader === null ? `${server} answers from its own copy, which lacks the newest write.` : `${server} is cut off from the leader ${cause.leader} and answers from its own stale copy.`;
+			case "replaced": return `${server} ${cause.isCutOff ? "is cut off and " : ""}does not know that ${replacement(cause.successor)}.`;
 			case "lease": return cause.isClockBehind ? `${server}’s clock is behind, so it still trusts its lease after ${replacement(cause.successor)}.` : `${server} still trusts its lease after ${replacement(cause.successor)}.`;
 		}
 	}
@@ -1605,7 +1605,7 @@ var pictures = (function(exports) {
 		"Any server": "任意节点",
 		"answers at once": "立即回答",
 		"Leader alone": "领导者本地读",
-		"believes that it leads": "自认为仍是领导者",
+		"thinks it is leader": "自认为仍是领导者",
 		Lease: "租约读",
 		"trusts its clock": "依赖本地时钟",
 		ReadIndex: "读索引",
@@ -1626,7 +1626,7 @@ var pictures = (function(exports) {
 		"Entries kept": "保留日志数",
 		"Snapshot restore": "快照恢复耗时",
 		"Quorum timeout": "多数派超时",
-		"Learner’s share": "学习者进度",
+		"Learner catch-up": "学习者进度",
 		"Maximum clock drift": "最大时钟漂移",
 		"Cost of a message": "消息处理耗时",
 		"Vote timeout": "投票超时",
@@ -1784,7 +1784,7 @@ var pictures = (function(exports) {
 		if (!leader) return "no leader";
 		if (way !== "lease") return null;
 		const answered = leader.progress.filter(({ matchIndex }) => matchIndex > 0).map((one) => one.server);
-		return isMajority(majorities(leader.configuration, [server, ...answered])) && settingValue(frame.settings, "stickiness") === "on" ? "lease ran out" : "no lease";
+		return isMajority(majorities(leader.configuration, [server, ...answered])) && settingValue(frame.settings, "stickiness") === "on" ? "lease expired" : "no lease";
 	}
 	var refusalsOf = ({ read, question }) => read.messages.filter(({ to, success }) => to === question.client && success === false);
 	function silenceOf(trial) {
@@ -1802,14 +1802,14 @@ var pictures = (function(exports) {
 		switch (reason.kind) {
 			case "stale": return staleText(server, reason.cause);
 			case "alone":
-				if (way === "lease") return `${server}’s lease still runs`;
+				if (way === "lease") return `${server}’s lease is valid`;
 				return way === "stale" ? `${server} reads its own copy` : `${server} asks nobody else`;
 			case "lucky": return `by luck: ${key} has not changed`;
 			case "majority":
 				if (way === "log") return "a majority stored the read";
 				if (way === "lease") return `no lease, so ${server} asks first`;
 				return reason.isRelayed ? `${server} asks its leader first` : `a majority confirms ${server}`;
-			case "rule-off": return "a rule of Raft is off";
+			case "rule-off": return "a Raft rule is off";
 			case "election": return `from ${server}, after an election`;
 			case "detour": return `${silenceText(reason.silence, question)}; ${server} answers`;
 			case "forwarded": return `${reason.via} forwards it to ${server}`;
@@ -1827,7 +1827,7 @@ var pictures = (function(exports) {
 	}
 	function silenceText(silence, { client, server }) {
 		if (silence === "apart") return `${client} cannot reach ${server}`;
-		return `${server} ${silence === "refuses" ? "does not lead" : `is ${silence}`}`;
+		return `${server} ${silence === "refuses" ? "is not leader" : `is ${silence}`}`;
 	}
 	/** More names than this are counted. */
 	var MOST_NAMED = 2;
@@ -1844,7 +1844,7 @@ var pictures = (function(exports) {
 		},
 		"leader-local": {
 			name: "Leader alone",
-			how: "believes that it leads",
+			how: "thinks it is leader",
 			isSafe: false
 		},
 		lease: {
@@ -1908,7 +1908,7 @@ var pictures = (function(exports) {
 	}
 	/** What the ways without a stale answer got: `two ways answer 10, and three get no answer`. */
 	var tally$1 = (rows, key) => [having("fresh", rows), having("unanswered", rows)].filter(({ length }) => length > 0).map((some, i) => {
-		const noun = i > 0 ? "" : some.length === 1 ? " way" : " ways";
+		const noun = i > 0 ? "" : some.length === 1 ? " mode" : " modes";
 		return `${NUMBERS[some.length]}${noun} ${deedOf(some, key)}`;
 	}).join(", and ");
 	/** The stale answer of the way that promises most. */
@@ -1939,7 +1939,7 @@ var pictures = (function(exports) {
 		};
 		return {
 			text,
-			aside: `${aside} ${capitalized(others.every(({ reason }) => reason.kind === "no-majority") ? `${NUMBERS[others.length]} ${others.length > 1 ? "ways wait" : "way waits"} for a majority` : tally$1(others, question.key))}.`
+			aside: `${aside} ${capitalized(others.every(({ reason }) => reason.kind === "no-majority") ? `${NUMBERS[others.length]} ${others.length > 1 ? "modes wait" : "mode waits"} for a majority` : tally$1(others, question.key))}.`
 		};
 	}
 	function whyNoneIsStale(rows, question) {
@@ -1951,15 +1951,15 @@ var pictures = (function(exports) {
 			return `${reachText(server, reached)}, so it has no majority.${luck}`;
 		}
 		if (waiting) return `${capitalized(reasonText(waiting.reason, waiting.way, question))}.`;
-		if (has("election")) return "Nobody leads now, so four of them must wait for an election.";
+		if (has("election")) return "There is no leader, so four of them must wait for an election.";
 		const times = rows.map(({ read }) => tookUs(read));
 		const [fastest, slowest] = [roughly(Math.min(...times)), roughly(Math.max(...times))];
-		return fastest === slowest ? `Each takes ${fastest}.` : `So far they differ only in time: from ${fastest} to ${slowest}.`;
+		return fastest === slowest ? `Each takes ${fastest}.` : `So far they differ only in latency: from ${fastest} to ${slowest}.`;
 	}
 	/** Why a scenario has no ways to compare; `null` if its servers run the built-in Raft. */
 	function whyNoWays({ protocol, program }) {
-		if (protocol !== "raft") return "Two-phase commit has only one way to read, so there is nothing to compare.";
-		return program !== null ? "These servers run a program, which decides for itself how it reads. The five ways belong to the built-in Raft." : null;
+		if (protocol !== "raft") return "Two-phase commit has only one read mode, so there is nothing to compare.";
+		return program !== null ? "These servers run a program, which decides for itself how it reads. The five read modes belong to the built-in Raft." : null;
 	}
 	// www/diagrams/read-course.ts
 	/** The heights of the lanes, in percent, each in the middle of a third. */
@@ -2198,7 +2198,7 @@ var pictures = (function(exports) {
 			"faults",
 			"",
 			"Power off",
-			"The machine loses power. Data that are not synced are lost."
+			"The machine loses power. Unsynced data is lost."
 		],
 		[
 			"power-on",
@@ -2226,7 +2226,7 @@ var pictures = (function(exports) {
 			"faults",
 			"",
 			"Freeze",
-			"The machine stands still, with its clock, as when it is migrated. After resume its clock is behind."
+			"The machine and its clock stop, as during a VM migration. After resume its clock is behind."
 		],
 		[
 			"resume",
@@ -2454,7 +2454,7 @@ var pictures = (function(exports) {
 	};
 	/** People count from 1, and arrays from 0. */
 	var POSITION = {
-		expected: "a number from 1",
+		expected: "a positive integer",
 		read: (text) => /^[1-9]\d{0,3}$/.test(text) ? Number(text) - 1 : void 0,
 		write: (index) => String(index + 1)
 	};
@@ -3055,7 +3055,7 @@ var pictures = (function(exports) {
 				case "Vote": return `vote ${body.refused === null ? "for" : "against"} ${name}`;
 				case "Decided": return `decision to ${body.decision} ${name}`;
 				case "Acknowledged": return `acknowledgement of ${name}`;
-				case "Inquiry": return `question about the decision on ${name}`;
+				case "Inquiry": return `request for the decision on ${name}`;
 				case "Uncertain": return `reply that it does not know the decision on ${name}`;
 				default: return undescribed(body);
 			}
@@ -4050,7 +4050,7 @@ var pictures = (function(exports) {
 	var plainCommand = (command) => command.replace(/^C\d+\.\d+(\+\d+)? /, "");
 	function raftNoun({ term, body }) {
 		switch (body.type) {
-			case "RequestVote": return `RequestVote of term ${term}`;
+			case "RequestVote": return `RequestVote for term ${term}`;
 			case "RequestVoteReply": return body.granted ? `vote in term ${term}` : `refusal to vote in term ${term}`;
 			case "AppendEntries": return body.entries.length === 0 ? "heartbeat" : `AppendEntries with ${entries(body.prevLogIndex + 1, body.prevLogIndex + body.entries.length)}`;
 			case "AppendEntriesReply": return body.success ? `acknowledgement through entry ${body.index}` : `refusal of AppendEntries at entry ${body.index}`;
@@ -6286,10 +6286,10 @@ var pictures = (function(exports) {
 	}
 	/** Each disk fault as a label and as a clause. */
 	var DISK_FAULT_TEXTS = {
-		torn: ["torn write", "the power failed while the disk wrote a record: recovery will remove the incomplete record"],
+		torn: ["torn write", "the power failed while the disk was writing a record: recovery will remove the incomplete record"],
 		full: ["disk full", "its disk is full: the server stops itself at its next write"],
 		lies: ["disk lies", "its disk reports writes as synced before they are"],
-		blocks: ["waits for disk", "it waits for its disk: until then, its timers and messages wait too"],
+		blocks: ["waits for disk", "it is waiting for its disk, so its timers and messages wait too"],
 		stalls: ["disk stalls", "its disk takes longer than usual"]
 	};
 	/** The label of the fault that matters most; `null` if the server has none. */
@@ -6606,7 +6606,7 @@ var pictures = (function(exports) {
 		width,
 		height
 	});
-	/** The places that are tried: so far apart along a path, and so far beside it. */
+	/** The places that are tried: so far apart along a path, and so far beside it. The farthest clears a wide label such as "stale leader". */
 	var STEP = 3;
 	var ASIDE = [
 		0,
@@ -6617,7 +6617,9 @@ var pictures = (function(exports) {
 		32,
 		-32,
 		46,
-		-46
+		-46,
+		60,
+		-60
 	];
 	/**
 	* The place nearest to the share `wanted` of a path at which a shape covers no box and stays inside the area; `undefined` if there is none.
@@ -9397,7 +9399,7 @@ var pictures = (function(exports) {
 		const stopped = [
 			sentence(idsOf(({ up }) => !up), "is down", "are down"),
 			sentence(idsOf(({ up, paused }) => up && paused), "is paused", "are paused"),
-			sentence(idsOf((server) => waitsForDisk(server, frame)), "waits for its disk", "wait for their disks")
+			sentence(idsOf((server) => waitsForDisk(server, frame)), "is waiting for its disk", "are waiting for their disks")
 		];
 		return (protocol === "raft" ? [
 			...leaders(frame),
@@ -9428,7 +9430,7 @@ var pictures = (function(exports) {
 	var leading = (ids, term) => ids.length === 1 ? `${ids[0]} is the leader in term ${term}.` : `${list(ids)} are all leaders in term ${term}.`;
 	function noLeader$1({ servers }) {
 		const [newest] = servers.filter(({ up, role }) => up && role === "candidate").sort((a, b) => b.term - a.term);
-		return `There is no leader${newest ? `: ${newest.id} asks for votes in term ${newest.term}` : ""}.`;
+		return `There is no leader${newest ? `: ${newest.id} is requesting votes in term ${newest.term}` : ""}.`;
 	}
 	/** A sentence for each group of servers that can reach each other and have no majority. */
 	function minorities(frame) {
@@ -9442,7 +9444,7 @@ var pictures = (function(exports) {
 		const decisions = [["election-majority", "win a new election"], ["commit-majority", "commit new entries"]];
 		if (ids.length === 0 || decisions.some(([decision]) => canDecide(frame, ids, decision, ALL_ON))) return "";
 		const possible = decisions.filter(([decision]) => canDecide(frame, ids, decision, off)).map(([, words]) => words);
-		return possible.length === 0 ? sentence(ids, "has no majority, so it cannot win a new election or commit new entries", "have no majority, so they cannot win a new election or commit new entries") : sentence(ids, `has no majority, but can ${possible.join(" and ")}, because the rule about it is off`, `have no majority, but can ${possible.join(" and ")}, because the rule about it is off`);
+		return possible.length === 0 ? sentence(ids, "has no majority, so it cannot win a new election or commit new entries", "have no majority, so they cannot win a new election or commit new entries") : sentence(ids, `has no majority, but can ${possible.join(" and ")}, because that rule is off`, `have no majority, but can ${possible.join(" and ")}, because that rule is off`);
 	}
 	// www/explain/timing.ts
 	function badTiming(settings) {
@@ -9456,11 +9458,11 @@ var pictures = (function(exports) {
 		};
 		if (timeout.maxUs < 2 * latency.minUs) return {
 			doLeadersLast: true,
-			cause: "The timeout is over before a vote can come back."
+			cause: "The timeout expires before a vote can come back."
 		};
 		if (timeout.maxUs - timeout.minUs < latency.minUs) return {
 			doLeadersLast: true,
-			cause: "The timeouts are so alike that the votes split."
+			cause: "The timeouts are so similar that the votes split."
 		};
 		return null;
 	}
@@ -9520,13 +9522,13 @@ var pictures = (function(exports) {
 		const canElect = (one) => one.up && reachOf(frame.reach, one.id).canElect;
 		if (ableLeader(frame) || servers.some(canElect)) return null;
 		if (running.length === 0) return {
-			text: "No server runs.",
+			text: "No server is running.",
 			claims: [areDown(frame)]
 		};
 		const share = shareOf(majorities(currentConfiguration(frame), running));
 		const leaders = idsOf(leadersOf(frame));
 		return {
-			text: canDecide(frame, running, "election-majority") ? "No side of the split has a majority of running servers." : `Only ${share} servers ${verb(running, "runs", "run")}. That is no majority.`,
+			text: canDecide(frame, running, "election-majority") ? "No side of the split has a majority of running servers." : `Only ${share} servers ${verb(running, "is", "are")} up: not a majority.`,
 			aside: leaders.length > 0 ? `${list(leaders)} still ${verb(leaders, "acts", "act")} as leader, but can commit nothing.` : "Nobody can be elected, and nothing can be committed.",
 			claims: [areDown(frame), ...hasRole(leaders, "leader")]
 		};
@@ -9537,7 +9539,7 @@ var pictures = (function(exports) {
 		const leader = ableLeader(frame);
 		const isBusy = leader?.log.some(({ kind, term }) => kind === "command" && term === leader.term);
 		if (timing?.doLeadersLast === false && !isBusy) return {
-			text: "No leader lasts.",
+			text: "Leadership is unstable.",
 			aside: timing.cause
 		};
 		if (leader) return null;
@@ -9554,7 +9556,7 @@ var pictures = (function(exports) {
 		const old = idsOf(leadersOf(frame).filter((one) => one !== leader));
 		if (old.length > 0) return {
 			text,
-			aside: `${list(old)} still ${verb(old, "believes that it leads", "believe that they lead")}.`,
+			aside: `${list(old)} still ${verb(old, "thinks it is leader", "think they are leaders")}.`,
 			claims: [...leads, ...hasRole(old, "leader")]
 		};
 		if (isSettled && servers.length > 1 && haveSameLog(servers)) return {
@@ -9648,7 +9650,7 @@ var pictures = (function(exports) {
 	var TWO_MAY_CRASH = [
 		{
 			atUs: 0,
-			text: "Five servers start, and store a first value.",
+			text: "Five servers start and store their first value.",
 			claims: [VALUES]
 		},
 		{
@@ -9664,7 +9666,7 @@ var pictures = (function(exports) {
 		},
 		{
 			atUs: 301e3,
-			text: "The other three keep working, and store a new value.",
+			text: "The other three keep working and store a new value.",
 			claims: [VALUES, TWO_DOWN]
 		},
 		{
@@ -9712,7 +9714,7 @@ var pictures = (function(exports) {
 		},
 		{
 			atUs: 407667,
-			text: "They add it to their logs, and reply.",
+			text: "They add it to their logs and reply.",
 			claims: [VALUES, entry(5, ["S1", "S2"], "open")]
 		},
 		{
@@ -9733,7 +9735,7 @@ var pictures = (function(exports) {
 		},
 		{
 			atUs: 46e4,
-			text: "S3 and S5 restart, and get what they missed.",
+			text: "S3 and S5 restart and get what they missed.",
 			claims: [{
 				...VALUES,
 				names: REST
@@ -9761,7 +9763,7 @@ var pictures = (function(exports) {
 		{
 			atUs: 800868,
 			names: ["terms"],
-			text: "S3 times out first, and asks for votes.",
+			text: "S3 times out first and asks for votes.",
 			aside: "It is a candidate for term 2.",
 			claims: [...hasRole(LEADER, "candidate", 2), mentions(...ALL)]
 		},
@@ -9813,19 +9815,19 @@ var pictures = (function(exports) {
 		{
 			atUs: 3e3,
 			names: ["timers"],
-			text: "One server must lead, and decide that order.",
+			text: "One server must lead and decide that order.",
 			aside: "Each ring is a timer, set at random."
 		},
 		{
 			atUs: 206283,
-			text: "S3’s timer ran out first. It is a candidate now, and asks for votes.",
+			text: "S3’s timer ran out first. It is now a candidate and asks for votes.",
 			claims: hasRole(LEADER, "candidate")
 		},
 		{
 			atUs: 226e3,
 			names: ["terms"],
 			text: "An election begins a term: a numbered period with at most one leader.",
-			aside: "Each server votes once in it.",
+			aside: "Each server votes once per term.",
 			claims: [{
 				type: "term",
 				names: ALL,
@@ -9872,7 +9874,7 @@ var pictures = (function(exports) {
 		},
 		{
 			atUs: 610534,
-			text: "S3 adds x=10 to its log, and sends it on.",
+			text: "S3 adds x=10 to its log and sends it out.",
 			aside: "One copy is not safe yet.",
 			claims: [entry(2, LEADER, "open"), {
 				type: "lacks",
@@ -9882,7 +9884,7 @@ var pictures = (function(exports) {
 		},
 		{
 			atUs: 622774,
-			text: "The others add it too, and reply.",
+			text: "The others add it too and reply.",
 			claims: [entry(2, LEADER, "open"), mentions(...FOLLOWERS)]
 		},
 		{
@@ -10065,7 +10067,7 @@ var pictures = (function(exports) {
 		switch (because.type) {
 			case "AlreadyVoted": return brief("voted", `It has already voted in term ${term}.`, `They have already voted in term ${term}.`);
 			case "LogBehind": return hasLaterTerm(because, off) ? brief("laterTerm", "Its own log ends in a later term.", "Their logs end in a later term.") : brief("longer", `${candidate}’s log lacks entries that it has.`, `${candidate}’s log lacks entries that they have.`);
-			case "HearsLeader": return because.leader === null ? brief("mayHear", "There may still be a leader.") : brief("hears", "It hears from a leader.", "They hear from a leader.");
+			case "HearsLeader": return because.leader === null ? brief("mayHear", "There may still be a leader.") : brief("hears", "It has a live leader.", "They have a live leader.");
 			case "StaleTerm":
 			case "NoVote":
 			case "LogTooShort":
@@ -10193,7 +10195,7 @@ var pictures = (function(exports) {
 				this.#changes = story.changes;
 				this.#failures = isOpen && isRepeated ? this.#failures + 1 : 0;
 				story.isRestless = isRepeated && timing?.doLeadersLast === false;
-				const text = story.isRestless ? "No leader lasts." : "One election after another fails.";
+				const text = story.isRestless ? "Leadership is unstable." : "One election after another fails.";
 				if (story.isRestless || this.#failures === MOST_FAILURES) story.tell(traceEvent, "stalemate", [], () => ({
 					text,
 					aside: timing?.cause ?? null
@@ -10248,7 +10250,7 @@ var pictures = (function(exports) {
 			if (!(this.#election?.term === term && cluster.server(from).term === term) || role !== "candidate" || !this.#isInDetail(to, traceEvent)) return;
 			const say = (names) => ({
 				text: `${list(names)} ${verb(names, "votes", "vote")} for ${candidate}.`,
-				aside: "A server votes once in a term.",
+				aside: "A server votes only once per term.",
 				claims: [{
 					type: "votedFor",
 					names,
@@ -10296,7 +10298,7 @@ var pictures = (function(exports) {
 			this.#stoppedUs = null;
 			const sets = cluster.count(votes, name);
 			const old = cluster.servers.filter((other) => other.isUp && other.role === "leader" && other.name !== name).map((other) => other.name);
-			const aside = !isMajority(sets) ? "No majority: a rule is off." : old.length > 0 ? `${list(old)} still ${verb(old, "believes that it leads", "believe that they lead")}.` : gapUs === null ? null : `Nobody led for ${duration(Math.round(gapUs / 1e3) * 1e3)}.`;
+			const aside = !isMajority(sets) ? "No majority: a rule is off." : old.length > 0 ? `${list(old)} still ${verb(old, "thinks it is leader", "think they are leaders")}.` : gapUs === null ? null : `No leader for ${duration(Math.round(gapUs / 1e3) * 1e3)}.`;
 			this.#story.tell(traceEvent, "elected", [name], () => ({
 				text: `${name} wins term ${term} with ${shareOf(sets)} votes.`,
 				aside,
@@ -10366,7 +10368,7 @@ var pictures = (function(exports) {
 	};
 	function lostOrderText({ order, because }) {
 		const [does, ...rest] = orderWords(order);
-		return because.type === "NoLeader" ? `Nobody leads, so nobody ${[`${does}s`, ...rest].join(" ")}.` : `${serverName(because.server)} ${OBSTACLES[because.type]}, so it does not ${[does, ...rest].join(" ")}.`;
+		return because.type === "NoLeader" ? `With no leader, nobody ${[`${does}s`, ...rest].join(" ")}.` : `${serverName(because.server)} ${OBSTACLES[because.type]}, so it does not ${[does, ...rest].join(" ")}.`;
 	}
 	/** What a server does with an order. */
 	function orderNoteText(server, note) {
@@ -10679,7 +10681,7 @@ var pictures = (function(exports) {
 			const index = because.prevLogIndex;
 			const say = () => ({
 				text: `${name} refuses ${sender.name}’s message: ${appendRefusal(because)}.`,
-				aside: `${sender.name} continues from an earlier entry.`,
+				aside: `${sender.name} retries from an earlier entry.`,
 				claims: [because.type === "LogTooShort" ? {
 					type: "lacks",
 					names: [name],
@@ -10834,7 +10836,7 @@ var pictures = (function(exports) {
 	/** What has happened to data on disks that Raft does not survive. */
 	var DISK_FAILURES = {
 		Wiped: "A disk was wiped.",
-		BackupRestored: "A disk is an older copy of itself.",
+		BackupRestored: "A disk was restored from an older backup.",
 		SyncClaimed: "A disk has lied.",
 		SyncPostponed: "Servers rely on copies that are not synced."
 	};
@@ -11423,7 +11425,7 @@ var pictures = (function(exports) {
 			else if (!this.#story.script.isByHand(request.atUs) || !this.#story.isNew(`${request.seq} appended by ${id}`)) return;
 			const label = operationLabel(request.operation);
 			this.#story.tell(traceEvent, "appended", [leader.name], () => ({
-				text: isExample ? `${leader.name} adds ${label} to its log and sends it on.` : `${leader.name} waits for a majority to confirm ${label}.`,
+				text: isExample ? `${leader.name} adds ${label} to its log and sends it out.` : `${leader.name} waits for a majority to confirm ${label}.`,
 				aside: isExample ? "It is not committed yet." : null,
 				claims: [{
 					type: "entry",
@@ -11719,7 +11721,7 @@ var pictures = (function(exports) {
 		/** When a log, a commit index, a role or a client changed last. */
 		changedUs = 0;
 		/** Without a frame, the story begins with the run. */
-		constructor(run, from) {
+		constructor(run, from, omitsClients = false) {
 			this.#run = run;
 			this.#trace = new TraceReader(run, 128);
 			this.#narration = new Narration(this.#trace, run);
@@ -11730,7 +11732,7 @@ var pictures = (function(exports) {
 				Mishaps,
 				Incidents,
 				Elections,
-				Operations,
+				...omitsClients ? [] : [Operations],
 				Transactions
 			].map((Teller) => new Teller(this.#narration));
 		}
@@ -12051,8 +12053,9 @@ var pictures = (function(exports) {
 		#horizonUs = 0;
 		/** The story at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
 		build(session, frame, text, options = {}) {
-			const { playing, builtIn, runsOn } = options;
-			if (builtIn !== this.#options.builtIn || runsOn !== this.#options.runsOn) this.#teller = null;
+			const { playing, builtIn, runsOn, omitsClients } = options;
+			const before = this.#options;
+			if (builtIn !== before.builtIn || runsOn !== before.runsOn || omitsClients !== before.omitsClients) this.#teller = null;
 			if (text !== this.#text) this.#horizonUs = 0;
 			this.#options = options;
 			const teller = this.#tellerFor(session, frame, text);
@@ -12062,6 +12065,10 @@ var pictures = (function(exports) {
 			const next = this.#steps.findIndex((step) => step.atUs > frame.atUs);
 			const at = Math.max(0, (next < 0 ? this.#steps.length : next) - 1);
 			const steps = this.#steps.map((step, i) => i === at ? asOfNow(step, frame, teller) : step);
+			if (omitsClients && steps[at]) steps[at] = {
+				...steps[at],
+				unnamed: ["clients"]
+			};
 			const restUs = isEndless(frame) ? nextRest(steps, teller.commandedUs, frame) : null;
 			const lastUs = Math.max(frame.atUs, teller.commandedUs, steps.at(-1)?.atUs ?? 0);
 			this.#horizonUs = Math.max(this.#horizonUs, isEndless(frame) ? nextStride(lastUs, frame) : lastUs);
@@ -12084,7 +12091,7 @@ var pictures = (function(exports) {
 			if (isNear && !isLong && branch === this.#branch && text === this.#text) return teller;
 			this.#branch = branch;
 			this.#text = text;
-			this.#teller = new StoryTeller(session, earlierFrame(session));
+			this.#teller = new StoryTeller(session, earlierFrame(session), this.#options.omitsClients);
 			this.#teller.readOn(atUs);
 			this.#steps = [];
 			return this.#teller;
@@ -13172,7 +13179,7 @@ var pictures = (function(exports) {
 	var COLUMNS = [
 		[
 			"answered",
-			"The share of reads that were answered",
+			"The percentage of reads that were answered",
 			({ reads }) => percentage(reads.ok, reads.asked)
 		],
 		[
@@ -13182,7 +13189,7 @@ var pictures = (function(exports) {
 		],
 		[
 			"p99",
-			"99 % of the answered reads took at most this long. It needs 100 of them",
+			"99 % of the answered reads took at most this long. Requires at least 100 reads",
 			({ reads }) => formatLatency(reads.p99Us)
 		],
 		[
@@ -13458,7 +13465,7 @@ var pictures = (function(exports) {
 		cluster: "Cluster",
 		"space-time": "Space-time diagram",
 		logs: "Logs",
-		reads: "Ways to read",
+		reads: "Read modes",
 		terms: "Terms of the whole run",
 		trace: "Trace",
 		history: "History"
@@ -15760,7 +15767,7 @@ ${lines.join("\n")}
 	// www/diagrams/chart/measures.ts
 	var latency = (what) => ({
 		unit: "us",
-		share: `Share of ${what}s that were answered within a time`,
+		share: `Percentage of ${what}s answered within a given time`,
 		value: `How long a ${what} takes`,
 		things: `${what}s`,
 		isCost: true,
@@ -15770,14 +15777,14 @@ ${lines.join("\n")}
 	var MEASURES = {
 		leaderless: {
 			unit: "us",
-			share: "Share of crashes after which there was a new leader",
+			share: "Percentage of crashes followed by a new leader",
 			value: "Time without a leader",
 			things: "runs",
 			isCost: true,
 			never: "no new leader",
 			raw: 1
 		},
-		elections: cost("count", "elections", "Elections in a run"),
+		elections: cost("count", "elections", "Elections per run"),
 		"write-latency": latency("write"),
 		"read-latency": latency("read"),
 		"messages-per-commit": {
@@ -15786,14 +15793,14 @@ ${lines.join("\n")}
 		},
 		"bytes-per-commit": cost("bytes", "bytes per commit", "Bytes per committed entry"),
 		throughput: gain("per-second", "operations per second", "Successful operations per second", 1e3),
-		availability: gain("share", "availability", "Share of the time with a leader", 1e4),
-		"stale-reads": cost("count", "stale reads", "Stale reads in a run"),
-		"lost-writes": cost("count", "lost writes", "Lost writes in a run")
+		availability: gain("share", "availability", "Percentage of time with a leader", 1e4),
+		"stale-reads": cost("count", "stale reads", "Stale reads per run"),
+		"lost-writes": cost("count", "lost writes", "Lost writes per run")
 	};
 	function cost(unit, name, value) {
 		return {
 			unit,
-			share: `Share of runs with at most so many ${name}`,
+			share: `Percentage of runs with at most this many ${name}`,
 			value,
 			things: "runs",
 			isCost: true,
@@ -15804,7 +15811,7 @@ ${lines.join("\n")}
 	function gain(unit, name, value, raw) {
 		return {
 			...cost(unit, name, value),
-			share: `Share of runs with at most this ${name}`,
+			share: `Percentage of runs at or below a given ${name}`,
 			isCost: false,
 			raw
 		};
@@ -16594,7 +16601,7 @@ ${lines.join("\n")}
 	/** What the program calls a message, or else its kind. */
 	var titleOf = ({ label, kind }) => label || kind || "a message";
 	var FATES$1 = {
-		underway: "It is still on its way when the run ends.",
+		underway: "It is still in flight when the run ends.",
 		held: "The scenario holds it back.",
 		lost: "The network loses it.",
 		cut: "A partition or a cut link stops it.",
@@ -16611,7 +16618,7 @@ ${lines.join("\n")}
 	var receipt = (message) => ({
 		what: `receives ${message.original === void 0 ? "" : "a copy of "}${nameOf(message)} from ${message.from}`,
 		causes: [message.sent],
-		...message.isGuessed && { why: "Several messages fit this line. The newest one is a guess." }
+		...message.isGuessed && { why: "Several messages match this line. The most recent one is assumed." }
 	});
 	function role({ replay, at, server, before, after: { role, term, voters } }) {
 		if (term < before.term) return [{
@@ -16632,11 +16639,11 @@ ${lines.join("\n")}
 			}
 			case "candidate": return [{
 				what: `becomes a candidate in term ${term}`,
-				why: "A server starts an election when it hears from no leader (§5.2)."
+				why: "A server starts an election when it does not hear from a leader (§5.2)."
 			}];
 			case "preCandidate": return [{
 				what: "asks whether it could win an election",
-				why: "A pre-vote changes no term (thesis 9.6)."
+				why: "A pre-vote does not change the term (thesis 9.6)."
 			}];
 			case "follower": return [{
 				what: before.role === "follower" ? `enters term ${term}` : `becomes a follower in term ${term}`,
@@ -16742,7 +16749,7 @@ ${lines.join("\n")}
 		if (same) return `${same} has committed it, but ${server} has not learned that yet (§5.3).`;
 		if (knowing.length > 0) return `${knowing[0]} has committed index ${entry.index} without this entry.`;
 		if (2 * holders.filter((name) => voters.includes(name)).length <= voters.length) return `It is only on ${list(holders)}. A commit needs ${majority(voters)} (§5.3).`;
-		return [...replay.clusterAt(at).values()].some(({ role, term }) => role === "leader" && term === entry.term) ? "A majority has it. The leader may commit it once it has their replies (§5.3)." : `A majority has it, but nobody leads its term ${entry.term}. A later leader may commit it only with an entry of its own term (§5.4.2).`;
+		return [...replay.clusterAt(at).values()].some(({ role, term }) => role === "leader" && term === entry.term) ? "A majority has it. The leader may commit it once it has their replies (§5.3)." : `A majority has it, but its term ${entry.term} has no leader now. A later leader may commit it only with an entry of its own term (§5.4.2).`;
 	}
 	// www/pages/judge/conflicts.ts
 	/** So many letters stay before the first difference. */
@@ -17475,7 +17482,7 @@ ${lines.join("\n")}
 		};
 		return T`<div class="told"><h2>What the built-in Raft does</h2>
       <p class="soft">${continuation.start}</p>
-      ${answer ? T`<ol>${answer.story.map((sentence) => T`<li>${sentence}</li>`)}</ol>${finding ? outcome(...verdictOf(props.replay, finding, answer)) : A$1}` : T`<p>This file contains no simulation. Paste this scenario into the playground, or give it to <code class="mono">raft run</code>.</p>`}</div>
+      ${answer ? T`<ol>${answer.story.map((sentence) => T`<li>${sentence}</li>`)}</ol>${finding ? outcome(...verdictOf(props.replay, finding, answer)) : A$1}` : T`<p>This file contains no simulation. Paste this scenario into the playground, or pass it to <code class="mono">raft run</code>.</p>`}</div>
     ${answer ? logs$1({
 			...props,
 			state: {
@@ -17494,7 +17501,7 @@ ${lines.join("\n")}
 		const [name, leader] = [...cluster].find(([, { role }]) => role === "leader") ?? [];
 		if (leader === void 0) return [false, "These servers elect no leader."];
 		const demand = demandOf(replay, property);
-		if (demand) return [true, `The built-in Raft keeps the rule. ${demand}`];
+		if (demand) return [true, `The built-in Raft follows the rule. ${demand}`];
 		const owner = [contradicts ?? step - 1, step].flatMap((at) => servers.map((server) => replay.stateOf(server, at))).find(({ commit }) => index !== null && commit >= index);
 		const entry = owner && replay.entryAt(owner, index ?? 0);
 		if (entry === void 0) return [true, `${name} is the only leader of term ${leader.term}.`];
@@ -17536,7 +17543,7 @@ ${lines.join("\n")}
 		],
 		[
 			"?",
-			"not all judged",
+			"partly judged",
 			({ run, file }) => run.gaps.length > 0 || run.question !== null || file.brokenCount > 0
 		],
 		[
@@ -17959,9 +17966,9 @@ ${lines.join("\n")}
 		StateMachineSafety: "No two servers apply different entries at the same index (§5.4.3).",
 		Durability: "The term, the vote and the entries that a server reported to others survive its crashes and power losses (§5.2, thesis 3.8).",
 		ReadFreshness: "A linearizable read sees all writes that were acknowledged before it began (§8).",
-		Progress: "A majority that is up and connected has a leader that lasts and serves clients. The check allows ten election timeouts, and at least 10 s (§5.6).",
-		ExactlyOnce: "An operation of a client takes effect at most once, however often the client sends it (§8, thesis 6.3).",
-		MonotonicTerm: "The term of a server never decreases (§5.1).",
+		Progress: "A majority that is up and connected has a stable leader that serves clients. The check allows ten election timeouts, and at least 10 s (§5.6).",
+		ExactlyOnce: "A client operation takes effect at most once, however often the client sends it (§8, thesis 6.3).",
+		MonotonicTerm: "A server’s term never decreases (§5.1).",
 		OneVotePerTerm: "A server votes for at most one candidate in a term (§5.2).",
 		MonotonicCommit: "While a server runs, its commit index never decreases, and the committed entries stay in its log.",
 		QuorumDurability: "Committed entries are on the disks of a majority, and stay there (§5.3, thesis 3.8).",
@@ -17969,7 +17976,7 @@ ${lines.join("\n")}
 		Linearizability: LINEARIZABILITY
 	};
 	var TWO_PHASE = {
-		Atomicity: "All servers end a transaction in the same way, and a transaction commits only with the votes of all.",
+		Atomicity: "All servers end a transaction in the same way, and a transaction commits only if all vote for it.",
 		Durability: "A vote or a decision is on disk before a server tells others about it.",
 		Linearizability: LINEARIZABILITY
 	};
@@ -17985,23 +17992,23 @@ ${lines.join("\n")}
 		const judged = /* @__PURE__ */ new Set([...gravestFirst.map(({ property }) => property), ...run.judged]);
 		const isPartial = file.brokenCount > 0 || run.gaps.length > 0 || run.question !== null;
 		const skipped = run.skipped === 0 ? [] : [`Skipped: ${lineCount(run.skipped)} of killed servers.`];
-		return T`<div class="panel" tabindex="0" role="region" aria-label="Checks of the whole run">
+		return T`<div class="panel" tabindex="0" role="region" aria-label="Whole-run checks">
     ${run.simulation ? simulated(props, run.simulation) : run.failedTest ? failedOutput(run.failedTest) : A$1}
     ${section("Observations", run.observations)}
     ${run.observations.length === 0 ? A$1 : T`<p class="soft">The test may have cut links or stopped servers, and a trace does not show that.</p>`}
     ${file.otherFailedTests.map(failedOutput)}
     ${run.safeSteps.map((step) => note(props, step))}
-    ${file.brokenCount === 0 ? A$1 : T`<h2>Not read in full</h2>${brokenLines(file)}`}
+    ${file.brokenCount === 0 ? A$1 : T`<h2>Only partly parsed</h2>${brokenLines(file)}`}
     ${section("Notes", [...run.notes, ...skipped])}
     <h2>Not judged</h2>
     ${run.gaps.map(paragraph)}${lacking(run)}
-    <p>${run.simulation ? NOT_DRAWN : "A trace does not show disks, timers and cut links. They are neither drawn nor judged."}</p>
+    <p>${run.simulation ? NOT_DRAWN : "A trace does not show disks, timers or cut links. They are neither drawn nor judged."}</p>
     <h2>Judged${isPartial ? `, as far as the ${props.replay.unit}s could be read` : " in the whole run"}</h2>
     <ul class="verdict-properties">${[...judged].map((name) => result(props, name, isPartial))}</ul>
     ${renamed.length === 0 ? A$1 : T`<h2>Names</h2><p>${list(renamed.map(({ id, printed }) => `${id} is ${printed}`))}.</p>`}
   </div>`;
 	}
-	var NOT_DRAWN = "The world does not read the messages, so the page shows only their labels. It draws no disks, timers and clients. It shows a new state of a server once its writes are on disk.";
+	var NOT_DRAWN = "The simulator does not parse messages, so only their labels are shown. Disks, timers and clients are not drawn. A server’s new state appears once its writes are on disk.";
 	/** What has ended a simulated run, and how to repeat it. The name of its file is the command of the adapter. */
 	function simulated({ file, replay }, { scenario }) {
 		const { failedTest } = replay.run;
@@ -18105,12 +18112,12 @@ ${lines.join("\n")}
 		const { kind, term, entries, success, sent, received, isGuessed, original } = message;
 		return T`${known([
 			[kind ? "term" : "sender’s term", term],
-			["copy", original !== void 0 && "made by the network"],
+			["copy", original !== void 0 && "created by the network"],
 			["entries", entries > 0 && entries],
 			["answer", success !== null && (success ? "yes" : "no")],
 			["sent in", lineLink(props, sent)],
 			["received in", received === null ? `no ${props.replay.unit}` : lineLink(props, received)]
-		])}${answer("Why does it not arrive?", fateOf(message))}${answer("Why is this a guess?", isGuessed ? "Several equal messages were sent, and no id tells them apart. Each arrival is paired with the newest one." : null)}
+		])}${answer("Why does it not arrive?", fateOf(message))}${answer("Why is this a guess?", isGuessed ? "Several identical messages were sent, and no id tells them apart. Each arrival is paired with the newest one." : null)}
     <code class="quoted">${props.replay.step(sent).text}</code>`;
 	}
 	// www/pages/judge/lines.ts
@@ -18190,7 +18197,7 @@ ${lines.join("\n")}
 		return brokenCount > 0 ? "incomplete" : verdict;
 	}
 	/** How a simulated run fails without a step that breaks a rule. A panic or a flood ends it early. */
-	var endingOf = ({ run, endUs }) => `${run.simulation?.stuckUs ? "Progress is violated" : "The run breaks off"} at ${time(run.simulation?.stuckUs ?? endUs)}`;
+	var endingOf = ({ run, endUs }) => `${run.simulation?.stuckUs ? "Progress is violated" : "The run aborts"} at ${time(run.simulation?.stuckUs ?? endUs)}`;
 	var toScenario = (props) => props.replay.run.simulation ? toChecks(props, "Repeat this run") : A$1;
 	function verdictNote(props) {
 		const { run, unit } = props.replay;
@@ -18200,7 +18207,7 @@ ${lines.join("\n")}
 		if (verdictIn(props.file, run) !== "holds") return openNote(props);
 		const lacking = run.lacking.length === 0 ? "" : ` ${run.lacking.length} need more than the ${unit}s show.`;
 		const notes = toChecks(props, `${run.notes.length} ${run.notes.length === 1 ? "note" : "notes"}`);
-		return T`<div class="fall holds"><p><b>${icons.good} No broken rule in this run.</b>
+		return T`<div class="fall holds"><p><b>${icons.good} No rule broken in this run.</b>
     ${toChecks(props, `${run.judged.length} rules`)} were judged in ${lineCount(run.lines, unit)}.${lacking} Another run may still show a bug.
     ${safeStep(props)}
     ${run.notes.length === 0 ? A$1 : T`See ${notes}.`} ${toScenario(props)}</p></div>`;
@@ -18238,13 +18245,13 @@ ${lines.join("\n")}
 		const { failedTest, findings, observations, gaps, question } = replay.run;
 		const [other] = file.otherFailedTests;
 		const [firstBroken] = file.brokenLines;
-		const but = failedTest ? `the ${failedTest.test ? "test" : "program"} failed in line ${failedTest.line}` : other ? `${other.test ?? "the program"} failed in line ${other.line}` : "not all was judged";
+		const but = failedTest ? `the ${failedTest.test ? "test" : "program"} failed in line ${failedTest.line}` : other ? `${other.test ?? "the program"} failed in line ${other.line}` : "some checks were skipped";
 		return T`<div class="fall open">
-    <p><b>${WARNING} ${findings.length === 0 ? `No broken rule, but ${but}` : capital(but)}.</b>
+    <p><b>${WARNING} ${findings.length === 0 ? `No rule broken, but ${but}` : capital(but)}.</b>
       ${observations[0] === void 0 ? A$1 : withCode(observations[0])}
       ${findingsToo(props)}
       ${withCode(gaps[0] ?? "")}
-      ${firstBroken ? withCode(`${lineCount(file.brokenCount)} could not be read in full. Line ${firstBroken[0]}: ${firstBroken[1]}.`) : A$1}
+      ${firstBroken ? withCode(`${lineCount(file.brokenCount)} could not be fully parsed. Line ${firstBroken[0]}: ${firstBroken[1]}.`) : A$1}
       ${toChecks(props, "All details")}</p>
     ${question ? asked(props, question) : A$1}</div>`;
 	}
@@ -18267,14 +18274,14 @@ ${lines.join("\n")}
 		const demand = demandOf(replay, finding.property);
 		const consequence = findings[finding.leadsTo ?? -1];
 		const cause = findings.find(({ leadsTo }) => findings[leadsTo ?? -1] === finding);
-		const limits = [file.brokenCount > 0 && `${lineCount(file.brokenCount)} could not be read in full.`, (gaps.length > 0 || question) && "Not all was judged."].filter(Boolean);
+		const limits = [file.brokenCount > 0 && `${lineCount(file.brokenCount)} could not be fully parsed.`, (gaps.length > 0 || question) && "Some checks were skipped."].filter(Boolean);
 		return T`<div class="fall">
     <p><b>${icons.bad} ${isViolation(finding) ? "" : "Wrong step. "}${brokenCheck(replay, finding.property)} in ${findingLink(props, finding)}${simulation ? `, at ${time(replay.timeOf(finding.step))}` : ""}:</b>
       ${withCode(finding.text)} ${withCode(finding.conflict ?? "")} ${demand}
       ${finding.contradicts === null ? A$1 : T`This contradicts ${lineLink(props, finding.contradicts)}.`}
       ${vote === void 0 ? A$1 : T`Raft forbids the vote in ${lineLink(props, vote)}.`}
       ${cause ? T`It follows from the wrong step in ${findingLink(props, cause)}.` : A$1}
-      ${consequence ? T`What follows: ${brokenCheck(replay, consequence.property)} in ${findingLink(props, consequence)}.` : finding.risk && `What can follow: ${finding.risk}`}
+      ${consequence ? T`Consequence: ${brokenCheck(replay, consequence.property)} in ${findingLink(props, consequence)}.` : finding.risk && `Possible consequence: ${finding.risk}`}
       ${failedTest ? T`<button type="button" class="link" @click=${() => dispatch({ type: "failureShown" })}>${simulation ? endingOf(replay) : "The test failed"}.</button>` : A$1}
       ${limits.length === 0 ? A$1 : toChecks(props, limits.join(" "))} ${toScenario(props)}</p>
     ${NOT_REPEATED.includes(finding.property) ? A$1 : T`<button type="button" class="button primary" aria-expanded=${state.continues && props.at === finding.step} @click=${ask}>What should have happened?</button>`}
