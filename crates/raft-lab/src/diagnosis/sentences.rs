@@ -64,7 +64,7 @@ impl Mechanism {
                         quorum.needed(),
                         needed(old)
                     ),
-                    1 => format!("{missing}, and there is not another voter."),
+                    1 => format!("{missing}, and there is no other voter."),
                     2 => format!("{missing}, and both voters are needed."),
                     voters => format!(
                         "{missing}, and {} of {voters} voters are needed.",
