@@ -2762,6 +2762,8 @@ var pictures = (function(exports) {
 			screen: field("screen", POSITION, 0),
 			/** Confirms the task before this step. */
 			isJustDone: field("done", FLAG, false),
+			/** Shows the hint for the step's task. */
+			isHintShown: field("hint", FLAG, false),
 			/** The chosen options of the step's question, such as `1_3`. */
 			options: field("options", listOf(POSITION), []),
 			/** Shows the answer, and explains this option. */
@@ -4243,7 +4245,7 @@ var pictures = (function(exports) {
 			const ids = lifelines.map(({ id }) => id);
 			const rows = rowsOf$5(sequence.arrows.filter(({ from, to, message }) => ids.includes(from) && ids.includes(to) && !(isHidden(author, "heartbeats") && isHeartbeat(message))), sequence.notes.filter(({ on }) => on === null || ids.includes(on)));
 			const times = rows.map((row) => timeOf$1(row, sequence));
-			const gutter = Math.max(0, ...times.map((text) => textWidth(text, 12))) + 12;
+			const gutter = Math.max(0, ...times.map((text) => textWidth(text, 12))) + 16;
 			const count = Math.max(1, ids.length);
 			this.width = width;
 			this.#ui = ui;
@@ -8935,8 +8937,8 @@ var pictures = (function(exports) {
 	function drawTraffic(scene, { messages, texts }, atUs) {
 		const { frame, layout, ui, dispatch } = scene;
 		return b`${c(frame.lost.filter((m) => atUs - m.lostUs < 3e4 && !(ui.appearance && isCut(m, frame))), (m) => m.id, (m) => mapIfPresent(pathOf(layout, m), (path) => lostMessage(m, path, texts, scene, atUs)))}
-    ${c(ui.flights ? [] : messages, (placed) => placed.message.id, (placed) => message(placed, ui, dispatch))}
-    ${violationMarks(frame, layout, ui, messages)}`;
+    ${violationMarks(frame, layout, ui, messages)}
+    ${c(ui.flights ? [] : messages, (placed) => placed.message.id, (placed) => message(placed, ui, dispatch))}`;
 	}
 	function aboveMessages(scene) {
 		const { frame, layout, ui, dispatch } = scene;
@@ -9157,7 +9159,7 @@ var pictures = (function(exports) {
 				after,
 				count,
 				from: Math.max(1, Math.min(last + 1 - count, ...subjects)),
-				needed: left + after + 2 + fewest * least,
+				needed: left + after + 2 + (fewest > 0 ? Math.max(2, fewest) * least : 0),
 				column: Math.max(room / count, fewest > 0 ? least : 0)
 			};
 		};
@@ -9495,6 +9497,7 @@ var pictures = (function(exports) {
 	});
 	/** A leader has a client's write, and too few servers for it. */
 	function stuckWrite(frame) {
+		if (badTiming(frame.settings)?.doLeadersLast === false) return null;
 		for (const server of leadersOf(frame)) {
 			const { id, log, commitIndex, configuration } = server;
 			const entry = log.findLast(({ index, kind }) => index > commitIndex && kind === "command");
@@ -10267,10 +10270,15 @@ var pictures = (function(exports) {
 			const reason = briefRefusal(because, rulesOffAt(traceEvent, this.#story.lookup), asks, term);
 			if (reason === null) return;
 			this.#refusals.set(`${name} ${asks}`, reason);
+			const inTerm = because.type === "AlreadyVoted" ? [{
+				type: "term",
+				names: [name],
+				term
+			}] : [];
 			this.#story.tell(traceEvent, "refused", [name], (names) => ({
 				text: `${list(names)} ${verb(names, "refuses", "refuse")} to vote for ${asks}.`,
 				aside: sharedRefusal(names.flatMap((one) => this.#refusals.get(`${one} ${asks}`) ?? [])),
-				claims: [mentions(...names, asks)]
+				claims: [mentions(...names, asks), ...inTerm]
 			}), {
 				topic: `refused ${asks}`,
 				once: because.type === "LogBehind" ? `${asks} ${term}` : because.type
@@ -11108,7 +11116,7 @@ var pictures = (function(exports) {
 				topic,
 				beganUs: joins ? last.beganUs : atUs
 			};
-			const isSameMoment = last !== void 0 && atUs - last.atUs < SHORTEST_US;
+			const isSameMoment = last !== void 0 && atUs - last.atUs < (this.script.isByHand(last.atUs) ? 1 : SHORTEST_US);
 			const told = isSameMoment && !joins ? asOneStep(last, step) : step;
 			if (told === last) return;
 			if (joins || isSameMoment) this.steps.pop();
@@ -12418,7 +12426,8 @@ var pictures = (function(exports) {
 				width: STORE.width,
 				height: HEIGHT$1
 			}));
-			const legendX = Math.max(2, Math.min(...boxes.map(({ x }) => x)) - LEGEND_WIDTH - 16);
+			const outlines = layout.grounds.filter(({ title }) => title || layout.grounds.length > 1).map(({ box }) => box);
+			const legendX = Math.max(2, Math.min(...[...boxes, ...outlines].map(({ x }) => x)) - LEGEND_WIDTH - 16);
 			const legends = [...new Set(boxes.map(({ y }) => y))].map((y) => ({
 				x: legendX,
 				y,

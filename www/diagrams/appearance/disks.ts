@@ -38,7 +38,11 @@ export const DISKS: ClusterLayer = {
       width: STORE.width,
       height: HEIGHT,
     }));
-    const legendX = Math.max(2, Math.min(...boxes.map(({ x }) => x)) - LEGEND_WIDTH - 16);
+    // Islands and regions have outlines, which the legend must stay out of.
+    const outlines = layout.grounds
+      .filter(({ title }) => title || layout.grounds.length > 1)
+      .map(({ box }) => box);
+    const legendX = Math.max(2, Math.min(...[...boxes, ...outlines].map(({ x }) => x)) - LEGEND_WIDTH - 16);
     const legends = [...new Set(boxes.map(({ y }) => y))].map((y) => ({
       x: legendX,
       y,

@@ -127,12 +127,12 @@ function drawTraffic(scene: Scene, { messages, texts }: Traffic, atUs: number): 
     (m) => m.id,
     (m) => mapIfPresent(pathOf(layout, m), (path) => lostMessage(m, path, texts, scene, atUs)),
   )}
+    ${violationMarks(frame, layout, ui, messages)}
     ${repeat(
       ui.flights ? [] : messages,
       (placed) => placed.message.id,
       (placed) => message(placed, ui, dispatch),
-    )}
-    ${violationMarks(frame, layout, ui, messages)}`;
+    )}`;
 }
 
 function aboveMessages(scene: Scene): TemplateResult {

@@ -83,7 +83,7 @@ function arrange(
     const room = width - left - after - 2;
     const count = clamp(Math.floor(room / least), Math.max(2, fewest), STAGE_COLUMNS);
     const from = Math.max(1, Math.min(last + 1 - count, ...subjects));
-    const needed = left + after + 2 + fewest * least;
+    const needed = left + after + 2 + (fewest > 0 ? Math.max(2, fewest) * least : 0);
     return { left, after, count, from, needed, column: Math.max(room / count, fewest > 0 ? least : 0) };
   };
   const hasLater = ({ from, count }: Columns) => from + count <= last;

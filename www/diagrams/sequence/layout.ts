@@ -72,7 +72,7 @@ export class SequenceLayout {
       sequence.notes.filter(({ on }) => on === null || ids.includes(on)),
     );
     const times = rows.map((row) => timeOf(row, sequence));
-    const gutter = Math.max(0, ...times.map((text) => textWidth(text, TIME_SIZE))) + 12;
+    const gutter = Math.max(0, ...times.map((text) => textWidth(text, TIME_SIZE))) + 16;
     const count = Math.max(1, ids.length);
     this.width = width;
     this.#ui = ui;

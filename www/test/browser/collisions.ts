@@ -89,9 +89,9 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
 
   /** Whether a box is in the window through which a diagram shows this element, if it has one. */
   const isInWindow = (element: Element, box: DOMRect): boolean => {
-    const area = element.closest('.drawing, .sequence-area');
-    const scrolls = area !== null && getComputedStyle(area).overflowY === 'auto';
-    if (scrolls && !overlap(area.getBoundingClientRect(), box, 0)) return false;
+    for (let area = element.parentElement; area; area = area.parentElement)
+      if (getComputedStyle(area).overflowY === 'auto' && !overlap(area.getBoundingClientRect(), box, 0))
+        return false;
     const group = element.closest<SVGGElement>('[clip-path]');
     const id = group?.getAttribute('clip-path')?.slice('url('.length, -1);
     const rect = id && group?.ownerSVGElement?.querySelector<SVGRectElement>(`${id} rect`);

@@ -118,7 +118,7 @@ test.describe('on a first visit', () => {
     await page.getByRole('link', { name: 'Experiments' }).click();
     await page.getByRole('link', { name: 'Batching' }).click();
     await expect(page).toHaveURL(/\?experiments=batching$/);
-    await expect(page.getByRole('heading', { level: 1 })).toContainText('in one message?');
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('per message?');
     await expect(page.getByRole('link', { name: 'open the typical run' }).first()).toBeVisible();
   });
 });

@@ -74,7 +74,7 @@ export async function chooseControls(page: Page, group: string): Promise<void> {
     const inTabs = page.getByRole('tab', { name: 'Controls', exact: true });
     const sheet = page.getByRole('button', { name: 'Controls', exact: true });
     await inTabs.or(sheet).click();
-    await expect(list).toBeVisible();
+    await expect(tab.or(list)).toBeVisible();
   }
   const id = Object.entries(GROUPS).find(([, label]) => label === group)?.[0] ?? '';
   if ((await tab.count()) > 0) await tab.click();
