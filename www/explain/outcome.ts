@@ -45,6 +45,8 @@ const areDown = ({ servers }: Frame): Claim => ({
 
 /** A leader has a client's write, and too few servers for it. */
 function stuckWrite(frame: Frame): Statement | null {
+  // With such timeouts, the leader would be gone before the sentence is read.
+  if (badTiming(frame.settings)?.doLeadersLast === false) return null;
   for (const server of leadersOf(frame)) {
     const { id, log, commitIndex, configuration } = server;
     const entry = log.findLast(({ index, kind }) => index > commitIndex && kind === 'command');

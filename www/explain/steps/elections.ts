@@ -231,6 +231,7 @@ export class Elections {
     const reason = briefRefusal(because, rulesOffAt(traceEvent, this.#story.lookup), asks, term);
     if (reason === null) return;
     this.#refusals.set(`${name} ${asks}`, reason);
+    const inTerm: Claim[] = because.type === 'AlreadyVoted' ? [{ type: 'term', names: [name], term }] : [];
     this.#story.tell(
       traceEvent,
       'refused',
@@ -238,7 +239,7 @@ export class Elections {
       (names) => ({
         text: `${list(names)} ${verb(names, 'refuses', 'refuse')} to vote for ${asks}.`,
         aside: sharedRefusal(names.flatMap((one) => this.#refusals.get(`${one} ${asks}`) ?? [])),
-        claims: [mentions(...names, asks)],
+        claims: [mentions(...names, asks), ...inTerm],
       }),
       // A missing entry decides an election. The other reasons are the same each time.
       {

@@ -185,7 +185,9 @@ export class Narration {
     const aside = more !== null && fits(text, more) ? more : null;
     const beganUs = joins ? last.beganUs : atUs;
     const step = { seq, atUs, untilUs: atUs, kind, text, aside, claims, names: all, topic, beganUs };
-    const isSameMoment = last !== undefined && atUs - last.atUs < SHORTEST_US;
+    // Nor does a later event replace the step of such a command.
+    const isSameMoment =
+      last !== undefined && atUs - last.atUs < (this.script.isByHand(last.atUs) ? 1 : SHORTEST_US);
     const told = isSameMoment && !joins ? asOneStep(last, step) : step;
     if (told === last) return;
     if (joins || isSameMoment) this.steps.pop();

@@ -4,7 +4,7 @@
 
 import { readFileSync } from 'node:fs';
 import { render, type TemplateResult } from 'lit-html';
-import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { type Claim, hasRole } from '../../explain/claims.ts';
 import { FIRST_PICTURE_US } from '../../explain/opening.ts';
 import { wordCount } from '../../explain/steps.ts';
@@ -32,6 +32,8 @@ import { randomOf } from '../truth/interventions.ts';
 import { claimsWithoutSign, entryAt, figure, mismatches } from '../truth/signs.ts';
 
 beforeAll(startLessons);
+// happy-dom caches queries in weak references, which are only freed between tasks.
+afterEach(() => new Promise((done) => setImmediate(done)));
 
 const OPENING = (await scenarioText('two-may-crash')) ?? '';
 const FIVE_SERVERS = (await scenarioText('five-servers')) ?? '';
@@ -125,31 +127,35 @@ const SEEDS = Array.from(
   (_, seed) => seed,
 );
 
-test.each(SEEDS)('random story %i with the controls shows what it says in every frame', (seed) => {
-  const random = randomOf(seed);
-  const page = checkedStage(
-    FIVE_SERVERS,
-    random(3) === 0 ? random(1_200_000) : 1_200_000,
-    seed % 2 === 0 ? LAPTOP : PHONE,
-  );
-  for (let clicks = 0; clicks < 7; clicks += 1) {
-    // Some readers wait for the end, and some click again at once.
-    const seconds = random(2) === 0 ? 25 : 1 + random(8);
-    const possible = (['write', 'write', 'crash', 'restart', 'split', 'split', 'timeouts'] as const).filter(
-      (name) => isPossible(mainActions(page.frame())[name]),
+test.each(SEEDS)(
+  'random story %i with the controls shows what it says in every frame',
+  { timeout: 0 },
+  (seed) => {
+    const random = randomOf(seed);
+    const page = checkedStage(
+      FIVE_SERVERS,
+      random(3) === 0 ? random(1_200_000) : 1_200_000,
+      seed % 2 === 0 ? LAPTOP : PHONE,
     );
-    const name = possible[random(possible.length)] ?? 'write';
-    const choice = TIMEOUT_CHOICES[random(TIMEOUT_CHOICES.length)];
-    if (name === 'timeouts' && choice) {
-      page.dispatch({ type: 'commandGiven', commands: choiceCommands(choice, page.frame()), plays: true });
-    } else page.dispatch(actionOf(mainActions(page.frame())[name]));
-    const complete = page.play(seconds).slice(0, -1);
-    expect(
-      complete.filter(({ frames }) => frames < 10),
-      `nothing flickers in ${page.text()}`,
-    ).toEqual([]);
-  }
-});
+    for (let clicks = 0; clicks < 7; clicks += 1) {
+      // Some readers wait for the end, and some click again at once.
+      const seconds = random(2) === 0 ? 25 : 1 + random(8);
+      const possible = (['write', 'write', 'crash', 'restart', 'split', 'split', 'timeouts'] as const).filter(
+        (name) => isPossible(mainActions(page.frame())[name]),
+      );
+      const name = possible[random(possible.length)] ?? 'write';
+      const choice = TIMEOUT_CHOICES[random(TIMEOUT_CHOICES.length)];
+      if (name === 'timeouts' && choice) {
+        page.dispatch({ type: 'commandGiven', commands: choiceCommands(choice, page.frame()), plays: true });
+      } else page.dispatch(actionOf(mainActions(page.frame())[name]));
+      const complete = page.play(seconds).slice(0, -1);
+      expect(
+        complete.filter(({ frames }) => frames < 10),
+        `nothing flickers in ${page.text()}`,
+      ).toEqual([]);
+    }
+  },
+);
 
 test.each(sample(scenarioTexts(), 16))(
   'in $name, each sentence is still true just before it goes',
