@@ -127,6 +127,8 @@ export interface RaftPlaygroundAttributes {
   screen?: string;
   /** Confirms the task before this step. */
   done?: boolean | '';
+  /** Shows the hint for the step's task. */
+  hint?: boolean | '';
   /** The chosen options of the step's question, such as `1_3`. */
   options?: string;
   /** Shows the answer, and explains this option. */

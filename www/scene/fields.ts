@@ -159,6 +159,8 @@ export const FIELDS = {
     screen: field('screen', POSITION, 0),
     /** Confirms the task before this step. */
     isJustDone: field('done', FLAG, false),
+    /** Shows the hint for the step's task. */
+    isHintShown: field('hint', FLAG, false),
     /** The chosen options of the step's question, such as `1_3`. */
     options: field('options', listOf(POSITION), []),
     /** Shows the answer, and explains this option. */

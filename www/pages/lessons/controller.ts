@@ -108,7 +108,7 @@ export class LessonController implements Controller {
     if (quiz && explained) this.#questions.explain(quiz.resume(explained), true);
     if (text && beganUs !== null) this.#cursor.show(text, Math.min(atUs, this.#cursor.progress.atUs));
     this.#run.moved();
-    this.#cursor.update({ isRestoring: false });
+    this.#cursor.update({ isRestoring: false, isHintShown: mode.isHintShown });
     return solution && !solved ? [FIELDS.history.solution] : [];
   }
 

@@ -8,7 +8,7 @@ import { INITIAL_SCENE } from '../../scene/scene.ts';
 
 /** `null` while the lesson is on its way to a position. */
 export function positionOf(progress: LessonProgress): ModeOf<'lesson'> | null {
-  const { name, lesson, step, screen, isJustDone, chosen, verdict } = progress;
+  const { name, lesson, step, screen, isJustDone, isHintShown, chosen, verdict } = progress;
   if (name === null || lesson === null || progress.isRestoring) return null;
   const ids = lesson.steps[step]?.question?.options.map(({ id }) => id) ?? [];
   const options = chosen.map((id) => ids.indexOf(id));
@@ -18,6 +18,7 @@ export function positionOf(progress: LessonProgress): ModeOf<'lesson'> | null {
     step,
     screen,
     isJustDone,
+    isHintShown,
     options,
     explained: verdict && ids.indexOf(verdict.about),
   };

@@ -1,5 +1,6 @@
 // Opens a run in a scene, from a URL or from attributes, and tells the reader if the page does not show what the sender saw.
 
+import { followPlayhead } from '../../diagrams/geometry.ts';
 import { parseScenario } from '../../engine/engine.ts';
 import { prepare } from '../../engine/prepare.ts';
 import { isSameRun } from '../../scenario/captions.ts';
@@ -189,6 +190,10 @@ export class LinkOpener {
     apply({
       type: 'sceneChanged',
       changes: {
+        // The window has followed the playhead to just before the link's time.
+        ...(atUs < scene.atUs &&
+          scene.mode.type !== 'lesson' &&
+          !scene.clip && { window: followPlayhead(scene.window, scene.atUs, false) }),
         ...rest,
         view,
         tab,

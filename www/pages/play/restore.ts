@@ -28,13 +28,19 @@ export function restoreHistory(
     apply({ type: 'branchCompared', id });
   }
   if (branchName) apply({ type: 'branchNamed', id: session.branch(), name: branchName });
-  if (evidenceOf && selection?.type === 'event') {
+  if (evidenceOf) {
     session.seek(session.events(evidenceOf, 1)[0]?.atUs ?? atUs);
     const violation = violationAt(session.frame(1, 0), evidenceOf);
     session.seek(atUs);
-    const at = violation ? session.violationContext(evidenceOf).events.indexOf(selection.seq) : -1;
-    if (violation) apply({ type: 'evidenceShown', violation, at, seq: selection.seq });
+    const events = violation ? session.violationContext(evidenceOf).events : [];
+    // If the sender has since selected something else, the playhead still marks the evidence.
+    const at =
+      selection?.type === 'event'
+        ? events.indexOf(selection.seq)
+        : events.findIndex((event) => session.events(event, 1)[0]?.atUs === atUs);
+    if (violation) apply({ type: 'evidenceShown', violation, at, seq: events[at] ?? evidenceOf });
     else missing.push(FIELDS.history.evidenceOf);
+    if (!selection) apply({ type: 'selectionCleared' });
   }
   if (seq) {
     if (atUs === 0) session.toStart();

@@ -108,6 +108,10 @@ const plain = (text: string) =>
     .replace(/\s+/g, ' ')
     .trim();
 
+/** An attribute that was removed and set again comes last. */
+const withSortedAttributes = (tag: string) =>
+  tag.replace(/( [\w-]+="[^"]*")+/, (all) => (all.match(/ [\w-]+="[^"]*"/g) ?? []).sort().join(''));
+
 /** These depend on what the viewer has tried before. */
 const HINTS = /Click a message, or drag a server\.|Choose (one|an answer).*?\./;
 
@@ -127,7 +131,9 @@ function drawn({ root }: DrawnPage) {
     tabs: words('[aria-selected=true]'),
     panels: words('.stage-menu, .inspect-card, .read-rows, .panel:has(.inspect-title), .beside'),
     diagrams: all('[data-picture] > svg, .beside svg').flatMap(({ outerHTML }) =>
-      plain(outerHTML).split(/(?=<[a-z])/),
+      plain(outerHTML)
+        .split(/(?=<[a-z])/)
+        .map(withSortedAttributes),
     ),
   };
 }
