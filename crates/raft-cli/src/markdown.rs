@@ -24,7 +24,7 @@ pub(crate) struct Arguments {
     #[arg(short, long, value_name = "FILE", allow_hyphen_values = true)]
     output: Option<PathBuf>,
     /// The playground URL that the pictures link to. Leave it empty for no links.
-    #[arg(long, value_name = "ADDRESS")]
+    #[arg(long, value_name = "URL")]
     home: Option<String>,
 }
 

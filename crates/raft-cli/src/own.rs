@@ -52,7 +52,7 @@ pub(crate) struct Arguments {
     #[arg(long)]
     link: bool,
     /// The playground URL for the link [default: the project's website, if `raft` was built in a clone from GitHub]
-    #[arg(long, value_name = "ADDRESS", requires = "link", allow_hyphen_values = true)]
+    #[arg(long, value_name = "URL", requires = "link", allow_hyphen_values = true)]
     home: Option<String>,
     /// Print one JSON object per stage, on one line
     #[arg(long)]
