@@ -29,7 +29,9 @@ export function currentLink(store: Store, run: Run, controller?: Controller): ((
   const otherText = compared === null ? null : session.branchText(compared);
   const rows = compared === null ? [] : session.branches();
   const drawsTime = scene.view !== 'stage' || scene.pictures?.includes('space-time');
-  const needsFuture = drawsTime || (scene.selection !== null && 'seq' in scene.selection);
+  const evidenceOf = evidence && moves <= evidence.moves ? evidence.violation.seq : null;
+  const needsFuture =
+    drawsTime || evidenceOf !== null || (scene.selection !== null && 'seq' in scene.selection);
 
   return () => {
     const stated = withoutDefaults(scene, {
@@ -43,7 +45,7 @@ export function currentLink(store: Store, run: Run, controller?: Controller): ((
       seq: mayBeBetween && (!canCheck || hasEventsDue(session)) ? frame.seq : null,
       knownUs: needsFuture && (frame.endUs > frame.atUs || !frame.live) ? frame.endUs : null,
       isPastEnd: frame.atUs > (frame.scenarioEndUs ?? Infinity) || null,
-      evidenceOf: evidence && moves <= evidence.moves ? evidence.violation.seq : null,
+      evidenceOf,
       branchName: branches.names[frame.branch] ?? null,
       otherBranch: otherText && differenceOf(run.engine, text, otherText),
       fork: forkOf(rows, frame.branch, compared),

@@ -154,3 +154,13 @@ test('a played answer about logs shows terms, not the writes that create its ent
       expect(part.textContent).not.toMatch(/k\d=|C1/);
   }
 });
+
+test('a link keeps the evidence of a later violation after the sender has selected a server', async () => {
+  const sender = await drawnPage('?scenario=broken/log-check&view=stage&at=380ms');
+  for (const key of 'WW2') await sender.press(key);
+  const { evidence } = sender.state();
+  expect(evidence?.violation.atUs).toBeGreaterThan(sender.scene().atUs);
+  const reader = await drawnPage(await sender.url());
+  expect(reader.refusals).toEqual([]);
+  expect(reader.state().evidence).toMatchObject({ violation: { seq: evidence?.violation.seq } });
+});
