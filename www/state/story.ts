@@ -118,7 +118,7 @@ export class StoryBuilder {
     if (isNear && !isLong && branch === this.#branch && text === this.#text) return teller;
     this.#branch = branch;
     this.#text = text;
-    this.#teller = new StoryTeller(session, earlierFrame(session), this.#options.omitsClients);
+    this.#teller = new StoryTeller(session, earlierFrame(session, frame), this.#options.omitsClients);
     this.#teller.readOn(atUs);
     this.#steps = [];
     return this.#teller;
@@ -240,12 +240,18 @@ function nextRest(steps: readonly StoryStep[], commandedUs: number, frame: Frame
 }
 
 /** The frame with which the story of a long run begins. */
-function earlierFrame(session: Session): Frame | undefined {
+function earlierFrame(session: Session, { scenarioEndUs }: Frame): Frame | undefined {
   const [seq, atUs] = [session.seq(), session.atUs()];
   const fromUs = seq > 2 * PAST_EVENTS ? session.events(seq - PAST_EVENTS, 1)[0]?.atUs : undefined;
   if (fromUs === undefined) return undefined;
-  session.seek(Math.max(0, fromUs - 1));
-  const frame = session.frame(0, PAST_ENTRIES, true);
+  // Seeking back over the scenario's end would discard everything after it.
+  const earlier = atUs >= (scenarioEndUs ?? Infinity) && !session.isOver() ? session.copy() : session;
+  earlier.seek(Math.max(0, fromUs - 1));
+  const frame = earlier.frame(0, PAST_ENTRIES, true);
+  if (earlier !== session) {
+    earlier.free();
+    return frame;
+  }
   session.seek(atUs);
   while (session.seq() > seq) session.stepBack(); // the playhead was between two moments of one time
   return frame;

@@ -121,3 +121,9 @@ test('a restart of all servers says why committed entries turn dashed', () => {
   give('crash S1..S5');
   expect(press('restart', 1)[0]).toContain('Committed entries look dashed until a leader confirms them.');
 });
+
+test('a long scenario keeps running past its end', () => {
+  const page = running('raft 1\n@0ms timeout S1\n@9s end', 8_999_000);
+  page.play(5);
+  expect(page.frame().atUs).toBeGreaterThan(9_050_000);
+});
