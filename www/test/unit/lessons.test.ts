@@ -8,6 +8,7 @@ import { CHAPTERS, lessonsOf, nextLesson, SHORT_PATH } from '../../lessons/cours
 import { fetchLesson, LESSONS, parseLesson } from '../../lessons/lesson.ts';
 import { Since } from '../../lessons/since.ts';
 import { firstDifferenceUs, withCommands } from '../../pages/lessons/original-run.ts';
+import { SCENARIOS } from '../../scenario/catalog-titles.ts';
 import { RULE_CHAPTERS } from '../../scenario/rules.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { aLog } from '../frames.ts';
@@ -354,4 +355,9 @@ describe('the lesson’s own run', () => {
     expect(session.text()).toMatch(/@120ms +off one-vote\n@120ms +heal\n/);
     expect(session.text()).not.toContain('expect');
   });
+});
+
+test('no lesson has the title of a built-in scenario, or a link to its run would count as a change of that one', () => {
+  const taken = SCENARIOS.map(({ title }) => title);
+  expect(LESSONS.filter(({ title }) => taken.includes(title))).toEqual([]);
 });
