@@ -5263,8 +5263,8 @@ var pictures = (function(exports) {
 		if (lanes.walls.length === 0) return A$1;
 		let [walls, lowerLine] = ["", ""];
 		for (const { fromUs, toUs, groups } of lanes.walls) {
-			const isLast = lanes.walls.at(-1)?.fromUs === fromUs;
-			const [from, to] = [xWithinWindow(layout, fromUs), xWithinWindow(layout, isLast && isPartitioned(frame) ? frame.endUs : toUs)];
+			const isStanding = isPartitioned(frame) && lanes.spans.every((span) => span.toUs <= toUs);
+			const [from, to] = [xWithinWindow(layout, fromUs), xWithinWindow(layout, isStanding ? frame.endUs : toUs)];
 			if (to <= from) continue;
 			const sides = frame.servers.map(({ id }) => groups.findIndex((group) => group.includes(id)));
 			for (const [i, side] of sides.entries()) {
@@ -12099,7 +12099,7 @@ var pictures = (function(exports) {
 			if (isNear && !isLong && branch === this.#branch && text === this.#text) return teller;
 			this.#branch = branch;
 			this.#text = text;
-			this.#teller = new StoryTeller(session, earlierFrame(session), this.#options.omitsClients);
+			this.#teller = new StoryTeller(session, earlierFrame(session, frame), this.#options.omitsClients);
 			this.#teller.readOn(atUs);
 			this.#steps = [];
 			return this.#teller;
@@ -12201,12 +12201,17 @@ var pictures = (function(exports) {
 		return frame.atUs + everyUs - (frame.atUs - last.atUs) % everyUs;
 	}
 	/** The frame with which the story of a long run begins. */
-	function earlierFrame(session) {
+	function earlierFrame(session, { scenarioEndUs }) {
 		const [seq, atUs] = [session.seq(), session.atUs()];
 		const fromUs = seq > 2 * PAST_EVENTS ? session.events(seq - PAST_EVENTS, 1)[0]?.atUs : void 0;
 		if (fromUs === void 0) return void 0;
-		session.seek(Math.max(0, fromUs - 1));
-		const frame = session.frame(0, PAST_ENTRIES, true);
+		const earlier = atUs >= (scenarioEndUs ?? Infinity) && !session.isOver() ? session.copy() : session;
+		earlier.seek(Math.max(0, fromUs - 1));
+		const frame = earlier.frame(0, PAST_ENTRIES, true);
+		if (earlier !== session) {
+			earlier.free();
+			return frame;
+		}
 		session.seek(atUs);
 		while (session.seq() > seq) session.stepBack();
 		return frame;

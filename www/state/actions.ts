@@ -171,6 +171,8 @@ export type Report =
       readonly mode: ModeOf<'lesson'> | null;
     }
   | { readonly type: 'playheadMoved'; readonly atUs: number; readonly over: boolean }
+  /** The events from this one on are no longer part of the run. */
+  | { readonly type: 'eventsDiscarded'; readonly fromSeq: number }
   | { readonly type: 'readsCompared'; readonly table: ReadTable; readonly running: boolean }
   /** What went wrong in the run, as it was after this many moves. The result is missing at first. */
   | {

@@ -47,6 +47,10 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
     case 'siteChosen':
     case 'selectionCleared':
       return unselected(state);
+    case 'eventsDiscarded':
+      return scene.selection && 'seq' in scene.selection && scene.selection.seq >= action.fromSeq
+        ? unselected(state)
+        : {};
     case 'partitionStarted':
       return { selection: null };
     case 'branchChosen':

@@ -100,6 +100,8 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { partitionChoice: null };
     case 'evidenceShown':
       return { evidence: { violation: action.violation, at: action.at, moves: state.moves + 1 } };
+    case 'eventsDiscarded':
+      return state.evidence && state.evidence.violation.seq >= action.fromSeq ? { evidence: null } : {};
     case 'pauseAtViolationToggled':
       return { pausesAtViolation: !state.pausesAtViolation };
     case 'playheadMoved':

@@ -67,10 +67,11 @@ export const drawWalls = (
   if (lanes.walls.length === 0) return nothing;
   let [walls, lowerLine] = ['', ''];
   for (const { fromUs, toUs, groups } of lanes.walls) {
-    const isLast = lanes.walls.at(-1)?.fromUs === fromUs;
+    // A wall that still stands ends where the lanes end, and the run may have grown since they were fetched.
+    const isStanding = isPartitioned(frame) && lanes.spans.every((span) => span.toUs <= toUs);
     const [from, to] = [
       xWithinWindow(layout, fromUs),
-      xWithinWindow(layout, isLast && isPartitioned(frame) ? frame.endUs : toUs),
+      xWithinWindow(layout, isStanding ? frame.endUs : toUs),
     ];
     if (to <= from) continue;
     const sides = frame.servers.map(({ id }) => groups.findIndex((group) => group.includes(id)));

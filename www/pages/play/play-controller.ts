@@ -49,9 +49,10 @@ export class PlayController implements Controller {
     else if (action.type === 'stagePanelToggled' || action.type === 'readWished') this.#askAgain();
   }
 
-  link(): ModeLink {
+  link(session: Session): ModeLink {
     const { fiveReads } = this.#store.state.stagePanels;
-    const played = stagePanelOf(this.#store.state) === 'reads' ? this.#played : null;
+    const played =
+      stagePanelOf(this.#store.state) === 'reads' && this.#isPlaying(session) ? this.#played : null;
     return {
       needsRun: true,
       history: played ? { playedWay: fiveReads?.played ?? null, beganUs: played.beganUs } : {},

@@ -130,7 +130,9 @@ export class Run {
 
   /** Undoes the last command, otherwise the last change of the scenario. */
   undo(): void {
+    const selected = this.#selectedEvent();
     if (this.#session?.undo()) {
+      if (this.#selectedEvent() !== selected) this.#store.apply({ type: 'selectionCleared' });
       this.moved();
       return;
     }
@@ -142,6 +144,12 @@ export class Run {
     else if (this.open(text, { preset, written, isUndo: true })) void this.goTo(atUs);
     this.#history.endTyping();
     if (draft !== null) this.#store.dispatch({ type: 'draftEdited', text: draft });
+  }
+
+  /** The selected event or message as a string. A selection holds only its number, which can mean another event on another branch. */
+  #selectedEvent(): string {
+    const { selection } = this.#store.state.scene;
+    return selection && 'seq' in selection ? JSON.stringify(this.#session?.events(selection.seq, 1)) : '';
   }
 
   /** Returns to the previous run as the reader left it, with its branches. `current` says what becomes of this one. */
@@ -216,8 +224,11 @@ export class Run {
     const session = this.#session;
     if (session === null) return;
     this.#text = session.text();
-    // Another branch has its own violations, at which playback has not paused yet.
-    if (session.branch() !== this.#branch) this.#unseenFrom = Math.min(this.#unseenFrom, session.seq());
+    if (session.branch() !== this.#branch) {
+      // Another branch has its own violations, at which playback has not paused yet.
+      this.#unseenFrom = Math.min(this.#unseenFrom, session.seq());
+      this.#store.apply({ type: 'eventsDiscarded', fromSeq: session.eventCount() });
+    }
     this.#branch = session.branch();
     this.#store.apply({ type: 'playheadMoved', atUs: session.atUs(), over: false });
   }

@@ -157,10 +157,40 @@ test('a played answer about logs shows terms, not the writes that create its ent
 
 test('a link keeps the evidence of a later violation after the sender has selected a server', async () => {
   const sender = await drawnPage('?scenario=broken/log-check&view=stage&at=380ms');
-  for (const key of 'WW2') await sender.press(key);
+  for (const key of 'w2') await sender.press(key);
   const { evidence } = sender.state();
   expect(evidence?.violation.atUs).toBeGreaterThan(sender.scene().atUs);
   const reader = await drawnPage(await sender.url());
   expect(reader.refusals).toEqual([]);
   expect(reader.state().evidence).toMatchObject({ violation: { seq: evidence?.violation.seq } });
+});
+
+test('Undo deselects a message that only the undone command caused', async () => {
+  const page = await drawnPage(`${RUN}/at=200ms`);
+  page.dispatch(given('C1 put y=2'));
+  page.dispatch({ type: 'scrubbed', atUs: 203_000 });
+  await page.settle();
+  await page.click('C1 to S1');
+  expect(page.scene().selection?.type).toBe('message');
+  await page.press('z');
+  expect(page.scene().selection).toBeNull();
+});
+
+test('a link omits a played read once the playhead is before it', async () => {
+  const sender = await drawnPage(`${RUN}/view=stage/at=500ms/panel=reads`);
+  sender.dispatch({ type: 'readPlayed', way: 'log' });
+  await sender.click('Table of many reads');
+  await sender.press('Home');
+  expect((await drawnPage(await sender.url())).refusals).toEqual([]);
+});
+
+test('the wall of a partition ends at its heal, wherever the playhead is', async () => {
+  const wallAt = async (at: string) => {
+    const run = '#raft+1/servers+3/100ms+partition+S1+.b+S2+S3/300ms+heal/600ms+end';
+    const { root } = await drawnPage(`${run}/zoom=0ms..800ms/known=600ms/at=${at}`);
+    return root.querySelector('.wall.below')?.getAttribute('d');
+  };
+  const healed = await wallAt('400ms');
+  expect(healed).toMatch(/^M/);
+  expect(await wallAt('200ms')).toBe(healed);
 });
