@@ -25,9 +25,10 @@ export function currentLink(store: Store, run: Run, controller?: Controller): ((
   // A reader can step between events of the same time. Then the time alone does not say where the playhead is.
   const mayBeBetween =
     !scene.playing && session.events(frame.seq - 1, 2).every(({ atUs }) => atUs === frame.atUs);
-  const compared = branches.comparedWith;
+  const rows = branches.comparedWith === null ? [] : session.branches();
+  // Deleting the current branch can make the compared one current.
+  const compared = rows.find(({ id, current }) => id === branches.comparedWith && !current)?.id ?? null;
   const otherText = compared === null ? null : session.branchText(compared);
-  const rows = compared === null ? [] : session.branches();
   const drawsTime = scene.view !== 'stage' || scene.pictures?.includes('space-time');
   const evidenceOf = evidence && moves <= evidence.moves ? evidence.violation.seq : null;
   const needsFuture =

@@ -194,3 +194,12 @@ test('the wall of a partition ends at its heal, wherever the playhead is', async
   expect(healed).toMatch(/^M/);
   expect(await wallAt('200ms')).toBe(healed);
 });
+
+test('a link does not compare a branch with itself after the other one is deleted', async () => {
+  const page = await drawnPage(`${RUN}/at=900ms/dialog=branches`);
+  page.dispatch(given('crash S1'));
+  page.dispatch({ type: 'branchCompared', id: 0 });
+  expect(await page.url()).toContain('versus=');
+  page.dispatch({ type: 'branchRemoved', id: page.frame().branch });
+  expect(await page.url()).not.toContain('versus=');
+});
