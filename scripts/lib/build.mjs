@@ -7,7 +7,7 @@ import { buildStep, digest } from './if-changed.mjs';
 import { copyLateModules } from './late-modules.mjs';
 import { sharingOutput } from './lock.mjs';
 import { requireUnix } from './machine.mjs';
-import { buildModules, buildQuickjs, ENGINE, OUTLOOK, RUST } from './modules.mjs';
+import { buildModules, buildQuickjs, RUST } from './modules.mjs';
 import { installPackages, installPagePackages } from './packages.mjs';
 import { writeServiceWorker } from './service-worker.mjs';
 import { allSettled, npmBin, root, run, Stop, say } from './shell.mjs';
@@ -52,7 +52,7 @@ export async function buildAsDependency() {
   const installsFor = process.env.npm_config_local_prefix ?? root;
   if (realpathSync(installsFor) === realpathSync(root)) return;
   requireUnix();
-  await buildModules(PUBLISHED, [ENGINE, OUTLOOK]);
+  await buildModules(PUBLISHED);
   await buildQuickjs();
   await buildEmbeds(PUBLISHED);
 }

@@ -14,11 +14,8 @@ import { allSettled, run, Stop, say } from './shell.mjs';
 /** The module that the first page and the element need. */
 export const ENGINE = 'raft-wasm';
 
-/** The answers about logs. The element needs them too, when it is asked. */
-export const OUTLOOK = 'raft-outlook-wasm';
-
 /** The engine, what the page runs in workers, the reader of traces, and the answers about logs. */
-const MODULES = [ENGINE, 'raft-worker-wasm', 'raft-import-wasm', OUTLOOK];
+const MODULES = [ENGINE, 'raft-worker-wasm', 'raft-import-wasm', 'raft-outlook-wasm'];
 
 /** Makes a first visit 11 kB smaller. Only the published engine gets it, because it would slow the workers' experiments. */
 const SMALL_LAB = "profile.page.package.raft-lab.opt-level='z'";
