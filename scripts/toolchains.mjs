@@ -92,7 +92,7 @@ try {
   started.push(close);
   await crashServer(browser, 'eleventy, package from the repository', address);
 
-  const next = start('next', 'next', 'start', '--port', NEXT_PORT);
+  const next = start('next', 'next', 'start', '--hostname', 'localhost', '--port', NEXT_PORT);
   started.push(() => next.kill());
   await crashServer(browser, 'next', `http://localhost:${NEXT_PORT}/`);
   const vite = start('vite', 'vite', '--port', VITE_PORT);

@@ -6,6 +6,7 @@
 
 import { modules } from './engine/compiled.ts';
 import { Lazy } from './engine/lazy.ts';
+import { originalRun } from './pages/play/original-run.ts';
 import { PlayPage } from './pages/play/play-page.ts';
 import { helpers } from './pages/run/helpers.ts';
 import { isTrace } from './scenario/trace-or-scenario.ts';
@@ -63,6 +64,7 @@ async function openTrace(given: File | string, leave: () => Promise<void>): Prom
 }
 
 helpers.diagnose = async (text, atUs) => (await DIAGNOSIS.load()).diagnose(text, atUs);
+helpers.originalRun = originalRun;
 
 if (import.meta.env.MODE === 'draft')
   modules.fetch = async (address) => (await import('./shell/draft.ts')).fetchWhenBuilt(address);

@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [browser-sweeps, page-sweeps, rust-sweeps, limits, searches, programs, libraries, fuzz, website]
+        part: [browser-sweeps, page-sweeps, rust-sweeps, limits, searches, programs, libraries, fuzz, toolchains, website]
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:

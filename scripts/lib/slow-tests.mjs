@@ -9,7 +9,7 @@ import { sameAsNative } from './determinism.mjs';
 import { fuzzFor } from './fuzz.mjs';
 import { releases } from './releases.mjs';
 import { requireRust } from './rust.mjs';
-import { allSettled, Stop, say, secondsSince } from './shell.mjs';
+import { allSettled, run, Stop, say, secondsSince } from './shell.mjs';
 import {
   chromiumTests,
   compileRustTests,
@@ -50,6 +50,11 @@ const PARTS = {
   programs: () => optimised(['--ignored', ...IGNORED.programs]),
   libraries: () => optimised(['--ignored', ...IGNORED.libraries]),
   fuzz: () => fuzzFor(5),
+  toolchains: () =>
+    usingBuild(PUBLISHED, async () => {
+      await buildAll(PUBLISHED);
+      return [one(await run(process.execPath, ['scripts/toolchains.mjs']))];
+    }),
   website: () =>
     usingBuild(PUBLISHED, async () => {
       await releases();

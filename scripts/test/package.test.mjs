@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { SITE } from '../lib/builds.mjs';
@@ -26,4 +27,13 @@ test('the package contains both forms of the element, its types and the files th
       ...['first-picture', 'preact', 'react', 'solid', 'vue'].map((name) => `types/${name}.d.ts`),
     ].sort(),
   );
+});
+
+test('no script of the package imports a computed path, which Next.js refuses to bundle', () => {
+  const folder = resolve(SITE, 'embed');
+  const scripts = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith('.js'));
+  const computesPath = (name) =>
+    /\bimport\((\w|`[^`]*\$\{)/.test(readFileSync(resolve(folder, name), 'utf8'));
+  expect(scripts).toContain('raft-playground.js');
+  expect(scripts.filter(computesPath)).toEqual([]);
 });

@@ -22,10 +22,10 @@ import {
 import { fieldsIn, joinUrl, type UrlParts } from '../../scene/url.ts';
 import { problem } from '../../state/actions.ts';
 import { invalidField, type Problem } from '../../state/problems.ts';
+import { helpers } from '../run/helpers.ts';
 import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
 import type { Modes } from './modes.ts';
-import { originalRun } from './original-run.ts';
 import { existsIn, restoreHistory } from './restore.ts';
 
 /** Longer links are refused without reading them. */
@@ -218,9 +218,8 @@ export class LinkOpener {
     if (!differs || this.#run.text !== shown) return;
     const notice: Problem = { type: 'runDiffers', theirs: by, ours: engine.version() };
     apply(problem(notice));
-    if (this.#store.state.home === '') return; // only the playground's own website keeps earlier builds
     // Only its own release knows the text of a short link.
-    const original = await originalRun(by, joinUrl('', url), scenario ? undefined : text, is);
+    const original = await helpers.originalRun?.(by, joinUrl('', url), scenario ? undefined : text, is);
     if (original && this.#store.state.problem === notice)
       apply(problem({ ...notice, originalRun: original }));
   }

@@ -7,4 +7,11 @@ export const helpers: {
   diagnose?: (text: string, atUs: number) => Promise<DiagnosisFrame | null>;
   /** Opens what was dropped or pasted if it is the trace of another Raft. Returns whether it has done so. It calls `leave` first. */
   openTrace?: (given: File | string, leave: () => Promise<void>) => Promise<boolean>;
+  /** The URL of a link in the earlier release that made it, if this website keeps that release. */
+  originalRun?: (
+    release: string,
+    link: string,
+    text: string | undefined,
+    is: string,
+  ) => Promise<string | undefined>;
 } = {};
