@@ -129,7 +129,7 @@ async function fiveReads() {
     server: { middlewareMode: true },
     optimizeDeps: { noDiscovery: true },
   });
-  const { askFiveWays } = await server.ssrLoadModule('/www/pages/play/five-ways.ts');
+  const { askFiveWays } = await server.ssrLoadModule('/www/state/five-ways.ts');
   await server.close();
   console.log(`Compare reads, worst of ${EDITS} moments:`);
   for (const [what, scenario, untilUs] of [
