@@ -205,7 +205,9 @@ async function programs() {
 /** Calls a function in a tab of Chromium, where it can import the page's sources. */
 async function inTab(work, argument) {
   const browser = await chromium.launch({ executablePath: await requireBrowser() });
-  const server = await (await createServer({ configFile: false, logLevel: 'error' })).listen();
+  const server = await (
+    await createServer({ configFile: false, logLevel: 'error', optimizeDeps: { noDiscovery: true } })
+  ).listen();
   try {
     const page = await browser.newPage();
     await page.goto(`${server.resolvedUrls.local[0]}package.json`); // any file that runs nothing
