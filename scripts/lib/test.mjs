@@ -21,7 +21,8 @@ export async function test() {
 }
 
 async function testsOfRust() {
-  return [await rustTests(), await withoutStd(), await sameAsNative()];
+  // The first two use one core, so they run while the page's tests keep the other busy.
+  return [await withoutStd(), await sameAsNative(), await rustTests()];
 }
 
 async function testsOfThePage() {

@@ -7,6 +7,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { page } from '../../panels/page.ts';
 import { ViewModelBuilder } from '../../state/view-model.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
+import { sample } from '../sample.ts';
 
 beforeAll(loadPage);
 
@@ -35,7 +36,7 @@ function play(app: DrawnPage, frames: number, frameUs: number): number {
   return moved;
 }
 
-test.each([
+const RUNS: [name: string, link: string][] = [
   ['a write', linkTo('100ms C1 put x=1 via S1/1s end')],
   ['an election', linkTo('100ms crash S1/110ms timeout S2')],
   ['lost messages', linkTo('100ms cut S1->S2/100ms crash S3/100ms C1 put x=1 via S1')],
@@ -45,7 +46,9 @@ test.each([
   ['a slider that gets longer', linkTo('100ms crash S3', '', 470)],
   ['a figure', `${linkTo('100ms C1 put x=1 via S1/1s end')}/narration=none/show=cluster+sequence`],
   ['an article', `${linkTo('1s end')}/controls=play`],
-])('%s: most frames only move things, and equal a full render', async (_, link) => {
+];
+
+test.each(sample(RUNS, 4))('%s: most frames only move things, and equal a full render', async (_, link) => {
   expect(play(await drawnPage(link), 60, 1_300)).toBeGreaterThan(30);
 });
 

@@ -137,7 +137,7 @@ test.each(SEEDS)(
       random(3) === 0 ? random(1_200_000) : 1_200_000,
       seed % 2 === 0 ? LAPTOP : PHONE,
     );
-    for (let clicks = 0; clicks < 7; clicks += 1) {
+    for (let clicks = 0; clicks < (process.env.SWEEP ? 7 : 3); clicks += 1) {
       // Some readers wait for the end, and some click again at once.
       const seconds = random(2) === 0 ? 25 : 1 + random(8);
       const possible = (['write', 'write', 'crash', 'restart', 'split', 'split', 'timeouts'] as const).filter(

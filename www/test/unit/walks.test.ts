@@ -13,7 +13,7 @@ beforeAll(loadPage);
 
 const SEEDS = Number(process.env.SWEEP ?? 1);
 const FIRST = Number(process.env.FIRST_SEED ?? 0);
-const LINKS_PER_WALK = 4;
+const LINKS_PER_WALK = process.env.SWEEP ? 4 : 2;
 const MOVES_PER_LINK = 6;
 const WINDOWS = [
   { width: 1366, height: 768 },
