@@ -134,6 +134,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
             "miniz_oxide",
             "pulldown-cmark",
             "rquickjs",
+            "rustix",
             "serde",
             "serde_json",
             "shlex",
