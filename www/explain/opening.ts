@@ -34,7 +34,7 @@ const TWO_MAY_CRASH: readonly Moment[] = [
   {
     atUs: FIRST_PICTURE_US,
     text: 'Five servers keep the same data.',
-    aside: 'Each change goes to all of them.',
+    aside: 'One changes first, and the rest follow.',
     claims: [VALUES],
   },
   { atUs: 250_000, text: 'Two crash, and nothing is lost.', claims: [VALUES, TWO_DOWN] },

@@ -9659,7 +9659,7 @@ var pictures = (function(exports) {
 		{
 			atUs: 201500,
 			text: "Five servers keep the same data.",
-			aside: "Each change goes to all of them.",
+			aside: "One changes first, and the rest follow.",
 			claims: [VALUES]
 		},
 		{
