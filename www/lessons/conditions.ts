@@ -25,6 +25,8 @@ export interface ParsedCondition {
   readonly holds: Condition;
   /** Whether the condition depends on log entries. The logs are left out otherwise, because they are slow to fetch. */
   readonly needsLogs: boolean;
+  /** Whether the condition reads a part of the frame that changes between events. */
+  readonly needsClock: boolean;
 }
 
 type Words = readonly string[];
@@ -209,6 +211,7 @@ export function parseCondition(text: string): ParsedCondition {
   return {
     holds: (context) => clauses.every((holds) => holds(context)),
     needsLogs: /\b(entry|lost-write)\b/.test(text),
+    needsClock: /\b(at|lease)\b/.test(text),
   };
 }
 

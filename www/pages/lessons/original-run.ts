@@ -3,11 +3,20 @@
 import { editScenario, parseCommands, parseScenario } from '../../engine/engine.ts';
 import { identityOf, isWithoutEffect } from '../../engine/scenario.ts';
 
+/** A lesson compares the same few runs after each move of the playhead: its own, the reader's, and those at the start of its steps. */
+const CACHED_RUNS = 16;
+const cache = new Map<string, ReadonlyMap<string, number>>();
+
 /** What influences the servers in a scenario, each part with the time from which it does. */
 function effectsOf(text: string): ReadonlyMap<string, number> {
+  const cached = cache.get(text);
+  if (cached) return cached;
   const start = editScenario(text, { title: '', script: [], expects: [] });
   const script = parseScenario(text).script.filter(({ command }) => !isWithoutEffect(command));
-  return new Map([[start, 0], ...script.map((timed) => [identityOf(timed), timed.atUs] as const)]);
+  const effects = new Map([[start, 0], ...script.map((timed) => [identityOf(timed), timed.atUs] as const)]);
+  if (cache.size >= CACHED_RUNS) cache.clear();
+  cache.set(text, effects);
+  return effects;
 }
 
 /** The time at which the runs of two scenarios begin to differ; infinite if they are the same. */

@@ -131,8 +131,7 @@ export class StepPlayer {
   /** Whether the step's condition holds now. */
   #holds(session: Session, goal: Goal): boolean {
     if (this.#cursor.progress.isChanged && !goal.isTask) return false; // the next step would describe another run
-    const context = this.#cursor.stepEvents?.context(session, goal.needsLogs) ?? null;
-    return context !== null && goal.holds(context);
+    return this.#cursor.stepEvents?.holds(session, goal) ?? false;
   }
 
   /** Plays on to the end of the step. If playback runs already, or the reader prefers reduced motion, jumps there. */

@@ -2,7 +2,7 @@
 
 import type { Session } from '../../engine/engine.ts';
 import type { Frame } from '../../generated/engine.ts';
-import type { ConditionContext } from '../../lessons/conditions.ts';
+import type { ConditionContext, ParsedCondition } from '../../lessons/conditions.ts';
 import type { LessonProgress } from '../../lessons/progress.ts';
 import { Since } from '../../lessons/since.ts';
 import { firstDifferenceUs } from './original-run.ts';
@@ -24,13 +24,25 @@ export class StepEvents {
   readonly #start: StepStart;
   #since: Since | null = null;
   #readTo = 0;
+  #lastCheck: { readonly condition: ParsedCondition; readonly context: ConditionContext | null } | null =
+    null;
 
   constructor(start: StepStart) {
     this.#start = start;
   }
 
+  /** Whether a condition holds at the playhead. Most milliseconds have no event, and then the previous frame will do. */
+  holds(session: Session, condition: ParsedCondition): boolean {
+    let context = this.#lastCheck?.condition === condition ? this.#lastCheck.context : null;
+    if (condition.needsClock || context?.session !== session || context.frame.seq !== session.seq())
+      context = this.context(session, condition.needsLogs);
+    this.#lastCheck = { condition, context };
+    return context !== null && condition.holds(context);
+  }
+
   /** What conditions are checked against. `null` before the start of the step, unless the reader has changed the run there. */
   context(session: Session, needsLogs: boolean): ConditionContext | null {
+    this.#lastCheck = null; // it shares `#since`, which changes below
     const start = this.#start;
     const frame = session.frame(1, needsLogs ? LOG_ENTRIES : 0);
     if (this.#since === null || frame.seq < this.#readTo) {

@@ -1,7 +1,6 @@
 // Finds out whether an option of a question is right: runs a copy of the moment, and checks the option's condition at its end.
 
 import { openSession } from '../../engine/engine.ts';
-import type { ParsedCondition } from '../../lessons/conditions.ts';
 import type { LessonProgress } from '../../lessons/progress.ts';
 import type { QuestionOption } from '../../lessons/question.ts';
 import { nextCheckUs } from './checks.ts';
@@ -40,14 +39,11 @@ export function runTrial(option: QuestionOption, asked: AskedAt): OptionTrial {
   try {
     session.seek(asked.atUs);
     const events = new StepEvents({ atUs: asked.atUs, frame: session.frame(1, 0), text });
-    const holds = (one: ParsedCondition) => {
-      const context = events.context(session, one.needsLogs);
-      return context !== null && one.holds(context);
-    };
     if (until !== null)
       do session.seek(nextCheckUs(session.atUs()));
-      while (!holds(until) && !session.isOver());
-    return { text, endUs: session.atUs(), isRight: holds(condition), removed: events.removed(session) };
+      while (!events.holds(session, until) && !session.isOver());
+    const isRight = events.holds(session, condition);
+    return { text, endUs: session.atUs(), isRight, removed: events.removed(session) };
   } finally {
     session.free();
   }

@@ -8,6 +8,7 @@ import { CHAPTERS, lessonsOf, nextLesson, SHORT_PATH } from '../../lessons/cours
 import { fetchLesson, LESSONS, parseLesson } from '../../lessons/lesson.ts';
 import { Since } from '../../lessons/since.ts';
 import { firstDifferenceUs, withCommands } from '../../pages/lessons/original-run.ts';
+import { StepEvents } from '../../pages/lessons/step-events.ts';
 import { SCENARIOS } from '../../scenario/catalog-titles.ts';
 import { RULE_CHAPTERS } from '../../scenario/rules.ts';
 import { ENGINE, startEngine } from '../engine.ts';
@@ -361,3 +362,23 @@ test('no lesson has the title of a built-in scenario, or a link to its run would
   const taken = SCENARIOS.map(({ title }) => title);
   expect(LESSONS.filter(({ title }) => taken.includes(title))).toEqual([]);
 });
+
+test.each(['at 5ms', 'lease on S1', 'some entry x=1', 'written', 'split', 'next 3 on S2'])(
+  'reusing frames between events does not change when "%s" holds',
+  (words) => {
+    const text =
+      'raft 1;servers 3;set stickiness on;@0ms timeout S1;@40ms C1 put x=1 via S1;@90ms partition S1 | S2 S3';
+    const [session, condition] = [ENGINE.open(text), parseCondition(words)];
+    const start = { atUs: 0, frame: session.frame(1, 0), text: session.text() };
+    const [reusing, fresh] = [new StepEvents(start), new StepEvents(start)];
+    const results = new Set<boolean>();
+    for (let ms = 0; ms < 250; ms += 1) {
+      session.seek(ms * 1000);
+      const context = fresh.context(session, true);
+      const holds = context !== null && condition.holds(context);
+      expect(reusing.holds(session, condition), `at ${ms} ms`).toBe(holds);
+      results.add(holds);
+    }
+    expect(results.size).toBe(2);
+  },
+);
