@@ -176,6 +176,23 @@ test('Undo deselects a message that only the undone command caused', async () =>
   expect(page.scene().selection).toBeNull();
 });
 
+test('a command in the past deselects a message that is no longer sent', async () => {
+  const page = await drawnPage(`${RUN}/at=103ms`);
+  await page.click('C1 to S');
+  page.dispatch({ type: 'scrubbed', atUs: 50_000 });
+  expect(page.scene().selection?.type).toBe('message');
+  page.dispatch(given('crash S1'));
+  expect(page.scene().selection).toBeNull();
+});
+
+test('a link to a solved lesson has the same title on the workbench', async () => {
+  const sender = await drawnPage('?lesson=11-reading&step=9&view=workbench');
+  const reader = await drawnPage(await sender.url());
+  const [sent, received] = [sender, reader].map(({ root }) => root.querySelector('.title')?.textContent);
+  expect(sent).toContain('Your run');
+  expect(received).toBe(sent);
+});
+
 test('a link omits a played read once the playhead is before it', async () => {
   const sender = await drawnPage(`${RUN}/view=stage/at=500ms/panel=reads`);
   sender.dispatch({ type: 'readPlayed', way: 'log' });
