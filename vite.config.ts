@@ -201,7 +201,12 @@ export default defineConfig(({ mode }) => ({
     testTimeout: 60_000, // a busy machine is slow
     hookTimeout: 60_000,
     setupFiles: ['www/test/setup.ts'],
-    // Without this flag Node 20 sometimes crashes ("unreachable code") when it discards optimised code that calls WebAssembly.
-    execArgv: ['--no-turbo-inline-js-wasm-calls'],
+    execArgv: [
+      // Without this flag Node 20 sometimes crashes ("unreachable code") when it discards optimised code that calls WebAssembly.
+      '--no-turbo-inline-js-wasm-calls',
+      // Frames are short-lived garbage, which a larger young generation collects less often.
+      '--min-semi-space-size=64',
+      '--max-semi-space-size=64',
+    ],
   },
 }));

@@ -24,9 +24,13 @@ export async function determinism() {
   console.log(`${count} random scenarios: the same natively and in WebAssembly (${seconds} s).`);
 }
 
-/** The same test with a few scenarios, for the engine in `www/pkg/`. The Rust tests have built `raft`. */
-export async function sameAsNative() {
-  const wrong = await compare(60, cargoTarget('debug/raft'), []);
+/**
+ * The same test with a few scenarios, for the engine in `www/pkg/`. The Rust tests have built `raft`.
+ *
+ * @param {number} count
+ */
+export async function sameAsNative(count) {
+  const wrong = await compare(count, cargoTarget('debug/raft'), []);
   for (const sentence of wrong) console.error(sentence);
   return one(wrong.length === 0);
 }

@@ -97,7 +97,7 @@ function failure(error) {
 async function builds() {
   await allSettled([compileRustTests(), buildAll(PUBLISHED)]);
   const files = ['unit/wasm.test', 'unit/own-programs.test', 'test/notices.test'];
-  return allSettled([unitTests(files, { SITE: PUBLISHED.folder }), sameAsNative()]);
+  return allSettled([unitTests(files, { SITE: PUBLISHED.folder }), sameAsNative(60)]);
 }
 
 /**

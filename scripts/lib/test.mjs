@@ -22,7 +22,7 @@ export async function test() {
 
 async function testsOfRust() {
   // The first two use one core, so they run while the page's tests keep the other busy.
-  return [await withoutStd(), await sameAsNative(), await rustTests()];
+  return [await withoutStd(), await sameAsNative(10), await rustTests()];
 }
 
 async function testsOfThePage() {

@@ -9,7 +9,8 @@ fn no_seed_and_no_change_of_one_byte_crashes_the_reader() {
     for entry in std::fs::read_dir(folder).expect("a folder") {
         let seed = std::fs::read(entry.expect("an entry").path()).expect("a file");
         trace::read(&seed);
-        for (place, byte) in (0..seed.len()).flat_map(|place| b"019\n\x0c".map(|byte| (place, byte))) {
+        let places = (0..seed.len()).step_by(if option_env!("SWEEP").is_some() { 1 } else { 5 });
+        for (place, byte) in places.flat_map(|place| b"019\n\x0c".map(|byte| (place, byte))) {
             let mut changed = seed.clone();
             changed[place] = byte;
             trace::read(&changed);

@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 
 const IS_SWEEP: bool = option_env!("SWEEP").is_some();
 /// Each inspection repeats the run up to its message, so the cost grows with the square of this.
-const EVENTS: u32 = if IS_SWEEP { 4_000 } else { 1_500 };
+const EVENTS: u32 = if IS_SWEEP { 4_000 } else { 1_000 };
 
 #[test]
 fn the_checks_agree_with_random_runs() {

@@ -323,7 +323,7 @@ fn planted_faults_are_named(rounds: usize, step: usize) {
 
 #[test]
 fn a_sample_of_planted_faults_is_named() {
-    planted_faults_are_named(1, 17);
+    planted_faults_are_named(1, if option_env!("SWEEP").is_some() { 17 } else { 53 });
 }
 
 #[test]

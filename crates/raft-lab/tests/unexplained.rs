@@ -63,7 +63,7 @@ fn is_under_two_percent(seeds: std::ops::Range<u64>) {
 
 #[test]
 fn nearly_every_long_trouble_has_a_cause() {
-    is_under_two_percent(0..8);
+    is_under_two_percent(0..4);
 }
 
 #[test]

@@ -6,6 +6,7 @@ import { Machines } from '../../engine/quickjs.ts';
 import type { Call, Course, StageReport } from '../../generated/own.ts';
 import { type OwnTask, writeTask } from '../../pages/write/write-task.ts';
 import { initSync, linkOf, Run, readLink, runProgramsWith, Session } from '../../pkg/raft_wasm.js';
+import { sample } from '../sample.ts';
 
 const compiled = (file: string) => new WebAssembly.Module(readFileSync(file));
 const modules = {
@@ -134,7 +135,9 @@ const DEPARTURES: readonly EditedProgram[] = JSON.parse(
 const SEEN =
   /^(?:steps down after six|restarts its timer|names the leader|clears its own vote when it has lost|refuses a vote with|begins matchIndex at its commitIndex|commits old entries by counting, with batches of 64)/;
 
-test.each(DEPARTURES.filter(({ name }) => SEEN.test(name)))(
+const SEEN_DEPARTURES = DEPARTURES.filter(({ name }) => SEEN.test(name));
+
+test.each(sample(SEEN_DEPARTURES, 4))(
   'a program that $name gets the same verdict as on the command line',
   async ({ stage, rule, line = '', passes, edits }) => {
     const compact = readFileSync('crates/raft-cli/tests/own/compact.js', 'utf8');

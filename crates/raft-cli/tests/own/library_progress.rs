@@ -47,7 +47,8 @@ fn an_imperfect_network_or_disk_does_not_excuse_a_library_that_never_commits() {
     let Some(adapter) = never_elects("violated", "{}") else {
         return;
     };
-    for line in TOLERABLE {
+    let step = if option_env!("SWEEP").is_some() { 1 } else { 3 };
+    for line in TOLERABLE.iter().step_by(step) {
         let (status, text) = with(&adapter, &["check", &scenario(line)]);
         assert!(
             status == 1 && text.contains("not hold: Progress"),

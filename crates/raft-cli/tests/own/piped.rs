@@ -30,23 +30,30 @@ fn own(command: &str, flags: &[&str]) -> (i32, String) {
 }
 
 #[test]
-fn the_examples_pass_every_stage() {
+fn the_rust_example_passes_every_stage() {
     let rust = Path::new(env!("CARGO_BIN_EXE_raft")).with_file_name("examples/own-raft");
     assert!(
         rust.exists(),
         "{rust:?} is missing: cargo build --example own-raft"
     );
-    for command in [Some(quoted(&rust)), python("raft.py", PYTHON)]
-        .into_iter()
-        .flatten()
-    {
-        let (status, text) = own(&command, &["--runs", "5"]);
-        assert_eq!(
-            (status, text.matches('✓').count()),
-            (0, LAST),
-            "{command}: {text}"
-        );
+    assert_passes(&quoted(&rust), &[], LAST);
+}
+
+#[test]
+fn the_python_example_passes() {
+    let Some(command) = python("raft.py", PYTHON) else {
+        return;
+    };
+    if option_env!("SWEEP").is_some() {
+        assert_passes(&command, &[], LAST);
+    } else {
+        assert_passes(&command, &["--stage", &LAST.to_string()], 1);
     }
+}
+
+fn assert_passes(command: &str, flags: &[&str], stages: usize) {
+    let (status, text) = own(command, &[&["--runs", "5"], flags].concat());
+    assert_eq!((status, text.matches('✓').count()), (0, stages), "{text}");
 }
 
 #[test]
