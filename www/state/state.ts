@@ -46,9 +46,7 @@ export interface ScenarioText {
   /** The scenario in `canonicalAtOpening`. */
   readonly opened: Scenario;
   /** Who gave `opened` its title. Only that of an author stays when the reader changes the run. */
-  readonly titleSource: 'author' | 'page';
-  /** In a lesson, its scenario as written. `opened` may also contain the solutions of tasks. */
-  readonly lessonScenario?: Scenario | undefined;
+  readonly titleSource: 'author' | 'lesson' | 'page';
 }
 
 /** The state of the dialog with the branches. */

@@ -60,10 +60,9 @@ function latestChange({ scenario, text }: Run, state: State): Change | null {
 }
 
 /** `null` if the scenario is unchanged, or if somebody has given it a title. */
-function changeOf(scenario: Scenario, { preset, written }: State): Change | null {
-  const { opened, titleSource, lessonScenario } = written;
+function changeOf(scenario: Scenario, { preset, written: { opened, titleSource } }: State): Change | null {
   const source = scenario.title === opened.title ? titleSource : 'author';
-  const borrowed = scenario.title === lessonScenario?.title ? lessonScenario : builtIn(scenario.title);
+  const borrowed = source === 'lesson' ? opened : builtIn(scenario.title);
   const original = borrowed ?? (source === 'page' || scenario.title === '' ? opened : null);
   if (original === null || runOf(scenario) === runOf(original)) return null;
   return { deeds: deedsOf(scenario, original, preset === OPENING), borrowed };

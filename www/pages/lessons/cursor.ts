@@ -1,6 +1,6 @@
 // The reader's place in a lesson. It remembers where each step began, and puts the run and the moment of a screen on the page.
 
-import { parseScenario, type Session } from '../../engine/engine.ts';
+import type { Session } from '../../engine/engine.ts';
 import type { Goal, Lesson, LessonStep } from '../../lessons/lesson.ts';
 import { type LessonProgress, NO_PROGRESS, type OfferedCommand } from '../../lessons/progress.ts';
 import { requestPersistence } from '../../shell/storage.ts';
@@ -64,7 +64,7 @@ export class LessonCursor {
 
   /** Opens the lesson's scenario and shows its first screen. */
   begin(lesson: Lesson, scenario: string): void {
-    this.#run.open(scenario, { lessonScenario: parseScenario(scenario) });
+    this.#run.open(scenario, { isLesson: true });
     this.ownText = this.#run.text;
     this.scenario = { text: scenario, canonical: this.ownText };
     this.starts = [];
@@ -225,7 +225,7 @@ export class LessonCursor {
     const shown = this.#run.session?.text() ?? '';
     if (!this.isLessonRun() || Number.isFinite(firstDifferenceUs(shown, text))) {
       const { canonical, text: written } = this.scenario;
-      this.#run.open(text === canonical ? written : text, { lessonScenario: parseScenario(written) });
+      this.#run.open(text === canonical ? written : text, { isLesson: true });
     }
     const { session } = this.#run;
     session?.seek(atUs);

@@ -2,7 +2,6 @@
 
 import { type Engine, isRefusal, type Session } from '../../engine/engine.ts';
 import { watchProgram } from '../../engine/prepare.ts';
-import type { Scenario } from '../../generated/engine.ts';
 import { catalogNameOf } from '../../scenario/catalog.ts';
 import { isMainViolationAhead } from '../../scenario/expected-violation.ts';
 import { titleSourceOf } from '../../scenario/links.ts';
@@ -32,8 +31,7 @@ export interface OpenOptions {
   readonly typed?: boolean;
   /** Whether this undoes a change of the scenario, so the current scenario is not kept. */
   readonly isUndo?: boolean;
-  /** The scenario of the lesson that this run belongs to. */
-  readonly lessonScenario?: Scenario;
+  readonly isLesson?: boolean;
 }
 
 export class Run {
@@ -96,14 +94,8 @@ export class Run {
     if (isUndo) this.#session?.free();
     else this.#history.push(this.#session, this.#text, kept, typed);
     const opened = session.scenario();
-    const fresh: ScenarioText = {
-      text,
-      canonical,
-      canonicalAtOpening: canonical,
-      opened,
-      titleSource: titleSourceOf(opened),
-      lessonScenario: options.lessonScenario,
-    };
+    const titleSource = options.isLesson ? 'lesson' : titleSourceOf(opened);
+    const fresh: ScenarioText = { text, canonical, canonicalAtOpening: canonical, opened, titleSource };
     this.#show(session, {
       type: 'scenarioOpened',
       preset,

@@ -189,7 +189,7 @@ test('a link to a solved lesson has the same title on the workbench', async () =
   const sender = await drawnPage('?lesson=11-reading&step=9&view=workbench');
   const reader = await drawnPage(await sender.url());
   const [sent, received] = [sender, reader].map(({ root }) => root.querySelector('.title')?.textContent);
-  expect(sent).toContain('Your run');
+  expect(sent).toContain('Five read modes');
   expect(received).toBe(sent);
 });
 
