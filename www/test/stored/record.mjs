@@ -3,6 +3,7 @@
 import 'fake-indexeddb/auto';
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { openDB } from 'idb';
 import { transformWithOxc } from 'vite';
 
 const git = (/** @type {string[]} */ ...words) => execFileSync('git', words, { encoding: 'utf8' });
@@ -21,7 +22,8 @@ async function moduleWith(commit, key) {
   } catch {
     return null;
   }
-  if (source.includes('shell/storage.ts')) source = git('show', `${commit}:www/shell/storage.ts`) + source;
+  for (const shared of ['shell/storage.ts', 'shell/database.ts'])
+    if (source.includes(shared)) source = git('show', `${commit}:www/${shared}`) + source;
   // The first releases have their storage code as private functions of the lesson runner.
   source = source
     .replace(/^import [^;]*;/gm, '')
@@ -36,26 +38,50 @@ const VERSIONS = Array.from({ length: 110 }, (_, n) => ({ at: START + n, passed:
 const DRAFT = { text: 'function Heartbeat(me) {} // été', worked: 7 };
 const TRACE = new File(['{"s":1,"term":1,"role":"leader"}'], 's1.ndjson');
 Date.now = () => START;
+Object.assign(globalThis, { openDB }); // the modules lose their imports
 
-for (const commit of Object.values(JSON.parse(readFileSync('scripts/releases.json', 'utf8'))).flat()) {
-  const items = new Map();
-  const value = {
-    getItem: (/** @type {string} */ key) => items.get(key) ?? null,
-    setItem: items.set.bind(items),
-  };
-  Object.defineProperty(globalThis, 'localStorage', { value, configurable: true });
-  globalThis.indexedDB = new IDBFactory();
-
-  const lessons = await moduleWith(commit, 'lessons-done');
-  lessons.storeCompleted(['01-consensus', '06-figure-8']);
-  lessons.storeScore?.({}, '02-elections', { unaided: 1, questions: 2 });
-
+/**
+ * Returns the records in IndexedDB, if the release keeps its programs there.
+ * @param {string} commit
+ */
+async function storePrograms(commit) {
+  const database = await moduleWith(commit, 'export class ProgramRecords');
+  if (database) {
+    const records = new database.ProgramRecords(() => {});
+    for (const version of VERSIONS)
+      records.put({ ...version, id: database.contentId(version.text), worked: 0, isDraft: false });
+    await records.close();
+    // The tab closes before its last edit reaches the database, so that edit stays in the journal.
+    records.flush = () => {};
+    records.put({ ...DRAFT, id: 'draft', at: START + VERSIONS.length, passed: 0, isDraft: true });
+    return (await openDB('raft-playground.programs')).getAll('programs');
+  }
   const programs = await moduleWith(commit, 'raft-playground.own-raft');
   if (programs?.SavedPrograms) {
     const saved = new programs.SavedPrograms('// starter');
     for (const version of VERSIONS) saved.keep(version);
     saved.save({ ...DRAFT, at: START + VERSIONS.length });
   } else programs?.storeWork({ ...DRAFT, versions: VERSIONS.reduce(programs.withVersion, []) }, START);
+  return undefined;
+}
+
+for (const commit of Object.values(JSON.parse(readFileSync('scripts/releases.json', 'utf8'))).flat()) {
+  const items = new Map();
+  const value = {
+    getItem: (/** @type {string} */ key) => items.get(key) ?? null,
+    setItem: items.set.bind(items),
+    removeItem: items.delete.bind(items),
+  };
+  Object.defineProperty(globalThis, 'localStorage', { value, configurable: true });
+  globalThis.indexedDB = new IDBFactory();
+
+  const lessons = await moduleWith(commit, 'lessons-done');
+  const [completed, score] = [['01-consensus', '06-figure-8'], { unaided: 1, questions: 2 }];
+  lessons.storeCompleted?.(completed);
+  lessons.storeScore?.({}, '02-elections', score);
+  lessons.syncResults?.({ completed, scores: { '02-elections': score } });
+
+  const programs = await storePrograms(commit);
 
   const kept = await moduleWith(commit, 'export const keptTraces');
   await kept?.keep?.(TRACE);
@@ -63,7 +89,12 @@ for (const commit of Object.values(JSON.parse(readFileSync('scripts/releases.jso
   const traces = (await (kept?.keptTraces.all?.() ?? kept?.keptTraces())) ?? [];
   for (const trace of traces) trace.content = await trace.content.text();
 
-  const stored = { localStorage: Object.fromEntries(items), databases: await indexedDB.databases(), traces };
+  const stored = {
+    localStorage: Object.fromEntries(items),
+    databases: await indexedDB.databases(),
+    traces,
+    programs,
+  };
   writeFileSync(
     new URL(`${commit.slice(0, 7)}.json`, import.meta.url),
     `${JSON.stringify(stored, null, 2)}\n`,

@@ -239,6 +239,25 @@ describe('earlier releases', () => {
     });
   });
 
+  test('the programs, journal, traces and lesson results of fe11f70 open', async () => {
+    const { localStorage: items, programs, traces } = storedBy('fe11f70');
+    Object.assign(localStorage, items);
+    for (const [name, records] of Object.entries({ programs, traces })) {
+      const old = await openDB(`raft-playground.${name}`, 1, {
+        upgrade: (created) => created.createObjectStore(name, { keyPath: 'id', autoIncrement: true }),
+      });
+      for (const record of records) await old.put(name, record);
+    }
+    const tab = await openTab();
+    expect([tab.text, tab.saved.worked]).toEqual(['function Heartbeat(me) {} // été', 7]);
+    expect(tab.names().slice(1)).toEqual(Array.from({ length: 110 }, (_, n) => `// v${109 - n}`));
+    expect(await keptTraces.all()).toEqual(traces);
+    expect(syncResults()).toMatchObject({
+      completed: ['01-consensus', '06-figure-8'],
+      scores: { '02-elections': { unaided: 1, questions: 2 } },
+    });
+  });
+
   test('0.2.0 cannot cut the history, and its later edits are picked up', async () => {
     Object.assign(localStorage, storedBy('49f97a6').localStorage);
     await (await openTab()).type('new');
