@@ -2,9 +2,8 @@
 
 use crate::input::{self, Source};
 use crate::out::{out, outln};
+use crate::output;
 use raft_scenario::Scenario;
-use std::fs::{self, File};
-use std::io::{self, Write};
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -64,7 +63,7 @@ fn format(source: &Source, checks: bool) -> Result<bool, String> {
         _ if checks => {}
         None => out!("{formatted}"),
         Some(path) if differs => {
-            replace(path, &source.bytes, &formatted).map_err(|e| format!("{}: {e}", source.name))?;
+            replace(path, &source.bytes, &formatted)?;
             outln!("{}", source.name);
         }
         Some(_) => {}
@@ -76,23 +75,10 @@ fn format(source: &Source, checks: bool) -> Result<bool, String> {
 fn replace(path: &Path, old: &[u8], new: &str) -> Result<(), String> {
     // UTF-16 has zeros. Any other encoding is a guess, and a wrong one would damage the comments.
     if std::str::from_utf8(old).is_err() && !old.contains(&0) {
-        return Err("this file is not in UTF-8, so it was left unchanged; `raft format - < FILE` reads it as Windows-1252".into());
+        return Err(format!(
+            "{}: this file is not in UTF-8, so it was left unchanged; `raft format - < FILE` reads it as Windows-1252",
+            path.display()
+        ));
     }
-    write(path, new).map_err(|error| error.to_string())
-}
-
-fn write(path: &Path, text: &str) -> io::Result<()> {
-    File::options().write(true).open(path)?; // a protected file stays as it is
-    let path = fs::canonicalize(path)?;
-    let mut name = path.clone().into_os_string();
-    name.push(format!(".{}", std::process::id()));
-    let mut file = File::create_new(&name)?;
-    let written = file
-        .write_all(text.as_bytes())
-        .and_then(|()| fs::set_permissions(&name, fs::metadata(&path)?.permissions()))
-        .and_then(|()| fs::rename(&name, &path));
-    if written.is_err() {
-        let _ = fs::remove_file(&name);
-    }
-    written
+    output::write(path, new)
 }

@@ -5,6 +5,7 @@ mod report;
 mod text;
 
 use crate::out::{outln, safe};
+use crate::output;
 use flate2::read::MultiGzDecoder;
 use raft_import::{Answer, BrokenLine, Lines, MOST_BYTES, Options, Reader, Recorder, TooLarge, TraceVerdict};
 use report::Report;
@@ -244,8 +245,8 @@ impl<'a> Judging<'a> {
             self.printer.verdicts(&self.reports);
         }
         if let (Some(path), Some(recorder), true) = (&self.arguments.html, self.recorder, has_runs) {
-            html::write(path, &recorder.finish()).map_err(|error| format!("{path}: {error}"))?;
-            if !self.arguments.json {
+            html::write(path, &recorder.finish())?;
+            if !self.arguments.json && !output::is_stdout(path.as_ref()) {
                 outln!("Open {path} in a browser to see what happened");
             }
         }

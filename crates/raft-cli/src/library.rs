@@ -76,7 +76,7 @@ impl Page {
         }
         let mut recorder = Recorder::new(&[command.into()]);
         begun.for_each(|run| recorder.add(&run.trace));
-        html::write(path, &recorder.finish()).map_err(|error| format!("{path}: {error}"))
+        html::write(path, &recorder.finish())
     }
 }
 

@@ -18,6 +18,7 @@ mod library;
 mod link;
 mod markdown;
 mod out;
+mod output;
 mod own;
 mod packed;
 mod picture;

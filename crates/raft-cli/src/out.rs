@@ -7,10 +7,15 @@ use std::process::exit;
 /// The exit status that a shell reports for a process ended by `SIGPIPE`.
 const READER_CLOSED: i32 = 141;
 
-/// Writes to standard output. If the reader has closed it, the process ends silently with status 141. After any other error it prints the
-/// error and ends with status 2.
+/// Writes to standard output.
 pub(crate) fn print(text: Arguments) {
-    if let Err(error) = stdout().write_fmt(text) {
+    exit_on_error(stdout().write_fmt(text));
+}
+
+/// If the reader has closed standard output, the process ends silently with status 141. After any other error it prints the error and ends
+/// with status 2.
+pub(crate) fn exit_on_error(written: std::io::Result<()>) {
+    if let Err(error) = written {
         if error.kind() == ErrorKind::BrokenPipe {
             exit(READER_CLOSED);
         }

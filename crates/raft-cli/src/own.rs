@@ -5,6 +5,7 @@ mod report;
 use crate::input::Files;
 use crate::link;
 use crate::out::{out, outln};
+use crate::output;
 use crate::picture::SceneText;
 use raft_lab::Run;
 use raft_own::course::{Exam, NoteFrame, STARTER, Stage, WrongStepFrame, stages};
@@ -16,7 +17,7 @@ use raft_scenario::{Program, Scenario, decode, limits};
 use raft_trace::{StepRule, WorldTime};
 pub(crate) use report::errors;
 use std::fs::File;
-use std::io::{ErrorKind, Read, Write};
+use std::io::Read;
 use std::process::ExitCode;
 use std::time::Duration;
 
@@ -89,6 +90,15 @@ const OTHER_LANGUAGE: &str = "A Raft in another language runs with --program COM
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     if let Some(file) = &arguments.new {
         return begin(file);
+    }
+    if let Some(save) = &arguments.save {
+        let mut inputs = arguments
+            .program
+            .as_deref()
+            .and_then(shlex::split)
+            .unwrap_or_default();
+        inputs.extend(arguments.file.clone());
+        output::protect_inputs("--save", save, &inputs)?;
     }
     let home = arguments.link.then(|| {
         let home = arguments.home.as_deref().or(link::HOME);
@@ -211,7 +221,7 @@ fn tell(
         made.iter().for_each(|link| outln!("{link}"));
     }
     if let Some(to) = arguments.save.as_ref().filter(|_| has_failed) {
-        std::fs::write(to, failed.to_string()).map_err(|error| format!("{to}: {error}"))?;
+        output::write(to, failed.to_string())?;
     }
     link.transpose().map(drop)
 }
@@ -265,12 +275,14 @@ fn link_to(scenario: &Scenario, wrong: Option<WorldTime>, home: &str) -> Result<
 
 /// Writes the program with which a user begins.
 fn begin(file: &str) -> Result<ExitCode, String> {
-    let written = File::create_new(file).and_then(|mut new| new.write_all(STARTER.as_bytes()));
-    written.map_err(|error| match error.kind() {
-        ErrorKind::AlreadyExists => format!("{file} already exists and was left unchanged"),
-        _ => format!("{file}: {error}"),
-    })?;
-    outln!("{file} is ready. It says what to write. Then run: raft own {file}");
+    let is_file = !output::is_stdout(file.as_ref());
+    if is_file && std::fs::symlink_metadata(file).is_ok() {
+        return Err(format!("{file} already exists and was left unchanged"));
+    }
+    output::write(file, STARTER)?;
+    if is_file {
+        outln!("{file} is ready. It says what to write. Then run: raft own {file}");
+    }
     Ok(ExitCode::SUCCESS)
 }
 

@@ -9,7 +9,7 @@ pub(crate) use figure::SceneText;
 pub(crate) use script::SCRIPT;
 
 use crate::input::{Files, Named, time};
-use crate::out::out;
+use crate::output;
 use clap::ValueEnum;
 use figure::FigureFlags;
 use raft_lab::experiments::ReadComparison;
@@ -36,6 +36,11 @@ const AFTER_HELP: &str = "\
 Examples:
   raft picture leader-crash --from 750ms --to 1100ms -o crash.svg
   raft picture leader-crash --view stage --names A,B,C,D,E --hide timers -o figure.svg";
+
+/// File extensions that promise another image format.
+const OTHER_FORMATS: &[&str] = &[
+    "avif", "bmp", "eps", "gif", "jpeg", "jpg", "pdf", "png", "svgz", "tif", "tiff", "webp",
+];
 
 /// What a picture shows, and how.
 #[derive(clap::Args, Clone)]
@@ -96,10 +101,13 @@ enum Theme {
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     let Named { name, scenario, .. } = arguments.file.read_one()?;
+    let file = arguments.output.as_deref().unwrap_or("-");
+    output::protect_scenarios("-o", file, arguments.file.names())?;
     let picture = draw(&scenario, &arguments.look).map_err(|error| format!("{name}: {error}"))?;
-    match &arguments.output {
-        Some(file) => std::fs::write(file, picture.svg).map_err(|error| format!("{file}: {error}"))?,
-        None => out!("{}", picture.svg),
+    output::write(file, picture.svg)?;
+    let (_, extension) = file.rsplit_once('.').unwrap_or_default();
+    if OTHER_FORMATS.contains(&extension.to_ascii_lowercase().as_str()) {
+        eprintln!("raft: {file} is an SVG file, despite its name; Share in the playground saves PNG and GIF");
     }
     Ok(ExitCode::SUCCESS)
 }

@@ -7,6 +7,7 @@ mod report;
 use crate::input::{self, Named, time};
 use crate::library;
 use crate::out::{out, outln};
+use crate::output::{self, Sink};
 use crate::progress::Progress;
 use diagnosis::Diagnosed;
 use raft_lab::Run;
@@ -15,7 +16,7 @@ use raft_lab::experiments::RunFigures;
 use raft_lab::view::TextDiagram;
 use raft_trace::WorldTime;
 use raft_trace::linearizability::History;
-use std::io::{BufWriter, Write};
+use std::io::{self, Write};
 use std::process::ExitCode;
 
 /// Run scenarios to the end and print the result
@@ -72,10 +73,19 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         return library.run(&scenarios, arguments.json, messages, &arguments.page);
     }
     for (file, flag) in [(&arguments.trace, "--trace"), (&arguments.history, "--history")] {
-        if file.is_some() && scenarios.len() != 1 {
+        let Some(file) = file else { continue };
+        output::protect_scenarios(flag, file, arguments.files.names())?;
+        if scenarios.len() != 1 {
             let found = scenarios.len();
             return Err(format!("{flag} takes exactly one scenario, found {found}"));
         }
+    }
+    if let (Some(trace), Some(history)) = (&arguments.trace, &arguments.history)
+        && output::is_same_file(trace.as_ref(), history.as_ref())
+    {
+        return Err(format!(
+            "--trace and --history both name {trace}: expected two files"
+        ));
     }
     if arguments.ladder && arguments.json {
         return Err("--ladder prints text and --json prints JSON: use only one of them".into());
@@ -91,38 +101,42 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
 
 fn simulate(named: &Named, arguments: &Arguments) -> Result<(), String> {
     let mut run = Run::new(&named.scenario);
-    let mut trace = match &arguments.trace {
-        Some(file) => Some(JsonLines::create(file).map_err(|e| format!("{file}: {e}"))?),
-        None => None,
-    };
     let mut figures = RunFigures::default();
     let mut observer = Observer::default();
     let mut history = History::default();
     let to = arguments.to.unwrap_or(WorldTime(u64::MAX));
     let mut ladder = arguments.ladder.then(|| TextDiagram::new(arguments.from, to));
     let mut progress = (!arguments.ladder).then(|| Progress::until(named.scenario.ends_at()));
-    run.observe_until(named.scenario.ends_at(), |event| {
-        progress.iter_mut().for_each(|progress| progress.observe(event));
-        figures.observe(event);
-        observer.observe(event);
-        history.observe(event);
-        if let Some(trace) = &mut trace {
-            trace.write(event);
-        }
-        if let Some(ladder) = &mut ladder {
-            ladder.observe(event);
-            out!("{}", ladder.take());
-        }
-    });
+    // Events are written as they happen, so a long run needs no more memory than a short one.
+    let mut play = |mut trace: Option<&mut Sink>| {
+        let mut written = Ok(());
+        run.observe_until(named.scenario.ends_at(), |event| {
+            progress.iter_mut().for_each(|progress| progress.observe(event));
+            figures.observe(event);
+            observer.observe(event);
+            history.observe(event);
+            if let Some(trace) = &mut trace
+                && written.is_ok()
+            {
+                written = write_line(trace, event);
+            }
+            if let Some(ladder) = &mut ladder {
+                ladder.observe(event);
+                out!("{}", ladder.take());
+            }
+        });
+        written
+    };
+    match &arguments.trace {
+        Some(file) => output::write_with(file, |trace| play(Some(trace)))?,
+        None => play(None).expect("nothing is written"),
+    }
     drop(progress);
     if let Some(mut ladder) = ladder {
         outln!("{}", ladder.finish());
     }
-    if let (Some(trace), Some(file)) = (trace, &arguments.trace) {
-        trace.finish().map_err(|e| format!("{file}: {e}"))?;
-    }
     if let Some(file) = &arguments.history {
-        history::write(file, &history).map_err(|e| format!("{file}: {e}"))?;
+        output::write_with(file, |out| history::write(out, &history))?;
     }
     let now = run.now();
     let so_far = figures.until(now);
@@ -139,25 +153,7 @@ fn simulate(named: &Named, arguments: &Arguments) -> Result<(), String> {
     Ok(())
 }
 
-/// A file of JSON Lines. Events are written as they happen, so a long run needs no more memory than a short one.
-struct JsonLines(std::io::Result<BufWriter<std::fs::File>>);
-
-impl JsonLines {
-    fn create(file: &str) -> std::io::Result<JsonLines> {
-        Ok(JsonLines(Ok(BufWriter::new(std::fs::File::create(file)?))))
-    }
-
-    /// Writes one line. After an error it writes nothing more, and `finish` returns the error.
-    fn write(&mut self, line: &impl serde::Serialize) {
-        if let Ok(out) = &mut self.0 {
-            let written = serde_json::to_writer(&mut *out, line).map_err(Into::into);
-            if let Err(error) = written.and_then(|()| out.write_all(b"\n")) {
-                self.0 = Err(error);
-            }
-        }
-    }
-
-    fn finish(self) -> std::io::Result<()> {
-        self.0?.flush()
-    }
+fn write_line(out: &mut Sink, line: &impl serde::Serialize) -> io::Result<()> {
+    serde_json::to_writer(&mut *out, line)?;
+    out.write_all(b"\n")
 }

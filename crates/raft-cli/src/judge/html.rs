@@ -1,11 +1,12 @@
 //! `raft judge --html`: one file with the runs and the script that shows them.
 
 use crate::link::HOME;
+use crate::output;
 use crate::picture::SCRIPT;
 use data_encoding::BASE64;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use raft_import::Recordings;
-use std::{fs, io};
+use std::fs;
 
 /// Higher levels take much longer and save little.
 const COMPRESSION: u8 = 3;
@@ -15,9 +16,6 @@ pub(crate) fn check(path: &str, traces: &[String]) -> Result<(), String> {
     let Ok(existing) = fs::canonicalize(path) else {
         return Ok(());
     };
-    let is_trace = traces
-        .iter()
-        .any(|trace| fs::canonicalize(trace).is_ok_and(|trace| trace == existing));
     // In `raft judge --html a.log b.log`, the first trace stands where the name of the page belongs.
     let is_page = existing
         .extension()
@@ -25,17 +23,18 @@ pub(crate) fn check(path: &str, traces: &[String]) -> Result<(), String> {
     let has_content = existing
         .metadata()
         .is_ok_and(|file| file.is_file() && file.len() > 0);
-    if is_trace || has_content && !is_page {
+    if has_content && !is_page {
         return Err(format!(
             "--html would replace {path}: expected the name of the page to write, such as failure.html"
         ));
     }
-    Ok(())
+    output::protect_inputs("--html", path, traces)
 }
 
 /// Writes the page. All text from the traces is in Base64, so none of it can become markup.
-pub(crate) fn write(path: &str, files: &[Recordings]) -> io::Result<()> {
-    let runs = BASE64.encode(&compress_to_vec_zlib(&serde_json::to_vec(files)?, COMPRESSION));
+pub(crate) fn write(path: &str, files: &[Recordings]) -> Result<(), String> {
+    let json = serde_json::to_vec(files).map_err(|error| error.to_string())?;
+    let runs = BASE64.encode(&compress_to_vec_zlib(&json, COMPRESSION));
     // The first would end the script, and the second could keep it from ending.
     let script = SCRIPT
         .replace("</script", r"<\/script")
@@ -56,5 +55,5 @@ pictures.showReport(document.querySelector('[data-runs]'));
 </html>
 "#
     );
-    fs::write(path, page)
+    output::write(path, page)
 }

@@ -3,8 +3,7 @@
 use raft_trace::linearizability::{History, Record};
 use raft_trace::{ClientId, Outcome};
 use serde::{Serialize, Serializer};
-use std::fs::File;
-use std::io::{BufWriter, Result, Write};
+use std::io::{Result, Write};
 
 /// One operation of a client.
 #[derive(Serialize)]
@@ -28,13 +27,12 @@ fn name<S: Serializer>(client: &ClientId, serializer: S) -> std::result::Result<
 }
 
 /// Writes each operation and its result as one line of JSON.
-pub(crate) fn write(file: &str, history: &History) -> Result<()> {
-    let mut out = BufWriter::new(File::create(file)?);
+pub(crate) fn write(out: &mut impl Write, history: &History) -> Result<()> {
     for record in history.records() {
-        serde_json::to_writer(&mut out, &line(record))?;
+        serde_json::to_writer(&mut *out, &line(record))?;
         out.write_all(b"\n")?;
     }
-    out.flush()
+    Ok(())
 }
 
 fn line(record: &Record) -> Line<'_> {
