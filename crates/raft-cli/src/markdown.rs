@@ -1,15 +1,18 @@
 //! `raft markdown`
 
+mod alt;
 mod blocks;
+mod encoding;
+mod flags;
+mod image;
+mod pictures;
 
-use crate::input;
-use crate::link;
-use crate::out::out;
 use crate::picture::{self, Look, Picture, View};
-use blocks::Block;
-use clap::Parser;
-use raft_scenario::{Command, ParseError, Scenario, decode};
-use raft_trace::WorldTime;
+use crate::{link, output};
+use blocks::{Block, line_number};
+use image::{Edit, NewImage};
+use pictures::{PictureFiles, Shown};
+use raft_scenario::{ParseError, Scenario, decode};
 use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -38,21 +41,10 @@ A scenario is a code block tagged `raft`. Flags of `raft picture` can follow thi
   ```
 
 The pictures are written next to the output file. A comment in it keeps the scenario, so it can be edited
-and drawn again.
+and drawn again. Captions and any other text that you add stay as they are.
 
 Example:
   raft markdown README.md -o README.md";
-
-/// The flags after the word `raft`.
-#[derive(Parser)]
-#[command(no_binary_name = true, disable_help_flag = true)]
-struct Flags {
-    #[command(flatten)]
-    look: Look,
-}
-
-/// The longest description of a picture, in bytes. Only whole captions are left out.
-const LONGEST_DESCRIPTION: usize = 400;
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     let Arguments { post, output, home } = arguments;
@@ -71,33 +63,32 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     };
     let bytes = read.map_err(|error| format!("{name}: {error}"))?;
     let file = decode(&bytes).ok_or_else(|| format!("{name}: this is not a text file"))?;
-    let target = match output {
-        None if is_piped => {
-            return Err("there is nowhere to write the pictures: name the output file with -o".into());
-        }
-        output => output.as_ref().unwrap_or(post),
-    };
-    let (mut text, mut copied, mut pictures) = (String::new(), 0, Vec::new());
-    for (i, block) in blocks::find(&file).iter().enumerate() {
-        let path = picture_path(target, i + 1);
-        let (svg, shown) = draw(block, &file, &path, home).map_err(|error| format!("{name}: {error}"))?;
-        text += &file[copied..block.range.start];
-        text += &block.with_picture(&file, &shown);
-        copied = block.range.end;
-        pictures.push((path, svg));
+    let output = output.as_deref().unwrap_or(Path::new("-"));
+    let is_stream = output::is_stdout(output) || output.exists() && !output.is_file();
+    if is_piped && is_stream {
+        return Err("there is nowhere to write the pictures: name the output file with -o".into());
     }
-    text += &file[copied..];
+    let source = Post {
+        name: &name,
+        file: &file,
+        home,
+        old_pictures: PictureFiles::of(if is_piped { output } else { post }),
+        pictures: PictureFiles::of(if is_stream { post } else { output }),
+    };
+    let Drawn { edits, pictures } = source.draw(output::is_same_file(post, output))?;
+    let text = edited(&file, edits);
+    let content = if is_stream && std::str::from_utf8(&bytes).is_err() {
+        text.into_bytes() // terminals and pipes expect UTF-8
+    } else {
+        encoding::encode_like(&bytes, &file, &text).ok_or_else(|| {
+            format!("{name}: its encoding cannot be kept, so nothing was written: save it as UTF-8")
+        })?
+    };
     // Nothing is written if there is an error in any scenario.
-    let write = |path: &Path, text: &str| {
-        std::fs::write(path, text).map_err(|error| format!("{}: {error}", path.display()))
-    };
-    for (path, svg) in &pictures {
-        write(path, svg)?;
+    for (path, svg) in pictures {
+        output::write(path, svg)?;
     }
-    match output {
-        Some(output) => write(output, &text)?,
-        None => out!("{text}"),
-    }
+    output::write(output, content)?;
     Ok(ExitCode::SUCCESS)
 }
 
@@ -114,91 +105,130 @@ fn checked_home(given: Option<&str>) -> Result<&str, String> {
     Ok(home)
 }
 
-/// `post.1.svg` next to `post.md`.
-fn picture_path(target: &Path, number: usize) -> PathBuf {
-    let stem = target.file_stem().unwrap_or_default().to_string_lossy();
-    target.with_file_name(format!("{stem}.{number}.svg"))
+struct Post<'a> {
+    /// What messages call it.
+    name: &'a str,
+    file: &'a str,
+    home: &'a str,
+    /// Those next to the input.
+    old_pictures: PictureFiles<'a>,
+    /// Those next to the output.
+    pictures: PictureFiles<'a>,
 }
 
-/// Draws a block. Returns the picture, and the Markdown that shows it.
-fn draw(block: &Block, file: &str, path: &Path, home: &str) -> Result<(String, String), String> {
-    let in_line = |error| format!("line {}: {error}", block.line(file));
-    let words = shlex::split(&block.flags).ok_or_else(|| in_line("a quotation mark is not closed".into()))?;
-    let flags = Flags::try_parse_from(words);
-    let Flags { look } = flags.map_err(|error| in_line(input::problem(&error)))?;
-    let scenario = Scenario::parse(&block.text).map_err(|error| {
-        let (line, column) = block.place(file, error.line, error.column);
-        let (line, column) = (line as u32, column as u32);
-        ParseError {
-            line,
-            column,
-            ..error
-        }
-        .to_string()
-    })?;
-    let Picture {
-        svg,
-        at,
-        scene,
-        fingerprint,
-    } = picture::draw(&scenario, &look).map_err(in_line)?;
-    let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let is_plain = name.chars().all(|c| c.is_alphanumeric() || "._-".contains(c));
-    let address = if is_plain {
-        name.into()
-    } else {
-        format!("<{name}>")
-    };
-    let picture = format!("![{}]({address})", escape(&describe(&scenario, &look, at)));
-    if home.is_empty() {
-        return Ok((svg, picture));
-    }
-    let plays = look.view() == View::Stage && look.at.is_none();
-    let moment = (!plays && at < scenario.ends_at()).then_some(at);
-    let fragment = link::fragment(&scenario, fingerprint.as_deref(), moment, &scene).map_err(in_line)?;
-    Ok((svg, format!("[{picture}]({home}#{fragment})")))
+#[derive(Default)]
+struct Drawn {
+    edits: Vec<Edit>,
+    pictures: Vec<(PathBuf, String)>,
 }
 
-/// The title and the captions: for one moment the latest caption, otherwise all of them.
-fn describe(scenario: &Scenario, look: &Look, at: WorldTime) -> String {
-    let captions = scenario.script.iter().filter(|timed| timed.at <= at);
-    let mut captions: Vec<&str> = captions
-        .filter_map(|timed| match &timed.command {
-            Command::Say(text, ..) if !text.is_empty() => Some(&**text),
-            _ => None,
-        })
-        .collect();
-    if matches!(look.view(), View::Cluster | View::Stage) {
-        captions.drain(..captions.len().saturating_sub(1));
-    }
-    let title = if scenario.title.is_empty() {
-        "A run of Raft"
-    } else {
-        &scenario.title
-    };
-    let mut description = title.to_string();
-    for caption in captions {
-        if description.len() + caption.len() > LONGEST_DESCRIPTION {
-            break;
+impl Post<'_> {
+    fn draw(&self, is_in_place: bool) -> Result<Drawn, String> {
+        let (blocks, images) = (blocks::find(self.file), image::find(self.file));
+        for (at, missing) in &blocks.unpaired {
+            eprintln!(
+                "raft: {}",
+                self.located(
+                    *at,
+                    &format!("this figure was skipped, because it lacks {missing}")
+                )
+            );
         }
-        let end = if description.ends_with(['.', '!', '?', '…']) {
-            " "
-        } else {
-            ". "
+        let has_comments =
+            !blocks.unpaired.is_empty() || blocks.all.iter().any(|block| !block.body.is_empty());
+        let assigned = self
+            .pictures
+            .assign(self.file, &blocks.all, &images, is_in_place || has_comments);
+        let mut drawn = Drawn::default();
+        for (block, (file_name, shown)) in blocks.all.iter().zip(&assigned) {
+            self.pictures.existing(file_name)?;
+            let (svg, edits) = self.draw_block(block, file_name, shown)?;
+            drawn.edits.extend(edits);
+            drawn.pictures.push((self.pictures.path(file_name), svg));
+        }
+        Ok(drawn)
+    }
+
+    /// Returns the picture, and the edits that make the post show it.
+    fn draw_block(
+        &self,
+        block: &Block,
+        file_name: &str,
+        shown: &Shown,
+    ) -> Result<(String, Vec<Edit>), String> {
+        let in_line = |error: String| self.located(block.range.start, &error);
+        let look = flags::parse(&block.flags).map_err(in_line)?;
+        let scenario = Scenario::parse(&block.text).map_err(|error| {
+            let (line, column) = block.place(self.file, error.line, error.column);
+            let (line, column) = (line as u32, column as u32);
+            format!(
+                "{}: {}",
+                self.name,
+                ParseError {
+                    line,
+                    column,
+                    ..error
+                }
+            )
+        })?;
+        let picture = picture::draw(&scenario, &look).map_err(in_line)?;
+        let link = self.link(&scenario, &look, &picture).map_err(in_line)?;
+        let describe = |title: &str| alt::describe(title, &scenario, &look, picture.at);
+        let alt = describe(&scenario.title);
+        let mut new = NewImage {
+            alt: &alt,
+            file_name,
+            link: link.as_deref(),
         };
-        description = description + end + caption;
+        let edits = match shown {
+            Shown::NotYet if block.body.is_empty() => {
+                vec![(
+                    block.range.clone(),
+                    block.with_picture(self.file, &new.markdown()),
+                )]
+            }
+            Shown::NotYet => {
+                let paragraph = block.indented(self.file, &format!("\n\n{}", new.markdown()));
+                vec![(block.range.end..block.range.end, paragraph)]
+            }
+            Shown::Image(image) => {
+                let old_alt = &self.file[image.alt.clone()];
+                let old_svg = self.old_pictures.existing(&image.file_name).unwrap_or_default();
+                if !alt::is_generated(old_alt, &old_svg.unwrap_or_default(), describe) {
+                    new.alt = old_alt;
+                }
+                image.update(&new)
+            }
+            Shown::ByAuthor => Vec::new(),
+        };
+        Ok((alt::record(&picture.svg, &alt), edits))
     }
-    description
+
+    fn link(&self, scenario: &Scenario, look: &Look, picture: &Picture) -> Result<Option<String>, String> {
+        if self.home.is_empty() {
+            return Ok(None);
+        }
+        let plays = look.view() == View::Stage && look.at.is_none();
+        let moment = (!plays && picture.at < scenario.ends_at()).then_some(picture.at);
+        let fragment = link::fragment(scenario, picture.fingerprint.as_deref(), moment, &picture.scene)?;
+        Ok(Some(format!("{}#{fragment}", self.home)))
+    }
+
+    fn located(&self, at: usize, message: &str) -> String {
+        format!("{}: line {}: {message}", self.name, line_number(self.file, at))
+    }
 }
 
-/// Marks the characters that have a meaning in Markdown or MDX.
-fn escape(text: &str) -> String {
-    let mut escaped = String::new();
-    for sign in text.chars() {
-        if "\\[]{}*_`<&~$".contains(sign) {
-            escaped.push('\\');
+fn edited(file: &str, mut edits: Vec<Edit>) -> String {
+    edits.sort_by_key(|(range, _)| (range.start, range.end));
+    let (mut text, mut copied) = (String::new(), 0);
+    for (range, new) in edits {
+        // Overlaps need contrived Markdown, such as one link around two figures.
+        if range.start >= copied {
+            text += &file[copied..range.start];
+            text += &new;
+            copied = range.end;
         }
-        escaped.push(sign);
     }
-    escaped
+    text + &file[copied..]
 }

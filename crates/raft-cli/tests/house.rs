@@ -139,6 +139,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
             "serde_json",
             "shlex",
             "signal-hook",
+            "tempfile",
         ],
     ),
 ];
@@ -366,6 +367,23 @@ fn only_seeded_rng_uses_the_random_number_generator() {
         .map(|file| shown(&file))
         .collect();
     assert_eq!(users, Vec::<String>::new());
+}
+
+#[test]
+fn only_one_module_of_the_command_line_writes_files() {
+    let calls = [
+        "fs::write",
+        "fs::rename",
+        "fs::copy",
+        "File::create",
+        "File::options",
+        "OpenOptions",
+    ];
+    let writers: Vec<String> = files(&root().join("crates/raft-cli/src"), &["rs"])
+        .filter(|file| calls.iter().any(|call| read(file).contains(call)))
+        .map(|file| shown(&file))
+        .collect();
+    assert_eq!(writers, ["crates/raft-cli/src/output.rs"]);
 }
 
 #[test]

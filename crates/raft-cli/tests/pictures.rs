@@ -284,20 +284,20 @@ fn a_mistake_is_named_by_its_place_in_the_post_and_nothing_is_written() {
 }
 
 /// A temporary folder. Each test has its own.
-struct Folder(PathBuf);
+pub(crate) struct Folder(pub(crate) PathBuf);
 
 impl Folder {
-    fn new(name: &str) -> Folder {
+    pub(crate) fn new(name: &str) -> Folder {
         let path = std::env::temp_dir().join(format!("raft-pictures-{name}-{}", std::process::id()));
         std::fs::create_dir_all(&path).expect("a writable folder");
         Folder(path)
     }
 
-    fn file(&self, name: &str) -> PathBuf {
+    pub(crate) fn file(&self, name: &str) -> PathBuf {
         self.0.join(name)
     }
 
-    fn markdown(&self, arguments: &[&str]) -> String {
+    pub(crate) fn markdown(&self, arguments: &[&str]) -> String {
         let output = raft(&self.0, &[&["markdown"], arguments].concat());
         assert_eq!(output.status.code(), Some(0), "{}", stderr(&output));
         stdout(&output)
@@ -310,7 +310,7 @@ impl Drop for Folder {
     }
 }
 
-fn raft(folder: &Path, arguments: &[&str]) -> Output {
+pub(crate) fn raft(folder: &Path, arguments: &[&str]) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_raft"));
     command
         .args(arguments)
@@ -319,10 +319,10 @@ fn raft(folder: &Path, arguments: &[&str]) -> Output {
         .expect("raft")
 }
 
-fn stdout(output: &Output) -> String {
+pub(crate) fn stdout(output: &Output) -> String {
     String::from_utf8_lossy(&output.stdout).into()
 }
 
-fn stderr(output: &Output) -> String {
+pub(crate) fn stderr(output: &Output) -> String {
     String::from_utf8_lossy(&output.stderr).into()
 }

@@ -1,0 +1,261 @@
+//! `raft markdown` replaces only what it has written.
+
+use crate::pictures::{Folder, raft, stderr};
+use raft_sim::ScenarioRng;
+use std::fs::{read, read_to_string, write};
+
+const HOME: &str = "https://raft.example/";
+
+fn block(title: &str) -> String {
+    format!("```raft --view terms\nraft 1\ntitle {title}\nservers 1\n@1ms end\n```\n")
+}
+
+/// Saves a post, runs the command on it in place, and returns the result.
+fn process(folder: &Folder, post: &str, home: &str) -> String {
+    write(folder.file("post.md"), post).unwrap();
+    folder.markdown(&["post.md", "-o", "post.md", "--home", home]);
+    read_to_string(folder.file("post.md")).unwrap()
+}
+
+fn picture(folder: &Folder, number: usize) -> String {
+    read_to_string(folder.file(&format!("post.{number}.svg"))).unwrap()
+}
+
+const WORDS: &[&str] = &[
+    "Figure 1: a caption with a [link](a.html). ",
+    "*emphasis* ",
+    "图一：选举 ",
+    "{ width=50% } ",
+    "![mine](mine.png) ",
+    "[![numbered](sketch.1.svg)](b.html) ",
+    "a `<!-- /raft -->` in code ",
+    "see <!-- a note --> ",
+];
+
+const PARAGRAPHS: &[&str] = &[
+    "## A heading",
+    "> a quotation",
+    "* a list  \n* of two",
+    "---\ntext",
+    "<figcaption>A caption</figcaption>",
+    "<!-- raft is the topic\nof this post -->",
+    "```html\n<!-- /raft -->\n![x](post.1.svg)\n```",
+    "| a | b |\n|---|---|",
+];
+
+/// Adds text before, after and between the lines of a post. The same seed adds the same text to posts with the same structure.
+fn with_additions(post: &str, seed: u64) -> String {
+    let mut rng = ScenarioRng::for_search(seed, 0);
+    let mut perhaps = |texts: &[&'static str]| {
+        let drawn = rng.number(0, 2 * texts.len() as u32 - 1);
+        texts.get(drawn as usize).copied().unwrap_or_default()
+    };
+    let mut edited = String::new();
+    let mut is_in_scenario = false;
+    for line in post.lines() {
+        if !is_in_scenario {
+            edited += perhaps(WORDS);
+        }
+        edited += line;
+        is_in_scenario = line.starts_with("<!-- raft") || is_in_scenario && line != "-->";
+        if !is_in_scenario {
+            edited += perhaps(WORDS);
+            let paragraph = perhaps(PARAGRAPHS);
+            if !paragraph.is_empty() {
+                edited += &format!("\n\n{paragraph}\n");
+            }
+        }
+        edited += if seed % 3 == 2 { "\r\n" } else { "\n" };
+    }
+    edited
+}
+
+#[test]
+fn text_added_at_random_places_stays_while_the_figures_are_updated() {
+    let seeds = if option_env!("SWEEP").is_some() { 100 } else { 3 };
+    for (half, home) in [HOME, ""].into_iter().enumerate() {
+        let folder = Folder::new("additions");
+        let source = format!("Text\n\n{}\nMore\n\n{}", block("Old one"), block("Old two"));
+        let new = process(&folder, &source.replace("Old", "New"), home);
+        let new_pictures = [1, 2].map(|number| picture(&folder, number));
+        let old = process(&folder, &source, home);
+        let old_pictures = [1, 2].map(|number| picture(&folder, number));
+        for seed in (0..seeds).map(|seed| 2 * seed + half as u64) {
+            write(folder.file("post.1.svg"), &old_pictures[0]).unwrap();
+            write(folder.file("post.2.svg"), &old_pictures[1]).unwrap();
+            let edited = with_additions(&old, seed).replace("title Old", "title New");
+            assert_eq!(
+                process(&folder, &edited, home),
+                with_additions(&new, seed),
+                "seed {seed}"
+            );
+            assert!(
+                [1, 2].map(|number| picture(&folder, number)) == new_pictures,
+                "seed {seed}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_caption_stays_when_the_post_is_renamed() {
+    let post = "<!-- raft\nraft 1;@1ms end\n-->\n\n![A run of Raft](x.1.svg)\nMy [caption](a.html).\n\n<!-- /raft -->\n";
+    assert_eq!(
+        process(&Folder::new("caption"), post, ""),
+        post.replace("x.1", "post.1")
+    );
+}
+
+#[test]
+fn the_authors_changes_to_an_image_stay() {
+    let folder = Folder::new("image");
+    let once = process(&folder, &block("T"), "");
+    for image in [
+        "![T, in my words](post.1.svg \"a tooltip\")",
+        "[![Mine](post.1.svg)](mine.html)",
+        "<img src=\"/images/post.1.svg\" width=\"300\">",
+    ] {
+        let title = image.len().to_string();
+        let post = once
+            .replace("![T](post.1.svg)", image)
+            .replace("title T", &format!("title {title}"));
+        assert_eq!(process(&folder, &post, ""), post);
+        assert!(picture(&folder, 1).contains(&format!(": {title}</title>")));
+    }
+}
+
+#[test]
+fn what_the_command_wrote_follows_the_scenario_and_the_flags() {
+    let folder = Folder::new("follows");
+    let once = process(
+        &folder,
+        &block("T").replace("@1ms", "@0ms say \"Before\"\n@1ms"),
+        "",
+    );
+    let linked = process(&folder, &once.replace("\"Before", "\"After"), HOME);
+    assert!(linked.contains("[![T. After](post.1.svg)](https://"), "{linked}");
+    assert_eq!(process(&folder, &linked, ""), once.replace("Before", "After"));
+    assert_eq!(
+        process(&folder, &once.replace("![T. Before](post.1.svg)\n\n", ""), ""),
+        once
+    );
+}
+
+#[test]
+fn a_new_figure_takes_no_picture_that_is_in_use() {
+    let folder = Folder::new("numbers");
+    let once = process(&folder, &(block("First") + &block("Second")), "");
+    // The first figure loses its scenario, and a new one goes between the comments of the second.
+    let (_, rest) = once.split_once("-->").unwrap();
+    let post = process(
+        &folder,
+        &rest.replace("![Second", &format!("{}\n![Second", block("Third"))),
+        "",
+    );
+    assert_eq!(process(&folder, &post, ""), post);
+    for (number, title) in [(1, "First"), (2, "Second"), (3, "Third")] {
+        assert!(post.contains(&format!("![{title}](post.{number}.svg)")), "{post}");
+        assert!(picture(&folder, number).contains(title));
+    }
+}
+
+#[test]
+fn a_copied_figure_gets_a_picture_of_its_own() {
+    let folder = Folder::new("copy");
+    let once = process(&folder, &block("First"), "");
+    let post = process(
+        &folder,
+        &format!("{once}\n{}", once.replace("title First", "title Copy")),
+        "",
+    );
+    assert!(
+        post.starts_with(&once) && post.contains("![Copy](post.2.svg)"),
+        "{post}"
+    );
+}
+
+#[test]
+fn only_pictures_that_raft_has_drawn_are_replaced() {
+    let folder = Folder::new("foreign");
+    let mine = r#"<svg xmlns="http://www.w3.org/2000/svg"/>"#;
+    write(folder.file("post.1.svg"), mine).unwrap();
+    write(folder.file("post.md"), block("T")).unwrap();
+    let output = raft(&folder.0, &["markdown", "post.md", "-o", "post.md", "--home", ""]);
+    assert!(stderr(&output).contains("post.1.svg: raft did not draw this file"));
+    assert_eq!(
+        (output.status.code(), picture(&folder, 1).as_str()),
+        (Some(2), mine)
+    );
+    assert_eq!(read_to_string(folder.file("post.md")).unwrap(), block("T"));
+
+    let of_earlier_release = r#"<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9" viewBox="0 0 9 9" role="img" aria-labelledby="title desc">
+ <title id="title">Cluster: Q&amp;A</title>
+ <desc id="desc">1.0 ms.</desc>
+ <style>.a{fill:#ffffff}</style>
+ <rect class="a" width="100%" height="100%"/>
+</svg>"#;
+    write(folder.file("post.1.svg"), of_earlier_release).unwrap();
+    let post = "<!-- raft\nraft 1;title New;@1ms end\n-->\n\n![Q\\&A](post.1.svg)\n\n<!-- /raft -->\n";
+    assert_eq!(process(&folder, post, ""), post.replace("Q\\&A", "New"));
+    assert!(picture(&folder, 1).contains(": New</title>"));
+}
+
+#[test]
+fn a_post_keeps_its_encoding() {
+    let folder = Folder::new("keeps-encoding");
+    let source = format!("Grüße aus Zürich\n\n{}", block("Zürich"));
+    let result = process(&folder, &source, "");
+    let encodings: [fn(&str) -> Vec<u8>; 4] = [
+        |text| format!("\u{feff}{text}").into(),
+        |text| text.replace('\n', "\r").into(),
+        |text| text.chars().map(|c| c as u8).collect(),
+        |text| {
+            format!("\u{feff}{text}")
+                .encode_utf16()
+                .flat_map(u16::to_be_bytes)
+                .collect()
+        },
+    ];
+    for encode in encodings {
+        write(folder.file("post.md"), encode(&source)).unwrap();
+        folder.markdown(&["post.md", "-o", "post.md", "--home", ""]);
+        assert_eq!(read(folder.file("post.md")).unwrap(), encode(&result));
+    }
+}
+
+#[test]
+fn a_post_in_an_unknown_encoding_is_refused() {
+    let folder = Folder::new("gbk");
+    let gbk = [
+        b"\xd6\xd0\xce\xc4 text here and some more words\n\n",
+        block("T").as_bytes(),
+    ]
+    .concat();
+    write(folder.file("post.md"), &gbk).unwrap();
+    for target in ["post.md", "-"] {
+        let output = raft(&folder.0, &["markdown", "post.md", "-o", target, "--home", ""]);
+        assert!(stderr(&output).contains("UTF-8"), "{}", stderr(&output));
+        assert_eq!(read(folder.file("post.md")).unwrap(), gbk);
+    }
+}
+
+#[test]
+fn flags_can_have_typographic_quotes_dashes_and_spaces() {
+    let folder = Folder::new("curly");
+    for (flags, name) in [
+        ("--view stage --names “A, B, C”", "B"),
+        ("—view\u{a0}logs\u{3000}–names=‘A, O’Neil’", "O’Neil"),
+        ("--view logs --names \"A, — B\"", "— B"),
+        ("--view stage --names \"甲、乙、丙\"", "乙"),
+    ] {
+        let post = process(
+            &folder,
+            &format!("```raft {flags}\nraft 1;servers 3;@1ms end\n```"),
+            "",
+        );
+        assert!(
+            post.contains(flags) && picture(&folder, 1).contains(&format!(">{name}<")),
+            "{flags}"
+        );
+    }
+}
