@@ -34,6 +34,11 @@ const IGNORED = {
 
 /** @type {Record<string, () => Promise<Count[]>>} */
 const PARTS = {
+  pictures: () =>
+    usingBuild(DRAFT, async () => {
+      await allSettled([installAndCompile(DRAFT), compileRustTests()]);
+      return [await unitTests(['built-in-pictures'], { EACH_SCENARIO: '1' })];
+    }),
   builds: () => usingBuild(PUBLISHED, builds),
   browsers: () => usingBuild(PUBLISHED, () => inBrowsers({})),
   'browser-sweeps': () => usingBuild(PUBLISHED, () => inBrowsers(SWEEP)),

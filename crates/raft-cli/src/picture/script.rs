@@ -80,6 +80,7 @@ fn answer(
             json(&session.known_until())
         }
         "stepBack" => json(&session.step_back()),
+        "isOver" => json(&session.is_over()),
         "seq" => json(&session.seq()),
         "atUs" => json(&session.at()),
         "scenario" => json(&ScenarioFrame::from(session.scenario())),

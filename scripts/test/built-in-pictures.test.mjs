@@ -1,0 +1,69 @@
+// Draws the built-in scenarios and experiments with `raft picture`. `npm test` draws each kind of picture once.
+// With EACH_SCENARIO, each scenario is drawn once too, and with SWEEP each scenario in every way.
+
+import { execFile, execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { test } from 'vitest';
+import { PICTURE_LAYERS } from '../../www/lessons/pictures.ts';
+import { cargoTarget } from '../lib/cargo-target.mjs';
+
+const RAFT = cargoTarget('debug/raft');
+const { SWEEP, EACH_SCENARIO } = process.env;
+
+const FILES = ['scenarios', 'lessons']
+  .flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`))
+  .filter((file) => file.endsWith('.raft'))
+  .sort();
+const textOf = (file) => readFileSync(file, 'utf8');
+const EXPERIMENTS = FILES.filter((file) => /^measure /m.test(textOf(file)));
+
+const help = execFileSync(RAFT, ['picture', '--help'], { encoding: 'utf8' });
+const VIEWS = /--view .*?possible values: (.*?)\]/s.exec(help)[1].split(', ');
+const TABLES = ['reads', 'costs'];
+const WAYS = [
+  ...VIEWS.map((view) => `--view=${view}`),
+  ...Object.entries(PICTURE_LAYERS)
+    .filter(([name]) => !TABLES.includes(name))
+    .map(([name, layers]) => `--show=${[name, ...layers].join(' ')}`),
+];
+
+/** Comparing reads needs Raft, and the table also needs reads. */
+function applies(way, file) {
+  const text = textOf(file).replace(/^#.*|say ".*/gm, '');
+  const isRaft = !/^protocol (?!raft)/m.test(text);
+  if (way === '--view=reads') return isRaft && /^@.* (get|mixed)\b/m.test(text);
+  return way !== '--show=compare' || isRaft;
+}
+
+function cases() {
+  const charts = EXPERIMENTS.map((file) => [file, '--chart']);
+  const waysOf = (file) => WAYS.filter((way) => applies(way, file));
+  if (SWEEP) return [...charts, ...FILES.flatMap((file) => waysOf(file).map((way) => [file, way]))];
+  const inTurn = (all, n) => all[n % all.length];
+  if (EACH_SCENARIO) return [...charts, ...FILES.map((file, n) => [file, inTurn(waysOf(file), n)])];
+  const short = FILES.filter((file) => file.startsWith('scenarios/broken/'));
+  const fileFor = (way, n) =>
+    inTurn(
+      short.filter((file) => applies(way, file)),
+      4 * n,
+    );
+  return [['scenarios/experiments/fsync.raft', '--chart'], ...WAYS.map((way, n) => [fileFor(way, n), way])];
+}
+
+async function expectPicture(expect, text, way) {
+  const { error, svg } = await new Promise((resolve) => {
+    const done = (error, svg) => resolve({ error: error?.message, svg });
+    execFile(RAFT, ['picture', '-', way], { maxBuffer: Infinity }, done).stdin.end(text);
+  });
+  expect(error).toBeUndefined();
+  expect(svg).toMatch(/^<svg [^>]*width="[1-9].*height="100%"\/>\n.+<\/svg>\n$/s);
+  expect(svg.match(/.{0,80}(NaN|undefined|Infinity|\[object|var\().{0,80}/)?.[0]).toBeUndefined();
+}
+
+// The largest experiments have 5,000 runs, which take minutes in a debug build.
+test.concurrent.for(cases())('%s %s', { timeout: 1_200_000 }, ([file, way], { expect }) =>
+  expectPicture(expect, SWEEP ? textOf(file) : textOf(file).replace(/^runs \d+/m, 'runs 2'), way),
+);
+
+test('the stage at the end of a long run', ({ expect }) =>
+  expectPicture(expect, 'raft 1;@5s end', '--view=stage'));
