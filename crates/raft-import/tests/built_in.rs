@@ -97,6 +97,7 @@ fn no_alarms(seeds: Range<u64>, steps: usize) {
             let run = judged(&recorded, form, seed);
             for alarm in [
                 "with snapshot index",
+                "with snapshot term",
                 "vote for itself",
                 "unused capacity",
                 "was not checked",

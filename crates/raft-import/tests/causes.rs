@@ -289,6 +289,23 @@ fn a_term_falls_to_0_only_in_a_new_process() {
 }
 
 #[test]
+fn servers_that_keep_their_own_process_are_no_new_cluster() {
+    let with = |[a, b, c, d]: [u32; 4]| {
+        trace(&format!(
+            r#"1 F 1 3 1 1 "pid":{a}; 2 F 1 3 1 1 "pid":{b}; 1 F 0 - 0 - "pid":{c}; 2 F 0 - 0 - "pid":{d}"#
+        ))
+    };
+    let fallen = run(&with([1, 2, 1, 2]));
+    assert_eq!(found(&fallen)[0], ("MonotonicTerm", 3));
+    assert_eq!(fallen.last_states()[0].1.log_len, 0);
+    assert!(!fallen.notes.concat().contains("snapshot"));
+    for text in [with([1, 2, 3, 4]), with([7; 4])] {
+        assert_eq!(super::runs(&text).len(), 2, "{text}");
+        assert_eq!(super::broken(&text), [], "{text}");
+    }
+}
+
+#[test]
 fn a_candidate_without_its_own_vote_gets_a_note() {
     let notes = |rows: &str| run(&trace(&format!("{ELECTED}; {rows}"))).notes.concat();
     for (rows, expected) in [

@@ -258,3 +258,16 @@ fn a_long_log_may_come_in_parts_between_the_lines_of_other_processes() {
     let lengths: Vec<u64> = run.last_states().iter().map(|(_, state)| state.log_len).collect();
     assert_eq!((lengths, run.findings.len(), run.steps), (vec![3, 4], 0, 3));
 }
+
+#[test]
+fn a_whole_number_may_have_decimal_places_in_every_field() {
+    let text = r#"{"s":0,"term":1#,"role":"candidate","vote":0#,"log":[[-1#,null]],"base":[-1#,-1#]}
+{"s":1#,"term":1,"role":"follower","vote":-1#,"log":[]}
+{"s":1,"term":1,"role":"follower","vote":"-1#","log":[]}
+{"s":1,"term":1,"role":"follower","vote":0,"log":[]}"#;
+    for decimals in ["", ".0", ".000000"] {
+        let run = super::run(&text.replace('#', decimals));
+        assert_eq!(super::found(&run), [], "{decimals}");
+        assert_eq!(run.servers, ["0", "1"]);
+    }
+}

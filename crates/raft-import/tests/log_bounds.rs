@@ -47,6 +47,52 @@ fn a_restart_that_loses_only_the_snapshot_index_is_named() {
 }
 
 #[test]
+fn a_log_has_its_printed_length_after_a_restart_with_an_older_snapshot() {
+    for (base, log, length) in [
+        ([2, 1], "1e 1f", 4),
+        ([1, 1], "", 1),
+        ([2, 1], "1c", 3),
+        ([0, 0], "1a", 1),
+        ([0, 0], "2x", 1),
+    ] {
+        let text = [
+            line(1, 6, [0, 0], "1a 1b 1c 1d 1e 1f", ""),
+            line(1, 6, [4, 1], "1e 1f", ""),
+            line(1, 0, base, log, r#","started":true"#),
+        ];
+        assert_eq!(run(&text.concat()).last_states()[0].1.log_len, length, "{text:?}");
+    }
+}
+
+#[test]
+fn a_lost_snapshot_term_is_named_instead_of_the_commit_index() {
+    for (before, after, is_lost) in [
+        (1, 0, true),
+        (1, -1, true),
+        (1, 2, true),
+        (1, 1, false),
+        (0, 0, false),
+        (0, 1, false),
+    ] {
+        let text = [
+            "=== RUN   TestSnapshot\n".into(),
+            line(2, 3, [0, 0], "1a 1b 2c", "").replace("follower", "leader"),
+            line(1, 3, [0, 0], "1a 1b 2c", ""),
+            line(1, 3, [2, before], "2c", ""),
+            line(1, 0, [2, after], "2c", r#","started":true"#),
+            "--- FAIL: TestSnapshot (2.00s)\n".into(),
+        ];
+        let said = run(&text.concat()).ending.unwrap().observations.concat();
+        let sentence = format!(
+            "S1 restarted in line 5 with snapshot term {}. It was 1.",
+            after.max(0)
+        );
+        assert_eq!(said.contains(&sentence), is_lost, "{said}");
+        assert_eq!(said.contains("commit index"), !is_lost, "{said}");
+    }
+}
+
+#[test]
 fn the_first_compaction_shows_that_a_log_keeps_the_last_entry_of_its_snapshot() {
     for (shift, placeholder, kept) in [(0, "", "2b"), (0, "0", "2b"), (0, "0", "2"), (-1, "", "2b")] {
         let installs = |first: &str| {

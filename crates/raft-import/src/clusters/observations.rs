@@ -98,6 +98,7 @@ impl Moment<'_> {
     fn observations(&self, failure: &ExplainedFailure) -> Vec<String> {
         let lost_index = self.seen().find_map(|server| server.lost_snapshot_index.clone());
         let mut found = Vec::from_iter(lost_index);
+        found.extend(self.seen().find_map(|server| server.lost_snapshot_term.clone()));
         // The tester stops at once, so whatever else is unfinished is not the reason.
         if failure.is_apply_error() {
             found.push("The tester complains about what a server applied, which the lines do not show. Check the index and the order of each entry and snapshot that is applied.".into());

@@ -115,6 +115,7 @@ fn is_restored((before, after): (&RowState, &RowState)) -> bool {
 /// The positions at which a new cluster may begin: two servers that had a state start with an empty disk, one after the other.
 pub(crate) fn new_clusters(rows: &[Row], names: &Names) -> Vec<usize> {
     let mut found = Vec::new();
+    let shared = shared_processes(rows);
     let mut with_state: BTreeMap<Name, &Row> = BTreeMap::new();
     // The first row of a server with an empty disk, if no other server has printed since.
     let mut first: Option<(usize, Name)> = None;
@@ -136,7 +137,7 @@ pub(crate) fn new_clusters(rows: &[Row], names: &Names) -> Vec<usize> {
         let starts_anew = is_empty
             && with_state
                 .remove(&row.server)
-                .is_some_and(|before| !only_term_falls(before, row, names));
+                .is_some_and(|before| !keeps_running(before, row, names, &shared));
         match first {
             Some((_, server)) if server == row.server => {}
             Some((start, server)) if starts_anew => {
@@ -153,11 +154,25 @@ pub(crate) fn new_clusters(rows: &[Row], names: &Names) -> Vec<usize> {
     found
 }
 
-/// Whether a row in term 0 comes from a process that keeps running. `process` alone does not tell, because a new cluster may reuse it.
-fn only_term_falls(before: &Row, row: &Row, names: &Names) -> bool {
+/// The values of `process` that several servers print, such as the test's PID or a count of restarts. A new cluster may reuse them.
+fn shared_processes(rows: &[Row]) -> BTreeSet<Name> {
+    let (mut owners, mut shared) = (BTreeMap::new(), BTreeSet::new());
+    for row in rows {
+        if let Some(process) = row.process
+            && *owners.entry(process).or_insert(row.server) != row.server
+        {
+            shared.insert(process);
+        }
+    }
+    shared
+}
+
+/// Whether a row in term 0 comes from the same process as the row before it.
+fn keeps_running(before: &Row, row: &Row, names: &Names, shared: &BTreeSet<Name>) -> bool {
+    let is_own = row.process.is_some_and(|process| !shared.contains(&process));
     let has_entries = |list: &List| list.len() > u64::from(list.has_placeholder());
     let has_state = |state: &RowState| !state.is_fresh() || state.list().is_some_and(has_entries);
-    is_same_process(before, row, names) && row.state.as_ref().is_some_and(has_state)
+    is_same_process(before, row, names) && (is_own || row.state.as_ref().is_some_and(has_state))
 }
 
 /// Lets new clusters begin at these positions. The processes of the cluster before may still print.

@@ -186,6 +186,7 @@ impl<'a> Cluster<'a> {
             let is_etcd = matches!(state.log, RowLog::Length(_));
             self.restart(at, row, state);
             self.check_snapshot_index(at, state, list.entries);
+            self.check_snapshot_term(at, state);
             if row.stale_vote.is_some() {
                 self.servers[at].stale_votes.insert(state.term);
             } else {
@@ -489,6 +490,7 @@ impl<'a> Cluster<'a> {
                     base: style.base(&printed.bounds),
                     from: style.from(&printed.bounds),
                     keeps_base: style.has(Habit::KeepsBase),
+                    term: state.term,
                     list,
                 };
                 ReplayedServer::compare(&mut self.servers, at, &printed, commit)
@@ -524,6 +526,13 @@ impl<'a> Cluster<'a> {
 
     /// Writes what has changed to the server's disk. The trace does not show when that happens, so it is at once.
     fn write(&mut self, at: usize, base: Option<(u64, u64)>, change: &Change) {
+        let server = &self.servers[at];
+        // Entries can change inside the snapshot only if the server has lost it. Then it ends before them.
+        if base.is_none() && change.kept < server.base {
+            let last_kept = server.log.get(change.kept.wrapping_sub(1));
+            let shorter = (change.kept, last_kept.map_or(0, |entry| entry.term.0));
+            self.write(at, Some(shorter), &Change::none(&server.log));
+        }
         let server = &mut self.servers[at];
         let (first, last) = (Index(change.kept + 1), Index(server.log.len()));
         let append = (first <= last || !change.new.is_empty()).then(|| Append {

@@ -40,6 +40,10 @@ pub(crate) struct ReplayedServer {
     pub(crate) listed: Option<(u64, usize)>,
     /// The explanation, if it has lost the index of its snapshot in a restart.
     pub(crate) lost_snapshot_index: Option<String>,
+    /// The same for the term of its snapshot, until it prints another snapshot.
+    pub(crate) lost_snapshot_term: Option<String>,
+    /// The index and the term of its snapshot as last printed. The term is 0 if the line does not say.
+    pub(crate) printed_base: Option<(u64, u64)>,
     /// The terms in which its last line still had the vote of an earlier term.
     pub(crate) stale_votes: BTreeSet<u64>,
     pub(crate) offer: Option<Offer>,
@@ -70,6 +74,8 @@ pub(crate) struct Printed<'a> {
     pub(crate) from: Option<u64>,
     /// Whether the first entry can be the snapshot's last one.
     pub(crate) keeps_base: bool,
+    /// The server's current term.
+    pub(crate) term: u64,
     pub(crate) list: Listed<'a>,
 }
 
@@ -155,7 +161,8 @@ impl ReplayedServer {
         server.listed = Some((first, skipped));
         // One step can commit entries and replace them with a snapshot.
         let commit = server.commit.max(commit.unwrap_or(0));
-        if base.is_none() && from.is_none() && has_lost_beginning(log, commit, &change) {
+        let may_hide_snapshot = base.is_none() && from.is_none() && printed.term > 0;
+        if may_hide_snapshot && has_lost_beginning(log, commit, &change) {
             return Err(Unclear::NoBase);
         }
         let snapshot = base.filter(|(index, _)| *index > server.base || installed.is_some());

@@ -1,6 +1,6 @@
 //! Reads one entry of a printed log: `[term, command]`, the same with an index, a term alone, or an object.
 
-use super::json::{Object, text, whole};
+use super::json::{self, Object, text, whole};
 use raft_core::{Command, Entry, Payload, Term};
 use serde_json::value::RawValue;
 
@@ -41,7 +41,7 @@ impl Layout {
             b'n' => ("0", None),
             _ => (entry, None),
         };
-        let term = Term(if term == "-1" { 0 } else { whole(term)? });
+        let term = Term(u64::try_from(json::index(term)?).unwrap_or(0)); // a placeholder may have term -1
         let command = command.filter(|command| !is_nothing(command));
         let payload = command.map_or(Payload::Noop, |command| {
             Payload::Command(Command::new(text(command).as_bytes()))

@@ -90,11 +90,11 @@ pub(crate) fn text(value: &str) -> Cow<'_, str> {
     }
 }
 
-/// The name of a server. Some languages write a number as `3.0`.
+/// The name of a server. Some languages write a number as `3.0` or `-1.000000`.
 pub(crate) fn name(value: &str) -> Cow<'_, str> {
     let name = text(value);
-    match name.strip_suffix(".0") {
-        Some(number) if whole(number).is_some() => Cow::Owned(number.into()),
+    match name.split_once('.') {
+        Some((number, _)) if whole(name.trim_start_matches('-')).is_some() => Cow::Owned(number.into()),
         _ => name,
     }
 }

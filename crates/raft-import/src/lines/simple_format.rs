@@ -262,7 +262,10 @@ fn vote(value: &str) -> Option<Cow<'_, str>> {
         .strip_prefix("\"Some(")
         .and_then(|rest| rest.strip_suffix(")\""));
     let name = name(inner.map_or(value, |inner| inner.trim_matches(['\\', '"'])));
-    let is_nobody = matches!(&*name, "null" | "nil" | "<nil>" | "none" | "None" | "" | "-1");
+    let is_nobody = matches!(
+        &*name,
+        "null" | "nil" | "<nil>" | "none" | "None" | "" | "-1" | "NULL" | "undefined" | "NaN"
+    );
     (!is_nobody).then_some(name)
 }
 

@@ -34,7 +34,9 @@ impl Logs {
 
     /// Changes the log of the server at this position, and returns it.
     pub(super) fn write(&mut self, at: usize, write: &Write) -> Option<usize> {
-        if let Some(snapshot) = &write.snapshot {
+        if let Some(snapshot) = &write.snapshot
+            && snapshot.last_index.0 > 0
+        {
             self.install(at, snapshot.last_index.0, snapshot.last_term.0);
         }
         if let Some(append) = &write.append {

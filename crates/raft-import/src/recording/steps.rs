@@ -276,7 +276,8 @@ impl<'a> StepRecorder<'a> {
                     state.vote = hard_state.voted_for.map(|vote| self.names.get(vote));
                 }
                 if let Some(snapshot) = &write.snapshot {
-                    state.base = Some((snapshot.last_index.0, snapshot.last_term.0));
+                    state.base =
+                        Some((snapshot.last_index.0, snapshot.last_term.0)).filter(|(index, _)| *index > 0);
                 }
             }
             _ => {}

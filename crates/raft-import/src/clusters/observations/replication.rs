@@ -105,7 +105,9 @@ impl<'a> Reign<'a> {
         let is_late = |(server, same): &&(Seen, u64)| {
             let has_entries =
                 !moment.shows_logs || *same >= leader.commit && self.pace(*server, *same).is_none();
-            server.commit < leader.commit && has_entries && counts(due(*server))
+            // With a wrong snapshot term on either side, the consistency check may fail although the logs match.
+            let can_accept = server.lost_snapshot_term.is_none() && leader.lost_snapshot_term.is_none();
+            server.commit < leader.commit && has_entries && can_accept && counts(due(*server))
         };
         let late: Vec<Seen> = self
             .followers

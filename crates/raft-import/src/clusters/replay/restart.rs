@@ -3,6 +3,7 @@
 use super::{Cluster, id};
 use crate::clusters::processes::is_unique;
 use crate::lines::row::{Row, RowLog, RowState};
+use crate::questions::Habit;
 use crate::verdict::finding::{Check, TraceFinding};
 use crate::words::label;
 use raft_core::{Entry, NodeId, Role};
@@ -33,6 +34,7 @@ pub(super) enum Remark {
     LostTerm,
     LostVote,
     LostSnapshotIndex,
+    LostSnapshotTerm,
 }
 
 impl Cluster<'_> {
@@ -132,14 +134,44 @@ impl Cluster<'_> {
             label(&server.name),
             self.place()
         );
-        if !self
-            .remarks
-            .iter()
-            .any(|(kind, _)| *kind == Remark::LostSnapshotIndex)
-        {
-            self.remarks.push((Remark::LostSnapshotIndex, sentence.clone()));
-        }
+        self.note_once(Remark::LostSnapshotIndex, &sentence);
         self.servers[at].lost_snapshot_index = Some(sentence);
+    }
+
+    /// Checks whether a server restarts with the index of its snapshot, but with another term.
+    pub(super) fn check_snapshot_term(&mut self, at: usize, state: &RowState) {
+        let Some(list) = state.list() else { return };
+        let style = &self.context.style;
+        let mut printed = style.base(&list.bounds);
+        // Some programs keep that term only in the first entry of their log.
+        if let Some((_, term @ 0)) = &mut printed
+            && style.has(Habit::KeepsBase)
+            && style.from(&list.bounds).is_none()
+        {
+            *term = list.first.map_or(0, |(first, _)| first);
+        }
+        let server = &mut self.servers[at];
+        let before = std::mem::replace(&mut server.printed_base, printed);
+        if before == printed {
+            return;
+        }
+        server.lost_snapshot_term = None;
+        let (Some((old_index, old_term)), Some((index, term))) = (before, printed) else {
+            return;
+        };
+        let was_right = server
+            .log
+            .get(index - 1)
+            .is_some_and(|entry| entry.term.0 == old_term);
+        if self.saved.is_some() && index == old_index && was_right {
+            let sentence = format!(
+                "{} restarted in {} with snapshot term {term}. It was {old_term}. Is that term saved and read back (§7)?",
+                label(&server.name),
+                self.place()
+            );
+            self.note_once(Remark::LostSnapshotTerm, &sentence);
+            self.servers[at].lost_snapshot_term = Some(sentence);
+        }
     }
 
     /// Compares the first state after a restart with the last one before it.
@@ -182,9 +214,13 @@ impl Cluster<'_> {
     }
 
     fn remark(&mut self, kind: Remark, at: usize, words: impl FnOnce(String) -> String) {
+        let sentence = format!("In {}, {}", self.place(), words(label(&self.servers[at].name)));
+        self.note_once(kind, &sentence);
+    }
+
+    fn note_once(&mut self, kind: Remark, sentence: &str) {
         if !self.remarks.iter().any(|(known, _)| *known == kind) {
-            let sentence = format!("In {}, {}", self.place(), words(label(&self.servers[at].name)));
-            self.remarks.push((kind, sentence));
+            self.remarks.push((kind, sentence.into()));
         }
     }
 }
