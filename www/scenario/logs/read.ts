@@ -45,7 +45,7 @@ function logsIn(text: string, readings: Readings): ReadLogs | Unreadable {
     return { error: 'This is a scenario. Close this view, paste it there, then choose Ask the logs.' };
   const isHeader = (row: Row): boolean =>
     row.isAboveRule || (NAMES_INDEXES.test(row.name) && termsIn(row).length > 0);
-  const all = withoutStrays(rowsOf(text, readings), isHeader, readings);
+  const all = withoutBlocks(withoutStrays(rowsOf(text, readings), isHeader, readings));
   const hasHeader = takesHeader(all, readings);
   const { rows, firstIndex: ofPairs } = withoutPairs(
     inOrder(withoutPadding(hasHeader ? belowHeader(all) : all)),
@@ -92,6 +92,19 @@ function belowHeader([header, ...rows]: readonly Row[]): readonly Row[] {
   return isNumbered
     ? rows.map((row) => ({ ...row, name: row.cells[0] ?? '', cells: row.cells.slice(1) }))
     : rows;
+}
+
+/** Joins a line `S1:` and the line `log: 1 1` below it. */
+function withoutBlocks(rows: readonly Row[]): readonly Row[] {
+  const isLogField = ({ name }: Row): boolean => /^(log|entries)$/i.test(name);
+  const joined: Row[] = [];
+  for (const row of rows) {
+    const above = joined.at(-1);
+    if (isLogField(row) && above?.cells.join('') === '' && !isLogField(above))
+      joined[joined.length - 1] = { ...row, name: above.name };
+    else joined.push(row);
+  }
+  return joined;
 }
 
 function withoutPadding(rows: readonly Row[]): readonly Row[] {

@@ -1,6 +1,8 @@
 // Cuts a text with logs into rows, and each row into its name and its cells. `read.ts` decides what the cells mean.
 
 import type { Readings } from './readings.ts';
+import { withoutRecords } from './records.ts';
+import { variableColumns, withoutVariables } from './variables.ts';
 
 export interface Unreadable {
   readonly error: string;
@@ -96,7 +98,7 @@ const DECORATION = /[()[\]{}<"'`]|\*\*|-?>|→|(?<=\d)-(?=\d)|\.\.\./g;
 const BETWEEN_CELLS = /[|\t,;]/;
 
 export function rowsOf(text: string, readings: Readings): Row[] {
-  const lines = transposed(linesOf(text, readings));
+  const lines = transposed(withoutVariableColumns(linesOf(text, readings)));
   const hasBoxedPairs = lines.some(({ text }) => BOXED_PAIRS.test(text));
   // In “follower 1 1 2” and “follower 1 1 3”, the first number cannot be a name.
   const numbers = lines.flatMap(({ text }) => NUMBERED.exec(text)?.[2] ?? []);
@@ -119,15 +121,22 @@ export function rowsOf(text: string, readings: Readings): Row[] {
 }
 
 function linesOf(text: string, readings: Readings): Line[] {
-  const all = text
+  const plain = text
     .normalize('NFKC') // non-breaking spaces, wide digits and subscripts
     .replace(/\p{Cf}/gu, '') // invisible characters, such as a byte order mark
     .replace(/[\p{Pd}−─━═]/gu, '-')
+    .replace(/、/g, ',')
+    .replace(/。/g, '.')
+    .replace(/[⟨〈《‹]/g, '<')
+    .replace(/[⟩〉》›]/g, '>')
+    .replace(/【/g, '[')
+    .replace(/】/g, ']')
     .replace(/[│┃║&]/g, '|')
     .replace(/\\(\\|hline)/g, '') // a table in LaTeX
     .replace(/(?<=\d)\.(?=\d)/g, /\d\.\d+\.\d/.test(text) ? ' ' : '.') // `1.1.2`
     .replace(/[\u2500-\u257f]/g, '+') // the corners of a drawn frame
-    .replace(/ {2,}/g, ' ')
+    .replace(/ {2,}/g, ' ');
+  const all = withoutRecords(plain)
     .split(/\r\n?|[\n\u2028]/)
     .map((line) => line.replace(/^ ?>+/, '').slice(0, LONGEST_LINE)); // `>` quotes
   const isLog = (line: string) => !NO_LOG.test(line) && !RULE.test(line);
@@ -138,7 +147,7 @@ function linesOf(text: string, readings: Readings): Line[] {
   const isAboveRule = (i: number) => RULE.test(all[i + 1] ?? '') && MARKDOWN_RULE.test(all[i + 1] ?? '');
   return kept.flatMap(({ line, i }) =>
     (kept.length === 1 ? logsOnLine(line, readings) : line.replace(REMARK, '').split('/')).map((log, n) => ({
-      text: log.replace(REMARK, ''),
+      text: withoutVariables(log.replace(REMARK, '')),
       place: kept.length === 1 ? `Log ${n + 1}` : `Line ${i + 1}`,
       isAboveRule: i === kept[0]?.i && kept.length > 1 && isAboveRule(i),
     })),
@@ -168,6 +177,18 @@ function areBoxesEntries(text: string, readings: Readings): boolean {
     ['Each box is read as an entry of one log.', 'Read as one log'],
     ['Each box is read as a separate log.', 'Read as separate logs'],
   );
+}
+
+/** A table without its columns such as “currentTerm”. */
+function withoutVariableColumns(lines: readonly Line[]): readonly Line[] {
+  const heading = lines[0]?.text ?? '';
+  const separator = BETWEEN_CELLS.exec(heading)?.[0];
+  if (separator === undefined) return lines;
+  const columns = variableColumns(heading.split(separator).map((head) => head.trim()));
+  return lines.map((line) => {
+    const cells = line.text.split(separator).filter((_, at) => !columns.includes(at));
+    return { ...line, text: cells.join(separator) };
+  });
 }
 
 /** A table with a column for each server becomes one with a row for each. */

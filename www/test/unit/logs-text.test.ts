@@ -92,6 +92,14 @@ describe('one set of logs in many styles', () => {
     'Q3:\nS1: 1 1 2\nS2: 1 1\n- 7 -\n6.824 Spring 2020 Quiz I\nName:\nS3:\nS4: 1 3\nPage 8 of 12',
     'Before the crash:\n   1 2 3\n(a) 1 1 2\n(b) 1 1\n7/12\n(c)\n(d) 1 3',
     'Example 2:\n1 1 2\n1 1\nSlide 14\n-\n1 3',
+    'S1：【1、1、2】\nS2：1、1。\nS3：\nS4：1，3',
+    'S1: <1,1,p> <1,2,q> <2,3,x<-3>\nS2: <1,1,p>, <1,2,q>\nS3:\nS4: ⟨1, 1, p⟩ ⟨3, 2, x⟩',
+    'S1 [(1,1,x=1), (2,1,"put y"), (3,2,put(x, 1))]\nS2 [1,1,a][2,1,b]\nS3 []\nS4 {1,1,a} {2,3,7}',
+    'S1: (1,1,100) (1,2,101) (2,3,102)\nS2: (1,1,100) (1,2,101)\nS3:\nS4: (1,1,100) (3,2,103)',
+    'S1: [{Term:1 Command:7} {Term:1 Command:8} {Term:2 Command:9}]\nS2: 1 1\nS3: []\nS4: (index=1, term=1), {"index": 2, "term": 3}',
+    'S1: 1 1 2, currentTerm: 4, commitIndex: 2\nS2 (term=4): 1 1\nS3 (currentTerm: 4):\nS4: 1 3 (term 4)',
+    'S1: currentTerm 4, 1 1 2\nS2 currentTerm=4 [1,1]\nS3: -\nS4: [1, 3], term: 4',
+    '| Server | Term | Log | commitIndex |\n|--|--|--|--|\n| S1 | 4 | 1 1 2 | 2 |\n| S2 | 4 | 1, 1 | 2 |\n| S3 | 4 | | 0 |\n| S4 | 3 | 1 3 | 1 |',
   ])('%j', (text) => expect(read(text)).toBe('1 1 2 / 1 1 / - / 1 3'));
 });
 
@@ -112,6 +120,15 @@ test.each([
   ['A: [12:p]\nB: [3:q]', '12 / 3'],
   ['Leader: 7\nS2: 7\nS3: 7\nAnn: 7\nBob: -', '7 / 7 / 7 / 7 / -'],
   ['[[1],[3],[3]]', '1 / 3 / 3'],
+  ['S1: <1,1,p> <2,2,q>\nS2: <1,1,p> <1,2,r>\nS3: <1,1,p>', '1 2 / 1 1 / 1'],
+  ['S1: <1,1,p>\nS2: <2,1,q>', '1 / 2'],
+  ['S1: (1,1,2)\nS2: (1,1,x)', '1 1 2 / 1 1'],
+  ['[1,1,2], [1,1,3]', '1 1 2 / 1 1 3'],
+  ['index: 1 2\nterm: 1 3\nterm: 1', '1 3 / 1'],
+  ['index: 1\nterm: 3', '3'],
+  ['S1: <p,1,1> <q,2,2>\nS2: (1,p,1) (1,r,2)\nS3: [{1 1 p}]\nS4: 1:1:p 3:2:s', '1 2 / 1 1 / 1 / 1 3'],
+  ['S1 committed: 1 1 2\nS2 committed: 1', '1 1 2 / 1'],
+  ['S1:\n  currentTerm: 4\n  log: 1 1\nS2:\n  currentTerm: 3\n  log: 1 2', '1 1 / 1 2'],
   ['2 1 / 1', '2 1 / 1'],
 ])('%j is %s', (text, logs) => expect(read(text)).toBe(logs));
 
@@ -142,11 +159,34 @@ test.each<[string, Ambiguity, string, string]>([
   ['S1: 2.1 4.1\nS2: 2.1 2.2\nS3: 2.1 6.1 6.2', 'pairs', '2 4 / 2 2 / 2 6 6', '1 1 / 1 2 / 1 1 2'],
   ['S1: 1.1 2.1\nS2: 1.1', 'pairs', '1 1 / 1', '1 2 / 1'],
   ['S1: 10:3 11:4\nS2: 10:3', 'pairs', '3 4 / 3', '10 11 / 10'],
+  ['Runde: 4\nS1: 1\nS2: 2', 'strays', '4 / 1 / 2', '1 / 2'],
   ['S1: 12\nS2: 3', 'digits', '1 2 / 3', '12 / 3'],
   ['1 2\nS1: 1 1\nS2: 1', 'header', '1 1 / 1', '1 2 / 1 1 / 1'],
 ])('%j has two readings', (text, about, likelier, other) => {
   expect(readLogs(text).readings).toMatchObject([{ about }]);
   expect([read(text), read(text, [about])]).toEqual([likelier, other]);
+});
+
+test.each([
+  'currentTerm: 4',
+  'current_term = 4',
+  'The current term is 4',
+  'Term 4',
+  'commit index: 2',
+  'currentTerm: 4, commitIndex: 2',
+  'S1.lastApplied = 1',
+  'nextIndex: [3, 3, 3]',
+  'matchIndex[S2] = 1',
+  'votedFor: S2',
+  'Leader: S2',
+  '当前任期：4',
+])('%j is no server, wherever it stands', (line) => {
+  const servers = ['S1: 1 1', 'S2: 1 2', 'S3: 1 2'];
+  for (const at of [0, 1, 3]) {
+    const text = servers.toSpliced(at, 0, line).join('\n');
+    expect(read(text)).toBe('1 1 / 1 2 / 1 2');
+    expect(readLogs(text)).toMatchObject({ firstIndex: 1, readings: [{ about: 'strays' }] });
+  }
 });
 
 test('what is written is read back', () => {
