@@ -23,7 +23,7 @@ const WORDS = new Set([
 
 /** The highlighted parts of a line, one group per class: comments, texts, times, names, numbers, and words of the language. */
 const PART =
-  /(#.*)|("(?:\\.|[^"\\])*"?|(?<=^\s*title\s)[^;#]+)|(@\S*)|(?<![\w.-])([SC]\d+(?:<?->[SC]\d+)?)(?![\w.-])|(?<![\w.-])([+-]?\d[\w.%/]*)|((?<![\w.=-])[a-z][\w-]*)/g;
+  /(#.*)|("(?:\\.|[^"\\])*"?|“[^”]*”|「[^」]*」|(?<=^\s*title\s)[^;#]+)|(@\S*)|(?<![\w.-])([SC]\d+(?:(?:<?->|\.\.)[SC]\d+)*)(?![\w.-])|(?<![\w.-])([+-]?\d[\w.%/]*)|((?<![\w.=-])[a-z][\w-]*)/g;
 /** Matches the text before the first word of a statement. Only there, `on` and `off` are commands. */
 const STATEMENT_START = /(^|;|@\S+)\s*$/;
 const CLASSES = ['comment', 'quoted', 'at', 'name', 'number'] as const;

@@ -66,7 +66,8 @@ const GRAMMAR: Readonly<Record<string, string>> = {
     const { name, scope, kind, values } = setting;
     const words = kind === 'choice' ? values : [kind.toUpperCase(), ...values.slice(2)];
     const rare = canBeRare(setting) ? '[sometimes RANGE SHARE]' : '';
-    return `${name} ${scope.toUpperCase().replace(/\w+/, '$&+')} (${words.join('|')}) ${rare}`;
+    const targets = scope.toUpperCase().replace(/\w+/, '$&+').replace('LINK+', 'LINK+|SERVER|CLIENT');
+    return `${name} ${targets} (${words.join('|')}) ${rare}`;
   }).join('|'),
   rule: RULES.map(([name]) => name).join('|'),
   command: `(${FAULTS.map(([name]) => name).join('|')}|recover|timeout|snapshot) SERVER+ | stall SERVER+ TIME
@@ -108,10 +109,10 @@ const VARIABLES: Record<string, readonly [RegExp, string]> = {
     /^(S\d+(\.\.S\d+)?|leader)$/,
     'A server, or a range of servers: S1..S50. Commands also accept leader: the leader at that time.',
   ],
-  CLIENT: [/^C\d$/, 'A client.'],
+  CLIENT: [/^C\d(\.\.C\d)?$/, 'A client, or a range of clients: C1..C3.'],
   LINK: [
-    /^(([SC]\d+|leader)->([SC]\d+|leader)|[\w-]+<->[\w-]+)$/,
-    'A link between two servers, or a server and a client: -> is one direction, <-> both. Latency also accepts two regions, as in europe<->us.',
+    /^[\w.-]+<?->[\w.-]+$/,
+    'A link between two servers, or a server and a client: -> is one direction, <-> both. An end can be a range or a region, as in europe<->us.',
   ],
   ENTRY: [/^S\d+:\d+$/, 'A server and an index in its log: S2:4.'],
   MESSAGE: [/^m\d+$/, 'The number of a message in flight.'],
@@ -122,8 +123,11 @@ const VARIABLES: Record<string, readonly [RegExp, string]> = {
   SHARE: [/^\d+(\.\d+)?(%|ppm)$/, 'A number with % or ppm.'],
   DRIFT: [/^-?\d+(\.\d+)?(%|ppm)$/, 'A number with % or ppm. A negative number means slower.'],
   RATE: [/^\d+(\.\d+)?[kMG]?(B|bit)\/s$/, 'A number with a unit such as kB/s, MB/s or Mbit/s.'],
-  KEY: [/^[\w.-]{1,32}$/, 'Up to 32 letters, digits, _ . or -.'],
-  PAIR: [/^[\w.-]{1,32}=[\w.-]{1,32}$/, 'A key, = and a value, each up to 32 letters, digits, _ . or -.'],
+  KEY: [/^[\w.-]{1,32}$/, 'Up to 32 ASCII letters, digits, _ . or -.'],
+  PAIR: [
+    /^[\w.-]{1,32}=[\w.-]{1,32}$/,
+    'A key, = and a value, each up to 32 ASCII letters, digits, _ . or -.',
+  ],
   QUOTED: [new RegExp(`^["${QUOTE}]`), 'A quoted string.'],
   TEXT: [/./, 'Text up to the end of the line.'],
   BAR: [/^\|$/, 'Starts the next group.'],

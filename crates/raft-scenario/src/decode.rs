@@ -1,12 +1,15 @@
 //! Decodes the bytes of a file, in the encodings in which editors save texts.
 
+mod western;
+
 use raft_trace::Utf16;
 
-/// The characters of Windows-1252 from 0x80 to 0x9F. All others have the same number in Unicode.
-const WINDOWS: &str = "€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}\u{90}‘’“”•–—˜™š›œ\u{9d}žŸ";
+/// A byte in an unknown encoding becomes the private-use character at this offset, as in the web's `x-user-defined`.
+const UNDECODED: u32 = 0xf700;
 
 /// Decodes a text in UTF-8 or UTF-16, with or without a byte order mark. Bytes that are not valid UTF-8 are read as
-/// Windows-1252. If the text has no `\n`, other line ends, such as those of old Macs, become `\n`. Returns `None` if the
+/// Windows-1252, or stay [undecoded](is_undecoded) if that gives nonsense.
+/// If the text has no `\n`, other line ends, such as those of old Macs, become `\n`. Returns `None` if the
 /// bytes are not a text.
 #[must_use]
 pub fn decode(bytes: &[u8]) -> Option<String> {
@@ -26,17 +29,33 @@ pub fn decode(bytes: &[u8]) -> Option<String> {
     }
 }
 
+/// Whether this character stands for a byte in an unknown encoding. The parser refuses it, except in comments and programs.
+#[must_use]
+pub fn is_undecoded(c: char) -> bool {
+    (UNDECODED + 0x80..=UNDECODED + 0xff).contains(&u32::from(c))
+}
+
 fn narrow(bytes: &[u8]) -> Option<String> {
-    let mut text = String::new();
-    for chunk in bytes.utf8_chunks() {
-        text.push_str(chunk.valid());
-        text.extend(chunk.invalid().iter().map(|byte| match byte {
-            0x80..0xa0 => WINDOWS.chars().nth(usize::from(byte - 0x80)).unwrap_or_default(),
-            _ => char::from(*byte),
-        }));
+    if let Ok(text) = str::from_utf8(bytes) {
+        return Some(text.to_owned());
     }
     // Pictures and archives have such characters soon, texts have none.
-    let is_control = |c: char| c.is_control() && !c.is_ascii_whitespace();
-    let is_text = text.len() == bytes.len() || !text.contains(is_control);
-    is_text.then_some(text)
+    if bytes
+        .iter()
+        .any(|byte| byte.is_ascii_control() && !byte.is_ascii_whitespace())
+    {
+        return None;
+    }
+    if western::is_western(bytes) {
+        return Some(western::decode(bytes));
+    }
+    let undecoded = |byte: &u8| char::from_u32(UNDECODED + u32::from(*byte));
+    let mut text = String::new();
+    for run in western::runs(bytes) {
+        match str::from_utf8(run) {
+            Ok(valid) => text.push_str(valid),
+            Err(_) => text.extend(run.iter().filter_map(undecoded)),
+        }
+    }
+    Some(text)
 }

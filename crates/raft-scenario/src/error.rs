@@ -28,10 +28,13 @@ impl fmt::Display for ParseError {
             write!(f, "\"{}\"", self.found)?;
         }
         match &self.nearest {
+            // In quotes, the suggestion would look just like what was found.
+            Some(quoted) if quoted.starts_with('"') => {
+                write!(f, ", expected {}, as in say {quoted}", self.expected)
+            }
             Some(word) => {
                 let kind = self.expected.split(':').next().unwrap_or_default();
-                let quote = if word.starts_with('"') { "" } else { "\"" };
-                write!(f, ", expected {kind}; did you mean {quote}{word}{quote}?")
+                write!(f, ", expected {kind}; did you mean \"{word}\"?")
             }
             None => write!(f, ", expected {}", self.expected),
         }

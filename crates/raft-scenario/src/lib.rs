@@ -47,7 +47,7 @@ mod tests;
 
 pub use begin::Begin;
 pub use command::{CaptionSubject, Command, Keys, Load, LoadKind, Pace, Timed};
-pub use decode::decode;
+pub use decode::{decode, is_undecoded};
 pub use error::ParseError;
 pub use expect::{Ending, Expect, Expected, ExpectedOfLogs, Fact};
 pub use experiment::{Experiment, Measure, Varied};

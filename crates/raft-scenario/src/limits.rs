@@ -15,6 +15,8 @@ pub const SERVERS: u32 = 101;
 pub const CLIENTS: u32 = 9;
 /// Commands with a time.
 pub const COMMANDS: usize = 2_000;
+/// Links that servers, ranges and regions stand for. Each becomes a line of about 40 bytes in the canonical text.
+pub const GROUP_LINKS: usize = 1_500;
 /// Lines that say what an experiment varies.
 pub const VARY: usize = 2;
 /// Values of a `vary` line.
@@ -60,6 +62,8 @@ pub const LATENCY: RangeInclusive<Duration> = Duration(1)..=Duration::secs(60);
 pub const RATE: RangeInclusive<Rate> = Rate(100)..=Rate(1_000_000_000);
 /// The duration of a write or sync.
 pub const DISK: RangeInclusive<Duration> = Duration(0)..=Duration::secs(60);
+/// How long a disk can stall: for the whole run.
+pub const STALL: RangeInclusive<Duration> = TIME;
 /// How long a server needs to handle a message.
 pub const MESSAGE_COST: RangeInclusive<Duration> = Duration(0)..=Duration::secs(1);
 /// How long a server needs to apply an entry.

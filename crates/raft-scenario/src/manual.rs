@@ -102,8 +102,7 @@ fn symbol(row: &Row) -> &'static str {
 fn scope(row: &Row) -> &'static str {
     match row.scopes {
         None => "",
-        Some(Scopes::Links) => "[ links ]",
-        Some(Scopes::LinksOrRegions) => "[ links | name \"<->\" name ]",
+        Some(Scopes::Links | Scopes::LinksOrRegions) => "[ links | side ]",
         Some(Scopes::Servers) => "[ servers ]",
         Some(Scopes::OneServer) => "servers",
     }

@@ -3,17 +3,20 @@
 /// In each line a word of the language, and then what people write who know another tool, such as etcd, Consul or Jepsen.
 const SYNONYMS: &str = "\
 crash kill stop halt fail die down
-restart start boot recover up
-pause suspend sigstop
+restart start boot recover up revive reboot respawn uncrash
+pause hang suspend sigstop
 freeze migrate vmotion
 restore-backup restore rollback roll-back revert
-resume unpause continue sigcont
-timeout elect election campaign
-transfer move-leader transfer-leader
-add join
-remove leave evict
+resume unfreeze thaw wake unpause continue sigcont
+timeout lead leader elect election campaign
+transfer move-leader transfer-leader step-down stepdown resign
+add join rejoin
+learner demote non-voter nonvoter observer
+remove delete rm leave evict
 partition split isolate
-heal reconnect
+heal reconnect unpartition
+mend uncut unblock
+deliver release unhold send
 cut disconnect
 say note print log
 end quit exit
@@ -61,11 +64,20 @@ pub fn nearest<'w>(word: &str, known: &[&'w str]) -> Option<&'w str> {
     known
         .iter()
         .copied()
+        .filter(|name| !is_opposite(word, name))
         .filter(|name| name.len().abs_diff(typed.len()) <= most)
         .map(|name| (distance(&typed, &name.chars().collect::<Vec<_>>()), name))
         .filter(|&(distance, name)| distance <= most && distance < name.len())
         .min_by_key(|&(distance, _)| distance)
         .map(|(_, name)| name)
+}
+
+/// Whether a word negates a name, as `unstall` does.
+fn is_opposite(word: &str, name: &str) -> bool {
+    matches!(
+        word.to_ascii_lowercase().strip_suffix(name),
+        Some("un" | "de" | "no")
+    )
 }
 
 /// How many letters must be added, removed, changed or swapped with their neighbor to turn one word into the other.

@@ -134,7 +134,7 @@ impl Field {
 
 /// A delay with this rare part, which usually takes no time.
 fn rare(text: &str) -> Option<Delay> {
-    let text = plain(&format!("0 sometimes {text}"));
+    let text = plain(&format!("0 sometimes {text}"), |_| false);
     let mut cursor = Cursor::new(&text);
     let delay = values::delay(&mut cursor, &limits::TIME).ok()?;
     cursor.end_of_line().is_ok().then_some(delay)

@@ -95,7 +95,7 @@ fn mistakes_about_regions_are_explained() {
     assert!(refusal("region us S2").contains("each name only once"));
     assert!(refusal("region us S5").contains("expected a server (S1 to S4)"));
     assert!(refusal("set latency europe<->asia 45ms").contains("expected a region that a line"));
-    assert!(refusal("set loss europe<->europe 1%").contains("only latency takes regions"));
+    assert!(refusal("set loss europe<->asia 1%").contains("or a region"));
     let none = Scenario::parse("raft 1\nset latency europe<->us 45ms")
         .unwrap_err()
         .to_string();

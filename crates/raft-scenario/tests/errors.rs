@@ -404,7 +404,7 @@ fn names_of_missing_servers_and_clients_are_rejected() {
 #[test]
 fn keys_and_values_are_short_words() {
     let long = "x".repeat(33);
-    let allowed = "of 1 to 32 letters, digits, \"_\", \".\" or \"-\"";
+    let allowed = "of 1 to 32 ASCII letters, digits, \"_\", \".\" or \"-\"";
     assert_eq!(
         refusal("@0ms C1 put x"),
         "column 13: found \"x\", expected a key and a value, such as x=1"
@@ -436,7 +436,7 @@ fn comments_are_in_quotes_and_short() {
     let quotes = "expected a quoted string, such as \"Hello.\"";
     assert_eq!(
         refusal("@0ms say hello there"),
-        format!("column 10: found \"hello there\", {quotes}; did you mean \"hello there\"?")
+        "column 10: found \"hello there\", expected quotes around the text, as in say \"hello there\""
     );
     assert_eq!(refusal("@0ms say"), format!("column 9: found nothing, {quotes}"));
     assert_eq!(

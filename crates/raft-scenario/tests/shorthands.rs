@@ -32,6 +32,19 @@ set drift S1..S2 and S4 -1% ==> set drift S1 -1%; set drift S2 -1%; set drift S4
 @1s mend C1 <=> S2, S1->S3 ==> @1s mend C1->S2; @1s mend S2->C1; @1s mend S1->S3
 @1s set latency leader <-> S2 1s ==> @1s set latency leader->S2 1s; @1s set latency S2->leader 1s
 @1s drop message S1<->S2 ==> @1s drop message S1->S2; @1s drop message S2->S1
+servers 2; set latency S1 50ms ==> servers 2; set latency S1<->S2 S1<->C1 50ms
+servers 2; @1s set loss C1 30% ==> servers 2; @1s set loss C1<->S1 C1<->S2 30%
+servers 3; clients 0; set loss S1..S2 1% ==> servers 3; clients 0; set loss S1<->S2 S1<->S3 S2<->S3 1%
+servers 2; @1s set bandwidth leader unlimited ==> servers 2; @1s set bandwidth leader<->S1 leader<->S2 leader<->C1 unlimited
+@1s cut S1<->S1..S3 ==> @1s cut S1<->S2 S1<->S3
+region a S1 C1; region b S2; @1s cut a<->b; @2s mend b->a a->S3 ==> region a S1 C1; region b S2; @1s cut S1<->S2 C1<->S2; @2s mend S2->S1 S2->C1 S1->S3 C1->S3
+region a S1; region us-1 S2; set latency a ↔ us-1 5ms; set latency us-1->a 1s; set loss a<->us-1 1% ==> region a S1; region us-1 S2; set latency a<->us-1 5ms; set latency S2->S1 1s; set loss S1<->S2 1%
+region a S1 S2 C1; set fsync a 1s; @1s partition a | S3; @2s crash a ==> region a S1 S2 C1; set fsync S1 S2 1s; @1s partition S1 S2 C1 | S3; @2s crash S1 S2
+clients 3; region a C1..C3; @1s load C1..C2 stop; @2s C2..C3 get x ==> clients 3; region a C1 C2 C3; @1s load C1 C2 stop; @2s C2 get x; @2s C3 get x
+@1s stall S1 5m ==> @1s stall S1 300s
+title 宕机；@0ms timeout S1；@1s crash S1 ==> title 宕机; @0ms timeout S1; @1s crash S1
+title：宕机；恢复；servers 3；@1s say「好」 ==> title 宕机；恢复; servers 3; @1s say \"好\"
+title A；off one-vote；title B； 1s crash S1 ==> title B; off one-vote; @1s crash S1
 @1s stall S1 S2 1s ==> @1s stall S1 1s; @1s stall S2 1s
 @1s clock-jump S1 S2 -1s ==> @1s clock-jump S1 -1s; @1s clock-jump S2 -1s
 @1s timeout S1 S2; @2s snapshot S1..S2 ==> @1s timeout S1; @1s timeout S2; @2s snapshot S1; @2s snapshot S2
@@ -90,7 +103,27 @@ set reads C1 leader-local ==> write "set reads leader-local"
 set apply 20ms on S3 ==> write "set apply 20ms"
 vary apply S3 1ms, 2ms ==> write "vary apply 1ms"
 set fsync 5ms S2 ==> the value last, as in "set fsync S1 5ms"
-set latency S3 200ms ==> S1->S2 for one direction, or S1<->S2 for both
+set latency S1-S3 200ms ==> name only that server
+@1s say "A" about S1-S3 ==> a link
+vary servers 3, 5; set loss S1 1% ==> the number of servers or clients varies
+vary loss S1 1%, 2% ==> one direction, such as S1->S2
+servers 1; clients 0; set loss S1 1% ==> at least one link
+servers 101; @1s cut S1..S50<->S51..S101 ==> at most 1500
+region a S1; @1s cut a<->b ==> or a region
+clients 3; @1s load C3..C1 stop ==> C3 or a later client
+title 宕机；@1s crahs S1 ==> did you mean "crash"?
+@1s C1 put x=Zürich ==> ASCII letters
+region Zürich S1 ==> ASCII letters
+@1s say 宕机、恢复 ==> expected quotes around the text, as in say "宕机、恢复"
+@1s demote S1 ==> did you mean "learner"?
+@1s delete S1 ==> did you mean "remove"?
+@1s leader S1 ==> did you mean "timeout"?
+set latency 50ms S1 ==> as in "set latency S1 50ms"
+set latency 10毫秒 ==> a unit: 10ms or 10s
+@1s revive S1 ==> did you mean "restart"?
+@1s unfreeze S1 ==> did you mean "resume"?
+@1s unstall S1 ==> or a command: crash,
+set latency S3 S4 200ms ==> S1->S2 for one direction, or S1<->S2 for both
 heartbeat 100ms ==> did you mean "set heartbeat"?
 @1s fsync S1 1s ==> did you mean "set fsync"?
 @0 load C1 get read-index every 100ms ==> write "set reads read-index"

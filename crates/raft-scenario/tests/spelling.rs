@@ -65,6 +65,14 @@ const READ: &[(&str, &str)] = &[
     ("- @1s crash S1", "@1000ms crash S1"),
     ("> @1s crash S1", "@1000ms crash S1"),
     ("`@1s crash S1` \\", "@1000ms crash S1"),
+    // Chinese and Japanese input methods
+    ("@1。5s crash S1、S2。", "@1500ms crash S1 S2"),
+    ("@1s partition 【S1】｜（S2，S3）", "@1000ms partition S1 | S2 S3"),
+    ("@1s C1 put x＝「a」。", "@1000ms C1 put x=a"),
+    ("@1s say 「宕机；“好”。」", "@1000ms say \"宕机；“好”。\""),
+    ("@1s say “他说「好」了”", "@1000ms say \"他说「好」了\""),
+    ("@1s say“甲，乙（丙）”", "@1000ms say \"甲，乙（丙）\""),
+    ("@1s say \"甲、乙。”", "@1000ms say \"甲、乙。\""),
     // Quotes. The text inside stays as it is.
     ("@1s say “S1’s  gone – why?”", "@1000ms say \"S1’s  gone – why?\""),
     (
@@ -86,10 +94,48 @@ fn other_spellings_are_read() {
 }
 
 #[test]
+fn arrows_and_ranges_are_read_however_they_are_drawn() {
+    let ranges = ".. ... … …… 。。 ~ ～ 〜";
+    for (line, signs, meant) in [
+        ("@1s cut S1?S2", "-> --> → -》 ——》 ー＞ ~> ->>", "@1s cut S1->S2"),
+        ("@1s cut S1?S2", "<- <-- ← 《- ⟵", "@1s cut S2->S1"),
+        (
+            "@1s cut S1?S2",
+            "←> ←→ ←-> <→ ↔ ↔\u{fe0f} ⇄ ⟷ <=> 《-》",
+            "@1s cut S1->S2 S2->S1",
+        ),
+        ("@1s C1 put c1?s2", "= ← <-", "@1s C1 put c1=s2"),
+        ("@1s crash S1?S3", ranges, "@1s crash S1 S2 S3"),
+        ("set latency 10?20ms", ranges, "set latency 10ms..20ms"),
+        ("@10ms?20ms heal", ranges, "@10ms..20ms heal"),
+    ] {
+        let meant = Scenario::parse(&format!("{HEAD}{meant}")).unwrap();
+        for sign in signs.split(' ') {
+            for blank in ["", " "] {
+                let typed = line.replace('?', &format!("{blank}{sign}{blank}"));
+                assert_eq!(
+                    Scenario::parse(&format!("{HEAD}{typed}")).as_ref(),
+                    Ok(&meant),
+                    "{typed}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
 fn titles_and_comments_stay_as_they_are() {
     let title = |line: &str| Scenario::parse(&format!("raft 1\n{line}")).unwrap().title;
     assert_eq!(title("title A → B – “C”, d=e: f"), "A → B – “C”, d=e: f");
     assert_eq!(title("\ttitle = x // y"), "= x // y");
+    for prose in [
+        "宕机；恢复。",
+        "选举；3 个节点",
+        "写入；set 之后",
+        "Crash；on failure；clients wait",
+    ] {
+        assert_eq!(title(&format!("title {prose}")), prose);
+    }
     assert_eq!(title("Title: Two words"), "Two words");
     assert_eq!(title("title\u{a0}Two words"), "Two words");
 }
@@ -173,7 +219,7 @@ const REFUSED: &[(&str, &str)] = &[
     ),
     (
         "@1s say Hello there",
-        "such as \"Hello.\"; did you mean \"Hello there\"?",
+        "expected quotes around the text, as in say \"Hello there\"",
     ),
     (
         "@1s C1 put x=1 to S3",

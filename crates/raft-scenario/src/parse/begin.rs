@@ -11,8 +11,7 @@ impl<'a> Parser<'a> {
     pub(crate) fn begin(&mut self) -> Result<(), ParseError> {
         let earlier = self.scenario.begins.iter();
         let mut taken: Vec<NodeId> = earlier.flat_map(|begin| begin.servers.clone()).collect();
-        let participants = self.participants();
-        let servers = self.list(&mut taken, |token| participants.servers(token))?;
+        let servers = self.list(&mut taken, |parser, token| parser.participants().servers(token))?;
         let (mut term, mut voted_for, mut log) = (None, None, Vec::new());
         if self.cursor.keyword("term") {
             let token = self.token();

@@ -93,12 +93,14 @@ impl Parser<'_> {
         let name = RegionName::new(token.text)
             .filter(|name| is_new(name) && !is_endpoint(token.text))
             .ok_or_else(|| {
-                let expected = format!("a new name of up to {} letters, digits or \"-\"", limits::REGION);
+                let expected = format!(
+                    "a new name of up to {} ASCII letters, digits or \"-\", beginning with a letter",
+                    limits::REGION
+                );
                 token.unexpected(expected)
             })?;
         let mut taken: Vec<Endpoint> = known.iter().flat_map(|region| region.members.clone()).collect();
-        let participants = self.participants();
-        let members = self.list(&mut taken, |token| participants.endpoints(token))?;
+        let members = self.list(&mut taken, |parser, token| parser.participants().endpoints(token))?;
         self.scenario.regions.push(Region { name, members });
         Ok(())
     }

@@ -6,7 +6,7 @@ use crate::kind::Kind;
 use crate::nearest::synonym;
 use crate::setting::READS;
 use crate::text::choice::OPERATION;
-use crate::text::values::{self, Participants, is_client, starts_with_endpoint};
+use crate::text::values::{self, Arrow, Participants, is_client, starts_with_endpoint};
 use crate::{CaptionSubject, Command, Fault, Keys, Link, Load, LoadKind, Pace, ParseError, Setting, limits};
 use raft_core::{Change, Duration, Index, NodeId};
 use raft_trace::{Endpoint, Handling, Operation, PacketKind, Plan};
@@ -24,15 +24,15 @@ pub(crate) const ALIASES: &[(&str, &str)] = &[
 /// The commands other than faults.
 const COMMANDS: &Keywords<Vec<Command>> = &[
     ("stall", |p| {
-        let (servers, by) = (p.targets(Participants::servers)?, p.time(&limits::DISK)?);
+        let (servers, by) = (p.targets(Parser::server_group)?, p.time(&limits::STALL)?);
         Ok(each(servers, |id| Command::Stall(id, by)))
     }),
     ("clock-jump", |p| {
-        let (servers, by) = (p.targets(Participants::servers)?, values::jump(p.token())?);
+        let (servers, by) = (p.targets(Parser::server_group)?, values::jump(p.token())?);
         Ok(each(servers, |id| Command::ClockJump(id, by)))
     }),
     ("timeout", |p| {
-        Ok(each(p.targets(Participants::servers)?, Command::Timeout))
+        Ok(each(p.targets(Parser::server_group)?, Command::Timeout))
     }),
     ("transfer", |p| Ok(vec![p.transfer()?])),
     ("add", |p| {
@@ -49,7 +49,7 @@ const COMMANDS: &Keywords<Vec<Command>> = &[
     }),
     ("recover", |p| Ok(vec![Command::Recover(p.server_list()?)])),
     ("snapshot", |p| {
-        Ok(each(p.targets(Participants::servers)?, Command::Snapshot))
+        Ok(each(p.targets(Parser::server_group)?, Command::Snapshot))
     }),
     ("partition", |p| Ok(vec![Command::Partition(p.groups()?)])),
     ("heal", |p| Ok(vec![p.heal()?])),
@@ -123,7 +123,7 @@ impl Parser<'_> {
         let token = self.cursor.peek();
         self.no_leader = None;
         let commands = if is_client(token) {
-            vec![self.operation()?]
+            self.operations()?
         } else {
             let chosen = self.command_word()?;
             match Fault::ALL.get(chosen) {
@@ -150,9 +150,12 @@ impl Parser<'_> {
             return Ok(position.expect("an alias stands for a command"));
         }
         let word = self.cursor.peek_word();
+        let mut ahead = self.cursor.clone();
+        ahead.token();
+        let names_server = starts_with_endpoint(ahead.peek()); // `delete S1` is no operation
         let chosen = self.name("a client such as C1, or a command:", &words);
         chosen.map_err(|error| match synonym(&error.found, &["put", "get", "del"]) {
-            Some(_) if error.found == word.text => word.unexpected(OPERATION),
+            Some(_) if error.found == word.text && !names_server => word.unexpected(OPERATION),
             _ => self.suggest_set(error),
         })
     }
@@ -171,17 +174,16 @@ impl Parser<'_> {
         Ok(Command::Fault(fault, self.server_list()?))
     }
 
-    pub(crate) fn operation(&mut self) -> Result<Command, ParseError> {
-        let token = self.token();
-        let client = self.participants().client(token)?;
+    fn operations(&mut self) -> Result<Vec<Command>, ParseError> {
+        let clients = self.client_list()?;
         let operation = self.choose("an operation:", OPERATIONS)?;
         let (via, within) = (self.via()?, self.within()?);
-        Ok(Command::Client {
+        Ok(each(clients, |client| Command::Client {
             client,
-            operation,
+            operation: operation.clone(),
             via,
             within,
-        })
+        }))
     }
 
     /// Parses what follows `drop`: `m17`, `AppendEntries S1->S2` or `message S1->S2`.
@@ -230,7 +232,7 @@ impl Parser<'_> {
     }
 
     pub(crate) fn load(&mut self) -> Result<Vec<Command>, ParseError> {
-        let clients = self.targets(|participants, token| Ok(vec![participants.client(token)?]))?;
+        let clients = self.client_list()?;
         let Some(kind) = self.choose("an operation:", LOADS)? else {
             return Ok(each(clients, Command::LoadStop));
         };
@@ -343,7 +345,8 @@ impl Parser<'_> {
                 Some(participants.server(server)?),
                 index(number)?,
             ));
-        } else if token.split_once(">").is_some() {
+        } else if Arrow::of(token).is_some() || token.text.contains('-') {
+            // `S1-S3` is refused, because it may be a link or a range.
             for link in participants.links(token)? {
                 add(CaptionSubject::Link(link));
             }
@@ -356,11 +359,10 @@ impl Parser<'_> {
     }
 
     pub(crate) fn groups(&mut self) -> Result<Vec<Vec<Endpoint>>, ParseError> {
-        let participants = self.participants();
         let mut named = Vec::new();
         let mut groups = Vec::new();
         loop {
-            groups.push(self.list(&mut named, |token| participants.endpoints(token))?);
+            groups.push(self.list(&mut named, Parser::group)?);
             match self.cursor.peek().text {
                 "|" => {
                     while self.cursor.peek().text == "|" {
@@ -382,7 +384,7 @@ impl Parser<'_> {
             clients: 0,
             ..self.participants()
         };
-        if token.text.contains('>')
+        if Arrow::of(token).is_some()
             && let [link] = participants.links(token)?[..]
             && let (Endpoint::Server(from), Endpoint::Server(to)) = (link.from, link.to)
         {

@@ -3,11 +3,11 @@
 use super::command::{ALIASES, OPERATIONS, command_words};
 use super::parser::{Keywords, LAST, Parser, limited, names};
 use crate::protocol::PROGRAM;
-use crate::text::cursor::Token;
+use crate::text::cursor::{Cursor, Token};
 use crate::text::spelling::Time;
 use crate::text::values::{self, is_client};
 use crate::{Command, Expect, ParseError, Scenario, Setting, Timed, limits};
-use raft_core::{Duration, Span};
+use raft_core::{Duration, Rule, Span};
 use raft_trace::{Protocol, WorldTime};
 
 /// The words that can start a line. Their order is free, but `set`, `off` and `on` must come before commands and expectations. If two
@@ -33,6 +33,32 @@ pub(crate) const LINES: &Keywords<()> = &[
 /// Whether a line that begins with this word is a command.
 pub(crate) fn is_time(word: Token<'_>) -> bool {
     word.text.starts_with(|c: char| c == '@' || c.is_ascii_digit())
+}
+
+/// Whether a text is meant as a statement, even a faulty one, and not as prose in a title.
+pub(super) fn is_statement(text: &str) -> bool {
+    let mut cursor = Cursor::new(text);
+    if cursor.name(&["at"]).is_some() || is_time(cursor.peek_word()) {
+        let (time, next) = (cursor.token(), cursor.peek());
+        if time.text.starts_with('@') {
+            return next.text.starts_with(|c: char| c.is_ascii_alphabetic());
+        }
+        let is_command =
+            is_client(next) || cursor.name(&[command_words(), names(ALIASES)].concat()).is_some();
+        return is_command && values::span(time, &limits::TIME).is_ok();
+    }
+    let Some(keyword) = cursor.name(&names(LINES)) else {
+        return false;
+    };
+    let next = cursor.peek().text;
+    let fits = match LINES[keyword].0 {
+        "servers" | "voters" | "clients" | "seed" | "runs" => next.starts_with(|c: char| c.is_ascii_digit()),
+        "on" | "off" => {
+            next.contains('-') || Rule::ALL.iter().any(|rule| cursor.name(&[rule.name()]).is_some())
+        }
+        _ => !next.is_empty(),
+    };
+    fits && !text.contains(|c: char| c.is_alphabetic() && !c.is_ascii())
 }
 
 impl<'a> Parser<'a> {

@@ -9,6 +9,7 @@ mod experiment;
 mod format;
 mod header;
 pub(crate) mod line;
+mod links;
 pub(crate) mod parser;
 mod setting;
 mod whole;

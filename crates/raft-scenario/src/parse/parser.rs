@@ -1,14 +1,14 @@
 //! What the parser knows, and the parts that several kinds of lines share. Each table of keywords serves three purposes: parsing,
 //! listing the alternatives in errors, and finding the most similar word.
 
-use crate::region::BETWEEN;
+use super::line::is_statement;
 use crate::text::choice::choice;
 use crate::text::cursor::{Cursor, Token};
-use crate::text::plain::{in_original, plain};
+use crate::text::plain::{UTF8, in_original, plain};
 use crate::text::values::{self, Participants, starts_with_endpoint};
-use crate::{Link, ParseError, Scenario, Scope, limits};
+use crate::{ParseError, Scenario, Scope, is_undecoded, limits};
 use raft_core::{Duration, NodeId, Rule};
-use raft_trace::{Protocol, WorldTime};
+use raft_trace::{ClientId, Protocol, WorldTime};
 use std::ops::RangeInclusive;
 
 /// Keywords, each with the function that parses what follows it.
@@ -30,7 +30,7 @@ pub(crate) fn read<T>(
         let expected = format!("a scenario of at most {} bytes", limits::TEXT);
         return Err(Cursor::new(text).rest_of_line().unexpected(expected));
     }
-    parse(Parser::new(&plain(text), world)).map_err(|error| in_original(text, error))
+    parse(Parser::new(&plain(text, is_statement), world)).map_err(|error| in_original(text, error))
 }
 
 /// The text that is being parsed, and the scenario so far.
@@ -54,6 +54,8 @@ pub(crate) struct Parser<'a> {
     pub(crate) time: WorldTime,
     /// The commands `clients` so far, with their times.
     pub(crate) added_clients: Vec<(WorldTime, u32)>,
+    /// How many links the servers, ranges and regions so far stand for.
+    pub(crate) group_links: usize,
 }
 
 /// What the parser knows about the `vary` line that it reads.
@@ -103,6 +105,7 @@ impl<'a> Parser<'a> {
             no_leader: Some(NO_COMMAND),
             time: LAST,
             added_clients: Vec::new(),
+            group_links: 0,
         }
     }
 
@@ -169,7 +172,7 @@ impl<'a> Parser<'a> {
     pub(crate) fn list<T: PartialEq + Copy>(
         &mut self,
         named: &mut Vec<T>,
-        read: impl Fn(Token<'_>) -> Result<Vec<T>, ParseError>,
+        read: fn(&Self, Token<'_>) -> Result<Vec<T>, ParseError>,
     ) -> Result<Vec<T>, ParseError> {
         let mut list = Vec::new();
         while list.is_empty() || !self.cursor.comes(&["at", "via", "term", "log", "for", "until"]) {
@@ -177,7 +180,7 @@ impl<'a> Parser<'a> {
                 self.cursor.name(&["and"]); // as in `S1, S2 and S3`
             }
             let token = self.token();
-            for item in read(token)? {
+            for item in read(self, token)? {
                 if named.contains(&item) {
                     return Err(token.unexpected("each name only once"));
                 }
@@ -189,8 +192,7 @@ impl<'a> Parser<'a> {
     }
 
     pub(crate) fn server_list(&mut self) -> Result<Vec<NodeId>, ParseError> {
-        let participants = self.participants();
-        self.list(&mut Vec::new(), |token| participants.servers(token))
+        self.list(&mut Vec::new(), Parser::server_group)
     }
 
     pub(crate) fn server(&mut self) -> Result<NodeId, ParseError> {
@@ -209,15 +211,15 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// Parses the servers, clients or links to which a line applies. Unlike a [list](Parser::list), a value can follow them.
+    /// Parses the servers or clients to which a line applies. Unlike a [list](Parser::list), a value can follow them.
     pub(crate) fn targets<T: PartialEq>(
         &mut self,
-        read: fn(Participants, Token<'_>) -> Result<Vec<T>, ParseError>,
+        read: fn(&Self, Token<'_>) -> Result<Vec<T>, ParseError>,
     ) -> Result<Vec<T>, ParseError> {
         let mut targets = Vec::new();
         loop {
             let token = self.token();
-            for target in read(self.participants(), token)? {
+            for target in read(self, token)? {
                 if targets.contains(&target) {
                     return Err(token.unexpected("each name only once"));
                 }
@@ -229,14 +231,8 @@ impl<'a> Parser<'a> {
         }
     }
 
-    pub(crate) fn links(&mut self) -> Result<Vec<Link>, ParseError> {
-        let token = self.cursor.peek();
-        if let Some((from, _)) = token.split_once(BETWEEN)
-            && self.known_region(from).is_ok()
-        {
-            return Err(token.unexpected("a link such as S1<->S2, because only latency takes regions"));
-        }
-        self.targets(Participants::links)
+    pub(crate) fn client_list(&mut self) -> Result<Vec<ClientId>, ParseError> {
+        self.targets(|parser, token| parser.participants().clients(token))
     }
 
     pub(crate) fn key(&mut self) -> Result<raft_trace::Text, ParseError> {
@@ -250,6 +246,9 @@ impl<'a> Parser<'a> {
 
 /// Checks a text that will be shown to readers: its length, and that it has no control characters.
 pub(crate) fn limited(token: Token<'_>, text: &str, most: usize) -> Result<String, ParseError> {
+    if text.contains(is_undecoded) {
+        return Err(token.unexpected(UTF8));
+    }
     let length = text.chars().count();
     if length == 0 || length > most || text.chars().any(char::is_control) {
         return Err(token.unexpected(format!("1 to {most} characters without control characters")));

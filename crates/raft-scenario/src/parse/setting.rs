@@ -1,12 +1,11 @@
 //! Parses a setting: its word, the link or server for which it is, and its value.
 
 use super::parser::{Parser, names};
-use crate::region::BETWEEN;
 use crate::scope::Scopes;
 use crate::setting::{SETTINGS, Syntax};
 use crate::text::choice::list;
 use crate::text::cursor::Token;
-use crate::text::values::{Participants, is_endpoint, is_leader, starts_with_endpoint};
+use crate::text::values::{Arrow, starts_with_endpoint};
 use crate::{ParseError, RegionName, Scope, Setting};
 
 impl Parser<'_> {
@@ -21,8 +20,8 @@ impl Parser<'_> {
         if starts_with_endpoint(late) {
             let example = match syntax.scopes {
                 None => return Err(same_for_all(late, "set", &setting)),
-                Some(Scopes::Links | Scopes::LinksOrRegions) => "S1<->S2",
-                Some(Scopes::Servers | Scopes::OneServer) => "S1",
+                Some(Scopes::Links | Scopes::LinksOrRegions) if Arrow::of(late).is_some() => "S1<->S2",
+                Some(_) => "S1",
             };
             let value = setting.value();
             return Err(late.unexpected(format!("the value last, as in \"set {word} {example} {value}\"")));
@@ -37,7 +36,10 @@ impl Parser<'_> {
             self.varied.scope = regions;
         } else if !self.varied.is_known {
             let scopes = self.scopes(syntax)?;
-            if let [first, second, ..] = scopes[..] {
+            if let [first, _, _, ..] = scopes[..] {
+                return Err(token.unexpected(format!("one server or one direction, such as {first}")));
+            }
+            if let [first, second] = scopes[..] {
                 return Err(token.unexpected(format!(
                     "one server or one direction: write one vary line for {first} and another for {second}"
                 )));
@@ -67,14 +69,20 @@ impl Parser<'_> {
         if let Some(regions) = self.regions(syntax)? {
             return Ok(vec![regions]);
         }
-        let next = self.cursor.peek();
-        let is_named = starts_with_endpoint(next) || next.text.eq_ignore_ascii_case("all");
+        let mut ahead = self.cursor.clone();
+        let next = ahead.token();
+        // The last word is the value, even if a region has the same name.
+        let is_group = self.is_group(next) && !ahead.comes(&[]);
+        let is_named = is_group || starts_with_endpoint(next) || next.text.eq_ignore_ascii_case("all");
         Ok(match syntax.scopes {
-            Some(Scopes::Links | Scopes::LinksOrRegions) if is_named || next.text.contains('>') => {
+            Some(Scopes::Links | Scopes::LinksOrRegions) if Arrow::of(next).is_some() => {
                 self.links()?.into_iter().map(Scope::Link).collect()
             }
+            Some(Scopes::Links | Scopes::LinksOrRegions) if is_named => {
+                self.all_links_of_group()?.into_iter().map(Scope::Link).collect()
+            }
             Some(allowed) if is_named || allowed == Scopes::OneServer => {
-                let servers = self.targets(Participants::servers)?;
+                let servers = self.targets(Parser::server_group)?;
                 servers.into_iter().map(Scope::Server).collect()
             }
             _ => vec![Scope::All],
@@ -83,12 +91,16 @@ impl Parser<'_> {
 
     /// Parses the optional `europe<->us`.
     fn regions(&mut self, syntax: &Syntax) -> Result<Option<Scope>, ParseError> {
-        let Some((a, b)) = self.cursor.peek().split_once(BETWEEN) else {
+        let both_ways = |arrow: &Arrow| arrow.points_left && arrow.points_right;
+        let Some(Arrow {
+            left: a, right: b, ..
+        }) = Arrow::of(self.cursor.peek()).filter(both_ways)
+        else {
             return Ok(None);
         };
         // A region can be named `leader`.
-        let is_link = is_endpoint(a.text) || is_leader(a.text) && self.known_region(a).is_err();
-        if is_link || syntax.scopes != Some(Scopes::LinksOrRegions) {
+        let is_endpoint = |end| starts_with_endpoint(end) && self.members(end).is_none();
+        if is_endpoint(a) || is_endpoint(b) || syntax.scopes != Some(Scopes::LinksOrRegions) {
             return Ok(None);
         }
         let (a, b) = (self.known_region(a)?, self.known_region(b)?);
@@ -105,7 +117,7 @@ impl Parser<'_> {
         error
     }
 
-    pub(super) fn known_region(&self, token: Token<'_>) -> Result<RegionName, ParseError> {
+    fn known_region(&self, token: Token<'_>) -> Result<RegionName, ParseError> {
         let name = RegionName::new(token.text);
         let is_known = |name: &RegionName| self.scenario.regions.iter().any(|region| region.name == *name);
         name.filter(is_known)

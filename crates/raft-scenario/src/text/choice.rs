@@ -1,6 +1,7 @@
 //! Parses one of several words.
 
 use super::cursor::Cursor;
+use super::plain::EQUALS;
 use super::values::is_endpoint;
 use crate::ParseError;
 
@@ -21,7 +22,7 @@ pub(crate) fn choice(
         let word = cursor.peek_word();
         let error = word.unknown(format!("{what} {}", list(names)), names);
         match error.nearest {
-            None if cursor.peek().text.contains('=') => word.unexpected(OPERATION),
+            None if cursor.peek().text.contains(EQUALS) => word.unexpected(OPERATION),
             None if is_endpoint(word.text) && names.len() > MANY => word.unexpected(ORDER),
             _ => error,
         }

@@ -1,6 +1,6 @@
 //! Splits the text into tokens. Each token knows its position, so that errors can name it.
 
-use super::plain::{is_letter, printable, quotation, similar};
+use super::plain::{EQUALS, is_letter, printable, quotation, similar};
 use super::units::continues;
 use crate::ParseError;
 use crate::nearest::{nearest, synonym};
@@ -29,6 +29,15 @@ impl<'a> Token<'a> {
         let right = self.from(at + separator.len());
         let text = self.text[..at].trim_end_matches(is_blank);
         Some((Token { text, ..self }, right))
+    }
+
+    /// The ends of `a..b`, `a~b` or `a-b`. The sign may be repeated, as in `a...b`.
+    pub(crate) fn split_range(self) -> Option<(Token<'a>, Token<'a>)> {
+        let sign = ["..", "~", "-"]
+            .into_iter()
+            .find(|sign| self.text.contains(sign))?;
+        let (first, last) = self.split_once(sign)?;
+        Some((first, last.from(length_until(last.text, |c| !sign.contains(c)))))
     }
 
     /// The token without these characters at its end.
@@ -134,7 +143,7 @@ impl<'a> Cursor<'a> {
         let mut ahead = self.ahead();
         ahead.skip_separators();
         let word = &ahead.rest[..self.word(ahead.rest)];
-        ahead.take(word.find('=').unwrap_or(word.len()))
+        ahead.take(word.find(EQUALS).unwrap_or(word.len()))
     }
 
     fn ahead(&self) -> Cursor<'a> {
@@ -163,7 +172,9 @@ impl<'a> Cursor<'a> {
         position?;
         ahead.take(longest);
         // In `title: Leader crash`, the colon does not belong to the title.
-        let behind = ahead.rest.trim_start_matches([':', '=', '\u{a0}']);
+        let behind = ahead
+            .rest
+            .trim_start_matches([':', '：', '=', '←', '\u{a0}', '\u{3000}']);
         ahead.take(ahead.rest.len() - behind.len());
         *self = ahead;
         position
@@ -206,7 +217,7 @@ impl<'a> Cursor<'a> {
             let expected = "a quoted string, such as \"Hello.\"";
             return Err(match line.text.is_empty() || line.text.contains(['"', '\\']) {
                 true => line.unexpected(expected),
-                false => line.rather(expected, format!("\"{}\"", line.text)),
+                false => line.rather("quotes around the text", format!("\"{}\"", line.text)),
             });
         };
         let token = self.take(first.len_utf8() + length);
@@ -277,7 +288,7 @@ impl<'a> Cursor<'a> {
 
     /// Skips blanks and the signs that people write between words, as in `servers: 3`, `S1, S2` or `heartbeat = 50ms`.
     fn skip_separators(&mut self) {
-        let is_separator = |c| is_blank(c) || matches!(c, ',' | ':' | '=');
+        let is_separator = |c| is_blank(c) || matches!(c, ',' | ':') || EQUALS.contains(&c);
         self.take(length_until(self.rest, |c| !is_separator(c)));
     }
 

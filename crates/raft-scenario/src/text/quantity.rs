@@ -53,7 +53,9 @@ pub(crate) fn within(
         token.unexpected(match number {
             "" => expected,
             _ if number.contains(',') => "a number without a comma, such as 1500 or 1.5".into(),
-            _ if unit.is_empty() => format!("a unit: {number}{} or {number}{}", name(0), name(1)),
+            _ if unit.is_empty() || !unit.is_ascii() => {
+                format!("a unit: {number}{} or {number}{}", name(0), name(1))
+            }
             _ => expected,
         })
     })

@@ -30,8 +30,16 @@ pub(crate) fn continues(words: &str, next: &str) -> bool {
             .iter()
             .any(|units| units.iter().any(|unit| is_named(unit, next)))
     };
-    !next.is_empty() && words.ends_with(['=', '>'])
-        || next.trim_start_matches(['-', '<']).starts_with(['=', '>'])
+    let is_name = |word: &str| {
+        word.strip_prefix(['S', 's', 'C', 'c'])
+            .is_some_and(|n| n.starts_with(is_digit))
+    };
+    let is_open = words.ends_with(['=', '>', '↔', '~']) || words.trim_end_matches('-').ends_with(['<', '←']);
+    !next.is_empty() && is_open
+        || next
+            .trim_start_matches('-')
+            .starts_with(['=', '>', '↔', '~', '<', '←'])
+        || is_name(words) && (next.starts_with("..") || words.ends_with("..") && is_name(next))
         || number.is_empty() && next.starts_with(is_digit)
         || number.starts_with(is_digit)
             && (next.starts_with(['-', '.'])

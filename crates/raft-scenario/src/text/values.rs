@@ -1,6 +1,7 @@
 //! Parses single tokens: times, ranges, shares, numbers, names, links and keys.
 
 use super::cursor::{Cursor, Token};
+use super::plain::similar;
 use super::quantity::{quantity, split_unit, whole, within};
 use super::spelling::{Limit, Name};
 use super::units::{RATES, SHARES, TIMES};
@@ -24,10 +25,10 @@ fn time_in(token: Token<'_>, text: &str, range: &RangeInclusive<Duration>) -> Re
 
 /// Parses `150ms..300ms`, or a single time for both ends.
 pub(crate) fn span(token: Token<'_>, range: &RangeInclusive<Duration>) -> Result<Span, ParseError> {
-    let Some((min, max)) = ["..", "-"].iter().find_map(|by| token.split_once(by)) else {
+    let Some((min, max)) = token.split_range() else {
         return Ok(Span::exactly(time(token, range)?));
     };
-    let end = max.text.trim_start_matches('.');
+    let end = max.text;
     // In `150-300ms` the unit belongs to both numbers. `1m30s` has no single unit to share.
     let unit = end.trim_start_matches(|c: char| !c.is_ascii_alphabetic());
     let start = match split_unit(min.text).1.is_empty() && !unit.contains(|c: char| c.is_ascii_digit()) {
@@ -104,12 +105,12 @@ pub(crate) fn small_number(token: Token<'_>, range: RangeInclusive<u32>) -> Resu
 /// Parses a key or a value.
 pub(crate) fn key(token: Token<'_>, what: &str) -> Result<raft_trace::Text, ParseError> {
     let allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '.' | '-');
-    let text = token.text.trim_matches(['"', '\'']);
+    let text = token.text.trim_matches(|c| matches!(similar(c), '"' | '\''));
     if (1..=limits::WORD).contains(&text.len()) && text.chars().all(allowed) {
         Ok(text.into())
     } else {
         Err(token.unexpected(format!(
-            "{what} of 1 to {} letters, digits, \"_\", \".\" or \"-\"",
+            "{what} of 1 to {} ASCII letters, digits, \"_\", \".\" or \"-\"",
             limits::WORD
         )))
     }
@@ -117,8 +118,9 @@ pub(crate) fn key(token: Token<'_>, what: &str) -> Result<raft_trace::Text, Pars
 
 /// Parses `x=1`.
 pub(crate) fn pair(token: Token<'_>) -> Result<(raft_trace::Text, raft_trace::Text), ParseError> {
-    let (k, v) = token
-        .split_once("=")
+    let (k, v) = ["=", "←", "<-"]
+        .iter()
+        .find_map(|sign| token.split_once(sign))
         .ok_or_else(|| token.unexpected("a key and a value, such as x=1"))?;
     Ok((key(k, "a key")?, key(v, "a value")?))
 }
@@ -127,6 +129,57 @@ pub(crate) fn pair(token: Token<'_>) -> Result<(raft_trace::Text, raft_trace::Te
 pub(crate) fn message(token: Token<'_>) -> Option<MessageId> {
     let number = whole(token.strip_prefix('m')?.text)?;
     u32::try_from(number).ok().map(MessageId)
+}
+
+/// What a link looks like, for errors.
+pub(crate) const LINK: &str = "a link: S1->S2 for one direction, or S1<->S2 for both";
+
+/// Two names with an arrow between them, however it is drawn: `->`, `=>`, `<-`, `<->`, `←>` or `↔`.
+#[derive(Clone, Copy)]
+pub(crate) struct Arrow<'a> {
+    pub(crate) left: Token<'a>,
+    pub(crate) right: Token<'a>,
+    pub(crate) points_left: bool,
+    pub(crate) points_right: bool,
+}
+
+impl<'a> Arrow<'a> {
+    pub(crate) fn of(token: Token<'a>) -> Option<Arrow<'a>> {
+        const HEADS: [char; 4] = ['<', '←', '↔', '>'];
+        const SHAFT: [char; 5] = ['-', '=', '~', ' ', '\t'];
+        let rest = &token.text[token.text.find(HEADS)?..];
+        let behind = rest.trim_start_matches(|c| HEADS.contains(&c) || SHAFT.contains(&c));
+        let signs = &rest[..rest.len() - behind.len()];
+        let (left, right) = token.split_once(signs)?;
+        Some(Arrow {
+            left: if signs.starts_with('>') {
+                left.without_end(&SHAFT)
+            } else {
+                left
+            },
+            right,
+            points_left: signs.contains(['<', '←', '↔']),
+            points_right: signs.contains(['>', '↔']),
+        })
+    }
+
+    /// The links in its directions.
+    pub(crate) fn links(self, left: Endpoint, right: Endpoint) -> Vec<Link> {
+        let mut links = Vec::new();
+        if self.points_right {
+            links.push(Link {
+                from: left,
+                to: right,
+            });
+        }
+        if self.points_left {
+            links.push(Link {
+                from: right,
+                to: left,
+            });
+        }
+        links
+    }
 }
 
 /// The servers S1…Sn and clients C1…Cm that a scenario can name.
@@ -168,7 +221,7 @@ impl Participants {
         if token.text.eq_ignore_ascii_case("all") {
             return Err(token.rather("a range of servers", format!("S1..S{}", self.servers)));
         }
-        let Some((first, last)) = token.split_once("..") else {
+        let Some((first, last)) = name_range(token) else {
             return Ok(vec![self.server(token)?]);
         };
         let (first, end) = (self.numbered(first)?, self.numbered(last)?);
@@ -178,10 +231,23 @@ impl Participants {
         Ok((first.0..=end.0).map(NodeId).collect())
     }
 
-    /// Parses a client, a server, or a range of servers.
+    /// Parses `C1` or `C1..C3`.
+    pub(crate) fn clients(self, token: Token<'_>) -> Result<Vec<ClientId>, ParseError> {
+        let (first, last) = name_range(token).unwrap_or((token, token));
+        let (first, end) = (self.client(first)?, self.client(last)?);
+        if end < first {
+            return Err(last.unexpected(format!("{first} or a later client")));
+        }
+        Ok((first.0..=end.0).map(ClientId).collect())
+    }
+
+    /// Parses a client, a server, or a range of either.
     pub(crate) fn endpoints(self, token: Token<'_>) -> Result<Vec<Endpoint>, ParseError> {
-        if token.split_once("..").is_none() {
+        if name_range(token).is_none() {
             return Ok(vec![self.endpoint(token)?]);
+        }
+        if is_client(token) {
+            return Ok(self.clients(token)?.into_iter().map(Endpoint::Client).collect());
         }
         Ok(self.servers(token)?.into_iter().map(Endpoint::Server).collect())
     }
@@ -214,31 +280,34 @@ impl Participants {
 
     /// Parses `S1->S2`, `S1 -> S2` or `S1=>S2`, or `S1<->S2` for both directions.
     pub(crate) fn links(self, token: Token<'_>) -> Result<Vec<Link>, ParseError> {
-        let Some((from, to)) = token.split_once(">") else {
-            return Err(token.unexpected("a link: S1->S2 for one direction, or S1<->S2 for both"));
-        };
-        let from = from.without_end(&['-', '=']);
-        let both_ways = from.text.ends_with('<');
-        let from = from.without_end(&['<']);
-        let link = Link {
-            from: self.endpoint(from)?,
-            to: self.endpoint(to)?,
-        };
-        match (link.from, link.to) {
-            (Endpoint::Client(_), Endpoint::Client(_)) => Err(to.unexpected(format!(
+        let arrow = Arrow::of(token).ok_or_else(|| token.unexpected(LINK))?;
+        match (self.endpoint(arrow.left)?, self.endpoint(arrow.right)?) {
+            (Endpoint::Client(_), Endpoint::Client(_)) => Err(arrow.right.unexpected(format!(
                 "a server {}, because clients do not send messages to each other",
                 names('S', self.servers)
             ))),
-            (a, b) if a == b => Err(to.unexpected(format!("a receiver other than {}", Name(a)))),
-            (to, from) if both_ways => Ok(vec![link, Link { from, to }]),
-            _ => Ok(vec![link]),
+            (a, b) if a == b => Err(arrow
+                .right
+                .unexpected(format!("a receiver other than {}", Name(a)))),
+            (a, b) => Ok(arrow.links(a, b)),
         }
     }
 }
 
-/// Whether the token looks like the name of a client.
+/// The ends of `S1..S3` or `S1-S3`. The dash in `node-1` or `S1->S2` makes no range.
+fn name_range(token: Token<'_>) -> Option<(Token<'_>, Token<'_>)> {
+    let (first, last) = token.split_range().filter(|(first, _)| !first.text.is_empty())?;
+    (!token.text.contains('-') || is_endpoint(first.text) && is_endpoint(last.text)).then_some((first, last))
+}
+
+/// Whether the token looks like a range of servers or clients.
+pub(crate) fn is_range(token: Token<'_>) -> bool {
+    name_range(token).is_some_and(|(first, _)| is_endpoint(first.text))
+}
+
+/// Whether the token looks like a client or a range of clients.
 pub(crate) fn is_client(token: Token<'_>) -> bool {
-    token.text.starts_with(['C', 'c']) && is_endpoint(token.text)
+    token.text.starts_with(['C', 'c']) && (is_endpoint(token.text) || is_range(token))
 }
 
 /// Whether a word stands for the server that leads.
