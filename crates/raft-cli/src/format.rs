@@ -3,7 +3,7 @@
 use crate::input::{self, Source};
 use crate::out::{out, outln};
 use crate::output;
-use raft_scenario::Scenario;
+use raft_scenario::{Scenario, is_undecoded};
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -54,6 +54,12 @@ fn format(source: &Source, checks: bool) -> Result<bool, String> {
         ));
     }
     let mut formatted = Scenario::format(&text).map_err(|e| format!("{}: {e}", source.name))?;
+    if text.contains(is_undecoded) {
+        return Err(format!(
+            "{}: the encoding is unknown, so formatting would damage the comments. Save the file as UTF-8",
+            source.name
+        ));
+    }
     if text.contains("\r\n") {
         formatted = formatted.replace('\n', "\r\n");
     }

@@ -57,6 +57,11 @@ fn a_file_that_cannot_be_formatted_stays_as_it_is() {
             b"https://example.org/#raft+1/1s+end/at=5ms",
             "this file contains a link",
         ),
+        (
+            "e.raft",
+            b"raft 1 # \xe5\xb4\xbb\xfa\n@ 1s end\n",
+            "the encoding is unknown",
+        ),
     ];
     for (name, text, _) in texts {
         folder.write(name, text);
