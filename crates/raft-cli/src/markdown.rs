@@ -12,7 +12,7 @@ use crate::{link, output};
 use blocks::{Block, line_number};
 use image::{Edit, NewImage};
 use pictures::{PictureFiles, Shown};
-use raft_scenario::{ParseError, Scenario, decode};
+use raft_scenario::{ParseError, Scenario, decode, is_undecoded};
 use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -77,7 +77,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     };
     let Drawn { edits, pictures } = source.draw(output::is_same_file(post, output))?;
     let text = edited(&file, edits);
-    let content = if is_stream && std::str::from_utf8(&bytes).is_err() {
+    let content = if is_stream && std::str::from_utf8(&bytes).is_err() && !file.contains(is_undecoded) {
         text.into_bytes() // terminals and pipes expect UTF-8
     } else {
         encoding::encode_like(&bytes, &file, &text).ok_or_else(|| {

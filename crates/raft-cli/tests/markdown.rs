@@ -224,19 +224,17 @@ fn a_post_keeps_its_encoding() {
 }
 
 #[test]
-fn a_post_in_an_unknown_encoding_is_refused() {
+fn a_post_in_an_unknown_encoding_keeps_its_bytes() {
     let folder = Folder::new("gbk");
-    let gbk = [
-        b"\xd6\xd0\xce\xc4 text here and some more words\n\n",
-        block("T").as_bytes(),
-    ]
-    .concat();
-    write(folder.file("post.md"), &gbk).unwrap();
-    for target in ["post.md", "-"] {
-        let output = raft(&folder.0, &["markdown", "post.md", "-o", target, "--home", ""]);
-        assert!(stderr(&output).contains("UTF-8"), "{}", stderr(&output));
-        assert_eq!(read(folder.file("post.md")).unwrap(), gbk);
-    }
+    let in_gbk = |text: &str| [b"\xd6\xd0\xce\xc4 text and more words\n\n", text.as_bytes()].concat();
+    let result = in_gbk(&process(&folder, &block("T"), ""));
+    write(folder.file("post.md"), in_gbk(&block("T"))).unwrap();
+    assert_eq!(
+        raft(&folder.0, &["markdown", "post.md", "--home", ""]).stdout,
+        result
+    );
+    folder.markdown(&["post.md", "-o", "post.md", "--home", ""]);
+    assert_eq!(read(folder.file("post.md")).unwrap(), result);
 }
 
 #[test]
