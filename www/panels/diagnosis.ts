@@ -68,7 +68,7 @@ function remedy(
   };
   return html`<li><p><code>${commands}</code> ${withCode(when)}</p>
     <button type="button" class="button" @click=${apply}>${scenario === null ? 'Do it now' : 'Run again with it'}</button>
-    <span class="soft">${capitalized(result)}.${risk ? html` <b>Risk:</b> ${risk}` : nothing}</span></li>`;
+    <span class="soft">${withCode(capitalized(result))}.${risk ? html` <b>Risk:</b> ${risk}` : nothing}</span></li>`;
 }
 
 /** Opens the same cluster with the lines of a trial. What the author expected was expected of other lines, so it goes. */

@@ -2,6 +2,7 @@
 
 use crate::diagnosis::{diagnosed, examine, parse};
 use crate::progress::systems;
+use raft_core::NodeId;
 use raft_lab::diagnosis::{
     Cause, DiagnosisFrame, Effect, NotJudged, OpenQuestion, RefusedOrder, Remedy, Trouble, remedies, without,
 };
@@ -222,7 +223,10 @@ fn a_write_that_an_emptied_disk_lost_gets_advice() {
     let (_, remedies) = examine(&parse(&format!("{wiped};@3s restart S1")));
     assert_eq!(advice(&remedies)[0], "crash S2 instead of `@2000ms wipe S2`");
     // While S1 stays down, the same advice would leave the cluster without a majority.
-    assert_eq!(examine(&parse(wiped)).1, []);
+    assert_eq!(
+        advice(&examine(&parse(wiped)).1),
+        ["set client-retry 100ms from the start"]
+    );
     let unsynced = like("nats", "@5s power-off S1 S2 S3;@6s power-on S1 S2 S3;@20s end");
     assert_eq!(
         advice(&examine(&unsynced).1)[0],
@@ -356,9 +360,9 @@ fn a_run_that_is_too_long_for_trials_says_so() {
     assert_eq!(
         diagnosis.remarks(&remedies),
         [
-            "Not judged, because the run is too long: whether clients got fewer answers than in a healthy run.",
-            "Not judged, because the run is too long: the cause of problem 1.",
-            "Not judged, because the run is too long: possible remedies for problem 1.",
+            "Not judged, because the trial runs need more than the limit of 1,500,000 events: whether clients got fewer answers than in a healthy run.",
+            "Not judged, because the trial runs need more than the limit of 1,500,000 events: the cause of problem 1.",
+            "Not judged, because the trial runs need more than the limit of 1,500,000 events: possible remedies for problem 1.",
         ]
     );
 }
@@ -409,4 +413,68 @@ fn two_periods_with_few_answers_are_reported_as_two() {
         "{}",
         trouble.effect_text()
     );
+}
+
+/// How many operations the troubles report without a result.
+fn failed_operations(troubles: &[Trouble]) -> u32 {
+    troubles.iter().map(|trouble| trouble.operations).sum()
+}
+
+#[test]
+fn failures_in_a_row_all_count_although_some_belong_to_another_trouble() {
+    for faults in [
+        "@5s stall S2 S3 30s",
+        "@5s cut C1->S1;@12s pause S1;@14s resume S1;@35s heal",
+        "@5s pause S1;@5s cut C1->S1;@8s resume S1;@35s heal",
+    ] {
+        let scenario = parse(&format!(
+            "servers 3;set election-timeout 5s..10s;@0ms timeout S1;@1s load C1 put every 100ms;{faults};@50s end"
+        ));
+        assert_eq!(
+            failed_operations(&diagnosed(&scenario).0.troubles),
+            15,
+            "{faults}"
+        );
+    }
+}
+
+#[test]
+fn an_overload_is_blamed_on_the_load_and_the_cost_of_messages() {
+    let scenario = parse(
+        "servers 3;clients 5;set inflight 2;set check-quorum on;set message-cost 1ms;set client-window 100;@0s timeout S1;@1s load C1 C2 C3 C4 C5 put every 1ms queue 100;@4s end",
+    );
+    let troubles = diagnosed(&scenario).0.troubles;
+    assert_eq!(failed_operations(&troubles), 372);
+    for trouble in &troubles {
+        let cause = trouble.cause.text();
+        assert!(
+            cause.contains("set message-cost 1ms") && cause.contains("load C5"),
+            "{cause}"
+        );
+    }
+}
+
+#[test]
+fn the_trouble_of_one_follower_is_not_blamed_on_the_line_about_another() {
+    for script in [
+        "voters 5;set snapshot-every 10;set restore 3s;@2s add S6;@3s add S7;@15s end",
+        "@1s stall S6 60s;@1s stall S7 60s;@8s end",
+        "@1s remove S6;@1100ms remove S7;@5s end",
+    ] {
+        let scenario = parse(&format!(
+            "servers 7;{script};@0ms timeout S1;@0s load C1 put every 100ms"
+        ));
+        let troubles = diagnosed(&scenario).0.troubles;
+        for (own, other) in [(NodeId(6), NodeId(7)), (NodeId(7), NodeId(6))] {
+            let trouble = troubles
+                .iter()
+                .find(|one| one.mechanism.servers() == [own])
+                .expect(script);
+            let cause = trouble.cause.text();
+            assert!(
+                cause.contains(&own.to_string()) && !cause.contains(&other.to_string()),
+                "{own}: {cause}"
+            );
+        }
+    }
 }

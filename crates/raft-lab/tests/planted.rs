@@ -3,7 +3,7 @@
 
 use crate::diagnosis::{diagnosed, parse};
 use crate::progress::systems;
-use raft_core::Role;
+use raft_core::{NodeId, Role};
 use raft_lab::Run;
 use raft_lab::diagnosis::{Effect, Trouble};
 use raft_lab::experiments::RunFigures;
@@ -149,7 +149,8 @@ impl Case {
     }
 
     /// Whether this fault makes nothing worse, neither alone nor with the other one, in the sum of several seeds.
-    fn did_nothing(&self, fault: usize, seed: u64, effect: Effect) -> bool {
+    fn did_nothing(&self, fault: usize, seed: u64, trouble: &Trouble) -> bool {
+        let servers = trouble.mechanism.servers();
         [false, true]
             .into_iter()
             .take(self.faults.len())
@@ -157,10 +158,10 @@ impl Case {
                 let sum = |has: bool| {
                     let scenario = |seed| self.scenario(seed, |n| if n == fault { has } else { has_other });
                     (seed..seed + 3)
-                        .map(|seed| Fate::of(&scenario(seed)))
+                        .map(|seed| Fate::of(&scenario(seed), &servers))
                         .fold(Fate::default(), Fate::add)
                 };
-                !sum(true).is_worse_than(&sum(false), effect)
+                !sum(true).is_worse_than(&sum(false), trouble.effect)
             })
     }
 }
@@ -182,12 +183,12 @@ struct Fate {
     leaders: u64,
     /// How often a leader lost its majority. The same leader can regain it without an election.
     outages: u64,
-    /// How many committed entries the followers lack at the end. The spare server does not count while it is empty.
+    /// How many committed entries the chosen followers lack at the end. The spare server does not count while it is empty.
     lag: u64,
 }
 
 impl Fate {
-    fn of(scenario: &Scenario) -> Fate {
+    fn of(scenario: &Scenario, followers: &[NodeId]) -> Fate {
         let (mut run, mut figures, mut answers) = (Run::unchecked(scenario), RunFigures::default(), 0);
         let (mut topology, mut leader, mut outages) = (Topology::default(), None, 0);
         run.observe_until(scenario.ends_at(), |event| {
@@ -207,9 +208,9 @@ impl Fate {
         let figures = figures.until(run.now());
         let committed = figures.raft.as_ref().map_or(0, |raft| raft.committed_entries);
         let servers = run.state().servers;
-        let members = servers
-            .iter()
-            .filter(|server| server.term.0 > 0 && server.role != Role::Leader);
+        let members = servers.iter().filter(|server| {
+            followers.contains(&server.id) && server.term.0 > 0 && server.role != Role::Leader
+        });
         let stored = members.map(|server| {
             server
                 .claimed
@@ -280,7 +281,7 @@ fn planted_faults_are_named(rounds: usize, step: usize) {
         let found = diagnosed(&scenario).0.troubles;
         // A trouble that the diagnosis overlooks counts as one without a cause.
         if found.is_empty()
-            && Fate::of(&scenario).is_far_worse_than(&Fate::of(&case.scenario(seed, |_| false)))
+            && Fate::of(&scenario, &[]).is_far_worse_than(&Fate::of(&case.scenario(seed, |_| false), &[]))
         {
             troubles += 1;
             missed.push(format!("no trouble in {}", scenario.one_line()));
@@ -298,10 +299,7 @@ fn planted_faults_are_named(rounds: usize, step: usize) {
                 .collect();
             if named.is_empty() {
                 missed.push(told);
-            } else if named
-                .iter()
-                .any(|fault| case.did_nothing(*fault, seed, trouble.effect))
-            {
+            } else if named.iter().any(|fault| case.did_nothing(*fault, seed, &trouble)) {
                 idle.push(told);
             }
         }

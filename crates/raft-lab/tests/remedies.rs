@@ -11,7 +11,7 @@ use raft_trace::{Event, Outcome, Property, Violation, WorldTime};
 const MAJORITY_WIPED: &str = "servers 3;set election-timeout 4s..9s;set heartbeat 1s;set inflight 100;set check-quorum on;set reads leader-local;set sync-every 120s;@0s timeout S1;@1s C1 put x=1;@5s crash S1 S2 S3;@10s wipe S2 S3;@30s restart S1;@40s C1 get x;@60s end";
 
 /// The lines of the scenario without its end, after following this advice.
-fn edited(scenario: &Scenario, remedy: Option<&Remedy>) -> String {
+pub(crate) fn edited(scenario: &Scenario, remedy: Option<&Remedy>) -> String {
     let mut lines: Vec<String> = scenario
         .to_string()
         .lines()
@@ -29,6 +29,7 @@ fn edited(scenario: &Scenario, remedy: Option<&Remedy>) -> String {
             for command in commands.split("; ") {
                 let name = command.split(' ').nth(1);
                 lines.retain(|line| line.starts_with('@') || line.split(' ').nth(1) != name);
+                lines.retain(|line| name.is_none_or(|rule| !line.ends_with(&format!(" off {rule}"))));
                 if command.starts_with("set") {
                     let header = lines.iter().take_while(|line| !line.starts_with('@')).count();
                     lines.insert(header, command.into());
@@ -73,13 +74,12 @@ fn replay(scenario: &Scenario) -> Vec<String> {
     for remedy in &remedies {
         let changed = edited(scenario, Some(remedy));
         let context = format!("{}: {}\n{changed}", remedy.commands_text(), remedy.result);
-        let (from, until) = if remedy.when == When::End {
-            (end, end + sequel)
+        let until = if remedy.when == When::End {
+            end + sequel
         } else {
-            (WorldTime(0), end)
+            end
         };
-        let ((answers, violated), (old_answers, old_violated)) =
-            (play(&changed, until), play(&unchanged, until));
+        let (violated, old_violated) = (play(&changed, until).1, play(&unchanged, until).1);
         for property in &violated {
             let is_declared = remedy
                 .risk
@@ -95,14 +95,9 @@ fn replay(scenario: &Scenario) -> Vec<String> {
                 "{context}"
             );
         }
-        let count = |answers: &[WorldTime]| answers.iter().filter(|at| (from..until).contains(at)).count();
-        let covers_period =
-            remedy.when != When::End || remedy.result.contains(&format!("next {} ms", sequel.0 / 1000));
-        if remedy.result.contains("answers instead") && covers_period {
-            let claim = format!("{} answers instead of {}", count(&answers), count(&old_answers));
-            assert!(remedy.result.ends_with(&claim), "{claim}, {context}");
-        }
-        if !matches!(remedy.commands[0], Command::Set(Setting::Rule(..))) {
+        if !matches!(remedy.commands[0], Command::Set(Setting::Rule(..)))
+            && !remedy.result.contains("stale read")
+        {
             let load = format!("@{}us load C1 put every 100ms", (end + sequel).0);
             let (answers, _) = play(&format!("{changed}\n{load}"), end + sequel + sequel);
             assert!(
@@ -227,5 +222,68 @@ fn a_line_with_leader_gets_the_same_advice_as_one_that_names_the_server() {
         let named = advice(&fault.replace("leader", "S1"));
         assert!(!named.is_empty(), "{fault}");
         assert_eq!(advice(fault), named, "{fault}");
+    }
+}
+
+#[test]
+fn a_longer_outage_is_no_remedy_although_it_is_ordinary_for_longer_timeouts() {
+    let logs = "begin S1 log 1 2 4;begin S2 log 1 2 4;begin S3 log 1 2 4;begin S4 log 1;begin S5 log 1 3";
+    let (diagnosis, remedies) = examine(&parse(&format!("{logs};@0ms crash S1;@0ms timeout S5")));
+    assert_eq!(diagnosis.troubles[0].mechanism.name(), "split-votes");
+    assert_eq!(remedies, []);
+}
+
+#[test]
+fn rarer_snapshots_are_advised_only_if_the_follower_still_gets_one() {
+    for (joins, is_advised) in [(2, false), (11, true)] {
+        let text = format!(
+            "servers 4;voters 3;set snapshot-every 10;set restore 2s;@0s timeout S1;@0s load C1 put every 100ms;@{joins}s add S4;@19s end"
+        );
+        let advice = replay(&parse(&text));
+        assert_eq!(
+            advice == ["set snapshot-every 100 from the start"],
+            is_advised,
+            "{advice:?}"
+        );
+    }
+}
+
+#[test]
+fn stale_reads_get_a_remedy_wherever_their_mode_is_chosen() {
+    let load = "@200ms load C1 get every 100ms on x";
+    for (reads, advice) in [
+        (
+            format!("set reads leader-local;{load}"),
+            &[
+                "set reads read-index from the start",
+                "set check-quorum on from the start",
+            ][..],
+        ),
+        (
+            format!("@0ms set reads stale;{load}"),
+            &["set reads read-index instead of `@0ms set reads stale`"],
+        ),
+        (
+            "@2s C1 get x stale via S1".into(),
+            &["C1 get x read-index via S1 instead of `@2000ms C1 get x stale via S1`"],
+        ),
+    ] {
+        let text = format!(
+            "servers 3;clients 2;{reads};@0ms timeout S1;@200ms load C2 put every 100ms on x;@1s partition S1 C1 | S2 S3 C2;@5s end"
+        );
+        assert_eq!(replay(&parse(&text)), advice);
+    }
+}
+
+#[test]
+fn a_quorum_timeout_must_cover_a_round_trip() {
+    for slow in ["set latency 280ms..300ms", "set latency 350ms"] {
+        let text = format!(
+            "servers 3;set election-timeout 1s..2s;set pre-vote on;set check-quorum on;set quorum-timeout 500ms;{slow};@30s end"
+        );
+        assert_eq!(
+            replay(&parse(&text)),
+            ["set quorum-timeout 1000ms from the start"]
+        );
     }
 }

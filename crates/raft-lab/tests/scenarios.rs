@@ -6,7 +6,7 @@ use std::fs;
 use std::path::PathBuf;
 
 /// The name and text of every scenario file, sorted by name. The scenario of a lesson has the name of its folder.
-fn files() -> Vec<(String, String)> {
+pub(crate) fn files() -> Vec<(String, String)> {
     let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../scenarios");
     let mut files: Vec<_> = fs::read_dir(folder)
         .expect("the folder of scenarios")

@@ -200,7 +200,7 @@ pub(crate) fn not_judged(Diagnosed { diagnosis, remedies }: &Diagnosed) -> Vec<N
             OpenQuestion::BlamedLines => "blamed-lines",
             OpenQuestion::OtherSeeds => "other-seeds",
             OpenQuestion::OtherCauses => "other-causes",
-            OpenQuestion::Remedies => "remedies",
+            OpenQuestion::Remedies | OpenQuestion::StaleReadRemedies => "remedies",
             OpenQuestion::ViolationRemedy => "violation-remedy",
             OpenQuestion::MayFail => "may-fail",
         },
@@ -209,7 +209,7 @@ pub(crate) fn not_judged(Diagnosed { diagnosis, remedies }: &Diagnosed) -> Vec<N
             SearchLimit::TooMany => "too-many",
         },
         problems: open.troubles.clone(),
-        text: open.text(),
+        text: open.text(diagnosis.trial_events),
     };
     diagnosis
         .not_judged

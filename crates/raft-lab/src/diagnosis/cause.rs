@@ -13,9 +13,9 @@ use super::trial::TooLong;
 use super::trouble::Trouble;
 use super::words::{list, quoted};
 use crate::shorten;
-use raft_core::Duration;
+use raft_core::{Duration, NodeId};
 use raft_scenario::Settings;
-use raft_trace::WorldTime;
+use raft_trace::{Endpoint, WorldTime};
 
 /// With how many seeds a set of lines is tried, if the run is short enough.
 const SEEDS: u64 = 4;
@@ -170,7 +170,12 @@ impl<'a> Reruns<'a> {
             .first_fault
             .filter(|at| *at <= trouble.first)
             .unwrap_or_default();
-        let most = (self.affordable / USUAL_SETS).max(1);
+        // An overload needs most of its loads, and each needed line takes about two sets to prove.
+        let sets = match self.first_fault {
+            Some(_) => USUAL_SETS,
+            None => USUAL_SETS.max(2 * self.lines.groups(LineKind::Condition, self.until).len() as u64),
+        };
+        let most = (self.affordable / sets).max(1);
         let others = |count: u64| (1..count.min(most)).map(|n| Luck(from, n));
         let mut sign = Sign::at_same_time(trouble, healthy);
         let mut lucks: Vec<Luck> = [Luck::OWN].into_iter().chain(others(SEEDS)).collect();
@@ -259,19 +264,34 @@ impl<'a> Reruns<'a> {
                 break;
             }
             absent.extend(found);
-            let runs = self.services(
-                &absent,
-                &question.lucks[..question.lucks.len().min(2)],
-                &question.sign,
-            )?;
-            let is_needless =
-                |trials: &mut Self| trials.happens(&question, &[absent.clone(), suspects.concat()].concat());
-            if !runs.iter().all(|run| question.sign.is_in(run)) || is_needless(self)? {
-                break;
+            match self.further_set(&question, &suspects, &absent) {
+                Ok(Some(set)) => sets.push(set),
+                Ok(None) => break,
+                Err(TooLong) => {
+                    self.skipped
+                        .push((OpenQuestion::OtherCauses, SearchLimit::TooLong));
+                    break;
+                }
             }
-            sets.push(self.smallest_set(&question, &suspects, &absent)?);
         }
         Ok(sets)
+    }
+
+    /// A set of the remaining suspects that brings the trouble about too.
+    fn further_set(
+        &mut self,
+        question: &Question<'_>,
+        suspects: &[LineGroup<'a>],
+        absent: &[&'a ScenarioLine],
+    ) -> Result<Option<LineGroup<'a>>, TooLong> {
+        let lucks = &question.lucks[..question.lucks.len().min(2)];
+        let runs = self.services(absent, lucks, &question.sign)?;
+        if !runs.iter().all(|run| question.sign.is_in(run))
+            || self.happens(question, &[absent, &suspects.concat()].concat())?
+        {
+            return Ok(None);
+        }
+        self.smallest_set(question, suspects, absent).map(Some)
     }
 
     /// Leaves out suspects as long as the trouble stays.
@@ -292,7 +312,14 @@ impl<'a> Reruns<'a> {
                 kept.len()
             })
         });
-        result.map(|()| kept.concat())
+        let kept = kept.concat();
+        // Loads and speeds add up, so they are worth naming even if one of them could go. Of faults, most are innocent.
+        if result.is_err() && kept.iter().all(|line| line.kind == LineKind::Condition) {
+            self.skipped
+                .push((OpenQuestion::BlamedLines, SearchLimit::TooLong));
+            return Ok(kept);
+        }
+        result.map(|()| kept)
     }
 
     /// Leaves out the faults of a set that only decide when the others bring the trouble about.
@@ -308,7 +335,14 @@ impl<'a> Reruns<'a> {
         if suspects.len() < 2 || set.iter().any(|line| line.at > Some(trouble.first)) {
             return Ok(set.clone());
         }
-        let question = question.with(question.sign.clone().at_any_time(real));
+        let mut sign = question.sign.clone().at_any_time(real);
+        // If the faults hit all servers alike, chance picks the follower, and any line can change that pick.
+        let is_named = |id| {
+            set.iter()
+                .any(|line| line.resolved().names(Endpoint::Server(NodeId(id))))
+        };
+        sign.on_any_server = !(1..=self.lines.scenario.servers).any(is_named);
+        let question = question.with(sign);
         self.smallest_set(&question, &suspects, &self.other_faults(set))
     }
 

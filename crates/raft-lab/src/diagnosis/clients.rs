@@ -62,6 +62,8 @@ struct Route {
 struct Record {
     answers: u32,
     failures: u32,
+    /// When the first of the operations began that have failed since its last answer.
+    failing_since: Option<WorldTime>,
     drought: Option<Drought>,
 }
 
@@ -118,13 +120,11 @@ impl Clients {
     pub(super) fn failed(&mut self, id: OpId, scene: Scene<'_>) {
         if let Some(op) = scene.facts.operations.open().find(|op| op.id == id) {
             self.failed.push((op.client, op.since..scene.at));
-            if !(scene.is_explained)(op.since) {
-                let mechanism = self.why_unanswered(op, scene);
-                self.records
-                    .entry(op.client)
-                    .or_default()
-                    .failed(op, mechanism, scene);
-            }
+            let mechanism = self.why_unanswered(op, scene);
+            self.records
+                .entry(op.client)
+                .or_default()
+                .failed(op, mechanism, scene);
         }
         self.routes.remove(&id);
     }
@@ -140,7 +140,7 @@ impl Clients {
         let (mut records, mut failed) = (self.records.clone(), self.failed.clone());
         for op in scene.facts.operations.open() {
             failed.push((op.client, op.since..scene.at));
-            if (scene.at - op.since).0 >= LONG_WAIT.0.max(election) && !(scene.is_explained)(op.since) {
+            if (scene.at - op.since).0 >= LONG_WAIT.0.max(election) {
                 records
                     .entry(op.client)
                     .or_default()
@@ -184,8 +184,19 @@ fn requested(packet: &Packet) -> Option<OpId> {
 }
 
 impl Record {
+    /// A failure during another trouble is no reason to report a drought. But a drought includes all failures in a row.
     fn failed(&mut self, op: &OpenOperation, mechanism: Mechanism, scene: Scene<'_>) {
-        self.failures += 1;
+        let since = op.since.min(self.failing_since.unwrap_or(op.since));
+        self.failing_since = Some(since);
+        let is_explained = (scene.is_explained)(op.since);
+        if is_explained
+            && self
+                .drought
+                .as_ref()
+                .is_none_or(|drought| drought.answers_in_a_row > 0)
+        {
+            return;
+        }
         let drought = self.drought.get_or_insert_with(|| Drought {
             spell: Spell {
                 client: Some(op.client),
@@ -196,10 +207,13 @@ impl Record {
             answers: 0,
             answers_in_a_row: 0,
         });
-        drought.failures += 1;
-        drought.is_noticeable |= scene.at - op.since >= NOTICEABLE_WAIT
-            && scene.leads_since.is_some_and(|since| since <= op.since);
-        drought.spell.period.start = drought.spell.period.start.min(op.since);
+        if !is_explained {
+            self.failures += 1;
+            drought.failures += 1;
+            drought.is_noticeable |= scene.at - op.since >= NOTICEABLE_WAIT
+                && scene.leads_since.is_some_and(|since| since <= op.since);
+        }
+        drought.spell.period.start = drought.spell.period.start.min(since);
         (drought.spell.period.end, drought.answers_in_a_row) = (scene.at, 0);
         let known = &mut drought.spell.mechanism;
         match mechanism {
@@ -212,6 +226,7 @@ impl Record {
 
     fn answered(&mut self) -> Option<Spell> {
         self.answers += 1;
+        self.failing_since = None;
         let drought = self.drought.as_mut()?;
         drought.answers += 1;
         drought.answers_in_a_row += 1;

@@ -1,7 +1,9 @@
 //! The state of a run, as `raft-trace` derives it from the events.
 
 use raft_core::NodeId;
-use raft_trace::{ClusterState, Event, Operations, ServerState, Topology, TraceEvent};
+use raft_trace::{
+    ClientId, ClusterState, Event, Operation, Operations, ServerState, Topology, TraceEvent, WorldTime,
+};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct RunFacts {
@@ -11,6 +13,16 @@ pub(super) struct RunFacts {
     pub(super) operations: Operations,
     /// Logs, timers and messages. Its key-value stores and clients are not kept up to date.
     pub(super) cluster: ClusterState,
+    pub(super) stale_reads: Option<StaleReads>,
+}
+
+/// The number of stale reads, and the first of them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct StaleReads {
+    pub(super) count: u64,
+    pub(super) client: ClientId,
+    pub(super) operation: Operation,
+    pub(super) since: WorldTime,
 }
 
 impl RunFacts {
@@ -22,7 +34,17 @@ impl RunFacts {
                 self.cluster.servers[server.0 as usize - 1].last_applied = index;
             }
             Event::Invoked { .. } | Event::Returned { .. } => {
-                self.operations.observe(event);
+                if let Some(ended) = self.operations.observe(event)
+                    && ended.missed.is_some()
+                {
+                    let first = StaleReads {
+                        count: 0,
+                        client: ended.op.client,
+                        operation: ended.op.operation,
+                        since: ended.op.since,
+                    };
+                    self.stale_reads.get_or_insert(first).count += 1;
+                }
             }
             _ => self.cluster.apply(event),
         }

@@ -144,7 +144,12 @@ impl<'a> Investigation<'a> {
         let mut series: BTreeMap<_, Vec<Spell>> = BTreeMap::new();
         for spell in &self.real.spells {
             let earlier = faults.partition_point(|at| *at <= Some(spell.period.start));
-            let key = (earlier, spell.effect, spell.mechanism.name());
+            let key = (
+                earlier,
+                spell.effect,
+                spell.mechanism.name(),
+                spell.mechanism.follower(),
+            );
             series.entry(key).or_default().push(spell.clone());
         }
         let mut series: Vec<Vec<Spell>> = series.into_values().collect();

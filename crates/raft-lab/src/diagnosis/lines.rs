@@ -54,12 +54,13 @@ impl ScenarioLine {
         Some(self.resolved()).filter(|command| !command.names(Endpoint::Server(LEADER)))
     }
 
-    /// Whether both lines are one fault: the cuts of one moment, or one setting for several links.
+    /// Whether both lines are one fault: the cuts of one moment, one setting for several links, or one load for several clients.
     fn goes_with(&self, other: &ScenarioLine) -> bool {
         let is_of_link = |setting: &Setting| matches!(setting.scope(), Scope::Link(_) | Scope::Regions(..));
         self.at == other.at
             && match (&self.command, &other.command) {
                 (Command::Cut(_), Command::Cut(_)) => true,
+                (Command::Load { load: a, .. }, Command::Load { load: b, .. }) => a == b,
                 (Command::Set(a), Command::Set(b)) => a.word() == b.word() && is_of_link(a) && is_of_link(b),
                 _ => false,
             }

@@ -219,6 +219,21 @@ impl Mechanism {
         )
     }
 
+    /// The follower whose own state is the trouble. The same mechanism on another follower is another trouble.
+    /// Leaders do not count, because the seed decides who leads.
+    pub(super) fn follower(&self) -> Option<NodeId> {
+        match self {
+            Mechanism::Removed { server }
+            | Mechanism::Returned { server }
+            | Mechanism::Deaf { server }
+            | Mechanism::StoodStill { server }
+            | Mechanism::Snapshot { server }
+            | Mechanism::NeverCatchesUp { server }
+            | Mechanism::FallsBehind { server } => Some(*server),
+            _ => None,
+        }
+    }
+
     /// What it says about this line of a scenario.
     pub(super) fn fit(&self, command: &Command) -> Fit {
         use Command::{Cut, Handle, Partition, Plan, Set};

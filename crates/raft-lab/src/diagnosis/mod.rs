@@ -25,6 +25,7 @@ mod reserve;
 mod sentences;
 mod service;
 mod sign;
+mod totals;
 mod trial;
 mod trouble;
 mod waiting;
@@ -43,6 +44,7 @@ pub use service::Effect;
 pub use trouble::{Occurrence, Trouble};
 
 use crate::Run;
+use facts::StaleReads;
 use investigation::Investigation;
 use lines::Lines;
 use raft_core::{Duration, NodeId};
@@ -76,6 +78,9 @@ pub struct Diagnosis {
     /// The longest time from the loss of a working leader until the leader of another term committed its first entry, or had none to
     /// commit. Outages that mostly lacked a majority do not count.
     pub longest_change: Option<Duration>,
+    /// How many events the trials for causes may have. Those for remedies may have as many again.
+    pub trial_events: u64,
+    stale_reads: Option<StaleReads>,
     /// The lines that were carried out, each with its leader.
     lines: Vec<ScenarioLine>,
 }
@@ -116,6 +121,8 @@ pub fn diagnose(scenario: &Scenario, run: &Run, observer: &Observer, until: Worl
         not_judged,
         without_working_leader: observer.without_working_leader(until),
         longest_change: observer.longest_change(),
+        trial_events: Budget::of(scenario).0,
+        stale_reads: observer.stale_reads().cloned(),
         lines: lines.all,
     })
 }
@@ -155,7 +162,7 @@ impl Diagnosis {
             self.not_judged
                 .iter()
                 .chain(&remedies.not_judged)
-                .map(NotJudged::text),
+                .map(|open| open.text(self.trial_events)),
         );
         if remedies.found.is_empty() && remedies.not_judged.is_empty() && !self.troubles.is_empty() {
             remarks.push("No remedy was found.".into());

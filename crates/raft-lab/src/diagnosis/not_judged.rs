@@ -1,7 +1,7 @@
 //! The questions that a diagnosis leaves open, and why.
 
 use super::trial::TooLong;
-use super::words::plural;
+use super::words::{plural, with_commas};
 
 /// A question that the diagnosis did not answer. So the absence of a finding proves nothing.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,6 +29,8 @@ pub enum OpenQuestion {
     OtherCauses,
     /// Whether further remedies help against a trouble.
     Remedies,
+    /// What prevents the stale reads.
+    StaleReadRemedies,
     /// What prevents the first violation.
     ViolationRemedy,
     /// Whether more voters may fail than stated.
@@ -74,9 +76,9 @@ impl NotJudged {
         }
     }
 
-    /// `Not judged, because the run is too long: the cause of problem 2.`
+    /// `Not judged, because the trial runs need more than the limit of 1,500,000 events: the cause of problem 2.`
     #[must_use]
-    pub fn text(&self) -> String {
+    pub fn text(&self, trial_events: u64) -> String {
         let problems = match self.troubles[..] {
             [one] => format!("problem {}", one + 1),
             _ => plural(self.troubles.len() as u64, "problem"),
@@ -87,13 +89,17 @@ impl NotJudged {
             OpenQuestion::BlamedLines => format!("whether every line blamed for {problems} is needed"),
             OpenQuestion::OtherSeeds => format!("whether the cause of {problems} holds with more seeds"),
             OpenQuestion::OtherCauses => format!("whether any other lines cause {problems}"),
+            OpenQuestion::StaleReadRemedies => "what prevents the stale reads".into(),
             OpenQuestion::Remedies => format!("possible remedies for {problems}"),
             OpenQuestion::ViolationRemedy => "what prevents the violation".into(),
             OpenQuestion::MayFail => "whether more voters may fail".into(),
         };
         let because = match self.because {
-            SearchLimit::TooLong => "the run is too long",
-            SearchLimit::TooMany => "there are too many cases to try",
+            SearchLimit::TooLong => format!(
+                "the trial runs need more than the limit of {} events",
+                with_commas(trial_events)
+            ),
+            SearchLimit::TooMany => "there are too many cases to try".into(),
         };
         format!("Not judged, because {because}: {what}.")
     }

@@ -3,7 +3,7 @@
 mod evidence;
 
 use super::clients::{Clients, Scene};
-use super::facts::RunFacts;
+use super::facts::{RunFacts, StaleReads};
 use super::followers::Followers;
 use super::hearing::{Hearing, effect};
 use super::leader_change::LeaderChanges;
@@ -16,7 +16,7 @@ use super::waiting::{self, Waiting};
 use crate::orders::{Orders, RefusedOrder};
 use raft_core::{Configuration, Duration, Entry, Index, NodeId, Note, Role, Term};
 use raft_scenario::Settings;
-use raft_trace::{Event, OpId, Outcome, TraceEvent, WorldTime};
+use raft_trace::{Event, OpId, Outcome, ServerState, TraceEvent, WorldTime};
 
 /// Follows a run from its first event.
 #[derive(Clone, Debug, Default)]
@@ -219,6 +219,14 @@ impl Observer {
 
     pub(super) fn refused_orders(&self) -> &[RefusedOrder] {
         &self.orders.refused
+    }
+
+    pub(super) fn servers(&self) -> &[ServerState] {
+        &self.facts.cluster.servers
+    }
+
+    pub(super) fn stale_reads(&self) -> Option<&StaleReads> {
+        self.facts.stale_reads.as_ref()
     }
 
     pub(super) fn longest_change(&self) -> Option<Duration> {

@@ -69,13 +69,13 @@ impl<'a> Reruns<'a> {
                 let mut trial = match self.first_fault.filter(is_shared) {
                     Some(fault) => {
                         let shared = self.before_faults.get_or_insert_with(|| Trial::new(whole));
-                        advance_to_just_before(shared, fault, &mut self.budget)?;
+                        shared.advance_to_just_before(fault, &mut self.budget)?;
                         shared.branch(&scenario.script)
                     }
                     None => Trial::new(&scenario),
                 };
                 if other > 0 {
-                    advance_to_just_before(&mut trial, from, &mut self.budget)?;
+                    trial.advance_to_just_before(from, &mut self.budget)?;
                     trial.reseed(whole.seed.wrapping_add(other));
                 }
                 place.insert(trial)
@@ -84,9 +84,4 @@ impl<'a> Reruns<'a> {
         trial.advance(until, &mut self.budget)?;
         Ok(trial.service())
     }
-}
-
-fn advance_to_just_before(trial: &mut Trial, at: WorldTime, budget: &mut Budget) -> Result<(), TooLong> {
-    at.0.checked_sub(1)
-        .map_or(Ok(()), |before| trial.advance(WorldTime(before), budget))
 }

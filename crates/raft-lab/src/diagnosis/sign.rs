@@ -18,6 +18,8 @@ pub(super) struct Sign<'a> {
     pub(super) period: Period,
     /// Whether chance decides when it happens. Then all spells count that begin in the period.
     pub(super) is_erratic: bool,
+    /// Whether the same trouble of another follower counts too.
+    pub(super) on_any_server: bool,
     /// The first part of the period, if the trial must have the trouble there too. So a later fault cannot stand for an earlier one.
     onset: Option<Period>,
     /// The least [harm](Sign::harm).
@@ -33,6 +35,7 @@ impl<'a> Sign<'a> {
             healthy: healthy.filter(|_| trouble.effect == Effect::FewAnswers),
             period: trouble.period(),
             is_erratic: false,
+            on_any_server: false,
             onset: Some(trouble.first..trouble.first + delay),
             enough: 1,
         }
@@ -129,6 +132,7 @@ impl<'a> Sign<'a> {
                 spell.effect == *effect && spell.concerns(clients)
             }
         });
+        spells.retain(|spell| self.on_any_server || self.trouble.is_on_same_server(spell));
         spells
     }
 }

@@ -2,7 +2,7 @@
 
 use super::observer::Observer;
 use super::service::Service;
-use crate::experiments::{Figures, RunFigures};
+use super::totals::{Tally, Totals};
 use crate::run::{self, Run};
 use raft_scenario::{Scenario, Timed};
 use raft_trace::{ClusterState, Property, TraceEvent, Violation, WorldTime};
@@ -44,14 +44,16 @@ pub(super) struct Trial {
 #[derive(Clone, Default)]
 struct Witness {
     observer: Observer,
-    figures: Option<RunFigures>,
+    tally: Option<Tally>,
 }
 
 impl run::Observer for Witness {
     fn observe(&mut self, moment: &[TraceEvent]) {
         for event in moment {
             self.observer.observe(event);
-            self.figures.iter_mut().for_each(|figures| figures.observe(event));
+            if let Some(tally) = &mut self.tally {
+                tally.observe(event);
+            }
         }
     }
 }
@@ -65,10 +67,10 @@ impl Trial {
         }
     }
 
-    /// A trial that also checks the properties, and has figures.
+    /// A trial that also checks the properties, and has totals.
     pub(super) fn checked(scenario: &Scenario) -> Trial {
         let witness = Witness {
-            figures: Some(RunFigures::default()),
+            tally: Some(Tally::default()),
             ..Witness::default()
         };
         Trial {
@@ -100,17 +102,46 @@ impl Trial {
         self.run.world().refusal().map_or(Ok(()), |_| Err(TooLong))
     }
 
+    /// Goes on until this time, but leaves out the events at that instant, as `end` does.
+    pub(super) fn advance_to_just_before(
+        &mut self,
+        at: WorldTime,
+        budget: &mut Budget,
+    ) -> Result<(), TooLong> {
+        if let Some(before) = at.0.checked_sub(1) {
+            self.advance(WorldTime(before), budget)?;
+        }
+        self.until = self.until.max(at);
+        Ok(())
+    }
+
+    pub(super) fn without_checks(self) -> Trial {
+        Trial {
+            run: self.run.without_checks(),
+            until: self.until,
+        }
+    }
+
     pub(super) fn service(&self) -> Service {
         self.run.observer().observer.service(self.until)
     }
 
-    /// The figures so far, if the trial is [checked](Trial::checked).
-    pub(super) fn figures(&self) -> Option<Figures> {
-        self.run
-            .observer()
-            .figures
-            .as_ref()
-            .map(|figures| figures.until(self.until))
+    pub(super) fn until(&self) -> WorldTime {
+        self.until
+    }
+
+    /// The totals of a [checked](Trial::checked) trial.
+    pub(super) fn totals(&self) -> Totals {
+        self.totals_at(self.until)
+    }
+
+    pub(super) fn totals_at_last_event(&self) -> Totals {
+        self.totals_at(self.run.now())
+    }
+
+    fn totals_at(&self, now: WorldTime) -> Totals {
+        let Witness { observer, tally } = self.run.observer();
+        tally.as_ref().expect("the trial is checked").until(now, observer)
     }
 
     pub(super) fn state(&self) -> ClusterState {

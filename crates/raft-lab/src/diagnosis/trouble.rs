@@ -98,6 +98,14 @@ impl Trouble {
         self.first..self.last
     }
 
+    /// False if the trouble is about one follower, and this spell about another.
+    pub(super) fn is_on_same_server(&self, spell: &Spell) -> bool {
+        match (self.mechanism.follower(), spell.mechanism.follower()) {
+            (Some(own), Some(other)) => own == other,
+            _ => true,
+        }
+    }
+
     /// What happened and when: `no working leader for 208 ms from 600 ms on`.
     #[must_use]
     pub fn effect_text(&self) -> String {

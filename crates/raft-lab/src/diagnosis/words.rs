@@ -39,6 +39,14 @@ pub(super) fn plural(count: u64, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
+/// `1,500,000`
+pub(super) fn with_commas(number: u64) -> String {
+    match number {
+        0..1000 => number.to_string(),
+        _ => format!("{},{:03}", with_commas(number / 1000), number % 1000),
+    }
+}
+
 /// Text of a scenario inside a sentence.
 pub(super) fn quoted(text: impl Display) -> String {
     format!("`{text}`")

@@ -3,6 +3,7 @@
 mod clauses;
 mod numbers;
 mod record;
+mod remedies;
 
 use crate::diagnosis::parse;
 use crate::planted::planted_scenario;

@@ -7,7 +7,7 @@ use raft_lab::diagnosis::{Away, Diagnosis, Effect, Mechanism, Trouble};
 use raft_scenario::{DiskMode, Settings};
 use raft_trace::{Endpoint, Packet, WorldTime};
 
-fn length(period: &Period) -> u64 {
+pub(super) fn length(period: &Period) -> u64 {
     (period.end - period.start).0
 }
 
@@ -122,7 +122,7 @@ pub(super) fn check_measured(trouble: &Trouble, record: &Record) {
 }
 
 /// The periods without a working leader. A reported one may begin earlier, when a disk blocked.
-fn outages(diagnosis: &Diagnosis, record: &Record) -> Vec<Period> {
+pub(super) fn outages(diagnosis: &Diagnosis, record: &Record) -> Vec<Period> {
     let stretches = record
         .states
         .chunk_by(|a, b| a.leader.is_none() == b.leader.is_none());

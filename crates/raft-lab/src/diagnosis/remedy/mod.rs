@@ -1,9 +1,11 @@
 //! Finds remedies. `settings` and `actions` make proposals for a trouble, and `proof` keeps those with which clients are better off.
-//! `violation` finds what prevents a violation.
+//! `measure` says by how much. `violation` and `stale_reads` find what prevents wrong results.
 
 mod actions;
+mod measure;
 mod proof;
 mod settings;
+mod stale_reads;
 mod violation;
 
 use super::lines::{ScenarioLine, as_one_run};
@@ -94,7 +96,11 @@ impl Remedy {
             Command::Set(Setting::Rule(..)) => Change::Rule,
             Command::Set(_) if self.when == When::End => Change::Repair,
             Command::Set(
-                Setting::PreVote(_) | Setting::CheckQuorum(_) | Setting::Storage(_) | Setting::Noop(_),
+                Setting::PreVote(_)
+                | Setting::CheckQuorum(_)
+                | Setting::Storage(_)
+                | Setting::Noop(_)
+                | Setting::Reads(_),
             ) => Change::Switch,
             Command::Set(_) => Change::Amount,
             Command::Fault(Fault::Crash, _) => Change::Stop,
@@ -166,7 +172,7 @@ fn set_from_start(scenario: &mut Scenario, command: &Command) {
     }
 }
 
-/// Tries what may prevent the first violation of a run, and what may remove its main troubles.
+/// Tries what may prevent the first violation of a run and its stale reads, and what may remove its main troubles.
 #[must_use]
 pub fn remedies(scenario: &Scenario, run: &Run, diagnosis: &Diagnosis) -> Remedies {
     let mut budget = Budget::of(scenario);
@@ -176,6 +182,7 @@ pub fn remedies(scenario: &Scenario, run: &Run, diagnosis: &Diagnosis) -> Remedi
     let troubles = &diagnosis.troubles;
     let mut proof = Proof::new(
         scenario,
+        run,
         diagnosis.until,
         &troubles[..troubles.len().min(MOST_TROUBLES)],
         budget,
@@ -207,6 +214,16 @@ pub fn remedies(scenario: &Scenario, run: &Run, diagnosis: &Diagnosis) -> Remedi
                 Some(place),
             );
         }
+    }
+    if let Err(limit) =
+        stale_reads::add_remedies(scenario, diagnosis, run.violations(), &mut proof, &mut found)
+    {
+        NotJudged::add(
+            &mut not_judged,
+            OpenQuestion::StaleReadRemedies,
+            limit.into(),
+            None,
+        );
     }
     found[sorted_from..].sort_by_key(Remedy::size);
     Remedies { found, not_judged }

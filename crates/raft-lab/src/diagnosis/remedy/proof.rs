@@ -1,14 +1,16 @@
 //! Tries whether clients are better off with a proposal. Each trial goes on after the end of the run, while a client writes.
 
 use super::When;
+use super::measure::RunPair;
+use crate::Run;
 use crate::diagnosis::lines::as_one_run;
 use crate::diagnosis::service::{Period, Service, Spell};
+use crate::diagnosis::totals::Totals;
 use crate::diagnosis::trial::{Budget, TooLong, Trial};
-use crate::diagnosis::words::{ms, plural};
+use crate::diagnosis::words::{ms, quoted};
 use crate::diagnosis::{Effect, Mechanism, Trouble};
-use crate::experiments::Figures;
 use raft_core::Duration;
-use raft_scenario::{Command, Load, LoadKind, Pace, Scenario, Settings, Timed, limits};
+use raft_scenario::{Command, Load, LoadKind, Pace, Scenario, Setting, Settings, Timed, limits};
 use raft_trace::{ClientId, Property, WorldTime};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -34,23 +36,56 @@ pub(super) struct Proof {
     /// The scenario until the end of the run, and then its clients' loads.
     scenario: Scenario,
     until: WorldTime,
-    /// How long a trial goes on after that.
+    ending: Ending,
+    /// How long a trial goes on after the end of the run.
     sequel: Duration,
     budget: Budget,
-    /// The run at its end, from where actions go on.
+    /// The run just before its end, from where actions go on.
     present: Option<Trial>,
     /// The trials without a remedy: whether their seed takes over only at the end of the run, and which seed that is.
     unchanged: BTreeMap<(bool, u64), Attempt>,
+    /// The totals without a remedy and with the scenario's seed: whether the further loads run, and until when.
+    baselines: BTreeMap<(bool, WorldTime), Totals>,
 }
 
-/// A trial, and its figures at the end of the run.
-struct Attempt {
-    trial: Trial,
-    figures: Option<Figures>,
+/// Where the figures of a run stop. Those of its trials must stop at the same point.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Ending {
+    /// At its `end`: after the commands of that instant, but before its messages and timers.
+    Command,
+    /// At its last event, because it is complete and has no `end`.
+    LastEvent,
+    /// After all events up to a given time.
+    Playhead,
+}
+
+/// A trial, and its totals at the end of the run.
+pub(super) struct Attempt {
+    pub(super) trial: Trial,
+    pub(super) at_end: Totals,
 }
 
 impl Proof {
-    pub(super) fn new(scenario: &Scenario, until: WorldTime, troubles: &[Trouble], budget: Budget) -> Proof {
+    pub(super) fn new(
+        scenario: &Scenario,
+        run: &Run,
+        until: WorldTime,
+        troubles: &[Trouble],
+        budget: Budget,
+    ) -> Proof {
+        let end = scenario.ends_at();
+        let has_end = scenario
+            .script
+            .last()
+            .is_some_and(|timed| timed.command == Command::End);
+        let is_complete = until == run.now() && run.world().next_at().is_none_or(|at| at > end);
+        let (ending, until) = if has_end && until == end {
+            (Ending::Command, end)
+        } else if is_complete && until <= end {
+            (Ending::LastEvent, end)
+        } else {
+            (Ending::Playhead, until)
+        };
         let mut scenario = as_one_run(scenario);
         scenario
             .script
@@ -66,10 +101,12 @@ impl Proof {
         Proof {
             scenario,
             until,
+            ending,
             sequel,
             budget,
             present: None,
             unchanged: BTreeMap::new(),
+            baselines: BTreeMap::new(),
         }
     }
 
@@ -88,6 +125,9 @@ impl Proof {
         };
         for other in 0..SEEDS {
             let mut with = self.attempt(&changed, is_action, other)?;
+            if other == 0 && only_postpones(trouble, commands, &with.at_end) {
+                return Ok(None);
+            }
             let Some(end) = self.until_served(&mut with.trial, &trouble.clients)? else {
                 return Ok(None);
             };
@@ -97,15 +137,22 @@ impl Proof {
                 None => self.attempt(&self.scenario.clone(), is_action, other)?,
             };
             let without = self.unchanged.entry(key).or_insert(without);
-            without.trial.advance(end, &mut self.budget)?;
+            without.trial.advance_to_just_before(end, &mut self.budget)?;
             let comparison = Comparison {
                 trouble,
                 with: with.trial.service(),
                 without: without.trial.service(),
                 period: if is_action { self.until } else { WorldTime(0) }..end,
-                figures: with.figures.as_ref().zip(without.figures.as_ref()),
+                at_end: RunPair {
+                    with: &with.at_end,
+                    without: &without.at_end,
+                    since: None,
+                },
                 until: self.until,
                 is_action,
+                changes_timeouts: commands
+                    .iter()
+                    .any(|command| matches!(command, Command::Set(Setting::ElectionTimeout(..)))),
             };
             if !comparison.is_better(other == 0) {
                 return Ok(None);
@@ -117,16 +164,94 @@ impl Proof {
                 }
             }
             if other == 0 {
-                gain.text = comparison.text();
+                let mut text = comparison.at_end.improvement(trouble);
+                // An action shows only after the end of the run. So may a longer timeout, if the run is short.
+                if is_action || text.is_none() && trouble.lasts {
+                    text = self.result_after_sequel(trouble, commands, when, &with)?;
+                }
+                let Some(text) = text else { return Ok(None) };
+                gain.text = text;
             }
         }
         Ok(Some(gain))
     }
 
-    /// The run with these commands and its own seed, up to its end. Actions at the end have just been carried out.
-    pub(super) fn trial(&mut self, commands: &[Command], when: &When) -> Result<Trial, TooLong> {
+    /// The numbers for as long as this attempt went on. If they depend on further loads, the text names these.
+    fn result_after_sequel(
+        &mut self,
+        trouble: &Trouble,
+        commands: &[Command],
+        when: &When,
+        Attempt { trial, at_end }: &Attempt,
+    ) -> Result<Option<String>, TooLong> {
+        let end = trial.until();
+        let loads = self.scenario.script.iter().filter(|timed| timed.at > self.until);
+        let loads: Vec<String> = loads.map(|timed| timed.command.to_string()).collect();
+        // An outage shows without clients.
+        let keeps_loads = loads.is_empty() || trouble.effect != Effect::NoLeader;
+        let with = if keeps_loads {
+            trial.totals()
+        } else {
+            self.totals_after(commands, when, false, end)?
+        };
+        let key = (keeps_loads, end);
+        if !self.baselines.contains_key(&key) {
+            let totals = match self.unchanged.get(&(false, 0)) {
+                Some(known) if keeps_loads && known.trial.until() == end => known.trial.totals(),
+                _ => self.totals_after(&[], &When::End, keeps_loads, end)?,
+            };
+            self.baselines.insert(key, totals);
+        }
+        // Time passes between the last event and the action.
+        let since = match (&self.present, self.ending) {
+            (Some(present), Ending::LastEvent) => &present.totals(),
+            _ => at_end,
+        };
+        let runs = RunPair {
+            with: &with,
+            without: &self.baselines[&key],
+            since: (*when == When::End).then_some(since),
+        };
+        let mut period = match when {
+            When::End => format!("in the next {}", ms(end - self.until)),
+            _ => format!("if the run goes on for another {}", ms(end - self.until)),
+        };
+        if keeps_loads && !loads.is_empty() {
+            period = format!("{period} with {}", quoted(loads.join("; ")));
+        }
+        Ok(runs.improvement(trouble).map(|text| format!("{period}, {text}")))
+    }
+
+    /// The totals at the time `end`, with these commands.
+    fn totals_after(
+        &mut self,
+        commands: &[Command],
+        when: &When,
+        keeps_loads: bool,
+        end: WorldTime,
+    ) -> Result<Totals, TooLong> {
+        let mut scenario = self.scenario.clone();
+        scenario
+            .script
+            .retain(|timed| keeps_loads || timed.at <= self.until);
+        let changed = when.apply(commands, &scenario, self.until);
+        let mut trial = self
+            .attempt(&changed, *when == When::End, 0)?
+            .trial
+            .without_checks();
+        trial.advance_to_just_before(end, &mut self.budget)?;
+        Ok(trial.totals())
+    }
+
+    /// The run with these commands and its own seed, up to its end.
+    pub(super) fn until_end(&mut self, commands: &[Command], when: &When) -> Result<Attempt, TooLong> {
         let changed = when.apply(commands, &self.scenario, self.until);
-        let mut trial = self.attempt(&changed, *when == When::End, 0)?.trial;
+        self.attempt(&changed, *when == When::End, 0)
+    }
+
+    /// The same, but actions at the end have just been carried out.
+    pub(super) fn trial(&mut self, commands: &[Command], when: &When) -> Result<Trial, TooLong> {
+        let mut trial = self.until_end(commands, when)?.trial;
         trial.advance(self.until + Duration(1), &mut self.budget)?;
         Ok(trial)
     }
@@ -134,22 +259,39 @@ impl Proof {
     /// A trial at the end of the run. For an action, another seed takes over only there, because the action is about this very state.
     fn attempt(&mut self, scenario: &Scenario, is_action: bool, other: u64) -> Result<Attempt, TooLong> {
         let seed = scenario.seed.wrapping_add(other);
-        let trial = if is_action {
+        let mut trial = if is_action {
             let present = self.present.get_or_insert_with(|| Trial::checked(&self.scenario));
-            present.advance(self.until, &mut self.budget)?;
-            let mut trial = present.branch(&scenario.script);
-            trial.reseed(seed);
-            trial
+            present.advance_to_just_before(self.until, &mut self.budget)?;
+            present.branch(&scenario.script)
         } else {
-            let mut trial = Trial::checked(&Scenario {
+            Trial::checked(&Scenario {
                 seed,
                 ..scenario.clone()
-            });
-            trial.advance(self.until, &mut self.budget)?;
-            trial
+            })
         };
-        let figures = trial.figures();
-        Ok(Attempt { trial, figures })
+        let at_end = self.advance_to_end(&mut trial, &scenario.script)?;
+        trial.reseed(seed);
+        Ok(Attempt { trial, at_end })
+    }
+
+    /// Runs a trial with this script to the end of the run. Returns the totals that a run of its own would report.
+    fn advance_to_end(&mut self, trial: &mut Trial, script: &[Timed]) -> Result<Totals, TooLong> {
+        if self.ending != Ending::Command {
+            trial.advance(self.until, &mut self.budget)?;
+            return Ok(if self.ending == Ending::LastEvent {
+                trial.totals_at_last_event()
+            } else {
+                trial.totals()
+            });
+        }
+        trial.advance_to_just_before(self.until, &mut self.budget)?;
+        let mut script = script.to_vec();
+        script.retain(|timed| timed.at <= self.until);
+        script.push(Timed::new(self.until, Command::End));
+        let mut ended = trial.branch(&script);
+        ended.advance(self.until, &mut self.budget)?;
+        trial.advance(self.until, &mut self.budget)?;
+        Ok(ended.totals())
     }
 
     /// Lets a trial go on, and once more if clients wait at its end. Returns the end, or `None` if they still wait.
@@ -160,7 +302,7 @@ impl Proof {
     ) -> Result<Option<WorldTime>, TooLong> {
         for sequels in 1..=2 {
             let end = self.until + Duration(sequels * self.sequel.0);
-            trial.advance(end, &mut self.budget)?;
+            trial.advance_to_just_before(end, &mut self.budget)?;
             let service = trial.service();
             let lately = WorldTime(end.0 - self.sequel.0 / 4)..end;
             let is_answered = |clients: &[ClientId]| service.answers(clients, &lately) > 0;
@@ -171,6 +313,13 @@ impl Proof {
         }
         Ok(None)
     }
+}
+
+/// Whether rarer snapshots merely spare the follower its snapshot in this run. That says nothing about the next time that it needs one.
+fn only_postpones(trouble: &Trouble, commands: &[Command], with: &Totals) -> bool {
+    let follower = trouble.mechanism.follower().and_then(|id| with.servers.get(&id));
+    matches!(commands, [Command::Set(Setting::SnapshotEvery(_))])
+        && follower.is_some_and(|server| !server.needed_snapshot)
 }
 
 /// Loads for the clients in trouble that have none at the end of the scenario. If no client has one then, a new client gets one.
@@ -216,11 +365,12 @@ struct Comparison<'a> {
     without: Service,
     /// From when the proposal acts to the end of the trials.
     period: Period,
-    /// The figures at the end of the run, with the proposal and without it.
-    figures: Option<(&'a Figures, &'a Figures)>,
+    /// The totals at the end of the run.
+    at_end: RunPair<'a>,
     /// The end of the run.
     until: WorldTime,
     is_action: bool,
+    changes_timeouts: bool,
 }
 
 impl Comparison<'_> {
@@ -260,17 +410,30 @@ impl Comparison<'_> {
         let stake = match self.is_action {
             true => without,
             false => self.without.time_of(&trouble.period(), |spell| {
-                spell.effect == trouble.effect && spell.concerns(&trouble.clients)
+                spell.effect == trouble.effect
+                    && spell.concerns(&trouble.clients)
+                    && trouble.is_on_same_server(spell)
             }),
         };
-        (without.0.saturating_sub(with.0), stake.0)
+        let mut gain = without.0.saturating_sub(with.0);
+        if trouble.effect == Effect::NoLeader && self.changes_timeouts && !trouble.lasts {
+            // With longer timeouts, a longer outage counts as ordinary and has no spell.
+            let RunPair { with, without, .. } = self.at_end;
+            gain = gain.min(
+                without
+                    .without_working_leader
+                    .0
+                    .saturating_sub(with.without_working_leader.0),
+            );
+        }
+        (gain, stake.0)
     }
 
     /// Whether clients get more answers or wait less, if they asked during the trouble. A follower that stays behind costs them nothing.
     fn is_noticed(&self) -> bool {
         let (with, without) = self.answers(&self.period);
         let (meanwhile, _) = self.answers(&(self.trouble.first..self.until));
-        let waits_less = self.figures.and_then(shorter_gap).is_some();
+        let waits_less = self.at_end.halves_wait();
         with > without
             || waits_less
             || self.trouble.effect == Effect::Behind
@@ -286,7 +449,7 @@ impl Comparison<'_> {
     /// For how long these clients are not served, or a follower stays behind.
     fn time_lost(&self, period: &Period) -> (Duration, Duration) {
         let counts = |spell: &Spell| match self.trouble.effect {
-            Effect::Behind => spell.effect == Effect::Behind,
+            Effect::Behind => spell.effect == Effect::Behind && self.trouble.is_on_same_server(spell),
             _ => spell.stops(&self.trouble.clients),
         };
         (
@@ -294,66 +457,4 @@ impl Comparison<'_> {
             self.without.time_of(period, counts),
         )
     }
-
-    /// `1 election instead of 79, 190 ms without a leader instead of 4474 ms`.
-    fn text(&self) -> String {
-        let told = if self.is_action {
-            self.period.clone()
-        } else {
-            WorldTime(0)..self.until
-        };
-        let ((answers, before), (lost, lost_before)) = (self.answers(&told), self.time_lost(&told));
-        let (lost, lost_before) = (ms(lost), ms(lost_before));
-        let main = match self.trouble.effect {
-            Effect::Behind => format!("a follower stays behind for {lost} instead of {lost_before}"),
-            Effect::NoLeader if self.is_action => format!("{lost} without service instead of {lost_before}"),
-            _ if answers > before => format!("{} instead of {before}", plural(answers, "answer")),
-            _ => format!("{lost} without service instead of {lost_before}"),
-        };
-        if self.is_action {
-            return format!("in the next {}, {main}", ms(told.end - told.start));
-        }
-        let parts = self.figures.map(better_figures).unwrap_or_default();
-        if parts.is_empty() || self.trouble.effect == Effect::FewAnswers {
-            main
-        } else {
-            parts.join(", ")
-        }
-    }
-}
-
-/// The figures that are much better with a proposal than without it.
-fn better_figures((with, without): (&Figures, &Figures)) -> Vec<String> {
-    let mut parts = Vec::new();
-    if let (Some(with), Some(without)) = (&with.raft, &without.raft) {
-        if halves(with.elections, without.elections) {
-            parts.push(format!(
-                "{} instead of {}",
-                plural(with.elections, "election"),
-                without.elections
-            ));
-        }
-        let (now, before) = (with.without_leader_us, without.without_leader_us);
-        if halves(now, before) {
-            parts.push(format!(
-                "{} without a leader instead of {}",
-                ms(Duration(now)),
-                ms(Duration(before))
-            ));
-        }
-    }
-    if let Some((now, before)) = shorter_gap((with, without)) {
-        parts.push(format!("no write for {} instead of {}", ms(now), ms(before)));
-    }
-    parts
-}
-
-/// The longest times without an acknowledged write, if a proposal halves that time.
-fn shorter_gap((with, without): (&Figures, &Figures)) -> Option<(Duration, Duration)> {
-    let (now, before) = with.longest_write_gap_us.zip(without.longest_write_gap_us)?;
-    halves(now, before).then_some((Duration(now), Duration(before)))
-}
-
-fn halves(now: u64, before: u64) -> bool {
-    before > 0 && 2 * now <= before
 }

@@ -19,8 +19,9 @@ pub(super) fn proposals(scenario: &Scenario, diagnosis: &Diagnosis, trouble: &Tr
     let rules = rules_off(scenario, diagnosis.until)
         .into_iter()
         .map(|rule| vec![Setting::Rule(rule, true)]);
-    let others = helpful(trouble, &now)
+    let others = longer_quorum_timeouts(trouble, &now)
         .into_iter()
+        .chain(helpful(trouble, &now))
         .filter(|settings| settings.iter().all(changes));
     rules
         .chain(others)
@@ -130,6 +131,34 @@ fn helpful(trouble: &Trouble, now: &Settings) -> Vec<Vec<Setting>> {
         | Mechanism::NoLeaderYet
         | Mechanism::LeaderRemoved { .. } => Vec::new(),
     }
+}
+
+/// A fixed `quorum-timeout` does not grow with the election timeout. It must cover a heartbeat interval and a round trip.
+fn longer_quorum_timeouts(trouble: &Trouble, now: &Settings) -> Vec<Vec<Setting>> {
+    let is_timing = matches!(
+        trouble.mechanism,
+        Mechanism::LateReplies { .. }
+            | Mechanism::SlowLinks
+            | Mechanism::SlowDisks
+            | Mechanism::RareHeartbeats
+            | Mechanism::LostMessages
+            | Mechanism::Unknown
+    );
+    let Some(timeout) = now.quorum_timeout.filter(|_| now.check_quorum && is_timing) else {
+        return Vec::new();
+    };
+    let Measured { disk, link, .. } = trouble.measured;
+    let least = (now.heartbeat.0 + 2 * link.0 + disk.0).max(2 * timeout.0);
+    let setting = |time| Setting::QuorumTimeout(Some(round_up(Duration(time)).min(*limits::TIMER.end())));
+    // The second one also survives a few lost messages, and the third elections that are as slow as the replies.
+    vec![
+        vec![setting(least)],
+        vec![setting(4 * least)],
+        vec![
+            setting(least),
+            longer_timeout(now.election_timeouts(), &trouble.measured),
+        ],
+    ]
 }
 
 /// An election timeout in which a vote can be asked for and counted twice.
