@@ -2,9 +2,9 @@
 
 use crate::region::BETWEEN;
 use crate::text::spelling::Name;
-use crate::{Link, RegionName};
+use crate::{Link, Ppm, RegionName};
 use raft_core::NodeId;
-use raft_trace::Endpoint;
+use raft_trace::{Endpoint, LinkLoss};
 use std::fmt::{self, Display, Formatter};
 
 /// For which links or servers a setting is.
@@ -50,15 +50,22 @@ pub(crate) trait Stored<T> {
     fn new(value: T, servers: u32) -> Self;
 
     fn set(&mut self, scope: Scope, value: T);
+
+    /// Whether everything in the scope has this value.
+    fn has(&self, scope: Scope, value: T) -> bool;
 }
 
-impl<T> Stored<T> for T {
+impl<T: PartialEq> Stored<T> for T {
     fn new(value: T, _: u32) -> T {
         value
     }
 
     fn set(&mut self, _: Scope, value: T) {
         *self = value;
+    }
+
+    fn has(&self, _: Scope, value: T) -> bool {
+        *self == value
     }
 }
 
@@ -80,7 +87,7 @@ impl<T> PerServer<T> {
     }
 }
 
-impl<T: Copy> Stored<T> for PerServer<T> {
+impl<T: Copy + PartialEq> Stored<T> for PerServer<T> {
     fn new(value: T, servers: u32) -> PerServer<T> {
         PerServer(vec![value; servers as usize])
     }
@@ -89,6 +96,13 @@ impl<T: Copy> Stored<T> for PerServer<T> {
         match scope {
             Scope::Server(NodeId(n)) => self.0[n as usize - 1] = value,
             _ => self.0.fill(value),
+        }
+    }
+
+    fn has(&self, scope: Scope, value: T) -> bool {
+        match scope {
+            Scope::Server(id) => *self.of(id) == value,
+            _ => self.0.iter().all(|own| *own == value),
         }
     }
 }
@@ -126,6 +140,16 @@ impl<T> PerLink<T> {
     }
 }
 
+impl LinkLoss for PerLink<Ppm> {
+    fn is_total(&self, from: Endpoint, to: Endpoint) -> bool {
+        from != to && *self.of(from, to) == Ppm::ALL
+    }
+
+    fn may_be_total(&self) -> bool {
+        self.others == Ppm::ALL || self.values.contains(&Ppm::ALL)
+    }
+}
+
 impl<T: Copy + PartialEq> Stored<T> for PerLink<T> {
     fn new(value: T, servers: u32) -> PerLink<T> {
         PerLink {
@@ -145,6 +169,13 @@ impl<T: Copy + PartialEq> Stored<T> for PerLink<T> {
                 self.values[position] = value;
             }
             _ => *self = Stored::new(value, self.servers),
+        }
+    }
+
+    fn has(&self, scope: Scope, value: T) -> bool {
+        match scope {
+            Scope::Link(Link { from, to }) => *self.of(from, to) == value,
+            _ => self.others == value && self.values.iter().all(|own| *own == value),
         }
     }
 }

@@ -104,6 +104,20 @@ macro_rules! settings {
                 }
             }
 
+            /// Whether this setting is already in force. Panics like [`Settings::apply`].
+            #[must_use]
+            pub fn has(&self, setting: &Setting) -> bool {
+                let scope = setting.scope();
+                if let Scope::Regions(a, b) = scope {
+                    let links = links_between(&self.regions, a, b);
+                    return links.into_iter().all(|link| self.has(&setting.with_scope(Scope::Link(link))));
+                }
+                match *setting {
+                    $(Setting::$variant(.., value) => self.$field.has(scope, value),)*
+                    Setting::Rule(rule, is_on) => self.rules.enforces(rule) == is_on,
+                }
+            }
+
             /// Changes one setting. A setting without a link or server applies to all of them, and also replaces values that
             /// were set for a single one.
             ///

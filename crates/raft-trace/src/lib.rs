@@ -39,7 +39,8 @@ mod violation;
 pub use cluster::{ClientState, ClusterState, InFlight, Invocation};
 pub use event::{Event, Order, OrderLostBecause, TraceEvent};
 pub use facts::{
-    AcknowledgedWrite, Completion, LogPositions, OpenOperation, Operations, Reachability, Topology, is_quorum,
+    AcknowledgedWrite, Completion, LinkLoss, LogPositions, OpenOperation, Operations, Reachability, Topology,
+    is_quorum,
 };
 pub use fate::Fate;
 pub use fingerprint::Fingerprint;

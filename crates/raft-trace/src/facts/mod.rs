@@ -7,5 +7,5 @@ mod topology;
 
 pub use log_positions::LogPositions;
 pub use operations::{AcknowledgedWrite, Completion, OpenOperation, Operations};
-pub use reachability::Reachability;
+pub use reachability::{LinkLoss, Reachability};
 pub use topology::{Topology, is_quorum};

@@ -1,7 +1,17 @@
 //! Which messages the network lets through.
 
 use crate::{Endpoint, Event};
+use std::fmt::Debug;
 use std::sync::Arc;
+
+/// The `loss` setting of each link. It comes from the scenario, because no event reports the initial settings.
+pub trait LinkLoss: Debug + Send + Sync {
+    /// Whether every message in this direction is lost.
+    fn is_total(&self, from: Endpoint, to: Endpoint) -> bool;
+
+    /// False if that holds for no link, which is the usual case.
+    fn may_be_total(&self) -> bool;
+}
 
 /// The partition and the links that are cut.
 #[derive(Clone, Debug, Default)]
