@@ -122,6 +122,10 @@ impl Client {
         self.on_load(None, env);
     }
 
+    pub(crate) fn has_load(&self) -> bool {
+        self.load.is_active()
+    }
+
     /// Ends the load. The current operation continues.
     pub(crate) fn stop_load(&mut self, env: &mut Environment) {
         self.load.set(None);

@@ -4,6 +4,7 @@ use crate::World;
 use crate::client::{Client, PendingOperation};
 use crate::disk::difference;
 use crate::environment::SettingChange;
+use crate::no_effect::NoEffect;
 use crate::server::Server;
 use raft_core::{Durable, Duration, NodeId};
 use raft_scenario::{Command, Fault, LEADER, Link, Load, Scope, Setting};
@@ -11,14 +12,14 @@ use raft_trace::{ClientId, Endpoint, Event, Order, OrderLostBecause, Packet, Seq
 use std::sync::Arc;
 
 impl World {
-    /// Carries out a command, with the server that leads now in the place of `leader`.
-    pub(crate) fn execute(&mut self, command: &Command) {
+    /// Carries out a command, with the server that leads now in the place of `leader`. Returns why it had no effect, unless an event says so.
+    pub(crate) fn execute(&mut self, command: &Command) -> Option<NoEffect> {
         if !command.names(Endpoint::Server(LEADER)) {
-            return self.carry_out(command);
+            return self.attempt(command);
         }
         let because = match self.leader() {
             Some(server) => match command.led_by(server) {
-                Some(command) => return self.carry_out(&command),
+                Some(command) => return self.attempt(&command),
                 None => OrderLostBecause::IsLeader { server },
             },
             None => OrderLostBecause::NoLeader,
@@ -32,6 +33,14 @@ impl World {
             },
         };
         self.env.record(None, Event::OrderLost { order, because });
+        None
+    }
+
+    fn attempt(&mut self, command: &Command) -> Option<NoEffect> {
+        let (redundant, before) = (self.why_redundant(command), self.env.recorder.events.0.len());
+        self.carry_out(command);
+        let last = self.env.recorder.events.0[before..].last();
+        redundant.or_else(|| self.why_ignored(command, last.map(|last| &last.event)))
     }
 
     /// Carries out a command. A command without effect leaves no event: for example a crash of a server that is down, a
@@ -270,12 +279,7 @@ impl World {
     }
 
     fn set(&mut self, setting: &Setting) {
-        let known = match setting.scope() {
-            Scope::Link(link) => self.has(link.from) && self.has(link.to),
-            Scope::Server(id) => self.has(Endpoint::Server(id)),
-            Scope::All | Scope::Regions(..) => true,
-        };
-        if !known {
+        if !self.has_scope(setting.scope()) {
             return;
         }
         if *setting == Setting::Membership(true) && !self.env.settings.changes_when_applied {
@@ -299,6 +303,14 @@ impl World {
         });
         for server in &mut self.servers {
             server.configure(changed, &mut self.env);
+        }
+    }
+
+    pub(crate) fn has_scope(&self, scope: Scope) -> bool {
+        match scope {
+            Scope::Link(link) => self.has(link.from) && self.has(link.to),
+            Scope::Server(id) => self.has(Endpoint::Server(id)),
+            Scope::All | Scope::Regions(..) => true,
         }
     }
 

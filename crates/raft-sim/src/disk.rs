@@ -170,6 +170,11 @@ impl Disk {
         self.syncing.is_some()
     }
 
+    /// Whether a stall still waits for a batch.
+    pub(crate) fn has_unused_stall(&self) -> bool {
+        self.stall > Duration(0) && self.pending.is_empty()
+    }
+
     pub(crate) fn is_stalled(&self) -> bool {
         self.stalled
     }

@@ -14,6 +14,7 @@ mod link_state;
 mod load;
 mod memory;
 mod network;
+mod no_effect;
 mod packet_size;
 mod proposals;
 mod random;
@@ -31,6 +32,7 @@ pub use drawn_times::draw_times;
 pub use environment::{RaftStep, SettingChange};
 pub use histories::{random_history, random_history_of};
 pub use library::{Library, Reaction, Stimulus};
+pub use no_effect::NoEffect;
 pub use packet_size::{HEADER, bytes_of};
 pub use random::{
     BrokenAssumption, ScenarioRng, random_scenario, random_scenario_without, scenario_breaking,

@@ -34,6 +34,10 @@ impl LoadGenerator {
         self.load = load;
     }
 
+    pub(crate) fn is_active(&self) -> bool {
+        self.load.is_some()
+    }
+
     /// For a load with fixed intervals: the interval, and how many operations may wait.
     pub(crate) fn every(&self) -> Option<(Duration, u32)> {
         match self.load.as_ref()?.pace {

@@ -7,6 +7,7 @@ use crate::drawn_times::drawn;
 use crate::environment::{Environment, SettingChange};
 use crate::library::{Library, Stimulus};
 use crate::network::Network;
+use crate::no_effect::NoEffect;
 use crate::recorder::{Buffer, EventRecorder};
 use crate::seeded_rng::SeededRng;
 use crate::server::Server;
@@ -33,9 +34,11 @@ pub struct World {
     pub(crate) clients: Vec<Client>,
     pub(crate) env: Environment,
     /// The commands, sorted by time. The last one is `end`.
-    script: Arc<Vec<Timed>>,
+    pub(crate) script: Arc<Vec<Timed>>,
     /// How many commands have been carried out.
     done: u32,
+    /// The positions of the commands that had no immediate effect.
+    pub(crate) without_effect: Vec<(u32, NoEffect)>,
     /// What happens next, and when. `None` after the end of the scenario.
     next: Option<(WorldTime, Next)>,
 }
@@ -99,6 +102,7 @@ impl World {
             },
             script: with_end(&scenario.script, SeededRng::new(scenario.seed)),
             done: 0,
+            without_effect: Vec::new(),
             next: Some((WorldTime(0), Next::Begin)),
         }
     }
@@ -413,8 +417,10 @@ impl World {
             Some(timed) if self.seq().0 <= EVENTS => &timed.command,
             _ => &Command::End,
         };
+        if let Some(reason) = self.execute(command) {
+            self.without_effect.push((self.done, reason));
+        }
         self.done += 1;
-        self.execute(command);
     }
 
     /// Records the last event.

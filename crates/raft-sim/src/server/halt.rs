@@ -35,7 +35,7 @@ impl Server {
         self.halted.as_ref().is_some_and(|halted| halted.paused)
     }
 
-    pub(super) fn is_blocked(&self) -> bool {
+    pub(crate) fn is_blocked(&self) -> bool {
         self.halted.as_ref().is_some_and(|halted| halted.blocked)
     }
 
