@@ -110,10 +110,10 @@ fn simulate(named: &Named, arguments: &Arguments) -> Result<(), String> {
     // Events are written as they happen, so a long run needs no more memory than a short one.
     let mut play = |mut trace: Option<&mut Sink>| {
         let mut written = Ok(());
-        run.observe_until(named.scenario.ends_at(), |event| {
+        run.observe_with_settings(named.scenario.ends_at(), |event, settings| {
             progress.iter_mut().for_each(|progress| progress.observe(event));
             figures.observe(event);
-            observer.observe(event);
+            observer.observe(event, settings);
             history.observe(event);
             if let Some(trace) = &mut trace
                 && written.is_ok()

@@ -1,13 +1,19 @@
-//! The operator's orders that nobody carried out.
+//! The operator's orders that nobody carried out, and the commands that had no effect.
 
-use raft_core::{ChangeRefusal, NodeId, Note, TransferRefusal};
+mod transfers;
+
+use raft_core::{Body, ChangeRefusal, NodeId, Note, Role, TransferRefusal};
 use raft_scenario::{Command, Fault, LEADER, Scenario};
-use raft_trace::{Event, Order, OrderLostBecause, Seq, TraceEvent, WorldTime};
+use raft_sim::{NoEffect, World};
+use raft_trace::{Event, Order, OrderLostBecause, Packet, Seq, TraceEvent, WorldTime};
+use transfers::Transfers;
 
 /// The trace does not tell `crash leader` from `pause leader`, so these words stand for all such commands.
 const STOP: &str = "stop the leader";
 
-/// An order that was refused, reached no server, or was given up.
+const NOT_CARRIED_OUT: &str = "was not carried out";
+
+/// An order that was refused, reached no server, was given up, or had no effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RefusedOrder {
     /// When it was given.
@@ -16,6 +22,8 @@ pub struct RefusedOrder {
     pub command: String,
     /// Why nothing came of it: `S1 refused, because it is not the leader`.
     pub why: String,
+    /// What came of it: `was not carried out`, `had no effect`.
+    pub(crate) outcome: &'static str,
 }
 
 impl RefusedOrder {
@@ -42,57 +50,133 @@ impl RefusedOrder {
             STOP => format!("The command to {STOP}"),
             line => format!("`{line}`"),
         };
-        format!("{order} at {at} ms was not carried out: {}.", self.why)
+        format!("{order} at {at} ms {}: {}.", self.outcome, self.why)
     }
 }
 
 /// Follows the orders and their answers.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Orders {
-    given: Vec<(Seq, WorldTime, NodeId, Order)>,
-    pub(crate) refused: Vec<RefusedOrder>,
+    given: Vec<(Seq, WorldTime, Order)>,
+    refused: Vec<RefusedOrder>,
+    transfers: Transfers,
 }
 
 impl Orders {
     #[inline]
     pub(crate) fn observe(&mut self, event: &TraceEvent) {
         // Sweeps pass every event, so the others must not cost a call.
-        if let Event::Ordered { .. } | Event::OrderLost { .. } | Event::Noted { .. } = event.event {
-            self.follow(event);
-        }
-    }
-
-    #[inline(never)]
-    fn follow(&mut self, event: &TraceEvent) {
         match &event.event {
-            Event::Ordered { server, order } => {
-                self.given.push((event.seq, event.at, *server, order.clone()));
-            }
-            Event::OrderLost { order, because } => {
-                let (server, why) = why_lost(*because);
-                self.refuse(event.at, command(order, server), why);
-            }
-            Event::Noted { server, note } => {
-                let Some(why) = why_refused(note, *server) else {
-                    return;
-                };
-                // A server gives up a transfer after a timeout, so that note has no order as its cause.
-                let is_answered = |(seq, _, to, order): &&(Seq, WorldTime, NodeId, Order)| match note {
-                    Note::TransferAborted { to: heir } => {
-                        to == server && *order == Order::Transfer { to: *heir }
-                    }
-                    _ => event.cause == Some(*seq),
-                };
-                if let Some((_, at, _, order)) = self.given.iter().rfind(is_answered) {
-                    self.refuse(*at, command(order, *server), why);
-                }
+            Event::Ordered { .. } | Event::OrderLost { .. } | Event::Noted { .. } => self.follow(event),
+            Event::Sent {
+                packet: Packet::Raft { message },
+                ..
+            } if matches!(message.body, Body::RequestVote { transfer: true, .. }) => {
+                self.transfers.campaigns(message.from, message.term);
             }
             _ => {}
         }
     }
 
+    /// All that came to nothing in this world, in order of time. `end` is the end of its scenario.
+    pub(crate) fn refused(&self, world: &World, end: WorldTime) -> Vec<RefusedOrder> {
+        let mut all = ignored_commands(world, end);
+        all.extend(self.refused.iter().cloned().chain(self.transfers.failed()));
+        all.sort_by_cached_key(|order| order.at.0);
+        all
+    }
+
+    #[inline(never)]
+    fn follow(&mut self, event: &TraceEvent) {
+        match &event.event {
+            Event::Ordered { order, .. } => {
+                self.given.push((event.seq, event.at, order.clone()));
+            }
+            Event::OrderLost { order, because } => {
+                let (server, why) = why_lost(*because);
+                self.refuse(event.at, command(order, server), why);
+            }
+            Event::Noted { server, note } => self.note(*server, note, event.cause),
+            _ => {}
+        }
+    }
+
+    fn note(&mut self, server: NodeId, note: &Note, cause: Option<Seq>) {
+        let answered = || self.given.iter().rfind(|(seq, ..)| Some(*seq) == cause);
+        match *note {
+            Note::TransferStarted { to } => {
+                if let Some((_, at, _)) = answered() {
+                    self.transfers.started(*at, server, to);
+                }
+            }
+            Note::TransferAborted { to } => self.transfers.aborted(server, to),
+            Note::Became {
+                role: Role::Leader,
+                term,
+            } => self.transfers.elected(server, term),
+            _ => {
+                if let Some(why) = why_refused(note, server)
+                    && let Some((_, at, order)) = answered()
+                {
+                    self.refuse(*at, command(order, server), why);
+                }
+            }
+        }
+    }
+
     fn refuse(&mut self, at: WorldTime, command: String, why: String) {
-        self.refused.push(RefusedOrder { at, command, why });
+        self.refused.push(RefusedOrder {
+            at,
+            command,
+            why,
+            outcome: NOT_CARRIED_OUT,
+        });
+    }
+}
+
+/// The commands that had no effect, with any protocol. `end` is the end of the scenario.
+#[must_use]
+pub fn ignored_commands(world: &World, end: WorldTime) -> Vec<RefusedOrder> {
+    let is_over = world.next_at().is_none_or(|at| at > end);
+    let mut ignored = Vec::new();
+    for (timed, reason) in world.commands_without_effect(is_over) {
+        ignored.push(RefusedOrder {
+            at: timed.at,
+            command: timed.command.to_string(),
+            why: why_ignored(&timed.command, reason),
+            outcome: match reason {
+                NoEffect::SameValue => "changed no setting",
+                NoEffect::NotVoter => "started no election",
+                _ => "had no effect",
+            },
+        });
+    }
+    ignored
+}
+
+fn why_ignored(command: &Command, reason: NoEffect) -> String {
+    let (servers_were, them) = match command {
+        Command::Fault(_, ids) if ids.len() > 1 => ("the servers were", "them"),
+        _ => ("the server was", "it"),
+    };
+    match reason {
+        NoEffect::Up => format!("{servers_were} already up; `crash` {them} first"),
+        NoEffect::Down => format!("{servers_were} down"),
+        NoEffect::Unpowered => "the power was already off".into(),
+        NoEffect::NotRunning => format!("{servers_were} paused or down"),
+        NoEffect::NotPaused => format!("{servers_were} not paused"),
+        NoEffect::Leader => "the server was a leader, which has no election timer".into(),
+        NoEffect::NotVoter => "the server was not a voter".into(),
+        NoEffect::NothingToCompact => "the log had no applied entries to compact".into(),
+        NoEffect::IdleDisk(_) => "the disk had nothing to write afterwards".into(),
+        NoEffect::InForce | NoEffect::SameValue => "it was already in force".into(),
+        NoEffect::NothingToHeal => "no `partition` or `cut` was in force".into(),
+        NoEffect::NotCut => "no `cut` of this link was in force".into(),
+        NoEffect::NotInFlight => "the message was not in flight".into(),
+        NoEffect::Unmatched(_) => "it was still waiting for a matching message at the end".into(),
+        NoEffect::TooManyPlans => "too many commands were already waiting for a message".into(),
+        NoEffect::NoLoad => "the client had no load".into(),
+        NoEffect::Zero => "its duration was zero".into(),
     }
 }
 
@@ -137,11 +221,6 @@ fn why_refused(note: &Note, server: NodeId) -> Option<String> {
             TransferRefusal::NotLeader => "it was not the leader",
             TransferRefusal::NotAnotherVoter => "only another voter can take over",
         },
-        Note::TransferAborted { to } => {
-            return Some(format!(
-                "{server} gave up, because {to} did not take over in time"
-            ));
-        }
         _ => return None,
     };
     Some(format!("{server} refused, because {because}"))

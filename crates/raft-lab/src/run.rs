@@ -1,7 +1,7 @@
 //! One run of a scenario: the loop in which a world makes events and the monitor checks them. Sessions, experiments and searches all use it.
 
 use crate::expected::refute;
-use raft_scenario::{Command, ConsoleLine, Expected, Scenario, Timed};
+use raft_scenario::{Command, ConsoleLine, Expected, Scenario, Settings, Timed};
 use raft_sim::World;
 use raft_trace::linearizability::Verdict;
 use raft_trace::{
@@ -26,15 +26,13 @@ pub struct Run<O = Totals> {
 /// Follows the events of a [`Run`].
 pub trait Observer {
     /// Gets the events of one step of the world. Some steps have none.
-    fn observe(&mut self, moment: &[TraceEvent]);
-
-    /// Gets the world after these events, for what no event reports.
-    fn inspect(&mut self, _: &World) {}
-}
-
-impl Observer for () {
     fn observe(&mut self, _: &[TraceEvent]) {}
+
+    /// Gets the same events and the world after them, for what no event reports.
+    fn inspect(&mut self, _: &[TraceEvent], _: &World) {}
 }
+
+impl Observer for () {}
 
 /// Clones are as cheap as those of the observer. A clone has no last [moment](Run::moment).
 impl<O: Clone> Clone for Run<O> {
@@ -88,10 +86,11 @@ impl<O: Observer> Run<O> {
 
     fn follow(&mut self) {
         if self.is_checked {
-            self.moment.iter().for_each(|event| self.monitor.observe(event));
+            self.monitor
+                .observe_step(&self.moment, &self.world.settings().loss);
         }
         self.observer.observe(&self.moment);
-        self.observer.inspect(&self.world);
+        self.observer.inspect(&self.moment, &self.world);
     }
 
     /// Makes a run that has not begun record the steps of its servers, like [`World::record_steps`].
@@ -274,6 +273,19 @@ impl Run {
     /// Like [`Run::until`], and calls `observe` with every event.
     pub fn observe_until(&mut self, until: WorldTime, mut observe: impl FnMut(&TraceEvent)) {
         while self.observe_some(until, u32::MAX, &mut observe) {}
+    }
+
+    /// Like [`Run::observe_until`], and also passes the settings in force after each event.
+    pub fn observe_with_settings(
+        &mut self,
+        until: WorldTime,
+        mut observe: impl FnMut(&TraceEvent, &Settings),
+    ) {
+        while self.observe_some(until, 1, |_| ()) {
+            for event in &self.moment {
+                observe(event, self.world.settings());
+            }
+        }
     }
 
     /// Like [`Run::observe_until`], but runs at most this many moments. Returns whether there are more.

@@ -218,3 +218,35 @@ fn a_run_warns_of_what_its_values_do_not_show() {
         ["the slowest write was still in flight at the end, and is not counted"]
     );
 }
+
+#[test]
+fn availability_warns_of_a_leader_that_does_not_work() {
+    let warnings = |fault: &str| {
+        let text = format!(
+            "servers 3;measure availability;@0s timeout S1;@0s load C1 put every 100ms;@1s {fault};@10s end"
+        );
+        sweep(&text).run(0, 0).expect("a short run").warnings.join("\n")
+    };
+    for (fault, start) in [
+        (
+            "cut S2->S1 S3->S1",
+            "there was no working leader for about 9 of 10 s",
+        ),
+        (
+            "cut S2->S1 S3->S1;@1600ms heal",
+            "there was no working leader for about 0.6 of 10 s",
+        ),
+        ("stall S2 S3 60s", "no write was acknowledged for about 9 of 10 s"),
+        ("restart S1", "`restart S1` had no effect"),
+    ] {
+        assert!(warnings(fault).starts_with(start), "{fault}: {}", warnings(fault));
+    }
+    for fault in [
+        "crash S1",
+        "crash S2 S3",
+        "partition S1 | S2 S3 C1",
+        "load C1 stop",
+    ] {
+        assert_eq!(warnings(fault), "", "{fault}");
+    }
+}

@@ -21,7 +21,7 @@ mod terms;
 mod votes;
 
 use crate::linearizability::Verdict;
-use crate::{Event, Evidence, Packet, Seq, TraceEvent, Violation, WorldTime};
+use crate::{Event, Evidence, LinkLoss, Packet, Seq, TraceEvent, Violation, WorldTime};
 use appended::Appended;
 use atomicity::Atomicity;
 pub use atomicity::Wait;
@@ -164,6 +164,16 @@ impl Monitor {
         }
     }
 
+    /// Checks the events of one step. `loss` is the setting after it: for Progress, a link that loses every message counts as cut.
+    #[inline]
+    pub fn observe_step(&mut self, events: &[TraceEvent], loss: &(impl LinkLoss + Clone + 'static)) {
+        // Only the first event of a step can change a setting.
+        if let Some(first) = events.first() {
+            self.progress.topology.follow_loss(&first.event, loss);
+        }
+        events.iter().for_each(|event| self.observe(event));
+    }
+
     /// Whether any event, even a quiet one, can reveal a violation: because the cluster has made no progress for too
     /// long, or because a configuration change depends on the next event.
     #[inline]
@@ -194,10 +204,10 @@ impl Monitor {
             | Event::Kept { .. } => {}
             Event::Sent {
                 message: id,
-                packet: Packet::Raft { message },
+                packet: packet @ Packet::Raft { message },
                 arrives,
             } => {
-                self.progress.sent(event.at, *id, *arrives);
+                self.progress.sent(event.at, *id, packet, *arrives);
                 self.observe_message(message);
             }
             Event::Written { server, write } => self.write(*server, write),

@@ -5,6 +5,7 @@ use crate::input::Named;
 use crate::own;
 use raft_core::{NodeId, Role};
 use raft_lab::Run;
+use raft_lab::diagnosis::ignored_commands;
 use raft_lab::experiments::{Figures, ReadModeStats, RunFigures, impossible_beginning};
 use raft_lab::view::ONE_BY_ONE;
 use raft_scenario::Scenario;
@@ -44,7 +45,13 @@ pub(crate) fn text(named: &Named, run: &Run, figures: &Figures, diagnosed: Optio
         let _ = writeln!(out, "{}", longest_wait(&wait));
     }
     out.push_str(&figures_text(figures, diagnosed));
-    out.push_str(&diagnosed.map(diagnosis::text).unwrap_or_default());
+    if let Some(diagnosed) = diagnosed {
+        out.push_str(&diagnosis::text(diagnosed));
+    } else {
+        for command in ignored_commands(run.world(), named.scenario.ends_at()) {
+            let _ = writeln!(out, "  {}", command.text());
+        }
+    }
     if run.violations().is_empty() {
         let _ = writeln!(out, "  no property violated");
     }

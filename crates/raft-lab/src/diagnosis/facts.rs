@@ -1,6 +1,7 @@
 //! The state of a run, as `raft-trace` derives it from the events.
 
 use raft_core::NodeId;
+use raft_scenario::Settings;
 use raft_trace::{
     ClientId, ClusterState, Event, Operation, Operations, ServerState, Topology, TraceEvent, WorldTime,
 };
@@ -27,7 +28,7 @@ pub(super) struct StaleReads {
 
 impl RunFacts {
     /// Adds the next event. Returns whether the topology may have changed.
-    pub(super) fn observe(&mut self, event: &TraceEvent) -> bool {
+    pub(super) fn observe(&mut self, event: &TraceEvent, settings: &Settings) -> bool {
         match event.event {
             // Nothing here reads the key-value stores, and updating them is costly.
             Event::Applied { server, index } => {
@@ -48,7 +49,7 @@ impl RunFacts {
             }
             _ => self.cluster.apply(event),
         }
-        self.topology.observe(&event.event)
+        self.topology.observe_with_loss(&event.event, &settings.loss)
     }
 
     pub(super) fn server(&self, id: NodeId) -> Option<&ServerState> {

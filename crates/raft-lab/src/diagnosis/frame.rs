@@ -74,7 +74,7 @@ impl DiagnosisFrame {
     pub fn of(scenario: &Scenario, until: WorldTime) -> Option<DiagnosisFrame> {
         let mut run = Run::new(scenario).with_max_events(MOST_EVENTS);
         let mut observer = Observer::default();
-        run.observe_until(until, |event| observer.observe(event));
+        run.observe_with_settings(until, |event, settings| observer.observe(event, settings));
         if run.limit().is_some() {
             return None;
         }

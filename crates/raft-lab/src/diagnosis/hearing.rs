@@ -91,6 +91,11 @@ impl Hearing {
                     self.link = self.link.max(*arrives - at);
                 }
             }
+            Event::Lost { message, because } if is_lost_to_cut(facts, *message, *because) => {
+                if let Some(to) = heartbeat_receiver(facts, *message) {
+                    self.server(to).cut = Some(at);
+                }
+            }
             Event::Lost {
                 message,
                 because: LostBecause::Loss | LostBecause::LinkFull | LostBecause::Dropped,
@@ -98,14 +103,6 @@ impl Hearing {
             | Event::Held { message } => {
                 if let Some(to) = heartbeat_receiver(facts, *message) {
                     self.server(to).lost = Some(at);
-                }
-            }
-            Event::Lost {
-                message,
-                because: LostBecause::Cut,
-            } => {
-                if let Some(to) = heartbeat_receiver(facts, *message) {
-                    self.server(to).cut = Some(at);
                 }
             }
             Event::Committed { server, .. }
@@ -317,6 +314,16 @@ impl Hearing {
     fn server(&mut self, id: NodeId) -> &mut Heard {
         &mut self.servers[place(id)]
     }
+}
+
+/// A link that loses every message counts as cut.
+fn is_lost_to_cut(facts: &RunFacts, id: MessageId, because: LostBecause) -> bool {
+    if because == LostBecause::Loss
+        && let Some(lost) = facts.cluster.message(id)
+    {
+        return !facts.topology.passes(lost.packet.from(), lost.packet.to());
+    }
+    because == LostBecause::Cut
 }
 
 fn heartbeat_receiver(facts: &RunFacts, id: MessageId) -> Option<NodeId> {

@@ -31,7 +31,7 @@ mod trouble;
 mod waiting;
 mod words;
 
-pub use crate::orders::RefusedOrder;
+pub use crate::orders::{RefusedOrder, ignored_commands};
 pub use cause::Cause;
 pub use frame::DiagnosisFrame;
 pub use lines::{ScenarioLine, without};
@@ -67,7 +67,7 @@ pub struct Diagnosis {
     pub leader: Option<NodeId>,
     /// The servers that were removed, but ask for votes now.
     pub removed: Vec<NodeId>,
-    /// The orders that nobody carried out.
+    /// The orders that nobody carried out, and the commands that had no effect.
     pub refused: Vec<RefusedOrder>,
     /// What went wrong: first what still does, then the longest. Followers that stay behind come last, because clients do not notice them.
     pub troubles: Vec<Trouble>,
@@ -116,7 +116,7 @@ pub fn diagnose(scenario: &Scenario, run: &Run, observer: &Observer, until: Worl
         quorum,
         leader: observer.leader(),
         removed: observer.removed_candidates(),
-        refused: observer.refused_orders().to_vec(),
+        refused: observer.orders().refused(run.world(), scenario.ends_at()),
         troubles,
         not_judged,
         without_working_leader: observer.without_working_leader(until),
@@ -145,7 +145,7 @@ impl Diagnosis {
         if let Some(more @ 1..) = self.refused.len().checked_sub(MOST_ORDERS) {
             remarks.push(format!(
                 "The same goes for {}.",
-                plural(more as u64, "more admin command")
+                plural(more as u64, "more command")
             ));
         }
         let is_told = |server| {

@@ -13,7 +13,7 @@ use super::quorum::{Quorum, is_cut_off};
 use super::reserve::Reserve;
 use super::service::{Effect, Service, Spell, length};
 use super::waiting::{self, Waiting};
-use crate::orders::{Orders, RefusedOrder};
+use crate::orders::Orders;
 use raft_core::{Configuration, Duration, Entry, Index, NodeId, Note, Role, Term};
 use raft_scenario::Settings;
 use raft_trace::{Event, OpId, Outcome, ServerState, TraceEvent, WorldTime};
@@ -60,8 +60,8 @@ pub struct Observer {
 }
 
 impl Observer {
-    /// Processes the next event.
-    pub fn observe(&mut self, event: &TraceEvent) {
+    /// Processes the next event. `settings` are those in force after it.
+    pub fn observe(&mut self, event: &TraceEvent, settings: &Settings) {
         let at = event.at;
         if at > self.now {
             // An outage ends only here, because a leader that is lost again at the same instant has served nobody.
@@ -101,7 +101,7 @@ impl Observer {
         self.messages += u64::from(matches!(event.event, Event::Sent { .. }));
         self.clients
             .observe(&event.event, &self.facts, self.working_leader());
-        if self.facts.observe(event) || changes_voters(&event.event) {
+        if self.facts.observe(event, settings) || changes_voters(&event.event) {
             self.look_for_leader(event);
             if let Event::Noted {
                 note: Note::Became { .. },
@@ -217,8 +217,8 @@ impl Observer {
             .collect()
     }
 
-    pub(super) fn refused_orders(&self) -> &[RefusedOrder] {
-        &self.orders.refused
+    pub(super) fn orders(&self) -> &Orders {
+        &self.orders
     }
 
     pub(super) fn servers(&self) -> &[ServerState] {

@@ -5,6 +5,7 @@ use super::service::Service;
 use super::totals::{Tally, Totals};
 use crate::run::{self, Run};
 use raft_scenario::{Scenario, Timed};
+use raft_sim::World;
 use raft_trace::{ClusterState, Property, TraceEvent, Violation, WorldTime};
 
 /// How many events the trials for causes may have together. Those for remedies may have as many again.
@@ -48,9 +49,9 @@ struct Witness {
 }
 
 impl run::Observer for Witness {
-    fn observe(&mut self, moment: &[TraceEvent]) {
+    fn inspect(&mut self, moment: &[TraceEvent], world: &World) {
         for event in moment {
-            self.observer.observe(event);
+            self.observer.observe(event, world.settings());
             if let Some(tally) = &mut self.tally {
                 tally.observe(event);
             }

@@ -15,7 +15,7 @@ impl Observer for Timeline {
         moment.iter().for_each(|event| self.push(event));
     }
 
-    fn inspect(&mut self, world: &World) {
+    fn inspect(&mut self, _: &[TraceEvent], world: &World) {
         self.leases.inspect(world);
     }
 }

@@ -22,7 +22,7 @@ const IS_SWEEP: bool = option_env!("SWEEP").is_some();
 fn check(scenario: &Scenario, blame: bool) -> Diagnosis {
     println!("{}", scenario.one_line());
     let (mut run, mut observer, until) = (Run::unchecked(scenario), Observer::default(), scenario.ends_at());
-    run.observe_until(until, |event| observer.observe(event));
+    run.observe_with_settings(until, |event, settings| observer.observe(event, settings));
     let lines = if blame { scenario } else { &parse("servers 1") };
     let diagnosis = diagnose(lines, &run, &observer, until).expect("the servers run Raft");
     let record = Record::of(scenario, until);

@@ -2,13 +2,14 @@
 
 use raft_core::{Configuration, Duration, NodeId, Note, Role, Term, Timer};
 use raft_lab::Run;
-use raft_scenario::Scenario;
+use raft_scenario::{Ppm, Scenario, Settings};
 use raft_trace::{
     ClientId, ClusterState, Endpoint, Event, MessageId, OpId, Outcome, Packet, ServerState, TraceEvent,
     WorldTime,
 };
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::rc::Rc;
 
 pub(super) type Period = Range<WorldTime>;
 
@@ -24,6 +25,7 @@ pub(super) struct Record {
 pub(super) struct State {
     pub(super) period: Period,
     pub(super) cluster: ClusterState,
+    settings: Rc<Settings>,
     /// The working leader and its term.
     pub(super) leader: Option<(NodeId, Term)>,
 }
@@ -74,7 +76,9 @@ impl State {
                 .iter()
                 .any(|group| group.contains(&one) && !group.contains(&other))
         };
-        has(from, to) && has(to, from) || self.cluster.cuts.contains(&(from, to))
+        has(from, to) && has(to, from)
+            || self.cluster.cuts.contains(&(from, to))
+            || from != to && *self.settings.loss.of(from, to) == Ppm::ALL
     }
 
     pub(super) fn hears(&self, receiver: NodeId, sender: NodeId) -> bool {
@@ -134,10 +138,14 @@ impl Record {
             Record::default(),
             ClusterState::default(),
         );
+        let mut settings = Rc::new(Settings::of(scenario));
         while run.world().next_at().is_some_and(|at| at <= until) {
             run.step();
             for event in run.moment() {
                 cluster.apply(event);
+                if let Event::SettingChanged { .. } = event.event {
+                    settings = Rc::new(run.world().settings().clone());
+                }
                 record.add(event, until);
             }
             if let Some(before) = record.states.last_mut() {
@@ -146,6 +154,7 @@ impl Record {
             let mut state = State {
                 period: run.now()..until,
                 cluster: cluster.clone(),
+                settings: settings.clone(),
                 leader: None,
             };
             let works = |one: &&ServerState| {

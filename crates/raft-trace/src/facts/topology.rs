@@ -1,7 +1,7 @@
 //! Who runs, who reaches whom, who votes and who leads.
 
-use super::Reachability;
-use crate::{Endpoint, Event};
+use super::{LinkLoss, Reachability};
+use crate::{Endpoint, Event, Packet};
 use raft_core::{Configuration, NodeId, Note, Role, Term};
 use std::sync::Arc;
 
@@ -10,6 +10,8 @@ use std::sync::Arc;
 pub struct Topology {
     nodes: Vec<Node>,
     network: Reachability,
+    /// `None` unless a link may lose every message.
+    loss: Option<Arc<dyn LinkLoss>>,
     /// What a server uses when it starts, until it reports the configuration on its disk.
     initial: Arc<Configuration>,
 }
@@ -45,6 +47,24 @@ impl Topology {
         !is_routine && self.update(event)
     }
 
+    /// Like [`Topology::observe`], but a link that loses every message counts as cut. `loss` is the setting after the event.
+    #[inline]
+    pub fn observe_with_loss(&mut self, event: &Event, loss: &(impl LinkLoss + Clone + 'static)) -> bool {
+        self.follow_loss(event, loss) | self.observe(event)
+    }
+
+    /// Copies the setting if this event can have changed it, and returns whether it did so.
+    #[inline]
+    pub(crate) fn follow_loss(&mut self, event: &Event, loss: &(impl LinkLoss + Clone + 'static)) -> bool {
+        let may_change = matches!(event, Event::Began { .. } | Event::SettingChanged { .. });
+        if may_change {
+            self.loss = loss
+                .may_be_total()
+                .then(|| Arc::new(loss.clone()) as Arc<dyn LinkLoss>);
+        }
+        may_change
+    }
+
     /// All servers, S1…Sn.
     pub fn ids(&self) -> impl Iterator<Item = NodeId> + Clone + use<> {
         (1..=self.nodes.len() as u32).map(NodeId) // was created from a u32
@@ -71,7 +91,15 @@ impl Topology {
     /// Whether the network lets messages pass in this direction.
     #[must_use]
     pub fn passes(&self, from: Endpoint, to: Endpoint) -> bool {
-        self.network.passes(from, to)
+        self.network.passes(from, to) && !self.loss.as_ref().is_some_and(|loss| loss.is_total(from, to))
+    }
+
+    /// Whether the link of this packet loses every message.
+    #[inline]
+    pub(crate) fn has_total_loss(&self, packet: &Packet) -> bool {
+        self.loss
+            .as_ref()
+            .is_some_and(|loss| loss.is_total(packet.from(), packet.to()))
     }
 
     /// Whether the network lets messages pass in both directions.

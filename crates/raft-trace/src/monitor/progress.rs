@@ -19,7 +19,7 @@ use crate::{
 };
 use connected::connected_group;
 use pace::Pace;
-use raft_core::{Duration, Index, NodeId, Note, ProgressState, Role};
+use raft_core::{Duration, Index, NodeId, Note, ProgressState, Role, SortedSet};
 use std::mem;
 
 /// A network on which a message takes this long is not healthy.
@@ -35,7 +35,9 @@ const LOOK_AGAIN: Duration = Duration::millis(100);
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ProgressCheck {
     servers: Vec<ServerCondition>,
-    topology: Topology,
+    pub(super) topology: Topology,
+    /// The messages on links that lose everything. They are lost as on a cut link, not by chance.
+    doomed: SortedSet<MessageId>,
     pace: Pace,
     committed: Index,
     /// `None` if a leader lasts, or if nothing can be expected until something changes.
@@ -120,22 +122,15 @@ impl ProgressCheck {
                 arrives,
             } => {
                 self.observe_request(packet, *message, at);
-                return self.sent(at, *message, *arrives);
+                return self.sent(at, *message, packet, *arrives);
             }
-            Event::Lost {
-                message,
-                because: LostBecause::Loss,
-            } => {
-                self.pace.message_lost();
-                // The client has asked nobody.
-                if self
-                    .wait_of_client
-                    .is_some_and(|wait| wait.asked.is_some_and(|(_, asked)| asked == *message))
-                {
-                    self.wait_of_client = None;
-                }
+            Event::Duplicated {
+                message, original, ..
+            } if self.doomed.contains(original) => {
+                self.doomed.add(*message);
                 return;
             }
+            Event::Lost { message, because } => return self.lost(*message, *because),
             Event::Noted { server, note } => return self.note(*server, note, at),
             Event::Committed { .. } | Event::Restored { .. } | Event::Returned { .. } => {
                 return self.follow_service(&event.event);
@@ -144,6 +139,17 @@ impl ProgressCheck {
             _ => return,
         }
         self.restart_waits(at);
+    }
+
+    fn lost(&mut self, message: MessageId, because: LostBecause) {
+        if self.doomed.contains(&message) {
+            self.doomed.remove(&message);
+        } else if because == LostBecause::Loss {
+            self.pace.message_lost();
+            // The client has asked nobody.
+            self.wait_of_client
+                .take_if(|wait| wait.asked.is_some_and(|(_, asked)| asked == message));
+        }
     }
 
     /// Processes what the cluster does for its clients.
@@ -229,7 +235,10 @@ impl ProgressCheck {
 
     /// Processes a message that was sent.
     #[inline]
-    pub(crate) fn sent(&mut self, at: WorldTime, message: MessageId, arrives: WorldTime) {
+    pub(crate) fn sent(&mut self, at: WorldTime, message: MessageId, packet: &Packet, arrives: WorldTime) {
+        if self.topology.has_total_loss(packet) {
+            self.doomed.add(message);
+        }
         let takes = arrives - at;
         if self.probe.is_none_or(|(_, sent)| at - sent >= LOST_PROBE) {
             self.probe = Some((message, at));

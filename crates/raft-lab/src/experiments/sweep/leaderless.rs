@@ -2,6 +2,7 @@
 
 use super::Sample;
 use raft_core::{NodeId, Note, Role, Term};
+use raft_scenario::Settings;
 use raft_trace::{Event, Topology, TraceEvent};
 
 /// Watches the leader.
@@ -18,8 +19,8 @@ pub(super) struct Leaderless {
 
 impl Leaderless {
     /// Adds the next event of the run. Returns whether the outage is over.
-    pub(super) fn observe(&mut self, event: &TraceEvent) -> bool {
-        if !self.topology.observe(&event.event) {
+    pub(super) fn observe(&mut self, event: &TraceEvent, settings: &Settings) -> bool {
+        if !self.topology.observe_with_loss(&event.event, &settings.loss) {
             return false;
         }
         let mut has_new_leader = false;

@@ -1,11 +1,12 @@
 //! Runs a scenario once and measures it. No property is checked, because that takes longer than the run.
 
+use super::downtime::Downtime;
 use super::leaderless::Leaderless;
 use super::{Sample, TooLong};
 use crate::experiments::{Figures, OperationStats, RunFigures};
 use crate::orders::Orders;
 use raft_core::Duration;
-use raft_scenario::{Measure, Scenario};
+use raft_scenario::{Measure, Scenario, Settings};
 use raft_sim::World;
 use raft_trace::{LogPositions, Operations, ServerState, Topology, TraceEvent, WorldTime};
 
@@ -45,10 +46,7 @@ impl Measurement<'_> {
                 let all = self.figures()?;
                 (all.raft).and_then(|raft| ratio(all.server_bytes, raft.committed_entries))
             }
-            Measure::Availability => {
-                let raft = self.figures()?.raft;
-                raft.and_then(|raft| ratio(1_000_000 * (end.0 - raft.without_leader_us), end.0))
-            }
+            Measure::Availability => self.availability()?,
             Measure::Throughput => ratio(1_000 * 1_000_000 * succeeded(&self.statistics()?), end.0),
         };
         let at = WorldTime(0);
@@ -61,16 +59,32 @@ impl Measurement<'_> {
 
     fn statistics(&mut self) -> Result<RunFigures, TooLong> {
         let mut figures = RunFigures::default();
-        self.run(|event| {
+        self.run(|event, _| {
             figures.observe(event);
             false
         })?;
         Ok(figures)
     }
 
+    fn availability(&mut self) -> Result<Option<u64>, TooLong> {
+        let (mut figures, mut downtime) = (RunFigures::default(), Downtime::default());
+        let world = self.run(|event, settings| {
+            figures.observe(event);
+            downtime.observe(event, settings);
+            false
+        })?;
+        let end = self.scenario.ends_at();
+        let figures = figures.until(end);
+        self.warnings
+            .extend(downtime.warning(&figures, end, world.settings()));
+        Ok(figures
+            .raft
+            .and_then(|raft| ratio(1_000_000 * (end.0 - raft.without_leader_us), end.0)))
+    }
+
     fn leaderless(&mut self) -> Result<Vec<Sample>, TooLong> {
         let mut leaderless = Leaderless::default();
-        self.run(|event| leaderless.observe(event))?;
+        self.run(|event, settings| leaderless.observe(event, settings))?;
         if leaderless.outage.is_none() {
             self.warn("no leader was stopped or cut off from its majority, so there is no value".into());
         }
@@ -82,7 +96,7 @@ impl Measurement<'_> {
         let mut operations = Operations::default();
         let mut samples = Vec::new();
         let mut longest = Duration(0);
-        self.run(|event| {
+        self.run(|event, _| {
             if let Some(ended) = operations.observe(event)
                 && ended.op.operation.reads() == of_reads
             {
@@ -114,7 +128,7 @@ impl Measurement<'_> {
         let mut topology = Topology::default();
         let mut operations = Operations::default();
         let mut positions = LogPositions::default();
-        let world = self.run(|event| {
+        let world = self.run(|event, _| {
             topology.observe(&event.event);
             operations.observe(event);
             positions.observe(event);
@@ -138,7 +152,7 @@ impl Measurement<'_> {
     }
 
     /// Runs the scenario until its end, or until `observe` returns true. Returns the world at that time.
-    fn run(&mut self, mut observe: impl FnMut(&TraceEvent) -> bool) -> Result<World, TooLong> {
+    fn run(&mut self, mut observe: impl FnMut(&TraceEvent, &Settings) -> bool) -> Result<World, TooLong> {
         let mut world = World::new(self.scenario);
         let end = self.scenario.ends_at();
         let mut events = Vec::new();
@@ -151,15 +165,16 @@ impl Measurement<'_> {
             world.step(&mut events);
             for event in &events {
                 orders.observe(event);
-                if observe(event) {
+                if observe(event, world.settings()) {
                     break 'steps;
                 }
             }
         }
-        for order in &orders.refused {
+        for order in orders.refused(&world, end) {
             self.warn(format!(
-                "`{}` was not carried out: {}",
+                "`{}` {}: {}",
                 order.as_written(self.scenario),
+                order.outcome,
                 order.why
             ));
         }

@@ -1,5 +1,6 @@
 //! Experiments: a scenario runs many times, with other values and seeds, and each run is measured.
 
+mod downtime;
 mod leaderless;
 mod measure;
 mod summary;
