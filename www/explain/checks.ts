@@ -93,12 +93,20 @@ function tally(sets: readonly Majority[]): string {
   return `${counts.join(' and ')}; ${neededText(sets)}.`;
 }
 
-function leaderAnswer({ leader, heardUs, timeoutUs }: Of<'noLeader'>, passed: boolean, to: string): string {
+function leaderAnswer(
+  { leader, heardUs, timeoutUs, timerLeftUs }: Of<'noLeader'>,
+  passed: boolean,
+  to: string,
+): string {
   if (leader === to) return 'It is the leader itself.';
   if (heardUs === null)
     return passed ? 'It is not hearing from one.' : 'It may have heard from one recently.';
   const heard = leader === null ? 'may have heard from one' : `heard from ${leader}`;
-  return `It ${heard} ${duration(heardUs)} ago; the timeout is ${duration(timeoutUs)}.`;
+  if (timerLeftUs !== null) {
+    const when = timerLeftUs > 0 ? `in ${duration(timerLeftUs)}` : 'now';
+    return `It ${heard} ${duration(heardUs)} ago, and follows it until its own election timer fires, which is due ${when}.`;
+  }
+  return `It ${heard} ${duration(heardUs)} ago; the minimum election timeout is ${duration(timeoutUs)}.`;
 }
 
 function termAnswer({ theirs, ours, adopts }: Of<'term'>, to: string): string {

@@ -263,7 +263,7 @@ function describeTransfer(
     case 'TransferAborted':
       return {
         what,
-        why: `The transfer did not finish within the minimum election timeout. ${ifOn(
+        why: `It did not hear of a successor within the minimum election timeout. ${ifOn(
           off,
           ['transfer-refuses-proposals'],
           'The leader accepts commands again (thesis 3.10).',

@@ -6,7 +6,7 @@ import { type Claim, hasRole, mentions, type Statement } from './claims.ts';
 import { capitalized, inWords, list, verb } from './format.ts';
 import {
   canDecide,
-  currentConfiguration,
+  decisiveConfiguration,
   hasMajority,
   isMajority,
   leaderOf,
@@ -74,11 +74,14 @@ function noMajority(frame: Frame): Statement | null {
   const canElect = (one: ServerFrame) => one.up && reachOf(frame.reach, one.id).canElect;
   if (ableLeader(frame) || servers.some(canElect)) return null;
   if (running.length === 0) return { text: 'No server is running.', claims: [areDown(frame)] };
-  const share = shareOf(majorities(currentConfiguration(frame), running));
+  const share = shareOf(majorities(decisiveConfiguration(frame, running), running));
   const leaders = idsOf(leadersOf(frame));
+  const unreached = frame.groups
+    ? 'No side of the split has a majority of running servers.'
+    : 'No server reaches a majority.';
   return {
     text: canDecide(frame, running, 'election-majority')
-      ? 'No side of the split has a majority of running servers.'
+      ? unreached
       : `Only ${share} servers ${verb(running, 'is', 'are')} up: not a majority.`,
     aside:
       leaders.length > 0

@@ -54,10 +54,42 @@ export function canDecide(
   decision: Decision,
   off = rulesOffIn(frame),
 ): boolean {
-  const configurations = frame.servers
-    .filter(({ id, up, configuration }) => up && ids.includes(id) && configuration.voters.length > 0)
-    .map(({ configuration }) => configuration);
-  return configurations.some((one) => isMajority(majorities(one, ids, off, decision)));
+  const members = frame.servers.filter(({ id }) => ids.includes(id));
+  return members.some((server) => {
+    const { id, up, role, configuration } = server;
+    if (!up || configuration.voters.length === 0) return false;
+    if (role !== 'leader' && configuration.learners.includes(id)) return false;
+    const supporters = members.filter(
+      (other) => off.has('up-to-date-vote') || !isBetterInformed(other, server),
+    );
+    return isMajority(
+      majorities(
+        configuration,
+        supporters.map((one) => one.id),
+        off,
+        decision,
+      ),
+    );
+  });
+}
+
+/** Whether `a` knows a later configuration. Then it refuses to vote for `b`, which may not know that it was removed. */
+const isBetterInformed = (a: ServerFrame, b: ServerFrame): boolean =>
+  (a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex) > 0 &&
+  !isSameConfiguration(a.configuration, b.configuration);
+
+const isSameConfiguration = (a: ConfigurationFrame, b: ConfigurationFrame): boolean =>
+  a === b || JSON.stringify(a) === JSON.stringify(b);
+
+/** The configuration that shows whether these servers are a majority: the current one, unless another that they know is decisive. */
+export function decisiveConfiguration(frame: Frame, ids: readonly string[]): ConfigurationFrame {
+  const current = currentConfiguration(frame);
+  const others = frame.servers
+    .map(({ configuration }) => configuration)
+    .filter((one) => one.voters.length > 0 && !isSameConfiguration(one, current));
+  if (others.length === 0) return current;
+  const isEnough = canDecide(frame, ids, 'election-majority', ALL_ON);
+  return [current, ...others].find((one) => isMajority(majorities(one, ids)) === isEnough) ?? current;
 }
 
 /** The leader's configuration. Without a leader, that of the running server with the longest log; if none runs, all servers are voters. */

@@ -76,7 +76,7 @@ export function briefRefusal(
     case 'HearsLeader':
       return because.leader === null
         ? brief('mayHear', 'There may still be a leader.')
-        : brief('hears', 'It has a live leader.', 'They have a live leader.');
+        : brief('hears', 'It believes the leader is alive.', 'They believe the leader is alive.');
     case 'StaleTerm':
     case 'NoVote':
     case 'LogTooShort':
@@ -113,7 +113,7 @@ export const CANDIDATE_CLAUSES: Readonly<Record<Refusal['type'], string>> = {
   AlreadyVoted: ', because a server has one vote per term (§5.2)',
   StaleTerm: ', whose term is over (§5.1)',
   NoVote: ', because only voters vote (§6)',
-  HearsLeader: ', because it just heard from a leader (§6)',
+  HearsLeader: ', because it believes that a leader is alive (§6)',
   // These refuse entries, not votes.
   LogTooShort: '',
   TermMismatch: '',

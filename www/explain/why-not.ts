@@ -53,7 +53,7 @@ export function whyNotCommitted(
     case 'tooFewCopies':
       return `${where}; ${neededText(copies)} (§5.3${copies.length > 1 ? ', §6' : ''}). ${whyMissing(why, frame, leader)}`;
     case 'noLeader':
-      return `${where}, but there is no leader to commit it. ${ifOn(rulesOffIn(frame), ['own-term-commit'], 'A new leader that has this entry commits it together with the first entry of its own term (§5.4.2).')}`;
+      return `${where}, but ${why.staleLeader ? needsNewLeader(why.staleLeader) : 'there is no leader to commit it'}. ${ifOn(rulesOffIn(frame), ['own-term-commit'], 'A new leader that has this entry commits it together with the first entry of its own term (§5.4.2).')}`;
     case 'earlierTerm':
       return `${where}, but it is from term ${cell.term} and the leader is in term ${leader?.term}. A leader counts copies only for entries of its own term. This entry is committed together with the next one of those (§5.4.2).`;
     case 'notSynced': {
@@ -65,6 +65,8 @@ export function whyNotCommitted(
       return leader && whyNotCounted(why, frame, leader, where);
   }
 }
+
+const needsNewLeader = (stale: string): string => `it needs a new leader: ${stale}’s term is over`;
 
 /** The leader does not have this entry, so its own entry at this index replaces it. */
 function whyReplaced(where: string, owner: ServerFrame, leader: ServerFrame, { index }: LogCell): string {
@@ -99,6 +101,7 @@ function whyNotCounted(why: Uncommitted, frame: Frame, leader: ServerFrame, wher
 
 /** Why voters that do not have an entry do not receive it now. Voters of a set that has its majority are left out. */
 function whyMissing(why: Uncommitted, frame: Frame, leader: ServerFrame | null): string {
+  if (why.staleLeader) return `${capitalized(needsNewLeader(why.staleLeader))}.`;
   if (leader === null) return 'There is no leader to send it.';
   const down = missingBecause(why, 'down');
   const cutOff = missingBecause(why, 'unreachable');

@@ -159,7 +159,7 @@ export type Change = { "type": "addVoter", "servers": NodeId } | { "type": "addL
 export type ChangeRefusal = "notLeader" | "handingOver" | "changeUnderWay" | "nothingCommitted" | "noVoters" | "nothingToChange" | "notCaughtUp";
 
 /** What a server checks. `theirs` is a value from the message, and `ours` is the receiver's value before the message. */
-export type CheckQuestion = { "type": "member" } | { "type": "noLeader", leader: string | null, heardUs: number | null, timeoutUs: number, } | { "type": "term", theirs: Term, ours: Term, adopts: boolean, } | { "type": "voteFree", term: Term, votedFor: string | null, } | { "type": "voter" } | { "type": "upToDate", theirTerm: Term, theirIndex: Index, ourTerm: Term, ourIndex: Index, } | { "type": "role", role: Role, needed: Role, } | { "type": "previousEntry", index: Index, theirs: Term, ours: Term | null, lastIndex: Index, } | { "type": "noConflict", first: Index, count: number, appended: number, removedFrom: Index | null, removed: number, } | { "type": "leaderCommit", leaderCommit: Index, lastNew: Index, before: Index, after: Index, } | { "type": "snapshotNeeded", index: Index, theirs: Term, ours: Term | null, commitIndex: Index, installs: boolean, } | { "type": "granted" } | { "type": "newVote" } | { "type": "votes", majorities: Array<Majority>, } | { "type": "progress", success: boolean, matchBefore: Index, matchAfter: Index, nextBefore: Index, nextAfter: Index, } | { "type": "leaderHas", index: Index, term: Term, } | { "type": "copies", index: Index, majorities: Array<Majority>, } | { "type": "ownTerm", index: Index, term: Term, currentTerm: Term, } | { "type": "laterEntry", index: Index | null, majorities: Array<Majority>, };
+export type CheckQuestion = { "type": "member" } | { "type": "noLeader", leader: string | null, heardUs: number | null, timeoutUs: number, timerLeftUs: number | null, } | { "type": "term", theirs: Term, ours: Term, adopts: boolean, } | { "type": "voteFree", term: Term, votedFor: string | null, } | { "type": "voter" } | { "type": "upToDate", theirTerm: Term, theirIndex: Index, ourTerm: Term, ourIndex: Index, } | { "type": "role", role: Role, needed: Role, } | { "type": "previousEntry", index: Index, theirs: Term, ours: Term | null, lastIndex: Index, } | { "type": "noConflict", first: Index, count: number, appended: number, removedFrom: Index | null, removed: number, } | { "type": "leaderCommit", leaderCommit: Index, lastNew: Index, before: Index, after: Index, } | { "type": "snapshotNeeded", index: Index, theirs: Term, ours: Term | null, commitIndex: Index, installs: boolean, } | { "type": "granted" } | { "type": "newVote" } | { "type": "votes", majorities: Array<Majority>, } | { "type": "progress", success: boolean, matchBefore: Index, matchAfter: Index, nextBefore: Index, nextAfter: Index, } | { "type": "leaderHas", index: Index, term: Term, } | { "type": "copies", index: Index, majorities: Array<Majority>, } | { "type": "ownTerm", index: Index, term: Term, currentTerm: Term, } | { "type": "laterEntry", index: Index | null, majorities: Array<Majority>, };
 
 /** One client at one moment. */
 export type ClientFrame = {
@@ -273,7 +273,7 @@ export type EntryInspection = {
 entry: LogCell,
 /** Who has it. */
 copies: EntryCopies,
-/** The leader that committed it, or else the current leader. */
+/** The leader that committed it, or else the current leader, unless that one is stale. */
 leader: string | null,
 /** The copies that are confirmed to the current leader, including its own. */
 confirmed: Array<string>,
@@ -1238,6 +1238,8 @@ committedAtStop?: Index,
 lastApplied: Index,
 /** The index of the last entry in its log; 0 for an empty log. */
 lastIndex: Index,
+/** The term of that entry. */
+lastTerm: Term,
 /** The last entry that is durable. */
 syncedIndex: Index,
 /** The last entry that was written to disk, synced or not. */
@@ -1487,8 +1489,10 @@ by: TransactionId, } | { "type": "Over" };
 export type Uncommitted = {
 /** The first condition that fails. */
 reason: UncommittedReason,
-/** The leader with the highest term. */
+/** The leader that decides what becomes of the entry. */
 leader: string | null,
+/** If there is none: a server that still acts as leader, although a later term has begun. */
+staleLeader: string | null,
 /** The voters that have the entry. */
 copies: Array<Majority>,
 /** The voters that have synced it, or that need not because a rule is off. */

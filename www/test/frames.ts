@@ -31,6 +31,7 @@ export const aServer = (n: number, given: Partial<ServerFrame> = {}): ServerFram
   commitIndex: 0,
   lastApplied: 0,
   lastIndex: 0,
+  lastTerm: 0,
   syncedIndex: 0,
   writtenIndex: 0,
   claimedIndex: null,

@@ -186,11 +186,11 @@ fn answer(check: &RaftCheck, message: &Message) -> Option<bool> {
             leader,
             heard_us,
             timeout_us,
+            timer_left_us,
         } => match heard_us {
             _ if *leader == Some(message.to.to_string()) => false,
             Some(heard) if heard < timeout_us => false,
-            Some(_) if leader.is_some() => return None, // a setting decides
-            _ => true,
+            _ => timer_left_us.is_none(),
         },
         Q::Term { theirs, ours, adopts } => theirs >= ours && !(*adopts && message.body.is_reply()),
         Q::VoteFree { voted_for, .. } => voted_for

@@ -102,6 +102,13 @@ impl Raft {
         self.sticky_until_timeout = sticky;
     }
 
+    /// Whether [`Raft::stay_sticky_until_timeout`] applies to this candidate now.
+    #[must_use]
+    pub fn refuses_until_timeout(&self, candidate: NodeId) -> bool {
+        let follows_another = self.leader.is_some_and(|leader| leader != candidate);
+        self.sticky_until_timeout && follows_another && self.last_leader_contact.is_some()
+    }
+
     /// Whether this server leads, or heard from a leader too recently to support this candidate.
     pub(crate) fn sticks_to_leader(&self, candidate: NodeId) -> bool {
         if self.role == Role::Leader {
@@ -110,8 +117,6 @@ impl Raft {
         let Some(heard) = self.last_leader_contact else {
             return false;
         };
-        let follows_another = self.leader.is_some_and(|leader| leader != candidate);
-        self.now.since(heard) < self.config.election_timeout.min
-            || (self.sticky_until_timeout && follows_another)
+        self.now.since(heard) < self.config.election_timeout.min || self.refuses_until_timeout(candidate)
     }
 }

@@ -4,7 +4,7 @@ use crate::network::Network;
 use crate::recorder::{Buffer, EventRecorder};
 use crate::seeded_rng::SeededRng;
 use crate::wakeups::{Armed, Wakeup, Wakeups};
-use raft_core::{Duration, Index, Input, Instant, NodeId, Output, Raft};
+use raft_core::{Duration, Index, Input, Instant, NodeId, Output, Raft, Timer};
 use raft_scenario::{Setting, Settings};
 use raft_trace::{Event, Handling, Letter, MessageId, OpId, Packet, Protocol, Seq, Step, Text, WorldTime};
 use std::sync::Arc;
@@ -58,6 +58,8 @@ pub struct RaftStep {
     pub before: Raft,
     /// The time on the server's clock.
     pub now: Instant,
+    /// The time until its election timer fires. Zero if the timer is overdue or not running.
+    pub election_timer_left: Duration,
     /// What the server handled.
     pub input: Input,
 }
@@ -82,11 +84,14 @@ impl Environment {
     /// Keeps the step that the watched server is about to make.
     #[cold]
     pub(crate) fn keep_step(&mut self, raft: &Raft, now: Instant, input: &Input, cause: Seq) {
+        let timer = self.wakeups.get(Wakeup::Raft(raft.id(), Timer::Election));
+        let at = self.recorder.at;
         self.watched_steps.0.push(RaftStep {
             seq: self.recorder.next,
             cause,
             before: raft.clone(),
             now,
+            election_timer_left: timer.map_or(Duration(0), |armed| armed.due.max(at) - at),
             input: input.clone(),
         });
     }

@@ -2,7 +2,7 @@
 // from each other are islands too, but messages cross the water between them.
 
 import { svg, type TemplateResult } from 'lit-html';
-import { currentConfiguration, isMajority, majorities } from '../../explain/quorum.ts';
+import { decisiveConfiguration, isMajority, majorities } from '../../explain/quorum.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { labelOf, nameOf, type Styled } from '../appearance.ts';
 import { type Box, clamp, type Point, round } from '../geometry.ts';
@@ -44,11 +44,11 @@ export function censusOf(group: readonly Name[], frame: Frame, ui: Styled = {}):
   if (reached.length === 0)
     return { counts: [labelOf(ui, 'no servers'), '0'], verdicts: [''], isMinority: true };
   const running = reached.filter(({ up }) => up);
+  const ids = running.map(({ id }) => id);
   const isRaft = frame.protocol === 'raft';
   const configuration = isRaft
-    ? currentConfiguration(asKnownTo(group[0] ?? '', frame))
+    ? decisiveConfiguration(asKnownTo(group[0] ?? '', frame), ids)
     : { voters: frame.servers.map(({ id }) => id), outgoing: [], learners: [] };
-  const ids = running.map(({ id }) => id);
   const sets = majorities(configuration, ids);
   const shared = ids.filter((id) => isBetween(id) && sets.some(({ counted }) => counted.includes(id)));
   const sharedNames = shared

@@ -123,9 +123,11 @@ export class Elections {
   #cannotWin(traceEvent: TraceEvent, { name, role }: ServerRole): void {
     const { cluster, changes } = this.#story;
     const reached = cluster.reachedBy(name).map((one) => one.name);
+    const sets = cluster.count(reached, name);
     const say = (): Statement => ({
       text: `${name} wants to lead, but cannot win.`,
-      aside: `It reaches only ${shareOf(cluster.count(reached, name))} servers.`,
+      // By an outdated configuration, it may reach enough.
+      aside: isMajority(sets) ? null : `It reaches only ${shareOf(sets)} servers.`,
       claims: [...hasRole([name], role), mentions(...reached)],
     });
     this.#story.tell(traceEvent, 'stalemate', [name], say, { once: `${reached} cannot win ${changes}` });

@@ -82,7 +82,11 @@ export class Mishaps {
     const { cluster, script } = this.#story;
     if (left.length === 0 || !cluster.isRaft) return null;
     const sets = cluster.count(left);
-    const are = `${shareOf(sets)} ${verb(left, 'is', 'are')} left`;
+    const are = `${shareOf(sets)} ${verb(
+      sets.flatMap(({ counted }) => counted),
+      'is',
+      'are',
+    )} left`;
     // During a change of members, the servers may count differently. Then no single share explains the outcome.
     const [areEnough, canElect] = [isMajority(sets), cluster.canElect(left)];
     if (!areEnough && !canElect) return `Only ${are}: no majority.`;

@@ -113,7 +113,7 @@ function serverFrame(
   { logFrom, logCount }: LogPart,
 ): ServerFrame {
   const { role, term, vote, commit, log, base, voters } = state;
-  const lastIndex = lastOf(entries, log).index;
+  const { index: lastIndex, term: lastTerm } = lastOf(entries, log);
   const from = Math.max(Math.floor(logFrom), (base?.[0] ?? 0) + 1);
   const votes = [...cluster].filter(([, other]) => other.term === term && other.vote === id);
   return {
@@ -122,6 +122,7 @@ function serverFrame(
     role,
     term,
     lastIndex,
+    lastTerm,
     votedFor: vote,
     votes: role === 'preCandidate' ? [] : votes.map(([name]) => name),
     commitIndex: commit,

@@ -32,7 +32,8 @@ export function entryCard(entry: InspectedEntry, conclusion: string, props: Page
   const obstacle = committedUs === null && facts.checks.find(({ passed, isOff }) => !passed && !isOff);
   const checks = facts.checks.map((check) => ({ ...check, stops: check === obstacle }));
   const leader = facts.leader ?? '';
-  const sets = majorities(currentConfiguration(frame), copies.holders, rulesOffIn(frame));
+  const sets =
+    uncommitted?.copies ?? majorities(currentConfiguration(frame), copies.holders, rulesOffIn(frame));
   const isKnown = index <= owner.commitIndex;
   const isForgotten = committedUs !== null && frame.servers.every(({ commitIndex }) => commitIndex < index);
   const why = isForgotten

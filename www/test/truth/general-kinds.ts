@@ -122,7 +122,7 @@ export const RAFT_KINDS: Kinds = {
   'A leader accepts no commands during the transfer, so that the other server can catch up with its log (thesis 3.10).':
     areOn('transfer-refuses-proposals'),
   'Only another voter can become the leader (thesis 3.10).': always,
-  'The transfer did not finish within the minimum election timeout.': areOn('transfer-aborts'),
+  'It did not hear of a successor within the minimum election timeout.': areOn('transfer-aborts'),
   'The leader accepts commands again (thesis 3.10).': areOn('transfer-refuses-proposals'),
   // Refusals.
   'It is not the leader.': always,

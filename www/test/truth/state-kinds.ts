@@ -44,15 +44,21 @@ function reachedBy(ids: readonly string[], frame: Frame): string[] {
   return idsOf(frame, ({ id, up }) => up && ids.some((other) => isTogether(id, other)));
 }
 
-/** Whether these servers are everybody that one of them can reach, and no majority in the eyes of any of them. */
+/** Whether these servers are everybody that one of them can reach, and none of them gets the votes of a majority. */
 function isMinority(ids: readonly string[], moment: Moment, slack: number): boolean {
   const members = ids.map((id) => serverIn(moment, id));
   return (
     members.every(({ up }) => up) &&
     ids.every((id) => reachedBy(ids, moment.frame).includes(id)) &&
-    members.every(
-      ({ configuration }) => configuration.voters.length === 0 || !isMajorityOf(configuration, ids, slack),
-    )
+    members.every((one) => {
+      const { id, configuration, lastTerm, lastIndex } = one;
+      if (configuration.voters.length === 0) return true;
+      if (configuration.learners.includes(id) && !isLeader(one)) return true;
+      const isAhead = (other: ServerFrame) =>
+        other.lastTerm > lastTerm || (other.lastTerm === lastTerm && other.lastIndex > lastIndex);
+      const votes = members.filter((other) => !isAhead(other)).map((other) => other.id);
+      return !isMajorityOf(configuration, votes, slack);
+    })
   );
 }
 
@@ -253,12 +259,25 @@ export const ENTRY_KINDS: Kinds = {
         ({ server, matchIndex }) => server !== name || matchIndex < subject.index,
       ),
     ),
+  'It needs a new leader: {S}’s term is over.': ([id], moment) => isStale(id, moment),
+  'It is on {any}, but it needs a new leader: {S}’s term is over.': ([where = '', id], moment) =>
+    isCount(where, moment) && isStale(id, moment),
   'There is no leader to send it.': (_, moment) => leaderIn(moment) === undefined,
   '{names} has not received it yet.': lackEntry,
   '{names} have not received it yet.': lackEntry,
   '{any}.': ([text = ''], moment) =>
     text.split(', and ').every((reason) => reasons.mistakeIn(reason, moment) === null),
 };
+
+/** Whether this is the latest leader, and the entry or too many of its voters are from a later term. */
+function isStale(id: string | undefined, moment: Moment): boolean {
+  const leader = serverIn(moment, id);
+  const loyal = idsOf(moment.frame, ({ term }) => term <= leader.term);
+  return (
+    leader === leaderIn(moment) &&
+    (leader.term < subject.term || !isMajorityOf(leader.configuration, loyal, 0))
+  );
+}
 
 function needsMore([where = '', needed = '']: readonly string[], moment: Moment): boolean {
   const held = [...where.matchAll(/(\d+) of/g)].map(([, n]) => Number(n));

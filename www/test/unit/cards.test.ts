@@ -174,3 +174,31 @@ test('a card and its sentence use the author’s names', async () => {
   expect(text(page, '.inspect-title')).toBe('Why B refused its vote');
   expect(text(page, '.inspect-card, .stage-text')).not.toMatch(/S\d/);
 });
+
+test.each([
+  [
+    'own-timeout',
+    1_500,
+    /^It heard from S1 1\.5\d* s ago, and follows it until its own election timer fires, which is due in [\d.]+ s\.$/,
+  ],
+  ['own-timeout', 500, /until its own election timer fires/],
+  ['min-timeout', 500, /the minimum election timeout is 1 s\.$/],
+])('with sticky-until %s, a card names the timer that applies after %i ms', (until, ms, answer) => {
+  const session = ENGINE.open(
+    `raft 1;servers 3;set election-timeout 1s..60s;set stickiness on;set sticky-until ${until};@0s timeout S1;@1s crash S1;@${1_000 + ms}ms timeout S2`,
+  );
+  session.seek((1_000 + ms + 6) * 1_000);
+  const request = session.frame(1, 0).messages.find(({ to }) => to === 'S3');
+  const [check] = session.inspectMessage(request?.seq ?? 0)?.checks ?? [];
+  expect(check && checkText(check, { from: 'S2', to: 'S3' })[1]).toMatch(answer);
+});
+
+test.each([
+  ['S3.2', ''],
+  ['S1.2', '@100ms C1 put x=1 via S1;'],
+])('the entry %s does not wait for a deposed leader', async (entry, write) => {
+  const scenario = `raft 1;servers 3;seed 211;@0ms timeout S1;@96ms partition S1 | S2 S3;${write}@310ms crash S2;@400ms end`;
+  const page = await drawnPage(`#${ENGINE.linkOf(scenario)}/view=stage/at=400ms/select=${entry}`);
+  expect(text(page, '.inspect-body')).toContain('needs a new leader: S1’s term is over.');
+  expect(text(page, '.inspect-body')).not.toContain('S1, the leader');
+});

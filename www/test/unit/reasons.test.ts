@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
+import { censusOf } from '../../diagrams/cluster/islands.ts';
 import { TraceReader } from '../../engine/trace-reader.ts';
 import { describeEvent } from '../../explain/events.ts';
 import { hasMajority, reachedBy } from '../../explain/quorum.ts';
@@ -52,6 +53,8 @@ test.each([
   ['partition S1 S2 | S3 S4 S5 C1', 'C1', 'S3 S4 S5', true],
   ['partition S1 S2 | S4 S5', 'S5', 'S3 S4 S5', true],
   ['cut S1->S2;cut S2->S3;pause S4', 'S2', 'S2 S5', false],
+  ['set loss S1->S2 S2->S3 100%;pause S4', 'S2', 'S2 S5', false],
+  ['set loss 100%;set loss S1<->S2 99%', 'S2', 'S1 S2', false],
   ['crash S3 S4 S5;off commit-majority', 'S1', 'S1 S2', true],
 ])('after "%s", %s reaches %s', (commands, name, reached, isEnough) => {
   const session = ENGINE.open('raft 1');
@@ -82,4 +85,35 @@ test('the facts at an event agree with the frame there, in any order and on any 
       expect(session.logAt(seq, i + 1, 1, 500)).toEqual(log);
     });
   }
+});
+
+test.each([
+  ['@200ms remove S5;@300ms remove S4', 'S1 S2 | S3 S4 S5', 'One side has a majority.', [true, false]],
+  [
+    '@100ms remove S5;@200ms remove S4;@300ms remove S3',
+    'S1 S2 | S3 S4 S5',
+    'One side has a majority.',
+    [true, false],
+  ],
+  ['@300ms remove S5', 'S1 S2 | S3 S4 S5', 'Neither side has a majority.', [false, false]],
+  [
+    'voters 3;@200ms learner S4;@300ms learner S5',
+    'S1 S4 S5 | S2 S3',
+    'The leader has no majority.',
+    [false, true],
+  ],
+  // S5 was never added, and knows only the first voters.
+  ['voters 3;@200ms add S4', 'S1 S4 | S2 S3 S5', 'Neither side has a majority.', [false, false]],
+  ['voters 3;@300ms voters S1 S4 S5', 'S1 S4 | S2 S3 S5', 'One side has a majority.', [true, false]],
+  // Only S1 has the joint configuration, so S2 and S3 can elect a leader without it.
+  ['voters 3;@399ms voters S1 S4 S5', 'S1 S2 S3 | S4 S5', 'One side has a majority.', [true, false]],
+  ['voters 3;@399ms voters S1 S4 S5', 'S1 S2 | S3 S4 S5', 'Neither side has a majority.', [false, false]],
+])('after "%s", the stage and the islands agree about %s', (changes, sides, aside, verdicts) => {
+  const { story, session } = storyOf(
+    `raft 1;servers 5;${changes};@0ms timeout S1;@400ms partition ${sides};@1s end`,
+  );
+  expect(story.steps.find(({ text }) => text.includes('can no longer reach'))?.aside).toBe(aside);
+  session.seek(401_000);
+  const frame = session.frame(1, 0);
+  expect(frame.groups?.map((group) => !censusOf(group, frame).isMinority)).toEqual(verdicts);
 });

@@ -44,7 +44,7 @@ test('a removed server that still runs does not make the others a majority', () 
   );
   while (session.lookAhead(201_000, 1000) < 201_000) {}
   story.readOn(201_000);
-  expect(story.steps.map(sentence)).toContain('S2 crashed.');
+  expect(story.steps.map(sentence)).toContain('S2 crashed. Only one of two is left: no majority.');
 });
 
 test('a write that the picture no longer shows is not named', () => {
@@ -209,7 +209,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
   ],
   [/^No server is running\./, ({ servers }) => servers.every(({ up }) => !up)],
   [
-    /^Only .+ servers (?:is|are) up: not a majority\.|^No side of the split has|^Nobody can be elected/,
+    /^Only .+ servers (?:is|are) up: not a majority\.|^No side of the split has|^No server reaches a majority|^Nobody can be elected/,
     (frame) =>
       frame.servers.every(
         ({ id, up }) => !up || !canDecide(frame, reachedBy(frame, id), 'election-majority'),
@@ -387,7 +387,7 @@ const sidesWithMajority = (frame: Frame): number => majoritySides(frame).length;
 
 /** Reasons and consequences that leave no trace in the state. */
 const PASSING_ASIDES =
-  /lacks entries|in a later term|more up to date|^S\d reaches only .+ servers\.$|never committed|waits until a majority|^A server (votes|whose)|so similar|retries from an earlier|will be written|has not heard|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|has answered C|look dashed until|may still be|^They |has a live leader|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|older backup|^No leader for|^A client was told|from its own copy|^Any server may answer|voted no|no decision/;
+  /lacks entries|in a later term|more up to date|^S\d reaches only .+ servers\.$|never committed|waits until a majority|^A server (votes|whose)|so similar|retries from an earlier|will be written|has not heard|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|has answered C|look dashed until|may still be|^They |believes the leader is alive|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|older backup|^No leader for|^A client was told|from its own copy|^Any server may answer|voted no|no decision/;
 
 /** What each second sentence claims. */
 const ASIDES: readonly (readonly [RegExp, Claim])[] = [

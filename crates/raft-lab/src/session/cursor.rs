@@ -19,8 +19,8 @@ pub(super) struct FactsCursor {
 }
 
 impl Session {
-    /// The facts just before an event of the known history. Majorities are counted as in Raft, even if a rule is off. The playhead does
-    /// not move. Calls are cheapest in the order of the events.
+    /// The facts just before an event of the known history. Majorities are counted as in Raft, even if a rule is off, and the `loss`
+    /// setting is ignored. The playhead does not move. Calls are cheapest in the order of the events.
     pub fn facts_before(&mut self, seq: Seq) -> Facts<'_> {
         let (seq, branch) = (seq.min(self.history.end()), self.current_id());
         let checkpoint = self.history.checkpoint_before(seq);
@@ -48,6 +48,7 @@ impl Session {
         Facts {
             cluster: &self.cursor.state.cluster,
             rules: Rules::ALL,
+            loss: None,
         }
     }
 }

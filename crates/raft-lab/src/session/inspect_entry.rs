@@ -21,7 +21,7 @@ pub struct EntryInspection {
     pub entry: LogCell,
     /// Who has it.
     pub copies: EntryCopies,
-    /// The leader that committed it, or else the current leader.
+    /// The leader that committed it, or else the current leader, unless that one is stale.
     pub leader: Option<String>,
     /// The copies that are confirmed to the current leader, including its own.
     pub confirmed: Vec<String>,
@@ -36,7 +36,7 @@ impl Session {
     #[must_use]
     pub fn inspect_entry(&self, server: NodeId, index: Index) -> Option<EntryInspection> {
         let (facts, entry) = (self.facts(), self.state().server(server)?.log.get(index)?);
-        let mut leader = facts.leader().map(|leader| leader.id);
+        let mut leader = facts.leader_for(index, entry.term).map(|leader| leader.id);
         let (mut confirmed, mut checks, mut committed_us) = (Vec::new(), Vec::new(), None);
         if self.scenario().program.is_none() && self.scenario().protocol == Protocol::Raft {
             if let Some(id) = leader

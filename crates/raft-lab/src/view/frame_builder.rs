@@ -82,6 +82,7 @@ impl<'a> View<'a> {
         Facts {
             cluster: self.cluster,
             rules: self.rules(),
+            loss: self.total_loss(),
         }
     }
 
@@ -209,6 +210,7 @@ fn server(server: &ServerState) -> ServerFrame {
         committed_at_stop: None,
         last_applied: server.last_applied,
         last_index: server.log.last_index(),
+        last_term: server.log.last_term(),
         synced_index: server.synced_index(),
         written_index: server.written_index(),
         claimed_index: server.claimed_index(),

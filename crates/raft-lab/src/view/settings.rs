@@ -4,9 +4,10 @@ use super::ONE_BY_ONE;
 use super::scenario::SettingFrame;
 use super::source::View;
 use raft_core::{NodeId, Rules};
-use raft_scenario::{Scope, Setting, links_between};
+use raft_scenario::{Ppm, Scope, Setting, Settings, links_between};
 use raft_sim::SettingChange;
-use raft_trace::{Seq, WorldTime};
+use raft_trace::{LinkLoss, Seq, WorldTime};
+use std::rc::Rc;
 
 impl View<'_> {
     /// The initial settings of the scenario, with every change before the playhead applied. All others have their defaults.
@@ -44,6 +45,18 @@ impl View<'_> {
             }
         }
         rules
+    }
+
+    /// The `loss` setting at the playhead. `None` if it has never been 100%, which saves most frames from building the table.
+    pub(super) fn total_loss(&self) -> Option<Rc<dyn LinkLoss>> {
+        let changes = self.changes().iter().map(|change| &change.setting);
+        let mut all = self.scenario.settings.iter().chain(changes.clone());
+        if !all.any(|setting| matches!(setting, Setting::Loss(_, Ppm::ALL))) {
+            return None;
+        }
+        let mut settings = Settings::of(self.scenario);
+        changes.for_each(|setting| settings.apply(setting));
+        Some(Rc::new(settings.loss))
     }
 
     /// Adds a setting in the place of those that it replaces. In a small cluster, the latency between two regions is that of their links.

@@ -34,11 +34,13 @@ pub struct RaftCheck {
 pub enum CheckQuestion {
     /// Is the sender in the receiver's configuration? Listed only if it is not.
     Member,
-    /// Has the leader been silent for long enough? The receiver last heard from it `heard_us` ago, by its own clock.
+    /// Has the leader been silent for long enough? The receiver last heard from it `heard_us` ago, by its own clock. If it follows the
+    /// leader until its own election timer fires, `timer_left_us` applies instead of `timeout_us`.
     NoLeader {
         leader: Option<String>,
         heard_us: Option<u64>,
         timeout_us: u64,
+        timer_left_us: Option<u64>,
     },
     /// Is the term current? For a pre-vote request, `theirs` is the term of the proposed election.
     Term { theirs: Term, ours: Term, adopts: bool },

@@ -42,8 +42,10 @@ pub enum CommitReason {
 pub struct Uncommitted {
     /// The first condition that fails.
     pub reason: UncommittedReason,
-    /// The leader with the highest term.
+    /// The leader that decides what becomes of the entry.
     pub leader: Option<String>,
+    /// If there is none: a server that still acts as leader, although a later term has begun.
+    pub stale_leader: Option<String>,
     /// The voters that have the entry.
     pub copies: Vec<Majority>,
     /// The voters that have synced it, or that need not because a rule is off.
@@ -67,7 +69,7 @@ pub enum UncommittedReason {
     Replaced,
     /// No majority has it.
     TooFewCopies,
-    /// Nobody leads.
+    /// Nobody leads, or only a stale leader.
     NoLeader,
     /// The leader does not count the copies of an entry of an earlier term.
     EarlierTerm,
@@ -146,7 +148,8 @@ impl Facts<'_> {
             return None;
         }
         let term = owner.log.get(index)?.term;
-        let (leader, counter) = (self.leader(), self.best_informed());
+        let leader = self.leader_for(index, term);
+        let counter = leader.or(self.longest_log());
         let holders = self.holders(index, term);
         let synced = holders & self.countable_through(index);
         let informed = holders & self.committed_through(index);
@@ -171,12 +174,26 @@ impl Facts<'_> {
         };
         Some(Uncommitted {
             leader: leader.map(|leader| leader.id.to_string()),
+            stale_leader: self
+                .leader()
+                .filter(|_| leader.is_none())
+                .map(|stale| stale.id.to_string()),
             copies: self.count(counter, holders),
             synced: self.count(counter, synced),
             informed: self.names(if informed == 0 { compacted } else { informed }),
             missing: leader.map_or_else(Vec::new, |leader| self.missing(leader, missing, &reason)),
             reason,
         })
+    }
+
+    /// The leader that decides what becomes of this entry. `None` if that takes a new leader.
+    pub(crate) fn leader_for(&self, index: Index, term: Term) -> Option<&ServerState> {
+        let leader = self.leader().filter(|leader| leader.term >= term)?;
+        let mut supporters = self
+            .servers_where(&|server| server.term <= leader.term || !self.rules.enforces(Rule::StaleAppend));
+        // A server may have acknowledged the leader's entry before it moved to a later term.
+        supporters |= self.holders(index, leader.term);
+        (self.lacking(Some(leader), supporters, Rule::CommitMajority) == 0).then_some(leader)
     }
 
     fn missing(

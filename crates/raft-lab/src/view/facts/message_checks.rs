@@ -135,6 +135,9 @@ impl CheckList<'_> {
             leader: receiver.leader().map(|id| id.to_string()),
             heard_us: receiver.last_leader_contact().map(|heard| now.since(heard).0),
             timeout_us: receiver.config().election_timeout.min.0,
+            timer_left_us: receiver
+                .refuses_until_timeout(self.message.from)
+                .then_some(self.replayed.step.election_timer_left.0),
         };
         self.ask(question, Some(rule));
         self.proceed()

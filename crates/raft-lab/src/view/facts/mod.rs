@@ -21,17 +21,20 @@ pub use reach::Reach;
 use super::frame::LogCell;
 use super::frame_builder::cells;
 use raft_core::{Index, NodeId, Role, Rules, Term};
-use raft_trace::{ClusterState, ServerState};
+use raft_trace::{ClusterState, LinkLoss, ServerState};
 use serde::Serialize;
+use std::rc::Rc;
 #[cfg(test)]
 use ts_rs::TS;
 
 /// Answers questions about one state of the cluster.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct Facts<'a> {
     pub(crate) cluster: &'a ClusterState,
     /// The rules by which majorities are counted.
     pub(crate) rules: Rules,
+    /// The `loss` setting, if a link may lose every message. Such a link counts as cut.
+    pub(crate) loss: Option<Rc<dyn LinkLoss>>,
 }
 
 /// A server's part in elections. It is much cheaper than a whole frame.

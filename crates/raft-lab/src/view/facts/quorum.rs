@@ -1,7 +1,7 @@
 //! Counts majorities. Only voters count, and during joint consensus the old voters need a majority of their own.
 
 use super::{Facts, ServerSet, contains, only};
-use raft_core::{NodeId, Rule};
+use raft_core::{NodeId, Role, Rule};
 use raft_trace::ServerState;
 use serde::Serialize;
 #[cfg(test)]
@@ -39,9 +39,12 @@ impl<'a> Facts<'a> {
 
     /// The server whose configuration is the current one: the leader, or else the running server with the longest log.
     pub(super) fn best_informed(&self) -> Option<&'a ServerState> {
+        self.leader().or(self.longest_log())
+    }
+
+    pub(super) fn longest_log(&self) -> Option<&'a ServerState> {
         let running = self.cluster.servers.iter().filter(|server| server.up);
-        self.leader()
-            .or(running.rev().max_by_key(|server| server.log.last_index()))
+        running.rev().max_by_key(|server| server.log.last_index())
     }
 
     /// Counts copies by the configuration of a server. Without one, all servers are voters.
@@ -72,18 +75,30 @@ impl<'a> Facts<'a> {
 
     /// Configurations differ during a membership change, so it is enough that one of these servers has a majority by its own.
     pub(super) fn can_decide(&self, set: ServerSet, rule: Rule) -> bool {
-        let mut last = None;
+        let mut hopeless = None;
         for server in &self.cluster.servers {
             let configuration = &server.configuration;
-            if !contains(set, server.id) || configuration.voters.is_empty() || last == Some(configuration) {
+            if !contains(set, server.id) || configuration.voters.is_empty() || hopeless == Some(configuration)
+            {
                 continue;
             }
-            if self.lacking(Some(server), set, rule) == 0 {
+            let may_lead = server.role == Role::Leader || !configuration.learners.contains(&server.id);
+            if self.lacking(Some(server), set, rule) != 0 {
+                hopeless = Some(configuration); // most servers have the same one
+            } else if may_lead && self.lacking(Some(server), set & !self.better_informed(server), rule) == 0 {
                 return true;
             }
-            last = Some(configuration); // most servers have the same one
         }
         false
+    }
+
+    /// The servers that know a later configuration. They refuse to vote for this server, which may not know that it was removed.
+    fn better_informed(&self, server: &ServerState) -> ServerSet {
+        if !self.rules.enforces(Rule::UpToDateVote) {
+            return 0;
+        }
+        let end = |server: &ServerState| (server.log.last_term(), server.log.last_index());
+        self.servers_where(&|other| end(other) > end(server) && other.configuration != server.configuration)
     }
 
     /// The voters, and the outgoing voters if they must agree too.

@@ -34,6 +34,12 @@ impl Facts<'_> {
                     reached &= !as_set(if from == endpoint { to } else { from });
                 }
             }
+            if let Some(loss) = &self.loss {
+                reached &= !self.servers_where(&|server| {
+                    let other = Endpoint::Server(server.id);
+                    loss.is_total(endpoint, other) || loss.is_total(other, endpoint)
+                });
+            }
             reached
         })
     }
@@ -48,7 +54,12 @@ impl Facts<'_> {
     /// Whether the network lets messages pass in this direction.
     pub(super) fn passes(&self, from: NodeId, to: NodeId) -> bool {
         let link = (Endpoint::Server(from), Endpoint::Server(to));
-        contains(self.side_of(link.0).0, to) && !self.cluster.cuts.contains(&link)
+        contains(self.side_of(link.0).0, to)
+            && !self.cluster.cuts.contains(&link)
+            && !self
+                .loss
+                .as_ref()
+                .is_some_and(|loss| loss.is_total(link.0, link.1))
     }
 
     /// The servers that no partition separates from this endpoint, and those of its own group. Whoever is in no group reaches all groups.

@@ -51,6 +51,8 @@ pub struct ServerFrame {
     pub last_applied: Index,
     /// The index of the last entry in its log; 0 for an empty log.
     pub last_index: Index,
+    /// The term of that entry.
+    pub last_term: Term,
     /// The last entry that is durable.
     pub synced_index: Index,
     /// The last entry that was written to disk, synced or not.
