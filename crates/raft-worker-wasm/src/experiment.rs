@@ -1,6 +1,6 @@
 //! Experiments: many runs of a scenario, which the page divides among workers.
 
-use raft_lab::experiments::sweep::{Sweep, unit_of};
+use raft_lab::experiments::sweep::{Measurement, Record, Sweep, unit_of};
 use raft_scenario::{Scenario, Varied};
 use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -10,6 +10,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 pub struct Experiment {
     title: String,
     sweep: Sweep,
+    /// The case and the run that `runSome` has begun.
+    unfinished: Option<((u32, u32), Measurement)>,
 }
 
 /// The results of some runs.
@@ -37,6 +39,7 @@ impl Experiment {
         Ok(Experiment {
             sweep: Sweep::new(&scenario)?,
             title: scenario.title,
+            unfinished: None,
         })
     }
 
@@ -93,20 +96,52 @@ impl Experiment {
     /// Runs a case with the numbers from `from` to `to` − 1.
     pub fn run(&self, case: u32, from: u32, to: u32) -> Result<MeasuredRuns, JsError> {
         self.check(case)?;
-        let (divisor, _) = unit_of(self.sweep.measure()).scale();
         let mut measured = MeasuredRuns::default();
         for run in from..to {
-            let record = self.sweep.run(case, run)?;
-            for sample in record.samples {
-                let value = sample.value.map_or(f64::INFINITY, |value| value as f64 / divisor);
-                measured.rows.extend([f64::from(run), sample.at.0 as f64, value]);
-            }
-            for warning in record.warnings {
-                measured.warnings.push(warning);
-                measured.warned.push(run);
-            }
+            self.add(self.sweep.run(case, run)?, &mut measured);
         }
         Ok(measured)
+    }
+
+    /// Begins or continues one run, for about this many events. Returns `undefined` until it has ended.
+    #[wasm_bindgen(js_name = runSome)]
+    pub fn run_some(&mut self, case: u32, run: u32, events: u32) -> Result<Option<MeasuredRuns>, JsError> {
+        self.check(case)?;
+        let mut measurement = match self.unfinished.take() {
+            Some((begun, measurement)) if begun == (case, run) => measurement,
+            _ => self.sweep.start(case, run),
+        };
+        if !measurement.advance(events)? {
+            self.unfinished = Some(((case, run), measurement));
+            return Ok(None);
+        }
+        let mut measured = MeasuredRuns::default();
+        self.add(measurement.into_record(case, run), &mut measured);
+        Ok(Some(measured))
+    }
+
+    /// The fraction of its simulated time that the unfinished run has reached; 0 without one.
+    #[wasm_bindgen(getter, js_name = runProgress)]
+    pub fn run_progress(&self) -> f64 {
+        let Some((_, measurement)) = &self.unfinished else {
+            return 0.0;
+        };
+        let (now, end) = measurement.progress();
+        now.0 as f64 / end.0.max(1) as f64
+    }
+
+    fn add(&self, record: Record, measured: &mut MeasuredRuns) {
+        let (divisor, _) = unit_of(self.sweep.measure()).scale();
+        for sample in record.samples {
+            let value = sample.value.map_or(f64::INFINITY, |value| value as f64 / divisor);
+            measured
+                .rows
+                .extend([f64::from(record.run), sample.at.0 as f64, value]);
+        }
+        for warning in record.warnings {
+            measured.warnings.push(warning);
+            measured.warned.push(record.run);
+        }
     }
 
     /// The scenario of one run, as a text. It plays like any other.

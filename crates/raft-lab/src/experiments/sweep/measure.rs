@@ -2,113 +2,166 @@
 
 use super::downtime::Downtime;
 use super::leaderless::Leaderless;
-use super::{Sample, TooLong};
+use super::{Record, Sample, TooLong};
 use crate::experiments::{Figures, OperationStats, RunFigures};
 use crate::orders::Orders;
 use raft_core::Duration;
-use raft_scenario::{Measure, Scenario, Settings};
+use raft_scenario::{Measure, Scenario};
 use raft_sim::World;
 use raft_trace::{LogPositions, Operations, ServerState, Topology, TraceEvent, WorldTime};
+use std::mem::take;
 
-/// One run that is measured.
-pub(super) struct Measurement<'a> {
-    scenario: &'a Scenario,
+/// One run that is measured. It can pause between any two steps of its world.
+pub struct Measurement {
+    scenario: Scenario,
+    measure: Measure,
     max_events: u64,
+    world: World,
+    orders: Orders,
+    leaderless: Leaderless,
+    downtime: Downtime,
+    latencies: Latencies,
+    writes: Writes,
+    figures: RunFigures,
     /// Why the samples may not mean what the experiment's author intended.
-    pub(super) warnings: Vec<String>,
+    warnings: Vec<String>,
 }
 
-impl Measurement<'_> {
-    pub(super) fn new(scenario: &Scenario, max_events: u64) -> Measurement<'_> {
+impl Measurement {
+    pub(super) fn new(scenario: Scenario, measure: Measure, max_events: u64) -> Measurement {
         Measurement {
+            world: World::new(&scenario),
             scenario,
+            measure,
             max_events,
+            orders: Orders::default(),
+            leaderless: Leaderless::default(),
+            downtime: Downtime::default(),
+            latencies: Latencies::default(),
+            writes: Writes::default(),
+            figures: RunFigures::default(),
             warnings: Vec::new(),
         }
     }
 
-    /// Runs the scenario, and returns what this measure gives.
-    pub(super) fn take(&mut self, measure: Measure) -> Result<Vec<Sample>, TooLong> {
+    /// Runs for about this many events. Returns whether the measurement is complete.
+    ///
+    /// # Errors
+    /// If the run has too many events.
+    pub fn advance(&mut self, events: u32) -> Result<bool, TooLong> {
         let end = self.scenario.ends_at();
-        let value = match measure {
-            Measure::Leaderless => return self.leaderless(),
-            Measure::WriteLatency | Measure::ReadLatency => {
-                return self.latencies(measure == Measure::ReadLatency);
+        let pause = self.world.seq().0.saturating_add(events);
+        let mut moment = Vec::new();
+        while self.world.next_at().is_some_and(|at| at <= end) {
+            if u64::from(self.world.seq().0) >= self.max_events {
+                return Err(TooLong);
             }
-            Measure::LostWrites => Some(self.lost_writes()?),
-            Measure::StaleReads => Some(self.figures()?.stale_reads),
-            Measure::Elections => self.figures()?.raft.map(|raft| raft.elections),
+            if self.world.seq().0 >= pause {
+                return Ok(false);
+            }
+            moment.clear();
+            self.world.step(&mut moment);
+            for event in &moment {
+                if self.observe(event) {
+                    return Ok(true);
+                }
+            }
+        }
+        Ok(true)
+    }
+
+    /// The time that the run has reached, and the time at which it ends.
+    #[must_use]
+    pub fn progress(&self) -> (WorldTime, WorldTime) {
+        (self.world.now(), self.scenario.ends_at())
+    }
+
+    /// Passes an event to what this measure needs. Returns true if the rest of the run does not matter.
+    fn observe(&mut self, event: &TraceEvent) -> bool {
+        self.orders.observe(event);
+        match self.measure {
+            Measure::Leaderless => return self.leaderless.observe(event, self.world.settings()),
+            Measure::Availability => {
+                self.figures.observe(event);
+                self.downtime.observe(event, self.world.settings());
+            }
+            Measure::WriteLatency => self.latencies.observe(event, false),
+            Measure::ReadLatency => self.latencies.observe(event, true),
+            Measure::LostWrites => self.writes.observe(event),
+            _ => self.figures.observe(event),
+        }
+        false
+    }
+
+    /// The samples and warnings of a complete measurement.
+    #[must_use]
+    pub fn into_record(mut self, case: u32, run: u32) -> Record {
+        for order in self.orders.refused(&self.world, self.scenario.ends_at()) {
+            self.warn(format!(
+                "`{}` {}: {}",
+                order.as_written(&self.scenario),
+                order.outcome,
+                order.why
+            ));
+        }
+        if let Some(refusal) = self.world.refusal() {
+            self.warn(format!("the run ended early: {refusal}"));
+        }
+        Record {
+            case,
+            run,
+            samples: self.samples(),
+            warnings: self.warnings,
+        }
+    }
+
+    fn samples(&mut self) -> Vec<Sample> {
+        let end = self.scenario.ends_at();
+        let value = match self.measure {
+            Measure::Leaderless => return self.leaderless(),
+            Measure::WriteLatency => return self.latencies(false),
+            Measure::ReadLatency => return self.latencies(true),
+            Measure::LostWrites => Some(self.writes.lost(&self.world)),
+            Measure::StaleReads => Some(self.figures().stale_reads),
+            Measure::Elections => self.figures().raft.map(|raft| raft.elections),
             Measure::MessagesPerCommit => {
-                let all = self.figures()?;
+                let all = self.figures();
                 (all.raft).and_then(|raft| ratio(1_000 * all.server_messages, raft.committed_entries))
             }
             Measure::BytesPerCommit => {
-                let all = self.figures()?;
+                let all = self.figures();
                 (all.raft).and_then(|raft| ratio(all.server_bytes, raft.committed_entries))
             }
-            Measure::Availability => self.availability()?,
-            Measure::Throughput => ratio(1_000 * 1_000_000 * succeeded(&self.statistics()?), end.0),
+            Measure::Availability => {
+                let all = self.figures();
+                self.warnings
+                    .extend(self.downtime.warning(&all, end, self.world.settings()));
+                all.raft
+                    .and_then(|raft| ratio(1_000_000 * (end.0 - raft.without_leader_us), end.0))
+            }
+            Measure::Throughput => ratio(1_000 * 1_000_000 * succeeded(&self.figures), end.0),
         };
         let at = WorldTime(0);
-        Ok(vec![Sample { at, value }])
+        vec![Sample { at, value }]
     }
 
-    fn figures(&mut self) -> Result<Figures, TooLong> {
-        Ok(self.statistics()?.until(self.scenario.ends_at()))
+    fn figures(&self) -> Figures {
+        self.figures.until(self.scenario.ends_at())
     }
 
-    fn statistics(&mut self) -> Result<RunFigures, TooLong> {
-        let mut figures = RunFigures::default();
-        self.run(|event, _| {
-            figures.observe(event);
-            false
-        })?;
-        Ok(figures)
-    }
-
-    fn availability(&mut self) -> Result<Option<u64>, TooLong> {
-        let (mut figures, mut downtime) = (RunFigures::default(), Downtime::default());
-        let world = self.run(|event, settings| {
-            figures.observe(event);
-            downtime.observe(event, settings);
-            false
-        })?;
-        let end = self.scenario.ends_at();
-        let figures = figures.until(end);
-        self.warnings
-            .extend(downtime.warning(&figures, end, world.settings()));
-        Ok(figures
-            .raft
-            .and_then(|raft| ratio(1_000_000 * (end.0 - raft.without_leader_us), end.0)))
-    }
-
-    fn leaderless(&mut self) -> Result<Vec<Sample>, TooLong> {
-        let mut leaderless = Leaderless::default();
-        self.run(|event, settings| leaderless.observe(event, settings))?;
-        if leaderless.outage.is_none() {
+    fn leaderless(&mut self) -> Vec<Sample> {
+        if self.leaderless.outage.is_none() {
             self.warn("no leader was stopped or cut off from its majority, so there is no value".into());
         }
-        Ok(leaderless.outage.into_iter().collect())
+        self.leaderless.outage.into_iter().collect()
     }
 
-    /// The latency of each read or each write that has ended.
-    fn latencies(&mut self, of_reads: bool) -> Result<Vec<Sample>, TooLong> {
-        let mut operations = Operations::default();
-        let mut samples = Vec::new();
-        let mut longest = Duration(0);
-        self.run(|event, _| {
-            if let Some(ended) = operations.observe(event)
-                && ended.op.operation.reads() == of_reads
-            {
-                let (at, took) = (ended.op.since, event.at - ended.op.since);
-                longest = longest.max(took);
-                samples.push(Sample {
-                    at,
-                    value: ended.is_ok().then_some(took.0),
-                });
-            }
-            false
-        })?;
+    fn latencies(&mut self, of_reads: bool) -> Vec<Sample> {
+        let Latencies {
+            operations,
+            samples,
+            longest,
+        } = take(&mut self.latencies);
         let kind = if of_reads { "read" } else { "write" };
         if samples.is_empty() {
             self.warn(format!("no {kind} ended, so there is no value"));
@@ -120,21 +173,57 @@ impl Measurement<'_> {
                 "the slowest {kind} was still in flight at the end, and is not counted"
             ));
         }
-        Ok(samples)
+        samples
+    }
+
+    fn warn(&mut self, warning: String) {
+        if !self.warnings.contains(&warning) {
+            self.warnings.push(warning);
+        }
+    }
+}
+
+/// The latency of each read or each write that has ended.
+#[derive(Default)]
+struct Latencies {
+    operations: Operations,
+    samples: Vec<Sample>,
+    longest: Duration,
+}
+
+impl Latencies {
+    fn observe(&mut self, event: &TraceEvent, of_reads: bool) {
+        if let Some(ended) = self.operations.observe(event)
+            && ended.op.operation.reads() == of_reads
+        {
+            let (at, took) = (ended.op.since, event.at - ended.op.since);
+            self.longest = self.longest.max(took);
+            self.samples.push(Sample {
+                at,
+                value: ended.is_ok().then_some(took.0),
+            });
+        }
+    }
+}
+
+/// Which writes were acknowledged, and which logs have them.
+#[derive(Default)]
+struct Writes {
+    topology: Topology,
+    operations: Operations,
+    positions: LogPositions,
+}
+
+impl Writes {
+    fn observe(&mut self, event: &TraceEvent) {
+        self.topology.observe(&event.event);
+        self.operations.observe(event);
+        self.positions.observe(event);
     }
 
     /// How many acknowledged writes the leader lacks at the end. If no majority follows one, the most up-to-date log counts.
-    fn lost_writes(&mut self) -> Result<u64, TooLong> {
-        let mut topology = Topology::default();
-        let mut operations = Operations::default();
-        let mut positions = LogPositions::default();
-        let world = self.run(|event, _| {
-            topology.observe(&event.event);
-            operations.observe(event);
-            positions.observe(event);
-            false
-        })?;
-        let leader = topology.followed_leader();
+    fn lost(&self, world: &World) -> u64 {
+        let leader = self.topology.followed_leader();
         let rank = |server: &&ServerState| {
             (
                 Some(server.id) == leader,
@@ -144,50 +233,12 @@ impl Measurement<'_> {
         };
         let servers = world.view().servers;
         let best = servers.iter().rev().max_by_key(rank); // of equals, the lowest id
-        let kept = best.map(|server| positions.of(server)).unwrap_or_default();
-        let lost = operations
+        let kept = best.map(|server| self.positions.of(server)).unwrap_or_default();
+        let lost = self
+            .operations
             .acknowledged_writes()
             .filter(|id| kept.binary_search_by_key(id, |(op, _)| *op).is_err());
-        Ok(lost.count() as u64)
-    }
-
-    /// Runs the scenario until its end, or until `observe` returns true. Returns the world at that time.
-    fn run(&mut self, mut observe: impl FnMut(&TraceEvent, &Settings) -> bool) -> Result<World, TooLong> {
-        let mut world = World::new(self.scenario);
-        let end = self.scenario.ends_at();
-        let mut events = Vec::new();
-        let mut orders = Orders::default();
-        'steps: while world.next_at().is_some_and(|at| at <= end) {
-            if u64::from(world.seq().0) >= self.max_events {
-                return Err(TooLong);
-            }
-            events.clear();
-            world.step(&mut events);
-            for event in &events {
-                orders.observe(event);
-                if observe(event, world.settings()) {
-                    break 'steps;
-                }
-            }
-        }
-        for order in orders.refused(&world, end) {
-            self.warn(format!(
-                "`{}` {}: {}",
-                order.as_written(self.scenario),
-                order.outcome,
-                order.why
-            ));
-        }
-        if let Some(refusal) = world.refusal() {
-            self.warn(format!("the run ended early: {refusal}"));
-        }
-        Ok(world)
-    }
-
-    fn warn(&mut self, warning: String) {
-        if !self.warnings.contains(&warning) {
-            self.warnings.push(warning);
-        }
+        lost.count() as u64
     }
 }
 
@@ -217,12 +268,9 @@ mod tests {
             Measure::LostWrites,
             Measure::Throughput,
         ] {
-            assert_eq!(
-                Measurement::new(&scenario, 500).take(one),
-                Err(TooLong),
-                "{one:?}"
-            );
-            assert!(Measurement::new(&scenario, 500_000).take(one).is_ok(), "{one:?}");
+            let run = |max_events| Measurement::new(scenario.clone(), one, max_events).advance(u32::MAX);
+            assert_eq!(run(500), Err(TooLong), "{one:?}");
+            assert_eq!(run(500_000), Ok(true), "{one:?}");
         }
     }
 }

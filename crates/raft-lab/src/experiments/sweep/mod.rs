@@ -5,10 +5,10 @@ mod leaderless;
 mod measure;
 mod summary;
 
+pub use measure::Measurement;
 pub use summary::{CaseSummary, Unit, unit_of};
 
 use crate::run::MAX_EVENTS;
-use measure::Measurement;
 use raft_scenario::{Command, Experiment, Measure, Scenario, Varied};
 use raft_trace::{Fingerprint, WorldTime};
 use std::fmt::{self, Display, Formatter};
@@ -171,14 +171,18 @@ impl Sweep {
     /// # Panics
     /// If there is no such case.
     pub fn run(&self, case: u32, run: u32) -> Result<Record, TooLong> {
-        let scenario = self.scenario_of(case, run);
-        let mut measurement = Measurement::new(&scenario, MAX_EVENTS);
-        Ok(Record {
-            case,
-            run,
-            samples: measurement.take(self.measure)?,
-            warnings: measurement.warnings,
-        })
+        let mut measurement = self.start(case, run);
+        while !measurement.advance(u32::MAX)? {}
+        Ok(measurement.into_record(case, run))
+    }
+
+    /// Starts the same run for a caller that must pause in it.
+    ///
+    /// # Panics
+    /// If there is no such case.
+    #[must_use]
+    pub fn start(&self, case: u32, run: u32) -> Measurement {
+        Measurement::new(self.scenario_of(case, run), self.measure, MAX_EVENTS)
     }
 
     /// The scenario of one run. It plays like any other, and gives what was measured.
