@@ -10,7 +10,7 @@ use raft_lab::experiments::FiguresAtPlayhead;
 use raft_lab::session::{CommandError, Fork};
 use raft_lab::view::scenario::{CommandFrame, ScenarioFrame, SettingFrame};
 use raft_scenario::limits;
-use raft_trace::{OpId, Seq, WorldTime};
+use raft_trace::{ClientId, OpId, Seq, WorldTime};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -278,6 +278,11 @@ impl Session {
     #[wasm_bindgen(unchecked_return_type = "Operation | null")]
     pub fn operation(&self, op: u32) -> JsValue {
         to_object(&self.0.operation(OpId(op)))
+    }
+
+    /// The number of the event that starts a client's `nth` operation, if that is known. Both count from 1.
+    pub fn invocation(&self, client: u32, nth: u32) -> Option<u32> {
+        Some(self.0.invocation(ClientId(client), nth)?.0)
     }
 
     /// The setting that an event has changed, or `null` if it is another kind of event.

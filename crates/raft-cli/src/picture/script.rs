@@ -6,7 +6,7 @@ use raft_lab::experiments::ReadTable;
 use raft_lab::session::Session;
 use raft_lab::view::scenario::{ScenarioFrame, SettingFrame, ValueFrame};
 use raft_scenario::Field;
-use raft_trace::{OpId, Seq, WorldTime};
+use raft_trace::{ClientId, OpId, Seq, WorldTime};
 use rquickjs::function::{MutFn, Rest};
 use rquickjs::{CatchResultExt, CaughtError, Coerced, Context, Ctx, Exception, Function, Object, Runtime};
 use serde_json::to_string as json;
@@ -94,6 +94,7 @@ fn answer(
         "events" => json(&session.events(seq, count(1))),
         "eventCount" => json(&session.trace().len()),
         "operation" => json(&session.operation(OpId(count(0)))),
+        "invocation" => json(&session.invocation(ClientId(count(0)), count(1))),
         "changedSetting" => json(&session.changed_setting(seq).as_ref().map(SettingFrame::from)),
         "committed" => json(&session.committed(server(0), index(1))),
         "violationContext" => json(&session.violation_context(seq)),

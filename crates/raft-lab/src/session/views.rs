@@ -8,7 +8,7 @@ use crate::view::frame::{Frame, LaneMark, Lanes, ViolationContext};
 use raft_core::{Index, NodeId, Term};
 use raft_outlook::{DiskLogs, EntryFate};
 use raft_scenario::Setting;
-use raft_trace::{OpId, Operation, Seq, WorldTime};
+use raft_trace::{ClientId, OpId, Operation, Seq, WorldTime};
 
 impl Session {
     fn view(&self) -> View<'_> {
@@ -131,6 +131,12 @@ impl Session {
     pub fn operation(&self, id: OpId) -> Option<&Operation> {
         let op = self.history.timeline().get_op(id)?;
         Some(&op.operation)
+    }
+
+    /// The event that starts a client's `nth` operation, counted from 1, if the known history has it.
+    #[must_use]
+    pub fn invocation(&self, client: ClientId, nth: u32) -> Option<Seq> {
+        Some(self.history.timeline().nth_op(client, nth)?.invoked_seq)
     }
 
     /// The setting that this event has changed.

@@ -9,7 +9,7 @@ use super::server_faults::ServerFault;
 use super::stops::Stops;
 use raft_core::{Index, NodeId, Note, Role, SharedVec, Term, Timer, Write, WriteId};
 use raft_scenario::limits;
-use raft_trace::{Event, OpId, Reachability, Seq, TraceEvent, WorldTime};
+use raft_trace::{ClientId, Event, OpId, Reachability, Seq, TraceEvent, WorldTime};
 use two_phase::{Record, TransactionId};
 
 /// The index of the whole known history of one branch. Clones share the lists that grow with the run, so each checkpoint has one.
@@ -318,6 +318,12 @@ impl Timeline {
     /// The operation with this number, if it exists.
     pub(crate) fn get_op(&self, op: OpId) -> Option<&Op> {
         self.ops.all.get(op.0.into())
+    }
+
+    /// A client's `nth` operation, counted from 1, if it exists.
+    pub(crate) fn nth_op(&self, client: ClientId, nth: u32) -> Option<&Op> {
+        let ops = self.ops_by_client.get(client.0.checked_sub(1)? as usize)?;
+        self.get_op(*ops.get(nth.checked_sub(1)?.into())?)
     }
 
     /// The sum of all jumps of a server's clock before a position, in µs.
