@@ -32,6 +32,14 @@ export interface RaftViolation {
 
 export type RaftCommandResult = { readonly ok: true } | { readonly ok: false; readonly error: string };
 
+/**
+ * A promise of the result that also passes for `Promise<void>`, its type before 0.5.0. `Expected` is inferred as `void` where the caller
+ * needs that. The second half alone would make the result `never` after `if (result)`.
+ */
+export type RaftCommandPromise<Expected> = Promise<RaftCommandResult & Expected> &
+  // biome-ignore lint/suspicious/noConfusingVoidType: with `undefined`, the intersection would be empty
+  Promise<RaftCommandResult & void>;
+
 /** The attributes of the element. */
 // biome-ignore format: the manifest reads one attribute from each line
 export interface RaftPlaygroundAttributes {
@@ -184,7 +192,7 @@ export interface RaftPlaygroundElement extends HTMLElement {
   /** Moves the playhead to a time in milliseconds. */
   seek(ms: number): Promise<void>;
   /** Gives a command at the playhead, such as `crash S1`. If it is wrong, the playground and the result say why. */
-  command(line: string): Promise<RaftCommandResult>;
+  command<Expected = unknown>(line: string): RaftCommandPromise<Expected>;
 }
 
 declare global {
