@@ -152,6 +152,19 @@ test('the search finds flags, rules, half-typed and misspelt words, and has no d
   for (const query of ['', '([*\\', 'zzzzqq']) expect(search(query)).toEqual([]);
 });
 
+test.each([
+  ['key', 'Keyboard'],
+  ['play', 'playground'],
+  ['retries', 'retry'],
+  ['prevote', 'pre-vote'],
+  ['pre-vote', 'PreVote'],
+  ['matchIndex', 'match_index'],
+])('a search for %s finds %s, even if another section has the word as typed', (query, text) => {
+  const section = (text) => ({ url: '', page: '', heading: '', text, weight: 1 });
+  const results = searchOf([query, text, 'other'].map(section))(query);
+  expect(results.map((result) => result.text).sort()).toEqual([query, text].sort());
+});
+
 test('every page has the bar', () => {
   const without = pagesOf(sites.elsewhere).filter(({ html }) => !html.includes('<header class="site-bar">'));
   expect(without.map(({ path }) => path)).toEqual([]);
