@@ -32,13 +32,20 @@ const COMBINATIONS =
 export const readPictures = (text: string): readonly Picture[] | undefined =>
   COMBINATIONS.test(text) ? (text.split(' ') as Picture[]) : undefined;
 
-/** A figure grows with its content, so it can combine any pictures. Each may appear once. */
+/** The words of a list, with English or Chinese punctuation between them. */
+export const wordsOf = (list: string): string[] => list.match(/[^\s,，、;；]+/g) ?? [];
+
+/** A figure grows with its content, so it can combine any pictures. Each may appear once. A repeated layer counts once. */
 export function readFigurePictures(text: string): readonly Picture[] | undefined {
-  const words = text.trim().split(/[\s,]+/);
+  const words: string[] = [];
   let layers: readonly string[] = [];
-  for (const [i, word] of words.entries()) {
-    if (isPictureName(word) && words.indexOf(word) === i) layers = PICTURE_LAYERS[word];
-    else if (!layers.includes(word)) return undefined;
+  let pictureAt = 0;
+  for (const word of wordsOf(text)) {
+    if (isPictureName(word) && !words.includes(word)) {
+      layers = PICTURE_LAYERS[word];
+      pictureAt = words.length;
+    } else if (!layers.includes(word)) return undefined;
+    if (!words.includes(word, pictureAt)) words.push(word);
   }
-  return words as Picture[];
+  return words.length > 0 ? (words as Picture[]) : undefined;
 }

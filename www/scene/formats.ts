@@ -31,7 +31,7 @@ export function listOf<Item>(item: Format<Item>): Format<readonly Item[]> {
   return {
     expected: item.expected,
     read(text) {
-      const items = text.split('_').map(item.read);
+      const items = [...new Set(text.split(/_|[,，、;；] ?/))].map(item.read);
       return items.every((one) => one !== undefined) ? items : undefined;
     },
     write: (items) => items.map(item.write).join('_'),
@@ -75,10 +75,13 @@ export const TIME: Format<number> = {
   write: (us) => `${us / 1000}ms`,
 };
 
+/** `..`, and what a Chinese keyboard or a word processor makes of it. */
+export const RANGE_SIGN = /\.\.|。。|…+|[~～–]/;
+
 export const CLIP: Format<Ui['window']> = {
   expected: 'a range such as 100ms..500ms',
   read(text) {
-    const [fromUs, toUs, ...rest] = text.split('..').map(TIME.read);
+    const [fromUs, toUs, ...rest] = text.split(RANGE_SIGN).map(TIME.read);
     if (fromUs === undefined || toUs === undefined || toUs <= fromUs || rest.length > 0) return undefined;
     return { fromUs, toUs };
   },

@@ -5,6 +5,7 @@
 
 import type { LinkedRun, LinkMaker, LinkNotes } from '../scenario/links.ts';
 import { FLAG } from './formats.ts';
+import { withoutEnding } from './query-ending.ts';
 import { ALL_FIELDS, type SceneText, type StatedScene, writeScene } from './scene.ts';
 
 export interface SceneLink {
@@ -26,7 +27,7 @@ export const joinUrl = (page: string, { query, fragment }: UrlParts): string =>
 export function splitUrl(link: string): UrlParts {
   const [isUrl, query = '', fragment = ''] =
     /^\s*(?:\w+:\/\/[^?#]*|(?=[?#]))(?:\?([^#]*))?(?:#(.*))?$/s.exec(link) ?? [];
-  return isUrl ? { query, fragment } : { query: '', fragment: link };
+  return isUrl ? { query: fragment ? query : withoutEnding(query), fragment } : { query: '', fragment: link };
 }
 
 /** `null` if the URL would be too long. */

@@ -1,12 +1,15 @@
 // Which page an address shows. The parameters never change, because links contain them.
 
+import { withoutEnding } from '../scene/query-ending.ts';
+
 /** The pages beside the playground, and the parameter that opens each of them. If an address has several, the first one counts. */
 const PARAMETERS = { break: 'break', experiments: 'experiments', write: 'own', judge: 'run' } as const;
 
 /** The pages that have an element of their own. The lessons are in the element of `play`. */
 export type PageName = 'play' | keyof typeof PARAMETERS;
 
-export const query = (): URLSearchParams => new URLSearchParams(location.search);
+export const query = (): URLSearchParams =>
+  new URLSearchParams(location.hash ? location.search : withoutEnding(location.search.slice(1)));
 
 /** Whether the page is in a frame on another website. */
 export const isFrame = (): boolean => query().has('embed');

@@ -1,0 +1,25 @@
+// Removes the punctuation of a sentence from the end of a URL's query. The engine does the same for a URL that ends with a fragment.
+
+/** The value of these parameters can end with punctuation of its own. */
+const FREE_TEXT = /(?:^|&)(?:caption|names|labels|buttons|branch|fork|versus\w*|solution)=[^&]*$/;
+
+/** Browsers percent-encode these. Other signs are encoded only on purpose, and then belong to the value. */
+const ENCODED = [...'"\'>”’»…。，、；：！？）」』》】'];
+const ENDINGS = [...'.,;:!?)]`*', ...ENCODED, ...ENCODED.map(encodeURIComponent), '%27'];
+const OPENERS: Readonly<Record<string, string>> = { ')': '(', ']': '[' };
+/** No sentence ends with more signs than `...").**` has. */
+const MAX_SIGNS = 8;
+
+export function withoutEnding(query: string): string {
+  if (FREE_TEXT.test(query)) return query;
+  let rest = query;
+  for (let n = 0; n < MAX_SIGNS; n++) {
+    const sign = ENDINGS.find((one) => rest.endsWith(one));
+    if (sign === undefined) break;
+    // Logs can be written in brackets.
+    const opener = OPENERS[sign];
+    if (opener && rest.split(opener).length >= rest.split(sign).length) break;
+    rest = rest.slice(0, -sign.length);
+  }
+  return rest;
+}
