@@ -1,5 +1,6 @@
 // Turns the buttons of a lesson's task into commands for the cluster as it is: `crash LEADER` becomes `crash S3` while S3 leads.
 
+import { serverNumber } from '../../explain/format.ts';
 import { leaderOf } from '../../explain/quorum.ts';
 import { suggestWrite } from '../../explain/suggested-operations.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
@@ -66,9 +67,30 @@ export function withNames(text: string, frame: Frame): string | null {
     if (name === undefined) isComplete = false;
     return name ?? '';
   });
-  const others = frame.servers.map(({ id }) => id).filter((id) => !named.includes(id));
-  return isComplete ? named.replace('OTHERS', others.join(' ')) : null;
+  return isComplete
+    ? named
+        .split('\n')
+        .map((line) => withOthers(line, named, frame))
+        .join('\n')
+    : null;
 }
+
+/** `OTHERS` are the servers that its line does not name. If that line names none, the other lines of the text count. */
+function withOthers(line: string, text: string, { servers }: Frame): string {
+  return line.replace(/\bOTHERS\b/g, () => {
+    const own = rangesIn(line);
+    const ranges = own.length > 0 ? own : rangesIn(text);
+    const isNamed = (n: number) => ranges.some(([first, last]) => first <= n && n <= last);
+    return joined(servers.filter(({ id }) => !isNamed(serverNumber(id)))) ?? '';
+  });
+}
+
+/** The first and last server of each `S2` or `S2..S5`. */
+const rangesIn = (text: string): [number, number][] =>
+  Array.from(text.matchAll(/\bS(\d+)(?:\s*(?:\.\.|。。|…+)\s*S?(\d+))?\b/gi), ([, first, last = first]) => [
+    Number(first),
+    Number(last),
+  ]);
 
 const joined = (servers: readonly ServerFrame[]): string | undefined =>
   servers.map(({ id }) => id).join(' ') || undefined;

@@ -276,3 +276,13 @@ describe('the example article', () => {
     );
   });
 });
+
+test.each([
+  ['partition LEADER | OTHERS', 'partition S10 | S1 S2 S3 S4 S5 S6 S7 S8 S9 S11'],
+  ['partition S2..S10 | OTHERS', 'partition S2..S10 | S1 S11'],
+  ['pause S1; partition S2..S10 | OTHERS', 'pause S1\npartition S2..S10 | S1 S11'],
+  ['pause S2..S10；crash OTHERS; restart OTHERS', 'pause S2..S10\ncrash S1 S11\nrestart S1 S11'],
+])('OTHERS are exactly the servers that are not named: %s', async (action, lines) => {
+  const page = await figure(`at="100ms" buttons="Go: ${action}"`, 'raft 1;servers 11;@0ms timeout S10');
+  expect(page.state().figure?.buttons[0]?.lines).toBe(lines);
+});
