@@ -97,6 +97,7 @@ export class EmbeddedPlayground extends RaftPlayground {
 
   override connectedCallback(): void {
     super.connectedCallback();
+    this.#followHome();
     window.addEventListener('beforeprint', this.#print);
     this.#caption.hidden = this.querySelector(FIRST_PICTURE) !== null; // which has the caption too
     this.#chooseLook();
@@ -125,7 +126,7 @@ export class EmbeddedPlayground extends RaftPlayground {
 
   override attributeChangedCallback(name: string, before: string | null, value: string | null): void {
     if (name === 'caption') this.#caption.textContent = value;
-    else if (name === 'home') void this.#setLinks();
+    else if (name === 'home') this.#followHome();
     else if (name === 'theme') this.#chooseLook();
     else if (name === 'poster') {
       this.#poster.src = value ?? '';
@@ -183,8 +184,11 @@ export class EmbeddedPlayground extends RaftPlayground {
   }
 
   /** Gives a command at the playhead, such as `crash S1`. If it is wrong, the playground and the result say why. */
-  async command(line: string): Promise<RaftCommandResult> {
-    await this.ready();
+  command(line: string): Promise<RaftCommandResult> {
+    return this.inOrder(() => this.#give(line));
+  }
+
+  #give(line: string): RaftCommandResult {
     this.act({ type: 'commandsWritten', lines: line });
     const { problem, failure } = this.state;
     const error =
@@ -229,10 +233,20 @@ export class EmbeddedPlayground extends RaftPlayground {
       if (seq >= from) sendOnce('raft-violation', { seq, atUs, property, sentence: text });
   }
 
+  #followHome(): void {
+    // A link resolves a relative URL, and has no protocol if the URL is invalid.
+    const home = this.getAttribute('home') ?? EmbeddedPlayground.home;
+    const { href, protocol } = Object.assign(document.createElement('a'), { href: home });
+    this.setPlaygroundUrl(
+      home !== '' && /^(https?|file):/.test(protocol) ? href.replace(/[?#].*$/s, '') : '',
+    );
+    void this.#setLinks();
+  }
+
   /** Points the links at what the element shows. Most changes wait until the reader is about to use one. */
   readonly #setLinks = async (): Promise<void> => {
     const { scene } = this.state;
-    const home = this.getAttribute('home') ?? EmbeddedPlayground.home;
+    const home = this.state.playgroundUrl ?? '';
     const link = home === '' ? null : this.currentLink();
     this.#linked = link && scene;
     if (home === '') this.#open.hidden = this.#remix.hidden = true;

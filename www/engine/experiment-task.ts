@@ -1,6 +1,6 @@
 // The runs of an experiment. The page runs this file in workers, or in short slices on its own thread.
 
-import { Experiment, initSync } from '../pkg/raft_worker_wasm.js';
+import { Experiment, initSync, type MeasuredRuns } from '../pkg/raft_worker_wasm.js';
 import { type Batch, sorted } from './samples.ts';
 
 /** What an experiment does: each of its cases runs many times, each time with another seed. */
@@ -46,7 +46,21 @@ export class ExperimentRun {
   }
 
   run({ index, from, to }: Part): Batch {
-    const measured = this.#experiment.run(index, from, to);
+    return this.#batchOf(this.#experiment.run(index, from, to));
+  }
+
+  /** Continues one run for about this many events. `null` until it has ended. */
+  runSome(index: number, run: number, events: number): Batch | null {
+    const measured = this.#experiment.runSome(index, run, events);
+    return measured ? this.#batchOf(measured) : null;
+  }
+
+  /** The fraction of its simulated time that the unfinished run has reached. */
+  get runProgress(): number {
+    return this.#experiment.runProgress;
+  }
+
+  #batchOf(measured: MeasuredRuns): Batch {
     const { rows, warnings, warned } = measured; // each row has a run, a time and a value
     measured.free();
     const column = (place: number) => rows.filter((_, at) => at % 3 === place);

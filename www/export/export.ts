@@ -2,6 +2,7 @@
 
 import { TraceExcerpt } from '../diagrams/sequence/trace.ts';
 import type { Session } from '../engine/engine.ts';
+import { finish } from '../engine/sliced.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
 import { count, time } from '../explain/format.ts';
 import {
@@ -104,7 +105,9 @@ function textsOf(source: Source, { session, state }: ExportContext): PictureText
 function diagram(fileStem: string, { state, session }: ExportContext): ExportedFile {
   const frame = session.frame(1, 0);
   const reader = new TraceReader(session);
-  const { text, omitted } = mermaid(frame, TraceExcerpt.between(session, state.scene.window), reader);
+  const { fromUs, toUs } = state.scene.window;
+  const known = { fromUs, toUs: Math.min(toUs, frame.endUs) };
+  const { text, omitted } = mermaid(frame, finish(TraceExcerpt.between(session, known).read()), reader);
   return { name: `${fileStem}.mmd`, content: new Blob([text], { type: 'text/plain' }), remark: omitted };
 }
 

@@ -3,11 +3,12 @@
 import { followPlayhead } from '../diagrams/geometry.ts';
 import { openSession } from '../engine/engine.ts';
 import { Lazy } from '../engine/lazy.ts';
+import { seekInSlices } from '../engine/sliced.ts';
 import { type StatedScene, withDefaults } from '../scene/scene.ts';
 import { speedAt } from '../scene/speed.ts';
 import { REST_S } from '../state/export-request.ts';
 import { loadPainters } from '../state/figure/load-painters.ts';
-import { planFigure, withinClip } from '../state/figure/plan.ts';
+import { planInSlices, withinClip } from '../state/figure/plan.ts';
 import { readingSeconds } from '../state/own-story.ts';
 import { advance } from '../state/pace.ts';
 import type { ToldMoment } from '../state/sentence.ts';
@@ -17,7 +18,7 @@ import { pngOf, rasterize, svgBlob } from './download.ts';
 import { figureSentence, figureSvg, type PlannedFigure, sentenceLines } from './figure.ts';
 import { OffscreenRenderer } from './offscreen.ts';
 import type { PictureRenderer } from './renderer.ts';
-import { SLICE_MS, timeSlices } from './time-slices.ts';
+import { finishInSlices, SLICE_MS, timeSlices } from './time-slices.ts';
 
 export type FigureFormat = 'svg' | 'png' | 'gif';
 
@@ -68,8 +69,8 @@ export async function withFigure<Result>(
   const painters = await loadPainters(scene);
   const session = openSession(text);
   try {
-    session.seek(scene.atUs);
-    const plan = planFigure(session, scene, painters);
+    await finishInSlices(seekInSlices(session, scene.atUs));
+    const plan = await finishInSlices(planInSlices(session, scene, painters));
     const builder = new ViewModelBuilder(session);
     const momentAt = (wantedUs: number) => {
       const atUs = withinClip(plan, wantedUs);

@@ -1,5 +1,7 @@
 // Splits long work on the main thread.
 
+import type { Sliced } from '../engine/sliced.ts';
+
 export const SLICE_MS = 12;
 
 /** Keeps the page responsive during long work: the returned function pauses after each time slice. */
@@ -10,4 +12,13 @@ export function timeSlices(): () => Promise<void> {
     await new Promise((resolve) => setTimeout(resolve));
     sliceStart = performance.now();
   };
+}
+
+export async function finishInSlices<Result>(work: Sliced<Result>): Promise<Result> {
+  const pauseIfDue = timeSlices();
+  for (;;) {
+    const step = work.next();
+    if (step.done) return step.value;
+    await pauseIfDue();
+  }
 }

@@ -25,6 +25,8 @@ export interface ParsedCondition {
   readonly holds: Condition;
   /** Whether the condition depends on log entries. The logs are left out otherwise, because they are slow to fetch. */
   readonly needsLogs: boolean;
+  /** Whether it may read `since`. */
+  readonly needsEvents: boolean;
   /** Whether the condition reads a part of the frame that changes between events. */
   readonly needsClock: boolean;
 }
@@ -211,6 +213,7 @@ export function parseCondition(text: string): ParsedCondition {
   return {
     holds: (context) => clauses.every((holds) => holds(context)),
     needsLogs: /\b(entry|lost-write)\b/.test(text),
+    needsEvents: text.split(/\s+/).some((word) => Object.hasOwn(CONDITIONS_SINCE, word)),
     needsClock: /\b(at|lease)\b/.test(text),
   };
 }

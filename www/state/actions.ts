@@ -186,6 +186,7 @@ export type Report =
   /** A link begins to open. */
   | { readonly type: 'sceneEntered'; readonly scene: Scene }
   | { readonly type: 'linkOpened' }
+  | { readonly type: 'workProgressed'; readonly progress: State['progress'] }
   | { readonly type: 'figureChanged'; readonly figure: State['figure'] }
   | { readonly type: 'whatIfAnswered'; readonly whatIf: State['whatIf'] }
   | { readonly type: 'replayStarted'; readonly until: State['replay'] }

@@ -74,6 +74,8 @@ export interface Host {
   readonly isEmbedded: boolean;
   /** The URL of the front page; empty if there is none. */
   readonly home: string;
+  /** Where shared links lead; `null` for this page. Empty for an embed that knows no playground. */
+  readonly playgroundUrl: string | null;
   /** Whether the page around the element has set the logs. Then the reader cannot leave them for others. */
   readonly isQuestionSet: boolean;
   /** Whether the reader prefers reduced motion. */
@@ -106,6 +108,8 @@ export interface State extends Host {
   readonly preset: string | null;
   /** Whether playback pauses when an event violates a property. */
   readonly pausesAtViolation: boolean;
+  /** How much of a long computation is done, from 0 to 1; `null` if there is none. */
+  readonly progress: number | null;
   /** Counts the changes of the run and of its playhead. */
   readonly moves: number;
   /** The value of `moves` when playback last reached the end of the run. While both are equal, the playhead is still there. */
@@ -175,6 +179,7 @@ const NO_SIZE: Size = { width: 0, height: 0 };
 export const INITIAL_STATE: State = {
   isEmbedded: false,
   home: '',
+  playgroundUrl: null,
   isQuestionSet: false,
   prefersStill: false,
   scene: INITIAL_SCENE,
@@ -191,6 +196,7 @@ export const INITIAL_STATE: State = {
   failure: null,
   preset: null,
   pausesAtViolation: true,
+  progress: null,
   moves: 0,
   stoppedAtMove: -1,
   pausedBy: null,

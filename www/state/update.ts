@@ -63,6 +63,8 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { replay: action.until, stagePanels: INITIAL_STATE.stagePanels };
     case 'figureChanged':
       return { figure: action.figure };
+    case 'workProgressed':
+      return { progress: action.progress };
     case 'shareOpened':
       return { sharing: action.link };
     case 'overlayToggled':

@@ -50,6 +50,7 @@ export async function drawnPage(link: string, window = { width: 1366, height: 76
       if (phase === 'broken') throw new Error(`The engine stopped: ${failure}`);
       const isWaiting =
         app.effects.link() === null ||
+        app.effects.run.pending ||
         app.state().lessonProgress?.isSearching ||
         (scene.mode.type === 'logs' && !asking?.origin);
       if (before === app.state() && !isWaiting) break;

@@ -3,6 +3,7 @@
 // The causes in the trace are not enough. They name only the last reply of a majority, and they lead to another operation wherever a
 // server batches entries, reads or disk writes. So messages are matched by what they carry: the operation, its entry, or its round.
 
+import type { Sliced } from '../../engine/sliced.ts';
 import { serverNumber } from '../../explain/format.ts';
 import { isMajority } from '../../explain/quorum.ts';
 import { transactionName } from '../../explain/two-phase-names.ts';
@@ -38,15 +39,20 @@ export class OperationMessages {
   readonly notes: SequenceNote[] = [];
   readonly #trace: TraceExcerpt;
 
-  constructor(trace: TraceExcerpt, op: number) {
+  constructor(trace: TraceExcerpt) {
     this.#trace = trace;
+  }
+
+  /** Each retry searches the whole excerpt, and a patient client makes thousands. */
+  *follow(op: number): Sliced<this> {
+    const trace = this.#trace;
     const own = this.#add((message) => opOf(message) === op);
     const request = own.map(({ packet }) => unwrapped(packet)).find((packet) => !isReply(packet));
     const answers = own.filter(isAnswer);
-    if (request?.type === 'Request') this.#followWrite(idOf(request.command), answers);
+    if (request?.type === 'Request') yield* this.#followWrite(idOf(request.command), answers);
     else if (request?.type === 'Query') {
       const lease = request.mode === 'lease';
-      if (lease || request.mode === 'read-index') this.#followRead(own);
+      if (lease || request.mode === 'read-index') yield* this.#followRead(own);
       for (const { from, sent, request: query } of answers) {
         const isLocal = query !== null && sent.cause === arrivalOf(query);
         if (isLocal)
@@ -63,6 +69,7 @@ export class OperationMessages {
       const trigger = trace.triggerOf(answer.sent);
       if (trigger && !isClient(trigger.from)) this.#needs(trigger);
     }
+    return this;
   }
 
   /** Adds the messages that match, and the replies to them. */
@@ -93,16 +100,18 @@ export class OperationMessages {
     }
   }
 
-  #followWrite(id: string | undefined, answers: readonly Transmission[]): void {
+  *#followWrite(id: string | undefined, answers: readonly Transmission[]): Sliced {
     const trace = this.#trace;
     const attempts = this.#add((message) => carries(message, id));
     for (const traced of trace.events) {
       if (traced.event.type !== 'Written' || !includesCommand(traced.event.write.append?.entries ?? [], id))
         continue;
+      yield trace.progressAt(traced);
       const note = slowSyncOf(trace, traced);
       if (note && !this.notes.some(({ seq }) => seq === note.seq)) this.notes.push(note);
     }
     for (const { sent, from } of answers) {
+      yield trace.progressAt(sent);
       const applied = trace.event(sent.cause);
       const committed = applied && trace.event(applied.cause);
       if (applied?.event.type !== 'Applied' || !committed) continue;
@@ -114,16 +123,17 @@ export class OperationMessages {
     }
   }
 
-  #followRead(own: readonly Transmission[]): void {
-    const { messages } = this.#trace;
+  *#followRead(own: readonly Transmission[]): Sliced {
+    const trace = this.#trace;
+    const forwards = trace.messages.filter((one) => bodyOf(one)?.type === 'ReadIndex');
     for (const query of own.filter(({ packet }) => !isReply(packet))) {
-      const forwarded = messages.find(
-        (one) => bodyOf(one)?.type === 'ReadIndex' && one.sent.cause === arrivalOf(query),
-      );
+      yield trace.progressAt(query.sent);
+      const forwarded = forwards.find((one) => one.sent.cause === arrivalOf(query));
       if (forwarded) this.#add((one) => readIdOf(one) === readIdOf(forwarded));
     }
     const related = [...this.all].sort((a, b) => a.sent.seq - b.sent.seq);
     for (const request of related.filter(({ packet }) => !isReply(packet))) {
+      yield trace.progressAt(request.sent);
       // Each reply ends the wait of the requests before it, so a retry adds no round of its own.
       const reply = related.find(
         (one) => isReply(one.packet) && one.from === request.to && one.sent.seq > arrivalOf(request),

@@ -1,5 +1,6 @@
 // Decides what a sequence diagram shows: its lifelines, arrows and notes. The result depends neither on the playhead nor on the size.
 
+import { finish, type Sliced, simulate } from '../../engine/sliced.ts';
 import { serverName, serverNumber } from '../../explain/format.ts';
 import { ONE_BY_ONE } from '../../generated/engine.ts';
 import type { Name, Ui } from '../types.ts';
@@ -11,6 +12,7 @@ import {
   isClient,
   isHeartbeat,
   isReply,
+  MAX_EVENTS,
   type SequenceSource,
   TraceExcerpt,
   type Transmission,
@@ -54,6 +56,7 @@ export interface Sequence {
   /** Whether simulating further would add nothing. */
   readonly isComplete: boolean;
   readonly fromUs: number;
+  /** Earlier than the end of the range if the diagram is full by then. */
   readonly toUs: number;
 }
 
@@ -63,16 +66,22 @@ export const OTHERS = 'others';
 const NAMED_SERVERS = 4;
 /** This many arrows and notes fill about two screens. */
 export const MAX_ROWS = 70;
+/** Usually enough to fill a diagram. The events of a clip are read in portions that start at this size and double. */
+const FIRST_EVENTS = 8192;
 
 type Content = Pick<OperationMessages, 'all' | 'decisive' | 'surplus' | 'notes'>;
 
-/** The run must be simulated up to the end of the range. */
-export function sequenceOf(source: SequenceSource, { follow, range }: SequenceRequest): Sequence {
-  if (follow === null) {
-    const trace = TraceExcerpt.between(source, range);
-    return { ...assemble(trace, clipContent(trace), false), ...range };
-  }
-  const seq = 'seq' in follow ? follow.seq : findInvocation(source, follow.client, follow.nth, range.toUs);
+export const sequenceOf = (source: SequenceSource, request: SequenceRequest): Sequence =>
+  finish(sequenceInSlices(source, request));
+
+/** Simulates and reads little more of the run than the diagram shows. */
+export function* sequenceInSlices(
+  source: SequenceSource,
+  { follow, range }: SequenceRequest,
+): Sliced<Sequence> {
+  if (follow === null) return yield* clipSequence(source, range);
+  const seq =
+    'seq' in follow ? follow.seq : yield* findInvocation(source, follow.client, follow.nth, range.toUs);
   const invoked = seq === null || seq >= source.eventCount() ? undefined : source.events(seq, 1)[0];
   if (invoked?.event.type !== 'Invoked') {
     const content =
@@ -80,8 +89,8 @@ export function sequenceOf(source: SequenceSource, { follow, range }: SequenceRe
     const notes = [{ ...content, on: null, seq: 0, atUs: 0 }];
     return { lifelines: [], arrows: [], notes, isOperation: true, isComplete: false, ...range };
   }
-  const trace = new TraceExcerpt(source, invoked.seq, range.toUs, invoked.event.op);
-  const content = new OperationMessages(trace, invoked.event.op);
+  const trace = yield* new TraceExcerpt(source, invoked.seq, range.toUs, invoked.event.op).read();
+  const content = yield* new OperationMessages(trace).follow(invoked.event.op);
   let isComplete = trace.isCutShort;
   for (const traced of trace.events) {
     if (traced.event.type === 'Returned') {
@@ -96,8 +105,27 @@ export function sequenceOf(source: SequenceSource, { follow, range }: SequenceRe
   return { ...assemble(trace, content, true), isComplete, fromUs: invoked.atUs, toUs };
 }
 
+function* clipSequence(source: SequenceSource, range: Ui['window']): Sliced<Sequence> {
+  yield* simulate(source, range.fromUs);
+  const trace = TraceExcerpt.between(source, range);
+  for (let count = FIRST_EVENTS; ; count *= 2) {
+    yield* trace.read(Math.min(count, MAX_EVENTS));
+    const sequence = { ...assemble(trace, yield* clipContent(trace), false), ...range };
+    if (!trace.isCutShort) return sequence;
+    if (count >= MAX_EVENTS || isSettled(sequence, trace))
+      return { ...sequence, toUs: trace.events.at(-1)?.atUs ?? range.toUs };
+  }
+}
+
+/** Whether the diagram is full, and the excerpt goes far enough beyond its last row to tell what became of each message. */
+function isSettled({ arrows, notes }: Sequence, { events }: TraceExcerpt): boolean {
+  const fullUs = notes.find(({ kind }) => kind === 'omitted')?.atUs ?? Infinity;
+  const middleUs = events[Math.floor(events.length / 2)]?.atUs ?? 0;
+  return fullUs < middleUs && arrows.every(({ message }) => message.end !== null);
+}
+
 /** Everything but idle heartbeats. A heartbeat is not idle if it confirms a read, has an effect, or the network interferes with it. */
-function clipContent(trace: TraceExcerpt): Content {
+function* clipContent(trace: TraceExcerpt): Sliced<Content> {
   const [decisive, surplus] = [new Set<Transmission>(), new Set<Transmission>()];
   const all = new Set(trace.messages.filter((one) => !isHeartbeat(one) || one.isHeld || isLostOnTheWay(one)));
   for (const message of trace.messages) if ((message.request ?? message).isProbe) all.add(message);
@@ -107,9 +135,11 @@ function clipContent(trace: TraceExcerpt): Content {
     // Each of them takes a row, so the diagram has ended by then.
     if (notes.size + operations > 2 * MAX_ROWS) break;
     const { event } = traced;
+    // Only these search the excerpt.
+    if (event.type === 'Invoked' || event.type === 'Committed') yield trace.progressAt(traced);
     if (event.type === 'Invoked') {
       operations += 1;
-      const operation = new OperationMessages(trace, event.op);
+      const operation = yield* new OperationMessages(trace).follow(event.op);
       for (const message of operation.all) all.add(message);
       for (const message of operation.decisive) decisive.add(message);
       for (const note of operation.notes) notes.set(note.seq, note);

@@ -2,11 +2,15 @@
 // The Mermaid export uses the same messages.
 
 import type { Session } from '../../engine/engine.ts';
+import { type Sliced, simulate } from '../../engine/sliced.ts';
 import { clientName, serverName } from '../../explain/format.ts';
 import type { Body, Packet, TraceEvent } from '../../generated/engine.ts';
 import type { Name, Ui } from '../types.ts';
 
-export type SequenceSource = Pick<Session, 'events' | 'eventCount' | 'lanes' | 'roleAt' | 'majoritiesAt'>;
+export type SequenceSource = Pick<
+  Session,
+  'events' | 'eventCount' | 'lookAhead' | 'invocation' | 'lanes' | 'roleAt' | 'majoritiesAt'
+>;
 
 /** One message on its way through the network. */
 export interface Transmission {
@@ -27,7 +31,7 @@ export interface Transmission {
 /** The engine decodes its trace in chunks of this many events. */
 const CHUNK = 512;
 /** Reading this many events takes about half a second, and no diagram could show more. */
-const MAX_EVENTS = 100_000;
+export const MAX_EVENTS = 100_000;
 
 /** Consecutive events of a trace, and the messages that are sent or arrive during them. */
 export class TraceExcerpt {
@@ -38,22 +42,23 @@ export class TraceExcerpt {
   readonly #messages = new Map<number, Transmission>();
   /** The delivered requests that have no reply yet, by link. */
   readonly #unanswered = new Map<string, Transmission[]>();
+  readonly #first: number;
+  readonly #toUs: number;
+  readonly #op: number | undefined;
   /** In the order of sending. */
-  readonly messages: readonly Transmission[];
+  messages: readonly Transmission[] = [];
+  /** Whether events are left to read. */
+  isCutShort = true;
 
-  /** Reads from the event `first` until a time, or until the operation `op` ends. */
+  /** From the event `first` until a time, or until the operation `op` ends. It is empty until {@link read} is called. */
   constructor(source: SequenceSource, first: number, toUs: number, op?: number) {
     this.source = source;
-    for (let seq = first; !this.isCutShort; seq++) {
-      const next = this.event(seq);
-      if (next === null || next.atUs > toUs) break;
-      this.events.push(next);
-      this.#track(next);
-      if (next.event.type === 'Returned' && next.event.op === op) break;
-    }
-    this.messages = [...this.#messages.values()].sort((a, b) => a.sent.seq - b.sent.seq);
+    this.#first = first;
+    this.#toUs = toUs;
+    this.#op = op;
   }
 
+  /** The run must be simulated up to the start of the range. */
   static between(source: SequenceSource, { fromUs, toUs }: Ui['window']): TraceExcerpt {
     let [low, high] = [0, source.eventCount()];
     while (low < high) {
@@ -64,8 +69,32 @@ export class TraceExcerpt {
     return new TraceExcerpt(source, low, toUs);
   }
 
-  get isCutShort(): boolean {
-    return this.events.length >= MAX_EVENTS;
+  /** Simulates and reads on, until the excerpt is complete or has this many events. */
+  *read(count = MAX_EVENTS): Sliced<this> {
+    const { source, events } = this;
+    while (this.isCutShort && events.length < count) {
+      const seq = this.#first + events.length;
+      if (events.length % CHUNK === 0) {
+        yield events.length / MAX_EVENTS;
+        // Chunks are cached, so those that the next events reach into must be complete.
+        yield* simulate(source, this.#toUs, () => source.eventCount() > seq + 2 * CHUNK);
+      }
+      const next = this.event(seq);
+      if (next === null || next.atUs > this.#toUs) {
+        this.isCutShort = false;
+        break;
+      }
+      events.push(next);
+      this.#track(next);
+      if (next.event.type === 'Returned' && next.event.op === this.#op) this.isCutShort = false;
+    }
+    this.messages = [...this.#messages.values()].sort((a, b) => a.sent.seq - b.sent.seq);
+    return this;
+  }
+
+  /** The fraction of the excerpt that lies before an event. */
+  progressAt({ seq }: TraceEvent): number {
+    return (seq - this.#first) / this.events.length;
   }
 
   /** Any event of the trace, also outside the excerpt. */
@@ -209,18 +238,14 @@ export function isHeartbeat(message: Transmission): boolean {
 }
 
 /** The event that starts a client's operation, counted from 1; `null` if the run has none until this time. */
-export function findInvocation(
+export function* findInvocation(
   source: SequenceSource,
   client: Name,
   nth: number,
   toUs: number,
-): number | null {
-  let count = 0;
-  for (let first = 0; first < source.eventCount(); first += CHUNK) {
-    for (const { seq, atUs, event } of source.events(first, CHUNK)) {
-      if (atUs > toUs) return null;
-      if (event.type === 'Invoked' && clientName(event.client) === client && ++count === nth) return seq;
-    }
-  }
-  return null;
+): Sliced<number | null> {
+  const find = () => source.invocation(Number(client.slice(1)), nth) ?? null;
+  yield* simulate(source, toUs, () => find() !== null);
+  const seq = find();
+  return seq !== null && (source.events(seq, 1)[0]?.atUs ?? 0) <= toUs ? seq : null;
 }

@@ -2,6 +2,7 @@
 
 import { html, type TemplateResult } from 'lit-html';
 import { engine, isRefusal } from '../../engine/engine.ts';
+import { finish } from '../../engine/sliced.ts';
 import { loadFigureParts } from '../../pages/play/figure/parts.ts';
 import { figureCard } from '../../panels/figure/figure.ts';
 import { type StatedScene, withDefaults } from '../../scene/scene.ts';
@@ -33,7 +34,7 @@ export async function prerenderedFigure(text: string, stated: StatedScene): Prom
   try {
     const scene = withDefaults(stated);
     session.seek(scene.atUs);
-    const { plan, buttons, slider, error } = (await loadFigureParts(scene))(session);
+    const { plan, buttons, slider, error } = finish((await loadFigureParts(scene))(session));
     if (error !== '') throw new Error(error);
     plan.paintings.chart?.work?.(Infinity);
     const atUs = withinClip(plan, stated.atUs ?? plan.atUs);
@@ -46,7 +47,7 @@ export async function prerenderedFigure(text: string, stated: StatedScene): Prom
     };
     const shown = {
       plan,
-      buttons: buttons?.offered(session) ?? [],
+      buttons: buttons ? finish(buttons.offered(session)) : [],
       slider: slider?.shown(session, null) ?? null,
       isChanged: false,
       hasPlayed: false,

@@ -18,6 +18,9 @@ import { StepPlayer } from './player.ts';
 import { fitPosition, impliedBy, positionOf } from './position.ts';
 import { QuestionFlow } from './questions.ts';
 
+/** A link's solution is replayed in one go, so it is ignored if it takes longer than this. A lesson lasts a few simulated seconds. */
+const LATEST_STEP_US = 120_000_000;
+
 /** The actions that do something to the cluster. */
 const COMMANDS: ReadonlySet<Action['type']> = new Set([
   'commandGiven',
@@ -94,7 +97,8 @@ export class LessonController implements Controller {
       return [];
     const { step, screen, isJustDone, chosen, explained } = fitPosition(mode, this.#cursor.progress.lesson);
     const { beganUs = null, solution } = history ?? {};
-    const solved = text && solution ? withDifference(this.#run.engine, text, solution) : null;
+    const isInReach = (beganUs ?? 0) <= LATEST_STEP_US;
+    const solved = text && solution && isInReach ? withDifference(this.#run.engine, text, solution) : null;
     const visit = this.#visits;
     await new Promise<void>((resolve) => {
       this.#arrived = resolve;

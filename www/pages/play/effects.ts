@@ -26,7 +26,7 @@ import { exportRun } from './files.ts';
 import { LinkOpener } from './link-opener.ts';
 import { rememberHintsRead } from './memory.ts';
 import { Modes } from './modes.ts';
-import { navigate } from './navigation.ts';
+import { endOf, navigate } from './navigation.ts';
 import { ReadComparison } from './read-comparison.ts';
 
 /** An edited scenario runs after a pause in typing of this length. */
@@ -69,12 +69,16 @@ export class Effects {
 
   /** Captures the run and its scene; the function that it returns makes their link. `null` while they load. */
   link(): (() => SceneLink) | null {
-    return this.opener.isBusy || this.#modes.isLoading
+    return this.opener.isBusy || this.run.work || this.#modes.isLoading
       ? null
       : currentLink(this.#store, this.run, this.#modes.controller);
   }
 
   #perform(action: Action): void {
+    if (this.run.work) {
+      if (action.type !== 'ticked') void this.run.work.then(() => this.#perform(action));
+      return;
+    }
     const { moves } = this.#store.state;
     try {
       this.#modes.follow();
@@ -106,7 +110,7 @@ export class Effects {
     const { scene, nextHint } = this.#store.state;
     try {
       this.#modes.follow();
-      if (!this.opener.isBusy) {
+      if (!this.opener.isBusy && !this.run.work) {
         this.#modes.controller?.settled?.();
         this.#modes.figure?.settled();
       }
@@ -132,13 +136,20 @@ export class Effects {
     const { state, apply } = this.#store;
     const { run } = this;
     switch (action.type) {
+      case 'scrubbed':
+      case 'stepChosen':
+        this.#jump(Math.max(0, Math.round(action.atUs)), runsOn(state));
+        break;
+      case 'jumpedToEnd':
+        if (run.session) this.#jump(endOf(run.session), false);
+        break;
       case 'shareRequested':
         void this.#share();
         break;
       case 'replayRequested': {
         const history = { ...this.link()?.().scene.history, otherBranch: null };
         apply({ type: 'replayStarted', until: { ...state.scene, history, sinceUs: null } });
-        run.seek(state.scene.sinceUs ?? 0);
+        run.seek(Math.min(state.scene.sinceUs ?? 0, state.scene.atUs));
         break;
       }
       case 'exportRequested':
@@ -165,6 +176,12 @@ export class Effects {
       default:
         if (run.session && navigate(run.session, action, state)) run.moved();
     }
+  }
+
+  #jump(atUs: number, isPastEnd: boolean): void {
+    const { run } = this;
+    void run.goTo(atUs, { isPastEnd });
+    run.pending?.then(() => run.session && this.#modes.controller?.moved?.(run.session)).catch(run.failed);
   }
 
   /** Opens the scenario that an action chooses, edits or changes. Returns false for all other actions. */

@@ -25,7 +25,8 @@ import { speedAt } from '../../scene/speed.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { Inactivity } from '../../shell/inactivity.ts';
 import { Player } from '../../shell/playback.ts';
-import type { Action, Report } from '../../state/actions.ts';
+import { type Action, problem, type Report } from '../../state/actions.ts';
+import { FieldError } from '../../state/figure/field-error.ts';
 import { layoutFor } from '../../state/layout.ts';
 import { lessonPace } from '../../state/lesson.ts';
 import { isLive } from '../../state/running.ts';
@@ -76,6 +77,8 @@ export class RaftPlayground extends HTMLElement {
   protected readonly guest: boolean = false;
   readonly #root = document.createElement('div');
   readonly #live = document.createElement('div');
+  /** Not part of the template, which is not rendered during sliced work. */
+  readonly #progress = document.createElement('progress');
   readonly #player: Player;
   readonly #announcer = new Announcer((words) => {
     this.#live.textContent = words;
@@ -112,6 +115,8 @@ export class RaftPlayground extends HTMLElement {
     this.#root.dir = 'ltr';
     this.#live.className = 'visually-hidden';
     this.#live.setAttribute('role', 'status');
+    this.#progress.className = 'work-progress';
+    this.#progress.setAttribute('aria-label', 'Simulating');
     shadow.append(this.#root, this.#live);
     for (const type of RENDER_BEFORE)
       this.#root.addEventListener(type, this.#renderActions, { capture: true });
@@ -224,6 +229,10 @@ export class RaftPlayground extends HTMLElement {
     await this.#effects?.opener.open({ ...openingOf(this, this.#places?.beforeReload), kept });
   }
 
+  protected setPlaygroundUrl(playgroundUrl: string): void {
+    this.#store.apply({ type: 'hostChanged', host: { playgroundUrl } });
+  }
+
   protected chosenControls(): Scene['controls'] {
     return readScene(sceneAttributes(this)).stated.controls ?? 'all';
   }
@@ -261,19 +270,26 @@ export class RaftPlayground extends HTMLElement {
 
   /** Plays the run from the playhead on, or from the start if it has ended. */
   async play(): Promise<void> {
-    await this.ready();
-    if (this.paused) this.act({ type: 'playToggled' });
+    await this.inOrder(() => this.paused && this.act({ type: 'playToggled' }));
   }
 
-  async pause(): Promise<void> {
-    await this.ready();
-    this.act({ type: 'paused' });
+  pause(): Promise<void> {
+    return this.inOrder(() => this.act({ type: 'paused' }));
   }
 
   /** Moves the playhead to a time in milliseconds. */
-  async seek(ms: number): Promise<void> {
+  seek(ms: number): Promise<void> {
+    return this.inOrder(() => this.act({ type: 'scrubbed', atUs: Math.round(ms * 1000) || 0 }));
+  }
+
+  /** Makes a call after the earlier ones have taken effect, and resolves when it has too. */
+  protected async inOrder<Result>(call: () => Result): Promise<Result> {
     await this.ready();
-    this.act({ type: 'scrubbed', atUs: Math.round(ms * 1000) });
+    const run = this.#effects?.run;
+    while (run?.pending) await run.pending;
+    const result = call();
+    await run?.pending;
+    return result;
   }
 
   protected get state(): State {
@@ -337,7 +353,7 @@ export class RaftPlayground extends HTMLElement {
   /** Between two events only positions change. Returns false if more has changed, or if a render was requested anyway. */
   #moveOnly(): boolean {
     if (this.#acted || this.#requestedFrame !== 0 || this.#isForgotten()) return false;
-    if (!this.#builder?.move(this.state)) return false;
+    if (this.#effects?.run.work || !this.#builder?.move(this.state)) return false;
     this.#requestedFrame = null;
     this.#announce();
     return true;
@@ -357,6 +373,8 @@ export class RaftPlayground extends HTMLElement {
   readonly #render = (): void => {
     if (this.#requestedFrame !== null) cancelAnimationFrame(this.#requestedFrame);
     this.#requestedFrame = null;
+    this.#showProgress();
+    if (this.#effects?.run.work) return;
     this.#isRendering = true;
     try {
       this.#viewModel = this.#buildViewModel();
@@ -368,6 +386,14 @@ export class RaftPlayground extends HTMLElement {
     this.#isRendering = false;
     this.#replaceFirstPicture();
   };
+
+  #showProgress(): void {
+    const { progress } = this.state;
+    if (progress === null) this.#progress.remove();
+    else if (!this.#progress.isConnected) this.#root.before(this.#progress);
+    if (progress) this.#progress.value = progress;
+    else this.#progress.removeAttribute('value');
+  }
 
   /** Measures and draws the first run within one frame, so that no empty frame follows the picture that was drawn ahead. */
   #replaceFirstPicture(): void {
@@ -414,12 +440,21 @@ export class RaftPlayground extends HTMLElement {
     if (this.#builder) this.shown(this.#viewModel, this.state, this.#builder);
     if (acted || !running) this.#compareReads(this.#viewModel);
     const { branchComparison, frame, story } = this.#viewModel;
-    if (isSeen && this.state.figure?.plan.paintings.chart?.work?.(CHART_SLICE_MS)) this.#requestRender();
+    if (isSeen) this.#continueChart();
     if (story?.isReading && !running) this.#requestRender();
     if (branchComparison !== null && isCatchingUp(branchComparison.frame, frame.atUs)) this.#requestRender();
     this.#announce();
     this.#scrollEvents();
     this.#focusAfterQuestion();
+  }
+
+  #continueChart(): void {
+    try {
+      if (this.state.figure?.plan.paintings.chart?.work?.(CHART_SLICE_MS)) this.#requestRender();
+    } catch (thrown) {
+      if (!(thrown instanceof FieldError)) throw thrown;
+      this.#store.apply(problem({ type: 'fieldsInvalid', reason: thrown.message }));
+    }
   }
 
   /** The focus was in *Ask the logs*. It goes on to the story that plays an answer, or back to the button that opened the view. */

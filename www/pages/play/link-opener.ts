@@ -23,15 +23,13 @@ import { fieldsIn, joinUrl, type UrlParts } from '../../scene/url.ts';
 import { problem } from '../../state/actions.ts';
 import { invalidField, type Problem } from '../../state/problems.ts';
 import { helpers } from '../run/helpers.ts';
-import type { Run } from '../run/run.ts';
+import { PATIENCE_MS, type Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
 import type { Modes } from './modes.ts';
-import { existsIn, restoreHistory } from './restore.ts';
+import { existsIn, restoreFuture, restoreHistory } from './restore.ts';
 
 /** Longer links are refused without reading them. */
 const LONGEST_LINK = 4 * LONGEST_TEXT;
-/** How long the page may simulate to reach the time in a link. */
-const PATIENCE_MS = 10_000;
 const DEFAULT_TEXT = loadedText(DEFAULT_SCENARIO) ?? '';
 
 /** The scenario that runs if the URL names none. */
@@ -166,14 +164,17 @@ export class LinkOpener {
       const controller = await this.#modes.load();
       if (controller && isCurrent()) missing.push(...(await controller.restore(stated, text)));
     };
+    while (run.work) await run.work;
+    if (!isCurrent()) return [];
     apply({ type: 'sceneEntered', scene });
     // A lesson finds its moment itself. The other modes are about the moment of the link.
     if (scene.mode.type === 'lesson') await restoreMode();
     if (!isCurrent()) return [];
     const atUs = stated.history?.seq ? Math.max(0, scene.atUs - 1) : scene.atUs; // from there it goes event by event
-    let journey = stated.atUs === undefined && !scene.clip ? 'arrived' : await run.goTo(atUs, PATIENCE_MS);
-    if (journey === 'arrived' && stated.history?.isPastEnd && run.session?.runPastEnd())
-      journey = await run.goTo(atUs, PATIENCE_MS);
+    const options = { patienceMs: PATIENCE_MS, isPastEnd: stated.history?.isPastEnd === true };
+    const journey = stated.atUs === undefined && !scene.clip ? 'arrived' : await run.goTo(atUs, options);
+    if (journey === 'arrived' && isCurrent() && stated.history?.knownUs)
+      await restoreFuture(stated.history.knownUs, run);
     if (journey === 'gave up') apply(problem({ type: 'momentTooFar' }));
     if (journey === 'arrived' && isCurrent()) missing.push(...restoreHistory(stated, this.#store, run));
     if (scene.mode.type !== 'lesson') await restoreMode();

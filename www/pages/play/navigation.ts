@@ -18,12 +18,6 @@ const EVENTS_BACK = 80;
 /** Carries out an action that moves the playhead or gives a command. Returns false for all other actions. */
 export function navigate(session: Session, action: Action, state: State): boolean {
   switch (action.type) {
-    case 'scrubbed':
-    case 'stepChosen':
-      session.seek(Math.max(0, Math.round(action.atUs)));
-      if (runsOn(state) && session.atUs() < action.atUs && session.runPastEnd())
-        session.seek(Math.round(action.atUs));
-      return true;
     case 'eventSelected':
     case 'evidenceShown':
       session.seek(session.events(action.seq, 1)[0]?.atUs ?? state.scene.atUs);
@@ -49,9 +43,6 @@ export function navigate(session: Session, action: Action, state: State): boolea
       return true;
     case 'jumpedToStart':
       session.toStart();
-      return true;
-    case 'jumpedToEnd':
-      toEnd(session);
       return true;
     case 'commandGiven':
       if (action.replacesLast) session.undo();
@@ -82,11 +73,10 @@ function give(session: Session, commands: readonly Command[], { preset }: State)
   else session.give(commands);
 }
 
-/** Moves to the end of the known run; from there, plays to the end of the scenario. */
-function toEnd(session: Session): void {
-  const { live, atUs, scenarioEndUs } = session.frame(1, 0);
-  if (live) session.playTo(scenarioEndUs ?? atUs + BEYOND_END_US, SEARCH_BUDGET_MS);
-  else session.toEnd();
+/** Where *Jump to the end* goes: to the end of the known run, and from there to the end of the scenario. */
+export function endOf(session: Session): number {
+  const { live, atUs, endUs, scenarioEndUs } = session.frame(1, 0);
+  return Math.max(atUs, live ? (scenarioEndUs ?? atUs + BEYOND_END_US) : endUs);
 }
 
 /** Moves to just after the next notable event, and simulates more of the run if necessary. */

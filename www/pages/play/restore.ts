@@ -2,12 +2,19 @@
 
 import type { Selection } from '../../diagrams/types.ts';
 import { isRefusal, type Session } from '../../engine/engine.ts';
+import { simulate } from '../../engine/sliced.ts';
 import { violationAt } from '../../explain/violations.ts';
 import { withDifference } from '../../scenario/difference.ts';
 import { FIELDS, type Field } from '../../scene/fields.ts';
 import type { StatedScene } from '../../scene/scene.ts';
 import { type Run, SEARCH_BUDGET_MS } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
+
+/** Simulates what the sender knew beyond the playhead. That only extends the diagrams, so it is not worth a long wait. */
+export async function restoreFuture(knownUs: number, run: Run): Promise<void> {
+  const deadline = performance.now() + SEARCH_BUDGET_MS;
+  if (run.session) await run.inSlices(simulate(run.session, knownUs, () => performance.now() > deadline));
+}
 
 /** Call this at the link's time, or just before it if the link names an event. Returns the fields that do not fit the run. */
 export function restoreHistory(
@@ -17,10 +24,9 @@ export function restoreHistory(
 ): Field<unknown>[] {
   const { session } = run;
   if (session === null) return [];
-  const { seq, knownUs, evidenceOf, branchName, otherBranch, otherBranchName } = history;
+  const { seq, evidenceOf, branchName, otherBranch, otherBranchName } = history;
   const missing: Field<unknown>[] = [];
   const atUs = seq ? (linkedUs ?? session.atUs()) : session.atUs();
-  if (knownUs) session.lookAhead(knownUs, SEARCH_BUDGET_MS);
   if (otherBranch) {
     const id = addBranch(session, withDifference(run.engine, run.text, otherBranch), history);
     if (id === null) missing.push(FIELDS.history.otherBranch);

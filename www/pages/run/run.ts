@@ -2,6 +2,7 @@
 
 import { type Engine, isRefusal, type Session } from '../../engine/engine.ts';
 import { watchProgram } from '../../engine/prepare.ts';
+import type { Sliced } from '../../engine/sliced.ts';
 import { catalogNameOf } from '../../scenario/catalog.ts';
 import { isMainViolationAhead } from '../../scenario/expected-violation.ts';
 import { titleSourceOf } from '../../scenario/links.ts';
@@ -20,6 +21,22 @@ const PLAY_BUDGET_MS = 8;
 export const SEARCH_BUDGET_MS = 400;
 /** A longer simulation goes on in slices of this length, so that the page stays responsive. */
 const SLICE_MS = 40;
+/** The first slice is longer, so that ordinary work is complete before the page draws again. */
+const FIRST_SLICE_MS = 100;
+/** A jump over fewer new events is not sliced, even on a slow device, unless it exceeds the budget of a search. */
+const SHORT_JUMP = 20_000;
+/** How long the page may simulate to reach the time in a link. */
+export const PATIENCE_MS = 10_000;
+
+type JumpResult = 'arrived' | 'interrupted' | 'gave up';
+
+interface JumpOptions {
+  readonly patienceMs?: number;
+  /** Whether the run continues beyond the scenario's `end`. */
+  readonly isPastEnd?: boolean;
+}
+
+const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
 /** How a scenario's text is opened. */
 export interface OpenOptions {
@@ -45,6 +62,8 @@ export class Run {
   #branch = 0;
   /** Aborts when another run is shown. */
   #shown = new AbortController();
+  #work: Promise<void> | null = null;
+  #jump: Promise<JumpResult> | null = null;
 
   constructor(engine: Engine, store: Store) {
     this.engine = engine;
@@ -171,25 +190,97 @@ export class Run {
     this.moved();
   }
 
-  /** Like `seek`, but a long simulation goes on in slices, until the reader does something else or `patienceMs` has passed. */
-  async goTo(atUs: number, patienceMs = Infinity): Promise<'arrived' | 'interrupted' | 'gave up'> {
-    const session = this.#session;
-    const deadline = performance.now() + patienceMs;
+  /** The unfinished work of {@link inSlices}. It leaves the session half changed, so nothing else may use or draw it meanwhile. */
+  get work(): Promise<void> | null {
+    return this.#work;
+  }
+
+  /** That work, or else an unfinished {@link goTo}. */
+  get pending(): Promise<unknown> | null {
+    return this.#work ?? this.#jump;
+  }
+
+  /** Does short work at once. Longer work goes on in slices and reports its progress, until another run is opened. */
+  inSlices(work: Sliced): Promise<void> | null {
+    if (this.#work) return this.#work.then(() => this.inSlices(work) ?? undefined);
+    if (this.#slice(work, FIRST_SLICE_MS)) this.#work = this.#continueWork(work);
+    return this.#work;
+  }
+
+  /** Returns whether work is left. */
+  #slice(work: Sliced, budgetMs: number): boolean {
+    const deadline = performance.now() + budgetMs;
+    for (let step = work.next(); !step.done; step = work.next()) {
+      if (performance.now() < deadline) continue;
+      this.#store.apply({ type: 'workProgressed', progress: step.value });
+      return true;
+    }
+    return false;
+  }
+
+  async #continueWork(work: Sliced): Promise<void> {
     try {
-      if (session && atUs < session.atUs()) session.seek(atUs);
-      for (let budgetMs = SEARCH_BUDGET_MS; session !== null; budgetMs = SLICE_MS) {
-        const reached = session.playTo(atUs, budgetMs);
-        this.moved();
-        if (reached >= atUs || session.isOver()) return 'arrived';
-        if (performance.now() > deadline) return 'gave up';
-        const { moves } = this.#store.state;
-        await new Promise((resolve) => setTimeout(resolve));
-        if (this.#session !== session || this.#store.state.moves !== moves) break;
+      for (;;) {
+        const session = this.#session; // the work itself may have replaced it
+        await nextTask();
+        if (this.#session !== session || !this.#slice(work, SLICE_MS)) break;
       }
     } catch (thrown) {
       this.failed(thrown);
     }
-    return 'interrupted';
+    this.#work = null;
+    this.#store.apply({ type: 'workProgressed', progress: null });
+  }
+
+  /** Like `seek`, but a long simulation goes on in slices, until the reader does something else or `patienceMs` has passed. */
+  async goTo(atUs: number, options: JumpOptions = {}): Promise<JumpResult> {
+    const session = this.#session;
+    if (session === null) return 'interrupted';
+    let jump: Promise<JumpResult> | undefined;
+    try {
+      if (atUs <= session.atUs()) session.seek(atUs);
+      const [shortUntil, deadline] = [
+        session.eventCount() + SHORT_JUMP,
+        performance.now() + SEARCH_BUDGET_MS,
+      ];
+      let hasArrived = approach(session, atUs, options);
+      while (!hasArrived && session.eventCount() < shortUntil && performance.now() < deadline)
+        hasArrived = approach(session, atUs, options);
+      this.moved();
+      if (hasArrived) return 'arrived';
+      jump = this.#continueJump(session, atUs, options);
+      this.#jump = jump;
+      return await jump;
+    } catch (thrown) {
+      this.failed(thrown);
+      return 'interrupted';
+    } finally {
+      if (this.#jump === jump) {
+        this.#jump = null;
+        this.#store.apply({ type: 'workProgressed', progress: null });
+      }
+    }
+  }
+
+  async #continueJump(session: Session, atUs: number, options: JumpOptions): Promise<JumpResult> {
+    const deadline = performance.now() + (options.patienceMs ?? Infinity);
+    const endUs = Math.min(atUs, session.frame(1, 0, true).scenarioEndUs ?? Infinity);
+    try {
+      while (performance.now() < deadline) {
+        this.#store.apply({ type: 'workProgressed', progress: session.atUs() / Math.max(1, endUs) });
+        const { moves } = this.#store.state;
+        await nextTask();
+        while (this.#work) await this.#work;
+        if (this.#session !== session || this.#store.state.moves !== moves) return 'interrupted';
+        const hasArrived = approach(session, atUs, options);
+        this.moved();
+        if (hasArrived) return 'arrived';
+      }
+      return 'gave up';
+    } catch (thrown) {
+      this.failed(thrown);
+      return 'interrupted';
+    }
   }
 
   /** Plays for one frame of the page. With `rests`, playback stops at `toUs`. */
@@ -250,4 +341,16 @@ export class Run {
       message: thrown instanceof Error ? thrown.message : String(thrown),
     });
   };
+}
+
+/** Plays towards a time for one slice. Returns whether the playhead is there, or can get no closer. */
+function approach(session: Session, atUs: number, { isPastEnd }: JumpOptions): boolean {
+  const [fromUs, fromSeq] = [session.atUs(), session.seq()];
+  const reachedUs = session.playTo(atUs, SLICE_MS);
+  if (reachedUs >= atUs) {
+    session.playTo(atUs, SLICE_MS); // the slice may have ended between two events of that time
+    return true;
+  }
+  if (session.isOver()) return !(isPastEnd && session.runPastEnd());
+  return reachedUs === fromUs && session.seq() === fromSeq;
 }

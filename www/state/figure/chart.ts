@@ -21,8 +21,12 @@ const BUILT_IN = new Map(
   Object.entries(FILES).map(([path, text]) => [path.replace(/.*\/|\.raft$/g, ''), text]),
 );
 
-/** A run cannot be interrupted, so a longer one would freeze the article. The longest built-in experiment has this length. */
+/** A reader would not wait for longer runs. The longest built-in experiment has this length. */
 const MAX_RUN_US = 120_000_000;
+/** This many events take about a millisecond. */
+const EVENTS_PER_STEP = 1000;
+/** The values are sorted in one step, which takes about 100 ms for this many. */
+const MAX_VALUES = 1_000_000;
 
 class SlicedExperiment implements ChartResults {
   readonly plan: Plan;
@@ -30,6 +34,7 @@ class SlicedExperiment implements ChartResults {
   readonly #experiment: ExperimentRun;
   #values: number[][];
   #done = 0;
+  #valueCount = 0;
 
   constructor(experiment: ExperimentRun) {
     this.#experiment = experiment;
@@ -38,18 +43,27 @@ class SlicedExperiment implements ChartResults {
   }
 
   get progress(): number {
-    return this.#done / (this.plan.cases.length * this.plan.runs);
+    if (this.cases !== null) return 1;
+    return (this.#done + this.#experiment.runProgress) / (this.plan.cases.length * this.plan.runs);
   }
 
   /** Takes the cases in turn, so that the progress is steady even if some are slower. */
   work(budgetMs: number): void {
     const untilMs = performance.now() + budgetMs;
     const { length } = this.plan.cases;
-    while (this.progress < 1) {
-      const [index, from] = [this.#done % length, Math.floor(this.#done / length)];
-      for (const value of this.#experiment.run({ index, from, to: from + 1 }).values)
-        this.#values[index]?.push(value);
-      this.#done += 1;
+    while (this.#done < length * this.plan.runs) {
+      if (this.#valueCount > MAX_VALUES)
+        throw new FieldError(
+          FIELDS.figure.chart,
+          `A figure’s experiment can measure at most ${MAX_VALUES} values. Give it fewer runs.`,
+        );
+      const index = this.#done % length;
+      const batch = this.#experiment.runSome(index, Math.floor(this.#done / length), EVENTS_PER_STEP);
+      if (batch) {
+        for (const value of batch.values) this.#values[index]?.push(value);
+        this.#valueCount += batch.values.length;
+        this.#done += 1;
+      }
       if (performance.now() >= untilMs) return;
     }
     if (this.cases !== null) return;
@@ -62,13 +76,18 @@ class SlicedExperiment implements ChartResults {
 /** By their text. A figure is planned again whenever an attribute changes, and for each export. */
 const experiments = new Map<string, SlicedExperiment>();
 
+const asFieldError = (thrown: unknown): unknown =>
+  !(thrown instanceof FieldError) && isRefusal(thrown)
+    ? new FieldError(FIELDS.figure.chart, thrown.message)
+    : thrown;
+
 function experimentOf(module: WebAssembly.Module, text: string): SlicedExperiment {
   try {
     const experiment = experiments.get(text) ?? new SlicedExperiment(new ExperimentRun(module, text));
     experiments.set(text, experiment);
     return experiment;
   } catch (thrown) {
-    throw isRefusal(thrown) ? new FieldError(FIELDS.figure.chart, thrown.message) : thrown;
+    throw asFieldError(thrown);
   }
 }
 
@@ -92,7 +111,12 @@ export async function loadChartPainter(): Promise<Painter> {
     return {
       work(budgetMs) {
         if (isFinished) return false;
-        experiment.work(budgetMs);
+        try {
+          experiment.work(budgetMs);
+        } catch (thrown) {
+          isFinished = true;
+          throw asFieldError(thrown);
+        }
         isFinished = experiment.cases !== null;
         return true;
       },

@@ -2,6 +2,7 @@
 
 import { isChinese } from '../../diagrams/appearance/labels.ts';
 import { compareDiagram } from '../../diagrams/compare.ts';
+import { seekInSlices } from '../../engine/sliced.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import { askFiveWays } from '../five-ways.ts';
 import { FieldError } from './field-error.ts';
@@ -9,7 +10,7 @@ import { isTimeless } from './outline.ts';
 import type { Painter } from './painters.ts';
 
 /** The question is asked at the playhead. At time 0 there is nothing to read yet, so the default is the last moment of the clip. */
-export const paintCompare: Painter = (session, scene, range) => {
+export const paintCompare: Painter = function* (session, scene, range) {
   const { mode, modes, lang } = scene;
   const ask = () => askFiveWays(session, mode.type === 'play' ? mode.read : {});
   const playheadUs = session.atUs();
@@ -18,7 +19,7 @@ export const paintCompare: Painter = (session, scene, range) => {
     0,
     Math.min(playheadUs || range.toUs, (session.frame(1, 0).scenarioEndUs ?? Infinity) - 1),
   );
-  if (atUs !== playheadUs) session.seek(atUs);
+  if (atUs !== playheadUs) yield* seekInSlices(session, atUs);
   let reads = ask();
   if (atUs !== playheadUs) session.seek(playheadUs);
   if (reads.rows.length === 0) throw new FieldError(FIELDS.common.pictures, reads.comparison.text);

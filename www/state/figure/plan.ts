@@ -6,6 +6,7 @@ import { type Appearance, withNames } from '../../diagrams/appearance.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import type { Session } from '../../engine/engine.ts';
 import { hasCommand } from '../../engine/scenario.ts';
+import { finish, type Sliced } from '../../engine/sliced.ts';
 import { duration, serverName } from '../../explain/format.ts';
 import { type Command, type Frame, ONE_BY_ONE, type Scenario } from '../../generated/engine.ts';
 import { layersAfter, type Picture } from '../../lessons/pictures.ts';
@@ -36,11 +37,12 @@ export interface FigurePlan {
   readonly errors: readonly string[];
 }
 
-/** How long the page may block to simulate the clip for a picture that shows all of it. */
-const LOOK_AHEAD_MS = 2000;
+/** For callers without a page to keep responsive. */
+export const planFigure = (session: Session, scene: Scene, painters: Painters): FigurePlan =>
+  finish(planInSlices(session, scene, painters));
 
 /** Leaves the playhead where it is. */
-export function planFigure(session: Session, scene: Scene, painters: Painters): FigurePlan {
+export function* planInSlices(session: Session, scene: Scene, painters: Painters): Sliced<FigurePlan> {
   const [scenario, frame] = [session.scenario(), session.frame(0, 3, true)];
   const errors = unknownKeys(scene, scenario);
   const endUs = frame.scenarioEndUs;
@@ -63,9 +65,8 @@ export function planFigure(session: Session, scene: Scene, painters: Painters): 
     const paint = painters[name];
     if (!paint) continue;
     try {
-      if (name === 'sequence' || (name === 'space-time' && clip))
-        session.lookAhead(range.toUs, LOOK_AHEAD_MS);
-      paintings[name] = paint(session, scene, range);
+      const painting = paint(session, scene, range);
+      paintings[name] = 'draw' in painting ? painting : yield* painting;
       clip ??= paintings[name].span ?? null;
     } catch (thrown) {
       if (!(thrown instanceof FieldError)) throw thrown;
@@ -82,7 +83,9 @@ export function planFigure(session: Session, scene: Scene, painters: Painters): 
     // A sequence diagram is empty at its start.
     atUs: scene.playing
       ? fromUs
-      : ((paintings.sequence ? toUs : (paintings.compare ?? paintings['space-time'])?.atUs) ?? fromUs),
+      : ((paintings.sequence
+          ? (paintings.sequence.atUs ?? toUs)
+          : (paintings.compare ?? paintings['space-time'])?.atUs) ?? fromUs),
     pictures,
     show: scene.pictures ?? [],
     paintings,

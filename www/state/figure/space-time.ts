@@ -6,16 +6,18 @@ import { drawnCount } from '../../diagrams/large-clusters.ts';
 import { areArrowsVisible } from '../../diagrams/message-rows.ts';
 import { maxSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
+import { simulate } from '../../engine/sliced.ts';
 import { NARROW, statedPictures } from './outline.ts';
 import type { Painter } from './painters.ts';
 
 /** Above this height, the lanes of many servers move closer together. */
 const HIGHEST = 440;
 
-export const paintSpaceTime: Painter = (session, scene, range) => {
+export const paintSpaceTime: Painter = function* (session, scene, range) {
   const start = session.frame(1, 0);
   const isShort = start.scenarioEndUs !== null && areArrowsVisible(range, NARROW, start.settings);
   const clip = scene.clip || isShort ? clampWindow(range.fromUs, range.toUs) : null;
+  if (clip && scene.clip) yield* simulate(session, Math.min(clip.toUs, range.toUs));
   return {
     // At its start, the whole diagram is faint and has no labels.
     ...(clip && statedPictures(scene).length === 1 && { atUs: range.toUs }),

@@ -306,6 +306,7 @@ test('after an edit, a long run is simulated up to the playhead in slices, until
   const text = (put: string) => `raft 1\nservers 3\n@100ms ${put}\n@100ms load C1 put every 20ms\n@9s end\n`;
   dispatch({ type: 'scenarioApplied', text: text('C1 put y=1') });
   dispatch({ type: 'scrubbed', atUs: 3_000_000 });
+  await until(() => expect(state().scene.atUs).toBe(3_000_000));
   dispatch({ type: 'scenarioApplied', text: text('C1 put y=2'), typed: true });
   expect(state().scene.atUs, 'the first slice ends before the playhead').toBeLessThan(3_000_000);
   await until(() => expect(state().scene.atUs).toBe(3_000_000));

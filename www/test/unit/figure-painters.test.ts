@@ -4,6 +4,8 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { markupOf } from '../../embed/ahead/markup.ts';
 import { modules } from '../../engine/compiled.ts';
+import { ExperimentRun } from '../../engine/experiment-task.ts';
+import { workerModule } from '../../engine/worker-module.ts';
 import { drawElement } from '../../export/headless/elements.ts';
 import { type StatedScene, withDefaults } from '../../scene/scene.ts';
 import { drawFigure } from '../../state/figure/draw.ts';
@@ -96,6 +98,17 @@ test('a chart runs its experiment in slices, and has its height before the first
     height,
     spoken: 'Elections per run, by servers. Medians: 3: 1; 5: 1; 7: 1.',
   });
+});
+
+test('a chart pauses within a run, which does not change its result', async () => {
+  const text =
+    'raft 1;servers 25;runs 1;measure throughput;@0ms timeout S1;@100ms load C1 put every 50ms;@5s end';
+  const { plan, draw } = await figureOf(text, { chart: '' });
+  let slices = 0;
+  while (plan.paintings.chart?.work?.(0)) slices += 1;
+  expect(slices).toBeGreaterThan(10);
+  const [whole] = new ExperimentRun(await workerModule(), text).run({ index: 0, from: 0, to: 1 }).values;
+  expect(draw().spoken).toContain(`: ${whole}`);
 });
 
 test.each<[string, StatedScene, RegExp]>([

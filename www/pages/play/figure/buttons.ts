@@ -1,6 +1,7 @@
 // The buttons of a figure: checks what the author wrote, and says which of them can be pressed at the playhead.
 
 import { parseCommands, type Session } from '../../../engine/engine.ts';
+import type { Sliced } from '../../../engine/sliced.ts';
 import type { Frame } from '../../../generated/engine.ts';
 import { type ParsedCondition, parseCondition } from '../../../lessons/conditions.ts';
 import { Since } from '../../../lessons/since.ts';
@@ -23,6 +24,8 @@ interface ParsedButton {
 
 /** How many entries of each log a condition can see. */
 const ENTRIES = 64;
+/** Reading this many events takes a few milliseconds. */
+const EVENTS_PER_STEP = 1024;
 
 export class Buttons {
   readonly all: readonly ParsedButton[];
@@ -47,7 +50,7 @@ export class Buttons {
     const [command = '', condition] = splitUnquoted(action, ' when ');
     const when = condition === undefined ? null : parseCondition(condition);
     when?.holds({ session, frame: start, start, since: new Since(start) }); // the engine checks its part only now
-    const lines = splitUnquoted(command, ';').join('\n');
+    const lines = splitUnquoted(command, '[;；]').join('\n');
     if (command.startsWith('play ')) {
       const clip = FIELDS.figure.clip.format.read(command.slice('play '.length));
       if (!clip) throw new Error('“play” takes a range of time, such as 300ms..600ms.');
@@ -63,7 +66,9 @@ export class Buttons {
     return { label, lines, when, preset, clip: null };
   }
 
-  offered(session: Session, chosen?: SystemPreset['settings']): OfferedButton[] {
+  *offered(session: Session, chosen?: SystemPreset['settings']): Sliced<OfferedButton[]> {
+    const needsEvents = this.all.some(({ when }) => when?.needsEvents);
+    const since = needsEvents ? yield* this.#since(session) : new Since(this.#start);
     const frame = session.frame(1, this.all.some(({ when }) => when?.needsLogs) ? ENTRIES : 0, true);
     return this.all.map(({ label, lines, when, preset }) => {
       const lacksLeader = splitUnquoted(lines, ' leader(?!\\S)').length > 1 && !session.hasLeader();
@@ -71,20 +76,25 @@ export class Buttons {
       const needed = frame.servers.every(({ up }) => up) ? lines.replace(/^\S+ DOWN$/gm, '').trim() : lines;
       return {
         label: withNames(label, frame) ?? label.replace(PLACEHOLDERS, (word) => word.toLowerCase()),
-        isShown: when?.holds({ session, frame, start: this.#start, since: this.#since(session) }) ?? true,
+        isShown: when?.holds({ session, frame, start: this.#start, since }) ?? true,
         lines: lacksLeader || needed === '' ? null : withNames(needed, frame),
         isChosen: preset && preset.settings === chosen,
       };
     });
   }
 
-  #since(session: Session): Since {
+  *#since(session: Session): Sliced<Since> {
     const seq = Math.max(session.seq(), this.#start.seq);
     if (this.#read?.session !== session || seq < this.#read.seq)
       this.#read = { session, seq: this.#start.seq, since: new Since(this.#start) };
-    for (const event of session.events(this.#read.seq, seq - this.#read.seq)) this.#read.since.add(event);
-    this.#read.seq = seq;
-    return this.#read.since;
+    const read = this.#read;
+    while (read.seq < seq) {
+      const count = Math.min(seq - read.seq, EVENTS_PER_STEP);
+      for (const event of session.events(read.seq, count)) read.since.add(event);
+      read.seq += count;
+      if (read.seq < seq) yield read.seq / seq;
+    }
+    return read.since;
   }
 }
 

@@ -3,6 +3,7 @@
 
 import { editScenario, isRefusal, parseScenario, type Session } from '../../../engine/engine.ts';
 import type { Settings } from '../../../engine/settings.ts';
+import { type Sliced, seekInSlices } from '../../../engine/sliced.ts';
 import { withoutCaptions } from '../../../scenario/captions.ts';
 import { withSettings } from '../../../scenario/with-settings.ts';
 import type { Run } from '../../run/run.ts';
@@ -47,7 +48,7 @@ export class UserChanges {
   }
 
   /** Gives commands at the playhead. They replace the user's later ones. */
-  give(lines: string, isSlider: boolean): void {
+  *give(lines: string, isSlider: boolean): Sliced {
     // At time 0, a setting would become part of the header.
     const atUs = Math.max(1, this.session.atUs());
     this.session.seek(atUs);
@@ -55,27 +56,27 @@ export class UserChanges {
     this.session.command(lines);
     this.#given = [...this.#given.filter((given) => given.atUs <= atUs), { atUs, lines, isSlider }];
     // A new branch has lost the rest of the script.
-    if (this.session.branches().length > branches) this.#replay();
+    if (this.session.branches().length > branches) yield* this.#replay();
     this.#run.moved();
   }
 
   /** Lets the slider's last value hold from this time on, so that its handle stays where the user left it. */
-  keepSliderFrom(fromUs: number): void {
+  *keepSliderFrom(fromUs: number): Sliced {
     const atUs = Math.max(1, fromUs - 1); // a command can take effect 1 µs late
     const last = this.#given.findLast(({ isSlider }) => isSlider);
     if (!last || last.atUs <= atUs) return;
     const others = this.#given.filter(({ isSlider }) => !isSlider);
     this.#given = [{ ...last, atUs }, ...others].sort((a, b) => a.atUs - b.atUs);
-    this.#replay();
+    yield* this.#replay();
   }
 
   /** Starts again with another cluster. `null` restores the author's run. */
-  restart(change: OtherStart | null): void {
+  *restart(change: OtherStart | null): Sliced {
     const start = change && { ...this.#start, ...change };
     this.#textWith(start); // throws before anything has changed
     this.#start = start;
     this.#given = [];
-    this.#replay();
+    yield* this.#replay();
   }
 
   #textWith(start: OtherStart | null): string {
@@ -90,12 +91,12 @@ export class UserChanges {
     return editScenario(text, { script, expects: [] });
   }
 
-  #replay(): void {
+  *#replay(): Sliced {
     const preset = this.#start ? null : this.#original.preset;
     this.#run.open(this.#textWith(this.#start), { preset, written: null, isUndo: true });
     this.session = this.#run.session ?? this.session;
     for (const { atUs, lines } of this.#given) {
-      this.session.seek(Math.max(atUs, this.session.atUs()));
+      yield* seekInSlices(this.session, Math.max(atUs, this.session.atUs()));
       try {
         this.session.command(lines);
       } catch (thrown) {

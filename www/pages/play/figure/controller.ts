@@ -2,14 +2,15 @@
 
 import type { Session } from '../../../engine/engine.ts';
 import { leaderWait } from '../../../engine/settings.ts';
+import { type Sliced, seekInSlices } from '../../../engine/sliced.ts';
 import { loadFigureStyles } from '../../../panels/figure/styles.ts';
 import { isFigure, NO_FIGURE, type Scene, type StatedScene } from '../../../scene/scene.ts';
 import { type Action, problem } from '../../../state/actions.ts';
 import { isTimeless } from '../../../state/figure/outline.ts';
-import { type FigurePlan, planFigure, withinClip } from '../../../state/figure/plan.ts';
+import { type FigurePlan, planInSlices, withinClip } from '../../../state/figure/plan.ts';
 import { hasOwnStory, readingSeconds } from '../../../state/own-story.ts';
 import type { PlayResult } from '../../run/controller.ts';
-import type { Run } from '../../run/run.ts';
+import { PATIENCE_MS, type Run } from '../../run/run.ts';
 import type { Store } from '../../run/store.ts';
 import { UserChanges } from './changes.ts';
 import { type FigureParts, loadFigureParts } from './parts.ts';
@@ -54,31 +55,39 @@ export class FigureController {
     this.#figure = null;
     this.#pausesAtUs = Infinity;
     const playing = stated.playing === true && !this.#store.state.prefersStill;
-    const plan = await this.#prepare({ ...this.#store.state.scene, playing });
-    if (!plan) return;
+    await this.#prepare({ ...this.#store.state.scene, playing });
+    const figure = this.#current;
+    if (!figure) return;
+    const { plan } = figure;
     const { atUs } = this.#store.state.scene;
     this.#opening = { atUs: withinClip(plan, stated.atUs === undefined ? plan.atUs : atUs), playing };
-    if (this.#opening.atUs !== atUs) await this.#run.goTo(this.#opening.atUs, 0);
-    const figure = this.#current;
-    if (playing && figure && isAtEnd(figure)) this.#playAgain(figure);
+    // Before the clip, the link has already given up on reaching it.
+    const patienceMs = atUs < (stated.clip?.fromUs ?? 0) ? 0 : PATIENCE_MS;
+    if (this.#opening.atUs !== atUs) await this.#run.goTo(this.#opening.atUs, { patienceMs });
+    if (playing && figure === this.#current && isAtEnd(figure))
+      await this.#run.inSlices(this.#playAgain(figure));
   }
 
-  async #prepare(scene: Scene): Promise<FigurePlan | null> {
+  async #prepare(scene: Scene): Promise<void> {
     const { session } = this.#run;
     const planned = { scene, session };
     this.#planned = planned;
     const [setUp] = await Promise.all([loadFigureParts(scene), loadFigureStyles(scene)]);
-    if (!session || this.#planned !== planned || this.#run.session !== session) return null;
-    const parts = setUp(session);
+    while (this.#run.work) await this.#run.work;
+    if (!session || this.#planned !== planned || this.#run.session !== session) return;
+    await this.#run.inSlices(this.#show(session, setUp(session)));
+  }
+
+  *#show(session: Session, settingUp: Sliced<FigureParts>): Sliced {
+    const parts = yield* settingUp;
     const { plan, error: reason } = parts;
     const before = this.#figure?.changes.session === session ? this.#figure : null;
     const changes = before?.changes ?? new UserChanges(this.#run, session, this.#store.state.preset);
     const original = before && !changes.isEmpty ? before.original : plan;
     this.#figure = { ...parts, changes, original };
-    if (changes.isEmpty) this.#report(this.#figure);
-    else this.#replan(this.#figure);
+    if (changes.isEmpty) yield* this.#report(this.#figure);
+    else yield* this.#replan(this.#figure);
     if (reason !== '') this.#store.apply(problem({ type: 'fieldsInvalid', reason }));
-    return plan;
   }
 
   /** The figure, unless its run has been replaced. */
@@ -94,16 +103,18 @@ export class FigureController {
       this.#prepare(scene).catch(this.#run.broke);
     else if (figure) {
       const hasNews = (figure.buttons || figure.slider) && figure.changes.session.seq() !== this.#reportedSeq;
-      if (!shown || hasNews || (scene.playing && !shown.hasPlayed)) this.#report(figure);
+      if (!shown || hasNews || (scene.playing && !shown.hasPlayed))
+        void this.#run.inSlices(this.#report(figure));
     }
   }
 
-  #report({ plan, changes, buttons, slider }: OpenFigure): void {
-    const { state, apply } = this.#store;
+  *#report({ plan, changes, buttons, slider }: OpenFigure): Sliced {
     const { session } = changes;
+    const offered = buttons ? yield* buttons.offered(session, changes.preset) : [];
+    const { state, apply } = this.#store;
     this.#reportedSeq = session.seq();
     const controls = {
-      buttons: buttons?.offered(session, changes.preset) ?? [],
+      buttons: offered,
       slider: slider?.shown(session, this.#dragged) ?? null,
       isChanged: !changes.isEmpty,
       hasPlayed: state.scene.playing || Boolean(state.figure?.hasPlayed),
@@ -114,7 +125,7 @@ export class FigureController {
   }
 
   /** Plans the changed run. It keeps the room of the author's run, so that no control moves. */
-  #replan(figure: OpenFigure): void {
+  *#replan(figure: OpenFigure): Sliced {
     const { changes, original, painters } = figure;
     const { session } = changes;
     this.#pausesAtUs = Infinity;
@@ -125,11 +136,11 @@ export class FigureController {
       changes.isEmpty || toUs === null
         ? scene.clip
         : { fromUs, toUs: Math.max(toUs, Math.max(fromUs, changes.lastUs) + aftermathUs) };
-    const plan = planFigure(session, { ...scene, clip }, painters);
+    const plan = yield* planInSlices(session, { ...scene, clip }, painters);
     const kept = scene.pictures ? { room } : { room, pictures };
     figure.plan = { ...plan, ...kept, sentences: [...new Set([...sentences, ...plan.sentences])] };
     if (this.#planned) this.#planned.session = session;
-    this.#report(figure);
+    yield* this.#report(figure);
   }
 
   /** Carries out the actions that mean something else in a figure. Returns false for all others. */
@@ -137,82 +148,95 @@ export class FigureController {
     const figure = this.#current;
     if (!figure) return false;
     const { scene } = this.#store.state;
-    const { plan, changes } = figure;
+    const { plan } = figure;
+    const run = this.#run;
     switch (action.type) {
       case 'scrubbed':
       case 'stepChosen':
         this.#pausesAtUs = Infinity;
-        this.#run.seek(withinClip(plan, Math.round(action.atUs)));
+        void run.goTo(withinClip(plan, Math.round(action.atUs)));
         return true;
       case 'jumpedToStart':
-        this.#run.seek(plan.fromUs);
+        void run.goTo(plan.fromUs);
         return true;
       case 'playToggled':
-        if (scene.playing && isAtEnd(figure)) this.#playAgain(figure);
+        if (scene.playing && isAtEnd(figure)) void run.inSlices(this.#playAgain(figure));
         return true;
       case 'commandsWritten':
         if (!isFigure(scene)) return false;
-        changes.give(action.lines, false);
-        this.#replan(figure);
+        void run.inSlices(this.#give(figure, action.lines));
         return true;
       case 'figureButtonPressed':
-        this.#press(figure, action.index);
+        void run.inSlices(this.#press(figure, action.index));
         return true;
       case 'figureSliderMoved':
         this.#dragged = action.isReleased ? null : action.position;
-        if (action.isReleased) this.#slide(figure, action.position);
-        else this.#report(figure);
+        void run.inSlices(action.isReleased ? this.#slide(figure, action.position) : this.#report(figure));
         return true;
       case 'figureReset':
-        this.#restart(figure, null);
-        this.#showChange(figure, this.#opening.playing);
+        void run.inSlices(this.#reset(figure));
         return true;
       default:
         return false;
     }
   }
 
-  #press(figure: OpenFigure, index: number): void {
+  *#seek({ changes }: OpenFigure, atUs: number): Sliced {
+    yield* seekInSlices(changes.session, atUs);
+    this.#run.moved();
+  }
+
+  *#give(figure: OpenFigure, lines: string): Sliced {
+    yield* figure.changes.give(lines, false);
+    yield* this.#replan(figure);
+  }
+
+  *#reset(figure: OpenFigure): Sliced {
+    yield* this.#restart(figure, null);
+    yield* this.#showChange(figure, this.#opening.playing);
+  }
+
+  *#press(figure: OpenFigure, index: number): Sliced {
     const { buttons, changes } = figure;
-    const offered = buttons?.offered(changes.session)[index];
+    const offered = buttons && (yield* buttons.offered(changes.session))[index];
     const { preset, clip } = buttons?.all[index] ?? {};
     if (!offered?.isShown || offered.lines === null) return;
     if (clip) {
-      this.#playPart(figure, clip);
+      yield* this.#playPart(figure, clip);
       return;
     }
-    if (preset) this.#restart(figure, { preset: preset.settings });
-    else changes.give(offered.lines, false);
-    this.#showChange(figure, true);
+    if (preset) yield* this.#restart(figure, { preset: preset.settings });
+    else yield* changes.give(offered.lines, false);
+    yield* this.#showChange(figure, true);
   }
 
   /** Plays a part of the author's run. With reduced motion, it shows the result at once. */
-  #playPart(figure: OpenFigure, { fromUs, toUs }: NonNullable<Scene['clip']>): void {
+  *#playPart(figure: OpenFigure, { fromUs, toUs }: NonNullable<Scene['clip']>): Sliced {
     const { prefersStill } = this.#store.state;
-    if (!figure.changes.isEmpty) figure.changes.restart(null);
-    this.#run.seek(withinClip(figure.original, prefersStill ? toUs : fromUs));
-    this.#showChange(figure, true);
+    if (!figure.changes.isEmpty) yield* figure.changes.restart(null);
+    yield* this.#seek(figure, withinClip(figure.original, prefersStill ? toUs : fromUs));
+    yield* this.#showChange(figure, true);
     if (!prefersStill) this.#pausesAtUs = withinClip(figure.original, toUs);
   }
 
-  #slide(figure: OpenFigure, position: number): void {
+  *#slide(figure: OpenFigure, position: number): Sliced {
     const { slider, changes } = figure;
     const step = slider?.steps[position];
     if (!slider || step === undefined) return;
-    if (slider.setting) changes.give(slider.lineFor(slider.setting, step), true);
-    else this.#restart(figure, { servers: step });
-    this.#showChange(figure, true);
+    if (slider.setting) yield* changes.give(slider.lineFor(slider.setting, step), true);
+    else yield* this.#restart(figure, { servers: step });
+    yield* this.#showChange(figure, true);
   }
 
-  #restart(figure: OpenFigure, start: Parameters<UserChanges['restart']>[0]): void {
+  *#restart(figure: OpenFigure, start: Parameters<UserChanges['restart']>[0]): Sliced {
     const isStill = start === null || isTimeless(this.#store.state.scene);
-    figure.changes.restart(start);
-    this.#run.seek(isStill ? this.#opening.atUs : this.#startUs(figure));
+    yield* figure.changes.restart(start);
+    yield* this.#seek(figure, isStill ? this.#opening.atUs : this.#startUs(figure));
   }
 
-  #showChange(figure: OpenFigure, plays: boolean): void {
+  *#showChange(figure: OpenFigure, plays: boolean): Sliced {
     const { state, apply } = this.#store;
-    this.#replan(figure);
+    yield* this.#replan(figure);
     apply({ type: 'problemDismissed' });
     if (!state.prefersStill) apply({ type: 'sceneChanged', changes: { playing: plays } });
   }
@@ -225,12 +249,12 @@ export class FigureController {
       : withinClip(original, startUs);
   }
 
-  #playAgain(figure: OpenFigure): void {
+  *#playAgain(figure: OpenFigure): Sliced {
     const { changes } = figure;
     const { session } = changes;
-    changes.keepSliderFrom(this.#startUs(figure));
-    this.#run.seek(Math.max(this.#startUs(figure), changes.isEmpty ? 0 : 1)); // the first time that a command can have
-    if (changes.session !== session) this.#replan(figure);
+    yield* changes.keepSliderFrom(this.#startUs(figure));
+    yield* this.#seek(figure, Math.max(this.#startUs(figure), changes.isEmpty ? 0 : 1)); // the first time that a command can have
+    if (changes.session !== session) yield* this.#replan(figure);
     this.#loopsAtMs = null;
   }
 
@@ -251,7 +275,7 @@ export class FigureController {
     }
     if (atUs !== scene.atUs) this.#run.moved();
     this.#loopsAtMs ??= performance.now() + loopPauseMs(session);
-    if (performance.now() >= this.#loopsAtMs) this.#playAgain(figure);
+    if (performance.now() >= this.#loopsAtMs) void this.#run.inSlices(this.#playAgain(figure));
     return { atUs: figure.changes.session.atUs(), over: false, goesOn: true };
   }
 }

@@ -2,11 +2,12 @@
 
 import type { Session } from '../../../engine/engine.ts';
 import { Lazy } from '../../../engine/lazy.ts';
+import type { Sliced } from '../../../engine/sliced.ts';
 import type { Scene } from '../../../scene/scene.ts';
 import { FieldError } from '../../../state/figure/field-error.ts';
 import { loadPainters } from '../../../state/figure/load-painters.ts';
 import type { Painters } from '../../../state/figure/painters.ts';
-import { type FigurePlan, planFigure } from '../../../state/figure/plan.ts';
+import { type FigurePlan, planInSlices } from '../../../state/figure/plan.ts';
 import type { Buttons } from './buttons.ts';
 import type { Slider } from './slider.ts';
 
@@ -24,7 +25,7 @@ export interface FigureParts {
 }
 
 /** The result is a function, because the run may be replaced while the parts load. */
-export async function loadFigureParts(scene: Scene): Promise<(session: Session) => FigureParts> {
+export async function loadFigureParts(scene: Scene): Promise<(session: Session) => Sliced<FigureParts>> {
   const errors = new Set<string>();
   function noted(thrown: Error): null {
     errors.add(thrown.message);
@@ -45,8 +46,8 @@ export async function loadFigureParts(scene: Scene): Promise<(session: Session) 
     scene.buttons && BUTTONS.load().catch(noted),
     scene.slider && SLIDER.load().catch(noted),
   ]);
-  return (session) => {
-    const plan = planFigure(session, scene, painters ?? {});
+  return function* (session) {
+    const plan = yield* planInSlices(session, scene, painters ?? {});
     const buttons = checked(
       () => ButtonsClass && new ButtonsClass(scene.buttons ?? [], presets ?? [], session),
     );
