@@ -37,10 +37,12 @@ export function overlay(
     const question = state.scene.mode.type === 'logs' ? state.asking : null;
     const figureEditor: Shareable<unknown>['figureEditor'] = (tab, chooseFigure) =>
       EDITOR.request()?.figureEditor({ props, tab, chooseFigure }) ?? placeholder(EDITOR);
+    const { playgroundUrl } = state;
     const form = question
-      ? shareForm(shareableQuestion(props, question, state.sharing))
+      ? shareForm({ ...shareableQuestion(props, question, state.sharing), playgroundUrl })
       : shareForm({
           ...shareableRun(props, state.sharing),
+          playgroundUrl,
           ...(state.scene.mode.type === 'play' && { figureEditor }),
         });
     return show(SHARE_TITLE, html`${form}`, 'share');

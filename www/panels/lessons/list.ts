@@ -25,7 +25,7 @@ export function lessonList({ state, dispatch }: PageProps): TemplateResult {
       act({ type: 'open', name });
       act({ type: 'focus' });
     };
-    return html`<li><a href="?lesson=${name}" aria-current=${mode.type === 'lesson' && name === mode.name} @click=${open}>
+    return html`<li><a href="${state.playgroundUrl}?lesson=${name}" aria-current=${mode.type === 'lesson' && name === mode.name} @click=${open}>
       <span class="soft" aria-hidden="true">${LESSONS.indexOf(lesson) + 1}</span><span>${title}${scoreText(scores[name])}</span>
       ${completed.includes(name) ? html`<span role="img" aria-label="done">${icons.good}</span>` : html`<span class="soft">${minutes} min</span>`}</a></li>`;
   };

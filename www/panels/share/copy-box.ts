@@ -21,6 +21,8 @@ interface Copyable {
   readonly key: unknown;
   readonly formats: readonly ShareFormat[];
   readonly ifTooLong: string;
+  /** As in the state. */
+  readonly playgroundUrl: string | null;
   /** A fingerprint takes time, so the snippet is first made without one. */
   snippet(withFingerprint: boolean): Promise<Snippet>;
   /** What follows the buttons. */
@@ -38,8 +40,10 @@ class CopyBox extends AsyncDirective {
     if (key !== this.#given?.key) void this.#make(given);
     this.#given = given;
     const format = formats.find((one) => one === this.#format) ?? formats[0] ?? 'link';
-    const page = location.href.replace(/[?#].*$/s, '');
+    const page = given.playgroundUrl ?? location.href.replace(/[?#].*$/s, '');
     const made = this.#made;
+    if (page === '')
+      return html`<p class="share-warning">This page does not name a playground that links could open. Share a picture or a file instead.</p>${given.after?.(made?.snippet ?? null)}`;
     const textOf = (one: ShareFormat) =>
       made && made.key === key ? snippetText(one, made.snippet, page) : '';
     const text = textOf(format);

@@ -22,6 +22,8 @@ export type Chosen<Options> = Partial<Options> & { readonly format: ShareFormat 
 export interface Shareable<Options> {
   /** The default is all of them. */
   readonly formats?: readonly ShareFormat[];
+  /** The default is this page. */
+  readonly playgroundUrl?: string | null;
   /** What the link opens. */
   readonly about: string;
   /** What to do if there is no link. */
@@ -71,6 +73,7 @@ class ShareForm<Options> extends AsyncDirective {
       ${copyBox({
         key: chosen,
         formats,
+        playgroundUrl: shared.playgroundUrl ?? null,
         ifTooLong: shared.ifTooLong,
         snippet: (withFingerprint) => shared.snippet(chosen, withFingerprint),
         after: (snippet) => shared.options?.(chosen, this.#choose, snippet),

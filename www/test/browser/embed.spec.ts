@@ -336,3 +336,42 @@ freshTest('paper shows playgrounds that nobody has scrolled to', async ({ page }
   await expect(page).toHaveTitle('Servers: 2,5');
   close();
 });
+
+test('Share leads to the playground, not to the page around the element', async ({ page }) => {
+  const { empty, close } = await hosts();
+  await page.goto(empty);
+  const script = (await page.locator('script').getAttribute('src')) ?? '';
+  await page.evaluate(() => {
+    document.body.innerHTML = '<raft-playground id="one" scenario="leader-crash"></raft-playground>';
+  });
+  const text = () => page.getByLabel('Text to copy').inputValue();
+  const setHome = (home: string) =>
+    embedded(page, 'one').evaluate((one, home) => one.setAttribute('home', home), home);
+  await page.getByRole('button', { name: /^Share/ }).click();
+  await expect.poll(text).toContain(`${new URL('..', script)}#raft+1/`);
+  await page.getByRole('button', { name: 'Embed', exact: true }).click();
+  await expect.poll(text).toContain(`src="${script}"`);
+  await setHome('/raft/');
+  await expect.poll(text).toContain(`href="${new URL('/raft/', empty)}#raft+1/`);
+  await setHome('');
+  await expect(page.getByText('This page does not name a playground')).toBeVisible();
+  close();
+});
+
+test('calls wait for a seek that goes on in slices', async ({ page }) => {
+  const { empty, close } = await hosts();
+  await page.goto(empty);
+  const seen = await page.evaluate(async () => {
+    await customElements.whenDefined('raft-playground');
+    const element = document.createElement('raft-playground');
+    element.textContent = 'raft 1;@600s end';
+    document.body.append(element);
+    void element.seek(300_000);
+    const results = await Promise.all([element.command('crash S99'), element.command('crash S1')]);
+    const commandedMs = Math.round(element.currentTime);
+    await element.seek(Infinity);
+    return [results.map(({ ok }) => ok), commandedMs, element.currentTime];
+  });
+  expect(seen).toEqual([[false, true], 300_000, 600_000]);
+  close();
+});

@@ -78,6 +78,7 @@ class FigureEditor extends AsyncDirective {
       chooseFigure(false);
     };
     const snippet = (withFingerprint: boolean) => figureSnippet(draft, title, withFingerprint);
+    const { playgroundUrl } = given.props.state;
     const hasClip = !draft.fields.follow && typeof draft.fields.chart !== 'string';
     return html`<div class="figure-editor" @keydown=${keepKeys}>
       <div>${this.#words.preview()}
@@ -87,7 +88,7 @@ class FigureEditor extends AsyncDirective {
         ${
           isForFile
             ? this.#saver.render(draft, title)
-            : html`${copyBox({ key: draft, formats: TAB_FORMATS[tab], ifTooLong: TOO_LONG, snippet })}
+            : html`${copyBox({ key: draft, formats: TAB_FORMATS[tab], ifTooLong: TOO_LONG, playgroundUrl, snippet })}
               <p><button type="button" class="link" @click=${leave}>Share the whole playground instead</button></p>`
         }</div>
     </div>`;

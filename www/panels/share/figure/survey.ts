@@ -50,7 +50,7 @@ const LABELS: Partial<Record<MarkKind, string>> = {
 /** The consequences of a command, such as a split vote and a second election, take about this many election timeouts. */
 const AFTERMATH_TIMEOUTS = 3;
 /** How long the dialog may block to simulate the run. */
-const BUDGET_MS = 3000;
+const BUDGET_MS = 400;
 /** A load has thousands of operations. */
 const MAX_OPERATIONS = 100;
 
