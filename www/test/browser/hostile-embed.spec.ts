@@ -1,6 +1,9 @@
 // Invalid content, attributes and messages: the embedded element shows a run or an error message. It runs no script and never hangs.
 
 import { readdirSync, readFileSync } from 'node:fs';
+import { ALL_FIELDS } from '../../scene/scene.ts';
+import { LARGE_SCENES, summaryOf } from '../field-values.ts';
+import { sample } from '../sample.ts';
 import { dice, HANG_MS, MARKUP, watchForHangs } from './hostile.ts';
 import { hosts } from './hosts.ts';
 import { expect, expectProblems, test } from './page.ts';
@@ -11,16 +14,13 @@ test.use({ bypassCSP: true }); // a policy would hide that a script could run
 const COUNT = Number(process.env.HOSTILE ?? (process.env.SWEEP ? 250 : 40));
 
 const ATTRIBUTES = [
+  ...ALL_FIELDS.map(({ name }) => name),
   'scenario',
   'src',
-  'view',
-  'controls',
-  'speed',
+  'link',
+  'home',
   'theme',
   'caption',
-  'lesson',
-  'edit',
-  'playing',
   'style',
 ];
 
@@ -75,7 +75,7 @@ test('invalid content and attributes', async ({ page }) => {
   for (let n = 0; n < COUNT; n++) {
     const body = mutated(texts[Math.floor(roll() * texts.length)] ?? '', roll);
     const given = Object.fromEntries(
-      ATTRIBUTES.filter(() => roll() < 0.25).map((name) => [
+      ATTRIBUTES.filter(() => roll() < 4 / ATTRIBUTES.length).map((name) => [
         name,
         MARKUP[Math.floor(roll() * MARKUP.length)] ?? '',
       ]),
@@ -89,7 +89,7 @@ test('invalid content and attributes', async ({ page }) => {
         for (const [name, value] of Object.entries(given)) element.setAttribute(name, value);
         document.body.replaceChildren(element);
         const within = <T>(selector: string) => element.shadowRoot?.querySelector(selector) as T | null;
-        const settled = () => within('.page:not(.centred)') ?? within('[role=alert]');
+        const settled = () => within('.page:not(.centred), .figure') ?? within('[role=alert]');
         const begun = performance.now();
         while (settled() === null && performance.now() - begun < 20_000)
           await new Promise((done) => setTimeout(done, 4));
@@ -119,6 +119,28 @@ test('invalid content and attributes', async ({ page }) => {
   }
   expect(refused).toBeGreaterThan(COUNT / 10);
   expectProblems(page); // requests for addresses that do not exist
+  close();
+});
+
+test('large valid attributes on a long run', async ({ page }) => {
+  const scenes = sample(LARGE_SCENES, 7);
+  test.setTimeout(60_000 + scenes.length * 5000);
+  const { empty, close } = await hosts();
+  for (const scene of scenes) {
+    await page.goto(empty); // ends the work of the previous element
+    await watchForHangs(page);
+    await page.evaluate(async (scene) => {
+      await customElements.whenDefined('raft-playground');
+      const element = document.createElement('raft-playground');
+      element.textContent = 'raft 1;@0ms load C1 put every 100ms;@36000s end';
+      for (const [name, value] of Object.entries(scene)) element.setAttribute(name, value);
+      document.body.append(element);
+    }, scene);
+    await page.locator('.page:not(.centred), .figure, .work-progress, [role=alert]').first().waitFor();
+    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
+    await expect(page.locator('.trouble button'), summaryOf(scene)).toHaveCount(0);
+    expect.soft(await page.evaluate(() => window.longest), summaryOf(scene)).toBeLessThan(HANG_MS);
+  }
   close();
 });
 

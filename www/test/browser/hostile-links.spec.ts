@@ -2,6 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
+import { ALL_FIELDS } from '../../scene/scene.ts';
+import { LARGE_SCENES, summaryOf } from '../field-values.ts';
+import { sample } from '../sample.ts';
 import { dice, HANG_MS, MARKUP, watchForHangs } from './hostile.ts';
 import { expect, test } from './page.ts';
 
@@ -60,6 +63,10 @@ test('malicious links', async ({ page }) => {
     if (n % 50 === 1) return `raft+1/${'x'.repeat(300_000)}`;
     if (n % 50 === 2) return `raft+1/${'('.repeat(60_000)}`;
     let link = links[below(links.length)] ?? '';
+    if (n % 3 === 0) {
+      const field = ALL_FIELDS[below(ALL_FIELDS.length)];
+      return `${link}/${field?.inFragment ?? field?.name}=${PIECES[below(PIECES.length)]}`;
+    }
     for (let times = 1 + below(4); times > 0; times--) {
       const at = below(link.length);
       const piece = below(3) === 0 ? '' : (PIECES[below(PIECES.length)] ?? '');
@@ -80,7 +87,7 @@ test('malicious links', async ({ page }) => {
       await new Promise((done) => setTimeout(done, 50));
       await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
       return {
-        runs: root?.querySelector('.page:not(.centred)') !== null,
+        runs: root?.querySelector('.page:not(.centred), .work-progress') !== null,
         ran: 'ran' in window,
         scripts: root?.querySelectorAll('script, iframe, object, embed').length,
         longest: window.longest,
@@ -99,4 +106,26 @@ test('malicious links', async ({ page }) => {
     refused += Number(seen.refused);
   }
   expect(refused).toBeGreaterThan(COUNT / 10);
+});
+
+test('large valid fields on a long run', async ({ page }) => {
+  const scenes = sample(LARGE_SCENES, 11);
+  test.setTimeout(60_000 + scenes.length * 5000);
+  for (const [n, scene] of scenes.entries()) {
+    await page.goto(`./?case=${n}#raft+1/1s+end`);
+    await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
+    await watchForHangs(page);
+    // A server would refuse a query of this length.
+    await page.evaluate(
+      async (url) => {
+        history.pushState(null, '', url);
+        dispatchEvent(new PopStateEvent('popstate'));
+        await new Promise((done) => setTimeout(done, 300));
+        await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+      },
+      `?${new URLSearchParams(scene)}#raft+1/36000s+end`,
+    );
+    await expect(page.locator('.trouble button'), summaryOf(scene)).toHaveCount(0);
+    expect.soft(await page.evaluate(() => window.longest), summaryOf(scene)).toBeLessThan(HANG_MS);
+  }
 });
