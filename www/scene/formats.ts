@@ -81,7 +81,7 @@ export const RANGE_SIGN = /\.\.|。。|…+|[~～–]/;
 export const CLIP: Format<Ui['window']> = {
   expected: 'a range such as 100ms..500ms',
   read(text) {
-    const [fromUs, toUs, ...rest] = text.split(RANGE_SIGN).map(TIME.read);
+    const [fromUs, toUs, ...rest] = text.replace(RANGE_SIGN, '..').split('..').map(TIME.read);
     if (fromUs === undefined || toUs === undefined || toUs <= fromUs || rest.length > 0) return undefined;
     return { fromUs, toUs };
   },
