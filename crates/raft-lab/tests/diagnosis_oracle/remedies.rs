@@ -31,8 +31,8 @@ impl Replay {
             Observer::default(),
             RunFigures::default(),
         );
-        run.observe_until(scenario.ends_at(), |event| {
-            observer.observe(event);
+        run.observe_with_settings(scenario.ends_at(), |event, settings| {
+            observer.observe(event, settings);
             figures.observe(event);
         });
         let record = Record::of(&scenario, run.now());
