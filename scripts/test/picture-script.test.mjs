@@ -4,6 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
 import { build } from 'vite';
 import { expect, test } from 'vitest';
+import { connect } from '../../www/export/headless/engine.ts';
 
 const FILE = 'www/generated/pictures.js';
 
@@ -15,4 +16,12 @@ test('the command line draws with the current functions of the page', async () =
   const committed = existsSync(FILE) ? readFileSync(FILE, 'utf8') : '';
   if (committed !== wanted) writeFileSync(FILE, wanted);
   expect(committed === wanted, `${FILE} was out of date and is written again: commit it`).toBe(true);
+});
+
+test('the command line answers each method of a session', () => {
+  const answered = readFileSync('crates/raft-cli/src/picture/script.rs', 'utf8').match(
+    /(?<=^ +")\w+(?=" =>)/gm,
+  );
+  const asked = [...Object.keys(connect(() => 'null')), 'parseValue', 'reads'];
+  expect(answered.toSorted()).toEqual(asked.toSorted());
 });

@@ -26,6 +26,19 @@ export type { ReadModes, Session };
 // The page's only ways between the text of the scenario language and typed values. They work as soon as `engine()` has resolved.
 export { commandText, editScenario, parseCommands, parseScenario, parseValue, valueText };
 
+/** What pictures and narration may use of a session. `raft picture` implements it too, in `export/headless/engine.ts`. */
+export interface SessionView extends Pick<Session, ViewMethod> {
+  copy(): SessionView;
+}
+
+// biome-ignore format: a list of names
+type ViewMethod =
+  | 'free' | 'tryRead' | 'branchWith' | 'seek' | 'lookAhead' | 'stepBack' | 'isOver' | 'seq' | 'atUs'
+  | 'scenario' | 'text' | 'fingerprint' | 'frame' | 'flights' | 'arrows' | 'lanes' | 'violationMarks'
+  | 'outline' | 'events' | 'eventCount' | 'operation' | 'invocation' | 'committed' | 'changedSetting'
+  | 'violationContext' | 'roleAt' | 'logAt' | 'sidesAt' | 'majoritiesAt' | 'canElectAt' | 'copiesAt'
+  | 'wasCommittedAt' | 'whyCommittedAt' | 'whyUncommitted';
+
 /** Starts a run of a scenario. Throws a {@link ParseErrorFrame}. */
 export const openSession = Session.open;
 

@@ -1,6 +1,6 @@
 // Long work on the page's thread, because embeds have no workers. It is a generator, and its caller decides when to pause.
 
-import type { Session } from './engine.ts';
+import type { SessionView } from './engine.ts';
 
 /** Each step takes a few milliseconds, and yields the fraction of the current phase that is done. */
 export type Sliced<Result = void> = Generator<number, Result, void>;
@@ -19,7 +19,7 @@ export function finish<Result>(work: Sliced<Result>): Result {
 
 /** Simulates until a time, the end of the run, or `isEnough`. The playhead stays. */
 export function* simulate(
-  session: Pick<Session, 'lookAhead' | 'eventCount'>,
+  session: Pick<SessionView, 'lookAhead' | 'eventCount'>,
   untilUs: number,
   isEnough = () => false,
 ): Sliced {
@@ -34,7 +34,7 @@ export function* simulate(
 }
 
 /** Like `Session.seek`. */
-export function* seekInSlices(session: Session, atUs: number): Sliced {
+export function* seekInSlices(session: SessionView, atUs: number): Sliced {
   yield* simulate(session, atUs);
   session.seek(atUs);
 }

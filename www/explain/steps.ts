@@ -1,7 +1,7 @@
 // Tells a run as a list of steps: the moments that matter, each in one or two short sentences. These are the author's captions, and sentences
 // that follow from the events, so they are true whatever the reader has done. Heartbeats and other repetition are no steps.
 
-import type { Session } from '../engine/engine.ts';
+import type { SessionView } from '../engine/engine.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
 import type { Event, Frame, Property, TraceEvent } from '../generated/engine.ts';
 import { capitalized, inWords } from './format.ts';
@@ -24,7 +24,7 @@ export interface Story {
 
 /** Reads a run and tells its story so far. When more of the run is known, it reads on. After a command, another teller is needed. */
 export class StoryTeller implements Story {
-  readonly #run: Session;
+  readonly #run: SessionView;
   readonly #trace: TraceReader;
   readonly #narration: Narration;
   readonly #tellers: readonly { read(event: TraceEvent): void }[];
@@ -36,7 +36,7 @@ export class StoryTeller implements Story {
   changedUs = 0;
 
   /** Without a frame, the story begins with the run. */
-  constructor(run: Session, from?: Frame, omitsClients = false) {
+  constructor(run: SessionView, from?: Frame, omitsClients = false) {
     this.#run = run;
     this.#trace = new TraceReader(run, 128);
     this.#narration = new Narration(this.#trace, run);

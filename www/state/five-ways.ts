@@ -1,6 +1,6 @@
 // Asks one question in five copies of the present moment, one for each way to read.
 
-import { isRefusal, type Session } from '../engine/engine.ts';
+import { isRefusal, type SessionView } from '../engine/engine.ts';
 import { comparisonOf, hasStale, type ReadRow, whyNoWays } from '../explain/five-reads.ts';
 import { currentConfiguration } from '../explain/quorum.ts';
 import { type ReadQuestion, reasonOf } from '../explain/read-reasons.ts';
@@ -15,7 +15,7 @@ const suitsASplit = (frame: Frame): boolean =>
 
 /** The five answers to a question at the playhead. The session does not change. */
 export function askFiveWays(
-  session: Session,
+  session: SessionView,
   wish: Partial<ReadQuestion>,
 ): Omit<FiveReads, 'played' | 'readCase' | 'canReturn'> {
   const frame = session.frame(1, 0);
@@ -40,7 +40,7 @@ export function askFiveWays(
   }
 }
 
-function ask(moment: Session, frame: Frame, question: ReadQuestion, way: Way): ReadRow {
+function ask(moment: SessionView, frame: Frame, question: ReadQuestion, way: Way): ReadRow {
   const commands = readCommands(frame, question, way);
   const read = moment.tryRead(commands);
   const frameAt = (atUs: number) =>
@@ -53,7 +53,7 @@ function ask(moment: Session, frame: Frame, question: ReadQuestion, way: Way): R
 }
 
 /** Does something with a copy of the present moment, and frees the copy. */
-export function inCopy<Result>(session: Session, use: (copy: Session) => Result): Result {
+export function inCopy<Result>(session: SessionView, use: (copy: SessionView) => Result): Result {
   const copy = session.copy();
   try {
     return use(copy);

@@ -2,7 +2,7 @@
 
 import type { ComparedReads } from '../diagrams/compare.ts';
 import { type Sequence, type SequenceRequest, sequenceOf } from '../diagrams/sequence/model.ts';
-import type { Session } from '../engine/engine.ts';
+import type { SessionView } from '../engine/engine.ts';
 import type { ReadRow } from '../explain/five-reads.ts';
 import type { Frame } from '../generated/engine.ts';
 import { askFiveWays, inCopy } from './five-ways.ts';
@@ -14,12 +14,17 @@ import type { State } from './state.ts';
 const AHEAD_US = 3_000_000;
 const LOOK_AHEAD_MS = 100;
 
-const ofRuns = new WeakMap<Session, { key: string; untilUs: number; sequence: Sequence }>();
-const comparisons = new WeakMap<Session, { key: string; reads: ComparedReads }>();
+const ofRuns = new WeakMap<SessionView, { key: string; untilUs: number; sequence: Sequence }>();
+const comparisons = new WeakMap<SessionView, { key: string; reads: ComparedReads }>();
 const ofRows = new WeakMap<ReadRow, Sequence | null>();
 
 /** The messages that the scene names. If it names none, those of the latest operation, or else of the whole run. `text` is the scenario. */
-export function shownSequence(session: Session, state: State, frame: Frame, text: string): Sequence | null {
+export function shownSequence(
+  session: SessionView,
+  state: State,
+  frame: Frame,
+  text: string,
+): Sequence | null {
   const { scene, stagePanels } = state;
   const { messagesOf } = scene;
   if (typeof messagesOf === 'string') {
@@ -47,7 +52,7 @@ export function shownSequence(session: Session, state: State, frame: Frame, text
 }
 
 /** A read at the playhead in each mode. During playback the rows stay, because five simulations are too slow for each frame. */
-export function shownReads(session: Session, { scene }: State): ComparedReads {
+export function shownReads(session: SessionView, { scene }: State): ComparedReads {
   const key = `${session.atUs()} ${session.seq()}`;
   const known = comparisons.get(session);
   if (known && (known.key === key || scene.playing)) return known.reads;
@@ -62,7 +67,7 @@ function latestOperation({ clients }: Frame): SequenceRequest['follow'] {
 }
 
 /** Runs a row of Compare reads in a copy.  */
-function sequenceOfRow(session: Session, reads: FiveReads, { commands, read }: ReadRow): Sequence | null {
+function sequenceOfRow(session: SessionView, reads: FiveReads, { commands, read }: ReadRow): Sequence | null {
   const { beganUs, endedUs } = read;
   if (beganUs === null) return null;
   return atMomentOf(reads, session, (copy) => {
@@ -80,8 +85,8 @@ function sequenceOfRow(session: Session, reads: FiveReads, { commands, read }: R
 /** Uses a copy of the moment of the rows, even if the run has since begun to play one of them. */
 function atMomentOf<Result>(
   { atUs, seq, played }: FiveReads,
-  session: Session,
-  use: (copy: Session) => Result,
+  session: SessionView,
+  use: (copy: SessionView) => Result,
 ): Result {
   if (played === null && session.atUs() === atUs) return inCopy(session, use);
   return inCopy(session, (earlier) => {

@@ -1,7 +1,7 @@
 // Keeps the story of the run up to date for the stage: its steps, the one at the playhead, the pace at which they are shown, and where an
 // embedded stage stops.
 
-import type { Session } from '../engine/engine.ts';
+import type { SessionView } from '../engine/engine.ts';
 import { exceptions, settingValue } from '../engine/settings.ts';
 import { mentions } from '../explain/claims.ts';
 import { openingSteps } from '../explain/opening.ts';
@@ -78,7 +78,7 @@ export class StoryBuilder {
   #horizonUs = 0;
 
   /** The story at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
-  build(session: Session, frame: Frame, text: string, options: StoryOptions = {}): StoryView {
+  build(session: SessionView, frame: Frame, text: string, options: StoryOptions = {}): StoryView {
     const { playing, builtIn, runsOn, omitsClients } = options;
     const before = this.#options;
     if (builtIn !== before.builtIn || runsOn !== before.runsOn || omitsClients !== before.omitsClients)
@@ -110,7 +110,7 @@ export class StoryBuilder {
   }
 
   /** The teller so far, or a new one if the run has changed or the playhead has left its part of the run. */
-  #tellerFor(session: Session, frame: Frame, text: string): StoryTeller {
+  #tellerFor(session: SessionView, frame: Frame, text: string): StoryTeller {
     const { branch, seq, atUs } = frame;
     const teller = this.#teller;
     const isNear = teller && (teller.steps[0]?.atUs ?? 0) <= atUs && seq < teller.seq + 2 * PAST_EVENTS;
@@ -187,7 +187,7 @@ function nextStride(atUs: number, frame: Frame): number {
 }
 
 /** Simulates and reads what the stage needs to know, but at most about this many events. Returns whether it needs more. */
-function readAhead(teller: StoryTeller, session: Session, frame: Frame, events: number): boolean {
+function readAhead(teller: StoryTeller, session: SessionView, frame: Frame, events: number): boolean {
   const { atUs, seq } = frame;
   const scenarioEndUs = isEndless(frame) ? null : frame.scenarioEndUs;
   const lastSeq = teller.seq + events;
@@ -240,7 +240,7 @@ function nextRest(steps: readonly StoryStep[], commandedUs: number, frame: Frame
 }
 
 /** The frame with which the story of a long run begins. */
-function earlierFrame(session: Session, { scenarioEndUs }: Frame): Frame | undefined {
+function earlierFrame(session: SessionView, { scenarioEndUs }: Frame): Frame | undefined {
   const [seq, atUs] = [session.seq(), session.atUs()];
   const fromUs = seq > 2 * PAST_EVENTS ? session.events(seq - PAST_EVENTS, 1)[0]?.atUs : undefined;
   if (fromUs === undefined) return undefined;

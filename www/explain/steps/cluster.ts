@@ -1,6 +1,6 @@
 // Asks the engine about the cluster just after the event that a story is reading, and keeps each answer until an event outdates it.
 
-import type { Session } from '../../engine/engine.ts';
+import type { SessionView } from '../../engine/engine.ts';
 import type {
   CommitReason,
   EntryCopies,
@@ -19,7 +19,7 @@ export type Groups = readonly (readonly string[])[];
 
 /** The entries of a server just before an event, as sentences name them. */
 export const entriesAt = (
-  session: Session,
+  session: SessionView,
   seq: number,
   server: number,
   from: number,
@@ -53,13 +53,13 @@ export class Cluster {
   previous: ServerRole | null = null;
   /** If the event truncates a log: the entries that it removes. */
   removed: readonly PlacedEntry[] = [];
-  readonly #session: Session;
+  readonly #session: SessionView;
   /** The event after the one that is being read. */
   #seq = 0;
   readonly #servers: (ServerRole | null)[];
   #sides: readonly Reach[] | null = null;
 
-  constructor(session: Session) {
+  constructor(session: SessionView) {
     const { protocol, servers } = session.scenario();
     this.#session = session;
     this.isRaft = protocol === 'raft';

@@ -1,7 +1,7 @@
 // Collects the steps of a run. Events of one kind that happen at nearly the same time become one step.
 
 import { type EventLookup, packetOf } from '../../engine/causes.ts';
-import type { Session } from '../../engine/engine.ts';
+import type { SessionView } from '../../engine/engine.ts';
 import type { Event, Packet, Setting, TraceEvent } from '../../generated/engine.ts';
 import { type Claim, mentions, type Statement, subjectsOf } from '../claims.ts';
 import { Cluster } from './cluster.ts';
@@ -149,7 +149,7 @@ export class Narration {
   /** The messages in flight that a step is about. */
   readonly #inFlight = new Map<number, { sentUs: number; arrivesUs: number }>();
 
-  constructor(lookup: EventLookup, session: Session) {
+  constructor(lookup: EventLookup, session: SessionView) {
     this.cluster = new Cluster(session);
     this.changedSetting = (seq) => session.changedSetting(seq);
     this.lookup = lookup;

@@ -3,7 +3,7 @@
 import { chartDiagram } from '../../diagrams/chart/figure.ts';
 import { firstIndexAtEnd, STAGE_COLUMNS } from '../../diagrams/logs/layout.ts';
 import type { Ui } from '../../diagrams/types.ts';
-import type { Session } from '../../engine/engine.ts';
+import type { SessionView } from '../../engine/engine.ts';
 import type { Plan } from '../../engine/experiment-task.ts';
 import { EMPTY, NEVER } from '../../engine/samples.ts';
 import { TraceReader } from '../../engine/trace-reader.ts';
@@ -39,7 +39,7 @@ export function chartPainter(sweep: FinishedSweep): Painter {
 
 /** Throws an error whose message is for the user. Views other than the stage have no painters, and use only the names and labels. */
 export function plannedFigure(
-  session: Session,
+  session: SessionView,
   fields: Readonly<Record<string, string>>,
   painters: Painters | null,
 ): PlannedFigure {
@@ -60,7 +60,7 @@ export function plannedFigure(
 }
 
 /** What `state/view-model.ts` builds for a paused stage. */
-export function toldMoment(session: Session, scene: Scene, ui: Ui): ToldMoment {
+export function toldMoment(session: SessionView, scene: Scene, ui: Ui): ToldMoment {
   const logCount = STAGE_COLUMNS + 2;
   const frame = session.frame(0, logCount + 1);
   const builder = new StoryBuilder();
@@ -74,7 +74,7 @@ export function toldMoment(session: Session, scene: Scene, ui: Ui): ToldMoment {
   };
 }
 
-function shownViolation(session: Session, frame: Frame): ShownViolation | null {
+function shownViolation(session: SessionView, frame: Frame): ShownViolation | null {
   const violation = violationAt(frame);
   if (violation === null) return null;
   const context = session.violationContext(violation.seq);

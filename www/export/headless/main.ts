@@ -6,7 +6,7 @@ import { firstIndexAtEnd, logColumns } from '../../diagrams/logs/layout.ts';
 import { areArrowsVisible } from '../../diagrams/message-rows.ts';
 import { maxSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
-import type { Session } from '../../engine/engine.ts';
+import type { SessionView } from '../../engine/engine.ts';
 import { highlightOf } from '../../explain/violation-highlight.ts';
 import { NO_HIGHLIGHT, violationAt } from '../../explain/violations.ts';
 import type { Frame, ReadTable } from '../../generated/engine.ts';
@@ -79,7 +79,7 @@ export function draw(ask: Ask, request: string): string {
     const moment = toldMoment(session, figure.scene, dataOf(session, window, sizes).ui);
     return figureSvg(renderer, figure, moment, width ?? USUAL_WIDTHS.wide);
   }
-  const reads: ReadTable | null = view === 'reads' ? JSON.parse(ask('reads')) : null;
+  const reads: ReadTable | null = view === 'reads' ? JSON.parse(ask(0, 'reads')) : null;
   const data = dataOf(session, window, sizes);
   const appearance =
     Object.keys(scene).length > 0 ? plannedFigure(session, scene, null).plan.appearance : undefined;
@@ -112,7 +112,7 @@ function sizesFor(frame: Frame, width: number | null, height: number | null): Ui
 }
 
 /** Asks the engine for what `state/view-model.ts` asks for, for a page on which nothing is selected. */
-function dataOf(session: Session, window: Ui['window'], size: Ui['size']): Omit<PictureData, 'reads'> {
+function dataOf(session: SessionView, window: Ui['window'], size: Ui['size']): Omit<PictureData, 'reads'> {
   const logCount = logColumns(size.logs.width);
   const frame = session.frame(0, logCount + 1);
   const hasArrows = areArrowsVisible(window, size['space-time'].width, frame.settings);

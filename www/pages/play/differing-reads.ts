@@ -1,6 +1,6 @@
 // Finds the commands after which the ways to read differ: a server is cut off, and a client writes a new value on the other side.
 
-import type { Session } from '../../engine/engine.ts';
+import type { SessionView } from '../../engine/engine.ts';
 import { settingValue } from '../../engine/settings.ts';
 import { canDecide, currentConfiguration, isMajority, leaderOf, majorities } from '../../explain/quorum.ts';
 import { type ReadQuestion, valueOn } from '../../explain/read-reasons.ts';
@@ -33,7 +33,7 @@ interface Sides {
 }
 
 /** `null` if the majority elects no leader, or commits no write. The session does not change. */
-export function differenceAt(session: Session, key: string): Difference | null {
+export function differenceAt(session: SessionView, key: string): Difference | null {
   const sides = sidesAt(session);
   if (sides === null) return null;
   const { setup, majority, writer, cutOff } = sides;
@@ -48,7 +48,7 @@ export function differenceAt(session: Session, key: string): Difference | null {
   const commands: Command[] = setup.length > 0 ? [...setup, { type: 'wait', us: waitUs }, write] : [write];
   const wish = { server: cutOff, key };
   // Other clients may write the key too, so any newer value will do.
-  const isDone = (frame: Frame, copy: Session) => {
+  const isDone = (frame: Frame, copy: SessionView) => {
     const old = valueOn(frame.servers.find(({ id }) => id === cutOff) as ServerFrame, key);
     if (frame.atUs <= elected.atUs || running(frame).some((server) => valueOn(server, key) === old))
       return false;
@@ -59,7 +59,7 @@ export function differenceAt(session: Session, key: string): Difference | null {
 }
 
 /** Keeps the reader's own split if it has a majority. Restarts the servers that are needed. */
-function sidesAt(session: Session): Sides | null {
+function sidesAt(session: SessionView): Sides | null {
   const now = session.frame(1, 0, true);
   const split = majorityIn(now) < 0 ? splitCommand(now) : [];
   const frame = firstFrame(session, split, () => true) ?? now;
@@ -97,9 +97,9 @@ const majorityIn = (frame: Frame): number =>
 
 /** Gives commands to a copy of the present moment, and runs it until a condition holds. `null` if that takes too long. */
 function firstFrame(
-  session: Session,
+  session: SessionView,
   commands: readonly Command[],
-  holds: (frame: Frame, copy: Session) => boolean,
+  holds: (frame: Frame, copy: SessionView) => boolean,
 ): Frame | null {
   return inCopy(session, (copy) => {
     if (commands.length > 0) copy.branchWith(commands);

@@ -2,7 +2,7 @@
 
 import type { TemplateResult } from 'lit-html';
 import type { Ui } from '../../diagrams/types.ts';
-import type { Session } from '../../engine/engine.ts';
+import type { SessionView } from '../../engine/engine.ts';
 import type { Sliced } from '../../engine/sliced.ts';
 import type { Frame } from '../../generated/engine.ts';
 import type { Scene } from '../../scene/scene.ts';
@@ -20,5 +20,9 @@ export interface Painting {
 }
 
 /** Reads from the run what a picture needs for a range of time. Throws a `FieldError` if the scene does not fit the run. */
-export type Painter = (session: Session, scene: Scene, range: Ui['window']) => Painting | Sliced<Painting>;
+export type Painter = (
+  session: SessionView,
+  scene: Scene,
+  range: Ui['window'],
+) => Painting | Sliced<Painting>;
 export type Painters = Partial<Record<FigurePicture, Painter>>;

@@ -4,7 +4,7 @@ import { appearanceOf } from '../../diagrams/appearance/build.ts';
 import { isLabel } from '../../diagrams/appearance/labels.ts';
 import { type Appearance, withNames } from '../../diagrams/appearance.ts';
 import { clamp } from '../../diagrams/geometry.ts';
-import type { Session } from '../../engine/engine.ts';
+import type { SessionView } from '../../engine/engine.ts';
 import { hasCommand } from '../../engine/scenario.ts';
 import { finish, type Sliced } from '../../engine/sliced.ts';
 import { duration, serverName } from '../../explain/format.ts';
@@ -38,11 +38,11 @@ export interface FigurePlan {
 }
 
 /** For callers without a page to keep responsive. */
-export const planFigure = (session: Session, scene: Scene, painters: Painters): FigurePlan =>
+export const planFigure = (session: SessionView, scene: Scene, painters: Painters): FigurePlan =>
   finish(planInSlices(session, scene, painters));
 
 /** Leaves the playhead where it is. */
-export function* planInSlices(session: Session, scene: Scene, painters: Painters): Sliced<FigurePlan> {
+export function* planInSlices(session: SessionView, scene: Scene, painters: Painters): Sliced<FigurePlan> {
   const [scenario, frame] = [session.scenario(), session.frame(0, 3, true)];
   const errors = unknownKeys(scene, scenario);
   const endUs = frame.scenarioEndUs;

@@ -78,7 +78,7 @@ function drawnTexts(scene: Record<string, string>, atUs: number, view = 'stage')
     window: { fromUs: 0, toUs: 500_000 },
   };
   const svg = draw(
-    (name, ...numbers) => JSON.stringify(answer(name, numbers.map(Number))),
+    (_, name, ...numbers) => JSON.stringify(answer(name, numbers.map(Number))),
     JSON.stringify(request),
   );
   return (

@@ -17,10 +17,10 @@ pub(crate) const SCRIPT: &str = include_str!("../../../../www/generated/pictures
 
 /// Draws the moment at which the session is.
 pub(super) fn draw(session: Session, reads: Option<ReadTable>, request: String) -> Result<String, String> {
-    let mut sessions = vec![session];
-    let ask = move |context: Ctx<'_>, question: String, arguments: Rest<Coerced<String>>| {
+    let mut sessions = vec![Some(session)];
+    let ask = move |context: Ctx<'_>, id: usize, question: String, arguments: Rest<Coerced<String>>| {
         let arguments: Vec<&str> = arguments.iter().map(|text| text.as_str()).collect();
-        answer(&mut sessions, reads.as_ref(), &question, &arguments)
+        answer(&mut sessions, id, reads.as_ref(), &question, &arguments)
             .map_err(|error| Exception::throw_message(&context, &error.to_string()))
     };
     let drawn = Runtime::new()
@@ -42,14 +42,14 @@ pub(super) fn draw(session: Session, reads: Option<ReadTable>, request: String) 
 }
 
 /// Answers what the script asks about the run, as JSON. `raft-wasm` describes the questions. A list of servers comes last.
-/// Questions go to the newest copy of the session that has not been freed.
 fn answer(
-    sessions: &mut Vec<Session>,
+    sessions: &mut Vec<Option<Session>>,
+    id: usize,
     reads: Option<&ReadTable>,
     question: &str,
     arguments: &[&str],
 ) -> Result<String, Box<dyn Error>> {
-    let session = sessions.last_mut().ok_or("the session was freed")?;
+    let session = sessions[id].as_mut().ok_or("the session was freed")?;
     let lines = || read_commands::lines(&arguments.concat()).ok_or("unknown command");
     let number = |i: usize| {
         arguments
@@ -65,10 +65,10 @@ fn answer(
     let answer = match question {
         "copy" => {
             let copy = session.copy();
-            sessions.push(copy);
-            json(&())
+            sessions.push(Some(copy));
+            json(&(sessions.len() - 1))
         }
-        "free" => json(&sessions.pop().is_some()),
+        "free" => json(&sessions[id].take().is_some()),
         "tryRead" => json(&session.try_read(&lines()?)?),
         "branchWith" => json(&session.branch_with(&lines()?)?),
         "seek" => {
