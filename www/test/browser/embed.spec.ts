@@ -364,12 +364,12 @@ test('calls wait for a seek that goes on in slices', async ({ page }) => {
   const seen = await page.evaluate(async () => {
     await customElements.whenDefined('raft-playground');
     const element = document.createElement('raft-playground');
-    element.textContent = 'raft 1;@600s end';
+    element.textContent = 'raft 1';
     document.body.append(element);
     void element.seek(300_000);
     const results = await Promise.all([element.command('crash S99'), element.command('crash S1')]);
     const commandedMs = Math.round(element.currentTime);
-    await element.seek(Infinity);
+    await element.seek(600_000);
     return [results.map(({ ok }) => ok), commandedMs, element.currentTime];
   });
   expect(seen).toEqual([[false, true], 300_000, 600_000]);

@@ -86,6 +86,10 @@ test('malicious links', async ({ page }) => {
       location.hash = link;
       await new Promise((done) => setTimeout(done, 50));
       await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+      // A field can ask for a part of the page that has to load first.
+      const begun = performance.now();
+      while (root?.querySelector('.page.centred') && performance.now() - begun < 20_000)
+        await new Promise((done) => setTimeout(done, 10));
       return {
         runs: root?.querySelector('.page:not(.centred), .work-progress') !== null,
         ran: 'ran' in window,
