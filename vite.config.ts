@@ -137,7 +137,7 @@ const inQuickjs = (name: 'reader' | 'host'): UserConfig => ({
   build: {
     ...target,
     rolldownOptions: {
-      input: `crates/raft-own/src/js/${name}/main.js`,
+      input: `crates/raft-program/src/js/${name}/main.js`,
       optimization: { inlineConst: { mode: 'all' } },
       output: { format: 'iife', strict: true, topLevelVar: true },
     },

@@ -1,9 +1,9 @@
 //! What must hold whatever a program answers. `crates/raft-cli/tests/judge.rs` runs the seeds.
 
-use raft_lab::Run;
 use raft_own::pipe::Piped;
 use raft_own::process::TIMEOUT;
 use raft_scenario::Scenario;
+use raft_session::Run;
 
 /// The program prints these bytes as its answers, and then ends. The run survives that, and its messages have no escape code.
 pub(crate) fn read(bytes: &[u8]) {

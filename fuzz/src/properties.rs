@@ -1,9 +1,9 @@
-//! Properties that must hold for every text. The fuzzer generates the texts. `crates/raft-lab/tests/fuzz.rs` runs the seeds and the texts
+//! Properties that must hold for every text. The fuzzer generates the texts. `crates/raft-session/tests/fuzz.rs` runs the seeds and the texts
 //! that once failed, on every compiler.
 
-use raft_lab::Run;
-use raft_lab::session::Session;
 use raft_scenario::Scenario;
+use raft_session::Run;
+use raft_session::session::Session;
 use raft_trace::WorldTime;
 
 /// The maximum number of moments that a session is played, so that each text takes little time.

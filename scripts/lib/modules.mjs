@@ -18,7 +18,7 @@ export const ENGINE = 'raft-wasm';
 const MODULES = [ENGINE, 'raft-worker-wasm', 'raft-import-wasm', 'raft-outlook-wasm'];
 
 /** Makes a first visit 11 kB smaller. Only the published engine gets it, because it would slow the workers' experiments. */
-const SMALL_LAB = "profile.page.package.raft-lab.opt-level='z'";
+const SMALL_SESSION = "profile.page.package.raft-session.opt-level='z'";
 
 /** What the modules are compiled from. */
 export const RUST = [
@@ -85,7 +85,7 @@ async function compile(profile, names) {
   const small = profile === PUBLISHED.profile && names.includes(ENGINE) ? [ENGINE] : [];
   const others = names.filter((name) => !small.includes(name));
   const compiled = await allSettled([
-    build(small, '--config', SMALL_LAB).then((isBuilt) => isBuilt && build(others)),
+    build(small, '--config', SMALL_SESSION).then((isBuilt) => isBuilt && build(others)),
     run('cargo', ['build', ...xtaskOptions()]),
   ]);
   if (compiled.includes(false)) throw new Stop('The Rust code could not be compiled: see above.');

@@ -46,7 +46,7 @@ function preparedRelease() {
   const tag = `v${version}`;
   if (!ask('git', ['tag', '--points-at', 'HEAD'])?.split('\n').includes(tag))
     throw new Stop(`package.json has the version ${version}, but this commit does not have the tag ${tag}.`);
-  if (!existsSync(`crates/raft-lab/tests/released/${version}`))
+  if (!existsSync(`crates/raft-session/tests/released/${version}`))
     throw new Stop(`The runs of ${version} are not recorded: see docs/RELEASING.md.`);
   const notes = notesOf(version, readFileSync('CHANGELOG.md', 'utf8'));
   if (notes === undefined) throw new Stop(`CHANGELOG.md has no heading "## ${version}".`);

@@ -140,6 +140,6 @@ async function rustSweeps() {
  * @param {string[]} choice arguments of the test programs
  */
 async function optimised(choice) {
-  const crates = ['raft-lab', 'raft-hunt', 'raft-cli'].flatMap((name) => ['--package', name]);
+  const crates = ['raft-session', 'raft-hunt', 'raft-cli'].flatMap((name) => ['--package', name]);
   return [await rustTests(['--profile', 'slow-tests', ...crates, '--', ...choice], QUICKLY)];
 }

@@ -13,7 +13,7 @@ const NOTICES = {
 test.each(['reader', 'host'])('the %s of programs is made of its current sources', async (mode) => {
   const file = `www/generated/program-${mode}.js`;
   const { output } = await build({ mode, logLevel: 'error', build: { write: false } });
-  const source = `// Generated from crates/raft-own/src/js/${mode} by scripts/test/program-scripts.test.mjs. Do not edit.\n`;
+  const source = `// Generated from crates/raft-program/src/js/${mode} by scripts/test/program-scripts.test.mjs. Do not edit.\n`;
   const wanted = source + NOTICES[mode] + output[0].code;
   const committed = existsSync(file) ? readFileSync(file, 'utf8') : '';
   if (committed !== wanted) writeFileSync(file, wanted);

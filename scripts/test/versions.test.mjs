@@ -12,7 +12,7 @@ test('each earlier release has its recorded runs, and a folder on the website fo
   const commits = JSON.parse(readFileSync('scripts/releases.json', 'utf8'));
   const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
   const earlier = (versions) => versions.filter((one) => one !== version).sort();
-  expect(earlier(Object.keys(commits))).toEqual(earlier(readdirSync('crates/raft-lab/tests/released')));
+  expect(earlier(Object.keys(commits))).toEqual(earlier(readdirSync('crates/raft-session/tests/released')));
   const folders = builds(commits).map(({ name, commit }) => `${name} ${commit.slice(0, 7)}`);
   expect(folders.slice(0, 3)).toEqual(['0.1.0 6b04c45', '0.2.0 70f335c', '0.2.0-bd70c6d bd70c6d']);
 });

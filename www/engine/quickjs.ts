@@ -1,4 +1,4 @@
-// QuickJS as a WebAssembly module, for the programs of readers. `crates/raft-own` calls it. The command line contains the same release of
+// QuickJS as a WebAssembly module, for the programs of readers. `crates/raft-program` calls it. The command line contains the same release of
 // QuickJS, so a program runs the same there.
 
 /** The scripts that read a program and run beside it, by their names. */

@@ -1,4 +1,4 @@
-// Generated from the Rust types by `cargo test -p raft-lab`. Do not edit.
+// Generated from the Rust types by `cargo test -p raft-session`. Do not edit.
 
 import type { FaultName } from './faults.ts';
 import type { SettingValues } from './settings.ts';
@@ -227,19 +227,6 @@ to: string, };
 
 /** How a transaction ends. The decision is the same on all servers. */
 export type Decision = "commit" | "abort";
-
-/** Who votes, what went wrong until now, and what helps. */
-export type DiagnosisFrame = {
-/** Who votes: `3 voters, 2 needed; 1 may fail`. */
-voters: string,
-/** What else an operator should know, in sentences: refused orders, and what was too long to try. */
-remarks: Array<string>,
-/** What went wrong: first what still does, then the longest. */
-troubles: Array<TroubleFrame>,
-/** What helps, each tried in a run of its own. The smallest change comes first. */
-remedies: Array<RemedyFrame>,
-/** The longest time in µs from the loss of a leader until the next one committed something. */
-longestChangeUs: number | null, };
 
 /** A length of time, in µs. */
 export type Duration = number;
@@ -1144,19 +1131,6 @@ ours: Term, };
 /** A region with its servers and clients. */
 export type RegionFrame = { name: string, members: Array<string>, };
 
-/** A setting or an action that helps. */
-export type RemedyFrame = {
-/** Commands as in a scenario, without a time. */
-commands: string,
-/** When to give them: `from the start`. A line of the scenario stands between backticks. */
-when: string,
-/** The scenario with them, if they would have helped earlier. `None` for an action that helps now. */
-scenario: string | null,
-/** What happens with it. */
-result: string,
-/** What it can destroy or cost. */
-risk: string | null, };
-
 /** A server's answer to a client. */
 export type Reply = { "type": "Done",
 /** The value that a get read. */
@@ -1399,23 +1373,6 @@ outcome: Outcome | null,
 missed: Operation | null,
 /** The messages that the read caused, and those that led to its answer, in the order in which they were sent. */
 messages: Array<ReadMessage>, };
-
-/** Something that went wrong. */
-export type TroubleFrame = {
-/** What happened and when. */
-effect: string,
-/** Which lines are the cause. They stand between backticks. */
-cause: string,
-/** How they act, if the events show that. */
-mechanism: string | null,
-/** The scenario without these lines. `None` if no line is named. */
-without: string | null,
-/** How many lines are named. */
-lines: number,
-/** When it happened first. */
-firstUs: number,
-/** Whether it lasts. */
-lasts: boolean, };
 
 /** The content of a message. */
 export type TwoPhaseBody = { "type": "Prepare",

@@ -1244,7 +1244,24 @@ var pictures = (function(exports) {
 	* that one of them decides by its own.
 	*/
 	function canDecide(frame, ids, decision, off = rulesOffIn(frame)) {
-		return frame.servers.filter(({ id, up, configuration }) => up && ids.includes(id) && configuration.voters.length > 0).map(({ configuration }) => configuration).some((one) => isMajority(majorities(one, ids, off, decision)));
+		const members = frame.servers.filter(({ id }) => ids.includes(id));
+		return members.some((server) => {
+			const { id, up, role, configuration } = server;
+			if (!up || configuration.voters.length === 0) return false;
+			if (role !== "leader" && configuration.learners.includes(id)) return false;
+			return isMajority(majorities(configuration, members.filter((other) => off.has("up-to-date-vote") || !isBetterInformed(other, server)).map((one) => one.id), off, decision));
+		});
+	}
+	/** Whether `a` knows a later configuration. Then it refuses to vote for `b`, which may not know that it was removed. */
+	var isBetterInformed = (a, b) => (a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex) > 0 && !isSameConfiguration(a.configuration, b.configuration);
+	var isSameConfiguration = (a, b) => a === b || JSON.stringify(a) === JSON.stringify(b);
+	/** The configuration that shows whether these servers are a majority: the current one, unless another that they know is decisive. */
+	function decisiveConfiguration(frame, ids) {
+		const current = currentConfiguration(frame);
+		const others = frame.servers.map(({ configuration }) => configuration).filter((one) => one.voters.length > 0 && !isSameConfiguration(one, current));
+		if (others.length === 0) return current;
+		const isEnough = canDecide(frame, ids, "election-majority", ALL_ON);
+		return [current, ...others].find((one) => isMajority(majorities(one, ids)) === isEnough) ?? current;
 	}
 	/** The leader's configuration. Without a leader, that of the running server with the longest log; if none runs, all servers are voters. */
 	function currentConfiguration(frame) {
@@ -2176,6 +2193,32 @@ var pictures = (function(exports) {
 			reason: hasReasons ? withNames(ui, reasonText(row.reason, row.way, question)) : ""
 		};
 	}
+	// www/engine/sliced.ts
+	var STEP_MS = 5;
+	/** `raft picture` has no clock, so a step also ends when the run has grown by this factor and this time. */
+	var [GROWTH, STEP_US$1] = [1.25, 1e5];
+	/** Does all of the work at once, for callers that have no page or know that it is short. */
+	function finish(work) {
+		for (;;) {
+			const step = work.next();
+			if (step.done) return step.value;
+		}
+	}
+	/** Simulates until a time, the end of the run, or `isEnough`. The playhead stays. */
+	function* simulate(session, untilUs, isEnough = () => false) {
+		let knownUs = -1;
+		while (!isEnough()) {
+			const [beforeUs, count] = [knownUs, session.eventCount()];
+			knownUs = session.lookAhead(Math.min(untilUs, Math.round(GROWTH * knownUs) + STEP_US$1), STEP_MS);
+			if (!(session.eventCount() > count) && (knownUs === beforeUs || knownUs >= untilUs)) return;
+			yield knownUs / Math.max(1, untilUs);
+		}
+	}
+	/** Like `Session.seek`. */
+	function* seekInSlices(session, atUs) {
+		yield* simulate(session, atUs);
+		session.seek(atUs);
+	}
 	// www/generated/faults.ts
 	/** For each fault of a server, or its end: its word, the group of its control, the only protocol that has it, its label and its description. */
 	var FAULTS$1 = [
@@ -2275,83 +2318,6 @@ var pictures = (function(exports) {
 			description
 		};
 	})];
-	/** Some labels are short phrases. */
-	var LONGEST_LABEL = 40;
-	function someOf(choices) {
-		return {
-			expected: `any of ${choices.join(", ")}`,
-			read(text) {
-				const words = text.split(/[\s,]+/).filter(Boolean);
-				return words.every((word) => choices.includes(word)) ? words : void 0;
-			},
-			write: (words) => words.join(" ")
-		};
-	}
-	var escaped = (text) => text.replace(/[\\,，=]/g, "\\$&");
-	/** Reads `key=text, key=text`. A backslash escapes the next character. `keyAt` gives the key of an item that has none. */
-	function readTexts(list, longest, keyAt) {
-		const texts = /* @__PURE__ */ new Map();
-		for (const item of list.trim().match(/(?:\\.|[^,，])+/g) ?? []) {
-			const [, key = keyAt?.(texts.size), written = ""] = /^(?:([^\\=]*)=)?(.*)$/s.exec(item) ?? [];
-			const text = written.trim().replace(/\\([\\,，=])/g, "$1");
-			if (!key || text === "" || [...text].length > longest || texts.has(key.trim())) return void 0;
-			texts.set(key.trim(), text);
-		}
-		return Object.fromEntries(texts);
-	}
-	var LABELS = {
-		expected: `labels of at most ${LONGEST_LABEL} characters, such as “leader=primary, follower=replica”`,
-		read: (text) => readTexts(text, LONGEST_LABEL),
-		write: (texts) => Object.entries(texts).map(([key, text]) => `${key}=${escaped(text)}`).join(", ")
-	};
-	var NAMES$1 = {
-		expected: `names of at most 16 characters, such as “A, B, C” or “S1=leader, C1=client”`,
-		read: (text) => readTexts(text, 16, (i) => `S${i + 1}`),
-		write(names) {
-			return Object.keys(names).every((id, i) => id === `S${i + 1}`) ? Object.values(names).map(escaped).join(", ") : LABELS.write(names);
-		}
-	};
-	/** `nth` counts the client's operations from 1. */
-	var FOLLOW = {
-		expected: "a client and the number of one of its operations, such as “C1 2”",
-		read(text) {
-			const [, client, nth = 1] = /^(C\d)(?:\s+([1-9]\d{0,5}))?$/.exec(text.trim()) ?? [];
-			return client === void 0 ? void 0 : {
-				client,
-				nth: Number(nth)
-			};
-		},
-		write: ({ client, nth }) => `${client} ${nth}`
-	};
-	var BUTTONS = {
-		expected: "a label and a command on each line, such as “Crash the leader: crash leader”",
-		read(text) {
-			const buttons = [];
-			for (const line of text.match(/\S.*/g) ?? []) {
-				const [, label, action] = /^(.{1,80})(?:: |：)((?:[^"]|"[^"]*")+)$/.exec(line.trim()) ?? [];
-				if (!label || !action) return void 0;
-				buttons.push({
-					label,
-					action: action.trim()
-				});
-			}
-			return buttons;
-		},
-		write: (buttons) => buttons.map(({ label, action }) => `${label}: ${action}`).join("\n")
-	};
-	/** The engine parses `from` and `to`, because it knows the unit of each setting. `setting` can end with a server: `fsync S3`. */
-	var SLIDER = {
-		expected: "a numeric setting and a range, such as “election-timeout 20ms..600ms” or “servers 3..9”",
-		read(text) {
-			const [, setting, from, to] = /^([a-z-]+(?: S\d+)?)\s+(\S{1,20}) ?\.\. ?(\S{1,20})$/.exec(text.trim()) ?? [];
-			return setting && from && to ? {
-				setting,
-				from,
-				to
-			} : void 0;
-		},
-		write: ({ setting, from, to }) => `${setting} ${from}..${to}`
-	};
 	// www/lessons/pictures.ts
 	/** Each picture, with the layers that can follow it. docs/EMBEDDING.md describes them. */
 	var PICTURE_LAYERS = {
@@ -2383,13 +2349,21 @@ var pictures = (function(exports) {
 	var COMBINATIONS = /^(cluster( leases)?( values)?|(cluster( leases)? )?((logs|terms)( indexes)?|logs values|space-time|sequence|reads)|costs)$/;
 	/** Returns `undefined` if these words need a figure instead of the stage. */
 	var readPictures = (text) => COMBINATIONS.test(text) ? text.split(" ") : void 0;
-	/** A figure grows with its content, so it can combine any pictures. Each may appear once. */
+	/** The words of a list, with English or Chinese punctuation between them. */
+	var wordsOf = (list) => list.match(/[^\s,，、;；]+/g) ?? [];
+	/** A figure grows with its content, so it can combine any pictures. Each may appear once. A repeated layer counts once. */
 	function readFigurePictures(text) {
-		const words = text.trim().split(/[\s,]+/);
+		const words = [];
 		let layers = [];
-		for (const [i, word] of words.entries()) if (isPictureName(word) && words.indexOf(word) === i) layers = PICTURE_LAYERS[word];
-		else if (!layers.includes(word)) return void 0;
-		return words;
+		let pictureAt = 0;
+		for (const word of wordsOf(text)) {
+			if (isPictureName(word) && !words.includes(word)) {
+				layers = PICTURE_LAYERS[word];
+				pictureAt = words.length;
+			} else if (!layers.includes(word)) return void 0;
+			if (!words.includes(word, pictureAt)) words.push(word);
+		}
+		return words.length > 0 ? words : void 0;
 	}
 	// www/scene/speed.ts
 	/** Simulated seconds per second. */
@@ -2426,7 +2400,7 @@ var pictures = (function(exports) {
 		return {
 			expected: item.expected,
 			read(text) {
-				const items = text.split("_").map(item.read);
+				const items = [...new Set(text.split(/_|[,，、;；] ?/))].map(item.read);
 				return items.every((one) => one !== void 0) ? items : void 0;
 			},
 			write: (items) => items.map(item.write).join("_")
@@ -2468,10 +2442,12 @@ var pictures = (function(exports) {
 		},
 		write: (us) => `${us / 1e3}ms`
 	};
+	/** `..`, and what a Chinese keyboard or a word processor makes of it. */
+	var RANGE_SIGN = /\.\.|。。|…+|[~～–]/;
 	var CLIP = {
 		expected: "a range such as 100ms..500ms",
 		read(text) {
-			const [fromUs, toUs, ...rest] = text.split("..").map(TIME.read);
+			const [fromUs, toUs, ...rest] = text.replace(RANGE_SIGN, "..").split("..").map(TIME.read);
 			if (fromUs === void 0 || toUs === void 0 || toUs <= fromUs || rest.length > 0) return void 0;
 			return {
 				fromUs,
@@ -2588,6 +2564,102 @@ var pictures = (function(exports) {
 			};
 		},
 		write: ({ forkUs, command, isChild, isUndo }) => `${TIME.write(forkUs)}.${isChild ? "child." : ""}${isUndo ? "undo." : ""}${command}`
+	};
+	/** Some labels are short phrases. */
+	var LONGEST_LABEL = 40;
+	/** More than there are labels, or servers, clients and regions. */
+	var MAX_TEXTS = 500;
+	/** Each button is checked again after every event. */
+	var MAX_BUTTONS = 50;
+	/** In characters. That is room for several commands with a sentence each. */
+	var LONGEST_BUTTON = 2e3;
+	function someOf(choices) {
+		return {
+			expected: `any of ${choices.join(", ")}`,
+			read(text) {
+				const words = [...new Set(wordsOf(text))];
+				return words.every((word) => choices.includes(word)) ? words : void 0;
+			},
+			write: (words) => words.join(" ")
+		};
+	}
+	var escaped = (text) => text.replace(/[\\,，、;；=＝]/g, "\\$&");
+	/** The key of an item. The full-width equals sign can also be part of a name, so it counts only after an ASCII key. */
+	var KEY = /^[^\\=]*(?==)|^[\s!-[\]-~]+(?=＝)/;
+	/** Commas always separate items. `、` and semicolons can also be part of a text, as in `S1=甲、乙` or `A;B, C`. */
+	function itemsOf(list) {
+		const items = list.match(/(?:\\.|[^,，、;；])+/g) ?? [];
+		const withKeys = items.filter((item) => KEY.test(item)).length;
+		if (withKeys === items.length || withKeys === 0 && !list.includes(", ")) return items;
+		return list.match(/(?:\\.|[^,，])+/g) ?? [];
+	}
+	/** Reads `key=text, key=text`. A backslash escapes the next character. `keyAt` gives the key of an item that has none. */
+	function readTexts(list, longest, keyAt) {
+		const items = itemsOf(list.trim());
+		if (items.length > MAX_TEXTS) return void 0;
+		const texts = /* @__PURE__ */ new Map();
+		for (const item of items) {
+			const stated = KEY.exec(item)?.[0];
+			const key = stated ?? keyAt?.(texts.size);
+			const text = (stated === void 0 ? item : item.slice(stated.length + 1)).trim().replace(/\\([\\,，、;；=＝])/g, "$1");
+			if (!key || text === "" || [...text].length > longest || texts.has(key.trim())) return void 0;
+			texts.set(key.trim(), text);
+		}
+		return Object.fromEntries(texts);
+	}
+	var LABELS = {
+		expected: `up to ${MAX_TEXTS} labels of at most ${LONGEST_LABEL} characters, such as “leader=primary, follower=replica”`,
+		read: (text) => readTexts(text, LONGEST_LABEL),
+		write: (texts) => Object.entries(texts).map(([key, text]) => `${key}=${escaped(text)}`).join(", ")
+	};
+	var NAMES$1 = {
+		expected: `up to ${MAX_TEXTS} names of at most 16 characters, such as “A, B, C” or “S1=leader, C1=client”`,
+		read: (text) => readTexts(text, 16, (i) => `S${i + 1}`),
+		write(names) {
+			return Object.keys(names).every((id, i) => id === `S${i + 1}`) ? Object.values(names).map(escaped).join(", ") : LABELS.write(names);
+		}
+	};
+	/** `nth` counts the client's operations from 1. */
+	var FOLLOW = {
+		expected: "a client and the number of one of its operations, such as “C1 2”",
+		read(text) {
+			const [, client, nth = 1] = /^(C\d)(?:[\s,，、]+([1-9]\d{0,5}))?$/.exec(text.trim()) ?? [];
+			return client === void 0 ? void 0 : {
+				client,
+				nth: Number(nth)
+			};
+		},
+		write: ({ client, nth }) => `${client} ${nth}`
+	};
+	var BUTTONS = {
+		expected: `a label and a command on each line, such as “Crash the leader: crash leader” (up to ${MAX_BUTTONS} lines of ${LONGEST_BUTTON} characters)`,
+		read(text) {
+			const buttons = [];
+			for (const line of text.match(/\S.*/g) ?? []) {
+				if (buttons.length === MAX_BUTTONS || line.length > LONGEST_BUTTON) return void 0;
+				const [, label, action] = /^(.{1,80})(?:: |：)((?:[^"]|"[^"]*")+)$/.exec(line.trim()) ?? [];
+				if (!label || !action) return void 0;
+				buttons.push({
+					label,
+					action: action.trim()
+				});
+			}
+			return buttons;
+		},
+		write: (buttons) => buttons.map(({ label, action }) => `${label}: ${action}`).join("\n")
+	};
+	/** The engine parses `from` and `to`, because it knows the unit of each setting. `setting` can end with a server: `fsync S3`. */
+	var SLIDER = {
+		expected: "a numeric setting and a range, such as “election-timeout 20ms..600ms” or “servers 3..9”",
+		read(text) {
+			const [, setting, from, to] = /^([a-z-]+(?: S\d+)?)\s+(\S{1,20}) ?\.\. ?(\S{1,20})$/.exec(text.trim().replace(RANGE_SIGN, "..")) ?? [];
+			return setting && from && to ? {
+				setting,
+				from,
+				to
+			} : void 0;
+		},
+		write: ({ setting, from, to }) => `${setting} ${from}..${to}`
 	};
 	// www/scene/fields.ts
 	function field(name, format, initial, options) {
@@ -2825,22 +2897,53 @@ var pictures = (function(exports) {
 		}
 	};
 	// www/export/headless/engine.ts
-	var ask$2;
-	/** Only the methods that `raft-cli/src/picture/script.rs` answers work. */
-	function connect(native) {
-		ask$2 = native;
-		return session;
+	var native;
+	/** Returns the session that the command line has opened. */
+	function connect(ask) {
+		native = ask;
+		return sessionWith(0);
 	}
-	var session = new Proxy({}, { get: (_, name) => (...args) => call(name, args) });
-	function call(name, args) {
-		if (name === "tryRead" || name === "branchWith") return JSON.parse(ask$2(name, JSON.stringify(args[0])));
-		const numbers = args.filter((one) => typeof one === "number");
-		const servers = args.find((one) => typeof one === "object") ?? [];
-		const answer = JSON.parse(ask$2(name, ...numbers, ...servers));
-		if (name === "copy") return session;
-		return name === "arrows" || name === "flights" ? new Float64Array(answer) : answer;
+	function sessionWith(id) {
+		const ask = (question, ...args) => JSON.parse(native(id, question, ...args));
+		return {
+			copy: () => sessionWith(ask("copy")),
+			free: () => ask("free"),
+			tryRead: (commands) => ask("tryRead", JSON.stringify(commands)),
+			branchWith: (commands) => ask("branchWith", JSON.stringify(commands)),
+			seek: (atUs) => ask("seek", atUs),
+			lookAhead: (untilUs) => ask("lookAhead", untilUs),
+			stepBack: () => ask("stepBack"),
+			isOver: () => ask("isOver"),
+			seq: () => ask("seq"),
+			atUs: () => ask("atUs"),
+			scenario: () => ask("scenario"),
+			text: () => ask("text"),
+			fingerprint: () => ask("fingerprint"),
+			frame: (logFrom, logCount) => ask("frame", logFrom, logCount),
+			flights: () => new Float64Array(ask("flights")),
+			arrows: (fromUs, toUs) => new Float64Array(ask("arrows", fromUs, toUs)),
+			lanes: (...args) => ask("lanes", ...args),
+			violationMarks: (...args) => ask("violationMarks", ...args),
+			outline: () => ask("outline"),
+			events: (...args) => ask("events", ...args),
+			eventCount: () => ask("eventCount"),
+			operation: (op) => ask("operation", op),
+			invocation: (...args) => ask("invocation", ...args) ?? void 0,
+			committed: (...args) => ask("committed", ...args) ?? void 0,
+			changedSetting: (seq) => ask("changedSetting", seq),
+			violationContext: (seq) => ask("violationContext", seq),
+			roleAt: (...args) => ask("roleAt", ...args),
+			logAt: (...args) => ask("logAt", ...args),
+			sidesAt: (seq) => ask("sidesAt", seq),
+			majoritiesAt: (seq, servers, knownTo) => ask("majoritiesAt", seq, knownTo, ...servers),
+			canElectAt: (seq, servers) => ask("canElectAt", seq, ...servers),
+			copiesAt: (...args) => ask("copiesAt", ...args),
+			wasCommittedAt: (...args) => ask("wasCommittedAt", ...args),
+			whyCommittedAt: (...args) => ask("whyCommittedAt", ...args),
+			whyUncommitted: (...args) => ask("whyUncommitted", ...args)
+		};
 	}
-	var parseValue = (field, text) => JSON.parse(ask$2("parseValue", field, text));
+	var parseValue = (field, text) => JSON.parse(native(0, "parseValue", field, text));
 	var isRefusal = (thrown) => thrown instanceof Error && thrown.name === "Error";
 	// www/scenario/commands.ts
 	var HEAL = { type: "heal" };
@@ -3021,12 +3124,12 @@ var pictures = (function(exports) {
 	}
 	// www/state/figure/compare.ts
 	/** The question is asked at the playhead. At time 0 there is nothing to read yet, so the default is the last moment of the clip. */
-	var paintCompare = (session, scene, range) => {
+	var paintCompare = function* (session, scene, range) {
 		const { mode, modes, lang } = scene;
 		const ask = () => askFiveWays(session, mode.type === "play" ? mode.read : {});
 		const playheadUs = session.atUs();
 		const atUs = Math.max(0, Math.min(playheadUs || range.toUs, (session.frame(1, 0).scenarioEndUs ?? Infinity) - 1));
-		if (atUs !== playheadUs) session.seek(atUs);
+		if (atUs !== playheadUs) yield* seekInSlices(session, atUs);
 		let reads = ask();
 		if (atUs !== playheadUs) session.seek(playheadUs);
 		if (reads.rows.length === 0) throw new FieldError(FIELDS.common.pictures, reads.comparison.text);
@@ -3104,20 +3207,21 @@ var pictures = (function(exports) {
 		#messages = /* @__PURE__ */ new Map();
 		/** The delivered requests that have no reply yet, by link. */
 		#unanswered = /* @__PURE__ */ new Map();
+		#first;
+		#toUs;
+		#op;
 		/** In the order of sending. */
-		messages;
-		/** Reads from the event `first` until a time, or until the operation `op` ends. */
+		messages = [];
+		/** Whether events are left to read. */
+		isCutShort = true;
+		/** From the event `first` until a time, or until the operation `op` ends. It is empty until {@link read} is called. */
 		constructor(source, first, toUs, op) {
 			this.source = source;
-			for (let seq = first; !this.isCutShort; seq++) {
-				const next = this.event(seq);
-				if (next === null || next.atUs > toUs) break;
-				this.events.push(next);
-				this.#track(next);
-				if (next.event.type === "Returned" && next.event.op === op) break;
-			}
-			this.messages = [...this.#messages.values()].sort((a, b) => a.sent.seq - b.sent.seq);
+			this.#first = first;
+			this.#toUs = toUs;
+			this.#op = op;
 		}
+		/** The run must be simulated up to the start of the range. */
 		static between(source, { fromUs, toUs }) {
 			let [low, high] = [0, source.eventCount()];
 			while (low < high) {
@@ -3127,8 +3231,30 @@ var pictures = (function(exports) {
 			}
 			return new TraceExcerpt(source, low, toUs);
 		}
-		get isCutShort() {
-			return this.events.length >= MAX_EVENTS;
+		/** Simulates and reads on, until the excerpt is complete or has this many events. */
+		*read(count = MAX_EVENTS) {
+			const { source, events } = this;
+			while (this.isCutShort && events.length < count) {
+				const seq = this.#first + events.length;
+				if (events.length % CHUNK === 0) {
+					yield events.length / MAX_EVENTS;
+					yield* simulate(source, this.#toUs, () => source.eventCount() > seq + 2 * CHUNK);
+				}
+				const next = this.event(seq);
+				if (next === null || next.atUs > this.#toUs) {
+					this.isCutShort = false;
+					break;
+				}
+				events.push(next);
+				this.#track(next);
+				if (next.event.type === "Returned" && next.event.op === this.#op) this.isCutShort = false;
+			}
+			this.messages = [...this.#messages.values()].sort((a, b) => a.sent.seq - b.sent.seq);
+			return this;
+		}
+		/** The fraction of the excerpt that lies before an event. */
+		progressAt({ seq }) {
+			return (seq - this.#first) / this.events.length;
 		}
 		/** Any event of the trace, also outside the excerpt. */
 		event(seq) {
@@ -3242,13 +3368,11 @@ var pictures = (function(exports) {
 		return body?.type === "AppendEntriesReply" && body.success && (!message.request || isHeartbeat(message.request));
 	}
 	/** The event that starts a client's operation, counted from 1; `null` if the run has none until this time. */
-	function findInvocation(source, client, nth, toUs) {
-		let count = 0;
-		for (let first = 0; first < source.eventCount(); first += CHUNK) for (const { seq, atUs, event } of source.events(first, CHUNK)) {
-			if (atUs > toUs) return null;
-			if (event.type === "Invoked" && clientName(event.client) === client && ++count === nth) return seq;
-		}
-		return null;
+	function* findInvocation(source, client, nth, toUs) {
+		const find = () => source.invocation(Number(client.slice(1)), nth) ?? null;
+		yield* simulate(source, toUs, () => find() !== null);
+		const seq = find();
+		return seq !== null && (source.events(seq, 1)[0]?.atUs ?? 0) <= toUs ? seq : null;
 	}
 	// www/diagrams/sequence/notes.ts
 	/** How many of the leader's voters these servers are. */
@@ -3434,15 +3558,19 @@ var pictures = (function(exports) {
 		surplus = /* @__PURE__ */ new Set();
 		notes = [];
 		#trace;
-		constructor(trace, op) {
+		constructor(trace) {
 			this.#trace = trace;
+		}
+		/** Each retry searches the whole excerpt, and a patient client makes thousands. */
+		*follow(op) {
+			const trace = this.#trace;
 			const own = this.#add((message) => opOf(message) === op);
 			const request = own.map(({ packet }) => unwrapped(packet)).find((packet) => !isReply(packet));
 			const answers = own.filter(isAnswer);
-			if (request?.type === "Request") this.#followWrite(idOf(request.command), answers);
+			if (request?.type === "Request") yield* this.#followWrite(idOf(request.command), answers);
 			else if (request?.type === "Query") {
 				const lease = request.mode === "lease";
-				if (lease || request.mode === "read-index") this.#followRead(own);
+				if (lease || request.mode === "read-index") yield* this.#followRead(own);
 				for (const { from, sent, request: query } of answers) if (query !== null && sent.cause === arrivalOf(query)) this.notes.push({
 					kind: lease ? "lease-read" : "local-read",
 					on: from,
@@ -3454,6 +3582,7 @@ var pictures = (function(exports) {
 				const trigger = trace.triggerOf(answer.sent);
 				if (trigger && !isClient(trigger.from)) this.#needs(trigger);
 			}
+			return this;
 		}
 		/** Adds the messages that match, and the replies to them. */
 		#add(matches) {
@@ -3478,15 +3607,17 @@ var pictures = (function(exports) {
 				if (!counted || request.sent.seq >= (counted.request ?? counted).sent.seq) this.surplus.add(message);
 			}
 		}
-		#followWrite(id, answers) {
+		*#followWrite(id, answers) {
 			const trace = this.#trace;
 			const attempts = this.#add((message) => carries(message, id));
 			for (const traced of trace.events) {
 				if (traced.event.type !== "Written" || !includesCommand(traced.event.write.append?.entries ?? [], id)) continue;
+				yield trace.progressAt(traced);
 				const note = slowSyncOf(trace, traced);
 				if (note && !this.notes.some(({ seq }) => seq === note.seq)) this.notes.push(note);
 			}
 			for (const { sent, from } of answers) {
+				yield trace.progressAt(sent);
 				const applied = trace.event(sent.cause);
 				const committed = applied && trace.event(applied.cause);
 				if (applied?.event.type !== "Applied" || !committed) continue;
@@ -3502,14 +3633,17 @@ var pictures = (function(exports) {
 				});
 			}
 		}
-		#followRead(own) {
-			const { messages } = this.#trace;
+		*#followRead(own) {
+			const trace = this.#trace;
+			const forwards = trace.messages.filter((one) => bodyOf(one)?.type === "ReadIndex");
 			for (const query of own.filter(({ packet }) => !isReply(packet))) {
-				const forwarded = messages.find((one) => bodyOf(one)?.type === "ReadIndex" && one.sent.cause === arrivalOf(query));
+				yield trace.progressAt(query.sent);
+				const forwarded = forwards.find((one) => one.sent.cause === arrivalOf(query));
 				if (forwarded) this.#add((one) => readIdOf(one) === readIdOf(forwarded));
 			}
 			const related = [...this.all].sort((a, b) => a.sent.seq - b.sent.seq);
 			for (const request of related.filter(({ packet }) => !isReply(packet))) {
+				yield trace.progressAt(request.sent);
 				const reply = related.find((one) => isReply(one.packet) && one.from === request.to && one.sent.seq > arrivalOf(request));
 				if (!this.notes.some(({ on, seq }) => on === request.to && seq > arrivalOf(request))) this.#followRounds(request, reply?.sent.seq ?? Infinity);
 			}
@@ -3588,16 +3722,12 @@ var pictures = (function(exports) {
 	var OTHERS = "others";
 	/** In a large cluster, this many servers have a lifeline of their own. */
 	var NAMED_SERVERS = 4;
-	/** The run must be simulated up to the end of the range. */
-	function sequenceOf(source, { follow, range }) {
-		if (follow === null) {
-			const trace = TraceExcerpt.between(source, range);
-			return {
-				...assemble(trace, clipContent(trace), false),
-				...range
-			};
-		}
-		const seq = "seq" in follow ? follow.seq : findInvocation(source, follow.client, follow.nth, range.toUs);
+	/** Usually enough to fill a diagram. The events of a clip are read in portions that start at this size and double. */
+	var FIRST_EVENTS = 8192;
+	/** Simulates and reads little more of the run than the diagram shows. */
+	function* sequenceInSlices(source, { follow, range }) {
+		if (follow === null) return yield* clipSequence(source, range);
+		const seq = "seq" in follow ? follow.seq : yield* findInvocation(source, follow.client, follow.nth, range.toUs);
 		const invoked = seq === null || seq >= source.eventCount() ? void 0 : source.events(seq, 1)[0];
 		if (invoked?.event.type !== "Invoked") return {
 			lifelines: [],
@@ -3615,8 +3745,8 @@ var pictures = (function(exports) {
 			isComplete: false,
 			...range
 		};
-		const trace = new TraceExcerpt(source, invoked.seq, range.toUs, invoked.event.op);
-		const content = new OperationMessages(trace, invoked.event.op);
+		const trace = yield* new TraceExcerpt(source, invoked.seq, range.toUs, invoked.event.op).read();
+		const content = yield* new OperationMessages(trace).follow(invoked.event.op);
 		let isComplete = trace.isCutShort;
 		for (const traced of trace.events) {
 			if (traced.event.type === "Returned") {
@@ -3634,8 +3764,28 @@ var pictures = (function(exports) {
 			toUs
 		};
 	}
+	function* clipSequence(source, range) {
+		yield* simulate(source, range.fromUs);
+		const trace = TraceExcerpt.between(source, range);
+		for (let count = FIRST_EVENTS;; count *= 2) {
+			yield* trace.read(Math.min(count, MAX_EVENTS));
+			const sequence = {
+				...assemble(trace, yield* clipContent(trace), false),
+				...range
+			};
+			if (!trace.isCutShort) return sequence;
+			if (count >= 1e5 || isSettled(sequence, trace)) return {
+				...sequence,
+				toUs: trace.events.at(-1)?.atUs ?? range.toUs
+			};
+		}
+	}
+	/** Whether the diagram is full, and the excerpt goes far enough beyond its last row to tell what became of each message. */
+	function isSettled({ arrows, notes }, { events }) {
+		return (notes.find(({ kind }) => kind === "omitted")?.atUs ?? Infinity) < (events[Math.floor(events.length / 2)]?.atUs ?? 0) && arrows.every(({ message }) => message.end !== null);
+	}
 	/** Everything but idle heartbeats. A heartbeat is not idle if it confirms a read, has an effect, or the network interferes with it. */
-	function clipContent(trace) {
+	function* clipContent(trace) {
 		const [decisive, surplus] = [/* @__PURE__ */ new Set(), /* @__PURE__ */ new Set()];
 		const all = new Set(trace.messages.filter((one) => !isHeartbeat(one) || one.isHeld || isLostOnTheWay(one)));
 		for (const message of trace.messages) if ((message.request ?? message).isProbe) all.add(message);
@@ -3644,9 +3794,10 @@ var pictures = (function(exports) {
 		for (const traced of trace.events) {
 			if (notes.size + operations > 140) break;
 			const { event } = traced;
+			if (event.type === "Invoked" || event.type === "Committed") yield trace.progressAt(traced);
 			if (event.type === "Invoked") {
 				operations += 1;
-				const operation = new OperationMessages(trace, event.op);
+				const operation = yield* new OperationMessages(trace).follow(event.op);
 				for (const message of operation.all) all.add(message);
 				for (const message of operation.decisive) decisive.add(message);
 				for (const note of operation.notes) notes.set(note.seq, note);
@@ -4581,18 +4732,20 @@ var pictures = (function(exports) {
 		return back === 0 ? `${start}m-4 -7l4 7l4 -7` : `${start}m${back} -4l${-back} 4l${back} 4`;
 	}
 	// www/state/figure/sequence.ts
-	var paintSequence = (session, { follow, buttons }, range) => {
-		const sequence = sequenceOf(session, {
+	var paintSequence = function* (session, scene, range) {
+		const { follow, buttons } = scene;
+		const sequence = yield* sequenceInSlices(session, {
 			follow,
 			range
 		});
 		const { fromUs, toUs, notes } = sequence;
-		if (follow && !buttons && notes[0]?.kind === "no-operation") throw new FieldError(FIELDS.figure.follow, `${follow.client} has not started operation ${follow.nth} by ${duration(toUs)}.`);
+		if (follow && !buttons && notes[0]?.kind === "no-operation") throw new FieldError(FIELDS.figure.follow, `${follow.client} has not started operation ${follow.nth} by ${duration(Math.min(toUs, session.frame(1, 0, true).endUs))}.`);
 		return {
 			...follow && toUs > fromUs && { span: {
 				fromUs,
 				toUs
 			} },
+			...!follow && statedPictures(scene).length === 1 && { atUs: toUs },
 			draw: (ui, width) => sequenceDiagram(sequence, ui, width)
 		};
 	};
@@ -5658,10 +5811,11 @@ var pictures = (function(exports) {
 	// www/state/figure/space-time.ts
 	/** Above this height, the lanes of many servers move closer together. */
 	var HIGHEST = 440;
-	var paintSpaceTime = (session, scene, range) => {
+	var paintSpaceTime = function* (session, scene, range) {
 		const start = session.frame(1, 0);
 		const isShort = start.scenarioEndUs !== null && areArrowsVisible(range, 560, start.settings);
 		const clip = scene.clip || isShort ? clampWindow(range.fromUs, range.toUs) : null;
+		if (clip && scene.clip) yield* simulate(session, Math.min(clip.toUs, range.toUs));
 		return {
 			...clip && statedPictures(scene).length === 1 && { atUs: range.toUs },
 			draw(ui, width, frame) {
@@ -6670,13 +6824,13 @@ var pictures = (function(exports) {
 			isMinority: true
 		};
 		const running = reached.filter(({ up }) => up);
+		const ids = running.map(({ id }) => id);
 		const isRaft = frame.protocol === "raft";
-		const configuration = isRaft ? currentConfiguration(asKnownTo(group[0] ?? "", frame)) : {
+		const configuration = isRaft ? decisiveConfiguration(asKnownTo(group[0] ?? "", frame), ids) : {
 			voters: frame.servers.map(({ id }) => id),
 			outgoing: [],
 			learners: []
 		};
-		const ids = running.map(({ id }) => id);
 		const sets = majorities(configuration, ids);
 		const shared = ids.filter((id) => isBetween(id) && sets.some(({ counted }) => counted.includes(id)));
 		const sharedNames = shared.map((id) => nameOf$1(ui, id)).reduce((all, name) => all ? labelOf(ui, "# and #", all, name) : name, "");
@@ -9528,10 +9682,11 @@ var pictures = (function(exports) {
 			text: "No server is running.",
 			claims: [areDown(frame)]
 		};
-		const share = shareOf(majorities(currentConfiguration(frame), running));
+		const share = shareOf(majorities(decisiveConfiguration(frame, running), running));
 		const leaders = idsOf(leadersOf(frame));
+		const unreached = frame.groups ? "No side of the split has a majority of running servers." : "No server reaches a majority.";
 		return {
-			text: canDecide(frame, running, "election-majority") ? "No side of the split has a majority of running servers." : `Only ${share} servers ${verb(running, "is", "are")} up: not a majority.`,
+			text: canDecide(frame, running, "election-majority") ? unreached : `Only ${share} servers ${verb(running, "is", "are")} up: not a majority.`,
 			aside: leaders.length > 0 ? `${list(leaders)} still ${verb(leaders, "acts", "act")} as leader, but can commit nothing.` : "Nobody can be elected, and nothing can be committed.",
 			claims: [areDown(frame), ...hasRole(leaders, "leader")]
 		};
@@ -10070,7 +10225,7 @@ var pictures = (function(exports) {
 		switch (because.type) {
 			case "AlreadyVoted": return brief("voted", `It has already voted in term ${term}.`, `They have already voted in term ${term}.`);
 			case "LogBehind": return hasLaterTerm(because, off) ? brief("laterTerm", "Its own log ends in a later term.", "Their logs end in a later term.") : brief("longer", `${candidate}’s log lacks entries that it has.`, `${candidate}’s log lacks entries that they have.`);
-			case "HearsLeader": return because.leader === null ? brief("mayHear", "There may still be a leader.") : brief("hears", "It has a live leader.", "They have a live leader.");
+			case "HearsLeader": return because.leader === null ? brief("mayHear", "There may still be a leader.") : brief("hears", "It believes the leader is alive.", "They believe the leader is alive.");
 			case "StaleTerm":
 			case "NoVote":
 			case "LogTooShort":
@@ -10174,9 +10329,10 @@ var pictures = (function(exports) {
 		#cannotWin(traceEvent, { name, role }) {
 			const { cluster, changes } = this.#story;
 			const reached = cluster.reachedBy(name).map((one) => one.name);
+			const sets = cluster.count(reached, name);
 			const say = () => ({
 				text: `${name} wants to lead, but cannot win.`,
-				aside: `It reaches only ${shareOf(cluster.count(reached, name))} servers.`,
+				aside: isMajority(sets) ? null : `It reaches only ${shareOf(sets)} servers.`,
 				claims: [...hasRole([name], role), mentions(...reached)]
 			});
 			this.#story.tell(traceEvent, "stalemate", [name], say, { once: `${reached} cannot win ${changes}` });
@@ -10816,7 +10972,7 @@ var pictures = (function(exports) {
 			const { cluster, script } = this.#story;
 			if (left.length === 0 || !cluster.isRaft) return null;
 			const sets = cluster.count(left);
-			const are = `${shareOf(sets)} ${verb(left, "is", "are")} left`;
+			const are = `${shareOf(sets)} ${verb(sets.flatMap(({ counted }) => counted), "is", "are")} left`;
 			const [areEnough, canElect] = [isMajority(sets), cluster.canElect(left)];
 			if (!areEnough && !canElect) return `Only ${are}: no majority.`;
 			const leaders = [...this.#stoppedLeaders.values(), ...cluster.servers.filter(({ role }) => role === "leader")];
@@ -12756,10 +12912,10 @@ var pictures = (function(exports) {
 		};
 	}
 	// www/state/figure/plan.ts
-	/** How long the page may block to simulate the clip for a picture that shows all of it. */
-	var LOOK_AHEAD_MS = 2e3;
+	/** For callers without a page to keep responsive. */
+	var planFigure = (session, scene, painters) => finish(planInSlices(session, scene, painters));
 	/** Leaves the playhead where it is. */
-	function planFigure(session, scene, painters) {
+	function* planInSlices(session, scene, painters) {
 		const [scenario, frame] = [session.scenario(), session.frame(0, 3, true)];
 		const errors = unknownKeys(scene, scenario);
 		const endUs = frame.scenarioEndUs;
@@ -12787,8 +12943,8 @@ var pictures = (function(exports) {
 			const paint = painters[name];
 			if (!paint) continue;
 			try {
-				if (name === "sequence" || name === "space-time" && clip) session.lookAhead(range.toUs, LOOK_AHEAD_MS);
-				paintings[name] = paint(session, scene, range);
+				const painting = paint(session, scene, range);
+				paintings[name] = "draw" in painting ? painting : yield* painting;
 				clip ??= paintings[name].span ?? null;
 			} catch (thrown) {
 				if (!(thrown instanceof FieldError)) throw thrown;
@@ -12805,7 +12961,7 @@ var pictures = (function(exports) {
 		return {
 			fromUs,
 			toUs,
-			atUs: scene.playing ? fromUs : (paintings.sequence ? toUs : (paintings.compare ?? paintings["space-time"])?.atUs) ?? fromUs,
+			atUs: scene.playing ? fromUs : (paintings.sequence ? paintings.sequence.atUs ?? toUs : (paintings.compare ?? paintings["space-time"])?.atUs) ?? fromUs,
 			pictures,
 			show: scene.pictures ?? [],
 			paintings,
@@ -16274,7 +16430,7 @@ ${lines.join("\n")}
 			session.seek((plan.paintings.sequence || plan.paintings.compare || plan.paintings["space-time"]?.atUs) && !marksMoment ? plan.atUs : withinClip(plan, frame.atUs));
 			return figureSvg(renderer, figure, toldMoment(session, figure.scene, dataOf(session, window, sizes).ui), width ?? USUAL_WIDTHS.wide);
 		}
-		const reads = view === "reads" ? JSON.parse(ask("reads")) : null;
+		const reads = view === "reads" ? JSON.parse(ask(0, "reads")) : null;
 		const data = dataOf(session, window, sizes);
 		const appearance = Object.keys(scene).length > 0 ? plannedFigure(session, scene, null).plan.appearance : void 0;
 		const template = drawPicture(view, {
@@ -16349,7 +16505,7 @@ ${lines.join("\n")}
 		};
 	}
 	// www/style/arrangement.css?inline
-	var arrangement_default = ":host {\n  all: initial;\n  visibility: inherit;\n  height: 580px;\n  font: var(--size) / 1.4 var(--font);\n  font-variant-numeric: tabular-nums;\n  color: var(--ink);\n  background: var(--page);\n  -webkit-text-size-adjust: 100%;\n  -moz-text-size-adjust: 100%;\n  text-size-adjust: 100%;\n  display: block;\n  container-type: inline-size;\n}\n\n:host([hidden]) {\n  display: none;\n}\n\n*, :before, :after {\n  box-sizing: border-box;\n}\n\nh1, h2, h3, p, ul, ol, dl, dd, pre {\n  margin: 0;\n  padding: 0;\n}\n\nul, ol {\n  list-style: none;\n}\n\n.root, .page {\n  height: 100%;\n}\n\n.root:focus-visible {\n  outline: none;\n}\n\n.page {\n  flex-direction: column;\n  display: flex;\n  position: relative;\n  overflow: hidden;\n}\n\n.page.centred {\n  justify-content: center;\n  align-items: center;\n  padding: 16px;\n}\n\n.bar {\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 8px;\n  min-width: 0;\n  padding: 8px 14px;\n  display: flex;\n}\n\n@container (width >= 1700px) {\n  .bar {\n    gap: 12px;\n  }\n}\n\n.bar h1 {\n  letter-spacing: -.01em;\n  flex: none;\n  font-size: 15px;\n  font-weight: 700;\n}\n\n.spring {\n  flex: 1 1 0;\n}\n\n.narrow > .bar {\n  border-bottom: 1px solid var(--line);\n  gap: 3px;\n}\n\n.narrow .bar {\n  padding: 8px 12px;\n}\n\n.narrow > .bar > :is(.tool, .badge) {\n  width: auto;\n  min-width: min(34px, 9.4cqw);\n  padding: 0 5px;\n}\n\n.card {\n  background: var(--card);\n  border: 1px solid var(--line);\n  border-radius: var(--radius);\n  min-width: 0;\n  min-height: 0;\n  box-shadow: var(--shade);\n  flex-direction: column;\n  display: flex;\n  position: relative;\n}\n\nh2 {\n  color: var(--ink-soft);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.drawing {\n  flex: 1 1 0;\n  min-width: 0;\n  min-height: 0;\n  margin: 0 10px 8px;\n  position: relative;\n  overflow: hidden;\n}\n\n.drawing > svg {\n  position: absolute;\n  inset: 0;\n}\n\n.medium .bar {\n  padding: 6px 12px;\n}\n\n.medium .drawing, .narrow .drawing {\n  margin: 0 6px 6px;\n}\n\n.trouble {\n  gap: 12px;\n  max-width: 560px;\n  padding: 20px 24px;\n}\n\n.trouble h2 {\n  color: var(--ink);\n  font-size: 18px;\n}\n\n.trouble pre {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  max-height: 160px;\n  padding: 8px 10px;\n  overflow: auto;\n}\n\n.trouble .button {\n  align-self: flex-start;\n}\n\n.visually-hidden {\n  clip-path: inset(50%);\n  white-space: nowrap;\n  width: 1px;\n  height: 1px;\n  margin: -1px;\n  position: absolute;\n  overflow: hidden;\n}\n\n:focus-visible {\n  outline: 2px solid var(--accent);\n  outline-offset: 2px;\n}\n\n@media (prefers-reduced-motion: no-preference) {\n  .button, .tool, .tabs button {\n    transition: background-color .12s;\n  }\n}\n\nh3 {\n  font-size: var(--size-small);\n  color: var(--ink-soft);\n}\n\n.pad {\n  padding: 6px 14px 12px;\n}\n";
+	var arrangement_default = ":host {\n  all: initial;\n  visibility: inherit;\n  height: 580px;\n  font: var(--size) / 1.4 var(--font);\n  font-variant-numeric: tabular-nums;\n  color: var(--ink);\n  background: var(--page);\n  -webkit-text-size-adjust: 100%;\n  -moz-text-size-adjust: 100%;\n  text-size-adjust: 100%;\n  display: block;\n  container-type: inline-size;\n}\n\n:host([hidden]) {\n  display: none;\n}\n\n*, :before, :after {\n  box-sizing: border-box;\n}\n\nh1, h2, h3, p, ul, ol, dl, dd, pre {\n  margin: 0;\n  padding: 0;\n}\n\nul, ol {\n  list-style: none;\n}\n\n.root, .page {\n  height: 100%;\n}\n\n.work-progress {\n  z-index: 1;\n  width: 100%;\n  height: 8px;\n  accent-color: var(--accent);\n  flex: none;\n  margin-bottom: -8px;\n  display: block;\n  position: relative;\n}\n\n.root:focus-visible {\n  outline: none;\n}\n\n.page {\n  flex-direction: column;\n  display: flex;\n  position: relative;\n  overflow: hidden;\n}\n\n.page.centred {\n  justify-content: center;\n  align-items: center;\n  padding: 16px;\n}\n\n.bar {\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 8px;\n  min-width: 0;\n  padding: 8px 14px;\n  display: flex;\n}\n\n@container (width >= 1700px) {\n  .bar {\n    gap: 12px;\n  }\n}\n\n.bar h1 {\n  letter-spacing: -.01em;\n  flex: none;\n  font-size: 15px;\n  font-weight: 700;\n}\n\n.spring {\n  flex: 1 1 0;\n}\n\n.narrow > .bar {\n  border-bottom: 1px solid var(--line);\n  gap: 3px;\n}\n\n.narrow .bar {\n  padding: 8px 12px;\n}\n\n.narrow > .bar > :is(.tool, .badge) {\n  width: auto;\n  min-width: min(34px, 9.4cqw);\n  padding: 0 5px;\n}\n\n.card {\n  background: var(--card);\n  border: 1px solid var(--line);\n  border-radius: var(--radius);\n  min-width: 0;\n  min-height: 0;\n  box-shadow: var(--shade);\n  flex-direction: column;\n  display: flex;\n  position: relative;\n}\n\nh2 {\n  color: var(--ink-soft);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.drawing {\n  flex: 1 1 0;\n  min-width: 0;\n  min-height: 0;\n  margin: 0 10px 8px;\n  position: relative;\n  overflow: hidden;\n}\n\n.drawing > svg {\n  position: absolute;\n  inset: 0;\n}\n\n.medium .bar {\n  padding: 6px 12px;\n}\n\n.medium .drawing, .narrow .drawing {\n  margin: 0 6px 6px;\n}\n\n.trouble {\n  gap: 12px;\n  max-width: 560px;\n  padding: 20px 24px;\n}\n\n.trouble h2 {\n  color: var(--ink);\n  font-size: 18px;\n}\n\n.trouble pre {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  max-height: 160px;\n  padding: 8px 10px;\n  overflow: auto;\n}\n\n.trouble .button {\n  align-self: flex-start;\n}\n\n.visually-hidden {\n  clip-path: inset(50%);\n  white-space: nowrap;\n  width: 1px;\n  height: 1px;\n  margin: -1px;\n  position: absolute;\n  overflow: hidden;\n}\n\n:focus-visible {\n  outline: 2px solid var(--accent);\n  outline-offset: 2px;\n}\n\n@media (prefers-reduced-motion: no-preference) {\n  .button, .tool, .tabs button {\n    transition: background-color .12s;\n  }\n}\n\nh3 {\n  font-size: var(--size-small);\n  color: var(--ink-soft);\n}\n\n.pad {\n  padding: 6px 14px 12px;\n}\n";
 	// www/style/controls.css?inline
 	var controls_default = "button, input, select, textarea {\n  font: inherit;\n  color: inherit;\n}\n\n@supports (background: -webkit-named-image(i)) {\n  select {\n    appearance: none;\n    background-image: conic-gradient(from -45deg at bottom, currentColor 25%, transparent 0) !important;\n    background-position: right 8px center !important;\n    background-repeat: no-repeat !important;\n    background-size: 10px 5px !important;\n    padding-right: 22px !important;\n  }\n}\n\nbutton {\n  cursor: pointer;\n}\n\nbutton:disabled {\n  cursor: default;\n}\n\n.mono {\n  font-family: var(--mono);\n  font-size: .93em;\n}\n\n.soft {\n  color: var(--ink-soft);\n}\n\n.icon {\n  fill: currentColor;\n  width: 16px;\n  height: 16px;\n  display: block;\n}\n\n.icon .stroke {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.8px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.button, .tool {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  color: var(--ink);\n  border: 0;\n  flex: none;\n}\n\n.button:hover:not(:disabled), .tool:hover:not([aria-disabled=\"true\"]) {\n  background: var(--quiet-hover);\n}\n\n.button:disabled, .tool[aria-disabled=\"true\"] {\n  color: var(--ink-faint);\n  opacity: .55;\n}\n\n.button {\n  min-height: 30px;\n  padding: 3px 12px;\n}\n\na.button {\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.button.danger:not(:disabled) {\n  color: var(--warn);\n}\n\n.button.danger:hover:not(:disabled) {\n  background: var(--warn-soft);\n}\n\n.tool {\n  justify-content: center;\n  align-items: center;\n  gap: 5px;\n  min-width: 34px;\n  height: 34px;\n  padding: 0 8px;\n  font-weight: 600;\n  display: inline-flex;\n}\n\n.tool.small {\n  min-width: 28px;\n  height: 28px;\n  color: var(--ink-soft);\n  background: none;\n  padding: 0 5px;\n}\n\n.narrow .tool {\n  min-width: min(40px, 10.4cqw);\n  height: 40px;\n}\n\n.narrow .tool.small {\n  min-width: 34px;\n  height: 34px;\n}\n\n.link {\n  color: var(--accent);\n  text-align: left;\n  text-decoration: underline;\n  -webkit-text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-underline-offset: 2px;\n  background: none;\n  border: 0;\n  padding: 0;\n}\n\n.link:hover {\n  text-decoration-color: currentColor;\n}\n\n.picker, .speed-list, .field {\n  border: 1px solid var(--line-strong);\n  border-radius: var(--radius-small);\n  background: var(--card);\n  min-width: 0;\n  min-height: 30px;\n  padding: 3px 8px;\n}\n\n.picker {\n  background: var(--quiet);\n  text-overflow: ellipsis;\n  border-color: #0000;\n  flex: 0 360px;\n  width: 100%;\n  min-width: 60px;\n  height: 34px;\n}\n\n.narrow .picker {\n  height: 40px;\n}\n\n.speed-list {\n  background: var(--quiet);\n  border-color: #0000;\n  flex: none;\n  height: 34px;\n}\n\n.narrow .speed-list {\n  height: 40px;\n  padding: 3px 4px;\n}\n\n.medium > .bar {\n  gap: 4px;\n}\n\n.medium > .bar > .speed-list {\n  width: 78px;\n  padding: 3px 4px;\n}\n\n.medium > .bar .tool {\n  min-width: 32px;\n  padding: 0 6px;\n}\n\ninput[type=\"range\"] {\n  accent-color: var(--accent);\n  min-width: 0;\n}\n\n@media (forced-colors: active) {\n  .button, .tool, .badge, .switch, .chip {\n    border: 1px solid;\n  }\n\n  button:is([aria-pressed=\"true\"], [aria-selected=\"true\"], [aria-checked=\"true\"], [aria-current]) {\n    forced-color-adjust: none;\n  }\n\n  .switch:before {\n    background: buttontext;\n  }\n}\n\n.button.small {\n  min-height: 26px;\n  font-size: var(--size-small);\n  padding: 2px 9px;\n}\n\n.button.primary {\n  background: var(--accent);\n  color: var(--on-accent);\n}\n\n.button.primary:hover:not(:disabled) {\n  background: color-mix(in srgb, var(--accent) 88%, var(--ink));\n}\n\n.tool[aria-pressed=\"true\"] {\n  background: var(--accent-soft);\n  color: var(--accent);\n}\n\nkbd {\n  border: 1px solid var(--line-strong);\n  min-width: 24px;\n  font: inherit;\n  font-size: var(--size-small);\n  text-align: center;\n  border-bottom-width: 2px;\n  border-radius: 5px;\n  padding: 1px 6px;\n  display: inline-block;\n}\n\n.aside {\n  font-size: var(--size-small);\n}\n\n.titled {\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 8px;\n  display: flex;\n}\n";
 	// www/style/events.css?inline
@@ -17108,7 +17264,7 @@ ${lines.join("\n")}
 	}
 	function serverFrame(id, state, { cluster, entries }, { logFrom, logCount }) {
 		const { role, term, vote, commit, log, base, voters } = state;
-		const lastIndex = lastOf(entries, log).index;
+		const { index: lastIndex, term: lastTerm } = lastOf(entries, log);
 		const from = Math.max(Math.floor(logFrom), (base?.[0] ?? 0) + 1);
 		const votes = [...cluster].filter(([, other]) => other.term === term && other.vote === id);
 		return {
@@ -17117,6 +17273,7 @@ ${lines.join("\n")}
 			role,
 			term,
 			lastIndex,
+			lastTerm,
 			votedFor: vote,
 			votes: role === "preCandidate" ? [] : votes.map(([name]) => name),
 			commitIndex: commit,

@@ -1,4 +1,4 @@
-// Generated from crates/raft-own/src/js/reader by scripts/test/program-scripts.test.mjs. Do not edit.
+// Generated from crates/raft-program/src/js/reader by scripts/test/program-scripts.test.mjs. Do not edit.
 /* Contains acorn 8.19.2.
 
 MIT License

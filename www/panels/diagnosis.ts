@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { parseCommands, parseScenario } from '../engine/engine.ts';
 import { capitalized, duration } from '../explain/format.ts';
-import type { RemedyFrame, TroubleFrame } from '../generated/engine.ts';
+import type { RemedyFrame, TroubleFrame } from '../generated/diagnosis.ts';
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';

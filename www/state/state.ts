@@ -4,13 +4,8 @@ import type { Gesture, Name, Size, Ui } from '../diagrams/types.ts';
 import { NO_SCENARIO } from '../engine/scenario.ts';
 import type { RuleName } from '../explain/rules-off.ts';
 import type { ViolatingEvent } from '../explain/violations.ts';
-import type {
-  DiagnosisFrame,
-  ParseErrorFrame,
-  ReadTable,
-  Scenario,
-  ViolationFrame,
-} from '../generated/engine.ts';
+import type { DiagnosisFrame } from '../generated/diagnosis.ts';
+import type { ParseErrorFrame, ReadTable, Scenario, ViolationFrame } from '../generated/engine.ts';
 import type { LessonProgress } from '../lessons/progress.ts';
 import type { Mode, Scene, StagePanel, StatedScene } from '../scene/scene.ts';
 import { INITIAL_SCENE, isFigure } from '../scene/scene.ts';

@@ -39,9 +39,8 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
             "rand_pcg",
         ],
     ),
-    ("raft-explore", &["raft-core", "raft-trace"]),
     (
-        "raft-lab",
+        "raft-session",
         &[
             "raft-core",
             "two-phase",
@@ -51,6 +50,28 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
             "raft-sim",
             "serde",
             "ts-rs",
+        ],
+    ),
+    (
+        "raft-program",
+        &[
+            "raft-core",
+            "raft-trace",
+            "raft-scenario",
+            "rquickjs",
+            "wasm-bindgen",
+        ],
+    ),
+    ("raft-explore", &["raft-core", "raft-trace"]),
+    (
+        "raft-lab",
+        &[
+            "raft-core",
+            "raft-trace",
+            "raft-scenario",
+            "raft-sim",
+            "raft-session",
+            "serde",
         ],
     ),
     (
@@ -75,13 +96,12 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
             "raft-sim",
             "raft-lab",
             "raft-hunt",
+            "raft-program",
             "serde",
-            "rquickjs",
             "serde_json",
             "rustix",
             "shlex",
             "tempfile",
-            "wasm-bindgen",
         ],
     ),
     (
@@ -90,8 +110,8 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
             "raft-core",
             "raft-trace",
             "raft-scenario",
-            "raft-lab",
-            "raft-own",
+            "raft-session",
+            "raft-program",
             "wasm-bindgen",
             "js-sys",
             "web-sys",
@@ -153,6 +173,7 @@ const ENGINE: &[&str] = &[
     "raft-scenario",
     "raft-sim",
     "raft-outlook",
+    "raft-session",
     "raft-explore",
     "raft-lab",
     "raft-hunt",
@@ -184,7 +205,7 @@ const FORBIDDEN: &[(&[&str], &[&str], &str)] = &[
     (
         &["raft-wasm"],
         &["World", "Raft"],
-        "raft-wasm only converts values and calls raft-lab",
+        "raft-wasm only converts values and calls raft-session",
     ),
 ];
 

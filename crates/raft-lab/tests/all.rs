@@ -1,44 +1,19 @@
-//! The tests of sessions, views and experiments.
+//! The tests of experiments, presets and the diagnosis.
 
-mod added_clients;
-mod applied_changes;
-mod branches;
-mod captions;
+#[path = "../../raft-session/tests/built_in.rs"]
+mod built_in;
 mod causes;
 mod check_quorum;
 mod diagnosis;
 mod diagnosis_oracle;
 mod equivalent_faults;
-mod expectations;
 mod experiments;
-mod figures;
-mod fingerprints;
-mod frame;
-mod fuzz;
 mod histories;
-mod initial_settings;
-mod inspect;
-mod inspect_oracle;
-mod large;
-mod look_ahead;
 mod no_effect;
-mod outlook;
-mod past_end;
 mod planted;
 mod progress;
-mod random_settings;
-mod read_comparison;
 mod real_clusters;
-mod released;
 mod remedies;
-mod reports;
-mod rules;
-mod scenarios;
-mod session;
-mod space_time;
-mod steering;
 mod sweep;
 mod systems;
-mod text_diagram;
-mod tried_read;
 mod unexplained;

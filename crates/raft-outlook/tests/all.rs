@@ -1,4 +1,4 @@
-//! The tests of this crate. Those that need the engine are in `raft-lab/tests/outlook.rs`.
+//! The tests of this crate. Those that need the engine are in `raft-session/tests/outlook.rs`.
 
 mod answers;
 mod every_run;

@@ -1,14 +1,12 @@
 //! Programs of readers who write a Raft themselves (`protocol own`). `docs/OWN.md` describes their interface.
 //!
-//! * [`host`]: what the world tells a program, and the checks of what it answers, in any language.
-//! * [`js`]: runs a program in JavaScript with QuickJS, natively and in browsers.
+//! * [`host`] and [`js`]: `raft-program`, which hosts a program, and a record of its calls.
 //! * [`pipe`]: runs a program as a process.
 //! * [`course`]: the stages in which a Raft grows, their solution, and the exam that decides whether a program passes one.
 //! * [`library`]: runs a Raft library behind an adapter, and judges it. `docs/LIBRARIES.md` describes its interface.
 //! * [`process`]: exchanges lines with a process, for `pipe` and `library`. Browsers have none of these three.
 
 pub mod course;
-pub mod host;
 pub mod js;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod library;
@@ -16,10 +14,10 @@ pub mod library;
 pub mod pipe;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod process;
-#[cfg(not(target_arch = "wasm32"))]
-mod stopwatch;
 #[cfg(test)]
 mod typescript;
+
+pub use raft_program::host;
 
 // The files in `tests/` run in the program of the unit tests.
 #[cfg(test)]

@@ -1,4 +1,3 @@
-//! The tests of programs.
+//! The tests of recorded calls. Those of the course and of libraries start `raft`, so they are in raft-cli.
 
-mod javascript;
-mod runs;
+mod calls;

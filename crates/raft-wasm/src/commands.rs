@@ -1,4 +1,4 @@
-//! Reads the commands and settings that the page gives. `raft_lab::view::scenario` defines these objects.
+//! Reads the commands and settings that the page gives. `raft_session::view::scenario` defines these objects.
 //!
 //! The reader is written by hand, because a derived one would make the engine much larger. It checks only the form of an object. The
 //! parser checks names and limits, as it does for every scenario: so the page cannot give a command that a link cannot restore.

@@ -2,13 +2,13 @@
 
 use crate::STEPS_PER_CLOCK_CHECK;
 use crate::javascript::{now, runnable_scenario, time, to_object};
-use raft_lab::experiments;
+use raft_session::ReadComparison;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// A run from beginning to end, for tests and benchmarks. The safety properties are checked all the time.
 #[wasm_bindgen]
-pub struct Run(raft_lab::Run);
+pub struct Run(raft_session::Run);
 
 #[wasm_bindgen]
 impl Run {
@@ -16,9 +16,9 @@ impl Run {
     pub fn open(text: &str, keep_trace: bool) -> Result<Run, JsValue> {
         let scenario = runnable_scenario(text)?;
         Ok(Run(if keep_trace {
-            raft_lab::Run::with_trace(&scenario)
+            raft_session::Run::with_trace(&scenario)
         } else {
-            raft_lab::Run::new(&scenario)
+            raft_session::Run::new(&scenario)
         }))
     }
 
@@ -40,15 +40,13 @@ impl Run {
 
 /// Runs the same scenario once for each read mode, to compare them.
 #[wasm_bindgen]
-pub struct ReadModes(experiments::ReadComparison);
+pub struct ReadModes(ReadComparison);
 
 #[wasm_bindgen]
 impl ReadModes {
     /// Parses a scenario. Throws a `ParseErrorFrame`.
     pub fn open(text: &str) -> Result<ReadModes, JsValue> {
-        Ok(ReadModes(experiments::ReadComparison::new(&runnable_scenario(
-            text,
-        )?)))
+        Ok(ReadModes(ReadComparison::new(&runnable_scenario(text)?)))
     }
 
     /// Simulates for about `budget_ms` of real time. Returns whether there is more to do.

@@ -2,8 +2,8 @@
 
 use js_sys::Reflect;
 use raft_core::Duration;
-use raft_lab::view::frame::{Frame, ParseErrorFrame};
 use raft_scenario::{ParseError, Scenario};
+use raft_session::view::frame::{Frame, ParseErrorFrame};
 use raft_trace::WorldTime;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
@@ -114,13 +114,13 @@ impl Object {
 
 /// Parses a scenario. The error is a `ParseErrorFrame`.
 pub(crate) fn parse_scenario(text: &str) -> Result<Scenario, JsValue> {
-    Scenario::parse_with(text, raft_own::js::engine).map_err(|error| parse_error(&error))
+    Scenario::parse_with(text, raft_program::js::engine).map_err(|error| parse_error(&error))
 }
 
 /// Parses a scenario to run it. The error is a `ParseErrorFrame`, or an `Error` if the page must load QuickJS first.
 pub(crate) fn runnable_scenario(text: &str) -> Result<Scenario, JsValue> {
     let scenario = parse_scenario(text)?;
-    if scenario.program.is_some() && !raft_own::js::is_loaded() {
+    if scenario.program.is_some() && !raft_program::js::is_loaded() {
         return Err(plain_error("The JavaScript runtime has not loaded yet."));
     }
     Ok(scenario)

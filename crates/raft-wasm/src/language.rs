@@ -2,8 +2,8 @@
 
 use crate::commands::{self, malformed};
 use crate::javascript::{Object, parse_error, parse_scenario, plain_error, to_object};
-use raft_lab::view::scenario::{CommandFrame, ScenarioFrame, ValueFrame, protocol_named};
 use raft_scenario::{Field, Program, Scenario};
+use raft_session::view::scenario::{CommandFrame, ScenarioFrame, ValueFrame, protocol_named};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -80,7 +80,7 @@ fn edit(scenario: &mut Scenario, changes: &Object) -> Option<()> {
     }
     if has("program") {
         let auto_save = changes.get("autoSave").0.as_bool() == Some(true);
-        let program = |text: String| Program::new(&text, auto_save, raft_own::js::engine);
+        let program = |text: String| Program::new(&text, auto_save, raft_program::js::engine);
         scenario.program = changes.text("program").map(program);
     }
     if let Some(title) = changes.text("title") {

@@ -1,6 +1,6 @@
 //! The JavaScript interface of the engine. The page calls it through `www/engine/engine.ts`.
 //!
-//! Times are whole microseconds of the simulated world, as numbers. `raft_lab::view::frame` describes the objects that functions return;
+//! Times are whole microseconds of the simulated world, as numbers. `raft_session::view::frame` describes the objects that functions return;
 //! `www/generated/engine.ts` has the same types for TypeScript.
 
 mod commands;
@@ -15,8 +15,8 @@ pub use language::{command_text, edit_scenario, parse_commands, parse_value, sce
 pub use session::Session;
 
 use javascript::{parse_error, parse_scenario, plain_error, to_object};
-use raft_lab::view::frame::LinkFrame;
 use raft_scenario::{Permalink, Scenario};
+use raft_session::view::frame::LinkFrame;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

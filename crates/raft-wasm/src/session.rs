@@ -6,10 +6,10 @@ use crate::javascript::{
     Object, frame_to_object, now, parse_error, plain_error, runnable_scenario, time, to_object,
 };
 use raft_core::{Index, NodeId};
-use raft_lab::experiments::FiguresAtPlayhead;
-use raft_lab::session::{CommandError, Fork};
-use raft_lab::view::scenario::{CommandFrame, ScenarioFrame, SettingFrame};
 use raft_scenario::limits;
+use raft_session::FiguresAtPlayhead;
+use raft_session::session::{CommandError, Fork};
+use raft_session::view::scenario::{CommandFrame, ScenarioFrame, SettingFrame};
 use raft_trace::{ClientId, OpId, Seq, WorldTime};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -22,7 +22,7 @@ export interface Fork { forkUs: number; command: string; isUndo?: boolean; isChi
 /// A simulated run with its history, its branches and a playhead. All times are whole microseconds of simulated time.
 #[wasm_bindgen]
 pub struct Session(
-    pub(crate) raft_lab::session::Session,
+    pub(crate) raft_session::session::Session,
     /// The figures that were asked for last.
     FiguresAtPlayhead,
     /// The scenario that was asked for last, as text and as an object.
@@ -33,7 +33,7 @@ pub struct Session(
 impl Session {
     /// Parses a scenario and starts at its beginning. Throws a `ParseErrorFrame`.
     pub fn open(text: &str) -> Result<Session, JsValue> {
-        let session = raft_lab::session::Session::open(runnable_scenario(text)?);
+        let session = raft_session::session::Session::open(runnable_scenario(text)?);
         Ok(session.into())
     }
 
@@ -364,8 +364,8 @@ impl Session {
     }
 }
 
-impl From<raft_lab::session::Session> for Session {
-    fn from(session: raft_lab::session::Session) -> Session {
+impl From<raft_session::session::Session> for Session {
+    fn from(session: raft_session::session::Session) -> Session {
         Session(session, FiguresAtPlayhead::default(), Default::default())
     }
 }

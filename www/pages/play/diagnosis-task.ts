@@ -1,6 +1,6 @@
 // The explanation of a run. The page runs this file in a worker, or on its own thread.
 
-import type { DiagnosisFrame } from '../../generated/engine.ts';
+import type { DiagnosisFrame } from '../../generated/diagnosis.ts';
 import { diagnose, initSync } from '../../pkg/raft_worker_wasm.js';
 
 /** A run up to a time in µs, and the compiled engine. */

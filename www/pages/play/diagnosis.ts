@@ -1,7 +1,7 @@
 // Explains what went wrong in a run.
 
 import { workerModule } from '../../engine/worker-module.ts';
-import type { DiagnosisFrame } from '../../generated/engine.ts';
+import type { DiagnosisFrame } from '../../generated/diagnosis.ts';
 import { runTask, type TaskSource } from '../../shell/worker.ts';
 import type { DiagnosedRun } from './diagnosis-task.ts';
 

@@ -1,6 +1,6 @@
 // What only the playground's own page can do, because it needs parts that the element for other pages does not have.
 
-import type { DiagnosisFrame } from '../../generated/engine.ts';
+import type { DiagnosisFrame } from '../../generated/diagnosis.ts';
 
 export const helpers: {
   /** Explains what went wrong in a run until this time. `null`: the run is too long or does not use Raft. */

@@ -46,7 +46,7 @@ test('changing the number of servers or the seed restarts the scenario', async (
 
 test('preset scenarios have the recorded fingerprint @slow', async ({ page }) => {
   test.slow();
-  const known = readFileSync('crates/raft-lab/tests/fingerprints.txt', 'utf8').trim().split('\n');
+  const known = readFileSync('crates/raft-session/tests/fingerprints.txt', 'utf8').trim().split('\n');
   await open(page);
   const order = readFileSync('scenarios/order', 'utf8').replace(/^# Unlisted.*/ms, '');
   const listed = known.filter((line) => order.includes(`\n${line.split(' ')[0]} `));

@@ -224,7 +224,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
   });
 
   pageTest('the program in a link runs as on the command line', async (app) => {
-    const read = (file) => readFileSync(`crates/raft-own/tests/${file}`);
+    const read = (file) => readFileSync(`crates/raft-program/tests/${file}`);
     initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
     const link = linkOf(read('programs/mistakes.raft').toString());
     const [, fingerprint] = /^mistakes (\w{8})/m.exec(read('fingerprints.txt'));

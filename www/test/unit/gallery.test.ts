@@ -14,7 +14,7 @@ const names = (query: string) => find(query).results.map(({ name }) => name);
 test('the gallery has every scenario but the replaced ones, each with a description', () => {
   const scenarios = GROUPS.flatMap((group) => group.scenarios);
   expect([...scenarios.map(({ name }) => name), 'figure-8', 'figure-8-e']).toEqual(
-    readFileSync('crates/raft-lab/tests/fingerprints.txt', 'utf8').match(/^\S+/gm),
+    readFileSync('crates/raft-session/tests/fingerprints.txt', 'utf8').match(/^\S+/gm),
   );
   expect(scenarios.filter(({ about }) => about.length < 20)).toEqual([]);
 });

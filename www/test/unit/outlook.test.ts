@@ -19,7 +19,7 @@ beforeAll(() => {
 });
 
 const sample = (name: string): Session =>
-  Session.open(readFileSync(`crates/raft-lab/tests/outlook/${name}.raft`, 'utf8'));
+  Session.open(readFileSync(`crates/raft-session/tests/outlook/${name}.raft`, 'utf8'));
 
 function sentence(session: Session, server: number, index: number): string | null {
   const frame = session.frame(1, 20);

@@ -16,7 +16,7 @@ const modules = {
 const COMPLETE = readFileSync('crates/raft-own/src/course/solution.js', 'utf8');
 
 /** The stages with a complete Raft, and programs that do what no program should. */
-const scenarios = ['scenarios/own', 'crates/raft-own/tests/programs'].flatMap((folder) =>
+const scenarios = ['scenarios/own', 'crates/raft-program/tests/programs'].flatMap((folder) =>
   readdirSync(folder).map((file) => {
     const text = readFileSync(`${folder}/${file}`, 'utf8');
     const complete = `${text.replace('\nservers', '\nprotocol own\nservers')}program\n${COMPLETE}`;
@@ -38,7 +38,7 @@ async function lastOf<T>(task: OwnTask): Promise<T> {
 }
 
 test('every program has the same fingerprint as in the native engine', () => {
-  const known = readFileSync('crates/raft-own/tests/fingerprints.txt', 'utf8').trimEnd().split('\n');
+  const known = readFileSync('crates/raft-program/tests/fingerprints.txt', 'utf8').trimEnd().split('\n');
   const found = scenarios.map(({ name, text }) => {
     const end = Session.open(text).frame(1, 0).scenarioEndUs ?? Number.NaN;
     const run = Run.open(text, false);

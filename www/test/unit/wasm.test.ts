@@ -26,7 +26,7 @@ test('the module and the npm package have the same version', () => {
 });
 
 test('every scenario has the same fingerprint as in the native engine', () => {
-  const known = readFileSync('crates/raft-lab/tests/fingerprints.txt', 'utf8').trimEnd().split('\n');
+  const known = readFileSync('crates/raft-session/tests/fingerprints.txt', 'utf8').trimEnd().split('\n');
   const found = [...scenarioTexts(), ...brokenScenarioTexts()].map(({ name, text }) => {
     const end = frame(Session.open(text)).scenarioEndUs ?? Number.NaN;
     const session = played(text, end);

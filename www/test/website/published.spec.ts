@@ -83,7 +83,7 @@ const fingerprintIn = (link: string) => /\/is=\w+/.exec(link)?.[0];
 /** A scenario of this version whose run differs today, if there is one. 0.1.0 opens none of a subfolder by its name. */
 function changedSince(version: string): string | undefined {
   const lines = (file: string) =>
-    readFileSync(`crates/raft-lab/tests/released/${version}/${file}`, 'utf8').split('\n');
+    readFileSync(`crates/raft-session/tests/released/${version}/${file}`, 'utf8').split('\n');
   const today = lines('today.txt');
   const changed = lines('fingerprints.txt').find(
     (line) => /^scenarios\/[^/]+$/.test(line) && !today.includes(line),

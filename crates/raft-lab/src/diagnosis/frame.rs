@@ -1,8 +1,8 @@
 //! The diagnosis as the page shows it.
 
 use super::{Observer, Remedy, Trouble, When, diagnose, remedies, without};
-use crate::run::Run;
 use raft_scenario::Scenario;
+use raft_session::Run;
 use raft_trace::WorldTime;
 use serde::Serialize;
 #[cfg(test)]

@@ -43,12 +43,12 @@ pub use remedy::{Remedies, Remedy, When, remedies};
 pub use service::Effect;
 pub use trouble::{Occurrence, Trouble};
 
-use crate::Run;
 use facts::StaleReads;
 use investigation::Investigation;
 use lines::Lines;
 use raft_core::{Duration, NodeId};
 use raft_scenario::Scenario;
+use raft_session::Run;
 use raft_trace::{Protocol, WorldTime};
 use trial::Budget;
 use words::plural;

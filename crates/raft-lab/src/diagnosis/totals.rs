@@ -2,8 +2,8 @@
 
 use super::observer::Observer;
 use super::quorum::stored_through;
-use crate::experiments::{Figures, RunFigures};
 use raft_core::{Duration, NodeId, Note, ProgressState};
+use raft_session::{Figures, RunFigures};
 use raft_trace::{ClientId, Event, OpId, Outcome, TraceEvent, WorldTime};
 use std::collections::BTreeMap;
 

@@ -3,8 +3,8 @@
 use super::observer::Observer;
 use super::service::Service;
 use super::totals::{Tally, Totals};
-use crate::run::{self, Run};
 use raft_scenario::{Scenario, Timed};
+use raft_session::Run;
 use raft_sim::World;
 use raft_trace::{ClusterState, Property, TraceEvent, Violation, WorldTime};
 
@@ -48,7 +48,7 @@ struct Witness {
     tally: Option<Tally>,
 }
 
-impl run::Observer for Witness {
+impl raft_session::Observer for Witness {
     fn inspect(&mut self, moment: &[TraceEvent], world: &World) {
         for event in moment {
             self.observer.observe(event, world.settings());

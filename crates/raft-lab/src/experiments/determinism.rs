@@ -1,9 +1,9 @@
 //! Checks that a run is the same however it is computed: at once, in slices, after looking back, and on a branch.
 
 use super::Run;
-use crate::session::{CommandError, Session};
 use raft_core::Duration;
 use raft_scenario::{ParseError, Scenario};
+use raft_session::session::{CommandError, Session};
 use raft_sim::random_scenario;
 use raft_trace::{Fingerprint, WorldTime};
 use std::fmt::{self, Display, Formatter};

@@ -1,20 +1,17 @@
-//! Complete runs, and many of them: experiments, expectations of scenarios, random scenarios, the ways to read, and determinism.
+//! Complete runs, and many of them: experiments, random scenarios, and determinism.
 
 mod determinism;
-mod expectations;
 pub mod fault_model;
-mod figures;
 mod histories;
-mod read_comparison;
-mod reads;
 mod soak;
 pub mod sweep;
 
-use crate::run::Run;
 pub use determinism::{DeterminismError, DeterministicRun, check_determinism};
-pub use expectations::{ExpectationResult, check_expectations, check_expectations_of, impossible_beginning};
-pub use figures::{Figures, FiguresAtPlayhead, RaftFigures, RunFigures};
 pub use histories::{CheckerComparison, compare_checkers, is_linearizable, long_history};
-pub use read_comparison::{AnswersRow, READ_MODES, ReadComparison, ReadTable, WayRow, with_read_mode};
-pub use reads::{OperationStats, ReadModeStats, ReadStats, StaleRead, mode_name};
+use raft_session::Run;
+pub use raft_session::{
+    AnswersRow, ExpectationResult, Figures, FiguresAtPlayhead, OperationStats, READ_MODES, RaftFigures,
+    ReadComparison, ReadModeStats, ReadStats, ReadTable, RunFigures, StaleRead, WayRow, check_expectations,
+    check_expectations_of, impossible_beginning, mode_name, with_read_mode,
+};
 pub use soak::{Soak, VerdictCounts, soak};

@@ -1,9 +1,9 @@
 //! The soak test: thousands of random scenarios, with every property checked.
 
 use super::Run;
-use super::reads::mode_name;
 use raft_core::{Body, Note, Role, Rule};
 use raft_scenario::{Command, Scenario, Setting};
+use raft_session::mode_name;
 use raft_sim::random_scenario_without;
 use raft_trace::linearizability::Verdict;
 use raft_trace::{Event, Operation, Packet, TraceEvent, Violation, WorldTime};

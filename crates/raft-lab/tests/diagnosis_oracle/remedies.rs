@@ -197,7 +197,7 @@ fn the_numbers_hold_for_faults_in_the_presets() {
 
 #[test]
 fn the_numbers_hold_in_the_built_in_scenarios() {
-    let files = crate::scenarios::files()
+    let files = crate::built_in::files()
         .into_iter()
         .step_by(if IS_SWEEP { 1 } else { 4 });
     let scenarios = files.map(|(_, text)| Scenario::parse(&text).expect("a scenario"));

@@ -1,7 +1,7 @@
 //! What a program has done in each call of a run, line by line. `host/watch.js` records it.
 
-use super::engine::watched_from;
 use raft_lab::Run;
+use raft_program::js::watched_from;
 use raft_scenario::Scenario;
 use raft_trace::WorldTime;
 use serde::{Deserialize, Serialize};

@@ -3,9 +3,9 @@
 
 mod error;
 
-use crate::stopwatch::Stopwatch;
 pub(crate) use error::{ProcessError, shown};
 pub use error::{SpawnError, StartError};
+use raft_program::stopwatch::Stopwatch;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Seek, SeekFrom, Write};
 use std::process::{Child, ChildStdout, Command, ExitStatus, Stdio};
@@ -194,7 +194,7 @@ pub(crate) fn await_signal(child: ExitStatus, has_come: &dyn Fn() -> bool) {
 /// Each wait ends after a tick, so that a process cannot keep us waiting for ever.
 #[cfg(unix)]
 mod pipes {
-    use crate::stopwatch::TICK;
+    use raft_program::stopwatch::TICK;
     use rustix::event::{PollFd, PollFlags, Timespec, poll};
     use std::os::fd::AsFd;
 

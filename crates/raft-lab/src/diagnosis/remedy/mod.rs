@@ -12,10 +12,10 @@ use super::lines::{ScenarioLine, as_one_run};
 use super::trial::{Budget, TooLong};
 use super::words::{ms, quoted};
 use super::{Diagnosis, NotJudged, OpenQuestion, SearchLimit, Trouble};
-use crate::Run;
 use proof::Proof;
 use raft_core::Duration;
 use raft_scenario::{Command, Fault, Scenario, Setting, Timed};
+use raft_session::Run;
 use raft_trace::WorldTime;
 
 /// How many troubles are worth a search for remedies.

@@ -2,7 +2,6 @@
 
 use super::When;
 use super::measure::RunPair;
-use crate::Run;
 use crate::diagnosis::lines::as_one_run;
 use crate::diagnosis::service::{Period, Service, Spell};
 use crate::diagnosis::totals::Totals;
@@ -11,6 +10,7 @@ use crate::diagnosis::words::{ms, quoted};
 use crate::diagnosis::{Effect, Mechanism, Trouble};
 use raft_core::Duration;
 use raft_scenario::{Command, Load, LoadKind, Pace, Scenario, Setting, Settings, Timed, limits};
+use raft_session::Run;
 use raft_trace::{ClientId, Property, WorldTime};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,8 +1,8 @@
 //! Finds the downtime that `availability` does not show: that measure counts any leader that a majority follows.
 
-use crate::experiments::Figures;
 use raft_core::Duration;
 use raft_scenario::Settings;
+use raft_session::Figures;
 use raft_trace::{Topology, TraceEvent, WorldTime};
 
 /// Adds up the time without a working leader.

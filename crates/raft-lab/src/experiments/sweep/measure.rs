@@ -3,10 +3,10 @@
 use super::downtime::Downtime;
 use super::leaderless::Leaderless;
 use super::{Record, Sample, TooLong};
-use crate::experiments::{Figures, OperationStats, RunFigures};
 use crate::orders::Orders;
 use raft_core::Duration;
 use raft_scenario::{Measure, Scenario};
+use raft_session::{Figures, OperationStats, RunFigures};
 use raft_sim::World;
 use raft_trace::{LogPositions, Operations, ServerState, Topology, TraceEvent, WorldTime};
 use std::mem::take;

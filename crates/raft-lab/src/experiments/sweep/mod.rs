@@ -8,8 +8,8 @@ mod summary;
 pub use measure::Measurement;
 pub use summary::{CaseSummary, Unit, unit_of};
 
-use crate::run::MAX_EVENTS;
 use raft_scenario::{Command, Experiment, Measure, Scenario, Varied};
+use raft_session::MAX_EVENTS;
 use raft_trace::{Fingerprint, WorldTime};
 use std::fmt::{self, Display, Formatter};
 

@@ -1,0 +1,4 @@
+//! The tests of programs.
+
+mod javascript;
+mod runs;

@@ -1,0 +1,28 @@
+//! Runs a scenario, and answers what the playground asks about it.
+//!
+//! * [`Run`]: the simulation loop, with every property checked.
+//! * [`session`]: one run that a person plays, rewinds, steers and branches.
+//! * [`view`]: what the page and the terminal show of a run.
+//! * [`check_expectations`], [`RunFigures`] and [`ReadComparison`]: a run's `expect` lines, its metrics, and its reads in each mode.
+#![forbid(unsafe_code)]
+
+mod expectations;
+mod expected;
+mod expected_at_start;
+mod expected_logs;
+mod figures;
+mod read_comparison;
+mod reads;
+mod run;
+pub mod session;
+pub mod view;
+
+pub use expectations::{ExpectationResult, check_expectations, check_expectations_of, impossible_beginning};
+pub use expected_at_start::missing_time_notes;
+pub use figures::{Figures, FiguresAtPlayhead, RaftFigures, RunFigures};
+pub use read_comparison::{AnswersRow, READ_MODES, ReadComparison, ReadTable, WayRow, with_read_mode};
+pub use reads::{OperationStats, ReadModeStats, ReadStats, StaleRead, mode_name};
+pub use run::{MAX_EVENTS, Observer, Run, Totals};
+
+#[cfg(test)]
+mod typescript;

@@ -1,0 +1,60 @@
+//! Generates the page's TypeScript types from the Rust types.
+
+use crate::session::{EntryInspection, MessageInspection, TriedRead};
+use crate::view::ONE_BY_ONE;
+use crate::view::facts::{CommitReason, EntryCopies, ServerRole, Uncommitted};
+use crate::view::frame::{
+    BranchComparison, BranchFrame, Frame, Lanes, LinkFrame, ParseErrorFrame, ViolationContext,
+};
+use crate::view::scenario::{ScenarioFrame, TimedCommand};
+use crate::{Figures, ReadTable};
+use raft_core::Entry;
+use raft_trace::typescript::Declarations;
+use raft_trace::{PacketKind, TraceEvent};
+use ts_rs::TypeVisitor;
+
+/// After a change of the Rust types, run this test and commit the file that it writes.
+#[test]
+fn the_committed_types_are_up_to_date() {
+    let mut types = Declarations::default();
+    types.visit::<Frame>();
+    types.visit::<ServerRole>();
+    types.visit::<EntryCopies>();
+    types.visit::<CommitReason>();
+    types.visit::<Uncommitted>();
+    types.visit::<MessageInspection>();
+    types.visit::<EntryInspection>();
+    types.visit::<Lanes>();
+    types.visit::<ViolationContext>();
+    types.visit::<BranchFrame>();
+    types.visit::<BranchComparison>();
+    types.visit::<LinkFrame>();
+    types.visit::<ParseErrorFrame>();
+    types.visit::<ReadTable>();
+    types.visit::<TriedRead>();
+    types.visit::<Figures>();
+    types.visit::<TraceEvent>();
+    types.visit::<ScenarioFrame>();
+    // The generator does not find these types, because only overrides name them.
+    types.visit::<Entry>();
+    types.visit::<TimedCommand>();
+    let imports = "\nimport type { FaultName } from './faults.ts';\nimport type { SettingValues } from './settings.ts';\n";
+    let constant = format!(
+        "{imports}\n/** The servers of larger clusters are not shown one by one, but those of the same state together. */\nexport const ONE_BY_ONE = {ONE_BY_ONE};\n"
+    );
+    types.assert_committed("engine.ts", "raft-session", &(constant + &messages()));
+}
+
+/// The table of the kinds of messages. Diagrams receive a kind as its position in this table.
+fn messages() -> String {
+    let mut text = String::from(
+        "\n/** For each kind of message: whether it is a reply, the protocol if only one has it, and what its sender does. */\n",
+    );
+    text += "export const MESSAGES: Readonly<Record<PacketKind, { isReply: boolean, protocol: Protocol | null, does: string }>> = {\n";
+    for kind in PacketKind::ALL {
+        let (name, reply, does) = (kind.name(), kind.is_reply(), kind.does());
+        let protocol = serde_json::to_string(&kind.protocol()).expect("a name or null");
+        text += &format!("{name}: {{ isReply: {reply}, protocol: {protocol}, does: \"{does}\" }},\n");
+    }
+    text + "};\n\n/** The kinds of messages, in the order in which the engine numbers them. */\nexport const KINDS = Object.keys(MESSAGES) as readonly PacketKind[];\n"
+}

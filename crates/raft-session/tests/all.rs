@@ -1,0 +1,30 @@
+//! The tests of runs, sessions and views.
+
+mod added_clients;
+mod applied_changes;
+mod branches;
+mod built_in;
+mod captions;
+mod expectations;
+mod figures;
+mod fingerprints;
+mod frame;
+mod fuzz;
+mod initial_settings;
+mod inspect;
+mod inspect_oracle;
+mod large;
+mod look_ahead;
+mod outlook;
+mod past_end;
+mod random_settings;
+mod read_comparison;
+mod released;
+mod reports;
+mod rules;
+mod scenarios;
+mod session;
+mod space_time;
+mod steering;
+mod text_diagram;
+mod tried_read;

@@ -1,0 +1,160 @@
+//! Texts that were released keep working, because links and files outside the project contain them.
+//!
+//! `released/` has a folder for each release. It holds the scenarios that came with that release and, in `fingerprints.txt`, what
+//! its engine computed for each of them: name, fingerprint and number of events. These files never change. `today.txt` has what the current
+//! engine computes for the same texts.
+
+use raft_scenario::Scenario;
+use raft_session::Run;
+use raft_trace::Protocol;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+const VERSION: &str = env!("CARGO_PKG_VERSION");
+
+/// A released scenario: its path without the ending, such as `scenarios/figure-8`, its text, and the line in `fingerprints.txt`.
+struct Released {
+    name: String,
+    text: String,
+    line: String,
+}
+
+fn folder(version: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join("tests/released")
+        .join(version)
+}
+
+/// The versions that have a folder.
+fn releases() -> Vec<String> {
+    let folders = fs::read_dir(folder("")).expect("tests/released");
+    let name = |entry: std::io::Result<fs::DirEntry>| entry.ok()?.file_name().into_string().ok();
+    folders.filter_map(name).collect()
+}
+
+/// Every scenario of one release.
+fn released(version: &str) -> Vec<Released> {
+    let folder = folder(version);
+    let lines = fs::read_to_string(folder.join("fingerprints.txt")).expect("the release has fingerprints");
+    let all: Vec<Released> = lines
+        .lines()
+        .map(|line| {
+            let name = line.split(' ').next().expect("a name").to_string();
+            let text = fs::read_to_string(folder.join(format!("{name}.raft")))
+                .expect("the release has this scenario");
+            let line = line.to_string();
+            Released { name, text, line }
+        })
+        .collect();
+    assert!(!all.is_empty(), "{version} has no scenarios");
+    all
+}
+
+/// Where the project keeps the current text of a released scenario.
+fn current(name: &str) -> PathBuf {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    if name.starts_with("lessons/") {
+        root.join(name).join("scenario.raft")
+    } else {
+        root.join(format!("{name}.raft"))
+    }
+}
+
+fn parse(name: &str, text: &str) -> Scenario {
+    Scenario::parse(text).unwrap_or_else(|error| panic!("{name}: {error}"))
+}
+
+/// The fingerprint of a whole run and its number of events.
+fn run(scenario: &Scenario) -> String {
+    let mut run = Run::new(scenario);
+    run.until(scenario.ends_at());
+    format!("{} {}", run.fingerprint(), run.events())
+}
+
+/// If this fails after a correction of the protocol or of the simulation, list the change with its reason in the CHANGELOG. Readers of old links
+/// are told, and can open the release that made them.
+#[test]
+fn released_texts_run_as_recorded() {
+    for version in &releases() {
+        let file = folder(version).join("today.txt");
+        let recorded = fs::read_to_string(&file).unwrap_or_default();
+        let lines = released(version).into_iter();
+        let found: String = lines
+            .map(|Released { name, text, .. }| format!("{name} {}\n", run(&parse(&name, &text))))
+            .collect();
+        assert_eq!(changed_without_new_version(VERSION, version, &found), None);
+        if recorded != found {
+            fs::write(&file, found).expect("the folder of the release is there");
+            panic!(
+                "Runs of release {version} have changed. This test has updated today.txt: commit it only if the change is intended."
+            );
+        }
+    }
+}
+
+/// What to do if the project still has the version of a release, but computes other lines for its scenarios than that release did.
+fn changed_without_new_version(current: &str, release: &str, found: &str) -> Option<String> {
+    let is_changed = |one: &Released| !found.lines().any(|line| line == one.line);
+    let Released { name, .. } = released(release).into_iter().find(is_changed)?;
+    (current == release).then(|| {
+        format!("{name} runs differently than in release {release}. Set a new version, so that old links find their release.")
+    })
+}
+
+#[test]
+fn a_run_of_the_last_release_changes_only_with_a_new_version() {
+    let recorded = fs::read_to_string(folder("0.2.0").join("fingerprints.txt")).expect("fingerprints");
+    let changed = recorded.replace("scenarios/figure-8 ", "scenarios/figure-8 0");
+    let refusal = changed_without_new_version("0.2.0", "0.2.0", &changed);
+    assert!(refusal.is_some_and(|why| why.starts_with("scenarios/figure-8 runs differently")));
+    assert_eq!(changed_without_new_version("0.2.0", "0.2.0", &recorded), None);
+    assert_eq!(changed_without_new_version("0.3.0", "0.2.0", &changed), None);
+}
+
+/// Not a test: a step of docs/RELEASING.md. It writes the folder of the current version.
+#[test]
+#[ignore = "run it to make a release"]
+fn record_this_release() {
+    assert!(!releases().contains(&VERSION.into()), "{VERSION} is released");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let mut lines = String::new();
+    for kind in ["lessons", "scenarios"] {
+        let order = fs::read_to_string(root.join(kind).join("order")).expect("the list is there");
+        let entries = order.lines().filter(|line| !line.starts_with('#'));
+        for name in entries.filter_map(|line| line.split_whitespace().next()) {
+            let name = format!("{kind}/{name}");
+            let text = fs::read_to_string(current(&name)).expect("the scenario is there");
+            let file = folder(VERSION).join(format!("{name}.raft"));
+            fs::create_dir_all(file.parent().expect("a folder")).expect("a new folder");
+            fs::write(file, &text).expect("a new file");
+            lines += &format!("{name} {}\n", run(&parse(&name, &text)));
+        }
+    }
+    for name in ["fingerprints.txt", "today.txt"] {
+        fs::write(folder(VERSION).join(name), &lines).expect("a new file");
+    }
+}
+
+/// Two-phase commit has not changed since the release.
+#[test]
+fn corrections_of_raft_leave_other_runs_alone() {
+    let is_raft = |text: &str| parse("", text).protocol == Protocol::Raft;
+    for Released { name, text, line } in released("0.1.0") {
+        if !is_raft(&text) {
+            assert_eq!(format!("{name} {}", run(&parse(&name, &text))), line);
+        }
+    }
+}
+
+/// Links name the scenarios that come with the project.
+#[test]
+fn released_scenarios_keep_their_names() {
+    for version in &releases() {
+        for Released { name, .. } in released(version) {
+            assert!(
+                current(&name).exists(),
+                "{name} was released with {version} and is gone"
+            );
+        }
+    }
+}
