@@ -58,7 +58,7 @@ fn a_file_that_cannot_be_formatted_stays_as_it_is() {
             "this file contains a link",
         ),
         (
-            "e.raft",
+            "f.raft",
             b"raft 1 # \xe5\xb4\xbb\xfa\n@ 1s end\n",
             "the encoding is unknown",
         ),

@@ -22,7 +22,7 @@ fn picture(folder: &Folder, number: usize) -> String {
 }
 
 const WORDS: &[&str] = &[
-    "Figure 1: a caption with a [link](a.html). ",
+    "A caption with a [link](a.html). ",
     "*emphasis* ",
     "图一：选举 ",
     "{ width=50% } ",

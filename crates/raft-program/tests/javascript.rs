@@ -8,10 +8,6 @@ const COMPLETE: &str = include_str!("../../raft-own/src/course/solution.js");
 const LINES: &str = "raft 1\nprotocol own\nservers 3\nclients 1\n@100ms timeout S1\n@200ms C1 put x=1\n\
     @400ms crash S2\n@450ms restart S2\n@700ms end\nprogram\n";
 
-fn scenario(program: &str) -> Scenario {
-    Scenario::parse_with(&format!("{LINES}{program}"), engine).expect("a scenario with a program")
-}
-
 /// The fingerprint of the run, and what the program has printed or done wrong.
 fn run(program: &str) -> (String, Vec<String>) {
     run_of(LINES, program)
