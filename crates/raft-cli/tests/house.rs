@@ -164,6 +164,21 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
     ),
 ];
 
+/// The lower level. All other crates are tools.
+const PLAYGROUND: &[&str] = &[
+    "raft-playground-core",
+    "raft-core",
+    "two-phase",
+    "raft-trace",
+    "raft-scenario",
+    "raft-outlook",
+    "raft-outlook-wasm",
+    "raft-sim",
+    "raft-session",
+    "raft-program",
+    "raft-wasm",
+];
+
 /// The crates that compute a run, in the order of their dependencies.
 const ENGINE: &[&str] = &[
     "raft-playground-core",
@@ -269,6 +284,18 @@ fn crates_have_only_the_allowed_dependencies() {
         }
     }
     assert_eq!(wrong, Vec::<String>::new());
+}
+
+/// This holds for every crate of the playground, so `raft-wasm` has no indirect dependency on a tool either.
+#[test]
+fn the_playground_depends_on_no_tool() {
+    let dependencies = dependencies();
+    for name in PLAYGROUND {
+        for dependency in &dependencies[*name] {
+            let is_tool = dependencies.contains_key(dependency) && !PLAYGROUND.contains(&dependency.as_str());
+            assert!(!is_tool, "{name} must not depend on the tool {dependency}");
+        }
+    }
 }
 
 #[test]
