@@ -7,9 +7,13 @@ import type { Command } from '../generated/engine.ts';
 import * as wasm from '../pkg/raft_wasm.js';
 import type { Action } from '../state/actions.ts';
 
+/** Each test file imports this one anew. They share the compiled module, so that V8 optimises its functions only once. */
+const shared = globalThis as { compiledEngine?: WebAssembly.Module };
+
 /** Loads the WebAssembly module. Call it before using the engine. */
 export function startEngine(): void {
-  wasm.initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
+  shared.compiledEngine ??= new WebAssembly.Module(readFileSync('www/pkg/raft_wasm_bg.wasm'));
+  wasm.initSync({ module: shared.compiledEngine });
 }
 
 export const ENGINE: Engine = {
