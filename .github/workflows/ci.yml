@@ -15,7 +15,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/prepare
-      - run: npm test
+      - run: npm test && npm run test:slow -- long
         env:
           ALL_TOOLS: 1
   lints:

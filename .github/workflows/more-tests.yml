@@ -17,7 +17,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/prepare
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb xauth dbus-x11
-      - run: npm run test:slow -- pictures builds browsers
+      - run: npm run test:slow -- builds browsers
         env:
           ALL_TOOLS: 1
   macos:

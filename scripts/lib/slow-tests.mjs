@@ -7,6 +7,7 @@ import { DRAFT, PUBLISHED } from './builds.mjs';
 import { inWords, one, printTotal, sum } from './counts.mjs';
 import { sameAsNative } from './determinism.mjs';
 import { fuzzFor } from './fuzz.mjs';
+import { LONG_RUST_TESTS, LONG_UNIT_TESTS } from './long-tests.mjs';
 import { releases } from './releases.mjs';
 import { requireRust } from './rust.mjs';
 import { allSettled, run, Stop, say, secondsSince } from './shell.mjs';
@@ -34,11 +35,7 @@ const IGNORED = {
 
 /** @type {Record<string, () => Promise<Count[]>>} */
 const PARTS = {
-  pictures: () =>
-    usingBuild(DRAFT, async () => {
-      await allSettled([installAndCompile(DRAFT), compileRustTests()]);
-      return [await unitTests(['built-in-pictures'], { EACH_SCENARIO: '1' })];
-    }),
+  long: () => usingBuild(DRAFT, longTests),
   builds: () => usingBuild(PUBLISHED, builds),
   browsers: () => usingBuild(PUBLISHED, () => inBrowsers({})),
   'browser-sweeps': () => usingBuild(PUBLISHED, () => inBrowsers(SWEEP)),
@@ -96,6 +93,15 @@ function failure(error) {
   if (!(error instanceof Stop)) throw error;
   console.error(`\n${error.message}`);
   return [one(false)];
+}
+
+/** What `npm test` skips, and a picture of each built-in scenario. */
+async function longTests() {
+  await allSettled([buildAll(DRAFT), compileRustTests()]);
+  return allSettled([
+    rustTests(['--', ...LONG_RUST_TESTS]),
+    unitTests([...LONG_UNIT_TESTS, 'built-in-pictures'], { EACH_SCENARIO: '1' }),
+  ]);
 }
 
 /** The published build gives the recorded fingerprints, and those of the native engine for random scenarios. `npm test` shows the same of the draft. */

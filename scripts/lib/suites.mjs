@@ -68,16 +68,16 @@ export async function withoutStd() {
 /**
  * The unit tests of the page and of the modules in `www/pkg/`, in Node.
  *
- * @param {string[]} files all if there are none
+ * @param {string[]} args which files to run or exclude; all by default
  * @param {Environment} env
  * @returns {Promise<Count>}
  */
-export async function unitTests(files = [], env = {}) {
+export async function unitTests(args = [], env = {}) {
   say('Unit tests');
   return locked('vitest', async () => {
     const report = freshReport('vitest');
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-    const ok = await run(npmBin('vitest'), ['run', ...reporters, ...files], env);
+    const ok = await run(npmBin('vitest'), ['run', ...reporters, ...args], env);
     const { numPassedTests = 0, numFailedTests = 0, numPendingTests = 0 } = read(report);
     return honest(ok, { passed: numPassedTests, failed: numFailedTests, skipped: numPendingTests });
   });

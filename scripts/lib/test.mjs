@@ -1,11 +1,12 @@
 // @ts-check
-// `npm test`: all Rust tests, the unit tests of the page, and each main way through the page in Chromium. slow-tests.mjs has the others.
+// `npm test`: the quick tests of each crate and of the page, and each main way through the page in Chromium. slow-tests.mjs has the others.
 
 import { requireBrowser } from './browser.mjs';
 import { buildAll } from './build.mjs';
 import { DRAFT } from './builds.mjs';
 import { printTotal } from './counts.mjs';
 import { sameAsNative } from './determinism.mjs';
+import { LONG_RUST_TESTS, LONG_UNIT_TESTS } from './long-tests.mjs';
 import { installPackages } from './packages.mjs';
 import { BARE, cargoFor, requireRust, WASM } from './rust.mjs';
 import { allSettled } from './shell.mjs';
@@ -21,10 +22,12 @@ export async function test() {
 }
 
 async function testsOfRust() {
+  const skipped = LONG_RUST_TESTS.flatMap((name) => ['--skip', name]);
   // The first two use one core, so they run while the page's tests keep the other busy.
-  return [await withoutStd(), await sameAsNative(10), await rustTests()];
+  return [await withoutStd(), await sameAsNative(10), await rustTests(['--', ...skipped])];
 }
 
 async function testsOfThePage() {
-  return [await unitTests(), await chromiumTests('main', { SITE: DRAFT.folder })];
+  const skipped = LONG_UNIT_TESTS.flatMap((file) => ['--exclude', file]);
+  return [await unitTests(skipped), await chromiumTests('main', { SITE: DRAFT.folder })];
 }
