@@ -1,6 +1,7 @@
 // What a sentence of the stage claims, as data. Each claim has a sign in the picture, and names what the picture puts in the spotlight.
 
 import type { Frame, LogCell, OpOutcome, Role } from '../generated/engine.ts';
+import { list } from './format.ts';
 
 type Names = readonly string[];
 
@@ -42,6 +43,8 @@ export type Thing = 'clients' | 'logs' | 'timers' | 'heartbeats' | 'terms' | 'co
 export interface Statement {
   /** What happens. */
   readonly text: string;
+  /** The one server or client with which `text` begins, and the same sentence with a pronoun in its place. */
+  readonly subject?: { readonly name: string; readonly withPronoun: string } | undefined;
   /** What follows from it, or why it happens. */
   readonly aside?: string | null;
   /** Without claims, the sentences are about the whole picture. */
@@ -49,6 +52,13 @@ export interface Statement {
   /** The subjects that an author has named with `say … about`. They replace those of the claims. */
   readonly about?: Frame['saidAbout'];
   readonly unnamed?: readonly Thing[];
+}
+
+/** A sentence that begins with these servers or clients. */
+export function sentence(names: Names, predicate: string): Statement {
+  const name = list(names);
+  const text = `${name} ${predicate}`;
+  return names.length === 1 ? { text, subject: { name, withPronoun: `It ${predicate}` } } : { text };
 }
 
 /** The servers and clients that these claims are about. */

@@ -2,7 +2,7 @@
 // Elections that go on and on are told once, with their cause.
 
 import type { Body, Event, Note, ServerRole, TraceEvent } from '../../generated/engine.ts';
-import { type Claim, hasRole, mentions, type Statement } from '../claims.ts';
+import { type Claim, hasRole, mentions, type Statement, sentence } from '../claims.ts';
 import { capitalized, duration, inWords, list, serverName, verb } from '../format.ts';
 import { isMajority, shareOf } from '../quorum.ts';
 import { type BriefRefusal, briefRefusal, sharedRefusal } from '../refusals.ts';
@@ -80,7 +80,7 @@ export class Elections {
   #heartbeats(traceEvent: TraceEvent, leader: string): void {
     if (this.#story.isRestless) return;
     const say = (): Statement => ({
-      text: `${leader} sends heartbeats, so that no other server starts an election.`,
+      ...sentence([leader], 'sends heartbeats, so that no other server starts an election.'),
       claims: hasRole([leader], 'leader'),
     });
     this.#story.tell(traceEvent, 'heartbeats', [leader], say, { once: 'heartbeats' });
@@ -90,20 +90,26 @@ export class Elections {
     const server = this.#story.cluster.server(id);
     const { name, term } = server;
     const isNews = () => !this.#isOldNews && !this.#isHopeless(id, traceEvent);
-    const stepsDown = (text: string, ...claims: Claim[]) =>
-      this.#story.tell(traceEvent, 'steppedDown', [name], () => ({ text, claims }), {
-        once: `${name} ${traceEvent.atUs}`,
-      });
+    const stepsDown = (predicate: string, ...claims: Claim[]) =>
+      this.#story.tell(
+        traceEvent,
+        'steppedDown',
+        [name],
+        () => ({ ...sentence([name], predicate), claims }),
+        {
+          once: `${name} ${traceEvent.atUs}`,
+        },
+      );
     if (note.type === 'VoteRefused' && isNews()) this.#refused(traceEvent, server, note);
     if (note.type === 'Ignored' && note.because === 'staleTerm' && isNews())
       this.#ignored(traceEvent, server);
     if (note.type === 'QuorumLost')
-      stepsDown(`${name} gets no replies from a majority, so it steps down.`, ...hasRole([name], 'follower'));
+      stepsDown('gets no replies from a majority, so it steps down.', ...hasRole([name], 'follower'));
     if (note.type !== 'Became') return;
     if (note.role === 'leader') this.#won(traceEvent, server);
     else if (note.role === 'follower') {
       if (this.#story.cluster.previous?.role === 'leader')
-        stepsDown(`${name} learns of term ${term} and steps down.`, ...hasRole([name], 'follower', term));
+        stepsDown(`learns of term ${term} and steps down.`, ...hasRole([name], 'follower', term));
     } else if (this.#isHopeless(id, traceEvent)) this.#cannotWin(traceEvent, server);
     else if (note.role === 'candidate') this.#stood(traceEvent, server);
     else
@@ -112,7 +118,10 @@ export class Elections {
         'timeout',
         [name],
         (names) => ({
-          text: `${list(names)} ${verb(names, 'asks', 'ask')} first whether a majority would vote for a new leader.`,
+          ...sentence(
+            names,
+            `${verb(names, 'asks', 'ask')} first whether a majority would vote for a new leader.`,
+          ),
           claims: hasRole(names, 'preCandidate'),
         }),
         { topic: 'preVote', once: `${name} ${term} preVote` },
@@ -125,7 +134,7 @@ export class Elections {
     const reached = cluster.reachedBy(name).map((one) => one.name);
     const sets = cluster.count(reached, name);
     const say = (): Statement => ({
-      text: `${name} wants to lead, but cannot win.`,
+      ...sentence([name], 'wants to lead, but cannot win.'),
       // By an outdated configuration, it may reach enough.
       aside: isMajority(sets) ? null : `It reaches only ${shareOf(sets)} servers.`,
       claims: [...hasRole([name], role), mentions(...reached)],
@@ -164,9 +173,9 @@ export class Elections {
         };
       if (isOpen && isNext)
         return { text: `Nobody has won term ${last.term}, so ${name} starts an election in term ${term}.` };
-      if (isOpen && term === last.term) return { text: `${name} is a candidate in term ${term} too.` };
+      if (isOpen && term === last.term) return sentence([name], `is a candidate in term ${term} too.`);
       if (this.#story.hadLeader) return { text: `${why} ${name} starts an election in term ${term}.` };
-      return { text: `${name} times out first and becomes a candidate in term ${term}.` };
+      return sentence([name], `times out first and becomes a candidate in term ${term}.`);
     };
     story.tell(
       traceEvent,
@@ -198,7 +207,10 @@ export class Elections {
     if (!this.#story.isNew(`${name} asks in ${term}`)) return;
     const [set] = cluster.count([], name);
     const say = (names: readonly string[]): Statement => ({
-      text: `${list(names)} ${verb(names, 'votes for itself and asks', 'vote for themselves and ask')} the others.`,
+      ...sentence(
+        names,
+        `${verb(names, 'votes for itself and asks', 'vote for themselves and ask')} the others.`,
+      ),
       aside: set
         ? `${capitalized(inWords(set.needed))} of ${inWords(set.voters.length)} are a majority.`
         : null,
@@ -214,7 +226,7 @@ export class Elections {
     const isCurrent = this.#election?.term === term && cluster.server(from).term === term;
     if (!isCurrent || role !== 'candidate' || !this.#isInDetail(to, traceEvent)) return;
     const say = (names: readonly string[]): Statement => ({
-      text: `${list(names)} ${verb(names, 'votes', 'vote')} for ${candidate}.`,
+      ...sentence(names, `${verb(names, 'votes', 'vote')} for ${candidate}.`),
       aside: 'A server votes only once per term.',
       claims: [{ type: 'votedFor', names, candidate }],
     });
@@ -239,7 +251,7 @@ export class Elections {
       'refused',
       [name],
       (names) => ({
-        text: `${list(names)} ${verb(names, 'refuses', 'refuse')} to vote for ${asks}.`,
+        ...sentence(names, `${verb(names, 'refuses', 'refuse')} to vote for ${asks}.`),
         aside: sharedRefusal(names.flatMap((one) => this.#refusals.get(`${one} ${asks}`) ?? [])),
         claims: [mentions(...names, asks), ...inTerm],
       }),
@@ -257,9 +269,9 @@ export class Elections {
     if (packet?.type !== 'Raft' || packet.message.body.type !== 'RequestVoteReply') return;
     const { from, term, body } = packet.message;
     if (!body.granted) return;
-    const text = `${name} ignores ${serverName(from)}’s vote, because it is for term ${term}.`;
+    const said = sentence([name], `ignores ${serverName(from)}’s vote, because it is for term ${term}.`);
     const claims = [mentions(name, serverName(from))];
-    this.#story.tell(traceEvent, 'refused', [name], () => ({ text, claims }), { once: 'old vote' });
+    this.#story.tell(traceEvent, 'refused', [name], () => ({ ...said, claims }), { once: 'old vote' });
   }
 
   #won(traceEvent: TraceEvent, { name, term, votes }: ServerRole): void {
@@ -281,7 +293,7 @@ export class Elections {
           ? null
           : `No leader for ${duration(Math.round(gapUs / 1000) * 1000)}.`;
     this.#story.tell(traceEvent, 'elected', [name], () => ({
-      text: `${name} wins term ${term} with ${shareOf(sets)} votes.`,
+      ...sentence([name], `wins term ${term} with ${shareOf(sets)} votes.`),
       aside,
       claims: [
         ...hasRole([name], 'leader', term),

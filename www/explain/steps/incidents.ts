@@ -1,7 +1,7 @@
 // Tells what happens to the network, what is changed from outside, and how the servers repair their logs afterwards.
 
 import type { Event, Note, ServerRole, TraceEvent, Write } from '../../generated/engine.ts';
-import { type Claim, mentions, type Statement } from '../claims.ts';
+import { type Claim, mentions, type Statement, sentence } from '../claims.ts';
 import { entries, list, serverName, verb } from '../format.ts';
 import {
   type Delivery,
@@ -187,7 +187,10 @@ export class Incidents {
     const body = packet?.type === 'Raft' ? packet.message.body : null;
     if (body?.type !== 'AppendEntries' || body.leaderCommit < append.first) return;
     const say: Say = (names) => ({
-      text: `${list(names)} ${verb(names, 'receives', 'receive')} committed entries that ${verb(names, 'it', 'they')} missed.`,
+      ...sentence(
+        names,
+        `${verb(names, 'receives', 'receive')} committed entries that ${verb(names, 'it', 'they')} missed.`,
+      ),
       claims: [{ type: 'entry', names, index: append.first + append.entries.length - 1, is: 'present' }],
     });
     this.#story.tell(traceEvent, 'learned', [name], say, {
@@ -208,7 +211,7 @@ export class Incidents {
     const claim = (names: readonly string[]): Claim => ({ type: 'removed', names, entries: removed });
     this.#story.removals.push({ atUs: traceEvent.atUs, claim: claim([server.name]) });
     const say: Say = (names) => ({
-      text: `${list(names)} ${verb(names, 'removes', 'remove')} ${what} to match the leader’s log.`,
+      ...sentence(names, `${verb(names, 'removes', 'remove')} ${what} to match the leader’s log.`),
       aside: isHarmless ? `${verb(texts, 'It was', 'They were')} never committed.` : null,
       claims: [claim(names), mentions(...leader)],
     });
@@ -219,12 +222,15 @@ export class Incidents {
     const sender = this.#story.cluster.server(leader);
     const once = `${name} ${because.type} ${sender.name} ${sender.term}`;
     if (because.type === 'StaleTerm') {
-      const text = `${name} refuses a message from ${sender.name}, because ${appendRefusal(because)}.`;
+      const said = sentence(
+        [name],
+        `refuses a message from ${sender.name}, because ${appendRefusal(because)}.`,
+      );
       const claims = [mentions(name, sender.name)];
       this.#tell(
         traceEvent,
         [name],
-        () => ({ text, claims }),
+        () => ({ ...said, claims }),
         once,
         `${sender.name} is old in ${because.theirs}`,
       );
@@ -233,7 +239,7 @@ export class Incidents {
     if (because.type !== 'LogTooShort' && because.type !== 'TermMismatch') return;
     const index = because.prevLogIndex;
     const say = (): Statement => ({
-      text: `${name} refuses ${sender.name}’s message: ${appendRefusal(because)}.`,
+      ...sentence([name], `refuses ${sender.name}’s message: ${appendRefusal(because)}.`),
       aside: `${sender.name} retries from an earlier entry.`,
       claims: [
         because.type === 'LogTooShort'

@@ -1,24 +1,26 @@
 // Tells what befalls servers: they crash, pause, lose their disks, and come back.
 
 import type { Event, ServerRole, TraceEvent } from '../../generated/engine.ts';
-import { mentions } from '../claims.ts';
+import { mentions, type Statement, sentence } from '../claims.ts';
 import { capitalized, list, serverName, verb } from '../format.ts';
 import { isMajority, shareOf } from '../quorum.ts';
 import type { Narration, Say } from './narration.ts';
 
-type Words = readonly [afterOneName: string, afterSeveral: string, isThen?: 'up' | 'down' | 'paused'];
+/** What a server does, or what happens to a part of it. */
+type Predicate = string | { readonly its: string };
+type Words = readonly [afterOneName: Predicate, afterSeveral: string, isThen?: 'up' | 'down' | 'paused'];
 
 const MISHAPS = {
-  Crashed: [' crashed', ' crashed', 'down'],
-  PoweredOff: [' lost power', ' lost power', 'down'],
-  Restarted: [' restarted', ' restarted', 'up'],
-  Paused: [' is paused', ' are paused', 'paused'],
-  Frozen: ['’s machine freezes, and its clock with it', ' freeze, and their clocks with them', 'paused'],
-  Resumed: [' resumed', ' resumed', 'up'],
-  DiskFull: ['’s disk is full, so a write failed', ' have full disks, so their writes failed'],
-  Wiped: [' gets an empty disk', ' get empty disks'],
-  BackedUp: ['’s disk is backed up', ' have their disks backed up'],
-  BackupRestored: [' gets an older copy of its disk', ' get older copies of their disks'],
+  Crashed: ['crashed', 'crashed', 'down'],
+  PoweredOff: ['lost power', 'lost power', 'down'],
+  Restarted: ['restarted', 'restarted', 'up'],
+  Paused: ['is paused', 'are paused', 'paused'],
+  Frozen: [{ its: 'machine freezes, and its clock with it' }, 'freeze, and their clocks with them', 'paused'],
+  Resumed: ['resumed', 'resumed', 'up'],
+  DiskFull: [{ its: 'disk is full, so a write failed' }, 'have full disks, so their writes failed'],
+  Wiped: ['gets an empty disk', 'get empty disks'],
+  BackedUp: [{ its: 'disk is backed up' }, 'have their disks backed up'],
+  BackupRestored: ['gets an older copy of its disk', 'get older copies of their disks'],
 } as const satisfies Readonly<Record<string, Words>>;
 
 /** The commit index is not on disk. */
@@ -67,7 +69,7 @@ export class Mishaps {
     const left = this.#story.cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
     const forgets = type === 'Restarted' && this.#story.cluster.isRaft && this.#story.hadLeader;
     const say: Say = (names) => ({
-      text: `${list(names)}${verb(names, ofOne, ofSeveral)}.`,
+      ...mishapSentence(names, names.length === 1 ? ofOne : ofSeveral),
       aside: is === 'down' ? this.#afterLossOf(names, left) : forgets ? FORGOTTEN_COMMITS : null,
       claims: [
         is ? { type: 'process', names, is } : mentions(...names),
@@ -100,6 +102,12 @@ export class Mishaps {
     const isNews = areEnough && canElect && script.isOpen && cluster.groups.length === 0;
     return [led, isNews && `${capitalized(are)}: still a majority.`].filter(Boolean).join(' ') || null;
   }
+}
+
+function mishapSentence(names: readonly string[], predicate: Predicate): Statement {
+  if (typeof predicate === 'string') return sentence(names, `${predicate}.`);
+  const name = list(names);
+  return { text: `${name}’s ${predicate.its}.`, subject: { name, withPronoun: `Its ${predicate.its}.` } };
 }
 
 const restarts =

@@ -181,10 +181,10 @@ export class Narration {
       !names.some((name) => last.names.includes(name));
     if (once !== undefined && !this.isNew(once) && !joins) return;
     const all = joins ? [...last.names, ...names].sort(byName) : names;
-    const { text, aside: more = null, claims = [] } = say(all);
+    const { text, subject, aside: more = null, claims = [] } = say(all);
     const aside = more !== null && fits(text, more) ? more : null;
     const beganUs = joins ? last.beganUs : atUs;
-    const step = { seq, atUs, untilUs: atUs, kind, text, aside, claims, names: all, topic, beganUs };
+    const step = { seq, atUs, untilUs: atUs, kind, text, subject, aside, claims, names: all, topic, beganUs };
     // Nor does a later event replace the step of such a command.
     const isSameMoment =
       last !== undefined && atUs - last.atUs < (this.script.isByHand(last.atUs) ? 1 : SHORTEST_US);
@@ -268,13 +268,8 @@ export class Narration {
 
 /** Tells two steps of one moment as one. If the second cannot be the aside of the first, returns the one that matters more. */
 function asOneStep(last: Draft, next: Draft): Draft {
-  const { kind, names, text, seq, atUs } = next;
-  const [name] = names;
-  const isSame =
-    name !== undefined &&
-    last.names.join() === name &&
-    [last.text, text].every((one) => one.startsWith(name));
-  const aside = isSame ? `It${text.slice(name.length)}` : text;
+  const { kind, subject, text, seq, atUs } = next;
+  const aside = subject && subject.name === last.subject?.name ? subject.withPronoun : text;
   const isViolation = kind === 'violation' && last.kind !== 'violation' && last.kind !== 'violating';
   if (fits(last.text, aside) && (last.aside === null || (isViolation && last.kind !== 'answered'))) {
     const later = atUs > last.atUs && { seq, atUs, untilUs: atUs }; // before that, the aside is not true yet

@@ -2,7 +2,7 @@
 // that a client sends one after another are one step. After an incident, one request of a slow load is told, to show what has changed.
 
 import type { Event, Operation, Outcome, TraceEvent } from '../../generated/engine.ts';
-import { type Claim, mentions, type Statement } from '../claims.ts';
+import { type Claim, mentions, type Statement, sentence } from '../claims.ts';
 import { committedSentence } from '../commit-reasons.ts';
 import { clientName, inWords, list, serverName, verb } from '../format.ts';
 import { isRead, operationLabel, writtenValue } from '../operation.ts';
@@ -167,14 +167,14 @@ export class Operations {
     else {
       this.#story.watch(traceEvent.atUs, event);
       const isStale = operation.type === 'Read' && operation.mode === 'stale';
-      const asks = `${client} asks ${server} to ${wish(operation)}.`;
+      const asks = sentence([client], `asks ${server} to ${wish(operation)}.`);
       const before = this.#story.steps.at(-1);
       const say = (names: readonly string[]): Statement => {
         const claims = [...(names.length > 1 ? (before?.claims ?? []) : []), waits(client), mentions(server)];
         if (names.length > 2) return { text: `${list(names)} send requests.`, claims };
-        if (names.length > 1 && before) return { text: before.text, aside: asks, claims };
+        if (names.length > 1 && before) return { text: before.text, aside: asks.text, claims };
         return {
-          text: asks,
+          ...asks,
           aside: isStale ? 'Any server may answer, even with a stale value.' : null,
           claims,
         };
@@ -188,7 +188,7 @@ export class Operations {
   #stream(traceEvent: TraceEvent, client: string): void {
     if (traceEvent.atUs === this.#story.incidentUs) return; // the incident has this moment, and the next request will do
     const say = (names: readonly string[]): Statement => ({
-      text: `${list(names)} ${verb(names, 'sends', 'send')} one request after another.`,
+      ...sentence(names, `${verb(names, 'sends', 'send')} one request after another.`),
       claims: [mentions(...names)],
     });
     this.#story.tell(traceEvent, 'requested', [client], say, { topic: 'stream', once: `stream ${client}` });
@@ -205,17 +205,19 @@ export class Operations {
     const hasIt =
       server === asked.at(-1) ||
       this.#open.some((entry) => entry.request === request && serverName(entry.leader) === server);
-    const tell = (once: string, text: string, ...others: string[]) => {
+    const tell = (once: string, predicate: string, ...others: string[]) => {
       if (!this.#story.isNew(`${seq} ${once}`)) return;
       this.#story.watch(traceEvent.atUs, event);
       const claims = [waits(client), mentions(...others)];
-      this.#story.tell(traceEvent, 'requested', [client], () => ({ text, claims }));
+      this.#story.tell(traceEvent, 'requested', [client], () => ({
+        ...sentence([client], predicate),
+        claims,
+      }));
     };
     const boss = cluster.isRaft ? 'leader' : 'coordinator';
-    if (leaders.length === 0)
-      tell('waits', `${client} finds no ${boss}, so it cannot ${wish(operation)} yet.`);
+    if (leaders.length === 0) tell('waits', `finds no ${boss}, so it cannot ${wish(operation)} yet.`);
     else if (leaders.includes(server) && !hasIt && !isRestless)
-      tell(server, `${client} finds the ${boss} ${server}, and asks it to ${wish(operation)}.`, server);
+      tell(server, `finds the ${boss} ${server}, and asks it to ${wish(operation)}.`, server);
   }
 
   /** A server has written something. If it is a leader and a request led to it, that is the entry of the request. */
@@ -239,9 +241,12 @@ export class Operations {
       return;
     const label = operationLabel(request.operation);
     this.#story.tell(traceEvent, 'appended', [leader.name], () => ({
-      text: isExample
-        ? `${leader.name} adds ${label} to its log and sends it out.`
-        : `${leader.name} waits for a majority to confirm ${label}.`,
+      ...sentence(
+        [leader.name],
+        isExample
+          ? `adds ${label} to its log and sends it out.`
+          : `waits for a majority to confirm ${label}.`,
+      ),
       aside: isExample ? 'It is not committed yet.' : null,
       claims: [{ type: 'entry', names: [leader.name], index, is: 'open' }],
     }));
@@ -259,7 +264,7 @@ export class Operations {
     const isStored = isMajority(cluster.count(onDisk));
     if (others.length === 0 || !isStored || !this.#story.isNew('written')) return;
     this.#story.tell(traceEvent, 'written', others, () => ({
-      text: `${list(others)} ${verb(others, 'has', 'have')} ${operationLabel(request.operation)} too.`,
+      ...sentence(others, `${verb(others, 'has', 'have')} ${operationLabel(request.operation)} too.`),
       aside: `${leader} waits until a majority has answered.`,
       claims: [{ type: 'entry', names: holders, index, is: 'present' }, mentions(leader)],
     }));
@@ -387,19 +392,23 @@ export class Operations {
     const { client, operation } = request;
     const isUnseen = goesOn && !isRead(operation);
     if (outcome.type === 'Failed')
-      return {
-        text: `${client} learns that ${isUnseen ? 'its write has failed' : `it could not ${wish(operation)}`}.`,
-      };
+      return sentence(
+        [client],
+        `learns that ${isUnseen ? 'its write has failed' : `it could not ${wish(operation)}`}.`,
+      );
     if (outcome.type === 'Unknown')
       return {
-        text: `${client} stops waiting for an answer.`,
+        ...sentence([client], 'stops waiting for an answer.'),
         aside: isRead(operation)
           ? null
           : `It cannot know whether ${isUnseen ? 'its change' : operationLabel(operation)} will be written.`,
       };
     if (isRead(operation)) return this.#aboutRead(request, outcome);
     return {
-      text: `${client} has its answer: ${writtenValue(operation) === null ? `${operation.key} is deleted` : `${operationLabel(operation)} is written`}.`,
+      ...sentence(
+        [client],
+        `has its answer: ${writtenValue(operation) === null ? `${operation.key} is deleted` : `${operationLabel(operation)} is written`}.`,
+      ),
       aside: operation.type === 'LeaderWrite' ? 'It did not wait for a majority.' : null,
     };
   }
@@ -424,7 +433,7 @@ export class Operations {
     }
     const isAlone = mode !== null && mode !== 'read-index';
     return {
-      text: `${client} reads ${key} and ${value === null ? 'finds no value' : `gets ${value}`}.`,
+      ...sentence([client], `reads ${key} and ${value === null ? 'finds no value' : `gets ${value}`}.`),
       aside: isAlone ? `${server} has answered without asking the others.` : null,
       claims,
     };

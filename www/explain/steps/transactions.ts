@@ -1,8 +1,8 @@
 // Tells two-phase commit: the request for votes, the votes, the decision, and servers that wait for it.
 
 import type { TraceEvent, TransactionChange, TwoPhaseNote, TwoPhaseReason } from '../../generated/engine.ts';
-import { mentions } from '../claims.ts';
-import { list, serverName, verb } from '../format.ts';
+import { mentions, sentence } from '../claims.ts';
+import { serverName, verb } from '../format.ts';
 import { changeText, transactionName } from '../two-phase-names.ts';
 import type { Narration } from './narration.ts';
 
@@ -31,7 +31,7 @@ export class Transactions {
       isYes ? 'votesGranted' : 'refused',
       [serverName(from)],
       (names) => ({
-        text: `${list(names)} ${verb(names, 'votes', 'vote')} ${isYes ? 'yes' : 'no'}.`,
+        ...sentence(names, `${verb(names, 'votes', 'vote')} ${isYes ? 'yes' : 'no'}.`),
         aside: isYes ? `Until the decision, ${key} is locked.` : null,
         claims: [mentions(...names)],
       }),
@@ -49,13 +49,13 @@ export class Transactions {
     switch (note.type) {
       case 'Began':
         story.tell(traceEvent, 'votesRequested', [server], () => ({
-          text: `${server} asks every server to vote on ${what}.`,
+          ...sentence([server], `asks every server to vote on ${what}.`),
           aside: 'A single no stops it.',
         }));
         break;
       case 'GaveUp':
         story.tell(traceEvent, 'refused', [server], () => ({
-          text: `${server} aborts ${what}.`,
+          ...sentence([server], `aborts ${what}.`),
           aside: whyAborted(note.because),
         }));
         break;
@@ -71,7 +71,10 @@ export class Transactions {
           'incident',
           [server],
           (names) => ({
-            text: `${list(names)} ${verb(names, 'is blocked: it has', 'are blocked: they have')} no decision on ${what}.`,
+            ...sentence(
+              names,
+              `${verb(names, 'is blocked: it has', 'are blocked: they have')} no decision on ${what}.`,
+            ),
             aside: `${change.key} stays locked.`,
             claims: [mentions(...names)],
           }),

@@ -597,3 +597,10 @@ test('after a system is chosen, its writes are one step, until the reader does s
   }
   expect(told('@3250ms crash S5\n').filter((text) => text.includes('is committed'))).toHaveLength(1);
 });
+
+test('a second sentence about the same server begins with a pronoun', () => {
+  const at = (first: string, second: string) => told(`raft 1;servers 3;@9ms ${first};@9ms ${second};@1s end`);
+  expect(at('backup S1', 'pause S1')).toContain('S1’s disk is backed up. It is paused.');
+  expect(at('pause S1', 'backup S1')).toContain('S1 is paused. Its disk is backed up.');
+  expect(at('pause S1', 'backup S2')).toContain('S1 is paused. S2’s disk is backed up.');
+});
