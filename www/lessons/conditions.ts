@@ -21,8 +21,7 @@ export interface ConditionContext {
 
 export type Condition = (context: ConditionContext) => boolean;
 
-export interface ParsedCondition {
-  readonly holds: Condition;
+interface Needs {
   /** Whether the condition depends on log entries. The logs are left out otherwise, because they are slow to fetch. */
   readonly needsLogs: boolean;
   /** Whether it may read `since`. */
@@ -31,7 +30,18 @@ export interface ParsedCondition {
   readonly needsClock: boolean;
 }
 
+export interface ParsedCondition extends Needs {
+  readonly holds: Condition;
+}
+
+interface Clause<Test = Condition> extends Partial<Needs> {
+  readonly holds: Test;
+}
+
 type Words = readonly string[];
+type Parser<Test> = (words: Words) => Test;
+/** The definition of a keyword: the parser of its arguments, and its needs if it has any. */
+type Row<Test> = Parser<Test> | (Partial<Needs> & { readonly parse: Parser<Test> });
 type ServerCondition = (server: ServerFrame, frame: Frame) => boolean;
 type FrameCondition = (frame: Frame) => boolean;
 
@@ -67,23 +77,26 @@ const hasPair = (server: ServerFrame, pair: string | null | undefined): boolean 
   server.state.some(({ key, value }) => `${key}=${value}` === pair);
 
 /** The conditions on a server. Unlike the expectations of the same names, `term` and `committed` can ask for at least a number. */
-const SERVER_CONDITIONS: Readonly<Record<string, (words: Words) => ServerCondition>> = {
+const SERVER_CONDITIONS: Readonly<Record<string, Row<ServerCondition>>> = {
   term: numberOf((server) => server.term),
   committed: numberOf((server) => server.commitIndex),
   entries: numberOf((server) => server.lastIndex),
   synced: numberOf((server) => server.syncedIndex),
   snapshot: numberOf((server) => server.snapshot?.lastIndex ?? 0),
   next: numberOf((one, frame) => leadersOf(frame)[0]?.progress.find((to) => to.server === one.id)?.nextIndex),
-  entry: (words) => (server) => server.log.some((entry) => hasContent(entry, words.join(' '))),
+  entry: {
+    needsLogs: true,
+    parse: (words) => (server) => server.log.some((entry) => hasContent(entry, words.join(' '))),
+  },
   voters: (words) => (server) => server.configuration.voters.join(' ') === words.join(' '),
   down: () => (server) => !server.up,
   up: () => (server) => server.up,
-  lease: () => (server) => (server.leaseLeft ?? 0) > 0,
+  lease: { needsClock: true, parse: () => (server) => (server.leaseLeft ?? 0) > 0 },
   unlocked: () => (server) => server.twoPhase?.prepared.length === 0,
 };
 
 /** The conditions on the whole cluster and the run. */
-const GLOBAL_CONDITIONS: Readonly<Record<string, (words: Words) => FrameCondition>> = {
+const GLOBAL_CONDITIONS: Readonly<Record<string, Row<FrameCondition>>> = {
   leaders: countOf(leadersOf),
   crashed: countOf((frame) => frame.servers.filter((server) => !server.up)),
   // A deposed leader cannot commit, a new one soon will.
@@ -91,7 +104,7 @@ const GLOBAL_CONDITIONS: Readonly<Record<string, (words: Words) => FrameConditio
     leadersOf(frame)
       .slice(-1)
       .some((one) => one.lastIndex > one.commitIndex),
-  'deposed-lease': () => (frame) => (leadersOf(frame)[1]?.leaseLeft ?? 0) > 0,
+  'deposed-lease': { needsClock: true, parse: () => (frame) => (leadersOf(frame)[1]?.leaseLeft ?? 0) > 0 },
   'deposed-stale': () => (frame) => {
     const [latest, deposed] = leadersOf(frame);
     return latest?.state.some(({ key, value }) => deposed && !hasPair(deposed, `${key}=${value}`)) ?? false;
@@ -105,9 +118,12 @@ const GLOBAL_CONDITIONS: Readonly<Record<string, (words: Words) => FrameConditio
         commandText({ type: 'set', setting }) ===
         (setting.name === 'rule' ? words : ['set', ...words]).join(' '),
     ),
-  at: (words) => {
-    const wanted = parseTime(words[0]);
-    return (frame) => frame.atUs >= wanted;
+  at: {
+    needsClock: true,
+    parse: (words) => {
+      const wanted = parseTime(words[0]);
+      return (frame) => frame.atUs >= wanted;
+    },
   },
   'equal-timeouts': () => (frame) => {
     const { minUs, maxUs } = settingValue(frame.settings, 'election-timeout');
@@ -116,7 +132,7 @@ const GLOBAL_CONDITIONS: Readonly<Record<string, (words: Words) => FrameConditio
 };
 
 /** The conditions on what has changed since the step began. A reader can meet them with any key, value or server. */
-const CONDITIONS_SINCE: Readonly<Record<string, (words: Words) => Condition>> = {
+const CONDITIONS_SINCE: Readonly<Record<string, Row<Condition>>> = {
   seen: (words) => (context) => context.since.names.has(words.join(' ').replace(' on ', ' ')),
   written: ([how, amount]) => {
     const succeeded = ({ since }: ConditionContext) => since.writes.filter(({ outcome }) => outcome === 'Ok');
@@ -141,17 +157,20 @@ const CONDITIONS_SINCE: Readonly<Record<string, (words: Words) => Condition>> = 
       );
   },
   'gave-up': () => (context) => context.since.writes.some((write) => write.outcome === 'Unknown'),
-  'lost-write':
-    () =>
-    ({ frame, since }) => {
-      const isSomewhere = (wanted: string) =>
-        frame.servers.some(
-          (one) => hasPair(one, wanted) || one.log.some((entry) => hasContent(entry, wanted)),
+  'lost-write': {
+    needsLogs: true,
+    parse:
+      () =>
+      ({ frame, since }) => {
+        const isSomewhere = (wanted: string) =>
+          frame.servers.some(
+            (one) => hasPair(one, wanted) || one.log.some((entry) => hasContent(entry, wanted)),
+          );
+        return since.writes.some(
+          ({ outcome, pair }) => outcome === 'Ok' && pair !== null && !isSomewhere(pair),
         );
-      return since.writes.some(
-        ({ outcome, pair }) => outcome === 'Ok' && pair !== null && !isSomewhere(pair),
-      );
-    },
+      },
+  },
   'stored-unknown':
     () =>
     ({ frame, start, since }) => {
@@ -211,39 +230,47 @@ const clientCondition =
 export function parseCondition(text: string): ParsedCondition {
   const clauses = text.split(' and ').map(parseClause);
   return {
-    holds: (context) => clauses.every((holds) => holds(context)),
-    needsLogs: /\b(entry|lost-write)\b/.test(text),
-    needsEvents: text.split(/\s+/).some((word) => Object.hasOwn(CONDITIONS_SINCE, word)),
-    needsClock: /\b(at|lease)\b/.test(text),
+    holds: (context) => clauses.every(({ holds }) => holds(context)),
+    needsLogs: clauses.some((clause) => clause.needsLogs),
+    needsEvents: clauses.some((clause) => clause.needsEvents),
+    needsClock: clauses.some((clause) => clause.needsClock),
   };
 }
 
-function parseClause(text: string): Condition {
+function parseClause(text: string): Clause {
   const words = text.trim().split(/ +/);
   if (words[0] === 'not') {
-    const holds = parseClause(words.slice(1).join(' '));
-    return (context) => !holds(context);
+    const clause = parseClause(words.slice(1).join(' '));
+    return { ...clause, holds: (context) => !clause.holds(context) };
   }
   const isSome = words[0] === 'some';
   const [name = '', ...args] = isSome ? words.slice(1) : words;
-  if (/^C\d$/.test(name)) return clientCondition(name, args.join(' '));
-  const ofFrame = isSome ? undefined : GLOBAL_CONDITIONS[name]?.(args);
-  if (ofFrame) return ({ frame }) => ofFrame(frame);
-  const sinceStart = isSome ? undefined : CONDITIONS_SINCE[name]?.(args);
-  if (sinceStart) return sinceStart;
+  if (/^C\d$/.test(name)) return { holds: clientCondition(name, args.join(' ')) };
+  const ofFrame = isSome ? undefined : parseRow(GLOBAL_CONDITIONS[name], args);
+  if (ofFrame) return { ...ofFrame, holds: ({ frame }) => ofFrame.holds(frame) };
+  const sinceStart = isSome ? undefined : parseRow(CONDITIONS_SINCE[name], args);
+  if (sinceStart) return { ...sinceStart, needsEvents: true };
   const on = args.indexOf('on');
   const ids = on < 0 ? null : args.slice(on + 1);
   const values = on < 0 ? args : args.slice(0, on);
   const isFate = name === 'entry' && /^\d+$/.test(values[0] ?? ''); // such as `entry 2 safe`
-  const own = isFate ? undefined : SERVER_CONDITIONS[name]?.(values);
+  const own = isFate ? undefined : parseRow(SERVER_CONDITIONS[name], values);
   const expectation = [name, ...values].join(' ');
   if (!own && !EXPECTATIONS.some((word) => word === name)) throw new Error(`there is no condition "${name}"`);
-  if (!own && !isSome && ids === null) return ({ session }) => session.holds(expectation);
-  return ({ frame, session }) => {
+  if (!own && !isSome && ids === null) return { holds: ({ session }) => session.holds(expectation) };
+  const holds: Condition = ({ frame, session }) => {
     const servers = frame.servers.filter(({ id, up }) => (ids ? ids.includes(id) : up || name === 'down'));
-    const holds = (server: ServerFrame) =>
-      own?.(server, frame) ?? session.holds(`${expectation} on ${server.id}`);
+    const holdsOn = (server: ServerFrame) =>
+      own?.holds(server, frame) ?? session.holds(`${expectation} on ${server.id}`);
     // The condition must hold for at least one server. If all are down, "entries 0" does not hold.
-    return isSome ? servers.some(holds) : servers.length > 0 && servers.every(holds);
+    return isSome ? servers.some(holdsOn) : servers.length > 0 && servers.every(holdsOn);
   };
+  return { ...own, holds };
+}
+
+function parseRow<Test>(row: Row<Test> | undefined, words: Words): Clause<Test> | undefined {
+  if (row === undefined) return undefined;
+  if (typeof row === 'function') return { holds: row(words) };
+  const { parse, ...needs } = row;
+  return { ...needs, holds: parse(words) };
 }

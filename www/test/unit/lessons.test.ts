@@ -382,3 +382,13 @@ test.each(['at 5ms', 'lease on S1', 'some entry x=1', 'written', 'split', 'next 
     expect(results.size).toBe(2);
   },
 );
+
+test.each([
+  ['whole and not deposed-lease', { needsClock: true }],
+  ['some lease and entry x=1', { needsClock: true, needsLogs: true }],
+  ['not lost-write', { needsLogs: true, needsEvents: true }],
+  ['entry at=lease', { needsLogs: true }],
+])('the needs of "%s" follow from its keywords, not their arguments', (text, needs) => {
+  const none = { needsLogs: false, needsEvents: false, needsClock: false };
+  expect(parseCondition(text)).toMatchObject({ ...none, ...needs });
+});
