@@ -35,9 +35,7 @@ export const titleButton = (
 /** The title of the scenario. It opens the gallery. */
 export function scenarioTitle(props: PageProps): TemplateResult {
   const { viewModel, state } = props;
-  // A lesson keeps its title, as it does in links.
-  const titles = state.scene.mode.type === 'lesson' ? null : PARTS.yourRun.value;
-  const title = titles?.titleOf(viewModel, state) ?? viewModel.frame.title;
+  const title = PARTS.yourRun.value?.titleOf(viewModel, state) ?? viewModel.frame.title;
   if (state.isQuestionSet) return html`${title}`;
   return titleButton(props, title || 'Your scenario', 'scenarios', 'Choose a scenario');
 }

@@ -27,15 +27,28 @@ interface Change {
 /** The page asks in each frame. The key is the scenario as it was opened, because a page can have several playgrounds. */
 const latest = new WeakMap<Scenario, { readonly text: string; readonly change: Change | null }>();
 
+/** A lesson recognises its run by the title, so the run keeps it on the page and in links. */
+const isInLesson = ({ scene }: State): boolean => scene.mode.type === 'lesson';
+
 /** The title to show. Empty if the scenario has none, and is unchanged. */
-export function titleOf(run: Run, state: State): string {
+export const titleOf = (run: Run, state: State): string =>
+  isInLesson(state) ? run.scenario.title : standaloneTitle(run, state);
+
+/** The name of a shared link, embed or file. */
+export function sharedTitle(run: Run, state: State): string {
+  const lesson = isInLesson(state) ? state.lessonProgress?.lesson : null;
+  return lesson?.title ?? (standaloneTitle(run, state) || 'Raft Playground');
+}
+
+/** The title of the run outside a lesson. */
+function standaloneTitle(run: Run, state: State): string {
   const change = latestChange(run, state);
   return change === null ? run.scenario.title : YOUR_RUN + (harmIn(run.frame, state) ?? change.deeds);
 }
 
-/** The same run, event for event, with that title. */
+/** The same run, event for event, with the title that the page shows. */
 export function titledText(run: Run, state: State): string {
-  return latestChange(run, state) === null
+  return isInLesson(state) || latestChange(run, state) === null
     ? run.text
     : editScenario(run.text, { title: titleOf(run, state) });
 }
@@ -48,7 +61,7 @@ export function sharedText(run: Run, state: State): string {
   // Captions count for the fingerprint, so a link that is only passed on keeps them.
   const author = text === state.written.canonicalAtOpening ? null : change.borrowed;
   return editScenario(text, {
-    title: titleOf(run, state),
+    title: standaloneTitle(run, state),
     ...(author && { script: withoutCaptionsOf(author, scenario.script) }),
   });
 }

@@ -54,9 +54,8 @@ export function currentLink(store: Store, run: Run, controller?: Controller): ((
       otherBranchName: compared === null ? null : (branches.names[compared] ?? null),
       ...ofMode.history,
     };
-    // A lesson recognises its run by the title.
-    const titles = scene.mode.type === 'lesson' ? null : PARTS.yourRun.value;
-    const titled = titles?.titledText({ scenario: parseScenario(text), text, frame }, state) ?? text;
+    const titled =
+      PARTS.yourRun.value?.titledText({ scenario: parseScenario(text), text, frame }, state) ?? text;
     const linked = { text: titled, builtIn: titled === written.canonicalAtOpening ? preset : null };
     return { run: ofMode.needsRun ? linked : null, scene: { ...stated, history } };
   };

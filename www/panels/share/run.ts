@@ -19,7 +19,7 @@ import { DEFAULT_SPEED, SPEEDS, speedLabel } from '../../scene/speed.ts';
 import { joinUrl, type SceneLink, urlOf } from '../../scene/url.ts';
 import { VIEW_NAMES } from '../../state/layout.ts';
 import { stagePanelOf } from '../../state/state.ts';
-import { sharedText, titleOf } from '../../state/your-run.ts';
+import { sharedText, sharedTitle } from '../../state/your-run.ts';
 import type { PageProps } from '../card.ts';
 import { fileName, readFile } from '../scenario-file.ts';
 import { type Chosen, checkbox, type Shareable, selectOption } from './form.ts';
@@ -61,13 +61,8 @@ export async function snippetOf(link: SceneLink, title: string, withFingerprint:
   return { title, url, scene: link.scene, text: link.run?.text };
 }
 
-export function sharedTitle({ viewModel, state }: PageProps): string {
-  const lesson = state.scene.mode.type === 'lesson' ? state.lessonProgress?.lesson : null;
-  return lesson?.title ?? (titleOf(viewModel, state) || 'Raft Playground');
-}
-
 export function shareableRun(props: PageProps, shown: SceneLink): Shareable<Options> {
-  const title = sharedTitle(props);
+  const title = sharedTitle(props.viewModel, props.state);
   return {
     about: 'For chats, emails and bookmarks. Nothing is uploaded.',
     ifTooLong: TOO_LONG,

@@ -5,10 +5,11 @@ import { AsyncDirective, directive } from 'lit-html/async-directive.js';
 import { withFigure } from '../../../export/figure-files.ts';
 import type { Scenario } from '../../../generated/engine.ts';
 import { elementHeight, reservedStyle, USUAL_WIDTHS } from '../../../state/figure/height.ts';
+import { sharedTitle } from '../../../state/your-run.ts';
 import type { PageProps } from '../../card.ts';
 import { copyBox } from '../copy-box.ts';
 import { type ShareTab, TAB_FORMATS } from '../form.ts';
-import { sharedTitle, snippetOf, TOO_LONG } from '../run.ts';
+import { snippetOf, TOO_LONG } from '../run.ts';
 import type { Snippet } from '../snippets.ts';
 import { choices } from './choices.ts';
 import { type ClipEnd, clipTrack } from './clip.ts';
@@ -59,7 +60,7 @@ class FigureEditor extends AsyncDirective {
 
   render(given: FigureEditorProps): TemplateResult {
     const { tab, chooseFigure } = given;
-    const title = sharedTitle(given.props);
+    const title = sharedTitle(given.props.viewModel, given.props.state);
     const before: FigureEditorProps | undefined = this.#given;
     this.#given = given;
     if (!before) this.#start(given.props);
