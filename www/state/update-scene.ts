@@ -48,14 +48,12 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
     case 'selectionCleared':
       return unselected(state);
     case 'eventsDiscarded':
-      return scene.selection && 'seq' in scene.selection && scene.selection.seq >= action.fromSeq
-        ? unselected(state)
-        : {};
+      return withoutStaleSelection(state, action.fromSeq);
     case 'partitionStarted':
       return { selection: null };
     case 'branchChosen':
     case 'branchRemoved':
-      return onOtherBranch(scene);
+      return withoutStaleSelection(state);
     case 'violationDismissed':
       return { dismissedViolation: action.seq };
 
@@ -104,7 +102,7 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
       if (state.figure) return NO_FIGURE; // its fields were chosen for another run
       return isLive(state) ? { playing: playsAfterCommand(state) } : {};
     case 'scenarioOpened':
-      return action.typed ? onOtherBranch(scene) : inOtherRun(state, action.written !== null);
+      return action.typed ? withoutStaleSelection(state) : inOtherRun(state, action.written !== null);
     case 'scenarioRefused':
       return action.typed ? {} : { ...withEditor(scene, true), playing: false };
 
@@ -193,10 +191,15 @@ function unselected({ scene: { tab, sheet }, layout }: State): Changes {
   };
 }
 
-/** Messages, events and log entries exist only on one branch. Servers, clients and links exist on all of them. */
-function onOtherBranch({ selection }: Scene): Changes {
-  const isGone = selection?.type === 'message' || selection?.type === 'event' || selection?.type === 'entry';
-  return { messagesOf: null, ...(isGone && { selection: null }) };
+/**
+ * Clears a selection that is gone with the events from `fromSeq` on. Servers, clients and links always stay.
+ * A selected entry does not say which event wrote it, so it goes only if all events do.
+ */
+function withoutStaleSelection(state: State, fromSeq = 0): Changes {
+  const { selection } = state.scene;
+  if (selection && 'seq' in selection && selection.seq >= fromSeq) return unselected(state);
+  if (fromSeq > 0) return {};
+  return selection?.type === 'entry' ? unselected(state) : { messagesOf: null };
 }
 
 function inOtherRun({ scene, asking, covered }: State, isOtherScenario: boolean): Changes {

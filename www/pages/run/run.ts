@@ -3,6 +3,7 @@
 import { type Engine, isRefusal, type Session } from '../../engine/engine.ts';
 import { watchProgram } from '../../engine/prepare.ts';
 import type { Sliced } from '../../engine/sliced.ts';
+import type { TraceEvent } from '../../generated/engine.ts';
 import { catalogNameOf } from '../../scenario/catalog.ts';
 import { isMainViolationAhead } from '../../scenario/expected-violation.ts';
 import { titleSourceOf } from '../../scenario/links.ts';
@@ -151,7 +152,8 @@ export class Run {
   undo(): void {
     const selected = this.#selectedEvent();
     if (this.#session?.undo()) {
-      if (this.#selectedEvent() !== selected) this.#store.apply({ type: 'selectionCleared' });
+      if (selected && JSON.stringify(this.#selectedEvent()) !== JSON.stringify(selected))
+        this.#store.apply({ type: 'eventsDiscarded', fromSeq: selected.seq });
       this.moved();
       return;
     }
@@ -165,10 +167,10 @@ export class Run {
     if (draft !== null) this.#store.dispatch({ type: 'draftEdited', text: draft });
   }
 
-  /** The selected event or message as a string. A selection holds only its number, which can mean another event on another branch. */
-  #selectedEvent(): string {
+  /** The selected event, or the one that sent the selected message. A selection holds only its number, which can mean another event on another branch. */
+  #selectedEvent(): TraceEvent | undefined {
     const { selection } = this.#store.state.scene;
-    return selection && 'seq' in selection ? JSON.stringify(this.#session?.events(selection.seq, 1)) : '';
+    return selection && 'seq' in selection ? this.#session?.events(selection.seq, 1)[0] : undefined;
   }
 
   /** Returns to the previous run as the reader left it, with its branches. `current` says what becomes of this one. */
