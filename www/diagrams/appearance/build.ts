@@ -40,7 +40,7 @@ function build(fields: AppearanceFields): Appearance {
   const layers: ClusterLayer[] = [];
   if (show.includes('regions') && regions.length > 0)
     layers.push(
-      regionsLayer(regions.map(({ name, members }) => ({ name: names.get(name) ?? name, members }))),
+      regionsLayer(regions.map(({ name, members }) => ({ name, title: names.get(name) ?? name, members }))),
     );
   if (show.includes('voters')) layers.push(VOTERS);
   if (show.includes('links')) layers.push(LINKS);

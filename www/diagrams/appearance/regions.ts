@@ -3,7 +3,7 @@
 import { svg } from 'lit-html';
 import type { Frame } from '../../generated/engine.ts';
 import type { ClusterLayer } from '../appearance.ts';
-import { editableName, nameOf } from '../appearance.ts';
+import { editableName } from '../appearance.ts';
 import { areApart, type ClusterLayout } from '../cluster/layout.ts';
 import { sideOf } from '../cluster/partition-sides.ts';
 import { membersOf, type Zone } from '../cluster/zones.ts';
@@ -16,31 +16,35 @@ export interface NamedRegion {
   readonly members: readonly string[];
 }
 
-export const regionsLayer = (regions: readonly NamedRegion[]): ClusterLayer => ({
+interface TitledRegion extends NamedRegion {
+  readonly title: string;
+}
+
+export const regionsLayer = (regions: readonly TitledRegion[]): ClusterLayer => ({
   room: {},
   zones: (frame) => regionZones(regions, frame),
   place({ layout, ui }) {
-    const idOf = (title: string) => regions.find(({ name }) => nameOf(ui, name) === title)?.name;
-    const titles = layout.grounds.flatMap(({ title, box }) =>
-      title ? { title, x: round(box.x + box.width / 2), y: round(box.y + TITLE.height) } : [],
+    const titles = layout.grounds.flatMap(({ title, region, box }) =>
+      title ? { title, region, x: round(box.x + box.width / 2), y: round(box.y + TITLE.height) } : [],
     );
     return {
       boxes: titles.map((at) => lineBox(at, textWidth(at.title, TITLE.size, true))),
       draw: () => svg`<g class="regions" aria-hidden="true"><path class="divide" d=${divides(layout)} />
-        ${titles.map(({ title, x, y }) => svg`<text data-name=${editableName(ui, idOf(title))} x=${x} y=${y} font-size=${TITLE.size}>${title}</text>`)}</g>`,
+        ${titles.map(({ title, region, x, y }) => svg`<text data-name=${editableName(ui, region)} x=${x} y=${y} font-size=${TITLE.size}>${title}</text>`)}</g>`,
     };
   },
 });
 
 /** A partition that runs through a region gives it a box on each side. The boxes of one side stand together. */
-function regionZones(regions: readonly NamedRegion[], frame: Frame): Zone[] {
+function regionZones(regions: readonly TitledRegion[], frame: Frame): Zone[] {
   const ids = [...frame.servers, ...frame.clients].map(({ id }) => id);
   const others = {
     name: '',
+    title: '',
     members: ids.filter((id) => !regions.some(({ members }) => members.includes(id))),
   };
   const bySide = new Map<number, Zone[]>();
-  for (const { name: title, members } of [...regions, others]) {
+  for (const { name, title, members } of [...regions, others]) {
     const present = ids.filter((id) => members.includes(id));
     // A client that reaches all sides needs no box of its own.
     const placeOf = (id: string) =>
@@ -50,7 +54,7 @@ function regionZones(regions: readonly NamedRegion[], frame: Frame): Zone[] {
       const kind = side >= 0 ? 'island' : title ? 'site' : 'whole';
       bySide.set(side, [
         ...(bySide.get(side) ?? []),
-        { kind, title, servers: here('S'), clients: here('C') },
+        { kind, title, region: name, servers: here('S'), clients: here('C') },
       ]);
     }
   }

@@ -11,6 +11,8 @@ export interface Zone {
   readonly kind: 'whole' | 'island' | 'site' | 'between';
   /** The name of the region, if the zone is one or a part of one. */
   readonly title?: string;
+  /** The region's name in the scenario. An author can give it another title. */
+  readonly region?: string;
   readonly servers: readonly string[];
   readonly clients: readonly string[];
 }
