@@ -29,12 +29,12 @@ const completionSource =
     const hasNextWord = (label: string) => !nextWords([...words, label]).has(null);
     return {
       from,
-      options: options.map(({ label, detail, description }, n) => ({
+      options: options.map(({ label, detail, description, isDefault }, n) => ({
         label,
         detail,
         apply: hasNextWord(label) ? `${label} ` : label,
         // A setting is mostly for all servers and links, so its value comes before their names.
-        boost: detail === 'default' ? MAX_BOOST : Math.max(-MAX_BOOST, MAX_BOOST - 1 - n),
+        boost: isDefault ? MAX_BOOST : Math.max(-MAX_BOOST, MAX_BOOST - 1 - n),
         description,
       })),
     };

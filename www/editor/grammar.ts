@@ -26,6 +26,8 @@ export interface WordHelp {
   /** Example arguments, limits or the default. */
   readonly detail: string;
   readonly description: string;
+  /** Whether it is the default value of a setting. */
+  readonly isDefault?: boolean;
 }
 
 /** The words that can stand at a position in the text. */
@@ -337,7 +339,9 @@ function optionsFor(
   }
   const setting = SETTINGS.find(({ name }) => words.includes(name) && words.includes('set'));
   if (description !== undefined)
-    return setting ? [{ label: setting.initial, detail: 'default', description: setting.description }] : [];
+    return setting
+      ? [{ label: setting.initial, detail: 'default', description: setting.description, isDefault: true }]
+      : [];
   const help = HELP.get(`${helpScope(words)} ${expected}`);
   return [help ?? { label: expected, detail: '', description: setting?.description ?? '' }];
 }

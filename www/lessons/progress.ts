@@ -108,6 +108,8 @@ export interface QuizVerdict {
 
 /** A command that a task shows as a button. */
 export interface OfferedCommand {
+  /** Equal for repetitions of a command, also with another client or value. */
+  readonly key: string;
   readonly label: string;
   /** As in a scenario, but without a time. Several commands have a line each. */
   readonly line: string;

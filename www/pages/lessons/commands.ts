@@ -14,10 +14,11 @@ export const offeredCommands = (
   context: ConditionContext | null,
 ): readonly OfferedCommand[] =>
   buttons.flatMap(({ label, command, when, replayFromUs }): OfferedCommand[] => {
-    if (replayFromUs !== null) return [{ label, line: command, replayFromUs }];
+    if (replayFromUs !== null) return [{ key: command, label, line: command, replayFromUs }];
     if (context === null || (when !== null && !when(context))) return [];
-    const [words, line] = [label, command].map((text) => withNames(text, context.frame));
-    return words && line ? [{ label: words, line, replayFromUs }] : [];
+    const general = command.replace(/\b(CLIENT|PAIR)\b/g, '');
+    const [key, words, line] = [general, label, command].map((text) => withNames(text, context.frame));
+    return key && words && line ? [{ key, label: words, line, replayFromUs }] : [];
   });
 
 /** *Do it for me* gives one command in this time, so that the reader can follow, and repeats a command only after the longer time. */
@@ -26,19 +27,18 @@ const HELP_REPEAT_US = 600_000;
 
 /** Chooses the commands with which *Do it for me* completes a task. */
 export class TaskHelper {
-  /** When it last gave each command, by its button's label, and any command. */
+  /** When it last gave each command, by its key, and any command. */
   readonly #given = new Map<string, number>();
   #lastGivenUs = Number.NEGATIVE_INFINITY;
 
   /** The first offered command that was not given lately; `undefined` if it is too early for another one. */
   choose(atUs: number, offered: () => readonly OfferedCommand[]): OfferedCommand | undefined {
     if (atUs < this.#lastGivenUs + HELP_PAUSE_US) return undefined;
-    const keyOf = ({ label }: OfferedCommand) => label.replace(/=.*/, ''); // a write with another value is the same command
     const next = offered().find(
-      (one) => atUs >= (this.#given.get(keyOf(one)) ?? Number.NEGATIVE_INFINITY) + HELP_REPEAT_US,
+      (one) => atUs >= (this.#given.get(one.key) ?? Number.NEGATIVE_INFINITY) + HELP_REPEAT_US,
     );
     if (!next) return undefined;
-    this.#given.set(keyOf(next), atUs);
+    this.#given.set(next.key, atUs);
     this.#lastGivenUs = atUs;
     return next;
   }

@@ -57,7 +57,7 @@ export function faults(panel: Panel): TemplateResult {
   return html`${targetRow(panel, isRaft ? 'Leader' : 'Coordinator')}
     <p class="soft">${chosen.length === 0 ? 'There is no leader. Select servers.' : chosen.map((server) => `${server.id}: ${stateText(server, frame)}`).join('; ')}</p>
     <div class="buttons three">${BUTTONS.map(buttonFor)}</div>
-    ${allUp(frame) ? nothing : faultButton('restart', [fault('restart', idsOf(frame.servers.filter((server) => !server.up)))], panel, { text: 'Restart all' })}
+    ${allUp(frame) ? nothing : faultButton('restart', [fault('restart', idsOf(frame.servers.filter((server) => !server.up)))], panel, { id: 'restart-all', text: 'Restart all' })}
     ${isRaft ? leadership(panel, chosen) : nothing}`;
 }
 

@@ -25,6 +25,8 @@ export interface ButtonOptions {
   readonly disabled?: boolean;
   /** The text on the button, if it differs from the label of the command. */
   readonly text?: string;
+  /** Tells apart several buttons for the same command. */
+  readonly id?: string;
   /** The name for screen readers, if the visible text is not enough without its surroundings. Begins with the visible text. */
   readonly label?: string;
 }
@@ -77,7 +79,7 @@ export function commandWithHelp(
   options: ButtonOptions = {},
 ): TemplateResult {
   const words = options.text ?? label;
-  const id = `${name}-${words.replace(/\W/g, '')}`;
+  const id = `command-${options.id ?? name}`;
   const button = html`<button type="button" class="button ${options.kind ?? ''}" aria-describedby="says-${id}" aria-label=${options.label ?? nothing}
     ?disabled=${options.disabled ?? false} @click=${() => panel.dispatch(giving(commands))}>${words}</button>`;
   return withExplanation(id, button, description, options.disabled ? [] : commands, panel);

@@ -9,8 +9,6 @@ import { playButton, progressDots } from '../stage/parts.ts';
 import { takeFocus } from './take-focus.ts';
 import type { LessonView } from './view.ts';
 
-const HINT = 'Show a hint';
-
 export function stageControls(view: LessonView): TemplateResult {
   const { lesson, step, screen, explained, phase, state, act } = view;
   const at = lesson.steps.indexOf(step);
@@ -67,11 +65,11 @@ export function helpButton({ phase, step, state, act }: LessonView): TemplateRes
 
 export function largeButton(view: LessonView): TemplateResult {
   const { state, progress, phase } = view;
-  const [label, press] = wayOn(view);
+  const [label, press, givesHint] = wayOn(view);
   const isOnStage = state.scene.view === 'stage';
   const key = phase === 'task' || phase === 'end' ? 'Enter' : isOnStage ? '→' : 'G';
   // Neither a double click nor a held key skips a text.
-  return html`<button type="button" class="button primary ${label === HINT ? 'gives-hint' : ''}" title="Key: ${key}" data-keys="enter"
+  return html`<button type="button" class="button primary ${givesHint ? 'gives-hint' : ''}" title="Key: ${key}" data-keys="enter"
     ${takeFocus(progress.focusRequests, isOnStage && !state.isEmbedded && !hasDialog(state) && state.scene.selection === null && state.site === null)}
     @keydown=${(event: KeyboardEvent) => event.repeat && event.key === 'Enter' && event.preventDefault()}
     @click=${(event: MouseEvent) => event.detail !== 2 && press()}>${label}</button>`;
@@ -87,7 +85,7 @@ function wayOn({
   viewModel,
   dispatch,
   act,
-}: LessonView): [label: string, press: () => void] {
+}: LessonView): [label: string, press: () => void, givesHint?: boolean] {
   const next = () => act({ type: 'next' });
   const [offered, following] = [progress.offered[0], nextLesson(progress)];
   if (phase === 'own') return ['Back to the lesson', next];
@@ -102,7 +100,7 @@ function wayOn({
   if (phase === 'end') return ['All lessons', () => dispatch(SHOW_LESSONS)];
   if (phase === 'task' && viewModel.frame.ended) return ['Try again', () => act({ type: 'again' })];
   if (phase === 'task' && offered && step.goal?.controls.length && !progress.isHintShown)
-    return [HINT, () => act({ type: 'hint' })];
+    return ['Show a hint', () => act({ type: 'hint' }), true];
   if (phase === 'task' && offered) return [`${offered.label} ▸`, () => act({ type: 'press', offered })];
   if (state.scene.playing) return ['Skip ahead ▸', next];
   return [phase === 'task' ? 'Let time run ▸' : 'Continue ▸', next];

@@ -77,7 +77,7 @@ function beginsWithHeader([first, ...others]: readonly Row[]): boolean {
   if (first === undefined || others.length === 0) return false;
   if (first.isAboveRule || NAMES_INDEXES.test(first.name)) return !/^s\d$/i.test(first.name);
   const indexes = termsIn(first);
-  if (indexes.length === 0 || !countsUp(indexes) || !first.place.startsWith('Line')) return false;
+  if (indexes.length === 0 || !countsUp(indexes) || !first.isStacked) return false;
   if (first.name !== '') return NAMES_SERVERS.test(first.name) || /^(logs?|entry|entries)$/i.test(first.name);
   if (others.every(({ name }) => name !== '')) return true;
   return indexes.length > 5 && !others.some((row) => termsIn(row).slice(0, 3).join() === '1,2,3');

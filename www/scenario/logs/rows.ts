@@ -11,6 +11,8 @@ export interface Unreadable {
 export interface Row {
   /** Where the text has it: `Line 2`, or `Log 2` if all logs are on one line. */
   readonly place: string;
+  /** Whether the text has its rows one below the other. */
+  readonly isStacked: boolean;
   /** Empty if the row has no name. */
   readonly name: string;
   /** An empty cell is a gap in a table. */
@@ -19,7 +21,7 @@ export interface Row {
   readonly isAboveRule: boolean;
 }
 
-interface Line extends Pick<Row, 'place' | 'isAboveRule'> {
+interface Line extends Pick<Row, 'place' | 'isStacked' | 'isAboveRule'> {
   readonly text: string;
 }
 
@@ -149,6 +151,7 @@ function linesOf(text: string, readings: Readings): Line[] {
     (kept.length === 1 ? logsOnLine(line, readings) : line.replace(REMARK, '').split('/')).map((log, n) => ({
       text: withoutVariables(log.replace(REMARK, '')),
       place: kept.length === 1 ? `Log ${n + 1}` : `Line ${i + 1}`,
+      isStacked: kept.length > 1,
       isAboveRule: i === kept[0]?.i && kept.length > 1 && isAboveRule(i),
     })),
   );
@@ -199,6 +202,7 @@ function transposed(lines: readonly Line[]): readonly Line[] {
   return columns.map((at, n) => ({
     text: `${heads[at]}:${rows.map((cells) => cells[at] ?? '').join('|')}`,
     place: `Column ${n + 1} of the logs`,
+    isStacked: false,
     isAboveRule: false,
   }));
 }
