@@ -24,12 +24,14 @@ pub struct RefusedOrder {
     pub why: String,
     /// What came of it: `was not carried out`, `had no effect`.
     pub(crate) outcome: &'static str,
+    /// Whether the trace only says that the leader was to stop, so that `command` is not a line of a scenario.
+    is_stop: bool,
 }
 
 impl RefusedOrder {
     /// The command as the scenario has it, also where the trace does not tell.
     pub(crate) fn as_written(&self, scenario: &Scenario) -> String {
-        if self.command == STOP {
+        if self.is_stop {
             for timed in &scenario.script {
                 if let Command::Fault(Fault::Crash | Fault::PowerOff | Fault::Pause, ids) = &timed.command
                     && ids[..] == [LEADER]
@@ -46,9 +48,10 @@ impl RefusedOrder {
     #[must_use]
     pub fn text(&self) -> String {
         let at = self.at.0 / 1000;
-        let order = match self.command.as_str() {
-            STOP => format!("The command to {STOP}"),
-            line => format!("`{line}`"),
+        let order = if self.is_stop {
+            format!("The command to {STOP}")
+        } else {
+            format!("`{}`", self.command)
         };
         format!("{order} at {at} ms {}: {}.", self.outcome, self.why)
     }
@@ -94,7 +97,7 @@ impl Orders {
             }
             Event::OrderLost { order, because } => {
                 let (server, why) = why_lost(*because);
-                self.refuse(event.at, command(order, server), why);
+                self.refuse(event.at, order, server, why);
             }
             Event::Noted { server, note } => self.note(*server, note, event.cause),
             _ => {}
@@ -118,18 +121,19 @@ impl Orders {
                 if let Some(why) = why_refused(note, server)
                     && let Some((_, at, order)) = answered()
                 {
-                    self.refuse(*at, command(order, server), why);
+                    self.refuse(*at, &order.clone(), server, why);
                 }
             }
         }
     }
 
-    fn refuse(&mut self, at: WorldTime, command: String, why: String) {
+    fn refuse(&mut self, at: WorldTime, order: &Order, server: NodeId, why: String) {
         self.refused.push(RefusedOrder {
             at,
-            command,
+            command: command(order, server),
             why,
             outcome: NOT_CARRIED_OUT,
+            is_stop: matches!(order, Order::Stop),
         });
     }
 }
@@ -149,6 +153,7 @@ pub fn ignored_commands(world: &World, end: WorldTime) -> Vec<RefusedOrder> {
                 NoEffect::NotVoter => "started no election",
                 _ => "had no effect",
             },
+            is_stop: false,
         });
     }
     ignored

@@ -79,6 +79,7 @@ impl Transfers {
                 command: Command::Transfer(transfer.from, transfer.to).to_string(),
                 why: transfer.failure.clone()?,
                 outcome: NOT_CARRIED_OUT,
+                is_stop: false,
             })
         })
     }

@@ -3,18 +3,18 @@
 use raft_core::{Change, ChangeRefusal, NodeId, Note, TransferRefusal};
 use raft_trace::{Order, OrderLostBecause};
 
-/// What an order asks for. Begins with a verb.
-fn action(order: &Order) -> String {
+/// What an order asks for: a verb, and what follows it.
+fn action(order: &Order) -> (&'static str, String) {
     match order {
-        Order::Snapshot => "take a snapshot".into(),
-        Order::Stop => "stop".into(),
-        Order::Command { command } => format!("get the command {command}"),
-        Order::Transfer { to } => format!("transfer to {to}"),
+        Order::Snapshot => ("take", " a snapshot".into()),
+        Order::Stop => ("stop", String::new()),
+        Order::Command { command } => ("get", format!(" the command {command}")),
+        Order::Transfer { to } => ("transfer", format!(" to {to}")),
         Order::Change { change } => match change {
-            Change::AddVoter(id) => format!("add {id}"),
-            Change::AddLearner(id) => format!("add {id} as learner"),
-            Change::Remove(id) => format!("remove {id}"),
-            Change::Voters(ids) => format!("make voters {}", names(ids)),
+            Change::AddVoter(id) => ("add", format!(" {id}")),
+            Change::AddLearner(id) => ("add", format!(" {id} as learner")),
+            Change::Remove(id) => ("remove", format!(" {id}")),
+            Change::Voters(ids) => ("make", format!(" voters {}", names(ids))),
         },
     }
 }
@@ -33,22 +33,24 @@ pub(super) fn recovered(voters: &[NodeId], from: NodeId) -> String {
 
 /// An order that a server got: `is told to add S4`.
 pub(super) fn ordered(order: &Order) -> String {
-    format!("is told to {}", action(order))
+    let (verb, rest) = action(order);
+    format!("is told to {verb}{rest}")
 }
 
 /// An order that reached no server: `Nobody leads, so nobody adds S4`.
 pub(super) fn lost(order: &Order, because: OrderLostBecause) -> String {
-    let action = action(order);
+    let (verb, rest) = action(order);
     match because {
         OrderLostBecause::NoLeader => {
-            let (verb, rest) = action.split_at(action.find(' ').unwrap_or(action.len()));
             format!("Nobody leads, so nobody {verb}s{rest}")
         }
-        OrderLostBecause::Down { server } => format!("{server} is down, so it does not {action}"),
-        OrderLostBecause::Paused { server } => format!("{server} is paused, so it does not {action}"),
-        OrderLostBecause::NoBackup { server } => format!("{server} has no backup, so it does not {action}"),
+        OrderLostBecause::Down { server } => format!("{server} is down, so it does not {verb}{rest}"),
+        OrderLostBecause::Paused { server } => format!("{server} is paused, so it does not {verb}{rest}"),
+        OrderLostBecause::NoBackup { server } => {
+            format!("{server} has no backup, so it does not {verb}{rest}")
+        }
         OrderLostBecause::IsLeader { server } => {
-            format!("{server} is the leader itself, so it does not {action}")
+            format!("{server} is the leader itself, so it does not {verb}{rest}")
         }
     }
 }
