@@ -730,6 +730,10 @@ heldUs: number | null,
 copy: boolean,
 /** A few words about the content: `x=1`, `3 entries`, `put x=1`, `not leader`. May be empty. */
 text: string,
+/** The index of its entry, if it has exactly one. */
+entryIndex?: Index,
+/** The term of that entry. */
+entryTerm?: Term,
 /** The members, if its only entry is a configuration. */
 configuration?: ConfigurationFrame,
 /** The operation, if it is a client's request. */
@@ -975,6 +979,8 @@ found: string,
 expected: string,
 /** The known word that resembles the text most. */
 nearest: string | null,
+/** The message without the line and column. */
+reason: string,
 /** All of this as one sentence. */
 message: string, };
 

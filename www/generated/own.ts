@@ -68,7 +68,9 @@ seq: number, atUs: number, server: number,
 /** An error begins with its place: `ElectionTimeout, line 26: …` */
 text: string, isError: boolean,
 /** The line of the program with the error, from 1 on, if it is known. */
-line: number | null, };
+line: number | null,
+/** If the line is known: what is wrong there, without the function and the line. */
+reason: string | null, };
 
 /** What a reader gets: a program to begin with, and the stages in which it grows. */
 export type Course = { starter: string, stages: Array<Stage>, };

@@ -19,25 +19,32 @@ pub struct ParseError {
 
 /// Formats `line 7, column 10: found "crahs", expected a command; did you mean "crash"?`. The known words are listed only if
 /// none is similar.
-impl fmt::Display for ParseError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}, column {}: found ", self.line, self.column)?;
-        if self.found.is_empty() {
-            f.write_str("nothing")?;
+impl ParseError {
+    /// The message without the line and column.
+    #[must_use]
+    pub fn reason(&self) -> String {
+        let found = if self.found.is_empty() {
+            "nothing".into()
         } else {
-            write!(f, "\"{}\"", self.found)?;
-        }
+            format!("\"{}\"", self.found)
+        };
         match &self.nearest {
             // In quotes, the suggestion would look just like what was found.
             Some(quoted) if quoted.starts_with('"') => {
-                write!(f, ", expected {}, as in say {quoted}", self.expected)
+                format!("found {found}, expected {}, as in say {quoted}", self.expected)
             }
             Some(word) => {
                 let kind = self.expected.split(':').next().unwrap_or_default();
-                write!(f, ", expected {kind}; did you mean \"{word}\"?")
+                format!("found {found}, expected {kind}; did you mean \"{word}\"?")
             }
-            None => write!(f, ", expected {}", self.expected),
+            None => format!("found {found}, expected {}", self.expected),
         }
+    }
+}
+
+impl fmt::Display for ParseError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "line {}, column {}: {}", self.line, self.column, self.reason())
     }
 }
 

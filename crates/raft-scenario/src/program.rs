@@ -143,6 +143,8 @@ pub struct ConsoleLine {
     pub is_error: bool,
     /// The line of the program with the error, if it is known.
     pub line: Option<u32>,
+    /// If the line is known: what is wrong there, without the function and the line.
+    pub reason: Option<String>,
 }
 
 /// What a program has done in one call: the state of the server after it, and what it wants from the world.

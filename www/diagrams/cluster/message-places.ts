@@ -126,10 +126,11 @@ const shortened = (text: string): string => fitted([text], WIDEST_CONTENT, 11, t
 
 /** Small messages such as heartbeats have no words. */
 function contentOf(
-  { kind, success, text, entries, from, to, configuration, operation, value }: MessageFrame,
+  message: MessageFrame,
   { servers, clients }: Pick<Frame, 'servers' | 'clients'>,
   ui: Ui,
 ): string {
+  const { kind, success, text, entries, from, to, configuration, operation, value } = message;
   switch (kind) {
     case 'RequestVote':
     case 'PreVote':
@@ -139,7 +140,10 @@ function contentOf(
       return labelOf(ui, success ? 'yes' : 'no');
     case 'AppendEntries': {
       if (configuration) return labelOf(ui, configuration.outgoing.length > 0 ? 'joint' : 'members');
-      const entry = servers.find(({ id }) => id === from)?.log.find((cell) => cell.text === text);
+      const log = servers.find(({ id }) => id === from)?.log;
+      const entry = log?.find(
+        ({ index, term }) => index === message.entryIndex && term === message.entryTerm,
+      );
       // The logs show only the term of such an entry.
       if (entry && isInitialEntry(entry)) return labelOf(ui, 'entry #', entry.index);
       return shortened(

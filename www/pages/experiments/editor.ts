@@ -18,9 +18,6 @@ export function draftOf(text: string): Draft {
   return { text: folded === null ? text : unfold(folded), folded };
 }
 
-/** The place in the whole text, which an error message begins with. */
-const PLACE = /^line \d+, column \d+: /;
-
 interface EditorActions {
   edit(draft: Draft): void;
   run(): void;
@@ -50,7 +47,7 @@ export function editor(
       <textarea spellcheck="false" autocapitalize="off" autocomplete="off" aria-label=${folded === null ? 'Scenario' : 'What varies, and what is measured'}
         aria-invalid=${error !== null} aria-describedby=${error === null ? nothing : 'error'} .value=${live(shown)} @input=${input} @keydown=${key}></textarea>
     </div>
-    ${error === null ? nothing : html`<p id="error" class="error" role="alert">Line ${wrong + 1}: ${error.message.replace(PLACE, '')}</p>`}
+    ${error === null ? nothing : html`<p id="error" class="error" role="alert">Line ${wrong + 1}: ${error.reason}</p>`}
     ${
       folded === null
         ? fold(text) === null

@@ -37,5 +37,6 @@ export function scenarioErrors(text: string, engine: Pick<Engine, 'open'>): Pars
 /** A refusal without a position concerns the whole scenario. It is shown at the first line. */
 function withPlace(refused: Refused): ParseErrorFrame {
   if (isParseError(refused)) return refused;
-  return { line: 1, column: 1, found: '', expected: '', nearest: null, message: refused.message };
+  const { message } = refused;
+  return { line: 1, column: 1, found: '', expected: '', nearest: null, reason: message, message };
 }

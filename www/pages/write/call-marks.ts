@@ -93,13 +93,10 @@ function sentNotes({ sent, returned, lastLine: last, from }: Call): readonly Not
 }
 
 /** The line with an error, and what is wrong there. */
-export const marksOfError = ({ line, text }: ConsoleLine): CodeMarks =>
+export const marksOfError = ({ line, text, reason }: ConsoleLine): CodeMarks =>
   line === null
     ? { ran: [], wrong: [], notes: [] }
-    : { ran: [], wrong: [line], notes: [{ line, kind: 'error', pieces: [withoutPlace(text)] }] };
-
-/** An error without the function and the line where it is. */
-export const withoutPlace = (text: string): string => text.replace(/^(?:[\w ]+, )?line \d+: /, '');
+    : { ran: [], wrong: [line], notes: [{ line, kind: 'error', pieces: [reason ?? text] }] };
 
 /** The same marks after the program has changed. Marks in lines that are gone disappear. */
 export function movedMarks(marks: CodeMarks, before: string, after: string): CodeMarks {

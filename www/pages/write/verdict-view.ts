@@ -1,7 +1,6 @@
 // What the page says above the cluster: what the stage asks for, or what the program did.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { withoutPlace } from './call-marks.ts';
 import type { Stage, StageReport, StepNote, WrongStep } from './exam.ts';
 import type { Actions } from './page-view.ts';
 import { failedCall, isOutdated, openStage, type StageVerdict, shownNotes } from './selectors.ts';
@@ -119,4 +118,4 @@ const note = (
 export const errorSentence = ({ error, sentence }: StageReport): string =>
   error === null
     ? (sentence ?? '')
-    : `${error.line === null ? '' : `Line ${error.line}: `}${withoutPlace(error.text)}`;
+    : `${error.line === null ? '' : `Line ${error.line}: `}${error.reason ?? error.text}`;

@@ -69,6 +69,7 @@ const withError = (stage: number): StageReport => ({
     isError: true,
     text: 'ElectionTimeout, line 2: an error',
     line: 2,
+    reason: 'an error',
     server: 1,
     atUs: 0,
   },

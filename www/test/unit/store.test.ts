@@ -137,7 +137,15 @@ test('a wrong text is kept with its error and does not change the run', () => {
     { type: 'scenarioOpened', preset: 'a', written: WRITTEN, typed: false },
     { type: 'playheadMoved', atUs: 7, over: false },
   );
-  const error = { line: 2, column: 1, found: 'x', expected: 'y', nearest: null, message: 'No.' };
+  const error = {
+    line: 2,
+    column: 1,
+    found: 'x',
+    expected: 'y',
+    nearest: null,
+    reason: 'No.',
+    message: 'No.',
+  };
   const refused: Report = { type: 'scenarioRefused', errors: [error], text: 'raft 1\nx', typed: false };
   const wrong = after(running, refused);
   expect(wrong).toMatchObject({
@@ -207,7 +215,15 @@ test('opening a scenario clears the selection', () => {
 });
 
 test('opening a scenario clears the errors of the last text and the last refusal', () => {
-  const error = { line: 2, column: 1, found: 'x', expected: 'y', nearest: null, message: 'No.' };
+  const error = {
+    line: 2,
+    column: 1,
+    found: 'x',
+    expected: 'y',
+    nearest: null,
+    reason: 'No.',
+    message: 'No.',
+  };
   const refused = after(
     INITIAL_STATE,
     { type: 'scenarioRefused', errors: [error], text: 'raft 1\nx', typed: true },

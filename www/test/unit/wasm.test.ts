@@ -176,6 +176,7 @@ test('parse errors have a position', () => {
     column: 6,
     found: 'crahs',
     nearest: 'crash',
+    reason: expect.stringMatching(/^found "crahs", expected /),
   });
   expect(errorOf(() => Session.open(SCENARIO).command('crash S7'))).toMatchObject({ line: 1, column: 7 });
 });

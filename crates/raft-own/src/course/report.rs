@@ -90,6 +90,8 @@ pub struct ConsoleFrame {
     is_error: bool,
     /// The line of the program with the error, from 1 on, if it is known.
     line: Option<u32>,
+    /// If the line is known: what is wrong there, without the function and the line.
+    reason: Option<String>,
 }
 
 impl From<&ConsoleLine> for ConsoleFrame {
@@ -101,6 +103,7 @@ impl From<&ConsoleLine> for ConsoleFrame {
             text: line.text.clone(),
             is_error: line.is_error,
             line: line.line,
+            reason: line.reason.clone(),
         }
     }
 }

@@ -252,6 +252,10 @@ impl Runner for InWorld {
         for (name, line) in lines.iter().filter(|(_, line)| !line.is_empty()) {
             text += &format!("\n    {name} {}", shown(line));
         }
-        CallError::Program { text, line: None }
+        CallError::Program {
+            text,
+            line: None,
+            reason: None,
+        }
     }
 }

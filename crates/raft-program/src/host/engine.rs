@@ -45,6 +45,8 @@ pub enum CallError {
         text: String,
         /// The line of the program, if it is known.
         line: Option<u32>,
+        /// If the line is known: what is wrong there, without the function and the line.
+        reason: Option<String>,
     },
     /// The world stops.
     Refused(Refusal),
@@ -116,6 +118,7 @@ impl<R: Runner> Host<R> {
             text,
             is_error: false,
             line: None,
+            reason: None,
         };
         let mut console = self.console.borrow_mut();
         if !printed.is_empty() {
@@ -125,10 +128,11 @@ impl<R: Runner> Host<R> {
         called
             .and_then(|()| Ok(effects.finish(now.at)?))
             .map_err(|error| match runner.explain(call, error) {
-                CallError::Program { text, line } => {
+                CallError::Program { text, line, reason } => {
                     console.push(ConsoleLine {
                         is_error: true,
                         line,
+                        reason,
                         ..printed_line(text)
                     });
                     NoChanges::Error

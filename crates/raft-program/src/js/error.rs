@@ -84,10 +84,10 @@ impl Error {
             Reason::Unreadable => "the program has modified JavaScript's built-in functions".into(),
             Reason::Interface(error) => error.sentence(&WORDING),
         };
-        let text = match line {
-            Some(line) => format!("{during}, line {line}: {text}"),
-            None => format!("{during}: {text}"),
+        let (text, reason) = match line {
+            Some(line) => (format!("{during}, line {line}: {text}"), Some(text)),
+            None => (format!("{during}: {text}"), None),
         };
-        CallError::Program { text, line }
+        CallError::Program { text, line, reason }
     }
 }

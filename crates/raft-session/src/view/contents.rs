@@ -1,6 +1,6 @@
 //! What log entries and messages contain, as values. The page decides by these, and only displays the labels.
 
-use raft_core::{Body, Configuration, Entry, Payload};
+use raft_core::{Body, Configuration, Entry, Index, Payload};
 use raft_trace::{Operation, Packet, Reply, Request};
 use two_phase::{Change, Record};
 
@@ -33,12 +33,16 @@ pub(super) fn members(entry: &Entry) -> Option<&Configuration> {
     }
 }
 
-pub(super) fn only_entry(packet: &Packet) -> Option<&Entry> {
+pub(super) fn only_entry(packet: &Packet) -> Option<(Index, &Entry)> {
     if let Packet::Raft { message } = packet
-        && let Body::AppendEntries { entries, .. } = &message.body
+        && let Body::AppendEntries {
+            prev_log_index,
+            entries,
+            ..
+        } = &message.body
         && let [entry] = &entries[..]
     {
-        return Some(entry);
+        return Some((Index(prev_log_index.0.saturating_add(1)), entry));
     }
     None
 }

@@ -138,6 +138,14 @@ pub struct MessageFrame {
     pub copy: bool,
     /// A few words about the content: `x=1`, `3 entries`, `put x=1`, `not leader`. May be empty.
     pub text: String,
+    /// The index of its entry, if it has exactly one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub entry_index: Option<Index>,
+    /// The term of that entry.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub entry_term: Option<Term>,
     /// The members, if its only entry is a configuration.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
@@ -497,6 +505,8 @@ pub struct ParseErrorFrame {
     pub expected: String,
     /// The known word that resembles the text most.
     pub nearest: Option<String>,
+    /// The message without the line and column.
+    pub reason: String,
     /// All of this as one sentence.
     pub message: String,
 }

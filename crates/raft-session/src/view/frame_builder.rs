@@ -310,6 +310,7 @@ fn in_progress(client: ClientId, current: &Invocation) -> OpFrame {
 
 fn message(flying: &InFlight) -> MessageFrame {
     let packet = &flying.packet;
+    let (entry_index, entry) = contents::only_entry(packet).unzip();
     MessageFrame {
         id: flying.id,
         seq: flying.seq,
@@ -324,9 +325,9 @@ fn message(flying: &InFlight) -> MessageFrame {
         held_us: flying.held.map(|since| since.0),
         copy: flying.original.is_some(),
         text: labels::packet(packet),
-        configuration: contents::only_entry(packet)
-            .and_then(contents::members)
-            .map(configuration),
+        entry_index,
+        entry_term: entry.map(|entry| entry.term),
+        configuration: entry.and_then(contents::members).map(configuration),
         operation: contents::requested(packet),
         value: contents::value_read(packet),
     }
@@ -397,6 +398,7 @@ impl From<&ParseError> for ParseErrorFrame {
             found: error.found.clone(),
             expected: error.expected.clone(),
             nearest: error.nearest.clone(),
+            reason: error.reason(),
             message: error.to_string(),
         }
     }
