@@ -22,7 +22,10 @@ import { badTiming } from './timing.ts';
 const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
 
 /** While the cluster is not settled, this leaves out what would come and go with each write. */
-export function outcome(frame: Frame, isSettled = true): Required<Omit<Statement, 'unnamed' | 'about'>> {
+export function outcome(
+  frame: Frame,
+  isSettled = true,
+): Required<Pick<Statement, 'text' | 'aside' | 'claims'>> {
   const { protocol, servers, clients, cuts } = frame;
   // Who reaches whom is not a matter of sides then.
   if (protocol !== 'raft' || cuts.length > 0 || servers.some(({ up, paused }) => up && paused))
