@@ -4,7 +4,7 @@
 import { execFile, execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'vitest';
-import { PICTURE_LAYERS } from '../../www/lessons/pictures.ts';
+import { PICTURE_LAYERS } from '../../www/diagrams/show.ts';
 import { cargoTarget } from '../lib/cargo-target.mjs';
 
 const RAFT = cargoTarget('debug/raft');

@@ -2,7 +2,9 @@
 
 import type { Thing } from '../explain/claims.ts';
 import type { LogCell } from '../generated/engine.ts';
-import type { Mark } from '../lessons/screen.ts';
+
+/** Whether a text is about this entry of a server's log. */
+export type Mark = (server: string, entry: LogCell) => boolean;
 
 /** An entry that a server has just removed from its log. */
 export interface RemovedEntry extends Pick<LogCell, 'index' | 'term' | 'text'> {

@@ -7,7 +7,7 @@ import { seekInSlices } from '../engine/sliced.ts';
 import { type StatedScene, withDefaults } from '../scene/scene.ts';
 import { speedAt } from '../scene/speed.ts';
 import { REST_S } from '../state/export-request.ts';
-import { loadPainters } from '../state/figure/load-painters.ts';
+import { loadPainters } from '../pictures/load.ts';
 import { planInSlices, withinClip } from '../state/figure/plan.ts';
 import { readingSeconds } from '../state/own-story.ts';
 import { advance } from '../state/pace.ts';

@@ -1,12 +1,9 @@
 // What the stage shows at one time in a lesson: a short text, its pictures, and the log entries that the text is about.
 
-import type { LogCell } from '../generated/engine.ts';
+import type { Mark } from '../diagrams/spotlight.ts';
 import { type ParsedCondition, parseCondition, parseTime } from './conditions.ts';
 import { errorAt, hasContent, parseAt } from './lines.ts';
-import { isPictureName, type Picture, readFigurePictures } from './pictures.ts';
-
-/** Whether a text is about this entry of a server's log. */
-export type Mark = (server: string, entry: LogCell) => boolean;
+import { isPictureName, type Picture, readFigurePictures } from '../diagrams/show.ts';
 
 const HIDEABLE = ['timers', 'term-numbers', 'roles', 'clients', 'heartbeats', 'legend'] as const;
 

@@ -1,5 +1,6 @@
 // Arranges several views on a wide or medium page, and renders the content of each view.
 
+import { diagramArea } from '../diagrams/area.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { drawnCount } from '../diagrams/large-clusters.ts';
 import { minLogsHeight } from '../diagrams/logs/layout.ts';
@@ -18,7 +19,7 @@ import { hasCard, isInspecting, type State } from '../state/state.ts';
 import { showWholeRunAction } from '../state/time-window.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { askButton } from './ask-buttons.ts';
-import { diagramArea, type PageProps, renderIfChanged, toolButton } from './card.ts';
+import { type PageProps, renderIfChanged, toolButton } from './card.ts';
 import { clusterCard } from './cluster-card.ts';
 import { controlsPanel } from './controls/controls.ts';
 import { events, levelList, levels } from './events.ts';

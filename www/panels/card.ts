@@ -1,4 +1,4 @@
-// Building blocks that the views share: the tool button and the area of a diagram.
+// Building blocks that the views share.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
@@ -35,12 +35,3 @@ export const toolButton = (
 ) =>
   html`<button type="button" class="tool small" aria-label=${words} title="${words} (${key})" @click=${() => dispatch(action)}>${icon}</button>`;
 
-/**
- * The area of a diagram. The layout sets its size, never its content. The diagram is drawn once the size has been measured.
- */
-export function diagramArea(name: keyof Ui['size'], ui: Ui, draw: () => TemplateResult): TemplateResult {
-  const { width, height } = ui.size[name];
-  const diagram = width > 0 && height > 0 ? draw() : nothing;
-  // The key gives each diagram its own element. An element that another diagram has used would not be measured again.
-  return html`${keyed(name, html`<div class="drawing" data-picture=${name}>${diagram}</div>`)}`;
-}

@@ -1,5 +1,6 @@
 // The workbench: toolbar, timeline, notes and all views, in each layout.
 
+import { diagramArea } from '../diagrams/area.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { withNames } from '../diagrams/appearance.ts';
 import { timeline } from '../diagrams/timeline.ts';
@@ -12,7 +13,7 @@ import { noticeOf } from '../state/problems.ts';
 import { isEditing, type State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { allViews, dock, scenarioPage, viewContent } from './arrangement.ts';
-import { diagramArea, type PageProps, renderIfChanged } from './card.ts';
+import { type PageProps, renderIfChanged } from './card.ts';
 import { clusterContent } from './cluster-card.ts';
 import { levels } from './events.ts';
 import { branchButton, checkResults, editButton, helpButton, viewList } from './header.ts';

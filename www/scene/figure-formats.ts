@@ -1,6 +1,6 @@
 // How the fields of a figure are written. What only the run can tell, such as whether a command is valid, is checked when the figure opens.
 
-import { wordsOf } from '../lessons/pictures.ts';
+import { wordsOf } from '../diagrams/show.ts';
 import { type Format, RANGE_SIGN } from './formats.ts';
 
 /** The diagrams have room for a name of this many characters. */

@@ -5,7 +5,7 @@ import type { Selection, Ui } from '../diagrams/types.ts';
 import type { Fork } from '../engine/engine.ts';
 import type { ReadQuestion } from '../explain/read-reasons.ts';
 import type { Cell } from '../generated/outlook.ts';
-import { type Picture, readFigurePictures } from '../lessons/pictures.ts';
+import { type Picture, readFigurePictures } from '../diagrams/show.ts';
 import { nearestSpeed, SPEEDS } from './speed.ts';
 
 export interface Format<Value> {

@@ -1,6 +1,6 @@
 // The scene: one value that says what is shown of a run. Its types, its defaults and its text form all follow from the table in fields.ts.
 
-import { readPictures } from '../lessons/pictures.ts';
+import { readPictures } from '../diagrams/show.ts';
 import { FIELDS, type Field, type PANES } from './fields.ts';
 
 type Section = keyof typeof FIELDS;

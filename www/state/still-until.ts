@@ -4,7 +4,7 @@
 import { settingValue } from '../engine/settings.ts';
 import { driftOf } from '../explain/server-health.ts';
 import type { Frame, ServerFrame } from '../generated/engine.ts';
-import type { Picture } from '../lessons/pictures.ts';
+import type { Picture } from '../diagrams/show.ts';
 import { type State, stagePanelOf } from './state.ts';
 import type { StoryView } from './story.ts';
 

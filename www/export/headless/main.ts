@@ -11,7 +11,7 @@ import { highlightOf } from '../../explain/violation-highlight.ts';
 import { NO_HIGHLIGHT, violationAt } from '../../explain/violations.ts';
 import type { Frame, ReadTable } from '../../generated/engine.ts';
 import type { Source, Theme } from '../../state/export-request.ts';
-import { ALL_PAINTERS } from '../../state/figure/all-painters.ts';
+import { ALL_PAINTERS } from '../../pictures/table.ts';
 import { USUAL_WIDTHS } from '../../state/figure/height.ts';
 import { withinClip } from '../../state/figure/plan.ts';
 import { figureSvg } from '../figure.ts';

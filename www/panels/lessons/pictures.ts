@@ -1,5 +1,6 @@
 // The pictures that a lesson's screen or a scene chooses: the cluster, another picture, or both side by side.
 
+import { diagramArea } from '../../diagrams/area.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { appearanceOf } from '../../diagrams/appearance/build.ts';
 import { clamp } from '../../diagrams/geometry.ts';
@@ -8,12 +9,11 @@ import { stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import type { Spotlight } from '../../diagrams/spotlight.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
-import { layersAfter, type Picture } from '../../lessons/pictures.ts';
+import { layersAfter, type Picture } from '../../diagrams/show.ts';
 import type { PageProps } from '../card.ts';
-import { diagramArea } from '../card.ts';
 import { openCard, PARTS, withPart } from '../on-demand.ts';
 import { stagePicture } from '../stage/picture.ts';
-import { costs } from './costs.ts';
+import { costs } from '../../pictures/on-demand/costs.ts';
 import { choosingInPicture, chosenInPicture, hasOptions } from './options.ts';
 import type { LessonView } from './view.ts';
 

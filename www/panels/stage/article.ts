@@ -1,5 +1,6 @@
 // The stage within an article: the picture, one sentence and one button. The picture takes no clicks and no keys.
 
+import { diagramArea } from '../../diagrams/area.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import { BESIDE_CLUSTER, stageLogs } from '../../diagrams/logs/stage-logs.ts';
@@ -11,7 +12,7 @@ import { noticeOf } from '../../state/problems.ts';
 import { sentenceOf, showing } from '../../state/sentence.ts';
 import { isTold } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
-import { diagramArea, type PageProps } from '../card.ts';
+import { type PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 import { stageText } from './sentence.ts';
 import { ARTICLE_SHAPES, type Shapes, sizeFor } from './shapes.ts';

@@ -1,5 +1,6 @@
 // The picture of a stage: the cluster, its logs or a panel, and the card or menu of what the reader has selected.
 
+import { diagramArea } from '../../diagrams/area.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import { centredIn } from '../../diagrams/cluster/layout.ts';
@@ -8,7 +9,7 @@ import { drawnCount } from '../../diagrams/large-clusters.ts';
 import { BESIDE_CLUSTER, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import type { State } from '../../state/state.ts';
-import { diagramArea, type PageProps, renderIfChanged } from '../card.ts';
+import { type PageProps, renderIfChanged } from '../card.ts';
 import { openSite } from '../cluster-card.ts';
 import { openCard, PARTS, withPart } from '../on-demand.ts';
 import { isRoomy, isWholePage } from './parts.ts';

@@ -14,7 +14,7 @@ import type { Spotlight } from '../../diagrams/spotlight.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { NO_HIGHLIGHT } from '../../explain/violations.ts';
 import type { Frame } from '../../generated/engine.ts';
-import { layersAfter } from '../../lessons/pictures.ts';
+import { layersAfter } from '../../diagrams/show.ts';
 import { type Sentence, sentenceOf, type ToldMoment } from '../sentence.ts';
 import { spotlightOf } from '../spotlight.ts';
 import { type FigurePicture, NARROW, PADDING } from './outline.ts';

@@ -1,6 +1,6 @@
 // What follows from a figure's scene alone, before the engine has loaded: its pictures, its controls, and roughly its height.
 
-import { isPictureName, type PictureName } from '../../lessons/pictures.ts';
+import { isPictureName, type PictureName } from '../../diagrams/show.ts';
 import type { Scene } from '../../scene/scene.ts';
 
 export type FigurePicture = PictureName | 'chart';

@@ -9,7 +9,7 @@ import { hasCommand } from '../../engine/scenario.ts';
 import { finish, type Sliced } from '../../engine/sliced.ts';
 import { duration, serverName } from '../../explain/format.ts';
 import { type Command, type Frame, ONE_BY_ONE, type Scenario } from '../../generated/engine.ts';
-import { layersAfter, type Picture } from '../../lessons/pictures.ts';
+import { layersAfter, type Picture } from '../../diagrams/show.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import { isFigure, type Scene } from '../../scene/scene.ts';
 import { FieldError } from './field-error.ts';

@@ -5,7 +5,7 @@ import { Lazy } from '../../../engine/lazy.ts';
 import type { Sliced } from '../../../engine/sliced.ts';
 import type { Scene } from '../../../scene/scene.ts';
 import { FieldError } from '../../../state/figure/field-error.ts';
-import { loadPainters } from '../../../state/figure/load-painters.ts';
+import { loadPainters } from '../../../pictures/load.ts';
 import type { Painters } from '../../../state/figure/painters.ts';
 import { type FigurePlan, planInSlices } from '../../../state/figure/plan.ts';
 import type { Buttons } from './buttons.ts';

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Hideable } from '../../../diagrams/appearance.ts';
 import { WAYS_TO_READ } from '../../../explain/ways-to-read.ts';
-import { isPictureName, PICTURE_LAYERS, type Picture, type PictureName } from '../../../lessons/pictures.ts';
+import { isPictureName, PICTURE_LAYERS, type Picture, type PictureName } from '../../../diagrams/show.ts';
 import { type FigureButton, FOLLOW } from '../../../scene/figure-formats.ts';
 import { type Scene, withDefaults } from '../../../scene/scene.ts';
 import { SPEEDS, speedLabel } from '../../../scene/speed.ts';

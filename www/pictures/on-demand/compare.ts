@@ -4,10 +4,10 @@ import { isChinese } from '../../diagrams/appearance/labels.ts';
 import { compareDiagram } from '../../diagrams/compare.ts';
 import { seekInSlices } from '../../engine/sliced.ts';
 import { FIELDS } from '../../scene/fields.ts';
-import { askFiveWays } from '../five-ways.ts';
-import { FieldError } from './field-error.ts';
-import { isTimeless } from './outline.ts';
-import type { Painter } from './painters.ts';
+import { askFiveWays } from '../../state/five-ways.ts';
+import { FieldError } from '../../state/figure/field-error.ts';
+import { isTimeless } from '../../state/figure/outline.ts';
+import type { Painter } from '../../state/figure/painters.ts';
 
 /** The question is asked at the playhead. At time 0 there is nothing to read yet, so the default is the last moment of the clip. */
 export const paintCompare: Painter = function* (session, scene, range) {

@@ -7,8 +7,8 @@ import { areArrowsVisible } from '../../diagrams/message-rows.ts';
 import { maxSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import { simulate } from '../../engine/sliced.ts';
-import { NARROW, statedPictures } from './outline.ts';
-import type { Painter } from './painters.ts';
+import { NARROW, statedPictures } from '../../state/figure/outline.ts';
+import type { Painter } from '../../state/figure/painters.ts';
 
 /** Above this height, the lanes of many servers move closer together. */
 const HIGHEST = 440;

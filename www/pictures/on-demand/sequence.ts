@@ -4,9 +4,9 @@ import { sequenceInSlices } from '../../diagrams/sequence/model.ts';
 import { sequenceDiagram } from '../../diagrams/sequence/sequence.ts';
 import { duration } from '../../explain/format.ts';
 import { FIELDS } from '../../scene/fields.ts';
-import { FieldError } from './field-error.ts';
-import { statedPictures } from './outline.ts';
-import type { Painter } from './painters.ts';
+import { FieldError } from '../../state/figure/field-error.ts';
+import { statedPictures } from '../../state/figure/outline.ts';
+import type { Painter } from '../../state/figure/painters.ts';
 
 export const paintSequence: Painter = function* (session, scene, range) {
   const { follow, buttons } = scene;
