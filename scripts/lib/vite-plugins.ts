@@ -112,9 +112,9 @@ export const withoutCharts: Plugin = {
   apply: 'build',
   enforce: 'pre',
   load: {
-    filter: { id: /\bstate\/figure\/chart\.ts$/ },
+    filter: { id: /\bpictures\/chart-experiment\.ts$/ },
     handler: () =>
-      'export function loadChartPainter() { throw new Error("A chart needs raft-playground.js and its assets directory."); }',
+      'export function loadChart() { throw new Error("A chart needs raft-playground.js and its assets directory."); }',
   },
 };
 

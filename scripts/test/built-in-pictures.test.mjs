@@ -4,7 +4,7 @@
 import { execFile, execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'vitest';
-import { PICTURE_LAYERS } from '../../www/diagrams/show.ts';
+import { PICTURES } from '../../www/pictures/table.ts';
 import { cargoTarget } from '../lib/cargo-target.mjs';
 
 const RAFT = cargoTarget('debug/raft');
@@ -19,12 +19,11 @@ const EXPERIMENTS = FILES.filter((file) => /^measure /m.test(textOf(file)));
 
 const help = execFileSync(RAFT, ['picture', '--help'], { encoding: 'utf8' });
 const VIEWS = /--view .*?possible values: (.*?)\]/s.exec(help)[1].split(', ');
-const TABLES = ['reads', 'costs'];
 const WAYS = [
   ...VIEWS.map((view) => `--view=${view}`),
-  ...Object.entries(PICTURE_LAYERS)
-    .filter(([name]) => !TABLES.includes(name))
-    .map(([name, layers]) => `--show=${[name, ...layers].join(' ')}`),
+  ...Object.entries(PICTURES)
+    .filter(([, { paint }]) => paint !== 'table')
+    .map(([name, { layers }]) => `--show=${[name, ...Object.keys(layers)].join(' ')}`),
 ];
 
 /** Comparing reads needs Raft, and the table also needs reads. */

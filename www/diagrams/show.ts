@@ -1,30 +1,52 @@
-// The pictures that a lesson's `show` line or a scene can choose for the stage.
+// The words of `show`, with which a lesson or a scene chooses pictures and layers. They are generated from pictures/table.ts,
+// so that reading a link loads no picture.
 
-/** Each picture, with the layers that can follow it. docs/EMBEDDING.md describes them. */
-export const PICTURE_LAYERS = {
-  cluster: ['leases', 'values', 'links', 'regions', 'voters', 'disks'],
-  logs: ['indexes', 'values', 'disks'],
-  terms: ['indexes', 'disks'],
-  sequence: [],
-  'space-time': [],
-  compare: [],
-  reads: [],
-  costs: [],
-} as const;
+import { PICTURE_WORDS } from '../generated/picture-words.ts';
 
-export type PictureName = keyof typeof PICTURE_LAYERS;
+export type PictureName = keyof typeof PICTURE_WORDS;
 /** A word of `show`: a picture or a layer. */
-export type Picture = PictureName | (typeof PICTURE_LAYERS)[PictureName][number];
+export type Picture = PictureName | (typeof PICTURE_WORDS)[PictureName]['layers'][number];
 
-export const isPictureName = (word: string): word is PictureName => Object.hasOwn(PICTURE_LAYERS, word);
-
-/** The layers that follow a picture. */
-export function layersAfter(name: PictureName, words: readonly Picture[]): Picture[] {
-  return words.filter(
-    (word, i) => !isPictureName(word) && words.slice(0, i).findLast(isPictureName) === name,
-  );
+/** What the page knows about a picture before it has loaded. */
+export interface PictureTraits {
+  /**
+   * What it shows of the run.
+   * - `moment`: the state at the playhead.
+   * - `window`: the scene's window of time, which follows the playhead.
+   * - `clip`: all of the clip. So a figure needs an end, and opens there.
+   * - `none`: nothing that changes during playback.
+   */
+  readonly time: 'moment' | 'window' | 'clip' | 'none';
+  /** The field of the scene that configures it. Without `show`, that field also selects it. */
+  readonly field?: 'follow' | 'modes';
+  /** Whether it leaves no room for the cluster in a lesson. */
+  readonly fillsStage?: boolean;
 }
 
+/** What the editor of figures and the manual say about a layer. Each picture adds what it needs to draw its layers. */
+export interface LayerDefinition {
+  readonly label: string;
+  /** Markdown. */
+  readonly about: string;
+  /** Whether the editor offers it without *More*. */
+  readonly isCommon?: boolean;
+}
+
+export const PICTURE_NAMES = Object.keys(PICTURE_WORDS) as PictureName[];
+
+export const isPictureName = (word: string): word is PictureName => Object.hasOwn(PICTURE_WORDS, word);
+
+export const traitsOf = (name: PictureName): PictureTraits => PICTURE_WORDS[name];
+
+export const layersOf = (name: PictureName): readonly Picture[] => PICTURE_WORDS[name].layers;
+
+/** `null` if the word is not a picture. */
+export const timeOf = (word: string): PictureTraits['time'] | null =>
+  isPictureName(word) ? traitsOf(word).time : null;
+
+export const hasWindow = (word: Picture): boolean => timeOf(word) === 'window';
+
+/** Published links open these on the ordinary stage. All others, and so all new pictures, make a figure. */
 const COMBINATIONS =
   /^(cluster( leases)?( values)?|(cluster( leases)? )?((logs|terms)( indexes)?|logs values|space-time|sequence|reads)|costs)$/;
 
@@ -42,7 +64,7 @@ export function readFigurePictures(text: string): readonly Picture[] | undefined
   let pictureAt = 0;
   for (const word of wordsOf(text)) {
     if (isPictureName(word) && !words.includes(word)) {
-      layers = PICTURE_LAYERS[word];
+      layers = layersOf(word);
       pictureAt = words.length;
     } else if (!layers.includes(word)) return undefined;
     if (!words.includes(word, pictureAt)) words.push(word);

@@ -7,6 +7,7 @@ import { TraceReader } from '../engine/trace-reader.ts';
 import { count, time } from '../explain/format.ts';
 import {
   animationRange,
+  type ExportedView,
   type ExportRequest,
   LARGEST_ANIMATION,
   REST_S,
@@ -20,7 +21,7 @@ import { download, fileStemOf, kB, pngOf, svgBlob } from './download.ts';
 import { History } from './jsonl.ts';
 import { mermaid } from './mermaid.ts';
 import { OffscreenRenderer } from './offscreen.ts';
-import { describePicture, drawPicture, sizesOf } from './picture.ts';
+import { describePicture, EXPORTED_VIEWS, sizesOf } from './picture.ts';
 import type { PictureTexts } from './renderer.ts';
 import { SLICE_MS, timeSlices } from './time-slices.ts';
 
@@ -50,22 +51,23 @@ export async function exportFile(
   context: ExportContext,
 ): Promise<ExportedFile | string> {
   const { state, session } = context;
-  const fileStem = `${fileStemOf(state.preset ?? session.frame(1, 0).title)}.${request.source}`;
+  const { source } = request;
+  const fileStem = `${fileStemOf(state.preset ?? session.frame(1, 0).title)}.${source}`;
+  if (source === 'trace' || source === 'history') return data(source, fileStem, session);
   switch (request.format) {
-    case 'jsonl':
-      return data(request.source, fileStem, session);
     case 'mermaid':
     case 'copy':
       return diagram(fileStem, context);
     case 'animated':
       return animation(fileStem, request.theme, context);
     default:
-      return picture(request, fileStem, context);
+      return picture(source, request, fileStem, context);
   }
 }
 
 async function picture(
-  { source, format, theme }: ExportRequest,
+  source: ExportedView,
+  { format, theme }: ExportRequest,
   fileStem: string,
   context: ExportContext,
 ): Promise<ExportedFile | string> {
@@ -83,7 +85,7 @@ async function picture(
   }
 }
 
-function drawingOf(source: Source, { session, state }: ExportContext) {
+function drawingOf(source: ExportedView, { session, state }: ExportContext) {
   const exported: State = {
     ...state,
     size: sizesOf(state.size, session.frame(1, 0)),
@@ -93,10 +95,10 @@ function drawingOf(source: Source, { session, state }: ExportContext) {
     site: null,
   };
   const { frame, ui, spaceTime, outline } = new ViewModelBuilder(session).build(exported, null);
-  return drawPicture(source, { frame, ui, spaceTime, outline, reads: state.reads.table });
+  return EXPORTED_VIEWS[source].draw({ frame, ui, spaceTime, outline, reads: state.reads.table });
 }
 
-function textsOf(source: Source, { session, state }: ExportContext): PictureTexts {
+function textsOf(source: ExportedView, { session, state }: ExportContext): PictureTexts {
   const { reads } = state;
   const { window } = state.scene;
   return describePicture(source, session.frame(1, 0), { window, reads, fingerprint: session.fingerprint() });

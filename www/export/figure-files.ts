@@ -3,11 +3,11 @@
 import { followPlayhead } from '../diagrams/geometry.ts';
 import { openSession } from '../engine/engine.ts';
 import { Lazy } from '../engine/lazy.ts';
-import { seekInSlices } from '../engine/sliced.ts';
+import { seekInSlices, simulate } from '../engine/sliced.ts';
+import { loadPainters } from '../pictures/load.ts';
 import { type StatedScene, withDefaults } from '../scene/scene.ts';
 import { speedAt } from '../scene/speed.ts';
 import { REST_S } from '../state/export-request.ts';
-import { loadPainters } from '../pictures/load.ts';
 import { planInSlices, withinClip } from '../state/figure/plan.ts';
 import { readingSeconds } from '../state/own-story.ts';
 import { advance } from '../state/pace.ts';
@@ -34,7 +34,9 @@ interface FigureRequest {
 }
 
 interface RunningFigure extends PlannedFigure {
+  /** Blocks until the run has reached that time, so a far moment needs `simulateTo` first. */
   momentAt(atUs: number): ToldMoment;
+  simulateTo(atUs: number): Promise<void>;
 }
 
 interface GifFrame {
@@ -82,7 +84,9 @@ export async function withFigure<Result>(
         if (!moment.story?.isReading) return moment;
       }
     };
-    return await use({ plan, scene, momentAt });
+    const simulateTo = (atUs: number) => finishInSlices(simulate(session, withinClip(plan, atUs)));
+    await simulateTo(plan.fromUs);
+    return await use({ plan, scene, momentAt, simulateTo });
   } finally {
     session.free();
   }
@@ -91,20 +95,19 @@ export async function withFigure<Result>(
 /** Throws an error whose message is for the author. */
 export function figureFile(text: string, stated: StatedScene, request: FigureRequest): Promise<Blob> {
   return withFigure(text, stated, async (figure) => {
-    const { errors, pictures, paintings } = figure.plan;
+    const { errors, tables, paintings } = figure.plan;
     if (errors.length > 0) throw new Error(errors.join(' '));
-    if (pictures.includes('reads') || pictures.includes('costs'))
-      throw new Error(
-        'The tables “reads” and “costs” cannot be saved as a picture. Choose Compare reads instead.',
-      );
+    if (tables.length > 0)
+      throw new Error(`The table “${tables[0]}” cannot be saved as a picture. Choose Compare reads instead.`);
     const pauseIfDue = timeSlices();
-    while (paintings.chart?.work?.(SLICE_MS)) {
+    while (paintings.some((one) => one.work?.(SLICE_MS))) {
       await pauseIfDue();
       request.signal.throwIfAborted();
     }
     const renderer = new OffscreenRenderer(request.theme);
     try {
       if (request.format === 'gif') return await gifOf(figure, renderer, request);
+      await figure.simulateTo(request.atUs);
       const svg = figureSvg(renderer, figure, figure.momentAt(request.atUs), request.width);
       return request.format === 'png' ? await pngOf(svg) : svgBlob(svg);
     } finally {

@@ -59,6 +59,6 @@ export function figureSvg(
   );
   return renderer.picture(template, {
     title: title || 'Raft Playground',
-    description: text || (plan.paintings.chart ? 'The chart of an experiment.' : roles.join('; ')),
+    description: text || plan.paintings.find((one) => one.description)?.description || roles.join('; '),
   });
 }

@@ -1,7 +1,6 @@
-// Draws one moment or one range of time for a file, and describes it. The page and the command line use the same functions.
+// Draws a view of the workbench for a file, and describes it, for Export and `raft picture --view`. figure.ts does that for the pictures of `show`.
 
 import type { TemplateResult } from 'lit-html';
-import { clusterDiagram } from '../diagrams/cluster/cluster.ts';
 import { drawnCount } from '../diagrams/large-clusters.ts';
 import { minLogsHeight } from '../diagrams/logs/layout.ts';
 import { logsDiagram } from '../diagrams/logs/logs.ts';
@@ -12,7 +11,8 @@ import { timeline } from '../diagrams/timeline.ts';
 import type { SpaceTimeData, Ui } from '../diagrams/types.ts';
 import { time } from '../explain/format.ts';
 import type { Frame, Lanes, ReadTable } from '../generated/engine.ts';
-import type { Source } from '../state/export-request.ts';
+import { PLAIN } from '../pictures/plain.ts';
+import type { ExportedView } from '../state/export-request.ts';
 import type { PictureTexts } from './renderer.ts';
 
 /** Sizes for diagrams that the page does not show at present. */
@@ -22,16 +22,6 @@ export const DEFAULT_SIZES = {
   'space-time': { width: 920, height: 420 },
   timeline: { width: 920, height: 28 },
 } as const;
-
-const NAMES: Readonly<Record<Source, string>> = {
-  cluster: 'Cluster',
-  'space-time': 'Space-time diagram',
-  logs: 'Logs',
-  reads: 'Read modes',
-  terms: 'Terms of the whole run',
-  trace: 'Trace',
-  history: 'History',
-};
 
 /** What pictures show. */
 export interface PictureData {
@@ -43,25 +33,34 @@ export interface PictureData {
   readonly reads: ReadTable | null;
 }
 
-/** Draws a picture. Returns `null` if there are no reads to compare. */
-export function drawPicture(
-  source: Source,
-  { frame, ui, spaceTime, outline, reads }: PictureData,
-): TemplateResult | null {
-  const ignoreInput = () => {};
-  switch (source) {
-    case 'space-time':
-      return spaceTimeDiagram(spaceTime, ui, ignoreInput);
-    case 'logs':
-      return logsDiagram(frame, ui, ignoreInput);
-    case 'terms':
-      return timeline({ frame, lanes: outline }, ui, ignoreInput);
-    case 'reads':
-      return reads && readComparisonPicture(reads);
-    default:
-      return clusterDiagram(frame, ui, ignoreInput);
-  }
+interface ViewDefinition {
+  readonly title: string;
+  /** The part of the run that it shows, unless that is the playhead. */
+  range?(shown: Shown): string;
+  /** `null` if there is nothing to draw. */
+  draw(data: PictureData): TemplateResult | null;
 }
+
+const ignoreInput = () => {};
+
+export const EXPORTED_VIEWS: Readonly<Record<ExportedView, ViewDefinition>> = {
+  cluster: { title: 'Cluster', draw: ({ frame, ui }) => PLAIN.cluster(frame, ui, ignoreInput) },
+  'space-time': {
+    title: 'Space-time diagram',
+    range: ({ window }) => `${time(window.fromUs)} to ${time(window.toUs)}`,
+    draw: ({ spaceTime, ui }) => spaceTimeDiagram(spaceTime, ui, ignoreInput),
+  },
+  logs: { title: 'Logs', draw: ({ frame, ui }) => logsDiagram(frame, ui, ignoreInput) },
+  reads: {
+    title: 'Read modes',
+    range: ({ reads }) => comparedRange(reads),
+    draw: ({ reads }) => reads && readComparisonPicture(reads),
+  },
+  terms: {
+    title: 'Terms of the whole run',
+    draw: ({ frame, outline, ui }) => timeline({ frame, lanes: outline }, ui, ignoreInput),
+  },
+};
 
 /** The size on the page, but at least the size that the content needs. */
 export function sizesOf(size: Ui['size'], frame: Frame): Ui['size'] {
@@ -86,22 +85,18 @@ interface Shown {
 
 /** The title and the description of a picture. */
 export function describePicture(
-  source: Source,
+  source: ExportedView,
   { title, atUs, seed, servers }: Frame,
-  { window: { fromUs, toUs }, reads, fingerprint }: Shown,
+  shown: Shown,
 ): PictureTexts {
-  const when =
-    source === 'space-time'
-      ? `${time(fromUs)} to ${time(toUs)}`
-      : source === 'reads'
-        ? comparedRange(reads)
-        : time(atUs);
+  const view = EXPORTED_VIEWS[source];
+  const when = view.range?.(shown) ?? time(atUs);
   const roles = servers
     .map(({ id, up, role, term }) => `${id}: ${up ? role : 'down'}, term ${term}`)
     .join('; ');
   return {
-    title: `${NAMES[source]}${title === '' ? '' : `: ${title}`}`,
-    description: `${when}. ${roles}. Seed ${seed}, fingerprint ${fingerprint} at ${time(atUs)}. Made with Raft Playground.`,
+    title: `${view.title}${title === '' ? '' : `: ${title}`}`,
+    description: `${when}. ${roles}. Seed ${seed}, fingerprint ${shown.fingerprint} at ${time(atUs)}. Made with Raft Playground.`,
   };
 }
 

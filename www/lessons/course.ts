@@ -1,7 +1,7 @@
 // The chapters of the course, and the short path through it.
 
-import { LESSONS, type LessonSummary } from './lesson.ts';
 import type { Picture } from '../diagrams/show.ts';
+import { LESSONS, type LessonSummary } from './lesson.ts';
 import type { LessonProgress } from './progress.ts';
 
 export interface CourseChapter {

@@ -1,9 +1,9 @@
 // What the stage shows at one time in a lesson: a short text, its pictures, and the log entries that the text is about.
 
+import { isPictureName, type Picture, readFigurePictures, traitsOf } from '../diagrams/show.ts';
 import type { Mark } from '../diagrams/spotlight.ts';
 import { type ParsedCondition, parseCondition, parseTime } from './conditions.ts';
 import { errorAt, hasContent, parseAt } from './lines.ts';
-import { isPictureName, type Picture, readFigurePictures } from '../diagrams/show.ts';
 
 const HIDEABLE = ['timers', 'term-numbers', 'roles', 'clients', 'heartbeats', 'legend'] as const;
 
@@ -83,7 +83,7 @@ export class ScreenReader {
 function parsePictures(text: string): readonly Picture[] {
   const pictures = readFigurePictures(text) ?? [];
   const names = pictures.filter(isPictureName);
-  const most = names[0] === 'cluster' && !names.includes('costs') ? 2 : 1;
+  const most = names[0] === 'cluster' && !names.some((name) => traitsOf(name).fillsStage) ? 2 : 1;
   if (names.length === 0 || names.length > most)
     throw new Error(`expected "cluster", one other picture such as "logs", or both, found "${text}"`);
   return pictures;

@@ -1,7 +1,7 @@
 // Arranges several views on a wide or medium page, and renders the content of each view.
 
-import { diagramArea } from '../diagrams/area.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { diagramArea } from '../diagrams/area.ts';
 import { drawnCount } from '../diagrams/large-clusters.ts';
 import { minLogsHeight } from '../diagrams/logs/layout.ts';
 import { logsDiagram } from '../diagrams/logs/logs.ts';

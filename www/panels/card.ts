@@ -1,9 +1,7 @@
 // Building blocks that the views share.
 
-import { html, nothing, type TemplateResult } from 'lit-html';
+import { html, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
-import { keyed } from 'lit-html/directives/keyed.js';
-import type { Ui } from '../diagrams/types.ts';
 import type { Action, Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
 import type { UpdatedPart } from '../state/update-schedule.ts';
@@ -34,4 +32,3 @@ export const toolButton = (
   dispatch: Dispatch,
 ) =>
   html`<button type="button" class="tool small" aria-label=${words} title="${words} (${key})" @click=${() => dispatch(action)}>${icon}</button>`;
-

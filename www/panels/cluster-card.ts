@@ -1,7 +1,7 @@
 // The card of the cluster, with the menu of a group of servers.
 
-import { diagramArea } from '../diagrams/area.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { diagramArea } from '../diagrams/area.ts';
 import { clusterDiagram } from '../diagrams/cluster/cluster.ts';
 import { type PageProps, type SitePlace, toolButton } from './card.ts';
 import { icons } from './icons.ts';

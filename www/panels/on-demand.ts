@@ -3,7 +3,7 @@
 import { nothing, type TemplateResult } from 'lit-html';
 import { Lazy } from '../engine/lazy.ts';
 import { hasCard, hasDialog } from '../state/state.ts';
-import { INSPECTOR, SEQUENCES } from '../state/view-model.ts';
+import { INSPECTOR } from '../state/view-model.ts';
 import type { PageProps } from './card.ts';
 import { placeholder } from './placeholder.ts';
 
@@ -26,7 +26,7 @@ export const PARTS = {
   reads: styled(() => import('./reads.ts')),
   /** The panels of the stage. */
   fiveReads: styled(() => import('./stage/five-reads.ts')),
-  messages: styled(() => SEQUENCES.load().then(() => import('./stage/messages.ts'))),
+  messages: styled(() => import('./stage/messages.ts')),
   timeouts: styled(() => import('./stage/timeouts.ts')),
   /** The menu of a group of servers. */
   site: styled(() => import('./stage/site.ts')),

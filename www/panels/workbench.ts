@@ -1,8 +1,8 @@
 // The workbench: toolbar, timeline, notes and all views, in each layout.
 
-import { diagramArea } from '../diagrams/area.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { withNames } from '../diagrams/appearance.ts';
+import { diagramArea } from '../diagrams/area.ts';
 import { timeline } from '../diagrams/timeline.ts';
 import { summary } from '../explain/summary.ts';
 import { captionOf } from '../scenario/captions.ts';

@@ -1,18 +1,40 @@
-// Loads the painters of a figure. What it does not show is not loaded.
+// Loads the pictures of table.ts one by one. What a page does not show is not loaded.
 
+import { PICTURE_NAMES, type PictureName } from '../diagrams/show.ts';
 import { Lazy } from '../engine/lazy.ts';
 import type { Scene } from '../scene/scene.ts';
 import { type FigurePicture, statedPictures } from '../state/figure/outline.ts';
-import type { Painter, Painters } from '../state/figure/painters.ts';
+import type { Painters } from '../state/figure/painters.ts';
+import cluster from './cluster.ts';
+import type { PictureDefinition } from './definition.ts';
+import { logs, terms } from './logs.ts';
 
-const PAINTERS: Partial<Record<FigurePicture, Lazy<Painter>>> = {
-  'space-time': new Lazy(async () => (await import('./on-demand/space-time.ts')).paintSpaceTime),
-  sequence: new Lazy(async () => (await import('./on-demand/sequence.ts')).paintSequence),
-  compare: new Lazy(async () => (await import('./on-demand/compare.ts')).paintCompare),
-  chart: new Lazy(async () => (await import('../state/figure/chart.ts')).loadChartPainter()),
-};
+/** Most figures and lessons need these, and the first visit already has their diagrams. They are not worth another request. */
+export const BUNDLED = new Map<FigurePicture, PictureDefinition>([
+  ['cluster', cluster],
+  ['logs', logs],
+  ['terms', terms],
+]);
+
+const FILES = import.meta.glob<PictureDefinition>('./on-demand/*.ts', { import: 'default' });
+const CHART = new Lazy(async () => (await import('./chart-experiment.ts')).loadChart());
+
+function loaderOf(name: PictureName): Lazy<PictureDefinition> {
+  const bundled = BUNDLED.get(name);
+  const fetch = bundled ? async () => bundled : FILES[`./on-demand/${name}.ts`];
+  if (!fetch) throw new Error(`The picture “${name}” must be in pictures/on-demand/${name}.ts.`);
+  const loader = new Lazy(fetch);
+  loader.value = bundled ?? null;
+  return loader;
+}
+
+export const LOADERS = Object.fromEntries(PICTURE_NAMES.map((name) => [name, loaderOf(name)])) as Readonly<
+  Record<PictureName, Lazy<PictureDefinition>>
+>;
 
 export async function loadPainters(scene: Scene): Promise<Painters> {
-  const loading = statedPictures(scene).map(async (name) => [name, await PAINTERS[name]?.load()]);
-  return Object.fromEntries(await Promise.all(loading));
+  const loading = statedPictures(scene).map(
+    async (name) => [name, await (name === 'chart' ? CHART : LOADERS[name]).load()] as const,
+  );
+  return new Map([...BUNDLED, ...(await Promise.all(loading))]);
 }

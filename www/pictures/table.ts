@@ -1,12 +1,25 @@
-// The painters for the command line, which cannot load code on demand.
+// All pictures, by their words in `show`. After a change, `npx vitest run picture-table` updates the keywords and the manual.
+//
+// Importing this file loads every picture. A page that shows only some uses load.ts.
 
-import { paintCompare } from './on-demand/compare.ts';
-import type { Painters } from '../state/figure/painters.ts';
-import { paintSequence } from './on-demand/sequence.ts';
-import { paintSpaceTime } from './on-demand/space-time.ts';
+import type { PictureName } from '../diagrams/show.ts';
+import cluster from './cluster.ts';
+import type { PictureDefinition } from './definition.ts';
+import { logs, terms } from './logs.ts';
+import compare from './on-demand/compare.ts';
+import costs from './on-demand/costs.ts';
+import reads from './on-demand/reads.ts';
+import sequence from './on-demand/sequence.ts';
+import spaceTime from './on-demand/space-time.ts';
 
-export const ALL_PAINTERS: Painters = {
-  'space-time': paintSpaceTime,
-  sequence: paintSequence,
-  compare: paintCompare,
+/** The editor of figures arranges them in this order. */
+export const PICTURES: Readonly<Record<PictureName, PictureDefinition>> = {
+  cluster,
+  logs,
+  terms,
+  sequence,
+  'space-time': spaceTime,
+  compare,
+  costs,
+  reads,
 };

@@ -1,11 +1,12 @@
 // How the values of a scene are written in links and attributes.
 
 import { clampWindow } from '../diagrams/geometry.ts';
+import { type Picture, readFigurePictures } from '../diagrams/show.ts';
 import type { Selection, Ui } from '../diagrams/types.ts';
 import type { Fork } from '../engine/engine.ts';
 import type { ReadQuestion } from '../explain/read-reasons.ts';
 import type { Cell } from '../generated/outlook.ts';
-import { type Picture, readFigurePictures } from '../diagrams/show.ts';
+import { PICTURE_LIST } from '../generated/picture-words.ts';
 import { nearestSpeed, SPEEDS } from './speed.ts';
 
 export interface Format<Value> {
@@ -109,8 +110,7 @@ export const SPEED: Format<number> = {
 };
 
 export const PICTURES: Format<readonly Picture[]> = {
-  expected:
-    'pictures, each followed by its layers: cluster (links, regions, voters, disks, leases, values), logs (indexes, values, disks), terms, sequence, space-time or compare',
+  expected: `pictures, each followed by its layers: ${PICTURE_LIST}`,
   read: readFigurePictures,
   write: (pictures) => pictures.join(' '),
 };

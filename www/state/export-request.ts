@@ -3,7 +3,9 @@
 import { speedAt } from '../scene/speed.ts';
 import type { State } from './state.ts';
 
-export type Source = 'cluster' | 'space-time' | 'logs' | 'reads' | 'terms' | 'trace' | 'history';
+/** The views of the workbench that can be saved as they are. */
+export type ExportedView = 'cluster' | 'space-time' | 'logs' | 'reads' | 'terms';
+export type Source = ExportedView | 'trace' | 'history';
 export type Format = 'svg' | 'png' | 'animated' | 'mermaid' | 'copy' | 'jsonl';
 /** The colours of a picture. `both` follows the setting of the viewer's system. */
 export type Theme = 'light' | 'dark' | 'both';

@@ -1,10 +1,10 @@
 // Decides how long a render of the playing stage stays valid if no event happens. Until then only its moving parts change
 // (diagrams/motion.ts). Whatever else depends on the time must be listed here; motion.test.ts compares the result with a full render.
 
+import { hasWindow, type Picture } from '../diagrams/show.ts';
 import { settingValue } from '../engine/settings.ts';
 import { driftOf } from '../explain/server-health.ts';
 import type { Frame, ServerFrame } from '../generated/engine.ts';
-import type { Picture } from '../diagrams/show.ts';
 import { type State, stagePanelOf } from './state.ts';
 import type { StoryView } from './story.ts';
 
@@ -13,14 +13,14 @@ export function stillUntilUs(state: State, frame: Frame, story: StoryView | null
   const { scene, lessonProgress } = state;
   const step = story?.steps[story.at];
   const mayShowLeases =
-    mayShow('leases', state) ||
+    mayShow((word) => word === 'leases', state) ||
     frame.violations.length > 0 ||
     step?.claims.some(({ type }) => type === 'lease');
   const showsTime =
     scene.selection !== null ||
     scene.overlay !== null ||
     stagePanelOf(state) !== null ||
-    mayShow('space-time', state) ||
+    mayShow(hasWindow, state) ||
     (mayShowLeases && frame.servers.some(({ leaseLeft }) => leaseLeft)) ||
     frame.servers.some((server) => hasTimedLabel(server, frame));
   // At time 0, *Back* is disabled.
@@ -45,10 +45,10 @@ const hasTimedLabel = (server: ServerFrame, frame: Frame): boolean =>
   (server.twoPhase?.prepared.length ?? 0) > 0 ||
   (server.unsynced > 0 && settingValue(frame.settings, 'storage') === 'blocking');
 
-/** Whether the scene, or a screen of the lesson's step, has this picture. */
-export function mayShow(picture: Picture, { scene, lessonProgress }: State): boolean {
-  if (scene.pictures) return scene.pictures.includes(picture);
+/** Whether the scene, or a screen of the lesson's step, has such a picture or layer. */
+export function mayShow(matches: (word: Picture) => boolean, { scene, lessonProgress }: State): boolean {
+  if (scene.pictures) return scene.pictures.some(matches);
   const { screens = [], question } = lessonProgress?.lesson?.steps[lessonProgress.step] ?? {};
   const explanations = question?.options.map(({ explanation }) => explanation) ?? [];
-  return [...screens, ...explanations].some(({ pictures }) => pictures.includes(picture));
+  return [...screens, ...explanations].some(({ pictures }) => pictures.some(matches));
 }

@@ -3,13 +3,12 @@
 // The builder asks the engine only for what may have changed since the last render. Diagrams and panels get plain data, and a page on
 // which nothing happens asks for nothing. While time runs, update-schedule.ts says which parts get new data in which frame.
 
-import type { ComparedReads } from '../diagrams/compare.ts';
 import { firstIndexAtEnd, lastIndexOf, logColumns, STAGE_COLUMNS } from '../diagrams/logs/layout.ts';
 import { areArrowsVisible } from '../diagrams/message-rows.ts';
 import { Motion } from '../diagrams/motion.ts';
-import type { Sequence } from '../diagrams/sequence/model.ts';
+import { hasWindow } from '../diagrams/show.ts';
 import type { SpaceTimeData, Ui } from '../diagrams/types.ts';
-import type { Session } from '../engine/engine.ts';
+import type { Session, SessionView } from '../engine/engine.ts';
 import { Lazy } from '../engine/lazy.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
 import { indexesOf, type Statement } from '../explain/claims.ts';
@@ -67,13 +66,10 @@ export interface ViewModel extends EventList {
   /** The same in canonical form, for links, files and the editor. */
   readonly text: string;
   readonly trace: TraceReader;
-  /** What the stage's sequence diagram shows. It is computed on use, and needs {@link SEQUENCES}. */
-  sequence(): Sequence | null;
-  /** The same for a lesson's picture `compare`. */
-  reads(): ComparedReads | undefined;
+  /** For data that only one picture needs. `read` must leave the playhead where it is, and cache what is slow. */
+  query<Data>(read: (session: SessionView) => Data): Data;
 }
 
-export const SEQUENCES = new Lazy(() => import('./sequences.ts'));
 export const INSPECTOR = new Lazy(() => import('./inspection.ts'));
 
 /** How many causes are followed back from the selected event. This covers some seconds of simulated time. */
@@ -169,7 +165,7 @@ export class ViewModelBuilder {
     const parts = this.#scenarioParts(state);
     // The playing stage fetches only what it draws. The outline takes longer the longer the run is.
     const playsOnStage = playing && isOnStage;
-    const unusedSpaceTime = playsOnStage && !mayShow('space-time', state) ? this.#spaceTime : null;
+    const unusedSpaceTime = playsOnStage && !mayShow(hasWindow, state) ? this.#spaceTime : null;
     const spaceTime = unusedSpaceTime ?? this.#spaceTimeData(state, frame, parts.scenario);
     const builtIn = isOwnRun(undoable) ? null : state.preset;
     // An answer about logs needs a client only to create entries. The user's first command removes the end.
@@ -215,8 +211,7 @@ export class ViewModelBuilder {
       branchComparison,
       ...parts,
       trace: this.#trace,
-      reads: () => SEQUENCES.value?.shownReads(this.session, state),
-      sequence: () => SEQUENCES.value?.shownSequence(this.session, state, frame, parts.text) ?? null,
+      query: (read) => read(this.session),
       ...(playing
         ? this.#eventList.whilePlaying(state.scene.level, frame.seq, this.#schedule)
         : this.#eventList.whilePaused(state, frame, violation?.events ?? [], this.#trace)),

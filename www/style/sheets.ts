@@ -43,8 +43,9 @@ export const laterSheets = {
 /** The styles of *Ask the logs*. The view fills this sheet when it loads. */
 export const askSheet = new CSSStyleSheet();
 
-/** The same for figures. */
+/** The same for figures, and for the pictures that `show` chooses. */
 export const figureSheet = new CSSStyleSheet();
+export const pictureSheet = new CSSStyleSheet();
 
 const cache = new Map<string, CSSStyleSheet>();
 
@@ -79,6 +80,7 @@ export const sheets: CSSStyleSheet[] = [
   sheetOf(footer + timeSlider),
   sheetOf(titleRow),
   sheetOf(stagePicture),
+  pictureSheet,
   laterSheets.stagePanels,
   laterSheets.cards,
   askSheet,

@@ -1,12 +1,10 @@
 // Builds the appearance of a figure's pictures from the fields of its scene.
 
-import type { Appearance, ClusterLayer, Hideable } from '../appearance.ts';
+import type { Appearance, Hideable } from '../appearance.ts';
 import { cachedLayouts } from './cluster-layout.ts';
-import { DISKS } from './disks.ts';
 import { labelsFor } from './labels.ts';
-import { LINKS } from './links.ts';
-import { type NamedRegion, regionsLayer } from './regions.ts';
-import { VOTERS } from './voters.ts';
+import { layerDrawings } from './layers.ts';
+import type { NamedRegion } from './regions.ts';
 
 type Pairs = Readonly<Record<string, string>>;
 
@@ -37,19 +35,12 @@ export function appearanceOf(fields: AppearanceFields): Appearance {
 function build(fields: AppearanceFields): Appearance {
   const { lang = '', labels = {}, hide = [], show = [], regions = [] } = fields;
   const names = new Map(Object.entries(fields.names ?? {}));
-  const layers: ClusterLayer[] = [];
-  if (show.includes('regions') && regions.length > 0)
-    layers.push(
-      regionsLayer(regions.map(({ name, members }) => ({ name, title: names.get(name) ?? name, members }))),
-    );
-  if (show.includes('voters')) layers.push(VOTERS);
-  if (show.includes('links')) layers.push(LINKS);
-  if (show.includes('disks')) layers.push(DISKS);
+  const named = regions.map(({ name, members }) => ({ name, title: names.get(name) ?? name, members }));
   return {
     names,
     labels: labelsFor(lang, new Map(Object.entries(labels))),
     hidden: hide,
-    layers,
+    layers: layerDrawings(show, named),
     layOutCluster: cachedLayouts(),
   };
 }

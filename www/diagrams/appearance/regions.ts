@@ -16,7 +16,7 @@ export interface NamedRegion {
   readonly members: readonly string[];
 }
 
-interface TitledRegion extends NamedRegion {
+export interface TitledRegion extends NamedRegion {
   readonly title: string;
 }
 

@@ -5,18 +5,14 @@ import { engine, isRefusal } from '../../engine/engine.ts';
 import { finish } from '../../engine/sliced.ts';
 import { loadFigureParts } from '../../pages/play/figure/parts.ts';
 import { figureCard } from '../../panels/figure/figure.ts';
+import { PICTURE_STYLES } from '../../pictures/styles.ts';
 import { type StatedScene, withDefaults } from '../../scene/scene.ts';
 import { USUAL_WIDTHS } from '../../state/figure/height.ts';
 import { NARROW } from '../../state/figure/outline.ts';
 import { withinClip } from '../../state/figure/plan.ts';
 import { momentOf } from '../../state/moment.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
-import chart from '../../style/chart.css?inline';
-import layers from '../../style/cluster-layers.css?inline';
-import compare from '../../style/compare.css?inline';
 import figure from '../../style/figure.css?inline';
-import sequence from '../../style/sequence.css?inline';
-import spaceTime from '../../style/space-time.css?inline';
 import timeSlider from '../../style/time-slider.css?inline';
 
 /** Without a script, only `color-scheme` can tell the colours of the page. */
@@ -24,9 +20,7 @@ const PLACE = `:host(.as-figure){contain:none}:host(.as-figure:not([theme=light]
 :host(.as-figure) .filling{position:static;height:100%}:host(.as-figure) .root{flex:1 1 auto}:host(.as-figure) .about a{font-size:var(--size-small)}
 @container (width<${NARROW}px){.figure:first-child{display:none}}@container (width>=${NARROW}px){.figure+.figure{display:none}}`;
 
-export const figureStyles = [layers, sequence, compare, chart, spaceTime, timeSlider, figure, PLACE]
-  .join('')
-  .replaceAll('\n', '');
+export const figureStyles = [...PICTURE_STYLES, timeSlider, figure, PLACE].join('').replaceAll('\n', '');
 
 /** Throws an error for the author if the scenario or a field is invalid. */
 export async function prerenderedFigure(text: string, stated: StatedScene): Promise<TemplateResult> {
@@ -36,7 +30,7 @@ export async function prerenderedFigure(text: string, stated: StatedScene): Prom
     session.seek(scene.atUs);
     const { plan, buttons, slider, error } = finish((await loadFigureParts(scene))(session));
     if (error !== '') throw new Error(error);
-    plan.paintings.chart?.work?.(Infinity);
+    for (const painting of plan.paintings) painting.work?.(Infinity);
     const atUs = withinClip(plan, stated.atUs ?? plan.atUs);
     session.seek(atUs);
     const moment = await momentOf(text, { ...stated, atUs, playing: false });

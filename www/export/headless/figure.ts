@@ -1,7 +1,7 @@
 // Plans a figure from the fields that the command line passes as text, and finds its sentence.
 
-import { chartDiagram } from '../../diagrams/chart/figure.ts';
 import { firstIndexAtEnd, STAGE_COLUMNS } from '../../diagrams/logs/layout.ts';
+import { PICTURE_NAMES } from '../../diagrams/show.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import type { Plan } from '../../engine/experiment-task.ts';
@@ -10,9 +10,11 @@ import { TraceReader } from '../../engine/trace-reader.ts';
 import { staleAnswerIn } from '../../explain/stale-answer.ts';
 import { type ShownViolation, violationAt } from '../../explain/violations.ts';
 import type { Frame } from '../../generated/engine.ts';
+import { CHART_STYLES, chartPainting } from '../../pictures/chart.ts';
+import { PICTURES } from '../../pictures/table.ts';
 import { readScene, type Scene, withDefaults } from '../../scene/scene.ts';
-import { USUAL_HEIGHT } from '../../state/figure/outline.ts';
-import type { Painter, Painters } from '../../state/figure/painters.ts';
+import type { FigurePicture } from '../../state/figure/outline.ts';
+import type { Paintable, Painter, Painters } from '../../state/figure/painters.ts';
 import { planFigure } from '../../state/figure/plan.ts';
 import { hasOwnStory, ownStory } from '../../state/own-story.ts';
 import { invalidField } from '../../state/problems.ts';
@@ -26,15 +28,20 @@ export interface FinishedSweep extends Plan {
   readonly samples: readonly (readonly (number | null)[])[];
 }
 
-export function chartPainter(sweep: FinishedSweep): Painter {
+/** The command line cannot load code on demand, and has already run the experiment of a chart. */
+export function allPainters(sweep: FinishedSweep | null): Painters {
+  const painters = new Map<FigurePicture, Paintable>(PICTURE_NAMES.map((name) => [name, PICTURES[name]]));
+  if (sweep) painters.set('chart', { paint: chartPainter(sweep), styles: CHART_STYLES });
+  return painters;
+}
+
+function chartPainter(sweep: FinishedSweep): Painter {
   const factor = sweep.unit === 'ms' ? 1000 : 1;
   const cases = sweep.samples.map((samples) => ({
     ...EMPTY,
     values: Float64Array.from(samples, (value) => (value ?? NEVER) * factor).sort(),
   }));
-  return () => ({
-    draw: (_, width) => chartDiagram({ plan: sweep, cases, progress: 1 }, width, USUAL_HEIGHT),
-  });
+  return () => chartPainting({ plan: sweep, cases, progress: 1 });
 }
 
 /** Throws an error whose message is for the user. Views other than the stage have no painters, and use only the names and labels. */
@@ -52,10 +59,9 @@ export function plannedFigure(
     view: painters ? 'stage' : 'workbench',
     controls: 'none',
   });
-  const plan = planFigure(session, scene, painters ?? {});
+  const plan = planFigure(session, scene, painters ?? new Map());
   if (plan.errors.length > 0) throw new Error(plan.errors.join(' '));
-  if (painters && plan.pictures.some((name) => name === 'reads' || name === 'costs'))
-    throw new Error('“reads” and “costs” are tables. Use --view reads instead.');
+  if (plan.tables.length > 0) throw new Error(`“${plan.tables[0]}” is a table. Use --view reads instead.`);
   return { plan, scene };
 }
 

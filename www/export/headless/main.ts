@@ -10,21 +10,20 @@ import type { SessionView } from '../../engine/engine.ts';
 import { highlightOf } from '../../explain/violation-highlight.ts';
 import { NO_HIGHLIGHT, violationAt } from '../../explain/violations.ts';
 import type { Frame, ReadTable } from '../../generated/engine.ts';
-import type { Source, Theme } from '../../state/export-request.ts';
-import { ALL_PAINTERS } from '../../pictures/table.ts';
+import type { ExportedView, Theme } from '../../state/export-request.ts';
 import { USUAL_WIDTHS } from '../../state/figure/height.ts';
 import { withinClip } from '../../state/figure/plan.ts';
 import { figureSvg } from '../figure.ts';
-import { DEFAULT_SIZES, describePicture, drawPicture, type PictureData, sizesOf } from '../picture.ts';
+import { DEFAULT_SIZES, describePicture, EXPORTED_VIEWS, type PictureData, sizesOf } from '../picture.ts';
 import { type Canvas, PictureRenderer } from '../renderer.ts';
 import { drawElement, type HeadlessElement } from './elements.ts';
 import { type Ask, connect } from './engine.ts';
-import { chartPainter, type FinishedSweep, plannedFigure, toldMoment } from './figure.ts';
+import { allPainters, type FinishedSweep, plannedFigure, toldMoment } from './figure.ts';
 import { Styles } from './styles.ts';
 
 /** A picture of the moment at which the session is. */
 interface Request {
-  readonly view: Source | 'stage';
+  readonly view: ExportedView | 'stage';
   /** The fields of a figure, as text. */
   readonly scene?: Readonly<Record<string, string>>;
   readonly chart?: FinishedSweep | null;
@@ -64,18 +63,10 @@ export function draw(ask: Ask, request: string): string {
   const frame = session.frame(1, 0);
   const sizes = sizesFor(frame, width, height);
   if (view === 'stage') {
-    const figure = plannedFigure(session, scene, {
-      ...ALL_PAINTERS,
-      ...(chart && { chart: chartPainter(chart) }),
-    });
+    const figure = plannedFigure(session, scene, allPainters(chart ?? null));
     const { plan } = figure;
     // Without `--at`, a sequence or space-time diagram is complete, and a comparison chooses its moment.
-    session.seek(
-      (plan.paintings.sequence || plan.paintings.compare || plan.paintings['space-time']?.atUs) &&
-        !marksMoment
-        ? plan.atUs
-        : withinClip(plan, frame.atUs),
-    );
+    session.seek(plan.hasOwnMoment && !marksMoment ? plan.atUs : withinClip(plan, frame.atUs));
     const moment = toldMoment(session, figure.scene, dataOf(session, window, sizes).ui);
     return figureSvg(renderer, figure, moment, width ?? USUAL_WIDTHS.wide);
   }
@@ -83,7 +74,7 @@ export function draw(ask: Ask, request: string): string {
   const data = dataOf(session, window, sizes);
   const appearance =
     Object.keys(scene).length > 0 ? plannedFigure(session, scene, null).plan.appearance : undefined;
-  const template = drawPicture(view, { ...data, ui: { ...data.ui, appearance }, reads });
+  const template = EXPORTED_VIEWS[view].draw({ ...data, ui: { ...data.ui, appearance }, reads });
   const texts = describePicture(view, frame, {
     window,
     reads: { table: reads, running: false },

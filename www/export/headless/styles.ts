@@ -1,14 +1,10 @@
 // Computes the styles of elements without a browser, from the style sheets of the page.
 
-import chart from '../../style/chart.css?inline';
+import { PICTURE_STYLES } from '../../pictures/styles.ts';
 import cluster from '../../style/cluster.css?inline';
-import clusterLayers from '../../style/cluster-layers.css?inline';
-import compare from '../../style/compare.css?inline';
 import logs from '../../style/logs.css?inline';
 import picture from '../../style/picture.css?inline';
 import reads from '../../style/reads.css?inline';
-import sequence from '../../style/sequence.css?inline';
-import spaceTime from '../../style/space-time.css?inline';
 import stagePicture from '../../style/stage-picture.css?inline';
 import terms from '../../style/terms.css?inline';
 import timeline from '../../style/timeline.css?inline';
@@ -28,14 +24,10 @@ const SHEETS = [
   cluster,
   timeline,
   logs,
-  spaceTime,
   picture,
-  sequence,
   reads,
   stagePicture,
-  clusterLayers,
-  compare,
-  chart,
+  ...PICTURE_STYLES,
   exportSheet,
 ];
 

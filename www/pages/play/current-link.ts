@@ -1,6 +1,7 @@
 // The link to what a playground shows: its run, and the fields of its scene that a fresh page would not have anyway.
 
 import { followPlayhead } from '../../diagrams/geometry.ts';
+import { hasWindow } from '../../diagrams/show.ts';
 import { type Fork, parseScenario, type Session } from '../../engine/engine.ts';
 import type { BranchFrame } from '../../generated/engine.ts';
 import { PARTS } from '../../panels/on-demand.ts';
@@ -29,7 +30,7 @@ export function currentLink(store: Store, run: Run, controller?: Controller): ((
   // Deleting the current branch can make the compared one current.
   const compared = rows.find(({ id, current }) => id === branches.comparedWith && !current)?.id ?? null;
   const otherText = compared === null ? null : session.branchText(compared);
-  const drawsTime = scene.view !== 'stage' || scene.pictures?.includes('space-time');
+  const drawsTime = scene.view !== 'stage' || scene.pictures?.some(hasWindow);
   const evidenceOf = evidence && moves <= evidence.moves ? evidence.violation.seq : null;
   const needsFuture =
     drawsTime || evidenceOf !== null || (scene.selection !== null && 'seq' in scene.selection);

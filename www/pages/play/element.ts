@@ -62,8 +62,8 @@ const LIVE_FIELDS = new Map(
 );
 for (const name of ['at', 'clip', 'follow', 'chart']) LIVE_FIELDS.delete(name);
 
-/** How long a chart's experiment runs in each frame. This leaves time for the article to scroll. */
-const CHART_SLICE_MS = 10;
+/** How long a slow picture, such as a chart, computes in each frame. This leaves time for the article to scroll. */
+const PAINTING_SLICE_MS = 10;
 
 export class RaftPlayground extends HTMLElement {
   static readonly observedAttributes: readonly string[] = [
@@ -440,7 +440,7 @@ export class RaftPlayground extends HTMLElement {
     if (this.#builder) this.shown(this.#viewModel, this.state, this.#builder);
     if (acted || !running) this.#compareReads(this.#viewModel);
     const { branchComparison, frame, story } = this.#viewModel;
-    if (isSeen) this.#continueChart();
+    if (isSeen) this.#continuePaintings();
     if (story?.isReading && !running) this.#requestRender();
     if (branchComparison !== null && isCatchingUp(branchComparison.frame, frame.atUs)) this.#requestRender();
     this.#announce();
@@ -448,9 +448,10 @@ export class RaftPlayground extends HTMLElement {
     this.#focusAfterQuestion();
   }
 
-  #continueChart(): void {
+  #continuePaintings(): void {
     try {
-      if (this.state.figure?.plan.paintings.chart?.work?.(CHART_SLICE_MS)) this.#requestRender();
+      if (this.state.figure?.plan.paintings.some((one) => one.work?.(PAINTING_SLICE_MS)))
+        this.#requestRender();
     } catch (thrown) {
       if (!(thrown instanceof FieldError)) throw thrown;
       this.#store.apply(problem({ type: 'fieldsInvalid', reason: thrown.message }));

@@ -1,8 +1,8 @@
 // The view *Ask the logs*: a table of terms or its story, one sentence, and the buttons that play what it says.
 
-import { diagramArea } from '../../diagrams/area.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
+import { diagramArea } from '../../diagrams/area.ts';
 import { hidesRows } from '../../diagrams/log-table/layout.ts';
 import { logTable, tableLayout } from '../../diagrams/log-table/table.ts';
 import { classes } from '../../diagrams/selectable.ts';
@@ -15,7 +15,7 @@ import { noticeOf } from '../../state/problems.ts';
 import askStyle from '../../style/ask.css?inline';
 import tableStyle from '../../style/log-table.css?inline';
 import { askSheet } from '../../style/sheets.ts';
-import { type PageProps } from '../card.ts';
+import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 import { openDialog } from '../on-demand.ts';
 import { choiceButton } from '../stage/choice.ts';

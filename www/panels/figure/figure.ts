@@ -40,10 +40,7 @@ function pictures({ pictures, height }: FigureDrawing, viewModel: ViewModel, wid
       ({ name, box, svg: picture }) =>
         svg`<g data-figure=${name} transform="translate(${box.x} ${box.y})">${picture}</g>`,
     )}</svg>`;
-  // These describe themselves. The others have buttons, which must be inert.
-  const described = pictures.filter(
-    ({ name }) => name === 'sequence' || name === 'compare' || name === 'chart',
-  );
+  const described = pictures.filter(({ describesItself }) => describesItself);
   const others = pictures.filter((picture) => !described.includes(picture));
   return html`<div class="figure-pictures">
     ${others.length > 0 ? html`<div role="img" aria-label=${description(viewModel)}><div inert>${layer(others)}</div></div>` : nothing}

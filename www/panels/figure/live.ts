@@ -16,7 +16,7 @@ export function liveFigure(props: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { figure } = state;
   if (!figure) return html`${nothing}`;
-  const tables = figure.plan.show.filter((name) => name === 'reads' || name === 'costs');
+  const { tables } = figure.plan;
   const table =
     tables.length > 0 ? html`<div class="figure-table">${drawChosen(props, tables)}</div>` : undefined;
   const card = (margin: number) =>

@@ -1,30 +1,17 @@
-// Fills the style sheet of figures. The styles of a picture load with the first figure that shows it.
+// Fills the style sheets of figures and pictures. A picture's styles are added when it is first shown.
 
-import { Lazy } from '../../engine/lazy.ts';
-import type { Scene } from '../../scene/scene.ts';
-import { type FigurePicture, statedPictures } from '../../state/figure/outline.ts';
-import layers from '../../style/cluster-layers.css?inline';
+import cluster from '../../pictures/cluster.ts';
+import type { Paintable } from '../../state/figure/painters.ts';
 import figure from '../../style/figure.css?inline';
-import { figureSheet, laterSheets } from '../../style/sheets.ts';
+import { figureSheet, pictureSheet } from '../../style/sheets.ts';
 
-let text = '';
+const added = new Set<string>();
 
-function addStyles(more: string): void {
-  text += more;
-  figureSheet.replaceSync(text);
+export function addPictureStyles({ styles }: Paintable): void {
+  if (added.has(styles)) return;
+  added.add(styles);
+  pictureSheet.replaceSync([...added].join(''));
 }
 
-addStyles(layers + figure);
-
-const STYLES: Partial<Record<FigurePicture, Lazy<void>>> = {
-  sequence: new Lazy(async () => addStyles((await import('../../style/sequence.css?inline')).default)),
-  compare: new Lazy(async () => addStyles((await import('../../style/compare.css?inline')).default)),
-  chart: new Lazy(async () => addStyles((await import('../../style/chart.css?inline')).default)),
-  'space-time': new Lazy(async () =>
-    laterSheets.spaceTime.replaceSync((await import('../../style/space-time.css?inline')).default),
-  ),
-};
-
-/** Never rejects: offline, the picture's code is missing too, and the figure says so. */
-export const loadFigureStyles = (scene: Scene): Promise<unknown> =>
-  Promise.allSettled(statedPictures(scene).map((name) => STYLES[name]?.load()));
+figureSheet.replaceSync(figure);
+addPictureStyles(cluster);

@@ -4,7 +4,6 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { PageProps } from '../card.ts';
 import { isRoomy, problemText, stagePage } from '../stage/parts.ts';
 import { titleButton, titleRow } from '../title-row.ts';
-import '../figure/styles.ts';
 import { backButton, helpButton, largeButton, stageControls, taskControls } from './buttons.ts';
 import { hasOptions, options } from './options.ts';
 import { lessonPictures } from './pictures.ts';

@@ -1,18 +1,17 @@
 // The stage within an article: the picture, one sentence and one button. The picture takes no clicks and no keys.
 
-import { diagramArea } from '../../diagrams/area.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
-import { BESIDE_CLUSTER, stageLogs } from '../../diagrams/logs/stage-logs.ts';
+import { diagramArea } from '../../diagrams/area.ts';
 import { moving } from '../../diagrams/motion.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { hasCommand } from '../../engine/scenario.ts';
 import { summary } from '../../explain/summary.ts';
+import { PLAIN } from '../../pictures/plain.ts';
 import { noticeOf } from '../../state/problems.ts';
 import { sentenceOf, showing } from '../../state/sentence.ts';
 import { isTold } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
-import { type PageProps } from '../card.ts';
+import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 import { stageText } from './sentence.ts';
 import { ARTICLE_SHAPES, type Shapes, sizeFor } from './shapes.ts';
@@ -58,8 +57,8 @@ export function stillPicture(area: Area, viewModel: ViewModel, hasClients: boole
     isEnlarged: true,
   });
   const cluster = (size: Size) =>
-    clusterDiagram(hasClients ? frame : { ...frame, clients: [] }, at(size), () => {});
-  const logs = (size: Size) => stageLogs(frame, at(size), BESIDE_CLUSTER, () => {});
+    PLAIN.cluster(hasClients ? frame : { ...frame, clients: [] }, at(size), () => {});
+  const logs = (size: Size) => PLAIN.logs(frame, at(size), () => {});
   const hasLogs = hasClients || frame.servers.some(({ log }) => log.some(({ kind }) => kind === 'command'));
   return html`<div class="stage-cluster" inert>${area('cluster', cluster)}</div>
     ${hasLogs ? html`<div class="stage-logs" inert>${area('logs', logs)}</div>` : nothing}`;

@@ -1,13 +1,12 @@
 // The picture of a stage: the cluster, its logs or a panel, and the card or menu of what the reader has selected.
 
-import { diagramArea } from '../../diagrams/area.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
+import { diagramArea } from '../../diagrams/area.ts';
 import { centredIn } from '../../diagrams/cluster/layout.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
-import { BESIDE_CLUSTER, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
+import { PLAIN } from '../../pictures/plain.ts';
 import type { State } from '../../state/state.ts';
 import { type PageProps, renderIfChanged } from '../card.ts';
 import { openSite } from '../cluster-card.ts';
@@ -52,14 +51,13 @@ export function stagePicture(
     logs: hasShapes ? sizeFor(shapes.logs, logsArea) : reduced(logsArea, zoom),
   };
   const ui: Ui = { ...viewModel.ui, size, isEnlarged: isWholePage(state) };
-  const drawLogs = () =>
-    renderIfChanged('logs', viewModel, () => stageLogs(frame, ui, BESIDE_CLUSTER, dispatch));
+  const drawLogs = () => renderIfChanged('logs', viewModel, () => PLAIN.logs(frame, ui, dispatch));
   const logs = () =>
     html`<div class="stage-logs ${drawnCount(frame) > FEW ? 'many' : ''}">${diagramArea('logs', ui, drawLogs)}</div>`;
   const hasRoom = isRoomy(state);
   return html`<div class="stage-picture ${isStacked(state.page) ? 'stacked' : ''}">
       <div class="stage-cluster">
-        ${diagramArea('cluster', ui, () => clusterDiagram(frame, ui, dispatch))}
+        ${diagramArea('cluster', ui, () => PLAIN.cluster(frame, ui, dispatch))}
         ${area.width > 0 && hasMenu ? withPart(PARTS.menu, ({ stageMenu }) => stageMenu(props, selection, ui)) : nothing}
       </div>
       ${card}

@@ -1,16 +1,33 @@
-// Compare reads as a figure's picture.
+// The picture `compare`: one read in each read mode.
 
+import { html, type TemplateResult } from 'lit-html';
 import { isChinese } from '../../diagrams/appearance/labels.ts';
-import { compareDiagram } from '../../diagrams/compare.ts';
-import { seekInSlices } from '../../engine/sliced.ts';
+import { type ComparedReads, compareDiagram } from '../../diagrams/compare.ts';
+import type { SessionView } from '../../engine/engine.ts';
+import { type Sliced, seekInSlices } from '../../engine/sliced.ts';
 import { FIELDS } from '../../scene/fields.ts';
-import { askFiveWays } from '../../state/five-ways.ts';
+import type { Scene } from '../../scene/scene.ts';
 import { FieldError } from '../../state/figure/field-error.ts';
 import { isTimeless } from '../../state/figure/outline.ts';
-import type { Painter } from '../../state/figure/painters.ts';
+import type { Painting, PaintRequest } from '../../state/figure/painters.ts';
+import { askFiveWays } from '../../state/five-ways.ts';
+import styles from '../../style/compare.css?inline';
+import { fittedArea } from '../areas.ts';
+import type { PictureDefinition, StageRequest } from '../definition.ts';
+
+export default {
+  about:
+    'what each read mode returns at `at`, or else at the end. `read="C1.S1.x"` chooses the read, and `modes` the rows.',
+  traits: { time: 'none', field: 'modes' },
+  layers: {},
+  button: { label: 'Compare reads', isCommon: true, needsRaft: true, replacesOthers: true },
+  styles,
+  paint,
+  onStage,
+} satisfies PictureDefinition;
 
 /** The question is asked at the playhead. At time 0 there is nothing to read yet, so the default is the last moment of the clip. */
-export const paintCompare: Painter = function* (session, scene, range) {
+function* paint(session: SessionView, scene: Scene, { range }: PaintRequest): Sliced<Painting> {
   const { mode, modes, lang } = scene;
   const ask = () => askFiveWays(session, mode.type === 'play' ? mode.read : {});
   const playheadUs = session.atUs();
@@ -25,6 +42,7 @@ export const paintCompare: Painter = function* (session, scene, range) {
   if (reads.rows.length === 0) throw new FieldError(FIELDS.common.pictures, reads.comparison.text);
   return {
     atUs,
+    describesItself: true,
     draw(ui, width, frame) {
       // A link in the article can seek. Beside a picture that plays, the rows stay: five simulations are too slow for each frame.
       if (isTimeless(scene) && frame.atUs !== reads.atUs && frame.atUs > 0 && !frame.ended) reads = ask();
@@ -38,4 +56,22 @@ export const paintCompare: Painter = function* (session, scene, range) {
       );
     },
   };
-};
+}
+
+function onStage({ viewModel: { query, ui }, isPlaying }: StageRequest): TemplateResult {
+  const compared = query((session) => shownReads(session, isPlaying));
+  if (compared.rows.length === 0) return html`<p class="soft">There are no reads to compare.</p>`;
+  return fittedArea('Read modes', ui, (width) => compareDiagram(compared, ui, width));
+}
+
+const comparisons = new WeakMap<SessionView, { key: string; reads: ComparedReads }>();
+
+/** A read at the playhead in each mode. During playback the rows stay, because five simulations are too slow for each frame. */
+function shownReads(session: SessionView, isPlaying: boolean): ComparedReads {
+  const key = `${session.atUs()} ${session.seq()}`;
+  const known = comparisons.get(session);
+  if (known && (known.key === key || isPlaying)) return known.reads;
+  const reads = { ...askFiveWays(session, {}), hasReasons: true, isCompact: true };
+  comparisons.set(session, { key, reads });
+  return reads;
+}

@@ -5,11 +5,22 @@ import { settingValue } from '../../engine/settings.ts';
 import { duration } from '../../explain/format.ts';
 import { leaderOf } from '../../explain/quorum.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import type { PictureDefinition } from '../definition.ts';
 
 /** A round trip of this time fills its row. It is fixed, so that bars of different moments can be compared. */
 const FULL_ROW_US = 80_000;
 
-export function costs(frame: Frame): TemplateResult {
+export default {
+  about: 'the round trip to each follower',
+  traits: { time: 'moment', fillsStage: true },
+  layers: {},
+  button: null,
+  styles: '',
+  paint: 'table',
+  onStage: ({ viewModel }) => costs(viewModel.frame),
+} satisfies PictureDefinition;
+
+function costs(frame: Frame): TemplateResult {
   const leader = leaderOf(frame);
   if (!leader) return html`<div class="lesson-costs"><p>There is no leader.</p></div>`;
   const followers = leader.configuration.voters.filter((id) => id !== leader.id);

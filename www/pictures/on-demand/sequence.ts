@@ -1,14 +1,39 @@
-// The sequence diagram of a figure: one operation, or the whole clip.
+// The picture `sequence`: the messages of one operation, or of a range of time.
 
-import { sequenceInSlices } from '../../diagrams/sequence/model.ts';
+import type { TemplateResult } from 'lit-html';
+import {
+  type Sequence,
+  type SequenceRequest,
+  sequenceInSlices,
+  sequenceOf,
+} from '../../diagrams/sequence/model.ts';
 import { sequenceDiagram } from '../../diagrams/sequence/sequence.ts';
+import type { Ui } from '../../diagrams/types.ts';
+import type { SessionView } from '../../engine/engine.ts';
+import type { Sliced } from '../../engine/sliced.ts';
 import { duration } from '../../explain/format.ts';
+import type { Frame } from '../../generated/engine.ts';
 import { FIELDS } from '../../scene/fields.ts';
+import type { Scene } from '../../scene/scene.ts';
 import { FieldError } from '../../state/figure/field-error.ts';
 import { statedPictures } from '../../state/figure/outline.ts';
-import type { Painter } from '../../state/figure/painters.ts';
+import type { Painting, PaintRequest } from '../../state/figure/painters.ts';
+import type { ViewModel } from '../../state/view-model.ts';
+import styles from '../../style/sequence.css?inline';
+import { fittedArea } from '../areas.ts';
+import type { PictureDefinition, StageRequest } from '../definition.ts';
 
-export const paintSequence: Painter = function* (session, scene, range) {
+export default {
+  about: 'the messages of the clip, or of the operation that `follow` names',
+  traits: { time: 'clip', field: 'follow' },
+  layers: {},
+  button: { label: 'Sequence', isCommon: true, replacesOthers: true },
+  styles,
+  paint,
+  onStage: ({ viewModel, follow }) => followedSequence(viewModel, follow),
+} satisfies PictureDefinition;
+
+function* paint(session: SessionView, scene: Scene, { range }: PaintRequest): Sliced<Painting> {
   const { follow, buttons } = scene;
   const sequence = yield* sequenceInSlices(session, { follow, range });
   const { fromUs, toUs, notes } = sequence;
@@ -21,6 +46,47 @@ export const paintSequence: Painter = function* (session, scene, range) {
   return {
     ...(follow && toUs > fromUs && { span: { fromUs, toUs } }),
     ...(!follow && statedPictures(scene).length === 1 && { atUs: toUs }),
+    describesItself: true,
     draw: (ui, width) => sequenceDiagram(sequence, ui, width),
   };
-};
+}
+
+export const sequenceArea = (sequence: Sequence, ui: Ui): TemplateResult =>
+  fittedArea('Messages', ui, (width) => sequenceDiagram(sequence, ui, width));
+
+/** Without `follow`, these are the messages of the latest operation, or else of the whole run. */
+export function followedSequence(viewModel: ViewModel, follow: StageRequest['follow']): TemplateResult {
+  const subject = follow ?? latestOperation(viewModel.frame);
+  const sequence = viewModel.query((session) => cachedSequence(session, viewModel, subject));
+  return sequenceArea(sequence, viewModel.ui);
+}
+
+/** The run is simulated this far ahead, so that the diagram has its final size. It is more than the default client timeout. */
+const AHEAD_US = 3_000_000;
+const LOOK_AHEAD_MS = 100;
+
+const ofRuns = new WeakMap<SessionView, { key: string; untilUs: number; sequence: Sequence }>();
+
+function cachedSequence(
+  session: SessionView,
+  { frame, text }: ViewModel,
+  subject: StageRequest['follow'],
+): Sequence {
+  const key = JSON.stringify([subject, frame.branch, text]);
+  const known = ofRuns.get(session);
+  if (known?.key === key && (known.sequence.isComplete || frame.atUs <= known.untilUs)) return known.sequence;
+  const untilUs = session.lookAhead(frame.atUs + AHEAD_US, LOOK_AHEAD_MS);
+  const sequence = sequenceOf(
+    session,
+    subject && 'toUs' in subject
+      ? { follow: null, range: subject }
+      : { follow: subject, range: { fromUs: 0, toUs: untilUs } },
+  );
+  ofRuns.set(session, { key, untilUs, sequence });
+  return sequence;
+}
+
+function latestOperation({ clients }: Frame): SequenceRequest['follow'] {
+  const seqs = clients.flatMap(({ current, last }) => (current ?? last)?.seq ?? []);
+  return seqs.length > 0 ? { seq: Math.max(...seqs) } : null;
+}

@@ -1,19 +1,35 @@
-// The space-time diagram of a figure. Its window is the clip, or all of a short scenario. Otherwise it follows the playhead.
+// The picture `space-time`. In a figure, its window is the clip, or all of a short scenario. Otherwise it follows the playhead.
 
+import { html, type TemplateResult } from 'lit-html';
 import { isHidden } from '../../diagrams/appearance.ts';
 import { clampWindow } from '../../diagrams/geometry.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
 import { areArrowsVisible } from '../../diagrams/message-rows.ts';
 import { maxSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
-import { simulate } from '../../engine/sliced.ts';
+import type { SessionView } from '../../engine/engine.ts';
+import { type Sliced, simulate } from '../../engine/sliced.ts';
+import type { Scene } from '../../scene/scene.ts';
 import { NARROW, statedPictures } from '../../state/figure/outline.ts';
-import type { Painter } from '../../state/figure/painters.ts';
+import type { Painting, PaintRequest } from '../../state/figure/painters.ts';
+import styles from '../../style/space-time.css?inline';
+import { filledArea } from '../areas.ts';
+import type { PictureDefinition, StageRequest } from '../definition.ts';
+
+export default {
+  about: 'the clip, or a short scenario, on a time axis',
+  traits: { time: 'window' },
+  layers: {},
+  button: { label: 'Space-time' },
+  styles,
+  paint,
+  onStage,
+} satisfies PictureDefinition;
 
 /** Above this height, the lanes of many servers move closer together. */
 const HIGHEST = 440;
 
-export const paintSpaceTime: Painter = function* (session, scene, range) {
+function* paint(session: SessionView, scene: Scene, { range }: PaintRequest): Sliced<Painting> {
   const start = session.frame(1, 0);
   const isShort = start.scenarioEndUs !== null && areArrowsVisible(range, NARROW, start.settings);
   const clip = scene.clip || isShort ? clampWindow(range.fromUs, range.toUs) : null;
@@ -36,4 +52,9 @@ export const paintSpaceTime: Painter = function* (session, scene, range) {
       return { height, svg: spaceTimeDiagram(data, { ...ui, window, size }, () => {}) };
     },
   };
-};
+}
+
+function onStage({ viewModel: { spaceTime, ui }, dispatch }: StageRequest): TemplateResult {
+  const area = filledArea('space-time', ui, (zoomed) => spaceTimeDiagram(spaceTime, zoomed, dispatch));
+  return html`<div class="fill" role="img" aria-label="Space-time diagram"><div class="fill" inert>${area}</div></div>`;
+}

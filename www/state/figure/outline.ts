@@ -1,6 +1,6 @@
 // What follows from a figure's scene alone, before the engine has loaded: its pictures, its controls, and roughly its height.
 
-import { isPictureName, type PictureName } from '../../diagrams/show.ts';
+import { isPictureName, PICTURE_NAMES, type PictureName, timeOf, traitsOf } from '../../diagrams/show.ts';
 import type { Scene } from '../../scene/scene.ts';
 
 export type FigurePicture = PictureName | 'chart';
@@ -11,17 +11,21 @@ export const PADDING = 12;
 export const HEIGHTS = { sentenceLine: 24, controlRow: 44, link: 28, gaps: 12 };
 
 /** Empty if the scene leaves the choice to the scenario. */
-export function statedPictures({ pictures, chart, follow, modes }: Scene): FigurePicture[] {
-  if (chart !== null) return ['chart'];
-  if (pictures) return pictures.filter(isPictureName);
-  if (follow) return ['sequence'];
-  return modes ? ['compare'] : [];
+export function statedPictures(scene: Scene): FigurePicture[] {
+  if (scene.chart !== null) return ['chart'];
+  if (scene.pictures) return scene.pictures.filter(isPictureName);
+  for (const name of PICTURE_NAMES) {
+    const { field } = traitsOf(name);
+    if (field && scene[field]) return [name];
+  }
+  return [];
 }
 
 /** Whether no picture changes as the run plays. */
 export function isTimeless(scene: Scene): boolean {
+  if (scene.chart !== null) return true;
   const pictures = statedPictures(scene);
-  return pictures.length > 0 && pictures.every((name) => name === 'chart' || name === 'compare');
+  return pictures.length > 0 && pictures.every((name) => timeOf(name) === 'none');
 }
 
 /** With `controls="none"`, a figure that moves still has its pause button. */

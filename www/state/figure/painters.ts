@@ -1,6 +1,8 @@
-// The interface of a figure's pictures besides the cluster and the logs.
+// The interface between a figure and its pictures, which are in pictures/.
 
 import type { TemplateResult } from 'lit-html';
+import type { Appearance } from '../../diagrams/appearance.ts';
+import { isPictureName, type Picture, type PictureName } from '../../diagrams/show.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import type { Sliced } from '../../engine/sliced.ts';
@@ -8,7 +10,24 @@ import type { Frame } from '../../generated/engine.ts';
 import type { Scene } from '../../scene/scene.ts';
 import type { FigurePicture } from './outline.ts';
 
+/** The pictures have room for this cluster, whole and in each of these partitions. */
+export interface FigureRoom {
+  readonly frame: Frame;
+  readonly partitions: readonly Frame['groups'][];
+}
+
+export interface SizedDrawing {
+  readonly height: number;
+  readonly svg: TemplateResult;
+}
+
 export interface Painting {
+  /** In a wide figure, a `side` picture shares the row of a `main` picture before it. Others have a row of their own. */
+  readonly column?: 'main' | 'side';
+  /** Whether its SVG has a label for screen readers, and no buttons. Otherwise the figure makes it inert, and describes the servers. */
+  readonly describesItself?: boolean;
+  /** For an exported file without a sentence, if the roles of the servers would not describe it. */
+  readonly description?: string;
   /** The part of the run that the picture is about. It is the clip, unless the author has chosen one. */
   readonly span?: Ui['window'];
   /** The moment that the picture is about. The figure opens there, unless it plays. */
@@ -16,13 +35,41 @@ export interface Painting {
   /** For a picture that takes long to compute: does a part of that. Returns false if nothing was left. Can throw a `FieldError`. */
   work?(budgetMs: number): boolean;
   /** The height must not depend on the moment. */
-  draw(ui: Ui, width: number, frame: Frame): { readonly height: number; readonly svg: TemplateResult };
+  draw(ui: Ui, width: number, frame: Frame, room: FigureRoom): SizedDrawing;
+}
+
+/** What `show` says about one picture. */
+export interface PictureChoice {
+  readonly layers: readonly Picture[];
+  /** Whether the cluster is shown too. */
+  readonly hasCluster: boolean;
+}
+
+/** The layers that follow a picture. */
+export function layersAfter(name: PictureName, words: readonly Picture[]): Picture[] {
+  return words.filter(
+    (word, i) => !isPictureName(word) && words.slice(0, i).findLast(isPictureName) === name,
+  );
+}
+
+export interface PaintRequest extends PictureChoice {
+  readonly range: Ui['window'];
+  readonly appearance: Appearance;
 }
 
 /** Reads from the run what a picture needs for a range of time. Throws a `FieldError` if the scene does not fit the run. */
 export type Painter = (
   session: SessionView,
   scene: Scene,
-  range: Ui['window'],
+  request: PaintRequest,
 ) => Painting | Sliced<Painting>;
-export type Painters = Partial<Record<FigurePicture, Painter>>;
+
+export interface Paintable {
+  /** A `table` is HTML. A live figure shows it as the stage does, and a file cannot have it. */
+  readonly paint: Painter | 'table';
+  /** The CSS that it needs besides that of the stage. */
+  readonly styles: string;
+}
+
+/** The pictures that have loaded. */
+export type Painters = ReadonlyMap<FigurePicture, Paintable>;

@@ -4,17 +4,21 @@ import { appearanceOf } from '../../diagrams/appearance/build.ts';
 import { isLabel } from '../../diagrams/appearance/labels.ts';
 import { type Appearance, withNames } from '../../diagrams/appearance.ts';
 import { clamp } from '../../diagrams/geometry.ts';
+import { isPictureName, type PictureName, timeOf } from '../../diagrams/show.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { hasCommand } from '../../engine/scenario.ts';
 import { finish, type Sliced } from '../../engine/sliced.ts';
 import { duration, serverName } from '../../explain/format.ts';
 import { type Command, type Frame, ONE_BY_ONE, type Scenario } from '../../generated/engine.ts';
-import { layersAfter, type Picture } from '../../diagrams/show.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import { isFigure, type Scene } from '../../scene/scene.ts';
 import { FieldError } from './field-error.ts';
 import { type FigurePicture, statedPictures } from './outline.ts';
-import type { Painters, Painting } from './painters.ts';
+import { type FigureRoom, layersAfter, type Painters, type Painting } from './painters.ts';
+
+export interface NamedPainting extends Painting {
+  readonly name: FigurePicture;
+}
 
 export interface FigurePlan {
   readonly fromUs: number;
@@ -22,15 +26,14 @@ export interface FigurePlan {
   readonly toUs: number | null;
   /** Where it opens if the scene names no moment. */
   readonly atUs: number;
+  /** Whether a picture has chosen that moment. */
+  readonly hasOwnMoment: boolean;
   readonly pictures: readonly FigurePicture[];
-  /** The words of `show`, for the layers. */
-  readonly show: readonly Picture[];
-  readonly paintings: Partial<Record<FigurePicture, Painting>>;
+  /** In the order of `pictures`, without the tables and those that have failed. */
+  readonly paintings: readonly NamedPainting[];
+  readonly tables: readonly PictureName[];
   readonly appearance: Appearance;
-  /** The key of the layer `values`. */
-  readonly key: string;
-  /** The pictures have room for this cluster, whole and in each of these partitions. */
-  readonly room: { readonly frame: Frame; readonly partitions: readonly Frame['groups'][] };
+  readonly room: FigureRoom;
   /** The author's sentences within the clip. */
   readonly sentences: readonly string[];
   /** Messages about the fields that do not fit the run. The plan does without those. */
@@ -41,8 +44,13 @@ export interface FigurePlan {
 export const planFigure = (session: SessionView, scene: Scene, painters: Painters): FigurePlan =>
   finish(planInSlices(session, scene, painters));
 
-/** Leaves the playhead where it is. */
-export function* planInSlices(session: SessionView, scene: Scene, painters: Painters): Sliced<FigurePlan> {
+/** Leaves the playhead where it is. If the scene names no pictures, the figure has `defaults`, or else those that suit the run. */
+export function* planInSlices(
+  session: SessionView,
+  scene: Scene,
+  painters: Painters,
+  defaults?: readonly FigurePicture[],
+): Sliced<FigurePlan> {
   const [scenario, frame] = [session.scenario(), session.frame(0, 3, true)];
   const errors = unknownKeys(scene, scenario);
   const endUs = frame.scenarioEndUs;
@@ -53,44 +61,40 @@ export function* planInSlices(session: SessionView, scene: Scene, painters: Pain
   }
   const range = clip ?? { fromUs: 0, toUs: scenario.endUs };
   const hasClients = usesClients(scene, scenario);
-  const pictures = statedPictures(scene);
-  if (pictures.length === 0) {
-    const hasValues = frame.servers.some(({ log }) => log.some(({ kind }) => kind === 'command'));
-    pictures.push('cluster');
-    if (hasClients || hasValues) pictures.push('logs');
-  }
+  const appearance = appearanceFor(scene, scenario, hasClients);
+  const stated = statedPictures(scene);
+  const pictures = stated.length > 0 ? stated : (defaults ?? defaultPictures(frame, hasClients));
+  const hasCluster = pictures.includes('cluster');
 
-  const paintings: FigurePlan['paintings'] = {};
+  const paintings: NamedPainting[] = [];
   for (const name of pictures) {
-    const paint = painters[name];
-    if (!paint) continue;
+    const paint = painters.get(name)?.paint;
+    if (!paint || paint === 'table') continue;
     try {
-      const painting = paint(session, scene, range);
-      paintings[name] = 'draw' in painting ? painting : yield* painting;
-      clip ??= paintings[name].span ?? null;
+      const layers = isPictureName(name) ? layersAfter(name, scene.pictures ?? []) : [];
+      const started = paint(session, scene, { range, appearance, layers, hasCluster });
+      const painting = 'draw' in started ? started : yield* started;
+      paintings.push({ ...painting, name });
+      clip ??= painting.span ?? null;
     } catch (thrown) {
       if (!(thrown instanceof FieldError)) throw thrown;
       errors.push(thrown);
     }
   }
-  const { fromUs, toUs } = clip ?? { fromUs: 0, toUs: scene.loop || paintings.sequence ? range.toUs : endUs };
-  const appearance = appearanceFor(scene, scenario, hasClients);
-  const commands = scenario.script.map(({ command }) => command);
+  const ofClip = paintings.find(({ name }) => timeOf(name) === 'clip');
+  const { fromUs, toUs } = clip ?? { fromUs: 0, toUs: scene.loop || ofClip ? range.toUs : endUs };
+  // A picture of the whole clip is empty at its start.
+  const ownUs = ofClip ? (ofClip.atUs ?? toUs) : paintings.find(({ atUs }) => atUs !== undefined)?.atUs;
   const said = scene.narration === 'none' ? [] : inForce(scenario, ['say'], fromUs, toUs);
   return {
     fromUs,
     toUs,
-    // A sequence diagram is empty at its start.
-    atUs: scene.playing
-      ? fromUs
-      : ((paintings.sequence
-          ? (paintings.sequence.atUs ?? toUs)
-          : (paintings.compare ?? paintings['space-time'])?.atUs) ?? fromUs),
+    atUs: scene.playing ? fromUs : (ownUs ?? fromUs),
+    hasOwnMoment: ownUs !== undefined,
     pictures,
-    show: scene.pictures ?? [],
     paintings,
+    tables: pictures.filter(isPictureName).filter((name) => painters.get(name)?.paint === 'table'),
     appearance,
-    key: commands.find((command) => command.type === 'operation')?.operation.key ?? 'x',
     room: {
       frame: withMostServers(frame, scene),
       partitions: inForce(scenario, ['partition', 'heal'], fromUs, toUs).flatMap((one) =>
@@ -106,6 +110,11 @@ export function* planInSlices(session: SessionView, scene: Scene, painters: Pain
 
 export const withinClip = ({ fromUs, toUs }: FigurePlan, atUs: number): number =>
   clamp(atUs, fromUs, toUs ?? Infinity);
+
+function defaultPictures({ servers }: Frame, hasClients: boolean): FigurePicture[] {
+  const hasValues = servers.some(({ log }) => log.some(({ kind }) => kind === 'command'));
+  return hasClients || hasValues ? ['cluster', 'logs'] : ['cluster'];
+}
 
 const usesClients = ({ buttons }: Scene, scenario: Scenario): boolean =>
   hasCommand(scenario, (command) => 'client' in command) ||

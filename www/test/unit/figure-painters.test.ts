@@ -7,9 +7,9 @@ import { modules } from '../../engine/compiled.ts';
 import { ExperimentRun } from '../../engine/experiment-task.ts';
 import { workerModule } from '../../engine/worker-module.ts';
 import { drawElement } from '../../export/headless/elements.ts';
+import { loadPainters } from '../../pictures/load.ts';
 import { type StatedScene, withDefaults } from '../../scene/scene.ts';
 import { drawFigure } from '../../state/figure/draw.ts';
-import { loadPainters } from '../../pictures/load.ts';
 import { planFigure } from '../../state/figure/plan.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
 import { ViewModelBuilder } from '../../state/view-model.ts';
@@ -91,9 +91,9 @@ const EXPERIMENT = 'raft 1\nvary servers 3, 5, 7\nruns 3\nmeasure elections\n@0m
 test('a chart runs its experiment in slices, and has its height before the first one', async () => {
   const { plan, draw } = await figureOf(EXPERIMENT, { chart: '' });
   const { height } = draw();
-  expect(plan.paintings.chart?.work?.(0)).toBe(true);
+  expect(plan.paintings[0]?.work?.(0)).toBe(true);
   expect(draw().spoken).toContain('The experiment is running.');
-  while (plan.paintings.chart?.work?.(0));
+  while (plan.paintings[0]?.work?.(0));
   expect(draw()).toMatchObject({
     height,
     spoken: 'Elections per run, by servers. Medians: 3: 1; 5: 1; 7: 1.',
@@ -105,7 +105,7 @@ test('a chart pauses within a run, which does not change its result', async () =
     'raft 1;servers 25;runs 1;measure throughput;@0ms timeout S1;@100ms load C1 put every 50ms;@5s end';
   const { plan, draw } = await figureOf(text, { chart: '' });
   let slices = 0;
-  while (plan.paintings.chart?.work?.(0)) slices += 1;
+  while (plan.paintings[0]?.work?.(0)) slices += 1;
   expect(slices).toBeGreaterThan(10);
   const [whole] = new ExperimentRun(await workerModule(), text).run({ index: 0, from: 0, to: 1 }).values;
   expect(draw().spoken).toContain(`: ${whole}`);

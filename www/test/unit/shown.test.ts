@@ -18,6 +18,7 @@ import { lessonPictures } from '../../panels/lessons/pictures.ts';
 import { type LessonView, lessonView } from '../../panels/lessons/view.ts';
 import { actionOf, isPossible, mainActions } from '../../panels/selection-actions.ts';
 import { stage as stagePage } from '../../panels/stage/stage.ts';
+import { LOADERS } from '../../pictures/load.ts';
 import { scenarioText } from '../../scenario/catalog.ts';
 import { choiceCommands, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
 import type { Action } from '../../state/actions.ts';
@@ -32,6 +33,7 @@ import { randomOf } from '../truth/interventions.ts';
 import { claimsWithoutSign, entryAt, figure, mismatches } from '../truth/signs.ts';
 
 beforeAll(startLessons);
+beforeAll(() => Promise.all(Object.values(LOADERS).map((picture) => picture.load())));
 // happy-dom caches queries in weak references, which are only freed between tasks.
 afterEach(() => new Promise((done) => setImmediate(done)));
 

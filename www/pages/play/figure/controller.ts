@@ -3,7 +3,7 @@
 import type { Session } from '../../../engine/engine.ts';
 import { leaderWait } from '../../../engine/settings.ts';
 import { type Sliced, seekInSlices } from '../../../engine/sliced.ts';
-import { loadFigureStyles } from '../../../panels/figure/styles.ts';
+import { addPictureStyles } from '../../../panels/figure/styles.ts';
 import { isFigure, NO_FIGURE, type Scene, type StatedScene } from '../../../scene/scene.ts';
 import { type Action, problem } from '../../../state/actions.ts';
 import { isTimeless } from '../../../state/figure/outline.ts';
@@ -72,7 +72,7 @@ export class FigureController {
     const { session } = this.#run;
     const planned = { scene, session };
     this.#planned = planned;
-    const [setUp] = await Promise.all([loadFigureParts(scene), loadFigureStyles(scene)]);
+    const setUp = await loadFigureParts(scene);
     while (this.#run.work) await this.#run.work;
     if (!session || this.#planned !== planned || this.#run.session !== session) return;
     await this.#run.inSlices(this.#show(session, setUp(session)));
@@ -80,7 +80,8 @@ export class FigureController {
 
   *#show(session: Session, settingUp: Sliced<FigureParts>): Sliced {
     const parts = yield* settingUp;
-    const { plan, error: reason } = parts;
+    const { plan, painters, error: reason } = parts;
+    for (const picture of painters.values()) addPictureStyles(picture);
     const before = this.#figure?.changes.session === session ? this.#figure : null;
     const changes = before?.changes ?? new UserChanges(this.#run, session, this.#store.state.preset);
     const original = before && !changes.isEmpty ? before.original : plan;
@@ -136,9 +137,8 @@ export class FigureController {
       changes.isEmpty || toUs === null
         ? scene.clip
         : { fromUs, toUs: Math.max(toUs, Math.max(fromUs, changes.lastUs) + aftermathUs) };
-    const plan = yield* planInSlices(session, { ...scene, clip }, painters);
-    const kept = scene.pictures ? { room } : { room, pictures };
-    figure.plan = { ...plan, ...kept, sentences: [...new Set([...sentences, ...plan.sentences])] };
+    const plan = yield* planInSlices(session, { ...scene, clip }, painters, pictures);
+    figure.plan = { ...plan, room, sentences: [...new Set([...sentences, ...plan.sentences])] };
     if (this.#planned) this.#planned.session = session;
     yield* this.#report(figure);
   }

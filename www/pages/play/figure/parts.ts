@@ -3,9 +3,9 @@
 import type { Session } from '../../../engine/engine.ts';
 import { Lazy } from '../../../engine/lazy.ts';
 import type { Sliced } from '../../../engine/sliced.ts';
+import { BUNDLED, loadPainters } from '../../../pictures/load.ts';
 import type { Scene } from '../../../scene/scene.ts';
 import { FieldError } from '../../../state/figure/field-error.ts';
-import { loadPainters } from '../../../pictures/load.ts';
 import type { Painters } from '../../../state/figure/painters.ts';
 import { type FigurePlan, planInSlices } from '../../../state/figure/plan.ts';
 import type { Buttons } from './buttons.ts';
@@ -40,18 +40,19 @@ export async function loadFigureParts(scene: Scene): Promise<(session: Session) 
     }
   }
   const needsPresets = scene.buttons?.some(({ action }) => action.startsWith('preset '));
-  const [painters, presets, ButtonsClass, SliderClass] = await Promise.all([
+  const [loaded, presets, ButtonsClass, SliderClass] = await Promise.all([
     loadPainters(scene).catch(noted),
     needsPresets ? PRESETS.load().catch(noted) : null,
     scene.buttons && BUTTONS.load().catch(noted),
     scene.slider && SLIDER.load().catch(noted),
   ]);
+  const painters = loaded ?? BUNDLED;
   return function* (session) {
-    const plan = yield* planInSlices(session, scene, painters ?? {});
+    const plan = yield* planInSlices(session, scene, painters);
     const buttons = checked(
       () => ButtonsClass && new ButtonsClass(scene.buttons ?? [], presets ?? [], session),
     );
     const slider = checked(() => SliderClass && scene.slider && new SliderClass(scene.slider, session));
-    return { plan, painters: painters ?? {}, buttons, slider, error: [...plan.errors, ...errors].join(' ') };
+    return { plan, painters, buttons, slider, error: [...plan.errors, ...errors].join(' ') };
   };
 }

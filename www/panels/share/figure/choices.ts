@@ -2,15 +2,17 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Hideable } from '../../../diagrams/appearance.ts';
+import { isPictureName, layersOf, PICTURE_NAMES, type Picture, timeOf } from '../../../diagrams/show.ts';
 import { WAYS_TO_READ } from '../../../explain/ways-to-read.ts';
-import { isPictureName, PICTURE_LAYERS, type Picture, type PictureName } from '../../../diagrams/show.ts';
+import type { PictureButton } from '../../../pictures/definition.ts';
+import { PICTURES } from '../../../pictures/table.ts';
 import { type FigureButton, FOLLOW } from '../../../scene/figure-formats.ts';
 import { type Scene, withDefaults } from '../../../scene/scene.ts';
 import { SPEEDS, speedLabel } from '../../../scene/speed.ts';
 import { isTimeless } from '../../../state/figure/outline.ts';
 import { toggle } from '../form.ts';
 import { THEMES } from '../run.ts';
-import type { EditDraft, FigureDraft } from './draft.ts';
+import { type EditDraft, type FigureDraft, usesField } from './draft.ts';
 import type { RunSurvey } from './survey.ts';
 
 export interface ChoiceProps {
@@ -69,18 +71,13 @@ const unlessEmpty = <Item>(items: Item[]): Item[] | null => (items.length > 0 ? 
 const setFields = ({ draft, edit }: ChoiceProps, changes: Partial<Scene>) =>
   edit({ fields: { ...draft.fields, ...changes } });
 
-const hasLayer = (name: PictureName, word: Picture) =>
-  (PICTURE_LAYERS[name] as readonly Picture[]).includes(word);
-
-/** These fill a figure, so choosing one replaces the other pictures. The author can then add them again. */
-const STANDS_ALONE: readonly Picture[] = ['sequence', 'compare'];
-
 /** The words of `show` after a click on one of them. Each layer goes to the first picture that has it. */
 function withWordToggled(show: readonly Picture[], word: Picture): readonly Picture[] {
-  const words = new Set(STANDS_ALONE.includes(word) && !show.includes(word) ? [word] : toggled(show, word));
+  const replacesOthers = isPictureName(word) && PICTURES[word].button?.replacesOthers;
+  const words = new Set(replacesOthers && !show.includes(word) ? [word] : toggled(show, word));
   const result: Picture[] = [];
-  for (const name of Object.keys(PICTURE_LAYERS) as PictureName[])
-    if (words.has(name)) result.push(name, ...PICTURE_LAYERS[name].filter((layer) => words.delete(layer)));
+  for (const name of PICTURE_NAMES)
+    if (words.has(name)) result.push(name, ...layersOf(name).filter((layer) => words.delete(layer)));
   return result.length > 0 ? result : show;
 }
 
@@ -102,7 +99,8 @@ export function choices(props: ChoiceProps): TemplateResult {
     ['loop', 'Loop'],
     ['endless', 'Endless'],
   ] as const;
-  const canRunOn = draft.playback === 'endless' || !(isForFile || scene.pictures?.includes('sequence'));
+  const needsEnd = isForFile || scene.pictures?.some((word) => timeOf(word) === 'clip');
+  const canRunOn = draft.playback === 'endless' || !needsEnd;
   const playback = exclusive(canRunOn ? playbacks : playbacks.slice(0, -1), draft.playback, (playback) =>
     edit({ playback }),
   );
@@ -123,6 +121,21 @@ export function choices(props: ChoiceProps): TemplateResult {
     }`;
 }
 
+type WordButtons = Map<Picture, PictureButton>;
+
+/** The buttons of all pictures, and of the layers of those that are shown. Layers with the same word share a button. */
+function buttonsFor(show: readonly Picture[]): { pictures: WordButtons; layers: WordButtons } {
+  const pictures: WordButtons = new Map();
+  const layers: WordButtons = new Map();
+  for (const name of PICTURE_NAMES) {
+    const picture = PICTURES[name];
+    if (picture.button) pictures.set(name, picture.button);
+    if (!show.includes(name)) continue;
+    for (const [word, layer] of Object.entries(picture.layers)) layers.set(word as Picture, layer);
+  }
+  return { pictures, layers };
+}
+
 function pictureRows(props: ChoiceProps, scene: Scene): TemplateResult {
   const { survey, showsMore, toggleMore } = props;
   const [show, hide] = [scene.pictures ?? [], scene.hide ?? []];
@@ -130,19 +143,21 @@ function pictureRows(props: ChoiceProps, scene: Scene): TemplateResult {
   const choose = (word: Picture) => {
     const pictures = withWordToggled(show, word);
     // The latest operation is usually the one that the author has just tried.
-    const follow = show.includes('sequence') ? scene.follow : (survey.operations.at(-1)?.follow ?? null);
+    const follow = usesField(show, 'follow') ? scene.follow : (survey.operations.at(-1)?.follow ?? null);
     setFields(props, {
       pictures,
       chart: null,
-      follow: pictures.includes('sequence') ? follow : null,
-      modes: pictures.includes('compare') ? scene.modes : null,
+      follow: usesField(pictures, 'follow') ? follow : null,
+      modes: usesField(pictures, 'modes') ? scene.modes : null,
     });
   };
-  const names = show.filter(isPictureName);
-  const shown = (word: Picture, label: string, isOffered = true) =>
-    show.includes(word) || (isOffered && (isPictureName(word) || names.some((name) => hasLayer(name, word))))
-      ? toggle(label, show.includes(word), () => choose(word))
-      : nothing;
+  const toggles = (buttons: WordButtons, areCommon: boolean) =>
+    Array.from(buttons, ([word, { label, isCommon = false, needsRaft }]) => {
+      const isOffered = (isCommon || showsMore) && (survey.isRaft || !needsRaft);
+      if (isCommon !== areCommon || !(isOffered || show.includes(word))) return nothing;
+      return toggle(label, show.includes(word), () => choose(word));
+    });
+  const buttons = buttonsFor(show);
   const part = (word: Hideable, label: string, isOffered: boolean) =>
     isOffered
       ? toggle(label, !hide.includes(word), () =>
@@ -156,30 +171,18 @@ function pictureRows(props: ChoiceProps, scene: Scene): TemplateResult {
     scene.follow ? FOLLOW.write(scene.follow) : '',
     (text) => setFields(props, { follow: FOLLOW.read(text) ?? null }),
   );
-  return html`${choiceRow('Picture', [
-    shown('cluster', 'Cluster'),
-    shown('logs', 'Logs'),
-    shown('sequence', 'Sequence'),
-    shown('compare', 'Compare reads', survey.isRaft),
-    shown('terms', 'Logs as terms', showsMore),
-    shown('space-time', 'Space-time', showsMore),
-  ])}
-    ${show.includes('sequence') ? choiceRow('Messages', follow) : nothing}
-    ${show.includes('compare') ? modesRow(props, scene) : nothing}
+  return html`${choiceRow('Picture', [toggles(buttons.pictures, true), toggles(buttons.pictures, false)])}
+    ${usesField(show, 'follow') ? choiceRow('Messages', follow) : nothing}
+    ${usesField(show, 'modes') ? modesRow(props, scene) : nothing}
     ${choiceRow('With', [
       part('timers', 'Timers', hasCluster),
-      shown('links', 'Links'),
+      toggles(buttons.layers, true),
       part('term-numbers', 'Term numbers', hasCluster || showsMore),
       part('roles', 'Roles', hasCluster || showsMore),
-      shown('values', 'Values', showsMore),
       part('clients', 'Clients', showsMore),
-      part('heartbeats', 'Heartbeats', showsMore || show.includes('sequence')),
+      part('heartbeats', 'Heartbeats', showsMore || usesField(show, 'follow')),
       part('legend', 'Legend', showsMore),
-      shown('leases', 'Leases', showsMore),
-      shown('regions', 'Regions', showsMore),
-      shown('voters', 'Voters', showsMore),
-      shown('disks', 'Disks', showsMore),
-      shown('indexes', 'Indexes', showsMore),
+      toggles(buttons.layers, false),
       html`<button type="button" class="share-button" aria-expanded=${showsMore} @click=${toggleMore}>${showsMore ? 'Less' : 'More…'}</button>`,
     ])}`;
 }

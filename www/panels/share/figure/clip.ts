@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { clamp } from '../../../diagrams/geometry.ts';
+import { hasWindow, timeOf } from '../../../diagrams/show.ts';
 import { time } from '../../../explain/format.ts';
 import { clipOf, type FigureDraft, isStill, STEP_US } from './draft.ts';
 import type { Landmark, RunSurvey } from './survey.ts';
@@ -34,7 +35,7 @@ export function clipTrack({ draft, survey, trim, goTo }: ClipProps): TemplateRes
   const { clip, playback, fields } = draft;
   const endUs = Math.max(survey.endUs, STEP_US);
   const isMoment =
-    isStill(draft) && !fields.pictures?.some((name) => name === 'sequence' || name === 'space-time');
+    isStill(draft) && !fields.pictures?.some((word) => timeOf(word) === 'clip' || hasWindow(word));
   const isEndless = !isStill(draft) && playback === 'endless';
   const ends: [ClipEnd, string][] = isMoment ? [['toUs', 'Moment']] : [['fromUs', 'Start']];
   if (!isMoment && !isEndless) ends.push(['toUs', 'End']);

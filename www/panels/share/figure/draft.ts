@@ -1,5 +1,6 @@
 // The figure that an author is editing, and the scenario and scene that follow from it.
 
+import { isPictureName, type Picture, type PictureTraits, traitsOf } from '../../../diagrams/show.ts';
 import type { Ui } from '../../../diagrams/types.ts';
 import { editScenario, openSession, parseScenario } from '../../../engine/engine.ts';
 import type { Command } from '../../../generated/engine.ts';
@@ -77,7 +78,7 @@ export function firstDraft(props: PageProps, source: string, survey: RunSurvey):
   );
   const fields: Partial<Scene> = {
     narration: 'auto',
-    ...(scene.chart === null && { pictures: plan.pictures.filter((name) => name !== 'chart') }),
+    ...(scene.chart === null && { pictures: plan.pictures.filter(isPictureName) }),
     ...Object.fromEntries(keys.map((key) => [key, scene[key]])),
     speed: scene.speed,
     mode,
@@ -124,11 +125,15 @@ export function clipOf(fromUs: number, toUs: number): Ui['window'] {
 export const isStill = ({ playback, fields }: FigureDraft): boolean =>
   playback === 'still' || isTimeless(withDefaults(fields));
 
+/** Whether this field configures one of the pictures. */
+export const usesField = (show: readonly Picture[], field: PictureTraits['field']): boolean =>
+  show.some((word) => isPictureName(word) && traitsOf(word).field === field);
+
 export function draftScene(draft: FigureDraft): StatedScene {
   const { clip, playback, autoplays: playing } = draft;
   // The mode has only the question of a comparison.
   const { mode: _, ...rest } = draft.fields;
-  const fields = rest.pictures?.includes('compare') ? draft.fields : rest;
+  const fields = usesField(rest.pictures ?? [], 'modes') ? draft.fields : rest;
   // An operation that the figure follows brings its own clip.
   const hasClip = !fields.follow && typeof fields.chart !== 'string';
   if (isStill(draft))

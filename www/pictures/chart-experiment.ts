@@ -1,18 +1,18 @@
 // The chart of a figure. Its experiment runs in slices on the page's thread, because embeds have no workers.
 
-import type { Distribution } from '../../diagrams/chart/distribution.ts';
-import { type ChartResults, chartDiagram } from '../../diagrams/chart/figure.ts';
-import { isRefusal } from '../../engine/engine.ts';
-import { ExperimentRun, type Plan } from '../../engine/experiment-task.ts';
-import { EMPTY } from '../../engine/samples.ts';
-import { workerModule } from '../../engine/worker-module.ts';
-import { duration } from '../../explain/format.ts';
-import { FIELDS } from '../../scene/fields.ts';
-import { FieldError } from './field-error.ts';
-import { USUAL_HEIGHT } from './outline.ts';
-import type { Painter } from './painters.ts';
+import type { Distribution } from '../diagrams/chart/distribution.ts';
+import type { ChartResults } from '../diagrams/chart/figure.ts';
+import { isRefusal } from '../engine/engine.ts';
+import { ExperimentRun, type Plan } from '../engine/experiment-task.ts';
+import { EMPTY } from '../engine/samples.ts';
+import { workerModule } from '../engine/worker-module.ts';
+import { duration } from '../explain/format.ts';
+import { FIELDS } from '../scene/fields.ts';
+import { FieldError } from '../state/figure/field-error.ts';
+import type { Paintable, Painter } from '../state/figure/painters.ts';
+import { CHART_STYLES, chartPainting } from './chart.ts';
 
-const FILES = import.meta.glob<string>('../../../scenarios/experiments/*.raft', {
+const FILES = import.meta.glob<string>('../../scenarios/experiments/*.raft', {
   query: '?raw',
   import: 'default',
   eager: true,
@@ -91,9 +91,9 @@ function experimentOf(module: WebAssembly.Module, text: string): SlicedExperimen
   }
 }
 
-export async function loadChartPainter(): Promise<Painter> {
+export async function loadChart(): Promise<Paintable> {
   const module = await workerModule();
-  return (session, { chart }) => {
+  const paint: Painter = (session, { chart }) => {
     const text = chart ? BUILT_IN.get(chart.replace(/^experiments\//, '')) : session.text();
     if (text === undefined)
       throw new FieldError(
@@ -109,6 +109,7 @@ export async function loadChartPainter(): Promise<Painter> {
     // Another figure with the same experiment may finish it, and then this one must still be drawn again.
     let isFinished = false;
     return {
+      ...chartPainting(experiment),
       work(budgetMs) {
         if (isFinished) return false;
         try {
@@ -120,8 +121,7 @@ export async function loadChartPainter(): Promise<Painter> {
         isFinished = experiment.cases !== null;
         return true;
       },
-      // The element has reserved this height while it loaded.
-      draw: (_, width) => chartDiagram(experiment, width, USUAL_HEIGHT),
     };
   };
+  return { paint, styles: CHART_STYLES };
 }

@@ -1,0 +1,79 @@
+// The layers of the cluster, by their words in `show`. Later ones are drawn on top.
+
+import type { Frame, Scenario } from '../../generated/engine.ts';
+import type { ClusterLayer } from '../appearance.ts';
+import type { LayerDefinition } from '../show.ts';
+import type { Spotlight } from '../spotlight.ts';
+import { DISKS } from './disks.ts';
+import { LINKS } from './links.ts';
+import { type TitledRegion, regionsLayer } from './regions.ts';
+import { VOTERS } from './voters.ts';
+
+/** A layer has a drawing of its own, or keeps something visible that the servers otherwise show only in the spotlight. */
+type Effect =
+  | { drawing(regions: readonly TitledRegion[]): ClusterLayer | null }
+  | { spotlight(frame: Frame, scenario: Scenario): Spotlight };
+
+export const CLUSTER_LAYERS: Readonly<Record<string, LayerDefinition & Effect>> = {
+  leases: {
+    label: 'Leases',
+    about: "A bar for each leader's lease, which expires according to that leader's clock.",
+    spotlight: () => ({ hasLeases: true }),
+  },
+  values: {
+    label: 'Values',
+    about: 'Each server\'s value. With `hide="term-numbers"`, it is inside the circle.',
+    spotlight: (frame, scenario) => ({ key: shownKey(frame, scenario) }),
+  },
+  regions: {
+    label: 'Regions',
+    about:
+      'A named box for each `region` in the scenario. A dashed line marks a partition, and each box counts the voters on its side.',
+    drawing: (regions) => (regions.length > 0 ? regionsLayer(regions) : null),
+  },
+  voters: {
+    label: 'Voters',
+    about:
+      'An outline around the voters; during joint consensus, one for the old set and one for the new. Each set counts its votes during an election, its acknowledged replicas while an entry is uncommitted and all voters are reachable, and otherwise its available servers. A tick marks a majority.',
+    drawing: () => VOTERS,
+  },
+  links: {
+    label: 'Links',
+    about:
+      'A line for each working link, coloured between a leader and its followers. A broken link is faint and has a cross. A one-way link has an arrowhead.',
+    isCommon: true,
+    drawing: () => LINKS,
+  },
+  disks: {
+    label: 'Disks',
+    about:
+      "Each server's last entry, term and vote, both in memory and on disk. `+3` counts earlier entries. Memory includes the page cache, which survives a crash but not a power failure.",
+    drawing: () => DISKS,
+  },
+};
+
+export function layerDrawings(words: readonly string[], regions: readonly TitledRegion[]): ClusterLayer[] {
+  const drawings: ClusterLayer[] = [];
+  for (const [word, layer] of Object.entries(CLUSTER_LAYERS)) {
+    const drawing = words.includes(word) && 'drawing' in layer && layer.drawing(regions);
+    if (drawing) drawings.push(drawing);
+  }
+  return drawings;
+}
+
+export function layerSpotlight(words: readonly string[], frame: Frame, scenario: Scenario): Spotlight {
+  const spotlight: Spotlight = {};
+  for (const word of words) {
+    const layer = CLUSTER_LAYERS[word];
+    if (layer && 'spotlight' in layer) Object.assign(spotlight, layer.spotlight(frame, scenario));
+  }
+  return spotlight;
+}
+
+/** The key of the first operation, unless the servers store only other keys. */
+function shownKey({ servers }: Frame, { script }: Scenario): string {
+  const first = script.find(({ command }) => command.type === 'operation')?.command;
+  const key = first?.type === 'operation' ? first.operation.key : 'x';
+  const stored = servers.flatMap(({ state }) => state.map((pair) => pair.key));
+  return stored.includes(key) ? key : (stored[0] ?? key);
+}
