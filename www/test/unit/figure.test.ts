@@ -4,6 +4,7 @@
 
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
+import type { Picture } from '../../diagrams/show.ts';
 import { settingValue } from '../../engine/settings.ts';
 import { ownText } from '../../pages/play/element-content.ts';
 import { isFigure, readScene, withDefaults } from '../../scene/scene.ts';
@@ -285,4 +286,28 @@ test.each([
 ])('OTHERS are exactly the servers that are not named: %s', async (action, lines) => {
   const page = await figure(`at="100ms" buttons="Go: ${action}"`, 'raft 1;servers 11;@0ms timeout S10');
   expect(page.state().figure?.buttons[0]?.lines).toBe(lines);
+});
+
+describe.each([
+  ['on the stage', 'explore', '.lesson-scene'],
+  ['in a figure', 'play', '.figure-pictures'],
+] as const)('layers %s', (_, controls, place) => {
+  async function shown(...pictures: Picture[]): Promise<Element> {
+    const page = await drawnPage(
+      '?view=stage&at=900ms#raft+1;servers+3;@1ms+timeout+S1;@200ms+C1+put+z=1;@400ms+C1+put+a=2',
+    );
+    page.dispatch({ type: 'sceneChanged', changes: { controls, pictures } });
+    await page.settle();
+    await page.settle(); // the first rendering requests the code for `show`
+    return page.root.querySelector(place) as Element;
+  }
+
+  test('disks belong only to the picture that they follow', async () => {
+    expect((await shown('cluster', 'terms', 'disks')).querySelector('.logs .on-disk')).not.toBeNull();
+    expect((await shown('cluster', 'disks', 'terms')).querySelector('.logs .on-disk')).toBeNull();
+  });
+
+  test('values are those of the key of the first operation', async () => {
+    expect((await shown('cluster', 'values')).textContent).toContain('z is 1');
+  });
 });
