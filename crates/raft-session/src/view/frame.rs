@@ -2,23 +2,27 @@
 //!
 //! Fields that end in `us` are simulated times in whole microseconds. Servers and clients appear by their names, `S1` and `C2`.
 
+mod reach;
 mod server;
 mod timer;
 mod two_phase;
 
+pub use reach::Reach;
 pub use server::{
     ConfigurationFrame, EntryKind, LogCell, PairFrame, ProgressFrame, ServerFrame, SnapshotFrame, VoteFrame,
 };
 pub use timer::TimerFrame;
 pub use two_phase::{BallotFrame, PreparedFrame, TwoPhaseFrame};
 
-use super::facts::Reach;
 use super::scenario::SettingFrame;
 use raft_core::{Index, Role, Term};
 use raft_trace::{MessageId, OpId, Operation, PacketKind, Property, Protocol, Seq};
 use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;
+
+/// The servers of larger clusters are not shown one by one, but those of the same state together.
+pub const ONE_BY_ONE: usize = 9;
 
 /// Everything that the page shows of one moment.
 #[derive(Clone, Debug, PartialEq, Serialize)]

@@ -1,15 +1,17 @@
 //! Computes the [`Frame`] of a moment.
 
 use super::arrows::{Arrow, Fate};
+use super::cells::{cell, cells, configuration, entries};
 use super::facts::Facts;
 use super::frame::{
-    ClientFrame, ConfigurationFrame, CutFrame, EntryKind, Frame, LinearizableFrame, LogCell, LogDifference,
-    LostFrame, MessageFrame, OpFrame, OpOutcome, PairFrame, ParseErrorFrame, ProgressFrame, ServerFrame,
-    SnapshotFrame, TimerFrame, TwoPhaseFrame, ViolationFrame, VoteFrame,
+    ClientFrame, ConfigurationFrame, CutFrame, Frame, LinearizableFrame, LogDifference, LostFrame,
+    MessageFrame, OpFrame, OpOutcome, PairFrame, ParseErrorFrame, ProgressFrame, ServerFrame, SnapshotFrame,
+    TimerFrame, TwoPhaseFrame, ViolationFrame, VoteFrame,
 };
+use super::names::names;
 use super::source::View;
 use super::{contents, labels};
-use raft_core::{Configuration, Duration, Entry, Index, NodeId, Payload, Role, Term};
+use raft_core::{Configuration, Duration, Index, NodeId, Role, Term};
 use raft_scenario::{Command, ParseError, Scenario};
 use raft_trace::linearizability::Verdict;
 use raft_trace::{
@@ -177,16 +179,6 @@ impl<'a> View<'a> {
     }
 }
 
-pub(super) fn cells(server: &ServerState, log_from: Index, log_count: u32) -> Vec<LogCell> {
-    entries(server, log_from, log_count).map(cell).collect()
-}
-
-fn entries(server: &ServerState, log_from: Index, log_count: u32) -> impl Iterator<Item = (Index, &Entry)> {
-    let first = log_from.max(server.log.base().0.next());
-    let end = log_from.0.saturating_add(log_count.into());
-    (first.0..end).map(Index).zip(server.log.iter_from(first))
-}
-
 fn server(server: &ServerState) -> ServerFrame {
     let durable = server.durable.hard_state;
     let is_durable = (durable.term, durable.voted_for) == (server.term, server.voted_for);
@@ -257,38 +249,10 @@ fn progress(progress: &Progress) -> ProgressFrame {
     }
 }
 
-fn configuration(configuration: &Configuration) -> ConfigurationFrame {
-    ConfigurationFrame {
-        voters: names(&configuration.voters),
-        outgoing: names(&configuration.outgoing),
-        learners: names(&configuration.learners),
-    }
-}
-
 fn pair((key, value): (&str, &str)) -> PairFrame {
     PairFrame {
         key: key.into(),
         value: value.into(),
-    }
-}
-
-pub(crate) fn cell((index, entry): (Index, &Entry)) -> LogCell {
-    let (operation, record) = contents::command(entry);
-    LogCell {
-        index,
-        term: entry.term,
-        kind: match entry.payload {
-            Payload::Command(_) => EntryKind::Command,
-            Payload::Noop => EntryKind::Noop,
-            Payload::Configuration(_) => EntryKind::Configuration,
-        },
-        text: match (&operation, record) {
-            (Some(operation), None) => labels::operation(operation), // saves decoding it again
-            _ => labels::entry(entry),
-        },
-        operation,
-        configuration: contents::members(entry).map(configuration),
-        record,
     }
 }
 
@@ -375,10 +339,6 @@ pub(crate) fn log_difference(here: &ServerState, there: &ServerState) -> Option<
         here_entry?;
         index = index.next();
     }
-}
-
-pub(crate) fn names<T: ToString>(names: impl IntoIterator<Item = T>) -> Vec<String> {
-    names.into_iter().map(|name| name.to_string()).collect()
 }
 
 /// The time of the `end` in the script.

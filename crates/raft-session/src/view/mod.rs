@@ -5,12 +5,14 @@
 
 mod arrows;
 mod caption;
+mod cells;
 mod contents;
 pub mod facts;
 pub mod frame;
 mod frame_builder;
 mod labels;
 mod leases;
+mod names;
 mod operations;
 mod orders;
 mod refusals;
@@ -25,13 +27,13 @@ mod timeline;
 mod violation_context;
 mod window;
 
+pub use frame::ONE_BY_ONE;
 pub use text_diagram::TextDiagram;
 pub use window::ARROW_FIELDS;
 
-/// The servers of larger clusters are not shown one by one, but those of the same state together.
-pub const ONE_BY_ONE: usize = 9;
-
-pub(crate) use frame_builder::{cell, log_difference, names, violation};
+pub(crate) use cells::cell;
+pub(crate) use frame_builder::{log_difference, violation};
+pub(crate) use names::names;
 pub(crate) use operations::Op;
 pub(crate) use source::View;
 pub(crate) use timeline::Timeline;

@@ -2,6 +2,7 @@
 //!
 //! Times are µs, and shares are ppm. Servers and clients appear by their names. In a command, `leader` can stand for a server.
 
+use super::names::names;
 use raft_core::{Change, Duration, NodeId};
 use raft_scenario::{
     Command, Expected, Keys, LEADER, Link, Load, LoadKind, Pace, Scenario, Scope, Setting, Timed, Value,
@@ -58,7 +59,7 @@ impl From<&Scenario> for ScenarioFrame {
                 .iter()
                 .map(|region| RegionFrame {
                     name: region.name.to_string(),
-                    members: super::names(&region.members),
+                    members: names(&region.members),
                 })
                 .collect(),
             settings: scenario.settings.iter().map(SettingFrame::from).collect(),
@@ -288,7 +289,7 @@ impl From<&Command> for CommandFrame {
             Command::Say(text, condition, subjects) => Self::Say {
                 text: String::from(&**text),
                 condition: condition.as_ref().map(ToString::to_string),
-                about: (!subjects.is_empty()).then(|| super::names(subjects).join(" ")),
+                about: (!subjects.is_empty()).then(|| names(subjects).join(" ")),
             },
             Command::End => Self::End,
         }

@@ -1,6 +1,6 @@
 //! The settings in force at the playhead, and how far they have moved the servers' clocks.
 
-use super::ONE_BY_ONE;
+use super::frame::ONE_BY_ONE;
 use super::scenario::SettingFrame;
 use super::source::View;
 use raft_core::{NodeId, Rules};

@@ -1,6 +1,6 @@
 //! The space-time diagram as text, 100 columns wide. Each server and client has a lane, time runs downwards, and every event has a line.
 
-use super::ONE_BY_ONE;
+use super::frame::ONE_BY_ONE;
 use super::refusals::Refusals;
 use super::server_faults::ServerFault;
 use super::time_text::ms;

@@ -1,6 +1,6 @@
 //! The checks of Figure 2, with the values that a server compared.
 
-use super::Majority;
+use super::quorum::Majority;
 use crate::view::frame::EntryFrame;
 use raft_core::{Index, NodeId, Raft, Role, Rule, Term};
 use serde::Serialize;

@@ -1,8 +1,9 @@
 //! The leader's commit rule (§5.3, §5.4.2), applied to one entry.
 
+use super::check::{CheckQuestion, RaftCheck};
+use super::quorum::Majority;
 use super::replayed::ReplayedStep;
-use super::{CheckQuestion, Majority, RaftCheck};
-use crate::view::names;
+use crate::view::names::names;
 use raft_core::{Configuration, Index, NodeId, Note, Raft, Rule, Term};
 
 /// What a leader knows about the copies of its log.

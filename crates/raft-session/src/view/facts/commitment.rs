@@ -1,6 +1,7 @@
 //! Who has an entry, and why it is committed or not yet (§5.3, §5.4.2).
 
-use super::{Facts, Majority, ServerSet, contains, only};
+use super::cluster::{Facts, ServerSet, contains, only};
+use super::quorum::Majority;
 use raft_core::{Index, NodeId, ProgressState, Rule, Term};
 use raft_trace::ServerState;
 use serde::Serialize;

@@ -1,9 +1,9 @@
 //! The checks that a server makes on a message. This file knows their order and their values, and the core gives the answers: a check
 //! fails if the core refuses the message for that reason. If the rule is off, the core is asked again with the rule on.
 
+use super::check::{CheckQuestion, RaftCheck};
 use super::commit_checks::{ConfirmedCopies, majorities};
 use super::replayed::ReplayedStep;
-use super::{CheckQuestion, RaftCheck};
 use raft_core::{Body, IgnoredBecause, Index, Message, Note, Output, Raft, Refusal, Role, Rule, Term};
 
 /// The most entries of one message that are listed.

@@ -1,6 +1,6 @@
 //! Counts majorities. Only voters count, and during joint consensus the old voters need a majority of their own.
 
-use super::{Facts, ServerSet, contains, only};
+use super::cluster::{Facts, ServerSet, contains, only};
 use raft_core::{NodeId, Role, Rule};
 use raft_trace::ServerState;
 use serde::Serialize;

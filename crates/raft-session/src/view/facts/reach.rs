@@ -1,26 +1,9 @@
 //! Who reaches whom, and whether that is enough for a majority.
 
-use super::{Facts, ServerSet, contains, only};
+use super::cluster::{Facts, ServerSet, contains, only};
+use crate::view::frame::Reach;
 use raft_core::{NodeId, Rule};
 use raft_trace::Endpoint;
-use serde::Serialize;
-#[cfg(test)]
-use ts_rs::TS;
-
-/// What some servers and clients reach. If the network is whole, there is one for all of them.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(TS))]
-pub struct Reach {
-    /// The servers and clients that this is about. Empty in the first of a list, which is about all that no other one names.
-    pub from: Vec<String>,
-    /// The servers that they cannot talk to, because these do not run or the network is in the way.
-    pub unreachable: Vec<String>,
-    /// Whether the other servers are enough to elect a leader.
-    pub can_elect: bool,
-    /// Whether they are enough to commit an entry.
-    pub can_commit: bool,
-}
 
 impl Facts<'_> {
     /// What each server and client reaches in both directions. A running server reaches itself, and nobody reaches a paused one.

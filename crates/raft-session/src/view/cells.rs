@@ -1,0 +1,49 @@
+//! Log entries as the page shows them.
+
+use super::frame::{ConfigurationFrame, EntryKind, LogCell};
+use super::names::names;
+use super::{contents, labels};
+use raft_core::{Configuration, Entry, Index, Payload};
+use raft_trace::ServerState;
+
+pub(super) fn cells(server: &ServerState, log_from: Index, log_count: u32) -> Vec<LogCell> {
+    entries(server, log_from, log_count).map(cell).collect()
+}
+
+pub(super) fn entries(
+    server: &ServerState,
+    log_from: Index,
+    log_count: u32,
+) -> impl Iterator<Item = (Index, &Entry)> {
+    let first = log_from.max(server.log.base().0.next());
+    let end = log_from.0.saturating_add(log_count.into());
+    (first.0..end).map(Index).zip(server.log.iter_from(first))
+}
+
+pub(crate) fn cell((index, entry): (Index, &Entry)) -> LogCell {
+    let (operation, record) = contents::command(entry);
+    LogCell {
+        index,
+        term: entry.term,
+        kind: match entry.payload {
+            Payload::Command(_) => EntryKind::Command,
+            Payload::Noop => EntryKind::Noop,
+            Payload::Configuration(_) => EntryKind::Configuration,
+        },
+        text: match (&operation, record) {
+            (Some(operation), None) => labels::operation(operation), // saves decoding it again
+            _ => labels::entry(entry),
+        },
+        operation,
+        configuration: contents::members(entry).map(configuration),
+        record,
+    }
+}
+
+pub(super) fn configuration(configuration: &Configuration) -> ConfigurationFrame {
+    ConfigurationFrame {
+        voters: names(&configuration.voters),
+        outgoing: names(&configuration.outgoing),
+        learners: names(&configuration.learners),
+    }
+}

@@ -1,0 +1,102 @@
+//! One state of the cluster, and the simplest questions about it.
+
+use crate::view::cells::cells;
+use crate::view::frame::LogCell;
+use crate::view::names::names;
+use raft_core::{Index, NodeId, Role, Rules, Term};
+use raft_trace::{ClusterState, LinkLoss, ServerState};
+use serde::Serialize;
+use std::rc::Rc;
+#[cfg(test)]
+use ts_rs::TS;
+
+/// Answers questions about one state of the cluster.
+#[derive(Clone, Debug)]
+pub struct Facts<'a> {
+    pub(crate) cluster: &'a ClusterState,
+    /// The rules by which majorities are counted.
+    pub(crate) rules: Rules,
+    /// The `loss` setting, if a link may lose every message. Such a link counts as cut.
+    pub(crate) loss: Option<Rc<dyn LinkLoss>>,
+}
+
+/// A server's part in elections. It is much cheaper than a whole frame.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(TS))]
+pub struct ServerRole {
+    /// `S1`…
+    pub name: String,
+    /// Whether its process exists.
+    pub is_up: bool,
+    /// A server that is down is a follower.
+    pub role: Role,
+    /// `currentTerm`.
+    pub term: Term,
+    /// The servers whose votes it has counted in this term.
+    pub votes: Vec<String>,
+}
+
+/// A set of servers. Bit 1 stands for S1, and a cluster has at most 101 servers.
+pub(super) type ServerSet = u128;
+
+pub(super) fn only(id: NodeId) -> ServerSet {
+    ServerSet::checked_shl(1, id.0).unwrap_or(0) // a reader's program can name any server
+}
+
+pub(super) fn contains(set: ServerSet, id: NodeId) -> bool {
+    set & only(id) != 0
+}
+
+impl<'a> Facts<'a> {
+    /// The role, term and votes of a server. `None` if there is no such server.
+    #[must_use]
+    pub fn role(&self, id: NodeId) -> Option<ServerRole> {
+        let server = self.cluster.server(id)?;
+        Some(ServerRole {
+            name: id.to_string(),
+            is_up: server.up,
+            role: server.role,
+            term: server.term,
+            votes: names(server.votes.keys()),
+        })
+    }
+
+    /// The entries of a server at `count` indexes, without those that a snapshot has replaced.
+    #[must_use]
+    pub fn log(&self, id: NodeId, from: Index, count: u32) -> Vec<LogCell> {
+        self.cluster
+            .server(id)
+            .map_or_else(Vec::new, |server| cells(server, from, count))
+    }
+
+    /// The leader with the highest term. One of an earlier term may not know yet that it has been replaced.
+    pub(crate) fn leader(&self) -> Option<&'a ServerState> {
+        let leaders = self
+            .cluster
+            .servers
+            .iter()
+            .filter(|server| server.role == Role::Leader);
+        leaders.rev().max_by_key(|server| server.term)
+    }
+
+    pub(super) fn servers_where(&self, condition: &dyn Fn(&ServerState) -> bool) -> ServerSet {
+        let mut set = 0;
+        for server in &self.cluster.servers {
+            if condition(server) {
+                set |= only(server.id);
+            }
+        }
+        set
+    }
+
+    pub(super) fn names(&self, set: ServerSet) -> Vec<String> {
+        let mut names = Vec::new();
+        for server in &self.cluster.servers {
+            if contains(set, server.id) {
+                names.push(server.id.to_string());
+            }
+        }
+        names
+    }
+}
