@@ -1,8 +1,8 @@
 //! Notes the answers that clients get, and finds clients that mostly get none while the cluster goes on.
 
 use super::facts::RunFacts;
-use super::hearing::Hearing;
 use super::mechanism::Mechanism;
+use super::scene::Scene;
 use super::service::{Effect, Period, Spell};
 use super::waiting;
 use raft_core::{Duration, NodeId, Role};
@@ -18,22 +18,6 @@ const LONG_WAIT: Duration = Duration::secs(2);
 
 /// Even a single timeout is reported if the client waited this long, and one leader was working all the time.
 const NOTICEABLE_WAIT: Duration = Duration::millis(500);
-
-/// The cluster at one moment.
-#[derive(Clone, Copy)]
-pub(super) struct Scene<'a> {
-    pub(super) at: WorldTime,
-    pub(super) facts: &'a RunFacts,
-    pub(super) hearing: &'a Hearing,
-    /// The working leader.
-    pub(super) leader: Option<NodeId>,
-    /// Since when it has been working.
-    pub(super) leads_since: Option<WorldTime>,
-    /// When the cluster got its first working leader.
-    pub(super) first_led: Option<WorldTime>,
-    /// Whether most of the time since then has a trouble of its own: there was no leader, or it served nobody.
-    pub(super) is_explained: &'a dyn Fn(WorldTime) -> bool,
-}
 
 /// Follows the operations of all clients.
 #[derive(Clone, Debug, Default)]

@@ -1,6 +1,10 @@
 //! The diagnosis as the page shows it.
 
-use super::{Observer, Remedy, Trouble, When, diagnose, remedies, without};
+use super::diagnose::diagnose;
+use super::lines::without;
+use super::observer::Observer;
+use super::remedy::{Remedy, When, remedies};
+use super::trouble::Trouble;
 use raft_scenario::Scenario;
 use raft_session::Run;
 use raft_trace::WorldTime;

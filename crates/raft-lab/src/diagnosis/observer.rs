@@ -2,7 +2,7 @@
 
 mod evidence;
 
-use super::clients::{Clients, Scene};
+use super::clients::Clients;
 use super::facts::{RunFacts, StaleReads};
 use super::followers::Followers;
 use super::hearing::{Hearing, effect};
@@ -11,6 +11,7 @@ use super::mechanism::{Measured, Mechanism};
 use super::outage::Outage;
 use super::quorum::{Quorum, is_cut_off};
 use super::reserve::Reserve;
+use super::scene::Scene;
 use super::service::{Effect, Service, Spell, length};
 use super::waiting::{self, Waiting};
 use crate::orders::Orders;

@@ -1,10 +1,10 @@
 //! Whether clients wait although there is a leader, and why.
 
-use super::clients::Scene;
 use super::facts::RunFacts;
 use super::hearing::Hearing;
 use super::mechanism::Mechanism;
 use super::quorum::{messages_wait, needed, stored_through};
+use super::scene::Scene;
 use raft_core::{Duration, NodeId, ProgressState};
 use raft_trace::{Endpoint, Event, Outcome, ServerState, TraceEvent, WorldTime};
 

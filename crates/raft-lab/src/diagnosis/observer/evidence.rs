@@ -1,7 +1,7 @@
 //! Looks back at a run for the evidence that a sentence or a remedy needs.
 
 use super::Observer;
-use crate::diagnosis::Mechanism;
+use crate::diagnosis::mechanism::Mechanism;
 use crate::diagnosis::quorum::{deaf_leader, is_cut_off};
 use crate::diagnosis::service::{Period, Spell, length};
 use raft_core::{Entry, Index, NodeId, Role};

@@ -1,9 +1,12 @@
 //! What an operator can do about a trouble: at the end of the run, or before its cause.
 
-use super::{Proposal, When};
+use super::proposal::{Proposal, When};
+use crate::diagnosis::diagnose::Diagnosis;
 use crate::diagnosis::lines::{LineKind, ScenarioLine, usual_settings, usual_value};
+use crate::diagnosis::mechanism::Mechanism;
+use crate::diagnosis::quorum::{Away, Quorum};
+use crate::diagnosis::trouble::Trouble;
 use crate::diagnosis::words::list;
-use crate::diagnosis::{Away, Diagnosis, Mechanism, Quorum, Trouble};
 use raft_core::{Change, Duration, NodeId};
 use raft_scenario::{Command, Fault, Scenario, Settings};
 use raft_trace::{Endpoint, Property};

@@ -1,8 +1,10 @@
 //! The numbers that a remedy reports. Each pair is one measure, read from the run with the remedy and from the run without it.
 
+use crate::diagnosis::mechanism::Mechanism;
+use crate::diagnosis::service::Effect;
 use crate::diagnosis::totals::Totals;
+use crate::diagnosis::trouble::Trouble;
 use crate::diagnosis::words::{list, plural};
-use crate::diagnosis::{Effect, Mechanism, Trouble};
 use raft_core::NodeId;
 use raft_trace::{ClientId, WorldTime};
 

@@ -1,13 +1,14 @@
 //! Tries whether clients are better off with a proposal. Each trial goes on after the end of the run, while a client writes.
 
-use super::When;
 use super::measure::RunPair;
+use super::proposal::When;
 use crate::diagnosis::lines::as_one_run;
-use crate::diagnosis::service::{Period, Service, Spell};
+use crate::diagnosis::mechanism::Mechanism;
+use crate::diagnosis::service::{Effect, Period, Service, Spell};
 use crate::diagnosis::totals::Totals;
 use crate::diagnosis::trial::{Budget, TooLong, Trial};
+use crate::diagnosis::trouble::Trouble;
 use crate::diagnosis::words::{ms, quoted};
-use crate::diagnosis::{Effect, Mechanism, Trouble};
 use raft_core::Duration;
 use raft_scenario::{Command, Load, LoadKind, Pace, Scenario, Setting, Settings, Timed, limits};
 use raft_session::Run;

@@ -1,7 +1,11 @@
 //! Settings that would have helped from the start.
 
-use super::{Proposal, When};
-use crate::diagnosis::{Diagnosis, Effect, Measured, Mechanism, ScenarioLine, Trouble};
+use super::proposal::{Proposal, When};
+use crate::diagnosis::diagnose::Diagnosis;
+use crate::diagnosis::lines::ScenarioLine;
+use crate::diagnosis::mechanism::{Measured, Mechanism};
+use crate::diagnosis::service::Effect;
+use crate::diagnosis::trouble::Trouble;
 use raft_core::{Duration, Repair, Rule, Span};
 use raft_scenario::{Command, Scenario, Scope, Setting, Settings, Storage, limits};
 use raft_trace::WorldTime;

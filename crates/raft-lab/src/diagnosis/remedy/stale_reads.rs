@@ -1,13 +1,14 @@
 //! Finds remedies for stale reads. As for a violation, the trials use the run's own seed, and the cluster need not keep serving.
 
 use super::proof::{Attempt, Proof};
+use super::proposal::{Proposal, Remedy, When};
 use super::settings::{in_force, proposal};
-use super::{Proposal, Remedy, When};
+use crate::diagnosis::diagnose::Diagnosis;
 use crate::diagnosis::facts::StaleReads;
 use crate::diagnosis::lines::LineKind;
+use crate::diagnosis::service::Effect;
 use crate::diagnosis::trial::TooLong;
 use crate::diagnosis::words::plural;
-use crate::diagnosis::{Diagnosis, Effect};
 use raft_core::ReadMode;
 use raft_scenario::{Command, Scenario, Setting};
 use raft_trace::{Operation, Violation};

@@ -3,11 +3,13 @@
 
 use super::actions::violations_text;
 use super::proof::Proof;
+use super::proposal::{Proposal, Remedy, When};
 use super::settings::{in_force, proposal, rules_off};
-use super::{Proposal, Remedy, When};
+use crate::diagnosis::diagnose::Diagnosis;
 use crate::diagnosis::lines::ScenarioLine;
+use crate::diagnosis::not_judged::SearchLimit;
+use crate::diagnosis::quorum::Quorum;
 use crate::diagnosis::words::list;
-use crate::diagnosis::{Diagnosis, Quorum, SearchLimit};
 use raft_core::{Duration, NodeId, Rule};
 use raft_scenario::{Command, Fault, Scenario, Setting};
 use raft_trace::{Property, Violation};
