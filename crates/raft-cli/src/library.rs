@@ -1,5 +1,6 @@
 //! The flag `--program` of `raft run`, `check`, `shrink`, `hunt` and `soak`: the servers run a library. Only this flag starts a process.
 
+mod catch;
 mod hunt;
 mod messages;
 mod news;
@@ -11,7 +12,7 @@ mod tally;
 use crate::input::Named;
 use crate::judge::html;
 use crate::out::{out, outln};
-pub(crate) use hunt::Catch;
+pub(crate) use catch::Catch;
 use news::NewsLine;
 use raft_import::{Check, Recorder};
 use raft_own::library::{Adapter, FindingKind, LibraryRun};

@@ -1,17 +1,13 @@
 //! `raft hunt --program`: looks for the gravest finding, and shortens its scenario.
 
+use super::catch::{Catch, Find};
 use super::news::NewsLine;
 use super::search::Trials;
 use super::stop::{Stop, StoppedBy};
-use super::tally::Tally;
 use super::{Library, Page, report};
-use raft_own::library::{AdapterError, LibraryFinding, LibraryNote, LibraryRun, as_test};
+use raft_own::library::{AdapterError, LibraryRun, as_test};
 use raft_scenario::Scenario;
-use raft_trace::Gravity;
-use serde_json::Value;
-use std::collections::BTreeMap;
 use std::ops::Range;
-use std::process::ExitCode;
 use std::time::Duration;
 
 /// A library in Python needs minutes for these.
@@ -20,61 +16,6 @@ const SEEDS: Range<u64> = 1..2_001;
 const RUNS_FOR_GRAVER: u64 = 200;
 /// It tries fewer if they have more events than this. A cluster that is stuck has long runs.
 const EVENTS_FOR_GRAVER: u64 = 400_000;
-
-/// The result of a hunt.
-pub(crate) struct Catch {
-    pub(crate) find: Option<Find>,
-    pub(crate) stopped_by: Option<StoppedBy>,
-    pub(super) tally: Tally,
-    signal: Option<u8>,
-}
-
-/// The gravest finding, and the shortest scenario that has it.
-pub(crate) struct Find {
-    pub(crate) finding: LibraryFinding,
-    pub(crate) scenario: Scenario,
-    pub(super) seed: u64,
-    pub(super) run: LibraryRun,
-}
-
-impl Catch {
-    pub(crate) fn runs_and_events(&self) -> (u64, u64) {
-        (self.tally.runs, self.tally.events)
-    }
-
-    /// The gravity of the find, or else that of a note if there is one.
-    pub(crate) fn gravity(&self) -> Option<Gravity> {
-        let of_notes = (!self.tally.notes.is_empty()).then_some(Gravity::Note);
-        (self.find.as_ref().map(|find| find.finding.kind.gravity())).or(of_notes)
-    }
-
-    /// The first note of each form, with its seed.
-    pub(crate) fn notes_as_json(&self) -> Vec<Value> {
-        let with_seed = |(seed, note, _): &(u64, LibraryNote, u64)| {
-            let mut object = report::note_as_json(note);
-            object["seed"] = (*seed).into();
-            object
-        };
-        self.tally.notes.values().map(with_seed).collect()
-    }
-
-    /// Why Progress was not judged, each reason with its number of runs.
-    pub(crate) fn progress_not_judged(&self) -> BTreeMap<String, u64> {
-        let reasons = self.tally.coverage.progress_not_judged.iter();
-        reasons
-            .map(|(reason, runs)| (reason.to_string(), *runs))
-            .collect()
-    }
-
-    /// An interrupted hunt without a find has not passed. It ends as the signal would have ended it.
-    pub(crate) fn status(&self) -> ExitCode {
-        match (&self.find, self.signal) {
-            (Some(_), _) => ExitCode::FAILURE,
-            (None, Some(signal)) => ExitCode::from(128 + signal),
-            (None, None) => ExitCode::SUCCESS,
-        }
-    }
-}
 
 impl Library {
     /// Tries random scenarios, or this one: first with its own seed, and then with others. A budget without seeds is used up.

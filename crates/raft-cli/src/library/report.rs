@@ -1,6 +1,6 @@
 //! What the command line prints about runs with a library.
 
-use super::hunt::{Catch, Find};
+use super::catch::{Catch, Find};
 use super::stop::StoppedBy;
 use super::tally::{Coverage, PROGRESS, Tally};
 use crate::input::Named;
@@ -105,8 +105,20 @@ pub(super) fn json(name: &str, run: &LibraryRun) -> String {
     safe(&object.to_string())
 }
 
-pub(super) fn note_as_json(LibraryNote { form, at, sentence }: &LibraryNote) -> Value {
+fn note_as_json(LibraryNote { form, at, sentence }: &LibraryNote) -> Value {
     json!({"rule": form.rule().name(), "atUs": at.0, "sentence": sentence, "reason": form.reason(), "cost": form.cost()})
+}
+
+impl Catch {
+    /// The first note of each form, with its seed.
+    pub(crate) fn notes_as_json(&self) -> Vec<Value> {
+        let with_seed = |(seed, note, _): &(u64, LibraryNote, u64)| {
+            let mut object = note_as_json(note);
+            object["seed"] = (*seed).into();
+            object
+        };
+        self.tally.notes.values().map(with_seed).collect()
+    }
 }
 
 /// How far a search has come.
