@@ -6,6 +6,7 @@ mod diagnosis;
 mod examples;
 mod format;
 mod house;
+mod import_cycles;
 mod judge;
 mod links;
 mod markdown;

@@ -465,35 +465,6 @@ fn folders_of_the_page_import_only_from_folders_below() {
     assert_eq!(wrong, Vec::<String>::new());
 }
 
-#[test]
-fn modules_of_a_crate_have_no_import_cycles() {
-    for (name, _) in MAY_DEPEND_ON {
-        let source = root().join("crates").join(name).join("src");
-        let mut imports: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-        for file in files(&source, &["rs"]) {
-            let module = module_of(file.strip_prefix(&source).expect("a file of this folder"));
-            for imported in imported_modules(without_tests(&read(&file))) {
-                if imported != module {
-                    imports.entry(module.clone()).or_default().insert(imported);
-                }
-            }
-        }
-        // A module without imports is in no cycle, and neither is one that imports only such modules.
-        loop {
-            let before = imports.len();
-            let importing: BTreeSet<String> = imports.keys().cloned().collect();
-            imports.retain(|_, imported| !imported.is_disjoint(&importing));
-            if imports.len() == before {
-                break;
-            }
-        }
-        assert!(
-            imports.is_empty(),
-            "{name}: these modules are in a cycle, or import one that is: {imports:?}"
-        );
-    }
-}
-
 /// The type that a line of Rust or TypeScript declares outside all blocks.
 fn declared_type(line: &str) -> Option<&str> {
     let mut words = tokens(line).skip_while(|word| ["pub", "crate", "super", "export"].contains(word));
@@ -505,23 +476,6 @@ fn declared_type(line: &str) -> Option<&str> {
 
 fn is_test(file: &Path) -> bool {
     file.ends_with("tests.rs") || file.starts_with(root().join("www/test"))
-}
-
-/// The top-level module that a source file belongs to.
-fn module_of(file: &Path) -> String {
-    let first = file.components().next().expect("a name");
-    first.as_os_str().to_string_lossy().trim_end_matches(".rs").into()
-}
-
-/// The top-level modules that a source names as `crate::module`.
-fn imported_modules(source: &str) -> impl Iterator<Item = String> {
-    let code = source
-        .lines()
-        .map(|line| line.split("//").next().unwrap_or_default());
-    code.flat_map(|line| line.split("crate::").skip(1))
-        .filter_map(|path| tokens(path).next())
-        .filter(|name| name.starts_with(char::is_lowercase))
-        .map(ToString::to_string)
 }
 
 /// The relative paths that a TypeScript file imports, with `import … from`, `import '…'` or `import('…')`.
@@ -568,7 +522,7 @@ fn dependencies() -> BTreeMap<String, Vec<String>> {
 }
 
 /// The file itself, or all files in a folder, with one of these endings. Generated files are left out.
-fn files(folder: &Path, endings: &[&str]) -> impl Iterator<Item = PathBuf> {
+pub(crate) fn files(folder: &Path, endings: &[&str]) -> impl Iterator<Item = PathBuf> {
     let mut found = Vec::new();
     let mut open = vec![folder.to_path_buf()];
     while let Some(path) = open.pop() {
@@ -595,7 +549,7 @@ fn files(folder: &Path, endings: &[&str]) -> impl Iterator<Item = PathBuf> {
 }
 
 /// A source file without its unit tests, which are at its end.
-fn without_tests(source: &str) -> &str {
+pub(crate) fn without_tests(source: &str) -> &str {
     source.split("#[cfg(test)]\nmod ").next().unwrap_or(source)
 }
 
@@ -604,7 +558,7 @@ fn tokens(code: &str) -> impl Iterator<Item = &str> {
         .filter(|t| !t.is_empty())
 }
 
-fn root() -> PathBuf {
+pub(crate) fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("../..")
         .canonicalize()
@@ -615,6 +569,6 @@ fn shown(file: &Path) -> String {
     file.strip_prefix(root()).unwrap_or(file).display().to_string()
 }
 
-fn read(file: &Path) -> String {
+pub(crate) fn read(file: &Path) -> String {
     std::fs::read_to_string(file).unwrap_or_else(|e| panic!("{}: {e}", shown(file)))
 }
