@@ -1,6 +1,7 @@
 //! The logs that a question is about, and how two logs compare.
 
 use raft_core::{NodeId, Term};
+use raft_trace::majority_of;
 use serde::{Deserialize, Serialize};
 
 /// The logs of a cluster, as a table of terms.
@@ -45,7 +46,7 @@ impl LogsQuestion {
     /// How many votes a candidate needs.
     #[must_use]
     pub fn majority(&self) -> usize {
-        self.voters().count() / 2 + 1
+        majority_of(self.voters().count())
     }
 
     /// The highest term that a server or an entry has.

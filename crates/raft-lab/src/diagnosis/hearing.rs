@@ -3,12 +3,12 @@
 use super::disks::DiskWaits;
 use super::facts::RunFacts;
 use super::mechanism::Mechanism;
-use super::quorum::{messages_wait, needed};
+use super::quorum::messages_wait;
 use super::service::length;
 use raft_core::{Body, Configuration, Duration, NodeId, Note, Role, Term, Timer};
 use raft_trace::{
     Endpoint, Event, LostBecause, MessageId, Packet, Seq, ServerState, TimerState, TraceEvent, WorldTime,
-    is_quorum,
+    is_quorum, majority_of,
 };
 
 /// Follows timers, messages and disks.
@@ -180,7 +180,7 @@ impl Hearing {
         let mut disks: Vec<(Duration, NodeId)> = voters.map(|id| (self.disks.takes(id, at), id)).collect();
         disks.sort_unstable();
         // The election waits for the slowest disk of the fastest majority.
-        let (disk, _) = *disks.get(needed(known.configuration.voters.len()) - 1)?;
+        let (disk, _) = *disks.get(majority_of(known.configuration.voters.len()) - 1)?;
         let round = 2 * (disk.0 + self.link.0);
         if round < self.shortest().0 {
             return None;

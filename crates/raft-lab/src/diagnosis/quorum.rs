@@ -3,7 +3,7 @@
 use super::facts::RunFacts;
 use super::words::{are, list};
 use raft_core::{Configuration, Duration, Index, NodeId, Role};
-use raft_trace::{Endpoint, ServerState, WorldTime, is_quorum};
+use raft_trace::{Endpoint, ServerState, WorldTime, is_quorum, majority_of};
 
 /// The voters of a cluster at one moment, and whether enough of them can work together.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -61,7 +61,7 @@ impl Quorum {
             let groups = [voters, outgoing].into_iter().filter(|group| !group.is_empty());
             let spare = groups.map(|group| {
                 let there = group.iter().filter(|id| present.contains(id)).count();
-                there.checked_sub(needed(group.len()))
+                there.checked_sub(majority_of(group.len()))
             });
             spare.min().flatten()
         };
@@ -121,7 +121,7 @@ impl Quorum {
     /// How many voters are needed.
     #[must_use]
     pub fn needed(&self) -> usize {
-        needed(self.voters.len())
+        majority_of(self.voters.len())
     }
 
     /// Whether this server is a voter and is not missing.
@@ -141,7 +141,7 @@ impl Quorum {
         let count = self.voters.len();
         let before = match self.outgoing.len() {
             0 => String::new(),
-            old => format!(", and {} of the {old} before the change", needed(old)),
+            old => format!(", and {} of the {old} before the change", majority_of(old)),
         };
         let voters = format!(
             "{count} voter{}, {} needed{before}",
@@ -231,11 +231,6 @@ pub(super) fn deaf_leader(facts: &RunFacts) -> Option<NodeId> {
     };
     let is_heard = is_quorum(configuration, |voter| arrives(*id, voter));
     (is_heard && !is_quorum(configuration, |voter| arrives(voter, *id))).then_some(*id)
-}
-
-/// How many of these many voters are a majority.
-pub(super) const fn needed(voters: usize) -> usize {
-    voters / 2 + 1
 }
 
 /// The last entry that this server takes for stored.

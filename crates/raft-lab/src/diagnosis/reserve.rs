@@ -2,10 +2,10 @@
 
 use super::facts::RunFacts;
 use super::hearing::Hearing;
-use super::quorum::{Away, Missing, Quorum, needed, stored_through};
+use super::quorum::{Away, Missing, Quorum, stored_through};
 use raft_core::{Duration, Index, NodeId};
 use raft_scenario::{DiskMode, Ppm, Settings};
-use raft_trace::{Endpoint, WorldTime};
+use raft_trace::{Endpoint, WorldTime, majority_of};
 use std::collections::VecDeque;
 
 /// A link that loses this share of its messages carries no election.
@@ -112,7 +112,7 @@ fn may_fail(quorum: &Quorum, able: &[NodeId], talk: &dyn Fn(NodeId, NodeId) -> b
         let lists = [&quorum.voters, &quorum.outgoing].into_iter();
         let of = |list: &Vec<NodeId>| {
             let count = list.iter().filter(|id| there.contains(id)).count();
-            count.checked_sub(needed(list.len()))
+            count.checked_sub(majority_of(list.len()))
         };
         lists.filter(|list| !list.is_empty()).map(of).min().flatten()
     };

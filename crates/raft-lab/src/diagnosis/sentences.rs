@@ -1,9 +1,10 @@
 //! Each mechanism in words. A sentence says only what the observer has seen in the events; `tests/diagnosis_oracle` checks each clause.
 
 use super::mechanism::{Measured, Mechanism};
-use super::quorum::{missing_text, needed};
+use super::quorum::missing_text;
 use super::words::{list, ms};
 use raft_core::NodeId;
+use raft_trace::majority_of;
 
 impl Mechanism {
     /// One or two sentences. `now`: it still holds at the end of the run. `None` if it is unknown.
@@ -62,7 +63,7 @@ impl Mechanism {
                     voters if old > 0 => format!(
                         "{missing}. A membership change needs {} of the {voters} new voters and {} of the {old} old ones.",
                         quorum.needed(),
-                        needed(old)
+                        majority_of(old)
                     ),
                     1 => format!("{missing}, and there is no other voter."),
                     2 => format!("{missing}, and both voters are needed."),

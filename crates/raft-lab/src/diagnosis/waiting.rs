@@ -3,10 +3,10 @@
 use super::facts::RunFacts;
 use super::hearing::Hearing;
 use super::mechanism::Mechanism;
-use super::quorum::{messages_wait, needed, stored_through};
+use super::quorum::{messages_wait, stored_through};
 use super::scene::Scene;
 use raft_core::{Duration, NodeId, ProgressState};
-use raft_trace::{Endpoint, Event, Outcome, ServerState, TraceEvent, WorldTime};
+use raft_trace::{Endpoint, Event, Outcome, ServerState, TraceEvent, WorldTime, majority_of};
 
 /// A client that tries again within this time after giving up has been waiting all along.
 const SHORT_BREAK: Duration = Duration::secs(1);
@@ -136,7 +136,7 @@ fn why_followers(
         // Takes out the followers with this hindrance, and returns them if that costs the majority.
         let mut hindered = |has: &dyn Fn(NodeId) -> bool| {
             let servers: Vec<NodeId> = well.extract_if(.., |id| *id != leader && has(*id)).collect();
-            (!servers.is_empty() && well.len() < needed(voters.len())).then_some(servers)
+            (!servers.is_empty() && well.len() < majority_of(voters.len())).then_some(servers)
         };
         match hindered(&snapshot) {
             Some(servers) => Some(Mechanism::Snapshot { server: servers[0] }),

@@ -9,6 +9,7 @@ use super::tree::{EMPTY_LOG, LogSet, Tree, Turn, not_above};
 use crate::question::{LogsQuestion, row};
 use crate::reign::Reign;
 use raft_core::NodeId;
+use raft_trace::majority_of;
 use std::cmp::Reverse;
 
 /// The budget of steps for one draft.
@@ -179,7 +180,9 @@ impl Casting<'_> {
     fn demand(&self, turn: usize, part: Part, pasts: &[Past]) -> Option<Demand> {
         let (before, after, missing) = match (self.turns[turn], part) {
             (Turn::Led { base, tip, .. }, Part::Lead) => (base, tip, 1),
-            (Turn::Led { base, .. }, Part::Vote) => (not_above(base), LogSet::MAX, self.voters.len() / 2 + 1),
+            (Turn::Led { base, .. }, Part::Vote) => {
+                (not_above(base), LogSet::MAX, majority_of(self.voters.len()))
+            }
             (Turn::Open, _) => return None,
         };
         let mut demand = Demand {

@@ -6,7 +6,7 @@
 use super::adapter::Adapter;
 use raft_core::{Duration, NodeId};
 use raft_scenario::Settings;
-use raft_trace::WorldTime;
+use raft_trace::{WorldTime, majority_of};
 use std::collections::BTreeMap;
 
 /// At this percentage of lost or late messages, half of the elections that need two replies already fail.
@@ -48,7 +48,7 @@ struct LinkCounts {
 pub(super) fn delay_limit(adapter: &Adapter, settings: &Settings, servers: u32) -> Duration {
     // A vote is split if another server times out before the request reaches it. So a larger quorum needs faster messages.
     // A tenth of the timeout is the margin that §5.6 asks for.
-    let quorum = u64::from(servers / 2 + 1);
+    let quorum = majority_of(servers as usize) as u64;
     let limit = (adapter.election_timeout.0 / quorum.min(10)).min(adapter.max_delay.0);
     // A fast clock shortens all timeouts.
     let drifts = (1..=servers).map(|id| *settings.drift.of(NodeId(id)));

@@ -1,6 +1,7 @@
 //! Who runs, who reaches whom, who votes and who leads.
 
-use super::{LinkLoss, Reachability};
+use super::majority::is_quorum;
+use super::reachability::{LinkLoss, Reachability};
 use crate::{Endpoint, Event, Packet};
 use raft_core::{Configuration, NodeId, Note, Role, Term};
 use std::sync::Arc;
@@ -200,10 +201,4 @@ impl Topology {
     fn node_mut(&mut self, id: NodeId) -> &mut Node {
         &mut self.nodes[id.0 as usize - 1]
     }
-}
-
-/// Whether the servers that count are a majority of the voters, and during joint consensus also of the outgoing ones.
-pub fn is_quorum(configuration: &Configuration, counts: impl Fn(NodeId) -> bool) -> bool {
-    let is_majority = |voters: &[NodeId]| 2 * voters.iter().filter(|id| counts(**id)).count() > voters.len();
-    is_majority(&configuration.voters) && (!configuration.is_joint() || is_majority(&configuration.outgoing))
 }

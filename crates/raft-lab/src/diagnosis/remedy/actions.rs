@@ -9,7 +9,7 @@ use crate::diagnosis::trouble::Trouble;
 use crate::diagnosis::words::list;
 use raft_core::{Change, Duration, NodeId};
 use raft_scenario::{Command, Fault, Scenario, Settings};
-use raft_trace::{Endpoint, Property};
+use raft_trace::{Endpoint, Property, majority_of};
 
 /// So many servers are tried as the next leader.
 const MOST_HEIRS: usize = 2;
@@ -128,7 +128,7 @@ fn recover(voters: &Quorum) -> Option<Vec<Command>> {
     let down = voters.those(Away::Down);
     let up =
         |list: &[NodeId]| -> Vec<NodeId> { list.iter().copied().filter(|id| !down.contains(id)).collect() };
-    let is_short = |list: &[NodeId]| !list.is_empty() && 2 * up(list).len() <= list.len();
+    let is_short = |list: &[NodeId]| !list.is_empty() && up(list).len() < majority_of(list.len());
     let mut left = [up(&voters.voters), up(&voters.outgoing)].concat();
     left.sort_unstable();
     left.dedup();
