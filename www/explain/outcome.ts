@@ -83,7 +83,7 @@ function noMajority(frame: Frame): Statement | null {
     ? 'No side of the split has a majority of running servers.'
     : 'No server reaches a majority.';
   return {
-    text: canDecide(frame, running, 'election-majority')
+    text: canDecide(frame, running, 'election')
       ? unreached
       : `Only ${share} servers ${verb(running, 'is', 'are')} up: not a majority.`,
     aside:

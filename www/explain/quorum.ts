@@ -1,9 +1,8 @@
-// Reads majorities and reachability from a frame, and puts them into words. It counts by itself only where no engine can: for the frames of
-// recorded traces, and for servers that the page merely imagines to be down or apart.
+// Reads majorities and reachability from a frame, and puts them into words. The frame says how many voters are needed and whose votes a
+// server cannot get, so this file only counts.
 
-import type { ConfigurationFrame, Frame, Majority, Reach, ServerFrame } from '../generated/engine.ts';
+import type { ConfigurationFrame, Frame, Majority, Needed, Reach, ServerFrame } from '../generated/engine.ts';
 import { inWords } from './format.ts';
-import { ALL_ON, type RuleName, type RulesOff, rulesOffIn } from './rules-off.ts';
 
 /** The running servers that consider themselves the leader. */
 export const leadersOf = <T extends Pick<ServerFrame, 'up' | 'role'>>({
@@ -41,42 +40,21 @@ export const isDeposed = ({ role, term, configuration }: ServerFrame, frame: Fra
     ),
   );
 
-/** What needs a majority, with the rule that demands it. */
-export type Decision = 'election-majority' | 'commit-majority';
+/** What servers are counted for. An election or a commit can need less than a majority if a rule is off. */
+export type Decision = keyof Needed;
 
-/**
- * Whether these servers are enough for a decision. Servers can have different configurations during a membership change, so it is enough
- * that one of them decides by its own.
- */
-export function canDecide(
-  frame: Frame,
+/** Whether one of these servers finds enough support among them, by its own configuration. */
+export const canDecide = (
+  { servers, opposition }: Frame,
   ids: readonly string[],
   decision: Decision,
-  off = rulesOffIn(frame),
-): boolean {
-  const members = frame.servers.filter(({ id }) => ids.includes(id));
-  return members.some((server) => {
-    const { id, up, role, configuration } = server;
-    if (!up || configuration.voters.length === 0) return false;
-    if (role !== 'leader' && configuration.learners.includes(id)) return false;
-    const supporters = members.filter(
-      (other) => off.has('up-to-date-vote') || !isBetterInformed(other, server),
-    );
-    return isMajority(
-      majorities(
-        configuration,
-        supporters.map((one) => one.id),
-        off,
-        decision,
-      ),
-    );
+): boolean =>
+  servers.some(({ id, up, configuration }) => {
+    if (!up || configuration.voters.length === 0 || !ids.includes(id)) return false;
+    const opponents = opposition.find((one) => one.servers.includes(id))?.opponents ?? [];
+    const supporters = ids.filter((other) => !opponents.includes(other));
+    return supporters.includes(id) && isMajority(majorities(configuration, supporters, decision));
   });
-}
-
-/** Whether `a` knows a later configuration. Then it refuses to vote for `b`, which may not know that it was removed. */
-const isBetterInformed = (a: ServerFrame, b: ServerFrame): boolean =>
-  (a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex) > 0 &&
-  !isSameConfiguration(a.configuration, b.configuration);
 
 const isSameConfiguration = (a: ConfigurationFrame, b: ConfigurationFrame): boolean =>
   a === b || JSON.stringify(a) === JSON.stringify(b);
@@ -88,7 +66,7 @@ export function decisiveConfiguration(frame: Frame, ids: readonly string[]): Con
     .map(({ configuration }) => configuration)
     .filter((one) => one.voters.length > 0 && !isSameConfiguration(one, current));
   if (others.length === 0) return current;
-  const isEnough = canDecide(frame, ids, 'election-majority', ALL_ON);
+  const isEnough = canDecide(frame, ids, 'majority');
   return [current, ...others].find((one) => isMajority(majorities(one, ids)) === isEnough) ?? current;
 }
 
@@ -96,29 +74,23 @@ export function decisiveConfiguration(frame: Frame, ids: readonly string[]): Con
 export function currentConfiguration(frame: Frame): ConfigurationFrame {
   const longestLog = frame.servers.filter(({ up }) => up).sort((a, b) => b.lastIndex - a.lastIndex)[0];
   const known = (leaderOf(frame) ?? longestLog)?.configuration;
-  return known?.voters.length
-    ? known
-    : { voters: frame.servers.map(({ id }) => id), outgoing: [], learners: [] };
+  if (known?.voters.length) return known;
+  const all = { voters: frame.servers.map(({ id }) => id), outgoing: [], learners: [] };
+  return frame.neededOfAll ? { ...all, needed: frame.neededOfAll } : all;
 }
 
-/**
- * For each set of voters that must agree: which of its voters are in `ids`. There are two sets during joint consensus, else one. If the
- * rule about the decision is off, one server less is enough.
- */
+/** For each set of voters that must agree in a server's configuration: which of them are in `ids`. Joint consensus has two sets. */
 export function majorities(
-  { voters, outgoing }: ConfigurationFrame,
+  configuration: ConfigurationFrame,
   ids: readonly string[],
-  off: RulesOff = ALL_ON,
-  decision: Decision = 'commit-majority',
+  decision: Decision = 'majority',
 ): readonly Majority[] {
-  const bothAgree: RuleName = 'both-majorities';
-  return (off.has(bothAgree) ? [voters] : [voters, outgoing])
-    .filter((set) => set.length > 0)
-    .map((set) => ({
-      voters: set,
-      counted: set.filter((id) => ids.includes(id)),
-      needed: Math.floor(set.length / 2) + (off.has(decision) ? 0 : 1),
-    }));
+  return (configuration.needed?.[decision] ?? [])
+    .map((needed, i) => {
+      const voters = i === 0 ? configuration.voters : configuration.outgoing;
+      return { voters, counted: voters.filter((id) => ids.includes(id)), needed };
+    })
+    .filter(({ voters }) => voters.length > 0);
 }
 
 /** Whether every set of voters has a majority. */

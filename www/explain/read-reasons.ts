@@ -85,7 +85,14 @@ export function reasonOf(trial: Trial): Reason {
   const isAlone = way === 'lease' ? !isConfirmed : way === 'stale' || way === 'leader-local';
   if (read.missed !== null) {
     const then = isAlone ? trial.frameAt(sentUs) : null;
-    return { kind: 'stale', server, cause: then && staleCause(server, way, then, then.servers) };
+    const self = then?.servers.find(({ id }) => id === server);
+    const isItsMajority = (ids: readonly string[]) =>
+      !!self?.up && isMajority(majorities(self.configuration, ids));
+    return {
+      kind: 'stale',
+      server,
+      cause: then && staleCause(server, way, then, isItsMajority, then.servers),
+    };
   }
   if (way !== 'stale' && !leaderOf(frame)) return { kind: 'election', server };
   if (relayed) return { kind: 'forwarded', server, via: answer.from };

@@ -1,11 +1,12 @@
 // Says what a stale read answered, what it should have answered, and why the server did not know better.
 
 import { type EventLookup, sendingOf } from '../engine/causes.ts';
+import type { SessionView } from '../engine/engine.ts';
 import type { Frame, Lanes, ServerFrame, TraceEvent, ViolationContext } from '../generated/engine.ts';
 import type { Claim, Statement } from './claims.ts';
-import { clientName, serverName } from './format.ts';
+import { clientName, serverName, serverNumber } from './format.ts';
 import { isRead, writtenValue } from './operation.ts';
-import { leaderOf } from './quorum.ts';
+import { isMajority, leaderOf } from './quorum.ts';
 import type { Way } from './ways-to-read.ts';
 
 /** Why a server that asked nobody else answered with an old value. */
@@ -40,6 +41,7 @@ export function staleCause(
   server: string,
   way: Way,
   { servers, groups }: Standing,
+  isItsMajority: (ids: readonly string[]) => boolean,
   clocks: readonly Pick<ServerFrame, 'id' | 'clockAheadUs'>[] = [],
 ): StaleCause {
   const self = servers.find(({ id }) => id === server);
@@ -49,7 +51,7 @@ export function staleCause(
   const [side, leadersSide] = [sideOf(server), sideOf(leader?.id)];
   const isCutOff = side !== undefined && leadersSide !== undefined && side !== leadersSide;
   const successor = leader && ahead.includes(leader) ? leader.id : null;
-  if (way === 'stale' || (successor === null && 2 * ahead.length <= servers.length))
+  if (way === 'stale' || (successor === null && !isItsMajority(ahead.map(({ id }) => id))))
     return { kind: 'behind', leader: leader && isCutOff ? leader.id : null };
   if (way !== 'lease') return { kind: 'replaced', successor, isCutOff };
   const aheadUs = clocks.find(({ id }) => id === server)?.clockAheadUs ?? 0;
@@ -60,7 +62,7 @@ export function staleCause(
 export function staleAnswerIn(
   { stale, events }: ViolationContext,
   trace: EventLookup,
-  run: { lanes(fromUs: number, toUs: number): Lanes },
+  run: Pick<SessionView, 'lanes' | 'majoritiesAt'>,
   frame: Frame,
 ): StaleAnswer | null {
   const read = stale === null ? null : trace.operation(stale);
@@ -79,7 +81,9 @@ export function staleAnswerIn(
   const server = serverName(packet.from);
   const isAlone = read.type === 'Read' && sendingOf(sent.cause, trace)?.event.packet.type === 'Query';
   const standing = () => standingIn(run.lanes(sent.atUs, sent.atUs));
-  const cause = isAlone ? staleCause(server, read.mode, standing(), frame.servers) : null;
+  const isItsMajority = (ids: readonly string[]) =>
+    isMajority(run.majoritiesAt(sent.seq, Uint32Array.from(ids, serverNumber), packet.from));
+  const cause = isAlone ? staleCause(server, read.mode, standing(), isItsMajority, frame.servers) : null;
   return { client: clientName(packet.to), server, key: read.key, value, current, cause };
 }
 

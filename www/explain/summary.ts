@@ -3,7 +3,7 @@
 import type { Frame, ServerFrame } from '../generated/engine.ts';
 import { list } from './format.ts';
 import { canDecide, isDeposed, leaderOf, leadersOf } from './quorum.ts';
-import { ALL_ON, type RulesOff, rulesOffIn } from './rules-off.ts';
+import { rulesOffIn } from './rules-off.ts';
 import { waitsForDisk } from './server-health.ts';
 
 /** Names the leader, servers that wrongly act as leader, servers that do not run, and groups without a majority. */
@@ -85,19 +85,18 @@ function minorities(frame: Frame): string[] {
       : minority(
           frame,
           members.map(({ id }) => id),
-          rulesOffIn(frame),
         );
   });
 }
 
-function minority(frame: Frame, ids: readonly string[], off: RulesOff): string {
+function minority(frame: Frame, ids: readonly string[]): string {
   const decisions = [
-    ['election-majority', 'win a new election'],
-    ['commit-majority', 'commit new entries'],
+    ['election', 'win a new election'],
+    ['commit', 'commit new entries'],
   ] as const;
-  if (ids.length === 0 || decisions.some(([decision]) => canDecide(frame, ids, decision, ALL_ON))) return '';
+  if (ids.length === 0 || canDecide(frame, ids, 'majority')) return '';
   const possible = decisions
-    .filter(([decision]) => canDecide(frame, ids, decision, off))
+    .filter(([decision]) => canDecide(frame, ids, decision))
     .map(([, words]) => words);
   return possible.length === 0
     ? sentence(

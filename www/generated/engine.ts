@@ -208,7 +208,9 @@ voters: Array<string>,
 /** During a change, the previous voters. A majority of them must agree as well. Otherwise empty. */
 outgoing: Array<string>,
 /** The servers that receive the log but do not vote. */
-learners: Array<string>, };
+learners: Array<string>,
+/** How many voters are enough. A server's configuration always has this, and one in an entry or a message never. */
+needed?: Needed, };
 
 /** A hint for the leader after a refusal (§5.3, "the term of the conflicting entry"). It is the follower's last entry that may match the
  * leader's log: the last one at or before the refused index whose term is at most the term of the leader's entry there. */
@@ -514,6 +516,10 @@ groups: Array<Array<string>> | null,
 cuts: Array<CutFrame>,
 /** What each server and client reaches. */
 reach: Array<Reach>,
+/** The servers that cannot get every vote. */
+opposition: Array<Opposition>,
+/** How many are enough if all servers vote. Only while some server knows no voters, for example because it is down. */
+neededOfAll?: Needed,
 /** The scenario's plans for messages that are yet to be sent, as commands: `drop AppendEntries S1->S2`. */
 plans: Array<string>,
 /** The properties violated up to the playhead. */
@@ -780,6 +786,15 @@ server: string,
 /** `null` if it is only a matter of time. */
 obstacle: Obstacle | null, };
 
+/** How many voters are enough. Each list has a number for the voters, and a second one if the outgoing voters must agree too. */
+export type Needed = {
+/** For a majority, whichever rules are off. */
+majority: Array<number>,
+/** To win an election, by the rules that are on. */
+election: Array<number>,
+/** To commit an entry, by the rules that are on. */
+commit: Array<number>, };
+
 /** The id of a server. `NodeId(1)` is shown as `S1`. */
 export type NodeId = number;
 
@@ -886,6 +901,13 @@ key: string, } | { "type": "Read",
 key: string,
 /** How up to date the answer must be. */
 mode: ReadMode, };
+
+/** Running servers that cannot get every vote, because they are learners or have missed a membership change. */
+export type Opposition = {
+/** The servers that this is about. */
+servers: Array<string>,
+/** The running servers that would not make them leader. A server that is among its own opponents does not stand for election. */
+opponents: Array<string>, };
 
 /** What an operator can tell a server to do. */
 export type Order = { "type": "Snapshot" } | { "type": "Change",

@@ -113,7 +113,9 @@ log: number | null,
 /** The index and the term of the last entry in the snapshot. */
 base: [number, number] | null,
 /** Without a list, all servers vote. */
-voters: Array<string> | null, };
+voters: Array<string> | null,
+/** How many of that list are a majority. */
+majority?: number, };
 
 /** A line that changes a server or tells of a message. */
 export type RecordedStep = { line: number,
@@ -131,7 +133,9 @@ service?: string, };
 /** The run of one cluster. */
 export type Recording = {
 /** The test, or the cluster's own name. */
-name: string | null, servers: Array<RecordedServer>, lines: number,
+name: string | null, servers: Array<RecordedServer>,
+/** How many of all servers are a majority. */
+majority: number, lines: number,
 /** For a trace without times: each line takes 1 ms, and this is the number of the line at time 0. */
 lineAtStart: number | null, verdict: TraceVerdict,
 /** What the reader had to assume. */

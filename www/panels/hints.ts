@@ -21,7 +21,7 @@ const HINT_TEXTS: readonly ((frame: Frame, state: State) => string | null)[] = [
     const leader = leaderOf(frame)?.id;
     const keys = keyHint(state);
     const others = frame.servers.filter(({ id, up }) => up && id !== leader).map(({ id }) => id);
-    if (isPartitioned(frame) || !canDecide(frame, others, 'election-majority')) return null;
+    if (isPartitioned(frame) || !canDecide(frame, others, 'election')) return null;
     if (leader)
       return `${leader} is the leader and wears the crown. Select it${keys(leader.slice(1))} and crash it${keys('C')}. Which server leads next?`;
     if (frame.ended) return null;

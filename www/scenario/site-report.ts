@@ -10,7 +10,6 @@ import {
   leaderOf,
   majorities,
 } from '../explain/quorum.ts';
-import { rulesOffIn } from '../explain/rules-off.ts';
 import type { Frame } from '../generated/engine.ts';
 import { checkTiming, writeTimeUs } from './timing-checks.ts';
 
@@ -60,7 +59,7 @@ function reportOn(frame: Frame, sites: readonly Names[], isBlocked: IsBlocked): 
       canDecide(
         frame,
         ids.filter((b) => !isBlocked(a, b) && !isBlocked(b, a)),
-        'commit-majority',
+        'commit',
       ),
     );
   const all = running(frame);
@@ -88,7 +87,7 @@ function division(all: Names, able: Names): Remark {
 
 /** What happens without the servers of a site. `left` are the others that run. */
 function outage(frame: Frame, site: Names, left: Names, goesOn: boolean): Remark {
-  const sets = majorities(currentConfiguration(frame), left, rulesOffIn(frame));
+  const sets = majorities(currentConfiguration(frame), left, 'commit');
   const keepsLeader = left.includes(leaderOf(frame)?.id ?? '');
   const result = goesOn
     ? `writes go on${keepsLeader ? '' : ' after an election'} with ${countText(sets, frame)}`
@@ -101,7 +100,8 @@ function outage(frame: Frame, site: Names, left: Names, goesOn: boolean): Remark
 
 /** How long a write takes, and whether the distance causes elections. */
 function timing(frame: Frame): readonly Remark[] {
-  const { voters } = currentConfiguration(frame);
+  const configuration = currentConfiguration(frame);
+  const { voters } = configuration;
   const up = running(frame).filter((id) => voters.includes(id));
   const leader = up.find((id) => id === leaderOf(frame)?.id) ?? null;
   const now = frame.settings;
@@ -116,8 +116,8 @@ function timing(frame: Frame): readonly Remark[] {
     [...now, ...silent],
   ];
   const writeUs = (settings: Settings, id: string) =>
-    writeTimeUs(settings, voters, id, frame.clients[0]?.id ?? null);
-  const { timeout, warnings } = checkTiming(now, voters, leader);
+    writeTimeUs(settings, configuration, id, frame.clients[0]?.id ?? null);
+  const { timeout, warnings } = checkTiming(now, configuration, leader);
   const problem = warnings.find(({ group }) => group === 'timing');
   const timeouts = [...new Set(timeout)].map(duration).join(' to ');
   const direct = writes(up, leader, (id) => [writeUs(before, id), writeUs(after, id)]);

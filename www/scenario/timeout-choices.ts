@@ -47,7 +47,7 @@ function crashCommands(frame: Frame): readonly Command[] {
   const up = frame.servers.filter(({ up }) => up).map(({ id }) => id);
   const down = frame.servers.filter(({ up }) => !up).map(({ id }) => id);
   const survivors = up.filter((id) => id !== (leader?.id ?? up[0]));
-  const isStuck = down.length > 0 && !canDecide(frame, survivors, 'election-majority');
+  const isStuck = down.length > 0 && !canDecide(frame, survivors, 'election');
   const electionUs = leader ? 0 : settingValue(frame.settings, 'election-timeout').maxUs;
   const crash: Command[] = [
     { type: 'wait', us: electionUs + roundUs(frame) },

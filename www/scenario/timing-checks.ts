@@ -2,7 +2,7 @@
 
 import { exceptions, leaderWait, type Settings, settingValue } from '../engine/settings.ts';
 import { duration, list } from '../explain/format.ts';
-import type { TimeRange } from '../generated/engine.ts';
+import type { ConfigurationFrame, TimeRange } from '../generated/engine.ts';
 import type { Group } from './vocabulary.ts';
 
 export interface Warning {
@@ -34,10 +34,11 @@ export interface TimingReport {
 /** Computes the times and the warnings for these voters. A single server needs no messages, so it gets no warnings. */
 export function checkTiming(
   settings: Settings,
-  voters: readonly string[],
+  configuration: ConfigurationFrame,
   leader: string | null = null,
 ): TimingReport {
-  const network = new Network(settings, voters);
+  const network = new Network(settings, configuration);
+  const { voters } = configuration;
   const timeouts = voters.map((id) => endsOf(leaderWait(settings, id)));
   const timeout = voters.length > 0 ? span(timeouts) : endsOf(leaderWait(settings));
   const heartbeatUs = settingValue(settings, 'heartbeat');
@@ -59,11 +60,11 @@ export function checkTiming(
 /** How long a write takes on average, from the client's request to the answer of this leader. Without a client, until it is committed. */
 export function writeTimeUs(
   settings: Settings,
-  voters: readonly string[],
+  configuration: ConfigurationFrame,
   leader: string,
   client: string | null,
 ): number {
-  const network = new Network(settings, voters);
+  const network = new Network(settings, configuration);
   const ways = client === null ? [] : [network.latency(client, leader), network.latency(leader, client)];
   const [min, max] = sum(network.commitTime(leader), ...ways);
   return (min + max) / 2;
@@ -89,10 +90,12 @@ const nthFastest = (ranges: readonly Range[], n: number): Range => {
 /** The times between single servers. Each link and each disk can have its own settings. */
 class Network {
   readonly #settings: Settings;
+  readonly #needed: number;
   readonly voters: readonly string[];
 
-  constructor(settings: Settings, voters: readonly string[]) {
+  constructor(settings: Settings, { voters, needed }: ConfigurationFrame) {
     this.#settings = settings;
+    this.#needed = needed?.majority[0] ?? voters.length;
     this.voters = voters;
   }
 
@@ -133,14 +136,14 @@ class Network {
   #answers(from: string, down: string | null): Range[] {
     const others = this.voters.filter((id) => id !== from);
     const running = others.filter((id) => id !== down);
-    const isMajority = running.length >= Math.floor(this.voters.length / 2);
+    const isMajority = running.length >= this.#needed - 1;
     return (isMajority ? running : others).map((id) =>
       sum(this.latency(from, id), this.disk(id), this.latency(id, from)),
     );
   }
 
   #majority(own: Range, answers: readonly Range[]): Range {
-    return nthFastest([own, ...answers], Math.floor(this.voters.length / 2) + 1);
+    return nthFastest([own, ...answers], this.#needed);
   }
 
   /** How long a request takes until it has reached a majority. */
@@ -148,7 +151,7 @@ class Network {
     const others = this.voters.filter((id) => id !== from);
     return nthFastest(
       others.map((id) => this.latency(from, id)),
-      Math.floor(this.voters.length / 2),
+      this.#needed - 1,
     );
   }
 }

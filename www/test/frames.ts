@@ -5,6 +5,7 @@ import type { Ui } from '../diagrams/types.ts';
 import { NO_HIGHLIGHT } from '../explain/violations.ts';
 import {
   type ClientFrame,
+  type ConfigurationFrame,
   type Frame,
   KINDS,
   type LogCell,
@@ -15,6 +16,13 @@ import {
   type ReadMode,
   type ServerFrame,
 } from '../generated/engine.ts';
+
+/** A server's configuration with all rules on. */
+export function aConfiguration(voters: string[], outgoing: string[] = []): Required<ConfigurationFrame> {
+  const sets = outgoing.length > 0 ? [voters, outgoing] : [voters];
+  const majority = sets.map(({ length }) => Math.floor(length / 2) + 1);
+  return { voters, outgoing, learners: [], needed: { majority, election: majority, commit: majority } };
+}
 
 export const aServer = (n: number, given: Partial<ServerFrame> = {}): ServerFrame => ({
   id: `S${n}`,
@@ -38,7 +46,7 @@ export const aServer = (n: number, given: Partial<ServerFrame> = {}): ServerFram
   electionTimer: null,
   heartbeatTimer: null,
   progress: [],
-  configuration: { voters: ['S1', 'S2', 'S3', 'S4', 'S5'], outgoing: [], learners: [] },
+  configuration: aConfiguration(['S1', 'S2', 'S3', 'S4', 'S5']),
   transfer: null,
   snapshot: null,
   unsynced: 0,
@@ -140,6 +148,8 @@ export const aFrame = (servers: ServerFrame[], given: Partial<Frame> = {}): Fram
   groups: null,
   cuts: [],
   reach: [],
+  opposition: [],
+  neededOfAll: aConfiguration(servers.map(({ id }) => id)).needed,
   plans: [],
   violations: [],
   linearizable: { verdict: 'yes' },

@@ -2,7 +2,6 @@
 
 import { svg } from 'lit-html';
 import { currentConfiguration, leaderOf, majorities, reachedBy } from '../../explain/quorum.ts';
-import { rulesOffIn } from '../../explain/rules-off.ts';
 import { type Majority, ONE_BY_ONE } from '../../generated/engine.ts';
 import { type ClusterLayer, type LayerView, labelOf, nameOf } from '../appearance.ts';
 import { isLand } from '../cluster/zones.ts';
@@ -28,8 +27,7 @@ export const VOTERS: ClusterLayer = {
 /** Counts what the cluster waits for: votes in an election, or confirmed copies of the leader's last entry. Otherwise, who is available. */
 function tally({ whole: frame, ui }: LayerView): { sets: readonly Majority[]; label: Label } {
   const running = frame.servers.filter(({ up }) => up);
-  const off = rulesOffIn(frame);
-  const count = (ids: readonly string[]) => majorities(currentConfiguration(frame), ids, off);
+  const count = (ids: readonly string[]) => majorities(currentConfiguration(frame), ids, 'commit');
   const leader = leaderOf(frame);
   if (leader) {
     const copies = confirmedCopies(frame, ui);
@@ -45,7 +43,7 @@ function tally({ whole: frame, ui }: LayerView): { sets: readonly Majority[]; la
     .sort((a, b) => b.term - a.term || b.votes.length - a.votes.length);
   if (!candidate) return { sets: count(running.map(({ id }) => id)), label: '# of # up' };
   return {
-    sets: majorities(candidate.configuration, candidate.votes, off, 'election-majority'),
+    sets: majorities(candidate.configuration, candidate.votes, 'election'),
     label: '# of # votes',
   };
 }

@@ -46,10 +46,9 @@ export function censusOf(group: readonly Name[], frame: Frame, ui: Styled = {}):
   const running = reached.filter(({ up }) => up);
   const ids = running.map(({ id }) => id);
   const isRaft = frame.protocol === 'raft';
-  const configuration = isRaft
-    ? decisiveConfiguration(asKnownTo(group[0] ?? '', frame), ids)
-    : { voters: frame.servers.map(({ id }) => id), outgoing: [], learners: [] };
-  const sets = majorities(configuration, ids);
+  const sets = isRaft
+    ? majorities(decisiveConfiguration(asKnownTo(group[0] ?? '', frame), ids), ids)
+    : [{ voters: frame.servers.map(({ id }) => id), counted: ids, needed: frame.servers.length }];
   const shared = ids.filter((id) => isBetween(id) && sets.some(({ counted }) => counted.includes(id)));
   const sharedNames = shared
     .map((id) => nameOf(ui, id))
@@ -66,10 +65,11 @@ export function censusOf(group: readonly Name[], frame: Frame, ui: Styled = {}):
   const words = sets.map(({ counted, voters }) => labelOf(ui, '# of #', counted.length, voters.length));
   const fractions = sets.map(({ counted, voters }) => `${counted.length}/${voters.length}`);
   const [count = ''] = words;
-  const ofVoters =
-    configuration.voters.length < frame.servers.length ? labelOf(ui, '# voters', count) : count;
+  const ofVoters = sets.some(({ voters }) => voters.length < frame.servers.length)
+    ? labelOf(ui, '# voters', count)
+    : count;
   const [long, short] = sets.length > 1 ? [up(joint(words)), joint(fractions)] : [up(ofVoters), up(count)];
-  const isEnough = isRaft ? isMajority(sets) : running.length === frame.servers.length;
+  const isEnough = isMajority(sets);
   const [yes, no] = isRaft ? (['a majority', 'no majority'] as const) : (['everybody', 'needs all'] as const);
   return {
     counts: [...(shared.length > 0 ? [`${long}, ${withShared}`] : []), long, short, fractions.join(', ')],

@@ -48,7 +48,7 @@ function countCopies(entry: LogCell, leader: ServerFrame, frame: Frame): Confirm
     ? leader.lastIndex
     : (leader.claimedIndex ?? leader.syncedIndex);
   if (ownIndex >= entry.index) ids.push(leader.id);
-  const sets = majorities(leader.configuration, ids, off);
+  const sets = majorities(leader.configuration, ids, 'commit');
   const wasCommittedByOtherVoters = entry.index <= leader.commitIndex && !isMajority(sets);
   return ids.length === 0 || wasCommittedByOtherVoters ? null : { leader: leader.id, entry, sets };
 }

@@ -143,7 +143,9 @@ export class Operations {
     if (query?.type !== 'Query') return null;
     const { servers, groups } = this.#story.cluster;
     const standing = servers.map(({ name, isUp, role, term }) => ({ id: name, up: isUp, role, term }));
-    return staleCause(server, query.mode, { servers: standing, groups });
+    return staleCause(server, query.mode, { servers: standing, groups }, (ids) =>
+      isMajority(this.#story.cluster.count(ids, server)),
+    );
   }
 
   /** Whether a message carries or acknowledges the entry of a told write for the first time. */

@@ -45,6 +45,7 @@ export function answerTo(
     return {
       story: storyOf(events, continuation.order),
       entries,
+      majority: replay.run.majority,
       cluster: new Map(replay.names.map((name) => [name, stateOf(name)])),
     };
   } catch (thrown) {
@@ -86,6 +87,7 @@ function recorded(
     commit,
     vote: votedFor && nameOf(votedFor),
     voters: configuration.voters.map(nameOf),
+    majority: configuration.needed?.majority[0] ?? configuration.voters.length,
   };
 }
 

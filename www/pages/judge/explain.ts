@@ -136,7 +136,8 @@ const receipt = (message: RecordedMessage): Deed => ({
   ...(message.isGuessed && { why: 'Several messages match this line. The most recent one is assumed.' }),
 });
 
-function role({ replay, at, server, before, after: { role, term, voters } }: Change): Deed[] {
+function role({ replay, at, server, before, after }: Change): Deed[] {
+  const { role, term } = after;
   if (term < before.term)
     return [
       {
@@ -156,7 +157,7 @@ function role({ replay, at, server, before, after: { role, term, voters } }: Cha
       return [
         {
           what: `becomes leader of term ${term}`,
-          why: `A candidate needs the votes of ${majority(voters ?? replay.names)} (§5.2).${given}`,
+          why: `A candidate needs the votes of ${majorityText(after, replay)} (§5.2).${given}`,
           causes,
         },
       ];
@@ -185,7 +186,8 @@ function role({ replay, at, server, before, after: { role, term, voters } }: Cha
   }
 }
 
-const majority = ({ length }: readonly Name[]): string => `${(length >> 1) + 1} of ${length} servers`;
+const majorityText = ({ voters, majority }: RecordedState, { names, run }: Replay): string =>
+  `${majority ?? run.majority} of ${(voters ?? names).length} servers`;
 
 function vote({ replay, at, server, before, after }: Change): Deed[] {
   const { vote: candidate, term } = after;
@@ -270,7 +272,7 @@ function commit({ replay, at, before, after }: Change): Deed[] {
   if (after.role !== 'leader')
     return [{ what, why: 'A follower learns from the leader what is committed (§5.3).' }];
   const entry = replay.entryAt(after, after.commit);
-  const rule = `A leader may commit an entry of its own term once ${majority(after.voters ?? replay.names)} have it (§5.4.2).`;
+  const rule = `A leader may commit an entry of its own term once ${majorityText(after, replay)} have it (§5.4.2).`;
   const fact =
     entry &&
     ` Entry ${entry.index} has term ${entry.term}, and the trace shows it on ${list(replay.holders(entry, at))}.`;
@@ -293,8 +295,8 @@ export function whyNotCommitted(replay: Replay, at: number, server: Name, entry:
   const same = knowing.find((name) => holders.includes(name));
   if (same) return `${same} has committed it, but ${server} has not learned that yet (§5.3).`;
   if (knowing.length > 0) return `${knowing[0]} has committed index ${entry.index} without this entry.`;
-  if (2 * holders.filter((name) => voters.includes(name)).length <= voters.length)
-    return `It is only on ${list(holders)}. A commit needs ${majority(voters)} (§5.3).`;
+  if (holders.filter((name) => voters.includes(name)).length < (own.majority ?? replay.run.majority))
+    return `It is only on ${list(holders)}. A commit needs ${majorityText(own, replay)} (§5.3).`;
   const leads = [...replay.clusterAt(at).values()].some(
     ({ role, term }) => role === 'leader' && term === entry.term,
   );

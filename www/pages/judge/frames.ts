@@ -1,7 +1,7 @@
 // One moment of a recording, in the form that the diagrams draw.
 
 import type { Name } from '../../diagrams/types.ts';
-import type { Frame, MessageFrame, ServerFrame } from '../../generated/engine.ts';
+import type { Frame, MessageFrame, Needed, ServerFrame } from '../../generated/engine.ts';
 import type { LinkedEntry, RecordedState } from '../../generated/recording.ts';
 import { withVisibleConflicts } from './conflicts.ts';
 import { type Cluster, entriesOf, lastOf, type Replay } from './replay.ts';
@@ -11,6 +11,8 @@ import { conditionOf, faultAt, networkOf } from './world.ts';
 export interface Moment {
   readonly cluster: Cluster;
   readonly entries: readonly LinkedEntry[];
+  /** How many of all servers are a majority. */
+  readonly majority: number;
 }
 
 /** The part of the logs that is drawn. */
@@ -64,6 +66,7 @@ const EMPTY: Frame = {
   groups: null,
   cuts: [],
   reach: [],
+  opposition: [],
   plans: [],
   violations: [],
   linearizable: { verdict: 'unknown' },
@@ -76,6 +79,7 @@ const EMPTY: Frame = {
 export const momentAt = (replay: Replay, at: number): Moment => ({
   cluster: replay.clusterAt(at),
   entries: replay.run.entries,
+  majority: replay.run.majority,
 });
 
 /** The first index to draw: the wanted one, or the one that shows the end of the logs if that is earlier. */
@@ -84,9 +88,17 @@ export function firstIndex({ cluster, entries }: Moment, wanted: number | null, 
   return Math.max(1, Math.min(wanted ?? Infinity, longest + 2 - count));
 }
 
+/** A recording has one set of voters, and no rule is off in it. */
+const neededOf = (majority: number): Needed => ({
+  majority: [majority],
+  election: [majority],
+  commit: [majority],
+});
+
 /** The servers without their messages. */
 export const stillFrame = (moment: Moment, part: LogPart): Frame => ({
   ...EMPTY,
+  neededOfAll: neededOf(moment.majority),
   servers: withVisibleConflicts(
     [...moment.cluster].map(([name, state]) => serverFrame(name, state, moment, part)),
   ),
@@ -109,7 +121,7 @@ export function frameAt(replay: Replay, atUs: number, part: LogPart): Frame {
 function serverFrame(
   id: Name,
   state: RecordedState,
-  { cluster, entries }: Moment,
+  { cluster, entries, majority }: Moment,
   { logFrom, logCount }: LogPart,
 ): ServerFrame {
   const { role, term, vote, commit, log, base, voters } = state;
@@ -129,7 +141,12 @@ function serverFrame(
     lastApplied: commit,
     syncedIndex: lastIndex,
     writtenIndex: lastIndex,
-    configuration: { voters: [...(voters ?? cluster.keys())], outgoing: [], learners: [] },
+    configuration: {
+      voters: [...(voters ?? cluster.keys())],
+      outgoing: [],
+      learners: [],
+      needed: neededOf(state.majority ?? majority),
+    },
     snapshot: base && { lastIndex: base[0], lastTerm: base[1] },
     log: entriesOf(entries, log, from, logFrom + logCount).map((entry) => ({ ...entry, kind: 'command' })),
   };

@@ -71,7 +71,7 @@ function sidesAt(session: SessionView): Sides | null {
   const isStuck = !canDecide(
     frame,
     idsOf(frame.servers, ({ id, up }) => up && majority.includes(id)),
-    'election-majority',
+    'election',
   );
   const down = idsOf(
     frame.servers,

@@ -4,7 +4,6 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { whatBecomesOf } from '../../explain/entry-fate.ts';
 import { time } from '../../explain/format.ts';
 import { countText, currentConfiguration, majorities, membership, neededText } from '../../explain/quorum.ts';
-import { rulesOffIn } from '../../explain/rules-off.ts';
 import { whyNotCommitted } from '../../explain/why-not.ts';
 import type { LogCell, ServerFrame } from '../../generated/engine.ts';
 import type { InspectedEntry } from '../../state/inspection.ts';
@@ -32,8 +31,7 @@ export function entryCard(entry: InspectedEntry, conclusion: string, props: Page
   const obstacle = committedUs === null && facts.checks.find(({ passed, isOff }) => !passed && !isOff);
   const checks = facts.checks.map((check) => ({ ...check, stops: check === obstacle }));
   const leader = facts.leader ?? '';
-  const sets =
-    uncommitted?.copies ?? majorities(currentConfiguration(frame), copies.holders, rulesOffIn(frame));
+  const sets = uncommitted?.copies ?? majorities(currentConfiguration(frame), copies.holders, 'commit');
   const isKnown = index <= owner.commitIndex;
   const isForgotten = committedUs !== null && frame.servers.every(({ commitIndex }) => commitIndex < index);
   const why = isForgotten

@@ -5,7 +5,6 @@ import { PROGRESS_SHAPES } from '../../diagrams/logs/logs.ts';
 import { standing } from '../../explain/conclusions.ts';
 import { capitalized, duration, list } from '../../explain/format.ts';
 import { currentConfiguration, majorities, membership, neededText } from '../../explain/quorum.ts';
-import { type RulesOff, rulesOffIn } from '../../explain/rules-off.ts';
 import { clockError, DISK_FAULT_TEXTS, diskFault } from '../../explain/server-health.ts';
 import type { Frame, ProgressFrame, ServerFrame, TimerFrame, TwoPhaseFrame } from '../../generated/engine.ts';
 import type { Dispatch } from '../../state/actions.ts';
@@ -89,7 +88,7 @@ function raftFacts(server: ServerFrame, frame: Frame): TemplateResult {
   return facts([
     ...(role === 'follower'
       ? [['leader', server.leader ?? 'unknown'] as const]
-      : [['votes', votes(server, rulesOffIn(frame))] as const]),
+      : [['votes', votes(server)] as const]),
     ...(transfer ? [['transfers to', transfer] as const] : []),
     ...(claimedIndex === null ? [] : [['relies on', `the log through entry ${claimedIndex}`] as const]),
     ...(snapshot
@@ -130,8 +129,8 @@ const whatSurvives = ({ unpowered, lastIndex, syncedIndex }: ServerFrame): strin
     : 'The server has crashed. Everything it wrote survives.';
 };
 
-const votes = ({ votes, configuration }: ServerFrame, off: RulesOff): string => {
-  const sets = majorities(configuration, votes, off, 'election-majority');
+const votes = ({ votes, configuration }: ServerFrame): string => {
+  const sets = majorities(configuration, votes, 'election');
   const parts = sets.map(({ counted, voters }) => `${counted.length} of ${voters.length}`).join(' and ');
   return `${list(votes) || 'none'} (${parts}; ${neededText(sets)})`;
 };

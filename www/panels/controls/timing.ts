@@ -14,8 +14,8 @@ const reports = new WeakMap<Frame, TimingReport>();
 
 /** The times of the current cluster, measured from the position of its leader. Several groups of controls ask for them in one rendering. */
 function timingOf({ viewModel: { frame } }: Panel): TimingReport {
-  const { voters } = currentConfiguration(frame);
-  const report = reports.get(frame) ?? checkTiming(frame.settings, voters, leaderOf(frame)?.id);
+  const configuration = currentConfiguration(frame);
+  const report = reports.get(frame) ?? checkTiming(frame.settings, configuration, leaderOf(frame)?.id);
   reports.set(frame, report);
   return report;
 }

@@ -20,7 +20,7 @@ import { DEFAULT_SIZES } from '../../export/picture.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { ARTICLE_SHAPES, STORY_SHAPES } from '../../panels/stage/shapes.ts';
 import { splitCommand } from '../../scenario/instructive.ts';
-import { aClient, aFrame, aLog, anOp, aServer, aUi } from '../frames.ts';
+import { aClient, aConfiguration, aFrame, aLog, anOp, aServer, aUi } from '../frames.ts';
 import { randomOf } from '../truth/interventions.ts';
 
 const upTo = (n: number): number[] => Array.from({ length: n }, (_, i) => i + 1);
@@ -162,7 +162,7 @@ test('an island counts the voters that run and that it reaches', () => {
       return `${counts[0]} ${verdicts[0]}`.trim();
     });
   const knowing = (voters: string, outgoing: string[] = []) => ({
-    configuration: { voters: voters.split(' '), outgoing, learners: [] },
+    configuration: aConfiguration(voters.split(' '), outgoing),
   });
   const split = 'S1 S2 | S3 S4 S5';
   expect(said(split, cluster(5, 0))).toEqual(['2 of 5 no majority', '3 of 5 a majority']);

@@ -6,6 +6,7 @@ import { SETTINGS, type SettingWord } from '../../scenario/language.ts';
 import { nearestStep, sliderSteps } from '../../scenario/slider-steps.ts';
 import { checkTiming } from '../../scenario/timing-checks.ts';
 import { ENGINE, settingsOf, startEngine } from '../engine.ts';
+import { aConfiguration } from '../frames.ts';
 
 beforeAll(startEngine);
 
@@ -103,7 +104,7 @@ test('a slider covers the whole range in steps that the engine takes', () => {
 const timingOf = (lines: string, servers = 5) =>
   checkTiming(
     settingsOf(`raft 1\n${lines}`),
-    Array.from({ length: servers }, (_, i) => `S${i + 1}`),
+    aConfiguration(Array.from({ length: servers }, (_, i) => `S${i + 1}`)),
   );
 
 test('the paper’s settings give no warnings and a plausible failover time', () => {

@@ -9,7 +9,7 @@ import { isSameValue, type SettingName, settingValue } from '../../engine/settin
 import { duration, inWords, list } from '../../explain/format.ts';
 import { outcome } from '../../explain/outcome.ts';
 import { canDecide, leaderOf } from '../../explain/quorum.ts';
-import { ALL_ON, rulesOffIn } from '../../explain/rules-off.ts';
+import { rulesOffIn } from '../../explain/rules-off.ts';
 import { type StoryStep, StoryTeller, wordCount } from '../../explain/steps.ts';
 import { summary } from '../../explain/summary.ts';
 import { withSpaces } from '../../explain/violations.ts';
@@ -196,7 +196,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
   ],
   [
     /^(S\d) wants to lead, but cannot win\./,
-    (frame, id = '') => !canDecide(frame, reachedBy(frame, id), 'election-majority'),
+    (frame, id = '') => !canDecide(frame, reachedBy(frame, id), 'election'),
   ],
   [
     /^Leadership is unstable\.|^The timeout is shorter than the heartbeat/,
@@ -211,16 +211,13 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
   [
     /^Only .+ servers (?:is|are) up: not a majority\.|^No side of the split has|^No server reaches a majority|^Nobody can be elected/,
     (frame) =>
-      frame.servers.every(
-        ({ id, up }) => !up || !canDecide(frame, reachedBy(frame, id), 'election-majority'),
-      ),
+      frame.servers.every(({ id, up }) => !up || !canDecide(frame, reachedBy(frame, id), 'election')),
   ],
   [
     /^(?:There is|The majority has) no leader yet\./,
     (frame) =>
       frame.servers.every(
-        ({ id, up, role }) =>
-          !up || role !== 'leader' || !canDecide(frame, reachedBy(frame, id), 'commit-majority'),
+        ({ id, up, role }) => !up || role !== 'leader' || !canDecide(frame, reachedBy(frame, id), 'commit'),
       ),
   ],
   [
@@ -229,7 +226,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
   ],
   [
     /^(.+) still acts? as leader, but can commit nothing\./,
-    (frame, ids) => names(ids).every((id) => !canDecide(frame, reachedBy(frame, id), 'commit-majority')),
+    (frame, ids) => names(ids).every((id) => !canDecide(frame, reachedBy(frame, id), 'commit')),
   ],
   [
     /^The rule (\S+) is now (on|off)\./,
@@ -248,8 +245,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
       names(entries).every((entry) => {
         const holders = frame.servers.filter((one) => isOnDisk(one, entry)).map(({ id }) => id);
         return (
-          canDecide(frame, holders, 'commit-majority', ALL_ON) &&
-          frame.servers.some((one) => isCommittedOn(one, entry))
+          canDecide(frame, holders, 'majority') && frame.servers.some((one) => isCommittedOn(one, entry))
         );
       }),
   ],
@@ -406,7 +402,7 @@ const ASIDES: readonly (readonly [RegExp, Claim])[] = [
     /^Only .+ left: no majority\./,
     (frame) => {
       const left = frame.servers.filter(({ up }) => up).map(({ id }) => id);
-      return !canDecide(frame, left, 'commit-majority', ALL_ON);
+      return !canDecide(frame, left, 'majority');
     },
   ],
   [/^Round trip: /, ({ settings }) => settings.some(({ name, scope }) => name === 'latency' && scope)],
@@ -416,8 +412,7 @@ const ASIDES: readonly (readonly [RegExp, Claim])[] = [
       canDecide(
         frame,
         frame.servers.filter(({ up }) => up).map(({ id }) => id),
-        'commit-majority',
-        ALL_ON,
+        'majority',
       ),
   ],
   [
@@ -436,7 +431,7 @@ const ASIDES: readonly (readonly [RegExp, Claim])[] = [
         canDecide(
           frame,
           reached.map((one) => one.id),
-          'commit-majority',
+          'commit',
         )
       );
     },

@@ -6,11 +6,12 @@ import type { Frame } from '../../generated/engine.ts';
 import { initSync, Session } from '../../pkg/raft_wasm.js';
 import { checkTiming } from '../../scenario/timing-checks.ts';
 import { settingsOf } from '../engine.ts';
+import { aConfiguration } from '../frames.ts';
 
 initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
 
 const SEEDS = 20;
-const FIVE = ['S1', 'S2', 'S3', 'S4', 'S5'];
+const FIVE = aConfiguration(['S1', 'S2', 'S3', 'S4', 'S5']);
 vi.setConfig({ testTimeout: 30_000 });
 
 function at(session: Session, us: number): Frame {

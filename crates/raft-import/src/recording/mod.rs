@@ -13,6 +13,7 @@ use crate::verdict::finding::Check;
 use crate::verdict::run::{BrokenLine, JudgedRun};
 use crate::verdict::simulation::Simulation;
 use finding::{RecordedFinding, RecordedSafeStep};
+use raft_trace::majority_of;
 use serde::Serialize;
 use std::collections::BTreeSet;
 use steps::{RecordedMessage, RecordedStep, StepRecorder};
@@ -131,6 +132,8 @@ struct Recording {
     /// The test, or the cluster's own name.
     name: Option<String>,
     servers: Vec<names::Named>,
+    /// How many of all servers are a majority.
+    majority: usize,
     lines: u32,
     /// For a trace without times: each line takes 1 ms, and this is the number of the line at time 0.
     line_at_start: Option<u32>,
@@ -208,6 +211,7 @@ impl Recording {
         Recording {
             name: run.name.clone(),
             servers: names.in_order(),
+            majority: majority_of(run.servers.len()),
             lines: run.steps,
             line_at_start,
             verdict: run.verdict(),

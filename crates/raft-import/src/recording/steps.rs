@@ -5,7 +5,7 @@ use super::names::{Name, Names};
 use crate::verdict::run::{JudgedRun, server_of};
 use crate::verdict::simulation::{MessageFate, Simulation};
 use raft_core::{Body, NodeId, Note, Role};
-use raft_trace::{Event, MessageId, Packet, PacketKind, Seq, TraceEvent};
+use raft_trace::{Event, MessageId, Packet, PacketKind, Seq, TraceEvent, majority_of};
 use serde::Serialize;
 use std::sync::Arc;
 
@@ -50,6 +50,10 @@ struct RecordedState {
     base: Option<(u64, u64)>,
     /// Without a list, all servers vote.
     voters: Option<Arc<[Name]>>,
+    /// How many of that list are a majority.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    majority: Option<usize>,
 }
 
 /// A message in a trace.
@@ -262,6 +266,7 @@ impl<'a> StepRecorder<'a> {
                 note: Note::ConfigurationChanged { configuration, .. },
                 ..
             } => {
+                state.majority = Some(majority_of(configuration.voters.len()));
                 state.voters = Some(
                     configuration
                         .voters

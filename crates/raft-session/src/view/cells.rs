@@ -45,5 +45,6 @@ pub(super) fn configuration(configuration: &Configuration) -> ConfigurationFrame
         voters: names(&configuration.voters),
         outgoing: names(&configuration.outgoing),
         learners: names(&configuration.learners),
+        needed: None,
     }
 }

@@ -2,11 +2,13 @@
 //!
 //! Fields that end in `us` are simulated times in whole microseconds. Servers and clients appear by their names, `S1` and `C2`.
 
+mod quorum;
 mod reach;
 mod server;
 mod timer;
 mod two_phase;
 
+pub use quorum::{Needed, Opposition};
 pub use reach::Reach;
 pub use server::{
     ConfigurationFrame, EntryKind, LogCell, PairFrame, ProgressFrame, ServerFrame, SnapshotFrame, VoteFrame,
@@ -65,6 +67,12 @@ pub struct Frame {
     pub cuts: Vec<CutFrame>,
     /// What each server and client reaches.
     pub reach: Vec<Reach>,
+    /// The servers that cannot get every vote.
+    pub opposition: Vec<Opposition>,
+    /// How many are enough if all servers vote. Only while some server knows no voters, for example because it is down.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub needed_of_all: Option<Needed>,
     /// The scenario's plans for messages that are yet to be sent, as commands: `drop AppendEntries S1->S2`.
     pub plans: Vec<String>,
     /// The properties violated up to the playhead.

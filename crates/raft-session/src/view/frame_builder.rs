@@ -32,7 +32,7 @@ impl<'a> View<'a> {
     }
 
     pub(crate) fn frame_without_messages(&self, log_from: Index, log_count: u32) -> Frame {
-        let (cluster, scenario) = (self.cluster, self.scenario);
+        let (cluster, scenario, facts) = (self.cluster, self.scenario, self.facts());
         let last = cluster.servers.iter().map(|s| s.log.last_index().0).max();
         let end = (last.unwrap_or(0) + 3).saturating_sub(log_count.into()).max(1);
         let log_from = if log_from == Index(0) {
@@ -57,13 +57,15 @@ impl<'a> View<'a> {
             protocol: scenario.protocol,
             seed: scenario.seed.to_string(),
             settings: self.settings(),
-            servers: self.servers(log_from, log_count),
+            servers: self.servers(&facts, log_from, log_count),
             clients: cluster.clients.iter().map(|c| self.client(c)).collect(),
             messages: Vec::new(),
             lost: self.lost(),
             groups: (!groups.is_empty()).then_some(groups),
             cuts: cuts.collect(),
-            reach: self.facts().reach(),
+            reach: facts.reach(),
+            opposition: facts.opposition(),
+            needed_of_all: facts.needed_of_all(),
             plans: cluster
                 .plans
                 .iter()
@@ -88,7 +90,7 @@ impl<'a> View<'a> {
         }
     }
 
-    fn servers(&self, log_from: Index, log_count: u32) -> Vec<ServerFrame> {
+    fn servers(&self, facts: &Facts<'_>, log_from: Index, log_count: u32) -> Vec<ServerFrame> {
         let mut last: Option<(&Configuration, Arc<ConfigurationFrame>)> = None;
         let (mut state, mut log) = (Arc::default(), Arc::default());
         let mut previous: Option<&ServerState> = None;
@@ -100,8 +102,13 @@ impl<'a> View<'a> {
                 ..server(s)
             };
             let members = last.take().filter(|(known, _)| **known == s.configuration);
-            let members =
-                members.unwrap_or_else(|| (&s.configuration, Arc::new(configuration(&s.configuration))));
+            let members = members.unwrap_or_else(|| {
+                let members = ConfigurationFrame {
+                    needed: Some(facts.needed(&s.configuration)),
+                    ..configuration(&s.configuration)
+                };
+                (&s.configuration, Arc::new(members))
+            });
             frame.configuration = last.insert(members).1.clone();
             share(&mut frame.state, &mut state);
             // Decoding entries costs far more than comparing them.

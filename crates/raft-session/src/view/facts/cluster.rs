@@ -4,7 +4,8 @@ use crate::view::cells::cells;
 use crate::view::frame::LogCell;
 use crate::view::names::names;
 use raft_core::{Index, NodeId, Role, Rules, Term};
-use raft_trace::{ClusterState, LinkLoss, ServerState};
+use raft_trace::server_set::{ServerSet, contains, servers_where};
+use raft_trace::{ClusterState, LinkLoss, Quorums, ServerState};
 use serde::Serialize;
 use std::rc::Rc;
 #[cfg(test)]
@@ -37,17 +38,6 @@ pub struct ServerRole {
     pub votes: Vec<String>,
 }
 
-/// A set of servers. Bit 1 stands for S1, and a cluster has at most 101 servers.
-pub(super) type ServerSet = u128;
-
-pub(super) fn only(id: NodeId) -> ServerSet {
-    ServerSet::checked_shl(1, id.0).unwrap_or(0) // a reader's program can name any server
-}
-
-pub(super) fn contains(set: ServerSet, id: NodeId) -> bool {
-    set & only(id) != 0
-}
-
 impl<'a> Facts<'a> {
     /// The role, term and votes of a server. `None` if there is no such server.
     #[must_use]
@@ -72,22 +62,18 @@ impl<'a> Facts<'a> {
 
     /// The leader with the highest term. One of an earlier term may not know yet that it has been replaced.
     pub(crate) fn leader(&self) -> Option<&'a ServerState> {
-        let leaders = self
-            .cluster
-            .servers
-            .iter()
-            .filter(|server| server.role == Role::Leader);
-        leaders.rev().max_by_key(|server| server.term)
+        self.quorums().latest_leader()
+    }
+
+    pub(super) fn quorums(&self) -> Quorums<'a> {
+        Quorums {
+            cluster: self.cluster,
+            rules: self.rules,
+        }
     }
 
     pub(super) fn servers_where(&self, condition: &dyn Fn(&ServerState) -> bool) -> ServerSet {
-        let mut set = 0;
-        for server in &self.cluster.servers {
-            if condition(server) {
-                set |= only(server.id);
-            }
-        }
-        set
+        servers_where(self.cluster, condition)
     }
 
     pub(super) fn names(&self, set: ServerSet) -> Vec<String> {

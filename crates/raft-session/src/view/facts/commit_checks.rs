@@ -5,6 +5,7 @@ use super::quorum::Majority;
 use super::replayed::ReplayedStep;
 use crate::view::names::names;
 use raft_core::{Configuration, Index, NodeId, Note, Raft, Rule, Term};
+use raft_trace::{needed_for, voter_lists};
 
 /// What a leader knows about the copies of its log.
 pub(crate) struct ConfirmedCopies<'a> {
@@ -122,7 +123,7 @@ pub(super) fn majorities(
     let rules = counter.config().rules;
     let always_counts_itself = rule == Rule::CommitMajority && !rules.enforces(Rule::RemovedDoesNotCount);
     let mut majorities = Vec::new();
-    for voters in [&configuration.voters, &configuration.outgoing] {
+    for voters in voter_lists(configuration, rules) {
         let mut counted = Vec::new();
         for server in servers {
             if voters.contains(server) || (always_counts_itself && *server == counter.id()) {
@@ -132,11 +133,8 @@ pub(super) fn majorities(
         majorities.push(Majority {
             voters: names(voters),
             counted,
-            needed: voters.len() as u32 / 2 + u32::from(rules.enforces(rule)),
+            needed: needed_for(rule, voters.len(), rules) as u32,
         });
-        if !configuration.is_joint() || !rules.enforces(Rule::BothMajorities) {
-            break;
-        }
     }
     majorities
 }

@@ -1,9 +1,10 @@
 //! Who has an entry, and why it is committed or not yet (§5.3, §5.4.2).
 
-use super::cluster::{Facts, ServerSet, contains, only};
+use super::cluster::Facts;
 use super::quorum::Majority;
 use raft_core::{Index, NodeId, ProgressState, Rule, Term};
 use raft_trace::ServerState;
+use raft_trace::server_set::{ServerSet, contains, only};
 use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;
@@ -129,7 +130,11 @@ impl Facts<'_> {
         }
         let on_disk = holders & self.synced_through(index);
         Some(
-            if self.lacking(Some(leader), on_disk, Rule::CommitMajority) != 0 {
+            if self
+                .quorums()
+                .lacking(Some(leader), on_disk, Rule::CommitMajority)
+                != 0
+            {
                 CommitReason::TooFewCopies
             } else if term == leader.term {
                 CommitReason::Majority
@@ -150,12 +155,12 @@ impl Facts<'_> {
         }
         let term = owner.log.get(index)?.term;
         let leader = self.leader_for(index, term);
-        let counter = leader.or(self.longest_log());
+        let counter = leader.or(self.quorums().longest_log());
         let holders = self.holders(index, term);
         let synced = holders & self.countable_through(index);
         let informed = holders & self.committed_through(index);
         let compacted = self.servers_where(&|server| server.log.base().0 >= index);
-        let lacking = |counted| self.lacking(counter, counted, Rule::CommitMajority);
+        let lacking = |counted| self.quorums().lacking(counter, counted, Rule::CommitMajority);
         let (reason, missing) = match leader {
             _ if informed != 0 => (UncommittedReason::NotTold, 0),
             _ if compacted != 0 => (UncommittedReason::InSnapshot, 0),
@@ -194,7 +199,11 @@ impl Facts<'_> {
             .servers_where(&|server| server.term <= leader.term || !self.rules.enforces(Rule::StaleAppend));
         // A server may have acknowledged the leader's entry before it moved to a later term.
         supporters |= self.holders(index, leader.term);
-        (self.lacking(Some(leader), supporters, Rule::CommitMajority) == 0).then_some(leader)
+        (self
+            .quorums()
+            .lacking(Some(leader), supporters, Rule::CommitMajority)
+            == 0)
+            .then_some(leader)
     }
 
     fn missing(

@@ -1,9 +1,10 @@
 //! Who reaches whom, and whether that is enough for a majority.
 
-use super::cluster::{Facts, ServerSet, contains, only};
+use super::cluster::Facts;
 use crate::view::frame::Reach;
 use raft_core::{NodeId, Rule};
 use raft_trace::Endpoint;
+use raft_trace::server_set::{ServerSet, contains, only};
 
 impl Facts<'_> {
     /// What each server and client reaches in both directions. A running server reaches itself, and nobody reaches a paused one.
@@ -85,8 +86,8 @@ impl Facts<'_> {
                 all.push(Reach {
                     from: Vec::new(),
                     unreachable: self.names(!reached),
-                    can_elect: self.can_decide(reached, Rule::ElectionMajority),
-                    can_commit: self.can_decide(reached, Rule::CommitMajority),
+                    can_elect: self.quorums().can_decide(reached, Rule::ElectionMajority),
+                    can_commit: self.quorums().can_decide(reached, Rule::CommitMajority),
                 });
             }
             // Every frame has this list, so the usual case carries no names.

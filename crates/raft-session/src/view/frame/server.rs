@@ -1,5 +1,6 @@
 //! What the page shows of a server.
 
+use super::quorum::Needed;
 use super::timer::TimerFrame;
 use super::two_phase::TwoPhaseFrame;
 use raft_core::{Index, ProgressState, Role, Term};
@@ -66,6 +67,7 @@ pub struct ServerFrame {
     /// What a leader knows about the other servers. Empty for other roles.
     pub progress: Vec<ProgressFrame>,
     /// The members of the cluster, as far as the server knows. Empty while it is down.
+    #[serde(skip_serializing_if = "is_taken")]
     pub configuration: Arc<ConfigurationFrame>,
     /// The server to which a leader is transferring leadership.
     pub transfer: Option<String>,
@@ -126,6 +128,15 @@ pub struct ConfigurationFrame {
     pub outgoing: Vec<String>,
     /// The servers that receive the log but do not vote.
     pub learners: Vec<String>,
+    /// How many voters are enough. A server's configuration always has this, and one in an entry or a message never.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub needed: Option<Needed>,
+}
+
+/// Whether a server's configuration was taken out of the frame, to be converted once for all servers that share it.
+fn is_taken(configuration: &ConfigurationFrame) -> bool {
+    configuration.needed.is_none()
 }
 
 /// A snapshot.
