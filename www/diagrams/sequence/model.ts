@@ -71,15 +71,19 @@ const FIRST_EVENTS = 8192;
 
 type Content = Pick<OperationMessages, 'all' | 'decisive' | 'surplus' | 'notes'>;
 
+/** The stage computes its diagram while it renders. The work grows with the square of a client's retries, so it reads fewer events. */
+const UNSLICED_EVENTS = 2 * FIRST_EVENTS;
+
 export const sequenceOf = (source: SequenceSource, request: SequenceRequest): Sequence =>
-  finish(sequenceInSlices(source, request));
+  finish(sequenceInSlices(source, request, UNSLICED_EVENTS));
 
 /** Simulates and reads little more of the run than the diagram shows. */
 export function* sequenceInSlices(
   source: SequenceSource,
   { follow, range }: SequenceRequest,
+  maxEvents = MAX_EVENTS,
 ): Sliced<Sequence> {
-  if (follow === null) return yield* clipSequence(source, range);
+  if (follow === null) return yield* clipSequence(source, range, maxEvents);
   const seq =
     'seq' in follow ? follow.seq : yield* findInvocation(source, follow.client, follow.nth, range.toUs);
   const invoked = seq === null || seq >= source.eventCount() ? undefined : source.events(seq, 1)[0];
@@ -89,7 +93,7 @@ export function* sequenceInSlices(
     const notes = [{ ...content, on: null, seq: 0, atUs: 0 }];
     return { lifelines: [], arrows: [], notes, isOperation: true, isComplete: false, ...range };
   }
-  const trace = yield* new TraceExcerpt(source, invoked.seq, range.toUs, invoked.event.op).read();
+  const trace = yield* new TraceExcerpt(source, invoked.seq, range.toUs, invoked.event.op).read(maxEvents);
   const content = yield* new OperationMessages(trace).follow(invoked.event.op);
   let isComplete = trace.isCutShort;
   for (const traced of trace.events) {
@@ -105,14 +109,14 @@ export function* sequenceInSlices(
   return { ...assemble(trace, content, true), isComplete, fromUs: invoked.atUs, toUs };
 }
 
-function* clipSequence(source: SequenceSource, range: Ui['window']): Sliced<Sequence> {
+function* clipSequence(source: SequenceSource, range: Ui['window'], maxEvents: number): Sliced<Sequence> {
   yield* simulate(source, range.fromUs);
   const trace = TraceExcerpt.between(source, range);
   for (let count = FIRST_EVENTS; ; count *= 2) {
-    yield* trace.read(Math.min(count, MAX_EVENTS));
+    yield* trace.read(Math.min(count, maxEvents));
     const sequence = { ...assemble(trace, yield* clipContent(trace), false), ...range };
     if (!trace.isCutShort) return sequence;
-    if (count >= MAX_EVENTS || isSettled(sequence, trace))
+    if (count >= maxEvents || isSettled(sequence, trace))
       return { ...sequence, toUs: trace.events.at(-1)?.atUs ?? range.toUs };
   }
 }
