@@ -1147,77 +1147,6 @@ var pictures = (function(exports) {
 	}
 	/** The packet that an event is about, found by the event's cause. */
 	var packetOf = (cause, lookup) => sendingOf(cause, lookup)?.event.packet ?? null;
-	// www/engine/scenario.ts
-	/** Stands for the scenario before one is open, and for that of a trace from elsewhere. */
-	var NO_SCENARIO = {
-		title: "",
-		protocol: "raft",
-		program: null,
-		servers: 0,
-		voters: null,
-		clients: 0,
-		seed: "",
-		regions: [],
-		settings: [],
-		script: [],
-		expectedViolation: null,
-		endUs: 0
-	};
-	/** Whether the script has such a command. */
-	var hasCommand = ({ script }, isIt) => script.some(({ command }) => isIt(command));
-	/** Each setting that a scenario gives, in the order of time. Those of its start come first. */
-	var timedSettings = ({ settings, script }) => [...settings.map((setting) => ({
-		atUs: 0,
-		setting
-	})), ...script.flatMap(({ atUs, command }) => command.type === "set" ? [{
-		atUs,
-		setting: command.setting
-	}] : [])];
-	// www/explain/rules-off.ts
-	var ALL_ON = /* @__PURE__ */ new Set();
-	/** The rule that a setting switches, and whether it is off then. Empty for other settings. */
-	function switchOf({ name, scope, value }) {
-		if (name === "sync-every") return [{
-			rule: name,
-			isOff: value !== 0
-		}];
-		return name === "rule" ? [{
-			rule: String(scope),
-			isOff: value === "off"
-		}] : [];
-	}
-	/** The rules that are off at the time of a frame. */
-	var rulesOffIn = ({ settings }) => new Set(settings.flatMap(switchOf).flatMap(({ rule, isOff }) => isOff ? [rule] : []));
-	var known$2 = /* @__PURE__ */ new WeakMap();
-	var losesData = (command) => command.type === "recover" || command.type === "fault" && ["wipe", "restore-backup"].includes(command.fault);
-	function breachesOf(scenario) {
-		let breaches = known$2.get(scenario);
-		if (!breaches) {
-			const settings = timedSettings(scenario);
-			const switches = settings.flatMap(({ atUs, setting }) => switchOf(setting).map((one) => ({
-				atUs,
-				...one
-			})));
-			breaches = {
-				switches,
-				isSound: !settings.some(({ setting }) => setting.name === "disk" && setting.value === "lies") && !switches.some(({ isOff }) => isOff) && !hasCommand(scenario, losesData)
-			};
-			known$2.set(scenario, breaches);
-		}
-		return breaches;
-	}
-	/** The rules that were off when an event happened. At equal times, commands come first. */
-	function rulesOffAt(event, lookup) {
-		const { switches } = breachesOf(lookup.scenario());
-		if (switches.length === 0) return ALL_ON;
-		const off = /* @__PURE__ */ new Set();
-		for (const { atUs, rule, isOff } of switches) {
-			if (atUs > event.atUs) break;
-			if (isOff) off.add(rule);
-			else off.delete(rule);
-		}
-		return off;
-	}
 	// www/explain/quorum.ts
 	/** The running servers that consider themselves the leader. */
 	var leadersOf = ({ servers }) => servers.filter(({ up, role }) => up && role === "leader");
@@ -1239,50 +1168,47 @@ var pictures = (function(exports) {
 	var hasMajority = ({ reach }, server) => reachOf(reach, server).canCommit;
 	/** Whether a majority of its voters is in a higher term than this leader. Such a leader has been replaced or soon will be, but does not know it. */
 	var isDeposed = ({ role, term, configuration }, frame) => role === "leader" && isMajority(majorities(configuration, frame.servers.filter((other) => other.term > term).map(({ id }) => id)));
-	/**
-	* Whether these servers are enough for a decision. Servers can have different configurations during a membership change, so it is enough
-	* that one of them decides by its own.
-	*/
-	function canDecide(frame, ids, decision, off = rulesOffIn(frame)) {
-		const members = frame.servers.filter(({ id }) => ids.includes(id));
-		return members.some((server) => {
-			const { id, up, role, configuration } = server;
-			if (!up || configuration.voters.length === 0) return false;
-			if (role !== "leader" && configuration.learners.includes(id)) return false;
-			return isMajority(majorities(configuration, members.filter((other) => off.has("up-to-date-vote") || !isBetterInformed(other, server)).map((one) => one.id), off, decision));
-		});
-	}
-	/** Whether `a` knows a later configuration. Then it refuses to vote for `b`, which may not know that it was removed. */
-	var isBetterInformed = (a, b) => (a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex) > 0 && !isSameConfiguration(a.configuration, b.configuration);
+	/** Whether one of these servers finds enough support among them, by its own configuration. */
+	var canDecide = ({ servers, opposition }, ids, decision) => servers.some(({ id, up, configuration }) => {
+		if (!up || configuration.voters.length === 0 || !ids.includes(id)) return false;
+		const opponents = opposition.find((one) => one.servers.includes(id))?.opponents ?? [];
+		const supporters = ids.filter((other) => !opponents.includes(other));
+		return supporters.includes(id) && isMajority(majorities(configuration, supporters, decision));
+	});
 	var isSameConfiguration = (a, b) => a === b || JSON.stringify(a) === JSON.stringify(b);
 	/** The configuration that shows whether these servers are a majority: the current one, unless another that they know is decisive. */
 	function decisiveConfiguration(frame, ids) {
 		const current = currentConfiguration(frame);
 		const others = frame.servers.map(({ configuration }) => configuration).filter((one) => one.voters.length > 0 && !isSameConfiguration(one, current));
 		if (others.length === 0) return current;
-		const isEnough = canDecide(frame, ids, "election-majority", ALL_ON);
+		const isEnough = canDecide(frame, ids, "majority");
 		return [current, ...others].find((one) => isMajority(majorities(one, ids)) === isEnough) ?? current;
 	}
 	/** The leader's configuration. Without a leader, that of the running server with the longest log; if none runs, all servers are voters. */
 	function currentConfiguration(frame) {
 		const longestLog = frame.servers.filter(({ up }) => up).sort((a, b) => b.lastIndex - a.lastIndex)[0];
 		const known = (leaderOf(frame) ?? longestLog)?.configuration;
-		return known?.voters.length ? known : {
+		if (known?.voters.length) return known;
+		const all = {
 			voters: frame.servers.map(({ id }) => id),
 			outgoing: [],
 			learners: []
 		};
+		return frame.neededOfAll ? {
+			...all,
+			needed: frame.neededOfAll
+		} : all;
 	}
-	/**
-	* For each set of voters that must agree: which of its voters are in `ids`. There are two sets during joint consensus, else one. If the
-	* rule about the decision is off, one server less is enough.
-	*/
-	function majorities({ voters, outgoing }, ids, off = ALL_ON, decision = "commit-majority") {
-		return (off.has("both-majorities") ? [voters] : [voters, outgoing]).filter((set) => set.length > 0).map((set) => ({
-			voters: set,
-			counted: set.filter((id) => ids.includes(id)),
-			needed: Math.floor(set.length / 2) + (off.has(decision) ? 0 : 1)
-		}));
+	/** For each set of voters that must agree in a server's configuration: which of them are in `ids`. Joint consensus has two sets. */
+	function majorities(configuration, ids, decision = "majority") {
+		return (configuration.needed?.[decision] ?? []).map((needed, i) => {
+			const voters = i === 0 ? configuration.voters : configuration.outgoing;
+			return {
+				voters,
+				counted: voters.filter((id) => ids.includes(id)),
+				needed
+			};
+		}).filter(({ voters }) => voters.length > 0);
 	}
 	/** Whether every set of voters has a majority. */
 	var isMajority = (sets) => sets.every(({ counted, needed }) => counted.length >= needed);
@@ -1298,7 +1224,7 @@ var pictures = (function(exports) {
 	}
 	// www/explain/stale-answer.ts
 	/** The cause of an old value that a server gave without asking the others. */
-	function staleCause(server, way, { servers, groups }, clocks = []) {
+	function staleCause(server, way, { servers, groups }, isItsMajority, clocks = []) {
 		const self = servers.find(({ id }) => id === server);
 		const ahead = servers.filter(({ term }) => term > (self?.term ?? 0));
 		const leader = leaderOf({ servers });
@@ -1306,7 +1232,7 @@ var pictures = (function(exports) {
 		const [side, leadersSide] = [sideOf(server), sideOf(leader?.id)];
 		const isCutOff = side !== void 0 && leadersSide !== void 0 && side !== leadersSide;
 		const successor = leader && ahead.includes(leader) ? leader.id : null;
-		if (way === "stale" || successor === null && 2 * ahead.length <= servers.length) return {
+		if (way === "stale" || successor === null && !isItsMajority(ahead.map(({ id }) => id))) return {
 			kind: "behind",
 			leader: leader && isCutOff ? leader.id : null
 		};
@@ -1336,7 +1262,8 @@ var pictures = (function(exports) {
 		const server = serverName(packet.from);
 		const isAlone = read.type === "Read" && sendingOf(sent.cause, trace)?.event.packet.type === "Query";
 		const standing = () => standingIn(run.lanes(sent.atUs, sent.atUs));
-		const cause = isAlone ? staleCause(server, read.mode, standing(), frame.servers) : null;
+		const isItsMajority = (ids) => isMajority(run.majoritiesAt(sent.seq, Uint32Array.from(ids, serverNumber), packet.from));
+		const cause = isAlone ? staleCause(server, read.mode, standing(), isItsMajority, frame.servers) : null;
 		return {
 			client: clientName(packet.to),
 			server,
@@ -1426,616 +1353,6 @@ var pictures = (function(exports) {
 	}
 	/** `ElectionSafety` as `Election Safety`. */
 	var withSpaces = (name) => name.replace(/(?<=[a-z])(?=[A-Z])/g, " ");
-	// www/diagrams/appearance/labels.ts
-	var CHINESE = {
-		leader: "领导者",
-		"stale leader": "旧领导者",
-		follower: "跟随者",
-		followers: "跟随者",
-		candidate: "候选者",
-		candidates: "候选者",
-		"pre-candidate": "预候选者",
-		"pre-candidates": "预候选者",
-		learner: "学习者",
-		learners: "学习者",
-		joins: "正在加入",
-		leaves: "正在退出",
-		"not a member": "非成员",
-		term: "任期",
-		"term #": "任期 #",
-		"t#": "#",
-		"# of #": "#/#",
-		"# of # votes": "#/# 票",
-		"votes for itself": "投给自己",
-		"voted for #": "已投给 #",
-		voted: "已投票",
-		"transfers to #": "移交给 #",
-		lease: "租约",
-		"no lease": "无租约",
-		"# is #": "# 为 #",
-		"no #": "无 #",
-		"# (old)": "#（旧）",
-		none: "无",
-		"times out now": "立即超时",
-		"drag to the top": "拖到顶端",
-		crashed: "已宕机",
-		"no power": "已断电",
-		paused: "已暂停",
-		"clock #": "时钟 #",
-		"torn write": "写入不完整",
-		"disk full": "磁盘已满",
-		"disk lies": "虚假落盘",
-		"waits for disk": "等待磁盘",
-		"disk stalls": "磁盘卡顿",
-		idle: "空闲",
-		waits: "等待中",
-		failed: "失败",
-		unknown: "结果未知",
-		done: "已完成",
-		written: "已写入",
-		read: "已读取",
-		stale: "旧值",
-		"# more to do": "还有 # 个",
-		"# more": "另 # 个",
-		"get #": "读 #",
-		"put #": "写 #",
-		"del #": "删 #",
-		"a majority": "多数派",
-		"no majority": "不足多数",
-		"no servers": "无节点",
-		"# up": "# 在线",
-		"# new": "新 #",
-		"# old": "旧 #",
-		"# and #": "# 和 #",
-		to: "至",
-		"with #": "含 #",
-		"# in between": "# 个中间节点",
-		"# away": "相距 #",
-		"far away": "远距离",
-		"vote?": "投票？",
-		yes: "同意",
-		no: "拒绝",
-		ok: "成功",
-		heartbeat: "心跳",
-		"# entries": "# 条日志",
-		entries: "日志",
-		reply: "回复",
-		request: "请求",
-		vote: "投票",
-		refused: "已拒绝",
-		"client reply": "客户端回复",
-		"pre-vote": "预投票",
-		"timeout now": "立即选举",
-		"read index": "读索引",
-		held: "已扣留",
-		copy: "副本",
-		members: "成员",
-		"no-op": "空操作",
-		joint: "联合共识",
-		"1 voter": "1 个投票者",
-		"# voters": "# 个投票者",
-		snapshot: "快照",
-		replicates: "正在复制",
-		probes: "正在探测",
-		"last applied": "已应用",
-		"not on disk, but relied on": "被依赖但未落盘",
-		"sends a snapshot": "发送快照",
-		stores: "状态",
-		committed: "已提交",
-		"not known to be committed": "尚未确认提交",
-		unconfirmed: "未确认",
-		"term of the entry": "日志的任期",
-		"commit index": "提交索引",
-		"on disk": "已落盘",
-		"not on disk": "未落盘",
-		"not on disk yet": "尚未落盘",
-		"not yet": "未落盘",
-		nextIndex: "下一索引",
-		matchIndex: "匹配索引",
-		"# waiting": "# 条等待中",
-		"entry #": "日志 #",
-		"# of # old, # of # new": "旧 #/#，新 #/#",
-		"# of # copies": "#/# 个副本",
-		voters: "投票者",
-		"old voters": "旧投票者",
-		"new voters": "新投票者",
-		"# of # reachable": "#/# 可达",
-		"# of # up": "#/# 在线",
-		memory: "内存",
-		"lost without power": "断电即丢失",
-		disk: "磁盘",
-		survives: "断电不丢失",
-		fsync: "落盘",
-		timeout: "超时",
-		"leader of term #": "任期 # 的领导者",
-		"follower, term #": "跟随者，任期 #",
-		"removes entries": "删除日志",
-		crash: "宕机",
-		restart: "重启",
-		pause: "暂停",
-		resume: "继续",
-		clock: "时钟",
-		configuration: "成员变更",
-		cut: "网络中断",
-		healed: "网络恢复",
-		setting: "设置",
-		violation: "违反性质",
-		"zoom in to see messages": "放大以查看消息",
-		"zoom in to see heartbeats": "放大以查看心跳",
-		coordinator: "协调者",
-		participant: "参与者",
-		prepared: "已准备",
-		blocked: "阻塞",
-		"in doubt": "未决",
-		"# locked": "# 已锁定",
-		prepare: "准备",
-		acknowledged: "已确认",
-		inquiry: "询问",
-		uncertain: "不确定",
-		decision: "决定",
-		commit: "提交",
-		abort: "中止",
-		end: "结束",
-		everybody: "全部可达",
-		"needs all": "需要全部节点",
-		"Sequence diagram": "时序图",
-		others: "其他节点",
-		"append #": "追加 #",
-		"have entry #?": "有条目 # 吗？",
-		"pre-vote?": "预投票？",
-		"ReadIndex?": "读索引？",
-		"index #": "索引 #",
-		TimeoutNow: "立即选举",
-		"prepare #": "准备 #",
-		"decision?": "决定？",
-		accepted: "已接受",
-		"not the leader": "不是领导者",
-		"try #": "请找 #",
-		"# (held)": "#（滞留）",
-		"# (duplicate)": "#（重复）",
-		"# (overtaken)": "#（乱序）",
-		"# (sent earlier)": "#（此前发出）",
-		"# (lost)": "#（丢失）",
-		"# (in flight)": "#（传输中）",
-		"# (not needed)": "#（非必需）",
-		"# to #: #": "# 发给 #：#",
-		"#: still the leader": "#：仍是领导者",
-		"#: commits entry #": "#：提交日志 #",
-		"commits entry #": "提交日志 #",
-		"truncates from entry #": "从日志 # 起截断",
-		"candidate in term #": "任期 # 的候选者",
-		"steps down": "退位",
-		restarted: "已重启",
-		resumed: "已恢复",
-		"disk wiped": "磁盘已清空",
-		"gives up": "放弃等待",
-		"reads its own copy": "读取本地副本",
-		"lease read: asks nobody": "租约读：无需确认",
-		"partition: #": "网络分区：#",
-		"network healed": "网络已恢复",
-		"link # → # cut": "链路 # → # 中断",
-		"link # → # restored": "链路 # → # 恢复",
-		"further messages omitted": "其余消息已省略",
-		"no messages to show": "没有可显示的消息",
-		"# has not started operation #": "# 尚未发起第 # 个操作",
-		"# asks # for #": "# 向 # 读取 #",
-		"Any server": "任意节点",
-		"answers at once": "立即回答",
-		"Leader alone": "领导者本地读",
-		"thinks it is leader": "自认为仍是领导者",
-		Lease: "租约读",
-		"trusts its clock": "依赖本地时钟",
-		ReadIndex: "读索引",
-		"asks a majority first": "先向多数派确认",
-		"Through the log": "日志读",
-		"commits the read": "先提交读请求",
-		"not asked": "未发起",
-		"waits, never stale": "等待，不返回旧值",
-		"no value": "无值",
-		"#, after #": "#，耗时 #",
-		Servers: "节点数",
-		"Election timeout": "选举超时",
-		Heartbeat: "心跳间隔",
-		"Entries per message": "每条消息的日志数",
-		"Messages in flight": "在途消息数",
-		"Apply an entry": "应用日志耗时",
-		"Snapshot every": "快照间隔",
-		"Entries kept": "保留日志数",
-		"Snapshot restore": "快照恢复耗时",
-		"Quorum timeout": "多数派超时",
-		"Learner catch-up": "学习者进度",
-		"Maximum clock drift": "最大时钟漂移",
-		"Cost of a message": "消息处理耗时",
-		"Vote timeout": "投票超时",
-		"Retry after": "重试间隔",
-		"Client timeout": "客户端超时",
-		"Client retry": "客户端重试间隔",
-		"Operations at once": "并发操作数",
-		Drift: "时钟漂移",
-		Latency: "网络延迟",
-		Loss: "丢包率",
-		Duplication: "重复率",
-		Bandwidth: "带宽",
-		Write: "写盘耗时",
-		Fsync: "落盘耗时",
-		"Sync every": "落盘间隔",
-		Play: "播放",
-		Pause: "暂停",
-		"Play again": "重播",
-		Reset: "重置",
-		Time: "时间",
-		"Open in the playground": "在演练场中打开"
-	};
-	var isChinese = (lang) => /^zh(-CN|-Hans(-\w+)?)?$/i.test(lang);
-	var isLabel = (text) => Object.hasOwn(CHINESE, text);
-	/** An author who replaces one of these means it in longer labels too: `leader=primary` gives "stale primary". */
-	var NOUNS = [
-		"leader",
-		"follower",
-		"candidate",
-		"learner",
-		"voters",
-		"term",
-		"lease",
-		"disk",
-		"heartbeat",
-		"snapshot"
-	];
-	/** The labels that differ from the English ones, for a language and the author's replacements. */
-	function labelsFor(lang, own) {
-		const inLanguage = (label) => isChinese(lang) ? CHINESE[label] : label;
-		const nouns = new Map(NOUNS.map((noun) => [inLanguage(noun), own.get(noun)]));
-		const anyNoun = new RegExp([...nouns.keys()].join("|"), "g");
-		const labels = /* @__PURE__ */ new Map();
-		if (own.has("term")) labels.set("t#", "#");
-		for (const label of Object.keys(CHINESE)) {
-			const text = own.get(label) ?? inLanguage(label).replace(anyNoun, (noun) => nouns.get(noun) ?? noun);
-			if (text !== label) labels.set(label, text);
-		}
-		return labels;
-	}
-	// www/explain/operation-result.ts
-	/** An operation with its result: `get x → 1`, `put x=1 ✓`, `del x ✗`. */
-	var operationResult = (op, none = "none") => {
-		if (op.outcome === "waiting") return `${op.text} …`;
-		if (op.outcome === "failed") return `${op.text} ✗`;
-		if (op.outcome === "unknown") return `${op.text} ?`;
-		return isRead(op.operation) ? `${op.text} → ${op.value ?? none}` : `${op.text} ✓`;
-	};
-	/** Shortens a text to a number of characters. The last one is then an ellipsis. */
-	var shortened$1 = (text, length) => text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
-	// www/explain/read-reasons.ts
-	/** The message that brought the client its answer. */
-	var answerOf = ({ messages, endedUs }, client) => messages.find(({ to, success, lost, arrivesUs }) => to === client && success && !lost && arrivesUs <= endedUs);
-	/** The value that a server has for a key. */
-	var valueOn = ({ state }, key) => state.find((pair) => pair.key === key)?.value ?? null;
-	function reasonOf(trial) {
-		const { way, read, question, frame } = trial;
-		const answer = answerOf(read, question.client);
-		if (!answer || read.outcome?.type !== "Ok") return whyNoAnswer(trial);
-		const relayed = read.messages.findLast(({ to, kind, success, arrivesUs }) => to === answer.from && kind === "Response" && success && arrivesUs <= answer.sentUs);
-		const { from: server, sentUs } = relayed ?? answer;
-		const isConfirmed = read.messages.some(({ to, kind }) => to === server && kind === "AppendEntriesReply");
-		const isAlone = way === "lease" ? !isConfirmed : way === "stale" || way === "leader-local";
-		if (read.missed !== null) {
-			const then = isAlone ? trial.frameAt(sentUs) : null;
-			return {
-				kind: "stale",
-				server,
-				cause: then && staleCause(server, way, then, then.servers)
-			};
-		}
-		if (way !== "stale" && !leaderOf(frame)) return {
-			kind: "election",
-			server
-		};
-		if (relayed) return {
-			kind: "forwarded",
-			server,
-			via: answer.from
-		};
-		if (server !== question.server) return {
-			kind: "detour",
-			server,
-			silence: silenceOf(trial)
-		};
-		if (isAlone) return {
-			kind: way !== "lease" && isLucky(trial, read.outcome.value) ? "lucky" : "alone",
-			server
-		};
-		if (rulesOffIn(frame).size > 0) return {
-			kind: "rule-off",
-			server
-		};
-		return {
-			kind: "majority",
-			server,
-			isRelayed: read.messages.some(({ from, kind }) => from === server && kind === "ReadIndex")
-		};
-	}
-	function isLucky({ frame, question: { server, key } }, value) {
-		const newest = frame.servers.reduce((a, b) => b.lastApplied > a.lastApplied ? b : a);
-		return !hasMajority(frame, server) && valueOn(newest, key) === value;
-	}
-	/** A client that joins for this read gets its side of the network only in the trial. */
-	function reachedByClient({ frame, frameAt, read, question: { client } }) {
-		return reachedBy(!frame.clients.some(({ id }) => id === client) ? frameAt(read.beganUs ?? frame.atUs) : frame, client);
-	}
-	function whyNoAnswer(trial) {
-		const { way, read, question, frame } = trial;
-		const { client, server } = question;
-		if (read.beganUs === null) return {
-			kind: "busy",
-			server
-		};
-		const near = reachedByClient(trial);
-		if (near.length === 0) return {
-			kind: "no-server",
-			server
-		};
-		const silence = silenceOf(trial);
-		const named = read.messages.find(({ from, to }) => from === client && near.includes(to))?.to;
-		if (named === void 0) return {
-			kind: "unheard",
-			server,
-			silence
-		};
-		const lack = lackOf(named, trial);
-		if (way !== "stale" && (way !== "leader-local" || lack === "no leader") && !near.some((id) => hasMajority(frame, id))) return {
-			kind: "no-majority",
-			server: named,
-			reached: reachedBy(frame, named).filter((id) => id !== named),
-			lack
-		};
-		return refusalsOf(trial).length > 0 ? {
-			kind: "no-leader",
-			server
-		} : {
-			kind: "unheard",
-			server,
-			silence
-		};
-	}
-	function lackOf(server, { way, frame }) {
-		const leader = frame.servers.find(({ id, role }) => id === server && role === "leader");
-		if (!leader) return "no leader";
-		if (way !== "lease") return null;
-		const answered = leader.progress.filter(({ matchIndex }) => matchIndex > 0).map((one) => one.server);
-		return isMajority(majorities(leader.configuration, [server, ...answered])) && settingValue(frame.settings, "stickiness") === "on" ? "lease expired" : "no lease";
-	}
-	var refusalsOf = ({ read, question }) => read.messages.filter(({ to, success }) => to === question.client && success === false);
-	function silenceOf(trial) {
-		const { frame, question } = trial;
-		const asked = frame.servers.find(({ id }) => id === question.server);
-		if (refusalsOf(trial).some(({ from }) => from === question.server)) return "refuses";
-		if (!asked?.up) return "down";
-		if (asked.paused) return "paused";
-		return reachedByClient(trial).includes(asked.id) ? "silent" : "apart";
-	}
-	/** A reason in a few words. */
-	function reasonText(reason, way, question) {
-		const { server } = reason;
-		const { client, key } = question;
-		switch (reason.kind) {
-			case "stale": return staleText(server, reason.cause);
-			case "alone":
-				if (way === "lease") return `${server}’s lease is valid`;
-				return way === "stale" ? `${server} reads its own copy` : `${server} asks nobody else`;
-			case "lucky": return `by luck: ${key} has not changed`;
-			case "majority":
-				if (way === "log") return "a majority stored the read";
-				if (way === "lease") return `no lease, so ${server} asks first`;
-				return reason.isRelayed ? `${server} asks its leader first` : `a majority confirms ${server}`;
-			case "rule-off": return "a Raft rule is off";
-			case "election": return `from ${server}, after an election`;
-			case "detour": return `${silenceText(reason.silence, question)}; ${server} answers`;
-			case "forwarded": return `${reason.via} forwards it to ${server}`;
-			case "busy": return `${client} stays busy`;
-			case "no-server": return `${client} reaches no running server`;
-			case "no-majority": return `${reason.lack === null ? "" : `${reason.lack}: `}${reachText(server, reason.reached)}`;
-			case "no-leader": return `${client} finds no leader that answers`;
-			case "unheard": return silenceText(reason.silence, question);
-		}
-	}
-	function staleText(server, cause) {
-		if (cause?.kind === "lease") return cause.isClockBehind ? `${server}’s clock is behind` : `${server}’s lease lasts too long`;
-		if (cause?.kind === "replaced") return `${server} does not know ${cause.successor === null ? "it was replaced" : `that ${cause.successor} leads`}`;
-		return `${server} has only the old value`;
-	}
-	function silenceText(silence, { client, server }) {
-		if (silence === "apart") return `${client} cannot reach ${server}`;
-		return `${server} ${silence === "refuses" ? "is not leader" : `is ${silence}`}`;
-	}
-	/** More names than this are counted. */
-	var MOST_NAMED = 2;
-	function reachText(server, reached) {
-		if (reached.length === 0) return `${server} reaches nobody`;
-		return `${server} reaches only ${reached.length > MOST_NAMED ? `${reached.length} others` : list(reached)}`;
-	}
-	// www/explain/ways-to-read.ts
-	var WAYS_TO_READ = {
-		stale: {
-			name: "Any server",
-			how: "answers at once",
-			isSafe: false
-		},
-		"leader-local": {
-			name: "Leader alone",
-			how: "thinks it is leader",
-			isSafe: false
-		},
-		lease: {
-			name: "Lease",
-			how: "trusts its clock",
-			isSafe: true
-		},
-		"read-index": {
-			name: "ReadIndex",
-			how: "asks a majority first",
-			isSafe: true
-		},
-		log: {
-			name: "Through the log",
-			how: "commits the read",
-			isSafe: true
-		}
-	};
-	/** The ways, those with the weakest guarantee first. */
-	var WAYS$1 = Object.keys(WAYS_TO_READ);
-	/** The name of a way that the engine gives as a word. Any other word stays as it is. */
-	var wayName = (word) => WAYS_TO_READ[word]?.name ?? word;
-	// www/explain/five-reads.ts
-	var verdictOf$1 = ({ outcome, missed }) => outcome?.type !== "Ok" ? "unanswered" : missed === null ? "fresh" : "stale";
-	var having = (verdict, rows) => rows.filter(({ read }) => verdictOf$1(read) === verdict);
-	var hasStale = (rows) => having("stale", rows).length > 0;
-	/** Whether a way deserves a tick. A right answer proves nothing if the way cannot know it, or if every way is right. */
-	var isProven = ({ way, read }, rows) => verdictOf$1(read) === "fresh" && WAYS_TO_READ[way].isSafe && hasStale(rows);
-	/** How long the client waited. */
-	var tookUs = ({ beganUs, endedUs }) => endedUs - (beganUs ?? endedUs);
-	/** The same for the reader. Tenths of a millisecond matter only in fast networks. */
-	var roughly = (us) => duration(us < 1e4 ? us : Math.round(us / 1e3) * 1e3);
-	var valueIn = ({ outcome }) => outcome?.type === "Ok" ? outcome.value : null;
-	/** A row has room for this many characters of a key and its value. */
-	var LONGEST_STATE = 10;
-	/** What the client got: `x is 10, after 27 ms`. A figure translates the labels, in which `#` stands for a value. */
-	function answerText({ way, read }, { key }, translate = (label) => label) {
-		const text = (label, ...values) => translate(label).replace(/#/g, () => values.shift() ?? "");
-		if (read.beganUs === null) return text("not asked");
-		if (read.outcome?.type === "Failed") return text("refused");
-		if (verdictOf$1(read) === "unanswered") return text(way === "read-index" || way === "log" ? "waits, never stale" : "waits");
-		const value = valueIn(read);
-		const state = value === null ? text("no #", key) : text("# is #", key, value);
-		return text("#, after #", state.length <= LONGEST_STATE ? state : shortened$1(value ?? text("no value"), LONGEST_STATE), roughly(tookUs(read)));
-	}
-	var NUMBERS = [
-		"no",
-		"one",
-		"two",
-		"three",
-		"four",
-		"all five"
-	];
-	/** What some ways got, after a subject that counts them: `answer 10`, `gets no answer`. */
-	function deedOf(rows, key) {
-		const s = rows.length === 1 ? "s" : "";
-		const [value, ...others] = new Set(having("fresh", rows).map(({ read }) => valueIn(read)));
-		if (value === void 0) return `get${s} no answer`;
-		if (others.length > 0) return "give a current value";
-		return value === null ? `find${s} no ${key}` : `answer${s} ${value}`;
-	}
-	/** What the ways without a stale answer got: `two ways answer 10, and three get no answer`. */
-	var tally$1 = (rows, key) => [having("fresh", rows), having("unanswered", rows)].filter(({ length }) => length > 0).map((some, i) => {
-		const noun = i > 0 ? "" : some.length === 1 ? " mode" : " modes";
-		return `${NUMBERS[some.length]}${noun} ${deedOf(some, key)}`;
-	}).join(", and ");
-	/** The stale answer of the way that promises most. */
-	function worstAnswer(rows, { client, key }) {
-		const { read, reason } = having("stale", rows).at(-1) ?? {};
-		if (!read?.missed || reason?.kind !== "stale") return null;
-		const { server, cause } = reason;
-		return {
-			client,
-			server,
-			key,
-			value: valueIn(read),
-			current: writtenValue(read.missed),
-			cause
-		};
-	}
-	function comparisonOf(rows, question) {
-		const worst = worstAnswer(rows, question);
-		if (worst === null) return {
-			text: `${capitalized(tally$1(rows, question.key))}.`,
-			aside: whyNoneIsStale(rows, question)
-		};
-		const { text, aside } = staleSentence(worst);
-		const others = rows.filter(({ read }) => verdictOf$1(read) !== "stale");
-		if (others.length === 0) return {
-			text,
-			aside
-		};
-		return {
-			text,
-			aside: `${aside} ${capitalized(others.every(({ reason }) => reason.kind === "no-majority") ? `${NUMBERS[others.length]} ${others.length > 1 ? "modes wait" : "mode waits"} for a majority` : tally$1(others, question.key))}.`
-		};
-	}
-	function whyNoneIsStale(rows, question) {
-		const has = (kind) => rows.some(({ reason }) => reason.kind === kind);
-		const waiting = having("unanswered", rows).at(-1);
-		if (waiting?.reason.kind === "no-majority") {
-			const { server, reached } = waiting.reason;
-			const luck = has("lucky") ? ` Its answer is right only because ${question.key} has not changed yet.` : "";
-			return `${reachText(server, reached)}, so it has no majority.${luck}`;
-		}
-		if (waiting) return `${capitalized(reasonText(waiting.reason, waiting.way, question))}.`;
-		if (has("election")) return "There is no leader, so four of them must wait for an election.";
-		const times = rows.map(({ read }) => tookUs(read));
-		const [fastest, slowest] = [roughly(Math.min(...times)), roughly(Math.max(...times))];
-		return fastest === slowest ? `Each takes ${fastest}.` : `So far they differ only in latency: from ${fastest} to ${slowest}.`;
-	}
-	/** Why a scenario has no ways to compare; `null` if its servers run the built-in Raft. */
-	function whyNoWays({ protocol, program }) {
-		if (protocol !== "raft") return "Two-phase commit has only one read mode, so there is nothing to compare.";
-		return program !== null ? "These servers run a program, which decides for itself how it reads. The five read modes belong to the built-in Raft." : null;
-	}
-	// www/diagrams/read-course.ts
-	/** The heights of the lanes, in percent, each in the middle of a third. */
-	var LANES = [
-		17,
-		50,
-		83
-	];
-	/** Crosses that are closer than this would cover each other. */
-	var NEAR$1 = 8;
-	/** The length of the axis that some reads share. It shows every answer, and that the reads without one wait much longer. */
-	function axisUs(reads) {
-		const answered = reads.filter((read) => verdictOf$1(read) !== "unanswered").map(tookUs);
-		return Math.max(1, ...answered.length > 0 ? answered : reads.map(tookUs)) * (answered.length === 0 ? 1 : answered.length < reads.length ? 3 : 1.1);
-	}
-	var CROSS$3 = "m-4 -4l8 8m0 -8l-8 8";
-	/** For a picture of a known size. */
-	function courseInBox(read, question, lengthUs, box) {
-		const { lines, crosses } = courseOf(read, question, lengthUs, {
-			...box,
-			width: round$1(box.width)
-		});
-		return b`<svg class="read-course" x=${round$1(box.x)} y=${box.y} width=${round$1(box.width)} height=${box.height}>
-    ${lines}<path class="loss" d=${crosses.map(({ x, y }) => `M${x} ${y}${CROSS$3}`).join("")} /></svg>`;
-	}
-	function courseOf(read, { client, server }, lengthUs, { width, height }) {
-		const beganUs = read.beganUs ?? 0;
-		const lanes = LANES.map((percent) => round$1(percent * height / 100));
-		const x = (us) => round$1(width * (us - beganUs) / lengthUs);
-		const y = (name) => lanes[name === client ? 2 : name === server ? 1 : 0] ?? 0;
-		const endOf = ({ from, to, arrivesUs, lost }) => ({
-			x: x(arrivesUs),
-			y: lost ? (y(from) + y(to)) / 2 : y(to)
-		});
-		const line = (message) => {
-			const end = endOf(message);
-			return `M${x(message.sentUs)} ${y(message.from)}L${end.x} ${end.y}`;
-		};
-		const shown = read.messages.filter(({ sentUs }) => sentUs - beganUs < lengthUs);
-		const lines = (look, is) => b`<path class=${look} d=${shown.filter(is).map(line).join("")} />`;
-		const answer = answerOf(read, client);
-		const losses = shown.filter(({ lost }) => lost).map(endOf);
-		const isAnswered = verdictOf$1(read) !== "unanswered";
-		return {
-			lines: b`<path class="lanes" d=${lanes.map((lane) => `M0 ${lane}H${width}`).join("")} />
-      ${read.beganUs === null || isAnswered ? A$1 : b`<path class="waits" d="M0 ${y(client)}H${Math.min(width, x(read.endedUs))}" />`}
-      ${lines("sent", (message) => !message.lost && message !== answer)}
-      ${lines("lost", ({ lost }) => lost)}
-      ${lines("answer", (message) => message === answer)}
-      ${isAnswered ? b`<path class="end" d="M${x(read.endedUs)} ${y(client)}h.01" />` : A$1}`,
-			crosses: spacedOut(losses)
-		};
-	}
-	/** One cross for the lost messages that end near each other. */
-	function spacedOut(places) {
-		const shown = [];
-		for (const place of places) if (!shown.some(({ x, y }) => y === place.y && Math.abs(x - place.x) < NEAR$1)) shown.push(place);
-		return shown;
-	}
 	// www/diagrams/text-size.ts
 	/** The widths of letters, in em. All others, such as Chinese characters, take 1 em. */
 	var WIDTHS = [
@@ -2058,10 +1375,10 @@ var pictures = (function(exports) {
 		letters: /[ -\u052f\u2000-\u22ff✓✗]/
 	};
 	var BOLD = 1.14;
-	var known$1 = /* @__PURE__ */ new Map();
+	var known$2 = /* @__PURE__ */ new Map();
 	function letterWidth(letter) {
-		const width = known$1.get(letter) ?? WIDTHS.find(([letters]) => letters.test(letter))?.[1] ?? 1;
-		known$1.set(letter, width);
+		const width = known$2.get(letter) ?? WIDTHS.find(([letters]) => letters.test(letter))?.[1] ?? 1;
+		known$2.set(letter, width);
 		return width;
 	}
 	function textWidth(text, size = 11, isBold = false) {
@@ -2110,114 +1427,2888 @@ var pictures = (function(exports) {
 		}
 		return lines;
 	}
-	// www/diagrams/compare.ts
-	var [LARGE, SMALL, LINE$2] = [
-		15,
-		12.5,
-		17
-	];
-	/** From this width on, the messages stand between the mode and its answer. Below it, they stand under both. */
-	var WIDE$1 = 600;
-	/** The widths of the columns for the mode and for the answer. */
-	var [MODE, ANSWER] = [145, 215];
-	var COURSE_HEIGHT = 54;
-	var text = (look, x, y, size, content) => b`<text class=${look} x=${round$1(x)} y=${round$1(y)} font-size=${size}>${content}</text>`;
-	function compareDiagram(reads, ui, width) {
-		const { client, server, key } = reads.question;
-		const title = labelOf(ui, "# asks # for #", nameOf$1(ui, client), nameOf$1(ui, server), key);
-		const heading = wrapped(title, width, LARGE + 2);
-		const rows = reads.rows.map((row) => ({
-			row,
-			...textsOf(row, reads, ui)
-		}));
-		const isWide = width >= WIDE$1;
-		const padding = reads.isCompact ? 3 : 11;
-		const answerWidth = reads.isCompact ? Math.max(ANSWER, .36 * width) : ANSWER;
-		const lanes = [
-			labelOf(ui, "others"),
-			nameOf$1(ui, server),
-			nameOf$1(ui, client)
-		].map((name) => fitted([name], 130, SMALL));
-		const left = (isWide ? MODE : 0) + Math.max(...lanes.map((name) => textWidth(name, SMALL))) + 8;
-		const lengthUs = axisUs(reads.rows.map(({ read }) => read));
-		let height = heading.length * 20 + 12;
-		const drawn = rows.map(({ row, name, how, verdict, answer, reason }) => {
-			const top = height;
-			const details = wrapped(isWide ? reason : reason || how, isWide ? answerWidth : width, SMALL);
-			const baseline = top + padding + (isWide && details.length < 2 ? 24 : 14);
-			const textBottom = baseline + details.length * LINE$2 + 8;
-			const box = {
-				x: left,
-				y: isWide ? top + padding : textBottom,
-				width: width - left - (isWide ? answerWidth : 0),
-				height: COURSE_HEIGHT
-			};
-			height = Math.max(textBottom, box.y + COURSE_HEIGHT + padding);
-			const size = isWide ? LARGE : Math.min(LARGE, Math.floor(width / textWidth(`${name} ${answer}`, 1, true)));
-			return b`<g class="compared ${verdict}"><path class="rule" d="M0 ${top}H${width}" />
-      ${text("strong", 0, isWide ? top + padding + 24 : baseline, size, name)}${isWide ? text("detail", 0, top + padding + 42, SMALL, fitted([how], MODE, SMALL)) : A$1}
-      ${text("strong result at-end", width, baseline, size, answer)}
-      ${details.map((line, i) => text(isWide ? "detail at-end" : "detail", isWide ? width : 0, baseline + (i + 1) * LINE$2 + 1, SMALL, line))}
-      ${lanes.map((lane, i) => b`<g data-name=${editableName(ui, [
-				void 0,
-				server,
-				client
-			][i])}>${text("detail at-end", left - 6, box.y + (i + .5) * COURSE_HEIGHT / 3 + 4, SMALL, lane)}</g>`)}
-      ${courseInBox(row.read, reads.question, lengthUs, box)}</g>`;
-		});
-		const spoken = rows.map(({ name, answer, reason, verdict }) => `${name}: ${[
-			answer,
-			verdict === "stale" && labelOf(ui, "stale"),
-			reason
-		].filter(Boolean).join(", ")}.`);
-		return {
-			height,
-			svg: b`<svg class="picture compare" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img" aria-label="${title}. ${spoken.join(" ")}">
-      ${heading.map((line, i) => text("strong", 0, 18 + i * 20, LARGE, line))}${drawn}</svg>`
-		};
+	// www/explain/claims.ts
+	/** A sentence that begins with these servers or clients. */
+	function sentence$1(names, predicate) {
+		const name = list(names);
+		const text = `${name} ${predicate}`;
+		return names.length === 1 ? {
+			text,
+			subject: {
+				name,
+				withPronoun: `It ${predicate}`
+			}
+		} : { text };
 	}
-	var MARKS$1 = {
-		proven: "✓ ",
-		stale: "✗ ",
-		fresh: "",
-		unanswered: ""
+	/** The servers and clients that these claims are about. */
+	var subjectsOf$1 = (claims) => [...new Set(claims.flatMap((claim) => [...claim.names, ...claim.type === "votedFor" ? [claim.candidate] : []]))];
+	var mentions = (...names) => ({
+		type: "mentions",
+		names
+	});
+	/** These servers have this role, and perhaps this term. */
+	var hasRole = (names, is, term) => [{
+		type: "role",
+		names,
+		is
+	}, ...term === void 0 ? [] : [{
+		type: "term",
+		names,
+		term
+	}]];
+	// www/engine/scenario.ts
+	/** Stands for the scenario before one is open, and for that of a trace from elsewhere. */
+	var NO_SCENARIO = {
+		title: "",
+		protocol: "raft",
+		program: null,
+		servers: 0,
+		voters: null,
+		clients: 0,
+		seed: "",
+		regions: [],
+		settings: [],
+		script: [],
+		expectedViolation: null,
+		endUs: 0
 	};
-	function textsOf(row, { question, rows, hasReasons }, ui) {
-		const { name, how } = WAYS_TO_READ[row.way];
-		const verdict = isProven(row, rows) ? "proven" : verdictOf$1(row.read);
+	/** Whether the script has such a command. */
+	var hasCommand = ({ script }, isIt) => script.some(({ command }) => isIt(command));
+	/** Each setting that a scenario gives, in the order of time. Those of its start come first. */
+	var timedSettings = ({ settings, script }) => [...settings.map((setting) => ({
+		atUs: 0,
+		setting
+	})), ...script.flatMap(({ atUs, command }) => command.type === "set" ? [{
+		atUs,
+		setting: command.setting
+	}] : [])];
+	// www/explain/rules-off.ts
+	var ALL_ON = /* @__PURE__ */ new Set();
+	/** The rule that a setting switches, and whether it is off then. Empty for other settings. */
+	function switchOf({ name, scope, value }) {
+		if (name === "sync-every") return [{
+			rule: name,
+			isOff: value !== 0
+		}];
+		return name === "rule" ? [{
+			rule: String(scope),
+			isOff: value === "off"
+		}] : [];
+	}
+	/** The rules that are off at the time of a frame. */
+	var rulesOffIn = ({ settings }) => new Set(settings.flatMap(switchOf).flatMap(({ rule, isOff }) => isOff ? [rule] : []));
+	var known$1 = /* @__PURE__ */ new WeakMap();
+	var losesData = (command) => command.type === "recover" || command.type === "fault" && ["wipe", "restore-backup"].includes(command.fault);
+	function breachesOf(scenario) {
+		let breaches = known$1.get(scenario);
+		if (!breaches) {
+			const settings = timedSettings(scenario);
+			const switches = settings.flatMap(({ atUs, setting }) => switchOf(setting).map((one) => ({
+				atUs,
+				...one
+			})));
+			breaches = {
+				switches,
+				isSound: !settings.some(({ setting }) => setting.name === "disk" && setting.value === "lies") && !switches.some(({ isOff }) => isOff) && !hasCommand(scenario, losesData)
+			};
+			known$1.set(scenario, breaches);
+		}
+		return breaches;
+	}
+	/** The rules that were off when an event happened. At equal times, commands come first. */
+	function rulesOffAt(event, lookup) {
+		const { switches } = breachesOf(lookup.scenario());
+		if (switches.length === 0) return ALL_ON;
+		const off = /* @__PURE__ */ new Set();
+		for (const { atUs, rule, isOff } of switches) {
+			if (atUs > event.atUs) break;
+			if (isOff) off.add(rule);
+			else off.delete(rule);
+		}
+		return off;
+	}
+	// www/explain/server-health.ts
+	/** The fault of a server's disk, if it has one. */
+	function diskFault(server, frame) {
+		const { id, stalled, torn } = server;
+		if (torn) return "torn";
+		const mode = settingValue(frame.settings, "disk", id);
+		if (mode === "full" || mode === "lies") return mode;
+		if (waitsForDisk(server, frame)) return "blocks";
+		return stalled ? "stalls" : null;
+	}
+	/** A server that waits for its disk for a shorter time is not worth a sign. */
+	var NOTICEABLE_US = 1e4;
+	/** Whether a server does nothing because it waits for its disk, and a timer or a message has been waiting for that. */
+	function waitsForDisk(server, { settings, messages, atUs }) {
+		const { id, up, paused, unsynced, electionTimer, heartbeatTimer } = server;
+		if (!up || paused || unsynced === 0 || settingValue(settings, "storage") !== "blocking") return false;
+		const isLate = (dueUs) => dueUs !== void 0 && atUs - dueUs >= NOTICEABLE_US;
+		return isLate(electionTimer?.deadlineUs) || isLate(heartbeatTimer?.deadlineUs) || messages.some(({ to, heldUs, arrivesUs }) => to === id && heldUs === null && isLate(arrivesUs));
+	}
+	/** Each disk fault as a label and as a clause. */
+	var DISK_FAULT_TEXTS = {
+		torn: ["torn write", "the power failed while the disk was writing a record: recovery will remove the incomplete record"],
+		full: ["disk full", "its disk is full: the server stops itself at its next write"],
+		lies: ["disk lies", "its disk reports writes as synced before they are"],
+		blocks: ["waits for disk", "it is waiting for its disk, so its timers and messages wait too"],
+		stalls: ["disk stalls", "its disk takes longer than usual"]
+	};
+	/** The label of the fault that matters most; `null` if the server has none. */
+	function worstFault(server, frame) {
+		if (server.paused) return "paused";
+		const disk = diskFault(server, frame);
+		return disk && (server.up || disk === "torn") ? DISK_FAULT_TEXTS[disk][0] : null;
+	}
+	/** How much faster a server's clock runs than real time, in ppm. */
+	var driftOf = ({ id }, { settings }) => settingValue(settings, "drift", id);
+	/** The labels of all faults of a server. */
+	function allFaults(server, frame) {
+		const disk = diskFault(server, frame);
+		const clock = clockError(server, frame);
+		return [
+			...server.paused ? ["paused"] : [],
+			...disk ? [DISK_FAULT_TEXTS[disk][0]] : [],
+			...clock ? [`clock ${clock.join(", ")}`] : []
+		];
+	}
+	var withSign = (n, text) => `${n < 0 ? "−" : "+"}${text}`;
+	/** How a server's clock differs from real time: its drift and its offset, such as `+1 %` and `−500 ms`. `null` if it does not differ. */
+	function clockError(server, frame, suffix = {
+		drift: "",
+		offset: ""
+	}) {
+		const [drift, aheadUs] = [driftOf(server, frame), server.clockAheadUs];
+		if (drift === 0 && aheadUs === 0) return null;
+		const offset = Math.round(Math.abs(aheadUs) / 1e3) * 1e3;
+		return [...drift === 0 ? [] : [withSign(drift, percent(Math.abs(drift))) + suffix.drift], ...Math.abs(aheadUs) < 1e3 ? [] : [withSign(aheadUs, duration(offset)) + suffix.offset]];
+	}
+	// www/explain/summary.ts
+	/** Names the leader, servers that wrongly act as leader, servers that do not run, and groups without a majority. */
+	function summary(frame) {
+		const { servers, protocol } = frame;
+		const idsOf = (condition) => servers.filter(condition).map(({ id }) => id);
+		const stopped = [
+			sentence(idsOf(({ up }) => !up), "is down", "are down"),
+			sentence(idsOf(({ up, paused }) => up && paused), "is paused", "are paused"),
+			sentence(idsOf((server) => waitsForDisk(server, frame)), "is waiting for its disk", "are waiting for their disks")
+		];
+		return (protocol === "raft" ? [
+			...leaders(frame),
+			...stopped,
+			...minorities(frame)
+		] : ["S1 is the coordinator.", ...stopped]).filter((one) => one !== "").join(" ");
+	}
+	var sentence = (ids, singular, plural) => ids.length === 0 ? "" : `${list(ids)} ${ids.length === 1 ? singular : plural}.`;
+	/** While one of these rules is off, a leader may commit entries although a majority is in a higher term. */
+	var COMMIT_RULES = ["commit-majority", "removed-does-not-count"];
+	function leaders(frame) {
+		const acting = leadersOf(frame);
+		const off = rulesOffIn(frame);
+		const isPowerless = (server) => isDeposed(server, frame) && !COMMIT_RULES.some((rule) => off.has(rule));
+		const powerless = acting.filter(isPowerless).map(({ id }) => id);
+		const others = acting.filter(({ id }) => !powerless.includes(id));
+		const term = leaderOf({
+			...frame,
+			servers: others
+		})?.term;
+		const current = others.filter((server) => server.term === term).map(({ id }) => id);
+		return [
+			term === void 0 ? noLeader$1(frame) : leading(current, term),
+			...others.filter((server) => server.term !== term).map(({ id, term }) => `${id} also acts as leader, in term ${term}.`),
+			sentence(powerless, "believes it is the leader, but cannot commit new entries", "believe they are the leader, but cannot commit new entries")
+		];
+	}
+	var leading = (ids, term) => ids.length === 1 ? `${ids[0]} is the leader in term ${term}.` : `${list(ids)} are all leaders in term ${term}.`;
+	function noLeader$1({ servers }) {
+		const [newest] = servers.filter(({ up, role }) => up && role === "candidate").sort((a, b) => b.term - a.term);
+		return `There is no leader${newest ? `: ${newest.id} is requesting votes in term ${newest.term}` : ""}.`;
+	}
+	/** A sentence for each group of servers that can reach each other and have no majority. */
+	function minorities(frame) {
+		const grouped = frame.groups?.flat() ?? [];
+		return (frame.groups ?? [grouped]).map((group) => {
+			const members = frame.servers.filter(({ id, up }) => up && (group.includes(id) || !grouped.includes(id)));
+			return members.some((server) => isDeposed(server, frame)) ? "" : minority(frame, members.map(({ id }) => id));
+		});
+	}
+	function minority(frame, ids) {
+		const decisions = [["election", "win a new election"], ["commit", "commit new entries"]];
+		if (ids.length === 0 || canDecide(frame, ids, "majority")) return "";
+		const possible = decisions.filter(([decision]) => canDecide(frame, ids, decision)).map(([, words]) => words);
+		return possible.length === 0 ? sentence(ids, "has no majority, so it cannot win a new election or commit new entries", "have no majority, so they cannot win a new election or commit new entries") : sentence(ids, `has no majority, but can ${possible.join(" and ")}, because that rule is off`, `have no majority, but can ${possible.join(" and ")}, because that rule is off`);
+	}
+	// www/explain/timing.ts
+	function badTiming(settings) {
+		if (exceptions(settings, "election-timeout").length > 0) return null;
+		const timeout = settingValue(settings, "election-timeout");
+		const latency = settingValue(settings, "latency");
+		const heartbeatUs = settingValue(settings, "heartbeat");
+		if (timeout.maxUs < heartbeatUs) return {
+			doLeadersLast: false,
+			cause: `The timeout is shorter than the ${duration(heartbeatUs)} between heartbeats.`
+		};
+		if (timeout.maxUs < 2 * latency.minUs) return {
+			doLeadersLast: true,
+			cause: "The timeout expires before a vote can come back."
+		};
+		if (timeout.maxUs - timeout.minUs < latency.minUs) return {
+			doLeadersLast: true,
+			cause: "The timeouts are so similar that the votes split."
+		};
+		return null;
+	}
+	// www/explain/outcome.ts
+	var idsOf = (all) => all.map(({ id }) => id);
+	/** While the cluster is not settled, this leaves out what would come and go with each write. */
+	function outcome$1(frame, isSettled = true) {
+		const { protocol, servers, clients, cuts } = frame;
+		if (protocol !== "raft" || cuts.length > 0 || servers.some(({ up, paused }) => up && paused)) return {
+			text: summary(frame),
+			aside: null,
+			claims: []
+		};
+		const { claims = [], ...words } = stuckWrite(frame) ?? noMajority(frame) ?? noLeader(frame) ?? led(frame, isSettled);
 		return {
-			verdict,
-			name: translated(ui, name),
-			how: translated(ui, how),
-			answer: MARKS$1[verdict] + answerText(row, question, (label) => translated(ui, label)),
-			reason: hasReasons ? withNames(ui, reasonText(row.reason, row.way, question)) : ""
+			aside: null,
+			...words,
+			claims: [...claims, mentions(...idsOf([...servers, ...clients]))]
 		};
 	}
-	// www/engine/sliced.ts
-	var STEP_MS = 5;
-	/** `raft picture` has no clock, so a step also ends when the run has grown by this factor and this time. */
-	var [GROWTH, STEP_US$1] = [1.25, 1e5];
-	/** Does all of the work at once, for callers that have no page or know that it is short. */
-	function finish(work) {
-		for (;;) {
-			const step = work.next();
-			if (step.done) return step.value;
+	/** The leader that can commit. */
+	var ableLeader = (frame) => leaderOf({
+		...frame,
+		servers: frame.servers.filter(({ id }) => hasMajority(frame, id))
+	});
+	var areDown = ({ servers }) => ({
+		type: "process",
+		names: idsOf(servers.filter(({ up }) => !up)),
+		is: "down"
+	});
+	/** A leader has a client's write, and too few servers for it. */
+	function stuckWrite(frame) {
+		if (badTiming(frame.settings)?.doLeadersLast === false) return null;
+		for (const server of leadersOf(frame)) {
+			const { id, log, commitIndex, configuration } = server;
+			const entry = log.findLast(({ index, kind }) => index > commitIndex && kind === "command");
+			if (!entry || hasMajority(frame, id)) continue;
+			const reached = shareOf(majorities(configuration, reachedBy(frame, server.id)));
+			const able = ableLeader(frame);
+			const other = able && able.term > server.term ? able.id : void 0;
+			return {
+				text: `${id} reaches only ${reached} servers, so it cannot commit ${entry.text}.`,
+				aside: other ? `${other} leads the majority.` : null,
+				claims: [...hasRole(other ? [id, other] : [id], "leader"), {
+					type: "entry",
+					names: [id],
+					index: entry.index,
+					is: "open"
+				}]
+			};
+		}
+		return null;
+	}
+	/** Too few servers run, or too few on each side of a split. */
+	function noMajority(frame) {
+		const { servers } = frame;
+		const running = idsOf(servers.filter(({ up }) => up));
+		const canElect = (one) => one.up && reachOf(frame.reach, one.id).canElect;
+		if (ableLeader(frame) || servers.some(canElect)) return null;
+		if (running.length === 0) return {
+			text: "No server is running.",
+			claims: [areDown(frame)]
+		};
+		const share = shareOf(majorities(decisiveConfiguration(frame, running), running));
+		const leaders = idsOf(leadersOf(frame));
+		const unreached = frame.groups ? "No side of the split has a majority of running servers." : "No server reaches a majority.";
+		return {
+			text: canDecide(frame, running, "election") ? unreached : `Only ${share} servers ${verb(running, "is", "are")} up: not a majority.`,
+			aside: leaders.length > 0 ? `${list(leaders)} still ${verb(leaders, "acts", "act")} as leader, but can commit nothing.` : "Nobody can be elected, and nothing can be committed.",
+			claims: [areDown(frame), ...hasRole(leaders, "leader")]
+		};
+	}
+	/** A majority could elect a leader, but has none, or none that lasts. */
+	function noLeader(frame) {
+		const timing = frame.servers.length > 1 ? badTiming(frame.settings) : null;
+		const leader = ableLeader(frame);
+		const isBusy = leader?.log.some(({ kind, term }) => kind === "command" && term === leader.term);
+		if (timing?.doLeadersLast === false && !isBusy) return {
+			text: "Leadership is unstable.",
+			aside: timing.cause
+		};
+		if (leader) return null;
+		return {
+			text: `${frame.groups === null ? "There is" : "The majority has"} no leader yet.`,
+			aside: timing?.cause ?? "A server whose timer runs out starts an election."
+		};
+	}
+	function led(frame, isSettled) {
+		const { servers } = frame;
+		const leader = ableLeader(frame);
+		const text = `${leader.id} is the leader in term ${leader.term}.`;
+		const leads = hasRole([leader.id], "leader", leader.term);
+		const old = idsOf(leadersOf(frame).filter((one) => one !== leader));
+		if (old.length > 0) return {
+			text,
+			aside: `${list(old)} still ${verb(old, "thinks it is leader", "think they are leaders")}.`,
+			claims: [...leads, ...hasRole(old, "leader")]
+		};
+		if (isSettled && servers.length > 1 && haveSameLog(servers)) return {
+			text,
+			aside: `All ${inWords(servers.length)} servers have the same log.`,
+			claims: [...leads, {
+				type: "sameLogs",
+				names: idsOf(servers)
+			}]
+		};
+		const reached = reachedBy(frame, leader.id);
+		const sets = majorities(leader.configuration, reached);
+		const isAll = sets.every(({ counted, voters }) => counted.length === voters.length);
+		const aside = `${capitalized(shareOf(sets))} servers are still a majority.`;
+		return {
+			text,
+			aside: !isAll && isMajority(sets) ? aside : null,
+			claims: [...leads, areDown(frame)]
+		};
+	}
+	/** Whether all servers run and their logs are equal as far as the frame has them, which includes their ends. */
+	function haveSameLog(servers) {
+		const cells = ({ log }) => log.map(({ index, term, text }) => [
+			index,
+			term,
+			text
+		]).join();
+		const hasEnd = ({ up, log, lastIndex }) => up && log.at(-1)?.index === lastIndex;
+		return servers.every(hasEnd) && new Set(servers.map(cells)).size === 1;
+	}
+	// www/state/spotlight.ts
+	function spotlightOf({ claims = [], unnamed = [], about }) {
+		const all = (type) => claims.filter((claim) => claim.type === type);
+		const removed = all("removed").flatMap(({ names, entries }) => names.flatMap((server) => entries.map((entry) => ({
+			...entry,
+			server
+		}))));
+		const places = [...all("entry"), ...[...removed, ...about?.entries ?? []].map(({ server, index }) => ({
+			names: [server],
+			index
+		}))];
+		const [value] = all("value");
+		return {
+			names: about ? [...about.names, ...about.links.flatMap(({ from, to }) => [from, to])] : subjectsOf$1(claims),
+			...about && { links: about.links },
+			unnamed,
+			removed,
+			votesOf: all("votes").flatMap(({ names }) => names),
+			nextIndexOf: all("nextIndex").flatMap(({ names }) => names),
+			hasLeases: all("lease").length > 0,
+			...value && { key: value.key },
+			...places.length > 0 && { entries: (server, { index }) => places.some((one) => one.index === index && one.names.includes(server)) }
+		};
+	}
+	// www/explain/opening.ts
+	var ALL = [
+		"S1",
+		"S2",
+		"S3",
+		"S4",
+		"S5"
+	];
+	var [CRASHED, REST] = [["S3", "S5"], [
+		"S1",
+		"S2",
+		"S4"
+	]];
+	var LEADER = ["S3"];
+	var FOLLOWERS = [
+		"S1",
+		"S2",
+		"S4",
+		"S5"
+	];
+	var entry$1 = (index, names, is) => ({
+		type: "entry",
+		names,
+		index,
+		is
+	});
+	var VALUES = {
+		type: "value",
+		names: ALL,
+		key: "x"
+	};
+	var TWO_DOWN = {
+		type: "process",
+		names: CRASHED,
+		is: "down"
+	};
+	var TWO_MAY_CRASH = [
+		{
+			atUs: 0,
+			text: "Five servers start and store their first value.",
+			claims: [VALUES]
+		},
+		{
+			atUs: 201500,
+			text: "Five servers keep the same data.",
+			aside: "One changes first, and the rest follow.",
+			claims: [VALUES]
+		},
+		{
+			atUs: 25e4,
+			text: "Two crash, and nothing is lost.",
+			claims: [VALUES, TWO_DOWN]
+		},
+		{
+			atUs: 301e3,
+			text: "The other three keep working and store a new value.",
+			claims: [VALUES, TWO_DOWN]
+		},
+		{
+			atUs: 345e3,
+			text: "That is Raft. Now see how it works.",
+			claims: [VALUES, TWO_DOWN]
+		},
+		{
+			atUs: 36e4,
+			names: ["logs"],
+			text: "Each server keeps a log of changes.",
+			aside: "A no-op changes nothing.",
+			claims: [VALUES]
+		},
+		{
+			atUs: 385e3,
+			names: ["clients"],
+			text: "A client asks the leader to store x=4.",
+			claims: [
+				VALUES,
+				{
+					type: "sends",
+					names: ["C1"]
+				},
+				...hasRole(["S1"], "leader")
+			]
+		},
+		{
+			atUs: 397665,
+			text: "S1 sends x=4 to the others.",
+			aside: "One copy is not safe yet.",
+			claims: [
+				VALUES,
+				entry$1(5, ["S1"], "open"),
+				{
+					type: "lacks",
+					names: ALL.slice(1),
+					index: 5
+				},
+				{
+					type: "sends",
+					names: ["S1"]
+				}
+			]
+		},
+		{
+			atUs: 407667,
+			text: "They add it to their logs and reply.",
+			claims: [VALUES, entry$1(5, ["S1", "S2"], "open")]
+		},
+		{
+			atUs: 419556,
+			text: "S2 has confirmed it. S1 needs three copies.",
+			claims: [VALUES, entry$1(5, REST, "open")]
+		},
+		{
+			atUs: 426351,
+			names: ["commits"],
+			text: "Three of five are a majority, so x=4 is committed.",
+			claims: [
+				VALUES,
+				entry$1(5, ["S1"], "committed"),
+				entry$1(5, REST, "present"),
+				mentions("C1")
+			]
+		},
+		{
+			atUs: 46e4,
+			text: "S3 and S5 restart and get what they missed.",
+			claims: [{
+				...VALUES,
+				names: REST
+			}, {
+				type: "process",
+				names: CRASHED,
+				is: "up"
+			}]
+		},
+		{
+			atUs: 56e4,
+			names: ["timers", "heartbeats"],
+			text: "Each ring is a timer, which the leader’s heartbeats reset.",
+			claims: [VALUES, ...hasRole(["S1"], "leader")]
+		},
+		{
+			atUs: 65e4,
+			text: "The leader crashes, so the timers run down.",
+			claims: [VALUES, {
+				type: "process",
+				names: ["S1"],
+				is: "down"
+			}]
+		},
+		{
+			atUs: 800868,
+			names: ["terms"],
+			text: "S3 times out first and asks for votes.",
+			aside: "It is a candidate for term 2.",
+			claims: [...hasRole(LEADER, "candidate", 2), mentions(...ALL)]
+		},
+		{
+			atUs: 827604,
+			text: "S3 wins with three votes.",
+			aside: "A term has at most one leader.",
+			claims: [
+				...hasRole(LEADER, "leader", 2),
+				{
+					type: "votes",
+					names: LEADER,
+					count: 3
+				},
+				mentions(...ALL)
+			]
+		},
+		{
+			atUs: 92e4,
+			text: "S1 restarts as a follower.",
+			claims: [...hasRole(["S1"], "follower"), mentions(...ALL)]
+		},
+		{
+			atUs: 966e3,
+			text: "All five logs agree. Now it is your turn.",
+			claims: [{
+				type: "sameLogs",
+				names: ALL
+			}, mentions("C1")]
+		}
+	];
+	var FIVE_SERVERS = [
+		{
+			atUs: 0,
+			text: "Five servers keep the same data, so that two may crash and nothing is lost.",
+			aside: "Raft is how they agree on each change."
+		},
+		{
+			atUs: 1e3,
+			names: ["clients"],
+			text: "C1 is a client. It will ask for a change.",
+			claims: [mentions("C1")]
+		},
+		{
+			atUs: 2e3,
+			names: ["logs"],
+			text: "Each server keeps a log: the list of all changes, in order."
+		},
+		{
+			atUs: 3e3,
+			names: ["timers"],
+			text: "One server must lead and decide that order.",
+			aside: "Each ring is a timer, set at random."
+		},
+		{
+			atUs: 206283,
+			text: "S3’s timer ran out first. It is now a candidate and asks for votes.",
+			claims: hasRole(LEADER, "candidate")
+		},
+		{
+			atUs: 226e3,
+			names: ["terms"],
+			text: "An election begins a term: a numbered period with at most one leader.",
+			aside: "Each server votes once per term.",
+			claims: [{
+				type: "term",
+				names: ALL,
+				term: 1
+			}, {
+				type: "votedFor",
+				names: FOLLOWERS,
+				candidate: "S3"
+			}]
+		},
+		{
+			atUs: 236165,
+			text: "S3 has a majority of the votes, so it leads term 1.",
+			aside: "Its first log entry, no-op, changes nothing.",
+			claims: [
+				...hasRole(LEADER, "leader", 1),
+				{
+					type: "votes",
+					names: LEADER,
+					count: 3
+				},
+				{
+					type: "entry",
+					names: LEADER,
+					index: 1,
+					is: "present"
+				},
+				mentions(...FOLLOWERS)
+			]
+		},
+		{
+			atUs: 341e3,
+			text: "The leader sends heartbeats, which reset the timers.",
+			claims: [...hasRole(LEADER, "leader"), mentions(...FOLLOWERS)]
+		},
+		{
+			atUs: 604e3,
+			text: "C1 asks the leader to store x=10.",
+			claims: [{
+				type: "client",
+				names: ["C1"],
+				is: "waiting"
+			}, ...hasRole(LEADER, "leader")]
+		},
+		{
+			atUs: 610534,
+			text: "S3 adds x=10 to its log and sends it out.",
+			aside: "One copy is not safe yet.",
+			claims: [entry$1(2, LEADER, "open"), {
+				type: "lacks",
+				names: FOLLOWERS,
+				index: 2
+			}]
+		},
+		{
+			atUs: 622774,
+			text: "The others add it too and reply.",
+			claims: [entry$1(2, LEADER, "open"), mentions(...FOLLOWERS)]
+		},
+		{
+			atUs: 636709,
+			names: ["commits"],
+			text: "A majority has x=10, so it is committed: safe for good.",
+			aside: "If two servers crash, a third still has it.",
+			claims: [entry$1(2, LEADER, "committed"), entry$1(2, FOLLOWERS, "present")]
+		},
+		{
+			atUs: 705e3,
+			text: "All five logs agree. Now crash the leader.",
+			claims: [
+				{
+					type: "sameLogs",
+					names: ALL
+				},
+				entry$1(2, ALL, "committed"),
+				{
+					type: "client",
+					names: ["C1"],
+					is: "ok"
+				}
+			]
+		}
+	];
+	var STORIES = /* @__PURE__ */ new Map([["two-may-crash", TWO_MAY_CRASH], ["five-servers", FIVE_SERVERS]]);
+	/** The steps of a built-in scenario that ends at this time, if they are written by hand. */
+	var openingSteps = (scenario, endUs) => STORIES.get(scenario)?.map(({ atUs, text, aside = null, claims = [] }, i, moments) => {
+		return {
+			seq: i,
+			atUs,
+			untilUs: moments[i + 1]?.atUs ?? endUs,
+			kind: "opening",
+			text,
+			aside,
+			claims,
+			unnamed: moments.slice(i + 1).flatMap(({ names }) => names ?? [])
+		};
+	});
+	// www/engine/trace-reader.ts
+	/** The number of events that are cached. The oldest chunks are dropped first. */
+	var MOST_CACHED$2 = 32768;
+	/** How many events the search for a message's fate reads, from the event that sent it. */
+	var FATE_SEARCH_LIMIT = 8e3;
+	/** How many events a search reads per requested event. Without a limit, a long stretch without matching events would block the page. */
+	var SEARCH_LIMIT = 100;
+	var VOTE_NOTES = [
+		"VoteGranted",
+		"VoteRefused",
+		"VoteCounted"
+	];
+	/** Reads the trace of one branch. History never changes, so a full chunk stays valid. */
+	var TraceReader = class {
+		#source;
+		#chunkSize;
+		#chunks = /* @__PURE__ */ new Map();
+		/** The scenario when so many events were known. Each command of the reader adds events. */
+		#known = {
+			events: -1,
+			scenario: NO_SCENARIO
+		};
+		/** Larger chunks are faster for a reader that needs every event. */
+		constructor(source, chunkSize = 16) {
+			this.#source = source;
+			this.#chunkSize = chunkSize;
+		}
+		event(seq) {
+			if (seq < 0) return null;
+			return this.#chunk(Math.floor(seq / this.#chunkSize))[seq % this.#chunkSize] ?? null;
+		}
+		operation(op) {
+			return this.#source.operation(op);
+		}
+		scenario() {
+			const events = this.#source.eventCount();
+			if (events !== this.#known.events) this.#known = {
+				events,
+				scenario: this.#source.scenario()
+			};
+			return this.#known.scenario;
+		}
+		/** The event by which a message arrived or was lost; `null` if it is not known. `seq` is the event that sent the message. */
+		fateOf(message, seq) {
+			for (let at = seq + 1; at < seq + FATE_SEARCH_LIMIT; at++) {
+				const event = this.event(at);
+				if (event === null) return null;
+				const { type } = event.event;
+				if ((type === "Delivered" || type === "Lost") && event.event.message === message) return event;
+			}
+			return null;
+		}
+		/** At most `count` events of a level from `first` up to `seq`, without `seq`, in order. A larger `count` also searches further back. */
+		before(seq, level, count, first = 0) {
+			const found = [];
+			const isLarge = () => isLargeCluster(this.event(0));
+			const last = Math.min(seq, this.#source.eventCount()) - 1;
+			for (let at = last; at >= first && at > last - count * SEARCH_LIMIT && found.length < count; at--) {
+				const event = this.event(at);
+				if (event && isShownAt(event.event, level, isLarge)) found.push(event);
+			}
+			return found.reverse();
+		}
+		/** At most `count` known events of a level, from `seq` on. */
+		from(seq, level, count) {
+			const found = [];
+			const isLarge = () => isLargeCluster(this.event(0));
+			const end = Math.min(this.#source.eventCount(), seq + count * SEARCH_LIMIT);
+			for (let at = seq; at < end && found.length < count; at++) {
+				const event = this.event(at);
+				if (event && isShownAt(event.event, level, isLarge)) found.push(event);
+			}
+			return found;
+		}
+		#chunk(number) {
+			const cached = this.#chunks.get(number);
+			if (cached?.length === this.#chunkSize) return cached;
+			if (cached && cached.length >= this.#source.eventCount() - number * this.#chunkSize) return cached;
+			const chunk = this.#source.events(number * this.#chunkSize, this.#chunkSize);
+			this.#chunks.delete(number);
+			this.#chunks.set(number, chunk);
+			const oldest = this.#chunks.keys().next();
+			if (this.#chunks.size * this.#chunkSize > MOST_CACHED$2 && !oldest.done) this.#chunks.delete(oldest.value);
+			return chunk;
+		}
+	};
+	/** Whether a run that begins with this event has so many servers that its story leaves out what each follower does. */
+	var isLargeCluster = (first) => first?.event.type === "Began" && first.event.servers > 9;
+	/** Whether the event list shows an event at a level. `isLarge` tells whether the run is that of a large cluster. */
+	function isShownAt(event, level, isLarge = () => false) {
+		const rank = {
+			story: 0,
+			messages: 1,
+			everything: 2
+		};
+		return rank[isRoutine$1(event) && isLarge() ? "messages" : levelOf(event)] <= rank[level];
+	}
+	/** Whether nearly every server has such an event, for each entry or each election. */
+	var isRoutine$1 = (event) => event.type === "Committed" || event.type === "Noted" && (VOTE_NOTES.includes(event.note.type) || event.note.type === "Became" && event.note.role === "follower");
+	/** The first level that shows an event. */
+	function levelOf(event) {
+		switch (event.type) {
+			case "TimerFired": return event.timer === "election" ? "story" : "everything";
+			case "ReminderSet":
+			case "ReminderFired":
+			case "TimerSet":
+			case "TimerStopped":
+			case "Written":
+			case "Kept":
+			case "Synced":
+			case "Applied": return "everything";
+			case "Sent":
+			case "Duplicated":
+			case "Delivered":
+			case "Lost":
+			case "Queued": return "messages";
+			case "Said": return event.text === "" ? "everything" : "story";
+			case "Noted": return levelOfNote(event.note);
+			default: return "story";
 		}
 	}
-	/** Simulates until a time, the end of the run, or `isEnough`. The playhead stays. */
-	function* simulate(session, untilUs, isEnough = () => false) {
-		let knownUs = -1;
-		while (!isEnough()) {
-			const [beforeUs, count] = [knownUs, session.eventCount()];
-			knownUs = session.lookAhead(Math.min(untilUs, Math.round(GROWTH * knownUs) + STEP_US$1), STEP_MS);
-			if (!(session.eventCount() > count) && (knownUs === beforeUs || knownUs >= untilUs)) return;
-			yield knownUs / Math.max(1, untilUs);
+	function levelOfNote(note) {
+		switch (note.type) {
+			case "Progress":
+			case "Ignored": return "everything";
+			case "LeaderKnown": return "messages";
+			default: return "story";
 		}
 	}
-	/** Like `Session.seek`. */
-	function* seekInSlices(session, atUs) {
-		yield* simulate(session, atUs);
-		session.seek(atUs);
+	// www/explain/refusals.ts
+	/** Whether the last terms decided between two logs, and not their lengths. An empty log has no last term. */
+	var hasLaterTerm = ({ ourTerm, theirTerm, ourIndex, theirIndex }, off) => off.has("term-before-index") ? ourIndex === theirIndex : ourTerm !== theirTerm && theirIndex > 0;
+	var brief = (kind, ofOne, ofSeveral = ofOne) => ({
+		kind,
+		ofOne,
+		ofSeveral
+	});
+	/** Why servers in this term refuse to vote for a candidate; `null` if that is not worth a step of a story. */
+	function briefRefusal(because, off, candidate, term) {
+		switch (because.type) {
+			case "AlreadyVoted": return brief("voted", `It has already voted in term ${term}.`, `They have already voted in term ${term}.`);
+			case "LogBehind": return hasLaterTerm(because, off) ? brief("laterTerm", "Its own log ends in a later term.", "Their logs end in a later term.") : brief("longer", `${candidate}’s log lacks entries that it has.`, `${candidate}’s log lacks entries that they have.`);
+			case "HearsLeader": return because.leader === null ? brief("mayHear", "There may still be a leader.") : brief("hears", "It believes the leader is alive.", "They believe the leader is alive.");
+			case "StaleTerm":
+			case "NoVote":
+			case "LogTooShort":
+			case "TermMismatch": return null;
+		}
+	}
+	/** One sentence that is true of all these refusals; `null` if their reasons have nothing in common. */
+	function sharedRefusal(reasons) {
+		const [first] = reasons;
+		if (first && reasons.every(({ kind }) => kind === first.kind)) return reasons.length === 1 ? first.ofOne : first.ofSeveral;
+		return reasons.every(({ kind }) => kind === "laterTerm" || kind === "longer") ? "Their logs are more up to date." : null;
+	}
+	/** Why a server refuses a leader's message, as a clause. */
+	function appendRefusal(because) {
+		switch (because.type) {
+			case "StaleTerm": return `it is from term ${because.theirs}`;
+			case "LogTooShort": return `it lacks entry ${because.prevLogIndex}`;
+			case "TermMismatch": return `its entry ${because.prevLogIndex} is different`;
+		}
+	}
+	// www/explain/steps/elections.ts
+	/** How many failed elections in a row are told. */
+	var MOST_FAILURES = 2;
+	var TOO_SHORT = "The timeout is shorter than the heartbeat";
+	var Elections = class {
+		#story;
+		#election = null;
+		/** How many elections have failed in a row since the latest change from outside. */
+		#failures = 0;
+		/** How many such changes there had been when the last election began. */
+		#changes = -1;
+		/** When the only leader stopped, if nobody has led since. */
+		#stoppedUs = null;
+		/** The latest reason of each voter to refuse each candidate. */
+		#refusals = /* @__PURE__ */ new Map();
+		constructor(story) {
+			this.#story = story;
+		}
+		/** Whether the story has said that elections go on and on. */
+		get #isOldNews() {
+			return this.#story.isRestless || this.#failures >= MOST_FAILURES && this.#changes === this.#story.changes;
+		}
+		/** Whether the requests for votes and the votes of this candidate are steps of their own. */
+		#isInDetail(candidate, traceEvent) {
+			return !this.#story.hadLeader && !this.#isOldNews && !this.#isHopeless(candidate, traceEvent);
+		}
+		/** Whether a server reaches too few others to win an election. */
+		#isHopeless(id, traceEvent) {
+			const { cluster, lookup } = this.#story;
+			const { name, isUp } = cluster.server(id);
+			return isUp && !cluster.sideOf(name).canElect && rulesOffAt(traceEvent, lookup).size === 0;
+		}
+		read(traceEvent) {
+			const { event } = traceEvent;
+			if (event.type === "Sent" && event.packet.type === "Raft") {
+				const { from, to, term, body } = event.packet.message;
+				if (!isAboutVotes(body) || this.#isOldNews || this.#isHopeless(from, traceEvent)) return;
+				this.#story.watch(traceEvent.atUs, event);
+				if (body.type === "RequestVote") this.#requested(traceEvent, from);
+				if (body.type === "RequestVoteReply" && body.granted) this.#granted(traceEvent, from, to, term);
+			} else if (event.type === "TimerFired" && event.timer === "heartbeat") this.#heartbeats(traceEvent, serverName(event.server));
+			else if (event.type === "Crashed" || event.type === "PoweredOff") {
+				const { cluster } = this.#story;
+				if (!cluster.servers.some(({ isUp, role }) => isUp && role === "leader") && cluster.previous?.role === "leader") this.#stoppedUs ??= traceEvent.atUs;
+			} else if (event.type === "Noted" && !this.#story.isRestless) this.#note(traceEvent, event);
+		}
+		#heartbeats(traceEvent, leader) {
+			if (this.#story.isRestless) return;
+			const say = () => ({
+				...sentence$1([leader], "sends heartbeats, so that no other server starts an election."),
+				claims: hasRole([leader], "leader")
+			});
+			this.#story.tell(traceEvent, "heartbeats", [leader], say, { once: "heartbeats" });
+		}
+		#note(traceEvent, { server: id, note }) {
+			const server = this.#story.cluster.server(id);
+			const { name, term } = server;
+			const isNews = () => !this.#isOldNews && !this.#isHopeless(id, traceEvent);
+			const stepsDown = (predicate, ...claims) => this.#story.tell(traceEvent, "steppedDown", [name], () => ({
+				...sentence$1([name], predicate),
+				claims
+			}), { once: `${name} ${traceEvent.atUs}` });
+			if (note.type === "VoteRefused" && isNews()) this.#refused(traceEvent, server, note);
+			if (note.type === "Ignored" && note.because === "staleTerm" && isNews()) this.#ignored(traceEvent, server);
+			if (note.type === "QuorumLost") stepsDown("gets no replies from a majority, so it steps down.", ...hasRole([name], "follower"));
+			if (note.type !== "Became") return;
+			if (note.role === "leader") this.#won(traceEvent, server);
+			else if (note.role === "follower") {
+				if (this.#story.cluster.previous?.role === "leader") stepsDown(`learns of term ${term} and steps down.`, ...hasRole([name], "follower", term));
+			} else if (this.#isHopeless(id, traceEvent)) this.#cannotWin(traceEvent, server);
+			else if (note.role === "candidate") this.#stood(traceEvent, server);
+			else this.#story.tell(traceEvent, "timeout", [name], (names) => ({
+				...sentence$1(names, `${verb(names, "asks", "ask")} first whether a majority would vote for a new leader.`),
+				claims: hasRole(names, "preCandidate")
+			}), {
+				topic: "preVote",
+				once: `${name} ${term} preVote`
+			});
+		}
+		/** Tells once for each side that its candidates are too few. */
+		#cannotWin(traceEvent, { name, role }) {
+			const { cluster, changes } = this.#story;
+			const reached = cluster.reachedBy(name).map((one) => one.name);
+			const sets = cluster.count(reached, name);
+			const say = () => ({
+				...sentence$1([name], "wants to lead, but cannot win."),
+				aside: isMajority(sets) ? null : `It reaches only ${shareOf(sets)} servers.`,
+				claims: [...hasRole([name], role), mentions(...reached)]
+			});
+			this.#story.tell(traceEvent, "stalemate", [name], say, { once: `${reached} cannot win ${changes}` });
+		}
+		/** A server has become a candidate. */
+		#stood(traceEvent, { name, term }) {
+			const story = this.#story;
+			const last = this.#election;
+			const isOpen = last !== null && !last.isWon;
+			const isNext = last === null || term > last.term;
+			const timing = badTiming(story.script.settingsAt(traceEvent.atUs));
+			if (isNext) {
+				const isRepeated = this.#changes === story.changes;
+				this.#election = {
+					term,
+					isWon: false,
+					failed: isOpen ? last.term : null
+				};
+				this.#changes = story.changes;
+				this.#failures = isOpen && isRepeated ? this.#failures + 1 : 0;
+				story.isRestless = isRepeated && timing?.doLeadersLast === false;
+				const text = story.isRestless ? "Leadership is unstable." : "One election after another fails.";
+				if (story.isRestless || this.#failures === MOST_FAILURES) story.tell(traceEvent, "stalemate", [], () => ({
+					text,
+					aside: timing?.cause ?? null
+				}));
+			}
+			if (this.#isOldNews) return;
+			const isTooShort = timing?.doLeadersLast === false;
+			const why = this.#whyCandidate(traceEvent, isTooShort);
+			const failed = this.#election?.term === term ? this.#election.failed : null;
+			const words = (names) => {
+				if (names.length > 1 && failed !== null) return { text: `Nobody has won term ${failed}, so ${list(names)} become candidates together.` };
+				if (names.length > 1) return {
+					text: `${list(names)} become candidates at the same time.`,
+					aside: isTooShort ? `${TOO_SHORT}.` : null
+				};
+				if (isOpen && isNext) return { text: `Nobody has won term ${last.term}, so ${name} starts an election in term ${term}.` };
+				if (isOpen && term === last.term) return sentence$1([name], `is a candidate in term ${term} too.`);
+				if (this.#story.hadLeader) return { text: `${why} ${name} starts an election in term ${term}.` };
+				return sentence$1([name], `times out first and becomes a candidate in term ${term}.`);
+			};
+			story.tell(traceEvent, "timeout", [name], (names) => ({
+				...words(names),
+				claims: hasRole(names, "candidate", term)
+			}), { topic: `timeout ${term}` });
+		}
+		/** Why a server starts an election although there has been a leader. */
+		#whyCandidate(traceEvent, isTooShort) {
+			const packet = this.#story.packetOf(traceEvent);
+			if (packet?.type === "Raft" && packet.message.body.type === "TimeoutNow") return "The leader has asked it to take over:";
+			if (packet?.type === "Raft" && packet.message.body.type === "PreVoteReply") return "A majority would vote for it:";
+			const timer = traceEvent.cause === null ? null : this.#story.lookup.event(traceEvent.cause);
+			if (timer?.event.type !== "TimerFired" || timer.cause === null) return "A timer runs out:";
+			return isTooShort ? `${TOO_SHORT}:` : "No heartbeat came in time:";
+		}
+		#requested(traceEvent, from) {
+			const { cluster } = this.#story;
+			const { name, term, role } = cluster.server(from);
+			if (role !== "candidate" || !this.#isInDetail(from, traceEvent)) return;
+			if (!this.#story.isNew(`${name} asks in ${term}`)) return;
+			const [set] = cluster.count([], name);
+			const say = (names) => ({
+				...sentence$1(names, `${verb(names, "votes for itself and asks", "vote for themselves and ask")} the others.`),
+				aside: set ? `${capitalized(inWords(set.needed))} of ${inWords(set.voters.length)} are a majority.` : null,
+				claims: hasRole(names, "candidate")
+			});
+			this.#story.tell(traceEvent, "votesRequested", [name], say, { topic: "votesRequested" });
+		}
+		/** A vote is on its way to the candidate. All votes that follow each other are one step, because the picture shows them all. */
+		#granted(traceEvent, from, to, term) {
+			const { cluster } = this.#story;
+			const { name: candidate, role } = cluster.server(to);
+			if (!(this.#election?.term === term && cluster.server(from).term === term) || role !== "candidate" || !this.#isInDetail(to, traceEvent)) return;
+			const say = (names) => ({
+				...sentence$1(names, `${verb(names, "votes", "vote")} for ${candidate}.`),
+				aside: "A server votes only once per term.",
+				claims: [{
+					type: "votedFor",
+					names,
+					candidate
+				}]
+			});
+			this.#story.tell(traceEvent, "votesGranted", [serverName(from)], say, {
+				topic: `votes for ${candidate} in ${term}`,
+				withinUs: Number.POSITIVE_INFINITY
+			});
+		}
+		#refused(traceEvent, { name, term }, { candidate, because }) {
+			const asks = serverName(candidate);
+			const reason = briefRefusal(because, rulesOffAt(traceEvent, this.#story.lookup), asks, term);
+			if (reason === null) return;
+			this.#refusals.set(`${name} ${asks}`, reason);
+			const inTerm = because.type === "AlreadyVoted" ? [{
+				type: "term",
+				names: [name],
+				term
+			}] : [];
+			this.#story.tell(traceEvent, "refused", [name], (names) => ({
+				...sentence$1(names, `${verb(names, "refuses", "refuse")} to vote for ${asks}.`),
+				aside: sharedRefusal(names.flatMap((one) => this.#refusals.get(`${one} ${asks}`) ?? [])),
+				claims: [mentions(...names, asks), ...inTerm]
+			}), {
+				topic: `refused ${asks}`,
+				once: because.type === "LogBehind" ? `${asks} ${term}` : because.type
+			});
+		}
+		/** Tells that a vote comes too late. */
+		#ignored(traceEvent, { name }) {
+			const packet = this.#story.packetOf(traceEvent);
+			if (packet?.type !== "Raft" || packet.message.body.type !== "RequestVoteReply") return;
+			const { from, term, body } = packet.message;
+			if (!body.granted) return;
+			const said = sentence$1([name], `ignores ${serverName(from)}’s vote, because it is for term ${term}.`);
+			const claims = [mentions(name, serverName(from))];
+			this.#story.tell(traceEvent, "refused", [name], () => ({
+				...said,
+				claims
+			}), { once: "old vote" });
+		}
+		#won(traceEvent, { name, term, votes }) {
+			const { cluster } = this.#story;
+			this.#story.hadLeader = true;
+			this.#failures = 0;
+			if (this.#election?.term === term) this.#election.isWon = true;
+			const gapUs = this.#stoppedUs === null ? null : traceEvent.atUs - this.#stoppedUs;
+			this.#stoppedUs = null;
+			const sets = cluster.count(votes, name);
+			const old = cluster.servers.filter((other) => other.isUp && other.role === "leader" && other.name !== name).map((other) => other.name);
+			const aside = !isMajority(sets) ? "No majority: a rule is off." : old.length > 0 ? `${list(old)} still ${verb(old, "thinks it is leader", "think they are leaders")}.` : gapUs === null ? null : `No leader for ${duration(Math.round(gapUs / 1e3) * 1e3)}.`;
+			this.#story.tell(traceEvent, "elected", [name], () => ({
+				...sentence$1([name], `wins term ${term} with ${shareOf(sets)} votes.`),
+				aside,
+				claims: [
+					...hasRole([name], "leader", term),
+					{
+						type: "votes",
+						names: [name],
+						count: votes.length
+					},
+					...hasRole(old, "leader"),
+					mentions(...votes)
+				]
+			}));
+		}
+	};
+	var isAboutVotes = ({ type }) => type === "RequestVote" || type === "RequestVoteReply";
+	// www/explain/two-phase-names.ts
+	/** The name of a transaction: `C1.7`. */
+	var transactionName = ({ client, number }) => `C${client}.${number}`;
+	/** What a transaction changes: `x=1` or `del x`. */
+	var changeText = ({ key, value }) => value === null ? `del ${key}` : `${key}=${value}`;
+	/** The sender, the receiver and the name of a message, such as `decision to commit C1.7`. */
+	function twoPhaseNoun({ from, to, transaction, body }) {
+		const name = transactionName(transaction);
+		const noun = () => {
+			switch (body.type) {
+				case "Prepare": return `request to vote on ${name}`;
+				case "Vote": return `vote ${body.refused === null ? "for" : "against"} ${name}`;
+				case "Decided": return `decision to ${body.decision} ${name}`;
+				case "Acknowledged": return `acknowledgement of ${name}`;
+				case "Inquiry": return `request for the decision on ${name}`;
+				case "Uncertain": return `reply that it does not know the decision on ${name}`;
+				default: return undescribed(body);
+			}
+		};
+		return {
+			from: serverName(from),
+			noun: noun(),
+			to: serverName(to)
+		};
+	}
+	/** The state of a server that runs two-phase commit, in short labels. The most important label comes first. */
+	function twoPhaseState({ coordinates, prepared, ballots }, { atUs, servers }, say = filledIn) {
+		if (coordinates) {
+			const ballot = ballots[0];
+			if (ballot === void 0) return [say("coordinator")];
+			return ballot.committed ? [say("coordinator"), `${say("commit")}: ${say("# of #", ballot.acknowledged.length, servers.length)}`] : [say("coordinator"), say("# of # votes", ballot.votes.length, servers.length)];
+		}
+		const undecided = prepared.find(({ blocked }) => blocked) ?? prepared.find(({ decision }) => decision === null);
+		if (undecided === void 0) return [say("participant")];
+		const waited = undecided.sinceUs === null ? "" : ` ${(Math.max(0, atUs - undecided.sinceUs) / 1e6).toFixed(1)} s`;
+		return [undecided.blocked ? say("blocked") + waited : say("prepared"), say("# locked", undecided.key)];
+	}
+	var RECORD_LABELS = {
+		committed: "commit",
+		aborted: "abort",
+		ended: "end"
+	};
+	/** A log record, short enough for a cell. A prepared write is `x=1?`. */
+	function recordText({ record, operation, text }) {
+		if (record === "prepared") return operation ? `${operationLabel(operation)}?` : text;
+		return record ? RECORD_LABELS[record] : text;
+	}
+	// www/explain/message-names.ts
+	/** The name of a message, such as `S1’s heartbeat`, and its receiver. */
+	function messageNoun(packet) {
+		const { from, noun, to } = messageParts(packet);
+		return {
+			the: `${from}’s ${noun}`,
+			to
+		};
+	}
+	/** The sender, the receiver and the name of a message, such as `heartbeat`. */
+	function messageParts(packet) {
+		switch (packet.type) {
+			case "Raft": return {
+				from: serverName(packet.message.from),
+				noun: raftNoun(packet.message),
+				to: serverName(packet.message.to)
+			};
+			case "TwoPhase": return twoPhaseNoun(packet.message);
+			case "Request": return {
+				from: clientName(packet.from),
+				noun: `request “${plainCommand(packet.command)}”`,
+				to: serverName(packet.to)
+			};
+			case "Query": return {
+				from: clientName(packet.from),
+				noun: `request “get ${packet.key}”`,
+				to: serverName(packet.to)
+			};
+			case "Response": return {
+				from: serverName(packet.from),
+				noun: "reply",
+				to: clientName(packet.to)
+			};
+			case "Forwarded": return {
+				...messageParts(packet.packet),
+				to: serverName(packet.to)
+			};
+			default: return undescribed(packet);
+		}
+	}
+	/** A command without its client and its number, which the log stores with it: `C1.7 put x=1` becomes `put x=1`. */
+	var plainCommand = (command) => command.replace(/^C\d+\.\d+(\+\d+)? /, "");
+	function raftNoun({ term, body }) {
+		switch (body.type) {
+			case "RequestVote": return `RequestVote for term ${term}`;
+			case "RequestVoteReply": return body.granted ? `vote in term ${term}` : `refusal to vote in term ${term}`;
+			case "AppendEntries": return body.entries.length === 0 ? "heartbeat" : `AppendEntries with ${entries(body.prevLogIndex + 1, body.prevLogIndex + body.entries.length)}`;
+			case "AppendEntriesReply": return body.success ? `acknowledgement through entry ${body.index}` : `refusal of AppendEntries at entry ${body.index}`;
+			case "PreVote": return `PreVote for term ${term + 1}`;
+			case "PreVoteReply": return body.granted ? "pre-vote" : "refusal of a pre-vote";
+			case "TimeoutNow": return "TimeoutNow message";
+			case "InstallSnapshot": return `snapshot through entry ${body.snapshot.lastIndex}`;
+			case "InstallSnapshotReply": return body.index === 0 ? "refusal of a snapshot" : `acknowledgement of the snapshot through entry ${body.index}`;
+			case "ReadIndex": return "ReadIndex request";
+			case "ReadIndexReply": return body.index === null ? "refusal of a ReadIndex request" : `reply that the read index is ${body.index}`;
+			default: return undescribed(body);
+		}
+	}
+	// www/explain/interventions.ts
+	/** `isFreeze`: the event belongs to a machine that stands still. */
+	function interventionText(event, isFreeze = false) {
+		switch (event.type) {
+			case "Ordered": return event.order.type === "Command" ? `${serverName(event.server)} gets the command “${event.order.command}”.` : `${serverName(event.server)} is told to ${orderWords(event.order).join(" ")}.`;
+			case "OrderLost": return lostOrderText(event);
+			case "Recovered": {
+				const names = event.voters.map(serverName);
+				return `${list(names)} ${verb(names, "becomes", "become")} a new cluster.`;
+			}
+			case "Restored": return `${serverName(event.server)} set its state machine to the state in the snapshot, after entry ${event.through}.`;
+			case "ClockJumped": {
+				const how = isFreeze ? "is behind" : `jumped ${event.byUs < 0 ? "back" : "forward"}`;
+				return `${serverName(event.server)}’s clock ${how} by ${duration(Math.abs(event.byUs))}.`;
+			}
+			case "DiskStalled": return `${serverName(event.server)}’s disk stalls for ${duration(event.byUs)}.`;
+			case "Partitioned": return `The network is split: ${event.groups.map((group) => list(group)).join(" | ")}.`;
+			case "Healed": return "The network is healed.";
+			case "ClientsAdded": return event.clients === 1 ? "There is a client now." : `There are ${event.clients} clients now.`;
+			default: return undescribed(event);
+		}
+	}
+	function orderWords(order) {
+		switch (order.type) {
+			case "Snapshot": return ["take", "a snapshot"];
+			case "Stop": return ["stop"];
+			case "Command": return ["get", `the command “${order.command}”`];
+			case "Transfer": return ["transfer", `its leadership to ${serverName(order.to)}`];
+			case "Change": return changeWords(order.change);
+			default: return undescribed(order);
+		}
+	}
+	function changeWords(change) {
+		switch (change.type) {
+			case "addVoter": return ["make", `${serverName(change.servers)} a voter`];
+			case "addLearner": return ["make", `${serverName(change.servers)} a learner`];
+			case "remove": return ["remove", `${serverName(change.servers)} from the cluster`];
+			case "voters": {
+				const names = change.servers.map(serverName);
+				return ["make", `${list(names)} the only ${verb(names, "voter", "voters")}`];
+			}
+			default: return undescribed(change);
+		}
+	}
+	var OBSTACLES = {
+		Down: "is down",
+		Paused: "is paused",
+		NoBackup: "has no backup",
+		IsLeader: "is the leader itself"
+	};
+	function lostOrderText({ order, because }) {
+		const [does, ...rest] = orderWords(order);
+		return because.type === "NoLeader" ? `With no leader, nobody ${[`${does}s`, ...rest].join(" ")}.` : `${serverName(because.server)} ${OBSTACLES[because.type]}, so it does not ${[does, ...rest].join(" ")}.`;
+	}
+	/** What a server does with an order. */
+	function orderNoteText(server, note) {
+		if (note.type === "ChangeRefused") return `${server} refuses to change the cluster.`;
+		return `${server} ${{
+			TransferStarted: "starts to transfer",
+			TransferRefused: "does not transfer",
+			TransferAborted: "cancels the transfer of"
+		}[note.type]} its leadership to ${serverName(note.to)}.`;
+	}
+	/** What happens to a message after it was sent. */
+	function deliveryText(event, cause, lookup) {
+		const packet = packetOf(cause, lookup);
+		const { the: message, to } = packet ? messageNoun(packet) : {
+			the: `Message ${event.message}`,
+			to: ""
+		};
+		const messageTo = `${message}${to && ` to ${to}`}`;
+		switch (event.type) {
+			case "Duplicated": return `The network duplicated ${messageTo}.`;
+			case "Delivered": return to ? `${to} received ${message}.` : `${message} arrived.`;
+			case "Lost": return `${messageTo} was lost.`;
+			case "Held": return `The network holds back ${message}${to && ` on its way to ${to}`}.`;
+			case "Hastened": return `The network now delivers ${messageTo}.`;
+			default: return undescribed(event);
+		}
+	}
+	// www/explain/steps/settings.ts
+	/** More changes than this are not listed. */
+	var MOST_LISTED = 3;
+	/** The settings of the panel Timeouts: each as a sentence, and as a short one after another. */
+	var TIMES = [
+		[
+			"election-timeout",
+			(time) => `Servers now wait ${time} for a leader.`,
+			"Timeout"
+		],
+		[
+			"heartbeat",
+			(time) => `A leader now sends a heartbeat every ${time}.`,
+			"Heartbeat"
+		],
+		[
+			"latency",
+			(time) => `A message now takes ${time}.`,
+			"Latency"
+		]
+	];
+	/** The new time or range of a setting for all servers and links, in words. */
+	function timeOf$2(name, settings) {
+		const value = settings.find((one) => one.name === name && !one.scope)?.value;
+		if (typeof value === "number") return duration(value);
+		if (typeof value !== "object" || value.rare) return null;
+		const { minUs, maxUs } = name === "election-timeout" ? leaderWait(settings) : value;
+		return [.../* @__PURE__ */ new Set([minUs, maxUs])].map(duration).join(" to ");
+	}
+	/** The settings that have changed in a story. A step knows each by the words of its event. */
+	var SettingChanges = class {
+		#byWords = /* @__PURE__ */ new Map();
+		add(words, setting) {
+			if (setting) this.#byWords.set(words, setting);
+		}
+		say = (words) => sayChanges(words.flatMap((one) => this.#byWords.get(one) ?? []), words);
+	};
+	function sayChanges(settings, words) {
+		const [only] = settings;
+		if (only?.name === "rule" && settings.length === 1) return { text: `The rule ${only.scope} is now ${only.value}.` };
+		const links = settings.filter(({ name, scope }) => name === "latency" && isLink(scope));
+		const distance = sayDistance(links);
+		if (distance !== null) return links.length === settings.length ? distance : {
+			...distance,
+			aside: "More settings changed."
+		};
+		const [first, second] = TIMES.flatMap(([name, say, label]) => {
+			const time = timeOf$2(name, settings);
+			return time === null ? [] : [{
+				long: say(time),
+				short: `${label}: ${time}.`
+			}];
+		});
+		if (first && settings.length === (second ? 2 : 1)) return {
+			text: first.long,
+			aside: second?.short ?? null
+		};
+		if (settings.length <= MOST_LISTED) return { text: `${verb(words, "A setting", "The settings")} changed: ${list(words)}.` };
+		return {
+			text: `${capitalized(inWords(settings.length))} settings changed.`,
+			aside: first?.long ?? null
+		};
+	}
+	/** Says a distance between two groups of servers, if that is all that changes. */
+	function sayDistance(settings) {
+		const [us = null, ...rest] = settings.map(({ value }) => typeof value === "object" && value.minUs === value.maxUs && !value.rare ? value.minUs : null);
+		if (us === null || rest.some((other) => other !== us)) return null;
+		const between = settings.map(({ scope }) => scope).filter(isLink).filter(({ from, to }) => from.startsWith("S") && to.startsWith("S"));
+		const farFrom = (id) => between.filter(({ from }) => from === id).map(({ to }) => to);
+		const others = farFrom(between[0]?.from);
+		const group = farFrom(others[0]);
+		if (between.length !== 2 * group.length * others.length || between.length === 0) return null;
+		const [few = [], many = []] = [group, others].sort((a, b) => a.length - b.length);
+		return {
+			text: `${list(few)} ${verb(few, "is", "are")} now ${duration(us)} from ${list(many)}.`,
+			aside: `Round trip: ${duration(2 * us)}.`
+		};
+	}
+	// www/explain/steps/incidents.ts
+	var Incidents = class {
+		#story;
+		#settings = new SettingChanges();
+		/** Whether the scenario duplicates a message on purpose. */
+		#isDuplicating = false;
+		constructor(story) {
+			this.#story = story;
+		}
+		read(traceEvent) {
+			const { event } = traceEvent;
+			switch (event.type) {
+				case "Restored":
+					if (this.#story.isNew(`S${event.server} restored ${event.through}`)) this.#describe(traceEvent, event);
+					break;
+				case "Ordered":
+					if (event.order.type !== "Change" || ![...this.#story.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
+					break;
+				case "LinkCut":
+				case "LinkMended":
+					this.#tell(traceEvent, [`${event.from} to ${event.to}`], sayLinks(event.type), event.type);
+					break;
+				case "SettingChanged":
+					this.#settings.add(event.setting, this.#story.changedSetting(traceEvent.seq));
+					this.#tell(traceEvent, [event.setting], this.#settings.say, "settings");
+					break;
+				case "OrderLost":
+				case "Recovered":
+				case "ClockJumped":
+				case "DiskStalled":
+					this.#describe(traceEvent, event);
+					break;
+				case "Held":
+				case "Hastened":
+					this.#delivery(traceEvent, event);
+					break;
+				case "Healed":
+					this.#describe(traceEvent, event, [{
+						type: "apart",
+						names: []
+					}]);
+					break;
+				case "Partitioned":
+					this.#partitioned(traceEvent, event);
+					break;
+				case "ClientsAdded":
+					if (![...this.#story.rest(traceEvent)].some(concernsClients)) this.#describe(traceEvent, event);
+					break;
+				case "Planned":
+					this.#isDuplicating ||= event.handling === "duplicate";
+					break;
+				case "Duplicated":
+					if (this.#isDuplicating) this.#delivery(traceEvent, event);
+					break;
+				case "Lost":
+					this.#lost(traceEvent, event);
+					break;
+				case "Written":
+					this.#caughtUp(traceEvent, this.#story.cluster.server(event.server), event.write);
+					break;
+				case "Noted": this.#note(traceEvent, this.#story.cluster.server(event.server), event.note);
+			}
+		}
+		#tell(traceEvent, names, say, topic, once) {
+			this.#story.tell(traceEvent, "incident", names, say, once === void 0 ? { topic } : {
+				topic,
+				once
+			});
+		}
+		/** Tells an event in the words of the event list. */
+		#describe(traceEvent, event, claims = []) {
+			const text = interventionText(event, traceEvent.cause !== null);
+			this.#tell(traceEvent, [], () => ({
+				text,
+				claims
+			}), text);
+		}
+		#delivery(traceEvent, event, once) {
+			const text = deliveryText(event, traceEvent.cause, this.#story.lookup);
+			this.#tell(traceEvent, [], () => ({ text }), once ?? text, once);
+		}
+		#partitioned(traceEvent, event) {
+			const { cluster } = this.#story;
+			const sides = sidesOf(cluster.groups);
+			if (sides.join("|") === sidesOf(cluster.lastGroups).join("|") && this.#movedClient(traceEvent)) return;
+			const [small, large] = sides;
+			if (!small || !large || sides.length > 2) {
+				this.#describe(traceEvent, event);
+				return;
+			}
+			const deciding = sides.filter((side) => side.some((name) => cluster.sideOf(name).canElect));
+			const [leader, rival] = cluster.servers.filter(({ isUp, role }) => isUp && role === "leader");
+			const aside = ["Neither side has a majority.", leader && !rival && sides.some((side) => side.includes(leader.name) && !deciding.includes(side)) ? "The leader has no majority." : "One side has a majority."][deciding.length] ?? "Each side has a majority.";
+			this.#tell(traceEvent, [], () => ({
+				text: `${list(small)} can no longer reach ${list(large)}.`,
+				aside: cluster.isRaft ? aside : null,
+				claims: [{
+					type: "apart",
+					names: small
+				}, mentions(...large)]
+			}), "partition");
+		}
+		/** Tells that a client has changed sides, unless it has done so for a request. Returns false if none has. */
+		#movedClient(traceEvent) {
+			const { groups, lastGroups } = this.#story.cluster;
+			const sideOf = (name, all) => all.find((group) => group.includes(name))?.filter(isServer);
+			const client = [...groups, ...lastGroups].flat().find((name) => !isServer(name) && String(sideOf(name, groups)) !== String(sideOf(name, lastGroups)));
+			if (client === void 0) return false;
+			const side = sideOf(client, groups);
+			const where = side ? `on the side of ${list(side) || "no server"}` : "between the sides";
+			if (![...this.#story.rest(traceEvent)].some(concernsClients)) this.#tell(traceEvent, [], () => ({
+				text: `${client} is now ${where}.`,
+				claims: [mentions(client, ...side ?? [])]
+			}), "partition");
+			return true;
+		}
+		/** Tells messages that the scenario drops, and answers that never reach their client. */
+		#lost(traceEvent, event) {
+			const { because } = event;
+			const packet = because === "dropped" || because === "cut" ? this.#story.packetOf(traceEvent) : null;
+			if (packet === null || because === "cut" && packet.type !== "Response") return;
+			const once = packet.type === "Response" ? `lost ${packet.op}` : `lost ${traceEvent.seq}`;
+			this.#delivery(traceEvent, event, once);
+		}
+		#note(traceEvent, server, note) {
+			if (this.#story.isRestless) return;
+			switch (note.type) {
+				case "Truncated":
+					this.#truncated(traceEvent, server, note);
+					break;
+				case "AppendRefused":
+					this.#refused(traceEvent, server, note);
+					break;
+				case "ConfigurationChanged":
+					if (server.role === "leader" && note.index > 0) this.#reconfigured(traceEvent, server, note);
+					break;
+				case "ChangeRefused":
+				case "TransferStarted":
+				case "TransferRefused":
+				case "TransferAborted": {
+					const text = orderNoteText(server.name, note);
+					this.#tell(traceEvent, [], () => ({ text }), text);
+					break;
+				}
+			}
+		}
+		/** Tells when a server receives entries that were committed without it. */
+		#caughtUp(traceEvent, { name, term }, { append }) {
+			if (!append || append.entries.length === 0 || this.#story.isRestless) return;
+			const packet = this.#story.packetOf(traceEvent);
+			const body = packet?.type === "Raft" ? packet.message.body : null;
+			if (body?.type !== "AppendEntries" || body.leaderCommit < append.first) return;
+			const say = (names) => ({
+				...sentence$1(names, `${verb(names, "receives", "receive")} committed entries that ${verb(names, "it", "they")} missed.`),
+				claims: [{
+					type: "entry",
+					names,
+					index: append.first + append.entries.length - 1,
+					is: "present"
+				}]
+			});
+			this.#story.tell(traceEvent, "learned", [name], say, {
+				topic: `missed ${append.first + append.entries.length}`,
+				once: `${name} ${term} missed`
+			});
+		}
+		#truncated(traceEvent, server, { from, through }) {
+			const { cluster } = this.#story;
+			const { removed } = cluster;
+			const isNamed = through - from < 2 && removed.length > through - from;
+			const texts = removed.map(({ text }) => text);
+			const what = isNamed ? list(texts) : entries(from, through);
+			const isHarmless = removed.length > 0 && !removed.some((entry) => cluster.wasCommitted(entry));
+			const packet = this.#story.packetOf(traceEvent);
+			const leader = packet?.type === "Raft" ? [serverName(packet.message.from)] : [];
+			const claim = (names) => ({
+				type: "removed",
+				names,
+				entries: removed
+			});
+			this.#story.removals.push({
+				atUs: traceEvent.atUs,
+				claim: claim([server.name])
+			});
+			const say = (names) => ({
+				...sentence$1(names, `${verb(names, "removes", "remove")} ${what} to match the leader’s log.`),
+				aside: isHarmless ? `${verb(texts, "It was", "They were")} never committed.` : null,
+				claims: [claim(names), mentions(...leader)]
+			});
+			this.#tell(traceEvent, [server.name], say, `removed ${from} ${removed.map(({ term }) => term)}`);
+		}
+		#refused(traceEvent, { name }, { leader, because }) {
+			const sender = this.#story.cluster.server(leader);
+			const once = `${name} ${because.type} ${sender.name} ${sender.term}`;
+			if (because.type === "StaleTerm") {
+				const said = sentence$1([name], `refuses a message from ${sender.name}, because ${appendRefusal(because)}.`);
+				const claims = [mentions(name, sender.name)];
+				this.#tell(traceEvent, [name], () => ({
+					...said,
+					claims
+				}), once, `${sender.name} is old in ${because.theirs}`);
+				return;
+			}
+			if (because.type !== "LogTooShort" && because.type !== "TermMismatch") return;
+			const index = because.prevLogIndex;
+			const say = () => ({
+				...sentence$1([name], `refuses ${sender.name}’s message: ${appendRefusal(because)}.`),
+				aside: `${sender.name} retries from an earlier entry.`,
+				claims: [because.type === "LogTooShort" ? {
+					type: "lacks",
+					names: [name],
+					index
+				} : {
+					type: "entry",
+					names: [name],
+					index,
+					is: "present"
+				}, {
+					type: "entry",
+					names: [sender.name],
+					index,
+					is: "present"
+				}]
+			});
+			this.#tell(traceEvent, [name], say, once, once);
+		}
+		#reconfigured(traceEvent, { name }, { index, configuration }) {
+			const { voters, outgoing, learners } = configuration;
+			const named = (ids) => list(ids.map(serverName));
+			const text = learners.length > 0 ? `${named(learners)} ${learners.length > 1 ? "receive" : "receives"} the log, but cannot vote.` : outgoing.length > 0 ? `The change to ${named(voters)} begins: both groups of voters must agree.` : `The voters are now ${named(voters)}.`;
+			this.#tell(traceEvent, [name], () => ({ text }), `configuration ${index}`);
+		}
+	};
+	var isServer = (name) => name.startsWith("S");
+	/** The servers of each group, the fewest first. None if all servers are together. */
+	function sidesOf(groups) {
+		const sides = groups.map((group) => group.filter(isServer)).filter((side) => side.length > 0);
+		return sides.length > 1 ? sides.sort((a, b) => a.length - b.length) : [];
+	}
+	var concernsClients = ({ type }) => type === "Partitioned" || type === "Invoked";
+	var isReconfiguration = (event) => event.type === "Noted" && event.note.type === "ConfigurationChanged";
+	var sayLinks = (type) => (links) => {
+		const change = type === "LinkCut" ? verb(links, "is cut", "are cut") : verb(links, "works again", "work again");
+		return { text: `The ${verb(links, "link", "links")} from ${list(links)} ${change}.` };
+	};
+	// www/explain/steps/mishaps.ts
+	var MISHAPS = {
+		Crashed: [
+			"crashed",
+			"crashed",
+			"down"
+		],
+		PoweredOff: [
+			"lost power",
+			"lost power",
+			"down"
+		],
+		Restarted: [
+			"restarted",
+			"restarted",
+			"up"
+		],
+		Paused: [
+			"is paused",
+			"are paused",
+			"paused"
+		],
+		Frozen: [
+			{ its: "machine freezes, and its clock with it" },
+			"freeze, and their clocks with them",
+			"paused"
+		],
+		Resumed: [
+			"resumed",
+			"resumed",
+			"up"
+		],
+		DiskFull: [{ its: "disk is full, so a write failed" }, "have full disks, so their writes failed"],
+		Wiped: ["gets an empty disk", "get empty disks"],
+		BackedUp: [{ its: "disk is backed up" }, "have their disks backed up"],
+		BackupRestored: ["gets an older copy of its disk", "get older copies of their disks"]
+	};
+	/** The commit index is not on disk. */
+	var FORGOTTEN_COMMITS = "Committed entries look dashed until a leader confirms them.";
+	var Mishaps = class {
+		#story;
+		/** The servers that were leaders when they stopped, as they were then. */
+		#stoppedLeaders = /* @__PURE__ */ new Map();
+		constructor(story) {
+			this.#story = story;
+		}
+		read(traceEvent) {
+			const { event } = traceEvent;
+			const { previous } = this.#story.cluster;
+			switch (event.type) {
+				case "Crashed":
+				case "PoweredOff":
+					if (previous?.role === "leader") this.#stoppedLeaders.set(event.server, previous);
+					if (![...this.#story.rest(traceEvent)].some(restarts(event.server))) this.#befalls(traceEvent, event);
+					break;
+				case "Restarted":
+				case "Paused":
+					this.#stoppedLeaders.delete(event.server);
+					if (traceEvent.cause === null) this.#befalls(traceEvent, event);
+					break;
+				case "Frozen":
+				case "BackedUp":
+				case "BackupRestored":
+				case "Resumed":
+				case "DiskFull":
+				case "Wiped": this.#befalls(traceEvent, event);
+			}
+		}
+		/** Tells what befalls a server. The same for several servers becomes one step. */
+		#befalls(traceEvent, { type, server }) {
+			const [ofOne, ofSeveral, is] = MISHAPS[type];
+			const left = this.#story.cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
+			const forgets = type === "Restarted" && this.#story.cluster.isRaft && this.#story.hadLeader;
+			const say = (names) => ({
+				...mishapSentence(names, names.length === 1 ? ofOne : ofSeveral),
+				aside: is === "down" ? this.#afterLossOf(names, left) : forgets ? FORGOTTEN_COMMITS : null,
+				claims: [is ? {
+					type: "process",
+					names,
+					is
+				} : mentions(...names), mentions(...is === "down" ? left : [])]
+			});
+			this.#story.tell(traceEvent, "incident", [serverName(server)], say, { topic: type });
+		}
+		/** What the loss of these servers means for those that are left. */
+		#afterLossOf(names, left) {
+			const { cluster, script } = this.#story;
+			if (left.length === 0 || !cluster.isRaft) return null;
+			const sets = cluster.count(left);
+			const are = `${shareOf(sets)} ${verb(sets.flatMap(({ counted }) => counted), "is", "are")} left`;
+			const [areEnough, canElect] = [isMajority(sets), cluster.canElect(left)];
+			if (!areEnough && !canElect) return `Only ${are}: no majority.`;
+			const leaders = [...this.#stoppedLeaders.values(), ...cluster.servers.filter(({ role }) => role === "leader")];
+			const newest = Math.max(...leaders.map(({ term }) => term));
+			const leader = leaders.find(({ name, term }) => names.includes(name) && term === newest);
+			return [leader && `${verb(names, "It", leader.name)} was the leader.`, areEnough && canElect && script.isOpen && cluster.groups.length === 0 && `${capitalized(are)}: still a majority.`].filter(Boolean).join(" ") || null;
+		}
+	};
+	function mishapSentence(names, predicate) {
+		if (typeof predicate === "string") return sentence$1(names, `${predicate}.`);
+		const name = list(names);
+		return {
+			text: `${name}’s ${predicate.its}.`,
+			subject: {
+				name,
+				withPronoun: `Its ${predicate.its}.`
+			}
+		};
+	}
+	var restarts = (id) => (event) => event.type === "Restarted" && event.server === id;
+	// www/explain/steps/cluster.ts
+	/** The entries of a server just before an event, as sentences name them. */
+	var entriesAt = (session, seq, server, from, through) => session.logAt(seq, server, from, through - from + 1).map((cell) => {
+		const { index, term, kind, text } = cell;
+		if (isInitialEntry(cell)) return {
+			index,
+			term,
+			text: `entry ${index}`
+		};
+		return {
+			index,
+			term,
+			text: kind === "configuration" ? "a configuration" : text
+		};
+	});
+	/** What has happened to data on disks that Raft does not survive. */
+	var DISK_FAILURES = {
+		Wiped: "A disk was wiped.",
+		BackupRestored: "A disk was restored from an older backup.",
+		SyncClaimed: "A disk has lied.",
+		SyncPostponed: "Servers rely on copies that are not synced."
+	};
+	var Cluster = class {
+		/** Only Raft needs majorities. */
+		isRaft;
+		failureOfDisk = null;
+		/** The groups of the partition. */
+		groups = [];
+		/** The groups before the latest change. */
+		lastGroups = [];
+		/** Whether the story has followed the run from its start. */
+		knowsAll = true;
+		/** If the event stops a server or changes its role: the server as it was. */
+		previous = null;
+		/** If the event truncates a log: the entries that it removes. */
+		removed = [];
+		#session;
+		/** The event after the one that is being read. */
+		#seq = 0;
+		#servers;
+		#sides = null;
+		constructor(session) {
+			const { protocol, servers } = session.scenario();
+			this.#session = session;
+			this.isRaft = protocol === "raft";
+			this.#servers = new Array(servers).fill(null);
+		}
+		get servers() {
+			return this.#servers.map((_, i) => this.server(i + 1));
+		}
+		server(id) {
+			const server = this.#servers[id - 1] ?? this.#session.roleAt(this.#seq, id);
+			if (server === null) throw new Error(`There is no server ${id}.`);
+			this.#servers[id - 1] = server;
+			return server;
+		}
+		/** How many of the voters these servers are, by the configuration of one server, or else by the current one. */
+		count(names, knownTo) {
+			return this.#session.majoritiesAt(this.#seq, Uint32Array.from(names, serverNumber), knownTo ? serverNumber(knownTo) : 0);
+		}
+		/** Whether these servers can elect a leader. Each goes by the members that it knows. */
+		canElect(names) {
+			return this.#session.canElectAt(this.#seq, Uint32Array.from(names, serverNumber));
+		}
+		/** The side of the split on which a server or client is. */
+		sideOf(name) {
+			this.#sides ??= this.#session.sidesAt(this.#seq);
+			return reachOf(this.#sides, name);
+		}
+		/** The running servers on that side. */
+		reachedBy(name) {
+			const { unreachable } = this.sideOf(name);
+			return this.servers.filter((server) => !unreachable.includes(server.name));
+		}
+		copies({ index, term }) {
+			return this.#session.copiesAt(this.#seq, index, term);
+		}
+		wasCommitted({ index, term }) {
+			return this.#session.wasCommittedAt(this.#seq, index, term);
+		}
+		/** `null` if the leader does not have the entry. */
+		whyCommitted(leader, { index, term }) {
+			return this.#session.whyCommittedAt(this.#seq, leader, index, term);
+		}
+		/** Moves past an event. What the event erases is asked for first, because the engine is slow to go back. */
+		apply({ seq, event }) {
+			this.#seq = seq;
+			this.failureOfDisk = DISK_FAILURES[event.type] ?? this.failureOfDisk;
+			switch (event.type) {
+				case "Partitioned":
+				case "Healed":
+					this.lastGroups = this.groups;
+					this.groups = event.type === "Healed" ? [] : event.groups;
+					this.#sides = null;
+					break;
+				case "ClientsAdded":
+					this.#sides = null;
+					break;
+				case "Crashed":
+				case "PoweredOff":
+				case "Restarted":
+				case "Wiped":
+				case "BackupRestored":
+				case "BeganWith":
+					this.#forget(event.server);
+					this.#sides = null;
+					break;
+				case "Noted": {
+					const { note, server } = event;
+					if (note.type === "Became" || note.type === "VoteCounted") this.#forget(server);
+					if (note.type === "ConfigurationChanged") this.#sides = null;
+					if (note.type === "Truncated") this.removed = entriesAt(this.#session, seq, server, note.from, note.through);
+					break;
+				}
+			}
+			this.#seq = seq + 1;
+		}
+		#forget(id) {
+			this.previous = this.server(id);
+			this.#servers[id - 1] = null;
+		}
+	};
+	// www/explain/steps/expiry.ts
+	/** `cluster` is the state just after the event. */
+	function endsClaim(event, claim, cluster) {
+		if (claim.type === "apart") return event.type === "Healed" || event.type === "Partitioned" || event.type === "LinkCut" && claim.names.length === 0;
+		if (claim.type === "client") return (event.type === "Invoked" || event.type === "Returned") && claim.names.includes(clientName(event.client));
+		return "server" in event && claim.names.includes(serverName(event.server)) && endsServerClaim(event, claim, cluster);
+	}
+	function endsServerClaim(event, claim, cluster) {
+		const stops = event.type === "Crashed" || event.type === "PoweredOff";
+		const note = event.type === "Noted" ? event.note : null;
+		const append = event.type === "Written" ? event.write.append : null;
+		switch (claim.type) {
+			case "process":
+				if (claim.is === "down") return event.type === "Restarted";
+				return stops || event.type === (claim.is === "up" ? "Paused" : "Resumed");
+			case "role": return stops || note?.type === "Became" && note.role !== claim.is;
+			case "term": return note?.type === "Became" && cluster.server(event.server).term !== claim.term;
+			case "votedFor": return stops || note?.type === "Became" || note?.type === "LeaderKnown";
+			case "entry":
+				if (note?.type === "Truncated") return note.from <= claim.index;
+				if (event.type === "Written") return (event.write.snapshot?.lastIndex ?? 0) >= claim.index;
+				if (event.type === "Committed") return claim.is === "open" && event.through >= claim.index;
+				return claim.is === "committed" && event.type === "Restarted";
+			case "lacks": return event.type === "Restored" || append !== null && append.first + append.entries.length > claim.index;
+			case "sameLogs": return append !== null;
+			default: return false;
+		}
+	}
+	// www/explain/steps/loads.ts
+	var Loads = class {
+		#script;
+		/** The number of commands whose time has come. */
+		#passed = 0;
+		/** For each client with a load: how many single operations it has not begun yet. */
+		#waiting = /* @__PURE__ */ new Map();
+		constructor({ script }) {
+			this.#script = script;
+		}
+		/** Whether the request that this client begins now belongs to a load. Must be asked once for each request, in the order of time. */
+		claims(client, atUs) {
+			this.#passTo(atUs);
+			const waiting = this.#waiting.get(client);
+			if (waiting) this.#waiting.set(client, waiting - 1);
+			return waiting === 0;
+		}
+		#passTo(atUs) {
+			for (let next = this.#script[this.#passed]; next && next.atUs <= atUs; next = this.#script[++this.#passed]) {
+				const { command } = next;
+				if (!("client" in command)) continue;
+				const waiting = this.#waiting.get(command.client);
+				if (command.type === "stopLoad") this.#waiting.delete(command.client);
+				else if (command.type === "load") this.#waiting.set(command.client, waiting ?? 0);
+				else if (waiting !== void 0) this.#waiting.set(command.client, waiting + 1);
+			}
+		}
+	};
+	// www/explain/steps/script.ts
+	var Script = class {
+		/** Whether the scenario has no end. A command of the reader removes the end. */
+		isOpen;
+		/** The time of the last command. */
+		lastUs;
+		#times;
+		#scenario;
+		constructor(scenario) {
+			this.#scenario = scenario;
+			const times = scenario.script.map(({ latestUs }) => latestUs);
+			this.isOpen = scenario.script.at(-1)?.command.type !== "end";
+			this.lastUs = Math.max(0, ...times);
+			this.#times = new Set(times);
+		}
+		/** The settings that are in force at a time. */
+		settingsAt(atUs) {
+			return timedSettings(this.#scenario).flatMap((one) => one.atUs <= atUs ? [one.setting] : []);
+		}
+		/** Whether the reader may have given a command at this time. Then the story must answer it, whatever it has just said. */
+		isByHand(atUs) {
+			return this.isOpen && this.#times.has(atUs);
+		}
+	};
+	// www/explain/steps/narration.ts
+	/** Events of one kind belong to one step if no more time than this passes between the first and the last of them. */
+	var TOGETHER_US = 5e3;
+	/** Between two steps there is at least this much time. Otherwise the second one is left out, or becomes the aside of the first. */
+	var SHORTEST_US = 50;
+	/** A caption shows the entries that were removed at most this long before it. */
+	var RECENT_US = 15e4;
+	/** The reader has five seconds for a step, and reads 200 words a minute. */
+	var MOST_WORDS = 16;
+	/** The number of words that a reader has to read. In scripts without spaces, a word has about two characters; in Thai and its neighbours, five. */
+	var wordCount = (text) => text.replace(/[\p{sc=Han}\p{sc=Hira}\p{sc=Kana}]{1,2}|[\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Mymr}]{1,5}/gu, " $& ").split(/\s+/).filter(Boolean).length;
+	/** S2 comes before S10. */
+	var byName = (a, b) => a.length - b.length || (a < b ? -1 : 1);
+	var fits = (text, aside) => wordCount(`${text} ${aside}`) <= MOST_WORDS;
+	/** Steps of these kinds are told rather than others of the same moment. */
+	var TURNING_POINTS = /* @__PURE__ */ new Set([
+		"elected",
+		"committed",
+		"violation",
+		"violating",
+		"stalemate"
+	]);
+	var CHANGES = /* @__PURE__ */ new Set([
+		"Crashed",
+		"PoweredOff",
+		"Restarted",
+		"Paused",
+		"Resumed",
+		"Partitioned",
+		"Healed",
+		"LinkCut",
+		"LinkMended",
+		"SettingChanged"
+	]);
+	var Narration = class {
+		cluster;
+		loads;
+		script;
+		lookup;
+		steps = [];
+		/** The setting that an event has changed. */
+		changedSetting;
+		flights = [];
+		/** The entries that servers have removed since the last caption. */
+		removals = [];
+		/** When the latest incident happened. */
+		incidentUs = -1;
+		/** How often servers, the network or the settings have been changed from outside. */
+		changes = 0;
+		/** Whether the story has said that no leader lasts. Until the next change, the comings and goings of leaders are no news then. */
+		isRestless = false;
+		/** Whether there has been a leader before. */
+		hadLeader = false;
+		#told = /* @__PURE__ */ new Set();
+		/** The messages in flight that a step is about. */
+		#inFlight = /* @__PURE__ */ new Map();
+		constructor(lookup, session) {
+			this.cluster = new Cluster(session);
+			this.changedSetting = (seq) => session.changedSetting(seq);
+			this.lookup = lookup;
+			this.loads = new Loads(lookup.scenario());
+			this.script = new Script(lookup.scenario());
+		}
+		/** Adds a step, or adds these names to the last step if that has the same topic. */
+		tell({ seq, atUs }, kind, names, say, { topic, once, withinUs = TOGETHER_US } = {}) {
+			if (kind === "incident") this.incidentUs = atUs;
+			const previous = this.steps.at(-1);
+			const last = previous && previous.atUs < atUs && this.script.isByHand(atUs) ? void 0 : previous;
+			if (last?.kind === "caption") {
+				const silentUs = TURNING_POINTS.has(kind) ? 49 : TOGETHER_US;
+				if (atUs - last.atUs <= silentUs) return;
+			}
+			const joins = last !== void 0 && topic !== void 0 && last.topic === topic && atUs - last.beganUs <= withinUs && !names.some((name) => last.names.includes(name));
+			if (once !== void 0 && !this.isNew(once) && !joins) return;
+			const all = joins ? [...last.names, ...names].sort(byName) : names;
+			const { text, subject, aside: more = null, claims = [] } = say(all);
+			const step = {
+				seq,
+				atUs,
+				untilUs: atUs,
+				kind,
+				text,
+				subject,
+				aside: more !== null && fits(text, more) ? more : null,
+				claims,
+				names: all,
+				topic,
+				beganUs: joins ? last.beganUs : atUs
+			};
+			const isSameMoment = last !== void 0 && atUs - last.atUs < (this.script.isByHand(last.atUs) ? 1 : SHORTEST_US);
+			const told = isSameMoment && !joins ? asOneStep(last, step) : step;
+			if (told === last) return;
+			if (joins || isSameMoment) this.steps.pop();
+			const before = this.steps.at(-1);
+			if (before) before.untilUs = atUs;
+			this.steps.push(told);
+		}
+		/** Adds a caption of the author. It replaces what the story would say about the same moment. */
+		caption({ seq, atUs }, text) {
+			const last = this.steps.at(-1);
+			if (last && last.kind !== "caption" && atUs - last.atUs <= TOGETHER_US) this.steps.pop();
+			const removed = this.removals.splice(0).flatMap((one) => atUs - one.atUs <= RECENT_US ? one.claim : []);
+			const claims = removed.length > 0 ? [...removed, mentions(...this.cluster.servers.map(({ name }) => name))] : [];
+			const before = this.steps.at(-1);
+			if (before) before.untilUs = atUs;
+			const draft = {
+				aside: null,
+				claims,
+				names: [],
+				topic: void 0,
+				beganUs: atUs
+			};
+			this.steps.push({
+				seq,
+				atUs,
+				untilUs: atUs,
+				kind: "caption",
+				text,
+				...draft
+			});
+		}
+		/** Whether this is asked for the first time. */
+		isNew(what) {
+			const isNew = !this.#told.has(what);
+			this.#told.add(what);
+			return isNew;
+		}
+		/** Whether `isNew` has been asked for this. */
+		hasTold(what) {
+			return this.#told.has(what);
+		}
+		/** Records that a step is about this message, so that the reader should see it travel. */
+		watch(atUs, { message, arrivesUs }) {
+			const flight = {
+				sentUs: atUs,
+				arrivesUs
+			};
+			this.#inFlight.set(message, flight);
+			this.flights.push(flight);
+		}
+		/** The message that led to an event. */
+		packetOf({ cause }) {
+			return packetOf(cause, this.lookup);
+		}
+		/** The other events of the same moment, after this one. */
+		*rest({ seq, atUs }) {
+			for (let next = seq + 1;; next++) {
+				const event = this.lookup.event(next);
+				if (event?.atUs !== atUs) return;
+				yield event.event;
+			}
+		}
+		/** Follows the run. Must see every event before the steps about it are told. */
+		apply(traceEvent) {
+			this.cluster.apply(traceEvent);
+			const { event, atUs } = traceEvent;
+			for (const step of this.steps.slice(-2)) if (step.expiresUs === void 0 && step.atUs < atUs && step.claims.some((claim) => endsClaim(event, claim, this.cluster))) step.expiresUs = atUs;
+			if (CHANGES.has(event.type)) {
+				this.changes += 1;
+				this.isRestless = false;
+			}
+			if (event.type !== "Delivered" && event.type !== "Lost" && event.type !== "Held") return;
+			const flight = this.#inFlight.get(event.message);
+			if (flight) flight.arrivesUs = atUs;
+			this.#inFlight.delete(event.message);
+		}
+	};
+	/** Tells two steps of one moment as one. If the second cannot be the aside of the first, returns the one that matters more. */
+	function asOneStep(last, next) {
+		const { kind, subject, text, seq, atUs } = next;
+		const aside = subject && subject.name === last.subject?.name ? subject.withPronoun : text;
+		const isViolation = kind === "violation" && last.kind !== "violation" && last.kind !== "violating";
+		if (fits(last.text, aside) && (last.aside === null || isViolation && last.kind !== "answered")) {
+			const later = atUs > last.atUs && {
+				seq,
+				atUs,
+				untilUs: atUs
+			};
+			const claims = [...overtaken(last.claims, next.claims), ...next.claims];
+			const { expiresUs: _, ...earlier } = last;
+			return {
+				...earlier,
+				...later,
+				aside,
+				claims,
+				kind: isViolation ? "violating" : last.kind
+			};
+		}
+		return TURNING_POINTS.has(kind) && !TURNING_POINTS.has(last.kind) ? next : last;
+	}
+	/** The earlier claims of one moment. The picture shows only the later state of a server or client, so the earlier one is merely mentioned. */
+	function overtaken(earlier, later) {
+		const changed = subjectsOf$1(later.filter(({ type }) => type !== "mentions"));
+		return earlier.map((claim) => claim.type !== "removed" && claim.names.some((name) => changed.includes(name)) ? {
+			type: "mentions",
+			names: claim.names
+		} : claim);
+	}
+	// www/explain/commit-reasons.ts
+	function committedSentence(reason, leader, entries, onDisk) {
+		const committed = `${list(entries)} ${verb(entries, "is", "are")} committed`;
+		switch (reason) {
+			case "majority": return `${committed}: a majority has ${verb(entries, "it", "them")} on disk.`;
+			case "laterEntry": return `${committed}: an entry of the leader’s own term reached a majority.`;
+			case "earlierTermCounted": return `${leader} commits ${list(entries)} without an entry of its own term.`;
+			case "tooFewCopies": return `${leader} commits ${list(entries)} with ${shareOf(onDisk)} copies on disk.`;
+		}
+	}
+	// www/explain/steps/operations.ts
+	/** Requests that follow each other this quickly are one stream. */
+	var STREAM_US = 15e4;
+	/** If an entry is not committed after this time, something prevents it. */
+	var STUCK_US = 12e4;
+	/** An answer that takes longer than this is worth telling. */
+	var LATE_US = 3e5;
+	/** What an operation does, after "to": `write x=1`. */
+	function wish(operation) {
+		const { key } = operation;
+		if (isRead(operation)) return `read ${key}`;
+		const value = writtenValue(operation);
+		return value === null ? `delete ${key}` : `write ${key}=${value}`;
+	}
+	var Operations = class {
+		#story;
+		#requests = /* @__PURE__ */ new Map();
+		/** The last request of each client. */
+		#last = /* @__PURE__ */ new Map();
+		/** The latest confirmed write of each key. */
+		#confirmed = /* @__PURE__ */ new Map();
+		#open = [];
+		/** The write that is told in detail. */
+		#example = null;
+		#exampleEntry = null;
+		constructor(story) {
+			this.#story = story;
+		}
+		read(traceEvent) {
+			const { event } = traceEvent;
+			if (event.type === "Invoked") this.#invoked(traceEvent, event);
+			else if (event.type === "Queued") this.#queued(traceEvent, event);
+			else if (event.type === "Sent") this.#sent(traceEvent, event);
+			else if (event.type === "Written") this.#appended(traceEvent, event);
+			else if (event.type === "Synced") this.#synced(traceEvent);
+			else if (event.type === "Committed") this.#committed(traceEvent, event);
+			else if (event.type === "Returned") this.#returned(traceEvent, event);
+			const stuck = this.#open.find((entry) => !entry.isStuck && traceEvent.atUs - entry.atUs > STUCK_US);
+			if (stuck) this.#stuck(traceEvent, stuck);
+		}
+		#invoked({ seq, atUs }, { client, op, operation }) {
+			const last = this.#last.get(client);
+			const isOfLoad = this.#story.loads.claims(clientName(client), atUs);
+			const isQuick = (isOfLoad || !this.#story.script.isOpen) && last !== void 0 && atUs - last.atUs <= STREAM_US && isRead(last.operation) === isRead(operation);
+			const followsIncident = last?.isOfLoad === true && last.atUs < this.#story.incidentUs;
+			const request = {
+				client: clientName(client),
+				operation,
+				atUs,
+				seq,
+				isOfLoad,
+				isRepetition: isQuick || isOfLoad && !followsIncident,
+				confirmed: this.#confirmed.get(operation.key) ?? null,
+				asked: [],
+				isCommitted: false,
+				doneSeq: null,
+				staleCause: null
+			};
+			this.#requests.set(op, request);
+			this.#last.set(client, request);
+			if (!isRead(operation) && !isOfLoad) this.#example ??= request;
+		}
+		#queued(traceEvent, { client, operation }) {
+			if (!this.#story.script.isByHand(traceEvent.atUs)) return;
+			const name = clientName(client);
+			this.#story.tell(traceEvent, "requested", [], () => ({
+				text: `${name} will ${wish(operation)} after its earlier request.`,
+				claims: [mentions(name)]
+			}));
+		}
+		#sent(traceEvent, event) {
+			const { packet } = event;
+			if (packet.type === "Request" || packet.type === "Query") {
+				const request = this.#requests.get(packet.op);
+				if (request) this.#asked(traceEvent, event, request, serverName(packet.to));
+			} else if (packet.type === "Response") {
+				const request = this.#requests.get(packet.op);
+				if (!request || request.isRepetition) return;
+				this.#story.watch(traceEvent.atUs, event);
+				request.staleCause = this.#staleCause(traceEvent, serverName(packet.from));
+			} else if (packet.type === "Forwarded" && "op" in packet.packet) {
+				const request = this.#requests.get(packet.packet.op);
+				if (request && !request.isRepetition) this.#story.watch(traceEvent.atUs, event);
+			} else if (packet.type === "Raft" && this.#isAboutOpenEntry(packet.message)) this.#story.watch(traceEvent.atUs, event);
+		}
+		#staleCause(response, server) {
+			const query = this.#story.packetOf(response);
+			if (query?.type !== "Query") return null;
+			const { servers, groups } = this.#story.cluster;
+			const standing = servers.map(({ name, isUp, role, term }) => ({
+				id: name,
+				up: isUp,
+				role,
+				term
+			}));
+			return staleCause(server, query.mode, {
+				servers: standing,
+				groups
+			}, (ids) => isMajority(this.#story.cluster.count(ids, server)));
+		}
+		/** Whether a message carries or acknowledges the entry of a told write for the first time. */
+		#isAboutOpenEntry({ from, to, body }) {
+			const carries = (index) => body.type === "AppendEntries" ? body.prevLogIndex < index && index <= body.prevLogIndex + body.entries.length : body.type === "AppendEntriesReply" && body.success && body.index >= index;
+			return this.#open.some(({ index, term }) => carries(index) && this.#story.isNew(`${from} ${to} ${index} ${term}`));
+		}
+		#asked(traceEvent, event, request, server) {
+			const { client, operation, asked } = request;
+			const isAgain = asked.length > 0;
+			const givesUp = (next) => next.type === "Returned" && clientName(next.client) === client;
+			if (request.isRepetition) this.#stream(traceEvent, client);
+			else if ([...this.#story.rest(traceEvent)].some(givesUp)) return;
+			else if (isAgain) this.#askedAgain(traceEvent, event, request, server);
+			else {
+				this.#story.watch(traceEvent.atUs, event);
+				const isStale = operation.type === "Read" && operation.mode === "stale";
+				const asks = sentence$1([client], `asks ${server} to ${wish(operation)}.`);
+				const before = this.#story.steps.at(-1);
+				const say = (names) => {
+					const claims = [
+						...names.length > 1 ? before?.claims ?? [] : [],
+						waits(client),
+						mentions(server)
+					];
+					if (names.length > 2) return {
+						text: `${list(names)} send requests.`,
+						claims
+					};
+					if (names.length > 1 && before) return {
+						text: before.text,
+						aside: asks.text,
+						claims
+					};
+					return {
+						...asks,
+						aside: isStale ? "Any server may answer, even with a stale value." : null,
+						claims
+					};
+				};
+				const kind = isRead(operation) ? "readRequested" : "requested";
+				this.#story.tell(traceEvent, kind, [client], say, { topic: "requested" });
+			}
+			asked.push(server);
+		}
+		#stream(traceEvent, client) {
+			if (traceEvent.atUs === this.#story.incidentUs) return;
+			const say = (names) => ({
+				...sentence$1(names, `${verb(names, "sends", "send")} one request after another.`),
+				claims: [mentions(...names)]
+			});
+			this.#story.tell(traceEvent, "requested", [client], say, {
+				topic: "stream",
+				once: `stream ${client}`
+			});
+		}
+		/** A client tries one server after another. The story is about its request: that it has to wait, and that it finds a leader. */
+		#askedAgain(traceEvent, event, request, server) {
+			const { cluster, isRestless } = this.#story;
+			const { client, operation, asked, seq } = request;
+			const leaders = cluster.reachedBy(client).filter(({ role, name }) => cluster.isRaft ? role === "leader" : name === "S1").map(({ name }) => name);
+			const hasIt = server === asked.at(-1) || this.#open.some((entry) => entry.request === request && serverName(entry.leader) === server);
+			const tell = (once, predicate, ...others) => {
+				if (!this.#story.isNew(`${seq} ${once}`)) return;
+				this.#story.watch(traceEvent.atUs, event);
+				const claims = [waits(client), mentions(...others)];
+				this.#story.tell(traceEvent, "requested", [client], () => ({
+					...sentence$1([client], predicate),
+					claims
+				}));
+			};
+			const boss = cluster.isRaft ? "leader" : "coordinator";
+			if (leaders.length === 0) tell("waits", `finds no ${boss}, so it cannot ${wish(operation)} yet.`);
+			else if (leaders.includes(server) && !hasIt && !isRestless) tell(server, `finds the ${boss} ${server}, and asks it to ${wish(operation)}.`, server);
+		}
+		/** A server has written something. If it is a leader and a request led to it, that is the entry of the request. */
+		#appended(traceEvent, { server: id, write: { append } }) {
+			if (append === null) return;
+			const leader = this.#story.cluster.server(id);
+			const arrived = leader.role === "leader" ? this.#story.packetOf(traceEvent) : null;
+			const packet = arrived?.type === "Forwarded" ? arrived.packet : arrived;
+			const request = packet?.type === "Request" ? this.#requests.get(packet.op) : void 0;
+			if (!request || request.isRepetition || request.isCommitted || isRead(request.operation)) return;
+			const index = append.first + append.entries.length - 1;
+			const { atUs } = traceEvent;
+			const entry = {
+				request,
+				leader: id,
+				index,
+				term: leader.term,
+				atUs,
+				isStuck: false
+			};
+			this.#open.push(entry);
+			const isExample = request === this.#example && this.#exampleEntry === null;
+			if (isExample) this.#exampleEntry = entry;
+			else if (!this.#story.script.isByHand(request.atUs) || !this.#story.isNew(`${request.seq} appended by ${id}`)) return;
+			const label = operationLabel(request.operation);
+			this.#story.tell(traceEvent, "appended", [leader.name], () => ({
+				...sentence$1([leader.name], isExample ? `adds ${label} to its log and sends it out.` : `waits for a majority to confirm ${label}.`),
+				aside: isExample ? "It is not committed yet." : null,
+				claims: [{
+					type: "entry",
+					names: [leader.name],
+					index,
+					is: "open"
+				}]
+			}));
+		}
+		/** Tells the example when a majority has it on disk. */
+		#synced(traceEvent) {
+			const entry = this.#exampleEntry;
+			if (entry === null || !this.#open.includes(entry) || this.#story.hasTold("written")) return;
+			const { cluster } = this.#story;
+			const { index, request } = entry;
+			const leader = serverName(entry.leader);
+			const { holders, onDisk } = cluster.copies(entry);
+			const others = holders.filter((name) => name !== leader);
+			const isStored = isMajority(cluster.count(onDisk));
+			if (others.length === 0 || !isStored || !this.#story.isNew("written")) return;
+			this.#story.tell(traceEvent, "written", others, () => ({
+				...sentence$1(others, `${verb(others, "has", "have")} ${operationLabel(request.operation)} too.`),
+				aside: `${leader} waits until a majority has answered.`,
+				claims: [{
+					type: "entry",
+					names: holders,
+					index,
+					is: "present"
+				}, mentions(leader)]
+			}));
+		}
+		#committed(traceEvent, { server: id, through }) {
+			const { cluster } = this.#story;
+			const server = cluster.server(id);
+			if (server.role !== "leader") {
+				this.#learned(traceEvent, id, through);
+				return;
+			}
+			const done = this.#open.filter((entry) => entry.index <= through && cluster.whyCommitted(id, entry) !== null);
+			const last = done.at(-1);
+			if (last === void 0) return;
+			const requests = new Set(done.map(({ request }) => request));
+			for (const request of requests) request.isCommitted = true;
+			this.#open = this.#open.filter(({ request }) => !requests.has(request));
+			const names = done.map(({ request }) => operationLabel(request.operation));
+			const answers = [...this.#story.rest(traceEvent)].flatMap((event) => event.type === "Sent" && event.packet.type === "Response" ? [clientName(event.packet.to)] : []);
+			const claims = done.flatMap(({ index, term }) => [{
+				type: "entry",
+				names: [server.name],
+				index,
+				is: "committed"
+			}, {
+				type: "entry",
+				names: cluster.copies({
+					index,
+					term
+				}).holders,
+				index,
+				is: "present"
+			}]);
+			const before = this.#story.steps.at(-1)?.claims ?? [];
+			const reason = done.map((entry) => cluster.whyCommitted(id, entry)).findLast((one) => one !== "majority") ?? "majority";
+			const copies = cluster.count(cluster.copies(last).onDisk, server.name);
+			let aside = answers.length > 0 ? `${server.name} has answered ${list(answers)}.` : null;
+			if (reason === "earlierTermCounted") aside = "A rule is off.";
+			if (reason === "tooFewCopies") aside = cluster.failureOfDisk ?? (cluster.knowsAll ? "A rule is off." : null);
+			const say = (all) => ({
+				text: committedSentence(reason, server.name, all, copies),
+				aside,
+				claims: [
+					...all.length > names.length ? before : [],
+					...claims,
+					mentions(...answers)
+				]
+			});
+			this.#story.tell(traceEvent, "committed", names, say, { topic: `committed ${reason}` });
+		}
+		/** Tells when all servers know that the example is committed. */
+		#learned(traceEvent, id, through) {
+			const entry = this.#exampleEntry;
+			if (entry === null || this.#open.includes(entry) || through < entry.index) return;
+			if (!this.#story.isNew(`${id} has learned ${this.#story.changes}`)) return;
+			const { servers } = this.#story.cluster;
+			const { informed } = this.#story.cluster.copies(entry);
+			if (informed.length < servers.length) return;
+			this.#story.tell(traceEvent, "learned", [], () => ({
+				text: `All ${inWords(servers.length)} servers know that ${operationLabel(entry.request.operation)} is committed.`,
+				aside: "The leader’s next message told the others.",
+				claims: [{
+					type: "entry",
+					names: informed,
+					index: entry.index,
+					is: "committed"
+				}]
+			}), { once: "learned" });
+		}
+		/** Tells why an entry is not committed. */
+		#stuck(traceEvent, entry) {
+			entry.isStuck = true;
+			const { cluster } = this.#story;
+			const { name, isUp, role, term } = cluster.server(entry.leader);
+			if (!isUp || role !== "leader" || term !== entry.term) return;
+			const { index } = entry;
+			const holders = cluster.copies(entry).onDisk;
+			const sets = cluster.count(holders, name);
+			const before = this.#story.steps.at(-1)?.claims ?? [];
+			this.#story.tell(traceEvent, "written", [operationLabel(entry.request.operation)], (names) => ({
+				text: `${name} cannot commit ${list(names)}.`,
+				aside: isMajority(sets) ? "It has not heard from a majority." : `${verb(names, "It is", "They are")} on only ${shareOf(sets)} disks.`,
+				claims: [
+					...names.length > 1 ? before : [],
+					{
+						type: "entry",
+						names: [name],
+						index,
+						is: "open"
+					},
+					{
+						type: "entry",
+						names: holders,
+						index,
+						is: "present"
+					}
+				]
+			}), { topic: `${name} is stuck` });
+		}
+		#returned(traceEvent, { op, outcome }) {
+			const request = this.#requests.get(op);
+			if (!request) return;
+			const { client, operation, isRepetition, atUs } = request;
+			const isWrite = !isRead(operation);
+			if (!isWrite) this.#requests.delete(op);
+			else if (outcome.type === "Ok") {
+				request.doneSeq = traceEvent.seq;
+				this.#confirmed.set(operation.key, request);
+			}
+			const isLate = traceEvent.atUs - atUs > LATE_US;
+			const isUsual = isWrite && outcome.type === "Ok" && request !== this.#example && !isLate;
+			if (isRepetition || isUsual && operation.type !== "LeaderWrite") return;
+			const goesOn = [...this.#story.rest(traceEvent)].some((next) => next.type === "Invoked" && clientName(next.client) === client);
+			const { claims = [], ...words } = this.#aboutAnswer(request, outcome, goesOn);
+			const result = goesOn ? mentions(client) : {
+				type: "client",
+				names: [client],
+				is: RESULTS[outcome.type]
+			};
+			this.#story.tell(traceEvent, "answered", [client], () => ({
+				...words,
+				claims: [result, ...claims]
+			}));
+		}
+		/** If the client goes on at once, the picture no longer shows what it had asked for. So the sentence does not name that. */
+		#aboutAnswer(request, outcome, goesOn) {
+			const { client, operation } = request;
+			const isUnseen = goesOn && !isRead(operation);
+			if (outcome.type === "Failed") return sentence$1([client], `learns that ${isUnseen ? "its write has failed" : `it could not ${wish(operation)}`}.`);
+			if (outcome.type === "Unknown") return {
+				...sentence$1([client], "stops waiting for an answer."),
+				aside: isRead(operation) ? null : `It cannot know whether ${isUnseen ? "its change" : operationLabel(operation)} will be written.`
+			};
+			if (isRead(operation)) return this.#aboutRead(request, outcome);
+			return {
+				...sentence$1([client], `has its answer: ${writtenValue(operation) === null ? `${operation.key} is deleted` : `${operationLabel(operation)} is written`}.`),
+				aside: operation.type === "LeaderWrite" ? "It did not wait for a majority." : null
+			};
+		}
+		/** The result of a read. `tag` is the write whose value it returned. */
+		#aboutRead(request, { value, tag }) {
+			const { client, operation, confirmed, asked, staleCause: cause } = request;
+			const [{ key }, server = ""] = [operation, asked.at(-1)];
+			const source = tag === null ? void 0 : this.#requests.get(tag);
+			const mode = operation.type === "Read" ? operation.mode : null;
+			const claims = [{
+				type: "value",
+				names: [server],
+				key
+			}];
+			if (mode === "lease") claims.push({
+				type: "lease",
+				names: [server]
+			});
+			const isOld = tag === null || (source?.doneSeq ?? Number.POSITIVE_INFINITY) < (confirmed?.seq ?? 0);
+			const current = confirmed && isOld ? writtenValue(confirmed.operation) : value;
+			if (confirmed && current !== value) {
+				const knowers = mentions(confirmed.client, ...confirmed.asked.slice(-1));
+				return {
+					...staleSentence({
+						client,
+						server,
+						key,
+						value,
+						current,
+						cause
+					}),
+					claims: [...claims, knowers]
+				};
+			}
+			const isAlone = mode !== null && mode !== "read-index";
+			return {
+				...sentence$1([client], `reads ${key} and ${value === null ? "finds no value" : `gets ${value}`}.`),
+				aside: isAlone ? `${server} has answered without asking the others.` : null,
+				claims
+			};
+		}
+	};
+	var RESULTS = {
+		Ok: "ok",
+		Failed: "failed",
+		Unknown: "unknown"
+	};
+	var waits = (client) => ({
+		type: "client",
+		names: [client],
+		is: "waiting"
+	});
+	// www/explain/steps/transactions.ts
+	var Transactions = class {
+		#story;
+		/** What each transaction changes, by its name. */
+		#changes = /* @__PURE__ */ new Map();
+		constructor(story) {
+			this.#story = story;
+		}
+		read(traceEvent) {
+			const { event, atUs } = traceEvent;
+			if (event.type === "TwoPhaseNoted") this.#note(traceEvent, serverName(event.server), event.note);
+			if (event.type !== "Sent" || event.packet.type !== "TwoPhase") return;
+			const { from, to, transaction, body } = event.packet.message;
+			const name = transactionName(transaction);
+			const isNew = this.#story.isNew(`${name} ${from} ${to} ${body.type}`);
+			if (isNew) this.#story.watch(atUs, event);
+			if (!isNew || body.type !== "Vote") return;
+			const key = this.#changes.get(name)?.key;
+			const isYes = body.refused === null;
+			this.#story.tell(traceEvent, isYes ? "votesGranted" : "refused", [serverName(from)], (names) => ({
+				...sentence$1(names, `${verb(names, "votes", "vote")} ${isYes ? "yes" : "no"}.`),
+				aside: isYes ? `Until the decision, ${key} is locked.` : null,
+				claims: [mentions(...names)]
+			}), { topic: `${name} ${isYes}` });
+		}
+		#note(traceEvent, server, note) {
+			const name = transactionName(note.transaction);
+			if (note.type === "Began") this.#changes.set(name, note.change);
+			const change = this.#changes.get(name);
+			if (change === void 0) return;
+			const story = this.#story;
+			const what = changeText(change);
+			switch (note.type) {
+				case "Began":
+					story.tell(traceEvent, "votesRequested", [server], () => ({
+						...sentence$1([server], `asks every server to vote on ${what}.`),
+						aside: "A single no stops it."
+					}));
+					break;
+				case "GaveUp":
+					story.tell(traceEvent, "refused", [server], () => ({
+						...sentence$1([server], `aborts ${what}.`),
+						aside: whyAborted(note.because)
+					}));
+					break;
+				case "AcknowledgementCounted":
+					if (serverName(note.from) === server) story.tell(traceEvent, "committed", [server], () => ({ text: `All have voted yes, so ${server} commits ${what} and tells the others.` }));
+					break;
+				case "Blocked":
+					story.tell(traceEvent, "incident", [server], (names) => ({
+						...sentence$1(names, `${verb(names, "is blocked: it has", "are blocked: they have")} no decision on ${what}.`),
+						aside: `${change.key} stays locked.`,
+						claims: [mentions(...names)]
+					}), {
+						topic: `blocked ${name}`,
+						once: `blocked ${name} ${server}`
+					});
+					break;
+				case "ReadWaits": story.tell(traceEvent, "incident", [server], () => ({ text: `A read of ${note.key} has to wait: ${note.key} is locked.` }), { once: `${name} delays a read` });
+			}
+		}
+	};
+	function whyAborted(because) {
+		if (because.type === "VotedNo") return `${serverName(because.by)} has voted no.`;
+		return because.type === "TimeIsUp" ? "Some votes are missing." : "Its disk has no decision.";
+	}
+	// www/explain/steps.ts
+	/** Reads a run and tells its story so far. When more of the run is known, it reads on. After a command, another teller is needed. */
+	var StoryTeller = class {
+		#run;
+		#trace;
+		#narration;
+		#tellers;
+		/** The next event to read. */
+		seq;
+		/** Until when the run has been read. */
+		knownUs;
+		/** When a log, a commit index, a role or a client changed last. */
+		changedUs = 0;
+		/** Without a frame, the story begins with the run. */
+		constructor(run, from, omitsClients = false) {
+			this.#run = run;
+			this.#trace = new TraceReader(run, 128);
+			this.#narration = new Narration(this.#trace, run);
+			this.seq = from?.seq ?? 0;
+			this.knownUs = from?.atUs ?? 0;
+			if (from) this.#resume(from);
+			this.#tellers = [
+				Mishaps,
+				Incidents,
+				Elections,
+				...omitsClients ? [] : [Operations],
+				Transactions
+			].map((Teller) => new Teller(this.#narration));
+		}
+		get steps() {
+			return this.#narration.steps;
+		}
+		get flights() {
+			return this.#narration.flights.filter(({ sentUs, arrivesUs }) => arrivesUs > sentUs);
+		}
+		/** The time of the scenario's last command. */
+		get commandedUs() {
+			return this.#narration.script.lastUs;
+		}
+		/** Reads on until a time that has been simulated. It stops earlier at the first moment that begins after `mostEvents`. */
+		readOn(untilUs, mostEvents = Number.POSITIVE_INFINITY) {
+			const marks = this.#run.violationMarks(this.knownUs, untilUs);
+			const violated = new Map(marks.flatMap(({ seq, property }) => property ? [[seq, property]] : []));
+			const last = this.seq + mostEvents;
+			let event = this.#trace.event(this.seq);
+			while (event !== null && event.atUs <= untilUs && (this.seq < last || event.atUs === this.knownUs)) {
+				this.#read(event, violated.get(event.seq));
+				this.knownUs = event.atUs;
+				this.seq += 1;
+				event = this.#trace.event(this.seq);
+			}
+			if (event === null || event.atUs > untilUs) this.knownUs = Math.max(this.knownUs, untilUs);
+			const step = this.#narration.steps.at(-1);
+			if (step) step.untilUs = Math.max(step.atUs, this.knownUs);
+		}
+		#resume(frame) {
+			const { cluster } = this.#narration;
+			cluster.knowsAll = false;
+			cluster.groups = frame.groups ?? [];
+			this.#narration.hadLeader = frame.servers.some(({ lastIndex }) => lastIndex > 0);
+			this.#narration.isNew("heartbeats");
+			this.#narration.tell({
+				seq: frame.seq - 1,
+				atUs: frame.atUs
+			}, "start", [], () => outcome$1(frame));
+		}
+		#read(event, violated) {
+			this.#narration.apply(event);
+			if (isChange(event.event)) this.changedUs = event.atUs;
+			if (event.event.type === "Began") this.#begin(event);
+			for (const teller of this.#tellers) teller.read(event);
+			if (event.event.type === "Said" && event.event.text !== "") this.#narration.caption(event, event.event.text);
+			if (violated !== void 0) this.#narration.tell(event, "violation", [], () => ({ text: violated === "Linearizability" ? "What the clients saw is no longer linearizable." : `This violates ${withSpaces(violated)}.` }));
+		}
+		#begin(event) {
+			const { servers, isRaft } = this.#narration.cluster;
+			const names = `${inWords(servers.length)} server${servers.length === 1 ? "" : "s"}`;
+			const { lookup } = this.#narration;
+			const waiting = lookup.scenario().script.some(({ latestUs, command }) => latestUs === 0 && command.type === "timeout") ? "Each has an election timer." : "Each waits for a random time.";
+			this.#narration.tell(event, "start", [], () => ({
+				text: `${capitalized(names)} start${servers.length === 1 ? "s" : ""}${isRaft ? " without a leader" : ""}.`,
+				aside: isRaft ? waiting : "S1 coordinates all writes."
+			}));
+		}
+	};
+	var isChange = (event) => event.type === "Committed" || event.type === "Returned" || event.type === "Noted" && event.note.type === "Became" || event.type === "Written" && event.write.append !== null;
+	// www/state/pace.ts
+	/** Silent reading: 200 words a minute. */
+	var S_PER_WORD = 60 / 200;
+	/** How long a step lasts, in seconds. */
+	var SHORTEST_STEP_S = 1.5;
+	var LONGEST_STEP_S = 5;
+	/** How long a message takes to cross; and how long at least, where a step would otherwise last too long. */
+	var CROSSING_S$1 = 1;
+	var SHORTEST_CROSSING_S = .7;
+	/** How long repetition takes if there is no time left in the step. */
+	var REPETITION_S = [.3, 1.5];
+	/** The speed where no message is on its way and nothing repeats itself, and beyond the known part of the run. */
+	var SLOW = 1 / 80;
+	/** An interlude of this length is skipped. At the default latency, a message moves a quarter of its way meanwhile. */
+	var SKIPPED_US = 3e3;
+	/** Repetition begins and ends gently: it is played in this many pieces of equal duration. */
+	var PIECES = 12;
+	var sum$2 = (numbers) => numbers.reduce((total, n) => total + n, 0);
+	var clamp = (n, least, most) => Math.min(Math.max(n, least), most);
+	/** The pace at which a story is told. After its last step, the run plays at `lastSpeed`. */
+	function paceOf({ steps, flights }, lastSpeed = SLOW) {
+		const inOrder = [...flights].sort((a, b) => a.sentUs - b.sentUs);
+		let passed = 0;
+		let open = [];
+		return [...steps.flatMap((step) => {
+			open = open.filter(({ arrivesUs }) => arrivesUs > step.atUs);
+			for (let next = inOrder[passed]; next && next.sentUs < step.untilUs; next = inOrder[passed]) {
+				open.push(next);
+				passed += 1;
+			}
+			const { untilUs, expiresUs = untilUs } = step;
+			if (expiresUs >= untilUs) return stretchesOf(step, partsOf$1(step, open));
+			return [...stretchesOf(step, partsOf$1({
+				...step,
+				untilUs: expiresUs
+			}, open)), ...interlude({
+				...step,
+				atUs: expiresUs
+			}, open)];
+		}), {
+			fromUs: steps.at(-1)?.untilUs ?? 0,
+			speed: lastSpeed
+		}];
+	}
+	/** The rest of a step whose sentence has expired. The sentence that replaces it must be readable too, or not appear at all. */
+	function interlude(rest, flights) {
+		if (rest.untilUs - rest.atUs <= SKIPPED_US) return [{
+			fromUs: rest.atUs,
+			speed: Infinity
+		}];
+		return stretchesOf({
+			...rest,
+			text: "",
+			aside: null
+		}, partsOf$1(rest, flights));
+	}
+	/** Divides a step wherever an important message leaves or arrives. */
+	function partsOf$1({ atUs, untilUs }, flights) {
+		const inside = flights.flatMap(({ sentUs, arrivesUs }) => [sentUs, arrivesUs]).filter((us) => us > atUs && us < untilUs);
+		const bounds = [.../* @__PURE__ */ new Set([
+			atUs,
+			...inside,
+			untilUs
+		])].sort((a, b) => a - b);
+		return bounds.slice(1).map((toUs, i) => {
+			const fromUs = bounds[i] ?? atUs;
+			const lengths = flights.filter((flight) => flight.sentUs < toUs && flight.arrivesUs > fromUs).map(({ sentUs, arrivesUs }) => arrivesUs - sentUs);
+			const speed = lengths.length === 0 ? null : Math.min(...lengths) / 1e6 / CROSSING_S$1;
+			return {
+				fromUs,
+				us: toUs - fromUs,
+				speed
+			};
+		});
+	}
+	/** The speeds of one step. */
+	function stretchesOf({ text, aside }, parts) {
+		const seconds = ({ us, speed }) => us / 1e6 / (speed ?? SLOW);
+		const reading = Math.max(SHORTEST_STEP_S, wordCount(`${text} ${aside ?? ""}`) * S_PER_WORD);
+		const longest = Math.max(reading, LONGEST_STEP_S);
+		const slow = sum$2(parts.map(seconds));
+		if (slow <= reading) return parts.map(({ fromUs, speed }) => ({
+			fromUs,
+			speed: (speed ?? SLOW) * slow / reading
+		}));
+		const crossing = sum$2(parts.filter(({ speed }) => speed !== null).map(seconds));
+		const idle = slow - crossing;
+		const [least, most] = REPETITION_S;
+		const left = Math.min(idle, Math.max(reading - crossing, clamp(longest - crossing, least, most)));
+		const haste = clamp(crossing / (longest - left), 1, CROSSING_S$1 / SHORTEST_CROSSING_S);
+		return parts.flatMap((part) => part.speed === null ? repetition(part, seconds(part) / idle * left) : [{
+			fromUs: part.fromUs,
+			speed: part.speed * haste
+		}]);
+	}
+	/** Plays a part in which nothing new happens within this time. It speeds up and slows down gently. */
+	function repetition({ fromUs, us }, seconds) {
+		const passed = (piece) => (piece / PIECES) ** 2 * (3 - 2 * piece / PIECES);
+		return Array.from({ length: PIECES }, (_, piece) => ({
+			fromUs: fromUs + us * passed(piece),
+			speed: us / 1e6 * (passed(piece + 1) - passed(piece)) * PIECES / seconds
+		}));
+	}
+	/** Where the playhead is after this many more seconds. */
+	function advance(pace, atUs, seconds) {
+		let [at, left] = [atUs, seconds];
+		for (let i = indexAt(pace, atUs); i < pace.length - 1; i++) {
+			const [{ speed }, { fromUs: end }] = [pace[i], pace[i + 1]];
+			const needed = (end - at) / 1e6 / speed;
+			if (needed > left) return at + left * speed * 1e6;
+			[at, left] = [end, left - needed];
+		}
+		return at + left * (pace.at(-1)?.speed ?? SLOW) * 1e6;
+	}
+	function indexAt(pace, atUs) {
+		let [low, high] = [0, pace.length];
+		while (high - low > 1) {
+			const middle = low + high >> 1;
+			if ((pace[middle]?.fromUs ?? 0) <= atUs) low = middle;
+			else high = middle;
+		}
+		return low;
+	}
+	// www/generated/picture-words.ts
+	var PICTURE_WORDS = {
+		"cluster": {
+			"layers": [
+				"leases",
+				"values",
+				"regions",
+				"voters",
+				"links",
+				"disks"
+			],
+			"time": "moment"
+		},
+		"logs": {
+			"layers": [
+				"indexes",
+				"values",
+				"disks"
+			],
+			"time": "moment"
+		},
+		"terms": {
+			"layers": ["indexes", "disks"],
+			"time": "moment"
+		},
+		"sequence": {
+			"layers": [],
+			"time": "clip",
+			"field": "follow"
+		},
+		"space-time": {
+			"layers": [],
+			"time": "window"
+		},
+		"compare": {
+			"layers": [],
+			"time": "none",
+			"field": "modes"
+		},
+		"costs": {
+			"layers": [],
+			"time": "moment",
+			"fillsStage": true
+		},
+		"reads": {
+			"layers": [],
+			"time": "moment"
+		}
+	};
+	/** For error messages. */
+	var PICTURE_LIST = "cluster (leases, values, regions, voters, links, disks), logs (indexes, values, disks), terms (indexes, disks), sequence, space-time or compare";
+	// www/diagrams/show.ts
+	var PICTURE_NAMES = Object.keys(PICTURE_WORDS);
+	var isPictureName = (word) => Object.hasOwn(PICTURE_WORDS, word);
+	var traitsOf = (name) => PICTURE_WORDS[name];
+	var layersOf = (name) => PICTURE_WORDS[name].layers;
+	/** `null` if the word is not a picture. */
+	var timeOf$1 = (word) => isPictureName(word) ? traitsOf(word).time : null;
+	/** Published links open these on the ordinary stage. All others, and so all new pictures, make a figure. */
+	var COMBINATIONS = /^(cluster( leases)?( values)?|(cluster( leases)? )?((logs|terms)( indexes)?|logs values|space-time|sequence|reads)|costs)$/;
+	/** Returns `undefined` if these words need a figure instead of the stage. */
+	var readPictures = (text) => COMBINATIONS.test(text) ? text.split(" ") : void 0;
+	/** The words of a list, with English or Chinese punctuation between them. */
+	var wordsOf = (list) => list.match(/[^\s,，、;；]+/g) ?? [];
+	/** A figure grows with its content, so it can combine any pictures. Each may appear once. A repeated layer counts once. */
+	function readFigurePictures(text) {
+		const words = [];
+		let layers = [];
+		let pictureAt = 0;
+		for (const word of wordsOf(text)) {
+			if (isPictureName(word) && !words.includes(word)) {
+				layers = layersOf(word);
+				pictureAt = words.length;
+			} else if (!layers.includes(word)) return void 0;
+			if (!words.includes(word, pictureAt)) words.push(word);
+		}
+		return words.length > 0 ? words : void 0;
 	}
 	// www/generated/faults.ts
 	/** For each fault of a server, or its end: its word, the group of its control, the only protocol that has it, its label and its description. */
@@ -2318,53 +4409,6 @@ var pictures = (function(exports) {
 			description
 		};
 	})];
-	// www/lessons/pictures.ts
-	/** Each picture, with the layers that can follow it. docs/EMBEDDING.md describes them. */
-	var PICTURE_LAYERS = {
-		cluster: [
-			"leases",
-			"values",
-			"links",
-			"regions",
-			"voters",
-			"disks"
-		],
-		logs: [
-			"indexes",
-			"values",
-			"disks"
-		],
-		terms: ["indexes", "disks"],
-		sequence: [],
-		"space-time": [],
-		compare: [],
-		reads: [],
-		costs: []
-	};
-	var isPictureName = (word) => Object.hasOwn(PICTURE_LAYERS, word);
-	/** The layers that follow a picture. */
-	function layersAfter(name, words) {
-		return words.filter((word, i) => !isPictureName(word) && words.slice(0, i).findLast(isPictureName) === name);
-	}
-	var COMBINATIONS = /^(cluster( leases)?( values)?|(cluster( leases)? )?((logs|terms)( indexes)?|logs values|space-time|sequence|reads)|costs)$/;
-	/** Returns `undefined` if these words need a figure instead of the stage. */
-	var readPictures = (text) => COMBINATIONS.test(text) ? text.split(" ") : void 0;
-	/** The words of a list, with English or Chinese punctuation between them. */
-	var wordsOf = (list) => list.match(/[^\s,，、;；]+/g) ?? [];
-	/** A figure grows with its content, so it can combine any pictures. Each may appear once. A repeated layer counts once. */
-	function readFigurePictures(text) {
-		const words = [];
-		let layers = [];
-		let pictureAt = 0;
-		for (const word of wordsOf(text)) {
-			if (isPictureName(word) && !words.includes(word)) {
-				layers = PICTURE_LAYERS[word];
-				pictureAt = words.length;
-			} else if (!layers.includes(word)) return void 0;
-			if (!words.includes(word, pictureAt)) words.push(word);
-		}
-		return words.length > 0 ? words : void 0;
-	}
 	// www/scene/speed.ts
 	/** Simulated seconds per second. */
 	var SPEEDS$1 = [
@@ -2474,8 +4518,8 @@ var pictures = (function(exports) {
 		},
 		write: (position) => String(SPEEDS$1[position])
 	};
-	var PICTURES = {
-		expected: "pictures, each followed by its layers: cluster (links, regions, voters, disks, leases, values), logs (indexes, values, disks), terms, sequence, space-time or compare",
+	var PICTURES$1 = {
+		expected: `pictures, each followed by its layers: ${PICTURE_LIST}`,
 		read: readFigurePictures,
 		write: (pictures) => pictures.join(" ")
 	};
@@ -2612,7 +4656,7 @@ var pictures = (function(exports) {
 		read: (text) => readTexts(text, LONGEST_LABEL),
 		write: (texts) => Object.entries(texts).map(([key, text]) => `${key}=${escaped(text)}`).join(", ")
 	};
-	var NAMES$1 = {
+	var NAMES = {
 		expected: `up to ${MAX_TEXTS} names of at most 16 characters, such as “A, B, C” or “S1=leader, C1=client”`,
 		read: (text) => readTexts(text, 16, (i) => `S${i + 1}`),
 		write(names) {
@@ -2693,7 +4737,7 @@ var pictures = (function(exports) {
 		...PANES,
 		"stage"
 	];
-	var WAYS = [
+	var WAYS$1 = [
 		"log",
 		"read-index",
 		"lease",
@@ -2702,7 +4746,7 @@ var pictures = (function(exports) {
 	];
 	var OPERATION = {
 		expected: "an event number or a read mode",
-		read: (text) => COUNT.read(text) ?? oneOf(WAYS).read(text),
+		read: (text) => COUNT.read(text) ?? oneOf(WAYS$1).read(text),
 		write: String
 	};
 	var WORKBENCH = { only: "workbench" };
@@ -2712,7 +4756,7 @@ var pictures = (function(exports) {
 			/** The stage, the workbench, or one of its views alone. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
 			view: field("view", oneOf(VIEWS$1), "workbench"),
 			/** The pictures on the stage, each followed by its layers, such as `cluster links`, `logs indexes` or `sequence`. */
-			pictures: optional("show", PICTURES),
+			pictures: optional("show", PICTURES$1),
 			/** The controls of an embed. `play` is one button, and `explore` the stage's five controls; other views get `time` for both. The default is `play` on the stage, otherwise `all`. */
 			controls: field("controls", oneOf([
 				"all",
@@ -2783,7 +4827,7 @@ var pictures = (function(exports) {
 				"none"
 			])),
 			/** Names for servers, clients and regions, of at most 16 characters: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario keeps `S1`. */
-			names: optional("names", NAMES$1),
+			names: optional("names", NAMES),
 			/** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `clients`, `heartbeats` and `legend`. */
 			hide: optional("hide", someOf([
 				"timers",
@@ -2800,7 +4844,7 @@ var pictures = (function(exports) {
 			/** Limits the sequence diagram to one operation: `C1 2` is the second one of C1. */
 			follow: optional("follow", FOLLOW),
 			/** The rows of `show="compare"`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */
-			modes: optional("modes", someOf(WAYS)),
+			modes: optional("modes", someOf(WAYS$1)),
 			/** One button on each line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. */
 			buttons: optional("buttons", BUTTONS),
 			/** A slider for one setting, such as `election-timeout 20ms..600ms`, or `servers 3..9`. */
@@ -2889,62 +4933,427 @@ var pictures = (function(exports) {
 			/** The name of the compared branch. */
 			otherBranchName: optional("versusname", TEXT),
 			/** The row of *Compare reads* that the run plays. */
-			playedWay: optional("way", oneOf(WAYS)),
+			playedWay: optional("way", oneOf(WAYS$1)),
 			/** When that row began, or the lesson's step. A lesson uses the link's scenario only with this field. */
 			beganUs: optional("began", TIME),
 			/** The lesson's run with the user's solutions, as its difference from the scenario. */
 			solution: optional("solution", TEXT)
 		}
 	};
-	// www/export/headless/engine.ts
-	var native;
-	/** Returns the session that the command line has opened. */
-	function connect(ask) {
-		native = ask;
-		return sessionWith(0);
+	// www/scene/scene.ts
+	var rowsOf$5 = (section) => Object.entries(FIELDS[section]);
+	Object.values(FIELDS).flatMap(Object.values);
+	function initial(section) {
+		return Object.fromEntries(rowsOf$5(section).map(([key, field]) => [key, field.initial]));
 	}
-	function sessionWith(id) {
-		const ask = (question, ...args) => JSON.parse(native(id, question, ...args));
+	function modeOf(type, values = {}) {
 		return {
-			copy: () => sessionWith(ask("copy")),
-			free: () => ask("free"),
-			tryRead: (commands) => ask("tryRead", JSON.stringify(commands)),
-			branchWith: (commands) => ask("branchWith", JSON.stringify(commands)),
-			seek: (atUs) => ask("seek", atUs),
-			lookAhead: (untilUs) => ask("lookAhead", untilUs),
-			stepBack: () => ask("stepBack"),
-			isOver: () => ask("isOver"),
-			seq: () => ask("seq"),
-			atUs: () => ask("atUs"),
-			scenario: () => ask("scenario"),
-			text: () => ask("text"),
-			fingerprint: () => ask("fingerprint"),
-			frame: (logFrom, logCount) => ask("frame", logFrom, logCount),
-			flights: () => new Float64Array(ask("flights")),
-			arrows: (fromUs, toUs) => new Float64Array(ask("arrows", fromUs, toUs)),
-			lanes: (...args) => ask("lanes", ...args),
-			violationMarks: (...args) => ask("violationMarks", ...args),
-			outline: () => ask("outline"),
-			events: (...args) => ask("events", ...args),
-			eventCount: () => ask("eventCount"),
-			operation: (op) => ask("operation", op),
-			invocation: (...args) => ask("invocation", ...args) ?? void 0,
-			committed: (...args) => ask("committed", ...args) ?? void 0,
-			changedSetting: (seq) => ask("changedSetting", seq),
-			violationContext: (seq) => ask("violationContext", seq),
-			roleAt: (...args) => ask("roleAt", ...args),
-			logAt: (...args) => ask("logAt", ...args),
-			sidesAt: (seq) => ask("sidesAt", seq),
-			majoritiesAt: (seq, servers, knownTo) => ask("majoritiesAt", seq, knownTo, ...servers),
-			canElectAt: (seq, servers) => ask("canElectAt", seq, ...servers),
-			copiesAt: (...args) => ask("copiesAt", ...args),
-			wasCommittedAt: (...args) => ask("wasCommittedAt", ...args),
-			whyCommittedAt: (...args) => ask("whyCommittedAt", ...args),
-			whyUncommitted: (...args) => ask("whyUncommitted", ...args)
+			...initial(type),
+			...values,
+			type
 		};
 	}
-	var parseValue = (field, text) => JSON.parse(native(0, "parseValue", field, text));
-	var isRefusal = (thrown) => thrown instanceof Error && thrown.name === "Error";
+	/** The changes that turn a figure into an ordinary stage. */
+	var NO_FIGURE = {
+		...initial("figure"),
+		pictures: null
+	};
+	var INITIAL_SCENE = {
+		...initial("common"),
+		...NO_FIGURE,
+		mode: modeOf("play")
+	};
+	/** `lang` is missing, because any HTML element can have it. */
+	var FIGURE_ROWS = rowsOf$5("figure").filter(([key]) => key !== "lang");
+	/** Whether an author has set a field of figures. Names, labels and the clip then apply in every view. */
+	function hasFigureFields(scene) {
+		if (FIGURE_ROWS.some(([key, field]) => scene[key] !== field.initial)) return true;
+		const { pictures, controls } = scene;
+		return pictures !== null && (controls === "play" || controls === "none" || !readPictures(pictures.join(" ")));
+	}
+	/** Whether the stage is a figure: it has only the pictures, sentences and controls that its author chose. */
+	var isFigure = (scene) => scene.view === "stage" && scene.mode.type === "play" && scene.controls !== "explore" && hasFigureFields(scene);
+	/** Completes a stated scene. A few defaults depend on other fields. */
+	function withDefaults({ history: _, ...stated }) {
+		const isGuided = stated.mode !== void 0 && stated.mode.type !== "play";
+		const inspects = stated.selection && stated.selection.type !== "event";
+		const scene = {
+			...INITIAL_SCENE,
+			...(isGuided || stated.pictures || hasFigureFields({
+				...INITIAL_SCENE,
+				...stated
+			})) && { view: "stage" },
+			...stated.clip && {
+				atUs: stated.clip.fromUs,
+				window: stated.clip
+			},
+			...inspects && {
+				tab: "inspector",
+				sheet: "inspector"
+			},
+			...stated
+		};
+		return scene.editing && scene.view === "stage" ? {
+			...scene,
+			view: "workbench"
+		} : scene;
+	}
+	/** Reads the fields. One that is damaged is left out and reported; unknown names are ignored. */
+	function readScene(text) {
+		const damaged = [];
+		function read(section) {
+			const values = {};
+			for (const [key, field] of rowsOf$5(section)) {
+				const written = text.get(field.name);
+				if (written === void 0) continue;
+				const value = field.format.read(written);
+				if (value === void 0) damaged.push(field);
+				else values[key] = value;
+			}
+			return values;
+		}
+		let mode;
+		if (text.has("logs")) mode = modeOf("logs", read("logs"));
+		else if (text.get("lesson")) mode = modeOf("lesson", read("lesson"));
+		else mode = modeOf("play", read("play"));
+		let stated = {
+			...read("common"),
+			...read("figure"),
+			mode,
+			history: read("history")
+		};
+		if (FIGURE_ROWS.some(([, field]) => damaged.includes(field))) stated = {
+			narration: "auto",
+			...stated
+		};
+		return {
+			stated: text.get("lesson") === "" ? {
+				...stated,
+				overlay: "lessons"
+			} : stated,
+			damaged
+		};
+	}
+	INITIAL_SCENE.mode;
+	// www/state/story.ts
+	/**
+	* How long the engine may look ahead within one frame of the page, and how many events the story reads then. The frame that answers
+	* a command has other work too.
+	*/
+	var BUDGET_MS = 8;
+	var BUDGET_EVENTS = {
+		answering: 100,
+		playing: 500,
+		paused: 2500
+	};
+	/** The engine looks ahead in slices of this length, so that it simulates little more than the story reads. */
+	var SLICE_US = 1e6;
+	/** The story of a scenario with an end is read this many events ahead of the playhead. */
+	var AHEAD_EVENTS = 2e4;
+	/** The story of a long run begins this many events before the playhead, so that it is as quick to tell as a short one. */
+	var PAST_EVENTS = 1e3;
+	/** How many entries at the end of the logs such a story knows. */
+	var PAST_ENTRIES = 16;
+	/** The logs get this much time after the last step to become equal. */
+	var SETTLING_US = [1e3, 1e6];
+	/** A run that never calms down stands still after this many steps. */
+	var MOST_STEPS = 12;
+	/** Where there is nothing more to tell, *Continue* shows this many heartbeats, one each second. */
+	var HEARTBEATS = 4;
+	/** A stage that runs on shows a heartbeat this often. A message then takes most of a second, so it can be clicked. */
+	var HEARTBEAT_S = 3;
+	/** Such a stage reads ahead, and extends its time slider, by this many heartbeats at once. */
+	var STRIDE = 10;
+	/** An endless story starts afresh after this many events, so that its cost does not grow. */
+	var LONGEST_EVENTS = 2e4;
+	var StoryBuilder = class {
+		#branch = -1;
+		#text = "";
+		#teller = null;
+		/** The steps that have been read, and the outcome if nothing follows them. */
+		#steps = [];
+		#pace = [];
+		#options = {};
+		#horizonUs = 0;
+		/** The story at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
+		build(session, frame, text, options = {}) {
+			const { playing, builtIn, runsOn, omitsClients } = options;
+			const before = this.#options;
+			if (builtIn !== before.builtIn || runsOn !== before.runsOn || omitsClients !== before.omitsClients) this.#teller = null;
+			if (text !== this.#text) this.#horizonUs = 0;
+			this.#options = options;
+			const teller = this.#tellerFor(session, frame, text);
+			const knownUs = teller.knownUs;
+			const isReading = readAhead(teller, session, frame, BUDGET_EVENTS[!playing ? "paused" : this.#steps.length === 0 ? "answering" : "playing"]);
+			if (teller.knownUs > knownUs || this.#steps.length === 0) this.#arrange(teller, frame);
+			const next = this.#steps.findIndex((step) => step.atUs > frame.atUs);
+			const at = Math.max(0, (next < 0 ? this.#steps.length : next) - 1);
+			const steps = this.#steps.map((step, i) => i === at ? asOfNow(step, frame, teller) : step);
+			if (omitsClients && steps[at]) steps[at] = {
+				...steps[at],
+				unnamed: ["clients"]
+			};
+			const restUs = isEndless(frame) ? nextRest(steps, teller.commandedUs, frame) : null;
+			const lastUs = Math.max(frame.atUs, teller.commandedUs, steps.at(-1)?.atUs ?? 0);
+			this.#horizonUs = Math.max(this.#horizonUs, isEndless(frame) ? nextStride(lastUs, frame) : lastUs);
+			return {
+				steps,
+				at,
+				pace: this.#pace,
+				restUs,
+				horizonUs: this.#horizonUs,
+				isReading,
+				flights: teller.flights
+			};
+		}
+		/** The teller so far, or a new one if the run has changed or the playhead has left its part of the run. */
+		#tellerFor(session, frame, text) {
+			const { branch, seq, atUs } = frame;
+			const teller = this.#teller;
+			const isNear = teller && (teller.steps[0]?.atUs ?? 0) <= atUs && seq < teller.seq + 2 * PAST_EVENTS;
+			const isLong = teller && isEndless(frame) && seq > (teller.steps[0]?.seq ?? 0) + LONGEST_EVENTS;
+			if (isNear && !isLong && branch === this.#branch && text === this.#text) return teller;
+			this.#branch = branch;
+			this.#text = text;
+			this.#teller = new StoryTeller(session, earlierFrame(session, frame), this.#options.omitsClients);
+			this.#teller.readOn(atUs);
+			this.#steps = [];
+			return this.#teller;
+		}
+		#arrange(teller, frame) {
+			const { steps, flights, changedUs, commandedUs, knownUs } = teller;
+			const last = steps.at(-1);
+			const endUs = frame.scenarioEndUs ?? -1;
+			const idleSpeed = longest(frame, "heartbeat") / 1e6 / (this.#options.runsOn ? HEARTBEAT_S : 1);
+			const written = openingSteps(this.#options.builtIn ?? "", endUs);
+			if (!last || written || Math.max(changedUs, last.atUs) <= endUs) {
+				this.#steps = written ?? steps.map((step) => ({
+					...step,
+					untilUs: Math.min(step.untilUs, endUs)
+				}));
+				this.#pace = paceOf({
+					steps: this.#steps,
+					flights: written ? [] : flights
+				}, knownUs >= endUs ? idleSpeed : void 0);
+				return;
+			}
+			const isCalm = knownUs >= calmUs(teller, frame);
+			const [least, most] = SETTLING_US;
+			const toldUs = isCalm ? Math.max(last.atUs, commandedUs) : last.atUs;
+			const settlingUs = this.#options.runsOn && changedUs - toldUs > most ? longest(frame, "heartbeat") : Math.max(changedUs - toldUs, least);
+			const atUs = toldUs + (isCalm ? Math.min(settlingUs, most) : least);
+			const told = [...steps.slice(0, -1), {
+				...last,
+				untilUs: atUs
+			}];
+			const end = {
+				seq: last.seq + 1,
+				atUs,
+				untilUs: atUs,
+				kind: "outcome",
+				text: "",
+				aside: null,
+				claims: []
+			};
+			this.#steps = isCalm ? [...told, end] : told;
+			this.#pace = paceOf({
+				steps: told,
+				flights
+			}, isCalm ? idleSpeed : void 0);
+		}
+	};
+	/** The step at the playhead, with a sentence that is true there. */
+	function asOfNow(step, frame, { changedUs }) {
+		const hasExpired = frame.atUs >= (step.expiresUs ?? Infinity);
+		if (step.kind === "outcome" || hasExpired) return {
+			...step,
+			...outcome$1(frame, changedUs <= frame.atUs)
+		};
+		if (!hasEnded(frame) || step.atUs > (frame.scenarioEndUs ?? 0) || frame.ended) return step;
+		return {
+			...step,
+			claims: [...step.claims, mentions(...[...frame.servers, ...frame.clients].map(({ id }) => id))]
+		};
+	}
+	/** Whether the playhead is at the scenario's end, or past it. */
+	var hasEnded = ({ atUs, scenarioEndUs }) => atUs >= (scenarioEndUs ?? Infinity);
+	/** Whether the scenario has no end, or the run has gone past it. */
+	var isEndless = (frame) => frame.scenarioEndUs === null || hasEnded(frame) && !frame.ended;
+	function nextStride(atUs, frame) {
+		const strideUs = STRIDE * longest(frame, "heartbeat");
+		return Math.ceil(Math.max(atUs, 1) / strideUs) * strideUs;
+	}
+	/** Simulates and reads what the stage needs to know, but at most about this many events. Returns whether it needs more. */
+	function readAhead(teller, session, frame, events) {
+		const { atUs, seq } = frame;
+		const scenarioEndUs = isEndless(frame) ? null : frame.scenarioEndUs;
+		const lastSeq = teller.seq + events;
+		for (;;) {
+			const wantedUs = scenarioEndUs ?? Math.max(calmUs(teller, frame), nextStride(atUs + longest(frame, "heartbeat"), frame));
+			const knowsEnough = scenarioEndUs === null ? (teller.steps.at(-12)?.atUs ?? 0) > atUs : teller.seq > seq + AHEAD_EVENTS;
+			const { knownUs } = teller;
+			if (knownUs >= wantedUs || knowsEnough) return false;
+			if (teller.seq >= lastSeq) return true;
+			const toUs = Math.min(wantedUs, knownUs + SLICE_US);
+			teller.readOn(Math.min(toUs, session.lookAhead(toUs, BUDGET_MS)), lastSeq - teller.seq);
+			if (teller.knownUs === knownUs) return false;
+		}
+	}
+	/** The value of a setting in µs. Of a range, the end; of several servers, the longest. */
+	var longest = ({ settings }, name) => Math.max(...[settingValue(settings, name), ...exceptions(settings, name).map(({ value }) => value)].map((value) => typeof value === "number" ? value : value.maxUs));
+	/** Nobody waits for a client that tries longer than this. */
+	var LONGEST_WAIT_US = 1e7;
+	/** If nothing is to be told until this time, no election and no client's timeout is still to come. */
+	function calmUs({ steps, commandedUs }, frame) {
+		const waitUs = Math.min(longest(frame, "client-timeout"), LONGEST_WAIT_US);
+		return Math.max(steps.at(-1)?.atUs ?? 0, commandedUs) + 2 * longest(frame, "election-timeout") + waitUs;
+	}
+	function nextRest(steps, commandedUs, frame) {
+		const rests = steps.filter(({ atUs }) => atUs >= commandedUs).filter(({ kind }, i) => kind === "outcome" || (i + 1) % MOST_STEPS === 0);
+		const next = rests.find(({ atUs }) => atUs > frame.atUs);
+		const last = rests.at(-1);
+		if (next || last?.kind !== "outcome") return next?.atUs ?? null;
+		const everyUs = HEARTBEATS * longest(frame, "heartbeat");
+		return frame.atUs + everyUs - (frame.atUs - last.atUs) % everyUs;
+	}
+	/** The frame with which the story of a long run begins. */
+	function earlierFrame(session, { scenarioEndUs }) {
+		const [seq, atUs] = [session.seq(), session.atUs()];
+		const fromUs = seq > 2 * PAST_EVENTS ? session.events(seq - PAST_EVENTS, 1)[0]?.atUs : void 0;
+		if (fromUs === void 0) return void 0;
+		const earlier = atUs >= (scenarioEndUs ?? Infinity) && !session.isOver() ? session.copy() : session;
+		earlier.seek(Math.max(0, fromUs - 1));
+		const frame = earlier.frame(0, PAST_ENTRIES, true);
+		if (earlier !== session) {
+			earlier.free();
+			return frame;
+		}
+		session.seek(atUs);
+		while (session.seq() > seq) session.stepBack();
+		return frame;
+	}
+	/** Whether the story has told nothing since this event, apart from the author's captions and the outcome. */
+	var isLatest = (seq, { steps, at }) => steps.slice(0, at + 1).every((step) => step.seq <= seq || step.kind === "caption" || step.kind === "outcome");
+	// www/state/sentence.ts
+	/** The sentence at the playhead, or the given one, with the author's names. */
+	function sentenceOf$1(moment, said = chooseSentence(moment)) {
+		const { ui, frame } = moment;
+		return {
+			...said,
+			...frame.saidAbout && said.text === frame.said && { about: frame.saidAbout },
+			text: withNames(ui, said.text),
+			...said.aside && { aside: withNames(ui, said.aside) }
+		};
+	}
+	/** Why the run cannot go on, a new violation, or else the current step of the story. */
+	function chooseSentence({ story, violation, frame }) {
+		if (frame.live && frame.limit !== null) return {
+			text: frame.limit,
+			isBad: true
+		};
+		const step = story?.steps[story.at];
+		if (step && story.isOwn) return step;
+		const isCaption = step?.kind === "caption";
+		if (violation !== null && (story === null || isLatest(violation.seq, story))) return {
+			...violationSentence(violation),
+			...isCaption && { aside: step.text },
+			isBad: true
+		};
+		if (isCaption && (frame.said === "" || frame.saidHolds === false)) return outcome$1(frame);
+		return step ?? { text: "" };
+	}
+	// www/state/figure/outline.ts
+	/** Empty if the scene leaves the choice to the scenario. */
+	function statedPictures(scene) {
+		if (scene.chart !== null) return ["chart"];
+		if (scene.pictures) return scene.pictures.filter(isPictureName);
+		for (const name of PICTURE_NAMES) {
+			const { field } = traitsOf(name);
+			if (field && scene[field]) return [name];
+		}
+		return [];
+	}
+	/** Whether no picture changes as the run plays. */
+	function isTimeless(scene) {
+		if (scene.chart !== null) return true;
+		const pictures = statedPictures(scene);
+		return pictures.length > 0 && pictures.every((name) => timeOf$1(name) === "none");
+	}
+	// www/state/figure/draw.ts
+	/** The part of the width that the side column gets. */
+	var SIDE_SHARE = {
+		least: .4,
+		most: .46
+	};
+	/** It gets its larger share if that leaves the main column as much room as on a phone. */
+	var MAIN_WIDTH = 340;
+	function drawFigure(plan, moment, width) {
+		const { frame } = moment;
+		const base = {
+			...moment.ui,
+			appearance: plan.appearance,
+			isOnStage: true,
+			...moment.story?.isOwn && { highlight: NO_HIGHLIGHT }
+		};
+		const sentence = sentenceOf$1({
+			...moment,
+			ui: base
+		});
+		const ui = {
+			...base,
+			spotlight: spotlightOf(sentence)
+		};
+		const inner = Math.max(1, width - 24);
+		const sideWidth = Math.round(clamp$1(inner - 12 - MAIN_WIDTH, inner * SIDE_SHARE.least, inner * SIDE_SHARE.most));
+		const pictures = [];
+		let y = 12;
+		for (const row of rowsOf$4(plan, width)) {
+			const widthOf = ({ column }) => row.length === 1 ? inner : column === "side" ? sideWidth : inner - sideWidth - 12;
+			const drawn = row.map((painting) => ({
+				painting,
+				...painting.draw(ui, widthOf(painting), frame, plan.room)
+			}));
+			const rowHeight = Math.max(...drawn.map(({ height }) => height));
+			let x = 12;
+			for (const { painting, height, svg } of drawn) {
+				const { name, describesItself = false } = painting;
+				const box = {
+					x,
+					y: y + Math.round((rowHeight - height) / 2),
+					width: widthOf(painting),
+					height
+				};
+				pictures.push({
+					name,
+					describesItself,
+					svg,
+					box
+				});
+				x += box.width + 12;
+			}
+			y += rowHeight + 12;
+		}
+		return {
+			pictures,
+			height: y,
+			sentence
+		};
+	}
+	function rowsOf$4({ paintings }, width) {
+		const rows = [];
+		for (const painting of paintings) {
+			const last = rows.at(-1);
+			if (width >= 560 && painting.column === "side" && last?.at(-1)?.column === "main") last.push(painting);
+			else rows.push([painting]);
+		}
+		return rows;
+	}
+	// www/state/figure/height.ts
+	/** The column of a typical blog, and that of a phone. */
+	var USUAL_WIDTHS = {
+		wide: 680,
+		narrow: 358
+	};
 	// www/scenario/commands.ts
 	var HEAL = { type: "heal" };
 	var partition = (...groups) => ({
@@ -2967,2898 +5376,6 @@ var pictures = (function(exports) {
 		operation,
 		via
 	});
-	var MOST_CLIENTS = 9;
-	var exists = ({ clients }, client) => clients.some(({ id }) => id === client);
-	/** The clients that can ask at once: those that wait for nothing, and a new one. Without any, the read has to queue. */
-	function askers({ clients }) {
-		const idle = clients.filter(({ current }) => current === null).map(({ id }) => id);
-		if (clients.length < MOST_CLIENTS) return [...idle, `C${clients.length + 1}`];
-		return idle.length > 0 ? idle : clients.map(({ id }) => id);
-	}
-	/** The keys that clients have used last, the latest first, and then those that servers store. */
-	function keysOf({ clients, servers }) {
-		const used = clients.flatMap(({ current, last }) => [current ?? [], last ?? []].flat()).sort((a, b) => b.seq - a.seq).map(({ operation }) => operation.key);
-		const keys = [.../* @__PURE__ */ new Set([...used, ...servers.flatMap(({ state }) => state.map(({ key }) => key))])];
-		return keys.length > 0 ? keys : ["x"];
-	}
-	/**
-	* The question to ask at this moment: what the reader wishes, as far as that is possible. Otherwise a client asks on its own side of the
-	* network, and it asks the leader of the oldest term, whose answers differ most.
-	*/
-	function questionAt(frame, wish) {
-		const running = frame.servers.filter(({ up }) => up);
-		const leaders = running.filter(({ role }) => role === "leader").sort((a, b) => a.term - b.term);
-		const server = (frame.servers.find(({ id }) => id === wish.server) ?? leaders[0] ?? running[0])?.id ?? "S1";
-		const side = frame.groups?.find((group) => group.includes(server));
-		const possible = askers(frame);
-		return {
-			client: possible.find((id) => id === wish.client) ?? possible.find((id) => !side || side.includes(id) || !exists(frame, id)) ?? possible[0] ?? "C1",
-			server,
-			key: (wish.key !== void 0 && /^[\w.-]{1,32}$/.test(wish.key) ? wish.key : keysOf(frame)[0]) ?? "x"
-		};
-	}
-	/** The time in which a leader sends a heartbeat and gets the replies, rounded up to milliseconds. */
-	function roundUs({ settings }) {
-		const us = settingValue(settings, "heartbeat") + 2 * settingValue(settings, "latency").maxUs;
-		return Math.ceil(us / 1e3) * 1e3;
-	}
-	/** The commands that ask a question in one way. */
-	function readCommands(frame, { client, server, key }, way) {
-		const setup = exists(frame, client) ? [] : newClient(frame, client, server);
-		if (way === "log" && settingValue(frame.settings, "reads") !== "log") setup.push(set("reads", "log"));
-		if (way === "lease" && settingValue(frame.settings, "stickiness") === "off") {
-			setup.push(set("stickiness", "on"));
-			if (leaderOf(frame)) setup.push({
-				type: "wait",
-				us: roundUs(frame)
-			});
-		}
-		return [...setup, ask$1(client, way === "log" ? {
-			type: "Get",
-			key
-		} : {
-			type: "Read",
-			key,
-			mode: way
-		}, server)];
-	}
-	/** Adds a client on the side of a server. */
-	function newClient({ groups, clients }, client, server) {
-		const add = {
-			type: "clients",
-			count: clients.length + 1
-		};
-		if (!groups?.some((group) => group.includes(server))) return [add];
-		return [add, partition(...groups.map((group) => group.includes(server) ? [...group, client] : group))];
-	}
-	// www/state/five-ways.ts
-	/** With fewer than three voters, no side of a split has a majority. In a large cluster, the bare majority of a split seldom elects a leader. */
-	var suitsASplit = (frame) => currentConfiguration(frame).voters.length >= 3 && frame.servers.length <= 9;
-	/** The five answers to a question at the playhead. The session does not change. */
-	function askFiveWays(session, wish) {
-		const frame = session.frame(1, 0);
-		const question = questionAt(frame, wish);
-		const asked = {
-			atUs: frame.atUs,
-			seq: frame.seq,
-			question,
-			clients: askers(frame),
-			keys: keysOf(frame)
-		};
-		const none = (text) => ({
-			...asked,
-			rows: [],
-			comparison: {
-				text,
-				aside: null
-			},
-			canDiffer: false
-		});
-		const why = whyNoWays(session.scenario()) ?? frame.limit;
-		if (why !== null) return none(why);
-		try {
-			const rows = inCopy(session, (moment) => WAYS$1.map((way) => ask(moment, frame, question, way)));
-			const canDiffer = !hasStale(rows) && suitsASplit(frame);
-			return {
-				...asked,
-				rows,
-				comparison: comparisonOf(rows, question),
-				canDiffer
-			};
-		} catch (thrown) {
-			if (!isRefusal(thrown)) throw thrown;
-			return none(thrown.message);
-		}
-	}
-	function ask(moment, frame, question, way) {
-		const commands = readCommands(frame, question, way);
-		const read = moment.tryRead(commands);
-		const frameAt = (atUs) => inCopy(moment, (copy) => {
-			copy.branchWith(commands);
-			copy.seek(atUs);
-			return copy.frame(1, 0, true);
-		});
-		return {
-			way,
-			commands,
-			read,
-			reason: reasonOf({
-				way,
-				read,
-				question,
-				frame,
-				frameAt
-			})
-		};
-	}
-	/** Does something with a copy of the present moment, and frees the copy. */
-	function inCopy(session, use) {
-		const copy = session.copy();
-		try {
-			return use(copy);
-		} finally {
-			copy.free();
-		}
-	}
-	// www/state/problems.ts
-	var invalidField = ({ name, format }) => `“${name}” takes ${format.expected}.`;
-	// www/state/figure/field-error.ts
-	/** Its message is for the author. It names the field and what it takes. */
-	var FieldError = class extends Error {
-		constructor(field, reason = "") {
-			super(`${invalidField(field)} ${reason}`.trim());
-		}
-	};
-	// www/state/figure/outline.ts
-	/** Empty if the scene leaves the choice to the scenario. */
-	function statedPictures({ pictures, chart, follow, modes }) {
-		if (chart !== null) return ["chart"];
-		if (pictures) return pictures.filter(isPictureName);
-		if (follow) return ["sequence"];
-		return modes ? ["compare"] : [];
-	}
-	/** Whether no picture changes as the run plays. */
-	function isTimeless(scene) {
-		const pictures = statedPictures(scene);
-		return pictures.length > 0 && pictures.every((name) => name === "chart" || name === "compare");
-	}
-	// www/state/figure/compare.ts
-	/** The question is asked at the playhead. At time 0 there is nothing to read yet, so the default is the last moment of the clip. */
-	var paintCompare = function* (session, scene, range) {
-		const { mode, modes, lang } = scene;
-		const ask = () => askFiveWays(session, mode.type === "play" ? mode.read : {});
-		const playheadUs = session.atUs();
-		const atUs = Math.max(0, Math.min(playheadUs || range.toUs, (session.frame(1, 0).scenarioEndUs ?? Infinity) - 1));
-		if (atUs !== playheadUs) yield* seekInSlices(session, atUs);
-		let reads = ask();
-		if (atUs !== playheadUs) session.seek(playheadUs);
-		if (reads.rows.length === 0) throw new FieldError(FIELDS.common.pictures, reads.comparison.text);
-		return {
-			atUs,
-			draw(ui, width, frame) {
-				if (isTimeless(scene) && frame.atUs !== reads.atUs && frame.atUs > 0 && !frame.ended) reads = ask();
-				const rows = modes?.length ? modes.flatMap((way) => reads.rows.filter((row) => row.way === way)) : reads.rows;
-				return compareDiagram({
-					question: reads.question,
-					rows,
-					hasReasons: !isChinese(lang ?? "")
-				}, ui, width);
-			}
-		};
-	};
-	// www/explain/two-phase-names.ts
-	/** The name of a transaction: `C1.7`. */
-	var transactionName = ({ client, number }) => `C${client}.${number}`;
-	/** What a transaction changes: `x=1` or `del x`. */
-	var changeText = ({ key, value }) => value === null ? `del ${key}` : `${key}=${value}`;
-	/** The sender, the receiver and the name of a message, such as `decision to commit C1.7`. */
-	function twoPhaseNoun({ from, to, transaction, body }) {
-		const name = transactionName(transaction);
-		const noun = () => {
-			switch (body.type) {
-				case "Prepare": return `request to vote on ${name}`;
-				case "Vote": return `vote ${body.refused === null ? "for" : "against"} ${name}`;
-				case "Decided": return `decision to ${body.decision} ${name}`;
-				case "Acknowledged": return `acknowledgement of ${name}`;
-				case "Inquiry": return `request for the decision on ${name}`;
-				case "Uncertain": return `reply that it does not know the decision on ${name}`;
-				default: return undescribed(body);
-			}
-		};
-		return {
-			from: serverName(from),
-			noun: noun(),
-			to: serverName(to)
-		};
-	}
-	/** The state of a server that runs two-phase commit, in short labels. The most important label comes first. */
-	function twoPhaseState({ coordinates, prepared, ballots }, { atUs, servers }, say = filledIn) {
-		if (coordinates) {
-			const ballot = ballots[0];
-			if (ballot === void 0) return [say("coordinator")];
-			return ballot.committed ? [say("coordinator"), `${say("commit")}: ${say("# of #", ballot.acknowledged.length, servers.length)}`] : [say("coordinator"), say("# of # votes", ballot.votes.length, servers.length)];
-		}
-		const undecided = prepared.find(({ blocked }) => blocked) ?? prepared.find(({ decision }) => decision === null);
-		if (undecided === void 0) return [say("participant")];
-		const waited = undecided.sinceUs === null ? "" : ` ${(Math.max(0, atUs - undecided.sinceUs) / 1e6).toFixed(1)} s`;
-		return [undecided.blocked ? say("blocked") + waited : say("prepared"), say("# locked", undecided.key)];
-	}
-	var RECORD_LABELS = {
-		committed: "commit",
-		aborted: "abort",
-		ended: "end"
-	};
-	/** A log record, short enough for a cell. A prepared write is `x=1?`. */
-	function recordText({ record, operation, text }) {
-		if (record === "prepared") return operation ? `${operationLabel(operation)}?` : text;
-		return record ? RECORD_LABELS[record] : text;
-	}
-	// www/diagrams/sequence/trace.ts
-	/** The engine decodes its trace in chunks of this many events. */
-	var CHUNK = 512;
-	/** Reading this many events takes about half a second, and no diagram could show more. */
-	var MAX_EVENTS = 1e5;
-	/** Consecutive events of a trace, and the messages that are sent or arrive during them. */
-	var TraceExcerpt = class TraceExcerpt {
-		source;
-		events = [];
-		#chunks = /* @__PURE__ */ new Map();
-		/** By the number of the event that sent them. */
-		#messages = /* @__PURE__ */ new Map();
-		/** The delivered requests that have no reply yet, by link. */
-		#unanswered = /* @__PURE__ */ new Map();
-		#first;
-		#toUs;
-		#op;
-		/** In the order of sending. */
-		messages = [];
-		/** Whether events are left to read. */
-		isCutShort = true;
-		/** From the event `first` until a time, or until the operation `op` ends. It is empty until {@link read} is called. */
-		constructor(source, first, toUs, op) {
-			this.source = source;
-			this.#first = first;
-			this.#toUs = toUs;
-			this.#op = op;
-		}
-		/** The run must be simulated up to the start of the range. */
-		static between(source, { fromUs, toUs }) {
-			let [low, high] = [0, source.eventCount()];
-			while (low < high) {
-				const middle = low + high >> 1;
-				if ((source.events(middle, 1)[0]?.atUs ?? Infinity) < fromUs) low = middle + 1;
-				else high = middle;
-			}
-			return new TraceExcerpt(source, low, toUs);
-		}
-		/** Simulates and reads on, until the excerpt is complete or has this many events. */
-		*read(count = MAX_EVENTS) {
-			const { source, events } = this;
-			while (this.isCutShort && events.length < count) {
-				const seq = this.#first + events.length;
-				if (events.length % CHUNK === 0) {
-					yield events.length / MAX_EVENTS;
-					yield* simulate(source, this.#toUs, () => source.eventCount() > seq + 2 * CHUNK);
-				}
-				const next = this.event(seq);
-				if (next === null || next.atUs > this.#toUs) {
-					this.isCutShort = false;
-					break;
-				}
-				events.push(next);
-				this.#track(next);
-				if (next.event.type === "Returned" && next.event.op === this.#op) this.isCutShort = false;
-			}
-			this.messages = [...this.#messages.values()].sort((a, b) => a.sent.seq - b.sent.seq);
-			return this;
-		}
-		/** The fraction of the excerpt that lies before an event. */
-		progressAt({ seq }) {
-			return (seq - this.#first) / this.events.length;
-		}
-		/** Any event of the trace, also outside the excerpt. */
-		event(seq) {
-			if (seq === null || seq < 0) return null;
-			const first = seq - seq % CHUNK;
-			const chunk = this.#chunks.get(first) ?? this.source.events(first, CHUNK);
-			this.#chunks.set(first, chunk);
-			return chunk[seq - first] ?? null;
-		}
-		/** The events before this one, the latest first. */
-		*before({ seq }) {
-			for (let at = seq - 1; at >= Math.max(0, seq - MAX_EVENTS); at--) yield this.event(at);
-		}
-		/** The message that this event delivers, or whose delivery led to it with no timer or disk in between. */
-		triggerOf(event) {
-			for (let at = event; at !== null; at = this.event(at.cause)) {
-				const { type } = at.event;
-				if (type === "Delivered") return this.#message(at.cause);
-				if (at !== event && type !== "Applied" && type !== "Committed" && type !== "Restored") break;
-			}
-			return null;
-		}
-		#message(seq) {
-			const sent = this.event(seq);
-			if (sent === null) return null;
-			const known = this.#messages.get(sent.seq);
-			if (known) return known;
-			const original = sent.event.type === "Duplicated" ? this.#message(sent.cause) : null;
-			const packet = sent.event.type === "Sent" ? sent.event.packet : original?.packet;
-			if (!packet) return null;
-			const [from, to] = endsOf(packet);
-			const next = this.event(sent.seq + 1);
-			const message = {
-				packet,
-				from,
-				to,
-				sent,
-				end: null,
-				isHeld: next?.event.type === "Held" && next.cause === sent.seq,
-				request: original?.request ?? null
-			};
-			this.#messages.set(sent.seq, message);
-			return message;
-		}
-		#track(event) {
-			const { type } = event.event;
-			if (type === "Sent" || type === "Duplicated") {
-				const message = this.#message(event.seq);
-				if (message && type === "Sent") message.request = this.#takeRequest(message);
-				if (message) this.#markProbe(message);
-			} else if (type === "Held" || type === "Delivered" || type === "Lost") {
-				const message = this.#message(event.cause);
-				if (message === null) return;
-				if (type === "Held") message.isHeld = true;
-				else message.end = event;
-				if (type === "Delivered" && !isReply(message.packet)) this.#waiting(message.from, message.to).push(message);
-			}
-		}
-		#markProbe(message) {
-			const [append, reply] = message.request ? [message.request, message] : [message, this.triggerOf(message.sent)];
-			if (reply === null || reply.from !== append.to || !isHeartbeat(append)) return;
-			const body = bodyOf(reply);
-			if (body?.type === "AppendEntriesReply" && !body.success && termOf(reply) === termOf(append)) append.isProbe = true;
-		}
-		#waiting(from, to) {
-			const waiting = this.#unanswered.get(from + to) ?? [];
-			this.#unanswered.set(from + to, waiting);
-			return waiting;
-		}
-		/** The cause of a reply that waited for the disk is the last write of its batch. So such a reply is matched by content. */
-		#takeRequest(reply) {
-			if (!isReply(reply.packet)) return null;
-			const waiting = this.#waiting(reply.to, reply.from);
-			let at = waiting.findIndex(({ end }) => end?.seq === reply.sent.cause);
-			if (at < 0) at = waiting.findIndex((request) => answers(reply, request));
-			return at < 0 ? null : waiting.splice(at, 1)[0] ?? null;
-		}
-	};
-	function answers(reply, request) {
-		const [answer, append] = [bodyOf(reply), bodyOf(request)];
-		if (answer?.type !== "AppendEntriesReply" || append?.type !== "AppendEntries") return opOf(reply) !== null && opOf(reply) === opOf(request);
-		const index = append.prevLogIndex + (answer.success ? append.entries.length : 0);
-		return answer.round === append.round && answer.index === index;
-	}
-	function endsOf(packet) {
-		switch (packet.type) {
-			case "Request":
-			case "Query": return [clientName(packet.from), serverName(packet.to)];
-			case "Response": return [serverName(packet.from), clientName(packet.to)];
-			case "Forwarded": return [serverName(packet.from), serverName(packet.to)];
-			default: return [serverName(packet.message.from), serverName(packet.message.to)];
-		}
-	}
-	var isClient = (name) => name.startsWith("C");
-	/** A packet without the envelope in which a follower forwards it. */
-	var unwrapped = (packet) => packet.type === "Forwarded" ? unwrapped(packet.packet) : packet;
-	var isReply = (packet) => unwrapped(packet).type === "Response" || packet.type === "Raft" && packet.message.body.type.endsWith("Reply");
-	var bodyOf = ({ packet }) => packet.type === "Raft" ? packet.message.body : null;
-	var termOf = ({ packet }) => packet.type === "Raft" ? packet.message.term : null;
-	/** The operation of a client's request, or of the reply to it. */
-	function opOf({ packet }) {
-		const inner = unwrapped(packet);
-		return "op" in inner ? inner.op : null;
-	}
-	/** The number of the event that delivered a message; infinite if none did. */
-	var arrivalOf = ({ end }) => end?.event.type === "Delivered" ? end.seq : Infinity;
-	/** Heartbeats and the successful replies to them: the most frequent messages, and the least informative. */
-	function isHeartbeat(message) {
-		const body = bodyOf(message);
-		if (body?.type === "AppendEntries") return body.entries.length === 0;
-		return body?.type === "AppendEntriesReply" && body.success && (!message.request || isHeartbeat(message.request));
-	}
-	/** The event that starts a client's operation, counted from 1; `null` if the run has none until this time. */
-	function* findInvocation(source, client, nth, toUs) {
-		const find = () => source.invocation(Number(client.slice(1)), nth) ?? null;
-		yield* simulate(source, toUs, () => find() !== null);
-		const seq = find();
-		return seq !== null && (source.events(seq, 1)[0]?.atUs ?? 0) <= toUs ? seq : null;
-	}
-	// www/diagrams/sequence/notes.ts
-	/** How many of the leader's voters these servers are. */
-	function countAt(trace, seq, leader, servers) {
-		return trace.source.majoritiesAt(seq, [], serverNumber(leader)).map((set) => ({
-			...set,
-			counted: set.voters.filter((voter) => servers.includes(voter))
-		}));
-	}
-	/** Which copies of an entry a server knew of when it committed the entry. `null` if it is not the leader that created it. */
-	function commitOf(trace, committed, index) {
-		if (committed.event.type !== "Committed") return null;
-		const { seq, atUs } = committed;
-		const { server } = committed.event;
-		const leader = trace.source.roleAt(seq, server);
-		if (leader?.role !== "leader") return null;
-		const replies = /* @__PURE__ */ new Map();
-		let synced = 0;
-		for (const earlier of trace.before(committed)) {
-			const { event } = earlier;
-			const reply = event.type === "Delivered" ? trace.triggerOf(earlier) : null;
-			if (reply?.to === leader.name && termOf(reply) === leader.term) {
-				const body = bodyOf(reply);
-				if (body?.type === "AppendEntriesReply" && body.success && body.index >= index) replies.set(reply.from, reply);
-			}
-			if (!("server" in event) || event.server !== server) continue;
-			if (event.type === "Noted" && event.note.type === "Became" && event.note.role !== "leader") break;
-			if (event.type === "Synced" || event.type === "SyncClaimed" || event.type === "SyncPostponed") synced = Math.max(synced, event.through);
-			if (event.type === "Written" && event.write.append && event.write.append.first <= index) {
-				const own = synced >= event.write.id ? [leader.name] : [];
-				return quorumDecision({
-					kind: "commits",
-					index,
-					count: countAt(trace, seq, leader.name, [...own, ...replies.keys()]),
-					on: leader.name,
-					seq,
-					atUs
-				}, replies);
-			}
-		}
-		return null;
-	}
-	/** Leaves out the replies of learners, which do not count. */
-	function quorumDecision(note, replies) {
-		const voters = note.count.flatMap(({ counted }) => counted);
-		return {
-			note,
-			replies: [...replies.values()].filter(({ from }) => voters.includes(from))
-		};
-	}
-	/** A faster disk takes less time than a message does by default, so it explains no wait. */
-	var SLOW_SYNC_US = 1e4;
-	/** Says when a slow write reached the disk, or that it has not by the end of the excerpt. */
-	function slowSyncOf({ events }, written) {
-		const [first, last] = [events[0], events.at(-1)];
-		if (written.event.type !== "Written" || !first || !last) return null;
-		const { server, write } = written.event;
-		const on = serverName(server);
-		for (let i = written.seq - first.seq; i < events.length; i++) {
-			const { event, seq, atUs } = events[i];
-			if (!("server" in event) || event.server !== server) continue;
-			if ([
-				"Crashed",
-				"PoweredOff",
-				"Wiped",
-				"Restarted",
-				"SyncClaimed",
-				"SyncPostponed"
-			].includes(event.type)) return null;
-			if (event.type !== "Synced" || event.through < write.id) continue;
-			const afterUs = atUs - written.atUs;
-			return afterUs < SLOW_SYNC_US ? null : {
-				kind: "synced",
-				afterUs,
-				on,
-				seq,
-				atUs
-			};
-		}
-		if (last.atUs - written.atUs < SLOW_SYNC_US) return null;
-		return {
-			kind: "unsynced",
-			on,
-			seq: last.seq + server / 1e3,
-			atUs: last.atUs
-		};
-	}
-	/** The note for a snapshot, or for a leader's step back after a refusal. They concern no single operation. */
-	function catchUpOf(trace, traced) {
-		const { seq, atUs, event } = traced;
-		if (event.type === "Written" && event.write.snapshot) return {
-			kind: "snapshot",
-			index: event.write.snapshot.lastIndex,
-			on: serverName(event.server),
-			seq,
-			atUs
-		};
-		if (event.type !== "Noted" || event.note.type !== "Progress" || event.note.state !== "probe") return null;
-		const reply = trace.triggerOf(traced);
-		const body = reply && bodyOf(reply);
-		if (!reply || body?.type !== "AppendEntriesReply" || body.success) return null;
-		return {
-			kind: "backs-up",
-			follower: serverName(event.note.follower),
-			index: event.note.nextIndex,
-			on: reply.to,
-			seq,
-			atUs
-		};
-	}
-	/** The note for an event, if it has one. */
-	function noteOf$1(trace, traced) {
-		const { seq, atUs, event } = traced;
-		const content = contentOf$1(trace, traced);
-		if (content === null) return null;
-		if ("server" in event) return {
-			...content,
-			on: serverName(event.server),
-			seq,
-			atUs
-		};
-		return {
-			...content,
-			on: "client" in event ? clientName(event.client) : null,
-			seq,
-			atUs
-		};
-	}
-	function contentOf$1({ source }, { seq, atUs, event }) {
-		switch (event.type) {
-			case "Crashed":
-			case "PoweredOff": return { kind: "crashes" };
-			case "Restarted": return { kind: "restarts" };
-			case "Paused":
-			case "Frozen": return { kind: "pauses" };
-			case "Resumed": return { kind: "resumes" };
-			case "Wiped": return { kind: "loses-disk" };
-			case "Partitioned": return {
-				kind: "partition",
-				groups: event.groups
-			};
-			case "Healed": return { kind: "healed" };
-			case "LinkCut": return {
-				kind: "link-cut",
-				from: event.from,
-				to: event.to
-			};
-			case "LinkMended": return {
-				kind: "link-restored",
-				from: event.from,
-				to: event.to
-			};
-			case "TwoPhaseNoted": return event.note.type === "Blocked" ? { kind: "blocked" } : null;
-			case "Returned":
-				if (event.outcome.type === "Unknown") return { kind: "gives-up" };
-				return source.lanes(atUs, atUs).ops.some(({ op, stale }) => op === event.op && stale) ? { kind: "stale" } : null;
-			case "Noted": {
-				const { note, server } = event;
-				if (note.type === "Truncated") return {
-					kind: "truncates",
-					index: note.from
-				};
-				if (note.type !== "Became") return null;
-				if (note.role === "leader") return {
-					kind: "elected",
-					term: note.term
-				};
-				if (note.role === "candidate") return {
-					kind: "starts-election",
-					term: note.term
-				};
-				return source.roleAt(seq, server)?.role === "leader" ? { kind: "steps-down" } : null;
-			}
-			default: return null;
-		}
-	}
-	// www/diagrams/sequence/follow.ts
-	var OperationMessages = class {
-		all = /* @__PURE__ */ new Set();
-		/** The messages that completed a majority or released the answer. They are never folded into earlier ones. */
-		decisive = /* @__PURE__ */ new Set();
-		/** The messages that the majority did not need. */
-		surplus = /* @__PURE__ */ new Set();
-		notes = [];
-		#trace;
-		constructor(trace) {
-			this.#trace = trace;
-		}
-		/** Each retry searches the whole excerpt, and a patient client makes thousands. */
-		*follow(op) {
-			const trace = this.#trace;
-			const own = this.#add((message) => opOf(message) === op);
-			const request = own.map(({ packet }) => unwrapped(packet)).find((packet) => !isReply(packet));
-			const answers = own.filter(isAnswer);
-			if (request?.type === "Request") yield* this.#followWrite(idOf(request.command), answers);
-			else if (request?.type === "Query") {
-				const lease = request.mode === "lease";
-				if (lease || request.mode === "read-index") yield* this.#followRead(own);
-				for (const { from, sent, request: query } of answers) if (query !== null && sent.cause === arrivalOf(query)) this.notes.push({
-					kind: lease ? "lease-read" : "local-read",
-					on: from,
-					seq: sent.seq - .5,
-					atUs: sent.atUs
-				});
-			}
-			for (const answer of [...this.all].filter(isAnswer)) {
-				const trigger = trace.triggerOf(answer.sent);
-				if (trigger && !isClient(trigger.from)) this.#needs(trigger);
-			}
-			return this;
-		}
-		/** Adds the messages that match, and the replies to them. */
-		#add(matches) {
-			const found = this.#trace.messages.filter((one) => matches(one) || one.request !== null && matches(one.request));
-			for (const message of found) this.all.add(message);
-			return found;
-		}
-		#needs(message) {
-			this.all.add(message);
-			this.decisive.add(message);
-			this.surplus.delete(message);
-			if (message.request) this.#needs(message.request);
-		}
-		/** Earlier attempts to reach a server that was counted are not surplus: they explain the wait. */
-		#decide({ note, replies }, attempts) {
-			if (!this.notes.some(({ seq }) => seq === note.seq)) this.notes.push(note);
-			for (const reply of replies) this.#needs(reply);
-			for (const message of attempts) {
-				const request = message.request ?? message;
-				if (request.from !== note.on || this.decisive.has(message)) continue;
-				const counted = replies.find(({ from }) => from === request.to);
-				if (!counted || request.sent.seq >= (counted.request ?? counted).sent.seq) this.surplus.add(message);
-			}
-		}
-		*#followWrite(id, answers) {
-			const trace = this.#trace;
-			const attempts = this.#add((message) => carries(message, id));
-			for (const traced of trace.events) {
-				if (traced.event.type !== "Written" || !includesCommand(traced.event.write.append?.entries ?? [], id)) continue;
-				yield trace.progressAt(traced);
-				const note = slowSyncOf(trace, traced);
-				if (note && !this.notes.some(({ seq }) => seq === note.seq)) this.notes.push(note);
-			}
-			for (const { sent, from } of answers) {
-				yield trace.progressAt(sent);
-				const applied = trace.event(sent.cause);
-				const committed = applied && trace.event(applied.cause);
-				if (applied?.event.type !== "Applied" || !committed) continue;
-				const { index } = applied.event;
-				const commit = commitOf(trace, committed, index);
-				if (commit) this.#decide(commit, attempts);
-				else this.notes.push({
-					kind: "learns-commit",
-					index,
-					on: from,
-					seq: committed.seq,
-					atUs: committed.atUs
-				});
-			}
-		}
-		*#followRead(own) {
-			const trace = this.#trace;
-			const forwards = trace.messages.filter((one) => bodyOf(one)?.type === "ReadIndex");
-			for (const query of own.filter(({ packet }) => !isReply(packet))) {
-				yield trace.progressAt(query.sent);
-				const forwarded = forwards.find((one) => one.sent.cause === arrivalOf(query));
-				if (forwarded) this.#add((one) => readIdOf(one) === readIdOf(forwarded));
-			}
-			const related = [...this.all].sort((a, b) => a.sent.seq - b.sent.seq);
-			for (const request of related.filter(({ packet }) => !isReply(packet))) {
-				yield trace.progressAt(request.sent);
-				const reply = related.find((one) => isReply(one.packet) && one.from === request.to && one.sent.seq > arrivalOf(request));
-				if (!this.notes.some(({ on, seq }) => on === request.to && seq > arrivalOf(request))) this.#followRounds(request, reply?.sent.seq ?? Infinity);
-			}
-		}
-		/** The rounds of heartbeats that a leader starts after a read has arrived, until a majority has answered one (thesis 6.4). */
-		#followRounds({ to: leader, end }, repliedSeq) {
-			if (end?.event.type !== "Delivered") return;
-			const trace = this.#trace;
-			const appends = trace.messages.filter((one) => one.from === leader && bodyOf(one)?.type === "AppendEntries" && one.sent.seq > end.seq && one.sent.seq < repliedSeq);
-			const [first] = appends;
-			if (first === void 0) return;
-			const oldRound = roundBefore(trace, first);
-			const fresh = new Set(appends.filter((one) => termOf(one) === termOf(first) && roundOf(one) > oldRound));
-			const confirmation = confirmationBy(trace, trace.messages.filter((one) => one.request && fresh.has(one.request) && termOf(one) === termOf(first) && arrivalOf(one) < repliedSeq).sort((a, b) => arrivalOf(a) - arrivalOf(b)));
-			const lastRound = confirmation ? Math.max(...confirmation.replies.map(roundOf)) : Infinity;
-			const attempts = this.#add((one) => fresh.has(one) && isHeartbeat(one) && roundOf(one) <= lastRound);
-			if (confirmation) this.#decide(confirmation, attempts);
-		}
-	};
-	/** The first of these replies that make a majority with their receiver, while it still leads. */
-	function confirmationBy(trace, replies) {
-		const counted = /* @__PURE__ */ new Map();
-		for (const reply of replies) {
-			const { from, to, end } = reply;
-			if (end === null || counted.has(from)) continue;
-			if (trace.source.roleAt(end.seq, serverNumber(to))?.role !== "leader") break;
-			counted.set(from, reply);
-			const count = countAt(trace, end.seq, to, [to, ...counted.keys()]);
-			if (isMajority(count)) return quorumDecision({
-				kind: "still-leader",
-				count,
-				on: to,
-				seq: end.seq + .5,
-				atUs: end.atUs
-			}, counted);
-		}
-		return null;
-	}
-	/** The round of the AppendEntries that the same leader sent before this one; -1 if this is its first. */
-	function roundBefore(trace, append) {
-		const leader = serverNumber(append.from);
-		for (const { event } of trace.before(append.sent)) {
-			if (event.type === "Noted" && event.server === leader && event.note.type === "Became") break;
-			if (event.type !== "Sent" || event.packet.type !== "Raft") continue;
-			const { from, body } = event.packet.message;
-			if (from === leader && body.type === "AppendEntries") return body.round;
-		}
-		return -1;
-	}
-	function roundOf(message) {
-		const body = bodyOf(message);
-		return body && "round" in body ? body.round : 0;
-	}
-	/** Identifies a read that a follower has forwarded. Each follower numbers its own. */
-	function readIdOf(message) {
-		const body = bodyOf(message);
-		if (body?.type === "ReadIndex") return `${message.from} ${body.id}`;
-		return body?.type === "ReadIndexReply" ? `${message.to} ${body.id}` : null;
-	}
-	/** The client and the number with which a command begins, such as `C1.7`. */
-	var idOf = (command) => /C\d+\.\d+/.exec(command)?.[0];
-	var includesCommand = (entries, id) => entries.some(({ payload }) => payload.type === "command" && idOf(payload.text) === id);
-	function carries(message, id) {
-		if (message.packet.type === "TwoPhase") return transactionName(message.packet.message.transaction) === id;
-		const body = bodyOf(message);
-		return body?.type === "AppendEntries" && includesCommand(body.entries, id);
-	}
-	/** Whether a message has the result of an operation, or its read index. */
-	function isAnswer(message) {
-		const [packet, body] = [unwrapped(message.packet), bodyOf(message)];
-		if (packet.type === "Response") return packet.reply.type === "Done";
-		return body?.type === "ReadIndexReply" && body.index !== null;
-	}
-	// www/diagrams/sequence/model.ts
-	/** The lifeline that stands for most servers of a large cluster. */
-	var OTHERS = "others";
-	/** In a large cluster, this many servers have a lifeline of their own. */
-	var NAMED_SERVERS = 4;
-	/** Usually enough to fill a diagram. The events of a clip are read in portions that start at this size and double. */
-	var FIRST_EVENTS = 8192;
-	/** Simulates and reads little more of the run than the diagram shows. */
-	function* sequenceInSlices(source, { follow, range }) {
-		if (follow === null) return yield* clipSequence(source, range);
-		const seq = "seq" in follow ? follow.seq : yield* findInvocation(source, follow.client, follow.nth, range.toUs);
-		const invoked = seq === null || seq >= source.eventCount() ? void 0 : source.events(seq, 1)[0];
-		if (invoked?.event.type !== "Invoked") return {
-			lifelines: [],
-			arrows: [],
-			notes: [{
-				..."seq" in follow ? { kind: "no-messages" } : {
-					kind: "no-operation",
-					...follow
-				},
-				on: null,
-				seq: 0,
-				atUs: 0
-			}],
-			isOperation: true,
-			isComplete: false,
-			...range
-		};
-		const trace = yield* new TraceExcerpt(source, invoked.seq, range.toUs, invoked.event.op).read();
-		const content = yield* new OperationMessages(trace).follow(invoked.event.op);
-		let isComplete = trace.isCutShort;
-		for (const traced of trace.events) {
-			if (traced.event.type === "Returned") {
-				if (traced.event.op !== invoked.event.op) continue;
-				isComplete = true;
-			}
-			const note = noteOf$1(trace, traced);
-			if (note && note.kind !== "starts-election") content.notes.push(note);
-		}
-		const toUs = trace.events.at(-1)?.atUs ?? invoked.atUs;
-		return {
-			...assemble(trace, content, true),
-			isComplete,
-			fromUs: invoked.atUs,
-			toUs
-		};
-	}
-	function* clipSequence(source, range) {
-		yield* simulate(source, range.fromUs);
-		const trace = TraceExcerpt.between(source, range);
-		for (let count = FIRST_EVENTS;; count *= 2) {
-			yield* trace.read(Math.min(count, MAX_EVENTS));
-			const sequence = {
-				...assemble(trace, yield* clipContent(trace), false),
-				...range
-			};
-			if (!trace.isCutShort) return sequence;
-			if (count >= 1e5 || isSettled(sequence, trace)) return {
-				...sequence,
-				toUs: trace.events.at(-1)?.atUs ?? range.toUs
-			};
-		}
-	}
-	/** Whether the diagram is full, and the excerpt goes far enough beyond its last row to tell what became of each message. */
-	function isSettled({ arrows, notes }, { events }) {
-		return (notes.find(({ kind }) => kind === "omitted")?.atUs ?? Infinity) < (events[Math.floor(events.length / 2)]?.atUs ?? 0) && arrows.every(({ message }) => message.end !== null);
-	}
-	/** Everything but idle heartbeats. A heartbeat is not idle if it confirms a read, has an effect, or the network interferes with it. */
-	function* clipContent(trace) {
-		const [decisive, surplus] = [/* @__PURE__ */ new Set(), /* @__PURE__ */ new Set()];
-		const all = new Set(trace.messages.filter((one) => !isHeartbeat(one) || one.isHeld || isLostOnTheWay(one)));
-		for (const message of trace.messages) if ((message.request ?? message).isProbe) all.add(message);
-		const notes = /* @__PURE__ */ new Map();
-		let operations = 0;
-		for (const traced of trace.events) {
-			if (notes.size + operations > 140) break;
-			const { event } = traced;
-			if (event.type === "Invoked" || event.type === "Committed") yield trace.progressAt(traced);
-			if (event.type === "Invoked") {
-				operations += 1;
-				const operation = yield* new OperationMessages(trace).follow(event.op);
-				for (const message of operation.all) all.add(message);
-				for (const message of operation.decisive) decisive.add(message);
-				for (const note of operation.notes) notes.set(note.seq, note);
-			}
-			const late = event.type === "Noted" && event.note.type === "Ignored" && event.note.because === "notWaiting" ? trace.triggerOf(traced) : null;
-			if (late) surplus.add(late);
-			const commit = event.type === "Committed" ? commitOf(trace, traced, event.through) : null;
-			const note = commit?.note ?? noteOf$1(trace, traced) ?? catchUpOf(trace, traced);
-			if (note) notes.set(note.seq, note);
-			const trigger = note !== null || event.type === "Noted" && event.note.type === "LeaderKnown" ? trace.triggerOf(traced) : null;
-			for (const message of commit?.replies ?? (trigger ? [trigger] : [])) {
-				all.add(message);
-				decisive.add(message);
-			}
-		}
-		for (const { request, sent } of all) {
-			const cause = request ?? trace.triggerOf(sent);
-			if (cause) all.add(cause);
-		}
-		return {
-			all,
-			decisive,
-			surplus,
-			notes: [...notes.values()]
-		};
-	}
-	var isLostOnTheWay = ({ end }) => end?.event.type === "Lost" && end.event.because !== "receiverDown";
-	function assemble(trace, content, isOperation) {
-		const messages = trace.messages.filter((message) => content.all.has(message));
-		const ids = lifelineIds(trace, messages, content.notes, isOperation);
-		let notes = content.notes.filter(({ on }) => on === null || ids.includes(on)).sort((a, b) => a.seq - b.seq);
-		let arrows = foldedArrows(messages, {
-			...content,
-			notes
-		}, ids);
-		const rows = [...notes, ...arrows.map(({ message }) => message.sent)].sort((a, b) => a.seq - b.seq);
-		const isLong = rows.length > 70;
-		const cutFrom = isLong ? rows[isOperation ? 35 : 70] : trace.isCutShort && trace.events.at(-1);
-		if (cutFrom) {
-			const cutTo = isLong && isOperation && rows.at(-35)?.seq || Infinity;
-			const isKept = ({ seq }) => seq < cutFrom.seq || seq >= cutTo;
-			arrows = arrows.filter(({ message }) => isKept(message.sent));
-			notes = [...notes.filter(isKept), {
-				kind: "omitted",
-				on: null,
-				seq: cutTo - .25,
-				atUs: cutFrom.atUs
-			}];
-		}
-		if (rows.length === 0) notes = [{
-			kind: "no-messages",
-			on: null,
-			seq: 0,
-			atUs: 0
-		}];
-		const firstSeq = trace.events[0]?.seq ?? 0;
-		for (const arrow of arrows) {
-			arrow.isOvertaken = arrows.some((other) => overtakes(other.message, arrow.message));
-			arrow.isEarlier = isOperation && arrow.message.sent.seq < firstSeq;
-		}
-		return {
-			lifelines: ids.map((id) => {
-				const server = id === "others" || isClient(id) ? null : trace.source.roleAt(firstSeq, serverNumber(id));
-				return {
-					id,
-					ledTerm: server?.role === "leader" ? server.term : null,
-					isUp: server?.isUp ?? true
-				};
-			}),
-			arrows,
-			notes,
-			isOperation,
-			isComplete: Boolean(cutFrom)
-		};
-	}
-	var overtakes = (later, earlier) => later.from === earlier.from && later.to === earlier.to && later.sent.seq > earlier.sent.seq && arrivalOf(later) < arrivalOf(earlier) && arrivalOf(earlier) < Infinity;
-	/** Clients stand on the left. An operation then reads from left to right, in the order in which it reaches the servers. */
-	function lifelineIds(trace, messages, notes, isOperation) {
-		const began = trace.event(0)?.event;
-		const all = Array.from({ length: began?.type === "Began" ? began.servers : 0 }, (_, i) => serverName(i + 1));
-		const involved = [.../* @__PURE__ */ new Set([...messages.flatMap(({ from, to }) => [from, to]), ...all])];
-		const clients = involved.filter(isClient).sort();
-		const servers = isOperation ? involved.filter((id) => !isClient(id)) : all;
-		if (all.length <= 9) return [...clients, ...servers];
-		const leaders = notes.filter((note) => "count" in note || note.kind === "elected").map(({ on }) => on);
-		const active = messages.filter(({ packet }) => !isReply(packet)).map(({ from, to }) => isClient(from) ? to : from);
-		const named = [.../* @__PURE__ */ new Set([...leaders, ...active])].slice(0, NAMED_SERVERS);
-		return [
-			...clients,
-			...servers.filter((id) => named.includes(id)),
-			OTHERS
-		];
-	}
-	/** One arrow for the messages that have the same content, fate and reply, unless a note stands between them. */
-	function foldedArrows(messages, { decisive, surplus, notes }, ids) {
-		const replies = new Map(messages.map((message) => [message.request, message]));
-		const lifelineOf = (name) => ids.includes(name) ? name : OTHERS;
-		const arrows = /* @__PURE__ */ new Map();
-		let notesBefore = 0;
-		for (const message of messages) {
-			const [from, to, isSurplus] = [
-				lifelineOf(message.from),
-				lifelineOf(message.to),
-				surplus.has(message)
-			];
-			if (from === to) continue;
-			while ((notes[notesBefore]?.seq ?? Infinity) < message.sent.seq) notesBefore += 1;
-			const key = decisive.has(message) && from !== "others" && to !== "others" ? `${message.sent.seq}` : [
-				from,
-				to,
-				isSurplus,
-				notesBefore,
-				signature(message),
-				signature(replies.get(message))
-			].join();
-			const first = arrows.get(key);
-			if (first) first.count += 1;
-			else arrows.set(key, {
-				message,
-				from,
-				to,
-				isSurplus,
-				isOvertaken: false,
-				isEarlier: false,
-				count: 1
-			});
-		}
-		return [...arrows.values()];
-	}
-	/** The fields in which repeats of a message may differ. Its ends are compared as lifelines. */
-	var VARYING_FIELDS = /* @__PURE__ */ new Set([
-		"from",
-		"to",
-		"round",
-		"leaderCommit"
-	]);
-	function signature(message) {
-		if (message === void 0) return "";
-		return [
-			JSON.stringify(message.packet, (field, value) => VARYING_FIELDS.has(field) ? void 0 : value),
-			message.sent.event.type,
-			message.end?.event.type,
-			message.isHeld
-		].join();
-	}
-	// node_modules/lit-html/node/directive-helpers.js
-	/**
-	* @license
-	* Copyright 2020 Google LLC
-	* SPDX-License-Identifier: BSD-3-Clause
-	*/ var { I: t$1 } = Z, i$3 = (o) => o, r$1 = (o) => void 0 === o.strings, s$1 = () => document.createComment(""), v = (o, n, e) => {
-		const l = o._$AA.parentNode, d = void 0 === n ? o._$AB : n._$AA;
-		if (void 0 === e) e = new t$1(l.insertBefore(s$1(), d), l.insertBefore(s$1(), d), o, o.options);
-		else {
-			const t = e._$AB.nextSibling, n = e._$AM, c = n !== o;
-			if (c) {
-				let t;
-				e._$AQ?.(o), e._$AM = o, void 0 !== e._$AP && (t = o._$AU) !== n._$AU && e._$AP(t);
-			}
-			if (t !== d || c) {
-				let o = e._$AA;
-				for (; o !== t;) {
-					const t = i$3(o).nextSibling;
-					i$3(l).insertBefore(o, d), o = t;
-				}
-			}
-		}
-		return e;
-	}, u$1 = (o, t, i = o) => (o._$AI(t, i), o), m = {}, p = (o, t = m) => o._$AH = t, M = (o) => o._$AH, h$1 = (o) => {
-		o._$AR(), o._$AA.remove();
-	};
-	// node_modules/lit-html/node/directive.js
-	/**
-	* @license
-	* Copyright 2017 Google LLC
-	* SPDX-License-Identifier: BSD-3-Clause
-	*/
-	var t = {
-		ATTRIBUTE: 1,
-		CHILD: 2,
-		PROPERTY: 3,
-		BOOLEAN_ATTRIBUTE: 4,
-		EVENT: 5,
-		ELEMENT: 6
-	};
-	var e$1 = (t) => (...e) => ({
-		_$litDirective$: t,
-		values: e
-	});
-	var i$2 = class {
-		constructor(t) {}
-		get _$AU() {
-			return this._$AM._$AU;
-		}
-		_$AT(t, e, i) {
-			this._$Ct = t, this._$AM = e, this._$Ci = i;
-		}
-		_$AS(t, e) {
-			return this.update(t, e);
-		}
-		update(t, e) {
-			return this.render(...e);
-		}
-	};
-	// node_modules/lit-html/node/async-directive.js
-	/**
-	* @license
-	* Copyright 2017 Google LLC
-	* SPDX-License-Identifier: BSD-3-Clause
-	*/ var s = (i, t) => {
-		const e = i._$AN;
-		if (void 0 === e) return !1;
-		for (const i of e) i._$AO?.(t, !1), s(i, t);
-		return !0;
-	};
-	var o = (i) => {
-		let t, e;
-		do {
-			if (void 0 === (t = i._$AM)) break;
-			e = t._$AN, e.delete(i), i = t;
-		} while (0 === e?.size);
-	};
-	var r = (i) => {
-		for (let t; t = i._$AM; i = t) {
-			let e = t._$AN;
-			if (void 0 === e) t._$AN = e = /* @__PURE__ */ new Set();
-			else if (e.has(i)) break;
-			e.add(i), c$1(t);
-		}
-	};
-	function h(i) {
-		void 0 !== this._$AN ? (o(this), this._$AM = i, r(this)) : this._$AM = i;
-	}
-	function n(i, t = !1, e = 0) {
-		const r = this._$AH, h = this._$AN;
-		if (void 0 !== h && 0 !== h.size) if (t) if (Array.isArray(r)) for (let i = e; i < r.length; i++) s(r[i], !1), o(r[i]);
-		else null != r && (s(r, !1), o(r));
-		else s(this, i);
-	}
-	var c$1 = (i) => {
-		i.type == t.CHILD && (i._$AP ??= n, i._$AQ ??= h);
-	};
-	var f = class extends i$2 {
-		constructor() {
-			super(...arguments), this._$AN = void 0;
-		}
-		_$AT(i, t, e) {
-			super._$AT(i, t, e), r(this), this.isConnected = i._$AU;
-		}
-		_$AO(i, t = !0) {
-			i !== this.isConnected && (this.isConnected = i, i ? this.reconnected?.() : this.disconnected?.()), t && (s(this, i), o(this));
-		}
-		setValue(t) {
-			if (r$1(this._$Ct)) this._$Ct._$AI(t, this);
-			else {
-				const i = [...this._$Ct._$AH];
-				i[this._$Ci] = t, this._$Ct._$AI(i, this, 0);
-			}
-		}
-		disconnected() {}
-		reconnected() {}
-	};
-	// www/diagrams/motion.ts
-	var Moving = class extends f {
-		render(ui, valueAt, atUs = ui.atUs) {
-			return valueAt(atUs);
-		}
-		update(_part, [ui, valueAt, atUs = ui.atUs]) {
-			if (ui.motion?.renderedUs === atUs) ui.motion.parts.set(this, valueAt);
-			return valueAt(atUs);
-		}
-	};
-	/**
-	* `moving(ui, valueAt)` binds an attribute, a property or a child to the time. A third argument replaces `ui.atUs` as the time to draw.
-	* A `guard` around it must list `ui.motion`.
-	*/
-	var moving = e$1(Moving);
-	// www/diagrams/selectable.ts
-	/** A listener for `click` and `keydown` that dispatches an action on a click, Enter or Space. */
-	var dispatching = (dispatch, action) => (event) => {
-		if (event instanceof KeyboardEvent && event.key !== "Enter" && event.key !== " ") return;
-		event.preventDefault();
-		event.stopPropagation();
-		dispatch(action);
-	};
-	/** Whether this server or client is selected. */
-	var isSelected = (selection, id) => (selection?.type === "server" || selection?.type === "client") && selection.id === id;
-	/** The value of a class attribute, made of the names that apply. */
-	var classes = (...names) => names.filter(Boolean).join(" ");
-	/**
-	* The shapes of each look, sorted by look. A fixed order keeps each SVG element at the same look between renderings.
-	*/
-	var sortedByLook = (looks) => [...looks].sort(([a], [b]) => a < b ? -1 : 1);
-	/** The selected server, if it is a leader. The diagrams then show what it knows about its followers. */
-	var selectedLeader = (frame, ui) => frame.servers.find((s) => s.up && s.role === "leader" && isSelected(ui.selection, s.id));
-	/** The class that sets a term's colours. Term 0 is grey, because nothing happens in it. */
-	var termClass = (n) => n === 0 ? "term-none" : `term-${(n - 1) % 8}`;
-	/** The newest term in the cluster. It sets the colour of legends. */
-	var newestTerm = (frame) => frame.protocol === "raft" ? Math.max(0, ...frame.servers.map((s) => s.term)) : 1;
-	/** The class that sets a message's colour. Messages between clients and servers have no term. */
-	var messageColour = ({ kind, term: t }) => {
-		if (MESSAGES[kind].protocol === "twoPhaseCommit") return termClass(1);
-		return /^(Request|Query|Response)$/.test(kind) ? "of-client" : termClass(t ?? 0);
-	};
-	/** The class that sets a server's colour: the colour of its term. */
-	var serverColour = (server) => termClass(server.twoPhase ? 1 : server.term);
-	// www/diagrams/sequence/order.ts
-	function rowsOf$5(arrows, notes) {
-		const all = arrows.map((arrow) => ({
-			arrow,
-			leaves: arrow.message.sent.seq,
-			arrives: arrivalOf(arrow.message)
-		}));
-		const rows = notes.map((note) => ({
-			type: "note",
-			note,
-			seq: note.seq,
-			atUs: note.atUs
-		}));
-		for (const ends of all) {
-			const { arrow } = ends;
-			const { sent, end } = arrow.message;
-			const place = end?.event.type === "Delivered" ? flatten(ends, all, notes) : placeOfUndelivered(arrow, notes);
-			if (place !== "arrival") rows.push({
-				type: place ? "arrow" : "departure",
-				arrow,
-				seq: sent.seq,
-				atUs: sent.atUs
-			});
-			if (place !== "sending" && end) rows.push({
-				type: place ? "arrow" : "arrival",
-				arrow,
-				seq: end.seq,
-				atUs: end.atUs
-			});
-		}
-		return rows.sort((a, b) => a.seq - b.seq);
-	}
-	/** A message that a crash or a cut destroys on its way is drawn below that fault, unless its sender has changed meanwhile. */
-	function placeOfUndelivered({ from, to, message: { sent, end } }, notes) {
-		const meanwhile = notes.filter(({ seq }) => seq > sent.seq && seq < (end?.seq ?? 0));
-		return meanwhile.some(({ kind, on }) => kind === "partition" || kind === "link-cut" || kind === "crashes" && on === to) && meanwhile.every(({ on }) => on !== from) ? "arrival" : "sending";
-	}
-	/** Moves one end of an arrow to the other, and returns where both are. `null` if the arrow cannot be horizontal. */
-	function flatten(ends, all, notes) {
-		const { from, to, message, isOvertaken, isSurplus } = ends.arrow;
-		if (message.isHeld || isOvertaken) return null;
-		const others = isSurplus ? [] : all.filter(({ arrow }) => !arrow.isSurplus);
-		const isBetween = (seq) => seq > ends.leaves && seq < ends.arrives;
-		const hasNote = (id) => notes.some(({ on, seq }) => (on === id || on === null) && isBetween(seq));
-		const receivedBy = (id) => others.filter(({ arrow, arrives }) => arrow.to === id && isBetween(arrives));
-		const sends = (id) => others.some(({ arrow, leaves }) => arrow.from === id && isBetween(leaves));
-		const canArriveEarly = !hasNote(to) && receivedBy(to).length === 0 && !sends(to);
-		if (!hasNote(from) && receivedBy(from).every(({ arrow }) => termOf(arrow.message) === termOf(message)) && (isReply(message.packet) || !canArriveEarly)) {
-			ends.leaves = ends.arrives;
-			return "arrival";
-		}
-		if (!canArriveEarly) return null;
-		ends.arrives = ends.leaves;
-		return "sending";
-	}
-	// www/explain/message-names.ts
-	/** The name of a message, such as `S1’s heartbeat`, and its receiver. */
-	function messageNoun(packet) {
-		const { from, noun, to } = messageParts(packet);
-		return {
-			the: `${from}’s ${noun}`,
-			to
-		};
-	}
-	/** The sender, the receiver and the name of a message, such as `heartbeat`. */
-	function messageParts(packet) {
-		switch (packet.type) {
-			case "Raft": return {
-				from: serverName(packet.message.from),
-				noun: raftNoun(packet.message),
-				to: serverName(packet.message.to)
-			};
-			case "TwoPhase": return twoPhaseNoun(packet.message);
-			case "Request": return {
-				from: clientName(packet.from),
-				noun: `request “${plainCommand(packet.command)}”`,
-				to: serverName(packet.to)
-			};
-			case "Query": return {
-				from: clientName(packet.from),
-				noun: `request “get ${packet.key}”`,
-				to: serverName(packet.to)
-			};
-			case "Response": return {
-				from: serverName(packet.from),
-				noun: "reply",
-				to: clientName(packet.to)
-			};
-			case "Forwarded": return {
-				...messageParts(packet.packet),
-				to: serverName(packet.to)
-			};
-			default: return undescribed(packet);
-		}
-	}
-	/** A command without its client and its number, which the log stores with it: `C1.7 put x=1` becomes `put x=1`. */
-	var plainCommand = (command) => command.replace(/^C\d+\.\d+(\+\d+)? /, "");
-	function raftNoun({ term, body }) {
-		switch (body.type) {
-			case "RequestVote": return `RequestVote for term ${term}`;
-			case "RequestVoteReply": return body.granted ? `vote in term ${term}` : `refusal to vote in term ${term}`;
-			case "AppendEntries": return body.entries.length === 0 ? "heartbeat" : `AppendEntries with ${entries(body.prevLogIndex + 1, body.prevLogIndex + body.entries.length)}`;
-			case "AppendEntriesReply": return body.success ? `acknowledgement through entry ${body.index}` : `refusal of AppendEntries at entry ${body.index}`;
-			case "PreVote": return `PreVote for term ${term + 1}`;
-			case "PreVoteReply": return body.granted ? "pre-vote" : "refusal of a pre-vote";
-			case "TimeoutNow": return "TimeoutNow message";
-			case "InstallSnapshot": return `snapshot through entry ${body.snapshot.lastIndex}`;
-			case "InstallSnapshotReply": return body.index === 0 ? "refusal of a snapshot" : `acknowledgement of the snapshot through entry ${body.index}`;
-			case "ReadIndex": return "ReadIndex request";
-			case "ReadIndexReply": return body.index === null ? "refusal of a ReadIndex request" : `reply that the read index is ${body.index}`;
-			default: return undescribed(body);
-		}
-	}
-	// www/diagrams/sequence/words.ts
-	/** A longer key or value would take several lines on a phone. */
-	var MAX_VALUE_LENGTH = 20;
-	var lifelineName = (ui, id) => id === "others" ? labelOf(ui, "others") : nameOf$1(ui, id);
-	function arrowText(ui, { message, isOvertaken, isEarlier, count }) {
-		let text = messageText(ui, message);
-		if (message.isHeld) text = labelOf(ui, "# (held)", text);
-		else if (message.sent.event.type === "Duplicated") text = labelOf(ui, "# (duplicate)", text);
-		else if (isEarlier) text = labelOf(ui, "# (sent earlier)", text);
-		else if (isOvertaken) text = labelOf(ui, "# (overtaken)", text);
-		return count > 1 ? `${text} ×${count}` : text;
-	}
-	function messageText(ui, message) {
-		const packet = unwrapped(message.packet);
-		switch (packet.type) {
-			case "Raft": return raftText(ui, packet.message, message.isProbe);
-			case "TwoPhase": return twoPhaseText(ui, packet.message.body);
-			case "Request": return commandText(ui, packet.command);
-			case "Query": return labelOf(ui, "get #", shortened$1(packet.key, MAX_VALUE_LENGTH));
-			case "Response": return replyText(ui, packet.reply, keyReadBy(message.request));
-			default: return undescribed(packet);
-		}
-	}
-	/** The trace has commands as the log stores them: `C1.7 put x=1`. */
-	function decoded(command) {
-		const [verb = "", argument = ""] = plainCommand(command).split(" ");
-		return {
-			verb,
-			argument: shortened$1(argument, MAX_VALUE_LENGTH)
-		};
-	}
-	function commandText(ui, command) {
-		const { verb, argument } = decoded(command);
-		if (verb === "put" || verb === "get" || verb === "del") return labelOf(ui, `${verb} #`, argument);
-		return shortened$1(command, MAX_VALUE_LENGTH);
-	}
-	function keyReadBy(request) {
-		const packet = request && unwrapped(request.packet);
-		if (packet?.type === "Query") return shortened$1(packet.key, MAX_VALUE_LENGTH);
-		if (packet?.type !== "Request") return null;
-		const { verb, argument } = decoded(packet.command);
-		return verb === "get" ? argument : null;
-	}
-	function replyText(ui, reply, key) {
-		switch (reply.type) {
-			case "Done": {
-				const value = reply.value && shortened$1(reply.value, MAX_VALUE_LENGTH);
-				if (key === null) return value ?? labelOf(ui, "done");
-				return value === null ? labelOf(ui, "no #", key) : labelOf(ui, "# is #", key, value);
-			}
-			case "Accepted": return labelOf(ui, "accepted");
-			case "Aborted": return labelOf(ui, "failed");
-			case "NotLeader": return reply.leader === null ? labelOf(ui, "not the leader") : labelOf(ui, "try #", nameOf$1(ui, serverName(reply.leader)));
-			case "NotCoordinator": return labelOf(ui, "try #", nameOf$1(ui, serverName(reply.coordinator)));
-		}
-	}
-	function raftText(ui, { body }, isProbe = false) {
-		switch (body.type) {
-			case "RequestVote": return labelOf(ui, "vote?");
-			case "PreVote": return labelOf(ui, "pre-vote?");
-			case "RequestVoteReply":
-			case "PreVoteReply": return labelOf(ui, body.granted ? "yes" : "no");
-			case "AppendEntries": {
-				if (isProbe) return labelOf(ui, "have entry #?", body.prevLogIndex);
-				const [first] = body.entries;
-				if (first === void 0) return labelOf(ui, "heartbeat");
-				return labelOf(ui, "append #", body.entries.length > 1 ? labelOf(ui, "# entries", body.entries.length) : entryText$1(ui, first));
-			}
-			case "AppendEntriesReply": return labelOf(ui, body.success ? "ok" : "no");
-			case "InstallSnapshot": return labelOf(ui, "snapshot");
-			case "InstallSnapshotReply": return labelOf(ui, body.index > 0 ? "ok" : "no");
-			case "TimeoutNow": return labelOf(ui, "TimeoutNow");
-			case "ReadIndex": return labelOf(ui, "ReadIndex?");
-			case "ReadIndexReply": return body.index === null ? labelOf(ui, "not the leader") : labelOf(ui, "index #", body.index);
-		}
-	}
-	function entryText$1(ui, { payload }) {
-		if (payload.type !== "command") return labelOf(ui, payload.type === "noop" ? "no-op" : "configuration");
-		const { verb, argument } = decoded(payload.text);
-		return verb === "put" ? argument : commandText(ui, payload.text);
-	}
-	function twoPhaseText(ui, body) {
-		switch (body.type) {
-			case "Prepare": return labelOf(ui, "prepare #", shortened$1(changeText(body.change), MAX_VALUE_LENGTH));
-			case "Vote": return labelOf(ui, body.refused === null ? "yes" : "no");
-			case "Decided": return labelOf(ui, body.decision);
-			case "Acknowledged": return labelOf(ui, "ok");
-			case "Inquiry": return labelOf(ui, "decision?");
-			case "Uncertain": return labelOf(ui, "in doubt");
-		}
-	}
-	/** `2 of 3`, or `2 of 3 new, 2 of 3 old` during joint consensus. */
-	function countText(ui, sets) {
-		const [current = "", old] = sets.map(({ counted, voters }) => labelOf(ui, "# of #", counted.length, voters.length));
-		return old === void 0 ? current : `${labelOf(ui, "# new", current)}, ${labelOf(ui, "# old", old)}`;
-	}
-	var PLAIN_NOTES = {
-		crashes: "crashed",
-		restarts: "restarted",
-		pauses: "paused",
-		resumes: "resumed",
-		"loses-disk": "disk wiped",
-		"steps-down": "steps down",
-		healed: "network healed",
-		blocked: "blocked",
-		"gives-up": "gives up",
-		stale: "stale",
-		"local-read": "reads its own copy",
-		"lease-read": "lease read: asks nobody",
-		unsynced: "not on disk yet",
-		omitted: "further messages omitted",
-		"no-messages": "no messages to show"
-	};
-	function noteText(ui, note) {
-		const hidesTerms = isHidden({ appearance: ui.appearance }, "term-numbers");
-		switch (note.kind) {
-			case "starts-election": return hidesTerms ? labelOf(ui, "candidate") : labelOf(ui, "candidate in term #", note.term);
-			case "elected": return hidesTerms ? labelOf(ui, "leader") : labelOf(ui, "leader of term #", note.term);
-			case "truncates": return labelOf(ui, "truncates from entry #", note.index);
-			case "snapshot": return `${labelOf(ui, "snapshot")} ≤ ${note.index}`;
-			case "backs-up": return `${labelOf(ui, "nextIndex")}[${nameOf$1(ui, note.follower)}] = ${note.index}`;
-			case "synced": return labelOf(ui, "#, after #", labelOf(ui, "on disk"), duration(Math.round(note.afterUs / 1e3) * 1e3));
-			case "learns-commit": return labelOf(ui, "commits entry #", note.index);
-			case "commits": return labelOf(ui, "#: commits entry #", countText(ui, note.count), note.index);
-			case "still-leader": return labelOf(ui, "#: still the leader", countText(ui, note.count));
-			case "partition": return labelOf(ui, "partition: #", note.groups.map((group) => group.map((id) => nameOf$1(ui, id)).join(", ")).join(" | "));
-			case "link-cut": return labelOf(ui, "link # → # cut", nameOf$1(ui, note.from), nameOf$1(ui, note.to));
-			case "link-restored": return labelOf(ui, "link # → # restored", nameOf$1(ui, note.from), nameOf$1(ui, note.to));
-			case "no-operation": return labelOf(ui, "# has not started operation #", nameOf$1(ui, note.client), note.nth);
-			default: return labelOf(ui, PLAIN_NOTES[note.kind]);
-		}
-	}
-	/** An arrow or a note for a screen reader, with what the picture shows only by its shape. */
-	function spokenText(ui, item) {
-		if ("kind" in item) return item.on === null ? noteText(ui, item) : `${nameOf$1(ui, item.on)}: ${noteText(ui, item)}`;
-		const { from, to, message, isSurplus } = item;
-		const text = labelOf(ui, "# to #: #", lifelineName(ui, from), lifelineName(ui, to), arrowText(ui, item));
-		if (message.end === null) return labelOf(ui, "# (in flight)", text);
-		if (message.end.event.type === "Lost") return labelOf(ui, "# (lost)", text);
-		return isSurplus ? labelOf(ui, "# (not needed)", text) : text;
-	}
-	// www/diagrams/sequence/layout.ts
-	/** Below this distance between lifelines, a label such as "append x=1" needs the smaller font. */
-	var NARROW_GAP = 110;
-	/** Longer arrows only make the eye travel. */
-	var MAX_GAP = 220;
-	var MARGIN = 4;
-	/** The vertical distance between the arrows of one broadcast, and between two arrivals. */
-	var FAN = 11;
-	/** How far from its receiver an arrow runs down, or ends if it does not arrive. */
-	var SHORT_OF = 18;
-	var LINE_HEIGHT$1 = 1.25;
-	var SequenceLayout = class {
-		heads = [];
-		arrows = [];
-		notes = [];
-		/** Each ends at `x`. */
-		times = [];
-		fontSize;
-		width;
-		height;
-		/** The whole diagram as text. */
-		description;
-		#ui;
-		#ids;
-		/** The first lifeline, and the distance to the next. */
-		#left;
-		#gap;
-		/** What is drawn so far. Nothing else is placed above the bottom of any of these. */
-		#taken = [];
-		/** The last row that touches each lifeline. For `null`, the last note or late arrival, which ends a broadcast. */
-		#lastY = /* @__PURE__ */ new Map();
-		#y = 0;
-		constructor(sequence, ui, width) {
-			const author = { appearance: ui.appearance };
-			const lifelines = sequence.lifelines.filter(({ id }) => !(isClient(id) && isHidden(author, "clients")));
-			const ids = lifelines.map(({ id }) => id);
-			const rows = rowsOf$5(sequence.arrows.filter(({ from, to, message }) => ids.includes(from) && ids.includes(to) && !(isHidden(author, "heartbeats") && isHeartbeat(message))), sequence.notes.filter(({ on }) => on === null || ids.includes(on)));
-			const times = rows.map((row) => timeOf$1(row, sequence));
-			const gutter = Math.max(0, ...times.map((text) => textWidth(text, 12))) + 16;
-			const count = Math.max(1, ids.length);
-			this.width = width;
-			this.#ui = ui;
-			this.#ids = ids;
-			this.#gap = Math.min(MAX_GAP, width / count, (width - gutter) / (count - .5));
-			this.#left = Math.max(gutter, (width - this.#gap * (count - 1)) / 2);
-			this.fontSize = this.#gap < NARROW_GAP ? 12 : 14;
-			this.#placeHeads(lifelines);
-			for (const [i, row] of rows.entries()) {
-				const [text = "", last] = [times[i], this.times.at(-1)];
-				const isNewTime = text !== "" && text !== last?.text;
-				if (isNewTime) this.#y += 12 * LINE_HEIGHT$1;
-				else if (last && row.atUs !== last.atUs) this.#y = Math.max(this.#y, last.y + FAN);
-				let y;
-				if (row.type === "note") y = this.#placeNote(row.note);
-				else if (row.type === "arrival") y = this.#placeArrival(row.arrow);
-				else y = this.#placeArrow(row.arrow, row.type === "departure");
-				this.#y = Math.max(this.#y, y);
-				if (isNewTime) this.times.push({
-					text,
-					atUs: row.atUs,
-					x: this.#left - 10,
-					y
-				});
-			}
-			this.height = Math.ceil(this.#floor(0, width) + 18);
-			this.description = rows.filter(({ type }) => type !== "departure").map((row) => `${spokenText(ui, row.type === "note" ? row.note : row.arrow)}.`).join(" ");
-		}
-		#x(id) {
-			return Math.round(this.#left + this.#ids.indexOf(id) * this.#gap);
-		}
-		#floor(left, right) {
-			let floor = 0;
-			for (const taken of this.#taken) if (taken.left < right && taken.right > left) floor = Math.max(floor, taken.bottom);
-			return floor;
-		}
-		#after(id, distance) {
-			return (this.#lastY.get(id) ?? 0) + distance;
-		}
-		#measure(text, room, size = this.fontSize) {
-			const lines = wrapped(text, room, size);
-			return {
-				lines,
-				width: Math.max(0, ...lines.map((line) => textWidth(line, size))),
-				height: lines.length * size * LINE_HEIGHT$1
-			};
-		}
-		/** Names that are too wide for their columns alternate between two tiers, where each has twice the room. */
-		#placeHeads(lifelines) {
-			const names = lifelines.map(({ id }) => lifelineName(this.#ui, id));
-			const tiers = names.flatMap((name) => name.split(" ")).every((word) => textWidth(word, this.fontSize) <= this.#gap - 12) ? 1 : 2;
-			const reach = tiers * this.#gap / 2 - 3;
-			const heads = lifelines.map((lifeline, i) => {
-				const x = this.#x(lifeline.id);
-				const [left, right] = [Math.max(1, x - reach), Math.min(this.width - 1, x + reach)];
-				return {
-					lifeline,
-					x,
-					left,
-					right,
-					text: this.#measure(names[i] ?? "", right - left - 6)
-				};
-			});
-			const height = Math.max(0, ...heads.map(({ text }) => text.height + 12));
-			const widest = Math.max(.6 * this.#gap, ...heads.map(({ text }) => text.width + 16));
-			for (const [i, { lifeline, x, left, right, text }] of heads.entries()) {
-				const width = Math.min(tiers === 1 ? widest : text.width + 16, right - left);
-				const y = MARGIN + i % tiers * (height + MARGIN);
-				this.heads.push({
-					lifeline,
-					x,
-					block: {
-						lines: text.lines,
-						x: clamp$1(x - width / 2, left, right - width),
-						y,
-						width,
-						height
-					}
-				});
-			}
-			this.#taken.push({
-				left: 0,
-				right: this.width,
-				bottom: tiers * (height + MARGIN) + 8
-			});
-		}
-		#placeArrow(arrow, runsDown) {
-			const [from, to] = [this.#x(arrow.from), this.#x(arrow.to)];
-			const direction = Math.sign(to - from);
-			const [left, right] = [Math.min(from, to), Math.max(from, to)];
-			const text = arrowText(this.#ui, arrow);
-			const group = this.#broadcastBefore(arrow);
-			const above = group.findLast((other) => other.label && Math.sign(this.#x(other.arrow.to) - from) === direction);
-			const sharesLabel = above !== void 0 && arrowText(this.#ui, above.arrow) === text;
-			if (sharesLabel) above.isFaint &&= arrow.isSurplus;
-			const longestWord = Math.max(...text.split(" ").map((word) => textWidth(word, this.fontSize)));
-			const room = Math.min(Math.max(right - left - 8, longestWord + 1, NARROW_GAP), this.width - this.#left - 8);
-			const size = this.#measure(text, room);
-			const x = clamp$1(from + direction * Math.max(this.#gap / 2, size.width / 2 + MARGIN) - size.width / 2, this.#left + MARGIN, this.width - MARGIN - size.width);
-			const step = 2.4 * this.fontSize;
-			let y = group[0]?.points[0]?.y ?? Math.max(this.#y, this.#after(arrow.from, step));
-			y = Math.max(y, this.#after(arrow.to, FAN), this.#floor(left, right) + FAN / 2);
-			if (!sharesLabel) y = Math.max(y, this.#floor(x, x + size.width) + size.height + 8);
-			y = Math.round(y);
-			const label = sharesLabel ? null : {
-				...size,
-				x,
-				y: y - size.height - 4.5
-			};
-			if (label) this.#taken.push({
-				left: x,
-				right: x + size.width,
-				bottom: y
-			});
-			this.#taken.push({
-				left,
-				right,
-				bottom: y + FAN / 2
-			});
-			const arrives = !runsDown && arrow.message.end?.event.type === "Delivered";
-			const short = arrives ? 1 : Math.min(SHORT_OF + (runsDown ? 6 * this.#runningDownTo(arrow.to) : 0), this.#gap / 2);
-			this.arrows.push({
-				arrow,
-				label,
-				isFaint: arrow.isSurplus,
-				points: [{
-					x: from,
-					y
-				}, {
-					x: to - direction * short,
-					y
-				}]
-			});
-			this.#lastY.set(arrow.from, Math.max(y, this.#after(arrow.from, 0)));
-			if (arrives) this.#lastY.set(arrow.to, y);
-			return y;
-		}
-		/** The latest arrows, as far as their sender sent them together with this one. */
-		#broadcastBefore({ from, message }) {
-			const last = this.arrows.findLastIndex(({ arrow }) => arrow.from !== from || arrow.message.sent.cause !== message.sent.cause || arrow.message.sent.atUs !== message.sent.atUs);
-			return this.arrows.slice(last + 1).filter(({ points }) => (points[0]?.y ?? 0) > this.#after(null, 0));
-		}
-		/** How many arrows are still on their way down beside a lifeline. */
-		#runningDownTo(id) {
-			return this.arrows.filter(({ arrow, points }) => arrow.to === id && arrow.message.end?.event.type === "Delivered" && Math.abs((points.at(-1)?.x ?? 0) - this.#x(id)) > 1).length;
-		}
-		#placeArrival(arrow) {
-			const points = this.arrows.find((placed) => placed.arrow === arrow)?.points ?? [];
-			const [corner, to] = [points.at(-1)?.x ?? 0, this.#x(arrow.to)];
-			const [left, right] = [Math.min(corner, to), Math.max(corner, to)];
-			const y = Math.round(Math.max(this.#y, this.#after(arrow.to, FAN), this.#floor(left, right) + FAN));
-			points.push({
-				x: corner,
-				y
-			}, {
-				x: to - Math.sign(to - corner),
-				y
-			});
-			this.#taken.push({
-				left,
-				right,
-				bottom: y + FAN / 2
-			});
-			this.#lastY.set(arrow.to, y).set(null, y);
-			return y;
-		}
-		/** A note stands to the right of its lifeline if it fits there. One without a lifeline spans them all. */
-		#placeNote(note) {
-			const [text, fontSize, padding, offset] = [
-				noteText(this.#ui, note),
-				this.noteSize,
-				10,
-				8
-			];
-			const at = note.on === null ? null : this.#x(note.on);
-			const start = this.#ids.length > 1 ? this.#left - 6 : MARGIN;
-			let [x, room, isOnLeft] = [
-				start,
-				Math.max(this.width - 2 * start, (this.#ids.length - 1) * this.#gap + 12),
-				false
-			];
-			if (at !== null) {
-				const [onLeft, onRight] = [at - offset - this.#left, this.width - MARGIN - at - offset];
-				isOnLeft = onLeft > onRight && textWidth(text, fontSize) + padding > onRight;
-				room = isOnLeft ? onLeft : onRight;
-			}
-			const size = this.#measure(text, room - padding, fontSize);
-			const [width, height] = [at === null ? room : size.width + padding, size.height + 10];
-			if (at !== null) x = isOnLeft ? at - offset - width : at + offset;
-			const y = Math.round(Math.max(this.#y, this.#after(note.on, FAN), this.#floor(x, x + width) + 5 + height / 2));
-			this.notes.push({
-				note,
-				x: at,
-				block: {
-					lines: size.lines,
-					x,
-					y: y - height / 2,
-					width,
-					height
-				}
-			});
-			this.#taken.push({
-				left: x,
-				right: x + width,
-				bottom: y + height / 2
-			});
-			this.#lastY.set(note.on, y).set(null, y);
-			return y;
-		}
-		get noteSize() {
-			return Math.max(12, this.fontSize - 1);
-		}
-	};
-	/** The time beside a row, or nothing. An operation shows only the times that its client sees. */
-	function timeOf$1(row, { isOperation, fromUs, toUs }) {
-		if (row.type === "note") {
-			if (row.note.kind === "omitted" || row.seq === 0 || isOperation && !isClient(row.note.on ?? "")) return "";
-		} else if (!isClient(row.seq === row.arrow.message.sent.seq ? row.arrow.from : row.arrow.to)) return "";
-		const ms = (row.atUs - (isOperation ? fromUs : 0)) / 1e3;
-		return ms >= 1e4 ? duration(ms * 1e3) : `${Number(ms.toFixed(toUs - fromUs < 1e4 ? 1 : 0))} ms`;
-	}
-	// www/diagrams/sequence/sequence.ts
-	var layouts = /* @__PURE__ */ new WeakMap();
-	function layoutOf$1(sequence, { appearance }, width) {
-		const known = layouts.get(sequence);
-		if (known && known.appearance === appearance && known.layout.width === width) return known.layout;
-		const layout = new SequenceLayout(sequence, { appearance }, width);
-		layouts.set(sequence, {
-			appearance,
-			layout
-		});
-		return layout;
-	}
-	function sequenceDiagram(sequence, ui, width) {
-		const layout = layoutOf$1(sequence, ui, width);
-		const { height, heads, fontSize, noteSize } = layout;
-		const arrows = layout.arrows.filter(({ arrow }) => arrow.message.sent.atUs <= ui.atUs);
-		const notes = layout.notes.filter(({ note }) => note.atUs <= ui.atUs);
-		const times = layout.times.filter(({ atUs }) => atUs <= ui.atUs);
-		const labels = arrows.flatMap(({ label }) => label ?? []).sort((a, b) => a.y - b.y);
-		const past = notes.map(({ note }) => note);
-		return {
-			height,
-			svg: b`<svg class="picture sequence" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img"
-        aria-label="${labelOf(ui, "Sequence diagram")}. ${layout.description}">
-      <path class="lifelines" d=${heads.map(({ x, block }) => lifelinePath(x, block.y + block.height, height - 2, labels)).join("")} />
-      ${heads.map(({ lifeline, block }) => b`<g class="lifeline-head ${headLook(lifeline, past)}" data-name=${lifeline.id === "others" ? A$1 : editableName(ui, lifeline.id)}>${boxed(block, fontSize)}</g>`)}
-      ${times.map(({ x, y, text }) => b`<text class="row-time" x=${round$1(x)} y=${y + 4} font-size=${12}>${text}</text>`)}
-      <g>${arrows.map((placed) => arrowLine(placed, ui, sequence.toUs))}</g>
-      <g>${arrows.map((placed) => arrowLabel(placed, fontSize))}</g>
-      <g>${notes.map(({ note, x, block }) => b`<g class=${classes("lifeline-note", NOTE_LOOKS[note.kind])}>
-          ${x === null ? A$1 : b`<circle cx=${x} cy=${round$1(block.y + block.height / 2)} r="3.5" />`}${boxed(block, noteSize)}</g>`)}</g>
-    </svg>`
-		};
-	}
-	/** A vertical line with a gap for each label that crosses it. The labels are sorted from the top. */
-	function lifelinePath(x, top, bottom, labels) {
-		let path = `M${x} ${round$1(top)}`;
-		for (const label of labels) if (label.x <= x && x <= label.x + label.width) path += `V${round$1(label.y)}m0 ${round$1(label.height)}`;
-		return `${path}V${bottom}`;
-	}
-	var NOTE_LOOKS = {
-		crashes: "of-fault",
-		pauses: "of-fault",
-		"loses-disk": "of-fault",
-		partition: "of-fault",
-		"link-cut": "of-fault",
-		truncates: "of-fault",
-		blocked: "of-fault",
-		"gives-up": "of-fault",
-		stale: "of-error",
-		omitted: "of-diagram",
-		"no-messages": "of-diagram",
-		"no-operation": "of-diagram"
-	};
-	/** As in the cluster, a leader is filled with the colour of its term, and a server that is down is dashed. */
-	function headLook({ id, ledTerm, isUp }, past) {
-		let look = classes(!isUp && "is-down", ledTerm !== null && `leads ${termClass(ledTerm)}`);
-		for (const note of past.filter(({ on }) => on === id)) if (note.kind === "elected") look = `leads ${termClass(note.term)}`;
-		else if (note.kind === "crashes") look = "is-down";
-		else if (note.kind === "steps-down" || note.kind === "restarts" || note.kind === "starts-election") look = "";
-		return look;
-	}
-	function centred$1({ x, y, width, height, lines }, size) {
-		const first = y + height / 2 + size * (.35 - (lines.length - 1) * LINE_HEIGHT$1 / 2);
-		return lines.map((line, i) => b`<text x=${round$1(x + width / 2)} y=${round$1(first + i * size * LINE_HEIGHT$1)} font-size=${size}>${line}</text>`);
-	}
-	var boxed = (block, size) => b`<rect x=${round$1(block.x)} y=${round$1(block.y)} width=${round$1(block.width)} height=${round$1(block.height)} rx="7" />${centred$1(block, size)}`;
-	var arrowLabel = ({ label, isFaint }, size) => label ? b`<g class=${classes("arrow-label", isFaint && "surplus")}>${centred$1(label, size)}</g>` : A$1;
-	/** An arrow grows while its message travels. `lastUs` is the end of the diagram. */
-	function arrowLine({ arrow, points }, ui, lastUs) {
-		const { sent, end, isHeld } = arrow.message;
-		const endUs = end?.atUs ?? Math.min(lastUs, "arrivesUs" in sent.event ? sent.event.arrivesUs : lastUs);
-		const isLost = end?.event.type === "Lost" && endUs <= ui.atUs;
-		const term = arrow.message.packet.type === "TwoPhase" ? 1 : termOf(arrow.message);
-		const travelled = (atUs) => partOf(points, atUs >= endUs ? 1 : clamp$1((atUs - sent.atUs) / (endUs - sent.atUs), .05, 1));
-		const line = (atUs) => `M${travelled(atUs).map(({ x, y }) => `${round$1(x)} ${round$1(y)}`).join("L")}`;
-		const tip = (atUs) => tipOf(travelled(atUs), isLost);
-		const atPlayhead = (draw) => endUs <= ui.atUs ? draw(endUs) : moving(ui, draw);
-		return b`<g class=${classes("transmission", term !== null && termClass(term), arrow.isSurplus && "surplus", isLost && "is-lost", (isHeld || end === null) && "is-delayed")}>
-    <circle cx=${points[0]?.x} cy=${points[0]?.y} r="2.5" /><path class="shaft" d=${atPlayhead(line)} /><path class="shaft-tip" d=${atPlayhead(tip)} /></g>`;
-	}
-	/** The first part of a line whose segments are horizontal or vertical. */
-	function partOf(points, fraction) {
-		const segments = points.slice(1).map((to, i) => {
-			const from = points[i] ?? to;
-			return {
-				from,
-				to,
-				length: Math.abs(to.x - from.x) + Math.abs(to.y - from.y)
-			};
-		});
-		let rest = fraction * segments.reduce((sum, { length }) => sum + length, 0);
-		const part = points.slice(0, 1);
-		for (const { from, to, length } of segments) {
-			if (rest <= 0) break;
-			const done = Math.min(1, rest / length);
-			part.push({
-				x: from.x + done * (to.x - from.x),
-				y: from.y + done * (to.y - from.y)
-			});
-			rest -= length;
-		}
-		return part;
-	}
-	/** The arrowhead at the end of a line, or the cross of a lost message. */
-	function tipOf(points, isLost) {
-		const [from, to] = points.slice(-2);
-		if (!from || !to) return "";
-		const start = `M${round$1(to.x)} ${round$1(to.y)}`;
-		if (isLost) return `${start}m-4 -4l8 8m0 -8l-8 8`;
-		const back = 7 * Math.sign(from.x - to.x);
-		return back === 0 ? `${start}m-4 -7l4 7l4 -7` : `${start}m${back} -4l${-back} 4l${back} 4`;
-	}
-	// www/state/figure/sequence.ts
-	var paintSequence = function* (session, scene, range) {
-		const { follow, buttons } = scene;
-		const sequence = yield* sequenceInSlices(session, {
-			follow,
-			range
-		});
-		const { fromUs, toUs, notes } = sequence;
-		if (follow && !buttons && notes[0]?.kind === "no-operation") throw new FieldError(FIELDS.figure.follow, `${follow.client} has not started operation ${follow.nth} by ${duration(Math.min(toUs, session.frame(1, 0, true).endUs))}.`);
-		return {
-			...follow && toUs > fromUs && { span: {
-				fromUs,
-				toUs
-			} },
-			...!follow && statedPictures(scene).length === 1 && { atUs: toUs },
-			draw: (ui, width) => sequenceDiagram(sequence, ui, width)
-		};
-	};
-	// node_modules/lit-html/node/directives/guard.js
-	/**
-	* @license
-	* Copyright 2018 Google LLC
-	* SPDX-License-Identifier: BSD-3-Clause
-	*/
-	var e = {};
-	var i$1 = e$1(class extends i$2 {
-		constructor() {
-			super(...arguments), this.ot = e;
-		}
-		render(r, t) {
-			return t();
-		}
-		update(t, [s, e]) {
-			if (Array.isArray(s)) {
-				if (Array.isArray(this.ot) && this.ot.length === s.length && s.every((r, t) => r === this.ot[t])) return E$1;
-			} else if (this.ot === s) return E$1;
-			return this.ot = Array.isArray(s) ? Array.from(s) : s, this.render(s, e);
-		}
-	});
-	// node_modules/lit-html/node/directives/repeat.js
-	/**
-	* @license
-	* Copyright 2017 Google LLC
-	* SPDX-License-Identifier: BSD-3-Clause
-	*/
-	var u = (e, s, t) => {
-		const r = /* @__PURE__ */ new Map();
-		for (let l = s; l <= t; l++) r.set(e[l], l);
-		return r;
-	};
-	var c = e$1(class extends i$2 {
-		constructor(e) {
-			if (super(e), e.type !== t.CHILD) throw Error("repeat() can only be used in text expressions");
-		}
-		dt(e, s, t) {
-			let r;
-			void 0 === t ? t = s : void 0 !== s && (r = s);
-			const l = [], o = [];
-			let i = 0;
-			for (const s of e) l[i] = r ? r(s, i) : i, o[i] = t(s, i), i++;
-			return {
-				values: o,
-				keys: l
-			};
-		}
-		render(e, s, t) {
-			return this.dt(e, s, t).values;
-		}
-		update(s, [t, r, c]) {
-			const d = M(s), { values: p$2, keys: a } = this.dt(t, r, c);
-			if (!Array.isArray(d)) return this.ut = a, p$2;
-			const h = this.ut ??= [], v$2 = [];
-			let m, y, x = 0, j = d.length - 1, k = 0, w = p$2.length - 1;
-			for (; x <= j && k <= w;) if (null === d[x]) x++;
-			else if (null === d[j]) j--;
-			else if (h[x] === a[k]) v$2[k] = u$1(d[x], p$2[k]), x++, k++;
-			else if (h[j] === a[w]) v$2[w] = u$1(d[j], p$2[w]), j--, w--;
-			else if (h[x] === a[w]) v$2[w] = u$1(d[x], p$2[w]), v(s, v$2[w + 1], d[x]), x++, w--;
-			else if (h[j] === a[k]) v$2[k] = u$1(d[j], p$2[k]), v(s, d[x], d[j]), j--, k++;
-			else if (void 0 === m && (m = u(a, k, w), y = u(h, x, j)), m.has(h[x])) if (m.has(h[j])) {
-				const e = y.get(a[k]), t = void 0 !== e ? d[e] : null;
-				if (null === t) {
-					const e = v(s, d[x]);
-					u$1(e, p$2[k]), v$2[k] = e;
-				} else v$2[k] = u$1(t, p$2[k]), v(s, d[x], t), d[e] = null;
-				k++;
-			} else h$1(d[j]), j--;
-			else h$1(d[x]), x++;
-			for (; k <= w;) {
-				const e = v(s, v$2[w + 1]);
-				u$1(e, p$2[k]), v$2[k++] = e;
-			}
-			for (; x <= j;) {
-				const e = d[x++];
-				null !== e && h$1(e);
-			}
-			return this.ut = a, p(s, v$2), E$1;
-		}
-	});
-	// www/diagrams/space-time/arrows.ts
-	var LOST$1 = 2;
-	var LOST_ON_ARRIVAL$1 = 3;
-	var IN_FLIGHT$1 = 0;
-	/** The largest number of arrows that a browser draws smoothly. */
-	var MAX_ARROWS = 1500;
-	var [HEARTBEAT, APPEND_REPLY] = [KINDS.indexOf("Heartbeat"), KINDS.indexOf("AppendEntriesReply")];
-	/** Heartbeats and their replies: the most frequent messages, and the least informative. */
-	var isRoutine$1 = ({ kind, refused }) => kind === HEARTBEAT || kind === APPEND_REPLY && !refused;
-	var ZOOM_HINT$1 = "zoom in to see messages";
-	/** The arrows to draw: all, all but heartbeats, or none. `hint` tells how to see the others. */
-	var visibleArrows = (rows, layout) => {
-		const all = Array.from({ length: arrowCount(rows) }, (_, i) => arrowAt(rows, i));
-		const averageWidth = all.reduce((sum, arrow) => sum + arrow.endUs - arrow.sentUs, 0) / Math.max(1, all.length) * pixelsPerUs(layout.scale);
-		if (all.length === 0 || all.length <= MAX_ARROWS && averageWidth >= MIN_ARROW_WIDTH.routine) return {
-			arrows: all,
-			hint: null
-		};
-		const informative = all.filter((arrow) => !isRoutine$1(arrow));
-		if (informative.length > MAX_ARROWS || averageWidth < MIN_ARROW_WIDTH.any) return {
-			arrows: [],
-			hint: ZOOM_HINT$1
-		};
-		return {
-			arrows: informative,
-			hint: informative.length < all.length ? "zoom in to see heartbeats" : null
-		};
-	};
-	/**
-	* The ends of an arrow in pixels. The arrow of a lost message, or of one in flight, ends where the message was last.
-	*/
-	var arrowEnds = (a, layout, endUs) => {
-		const { scale, lanes } = layout;
-		const perUs = pixelsPerUs(scale);
-		const x = (us) => scale.left + (us - scale.fromUs) * perUs;
-		const [y1, y2] = [lanes[a.from] ?? 0, lanes[a.to] ?? 0];
-		if (a.fate === LOST$1) return [
-			x(a.sentUs),
-			y1,
-			x(a.endUs),
-			(y1 + y2) / 2
-		];
-		if (a.fate === 4) return [
-			x(a.sentUs),
-			y1,
-			x((a.sentUs + a.endUs) / 2),
-			(y1 + y2) / 2
-		];
-		if (a.fate !== IN_FLIGHT$1) return [
-			x(a.sentUs),
-			y1,
-			x(a.endUs),
-			y2
-		];
-		const covered = Math.min(1, (endUs - a.sentUs) / Math.max(1, a.endUs - a.sentUs));
-		return [
-			x(a.sentUs),
-			y1,
-			x(a.sentUs + (a.endUs - a.sentUs) * covered),
-			y1 + (y2 - y1) * covered
-		];
-	};
-	var drawArrows = ({ arrows: rows, frame, lacksLatency }, layout, ui = {}) => {
-		const shown = visibleArrows(rows, layout);
-		const { left, right } = layout.scale;
-		const { arrows } = shown;
-		const hint = lacksLatency || areArrowsVisible(layout.scale, right - left, frame.settings) ? shown.hint : ZOOM_HINT$1;
-		const looks = /* @__PURE__ */ new Map();
-		let [crosses, bars] = ["", ""];
-		for (const arrow of arrows) {
-			const ends = arrowEnds(arrow, layout, frame.endUs);
-			const classNames = lookOf$2(arrow.term, arrow.kind, (isRoutine$1(arrow) ? ROUTINE_FLAG : 0) + (arrow.refused ? REFUSED_FLAG : 0) + (isLost(arrow) ? LOST_FLAG : 0));
-			const strokes = looks.get(classNames) ?? {
-				lines: "",
-				heads: ""
-			};
-			looks.set(classNames, strokes);
-			strokes.lines += arrow.fate === 5 ? wave(ends) : line$2(ends);
-			if (isLost(arrow)) crosses += cross$2(ends[2], ends[3]);
-			else if (arrow.fate === 4) bars += bar(ends[2], ends[3]);
-			else if (arrow.fate !== IN_FLIGHT$1) strokes.heads += head(ends);
-		}
-		return b`<g clip-path="url(#space-time-window)">
-      ${sortedByLook(looks).map(([classNames, { lines, heads }]) => b`<path class="arrow ${classNames}" d=${lines} /><path class="arrow-head ${classNames}" d=${heads} />`)}
-      <path class="lost-mark" d=${crosses} />${bars === "" ? A$1 : b`<path class="held-mark" d=${bars} />`}
-    </g>
-    ${hint === null ? A$1 : b`<text class="caption zoom-hint" x=${layout.scale.left} y=${layout.bottom + 16}>${translated(ui, hint)}</text>`}`;
-	};
-	var isLost = ({ fate }) => fate === LOST$1 || fate === LOST_ON_ARRIVAL$1;
-	var [ROUTINE_FLAG, REFUSED_FLAG, LOST_FLAG] = [
-		1,
-		2,
-		4
-	];
-	/** The classes of an arrow: the colour of its term, faint or strong, solid or dashed. */
-	var lookOf$2 = memoize((term, kindNumber, flags) => {
-		const kind = KINDS[kindNumber];
-		return classes(messageColour({
-			kind,
-			term
-		}), flags & ROUTINE_FLAG ? "faint" : "strong", MESSAGES[kind].isReply ? "answer" : "ask", (flags & REFUSED_FLAG) > 0 && "refused", (flags & LOST_FLAG) > 0 && "lost");
-	});
-	var line$2 = ([x1, y1, x2, y2]) => `M${round$1(x1)} ${round$1(y1)}L${round$1(x2)} ${round$1(y2)}`;
-	/** A wavy line, for an arrow that is guessed. */
-	var wave = ([x1, y1, x2, y2]) => {
-		const bends = clamp$1(Math.round(Math.hypot(x2 - x1, y2 - y1) / 6), 2, 200);
-		const [dx, dy] = [(x2 - x1) / bends, (y2 - y1) / bends];
-		const bend = `${dx.toFixed(2)} ${dy.toFixed(2)}`;
-		return `M${round$1(x1)} ${round$1(y1)}q${round$1((dx - dy) / 2)} ${round$1((dy + dx) / 2)} ${bend}${`t${bend}`.repeat(bends - 1)}`;
-	};
-	/** An arrowhead with its tip just before the lane. */
-	var head = ([x1, y1, x2, y2], size = 6) => `M${round$1(x2)} ${round$1(y2)}${headOf(Math.round(Math.atan2(y2 - y1, x2 - x1) * 180 / Math.PI), size)}`;
-	/** Formatting numbers is the most expensive part of an arrow, so each direction's head is made only once. */
-	var headOf = memoize((degrees, size) => {
-		const [ux, uy] = [Math.cos(degrees * Math.PI / 180), Math.sin(degrees * Math.PI / 180)];
-		const [bx, by, half] = [
-			ux * size,
-			uy * size,
-			size * .42
-		];
-		return `m${round$1(-ux * 1.5)} ${round$1(-uy * 1.5)}l${round$1(-bx - uy * half)} ${round$1(-by + ux * half)}l${round$1(2 * uy * half)} ${round$1(-2 * ux * half)}z`;
-	});
-	var cross$2 = (x, y) => {
-		const [l, r, t, b] = [
-			round$1(x - 3.5),
-			round$1(x + 3.5),
-			round$1(y - 3.5),
-			round$1(y + 3.5)
-		];
-		return `M${l} ${t}L${r} ${b}M${r} ${t}L${l} ${b}`;
-	};
-	var bar = (x, y) => `M${round$1(x)} ${round$1(y - 5)}V${round$1(y + 5)}`;
-	// www/diagrams/space-time/client-lanes.ts
-	/** Narrower bars are too small to click. They share one path per outcome, except those involved in a violation. */
-	var MIN_BAR_WIDTH = 7;
-	var labelWidth$2 = (text) => monospaceWidth(text, 10.5);
-	/** How far bars extend beyond the visible window, in pixels. */
-	var OVERHANG$1 = 12;
-	var drawOperations = (data, layout, ui, dispatch) => {
-		const bars = barsOf(data, layout, ui.highlight);
-		const narrow = /* @__PURE__ */ new Map();
-		for (const { op, from, to, y, height } of bars.filter(isNarrow)) {
-			const bar = `M${round$1(from)} ${round$1(y)}H${round$1(to)}V${round$1(y + height)}H${round$1(from)}Z`;
-			narrow.set(op.outcome, `${narrow.get(op.outcome) ?? ""}${bar}`);
-		}
-		const wide = bars.filter((bar) => !isNarrow(bar));
-		return b`${sortedByLook(narrow).map(([outcome, d]) => b`<g class="op ${outcome} inert"><path class="body" d=${d} /></g>`)}
-    ${c(wide, ({ op }, i) => ui.flights ? i : op.op, (bar) => drawBar(bar, layout, ui, dispatch))}`;
-	};
-	var isNarrow = ({ inViolation, from, to }) => to - from < MIN_BAR_WIDTH && !inViolation;
-	var barsOf = ({ lanes, frame }, layout, highlight) => {
-		const { scale, barHeight } = layout;
-		const rows = rowsOf$4(lanes.ops);
-		return lanes.ops.map((op, i) => {
-			const lane = frame.servers.length + frame.clients.findIndex((c) => c.id === op.client);
-			const from = Math.max(scale.left - OVERHANG$1, xOf(scale, op.invokedUs));
-			const end = Math.min(scale.right + OVERHANG$1, xOf(scale, op.returnedUs ?? frame.endUs));
-			const height = barHeight / (rows.counts.get(op.client) ?? 1);
-			const to = end < scale.left ? end : Math.max(from + 2, end);
-			return {
-				op,
-				inViolation: highlight.ops.has(op.op),
-				from,
-				to,
-				y: layout.lanes[lane] - barHeight / 2 + rows.of[i] * height,
-				height
-			};
-		}).filter(({ from, to }) => to >= scale.left && from <= scale.right);
-	};
-	/** Operations of a client that are under way at once share its lane: for each operation its row, and for each client the number of rows. */
-	var rowsOf$4 = (ops) => {
-		const ends = /* @__PURE__ */ new Map();
-		return {
-			of: ops.map(({ client, invokedUs, returnedUs }) => {
-				const rows = ends.get(client) ?? [];
-				ends.set(client, rows);
-				const free = rows.findIndex((end) => end <= invokedUs);
-				const row = free < 0 ? rows.length : free;
-				rows[row] = returnedUs ?? Infinity;
-				return row;
-			}),
-			counts: new Map([...ends].map(([client, rows]) => [client, rows.length]))
-		};
-	};
-	/** In lower bars there is no room for text. */
-	var MIN_TEXT_HEIGHT = 11;
-	var drawBar = ({ op, inViolation, from, to, y, height }, layout, ui, dispatch) => {
-		const { scale } = layout;
-		const start = Math.max(scale.left, from);
-		const room = Math.min(scale.right, to) - start - 10;
-		const isStale = op.stale || ui.highlight.stale === op.op;
-		const result = isStale ? `${operationResult({
-			...op,
-			text: labelOf(ui, "get #", op.operation.key)
-		}, labelOf(ui, "none"))} ✗ ${labelOf(ui, "stale")}` : operationResult(op, labelOf(ui, "none"));
-		const fits = labelWidth$2(result) <= room && height >= MIN_TEXT_HEIGHT;
-		const shownText = fits || inViolation ? result : room >= labelWidth$2("put …") && height >= MIN_TEXT_HEIGHT ? fittedBy(labelWidth$2, [result], room) : "";
-		const x = round$1(fits || !inViolation ? start + 6 : Math.min(scale.right, to) + 6);
-		const isSelected = ui.selection?.type === "event" && ui.selection.seq === op.seq;
-		const select = dispatching(dispatch, {
-			type: "eventSelected",
-			seq: op.seq
-		});
-		return b`<g class=${classes("op", op.outcome, inViolation && "in-violation", isStale && "stale", isSelected && "selected")} role="button" tabindex=${shownText ? 0 : -1} aria-label=${`${nameOf$1(ui, op.client)}: ${result}${inViolation ? ", involved in the violation" : ""}`}
-      transform="translate(${round$1(from)} ${round$1(y)})" @click=${select} @keydown=${select}>
-    <rect class="focus" x="-2.5" y="-2.5" width=${round$1(to - from + 5)} height=${round$1(height + 5)} rx="6" />
-    <rect class="body" width=${round$1(to - from)} height=${round$1(height)} rx="4" />
-    ${shownText ? b`<text class=${classes("label", x > to && "beside")} x=${round$1(x - from)} y=${round$1(height / 2 + 3.8)}>${shownText}</text>` : A$1}
-    <title>${`${result}${inViolation ? ": not linearizable together with the other marked operations" : ""}`}</title>
-  </g>`;
-	};
-	var SIGNS = {
-		timeout: {
-			path: "M0 -5L5 0L0 5L-5 0Z",
-			text: "election timeout"
-		},
-		elected: {
-			path: "M-7 4L-8 -5L-3.5 -1.5L0 -7L3.5 -1.5L8 -5L7 4Z",
-			text: "leader"
-		},
-		steppedDown: {
-			path: "M-4.5 -3H4.5L0 4Z",
-			text: "steps down"
-		},
-		committed: {
-			path: "M0 -4V4",
-			text: "commit",
-			isHollow: true
-		},
-		truncated: {
-			path: "M5.5 -4H-1L-5.5 0L-1 4H5.5ZM.5 -1.8L4 1.8M4 -1.8L.5 1.8",
-			text: "removes entries",
-			isHollow: true
-		},
-		crashed: {
-			path: "M-5 -5L5 5M5 -5L-5 5",
-			text: "crash",
-			isHollow: true
-		},
-		poweredOff: {
-			path: "M-3 -3.5A4.8 4.8 0 1 0 3 -3.5M0 -6.5V-.5",
-			text: "no power",
-			isHollow: true
-		},
-		restarted: {
-			path: "M-4.5 0A4.5 4.5 0 1 1 4.5 0A4.5 4.5 0 1 1 -4.5 0Z",
-			text: "restart",
-			isHollow: true
-		},
-		paused: {
-			path: "M-2.8 -5V5M2.8 -5V5",
-			text: "pause",
-			isHollow: true
-		},
-		resumed: {
-			path: "M-3.5 -5L5 0L-3.5 5Z",
-			text: "resume"
-		},
-		clockJumped: {
-			path: "M-5 0A5 5 0 1 1 5 0A5 5 0 1 1 -5 0ZM0 -3V0H2.5",
-			text: "clock",
-			isHollow: true
-		},
-		disk: {
-			path: "M-4.5 -3A4.5 1.8 0 0 1 4.5 -3V3A4.5 1.8 0 0 1 -4.5 3ZM-4.5 -3A4.5 1.8 0 0 0 4.5 -3",
-			text: "disk",
-			isHollow: true
-		},
-		configuration: {
-			path: "M-5.5 0L-2.8 -4.8H2.8L5.5 0L2.8 4.8H-2.8Z",
-			text: "configuration",
-			isHollow: true
-		},
-		cut: {
-			path: "M-7 0H-2.5M2.5 0H7M-2.5 -5V5M2.5 -5V5",
-			text: "cut",
-			isHollow: true
-		},
-		healed: {
-			path: "M-7 0H7M-2.5 -3V3M2.5 -3V3",
-			text: "healed",
-			isHollow: true
-		},
-		setting: {
-			path: "M-4 -4H4V4H-4Z",
-			text: "setting"
-		},
-		said: {
-			path: "M-5 -4.5H5V2H0L-3 5V2H-5Z",
-			text: "comment"
-		},
-		violation: {
-			path: "M0 -6.5L7 5.5H-7ZM0 -2.5V1.5M0 3.2V3.5",
-			text: "violation",
-			isHollow: true
-		},
-		decided: {
-			path: "M-5 0L-1.5 4L5 -4.5",
-			text: "decision",
-			isHollow: true
-		},
-		blocked: {
-			path: "M-4 -1H4V5H-4ZM-2.5 -1V-3A2.5 2.5 0 0 1 2.5 -3V-1",
-			text: "blocked"
-		}
-	};
-	var drawSign = (mark) => drawShape(SIGNS[mark.kind]);
-	var drawShape = ({ path, isHollow }) => b`<path class=${classes("sign", isHollow && "hollow")} d=${path} />`;
-	var OUTAGES = {
-		paused: "paused",
-		unpowered: "no power",
-		prepared: "in doubt",
-		blocked: "blocked"
-	};
-	var outageLabel = (outage) => OUTAGES[outage];
-	/** Whether writes are long enough to be visible. */
-	var areWritesVisible = ({ settings }, pixelsPerUs) => (settingValue(settings, "fsync").maxUs + settingValue(settings, "write").maxUs) * pixelsPerUs >= 3;
-	// www/diagrams/space-time/disk-writes.ts
-	/** The x coordinate of a time, limited to the window. */
-	var xWithinWindow = ({ scale }, us) => round$1(Math.min(scale.right, Math.max(scale.left, xOf(scale, us))));
-	/**
-	* Draws a thin line from each write to the drum that marks its sync. The line is dotted while the write is not on disk.
-	*/
-	var drawWrites = (data, layout) => {
-		const { lanes, frame } = data;
-		if (lanes.writes.length === 0 || !areWritesVisible(frame, pixelsPerUs(layout.scale))) return A$1;
-		let [lines, unsynced, synced] = [
-			"",
-			"",
-			""
-		];
-		for (const [lane, writtenUs, syncedUs] of lanes.writes) {
-			const [from, to] = [xWithinWindow(layout, writtenUs), xWithinWindow(layout, syncedUs || frame.endUs)];
-			if (to < from || to === layout.scale.left) continue;
-			const y = layout.lanes[lane] + 6;
-			if (!syncedUs) unsynced += `M${from} ${y}H${to}`;
-			else if (to - from >= 3) {
-				lines += `M${from} ${y}H${to}`;
-				if (syncedUs <= layout.scale.toUs) synced += `M${to - 2} ${y - 2.2}h4v4.4h-4z`;
-			}
-		}
-		return b`<path class="write" d=${lines} /><path class="write waiting" d=${unsynced} /><path class="synced" d=${synced} />`;
-	};
-	// www/diagrams/space-time/gestures.ts
-	var drags$2 = /* @__PURE__ */ new WeakMap();
-	/** A pointer that moves less than this, in pixels, is a click and not a drag. */
-	var CLICK_TOLERANCE$2 = 4;
-	var gestureListeners$1 = (layout, data, ui, dispatch) => {
-		const context = {
-			layout,
-			data,
-			ui,
-			dispatch
-		};
-		return {
-			scrub: (event) => onScrub(event, context),
-			key: (event) => onKey$1(event, context),
-			down: (event) => onDown(event, context),
-			move: (event) => onMove(event, context),
-			up: (event) => onUp(event, context),
-			wheel: (event) => onWheel$1(event, context),
-			/** Zooms in at a double click, or out with Shift. */
-			twice: (event) => zoom$1(event.shiftKey ? 2 : .5, usAt(layout.scale, localPoint$1(event).x), context)
-		};
-	};
-	var onScrub = (event, context) => {
-		if (event.type === "pointermove" && event.buttons === 0) return;
-		if (event.type === "pointerdown") capturePointer(event);
-		scrubTo(usAt(context.layout.scale, localPoint$1(event).x), context);
-	};
-	var onKey$1 = (event, context) => {
-		const { ui } = context;
-		const windowLength = ui.window.toUs - ui.window.fromUs;
-		const command = KEYS$1[event.key];
-		if (!command) return;
-		command({
-			context,
-			windowLength,
-			step: windowLength * (event.shiftKey ? .1 : .01),
-			atUs: ui.atUs
-		});
-		event.preventDefault();
-		event.stopPropagation();
-	};
-	/** Captures the pointer. Replayed events have no active pointer that could be captured. */
-	var capturePointer = ({ currentTarget, isTrusted, pointerId }) => {
-		if (isTrusted) currentTarget.setPointerCapture(pointerId);
-	};
-	var onDown = (event, { ui }) => {
-		const element = event.currentTarget;
-		capturePointer(event);
-		const drag = drags$2.get(element) ?? {
-			fingers: /* @__PURE__ */ new Map(),
-			window: ui.window,
-			moved: false
-		};
-		drags$2.set(element, drag);
-		drag.fingers.set(event.pointerId, {
-			start: localPoint$1(event).x,
-			now: localPoint$1(event).x
-		});
-		restartFrom(drag, ui);
-	};
-	var onMove = (event, { layout, dispatch }) => {
-		const drag = drags$2.get(event.currentTarget);
-		const finger = drag?.fingers.get(event.pointerId);
-		if (!drag || !finger) return;
-		finger.now = localPoint$1(event).x;
-		if (!drag.moved && Math.abs(finger.now - finger.start) < CLICK_TOLERANCE$2) return;
-		drag.moved = true;
-		dispatch({
-			type: "windowMoved",
-			...windowUnderFingers([...drag.fingers.values()], drag.window, layout)
-		});
-	};
-	var onUp = (event, { layout, data, ui, dispatch }) => {
-		const element = event.currentTarget;
-		const drag = drags$2.get(element);
-		if (!drag) return;
-		drag.fingers.delete(event.pointerId);
-		restartFrom(drag, ui);
-		if (drag.fingers.size > 0) return;
-		drags$2.delete(element);
-		if (drag.moved || event.type === "pointercancel") return;
-		const { x, y } = localPoint$1(event);
-		const arrow = arrowAtPoint(x, y, data, layout);
-		dispatch(arrow ? {
-			type: "messageSelected",
-			id: arrow.id,
-			seq: arrow.seq
-		} : { type: "selectionCleared" });
-	};
-	var onWheel$1 = (event, context) => {
-		const { layout, ui } = context;
-		const deltaX = event.shiftKey ? event.deltaX + event.deltaY : event.deltaX;
-		if (event.ctrlKey || event.metaKey) {
-			const delta = Math.max(-60, Math.min(60, event.deltaY));
-			zoom$1(Math.exp(delta * .01), usAt(layout.scale, localPoint$1(event).x), context);
-		} else if (Math.abs(deltaX) > Math.abs(event.shiftKey ? 0 : event.deltaY)) pan(deltaX * (ui.window.toUs - ui.window.fromUs) / (layout.scale.right - layout.scale.left), context);
-		else return;
-		event.preventDefault();
-	};
-	var localPoint$1 = (event) => {
-		const target = event.currentTarget;
-		const box = (target.ownerSVGElement ?? target).getBoundingClientRect();
-		return {
-			x: event.clientX - box.left,
-			y: event.clientY - box.top
-		};
-	};
-	/** Makes the current position of each finger the start of its movement. */
-	var restartFrom = (drag, ui) => {
-		for (const finger of drag.fingers.values()) finger.start = finger.now;
-		drag.window = ui.window;
-	};
-	var scrubTo = (us, { data, dispatch }) => dispatch({
-		type: "scrubbed",
-		atUs: Math.round(clamp$1(us, 0, data.frame.endUs))
-	});
-	var pan = (shiftUs, { ui, dispatch }) => dispatch({
-		type: "windowMoved",
-		fromUs: ui.window.fromUs + shiftUs,
-		toUs: ui.window.toUs + shiftUs
-	});
-	var zoom$1 = (factor, aroundUs, { ui, dispatch }) => dispatch({
-		type: "windowMoved",
-		...zoomWindow(ui.window, factor, aroundUs)
-	});
-	/** The window in which each finger is at the same simulated time as when it touched the diagram. */
-	var windowUnderFingers = (fingers, window, layout) => {
-		const scale = {
-			...layout.scale,
-			fromUs: window.fromUs,
-			toUs: window.toUs
-		};
-		const perPixel = (window.toUs - window.fromUs) / (scale.right - scale.left);
-		const [first, second] = fingers;
-		if (!first) return window;
-		if (!second || Math.abs(first.now - second.now) < 10 || Math.abs(first.start - second.start) < 10) {
-			const by = (first.start - first.now) * perPixel;
-			return {
-				fromUs: window.fromUs + by,
-				toUs: window.toUs + by
-			};
-		}
-		const [t1, t2] = [usAt(scale, first.start), usAt(scale, second.start)];
-		const zoomed = Math.abs((t2 - t1) / (second.now - first.now));
-		const fromUs = t1 - (first.now - scale.left) * zoomed;
-		return {
-			fromUs,
-			toUs: fromUs + zoomed * (scale.right - scale.left)
-		};
-	};
-	var KEYS$1 = {
-		ArrowLeft: ({ context, atUs, step }) => scrubTo(atUs - step, context),
-		ArrowRight: ({ context, atUs, step }) => scrubTo(atUs + step, context),
-		Home: ({ context }) => scrubTo(0, context),
-		End: ({ context }) => scrubTo(context.data.frame.endUs, context),
-		PageUp: ({ context, windowLength }) => pan(-windowLength / 2, context),
-		PageDown: ({ context, windowLength }) => pan(windowLength / 2, context),
-		"+": ({ context, atUs }) => zoom$1(.8, atUs, context),
-		"=": ({ context, atUs }) => zoom$1(.8, atUs, context),
-		"-": ({ context, atUs }) => zoom$1(1.25, atUs, context)
-	};
-	/** The message whose arrow is nearest to a point, if one is within reach of a finger. */
-	var arrowAtPoint = (x, y, { arrows: rows, frame }, layout, reach = 8) => {
-		let [found, nearest] = [void 0, reach];
-		for (const arrow of visibleArrows(rows, layout).arrows) {
-			const [x1, y1, x2, y2] = arrowEnds(arrow, layout, frame.endUs);
-			const [dx, dy] = [x2 - x1, y2 - y1];
-			const along = Math.min(1, Math.max(0, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)));
-			const distance = Math.hypot(x - x1 - along * dx, y - y1 - along * dy);
-			if (distance < nearest) [found, nearest] = [arrow, distance];
-		}
-		return found;
-	};
-	// www/diagrams/cluster/partition-sides.ts
-	var isCut = ({ from, to }, { cuts }) => cuts.some((cut) => cut.from === from && cut.to === to);
-	/** Whether no message gets from `from` to `to`. */
-	var isBlocked = (from, to, frame) => {
-		if (isCut({
-			from,
-			to
-		}, frame)) return true;
-		const [a, b] = [sideOf(from, frame), sideOf(to, frame)];
-		return a >= 0 && b >= 0 && a !== b;
-	};
-	/** The side of the partition on which a server or client is; -1 if it reaches all sides. */
-	var sideOf = (name, frame) => frame.groups?.findIndex((group) => group.includes(name)) ?? -1;
-	/** The size of the button that heals the network. */
-	var HEAL_BUTTON = {
-		width: 52,
-		height: 24
-	};
-	/** Whether the network is partitioned or a link is cut. */
-	var isPartitioned = ({ groups, cuts }) => groups !== null || cuts.length > 0;
-	// www/diagrams/open-spans.ts
-	/** The spans, with the last span of each server extended to `endUs`: its state has not changed since. */
-	var openSpans = (spans, endUs) => {
-		const last = new Map(spans.map((span) => [span.server, span]));
-		const lasts = (span) => last.get(span.server) === span && span.toUs < endUs;
-		return spans.map((span) => lasts(span) ? {
-			...span,
-			toUs: endUs
-		} : span);
-	};
-	// www/diagrams/space-time/outages.ts
-	/** Half the height of a band, so that neighbouring bands never touch. */
-	var halfBandHeight = ({ pitch }) => Math.min(7, pitch / 2 - 1);
-	/** The least distance between lanes that leaves room for text below them. */
-	var MIN_TEXT_PITCH = 44;
-	/** A hatching for each kind of outage. */
-	var hatchings = b`<pattern id="bars" width="7" height="7" patternUnits="userSpaceOnUse"><path class="hatching paused" d="M1.5 0V7M4 0V7" /></pattern>
-  <pattern id="doubt" width="8" height="8" patternUnits="userSpaceOnUse"><path class="hatching doubt" d="M-1 9L9 -1" /></pattern>
-  <pattern id="stuck" width="5" height="5" patternUnits="userSpaceOnUse"><path class="hatching doubt" d="M0 0L5 5M0 5L5 0" /></pattern>`;
-	/** Draws bands over the lanes of servers that are paused, have no power, or wait for a decision. */
-	var drawOutages = ({ lanes, frame }, layout) => {
-		const bands = /* @__PURE__ */ new Map();
-		for (const { server, outage, fromUs, toUs } of openSpans(lanes.spans, frame.endUs)) {
-			if (outage === null) continue;
-			const [from, to] = [xWithinWindow(layout, fromUs), xWithinWindow(layout, toUs)];
-			if (to <= from) continue;
-			const y = layout.lanes[frame.servers.findIndex(({ id }) => id === server)];
-			const box = `M${from} ${round$1(y - halfBandHeight(layout))}H${to}V${round$1(y + halfBandHeight(layout))}H${from}Z`;
-			bands.set(outage, (bands.get(outage) ?? "") + box);
-		}
-		return b`${[...bands].map(([outage, d]) => b`<path class="outage ${outage}" d=${d} />`)}`;
-	};
-	/** Names each outage below its lane and above the arrows. */
-	var drawOutageLabels = ({ lanes, frame }, layout, ui) => {
-		if (layout.pitch < MIN_TEXT_PITCH) return [];
-		return openSpans(lanes.spans, frame.endUs).flatMap(({ server, outage, fromUs, toUs }) => {
-			const [from, text] = [xWithinWindow(layout, fromUs), outage === null ? "" : translated(ui, outageLabel(outage))];
-			if (outage === null || xWithinWindow(layout, toUs) - from < textWidth(text, 10.5) + 8) return [];
-			const y = layout.lanes[frame.servers.findIndex(({ id }) => id === server)] + halfBandHeight(layout) + 11;
-			return b`<text class="outage-label ${outage}" x=${from + 5} y=${y}>${text}</text>`;
-		});
-	};
-	/**
-	* Draws a wall between neighbouring lanes that cannot reach each other, and a line below all lanes while any link is
-	* cut.
-	*/
-	var drawWalls = ({ lanes, frame }, layout) => {
-		if (lanes.walls.length === 0) return A$1;
-		let [walls, lowerLine] = ["", ""];
-		for (const { fromUs, toUs, groups } of lanes.walls) {
-			const isStanding = isPartitioned(frame) && lanes.spans.every((span) => span.toUs <= toUs);
-			const [from, to] = [xWithinWindow(layout, fromUs), xWithinWindow(layout, isStanding ? frame.endUs : toUs)];
-			if (to <= from) continue;
-			const sides = frame.servers.map(({ id }) => groups.findIndex((group) => group.includes(id)));
-			for (const [i, side] of sides.entries()) {
-				const next = sides[i + 1] ?? -1;
-				if (side < 0 || next < 0 || side === next) continue;
-				walls += `M${from} ${round$1((layout.lanes[i] + layout.lanes[i + 1]) / 2)}H${to}`;
-			}
-			lowerLine += `M${from} ${layout.notesY - 12}H${to}`;
-		}
-		return b`<path class="wall" d=${walls} /><path class="wall below" d=${lowerLine} />`;
-	};
-	// www/diagrams/space-time/selection.ts
-	/** Draws the selected message, the messages that led to it, and the time between them on the lanes. */
-	var selectedArrows = ({ arrows: rows, frame, chain }, layout, selection) => {
-		if (chain.size === 0 || selection?.type !== "message" && selection?.type !== "event") return A$1;
-		const causes = [];
-		for (let i = 0; i < arrowCount(rows); i += 1) if (chain.has(rows[i * 10])) causes.push(arrowAt(rows, i));
-		const isSelected = (arrow) => selection.type === "message" && arrow.id === selection.id;
-		const [selected] = causes.filter(isSelected);
-		const others = causes.filter((arrow) => !isSelected(arrow)).map((arrow) => arrowEnds(arrow, layout, frame.endUs));
-		const pauses = causes.slice(1).map((arrow, i) => pauseBetween(causes[i], arrow, layout));
-		const ends = selected && arrowEnds(selected, layout, frame.endUs);
-		return b`<g class="inert" clip-path="url(#space-time-window)">
-    <path class="chain" d=${others.map(line$2).join("") + pauses.join("")} />
-    <path class="selected-head" d=${others.map((other) => head(other, 7)).join("")} />
-    ${ends ? b`<path class="selected-arrow" d=${line$2(ends)} /><path class="selected-head" d=${head(ends, 9)} />` : A$1}</g>`;
-	};
-	/** The line along a lane from one message's arrival to the sending of the next. */
-	var pauseBetween = (previous, next, { scale, lanes }) => previous.to === next.from && previous.endUs <= next.sentUs ? `M${round$1(xOf(scale, previous.endUs))} ${lanes[next.from]}H${round$1(xOf(scale, next.sentUs))}` : "";
-	/** Circles the events involved in a violation. */
-	var drawViolationEvents = ({ servers, clients }, { scale, lanes, notesY }, { highlight, selection, appearance }, dispatch) => {
-		const names = [...servers, ...clients].map(({ id }) => id);
-		return highlight.places.filter(({ atUs }) => atUs >= scale.fromUs && atUs <= scale.toUs).map(({ seq, atUs, name }) => {
-			const select = dispatching(dispatch, {
-				type: "eventSelected",
-				seq
-			});
-			const isSelected = selection?.type === "event" && selection.seq === seq;
-			const y = name === null ? notesY : lanes[names.indexOf(name)] ?? notesY;
-			return b`<g class=${classes("violation-event", isSelected && "selected")} role="button" tabindex="0" aria-label="${name ? nameOf$1({ appearance }, name) : "Cluster"}: involved in the violation" transform="translate(${round$1(xOf(scale, atUs))} ${y})"
-        @click=${select} @keydown=${select}><circle class="outline" r="9" /><circle class="focus" r="12" /><title>Evidence of the violation</title></g>`;
-		});
-	};
-	// www/diagrams/space-time/server-lanes.ts
-	/**
-	* Draws a thin line for a follower, a thick one for a leader, a dotted one for a candidate, and a gap while a server is
-	* down.
-	*/
-	var drawLanes = ({ lanes, frame }, layout) => {
-		const y = new Map(frame.servers.map((s, i) => [s.id, layout.lanes[i]]));
-		const byLook = /* @__PURE__ */ new Map();
-		for (const span of openSpans(lanes.spans, frame.endUs)) {
-			const look = span.up ? `${span.role} ${termClass(span.term)}` : "down";
-			const from = Math.max(layout.scale.left, xOf(layout.scale, span.fromUs));
-			const to = Math.min(layout.scale.right, xOf(layout.scale, span.toUs));
-			if (to > from) byLook.set(look, `${byLook.get(look) ?? ""}M${round$1(from)} ${y.get(span.server)}H${round$1(to)}`);
-		}
-		const commits = lanes.commits.map(([lane, atUs]) => `M${round$1(xOf(layout.scale, atUs))} ${layout.lanes[lane]}m0 -3.5v7`);
-		return b`${sortedByLook(byLook).map(([look, d]) => b`<path class="lane ${look}" d=${d} />`)}
-    <path class="commits" clip-path="url(#space-time-window)" d=${commits.join("")} />`;
-	};
-	/** The marks whose labels are bold in space-time.css. */
-	var BOLD_MARKS = [
-		"elected",
-		"crashed",
-		"poweredOff",
-		"violation"
-	];
-	var labelWidth$1 = ({ kind, text }) => textWidth(text, 11, BOLD_MARKS.includes(kind));
-	/** The least distance between signs that do not touch. */
-	var MIN_SIGN_DISTANCE = 15;
-	/**
-	* Places the text of each mark to the right of its sign, otherwise to its left, otherwise nowhere: it must not hide
-	* other signs or text.
-	*/
-	var placeMarks = ({ lanes, frame }, { scale }, { isOnStage }) => {
-		let nextFree = -Infinity;
-		const signs = lanes.marks.map((mark) => mark.kind === "violation" ? {
-			...mark,
-			text: withSpaces(mark.text)
-		} : mark).map((mark) => {
-			const lane = frame.servers.findIndex(({ id }) => id === mark.server);
-			const at = round$1(xOf(scale, mark.atUs));
-			const x = lane < 0 && at < nextFree && nextFree <= Math.min(at + MIN_SIGN_DISTANCE, scale.right) ? nextFree : at;
-			if (lane < 0) nextFree = x + MIN_SIGN_DISTANCE;
-			return {
-				mark,
-				lane,
-				x,
-				offset: round$1(x - at)
-			};
-		}).filter(({ x }) => x >= scale.left - 1 && x <= scale.right + 1);
-		const next = /* @__PURE__ */ new Map();
-		const ends = signs.map(() => 0);
-		for (const [i, { lane, x }] of [...signs.entries()].reverse()) {
-			ends[i] = Math.min(scale.right, (next.get(lane) ?? Infinity) - 4);
-			next.set(lane, x);
-		}
-		const named = /* @__PURE__ */ new Set();
-		const covered = /* @__PURE__ */ new Map();
-		return signs.map((sign, i) => {
-			const { mark, lane, x } = sign;
-			const width = (isOnStage ? groundWidth(mark) : labelWidth$1(mark)) + 14;
-			const from = covered.get(lane) ?? scale.left;
-			const right = x >= from - 8 && x + width <= ends[i];
-			const left = x - width >= from;
-			const isRepeated = mark.kind === "configuration" && named.has(mark.text);
-			named.add(mark.text);
-			const textSide = isRepeated ? "none" : left && (mark.kind === "timeout" || !right) ? "left" : right ? "right" : "none";
-			covered.set(lane, Math.max(from, textSide === "right" ? x + width : x + 8));
-			return {
-				...sign,
-				textSide
-			};
-		});
-	};
-	var colourOf = ({ server, atUs }, { lanes }) => termClass(lanes.spans.findLast((span) => span.server === server && span.fromUs <= atUs)?.term ?? 0);
-	var label$1 = ({ mark, lane, textSide }) => b`<text class="label ${textSide}" x=${textSide === "left" ? -8 : 8} y=${lane < 0 ? 4 : -6}>${mark.text}</text>`;
-	var groundWidth = ({ kind, text }) => round$1(textWidth(text, 11, kind !== "said") + 3);
-	/** On a stage, the texts of the events so far are drawn last, each on a ground that hides the lines behind it. */
-	function drawStagedLabels(data, layout, ui, atUs) {
-		return placeMarks(data, layout, ui).filter(({ mark, textSide }) => textSide !== "none" && mark.atUs <= atUs).map((placed) => {
-			const { mark, lane, x, textSide } = placed;
-			const width = groundWidth(mark);
-			return b`<g class=${classes("mark inert", mark.kind, colourOf(mark, data))} aria-hidden="true" transform="translate(${x} ${layout.lanes[lane] ?? layout.notesY})">
-      <rect class="paper" x=${textSide === "left" ? -6.5 - width : 6.5} y=${lane < 0 ? -6 : -16} width=${width} height="13" />${label$1(placed)}</g>`;
-		});
-	}
-	/** Draws events as signs on the lanes, with text where there is room. */
-	var drawMarks = (data, layout, ui, dispatch) => {
-		const draw = ({ mark, lane, x, offset, textSide }) => {
-			const isSelected = ui.selection?.type === "event" && ui.selection.seq === mark.seq;
-			const select = dispatching(dispatch, {
-				type: "eventSelected",
-				seq: mark.seq
-			});
-			const y = lane < 0 ? layout.notesY : layout.lanes[lane];
-			const width = textSide === "right" ? labelWidth$1(mark) + 20 : 16;
-			return b`<g class=${classes("mark", mark.kind, colourOf(mark, data), isSelected && "selected")} role="button" tabindex=${textSide === "none" ? -1 : 0}
-        aria-label="${mark.server ? nameOf$1(ui, mark.server) : "Cluster"}: ${mark.text}" transform="translate(${x} ${y})" @click=${select} @keydown=${select}>
-      ${lane < 0 ? b`<path class="across" d="M${-offset} -14V${round$1(layout.lanes[0] - layout.notesY - 12)}" />` : A$1}
-      <rect class="hit" x="-8" y=${lane < 0 ? -14 : -12} width=${round$1(width)} height="24" />
-      <circle class="focus" r="8" />
-      ${drawSign(mark)}
-      ${textSide === "none" || ui.isOnStage ? A$1 : label$1({
-				mark,
-				lane,
-				textSide
-			})}
-      <title>${mark.text}</title>
-    </g>`;
-		};
-		return b`${c(placeMarks(data, layout, ui), ({ mark }, i) => ui.flights ? i : mark.seq, draw)}`;
-	};
-	// www/diagrams/appearance/heartbeats.ts
-	/** The fate of a message that has arrived. */
-	var ARRIVED = 1;
-	function withoutHeartbeats(frame) {
-		const server = (name) => frame.servers.find(({ id }) => id === name);
-		const isNews = (message) => {
-			const { kind, from, to } = message;
-			if (kind !== "AppendEntriesReply") return kind !== "Heartbeat";
-			if ("success" in message && !message.success) return true;
-			return ((server(to)?.progress.find((progress) => progress.server === from))?.matchIndex ?? server(to)?.committedAtStop ?? Infinity) < (server(from)?.lastIndex ?? 0);
-		};
-		return {
-			...frame,
-			messages: frame.messages.filter(isNews),
-			lost: frame.lost.filter(isNews)
-		};
-	}
-	/** The same for the rows of `Session.arrows`. A reply stays if entries have reached its sender and are not answered yet. */
-	function arrowsWithoutHeartbeats(rows) {
-		const unanswered = /* @__PURE__ */ new Map();
-		const isKept = Array.from({ length: arrowCount(rows) }, (_, i) => {
-			const { kind, from, to, sentUs, endUs, refused, fate } = arrowAt(rows, i);
-			if (KINDS[kind] === "AppendEntries" && fate === ARRIVED) unanswered.set(`${from} ${to}`, [...unanswered.get(`${from} ${to}`) ?? [], endUs]);
-			if (KINDS[kind] !== "AppendEntriesReply") return KINDS[kind] !== "Heartbeat";
-			const arrivals = unanswered.get(`${to} ${from}`) ?? [];
-			const answered = arrivals.findIndex((us) => us <= sentUs);
-			if (answered >= 0) arrivals.splice(answered, 1);
-			return refused || answered >= 0;
-		});
-		return rows.filter((_, i) => isKept[Math.floor(i / 10)]);
-	}
-	// www/diagrams/space-time/styled.ts
-	function styledWindow(data, ui) {
-		if (!ui.appearance) return data;
-		const { frame, lanes } = data;
-		const clients = isHidden(ui, "clients") ? [] : frame.clients;
-		const rows = isHidden(ui, "heartbeats") ? arrowsWithoutHeartbeats(data.arrows) : data.arrows;
-		const hasLanes = Array.from({ length: arrowCount(rows) }, (_, i) => {
-			const { from, to } = arrowAt(rows, i);
-			return Math.max(from, to) < frame.servers.length + clients.length;
-		});
-		const marks = lanes.marks.filter(({ kind }) => kind !== "timeout" || !isHidden(ui, "timers"));
-		return {
-			...data,
-			frame: {
-				...frame,
-				clients
-			},
-			arrows: hasLanes.includes(false) ? rows.filter((_, i) => hasLanes[Math.floor(i / 10)]) : rows,
-			lanes: {
-				...lanes,
-				marks: marks.map((mark) => ({
-					...mark,
-					text: markText(mark, lanes, ui)
-				})),
-				ops: clients.length > 0 ? lanes.ops.map((op) => ({
-					...op,
-					text: opText(op, ui)
-				})) : []
-			}
-		};
-	}
-	/** The engine's texts are English. In another language, a mark says only of which kind it is. */
-	function markText({ kind, text, server, atUs }, { spans }, ui) {
-		if (kind === "said") return text;
-		if (kind === "timeout") return labelOf(ui, "timeout");
-		if (kind !== "elected" && kind !== "steppedDown") return ui.appearance?.labels.get(SIGNS[kind].text) ?? withNames(ui, text);
-		const term = spans.findLast((span) => span.server === server && span.fromUs <= atUs)?.term;
-		if (term === void 0 || isHidden(ui, "term-numbers")) return labelOf(ui, kind === "elected" ? "leader" : "follower");
-		if (isHidden(ui, "roles")) return labelOf(ui, "term #", term);
-		return labelOf(ui, kind === "elected" ? "leader of term #" : "follower, term #", term);
-	}
-	function opText({ operation, text }, ui) {
-		if (![
-			"get #",
-			"put #",
-			"del #"
-		].some((label) => ui.appearance?.labels.has(label))) return text;
-		const short = operationText(ui, operation);
-		return writtenValue(operation) === null ? short : labelOf(ui, "put #", short);
-	}
-	// www/diagrams/space-time/space-time.ts
-	var spaceTimeDiagram = (whole, ui, dispatch) => {
-		const summary = summarizeWindow(whole, ui);
-		const data = styledWindow(summary, ui);
-		const { frame } = data;
-		const atUs = data.atUs ?? ui.atUs;
-		const endUs = Math.max(frame.endUs, atUs);
-		const { width, height } = ui.size["space-time"];
-		const layout = layOutSpaceTime(frame.servers.length, frame.clients.length, ui.size["space-time"], ui.window.fromUs, ui.window.toUs, Math.max(...[...frame.servers, ...frame.clients].map(({ id }) => ownNameWidth(id, ui))));
-		const { left, right } = layout.scale;
-		const listeners = gestureListeners$1(layout, data, ui, dispatch);
-		const inputs = [
-			summary.arrows,
-			summary.lanes,
-			ui.appearance,
-			ui.window.fromUs,
-			ui.window.toUs,
-			width,
-			height,
-			frame.endUs
-		];
-		return b`<svg class="picture space-time" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group"
-      aria-label="Space-time diagram" @wheel=${listeners.wheel}>
-    <defs>
-      ${hatchings}
-      <clipPath id="space-time-window"><rect x=${left} y="0" width=${right - left} height=${height} /></clipPath>
-      <clipPath id="space-time-signs"><rect x=${left - 9} y="0" width=${right - left + 18} height=${height} /></clipPath>
-    </defs>
-    <rect class="pan-area" x=${left} y="0" width=${right - left} height=${height} @pointerdown=${listeners.down} @pointermove=${listeners.move}
-      @pointerup=${listeners.up} @pointercancel=${listeners.up} @dblclick=${listeners.twice} />
-    ${unknownFuture(endUs, layout)}
-    <g class="inert">${i$1(inputs, () => b`${axis(layout, ui)}${drawWalls(data, layout)}${drawLanes(data, layout)}${drawOutages(data, layout)}${drawWrites(data, layout)}${drawArrows(data, layout, ui)}${drawOutageLabels(data, layout, ui)}`)}</g>
-    ${i$1([
-			...inputs,
-			ui.selection,
-			ui.highlight
-		], () => {
-			return b`<g clip-path="url(#space-time-window)">${drawOperations(data, layout, ui, dispatch)}</g>
-        <g clip-path="url(#space-time-signs)">${drawMarks(data, layout, ui, dispatch)}${drawViolationEvents(frame, layout, ui, dispatch)}</g>`;
-		})}
-    ${selectedArrows(data, layout, ui.selection)}${ui.labels?.spaceTime(data, layout)}
-    ${knownFuture(atUs, endUs, layout)}
-    ${i$1([
-			frame.servers.map((s) => shownName(s)).join(),
-			ui.appearance,
-			frame.clients.length,
-			width,
-			height,
-			ui.selection
-		], () => laneNames(frame, layout, ui, dispatch))}
-    ${ui.appearance && ui.isOnStage ? A$1 : i$1(inputs, () => zoomButtons(layout, ui, dispatch))}
-    ${playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}${ui.isOnStage ? drawStagedLabels(data, layout, ui, atUs) : A$1}
-  </svg>`;
-	};
-	/** The number of axis steps that share one origin. */
-	var STEPS_PER_ORIGIN = 64;
-	/** Draws the times at the top, and faint lines below them. */
-	var axis = (layout, ui) => {
-		const hasLongLabels = pixelsPerUs(layout.scale) > .02 || layout.scale.toUs >= 1e8;
-		const { stepUs, at } = ticks$1(layout.scale, hasLongLabels ? 112 : 84);
-		const first = Math.floor((at[0] ?? 0) / stepUs / STEPS_PER_ORIGIN) * STEPS_PER_ORIGIN * stepUs;
-		const x = (us) => round$1((us - first) * pixelsPerUs(layout.scale));
-		const from = round$1(xOf(layout.scale, first));
-		return b`<g transform="translate(${from} 0)"><path class="grid" d=${at.map((us) => `M${x(us)} ${layout.top}V${layout.bottom}`).join("")} />
-    ${c(at, Number, (us) => {
-			const position = from + x(us);
-			if (position > layout.scale.right - 24) return A$1;
-			return b`<text class=${classes("tick", position < layout.scale.left + 24 && "start")} x=${x(us)} y="14">${lineLabel(us, ui) ?? tickLabel(us, stepUs, layout.scale.toUs)}</text>`;
-		})}</g>`;
-	};
-	/** In a trace without times, the line that stands for a time. Otherwise `null`. */
-	var lineLabel = (us, { lineAtStart = null }) => lineAtStart === null ? null : `line ${lineAtStart + Math.floor(us / 1e3)}`;
-	var THIN_SPACE = " ";
-	/** Formats a time with as many digits as the steps need, in seconds if the playhead's time is in seconds. */
-	var tickLabel = (us, stepUs, toUs) => {
-		const [unit, name] = toUs >= 1e7 ? [1e6, "s"] : [1e3, "ms"];
-		const digits = Math.max(0, Math.ceil(Math.log10(unit / stepUs)));
-		const [whole = "", rest] = (us / unit).toFixed(digits).split(".");
-		return `${whole.replace(/\B(?=(\d{3})+$)/g, THIN_SPACE)}${rest ? `.${rest}` : ""} ${name}`;
-	};
-	var ownNameWidth = (id, { appearance }) => textWidth(appearance?.names.get(id) ?? "", 13, true);
-	/** Draws the names at the left. Clicking one selects its server or client. */
-	var laneNames = (frame, layout, ui, dispatch) => {
-		const name = (id, i, type, text = nameOf$1(ui, id), spoken = text) => {
-			const select = dispatching(dispatch, {
-				type,
-				id
-			});
-			const y = layout.lanes[i];
-			const end = layout.scale.left - 12;
-			const zoom = Math.min(1, end / ownNameWidth(id, ui));
-			return b`<g class=${classes("lane-name", isSelected(ui.selection, id) && "selected")} role="button" tabindex="0" aria-label="Lane of ${spoken}"
-        transform="translate(0 ${y})" @click=${select} @keydown=${select}>
-      <rect class="hit" y="-12" width=${layout.scale.left - 2} height="24" />
-      <rect class="focus" x="4" y="-10" width=${layout.scale.left - 10} height="20" rx="5" />
-      <text class=${type === "serverSelected" ? "name" : "name client"} data-name=${editableName(ui, id)} x=${round$1(end / zoom)} y="4.5" transform=${zoom < 1 ? `scale(${zoom.toFixed(3)})` : A$1}>${text}</text>
-    </g>`;
-		};
-		return b`${frame.servers.map((s, i) => name(s.id, i, "serverSelected", shownName(s, ui), spokenName(s, ui)))}
-    ${frame.clients.map((c, i) => name(c.id, frame.servers.length + i, "clientSelected"))}`;
-	};
-	/** Draws the zoom buttons below the lanes. */
-	var zoomButtons = ({ scale, bottom }, ui, dispatch) => [{
-		label: "Zoom out",
-		x: scale.left - 37,
-		sign: "M-4 0H4",
-		factor: 2
-	}, {
-		label: "Zoom in",
-		x: scale.left - 17,
-		sign: "M-4 0H4M0 -4V4",
-		factor: .5
-	}].map(({ label, x, sign, factor }) => {
-		const middle = (ui.window.fromUs + ui.window.toUs) / 2;
-		const zoom = dispatching(dispatch, {
-			type: "windowMoved",
-			...zoomWindow(ui.window, factor, middle)
-		});
-		return b`<g class="zoom" role="button" tabindex="0" aria-label=${label} transform="translate(${x} ${bottom + 12})" @click=${zoom} @keydown=${zoom}>
-      <rect class="body" x="-9" y="-9" width="18" height="18" rx="5" /><path class="sign" d=${sign} /><rect class="focus" x="-9" y="-9" width="18" height="18" rx="5" />
-      <title>${label}</title></g>`;
-	});
-	/** Covers the known future, to the right of the playhead. */
-	var knownFuture = (atUs, endUs, layout) => {
-		const [from, to] = [xWithinWindow(layout, atUs), xWithinWindow(layout, endUs)];
-		if (to <= from) return A$1;
-		return b`<rect class="known" x=${from} y=${layout.top} width=${round$1(to - from)} height=${layout.bottom - layout.top} />`;
-	};
-	/** Marks the time of which nothing is known yet. */
-	var unknownFuture = (endUs, layout) => {
-		const [from, to] = [xWithinWindow(layout, endUs), layout.scale.right];
-		if (to <= from) return A$1;
-		return b`<rect class="not-yet" x=${from} y=${layout.top} width=${round$1(to - from)} height=${layout.bottom - layout.top} />`;
-	};
-	/** Draws the playhead. Its line, its label and the axis can be dragged, and the keyboard moves it. */
-	var playhead = (atUs, endUs, label, layout, listeners) => {
-		const { scale, top, bottom } = layout;
-		const x = round$1(xOf(scale, atUs));
-		const halfWidth = round$1(monospaceWidth(label, 10.5) / 2 + 9);
-		const labelOffset = round$1(clamp$1(x, scale.left + halfWidth, scale.right - halfWidth) - x);
-		const isVisible = x >= scale.left - .5 && x <= scale.right + .5;
-		return b`<rect class="axis-hit" x=${scale.left} y="0" width=${scale.right - scale.left} height=${top} @pointerdown=${listeners.scrub}
-      @pointermove=${listeners.scrub} />
-    ${isVisible ? b`<g class="playhead" role="slider" tabindex="0" aria-label="Playhead" aria-valuemin="0" aria-valuemax=${endUs}
-          aria-valuenow=${atUs} aria-valuetext=${label} transform="translate(${x} 0)" @pointerdown=${listeners.scrub} @pointermove=${listeners.scrub} @keydown=${listeners.key}>
-        <rect class="hit" x="-5" y=${top} width="10" height=${bottom + 20 - top} />
-        <path class="line" d="M0 ${top}V${bottom + 4}" />
-        <path class="grip" d="M-5 ${top - 3}H5V${top + 1}L0 ${top + 7}L-5 ${top + 1}Z" />
-        <g transform="translate(${labelOffset} ${bottom})">
-          <rect class="flag" x=${round$1(-halfWidth)} y="3" width=${round$1(2 * halfWidth)} height="18" rx="9" />
-          <text class="flag-text" y="16">${label}</text>
-          <rect class="focus" x=${round$1(-halfWidth - 2.5)} y="0.5" width=${round$1(2 * halfWidth + 5)} height="23" rx="11.5" />
-        </g>
-      </g>` : A$1}`;
-	};
-	// www/state/figure/space-time.ts
-	/** Above this height, the lanes of many servers move closer together. */
-	var HIGHEST = 440;
-	var paintSpaceTime = function* (session, scene, range) {
-		const start = session.frame(1, 0);
-		const isShort = start.scenarioEndUs !== null && areArrowsVisible(range, 560, start.settings);
-		const clip = scene.clip || isShort ? clampWindow(range.fromUs, range.toUs) : null;
-		if (clip && scene.clip) yield* simulate(session, Math.min(clip.toUs, range.toUs));
-		return {
-			...clip && statedPictures(scene).length === 1 && { atUs: range.toUs },
-			draw(ui, width, frame) {
-				const clients = isHidden(ui, "clients") ? 0 : start.clients.length;
-				const height = Math.min(HIGHEST, maxSpaceTimeHeight(drawnCount(start), clients));
-				const window = clip ?? ui.window;
-				const { fromUs, toUs } = window;
-				const arrows = areArrowsVisible(window, width, frame.settings) ? session.arrows(fromUs, toUs) : /* @__PURE__ */ new Float64Array();
-				const lanes = session.lanes(fromUs, toUs);
-				const marks = lanes.marks.filter(({ kind }) => kind !== "said");
-				const data = {
-					frame,
-					arrows,
-					lanes: {
-						...lanes,
-						marks
-					},
-					chain: /* @__PURE__ */ new Set()
-				};
-				const size = {
-					...ui.size,
-					"space-time": {
-						width,
-						height
-					}
-				};
-				return {
-					height,
-					svg: spaceTimeDiagram(data, {
-						...ui,
-						window,
-						size
-					}, () => {})
-				};
-			}
-		};
-	};
-	// www/state/figure/all-painters.ts
-	var ALL_PAINTERS = {
-		"space-time": paintSpaceTime,
-		sequence: paintSequence,
-		compare: paintCompare
-	};
 	// www/scenario/partition.ts
 	/** The commands that move servers or clients to another side of the network; `null` if nothing would change. */
 	function moveCommand({ groups, cuts, servers, clients }, who, to) {
@@ -6155,7 +5672,7 @@ var pictures = (function(exports) {
 			if (zone.servers.length === 0) return {
 				heading,
 				servers: [],
-				clients: centred(clients, inside)
+				clients: centred$1(clients, inside)
 			};
 			const servers = serversIn(zone, rest, look);
 			if (servers) return {
@@ -6186,7 +5703,7 @@ var pictures = (function(exports) {
 		});
 	}
 	/** Moves boxes together to the middle of an area. */
-	function centred(boxes, area) {
+	function centred$1(boxes, area) {
 		const shift = (at, length) => {
 			const [from, to] = [Math.min(...boxes.map((box) => box[at])), Math.max(...boxes.map((box) => box[at] + box[length]))];
 			return area[at] + (area[length] - from - to) / 2;
@@ -6264,14 +5781,14 @@ var pictures = (function(exports) {
 	var ENLARGED_RADIUS = 29;
 	/** The search takes about a millisecond, and playback asks for the same layout in every frame. A storyboard shows several at once. */
 	var cache$2 = /* @__PURE__ */ new Map();
-	var MOST_CACHED$2 = 32;
+	var MOST_CACHED$1 = 32;
 	/** Places the zones in rows, with servers as large as possible. Nothing overlaps. An enlarged diagram has no caption. */
 	function layOutCluster(zones, size, isEnlarged = false, notesAt = () => 0) {
 		const arrangement = arrangementOf(zones);
 		const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged} ${notesAt(0)} ${notesAt(ENLARGED_RADIUS)}`;
 		const known = cache$2.get(key);
 		if (known) return known;
-		if (cache$2.size >= MOST_CACHED$2) cache$2.clear();
+		if (cache$2.size >= MOST_CACHED$1) cache$2.clear();
 		const hasCaption = !isEnlarged && size.height >= 180;
 		const layout = {
 			...search(zones, size, hasCaption, SERVER_SIZES.filter(({ r }) => !isEnlarged || r <= ENLARGED_RADIUS).map((look) => ({
@@ -6333,12 +5850,12 @@ var pictures = (function(exports) {
 			const height = isStrip ? stripsHeight : landHeight;
 			const needs = row.map((zone) => widthFor(zone, height, look));
 			const gap = row.some(isPassage) ? water / 2 : water;
-			const spare = area.width - (row.length - 1) * gap - sum$2(needs);
+			const spare = area.width - (row.length - 1) * gap - sum$1(needs);
 			if (spare < 0 && row.length > 1) return [];
 			const weights = row.map((zone, i) => isPassage(zone) && !isStrip ? 0 : Math.sqrt(needs[i]));
 			let x = area.x;
 			needs.forEach((need, i) => {
-				const width = need + spare * weights[i] / sum$2(weights);
+				const width = need + spare * weights[i] / sum$1(weights);
 				boxes.push({
 					x,
 					y,
@@ -6351,7 +5868,7 @@ var pictures = (function(exports) {
 		}
 		return boxes;
 	}
-	var sum$2 = (numbers) => numbers.reduce((a, b) => a + b, 0);
+	var sum$1 = (numbers) => numbers.reduce((a, b) => a + b, 0);
 	/** Seats everybody in the box of their zone; `undefined` if somebody has no room. */
 	function place(zones, boxes, look) {
 		const grounds = [];
@@ -6421,96 +5938,78 @@ var pictures = (function(exports) {
 	// www/explain/server-down.ts
 	/** Why a server is down. */
 	var downReason = ({ unpowered }) => unpowered ? "no power" : "crashed";
-	// www/explain/server-health.ts
-	/** The fault of a server's disk, if it has one. */
-	function diskFault(server, frame) {
-		const { id, stalled, torn } = server;
-		if (torn) return "torn";
-		const mode = settingValue(frame.settings, "disk", id);
-		if (mode === "full" || mode === "lies") return mode;
-		if (waitsForDisk(server, frame)) return "blocks";
-		return stalled ? "stalls" : null;
-	}
-	/** A server that waits for its disk for a shorter time is not worth a sign. */
-	var NOTICEABLE_US = 1e4;
-	/** Whether a server does nothing because it waits for its disk, and a timer or a message has been waiting for that. */
-	function waitsForDisk(server, { settings, messages, atUs }) {
-		const { id, up, paused, unsynced, electionTimer, heartbeatTimer } = server;
-		if (!up || paused || unsynced === 0 || settingValue(settings, "storage") !== "blocking") return false;
-		const isLate = (dueUs) => dueUs !== void 0 && atUs - dueUs >= NOTICEABLE_US;
-		return isLate(electionTimer?.deadlineUs) || isLate(heartbeatTimer?.deadlineUs) || messages.some(({ to, heldUs, arrivesUs }) => to === id && heldUs === null && isLate(arrivesUs));
-	}
-	/** Each disk fault as a label and as a clause. */
-	var DISK_FAULT_TEXTS = {
-		torn: ["torn write", "the power failed while the disk was writing a record: recovery will remove the incomplete record"],
-		full: ["disk full", "its disk is full: the server stops itself at its next write"],
-		lies: ["disk lies", "its disk reports writes as synced before they are"],
-		blocks: ["waits for disk", "it is waiting for its disk, so its timers and messages wait too"],
-		stalls: ["disk stalls", "its disk takes longer than usual"]
+	// www/diagrams/selectable.ts
+	/** A listener for `click` and `keydown` that dispatches an action on a click, Enter or Space. */
+	var dispatching = (dispatch, action) => (event) => {
+		if (event instanceof KeyboardEvent && event.key !== "Enter" && event.key !== " ") return;
+		event.preventDefault();
+		event.stopPropagation();
+		dispatch(action);
 	};
-	/** The label of the fault that matters most; `null` if the server has none. */
-	function worstFault(server, frame) {
-		if (server.paused) return "paused";
-		const disk = diskFault(server, frame);
-		return disk && (server.up || disk === "torn") ? DISK_FAULT_TEXTS[disk][0] : null;
-	}
-	/** How much faster a server's clock runs than real time, in ppm. */
-	var driftOf = ({ id }, { settings }) => settingValue(settings, "drift", id);
-	/** The labels of all faults of a server. */
-	function allFaults(server, frame) {
-		const disk = diskFault(server, frame);
-		const clock = clockError(server, frame);
-		return [
-			...server.paused ? ["paused"] : [],
-			...disk ? [DISK_FAULT_TEXTS[disk][0]] : [],
-			...clock ? [`clock ${clock.join(", ")}`] : []
-		];
-	}
-	var withSign = (n, text) => `${n < 0 ? "−" : "+"}${text}`;
-	/** How a server's clock differs from real time: its drift and its offset, such as `+1 %` and `−500 ms`. `null` if it does not differ. */
-	function clockError(server, frame, suffix = {
-		drift: "",
-		offset: ""
-	}) {
-		const [drift, aheadUs] = [driftOf(server, frame), server.clockAheadUs];
-		if (drift === 0 && aheadUs === 0) return null;
-		const offset = Math.round(Math.abs(aheadUs) / 1e3) * 1e3;
-		return [...drift === 0 ? [] : [withSign(drift, percent(Math.abs(drift))) + suffix.drift], ...Math.abs(aheadUs) < 1e3 ? [] : [withSign(aheadUs, duration(offset)) + suffix.offset]];
-	}
+	/** Whether this server or client is selected. */
+	var isSelected = (selection, id) => (selection?.type === "server" || selection?.type === "client") && selection.id === id;
+	/** The value of a class attribute, made of the names that apply. */
+	var classes = (...names) => names.filter(Boolean).join(" ");
+	/**
+	* The shapes of each look, sorted by look. A fixed order keeps each SVG element at the same look between renderings.
+	*/
+	var sortedByLook = (looks) => [...looks].sort(([a], [b]) => a < b ? -1 : 1);
+	/** The selected server, if it is a leader. The diagrams then show what it knows about its followers. */
+	var selectedLeader = (frame, ui) => frame.servers.find((s) => s.up && s.role === "leader" && isSelected(ui.selection, s.id));
+	// www/diagrams/cluster/partition-sides.ts
+	var isCut = ({ from, to }, { cuts }) => cuts.some((cut) => cut.from === from && cut.to === to);
+	/** Whether no message gets from `from` to `to`. */
+	var isBlocked = (from, to, frame) => {
+		if (isCut({
+			from,
+			to
+		}, frame)) return true;
+		const [a, b] = [sideOf(from, frame), sideOf(to, frame)];
+		return a >= 0 && b >= 0 && a !== b;
+	};
+	/** The side of the partition on which a server or client is; -1 if it reaches all sides. */
+	var sideOf = (name, frame) => frame.groups?.findIndex((group) => group.includes(name)) ?? -1;
+	/** The size of the button that heals the network. */
+	var HEAL_BUTTON = {
+		width: 52,
+		height: 24
+	};
+	/** Whether the network is partitioned or a link is cut. */
+	var isPartitioned = ({ groups, cuts }) => groups !== null || cuts.length > 0;
 	// www/diagrams/cluster/gestures.ts
 	/** A pointer that moves less than this, in pixels, is a click and not a drag. */
-	var CLICK_TOLERANCE$1 = 6;
+	var CLICK_TOLERANCE$2 = 6;
 	/** How far outside a server's circle its timer can be grabbed. */
 	var TIMER_REACH = 11;
 	/** The distance between the points of a loop. */
 	var POINT_DISTANCE = 5;
-	var drags$1 = /* @__PURE__ */ new WeakMap();
-	var gestureListeners = (context) => {
+	var drags$2 = /* @__PURE__ */ new WeakMap();
+	var gestureListeners$1 = (context) => {
 		return {
 			down: (event) => down(event, context),
 			move: (event) => move$1(event, context),
 			up: (event) => up(event, context),
 			/** Keeps the page still while a finger draws. Chromium ignores `touch-action` within an SVG. */
 			hold: (event) => {
-				if (drags$1.has(event.currentTarget)) event.preventDefault();
+				if (drags$2.has(event.currentTarget)) event.preventDefault();
 			},
 			/** Whether a click only ends a drag. */
 			endsDrag: (event) => {
-				const drag = drags$1.get(event.currentTarget);
-				drags$1.delete(event.currentTarget);
+				const drag = drags$2.get(event.currentTarget);
+				drags$2.delete(event.currentTarget);
 				return drag?.moved ?? false;
 			}
 		};
 	};
 	var down = (event, context) => {
 		const diagram = event.currentTarget;
-		drags$1.delete(diagram);
+		drags$2.delete(diagram);
 		if (event.button !== 0 || !event.isPrimary) return;
-		const start = localPoint(event, context.layout);
+		const start = localPoint$1(event, context.layout);
 		const gesture = gestureAt(start, context);
 		const scrolls = event.pointerType === "touch" && !context.ui.isEnlarged && context.ui.partitionChoice === null;
 		if (gesture.type === "loop" && scrolls) return;
-		drags$1.set(diagram, {
+		drags$2.set(diagram, {
 			start,
 			gesture,
 			moved: false
@@ -6543,10 +6042,10 @@ var pictures = (function(exports) {
 	};
 	var move$1 = (event, context) => {
 		const diagram = event.currentTarget;
-		const drag = drags$1.get(diagram);
+		const drag = drags$2.get(diagram);
 		if (!drag || event.buttons === 0) return;
-		const at = localPoint(event, context.layout);
-		if (!drag.moved && Math.hypot(at.x - drag.start.x, at.y - drag.start.y) < CLICK_TOLERANCE$1) return;
+		const at = localPoint$1(event, context.layout);
+		if (!drag.moved && Math.hypot(at.x - drag.start.x, at.y - drag.start.y) < CLICK_TOLERANCE$2) return;
 		if (event.isTrusted && !diagram.hasPointerCapture(event.pointerId)) diagram.setPointerCapture(event.pointerId);
 		drag.moved = true;
 		drag.gesture = follow(drag.gesture, at, context);
@@ -6595,7 +6094,7 @@ var pictures = (function(exports) {
 		return frame.clients[layout.clients.findIndex((box) => isInBox(at, box))]?.id ?? null;
 	};
 	var up = (event, context) => {
-		const drag = drags$1.get(event.currentTarget);
+		const drag = drags$2.get(event.currentTarget);
 		if (!drag?.moved) return;
 		context.dispatch({
 			type: "gestured",
@@ -6709,7 +6208,7 @@ var pictures = (function(exports) {
 		};
 	};
 	/** The position of the pointer in the units of the diagram, which may be enlarged and centred in its element. */
-	var localPoint = (event, { size }) => {
+	var localPoint$1 = (event, { size }) => {
 		const box = event.currentTarget.getBoundingClientRect();
 		const { zoom, left, top } = centredIn(box.width > 0 ? box : size, size);
 		return {
@@ -6823,15 +6322,13 @@ var pictures = (function(exports) {
 			verdicts: [""],
 			isMinority: true
 		};
-		const running = reached.filter(({ up }) => up);
-		const ids = running.map(({ id }) => id);
+		const ids = reached.filter(({ up }) => up).map(({ id }) => id);
 		const isRaft = frame.protocol === "raft";
-		const configuration = isRaft ? decisiveConfiguration(asKnownTo(group[0] ?? "", frame), ids) : {
+		const sets = isRaft ? majorities(decisiveConfiguration(asKnownTo(group[0] ?? "", frame), ids), ids) : [{
 			voters: frame.servers.map(({ id }) => id),
-			outgoing: [],
-			learners: []
-		};
-		const sets = majorities(configuration, ids);
+			counted: ids,
+			needed: frame.servers.length
+		}];
 		const shared = ids.filter((id) => isBetween(id) && sets.some(({ counted }) => counted.includes(id)));
 		const sharedNames = shared.map((id) => nameOf$1(ui, id)).reduce((all, name) => all ? labelOf(ui, "# and #", all, name) : name, "");
 		const withShared = labelOf(ui, "with #", shared.length > 2 ? labelOf(ui, "# in between", shared.length) : sharedNames);
@@ -6841,9 +6338,9 @@ var pictures = (function(exports) {
 		const words = sets.map(({ counted, voters }) => labelOf(ui, "# of #", counted.length, voters.length));
 		const fractions = sets.map(({ counted, voters }) => `${counted.length}/${voters.length}`);
 		const [count = ""] = words;
-		const ofVoters = configuration.voters.length < frame.servers.length ? labelOf(ui, "# voters", count) : count;
+		const ofVoters = sets.some(({ voters }) => voters.length < frame.servers.length) ? labelOf(ui, "# voters", count) : count;
 		const [long, short] = sets.length > 1 ? [up(joint(words)), joint(fractions)] : [up(ofVoters), up(count)];
-		const isEnough = isRaft ? isMajority(sets) : running.length === frame.servers.length;
+		const isEnough = isMajority(sets);
 		const [yes, no] = isRaft ? ["a majority", "no majority"] : ["everybody", "needs all"];
 		return {
 			counts: [
@@ -6881,7 +6378,7 @@ var pictures = (function(exports) {
 		}));
 	}
 	/** The height of a line in a heading. */
-	var LINE$1 = 13;
+	var LINE$2 = 13;
 	/** The lines of a heading, as detailed as its size allows. */
 	function headingLines({ counts, verdicts }, { width, height }) {
 		const fitting = (texts) => fitted(texts, width + 4, 11, true);
@@ -6891,7 +6388,7 @@ var pictures = (function(exports) {
 	}
 	var lineAt = ({ x, y, width }, line) => ({
 		x: round$1(x + width / 2),
-		y: round$1(y + 11 + line * LINE$1)
+		y: round$1(y + 11 + line * LINE$2)
 	});
 	var headingBoxes = (all) => [...all].flatMap(([{ heading }, census]) => headingLines(census, heading).map((line, i) => lineBox(lineAt(heading, i), textWidth(line, 11, true))));
 	/** The islands. `target` is the one on which a dragged server or client would land. */
@@ -7146,9 +6643,9 @@ var pictures = (function(exports) {
 	/** The room above a row for the messages that pass over servers. */
 	var HEADROOM = 18;
 	var WIDEST_PITCH = 150;
-	var sum$1 = (numbers) => numbers.reduce((a, b) => a + b, 0);
+	var sum = (numbers) => numbers.reduce((a, b) => a + b, 0);
 	/** The room that all layers need on one side. */
-	var roomFor = ({ appearance }, side) => sum$1(appearance?.layers.map(({ room }) => room?.[side] ?? 0) ?? []);
+	var roomFor = ({ appearance }, side) => sum(appearance?.layers.map(({ room }) => room?.[side] ?? 0) ?? []);
 	/** The size of a server with its labels and layers, and how far below its top the centre of the circle is. */
 	function cellWithLayers(look, ui) {
 		const { width, height, top } = cellOf(look);
@@ -7180,7 +6677,7 @@ var pictures = (function(exports) {
 			height: height + 10
 		};
 	}
-	var bandWidth = (band) => sum$1(band.map(({ width }) => width + 14)) - 14;
+	var bandWidth = (band) => sum(band.map(({ width }) => width + 14)) - 14;
 	var bandHeight = (band) => Math.max(...band.map(({ height }) => height));
 	/** A drawing may be this much wider than its picture, and so scaled down, if that saves a row. */
 	var OVERFLOW = 1.18;
@@ -7198,7 +6695,7 @@ var pictures = (function(exports) {
 			look,
 			bands,
 			scale: Math.max(1, (margins + Math.max(...bands.map(bandWidth))) / width),
-			height: sum$1(bands.map(bandHeight)) + (bands.length - 1) * 14 + 2 * roomFor(ui, "edge") + 2
+			height: sum(bands.map(bandHeight)) + (bands.length - 1) * 14 + 2 * roomFor(ui, "edge") + 2
 		};
 	}
 	/** In a longer row, most messages and links would have to pass over other servers. */
@@ -7209,7 +6706,7 @@ var pictures = (function(exports) {
 		const plans = [serverLook(29, 2, zones, ui), serverLook(23, 1, zones, ui)].flatMap((look) => Array.from({ length: longest }, (_, i) => planOf(zones, longest - i, look, width, ui)));
 		const cost = ({ look, bands, scale, height }) => {
 			if (scale > OVERFLOW) return 1e6 * scale;
-			const isCrowded = roomFor(ui, "below") === 0 && bands.some((band) => sum$1(band.map(({ columns }) => columns)) > LONG_ROW);
+			const isCrowded = roomFor(ui, "below") === 0 && bands.some((band) => sum(band.map(({ columns }) => columns)) > LONG_ROW);
 			const shrinksText = ui.isEnlarged && (scale > 1 || height > room);
 			return height * (look.lines === 1 ? 1.35 : 1) * (shrinksText ? 1.5 : 1) * (isCrowded ? 1.8 : 1);
 		};
@@ -7455,12 +6952,3140 @@ var pictures = (function(exports) {
 			}, false, [look])) return height;
 		}
 	}
+	// www/diagrams/appearance/labels.ts
+	var CHINESE = {
+		leader: "领导者",
+		"stale leader": "旧领导者",
+		follower: "跟随者",
+		followers: "跟随者",
+		candidate: "候选者",
+		candidates: "候选者",
+		"pre-candidate": "预候选者",
+		"pre-candidates": "预候选者",
+		learner: "学习者",
+		learners: "学习者",
+		joins: "正在加入",
+		leaves: "正在退出",
+		"not a member": "非成员",
+		term: "任期",
+		"term #": "任期 #",
+		"t#": "#",
+		"# of #": "#/#",
+		"# of # votes": "#/# 票",
+		"votes for itself": "投给自己",
+		"voted for #": "已投给 #",
+		voted: "已投票",
+		"transfers to #": "移交给 #",
+		lease: "租约",
+		"no lease": "无租约",
+		"# is #": "# 为 #",
+		"no #": "无 #",
+		"# (old)": "#（旧）",
+		none: "无",
+		"times out now": "立即超时",
+		"drag to the top": "拖到顶端",
+		crashed: "已宕机",
+		"no power": "已断电",
+		paused: "已暂停",
+		"clock #": "时钟 #",
+		"torn write": "写入不完整",
+		"disk full": "磁盘已满",
+		"disk lies": "虚假落盘",
+		"waits for disk": "等待磁盘",
+		"disk stalls": "磁盘卡顿",
+		idle: "空闲",
+		waits: "等待中",
+		failed: "失败",
+		unknown: "结果未知",
+		done: "已完成",
+		written: "已写入",
+		read: "已读取",
+		stale: "旧值",
+		"# more to do": "还有 # 个",
+		"# more": "另 # 个",
+		"get #": "读 #",
+		"put #": "写 #",
+		"del #": "删 #",
+		"a majority": "多数派",
+		"no majority": "不足多数",
+		"no servers": "无节点",
+		"# up": "# 在线",
+		"# new": "新 #",
+		"# old": "旧 #",
+		"# and #": "# 和 #",
+		to: "至",
+		"with #": "含 #",
+		"# in between": "# 个中间节点",
+		"# away": "相距 #",
+		"far away": "远距离",
+		"vote?": "投票？",
+		yes: "同意",
+		no: "拒绝",
+		ok: "成功",
+		heartbeat: "心跳",
+		"# entries": "# 条日志",
+		entries: "日志",
+		reply: "回复",
+		request: "请求",
+		vote: "投票",
+		refused: "已拒绝",
+		"client reply": "客户端回复",
+		"pre-vote": "预投票",
+		"timeout now": "立即选举",
+		"read index": "读索引",
+		held: "已扣留",
+		copy: "副本",
+		members: "成员",
+		"no-op": "空操作",
+		joint: "联合共识",
+		"1 voter": "1 个投票者",
+		"# voters": "# 个投票者",
+		snapshot: "快照",
+		replicates: "正在复制",
+		probes: "正在探测",
+		"last applied": "已应用",
+		"not on disk, but relied on": "被依赖但未落盘",
+		"sends a snapshot": "发送快照",
+		stores: "状态",
+		committed: "已提交",
+		"not known to be committed": "尚未确认提交",
+		unconfirmed: "未确认",
+		"term of the entry": "日志的任期",
+		"commit index": "提交索引",
+		"on disk": "已落盘",
+		"not on disk": "未落盘",
+		"not on disk yet": "尚未落盘",
+		"not yet": "未落盘",
+		nextIndex: "下一索引",
+		matchIndex: "匹配索引",
+		"# waiting": "# 条等待中",
+		"entry #": "日志 #",
+		"# of # old, # of # new": "旧 #/#，新 #/#",
+		"# of # copies": "#/# 个副本",
+		voters: "投票者",
+		"old voters": "旧投票者",
+		"new voters": "新投票者",
+		"# of # reachable": "#/# 可达",
+		"# of # up": "#/# 在线",
+		memory: "内存",
+		"lost without power": "断电即丢失",
+		disk: "磁盘",
+		survives: "断电不丢失",
+		fsync: "落盘",
+		timeout: "超时",
+		"leader of term #": "任期 # 的领导者",
+		"follower, term #": "跟随者，任期 #",
+		"removes entries": "删除日志",
+		crash: "宕机",
+		restart: "重启",
+		pause: "暂停",
+		resume: "继续",
+		clock: "时钟",
+		configuration: "成员变更",
+		cut: "网络中断",
+		healed: "网络恢复",
+		setting: "设置",
+		violation: "违反性质",
+		"zoom in to see messages": "放大以查看消息",
+		"zoom in to see heartbeats": "放大以查看心跳",
+		coordinator: "协调者",
+		participant: "参与者",
+		prepared: "已准备",
+		blocked: "阻塞",
+		"in doubt": "未决",
+		"# locked": "# 已锁定",
+		prepare: "准备",
+		acknowledged: "已确认",
+		inquiry: "询问",
+		uncertain: "不确定",
+		decision: "决定",
+		commit: "提交",
+		abort: "中止",
+		end: "结束",
+		everybody: "全部可达",
+		"needs all": "需要全部节点",
+		"Sequence diagram": "时序图",
+		others: "其他节点",
+		"append #": "追加 #",
+		"have entry #?": "有条目 # 吗？",
+		"pre-vote?": "预投票？",
+		"ReadIndex?": "读索引？",
+		"index #": "索引 #",
+		TimeoutNow: "立即选举",
+		"prepare #": "准备 #",
+		"decision?": "决定？",
+		accepted: "已接受",
+		"not the leader": "不是领导者",
+		"try #": "请找 #",
+		"# (held)": "#（滞留）",
+		"# (duplicate)": "#（重复）",
+		"# (overtaken)": "#（乱序）",
+		"# (sent earlier)": "#（此前发出）",
+		"# (lost)": "#（丢失）",
+		"# (in flight)": "#（传输中）",
+		"# (not needed)": "#（非必需）",
+		"# to #: #": "# 发给 #：#",
+		"#: still the leader": "#：仍是领导者",
+		"#: commits entry #": "#：提交日志 #",
+		"commits entry #": "提交日志 #",
+		"truncates from entry #": "从日志 # 起截断",
+		"candidate in term #": "任期 # 的候选者",
+		"steps down": "退位",
+		restarted: "已重启",
+		resumed: "已恢复",
+		"disk wiped": "磁盘已清空",
+		"gives up": "放弃等待",
+		"reads its own copy": "读取本地副本",
+		"lease read: asks nobody": "租约读：无需确认",
+		"partition: #": "网络分区：#",
+		"network healed": "网络已恢复",
+		"link # → # cut": "链路 # → # 中断",
+		"link # → # restored": "链路 # → # 恢复",
+		"further messages omitted": "其余消息已省略",
+		"no messages to show": "没有可显示的消息",
+		"# has not started operation #": "# 尚未发起第 # 个操作",
+		"# asks # for #": "# 向 # 读取 #",
+		"Any server": "任意节点",
+		"answers at once": "立即回答",
+		"Leader alone": "领导者本地读",
+		"thinks it is leader": "自认为仍是领导者",
+		Lease: "租约读",
+		"trusts its clock": "依赖本地时钟",
+		ReadIndex: "读索引",
+		"asks a majority first": "先向多数派确认",
+		"Through the log": "日志读",
+		"commits the read": "先提交读请求",
+		"not asked": "未发起",
+		"waits, never stale": "等待，不返回旧值",
+		"no value": "无值",
+		"#, after #": "#，耗时 #",
+		Servers: "节点数",
+		"Election timeout": "选举超时",
+		Heartbeat: "心跳间隔",
+		"Entries per message": "每条消息的日志数",
+		"Messages in flight": "在途消息数",
+		"Apply an entry": "应用日志耗时",
+		"Snapshot every": "快照间隔",
+		"Entries kept": "保留日志数",
+		"Snapshot restore": "快照恢复耗时",
+		"Quorum timeout": "多数派超时",
+		"Learner catch-up": "学习者进度",
+		"Maximum clock drift": "最大时钟漂移",
+		"Cost of a message": "消息处理耗时",
+		"Vote timeout": "投票超时",
+		"Retry after": "重试间隔",
+		"Client timeout": "客户端超时",
+		"Client retry": "客户端重试间隔",
+		"Operations at once": "并发操作数",
+		Drift: "时钟漂移",
+		Latency: "网络延迟",
+		Loss: "丢包率",
+		Duplication: "重复率",
+		Bandwidth: "带宽",
+		Write: "写盘耗时",
+		Fsync: "落盘耗时",
+		"Sync every": "落盘间隔",
+		Play: "播放",
+		Pause: "暂停",
+		"Play again": "重播",
+		Reset: "重置",
+		Time: "时间",
+		"Open in the playground": "在演练场中打开"
+	};
+	var isChinese = (lang) => /^zh(-CN|-Hans(-\w+)?)?$/i.test(lang);
+	var isLabel = (text) => Object.hasOwn(CHINESE, text);
+	/** An author who replaces one of these means it in longer labels too: `leader=primary` gives "stale primary". */
+	var NOUNS = [
+		"leader",
+		"follower",
+		"candidate",
+		"learner",
+		"voters",
+		"term",
+		"lease",
+		"disk",
+		"heartbeat",
+		"snapshot"
+	];
+	/** The labels that differ from the English ones, for a language and the author's replacements. */
+	function labelsFor(lang, own) {
+		const inLanguage = (label) => isChinese(lang) ? CHINESE[label] : label;
+		const nouns = new Map(NOUNS.map((noun) => [inLanguage(noun), own.get(noun)]));
+		const anyNoun = new RegExp([...nouns.keys()].join("|"), "g");
+		const labels = /* @__PURE__ */ new Map();
+		if (own.has("term")) labels.set("t#", "#");
+		for (const label of Object.keys(CHINESE)) {
+			const text = own.get(label) ?? inLanguage(label).replace(anyNoun, (noun) => nouns.get(noun) ?? noun);
+			if (text !== label) labels.set(label, text);
+		}
+		return labels;
+	}
+	// node_modules/lit-html/node/directive.js
+	/**
+	* @license
+	* Copyright 2017 Google LLC
+	* SPDX-License-Identifier: BSD-3-Clause
+	*/
+	var t$1 = {
+		ATTRIBUTE: 1,
+		CHILD: 2,
+		PROPERTY: 3,
+		BOOLEAN_ATTRIBUTE: 4,
+		EVENT: 5,
+		ELEMENT: 6
+	};
+	var e$2 = (t) => (...e) => ({
+		_$litDirective$: t,
+		values: e
+	});
+	var i$3 = class {
+		constructor(t) {}
+		get _$AU() {
+			return this._$AM._$AU;
+		}
+		_$AT(t, e, i) {
+			this._$Ct = t, this._$AM = e, this._$Ci = i;
+		}
+		_$AS(t, e) {
+			return this.update(t, e);
+		}
+		update(t, e) {
+			return this.render(...e);
+		}
+	};
+	// node_modules/lit-html/node/directives/guard.js
+	/**
+	* @license
+	* Copyright 2018 Google LLC
+	* SPDX-License-Identifier: BSD-3-Clause
+	*/
+	var e$1 = {};
+	var i$2 = e$2(class extends i$3 {
+		constructor() {
+			super(...arguments), this.ot = e$1;
+		}
+		render(r, t) {
+			return t();
+		}
+		update(t, [s, e]) {
+			if (Array.isArray(s)) {
+				if (Array.isArray(this.ot) && this.ot.length === s.length && s.every((r, t) => r === this.ot[t])) return E$1;
+			} else if (this.ot === s) return E$1;
+			return this.ot = Array.isArray(s) ? Array.from(s) : s, this.render(s, e);
+		}
+	}), { I: t } = Z, i$1 = (o) => o, r$1 = (o) => void 0 === o.strings, s$1 = () => document.createComment(""), v = (o, n, e) => {
+		/**
+		* @license
+		* Copyright 2020 Google LLC
+		* SPDX-License-Identifier: BSD-3-Clause
+		*/
+		const l = o._$AA.parentNode, d = void 0 === n ? o._$AB : n._$AA;
+		if (void 0 === e) e = new t(l.insertBefore(s$1(), d), l.insertBefore(s$1(), d), o, o.options);
+		else {
+			const t = e._$AB.nextSibling, n = e._$AM, c = n !== o;
+			if (c) {
+				let t;
+				e._$AQ?.(o), e._$AM = o, void 0 !== e._$AP && (t = o._$AU) !== n._$AU && e._$AP(t);
+			}
+			if (t !== d || c) {
+				let o = e._$AA;
+				for (; o !== t;) {
+					const t = i$1(o).nextSibling;
+					i$1(l).insertBefore(o, d), o = t;
+				}
+			}
+		}
+		return e;
+	}, u$1 = (o, t, i = o) => (o._$AI(t, i), o), m = {}, p = (o, t = m) => o._$AH = t, M = (o) => o._$AH, h$1 = (o) => {
+		o._$AR(), o._$AA.remove();
+	};
+	// node_modules/lit-html/node/directives/repeat.js
+	/**
+	* @license
+	* Copyright 2017 Google LLC
+	* SPDX-License-Identifier: BSD-3-Clause
+	*/
+	var u = (e, s, t) => {
+		const r = /* @__PURE__ */ new Map();
+		for (let l = s; l <= t; l++) r.set(e[l], l);
+		return r;
+	};
+	var c$1 = e$2(class extends i$3 {
+		constructor(e) {
+			if (super(e), e.type !== t$1.CHILD) throw Error("repeat() can only be used in text expressions");
+		}
+		dt(e, s, t) {
+			let r;
+			void 0 === t ? t = s : void 0 !== s && (r = s);
+			const l = [], o = [];
+			let i = 0;
+			for (const s of e) l[i] = r ? r(s, i) : i, o[i] = t(s, i), i++;
+			return {
+				values: o,
+				keys: l
+			};
+		}
+		render(e, s, t) {
+			return this.dt(e, s, t).values;
+		}
+		update(s, [t, r, c]) {
+			const d = M(s), { values: p$2, keys: a } = this.dt(t, r, c);
+			if (!Array.isArray(d)) return this.ut = a, p$2;
+			const h = this.ut ??= [], v$2 = [];
+			let m, y, x = 0, j = d.length - 1, k = 0, w = p$2.length - 1;
+			for (; x <= j && k <= w;) if (null === d[x]) x++;
+			else if (null === d[j]) j--;
+			else if (h[x] === a[k]) v$2[k] = u$1(d[x], p$2[k]), x++, k++;
+			else if (h[j] === a[w]) v$2[w] = u$1(d[j], p$2[w]), j--, w--;
+			else if (h[x] === a[w]) v$2[w] = u$1(d[x], p$2[w]), v(s, v$2[w + 1], d[x]), x++, w--;
+			else if (h[j] === a[k]) v$2[k] = u$1(d[j], p$2[k]), v(s, d[x], d[j]), j--, k++;
+			else if (void 0 === m && (m = u(a, k, w), y = u(h, x, j)), m.has(h[x])) if (m.has(h[j])) {
+				const e = y.get(a[k]), t = void 0 !== e ? d[e] : null;
+				if (null === t) {
+					const e = v(s, d[x]);
+					u$1(e, p$2[k]), v$2[k] = e;
+				} else v$2[k] = u$1(t, p$2[k]), v(s, d[x], t), d[e] = null;
+				k++;
+			} else h$1(d[j]), j--;
+			else h$1(d[x]), x++;
+			for (; k <= w;) {
+				const e = v(s, v$2[w + 1]);
+				u$1(e, p$2[k]), v$2[k++] = e;
+			}
+			for (; x <= j;) {
+				const e = d[x++];
+				null !== e && h$1(e);
+			}
+			return this.ut = a, p(s, v$2), E$1;
+		}
+	});
+	/** The class that sets a term's colours. Term 0 is grey, because nothing happens in it. */
+	var termClass = (n) => n === 0 ? "term-none" : `term-${(n - 1) % 8}`;
+	/** The newest term in the cluster. It sets the colour of legends. */
+	var newestTerm = (frame) => frame.protocol === "raft" ? Math.max(0, ...frame.servers.map((s) => s.term)) : 1;
+	/** The class that sets a message's colour. Messages between clients and servers have no term. */
+	var messageColour = ({ kind, term: t }) => {
+		if (MESSAGES[kind].protocol === "twoPhaseCommit") return termClass(1);
+		return /^(Request|Query|Response)$/.test(kind) ? "of-client" : termClass(t ?? 0);
+	};
+	/** The class that sets a server's colour: the colour of its term. */
+	var serverColour = (server) => termClass(server.twoPhase ? 1 : server.term);
+	// www/diagrams/logs/grid.ts
+	var columnAt = (index, { left, from, column }) => round$1(left + (index - from) * column);
+	/** The corner of a cell within its row. */
+	var cellAt = (index, grid) => ({
+		x: round$1(columnAt(index, grid) + (grid.column - grid.cell.width) / 2),
+		y: round$1((grid.row - grid.cell.height) / 2)
+	});
+	var isInView = (index, { from, count }) => index > from - 1 && index < from + count;
+	/** The visible indexes. */
+	function columns({ from, count }) {
+		const first = Math.floor(from);
+		return Array.from({ length: count + (first === from ? 0 : 1) }, (_, i) => first + i);
+	}
+	var translate = ({ x, y }) => `translate(${round$1(x)} ${round$1(y)})`;
+	/** A text whose middle is at the height of the point. */
+	var label$1 = (text, { x, y }, size, look) => b`<text class=${look} x=${round$1(x)} y=${round$1(y + .36 * size)} font-size=${size}>${text}</text>`;
+	/** How far marks may extend beyond the columns. */
+	var OVERHANG$1 = 3;
+	function clipped(content, height, { scrolls, left, count, column }) {
+		if (!scrolls) return content;
+		return b`<svg x=${left - OVERHANG$1} width=${round$1(count * column + 6)} height=${round$1(height)}><g transform="translate(${OVERHANG$1 - left} 0)">${content}</g></svg>`;
+	}
+	/** The indexes above the columns. A table that skips entries numbers its columns with `numberOf`. */
+	function indexHeader(grid, y, numberOf = (index) => index) {
+		const indexes = columns(grid);
+		const widest = textWidth(String(numberOf(indexes.at(-1) ?? 1)), 1);
+		const size = Math.min(grid.fontSize, Math.floor((grid.column - 4) / widest));
+		return b`<g aria-hidden="true">${clipped(indexes.map((index) => label$1(String(numberOf(index)), {
+			x: columnAt(index, grid) + grid.column / 2,
+			y
+		}, size, "log-index")), y + size, grid)}</g>`;
+	}
+	var NAME_INSET = 5;
+	/** A lower row has no room for a note below its name. */
+	var TWO_LINES = 30;
+	var nameSize = (fontSize) => Math.max(12, fontSize);
+	/** The x coordinate at which a name ends. */
+	var nameEnd = (name, fontSize) => Math.ceil(NAME_INSET + textWidth(name, nameSize(fontSize), true));
+	/** The name of a row, a note below it, and a badge of about 16 px beside it. */
+	function rowHead(name, { row, fontSize }, note = "", badge) {
+		const hasNote = note !== "" && row >= TWO_LINES;
+		const y = row / 2 - (hasNote ? 5.5 : 0);
+		return b`${label$1(name, {
+			x: NAME_INSET,
+			y
+		}, nameSize(fontSize), "name start")}
+    ${badge ? b`<g transform=${translate({
+			x: nameEnd(name, fontSize) + 8,
+			y
+		})}>${badge}</g>` : A$1}
+    ${hasNote ? label$1(note, {
+			x: NAME_INSET,
+			y: y + 13.5
+		}, fontSize, "in-term start") : A$1}`;
+	}
+	var TEXT_PADDING = 4;
+	var dividerAt = (term, fontSize) => term === void 0 ? 0 : Math.round(textWidth(String(term), fontSize, true) + 5);
+	/** The width that a cell needs for a term and a text. */
+	var cellWidth = (term, text, fontSize) => Math.ceil(dividerAt(term, fontSize) + monospaceWidth(text, fontSize) + TEXT_PADDING);
+	/** The font size of a term that has the cell to itself. */
+	var termSize = (term, { cell, fontSize }) => Math.floor(clamp$1(Math.min(.58 * cell.height, .6 * cell.width / textWidth(String(term), 1, true)), 11, fontSize + 3));
+	/** The shapes of a cell, with its corner at the origin. The classes of the group around them choose the signs. */
+	function cellShapes({ term, texts, isRound, isWrong }, grid) {
+		const { cell: { width, height }, fontSize } = grid;
+		const y = height / 2;
+		const radius = round$1(isRound ? Math.min(9, y) : Math.min(fontSize / 2.75, height / 4));
+		const margin = round$1(clamp$1((grid.column - width) / 2, 2, 3.5));
+		const outer = {
+			width: round$1(width + 2 * margin),
+			height: round$1(height + 2 * margin)
+		};
+		const divider = texts ? dividerAt(term, fontSize) : width;
+		const text = texts && fittedBy((one) => monospaceWidth(one, fontSize), texts, width - divider - TEXT_PADDING);
+		return b`<rect class="body" width=${width} height=${height} rx=${radius} />
+    ${term === void 0 ? A$1 : label$1(String(term), {
+			x: divider / 2,
+			y
+		}, texts ? fontSize : termSize(term, grid), "of-term")}
+    ${texts && divider > 0 ? b`<path class="term-divider" d="M${divider} ${round$1(.15 * height)}V${round$1(.85 * height)}" />` : A$1}
+    ${text ? label$1(text, {
+			x: (divider + width) / 2,
+			y
+		}, fontSize, "content") : A$1}
+    <rect class="focus" x=${-margin} y=${-margin} width=${outer.width} height=${outer.height} rx=${round$1(radius + margin)} />
+    ${isWrong ? b`<path class="violation-mark" d="M${-margin} ${-margin}h${outer.width}v${outer.height}h${-outer.width}zm-3 -3l6 6m0 -6l-6 6" />` : A$1}`;
+	}
+	/** The width of a mark, with the space after it. */
+	var MARK = 19;
+	/** A small cell with the signs of this class. */
+	var sample = (look) => b`<g class=${look}><rect class="body" x="-6.5" y="-5" width="13" height="10" rx="2" /></g>`;
+	/** Places the items in at most this many lines. If they need more, they get shorter texts, and the last ones are left out. */
+	function logLegend(items, width, lines) {
+		const flow = (way) => {
+			let [x, line] = [0, 0];
+			return items.map((item) => {
+				const text = item.texts.at(way) ?? "";
+				const length = MARK + textWidth(text, 11);
+				if (x > 0 && x + length > width) [x, line] = [0, line + 1];
+				const place = {
+					item,
+					text,
+					x,
+					end: x + length,
+					line
+				};
+				x += length + 8;
+				return place;
+			}).filter(({ end, line }) => line < lines && end <= width);
+		};
+		const [long, short] = [flow(0), flow(-1)];
+		const best = long[1]?.item === short[1]?.item ? long : short;
+		const kept = best.length < 2 ? [] : best;
+		return {
+			width: Math.max(0, ...kept.map(({ end }) => end)),
+			height: ((kept.at(-1)?.line ?? -1) + 1) * 17,
+			draw: (transform) => b`<g class="log-legend term-none" aria-hidden="true" transform=${transform}>${kept.map(({ item, text, x, line }) => item.isShown === false ? A$1 : b`<g transform=${translate({
+				x: x + 8,
+				y: (line + .5) * 17
+			})}>${item.mark}${label$1(text, {
+				x: 11,
+				y: 0
+			}, 11, "soft start")}</g>`)}</g>`
+		};
+	}
+	var legendItems = (layers, frame, ui) => layers.flatMap((layer) => layer.legend?.(frame, ui) ?? []);
+	/** The items in the language of a figure; none if it hides the legend. */
+	var styledLegend = (items, ui) => isHidden(ui, "legend") ? [] : items.map((item) => ({
+		...item,
+		texts: item.texts.map((text) => translated(ui, text))
+	}));
+	function logRow(s, y, head, name, view) {
+		const drawn = view.layers.map((layer) => layer.draw(s, view));
+		return b`<g class=${classes("log-row", s.up ? s.role : "crashed", serverColour(s))} role="group" aria-label=${name}
+    transform="translate(0 ${round$1(y)})">${view.ui.appearance ? b`<g data-name=${s.id}>${head}</g>` : head}${clipped(drawn, view.grid.row, view.grid)}</g>`;
+	}
+	var CROWN = b`<path class="crown" d="M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z" />`;
+	function noteOf$1(s, ui) {
+		if (!s.up) return translated(ui, downReason(s));
+		return s.twoPhase || isHidden(ui, "term-numbers") ? "" : labelOf(ui, "term #", s.term);
+	}
+	/** The name and term of a server. A leader has a crown in place of the badge. */
+	var serverHead = (s, grid, ui, badge) => rowHead(shownName(s, ui), grid, noteOf$1(s, ui), s.up && s.role === "leader" ? CROWN : badge);
+	/** The width of the row heads. A detailed one has room for a badge, and for the longest note. */
+	function headWidth({ servers }, isDetailed, ui) {
+		const names = Math.max(...servers.map((s) => nameEnd(shownName(s, ui), 11)));
+		const notes = ui.appearance ? servers.map((s) => textWidth(noteOf$1(s, ui)) + 6) : [];
+		return isDetailed ? Math.max(names + 16, 58, ...notes) : names + 2;
+	}
+	// www/diagrams/logs/entries.ts
+	var ENTRIES = {
+		draw(s, view) {
+			const { grid, ui } = view;
+			const shown = s.log.filter(({ index }) => isInView(index, grid));
+			const cells = grid.scrolls && ui.flights !== null && !isSelectedRow(s, ui) ? columns(grid).map((_, i) => shown[i]) : shown;
+			const keyOf = (cell, i) => ui.flights || !cell ? i : cell.index % (grid.count + 1);
+			return b`<path class="empty" d=${emptyPlaces(s, shown, grid)} />${snapshotBlock(s, view)}${c$1(cells, keyOf, (cell) => b`<g aria-hidden=${cell ? A$1 : true} transform=${translate(cell ? cellAt(cell.index, grid) : {
+				x: -999,
+				y: 0
+			})}>${cell ? entry(cell, s, view) : E$1}</g>`)}`;
+		},
+		legend: ({ protocol }) => [{
+			mark: sample("committed"),
+			texts: [protocol === "raft" ? "committed" : "on disk"]
+		}, {
+			mark: sample("open"),
+			texts: protocol === "raft" ? ["not known to be committed", "unconfirmed"] : ["not on disk"]
+		}]
+	};
+	var isSelectedRow = ({ id }, { selection }) => isSelected(selection, id) || selection?.type === "entry" && selection.server === id;
+	var STORAGE_NAMES = {
+		"on-disk": "on disk",
+		claimed: "relied on, but not on disk",
+		"in-cache": "only in the page cache",
+		"in-memory": "only in memory"
+	};
+	function storageOf(index, s) {
+		if (index <= s.syncedIndex) return "on-disk";
+		if (index <= (s.claimedIndex ?? 0)) return "claimed";
+		return index <= s.writtenIndex ? "in-cache" : "in-memory";
+	}
+	/** The text for which a column should have room. Of a configuration, that is the number of voters, and in a figure its members. */
+	function entryText$1(cell, ui) {
+		if (cell.record) return translated(ui, recordText(cell));
+		if (!cell.configuration) return cell.operation && ui.appearance ? operationText(ui, cell.operation) : translated(ui, cell.text);
+		const { voters, outgoing } = cell.configuration;
+		if (ui.appearance && voters.length <= 9) return membersText(cell.configuration, ui);
+		if (outgoing.length > 0) return labelOf(ui, "joint");
+		return labelOf(ui, voters.length === 1 ? "1 voter" : "# voters", voters.length);
+	}
+	/** `1,2,3→1,2,4` for a joint configuration, and `1,2,3+4` with a learner. A name of one letter replaces its number. */
+	function membersText({ voters, outgoing, learners }, ui) {
+		const list = (ids) => ids.map((id) => nameOf$1(ui, id).length === 1 ? nameOf$1(ui, id) : id.slice(1)).join();
+		return `${outgoing.length > 0 ? `${list(outgoing)}→` : ""}${list(voters)}${learners.length > 0 ? `+${list(learners)}` : ""}`;
+	}
+	function entryTexts(cell, ui) {
+		const text = entryText$1(cell, ui);
+		if (!cell.configuration) return [text];
+		if (ui.appearance) return [text, text.replaceAll(",", "")];
+		const { voters, outgoing } = cell.configuration;
+		return [
+			cell.text,
+			text,
+			...outgoing.length > 0 ? [] : [`${voters.length}×S`]
+		];
+	}
+	function entry(cell, s, view) {
+		const { grid, ui, dispatch } = view;
+		const hasOnlyTerms = view.hasOnlyTerms || ui.isOnStage && isInitialEntry(cell);
+		const { index, term, text } = cell;
+		const storage = storageOf(index, s);
+		const isCommitted = s.twoPhase ? storage === "on-disk" : index <= (s.committedAtStop ?? s.commitIndex);
+		const isApplied = index <= s.lastApplied || !s.up;
+		const isTabStop = isSelectedRow(s, ui);
+		const isChosen = isTabStop && ui.selection?.type === "entry" && ui.selection.index === index;
+		const isWrong = ui.highlight.entries.has(`${s.id} ${index}`);
+		const emphasis = emphasisOfEntry(s.id, cell, ui.spotlight);
+		const hasTerm = hasOnlyTerms || !s.twoPhase && !isHidden(ui, "term-numbers");
+		const state = [
+			storage,
+			isCommitted,
+			isApplied,
+			isTabStop,
+			isChosen,
+			isWrong,
+			emphasis,
+			hasTerm,
+			ui.appearance
+		];
+		return i$2([
+			s.id,
+			index,
+			term,
+			text,
+			grid.cell.width,
+			grid.cell.height,
+			hasOnlyTerms,
+			...state
+		], () => {
+			const isRound = cell.kind === "configuration";
+			const facts = [`${index}: ${isRound ? "voters " : ""}${text}`];
+			if (!s.twoPhase) facts.push(`term ${term}`, isCommitted ? "committed" : "not known to be committed");
+			if (!s.twoPhase && isCommitted && !isApplied) facts.push("not applied yet");
+			if (!ui.isRecorded) facts.push(STORAGE_NAMES[storage]);
+			const description = withNames(ui, facts.join(", "));
+			const select = dispatching(dispatch, {
+				type: "entrySelected",
+				server: s.id,
+				index
+			});
+			return b`<g class=${classes("entry", s.twoPhase ? serverColour(s) : termClass(term), isCommitted ? "committed" : "open", emphasis, isChosen && "selected")}
+        role="button" tabindex=${isTabStop ? 0 : -1} @click=${select} @keydown=${select}
+        aria-label=${`${nameOf$1(ui, s.id)} entry ${description}${isWrong ? ", involved in the violation" : ""}${spokenEmphasis(emphasis)}`}>
+      ${cellShapes({
+				term: hasTerm ? term : void 0,
+				texts: hasOnlyTerms ? void 0 : entryTexts(cell, ui),
+				isRound,
+				isWrong
+			}, grid)}
+      <title>${description}</title>
+    </g>`;
+		});
+	}
+	/** The places without an entry, as one path. */
+	function emptyPlaces({ snapshot }, cells, grid) {
+		const r = 4;
+		const [width, side] = [round$1(grid.cell.width - 8), round$1(grid.cell.height - 8)];
+		const corner = (x, y) => `a${r} ${r} 0 0 1 ${x} ${y}`;
+		const box = `h${width}${corner(r, r)}v${side}${corner(-4, r)}h${-width}${corner(-4, -4)}v${-side}${corner(r, -4)}z`;
+		return columns(grid).filter((index) => index > (snapshot?.lastIndex ?? 0) && !cells.some((cell) => cell.index === index)).map((index) => cellAt(index, grid)).map(({ x, y }) => `M${round$1(x + r)} ${y}${box}`).join("");
+	}
+	/** The width of the visible part of a snapshot. */
+	var snapshotWidth = ({ snapshot }, { from, count, column }) => round$1(Math.min(count, (snapshot?.lastIndex ?? 0) + 1 - from) * column - 4);
+	/** One wide cell in place of all entries that a snapshot covers. */
+	function snapshotBlock(s, { grid, ui, dispatch }) {
+		const width = snapshotWidth(s, grid);
+		if (s.snapshot === null || width < 4) return A$1;
+		const { lastIndex, lastTerm } = s.snapshot;
+		const isCramped = ui.isOnStage && grid.row - grid.cell.height < 7;
+		return b`<g class="snapshot ${termClass(lastTerm)}" transform=${translate(cellAt(grid.from, grid))} @click=${dispatching(dispatch, {
+			type: "serverSelected",
+			id: s.id
+		})}>
+    ${cellShapes({ texts: [
+			`${labelOf(ui, "snapshot")} ≤ ${lastIndex}`,
+			`≤ ${lastIndex}`,
+			""
+		] }, {
+			...grid,
+			cell: {
+				...grid.cell,
+				width
+			}
+		})}
+    ${isCramped ? A$1 : b`<path class="pile" d="M3 -3H${round$1(width - 3)}M6 -5.5H${round$1(width - 6)}" />`}
+    <title>This snapshot replaces all entries up to ${lastIndex}, the last one of term ${lastTerm}</title>
+  </g>`;
+	}
+	// www/diagrams/appearance/disks.ts
+	var STORE = {
+		width: 96,
+		height: 50
+	};
+	/** The distance from the top of the memory to the top of the disk. */
+	var DISK_TOP = STORE.height + 17;
+	var HEIGHT$1 = DISK_TOP + STORE.height;
+	var LEGEND_WIDTH = 73;
+	/** The stage enlarges this to 16 px on a projector. */
+	var NOTE_SIZE = 11;
+	var CELL = {
+		width: 62,
+		height: 23
+	};
+	var GRID = {
+		left: 0,
+		from: 1,
+		count: 1,
+		column: CELL.width,
+		row: CELL.height,
+		cell: CELL,
+		fontSize: 11
+	};
+	var DISKS = {
+		room: {
+			below: HEIGHT$1 + 6,
+			width: STORE.width + 4,
+			left: LEGEND_WIDTH
+		},
+		place({ frame, layout, ui }) {
+			const below = layout.r + (layout.margins?.below ?? 0) + 2;
+			const boxes = layout.servers.map(({ x, y }) => ({
+				x: x - STORE.width / 2,
+				y: y + below,
+				width: STORE.width,
+				height: HEIGHT$1
+			}));
+			const outlines = layout.grounds.filter(({ title }) => title || layout.grounds.length > 1).map(({ box }) => box);
+			const legendX = Math.max(2, Math.min(...[...boxes, ...outlines].map(({ x }) => x)) - LEGEND_WIDTH - 16);
+			const legends = [...new Set(boxes.map(({ y }) => y))].map((y) => ({
+				x: legendX,
+				y,
+				width: LEGEND_WIDTH,
+				height: HEIGHT$1
+			}));
+			return {
+				boxes: [...boxes, ...legends],
+				draw: () => [...legends.map((box) => legend$1(box, ui)), ...frame.servers.map((s, i) => stores(s, boxes[i], ui))]
+			};
+		}
+	};
+	function legend$1(box, ui) {
+		const item = (title, note, top) => {
+			const lines = wrapped(note, 71, NOTE_SIZE).slice(0, 3);
+			const y = top + STORE.height / 2 - 6.5 * lines.length;
+			return [label$1(fitted([title], 71, 12, true), {
+				x: 0,
+				y
+			}, 12, "heading"), lines.map((line, i) => label$1(line, {
+				x: 0,
+				y: y + 14 + 12 * i
+			}, NOTE_SIZE, "note"))];
+		};
+		return b`<g class="stores-legend" aria-hidden="true" transform=${translate(box)}>
+    ${item(labelOf(ui, "memory"), labelOf(ui, "lost without power"), 0)}${item(labelOf(ui, "disk"), labelOf(ui, "survives"), DISK_TOP)}</g>`;
+	}
+	function stores(s, box, ui) {
+		const isSyncing = s.lastIndex > s.syncedIndex || s.unsynced > 0;
+		const hasMemory = s.up || !s.unpowered && isSyncing;
+		const inMemory = hasMemory ? s.lastIndex : 0;
+		const store = (kind, y, content) => b`<g transform="translate(0 ${y})"><rect class=${kind} width=${STORE.width} height=${STORE.height} rx="7" />${content}</g>`;
+		return b`<g class="stores" role="img" transform=${translate(box)}
+      aria-label="Entries of ${nameOf$1(ui, s.id)}: ${inMemory} in memory, ${s.syncedIndex} on disk">
+    ${store(classes("volatile", !hasMemory && "wiped"), 0, hasMemory ? contents(s, inMemory, s, ui) : A$1)}
+    ${label$1(fitted([`↓ ${labelOf(ui, "fsync")}`], STORE.width, NOTE_SIZE, true), {
+			x: STORE.width / 2,
+			y: DISK_TOP - 9
+		}, NOTE_SIZE, isSyncing && s.up ? "syncing" : "note")}
+    ${store("durable", DISK_TOP, contents(s, s.syncedIndex, s.onDisk ?? s, ui))}</g>`;
+	}
+	/** The last entry, the number of earlier ones, and the vote. Without term numbers, a vote would say nothing. */
+	function contents(s, last, { term, votedFor }, ui) {
+		const hasTerm = !s.twoPhase && !isHidden(ui, "term-numbers");
+		const vote = votedFor ? `, ${labelOf(ui, "vote")} ${nameOf$1(ui, votedFor)}` : "";
+		const state = fitted([
+			labelOf(ui, "term #", term) + vote,
+			labelOf(ui, "t#", term) + vote,
+			`${labelOf(ui, "t#", term)}${votedFor ? `, ${labelOf(ui, "voted")}` : ""}`
+		], STORE.width - 2, NOTE_SIZE);
+		const y = hasTerm ? 7 : (STORE.height - CELL.height) / 2;
+		const cell = s.log.find(({ index }) => index === last);
+		const earlier = cell ? last - 1 : last;
+		const x = earlier > 0 ? STORE.width - CELL.width - 6 : (STORE.width - CELL.width) / 2;
+		const count = cell ? fitted([`+${earlier}`, "…"], x - 2, NOTE_SIZE) : labelOf(ui, "# entries", earlier);
+		const isCommitted = last <= (s.twoPhase ? s.syncedIndex : s.commitIndex);
+		return b`${earlier > 0 ? label$1(count, {
+			x: (cell ? x : STORE.width) / 2,
+			y: y + CELL.height / 2
+		}, NOTE_SIZE, "note") : A$1}
+    ${cell ? b`<g class=${classes("last-entry", termClass(cell.term), isCommitted ? "committed" : "open")} transform=${translate({
+			x,
+			y
+		})}>
+          ${cellShapes({
+			term: hasTerm ? cell.term : void 0,
+			texts: entryTexts(cell, ui)
+		}, GRID)}</g>` : A$1}
+    ${hasTerm ? label$1(state, {
+			x: STORE.width / 2,
+			y: STORE.height - 10
+		}, NOTE_SIZE, "note") : A$1}`;
+	}
+	// www/diagrams/cluster/message-paths.ts
+	/** How far a message keeps to the right of its link, so that the two directions do not overlap. */
+	var SIDE_OFFSET = 4;
+	var cache$1 = /* @__PURE__ */ new WeakMap();
+	/** The path of a message between two lanes: servers from 0, then clients. `null` if one of them is not in the diagram. */
+	function messagePath(layout, from, to) {
+		const { names } = layout;
+		const [sender, receiver] = [names[from], names[to]];
+		if (sender === void 0 || receiver === void 0) return null;
+		const paths = cache$1.get(layout) ?? [];
+		cache$1.set(layout, paths);
+		paths[from * names.length + to] ??= findPath(layout, sender, receiver);
+		return paths[from * names.length + to];
+	}
+	/** The same by names. */
+	var pathOf = (layout, { from, to }) => messagePath(layout, layout.names.indexOf(from), layout.names.indexOf(to));
+	function findPath(layout, from, to) {
+		const [a, b] = [linkEnd(layout, from, to), linkEnd(layout, to, from)];
+		const island = areApart(from, to, layout) ? groundOf(from, layout) : void 0;
+		const arch = island ? void 0 : layout.arch?.(a.at, b.at);
+		if (arch) return {
+			...arch,
+			endsAtShore: false
+		};
+		const [start, end] = island ? shorten(a.at, exitPoint(island.box, a.at, b.at), a.distance, 0) : shorten(a.at, b.at, a.distance, b.distance, SIDE_OFFSET);
+		return {
+			...pathAround(start, end, layout.servers.filter((_, i) => ![from, to].includes(layout.names[i])), layout.r + 10),
+			endsAtShore: island !== void 0
+		};
+	}
+	/** The point at which links to a server or client end, seen from another one, and the distance to keep from it. */
+	function linkEnd(layout, name, other) {
+		const at = centreOf(name, layout);
+		const room = layout.clients[layout.names.indexOf(name) - layout.servers.length];
+		if (!room) return {
+			at,
+			distance: layout.r + 10
+		};
+		return {
+			at: edgePoint({
+				...room,
+				x: at.x - 30,
+				width: 60
+			}, centreOf(other, layout)),
+			distance: 4
+		};
+	}
+	// www/diagrams/cluster/links.ts
+	/** Describes a link: whole, cut in this direction, cut in the other one, cut in both. */
+	var CUT_TEXTS = [
+		"",
+		", cut in this direction",
+		", cut in the other direction",
+		", cut"
+	];
+	var joins = ({ from, to }, a, b) => from === a && to === b || from === b && to === a;
+	var leads = (leader, other) => leader.up && other.up && leader.role === "leader" && other.leader === leader.id && other.term === leader.term;
+	/** Whether a layer draws the links and their cuts. */
+	var hasLinkLayer = ({ appearance }) => appearance?.layers.some(({ drawsLinks }) => drawsLinks) ?? false;
+	function linkEmphasis(a, b, { spotlight }) {
+		if (!spotlight?.links?.length) return void 0;
+		return spotlight.links.some((link) => joins(link, a, b)) ? "marked" : "faded";
+	}
+	/** In rows, a straight link could run through a third server. */
+	function linkPath(from, to, layout) {
+		const [a, b] = [centreOf(from, layout), centreOf(to, layout)];
+		const clearance = layout.r + 10;
+		return layout.arch?.(a, b) ?? pathAround(...shorten(a, b, clearance, clearance), layout.arch ? layout.servers : [], clearance);
+	}
+	/** The path data of a link, with a gap at each text. */
+	function wireOf(path, texts) {
+		const { start, control, end } = path;
+		return lineWithGaps(Math.hypot(start.x + end.x - 2 * control.x, start.y + end.y - 2 * control.y) < 1 ? [start, end] : Array.from({ length: 17 }, (_, i) => pointOnPath(path, i / 16)), texts);
+	}
+	/**
+	* Draws a line for every pair of servers that no partition separates, in the leader's colour if one follows the other. Only the links of
+	* the selected server are in the tab order. On the stage, an idle link shows only when the reader points at it.
+	*/
+	var links = ({ frame, layout, ui, dispatch }, texts) => frame.servers.flatMap((one, i) => frame.servers.slice(i + 1).flatMap((other) => {
+		const { selection, isOnStage } = ui;
+		const emphasis = linkEmphasis(one.id, other.id, ui);
+		const isMarked = emphasis === "marked";
+		if (areApart(one.id, other.id, layout) && !isMarked) return [];
+		const path = linkPath(one.id, other.id, layout);
+		const isNear = selection?.type === "server" && (selection.id === one.id || selection.id === other.id);
+		const [from, to] = isNear && selection.id === other.id ? [other.id, one.id] : [one.id, other.id];
+		const cutState = (isBlocked(from, to, frame) ? 1 : 0) + (isBlocked(to, from, frame) ? 2 : 0);
+		const isChosen = selection?.type === "link" && joins(selection, from, to);
+		const isLed = cutState === 0 && (leads(one, other) || leads(other, one));
+		const isIdle = hasLinkLayer(ui) || isOnStage && cutState === 0 && !isMarked && !frame.messages.some((m) => joins(m, from, to));
+		const select = dispatching(dispatch, {
+			type: "linkSelected",
+			from,
+			to
+		});
+		return b`<g class=${classes("link", isIdle && "idle", cutState === 3 && "cut", !(one.up && other.up) && "down", isLed && `led ${serverColour(one)}`, isChosen && "selected")} role="button"
+          tabindex=${isNear || isChosen ? 0 : -1} aria-label="Link ${nameOf$1(ui, from)} to ${nameOf$1(ui, to)}${CUT_TEXTS[cutState]}${spokenEmphasis(emphasis)}" @click=${select} @keydown=${select}>
+        <path class="hit" d=${wireOf(path, [])} />${isMarked ? b`<path class="glow" d=${wireOf(path, texts)} />` : A$1}
+        <path class="wire" d=${wireOf(path, texts)} />
+      </g>`;
+	}));
+	// www/diagrams/appearance/links.ts
+	var LINKS = {
+		drawsLinks: true,
+		place: (view) => ({
+			boxes: [],
+			draw: (texts) => view.frame.servers.flatMap((one, i, all) => all.slice(i + 1).map((other) => connection(one, other, texts, view)))
+		})
+	};
+	var CROSS$3 = "M-4.5 -4.5l9 9m0 -9l-9 9";
+	var ARROWHEAD = "M-4 -5L4 0L-4 5";
+	function connection(a, b$1, texts, { frame, layout, ui }) {
+		if (areApart(a.id, b$1.id, layout)) return void 0;
+		const [there, back] = [!isBlocked(a.id, b$1.id, frame), !isBlocked(b$1.id, a.id, frame)];
+		const path = there ? linkPath(a.id, b$1.id, layout) : linkPath(b$1.id, a.id, layout);
+		let state = there && back ? "works" : there || back ? "one-way" : "broken";
+		if (!a.up || !b$1.up) state = "down";
+		const isLed = state === "works" && (leads(a, b$1) || leads(b$1, a));
+		const middle = frame.servers.length % 2 === 0 && frame.servers.length > 2 ? .38 : .5;
+		const at = (state === "broken" || state === "one-way") && freePlace(path, state === "broken" ? middle : .9, {
+			width: 13,
+			height: 13
+		}, texts, layout.size);
+		return b`<g class=${classes("connection", state, isLed && `led ${serverColour(a)}`, linkEmphasis(a.id, b$1.id, ui))}>
+    <path class="wire" d=${wireOf(path, texts)} />
+    ${at ? b`<path class="sign" d=${state === "broken" ? CROSS$3 : ARROWHEAD} transform="translate(${round$1(at.x)} ${round$1(at.y)}) rotate(${state === "broken" ? 0 : round$1(at.turn)})" />` : A$1}
+  </g>`;
+	}
+	// www/diagrams/appearance/regions.ts
+	var regionsLayer = (regions) => ({
+		room: {},
+		zones: (frame) => regionZones(regions, frame),
+		place({ layout, ui }) {
+			const titles = layout.grounds.flatMap(({ title, region, box }) => title ? {
+				title,
+				region,
+				x: round$1(box.x + box.width / 2),
+				y: round$1(box.y + TITLE$1.height)
+			} : []);
+			return {
+				boxes: titles.map((at) => lineBox(at, textWidth(at.title, TITLE$1.size, true))),
+				draw: () => b`<g class="regions" aria-hidden="true"><path class="divide" d=${divides(layout)} />
+        ${titles.map(({ title, region, x, y }) => b`<text data-name=${editableName(ui, region)} x=${x} y=${y} font-size=${TITLE$1.size}>${title}</text>`)}</g>`
+			};
+		}
+	});
+	/** A partition that runs through a region gives it a box on each side. The boxes of one side stand together. */
+	function regionZones(regions, frame) {
+		const ids = [...frame.servers, ...frame.clients].map(({ id }) => id);
+		const others = {
+			name: "",
+			title: "",
+			members: ids.filter((id) => !regions.some(({ members }) => members.includes(id)))
+		};
+		const bySide = /* @__PURE__ */ new Map();
+		for (const { name, title, members } of [...regions, others]) {
+			const present = ids.filter((id) => members.includes(id));
+			const placeOf = (id) => sideOf(id.startsWith("C") && sideOf(id, frame) < 0 ? present[0] ?? id : id, frame);
+			for (const side of new Set(present.map(placeOf))) {
+				const here = (letter) => present.filter((id) => id.startsWith(letter) && placeOf(id) === side);
+				const kind = side >= 0 ? "island" : title ? "site" : "whole";
+				bySide.set(side, [...bySide.get(side) ?? [], {
+					kind,
+					title,
+					region: name,
+					servers: here("S"),
+					clients: here("C")
+				}]);
+			}
+		}
+		return [...bySide.values()].flat();
+	}
+	/** Regions stand apart anyway, so a line shows where a partition separates two neighbours. */
+	function divides(layout) {
+		let path = "";
+		for (const [i, one] of layout.grounds.entries()) for (const other of layout.grounds.slice(i + 1)) {
+			if (!areApart(membersOf(one)[0] ?? "", membersOf(other)[0] ?? "", layout)) continue;
+			const [a, b] = [one.box, other.box];
+			const [left, right] = [Math.max(a.x, b.x), Math.min(a.x + a.width, b.x + b.width)];
+			if (a.y === b.y && left - right < 15) path += `M${round$1(b.x - 7)} ${round$1(a.y)}v${round$1(a.height)}`;
+			else if (left < right && b.y - a.y - a.height < 15) path += `M${round$1(left)} ${round$1(b.y - 7)}H${round$1(right)}`;
+		}
+		return path;
+	}
+	// www/diagrams/logs/copies.ts
+	var DOT_PITCH$1 = 9;
+	/** More dots than those of two sets of five voters cannot be counted at a glance. */
+	var MOST_DOTS$1 = 10;
+	/** The copies of a leader's last entry in the spotlight, or else of its newest entry while that is uncommitted. */
+	function confirmedCopies(frame, { spotlight }) {
+		const leaders = leadersOf(frame).sort((a, b) => b.term - a.term);
+		const marked = ({ id, log }) => log.findLast((cell) => spotlight?.entries?.(id, cell));
+		const uncommitted = ({ log, lastIndex, commitIndex }) => log.find(({ index }) => index === lastIndex && index > commitIndex);
+		for (const entryOf of [marked, uncommitted]) for (const leader of leaders) {
+			const entry = entryOf(leader);
+			if (entry?.term === leader.term) return countCopies(entry, leader, frame);
+		}
+		return null;
+	}
+	function countCopies(entry, leader, frame) {
+		if (leader.progress.length === 0) return null;
+		const off = rulesOffIn(frame);
+		const ids = leader.progress.filter((one) => one.matchIndex >= entry.index).map((one) => one.server);
+		if ((off.has("synced-own-copy") ? leader.lastIndex : leader.claimedIndex ?? leader.syncedIndex) >= entry.index) ids.push(leader.id);
+		const sets = majorities(leader.configuration, ids, "commit");
+		const wasCommittedByOtherVoters = entry.index <= leader.commitIndex && !isMajority(sets);
+		return ids.length === 0 || wasCommittedByOtherVoters ? null : {
+			leader: leader.id,
+			entry,
+			sets
+		};
+	}
+	/** The dots are centred above the entry's column. The text goes on the side that has more room. */
+	function copyDots({ leader, entry, sets }, grid, y, ui) {
+		const [current = [], old] = sets.map(({ counted, voters }) => [counted.length, voters.length]);
+		const text = old ? labelOf(ui, "# of # old, # of # new", ...old, ...current) : labelOf(ui, "# of # copies", ...current);
+		const width = textWidth(text, 11);
+		const right = columnAt(grid.from + grid.count, grid);
+		const dots = [];
+		let length = 0;
+		for (const { counted, voters } of [...sets].reverse()) {
+			for (let i = 0; i < voters.length; i += 1) dots.push(b`<circle class=${classes("copy", i < counted.length && "confirmed")} cx=${length + (i + 1) * DOT_PITCH$1} r="3" />`);
+			length += (voters.length + 1) * DOT_PITCH$1;
+		}
+		if (dots.length > MOST_DOTS$1 || length + width > right) dots.length = length = 0;
+		const centred = clamp$1(columnAt(entry.index + .5, grid) - length / 2, 0, right - length);
+		const isTextAfter = centred <= right - centred - length;
+		const x = isTextAfter ? Math.min(centred, right - length - width) : Math.max(centred, width);
+		return b`<g class="copies ${termClass(entry.term)}" role="img" aria-label="Entry ${entry.index}, confirmed to ${nameOf$1(ui, leader)}: ${text}" transform=${translate({
+			x,
+			y
+		})}>
+    ${dots}${label$1(text, {
+			x: isTextAfter ? length : 0,
+			y: 0
+		}, 11, isTextAfter ? "soft start" : "soft end")}</g>`;
+	}
+	// www/diagrams/appearance/voters.ts
+	var DOT_PITCH = 11;
+	var VOTERS = {
+		room: {
+			above: 11,
+			below: 11,
+			beside: 3,
+			edge: 20
+		},
+		place(view) {
+			const { sets, label } = tally$1(view);
+			const titles = sets.length > 1 ? ["old voters", "new voters"] : ["voters"];
+			const placed = [...sets].reverse().map((set, i) => voterSet(set, titles[i], label, i > 0, view));
+			return {
+				boxes: placed.map(({ box }) => box),
+				draw: () => placed.map(({ drawn }) => drawn)
+			};
+		}
+	};
+	/** Counts what the cluster waits for: votes in an election, or confirmed copies of the leader's last entry. Otherwise, who is available. */
+	function tally$1({ whole: frame, ui }) {
+		const running = frame.servers.filter(({ up }) => up);
+		const count = (ids) => majorities(currentConfiguration(frame), ids, "commit");
+		const leader = leaderOf(frame);
+		if (leader) {
+			const copies = confirmedCopies(frame, ui);
+			const reachable = count(reachedBy(frame, leader.id));
+			if ((ui.spotlight?.entries || reachable.every(({ counted, voters }) => counted.length === voters.length)) && copies?.leader === leader.id) return {
+				sets: copies.sets,
+				label: "# of # copies"
+			};
+			return {
+				sets: reachable,
+				label: "# of # reachable"
+			};
+		}
+		const [candidate] = running.filter(({ role, votes }) => role === "candidate" && votes.length > 0).sort((a, b) => b.term - a.term || b.votes.length - a.votes.length);
+		if (!candidate) return {
+			sets: count(running.map(({ id }) => id)),
+			label: "# of # up"
+		};
+		return {
+			sets: majorities(candidate.configuration, candidate.votes, "election"),
+			label: "# of # votes"
+		};
+	}
+	/** The count of the new voters stands at the bottom right, the other one at the top left. */
+	function voterSet({ voters, counted, needed }, title, label, isNew, view) {
+		const { layout, ui } = view;
+		const dots = voters.length > 9 ? [] : voters;
+		const dotsWidth = dots.length * DOT_PITCH + 4;
+		const count = `${labelOf(ui, label, counted.length, voters.length)}${counted.length >= needed ? " ✓" : ""}`;
+		const text = fitted([`${labelOf(ui, title)}: ${count}`], layout.size.width - dotsWidth - 28, 11.5, true);
+		const width = dotsWidth + textWidth(text, 11.5, true);
+		const [start, direction] = isNew ? [layout.size.width - 14, -1] : [14, 1];
+		const y = round$1(countBaseline(isNew, view));
+		return {
+			drawn: b`<g class=${classes("voters", isNew && "incoming")} role="img" aria-label="${labelOf(ui, title)} ${voters.map((id) => nameOf$1(ui, id)).join(", ")}: ${count}">
+    <path class=${classes("set", layout.grounds.some(isLand) && "on-land")} d=${outline(voters, isNew, view)} />
+    ${dots.map((_, i) => b`<circle class=${classes("dot", i < counted.length && "counted")} r="3.6" cx=${start + (isNew ? 8 - dotsWidth : 4) + i * DOT_PITCH} cy=${y - 4} />`)}
+    <text x=${start + direction * dotsWidth} y=${y}>${text}</text></g>`,
+			box: {
+				x: isNew ? start - width : start,
+				y: y - 12,
+				width,
+				height: 16
+			}
+		};
+	}
+	/** Above the servers, a count leaves this much room for the messages that arc over them. */
+	var MESSAGE_ROOM = 36;
+	/** A count is at the edge of the picture, but stays near its set if the picture is much higher than the servers. */
+	function countBaseline(isNew, { layout, ui }) {
+		const edge = isNew ? Math.max(...layout.grounds.map(({ box }) => box.y + box.height)) + 15 : 14;
+		if (layout.grounds.some(isLand) || !ui.appearance?.hidden.includes("clients")) return edge;
+		const cell = cellWithLayers(layout, ui);
+		const tops = layout.servers.map(({ y }) => y - cell.top);
+		return isNew ? Math.min(edge, Math.max(...tops) + cell.height + 24) : Math.max(edge, Math.min(...tops) - MESSAGE_ROOM);
+	}
+	/** One shape for the members in each row. It passes the servers between them as a narrow band: the new set below, the old one above. */
+	function outline(members, isNew, { layout, ui }) {
+		const cell = cellWithLayers(layout, ui);
+		const half = cell.width / 2 + (isNew ? -2 : 2);
+		const seats = layout.servers.map((at, i) => ({
+			...at,
+			isMember: members.includes(layout.names[i] ?? "")
+		}));
+		let path = "";
+		for (const y of new Set(seats.map((seat) => seat.y))) {
+			const [top, bottom] = [y - cell.top, y - cell.top + cell.height];
+			const [base, band, far] = isNew ? [
+				bottom - 1,
+				bottom - 4,
+				top + 8
+			] : [
+				top + 1,
+				top + 4,
+				bottom - 8
+			];
+			const row = seats.filter((seat) => seat.y === y).sort((a, b) => a.x - b.x);
+			const corners = [];
+			for (const [i, { x, isMember }] of row.entries()) {
+				if (isMember && !row[i - 1]?.isMember) corners.push({
+					x: x - half,
+					y: band
+				}, {
+					x: x - half,
+					y: far
+				});
+				if (isMember && !row[i + 1]?.isMember) corners.push({
+					x: x + half,
+					y: far
+				}, {
+					x: x + half,
+					y: band
+				});
+			}
+			if (corners.length > 0) path += rounded(corners.map((at, i) => i === 0 || i === corners.length - 1 ? {
+				...at,
+				y: base
+			} : at));
+		}
+		return path;
+	}
+	/** A rounder corner would cut the last line of a server's labels. */
+	var CORNER = 22;
+	function rounded(corners) {
+		const written = ({ x, y }) => `${round$1(x)} ${round$1(y)}`;
+		return `M${corners.map((at, i) => {
+			const towards = (step) => {
+				const other = corners.at((i + step) % corners.length);
+				return written(interpolate(at, other, Math.min(.5, CORNER / Math.hypot(other.x - at.x, other.y - at.y))));
+			};
+			return `${towards(-1)}Q${written(at)} ${towards(1)}`;
+		}).join("L")}Z`;
+	}
+	// www/diagrams/appearance/layers.ts
+	var CLUSTER_LAYERS = {
+		leases: {
+			label: "Leases",
+			about: "A bar for each leader's lease, which expires according to that leader's clock.",
+			spotlight: () => ({ hasLeases: true })
+		},
+		values: {
+			label: "Values",
+			about: "Each server's value. With `hide=\"term-numbers\"`, it is inside the circle.",
+			spotlight: (frame, scenario) => ({ key: shownKey(frame, scenario) })
+		},
+		regions: {
+			label: "Regions",
+			about: "A named box for each `region` in the scenario. A dashed line marks a partition, and each box counts the voters on its side.",
+			drawing: (regions) => regions.length > 0 ? regionsLayer(regions) : null
+		},
+		voters: {
+			label: "Voters",
+			about: "An outline around the voters; during joint consensus, one for the old set and one for the new. Each set counts its votes during an election, its acknowledged replicas while an entry is uncommitted and all voters are reachable, and otherwise its available servers. A tick marks a majority.",
+			drawing: () => VOTERS
+		},
+		links: {
+			label: "Links",
+			about: "A line for each working link, coloured between a leader and its followers. A broken link is faint and has a cross. A one-way link has an arrowhead.",
+			isCommon: true,
+			drawing: () => LINKS
+		},
+		disks: {
+			label: "Disks",
+			about: "Each server's last entry, term and vote, both in memory and on disk. `+3` counts earlier entries. Memory includes the page cache, which survives a crash but not a power failure.",
+			drawing: () => DISKS
+		}
+	};
+	function layerDrawings(words, regions) {
+		const drawings = [];
+		for (const [word, layer] of Object.entries(CLUSTER_LAYERS)) {
+			const drawing = words.includes(word) && "drawing" in layer && layer.drawing(regions);
+			if (drawing) drawings.push(drawing);
+		}
+		return drawings;
+	}
+	function layerSpotlight(words, frame, scenario) {
+		const spotlight = {};
+		for (const word of words) {
+			const layer = CLUSTER_LAYERS[word];
+			if (layer && "spotlight" in layer) Object.assign(spotlight, layer.spotlight(frame, scenario));
+		}
+		return spotlight;
+	}
+	/** The key of the first operation, unless the servers store only other keys. */
+	function shownKey({ servers }, { script }) {
+		const first = script.find(({ command }) => command.type === "operation")?.command;
+		const key = first?.type === "operation" ? first.operation.key : "x";
+		const stored = servers.flatMap(({ state }) => state.map((pair) => pair.key));
+		return stored.includes(key) ? key : stored[0] ?? key;
+	}
+	// www/diagrams/appearance/build.ts
+	var cache = /* @__PURE__ */ new Map();
+	/** More than the figures of a long article. An author who types a name adds one with each key. */
+	var MOST_CACHED = 64;
+	/** Equal fields give the same object, so that the diagrams can tell when to draw again. */
+	function appearanceOf(fields) {
+		const key = JSON.stringify(fields);
+		const appearance = cache.get(key) ?? build(fields);
+		if (cache.size >= MOST_CACHED) cache.clear();
+		cache.set(key, appearance);
+		return appearance;
+	}
+	function build(fields) {
+		const { lang = "", labels = {}, hide = [], show = [], regions = [] } = fields;
+		const names = new Map(Object.entries(fields.names ?? {}));
+		const named = regions.map(({ name, members }) => ({
+			name,
+			title: names.get(name) ?? name,
+			members
+		}));
+		return {
+			names,
+			labels: labelsFor(lang, new Map(Object.entries(labels))),
+			hidden: hide,
+			layers: layerDrawings(show, named),
+			layOutCluster: cachedLayouts()
+		};
+	}
+	// www/engine/sliced.ts
+	var STEP_MS = 5;
+	/** `raft picture` has no clock, so a step also ends when the run has grown by this factor and this time. */
+	var [GROWTH, STEP_US$1] = [1.25, 1e5];
+	/** Does all of the work at once, for callers that have no page or know that it is short. */
+	function finish(work) {
+		for (;;) {
+			const step = work.next();
+			if (step.done) return step.value;
+		}
+	}
+	/** Simulates until a time, the end of the run, or `isEnough`. The playhead stays. */
+	function* simulate(session, untilUs, isEnough = () => false) {
+		let knownUs = -1;
+		while (!isEnough()) {
+			const [beforeUs, count] = [knownUs, session.eventCount()];
+			knownUs = session.lookAhead(Math.min(untilUs, Math.round(GROWTH * knownUs) + STEP_US$1), STEP_MS);
+			if (!(session.eventCount() > count) && (knownUs === beforeUs || knownUs >= untilUs)) return;
+			yield knownUs / Math.max(1, untilUs);
+		}
+	}
+	/** Like `Session.seek`. */
+	function* seekInSlices(session, atUs) {
+		yield* simulate(session, atUs);
+		session.seek(atUs);
+	}
+	// www/state/problems.ts
+	var invalidField = ({ name, format }) => `“${name}” takes ${format.expected}.`;
+	// www/state/figure/field-error.ts
+	/** Its message is for the author. It names the field and what it takes. */
+	var FieldError = class extends Error {
+		constructor(field, reason = "") {
+			super(`${invalidField(field)} ${reason}`.trim());
+		}
+	};
+	// www/state/figure/painters.ts
+	/** The layers that follow a picture. */
+	function layersAfter(name, words) {
+		return words.filter((word, i) => !isPictureName(word) && words.slice(0, i).findLast(isPictureName) === name);
+	}
+	// www/state/figure/plan.ts
+	/** For callers without a page to keep responsive. */
+	var planFigure = (session, scene, painters) => finish(planInSlices(session, scene, painters));
+	/** Leaves the playhead where it is. If the scene names no pictures, the figure has `defaults`, or else those that suit the run. */
+	function* planInSlices(session, scene, painters, defaults) {
+		const [scenario, frame] = [session.scenario(), session.frame(0, 3, true)];
+		const errors = unknownKeys(scene, scenario);
+		const endUs = frame.scenarioEndUs;
+		let clip = scene.clip && {
+			...scene.clip,
+			toUs: Math.min(scene.clip.toUs, endUs ?? Infinity)
+		};
+		if (clip && clip.toUs <= clip.fromUs) {
+			errors.push(new FieldError(FIELDS.figure.clip, `This scenario ends at ${duration(clip.toUs)}.`));
+			clip = null;
+		}
+		const range = clip ?? {
+			fromUs: 0,
+			toUs: scenario.endUs
+		};
+		const hasClients = usesClients(scene, scenario);
+		const appearance = appearanceFor(scene, scenario, hasClients);
+		const stated = statedPictures(scene);
+		const pictures = stated.length > 0 ? stated : defaults ?? defaultPictures(frame, hasClients);
+		const hasCluster = pictures.includes("cluster");
+		const paintings = [];
+		for (const name of pictures) {
+			const paint = painters.get(name)?.paint;
+			if (!paint || paint === "table") continue;
+			try {
+				const started = paint(session, scene, {
+					range,
+					appearance,
+					layers: isPictureName(name) ? layersAfter(name, scene.pictures ?? []) : [],
+					hasCluster
+				});
+				const painting = "draw" in started ? started : yield* started;
+				paintings.push({
+					...painting,
+					name
+				});
+				clip ??= painting.span ?? null;
+			} catch (thrown) {
+				if (!(thrown instanceof FieldError)) throw thrown;
+				errors.push(thrown);
+			}
+		}
+		const ofClip = paintings.find(({ name }) => timeOf$1(name) === "clip");
+		const { fromUs, toUs } = clip ?? {
+			fromUs: 0,
+			toUs: scene.loop || ofClip ? range.toUs : endUs
+		};
+		const ownUs = ofClip ? ofClip.atUs ?? toUs : paintings.find(({ atUs }) => atUs !== void 0)?.atUs;
+		const said = scene.narration === "none" ? [] : inForce(scenario, ["say"], fromUs, toUs);
+		return {
+			fromUs,
+			toUs,
+			atUs: scene.playing ? fromUs : ownUs ?? fromUs,
+			hasOwnMoment: ownUs !== void 0,
+			pictures,
+			paintings,
+			tables: pictures.filter(isPictureName).filter((name) => painters.get(name)?.paint === "table"),
+			appearance,
+			room: {
+				frame: withMostServers(frame, scene),
+				partitions: inForce(scenario, ["partition", "heal"], fromUs, toUs).flatMap((one) => one.type === "partition" ? [one.groups.map((group) => [...group])] : [])
+			},
+			sentences: said.flatMap((one) => one.type === "say" && one.text !== "" ? withNames({ appearance }, one.text) : []),
+			errors: errors.map(({ message }) => message)
+		};
+	}
+	var withinClip = ({ fromUs, toUs }, atUs) => clamp$1(atUs, fromUs, toUs ?? Infinity);
+	function defaultPictures({ servers }, hasClients) {
+		const hasValues = servers.some(({ log }) => log.some(({ kind }) => kind === "command"));
+		return hasClients || hasValues ? ["cluster", "logs"] : ["cluster"];
+	}
+	var usesClients = ({ buttons }, scenario) => hasCommand(scenario, (command) => "client" in command) || (buttons ?? []).some(({ action }) => /\b(C\d|CLIENT)\b/.test(action));
+	function appearanceFor(scene, { regions }, hasClients) {
+		const hide = scene.hide ?? [];
+		return appearanceOf({
+			names: scene.names ?? {},
+			regions,
+			lang: scene.lang ?? "",
+			labels: scene.labels ?? {},
+			hide: hasClients || !isFigure(scene) ? hide : [...hide, "clients"],
+			show: layersAfter("cluster", scene.pictures ?? [])
+		});
+	}
+	function unknownKeys({ labels, names }, { regions }) {
+		const errors = [];
+		const isKnown = (key) => /^[SC]\d+$/.test(key) || regions.some(({ name }) => name === key);
+		const name = Object.keys(names ?? {}).find((key) => !isKnown(key));
+		if (name !== void 0) errors.push(new FieldError(FIELDS.figure.names, `“${name}” is not a server, a client or a region of this scenario.`));
+		const label = Object.keys(labels ?? {}).find((key) => !isLabel(key));
+		if (label !== void 0) errors.push(new FieldError(FIELDS.figure.labels, `There is no label “${label}”.`));
+		return errors;
+	}
+	/** The pictures need room for the largest cluster that a slider can choose. */
+	function withMostServers(frame, { slider }) {
+		const servers = [...frame.servers];
+		const [first] = servers;
+		const most = slider?.setting === "servers" ? Math.min(Number(slider.to), 9) : 0;
+		while (first && servers.length < most) servers.push({
+			...first,
+			id: serverName(servers.length + 1)
+		});
+		return {
+			...frame,
+			servers
+		};
+	}
+	/** The commands of these types that are in force at some moment of a clip. Each replaces the one before. */
+	function inForce({ script }, types, fromUs, toUs) {
+		let commands = [];
+		for (const { atUs, command } of script) {
+			if (!types.includes(command.type) || atUs > (toUs ?? Infinity)) continue;
+			if (atUs <= fromUs) commands = [];
+			commands.push(command);
+		}
+		return commands;
+	}
+	// www/export/figure.ts
+	var FONT_SIZE$2 = 17;
+	var LINE_HEIGHT$1 = 24;
+	function figureSentence({ plan, scene }, moment) {
+		if (isTimeless(scene) && scene.narration !== "own") return "";
+		const { text, aside } = sentenceOf$1({
+			...moment,
+			ui: {
+				...moment.ui,
+				appearance: plan.appearance
+			}
+		});
+		return aside ? `${text} ${aside}` : text;
+	}
+	/** Lines of about equal length, as `text-wrap: balance` makes them in the element. */
+	function sentenceLines(text, width) {
+		let lines = wrapped(text, width - 24, FONT_SIZE$2);
+		for (let room = width - 24; lines.length > 1 && room > width / 2; room -= FONT_SIZE$2) {
+			const narrower = wrapped(text, room, FONT_SIZE$2);
+			if (narrower.length > lines.length) break;
+			lines = narrower;
+		}
+		return lines;
+	}
+	/** An SVG document. With `leastLines`, all frames of an animation get the same height. */
+	function figureSvg(renderer, figure, moment, width, leastLines = 0) {
+		const { plan } = figure;
+		const { pictures, height, sentence } = drawFigure(plan, moment, width);
+		const text = figureSentence(figure, moment);
+		const lines = sentenceLines(text, width);
+		const room = Math.max(lines.length, leastLines) * LINE_HEIGHT$1;
+		const top = height + (room - lines.length * LINE_HEIGHT$1) / 2;
+		const template = b`<svg class="picture" width=${width} height=${Math.ceil(height + room + (room > 0 ? 12 : 0))}>
+    ${pictures.map(({ box, svg: picture }) => b`<g transform="translate(${box.x} ${box.y})">${picture}</g>`)}
+    ${lines.map((line, i) => b`<text class="export-sentence ${sentence.isBad ? "bad" : ""}" font-size=${FONT_SIZE$2} x=${width / 2} y=${top + FONT_SIZE$2 + i * LINE_HEIGHT$1}>${line}</text>`)}
+  </svg>`;
+		const { title, servers } = moment.frame;
+		const roles = servers.map(({ id, up, role }) => `${nameOf$1(plan, id)}: ${translated(plan, up ? role : "crashed")}`);
+		return renderer.picture(template, {
+			title: title || "Raft Playground",
+			description: text || plan.paintings.find((one) => one.description)?.description || roles.join("; ")
+		});
+	}
+	// www/diagrams/logs/details.ts
+	var underline = (storage, x, y, width) => `M${round$1(x + 2)} ${round$1(y)}${storage === "claimed" ? "q2 -3.5 4 0t4 0".repeat(Math.max(1, (width - 4) / 8)) : `h${round$1(width - 4)}`}`;
+	var storageItem = (storage, texts, isShown = true) => ({
+		mark: b`<path class=${storage} d=${underline(storage, -8.5, 1, 17)} />`,
+		texts,
+		isShown
+	});
+	/** The line under an entry is solid on disk, dotted in the page cache, and wavy if a lying disk claims it. In memory it has none. */
+	var STORAGE = {
+		draw(s, { grid }) {
+			const first = cellAt(grid.from, grid);
+			const y = first.y + grid.cell.height + clamp$1(first.y - 1, 3, 5);
+			const paths = {
+				"on-disk": "",
+				claimed: "",
+				"in-cache": ""
+			};
+			const snapshot = snapshotWidth(s, grid);
+			if (snapshot > 0) paths["on-disk"] = underline("on-disk", first.x, y, snapshot);
+			for (const { index } of s.log) {
+				const storage = storageOf(index, s);
+				if (storage !== "in-memory" && isInView(index, grid)) paths[storage] += underline(storage, cellAt(index, grid).x, y, grid.cell.width);
+			}
+			return Object.entries(paths).map(([storage, d]) => b`<path class=${storage} d=${d} />`);
+		},
+		legend({ protocol, servers }, { isOnStage }) {
+			const cached = storageItem("in-cache", ["not on disk yet", "not yet"], !isOnStage || servers.some((s) => s.writtenIndex > s.syncedIndex));
+			return protocol === "raft" ? [storageItem("on-disk", ["on disk"]), cached] : [cached];
+		}
+	};
+	var barItem = (look, text, isShown = true) => ({
+		mark: b`<path class=${look} d="M2 -5V5" />`,
+		texts: [text],
+		isShown
+	});
+	/** A bar behind the last committed entry, and a thin one behind the last applied entry if it is an earlier one. */
+	var COMMIT_INDEX = {
+		draw(s, { grid }) {
+			const bar = (index, look) => {
+				if (s.twoPhase || index === 0 || index + 1 < grid.from || index + 1 > grid.from + grid.count) return A$1;
+				return b`<path class=${look} d="M${columnAt(index + 1, grid)} ${round$1(cellAt(index, grid).y - 3)}v${round$1(grid.cell.height + 6)}" />`;
+			};
+			return [bar(s.commitIndex, "commit-bar"), s.lastApplied < s.commitIndex ? bar(s.lastApplied, "applied-bar") : A$1];
+		},
+		legend: ({ protocol }) => protocol === "raft" ? [barItem("commit-bar", "commit index")] : []
+	};
+	var DETAILS = [COMMIT_INDEX, STORAGE];
+	// www/diagrams/logs/progress.ts
+	var TRIANGLES$1 = {
+		next: "M-5.5 -4.5H5.5L0 4Z",
+		match: "M-5.5 4.5H5.5L0 -4Z"
+	};
+	/** `isShown` chooses the followers. Those in the spotlight also get a label. */
+	var progressLayer = (leader, isShown) => ({
+		draw({ id }, { grid, ui }) {
+			const progress = leader?.progress.find(({ server }) => server === id);
+			if (!leader || !progress || !isShown(id)) return A$1;
+			const { nextIndex, matchIndex } = progress;
+			const top = cellAt(1, grid).y - (grid.scrolls ? 1 : 2.5);
+			const mark = (index, look, y, description) => {
+				if (!isInView(index, grid)) return A$1;
+				const x = columnAt(index, grid) + grid.column / 2;
+				return b`<path class=${look} d=${TRIANGLES$1[look]} transform="${translate({
+					x,
+					y
+				})}${grid.cell.height > 20 ? "" : " scale(0.72)"}"><title>${withNames(ui, description)}</title></path>`;
+			};
+			return b`<g class="progress ${termClass(leader.term)}">
+      ${mark(nextIndex, "next", top, `Next index: ${leader.id} sends entry ${nextIndex} to ${id} next`)}
+      ${mark(matchIndex, "match", grid.row - top, `Match index: ${leader.id} knows that the log of ${id} matches its own up to entry ${matchIndex}`)}
+      ${ui.spotlight?.nextIndexOf?.includes(id) ? b`<g role="img" aria-label="The nextIndex of ${nameOf$1(ui, leader.id)} for ${nameOf$1(ui, id)} is ${nextIndex}">${nextIndexLabel(labelOf(ui, "nextIndex"), nextIndex, top, grid)}</g>` : A$1}
+    </g>`;
+		},
+		legend: () => [{
+			mark: b`<path class="next" d=${TRIANGLES$1.next} />`,
+			texts: ["nextIndex"]
+		}, {
+			mark: b`<path class="match" d=${TRIANGLES$1.match} />`,
+			texts: ["matchIndex"]
+		}]
+	});
+	/** The label stands above the triangle, as far as the edges allow. */
+	function nextIndexLabel(word, index, top, grid) {
+		const { left, count, column, fontSize } = grid;
+		const text = `${word} ${index}`;
+		const half = textWidth(text, fontSize, true) / 2;
+		return label$1(text, {
+			x: clamp$1(columnAt(index, grid) + column / 2, left + half, left + count * column - half),
+			y: top - 10.5
+		}, fontSize, "next-index");
+	}
+	// www/diagrams/logs/scroll.ts
+	var scrollTo = (from, { maxFrom }, dispatch) => dispatch({
+		type: "logScrolled",
+		from: from >= maxFrom ? null : Math.max(1, from)
+	});
+	/** A pointer that moves less than this, in pixels, is a click and not a drag. */
+	var CLICK_TOLERANCE$1 = 5;
+	/**
+	* A released drag continues and slows down: `GLIDE_FACTOR` is the share of its speed left after each millisecond. It stops
+	* below `MIN_GLIDE_SPEED` columns per ms.
+	*/
+	var GLIDE_FACTOR = .996;
+	var MIN_GLIDE_SPEED = 8e-4;
+	var drags$1 = /* @__PURE__ */ new WeakMap();
+	var scrollListeners = (range, dispatch) => ({
+		wheel: (event) => onWheel$1(event, range, dispatch),
+		down: (event) => {
+			const diagram = event.currentTarget;
+			cancelAnimationFrame(drags$1.get(diagram)?.frame ?? 0);
+			drags$1.delete(diagram);
+			if (event.button !== 0 || !event.isPrimary || range.maxFrom <= 1) return;
+			const { clientX: x, timeStamp: at } = event;
+			drags$1.set(diagram, {
+				x,
+				at,
+				from: range.from,
+				speed: 0,
+				moved: false,
+				frame: 0
+			});
+		},
+		move: (event) => {
+			const drag = drags$1.get(event.currentTarget);
+			if (!drag || event.buttons === 0) return;
+			const columns = (drag.x - event.clientX) / range.columnWidth;
+			if (!drag.moved && Math.abs(columns * range.columnWidth) < CLICK_TOLERANCE$1) return;
+			if (!drag.moved) event.currentTarget.setPointerCapture(event.pointerId);
+			drag.moved = true;
+			drag.speed = columns / Math.max(1, event.timeStamp - drag.at);
+			drag.from = clamp$1(drag.from + columns, 1, range.maxFrom);
+			[drag.x, drag.at] = [event.clientX, event.timeStamp];
+			scrollTo(drag.from, range, dispatch);
+		},
+		up: (event) => {
+			const drag = drags$1.get(event.currentTarget);
+			if (drag?.moved && event.timeStamp - drag.at < 60 && !prefersReducedMotion()) glide$1(drag, range, dispatch);
+		},
+		/** The click that ends a drag selects nothing. */
+		click: (event) => {
+			if (drags$1.get(event.currentTarget)?.moved) event.stopImmediatePropagation();
+		}
+	});
+	var prefersReducedMotion = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
+	var glide$1 = (drag, range, dispatch) => {
+		const step = (now) => {
+			const elapsed = Math.max(0, now - drag.at);
+			drag.at = now;
+			drag.from = clamp$1(drag.from + drag.speed * elapsed, 1, range.maxFrom);
+			drag.speed *= GLIDE_FACTOR ** elapsed;
+			scrollTo(drag.from, range, dispatch);
+			if (Math.abs(drag.speed) > MIN_GLIDE_SPEED && drag.from > 1 && drag.from < range.maxFrom) drag.frame = requestAnimationFrame(step);
+		};
+		drag.frame = requestAnimationFrame(step);
+	};
+	/** A vertical wheel scrolls the logs too, unless the page or the card can scroll vertically. */
+	var onWheel$1 = (event, range, dispatch) => {
+		const [x, y] = event.shiftKey ? [event.deltaX + event.deltaY, 0] : [event.deltaX, event.deltaY];
+		const isVertical = Math.abs(y) >= Math.abs(x);
+		if (event.ctrlKey || isVertical && (y === 0 || isInsideScroller(event.currentTarget))) return;
+		const unit = [
+			1,
+			20,
+			400
+		][event.deltaMode] ?? 1;
+		const from = clamp$1(range.from + (isVertical ? y : x) * unit / range.columnWidth, 1, range.maxFrom);
+		if (from === range.from) return;
+		event.preventDefault();
+		scrollTo(from, range, dispatch);
+	};
+	/** Whether the diagram is inside something that scrolls vertically. */
+	var isInsideScroller = (diagram) => [diagram.parentElement, document.scrollingElement].some((box) => box !== null && box.scrollHeight > box.clientHeight + 1);
+	var OVERVIEW_HEIGHT = 12;
+	/**
+	* The overview above the logs: the length of each log, its committed part darker, and the visible range. Nothing if all
+	* entries are visible.
+	*/
+	var overview = (frame, range, x, width, dispatch) => {
+		const { from, maxFrom, count } = range;
+		if (maxFrom <= 1) return A$1;
+		const all = maxFrom + count - 1;
+		const at = (index) => round$1((index - 1) / all * width);
+		const thumb = Math.max(22, width * count / all);
+		const left = round$1((from - 1) / (maxFrom - 1) * (width - thumb));
+		const pitch = OVERVIEW_HEIGHT / frame.servers.length;
+		const lines = (part) => frame.servers.map((s, i) => {
+			const [a, b] = part(s);
+			return b > a ? `M${at(a)} ${round$1((i + .5) * pitch)}H${at(b)}` : "";
+		}).join("");
+		const onDrag = (event) => {
+			event.stopPropagation();
+			if (event.type === "pointermove" && event.buttons === 0) return;
+			const track = event.currentTarget;
+			if (event.type === "pointerdown") track.setPointerCapture(event.pointerId);
+			const box = track.getBoundingClientRect();
+			scrollTo(1 + clamp$1((event.clientX - box.left - thumb / 2) / (width - thumb), 0, 1) * (maxFrom - 1), range, dispatch);
+		};
+		const [first, last] = [Math.ceil(from - .3), Math.min(lastIndexOf(frame), Math.floor(from + count - .7))];
+		return b`<g class="overview" role="slider" tabindex="0" aria-label="First entry shown" aria-valuemin="1" aria-valuemax=${maxFrom}
+      aria-valuenow=${round$1(from)} aria-valuetext="entries ${first} to ${last} of ${lastIndexOf(frame)}" transform="translate(${x} 5)"
+      @keydown=${(event) => onKey$1(event, range, dispatch)} @click=${(e) => e.stopPropagation()}>
+    <path class="all" d=${lines((s) => [s.commitIndex + 1, s.lastIndex + 1])} stroke-width=${round$1(pitch * .65)} />
+    <path class="done" d=${lines((s) => [1, s.commitIndex + 1])} stroke-width=${round$1(pitch * .65)} />
+    <rect class="thumb" x=${left} y="-1" width=${round$1(thumb)} height=${14} rx="3" />
+    <rect class="focus" x=${left - 2} y="-3" width=${round$1(thumb + 4)} height=${18} rx="5" />
+    <rect class="hit" y="-5" width=${width} height="24" @pointerdown=${onDrag} @pointermove=${onDrag} />
+  </g>`;
+	};
+	var onKey$1 = (event, range, dispatch) => {
+		const { from, maxFrom, count } = range;
+		const target = {
+			ArrowLeft: Math.ceil(from) - 1,
+			ArrowRight: Math.floor(from) + 1,
+			PageUp: from - count,
+			PageDown: from + count,
+			Home: 1,
+			End: maxFrom
+		}[event.key];
+		if (target === void 0) return;
+		event.preventDefault();
+		event.stopPropagation();
+		scrollTo(target, range, dispatch);
+	};
+	/** The switch beside the overview that follows the end of the logs. Scrolling turns it off. */
+	var followSwitch = (ui, range, width, dispatch) => {
+		if (range.maxFrom <= 1) return A$1;
+		const toggle = dispatching(dispatch, {
+			type: "logScrolled",
+			from: ui.logFollows ? range.from : null
+		});
+		return b`<g class=${classes("follow", ui.logFollows && "on")} role="switch" tabindex="0" aria-checked=${ui.logFollows}
+      aria-label="Follow the end of the logs" transform="translate(3 5)" @click=${toggle} @keydown=${toggle}>
+    <rect class="hit" x="-3" y="-5" width=${width + 6} height="24" /><rect class="body" width=${width} height="17" rx="8.5" y="-2" /><rect class="focus" x="-2" y="-4" width=${width + 4} height="21" rx="10" />
+    <text x=${width / 2} y="10">follow</text><title>${ui.logFollows ? "The view follows the end of the logs" : "Go to the end of the logs and follow it"}</title>
+  </g>`;
+	};
+	// www/diagrams/logs/logs.ts
+	var LEGEND_HEIGHT = 24;
+	var MAX_COLUMN_WIDTH = 84;
+	var logsDiagram = (whole, ui, dispatch) => {
+		const frame = summarize(whole, ui);
+		const { width, height } = ui.size.logs;
+		const { logFrom: from, logCount: count, selection } = ui;
+		const left = headWidth(frame, true, ui);
+		const column = Math.min(MAX_COLUMN_WIDTH, (width - left - 6) / Math.max(1, count));
+		const hasLegend = height >= minLogsHeight(frame.servers.length) + LEGEND_HEIGHT;
+		const row = clamp$1((height - 34 - (hasLegend ? LEGEND_HEIGHT : 2)) / Math.max(1, frame.servers.length), 20, 76);
+		const grid = {
+			left,
+			from,
+			count,
+			column,
+			row,
+			cell: {
+				width: round$1(column - 4),
+				height: round$1(Math.min(row - (row > 30 ? 14 : 8), 46))
+			},
+			fontSize: 11,
+			scrolls: true
+		};
+		const range = {
+			from,
+			maxFrom: firstIndexAtEnd(frame, count),
+			count,
+			columnWidth: column
+		};
+		const listeners = scrollListeners(range, dispatch);
+		const selected = selectedLeader(frame, ui);
+		const leader = selected ?? leaderOf(frame);
+		const state = ui.isRecorded ? [ENTRIES, COMMIT_INDEX] : [
+			ENTRIES,
+			COMMIT_INDEX,
+			STORAGE
+		];
+		const progress = frame.protocol === "raft" && !ui.isRecorded ? [progressLayer(leader, () => true)] : [];
+		const view = {
+			grid,
+			layers: [...state, ...progress],
+			ui,
+			dispatch
+		};
+		const items = legendItems(selected ? [...progress, ...state] : view.layers, frame, ui);
+		if (!ui.isRecorded) items.push(...rareItems(frame, leader));
+		const shownItems = items.map(({ texts, isShown = true }) => isShown && texts[0]).join();
+		const legend = () => logLegend(styledLegend(items, ui), width - 8, 1).draw(translate({
+			x: 4,
+			y: height - LEGEND_HEIGHT + 3
+		}));
+		return b`<svg class="picture logs" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group" aria-label="Logs"
+      @click=${{
+			handleEvent: listeners.click,
+			capture: true
+		}} @wheel=${listeners.wheel}
+      @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.up}>
+    <rect class="hit" width=${width} height=${height} @click=${dispatching(dispatch, { type: "selectionCleared" })} />
+    ${followSwitch(ui, range, left - 10, dispatch)}${overview(frame, range, left, width - left - 8, dispatch)}
+    ${selection?.type === "entry" ? clipped(b`<rect class="band" x=${columnAt(selection.index, grid)} y=${18} width=${round$1(column)} height=${round$1(16 + frame.servers.length * row)} rx="6" />`, height, grid) : A$1}
+    ${indexHeader(grid, 26)}
+    ${frame.servers.map((s, i) => logRow(s, 34 + i * row, headButton(s, leader, view), spokenName(s, ui), view))}
+    ${hasLegend ? i$2([
+			shownItems,
+			ui.appearance,
+			width,
+			height
+		], legend) : A$1}
+  </svg>`;
+	};
+	/** A row head that selects its server. A follower's badge shows how the leader sends to it, and how many messages are in flight. */
+	function headButton(s, leader, { grid, ui, dispatch }) {
+		const progress = leader?.progress.find(({ server }) => server === s.id);
+		let sending = "";
+		let badge;
+		if (leader && progress) {
+			const { state, flying } = progress;
+			const hasCount = flying > 0 && nameEnd(shownName(s, ui), 11) + 15 + textWidth(String(flying), 9.5) < grid.left;
+			sending = `${nameOf$1(ui, leader.id)} ${PROGRESS_SHAPES[state].text}, ${flying === 1 ? "1 message" : `${flying} messages`} in flight`;
+			badge = b`<g class=${termClass(leader.term)}>${sendingMark(state)}${hasCount ? label$1(String(flying), {
+				x: 7,
+				y: 0
+			}, 9.5, "in-flight start") : A$1}</g>`;
+		}
+		const name = [
+			`Log of ${spokenName(s, ui)}`,
+			!s.up && downReason(s),
+			sending
+		].filter(Boolean).join(", ");
+		const select = dispatching(dispatch, {
+			type: "serverSelected",
+			id: s.id
+		});
+		const height = round$1(grid.row - 2);
+		return b`${isSelectedRow(s, ui) ? b`<rect class="band" y="1" width=${ui.size.logs.width - 2} height=${height} rx="6" />` : A$1}
+    <g class="row-name" role="button" tabindex="0" aria-label=${name} @click=${select} @keydown=${select}>
+      <rect class="focus" x="1" y="1" width=${grid.left - 3} height=${height} rx="5" />
+      <rect class="hit" y="1" width=${grid.left - 2} height=${height} />
+      ${serverHead(s, grid, ui, badge)}${sending ? b`<title>${sending}</title>` : A$1}
+    </g>`;
+	}
+	/** The signs that the legend explains only while they are drawn. */
+	function rareItems({ servers }, leader) {
+		const sending = (state, text) => ({
+			mark: sendingMark(state),
+			texts: [text],
+			isShown: leader?.progress.some((progress) => progress.state === state) ?? false
+		});
+		const isApplying = servers.some((s) => s.lastApplied < s.commitIndex);
+		const hasLyingDisk = servers.some((s) => s.claimedIndex !== null);
+		return [
+			sending("replicate", "replicates"),
+			sending("probe", "probes"),
+			barItem("applied-bar", "last applied", isApplying),
+			storageItem("claimed", ["not on disk, but relied on"], hasLyingDisk),
+			sending("snapshot", "sends a snapshot")
+		];
+	}
+	var sendingMark = (state) => b`<path class="sending" d="M0 0${PROGRESS_SHAPES[state].path}" />`;
+	/** How a leader sends to a follower, by the state of its progress. */
+	var PROGRESS_SHAPES = {
+		probe: {
+			path: "m-2.2 -2c0 -3 4.6 -3 4.6 -0.2c0 1.6 -2.3 1.6 -2.3 3.4m0 2.2v0.4",
+			text: "probes where their logs match, one message at a time"
+		},
+		replicate: {
+			path: "m-4 -3.5l3.5 3.5l-3.5 3.5m4.5 -7l3.5 3.5l-3.5 3.5",
+			text: "knows where their logs match and sends new entries"
+		},
+		snapshot: {
+			path: "m-3.5 -3.5h7v7h-7zm1.5 -2.2h4",
+			text: "sends a snapshot first"
+		}
+	};
+	// www/explain/ways-to-read.ts
+	var WAYS_TO_READ = {
+		stale: {
+			name: "Any server",
+			how: "answers at once",
+			isSafe: false
+		},
+		"leader-local": {
+			name: "Leader alone",
+			how: "thinks it is leader",
+			isSafe: false
+		},
+		lease: {
+			name: "Lease",
+			how: "trusts its clock",
+			isSafe: true
+		},
+		"read-index": {
+			name: "ReadIndex",
+			how: "asks a majority first",
+			isSafe: true
+		},
+		log: {
+			name: "Through the log",
+			how: "commits the read",
+			isSafe: true
+		}
+	};
+	/** The ways, those with the weakest guarantee first. */
+	var WAYS = Object.keys(WAYS_TO_READ);
+	/** The name of a way that the engine gives as a word. Any other word stays as it is. */
+	var wayName = (word) => WAYS_TO_READ[word]?.name ?? word;
+	// www/diagrams/read-latencies.ts
+	/** The columns of the comparison: heading, explanation and formatted value. */
+	var COLUMNS = [
+		[
+			"answered",
+			"The percentage of reads that were answered",
+			({ reads }) => percentage(reads.ok, reads.asked)
+		],
+		[
+			"p50",
+			"Half of the answered reads took at most this long",
+			({ reads }) => formatLatency(reads.p50Us)
+		],
+		[
+			"p99",
+			"99 % of the answered reads took at most this long. Requires at least 100 reads",
+			({ reads }) => formatLatency(reads.p99Us)
+		],
+		[
+			"msgs",
+			"Additional messages per read, compared with the same run without reads. Known at the end of the run",
+			({ messagesPerRead: n }) => n === null ? "–" : n.toFixed(1)
+		]
+	];
+	/** The end of the histogram bin that begins at `us`. There are eight bins per doubling. */
+	var binEnd = (us) => us + Math.max(1, 2 ** (Math.floor(Math.log2(Math.max(1, us))) - 3));
+	function latencyAxis(ways) {
+		const times = ways.flatMap(({ took }) => took.map(([us]) => us));
+		const from = Math.max(1, (times.length > 0 ? Math.min(...times) : 1e3) * .8);
+		const to = Math.max(from * 10, ...times.map((us) => binEnd(us) * 1.1));
+		const span = Math.log(to / from);
+		return {
+			from,
+			to,
+			x: (us) => clamp$1(Math.log(Math.max(us, 1) / from) / span, 0, 1),
+			us: (x) => Math.round(from * Math.exp(clamp$1(x, 0, 1) * span))
+		};
+	}
+	/** The least distance between two labels, as a share of the axis. */
+	var MIN_LABEL_DISTANCE = .36;
+	/** A histogram of latencies, with a line at the median and a shorter line at the 99th percentile. */
+	function histogram({ took, reads }, axis, pointUs) {
+		const highest = Math.max(1, ...took.map(([, count]) => count));
+		const x = (us) => round$1(axis.x(us) * 200);
+		const bars = took.map(([us, count]) => {
+			const [left, right] = [x(us), Math.max(x(binEnd(us)), x(us) + .8)];
+			return `M${left} 18V${round$1(16 - count / highest * 13)}H${right}V18z`;
+		});
+		const line = (us, look, from) => us === null ? A$1 : b`<path class=${look} d="M${x(us)} ${from}V${18}" />`;
+		return b`<path class="base" d="M0 ${17.5}H200" /><path class="hill" d=${bars.join("")} />
+    ${line(reads.p50Us, "p50", 0)}${line(reads.p99Us, "p99", 8)}${line(pointUs, "point", 0)}`;
+	}
+	/** The whole comparison as one picture, for export. If the runs are not over yet, it says how far they have come. */
+	function readComparisonPicture({ ways, atUs, endUs, warning }) {
+		const axis = latencyAxis(ways);
+		const [pitch, top, left, axisWidth] = [
+			30,
+			34,
+			406,
+			400
+		];
+		/** The x coordinates of the columns: read mode, figures, verdict. */
+		const columns = [
+			14,
+			134,
+			206,
+			252,
+			300
+		];
+		const shown = COLUMNS.slice(0, columns.length - 2);
+		const textRow = (y, texts, look) => texts.map((one, n) => b`<text class=${n === 0 ? look : "caption start"} x=${columns[n]} y=${y}>${one}</text>`);
+		const verdict = ({ stale, linearizable, promises }) => stale > 0 ? `✗ ${stale} stale` : {
+			yes: promises ? "✓ linearizable" : "no guarantee",
+			no: "✗ not linearizable"
+		}[linearizable] ?? "? unknown";
+		const row = (way, i) => {
+			const y = top + pitch * i;
+			return b`${textRow(y + 20, [
+				wayName(way.mode),
+				...shown.map(([, , format]) => format(way)),
+				verdict(way)
+			], "export-text start")}
+      <g class="hills" transform="translate(${left} ${y}) scale(${axisWidth / 200} ${(pitch - 6) / 18})">${histogram(way, axis, null)}</g>`;
+		};
+		const marks = axisMarks(axis).map((us) => b`<text class="caption" x=${round$1(left + axis.x(us) * axisWidth)} y=${top - 12}>${duration(us)}</text>`);
+		const bottom = top + pitch * ways.length;
+		return b`<svg class="picture" width=${left + axisWidth + 16} height=${bottom + (warning === null ? 8 : pitch)}>
+    ${textRow(top - 12, [
+			atUs < endUs ? `to ${time(atUs)}` : "reads",
+			...shown.map(([heading]) => heading),
+			"verdict"
+		], "caption start")}${marks}${ways.map(row)}${warning === null ? A$1 : textRow(bottom + 18, [warning], "caption start")}</svg>`;
+	}
+	/** Round times for the axis, far enough apart for their labels. */
+	function axisMarks(axis) {
+		const marks = [];
+		for (let power = 1; power < axis.to; power *= 10) for (const us of [
+			power,
+			2 * power,
+			5 * power
+		]) if (us >= axis.from && axis.x(us) - axis.x(marks.at(-1) ?? 0) >= (marks.length && MIN_LABEL_DISTANCE) && us <= axis.to) marks.push(us);
+		return marks;
+	}
+	var percentage = (part, whole) => whole === 0 ? "–" : `${(100 * part / whole).toFixed(part === whole || part === 0 ? 0 : 1)} %`;
+	/** Formats a latency in ms. */
+	var formatLatency = (us) => us === null ? "–" : us >= 99950 ? String(Math.round(us / 1e3)) : (us / 1e3).toFixed(1);
+	// www/diagrams/space-time/arrows.ts
+	var LOST$1 = 2;
+	var LOST_ON_ARRIVAL$1 = 3;
+	var IN_FLIGHT$1 = 0;
+	/** The largest number of arrows that a browser draws smoothly. */
+	var MAX_ARROWS = 1500;
+	var [HEARTBEAT, APPEND_REPLY] = [KINDS.indexOf("Heartbeat"), KINDS.indexOf("AppendEntriesReply")];
+	/** Heartbeats and their replies: the most frequent messages, and the least informative. */
+	var isRoutine = ({ kind, refused }) => kind === HEARTBEAT || kind === APPEND_REPLY && !refused;
+	var ZOOM_HINT$1 = "zoom in to see messages";
+	/** The arrows to draw: all, all but heartbeats, or none. `hint` tells how to see the others. */
+	var visibleArrows = (rows, layout) => {
+		const all = Array.from({ length: arrowCount(rows) }, (_, i) => arrowAt(rows, i));
+		const averageWidth = all.reduce((sum, arrow) => sum + arrow.endUs - arrow.sentUs, 0) / Math.max(1, all.length) * pixelsPerUs(layout.scale);
+		if (all.length === 0 || all.length <= MAX_ARROWS && averageWidth >= MIN_ARROW_WIDTH.routine) return {
+			arrows: all,
+			hint: null
+		};
+		const informative = all.filter((arrow) => !isRoutine(arrow));
+		if (informative.length > MAX_ARROWS || averageWidth < MIN_ARROW_WIDTH.any) return {
+			arrows: [],
+			hint: ZOOM_HINT$1
+		};
+		return {
+			arrows: informative,
+			hint: informative.length < all.length ? "zoom in to see heartbeats" : null
+		};
+	};
+	/**
+	* The ends of an arrow in pixels. The arrow of a lost message, or of one in flight, ends where the message was last.
+	*/
+	var arrowEnds = (a, layout, endUs) => {
+		const { scale, lanes } = layout;
+		const perUs = pixelsPerUs(scale);
+		const x = (us) => scale.left + (us - scale.fromUs) * perUs;
+		const [y1, y2] = [lanes[a.from] ?? 0, lanes[a.to] ?? 0];
+		if (a.fate === LOST$1) return [
+			x(a.sentUs),
+			y1,
+			x(a.endUs),
+			(y1 + y2) / 2
+		];
+		if (a.fate === 4) return [
+			x(a.sentUs),
+			y1,
+			x((a.sentUs + a.endUs) / 2),
+			(y1 + y2) / 2
+		];
+		if (a.fate !== IN_FLIGHT$1) return [
+			x(a.sentUs),
+			y1,
+			x(a.endUs),
+			y2
+		];
+		const covered = Math.min(1, (endUs - a.sentUs) / Math.max(1, a.endUs - a.sentUs));
+		return [
+			x(a.sentUs),
+			y1,
+			x(a.sentUs + (a.endUs - a.sentUs) * covered),
+			y1 + (y2 - y1) * covered
+		];
+	};
+	var drawArrows = ({ arrows: rows, frame, lacksLatency }, layout, ui = {}) => {
+		const shown = visibleArrows(rows, layout);
+		const { left, right } = layout.scale;
+		const { arrows } = shown;
+		const hint = lacksLatency || areArrowsVisible(layout.scale, right - left, frame.settings) ? shown.hint : ZOOM_HINT$1;
+		const looks = /* @__PURE__ */ new Map();
+		let [crosses, bars] = ["", ""];
+		for (const arrow of arrows) {
+			const ends = arrowEnds(arrow, layout, frame.endUs);
+			const classNames = lookOf$2(arrow.term, arrow.kind, (isRoutine(arrow) ? ROUTINE_FLAG : 0) + (arrow.refused ? REFUSED_FLAG : 0) + (isLost(arrow) ? LOST_FLAG : 0));
+			const strokes = looks.get(classNames) ?? {
+				lines: "",
+				heads: ""
+			};
+			looks.set(classNames, strokes);
+			strokes.lines += arrow.fate === 5 ? wave(ends) : line$2(ends);
+			if (isLost(arrow)) crosses += cross$2(ends[2], ends[3]);
+			else if (arrow.fate === 4) bars += bar(ends[2], ends[3]);
+			else if (arrow.fate !== IN_FLIGHT$1) strokes.heads += head(ends);
+		}
+		return b`<g clip-path="url(#space-time-window)">
+      ${sortedByLook(looks).map(([classNames, { lines, heads }]) => b`<path class="arrow ${classNames}" d=${lines} /><path class="arrow-head ${classNames}" d=${heads} />`)}
+      <path class="lost-mark" d=${crosses} />${bars === "" ? A$1 : b`<path class="held-mark" d=${bars} />`}
+    </g>
+    ${hint === null ? A$1 : b`<text class="caption zoom-hint" x=${layout.scale.left} y=${layout.bottom + 16}>${translated(ui, hint)}</text>`}`;
+	};
+	var isLost = ({ fate }) => fate === LOST$1 || fate === LOST_ON_ARRIVAL$1;
+	var [ROUTINE_FLAG, REFUSED_FLAG, LOST_FLAG] = [
+		1,
+		2,
+		4
+	];
+	/** The classes of an arrow: the colour of its term, faint or strong, solid or dashed. */
+	var lookOf$2 = memoize((term, kindNumber, flags) => {
+		const kind = KINDS[kindNumber];
+		return classes(messageColour({
+			kind,
+			term
+		}), flags & ROUTINE_FLAG ? "faint" : "strong", MESSAGES[kind].isReply ? "answer" : "ask", (flags & REFUSED_FLAG) > 0 && "refused", (flags & LOST_FLAG) > 0 && "lost");
+	});
+	var line$2 = ([x1, y1, x2, y2]) => `M${round$1(x1)} ${round$1(y1)}L${round$1(x2)} ${round$1(y2)}`;
+	/** A wavy line, for an arrow that is guessed. */
+	var wave = ([x1, y1, x2, y2]) => {
+		const bends = clamp$1(Math.round(Math.hypot(x2 - x1, y2 - y1) / 6), 2, 200);
+		const [dx, dy] = [(x2 - x1) / bends, (y2 - y1) / bends];
+		const bend = `${dx.toFixed(2)} ${dy.toFixed(2)}`;
+		return `M${round$1(x1)} ${round$1(y1)}q${round$1((dx - dy) / 2)} ${round$1((dy + dx) / 2)} ${bend}${`t${bend}`.repeat(bends - 1)}`;
+	};
+	/** An arrowhead with its tip just before the lane. */
+	var head = ([x1, y1, x2, y2], size = 6) => `M${round$1(x2)} ${round$1(y2)}${headOf(Math.round(Math.atan2(y2 - y1, x2 - x1) * 180 / Math.PI), size)}`;
+	/** Formatting numbers is the most expensive part of an arrow, so each direction's head is made only once. */
+	var headOf = memoize((degrees, size) => {
+		const [ux, uy] = [Math.cos(degrees * Math.PI / 180), Math.sin(degrees * Math.PI / 180)];
+		const [bx, by, half] = [
+			ux * size,
+			uy * size,
+			size * .42
+		];
+		return `m${round$1(-ux * 1.5)} ${round$1(-uy * 1.5)}l${round$1(-bx - uy * half)} ${round$1(-by + ux * half)}l${round$1(2 * uy * half)} ${round$1(-2 * ux * half)}z`;
+	});
+	var cross$2 = (x, y) => {
+		const [l, r, t, b] = [
+			round$1(x - 3.5),
+			round$1(x + 3.5),
+			round$1(y - 3.5),
+			round$1(y + 3.5)
+		];
+		return `M${l} ${t}L${r} ${b}M${r} ${t}L${l} ${b}`;
+	};
+	var bar = (x, y) => `M${round$1(x)} ${round$1(y - 5)}V${round$1(y + 5)}`;
+	// www/explain/operation-result.ts
+	/** An operation with its result: `get x → 1`, `put x=1 ✓`, `del x ✗`. */
+	var operationResult = (op, none = "none") => {
+		if (op.outcome === "waiting") return `${op.text} …`;
+		if (op.outcome === "failed") return `${op.text} ✗`;
+		if (op.outcome === "unknown") return `${op.text} ?`;
+		return isRead(op.operation) ? `${op.text} → ${op.value ?? none}` : `${op.text} ✓`;
+	};
+	/** Shortens a text to a number of characters. The last one is then an ellipsis. */
+	var shortened$1 = (text, length) => text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
+	// www/diagrams/space-time/client-lanes.ts
+	/** Narrower bars are too small to click. They share one path per outcome, except those involved in a violation. */
+	var MIN_BAR_WIDTH = 7;
+	var labelWidth$2 = (text) => monospaceWidth(text, 10.5);
+	/** How far bars extend beyond the visible window, in pixels. */
+	var OVERHANG = 12;
+	var drawOperations = (data, layout, ui, dispatch) => {
+		const bars = barsOf(data, layout, ui.highlight);
+		const narrow = /* @__PURE__ */ new Map();
+		for (const { op, from, to, y, height } of bars.filter(isNarrow)) {
+			const bar = `M${round$1(from)} ${round$1(y)}H${round$1(to)}V${round$1(y + height)}H${round$1(from)}Z`;
+			narrow.set(op.outcome, `${narrow.get(op.outcome) ?? ""}${bar}`);
+		}
+		const wide = bars.filter((bar) => !isNarrow(bar));
+		return b`${sortedByLook(narrow).map(([outcome, d]) => b`<g class="op ${outcome} inert"><path class="body" d=${d} /></g>`)}
+    ${c$1(wide, ({ op }, i) => ui.flights ? i : op.op, (bar) => drawBar(bar, layout, ui, dispatch))}`;
+	};
+	var isNarrow = ({ inViolation, from, to }) => to - from < MIN_BAR_WIDTH && !inViolation;
+	var barsOf = ({ lanes, frame }, layout, highlight) => {
+		const { scale, barHeight } = layout;
+		const rows = rowsOf$3(lanes.ops);
+		return lanes.ops.map((op, i) => {
+			const lane = frame.servers.length + frame.clients.findIndex((c) => c.id === op.client);
+			const from = Math.max(scale.left - OVERHANG, xOf(scale, op.invokedUs));
+			const end = Math.min(scale.right + OVERHANG, xOf(scale, op.returnedUs ?? frame.endUs));
+			const height = barHeight / (rows.counts.get(op.client) ?? 1);
+			const to = end < scale.left ? end : Math.max(from + 2, end);
+			return {
+				op,
+				inViolation: highlight.ops.has(op.op),
+				from,
+				to,
+				y: layout.lanes[lane] - barHeight / 2 + rows.of[i] * height,
+				height
+			};
+		}).filter(({ from, to }) => to >= scale.left && from <= scale.right);
+	};
+	/** Operations of a client that are under way at once share its lane: for each operation its row, and for each client the number of rows. */
+	var rowsOf$3 = (ops) => {
+		const ends = /* @__PURE__ */ new Map();
+		return {
+			of: ops.map(({ client, invokedUs, returnedUs }) => {
+				const rows = ends.get(client) ?? [];
+				ends.set(client, rows);
+				const free = rows.findIndex((end) => end <= invokedUs);
+				const row = free < 0 ? rows.length : free;
+				rows[row] = returnedUs ?? Infinity;
+				return row;
+			}),
+			counts: new Map([...ends].map(([client, rows]) => [client, rows.length]))
+		};
+	};
+	/** In lower bars there is no room for text. */
+	var MIN_TEXT_HEIGHT = 11;
+	var drawBar = ({ op, inViolation, from, to, y, height }, layout, ui, dispatch) => {
+		const { scale } = layout;
+		const start = Math.max(scale.left, from);
+		const room = Math.min(scale.right, to) - start - 10;
+		const isStale = op.stale || ui.highlight.stale === op.op;
+		const result = isStale ? `${operationResult({
+			...op,
+			text: labelOf(ui, "get #", op.operation.key)
+		}, labelOf(ui, "none"))} ✗ ${labelOf(ui, "stale")}` : operationResult(op, labelOf(ui, "none"));
+		const fits = labelWidth$2(result) <= room && height >= MIN_TEXT_HEIGHT;
+		const shownText = fits || inViolation ? result : room >= labelWidth$2("put …") && height >= MIN_TEXT_HEIGHT ? fittedBy(labelWidth$2, [result], room) : "";
+		const x = round$1(fits || !inViolation ? start + 6 : Math.min(scale.right, to) + 6);
+		const isSelected = ui.selection?.type === "event" && ui.selection.seq === op.seq;
+		const select = dispatching(dispatch, {
+			type: "eventSelected",
+			seq: op.seq
+		});
+		return b`<g class=${classes("op", op.outcome, inViolation && "in-violation", isStale && "stale", isSelected && "selected")} role="button" tabindex=${shownText ? 0 : -1} aria-label=${`${nameOf$1(ui, op.client)}: ${result}${inViolation ? ", involved in the violation" : ""}`}
+      transform="translate(${round$1(from)} ${round$1(y)})" @click=${select} @keydown=${select}>
+    <rect class="focus" x="-2.5" y="-2.5" width=${round$1(to - from + 5)} height=${round$1(height + 5)} rx="6" />
+    <rect class="body" width=${round$1(to - from)} height=${round$1(height)} rx="4" />
+    ${shownText ? b`<text class=${classes("label", x > to && "beside")} x=${round$1(x - from)} y=${round$1(height / 2 + 3.8)}>${shownText}</text>` : A$1}
+    <title>${`${result}${inViolation ? ": not linearizable together with the other marked operations" : ""}`}</title>
+  </g>`;
+	};
+	var SIGNS = {
+		timeout: {
+			path: "M0 -5L5 0L0 5L-5 0Z",
+			text: "election timeout"
+		},
+		elected: {
+			path: "M-7 4L-8 -5L-3.5 -1.5L0 -7L3.5 -1.5L8 -5L7 4Z",
+			text: "leader"
+		},
+		steppedDown: {
+			path: "M-4.5 -3H4.5L0 4Z",
+			text: "steps down"
+		},
+		committed: {
+			path: "M0 -4V4",
+			text: "commit",
+			isHollow: true
+		},
+		truncated: {
+			path: "M5.5 -4H-1L-5.5 0L-1 4H5.5ZM.5 -1.8L4 1.8M4 -1.8L.5 1.8",
+			text: "removes entries",
+			isHollow: true
+		},
+		crashed: {
+			path: "M-5 -5L5 5M5 -5L-5 5",
+			text: "crash",
+			isHollow: true
+		},
+		poweredOff: {
+			path: "M-3 -3.5A4.8 4.8 0 1 0 3 -3.5M0 -6.5V-.5",
+			text: "no power",
+			isHollow: true
+		},
+		restarted: {
+			path: "M-4.5 0A4.5 4.5 0 1 1 4.5 0A4.5 4.5 0 1 1 -4.5 0Z",
+			text: "restart",
+			isHollow: true
+		},
+		paused: {
+			path: "M-2.8 -5V5M2.8 -5V5",
+			text: "pause",
+			isHollow: true
+		},
+		resumed: {
+			path: "M-3.5 -5L5 0L-3.5 5Z",
+			text: "resume"
+		},
+		clockJumped: {
+			path: "M-5 0A5 5 0 1 1 5 0A5 5 0 1 1 -5 0ZM0 -3V0H2.5",
+			text: "clock",
+			isHollow: true
+		},
+		disk: {
+			path: "M-4.5 -3A4.5 1.8 0 0 1 4.5 -3V3A4.5 1.8 0 0 1 -4.5 3ZM-4.5 -3A4.5 1.8 0 0 0 4.5 -3",
+			text: "disk",
+			isHollow: true
+		},
+		configuration: {
+			path: "M-5.5 0L-2.8 -4.8H2.8L5.5 0L2.8 4.8H-2.8Z",
+			text: "configuration",
+			isHollow: true
+		},
+		cut: {
+			path: "M-7 0H-2.5M2.5 0H7M-2.5 -5V5M2.5 -5V5",
+			text: "cut",
+			isHollow: true
+		},
+		healed: {
+			path: "M-7 0H7M-2.5 -3V3M2.5 -3V3",
+			text: "healed",
+			isHollow: true
+		},
+		setting: {
+			path: "M-4 -4H4V4H-4Z",
+			text: "setting"
+		},
+		said: {
+			path: "M-5 -4.5H5V2H0L-3 5V2H-5Z",
+			text: "comment"
+		},
+		violation: {
+			path: "M0 -6.5L7 5.5H-7ZM0 -2.5V1.5M0 3.2V3.5",
+			text: "violation",
+			isHollow: true
+		},
+		decided: {
+			path: "M-5 0L-1.5 4L5 -4.5",
+			text: "decision",
+			isHollow: true
+		},
+		blocked: {
+			path: "M-4 -1H4V5H-4ZM-2.5 -1V-3A2.5 2.5 0 0 1 2.5 -3V-1",
+			text: "blocked"
+		}
+	};
+	var drawSign = (mark) => drawShape(SIGNS[mark.kind]);
+	var drawShape = ({ path, isHollow }) => b`<path class=${classes("sign", isHollow && "hollow")} d=${path} />`;
+	var OUTAGES = {
+		paused: "paused",
+		unpowered: "no power",
+		prepared: "in doubt",
+		blocked: "blocked"
+	};
+	var outageLabel = (outage) => OUTAGES[outage];
+	/** Whether writes are long enough to be visible. */
+	var areWritesVisible = ({ settings }, pixelsPerUs) => (settingValue(settings, "fsync").maxUs + settingValue(settings, "write").maxUs) * pixelsPerUs >= 3;
+	// www/diagrams/space-time/disk-writes.ts
+	/** The x coordinate of a time, limited to the window. */
+	var xWithinWindow = ({ scale }, us) => round$1(Math.min(scale.right, Math.max(scale.left, xOf(scale, us))));
+	/**
+	* Draws a thin line from each write to the drum that marks its sync. The line is dotted while the write is not on disk.
+	*/
+	var drawWrites = (data, layout) => {
+		const { lanes, frame } = data;
+		if (lanes.writes.length === 0 || !areWritesVisible(frame, pixelsPerUs(layout.scale))) return A$1;
+		let [lines, unsynced, synced] = [
+			"",
+			"",
+			""
+		];
+		for (const [lane, writtenUs, syncedUs] of lanes.writes) {
+			const [from, to] = [xWithinWindow(layout, writtenUs), xWithinWindow(layout, syncedUs || frame.endUs)];
+			if (to < from || to === layout.scale.left) continue;
+			const y = layout.lanes[lane] + 6;
+			if (!syncedUs) unsynced += `M${from} ${y}H${to}`;
+			else if (to - from >= 3) {
+				lines += `M${from} ${y}H${to}`;
+				if (syncedUs <= layout.scale.toUs) synced += `M${to - 2} ${y - 2.2}h4v4.4h-4z`;
+			}
+		}
+		return b`<path class="write" d=${lines} /><path class="write waiting" d=${unsynced} /><path class="synced" d=${synced} />`;
+	};
+	// www/diagrams/space-time/gestures.ts
+	var drags = /* @__PURE__ */ new WeakMap();
+	/** A pointer that moves less than this, in pixels, is a click and not a drag. */
+	var CLICK_TOLERANCE = 4;
+	var gestureListeners = (layout, data, ui, dispatch) => {
+		const context = {
+			layout,
+			data,
+			ui,
+			dispatch
+		};
+		return {
+			scrub: (event) => onScrub(event, context),
+			key: (event) => onKey(event, context),
+			down: (event) => onDown(event, context),
+			move: (event) => onMove(event, context),
+			up: (event) => onUp(event, context),
+			wheel: (event) => onWheel(event, context),
+			/** Zooms in at a double click, or out with Shift. */
+			twice: (event) => zoom$1(event.shiftKey ? 2 : .5, usAt(layout.scale, localPoint(event).x), context)
+		};
+	};
+	var onScrub = (event, context) => {
+		if (event.type === "pointermove" && event.buttons === 0) return;
+		if (event.type === "pointerdown") capturePointer(event);
+		scrubTo(usAt(context.layout.scale, localPoint(event).x), context);
+	};
+	var onKey = (event, context) => {
+		const { ui } = context;
+		const windowLength = ui.window.toUs - ui.window.fromUs;
+		const command = KEYS$1[event.key];
+		if (!command) return;
+		command({
+			context,
+			windowLength,
+			step: windowLength * (event.shiftKey ? .1 : .01),
+			atUs: ui.atUs
+		});
+		event.preventDefault();
+		event.stopPropagation();
+	};
+	/** Captures the pointer. Replayed events have no active pointer that could be captured. */
+	var capturePointer = ({ currentTarget, isTrusted, pointerId }) => {
+		if (isTrusted) currentTarget.setPointerCapture(pointerId);
+	};
+	var onDown = (event, { ui }) => {
+		const element = event.currentTarget;
+		capturePointer(event);
+		const drag = drags.get(element) ?? {
+			fingers: /* @__PURE__ */ new Map(),
+			window: ui.window,
+			moved: false
+		};
+		drags.set(element, drag);
+		drag.fingers.set(event.pointerId, {
+			start: localPoint(event).x,
+			now: localPoint(event).x
+		});
+		restartFrom(drag, ui);
+	};
+	var onMove = (event, { layout, dispatch }) => {
+		const drag = drags.get(event.currentTarget);
+		const finger = drag?.fingers.get(event.pointerId);
+		if (!drag || !finger) return;
+		finger.now = localPoint(event).x;
+		if (!drag.moved && Math.abs(finger.now - finger.start) < CLICK_TOLERANCE) return;
+		drag.moved = true;
+		dispatch({
+			type: "windowMoved",
+			...windowUnderFingers([...drag.fingers.values()], drag.window, layout)
+		});
+	};
+	var onUp = (event, { layout, data, ui, dispatch }) => {
+		const element = event.currentTarget;
+		const drag = drags.get(element);
+		if (!drag) return;
+		drag.fingers.delete(event.pointerId);
+		restartFrom(drag, ui);
+		if (drag.fingers.size > 0) return;
+		drags.delete(element);
+		if (drag.moved || event.type === "pointercancel") return;
+		const { x, y } = localPoint(event);
+		const arrow = arrowAtPoint(x, y, data, layout);
+		dispatch(arrow ? {
+			type: "messageSelected",
+			id: arrow.id,
+			seq: arrow.seq
+		} : { type: "selectionCleared" });
+	};
+	var onWheel = (event, context) => {
+		const { layout, ui } = context;
+		const deltaX = event.shiftKey ? event.deltaX + event.deltaY : event.deltaX;
+		if (event.ctrlKey || event.metaKey) {
+			const delta = Math.max(-60, Math.min(60, event.deltaY));
+			zoom$1(Math.exp(delta * .01), usAt(layout.scale, localPoint(event).x), context);
+		} else if (Math.abs(deltaX) > Math.abs(event.shiftKey ? 0 : event.deltaY)) pan(deltaX * (ui.window.toUs - ui.window.fromUs) / (layout.scale.right - layout.scale.left), context);
+		else return;
+		event.preventDefault();
+	};
+	var localPoint = (event) => {
+		const target = event.currentTarget;
+		const box = (target.ownerSVGElement ?? target).getBoundingClientRect();
+		return {
+			x: event.clientX - box.left,
+			y: event.clientY - box.top
+		};
+	};
+	/** Makes the current position of each finger the start of its movement. */
+	var restartFrom = (drag, ui) => {
+		for (const finger of drag.fingers.values()) finger.start = finger.now;
+		drag.window = ui.window;
+	};
+	var scrubTo = (us, { data, dispatch }) => dispatch({
+		type: "scrubbed",
+		atUs: Math.round(clamp$1(us, 0, data.frame.endUs))
+	});
+	var pan = (shiftUs, { ui, dispatch }) => dispatch({
+		type: "windowMoved",
+		fromUs: ui.window.fromUs + shiftUs,
+		toUs: ui.window.toUs + shiftUs
+	});
+	var zoom$1 = (factor, aroundUs, { ui, dispatch }) => dispatch({
+		type: "windowMoved",
+		...zoomWindow(ui.window, factor, aroundUs)
+	});
+	/** The window in which each finger is at the same simulated time as when it touched the diagram. */
+	var windowUnderFingers = (fingers, window, layout) => {
+		const scale = {
+			...layout.scale,
+			fromUs: window.fromUs,
+			toUs: window.toUs
+		};
+		const perPixel = (window.toUs - window.fromUs) / (scale.right - scale.left);
+		const [first, second] = fingers;
+		if (!first) return window;
+		if (!second || Math.abs(first.now - second.now) < 10 || Math.abs(first.start - second.start) < 10) {
+			const by = (first.start - first.now) * perPixel;
+			return {
+				fromUs: window.fromUs + by,
+				toUs: window.toUs + by
+			};
+		}
+		const [t1, t2] = [usAt(scale, first.start), usAt(scale, second.start)];
+		const zoomed = Math.abs((t2 - t1) / (second.now - first.now));
+		const fromUs = t1 - (first.now - scale.left) * zoomed;
+		return {
+			fromUs,
+			toUs: fromUs + zoomed * (scale.right - scale.left)
+		};
+	};
+	var KEYS$1 = {
+		ArrowLeft: ({ context, atUs, step }) => scrubTo(atUs - step, context),
+		ArrowRight: ({ context, atUs, step }) => scrubTo(atUs + step, context),
+		Home: ({ context }) => scrubTo(0, context),
+		End: ({ context }) => scrubTo(context.data.frame.endUs, context),
+		PageUp: ({ context, windowLength }) => pan(-windowLength / 2, context),
+		PageDown: ({ context, windowLength }) => pan(windowLength / 2, context),
+		"+": ({ context, atUs }) => zoom$1(.8, atUs, context),
+		"=": ({ context, atUs }) => zoom$1(.8, atUs, context),
+		"-": ({ context, atUs }) => zoom$1(1.25, atUs, context)
+	};
+	/** The message whose arrow is nearest to a point, if one is within reach of a finger. */
+	var arrowAtPoint = (x, y, { arrows: rows, frame }, layout, reach = 8) => {
+		let [found, nearest] = [void 0, reach];
+		for (const arrow of visibleArrows(rows, layout).arrows) {
+			const [x1, y1, x2, y2] = arrowEnds(arrow, layout, frame.endUs);
+			const [dx, dy] = [x2 - x1, y2 - y1];
+			const along = Math.min(1, Math.max(0, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)));
+			const distance = Math.hypot(x - x1 - along * dx, y - y1 - along * dy);
+			if (distance < nearest) [found, nearest] = [arrow, distance];
+		}
+		return found;
+	};
+	// www/diagrams/open-spans.ts
+	/** The spans, with the last span of each server extended to `endUs`: its state has not changed since. */
+	var openSpans = (spans, endUs) => {
+		const last = new Map(spans.map((span) => [span.server, span]));
+		const lasts = (span) => last.get(span.server) === span && span.toUs < endUs;
+		return spans.map((span) => lasts(span) ? {
+			...span,
+			toUs: endUs
+		} : span);
+	};
+	// www/diagrams/space-time/outages.ts
+	/** Half the height of a band, so that neighbouring bands never touch. */
+	var halfBandHeight = ({ pitch }) => Math.min(7, pitch / 2 - 1);
+	/** The least distance between lanes that leaves room for text below them. */
+	var MIN_TEXT_PITCH = 44;
+	/** A hatching for each kind of outage. */
+	var hatchings = b`<pattern id="bars" width="7" height="7" patternUnits="userSpaceOnUse"><path class="hatching paused" d="M1.5 0V7M4 0V7" /></pattern>
+  <pattern id="doubt" width="8" height="8" patternUnits="userSpaceOnUse"><path class="hatching doubt" d="M-1 9L9 -1" /></pattern>
+  <pattern id="stuck" width="5" height="5" patternUnits="userSpaceOnUse"><path class="hatching doubt" d="M0 0L5 5M0 5L5 0" /></pattern>`;
+	/** Draws bands over the lanes of servers that are paused, have no power, or wait for a decision. */
+	var drawOutages = ({ lanes, frame }, layout) => {
+		const bands = /* @__PURE__ */ new Map();
+		for (const { server, outage, fromUs, toUs } of openSpans(lanes.spans, frame.endUs)) {
+			if (outage === null) continue;
+			const [from, to] = [xWithinWindow(layout, fromUs), xWithinWindow(layout, toUs)];
+			if (to <= from) continue;
+			const y = layout.lanes[frame.servers.findIndex(({ id }) => id === server)];
+			const box = `M${from} ${round$1(y - halfBandHeight(layout))}H${to}V${round$1(y + halfBandHeight(layout))}H${from}Z`;
+			bands.set(outage, (bands.get(outage) ?? "") + box);
+		}
+		return b`${[...bands].map(([outage, d]) => b`<path class="outage ${outage}" d=${d} />`)}`;
+	};
+	/** Names each outage below its lane and above the arrows. */
+	var drawOutageLabels = ({ lanes, frame }, layout, ui) => {
+		if (layout.pitch < MIN_TEXT_PITCH) return [];
+		return openSpans(lanes.spans, frame.endUs).flatMap(({ server, outage, fromUs, toUs }) => {
+			const [from, text] = [xWithinWindow(layout, fromUs), outage === null ? "" : translated(ui, outageLabel(outage))];
+			if (outage === null || xWithinWindow(layout, toUs) - from < textWidth(text, 10.5) + 8) return [];
+			const y = layout.lanes[frame.servers.findIndex(({ id }) => id === server)] + halfBandHeight(layout) + 11;
+			return b`<text class="outage-label ${outage}" x=${from + 5} y=${y}>${text}</text>`;
+		});
+	};
+	/**
+	* Draws a wall between neighbouring lanes that cannot reach each other, and a line below all lanes while any link is
+	* cut.
+	*/
+	var drawWalls = ({ lanes, frame }, layout) => {
+		if (lanes.walls.length === 0) return A$1;
+		let [walls, lowerLine] = ["", ""];
+		for (const { fromUs, toUs, groups } of lanes.walls) {
+			const isStanding = isPartitioned(frame) && lanes.spans.every((span) => span.toUs <= toUs);
+			const [from, to] = [xWithinWindow(layout, fromUs), xWithinWindow(layout, isStanding ? frame.endUs : toUs)];
+			if (to <= from) continue;
+			const sides = frame.servers.map(({ id }) => groups.findIndex((group) => group.includes(id)));
+			for (const [i, side] of sides.entries()) {
+				const next = sides[i + 1] ?? -1;
+				if (side < 0 || next < 0 || side === next) continue;
+				walls += `M${from} ${round$1((layout.lanes[i] + layout.lanes[i + 1]) / 2)}H${to}`;
+			}
+			lowerLine += `M${from} ${layout.notesY - 12}H${to}`;
+		}
+		return b`<path class="wall" d=${walls} /><path class="wall below" d=${lowerLine} />`;
+	};
+	// www/diagrams/space-time/selection.ts
+	/** Draws the selected message, the messages that led to it, and the time between them on the lanes. */
+	var selectedArrows = ({ arrows: rows, frame, chain }, layout, selection) => {
+		if (chain.size === 0 || selection?.type !== "message" && selection?.type !== "event") return A$1;
+		const causes = [];
+		for (let i = 0; i < arrowCount(rows); i += 1) if (chain.has(rows[i * 10])) causes.push(arrowAt(rows, i));
+		const isSelected = (arrow) => selection.type === "message" && arrow.id === selection.id;
+		const [selected] = causes.filter(isSelected);
+		const others = causes.filter((arrow) => !isSelected(arrow)).map((arrow) => arrowEnds(arrow, layout, frame.endUs));
+		const pauses = causes.slice(1).map((arrow, i) => pauseBetween(causes[i], arrow, layout));
+		const ends = selected && arrowEnds(selected, layout, frame.endUs);
+		return b`<g class="inert" clip-path="url(#space-time-window)">
+    <path class="chain" d=${others.map(line$2).join("") + pauses.join("")} />
+    <path class="selected-head" d=${others.map((other) => head(other, 7)).join("")} />
+    ${ends ? b`<path class="selected-arrow" d=${line$2(ends)} /><path class="selected-head" d=${head(ends, 9)} />` : A$1}</g>`;
+	};
+	/** The line along a lane from one message's arrival to the sending of the next. */
+	var pauseBetween = (previous, next, { scale, lanes }) => previous.to === next.from && previous.endUs <= next.sentUs ? `M${round$1(xOf(scale, previous.endUs))} ${lanes[next.from]}H${round$1(xOf(scale, next.sentUs))}` : "";
+	/** Circles the events involved in a violation. */
+	var drawViolationEvents = ({ servers, clients }, { scale, lanes, notesY }, { highlight, selection, appearance }, dispatch) => {
+		const names = [...servers, ...clients].map(({ id }) => id);
+		return highlight.places.filter(({ atUs }) => atUs >= scale.fromUs && atUs <= scale.toUs).map(({ seq, atUs, name }) => {
+			const select = dispatching(dispatch, {
+				type: "eventSelected",
+				seq
+			});
+			const isSelected = selection?.type === "event" && selection.seq === seq;
+			const y = name === null ? notesY : lanes[names.indexOf(name)] ?? notesY;
+			return b`<g class=${classes("violation-event", isSelected && "selected")} role="button" tabindex="0" aria-label="${name ? nameOf$1({ appearance }, name) : "Cluster"}: involved in the violation" transform="translate(${round$1(xOf(scale, atUs))} ${y})"
+        @click=${select} @keydown=${select}><circle class="outline" r="9" /><circle class="focus" r="12" /><title>Evidence of the violation</title></g>`;
+		});
+	};
+	// www/diagrams/space-time/server-lanes.ts
+	/**
+	* Draws a thin line for a follower, a thick one for a leader, a dotted one for a candidate, and a gap while a server is
+	* down.
+	*/
+	var drawLanes = ({ lanes, frame }, layout) => {
+		const y = new Map(frame.servers.map((s, i) => [s.id, layout.lanes[i]]));
+		const byLook = /* @__PURE__ */ new Map();
+		for (const span of openSpans(lanes.spans, frame.endUs)) {
+			const look = span.up ? `${span.role} ${termClass(span.term)}` : "down";
+			const from = Math.max(layout.scale.left, xOf(layout.scale, span.fromUs));
+			const to = Math.min(layout.scale.right, xOf(layout.scale, span.toUs));
+			if (to > from) byLook.set(look, `${byLook.get(look) ?? ""}M${round$1(from)} ${y.get(span.server)}H${round$1(to)}`);
+		}
+		const commits = lanes.commits.map(([lane, atUs]) => `M${round$1(xOf(layout.scale, atUs))} ${layout.lanes[lane]}m0 -3.5v7`);
+		return b`${sortedByLook(byLook).map(([look, d]) => b`<path class="lane ${look}" d=${d} />`)}
+    <path class="commits" clip-path="url(#space-time-window)" d=${commits.join("")} />`;
+	};
+	/** The marks whose labels are bold in space-time.css. */
+	var BOLD_MARKS = [
+		"elected",
+		"crashed",
+		"poweredOff",
+		"violation"
+	];
+	var labelWidth$1 = ({ kind, text }) => textWidth(text, 11, BOLD_MARKS.includes(kind));
+	/** The least distance between signs that do not touch. */
+	var MIN_SIGN_DISTANCE = 15;
+	/**
+	* Places the text of each mark to the right of its sign, otherwise to its left, otherwise nowhere: it must not hide
+	* other signs or text.
+	*/
+	var placeMarks = ({ lanes, frame }, { scale }, { isOnStage }) => {
+		let nextFree = -Infinity;
+		const signs = lanes.marks.map((mark) => mark.kind === "violation" ? {
+			...mark,
+			text: withSpaces(mark.text)
+		} : mark).map((mark) => {
+			const lane = frame.servers.findIndex(({ id }) => id === mark.server);
+			const at = round$1(xOf(scale, mark.atUs));
+			const x = lane < 0 && at < nextFree && nextFree <= Math.min(at + MIN_SIGN_DISTANCE, scale.right) ? nextFree : at;
+			if (lane < 0) nextFree = x + MIN_SIGN_DISTANCE;
+			return {
+				mark,
+				lane,
+				x,
+				offset: round$1(x - at)
+			};
+		}).filter(({ x }) => x >= scale.left - 1 && x <= scale.right + 1);
+		const next = /* @__PURE__ */ new Map();
+		const ends = signs.map(() => 0);
+		for (const [i, { lane, x }] of [...signs.entries()].reverse()) {
+			ends[i] = Math.min(scale.right, (next.get(lane) ?? Infinity) - 4);
+			next.set(lane, x);
+		}
+		const named = /* @__PURE__ */ new Set();
+		const covered = /* @__PURE__ */ new Map();
+		return signs.map((sign, i) => {
+			const { mark, lane, x } = sign;
+			const width = (isOnStage ? groundWidth(mark) : labelWidth$1(mark)) + 14;
+			const from = covered.get(lane) ?? scale.left;
+			const right = x >= from - 8 && x + width <= ends[i];
+			const left = x - width >= from;
+			const isRepeated = mark.kind === "configuration" && named.has(mark.text);
+			named.add(mark.text);
+			const textSide = isRepeated ? "none" : left && (mark.kind === "timeout" || !right) ? "left" : right ? "right" : "none";
+			covered.set(lane, Math.max(from, textSide === "right" ? x + width : x + 8));
+			return {
+				...sign,
+				textSide
+			};
+		});
+	};
+	var colourOf = ({ server, atUs }, { lanes }) => termClass(lanes.spans.findLast((span) => span.server === server && span.fromUs <= atUs)?.term ?? 0);
+	var label = ({ mark, lane, textSide }) => b`<text class="label ${textSide}" x=${textSide === "left" ? -8 : 8} y=${lane < 0 ? 4 : -6}>${mark.text}</text>`;
+	var groundWidth = ({ kind, text }) => round$1(textWidth(text, 11, kind !== "said") + 3);
+	/** On a stage, the texts of the events so far are drawn last, each on a ground that hides the lines behind it. */
+	function drawStagedLabels(data, layout, ui, atUs) {
+		return placeMarks(data, layout, ui).filter(({ mark, textSide }) => textSide !== "none" && mark.atUs <= atUs).map((placed) => {
+			const { mark, lane, x, textSide } = placed;
+			const width = groundWidth(mark);
+			return b`<g class=${classes("mark inert", mark.kind, colourOf(mark, data))} aria-hidden="true" transform="translate(${x} ${layout.lanes[lane] ?? layout.notesY})">
+      <rect class="paper" x=${textSide === "left" ? -6.5 - width : 6.5} y=${lane < 0 ? -6 : -16} width=${width} height="13" />${label(placed)}</g>`;
+		});
+	}
+	/** Draws events as signs on the lanes, with text where there is room. */
+	var drawMarks = (data, layout, ui, dispatch) => {
+		const draw = ({ mark, lane, x, offset, textSide }) => {
+			const isSelected = ui.selection?.type === "event" && ui.selection.seq === mark.seq;
+			const select = dispatching(dispatch, {
+				type: "eventSelected",
+				seq: mark.seq
+			});
+			const y = lane < 0 ? layout.notesY : layout.lanes[lane];
+			const width = textSide === "right" ? labelWidth$1(mark) + 20 : 16;
+			return b`<g class=${classes("mark", mark.kind, colourOf(mark, data), isSelected && "selected")} role="button" tabindex=${textSide === "none" ? -1 : 0}
+        aria-label="${mark.server ? nameOf$1(ui, mark.server) : "Cluster"}: ${mark.text}" transform="translate(${x} ${y})" @click=${select} @keydown=${select}>
+      ${lane < 0 ? b`<path class="across" d="M${-offset} -14V${round$1(layout.lanes[0] - layout.notesY - 12)}" />` : A$1}
+      <rect class="hit" x="-8" y=${lane < 0 ? -14 : -12} width=${round$1(width)} height="24" />
+      <circle class="focus" r="8" />
+      ${drawSign(mark)}
+      ${textSide === "none" || ui.isOnStage ? A$1 : label({
+				mark,
+				lane,
+				textSide
+			})}
+      <title>${mark.text}</title>
+    </g>`;
+		};
+		return b`${c$1(placeMarks(data, layout, ui), ({ mark }, i) => ui.flights ? i : mark.seq, draw)}`;
+	};
+	// www/diagrams/appearance/heartbeats.ts
+	/** The fate of a message that has arrived. */
+	var ARRIVED = 1;
+	function withoutHeartbeats(frame) {
+		const server = (name) => frame.servers.find(({ id }) => id === name);
+		const isNews = (message) => {
+			const { kind, from, to } = message;
+			if (kind !== "AppendEntriesReply") return kind !== "Heartbeat";
+			if ("success" in message && !message.success) return true;
+			return ((server(to)?.progress.find((progress) => progress.server === from))?.matchIndex ?? server(to)?.committedAtStop ?? Infinity) < (server(from)?.lastIndex ?? 0);
+		};
+		return {
+			...frame,
+			messages: frame.messages.filter(isNews),
+			lost: frame.lost.filter(isNews)
+		};
+	}
+	/** The same for the rows of `Session.arrows`. A reply stays if entries have reached its sender and are not answered yet. */
+	function arrowsWithoutHeartbeats(rows) {
+		const unanswered = /* @__PURE__ */ new Map();
+		const isKept = Array.from({ length: arrowCount(rows) }, (_, i) => {
+			const { kind, from, to, sentUs, endUs, refused, fate } = arrowAt(rows, i);
+			if (KINDS[kind] === "AppendEntries" && fate === ARRIVED) unanswered.set(`${from} ${to}`, [...unanswered.get(`${from} ${to}`) ?? [], endUs]);
+			if (KINDS[kind] !== "AppendEntriesReply") return KINDS[kind] !== "Heartbeat";
+			const arrivals = unanswered.get(`${to} ${from}`) ?? [];
+			const answered = arrivals.findIndex((us) => us <= sentUs);
+			if (answered >= 0) arrivals.splice(answered, 1);
+			return refused || answered >= 0;
+		});
+		return rows.filter((_, i) => isKept[Math.floor(i / 10)]);
+	}
+	// www/diagrams/space-time/styled.ts
+	function styledWindow(data, ui) {
+		if (!ui.appearance) return data;
+		const { frame, lanes } = data;
+		const clients = isHidden(ui, "clients") ? [] : frame.clients;
+		const rows = isHidden(ui, "heartbeats") ? arrowsWithoutHeartbeats(data.arrows) : data.arrows;
+		const hasLanes = Array.from({ length: arrowCount(rows) }, (_, i) => {
+			const { from, to } = arrowAt(rows, i);
+			return Math.max(from, to) < frame.servers.length + clients.length;
+		});
+		const marks = lanes.marks.filter(({ kind }) => kind !== "timeout" || !isHidden(ui, "timers"));
+		return {
+			...data,
+			frame: {
+				...frame,
+				clients
+			},
+			arrows: hasLanes.includes(false) ? rows.filter((_, i) => hasLanes[Math.floor(i / 10)]) : rows,
+			lanes: {
+				...lanes,
+				marks: marks.map((mark) => ({
+					...mark,
+					text: markText(mark, lanes, ui)
+				})),
+				ops: clients.length > 0 ? lanes.ops.map((op) => ({
+					...op,
+					text: opText(op, ui)
+				})) : []
+			}
+		};
+	}
+	/** The engine's texts are English. In another language, a mark says only of which kind it is. */
+	function markText({ kind, text, server, atUs }, { spans }, ui) {
+		if (kind === "said") return text;
+		if (kind === "timeout") return labelOf(ui, "timeout");
+		if (kind !== "elected" && kind !== "steppedDown") return ui.appearance?.labels.get(SIGNS[kind].text) ?? withNames(ui, text);
+		const term = spans.findLast((span) => span.server === server && span.fromUs <= atUs)?.term;
+		if (term === void 0 || isHidden(ui, "term-numbers")) return labelOf(ui, kind === "elected" ? "leader" : "follower");
+		if (isHidden(ui, "roles")) return labelOf(ui, "term #", term);
+		return labelOf(ui, kind === "elected" ? "leader of term #" : "follower, term #", term);
+	}
+	function opText({ operation, text }, ui) {
+		if (![
+			"get #",
+			"put #",
+			"del #"
+		].some((label) => ui.appearance?.labels.has(label))) return text;
+		const short = operationText(ui, operation);
+		return writtenValue(operation) === null ? short : labelOf(ui, "put #", short);
+	}
+	// www/diagrams/space-time/space-time.ts
+	var spaceTimeDiagram = (whole, ui, dispatch) => {
+		const summary = summarizeWindow(whole, ui);
+		const data = styledWindow(summary, ui);
+		const { frame } = data;
+		const atUs = data.atUs ?? ui.atUs;
+		const endUs = Math.max(frame.endUs, atUs);
+		const { width, height } = ui.size["space-time"];
+		const layout = layOutSpaceTime(frame.servers.length, frame.clients.length, ui.size["space-time"], ui.window.fromUs, ui.window.toUs, Math.max(...[...frame.servers, ...frame.clients].map(({ id }) => ownNameWidth(id, ui))));
+		const { left, right } = layout.scale;
+		const listeners = gestureListeners(layout, data, ui, dispatch);
+		const inputs = [
+			summary.arrows,
+			summary.lanes,
+			ui.appearance,
+			ui.window.fromUs,
+			ui.window.toUs,
+			width,
+			height,
+			frame.endUs
+		];
+		return b`<svg class="picture space-time" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group"
+      aria-label="Space-time diagram" @wheel=${listeners.wheel}>
+    <defs>
+      ${hatchings}
+      <clipPath id="space-time-window"><rect x=${left} y="0" width=${right - left} height=${height} /></clipPath>
+      <clipPath id="space-time-signs"><rect x=${left - 9} y="0" width=${right - left + 18} height=${height} /></clipPath>
+    </defs>
+    <rect class="pan-area" x=${left} y="0" width=${right - left} height=${height} @pointerdown=${listeners.down} @pointermove=${listeners.move}
+      @pointerup=${listeners.up} @pointercancel=${listeners.up} @dblclick=${listeners.twice} />
+    ${unknownFuture(endUs, layout)}
+    <g class="inert">${i$2(inputs, () => b`${axis(layout, ui)}${drawWalls(data, layout)}${drawLanes(data, layout)}${drawOutages(data, layout)}${drawWrites(data, layout)}${drawArrows(data, layout, ui)}${drawOutageLabels(data, layout, ui)}`)}</g>
+    ${i$2([
+			...inputs,
+			ui.selection,
+			ui.highlight
+		], () => {
+			return b`<g clip-path="url(#space-time-window)">${drawOperations(data, layout, ui, dispatch)}</g>
+        <g clip-path="url(#space-time-signs)">${drawMarks(data, layout, ui, dispatch)}${drawViolationEvents(frame, layout, ui, dispatch)}</g>`;
+		})}
+    ${selectedArrows(data, layout, ui.selection)}${ui.labels?.spaceTime(data, layout)}
+    ${knownFuture(atUs, endUs, layout)}
+    ${i$2([
+			frame.servers.map((s) => shownName(s)).join(),
+			ui.appearance,
+			frame.clients.length,
+			width,
+			height,
+			ui.selection
+		], () => laneNames(frame, layout, ui, dispatch))}
+    ${ui.appearance && ui.isOnStage ? A$1 : i$2(inputs, () => zoomButtons(layout, ui, dispatch))}
+    ${playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}${ui.isOnStage ? drawStagedLabels(data, layout, ui, atUs) : A$1}
+  </svg>`;
+	};
+	/** The number of axis steps that share one origin. */
+	var STEPS_PER_ORIGIN = 64;
+	/** Draws the times at the top, and faint lines below them. */
+	var axis = (layout, ui) => {
+		const hasLongLabels = pixelsPerUs(layout.scale) > .02 || layout.scale.toUs >= 1e8;
+		const { stepUs, at } = ticks$1(layout.scale, hasLongLabels ? 112 : 84);
+		const first = Math.floor((at[0] ?? 0) / stepUs / STEPS_PER_ORIGIN) * STEPS_PER_ORIGIN * stepUs;
+		const x = (us) => round$1((us - first) * pixelsPerUs(layout.scale));
+		const from = round$1(xOf(layout.scale, first));
+		return b`<g transform="translate(${from} 0)"><path class="grid" d=${at.map((us) => `M${x(us)} ${layout.top}V${layout.bottom}`).join("")} />
+    ${c$1(at, Number, (us) => {
+			const position = from + x(us);
+			if (position > layout.scale.right - 24) return A$1;
+			return b`<text class=${classes("tick", position < layout.scale.left + 24 && "start")} x=${x(us)} y="14">${lineLabel(us, ui) ?? tickLabel(us, stepUs, layout.scale.toUs)}</text>`;
+		})}</g>`;
+	};
+	/** In a trace without times, the line that stands for a time. Otherwise `null`. */
+	var lineLabel = (us, { lineAtStart = null }) => lineAtStart === null ? null : `line ${lineAtStart + Math.floor(us / 1e3)}`;
+	var THIN_SPACE = " ";
+	/** Formats a time with as many digits as the steps need, in seconds if the playhead's time is in seconds. */
+	var tickLabel = (us, stepUs, toUs) => {
+		const [unit, name] = toUs >= 1e7 ? [1e6, "s"] : [1e3, "ms"];
+		const digits = Math.max(0, Math.ceil(Math.log10(unit / stepUs)));
+		const [whole = "", rest] = (us / unit).toFixed(digits).split(".");
+		return `${whole.replace(/\B(?=(\d{3})+$)/g, THIN_SPACE)}${rest ? `.${rest}` : ""} ${name}`;
+	};
+	var ownNameWidth = (id, { appearance }) => textWidth(appearance?.names.get(id) ?? "", 13, true);
+	/** Draws the names at the left. Clicking one selects its server or client. */
+	var laneNames = (frame, layout, ui, dispatch) => {
+		const name = (id, i, type, text = nameOf$1(ui, id), spoken = text) => {
+			const select = dispatching(dispatch, {
+				type,
+				id
+			});
+			const y = layout.lanes[i];
+			const end = layout.scale.left - 12;
+			const zoom = Math.min(1, end / ownNameWidth(id, ui));
+			return b`<g class=${classes("lane-name", isSelected(ui.selection, id) && "selected")} role="button" tabindex="0" aria-label="Lane of ${spoken}"
+        transform="translate(0 ${y})" @click=${select} @keydown=${select}>
+      <rect class="hit" y="-12" width=${layout.scale.left - 2} height="24" />
+      <rect class="focus" x="4" y="-10" width=${layout.scale.left - 10} height="20" rx="5" />
+      <text class=${type === "serverSelected" ? "name" : "name client"} data-name=${editableName(ui, id)} x=${round$1(end / zoom)} y="4.5" transform=${zoom < 1 ? `scale(${zoom.toFixed(3)})` : A$1}>${text}</text>
+    </g>`;
+		};
+		return b`${frame.servers.map((s, i) => name(s.id, i, "serverSelected", shownName(s, ui), spokenName(s, ui)))}
+    ${frame.clients.map((c, i) => name(c.id, frame.servers.length + i, "clientSelected"))}`;
+	};
+	/** Draws the zoom buttons below the lanes. */
+	var zoomButtons = ({ scale, bottom }, ui, dispatch) => [{
+		label: "Zoom out",
+		x: scale.left - 37,
+		sign: "M-4 0H4",
+		factor: 2
+	}, {
+		label: "Zoom in",
+		x: scale.left - 17,
+		sign: "M-4 0H4M0 -4V4",
+		factor: .5
+	}].map(({ label, x, sign, factor }) => {
+		const middle = (ui.window.fromUs + ui.window.toUs) / 2;
+		const zoom = dispatching(dispatch, {
+			type: "windowMoved",
+			...zoomWindow(ui.window, factor, middle)
+		});
+		return b`<g class="zoom" role="button" tabindex="0" aria-label=${label} transform="translate(${x} ${bottom + 12})" @click=${zoom} @keydown=${zoom}>
+      <rect class="body" x="-9" y="-9" width="18" height="18" rx="5" /><path class="sign" d=${sign} /><rect class="focus" x="-9" y="-9" width="18" height="18" rx="5" />
+      <title>${label}</title></g>`;
+	});
+	/** Covers the known future, to the right of the playhead. */
+	var knownFuture = (atUs, endUs, layout) => {
+		const [from, to] = [xWithinWindow(layout, atUs), xWithinWindow(layout, endUs)];
+		if (to <= from) return A$1;
+		return b`<rect class="known" x=${from} y=${layout.top} width=${round$1(to - from)} height=${layout.bottom - layout.top} />`;
+	};
+	/** Marks the time of which nothing is known yet. */
+	var unknownFuture = (endUs, layout) => {
+		const [from, to] = [xWithinWindow(layout, endUs), layout.scale.right];
+		if (to <= from) return A$1;
+		return b`<rect class="not-yet" x=${from} y=${layout.top} width=${round$1(to - from)} height=${layout.bottom - layout.top} />`;
+	};
+	/** Draws the playhead. Its line, its label and the axis can be dragged, and the keyboard moves it. */
+	var playhead = (atUs, endUs, label, layout, listeners) => {
+		const { scale, top, bottom } = layout;
+		const x = round$1(xOf(scale, atUs));
+		const halfWidth = round$1(monospaceWidth(label, 10.5) / 2 + 9);
+		const labelOffset = round$1(clamp$1(x, scale.left + halfWidth, scale.right - halfWidth) - x);
+		const isVisible = x >= scale.left - .5 && x <= scale.right + .5;
+		return b`<rect class="axis-hit" x=${scale.left} y="0" width=${scale.right - scale.left} height=${top} @pointerdown=${listeners.scrub}
+      @pointermove=${listeners.scrub} />
+    ${isVisible ? b`<g class="playhead" role="slider" tabindex="0" aria-label="Playhead" aria-valuemin="0" aria-valuemax=${endUs}
+          aria-valuenow=${atUs} aria-valuetext=${label} transform="translate(${x} 0)" @pointerdown=${listeners.scrub} @pointermove=${listeners.scrub} @keydown=${listeners.key}>
+        <rect class="hit" x="-5" y=${top} width="10" height=${bottom + 20 - top} />
+        <path class="line" d="M0 ${top}V${bottom + 4}" />
+        <path class="grip" d="M-5 ${top - 3}H5V${top + 1}L0 ${top + 7}L-5 ${top + 1}Z" />
+        <g transform="translate(${labelOffset} ${bottom})">
+          <rect class="flag" x=${round$1(-halfWidth)} y="3" width=${round$1(2 * halfWidth)} height="18" rx="9" />
+          <text class="flag-text" y="16">${label}</text>
+          <rect class="focus" x=${round$1(-halfWidth - 2.5)} y="0.5" width=${round$1(2 * halfWidth + 5)} height="23" rx="11.5" />
+        </g>
+      </g>` : A$1}`;
+	};
+	// www/diagrams/timeline.ts
+	var STRIP = {
+		y: 4,
+		height: 14
+	};
+	var timeline = ({ frame, lanes }, ui, dispatch) => {
+		const { width, height } = ui.size.timeline;
+		const { atUs } = ui;
+		const endUs = Math.max(frame.endUs, atUs);
+		const scale = {
+			fromUs: 0,
+			toUs: roundUp(Math.max(endUs, 1e5)),
+			left: 8,
+			right: width - 8
+		};
+		const x = (us) => round$1(clamp$1(xOf(scale, us), scale.left, scale.right));
+		const playheadX = x(atUs);
+		const [from, to] = [x(ui.window.fromUs), x(Math.min(ui.window.toUs, scale.toUs))];
+		const seconds = `${(atUs / 1e6).toFixed(3)} of ${(endUs / 1e6).toFixed(3)} seconds`;
+		const onScrub = scrubListener(scale, endUs, dispatch);
+		const bands = cachedBands(lanes);
+		return b`<svg class="picture timeline" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="slider" tabindex="0"
+      aria-label="Playhead in the whole run" aria-valuemin="0" aria-valuemax=${endUs} aria-valuenow=${atUs} aria-valuetext=${seconds}
+      @pointerdown=${onScrub} @pointermove=${onScrub} @keydown=${keyListener(atUs, endUs, ui, dispatch)}>
+    <rect class="hit" width=${width} height=${height} />
+    <rect class="track" x=${scale.left} y=${STRIP.y} width=${scale.right - scale.left} height=${STRIP.height} rx="3" />
+    ${i$2([
+			lanes,
+			scale.toUs,
+			width
+		], () => b`${bands.slice(0, -1).map((band) => drawBand(band, x))}${drawTicks(lanes.marks, x)}`)}
+    ${bands.slice(-1).map((band) => drawBand({
+			...band,
+			toUs: endUs
+		}, x))}
+    <path class="window" d=${windowMarks(from, Math.max(from + 4, to))} />
+    <g class="at" transform="translate(${playheadX} 0)"><path class="line" d="M0 0V${height}" /><circle class="grip" cy=${STRIP.y + STRIP.height / 2} r="5.5" /></g>
+    <rect class="focus" x="1" y="1" width=${width - 2} height=${height - 2} rx="6" />
+  </svg>`;
+	};
+	/**
+	* Marks the window of the space-time diagram by a rail above the strip and one below, so that no line crosses a band's
+	* label.
+	*/
+	var windowMarks = (from, to) => {
+		const [above, below] = [STRIP.y - 2, STRIP.y + STRIP.height + 2];
+		return `M${from} ${above + 2}V${above}H${to}v2M${from} ${below - 2}V${below}H${to}v-2`;
+	};
+	/** The bands of the whole run, computed once per run. As a run grows, only its last band gets longer. */
+	var cachedBands = (lanes) => {
+		if (cached?.lanes !== lanes) {
+			const endUs = Math.max(0, ...lanes.spans.map((span) => span.toUs));
+			cached = {
+				lanes,
+				bands: bandsOf(openSpans(lanes.spans, endUs))
+			};
+		}
+		return cached.bands;
+	};
+	var cached;
+	/** Computes the bands of a run from the states of its servers. */
+	var bandsOf = (spans) => {
+		const sorted = [...spans].sort((a, b) => a.fromUs - b.fromUs);
+		const states = /* @__PURE__ */ new Map();
+		const bands = [];
+		for (const [i, span] of sorted.entries()) {
+			states.set(span.server, span);
+			const toUs = sorted[i + 1]?.fromUs ?? Math.max(...sorted.map((s) => s.toUs));
+			if (toUs <= span.fromUs) continue;
+			const up = [...states.values()].filter((s) => s.up);
+			const newest = Math.max(0, ...up.map((s) => s.term));
+			const hasLeader = up.some((s) => s.role === "leader" && s.term === newest);
+			const previous = bands.at(-1);
+			if (previous && previous.term === newest && previous.hasLeader === hasLeader) bands[bands.length - 1] = {
+				...previous,
+				toUs
+			};
+			else bands.push({
+				fromUs: span.fromUs,
+				toUs,
+				term: newest,
+				hasLeader
+			});
+		}
+		return bands;
+	};
+	var drawBand = (band, x) => {
+		const [from, to] = [x(band.fromUs), x(band.toUs)];
+		const label = fitted([
+			`term ${band.term}`,
+			`${band.term}`,
+			""
+		], Math.max(0, to - from - 7), 10, true);
+		return b`<g class=${classes("band", termClass(band.term), band.hasLeader && "led")}>
+    <rect x=${from} y=${STRIP.y} width=${round$1(Math.max(1, to - from))} height=${STRIP.height} />
+    ${label && band.term > 0 ? b`<text x=${round$1((from + to) / 2)} y=${STRIP.y + 10.5}>${label}</text>` : A$1}
+  </g>`;
+	};
+	var TICKS = {
+		crashed: "bad",
+		poweredOff: "bad",
+		restarted: "good",
+		cut: "cut",
+		healed: "good",
+		violation: "bad"
+	};
+	/** Draws the ticks, one path per colour. */
+	var drawTicks = (marks, x) => {
+		const paths = /* @__PURE__ */ new Map();
+		for (const { kind, atUs } of marks) {
+			const look = TICKS[kind];
+			if (look) paths.set(look, `${paths.get(look) ?? ""}M${x(atUs)} ${STRIP.y + STRIP.height + 1.5}v5.5`);
+		}
+		return [...paths].map(([look, d]) => b`<path class="tick-mark ${look}" d=${d} />`);
+	};
+	/**
+	* Rounds up to 1, 1.5, 2, 3, 5, 7 or 10 times a power of ten, so that the strip keeps its scale for a while as a run
+	* grows.
+	*/
+	var roundUp = (us) => {
+		const power = 10 ** Math.floor(Math.log10(us));
+		return ([
+			1,
+			1.5,
+			2,
+			3,
+			5,
+			7,
+			10
+		].find((n) => n * power >= us) ?? 10) * power;
+	};
+	var scrubListener = (scale, endUs, dispatch) => (event) => {
+		if (event.type === "pointermove" && event.buttons === 0) return;
+		const strip = event.currentTarget;
+		if (event.type === "pointerdown") strip.setPointerCapture(event.pointerId);
+		const us = usAt(scale, event.clientX - strip.getBoundingClientRect().left);
+		dispatch({
+			type: "scrubbed",
+			atUs: Math.round(clamp$1(us, 0, endUs))
+		});
+	};
+	var keyListener = (atUs, endUs, ui, dispatch) => (event) => {
+		const span = ui.window.toUs - ui.window.fromUs;
+		const target = {
+			ArrowLeft: atUs - span / 100,
+			ArrowDown: atUs - span / 100,
+			ArrowRight: atUs + span / 100,
+			ArrowUp: atUs + span / 100,
+			PageDown: atUs - span / 2,
+			PageUp: atUs + span / 2,
+			Home: 0,
+			End: endUs
+		}[event.key];
+		if (target === void 0) return;
+		event.preventDefault();
+		event.stopPropagation();
+		dispatch({
+			type: "scrubbed",
+			atUs: Math.round(clamp$1(target, 0, endUs))
+		});
+	};
 	/** What glides. */
 	var MOVING = ".server, .client, .log-row";
 	/** What connects them. It is drawn at their new places, so it appears as they arrive. */
 	var FOLLOWING = ".link, .message, .cut-mark, .bridge, .in-violation";
 	var placeOf = (element) => (element.getAttribute("transform")?.match(/-?[\d.]+/g) ?? []).map(Number);
-	var Glide = class extends i$2 {
+	var Glide = class extends i$3 {
 		#arrangement = null;
 		#wasDragged = false;
 		#running = [];
@@ -7505,7 +10130,80 @@ var pictures = (function(exports) {
 		}
 	};
 	/** To be bound to any property of the diagram's element. */
-	var glide$1 = e$1(Glide);
+	var glide = e$2(Glide);
+	// node_modules/lit-html/node/async-directive.js
+	/**
+	* @license
+	* Copyright 2017 Google LLC
+	* SPDX-License-Identifier: BSD-3-Clause
+	*/ var s = (i, t) => {
+		const e = i._$AN;
+		if (void 0 === e) return !1;
+		for (const i of e) i._$AO?.(t, !1), s(i, t);
+		return !0;
+	};
+	var o = (i) => {
+		let t, e;
+		do {
+			if (void 0 === (t = i._$AM)) break;
+			e = t._$AN, e.delete(i), i = t;
+		} while (0 === e?.size);
+	};
+	var r = (i) => {
+		for (let t; t = i._$AM; i = t) {
+			let e = t._$AN;
+			if (void 0 === e) t._$AN = e = /* @__PURE__ */ new Set();
+			else if (e.has(i)) break;
+			e.add(i), c(t);
+		}
+	};
+	function h(i) {
+		void 0 !== this._$AN ? (o(this), this._$AM = i, r(this)) : this._$AM = i;
+	}
+	function n(i, t = !1, e = 0) {
+		const r = this._$AH, h = this._$AN;
+		if (void 0 !== h && 0 !== h.size) if (t) if (Array.isArray(r)) for (let i = e; i < r.length; i++) s(r[i], !1), o(r[i]);
+		else null != r && (s(r, !1), o(r));
+		else s(this, i);
+	}
+	var c = (i) => {
+		i.type == t$1.CHILD && (i._$AP ??= n, i._$AQ ??= h);
+	};
+	var f = class extends i$3 {
+		constructor() {
+			super(...arguments), this._$AN = void 0;
+		}
+		_$AT(i, t, e) {
+			super._$AT(i, t, e), r(this), this.isConnected = i._$AU;
+		}
+		_$AO(i, t = !0) {
+			i !== this.isConnected && (this.isConnected = i, i ? this.reconnected?.() : this.disconnected?.()), t && (s(this, i), o(this));
+		}
+		setValue(t) {
+			if (r$1(this._$Ct)) this._$Ct._$AI(t, this);
+			else {
+				const i = [...this._$Ct._$AH];
+				i[this._$Ci] = t, this._$Ct._$AI(i, this, 0);
+			}
+		}
+		disconnected() {}
+		reconnected() {}
+	};
+	// www/diagrams/motion.ts
+	var Moving = class extends f {
+		render(ui, valueAt, atUs = ui.atUs) {
+			return valueAt(atUs);
+		}
+		update(_part, [ui, valueAt, atUs = ui.atUs]) {
+			if (ui.motion?.renderedUs === atUs) ui.motion.parts.set(this, valueAt);
+			return valueAt(atUs);
+		}
+	};
+	/**
+	* `moving(ui, valueAt)` binds an attribute, a property or a child to the time. A third argument replaces `ui.atUs` as the time to draw.
+	* A `guard` around it must list `ui.motion`.
+	*/
+	var moving = e$2(Moving);
 	// www/diagrams/cluster/message-shapes.ts
 	var plain = {
 		entries: 1,
@@ -7673,7 +10371,7 @@ var pictures = (function(exports) {
 		}
 	];
 	/** Marks that any message may have. */
-	var MARKS = [{
+	var MARKS$1 = [{
 		shape: {
 			...plain,
 			kind: "Acknowledgement",
@@ -7690,9 +10388,9 @@ var pictures = (function(exports) {
 	}];
 	/** The legend of a protocol. Marks that are in use come first. */
 	var legendOf = (protocol, ...inUse) => [
-		...MARKS.filter((_, i) => inUse[i]),
+		...MARKS$1.filter((_, i) => inUse[i]),
 		...protocol === "raft" ? LEGEND : TWO_PHASE_LEGEND,
-		...MARKS.filter((_, i) => !inUse[i])
+		...MARKS$1.filter((_, i) => !inUse[i])
 	];
 	/** The classes of the parts of messages, in the order in which they are drawn. */
 	var PARTS = "tail,glyph answer,glyph,glyph answer,sign,sign no,sign on-solid,held-mark".split(",");
@@ -7875,7 +10573,7 @@ var pictures = (function(exports) {
 			x: round$1(size.width / 2),
 			y: round$1(size.height - 8)
 		};
-		if (hint === null) return hasCaption && !isOnStage && !isRecorded ? legend$1(frame, ui, bottom.x, bottom.y) : void 0;
+		if (hint === null) return hasCaption && !isOnStage && !isRecorded ? legend(frame, ui, bottom.x, bottom.y) : void 0;
 		const width = textWidth(hint, 11, true) + 20;
 		const pointer = hasCaption ? void 0 : gesture?.type === "line" ? gesture.at : void 0;
 		const x = pointer ? round$1(clamp$1(pointer.x, width / 2, size.width - width / 2)) : bottom.x;
@@ -7885,7 +10583,7 @@ var pictures = (function(exports) {
 	}
 	/** Whether a message is held, and whether there are copies. Copies come and go, so a setting that allows them is enough. */
 	var activeMarks = ({ messages, settings }, flights) => [messages.some(({ heldUs }) => heldUs !== null) || (flights?.some((value, i) => i % 10 === 8 && value >= 0) ?? false), messages.some(({ copy }) => copy) || settingValue(settings, "duplicate") > 0];
-	var legend$1 = (frame, ui, x, y) => {
+	var legend = (frame, ui, x, y) => {
 		const newest = newestTerm(frame);
 		const all = legendOf(frame.protocol, ...activeMarks(frame, ui.flights)).map(({ shape, text }) => ({
 			shape,
@@ -7904,60 +10602,13 @@ var pictures = (function(exports) {
       <text class="caption start" x=${round$1(at + halfWidth(item.shape) + 2)} y=${y}>${item.text}</text>`;
 		})}</g>`;
 	};
-	// www/diagrams/cluster/message-paths.ts
-	/** How far a message keeps to the right of its link, so that the two directions do not overlap. */
-	var SIDE_OFFSET = 4;
-	var cache$1 = /* @__PURE__ */ new WeakMap();
-	/** The path of a message between two lanes: servers from 0, then clients. `null` if one of them is not in the diagram. */
-	function messagePath(layout, from, to) {
-		const { names } = layout;
-		const [sender, receiver] = [names[from], names[to]];
-		if (sender === void 0 || receiver === void 0) return null;
-		const paths = cache$1.get(layout) ?? [];
-		cache$1.set(layout, paths);
-		paths[from * names.length + to] ??= findPath(layout, sender, receiver);
-		return paths[from * names.length + to];
-	}
-	/** The same by names. */
-	var pathOf = (layout, { from, to }) => messagePath(layout, layout.names.indexOf(from), layout.names.indexOf(to));
-	function findPath(layout, from, to) {
-		const [a, b] = [linkEnd(layout, from, to), linkEnd(layout, to, from)];
-		const island = areApart(from, to, layout) ? groundOf(from, layout) : void 0;
-		const arch = island ? void 0 : layout.arch?.(a.at, b.at);
-		if (arch) return {
-			...arch,
-			endsAtShore: false
-		};
-		const [start, end] = island ? shorten(a.at, exitPoint(island.box, a.at, b.at), a.distance, 0) : shorten(a.at, b.at, a.distance, b.distance, SIDE_OFFSET);
-		return {
-			...pathAround(start, end, layout.servers.filter((_, i) => ![from, to].includes(layout.names[i])), layout.r + 10),
-			endsAtShore: island !== void 0
-		};
-	}
-	/** The point at which links to a server or client end, seen from another one, and the distance to keep from it. */
-	function linkEnd(layout, name, other) {
-		const at = centreOf(name, layout);
-		const room = layout.clients[layout.names.indexOf(name) - layout.servers.length];
-		if (!room) return {
-			at,
-			distance: layout.r + 10
-		};
-		return {
-			at: edgePoint({
-				...room,
-				x: at.x - 30,
-				width: 60
-			}, centreOf(other, layout)),
-			distance: 4
-		};
-	}
 	// www/diagrams/cluster/client.ts
 	var PADDING = 14;
 	var ONE_LINE = 24;
 	/** The width of the name, with the space after it. */
 	var nameWidth = ({ id }, ui) => textWidth(nameOf$1(ui, id), 11, true) + 3;
 	/** What the operation is about, its state as a word and as a sign, and a shorter subject if there is one. */
-	function partsOf$1({ operation, outcome, value, stale }, ui) {
+	function partsOf({ operation, outcome, value, stale }, ui) {
 		const [{ key }, written] = [operation, writtenValue(operation)];
 		const subject = isRead(operation) ? `${key}?` : operationText(ui, operation);
 		if (outcome === "waiting") return [
@@ -8000,7 +10651,7 @@ var pictures = (function(exports) {
 	function clientLines(client, room, ui = {}) {
 		const op = shownOp(client);
 		if (!op) return [labelOf(ui, "idle")];
-		const [subject, state, sign, brief = subject] = partsOf$1(op, ui);
+		const [subject, state, sign, brief = subject] = partsOf(op, ui);
 		const word = labelOf(ui, state);
 		const whole = room.width - PADDING;
 		const besideName = whole - nameWidth(client, ui);
@@ -8056,60 +10707,6 @@ var pictures = (function(exports) {
     ${second && b`<text class="operation" y="11">${second}</text>`}
   </g>`;
 	}
-	// www/diagrams/cluster/links.ts
-	/** Describes a link: whole, cut in this direction, cut in the other one, cut in both. */
-	var CUT_TEXTS = [
-		"",
-		", cut in this direction",
-		", cut in the other direction",
-		", cut"
-	];
-	var joins = ({ from, to }, a, b) => from === a && to === b || from === b && to === a;
-	var leads = (leader, other) => leader.up && other.up && leader.role === "leader" && other.leader === leader.id && other.term === leader.term;
-	/** Whether a layer draws the links and their cuts. */
-	var hasLinkLayer = ({ appearance }) => appearance?.layers.some(({ drawsLinks }) => drawsLinks) ?? false;
-	function linkEmphasis(a, b, { spotlight }) {
-		if (!spotlight?.links?.length) return void 0;
-		return spotlight.links.some((link) => joins(link, a, b)) ? "marked" : "faded";
-	}
-	/** In rows, a straight link could run through a third server. */
-	function linkPath(from, to, layout) {
-		const [a, b] = [centreOf(from, layout), centreOf(to, layout)];
-		const clearance = layout.r + 10;
-		return layout.arch?.(a, b) ?? pathAround(...shorten(a, b, clearance, clearance), layout.arch ? layout.servers : [], clearance);
-	}
-	/** The path data of a link, with a gap at each text. */
-	function wireOf(path, texts) {
-		const { start, control, end } = path;
-		return lineWithGaps(Math.hypot(start.x + end.x - 2 * control.x, start.y + end.y - 2 * control.y) < 1 ? [start, end] : Array.from({ length: 17 }, (_, i) => pointOnPath(path, i / 16)), texts);
-	}
-	/**
-	* Draws a line for every pair of servers that no partition separates, in the leader's colour if one follows the other. Only the links of
-	* the selected server are in the tab order. On the stage, an idle link shows only when the reader points at it.
-	*/
-	var links = ({ frame, layout, ui, dispatch }, texts) => frame.servers.flatMap((one, i) => frame.servers.slice(i + 1).flatMap((other) => {
-		const { selection, isOnStage } = ui;
-		const emphasis = linkEmphasis(one.id, other.id, ui);
-		const isMarked = emphasis === "marked";
-		if (areApart(one.id, other.id, layout) && !isMarked) return [];
-		const path = linkPath(one.id, other.id, layout);
-		const isNear = selection?.type === "server" && (selection.id === one.id || selection.id === other.id);
-		const [from, to] = isNear && selection.id === other.id ? [other.id, one.id] : [one.id, other.id];
-		const cutState = (isBlocked(from, to, frame) ? 1 : 0) + (isBlocked(to, from, frame) ? 2 : 0);
-		const isChosen = selection?.type === "link" && joins(selection, from, to);
-		const isLed = cutState === 0 && (leads(one, other) || leads(other, one));
-		const isIdle = hasLinkLayer(ui) || isOnStage && cutState === 0 && !isMarked && !frame.messages.some((m) => joins(m, from, to));
-		const select = dispatching(dispatch, {
-			type: "linkSelected",
-			from,
-			to
-		});
-		return b`<g class=${classes("link", isIdle && "idle", cutState === 3 && "cut", !(one.up && other.up) && "down", isLed && `led ${serverColour(one)}`, isChosen && "selected")} role="button"
-          tabindex=${isNear || isChosen ? 0 : -1} aria-label="Link ${nameOf$1(ui, from)} to ${nameOf$1(ui, to)}${CUT_TEXTS[cutState]}${spokenEmphasis(emphasis)}" @click=${select} @keydown=${select}>
-        <path class="hit" d=${wireOf(path, [])} />${isMarked ? b`<path class="glow" d=${wireOf(path, texts)} />` : A$1}
-        <path class="wire" d=${wireOf(path, texts)} />
-      </g>`;
-	}));
 	// www/diagrams/cluster/marks.ts
 	var cutMarks = ({ cuts }, layout, ui, texts) => cuts.filter(({ from, to }) => !hasLinkLayer(ui) || from.startsWith("C") || to.startsWith("C")).map((cut) => cutMark(pathOf(layout, cut), layout, texts));
 	/** The room for the head of the arrow and the cross, in any direction. */
@@ -8214,7 +10811,7 @@ var pictures = (function(exports) {
 	var AGE_PENALTY = .02;
 	var recentFrames = /* @__PURE__ */ new WeakMap();
 	var presses = /* @__PURE__ */ new WeakMap();
-	var RecordPositions = class extends i$2 {
+	var RecordPositions = class extends i$3 {
 		render(_positions) {
 			return E$1;
 		}
@@ -8229,13 +10826,13 @@ var pictures = (function(exports) {
 		}
 	};
 	/** To be bound to any property of the diagram's element. `null` while messages stand still: then each is an ordinary button. */
-	var recordPositions = e$1(RecordPositions);
+	var recordPositions = e$2(RecordPositions);
 	function pressMessage(event, { layout, ui }) {
 		const diagram = event.currentTarget;
 		presses.delete(diagram);
 		const target = event.target;
 		if (event.button !== 0 || ui.partitionChoice || target.closest(".server, .client, .heal")) return;
-		const pointer = localPoint(event, layout);
+		const pointer = localPoint$1(event, layout);
 		const frames = recentFrames.get(diagram) ?? [];
 		const reach = target.matches("rect.glyph") ? Infinity : event.pointerType === "touch" ? REACH.finger : REACH.pointer;
 		let best = Infinity;
@@ -8255,7 +10852,7 @@ var pictures = (function(exports) {
 		const diagram = event.currentTarget;
 		const press = presses.get(diagram);
 		if (!press) return;
-		const { x, y } = localPoint(event, layout);
+		const { x, y } = localPoint$1(event, layout);
 		const { id, seq } = press.message;
 		if (Math.hypot(x - press.at.x, y - press.at.y) > REACH.finger) presses.delete(diagram);
 		else if (event.pointerType === "mouse") dispatch({
@@ -8277,303 +10874,6 @@ var pictures = (function(exports) {
 			seq
 		});
 		return true;
-	}
-	// www/diagrams/logs/grid.ts
-	var columnAt = (index, { left, from, column }) => round$1(left + (index - from) * column);
-	/** The corner of a cell within its row. */
-	var cellAt = (index, grid) => ({
-		x: round$1(columnAt(index, grid) + (grid.column - grid.cell.width) / 2),
-		y: round$1((grid.row - grid.cell.height) / 2)
-	});
-	var isInView = (index, { from, count }) => index > from - 1 && index < from + count;
-	/** The visible indexes. */
-	function columns({ from, count }) {
-		const first = Math.floor(from);
-		return Array.from({ length: count + (first === from ? 0 : 1) }, (_, i) => first + i);
-	}
-	var translate = ({ x, y }) => `translate(${round$1(x)} ${round$1(y)})`;
-	/** A text whose middle is at the height of the point. */
-	var label = (text, { x, y }, size, look) => b`<text class=${look} x=${round$1(x)} y=${round$1(y + .36 * size)} font-size=${size}>${text}</text>`;
-	/** How far marks may extend beyond the columns. */
-	var OVERHANG = 3;
-	function clipped(content, height, { scrolls, left, count, column }) {
-		if (!scrolls) return content;
-		return b`<svg x=${left - OVERHANG} width=${round$1(count * column + 6)} height=${round$1(height)}><g transform="translate(${OVERHANG - left} 0)">${content}</g></svg>`;
-	}
-	/** The indexes above the columns. A table that skips entries numbers its columns with `numberOf`. */
-	function indexHeader(grid, y, numberOf = (index) => index) {
-		const indexes = columns(grid);
-		const widest = textWidth(String(numberOf(indexes.at(-1) ?? 1)), 1);
-		const size = Math.min(grid.fontSize, Math.floor((grid.column - 4) / widest));
-		return b`<g aria-hidden="true">${clipped(indexes.map((index) => label(String(numberOf(index)), {
-			x: columnAt(index, grid) + grid.column / 2,
-			y
-		}, size, "log-index")), y + size, grid)}</g>`;
-	}
-	var NAME_INSET = 5;
-	/** A lower row has no room for a note below its name. */
-	var TWO_LINES = 30;
-	var nameSize = (fontSize) => Math.max(12, fontSize);
-	/** The x coordinate at which a name ends. */
-	var nameEnd = (name, fontSize) => Math.ceil(NAME_INSET + textWidth(name, nameSize(fontSize), true));
-	/** The name of a row, a note below it, and a badge of about 16 px beside it. */
-	function rowHead(name, { row, fontSize }, note = "", badge) {
-		const hasNote = note !== "" && row >= TWO_LINES;
-		const y = row / 2 - (hasNote ? 5.5 : 0);
-		return b`${label(name, {
-			x: NAME_INSET,
-			y
-		}, nameSize(fontSize), "name start")}
-    ${badge ? b`<g transform=${translate({
-			x: nameEnd(name, fontSize) + 8,
-			y
-		})}>${badge}</g>` : A$1}
-    ${hasNote ? label(note, {
-			x: NAME_INSET,
-			y: y + 13.5
-		}, fontSize, "in-term start") : A$1}`;
-	}
-	var TEXT_PADDING = 4;
-	var dividerAt = (term, fontSize) => term === void 0 ? 0 : Math.round(textWidth(String(term), fontSize, true) + 5);
-	/** The width that a cell needs for a term and a text. */
-	var cellWidth = (term, text, fontSize) => Math.ceil(dividerAt(term, fontSize) + monospaceWidth(text, fontSize) + TEXT_PADDING);
-	/** The font size of a term that has the cell to itself. */
-	var termSize = (term, { cell, fontSize }) => Math.floor(clamp$1(Math.min(.58 * cell.height, .6 * cell.width / textWidth(String(term), 1, true)), 11, fontSize + 3));
-	/** The shapes of a cell, with its corner at the origin. The classes of the group around them choose the signs. */
-	function cellShapes({ term, texts, isRound, isWrong }, grid) {
-		const { cell: { width, height }, fontSize } = grid;
-		const y = height / 2;
-		const radius = round$1(isRound ? Math.min(9, y) : Math.min(fontSize / 2.75, height / 4));
-		const margin = round$1(clamp$1((grid.column - width) / 2, 2, 3.5));
-		const outer = {
-			width: round$1(width + 2 * margin),
-			height: round$1(height + 2 * margin)
-		};
-		const divider = texts ? dividerAt(term, fontSize) : width;
-		const text = texts && fittedBy((one) => monospaceWidth(one, fontSize), texts, width - divider - TEXT_PADDING);
-		return b`<rect class="body" width=${width} height=${height} rx=${radius} />
-    ${term === void 0 ? A$1 : label(String(term), {
-			x: divider / 2,
-			y
-		}, texts ? fontSize : termSize(term, grid), "of-term")}
-    ${texts && divider > 0 ? b`<path class="term-divider" d="M${divider} ${round$1(.15 * height)}V${round$1(.85 * height)}" />` : A$1}
-    ${text ? label(text, {
-			x: (divider + width) / 2,
-			y
-		}, fontSize, "content") : A$1}
-    <rect class="focus" x=${-margin} y=${-margin} width=${outer.width} height=${outer.height} rx=${round$1(radius + margin)} />
-    ${isWrong ? b`<path class="violation-mark" d="M${-margin} ${-margin}h${outer.width}v${outer.height}h${-outer.width}zm-3 -3l6 6m0 -6l-6 6" />` : A$1}`;
-	}
-	/** The width of a mark, with the space after it. */
-	var MARK = 19;
-	/** A small cell with the signs of this class. */
-	var sample = (look) => b`<g class=${look}><rect class="body" x="-6.5" y="-5" width="13" height="10" rx="2" /></g>`;
-	/** Places the items in at most this many lines. If they need more, they get shorter texts, and the last ones are left out. */
-	function logLegend(items, width, lines) {
-		const flow = (way) => {
-			let [x, line] = [0, 0];
-			return items.map((item) => {
-				const text = item.texts.at(way) ?? "";
-				const length = MARK + textWidth(text, 11);
-				if (x > 0 && x + length > width) [x, line] = [0, line + 1];
-				const place = {
-					item,
-					text,
-					x,
-					end: x + length,
-					line
-				};
-				x += length + 8;
-				return place;
-			}).filter(({ end, line }) => line < lines && end <= width);
-		};
-		const [long, short] = [flow(0), flow(-1)];
-		const best = long[1]?.item === short[1]?.item ? long : short;
-		const kept = best.length < 2 ? [] : best;
-		return {
-			width: Math.max(0, ...kept.map(({ end }) => end)),
-			height: ((kept.at(-1)?.line ?? -1) + 1) * 17,
-			draw: (transform) => b`<g class="log-legend term-none" aria-hidden="true" transform=${transform}>${kept.map(({ item, text, x, line }) => item.isShown === false ? A$1 : b`<g transform=${translate({
-				x: x + 8,
-				y: (line + .5) * 17
-			})}>${item.mark}${label(text, {
-				x: 11,
-				y: 0
-			}, 11, "soft start")}</g>`)}</g>`
-		};
-	}
-	var legendItems = (layers, frame, ui) => layers.flatMap((layer) => layer.legend?.(frame, ui) ?? []);
-	/** The items in the language of a figure; none if it hides the legend. */
-	var styledLegend = (items, ui) => isHidden(ui, "legend") ? [] : items.map((item) => ({
-		...item,
-		texts: item.texts.map((text) => translated(ui, text))
-	}));
-	function logRow(s, y, head, name, view) {
-		const drawn = view.layers.map((layer) => layer.draw(s, view));
-		return b`<g class=${classes("log-row", s.up ? s.role : "crashed", serverColour(s))} role="group" aria-label=${name}
-    transform="translate(0 ${round$1(y)})">${view.ui.appearance ? b`<g data-name=${s.id}>${head}</g>` : head}${clipped(drawn, view.grid.row, view.grid)}</g>`;
-	}
-	var CROWN = b`<path class="crown" d="M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z" />`;
-	function noteOf(s, ui) {
-		if (!s.up) return translated(ui, downReason(s));
-		return s.twoPhase || isHidden(ui, "term-numbers") ? "" : labelOf(ui, "term #", s.term);
-	}
-	/** The name and term of a server. A leader has a crown in place of the badge. */
-	var serverHead = (s, grid, ui, badge) => rowHead(shownName(s, ui), grid, noteOf(s, ui), s.up && s.role === "leader" ? CROWN : badge);
-	/** The width of the row heads. A detailed one has room for a badge, and for the longest note. */
-	function headWidth({ servers }, isDetailed, ui) {
-		const names = Math.max(...servers.map((s) => nameEnd(shownName(s, ui), 11)));
-		const notes = ui.appearance ? servers.map((s) => textWidth(noteOf(s, ui)) + 6) : [];
-		return isDetailed ? Math.max(names + 16, 58, ...notes) : names + 2;
-	}
-	// www/diagrams/logs/entries.ts
-	var ENTRIES = {
-		draw(s, view) {
-			const { grid, ui } = view;
-			const shown = s.log.filter(({ index }) => isInView(index, grid));
-			const cells = grid.scrolls && ui.flights !== null && !isSelectedRow(s, ui) ? columns(grid).map((_, i) => shown[i]) : shown;
-			const keyOf = (cell, i) => ui.flights || !cell ? i : cell.index % (grid.count + 1);
-			return b`<path class="empty" d=${emptyPlaces(s, shown, grid)} />${snapshotBlock(s, view)}${c(cells, keyOf, (cell) => b`<g aria-hidden=${cell ? A$1 : true} transform=${translate(cell ? cellAt(cell.index, grid) : {
-				x: -999,
-				y: 0
-			})}>${cell ? entry$1(cell, s, view) : E$1}</g>`)}`;
-		},
-		legend: ({ protocol }) => [{
-			mark: sample("committed"),
-			texts: [protocol === "raft" ? "committed" : "on disk"]
-		}, {
-			mark: sample("open"),
-			texts: protocol === "raft" ? ["not known to be committed", "unconfirmed"] : ["not on disk"]
-		}]
-	};
-	var isSelectedRow = ({ id }, { selection }) => isSelected(selection, id) || selection?.type === "entry" && selection.server === id;
-	var STORAGE_NAMES = {
-		"on-disk": "on disk",
-		claimed: "relied on, but not on disk",
-		"in-cache": "only in the page cache",
-		"in-memory": "only in memory"
-	};
-	function storageOf(index, s) {
-		if (index <= s.syncedIndex) return "on-disk";
-		if (index <= (s.claimedIndex ?? 0)) return "claimed";
-		return index <= s.writtenIndex ? "in-cache" : "in-memory";
-	}
-	/** The text for which a column should have room. Of a configuration, that is the number of voters, and in a figure its members. */
-	function entryText(cell, ui) {
-		if (cell.record) return translated(ui, recordText(cell));
-		if (!cell.configuration) return cell.operation && ui.appearance ? operationText(ui, cell.operation) : translated(ui, cell.text);
-		const { voters, outgoing } = cell.configuration;
-		if (ui.appearance && voters.length <= 9) return membersText(cell.configuration, ui);
-		if (outgoing.length > 0) return labelOf(ui, "joint");
-		return labelOf(ui, voters.length === 1 ? "1 voter" : "# voters", voters.length);
-	}
-	/** `1,2,3→1,2,4` for a joint configuration, and `1,2,3+4` with a learner. A name of one letter replaces its number. */
-	function membersText({ voters, outgoing, learners }, ui) {
-		const list = (ids) => ids.map((id) => nameOf$1(ui, id).length === 1 ? nameOf$1(ui, id) : id.slice(1)).join();
-		return `${outgoing.length > 0 ? `${list(outgoing)}→` : ""}${list(voters)}${learners.length > 0 ? `+${list(learners)}` : ""}`;
-	}
-	function entryTexts(cell, ui) {
-		const text = entryText(cell, ui);
-		if (!cell.configuration) return [text];
-		if (ui.appearance) return [text, text.replaceAll(",", "")];
-		const { voters, outgoing } = cell.configuration;
-		return [
-			cell.text,
-			text,
-			...outgoing.length > 0 ? [] : [`${voters.length}×S`]
-		];
-	}
-	function entry$1(cell, s, view) {
-		const { grid, ui, dispatch } = view;
-		const hasOnlyTerms = view.hasOnlyTerms || ui.isOnStage && isInitialEntry(cell);
-		const { index, term, text } = cell;
-		const storage = storageOf(index, s);
-		const isCommitted = s.twoPhase ? storage === "on-disk" : index <= (s.committedAtStop ?? s.commitIndex);
-		const isApplied = index <= s.lastApplied || !s.up;
-		const isTabStop = isSelectedRow(s, ui);
-		const isChosen = isTabStop && ui.selection?.type === "entry" && ui.selection.index === index;
-		const isWrong = ui.highlight.entries.has(`${s.id} ${index}`);
-		const emphasis = emphasisOfEntry(s.id, cell, ui.spotlight);
-		const hasTerm = hasOnlyTerms || !s.twoPhase && !isHidden(ui, "term-numbers");
-		const state = [
-			storage,
-			isCommitted,
-			isApplied,
-			isTabStop,
-			isChosen,
-			isWrong,
-			emphasis,
-			hasTerm,
-			ui.appearance
-		];
-		return i$1([
-			s.id,
-			index,
-			term,
-			text,
-			grid.cell.width,
-			grid.cell.height,
-			hasOnlyTerms,
-			...state
-		], () => {
-			const isRound = cell.kind === "configuration";
-			const facts = [`${index}: ${isRound ? "voters " : ""}${text}`];
-			if (!s.twoPhase) facts.push(`term ${term}`, isCommitted ? "committed" : "not known to be committed");
-			if (!s.twoPhase && isCommitted && !isApplied) facts.push("not applied yet");
-			if (!ui.isRecorded) facts.push(STORAGE_NAMES[storage]);
-			const description = withNames(ui, facts.join(", "));
-			const select = dispatching(dispatch, {
-				type: "entrySelected",
-				server: s.id,
-				index
-			});
-			return b`<g class=${classes("entry", s.twoPhase ? serverColour(s) : termClass(term), isCommitted ? "committed" : "open", emphasis, isChosen && "selected")}
-        role="button" tabindex=${isTabStop ? 0 : -1} @click=${select} @keydown=${select}
-        aria-label=${`${nameOf$1(ui, s.id)} entry ${description}${isWrong ? ", involved in the violation" : ""}${spokenEmphasis(emphasis)}`}>
-      ${cellShapes({
-				term: hasTerm ? term : void 0,
-				texts: hasOnlyTerms ? void 0 : entryTexts(cell, ui),
-				isRound,
-				isWrong
-			}, grid)}
-      <title>${description}</title>
-    </g>`;
-		});
-	}
-	/** The places without an entry, as one path. */
-	function emptyPlaces({ snapshot }, cells, grid) {
-		const r = 4;
-		const [width, side] = [round$1(grid.cell.width - 8), round$1(grid.cell.height - 8)];
-		const corner = (x, y) => `a${r} ${r} 0 0 1 ${x} ${y}`;
-		const box = `h${width}${corner(r, r)}v${side}${corner(-4, r)}h${-width}${corner(-4, -4)}v${-side}${corner(r, -4)}z`;
-		return columns(grid).filter((index) => index > (snapshot?.lastIndex ?? 0) && !cells.some((cell) => cell.index === index)).map((index) => cellAt(index, grid)).map(({ x, y }) => `M${round$1(x + r)} ${y}${box}`).join("");
-	}
-	/** The width of the visible part of a snapshot. */
-	var snapshotWidth = ({ snapshot }, { from, count, column }) => round$1(Math.min(count, (snapshot?.lastIndex ?? 0) + 1 - from) * column - 4);
-	/** One wide cell in place of all entries that a snapshot covers. */
-	function snapshotBlock(s, { grid, ui, dispatch }) {
-		const width = snapshotWidth(s, grid);
-		if (s.snapshot === null || width < 4) return A$1;
-		const { lastIndex, lastTerm } = s.snapshot;
-		const isCramped = ui.isOnStage && grid.row - grid.cell.height < 7;
-		return b`<g class="snapshot ${termClass(lastTerm)}" transform=${translate(cellAt(grid.from, grid))} @click=${dispatching(dispatch, {
-			type: "serverSelected",
-			id: s.id
-		})}>
-    ${cellShapes({ texts: [
-			`${labelOf(ui, "snapshot")} ≤ ${lastIndex}`,
-			`≤ ${lastIndex}`,
-			""
-		] }, {
-			...grid,
-			cell: {
-				...grid.cell,
-				width
-			}
-		})}
-    ${isCramped ? A$1 : b`<path class="pile" d="M3 -3H${round$1(width - 3)}M6 -5.5H${round$1(width - 6)}" />`}
-    <title>This snapshot replaces all entries up to ${lastIndex}, the last one of term ${lastTerm}</title>
-  </g>`;
 	}
 	// www/diagrams/cluster/message-places.ts
 	/** How far from both ends a held message is drawn, as a share of its path. */
@@ -8613,7 +10913,7 @@ var pictures = (function(exports) {
 		const flying = withQueues(scene, atUs).flatMap(({ message, waiting }) => {
 			const path = pathOf(layout, message);
 			const isWaiting = waiting > 0;
-			const words = isWaiting ? labelOf(ui, "# waiting", waiting) : contentOf(message, frame, ui);
+			const words = isWaiting ? labelOf(ui, "# waiting", waiting) : contentOf$1(message, frame, ui);
 			return path ? {
 				message,
 				path,
@@ -8676,7 +10976,8 @@ var pictures = (function(exports) {
 	var WIDEST_CONTENT = 125;
 	var shortened = (text) => fitted([text], WIDEST_CONTENT, 11, true);
 	/** Small messages such as heartbeats have no words. */
-	function contentOf({ kind, success, text, entries, from, to, configuration, operation, value }, { servers, clients }, ui) {
+	function contentOf$1(message, { servers, clients }, ui) {
+		const { kind, success, text, entries, from, to, configuration, operation, value } = message;
 		switch (kind) {
 			case "RequestVote":
 			case "PreVote": return labelOf(ui, "vote?");
@@ -8684,9 +10985,9 @@ var pictures = (function(exports) {
 			case "PreVoteReply": return labelOf(ui, success ? "yes" : "no");
 			case "AppendEntries": {
 				if (configuration) return labelOf(ui, configuration.outgoing.length > 0 ? "joint" : "members");
-				const entry = servers.find(({ id }) => id === from)?.log.find((cell) => cell.text === text);
+				const entry = (servers.find(({ id }) => id === from)?.log)?.find(({ index, term }) => index === message.entryIndex && term === message.entryTerm);
 				if (entry && isInitialEntry(entry)) return labelOf(ui, "entry #", entry.index);
-				return shortened(entries > 1 ? labelOf(ui, "# entries", entries) : entry ? entryText(entry, ui) : translated(ui, text));
+				return shortened(entries > 1 ? labelOf(ui, "# entries", entries) : entry ? entryText$1(entry, ui) : translated(ui, text));
 			}
 			case "Request":
 			case "Query": return shortened(operation ? operationText(ui, operation) : text);
@@ -8920,7 +11221,7 @@ var pictures = (function(exports) {
 		const stepUs = ui.motion ? Math.ceil(settingValue(frame.settings, "election-timeout", s.id).minUs / TIMER_STEPS) : 1;
 		return b`${alikeOf(s).length === 1 && !isHidden(ui, "timers") && electionTimer && moving(ui, (atUs) => {
 			const shownUs = atUs - atUs % stepUs;
-			return i$1([props, shownUs], () => timerArc(electionTimer, layout.r, shownUs, dragged));
+			return i$2([props, shownUs], () => timerArc(electionTimer, layout.r, shownUs, dragged));
 		}, frame.atUs) || A$1}${s.role === "follower" ? A$1 : voteDots(props)}`;
 	};
 	var crown = ({ r, lines }) => b`<path class="crown" d="M-9 0L-10.5 -10L-4.5 -5.5L0 -12L4.5 -5.5L10.5 -10L9 0Z"
@@ -8941,7 +11242,7 @@ var pictures = (function(exports) {
     <polyline class=${classes("timer-grip", dragged !== null && "held")} points="${end} ${end}" />`;
 	};
 	/** With more voters than this, an arc shows the share of the votes. */
-	var MOST_DOTS$1 = 9;
+	var MOST_DOTS = 9;
 	/** One dot per voter. A candidate has them above its circle, a leader on the right of its crown. */
 	var voteDots = ({ server: s, layout }) => {
 		const [dotDistance, out, r] = layout.lines < 2 ? [
@@ -8957,7 +11258,7 @@ var pictures = (function(exports) {
 		const distance = layout.r + (isLeader ? 7 : out);
 		const { voters, outgoing } = s.configuration;
 		const all = [.../* @__PURE__ */ new Set([...outgoing, ...voters])].sort();
-		if (all.length > MOST_DOTS$1) {
+		if (all.length > MOST_DOTS) {
 			const given = all.filter((id) => s.votes.includes(id)).length;
 			return b`<circle class="votes" r=${distance - 4} /><path class="votes given" d=${arc(distance - 4, given / all.length)} />`;
 		}
@@ -8991,7 +11292,7 @@ var pictures = (function(exports) {
 	};
 	// www/diagrams/cluster/cluster.ts
 	/** Where the diagram has the servers and clients of this frame. */
-	var layoutOf = (whole, ui) => ui.appearance?.layOutCluster(summarizeBySide(whole, ui), ui.size.cluster, ui) ?? layOutCluster(zonesOf(summarizeBySide(whole, ui)), ui.size.cluster, ui.isEnlarged, (r) => noteCount(ui, r));
+	var layoutOf$1 = (whole, ui) => ui.appearance?.layOutCluster(summarizeBySide(whole, ui), ui.size.cluster, ui) ?? layOutCluster(zonesOf(summarizeBySide(whole, ui)), ui.size.cluster, ui.isEnlarged, (r) => noteCount(ui, r));
 	var clusterDiagram = (whole, wholeUi, dispatch) => {
 		const summary = summarizeBySide(whole, wholeUi);
 		const flights = wholeUi.flights && summarizeRows(wholeUi.flights, whole, summary);
@@ -9001,7 +11302,7 @@ var pictures = (function(exports) {
 		};
 		const visible = isHidden(ui, "heartbeats") ? withoutHeartbeats(summary) : summary;
 		const frame = isHidden(ui, "clients") ? withoutClients(visible) : visible;
-		const layout = layoutOf(whole, ui);
+		const layout = layoutOf$1(whole, ui);
 		const scene = {
 			whole,
 			frame,
@@ -9032,11 +11333,11 @@ var pictures = (function(exports) {
       @click=${{
 			handleEvent: listeners.click,
 			capture: true
-		}} .glides=${glide$1(ui.glides ? arrangementOf(zonesOf(whole)) : null, ui.gesture?.type === "line")} >
-    ${i$1(inputs, () => belowMessages(scene, lettering()))}
+		}} .glides=${glide(ui.glides ? arrangementOf(zonesOf(whole)) : null, ui.gesture?.type === "line")} >
+    ${i$2(inputs, () => belowMessages(scene, lettering()))}
     ${flights ? movingMessages(flights, layout, ui.atUs) : A$1}
-    ${i$1(inputs, () => moving(ui, (atUs) => drawTraffic(scene, trafficAt(atUs), atUs), frame.atUs))}
-    ${i$1(inputs, () => aboveMessages(scene))}
+    ${i$2(inputs, () => moving(ui, (atUs) => drawTraffic(scene, trafficAt(atUs), atUs), frame.atUs))}
+    ${i$2(inputs, () => aboveMessages(scene))}
   </svg>`;
 	};
 	/** Computes a value when it is first needed. */
@@ -9090,9 +11391,9 @@ var pictures = (function(exports) {
 	}
 	function drawTraffic(scene, { messages, texts }, atUs) {
 		const { frame, layout, ui, dispatch } = scene;
-		return b`${c(frame.lost.filter((m) => atUs - m.lostUs < 3e4 && !(ui.appearance && isCut(m, frame))), (m) => m.id, (m) => mapIfPresent(pathOf(layout, m), (path) => lostMessage(m, path, texts, scene, atUs)))}
+		return b`${c$1(frame.lost.filter((m) => atUs - m.lostUs < 3e4 && !(ui.appearance && isCut(m, frame))), (m) => m.id, (m) => mapIfPresent(pathOf(layout, m), (path) => lostMessage(m, path, texts, scene, atUs)))}
     ${violationMarks(frame, layout, ui, messages)}
-    ${c(ui.flights ? [] : messages, (placed) => placed.message.id, (placed) => message(placed, ui, dispatch))}`;
+    ${c$1(ui.flights ? [] : messages, (placed) => placed.message.id, (placed) => message(placed, ui, dispatch))}`;
 	}
 	function aboveMessages(scene) {
 		const { frame, layout, ui, dispatch } = scene;
@@ -9102,7 +11403,7 @@ var pictures = (function(exports) {
 	}
 	var mapIfPresent = (value, draw) => value === null ? void 0 : draw(value);
 	function pointerListeners(scene) {
-		const gestures = gestureListeners(scene);
+		const gestures = gestureListeners$1(scene);
 		return {
 			...gestures,
 			cancel: gestures.up,
@@ -9120,149 +11421,6 @@ var pictures = (function(exports) {
 				if (clickMessage(event, scene) || isDragEnd) event.stopPropagation();
 			}
 		};
-	}
-	// www/diagrams/logs/copies.ts
-	var DOT_PITCH$1 = 9;
-	/** More dots than those of two sets of five voters cannot be counted at a glance. */
-	var MOST_DOTS = 10;
-	/** The copies of a leader's last entry in the spotlight, or else of its newest entry while that is uncommitted. */
-	function confirmedCopies(frame, { spotlight }) {
-		const leaders = leadersOf(frame).sort((a, b) => b.term - a.term);
-		const marked = ({ id, log }) => log.findLast((cell) => spotlight?.entries?.(id, cell));
-		const uncommitted = ({ log, lastIndex, commitIndex }) => log.find(({ index }) => index === lastIndex && index > commitIndex);
-		for (const entryOf of [marked, uncommitted]) for (const leader of leaders) {
-			const entry = entryOf(leader);
-			if (entry?.term === leader.term) return countCopies(entry, leader, frame);
-		}
-		return null;
-	}
-	function countCopies(entry, leader, frame) {
-		if (leader.progress.length === 0) return null;
-		const off = rulesOffIn(frame);
-		const ids = leader.progress.filter((one) => one.matchIndex >= entry.index).map((one) => one.server);
-		if ((off.has("synced-own-copy") ? leader.lastIndex : leader.claimedIndex ?? leader.syncedIndex) >= entry.index) ids.push(leader.id);
-		const sets = majorities(leader.configuration, ids, off);
-		const wasCommittedByOtherVoters = entry.index <= leader.commitIndex && !isMajority(sets);
-		return ids.length === 0 || wasCommittedByOtherVoters ? null : {
-			leader: leader.id,
-			entry,
-			sets
-		};
-	}
-	/** The dots are centred above the entry's column. The text goes on the side that has more room. */
-	function copyDots({ leader, entry, sets }, grid, y, ui) {
-		const [current = [], old] = sets.map(({ counted, voters }) => [counted.length, voters.length]);
-		const text = old ? labelOf(ui, "# of # old, # of # new", ...old, ...current) : labelOf(ui, "# of # copies", ...current);
-		const width = textWidth(text, 11);
-		const right = columnAt(grid.from + grid.count, grid);
-		const dots = [];
-		let length = 0;
-		for (const { counted, voters } of [...sets].reverse()) {
-			for (let i = 0; i < voters.length; i += 1) dots.push(b`<circle class=${classes("copy", i < counted.length && "confirmed")} cx=${length + (i + 1) * DOT_PITCH$1} r="3" />`);
-			length += (voters.length + 1) * DOT_PITCH$1;
-		}
-		if (dots.length > MOST_DOTS || length + width > right) dots.length = length = 0;
-		const centred = clamp$1(columnAt(entry.index + .5, grid) - length / 2, 0, right - length);
-		const isTextAfter = centred <= right - centred - length;
-		const x = isTextAfter ? Math.min(centred, right - length - width) : Math.max(centred, width);
-		return b`<g class="copies ${termClass(entry.term)}" role="img" aria-label="Entry ${entry.index}, confirmed to ${nameOf$1(ui, leader)}: ${text}" transform=${translate({
-			x,
-			y
-		})}>
-    ${dots}${label(text, {
-			x: isTextAfter ? length : 0,
-			y: 0
-		}, 11, isTextAfter ? "soft start" : "soft end")}</g>`;
-	}
-	// www/diagrams/logs/details.ts
-	var underline = (storage, x, y, width) => `M${round$1(x + 2)} ${round$1(y)}${storage === "claimed" ? "q2 -3.5 4 0t4 0".repeat(Math.max(1, (width - 4) / 8)) : `h${round$1(width - 4)}`}`;
-	var storageItem = (storage, texts, isShown = true) => ({
-		mark: b`<path class=${storage} d=${underline(storage, -8.5, 1, 17)} />`,
-		texts,
-		isShown
-	});
-	/** The line under an entry is solid on disk, dotted in the page cache, and wavy if a lying disk claims it. In memory it has none. */
-	var STORAGE = {
-		draw(s, { grid }) {
-			const first = cellAt(grid.from, grid);
-			const y = first.y + grid.cell.height + clamp$1(first.y - 1, 3, 5);
-			const paths = {
-				"on-disk": "",
-				claimed: "",
-				"in-cache": ""
-			};
-			const snapshot = snapshotWidth(s, grid);
-			if (snapshot > 0) paths["on-disk"] = underline("on-disk", first.x, y, snapshot);
-			for (const { index } of s.log) {
-				const storage = storageOf(index, s);
-				if (storage !== "in-memory" && isInView(index, grid)) paths[storage] += underline(storage, cellAt(index, grid).x, y, grid.cell.width);
-			}
-			return Object.entries(paths).map(([storage, d]) => b`<path class=${storage} d=${d} />`);
-		},
-		legend({ protocol, servers }, { isOnStage }) {
-			const cached = storageItem("in-cache", ["not on disk yet", "not yet"], !isOnStage || servers.some((s) => s.writtenIndex > s.syncedIndex));
-			return protocol === "raft" ? [storageItem("on-disk", ["on disk"]), cached] : [cached];
-		}
-	};
-	var barItem = (look, text, isShown = true) => ({
-		mark: b`<path class=${look} d="M2 -5V5" />`,
-		texts: [text],
-		isShown
-	});
-	/** A bar behind the last committed entry, and a thin one behind the last applied entry if it is an earlier one. */
-	var COMMIT_INDEX = {
-		draw(s, { grid }) {
-			const bar = (index, look) => {
-				if (s.twoPhase || index === 0 || index + 1 < grid.from || index + 1 > grid.from + grid.count) return A$1;
-				return b`<path class=${look} d="M${columnAt(index + 1, grid)} ${round$1(cellAt(index, grid).y - 3)}v${round$1(grid.cell.height + 6)}" />`;
-			};
-			return [bar(s.commitIndex, "commit-bar"), s.lastApplied < s.commitIndex ? bar(s.lastApplied, "applied-bar") : A$1];
-		},
-		legend: ({ protocol }) => protocol === "raft" ? [barItem("commit-bar", "commit index")] : []
-	};
-	// www/diagrams/logs/progress.ts
-	var TRIANGLES$1 = {
-		next: "M-5.5 -4.5H5.5L0 4Z",
-		match: "M-5.5 4.5H5.5L0 -4Z"
-	};
-	/** `isShown` chooses the followers. Those in the spotlight also get a label. */
-	var progressLayer = (leader, isShown) => ({
-		draw({ id }, { grid, ui }) {
-			const progress = leader?.progress.find(({ server }) => server === id);
-			if (!leader || !progress || !isShown(id)) return A$1;
-			const { nextIndex, matchIndex } = progress;
-			const top = cellAt(1, grid).y - (grid.scrolls ? 1 : 2.5);
-			const mark = (index, look, y, description) => {
-				if (!isInView(index, grid)) return A$1;
-				const x = columnAt(index, grid) + grid.column / 2;
-				return b`<path class=${look} d=${TRIANGLES$1[look]} transform="${translate({
-					x,
-					y
-				})}${grid.cell.height > 20 ? "" : " scale(0.72)"}"><title>${withNames(ui, description)}</title></path>`;
-			};
-			return b`<g class="progress ${termClass(leader.term)}">
-      ${mark(nextIndex, "next", top, `Next index: ${leader.id} sends entry ${nextIndex} to ${id} next`)}
-      ${mark(matchIndex, "match", grid.row - top, `Match index: ${leader.id} knows that the log of ${id} matches its own up to entry ${matchIndex}`)}
-      ${ui.spotlight?.nextIndexOf?.includes(id) ? b`<g role="img" aria-label="The nextIndex of ${nameOf$1(ui, leader.id)} for ${nameOf$1(ui, id)} is ${nextIndex}">${nextIndexLabel(labelOf(ui, "nextIndex"), nextIndex, top, grid)}</g>` : A$1}
-    </g>`;
-		},
-		legend: () => [{
-			mark: b`<path class="next" d=${TRIANGLES$1.next} />`,
-			texts: ["nextIndex"]
-		}, {
-			mark: b`<path class="match" d=${TRIANGLES$1.match} />`,
-			texts: ["matchIndex"]
-		}]
-	});
-	/** The label stands above the triangle, as far as the edges allow. */
-	function nextIndexLabel(word, index, top, grid) {
-		const { left, count, column, fontSize } = grid;
-		const text = `${word} ${index}`;
-		const half = textWidth(text, fontSize, true) / 2;
-		return label(text, {
-			x: clamp$1(columnAt(index, grid) + column / 2, left + half, left + count * column - half),
-			y: top - 10.5
-		}, fontSize, "next-index");
 	}
 	// www/diagrams/logs/stage-columns.ts
 	/** Columns have room for this from the start, so that the first writes do not move them. */
@@ -9285,7 +11443,7 @@ var pictures = (function(exports) {
 		const last = Math.max(lastIndexOf(frame), ...subjects);
 		const fewest = demands.ui.appearance ? 2 : 0;
 		const span = subjects.length > 0 ? Math.min(12, Math.max(...subjects) - Math.min(...subjects) + 1) : 0;
-		const widths = cells.map((cell) => cellWidth(cell.record ? void 0 : cell.term, entryText(cell, demands.ui), 11));
+		const widths = cells.map((cell) => cellWidth(cell.record ? void 0 : cell.term, entryText$1(cell, demands.ui), 11));
 		const column = Math.max(cellWidth(1, USUAL_TEXT, 11), ...widths) + 4;
 		const roomy = arrange(frame, demands, column, Math.max(span, FEW_COLUMNS.count));
 		const usual = roomy.needed * FEW_COLUMNS.scale <= width ? roomy : arrange(frame, demands, column, Math.max(span, fewest));
@@ -9324,6 +11482,12 @@ var pictures = (function(exports) {
 		return hasLater(atEnd) ? between(atEnd.from === 1 ? names : names + counter, counter) : atEnd;
 	}
 	// www/diagrams/logs/stage-logs.ts
+	/** The logs that accompany a cluster. */
+	var BESIDE_CLUSTER = {
+		isPlain: true,
+		isGrouped: true,
+		hasCopies: true
+	};
 	var HEADER_HEIGHT = 16;
 	var LOWEST_ROW = 16;
 	/** The legend gets no room that the rows need to be this high. */
@@ -9338,7 +11502,7 @@ var pictures = (function(exports) {
 	var VALUE_LINE = 14;
 	function stageLogs(whole, ui, look, dispatch) {
 		const frame = summarizeBySide(whole, ui);
-		const rows = rowsOf$3(frame, ui, look);
+		const rows = rowsOf$2(frame, ui, look);
 		const { hasIndexes = false, layers = [] } = look;
 		const labelled = rows.filter(({ above }) => above > 0).map(({ server }) => server.id);
 		const hasProgress = hasIndexes || labelled.length > 0;
@@ -9371,7 +11535,7 @@ var pictures = (function(exports) {
 		const dots = copies && isInView(copies.entry.index, grid) && copyDots(copies, grid, 7 - plan.copiesHeight, ui);
 		const content = () => b`<g transform=${translate(plan)}>
       ${dots && plan.copiesHeight === 0 ? A$1 : indexHeader(grid, 7)}${dots || A$1}
-      ${look.hasValues ? label(labelOf(ui, "stores"), {
+      ${look.hasValues ? label$1(labelOf(ui, "stores"), {
 			x: right + VALUES_WIDTH / 2,
 			y: 7
 		}, 11, "log-index") : A$1}
@@ -9382,9 +11546,9 @@ var pictures = (function(exports) {
 		})) : A$1}
     </g>`;
 		return b`<svg class=${classes("picture logs", !isShown && "unnamed")} width=${given.width} height=${given.height} viewBox="0 0 ${round$1(width)} ${round$1(height)}"
-      role="group" aria-label="Logs" .glides=${glide$1(ui.glides ? arrangement : null)}>${isShown ? content() : A$1}</svg>`;
+      role="group" aria-label="Logs" .glides=${glide(ui.glides ? arrangement : null)}>${isShown ? content() : A$1}</svg>`;
 	}
-	function rowsOf$3(frame, ui, { isGrouped }) {
+	function rowsOf$2(frame, ui, { isGrouped }) {
 		const groups = isGrouped ? zonesOf(frame).map(({ servers }) => servers) : [frame.servers.map(({ id }) => id)];
 		const inOrder = (ui.appearance && frame.groups ? leftToRight(groups) : groups).filter(({ length }) => length > 0).flatMap((group, gaps) => group.map((id) => ({
 			id,
@@ -9407,7 +11571,7 @@ var pictures = (function(exports) {
 	}
 	var addedHeight = (rows) => rows.reduce((sum, { above, below }) => sum + above + below, 0);
 	/** The indexes that the spotlight is on, as far as the frame has their entries. */
-	function subjectsOf$1(rows, ui) {
+	function subjectsOf(rows, ui) {
 		const first = Math.min(...rows.map(({ server }) => server.snapshot ? Infinity : server.log[0]?.index ?? Infinity));
 		const indexes = rows.flatMap(({ server, nextIndex }) => [
 			...server.log.filter((cell) => emphasisOfEntry(server.id, cell, ui.spotlight) === "marked").map(({ index }) => index),
@@ -9424,7 +11588,7 @@ var pictures = (function(exports) {
 		const [added, valuesWidth] = [addedHeight(rows), hasValues ? VALUES_WIDTH : 0];
 		const triangles = hasIndexes ? TRIANGLES : 0;
 		const lowestRow = hasValues && frame.servers.some(({ state }) => state.length > 1) ? 28 : LOWEST_ROW + Math.max(0, triangles - 3);
-		const subjects = subjectsOf$1(rows, ui);
+		const subjects = subjectsOf(rows, ui);
 		const leastHeight = HEADER_HEIGHT + added + count * lowestRow;
 		const copiesHeight = look.hasCopies && given.height >= leastHeight + 14 ? 14 : 0;
 		const at = (scale) => {
@@ -9479,7 +11643,7 @@ var pictures = (function(exports) {
 	function stageRow(s, y, right, look, view) {
 		const { from, count, row, left } = view.grid;
 		const [before, after] = [Math.min(s.lastIndex, from - 1), s.lastIndex + 1 - from - count];
-		const counter = (side, n, x) => n > 0 ? label(`+${n}`, {
+		const counter = (side, n, x) => n > 0 ? label$1(`+${n}`, {
 			x,
 			y: row / 2
 		}, 11, `${side} soft end`) : A$1;
@@ -9492,7 +11656,7 @@ var pictures = (function(exports) {
 		const pairs = up ? state.map(({ key, value }) => `${key}=${value}`) : [];
 		const lines = pairs.length > 2 ? [...pairs.slice(0, 1), "…"] : pairs;
 		return lines.map((line, i) => {
-			return label(fittedBy((one) => monospaceWidth(one, 12), [line], 38), {
+			return label$1(fittedBy((one) => monospaceWidth(one, 12), [line], 38), {
 				x,
 				y: row / 2 + VALUE_LINE * (i + .5 - lines.length / 2)
 			}, 12, "value start");
@@ -9501,7 +11665,7 @@ var pictures = (function(exports) {
 	function termItem({ servers }, ui, { isPlain }) {
 		const shortTerms = servers.map(({ log }) => log.findLast(({ term }) => term < 10)?.term ?? 1);
 		return {
-			mark: label(String(Math.max(...shortTerms)), {
+			mark: label$1(String(Math.max(...shortTerms)), {
 				x: 0,
 				y: 0
 			}, 11, "term-sample soft strong"),
@@ -9530,4086 +11694,10 @@ var pictures = (function(exports) {
 			})}</g>`;
 		});
 	} };
-	// www/explain/claims.ts
-	/** The servers and clients that these claims are about. */
-	var subjectsOf = (claims) => [...new Set(claims.flatMap((claim) => [...claim.names, ...claim.type === "votedFor" ? [claim.candidate] : []]))];
-	var mentions = (...names) => ({
-		type: "mentions",
-		names
-	});
-	/** These servers have this role, and perhaps this term. */
-	var hasRole = (names, is, term) => [{
-		type: "role",
-		names,
-		is
-	}, ...term === void 0 ? [] : [{
-		type: "term",
-		names,
-		term
-	}]];
-	// www/explain/summary.ts
-	/** Names the leader, servers that wrongly act as leader, servers that do not run, and groups without a majority. */
-	function summary(frame) {
-		const { servers, protocol } = frame;
-		const idsOf = (condition) => servers.filter(condition).map(({ id }) => id);
-		const stopped = [
-			sentence(idsOf(({ up }) => !up), "is down", "are down"),
-			sentence(idsOf(({ up, paused }) => up && paused), "is paused", "are paused"),
-			sentence(idsOf((server) => waitsForDisk(server, frame)), "is waiting for its disk", "are waiting for their disks")
-		];
-		return (protocol === "raft" ? [
-			...leaders(frame),
-			...stopped,
-			...minorities(frame)
-		] : ["S1 is the coordinator.", ...stopped]).filter((one) => one !== "").join(" ");
-	}
-	var sentence = (ids, singular, plural) => ids.length === 0 ? "" : `${list(ids)} ${ids.length === 1 ? singular : plural}.`;
-	/** While one of these rules is off, a leader may commit entries although a majority is in a higher term. */
-	var COMMIT_RULES = ["commit-majority", "removed-does-not-count"];
-	function leaders(frame) {
-		const acting = leadersOf(frame);
-		const off = rulesOffIn(frame);
-		const isPowerless = (server) => isDeposed(server, frame) && !COMMIT_RULES.some((rule) => off.has(rule));
-		const powerless = acting.filter(isPowerless).map(({ id }) => id);
-		const others = acting.filter(({ id }) => !powerless.includes(id));
-		const term = leaderOf({
-			...frame,
-			servers: others
-		})?.term;
-		const current = others.filter((server) => server.term === term).map(({ id }) => id);
-		return [
-			term === void 0 ? noLeader$1(frame) : leading(current, term),
-			...others.filter((server) => server.term !== term).map(({ id, term }) => `${id} also acts as leader, in term ${term}.`),
-			sentence(powerless, "believes it is the leader, but cannot commit new entries", "believe they are the leader, but cannot commit new entries")
-		];
-	}
-	var leading = (ids, term) => ids.length === 1 ? `${ids[0]} is the leader in term ${term}.` : `${list(ids)} are all leaders in term ${term}.`;
-	function noLeader$1({ servers }) {
-		const [newest] = servers.filter(({ up, role }) => up && role === "candidate").sort((a, b) => b.term - a.term);
-		return `There is no leader${newest ? `: ${newest.id} is requesting votes in term ${newest.term}` : ""}.`;
-	}
-	/** A sentence for each group of servers that can reach each other and have no majority. */
-	function minorities(frame) {
-		const grouped = frame.groups?.flat() ?? [];
-		return (frame.groups ?? [grouped]).map((group) => {
-			const members = frame.servers.filter(({ id, up }) => up && (group.includes(id) || !grouped.includes(id)));
-			return members.some((server) => isDeposed(server, frame)) ? "" : minority(frame, members.map(({ id }) => id), rulesOffIn(frame));
-		});
-	}
-	function minority(frame, ids, off) {
-		const decisions = [["election-majority", "win a new election"], ["commit-majority", "commit new entries"]];
-		if (ids.length === 0 || decisions.some(([decision]) => canDecide(frame, ids, decision, ALL_ON))) return "";
-		const possible = decisions.filter(([decision]) => canDecide(frame, ids, decision, off)).map(([, words]) => words);
-		return possible.length === 0 ? sentence(ids, "has no majority, so it cannot win a new election or commit new entries", "have no majority, so they cannot win a new election or commit new entries") : sentence(ids, `has no majority, but can ${possible.join(" and ")}, because that rule is off`, `have no majority, but can ${possible.join(" and ")}, because that rule is off`);
-	}
-	// www/explain/timing.ts
-	function badTiming(settings) {
-		if (exceptions(settings, "election-timeout").length > 0) return null;
-		const timeout = settingValue(settings, "election-timeout");
-		const latency = settingValue(settings, "latency");
-		const heartbeatUs = settingValue(settings, "heartbeat");
-		if (timeout.maxUs < heartbeatUs) return {
-			doLeadersLast: false,
-			cause: `The timeout is shorter than the ${duration(heartbeatUs)} between heartbeats.`
-		};
-		if (timeout.maxUs < 2 * latency.minUs) return {
-			doLeadersLast: true,
-			cause: "The timeout expires before a vote can come back."
-		};
-		if (timeout.maxUs - timeout.minUs < latency.minUs) return {
-			doLeadersLast: true,
-			cause: "The timeouts are so similar that the votes split."
-		};
-		return null;
-	}
-	// www/explain/outcome.ts
-	var idsOf = (all) => all.map(({ id }) => id);
-	/** While the cluster is not settled, this leaves out what would come and go with each write. */
-	function outcome$1(frame, isSettled = true) {
-		const { protocol, servers, clients, cuts } = frame;
-		if (protocol !== "raft" || cuts.length > 0 || servers.some(({ up, paused }) => up && paused)) return {
-			text: summary(frame),
-			aside: null,
-			claims: []
-		};
-		const { claims = [], ...words } = stuckWrite(frame) ?? noMajority(frame) ?? noLeader(frame) ?? led(frame, isSettled);
-		return {
-			aside: null,
-			...words,
-			claims: [...claims, mentions(...idsOf([...servers, ...clients]))]
-		};
-	}
-	/** The leader that can commit. */
-	var ableLeader = (frame) => leaderOf({
-		...frame,
-		servers: frame.servers.filter(({ id }) => hasMajority(frame, id))
-	});
-	var areDown = ({ servers }) => ({
-		type: "process",
-		names: idsOf(servers.filter(({ up }) => !up)),
-		is: "down"
-	});
-	/** A leader has a client's write, and too few servers for it. */
-	function stuckWrite(frame) {
-		if (badTiming(frame.settings)?.doLeadersLast === false) return null;
-		for (const server of leadersOf(frame)) {
-			const { id, log, commitIndex, configuration } = server;
-			const entry = log.findLast(({ index, kind }) => index > commitIndex && kind === "command");
-			if (!entry || hasMajority(frame, id)) continue;
-			const reached = shareOf(majorities(configuration, reachedBy(frame, server.id)));
-			const able = ableLeader(frame);
-			const other = able && able.term > server.term ? able.id : void 0;
-			return {
-				text: `${id} reaches only ${reached} servers, so it cannot commit ${entry.text}.`,
-				aside: other ? `${other} leads the majority.` : null,
-				claims: [...hasRole(other ? [id, other] : [id], "leader"), {
-					type: "entry",
-					names: [id],
-					index: entry.index,
-					is: "open"
-				}]
-			};
-		}
-		return null;
-	}
-	/** Too few servers run, or too few on each side of a split. */
-	function noMajority(frame) {
-		const { servers } = frame;
-		const running = idsOf(servers.filter(({ up }) => up));
-		const canElect = (one) => one.up && reachOf(frame.reach, one.id).canElect;
-		if (ableLeader(frame) || servers.some(canElect)) return null;
-		if (running.length === 0) return {
-			text: "No server is running.",
-			claims: [areDown(frame)]
-		};
-		const share = shareOf(majorities(decisiveConfiguration(frame, running), running));
-		const leaders = idsOf(leadersOf(frame));
-		const unreached = frame.groups ? "No side of the split has a majority of running servers." : "No server reaches a majority.";
-		return {
-			text: canDecide(frame, running, "election-majority") ? unreached : `Only ${share} servers ${verb(running, "is", "are")} up: not a majority.`,
-			aside: leaders.length > 0 ? `${list(leaders)} still ${verb(leaders, "acts", "act")} as leader, but can commit nothing.` : "Nobody can be elected, and nothing can be committed.",
-			claims: [areDown(frame), ...hasRole(leaders, "leader")]
-		};
-	}
-	/** A majority could elect a leader, but has none, or none that lasts. */
-	function noLeader(frame) {
-		const timing = frame.servers.length > 1 ? badTiming(frame.settings) : null;
-		const leader = ableLeader(frame);
-		const isBusy = leader?.log.some(({ kind, term }) => kind === "command" && term === leader.term);
-		if (timing?.doLeadersLast === false && !isBusy) return {
-			text: "Leadership is unstable.",
-			aside: timing.cause
-		};
-		if (leader) return null;
-		return {
-			text: `${frame.groups === null ? "There is" : "The majority has"} no leader yet.`,
-			aside: timing?.cause ?? "A server whose timer runs out starts an election."
-		};
-	}
-	function led(frame, isSettled) {
-		const { servers } = frame;
-		const leader = ableLeader(frame);
-		const text = `${leader.id} is the leader in term ${leader.term}.`;
-		const leads = hasRole([leader.id], "leader", leader.term);
-		const old = idsOf(leadersOf(frame).filter((one) => one !== leader));
-		if (old.length > 0) return {
-			text,
-			aside: `${list(old)} still ${verb(old, "thinks it is leader", "think they are leaders")}.`,
-			claims: [...leads, ...hasRole(old, "leader")]
-		};
-		if (isSettled && servers.length > 1 && haveSameLog(servers)) return {
-			text,
-			aside: `All ${inWords(servers.length)} servers have the same log.`,
-			claims: [...leads, {
-				type: "sameLogs",
-				names: idsOf(servers)
-			}]
-		};
-		const reached = reachedBy(frame, leader.id);
-		const sets = majorities(leader.configuration, reached);
-		const isAll = sets.every(({ counted, voters }) => counted.length === voters.length);
-		const aside = `${capitalized(shareOf(sets))} servers are still a majority.`;
-		return {
-			text,
-			aside: !isAll && isMajority(sets) ? aside : null,
-			claims: [...leads, areDown(frame)]
-		};
-	}
-	/** Whether all servers run and their logs are equal as far as the frame has them, which includes their ends. */
-	function haveSameLog(servers) {
-		const cells = ({ log }) => log.map(({ index, term, text }) => [
-			index,
-			term,
-			text
-		]).join();
-		const hasEnd = ({ up, log, lastIndex }) => up && log.at(-1)?.index === lastIndex;
-		return servers.every(hasEnd) && new Set(servers.map(cells)).size === 1;
-	}
-	// www/state/spotlight.ts
-	function spotlightOf({ claims = [], unnamed = [], about }) {
-		const all = (type) => claims.filter((claim) => claim.type === type);
-		const removed = all("removed").flatMap(({ names, entries }) => names.flatMap((server) => entries.map((entry) => ({
-			...entry,
-			server
-		}))));
-		const places = [...all("entry"), ...[...removed, ...about?.entries ?? []].map(({ server, index }) => ({
-			names: [server],
-			index
-		}))];
-		const [value] = all("value");
-		return {
-			names: about ? [...about.names, ...about.links.flatMap(({ from, to }) => [from, to])] : subjectsOf(claims),
-			...about && { links: about.links },
-			unnamed,
-			removed,
-			votesOf: all("votes").flatMap(({ names }) => names),
-			nextIndexOf: all("nextIndex").flatMap(({ names }) => names),
-			hasLeases: all("lease").length > 0,
-			...value && { key: value.key },
-			...places.length > 0 && { entries: (server, { index }) => places.some((one) => one.index === index && one.names.includes(server)) }
-		};
-	}
-	// www/explain/opening.ts
-	var ALL = [
-		"S1",
-		"S2",
-		"S3",
-		"S4",
-		"S5"
-	];
-	var [CRASHED, REST] = [["S3", "S5"], [
-		"S1",
-		"S2",
-		"S4"
-	]];
-	var LEADER = ["S3"];
-	var FOLLOWERS = [
-		"S1",
-		"S2",
-		"S4",
-		"S5"
-	];
-	var entry = (index, names, is) => ({
-		type: "entry",
-		names,
-		index,
-		is
-	});
-	var VALUES = {
-		type: "value",
-		names: ALL,
-		key: "x"
-	};
-	var TWO_DOWN = {
-		type: "process",
-		names: CRASHED,
-		is: "down"
-	};
-	var TWO_MAY_CRASH = [
-		{
-			atUs: 0,
-			text: "Five servers start and store their first value.",
-			claims: [VALUES]
-		},
-		{
-			atUs: 201500,
-			text: "Five servers keep the same data.",
-			aside: "One changes first, and the rest follow.",
-			claims: [VALUES]
-		},
-		{
-			atUs: 25e4,
-			text: "Two crash, and nothing is lost.",
-			claims: [VALUES, TWO_DOWN]
-		},
-		{
-			atUs: 301e3,
-			text: "The other three keep working and store a new value.",
-			claims: [VALUES, TWO_DOWN]
-		},
-		{
-			atUs: 345e3,
-			text: "That is Raft. Now see how it works.",
-			claims: [VALUES, TWO_DOWN]
-		},
-		{
-			atUs: 36e4,
-			names: ["logs"],
-			text: "Each server keeps a log of changes.",
-			aside: "A no-op changes nothing.",
-			claims: [VALUES]
-		},
-		{
-			atUs: 385e3,
-			names: ["clients"],
-			text: "A client asks the leader to store x=4.",
-			claims: [
-				VALUES,
-				{
-					type: "sends",
-					names: ["C1"]
-				},
-				...hasRole(["S1"], "leader")
-			]
-		},
-		{
-			atUs: 397665,
-			text: "S1 sends x=4 to the others.",
-			aside: "One copy is not safe yet.",
-			claims: [
-				VALUES,
-				entry(5, ["S1"], "open"),
-				{
-					type: "lacks",
-					names: ALL.slice(1),
-					index: 5
-				},
-				{
-					type: "sends",
-					names: ["S1"]
-				}
-			]
-		},
-		{
-			atUs: 407667,
-			text: "They add it to their logs and reply.",
-			claims: [VALUES, entry(5, ["S1", "S2"], "open")]
-		},
-		{
-			atUs: 419556,
-			text: "S2 has confirmed it. S1 needs three copies.",
-			claims: [VALUES, entry(5, REST, "open")]
-		},
-		{
-			atUs: 426351,
-			names: ["commits"],
-			text: "Three of five are a majority, so x=4 is committed.",
-			claims: [
-				VALUES,
-				entry(5, ["S1"], "committed"),
-				entry(5, REST, "present"),
-				mentions("C1")
-			]
-		},
-		{
-			atUs: 46e4,
-			text: "S3 and S5 restart and get what they missed.",
-			claims: [{
-				...VALUES,
-				names: REST
-			}, {
-				type: "process",
-				names: CRASHED,
-				is: "up"
-			}]
-		},
-		{
-			atUs: 56e4,
-			names: ["timers", "heartbeats"],
-			text: "Each ring is a timer, which the leader’s heartbeats reset.",
-			claims: [VALUES, ...hasRole(["S1"], "leader")]
-		},
-		{
-			atUs: 65e4,
-			text: "The leader crashes, so the timers run down.",
-			claims: [VALUES, {
-				type: "process",
-				names: ["S1"],
-				is: "down"
-			}]
-		},
-		{
-			atUs: 800868,
-			names: ["terms"],
-			text: "S3 times out first and asks for votes.",
-			aside: "It is a candidate for term 2.",
-			claims: [...hasRole(LEADER, "candidate", 2), mentions(...ALL)]
-		},
-		{
-			atUs: 827604,
-			text: "S3 wins with three votes.",
-			aside: "A term has at most one leader.",
-			claims: [
-				...hasRole(LEADER, "leader", 2),
-				{
-					type: "votes",
-					names: LEADER,
-					count: 3
-				},
-				mentions(...ALL)
-			]
-		},
-		{
-			atUs: 92e4,
-			text: "S1 restarts as a follower.",
-			claims: [...hasRole(["S1"], "follower"), mentions(...ALL)]
-		},
-		{
-			atUs: 966e3,
-			text: "All five logs agree. Now it is your turn.",
-			claims: [{
-				type: "sameLogs",
-				names: ALL
-			}, mentions("C1")]
-		}
-	];
-	var FIVE_SERVERS = [
-		{
-			atUs: 0,
-			text: "Five servers keep the same data, so that two may crash and nothing is lost.",
-			aside: "Raft is how they agree on each change."
-		},
-		{
-			atUs: 1e3,
-			names: ["clients"],
-			text: "C1 is a client. It will ask for a change.",
-			claims: [mentions("C1")]
-		},
-		{
-			atUs: 2e3,
-			names: ["logs"],
-			text: "Each server keeps a log: the list of all changes, in order."
-		},
-		{
-			atUs: 3e3,
-			names: ["timers"],
-			text: "One server must lead and decide that order.",
-			aside: "Each ring is a timer, set at random."
-		},
-		{
-			atUs: 206283,
-			text: "S3’s timer ran out first. It is now a candidate and asks for votes.",
-			claims: hasRole(LEADER, "candidate")
-		},
-		{
-			atUs: 226e3,
-			names: ["terms"],
-			text: "An election begins a term: a numbered period with at most one leader.",
-			aside: "Each server votes once per term.",
-			claims: [{
-				type: "term",
-				names: ALL,
-				term: 1
-			}, {
-				type: "votedFor",
-				names: FOLLOWERS,
-				candidate: "S3"
-			}]
-		},
-		{
-			atUs: 236165,
-			text: "S3 has a majority of the votes, so it leads term 1.",
-			aside: "Its first log entry, no-op, changes nothing.",
-			claims: [
-				...hasRole(LEADER, "leader", 1),
-				{
-					type: "votes",
-					names: LEADER,
-					count: 3
-				},
-				{
-					type: "entry",
-					names: LEADER,
-					index: 1,
-					is: "present"
-				},
-				mentions(...FOLLOWERS)
-			]
-		},
-		{
-			atUs: 341e3,
-			text: "The leader sends heartbeats, which reset the timers.",
-			claims: [...hasRole(LEADER, "leader"), mentions(...FOLLOWERS)]
-		},
-		{
-			atUs: 604e3,
-			text: "C1 asks the leader to store x=10.",
-			claims: [{
-				type: "client",
-				names: ["C1"],
-				is: "waiting"
-			}, ...hasRole(LEADER, "leader")]
-		},
-		{
-			atUs: 610534,
-			text: "S3 adds x=10 to its log and sends it out.",
-			aside: "One copy is not safe yet.",
-			claims: [entry(2, LEADER, "open"), {
-				type: "lacks",
-				names: FOLLOWERS,
-				index: 2
-			}]
-		},
-		{
-			atUs: 622774,
-			text: "The others add it too and reply.",
-			claims: [entry(2, LEADER, "open"), mentions(...FOLLOWERS)]
-		},
-		{
-			atUs: 636709,
-			names: ["commits"],
-			text: "A majority has x=10, so it is committed: safe for good.",
-			aside: "If two servers crash, a third still has it.",
-			claims: [entry(2, LEADER, "committed"), entry(2, FOLLOWERS, "present")]
-		},
-		{
-			atUs: 705e3,
-			text: "All five logs agree. Now crash the leader.",
-			claims: [
-				{
-					type: "sameLogs",
-					names: ALL
-				},
-				entry(2, ALL, "committed"),
-				{
-					type: "client",
-					names: ["C1"],
-					is: "ok"
-				}
-			]
-		}
-	];
-	var STORIES = /* @__PURE__ */ new Map([["two-may-crash", TWO_MAY_CRASH], ["five-servers", FIVE_SERVERS]]);
-	/** The steps of a built-in scenario that ends at this time, if they are written by hand. */
-	var openingSteps = (scenario, endUs) => STORIES.get(scenario)?.map(({ atUs, text, aside = null, claims = [] }, i, moments) => {
-		return {
-			seq: i,
-			atUs,
-			untilUs: moments[i + 1]?.atUs ?? endUs,
-			kind: "opening",
-			text,
-			aside,
-			claims,
-			unnamed: moments.slice(i + 1).flatMap(({ names }) => names ?? [])
-		};
-	});
-	// www/engine/trace-reader.ts
-	/** The number of events that are cached. The oldest chunks are dropped first. */
-	var MOST_CACHED$1 = 32768;
-	/** How many events the search for a message's fate reads, from the event that sent it. */
-	var FATE_SEARCH_LIMIT = 8e3;
-	/** How many events a search reads per requested event. Without a limit, a long stretch without matching events would block the page. */
-	var SEARCH_LIMIT = 100;
-	var VOTE_NOTES = [
-		"VoteGranted",
-		"VoteRefused",
-		"VoteCounted"
-	];
-	/** Reads the trace of one branch. History never changes, so a full chunk stays valid. */
-	var TraceReader = class {
-		#source;
-		#chunkSize;
-		#chunks = /* @__PURE__ */ new Map();
-		/** The scenario when so many events were known. Each command of the reader adds events. */
-		#known = {
-			events: -1,
-			scenario: NO_SCENARIO
-		};
-		/** Larger chunks are faster for a reader that needs every event. */
-		constructor(source, chunkSize = 16) {
-			this.#source = source;
-			this.#chunkSize = chunkSize;
-		}
-		event(seq) {
-			if (seq < 0) return null;
-			return this.#chunk(Math.floor(seq / this.#chunkSize))[seq % this.#chunkSize] ?? null;
-		}
-		operation(op) {
-			return this.#source.operation(op);
-		}
-		scenario() {
-			const events = this.#source.eventCount();
-			if (events !== this.#known.events) this.#known = {
-				events,
-				scenario: this.#source.scenario()
-			};
-			return this.#known.scenario;
-		}
-		/** The event by which a message arrived or was lost; `null` if it is not known. `seq` is the event that sent the message. */
-		fateOf(message, seq) {
-			for (let at = seq + 1; at < seq + FATE_SEARCH_LIMIT; at++) {
-				const event = this.event(at);
-				if (event === null) return null;
-				const { type } = event.event;
-				if ((type === "Delivered" || type === "Lost") && event.event.message === message) return event;
-			}
-			return null;
-		}
-		/** At most `count` events of a level from `first` up to `seq`, without `seq`, in order. A larger `count` also searches further back. */
-		before(seq, level, count, first = 0) {
-			const found = [];
-			const isLarge = () => isLargeCluster(this.event(0));
-			const last = Math.min(seq, this.#source.eventCount()) - 1;
-			for (let at = last; at >= first && at > last - count * SEARCH_LIMIT && found.length < count; at--) {
-				const event = this.event(at);
-				if (event && isShownAt(event.event, level, isLarge)) found.push(event);
-			}
-			return found.reverse();
-		}
-		/** At most `count` known events of a level, from `seq` on. */
-		from(seq, level, count) {
-			const found = [];
-			const isLarge = () => isLargeCluster(this.event(0));
-			const end = Math.min(this.#source.eventCount(), seq + count * SEARCH_LIMIT);
-			for (let at = seq; at < end && found.length < count; at++) {
-				const event = this.event(at);
-				if (event && isShownAt(event.event, level, isLarge)) found.push(event);
-			}
-			return found;
-		}
-		#chunk(number) {
-			const cached = this.#chunks.get(number);
-			if (cached?.length === this.#chunkSize) return cached;
-			if (cached && cached.length >= this.#source.eventCount() - number * this.#chunkSize) return cached;
-			const chunk = this.#source.events(number * this.#chunkSize, this.#chunkSize);
-			this.#chunks.delete(number);
-			this.#chunks.set(number, chunk);
-			const oldest = this.#chunks.keys().next();
-			if (this.#chunks.size * this.#chunkSize > MOST_CACHED$1 && !oldest.done) this.#chunks.delete(oldest.value);
-			return chunk;
-		}
-	};
-	/** Whether a run that begins with this event has so many servers that its story leaves out what each follower does. */
-	var isLargeCluster = (first) => first?.event.type === "Began" && first.event.servers > 9;
-	/** Whether the event list shows an event at a level. `isLarge` tells whether the run is that of a large cluster. */
-	function isShownAt(event, level, isLarge = () => false) {
-		const rank = {
-			story: 0,
-			messages: 1,
-			everything: 2
-		};
-		return rank[isRoutine(event) && isLarge() ? "messages" : levelOf(event)] <= rank[level];
-	}
-	/** Whether nearly every server has such an event, for each entry or each election. */
-	var isRoutine = (event) => event.type === "Committed" || event.type === "Noted" && (VOTE_NOTES.includes(event.note.type) || event.note.type === "Became" && event.note.role === "follower");
-	/** The first level that shows an event. */
-	function levelOf(event) {
-		switch (event.type) {
-			case "TimerFired": return event.timer === "election" ? "story" : "everything";
-			case "ReminderSet":
-			case "ReminderFired":
-			case "TimerSet":
-			case "TimerStopped":
-			case "Written":
-			case "Kept":
-			case "Synced":
-			case "Applied": return "everything";
-			case "Sent":
-			case "Duplicated":
-			case "Delivered":
-			case "Lost":
-			case "Queued": return "messages";
-			case "Said": return event.text === "" ? "everything" : "story";
-			case "Noted": return levelOfNote(event.note);
-			default: return "story";
-		}
-	}
-	function levelOfNote(note) {
-		switch (note.type) {
-			case "Progress":
-			case "Ignored": return "everything";
-			case "LeaderKnown": return "messages";
-			default: return "story";
-		}
-	}
-	// www/explain/refusals.ts
-	/** Whether the last terms decided between two logs, and not their lengths. An empty log has no last term. */
-	var hasLaterTerm = ({ ourTerm, theirTerm, ourIndex, theirIndex }, off) => off.has("term-before-index") ? ourIndex === theirIndex : ourTerm !== theirTerm && theirIndex > 0;
-	var brief = (kind, ofOne, ofSeveral = ofOne) => ({
-		kind,
-		ofOne,
-		ofSeveral
-	});
-	/** Why servers in this term refuse to vote for a candidate; `null` if that is not worth a step of a story. */
-	function briefRefusal(because, off, candidate, term) {
-		switch (because.type) {
-			case "AlreadyVoted": return brief("voted", `It has already voted in term ${term}.`, `They have already voted in term ${term}.`);
-			case "LogBehind": return hasLaterTerm(because, off) ? brief("laterTerm", "Its own log ends in a later term.", "Their logs end in a later term.") : brief("longer", `${candidate}’s log lacks entries that it has.`, `${candidate}’s log lacks entries that they have.`);
-			case "HearsLeader": return because.leader === null ? brief("mayHear", "There may still be a leader.") : brief("hears", "It believes the leader is alive.", "They believe the leader is alive.");
-			case "StaleTerm":
-			case "NoVote":
-			case "LogTooShort":
-			case "TermMismatch": return null;
-		}
-	}
-	/** One sentence that is true of all these refusals; `null` if their reasons have nothing in common. */
-	function sharedRefusal(reasons) {
-		const [first] = reasons;
-		if (first && reasons.every(({ kind }) => kind === first.kind)) return reasons.length === 1 ? first.ofOne : first.ofSeveral;
-		return reasons.every(({ kind }) => kind === "laterTerm" || kind === "longer") ? "Their logs are more up to date." : null;
-	}
-	/** Why a server refuses a leader's message, as a clause. */
-	function appendRefusal(because) {
-		switch (because.type) {
-			case "StaleTerm": return `it is from term ${because.theirs}`;
-			case "LogTooShort": return `it lacks entry ${because.prevLogIndex}`;
-			case "TermMismatch": return `its entry ${because.prevLogIndex} is different`;
-		}
-	}
-	// www/explain/steps/elections.ts
-	/** How many failed elections in a row are told. */
-	var MOST_FAILURES = 2;
-	var TOO_SHORT = "The timeout is shorter than the heartbeat";
-	var Elections = class {
-		#story;
-		#election = null;
-		/** How many elections have failed in a row since the latest change from outside. */
-		#failures = 0;
-		/** How many such changes there had been when the last election began. */
-		#changes = -1;
-		/** When the only leader stopped, if nobody has led since. */
-		#stoppedUs = null;
-		/** The latest reason of each voter to refuse each candidate. */
-		#refusals = /* @__PURE__ */ new Map();
-		constructor(story) {
-			this.#story = story;
-		}
-		/** Whether the story has said that elections go on and on. */
-		get #isOldNews() {
-			return this.#story.isRestless || this.#failures >= MOST_FAILURES && this.#changes === this.#story.changes;
-		}
-		/** Whether the requests for votes and the votes of this candidate are steps of their own. */
-		#isInDetail(candidate, traceEvent) {
-			return !this.#story.hadLeader && !this.#isOldNews && !this.#isHopeless(candidate, traceEvent);
-		}
-		/** Whether a server reaches too few others to win an election. */
-		#isHopeless(id, traceEvent) {
-			const { cluster, lookup } = this.#story;
-			const { name, isUp } = cluster.server(id);
-			return isUp && !cluster.sideOf(name).canElect && rulesOffAt(traceEvent, lookup).size === 0;
-		}
-		read(traceEvent) {
-			const { event } = traceEvent;
-			if (event.type === "Sent" && event.packet.type === "Raft") {
-				const { from, to, term, body } = event.packet.message;
-				if (!isAboutVotes(body) || this.#isOldNews || this.#isHopeless(from, traceEvent)) return;
-				this.#story.watch(traceEvent.atUs, event);
-				if (body.type === "RequestVote") this.#requested(traceEvent, from);
-				if (body.type === "RequestVoteReply" && body.granted) this.#granted(traceEvent, from, to, term);
-			} else if (event.type === "TimerFired" && event.timer === "heartbeat") this.#heartbeats(traceEvent, serverName(event.server));
-			else if (event.type === "Crashed" || event.type === "PoweredOff") {
-				const { cluster } = this.#story;
-				if (!cluster.servers.some(({ isUp, role }) => isUp && role === "leader") && cluster.previous?.role === "leader") this.#stoppedUs ??= traceEvent.atUs;
-			} else if (event.type === "Noted" && !this.#story.isRestless) this.#note(traceEvent, event);
-		}
-		#heartbeats(traceEvent, leader) {
-			if (this.#story.isRestless) return;
-			const say = () => ({
-				text: `${leader} sends heartbeats, so that no other server starts an election.`,
-				claims: hasRole([leader], "leader")
-			});
-			this.#story.tell(traceEvent, "heartbeats", [leader], say, { once: "heartbeats" });
-		}
-		#note(traceEvent, { server: id, note }) {
-			const server = this.#story.cluster.server(id);
-			const { name, term } = server;
-			const isNews = () => !this.#isOldNews && !this.#isHopeless(id, traceEvent);
-			const stepsDown = (text, ...claims) => this.#story.tell(traceEvent, "steppedDown", [name], () => ({
-				text,
-				claims
-			}), { once: `${name} ${traceEvent.atUs}` });
-			if (note.type === "VoteRefused" && isNews()) this.#refused(traceEvent, server, note);
-			if (note.type === "Ignored" && note.because === "staleTerm" && isNews()) this.#ignored(traceEvent, server);
-			if (note.type === "QuorumLost") stepsDown(`${name} gets no replies from a majority, so it steps down.`, ...hasRole([name], "follower"));
-			if (note.type !== "Became") return;
-			if (note.role === "leader") this.#won(traceEvent, server);
-			else if (note.role === "follower") {
-				if (this.#story.cluster.previous?.role === "leader") stepsDown(`${name} learns of term ${term} and steps down.`, ...hasRole([name], "follower", term));
-			} else if (this.#isHopeless(id, traceEvent)) this.#cannotWin(traceEvent, server);
-			else if (note.role === "candidate") this.#stood(traceEvent, server);
-			else this.#story.tell(traceEvent, "timeout", [name], (names) => ({
-				text: `${list(names)} ${verb(names, "asks", "ask")} first whether a majority would vote for a new leader.`,
-				claims: hasRole(names, "preCandidate")
-			}), {
-				topic: "preVote",
-				once: `${name} ${term} preVote`
-			});
-		}
-		/** Tells once for each side that its candidates are too few. */
-		#cannotWin(traceEvent, { name, role }) {
-			const { cluster, changes } = this.#story;
-			const reached = cluster.reachedBy(name).map((one) => one.name);
-			const sets = cluster.count(reached, name);
-			const say = () => ({
-				text: `${name} wants to lead, but cannot win.`,
-				aside: isMajority(sets) ? null : `It reaches only ${shareOf(sets)} servers.`,
-				claims: [...hasRole([name], role), mentions(...reached)]
-			});
-			this.#story.tell(traceEvent, "stalemate", [name], say, { once: `${reached} cannot win ${changes}` });
-		}
-		/** A server has become a candidate. */
-		#stood(traceEvent, { name, term }) {
-			const story = this.#story;
-			const last = this.#election;
-			const isOpen = last !== null && !last.isWon;
-			const isNext = last === null || term > last.term;
-			const timing = badTiming(story.script.settingsAt(traceEvent.atUs));
-			if (isNext) {
-				const isRepeated = this.#changes === story.changes;
-				this.#election = {
-					term,
-					isWon: false,
-					failed: isOpen ? last.term : null
-				};
-				this.#changes = story.changes;
-				this.#failures = isOpen && isRepeated ? this.#failures + 1 : 0;
-				story.isRestless = isRepeated && timing?.doLeadersLast === false;
-				const text = story.isRestless ? "Leadership is unstable." : "One election after another fails.";
-				if (story.isRestless || this.#failures === MOST_FAILURES) story.tell(traceEvent, "stalemate", [], () => ({
-					text,
-					aside: timing?.cause ?? null
-				}));
-			}
-			if (this.#isOldNews) return;
-			const isTooShort = timing?.doLeadersLast === false;
-			const why = this.#whyCandidate(traceEvent, isTooShort);
-			const failed = this.#election?.term === term ? this.#election.failed : null;
-			const words = (names) => {
-				if (names.length > 1 && failed !== null) return { text: `Nobody has won term ${failed}, so ${list(names)} become candidates together.` };
-				if (names.length > 1) return {
-					text: `${list(names)} become candidates at the same time.`,
-					aside: isTooShort ? `${TOO_SHORT}.` : null
-				};
-				if (isOpen && isNext) return { text: `Nobody has won term ${last.term}, so ${name} starts an election in term ${term}.` };
-				if (isOpen && term === last.term) return { text: `${name} is a candidate in term ${term} too.` };
-				if (this.#story.hadLeader) return { text: `${why} ${name} starts an election in term ${term}.` };
-				return { text: `${name} times out first and becomes a candidate in term ${term}.` };
-			};
-			story.tell(traceEvent, "timeout", [name], (names) => ({
-				...words(names),
-				claims: hasRole(names, "candidate", term)
-			}), { topic: `timeout ${term}` });
-		}
-		/** Why a server starts an election although there has been a leader. */
-		#whyCandidate(traceEvent, isTooShort) {
-			const packet = this.#story.packetOf(traceEvent);
-			if (packet?.type === "Raft" && packet.message.body.type === "TimeoutNow") return "The leader has asked it to take over:";
-			if (packet?.type === "Raft" && packet.message.body.type === "PreVoteReply") return "A majority would vote for it:";
-			const timer = traceEvent.cause === null ? null : this.#story.lookup.event(traceEvent.cause);
-			if (timer?.event.type !== "TimerFired" || timer.cause === null) return "A timer runs out:";
-			return isTooShort ? `${TOO_SHORT}:` : "No heartbeat came in time:";
-		}
-		#requested(traceEvent, from) {
-			const { cluster } = this.#story;
-			const { name, term, role } = cluster.server(from);
-			if (role !== "candidate" || !this.#isInDetail(from, traceEvent)) return;
-			if (!this.#story.isNew(`${name} asks in ${term}`)) return;
-			const [set] = cluster.count([], name);
-			const say = (names) => ({
-				text: `${list(names)} ${verb(names, "votes for itself and asks", "vote for themselves and ask")} the others.`,
-				aside: set ? `${capitalized(inWords(set.needed))} of ${inWords(set.voters.length)} are a majority.` : null,
-				claims: hasRole(names, "candidate")
-			});
-			this.#story.tell(traceEvent, "votesRequested", [name], say, { topic: "votesRequested" });
-		}
-		/** A vote is on its way to the candidate. All votes that follow each other are one step, because the picture shows them all. */
-		#granted(traceEvent, from, to, term) {
-			const { cluster } = this.#story;
-			const { name: candidate, role } = cluster.server(to);
-			if (!(this.#election?.term === term && cluster.server(from).term === term) || role !== "candidate" || !this.#isInDetail(to, traceEvent)) return;
-			const say = (names) => ({
-				text: `${list(names)} ${verb(names, "votes", "vote")} for ${candidate}.`,
-				aside: "A server votes only once per term.",
-				claims: [{
-					type: "votedFor",
-					names,
-					candidate
-				}]
-			});
-			this.#story.tell(traceEvent, "votesGranted", [serverName(from)], say, {
-				topic: `votes for ${candidate} in ${term}`,
-				withinUs: Number.POSITIVE_INFINITY
-			});
-		}
-		#refused(traceEvent, { name, term }, { candidate, because }) {
-			const asks = serverName(candidate);
-			const reason = briefRefusal(because, rulesOffAt(traceEvent, this.#story.lookup), asks, term);
-			if (reason === null) return;
-			this.#refusals.set(`${name} ${asks}`, reason);
-			const inTerm = because.type === "AlreadyVoted" ? [{
-				type: "term",
-				names: [name],
-				term
-			}] : [];
-			this.#story.tell(traceEvent, "refused", [name], (names) => ({
-				text: `${list(names)} ${verb(names, "refuses", "refuse")} to vote for ${asks}.`,
-				aside: sharedRefusal(names.flatMap((one) => this.#refusals.get(`${one} ${asks}`) ?? [])),
-				claims: [mentions(...names, asks), ...inTerm]
-			}), {
-				topic: `refused ${asks}`,
-				once: because.type === "LogBehind" ? `${asks} ${term}` : because.type
-			});
-		}
-		/** Tells that a vote comes too late. */
-		#ignored(traceEvent, { name }) {
-			const packet = this.#story.packetOf(traceEvent);
-			if (packet?.type !== "Raft" || packet.message.body.type !== "RequestVoteReply") return;
-			const { from, term, body } = packet.message;
-			if (!body.granted) return;
-			const text = `${name} ignores ${serverName(from)}’s vote, because it is for term ${term}.`;
-			const claims = [mentions(name, serverName(from))];
-			this.#story.tell(traceEvent, "refused", [name], () => ({
-				text,
-				claims
-			}), { once: "old vote" });
-		}
-		#won(traceEvent, { name, term, votes }) {
-			const { cluster } = this.#story;
-			this.#story.hadLeader = true;
-			this.#failures = 0;
-			if (this.#election?.term === term) this.#election.isWon = true;
-			const gapUs = this.#stoppedUs === null ? null : traceEvent.atUs - this.#stoppedUs;
-			this.#stoppedUs = null;
-			const sets = cluster.count(votes, name);
-			const old = cluster.servers.filter((other) => other.isUp && other.role === "leader" && other.name !== name).map((other) => other.name);
-			const aside = !isMajority(sets) ? "No majority: a rule is off." : old.length > 0 ? `${list(old)} still ${verb(old, "thinks it is leader", "think they are leaders")}.` : gapUs === null ? null : `No leader for ${duration(Math.round(gapUs / 1e3) * 1e3)}.`;
-			this.#story.tell(traceEvent, "elected", [name], () => ({
-				text: `${name} wins term ${term} with ${shareOf(sets)} votes.`,
-				aside,
-				claims: [
-					...hasRole([name], "leader", term),
-					{
-						type: "votes",
-						names: [name],
-						count: votes.length
-					},
-					...hasRole(old, "leader"),
-					mentions(...votes)
-				]
-			}));
-		}
-	};
-	var isAboutVotes = ({ type }) => type === "RequestVote" || type === "RequestVoteReply";
-	// www/explain/interventions.ts
-	/** `isFreeze`: the event belongs to a machine that stands still. */
-	function interventionText(event, isFreeze = false) {
-		switch (event.type) {
-			case "Ordered": return event.order.type === "Command" ? `${serverName(event.server)} gets the command “${event.order.command}”.` : `${serverName(event.server)} is told to ${orderWords(event.order).join(" ")}.`;
-			case "OrderLost": return lostOrderText(event);
-			case "Recovered": {
-				const names = event.voters.map(serverName);
-				return `${list(names)} ${verb(names, "becomes", "become")} a new cluster.`;
-			}
-			case "Restored": return `${serverName(event.server)} set its state machine to the state in the snapshot, after entry ${event.through}.`;
-			case "ClockJumped": {
-				const how = isFreeze ? "is behind" : `jumped ${event.byUs < 0 ? "back" : "forward"}`;
-				return `${serverName(event.server)}’s clock ${how} by ${duration(Math.abs(event.byUs))}.`;
-			}
-			case "DiskStalled": return `${serverName(event.server)}’s disk stalls for ${duration(event.byUs)}.`;
-			case "Partitioned": return `The network is split: ${event.groups.map((group) => list(group)).join(" | ")}.`;
-			case "Healed": return "The network is healed.";
-			case "ClientsAdded": return event.clients === 1 ? "There is a client now." : `There are ${event.clients} clients now.`;
-			default: return undescribed(event);
-		}
-	}
-	function orderWords(order) {
-		switch (order.type) {
-			case "Snapshot": return ["take", "a snapshot"];
-			case "Stop": return ["stop"];
-			case "Command": return ["get", `the command “${order.command}”`];
-			case "Transfer": return ["transfer", `its leadership to ${serverName(order.to)}`];
-			case "Change": return changeWords(order.change);
-			default: return undescribed(order);
-		}
-	}
-	function changeWords(change) {
-		switch (change.type) {
-			case "addVoter": return ["make", `${serverName(change.servers)} a voter`];
-			case "addLearner": return ["make", `${serverName(change.servers)} a learner`];
-			case "remove": return ["remove", `${serverName(change.servers)} from the cluster`];
-			case "voters": {
-				const names = change.servers.map(serverName);
-				return ["make", `${list(names)} the only ${verb(names, "voter", "voters")}`];
-			}
-			default: return undescribed(change);
-		}
-	}
-	var OBSTACLES = {
-		Down: "is down",
-		Paused: "is paused",
-		NoBackup: "has no backup",
-		IsLeader: "is the leader itself"
-	};
-	function lostOrderText({ order, because }) {
-		const [does, ...rest] = orderWords(order);
-		return because.type === "NoLeader" ? `With no leader, nobody ${[`${does}s`, ...rest].join(" ")}.` : `${serverName(because.server)} ${OBSTACLES[because.type]}, so it does not ${[does, ...rest].join(" ")}.`;
-	}
-	/** What a server does with an order. */
-	function orderNoteText(server, note) {
-		if (note.type === "ChangeRefused") return `${server} refuses to change the cluster.`;
-		return `${server} ${{
-			TransferStarted: "starts to transfer",
-			TransferRefused: "does not transfer",
-			TransferAborted: "cancels the transfer of"
-		}[note.type]} its leadership to ${serverName(note.to)}.`;
-	}
-	/** What happens to a message after it was sent. */
-	function deliveryText(event, cause, lookup) {
-		const packet = packetOf(cause, lookup);
-		const { the: message, to } = packet ? messageNoun(packet) : {
-			the: `Message ${event.message}`,
-			to: ""
-		};
-		const messageTo = `${message}${to && ` to ${to}`}`;
-		switch (event.type) {
-			case "Duplicated": return `The network duplicated ${messageTo}.`;
-			case "Delivered": return to ? `${to} received ${message}.` : `${message} arrived.`;
-			case "Lost": return `${messageTo} was lost.`;
-			case "Held": return `The network holds back ${message}${to && ` on its way to ${to}`}.`;
-			case "Hastened": return `The network now delivers ${messageTo}.`;
-			default: return undescribed(event);
-		}
-	}
-	// www/explain/steps/settings.ts
-	/** More changes than this are not listed. */
-	var MOST_LISTED = 3;
-	/** The settings of the panel Timeouts: each as a sentence, and as a short one after another. */
-	var TIMES = [
-		[
-			"election-timeout",
-			(time) => `Servers now wait ${time} for a leader.`,
-			"Timeout"
-		],
-		[
-			"heartbeat",
-			(time) => `A leader now sends a heartbeat every ${time}.`,
-			"Heartbeat"
-		],
-		[
-			"latency",
-			(time) => `A message now takes ${time}.`,
-			"Latency"
-		]
-	];
-	/** The new time or range of a setting for all servers and links, in words. */
-	function timeOf(name, settings) {
-		const value = settings.find((one) => one.name === name && !one.scope)?.value;
-		if (typeof value === "number") return duration(value);
-		if (typeof value !== "object" || value.rare) return null;
-		const { minUs, maxUs } = name === "election-timeout" ? leaderWait(settings) : value;
-		return [.../* @__PURE__ */ new Set([minUs, maxUs])].map(duration).join(" to ");
-	}
-	/** The settings that have changed in a story. A step knows each by the words of its event. */
-	var SettingChanges = class {
-		#byWords = /* @__PURE__ */ new Map();
-		add(words, setting) {
-			if (setting) this.#byWords.set(words, setting);
-		}
-		say = (words) => sayChanges(words.flatMap((one) => this.#byWords.get(one) ?? []), words);
-	};
-	function sayChanges(settings, words) {
-		const [only] = settings;
-		if (only?.name === "rule" && settings.length === 1) return { text: `The rule ${only.scope} is now ${only.value}.` };
-		const links = settings.filter(({ name, scope }) => name === "latency" && isLink(scope));
-		const distance = sayDistance(links);
-		if (distance !== null) return links.length === settings.length ? distance : {
-			...distance,
-			aside: "More settings changed."
-		};
-		const [first, second] = TIMES.flatMap(([name, say, label]) => {
-			const time = timeOf(name, settings);
-			return time === null ? [] : [{
-				long: say(time),
-				short: `${label}: ${time}.`
-			}];
-		});
-		if (first && settings.length === (second ? 2 : 1)) return {
-			text: first.long,
-			aside: second?.short ?? null
-		};
-		if (settings.length <= MOST_LISTED) return { text: `${verb(words, "A setting", "The settings")} changed: ${list(words)}.` };
-		return {
-			text: `${capitalized(inWords(settings.length))} settings changed.`,
-			aside: first?.long ?? null
-		};
-	}
-	/** Says a distance between two groups of servers, if that is all that changes. */
-	function sayDistance(settings) {
-		const [us = null, ...rest] = settings.map(({ value }) => typeof value === "object" && value.minUs === value.maxUs && !value.rare ? value.minUs : null);
-		if (us === null || rest.some((other) => other !== us)) return null;
-		const between = settings.map(({ scope }) => scope).filter(isLink).filter(({ from, to }) => from.startsWith("S") && to.startsWith("S"));
-		const farFrom = (id) => between.filter(({ from }) => from === id).map(({ to }) => to);
-		const others = farFrom(between[0]?.from);
-		const group = farFrom(others[0]);
-		if (between.length !== 2 * group.length * others.length || between.length === 0) return null;
-		const [few = [], many = []] = [group, others].sort((a, b) => a.length - b.length);
-		return {
-			text: `${list(few)} ${verb(few, "is", "are")} now ${duration(us)} from ${list(many)}.`,
-			aside: `Round trip: ${duration(2 * us)}.`
-		};
-	}
-	// www/explain/steps/incidents.ts
-	var Incidents = class {
-		#story;
-		#settings = new SettingChanges();
-		/** Whether the scenario duplicates a message on purpose. */
-		#isDuplicating = false;
-		constructor(story) {
-			this.#story = story;
-		}
-		read(traceEvent) {
-			const { event } = traceEvent;
-			switch (event.type) {
-				case "Restored":
-					if (this.#story.isNew(`S${event.server} restored ${event.through}`)) this.#describe(traceEvent, event);
-					break;
-				case "Ordered":
-					if (event.order.type !== "Change" || ![...this.#story.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
-					break;
-				case "LinkCut":
-				case "LinkMended":
-					this.#tell(traceEvent, [`${event.from} to ${event.to}`], sayLinks(event.type), event.type);
-					break;
-				case "SettingChanged":
-					this.#settings.add(event.setting, this.#story.changedSetting(traceEvent.seq));
-					this.#tell(traceEvent, [event.setting], this.#settings.say, "settings");
-					break;
-				case "OrderLost":
-				case "Recovered":
-				case "ClockJumped":
-				case "DiskStalled":
-					this.#describe(traceEvent, event);
-					break;
-				case "Held":
-				case "Hastened":
-					this.#delivery(traceEvent, event);
-					break;
-				case "Healed":
-					this.#describe(traceEvent, event, [{
-						type: "apart",
-						names: []
-					}]);
-					break;
-				case "Partitioned":
-					this.#partitioned(traceEvent, event);
-					break;
-				case "ClientsAdded":
-					if (![...this.#story.rest(traceEvent)].some(concernsClients)) this.#describe(traceEvent, event);
-					break;
-				case "Planned":
-					this.#isDuplicating ||= event.handling === "duplicate";
-					break;
-				case "Duplicated":
-					if (this.#isDuplicating) this.#delivery(traceEvent, event);
-					break;
-				case "Lost":
-					this.#lost(traceEvent, event);
-					break;
-				case "Written":
-					this.#caughtUp(traceEvent, this.#story.cluster.server(event.server), event.write);
-					break;
-				case "Noted": this.#note(traceEvent, this.#story.cluster.server(event.server), event.note);
-			}
-		}
-		#tell(traceEvent, names, say, topic, once) {
-			this.#story.tell(traceEvent, "incident", names, say, once === void 0 ? { topic } : {
-				topic,
-				once
-			});
-		}
-		/** Tells an event in the words of the event list. */
-		#describe(traceEvent, event, claims = []) {
-			const text = interventionText(event, traceEvent.cause !== null);
-			this.#tell(traceEvent, [], () => ({
-				text,
-				claims
-			}), text);
-		}
-		#delivery(traceEvent, event, once) {
-			const text = deliveryText(event, traceEvent.cause, this.#story.lookup);
-			this.#tell(traceEvent, [], () => ({ text }), once ?? text, once);
-		}
-		#partitioned(traceEvent, event) {
-			const { cluster } = this.#story;
-			const sides = sidesOf(cluster.groups);
-			if (sides.join("|") === sidesOf(cluster.lastGroups).join("|") && this.#movedClient(traceEvent)) return;
-			const [small, large] = sides;
-			if (!small || !large || sides.length > 2) {
-				this.#describe(traceEvent, event);
-				return;
-			}
-			const deciding = sides.filter((side) => side.some((name) => cluster.sideOf(name).canElect));
-			const [leader, rival] = cluster.servers.filter(({ isUp, role }) => isUp && role === "leader");
-			const aside = ["Neither side has a majority.", leader && !rival && sides.some((side) => side.includes(leader.name) && !deciding.includes(side)) ? "The leader has no majority." : "One side has a majority."][deciding.length] ?? "Each side has a majority.";
-			this.#tell(traceEvent, [], () => ({
-				text: `${list(small)} can no longer reach ${list(large)}.`,
-				aside: cluster.isRaft ? aside : null,
-				claims: [{
-					type: "apart",
-					names: small
-				}, mentions(...large)]
-			}), "partition");
-		}
-		/** Tells that a client has changed sides, unless it has done so for a request. Returns false if none has. */
-		#movedClient(traceEvent) {
-			const { groups, lastGroups } = this.#story.cluster;
-			const sideOf = (name, all) => all.find((group) => group.includes(name))?.filter(isServer);
-			const client = [...groups, ...lastGroups].flat().find((name) => !isServer(name) && String(sideOf(name, groups)) !== String(sideOf(name, lastGroups)));
-			if (client === void 0) return false;
-			const side = sideOf(client, groups);
-			const where = side ? `on the side of ${list(side) || "no server"}` : "between the sides";
-			if (![...this.#story.rest(traceEvent)].some(concernsClients)) this.#tell(traceEvent, [], () => ({
-				text: `${client} is now ${where}.`,
-				claims: [mentions(client, ...side ?? [])]
-			}), "partition");
-			return true;
-		}
-		/** Tells messages that the scenario drops, and answers that never reach their client. */
-		#lost(traceEvent, event) {
-			const { because } = event;
-			const packet = because === "dropped" || because === "cut" ? this.#story.packetOf(traceEvent) : null;
-			if (packet === null || because === "cut" && packet.type !== "Response") return;
-			const once = packet.type === "Response" ? `lost ${packet.op}` : `lost ${traceEvent.seq}`;
-			this.#delivery(traceEvent, event, once);
-		}
-		#note(traceEvent, server, note) {
-			if (this.#story.isRestless) return;
-			switch (note.type) {
-				case "Truncated":
-					this.#truncated(traceEvent, server, note);
-					break;
-				case "AppendRefused":
-					this.#refused(traceEvent, server, note);
-					break;
-				case "ConfigurationChanged":
-					if (server.role === "leader" && note.index > 0) this.#reconfigured(traceEvent, server, note);
-					break;
-				case "ChangeRefused":
-				case "TransferStarted":
-				case "TransferRefused":
-				case "TransferAborted": {
-					const text = orderNoteText(server.name, note);
-					this.#tell(traceEvent, [], () => ({ text }), text);
-					break;
-				}
-			}
-		}
-		/** Tells when a server receives entries that were committed without it. */
-		#caughtUp(traceEvent, { name, term }, { append }) {
-			if (!append || append.entries.length === 0 || this.#story.isRestless) return;
-			const packet = this.#story.packetOf(traceEvent);
-			const body = packet?.type === "Raft" ? packet.message.body : null;
-			if (body?.type !== "AppendEntries" || body.leaderCommit < append.first) return;
-			const say = (names) => ({
-				text: `${list(names)} ${verb(names, "receives", "receive")} committed entries that ${verb(names, "it", "they")} missed.`,
-				claims: [{
-					type: "entry",
-					names,
-					index: append.first + append.entries.length - 1,
-					is: "present"
-				}]
-			});
-			this.#story.tell(traceEvent, "learned", [name], say, {
-				topic: `missed ${append.first + append.entries.length}`,
-				once: `${name} ${term} missed`
-			});
-		}
-		#truncated(traceEvent, server, { from, through }) {
-			const { cluster } = this.#story;
-			const { removed } = cluster;
-			const isNamed = through - from < 2 && removed.length > through - from;
-			const texts = removed.map(({ text }) => text);
-			const what = isNamed ? list(texts) : entries(from, through);
-			const isHarmless = removed.length > 0 && !removed.some((entry) => cluster.wasCommitted(entry));
-			const packet = this.#story.packetOf(traceEvent);
-			const leader = packet?.type === "Raft" ? [serverName(packet.message.from)] : [];
-			const claim = (names) => ({
-				type: "removed",
-				names,
-				entries: removed
-			});
-			this.#story.removals.push({
-				atUs: traceEvent.atUs,
-				claim: claim([server.name])
-			});
-			const say = (names) => ({
-				text: `${list(names)} ${verb(names, "removes", "remove")} ${what} to match the leader’s log.`,
-				aside: isHarmless ? `${verb(texts, "It was", "They were")} never committed.` : null,
-				claims: [claim(names), mentions(...leader)]
-			});
-			this.#tell(traceEvent, [server.name], say, `removed ${from} ${removed.map(({ term }) => term)}`);
-		}
-		#refused(traceEvent, { name }, { leader, because }) {
-			const sender = this.#story.cluster.server(leader);
-			const once = `${name} ${because.type} ${sender.name} ${sender.term}`;
-			if (because.type === "StaleTerm") {
-				const text = `${name} refuses a message from ${sender.name}, because ${appendRefusal(because)}.`;
-				const claims = [mentions(name, sender.name)];
-				this.#tell(traceEvent, [name], () => ({
-					text,
-					claims
-				}), once, `${sender.name} is old in ${because.theirs}`);
-				return;
-			}
-			if (because.type !== "LogTooShort" && because.type !== "TermMismatch") return;
-			const index = because.prevLogIndex;
-			const say = () => ({
-				text: `${name} refuses ${sender.name}’s message: ${appendRefusal(because)}.`,
-				aside: `${sender.name} retries from an earlier entry.`,
-				claims: [because.type === "LogTooShort" ? {
-					type: "lacks",
-					names: [name],
-					index
-				} : {
-					type: "entry",
-					names: [name],
-					index,
-					is: "present"
-				}, {
-					type: "entry",
-					names: [sender.name],
-					index,
-					is: "present"
-				}]
-			});
-			this.#tell(traceEvent, [name], say, once, once);
-		}
-		#reconfigured(traceEvent, { name }, { index, configuration }) {
-			const { voters, outgoing, learners } = configuration;
-			const named = (ids) => list(ids.map(serverName));
-			const text = learners.length > 0 ? `${named(learners)} ${learners.length > 1 ? "receive" : "receives"} the log, but cannot vote.` : outgoing.length > 0 ? `The change to ${named(voters)} begins: both groups of voters must agree.` : `The voters are now ${named(voters)}.`;
-			this.#tell(traceEvent, [name], () => ({ text }), `configuration ${index}`);
-		}
-	};
-	var isServer = (name) => name.startsWith("S");
-	/** The servers of each group, the fewest first. None if all servers are together. */
-	function sidesOf(groups) {
-		const sides = groups.map((group) => group.filter(isServer)).filter((side) => side.length > 0);
-		return sides.length > 1 ? sides.sort((a, b) => a.length - b.length) : [];
-	}
-	var concernsClients = ({ type }) => type === "Partitioned" || type === "Invoked";
-	var isReconfiguration = (event) => event.type === "Noted" && event.note.type === "ConfigurationChanged";
-	var sayLinks = (type) => (links) => {
-		const change = type === "LinkCut" ? verb(links, "is cut", "are cut") : verb(links, "works again", "work again");
-		return { text: `The ${verb(links, "link", "links")} from ${list(links)} ${change}.` };
-	};
-	// www/explain/steps/mishaps.ts
-	var MISHAPS = {
-		Crashed: [
-			" crashed",
-			" crashed",
-			"down"
-		],
-		PoweredOff: [
-			" lost power",
-			" lost power",
-			"down"
-		],
-		Restarted: [
-			" restarted",
-			" restarted",
-			"up"
-		],
-		Paused: [
-			" is paused",
-			" are paused",
-			"paused"
-		],
-		Frozen: [
-			"’s machine freezes, and its clock with it",
-			" freeze, and their clocks with them",
-			"paused"
-		],
-		Resumed: [
-			" resumed",
-			" resumed",
-			"up"
-		],
-		DiskFull: ["’s disk is full, so a write failed", " have full disks, so their writes failed"],
-		Wiped: [" gets an empty disk", " get empty disks"],
-		BackedUp: ["’s disk is backed up", " have their disks backed up"],
-		BackupRestored: [" gets an older copy of its disk", " get older copies of their disks"]
-	};
-	/** The commit index is not on disk. */
-	var FORGOTTEN_COMMITS = "Committed entries look dashed until a leader confirms them.";
-	var Mishaps = class {
-		#story;
-		/** The servers that were leaders when they stopped, as they were then. */
-		#stoppedLeaders = /* @__PURE__ */ new Map();
-		constructor(story) {
-			this.#story = story;
-		}
-		read(traceEvent) {
-			const { event } = traceEvent;
-			const { previous } = this.#story.cluster;
-			switch (event.type) {
-				case "Crashed":
-				case "PoweredOff":
-					if (previous?.role === "leader") this.#stoppedLeaders.set(event.server, previous);
-					if (![...this.#story.rest(traceEvent)].some(restarts(event.server))) this.#befalls(traceEvent, event);
-					break;
-				case "Restarted":
-				case "Paused":
-					this.#stoppedLeaders.delete(event.server);
-					if (traceEvent.cause === null) this.#befalls(traceEvent, event);
-					break;
-				case "Frozen":
-				case "BackedUp":
-				case "BackupRestored":
-				case "Resumed":
-				case "DiskFull":
-				case "Wiped": this.#befalls(traceEvent, event);
-			}
-		}
-		/** Tells what befalls a server. The same for several servers becomes one step. */
-		#befalls(traceEvent, { type, server }) {
-			const [ofOne, ofSeveral, is] = MISHAPS[type];
-			const left = this.#story.cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
-			const forgets = type === "Restarted" && this.#story.cluster.isRaft && this.#story.hadLeader;
-			const say = (names) => ({
-				text: `${list(names)}${verb(names, ofOne, ofSeveral)}.`,
-				aside: is === "down" ? this.#afterLossOf(names, left) : forgets ? FORGOTTEN_COMMITS : null,
-				claims: [is ? {
-					type: "process",
-					names,
-					is
-				} : mentions(...names), mentions(...is === "down" ? left : [])]
-			});
-			this.#story.tell(traceEvent, "incident", [serverName(server)], say, { topic: type });
-		}
-		/** What the loss of these servers means for those that are left. */
-		#afterLossOf(names, left) {
-			const { cluster, script } = this.#story;
-			if (left.length === 0 || !cluster.isRaft) return null;
-			const sets = cluster.count(left);
-			const are = `${shareOf(sets)} ${verb(sets.flatMap(({ counted }) => counted), "is", "are")} left`;
-			const [areEnough, canElect] = [isMajority(sets), cluster.canElect(left)];
-			if (!areEnough && !canElect) return `Only ${are}: no majority.`;
-			const leaders = [...this.#stoppedLeaders.values(), ...cluster.servers.filter(({ role }) => role === "leader")];
-			const newest = Math.max(...leaders.map(({ term }) => term));
-			const leader = leaders.find(({ name, term }) => names.includes(name) && term === newest);
-			return [leader && `${verb(names, "It", leader.name)} was the leader.`, areEnough && canElect && script.isOpen && cluster.groups.length === 0 && `${capitalized(are)}: still a majority.`].filter(Boolean).join(" ") || null;
-		}
-	};
-	var restarts = (id) => (event) => event.type === "Restarted" && event.server === id;
-	// www/explain/steps/cluster.ts
-	/** The entries of a server just before an event, as sentences name them. */
-	var entriesAt = (session, seq, server, from, through) => session.logAt(seq, server, from, through - from + 1).map((cell) => {
-		const { index, term, kind, text } = cell;
-		if (isInitialEntry(cell)) return {
-			index,
-			term,
-			text: `entry ${index}`
-		};
-		return {
-			index,
-			term,
-			text: kind === "configuration" ? "a configuration" : text
-		};
-	});
-	/** What has happened to data on disks that Raft does not survive. */
-	var DISK_FAILURES = {
-		Wiped: "A disk was wiped.",
-		BackupRestored: "A disk was restored from an older backup.",
-		SyncClaimed: "A disk has lied.",
-		SyncPostponed: "Servers rely on copies that are not synced."
-	};
-	var Cluster = class {
-		/** Only Raft needs majorities. */
-		isRaft;
-		failureOfDisk = null;
-		/** The groups of the partition. */
-		groups = [];
-		/** The groups before the latest change. */
-		lastGroups = [];
-		/** Whether the story has followed the run from its start. */
-		knowsAll = true;
-		/** If the event stops a server or changes its role: the server as it was. */
-		previous = null;
-		/** If the event truncates a log: the entries that it removes. */
-		removed = [];
-		#session;
-		/** The event after the one that is being read. */
-		#seq = 0;
-		#servers;
-		#sides = null;
-		constructor(session) {
-			const { protocol, servers } = session.scenario();
-			this.#session = session;
-			this.isRaft = protocol === "raft";
-			this.#servers = new Array(servers).fill(null);
-		}
-		get servers() {
-			return this.#servers.map((_, i) => this.server(i + 1));
-		}
-		server(id) {
-			const server = this.#servers[id - 1] ?? this.#session.roleAt(this.#seq, id);
-			if (server === null) throw new Error(`There is no server ${id}.`);
-			this.#servers[id - 1] = server;
-			return server;
-		}
-		/** How many of the voters these servers are, by the configuration of one server, or else by the current one. */
-		count(names, knownTo) {
-			return this.#session.majoritiesAt(this.#seq, Uint32Array.from(names, serverNumber), knownTo ? serverNumber(knownTo) : 0);
-		}
-		/** Whether these servers can elect a leader. Each goes by the members that it knows. */
-		canElect(names) {
-			return this.#session.canElectAt(this.#seq, Uint32Array.from(names, serverNumber));
-		}
-		/** The side of the split on which a server or client is. */
-		sideOf(name) {
-			this.#sides ??= this.#session.sidesAt(this.#seq);
-			return reachOf(this.#sides, name);
-		}
-		/** The running servers on that side. */
-		reachedBy(name) {
-			const { unreachable } = this.sideOf(name);
-			return this.servers.filter((server) => !unreachable.includes(server.name));
-		}
-		copies({ index, term }) {
-			return this.#session.copiesAt(this.#seq, index, term);
-		}
-		wasCommitted({ index, term }) {
-			return this.#session.wasCommittedAt(this.#seq, index, term);
-		}
-		/** `null` if the leader does not have the entry. */
-		whyCommitted(leader, { index, term }) {
-			return this.#session.whyCommittedAt(this.#seq, leader, index, term);
-		}
-		/** Moves past an event. What the event erases is asked for first, because the engine is slow to go back. */
-		apply({ seq, event }) {
-			this.#seq = seq;
-			this.failureOfDisk = DISK_FAILURES[event.type] ?? this.failureOfDisk;
-			switch (event.type) {
-				case "Partitioned":
-				case "Healed":
-					this.lastGroups = this.groups;
-					this.groups = event.type === "Healed" ? [] : event.groups;
-					this.#sides = null;
-					break;
-				case "ClientsAdded":
-					this.#sides = null;
-					break;
-				case "Crashed":
-				case "PoweredOff":
-				case "Restarted":
-				case "Wiped":
-				case "BackupRestored":
-				case "BeganWith":
-					this.#forget(event.server);
-					this.#sides = null;
-					break;
-				case "Noted": {
-					const { note, server } = event;
-					if (note.type === "Became" || note.type === "VoteCounted") this.#forget(server);
-					if (note.type === "ConfigurationChanged") this.#sides = null;
-					if (note.type === "Truncated") this.removed = entriesAt(this.#session, seq, server, note.from, note.through);
-					break;
-				}
-			}
-			this.#seq = seq + 1;
-		}
-		#forget(id) {
-			this.previous = this.server(id);
-			this.#servers[id - 1] = null;
-		}
-	};
-	// www/explain/steps/expiry.ts
-	/** `cluster` is the state just after the event. */
-	function endsClaim(event, claim, cluster) {
-		if (claim.type === "apart") return event.type === "Healed" || event.type === "Partitioned" || event.type === "LinkCut" && claim.names.length === 0;
-		if (claim.type === "client") return (event.type === "Invoked" || event.type === "Returned") && claim.names.includes(clientName(event.client));
-		return "server" in event && claim.names.includes(serverName(event.server)) && endsServerClaim(event, claim, cluster);
-	}
-	function endsServerClaim(event, claim, cluster) {
-		const stops = event.type === "Crashed" || event.type === "PoweredOff";
-		const note = event.type === "Noted" ? event.note : null;
-		const append = event.type === "Written" ? event.write.append : null;
-		switch (claim.type) {
-			case "process":
-				if (claim.is === "down") return event.type === "Restarted";
-				return stops || event.type === (claim.is === "up" ? "Paused" : "Resumed");
-			case "role": return stops || note?.type === "Became" && note.role !== claim.is;
-			case "term": return note?.type === "Became" && cluster.server(event.server).term !== claim.term;
-			case "votedFor": return stops || note?.type === "Became" || note?.type === "LeaderKnown";
-			case "entry":
-				if (note?.type === "Truncated") return note.from <= claim.index;
-				if (event.type === "Written") return (event.write.snapshot?.lastIndex ?? 0) >= claim.index;
-				if (event.type === "Committed") return claim.is === "open" && event.through >= claim.index;
-				return claim.is === "committed" && event.type === "Restarted";
-			case "lacks": return event.type === "Restored" || append !== null && append.first + append.entries.length > claim.index;
-			case "sameLogs": return append !== null;
-			default: return false;
-		}
-	}
-	// www/explain/steps/loads.ts
-	var Loads = class {
-		#script;
-		/** The number of commands whose time has come. */
-		#passed = 0;
-		/** For each client with a load: how many single operations it has not begun yet. */
-		#waiting = /* @__PURE__ */ new Map();
-		constructor({ script }) {
-			this.#script = script;
-		}
-		/** Whether the request that this client begins now belongs to a load. Must be asked once for each request, in the order of time. */
-		claims(client, atUs) {
-			this.#passTo(atUs);
-			const waiting = this.#waiting.get(client);
-			if (waiting) this.#waiting.set(client, waiting - 1);
-			return waiting === 0;
-		}
-		#passTo(atUs) {
-			for (let next = this.#script[this.#passed]; next && next.atUs <= atUs; next = this.#script[++this.#passed]) {
-				const { command } = next;
-				if (!("client" in command)) continue;
-				const waiting = this.#waiting.get(command.client);
-				if (command.type === "stopLoad") this.#waiting.delete(command.client);
-				else if (command.type === "load") this.#waiting.set(command.client, waiting ?? 0);
-				else if (waiting !== void 0) this.#waiting.set(command.client, waiting + 1);
-			}
-		}
-	};
-	// www/explain/steps/script.ts
-	var Script = class {
-		/** Whether the scenario has no end. A command of the reader removes the end. */
-		isOpen;
-		/** The time of the last command. */
-		lastUs;
-		#times;
-		#scenario;
-		constructor(scenario) {
-			this.#scenario = scenario;
-			const times = scenario.script.map(({ latestUs }) => latestUs);
-			this.isOpen = scenario.script.at(-1)?.command.type !== "end";
-			this.lastUs = Math.max(0, ...times);
-			this.#times = new Set(times);
-		}
-		/** The settings that are in force at a time. */
-		settingsAt(atUs) {
-			return timedSettings(this.#scenario).flatMap((one) => one.atUs <= atUs ? [one.setting] : []);
-		}
-		/** Whether the reader may have given a command at this time. Then the story must answer it, whatever it has just said. */
-		isByHand(atUs) {
-			return this.isOpen && this.#times.has(atUs);
-		}
-	};
-	// www/explain/steps/narration.ts
-	/** Events of one kind belong to one step if no more time than this passes between the first and the last of them. */
-	var TOGETHER_US = 5e3;
-	/** Between two steps there is at least this much time. Otherwise the second one is left out, or becomes the aside of the first. */
-	var SHORTEST_US = 50;
-	/** A caption shows the entries that were removed at most this long before it. */
-	var RECENT_US = 15e4;
-	/** The reader has five seconds for a step, and reads 200 words a minute. */
-	var MOST_WORDS = 16;
-	/** The number of words that a reader has to read. In scripts without spaces, a word has about two characters; in Thai and its neighbours, five. */
-	var wordCount = (text) => text.replace(/[\p{sc=Han}\p{sc=Hira}\p{sc=Kana}]{1,2}|[\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Mymr}]{1,5}/gu, " $& ").split(/\s+/).filter(Boolean).length;
-	/** S2 comes before S10. */
-	var byName = (a, b) => a.length - b.length || (a < b ? -1 : 1);
-	var fits = (text, aside) => wordCount(`${text} ${aside}`) <= MOST_WORDS;
-	/** Steps of these kinds are told rather than others of the same moment. */
-	var TURNING_POINTS = /* @__PURE__ */ new Set([
-		"elected",
-		"committed",
-		"violation",
-		"violating",
-		"stalemate"
-	]);
-	var CHANGES = /* @__PURE__ */ new Set([
-		"Crashed",
-		"PoweredOff",
-		"Restarted",
-		"Paused",
-		"Resumed",
-		"Partitioned",
-		"Healed",
-		"LinkCut",
-		"LinkMended",
-		"SettingChanged"
-	]);
-	var Narration = class {
-		cluster;
-		loads;
-		script;
-		lookup;
-		steps = [];
-		/** The setting that an event has changed. */
-		changedSetting;
-		flights = [];
-		/** The entries that servers have removed since the last caption. */
-		removals = [];
-		/** When the latest incident happened. */
-		incidentUs = -1;
-		/** How often servers, the network or the settings have been changed from outside. */
-		changes = 0;
-		/** Whether the story has said that no leader lasts. Until the next change, the comings and goings of leaders are no news then. */
-		isRestless = false;
-		/** Whether there has been a leader before. */
-		hadLeader = false;
-		#told = /* @__PURE__ */ new Set();
-		/** The messages in flight that a step is about. */
-		#inFlight = /* @__PURE__ */ new Map();
-		constructor(lookup, session) {
-			this.cluster = new Cluster(session);
-			this.changedSetting = (seq) => session.changedSetting(seq);
-			this.lookup = lookup;
-			this.loads = new Loads(lookup.scenario());
-			this.script = new Script(lookup.scenario());
-		}
-		/** Adds a step, or adds these names to the last step if that has the same topic. */
-		tell({ seq, atUs }, kind, names, say, { topic, once, withinUs = TOGETHER_US } = {}) {
-			if (kind === "incident") this.incidentUs = atUs;
-			const previous = this.steps.at(-1);
-			const last = previous && previous.atUs < atUs && this.script.isByHand(atUs) ? void 0 : previous;
-			if (last?.kind === "caption") {
-				const silentUs = TURNING_POINTS.has(kind) ? 49 : TOGETHER_US;
-				if (atUs - last.atUs <= silentUs) return;
-			}
-			const joins = last !== void 0 && topic !== void 0 && last.topic === topic && atUs - last.beganUs <= withinUs && !names.some((name) => last.names.includes(name));
-			if (once !== void 0 && !this.isNew(once) && !joins) return;
-			const all = joins ? [...last.names, ...names].sort(byName) : names;
-			const { text, aside: more = null, claims = [] } = say(all);
-			const step = {
-				seq,
-				atUs,
-				untilUs: atUs,
-				kind,
-				text,
-				aside: more !== null && fits(text, more) ? more : null,
-				claims,
-				names: all,
-				topic,
-				beganUs: joins ? last.beganUs : atUs
-			};
-			const isSameMoment = last !== void 0 && atUs - last.atUs < (this.script.isByHand(last.atUs) ? 1 : SHORTEST_US);
-			const told = isSameMoment && !joins ? asOneStep(last, step) : step;
-			if (told === last) return;
-			if (joins || isSameMoment) this.steps.pop();
-			const before = this.steps.at(-1);
-			if (before) before.untilUs = atUs;
-			this.steps.push(told);
-		}
-		/** Adds a caption of the author. It replaces what the story would say about the same moment. */
-		caption({ seq, atUs }, text) {
-			const last = this.steps.at(-1);
-			if (last && last.kind !== "caption" && atUs - last.atUs <= TOGETHER_US) this.steps.pop();
-			const removed = this.removals.splice(0).flatMap((one) => atUs - one.atUs <= RECENT_US ? one.claim : []);
-			const claims = removed.length > 0 ? [...removed, mentions(...this.cluster.servers.map(({ name }) => name))] : [];
-			const before = this.steps.at(-1);
-			if (before) before.untilUs = atUs;
-			const draft = {
-				aside: null,
-				claims,
-				names: [],
-				topic: void 0,
-				beganUs: atUs
-			};
-			this.steps.push({
-				seq,
-				atUs,
-				untilUs: atUs,
-				kind: "caption",
-				text,
-				...draft
-			});
-		}
-		/** Whether this is asked for the first time. */
-		isNew(what) {
-			const isNew = !this.#told.has(what);
-			this.#told.add(what);
-			return isNew;
-		}
-		/** Whether `isNew` has been asked for this. */
-		hasTold(what) {
-			return this.#told.has(what);
-		}
-		/** Records that a step is about this message, so that the reader should see it travel. */
-		watch(atUs, { message, arrivesUs }) {
-			const flight = {
-				sentUs: atUs,
-				arrivesUs
-			};
-			this.#inFlight.set(message, flight);
-			this.flights.push(flight);
-		}
-		/** The message that led to an event. */
-		packetOf({ cause }) {
-			return packetOf(cause, this.lookup);
-		}
-		/** The other events of the same moment, after this one. */
-		*rest({ seq, atUs }) {
-			for (let next = seq + 1;; next++) {
-				const event = this.lookup.event(next);
-				if (event?.atUs !== atUs) return;
-				yield event.event;
-			}
-		}
-		/** Follows the run. Must see every event before the steps about it are told. */
-		apply(traceEvent) {
-			this.cluster.apply(traceEvent);
-			const { event, atUs } = traceEvent;
-			for (const step of this.steps.slice(-2)) if (step.expiresUs === void 0 && step.atUs < atUs && step.claims.some((claim) => endsClaim(event, claim, this.cluster))) step.expiresUs = atUs;
-			if (CHANGES.has(event.type)) {
-				this.changes += 1;
-				this.isRestless = false;
-			}
-			if (event.type !== "Delivered" && event.type !== "Lost" && event.type !== "Held") return;
-			const flight = this.#inFlight.get(event.message);
-			if (flight) flight.arrivesUs = atUs;
-			this.#inFlight.delete(event.message);
-		}
-	};
-	/** Tells two steps of one moment as one. If the second cannot be the aside of the first, returns the one that matters more. */
-	function asOneStep(last, next) {
-		const { kind, names, text, seq, atUs } = next;
-		const [name] = names;
-		const aside = name !== void 0 && last.names.join() === name && [last.text, text].every((one) => one.startsWith(name)) ? `It${text.slice(name.length)}` : text;
-		const isViolation = kind === "violation" && last.kind !== "violation" && last.kind !== "violating";
-		if (fits(last.text, aside) && (last.aside === null || isViolation && last.kind !== "answered")) {
-			const later = atUs > last.atUs && {
-				seq,
-				atUs,
-				untilUs: atUs
-			};
-			const claims = [...overtaken(last.claims, next.claims), ...next.claims];
-			const { expiresUs: _, ...earlier } = last;
-			return {
-				...earlier,
-				...later,
-				aside,
-				claims,
-				kind: isViolation ? "violating" : last.kind
-			};
-		}
-		return TURNING_POINTS.has(kind) && !TURNING_POINTS.has(last.kind) ? next : last;
-	}
-	/** The earlier claims of one moment. The picture shows only the later state of a server or client, so the earlier one is merely mentioned. */
-	function overtaken(earlier, later) {
-		const changed = subjectsOf(later.filter(({ type }) => type !== "mentions"));
-		return earlier.map((claim) => claim.type !== "removed" && claim.names.some((name) => changed.includes(name)) ? {
-			type: "mentions",
-			names: claim.names
-		} : claim);
-	}
-	// www/explain/commit-reasons.ts
-	function committedSentence(reason, leader, entries, onDisk) {
-		const committed = `${list(entries)} ${verb(entries, "is", "are")} committed`;
-		switch (reason) {
-			case "majority": return `${committed}: a majority has ${verb(entries, "it", "them")} on disk.`;
-			case "laterEntry": return `${committed}: an entry of the leader’s own term reached a majority.`;
-			case "earlierTermCounted": return `${leader} commits ${list(entries)} without an entry of its own term.`;
-			case "tooFewCopies": return `${leader} commits ${list(entries)} with ${shareOf(onDisk)} copies on disk.`;
-		}
-	}
-	// www/explain/steps/operations.ts
-	/** Requests that follow each other this quickly are one stream. */
-	var STREAM_US = 15e4;
-	/** If an entry is not committed after this time, something prevents it. */
-	var STUCK_US = 12e4;
-	/** An answer that takes longer than this is worth telling. */
-	var LATE_US = 3e5;
-	/** What an operation does, after "to": `write x=1`. */
-	function wish(operation) {
-		const { key } = operation;
-		if (isRead(operation)) return `read ${key}`;
-		const value = writtenValue(operation);
-		return value === null ? `delete ${key}` : `write ${key}=${value}`;
-	}
-	var Operations = class {
-		#story;
-		#requests = /* @__PURE__ */ new Map();
-		/** The last request of each client. */
-		#last = /* @__PURE__ */ new Map();
-		/** The latest confirmed write of each key. */
-		#confirmed = /* @__PURE__ */ new Map();
-		#open = [];
-		/** The write that is told in detail. */
-		#example = null;
-		#exampleEntry = null;
-		constructor(story) {
-			this.#story = story;
-		}
-		read(traceEvent) {
-			const { event } = traceEvent;
-			if (event.type === "Invoked") this.#invoked(traceEvent, event);
-			else if (event.type === "Queued") this.#queued(traceEvent, event);
-			else if (event.type === "Sent") this.#sent(traceEvent, event);
-			else if (event.type === "Written") this.#appended(traceEvent, event);
-			else if (event.type === "Synced") this.#synced(traceEvent);
-			else if (event.type === "Committed") this.#committed(traceEvent, event);
-			else if (event.type === "Returned") this.#returned(traceEvent, event);
-			const stuck = this.#open.find((entry) => !entry.isStuck && traceEvent.atUs - entry.atUs > STUCK_US);
-			if (stuck) this.#stuck(traceEvent, stuck);
-		}
-		#invoked({ seq, atUs }, { client, op, operation }) {
-			const last = this.#last.get(client);
-			const isOfLoad = this.#story.loads.claims(clientName(client), atUs);
-			const isQuick = (isOfLoad || !this.#story.script.isOpen) && last !== void 0 && atUs - last.atUs <= STREAM_US && isRead(last.operation) === isRead(operation);
-			const followsIncident = last?.isOfLoad === true && last.atUs < this.#story.incidentUs;
-			const request = {
-				client: clientName(client),
-				operation,
-				atUs,
-				seq,
-				isOfLoad,
-				isRepetition: isQuick || isOfLoad && !followsIncident,
-				confirmed: this.#confirmed.get(operation.key) ?? null,
-				asked: [],
-				isCommitted: false,
-				doneSeq: null,
-				staleCause: null
-			};
-			this.#requests.set(op, request);
-			this.#last.set(client, request);
-			if (!isRead(operation) && !isOfLoad) this.#example ??= request;
-		}
-		#queued(traceEvent, { client, operation }) {
-			if (!this.#story.script.isByHand(traceEvent.atUs)) return;
-			const name = clientName(client);
-			this.#story.tell(traceEvent, "requested", [], () => ({
-				text: `${name} will ${wish(operation)} after its earlier request.`,
-				claims: [mentions(name)]
-			}));
-		}
-		#sent(traceEvent, event) {
-			const { packet } = event;
-			if (packet.type === "Request" || packet.type === "Query") {
-				const request = this.#requests.get(packet.op);
-				if (request) this.#asked(traceEvent, event, request, serverName(packet.to));
-			} else if (packet.type === "Response") {
-				const request = this.#requests.get(packet.op);
-				if (!request || request.isRepetition) return;
-				this.#story.watch(traceEvent.atUs, event);
-				request.staleCause = this.#staleCause(traceEvent, serverName(packet.from));
-			} else if (packet.type === "Forwarded" && "op" in packet.packet) {
-				const request = this.#requests.get(packet.packet.op);
-				if (request && !request.isRepetition) this.#story.watch(traceEvent.atUs, event);
-			} else if (packet.type === "Raft" && this.#isAboutOpenEntry(packet.message)) this.#story.watch(traceEvent.atUs, event);
-		}
-		#staleCause(response, server) {
-			const query = this.#story.packetOf(response);
-			if (query?.type !== "Query") return null;
-			const { servers, groups } = this.#story.cluster;
-			const standing = servers.map(({ name, isUp, role, term }) => ({
-				id: name,
-				up: isUp,
-				role,
-				term
-			}));
-			return staleCause(server, query.mode, {
-				servers: standing,
-				groups
-			});
-		}
-		/** Whether a message carries or acknowledges the entry of a told write for the first time. */
-		#isAboutOpenEntry({ from, to, body }) {
-			const carries = (index) => body.type === "AppendEntries" ? body.prevLogIndex < index && index <= body.prevLogIndex + body.entries.length : body.type === "AppendEntriesReply" && body.success && body.index >= index;
-			return this.#open.some(({ index, term }) => carries(index) && this.#story.isNew(`${from} ${to} ${index} ${term}`));
-		}
-		#asked(traceEvent, event, request, server) {
-			const { client, operation, asked } = request;
-			const isAgain = asked.length > 0;
-			const givesUp = (next) => next.type === "Returned" && clientName(next.client) === client;
-			if (request.isRepetition) this.#stream(traceEvent, client);
-			else if ([...this.#story.rest(traceEvent)].some(givesUp)) return;
-			else if (isAgain) this.#askedAgain(traceEvent, event, request, server);
-			else {
-				this.#story.watch(traceEvent.atUs, event);
-				const isStale = operation.type === "Read" && operation.mode === "stale";
-				const asks = `${client} asks ${server} to ${wish(operation)}.`;
-				const before = this.#story.steps.at(-1);
-				const say = (names) => {
-					const claims = [
-						...names.length > 1 ? before?.claims ?? [] : [],
-						waits(client),
-						mentions(server)
-					];
-					if (names.length > 2) return {
-						text: `${list(names)} send requests.`,
-						claims
-					};
-					if (names.length > 1 && before) return {
-						text: before.text,
-						aside: asks,
-						claims
-					};
-					return {
-						text: asks,
-						aside: isStale ? "Any server may answer, even with a stale value." : null,
-						claims
-					};
-				};
-				const kind = isRead(operation) ? "readRequested" : "requested";
-				this.#story.tell(traceEvent, kind, [client], say, { topic: "requested" });
-			}
-			asked.push(server);
-		}
-		#stream(traceEvent, client) {
-			if (traceEvent.atUs === this.#story.incidentUs) return;
-			const say = (names) => ({
-				text: `${list(names)} ${verb(names, "sends", "send")} one request after another.`,
-				claims: [mentions(...names)]
-			});
-			this.#story.tell(traceEvent, "requested", [client], say, {
-				topic: "stream",
-				once: `stream ${client}`
-			});
-		}
-		/** A client tries one server after another. The story is about its request: that it has to wait, and that it finds a leader. */
-		#askedAgain(traceEvent, event, request, server) {
-			const { cluster, isRestless } = this.#story;
-			const { client, operation, asked, seq } = request;
-			const leaders = cluster.reachedBy(client).filter(({ role, name }) => cluster.isRaft ? role === "leader" : name === "S1").map(({ name }) => name);
-			const hasIt = server === asked.at(-1) || this.#open.some((entry) => entry.request === request && serverName(entry.leader) === server);
-			const tell = (once, text, ...others) => {
-				if (!this.#story.isNew(`${seq} ${once}`)) return;
-				this.#story.watch(traceEvent.atUs, event);
-				const claims = [waits(client), mentions(...others)];
-				this.#story.tell(traceEvent, "requested", [client], () => ({
-					text,
-					claims
-				}));
-			};
-			const boss = cluster.isRaft ? "leader" : "coordinator";
-			if (leaders.length === 0) tell("waits", `${client} finds no ${boss}, so it cannot ${wish(operation)} yet.`);
-			else if (leaders.includes(server) && !hasIt && !isRestless) tell(server, `${client} finds the ${boss} ${server}, and asks it to ${wish(operation)}.`, server);
-		}
-		/** A server has written something. If it is a leader and a request led to it, that is the entry of the request. */
-		#appended(traceEvent, { server: id, write: { append } }) {
-			if (append === null) return;
-			const leader = this.#story.cluster.server(id);
-			const arrived = leader.role === "leader" ? this.#story.packetOf(traceEvent) : null;
-			const packet = arrived?.type === "Forwarded" ? arrived.packet : arrived;
-			const request = packet?.type === "Request" ? this.#requests.get(packet.op) : void 0;
-			if (!request || request.isRepetition || request.isCommitted || isRead(request.operation)) return;
-			const index = append.first + append.entries.length - 1;
-			const { atUs } = traceEvent;
-			const entry = {
-				request,
-				leader: id,
-				index,
-				term: leader.term,
-				atUs,
-				isStuck: false
-			};
-			this.#open.push(entry);
-			const isExample = request === this.#example && this.#exampleEntry === null;
-			if (isExample) this.#exampleEntry = entry;
-			else if (!this.#story.script.isByHand(request.atUs) || !this.#story.isNew(`${request.seq} appended by ${id}`)) return;
-			const label = operationLabel(request.operation);
-			this.#story.tell(traceEvent, "appended", [leader.name], () => ({
-				text: isExample ? `${leader.name} adds ${label} to its log and sends it out.` : `${leader.name} waits for a majority to confirm ${label}.`,
-				aside: isExample ? "It is not committed yet." : null,
-				claims: [{
-					type: "entry",
-					names: [leader.name],
-					index,
-					is: "open"
-				}]
-			}));
-		}
-		/** Tells the example when a majority has it on disk. */
-		#synced(traceEvent) {
-			const entry = this.#exampleEntry;
-			if (entry === null || !this.#open.includes(entry) || this.#story.hasTold("written")) return;
-			const { cluster } = this.#story;
-			const { index, request } = entry;
-			const leader = serverName(entry.leader);
-			const { holders, onDisk } = cluster.copies(entry);
-			const others = holders.filter((name) => name !== leader);
-			const isStored = isMajority(cluster.count(onDisk));
-			if (others.length === 0 || !isStored || !this.#story.isNew("written")) return;
-			this.#story.tell(traceEvent, "written", others, () => ({
-				text: `${list(others)} ${verb(others, "has", "have")} ${operationLabel(request.operation)} too.`,
-				aside: `${leader} waits until a majority has answered.`,
-				claims: [{
-					type: "entry",
-					names: holders,
-					index,
-					is: "present"
-				}, mentions(leader)]
-			}));
-		}
-		#committed(traceEvent, { server: id, through }) {
-			const { cluster } = this.#story;
-			const server = cluster.server(id);
-			if (server.role !== "leader") {
-				this.#learned(traceEvent, id, through);
-				return;
-			}
-			const done = this.#open.filter((entry) => entry.index <= through && cluster.whyCommitted(id, entry) !== null);
-			const last = done.at(-1);
-			if (last === void 0) return;
-			const requests = new Set(done.map(({ request }) => request));
-			for (const request of requests) request.isCommitted = true;
-			this.#open = this.#open.filter(({ request }) => !requests.has(request));
-			const names = done.map(({ request }) => operationLabel(request.operation));
-			const answers = [...this.#story.rest(traceEvent)].flatMap((event) => event.type === "Sent" && event.packet.type === "Response" ? [clientName(event.packet.to)] : []);
-			const claims = done.flatMap(({ index, term }) => [{
-				type: "entry",
-				names: [server.name],
-				index,
-				is: "committed"
-			}, {
-				type: "entry",
-				names: cluster.copies({
-					index,
-					term
-				}).holders,
-				index,
-				is: "present"
-			}]);
-			const before = this.#story.steps.at(-1)?.claims ?? [];
-			const reason = done.map((entry) => cluster.whyCommitted(id, entry)).findLast((one) => one !== "majority") ?? "majority";
-			const copies = cluster.count(cluster.copies(last).onDisk, server.name);
-			let aside = answers.length > 0 ? `${server.name} has answered ${list(answers)}.` : null;
-			if (reason === "earlierTermCounted") aside = "A rule is off.";
-			if (reason === "tooFewCopies") aside = cluster.failureOfDisk ?? (cluster.knowsAll ? "A rule is off." : null);
-			const say = (all) => ({
-				text: committedSentence(reason, server.name, all, copies),
-				aside,
-				claims: [
-					...all.length > names.length ? before : [],
-					...claims,
-					mentions(...answers)
-				]
-			});
-			this.#story.tell(traceEvent, "committed", names, say, { topic: `committed ${reason}` });
-		}
-		/** Tells when all servers know that the example is committed. */
-		#learned(traceEvent, id, through) {
-			const entry = this.#exampleEntry;
-			if (entry === null || this.#open.includes(entry) || through < entry.index) return;
-			if (!this.#story.isNew(`${id} has learned ${this.#story.changes}`)) return;
-			const { servers } = this.#story.cluster;
-			const { informed } = this.#story.cluster.copies(entry);
-			if (informed.length < servers.length) return;
-			this.#story.tell(traceEvent, "learned", [], () => ({
-				text: `All ${inWords(servers.length)} servers know that ${operationLabel(entry.request.operation)} is committed.`,
-				aside: "The leader’s next message told the others.",
-				claims: [{
-					type: "entry",
-					names: informed,
-					index: entry.index,
-					is: "committed"
-				}]
-			}), { once: "learned" });
-		}
-		/** Tells why an entry is not committed. */
-		#stuck(traceEvent, entry) {
-			entry.isStuck = true;
-			const { cluster } = this.#story;
-			const { name, isUp, role, term } = cluster.server(entry.leader);
-			if (!isUp || role !== "leader" || term !== entry.term) return;
-			const { index } = entry;
-			const holders = cluster.copies(entry).onDisk;
-			const sets = cluster.count(holders, name);
-			const before = this.#story.steps.at(-1)?.claims ?? [];
-			this.#story.tell(traceEvent, "written", [operationLabel(entry.request.operation)], (names) => ({
-				text: `${name} cannot commit ${list(names)}.`,
-				aside: isMajority(sets) ? "It has not heard from a majority." : `${verb(names, "It is", "They are")} on only ${shareOf(sets)} disks.`,
-				claims: [
-					...names.length > 1 ? before : [],
-					{
-						type: "entry",
-						names: [name],
-						index,
-						is: "open"
-					},
-					{
-						type: "entry",
-						names: holders,
-						index,
-						is: "present"
-					}
-				]
-			}), { topic: `${name} is stuck` });
-		}
-		#returned(traceEvent, { op, outcome }) {
-			const request = this.#requests.get(op);
-			if (!request) return;
-			const { client, operation, isRepetition, atUs } = request;
-			const isWrite = !isRead(operation);
-			if (!isWrite) this.#requests.delete(op);
-			else if (outcome.type === "Ok") {
-				request.doneSeq = traceEvent.seq;
-				this.#confirmed.set(operation.key, request);
-			}
-			const isLate = traceEvent.atUs - atUs > LATE_US;
-			const isUsual = isWrite && outcome.type === "Ok" && request !== this.#example && !isLate;
-			if (isRepetition || isUsual && operation.type !== "LeaderWrite") return;
-			const goesOn = [...this.#story.rest(traceEvent)].some((next) => next.type === "Invoked" && clientName(next.client) === client);
-			const { claims = [], ...words } = this.#aboutAnswer(request, outcome, goesOn);
-			const result = goesOn ? mentions(client) : {
-				type: "client",
-				names: [client],
-				is: RESULTS[outcome.type]
-			};
-			this.#story.tell(traceEvent, "answered", [client], () => ({
-				...words,
-				claims: [result, ...claims]
-			}));
-		}
-		/** If the client goes on at once, the picture no longer shows what it had asked for. So the sentence does not name that. */
-		#aboutAnswer(request, outcome, goesOn) {
-			const { client, operation } = request;
-			const isUnseen = goesOn && !isRead(operation);
-			if (outcome.type === "Failed") return { text: `${client} learns that ${isUnseen ? "its write has failed" : `it could not ${wish(operation)}`}.` };
-			if (outcome.type === "Unknown") return {
-				text: `${client} stops waiting for an answer.`,
-				aside: isRead(operation) ? null : `It cannot know whether ${isUnseen ? "its change" : operationLabel(operation)} will be written.`
-			};
-			if (isRead(operation)) return this.#aboutRead(request, outcome);
-			return {
-				text: `${client} has its answer: ${writtenValue(operation) === null ? `${operation.key} is deleted` : `${operationLabel(operation)} is written`}.`,
-				aside: operation.type === "LeaderWrite" ? "It did not wait for a majority." : null
-			};
-		}
-		/** The result of a read. `tag` is the write whose value it returned. */
-		#aboutRead(request, { value, tag }) {
-			const { client, operation, confirmed, asked, staleCause: cause } = request;
-			const [{ key }, server = ""] = [operation, asked.at(-1)];
-			const source = tag === null ? void 0 : this.#requests.get(tag);
-			const mode = operation.type === "Read" ? operation.mode : null;
-			const claims = [{
-				type: "value",
-				names: [server],
-				key
-			}];
-			if (mode === "lease") claims.push({
-				type: "lease",
-				names: [server]
-			});
-			const isOld = tag === null || (source?.doneSeq ?? Number.POSITIVE_INFINITY) < (confirmed?.seq ?? 0);
-			const current = confirmed && isOld ? writtenValue(confirmed.operation) : value;
-			if (confirmed && current !== value) {
-				const knowers = mentions(confirmed.client, ...confirmed.asked.slice(-1));
-				return {
-					...staleSentence({
-						client,
-						server,
-						key,
-						value,
-						current,
-						cause
-					}),
-					claims: [...claims, knowers]
-				};
-			}
-			const isAlone = mode !== null && mode !== "read-index";
-			return {
-				text: `${client} reads ${key} and ${value === null ? "finds no value" : `gets ${value}`}.`,
-				aside: isAlone ? `${server} has answered without asking the others.` : null,
-				claims
-			};
-		}
-	};
-	var RESULTS = {
-		Ok: "ok",
-		Failed: "failed",
-		Unknown: "unknown"
-	};
-	var waits = (client) => ({
-		type: "client",
-		names: [client],
-		is: "waiting"
-	});
-	// www/explain/steps/transactions.ts
-	var Transactions = class {
-		#story;
-		/** What each transaction changes, by its name. */
-		#changes = /* @__PURE__ */ new Map();
-		constructor(story) {
-			this.#story = story;
-		}
-		read(traceEvent) {
-			const { event, atUs } = traceEvent;
-			if (event.type === "TwoPhaseNoted") this.#note(traceEvent, serverName(event.server), event.note);
-			if (event.type !== "Sent" || event.packet.type !== "TwoPhase") return;
-			const { from, to, transaction, body } = event.packet.message;
-			const name = transactionName(transaction);
-			const isNew = this.#story.isNew(`${name} ${from} ${to} ${body.type}`);
-			if (isNew) this.#story.watch(atUs, event);
-			if (!isNew || body.type !== "Vote") return;
-			const key = this.#changes.get(name)?.key;
-			const isYes = body.refused === null;
-			this.#story.tell(traceEvent, isYes ? "votesGranted" : "refused", [serverName(from)], (names) => ({
-				text: `${list(names)} ${verb(names, "votes", "vote")} ${isYes ? "yes" : "no"}.`,
-				aside: isYes ? `Until the decision, ${key} is locked.` : null,
-				claims: [mentions(...names)]
-			}), { topic: `${name} ${isYes}` });
-		}
-		#note(traceEvent, server, note) {
-			const name = transactionName(note.transaction);
-			if (note.type === "Began") this.#changes.set(name, note.change);
-			const change = this.#changes.get(name);
-			if (change === void 0) return;
-			const story = this.#story;
-			const what = changeText(change);
-			switch (note.type) {
-				case "Began":
-					story.tell(traceEvent, "votesRequested", [server], () => ({
-						text: `${server} asks every server to vote on ${what}.`,
-						aside: "A single no stops it."
-					}));
-					break;
-				case "GaveUp":
-					story.tell(traceEvent, "refused", [server], () => ({
-						text: `${server} aborts ${what}.`,
-						aside: whyAborted(note.because)
-					}));
-					break;
-				case "AcknowledgementCounted":
-					if (serverName(note.from) === server) story.tell(traceEvent, "committed", [server], () => ({ text: `All have voted yes, so ${server} commits ${what} and tells the others.` }));
-					break;
-				case "Blocked":
-					story.tell(traceEvent, "incident", [server], (names) => ({
-						text: `${list(names)} ${verb(names, "is blocked: it has", "are blocked: they have")} no decision on ${what}.`,
-						aside: `${change.key} stays locked.`,
-						claims: [mentions(...names)]
-					}), {
-						topic: `blocked ${name}`,
-						once: `blocked ${name} ${server}`
-					});
-					break;
-				case "ReadWaits": story.tell(traceEvent, "incident", [server], () => ({ text: `A read of ${note.key} has to wait: ${note.key} is locked.` }), { once: `${name} delays a read` });
-			}
-		}
-	};
-	function whyAborted(because) {
-		if (because.type === "VotedNo") return `${serverName(because.by)} has voted no.`;
-		return because.type === "TimeIsUp" ? "Some votes are missing." : "Its disk has no decision.";
-	}
-	// www/explain/steps.ts
-	/** Reads a run and tells its story so far. When more of the run is known, it reads on. After a command, another teller is needed. */
-	var StoryTeller = class {
-		#run;
-		#trace;
-		#narration;
-		#tellers;
-		/** The next event to read. */
-		seq;
-		/** Until when the run has been read. */
-		knownUs;
-		/** When a log, a commit index, a role or a client changed last. */
-		changedUs = 0;
-		/** Without a frame, the story begins with the run. */
-		constructor(run, from, omitsClients = false) {
-			this.#run = run;
-			this.#trace = new TraceReader(run, 128);
-			this.#narration = new Narration(this.#trace, run);
-			this.seq = from?.seq ?? 0;
-			this.knownUs = from?.atUs ?? 0;
-			if (from) this.#resume(from);
-			this.#tellers = [
-				Mishaps,
-				Incidents,
-				Elections,
-				...omitsClients ? [] : [Operations],
-				Transactions
-			].map((Teller) => new Teller(this.#narration));
-		}
-		get steps() {
-			return this.#narration.steps;
-		}
-		get flights() {
-			return this.#narration.flights.filter(({ sentUs, arrivesUs }) => arrivesUs > sentUs);
-		}
-		/** The time of the scenario's last command. */
-		get commandedUs() {
-			return this.#narration.script.lastUs;
-		}
-		/** Reads on until a time that has been simulated. It stops earlier at the first moment that begins after `mostEvents`. */
-		readOn(untilUs, mostEvents = Number.POSITIVE_INFINITY) {
-			const marks = this.#run.violationMarks(this.knownUs, untilUs);
-			const violated = new Map(marks.flatMap(({ seq, property }) => property ? [[seq, property]] : []));
-			const last = this.seq + mostEvents;
-			let event = this.#trace.event(this.seq);
-			while (event !== null && event.atUs <= untilUs && (this.seq < last || event.atUs === this.knownUs)) {
-				this.#read(event, violated.get(event.seq));
-				this.knownUs = event.atUs;
-				this.seq += 1;
-				event = this.#trace.event(this.seq);
-			}
-			if (event === null || event.atUs > untilUs) this.knownUs = Math.max(this.knownUs, untilUs);
-			const step = this.#narration.steps.at(-1);
-			if (step) step.untilUs = Math.max(step.atUs, this.knownUs);
-		}
-		#resume(frame) {
-			const { cluster } = this.#narration;
-			cluster.knowsAll = false;
-			cluster.groups = frame.groups ?? [];
-			this.#narration.hadLeader = frame.servers.some(({ lastIndex }) => lastIndex > 0);
-			this.#narration.isNew("heartbeats");
-			this.#narration.tell({
-				seq: frame.seq - 1,
-				atUs: frame.atUs
-			}, "start", [], () => outcome$1(frame));
-		}
-		#read(event, violated) {
-			this.#narration.apply(event);
-			if (isChange(event.event)) this.changedUs = event.atUs;
-			if (event.event.type === "Began") this.#begin(event);
-			for (const teller of this.#tellers) teller.read(event);
-			if (event.event.type === "Said" && event.event.text !== "") this.#narration.caption(event, event.event.text);
-			if (violated !== void 0) this.#narration.tell(event, "violation", [], () => ({ text: violated === "Linearizability" ? "What the clients saw is no longer linearizable." : `This violates ${withSpaces(violated)}.` }));
-		}
-		#begin(event) {
-			const { servers, isRaft } = this.#narration.cluster;
-			const names = `${inWords(servers.length)} server${servers.length === 1 ? "" : "s"}`;
-			const { lookup } = this.#narration;
-			const waiting = lookup.scenario().script.some(({ latestUs, command }) => latestUs === 0 && command.type === "timeout") ? "Each has an election timer." : "Each waits for a random time.";
-			this.#narration.tell(event, "start", [], () => ({
-				text: `${capitalized(names)} start${servers.length === 1 ? "s" : ""}${isRaft ? " without a leader" : ""}.`,
-				aside: isRaft ? waiting : "S1 coordinates all writes."
-			}));
-		}
-	};
-	var isChange = (event) => event.type === "Committed" || event.type === "Returned" || event.type === "Noted" && event.note.type === "Became" || event.type === "Written" && event.write.append !== null;
-	// www/state/pace.ts
-	/** Silent reading: 200 words a minute. */
-	var S_PER_WORD = 60 / 200;
-	/** How long a step lasts, in seconds. */
-	var SHORTEST_STEP_S = 1.5;
-	var LONGEST_STEP_S = 5;
-	/** How long a message takes to cross; and how long at least, where a step would otherwise last too long. */
-	var CROSSING_S$1 = 1;
-	var SHORTEST_CROSSING_S = .7;
-	/** How long repetition takes if there is no time left in the step. */
-	var REPETITION_S = [.3, 1.5];
-	/** The speed where no message is on its way and nothing repeats itself, and beyond the known part of the run. */
-	var SLOW = 1 / 80;
-	/** An interlude of this length is skipped. At the default latency, a message moves a quarter of its way meanwhile. */
-	var SKIPPED_US = 3e3;
-	/** Repetition begins and ends gently: it is played in this many pieces of equal duration. */
-	var PIECES = 12;
-	var sum = (numbers) => numbers.reduce((total, n) => total + n, 0);
-	var clamp = (n, least, most) => Math.min(Math.max(n, least), most);
-	/** The pace at which a story is told. After its last step, the run plays at `lastSpeed`. */
-	function paceOf({ steps, flights }, lastSpeed = SLOW) {
-		const inOrder = [...flights].sort((a, b) => a.sentUs - b.sentUs);
-		let passed = 0;
-		let open = [];
-		return [...steps.flatMap((step) => {
-			open = open.filter(({ arrivesUs }) => arrivesUs > step.atUs);
-			for (let next = inOrder[passed]; next && next.sentUs < step.untilUs; next = inOrder[passed]) {
-				open.push(next);
-				passed += 1;
-			}
-			const { untilUs, expiresUs = untilUs } = step;
-			if (expiresUs >= untilUs) return stretchesOf(step, partsOf(step, open));
-			return [...stretchesOf(step, partsOf({
-				...step,
-				untilUs: expiresUs
-			}, open)), ...interlude({
-				...step,
-				atUs: expiresUs
-			}, open)];
-		}), {
-			fromUs: steps.at(-1)?.untilUs ?? 0,
-			speed: lastSpeed
-		}];
-	}
-	/** The rest of a step whose sentence has expired. The sentence that replaces it must be readable too, or not appear at all. */
-	function interlude(rest, flights) {
-		if (rest.untilUs - rest.atUs <= SKIPPED_US) return [{
-			fromUs: rest.atUs,
-			speed: Infinity
-		}];
-		return stretchesOf({
-			...rest,
-			text: "",
-			aside: null
-		}, partsOf(rest, flights));
-	}
-	/** Divides a step wherever an important message leaves or arrives. */
-	function partsOf({ atUs, untilUs }, flights) {
-		const inside = flights.flatMap(({ sentUs, arrivesUs }) => [sentUs, arrivesUs]).filter((us) => us > atUs && us < untilUs);
-		const bounds = [.../* @__PURE__ */ new Set([
-			atUs,
-			...inside,
-			untilUs
-		])].sort((a, b) => a - b);
-		return bounds.slice(1).map((toUs, i) => {
-			const fromUs = bounds[i] ?? atUs;
-			const lengths = flights.filter((flight) => flight.sentUs < toUs && flight.arrivesUs > fromUs).map(({ sentUs, arrivesUs }) => arrivesUs - sentUs);
-			const speed = lengths.length === 0 ? null : Math.min(...lengths) / 1e6 / CROSSING_S$1;
-			return {
-				fromUs,
-				us: toUs - fromUs,
-				speed
-			};
-		});
-	}
-	/** The speeds of one step. */
-	function stretchesOf({ text, aside }, parts) {
-		const seconds = ({ us, speed }) => us / 1e6 / (speed ?? SLOW);
-		const reading = Math.max(SHORTEST_STEP_S, wordCount(`${text} ${aside ?? ""}`) * S_PER_WORD);
-		const longest = Math.max(reading, LONGEST_STEP_S);
-		const slow = sum(parts.map(seconds));
-		if (slow <= reading) return parts.map(({ fromUs, speed }) => ({
-			fromUs,
-			speed: (speed ?? SLOW) * slow / reading
-		}));
-		const crossing = sum(parts.filter(({ speed }) => speed !== null).map(seconds));
-		const idle = slow - crossing;
-		const [least, most] = REPETITION_S;
-		const left = Math.min(idle, Math.max(reading - crossing, clamp(longest - crossing, least, most)));
-		const haste = clamp(crossing / (longest - left), 1, CROSSING_S$1 / SHORTEST_CROSSING_S);
-		return parts.flatMap((part) => part.speed === null ? repetition(part, seconds(part) / idle * left) : [{
-			fromUs: part.fromUs,
-			speed: part.speed * haste
-		}]);
-	}
-	/** Plays a part in which nothing new happens within this time. It speeds up and slows down gently. */
-	function repetition({ fromUs, us }, seconds) {
-		const passed = (piece) => (piece / PIECES) ** 2 * (3 - 2 * piece / PIECES);
-		return Array.from({ length: PIECES }, (_, piece) => ({
-			fromUs: fromUs + us * passed(piece),
-			speed: us / 1e6 * (passed(piece + 1) - passed(piece)) * PIECES / seconds
-		}));
-	}
-	/** Where the playhead is after this many more seconds. */
-	function advance(pace, atUs, seconds) {
-		let [at, left] = [atUs, seconds];
-		for (let i = indexAt(pace, atUs); i < pace.length - 1; i++) {
-			const [{ speed }, { fromUs: end }] = [pace[i], pace[i + 1]];
-			const needed = (end - at) / 1e6 / speed;
-			if (needed > left) return at + left * speed * 1e6;
-			[at, left] = [end, left - needed];
-		}
-		return at + left * (pace.at(-1)?.speed ?? SLOW) * 1e6;
-	}
-	function indexAt(pace, atUs) {
-		let [low, high] = [0, pace.length];
-		while (high - low > 1) {
-			const middle = low + high >> 1;
-			if ((pace[middle]?.fromUs ?? 0) <= atUs) low = middle;
-			else high = middle;
-		}
-		return low;
-	}
-	// www/scene/scene.ts
-	var rowsOf$2 = (section) => Object.entries(FIELDS[section]);
-	Object.values(FIELDS).flatMap(Object.values);
-	function initial(section) {
-		return Object.fromEntries(rowsOf$2(section).map(([key, field]) => [key, field.initial]));
-	}
-	function modeOf(type, values = {}) {
-		return {
-			...initial(type),
-			...values,
-			type
-		};
-	}
-	/** The changes that turn a figure into an ordinary stage. */
-	var NO_FIGURE = {
-		...initial("figure"),
-		pictures: null
-	};
-	var INITIAL_SCENE = {
-		...initial("common"),
-		...NO_FIGURE,
-		mode: modeOf("play")
-	};
-	/** `lang` is missing, because any HTML element can have it. */
-	var FIGURE_ROWS = rowsOf$2("figure").filter(([key]) => key !== "lang");
-	/** Whether an author has set a field of figures. Names, labels and the clip then apply in every view. */
-	function hasFigureFields(scene) {
-		if (FIGURE_ROWS.some(([key, field]) => scene[key] !== field.initial)) return true;
-		const { pictures, controls } = scene;
-		return pictures !== null && (controls === "play" || controls === "none" || !readPictures(pictures.join(" ")));
-	}
-	/** Whether the stage is a figure: it has only the pictures, sentences and controls that its author chose. */
-	var isFigure = (scene) => scene.view === "stage" && scene.mode.type === "play" && scene.controls !== "explore" && hasFigureFields(scene);
-	/** Completes a stated scene. A few defaults depend on other fields. */
-	function withDefaults({ history: _, ...stated }) {
-		const isGuided = stated.mode !== void 0 && stated.mode.type !== "play";
-		const inspects = stated.selection && stated.selection.type !== "event";
-		const scene = {
-			...INITIAL_SCENE,
-			...(isGuided || stated.pictures || hasFigureFields({
-				...INITIAL_SCENE,
-				...stated
-			})) && { view: "stage" },
-			...stated.clip && {
-				atUs: stated.clip.fromUs,
-				window: stated.clip
-			},
-			...inspects && {
-				tab: "inspector",
-				sheet: "inspector"
-			},
-			...stated
-		};
-		return scene.editing && scene.view === "stage" ? {
-			...scene,
-			view: "workbench"
-		} : scene;
-	}
-	/** Reads the fields. One that is damaged is left out and reported; unknown names are ignored. */
-	function readScene(text) {
-		const damaged = [];
-		function read(section) {
-			const values = {};
-			for (const [key, field] of rowsOf$2(section)) {
-				const written = text.get(field.name);
-				if (written === void 0) continue;
-				const value = field.format.read(written);
-				if (value === void 0) damaged.push(field);
-				else values[key] = value;
-			}
-			return values;
-		}
-		let mode;
-		if (text.has("logs")) mode = modeOf("logs", read("logs"));
-		else if (text.get("lesson")) mode = modeOf("lesson", read("lesson"));
-		else mode = modeOf("play", read("play"));
-		let stated = {
-			...read("common"),
-			...read("figure"),
-			mode,
-			history: read("history")
-		};
-		if (FIGURE_ROWS.some(([, field]) => damaged.includes(field))) stated = {
-			narration: "auto",
-			...stated
-		};
-		return {
-			stated: text.get("lesson") === "" ? {
-				...stated,
-				overlay: "lessons"
-			} : stated,
-			damaged
-		};
-	}
-	INITIAL_SCENE.mode;
-	// www/state/story.ts
-	/**
-	* How long the engine may look ahead within one frame of the page, and how many events the story reads then. The frame that answers
-	* a command has other work too.
-	*/
-	var BUDGET_MS = 8;
-	var BUDGET_EVENTS = {
-		answering: 100,
-		playing: 500,
-		paused: 2500
-	};
-	/** The engine looks ahead in slices of this length, so that it simulates little more than the story reads. */
-	var SLICE_US = 1e6;
-	/** The story of a scenario with an end is read this many events ahead of the playhead. */
-	var AHEAD_EVENTS = 2e4;
-	/** The story of a long run begins this many events before the playhead, so that it is as quick to tell as a short one. */
-	var PAST_EVENTS = 1e3;
-	/** How many entries at the end of the logs such a story knows. */
-	var PAST_ENTRIES = 16;
-	/** The logs get this much time after the last step to become equal. */
-	var SETTLING_US = [1e3, 1e6];
-	/** A run that never calms down stands still after this many steps. */
-	var MOST_STEPS = 12;
-	/** Where there is nothing more to tell, *Continue* shows this many heartbeats, one each second. */
-	var HEARTBEATS = 4;
-	/** A stage that runs on shows a heartbeat this often. A message then takes most of a second, so it can be clicked. */
-	var HEARTBEAT_S = 3;
-	/** Such a stage reads ahead, and extends its time slider, by this many heartbeats at once. */
-	var STRIDE = 10;
-	/** An endless story starts afresh after this many events, so that its cost does not grow. */
-	var LONGEST_EVENTS = 2e4;
-	var StoryBuilder = class {
-		#branch = -1;
-		#text = "";
-		#teller = null;
-		/** The steps that have been read, and the outcome if nothing follows them. */
-		#steps = [];
-		#pace = [];
-		#options = {};
-		#horizonUs = 0;
-		/** The story at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
-		build(session, frame, text, options = {}) {
-			const { playing, builtIn, runsOn, omitsClients } = options;
-			const before = this.#options;
-			if (builtIn !== before.builtIn || runsOn !== before.runsOn || omitsClients !== before.omitsClients) this.#teller = null;
-			if (text !== this.#text) this.#horizonUs = 0;
-			this.#options = options;
-			const teller = this.#tellerFor(session, frame, text);
-			const knownUs = teller.knownUs;
-			const isReading = readAhead(teller, session, frame, BUDGET_EVENTS[!playing ? "paused" : this.#steps.length === 0 ? "answering" : "playing"]);
-			if (teller.knownUs > knownUs || this.#steps.length === 0) this.#arrange(teller, frame);
-			const next = this.#steps.findIndex((step) => step.atUs > frame.atUs);
-			const at = Math.max(0, (next < 0 ? this.#steps.length : next) - 1);
-			const steps = this.#steps.map((step, i) => i === at ? asOfNow(step, frame, teller) : step);
-			if (omitsClients && steps[at]) steps[at] = {
-				...steps[at],
-				unnamed: ["clients"]
-			};
-			const restUs = isEndless(frame) ? nextRest(steps, teller.commandedUs, frame) : null;
-			const lastUs = Math.max(frame.atUs, teller.commandedUs, steps.at(-1)?.atUs ?? 0);
-			this.#horizonUs = Math.max(this.#horizonUs, isEndless(frame) ? nextStride(lastUs, frame) : lastUs);
-			return {
-				steps,
-				at,
-				pace: this.#pace,
-				restUs,
-				horizonUs: this.#horizonUs,
-				isReading,
-				flights: teller.flights
-			};
-		}
-		/** The teller so far, or a new one if the run has changed or the playhead has left its part of the run. */
-		#tellerFor(session, frame, text) {
-			const { branch, seq, atUs } = frame;
-			const teller = this.#teller;
-			const isNear = teller && (teller.steps[0]?.atUs ?? 0) <= atUs && seq < teller.seq + 2 * PAST_EVENTS;
-			const isLong = teller && isEndless(frame) && seq > (teller.steps[0]?.seq ?? 0) + LONGEST_EVENTS;
-			if (isNear && !isLong && branch === this.#branch && text === this.#text) return teller;
-			this.#branch = branch;
-			this.#text = text;
-			this.#teller = new StoryTeller(session, earlierFrame(session, frame), this.#options.omitsClients);
-			this.#teller.readOn(atUs);
-			this.#steps = [];
-			return this.#teller;
-		}
-		#arrange(teller, frame) {
-			const { steps, flights, changedUs, commandedUs, knownUs } = teller;
-			const last = steps.at(-1);
-			const endUs = frame.scenarioEndUs ?? -1;
-			const idleSpeed = longest(frame, "heartbeat") / 1e6 / (this.#options.runsOn ? HEARTBEAT_S : 1);
-			const written = openingSteps(this.#options.builtIn ?? "", endUs);
-			if (!last || written || Math.max(changedUs, last.atUs) <= endUs) {
-				this.#steps = written ?? steps.map((step) => ({
-					...step,
-					untilUs: Math.min(step.untilUs, endUs)
-				}));
-				this.#pace = paceOf({
-					steps: this.#steps,
-					flights: written ? [] : flights
-				}, knownUs >= endUs ? idleSpeed : void 0);
-				return;
-			}
-			const isCalm = knownUs >= calmUs(teller, frame);
-			const [least, most] = SETTLING_US;
-			const toldUs = isCalm ? Math.max(last.atUs, commandedUs) : last.atUs;
-			const settlingUs = this.#options.runsOn && changedUs - toldUs > most ? longest(frame, "heartbeat") : Math.max(changedUs - toldUs, least);
-			const atUs = toldUs + (isCalm ? Math.min(settlingUs, most) : least);
-			const told = [...steps.slice(0, -1), {
-				...last,
-				untilUs: atUs
-			}];
-			const end = {
-				seq: last.seq + 1,
-				atUs,
-				untilUs: atUs,
-				kind: "outcome",
-				text: "",
-				aside: null,
-				claims: []
-			};
-			this.#steps = isCalm ? [...told, end] : told;
-			this.#pace = paceOf({
-				steps: told,
-				flights
-			}, isCalm ? idleSpeed : void 0);
-		}
-	};
-	/** The step at the playhead, with a sentence that is true there. */
-	function asOfNow(step, frame, { changedUs }) {
-		const hasExpired = frame.atUs >= (step.expiresUs ?? Infinity);
-		if (step.kind === "outcome" || hasExpired) return {
-			...step,
-			...outcome$1(frame, changedUs <= frame.atUs)
-		};
-		if (!hasEnded(frame) || step.atUs > (frame.scenarioEndUs ?? 0) || frame.ended) return step;
-		return {
-			...step,
-			claims: [...step.claims, mentions(...[...frame.servers, ...frame.clients].map(({ id }) => id))]
-		};
-	}
-	/** Whether the playhead is at the scenario's end, or past it. */
-	var hasEnded = ({ atUs, scenarioEndUs }) => atUs >= (scenarioEndUs ?? Infinity);
-	/** Whether the scenario has no end, or the run has gone past it. */
-	var isEndless = (frame) => frame.scenarioEndUs === null || hasEnded(frame) && !frame.ended;
-	function nextStride(atUs, frame) {
-		const strideUs = STRIDE * longest(frame, "heartbeat");
-		return Math.ceil(Math.max(atUs, 1) / strideUs) * strideUs;
-	}
-	/** Simulates and reads what the stage needs to know, but at most about this many events. Returns whether it needs more. */
-	function readAhead(teller, session, frame, events) {
-		const { atUs, seq } = frame;
-		const scenarioEndUs = isEndless(frame) ? null : frame.scenarioEndUs;
-		const lastSeq = teller.seq + events;
-		for (;;) {
-			const wantedUs = scenarioEndUs ?? Math.max(calmUs(teller, frame), nextStride(atUs + longest(frame, "heartbeat"), frame));
-			const knowsEnough = scenarioEndUs === null ? (teller.steps.at(-12)?.atUs ?? 0) > atUs : teller.seq > seq + AHEAD_EVENTS;
-			const { knownUs } = teller;
-			if (knownUs >= wantedUs || knowsEnough) return false;
-			if (teller.seq >= lastSeq) return true;
-			const toUs = Math.min(wantedUs, knownUs + SLICE_US);
-			teller.readOn(Math.min(toUs, session.lookAhead(toUs, BUDGET_MS)), lastSeq - teller.seq);
-			if (teller.knownUs === knownUs) return false;
-		}
-	}
-	/** The value of a setting in µs. Of a range, the end; of several servers, the longest. */
-	var longest = ({ settings }, name) => Math.max(...[settingValue(settings, name), ...exceptions(settings, name).map(({ value }) => value)].map((value) => typeof value === "number" ? value : value.maxUs));
-	/** Nobody waits for a client that tries longer than this. */
-	var LONGEST_WAIT_US = 1e7;
-	/** If nothing is to be told until this time, no election and no client's timeout is still to come. */
-	function calmUs({ steps, commandedUs }, frame) {
-		const waitUs = Math.min(longest(frame, "client-timeout"), LONGEST_WAIT_US);
-		return Math.max(steps.at(-1)?.atUs ?? 0, commandedUs) + 2 * longest(frame, "election-timeout") + waitUs;
-	}
-	function nextRest(steps, commandedUs, frame) {
-		const rests = steps.filter(({ atUs }) => atUs >= commandedUs).filter(({ kind }, i) => kind === "outcome" || (i + 1) % MOST_STEPS === 0);
-		const next = rests.find(({ atUs }) => atUs > frame.atUs);
-		const last = rests.at(-1);
-		if (next || last?.kind !== "outcome") return next?.atUs ?? null;
-		const everyUs = HEARTBEATS * longest(frame, "heartbeat");
-		return frame.atUs + everyUs - (frame.atUs - last.atUs) % everyUs;
-	}
-	/** The frame with which the story of a long run begins. */
-	function earlierFrame(session, { scenarioEndUs }) {
-		const [seq, atUs] = [session.seq(), session.atUs()];
-		const fromUs = seq > 2 * PAST_EVENTS ? session.events(seq - PAST_EVENTS, 1)[0]?.atUs : void 0;
-		if (fromUs === void 0) return void 0;
-		const earlier = atUs >= (scenarioEndUs ?? Infinity) && !session.isOver() ? session.copy() : session;
-		earlier.seek(Math.max(0, fromUs - 1));
-		const frame = earlier.frame(0, PAST_ENTRIES, true);
-		if (earlier !== session) {
-			earlier.free();
-			return frame;
-		}
-		session.seek(atUs);
-		while (session.seq() > seq) session.stepBack();
-		return frame;
-	}
-	/** Whether the story has told nothing since this event, apart from the author's captions and the outcome. */
-	var isLatest = (seq, { steps, at }) => steps.slice(0, at + 1).every((step) => step.seq <= seq || step.kind === "caption" || step.kind === "outcome");
-	// www/state/sentence.ts
-	/** The sentence at the playhead, or the given one, with the author's names. */
-	function sentenceOf$1(moment, said = chooseSentence(moment)) {
-		const { ui, frame } = moment;
-		return {
-			...said,
-			...frame.saidAbout && said.text === frame.said && { about: frame.saidAbout },
-			text: withNames(ui, said.text),
-			...said.aside && { aside: withNames(ui, said.aside) }
-		};
-	}
-	/** Why the run cannot go on, a new violation, or else the current step of the story. */
-	function chooseSentence({ story, violation, frame }) {
-		if (frame.live && frame.limit !== null) return {
-			text: frame.limit,
-			isBad: true
-		};
-		const step = story?.steps[story.at];
-		if (step && story.isOwn) return step;
-		const isCaption = step?.kind === "caption";
-		if (violation !== null && (story === null || isLatest(violation.seq, story))) return {
-			...violationSentence(violation),
-			...isCaption && { aside: step.text },
-			isBad: true
-		};
-		if (isCaption && (frame.said === "" || frame.saidHolds === false)) return outcome$1(frame);
-		return step ?? { text: "" };
-	}
-	// www/state/figure/draw.ts
-	/** The part of the width that the logs get beside the cluster. */
-	var LOGS_SHARE = {
-		least: .4,
-		most: .46
-	};
-	/** The logs get their larger share if that leaves the cluster as much room as on a phone. */
-	var CLUSTER_WIDTH = 340;
-	/** Logs that have a wide figure to themselves are enlarged, to match the size of its other text. */
-	var LOGS_ZOOM = 1.3;
-	/** The heights of a log alone and with a cluster, of the legend, and of the indexes together with a line of replaced entries. */
-	var LOGS = {
-		row: 34,
-		compactRow: 26,
-		legend: 38,
-		rest: 34
-	};
-	var isLogs = (name) => name === "logs" || name === "terms";
-	var ignoreInput = () => {};
-	function drawFigure(plan, moment, width) {
-		const { frame } = moment;
-		const base = {
-			...moment.ui,
-			appearance: plan.appearance,
-			isOnStage: true,
-			...moment.story?.isOwn && { highlight: NO_HIGHLIGHT }
-		};
-		const sentence = sentenceOf$1({
-			...moment,
-			ui: base
-		});
-		const ui = {
-			...base,
-			spotlight: {
-				...spotlightOf(sentence),
-				...layerSpotlight(plan, frame)
-			}
-		};
-		const inner = Math.max(1, width - 24);
-		const logsWidth = Math.round(clamp$1(inner - 12 - CLUSTER_WIDTH, inner * LOGS_SHARE.least, inner * LOGS_SHARE.most));
-		const pictures = [];
-		let y = 12;
-		for (const row of rowsOf$1(plan, width)) {
-			const widthOf = (name) => row.length === 1 ? inner : isLogs(name) ? logsWidth : inner - logsWidth - 12;
-			const drawn = row.map((name) => ({
-				name,
-				...drawPicture$1(name, plan, frame, ui, widthOf(name))
-			}));
-			const rowHeight = Math.max(...drawn.map(({ height }) => height));
-			let x = 12;
-			for (const { name, height, svg } of drawn) {
-				pictures.push({
-					name,
-					svg,
-					box: {
-						x,
-						y: y + Math.round((rowHeight - height) / 2),
-						width: widthOf(name),
-						height
-					}
-				});
-				x += widthOf(name) + 12;
-			}
-			y += rowHeight + 12;
-		}
-		return {
-			pictures,
-			height: y,
-			sentence
-		};
-	}
-	/** In a wide figure, the cluster and the logs share a row. */
-	function rowsOf$1({ appearance, pictures, paintings }, width) {
-		const rows = [];
-		for (const name of pictures) {
-			const last = rows.at(-1);
-			if (width >= 560 && !needsFullWidth({ appearance }) && isLogs(name) && last?.at(-1) === "cluster") last.push(name);
-			else if (name === "cluster" || isLogs(name) || paintings[name]) rows.push([name]);
-		}
-		return rows;
-	}
-	function layerSpotlight({ show, key }, { servers }) {
-		const layers = layersAfter("cluster", show);
-		const stored = servers.flatMap(({ state }) => state.map((pair) => pair.key));
-		return {
-			...layers.includes("leases") && { hasLeases: true },
-			...layers.includes("values") && { key: stored.includes(key) ? key : stored[0] ?? key }
-		};
-	}
-	var sized = (ui, size) => ({
-		...ui,
-		size: {
-			...ui.size,
-			cluster: size,
-			logs: size
-		}
-	});
-	function drawPicture$1(name, plan, frame, ui, width) {
-		const { paintings, room } = plan;
-		if (paintings[name]) return paintings[name].draw(ui, width, frame);
-		if (isLogs(name)) return drawLogs(name, plan, frame, ui, width);
-		const steady = sized({
-			...ui,
-			spotlight: layerSpotlight(plan, frame)
-		}, {
-			width,
-			height: 0
-		});
-		const height = clusterHeight(room.frame, steady, room.partitions);
-		return {
-			height,
-			svg: clusterDiagram(frame, sized(ui, {
-				width,
-				height
-			}), ignoreInput)
-		};
-	}
-	function drawLogs(name, { show, pictures, room }, frame, ui, width) {
-		const layers = layersAfter(name, show);
-		const hasCluster = pictures.includes("cluster");
-		const look = {
-			isPlain: hasCluster || isHidden(ui, "roles"),
-			isGrouped: hasCluster,
-			hasCopies: name === "logs" && frame.protocol === "raft" && !isHidden(ui, "legend"),
-			hasOnlyTerms: name === "terms",
-			hasIndexes: layers.includes("indexes"),
-			hasValues: layers.includes("values"),
-			layers: layers.includes("disks") ? [STORAGE] : []
-		};
-		const zoom = width + 24 >= 560 ? LOGS_ZOOM : 1;
-		const size = {
-			width: Math.floor(width / zoom),
-			height: drawnCount(room.frame) * (hasCluster ? LOGS.compactRow : LOGS.row) + LOGS.rest + (look.hasCopies ? 14 : 0) + (isHidden(ui, "legend") ? 0 : LOGS.legend)
-		};
-		const height = Math.round(size.height * zoom);
-		const logs = stageLogs(frame, sized(ui, size), look, ignoreInput);
-		return {
-			height,
-			svg: b`<svg width=${width} height=${height} viewBox="0 0 ${size.width} ${size.height}">${logs}</svg>`
-		};
-	}
-	// www/state/figure/height.ts
-	/** The column of a typical blog, and that of a phone. */
-	var USUAL_WIDTHS = {
-		wide: 680,
-		narrow: 358
-	};
-	// www/diagrams/appearance/disks.ts
-	var STORE = {
-		width: 96,
-		height: 50
-	};
-	/** The distance from the top of the memory to the top of the disk. */
-	var DISK_TOP = STORE.height + 17;
-	var HEIGHT$1 = DISK_TOP + STORE.height;
-	var LEGEND_WIDTH = 73;
-	/** The stage enlarges this to 16 px on a projector. */
-	var NOTE_SIZE = 11;
-	var CELL = {
-		width: 62,
-		height: 23
-	};
-	var GRID = {
-		left: 0,
-		from: 1,
-		count: 1,
-		column: CELL.width,
-		row: CELL.height,
-		cell: CELL,
-		fontSize: 11
-	};
-	var DISKS = {
-		room: {
-			below: HEIGHT$1 + 6,
-			width: STORE.width + 4,
-			left: LEGEND_WIDTH
-		},
-		place({ frame, layout, ui }) {
-			const below = layout.r + (layout.margins?.below ?? 0) + 2;
-			const boxes = layout.servers.map(({ x, y }) => ({
-				x: x - STORE.width / 2,
-				y: y + below,
-				width: STORE.width,
-				height: HEIGHT$1
-			}));
-			const outlines = layout.grounds.filter(({ title }) => title || layout.grounds.length > 1).map(({ box }) => box);
-			const legendX = Math.max(2, Math.min(...[...boxes, ...outlines].map(({ x }) => x)) - LEGEND_WIDTH - 16);
-			const legends = [...new Set(boxes.map(({ y }) => y))].map((y) => ({
-				x: legendX,
-				y,
-				width: LEGEND_WIDTH,
-				height: HEIGHT$1
-			}));
-			return {
-				boxes: [...boxes, ...legends],
-				draw: () => [...legends.map((box) => legend(box, ui)), ...frame.servers.map((s, i) => stores(s, boxes[i], ui))]
-			};
-		}
-	};
-	function legend(box, ui) {
-		const item = (title, note, top) => {
-			const lines = wrapped(note, 71, NOTE_SIZE).slice(0, 3);
-			const y = top + STORE.height / 2 - 6.5 * lines.length;
-			return [label(fitted([title], 71, 12, true), {
-				x: 0,
-				y
-			}, 12, "heading"), lines.map((line, i) => label(line, {
-				x: 0,
-				y: y + 14 + 12 * i
-			}, NOTE_SIZE, "note"))];
-		};
-		return b`<g class="stores-legend" aria-hidden="true" transform=${translate(box)}>
-    ${item(labelOf(ui, "memory"), labelOf(ui, "lost without power"), 0)}${item(labelOf(ui, "disk"), labelOf(ui, "survives"), DISK_TOP)}</g>`;
-	}
-	function stores(s, box, ui) {
-		const isSyncing = s.lastIndex > s.syncedIndex || s.unsynced > 0;
-		const hasMemory = s.up || !s.unpowered && isSyncing;
-		const inMemory = hasMemory ? s.lastIndex : 0;
-		const store = (kind, y, content) => b`<g transform="translate(0 ${y})"><rect class=${kind} width=${STORE.width} height=${STORE.height} rx="7" />${content}</g>`;
-		return b`<g class="stores" role="img" transform=${translate(box)}
-      aria-label="Entries of ${nameOf$1(ui, s.id)}: ${inMemory} in memory, ${s.syncedIndex} on disk">
-    ${store(classes("volatile", !hasMemory && "wiped"), 0, hasMemory ? contents(s, inMemory, s, ui) : A$1)}
-    ${label(fitted([`↓ ${labelOf(ui, "fsync")}`], STORE.width, NOTE_SIZE, true), {
-			x: STORE.width / 2,
-			y: DISK_TOP - 9
-		}, NOTE_SIZE, isSyncing && s.up ? "syncing" : "note")}
-    ${store("durable", DISK_TOP, contents(s, s.syncedIndex, s.onDisk ?? s, ui))}</g>`;
-	}
-	/** The last entry, the number of earlier ones, and the vote. Without term numbers, a vote would say nothing. */
-	function contents(s, last, { term, votedFor }, ui) {
-		const hasTerm = !s.twoPhase && !isHidden(ui, "term-numbers");
-		const vote = votedFor ? `, ${labelOf(ui, "vote")} ${nameOf$1(ui, votedFor)}` : "";
-		const state = fitted([
-			labelOf(ui, "term #", term) + vote,
-			labelOf(ui, "t#", term) + vote,
-			`${labelOf(ui, "t#", term)}${votedFor ? `, ${labelOf(ui, "voted")}` : ""}`
-		], STORE.width - 2, NOTE_SIZE);
-		const y = hasTerm ? 7 : (STORE.height - CELL.height) / 2;
-		const cell = s.log.find(({ index }) => index === last);
-		const earlier = cell ? last - 1 : last;
-		const x = earlier > 0 ? STORE.width - CELL.width - 6 : (STORE.width - CELL.width) / 2;
-		const count = cell ? fitted([`+${earlier}`, "…"], x - 2, NOTE_SIZE) : labelOf(ui, "# entries", earlier);
-		const isCommitted = last <= (s.twoPhase ? s.syncedIndex : s.commitIndex);
-		return b`${earlier > 0 ? label(count, {
-			x: (cell ? x : STORE.width) / 2,
-			y: y + CELL.height / 2
-		}, NOTE_SIZE, "note") : A$1}
-    ${cell ? b`<g class=${classes("last-entry", termClass(cell.term), isCommitted ? "committed" : "open")} transform=${translate({
-			x,
-			y
-		})}>
-          ${cellShapes({
-			term: hasTerm ? cell.term : void 0,
-			texts: entryTexts(cell, ui)
-		}, GRID)}</g>` : A$1}
-    ${hasTerm ? label(state, {
-			x: STORE.width / 2,
-			y: STORE.height - 10
-		}, NOTE_SIZE, "note") : A$1}`;
-	}
-	// www/diagrams/appearance/links.ts
-	var LINKS = {
-		drawsLinks: true,
-		place: (view) => ({
-			boxes: [],
-			draw: (texts) => view.frame.servers.flatMap((one, i, all) => all.slice(i + 1).map((other) => connection(one, other, texts, view)))
-		})
-	};
-	var CROSS = "M-4.5 -4.5l9 9m0 -9l-9 9";
-	var ARROWHEAD = "M-4 -5L4 0L-4 5";
-	function connection(a, b$1, texts, { frame, layout, ui }) {
-		if (areApart(a.id, b$1.id, layout)) return void 0;
-		const [there, back] = [!isBlocked(a.id, b$1.id, frame), !isBlocked(b$1.id, a.id, frame)];
-		const path = there ? linkPath(a.id, b$1.id, layout) : linkPath(b$1.id, a.id, layout);
-		let state = there && back ? "works" : there || back ? "one-way" : "broken";
-		if (!a.up || !b$1.up) state = "down";
-		const isLed = state === "works" && (leads(a, b$1) || leads(b$1, a));
-		const middle = frame.servers.length % 2 === 0 && frame.servers.length > 2 ? .38 : .5;
-		const at = (state === "broken" || state === "one-way") && freePlace(path, state === "broken" ? middle : .9, {
-			width: 13,
-			height: 13
-		}, texts, layout.size);
-		return b`<g class=${classes("connection", state, isLed && `led ${serverColour(a)}`, linkEmphasis(a.id, b$1.id, ui))}>
-    <path class="wire" d=${wireOf(path, texts)} />
-    ${at ? b`<path class="sign" d=${state === "broken" ? CROSS : ARROWHEAD} transform="translate(${round$1(at.x)} ${round$1(at.y)}) rotate(${state === "broken" ? 0 : round$1(at.turn)})" />` : A$1}
-  </g>`;
-	}
-	// www/diagrams/appearance/regions.ts
-	var regionsLayer = (regions) => ({
-		room: {},
-		zones: (frame) => regionZones(regions, frame),
-		place({ layout, ui }) {
-			const idOf = (title) => regions.find(({ name }) => nameOf$1(ui, name) === title)?.name;
-			const titles = layout.grounds.flatMap(({ title, box }) => title ? {
-				title,
-				x: round$1(box.x + box.width / 2),
-				y: round$1(box.y + TITLE$1.height)
-			} : []);
-			return {
-				boxes: titles.map((at) => lineBox(at, textWidth(at.title, TITLE$1.size, true))),
-				draw: () => b`<g class="regions" aria-hidden="true"><path class="divide" d=${divides(layout)} />
-        ${titles.map(({ title, x, y }) => b`<text data-name=${editableName(ui, idOf(title))} x=${x} y=${y} font-size=${TITLE$1.size}>${title}</text>`)}</g>`
-			};
-		}
-	});
-	/** A partition that runs through a region gives it a box on each side. The boxes of one side stand together. */
-	function regionZones(regions, frame) {
-		const ids = [...frame.servers, ...frame.clients].map(({ id }) => id);
-		const others = {
-			name: "",
-			members: ids.filter((id) => !regions.some(({ members }) => members.includes(id)))
-		};
-		const bySide = /* @__PURE__ */ new Map();
-		for (const { name: title, members } of [...regions, others]) {
-			const present = ids.filter((id) => members.includes(id));
-			const placeOf = (id) => sideOf(id.startsWith("C") && sideOf(id, frame) < 0 ? present[0] ?? id : id, frame);
-			for (const side of new Set(present.map(placeOf))) {
-				const here = (letter) => present.filter((id) => id.startsWith(letter) && placeOf(id) === side);
-				const kind = side >= 0 ? "island" : title ? "site" : "whole";
-				bySide.set(side, [...bySide.get(side) ?? [], {
-					kind,
-					title,
-					servers: here("S"),
-					clients: here("C")
-				}]);
-			}
-		}
-		return [...bySide.values()].flat();
-	}
-	/** Regions stand apart anyway, so a line shows where a partition separates two neighbours. */
-	function divides(layout) {
-		let path = "";
-		for (const [i, one] of layout.grounds.entries()) for (const other of layout.grounds.slice(i + 1)) {
-			if (!areApart(membersOf(one)[0] ?? "", membersOf(other)[0] ?? "", layout)) continue;
-			const [a, b] = [one.box, other.box];
-			const [left, right] = [Math.max(a.x, b.x), Math.min(a.x + a.width, b.x + b.width)];
-			if (a.y === b.y && left - right < 15) path += `M${round$1(b.x - 7)} ${round$1(a.y)}v${round$1(a.height)}`;
-			else if (left < right && b.y - a.y - a.height < 15) path += `M${round$1(left)} ${round$1(b.y - 7)}H${round$1(right)}`;
-		}
-		return path;
-	}
-	// www/diagrams/appearance/voters.ts
-	var DOT_PITCH = 11;
-	var VOTERS = {
-		room: {
-			above: 11,
-			below: 11,
-			beside: 3,
-			edge: 20
-		},
-		place(view) {
-			const { sets, label } = tally(view);
-			const titles = sets.length > 1 ? ["old voters", "new voters"] : ["voters"];
-			const placed = [...sets].reverse().map((set, i) => voterSet(set, titles[i], label, i > 0, view));
-			return {
-				boxes: placed.map(({ box }) => box),
-				draw: () => placed.map(({ drawn }) => drawn)
-			};
-		}
-	};
-	/** Counts what the cluster waits for: votes in an election, or confirmed copies of the leader's last entry. Otherwise, who is available. */
-	function tally({ whole: frame, ui }) {
-		const running = frame.servers.filter(({ up }) => up);
-		const off = rulesOffIn(frame);
-		const count = (ids) => majorities(currentConfiguration(frame), ids, off);
-		const leader = leaderOf(frame);
-		if (leader) {
-			const copies = confirmedCopies(frame, ui);
-			const reachable = count(reachedBy(frame, leader.id));
-			if ((ui.spotlight?.entries || reachable.every(({ counted, voters }) => counted.length === voters.length)) && copies?.leader === leader.id) return {
-				sets: copies.sets,
-				label: "# of # copies"
-			};
-			return {
-				sets: reachable,
-				label: "# of # reachable"
-			};
-		}
-		const [candidate] = running.filter(({ role, votes }) => role === "candidate" && votes.length > 0).sort((a, b) => b.term - a.term || b.votes.length - a.votes.length);
-		if (!candidate) return {
-			sets: count(running.map(({ id }) => id)),
-			label: "# of # up"
-		};
-		return {
-			sets: majorities(candidate.configuration, candidate.votes, off, "election-majority"),
-			label: "# of # votes"
-		};
-	}
-	/** The count of the new voters stands at the bottom right, the other one at the top left. */
-	function voterSet({ voters, counted, needed }, title, label, isNew, view) {
-		const { layout, ui } = view;
-		const dots = voters.length > 9 ? [] : voters;
-		const dotsWidth = dots.length * DOT_PITCH + 4;
-		const count = `${labelOf(ui, label, counted.length, voters.length)}${counted.length >= needed ? " ✓" : ""}`;
-		const text = fitted([`${labelOf(ui, title)}: ${count}`], layout.size.width - dotsWidth - 28, 11.5, true);
-		const width = dotsWidth + textWidth(text, 11.5, true);
-		const [start, direction] = isNew ? [layout.size.width - 14, -1] : [14, 1];
-		const y = round$1(countBaseline(isNew, view));
-		return {
-			drawn: b`<g class=${classes("voters", isNew && "incoming")} role="img" aria-label="${labelOf(ui, title)} ${voters.map((id) => nameOf$1(ui, id)).join(", ")}: ${count}">
-    <path class=${classes("set", layout.grounds.some(isLand) && "on-land")} d=${outline(voters, isNew, view)} />
-    ${dots.map((_, i) => b`<circle class=${classes("dot", i < counted.length && "counted")} r="3.6" cx=${start + (isNew ? 8 - dotsWidth : 4) + i * DOT_PITCH} cy=${y - 4} />`)}
-    <text x=${start + direction * dotsWidth} y=${y}>${text}</text></g>`,
-			box: {
-				x: isNew ? start - width : start,
-				y: y - 12,
-				width,
-				height: 16
-			}
-		};
-	}
-	/** Above the servers, a count leaves this much room for the messages that arc over them. */
-	var MESSAGE_ROOM = 36;
-	/** A count is at the edge of the picture, but stays near its set if the picture is much higher than the servers. */
-	function countBaseline(isNew, { layout, ui }) {
-		const edge = isNew ? Math.max(...layout.grounds.map(({ box }) => box.y + box.height)) + 15 : 14;
-		if (layout.grounds.some(isLand) || !ui.appearance?.hidden.includes("clients")) return edge;
-		const cell = cellWithLayers(layout, ui);
-		const tops = layout.servers.map(({ y }) => y - cell.top);
-		return isNew ? Math.min(edge, Math.max(...tops) + cell.height + 24) : Math.max(edge, Math.min(...tops) - MESSAGE_ROOM);
-	}
-	/** One shape for the members in each row. It passes the servers between them as a narrow band: the new set below, the old one above. */
-	function outline(members, isNew, { layout, ui }) {
-		const cell = cellWithLayers(layout, ui);
-		const half = cell.width / 2 + (isNew ? -2 : 2);
-		const seats = layout.servers.map((at, i) => ({
-			...at,
-			isMember: members.includes(layout.names[i] ?? "")
-		}));
-		let path = "";
-		for (const y of new Set(seats.map((seat) => seat.y))) {
-			const [top, bottom] = [y - cell.top, y - cell.top + cell.height];
-			const [base, band, far] = isNew ? [
-				bottom - 1,
-				bottom - 4,
-				top + 8
-			] : [
-				top + 1,
-				top + 4,
-				bottom - 8
-			];
-			const row = seats.filter((seat) => seat.y === y).sort((a, b) => a.x - b.x);
-			const corners = [];
-			for (const [i, { x, isMember }] of row.entries()) {
-				if (isMember && !row[i - 1]?.isMember) corners.push({
-					x: x - half,
-					y: band
-				}, {
-					x: x - half,
-					y: far
-				});
-				if (isMember && !row[i + 1]?.isMember) corners.push({
-					x: x + half,
-					y: far
-				}, {
-					x: x + half,
-					y: band
-				});
-			}
-			if (corners.length > 0) path += rounded(corners.map((at, i) => i === 0 || i === corners.length - 1 ? {
-				...at,
-				y: base
-			} : at));
-		}
-		return path;
-	}
-	/** A rounder corner would cut the last line of a server's labels. */
-	var CORNER = 22;
-	function rounded(corners) {
-		const written = ({ x, y }) => `${round$1(x)} ${round$1(y)}`;
-		return `M${corners.map((at, i) => {
-			const towards = (step) => {
-				const other = corners.at((i + step) % corners.length);
-				return written(interpolate(at, other, Math.min(.5, CORNER / Math.hypot(other.x - at.x, other.y - at.y))));
-			};
-			return `${towards(-1)}Q${written(at)} ${towards(1)}`;
-		}).join("L")}Z`;
-	}
-	// www/diagrams/appearance/build.ts
-	var cache = /* @__PURE__ */ new Map();
-	/** More than the figures of a long article. An author who types a name adds one with each key. */
-	var MOST_CACHED = 64;
-	/** Equal fields give the same object, so that the diagrams can tell when to draw again. */
-	function appearanceOf(fields) {
-		const key = JSON.stringify(fields);
-		const appearance = cache.get(key) ?? build(fields);
-		if (cache.size >= MOST_CACHED) cache.clear();
-		cache.set(key, appearance);
-		return appearance;
-	}
-	function build(fields) {
-		const { lang = "", labels = {}, hide = [], show = [], regions = [] } = fields;
-		const names = new Map(Object.entries(fields.names ?? {}));
-		const layers = [];
-		if (show.includes("regions") && regions.length > 0) layers.push(regionsLayer(regions.map(({ name, members }) => ({
-			name: names.get(name) ?? name,
-			members
-		}))));
-		if (show.includes("voters")) layers.push(VOTERS);
-		if (show.includes("links")) layers.push(LINKS);
-		if (show.includes("disks")) layers.push(DISKS);
-		return {
-			names,
-			labels: labelsFor(lang, new Map(Object.entries(labels))),
-			hidden: hide,
-			layers,
-			layOutCluster: cachedLayouts()
-		};
-	}
-	// www/state/figure/plan.ts
-	/** For callers without a page to keep responsive. */
-	var planFigure = (session, scene, painters) => finish(planInSlices(session, scene, painters));
-	/** Leaves the playhead where it is. */
-	function* planInSlices(session, scene, painters) {
-		const [scenario, frame] = [session.scenario(), session.frame(0, 3, true)];
-		const errors = unknownKeys(scene, scenario);
-		const endUs = frame.scenarioEndUs;
-		let clip = scene.clip && {
-			...scene.clip,
-			toUs: Math.min(scene.clip.toUs, endUs ?? Infinity)
-		};
-		if (clip && clip.toUs <= clip.fromUs) {
-			errors.push(new FieldError(FIELDS.figure.clip, `This scenario ends at ${duration(clip.toUs)}.`));
-			clip = null;
-		}
-		const range = clip ?? {
-			fromUs: 0,
-			toUs: scenario.endUs
-		};
-		const hasClients = usesClients(scene, scenario);
-		const pictures = statedPictures(scene);
-		if (pictures.length === 0) {
-			const hasValues = frame.servers.some(({ log }) => log.some(({ kind }) => kind === "command"));
-			pictures.push("cluster");
-			if (hasClients || hasValues) pictures.push("logs");
-		}
-		const paintings = {};
-		for (const name of pictures) {
-			const paint = painters[name];
-			if (!paint) continue;
-			try {
-				const painting = paint(session, scene, range);
-				paintings[name] = "draw" in painting ? painting : yield* painting;
-				clip ??= paintings[name].span ?? null;
-			} catch (thrown) {
-				if (!(thrown instanceof FieldError)) throw thrown;
-				errors.push(thrown);
-			}
-		}
-		const { fromUs, toUs } = clip ?? {
-			fromUs: 0,
-			toUs: scene.loop || paintings.sequence ? range.toUs : endUs
-		};
-		const appearance = appearanceFor(scene, scenario, hasClients);
-		const commands = scenario.script.map(({ command }) => command);
-		const said = scene.narration === "none" ? [] : inForce(scenario, ["say"], fromUs, toUs);
-		return {
-			fromUs,
-			toUs,
-			atUs: scene.playing ? fromUs : (paintings.sequence ? paintings.sequence.atUs ?? toUs : (paintings.compare ?? paintings["space-time"])?.atUs) ?? fromUs,
-			pictures,
-			show: scene.pictures ?? [],
-			paintings,
-			appearance,
-			key: commands.find((command) => command.type === "operation")?.operation.key ?? "x",
-			room: {
-				frame: withMostServers(frame, scene),
-				partitions: inForce(scenario, ["partition", "heal"], fromUs, toUs).flatMap((one) => one.type === "partition" ? [one.groups.map((group) => [...group])] : [])
-			},
-			sentences: said.flatMap((one) => one.type === "say" && one.text !== "" ? withNames({ appearance }, one.text) : []),
-			errors: errors.map(({ message }) => message)
-		};
-	}
-	var withinClip = ({ fromUs, toUs }, atUs) => clamp$1(atUs, fromUs, toUs ?? Infinity);
-	var usesClients = ({ buttons }, scenario) => hasCommand(scenario, (command) => "client" in command) || (buttons ?? []).some(({ action }) => /\b(C\d|CLIENT)\b/.test(action));
-	function appearanceFor(scene, { regions }, hasClients) {
-		const hide = scene.hide ?? [];
-		return appearanceOf({
-			names: scene.names ?? {},
-			regions,
-			lang: scene.lang ?? "",
-			labels: scene.labels ?? {},
-			hide: hasClients || !isFigure(scene) ? hide : [...hide, "clients"],
-			show: layersAfter("cluster", scene.pictures ?? [])
-		});
-	}
-	function unknownKeys({ labels, names }, { regions }) {
-		const errors = [];
-		const isKnown = (key) => /^[SC]\d+$/.test(key) || regions.some(({ name }) => name === key);
-		const name = Object.keys(names ?? {}).find((key) => !isKnown(key));
-		if (name !== void 0) errors.push(new FieldError(FIELDS.figure.names, `“${name}” is not a server, a client or a region of this scenario.`));
-		const label = Object.keys(labels ?? {}).find((key) => !isLabel(key));
-		if (label !== void 0) errors.push(new FieldError(FIELDS.figure.labels, `There is no label “${label}”.`));
-		return errors;
-	}
-	/** The pictures need room for the largest cluster that a slider can choose. */
-	function withMostServers(frame, { slider }) {
-		const servers = [...frame.servers];
-		const [first] = servers;
-		const most = slider?.setting === "servers" ? Math.min(Number(slider.to), 9) : 0;
-		while (first && servers.length < most) servers.push({
-			...first,
-			id: serverName(servers.length + 1)
-		});
-		return {
-			...frame,
-			servers
-		};
-	}
-	/** The commands of these types that are in force at some moment of a clip. Each replaces the one before. */
-	function inForce({ script }, types, fromUs, toUs) {
-		let commands = [];
-		for (const { atUs, command } of script) {
-			if (!types.includes(command.type) || atUs > (toUs ?? Infinity)) continue;
-			if (atUs <= fromUs) commands = [];
-			commands.push(command);
-		}
-		return commands;
-	}
-	// www/export/figure.ts
-	var FONT_SIZE$2 = 17;
-	var LINE_HEIGHT = 24;
-	function figureSentence({ plan, scene }, moment) {
-		if (isTimeless(scene) && scene.narration !== "own") return "";
-		const { text, aside } = sentenceOf$1({
-			...moment,
-			ui: {
-				...moment.ui,
-				appearance: plan.appearance
-			}
-		});
-		return aside ? `${text} ${aside}` : text;
-	}
-	/** Lines of about equal length, as `text-wrap: balance` makes them in the element. */
-	function sentenceLines(text, width) {
-		let lines = wrapped(text, width - 24, FONT_SIZE$2);
-		for (let room = width - 24; lines.length > 1 && room > width / 2; room -= FONT_SIZE$2) {
-			const narrower = wrapped(text, room, FONT_SIZE$2);
-			if (narrower.length > lines.length) break;
-			lines = narrower;
-		}
-		return lines;
-	}
-	/** An SVG document. With `leastLines`, all frames of an animation get the same height. */
-	function figureSvg(renderer, figure, moment, width, leastLines = 0) {
-		const { plan } = figure;
-		const { pictures, height, sentence } = drawFigure(plan, moment, width);
-		const text = figureSentence(figure, moment);
-		const lines = sentenceLines(text, width);
-		const room = Math.max(lines.length, leastLines) * LINE_HEIGHT;
-		const top = height + (room - lines.length * LINE_HEIGHT) / 2;
-		const template = b`<svg class="picture" width=${width} height=${Math.ceil(height + room + (room > 0 ? 12 : 0))}>
-    ${pictures.map(({ box, svg: picture }) => b`<g transform="translate(${box.x} ${box.y})">${picture}</g>`)}
-    ${lines.map((line, i) => b`<text class="export-sentence ${sentence.isBad ? "bad" : ""}" font-size=${FONT_SIZE$2} x=${width / 2} y=${top + FONT_SIZE$2 + i * LINE_HEIGHT}>${line}</text>`)}
-  </svg>`;
-		const { title, servers } = moment.frame;
-		const roles = servers.map(({ id, up, role }) => `${nameOf$1(plan, id)}: ${translated(plan, up ? role : "crashed")}`);
-		return renderer.picture(template, {
-			title: title || "Raft Playground",
-			description: text || (plan.paintings.chart ? "The chart of an experiment." : roles.join("; "))
-		});
-	}
-	// www/diagrams/logs/scroll.ts
-	var scrollTo = (from, { maxFrom }, dispatch) => dispatch({
-		type: "logScrolled",
-		from: from >= maxFrom ? null : Math.max(1, from)
-	});
-	/** A pointer that moves less than this, in pixels, is a click and not a drag. */
-	var CLICK_TOLERANCE = 5;
-	/**
-	* A released drag continues and slows down: `GLIDE_FACTOR` is the share of its speed left after each millisecond. It stops
-	* below `MIN_GLIDE_SPEED` columns per ms.
-	*/
-	var GLIDE_FACTOR = .996;
-	var MIN_GLIDE_SPEED = 8e-4;
-	var drags = /* @__PURE__ */ new WeakMap();
-	var scrollListeners = (range, dispatch) => ({
-		wheel: (event) => onWheel(event, range, dispatch),
-		down: (event) => {
-			const diagram = event.currentTarget;
-			cancelAnimationFrame(drags.get(diagram)?.frame ?? 0);
-			drags.delete(diagram);
-			if (event.button !== 0 || !event.isPrimary || range.maxFrom <= 1) return;
-			const { clientX: x, timeStamp: at } = event;
-			drags.set(diagram, {
-				x,
-				at,
-				from: range.from,
-				speed: 0,
-				moved: false,
-				frame: 0
-			});
-		},
-		move: (event) => {
-			const drag = drags.get(event.currentTarget);
-			if (!drag || event.buttons === 0) return;
-			const columns = (drag.x - event.clientX) / range.columnWidth;
-			if (!drag.moved && Math.abs(columns * range.columnWidth) < CLICK_TOLERANCE) return;
-			if (!drag.moved) event.currentTarget.setPointerCapture(event.pointerId);
-			drag.moved = true;
-			drag.speed = columns / Math.max(1, event.timeStamp - drag.at);
-			drag.from = clamp$1(drag.from + columns, 1, range.maxFrom);
-			[drag.x, drag.at] = [event.clientX, event.timeStamp];
-			scrollTo(drag.from, range, dispatch);
-		},
-		up: (event) => {
-			const drag = drags.get(event.currentTarget);
-			if (drag?.moved && event.timeStamp - drag.at < 60 && !prefersReducedMotion()) glide(drag, range, dispatch);
-		},
-		/** The click that ends a drag selects nothing. */
-		click: (event) => {
-			if (drags.get(event.currentTarget)?.moved) event.stopImmediatePropagation();
-		}
-	});
-	var prefersReducedMotion = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
-	var glide = (drag, range, dispatch) => {
-		const step = (now) => {
-			const elapsed = Math.max(0, now - drag.at);
-			drag.at = now;
-			drag.from = clamp$1(drag.from + drag.speed * elapsed, 1, range.maxFrom);
-			drag.speed *= GLIDE_FACTOR ** elapsed;
-			scrollTo(drag.from, range, dispatch);
-			if (Math.abs(drag.speed) > MIN_GLIDE_SPEED && drag.from > 1 && drag.from < range.maxFrom) drag.frame = requestAnimationFrame(step);
-		};
-		drag.frame = requestAnimationFrame(step);
-	};
-	/** A vertical wheel scrolls the logs too, unless the page or the card can scroll vertically. */
-	var onWheel = (event, range, dispatch) => {
-		const [x, y] = event.shiftKey ? [event.deltaX + event.deltaY, 0] : [event.deltaX, event.deltaY];
-		const isVertical = Math.abs(y) >= Math.abs(x);
-		if (event.ctrlKey || isVertical && (y === 0 || isInsideScroller(event.currentTarget))) return;
-		const unit = [
-			1,
-			20,
-			400
-		][event.deltaMode] ?? 1;
-		const from = clamp$1(range.from + (isVertical ? y : x) * unit / range.columnWidth, 1, range.maxFrom);
-		if (from === range.from) return;
-		event.preventDefault();
-		scrollTo(from, range, dispatch);
-	};
-	/** Whether the diagram is inside something that scrolls vertically. */
-	var isInsideScroller = (diagram) => [diagram.parentElement, document.scrollingElement].some((box) => box !== null && box.scrollHeight > box.clientHeight + 1);
-	var OVERVIEW_HEIGHT = 12;
-	/**
-	* The overview above the logs: the length of each log, its committed part darker, and the visible range. Nothing if all
-	* entries are visible.
-	*/
-	var overview = (frame, range, x, width, dispatch) => {
-		const { from, maxFrom, count } = range;
-		if (maxFrom <= 1) return A$1;
-		const all = maxFrom + count - 1;
-		const at = (index) => round$1((index - 1) / all * width);
-		const thumb = Math.max(22, width * count / all);
-		const left = round$1((from - 1) / (maxFrom - 1) * (width - thumb));
-		const pitch = OVERVIEW_HEIGHT / frame.servers.length;
-		const lines = (part) => frame.servers.map((s, i) => {
-			const [a, b] = part(s);
-			return b > a ? `M${at(a)} ${round$1((i + .5) * pitch)}H${at(b)}` : "";
-		}).join("");
-		const onDrag = (event) => {
-			event.stopPropagation();
-			if (event.type === "pointermove" && event.buttons === 0) return;
-			const track = event.currentTarget;
-			if (event.type === "pointerdown") track.setPointerCapture(event.pointerId);
-			const box = track.getBoundingClientRect();
-			scrollTo(1 + clamp$1((event.clientX - box.left - thumb / 2) / (width - thumb), 0, 1) * (maxFrom - 1), range, dispatch);
-		};
-		const [first, last] = [Math.ceil(from - .3), Math.min(lastIndexOf(frame), Math.floor(from + count - .7))];
-		return b`<g class="overview" role="slider" tabindex="0" aria-label="First entry shown" aria-valuemin="1" aria-valuemax=${maxFrom}
-      aria-valuenow=${round$1(from)} aria-valuetext="entries ${first} to ${last} of ${lastIndexOf(frame)}" transform="translate(${x} 5)"
-      @keydown=${(event) => onKey(event, range, dispatch)} @click=${(e) => e.stopPropagation()}>
-    <path class="all" d=${lines((s) => [s.commitIndex + 1, s.lastIndex + 1])} stroke-width=${round$1(pitch * .65)} />
-    <path class="done" d=${lines((s) => [1, s.commitIndex + 1])} stroke-width=${round$1(pitch * .65)} />
-    <rect class="thumb" x=${left} y="-1" width=${round$1(thumb)} height=${14} rx="3" />
-    <rect class="focus" x=${left - 2} y="-3" width=${round$1(thumb + 4)} height=${18} rx="5" />
-    <rect class="hit" y="-5" width=${width} height="24" @pointerdown=${onDrag} @pointermove=${onDrag} />
-  </g>`;
-	};
-	var onKey = (event, range, dispatch) => {
-		const { from, maxFrom, count } = range;
-		const target = {
-			ArrowLeft: Math.ceil(from) - 1,
-			ArrowRight: Math.floor(from) + 1,
-			PageUp: from - count,
-			PageDown: from + count,
-			Home: 1,
-			End: maxFrom
-		}[event.key];
-		if (target === void 0) return;
-		event.preventDefault();
-		event.stopPropagation();
-		scrollTo(target, range, dispatch);
-	};
-	/** The switch beside the overview that follows the end of the logs. Scrolling turns it off. */
-	var followSwitch = (ui, range, width, dispatch) => {
-		if (range.maxFrom <= 1) return A$1;
-		const toggle = dispatching(dispatch, {
-			type: "logScrolled",
-			from: ui.logFollows ? range.from : null
-		});
-		return b`<g class=${classes("follow", ui.logFollows && "on")} role="switch" tabindex="0" aria-checked=${ui.logFollows}
-      aria-label="Follow the end of the logs" transform="translate(3 5)" @click=${toggle} @keydown=${toggle}>
-    <rect class="hit" x="-3" y="-5" width=${width + 6} height="24" /><rect class="body" width=${width} height="17" rx="8.5" y="-2" /><rect class="focus" x="-2" y="-4" width=${width + 4} height="21" rx="10" />
-    <text x=${width / 2} y="10">follow</text><title>${ui.logFollows ? "The view follows the end of the logs" : "Go to the end of the logs and follow it"}</title>
-  </g>`;
-	};
-	// www/diagrams/logs/logs.ts
-	var LEGEND_HEIGHT = 24;
-	var MAX_COLUMN_WIDTH = 84;
-	var logsDiagram = (whole, ui, dispatch) => {
-		const frame = summarize(whole, ui);
-		const { width, height } = ui.size.logs;
-		const { logFrom: from, logCount: count, selection } = ui;
-		const left = headWidth(frame, true, ui);
-		const column = Math.min(MAX_COLUMN_WIDTH, (width - left - 6) / Math.max(1, count));
-		const hasLegend = height >= minLogsHeight(frame.servers.length) + LEGEND_HEIGHT;
-		const row = clamp$1((height - 34 - (hasLegend ? LEGEND_HEIGHT : 2)) / Math.max(1, frame.servers.length), 20, 76);
-		const grid = {
-			left,
-			from,
-			count,
-			column,
-			row,
-			cell: {
-				width: round$1(column - 4),
-				height: round$1(Math.min(row - (row > 30 ? 14 : 8), 46))
-			},
-			fontSize: 11,
-			scrolls: true
-		};
-		const range = {
-			from,
-			maxFrom: firstIndexAtEnd(frame, count),
-			count,
-			columnWidth: column
-		};
-		const listeners = scrollListeners(range, dispatch);
-		const selected = selectedLeader(frame, ui);
-		const leader = selected ?? leaderOf(frame);
-		const state = ui.isRecorded ? [ENTRIES, COMMIT_INDEX] : [
-			ENTRIES,
-			COMMIT_INDEX,
-			STORAGE
-		];
-		const progress = frame.protocol === "raft" && !ui.isRecorded ? [progressLayer(leader, () => true)] : [];
-		const view = {
-			grid,
-			layers: [...state, ...progress],
-			ui,
-			dispatch
-		};
-		const items = legendItems(selected ? [...progress, ...state] : view.layers, frame, ui);
-		if (!ui.isRecorded) items.push(...rareItems(frame, leader));
-		const shownItems = items.map(({ texts, isShown = true }) => isShown && texts[0]).join();
-		const legend = () => logLegend(styledLegend(items, ui), width - 8, 1).draw(translate({
-			x: 4,
-			y: height - LEGEND_HEIGHT + 3
-		}));
-		return b`<svg class="picture logs" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group" aria-label="Logs"
-      @click=${{
-			handleEvent: listeners.click,
-			capture: true
-		}} @wheel=${listeners.wheel}
-      @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.up}>
-    <rect class="hit" width=${width} height=${height} @click=${dispatching(dispatch, { type: "selectionCleared" })} />
-    ${followSwitch(ui, range, left - 10, dispatch)}${overview(frame, range, left, width - left - 8, dispatch)}
-    ${selection?.type === "entry" ? clipped(b`<rect class="band" x=${columnAt(selection.index, grid)} y=${18} width=${round$1(column)} height=${round$1(16 + frame.servers.length * row)} rx="6" />`, height, grid) : A$1}
-    ${indexHeader(grid, 26)}
-    ${frame.servers.map((s, i) => logRow(s, 34 + i * row, headButton(s, leader, view), spokenName(s, ui), view))}
-    ${hasLegend ? i$1([
-			shownItems,
-			ui.appearance,
-			width,
-			height
-		], legend) : A$1}
-  </svg>`;
-	};
-	/** A row head that selects its server. A follower's badge shows how the leader sends to it, and how many messages are in flight. */
-	function headButton(s, leader, { grid, ui, dispatch }) {
-		const progress = leader?.progress.find(({ server }) => server === s.id);
-		let sending = "";
-		let badge;
-		if (leader && progress) {
-			const { state, flying } = progress;
-			const hasCount = flying > 0 && nameEnd(shownName(s, ui), 11) + 15 + textWidth(String(flying), 9.5) < grid.left;
-			sending = `${nameOf$1(ui, leader.id)} ${PROGRESS_SHAPES[state].text}, ${flying === 1 ? "1 message" : `${flying} messages`} in flight`;
-			badge = b`<g class=${termClass(leader.term)}>${sendingMark(state)}${hasCount ? label(String(flying), {
-				x: 7,
-				y: 0
-			}, 9.5, "in-flight start") : A$1}</g>`;
-		}
-		const name = [
-			`Log of ${spokenName(s, ui)}`,
-			!s.up && downReason(s),
-			sending
-		].filter(Boolean).join(", ");
-		const select = dispatching(dispatch, {
-			type: "serverSelected",
-			id: s.id
-		});
-		const height = round$1(grid.row - 2);
-		return b`${isSelectedRow(s, ui) ? b`<rect class="band" y="1" width=${ui.size.logs.width - 2} height=${height} rx="6" />` : A$1}
-    <g class="row-name" role="button" tabindex="0" aria-label=${name} @click=${select} @keydown=${select}>
-      <rect class="focus" x="1" y="1" width=${grid.left - 3} height=${height} rx="5" />
-      <rect class="hit" y="1" width=${grid.left - 2} height=${height} />
-      ${serverHead(s, grid, ui, badge)}${sending ? b`<title>${sending}</title>` : A$1}
-    </g>`;
-	}
-	/** The signs that the legend explains only while they are drawn. */
-	function rareItems({ servers }, leader) {
-		const sending = (state, text) => ({
-			mark: sendingMark(state),
-			texts: [text],
-			isShown: leader?.progress.some((progress) => progress.state === state) ?? false
-		});
-		const isApplying = servers.some((s) => s.lastApplied < s.commitIndex);
-		const hasLyingDisk = servers.some((s) => s.claimedIndex !== null);
-		return [
-			sending("replicate", "replicates"),
-			sending("probe", "probes"),
-			barItem("applied-bar", "last applied", isApplying),
-			storageItem("claimed", ["not on disk, but relied on"], hasLyingDisk),
-			sending("snapshot", "sends a snapshot")
-		];
-	}
-	var sendingMark = (state) => b`<path class="sending" d="M0 0${PROGRESS_SHAPES[state].path}" />`;
-	/** How a leader sends to a follower, by the state of its progress. */
-	var PROGRESS_SHAPES = {
-		probe: {
-			path: "m-2.2 -2c0 -3 4.6 -3 4.6 -0.2c0 1.6 -2.3 1.6 -2.3 3.4m0 2.2v0.4",
-			text: "probes where their logs match, one message at a time"
-		},
-		replicate: {
-			path: "m-4 -3.5l3.5 3.5l-3.5 3.5m4.5 -7l3.5 3.5l-3.5 3.5",
-			text: "knows where their logs match and sends new entries"
-		},
-		snapshot: {
-			path: "m-3.5 -3.5h7v7h-7zm1.5 -2.2h4",
-			text: "sends a snapshot first"
-		}
-	};
-	// www/diagrams/read-latencies.ts
-	/** The columns of the comparison: heading, explanation and formatted value. */
-	var COLUMNS = [
-		[
-			"answered",
-			"The percentage of reads that were answered",
-			({ reads }) => percentage(reads.ok, reads.asked)
-		],
-		[
-			"p50",
-			"Half of the answered reads took at most this long",
-			({ reads }) => formatLatency(reads.p50Us)
-		],
-		[
-			"p99",
-			"99 % of the answered reads took at most this long. Requires at least 100 reads",
-			({ reads }) => formatLatency(reads.p99Us)
-		],
-		[
-			"msgs",
-			"Additional messages per read, compared with the same run without reads. Known at the end of the run",
-			({ messagesPerRead: n }) => n === null ? "–" : n.toFixed(1)
-		]
-	];
-	/** The end of the histogram bin that begins at `us`. There are eight bins per doubling. */
-	var binEnd = (us) => us + Math.max(1, 2 ** (Math.floor(Math.log2(Math.max(1, us))) - 3));
-	function latencyAxis(ways) {
-		const times = ways.flatMap(({ took }) => took.map(([us]) => us));
-		const from = Math.max(1, (times.length > 0 ? Math.min(...times) : 1e3) * .8);
-		const to = Math.max(from * 10, ...times.map((us) => binEnd(us) * 1.1));
-		const span = Math.log(to / from);
-		return {
-			from,
-			to,
-			x: (us) => clamp$1(Math.log(Math.max(us, 1) / from) / span, 0, 1),
-			us: (x) => Math.round(from * Math.exp(clamp$1(x, 0, 1) * span))
-		};
-	}
-	/** The least distance between two labels, as a share of the axis. */
-	var MIN_LABEL_DISTANCE = .36;
-	/** A histogram of latencies, with a line at the median and a shorter line at the 99th percentile. */
-	function histogram({ took, reads }, axis, pointUs) {
-		const highest = Math.max(1, ...took.map(([, count]) => count));
-		const x = (us) => round$1(axis.x(us) * 200);
-		const bars = took.map(([us, count]) => {
-			const [left, right] = [x(us), Math.max(x(binEnd(us)), x(us) + .8)];
-			return `M${left} 18V${round$1(16 - count / highest * 13)}H${right}V18z`;
-		});
-		const line = (us, look, from) => us === null ? A$1 : b`<path class=${look} d="M${x(us)} ${from}V${18}" />`;
-		return b`<path class="base" d="M0 ${17.5}H200" /><path class="hill" d=${bars.join("")} />
-    ${line(reads.p50Us, "p50", 0)}${line(reads.p99Us, "p99", 8)}${line(pointUs, "point", 0)}`;
-	}
-	/** The whole comparison as one picture, for export. If the runs are not over yet, it says how far they have come. */
-	function readComparisonPicture({ ways, atUs, endUs, warning }) {
-		const axis = latencyAxis(ways);
-		const [pitch, top, left, axisWidth] = [
-			30,
-			34,
-			406,
-			400
-		];
-		/** The x coordinates of the columns: read mode, figures, verdict. */
-		const columns = [
-			14,
-			134,
-			206,
-			252,
-			300
-		];
-		const shown = COLUMNS.slice(0, columns.length - 2);
-		const textRow = (y, texts, look) => texts.map((one, n) => b`<text class=${n === 0 ? look : "caption start"} x=${columns[n]} y=${y}>${one}</text>`);
-		const verdict = ({ stale, linearizable, promises }) => stale > 0 ? `✗ ${stale} stale` : {
-			yes: promises ? "✓ linearizable" : "no guarantee",
-			no: "✗ not linearizable"
-		}[linearizable] ?? "? unknown";
-		const row = (way, i) => {
-			const y = top + pitch * i;
-			return b`${textRow(y + 20, [
-				wayName(way.mode),
-				...shown.map(([, , format]) => format(way)),
-				verdict(way)
-			], "export-text start")}
-      <g class="hills" transform="translate(${left} ${y}) scale(${axisWidth / 200} ${(pitch - 6) / 18})">${histogram(way, axis, null)}</g>`;
-		};
-		const marks = axisMarks(axis).map((us) => b`<text class="caption" x=${round$1(left + axis.x(us) * axisWidth)} y=${top - 12}>${duration(us)}</text>`);
-		const bottom = top + pitch * ways.length;
-		return b`<svg class="picture" width=${left + axisWidth + 16} height=${bottom + (warning === null ? 8 : pitch)}>
-    ${textRow(top - 12, [
-			atUs < endUs ? `to ${time(atUs)}` : "reads",
-			...shown.map(([heading]) => heading),
-			"verdict"
-		], "caption start")}${marks}${ways.map(row)}${warning === null ? A$1 : textRow(bottom + 18, [warning], "caption start")}</svg>`;
-	}
-	/** Round times for the axis, far enough apart for their labels. */
-	function axisMarks(axis) {
-		const marks = [];
-		for (let power = 1; power < axis.to; power *= 10) for (const us of [
-			power,
-			2 * power,
-			5 * power
-		]) if (us >= axis.from && axis.x(us) - axis.x(marks.at(-1) ?? 0) >= (marks.length && MIN_LABEL_DISTANCE) && us <= axis.to) marks.push(us);
-		return marks;
-	}
-	var percentage = (part, whole) => whole === 0 ? "–" : `${(100 * part / whole).toFixed(part === whole || part === 0 ? 0 : 1)} %`;
-	/** Formats a latency in ms. */
-	var formatLatency = (us) => us === null ? "–" : us >= 99950 ? String(Math.round(us / 1e3)) : (us / 1e3).toFixed(1);
-	// www/diagrams/timeline.ts
-	var STRIP = {
-		y: 4,
-		height: 14
-	};
-	var timeline = ({ frame, lanes }, ui, dispatch) => {
-		const { width, height } = ui.size.timeline;
-		const { atUs } = ui;
-		const endUs = Math.max(frame.endUs, atUs);
-		const scale = {
-			fromUs: 0,
-			toUs: roundUp(Math.max(endUs, 1e5)),
-			left: 8,
-			right: width - 8
-		};
-		const x = (us) => round$1(clamp$1(xOf(scale, us), scale.left, scale.right));
-		const playheadX = x(atUs);
-		const [from, to] = [x(ui.window.fromUs), x(Math.min(ui.window.toUs, scale.toUs))];
-		const seconds = `${(atUs / 1e6).toFixed(3)} of ${(endUs / 1e6).toFixed(3)} seconds`;
-		const onScrub = scrubListener(scale, endUs, dispatch);
-		const bands = cachedBands(lanes);
-		return b`<svg class="picture timeline" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="slider" tabindex="0"
-      aria-label="Playhead in the whole run" aria-valuemin="0" aria-valuemax=${endUs} aria-valuenow=${atUs} aria-valuetext=${seconds}
-      @pointerdown=${onScrub} @pointermove=${onScrub} @keydown=${keyListener(atUs, endUs, ui, dispatch)}>
-    <rect class="hit" width=${width} height=${height} />
-    <rect class="track" x=${scale.left} y=${STRIP.y} width=${scale.right - scale.left} height=${STRIP.height} rx="3" />
-    ${i$1([
-			lanes,
-			scale.toUs,
-			width
-		], () => b`${bands.slice(0, -1).map((band) => drawBand(band, x))}${drawTicks(lanes.marks, x)}`)}
-    ${bands.slice(-1).map((band) => drawBand({
-			...band,
-			toUs: endUs
-		}, x))}
-    <path class="window" d=${windowMarks(from, Math.max(from + 4, to))} />
-    <g class="at" transform="translate(${playheadX} 0)"><path class="line" d="M0 0V${height}" /><circle class="grip" cy=${STRIP.y + STRIP.height / 2} r="5.5" /></g>
-    <rect class="focus" x="1" y="1" width=${width - 2} height=${height - 2} rx="6" />
-  </svg>`;
-	};
-	/**
-	* Marks the window of the space-time diagram by a rail above the strip and one below, so that no line crosses a band's
-	* label.
-	*/
-	var windowMarks = (from, to) => {
-		const [above, below] = [STRIP.y - 2, STRIP.y + STRIP.height + 2];
-		return `M${from} ${above + 2}V${above}H${to}v2M${from} ${below - 2}V${below}H${to}v-2`;
-	};
-	/** The bands of the whole run, computed once per run. As a run grows, only its last band gets longer. */
-	var cachedBands = (lanes) => {
-		if (cached?.lanes !== lanes) {
-			const endUs = Math.max(0, ...lanes.spans.map((span) => span.toUs));
-			cached = {
-				lanes,
-				bands: bandsOf(openSpans(lanes.spans, endUs))
-			};
-		}
-		return cached.bands;
-	};
-	var cached;
-	/** Computes the bands of a run from the states of its servers. */
-	var bandsOf = (spans) => {
-		const sorted = [...spans].sort((a, b) => a.fromUs - b.fromUs);
-		const states = /* @__PURE__ */ new Map();
-		const bands = [];
-		for (const [i, span] of sorted.entries()) {
-			states.set(span.server, span);
-			const toUs = sorted[i + 1]?.fromUs ?? Math.max(...sorted.map((s) => s.toUs));
-			if (toUs <= span.fromUs) continue;
-			const up = [...states.values()].filter((s) => s.up);
-			const newest = Math.max(0, ...up.map((s) => s.term));
-			const hasLeader = up.some((s) => s.role === "leader" && s.term === newest);
-			const previous = bands.at(-1);
-			if (previous && previous.term === newest && previous.hasLeader === hasLeader) bands[bands.length - 1] = {
-				...previous,
-				toUs
-			};
-			else bands.push({
-				fromUs: span.fromUs,
-				toUs,
-				term: newest,
-				hasLeader
-			});
-		}
-		return bands;
-	};
-	var drawBand = (band, x) => {
-		const [from, to] = [x(band.fromUs), x(band.toUs)];
-		const label = fitted([
-			`term ${band.term}`,
-			`${band.term}`,
-			""
-		], Math.max(0, to - from - 7), 10, true);
-		return b`<g class=${classes("band", termClass(band.term), band.hasLeader && "led")}>
-    <rect x=${from} y=${STRIP.y} width=${round$1(Math.max(1, to - from))} height=${STRIP.height} />
-    ${label && band.term > 0 ? b`<text x=${round$1((from + to) / 2)} y=${STRIP.y + 10.5}>${label}</text>` : A$1}
-  </g>`;
-	};
-	var TICKS = {
-		crashed: "bad",
-		poweredOff: "bad",
-		restarted: "good",
-		cut: "cut",
-		healed: "good",
-		violation: "bad"
-	};
-	/** Draws the ticks, one path per colour. */
-	var drawTicks = (marks, x) => {
-		const paths = /* @__PURE__ */ new Map();
-		for (const { kind, atUs } of marks) {
-			const look = TICKS[kind];
-			if (look) paths.set(look, `${paths.get(look) ?? ""}M${x(atUs)} ${STRIP.y + STRIP.height + 1.5}v5.5`);
-		}
-		return [...paths].map(([look, d]) => b`<path class="tick-mark ${look}" d=${d} />`);
-	};
-	/**
-	* Rounds up to 1, 1.5, 2, 3, 5, 7 or 10 times a power of ten, so that the strip keeps its scale for a while as a run
-	* grows.
-	*/
-	var roundUp = (us) => {
-		const power = 10 ** Math.floor(Math.log10(us));
-		return ([
-			1,
-			1.5,
-			2,
-			3,
-			5,
-			7,
-			10
-		].find((n) => n * power >= us) ?? 10) * power;
-	};
-	var scrubListener = (scale, endUs, dispatch) => (event) => {
-		if (event.type === "pointermove" && event.buttons === 0) return;
-		const strip = event.currentTarget;
-		if (event.type === "pointerdown") strip.setPointerCapture(event.pointerId);
-		const us = usAt(scale, event.clientX - strip.getBoundingClientRect().left);
-		dispatch({
-			type: "scrubbed",
-			atUs: Math.round(clamp$1(us, 0, endUs))
-		});
-	};
-	var keyListener = (atUs, endUs, ui, dispatch) => (event) => {
-		const span = ui.window.toUs - ui.window.fromUs;
-		const target = {
-			ArrowLeft: atUs - span / 100,
-			ArrowDown: atUs - span / 100,
-			ArrowRight: atUs + span / 100,
-			ArrowUp: atUs + span / 100,
-			PageDown: atUs - span / 2,
-			PageUp: atUs + span / 2,
-			Home: 0,
-			End: endUs
-		}[event.key];
-		if (target === void 0) return;
-		event.preventDefault();
-		event.stopPropagation();
-		dispatch({
-			type: "scrubbed",
-			atUs: Math.round(clamp$1(target, 0, endUs))
-		});
+	// www/pictures/plain.ts
+	var PLAIN = {
+		cluster: clusterDiagram,
+		logs: (frame, ui, dispatch, look = BESIDE_CLUSTER) => stageLogs(frame, ui, look, dispatch)
 	};
 	// www/export/picture.ts
 	/** Sizes for diagrams that the page does not show at present. */
@@ -13631,29 +11719,34 @@ var pictures = (function(exports) {
 			height: 28
 		}
 	};
-	var NAMES = {
-		cluster: "Cluster",
-		"space-time": "Space-time diagram",
-		logs: "Logs",
-		reads: "Read modes",
-		terms: "Terms of the whole run",
-		trace: "Trace",
-		history: "History"
-	};
-	/** Draws a picture. Returns `null` if there are no reads to compare. */
-	function drawPicture(source, { frame, ui, spaceTime, outline, reads }) {
-		const ignoreInput = () => {};
-		switch (source) {
-			case "space-time": return spaceTimeDiagram(spaceTime, ui, ignoreInput);
-			case "logs": return logsDiagram(frame, ui, ignoreInput);
-			case "terms": return timeline({
+	var ignoreInput = () => {};
+	var EXPORTED_VIEWS = {
+		cluster: {
+			title: "Cluster",
+			draw: ({ frame, ui }) => PLAIN.cluster(frame, ui, ignoreInput)
+		},
+		"space-time": {
+			title: "Space-time diagram",
+			range: ({ window }) => `${time(window.fromUs)} to ${time(window.toUs)}`,
+			draw: ({ spaceTime, ui }) => spaceTimeDiagram(spaceTime, ui, ignoreInput)
+		},
+		logs: {
+			title: "Logs",
+			draw: ({ frame, ui }) => logsDiagram(frame, ui, ignoreInput)
+		},
+		reads: {
+			title: "Read modes",
+			range: ({ reads }) => comparedRange(reads),
+			draw: ({ reads }) => reads && readComparisonPicture(reads)
+		},
+		terms: {
+			title: "Terms of the whole run",
+			draw: ({ frame, outline, ui }) => timeline({
 				frame,
 				lanes: outline
-			}, ui, ignoreInput);
-			case "reads": return reads && readComparisonPicture(reads);
-			default: return clusterDiagram(frame, ui, ignoreInput);
+			}, ui, ignoreInput)
 		}
-	}
+	};
 	/** The size on the page, but at least the size that the content needs. */
 	function sizesOf(size, frame) {
 		const sizeOf = (name, minHeight = 0) => {
@@ -13671,12 +11764,13 @@ var pictures = (function(exports) {
 		};
 	}
 	/** The title and the description of a picture. */
-	function describePicture(source, { title, atUs, seed, servers }, { window: { fromUs, toUs }, reads, fingerprint }) {
-		const when = source === "space-time" ? `${time(fromUs)} to ${time(toUs)}` : source === "reads" ? comparedRange(reads) : time(atUs);
+	function describePicture(source, { title, atUs, seed, servers }, shown) {
+		const view = EXPORTED_VIEWS[source];
+		const when = view.range?.(shown) ?? time(atUs);
 		const roles = servers.map(({ id, up, role, term }) => `${id}: ${up ? role : "down"}, term ${term}`).join("; ");
 		return {
-			title: `${NAMES[source]}${title === "" ? "" : `: ${title}`}`,
-			description: `${when}. ${roles}. Seed ${seed}, fingerprint ${fingerprint} at ${time(atUs)}. Made with Raft Playground.`
+			title: `${view.title}${title === "" ? "" : `: ${title}`}`,
+			description: `${when}. ${roles}. Seed ${seed}, fingerprint ${shown.fingerprint} at ${time(atUs)}. Made with Raft Playground.`
 		};
 	}
 	/** The part of the run that a comparison covers so far. */
@@ -13948,7 +12042,7 @@ ${lines.join("\n")}
 		});
 	}
 	function appendValue(parent, given) {
-		const value = resolved(given, t.CHILD);
+		const value = resolved(given, t$1.CHILD);
 		if (isTemplate(value)) appendTemplate(parent, value);
 		else if (typeof value === "object" && value !== null && Symbol.iterator in value) for (const one of value) appendValue(parent, one);
 		else if (value !== A$1 && value !== E$1) parent.append(String(value ?? ""));
@@ -13959,7 +12053,7 @@ ${lines.join("\n")}
 		const computed = /* @__PURE__ */ new Map();
 		for (const [, name = "", quoted, plain = ""] of text.matchAll(ATTRIBUTE)) {
 			const parts = (quoted ?? plain).split(HOLE);
-			const values = parts.slice(1).map(() => resolved(next(), t.ATTRIBUTE));
+			const values = parts.slice(1).map(() => resolved(next(), t$1.ATTRIBUTE));
 			if (name === ".value") computed.set("value", String(values[0]));
 			if (/^[@.]/.test(name)) continue;
 			if (name.startsWith("?")) {
@@ -13976,6 +12070,55 @@ ${lines.join("\n")}
 		const { _$litDirective$: Class, values } = value;
 		return resolved(new Class({ type }).render(...values), type);
 	}
+	// www/export/headless/engine.ts
+	var native;
+	/** Returns the session that the command line has opened. */
+	function connect(ask) {
+		native = ask;
+		return sessionWith(0);
+	}
+	function sessionWith(id) {
+		const ask = (question, ...args) => JSON.parse(native(id, question, ...args));
+		return {
+			copy: () => sessionWith(ask("copy")),
+			free: () => ask("free"),
+			tryRead: (commands) => ask("tryRead", JSON.stringify(commands)),
+			branchWith: (commands) => ask("branchWith", JSON.stringify(commands)),
+			seek: (atUs) => ask("seek", atUs),
+			lookAhead: (untilUs) => ask("lookAhead", untilUs),
+			stepBack: () => ask("stepBack"),
+			isOver: () => ask("isOver"),
+			seq: () => ask("seq"),
+			atUs: () => ask("atUs"),
+			scenario: () => ask("scenario"),
+			text: () => ask("text"),
+			fingerprint: () => ask("fingerprint"),
+			frame: (logFrom, logCount) => ask("frame", logFrom, logCount),
+			flights: () => new Float64Array(ask("flights")),
+			arrows: (fromUs, toUs) => new Float64Array(ask("arrows", fromUs, toUs)),
+			lanes: (...args) => ask("lanes", ...args),
+			violationMarks: (...args) => ask("violationMarks", ...args),
+			outline: () => ask("outline"),
+			events: (...args) => ask("events", ...args),
+			eventCount: () => ask("eventCount"),
+			operation: (op) => ask("operation", op),
+			invocation: (...args) => ask("invocation", ...args) ?? void 0,
+			committed: (...args) => ask("committed", ...args) ?? void 0,
+			changedSetting: (seq) => ask("changedSetting", seq),
+			violationContext: (seq) => ask("violationContext", seq),
+			roleAt: (...args) => ask("roleAt", ...args),
+			logAt: (...args) => ask("logAt", ...args),
+			sidesAt: (seq) => ask("sidesAt", seq),
+			majoritiesAt: (seq, servers, knownTo) => ask("majoritiesAt", seq, knownTo, ...servers),
+			canElectAt: (seq, servers) => ask("canElectAt", seq, ...servers),
+			copiesAt: (...args) => ask("copiesAt", ...args),
+			wasCommittedAt: (...args) => ask("wasCommittedAt", ...args),
+			whyCommittedAt: (...args) => ask("whyCommittedAt", ...args),
+			whyUncommitted: (...args) => ask("whyUncommitted", ...args)
+		};
+	}
+	var parseValue = (field, text) => JSON.parse(native(0, "parseValue", field, text));
+	var isRefusal = (thrown) => thrown instanceof Error && thrown.name === "Error";
 	var EMPTY$1 = {
 		values: /* @__PURE__ */ new Float64Array(),
 		runs: /* @__PURE__ */ new Uint32Array(),
@@ -15899,11 +14042,11 @@ ${lines.join("\n")}
     ${lines.map((text, n) => b`<text class=${n === 0 ? "strong" : ""} x=${x + 10} y=${y + 20 + 18 * n}>${text}</text>`)}</g>`;
 	}
 	/** How far from a curve the pointer may be. */
-	var NEAR = 60;
+	var NEAR$1 = 60;
 	function markAt(plots, point) {
 		const isOver = ({ area: { x, y, width, height } }) => point.x >= x - LEFT && point.x <= x + width + RIGHT && point.y >= y - TOP && point.y <= y + height + BOTTOM;
 		const found = plots.find(isOver)?.nearest(point);
-		return found && found.distance <= NEAR ? found.mark : null;
+		return found && found.distance <= NEAR$1 ? found.mark : null;
 	}
 	function move({ form, panels }, mark, key) {
 		const cases = panels.flatMap(({ series }) => series).filter(({ data }) => data.values.length > 0);
@@ -16066,13 +14209,13 @@ ${lines.join("\n")}
 		};
 	}
 	// www/diagrams/chart/figure.ts
-	var [TITLE_SIZE, LINE] = [15, 20];
+	var [TITLE_SIZE, LINE$1] = [15, 20];
 	/** The height depends only on the plan. A progress bar holds the chart's place, because its axes would jump with every result. */
 	function chartDiagram({ plan, cases, progress }, width, minHeight) {
 		const [form = "curves"] = formsOf(plan);
 		const { title } = chartCaption(plan, form, false);
 		const heading = wrapped(title, width, TITLE_SIZE + 2);
-		const top = (heading.length + 1) * LINE + 4;
+		const top = (heading.length + 1) * LINE$1 + 4;
 		const plot = chart(chartData(plan, form, (index) => cases?.[index] ?? EMPTY$1, []), width, minHeight - top);
 		const { note } = chartCaption(plan, form, plot.isLog);
 		const height = Math.max(minHeight, top + plot.size.height);
@@ -16084,9 +14227,2338 @@ ${lines.join("\n")}
 			height,
 			svg: b`<svg class="picture chart" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img"
         aria-label="${title}. ${medians ? `Medians: ${medians.join("; ")}.` : "The experiment is running."}">
-      ${heading.map((line, i) => b`<text class="panel-title" y=${16 + i * LINE} font-size=${TITLE_SIZE}>${line}</text>`)}${content}</svg>`
+      ${heading.map((line, i) => b`<text class="panel-title" y=${16 + i * LINE$1} font-size=${TITLE_SIZE}>${line}</text>`)}${content}</svg>`
 		};
 	}
+	// www/style/chart.css?inline
+	var chart_default = ".chart {\n  font-size: 12.5px;\n}\n\n.chart .grid {\n  fill: none;\n  stroke: var(--line);\n}\n\n.chart .tick {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n}\n\n.chart .end {\n  text-anchor: end;\n}\n\n.chart .panel-title, .chart .row-name {\n  font-weight: 600;\n}\n\n.chart .curve {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 2.5px;\n  stroke-linejoin: round;\n}\n\n.chart .curve.strong {\n  stroke-width: 3.5px;\n}\n\n.chart .faint {\n  opacity: .3;\n}\n\n.chart .curve.dash-1 {\n  stroke-dasharray: 8 4;\n}\n\n.chart .curve.dash-2 {\n  stroke-dasharray: 2.5 3;\n}\n\n.chart .name text {\n  fill: var(--term-text);\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 4px;\n  stroke-linejoin: round;\n  font-weight: 600;\n}\n\n.chart .leader {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1px;\n}\n\n.chart .joint {\n  fill: var(--term);\n}\n\n.chart .band {\n  fill: var(--term);\n  opacity: .16;\n}\n\n.chart .edge {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1px;\n  opacity: .6;\n}\n\n.chart .dot {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2.5px;\n}\n\n.chart .dot.strong {\n  fill: var(--term);\n}\n\n.chart .line-name {\n  fill: var(--ink-soft);\n}\n\n.chart .line-name.strong {\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.chart .published path {\n  fill: none;\n  stroke: var(--term, var(--ink-soft));\n  stroke-width: 1px;\n}\n\n.chart .published circle {\n  fill: var(--card);\n  stroke: var(--term, var(--ink-soft));\n  stroke-width: 1.5px;\n}\n\n.chart .other {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n}\n\n.chart .pointer .point {\n  fill: var(--card);\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\n.chart .tip {\n  fill: var(--ink);\n}\n\n.chart .pointer text {\n  fill: var(--card);\n}\n\n.chart .pointer .strong {\n  font-weight: 600;\n}\n\n.chart .heading {\n  font-size: 17px;\n  font-weight: 700;\n}\n\n.chart .subtitle {\n  fill: var(--ink-soft);\n}\n\n.chart .runs-left {\n  fill: var(--line);\n}\n\n.chart .runs-done {\n  fill: var(--accent);\n}\n";
+	// www/pictures/chart.ts
+	var chartPainting = (results) => ({
+		describesItself: true,
+		description: "The chart of an experiment.",
+		draw: (_, width) => chartDiagram(results, width, 280)
+	});
+	// www/style/cluster-layers.css?inline
+	var cluster_layers_default = "svg.cluster :is(.connection, .regions, .voters, .stores) {\n  pointer-events: none;\n}\n\nsvg.cluster .connection {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.6px;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .connection.led {\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .connection:is(.broken, .down) .wire {\n  stroke: var(--line-strong);\n  stroke-width: 1.2px;\n  stroke-dasharray: 3 4;\n}\n\nsvg.cluster .connection.down .wire {\n  opacity: .5;\n}\n\nsvg.cluster .connection.one-way, svg.cluster .connection .sign {\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\nsvg.cluster .island.region .land {\n  stroke: none;\n}\n\nsvg.cluster .regions text {\n  text-anchor: middle;\n  font-weight: 700;\n}\n\nsvg.cluster .regions .divide {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .voters {\n  --set: var(--accent);\n}\n\nsvg.cluster .voters.incoming {\n  --set: var(--warn);\n  text-anchor: end;\n}\n\nsvg.cluster .voters .set {\n  fill: var(--set);\n  fill-opacity: .07;\n  stroke: var(--set);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster .voters .set.on-land {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .voters.incoming .set {\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .voters text {\n  fill: var(--set);\n  font-size: 11.5px;\n  font-weight: 600;\n}\n\nsvg.cluster .voters .dot {\n  fill: none;\n  stroke: var(--set);\n  stroke-width: 1.4px;\n}\n\nsvg.cluster .voters .dot.counted {\n  fill: var(--set);\n}\n\nsvg.cluster .stores {\n  text-anchor: middle;\n}\n\nsvg.cluster .stores .volatile {\n  fill: var(--warn-soft);\n  stroke: light-dark(#ecd2b2, #5c4223);\n}\n\nsvg.cluster .stores .volatile.wiped {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .stores .durable {\n  fill: var(--quiet);\n  stroke: var(--ink-soft);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster :is(.stores, .stores-legend) .note {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .stores .syncing {\n  fill: var(--warn);\n}\n\nsvg.cluster .stores-legend .heading, svg.cluster .stores :is(.syncing, .of-term) {\n  font-weight: 700;\n}\n\nsvg.cluster .last-entry {\n  fill: var(--term-text);\n}\n\nsvg.cluster .last-entry .content {\n  font-family: var(--mono);\n}\n\nsvg.cluster .last-entry .term-divider {\n  stroke: var(--term);\n  opacity: .5;\n}\n\nsvg.cluster .last-entry.open .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.cluster .last-entry.committed {\n  fill: var(--on-term);\n}\n\nsvg.cluster .last-entry.committed .body {\n  fill: var(--term);\n}\n\nsvg.cluster .last-entry.committed .term-divider {\n  stroke: var(--on-term);\n}\n";
+	// node_modules/lit-html/node/directives/keyed.js
+	/**
+	* @license
+	* Copyright 2021 Google LLC
+	* SPDX-License-Identifier: BSD-3-Clause
+	*/ var i = e$2(class extends i$3 {
+		constructor() {
+			super(...arguments), this.key = A$1;
+		}
+		render(r, t) {
+			return this.key = r, t;
+		}
+		update(r, [t, e]) {
+			return t !== this.key && (p(r), this.key = t), e;
+		}
+	});
+	// www/diagrams/area.ts
+	/**
+	* The area of a diagram. The layout sets its size, never its content. The diagram is drawn once the size has been measured.
+	*/
+	function diagramArea(name, ui, draw) {
+		const { width, height } = ui.size[name];
+		return T`${i(name, T`<div class="drawing" data-picture=${name}>${width > 0 && height > 0 ? draw() : A$1}</div>`)}`;
+	}
+	// www/pictures/areas.ts
+	/** The sizes for which the diagrams are made. In a larger area everything in them is drawn larger. */
+	var FILLED = {
+		width: 390,
+		height: 270,
+		largestZoom: 2.4
+	};
+	var FITTED = {
+		width: 460,
+		height: 320,
+		largestZoom: 1.8
+	};
+	/** A long diagram shrinks to fit, down to this scale. A longer one scrolls, so that it stays readable. */
+	var LEAST_ZOOM = .9;
+	var zoomFor = (area, { width, height, largestZoom }) => clamp$1(Math.min(area.width / width, area.height / height), 1, largestZoom);
+	var withSize = (ui, name, size) => ({
+		...ui,
+		size: {
+			...ui.size,
+			[name]: size
+		}
+	});
+	/** For a diagram that can have any size. It gets a smaller one than its area has, and the style sheet stretches it. */
+	function filledArea(name, ui, draw) {
+		const area = ui.size[name];
+		const zoom = zoomFor(area, FILLED);
+		const size = {
+			width: Math.round(area.width / zoom),
+			height: Math.round(area.height / zoom)
+		};
+		return diagramArea(name, ui, () => draw(withSize(ui, name, size)));
+	}
+	/** For a diagram that chooses its height. It is measured as the space-time diagram, whose place it takes. */
+	function fittedArea(label, ui, draw) {
+		const area = ui.size["space-time"];
+		const zoom = zoomFor(area, FITTED);
+		const drawn = area.width > 0 ? draw(Math.floor(area.width / zoom)) : null;
+		return T`<div class="sequence-area ${drawn && drawn.height * LEAST_ZOOM <= area.height ? "fits" : ""}" data-picture="space-time" role="group" aria-label=${label} tabindex="0">
+    ${drawn?.svg ?? A$1}
+  </div>`;
+	}
+	// www/pictures/cluster.ts
+	var cluster_default$1 = {
+		about: "servers, clients and messages",
+		traits: { time: "moment" },
+		layers: CLUSTER_LAYERS,
+		button: {
+			label: "Cluster",
+			isCommon: true
+		},
+		styles: cluster_layers_default,
+		paint(session, _scene, { layers, appearance }) {
+			const scenario = session.scenario();
+			return {
+				...!needsFullWidth({ appearance }) && { column: "main" },
+				draw(ui, width, frame, room) {
+					const spotlight = layerSpotlight(layers, frame, scenario);
+					const steady = withSize({
+						...ui,
+						spotlight
+					}, "cluster", {
+						width,
+						height: 0
+					});
+					const height = clusterHeight(room.frame, steady, room.partitions);
+					const shown = {
+						...ui,
+						spotlight: {
+							...ui.spotlight,
+							...spotlight
+						}
+					};
+					return {
+						height,
+						svg: PLAIN.cluster(frame, withSize(shown, "cluster", {
+							width,
+							height
+						}), () => {})
+					};
+				}
+			};
+		},
+		onStage({ viewModel, layers, panels }) {
+			const { ui, frame, scenario } = viewModel;
+			const spotlight = {
+				...ui.spotlight,
+				...layerSpotlight(layers, frame, scenario)
+			};
+			return panels.cluster({
+				...viewModel,
+				ui: {
+					...ui,
+					spotlight
+				}
+			});
+		}
+	};
+	// www/pictures/logs.ts
+	var LAYERS = {
+		indexes: {
+			label: "Indexes",
+			about: "The leader's nextIndex and matchIndex.",
+			look: { hasIndexes: true }
+		},
+		values: {
+			label: "Values",
+			about: "The values that each server stores.",
+			look: { hasValues: true }
+		},
+		disks: {
+			label: "Disks",
+			about: "A line under the entries that are on disk.",
+			look: { layers: [STORAGE] }
+		}
+	};
+	var logs$2 = {
+		about: "the entries of each server",
+		traits: { time: "moment" },
+		layers: LAYERS,
+		button: {
+			label: "Logs",
+			isCommon: true
+		},
+		styles: "",
+		paint: (_session, _scene, choice) => painting({}, choice),
+		onStage: (request) => onStage$2({ layers: request.viewModel.ui.appearance ? [COMMIT_INDEX] : DETAILS }, request)
+	};
+	var terms = {
+		about: "logs with only the terms, as in the paper",
+		traits: { time: "moment" },
+		layers: {
+			indexes: LAYERS.indexes,
+			disks: LAYERS.disks
+		},
+		button: { label: "Logs as terms" },
+		styles: "",
+		paint: (_session, _scene, choice) => painting({ hasOnlyTerms: true }, choice),
+		onStage: (request) => onStage$2({ hasOnlyTerms: true }, request)
+	};
+	/** Logs that have a wide figure to themselves are enlarged, to match the size of its other text. */
+	var ZOOM = 1.3;
+	/** The heights of a log alone and with a cluster, of the legend, and of the indexes together with a line of replaced entries. */
+	var HEIGHTS = {
+		row: 34,
+		compactRow: 26,
+		legend: 38,
+		rest: 34
+	};
+	function chosenLook(base, { layers, hasCluster }) {
+		const chosen = {
+			...base,
+			isGrouped: hasCluster
+		};
+		const marks = new Set(base.layers);
+		for (const [word, { look }] of Object.entries(LAYERS)) {
+			if (!layers.some((layer) => layer === word)) continue;
+			Object.assign(chosen, look);
+			for (const mark of look.layers ?? []) marks.add(mark);
+		}
+		return {
+			...chosen,
+			layers: [...marks]
+		};
+	}
+	function onStage$2(base, request) {
+		const { frame, ui } = request.viewModel;
+		return filledArea("logs", ui, (zoomed) => PLAIN.logs(frame, zoomed, request.dispatch, chosenLook(base, request)));
+	}
+	function painting(base, choice) {
+		const { hasCluster } = choice;
+		const chosen = chosenLook(base, choice);
+		return {
+			column: "side",
+			draw(ui, width, frame, room) {
+				const look = {
+					...chosen,
+					isPlain: hasCluster || isHidden(ui, "roles"),
+					hasCopies: !chosen.hasOnlyTerms && frame.protocol === "raft" && !isHidden(ui, "legend")
+				};
+				const zoom = width + 24 >= 560 ? ZOOM : 1;
+				const size = {
+					width: Math.floor(width / zoom),
+					height: drawnCount(room.frame) * (hasCluster ? HEIGHTS.compactRow : HEIGHTS.row) + HEIGHTS.rest + (look.hasCopies ? 14 : 0) + (isHidden(ui, "legend") ? 0 : HEIGHTS.legend)
+				};
+				const height = Math.round(size.height * zoom);
+				const drawn = PLAIN.logs(frame, withSize(ui, "logs", size), () => {}, look);
+				return {
+					height,
+					svg: b`<svg width=${width} height=${height} viewBox="0 0 ${size.width} ${size.height}">${drawn}</svg>`
+				};
+			}
+		};
+	}
+	// www/explain/read-reasons.ts
+	/** The message that brought the client its answer. */
+	var answerOf = ({ messages, endedUs }, client) => messages.find(({ to, success, lost, arrivesUs }) => to === client && success && !lost && arrivesUs <= endedUs);
+	/** The value that a server has for a key. */
+	var valueOn = ({ state }, key) => state.find((pair) => pair.key === key)?.value ?? null;
+	function reasonOf(trial) {
+		const { way, read, question, frame } = trial;
+		const answer = answerOf(read, question.client);
+		if (!answer || read.outcome?.type !== "Ok") return whyNoAnswer(trial);
+		const relayed = read.messages.findLast(({ to, kind, success, arrivesUs }) => to === answer.from && kind === "Response" && success && arrivesUs <= answer.sentUs);
+		const { from: server, sentUs } = relayed ?? answer;
+		const isConfirmed = read.messages.some(({ to, kind }) => to === server && kind === "AppendEntriesReply");
+		const isAlone = way === "lease" ? !isConfirmed : way === "stale" || way === "leader-local";
+		if (read.missed !== null) {
+			const then = isAlone ? trial.frameAt(sentUs) : null;
+			const self = then?.servers.find(({ id }) => id === server);
+			const isItsMajority = (ids) => !!self?.up && isMajority(majorities(self.configuration, ids));
+			return {
+				kind: "stale",
+				server,
+				cause: then && staleCause(server, way, then, isItsMajority, then.servers)
+			};
+		}
+		if (way !== "stale" && !leaderOf(frame)) return {
+			kind: "election",
+			server
+		};
+		if (relayed) return {
+			kind: "forwarded",
+			server,
+			via: answer.from
+		};
+		if (server !== question.server) return {
+			kind: "detour",
+			server,
+			silence: silenceOf(trial)
+		};
+		if (isAlone) return {
+			kind: way !== "lease" && isLucky(trial, read.outcome.value) ? "lucky" : "alone",
+			server
+		};
+		if (rulesOffIn(frame).size > 0) return {
+			kind: "rule-off",
+			server
+		};
+		return {
+			kind: "majority",
+			server,
+			isRelayed: read.messages.some(({ from, kind }) => from === server && kind === "ReadIndex")
+		};
+	}
+	function isLucky({ frame, question: { server, key } }, value) {
+		const newest = frame.servers.reduce((a, b) => b.lastApplied > a.lastApplied ? b : a);
+		return !hasMajority(frame, server) && valueOn(newest, key) === value;
+	}
+	/** A client that joins for this read gets its side of the network only in the trial. */
+	function reachedByClient({ frame, frameAt, read, question: { client } }) {
+		return reachedBy(!frame.clients.some(({ id }) => id === client) ? frameAt(read.beganUs ?? frame.atUs) : frame, client);
+	}
+	function whyNoAnswer(trial) {
+		const { way, read, question, frame } = trial;
+		const { client, server } = question;
+		if (read.beganUs === null) return {
+			kind: "busy",
+			server
+		};
+		const near = reachedByClient(trial);
+		if (near.length === 0) return {
+			kind: "no-server",
+			server
+		};
+		const silence = silenceOf(trial);
+		const named = read.messages.find(({ from, to }) => from === client && near.includes(to))?.to;
+		if (named === void 0) return {
+			kind: "unheard",
+			server,
+			silence
+		};
+		const lack = lackOf(named, trial);
+		if (way !== "stale" && (way !== "leader-local" || lack === "no leader") && !near.some((id) => hasMajority(frame, id))) return {
+			kind: "no-majority",
+			server: named,
+			reached: reachedBy(frame, named).filter((id) => id !== named),
+			lack
+		};
+		return refusalsOf(trial).length > 0 ? {
+			kind: "no-leader",
+			server
+		} : {
+			kind: "unheard",
+			server,
+			silence
+		};
+	}
+	function lackOf(server, { way, frame }) {
+		const leader = frame.servers.find(({ id, role }) => id === server && role === "leader");
+		if (!leader) return "no leader";
+		if (way !== "lease") return null;
+		const answered = leader.progress.filter(({ matchIndex }) => matchIndex > 0).map((one) => one.server);
+		return isMajority(majorities(leader.configuration, [server, ...answered])) && settingValue(frame.settings, "stickiness") === "on" ? "lease expired" : "no lease";
+	}
+	var refusalsOf = ({ read, question }) => read.messages.filter(({ to, success }) => to === question.client && success === false);
+	function silenceOf(trial) {
+		const { frame, question } = trial;
+		const asked = frame.servers.find(({ id }) => id === question.server);
+		if (refusalsOf(trial).some(({ from }) => from === question.server)) return "refuses";
+		if (!asked?.up) return "down";
+		if (asked.paused) return "paused";
+		return reachedByClient(trial).includes(asked.id) ? "silent" : "apart";
+	}
+	/** A reason in a few words. */
+	function reasonText(reason, way, question) {
+		const { server } = reason;
+		const { client, key } = question;
+		switch (reason.kind) {
+			case "stale": return staleText(server, reason.cause);
+			case "alone":
+				if (way === "lease") return `${server}’s lease is valid`;
+				return way === "stale" ? `${server} reads its own copy` : `${server} asks nobody else`;
+			case "lucky": return `by luck: ${key} has not changed`;
+			case "majority":
+				if (way === "log") return "a majority stored the read";
+				if (way === "lease") return `no lease, so ${server} asks first`;
+				return reason.isRelayed ? `${server} asks its leader first` : `a majority confirms ${server}`;
+			case "rule-off": return "a Raft rule is off";
+			case "election": return `from ${server}, after an election`;
+			case "detour": return `${silenceText(reason.silence, question)}; ${server} answers`;
+			case "forwarded": return `${reason.via} forwards it to ${server}`;
+			case "busy": return `${client} stays busy`;
+			case "no-server": return `${client} reaches no running server`;
+			case "no-majority": return `${reason.lack === null ? "" : `${reason.lack}: `}${reachText(server, reason.reached)}`;
+			case "no-leader": return `${client} finds no leader that answers`;
+			case "unheard": return silenceText(reason.silence, question);
+		}
+	}
+	function staleText(server, cause) {
+		if (cause?.kind === "lease") return cause.isClockBehind ? `${server}’s clock is behind` : `${server}’s lease lasts too long`;
+		if (cause?.kind === "replaced") return `${server} does not know ${cause.successor === null ? "it was replaced" : `that ${cause.successor} leads`}`;
+		return `${server} has only the old value`;
+	}
+	function silenceText(silence, { client, server }) {
+		if (silence === "apart") return `${client} cannot reach ${server}`;
+		return `${server} ${silence === "refuses" ? "is not leader" : `is ${silence}`}`;
+	}
+	/** More names than this are counted. */
+	var MOST_NAMED = 2;
+	function reachText(server, reached) {
+		if (reached.length === 0) return `${server} reaches nobody`;
+		return `${server} reaches only ${reached.length > MOST_NAMED ? `${reached.length} others` : list(reached)}`;
+	}
+	// www/explain/five-reads.ts
+	var verdictOf$1 = ({ outcome, missed }) => outcome?.type !== "Ok" ? "unanswered" : missed === null ? "fresh" : "stale";
+	var having = (verdict, rows) => rows.filter(({ read }) => verdictOf$1(read) === verdict);
+	var hasStale = (rows) => having("stale", rows).length > 0;
+	/** Whether a way deserves a tick. A right answer proves nothing if the way cannot know it, or if every way is right. */
+	var isProven = ({ way, read }, rows) => verdictOf$1(read) === "fresh" && WAYS_TO_READ[way].isSafe && hasStale(rows);
+	/** How long the client waited. */
+	var tookUs = ({ beganUs, endedUs }) => endedUs - (beganUs ?? endedUs);
+	/** The same for the reader. Tenths of a millisecond matter only in fast networks. */
+	var roughly = (us) => duration(us < 1e4 ? us : Math.round(us / 1e3) * 1e3);
+	var valueIn = ({ outcome }) => outcome?.type === "Ok" ? outcome.value : null;
+	/** A row has room for this many characters of a key and its value. */
+	var LONGEST_STATE = 10;
+	/** What the client got: `x is 10, after 27 ms`. A figure translates the labels, in which `#` stands for a value. */
+	function answerText({ way, read }, { key }, translate = (label) => label) {
+		const text = (label, ...values) => translate(label).replace(/#/g, () => values.shift() ?? "");
+		if (read.beganUs === null) return text("not asked");
+		if (read.outcome?.type === "Failed") return text("refused");
+		if (verdictOf$1(read) === "unanswered") return text(way === "read-index" || way === "log" ? "waits, never stale" : "waits");
+		const value = valueIn(read);
+		const state = value === null ? text("no #", key) : text("# is #", key, value);
+		return text("#, after #", state.length <= LONGEST_STATE ? state : shortened$1(value ?? text("no value"), LONGEST_STATE), roughly(tookUs(read)));
+	}
+	var NUMBERS = [
+		"no",
+		"one",
+		"two",
+		"three",
+		"four",
+		"all five"
+	];
+	/** What some ways got, after a subject that counts them: `answer 10`, `gets no answer`. */
+	function deedOf(rows, key) {
+		const s = rows.length === 1 ? "s" : "";
+		const [value, ...others] = new Set(having("fresh", rows).map(({ read }) => valueIn(read)));
+		if (value === void 0) return `get${s} no answer`;
+		if (others.length > 0) return "give a current value";
+		return value === null ? `find${s} no ${key}` : `answer${s} ${value}`;
+	}
+	/** What the ways without a stale answer got: `two ways answer 10, and three get no answer`. */
+	var tally = (rows, key) => [having("fresh", rows), having("unanswered", rows)].filter(({ length }) => length > 0).map((some, i) => {
+		const noun = i > 0 ? "" : some.length === 1 ? " mode" : " modes";
+		return `${NUMBERS[some.length]}${noun} ${deedOf(some, key)}`;
+	}).join(", and ");
+	/** The stale answer of the way that promises most. */
+	function worstAnswer(rows, { client, key }) {
+		const { read, reason } = having("stale", rows).at(-1) ?? {};
+		if (!read?.missed || reason?.kind !== "stale") return null;
+		const { server, cause } = reason;
+		return {
+			client,
+			server,
+			key,
+			value: valueIn(read),
+			current: writtenValue(read.missed),
+			cause
+		};
+	}
+	function comparisonOf(rows, question) {
+		const worst = worstAnswer(rows, question);
+		if (worst === null) return {
+			text: `${capitalized(tally(rows, question.key))}.`,
+			aside: whyNoneIsStale(rows, question)
+		};
+		const { text, aside } = staleSentence(worst);
+		const others = rows.filter(({ read }) => verdictOf$1(read) !== "stale");
+		if (others.length === 0) return {
+			text,
+			aside
+		};
+		return {
+			text,
+			aside: `${aside} ${capitalized(others.every(({ reason }) => reason.kind === "no-majority") ? `${NUMBERS[others.length]} ${others.length > 1 ? "modes wait" : "mode waits"} for a majority` : tally(others, question.key))}.`
+		};
+	}
+	function whyNoneIsStale(rows, question) {
+		const has = (kind) => rows.some(({ reason }) => reason.kind === kind);
+		const waiting = having("unanswered", rows).at(-1);
+		if (waiting?.reason.kind === "no-majority") {
+			const { server, reached } = waiting.reason;
+			const luck = has("lucky") ? ` Its answer is right only because ${question.key} has not changed yet.` : "";
+			return `${reachText(server, reached)}, so it has no majority.${luck}`;
+		}
+		if (waiting) return `${capitalized(reasonText(waiting.reason, waiting.way, question))}.`;
+		if (has("election")) return "There is no leader, so four of them must wait for an election.";
+		const times = rows.map(({ read }) => tookUs(read));
+		const [fastest, slowest] = [roughly(Math.min(...times)), roughly(Math.max(...times))];
+		return fastest === slowest ? `Each takes ${fastest}.` : `So far they differ only in latency: from ${fastest} to ${slowest}.`;
+	}
+	/** Why a scenario has no ways to compare; `null` if its servers run the built-in Raft. */
+	function whyNoWays({ protocol, program }) {
+		if (protocol !== "raft") return "Two-phase commit has only one read mode, so there is nothing to compare.";
+		return program !== null ? "These servers run a program, which decides for itself how it reads. The five read modes belong to the built-in Raft." : null;
+	}
+	// www/diagrams/read-course.ts
+	/** The heights of the lanes, in percent, each in the middle of a third. */
+	var LANES = [
+		17,
+		50,
+		83
+	];
+	/** Crosses that are closer than this would cover each other. */
+	var NEAR = 8;
+	/** The length of the axis that some reads share. It shows every answer, and that the reads without one wait much longer. */
+	function axisUs(reads) {
+		const answered = reads.filter((read) => verdictOf$1(read) !== "unanswered").map(tookUs);
+		return Math.max(1, ...answered.length > 0 ? answered : reads.map(tookUs)) * (answered.length === 0 ? 1 : answered.length < reads.length ? 3 : 1.1);
+	}
+	var CROSS = "m-4 -4l8 8m0 -8l-8 8";
+	/** For a picture of a known size. */
+	function courseInBox(read, question, lengthUs, box) {
+		const { lines, crosses } = courseOf(read, question, lengthUs, {
+			...box,
+			width: round$1(box.width)
+		});
+		return b`<svg class="read-course" x=${round$1(box.x)} y=${box.y} width=${round$1(box.width)} height=${box.height}>
+    ${lines}<path class="loss" d=${crosses.map(({ x, y }) => `M${x} ${y}${CROSS}`).join("")} /></svg>`;
+	}
+	function courseOf(read, { client, server }, lengthUs, { width, height }) {
+		const beganUs = read.beganUs ?? 0;
+		const lanes = LANES.map((percent) => round$1(percent * height / 100));
+		const x = (us) => round$1(width * (us - beganUs) / lengthUs);
+		const y = (name) => lanes[name === client ? 2 : name === server ? 1 : 0] ?? 0;
+		const endOf = ({ from, to, arrivesUs, lost }) => ({
+			x: x(arrivesUs),
+			y: lost ? (y(from) + y(to)) / 2 : y(to)
+		});
+		const line = (message) => {
+			const end = endOf(message);
+			return `M${x(message.sentUs)} ${y(message.from)}L${end.x} ${end.y}`;
+		};
+		const shown = read.messages.filter(({ sentUs }) => sentUs - beganUs < lengthUs);
+		const lines = (look, is) => b`<path class=${look} d=${shown.filter(is).map(line).join("")} />`;
+		const answer = answerOf(read, client);
+		const losses = shown.filter(({ lost }) => lost).map(endOf);
+		const isAnswered = verdictOf$1(read) !== "unanswered";
+		return {
+			lines: b`<path class="lanes" d=${lanes.map((lane) => `M0 ${lane}H${width}`).join("")} />
+      ${read.beganUs === null || isAnswered ? A$1 : b`<path class="waits" d="M0 ${y(client)}H${Math.min(width, x(read.endedUs))}" />`}
+      ${lines("sent", (message) => !message.lost && message !== answer)}
+      ${lines("lost", ({ lost }) => lost)}
+      ${lines("answer", (message) => message === answer)}
+      ${isAnswered ? b`<path class="end" d="M${x(read.endedUs)} ${y(client)}h.01" />` : A$1}`,
+			crosses: spacedOut(losses)
+		};
+	}
+	/** One cross for the lost messages that end near each other. */
+	function spacedOut(places) {
+		const shown = [];
+		for (const place of places) if (!shown.some(({ x, y }) => y === place.y && Math.abs(x - place.x) < NEAR)) shown.push(place);
+		return shown;
+	}
+	// www/diagrams/compare.ts
+	var [LARGE, SMALL, LINE] = [
+		15,
+		12.5,
+		17
+	];
+	/** From this width on, the messages stand between the mode and its answer. Below it, they stand under both. */
+	var WIDE$1 = 600;
+	/** The widths of the columns for the mode and for the answer. */
+	var [MODE, ANSWER] = [145, 215];
+	var COURSE_HEIGHT = 54;
+	var text = (look, x, y, size, content) => b`<text class=${look} x=${round$1(x)} y=${round$1(y)} font-size=${size}>${content}</text>`;
+	function compareDiagram(reads, ui, width) {
+		const { client, server, key } = reads.question;
+		const title = labelOf(ui, "# asks # for #", nameOf$1(ui, client), nameOf$1(ui, server), key);
+		const heading = wrapped(title, width, LARGE + 2);
+		const rows = reads.rows.map((row) => ({
+			row,
+			...textsOf(row, reads, ui)
+		}));
+		const isWide = width >= WIDE$1;
+		const padding = reads.isCompact ? 3 : 11;
+		const answerWidth = reads.isCompact ? Math.max(ANSWER, .36 * width) : ANSWER;
+		const lanes = [
+			labelOf(ui, "others"),
+			nameOf$1(ui, server),
+			nameOf$1(ui, client)
+		].map((name) => fitted([name], 130, SMALL));
+		const left = (isWide ? MODE : 0) + Math.max(...lanes.map((name) => textWidth(name, SMALL))) + 8;
+		const lengthUs = axisUs(reads.rows.map(({ read }) => read));
+		let height = heading.length * 20 + 12;
+		const drawn = rows.map(({ row, name, how, verdict, answer, reason }) => {
+			const top = height;
+			const details = wrapped(isWide ? reason : reason || how, isWide ? answerWidth : width, SMALL);
+			const baseline = top + padding + (isWide && details.length < 2 ? 24 : 14);
+			const textBottom = baseline + details.length * LINE + 8;
+			const box = {
+				x: left,
+				y: isWide ? top + padding : textBottom,
+				width: width - left - (isWide ? answerWidth : 0),
+				height: COURSE_HEIGHT
+			};
+			height = Math.max(textBottom, box.y + COURSE_HEIGHT + padding);
+			const size = isWide ? LARGE : Math.min(LARGE, Math.floor(width / textWidth(`${name} ${answer}`, 1, true)));
+			return b`<g class="compared ${verdict}"><path class="rule" d="M0 ${top}H${width}" />
+      ${text("strong", 0, isWide ? top + padding + 24 : baseline, size, name)}${isWide ? text("detail", 0, top + padding + 42, SMALL, fitted([how], MODE, SMALL)) : A$1}
+      ${text("strong result at-end", width, baseline, size, answer)}
+      ${details.map((line, i) => text(isWide ? "detail at-end" : "detail", isWide ? width : 0, baseline + (i + 1) * LINE + 1, SMALL, line))}
+      ${lanes.map((lane, i) => b`<g data-name=${editableName(ui, [
+				void 0,
+				server,
+				client
+			][i])}>${text("detail at-end", left - 6, box.y + (i + .5) * COURSE_HEIGHT / 3 + 4, SMALL, lane)}</g>`)}
+      ${courseInBox(row.read, reads.question, lengthUs, box)}</g>`;
+		});
+		const spoken = rows.map(({ name, answer, reason, verdict }) => `${name}: ${[
+			answer,
+			verdict === "stale" && labelOf(ui, "stale"),
+			reason
+		].filter(Boolean).join(", ")}.`);
+		return {
+			height,
+			svg: b`<svg class="picture compare" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img" aria-label="${title}. ${spoken.join(" ")}">
+      ${heading.map((line, i) => text("strong", 0, 18 + i * 20, LARGE, line))}${drawn}</svg>`
+		};
+	}
+	var MARKS = {
+		proven: "✓ ",
+		stale: "✗ ",
+		fresh: "",
+		unanswered: ""
+	};
+	function textsOf(row, { question, rows, hasReasons }, ui) {
+		const { name, how } = WAYS_TO_READ[row.way];
+		const verdict = isProven(row, rows) ? "proven" : verdictOf$1(row.read);
+		return {
+			verdict,
+			name: translated(ui, name),
+			how: translated(ui, how),
+			answer: MARKS[verdict] + answerText(row, question, (label) => translated(ui, label)),
+			reason: hasReasons ? withNames(ui, reasonText(row.reason, row.way, question)) : ""
+		};
+	}
+	var MOST_CLIENTS = 9;
+	var exists = ({ clients }, client) => clients.some(({ id }) => id === client);
+	/** The clients that can ask at once: those that wait for nothing, and a new one. Without any, the read has to queue. */
+	function askers({ clients }) {
+		const idle = clients.filter(({ current }) => current === null).map(({ id }) => id);
+		if (clients.length < MOST_CLIENTS) return [...idle, `C${clients.length + 1}`];
+		return idle.length > 0 ? idle : clients.map(({ id }) => id);
+	}
+	/** The keys that clients have used last, the latest first, and then those that servers store. */
+	function keysOf({ clients, servers }) {
+		const used = clients.flatMap(({ current, last }) => [current ?? [], last ?? []].flat()).sort((a, b) => b.seq - a.seq).map(({ operation }) => operation.key);
+		const keys = [.../* @__PURE__ */ new Set([...used, ...servers.flatMap(({ state }) => state.map(({ key }) => key))])];
+		return keys.length > 0 ? keys : ["x"];
+	}
+	/**
+	* The question to ask at this moment: what the reader wishes, as far as that is possible. Otherwise a client asks on its own side of the
+	* network, and it asks the leader of the oldest term, whose answers differ most.
+	*/
+	function questionAt(frame, wish) {
+		const running = frame.servers.filter(({ up }) => up);
+		const leaders = running.filter(({ role }) => role === "leader").sort((a, b) => a.term - b.term);
+		const server = (frame.servers.find(({ id }) => id === wish.server) ?? leaders[0] ?? running[0])?.id ?? "S1";
+		const side = frame.groups?.find((group) => group.includes(server));
+		const possible = askers(frame);
+		return {
+			client: possible.find((id) => id === wish.client) ?? possible.find((id) => !side || side.includes(id) || !exists(frame, id)) ?? possible[0] ?? "C1",
+			server,
+			key: (wish.key !== void 0 && /^[\w.-]{1,32}$/.test(wish.key) ? wish.key : keysOf(frame)[0]) ?? "x"
+		};
+	}
+	/** The time in which a leader sends a heartbeat and gets the replies, rounded up to milliseconds. */
+	function roundUs({ settings }) {
+		const us = settingValue(settings, "heartbeat") + 2 * settingValue(settings, "latency").maxUs;
+		return Math.ceil(us / 1e3) * 1e3;
+	}
+	/** The commands that ask a question in one way. */
+	function readCommands(frame, { client, server, key }, way) {
+		const setup = exists(frame, client) ? [] : newClient(frame, client, server);
+		if (way === "log" && settingValue(frame.settings, "reads") !== "log") setup.push(set("reads", "log"));
+		if (way === "lease" && settingValue(frame.settings, "stickiness") === "off") {
+			setup.push(set("stickiness", "on"));
+			if (leaderOf(frame)) setup.push({
+				type: "wait",
+				us: roundUs(frame)
+			});
+		}
+		return [...setup, ask$1(client, way === "log" ? {
+			type: "Get",
+			key
+		} : {
+			type: "Read",
+			key,
+			mode: way
+		}, server)];
+	}
+	/** Adds a client on the side of a server. */
+	function newClient({ groups, clients }, client, server) {
+		const add = {
+			type: "clients",
+			count: clients.length + 1
+		};
+		if (!groups?.some((group) => group.includes(server))) return [add];
+		return [add, partition(...groups.map((group) => group.includes(server) ? [...group, client] : group))];
+	}
+	// www/state/five-ways.ts
+	/** With fewer than three voters, no side of a split has a majority. In a large cluster, the bare majority of a split seldom elects a leader. */
+	var suitsASplit = (frame) => currentConfiguration(frame).voters.length >= 3 && frame.servers.length <= 9;
+	/** The five answers to a question at the playhead. The session does not change. */
+	function askFiveWays(session, wish) {
+		const frame = session.frame(1, 0);
+		const question = questionAt(frame, wish);
+		const asked = {
+			atUs: frame.atUs,
+			seq: frame.seq,
+			question,
+			clients: askers(frame),
+			keys: keysOf(frame)
+		};
+		const none = (text) => ({
+			...asked,
+			rows: [],
+			comparison: {
+				text,
+				aside: null
+			},
+			canDiffer: false
+		});
+		const why = whyNoWays(session.scenario()) ?? frame.limit;
+		if (why !== null) return none(why);
+		try {
+			const rows = inCopy(session, (moment) => WAYS.map((way) => ask(moment, frame, question, way)));
+			const canDiffer = !hasStale(rows) && suitsASplit(frame);
+			return {
+				...asked,
+				rows,
+				comparison: comparisonOf(rows, question),
+				canDiffer
+			};
+		} catch (thrown) {
+			if (!isRefusal(thrown)) throw thrown;
+			return none(thrown.message);
+		}
+	}
+	function ask(moment, frame, question, way) {
+		const commands = readCommands(frame, question, way);
+		const read = moment.tryRead(commands);
+		const frameAt = (atUs) => inCopy(moment, (copy) => {
+			copy.branchWith(commands);
+			copy.seek(atUs);
+			return copy.frame(1, 0, true);
+		});
+		return {
+			way,
+			commands,
+			read,
+			reason: reasonOf({
+				way,
+				read,
+				question,
+				frame,
+				frameAt
+			})
+		};
+	}
+	/** Does something with a copy of the present moment, and frees the copy. */
+	function inCopy(session, use) {
+		const copy = session.copy();
+		try {
+			return use(copy);
+		} finally {
+			copy.free();
+		}
+	}
+	// www/pictures/on-demand/compare.ts
+	var compare_default = {
+		about: "what each read mode returns at `at`, or else at the end. `read=\"C1.S1.x\"` chooses the read, and `modes` the rows.",
+		traits: {
+			time: "none",
+			field: "modes"
+		},
+		layers: {},
+		button: {
+			label: "Compare reads",
+			isCommon: true,
+			needsRaft: true,
+			replacesOthers: true
+		},
+		styles: ".read-row, .compared {\n  --verdict: var(--ink);\n}\n\n:is(.read-row, .compared).proven {\n  --verdict: var(--good);\n}\n\n:is(.read-row, .compared).stale {\n  --verdict: var(--bad);\n}\n\n.compared .rule {\n  stroke: var(--line);\n}\n\n.compare .strong {\n  font-weight: 600;\n}\n\n.compare .detail {\n  fill: var(--ink-soft);\n}\n\n.compare .at-end {\n  text-anchor: end;\n}\n\n.compare .result {\n  fill: var(--verdict);\n}\n\n.read-course path {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n}\n\n.read-course > svg path {\n  vector-effect: non-scaling-stroke;\n}\n\n.read-course .lanes {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\n.read-course :is(.lost, .loss) {\n  stroke: var(--cut);\n}\n\n.read-course .loss {\n  stroke-width: 2.2px;\n}\n\n.read-course .waits {\n  stroke: var(--accent);\n  stroke-width: 2.5px;\n  stroke-dasharray: 1 7;\n}\n\n.read-course :is(.answer, .end) {\n  stroke: var(--verdict);\n  stroke-width: 2.2px;\n}\n\n.read-course .end {\n  stroke-width: 9px;\n}\n",
+		paint: paint$3,
+		onStage: onStage$1
+	};
+	/** The question is asked at the playhead. At time 0 there is nothing to read yet, so the default is the last moment of the clip. */
+	function* paint$3(session, scene, { range }) {
+		const { mode, modes, lang } = scene;
+		const ask = () => askFiveWays(session, mode.type === "play" ? mode.read : {});
+		const playheadUs = session.atUs();
+		const atUs = Math.max(0, Math.min(playheadUs || range.toUs, (session.frame(1, 0).scenarioEndUs ?? Infinity) - 1));
+		if (atUs !== playheadUs) yield* seekInSlices(session, atUs);
+		let reads = ask();
+		if (atUs !== playheadUs) session.seek(playheadUs);
+		if (reads.rows.length === 0) throw new FieldError(FIELDS.common.pictures, reads.comparison.text);
+		return {
+			atUs,
+			describesItself: true,
+			draw(ui, width, frame) {
+				if (isTimeless(scene) && frame.atUs !== reads.atUs && frame.atUs > 0 && !frame.ended) reads = ask();
+				const rows = modes?.length ? modes.flatMap((way) => reads.rows.filter((row) => row.way === way)) : reads.rows;
+				return compareDiagram({
+					question: reads.question,
+					rows,
+					hasReasons: !isChinese(lang ?? "")
+				}, ui, width);
+			}
+		};
+	}
+	function onStage$1({ viewModel: { query, ui }, isPlaying }) {
+		const compared = query((session) => shownReads(session, isPlaying));
+		if (compared.rows.length === 0) return T`<p class="soft">There are no reads to compare.</p>`;
+		return fittedArea("Read modes", ui, (width) => compareDiagram(compared, ui, width));
+	}
+	var comparisons = /* @__PURE__ */ new WeakMap();
+	/** A read at the playhead in each mode. During playback the rows stay, because five simulations are too slow for each frame. */
+	function shownReads(session, isPlaying) {
+		const key = `${session.atUs()} ${session.seq()}`;
+		const known = comparisons.get(session);
+		if (known && (known.key === key || isPlaying)) return known.reads;
+		const reads = {
+			...askFiveWays(session, {}),
+			hasReasons: true,
+			isCompact: true
+		};
+		comparisons.set(session, {
+			key,
+			reads
+		});
+		return reads;
+	}
+	// www/pictures/on-demand/costs.ts
+	/** A round trip of this time fills its row. It is fixed, so that bars of different moments can be compared. */
+	var FULL_ROW_US = 8e4;
+	var costs_default = {
+		about: "the round trip to each follower",
+		traits: {
+			time: "moment",
+			fillsStage: true
+		},
+		layers: {},
+		button: null,
+		styles: "",
+		paint: "table",
+		onStage: ({ viewModel }) => costs(viewModel.frame)
+	};
+	function costs(frame) {
+		const leader = leaderOf(frame);
+		if (!leader) return T`<div class="lesson-costs"><p>There is no leader.</p></div>`;
+		const followers = leader.configuration.voters.filter((id) => id !== leader.id);
+		return T`<div class="lesson-costs">
+    <table>
+      <caption>Round trip from ${leader.id}</caption>
+      <tbody>${followers.map((id) => roundTrip(frame, leader, id))}</tbody>
+    </table>
+    <dl>${lastWrite(frame)}<div><dt>Committed entries</dt><dd>${leader.commitIndex}</dd></div></dl>
+  </div>`;
+	}
+	function roundTrip({ settings }, leader, follower) {
+		const way = (from, to) => settingValue(settings, "latency", {
+			from,
+			to
+		}).maxUs;
+		const us = way(leader.id, follower) + way(follower, leader.id);
+		return T`<tr><th scope="row">${follower}</th>
+    <td><span class="length" .style=${`--part:${Math.min(1, us / FULL_ROW_US)}`}></span>${duration(us)}</td></tr>`;
+	}
+	/** How long the first client waited for its last answer. */
+	function lastWrite({ clients: [client] }) {
+		const { invokedUs = 0, returnedUs = null } = client?.last ?? {};
+		if (!client || returnedUs === null) return A$1;
+		return T`<div><dt>${client.id} waited</dt><dd>${Math.round((returnedUs - invokedUs) / 1e3)} ms</dd></div>`;
+	}
+	// www/pictures/on-demand/reads.ts
+	var reads_default$1 = {
+		about: "the whole run in each read mode",
+		traits: { time: "moment" },
+		layers: {},
+		button: null,
+		styles: "",
+		paint: "table",
+		onStage: ({ panels }) => T`<div class="reads-card fill">${panels.reads()}</div>`
+	};
+	// www/diagrams/sequence/trace.ts
+	/** The engine decodes its trace in chunks of this many events. */
+	var CHUNK = 512;
+	/** Reading this many events takes about half a second, and no diagram could show more. */
+	var MAX_EVENTS = 1e5;
+	/** Consecutive events of a trace, and the messages that are sent or arrive during them. */
+	var TraceExcerpt = class TraceExcerpt {
+		source;
+		events = [];
+		#chunks = /* @__PURE__ */ new Map();
+		/** By the number of the event that sent them. */
+		#messages = /* @__PURE__ */ new Map();
+		/** The delivered requests that have no reply yet, by link. */
+		#unanswered = /* @__PURE__ */ new Map();
+		#first;
+		#toUs;
+		#op;
+		/** In the order of sending. */
+		messages = [];
+		/** Whether events are left to read. */
+		isCutShort = true;
+		/** From the event `first` until a time, or until the operation `op` ends. It is empty until {@link read} is called. */
+		constructor(source, first, toUs, op) {
+			this.source = source;
+			this.#first = first;
+			this.#toUs = toUs;
+			this.#op = op;
+		}
+		/** The run must be simulated up to the start of the range. */
+		static between(source, { fromUs, toUs }) {
+			let [low, high] = [0, source.eventCount()];
+			while (low < high) {
+				const middle = low + high >> 1;
+				if ((source.events(middle, 1)[0]?.atUs ?? Infinity) < fromUs) low = middle + 1;
+				else high = middle;
+			}
+			return new TraceExcerpt(source, low, toUs);
+		}
+		/** Simulates and reads on, until the excerpt is complete or has this many events. */
+		*read(count = MAX_EVENTS) {
+			const { source, events } = this;
+			while (this.isCutShort && events.length < count) {
+				const seq = this.#first + events.length;
+				if (events.length % CHUNK === 0) {
+					yield events.length / MAX_EVENTS;
+					yield* simulate(source, this.#toUs, () => source.eventCount() > seq + 2 * CHUNK);
+				}
+				const next = this.event(seq);
+				if (next === null || next.atUs > this.#toUs) {
+					this.isCutShort = false;
+					break;
+				}
+				events.push(next);
+				this.#track(next);
+				if (next.event.type === "Returned" && next.event.op === this.#op) this.isCutShort = false;
+			}
+			this.messages = [...this.#messages.values()].sort((a, b) => a.sent.seq - b.sent.seq);
+			return this;
+		}
+		/** The fraction of the excerpt that lies before an event. */
+		progressAt({ seq }) {
+			return (seq - this.#first) / this.events.length;
+		}
+		/** Any event of the trace, also outside the excerpt. */
+		event(seq) {
+			if (seq === null || seq < 0) return null;
+			const first = seq - seq % CHUNK;
+			const chunk = this.#chunks.get(first) ?? this.source.events(first, CHUNK);
+			this.#chunks.set(first, chunk);
+			return chunk[seq - first] ?? null;
+		}
+		/** The events before this one, the latest first. */
+		*before({ seq }) {
+			for (let at = seq - 1; at >= Math.max(0, seq - MAX_EVENTS); at--) yield this.event(at);
+		}
+		/** The message that this event delivers, or whose delivery led to it with no timer or disk in between. */
+		triggerOf(event) {
+			for (let at = event; at !== null; at = this.event(at.cause)) {
+				const { type } = at.event;
+				if (type === "Delivered") return this.#message(at.cause);
+				if (at !== event && type !== "Applied" && type !== "Committed" && type !== "Restored") break;
+			}
+			return null;
+		}
+		#message(seq) {
+			const sent = this.event(seq);
+			if (sent === null) return null;
+			const known = this.#messages.get(sent.seq);
+			if (known) return known;
+			const original = sent.event.type === "Duplicated" ? this.#message(sent.cause) : null;
+			const packet = sent.event.type === "Sent" ? sent.event.packet : original?.packet;
+			if (!packet) return null;
+			const [from, to] = endsOf(packet);
+			const next = this.event(sent.seq + 1);
+			const message = {
+				packet,
+				from,
+				to,
+				sent,
+				end: null,
+				isHeld: next?.event.type === "Held" && next.cause === sent.seq,
+				request: original?.request ?? null
+			};
+			this.#messages.set(sent.seq, message);
+			return message;
+		}
+		#track(event) {
+			const { type } = event.event;
+			if (type === "Sent" || type === "Duplicated") {
+				const message = this.#message(event.seq);
+				if (message && type === "Sent") message.request = this.#takeRequest(message);
+				if (message) this.#markProbe(message);
+			} else if (type === "Held" || type === "Delivered" || type === "Lost") {
+				const message = this.#message(event.cause);
+				if (message === null) return;
+				if (type === "Held") message.isHeld = true;
+				else message.end = event;
+				if (type === "Delivered" && !isReply(message.packet)) this.#waiting(message.from, message.to).push(message);
+			}
+		}
+		#markProbe(message) {
+			const [append, reply] = message.request ? [message.request, message] : [message, this.triggerOf(message.sent)];
+			if (reply === null || reply.from !== append.to || !isHeartbeat(append)) return;
+			const body = bodyOf(reply);
+			if (body?.type === "AppendEntriesReply" && !body.success && termOf(reply) === termOf(append)) append.isProbe = true;
+		}
+		#waiting(from, to) {
+			const waiting = this.#unanswered.get(from + to) ?? [];
+			this.#unanswered.set(from + to, waiting);
+			return waiting;
+		}
+		/** The cause of a reply that waited for the disk is the last write of its batch. So such a reply is matched by content. */
+		#takeRequest(reply) {
+			if (!isReply(reply.packet)) return null;
+			const waiting = this.#waiting(reply.to, reply.from);
+			let at = waiting.findIndex(({ end }) => end?.seq === reply.sent.cause);
+			if (at < 0) at = waiting.findIndex((request) => answers(reply, request));
+			return at < 0 ? null : waiting.splice(at, 1)[0] ?? null;
+		}
+	};
+	function answers(reply, request) {
+		const [answer, append] = [bodyOf(reply), bodyOf(request)];
+		if (answer?.type !== "AppendEntriesReply" || append?.type !== "AppendEntries") return opOf(reply) !== null && opOf(reply) === opOf(request);
+		const index = append.prevLogIndex + (answer.success ? append.entries.length : 0);
+		return answer.round === append.round && answer.index === index;
+	}
+	function endsOf(packet) {
+		switch (packet.type) {
+			case "Request":
+			case "Query": return [clientName(packet.from), serverName(packet.to)];
+			case "Response": return [serverName(packet.from), clientName(packet.to)];
+			case "Forwarded": return [serverName(packet.from), serverName(packet.to)];
+			default: return [serverName(packet.message.from), serverName(packet.message.to)];
+		}
+	}
+	var isClient = (name) => name.startsWith("C");
+	/** A packet without the envelope in which a follower forwards it. */
+	var unwrapped = (packet) => packet.type === "Forwarded" ? unwrapped(packet.packet) : packet;
+	var isReply = (packet) => unwrapped(packet).type === "Response" || packet.type === "Raft" && packet.message.body.type.endsWith("Reply");
+	var bodyOf = ({ packet }) => packet.type === "Raft" ? packet.message.body : null;
+	var termOf = ({ packet }) => packet.type === "Raft" ? packet.message.term : null;
+	/** The operation of a client's request, or of the reply to it. */
+	function opOf({ packet }) {
+		const inner = unwrapped(packet);
+		return "op" in inner ? inner.op : null;
+	}
+	/** The number of the event that delivered a message; infinite if none did. */
+	var arrivalOf = ({ end }) => end?.event.type === "Delivered" ? end.seq : Infinity;
+	/** Heartbeats and the successful replies to them: the most frequent messages, and the least informative. */
+	function isHeartbeat(message) {
+		const body = bodyOf(message);
+		if (body?.type === "AppendEntries") return body.entries.length === 0;
+		return body?.type === "AppendEntriesReply" && body.success && (!message.request || isHeartbeat(message.request));
+	}
+	/** The event that starts a client's operation, counted from 1; `null` if the run has none until this time. */
+	function* findInvocation(source, client, nth, toUs) {
+		const find = () => source.invocation(Number(client.slice(1)), nth) ?? null;
+		yield* simulate(source, toUs, () => find() !== null);
+		const seq = find();
+		return seq !== null && (source.events(seq, 1)[0]?.atUs ?? 0) <= toUs ? seq : null;
+	}
+	// www/diagrams/sequence/notes.ts
+	/** How many of the leader's voters these servers are. */
+	function countAt(trace, seq, leader, servers) {
+		return trace.source.majoritiesAt(seq, [], serverNumber(leader)).map((set) => ({
+			...set,
+			counted: set.voters.filter((voter) => servers.includes(voter))
+		}));
+	}
+	/** Which copies of an entry a server knew of when it committed the entry. `null` if it is not the leader that created it. */
+	function commitOf(trace, committed, index) {
+		if (committed.event.type !== "Committed") return null;
+		const { seq, atUs } = committed;
+		const { server } = committed.event;
+		const leader = trace.source.roleAt(seq, server);
+		if (leader?.role !== "leader") return null;
+		const replies = /* @__PURE__ */ new Map();
+		let synced = 0;
+		for (const earlier of trace.before(committed)) {
+			const { event } = earlier;
+			const reply = event.type === "Delivered" ? trace.triggerOf(earlier) : null;
+			if (reply?.to === leader.name && termOf(reply) === leader.term) {
+				const body = bodyOf(reply);
+				if (body?.type === "AppendEntriesReply" && body.success && body.index >= index) replies.set(reply.from, reply);
+			}
+			if (!("server" in event) || event.server !== server) continue;
+			if (event.type === "Noted" && event.note.type === "Became" && event.note.role !== "leader") break;
+			if (event.type === "Synced" || event.type === "SyncClaimed" || event.type === "SyncPostponed") synced = Math.max(synced, event.through);
+			if (event.type === "Written" && event.write.append && event.write.append.first <= index) {
+				const own = synced >= event.write.id ? [leader.name] : [];
+				return quorumDecision({
+					kind: "commits",
+					index,
+					count: countAt(trace, seq, leader.name, [...own, ...replies.keys()]),
+					on: leader.name,
+					seq,
+					atUs
+				}, replies);
+			}
+		}
+		return null;
+	}
+	/** Leaves out the replies of learners, which do not count. */
+	function quorumDecision(note, replies) {
+		const voters = note.count.flatMap(({ counted }) => counted);
+		return {
+			note,
+			replies: [...replies.values()].filter(({ from }) => voters.includes(from))
+		};
+	}
+	/** A faster disk takes less time than a message does by default, so it explains no wait. */
+	var SLOW_SYNC_US = 1e4;
+	/** Says when a slow write reached the disk, or that it has not by the end of the excerpt. */
+	function slowSyncOf({ events }, written) {
+		const [first, last] = [events[0], events.at(-1)];
+		if (written.event.type !== "Written" || !first || !last) return null;
+		const { server, write } = written.event;
+		const on = serverName(server);
+		for (let i = written.seq - first.seq; i < events.length; i++) {
+			const { event, seq, atUs } = events[i];
+			if (!("server" in event) || event.server !== server) continue;
+			if ([
+				"Crashed",
+				"PoweredOff",
+				"Wiped",
+				"Restarted",
+				"SyncClaimed",
+				"SyncPostponed"
+			].includes(event.type)) return null;
+			if (event.type !== "Synced" || event.through < write.id) continue;
+			const afterUs = atUs - written.atUs;
+			return afterUs < SLOW_SYNC_US ? null : {
+				kind: "synced",
+				afterUs,
+				on,
+				seq,
+				atUs
+			};
+		}
+		if (last.atUs - written.atUs < SLOW_SYNC_US) return null;
+		return {
+			kind: "unsynced",
+			on,
+			seq: last.seq + server / 1e3,
+			atUs: last.atUs
+		};
+	}
+	/** The note for a snapshot, or for a leader's step back after a refusal. They concern no single operation. */
+	function catchUpOf(trace, traced) {
+		const { seq, atUs, event } = traced;
+		if (event.type === "Written" && event.write.snapshot) return {
+			kind: "snapshot",
+			index: event.write.snapshot.lastIndex,
+			on: serverName(event.server),
+			seq,
+			atUs
+		};
+		if (event.type !== "Noted" || event.note.type !== "Progress" || event.note.state !== "probe") return null;
+		const reply = trace.triggerOf(traced);
+		const body = reply && bodyOf(reply);
+		if (!reply || body?.type !== "AppendEntriesReply" || body.success) return null;
+		return {
+			kind: "backs-up",
+			follower: serverName(event.note.follower),
+			index: event.note.nextIndex,
+			on: reply.to,
+			seq,
+			atUs
+		};
+	}
+	/** The note for an event, if it has one. */
+	function noteOf(trace, traced) {
+		const { seq, atUs, event } = traced;
+		const content = contentOf(trace, traced);
+		if (content === null) return null;
+		if ("server" in event) return {
+			...content,
+			on: serverName(event.server),
+			seq,
+			atUs
+		};
+		return {
+			...content,
+			on: "client" in event ? clientName(event.client) : null,
+			seq,
+			atUs
+		};
+	}
+	function contentOf({ source }, { seq, atUs, event }) {
+		switch (event.type) {
+			case "Crashed":
+			case "PoweredOff": return { kind: "crashes" };
+			case "Restarted": return { kind: "restarts" };
+			case "Paused":
+			case "Frozen": return { kind: "pauses" };
+			case "Resumed": return { kind: "resumes" };
+			case "Wiped": return { kind: "loses-disk" };
+			case "Partitioned": return {
+				kind: "partition",
+				groups: event.groups
+			};
+			case "Healed": return { kind: "healed" };
+			case "LinkCut": return {
+				kind: "link-cut",
+				from: event.from,
+				to: event.to
+			};
+			case "LinkMended": return {
+				kind: "link-restored",
+				from: event.from,
+				to: event.to
+			};
+			case "TwoPhaseNoted": return event.note.type === "Blocked" ? { kind: "blocked" } : null;
+			case "Returned":
+				if (event.outcome.type === "Unknown") return { kind: "gives-up" };
+				return source.lanes(atUs, atUs).ops.some(({ op, stale }) => op === event.op && stale) ? { kind: "stale" } : null;
+			case "Noted": {
+				const { note, server } = event;
+				if (note.type === "Truncated") return {
+					kind: "truncates",
+					index: note.from
+				};
+				if (note.type !== "Became") return null;
+				if (note.role === "leader") return {
+					kind: "elected",
+					term: note.term
+				};
+				if (note.role === "candidate") return {
+					kind: "starts-election",
+					term: note.term
+				};
+				return source.roleAt(seq, server)?.role === "leader" ? { kind: "steps-down" } : null;
+			}
+			default: return null;
+		}
+	}
+	// www/diagrams/sequence/follow.ts
+	var OperationMessages = class {
+		all = /* @__PURE__ */ new Set();
+		/** The messages that completed a majority or released the answer. They are never folded into earlier ones. */
+		decisive = /* @__PURE__ */ new Set();
+		/** The messages that the majority did not need. */
+		surplus = /* @__PURE__ */ new Set();
+		notes = [];
+		#trace;
+		constructor(trace) {
+			this.#trace = trace;
+		}
+		/** Each retry searches the whole excerpt, and a patient client makes thousands. */
+		*follow(op) {
+			const trace = this.#trace;
+			const own = this.#add((message) => opOf(message) === op);
+			const request = own.map(({ packet }) => unwrapped(packet)).find((packet) => !isReply(packet));
+			const answers = own.filter(isAnswer);
+			if (request?.type === "Request") yield* this.#followWrite(idOf(request.command), answers);
+			else if (request?.type === "Query") {
+				const lease = request.mode === "lease";
+				if (lease || request.mode === "read-index") yield* this.#followRead(own);
+				for (const { from, sent, request: query } of answers) if (query !== null && sent.cause === arrivalOf(query)) this.notes.push({
+					kind: lease ? "lease-read" : "local-read",
+					on: from,
+					seq: sent.seq - .5,
+					atUs: sent.atUs
+				});
+			}
+			for (const answer of [...this.all].filter(isAnswer)) {
+				const trigger = trace.triggerOf(answer.sent);
+				if (trigger && !isClient(trigger.from)) this.#needs(trigger);
+			}
+			return this;
+		}
+		/** Adds the messages that match, and the replies to them. */
+		#add(matches) {
+			const found = this.#trace.messages.filter((one) => matches(one) || one.request !== null && matches(one.request));
+			for (const message of found) this.all.add(message);
+			return found;
+		}
+		#needs(message) {
+			this.all.add(message);
+			this.decisive.add(message);
+			this.surplus.delete(message);
+			if (message.request) this.#needs(message.request);
+		}
+		/** Earlier attempts to reach a server that was counted are not surplus: they explain the wait. */
+		#decide({ note, replies }, attempts) {
+			if (!this.notes.some(({ seq }) => seq === note.seq)) this.notes.push(note);
+			for (const reply of replies) this.#needs(reply);
+			for (const message of attempts) {
+				const request = message.request ?? message;
+				if (request.from !== note.on || this.decisive.has(message)) continue;
+				const counted = replies.find(({ from }) => from === request.to);
+				if (!counted || request.sent.seq >= (counted.request ?? counted).sent.seq) this.surplus.add(message);
+			}
+		}
+		*#followWrite(id, answers) {
+			const trace = this.#trace;
+			const attempts = this.#add((message) => carries(message, id));
+			for (const traced of trace.events) {
+				if (traced.event.type !== "Written" || !includesCommand(traced.event.write.append?.entries ?? [], id)) continue;
+				yield trace.progressAt(traced);
+				const note = slowSyncOf(trace, traced);
+				if (note && !this.notes.some(({ seq }) => seq === note.seq)) this.notes.push(note);
+			}
+			for (const { sent, from } of answers) {
+				yield trace.progressAt(sent);
+				const applied = trace.event(sent.cause);
+				const committed = applied && trace.event(applied.cause);
+				if (applied?.event.type !== "Applied" || !committed) continue;
+				const { index } = applied.event;
+				const commit = commitOf(trace, committed, index);
+				if (commit) this.#decide(commit, attempts);
+				else this.notes.push({
+					kind: "learns-commit",
+					index,
+					on: from,
+					seq: committed.seq,
+					atUs: committed.atUs
+				});
+			}
+		}
+		*#followRead(own) {
+			const trace = this.#trace;
+			const forwards = trace.messages.filter((one) => bodyOf(one)?.type === "ReadIndex");
+			for (const query of own.filter(({ packet }) => !isReply(packet))) {
+				yield trace.progressAt(query.sent);
+				const forwarded = forwards.find((one) => one.sent.cause === arrivalOf(query));
+				if (forwarded) this.#add((one) => readIdOf(one) === readIdOf(forwarded));
+			}
+			const related = [...this.all].sort((a, b) => a.sent.seq - b.sent.seq);
+			for (const request of related.filter(({ packet }) => !isReply(packet))) {
+				yield trace.progressAt(request.sent);
+				const reply = related.find((one) => isReply(one.packet) && one.from === request.to && one.sent.seq > arrivalOf(request));
+				if (!this.notes.some(({ on, seq }) => on === request.to && seq > arrivalOf(request))) this.#followRounds(request, reply?.sent.seq ?? Infinity);
+			}
+		}
+		/** The rounds of heartbeats that a leader starts after a read has arrived, until a majority has answered one (thesis 6.4). */
+		#followRounds({ to: leader, end }, repliedSeq) {
+			if (end?.event.type !== "Delivered") return;
+			const trace = this.#trace;
+			const appends = trace.messages.filter((one) => one.from === leader && bodyOf(one)?.type === "AppendEntries" && one.sent.seq > end.seq && one.sent.seq < repliedSeq);
+			const [first] = appends;
+			if (first === void 0) return;
+			const oldRound = roundBefore(trace, first);
+			const fresh = new Set(appends.filter((one) => termOf(one) === termOf(first) && roundOf(one) > oldRound));
+			const confirmation = confirmationBy(trace, trace.messages.filter((one) => one.request && fresh.has(one.request) && termOf(one) === termOf(first) && arrivalOf(one) < repliedSeq).sort((a, b) => arrivalOf(a) - arrivalOf(b)));
+			const lastRound = confirmation ? Math.max(...confirmation.replies.map(roundOf)) : Infinity;
+			const attempts = this.#add((one) => fresh.has(one) && isHeartbeat(one) && roundOf(one) <= lastRound);
+			if (confirmation) this.#decide(confirmation, attempts);
+		}
+	};
+	/** The first of these replies that make a majority with their receiver, while it still leads. */
+	function confirmationBy(trace, replies) {
+		const counted = /* @__PURE__ */ new Map();
+		for (const reply of replies) {
+			const { from, to, end } = reply;
+			if (end === null || counted.has(from)) continue;
+			if (trace.source.roleAt(end.seq, serverNumber(to))?.role !== "leader") break;
+			counted.set(from, reply);
+			const count = countAt(trace, end.seq, to, [to, ...counted.keys()]);
+			if (isMajority(count)) return quorumDecision({
+				kind: "still-leader",
+				count,
+				on: to,
+				seq: end.seq + .5,
+				atUs: end.atUs
+			}, counted);
+		}
+		return null;
+	}
+	/** The round of the AppendEntries that the same leader sent before this one; -1 if this is its first. */
+	function roundBefore(trace, append) {
+		const leader = serverNumber(append.from);
+		for (const { event } of trace.before(append.sent)) {
+			if (event.type === "Noted" && event.server === leader && event.note.type === "Became") break;
+			if (event.type !== "Sent" || event.packet.type !== "Raft") continue;
+			const { from, body } = event.packet.message;
+			if (from === leader && body.type === "AppendEntries") return body.round;
+		}
+		return -1;
+	}
+	function roundOf(message) {
+		const body = bodyOf(message);
+		return body && "round" in body ? body.round : 0;
+	}
+	/** Identifies a read that a follower has forwarded. Each follower numbers its own. */
+	function readIdOf(message) {
+		const body = bodyOf(message);
+		if (body?.type === "ReadIndex") return `${message.from} ${body.id}`;
+		return body?.type === "ReadIndexReply" ? `${message.to} ${body.id}` : null;
+	}
+	/** The client and the number with which a command begins, such as `C1.7`. */
+	var idOf = (command) => /C\d+\.\d+/.exec(command)?.[0];
+	var includesCommand = (entries, id) => entries.some(({ payload }) => payload.type === "command" && idOf(payload.text) === id);
+	function carries(message, id) {
+		if (message.packet.type === "TwoPhase") return transactionName(message.packet.message.transaction) === id;
+		const body = bodyOf(message);
+		return body?.type === "AppendEntries" && includesCommand(body.entries, id);
+	}
+	/** Whether a message has the result of an operation, or its read index. */
+	function isAnswer(message) {
+		const [packet, body] = [unwrapped(message.packet), bodyOf(message)];
+		if (packet.type === "Response") return packet.reply.type === "Done";
+		return body?.type === "ReadIndexReply" && body.index !== null;
+	}
+	// www/diagrams/sequence/model.ts
+	/** The lifeline that stands for most servers of a large cluster. */
+	var OTHERS = "others";
+	/** In a large cluster, this many servers have a lifeline of their own. */
+	var NAMED_SERVERS = 4;
+	/** Usually enough to fill a diagram. The events of a clip are read in portions that start at this size and double. */
+	var FIRST_EVENTS = 8192;
+	/** The stage computes its diagram while it renders. The work grows with the square of a client's retries, so it reads fewer events. */
+	var UNSLICED_EVENTS = 2 * FIRST_EVENTS;
+	var sequenceOf = (source, request) => finish(sequenceInSlices(source, request, UNSLICED_EVENTS));
+	/** Simulates and reads little more of the run than the diagram shows. */
+	function* sequenceInSlices(source, { follow, range }, maxEvents = MAX_EVENTS) {
+		if (follow === null) return yield* clipSequence(source, range, maxEvents);
+		const seq = "seq" in follow ? follow.seq : yield* findInvocation(source, follow.client, follow.nth, range.toUs);
+		const invoked = seq === null || seq >= source.eventCount() ? void 0 : source.events(seq, 1)[0];
+		if (invoked?.event.type !== "Invoked") return {
+			lifelines: [],
+			arrows: [],
+			notes: [{
+				..."seq" in follow ? { kind: "no-messages" } : {
+					kind: "no-operation",
+					...follow
+				},
+				on: null,
+				seq: 0,
+				atUs: 0
+			}],
+			isOperation: true,
+			isComplete: false,
+			...range
+		};
+		const trace = yield* new TraceExcerpt(source, invoked.seq, range.toUs, invoked.event.op).read(maxEvents);
+		const content = yield* new OperationMessages(trace).follow(invoked.event.op);
+		let isComplete = trace.isCutShort;
+		for (const traced of trace.events) {
+			if (traced.event.type === "Returned") {
+				if (traced.event.op !== invoked.event.op) continue;
+				isComplete = true;
+			}
+			const note = noteOf(trace, traced);
+			if (note && note.kind !== "starts-election") content.notes.push(note);
+		}
+		const toUs = trace.events.at(-1)?.atUs ?? invoked.atUs;
+		return {
+			...assemble(trace, content, true),
+			isComplete,
+			fromUs: invoked.atUs,
+			toUs
+		};
+	}
+	function* clipSequence(source, range, maxEvents) {
+		yield* simulate(source, range.fromUs);
+		const trace = TraceExcerpt.between(source, range);
+		for (let count = FIRST_EVENTS;; count *= 2) {
+			yield* trace.read(Math.min(count, maxEvents));
+			const sequence = {
+				...assemble(trace, yield* clipContent(trace), false),
+				...range
+			};
+			if (!trace.isCutShort) return sequence;
+			if (count >= maxEvents || isSettled(sequence, trace)) return {
+				...sequence,
+				toUs: trace.events.at(-1)?.atUs ?? range.toUs
+			};
+		}
+	}
+	/** Whether the diagram is full, and the excerpt goes far enough beyond its last row to tell what became of each message. */
+	function isSettled({ arrows, notes }, { events }) {
+		return (notes.find(({ kind }) => kind === "omitted")?.atUs ?? Infinity) < (events[Math.floor(events.length / 2)]?.atUs ?? 0) && arrows.every(({ message }) => message.end !== null);
+	}
+	/** Everything but idle heartbeats. A heartbeat is not idle if it confirms a read, has an effect, or the network interferes with it. */
+	function* clipContent(trace) {
+		const [decisive, surplus] = [/* @__PURE__ */ new Set(), /* @__PURE__ */ new Set()];
+		const all = new Set(trace.messages.filter((one) => !isHeartbeat(one) || one.isHeld || isLostOnTheWay(one)));
+		for (const message of trace.messages) if ((message.request ?? message).isProbe) all.add(message);
+		const notes = /* @__PURE__ */ new Map();
+		let operations = 0;
+		for (const traced of trace.events) {
+			if (notes.size + operations > 140) break;
+			const { event } = traced;
+			if (event.type === "Invoked" || event.type === "Committed") yield trace.progressAt(traced);
+			if (event.type === "Invoked") {
+				operations += 1;
+				const operation = yield* new OperationMessages(trace).follow(event.op);
+				for (const message of operation.all) all.add(message);
+				for (const message of operation.decisive) decisive.add(message);
+				for (const note of operation.notes) notes.set(note.seq, note);
+			}
+			const late = event.type === "Noted" && event.note.type === "Ignored" && event.note.because === "notWaiting" ? trace.triggerOf(traced) : null;
+			if (late) surplus.add(late);
+			const commit = event.type === "Committed" ? commitOf(trace, traced, event.through) : null;
+			const note = commit?.note ?? noteOf(trace, traced) ?? catchUpOf(trace, traced);
+			if (note) notes.set(note.seq, note);
+			const trigger = note !== null || event.type === "Noted" && event.note.type === "LeaderKnown" ? trace.triggerOf(traced) : null;
+			for (const message of commit?.replies ?? (trigger ? [trigger] : [])) {
+				all.add(message);
+				decisive.add(message);
+			}
+		}
+		for (const { request, sent } of all) {
+			const cause = request ?? trace.triggerOf(sent);
+			if (cause) all.add(cause);
+		}
+		return {
+			all,
+			decisive,
+			surplus,
+			notes: [...notes.values()]
+		};
+	}
+	var isLostOnTheWay = ({ end }) => end?.event.type === "Lost" && end.event.because !== "receiverDown";
+	function assemble(trace, content, isOperation) {
+		const messages = trace.messages.filter((message) => content.all.has(message));
+		const ids = lifelineIds(trace, messages, content.notes, isOperation);
+		let notes = content.notes.filter(({ on }) => on === null || ids.includes(on)).sort((a, b) => a.seq - b.seq);
+		let arrows = foldedArrows(messages, {
+			...content,
+			notes
+		}, ids);
+		const rows = [...notes, ...arrows.map(({ message }) => message.sent)].sort((a, b) => a.seq - b.seq);
+		const isLong = rows.length > 70;
+		const cutFrom = isLong ? rows[isOperation ? 35 : 70] : trace.isCutShort && trace.events.at(-1);
+		if (cutFrom) {
+			const cutTo = isLong && isOperation && rows.at(-35)?.seq || Infinity;
+			const isKept = ({ seq }) => seq < cutFrom.seq || seq >= cutTo;
+			arrows = arrows.filter(({ message }) => isKept(message.sent));
+			notes = [...notes.filter(isKept), {
+				kind: "omitted",
+				on: null,
+				seq: cutTo - .25,
+				atUs: cutFrom.atUs
+			}];
+		}
+		if (rows.length === 0) notes = [{
+			kind: "no-messages",
+			on: null,
+			seq: 0,
+			atUs: 0
+		}];
+		const firstSeq = trace.events[0]?.seq ?? 0;
+		for (const arrow of arrows) {
+			arrow.isOvertaken = arrows.some((other) => overtakes(other.message, arrow.message));
+			arrow.isEarlier = isOperation && arrow.message.sent.seq < firstSeq;
+		}
+		return {
+			lifelines: ids.map((id) => {
+				const server = id === "others" || isClient(id) ? null : trace.source.roleAt(firstSeq, serverNumber(id));
+				return {
+					id,
+					ledTerm: server?.role === "leader" ? server.term : null,
+					isUp: server?.isUp ?? true
+				};
+			}),
+			arrows,
+			notes,
+			isOperation,
+			isComplete: Boolean(cutFrom)
+		};
+	}
+	var overtakes = (later, earlier) => later.from === earlier.from && later.to === earlier.to && later.sent.seq > earlier.sent.seq && arrivalOf(later) < arrivalOf(earlier) && arrivalOf(earlier) < Infinity;
+	/** Clients stand on the left. An operation then reads from left to right, in the order in which it reaches the servers. */
+	function lifelineIds(trace, messages, notes, isOperation) {
+		const began = trace.event(0)?.event;
+		const all = Array.from({ length: began?.type === "Began" ? began.servers : 0 }, (_, i) => serverName(i + 1));
+		const involved = [.../* @__PURE__ */ new Set([...messages.flatMap(({ from, to }) => [from, to]), ...all])];
+		const clients = involved.filter(isClient).sort();
+		const servers = isOperation ? involved.filter((id) => !isClient(id)) : all;
+		if (all.length <= 9) return [...clients, ...servers];
+		const leaders = notes.filter((note) => "count" in note || note.kind === "elected").map(({ on }) => on);
+		const active = messages.filter(({ packet }) => !isReply(packet)).map(({ from, to }) => isClient(from) ? to : from);
+		const named = [.../* @__PURE__ */ new Set([...leaders, ...active])].slice(0, NAMED_SERVERS);
+		return [
+			...clients,
+			...servers.filter((id) => named.includes(id)),
+			OTHERS
+		];
+	}
+	/** One arrow for the messages that have the same content, fate and reply, unless a note stands between them. */
+	function foldedArrows(messages, { decisive, surplus, notes }, ids) {
+		const replies = new Map(messages.map((message) => [message.request, message]));
+		const lifelineOf = (name) => ids.includes(name) ? name : OTHERS;
+		const arrows = /* @__PURE__ */ new Map();
+		let notesBefore = 0;
+		for (const message of messages) {
+			const [from, to, isSurplus] = [
+				lifelineOf(message.from),
+				lifelineOf(message.to),
+				surplus.has(message)
+			];
+			if (from === to) continue;
+			while ((notes[notesBefore]?.seq ?? Infinity) < message.sent.seq) notesBefore += 1;
+			const key = decisive.has(message) && from !== "others" && to !== "others" ? `${message.sent.seq}` : [
+				from,
+				to,
+				isSurplus,
+				notesBefore,
+				signature(message),
+				signature(replies.get(message))
+			].join();
+			const first = arrows.get(key);
+			if (first) first.count += 1;
+			else arrows.set(key, {
+				message,
+				from,
+				to,
+				isSurplus,
+				isOvertaken: false,
+				isEarlier: false,
+				count: 1
+			});
+		}
+		return [...arrows.values()];
+	}
+	/** The fields in which repeats of a message may differ. Its ends are compared as lifelines. */
+	var VARYING_FIELDS = /* @__PURE__ */ new Set([
+		"from",
+		"to",
+		"round",
+		"leaderCommit"
+	]);
+	function signature(message) {
+		if (message === void 0) return "";
+		return [
+			JSON.stringify(message.packet, (field, value) => VARYING_FIELDS.has(field) ? void 0 : value),
+			message.sent.event.type,
+			message.end?.event.type,
+			message.isHeld
+		].join();
+	}
+	// www/diagrams/sequence/order.ts
+	function rowsOf$1(arrows, notes) {
+		const all = arrows.map((arrow) => ({
+			arrow,
+			leaves: arrow.message.sent.seq,
+			arrives: arrivalOf(arrow.message)
+		}));
+		const rows = notes.map((note) => ({
+			type: "note",
+			note,
+			seq: note.seq,
+			atUs: note.atUs
+		}));
+		for (const ends of all) {
+			const { arrow } = ends;
+			const { sent, end } = arrow.message;
+			const place = end?.event.type === "Delivered" ? flatten(ends, all, notes) : placeOfUndelivered(arrow, notes);
+			if (place !== "arrival") rows.push({
+				type: place ? "arrow" : "departure",
+				arrow,
+				seq: sent.seq,
+				atUs: sent.atUs
+			});
+			if (place !== "sending" && end) rows.push({
+				type: place ? "arrow" : "arrival",
+				arrow,
+				seq: end.seq,
+				atUs: end.atUs
+			});
+		}
+		return rows.sort((a, b) => a.seq - b.seq);
+	}
+	/** A message that a crash or a cut destroys on its way is drawn below that fault, unless its sender has changed meanwhile. */
+	function placeOfUndelivered({ from, to, message: { sent, end } }, notes) {
+		const meanwhile = notes.filter(({ seq }) => seq > sent.seq && seq < (end?.seq ?? 0));
+		return meanwhile.some(({ kind, on }) => kind === "partition" || kind === "link-cut" || kind === "crashes" && on === to) && meanwhile.every(({ on }) => on !== from) ? "arrival" : "sending";
+	}
+	/** Moves one end of an arrow to the other, and returns where both are. `null` if the arrow cannot be horizontal. */
+	function flatten(ends, all, notes) {
+		const { from, to, message, isOvertaken, isSurplus } = ends.arrow;
+		if (message.isHeld || isOvertaken) return null;
+		const others = isSurplus ? [] : all.filter(({ arrow }) => !arrow.isSurplus);
+		const isBetween = (seq) => seq > ends.leaves && seq < ends.arrives;
+		const hasNote = (id) => notes.some(({ on, seq }) => (on === id || on === null) && isBetween(seq));
+		const receivedBy = (id) => others.filter(({ arrow, arrives }) => arrow.to === id && isBetween(arrives));
+		const sends = (id) => others.some(({ arrow, leaves }) => arrow.from === id && isBetween(leaves));
+		const canArriveEarly = !hasNote(to) && receivedBy(to).length === 0 && !sends(to);
+		if (!hasNote(from) && receivedBy(from).every(({ arrow }) => termOf(arrow.message) === termOf(message)) && (isReply(message.packet) || !canArriveEarly)) {
+			ends.leaves = ends.arrives;
+			return "arrival";
+		}
+		if (!canArriveEarly) return null;
+		ends.arrives = ends.leaves;
+		return "sending";
+	}
+	// www/diagrams/sequence/words.ts
+	/** A longer key or value would take several lines on a phone. */
+	var MAX_VALUE_LENGTH = 20;
+	var lifelineName = (ui, id) => id === "others" ? labelOf(ui, "others") : nameOf$1(ui, id);
+	function arrowText(ui, { message, isOvertaken, isEarlier, count }) {
+		let text = messageText(ui, message);
+		if (message.isHeld) text = labelOf(ui, "# (held)", text);
+		else if (message.sent.event.type === "Duplicated") text = labelOf(ui, "# (duplicate)", text);
+		else if (isEarlier) text = labelOf(ui, "# (sent earlier)", text);
+		else if (isOvertaken) text = labelOf(ui, "# (overtaken)", text);
+		return count > 1 ? `${text} ×${count}` : text;
+	}
+	function messageText(ui, message) {
+		const packet = unwrapped(message.packet);
+		switch (packet.type) {
+			case "Raft": return raftText(ui, packet.message, message.isProbe);
+			case "TwoPhase": return twoPhaseText(ui, packet.message.body);
+			case "Request": return commandText(ui, packet.command);
+			case "Query": return labelOf(ui, "get #", shortened$1(packet.key, MAX_VALUE_LENGTH));
+			case "Response": return replyText(ui, packet.reply, keyReadBy(message.request));
+			default: return undescribed(packet);
+		}
+	}
+	/** The trace has commands as the log stores them: `C1.7 put x=1`. */
+	function decoded(command) {
+		const [verb = "", argument = ""] = plainCommand(command).split(" ");
+		return {
+			verb,
+			argument: shortened$1(argument, MAX_VALUE_LENGTH)
+		};
+	}
+	function commandText(ui, command) {
+		const { verb, argument } = decoded(command);
+		if (verb === "put" || verb === "get" || verb === "del") return labelOf(ui, `${verb} #`, argument);
+		return shortened$1(command, MAX_VALUE_LENGTH);
+	}
+	function keyReadBy(request) {
+		const packet = request && unwrapped(request.packet);
+		if (packet?.type === "Query") return shortened$1(packet.key, MAX_VALUE_LENGTH);
+		if (packet?.type !== "Request") return null;
+		const { verb, argument } = decoded(packet.command);
+		return verb === "get" ? argument : null;
+	}
+	function replyText(ui, reply, key) {
+		switch (reply.type) {
+			case "Done": {
+				const value = reply.value && shortened$1(reply.value, MAX_VALUE_LENGTH);
+				if (key === null) return value ?? labelOf(ui, "done");
+				return value === null ? labelOf(ui, "no #", key) : labelOf(ui, "# is #", key, value);
+			}
+			case "Accepted": return labelOf(ui, "accepted");
+			case "Aborted": return labelOf(ui, "failed");
+			case "NotLeader": return reply.leader === null ? labelOf(ui, "not the leader") : labelOf(ui, "try #", nameOf$1(ui, serverName(reply.leader)));
+			case "NotCoordinator": return labelOf(ui, "try #", nameOf$1(ui, serverName(reply.coordinator)));
+		}
+	}
+	function raftText(ui, { body }, isProbe = false) {
+		switch (body.type) {
+			case "RequestVote": return labelOf(ui, "vote?");
+			case "PreVote": return labelOf(ui, "pre-vote?");
+			case "RequestVoteReply":
+			case "PreVoteReply": return labelOf(ui, body.granted ? "yes" : "no");
+			case "AppendEntries": {
+				if (isProbe) return labelOf(ui, "have entry #?", body.prevLogIndex);
+				const [first] = body.entries;
+				if (first === void 0) return labelOf(ui, "heartbeat");
+				return labelOf(ui, "append #", body.entries.length > 1 ? labelOf(ui, "# entries", body.entries.length) : entryText(ui, first));
+			}
+			case "AppendEntriesReply": return labelOf(ui, body.success ? "ok" : "no");
+			case "InstallSnapshot": return labelOf(ui, "snapshot");
+			case "InstallSnapshotReply": return labelOf(ui, body.index > 0 ? "ok" : "no");
+			case "TimeoutNow": return labelOf(ui, "TimeoutNow");
+			case "ReadIndex": return labelOf(ui, "ReadIndex?");
+			case "ReadIndexReply": return body.index === null ? labelOf(ui, "not the leader") : labelOf(ui, "index #", body.index);
+		}
+	}
+	function entryText(ui, { payload }) {
+		if (payload.type !== "command") return labelOf(ui, payload.type === "noop" ? "no-op" : "configuration");
+		const { verb, argument } = decoded(payload.text);
+		return verb === "put" ? argument : commandText(ui, payload.text);
+	}
+	function twoPhaseText(ui, body) {
+		switch (body.type) {
+			case "Prepare": return labelOf(ui, "prepare #", shortened$1(changeText(body.change), MAX_VALUE_LENGTH));
+			case "Vote": return labelOf(ui, body.refused === null ? "yes" : "no");
+			case "Decided": return labelOf(ui, body.decision);
+			case "Acknowledged": return labelOf(ui, "ok");
+			case "Inquiry": return labelOf(ui, "decision?");
+			case "Uncertain": return labelOf(ui, "in doubt");
+		}
+	}
+	/** `2 of 3`, or `2 of 3 new, 2 of 3 old` during joint consensus. */
+	function countText(ui, sets) {
+		const [current = "", old] = sets.map(({ counted, voters }) => labelOf(ui, "# of #", counted.length, voters.length));
+		return old === void 0 ? current : `${labelOf(ui, "# new", current)}, ${labelOf(ui, "# old", old)}`;
+	}
+	var PLAIN_NOTES = {
+		crashes: "crashed",
+		restarts: "restarted",
+		pauses: "paused",
+		resumes: "resumed",
+		"loses-disk": "disk wiped",
+		"steps-down": "steps down",
+		healed: "network healed",
+		blocked: "blocked",
+		"gives-up": "gives up",
+		stale: "stale",
+		"local-read": "reads its own copy",
+		"lease-read": "lease read: asks nobody",
+		unsynced: "not on disk yet",
+		omitted: "further messages omitted",
+		"no-messages": "no messages to show"
+	};
+	function noteText(ui, note) {
+		const hidesTerms = isHidden({ appearance: ui.appearance }, "term-numbers");
+		switch (note.kind) {
+			case "starts-election": return hidesTerms ? labelOf(ui, "candidate") : labelOf(ui, "candidate in term #", note.term);
+			case "elected": return hidesTerms ? labelOf(ui, "leader") : labelOf(ui, "leader of term #", note.term);
+			case "truncates": return labelOf(ui, "truncates from entry #", note.index);
+			case "snapshot": return `${labelOf(ui, "snapshot")} ≤ ${note.index}`;
+			case "backs-up": return `${labelOf(ui, "nextIndex")}[${nameOf$1(ui, note.follower)}] = ${note.index}`;
+			case "synced": return labelOf(ui, "#, after #", labelOf(ui, "on disk"), duration(Math.round(note.afterUs / 1e3) * 1e3));
+			case "learns-commit": return labelOf(ui, "commits entry #", note.index);
+			case "commits": return labelOf(ui, "#: commits entry #", countText(ui, note.count), note.index);
+			case "still-leader": return labelOf(ui, "#: still the leader", countText(ui, note.count));
+			case "partition": return labelOf(ui, "partition: #", note.groups.map((group) => group.map((id) => nameOf$1(ui, id)).join(", ")).join(" | "));
+			case "link-cut": return labelOf(ui, "link # → # cut", nameOf$1(ui, note.from), nameOf$1(ui, note.to));
+			case "link-restored": return labelOf(ui, "link # → # restored", nameOf$1(ui, note.from), nameOf$1(ui, note.to));
+			case "no-operation": return labelOf(ui, "# has not started operation #", nameOf$1(ui, note.client), note.nth);
+			default: return labelOf(ui, PLAIN_NOTES[note.kind]);
+		}
+	}
+	/** An arrow or a note for a screen reader, with what the picture shows only by its shape. */
+	function spokenText(ui, item) {
+		if ("kind" in item) return item.on === null ? noteText(ui, item) : `${nameOf$1(ui, item.on)}: ${noteText(ui, item)}`;
+		const { from, to, message, isSurplus } = item;
+		const text = labelOf(ui, "# to #: #", lifelineName(ui, from), lifelineName(ui, to), arrowText(ui, item));
+		if (message.end === null) return labelOf(ui, "# (in flight)", text);
+		if (message.end.event.type === "Lost") return labelOf(ui, "# (lost)", text);
+		return isSurplus ? labelOf(ui, "# (not needed)", text) : text;
+	}
+	// www/diagrams/sequence/layout.ts
+	/** Below this distance between lifelines, a label such as "append x=1" needs the smaller font. */
+	var NARROW_GAP = 110;
+	/** Longer arrows only make the eye travel. */
+	var MAX_GAP = 220;
+	var MARGIN = 4;
+	/** The vertical distance between the arrows of one broadcast, and between two arrivals. */
+	var FAN = 11;
+	/** How far from its receiver an arrow runs down, or ends if it does not arrive. */
+	var SHORT_OF = 18;
+	var LINE_HEIGHT = 1.25;
+	var SequenceLayout = class {
+		heads = [];
+		arrows = [];
+		notes = [];
+		/** Each ends at `x`. */
+		times = [];
+		fontSize;
+		width;
+		height;
+		/** The whole diagram as text. */
+		description;
+		#ui;
+		#ids;
+		/** The first lifeline, and the distance to the next. */
+		#left;
+		#gap;
+		/** What is drawn so far. Nothing else is placed above the bottom of any of these. */
+		#taken = [];
+		/** The last row that touches each lifeline. For `null`, the last note or late arrival, which ends a broadcast. */
+		#lastY = /* @__PURE__ */ new Map();
+		#y = 0;
+		constructor(sequence, ui, width) {
+			const author = { appearance: ui.appearance };
+			const lifelines = sequence.lifelines.filter(({ id }) => !(isClient(id) && isHidden(author, "clients")));
+			const ids = lifelines.map(({ id }) => id);
+			const rows = rowsOf$1(sequence.arrows.filter(({ from, to, message }) => ids.includes(from) && ids.includes(to) && !(isHidden(author, "heartbeats") && isHeartbeat(message))), sequence.notes.filter(({ on }) => on === null || ids.includes(on)));
+			const times = rows.map((row) => timeOf(row, sequence));
+			const gutter = Math.max(0, ...times.map((text) => textWidth(text, 12))) + 16;
+			const count = Math.max(1, ids.length);
+			this.width = width;
+			this.#ui = ui;
+			this.#ids = ids;
+			this.#gap = Math.min(MAX_GAP, width / count, (width - gutter) / (count - .5));
+			this.#left = Math.max(gutter, (width - this.#gap * (count - 1)) / 2);
+			this.fontSize = this.#gap < NARROW_GAP ? 12 : 14;
+			this.#placeHeads(lifelines);
+			for (const [i, row] of rows.entries()) {
+				const [text = "", last] = [times[i], this.times.at(-1)];
+				const isNewTime = text !== "" && text !== last?.text;
+				if (isNewTime) this.#y += 12 * LINE_HEIGHT;
+				else if (last && row.atUs !== last.atUs) this.#y = Math.max(this.#y, last.y + FAN);
+				let y;
+				if (row.type === "note") y = this.#placeNote(row.note);
+				else if (row.type === "arrival") y = this.#placeArrival(row.arrow);
+				else y = this.#placeArrow(row.arrow, row.type === "departure");
+				this.#y = Math.max(this.#y, y);
+				if (isNewTime) this.times.push({
+					text,
+					atUs: row.atUs,
+					x: this.#left - 10,
+					y
+				});
+			}
+			this.height = Math.ceil(this.#floor(0, width) + 18);
+			this.description = rows.filter(({ type }) => type !== "departure").map((row) => `${spokenText(ui, row.type === "note" ? row.note : row.arrow)}.`).join(" ");
+		}
+		#x(id) {
+			return Math.round(this.#left + this.#ids.indexOf(id) * this.#gap);
+		}
+		#floor(left, right) {
+			let floor = 0;
+			for (const taken of this.#taken) if (taken.left < right && taken.right > left) floor = Math.max(floor, taken.bottom);
+			return floor;
+		}
+		#after(id, distance) {
+			return (this.#lastY.get(id) ?? 0) + distance;
+		}
+		#measure(text, room, size = this.fontSize) {
+			const lines = wrapped(text, room, size);
+			return {
+				lines,
+				width: Math.max(0, ...lines.map((line) => textWidth(line, size))),
+				height: lines.length * size * LINE_HEIGHT
+			};
+		}
+		/** Names that are too wide for their columns alternate between two tiers, where each has twice the room. */
+		#placeHeads(lifelines) {
+			const names = lifelines.map(({ id }) => lifelineName(this.#ui, id));
+			const tiers = names.flatMap((name) => name.split(" ")).every((word) => textWidth(word, this.fontSize) <= this.#gap - 12) ? 1 : 2;
+			const reach = tiers * this.#gap / 2 - 3;
+			const heads = lifelines.map((lifeline, i) => {
+				const x = this.#x(lifeline.id);
+				const [left, right] = [Math.max(1, x - reach), Math.min(this.width - 1, x + reach)];
+				return {
+					lifeline,
+					x,
+					left,
+					right,
+					text: this.#measure(names[i] ?? "", right - left - 6)
+				};
+			});
+			const height = Math.max(0, ...heads.map(({ text }) => text.height + 12));
+			const widest = Math.max(.6 * this.#gap, ...heads.map(({ text }) => text.width + 16));
+			for (const [i, { lifeline, x, left, right, text }] of heads.entries()) {
+				const width = Math.min(tiers === 1 ? widest : text.width + 16, right - left);
+				const y = MARGIN + i % tiers * (height + MARGIN);
+				this.heads.push({
+					lifeline,
+					x,
+					block: {
+						lines: text.lines,
+						x: clamp$1(x - width / 2, left, right - width),
+						y,
+						width,
+						height
+					}
+				});
+			}
+			this.#taken.push({
+				left: 0,
+				right: this.width,
+				bottom: tiers * (height + MARGIN) + 8
+			});
+		}
+		#placeArrow(arrow, runsDown) {
+			const [from, to] = [this.#x(arrow.from), this.#x(arrow.to)];
+			const direction = Math.sign(to - from);
+			const [left, right] = [Math.min(from, to), Math.max(from, to)];
+			const text = arrowText(this.#ui, arrow);
+			const group = this.#broadcastBefore(arrow);
+			const above = group.findLast((other) => other.label && Math.sign(this.#x(other.arrow.to) - from) === direction);
+			const sharesLabel = above !== void 0 && arrowText(this.#ui, above.arrow) === text;
+			if (sharesLabel) above.isFaint &&= arrow.isSurplus;
+			const longestWord = Math.max(...text.split(" ").map((word) => textWidth(word, this.fontSize)));
+			const room = Math.min(Math.max(right - left - 8, longestWord + 1, NARROW_GAP), this.width - this.#left - 8);
+			const size = this.#measure(text, room);
+			const x = clamp$1(from + direction * Math.max(this.#gap / 2, size.width / 2 + MARGIN) - size.width / 2, this.#left + MARGIN, this.width - MARGIN - size.width);
+			const step = 2.4 * this.fontSize;
+			let y = group[0]?.points[0]?.y ?? Math.max(this.#y, this.#after(arrow.from, step));
+			y = Math.max(y, this.#after(arrow.to, FAN), this.#floor(left, right) + FAN / 2);
+			if (!sharesLabel) y = Math.max(y, this.#floor(x, x + size.width) + size.height + 8);
+			y = Math.round(y);
+			const label = sharesLabel ? null : {
+				...size,
+				x,
+				y: y - size.height - 4.5
+			};
+			if (label) this.#taken.push({
+				left: x,
+				right: x + size.width,
+				bottom: y
+			});
+			this.#taken.push({
+				left,
+				right,
+				bottom: y + FAN / 2
+			});
+			const arrives = !runsDown && arrow.message.end?.event.type === "Delivered";
+			const short = arrives ? 1 : Math.min(SHORT_OF + (runsDown ? 6 * this.#runningDownTo(arrow.to) : 0), this.#gap / 2);
+			this.arrows.push({
+				arrow,
+				label,
+				isFaint: arrow.isSurplus,
+				points: [{
+					x: from,
+					y
+				}, {
+					x: to - direction * short,
+					y
+				}]
+			});
+			this.#lastY.set(arrow.from, Math.max(y, this.#after(arrow.from, 0)));
+			if (arrives) this.#lastY.set(arrow.to, y);
+			return y;
+		}
+		/** The latest arrows, as far as their sender sent them together with this one. */
+		#broadcastBefore({ from, message }) {
+			const last = this.arrows.findLastIndex(({ arrow }) => arrow.from !== from || arrow.message.sent.cause !== message.sent.cause || arrow.message.sent.atUs !== message.sent.atUs);
+			return this.arrows.slice(last + 1).filter(({ points }) => (points[0]?.y ?? 0) > this.#after(null, 0));
+		}
+		/** How many arrows are still on their way down beside a lifeline. */
+		#runningDownTo(id) {
+			return this.arrows.filter(({ arrow, points }) => arrow.to === id && arrow.message.end?.event.type === "Delivered" && Math.abs((points.at(-1)?.x ?? 0) - this.#x(id)) > 1).length;
+		}
+		#placeArrival(arrow) {
+			const points = this.arrows.find((placed) => placed.arrow === arrow)?.points ?? [];
+			const [corner, to] = [points.at(-1)?.x ?? 0, this.#x(arrow.to)];
+			const [left, right] = [Math.min(corner, to), Math.max(corner, to)];
+			const y = Math.round(Math.max(this.#y, this.#after(arrow.to, FAN), this.#floor(left, right) + FAN));
+			points.push({
+				x: corner,
+				y
+			}, {
+				x: to - Math.sign(to - corner),
+				y
+			});
+			this.#taken.push({
+				left,
+				right,
+				bottom: y + FAN / 2
+			});
+			this.#lastY.set(arrow.to, y).set(null, y);
+			return y;
+		}
+		/** A note stands to the right of its lifeline if it fits there. One without a lifeline spans them all. */
+		#placeNote(note) {
+			const [text, fontSize, padding, offset] = [
+				noteText(this.#ui, note),
+				this.noteSize,
+				10,
+				8
+			];
+			const at = note.on === null ? null : this.#x(note.on);
+			const start = this.#ids.length > 1 ? this.#left - 6 : MARGIN;
+			let [x, room, isOnLeft] = [
+				start,
+				Math.max(this.width - 2 * start, (this.#ids.length - 1) * this.#gap + 12),
+				false
+			];
+			if (at !== null) {
+				const [onLeft, onRight] = [at - offset - this.#left, this.width - MARGIN - at - offset];
+				isOnLeft = onLeft > onRight && textWidth(text, fontSize) + padding > onRight;
+				room = isOnLeft ? onLeft : onRight;
+			}
+			const size = this.#measure(text, room - padding, fontSize);
+			const [width, height] = [at === null ? room : size.width + padding, size.height + 10];
+			if (at !== null) x = isOnLeft ? at - offset - width : at + offset;
+			const y = Math.round(Math.max(this.#y, this.#after(note.on, FAN), this.#floor(x, x + width) + 5 + height / 2));
+			this.notes.push({
+				note,
+				x: at,
+				block: {
+					lines: size.lines,
+					x,
+					y: y - height / 2,
+					width,
+					height
+				}
+			});
+			this.#taken.push({
+				left: x,
+				right: x + width,
+				bottom: y + height / 2
+			});
+			this.#lastY.set(note.on, y).set(null, y);
+			return y;
+		}
+		get noteSize() {
+			return Math.max(12, this.fontSize - 1);
+		}
+	};
+	/** The time beside a row, or nothing. An operation shows only the times that its client sees. */
+	function timeOf(row, { isOperation, fromUs, toUs }) {
+		if (row.type === "note") {
+			if (row.note.kind === "omitted" || row.seq === 0 || isOperation && !isClient(row.note.on ?? "")) return "";
+		} else if (!isClient(row.seq === row.arrow.message.sent.seq ? row.arrow.from : row.arrow.to)) return "";
+		const ms = (row.atUs - (isOperation ? fromUs : 0)) / 1e3;
+		return ms >= 1e4 ? duration(ms * 1e3) : `${Number(ms.toFixed(toUs - fromUs < 1e4 ? 1 : 0))} ms`;
+	}
+	// www/diagrams/sequence/sequence.ts
+	var layouts = /* @__PURE__ */ new WeakMap();
+	function layoutOf(sequence, { appearance }, width) {
+		const known = layouts.get(sequence);
+		if (known && known.appearance === appearance && known.layout.width === width) return known.layout;
+		const layout = new SequenceLayout(sequence, { appearance }, width);
+		layouts.set(sequence, {
+			appearance,
+			layout
+		});
+		return layout;
+	}
+	function sequenceDiagram(sequence, ui, width) {
+		const layout = layoutOf(sequence, ui, width);
+		const { height, heads, fontSize, noteSize } = layout;
+		const arrows = layout.arrows.filter(({ arrow }) => arrow.message.sent.atUs <= ui.atUs);
+		const notes = layout.notes.filter(({ note }) => note.atUs <= ui.atUs);
+		const times = layout.times.filter(({ atUs }) => atUs <= ui.atUs);
+		const labels = arrows.flatMap(({ label }) => label ?? []).sort((a, b) => a.y - b.y);
+		const past = notes.map(({ note }) => note);
+		return {
+			height,
+			svg: b`<svg class="picture sequence" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img"
+        aria-label="${labelOf(ui, "Sequence diagram")}. ${layout.description}">
+      <path class="lifelines" d=${heads.map(({ x, block }) => lifelinePath(x, block.y + block.height, height - 2, labels)).join("")} />
+      ${heads.map(({ lifeline, block }) => b`<g class="lifeline-head ${headLook(lifeline, past)}" data-name=${lifeline.id === "others" ? A$1 : editableName(ui, lifeline.id)}>${boxed(block, fontSize)}</g>`)}
+      ${times.map(({ x, y, text }) => b`<text class="row-time" x=${round$1(x)} y=${y + 4} font-size=${12}>${text}</text>`)}
+      <g>${arrows.map((placed) => arrowLine(placed, ui, sequence.toUs))}</g>
+      <g>${arrows.map((placed) => arrowLabel(placed, fontSize))}</g>
+      <g>${notes.map(({ note, x, block }) => b`<g class=${classes("lifeline-note", NOTE_LOOKS[note.kind])}>
+          ${x === null ? A$1 : b`<circle cx=${x} cy=${round$1(block.y + block.height / 2)} r="3.5" />`}${boxed(block, noteSize)}</g>`)}</g>
+    </svg>`
+		};
+	}
+	/** A vertical line with a gap for each label that crosses it. The labels are sorted from the top. */
+	function lifelinePath(x, top, bottom, labels) {
+		let path = `M${x} ${round$1(top)}`;
+		for (const label of labels) if (label.x <= x && x <= label.x + label.width) path += `V${round$1(label.y)}m0 ${round$1(label.height)}`;
+		return `${path}V${bottom}`;
+	}
+	var NOTE_LOOKS = {
+		crashes: "of-fault",
+		pauses: "of-fault",
+		"loses-disk": "of-fault",
+		partition: "of-fault",
+		"link-cut": "of-fault",
+		truncates: "of-fault",
+		blocked: "of-fault",
+		"gives-up": "of-fault",
+		stale: "of-error",
+		omitted: "of-diagram",
+		"no-messages": "of-diagram",
+		"no-operation": "of-diagram"
+	};
+	/** As in the cluster, a leader is filled with the colour of its term, and a server that is down is dashed. */
+	function headLook({ id, ledTerm, isUp }, past) {
+		let look = classes(!isUp && "is-down", ledTerm !== null && `leads ${termClass(ledTerm)}`);
+		for (const note of past.filter(({ on }) => on === id)) if (note.kind === "elected") look = `leads ${termClass(note.term)}`;
+		else if (note.kind === "crashes") look = "is-down";
+		else if (note.kind === "steps-down" || note.kind === "restarts" || note.kind === "starts-election") look = "";
+		return look;
+	}
+	function centred({ x, y, width, height, lines }, size) {
+		const first = y + height / 2 + size * (.35 - (lines.length - 1) * LINE_HEIGHT / 2);
+		return lines.map((line, i) => b`<text x=${round$1(x + width / 2)} y=${round$1(first + i * size * LINE_HEIGHT)} font-size=${size}>${line}</text>`);
+	}
+	var boxed = (block, size) => b`<rect x=${round$1(block.x)} y=${round$1(block.y)} width=${round$1(block.width)} height=${round$1(block.height)} rx="7" />${centred(block, size)}`;
+	var arrowLabel = ({ label, isFaint }, size) => label ? b`<g class=${classes("arrow-label", isFaint && "surplus")}>${centred(label, size)}</g>` : A$1;
+	/** An arrow grows while its message travels. `lastUs` is the end of the diagram. */
+	function arrowLine({ arrow, points }, ui, lastUs) {
+		const { sent, end, isHeld } = arrow.message;
+		const endUs = end?.atUs ?? Math.min(lastUs, "arrivesUs" in sent.event ? sent.event.arrivesUs : lastUs);
+		const isLost = end?.event.type === "Lost" && endUs <= ui.atUs;
+		const term = arrow.message.packet.type === "TwoPhase" ? 1 : termOf(arrow.message);
+		const travelled = (atUs) => partOf(points, atUs >= endUs ? 1 : clamp$1((atUs - sent.atUs) / (endUs - sent.atUs), .05, 1));
+		const line = (atUs) => `M${travelled(atUs).map(({ x, y }) => `${round$1(x)} ${round$1(y)}`).join("L")}`;
+		const tip = (atUs) => tipOf(travelled(atUs), isLost);
+		const atPlayhead = (draw) => endUs <= ui.atUs ? draw(endUs) : moving(ui, draw);
+		return b`<g class=${classes("transmission", term !== null && termClass(term), arrow.isSurplus && "surplus", isLost && "is-lost", (isHeld || end === null) && "is-delayed")}>
+    <circle cx=${points[0]?.x} cy=${points[0]?.y} r="2.5" /><path class="shaft" d=${atPlayhead(line)} /><path class="shaft-tip" d=${atPlayhead(tip)} /></g>`;
+	}
+	/** The first part of a line whose segments are horizontal or vertical. */
+	function partOf(points, fraction) {
+		const segments = points.slice(1).map((to, i) => {
+			const from = points[i] ?? to;
+			return {
+				from,
+				to,
+				length: Math.abs(to.x - from.x) + Math.abs(to.y - from.y)
+			};
+		});
+		let rest = fraction * segments.reduce((sum, { length }) => sum + length, 0);
+		const part = points.slice(0, 1);
+		for (const { from, to, length } of segments) {
+			if (rest <= 0) break;
+			const done = Math.min(1, rest / length);
+			part.push({
+				x: from.x + done * (to.x - from.x),
+				y: from.y + done * (to.y - from.y)
+			});
+			rest -= length;
+		}
+		return part;
+	}
+	/** The arrowhead at the end of a line, or the cross of a lost message. */
+	function tipOf(points, isLost) {
+		const [from, to] = points.slice(-2);
+		if (!from || !to) return "";
+		const start = `M${round$1(to.x)} ${round$1(to.y)}`;
+		if (isLost) return `${start}m-4 -4l8 8m0 -8l-8 8`;
+		const back = 7 * Math.sign(from.x - to.x);
+		return back === 0 ? `${start}m-4 -7l4 7l4 -7` : `${start}m${back} -4l${-back} 4l${back} 4`;
+	}
+	// www/pictures/on-demand/sequence.ts
+	var sequence_default = {
+		about: "the messages of the clip, or of the operation that `follow` names",
+		traits: {
+			time: "clip",
+			field: "follow"
+		},
+		layers: {},
+		button: {
+			label: "Sequence",
+			isCommon: true,
+			replacesOthers: true
+		},
+		styles: ".picture.sequence {\n  --term: var(--ink-soft);\n  text-anchor: middle;\n}\n\n.sequence .lifelines {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 2px;\n  opacity: .5;\n}\n\n.sequence .lifeline-head rect {\n  fill: var(--card);\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n}\n\n.sequence .lifeline-head text {\n  font-weight: 500;\n}\n\n.sequence .leads rect {\n  fill: var(--term);\n  stroke: var(--term);\n}\n\n.sequence .leads text {\n  fill: var(--on-term);\n}\n\n.sequence .is-down rect {\n  fill: var(--quiet);\n  stroke-dasharray: 4 3;\n}\n\n.sequence .row-time {\n  fill: var(--ink-soft);\n  text-anchor: end;\n}\n\n.sequence .transmission path {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.sequence .transmission circle {\n  fill: var(--term);\n}\n\n.sequence .transmission.surplus {\n  opacity: .4;\n}\n\n.sequence .is-delayed .shaft {\n  stroke-dasharray: 4 5;\n}\n\n.sequence .is-lost path {\n  stroke: var(--cut);\n}\n\n.sequence .arrow-label text {\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 5px;\n  stroke-linejoin: round;\n}\n\n.sequence :is(.surplus, .is-down) text {\n  fill: var(--ink-faint);\n}\n\n.sequence .lifeline-note {\n  --note: var(--accent);\n  --note-soft: var(--accent-soft);\n}\n\n.sequence .of-fault {\n  --note: var(--warn);\n  --note-soft: var(--warn-soft);\n}\n\n.sequence .of-error {\n  --note: var(--bad);\n  --note-soft: var(--bad-soft);\n  fill: var(--bad);\n}\n\n.sequence .of-diagram {\n  --note-soft: var(--quiet);\n}\n\n.sequence .lifeline-note rect {\n  fill: var(--note-soft);\n}\n\n.sequence .lifeline-note circle {\n  fill: var(--note);\n}\n",
+		paint: paint$2,
+		onStage: ({ viewModel, follow }) => followedSequence(viewModel, follow)
+	};
+	function* paint$2(session, scene, { range }) {
+		const { follow, buttons } = scene;
+		const sequence = yield* sequenceInSlices(session, {
+			follow,
+			range
+		});
+		const { fromUs, toUs, notes } = sequence;
+		if (follow && !buttons && notes[0]?.kind === "no-operation") throw new FieldError(FIELDS.figure.follow, `${follow.client} has not started operation ${follow.nth} by ${duration(Math.min(toUs, session.frame(1, 0, true).endUs))}.`);
+		return {
+			...follow && toUs > fromUs && { span: {
+				fromUs,
+				toUs
+			} },
+			...!follow && statedPictures(scene).length === 1 && { atUs: toUs },
+			describesItself: true,
+			draw: (ui, width) => sequenceDiagram(sequence, ui, width)
+		};
+	}
+	var sequenceArea = (sequence, ui) => fittedArea("Messages", ui, (width) => sequenceDiagram(sequence, ui, width));
+	/** Without `follow`, these are the messages of the latest operation, or else of the whole run. */
+	function followedSequence(viewModel, follow) {
+		const subject = follow ?? latestOperation(viewModel.frame);
+		return sequenceArea(viewModel.query((session) => cachedSequence(session, viewModel, subject)), viewModel.ui);
+	}
+	/** The run is simulated this far ahead, so that the diagram has its final size. It is more than the default client timeout. */
+	var AHEAD_US = 3e6;
+	var LOOK_AHEAD_MS = 100;
+	var ofRuns = /* @__PURE__ */ new WeakMap();
+	function cachedSequence(session, { frame, text }, subject) {
+		const key = JSON.stringify([
+			subject,
+			frame.branch,
+			text
+		]);
+		const known = ofRuns.get(session);
+		if (known?.key === key && (known.sequence.isComplete || frame.atUs <= known.untilUs)) return known.sequence;
+		const untilUs = session.lookAhead(frame.atUs + AHEAD_US, LOOK_AHEAD_MS);
+		const sequence = sequenceOf(session, subject && "toUs" in subject ? {
+			follow: null,
+			range: subject
+		} : {
+			follow: subject,
+			range: {
+				fromUs: 0,
+				toUs: untilUs
+			}
+		});
+		ofRuns.set(session, {
+			key,
+			untilUs,
+			sequence
+		});
+		return sequence;
+	}
+	function latestOperation({ clients }) {
+		const seqs = clients.flatMap(({ current, last }) => (current ?? last)?.seq ?? []);
+		return seqs.length > 0 ? { seq: Math.max(...seqs) } : null;
+	}
+	// www/style/space-time.css?inline
+	var space_time_default$1 = "svg.space-time {\n  touch-action: pan-y;\n}\n\nsvg.space-time .inert {\n  pointer-events: none;\n}\n\nsvg.space-time .pan-area {\n  fill: #0000;\n  cursor: grab;\n}\n\nsvg.space-time .pan-area:active {\n  cursor: grabbing;\n}\n\nsvg.space-time .grid {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.space-time .tick {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.space-time .tick.start {\n  text-anchor: start;\n}\n\nsvg.space-time .zoom .body {\n  fill: var(--quiet);\n}\n\nsvg.space-time .zoom:hover .body {\n  fill: var(--quiet-hover);\n}\n\nsvg.space-time .zoom .sign {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .not-yet {\n  fill: var(--quiet);\n  opacity: .7;\n  pointer-events: none;\n}\n\nsvg.space-time .axis-hit {\n  fill: #0000;\n  cursor: ew-resize;\n}\n\nsvg.space-time .zoom-hint {\n  text-anchor: start;\n  font-style: italic;\n}\n\nsvg.space-time .lane {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.space-time .lane.leader {\n  stroke-width: 6px;\n}\n\nsvg.space-time .lane.candidate {\n  stroke-width: 4px;\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .lane-name text {\n  text-anchor: end;\n}\n\nsvg.space-time .lane-name .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.space-time .lane-name .name.client {\n  fill: var(--ink-soft);\n  font-size: 12px;\n  font-weight: 400;\n}\n\nsvg.space-time .lane.down {\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1 5;\n}\n\nsvg.space-time .hatching {\n  fill: none;\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .hatching.paused {\n  stroke: var(--ink-faint);\n}\n\nsvg.space-time .hatching.doubt {\n  stroke: var(--warn);\n  opacity: .55;\n}\n\nsvg.space-time .outage {\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .outage.paused {\n  fill: url(\"#bars\");\n}\n\nsvg.space-time .outage.unpowered {\n  fill: none;\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .outage.prepared {\n  fill: url(\"#doubt\");\n}\n\nsvg.space-time .outage.blocked {\n  fill: url(\"#stuck\");\n  stroke: var(--warn);\n}\n\nsvg.space-time .outage-label {\n  fill: var(--ink-soft);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n  font-size: 10.5px;\n}\n\nsvg.space-time .outage-label:is(.prepared, .blocked) {\n  fill: var(--warn);\n}\n\nsvg.space-time .wall {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-dasharray: 6 4;\n}\n\nsvg.space-time .wall.below {\n  stroke-dasharray: none;\n  opacity: .5;\n}\n\nsvg.space-time .write {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .write.waiting {\n  stroke-dasharray: 1.5 2.5;\n}\n\nsvg.space-time .synced {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .arrow {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .arrow.answer {\n  stroke-dasharray: 3 2.5;\n}\n\nsvg.space-time .arrow.faint {\n  opacity: .5;\n}\n\nsvg.space-time .arrow-head {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .arrow-head.faint {\n  opacity: .65;\n}\n\nsvg.space-time .arrow-head.refused {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time :is(.arrow, .arrow-head).of-client {\n  --term: var(--ink-faint);\n}\n\nsvg.space-time .arrow.lost {\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .mark .sign {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.2px;\n  paint-order: stroke;\n}\n\nsvg.space-time .mark .label {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  stroke-linejoin: round;\n  paint-order: stroke;\n  font-size: 11px;\n}\n\nsvg.space-time .mark .label.left {\n  text-anchor: end;\n}\n\nsvg.space-time .mark:is(.elected, .crashed, .poweredOff, .violation) .label {\n  font-weight: 700;\n}\n\nsvg.space-time .commits {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .mark .sign.hollow {\n  fill: var(--card);\n  stroke: var(--term-text);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .paused, .cut, .healed, .decided, .committed) .sign {\n  fill: none;\n  stroke-width: 2.4px;\n}\n\nsvg.space-time .mark .across {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 2 4;\n}\n\nsvg.space-time .mark.blocked .sign, svg.space-time .mark.blocked .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .truncated, .violation) .sign {\n  stroke: var(--bad);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .violation) .label {\n  fill: var(--bad);\n}\n\nsvg.space-time .mark.restarted .sign {\n  stroke: var(--good);\n  stroke-width: 2px;\n}\n\nsvg.space-time .mark:is(.restarted, .healed) .label {\n  fill: var(--good);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped, .setting) :is(.across, .sign) {\n  stroke: var(--cut);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped) .label {\n  fill: var(--cut);\n}\n\nsvg.space-time .mark.resumed .sign {\n  fill: var(--good);\n}\n\nsvg.space-time .mark.healed :is(.across, .sign) {\n  stroke: var(--good);\n}\n\nsvg.space-time .mark.setting .sign {\n  fill: var(--card);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .op .body {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .op .label {\n  font-family: var(--mono);\n  fill: var(--ink);\n  font-size: 10.5px;\n}\n\nsvg.space-time .op.ok .body {\n  fill: var(--good-soft);\n  stroke: var(--good);\n}\n\nsvg.space-time .op.ok .label {\n  fill: var(--good);\n}\n\nsvg.space-time .op .label.beside {\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  paint-order: stroke;\n}\n\nsvg.space-time .op.failed .body {\n  fill: var(--bad-soft);\n  stroke: var(--bad);\n}\n\nsvg.space-time .op.failed .label {\n  fill: var(--bad);\n}\n\nsvg.space-time .op.unknown .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .op.unknown .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.in-violation .body {\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n}\n\nsvg.space-time .op.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.space-time .op.stale .label {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.space-time .selected-arrow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 3px;\n}\n\nsvg.space-time .chain {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 2.4px;\n  opacity: .75;\n}\n\nsvg.space-time .selected-head {\n  fill: var(--accent);\n}\n\nsvg.space-time .violation-event {\n  cursor: pointer;\n}\n\nsvg.space-time .violation-event .outline {\n  fill: #0000;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n}\n\nsvg.space-time .playhead {\n  cursor: ew-resize;\n  outline: none;\n}\n\nsvg.space-time .playhead .line {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .playhead :is(.grip, .flag) {\n  fill: var(--ink);\n}\n\nsvg.space-time .playhead .flag-text {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--card);\n  font-size: 10.5px;\n}\n\nsvg.space-time .playhead:focus-visible .focus {\n  stroke: var(--accent);\n}\n\n.card-head:has(.signs) {\n  flex-wrap: wrap;\n}\n\n.signs {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  margin-left: auto;\n}\n\n.signs[open] {\n  flex: 1 0 100%;\n  order: 3;\n}\n\n.signs summary {\n  cursor: pointer;\n}\n\n.signs:not([open]) ul {\n  display: none;\n}\n\n.signs ul {\n  flex-wrap: wrap;\n  gap: 2px 14px;\n  padding-top: 4px;\n  list-style: none;\n  display: flex;\n}\n\n.signs li {\n  align-items: center;\n  gap: 5px;\n  display: flex;\n}\n";
+	// www/pictures/on-demand/space-time.ts
+	var space_time_default = {
+		about: "the clip, or a short scenario, on a time axis",
+		traits: { time: "window" },
+		layers: {},
+		button: { label: "Space-time" },
+		styles: space_time_default$1,
+		paint: paint$1,
+		onStage
+	};
+	/** Above this height, the lanes of many servers move closer together. */
+	var HIGHEST = 440;
+	function* paint$1(session, scene, { range }) {
+		const start = session.frame(1, 0);
+		const isShort = start.scenarioEndUs !== null && areArrowsVisible(range, 560, start.settings);
+		const clip = scene.clip || isShort ? clampWindow(range.fromUs, range.toUs) : null;
+		if (clip && scene.clip) yield* simulate(session, Math.min(clip.toUs, range.toUs));
+		return {
+			...clip && statedPictures(scene).length === 1 && { atUs: range.toUs },
+			draw(ui, width, frame) {
+				const clients = isHidden(ui, "clients") ? 0 : start.clients.length;
+				const height = Math.min(HIGHEST, maxSpaceTimeHeight(drawnCount(start), clients));
+				const window = clip ?? ui.window;
+				const { fromUs, toUs } = window;
+				const arrows = areArrowsVisible(window, width, frame.settings) ? session.arrows(fromUs, toUs) : /* @__PURE__ */ new Float64Array();
+				const lanes = session.lanes(fromUs, toUs);
+				const marks = lanes.marks.filter(({ kind }) => kind !== "said");
+				const data = {
+					frame,
+					arrows,
+					lanes: {
+						...lanes,
+						marks
+					},
+					chain: /* @__PURE__ */ new Set()
+				};
+				const size = {
+					...ui.size,
+					"space-time": {
+						width,
+						height
+					}
+				};
+				return {
+					height,
+					svg: spaceTimeDiagram(data, {
+						...ui,
+						window,
+						size
+					}, () => {})
+				};
+			}
+		};
+	}
+	function onStage({ viewModel: { spaceTime, ui }, dispatch }) {
+		return T`<div class="fill" role="img" aria-label="Space-time diagram"><div class="fill" inert>${filledArea("space-time", ui, (zoomed) => spaceTimeDiagram(spaceTime, zoomed, dispatch))}</div></div>`;
+	}
+	// www/pictures/table.ts
+	/** The editor of figures arranges them in this order. */
+	var PICTURES = {
+		cluster: cluster_default$1,
+		logs: logs$2,
+		terms,
+		sequence: sequence_default,
+		"space-time": space_time_default,
+		compare: compare_default,
+		costs: costs_default,
+		reads: reads_default$1
+	};
 	// www/state/own-story.ts
 	/** How many seconds it takes to watch the longest election timeout, and an important message. */
 	var TIMEOUT_S = 4;
@@ -16177,17 +16649,26 @@ ${lines.join("\n")}
 		return slower;
 	}
 	// www/export/headless/figure.ts
+	/** The command line cannot load code on demand, and has already run the experiment of a chart. */
+	function allPainters(sweep) {
+		const painters = new Map(PICTURE_NAMES.map((name) => [name, PICTURES[name]]));
+		if (sweep) painters.set("chart", {
+			paint: chartPainter(sweep),
+			styles: chart_default
+		});
+		return painters;
+	}
 	function chartPainter(sweep) {
 		const factor = sweep.unit === "ms" ? 1e3 : 1;
 		const cases = sweep.samples.map((samples) => ({
 			...EMPTY$1,
 			values: Float64Array.from(samples, (value) => (value ?? Infinity) * factor).sort()
 		}));
-		return () => ({ draw: (_, width) => chartDiagram({
+		return () => chartPainting({
 			plan: sweep,
 			cases,
 			progress: 1
-		}, width, 280) });
+		});
 	}
 	/** Throws an error whose message is for the user. Views other than the stage have no painters, and use only the names and labels. */
 	function plannedFigure(session, fields, painters) {
@@ -16200,9 +16681,9 @@ ${lines.join("\n")}
 			view: painters ? "stage" : "workbench",
 			controls: "none"
 		});
-		const plan = planFigure(session, scene, painters ?? {});
+		const plan = planFigure(session, scene, painters ?? /* @__PURE__ */ new Map());
 		if (plan.errors.length > 0) throw new Error(plan.errors.join(" "));
-		if (painters && plan.pictures.some((name) => name === "reads" || name === "costs")) throw new Error("“reads” and “costs” are tables. Use --view reads instead.");
+		if (plan.tables.length > 0) throw new Error(`“${plan.tables[0]}” is a table. Use --view reads instead.`);
 		return {
 			plan,
 			scene
@@ -16239,24 +16720,16 @@ ${lines.join("\n")}
 			stale
 		};
 	}
-	// www/style/chart.css?inline
-	var chart_default = ".chart {\n  font-size: 12.5px;\n}\n\n.chart .grid {\n  fill: none;\n  stroke: var(--line);\n}\n\n.chart .tick {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n}\n\n.chart .end {\n  text-anchor: end;\n}\n\n.chart .panel-title, .chart .row-name {\n  font-weight: 600;\n}\n\n.chart .curve {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 2.5px;\n  stroke-linejoin: round;\n}\n\n.chart .curve.strong {\n  stroke-width: 3.5px;\n}\n\n.chart .faint {\n  opacity: .3;\n}\n\n.chart .curve.dash-1 {\n  stroke-dasharray: 8 4;\n}\n\n.chart .curve.dash-2 {\n  stroke-dasharray: 2.5 3;\n}\n\n.chart .name text {\n  fill: var(--term-text);\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 4px;\n  stroke-linejoin: round;\n  font-weight: 600;\n}\n\n.chart .leader {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1px;\n}\n\n.chart .joint {\n  fill: var(--term);\n}\n\n.chart .band {\n  fill: var(--term);\n  opacity: .16;\n}\n\n.chart .edge {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1px;\n  opacity: .6;\n}\n\n.chart .dot {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2.5px;\n}\n\n.chart .dot.strong {\n  fill: var(--term);\n}\n\n.chart .line-name {\n  fill: var(--ink-soft);\n}\n\n.chart .line-name.strong {\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.chart .published path {\n  fill: none;\n  stroke: var(--term, var(--ink-soft));\n  stroke-width: 1px;\n}\n\n.chart .published circle {\n  fill: var(--card);\n  stroke: var(--term, var(--ink-soft));\n  stroke-width: 1.5px;\n}\n\n.chart .other {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n}\n\n.chart .pointer .point {\n  fill: var(--card);\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\n.chart .tip {\n  fill: var(--ink);\n}\n\n.chart .pointer text {\n  fill: var(--card);\n}\n\n.chart .pointer .strong {\n  font-weight: 600;\n}\n\n.chart .heading {\n  font-size: 17px;\n  font-weight: 700;\n}\n\n.chart .subtitle {\n  fill: var(--ink-soft);\n}\n\n.chart .runs-left {\n  fill: var(--line);\n}\n\n.chart .runs-done {\n  fill: var(--accent);\n}\n";
+	// www/pictures/styles.ts
+	var PICTURE_STYLES = [...Object.values(PICTURES).map(({ styles }) => styles), chart_default];
 	// www/style/cluster.css?inline
 	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 10.5px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed .role {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client:is(.failed, .stale) {\n  --state: var(--bad);\n}\n\nsvg.cluster .client.unknown, svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .faded > :not(text, .focus, .lease) {\n  opacity: .4;\n}\n\nsvg.cluster .server.faded .term-dot, svg.cluster .server.faded:is(.leader, .coordinator):not(.paused) .body {\n  fill: var(--term-soft);\n  stroke-opacity: .4;\n  opacity: 1;\n}\n\nsvg.cluster .server.faded:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored), svg.cluster .server.faded :is(.name, .in-term, .stored, .term-number, .role, .detail, .long-name), svg.cluster .client.faded text.name, svg.cluster .client.faded text.operation {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
-	// www/style/cluster-layers.css?inline
-	var cluster_layers_default = "svg.cluster :is(.connection, .regions, .voters, .stores) {\n  pointer-events: none;\n}\n\nsvg.cluster .connection {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.6px;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .connection.led {\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .connection:is(.broken, .down) .wire {\n  stroke: var(--line-strong);\n  stroke-width: 1.2px;\n  stroke-dasharray: 3 4;\n}\n\nsvg.cluster .connection.down .wire {\n  opacity: .5;\n}\n\nsvg.cluster .connection.one-way, svg.cluster .connection .sign {\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\nsvg.cluster .island.region .land {\n  stroke: none;\n}\n\nsvg.cluster .regions text {\n  text-anchor: middle;\n  font-weight: 700;\n}\n\nsvg.cluster .regions .divide {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .voters {\n  --set: var(--accent);\n}\n\nsvg.cluster .voters.incoming {\n  --set: var(--warn);\n  text-anchor: end;\n}\n\nsvg.cluster .voters .set {\n  fill: var(--set);\n  fill-opacity: .07;\n  stroke: var(--set);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster .voters .set.on-land {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .voters.incoming .set {\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .voters text {\n  fill: var(--set);\n  font-size: 11.5px;\n  font-weight: 600;\n}\n\nsvg.cluster .voters .dot {\n  fill: none;\n  stroke: var(--set);\n  stroke-width: 1.4px;\n}\n\nsvg.cluster .voters .dot.counted {\n  fill: var(--set);\n}\n\nsvg.cluster .stores {\n  text-anchor: middle;\n}\n\nsvg.cluster .stores .volatile {\n  fill: var(--warn-soft);\n  stroke: light-dark(#ecd2b2, #5c4223);\n}\n\nsvg.cluster .stores .volatile.wiped {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .stores .durable {\n  fill: var(--quiet);\n  stroke: var(--ink-soft);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster :is(.stores, .stores-legend) .note {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .stores .syncing {\n  fill: var(--warn);\n}\n\nsvg.cluster .stores-legend .heading, svg.cluster .stores :is(.syncing, .of-term) {\n  font-weight: 700;\n}\n\nsvg.cluster .last-entry {\n  fill: var(--term-text);\n}\n\nsvg.cluster .last-entry .content {\n  font-family: var(--mono);\n}\n\nsvg.cluster .last-entry .term-divider {\n  stroke: var(--term);\n  opacity: .5;\n}\n\nsvg.cluster .last-entry.open .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.cluster .last-entry.committed {\n  fill: var(--on-term);\n}\n\nsvg.cluster .last-entry.committed .body {\n  fill: var(--term);\n}\n\nsvg.cluster .last-entry.committed .term-divider {\n  stroke: var(--on-term);\n}\n";
-	// www/style/compare.css?inline
-	var compare_default = ".read-row, .compared {\n  --verdict: var(--ink);\n}\n\n:is(.read-row, .compared).proven {\n  --verdict: var(--good);\n}\n\n:is(.read-row, .compared).stale {\n  --verdict: var(--bad);\n}\n\n.compared .rule {\n  stroke: var(--line);\n}\n\n.compare .strong {\n  font-weight: 600;\n}\n\n.compare .detail {\n  fill: var(--ink-soft);\n}\n\n.compare .at-end {\n  text-anchor: end;\n}\n\n.compare .result {\n  fill: var(--verdict);\n}\n\n.read-course path {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n}\n\n.read-course > svg path {\n  vector-effect: non-scaling-stroke;\n}\n\n.read-course .lanes {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\n.read-course :is(.lost, .loss) {\n  stroke: var(--cut);\n}\n\n.read-course .loss {\n  stroke-width: 2.2px;\n}\n\n.read-course .waits {\n  stroke: var(--accent);\n  stroke-width: 2.5px;\n  stroke-dasharray: 1 7;\n}\n\n.read-course :is(.answer, .end) {\n  stroke: var(--verdict);\n  stroke-width: 2.2px;\n}\n\n.read-course .end {\n  stroke-width: 9px;\n}\n";
 	// www/style/logs.css?inline
 	var logs_default = "svg.logs {\n  touch-action: pan-y;\n  text-anchor: middle;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .start {\n  text-anchor: start;\n}\n\nsvg.logs .end {\n  text-anchor: end;\n}\n\nsvg.logs :is(.strong, .name, .of-term, .next-index) {\n  font-weight: 700;\n}\n\nsvg.logs :is(.soft, .log-index) {\n  fill: var(--ink-soft);\n}\n\nsvg.logs :is(.of-term, .content, .in-term, .in-flight, .next-index), svg.logs .leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs :is(.content, .value) {\n  font-family: var(--mono);\n}\n\nsvg.logs .band {\n  fill: var(--accent);\n  fill-opacity: .1;\n}\n\nsvg.logs .crown {\n  fill: var(--term);\n}\n\nsvg.logs .crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs :is(.body, .pile) {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .term-divider {\n  stroke: var(--term);\n  opacity: .5;\n}\n\nsvg.logs .open .body {\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .committed .body {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.logs .committed text {\n  fill: var(--on-term);\n}\n\nsvg.logs .committed .term-divider {\n  stroke: var(--on-term);\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .removed .body {\n  stroke: var(--bad);\n}\n\nsvg.logs .removed text {\n  fill: var(--bad);\n  text-decoration: line-through;\n}\n\nsvg.logs .entry:hover:not(.selected, .marked, .cursor, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .marked:not(.selected, :focus-visible) .focus {\n  stroke: var(--ink);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .selected .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs .copy {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .copy.confirmed {\n  fill: var(--term);\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .sending {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
 	// www/style/picture.css?inline
 	var picture_default = ".picture {\n  font-family: var(--font);\n  fill: var(--ink);\n  -webkit-user-select: none;\n  user-select: none;\n  display: block;\n}\n\n.picture text {\n  pointer-events: none;\n}\n\n.picture .hit {\n  fill: #0000;\n  stroke: none;\n}\n\n.picture [role=\"button\"] {\n  cursor: pointer;\n  outline: none;\n}\n\n.picture .focus {\n  fill: none;\n  stroke: none;\n  stroke-width: 2px;\n}\n\n.picture .selected > .focus {\n  stroke: var(--accent);\n}\n\n.picture [role=\"button\"]:focus-visible > .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n\n.picture .caption {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\n.picture .caption.start {\n  text-anchor: start;\n}\n\n.picture .lost-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\n.picture .known {\n  fill: var(--card);\n  opacity: .6;\n  pointer-events: none;\n}\n\n.paper {\n  fill: var(--card);\n}\n\n.picture .cut-text {\n  fill: var(--cut);\n  font-weight: 600;\n}\n\n.picture .held-mark {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n";
 	// www/style/reads.css?inline
 	var reads_default = ".reads-card {\n  position: relative;\n  container-type: size;\n}\n\n.ways {\n  min-height: 0;\n  font-size: var(--size-small);\n  flex: 1 1 0;\n  grid-template-columns: auto repeat(4, auto) auto minmax(72px, 1fr);\n  grid-auto-rows: max-content;\n  align-content: start;\n  gap: 0 8px;\n  padding: 2px 14px 8px;\n  display: grid;\n}\n\n.ways > [role=\"row\"] {\n  grid-column: 1 / -1;\n  grid-template-columns: subgrid;\n  align-items: center;\n  min-height: 22px;\n  display: grid;\n}\n\n.ways > .way + .way {\n  border-top: 1px solid var(--line);\n}\n\n.ways > .current [role=\"rowheader\"] {\n  font-weight: 650;\n}\n\n.ways [role=\"rowheader\"] button {\n  text-decoration: none;\n}\n\n.ways [role=\"rowheader\"] button:hover {\n  text-decoration: underline;\n}\n\n.ways [role=\"rowheader\"] {\n  white-space: nowrap;\n}\n\n.ways [role=\"columnheader\"] {\n  color: var(--ink-faint);\n}\n\n.ways :is([role=\"columnheader\"]:nth-child(n+2), [role=\"cell\"]):not(.verdict, .took, .listed > div) {\n  text-align: right;\n}\n\n.ways .verdict {\n  white-space: nowrap;\n}\n\n.ways :is(.verdict, .link).good {\n  color: var(--good);\n}\n\n.ways :is(.verdict, .link).bad {\n  color: var(--bad);\n}\n\n.took {\n  cursor: crosshair;\n  min-height: var(--hill, 18px);\n  align-self: stretch;\n  position: relative;\n}\n\n.hills {\n  width: 100%;\n  height: var(--hill, 18px);\n  position: absolute;\n  inset: auto 0 0;\n}\n\n.hills path {\n  fill: none;\n  vector-effect: non-scaling-stroke;\n}\n\n.hills .base {\n  stroke: var(--line);\n}\n\n.hills .hill {\n  fill: color-mix(in srgb, var(--accent) 45%, var(--card));\n}\n\n.hills .p50 {\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\n.hills .p99 {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n}\n\n.hills .point {\n  stroke: var(--accent);\n}\n\n.within {\n  background: var(--card);\n  border-radius: 3px;\n  padding: 0 2px;\n  position: absolute;\n  inset: 2px 2px auto auto;\n}\n\n.within.left {\n  inset: 2px auto auto 2px;\n}\n\n.scale {\n  outline-offset: -2px;\n  border-radius: 3px;\n  position: absolute;\n  inset: 0;\n}\n\n.scale > span {\n  top: 50%;\n  left: calc(var(--x) * 1%);\n  transform: translate(calc(var(--x) * -1%), -50%);\n  white-space: nowrap;\n  position: absolute;\n}\n\n.listed > div {\n  grid-column: 1 / -1;\n  margin-bottom: 4px;\n}\n\n.stale-read[aria-pressed=\"true\"] {\n  background: var(--bad-soft);\n}\n\n.pad.none {\n  flex-direction: column;\n  align-items: flex-start;\n  gap: 10px;\n  display: flex;\n}\n\n.reads-card > progress {\n  width: auto;\n  height: 3px;\n  accent-color: var(--accent);\n  position: absolute;\n  inset: 0 14px auto;\n}\n\n@container (width <= 470px) {\n  .ways {\n    grid-template-columns: auto repeat(4, auto) auto;\n    justify-content: space-between;\n    gap: 0 6px;\n    padding: 2px 10px 8px;\n  }\n\n  .ways [role=\"rowheader\"] button {\n    white-space: normal;\n    text-align: left;\n  }\n\n  .ways .took {\n    grid-column: 1 / -1;\n  }\n\n  .ways .heads .took {\n    grid-row: 1;\n  }\n\n  .ways .heads > :not(.took) {\n    grid-row: 2;\n  }\n}\n\n.ways > .caveat {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 6px;\n}\n\n.ways > .key {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 10px;\n  display: none;\n}\n\n@container (height >= 330px) {\n  .ways {\n    --hill: 28px;\n  }\n\n  .ways > [role=\"row\"] {\n    min-height: 30px;\n  }\n\n  .ways > .key {\n    display: block;\n  }\n}\n";
-	// www/style/sequence.css?inline
-	var sequence_default = ".picture.sequence {\n  --term: var(--ink-soft);\n  text-anchor: middle;\n}\n\n.sequence .lifelines {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 2px;\n  opacity: .5;\n}\n\n.sequence .lifeline-head rect {\n  fill: var(--card);\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n}\n\n.sequence .lifeline-head text {\n  font-weight: 500;\n}\n\n.sequence .leads rect {\n  fill: var(--term);\n  stroke: var(--term);\n}\n\n.sequence .leads text {\n  fill: var(--on-term);\n}\n\n.sequence .is-down rect {\n  fill: var(--quiet);\n  stroke-dasharray: 4 3;\n}\n\n.sequence .row-time {\n  fill: var(--ink-soft);\n  text-anchor: end;\n}\n\n.sequence .transmission path {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.sequence .transmission circle {\n  fill: var(--term);\n}\n\n.sequence .transmission.surplus {\n  opacity: .4;\n}\n\n.sequence .is-delayed .shaft {\n  stroke-dasharray: 4 5;\n}\n\n.sequence .is-lost path {\n  stroke: var(--cut);\n}\n\n.sequence .arrow-label text {\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 5px;\n  stroke-linejoin: round;\n}\n\n.sequence :is(.surplus, .is-down) text {\n  fill: var(--ink-faint);\n}\n\n.sequence .lifeline-note {\n  --note: var(--accent);\n  --note-soft: var(--accent-soft);\n}\n\n.sequence .of-fault {\n  --note: var(--warn);\n  --note-soft: var(--warn-soft);\n}\n\n.sequence .of-error {\n  --note: var(--bad);\n  --note-soft: var(--bad-soft);\n  fill: var(--bad);\n}\n\n.sequence .of-diagram {\n  --note-soft: var(--quiet);\n}\n\n.sequence .lifeline-note rect {\n  fill: var(--note-soft);\n}\n\n.sequence .lifeline-note circle {\n  fill: var(--note);\n}\n";
-	// www/style/space-time.css?inline
-	var space_time_default = "svg.space-time {\n  touch-action: pan-y;\n}\n\nsvg.space-time .inert {\n  pointer-events: none;\n}\n\nsvg.space-time .pan-area {\n  fill: #0000;\n  cursor: grab;\n}\n\nsvg.space-time .pan-area:active {\n  cursor: grabbing;\n}\n\nsvg.space-time .grid {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.space-time .tick {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.space-time .tick.start {\n  text-anchor: start;\n}\n\nsvg.space-time .zoom .body {\n  fill: var(--quiet);\n}\n\nsvg.space-time .zoom:hover .body {\n  fill: var(--quiet-hover);\n}\n\nsvg.space-time .zoom .sign {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .not-yet {\n  fill: var(--quiet);\n  opacity: .7;\n  pointer-events: none;\n}\n\nsvg.space-time .axis-hit {\n  fill: #0000;\n  cursor: ew-resize;\n}\n\nsvg.space-time .zoom-hint {\n  text-anchor: start;\n  font-style: italic;\n}\n\nsvg.space-time .lane {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.space-time .lane.leader {\n  stroke-width: 6px;\n}\n\nsvg.space-time .lane.candidate {\n  stroke-width: 4px;\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .lane-name text {\n  text-anchor: end;\n}\n\nsvg.space-time .lane-name .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.space-time .lane-name .name.client {\n  fill: var(--ink-soft);\n  font-size: 12px;\n  font-weight: 400;\n}\n\nsvg.space-time .lane.down {\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1 5;\n}\n\nsvg.space-time .hatching {\n  fill: none;\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .hatching.paused {\n  stroke: var(--ink-faint);\n}\n\nsvg.space-time .hatching.doubt {\n  stroke: var(--warn);\n  opacity: .55;\n}\n\nsvg.space-time .outage {\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .outage.paused {\n  fill: url(\"#bars\");\n}\n\nsvg.space-time .outage.unpowered {\n  fill: none;\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .outage.prepared {\n  fill: url(\"#doubt\");\n}\n\nsvg.space-time .outage.blocked {\n  fill: url(\"#stuck\");\n  stroke: var(--warn);\n}\n\nsvg.space-time .outage-label {\n  fill: var(--ink-soft);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n  font-size: 10.5px;\n}\n\nsvg.space-time .outage-label:is(.prepared, .blocked) {\n  fill: var(--warn);\n}\n\nsvg.space-time .wall {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-dasharray: 6 4;\n}\n\nsvg.space-time .wall.below {\n  stroke-dasharray: none;\n  opacity: .5;\n}\n\nsvg.space-time .write {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .write.waiting {\n  stroke-dasharray: 1.5 2.5;\n}\n\nsvg.space-time .synced {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .arrow {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .arrow.answer {\n  stroke-dasharray: 3 2.5;\n}\n\nsvg.space-time .arrow.faint {\n  opacity: .5;\n}\n\nsvg.space-time .arrow-head {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .arrow-head.faint {\n  opacity: .65;\n}\n\nsvg.space-time .arrow-head.refused {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time :is(.arrow, .arrow-head).of-client {\n  --term: var(--ink-faint);\n}\n\nsvg.space-time .arrow.lost {\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .mark .sign {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.2px;\n  paint-order: stroke;\n}\n\nsvg.space-time .mark .label {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  stroke-linejoin: round;\n  paint-order: stroke;\n  font-size: 11px;\n}\n\nsvg.space-time .mark .label.left {\n  text-anchor: end;\n}\n\nsvg.space-time .mark:is(.elected, .crashed, .poweredOff, .violation) .label {\n  font-weight: 700;\n}\n\nsvg.space-time .commits {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .mark .sign.hollow {\n  fill: var(--card);\n  stroke: var(--term-text);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .paused, .cut, .healed, .decided, .committed) .sign {\n  fill: none;\n  stroke-width: 2.4px;\n}\n\nsvg.space-time .mark .across {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 2 4;\n}\n\nsvg.space-time .mark.blocked .sign, svg.space-time .mark.blocked .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .truncated, .violation) .sign {\n  stroke: var(--bad);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .violation) .label {\n  fill: var(--bad);\n}\n\nsvg.space-time .mark.restarted .sign {\n  stroke: var(--good);\n  stroke-width: 2px;\n}\n\nsvg.space-time .mark:is(.restarted, .healed) .label {\n  fill: var(--good);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped, .setting) :is(.across, .sign) {\n  stroke: var(--cut);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped) .label {\n  fill: var(--cut);\n}\n\nsvg.space-time .mark.resumed .sign {\n  fill: var(--good);\n}\n\nsvg.space-time .mark.healed :is(.across, .sign) {\n  stroke: var(--good);\n}\n\nsvg.space-time .mark.setting .sign {\n  fill: var(--card);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .op .body {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .op .label {\n  font-family: var(--mono);\n  fill: var(--ink);\n  font-size: 10.5px;\n}\n\nsvg.space-time .op.ok .body {\n  fill: var(--good-soft);\n  stroke: var(--good);\n}\n\nsvg.space-time .op.ok .label {\n  fill: var(--good);\n}\n\nsvg.space-time .op .label.beside {\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  paint-order: stroke;\n}\n\nsvg.space-time .op.failed .body {\n  fill: var(--bad-soft);\n  stroke: var(--bad);\n}\n\nsvg.space-time .op.failed .label {\n  fill: var(--bad);\n}\n\nsvg.space-time .op.unknown .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .op.unknown .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.in-violation .body {\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n}\n\nsvg.space-time .op.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.space-time .op.stale .label {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.space-time .selected-arrow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 3px;\n}\n\nsvg.space-time .chain {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 2.4px;\n  opacity: .75;\n}\n\nsvg.space-time .selected-head {\n  fill: var(--accent);\n}\n\nsvg.space-time .violation-event {\n  cursor: pointer;\n}\n\nsvg.space-time .violation-event .outline {\n  fill: #0000;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n}\n\nsvg.space-time .playhead {\n  cursor: ew-resize;\n  outline: none;\n}\n\nsvg.space-time .playhead .line {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .playhead :is(.grip, .flag) {\n  fill: var(--ink);\n}\n\nsvg.space-time .playhead .flag-text {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--card);\n  font-size: 10.5px;\n}\n\nsvg.space-time .playhead:focus-visible .focus {\n  stroke: var(--accent);\n}\n\n.card-head:has(.signs) {\n  flex-wrap: wrap;\n}\n\n.signs {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  margin-left: auto;\n}\n\n.signs[open] {\n  flex: 1 0 100%;\n  order: 3;\n}\n\n.signs summary {\n  cursor: pointer;\n}\n\n.signs:not([open]) ul {\n  display: none;\n}\n\n.signs ul {\n  flex-wrap: wrap;\n  gap: 2px 14px;\n  padding-top: 4px;\n  list-style: none;\n  display: flex;\n}\n\n.signs li {\n  align-items: center;\n  gap: 5px;\n  display: flex;\n}\n";
 	// www/style/stage-picture.css?inline
 	var stage_picture_default = ".stage-picture {\n  flex: 1;\n  align-self: stretch;\n  gap: 4px 1.5%;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(27%, 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: 38%;\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n.stage-picture:not(.stacked) > .stage-cluster:has( + .stage-logs .unnamed) {\n  translate: 25.5%;\n}\n\n.stage-picture.stacked > .stage-cluster:has( + .stage-logs .unnamed) {\n  translate: 0 18%;\n}\n\n.stage-logs:has(.unnamed) {\n  opacity: 0;\n  pointer-events: none;\n}\n\n@media (prefers-reduced-motion: no-preference) {\n  .stage-cluster {\n    transition: translate .5s ease-in-out;\n  }\n\n  .stage-logs {\n    transition: opacity .3s .35s;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n.stage .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n:is(.stage-picture, .lesson-scene):has( ~ .stage-footer) .heal {\n  display: none;\n}\n\n.stage .disk:not(.lies, .full, .blocks, .stalls, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
 	// www/style/terms.css?inline
@@ -16297,14 +16770,10 @@ ${lines.join("\n")}
 		cluster_default,
 		timeline_default,
 		logs_default,
-		space_time_default,
 		picture_default,
-		sequence_default,
 		reads_default,
 		stage_picture_default,
-		cluster_layers_default,
-		compare_default,
-		chart_default,
+		...PICTURE_STYLES,
 		pictures_default
 	];
 	/** The properties that pictures use, with their initial values. */
@@ -16422,18 +16891,15 @@ ${lines.join("\n")}
 		const frame = session.frame(1, 0);
 		const sizes = sizesFor(frame, width, height);
 		if (view === "stage") {
-			const figure = plannedFigure(session, scene, {
-				...ALL_PAINTERS,
-				...chart && { chart: chartPainter(chart) }
-			});
+			const figure = plannedFigure(session, scene, allPainters(chart ?? null));
 			const { plan } = figure;
-			session.seek((plan.paintings.sequence || plan.paintings.compare || plan.paintings["space-time"]?.atUs) && !marksMoment ? plan.atUs : withinClip(plan, frame.atUs));
+			session.seek(plan.hasOwnMoment && !marksMoment ? plan.atUs : withinClip(plan, frame.atUs));
 			return figureSvg(renderer, figure, toldMoment(session, figure.scene, dataOf(session, window, sizes).ui), width ?? USUAL_WIDTHS.wide);
 		}
 		const reads = view === "reads" ? JSON.parse(ask(0, "reads")) : null;
 		const data = dataOf(session, window, sizes);
 		const appearance = Object.keys(scene).length > 0 ? plannedFigure(session, scene, null).plan.appearance : void 0;
-		const template = drawPicture(view, {
+		const template = EXPORTED_VIEWS[view].draw({
 			...data,
 			ui: {
 				...data.ui,
@@ -16537,7 +17003,7 @@ ${lines.join("\n")}
 			cluster_default,
 			timeline_default,
 			logs_default,
-			space_time_default,
+			space_time_default$1,
 			picture_default
 		];
 		sheet.replaceSync([
@@ -16688,22 +17154,6 @@ ${lines.join("\n")}
 		good: lines$1("m3 8.5 3.2 3.2L13 4.8"),
 		bad: cross
 	};
-	// node_modules/lit-html/node/directives/keyed.js
-	/**
-	* @license
-	* Copyright 2021 Google LLC
-	* SPDX-License-Identifier: BSD-3-Clause
-	*/ var i = e$1(class extends i$2 {
-		constructor() {
-			super(...arguments), this.key = A$1;
-		}
-		render(r, t) {
-			return this.key = r, t;
-		}
-		update(r, [t, e]) {
-			return t !== this.key && (p(r), this.key = t), e;
-		}
-	});
 	// www/pages/judge/explain.ts
 	/** A server's reaction to a message is at most so many steps after it. */
 	var REACTION = 3;
@@ -16790,7 +17240,8 @@ ${lines.join("\n")}
 		causes: [message.sent],
 		...message.isGuessed && { why: "Several messages match this line. The most recent one is assumed." }
 	});
-	function role({ replay, at, server, before, after: { role, term, voters } }) {
+	function role({ replay, at, server, before, after }) {
+		const { role, term } = after;
 		if (term < before.term) return [{
 			what: `goes back from term ${before.term} to term ${term}`,
 			why: "A term must never decrease (§5.1).",
@@ -16803,7 +17254,7 @@ ${lines.join("\n")}
 				const given = causes.length === 0 ? "" : ` The trace shows votes of ${list(causes.map((one) => replay.step(one).server))}.`;
 				return [{
 					what: `becomes leader of term ${term}`,
-					why: `A candidate needs the votes of ${majority(voters ?? replay.names)} (§5.2).${given}`,
+					why: `A candidate needs the votes of ${majorityText(after, replay)} (§5.2).${given}`,
 					causes
 				}];
 			}
@@ -16821,7 +17272,7 @@ ${lines.join("\n")}
 			}];
 		}
 	}
-	var majority = ({ length }) => `${(length >> 1) + 1} of ${length} servers`;
+	var majorityText = ({ voters, majority }, { names, run }) => `${majority ?? run.majority} of ${(voters ?? names).length} servers`;
 	function vote({ replay, at, server, before, after }) {
 		const { vote: candidate, term } = after;
 		const earlier = before.term === term ? before.vote : null;
@@ -16903,7 +17354,7 @@ ${lines.join("\n")}
 		const entry = replay.entryAt(after, after.commit);
 		return [{
 			what,
-			why: `A leader may commit an entry of its own term once ${majority(after.voters ?? replay.names)} have it (§5.4.2).` + ((entry && ` Entry ${entry.index} has term ${entry.term}, and the trace shows it on ${list(replay.holders(entry, at))}.`) ?? "")
+			why: `A leader may commit an entry of its own term once ${majorityText(after, replay)} have it (§5.4.2).` + ((entry && ` Entry ${entry.index} has term ${entry.term}, and the trace shows it on ${list(replay.holders(entry, at))}.`) ?? "")
 		}];
 	}
 	var voters = ({ before, after }) => after.voters === null || after.voters.join() === before.voters?.join() ? [] : [{ what: `counts ${list(after.voters) || "nobody"} as voters` }];
@@ -16918,7 +17369,7 @@ ${lines.join("\n")}
 		const same = knowing.find((name) => holders.includes(name));
 		if (same) return `${same} has committed it, but ${server} has not learned that yet (§5.3).`;
 		if (knowing.length > 0) return `${knowing[0]} has committed index ${entry.index} without this entry.`;
-		if (2 * holders.filter((name) => voters.includes(name)).length <= voters.length) return `It is only on ${list(holders)}. A commit needs ${majority(voters)} (§5.3).`;
+		if (holders.filter((name) => voters.includes(name)).length < (own.majority ?? replay.run.majority)) return `It is only on ${list(holders)}. A commit needs ${majorityText(own, replay)} (§5.3).`;
 		return [...replay.clusterAt(at).values()].some(({ role, term }) => role === "leader" && term === entry.term) ? "A majority has it. The leader may commit it once it has their replies (§5.3)." : `A majority has it, but its term ${entry.term} has no leader now. A later leader may commit it only with an entry of its own term (§5.4.2).`;
 	}
 	// www/pages/judge/conflicts.ts
@@ -17224,6 +17675,7 @@ ${lines.join("\n")}
 		groups: null,
 		cuts: [],
 		reach: [],
+		opposition: [],
 		plans: [],
 		violations: [],
 		linearizable: { verdict: "unknown" },
@@ -17234,16 +17686,24 @@ ${lines.join("\n")}
 	};
 	var momentAt = (replay, at) => ({
 		cluster: replay.clusterAt(at),
-		entries: replay.run.entries
+		entries: replay.run.entries,
+		majority: replay.run.majority
 	});
 	/** The first index to draw: the wanted one, or the one that shows the end of the logs if that is earlier. */
 	function firstIndex({ cluster, entries }, wanted, count) {
 		const longest = Math.max(0, ...[...cluster.values()].map(({ log }) => lastOf(entries, log).index));
 		return Math.max(1, Math.min(wanted ?? Infinity, longest + 2 - count));
 	}
+	/** A recording has one set of voters, and no rule is off in it. */
+	var neededOf = (majority) => ({
+		majority: [majority],
+		election: [majority],
+		commit: [majority]
+	});
 	/** The servers without their messages. */
 	var stillFrame = (moment, part) => ({
 		...EMPTY,
+		neededOfAll: neededOf(moment.majority),
 		servers: withVisibleConflicts([...moment.cluster].map(([name, state]) => serverFrame(name, state, moment, part)))
 	});
 	function frameAt(replay, atUs, part) {
@@ -17262,7 +17722,7 @@ ${lines.join("\n")}
 			messages: inFlight(replay, atUs)
 		};
 	}
-	function serverFrame(id, state, { cluster, entries }, { logFrom, logCount }) {
+	function serverFrame(id, state, { cluster, entries, majority }, { logFrom, logCount }) {
 		const { role, term, vote, commit, log, base, voters } = state;
 		const { index: lastIndex, term: lastTerm } = lastOf(entries, log);
 		const from = Math.max(Math.floor(logFrom), (base?.[0] ?? 0) + 1);
@@ -17283,7 +17743,8 @@ ${lines.join("\n")}
 			configuration: {
 				voters: [...voters ?? cluster.keys()],
 				outgoing: [],
-				learners: []
+				learners: [],
+				needed: neededOf(state.majority ?? majority)
 			},
 			snapshot: base && {
 				lastIndex: base[0],
@@ -17349,7 +17810,7 @@ ${lines.join("\n")}
 		};
 		return {
 			cluster(frame, ui) {
-				const layout = layoutOf(frame, ui);
+				const layout = layoutOf$1(frame, ui);
 				const flying = frame.messages.flatMap((message) => {
 					const path = pathOf(layout, message);
 					return path ? {
@@ -18301,7 +18762,7 @@ ${lines.join("\n")}
 		const rows = withFaults(props, rowsOf(props));
 		return T`<div class="events" tabindex="0" role="region" aria-label="${capital(replay.unit)}s around the playhead">
     ${rows.length === 0 ? T`<p class="soft pad">No ${replay.unit} changes a server.</p>` : A$1}
-    <ol>${c(rows, Number, (at) => at < 0 ? faultRow(props, at) : row(props, at, evidence.includes(at)))}</ol></div>`;
+    <ol>${c$1(rows, Number, (at) => at < 0 ? faultRow(props, at) : row(props, at, evidence.includes(at)))}</ol></div>`;
 	}
 	function rowsOf({ replay: { changes, run }, state, at }) {
 		const place = countWhile(changes, (change) => change < at);

@@ -1,7 +1,7 @@
 // The story of a scenario, made from the real engine without moving the playhead.
 
 import type { Session } from '../engine/engine.ts';
-import { StoryTeller } from '../explain/steps.ts';
+import { type StoryStep, StoryTeller } from '../explain/steps.ts';
 import { ENGINE } from './engine.ts';
 
 /** Looks ahead to the end of the scenario and tells the whole run. */
@@ -13,3 +13,6 @@ export function storyOf(text: string): { story: StoryTeller; session: Session; e
   story.readOn(endUs);
   return { story, session, endUs };
 }
+
+export const sentence = ({ text, aside }: StoryStep): string => (aside === null ? text : `${text} ${aside}`);
+export const told = (text: string): string[] => storyOf(text).story.steps.map(sentence);

@@ -17,8 +17,6 @@ pub struct ParseError {
     pub nearest: Option<String>,
 }
 
-/// Formats `line 7, column 10: found "crahs", expected a command; did you mean "crash"?`. The known words are listed only if
-/// none is similar.
 impl ParseError {
     /// The message without the line and column.
     #[must_use]
@@ -42,6 +40,8 @@ impl ParseError {
     }
 }
 
+/// Formats `line 7, column 10: found "crahs", expected a command; did you mean "crash"?`. The known words are listed only if
+/// none is similar.
 impl fmt::Display for ParseError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "line {}, column {}: {}", self.line, self.column, self.reason())

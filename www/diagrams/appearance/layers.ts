@@ -6,7 +6,7 @@ import type { LayerDefinition } from '../show.ts';
 import type { Spotlight } from '../spotlight.ts';
 import { DISKS } from './disks.ts';
 import { LINKS } from './links.ts';
-import { type TitledRegion, regionsLayer } from './regions.ts';
+import { regionsLayer, type TitledRegion } from './regions.ts';
 import { VOTERS } from './voters.ts';
 
 /** A layer has a drawing of its own, or keeps something visible that the servers otherwise show only in the spotlight. */

@@ -20,40 +20,12 @@ import { longest } from '../../state/story.ts';
 import { ENGINE, linesOf, startEngine } from '../engine.ts';
 import { sample } from '../sample.ts';
 import { scenarioTexts } from '../scenarios.ts';
-import { storyOf } from '../stories.ts';
+import { sentence, storyOf, told } from '../stories.ts';
 import { randomCommand, randomOf, tryToGive } from '../truth/interventions.ts';
 
 beforeAll(startEngine);
 
 const scenario = (name: string): string => readFileSync(`scenarios/${name}.raft`, 'utf8');
-const sentence = ({ text, aside }: StoryStep): string => (aside === null ? text : `${text} ${aside}`);
-const told = (text: string): string[] => storyOf(text).story.steps.map(sentence);
-
-test.each(['timeout S1', 'crash S1;@0ms timeout S1'])(
-  'after "@0ms %s" the first step promises no wait and no timeout',
-  (line) => {
-    expect(told(`raft 1;servers 3;@0ms ${line};@1s end`)[0]).toBe(
-      'Three servers start without a leader. Each has an election timer.',
-    );
-  },
-);
-
-test('a removed server that still runs does not make the others a majority', () => {
-  const { story, session } = storyOf(
-    'raft 1;servers 3;@0ms timeout S1;@100ms cut S1->S3;@101ms remove S3;@200ms crash S2',
-  );
-  while (session.lookAhead(201_000, 1000) < 201_000) {}
-  story.readOn(201_000);
-  expect(story.steps.map(sentence)).toContain('S2 crashed. Only one of two is left: no majority.');
-});
-
-test('a write that the picture no longer shows is not named', () => {
-  const steps = told('raft 1;servers 3;@0ms crash S1 S2 S3;@1ms C1 put x=1;@2ms C1 put x=2;@5s end');
-  expect(steps.filter((step) => step.includes('stops waiting'))).toEqual([
-    'C1 stops waiting for an answer. It cannot know whether its change will be written.',
-    'C1 stops waiting for an answer. It cannot know whether x=2 will be written.',
-  ]);
-});
 
 test('the first story is an election and a write', () => {
   expect(told(uncaptioned(scenario('first-value')))).toEqual([
@@ -591,11 +563,4 @@ test('after a system is chosen, its writes are one step, until the reader does s
     expect(steps).toContainEqual(expect.stringContaining('mine=1 is committed'));
   }
   expect(told('@3250ms crash S5\n').filter((text) => text.includes('is committed'))).toHaveLength(1);
-});
-
-test('a second sentence about the same server begins with a pronoun', () => {
-  const at = (first: string, second: string) => told(`raft 1;servers 3;@9ms ${first};@9ms ${second};@1s end`);
-  expect(at('backup S1', 'pause S1')).toContain('S1’s disk is backed up. It is paused.');
-  expect(at('pause S1', 'backup S1')).toContain('S1 is paused. Its disk is backed up.');
-  expect(at('pause S1', 'backup S2')).toContain('S1 is paused. S2’s disk is backed up.');
 });
