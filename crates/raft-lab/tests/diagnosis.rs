@@ -10,7 +10,7 @@ use raft_sim::random_scenario;
 pub(crate) fn diagnosed(scenario: &Scenario) -> (Diagnosis, Run) {
     let (mut run, mut observer) = (Run::new(scenario), Observer::default());
     run.observe_with_settings(scenario.ends_at(), |event, settings| {
-        observer.observe(event, settings)
+        observer.observe(event, settings);
     });
     let diagnosis = diagnose(scenario, &run, &observer, run.now());
     (diagnosis.expect("the servers run Raft"), run)

@@ -64,7 +64,7 @@ impl Image {
         }
         match (&self.link, new.link) {
             (None, Some(link)) => {
-                edits.extend([(start..start, "[".into()), (end..end, format!("]({link})"))])
+                edits.extend([(start..start, "[".into()), (end..end, format!("]({link})"))]);
             }
             (Some(Link::ToRun { url, .. }), Some(link)) => edits.push((url.clone(), link.into())),
             // A link to which the author has added a title stays.

@@ -54,7 +54,6 @@ struct Heard {
 
 impl Hearing {
     /// Processes an event. `facts` is the state before it.
-    #[expect(clippy::too_many_lines, reason = "one arm for each event")]
     pub(super) fn observe(&mut self, event: &TraceEvent, facts: &RunFacts) {
         let at = event.at;
         self.disks.observe(event, &facts.cluster);

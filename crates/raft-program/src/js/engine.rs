@@ -59,7 +59,7 @@ pub fn engine(program: &Program) -> Rc<dyn Engine> {
 }
 
 /// Like [`engine`], but the program says what it does: after each call one line of JSON, instead of what it prints. The run is the same.
-/// [`calls`](super::calls) reads these lines.
+/// `calls.rs` in `raft-own` reads these lines.
 #[must_use]
 pub fn watched_engine(program: &Program) -> Rc<dyn Engine> {
     watched_from(program, Arc::new(true.into()))
