@@ -127,3 +127,13 @@ test('a sequence diagram can pause after each retry of an operation', () => {
     .filter(({ event }) => event.type === 'Sent' && event.packet.type === 'Query');
   expect(steps.length).toBeGreaterThan(2 * queries.length);
 });
+
+test('a sequence diagram that cannot pause omits the rest of a long operation', () => {
+  const session = ENGINE.open(
+    'raft 1;set client-timeout 600s;@0ms timeout S1;@500ms crash S2 S3 S4;@600ms C1 get x read-index',
+  );
+  const range = { fromUs: 0, toUs: 600e6 };
+  const { notes } = sequenceOf(session, { follow: { client: 'C1', nth: 1 }, range });
+  expect(notes.map(({ kind }) => kind)).toContain('omitted');
+  expect(session.eventCount()).toBeLessThan(3 * MAX_EVENTS);
+});
