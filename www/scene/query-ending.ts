@@ -1,7 +1,9 @@
 // Removes the punctuation of a sentence from the end of a URL's query. The engine does the same for a URL that ends with a fragment.
 
 /** The value of these parameters can end with punctuation of its own. */
-const FREE_TEXT = /(?:^|&)(?:caption|names|labels|buttons|branch|fork|versus\w*|solution)=[^&]*$/;
+const FREE_TEXT = /(?:^|&)(?:caption|names|labels|buttons|branch|fork|versus\w*|solution|link)=[^&]*$/;
+/** So can a `data:` URL, which contains a whole scenario or poster. */
+const DATA_URL = /(?:^|&)\w+=data(?::|%3A)[^&]*$/i;
 
 /** Browsers percent-encode these. Other signs are encoded only on purpose, and then belong to the value. */
 const ENCODED = [...'"\'>”’»…。，、；：！？）」』》】'];
@@ -11,7 +13,7 @@ const OPENERS: Readonly<Record<string, string>> = { ')': '(', ']': '[' };
 const MAX_SIGNS = 8;
 
 export function withoutEnding(query: string): string {
-  if (FREE_TEXT.test(query)) return query;
+  if (FREE_TEXT.test(query) || DATA_URL.test(query)) return query;
   let rest = query;
   for (let n = 0; n < MAX_SIGNS; n++) {
     const sign = ENDINGS.find((one) => rest.endsWith(one));

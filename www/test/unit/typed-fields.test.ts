@@ -44,6 +44,12 @@ test.each(['.', ',', ').', '?', '!"', "'", '>', '**', '...', '。', '）、', '�
   },
 );
 
-test.each(['embed&caption=It+fails.', 'embed&names=A,B*', 'logs=%281%29'])('%s keeps its end', (meant) => {
+test.each([
+  'embed&caption=It+fails.',
+  'embed&names=A,B*',
+  'logs=%281%29',
+  'embed&link=raft%2B1%2F0ms%2Bsay%2B%22Hi.%22',
+  'embed&poster=data%3Aimage%2Fsvg%2Bxml%2C%3Csvg%2F%3E',
+])('%s keeps its end', (meant) => {
   expect(splitUrl(`https://raft.example/?${meant}`).query).toBe(meant);
 });
