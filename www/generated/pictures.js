@@ -7920,12 +7920,21 @@ var pictures = (function(exports) {
 				y: round$1(box.y + TITLE$1.height)
 			} : []);
 			return {
-				boxes: titles.map((at) => lineBox(at, textWidth(at.title, TITLE$1.size, true))),
+				boxes: titles.map(titleBox),
 				draw: () => b`<g class="regions" aria-hidden="true"><path class="divide" d=${divides(layout)} />
         ${titles.map(({ title, region, x, y }) => b`<text data-name=${editableName(ui, region)} x=${x} y=${y} font-size=${TITLE$1.size}>${title}</text>`)}</g>`
 			};
 		}
 	});
+	/** Bold Chinese characters reach up to 2 px higher than the box of an ordinary line. */
+	function titleBox(at) {
+		const box = lineBox(at, textWidth(at.title, TITLE$1.size, true));
+		return {
+			...box,
+			y: box.y - 2,
+			height: box.height + 2
+		};
+	}
 	/** A partition that runs through a region gives it a box on each side. The boxes of one side stand together. */
 	function regionZones(regions, frame) {
 		const ids = [...frame.servers, ...frame.clients].map(({ id }) => id);

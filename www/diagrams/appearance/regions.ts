@@ -7,7 +7,7 @@ import { editableName } from '../appearance.ts';
 import { areApart, type ClusterLayout } from '../cluster/layout.ts';
 import { sideOf } from '../cluster/partition-sides.ts';
 import { membersOf, type Zone } from '../cluster/zones.ts';
-import { round } from '../geometry.ts';
+import { type Box, type Point, round } from '../geometry.ts';
 import { lineBox, textWidth } from '../text-size.ts';
 import { TITLE, ZONE_GAP } from './rows.ts';
 
@@ -28,12 +28,18 @@ export const regionsLayer = (regions: readonly TitledRegion[]): ClusterLayer => 
       title ? { title, region, x: round(box.x + box.width / 2), y: round(box.y + TITLE.height) } : [],
     );
     return {
-      boxes: titles.map((at) => lineBox(at, textWidth(at.title, TITLE.size, true))),
+      boxes: titles.map(titleBox),
       draw: () => svg`<g class="regions" aria-hidden="true"><path class="divide" d=${divides(layout)} />
         ${titles.map(({ title, region, x, y }) => svg`<text data-name=${editableName(ui, region)} x=${x} y=${y} font-size=${TITLE.size}>${title}</text>`)}</g>`,
     };
   },
 });
+
+/** Bold Chinese characters reach up to 2 px higher than the box of an ordinary line. */
+function titleBox(at: Point & { readonly title: string }): Box {
+  const box = lineBox(at, textWidth(at.title, TITLE.size, true));
+  return { ...box, y: box.y - 2, height: box.height + 2 };
+}
 
 /** A partition that runs through a region gives it a box on each side. The boxes of one side stand together. */
 function regionZones(regions: readonly TitledRegion[], frame: Frame): Zone[] {
