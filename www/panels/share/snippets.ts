@@ -18,6 +18,10 @@ export interface Snippet {
   /** The rest is for embeds. */
   readonly scene: StatedScene;
   readonly text?: string | undefined;
+  /** A figure as one text, with its `#|` lines, and without `expect` lines and unused sentences. */
+  readonly figureText?: string;
+  /** What a figure shows, for readers who cannot see it. */
+  readonly alt?: string;
   /** Without one, a tag follows the page around it. */
   readonly theme?: string;
   /** The room that a figure needs: in pixels, and as a `style` attribute that suits phones too. */
