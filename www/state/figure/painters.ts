@@ -16,14 +16,28 @@ export interface FigureRoom {
   readonly partitions: readonly Frame['groups'][];
 }
 
+/** A server's circle, in pixels from the top left corner of its drawing. */
+export interface DrawnServer {
+  readonly id: string;
+  readonly x: number;
+  readonly y: number;
+  readonly radius: number;
+}
+
 export interface SizedDrawing {
   readonly height: number;
   readonly svg: TemplateResult;
+  /** `server-click` lays its buttons over these. */
+  readonly servers?: readonly DrawnServer[];
 }
 
 export interface Painting {
   /** In a wide figure, a `side` picture shares the row of a `main` picture before it. Others have a row of their own. */
   readonly column?: 'main' | 'side';
+  /** The least width at which it is readable as one panel of a storyboard, or beside another case. */
+  readonly leastWidth?: number;
+  /** Whether it draws the `caseLabel` of its request. Otherwise the figure puts a heading above it. */
+  readonly labelsItsCase?: boolean;
   /** Whether its SVG has a label for screen readers, and no buttons. Otherwise the figure makes it inert, and describes the servers. */
   readonly describesItself?: boolean;
   /** For an exported file without a sentence, if the roles of the servers would not describe it. */
@@ -55,6 +69,12 @@ export function layersAfter(name: PictureName, words: readonly Picture[]): Pictu
 export interface PaintRequest extends PictureChoice {
   readonly range: Ui['window'];
   readonly appearance: Appearance;
+  /** With `cases`, the painter is called once for each of them. This is the label of the case that the session runs. */
+  readonly caseLabel?: string;
+  /** The labels of all cases, so that they can leave the same margin. */
+  readonly caseLabels?: readonly string[];
+  /** What all cases share, such as an axis, is drawn only for the first. */
+  readonly isFirstCase?: boolean;
 }
 
 /** Reads from the run what a picture needs for a range of time. Throws a `FieldError` if the scene does not fit the run. */
