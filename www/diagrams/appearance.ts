@@ -17,7 +17,8 @@ export interface Appearance {
   readonly names: ReadonlyMap<string, string>;
   /** The labels that differ from the English ones. */
   readonly labels: ReadonlyMap<string, string>;
-  readonly hidden: readonly Hideable[];
+  /** The words of `hide`. Ask `isHidden`. */
+  readonly hidden: readonly string[];
   readonly layers: readonly ClusterLayer[];
   layOutCluster(frame: Frame, size: Size, ui: ClusterUi): ClusterLayout;
 }
@@ -91,11 +92,21 @@ export function operationText(ui: Styled, op: Operation): string {
   return labelOf(ui, isRead(op) ? 'get #' : 'del #', op.key);
 }
 
-/** Whether the author hides something, or the story has not introduced it yet. */
-export function isHidden({ appearance, spotlight }: Styled, what: Hideable): boolean {
-  if (appearance?.hidden.includes(what)) return true;
+const INTRODUCED = ['timers', 'heartbeats', 'clients'] as const;
+
+/**
+ * Whether the author hides something, or the story has not introduced it yet. `what` is a part, or the id of a server or client.
+ * `servers` and `clients` hide each of them.
+ */
+export function isHidden(
+  { appearance, spotlight }: Styled,
+  what: Hideable | 'servers' | (string & {}),
+): boolean {
+  const group = what[0] === 'S' ? 'servers' : what[0] === 'C' ? 'clients' : what;
+  if (appearance?.hidden.some((word) => word === what || word === group)) return true;
   if (what === 'term-numbers') return !isNamed('terms', spotlight);
-  return (what === 'timers' || what === 'heartbeats' || what === 'clients') && !isNamed(what, spotlight);
+  const thing = INTRODUCED.find((one) => one === group);
+  return thing !== undefined && !isNamed(thing, spotlight);
 }
 
 /** The value of `data-name`, by which the editor of figures finds a name in a picture. */

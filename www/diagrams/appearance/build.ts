@@ -1,6 +1,6 @@
 // Builds the appearance of a figure's pictures from the fields of its scene.
 
-import type { Appearance, Hideable } from '../appearance.ts';
+import type { Appearance } from '../appearance.ts';
 import { cachedLayouts } from './cluster-layout.ts';
 import { labelsFor } from './labels.ts';
 import { layerDrawings } from './layers.ts';
@@ -12,7 +12,7 @@ export interface AppearanceFields {
   readonly names?: Pairs;
   readonly lang?: string;
   readonly labels?: Pairs;
-  readonly hide?: readonly Hideable[];
+  readonly hide?: readonly string[];
   /** The words of `show`. Those that name no layer of the cluster are ignored. */
   readonly show?: readonly string[];
   /** The regions of the scenario. */
