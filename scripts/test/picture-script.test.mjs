@@ -4,7 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
 import { build } from 'vite';
 import { expect, test } from 'vitest';
-import { connect } from '../../www/export/headless/engine.ts';
+import * as headless from '../../www/export/headless/engine.ts';
 
 const FILE = 'www/generated/pictures.js';
 
@@ -18,10 +18,11 @@ test('the command line draws with the current functions of the page', async () =
   expect(committed === wanted, `${FILE} was out of date and is written again: commit it`).toBe(true);
 });
 
-test('the command line answers each method of a session', () => {
+test('the command line answers each function of the engine', () => {
   const answered = readFileSync('crates/raft-cli/src/picture/script.rs', 'utf8').match(
     /(?<=^ +")\w+(?=" =>)/gm,
   );
-  const asked = [...Object.keys(connect(() => 'null')), 'parseValue', 'reads'];
+  const { connect, isRefusal, openSession, ...language } = headless;
+  const asked = [...Object.keys(connect(() => 'null')), ...Object.keys(language), 'open', 'reads'];
   expect(answered.toSorted()).toEqual(asked.toSorted());
 });

@@ -2,7 +2,6 @@
 
 mod chart;
 mod figure;
-mod read_commands;
 mod script;
 
 pub(crate) use figure::SceneText;

@@ -2,7 +2,7 @@
 //! event, wherever the playhead is.
 
 use crate::Session;
-use crate::commands::malformed;
+use crate::javascript::malformed;
 use crate::javascript::{time, to_object};
 use crate::session::refusal;
 use raft_core::{Index, NodeId, Rule, Term};

@@ -1,9 +1,9 @@
 //! Conversions between Rust and JavaScript values, and the browser's clock.
 
 use js_sys::Reflect;
-use raft_core::Duration;
 use raft_scenario::{ParseError, Scenario};
 use raft_session::view::frame::{Frame, ParseErrorFrame};
+use raft_session::view::{Object, commands};
 use raft_trace::WorldTime;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
@@ -63,53 +63,52 @@ fn set_shared<T: Serialize>(objects: &JsValue, key: &str, values: &[Arc<T>]) {
     }
 }
 
-/// A value that the page gives. Whatever it lacks is missing, also the fields of what is no object.
-pub(crate) struct Object(pub(crate) JsValue);
+/// A value that the page gives.
+pub(crate) struct JsObject(pub(crate) JsValue);
 
-impl Object {
-    pub(crate) fn get(&self, field: &str) -> Object {
+impl Object for JsObject {
+    fn get(&self, field: &str) -> JsObject {
         let value = self
             .0
             .is_object()
             .then(|| Reflect::get(&self.0, &field.into()).ok());
-        Object(value.flatten().unwrap_or_default())
+        JsObject(value.flatten().unwrap_or_default())
     }
 
-    pub(crate) fn is_missing(&self) -> bool {
-        self.0.is_null_or_undefined()
+    fn has(&self, field: &str) -> bool {
+        !self.get(field).0.is_undefined()
     }
 
-    pub(crate) fn number(&self) -> Option<i64> {
-        self.0.as_f64().map(|number| number as i64)
-    }
-
-    pub(crate) fn text(&self, field: &str) -> Option<String> {
-        self.get(field).0.as_string()
-    }
-
-    /// A number that does not fit becomes one that the parser refuses.
-    pub(crate) fn count(&self, field: &str) -> Option<u32> {
-        Some(self.get(field).number()?.try_into().unwrap_or(u32::MAX))
-    }
-
-    pub(crate) fn time(&self, field: &str) -> Option<Duration> {
-        self.get(field).number()?.try_into().ok().map(Duration)
-    }
-
-    /// The items of an array.
-    pub(crate) fn items(&self) -> impl Iterator<Item = Object> {
-        let item = |i| Object(Reflect::get_u32(&self.0, i).unwrap_or_default());
+    fn items(&self) -> impl Iterator<Item = JsObject> {
+        let item = |i| JsObject(Reflect::get_u32(&self.0, i).unwrap_or_default());
         (0..self.count("length").unwrap_or(0)).map(item)
     }
 
-    /// Reads each item of an array. `None` if one of them cannot be read.
-    pub(crate) fn list<T>(&self, read: &dyn Fn(&Object) -> Option<T>) -> Option<Vec<T>> {
-        let mut list = Vec::new();
-        for item in self.items() {
-            list.push(read(&item)?);
-        }
-        Some(list)
+    fn is_missing(&self) -> bool {
+        self.0.is_null_or_undefined()
     }
+
+    fn is_true(&self) -> bool {
+        self.0.as_bool() == Some(true)
+    }
+
+    fn number(&self) -> Option<i64> {
+        self.0.as_f64().map(|number| number as i64)
+    }
+
+    fn string(&self) -> Option<String> {
+        self.0.as_string()
+    }
+}
+
+/// The commands of a list as the lines that a session takes. `scenario` is the one that they are for.
+pub(crate) fn lines(commands: JsValue, scenario: &Scenario) -> Result<String, JsValue> {
+    commands::lines(&JsObject(commands), scenario).ok_or_else(malformed)
+}
+
+/// The error for an object that is no command or value.
+pub(crate) fn malformed() -> JsValue {
+    plain_error(commands::MALFORMED)
 }
 
 /// Parses a scenario. The error is a `ParseErrorFrame`.

@@ -1,9 +1,9 @@
 //! Converts between the text of the scenario language and the page's objects, so that the page needs no parser and no printer.
 
-use crate::commands::{self, malformed};
-use crate::javascript::{Object, parse_error, parse_scenario, plain_error, to_object};
-use raft_scenario::{Field, Program, Scenario};
-use raft_session::view::scenario::{CommandFrame, ScenarioFrame, ValueFrame, protocol_named};
+use crate::javascript::{JsObject, parse_error, parse_scenario, plain_error, to_object};
+use raft_scenario::Scenario;
+use raft_session::view::commands::{self, field_named};
+use raft_session::view::scenario::{CommandFrame, ScenarioFrame, ValueFrame};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -46,58 +46,18 @@ pub fn edit_scenario(
     text: &str,
     #[wasm_bindgen(unchecked_param_type = "ScenarioChanges")] changes: JsValue,
 ) -> Result<String, JsValue> {
-    let (mut scenario, changes) = (parse_scenario(text)?, Object(changes));
-    if let Some(seed) = changes.text("seed") {
-        let refusal = |_| plain_error("A seed is a whole number from 0 to 18446744073709551615.");
-        scenario.seed = seed.parse().map_err(refusal)?;
-    }
-    edit(&mut scenario, &changes).ok_or_else(malformed)?;
-    let header = ["title", "protocol", "servers", "voters", "clients"];
-    if header.iter().any(|field| !changes.get(field).0.is_undefined()) {
-        scenario = scenario.fit_to_header().ok_or_else(malformed)?;
-    }
-    Ok(scenario.to_string())
-}
-
-fn edit(scenario: &mut Scenario, changes: &Object) -> Option<()> {
-    let has = |field| !changes.get(field).0.is_undefined();
-    if has("script") {
-        scenario.script = changes
-            .get("script")
-            .list(&|one| commands::timed(one, scenario))?;
-    }
-    if has("settings") {
-        scenario.settings = changes.get("settings").list(&commands::setting)?;
-    }
-    if has("expects") {
-        scenario.expects.clear();
-    }
-    if has("experiment") {
-        scenario.experiment = None;
-    }
-    if has("voters") {
-        scenario.voters = changes.count("voters");
-    }
-    if has("program") {
-        let auto_save = changes.get("autoSave").0.as_bool() == Some(true);
-        let program = |text: String| Program::new(&text, auto_save, raft_program::js::engine);
-        scenario.program = changes.text("program").map(program);
-    }
-    if let Some(title) = changes.text("title") {
-        scenario.title = title;
-    }
-    scenario.servers = changes.count("servers").unwrap_or(scenario.servers);
-    scenario.clients = changes.count("clients").unwrap_or(scenario.clients);
-    if let Some(name) = changes.text("protocol") {
-        scenario.change_protocol(protocol_named(&name)?);
-    }
-    Some(())
+    let edited = commands::edited(
+        parse_scenario(text)?,
+        &JsObject(changes),
+        raft_program::js::engine,
+    );
+    Ok(edited.map_err(plain_error)?.to_string())
 }
 
 /// A command as in a scenario, without a time. An empty text if one of its values is not possible.
 #[wasm_bindgen(js_name = commandText)]
 pub fn command_text(#[wasm_bindgen(unchecked_param_type = "Command")] command: JsValue) -> String {
-    let command = commands::command(&Object(command), &Scenario::default());
+    let command = commands::command(&JsObject(command), &Scenario::default());
     command.map(|command| command.to_string()).unwrap_or_default()
 }
 
@@ -113,18 +73,8 @@ pub fn value_text(
     #[wasm_bindgen(unchecked_param_type = "Field")] field: &str,
     #[wasm_bindgen(unchecked_param_type = "Value")] value: JsValue,
 ) -> String {
-    let value = commands::value(&Object(value));
+    let value = commands::value(&JsObject(value));
     value
         .map(|value| field_named(field).text(&value))
         .unwrap_or_default()
-}
-
-fn field_named(name: &str) -> Field {
-    match name {
-        "time" => Field::Time,
-        "share" => Field::Share,
-        "rate" => Field::Rate,
-        "rare" => Field::Rare,
-        _ => Field::Count,
-    }
 }

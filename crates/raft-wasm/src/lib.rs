@@ -3,7 +3,6 @@
 //! Times are whole microseconds of the simulated world, as numbers. `raft_session::view::frame` describes the objects that functions return;
 //! `www/generated/engine.ts` has the same types for TypeScript.
 
-mod commands;
 mod experiments;
 mod facts;
 mod javascript;

@@ -1,14 +1,15 @@
 //! The simulation that the page shows and steers.
 
 use crate::STEPS_PER_CLOCK_CHECK;
-use crate::commands::{lines, malformed};
 use crate::javascript::{
-    Object, frame_to_object, now, parse_error, plain_error, runnable_scenario, time, to_object,
+    JsObject, frame_to_object, lines, malformed, now, parse_error, plain_error, runnable_scenario, time,
+    to_object,
 };
 use raft_core::{Index, NodeId};
 use raft_scenario::limits;
 use raft_session::FiguresAtPlayhead;
 use raft_session::session::{CommandError, Fork};
+use raft_session::view::Object;
 use raft_session::view::scenario::{CommandFrame, ScenarioFrame, SettingFrame};
 use raft_trace::{ClientId, OpId, Seq, WorldTime};
 use wasm_bindgen::JsValue;
@@ -318,7 +319,7 @@ impl Session {
         #[wasm_bindgen(unchecked_param_type = "Fork | null")] own: JsValue,
         #[wasm_bindgen(unchecked_param_type = "Fork | null")] other: JsValue,
     ) -> Result<u32, JsValue> {
-        let (own, other) = (fork(&Object(own)), fork(&Object(other)));
+        let (own, other) = (fork(&JsObject(own)), fork(&JsObject(other)));
         self.0
             .add_branch(runnable_scenario(text)?, own, other)
             .map_err(refusal)
@@ -370,12 +371,12 @@ impl From<raft_session::session::Session> for Session {
     }
 }
 
-fn fork(it: &Object) -> Option<Fork> {
+fn fork(it: &JsObject) -> Option<Fork> {
     Some(Fork {
         at: WorldTime(it.time("forkUs")?.0.min(limits::TIME.end().0)),
         command: it.text("command")?,
-        is_undo: it.get("isUndo").0.as_bool() == Some(true),
-        is_child: it.get("isChild").0.as_bool() == Some(true),
+        is_undo: it.get("isUndo").is_true(),
+        is_child: it.get("isChild").is_true(),
     })
 }
 

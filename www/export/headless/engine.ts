@@ -1,6 +1,7 @@
 // The command line's native engine, behind the page's interface. In its script, this file replaces engine/engine.ts (vite.config.ts).
 
-import type { Field, SessionView } from '../../engine/engine.ts';
+import type * as Page from '../../engine/engine.ts';
+import type { Session, SessionView } from '../../engine/engine.ts';
 
 /**
  * Asks the engine about one of its sessions. The questions are named after the page's functions and methods, and the answer is JSON.
@@ -16,14 +17,18 @@ export function connect(ask: Ask): SessionView {
   return sessionWith(0);
 }
 
-function sessionWith(id: number): SessionView {
-  const ask = (question: keyof SessionView, ...args: (number | string)[]) =>
+/** A session that the script has opened also takes commands. */
+type OwnSession = SessionView & Pick<Session, 'command'>;
+
+function sessionWith(id: number): OwnSession {
+  const ask = (question: keyof OwnSession, ...args: (number | string)[]) =>
     JSON.parse(native(id, question, ...args));
   return {
     copy: () => sessionWith(ask('copy')),
     free: () => ask('free'),
     tryRead: (commands) => ask('tryRead', JSON.stringify(commands)),
     branchWith: (commands) => ask('branchWith', JSON.stringify(commands)),
+    command: (lines) => ask('command', lines),
     seek: (atUs) => ask('seek', atUs),
     lookAhead: (untilUs) => ask('lookAhead', untilUs),
     stepBack: () => ask('stepBack'),
@@ -58,7 +63,20 @@ function sessionWith(id: number): SessionView {
   };
 }
 
-export const parseValue = (field: Field, text: string): number | null =>
-  JSON.parse(native(0, 'parseValue', field, text));
+const NO_SESSION = -1;
+
+/** A refusal arrives as an `Error` with the page's message, but without its line and column as fields. */
+const call = (name: keyof typeof Page | 'open', ...args: string[]) =>
+  JSON.parse(native(NO_SESSION, name, ...args));
+
+export const openSession = (text: string): OwnSession => sessionWith(call('open', text));
+export const parseScenario: typeof Page.parseScenario = (text) => call('parseScenario', text);
+export const parseCommands: typeof Page.parseCommands = (text, lines) => call('parseCommands', text, lines);
+export const editScenario: typeof Page.editScenario = (text, changes) =>
+  call('editScenario', text, JSON.stringify(changes));
+export const commandText: typeof Page.commandText = (command) => call('commandText', JSON.stringify(command));
+export const parseValue: typeof Page.parseValue = (field, text) => call('parseValue', field, text);
+export const valueText: typeof Page.valueText = (field, value) =>
+  call('valueText', field, JSON.stringify(value));
 
 export const isRefusal = (thrown: unknown): boolean => thrown instanceof Error && thrown.name === 'Error';

@@ -1,14 +1,16 @@
 //! Runs the script that draws diagrams. It consists of the functions with which the page draws (`www/export/headless/main.ts`).
 
-use super::read_commands;
 use raft_core::{Index, NodeId, Term};
 use raft_lab::experiments::ReadTable;
 use raft_lab::session::Session;
-use raft_lab::view::scenario::{ScenarioFrame, SettingFrame, ValueFrame};
-use raft_scenario::Field;
+use raft_lab::view::commands::{self, MALFORMED, field_named};
+use raft_lab::view::scenario::{CommandFrame, ScenarioFrame, SettingFrame, ValueFrame};
+use raft_own::js;
+use raft_scenario::Scenario;
 use raft_trace::{ClientId, OpId, Seq, WorldTime};
 use rquickjs::function::{MutFn, Rest};
 use rquickjs::{CatchResultExt, CaughtError, Coerced, Context, Ctx, Exception, Function, Object, Runtime};
+use serde_json::Value;
 use serde_json::to_string as json;
 use std::error::Error;
 
@@ -18,10 +20,17 @@ pub(crate) const SCRIPT: &str = include_str!("../../../../www/generated/pictures
 /// Draws the moment at which the session is.
 pub(super) fn draw(session: Session, reads: Option<ReadTable>, request: String) -> Result<String, String> {
     let mut sessions = vec![Some(session)];
-    let ask = move |context: Ctx<'_>, id: usize, question: String, arguments: Rest<Coerced<String>>| {
+    let ask = move |context: Ctx<'_>, id: i32, question: String, arguments: Rest<Coerced<String>>| {
         let arguments: Vec<&str> = arguments.iter().map(|text| text.as_str()).collect();
-        answer(&mut sessions, id, reads.as_ref(), &question, &arguments)
-            .map_err(|error| Exception::throw_message(&context, &error.to_string()))
+        let answer = match question.as_str() {
+            "reads" => json(&reads).map_err(Into::into),
+            "open" => open(&mut sessions, &arguments.concat()),
+            _ => match usize::try_from(id) {
+                Ok(id) => answer(&mut sessions, id, &question, &arguments),
+                Err(_) => answer_without_session(&question, &arguments),
+            },
+        };
+        answer.map_err(|error| Exception::throw_message(&context, &error.to_string()))
     };
     let drawn = Runtime::new()
         .and_then(|runtime| Context::full(&runtime))
@@ -45,12 +54,14 @@ pub(super) fn draw(session: Session, reads: Option<ReadTable>, request: String) 
 fn answer(
     sessions: &mut Vec<Option<Session>>,
     id: usize,
-    reads: Option<&ReadTable>,
     question: &str,
     arguments: &[&str],
 ) -> Result<String, Box<dyn Error>> {
     let session = sessions[id].as_mut().ok_or("the session was freed")?;
-    let lines = || read_commands::lines(&arguments.concat()).ok_or("unknown command");
+    let lines = || {
+        let given = Json::parse(&arguments.concat());
+        commands::lines(&given, session.scenario()).ok_or(MALFORMED)
+    };
     let number = |i: usize| {
         arguments
             .get(i)
@@ -71,6 +82,7 @@ fn answer(
         "free" => json(&sessions[id].take().is_some()),
         "tryRead" => json(&session.try_read(&lines()?)?),
         "branchWith" => json(&session.branch_with(&lines()?)?),
+        "command" => json(&session.command(&arguments.concat())?),
         "seek" => {
             session.seek(time(0));
             json(&())
@@ -112,20 +124,83 @@ fn answer(
         ),
         "whyUncommitted" => json(&session.facts().why_uncommitted(server(0), index(1))),
         "fingerprint" => json(&session.fingerprint().to_string()),
-        "parseValue" => json(&parse_value(arguments)),
-        "reads" => json(&reads),
         _ => return Err(format!("the script asks for {question}, which only the page has").into()),
     };
     Ok(answer?)
 }
 
-/// A value on the axis of a chart.
-fn parse_value(arguments: &[&str]) -> Option<ValueFrame> {
-    let value = match *arguments {
-        ["time", text] => Field::Time.parse(text),
-        ["share", text] => Field::Share.parse(text),
-        ["number", text] => Field::Count.parse(text),
-        _ => None,
+/// Starts another session, and answers with its number.
+fn open(sessions: &mut Vec<Option<Session>>, text: &str) -> Result<String, Box<dyn Error>> {
+    sessions.push(Some(Session::open(Scenario::parse_with(text, js::engine)?)));
+    Ok(json(&(sessions.len() - 1))?)
+}
+
+/// Converts between text and objects, like `raft-wasm/src/language.rs`.
+fn answer_without_session(question: &str, arguments: &[&str]) -> Result<String, Box<dyn Error>> {
+    let text = |i: usize| arguments.get(i).copied().unwrap_or_default();
+    let scenario = || Scenario::parse_with(text(0), js::engine);
+    let answer = match question {
+        "parseScenario" => json(&ScenarioFrame::from(&scenario()?)),
+        "parseCommands" => {
+            let commands = scenario()?.parse_commands(text(1))?;
+            json(&commands.iter().map(CommandFrame::from).collect::<Vec<_>>())
+        }
+        "editScenario" => {
+            json(&commands::edited(scenario()?, &Json::parse(text(1)), js::engine)?.to_string())
+        }
+        "commandText" => {
+            let command = commands::command(&Json::parse(text(0)), &Scenario::default());
+            json(&command.map(|command| command.to_string()).unwrap_or_default())
+        }
+        "parseValue" => json(&field_named(text(0)).parse(text(1)).map(ValueFrame::from)),
+        "valueText" => {
+            let value = commands::value(&Json::parse(text(1)));
+            json(
+                &value
+                    .map(|value| field_named(text(0)).text(&value))
+                    .unwrap_or_default(),
+            )
+        }
+        _ => return Err(format!("the script asks for {question}, which only the page has").into()),
     };
-    value.map(ValueFrame::from)
+    Ok(answer?)
+}
+
+/// An object that the script gives.
+struct Json(Value);
+
+impl Json {
+    fn parse(text: &str) -> Json {
+        Json(serde_json::from_str(text).unwrap_or_default())
+    }
+}
+
+impl raft_lab::view::Object for Json {
+    fn get(&self, field: &str) -> Json {
+        Json(self.0[field].clone())
+    }
+
+    fn has(&self, field: &str) -> bool {
+        self.0.get(field).is_some()
+    }
+
+    fn items(&self) -> impl Iterator<Item = Json> {
+        self.0.as_array().into_iter().flatten().cloned().map(Json)
+    }
+
+    fn is_missing(&self) -> bool {
+        self.0.is_null()
+    }
+
+    fn is_true(&self) -> bool {
+        self.0 == true
+    }
+
+    fn number(&self) -> Option<i64> {
+        self.0.as_f64().map(|number| number as i64)
+    }
+
+    fn string(&self) -> Option<String> {
+        self.0.as_str().map(String::from)
+    }
 }

@@ -6,6 +6,7 @@
 mod arrows;
 mod caption;
 mod cells;
+pub mod commands;
 mod contents;
 pub mod facts;
 pub mod frame;
@@ -13,6 +14,7 @@ mod frame_builder;
 mod labels;
 mod leases;
 mod names;
+mod object;
 mod operations;
 mod orders;
 mod refusals;
@@ -28,6 +30,7 @@ mod violation_context;
 mod window;
 
 pub use frame::ONE_BY_ONE;
+pub use object::Object;
 pub use text_diagram::TextDiagram;
 pub use window::ARROW_FIELDS;
 

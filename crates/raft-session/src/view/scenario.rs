@@ -1,4 +1,4 @@
-//! A scenario, its commands and its settings as the page gets and gives them. `raft-wasm` reads the same objects back.
+//! A scenario, its commands and its settings as the page gets and gives them. [`commands`](super::commands) reads the same objects back.
 //!
 //! Times are µs, and shares are ppm. Servers and clients appear by their names. In a command, `leader` can stand for a server.
 

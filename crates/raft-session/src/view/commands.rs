@@ -1,35 +1,83 @@
-//! Reads the commands and settings that the page gives. `raft_session::view::scenario` defines these objects.
+//! Reads the commands, settings and edits that the page gives. [`scenario`](super::scenario) defines these objects.
 //!
 //! The reader is written by hand, because a derived one would make the engine much larger. It checks only the form of an object. The
 //! parser checks names and limits, as it does for every scenario: so the page cannot give a command that a link cannot restore.
 
-use crate::javascript::{Object, plain_error};
+use super::object::Object;
+use super::scenario::protocol_named;
 use raft_core::{Change, Duration, NodeId, ReadMode, Rule, Span};
 use raft_scenario::{
-    CaptionSubject, Command, Delay, Fault, Keys, LEADER, Link, Load, LoadKind, Pace, Ppm, RegionName,
-    Scenario, Scope, Setting, Timed, Value, limits,
+    CaptionSubject, Command, Delay, Fault, Field, Keys, LEADER, Link, Load, LoadKind, MakeEngine, Pace, Ppm,
+    Program, RegionName, Scenario, Scope, Setting, Timed, Value, limits,
 };
 use raft_trace::{ClientId, Endpoint, Handling, MessageId, Operation, PacketKind, Plan, Text, WorldTime};
-use wasm_bindgen::JsValue;
 
 /// The commands of a list as the lines that a session takes. `scenario` is the one that they are for.
-pub(crate) fn lines(commands: JsValue, scenario: &Scenario) -> Result<String, JsValue> {
+pub fn lines(commands: &impl Object, scenario: &Scenario) -> Option<String> {
     let mut lines = String::new();
-    for one in Object(commands).items() {
+    for one in commands.items() {
         lines += &match one.text("type").as_deref() {
-            Some("wait") => format!("+{}ms ", one.time("us").ok_or_else(malformed)?.0.div_ceil(1_000)),
-            _ => format!("{}\n", command(&one, scenario).ok_or_else(malformed)?),
+            Some("wait") => format!("+{}ms ", one.time("us")?.0.div_ceil(1_000)),
+            _ => format!("{}\n", command(&one, scenario)?),
         };
     }
-    Ok(lines)
+    Some(lines)
 }
 
-/// The error for an object that is no command or value.
-pub(crate) fn malformed() -> JsValue {
-    plain_error("This value is not valid here.")
+/// The message for an object that is no command or value.
+pub const MALFORMED: &str = "This value is not valid here.";
+
+/// A scenario after the page's `ScenarioChanges`. `engine` runs a new program.
+pub fn edited(
+    mut scenario: Scenario,
+    changes: &impl Object,
+    engine: MakeEngine,
+) -> Result<Scenario, &'static str> {
+    if let Some(seed) = changes.text("seed") {
+        let refusal = |_| "A seed is a whole number from 0 to 18446744073709551615.";
+        scenario.seed = seed.parse().map_err(refusal)?;
+    }
+    edit(&mut scenario, changes, engine).ok_or(MALFORMED)?;
+    let header = ["title", "protocol", "servers", "voters", "clients"];
+    if header.iter().any(|field| changes.has(field)) {
+        scenario = scenario.fit_to_header().ok_or(MALFORMED)?;
+    }
+    Ok(scenario)
 }
 
-pub(crate) fn timed(timed: &Object, scenario: &Scenario) -> Option<Timed> {
+fn edit(scenario: &mut Scenario, changes: &impl Object, engine: MakeEngine) -> Option<()> {
+    if changes.has("script") {
+        scenario.script = changes.get("script").list(&|one| timed(one, scenario))?;
+    }
+    if changes.has("settings") {
+        scenario.settings = changes.get("settings").list(&setting)?;
+    }
+    if changes.has("expects") {
+        scenario.expects.clear();
+    }
+    if changes.has("experiment") {
+        scenario.experiment = None;
+    }
+    if changes.has("voters") {
+        scenario.voters = changes.count("voters");
+    }
+    if changes.has("program") {
+        let auto_save = changes.get("autoSave").is_true();
+        let program = |text: String| Program::new(&text, auto_save, engine);
+        scenario.program = changes.text("program").map(program);
+    }
+    if let Some(title) = changes.text("title") {
+        scenario.title = title;
+    }
+    scenario.servers = changes.count("servers").unwrap_or(scenario.servers);
+    scenario.clients = changes.count("clients").unwrap_or(scenario.clients);
+    if let Some(name) = changes.text("protocol") {
+        scenario.change_protocol(protocol_named(&name)?);
+    }
+    Some(())
+}
+
+fn timed(timed: &impl Object, scenario: &Scenario) -> Option<Timed> {
     let at = timed.time("atUs")?.0;
     Some(Timed {
         at: WorldTime(at),
@@ -38,7 +86,8 @@ pub(crate) fn timed(timed: &Object, scenario: &Scenario) -> Option<Timed> {
     })
 }
 
-pub(crate) fn command(it: &Object, scenario: &Scenario) -> Option<Command> {
+/// A command for this scenario.
+pub fn command(it: &impl Object, scenario: &Scenario) -> Option<Command> {
     Some(match &*it.text("type")? {
         "fault" => {
             let word = it.text("fault")?;
@@ -117,7 +166,7 @@ fn subjects(about: &str) -> Option<Vec<CaptionSubject>> {
     }
 }
 
-fn change(it: &Object) -> Option<Change> {
+fn change(it: &impl Object) -> Option<Change> {
     let ids = servers(it)?;
     Some(match (&*it.text("change")?, &ids[..]) {
         ("add", [id]) => Change::AddVoter(*id),
@@ -128,14 +177,14 @@ fn change(it: &Object) -> Option<Change> {
     })
 }
 
-fn handling(it: &Object) -> Option<Handling> {
+fn handling(it: &impl Object) -> Option<Handling> {
     let name = it.text("handling")?;
     Handling::ALL
         .into_iter()
         .find(|handling| handling.to_string() == name)
 }
 
-fn operation(it: &Object) -> Option<Operation> {
+fn operation(it: &impl Object) -> Option<Operation> {
     let (key, value) = (word(it, "key")?, word(it, "value"));
     Some(match &*it.text("type")? {
         "Put" => Operation::Put { key, value: value? },
@@ -156,7 +205,7 @@ fn operation(it: &Object) -> Option<Operation> {
     })
 }
 
-fn load(it: &Object) -> Option<Load> {
+fn load(it: &impl Object) -> Option<Load> {
     let kind = match &*it.text("kind")? {
         "put" => LoadKind::Put,
         "get" => LoadKind::Get,
@@ -174,20 +223,20 @@ fn load(it: &Object) -> Option<Load> {
         kind,
         pace,
         keys: word(it, "key").map_or(it.count("keys").map_or(Keys::InTurn, Keys::Of), Keys::One),
-        acknowledged_by_leader: it.get("acknowledgedByLeader").0.as_bool() == Some(true),
+        acknowledged_by_leader: it.get("acknowledgedByLeader").is_true(),
         via: server(it, "via"),
         within: it.time("withinUs"),
     })
 }
 
-pub(crate) fn setting(it: &Object) -> Option<Setting> {
+fn setting<O: Object>(it: &O) -> Option<Setting> {
     let (name, scope) = (it.text("name")?, it.get("scope"));
     if name == "rule" {
         let name = it.text("scope")?;
         let rule = Rule::ALL.iter().find(|rule| rule.name() == name)?;
         return Some(Setting::Rule(*rule, it.text("value")? == "on"));
     }
-    let region = |name: &Object| RegionName::new(&name.0.as_string()?);
+    let region = |name: &O| RegionName::new(&name.string()?);
     let scope = if let Some(server) = server(it, "scope") {
         Scope::Server(server)
     } else if let Some(link) = link(&scope) {
@@ -202,8 +251,9 @@ pub(crate) fn setting(it: &Object) -> Option<Setting> {
     Setting::new(&name, scope, &value(&it.get("value"))?)
 }
 
-pub(crate) fn value(it: &Object) -> Option<Value> {
-    let span = |it: &Object| {
+/// The value of a setting.
+pub fn value<O: Object>(it: &O) -> Option<Value> {
+    let span = |it: &O| {
         Some(Span {
             min: it.time("minUs")?,
             max: it.time("maxUs")?,
@@ -216,15 +266,15 @@ pub(crate) fn value(it: &Object) -> Option<Value> {
     }
     it.number()
         .map(Value::Number)
-        .or_else(|| it.0.as_string().map(Value::Word))
+        .or_else(|| it.string().map(Value::Word))
 }
 
-fn word(it: &Object, field: &str) -> Option<Text> {
+fn word(it: &impl Object, field: &str) -> Option<Text> {
     it.text(field).map(|text| text.as_str().into())
 }
 
-fn endpoint(name: &Object) -> Option<Endpoint> {
-    let name = name.0.as_string()?;
+fn endpoint(name: &impl Object) -> Option<Endpoint> {
+    let name = name.string()?;
     match name.split_at_checked(1)? {
         ("S", number) => Some(Endpoint::Server(NodeId(number.parse().ok()?))),
         ("C", number) => Some(Endpoint::Client(ClientId(number.parse().ok()?))),
@@ -232,31 +282,43 @@ fn endpoint(name: &Object) -> Option<Endpoint> {
     }
 }
 
-fn link(it: &Object) -> Option<Link> {
+fn link(it: &impl Object) -> Option<Link> {
     Some(Link {
         from: endpoint(&it.get("from"))?,
         to: endpoint(&it.get("to"))?,
     })
 }
 
-fn server_named(name: &Object) -> Option<NodeId> {
+fn server_named(name: &impl Object) -> Option<NodeId> {
     match endpoint(name)? {
         Endpoint::Server(id) => Some(id),
         Endpoint::Client(_) => None,
     }
 }
 
-fn server(it: &Object, field: &str) -> Option<NodeId> {
+fn server(it: &impl Object, field: &str) -> Option<NodeId> {
     server_named(&it.get(field))
 }
 
-fn servers(it: &Object) -> Option<Vec<NodeId>> {
+fn servers(it: &impl Object) -> Option<Vec<NodeId>> {
     it.get("servers").list(&server_named)
 }
 
-fn client(it: &Object) -> Option<ClientId> {
+fn client(it: &impl Object) -> Option<ClientId> {
     match endpoint(&it.get("client"))? {
         Endpoint::Client(id) => Some(id),
         Endpoint::Server(_) => None,
+    }
+}
+
+/// The kind of field that the page calls by this name.
+#[must_use]
+pub fn field_named(name: &str) -> Field {
+    match name {
+        "time" => Field::Time,
+        "share" => Field::Share,
+        "rate" => Field::Rate,
+        "rare" => Field::Rare,
+        _ => Field::Count,
     }
 }
