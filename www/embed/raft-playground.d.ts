@@ -49,9 +49,6 @@ export interface RaftPlaygroundAttributes {
   src?: string;
   /** A link to the playground, or the part after its `#`. */
   link?: string;
-  theme?: 'light' | 'dark' | 'page';
-  /** A sentence below the playground. */
-  caption?: string;
   /** The address of a picture that is shown until the playground has loaded. */
   poster?: string;
   /** The address of the playground to which the element links. */
@@ -63,6 +60,12 @@ export interface RaftPlaygroundAttributes {
   show?: string;
   /** The controls of an embed. `play` is one button, and `explore` the stage's five controls; other views get `time` for both. The default is `play` on the stage, otherwise `all`. */
   controls?: 'all' | 'explore' | 'time' | 'play' | 'none';
+  /** The colours of an embed. `page` follows the colour of the surrounding text, and is the default for a figure. Other embeds follow the user's system. */
+  theme?: 'light' | 'dark' | 'page';
+  /** A sentence below an embed. */
+  caption?: string;
+  /** Describes a figure for readers who cannot see it. */
+  alt?: string;
   /** The playhead, such as `600ms`. */
   at?: string;
   /** Plays while visible, unless the user prefers reduced motion. */
@@ -97,6 +100,8 @@ export interface RaftPlaygroundAttributes {
   detail?: 'story' | 'messages' | 'everything';
   /** The read mode whose stale reads the view `reads` lists. */
   stale?: string;
+  /** Makes the stage a figure. Any field of the next table implies it, and so does a `#|` line. `#| figure: false` leaves a code block alone. */
+  figure?: boolean | '';
   /** Which sentences appear: automatic ones too (the default), only your `say` lines, or none. The last two do not pause at a violation. */
   narration?: 'auto' | 'own' | 'none';
   /** Names for servers, clients and regions, of at most 16 characters: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario keeps `S1`. */

@@ -32,7 +32,7 @@ export interface Field<Value> {
   readonly initial: Value;
   /** Its name after the `#` of a link, if that differs. */
   readonly inFragment?: string;
-  /** `embed`: only the embedding page can set it. `workbench`: links to the stage leave it out. */
+  /** `embed`: only the embedding page or a figure can set it. `workbench`: links to the stage leave it out. */
   readonly only?: 'embed' | 'workbench';
 }
 
@@ -65,6 +65,7 @@ const OPERATION: Format<number | (typeof WAYS)[number]> = {
   write: String,
 };
 const WORKBENCH = { only: 'workbench' } as const;
+const EMBED = { only: 'embed' } as const;
 
 export const FIELDS = {
   /** In every mode */
@@ -74,7 +75,13 @@ export const FIELDS = {
     /** The pictures on the stage, each followed by its layers, such as `cluster links`, `logs indexes` or `sequence`. */
     pictures: optional('show', PICTURES),
     /** The controls of an embed. `play` is one button, and `explore` the stage's five controls; other views get `time` for both. The default is `play` on the stage, otherwise `all`. */
-    controls: field('controls', oneOf(['all', 'explore', 'time', 'play', 'none']), 'all', { only: 'embed' }),
+    controls: field('controls', oneOf(['all', 'explore', 'time', 'play', 'none']), 'all', EMBED),
+    /** The colours of an embed. `page` follows the colour of the surrounding text, and is the default for a figure. Other embeds follow the user's system. */
+    theme: optional('theme', oneOf(['light', 'dark', 'page']), EMBED),
+    /** A sentence below an embed. */
+    caption: optional('caption', TEXT, EMBED),
+    /** Describes a figure for readers who cannot see it. */
+    alt: optional('alt', TEXT, EMBED),
     /** The playhead, such as `600ms`. */
     atUs: field('at', TIME, 0),
     /** Plays while visible, unless the user prefers reduced motion. */
@@ -109,6 +116,12 @@ export const FIELDS = {
     level: field('detail', oneOf(['story', 'messages', 'everything']), 'story', WORKBENCH),
     /** The read mode whose stale reads the view `reads` lists. */
     staleReadsOf: optional('stale', TEXT),
+  },
+
+  /** As a figure */
+  figureMode: {
+    /** Makes the stage a figure. Any field of the next table implies it, and so does a `#|` line. `#| figure: false` leaves a code block alone. */
+    isOn: optional('figure', FLAG),
   },
 
   /** In a figure */

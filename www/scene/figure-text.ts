@@ -1,0 +1,106 @@
+// A figure as one text: a scenario whose `#| field: value` lines say what is shown. To the engine, these lines are comments.
+
+import { FIELDS, type Field } from './fields.ts';
+import { FLAG } from './formats.ts';
+import { ALL_FIELDS, type SceneText } from './scene.ts';
+
+export interface FieldLineError {
+  /** From 1. */
+  readonly line: number;
+  readonly message: string;
+}
+
+export interface FigureText {
+  /** The valid fields, by name. */
+  readonly fields: SceneText;
+  readonly errors: readonly FieldLineError[];
+  /** Whether a line sets a field, or tries to. `#| figure: false` turns all of them back into comments. */
+  readonly isFigure: boolean;
+}
+
+/** Fields with one item on each line. For any other field, the last line wins. */
+export const LIST_FIELDS: readonly string[] = ['buttons', 'cases'];
+
+const FIELD_LINE = /^\s*#[|｜]\s*([a-z][\w-]*)\s*([:：])?(.*)$/is;
+
+interface FieldLine {
+  readonly name: string;
+  readonly field: Field<unknown> | undefined;
+  readonly hasColon: boolean;
+  readonly value: string;
+}
+
+/** `null` for a line that does not begin with `#|` and a name. */
+export function fieldLineOf(line: string): FieldLine | null {
+  const [, written, colon, value = ''] = FIELD_LINE.exec(line) ?? [];
+  if (written === undefined) return null;
+  const name = written.toLowerCase();
+  const field = ALL_FIELDS.find((one) => one.name === name);
+  return { name, field, hasColon: colon !== undefined, value: unquoted(value.trim()) };
+}
+
+/** As in YAML, a value can be in double quotes. Then it can also contain `\n`. */
+export function unquoted(value: string): string {
+  try {
+    return value.startsWith('"') ? JSON.parse(value) : value;
+  } catch {
+    return value; // it only begins with a quotation
+  }
+}
+
+export function readFigureText(text: string): FigureText {
+  const fields = new Map<string, string>();
+  const errors: FieldLineError[] = [];
+  for (const [at, written] of text.split('\n').entries()) {
+    const line = fieldLineOf(written);
+    const message = line && addField(fields, line);
+    if (message) errors.push({ line: at + 1, message });
+  }
+  if (FLAG.read(fields.get('figure') ?? '') === false)
+    return { fields: new Map(), errors: [], isFigure: false };
+  return { fields, errors, isFigure: fields.size + errors.length > 0 };
+}
+
+/** Returns what is wrong with the line, if anything. */
+function addField(fields: Map<string, string>, { name, field, hasColon, value }: FieldLine): string | null {
+  if (!field) {
+    const meant = hasColon || value === '' ? nearMiss(name) : undefined;
+    return meant ? `There is no field “${name}”. Did you mean “${meant}”?` : null;
+  }
+  const isFlag = field.format === FLAG;
+  if (!hasColon && !(isFlag && value === '')) return `Expected a colon after “${name}”.`;
+  const before = LIST_FIELDS.includes(name) ? fields.get(name) : undefined;
+  const whole = before === undefined ? value : `${before}\n${value}`;
+  if (field.format.read(whole) === undefined)
+    return `“${name}” takes ${isFlag ? 'true or false' : field.format.expected}.`;
+  fields.set(name, whole);
+  return null;
+}
+
+/** The field of a figure that a name is a typo of. */
+function nearMiss(name: string): string | undefined {
+  const fields: Field<unknown>[] = [FIELDS.figureMode, FIELDS.figure, FIELDS.common].flatMap(Object.values);
+  // Any short word is one letter away from some short name, and only a long word is recognisable after two typos.
+  const typos = name.length >= 7 ? 2 : name.length >= 3 ? 1 : 0;
+  return fields.find((field) => field.only !== 'workbench' && isWithin(typos, name, field.name))?.name;
+}
+
+/** Whether this many missing, extra, wrong or swapped letters turn one word into the other. */
+function isWithin(typos: number, a: string, b: string): boolean {
+  if (a === b) return true;
+  if (a[0] === b[0]) return isWithin(typos, a.slice(1), b.slice(1));
+  if (typos === 0) return false;
+  const isSwap = a[0] === b[1] && a[1] === b[0];
+  return (
+    isWithin(typos - 1, a.slice(1), b) ||
+    isWithin(typos - 1, a, b.slice(1)) ||
+    isWithin(typos - 1, a.slice(isSwap ? 2 : 1), b.slice(isSwap ? 2 : 1))
+  );
+}
+
+/** The errors as one message. */
+export const lineErrorsText = (errors: readonly FieldLineError[]): string =>
+  errors
+    .slice(0, 5) // the notice must leave room for the figure
+    .map(({ line, message }) => `Line ${line}: ${message}`)
+    .join(' ');
