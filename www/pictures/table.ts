@@ -11,12 +11,14 @@ import costs from './on-demand/costs.ts';
 import reads from './on-demand/reads.ts';
 import sequence from './on-demand/sequence.ts';
 import spaceTime from './on-demand/space-time.ts';
+import timeline from './on-demand/timeline.ts';
 
 /** The editor of figures arranges them in this order. */
 export const PICTURES: Readonly<Record<PictureName, PictureDefinition>> = {
   cluster,
   logs,
   terms,
+  timeline,
   sequence,
   'space-time': spaceTime,
   compare,

@@ -1,7 +1,13 @@
 // The labels of the pictures and of a figure's player, in English and in simplified Chinese (model-translated). The English text is the
 // key, so a picture in English needs no table. Each `#` stands for a number or a name.
 
+import { CONTROL_LABELS } from './labels-controls.ts';
+import { TIMELINE_LABELS } from './labels-timeline.ts';
+
 const CHINESE = {
+  ...TIMELINE_LABELS,
+  ...CONTROL_LABELS,
+
   // Servers.
   leader: '领导者',
   'stale leader': '旧领导者',

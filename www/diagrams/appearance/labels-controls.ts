@@ -1,0 +1,3 @@
+// The labels of a figure's slider, cases and readouts, as in labels.ts.
+
+export const CONTROL_LABELS = {};
