@@ -5,6 +5,7 @@ import { prepare } from '../engine/prepare.ts';
 import type { Scenario } from '../generated/engine.ts';
 import { scenarioText } from './catalog.ts';
 import { compress, decompress } from './link-compression.ts';
+import { escaped, unescaped } from './link-escapes.ts';
 
 const FORMAT = 'raft+1';
 /** Longer links are compressed. */
@@ -73,20 +74,6 @@ const builtInText = (name: string): Promise<string | null> =>
   scenarioText(name.replace('.s', '/')).catch(() => {
     throw new Error('This link’s scenario could not be loaded. Are you offline?');
   });
-
-/** As in the rest of a link, only characters remain that chats and mails leave alone, and the last one is a letter or digit. */
-const escaped = (value: string): string =>
-  value
-    .replace(
-      /[^\w.= -]|\.(?=x[\da-f]{2,4}x)|[_.= -]$/g,
-      (sign) => `.x${sign.charCodeAt(0).toString(16).padStart(2, '0')}x`,
-    )
-    .replaceAll(' ', '+');
-
-const unescaped = (value: string): string =>
-  value
-    .replaceAll('+', ' ')
-    .replace(/\.x([\da-f]{2,4})x/g, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
 
 function written(notes: LinkNotes): string {
   let lines = '';

@@ -3,6 +3,7 @@
 use crate::input::{self, Source};
 use crate::out::{out, outln};
 use crate::output;
+use crate::picture::Figure;
 use raft_scenario::{Scenario, is_undecoded};
 use std::path::Path;
 use std::process::ExitCode;
@@ -53,6 +54,10 @@ fn format(source: &Source, checks: bool) -> Result<bool, String> {
             source.name
         ));
     }
+    let text = match &link {
+        Some(link) => Figure::read(&text, Some(link))?.text,
+        None => text,
+    };
     let mut formatted = Scenario::format(&text).map_err(|e| format!("{}: {e}", source.name))?;
     if text.contains(is_undecoded) {
         return Err(format!(

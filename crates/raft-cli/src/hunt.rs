@@ -5,6 +5,7 @@ mod results;
 use crate::input::{self, Named};
 use crate::library::{self, Library};
 use crate::out::{out, outln};
+use crate::picture::Figure;
 use crate::rules::rule;
 use crate::seeds::{on_all_items, whole_range};
 use raft_core::Rule;
@@ -94,6 +95,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         let named = arguments.files.read()?;
         let seeds = seeds.unwrap_or(SEEDS_OF_FILE);
         let found = on_all_items(&named, |named| hunt_around(named, seeds.clone()));
+        let found = found.into_iter().collect::<Result<Vec<_>, _>>()?;
         return Ok(print(&found, arguments.json));
     }
     let seeds = seeds.unwrap_or(SEEDS);
@@ -153,7 +155,8 @@ fn hunt_rule(rule: Rule, seeds: Range<u64>) -> Hunted {
     }
 }
 
-fn hunt_around(named: &Named, seeds: Range<u64>) -> Hunted {
+fn hunt_around(named: &Named, seeds: Range<u64>) -> Result<Hunted, String> {
+    let figure = Figure::read(&named.text, named.link.as_ref())?;
     let mut around = Around::new(&named.scenario, seeds);
     let mut first = None;
     loop {
@@ -162,7 +165,7 @@ fn hunt_around(named: &Named, seeds: Range<u64>) -> Hunted {
             first = first.or(Some(progress.work));
         }
         if progress.done || progress.settled {
-            return Hunted::of_file(&named.name, &around, progress, first);
+            return Ok(Hunted::of_file(&named.name, &figure, &around, progress, first));
         }
     }
 }

@@ -25,6 +25,9 @@ pub(crate) struct Files {
 pub(crate) struct Named {
     pub(crate) name: String,
     pub(crate) scenario: Scenario,
+    /// As it was written, with its comments.
+    pub(crate) text: String,
+    pub(crate) link: Option<Permalink>,
     /// The beginning of the fingerprint that the run had when its link was made.
     pub(crate) expected_fingerprint: Option<String>,
     /// The release that made the link.
@@ -148,8 +151,8 @@ fn linked_text(link: &Permalink) -> Result<&str, String> {
         return Ok(&link.text);
     };
     let name = name.replace(".s", "/");
-    match BUILT_IN.iter().find(|(known, _)| *known == name) {
-        Some((_, text)) => Ok(text),
+    match built_in_text(&name) {
+        Some(text) => Ok(text),
         None => Err(format!(
             "this link names the scenario {name:?}, which this release does not have"
         )),
@@ -168,8 +171,20 @@ fn is_scenario(name: &str) -> bool {
 
 /// The scenario of the playground with this name. A file with the same name comes first.
 fn built_in(name: &str) -> Option<&'static str> {
+    built_in_text(name).filter(|_| !Path::new(name).exists())
+}
+
+pub(crate) fn built_in_text(name: &str) -> Option<&'static str> {
     let (_, text) = BUILT_IN.iter().find(|(known, _)| *known == name)?;
-    (!Path::new(name).exists()).then_some(text)
+    Some(text)
+}
+
+/// The names of the built-in scenarios in a folder such as `experiments/`, without it.
+pub(crate) fn built_in_names(folder: &str) -> Vec<&'static str> {
+    BUILT_IN
+        .iter()
+        .filter_map(|(name, _)| name.strip_prefix(folder))
+        .collect()
 }
 
 /// The scenario of the playground that the author of an unknown name probably meant, as the end of an error message.
@@ -250,6 +265,8 @@ fn parse(source: &Source) -> Result<Named, String> {
         expected_fingerprint: link.as_ref().and_then(expected_fingerprint),
         release: link.as_ref().and_then(|link| link.note("by")).map(printable),
         is_cut_off,
+        text,
+        link,
     })
 }
 

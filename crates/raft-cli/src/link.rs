@@ -60,8 +60,11 @@ pub(crate) fn fragment(
 fn escaped(value: &str) -> String {
     let value = if value.is_empty() { " " } else { value };
     let mut text = String::new();
-    for unit in value.encode_utf16() {
+    let mut units = value.encode_utf16().peekable();
+    while let Some(unit) = units.next() {
         match u8::try_from(unit) {
+            // A link must end in a letter or digit.
+            Ok(b' ') if units.peek().is_some() => text.push('+'),
             Ok(byte) if byte.is_ascii_alphanumeric() => text.push(byte.into()),
             _ => text += &format!(".x{unit:02x}x"),
         }

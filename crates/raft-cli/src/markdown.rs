@@ -7,7 +7,7 @@ mod flags;
 mod image;
 mod pictures;
 
-use crate::picture::{self, Look, Picture, View};
+use crate::picture::{self, Figure, Kind, Picture, Problem, View};
 use crate::{link, output};
 use blocks::{Block, line_number};
 use image::{Edit, NewImage};
@@ -32,10 +32,13 @@ pub(crate) struct Arguments {
 }
 
 const AFTER_HELP: &str = "\
-A scenario is a code block tagged `raft`. Flags of `raft picture` can follow this word:
+A scenario is a code block tagged `raft`. Its `#|` lines say what is shown, and `#| figure: false` leaves
+it alone. Flags of `raft picture` can follow the word `raft`:
 
-  ```raft --view cluster --at 600ms
+  ```raft --width 500
   raft 1
+  #| show: cluster logs
+  #| alt: S1 wins the election
   @0ms timeout S1
   @1s end
   ```
@@ -136,13 +139,21 @@ impl Post<'_> {
         }
         let has_comments =
             !blocks.unpaired.is_empty() || blocks.all.iter().any(|block| !block.body.is_empty());
+        let (mut chosen, mut figures) = (Vec::new(), Vec::new());
+        for block in blocks.all {
+            let figure = Figure::read(&block.text, None)?;
+            if figure.kind != Kind::Code {
+                chosen.push(block);
+                figures.push(figure);
+            }
+        }
         let assigned = self
             .pictures
-            .assign(self.file, &blocks.all, &images, is_in_place || has_comments);
+            .assign(self.file, &chosen, &images, is_in_place || has_comments);
         let mut drawn = Drawn::default();
-        for (block, (file_name, shown)) in blocks.all.iter().zip(&assigned) {
+        for ((block, figure), (file_name, shown)) in chosen.iter().zip(&figures).zip(&assigned) {
             self.pictures.existing(file_name)?;
-            let (svg, edits) = self.draw_block(block, file_name, shown)?;
+            let (svg, edits) = self.draw_block(block, figure, file_name, shown)?;
             drawn.edits.extend(edits);
             drawn.pictures.push((self.pictures.path(file_name), svg));
         }
@@ -153,6 +164,7 @@ impl Post<'_> {
     fn draw_block(
         &self,
         block: &Block,
+        figure: &Figure,
         file_name: &str,
         shown: &Shown,
     ) -> Result<(String, Vec<Edit>), String> {
@@ -171,10 +183,19 @@ impl Post<'_> {
                 }
             )
         })?;
-        let picture = picture::draw(&scenario, &look).map_err(in_line)?;
-        let link = self.link(&scenario, &look, &picture).map_err(in_line)?;
-        let describe = |title: &str| alt::describe(title, &scenario, &look, picture.at);
-        let alt = describe(&scenario.title);
+        let picture =
+            picture::draw(&scenario, figure, &look).map_err(|Problem { line, message }| match line {
+                Some(line) => format!(
+                    "{}: line {}: {message}",
+                    self.name,
+                    block.place(self.file, line, 1).0
+                ),
+                None => in_line(message),
+            })?;
+        let link = self.link(&scenario, &picture).map_err(in_line)?;
+        let describe = |title: &str| alt::describe(title, &scenario, &picture);
+        let stated_alt = figure.value("alt").filter(|alt| !alt.is_empty());
+        let alt = stated_alt.map_or_else(|| describe(&scenario.title), alt::as_markdown);
         let mut new = NewImage {
             alt: &alt,
             file_name,
@@ -194,7 +215,8 @@ impl Post<'_> {
             Shown::Image(image) => {
                 let old_alt = &self.file[image.alt.clone()];
                 let old_svg = self.old_pictures.existing(&image.file_name).unwrap_or_default();
-                if !alt::is_generated(old_alt, &old_svg.unwrap_or_default(), describe) {
+                if stated_alt.is_none() && !alt::is_generated(old_alt, &old_svg.unwrap_or_default(), describe)
+                {
                     new.alt = old_alt;
                 }
                 image.update(&new)
@@ -204,13 +226,14 @@ impl Post<'_> {
         Ok((alt::record(&picture.svg, &alt), edits))
     }
 
-    fn link(&self, scenario: &Scenario, look: &Look, picture: &Picture) -> Result<Option<String>, String> {
+    fn link(&self, scenario: &Scenario, picture: &Picture) -> Result<Option<String>, String> {
         if self.home.is_empty() {
             return Ok(None);
         }
-        let plays = look.view() == View::Stage && look.at.is_none();
-        let moment = (!plays && picture.at < scenario.ends_at()).then_some(picture.at);
-        let fragment = link::fragment(scenario, picture.fingerprint.as_deref(), moment, &picture.scene)?;
+        let plays = picture.view == View::Stage && !picture.is_at_stated;
+        let is_in_notes = picture.notes.contains_key("at");
+        let moment = (!plays && !is_in_notes && picture.at < scenario.ends_at()).then_some(picture.at);
+        let fragment = link::fragment(scenario, picture.fingerprint.as_deref(), moment, &picture.notes)?;
         Ok(Some(format!("{}#{fragment}", self.home)))
     }
 

@@ -2,20 +2,24 @@
 
 mod chart;
 mod figure;
+mod figure_text;
 mod script;
 
 pub(crate) use figure::SceneText;
+pub(crate) use figure_text::{Figure, Kind, Problem};
 pub(crate) use script::SCRIPT;
 
-use crate::input::{Files, Named, time};
+use crate::input::{Files, time};
 use crate::output;
 use clap::ValueEnum;
 use figure::FigureFlags;
-use raft_lab::experiments::ReadComparison;
+use raft_lab::experiments::{ReadComparison, ReadTable};
 use raft_lab::session::Session;
 use raft_scenario::{Command, Scenario};
 use raft_trace::WorldTime;
 use raft_trace::linearizability::Verdict;
+use serde::Deserialize;
+use std::ops::RangeInclusive;
 use std::process::ExitCode;
 
 /// Draw a scenario as SVG, as the playground shows it
@@ -32,6 +36,9 @@ pub(crate) struct Arguments {
 }
 
 const AFTER_HELP: &str = "\
+A scenario with lines such as `#| show: cluster logs`, or a link to a figure, is drawn as that figure.
+Flags override its lines.
+
 Examples:
   raft picture leader-crash --from 750ms --to 1100ms -o crash.svg
   raft picture leader-crash --view stage --names A,B,C,D,E --hide timers -o figure.svg";
@@ -44,21 +51,21 @@ const OTHER_FORMATS: &[&str] = &[
 /// What a picture shows, and how.
 #[derive(clap::Args, Clone)]
 pub(crate) struct Look {
-    /// The diagram [default: space-time; with --show, --narration, --follow, --modes or --chart the stage]
+    /// The diagram [default: space-time; with `#|` lines, --show, --narration, --follow, --modes or --chart the stage]
     #[arg(long, value_enum)]
     view: Option<View>,
     /// The moment to show, such as 600ms [default: the end; for the cluster and the stage the start of the clip, the last violation, or else the last caption]
     #[arg(long, value_name = "TIME", value_parser = time, allow_hyphen_values = true)]
-    pub(crate) at: Option<WorldTime>,
+    at: Option<WorldTime>,
     /// Start the space-time diagram at this time [default: 0ms]
     #[arg(long, value_name = "TIME", value_parser = time, allow_hyphen_values = true)]
     from: Option<WorldTime>,
     /// End the space-time diagram at this time [default: the end of the run]
     #[arg(long, value_name = "TIME", value_parser = time, allow_hyphen_values = true)]
     to: Option<WorldTime>,
-    /// The colour scheme. With `both`, it follows the viewer's system setting.
-    #[arg(long, value_enum, default_value = "both")]
-    theme: Theme,
+    /// The colour scheme. With `both`, it follows the viewer's system setting. [default: both]
+    #[arg(long, value_enum)]
+    theme: Option<Theme>,
     /// The width in pixels
     #[arg(long, value_name = "PIXELS", value_parser = clap::value_parser!(u32).range(200..=4000))]
     width: Option<u32>,
@@ -70,20 +77,36 @@ pub(crate) struct Look {
 }
 
 impl Look {
-    pub(crate) fn view(&self) -> View {
-        let default = if self.figure.need_stage() {
-            View::Stage
-        } else {
-            View::SpaceTime
-        };
-        self.view.unwrap_or(default)
+    /// Fills in from a figure's text what the flags leave open.
+    fn completed_by(&self, figure: &Figure) -> Look {
+        let mut look = self.clone();
+        look.view = self.view.or(self.figure.need_stage().then_some(View::Stage));
+        if figure.kind == Kind::Figure {
+            look.view = look.view.or(Some(figure.view));
+            look.at = self.at.or(figure.at_us.map(WorldTime));
+            look.theme = self.theme.or(Some(figure.theme));
+            look.figure.clip = self.figure.clip.or(figure.clip.map(Into::into));
+        }
+        look
+    }
+
+    /// The fields of a figure that these flags replace. `fields` are those that the flags set.
+    fn overridden<'a>(&self, fields: &'a SceneText) -> Vec<&'a str> {
+        let mut names: Vec<&str> = fields.keys().map(String::as_str).collect();
+        // A chart would hide the pictures that `--show` asks for.
+        names.extend(fields.contains_key("show").then_some("chart"));
+        names.extend(self.at.map(|_| "at"));
+        names.extend(self.theme.map(|_| "theme"));
+        names
     }
 }
 
 /// The diagrams, by the names that the page uses.
-#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, ValueEnum, Deserialize)]
+#[serde(rename_all = "kebab-case")]
 pub(crate) enum View {
     Cluster,
+    #[default]
     SpaceTime,
     Logs,
     Terms,
@@ -91,18 +114,25 @@ pub(crate) enum View {
     Stage,
 }
 
-#[derive(Clone, Copy, ValueEnum)]
+#[derive(Clone, Copy, Default, ValueEnum, Deserialize)]
+#[serde(rename_all = "kebab-case")]
 enum Theme {
     Light,
     Dark,
+    #[default]
     Both,
 }
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
-    let Named { name, scenario, .. } = arguments.file.read_one()?;
+    let named = arguments.file.read_one()?;
     let file = arguments.output.as_deref().unwrap_or("-");
     output::protect_scenarios("-o", file, arguments.file.names())?;
-    let picture = draw(&scenario, &arguments.look).map_err(|error| format!("{name}: {error}"))?;
+    let figure = Figure::read(&named.text, named.link.as_ref())?;
+    let picture = draw(&named.scenario, &figure, &arguments.look).map_err(|problem| match problem.line {
+        // The lines of a link are made from its fields, so their numbers would not help.
+        Some(line) if named.link.is_none() => format!("{}: line {line}: {}", named.name, problem.message),
+        _ => format!("{}: {}", named.name, problem.message),
+    })?;
     output::write(file, picture.svg)?;
     let (_, extension) = file.rsplit_once('.').unwrap_or_default();
     if OTHER_FORMATS.contains(&extension.to_ascii_lowercase().as_str()) {
@@ -114,17 +144,22 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
 /// A picture and the moment that it shows.
 pub(crate) struct Picture {
     pub(crate) svg: String,
+    pub(crate) view: View,
     pub(crate) at: WorldTime,
-    /// The fields with which the page shows the same figure. Empty for a plain diagram.
-    pub(crate) scene: SceneText,
+    /// Whether the author has chosen that moment.
+    pub(crate) is_at_stated: bool,
+    /// The fields of a link with which the page shows the same figure. Empty for a plain diagram.
+    pub(crate) notes: SceneText,
     /// The fingerprint of the whole run. `None` if the run has too many events to draw its end.
     pub(crate) fingerprint: Option<String>,
 }
 
-/// Runs a scenario and draws it.
-pub(crate) fn draw(scenario: &Scenario, look: &Look) -> Result<Picture, String> {
+/// Runs a scenario and draws it. The flags override the figure's fields.
+pub(crate) fn draw(scenario: &Scenario, figure: &Figure, flags: &Look) -> Result<Picture, Problem> {
+    figure.check()?;
+    let look = flags.completed_by(figure);
+    let view = look.view.unwrap_or_default();
     let end = scenario.ends_at();
-    let view = look.view();
     let (clip_from, clip_to) = look.figure.clip.unwrap_or((WorldTime(0), end));
     let (from, to) = (look.from.unwrap_or(clip_from), look.to.unwrap_or(clip_to));
     let has_clip = look.figure.clip.is_some() || (view == View::Stage && look.from.or(look.to).is_some());
@@ -135,43 +170,71 @@ pub(crate) fn draw(scenario: &Scenario, look: &Look) -> Result<Picture, String> 
     session.play_to(end);
     let fingerprint = (session.at() == end).then(|| session.fingerprint().to_string());
     let at = look.at.unwrap_or_else(|| match view {
+        // A figure plays its clip, and its point is seldom at the start.
+        View::Cluster | View::Stage if has_clip && figure.kind == Kind::Figure => {
+            notable_moment(&session, scenario, &(from..=to)).unwrap_or(to.min(end))
+        }
         View::Cluster | View::Stage if has_clip => from,
-        View::Cluster | View::Stage => notable_moment(&session, scenario).unwrap_or(end),
+        View::Cluster | View::Stage => {
+            notable_moment(&session, scenario, &(WorldTime(0)..=WorldTime(u64::MAX))).unwrap_or(end)
+        }
         _ if has_clip => to,
         _ => end,
     });
     session.seek(at);
-    let reads = (view == View::Reads).then(|| {
-        let mut comparison = ReadComparison::new(scenario);
-        while comparison.run_some(u32::MAX) {}
-        comparison.table()
-    });
-    if let Some(table) = &reads
-        && table.ways.iter().all(|way| way.reads.asked == 0)
-    {
-        return Err("there are no reads to compare: add some, such as @500ms C1 get x".into());
-    }
-    let mut scene = look.figure.scene(has_clip.then_some((from, to)));
+    let reads = (view == View::Reads)
+        .then(|| compared_reads(scenario))
+        .transpose()?;
+    let has_range_flag = flags.figure.clip.is_some() || flags.from.or(flags.to).is_some();
+    let mut overrides = look
+        .figure
+        .scene((has_clip && has_range_flag).then_some((from, to)));
+    let figure = figure.without(&flags.overridden(&overrides));
+    let scene: SceneText = figure.scene().chain(overrides.clone()).collect();
+    let window = figure
+        .zoom
+        .filter(|_| !has_range_flag)
+        .map_or((from, to), Into::into);
+    let chart = match scene.get("chart") {
+        Some(name) if view == View::Stage => {
+            let experiment =
+                chart::built_in(name).and_then(|named| chart::results(named.as_ref().unwrap_or(scenario)));
+            Some(experiment.map_err(|message| figure.problem_in("chart", message))?)
+        }
+        _ => None,
+    };
     let request = serde_json::json!({
         "view": name(&view),
         "scene": scene,
-        "chart": look.figure.chart.then(|| chart::results(scenario)).transpose()?,
-        "theme": name(&look.theme),
+        "chart": chart,
+        "theme": name(&look.theme.unwrap_or_default()),
         "width": look.width,
         "height": look.height,
-        "window": { "fromUs": from.0, "toUs": to.0 },
+        "window": { "fromUs": window.0.0, "toUs": window.1.0 },
         "marksMoment": look.at.is_some(),
     });
-    let svg = script::draw(session, reads, request.to_string())?;
+    let svg = script::draw(session, reads, request.to_string()).map_err(|message| figure.located(message))?;
     if view == View::Stage || !scene.is_empty() {
-        scene.insert("view", name(&view));
+        overrides.insert("view".into(), name(&view));
     }
     Ok(Picture {
         svg,
+        view,
         at,
-        scene,
+        is_at_stated: look.at.is_some(),
+        notes: figure.notes().chain(overrides).collect(),
         fingerprint,
     })
+}
+
+fn compared_reads(scenario: &Scenario) -> Result<ReadTable, &'static str> {
+    let mut comparison = ReadComparison::new(scenario);
+    while comparison.run_some(u32::MAX) {}
+    let table = comparison.table();
+    if table.ways.iter().all(|way| way.reads.asked == 0) {
+        return Err("there are no reads to compare: add some, such as @500ms C1 get x");
+    }
+    Ok(table)
 }
 
 /// The name of a value on the command line.
@@ -180,20 +243,21 @@ fn name(value: &impl ValueEnum) -> String {
     value.get_name().into()
 }
 
-/// The last violation, or else the last caption.
-fn notable_moment(session: &Session, scenario: &Scenario) -> Option<WorldTime> {
-    let property = session.violations().last().map(|violation| violation.seq);
+/// The last violation in a range, or else the last caption.
+fn notable_moment(
+    session: &Session,
+    scenario: &Scenario,
+    range: &RangeInclusive<WorldTime>,
+) -> Option<WorldTime> {
     let clients = match session.linearizable() {
-        Verdict::No { since, .. } => Some(since.seq),
+        Verdict::No { since, .. } => session.events(since.seq, 1).first().map(|event| event.at),
         _ => None,
     };
-    let violation = property.into_iter().chain(clients).max();
-    let mut captions = scenario
+    let properties = session.violations().iter().map(|violation| violation.at);
+    let violation = properties.chain(clients).filter(|at| range.contains(at)).max();
+    let captions = scenario
         .script
         .iter()
         .filter(|timed| matches!(&timed.command, Command::Say(text, ..) if !text.is_empty()));
-    match violation {
-        Some(seq) => session.events(seq, 1).first().map(|event| event.at),
-        None => captions.next_back().map(|timed| timed.at),
-    }
+    violation.or_else(|| captions.map(|timed| timed.at).rfind(|at| range.contains(at)))
 }

@@ -3,6 +3,7 @@
 use crate::input;
 use crate::library;
 use crate::out::out;
+use crate::picture::Figure;
 use raft_hunt::{property_to_keep, shrink};
 use raft_trace::Property;
 use std::process::ExitCode;
@@ -29,8 +30,12 @@ Example:
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     let named = arguments.files.read_one()?;
+    let figure = Figure::read(&named.text, named.link.as_ref())?;
     if let Some(library) = arguments.program.start()? {
-        out!("{}", library.shrink(&named, arguments.property)?);
+        out!(
+            "{}",
+            figure.added_to(&library.shrink(&named, arguments.property)?)
+        );
         return Ok(ExitCode::SUCCESS);
     }
     let property = arguments
@@ -39,7 +44,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         .ok_or_else(|| format!("{}: this run violates no property", named.name))?;
     let shrunk = shrink(&named.scenario, property)
         .ok_or_else(|| format!("{}: this run does not violate {property}", named.name))?;
-    out!("{}", shrunk.scenario);
+    out!("{}", figure.added_to(&shrunk.scenario));
     Ok(ExitCode::SUCCESS)
 }
 

@@ -4,6 +4,7 @@ mod arguments;
 mod commands;
 mod diagnosis;
 mod examples;
+mod figures;
 mod format;
 mod house;
 mod import_cycles;

@@ -10,12 +10,14 @@ import type { SessionView } from '../../engine/engine.ts';
 import { highlightOf } from '../../explain/violation-highlight.ts';
 import { NO_HIGHLIGHT, violationAt } from '../../explain/violations.ts';
 import type { Frame, ReadTable } from '../../generated/engine.ts';
+import { readScene, type StatedScene } from '../../scene/scene.ts';
 import type { ExportedView, Theme } from '../../state/export-request.ts';
 import { USUAL_WIDTHS } from '../../state/figure/height.ts';
 import { withinClip } from '../../state/figure/plan.ts';
 import { figureSvg } from '../figure.ts';
 import { DEFAULT_SIZES, describePicture, EXPORTED_VIEWS, type PictureData, sizesOf } from '../picture.ts';
-import { type Canvas, PictureRenderer } from '../renderer.ts';
+import type { Canvas } from '../renderer.ts';
+import { CaptionRenderer } from './caption.ts';
 import { drawElement, type HeadlessElement } from './elements.ts';
 import { type Ask, connect } from './engine.ts';
 import { allPainters, type FinishedSweep, plannedFigure, toldMoment } from './figure.ts';
@@ -59,7 +61,8 @@ class HeadlessCanvas implements Canvas {
 export function draw(ask: Ask, request: string): string {
   const { view, theme, window, width, height, marksMoment, scene = {}, chart }: Request = JSON.parse(request);
   const session = connect(ask);
-  const renderer = new PictureRenderer(theme, new HeadlessCanvas());
+  const { stated } = readScene(new Map(Object.entries(scene)));
+  const renderer = new CaptionRenderer(theme, new HeadlessCanvas(), stated);
   const frame = session.frame(1, 0);
   const sizes = sizesFor(frame, width, height);
   if (view === 'stage') {
@@ -67,11 +70,11 @@ export function draw(ask: Ask, request: string): string {
     const { plan } = figure;
     // Without `--at`, a sequence or space-time diagram is complete, and a comparison chooses its moment.
     session.seek(plan.hasOwnMoment && !marksMoment ? plan.atUs : withinClip(plan, frame.atUs));
-    const moment = toldMoment(session, figure.scene, dataOf(session, window, sizes).ui);
+    const moment = toldMoment(session, figure.scene, dataOf(session, window, sizes, stated).ui);
     return figureSvg(renderer, figure, moment, width ?? USUAL_WIDTHS.wide);
   }
   const reads: ReadTable | null = view === 'reads' ? JSON.parse(ask(0, 'reads')) : null;
-  const data = dataOf(session, window, sizes);
+  const data = dataOf(session, window, sizes, stated);
   const appearance =
     Object.keys(scene).length > 0 ? plannedFigure(session, scene, null).plan.appearance : undefined;
   const template = EXPORTED_VIEWS[view].draw({ ...data, ui: { ...data.ui, appearance }, reads });
@@ -102,10 +105,15 @@ function sizesFor(frame: Frame, width: number | null, height: number | null): Ui
   return sizesOf(given, frame);
 }
 
-/** Asks the engine for what `state/view-model.ts` asks for, for a page on which nothing is selected. */
-function dataOf(session: SessionView, window: Ui['window'], size: Ui['size']): Omit<PictureData, 'reads'> {
+/** Asks the engine for what `state/view-model.ts` asks for. */
+function dataOf(
+  session: SessionView,
+  window: Ui['window'],
+  size: Ui['size'],
+  { selection = null, logFrom = null }: StatedScene,
+): Omit<PictureData, 'reads'> {
   const logCount = logColumns(size.logs.width);
-  const frame = session.frame(0, logCount + 1);
+  const frame = session.frame(logFrom ?? 0, logCount + 1);
   const hasArrows = areArrowsVisible(window, size['space-time'].width, frame.settings);
   const violation = violationAt(frame);
   const event = (seq: number) => session.events(seq, 1)[0] ?? null;
@@ -123,10 +131,10 @@ function dataOf(session: SessionView, window: Ui['window'], size: Ui['size']): O
       window,
       logCount,
       atUs: frame.atUs,
-      logFrom: firstIndexAtEnd(frame, logCount),
-      logFollows: true,
+      logFrom: logFrom ?? firstIndexAtEnd(frame, logCount),
+      logFollows: logFrom === null,
       highlight: violation ? highlightOf(session.violationContext(violation.seq), { event }) : NO_HIGHLIGHT,
-      selection: null,
+      selection,
       flights: null,
       partitionChoice: null,
       site: null,

@@ -3,6 +3,7 @@
 use crate::input::Source;
 use crate::library::{Catch, StoppedBy};
 use crate::out::safe;
+use crate::picture::Figure;
 use raft_core::Rule;
 use raft_hunt::{Around, Found, Hunt, Progress};
 use raft_trace::Gravity;
@@ -76,7 +77,13 @@ impl Hunted {
         }
     }
 
-    pub(super) fn of_file(name: &str, around: &Around, progress: Progress, first: Option<u64>) -> Hunted {
+    pub(super) fn of_file(
+        name: &str,
+        figure: &Figure,
+        around: &Around,
+        progress: Progress,
+        first: Option<u64>,
+    ) -> Hunted {
         let best = around.best();
         Hunted {
             rule: None,
@@ -86,7 +93,7 @@ impl Hunted {
             harm: best.map(|broken| format!("{} is violated", broken.property)),
             commands: best.map(|broken| broken.added),
             fewest: best.is_some_and(|broken| broken.added == 0),
-            scenario: best.map(|broken| broken.scenario.to_string()),
+            scenario: best.map(|broken| figure.added_to(&broken.scenario)),
             plain: None,
             worlds: progress.worlds,
             work: progress.work,

@@ -1,9 +1,8 @@
 //! The alt text of a picture. It follows the scenario until the author edits it.
 
-use crate::picture::{Look, View};
+use crate::picture::{Picture, View};
 use flate2::Crc;
 use raft_scenario::{Command, Scenario};
-use raft_trace::WorldTime;
 
 /// The longest description of a picture, in bytes. Only whole captions are left out.
 const LONGEST_DESCRIPTION: usize = 400;
@@ -43,15 +42,15 @@ fn title_of(svg: &str) -> Option<String> {
 }
 
 /// The title and the captions as Markdown: for one moment the latest caption, otherwise all of them.
-pub(super) fn describe(title: &str, scenario: &Scenario, look: &Look, at: WorldTime) -> String {
-    let captions = scenario.script.iter().filter(|timed| timed.at <= at);
+pub(super) fn describe(title: &str, scenario: &Scenario, picture: &Picture) -> String {
+    let captions = scenario.script.iter().filter(|timed| timed.at <= picture.at);
     let mut captions: Vec<&str> = captions
         .filter_map(|timed| match &timed.command {
             Command::Say(text, ..) if !text.is_empty() => Some(&**text),
             _ => None,
         })
         .collect();
-    if matches!(look.view(), View::Cluster | View::Stage) {
+    if matches!(picture.view, View::Cluster | View::Stage) {
         captions.drain(..captions.len().saturating_sub(1));
     }
     let title = if title.is_empty() { "A run of Raft" } else { title };
@@ -68,6 +67,11 @@ pub(super) fn describe(title: &str, scenario: &Scenario, look: &Look, at: WorldT
         description = description + end + caption;
     }
     escape(&description)
+}
+
+/// An author's description. A line break would end the image inside a list or a table.
+pub(super) fn as_markdown(text: &str) -> String {
+    escape(&text.replace(['\r', '\n'], " "))
 }
 
 /// Marks the characters that have a meaning in Markdown or MDX.

@@ -1,8 +1,24 @@
 //! Runs an experiment for its chart.
 
+use crate::input::{built_in_names, built_in_text};
 use raft_lab::experiments::sweep::{Sweep, unit_of};
 use raft_scenario::{Scenario, Varied};
 use serde_json::{Value, json};
+
+const EXPERIMENTS: &str = "experiments/";
+
+/// The built-in experiment that the field `chart` names. `None` if the field is empty.
+pub(super) fn built_in(name: &str) -> Result<Option<Scenario>, String> {
+    if name.is_empty() {
+        return Ok(None);
+    }
+    let path = format!("{EXPERIMENTS}{}", name.trim_start_matches(EXPERIMENTS));
+    let text = built_in_text(&path).ok_or_else(|| {
+        let names = built_in_names(EXPERIMENTS).join(", ");
+        format!("there is no experiment {name:?}: expected one of {names}")
+    })?;
+    Scenario::parse(text).map(Some).map_err(|error| error.to_string())
+}
 
 /// The cases of an experiment with their samples, in the unit that people read. A sample is `null` if the measured thing did not end.
 pub(super) fn results(scenario: &Scenario) -> Result<Value, String> {

@@ -5,7 +5,7 @@ use raft_trace::WorldTime;
 use std::collections::BTreeMap;
 
 /// Fields of a scene by name, written as in the element's attributes.
-pub(crate) type SceneText = BTreeMap<&'static str, String>;
+pub(crate) type SceneText = BTreeMap<String, String>;
 
 /// The fields of a figure that a still picture has.
 #[derive(clap::Args, Clone)]
@@ -24,7 +24,7 @@ pub(super) struct FigureFlags {
     modes: Option<String>,
     /// Run the scenario as an experiment, and draw its chart
     #[arg(long)]
-    pub(super) chart: bool,
+    chart: bool,
     /// What to leave out, such as "timers heartbeats"
     #[arg(long, value_name = "PARTS")]
     hide: Option<String>,
@@ -70,7 +70,7 @@ impl FigureFlags {
         ];
         fields
             .into_iter()
-            .filter_map(|(name, text)| Some((name, text.clone()?)))
+            .filter_map(|(name, text)| Some((name.into(), text.clone()?)))
             .collect()
     }
 }
