@@ -67,5 +67,13 @@ fn homepage(repository: &Path) -> Option<String> {
                 .chars()
                 .all(|c| c.is_ascii_alphanumeric() || "._-".contains(c))
     };
-    (is_plain(owner) && is_plain(name)).then(|| format!("https://{}.github.io/{name}/", owner.to_lowercase()))
+    if !is_plain(owner) || !is_plain(name) {
+        return None;
+    }
+    let host = format!("{}.github.io", owner.to_lowercase());
+    // GitHub publishes the repository with the name of the host at its root.
+    Some(match name.eq_ignore_ascii_case(&host) {
+        true => format!("https://{host}/"),
+        false => format!("https://{host}/{name}/"),
+    })
 }

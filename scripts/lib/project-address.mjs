@@ -8,9 +8,11 @@ const GITHUB = /github\.com[:/](?<owner>[\w.-]+)\/(?<name>[\w.-]+?)(?:\.git)?\/?
 export function projectAddress(remote = originOf()) {
   const { owner, name } = GITHUB.exec(remote)?.groups ?? {};
   if (owner === undefined) return null;
+  const host = `${owner.toLowerCase()}.github.io`;
   return {
     repository: `https://github.com/${owner}/${name}`,
-    homepage: `https://${owner.toLowerCase()}.github.io/${name}/`,
+    // GitHub publishes the repository with the name of the host at its root.
+    homepage: name.toLowerCase() === host ? `https://${host}/` : `https://${host}/${name}/`,
   };
 }
 
