@@ -30,7 +30,8 @@ function table(section) {
 function attribute(row) {
   const choices = choicesOf(row)?.map((word) => `'${word}'`);
   const type = row.format === FLAG ? "boolean | ''" : (choices?.join(' | ') ?? 'string');
-  return `  /** ${row.meaning} */\n  ${row.name}?: ${type};\n`;
+  const key = row.name.includes('-') ? `'${row.name}'` : row.name;
+  return `  /** ${row.meaning} */\n  ${key}?: ${type};\n`;
 }
 
 test.each([

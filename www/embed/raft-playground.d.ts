@@ -106,7 +106,7 @@ export interface RaftPlaygroundAttributes {
   narration?: 'auto' | 'own' | 'none';
   /** Names for servers, clients and regions, of at most 16 characters: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario keeps `S1`. */
   names?: string;
-  /** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `clients`, `heartbeats` and `legend`. */
+  /** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `servers`, `clients`, `heartbeats` and `legend`, or single servers and clients, such as `S3` or `C1`. */
   hide?: string;
   /** The part of the run that plays, such as `450ms..1200ms`. `at` defaults to its start. */
   clip?: string;
@@ -116,10 +116,20 @@ export interface RaftPlaygroundAttributes {
   follow?: string;
   /** The rows of `show="compare"`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */
   modes?: string;
-  /** One button on each line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. */
+  /** One button on each line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. `Another run: reseed` takes the next seed. */
   buttons?: string;
-  /** A slider for one setting, such as `election-timeout 20ms..600ms`, or `servers 3..9`. */
+  /** A slider for one setting, such as `election-timeout 20ms..600ms`, or `servers 3..9`. `election-timeout max 150ms..300ms` moves only the upper end. It can begin with a label, as a button does. */
   slider?: string;
+  /** The slider, and buttons with `set`, `on`, `off` or `preset`, change the scenario from its start. The picture follows the handle, and the playhead stays. */
+  rerun?: boolean | '';
+  /** Two to five versions of the run, drawn together. One on each line, such as `With PreVote: set pre-vote on` or `etcd: preset etcd`. */
+  cases?: string;
+  /** One still for each `say` line, at most twelve, instead of a figure that plays. */
+  storyboard?: boolean | '';
+  /** What a click on a server does: `crash` crashes or restarts it, and `cut` cuts it off or reconnects it. */
+  'server-click'?: 'crash' | 'cut';
+  /** Numbers beside the picture: any of `quorum`, and the latest write's `messages-per-write` and `write-latency`. */
+  readouts?: string;
   /** The language of a figure's labels: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, any other English. On its own, it has no effect. */
   lang?: string;
   /** Replaces single labels, such as `leader=primary, follower=replica`. */

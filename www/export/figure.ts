@@ -4,10 +4,11 @@ import { svg } from 'lit-html';
 import { nameOf, translated } from '../diagrams/appearance.ts';
 import { wrapped } from '../diagrams/text-size.ts';
 import type { Scene } from '../scene/scene.ts';
-import { drawFigure } from '../state/figure/draw.ts';
+import { drawFigure, inWords } from '../state/figure/draw.ts';
 import { isTimeless, PADDING } from '../state/figure/outline.ts';
+import { type Panel, panelsOf } from '../state/figure/panels.ts';
 import type { FigurePlan } from '../state/figure/plan.ts';
-import { sentenceOf, type ToldMoment } from '../state/sentence.ts';
+import type { ToldMoment } from '../state/sentence.ts';
 import type { PictureRenderer } from './renderer.ts';
 
 const FONT_SIZE = 17;
@@ -20,7 +21,7 @@ export interface PlannedFigure {
 
 export function figureSentence({ plan, scene }: PlannedFigure, moment: ToldMoment): string {
   if (isTimeless(scene) && scene.narration !== 'own') return '';
-  const { text, aside } = sentenceOf({ ...moment, ui: { ...moment.ui, appearance: plan.appearance } });
+  const { text, aside } = panelsOf(plan, moment).sentence;
   return aside ? `${text} ${aside}` : text;
 }
 
@@ -53,12 +54,15 @@ export function figureSvg(
     ${pictures.map(({ box, svg: picture }) => svg`<g transform="translate(${box.x} ${box.y})">${picture}</g>`)}
     ${lines.map((line, i) => svg`<text class="export-sentence ${sentence.isBad ? 'bad' : ''}" font-size=${FONT_SIZE} x=${width / 2} y=${top + FONT_SIZE + i * LINE_HEIGHT}>${line}</text>`)}
   </svg>`;
-  const { title, servers } = moment.frame;
-  const roles = servers.map(
-    ({ id, up, role }) => `${nameOf(plan, id)}: ${translated(plan, up ? role : 'crashed')}`,
-  );
+  const { title } = moment.frame;
+  const roles = ({ frame }: Panel) =>
+    frame.servers
+      .map(({ id, up, role }) => `${nameOf(plan, id)}: ${translated(plan, up ? role : 'crashed')}`)
+      .join('; ');
+  const ofPicture = plan.paintings.find((one) => one.description)?.description;
+  const hasPanels = plan.cases.length + plan.stills.length > 0;
   return renderer.picture(template, {
     title: title || 'Raft Playground',
-    description: text || plan.paintings.find((one) => one.description)?.description || roles.join('; '),
+    description: text || (!hasPanels && ofPicture) || inWords(pictures, roles),
   });
 }

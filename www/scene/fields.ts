@@ -6,7 +6,7 @@
 
 import type { Group } from '../scenario/vocabulary.ts';
 import { GROUPS } from '../scenario/vocabulary.ts';
-import { BUTTONS, FOLLOW, LABELS, NAMES, SLIDER, someOf } from './figure-formats.ts';
+import { BUTTONS, CASES, FOLLOW, HIDE, LABELS, NAMES, SLIDER, someOf } from './figure-formats.ts';
 import {
   CELL,
   CLIP,
@@ -130,8 +130,8 @@ export const FIELDS = {
     narration: optional('narration', oneOf(['auto', 'own', 'none'])),
     /** Names for servers, clients and regions, of at most 16 characters: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario keeps `S1`. */
     names: optional('names', NAMES),
-    /** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `clients`, `heartbeats` and `legend`. */
-    hide: optional('hide', someOf(['timers', 'term-numbers', 'roles', 'clients', 'heartbeats', 'legend'])),
+    /** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `servers`, `clients`, `heartbeats` and `legend`, or single servers and clients, such as `S3` or `C1`. */
+    hide: optional('hide', HIDE),
     /** The part of the run that plays, such as `450ms..1200ms`. `at` defaults to its start. */
     clip: optional('clip', CLIP),
     /** Starts again at the end. */
@@ -140,10 +140,20 @@ export const FIELDS = {
     follow: optional('follow', FOLLOW),
     /** The rows of `show="compare"`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */
     modes: optional('modes', someOf(WAYS)),
-    /** One button on each line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. */
+    /** One button on each line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. `Another run: reseed` takes the next seed. */
     buttons: optional('buttons', BUTTONS),
-    /** A slider for one setting, such as `election-timeout 20ms..600ms`, or `servers 3..9`. */
+    /** A slider for one setting, such as `election-timeout 20ms..600ms`, or `servers 3..9`. `election-timeout max 150ms..300ms` moves only the upper end. It can begin with a label, as a button does. */
     slider: optional('slider', SLIDER),
+    /** The slider, and buttons with `set`, `on`, `off` or `preset`, change the scenario from its start. The picture follows the handle, and the playhead stays. */
+    rerun: field('rerun', FLAG, false),
+    /** Two to five versions of the run, drawn together. One on each line, such as `With PreVote: set pre-vote on` or `etcd: preset etcd`. */
+    cases: optional('cases', CASES),
+    /** One still for each `say` line, at most twelve, instead of a figure that plays. */
+    storyboard: field('storyboard', FLAG, false),
+    /** What a click on a server does: `crash` crashes or restarts it, and `cut` cuts it off or reconnects it. */
+    serverClick: optional('server-click', oneOf(['crash', 'cut']), { inFragment: 'click' }),
+    /** Numbers beside the picture: any of `quorum`, and the latest write's `messages-per-write` and `write-latency`. */
+    readouts: optional('readouts', someOf(['quorum', 'messages-per-write', 'write-latency'])),
     /** The language of a figure's labels: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, any other English. On its own, it has no effect. */
     lang: optional('lang', TEXT),
     /** Replaces single labels, such as `leader=primary, follower=replica`. */

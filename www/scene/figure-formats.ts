@@ -19,6 +19,7 @@ type Texts = Readonly<Record<string, string>>;
 export function someOf<const Word extends string>(choices: readonly Word[]): Format<readonly Word[]> {
   return {
     expected: `any of ${choices.join(', ')}`,
+    words: choices,
     read(text) {
       const words = [...new Set(wordsOf(text))] as Word[];
       return words.every((word) => choices.includes(word)) ? words : undefined;
@@ -106,14 +107,54 @@ export const BUTTONS: Format<readonly FigureButton[]> = {
   write: (buttons) => buttons.map(({ label, action }) => `${label}: ${action}`).join('\n'),
 };
 
-/** The engine parses `from` and `to`, because it knows the unit of each setting. `setting` can end with a server: `fsync S3`. */
-export const SLIDER: Format<{ readonly setting: string; readonly from: string; readonly to: string }> = {
-  expected: 'a numeric setting and a range, such as “election-timeout 20ms..600ms” or “servers 3..9”',
+/** More versions of a run would not fit on a screen. */
+const MAX_CASES = 5;
+
+export const CASES: Format<readonly FigureButton[]> = {
+  expected: `2 to ${MAX_CASES} lines, each with a label and a change, such as “With PreVote: set pre-vote on”`,
   read(text) {
-    const [, setting, from, to] =
-      /^([a-z-]+(?: S\d+)?)\s+(\S{1,20}) ?\.\. ?(\S{1,20})$/.exec(text.trim().replace(RANGE_SIGN, '..')) ??
-      [];
-    return setting && from && to ? { setting, from, to } : undefined;
+    const cases = BUTTONS.read(text);
+    // A figure's text is read line by line, so only the plan can tell that a second case is missing.
+    return cases && cases.length <= MAX_CASES ? cases : undefined;
   },
-  write: ({ setting, from, to }) => `${setting} ${from}..${to}`,
+  write: BUTTONS.write,
+};
+
+export interface SliderRange {
+  readonly label?: string;
+  /** It can end with a server: `fsync S3`. */
+  readonly setting: string;
+  /** Whether the slider moves only the upper end of the setting's range. */
+  readonly isMax?: boolean;
+  /** The engine parses these, because it knows the unit of each setting. */
+  readonly from: string;
+  readonly to: string;
+}
+
+export const SLIDER: Format<SliderRange> = {
+  expected: 'a numeric setting and a range, such as “election-timeout 20ms..600ms” or “Size: servers 3..9”',
+  read(text) {
+    const [, label, range = ''] = /^(?:(.{1,80})(?:: |：))?(.*)$/s.exec(text.trim()) ?? [];
+    const [, setting, max, from, to] =
+      /^([a-z-]+(?: S\d+)?)( max)?\s+(\S{1,20}) ?\.\. ?(\S{1,20})$/.exec(
+        range.trim().replace(RANGE_SIGN, '..'),
+      ) ?? [];
+    if (!setting || !from || !to) return undefined;
+    return { ...(label && { label }), setting, ...(max && { isMax: true }), from, to };
+  },
+  write: ({ label, setting, isMax, from, to }) =>
+    `${label ? `${label}: ` : ''}${setting}${isMax ? ' max' : ''} ${from}..${to}`,
+};
+
+const PARTS = ['timers', 'term-numbers', 'roles', 'servers', 'clients', 'heartbeats', 'legend'];
+
+export const HIDE: Format<readonly string[]> = {
+  expected: `any of ${PARTS.join(', ')}, or single servers and clients, such as S3 or C1`,
+  words: PARTS,
+  read(text) {
+    const words = [...new Set(wordsOf(text))];
+    const isPart = (word: string) => PARTS.includes(word) || /^[SC][1-9]\d{0,2}$/.test(word);
+    return words.every(isPart) ? words : undefined;
+  },
+  write: (words) => words.join(' '),
 };

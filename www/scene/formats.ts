@@ -14,6 +14,8 @@ export interface Format<Value> {
   readonly expected: string;
   /** All valid texts, if they can be listed. */
   readonly choices?: readonly string[];
+  /** The words of a list, for completion. */
+  readonly words?: readonly string[];
   /** Returns `undefined` if the text is invalid. */
   read(text: string): Value | undefined;
   write(value: Value): string;

@@ -19,6 +19,8 @@ const CANDIDATES = [
   list(500, (n) => `server number${n}`, ', '),
   list(500, (n) => `label ${n}=${'x'.repeat(40)}`, ', '),
   list(50, (n) => `Button ${n}: ${'heal;'.repeat(350)}heal when not seen Crashed`, '\n'),
+  list(5, (n) => `Case ${n}: servers 101`, '\n'),
+  'quorum messages-per-write write-latency',
   'The end: play 35999s..36000s',
 ];
 

@@ -1,3 +1,25 @@
-// The labels of a figure's slider, cases and readouts, as in labels.ts.
+// The labels of a figure's slider, server buttons and readouts, as in labels.ts.
 
-export const CONTROL_LABELS = {};
+export const CONTROL_LABELS = {
+  // The slider.
+  'Longest timeout': '最长超时',
+  '#, at most': '#上限',
+  '#’s clock': '# 的时钟',
+  exact: '准确',
+  '# slow': '慢 #',
+  '# fast': '快 #',
+
+  // `server-click`.
+  'Crash #': '让 # 宕机',
+  'Restart #': '重启 #',
+  'Cut off #': '断开 #',
+  'Reconnect #': '重新连接 #',
+
+  // `readouts`. Each follows a number.
+  'makes a majority': '个构成多数派',
+  'make a majority': '个构成多数派',
+  'may fail': '个允许故障',
+  'message per write': '条消息（每次写入）',
+  'messages per write': '条消息（每次写入）',
+  'write latency': '写入延迟',
+};

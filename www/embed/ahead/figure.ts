@@ -3,7 +3,7 @@
 import { html, type TemplateResult } from 'lit-html';
 import { engine, isRefusal } from '../../engine/engine.ts';
 import { finish } from '../../engine/sliced.ts';
-import { loadFigureParts } from '../../pages/play/figure/parts.ts';
+import { type FigureParts, loadFigureParts } from '../../pages/play/figure/parts.ts';
 import { figureCard } from '../../panels/figure/figure.ts';
 import { PICTURE_STYLES } from '../../pictures/styles.ts';
 import { type StatedScene, withDefaults } from '../../scene/scene.ts';
@@ -13,6 +13,7 @@ import { withinClip } from '../../state/figure/plan.ts';
 import { momentOf } from '../../state/moment.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
 import figure from '../../style/figure.css?inline';
+import lettering from '../../style/figure-lettering.css?inline';
 import timeSlider from '../../style/time-slider.css?inline';
 
 /** Without a script, only `color-scheme` can tell the colours of the page. */
@@ -20,15 +21,19 @@ const PLACE = `:host(.as-figure){contain:none}:host(.as-figure:not([theme=light]
 :host(.as-figure) .filling{position:static;height:100%}:host(.as-figure) .root{flex:1 1 auto}:host(.as-figure) .about a{font-size:var(--size-small)}
 @container (width<${NARROW}px){.figure:first-child{display:none}}@container (width>=${NARROW}px){.figure+.figure{display:none}}`;
 
-export const figureStyles = [...PICTURE_STYLES, timeSlider, figure, PLACE].join('').replaceAll('\n', '');
+export const figureStyles = [...PICTURE_STYLES, timeSlider, figure, lettering, PLACE]
+  .join('')
+  .replaceAll('\n', '');
 
 /** Throws an error for the author if the scenario or a field is invalid. */
 export async function prerenderedFigure(text: string, stated: StatedScene): Promise<TemplateResult> {
   const session = await openRun(text);
+  let parts: FigureParts | undefined;
   try {
     const scene = withDefaults(stated);
     session.seek(scene.atUs);
-    const { plan, buttons, slider, error } = finish((await loadFigureParts(scene))(session));
+    parts = finish((await loadFigureParts(scene))(session));
+    const { plan, buttons, slider, error } = parts;
     if (error !== '') throw new Error(error);
     for (const painting of plan.paintings) painting.work?.(Infinity);
     const atUs = withinClip(plan, stated.atUs ?? plan.atUs);
@@ -41,13 +46,14 @@ export async function prerenderedFigure(text: string, stated: StatedScene): Prom
     };
     const shown = {
       plan,
-      buttons: buttons ? finish(buttons.offered(session)) : [],
+      buttons: buttons ? finish(buttons.offered(session, plan)) : [],
       slider: slider?.shown(session, null) ?? null,
       isChanged: false,
       hasPlayed: false,
     };
     return html`${figureCard(props, shown, USUAL_WIDTHS.wide)}${figureCard(props, shown, USUAL_WIDTHS.narrow)}`;
   } finally {
+    parts?.plan.free();
     session.free();
   }
 }

@@ -12,6 +12,7 @@ import { type ShownViolation, violationAt } from '../../explain/violations.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { CHART_STYLES, chartPainting } from '../../pictures/chart.ts';
 import { PICTURES } from '../../pictures/table.ts';
+import { systemPresets } from '../../scenario/system-presets.ts';
 import { readScene, type Scene, withDefaults } from '../../scene/scene.ts';
 import type { FigurePicture } from '../../state/figure/outline.ts';
 import type { Paintable, Painter, Painters } from '../../state/figure/painters.ts';
@@ -59,7 +60,9 @@ export function plannedFigure(
     view: painters ? 'stage' : 'workbench',
     controls: 'none',
   });
-  const plan = planFigure(session, scene, painters ?? new Map());
+  const plan = planFigure(session, scene, painters ?? new Map(), {
+    presets: scene.cases ? systemPresets() : [],
+  });
   if (plan.errors.length > 0) throw new Error(plan.errors.join(' '));
   if (plan.tables.length > 0) throw new Error(`“${plan.tables[0]}” is a table. Use --view reads instead.`);
   return { plan, scene };

@@ -2,6 +2,7 @@
 
 import { PICTURE_STYLES } from '../../pictures/styles.ts';
 import cluster from '../../style/cluster.css?inline';
+import lettering from '../../style/figure-lettering.css?inline';
 import logs from '../../style/logs.css?inline';
 import picture from '../../style/picture.css?inline';
 import reads from '../../style/reads.css?inline';
@@ -28,6 +29,7 @@ const SHEETS = [
   reads,
   stagePicture,
   ...PICTURE_STYLES,
+  lettering,
   exportSheet,
 ];
 

@@ -1,9 +1,9 @@
 // The controls of a figure: play, reset and the time slider, and the author's slider and buttons.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { labelOf, nameOf, translated, withNames } from '../../diagrams/appearance.ts';
+import { labelOf, withNames } from '../../diagrams/appearance.ts';
 import { classes } from '../../diagrams/selectable.ts';
-import { hasInputs, hasPlayButton } from '../../state/figure/outline.ts';
+import { hasInputs, hasPlayButton, keepsMoment } from '../../state/figure/outline.ts';
 import type { FigureSlider, FigureState, OfferedButton } from '../../state/figure/state.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
@@ -26,13 +26,26 @@ export function figureControls(props: PageProps, figure: FigureState): TemplateR
   if (!hasPlayer && !hasReset) return nothing;
   const seek = (atUs: number) => dispatch({ type: 'scrubbed', atUs });
   const hasTime = hasPlayer && toUs !== null && scene.controls !== 'none';
-  return html`<div class="figure-controls">
+  return html`<div class="figure-controls" @pointerdown=${keepsMoment(scene) ? holdPictures : nothing} @pointerleave=${releasePictures}>
     ${hasPlayer ? playButton(props, figure) : nothing}
     ${hasTime ? timeSlider({ fromUs, toUs, atUs: ui.atUs, motion: ui.motion }, seek, labelOf(ui, 'Time')) : nothing}
     ${slider && settingSlider(props, slider)}
     ${hasReset ? resetButton(props, isChanged) : nothing}
     ${buttons.length > 0 ? html`<div class="figure-buttons">${buttons.map((button, index) => authorButton(props, button, index))}</div>` : nothing}
   </div>`;
+}
+
+const picturesOf = ({ currentTarget }: Event) =>
+  (currentTarget as Element).parentElement?.querySelector<HTMLElement>('.figure-pictures');
+
+/** Another run can have a picture of another height. That must not move a control while the pointer is on it. */
+function holdPictures(event: PointerEvent): void {
+  const pictures = picturesOf(event);
+  if (pictures) pictures.style.height = `${pictures.getBoundingClientRect().height}px`;
+}
+
+function releasePictures(event: PointerEvent): void {
+  if (event.buttons === 0) picturesOf(event)?.style.removeProperty('height');
 }
 
 function playButton(
@@ -62,10 +75,7 @@ function resetButton({ viewModel: { ui }, dispatch }: PageProps, isChanged: bool
   return html`<button type="button" class=${classes('tool reset', !isChanged && 'absent')} aria-label=${label} title=${label} @click=${reset}>${icons.undo}</button>`;
 }
 
-function settingSlider(
-  { viewModel: { ui }, dispatch }: PageProps,
-  { label, server, texts, position }: FigureSlider,
-): TemplateResult {
+function settingSlider({ dispatch }: PageProps, { label, texts, position }: FigureSlider): TemplateResult {
   const moved = ({ type, target }: Event) =>
     dispatch({
       type: 'figureSliderMoved',
@@ -73,7 +83,7 @@ function settingSlider(
       isReleased: type === 'change',
     });
   const longest = texts.reduce((a, b) => (b.length > a.length ? b : a));
-  return html`<label class="figure-slider"><span class="soft">${translated(ui, label)}${server && ` (${nameOf(ui, server)})`}</span>
+  return html`<label class="figure-slider"><span class="soft">${label}</span>
     <span class="time-track"><input type="range" class="time-slider" max=${texts.length - 1} .value=${String(position)}
       aria-valuetext=${texts[position]} @input=${moved} @change=${moved} /></span>
     <b aria-hidden="true" data-text=${longest}>${texts[position]}</b></label>`;

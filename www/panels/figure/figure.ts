@@ -1,16 +1,17 @@
-// A figure: its pictures, its sentence and its controls. The pictures take no clicks and no keys.
+// A figure: its pictures, its sentence and its controls. The pictures take no clicks and no keys, apart from `server-click`.
 
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { labelOf, nameOf, translated } from '../../diagrams/appearance.ts';
 import { classes } from '../../diagrams/selectable.ts';
-import { drawFigure, type FigureDrawing } from '../../state/figure/draw.ts';
+import { drawFigure, type FigureDrawing, inWords, type PlacedPicture } from '../../state/figure/draw.ts';
 import { automaticLines, isTimeless } from '../../state/figure/outline.ts';
+import type { Panel } from '../../state/figure/panels.ts';
 import type { FigureState } from '../../state/figure/state.ts';
 import { noticeOf } from '../../state/problems.ts';
-import type { ViewModel } from '../../state/view-model.ts';
 import type { PageProps } from '../card.ts';
 import { problemButtons } from '../notice.ts';
 import { figureControls } from './controls.ts';
+import { serverButtons } from './server-buttons.ts';
 
 /** A longer automatic sentence is set in smaller type, so that it fits its lines. */
 const LONG = 110;
@@ -27,29 +28,29 @@ export function figureCard(
   const drawing = drawFigure(figure.plan, viewModel, width);
   return html`<div class="figure" lang=${scene.lang || nothing}>
     ${problem && html`<p class="figure-problem" role="alert" lang="en">${noticeOf(problem)} ${problemButtons(problem, dispatch)}</p>`}
-    ${pictures(drawing, viewModel, width)}${table}
+    ${pictures(props, drawing, width)}${table}
     ${sentence(props, figure, drawing, width)}
     ${figureControls(props, figure)}
   </div>`;
 }
 
 /** One SVG holds all pictures, so they shrink together if the page gives the figure less height than it needs. */
-function pictures({ pictures, height }: FigureDrawing, viewModel: ViewModel, width: number): TemplateResult {
-  const layer = (shown: typeof pictures) =>
-    html`<svg width=${width} height=${height} viewBox="0 0 ${width} ${height}">${shown.map(
-      ({ name, box, svg: picture }) =>
-        svg`<g data-figure=${name} transform="translate(${box.x} ${box.y})">${picture}</g>`,
-    )}</svg>`;
+function pictures(props: PageProps, { pictures, height }: FigureDrawing, width: number): TemplateResult {
+  const layer = (content: unknown) =>
+    html`<svg width=${width} height=${height} viewBox="0 0 ${width} ${height}">${content}</svg>`;
+  const placed = ({ name, box, svg: picture }: PlacedPicture) =>
+    svg`<g data-figure=${name} transform="translate(${box.x} ${box.y})">${picture}</g>`;
   const described = pictures.filter(({ describesItself }) => describesItself);
   const others = pictures.filter((picture) => !described.includes(picture));
   return html`<div class="figure-pictures">
-    ${others.length > 0 ? html`<div role="img" aria-label=${description(viewModel)}><div inert>${layer(others)}</div></div>` : nothing}
-    ${described.length > 0 ? html`<div>${layer(described)}</div>` : nothing}
+    ${others.length > 0 ? html`<div role="img" aria-label=${inWords(others, description)}><div inert>${layer(others.map(placed))}</div></div>` : nothing}
+    ${described.length > 0 ? html`<div>${layer(described.map(placed))}</div>` : nothing}
+    ${props.state.scene.serverClick ? html`<div class="figure-servers">${layer(serverButtons(props, pictures))}</div>` : nothing}
   </div>`;
 }
 
 /** The cluster for screen readers, with the figure's names and labels. */
-function description({ frame, ui }: ViewModel): string {
+function description({ frame, ui }: Panel): string {
   const servers = frame.servers.map(({ id, up, role, term, twoPhase }) => {
     if (!up) return `${nameOf(ui, id)}: ${labelOf(ui, 'crashed')}`;
     return twoPhase
@@ -66,6 +67,7 @@ function sentence(
   drawing: FigureDrawing,
   width: number,
 ) {
+  if (plan.stills.length > 0) return nothing;
   const isAutomatic = automaticLines(scene, width) > 0;
   if (!isAutomatic && (plan.sentences.length === 0 || (isTimeless(scene) && scene.narration !== 'own')))
     return nothing;

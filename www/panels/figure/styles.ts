@@ -3,6 +3,7 @@
 import cluster from '../../pictures/cluster.ts';
 import type { Paintable } from '../../state/figure/painters.ts';
 import figure from '../../style/figure.css?inline';
+import lettering from '../../style/figure-lettering.css?inline';
 import { figureSheet, pictureSheet } from '../../style/sheets.ts';
 
 const added = new Set<string>();
@@ -13,5 +14,5 @@ export function addPictureStyles({ styles }: Paintable): void {
   pictureSheet.replaceSync([...added].join(''));
 }
 
-figureSheet.replaceSync(figure);
+figureSheet.replaceSync(figure + lettering);
 addPictureStyles(cluster);

@@ -1,20 +1,17 @@
 // Lays out and draws the pictures of a figure. The element, the prerendered picture, the exports and `raft picture` all use this.
 
-import type { TemplateResult } from 'lit-html';
 import { type Box, clamp } from '../../diagrams/geometry.ts';
-import type { Ui } from '../../diagrams/types.ts';
-import { NO_HIGHLIGHT } from '../../explain/violations.ts';
-import { type Sentence, sentenceOf, type ToldMoment } from '../sentence.ts';
-import { spotlightOf } from '../spotlight.ts';
-import { type FigurePicture, NARROW, PADDING } from './outline.ts';
+import type { Sentence, ToldMoment } from '../sentence.ts';
+import { NARROW, PADDING } from './outline.ts';
+import type { SizedDrawing } from './painters.ts';
+import { lettering, type Panel, panelsOf } from './panels.ts';
 import type { FigurePlan, NamedPainting } from './plan.ts';
 
-export interface PlacedPicture {
-  readonly name: FigurePicture;
+export interface PlacedPicture extends Omit<SizedDrawing, 'height'> {
+  readonly name: NamedPainting['name'] | 'heading' | 'caption';
   readonly describesItself: boolean;
   readonly box: Box;
-  /** An `<svg>` of the size of the box. */
-  readonly svg: TemplateResult;
+  readonly panel: Panel;
 }
 
 export interface FigureDrawing {
@@ -28,49 +25,102 @@ export interface FigureDrawing {
 const SIDE_SHARE = { least: 0.4, most: 0.46 };
 /** It gets its larger share if that leaves the main column as much room as on a phone. */
 const MAIN_WIDTH = 340;
+/** Unless a picture knows better, a panel is about as wide as on a phone. */
+const PANEL_WIDTH = 300;
+/** Cases with only these pictures stand side by side. The others have an axis or columns, which must line up. */
+const UPRIGHT: readonly string[] = ['cluster', 'sequence', 'readouts'];
 
 export function drawFigure(plan: FigurePlan, moment: ToldMoment, width: number): FigureDrawing {
-  const { frame } = moment;
-  const base: Ui = {
-    ...moment.ui,
-    appearance: plan.appearance,
-    isOnStage: true,
-    // Only automatic narration explains the marks of a violation.
-    ...(moment.story?.isOwn && { highlight: NO_HIGHLIGHT }),
-  };
-  const sentence = sentenceOf({ ...moment, ui: base });
-  const ui = { ...base, spotlight: spotlightOf(sentence) };
+  const { panels, sentence } = panelsOf(plan, moment);
   const inner = Math.max(1, width - 2 * PADDING);
+  const columns = columnCount(plan, panels.length, inner);
+  const panelWidth = Math.floor((inner - (columns - 1) * PADDING) / columns);
+  // Cases that label themselves are the lanes of one picture.
+  const isSeamless = plan.cases.length > 0 && plan.paintings.every(({ labelsItsCase }) => labelsItsCase);
+  const pictures: PlacedPicture[] = [];
+  let bottom = 0;
+  for (let first = 0; first < panels.length; first += columns) {
+    const y = bottom + (first === 0 ? PADDING : isSeamless ? 0 : 1.5 * PADDING);
+    for (const [i, panel] of panels.slice(first, first + columns).entries()) {
+      const place = { x: PADDING + i * (panelWidth + PADDING), y, width: panelWidth };
+      for (const picture of drawPanel(plan, panel, place, columns > 1)) {
+        pictures.push(picture);
+        bottom = Math.max(bottom, picture.box.y + picture.box.height);
+      }
+    }
+  }
+  return { pictures, height: bottom + PADDING, sentence };
+}
+
+/** As few rows as fit, and then as evenly filled as possible. */
+function columnCount({ cases, paintings }: FigurePlan, panels: number, width: number): number {
+  if (cases.length > 0 && !paintings.every(({ name }) => UPRIGHT.includes(name))) return 1;
+  const leastWidth = Math.max(...paintings.map(({ leastWidth = PANEL_WIDTH }) => leastWidth));
+  const most = clamp(Math.floor((width + PADDING) / (leastWidth + PADDING)), 1, panels);
+  return Math.ceil(panels / Math.ceil(panels / most));
+}
+
+function drawPanel(
+  plan: FigurePlan,
+  panel: Panel,
+  place: Omit<Box, 'height'>,
+  isInGrid: boolean,
+): PlacedPicture[] {
+  const { title, frame, ui, paintings } = panel;
+  const { width } = place;
   const sideWidth = Math.round(
-    clamp(inner - PADDING - MAIN_WIDTH, inner * SIDE_SHARE.least, inner * SIDE_SHARE.most),
+    clamp(width - PADDING - MAIN_WIDTH, width * SIDE_SHARE.least, width * SIDE_SHARE.most),
   );
   const pictures: PlacedPicture[] = [];
-  let y = PADDING;
-  for (const row of rowsOf(plan, width)) {
+  let { y } = place;
+  function addTitle(name: 'heading' | 'caption'): void {
+    const { height, svg } = lettering(name, title, width, isInGrid || name === 'caption');
+    const describesItself = paintings.every((painting) => painting.describesItself);
+    pictures.push({ name, describesItself, svg, panel, box: { ...place, y, height } });
+    y += height;
+  }
+
+  if (plan.cases.length > 0 && !paintings.every(({ labelsItsCase }) => labelsItsCase)) addTitle('heading');
+  for (const [i, row] of rowsOf(paintings, width).entries()) {
+    if (i > 0) y += PADDING;
     const widthOf = ({ column }: NamedPainting) =>
-      row.length === 1 ? inner : column === 'side' ? sideWidth : inner - sideWidth - PADDING;
+      row.length === 1 ? width : column === 'side' ? sideWidth : width - sideWidth - PADDING;
     const drawn = row.map((painting) => ({
       painting,
       ...painting.draw(ui, widthOf(painting), frame, plan.room),
     }));
     const rowHeight = Math.max(...drawn.map(({ height }) => height));
-    let x = PADDING;
-    for (const { painting, height, svg } of drawn) {
+    let { x } = place;
+    for (const { painting, height, ...drawing } of drawn) {
       const { name, describesItself = false } = painting;
       const box = { x, y: y + Math.round((rowHeight - height) / 2), width: widthOf(painting), height };
-      pictures.push({ name, describesItself, svg, box });
+      pictures.push({ ...drawing, name, describesItself, box, panel });
       x += box.width + PADDING;
     }
-    y += rowHeight + PADDING;
+    y += rowHeight;
   }
-  return { pictures, height: y, sentence };
+  if (plan.stills.length > 0) addTitle('caption');
+  return pictures;
 }
 
-function rowsOf({ paintings }: FigurePlan, width: number): NamedPainting[][] {
+/** Each panel in words: its title, its servers, and what its pictures add. */
+export function inWords(pictures: readonly PlacedPicture[], serversOf: (panel: Panel) => string): string {
+  const panels = [...new Set(pictures.map(({ panel }) => panel))];
+  const parts = panels.flatMap((panel) => {
+    const descriptions = pictures.map((picture) => (picture.panel === panel && picture.description) || '');
+    return [panel.title, serversOf(panel), ...descriptions].filter((part) => part !== '');
+  });
+  return parts
+    .map((part, i) => (i === parts.length - 1 || /[.!?。！？]$/.test(part) ? part : `${part}.`))
+    .join(' ');
+}
+
+function rowsOf(paintings: readonly NamedPainting[], width: number): NamedPainting[][] {
+  const isWide = width + 2 * PADDING >= NARROW;
   const rows: NamedPainting[][] = [];
   for (const painting of paintings) {
     const last = rows.at(-1);
-    if (width >= NARROW && painting.column === 'side' && last?.at(-1)?.column === 'main') last.push(painting);
+    if (isWide && painting.column === 'side' && last?.at(-1)?.column === 'main') last.push(painting);
     else rows.push([painting]);
   }
   return rows;

@@ -17,7 +17,8 @@ const WIDTHS = { icon: 44, time: 148, slider: 328, buttonPadding: 40 };
 /** The height of the whole element, with its sentence, controls and link. */
 export function elementHeight(plan: FigurePlan, moment: ToldMoment, scene: Scene, width: number): number {
   const inner = width - 2 * PADDING;
-  const ownLines = plan.sentences.map((text) => wrapped(text, inner, FONT_SIZE.sentence).length);
+  const sentences = plan.stills.length > 0 ? [] : plan.sentences;
+  const ownLines = sentences.map((text) => wrapped(text, inner, FONT_SIZE.sentence).length);
   const lines = Math.max(automaticLines(scene, width), ...ownLines);
   const below = lines * HEIGHTS.sentenceLine + controlRows(plan, scene, inner) * HEIGHTS.controlRow;
   return Math.ceil(

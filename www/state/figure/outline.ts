@@ -1,6 +1,7 @@
 // What follows from a figure's scene alone, before the engine has loaded: its pictures, its controls, and roughly its height.
 
 import { isPictureName, PICTURE_NAMES, type PictureName, timeOf, traitsOf } from '../../diagrams/show.ts';
+import type { FigureButton } from '../../scene/figure-formats.ts';
 import type { Scene } from '../../scene/scene.ts';
 
 export type FigurePicture = PictureName | 'chart';
@@ -23,20 +24,41 @@ export function statedPictures(scene: Scene): FigurePicture[] {
 
 /** Whether no picture changes as the run plays. */
 export function isTimeless(scene: Scene): boolean {
-  if (scene.chart !== null) return true;
+  if (scene.chart !== null || isStoryboard(scene)) return true;
   const pictures = statedPictures(scene);
   return pictures.length > 0 && pictures.every((name) => timeOf(name) === 'none');
 }
 
+/** Otherwise the figure does without `storyboard`, and says why. */
+export const isStoryboard = (scene: Scene): boolean =>
+  scene.storyboard && !scene.rerun && !scene.cases && !hasInputs(scene);
+
 /** With `controls="none"`, a figure that moves still has its pause button. */
 export const hasPlayButton = (scene: Scene): boolean =>
-  !isTimeless(scene) && (scene.controls !== 'none' || scene.playing || scene.loop || hasInputs(scene));
+  !isTimeless(scene) && (scene.controls !== 'none' || scene.playing || scene.loop || playsAfterInput(scene));
 
-export const hasInputs = ({ buttons, slider }: Scene): boolean => slider !== null || Boolean(buttons?.length);
+export const hasInputs = ({ buttons, slider, serverClick }: Scene): boolean =>
+  slider !== null || serverClick !== null || Boolean(buttons?.length);
 
-/** How many lines automatic sentences get. */
+/** Whether the playhead, the end and the user's commands stay when the start of the run changes. */
+export const keepsMoment = ({ rerun, cases }: Scene): boolean => rerun || cases !== null;
+
+const START_WORDS = ['set', 'on', 'off', 'preset', 'reseed', 'seed', 'servers'];
+
+/** Whether a button can apply from the start of the run. */
+export const changesStart = ({ action }: FigureButton): boolean =>
+  action.split(/[;；]/).every((command) => START_WORDS.includes(command.trim().split(' ')[0] ?? ''));
+
+function playsAfterInput(scene: Scene): boolean {
+  const { rerun, cases, slider, buttons, serverClick } = scene;
+  const isRerun = (button: FigureButton) =>
+    rerun ? changesStart(button) : cases && button.action === 'reseed';
+  return serverClick !== null || (slider !== null && !rerun) || !(buttons ?? []).every(isRerun);
+}
+
+/** How many lines automatic sentences get. None would be true of all cases. */
 export function automaticLines(scene: Scene, width: number): number {
-  if ((scene.narration ?? 'auto') !== 'auto' || isTimeless(scene)) return 0;
+  if ((scene.narration ?? 'auto') !== 'auto' || isTimeless(scene) || scene.cases) return 0;
   return width < NARROW ? 3 : 2;
 }
 

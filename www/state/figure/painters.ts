@@ -29,6 +29,8 @@ export interface SizedDrawing {
   readonly svg: TemplateResult;
   /** `server-click` lays its buttons over these. */
   readonly servers?: readonly DrawnServer[];
+  /** What it shows besides the roles and terms of the servers, in words. Screen readers and files get it. */
+  readonly description?: string;
 }
 
 export interface Painting {

@@ -5,19 +5,30 @@ import { isLabel } from '../../diagrams/appearance/labels.ts';
 import { type Appearance, withNames } from '../../diagrams/appearance.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { isPictureName, type PictureName, timeOf } from '../../diagrams/show.ts';
+import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { hasCommand } from '../../engine/scenario.ts';
-import { finish, type Sliced } from '../../engine/sliced.ts';
+import { finish, type Sliced, seekInSlices } from '../../engine/sliced.ts';
 import { duration, serverName } from '../../explain/format.ts';
 import { type Command, type Frame, ONE_BY_ONE, type Scenario } from '../../generated/engine.ts';
+import type { SystemPreset } from '../../scenario/system-presets.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import { isFigure, type Scene } from '../../scene/scene.ts';
+import { type OpenCase, openCases } from './cases.ts';
+import { senselessFields } from './combinations.ts';
 import { FieldError } from './field-error.ts';
-import { type FigurePicture, statedPictures } from './outline.ts';
-import { type FigureRoom, layersAfter, type Painters, type Painting } from './painters.ts';
+import { type FigurePicture, isStoryboard, statedPictures } from './outline.ts';
+import { type FigureRoom, layersAfter, type Painters, type Painting, type PaintRequest } from './painters.ts';
+import { paintReadouts } from './readouts.ts';
+import { type Still, stillsOf } from './storyboard.ts';
+import type { Variation } from './variation.ts';
 
 export interface NamedPainting extends Painting {
-  readonly name: FigurePicture;
+  readonly name: FigurePicture | 'readouts';
+}
+
+export interface PaintedCase extends OpenCase {
+  readonly paintings: readonly NamedPainting[];
 }
 
 export interface FigurePlan {
@@ -29,63 +40,111 @@ export interface FigurePlan {
   /** Whether a picture has chosen that moment. */
   readonly hasOwnMoment: boolean;
   readonly pictures: readonly FigurePicture[];
-  /** In the order of `pictures`, without the tables and those that have failed. */
+  /** In the order of `pictures`, without the tables and those that have failed. With cases, those of one case after another. */
   readonly paintings: readonly NamedPainting[];
   readonly tables: readonly PictureName[];
+  readonly cases: readonly PaintedCase[];
+  readonly stills: readonly Still[];
   readonly appearance: Appearance;
   readonly room: FigureRoom;
   /** The author's sentences within the clip. */
   readonly sentences: readonly string[];
   /** Messages about the fields that do not fit the run. The plan does without those. */
   readonly errors: readonly string[];
+  /** Frees the sessions of the cases. Afterwards the plan cannot be drawn. */
+  free(): void;
+}
+
+export interface PlanOptions {
+  /** Those that the cases name (presets.ts). */
+  readonly presets?: readonly SystemPreset[];
+  /** The pictures if the scene names none. Otherwise the figure has those that suit the run. */
+  readonly pictures?: readonly FigurePicture[];
+  /** Replaces the range that would follow from the scene and the run. */
+  readonly range?: Ui['window'];
+  /** What the user's buttons have changed, which overrides the cases. */
+  readonly chosen?: readonly Variation[];
 }
 
 /** For callers without a page to keep responsive. */
-export const planFigure = (session: SessionView, scene: Scene, painters: Painters): FigurePlan =>
-  finish(planInSlices(session, scene, painters));
+export const planFigure = (
+  session: SessionView,
+  scene: Scene,
+  painters: Painters,
+  options?: PlanOptions,
+): FigurePlan => finish(planInSlices(session, scene, painters, options));
 
-/** Leaves the playhead where it is. If the scene names no pictures, the figure has `defaults`, or else those that suit the run. */
+/** Leaves the playhead where it is. The caller frees the plan. */
 export function* planInSlices(
   session: SessionView,
   scene: Scene,
   painters: Painters,
-  defaults?: readonly FigurePicture[],
+  options: PlanOptions = {},
 ): Sliced<FigurePlan> {
-  const [scenario, frame] = [session.scenario(), session.frame(0, 3, true)];
-  const errors = unknownKeys(scene, scenario);
-  const endUs = frame.scenarioEndUs;
-  let clip = scene.clip && { ...scene.clip, toUs: Math.min(scene.clip.toUs, endUs ?? Infinity) };
-  if (clip && clip.toUs <= clip.fromUs) {
-    errors.push(new FieldError(FIELDS.figure.clip, `This scenario ends at ${duration(clip.toUs)}.`));
-    clip = null;
+  const errors = new Set<string>();
+  let cases: OpenCase[] = [];
+  const free = () => {
+    for (const one of cases.splice(0)) one.session.free();
+  };
+  try {
+    if (isFigure(scene)) cases = openCases(session, scene, options.presets ?? [], options.chosen ?? []);
+  } catch (thrown) {
+    note(thrown, errors);
   }
-  const range = clip ?? { fromUs: 0, toUs: scenario.endUs };
-  const hasClients = usesClients(scene, scenario);
+  let plan: Omit<FigurePlan, 'errors' | 'free'> | undefined;
+  try {
+    plan = yield* planRuns({ session, cases, scene, painters, errors }, options);
+    return { ...plan, errors: [...errors], free };
+  } finally {
+    if (!plan) free(); // the work has failed, or was given up
+  }
+}
+
+interface Planning {
+  readonly session: SessionView;
+  readonly cases: readonly OpenCase[];
+  readonly scene: Scene;
+  readonly painters: Painters;
+  readonly errors: Set<string>;
+}
+
+function note(thrown: unknown, errors: Set<string>): void {
+  if (!(thrown instanceof FieldError)) throw thrown;
+  errors.add(thrown.message);
+}
+
+function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<FigurePlan, 'errors' | 'free'>> {
+  const { session, scene, painters, errors } = planning;
+  const [scenario, frame] = [session.scenario(), session.frame(0, 3, true)];
+  const scenarios = [scenario, ...planning.cases.map((one) => one.session.scenario())];
+  for (const error of unknownKeys(scene, scenario)) note(error, errors);
+  const statedClip = options.range ?? clipOf(planning, frame);
+  const range = statedClip ?? { fromUs: 0, toUs: Math.max(...scenarios.map(({ endUs }) => endUs)) };
+  const hasClients = scenarios.some((one) => usesClients(scene, one));
   const appearance = appearanceFor(scene, scenario, hasClients);
   const stated = statedPictures(scene);
-  const pictures = stated.length > 0 ? stated : (defaults ?? defaultPictures(frame, hasClients));
-  const hasCluster = pictures.includes('cluster');
+  const pictures = stated.length > 0 ? stated : (options.pictures ?? defaultPictures(frame, hasClients));
+  const tables = pictures.filter(isPictureName).filter((name) => painters.get(name)?.paint === 'table');
+  for (const message of senselessFields(scene, session, { pictures, tables, range, hasClients }))
+    errors.add(message);
 
-  const paintings: NamedPainting[] = [];
-  for (const name of pictures) {
-    const paint = painters.get(name)?.paint;
-    if (!paint || paint === 'table') continue;
-    try {
-      const layers = isPictureName(name) ? layersAfter(name, scene.pictures ?? []) : [];
-      const started = paint(session, scene, { range, appearance, layers, hasCluster });
-      const painting = 'draw' in started ? started : yield* started;
-      paintings.push({ ...painting, name });
-      clip ??= painting.span ?? null;
-    } catch (thrown) {
-      if (!(thrown instanceof FieldError)) throw thrown;
-      errors.push(thrown);
-    }
-  }
+  const request = { range, appearance, hasCluster: pictures.includes('cluster') };
+  const cases = yield* paintCases(planning, pictures, request);
+  const paintings =
+    cases.length > 0
+      ? cases.flatMap((one) => one.paintings)
+      : yield* paintRun(planning, session, pictures, request);
+  const clip = statedClip ?? spanOf(paintings);
   const ofClip = paintings.find(({ name }) => timeOf(name) === 'clip');
-  const { fromUs, toUs } = clip ?? { fromUs: 0, toUs: scene.loop || ofClip ? range.toUs : endUs };
+  const { fromUs, toUs } = clip ?? {
+    fromUs: 0,
+    toUs: scene.loop || ofClip ? range.toUs : frame.scenarioEndUs,
+  };
   // A picture of the whole clip is empty at its start.
   const ownUs = ofClip ? (ofClip.atUs ?? toUs) : paintings.find(({ atUs }) => atUs !== undefined)?.atUs;
   const said = scene.narration === 'none' ? [] : inForce(scenario, ['say'], fromUs, toUs);
+  const frames = cases.length > 0 ? cases.map((one) => one.session.frame(0, 3, true)) : [frame];
+  const largest = frames.reduce((a, b) => (b.servers.length > a.servers.length ? b : a));
   return {
     fromUs,
     toUs,
@@ -93,19 +152,82 @@ export function* planInSlices(
     hasOwnMoment: ownUs !== undefined,
     pictures,
     paintings,
-    tables: pictures.filter(isPictureName).filter((name) => painters.get(name)?.paint === 'table'),
+    tables,
+    cases,
+    stills: isStoryboard(scene) ? yield* stillsOf(session, range) : [],
     appearance,
     room: {
-      frame: withMostServers(frame, scene),
-      partitions: inForce(scenario, ['partition', 'heal'], fromUs, toUs).flatMap((one) =>
-        one.type === 'partition' ? [one.groups.map((group) => [...group])] : [],
-      ),
+      frame: withMostServers(largest, scene),
+      partitions: scenarios
+        .flatMap((one) => inForce(one, ['partition', 'heal'], fromUs, toUs))
+        .flatMap((one) => (one.type === 'partition' ? [one.groups.map((group) => [...group])] : [])),
     },
     sentences: said.flatMap((one) =>
       one.type === 'say' && one.text !== '' ? withNames({ appearance }, one.text) : [],
     ),
-    errors: errors.map(({ message }) => message),
   };
+}
+
+/** The author's clip, as far as the scenario lasts. */
+function clipOf({ scene: { clip }, errors }: Planning, { scenarioEndUs }: Frame): Scene['clip'] {
+  if (!clip) return null;
+  const toUs = Math.min(clip.toUs, scenarioEndUs ?? Infinity);
+  if (toUs > clip.fromUs) return { ...clip, toUs };
+  note(new FieldError(FIELDS.figure.clip, `This scenario ends at ${duration(toUs)}.`), errors);
+  return null;
+}
+
+/** What the pictures are about, in all cases. */
+function spanOf(paintings: readonly Painting[]): Scene['clip'] {
+  const spans = paintings.flatMap(({ span }) => span ?? []);
+  if (spans.length === 0) return null;
+  return {
+    fromUs: Math.min(...spans.map(({ fromUs }) => fromUs)),
+    toUs: Math.max(...spans.map(({ toUs }) => toUs)),
+  };
+}
+
+type Request = Omit<PaintRequest, 'layers'>;
+
+function* paintCases(
+  planning: Planning,
+  pictures: readonly FigurePicture[],
+  request: Request,
+): Sliced<PaintedCase[]> {
+  const caseLabels = planning.cases.map(({ label }) => withNames(request, label));
+  const painted: PaintedCase[] = [];
+  for (const [i, { label, session }] of planning.cases.entries()) {
+    yield* seekInSlices(session, planning.session.atUs());
+    const ofCase = { ...request, caseLabel: withNames(request, label), caseLabels, isFirstCase: i === 0 };
+    painted.push({ label, session, paintings: yield* paintRun(planning, session, pictures, ofCase) });
+  }
+  return painted;
+}
+
+function* paintRun(
+  { scene, painters, errors }: Planning,
+  session: SessionView,
+  pictures: readonly FigurePicture[],
+  request: Request,
+): Sliced<NamedPainting[]> {
+  const paintings: NamedPainting[] = [];
+  for (const name of pictures) {
+    const paint = painters.get(name)?.paint;
+    if (!paint || paint === 'table') continue;
+    try {
+      const layers = isPictureName(name) ? layersAfter(name, scene.pictures ?? []) : [];
+      const started = paint(session, scene, { ...request, layers });
+      paintings.push({ ...('draw' in started ? started : yield* started), name });
+    } catch (thrown) {
+      note(thrown, errors);
+    }
+  }
+  if (scene.readouts?.length)
+    paintings.push({
+      ...(yield* paintReadouts(session, scene.readouts, request.range.toUs)),
+      name: 'readouts',
+    });
+  return paintings;
 }
 
 export const withinClip = ({ fromUs, toUs }: FigurePlan, atUs: number): number =>

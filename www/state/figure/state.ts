@@ -8,14 +8,12 @@ export interface OfferedButton {
   readonly isShown: boolean;
   /** Its commands; `null` while the cluster lacks something that they name, such as a leader. */
   readonly lines: string | null;
-  /** Whether the run has its preset; `null` if it gives commands instead. */
+  /** Whether the run has its preset or its settings; `null` if it gives commands instead. */
   readonly isChosen: boolean | null;
 }
 
 export interface FigureSlider {
   readonly label: string;
-  /** The server whose setting it changes; `null` for all. */
-  readonly server: string | null;
   /** The value of each position, as text. */
   readonly texts: readonly string[];
   readonly position: number;
@@ -32,6 +30,8 @@ export interface FigureState {
 
 export type FigureAction =
   | { readonly type: 'figureButtonPressed'; readonly index: number }
-  /** The run changes only when the handle is released. */
+  /** Without `rerun`, the run changes only when the handle is released. */
   | { readonly type: 'figureSliderMoved'; readonly position: number; readonly isReleased: boolean }
+  /** `isOut`: the server is shown as crashed or cut off, so the click brings it back. */
+  | { readonly type: 'figureServerClicked'; readonly server: string; readonly isOut: boolean }
   | { readonly type: 'figureReset' };

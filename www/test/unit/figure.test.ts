@@ -204,9 +204,9 @@ describe('buttons and the slider', () => {
 
   test('a slider can change one server', async () => {
     const page = await figure('slider="drift S2 -50%..0%" names="A, B, C" lang="zh"');
-    await page.slide('-20%');
+    await page.slide('慢 20');
     expect(['S1', 'S2'].map((id) => settingValue(page.frame().settings, 'drift', id))).toEqual([0, -200_000]);
-    expect(page.root.querySelector('.figure-slider .soft')?.textContent).toBe('时钟漂移 (B)');
+    expect(page.root.querySelector('.figure-slider .soft')?.textContent).toBe('B 的时钟');
   });
 
   test('a button at the end of the clip still shows what follows', async () => {

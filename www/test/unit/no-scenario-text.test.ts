@@ -40,7 +40,12 @@ test('the signs of reading text are found', () => {
 test('only the editors read the lines of a scenario', () => {
   // A button of a lesson has placeholders such as LEADER, so the engine can parse it only when the reader presses it.
   // A scene writes its ranges like the language.
-  expect(filesWith(READS_A_LINE)).toEqual(['lessons/lesson.ts', 'scene/formats.ts']);
+  // A case of a figure mixes presets, header lines and commands, and passes each kind to the engine.
+  expect(filesWith(READS_A_LINE)).toEqual([
+    'lessons/lesson.ts',
+    'scene/formats.ts',
+    'state/figure/variation.ts',
+  ]);
 });
 
 test('only the editors know the units of the language', () => {

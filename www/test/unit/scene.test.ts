@@ -13,23 +13,10 @@ beforeAll(loadPage);
 const RUN = '#raft+1/servers+3/0ms+timeout+S1/100ms+C1+put+x=1/900ms+end';
 
 test('the names of the fields are unique, and fit a link', () => {
-  const others = [
-    'scenario',
-    'src',
-    'link',
-    'theme',
-    'embed',
-    'run',
-    'own',
-    'by',
-    'is',
-    'from',
-    'length',
-    'deflate',
-  ];
+  const others = ['scenario', 'src', 'link', 'embed', 'run', 'own', 'by', 'is', 'from', 'length', 'deflate'];
   const names = [...ALL_FIELDS.map(({ name }) => name), ...others];
   expect(new Set(names).size).toBe(names.length);
-  for (const name of names) expect(name).toMatch(/^[a-z]+$/);
+  for (const { name, inFragment = name } of ALL_FIELDS) expect(inFragment).toMatch(/^[a-z]+$/);
 });
 
 test('an action that is dispatched during another one waits for it', () => {

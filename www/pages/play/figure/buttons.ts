@@ -1,7 +1,7 @@
 // The buttons of a figure: checks what the author wrote, and says which of them can be pressed at the playhead.
 
-import { parseCommands, type Session } from '../../../engine/engine.ts';
-import type { Sliced } from '../../../engine/sliced.ts';
+import { parseCommands, parseScenario, type Session } from '../../../engine/engine.ts';
+import { type Sliced, seekInSlices } from '../../../engine/sliced.ts';
 import type { Frame } from '../../../generated/engine.ts';
 import { type ParsedCondition, parseCondition } from '../../../lessons/conditions.ts';
 import { Since } from '../../../lessons/since.ts';
@@ -10,14 +10,28 @@ import { FIELDS } from '../../../scene/fields.ts';
 import type { FigureButton } from '../../../scene/figure-formats.ts';
 import type { Scene } from '../../../scene/scene.ts';
 import { FieldError } from '../../../state/figure/field-error.ts';
+import { changesStart, keepsMoment } from '../../../state/figure/outline.ts';
+import type { FigurePlan } from '../../../state/figure/plan.ts';
 import type { OfferedButton } from '../../../state/figure/state.ts';
+import {
+  isInForce,
+  presetNamed,
+  readVariation,
+  splitUnquoted,
+  type Variation,
+  variedText,
+} from '../../../state/figure/variation.ts';
 import { PLACEHOLDERS, withNames } from '../../lessons/commands.ts';
 
 interface ParsedButton {
   readonly label: string;
   readonly lines: string;
   readonly when: ParsedCondition | null;
+  /** Without `rerun` and `cases`, a preset starts another run. */
   readonly preset: SystemPreset | null;
+  /** With them, this is what the button changes from the start. */
+  readonly variation: Variation | null;
+  readonly reseeds: boolean;
   /** The part of the author's run that `play 1s..2s` plays. */
   readonly clip: Scene['clip'];
 }
@@ -34,51 +48,73 @@ export class Buttons {
   #read: { session: Session; seq: number; since: Since } | null = null;
 
   /** Throws a `FieldError`. */
-  constructor(buttons: readonly FigureButton[], presets: readonly SystemPreset[], session: Session) {
+  constructor(scene: Scene, presets: readonly SystemPreset[], session: Session) {
     this.#start = session.frame(1, ENTRIES, true);
-    this.all = buttons.map((button) => {
+    this.all = (scene.buttons ?? []).map((button) => {
       try {
-        return this.#parse(button, presets, session);
+        return this.#parse(button, scene, presets, session);
       } catch (thrown) {
         throw new FieldError(FIELDS.figure.buttons, `In “${button.label}”: ${(thrown as Error).message}`);
       }
     });
   }
 
-  #parse({ label, action }: FigureButton, presets: readonly SystemPreset[], session: Session): ParsedButton {
+  #parse(
+    { label, action }: FigureButton,
+    scene: Scene,
+    presets: readonly SystemPreset[],
+    session: Session,
+  ): ParsedButton {
     const start = this.#start;
     const [command = '', condition] = splitUnquoted(action, ' when ');
     const when = condition === undefined ? null : parseCondition(condition);
     when?.holds({ session, frame: start, start, since: new Since(start) }); // the engine checks its part only now
     const lines = splitUnquoted(command, '[;；]').join('\n');
+    const plain = { label, lines, when, preset: null, variation: null, reseeds: false, clip: null };
+    if (command === 'reseed') return { ...plain, reseeds: true };
+    if (lines.split('\n').includes('reseed'))
+      throw new Error('“reseed” must be the only command of its button.');
     if (command.startsWith('play ')) {
       const clip = FIELDS.figure.clip.format.read(command.slice('play '.length));
       if (!clip) throw new Error('“play” takes a range of time, such as 300ms..600ms.');
-      return { label, lines, when, preset: null, clip };
+      return { ...plain, clip };
     }
-    const name = /^preset (.+)/.exec(command)?.[1]?.toLowerCase();
-    const preset = presets.find((one) => one.id === name || one.name.toLowerCase() === name) ?? null;
+    const name = /^preset (.+)/.exec(command)?.[1];
+    if (name === undefined ? scene.rerun && changesStart({ label, action: command }) : keepsMoment(scene)) {
+      const variation = readVariation(command, session.text(), presets);
+      parseScenario(variedText(session.text(), [variation]));
+      return { ...plain, variation };
+    }
+    if (name !== undefined) return { ...plain, preset: presetNamed(name, presets) };
     // Who will lead or be down is not known yet, so any server stands in.
     const example = withNames(lines.replace(/\b(LEADER|DEPOSED|DOWN)\b/g, 'FOLLOWER'), start);
-    if (name !== undefined && !preset)
-      throw new Error(`the presets are ${presets.map(({ id }) => id).join(', ')}.`);
-    if (!preset && example !== null) parseCommands(session.text(), example.replace(/^\s*\+\S+/gm, ''));
-    return { label, lines, when, preset, clip: null };
+    if (example !== null) parseCommands(session.text(), example.replace(/^\s*\+\S+/gm, ''));
+    // Each case has its own leader, which the engine finds.
+    return scene.cases ? { ...plain, lines: lines.replace(/\bLEADER\b/g, 'leader') } : plain;
   }
 
-  *offered(session: Session, chosen?: SystemPreset['settings']): Sliced<OfferedButton[]> {
+  /** With cases, conditions and the other words in capitals go by the first one. */
+  *offered(base: Session, { cases }: FigurePlan, chosen?: SystemPreset['settings']): Sliced<OfferedButton[]> {
+    const sessions = cases.length > 0 ? cases.map(({ session }) => session) : [base];
+    for (const one of cases) yield* seekInSlices(one.session, base.atUs());
+    const [session = base] = sessions;
     const needsEvents = this.all.some(({ when }) => when?.needsEvents);
     const since = needsEvents ? yield* this.#since(session) : new Since(this.#start);
     const frame = session.frame(1, this.all.some(({ when }) => when?.needsLogs) ? ENTRIES : 0, true);
-    return this.all.map(({ label, lines, when, preset }) => {
-      const lacksLeader = splitUnquoted(lines, ' leader(?!\\S)').length > 1 && !session.hasLeader();
+    return this.all.map(({ label, lines, when, preset, variation }) => {
+      const lacksLeader =
+        splitUnquoted(lines, ' leader(?!\\S)').length > 1 &&
+        !variation &&
+        !sessions.some((one) => one.hasLeader());
       // `restart DOWN; heal` must still heal while all servers are up.
       const needed = frame.servers.every(({ up }) => up) ? lines.replace(/^\S+ DOWN$/gm, '').trim() : lines;
       return {
         label: withNames(label, frame) ?? label.replace(PLACEHOLDERS, (word) => word.toLowerCase()),
         isShown: when?.holds({ session, frame, start: this.#start, since }) ?? true,
         lines: lacksLeader || needed === '' ? null : withNames(needed, frame),
-        isChosen: preset && preset.settings === chosen,
+        isChosen: variation
+          ? sessions.every((one) => isInForce([variation], one.scenario()))
+          : preset && preset.settings === chosen,
       };
     });
   }
@@ -97,7 +133,3 @@ export class Buttons {
     return read.since;
   }
 }
-
-/** Splits at a pattern, except within the quotes of a `say`. */
-const splitUnquoted = (text: string, pattern: string): string[] =>
-  text.split(new RegExp(`${pattern}(?=(?:[^"]*"[^"]*")*[^"]*$)`)).map((part) => part.trim());

@@ -6,6 +6,7 @@ import type { Settings } from '../../../engine/settings.ts';
 import { type Sliced, seekInSlices } from '../../../engine/sliced.ts';
 import { withoutCaptions } from '../../../scenario/captions.ts';
 import { withSettings } from '../../../scenario/with-settings.ts';
+import { isInForce, replaces, type Variation, variedText } from '../../../state/figure/variation.ts';
 import type { Run } from '../../run/run.ts';
 
 interface GivenCommand {
@@ -14,28 +15,47 @@ interface GivenCommand {
   readonly isSlider: boolean;
 }
 
-/** The changes that start the run again. */
+/** The changes that start another run, without the author's end. */
 interface OtherStart {
   readonly servers?: number;
   readonly preset?: Settings;
 }
+
+/** The changes that apply from the start of the author's run. Each part overrides those before it. */
+interface Variations {
+  /** Of the buttons, in the order of their presses. */
+  readonly chosen: readonly Variation[];
+  readonly slider: Variation;
+  readonly seed: Variation;
+}
+
+const UNVARIED: Variations = { chosen: [], slider: {}, seed: {} };
 
 export class UserChanges {
   /** The run with these changes. */
   session: Session;
   readonly #run: Run;
   readonly #original: { readonly text: string; readonly preset: string | null };
+  readonly #hasCases: boolean;
   #start: OtherStart | null = null;
+  #variations = UNVARIED;
+  /** Whether they make a difference. */
+  #isVaried = false;
   #given: GivenCommand[] = [];
 
-  constructor(run: Run, session: Session, preset: string | null) {
+  constructor(run: Run, session: Session, preset: string | null, hasCases: boolean) {
     this.#run = run;
+    this.#hasCases = hasCases;
     this.session = session;
     this.#original = { text: session.text(), preset };
   }
 
   get isEmpty(): boolean {
-    return this.#start === null && this.#given.length === 0;
+    return this.#start === null && !this.#isVaried && this.#given.length === 0;
+  }
+
+  get chosen(): readonly Variation[] {
+    return this.#variations.chosen;
   }
 
   get preset(): Settings | undefined {
@@ -76,6 +96,45 @@ export class UserChanges {
     this.#textWith(start); // throws before anything has changed
     this.#start = start;
     this.#given = [];
+    if (change === null) [this.#variations, this.#isVaried] = [UNVARIED, false];
+    yield* this.#replay();
+  }
+
+  /** A button's change. */
+  *choose(variation: Variation): Sliced {
+    const { chosen, slider } = this.#variations;
+    // A system must not keep the settings that only the previous one had.
+    const others = chosen.filter((old) => old !== variation && !(old.isPreset && variation.isPreset));
+    const movesSlider =
+      (variation.servers !== undefined && slider.servers !== undefined) ||
+      variation.settings?.some((setting) => slider.settings?.some((old) => replaces(setting, old)));
+    const change = {
+      chosen: [...others, variation],
+      ...(movesSlider && { slider: {} }),
+      ...(variation.seed && { seed: {} }),
+    };
+    yield* this.#vary(change);
+  }
+
+  *slide(slider: Variation): Sliced {
+    yield* this.#vary({ slider });
+  }
+
+  *reseed(): Sliced {
+    const seed = String(BigInt.asUintN(64, BigInt(this.session.scenario().seed) + 1n));
+    yield* this.#vary({ seed: { seed } });
+  }
+
+  /** Runs again, with the user's commands. */
+  *#vary(change: Partial<Variations>): Sliced {
+    const variations = { ...this.#variations, ...change };
+    const { chosen, slider, seed } = variations;
+    const all = [...chosen, slider, seed];
+    const text = this.#textWith(this.#start);
+    parseScenario(variedText(text, all)); // throws before anything has changed
+    this.#variations = variations;
+    // A button that leaves the scenario as it is can still override a case.
+    this.#isVaried = (this.#hasCases && chosen.length > 0) || !isInForce(all, parseScenario(text));
     yield* this.#replay();
   }
 
@@ -91,9 +150,17 @@ export class UserChanges {
     return editScenario(text, { script, expects: [] });
   }
 
+  #text(): string {
+    const text = this.#textWith(this.#start);
+    if (!this.#isVaried) return text;
+    const { chosen, slider, seed } = this.#variations;
+    const varied = variedText(text, [...chosen, slider, seed]);
+    return editScenario(varied, { script: withoutCaptions(parseScenario(varied).script) });
+  }
+
   *#replay(): Sliced {
-    const preset = this.#start ? null : this.#original.preset;
-    this.#run.open(this.#textWith(this.#start), { preset, written: null, isUndo: true });
+    const preset = this.#start || this.#isVaried ? null : this.#original.preset;
+    this.#run.open(this.#text(), { preset, written: null, isUndo: true });
     this.session = this.#run.session ?? this.session;
     for (const { atUs, lines } of this.#given) {
       yield* seekInSlices(this.session, Math.max(atUs, this.session.atUs()));

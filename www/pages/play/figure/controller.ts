@@ -1,13 +1,14 @@
 // Steers the run of a figure: keeps it within its clip, loops it, and carries out its buttons and its slider.
 
-import type { Session } from '../../../engine/engine.ts';
+import { commandText, type Session } from '../../../engine/engine.ts';
 import { leaderWait } from '../../../engine/settings.ts';
 import { type Sliced, seekInSlices } from '../../../engine/sliced.ts';
 import { addPictureStyles } from '../../../panels/figure/styles.ts';
 import { isFigure, NO_FIGURE, type Scene, type StatedScene } from '../../../scene/scene.ts';
 import { type Action, problem } from '../../../state/actions.ts';
-import { isTimeless } from '../../../state/figure/outline.ts';
+import { isTimeless, keepsMoment } from '../../../state/figure/outline.ts';
 import { type FigurePlan, planInSlices, withinClip } from '../../../state/figure/plan.ts';
+import { clickCommand } from '../../../state/figure/server-click.ts';
 import { hasOwnStory, readingSeconds } from '../../../state/own-story.ts';
 import type { PlayResult } from '../../run/controller.ts';
 import { PATIENCE_MS, type Run } from '../../run/run.ts';
@@ -38,7 +39,12 @@ export class FigureController {
   #planned: { scene: Scene; session: Session | null } | null = null;
   /** Where the author's figure opens. */
   #opening = { atUs: 0, playing: false };
+  /** The position of a handle that is held, and has not changed the run yet. */
   #dragged: number | null = null;
+  /** The handle's latest position. Its action may still wait for the work on an earlier one. */
+  #latestPosition = 0;
+  /** The plan that the page draws. */
+  #shownPlan: FigurePlan | undefined;
   #reportedSeq = -1;
   /** The real time at which a loop starts again. */
   #loopsAtMs: number | null = null;
@@ -48,11 +54,25 @@ export class FigureController {
   constructor(store: Store, run: Run) {
     this.#store = store;
     this.#run = run;
+    store.subscribe((change) => {
+      if (change.type === 'figureSliderMoved') this.#latestPosition = change.position;
+      this.#freeReplacedPlan();
+    });
+  }
+
+  #freeReplacedPlan(): void {
+    const { figure, phase } = this.#store.state;
+    const replaced = this.#shownPlan;
+    this.#shownPlan = figure?.plan;
+    if (!replaced || replaced === figure?.plan) return;
+    if (phase !== 'broken') replaced.free(); // a broken engine cannot free memory
+    if (replaced === this.#figure?.plan && replaced.cases.length > 0) this.#planned = null;
   }
 
   /** Plans a figure that a link or an element has just opened, and goes to its moment. */
   async open(stated: StatedScene): Promise<void> {
     this.#figure = null;
+    this.#dragged = null;
     this.#pausesAtUs = Infinity;
     const playing = stated.playing === true && !this.#store.state.prefersStill;
     await this.#prepare({ ...this.#store.state.scene, playing });
@@ -83,11 +103,15 @@ export class FigureController {
     const { plan, painters, error: reason } = parts;
     for (const picture of painters.values()) addPictureStyles(picture);
     const before = this.#figure?.changes.session === session ? this.#figure : null;
-    const changes = before?.changes ?? new UserChanges(this.#run, session, this.#store.state.preset);
+    const { preset, scene } = this.#store.state;
+    const changes = before?.changes ?? new UserChanges(this.#run, session, preset, scene.cases !== null);
     const original = before && !changes.isEmpty ? before.original : plan;
     this.#figure = { ...parts, changes, original };
     if (changes.isEmpty) yield* this.#report(this.#figure);
-    else yield* this.#replan(this.#figure);
+    else {
+      plan.free();
+      yield* this.#replan(this.#figure);
+    }
     if (reason !== '') this.#store.apply(problem({ type: 'fieldsInvalid', reason }));
   }
 
@@ -111,7 +135,7 @@ export class FigureController {
 
   *#report({ plan, changes, buttons, slider }: OpenFigure): Sliced {
     const { session } = changes;
-    const offered = buttons ? yield* buttons.offered(session, changes.preset) : [];
+    const offered = buttons ? yield* buttons.offered(session, plan, changes.preset) : [];
     const { state, apply } = this.#store;
     this.#reportedSeq = session.seq();
     const controls = {
@@ -127,17 +151,15 @@ export class FigureController {
 
   /** Plans the changed run. It keeps the room of the author's run, so that no control moves. */
   *#replan(figure: OpenFigure): Sliced {
-    const { changes, original, painters } = figure;
-    const { session } = changes;
+    const { changes, original, painters, presets } = figure;
+    const { session, chosen } = changes;
     this.#pausesAtUs = Infinity;
     const { scene } = this.#store.state;
-    const { fromUs, toUs, room, pictures, sentences } = original;
-    const aftermathUs = AFTERMATH_TIMEOUTS * leaderWait(session.frame(1, 0, true).settings).maxUs;
-    const clip =
-      changes.isEmpty || toUs === null
-        ? scene.clip
-        : { fromUs, toUs: Math.max(toUs, Math.max(fromUs, changes.lastUs) + aftermathUs) };
-    const plan = yield* planInSlices(session, { ...scene, clip }, painters, pictures);
+    const { room, pictures, sentences } = original;
+    const range = changedRange(figure, scene);
+    const plan = keepsMoment(scene)
+      ? yield* planInSlices(session, scene, painters, { pictures, presets, chosen, ...(range && { range }) })
+      : yield* planInSlices(session, { ...scene, clip: range ?? scene.clip }, painters, { pictures });
     figure.plan = { ...plan, room, sentences: [...new Set([...sentences, ...plan.sentences])] };
     if (this.#planned) this.#planned.session = session;
     yield* this.#report(figure);
@@ -170,8 +192,10 @@ export class FigureController {
         void run.inSlices(this.#press(figure, action.index));
         return true;
       case 'figureSliderMoved':
-        this.#dragged = action.isReleased ? null : action.position;
-        void run.inSlices(action.isReleased ? this.#slide(figure, action.position) : this.#report(figure));
+        void run.inSlices(scene.rerun ? this.#followHandle(figure) : this.#drag(figure, action));
+        return true;
+      case 'figureServerClicked':
+        void run.inSlices(this.#click(figure, action));
         return true;
       case 'figureReset':
         void run.inSlices(this.#reset(figure));
@@ -192,22 +216,66 @@ export class FigureController {
   }
 
   *#reset(figure: OpenFigure): Sliced {
+    this.#dragged = null;
     yield* this.#restart(figure, null);
     yield* this.#showChange(figure, this.#opening.playing);
   }
 
   *#press(figure: OpenFigure, index: number): Sliced {
     const { buttons, changes } = figure;
-    const offered = buttons && (yield* buttons.offered(changes.session))[index];
-    const { preset, clip } = buttons?.all[index] ?? {};
+    const offered = buttons && (yield* buttons.offered(changes.session, figure.plan))[index];
+    const { preset, clip, variation, reseeds } = buttons?.all[index] ?? {};
     if (!offered?.isShown || offered.lines === null) return;
-    if (clip) {
-      yield* this.#playPart(figure, clip);
-      return;
+    if (clip) yield* this.#playPart(figure, clip);
+    else if (variation) yield* this.#rerun(figure, changes.choose(variation));
+    else if (reseeds) yield* this.#rerun(figure, changes.reseed());
+    else {
+      if (preset) yield* this.#restart(figure, { preset: preset.settings });
+      else yield* changes.give(offered.lines, false);
+      yield* this.#showChange(figure, true);
     }
-    if (preset) yield* this.#restart(figure, { preset: preset.settings });
-    else yield* changes.give(offered.lines, false);
+  }
+
+  *#click(figure: OpenFigure, { server, isOut }: Action & { type: 'figureServerClicked' }): Sliced {
+    const { serverClick } = this.#store.state.scene;
+    const { changes } = figure;
+    if (!serverClick) return;
+    const command = clickCommand(serverClick, changes.session.frame(1, 0, true), server, isOut);
+    yield* changes.give(commandText(command), false);
     yield* this.#showChange(figure, true);
+  }
+
+  /** Shows a run whose start has changed. With `rerun` or `cases` the playhead stays, and otherwise the run plays again. */
+  *#rerun(figure: OpenFigure, changing: Sliced, atUs = figure.changes.session.atUs()): Sliced {
+    const { scene } = this.#store.state;
+    const stays = keepsMoment(scene) || isTimeless(scene);
+    yield* changing;
+    if (!stays) yield* figure.changes.keepSliderFrom(this.#startUs(figure));
+    yield* this.#seek(figure, stays ? atUs : this.#startUs(figure));
+    yield* this.#showChange(figure, stays ? null : true);
+  }
+
+  /** Reruns for the handle's latest position. If the handle moves on during a long run, that run is given up. */
+  *#followHandle(figure: OpenFigure): Sliced {
+    const { slider, changes } = figure;
+    const atUs = changes.session.atUs();
+    let position = this.#store.state.figure?.slider?.position;
+    while (slider && position !== this.#latestPosition) {
+      position = this.#latestPosition;
+      const step = slider.steps[position];
+      if (step === undefined) return;
+      for (const progress of this.#rerun(figure, changes.slide(slider.variationFor(step)), atUs)) {
+        yield progress;
+        if (position !== this.#latestPosition) break;
+      }
+    }
+  }
+
+  *#drag(figure: OpenFigure, { position, isReleased }: Action & { type: 'figureSliderMoved' }): Sliced {
+    // A handle that is released where it was taken sends no event, so it must not count as held there.
+    const isBack = position === figure.slider?.shown(figure.changes.session, null).position;
+    this.#dragged = isReleased || isBack ? null : position;
+    yield* isReleased ? this.#slide(figure, position) : this.#report(figure);
   }
 
   /** Plays a part of the author's run. With reduced motion, it shows the result at once. */
@@ -223,6 +291,10 @@ export class FigureController {
     const { slider, changes } = figure;
     const step = slider?.steps[position];
     if (!slider || step === undefined) return;
+    if (!slider.setting && keepsMoment(this.#store.state.scene)) {
+      yield* this.#rerun(figure, changes.slide(slider.variationFor(step)));
+      return;
+    }
     if (slider.setting) yield* changes.give(slider.lineFor(slider.setting, step), true);
     else yield* this.#restart(figure, { servers: step });
     yield* this.#showChange(figure, true);
@@ -234,11 +306,15 @@ export class FigureController {
     yield* this.#seek(figure, isStill ? this.#opening.atUs : this.#startUs(figure));
   }
 
-  *#showChange(figure: OpenFigure, plays: boolean): Sliced {
+  /** With `null`, a figure that plays goes on, and a paused one stays paused. */
+  *#showChange(figure: OpenFigure, plays: boolean | null): Sliced {
     const { state, apply } = this.#store;
     yield* this.#replan(figure);
-    apply({ type: 'problemDismissed' });
-    if (!state.prefersStill) apply({ type: 'sceneChanged', changes: { playing: plays } });
+    // A case may not fit the changed run, as when it names a server that the slider has removed.
+    const reason =
+      figure.plan.cases.length < figure.original.cases.length ? figure.plan.errors.join(' ') : '';
+    apply(reason === '' ? { type: 'problemDismissed' } : problem({ type: 'fieldsInvalid', reason }));
+    if (plays !== null && !state.prefersStill) apply({ type: 'sceneChanged', changes: { playing: plays } });
   }
 
   /** Where each round begins: at the start of the clip, or else where an embed opened. */
@@ -263,7 +339,7 @@ export class FigureController {
     if (!figure) return null;
     const { scene } = this.#store.state;
     if (isTimeless(scene)) return { atUs: session.atUs(), over: true };
-    const stopsAt = hasOwnStory(scene) || scene.loop ? undefined : unseenFrom;
+    const stopsAt = hasOwnStory(scene) || scene.loop || scene.cases ? undefined : unseenFrom;
     const atUs = session.playTo(withinClip(figure.plan, Math.min(toUs, this.#pausesAtUs)), budgetMs, stopsAt);
     if (atUs >= this.#pausesAtUs) {
       this.#pausesAtUs = Infinity;
@@ -278,6 +354,18 @@ export class FigureController {
     if (performance.now() >= this.#loopsAtMs) void this.#run.inSlices(this.#playAgain(figure));
     return { atUs: figure.changes.session.atUs(), over: false, goesOn: true };
   }
+}
+
+/** The part of a changed run that the figure shows; `null` if it follows from the scene. */
+function changedRange({ changes, original, plan }: OpenFigure, scene: Scene): Scene['clip'] {
+  const { fromUs, toUs } = original;
+  if (changes.isEmpty || toUs === null) return null;
+  const { session, lastUs } = changes;
+  // The axes stay, unless a command at their very end would have no visible effect.
+  const keptUs = Math.max(toUs, plan.toUs ?? 0);
+  if (keepsMoment(scene) && lastUs < keptUs) return { fromUs, toUs: keptUs };
+  const aftermathUs = AFTERMATH_TIMEOUTS * leaderWait(session.frame(1, 0, true).settings).maxUs;
+  return { fromUs, toUs: Math.max(toUs, Math.max(fromUs, lastUs) + aftermathUs) };
 }
 
 const isAtEnd = ({ plan, changes: { session } }: OpenFigure): boolean =>

@@ -4,20 +4,22 @@ import type { Session } from '../../../engine/engine.ts';
 import { Lazy } from '../../../engine/lazy.ts';
 import type { Sliced } from '../../../engine/sliced.ts';
 import { BUNDLED, loadPainters } from '../../../pictures/load.ts';
+import type { SystemPreset } from '../../../scenario/system-presets.ts';
 import type { Scene } from '../../../scene/scene.ts';
 import { FieldError } from '../../../state/figure/field-error.ts';
 import type { Painters } from '../../../state/figure/painters.ts';
 import { type FigurePlan, planInSlices } from '../../../state/figure/plan.ts';
+import { loadPresets } from '../../../state/figure/presets.ts';
 import type { Buttons } from './buttons.ts';
 import type { Slider } from './slider.ts';
 
 const BUTTONS = new Lazy(async () => (await import('./buttons.ts')).Buttons);
 const SLIDER = new Lazy(async () => (await import('./slider.ts')).Slider);
-const PRESETS = new Lazy(async () => (await import('../../../scenario/system-presets.ts')).systemPresets());
 
 export interface FigureParts {
   readonly plan: FigurePlan;
   readonly painters: Painters;
+  readonly presets: readonly SystemPreset[];
   readonly buttons: Buttons | null;
   readonly slider: Slider | null;
   /** Says which fields are invalid or could not be loaded. The figure does without them. */
@@ -39,20 +41,19 @@ export async function loadFigureParts(scene: Scene): Promise<(session: Session) 
       throw thrown;
     }
   }
-  const needsPresets = scene.buttons?.some(({ action }) => action.startsWith('preset '));
-  const [loaded, presets, ButtonsClass, SliderClass] = await Promise.all([
+  const [loaded, loadedPresets, ButtonsClass, SliderClass] = await Promise.all([
     loadPainters(scene).catch(noted),
-    needsPresets ? PRESETS.load().catch(noted) : null,
+    loadPresets(scene).catch(noted),
     scene.buttons && BUTTONS.load().catch(noted),
     scene.slider && SLIDER.load().catch(noted),
   ]);
-  const painters = loaded ?? BUNDLED;
+  const [painters, presets] = [loaded ?? BUNDLED, loadedPresets ?? []];
   return function* (session) {
-    const plan = yield* planInSlices(session, scene, painters);
-    const buttons = checked(
-      () => ButtonsClass && new ButtonsClass(scene.buttons ?? [], presets ?? [], session),
+    const plan = yield* planInSlices(session, scene, painters, { presets });
+    const buttons = checked(() => ButtonsClass && new ButtonsClass(scene, presets, session));
+    const slider = checked(
+      () => SliderClass && scene.slider && new SliderClass(scene.slider, scene, session, plan),
     );
-    const slider = checked(() => SliderClass && scene.slider && new SliderClass(scene.slider, session));
-    return { plan, painters, buttons, slider, error: [...plan.errors, ...errors].join(' ') };
+    return { plan, painters, presets, buttons, slider, error: [...plan.errors, ...errors].join(' ') };
   };
 }

@@ -1,0 +1,53 @@
+// Opens a run for each of a figure's `cases`.
+//
+// They derive from the run that the playhead belongs to, which is not drawn. So they share its seed and the user's commands.
+
+import { isRefusal, openSession, type Session, type SessionView } from '../../engine/engine.ts';
+import { settingValue } from '../../engine/settings.ts';
+import type { Scenario } from '../../generated/engine.ts';
+import { DEFAULTS, type SettingValues } from '../../generated/settings.ts';
+import type { SystemPreset } from '../../scenario/system-presets.ts';
+import { FIELDS } from '../../scene/fields.ts';
+import type { Scene } from '../../scene/scene.ts';
+import { FieldError } from './field-error.ts';
+import { readVariation, type Variation, variedText } from './variation.ts';
+
+export interface OpenCase {
+  readonly label: string;
+  readonly session: Session;
+}
+
+/** `chosen` is what the user's buttons have changed. The caller frees the sessions. Throws a `FieldError`. */
+export function openCases(
+  base: SessionView,
+  scene: Scene,
+  presets: readonly SystemPreset[],
+  chosen: readonly Variation[],
+): OpenCase[] {
+  const text = base.text();
+  const overrides = [...chosen, sliderValue(scene, base.scenario())];
+  const cases: OpenCase[] = [];
+  for (const { label, action } of scene.cases ?? []) {
+    try {
+      const variation = readVariation(action, text, presets);
+      cases.push({ label, session: openSession(variedText(text, [variation, ...overrides])) });
+    } catch (thrown) {
+      for (const { session } of cases) session.free();
+      if (!isRefusal(thrown)) throw thrown;
+      // The line of a parse error is in a text that the author has never seen.
+      const reason = 'reason' in thrown ? thrown.reason : thrown.message;
+      throw new FieldError(FIELDS.figure.cases, `In “${label}”: ${reason}`);
+    }
+  }
+  return cases;
+}
+
+const isSetting = (word: string): word is keyof SettingValues => Object.hasOwn(DEFAULTS, word);
+
+/** The slider shows one value, so all cases have it, even before it is moved. */
+function sliderValue({ slider }: Scene, { servers, settings }: Scenario): Variation {
+  const [name = '', scope = null] = slider?.setting.split(' ') ?? [];
+  if (name === 'servers') return { servers };
+  if (!isSetting(name)) return {};
+  return { settings: [{ name, scope, value: settingValue(settings, name, scope) }], keepsExceptions: true };
+}

@@ -1,0 +1,65 @@
+// Messages about fields of a figure that are valid alone, but make no sense together or in this scenario.
+
+import type { Ui } from '../../diagrams/types.ts';
+import type { SessionView } from '../../engine/engine.ts';
+import type { Scene } from '../../scene/scene.ts';
+import { changesStart, type FigurePicture, hasInputs, isStoryboard } from './outline.ts';
+import { MAX_STILLS, sentencesIn } from './storyboard.ts';
+
+interface Planned {
+  readonly pictures: readonly FigurePicture[];
+  readonly tables: readonly FigurePicture[];
+  readonly range: Ui['window'];
+  readonly hasClients: boolean;
+}
+
+/** The pictures that say where their servers are. */
+const CLICKABLE: readonly string[] = ['cluster', 'roles'];
+
+export function senselessFields(scene: Scene, session: SessionView, planned: Planned): string[] {
+  const { pictures, tables, hasClients } = planned;
+  const { rerun, cases, slider, buttons, serverClick, readouts, hide } = scene;
+  const { protocol, servers } = session.scenario();
+  const messages = scene.storyboard ? storyboardMessages(scene, session, planned) : [];
+  const say = (message: string) => messages.push(message);
+  if (rerun && !slider && !buttons?.some(changesStart))
+    say('“rerun” needs a slider, or a button with set, on, off, preset or reseed.');
+  if (cases?.length === 1) say('“cases” needs at least two cases, one on each line.');
+  if (cases && tables.length > 0) say(`“cases” cannot show the table “${tables[0]}”.`);
+  if (pictures.includes('chart') && (rerun || cases || readouts))
+    say(
+      `A chart runs its own experiment, so it cannot have “${rerun ? 'rerun' : cases ? 'cases' : 'readouts'}”.`,
+    );
+  if (serverClick && (!pictures.some((name) => CLICKABLE.includes(name)) || hide?.includes('servers')))
+    say('“server-click” needs the servers of the picture “cluster” or “roles”.');
+  if (readouts?.length && protocol === 'twoPhaseCommit') say('“readouts” needs a scenario of Raft.');
+  const ofWrite = readouts?.find((name) => name !== 'quorum');
+  if (ofWrite && !hasClients) say(`The readout “${ofWrite}” needs a client that writes.`);
+  // A slider or a case may add the server.
+  const missing = hide?.find((id) => id.startsWith('S') && Number(id.slice(1)) > servers);
+  if (missing && !cases && slider?.setting !== 'servers')
+    say(`“hide” names ${missing}, which this scenario does not have.`);
+  return messages;
+}
+
+function storyboardMessages(
+  scene: Scene,
+  session: SessionView,
+  { pictures, tables, range }: Planned,
+): string[] {
+  if (!isStoryboard(scene)) {
+    const other = scene.cases
+      ? '“cases”'
+      : hasInputs(scene)
+        ? 'buttons, a slider or “server-click”'
+        : '“rerun”';
+    return [`A storyboard shows stills of one run, so it cannot have ${other}.`];
+  }
+  const unfit = tables[0] ?? pictures.find((name) => name === 'chart' || name === 'compare');
+  if (unfit) return [`A storyboard cannot show “${unfit}”.`];
+  const { length } = sentencesIn(session, range);
+  if (length >= 1 && length <= MAX_STILLS) return [];
+  return [
+    `A storyboard needs 1 to ${MAX_STILLS} “say” lines, one for each still, but this ${scene.clip ? 'clip' : 'scenario'} has ${length}.`,
+  ];
+}

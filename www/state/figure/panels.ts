@@ -1,0 +1,97 @@
+// Divides a figure into panels: one for each case, one for each still of a storyboard, or else a single one.
+
+import { svg } from 'lit-html';
+import { withNames } from '../../diagrams/appearance.ts';
+import { firstIndexAtEnd } from '../../diagrams/logs/layout.ts';
+import { wrapped } from '../../diagrams/text-size.ts';
+import type { Ui } from '../../diagrams/types.ts';
+import { NO_HIGHLIGHT } from '../../explain/violations.ts';
+import type { Frame } from '../../generated/engine.ts';
+import { type Sentence, sentenceOf, type ToldMoment } from '../sentence.ts';
+import { spotlightOf } from '../spotlight.ts';
+import type { SizedDrawing } from './painters.ts';
+import type { FigurePlan, NamedPainting } from './plan.ts';
+import { stageFrame } from './storyboard.ts';
+
+export interface Panel {
+  /** The label of its case, or the sentence of its still. Otherwise empty. */
+  readonly title: string;
+  readonly frame: Frame;
+  readonly ui: Ui;
+  readonly paintings: readonly NamedPainting[];
+}
+
+/** What a figure shows at a moment. */
+export function panelsOf(plan: FigurePlan, moment: ToldMoment): { panels: Panel[]; sentence: Sentence } {
+  const ui: Ui = {
+    ...moment.ui,
+    appearance: plan.appearance,
+    isOnStage: true,
+    // Only automatic narration explains the marks of a violation.
+    ...(moment.story?.isOwn && { highlight: NO_HIGHLIGHT }),
+  };
+  if (plan.stills.length > 0) return { panels: stillPanels(plan, ui), sentence: { text: '' } };
+  if (plan.cases.length > 0) return casePanels(plan, ui);
+  const sentence = sentenceOf({ ...moment, ui });
+  const panel = { title: '', frame: moment.frame, paintings: plan.paintings };
+  return { panels: [{ ...panel, ui: { ...ui, spotlight: spotlightOf(sentence) } }], sentence };
+}
+
+/** A panel of another frame than the playhead's, with an author's sentence. */
+function told(frame: Frame, playheadUi: Ui, text: string): { ui: Ui; sentence: Sentence } {
+  const ui: Ui = {
+    ...playheadUi,
+    atUs: frame.atUs,
+    logFrom: firstIndexAtEnd(frame, playheadUi.logCount),
+    motion: undefined,
+    flights: null,
+    highlight: NO_HIGHLIGHT,
+  };
+  const sentence = sentenceOf({ frame, ui, story: null, violation: null }, { text });
+  return { ui: { ...ui, spotlight: spotlightOf(sentence) }, sentence };
+}
+
+function stillPanels({ stills, paintings, sentences }: FigurePlan, playheadUi: Ui): Panel[] {
+  return stills.map(({ frame, text }, i) => {
+    const { ui, sentence } = told(frame, playheadUi, text);
+    const letter = `(${String.fromCharCode('a'.charCodeAt(0) + i)})`;
+    return { title: sentences.length > 0 ? `${letter} ${sentence.text}` : letter, frame, ui, paintings };
+  });
+}
+
+/** The sentence appears once, and only while it is true of every case. */
+function casePanels(plan: FigurePlan, playheadUi: Ui): { panels: Panel[]; sentence: Sentence } {
+  const cases = plan.cases.map(({ label, session, paintings }) => {
+    session.seek(playheadUi.atUs);
+    return { title: withNames(plan, label), frame: stageFrame(session), paintings };
+  });
+  const isTrue = plan.sentences.length > 0 && cases.every(({ frame }) => frame.saidHolds !== false);
+  const text = (isTrue && cases[0]?.frame.said) || '';
+  const panels = cases.map((one) => ({ ...one, ...told(one.frame, playheadUi, text) }));
+  return { panels, sentence: panels[0]?.sentence ?? { text } };
+}
+
+const FONT_SIZE = 15;
+const LINE_HEIGHT = 20;
+/** The estimates of text-size.ts are for a wide font, and would break lines too early. */
+const ESTIMATED_SIZE = { heading: FONT_SIZE, caption: 14 };
+
+/** The title of a panel, in as many lines as it needs. */
+export function lettering(
+  kind: 'heading' | 'caption',
+  title: string,
+  width: number,
+  isCentred: boolean,
+): SizedDrawing {
+  const lines = wrapped(title, width, ESTIMATED_SIZE[kind]);
+  const height = lines.length * LINE_HEIGHT + 4;
+  const look = kind === 'caption' ? 'still-caption' : isCentred ? 'case-heading middle' : 'case-heading';
+  const texts = lines.map(
+    (line, i) =>
+      svg`<text class=${look} x=${isCentred ? width / 2 : 0} y=${FONT_SIZE + i * LINE_HEIGHT}>${line}</text>`,
+  );
+  return {
+    height,
+    svg: svg`<svg class="lettering" width=${width} height=${height} overflow="visible">${texts}</svg>`,
+  };
+}

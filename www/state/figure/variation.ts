@@ -1,0 +1,107 @@
+// Another version of a scenario, as a case, a button or the slider of a figure describes it.
+
+import { editScenario, parseCommands, parseScenario } from '../../engine/engine.ts';
+import { isSameValue, type Settings, settingValue, targetOf } from '../../engine/settings.ts';
+import type { Scenario, Setting, TimedCommand } from '../../generated/engine.ts';
+import type { SystemPreset } from '../../scenario/system-presets.ts';
+
+/** What differs from the start of the run. */
+export interface Variation {
+  readonly servers?: number;
+  readonly seed?: string;
+  readonly settings?: Settings;
+  /** Commands in addition to the scenario's. */
+  readonly script?: readonly TimedCommand[];
+  readonly isPreset?: boolean;
+  /** Whether single servers and links keep their own values. Otherwise a setting for all replaces them, as in a scenario. */
+  readonly keepsExceptions?: boolean;
+}
+
+type Start = Pick<Scenario, 'servers' | 'seed' | 'settings' | 'script'>;
+
+/** Splits at a pattern, except within the quotes of a `say`. */
+export const splitUnquoted = (text: string, pattern: string): string[] =>
+  text.split(new RegExp(`${pattern}(?=(?:[^"]*"[^"]*")*[^"]*$)`)).map((part) => part.trim());
+
+/** Throws an error that lists the presets. */
+export function presetNamed(name: string, presets: readonly SystemPreset[]): SystemPreset {
+  const wanted = name.toLowerCase();
+  const preset = presets.find((one) => one.id === wanted || one.name.toLowerCase() === wanted);
+  if (!preset) throw new Error(`the presets are ${presets.map(({ id }) => id).join(', ')}.`);
+  return preset;
+}
+
+/** Reads what follows the label of a case or a button. A command happens at time 0, unless it names another. Throws for the author. */
+export function readVariation(action: string, text: string, presets: readonly SystemPreset[]): Variation {
+  let header: Variation = {};
+  const settings: Setting[] = [];
+  const script: TimedCommand[] = [];
+  for (const line of splitUnquoted(action, '[;；]')) {
+    const [, word = '', rest = ''] = /^(\S*)\s*(.*)$/s.exec(line) ?? [];
+    if (word === 'preset') {
+      settings.push(...presetNamed(rest, presets).settings);
+      header = { ...header, isPreset: true };
+    } else if (word === 'seed') header = { ...header, seed: rest };
+    else if (word === 'servers') {
+      header = { ...header, servers: parseScenario(`raft 1\n${line}`).servers };
+      text = variedText(text, [header]); // the next commands can name the new servers
+    } else if (word.startsWith('@')) {
+      const withoutScript = editScenario(text, { script: [], expects: [] });
+      script.push(...parseScenario(`${withoutScript}\n${line}`).script);
+    } else if (line !== '') {
+      for (const command of parseCommands(text, line)) {
+        if (command.type === 'set') settings.push(command.setting);
+        else script.push({ atUs: 0, latestUs: 0, command });
+      }
+    }
+  }
+  return { ...header, settings, script };
+}
+
+/** Whether `later` makes `earlier` ineffective. */
+export function replaces(later: Setting, earlier: Setting, keepsExceptions = false): boolean {
+  if (!later.scope && !keepsExceptions) return later.name === earlier.name;
+  return targetOf(later) === targetOf(earlier);
+}
+
+/** A later variation overrides an earlier one. */
+function applied(scenario: Start, variations: readonly Variation[]): Start {
+  let { servers, seed, settings, script } = scenario;
+  for (const variation of variations) {
+    servers = variation.servers ?? servers;
+    seed = variation.seed ?? seed;
+    script = [...script, ...(variation.script ?? [])];
+    for (const setting of variation.settings ?? []) {
+      const others = settings.filter((old) => !replaces(setting, old, variation.keepsExceptions));
+      // In a scenario the later line wins, so the exceptions must follow a setting for all.
+      settings = setting.scope ? [...others, setting] : [setting, ...others];
+    }
+  }
+  return { servers, seed, settings, script };
+}
+
+/** Whether a scenario already is as these variations would make it. */
+export function isInForce(variations: readonly Variation[], scenario: Scenario): boolean {
+  const { servers, seed, settings, script } = applied(scenario, variations);
+  if (servers !== scenario.servers || seed !== scenario.seed) return false;
+  if (script.length !== scenario.script.length) return false;
+  return [...settings, ...scenario.settings].every(({ name, scope }) =>
+    isSameValue(settingValue(settings, name, scope), settingValue(scenario.settings, name, scope)),
+  );
+}
+
+/** The scenario without its expectations, which were meant for the original. Throws the engine's refusal if a change is impossible. */
+export function variedText(text: string, variations: readonly Variation[]): string {
+  const servers = variations.findLast((one) => one.servers !== undefined)?.servers;
+  // Another size adapts the lines that no longer fit, so it comes first.
+  const resized = servers === undefined ? text : editScenario(text, { servers });
+  const { seed, settings, script } = applied(parseScenario(resized), variations);
+  return editScenario(resized, {
+    seed,
+    settings: settings.filter(({ name, value }) => name !== 'rule' || value === 'off'),
+    ...(variations.some((one) => one.script?.length) && {
+      script: [...script].sort((a, b) => a.atUs - b.atUs),
+    }),
+    expects: [],
+  });
+}

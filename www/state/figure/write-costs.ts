@@ -1,0 +1,106 @@
+// Reads from the trace what each write costs: the AppendEntries that carry it, their replies, and the time until it is acknowledged.
+
+import { unwrapped } from '../../diagrams/sequence/trace.ts';
+import type { SessionView } from '../../engine/engine.ts';
+import { finish, type Sliced } from '../../engine/sliced.ts';
+import { isRead } from '../../explain/operation.ts';
+import type { Message, TraceEvent } from '../../generated/engine.ts';
+
+export interface WriteCost {
+  readonly messages: number;
+  /** `null` until the write is acknowledged. */
+  readonly latencyUs: number | null;
+}
+
+interface Write {
+  readonly op: number;
+  readonly invoked: TraceEvent;
+  /** Its bytes in the log. */
+  command: string | null;
+  acknowledged: TraceEvent | null;
+  /** The events that send its messages, until the next write begins. */
+  readonly sent: number[];
+}
+
+/** Reading this many events takes a few milliseconds. */
+const EVENTS_PER_STEP = 1024;
+
+export class WriteCosts {
+  readonly #session: SessionView;
+  readonly #writes: Write[] = [];
+  #seq = 0;
+  /** The AppendEntries with the latest write that are in flight, by message number. */
+  readonly #carriers = new Map<number, Message>();
+  /** Those that have arrived and have no reply yet, by the event of their arrival. */
+  readonly #unanswered = new Map<number, Message>();
+
+  constructor(session: SessionView) {
+    this.#session = session;
+  }
+
+  /** Reads on to an event. */
+  *read(untilSeq: number): Sliced {
+    while (this.#seq < untilSeq) {
+      const count = Math.min(untilSeq - this.#seq, EVENTS_PER_STEP);
+      for (const event of this.#session.events(this.#seq, count)) this.#add(event);
+      this.#seq += count;
+      yield this.#seq / untilSeq;
+    }
+  }
+
+  /** What the latest write has cost before an event; `null` if none has begun. */
+  before(seq: number): WriteCost | null {
+    finish(this.read(seq));
+    const write = this.#writes.findLast(({ invoked }) => invoked.seq < seq);
+    if (!write) return null;
+    const { invoked, acknowledged, sent } = write;
+    return {
+      messages: sent.findLastIndex((one) => one < seq) + 1,
+      latencyUs: acknowledged && acknowledged.seq < seq ? acknowledged.atUs - invoked.atUs : null,
+    };
+  }
+
+  #add(traced: TraceEvent): void {
+    const { event, seq } = traced;
+    if (event.type === 'Invoked' && !isRead(event.operation)) {
+      this.#writes.push({ op: event.op, invoked: traced, command: null, acknowledged: null, sent: [] });
+      this.#carriers.clear();
+      this.#unanswered.clear();
+    }
+    const write = this.#writes.at(-1);
+    if (!write) return;
+    if (event.type === 'Returned') {
+      if (event.op === write.op && event.outcome.type === 'Ok') write.acknowledged = traced;
+    } else if (event.type === 'Duplicated') {
+      // Nobody sends the network's copy, but it gets a reply.
+      const original = this.#carriers.get(event.original);
+      if (original) this.#carriers.set(event.message, original);
+    } else if (event.type === 'Delivered') {
+      const carrier = this.#carriers.get(event.message);
+      if (carrier) this.#unanswered.set(seq, carrier);
+    } else if (event.type === 'Sent') {
+      const packet = unwrapped(event.packet);
+      if (packet.type === 'Request' && packet.op === write.op) write.command = packet.command;
+      if (packet.type !== 'Raft') return;
+      const isCarrier = carries(packet.message, write.command);
+      if (isCarrier) this.#carriers.set(event.message, packet.message);
+      if (isCarrier || this.#takeRequest(packet.message, traced.cause)) write.sent.push(seq);
+    }
+  }
+
+  /** The cause of a reply that has waited for the disk is not its request, so such a reply is matched by its content. */
+  #takeRequest({ from, to, body }: Message, cause: number | null): boolean {
+    if (body.type !== 'AppendEntriesReply') return false;
+    if (cause !== null && this.#unanswered.delete(cause)) return true;
+    for (const [seq, { from: leader, to: follower, body: append }] of this.#unanswered) {
+      if (append.type !== 'AppendEntries' || leader !== to || follower !== from) continue;
+      const index = append.prevLogIndex + (body.success ? append.entries.length : 0);
+      if (body.round === append.round && body.index === index) return this.#unanswered.delete(seq);
+    }
+    return false;
+  }
+}
+
+const carries = ({ body }: Message, command: string | null): boolean =>
+  body.type === 'AppendEntries' &&
+  body.entries.some(({ payload }) => payload.type === 'command' && payload.text === command);
