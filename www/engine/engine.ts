@@ -37,7 +37,7 @@ type ViewMethod =
   | 'scenario' | 'text' | 'fingerprint' | 'frame' | 'flights' | 'arrows' | 'lanes' | 'violationMarks'
   | 'outline' | 'events' | 'eventCount' | 'operation' | 'invocation' | 'committed' | 'changedSetting'
   | 'violationContext' | 'roleAt' | 'logAt' | 'sidesAt' | 'majoritiesAt' | 'canElectAt' | 'copiesAt'
-  | 'wasCommittedAt' | 'whyCommittedAt' | 'whyUncommitted';
+  | 'wasCommittedAt' | 'whyCommittedAt' | 'whyUncommitted' | 'timelineLanes';
 
 /** Starts a run of a scenario. Throws a {@link ParseErrorFrame}. */
 export const openSession = Session.open;

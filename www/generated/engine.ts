@@ -603,6 +603,19 @@ writes: Array<[number, number, number]>,
 /** Whether the window contains more than a diagram can show, so that some arrows, spans, marks or operations are missing. */
 thinned: boolean, };
 
+/** A period in which a leader holds a lease without interruption, by its own clock. */
+export type LeaseSpan = {
+/** The leader. */
+server: string,
+/** The start. */
+fromUs: number,
+/** The end: the lease ran out, or the leader gave it up or stopped. */
+toUs: number,
+/** The leader's term. */
+term: Term,
+/** When another server was first elected in a later term. Only the last lease before that has it, and those after it. */
+successorUs: number | null, };
+
 /** Whether the results that clients received are linearizable. */
 export type LinearizableFrame = { "verdict": "yes" } | { "verdict": "no",
 /** The time since which they are not. */
@@ -931,6 +944,15 @@ server: NodeId, };
 
 /** What prevents a server from working. */
 export type Outage = "unpowered" | "paused" | "prepared" | "blocked";
+
+/** A period without a working leader. */
+export type OutageSpan = {
+/** The start. */
+fromUs: number,
+/** The end. */
+toUs: number,
+/** Whether it has not ended in the known history. */
+continues: boolean, };
 
 /** How an operation ended for its client. */
 export type Outcome = { "type": "Ok",
@@ -1341,6 +1363,17 @@ missedUs: number, };
 /** A term: Raft's logical clock (§5.1). A server's term never decreases. */
 export type Term = number;
 
+/** A period with one working leader, or without any. */
+export type TermSpan = {
+/** The start. */
+fromUs: number,
+/** The end. */
+toUs: number,
+/** The leader that a majority follows and reaches. */
+leader: string | null,
+/** Its term. Without a leader, the newest term that has had a candidate during this outage, or else 0. */
+term: Term, };
+
 /** How long something takes. */
 export type TimeRange = { minUs: number, maxUs: number, rare?: RareTime | null, };
 
@@ -1348,6 +1381,21 @@ export type TimeRange = { minUs: number, maxUs: number, rare?: RareTime | null, 
 export type TimedCommand = { atUs: number,
 /** If this is later than `atUs`, the seed chooses a time between the two. */
 latestUs: number, command: Command, };
+
+/** What the picture `timeline` shows for a window of time. If a lane has more periods than a picture can show, short ones are missing. */
+export type TimelineLanes = {
+/** Without commits and writes, and without the marks that the spans imply. A gap between two spans stands for several short ones. */
+lanes: Lanes,
+/** The working leaders, and the elections between them. */
+terms: Array<TermSpan>,
+/** The periods without a working leader. */
+outages: Array<OutageSpan>,
+/** The election timers, if they were asked for. In a long window, those that were soon reset are missing. */
+timers: Array<TimerSpan>,
+/** The leases. */
+leases: Array<LeaseSpan>,
+/** The end of the known history. */
+knownUs: number, };
 
 /** The two timers of a server. Setting a timer that is running replaces it. */
 export type Timer = "election" | "heartbeat";
@@ -1358,6 +1406,19 @@ export type TimerFrame = {
 setUs: number,
 /** The time at which it fires. */
 deadlineUs: number, };
+
+/** A period in which an election timer runs towards one deadline. */
+export type TimerSpan = {
+/** The server. */
+server: string,
+/** The start. */
+fromUs: number,
+/** The end. */
+toUs: number,
+/** The deadline. A command can fire the timer before it, and a pause after it. */
+deadlineUs: number,
+/** Whether the timer fired at the end. Otherwise it was reset, moved or stopped. */
+fired: boolean, };
 
 /** One event of a run. */
 export type TraceEvent = {

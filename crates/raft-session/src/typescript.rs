@@ -4,7 +4,7 @@ use crate::session::{EntryInspection, MessageInspection, TriedRead};
 use crate::view::ONE_BY_ONE;
 use crate::view::facts::{CommitReason, EntryCopies, ServerRole, Uncommitted};
 use crate::view::frame::{
-    BranchComparison, BranchFrame, Frame, Lanes, LinkFrame, ParseErrorFrame, ViolationContext,
+    BranchComparison, BranchFrame, Frame, Lanes, LinkFrame, ParseErrorFrame, TimelineLanes, ViolationContext,
 };
 use crate::view::scenario::{ScenarioFrame, TimedCommand};
 use crate::{Figures, ReadTable};
@@ -25,6 +25,7 @@ fn the_committed_types_are_up_to_date() {
     types.visit::<MessageInspection>();
     types.visit::<EntryInspection>();
     types.visit::<Lanes>();
+    types.visit::<TimelineLanes>();
     types.visit::<ViolationContext>();
     types.visit::<BranchFrame>();
     types.visit::<BranchComparison>();

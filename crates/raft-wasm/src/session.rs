@@ -263,6 +263,12 @@ impl Session {
         to_object(&self.0.lanes(time(from_us), time(to_us)))
     }
 
+    /// What the picture `timeline` shows between two times.
+    #[wasm_bindgen(js_name = timelineLanes, unchecked_return_type = "TimelineLanes")]
+    pub fn timeline_lanes(&self, from_us: f64, to_us: f64, with_timers: bool) -> JsValue {
+        to_object(&self.0.timeline_lanes(time(from_us), time(to_us), with_timers))
+    }
+
     /// Of those lanes, only the marks of violations.
     #[wasm_bindgen(js_name = violationMarks, unchecked_return_type = "Lanes['marks']")]
     pub fn violation_marks(&self, from_us: f64, to_us: f64) -> JsValue {

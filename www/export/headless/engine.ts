@@ -42,6 +42,7 @@ function sessionWith(id: number): OwnSession {
     flights: () => new Float64Array(ask('flights')),
     arrows: (fromUs, toUs) => new Float64Array(ask('arrows', fromUs, toUs)),
     lanes: (...args) => ask('lanes', ...args),
+    timelineLanes: (fromUs, toUs, withTimers) => ask('timelineLanes', fromUs, toUs, Number(withTimers)),
     violationMarks: (...args) => ask('violationMarks', ...args),
     outline: () => ask('outline'),
     events: (...args) => ask('events', ...args),

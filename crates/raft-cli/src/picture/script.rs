@@ -101,6 +101,7 @@ fn answer(
         "flights" => json(&session.messages_in_flight()),
         "arrows" => json(&session.arrows(time(0), time(1))),
         "lanes" => json(&session.lanes(time(0), time(1))),
+        "timelineLanes" => json(&session.timeline_lanes(time(0), time(1), number(2) > 0)),
         "violationMarks" => json(&session.violation_marks(time(0), time(1))),
         "outline" => json(&session.outline()),
         "events" => json(&session.events(seq, count(1))),

@@ -15,7 +15,8 @@ impl Observer for Timeline {
         moment.iter().for_each(|event| self.push(event));
     }
 
-    fn inspect(&mut self, _: &[TraceEvent], world: &World) {
+    fn inspect(&mut self, moment: &[TraceEvent], world: &World) {
+        self.leadership.observe(moment, world.settings());
         self.leases.inspect(world);
     }
 }

@@ -4,7 +4,7 @@ use super::Session;
 use crate::expected::is_true;
 use crate::view::View;
 use crate::view::facts::Facts;
-use crate::view::frame::{Frame, LaneMark, Lanes, ViolationContext};
+use crate::view::frame::{Frame, LaneMark, Lanes, TimelineLanes, ViolationContext};
 use raft_core::{Index, NodeId, Term};
 use raft_outlook::{DiskLogs, EntryFate};
 use raft_scenario::Setting;
@@ -80,6 +80,12 @@ impl Session {
     #[must_use]
     pub fn lanes(&self, from: WorldTime, to: WorldTime) -> Lanes {
         self.view().lanes(from, to)
+    }
+
+    /// The lanes of the picture `timeline` from `from` to `to`, from the whole known history of the current branch.
+    #[must_use]
+    pub fn timeline_lanes(&self, from: WorldTime, to: WorldTime, with_timers: bool) -> TimelineLanes {
+        self.view().timeline_lanes(from, to, with_timers)
     }
 
     /// Of those lanes, only the marks of violations.

@@ -5,6 +5,7 @@
 mod quorum;
 mod reach;
 mod server;
+mod timeline;
 mod timer;
 mod two_phase;
 
@@ -13,6 +14,7 @@ pub use reach::Reach;
 pub use server::{
     ConfigurationFrame, EntryKind, LogCell, PairFrame, ProgressFrame, ServerFrame, SnapshotFrame, VoteFrame,
 };
+pub use timeline::{LeaseSpan, OutageSpan, TermSpan, TimerSpan};
 pub use timer::TimerFrame;
 pub use two_phase::{BallotFrame, PreparedFrame, TwoPhaseFrame};
 
@@ -287,6 +289,25 @@ pub struct Lanes {
     pub writes: Vec<[u64; 3]>,
     /// Whether the window contains more than a diagram can show, so that some arrows, spans, marks or operations are missing.
     pub thinned: bool,
+}
+
+/// What the picture `timeline` shows for a window of time. If a lane has more periods than a picture can show, short ones are missing.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(TS))]
+pub struct TimelineLanes {
+    /// Without commits and writes, and without the marks that the spans imply. A gap between two spans stands for several short ones.
+    pub lanes: Lanes,
+    /// The working leaders, and the elections between them.
+    pub terms: Vec<TermSpan>,
+    /// The periods without a working leader.
+    pub outages: Vec<OutageSpan>,
+    /// The election timers, if they were asked for. In a long window, those that were soon reset are missing.
+    pub timers: Vec<TimerSpan>,
+    /// The leases.
+    pub leases: Vec<LeaseSpan>,
+    /// The end of the known history.
+    pub known_us: u64,
 }
 
 /// A period in which the role, the term and the condition of a server stay the same.

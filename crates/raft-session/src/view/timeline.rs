@@ -3,10 +3,13 @@
 
 use super::arrows::Arrows;
 use super::frame::{MarkKind, Outage};
+use super::leadership::Leadership;
 use super::leases::Leases;
 use super::operations::{Op, OpIndex};
+use super::periods::{OPEN, Window};
 use super::server_faults::ServerFault;
 use super::stops::Stops;
+use super::timers::Timers;
 use raft_core::{Index, NodeId, Note, Role, SharedVec, Term, Timer, Write, WriteId};
 use raft_scenario::limits;
 use raft_trace::{ClientId, Event, OpId, Reachability, Seq, TraceEvent, WorldTime};
@@ -27,6 +30,8 @@ pub(crate) struct Timeline {
     clock_jumps: Vec<(Seq, NodeId, i64)>,
     partitions: Vec<Partition>,
     pub(crate) leases: Leases,
+    pub(crate) leadership: Leadership,
+    pub(super) timers: Timers,
     pub(super) stops: Stops,
 }
 
@@ -89,10 +94,11 @@ impl Timeline {
     pub(crate) fn push(&mut self, event: &TraceEvent) {
         let (seq, at) = (event.seq, event.at);
         self.arrows.push(event);
+        self.timers.push(event);
         if let Event::Sent { .. } | Event::Delivered { .. } | Event::TimerSet { .. } = event.event {
             return; // these are most events, and nothing below needs them
         }
-        self.leases.push(&event.event);
+        self.leases.push(event);
         self.stops.push(event);
         match &event.event {
             Event::Began { servers, clients, .. } => self.begin(at, *servers, *clients),
@@ -279,6 +285,23 @@ impl Timeline {
         (spans.copied().collect(), next.map(|span| span.from))
     }
 
+    /// The [visible](Window::visible) spans of a server, each with its end.
+    pub(super) fn visible_spans(
+        &self,
+        lane: usize,
+        window: Window,
+        limit: u64,
+    ) -> impl Iterator<Item = (Span, WorldTime)> {
+        let all = &self.lanes[lane].spans;
+        let start = |i| all.get(i).map_or(OPEN, |span| span.from);
+        let times = |i| Window {
+            from: start(i),
+            to: start(i + 1),
+        };
+        let positions = window.visible(all.len(), limit, &times).into_iter();
+        positions.filter_map(move |i| Some((*all.get(i)?, start(i + 1))))
+    }
+
     /// Every change of the partition and the cut links.
     pub(crate) fn partitions(&self) -> &[Partition] {
         &self.partitions
@@ -367,6 +390,8 @@ impl Timeline {
             + self.ops.all.len() * (size_of::<Op>() + size_of::<OpId>()) as u64
             + self.arrows.heap_bytes()
             + self.leases.heap_bytes()
+            + self.leadership.heap_bytes()
+            + self.timers.heap_bytes()
     }
 }
 

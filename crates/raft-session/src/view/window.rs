@@ -3,6 +3,7 @@
 use super::arrows::Arrow;
 use super::frame::{CutFrame, LaneMark, LaneSpan, Lanes, MarkKind, OpFrame, OpOutcome, WallSpan};
 use super::labels;
+use super::periods::Window;
 use super::source::View;
 use super::timeline::{Mark, Span};
 use raft_core::{NodeId, WriteId};
@@ -16,6 +17,9 @@ const MAX_ARROWS: usize = 4_000;
 /// The largest number of spans, of marks and of operations, for the same reason.
 const MAX_OTHERS: usize = 1_000;
 
+/// Beyond this many changes of the network in a window, short partitions are left out.
+const MAX_PARTITIONS: u64 = 200;
+
 /// The writes to disks are shown only in windows with at most this many events.
 const MAX_READ: u32 = 6_000;
 
@@ -25,19 +29,6 @@ const LOOKBACK: u32 = 200;
 /// The number of values that [`Session::arrows`](crate::session::Session::arrows) returns for each message.
 pub const ARROW_FIELDS: usize = 10;
 const FATE: usize = 8;
-
-/// A window of time. It includes both ends.
-#[derive(Clone, Copy, Debug)]
-struct Window {
-    from: WorldTime,
-    to: WorldTime,
-}
-
-impl Window {
-    fn contains(self, at: WorldTime) -> bool {
-        self.from <= at && at <= self.to
-    }
-}
 
 impl View<'_> {
     pub(crate) fn arrows(&self, from: WorldTime, to: WorldTime) -> Vec<f64> {
@@ -72,7 +63,7 @@ impl View<'_> {
     pub(crate) fn lanes(&self, from: WorldTime, to: WorldTime) -> Lanes {
         let window = Window { from, to };
         let (spans, spans_thinned) = self.spans_in(window);
-        let (marks, marks_thinned) = self.marks_in(window);
+        let (marks, marks_thinned) = self.marks_in(window, |_| true);
         let (commits, commits_thinned) = self.commits_in(window);
         let (ops, ops_thinned) = self.ops_in(window);
         let arrows = self.timeline.arrows();
@@ -93,7 +84,7 @@ impl View<'_> {
             from: WorldTime(0),
             to: self.known_until,
         };
-        let ((spans, _), (marks, _)) = (self.spans_in(whole), self.marks_in(whole));
+        let ((spans, _), (marks, _)) = (self.spans_in(whole), self.marks_in(whole, |_| true));
         Lanes {
             spans,
             marks,
@@ -115,9 +106,10 @@ impl View<'_> {
         (spans, thinned)
     }
 
-    fn marks_in(&self, window: Window) -> (Vec<LaneMark>, bool) {
+    pub(super) fn marks_in(&self, window: Window, is_wanted: fn(MarkKind) -> bool) -> (Vec<LaneMark>, bool) {
         let group = |mark: &Mark| mark.kind as usize * 10 + mark.lane.map_or(9, usize::from);
-        let marks = self.timeline.marks_in(window.from, window.to);
+        let mut marks = self.timeline.marks_in(window.from, window.to);
+        marks.retain(|mark| is_wanted(mark.kind));
         let (marks, thinned) = thin(marks, MAX_OTHERS, window, group, |mark| mark.at);
         let mut marks: Vec<LaneMark> = marks.iter().map(|mark| self.lane_mark(mark)).collect();
         self.add_violation_marks(window, &mut marks);
@@ -153,24 +145,26 @@ impl View<'_> {
         (rows.collect(), thinned)
     }
 
-    fn partitions_in(&self, window: Window) -> Vec<WallSpan> {
+    pub(super) fn partitions_in(&self, window: Window) -> Vec<WallSpan> {
         let all = self.timeline.partitions();
-        let ends = all.iter().skip(1).map(|next| next.from).chain([self.known_until]);
-        let visible = all.iter().zip(ends).filter(|(partition, to)| {
-            partition.from <= window.to
-                && *to >= window.from
-                && !(partition.network.groups.is_empty() && partition.network.cuts.is_empty())
-        });
+        let times = |i: u64| Window {
+            from: all[i as usize].from,
+            to: all.get(i as usize + 1).map_or(self.known_until, |next| next.from),
+        };
         let names = |group: &Vec<Endpoint>| group.iter().map(ToString::to_string).collect();
-        visible
-            .take(MAX_OTHERS / 10)
-            .map(|(partition, to)| WallSpan {
-                from_us: partition.from.0,
-                to_us: to.0,
-                groups: partition.network.groups.iter().map(names).collect(),
-                cuts: partition.network.cuts.iter().map(cut).collect(),
-            })
-            .collect()
+        let mut walls = Vec::new();
+        for i in window.visible(all.len() as u64, MAX_PARTITIONS, &times) {
+            let network = &all[i as usize].network;
+            if !(network.groups.is_empty() && network.cuts.is_empty()) {
+                walls.push(WallSpan {
+                    from_us: times(i).from.0,
+                    to_us: times(i).to.0,
+                    groups: network.groups.iter().map(names).collect(),
+                    cuts: network.cuts.iter().map(cut).collect(),
+                });
+            }
+        }
+        walls
     }
 
     /// The writes to disks, and when each became durable. Empty if the window has too many events to read them for every drawing.
@@ -240,11 +234,16 @@ impl View<'_> {
         }
     }
 
-    fn ops_in(&self, window: Window) -> (Vec<OpFrame>, bool) {
+    pub(super) fn ops_in(&self, window: Window) -> (Vec<OpFrame>, bool) {
         let ops: Vec<OpId> = self.timeline.ops_in(window.from, window.to).collect();
-        let client = |op: &OpId| self.timeline.op(*op).client.0 as usize;
+        // Ordinary operations must not hide the few that went wrong.
+        let group = |id: &OpId| {
+            let op = self.timeline.op(*id);
+            let is_ok = matches!(op.returned, Some((_, Outcome::Ok { .. })));
+            op.client.0 as usize * 3 + usize::from(is_ok) + usize::from(op.missed.is_some())
+        };
         let started = |op: &OpId| self.timeline.op(*op).invoked_at;
-        let (ops, thinned) = thin(ops, MAX_OTHERS, window, client, started);
+        let (ops, thinned) = thin(ops, MAX_OTHERS, window, group, started);
         let frames = ops.iter().map(|op| self.op_frame(*op));
         (frames.collect(), thinned)
     }
@@ -314,7 +313,7 @@ fn row(arrow: &Arrow) -> [f64; ARROW_FIELDS] {
     ]
 }
 
-fn lane_span(lane: usize, span: &Span, to: WorldTime) -> LaneSpan {
+pub(super) fn lane_span(lane: usize, span: &Span, to: WorldTime) -> LaneSpan {
     LaneSpan {
         server: NodeId(lane as u32 + 1).to_string(),
         from_us: span.from.0,

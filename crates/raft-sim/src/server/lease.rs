@@ -21,6 +21,15 @@ impl Lease {
         let left = self.ends.0.saturating_sub(self.frozen.unwrap_or(at).0);
         (left * 100).div_ceil(self.length.0.max(1)).min(100) as u32
     }
+
+    /// The first time at which nothing is left. A lease on a clock that stands still never runs out.
+    #[must_use]
+    pub fn held_until(self) -> WorldTime {
+        match self.frozen {
+            Some(since) if since < self.ends => WorldTime(u64::MAX),
+            _ => self.ends,
+        }
+    }
 }
 
 impl World {
