@@ -1,14 +1,13 @@
 // Draws the whole known run in one strip. Terms are coloured bands, solid while there is a leader. Ticks below mark
 // crashes, partitions and heals. A frame marks the window of the space-time diagram. Dragging moves the playhead.
 
-import { nothing, svg, type TemplateResult } from 'lit-html';
+import { svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import type { LaneMark, LaneSpan, Lanes } from '../generated/engine.ts';
 import { clamp, round, type TimeScale, usAt, xOf } from './geometry.ts';
 import { openSpans } from './open-spans.ts';
-import { classes } from './selectable.ts';
-import { fitted } from './text-size.ts';
-import { type Dispatch, type TimelineDiagram, termClass, type Ui } from './types.ts';
+import { drawBand } from './timeline/band.ts';
+import type { Dispatch, TimelineDiagram, Ui } from './types.ts';
 
 const STRIP = { y: 4, height: 14 } as const;
 
@@ -34,8 +33,8 @@ export const timeline: TimelineDiagram = ({ frame, lanes }, ui, dispatch) => {
       @pointerdown=${onScrub} @pointermove=${onScrub} @keydown=${keyListener(atUs, endUs, ui, dispatch)}>
     <rect class="hit" width=${width} height=${height} />
     <rect class="track" x=${scale.left} y=${STRIP.y} width=${scale.right - scale.left} height=${STRIP.height} rx="3" />
-    ${guard([lanes, scale.toUs, width], () => svg`${bands.slice(0, -1).map((band) => drawBand(band, x))}${drawTicks(lanes.marks, x)}`)}
-    ${bands.slice(-1).map((band) => drawBand({ ...band, toUs: endUs }, x))}
+    ${guard([lanes, scale.toUs, width], () => svg`${bands.slice(0, -1).map((band) => drawTerm(band, x))}${drawTicks(lanes.marks, x)}`)}
+    ${bands.slice(-1).map((band) => drawTerm({ ...band, toUs: endUs }, x))}
     <path class="window" d=${windowMarks(from, Math.max(from + 4, to))} />
     <g class="at" transform="translate(${playheadX} 0)"><path class="line" d="M0 0V${height}" /><circle class="grip" cy=${STRIP.y + STRIP.height / 2} r="5.5" /></g>
     <rect class="focus" x="1" y="1" width=${width - 2} height=${height - 2} rx="6" />
@@ -90,14 +89,17 @@ export const bandsOf = (spans: readonly LaneSpan[]): Band[] => {
   return bands;
 };
 
-const drawBand = (band: Band, x: (us: number) => number): TemplateResult => {
-  const [from, to] = [x(band.fromUs), x(band.toUs)];
-  const label = fitted([`term ${band.term}`, `${band.term}`, ''], Math.max(0, to - from - 7), 10, true);
-  return svg`<g class=${classes('band', termClass(band.term), band.hasLeader && 'led')}>
-    <rect x=${from} y=${STRIP.y} width=${round(Math.max(1, to - from))} height=${STRIP.height} />
-    ${label && band.term > 0 ? svg`<text x=${round((from + to) / 2)} y=${STRIP.y + 10.5}>${label}</text>` : nothing}
-  </g>`;
-};
+const drawTerm = ({ fromUs, toUs, term, hasLeader }: Band, x: (us: number) => number): TemplateResult =>
+  drawBand(
+    { ...STRIP, x: x(fromUs), width: Math.max(1, x(toUs) - x(fromUs)) },
+    {
+      look: hasLeader ? 'led' : '',
+      term,
+      texts: term > 0 ? [`term ${term}`, `${term}`] : [],
+      fontSize: 10,
+      radius: 0,
+    },
+  );
 
 const TICKS: Partial<Record<LaneMark['kind'], string>> = {
   crashed: 'bad',

@@ -1,5 +1,219 @@
-// The picture `timeline`.
+// The picture `timeline`. In a figure it shows the whole clip. On the stage, and in a figure that runs on, it shows the recent past.
 
-import spaceTime from './space-time.ts';
+import { html, type TemplateResult } from 'lit-html';
+import { isHidden } from '../../diagrams/appearance.ts';
+import type { Window } from '../../diagrams/geometry.ts';
+import type { LayerDefinition } from '../../diagrams/show.ts';
+import { describeTimeline } from '../../diagrams/timeline/description.ts';
+import { hasLayer, type TimelineChoice, type TimelineLayer } from '../../diagrams/timeline/layout.ts';
+import { hasRunOut } from '../../diagrams/timeline/leases.ts';
+import { pastOf } from '../../diagrams/timeline/past.ts';
+import { type DrawnTimeline, drawTimeline } from '../../diagrams/timeline/picture.ts';
+import type { Ui } from '../../diagrams/types.ts';
+import type { SessionView } from '../../engine/engine.ts';
+import { timedSettings } from '../../engine/scenario.ts';
+import { leaderWait } from '../../engine/settings.ts';
+import { type Sliced, simulate } from '../../engine/sliced.ts';
+import { clientName, serverName } from '../../explain/format.ts';
+import type { Scenario, TimedCommand, TimelineLanes } from '../../generated/engine.ts';
+import { FIELDS } from '../../scene/fields.ts';
+import type { Scene } from '../../scene/scene.ts';
+import { FieldError } from '../../state/figure/field-error.ts';
+import { hasInputs, hasPlayButton } from '../../state/figure/outline.ts';
+import type { FigureRoom, Painting, PaintRequest, SizedDrawing } from '../../state/figure/painters.ts';
+import styles from '../../style/time-lanes.css?inline';
+import { fittedArea } from '../areas.ts';
+import type { PictureDefinition, StageRequest } from '../definition.ts';
 
-export default { ...spaceTime, about: 'roles and terms over time', button: { label: 'Timeline' } };
+const LAYERS: Record<TimelineLayer, LayerDefinition> = {
+  timers: {
+    label: 'Timers',
+    about: "the time left on each follower's election timer, and the timer that runs out",
+    isCommon: true,
+  },
+  leases: {
+    label: 'Leases',
+    about: 'each lease, and its margin or overlap with the next leader. Needs `stickiness`.',
+  },
+  outages: {
+    label: 'Outages',
+    about:
+      'the times without a working leader, with their full length. If blocked disks deposed a leader, `raft run` also counts the time since they blocked.',
+    isCommon: true,
+  },
+  leaders: {
+    label: 'One lane',
+    about: "one lane for all servers, with elections and terms, as in the paper's Figure 5",
+    isCommon: true,
+  },
+};
+
+export default {
+  about: 'the roles and terms of the servers, and the operations of the clients, on a time axis',
+  traits: { time: 'window' },
+  layers: LAYERS,
+  button: { label: 'Timeline', isCommon: true, needsRaft: true, replacesOthers: true },
+  styles,
+  paint,
+  onStage,
+} satisfies PictureDefinition;
+
+const NEEDS_RAFT =
+  'A timeline shows roles and terms, which two-phase commit does not have. Use “space-time”.';
+/** A figure that runs on shows this many election timeouts: a few elections, and the calm between them. */
+const RECENT_TIMEOUTS = 10;
+/** The first step beyond the axis. Each further one is twice as long. */
+const FIRST_STEP_US = 500_000;
+
+function* paint(session: SessionView, scene: Scene, request: PaintRequest): Sliced<Painting> {
+  const { range, layers, caseLabel, caseLabels, isFirstCase = true } = request;
+  const scenario = session.scenario();
+  const reason = objection(scenario, scene, request);
+  if (reason) throw new FieldError(FIELDS.common.pictures, reason);
+  const hasEnd =
+    scene.clip !== null || scene.loop || scenario.script.some(({ command }) => command.type === 'end');
+  const runsOn = !hasEnd && hasInputs(scene);
+  const choice: TimelineChoice = {
+    ...lanesOf(scenario, scene.buttons),
+    window: range,
+    layers,
+    hasNotes:
+      runsOn ||
+      hasLayer(request, 'leases') ||
+      scenario.script.some((timed) => getsNote(timed, range)) ||
+      mayCut(scene),
+    hasAxis: isFirstCase,
+    caseLabel,
+    caseLabels,
+  };
+  const common = { atUs: range.toUs, describesItself: true, labelsItsCase: true };
+  if (runsOn) {
+    const lengthUs = RECENT_TIMEOUTS * leaderWait(scenario.settings).maxUs;
+    return {
+      ...common,
+      draw(ui, width, frame, room) {
+        const fromUs = Math.max(0, frame.atUs - lengthUs);
+        const window = { fromUs, toUs: fromUs + lengthUs };
+        return drawPast(
+          session,
+          ui,
+          { ...choice, window, mostServers: mostServers(choice, room) },
+          width,
+          frame.atUs,
+        );
+      },
+    };
+  }
+  const data = yield* wholePeriods(session, choice, scenario.endUs);
+  let last: { key: string; appearance: Ui['appearance']; drawn: DrawnTimeline } | undefined;
+  return {
+    ...common,
+    span: range,
+    description: describeTimeline(request, choice, data),
+    draw(ui, width, _frame, room) {
+      const { appearance } = ui;
+      const roomy = { ...choice, mostServers: mostServers(choice, room) };
+      const key = `${width} ${roomy.mostServers}`;
+      // Without the spotlight, which would change the rows from moment to moment.
+      if (last?.key !== key || last.appearance !== appearance)
+        last = { key, appearance, drawn: drawTimeline({ appearance }, roomy, data, width) };
+      return { height: last.drawn.height, svg: last.drawn.at(hasPlayButton(scene) ? ui.atUs : null) };
+    },
+  };
+}
+
+const mostServers = ({ servers }: TimelineChoice, room: FigureRoom): number =>
+  Math.max(servers.length, room.frame.servers.length);
+
+/** Why the scene asks for a timeline that makes no sense. */
+function objection(scenario: Scenario, scene: Scene, request: PaintRequest): string | null {
+  if (scenario.protocol !== 'raft') return NEEDS_RAFT;
+  const { servers, clients } = lanesOf(scenario, scene.buttons);
+  const isShown = (id: string) => !isHidden(request, id);
+  const hasLeaders = hasLayer(request, 'leaders');
+  const perServer = (['timers', 'leases'] as const).find((layer) => hasLayer(request, layer));
+  if (perServer && hasLeaders)
+    return `“${perServer}” needs a lane for each server, but “leaders” has one for all.`;
+  if (perServer && !servers.some(isShown)) return `“${perServer}” needs a server that is not hidden.`;
+  if (request.layers.length === 0 && ![...servers, ...clients].some(isShown))
+    return 'This timeline has no lane: all servers are hidden, and no client that is shown does anything.';
+  const hasLeases = timedSettings(scenario).some(
+    ({ setting }) => setting.name === 'stickiness' && setting.value === 'on',
+  );
+  // A button or another case may switch it on.
+  if (hasLayer(request, 'leases') && !hasLeases && !scene.buttons && request.caseLabel === undefined)
+    return 'Leaders hold leases only with “set stickiness on”.';
+  return null;
+}
+
+/** All servers, and the clients that the script or a button uses. */
+function lanesOf(
+  scenario: Scenario,
+  buttons: Scene['buttons'],
+): Pick<TimelineChoice, 'servers' | 'clients' | 'mostServers'> {
+  const used = new Set(scenario.script.flatMap(({ command }) => ('client' in command ? command.client : [])));
+  for (const { action } of buttons ?? []) {
+    for (const id of action.match(/\bC\d\b/g) ?? []) used.add(id);
+    if (/\bCLIENT\b/.test(action)) for (let n = 1; n <= scenario.clients; n += 1) used.add(clientName(n));
+  }
+  const servers = Array.from({ length: scenario.servers }, (_, i) => serverName(i + 1));
+  return { servers, clients: [...used].sort(), mostServers: servers.length };
+}
+
+const NOTED = ['partition', 'heal', 'cut', 'mend', 'set', 'change', 'recover', 'clockJump', 'stall'];
+/** The faults that a server's lane shows itself. */
+const IN_LANE = ['crash', 'restart', 'power-off', 'power-on', 'pause', 'freeze', 'resume'];
+
+function getsNote({ atUs, latestUs, command }: TimedCommand, { fromUs, toUs }: Window): boolean {
+  if (latestUs === 0 || latestUs < fromUs || atUs >= toUs) return false;
+  return command.type === 'fault' ? !IN_LANE.includes(command.fault) : NOTED.includes(command.type);
+}
+
+/** The row of notes must be there before the user presses such a button. */
+const mayCut = ({ buttons }: Scene): boolean =>
+  (buttons ?? []).some(({ action }) => /\b(partition|cut)\b/.test(action));
+
+/** Simulates the window, and beyond it until whatever is shown with a length or a result has ended, or the run has. */
+function* wholePeriods(session: SessionView, choice: TimelineChoice, endUs: number): Sliced<TimelineLanes> {
+  const { fromUs, toUs } = choice.window;
+  let untilUs = toUs;
+  for (let stepUs = FIRST_STEP_US; ; stepUs *= 2) {
+    yield* simulate(session, untilUs);
+    const data = session.timelineLanes(fromUs, toUs, hasLayer(choice, 'timers'));
+    if (untilUs >= endUs || data.knownUs < untilUs || !isUnfinished(data, choice)) return data;
+    untilUs = Math.min(endUs, untilUs + stepUs);
+  }
+}
+
+function isUnfinished(data: TimelineLanes, choice: TimelineChoice): boolean {
+  if (data.lanes.ops.some(({ returnedUs }) => returnedUs === null)) return true;
+  if (hasLayer(choice, 'outages') && data.outages.some(({ continues }) => continues)) return true;
+  const last = hasLayer(choice, 'leases')
+    ? [...new Map(data.leases.map((one) => [one.server, one])).values()]
+    : [];
+  return last.some((lease) =>
+    lease.successorUs === null ? hasRunOut(lease, data) : lease.toUs === data.knownUs,
+  );
+}
+
+function drawPast(
+  session: SessionView,
+  ui: Ui,
+  choice: TimelineChoice,
+  width: number,
+  atUs: number,
+): SizedDrawing {
+  const { fromUs, toUs } = choice.window;
+  const data = pastOf(session.timelineLanes(fromUs, toUs, hasLayer(choice, 'timers')), atUs);
+  const drawn = drawTimeline({ appearance: ui.appearance }, choice, data, width);
+  return { height: drawn.height, svg: drawn.at(null) };
+}
+
+function onStage({ viewModel, layers }: StageRequest): TemplateResult {
+  const { ui, scenario, frame } = viewModel;
+  if (scenario.protocol !== 'raft') return html`<p role="alert">${NEEDS_RAFT}</p>`;
+  const choice = { ...lanesOf(scenario, null), window: ui.window, layers, hasNotes: true, hasAxis: true };
+  return fittedArea('Timeline', ui, (width) =>
+    viewModel.query((session) => drawPast(session, ui, choice, width, frame.atUs)),
+  );
+}

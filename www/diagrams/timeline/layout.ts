@@ -1,0 +1,128 @@
+// Arranges the rows of a timeline. Their heights follow from the scene alone, so that nothing moves when the run changes.
+
+import { ONE_BY_ONE, type TimelineLanes } from '../../generated/engine.ts';
+import { isHidden, nameOf, type Styled } from '../appearance.ts';
+import type { Window } from '../geometry.ts';
+import { textWidth } from '../text-size.ts';
+import type { Row } from './sheet.ts';
+
+export type TimelineLayer = 'timers' | 'leases' | 'outages' | 'leaders';
+
+/** What a timeline shows. */
+export interface TimelineChoice {
+  readonly window: Window;
+  readonly layers: readonly string[];
+  /** With the hidden ones. */
+  readonly servers: readonly string[];
+  readonly clients: readonly string[];
+  /** It keeps room for a cluster of this size. */
+  readonly mostServers: number;
+  /** Whether it has a row for the names of faults. */
+  readonly hasNotes: boolean;
+  readonly hasAxis: boolean;
+  /** If it is one of several cases: its label, and those of all. */
+  readonly caseLabel?: string | undefined;
+  readonly caseLabels?: readonly string[] | undefined;
+}
+
+export interface Lane extends Row {
+  readonly name: string;
+  /** One server or client, or the servers that share the lane. */
+  readonly ids: readonly string[];
+}
+
+export interface TimelineLayout {
+  readonly height: number;
+  /** Where the axis begins. */
+  readonly left: number;
+  readonly axis: Row | null;
+  /** The label of a case shares this row with the names of faults. */
+  readonly notes: Row | null;
+  readonly heading: string | null;
+  readonly leaders: Lane | null;
+  readonly servers: readonly Lane[];
+  /** The part that the servers' lanes take, and a little more. */
+  readonly cluster: Row;
+  readonly outages: Row | null;
+  readonly clients: readonly Lane[];
+}
+
+export const NAME_SIZE = 13;
+export const LEASE = { gap: 3, height: 17 };
+const HEIGHTS = { axis: 22, notes: 20, brackets: 32, gapLengths: 15, leaders: 30, client: 20 };
+const CLIENT_GAP = 8;
+/** Longer names are shortened. */
+const GUTTER_SHARE = 0.28;
+
+export const hasLayer = ({ layers }: Pick<TimelineChoice, 'layers'>, layer: TimelineLayer): boolean =>
+  layers.includes(layer);
+
+/** Of a large cluster, the servers that lead, fail or stand for election get lanes, and the rest share the last one. */
+function serverGroups(servers: readonly string[], { lanes }: TimelineLanes): string[][] {
+  if (servers.length <= ONE_BY_ONE) return servers.map((id) => [id]);
+  const weights = new Map<string, number>();
+  for (const { server, role, up, outage } of lanes.spans) {
+    const weight = role === 'leader' ? 3 : !up || outage ? 2 : role === 'follower' ? 0 : 1;
+    weights.set(server, Math.max(weight, weights.get(server) ?? 0));
+  }
+  const ranked = servers.toSorted((a, b) => (weights.get(b) ?? 0) - (weights.get(a) ?? 0));
+  const own = ranked.slice(0, ONE_BY_ONE - 1);
+  return [...servers.filter((id) => own.includes(id)).map((id) => [id]), ranked.slice(own.length)];
+}
+
+export function layOutTimeline(
+  ui: Styled,
+  choice: TimelineChoice,
+  data: TimelineLanes,
+  width: number,
+): TimelineLayout {
+  const { caseLabel = null, caseLabels = [] } = choice;
+  const [hasLeaders, hasOutages] = [hasLayer(choice, 'leaders'), hasLayer(choice, 'outages')];
+  const isShown = (id: string) => !isHidden(ui, id);
+  const clientIds = choice.clients.filter(isShown);
+  const possible = Array.from({ length: hasLeaders ? 0 : choice.mostServers }, (_, i) => `S${i + 1}`).filter(
+    isShown,
+  );
+  const count = Math.min(possible.length, ONE_BY_ONE);
+  const isSingle = count + clientIds.length + Number(hasLeaders) === 1;
+  const ownName = (name: string) => (isSingle ? (caseLabel ?? name) : name);
+  const heading = isSingle ? null : caseLabel;
+
+  let y = 0;
+  const take = (height: number, gap = 0): Row => {
+    y += height + gap;
+    return { y: y - height - gap, height };
+  };
+  const axis = choice.hasAxis ? take(HEIGHTS.axis) : null;
+  if (heading !== null && !axis) y += 8;
+  const notes = choice.hasNotes || heading !== null ? take(HEIGHTS.notes, 4) : null;
+  const top = y;
+  const leaders = hasLeaders ? { ...take(HEIGHTS.leaders), name: ownName(''), ids: [] } : null;
+  const isCompact = count > 5 || (caseLabel !== null && !hasLayer(choice, 'timers'));
+  const [height, gap] = isCompact ? [22, 7] : [28, count > 3 ? 10 : 14];
+  const pitch = height + (hasLayer(choice, 'leases') ? LEASE.gap + LEASE.height + 10 : gap);
+  const groups = hasLeaders ? [] : serverGroups(choice.servers.filter(isShown), data);
+  const servers = groups.map((ids, i) => {
+    const name = ids.length > 1 ? `+${ids.length}` : ownName(nameOf(ui, ids[0] ?? ''));
+    return { y: top + i * pitch, height, name, ids };
+  });
+  if (count > 0) y += count * pitch - (hasLayer(choice, 'leases') ? 10 : gap);
+  const cluster = { y: Math.max(0, top - 4), height: y + 3 - Math.max(0, top - 4) };
+  if (hasOutages && !hasLeaders) y += 10;
+  const outages = hasOutages ? take(hasLeaders ? HEIGHTS.gapLengths : HEIGHTS.brackets) : null;
+  if (y > top && clientIds.length > 0) y += outages ? 6 : 14;
+  const clients = clientIds.map((id) => ({
+    ...take(HEIGHTS.client, CLIENT_GAP),
+    name: ownName(nameOf(ui, id)),
+    ids: [id],
+  }));
+  if (clients.length === 0 && !outages) y += caseLabel === null ? 4 : 10;
+
+  // The widest name that any run can have, so that the axes of all cases and of all positions of a slider agree.
+  const names =
+    isSingle && caseLabel !== null ? caseLabels : [...possible, ...clientIds].map((id) => nameOf(ui, id));
+  const ofAnyCase = caseLabel !== null && !isSingle ? ['S101', ...(ui.appearance?.names.values() ?? [])] : [];
+  const widest = Math.max(0, ...[...names, ...ofAnyCase].map((name) => textWidth(name, NAME_SIZE, true)));
+  const left = widest > 0 ? Math.round(Math.min(widest + 12, GUTTER_SHARE * width)) : 1;
+  return { height: y, left, axis, notes, heading, leaders, servers, cluster, outages, clients };
+}

@@ -1,0 +1,141 @@
+// Draws a timeline: a lane for each server and client, with roles, terms and operations as bands on one time axis.
+
+import { nothing, svg, type TemplateResult } from 'lit-html';
+import { guard } from 'lit-html/directives/guard.js';
+import type { TimelineLanes } from '../../generated/engine.ts';
+import type { Styled } from '../appearance.ts';
+import { fitted, textWidth } from '../text-size.ts';
+import { baseline } from './band.ts';
+import { drawClient } from './clients.ts';
+import { describeTimeline } from './description.ts';
+import { cutOff, drawNoteLines, drawNoteTexts, notesOf } from './faults.ts';
+import {
+  hasLayer,
+  LEASE,
+  layOutTimeline,
+  NAME_SIZE,
+  type TimelineChoice,
+  type TimelineLayout,
+} from './layout.ts';
+import { drawBrackets, drawGaps, drawLeaders } from './leaders.ts';
+import { drawHandovers, drawLeases } from './leases.ts';
+import { drawOthers, drawServer, drawTimers, fullTimerUs } from './servers.ts';
+import { type Row, Sheet } from './sheet.ts';
+
+export interface DrawnTimeline {
+  readonly height: number;
+  /** An `<svg>`. With a playhead, what comes after it is faint. Only the playhead is rendered again when it moves. */
+  at(playheadUs: number | null): TemplateResult;
+}
+
+export function drawTimeline(
+  ui: Styled,
+  choice: TimelineChoice,
+  data: TimelineLanes,
+  width: number,
+): DrawnTimeline {
+  const layout = layOutTimeline(ui, choice, data, width);
+  const { height, axis, notes: notesRow, leaders, outages, cluster } = layout;
+  const sheet = new Sheet(ui, { ...choice.window, left: layout.left, right: width - 1 });
+  const notes = notesRow ? notesOf(ui, data.lanes, choice.servers, choice.window) : [];
+  const hasCluster = leaders !== null || layout.servers.length > 0;
+  drawNames(sheet, layout);
+  if (axis) drawAxis(sheet, axis);
+  drawNoteLines(sheet, notes, hasCluster ? cluster : { y: cluster.y, height: height - cluster.y });
+  if (leaders) drawLeaders(sheet, leaders, data);
+  drawServers(sheet, choice, layout, data);
+  if (notesRow && hasLayer(choice, 'leases')) drawHandovers(sheet, notesRow, cluster, data);
+  if (notesRow) drawNoteTexts(sheet, notes, notesRow);
+  if (outages && leaders) drawGaps(sheet, leaders, outages, data);
+  else if (outages) drawBrackets(sheet, outages, data);
+  for (const lane of layout.clients)
+    drawClient(
+      sheet,
+      lane,
+      data.lanes.ops.filter(({ client }) => lane.ids.includes(client)),
+      data.knownUs,
+    );
+
+  const description = describeTimeline(ui, choice, data);
+  const parts = svg`<g>${sheet.grounds}</g><g>${sheet.shapes}</g><g>${sheet.labels}</g>`;
+  const top = leaders || !notesRow ? (axis?.height ?? 0) : cluster.y;
+  const playhead = (x: number) => svg`<g class="playhead">
+    <rect class="known" x=${x} y=${axis?.height ?? 0} width=${width - x} height=${height - (axis?.height ?? 0)} /><path d="M${x} ${top}V${height}" /></g>`;
+  return {
+    height,
+    at: (atUs) =>
+      svg`<svg class="picture time-lanes" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img" aria-label=${description}>
+        ${guard([parts], () => parts)}${atUs !== null && atUs < choice.window.toUs ? playhead(sheet.x(atUs)) : nothing}
+      </svg>`,
+  };
+}
+
+function drawServers(
+  sheet: Sheet,
+  choice: TimelineChoice,
+  { servers }: TimelineLayout,
+  data: TimelineLanes,
+): void {
+  const own = new Set(servers.flatMap(({ ids }) => (ids.length === 1 ? ids : [])));
+  const timers = data.timers.filter(({ server }) => own.has(server));
+  const fullUs = fullTimerUs(timers);
+  const walls = data.lanes.walls.filter((wall) => sheet.shows(wall) && wall.toUs > wall.fromUs);
+  const isolations = walls.map((wall) => ({ wall, ids: cutOff(wall, choice.servers) }));
+  for (const lane of servers) {
+    const isOwn = ({ server }: { server: string }) => lane.ids.includes(server);
+    const spans = data.lanes.spans.filter(isOwn);
+    for (const { wall, ids } of isolations)
+      if (lane.ids.every((id) => ids.includes(id)))
+        sheet.tint(sheet.box(wall, { y: lane.y - 3, height: lane.height + 6 }), 'warn');
+    if (lane.ids.length > 1) drawOthers(sheet, lane, spans);
+    else {
+      drawServer(sheet, lane, spans);
+      drawTimers(sheet, lane, spans, timers.filter(isOwn), fullUs);
+    }
+    if (hasLayer(choice, 'leases'))
+      drawLeases(
+        sheet,
+        { y: lane.y + lane.height + LEASE.gap, height: LEASE.height },
+        data.leases.filter(isOwn),
+      );
+  }
+}
+
+function drawNames(sheet: Sheet, { leaders, servers, clients, heading, notes, left }: TimelineLayout): void {
+  const write = (name: string, row: Row, room: number) => {
+    const text = fitted([name], room, NAME_SIZE, true);
+    sheet.occupy({ x: 0, y: row.y, height: row.height, width: textWidth(text, NAME_SIZE, true) + 4 });
+    sheet.labels.push(
+      svg`<text class="words bold" x="0" y=${baseline(row, NAME_SIZE)} font-size=${NAME_SIZE}>${text}</text>`,
+    );
+  };
+  for (const lane of [...(leaders ? [leaders] : []), ...servers, ...clients])
+    if (lane.name !== '') write(lane.name, lane, left - 6);
+  if (heading !== null && notes) write(heading, notes, sheet.scale.right);
+}
+
+const [MS, SECOND, MINUTE] = [1000, 1_000_000, 60_000_000];
+/** The least distance between two times on the axis. */
+const TICK_DISTANCE = 72;
+
+function drawAxis(sheet: Sheet, row: Row): void {
+  const { fromUs, toUs, left, right } = sheet.scale;
+  const leastUs = Math.max(1, ((toUs - fromUs) * TICK_DISTANCE) / Math.max(1, right - left));
+  const base = leastUs > MINUTE / 3 ? MINUTE : MS;
+  const power = base * 10 ** Math.floor(Math.log10(Math.max(leastUs / base, base === MINUTE ? 1 : 0)));
+  const step = power * ([1, 2, 5].find((n) => n * power >= leastUs) ?? 10);
+  const [unitUs, unit] =
+    base === MINUTE ? [MINUTE, 'min'] : toUs > 2 * SECOND && step >= 100 * MS ? [SECOND, 's'] : [MS, 'ms'];
+  let d = '';
+  for (let n = Math.ceil(fromUs / step); n * step <= toUs; n += 1) {
+    const x = sheet.x(n * step);
+    const text = n === 0 ? '0' : `${Number(((n * step) / unitUs).toFixed(3))} ${unit}`;
+    const half = textWidth(text, sheet.fontSize - 1) / 2;
+    // A time at an edge would have to move away from its tick.
+    if (x + half > right || (x - half < 0 && n > 0)) continue;
+    const spot = { x, side: 'middle', within: [0, right] } as const;
+    if (sheet.label([text], [spot], { y: row.y, height: 14 }, { look: 'plain', isSmall: true }))
+      d += `M${x} ${row.y + 15}v4`;
+  }
+  sheet.grounds.push(svg`<path class="ticks" d=${d} />`);
+}

@@ -1,0 +1,83 @@
+// The lanes of the servers: their roles and terms, and the layer `timers`.
+
+import { svg } from 'lit-html';
+import type { LaneSpan, TimerSpan } from '../../generated/engine.ts';
+import { labelOf } from '../appearance.ts';
+import { clamp, round } from '../geometry.ts';
+import type { Row, Sheet } from './sheet.ts';
+import { drawStretches, merged, type Stretch } from './stretches.ts';
+import { spanTexts } from './words.ts';
+
+const lookOf = ({ up, outage, role }: LaneSpan): Stretch['look'] =>
+  !up ? 'down' : outage === 'paused' ? 'paused' : role;
+
+export function drawServer(sheet: Sheet, row: Row, spans: readonly LaneSpan[]): void {
+  const stretches = spans.map((span) => ({ ...span, look: lookOf(span), texts: spanTexts(sheet.ui, span) }));
+  drawStretches(sheet, row, merged(sheet, stretches));
+}
+
+/** One lane for the rest of a large cluster. It has a band wherever some of them do not follow. */
+export function drawOthers(sheet: Sheet, row: Row, spans: readonly LaneSpan[]): void {
+  const groups: { fromUs: number; toUs: number; spans: LaneSpan[] }[] = [];
+  const active = spans.filter((span) => lookOf(span) !== 'follower' && sheet.shows(span));
+  for (const span of active.sort((a, b) => a.fromUs - b.fromUs)) {
+    const last = groups.at(-1);
+    if (last && sheet.x(span.fromUs) <= sheet.x(last.toUs) + 1) {
+      last.toUs = Math.max(last.toUs, span.toUs);
+      last.spans.push(span);
+    } else groups.push({ fromUs: span.fromUs, toUs: span.toUs, spans: [span] });
+  }
+  const bands = groups.map(({ fromUs, toUs, spans: all }): Stretch => {
+    const { size } = new Set(all.map(({ server }) => server));
+    const areAll = (look: Stretch['look']) => all.every((span) => lookOf(span) === look);
+    const label = areAll('down') ? '# down' : areAll('candidate') ? '# in elections' : 'many changes';
+    return { fromUs, toUs, look: 'merged', term: 0, texts: [labelOf(sheet.ui, label, size)] };
+  });
+  const toUs = spans.reduce((latest, span) => Math.max(latest, span.toUs), 0);
+  drawStretches(sheet, row, [{ fromUs: 0, toUs, look: 'follower', term: 0, texts: [] }, ...bands]);
+}
+
+/** The time left that fills a lane. A timer that was made very long to keep its server quiet must not flatten the others. */
+export function fullTimerUs(timers: readonly TimerSpan[]): number {
+  let [longest, longestFired] = [1, 0];
+  for (const { fromUs, deadlineUs, fired } of timers) {
+    longest = Math.max(longest, deadlineUs - fromUs);
+    if (fired) longestFired = Math.max(longestFired, deadlineUs - fromUs);
+  }
+  return longestFired > 0 ? Math.min(longest, 2 * longestFired) : longest;
+}
+
+/** Draws the time left on a follower's timer as a height. Call it after `drawServer`, whose bands its labels avoid. */
+export function drawTimers(
+  sheet: Sheet,
+  row: Row,
+  spans: readonly LaneSpan[],
+  timers: readonly TimerSpan[],
+  fullUs: number,
+): void {
+  const { scale, ui } = sheet;
+  const bottom = row.y + row.height - 1;
+  const elections = new Set(spans.filter(({ role }) => role !== 'follower').map(({ fromUs }) => fromUs));
+  const paths = { reset: '', expired: '' };
+  for (const span of spans.filter((one) => lookOf(one) === 'follower')) {
+    for (const { fromUs, toUs, deadlineUs, fired } of timers) {
+      const from = Math.max(fromUs, span.fromUs, scale.fromUs);
+      const to = Math.min(toUs, span.toUs, scale.toUs);
+      if (from >= to) continue;
+      const top = (us: number) =>
+        `${sheet.x(us)} ${round(bottom - clamp((deadlineUs - us) / fullUs, 0, 1) * (row.height - 1))}`;
+      const knee = deadlineUs - fullUs > from ? `L${top(Math.min(to, deadlineUs - fullUs))}` : '';
+      // A timer can also fire without an effect, for example on a learner.
+      const startsElection = fired && to === toUs && elections.has(toUs);
+      paths[startsElection ? 'expired' : 'reset'] +=
+        `M${sheet.x(from)} ${bottom}L${top(from)}${knee}L${top(to)}V${bottom}Z`;
+      if (!startsElection) continue;
+      // A command fires a timer that has not run out.
+      const texts = [...(toUs < deadlineUs ? [] : [labelOf(ui, 'timer runs out')]), labelOf(ui, 'timeout')];
+      const spot = { x: sheet.x(to) - 4, side: 'end', within: [sheet.x(span.fromUs), scale.right] } as const;
+      sheet.label(texts, [spot], { y: row.y, height: 12 }, { look: 'warn', isSmall: true });
+    }
+  }
+  for (const [look, d] of Object.entries(paths))
+    if (d !== '') sheet.grounds.push(svg`<path class="time-left ${look}" d=${d} />`);
+}

@@ -1,0 +1,107 @@
+// What the parts of a timeline draw on. It knows the time scale and the occupied places, so that no label covers another or a band.
+
+import { svg, type TemplateResult } from 'lit-html';
+import type { Styled } from '../appearance.ts';
+import { type Box, clamp, overlap, round, type TimeScale, type Window, xOf } from '../geometry.ts';
+import { classes } from '../selectable.ts';
+import { textWidth } from '../text-size.ts';
+import { type BandStyle, baseline, drawBand } from './band.ts';
+
+/** A horizontal strip of the picture. */
+export type Row = Pick<Box, 'y' | 'height'>;
+
+/** Where a label may stand: it starts at `x`, ends there, or is centred there as far as the edges allow. */
+export interface Spot {
+  readonly x: number;
+  readonly side: 'start' | 'middle' | 'end';
+  /** The label must stay between these. By default, they are the ends of the axis. */
+  readonly within?: readonly [left: number, right: number];
+}
+
+export interface LabelStyle {
+  readonly look: string;
+  readonly isBold?: boolean;
+  readonly isSmall?: boolean;
+}
+
+/** A shorter period would be invisible. */
+const LEAST_WIDTH = 2;
+const RADIUS = 5;
+/** On a phone, labels are smaller so that more of them fit. */
+const NARROW = 480;
+
+export class Sheet {
+  readonly ui: Styled;
+  readonly scale: TimeScale;
+  readonly fontSize: number;
+  /** From back to front. */
+  readonly grounds: TemplateResult[] = [];
+  readonly shapes: TemplateResult[] = [];
+  readonly labels: TemplateResult[] = [];
+  readonly #occupied: Box[] = [];
+  readonly #lines: Box[] = [];
+
+  constructor(ui: Styled, scale: TimeScale) {
+    this.ui = ui;
+    this.scale = scale;
+    this.fontSize = scale.right < NARROW ? 12 : 13;
+  }
+
+  x(us: number): number {
+    return round(clamp(xOf(this.scale, us), this.scale.left, this.scale.right));
+  }
+
+  /** Whether some of a period is on the axis. */
+  shows({ fromUs, toUs }: Window): boolean {
+    return fromUs < this.scale.toUs && (toUs > this.scale.fromUs || fromUs >= this.scale.fromUs);
+  }
+
+  box({ fromUs, toUs }: Window, { y, height }: Row): Box {
+    const width = Math.max(LEAST_WIDTH, round(this.x(toUs) - this.x(fromUs)));
+    return { x: Math.min(this.x(fromUs), this.scale.right - width), y, width, height };
+  }
+
+  occupy(box: Box): void {
+    this.#occupied.push(box);
+  }
+
+  band(box: Box, style: Omit<BandStyle, 'fontSize' | 'radius'>): void {
+    this.occupy(box);
+    const fontSize = Math.min(this.fontSize, Math.max(11, box.height - 5));
+    this.shapes.push(drawBand(box, { ...style, fontSize, radius: RADIUS }));
+  }
+
+  /** A coloured area behind everything else. */
+  tint({ x, y, width, height }: Box, look: string): void {
+    this.grounds.unshift(svg`<rect class="tint ${look}" x=${x} y=${y} width=${width} height=${height} />`);
+  }
+
+  /** A vertical line behind the bands. */
+  line(x: number, { y, height }: Row, look: string): void {
+    this.#lines.push({ x: x - 1, y, width: 2, height });
+    this.grounds.push(svg`<path class="moment ${look}" d="M${x} ${y}v${height}" />`);
+  }
+
+  /** Writes the first text that has room at one of the spots. Returns false if none has. */
+  label(texts: readonly string[], spots: readonly Spot[], row: Row, style: LabelStyle): boolean {
+    const size = this.fontSize - (style.isSmall ? 1 : 0);
+    const y = baseline(row, size);
+    for (const text of texts) {
+      const width = textWidth(text, size, style.isBold);
+      for (const { x, side, within: [left, right] = [this.scale.left, this.scale.right] } of spots) {
+        const centred = clamp(x - width / 2, left, right - width);
+        const start = side === 'middle' ? centred : side === 'start' ? x : x - width;
+        const box = { x: start - 2, y: y - size + 1, width: width + 4, height: size + 2 };
+        if (start < left - 0.1 || start + width > right + 0.1) continue;
+        if (this.#occupied.some((other) => overlap(box, other))) continue;
+        this.occupy(box);
+        const isCrossed = this.#lines.some((line) => overlap(box, line));
+        const look = classes('words', style.look, side, style.isBold && 'bold', isCrossed && 'crossed');
+        const anchor = round(side === 'middle' ? start + width / 2 : x);
+        this.labels.push(svg`<text class=${look} x=${anchor} y=${y} font-size=${size}>${text}</text>`);
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,96 @@
+// Draws a lane from its stretches. Many short ones in a row become one grey band.
+
+import { svg } from 'lit-html';
+import { isHidden, labelOf } from '../appearance.ts';
+import type { Window } from '../geometry.ts';
+import { termClass } from '../types.ts';
+import type { Row, Sheet } from './sheet.ts';
+
+export interface Stretch extends Window {
+  readonly look:
+    | 'leader'
+    | 'candidate'
+    | 'preCandidate'
+    | 'follower'
+    | 'paused'
+    | 'down'
+    | 'empty'
+    | 'merged';
+  readonly term: number;
+  readonly texts: readonly string[];
+}
+
+/** A narrower band has no room for its dashes. */
+const SHORT_WIDTH = 6;
+/** An election is a few short stretches, and should stay visible as such. */
+const MOST_SHORT = 3;
+
+/** A gap between two stretches stands for short ones that the engine has left out. */
+export function merged(sheet: Sheet, stretches: readonly Stretch[]): Stretch[] {
+  const result: Stretch[] = [];
+  let short: Stretch[] = [];
+  const flush = () => {
+    const needsMerging = short.length > MOST_SHORT || short.some(({ look }) => look === 'merged');
+    result.push(...(needsMerging ? [asOne(sheet, short)] : short));
+    short = [];
+  };
+  for (const [i, stretch] of stretches.entries()) {
+    const before = stretches[i - 1];
+    if (before && before.toUs < stretch.fromUs)
+      short.push({ fromUs: before.toUs, toUs: stretch.fromUs, look: 'merged', term: 0, texts: [] });
+    if (sheet.x(stretch.toUs) - sheet.x(stretch.fromUs) < SHORT_WIDTH) short.push(stretch);
+    else {
+      flush();
+      result.push(stretch);
+    }
+  }
+  flush();
+  return result;
+}
+
+function asOne({ ui }: Sheet, parts: readonly Stretch[]): Stretch {
+  const terms = parts.map(({ term }) => term).filter((term) => term > 0);
+  const [least, most] = [Math.min(...terms), Math.max(...terms)];
+  const many = labelOf(ui, 'many changes');
+  const range = labelOf(ui, 'terms #–#', least, most);
+  const hasRange = least < most && !isHidden(ui, 'term-numbers');
+  return {
+    fromUs: parts[0]?.fromUs ?? 0,
+    toUs: parts.at(-1)?.toUs ?? 0,
+    look: 'merged',
+    term: 0,
+    texts: hasRange ? [labelOf(ui, '#, #', many, range), range] : [many],
+  };
+}
+
+export function drawStretches(sheet: Sheet, row: Row, stretches: readonly Stretch[]): void {
+  const shown = stretches.filter((stretch) => sheet.shows(stretch) && stretch.toUs > stretch.fromUs);
+  for (const stretch of shown) {
+    const { look, term, texts } = stretch;
+    const box = sheet.box(stretch, row);
+    if (look === 'follower' || look === 'down') {
+      const d = `M${box.x} ${row.y + row.height - 0.75}h${box.width}`;
+      sheet.shapes.push(svg`<path class="floor ${look} ${termClass(term)}" d=${d} />`);
+    } else if (look !== 'empty') {
+      // Half of an outline lies outside of its shape.
+      const inset = look !== 'leader' && box.width >= SHORT_WIDTH ? 0.75 : 0;
+      const inner = {
+        x: box.x + inset,
+        y: box.y + 0.75,
+        width: box.width - 2 * inset,
+        height: box.height - 1.5,
+      };
+      sheet.band(look === 'leader' ? box : inner, {
+        look: box.width < SHORT_WIDTH ? `${look} thin` : look,
+        term,
+        texts,
+      });
+    }
+  }
+  for (const stretch of shown) {
+    if (stretch.look !== 'down') continue;
+    const { x, width } = sheet.box(stretch, row);
+    const texts = [...stretch.texts.map((text) => `✗ ${text}`), '✗'];
+    sheet.label(texts, [{ x: x + 5, side: 'start', within: [x, x + width] }], row, { look: 'bad' });
+  }
+}

@@ -1,0 +1,63 @@
+// The texts of a timeline. A list of texts begins with the fullest one, and a picture takes the first that fits.
+
+import { isRead, writtenValue } from '../../explain/operation.ts';
+import type { LaneSpan, OpFrame, OutageSpan, TermSpan } from '../../generated/engine.ts';
+import { isHidden, labelOf, nameOf, type Styled } from '../appearance.ts';
+
+/** `1.9 ms`, `189 ms`, `10.9 s`, `12.5 min`. Whole milliseconds are rounded down, as `raft run` does. */
+export function lengthText(us: number): string {
+  if (us < 10_000) return `${Math.floor(us / 100) / 10} ms`;
+  if (us < 1_000_000) return `${Math.floor(us / 1000)} ms`;
+  return us < 600_000_000 ? `${Math.round(us / 100_000) / 10} s` : `${Math.round(us / 6_000_000) / 10} min`;
+}
+
+/** A role with its term, as far as the author shows them. */
+export function roleTexts(ui: Styled, role: string, term: number): string[] {
+  const [hasRole, hasTerm] = [!isHidden(ui, 'roles'), !isHidden(ui, 'term-numbers')];
+  if (!hasTerm) return hasRole ? [role] : [];
+  const ofTerm = labelOf(ui, 'term #', term);
+  const both = [labelOf(ui, '#, #', role, ofTerm), labelOf(ui, '#, #', role, term)];
+  return [...(hasRole ? both : []), ofTerm, String(term)];
+}
+
+export function spanTexts(ui: Styled, { up, outage, role, term }: LaneSpan): string[] {
+  if (!up) return [labelOf(ui, outage === 'unpowered' ? 'no power' : 'crashed')];
+  const name = labelOf(ui, role === 'preCandidate' ? 'pre-candidate' : role);
+  if (outage === 'paused') return [labelOf(ui, '#, #', name, labelOf(ui, 'paused')), labelOf(ui, 'paused')];
+  const texts = roleTexts(ui, name, term);
+  if (role !== 'preCandidate' || texts.length < 3) return texts;
+  // A bare number would look like a new term.
+  return [labelOf(ui, '#, #', name, labelOf(ui, 'stays in term #', term)), name, labelOf(ui, 'pre-vote')];
+}
+
+/** `isLost`: the term ends without having had a working leader. */
+export function termTexts(ui: Styled, { leader, term }: TermSpan, isLost: boolean): string[] {
+  if (leader === null) return roleTexts(ui, labelOf(ui, isLost ? 'no leader' : 'election'), term);
+  const leads = labelOf(ui, '# leads', nameOf(ui, leader));
+  const withTerm = [leads, nameOf(ui, leader)].map((who) =>
+    labelOf(ui, '#, #', who, labelOf(ui, 'term #', term)),
+  );
+  return [...(isHidden(ui, 'term-numbers') ? [leads] : withTerm), nameOf(ui, leader)];
+}
+
+/** `hasStaleLeader`: a server still believes that it leads, so "no leader" would contradict its band. */
+export function outageTexts(ui: Styled, outage: OutageSpan, hasStaleLeader: boolean): string[] {
+  const length = lengthText(outage.toUs - outage.fromUs);
+  const said = outage.continues ? labelOf(ui, 'at least #', length) : length;
+  return [
+    labelOf(ui, hasStaleLeader ? 'no working leader for #' : 'no leader for #', said),
+    outage.continues ? `≥ ${length}` : length,
+  ];
+}
+
+export function operationTexts(ui: Styled, { operation, outcome, value, stale }: OpFrame): string[] {
+  const { key } = operation;
+  const written = writtenValue(operation);
+  const reads = isRead(operation);
+  const shown = reads && outcome === 'ok' ? (value ?? labelOf(ui, 'none')) : written;
+  const pair = shown === null ? key : `${key}=${shown}`;
+  const full = labelOf(ui, reads ? 'reads #' : written === null ? 'deletes #' : 'writes #', pair);
+  if (outcome === 'ok' && !stale) return shown === null ? [full] : [full, pair];
+  const result = labelOf(ui, stale ? 'stale' : outcome === 'failed' ? 'failed' : 'no answer');
+  return [labelOf(ui, '#: #', full, result), labelOf(ui, '#: #', pair, result), result];
+}
