@@ -22,7 +22,7 @@ import { sheetOf } from '../style/sheets.ts';
 import figureStyle from './as-figure.css?inline';
 import style from './embed.css?inline';
 import articleStyle from './in-article.css?inline';
-import { followPageTheme, toggleSheet } from './page-theme.ts';
+import { applyTheme, toggleSheet } from './page-theme.ts';
 import type { RaftCommandResult } from './raft-playground.d.ts';
 import unseenStyle from './unseen.css?inline';
 
@@ -49,10 +49,8 @@ const unseen = sheetOf(unseenStyle);
 export class EmbeddedPlayground extends RaftPlayground {
   static override readonly observedAttributes: readonly string[] = [
     ...RaftPlayground.observedAttributes,
-    'caption',
     'home',
     'poster',
-    'theme',
   ];
   /** The address of the playground. Empty if nobody knows it; then there are no links. */
   static home = '';
@@ -68,6 +66,8 @@ export class EmbeddedPlayground extends RaftPlayground {
   #linked: Scene | null = null;
   #isArticle = false;
   #isFigure = false;
+  /** The fields that a link or a text can change after the element has chosen its look. */
+  #look = '';
   readonly #footer = document.createElement('div');
   readonly #sent = new Set<string>();
   #reported = { run: {}, text: '', branch: 0, playing: false, atUs: -1, seq: 0 };
@@ -107,7 +107,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     window.removeEventListener('beforeprint', this.#print);
-    followPageTheme(this, false);
+    applyTheme(this, null);
   }
 
   /** Loads early what the playground needs, because a browser that prints does not wait for it. If this fails, the playground says so later. */
@@ -125,9 +125,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   };
 
   override attributeChangedCallback(name: string, before: string | null, value: string | null): void {
-    if (name === 'caption') this.#caption.textContent = value;
-    else if (name === 'home') this.#followHome();
-    else if (name === 'theme') this.#chooseLook();
+    if (name === 'home') this.#followHome();
     else if (name === 'poster') {
       this.#poster.src = value ?? '';
       this.#poster.hidden = value === null || this.#reported.text !== '';
@@ -155,8 +153,10 @@ export class EmbeddedPlayground extends RaftPlayground {
     toggleSheet(this, inArticle, this.#isArticle);
     toggleSheet(this, asFigure, this.#isFigure);
     toggleSheet(this, withoutHeal, controls === 'none');
-    const theme = this.getAttribute('theme') ?? (this.#isFigure ? 'page' : null);
-    followPageTheme(this, this.isConnected && theme === 'page');
+    this.#look = lookOf(scene);
+    this.#caption.textContent = this.getAttribute('caption') ?? scene.caption;
+    const theme = this.getAttribute('theme') ?? scene.theme ?? (this.#isFigure ? 'page' : null);
+    applyTheme(this, this.isConnected ? theme : null);
     this.#open.textContent = this.#isArticle && !this.#isFigure ? 'Open in Raft Playground' : OPEN;
     this.#footer.classList.toggle('covered', this.#isFigure && this.querySelector(FIRST_PICTURE) !== null);
     if (this.#isFigure) this.#setLength('--rough-height', roughHeight(scene, innerWidth));
@@ -208,7 +208,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.#caption.hidden = false;
     const isOtherText = previous.text !== text || previous.branch !== branch;
     this.#reported = { run, text, branch, playing, atUs, seq };
-    if (isFigure(state.scene) !== this.#isFigure) this.#chooseLook();
+    if (isFigure(state.scene) !== this.#isFigure || lookOf(state.scene) !== this.#look) this.#chooseLook();
     this.#footer.classList.toggle('covered', false);
     const open = labelOf(viewModel.ui, OPEN);
     if (this.#isFigure && this.#open.textContent !== open) this.#open.textContent = open;
@@ -257,16 +257,8 @@ export class EmbeddedPlayground extends RaftPlayground {
     const whole = this.#links.uncompressed(run ?? { text: this.#reported.text });
     // A single view opens as part of the workbench. The playground has its own speed, and plays a run that has not begun.
     const { view, speed: _, playing: __, ...shown } = link.scene;
-    // A figure opens as its author made it, so that it can be edited.
-    const { atUs: ___, history: ____, ...fields } = link.scene;
-    const figure = {
-      ...fields,
-      narration: scene.narration ?? 'auto',
-      playing: this.hasAttribute('playing'),
-      ...(this.state.startUs > (scene.clip?.fromUs ?? 0) && { atUs: this.state.startUs }),
-    };
     const stage = view === 'stage' ? { view, ...shown } : shown;
-    const url = await urlOf({ run, scene: this.#isFigure ? figure : stage }, this.#links, false);
+    const url = await urlOf({ run, scene: isFigure(scene) ? link.scene : stage }, this.#links, false);
     const remixed = run && (await this.#links.make(run, {}, false));
     if (this.#linked !== scene) return;
     this.#open.href = scene.chart
@@ -281,6 +273,8 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.dispatchEvent(new CustomEvent(type, { detail, bubbles: true, composed: true }));
   }
 }
+
+const lookOf = ({ theme, caption }: Scene): string => `${theme} ${caption}`;
 
 function createLink(text: string): HTMLAnchorElement {
   const element = document.createElement('a');

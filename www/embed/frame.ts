@@ -3,7 +3,7 @@
 import { FIELDS } from '../scene/fields.ts';
 import { FLAG } from '../scene/formats.ts';
 import type { View } from '../scene/scene.ts';
-import { ALL_FIELDS, isFigure, readScene, withDefaults } from '../scene/scene.ts';
+import { ALL_FIELDS, isFigure, isGuided, readScene, withDefaults } from '../scene/scene.ts';
 import { ARTICLE_HEIGHT, QUESTION_HEIGHT } from '../state/layout.ts';
 import { EmbeddedPlayground } from './element.ts';
 
@@ -42,9 +42,9 @@ export function embed(element: Element | null, query: URLSearchParams): void {
   const scene = withDefaults(readScene(new Map(query)).stated);
   const { view, mode } = scene;
   const isArticle =
-    view === 'stage' && mode.type === 'play' && (element?.getAttribute('controls') ?? 'play') === 'play';
+    view === 'stage' && !isGuided(mode) && (element?.getAttribute('controls') ?? 'play') === 'play';
   // Only the engine can decode the fragment, but the names of its fields are plain.
-  const isFigureLink = Object.values(FIELDS.figure).some(
+  const isFigureLink = Object.values({ ...FIELDS.figureMode, ...FIELDS.figure }).some(
     ({ name }) => name !== 'lang' && location.hash.includes(`/${name}=`),
   );
   const expectsFigure = isFigure(scene) || isFigureLink;

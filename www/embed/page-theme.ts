@@ -6,6 +6,7 @@ const sheetFor = (scheme: string) => sheetOf(`@media screen{:host{color-scheme:$
 const [LIGHT, DARK] = [sheetFor('light'), sheetFor('dark')];
 
 const followers = new Set<Element>();
+const themes = new WeakMap<Element, string | null>();
 let pixel: CanvasRenderingContext2D | null = null;
 
 /** A canvas converts any CSS colour, such as `oklch(…)`, to RGB. */
@@ -32,8 +33,8 @@ export function toggleSheet({ shadowRoot }: Element, sheet: CSSStyleSheet, isOn:
 function update(element: Element): void {
   const follows = followers.has(element);
   const isDark = follows && isLight(getComputedStyle(element.parentElement ?? document.body).color);
-  toggleSheet(element, DARK, isDark);
-  toggleSheet(element, LIGHT, follows && !isDark);
+  toggleSheet(element, DARK, isDark || themes.get(element) === 'dark');
+  toggleSheet(element, LIGHT, (follows && !isDark) || themes.get(element) === 'light');
 }
 
 function updateAll(): void {
@@ -46,8 +47,10 @@ matchMedia('(prefers-color-scheme: dark)').addEventListener('change', updateAll)
 document.addEventListener('transitionend', ({ propertyName }) => propertyName === 'color' && updateAll());
 window.addEventListener('load', updateAll);
 
-export function followPageTheme(element: Element, follows: boolean): void {
-  if (follows) {
+/** A figure's text or link can name a theme too, so the attribute alone does not tell. */
+export function applyTheme(element: Element, theme: string | null): void {
+  themes.set(element, theme);
+  if (theme === 'page') {
     followers.add(element);
     for (const root of [document.documentElement, document.body])
       switches.observe(root, { attributes: true });

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { Lazy } from '../engine/lazy.ts';
+import { isGuided } from '../scene/scene.ts';
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
@@ -43,7 +44,7 @@ export function overlay(
       : shareForm({
           ...shareableRun(props, state.sharing),
           playgroundUrl,
-          ...(state.scene.mode.type === 'play' && { figureEditor }),
+          ...(!isGuided(state.scene.mode) && { figureEditor }),
         });
     return show(SHARE_TITLE, html`${form}`, 'share');
   }

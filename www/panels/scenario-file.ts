@@ -2,6 +2,7 @@
 
 import { engine } from '../engine/engine.ts';
 import { LONGEST_TEXT } from '../scenario/link-compression.ts';
+import { readFigureText } from '../scene/figure-text.ts';
 import type { Action, Dispatch } from '../state/actions.ts';
 import { problem } from '../state/actions.ts';
 
@@ -36,7 +37,7 @@ export async function readFile(file: File): Promise<Action> {
     return refusal(
       `“${file.name}” is too large: it is ${Math.ceil(file.size / 1024)} KiB, and a scenario can be at most 64 KiB.`,
     );
-  if (text !== undefined) return { type: 'scenarioApplied', text };
+  if (text !== undefined) return opening(text);
   return refusal(`“${file.name}” is not a text file. A scenario is plain text that begins with “raft 1”.`);
 }
 
@@ -51,7 +52,13 @@ function readText(text: string): Action | null {
   if (!/^(\s*(#|```).*\n)*[\s>*`-]*raft\s+\d/i.test(text)) return null;
   if (text.length > LONGEST_TEXT)
     return refusal('The pasted text is too long: a scenario can be at most 64 KiB.');
-  return { type: 'scenarioApplied', text };
+  return opening(text);
+}
+
+function opening(text: string): Action {
+  if (!readFigureText(text).isFigure) return { type: 'scenarioApplied', text };
+  // A code block is often copied with its fences.
+  return { type: 'figurePasted', text: text.replace(/^[ \t]*```.*\r?\n?/gm, '') };
 }
 
 /** The file name for a scenario with this title. */

@@ -61,6 +61,12 @@ export function readFigureText(text: string): FigureText {
   return { fields, errors, isFigure: fields.size + errors.length > 0 };
 }
 
+/** The fields that a text states. Any `#|` line implies `figure`. */
+export function textFields(text: string): Map<string, string> {
+  const { fields, isFigure } = readFigureText(text);
+  return new Map(isFigure ? [...fields, ['figure', '']] : []);
+}
+
 /** Returns what is wrong with the line, if anything. */
 function addField(fields: Map<string, string>, { name, field, hasColon, value }: FieldLine): string | null {
   if (!field) {

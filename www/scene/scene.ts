@@ -10,10 +10,12 @@ type Values<Name extends Section> = {
     : never;
 };
 
-export type ModeName = 'play' | 'lesson' | 'logs';
-export type ModeOf<Name extends ModeName> = { readonly type: Name } & Values<Name>;
+export type ModeOf<Name extends 'play' | 'lesson' | 'logs'> = { readonly type: Name } & Values<Name>;
+/** A figure has only the pictures, sentences and controls that its author chose. */
+export type FigureMode = { readonly type: 'figure' } & Pick<Values<'play'>, 'read'>;
 /** What the user is doing. Each mode has its own fields, and one controller. */
-export type Mode = ModeOf<'play'> | ModeOf<'lesson'> | ModeOf<'logs'>;
+export type Mode = ModeOf<'play'> | FigureMode | ModeOf<'lesson'> | ModeOf<'logs'>;
+export type ModeName = Mode['type'];
 
 export interface Scene extends Values<'common'>, Values<'figure'> {
   readonly mode: Mode;
@@ -42,7 +44,10 @@ function initial<Name extends Section>(section: Name): Values<Name> {
   return Object.fromEntries(rowsOf(section).map(([key, field]) => [key, field.initial])) as Values<Name>;
 }
 
-export function modeOf<Name extends ModeName>(type: Name, values: Partial<Values<Name>> = {}): ModeOf<Name> {
+export function modeOf<Name extends Exclude<ModeName, 'figure'>>(
+  type: Name,
+  values: Partial<Values<Name>> = {},
+): ModeOf<Name> {
   return { ...initial(type), ...values, type };
 }
 
@@ -64,32 +69,42 @@ export function hasFigureFields(scene: Scene): boolean {
   );
 }
 
-/** Whether the stage is a figure: it has only the pictures, sentences and controls that its author chose. */
-export const isFigure = (scene: Scene): boolean =>
-  scene.view === 'stage' &&
-  scene.mode.type === 'play' &&
-  scene.controls !== 'explore' &&
-  hasFigureFields(scene);
+export const isFigure = ({ mode }: Scene): boolean => mode.type === 'figure';
+
+/** Whether a lesson or a question determines the run. */
+export const isGuided = (mode: Mode | undefined): mode is ModeOf<'lesson'> | ModeOf<'logs'> =>
+  mode?.type === 'lesson' || mode?.type === 'logs';
+
+/** Chooses between free play and a figure. Older links and elements do not say `figure`, so its fields imply it. */
+export function modeFor(scene: Scene): Mode {
+  const { mode, view, controls } = scene;
+  if (isGuided(mode)) return mode;
+  const canBeFigure = view === 'stage' && controls !== 'explore';
+  if (mode.type === 'figure') return canBeFigure ? mode : modeOf('play', { read: mode.read });
+  return canBeFigure && hasFigureFields(scene) ? { type: 'figure', read: mode.read } : mode;
+}
 
 /** Completes a stated scene. A few defaults depend on other fields. */
 export function withDefaults({ history: _, ...stated }: StatedScene): Scene {
-  const isGuided = stated.mode !== undefined && stated.mode.type !== 'play';
+  const needsStage = stated.mode !== undefined && stated.mode.type !== 'play';
   const inspects = stated.selection && stated.selection.type !== 'event';
   const scene: Scene = {
     ...INITIAL_SCENE,
-    ...((isGuided || stated.pictures || hasFigureFields({ ...INITIAL_SCENE, ...stated })) && {
+    ...((needsStage || stated.pictures || hasFigureFields({ ...INITIAL_SCENE, ...stated })) && {
       view: 'stage',
     }),
     ...(stated.clip && { atUs: stated.clip.fromUs, window: stated.clip }),
     ...(inspects && { tab: 'inspector', sheet: 'inspector' }),
     ...stated,
   };
-  return scene.editing && scene.view === 'stage' ? { ...scene, view: 'workbench' } : scene;
+  const view = scene.editing && scene.view === 'stage' ? 'workbench' : scene.view;
+  return { ...scene, view, mode: modeFor({ ...scene, view }) };
 }
 
 /** Whether a link that does not say so plays. One that names a moment rests there. */
 export const playsByDefault = ({ atUs, mode, clip }: Scene): boolean =>
-  atUs === (clip?.fromUs ?? 0) && mode.type === 'play' && mode.panel !== 'reads';
+  atUs === (clip?.fromUs ?? 0) &&
+  (mode.type === 'figure' || (mode.type === 'play' && mode.panel !== 'reads'));
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
@@ -128,6 +143,7 @@ export function readScene(text: SceneText): { stated: StatedScene; damaged: Fiel
   let mode: Mode;
   if (text.has('logs')) mode = modeOf('logs', read('logs'));
   else if (text.get('lesson')) mode = modeOf('lesson', read('lesson'));
+  else if (read('figureMode').isOn) mode = { type: 'figure', read: read('play').read ?? {} };
   else mode = modeOf('play', read('play'));
   let stated: StatedScene = { ...read('common'), ...read('figure'), mode, history: read('history') };
   // A figure whose only field is damaged is still a figure.
@@ -141,11 +157,14 @@ export function writeScene(stated: StatedScene): Map<string, string> {
     for (const [key, { name, format, initial }] of rowsOf(section)) {
       const value = values[key];
       // A mode always has all its fields. The one with the mode's name opens it.
-      const isImplied = section === stated.mode?.type && name !== section && isSame(value, initial);
+      const isImplied = values === stated.mode && name !== section && isSame(value, initial);
       if (value !== undefined && value !== null && !isImplied) text.set(name, format.write(value));
     }
   }
-  if (stated.mode) write(stated.mode.type, stated.mode);
+  if (stated.mode?.type === 'figure') {
+    write('figureMode', { isOn: true });
+    write('play', stated.mode);
+  } else if (stated.mode) write(stated.mode.type, stated.mode);
   write('common', { ...stated });
   write('figure', { ...stated });
   write('history', { ...stated.history });

@@ -1,12 +1,12 @@
 // A run and its scene as a URL.
 //
-//   #raft+1/servers+3/view=stage/at=600ms     free play: all of it follows the `#`, which no server sees
+//   #raft+1/servers+3/view=stage/at=600ms     free play and figures: all of it follows the `#`, which no server sees
 //   ?lesson=02-elections&step=3               other modes: the scene is the query, and a run follows only if it is needed
 
 import type { LinkedRun, LinkMaker, LinkNotes } from '../scenario/links.ts';
 import { FLAG } from './formats.ts';
 import { withoutEnding } from './query-ending.ts';
-import { ALL_FIELDS, type SceneText, type StatedScene, writeScene } from './scene.ts';
+import { ALL_FIELDS, isGuided, type SceneText, type StatedScene, writeScene } from './scene.ts';
 
 export interface SceneLink {
   /** `null` if the scene says it all, as in a lesson. */
@@ -37,7 +37,7 @@ export async function urlOf(
   withFingerprint: boolean,
 ): Promise<UrlParts | null> {
   const fields = writeScene(scene);
-  const isInQuery = scene.mode !== undefined && scene.mode.type !== 'play';
+  const isInQuery = isGuided(scene.mode);
   const fragment =
     run === null ? '' : await links.make(run, isInQuery ? {} : notesOf(fields), withFingerprint);
   return fragment === null ? null : { query: isInQuery ? queryOf(fields) : '', fragment };
@@ -61,10 +61,11 @@ function notesOf(fields: SceneText): LinkNotes {
 /** The fields in a URL's query and in the notes of its fragment. */
 export function fieldsIn(query: URLSearchParams, notes: LinkNotes): Map<string, string> {
   const fields = new Map<string, string>();
+  const isFigure = notes.figure !== undefined || query.has('figure');
   for (const { name, inFragment = name, only } of ALL_FIELDS) {
     const isTaken = ALL_FIELDS.some((other) => other.inFragment === name);
     const value = (isTaken ? undefined : notes[inFragment]) ?? query.get(name);
-    if (value !== null && only !== 'embed') fields.set(name, value === ' ' ? '' : value);
+    if (value !== null && (isFigure || only !== 'embed')) fields.set(name, value === ' ' ? '' : value);
   }
   return fields;
 }

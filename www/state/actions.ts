@@ -16,6 +16,7 @@ import type { SceneLink } from '../scene/url.ts';
 import type { Answered, AskCommand } from './ask/asking.ts';
 import type { ExportRequest } from './export-request.ts';
 import type { FigureAction } from './figure/state.ts';
+import type { FigureEdit, SavedFigure } from './figure-document.ts';
 import type { Divider, Layout } from './layout.ts';
 import type { Problem } from './problems.ts';
 import type { PanelResults, StagePanels } from './stage-panels.ts';
@@ -31,6 +32,8 @@ export type Action =
   | { readonly type: 'draftEdited'; readonly text: string }
   /** Runs a text from its start. If it was `typed` in the editor, it runs after a pause in typing, and the playhead keeps its time. */
   | { readonly type: 'scenarioApplied'; readonly text: string; readonly typed?: boolean }
+  /** Opens a text with `#|` lines. */
+  | { readonly type: 'figurePasted'; readonly text: string }
   | { readonly type: 'draftDiscarded' }
   | { readonly type: 'editorToggled' }
   | { readonly type: 'lessonCommanded'; readonly command: LessonCommand }
@@ -65,6 +68,7 @@ export type Action =
       readonly seq: number;
     }
   | FigureAction
+  | FigureEdit
   | { readonly type: 'playToggled' }
   | { readonly type: 'paused' }
   /** Playback moves on. It stops at `restUs`. */
@@ -135,7 +139,7 @@ export type Action =
   | { readonly type: 'hintsSkipped' }
   /** The page around the element has changed an attribute. */
   | { readonly type: 'sceneChanged'; readonly changes: Partial<Scene> }
-  /** Leaves a lesson, or closes *Ask the logs*. */
+  /** Leaves a lesson or a figure, or closes *Ask the logs*. */
   | { readonly type: 'modeLeft' }
   | { readonly type: 'shareRequested' }
   /** Plays how the moment of a link came about. */
@@ -189,6 +193,7 @@ export type Report =
   | { readonly type: 'linkOpened' }
   | { readonly type: 'workProgressed'; readonly progress: State['progress'] }
   | { readonly type: 'figureChanged'; readonly figure: State['figure'] }
+  | { readonly type: 'figureTextOpened'; readonly figure: SavedFigure | null }
   | { readonly type: 'whatIfAnswered'; readonly whatIf: State['whatIf'] }
   | { readonly type: 'replayStarted'; readonly until: State['replay'] }
   | { readonly type: 'shareOpened'; readonly link: SceneLink }

@@ -8,10 +8,11 @@ import type { DiagnosisFrame } from '../generated/diagnosis.ts';
 import type { ParseErrorFrame, ReadTable, Scenario, ViolationFrame } from '../generated/engine.ts';
 import type { LessonProgress } from '../lessons/progress.ts';
 import type { Mode, Scene, StagePanel, StatedScene } from '../scene/scene.ts';
-import { INITIAL_SCENE, isFigure } from '../scene/scene.ts';
+import { INITIAL_SCENE, isGuided } from '../scene/scene.ts';
 import type { SceneLink } from '../scene/url.ts';
 import type { Answered } from './ask/asking.ts';
 import type { FigureState } from './figure/state.ts';
+import type { FigureDocument } from './figure-document.ts';
 import type { Divider, Layout } from './layout.ts';
 import type { Problem } from './problems.ts';
 import type { StagePanels } from './stage-panels.ts';
@@ -90,10 +91,12 @@ export interface State extends Host {
   readonly problem: Problem | null;
   /** `null` unless the scene has the fields of a figure. */
   readonly figure: FigureState | null;
+  /** The figure that is shown, or that its author is making of this run. */
+  readonly figureText: FigureDocument | null;
+  /** Whether the author has edited it since the Share dialog opened. */
+  readonly isEditingFigure: boolean;
   /** Where *Play again* begins: the `at` of an embed. */
   readonly startUs: number;
-  /** The moment that the link named. The editor of figures starts from it. */
-  readonly linkedUs: number;
   readonly whatIf: WhatIf | null;
 
   readonly phase: 'loading' | 'ready' | 'broken';
@@ -185,7 +188,8 @@ export const INITIAL_STATE: State = {
   problem: null,
   figure: null,
   startUs: 0,
-  linkedUs: 0,
+  figureText: null,
+  isEditingFigure: false,
   whatIf: null,
   phase: 'loading',
   failure: null,
@@ -224,13 +228,22 @@ export const INITIAL_STATE: State = {
 export const isEditing = ({ scene }: State): boolean => scene.editing || scene.view === 'scenario';
 
 /** Whether the stage tells the story of the run. */
-export const tellsStory = ({ scene }: State): boolean => scene.view === 'stage' && scene.mode.type === 'play';
+export const tellsStory = ({ scene }: State): boolean => scene.view === 'stage' && !isGuided(scene.mode);
 
 /** Whether the stage has its five controls. Within another page, it has them only if that page asks for them. */
 export const showsControls = (state: State): boolean =>
   tellsStory(state) &&
-  !isFigure(state.scene) &&
+  state.scene.mode.type === 'play' &&
   (state.scene.controls === 'explore' || (state.scene.controls === 'all' && !state.isEmbedded));
+
+/** The figure that the URL stands for: the one that is shown, or that is being edited. */
+export const linkedFigure = ({
+  scene,
+  figureText,
+  sharing,
+  isEditingFigure,
+}: State): FigureDocument | null =>
+  scene.mode.type === 'figure' || (sharing !== null && isEditingFigure) ? figureText : null;
 
 export const stagePanelOf = ({ scene: { mode } }: State): StagePanel | null =>
   mode.type === 'play' ? mode.panel : null;

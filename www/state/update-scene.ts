@@ -3,7 +3,7 @@
 import { clampWindow, followPlayhead } from '../diagrams/geometry.ts';
 import type { Selection } from '../diagrams/types.ts';
 import type { LessonCommand } from '../lessons/progress.ts';
-import { INITIAL_SCENE, type ModeOf, modeOf, NO_FIGURE, type Scene } from '../scene/scene.ts';
+import { INITIAL_SCENE, isFigure, type ModeOf, modeOf, NO_FIGURE, type Scene } from '../scene/scene.ts';
 import { SPEEDS } from '../scene/speed.ts';
 import type { Action, Report } from './actions.ts';
 import { isLive, playsAfterCommand, runsOn } from './running.ts';
@@ -99,7 +99,7 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
       return { messagesOf: null, playing: scene.playing && !tellsStory(state) };
     case 'clusterStarted':
     case 'presetChosen':
-      if (state.figure) return NO_FIGURE; // its fields were chosen for another run
+      if (state.figure) return withoutFigure(scene); // its fields were chosen for another run
       return isLive(state) ? { playing: playsAfterCommand(state) } : {};
     case 'scenarioOpened':
       return action.typed ? withoutStaleSelection(state) : inOtherRun(state, action.written !== null);
@@ -160,6 +160,7 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
     case 'logsAnswered':
       return action.mode?.type === scene.mode.type ? { mode: action.mode } : {};
     case 'modeLeft':
+      if (isFigure(scene)) return withoutFigure(scene);
       return { mode: scene.mode.type === 'logs' ? state.covered : INITIAL_SCENE.mode, overlay: null };
     default:
       return {};
@@ -168,6 +169,11 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
 
 const inPlay = ({ mode }: Scene, changes: Partial<ModeOf<'play'>>): Changes =>
   mode.type === 'play' ? { mode: { ...mode, ...changes } } : {};
+
+const withoutFigure = (scene: Scene): Changes => ({
+  ...NO_FIGURE,
+  ...(isFigure(scene) && { mode: INITIAL_SCENE.mode }),
+});
 
 /** The editor belongs to the workbench. */
 const withEditor = ({ view }: Scene, editing: boolean): Changes => ({

@@ -3,7 +3,10 @@
 import type { Name } from '../diagrams/types.ts';
 import type { Command } from '../generated/engine.ts';
 import { makesClientRead } from '../scenario/read-modes.ts';
+import { readFigureText } from '../scene/figure-text.ts';
+import { modeFor } from '../scene/scene.ts';
 import type { Action, Report } from './actions.ts';
+import { documentOf, edited } from './figure-document.ts';
 import type { Divider } from './layout.ts';
 import { withPauses } from './running.ts';
 import {
@@ -31,11 +34,9 @@ type Changes = Partial<Omit<State, 'scene'>>;
 
 /** The state after an action. A pure function: commands to the engine and other effects are in pages/play/effects.ts. */
 export function update(state: State, action: Action | Report): State {
-  const next = {
-    ...state,
-    ...otherChanges(state, action),
-    scene: { ...state.scene, ...sceneChanges(state, action) },
-  };
+  const scene = { ...state.scene, ...sceneChanges(state, action) };
+  if (scene.view !== state.scene.view || action.type === 'sceneChanged') scene.mode = modeFor(scene);
+  const next = { ...state, ...otherChanges(state, action), scene };
   return withPauses(state, next, action);
 }
 
@@ -53,9 +54,9 @@ function otherChanges(state: State, action: Action | Report): Changes {
         fields: selection?.type === 'link' ? { from: selection.from, to: selection.to } : {},
         pausedBy: null,
         asking: null,
-        linkedUs: action.scene.atUs,
         startUs: state.isEmbedded || action.scene.controls !== 'all' ? action.scene.atUs : 0,
         sharing: null,
+        isEditingFigure: false,
         replay: null,
       };
     }
@@ -63,10 +64,17 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { replay: action.until, stagePanels: INITIAL_STATE.stagePanels };
     case 'figureChanged':
       return { figure: action.figure };
+    case 'figureTextOpened':
+      return { figureText: action.figure && documentOf(action.figure) };
+    case 'figureEdited':
+    case 'figureMistyped':
+    case 'figureEditUndone':
+    case 'figureEditRedone':
+      return { figureText: edited(state.figureText, action), isEditingFigure: true };
     case 'workProgressed':
       return { progress: action.progress };
     case 'shareOpened':
-      return { sharing: action.link };
+      return { sharing: action.link, isEditingFigure: false };
     case 'overlayToggled':
     case 'overlayClosed':
       return { sharing: null };
@@ -135,11 +143,11 @@ function otherChanges(state: State, action: Action | Report): Changes {
     case 'draftDiscarded':
       return { draft: null, errors: [] };
     case 'scenarioOpened':
-      return afterOpening(action);
+      return { ...afterOpening(action), figureText: figureTextAfter(state, action) };
     case 'beginningNoted':
       return { beginningNote: action.note };
     case 'scenarioReworded':
-      return { written: action.written, draft: null, errors: [] };
+      return { written: action.written, draft: null, errors: [], figureText: figureTextAfter(state, action) };
     case 'scenarioRefused':
       return { errors: action.errors, ...(!action.typed && { draft: action.text }) };
 
@@ -255,6 +263,17 @@ function afterOpening({ preset, written, typed, names = {} }: Report & { type: '
   const { partitionChoice, site, targets, fields, evidence, extraEvents, sharing, exportStatus } =
     INITIAL_STATE;
   return { ...fresh, partitionChoice, site, targets, fields, evidence, extraEvents, sharing, exportStatus };
+}
+
+/** A figure ends with its scenario, or when its author types other `#|` lines into the scenario editor. */
+function figureTextAfter(
+  state: State,
+  report: Report & { type: 'scenarioOpened' | 'scenarioReworded' },
+): State['figureText'] {
+  if (report.written === null) return state.figureText;
+  if (report.type === 'scenarioOpened' && !report.typed) return null;
+  const fieldsOf = ({ text }: State['written']) => JSON.stringify([...readFigureText(text).fields]);
+  return fieldsOf(report.written) === fieldsOf(state.written) ? state.figureText : null;
 }
 
 function afterMove(

@@ -6,6 +6,7 @@ import { articleWith } from '../../panels/stage/article.ts';
 import { ARTICLE_SHAPES } from '../../panels/stage/shapes.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../../scenario/catalog.ts';
 import { FIELDS } from '../../scene/fields.ts';
+import { lineErrorsText, readFigureText, textFields } from '../../scene/figure-text.ts';
 import { isFigure, readScene, type StatedScene, withDefaults } from '../../scene/scene.ts';
 import { ARTICLE_HEIGHT } from '../../state/layout.ts';
 import { momentOf } from '../../state/moment.ts';
@@ -30,7 +31,7 @@ const stageStyles = [stylesFor(ARTICLE_SHAPES), article, embed, inArticle, PLACE
 export const styles = stageStyles + figureStyles;
 
 export async function firstPicture(options: FirstPictureOptions = {}): Promise<string> {
-  const { scenario = DEFAULT_SCENARIO, at = '0', theme, caption, stylesheet } = options;
+  const { scenario = DEFAULT_SCENARIO, at = '0', stylesheet } = options;
   const text = options.text ?? (await scenarioText(scenario));
   if (text === null)
     throw new Error(`There is no scenario named “${scenario}”. Pass your own scenario as “text”.`);
@@ -38,10 +39,16 @@ export async function firstPicture(options: FirstPictureOptions = {}): Promise<s
   if (atUs === undefined) throw new Error(`“at” must be a time such as 600ms, not “${at}”.`);
   const fields = Object.entries(options).filter(([, value]) => value !== undefined && value !== false);
   const { stated: given, damaged } = readScene(
-    new Map(fields.map(([name, value]) => [name, value === true ? '' : String(value)])),
+    new Map([
+      ...textFields(text),
+      ...fields.map(([name, value]) => [name, value === true ? '' : String(value)] as const),
+    ]),
   );
+  const { errors } = readFigureText(text);
+  if (errors.length > 0) throw new Error(lineErrorsText(errors));
   if (damaged.length > 0) throw new Error(damaged.map(invalidField).join(' '));
   const stated: StatedScene = { controls: 'play', ...given };
+  const { theme, caption } = stated;
   const asFigure = isFigure(withDefaults(stated));
   const stage = asFigure
     ? await prerenderedFigure(text, stated)

@@ -13,10 +13,12 @@ import { prepare } from '../../engine/prepare.ts';
 import { PARTS } from '../../panels/on-demand.ts';
 import { isSameRun, withoutCaptions } from '../../scenario/captions.ts';
 import { DEFAULT_SCENARIO, loadedText, scenarioText } from '../../scenario/catalog.ts';
+import { figureLinkOf } from '../../scene/figure-link.ts';
+import { isFigure } from '../../scene/scene.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { type Action, problem } from '../../state/actions.ts';
 import { runsOn } from '../../state/running.ts';
-import { HINT_COUNT } from '../../state/state.ts';
+import { HINT_COUNT, linkedFigure } from '../../state/state.ts';
 import { helpers } from '../run/helpers.ts';
 import { type OpenOptions, Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
@@ -34,6 +36,8 @@ const TYPING_PAUSE_MS = 300;
 
 /** The same scenario with another header or read mode. The author's text stays on the page. */
 const SAME_AUTHOR: OpenOptions = { preset: null, written: null };
+
+const NO_URL = { query: '', fragment: '' };
 
 export class Effects {
   readonly run: Run;
@@ -67,8 +71,13 @@ export class Effects {
     store.apply({ type: 'engineLoaded' });
   }
 
-  /** Captures the run and its scene; the function that it returns makes their link. `null` while they load. */
+  /** Captures the run and its scene, or the author's figure; the function that it returns makes their link. `null` while they load. */
   link(): (() => SceneLink) | null {
+    const figure = linkedFigure(this.#store.state);
+    return figure && !this.opener.isBusy ? () => figureLinkOf(figure.text) : this.#screenLink();
+  }
+
+  #screenLink(): (() => SceneLink) | null {
     return this.opener.isBusy || this.run.work || this.#modes.isLoading
       ? null
       : currentLink(this.#store, this.run, this.#modes.controller);
@@ -201,6 +210,11 @@ export class Effects {
         else void this.#repeatAfter(preparing, action);
         return true;
       }
+      case 'figurePasted':
+        void this.opener.open({ url: NO_URL, source: { text: action.text } });
+        return true;
+      case 'overlayClosed':
+        return this.#showEditedFigure();
       case 'draftEdited':
         clearTimeout(this.#typing);
         this.#typing = setTimeout(() => this.#runDraft(action.text), TYPING_PAUSE_MS);
@@ -227,6 +241,15 @@ export class Effects {
       default:
         return false;
     }
+  }
+
+  /** The page behind the editor shows the old figure until the editor closes. */
+  #showEditedFigure(): boolean {
+    const { scene, figureText: figure, isEditingFigure } = this.#store.state;
+    if (!isFigure(scene) || !isEditingFigure || !figure) return false;
+    const run = editScenario(figure.text, {});
+    void this.opener.open({ url: NO_URL, source: { text: figure.text }, figure: { ...figure, run } });
+    return true;
   }
 
   /** The draft may have been discarded or replaced meanwhile. */
@@ -291,7 +314,7 @@ export class Effects {
 
   async #share(): Promise<void> {
     await PARTS.yourRun.load().catch(() => {}); // the dialog says that it cannot be loaded
-    const link = this.link();
+    const link = this.#screenLink();
     if (link) this.#store.apply({ type: 'shareOpened', link: link() });
   }
 }

@@ -18,9 +18,19 @@ import {
   WORKBENCH,
 } from '../../panels/page.ts';
 import { hasReads } from '../../scenario/read-modes.ts';
+import { withFields } from '../../scene/edit-figure-text.ts';
 import { FIELDS } from '../../scene/fields.ts';
-import type { Scene } from '../../scene/scene.ts';
-import { ALL_FIELDS, isFigure, NO_FIGURE, readScene, withDefaults } from '../../scene/scene.ts';
+import { figureTextOf } from '../../scene/figure-link.ts';
+import type { Scene, SceneText } from '../../scene/scene.ts';
+import {
+  ALL_FIELDS,
+  isFigure,
+  isGuided,
+  modeOf,
+  NO_FIGURE,
+  readScene,
+  withDefaults,
+} from '../../scene/scene.ts';
 import { speedAt } from '../../scene/speed.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { Inactivity } from '../../shell/inactivity.ts';
@@ -167,13 +177,17 @@ export class RaftPlayground extends HTMLElement {
     const key = LIVE_FIELDS.get(name);
     const hasErrors =
       this.state.problem?.type === 'fieldsInvalid' || invalidAttributes(sceneAttributes(this)) !== '';
-    if (key !== undefined && !hasErrors) void this.#changeField(key);
+    if (key !== undefined && !hasErrors) void this.#changeField(key, name);
     else if (before !== value) this.#reopen();
   }
 
-  async #changeField(key: keyof Scene): Promise<void> {
+  async #changeField(key: keyof Scene, name: string): Promise<void> {
     await this.ready();
-    const scene = withDefaults(readScene(sceneAttributes(this)).stated);
+    const attributes = sceneAttributes(this);
+    const scene = withDefaults(readScene(attributes).stated);
+    // A figure that only its attributes have implied ends with the last of them.
+    const endsFigure =
+      isFigure(this.state.scene) && !isFigure(this.statedScene()) && !this.matches('[link], [src], [linked]');
     const { view, editing, tab, sheet } = scene;
     const changes = {
       [key]: scene[key],
@@ -181,10 +195,24 @@ export class RaftPlayground extends HTMLElement {
         key === 'editing' ||
         (key in NO_FIGURE && key !== 'lang' && !this.hasAttribute('link'))) && { view, editing }),
       ...(key === 'selection' && { tab, sheet }),
-      controls: this.chosenControls(),
+      ...(endsFigure && { mode: modeOf('play') }),
+      ...((key === 'controls' || !isFigure(this.state.scene) || endsFigure) && {
+        controls: this.chosenControls(),
+      }),
     };
     if (key !== 'playing') this.act({ type: 'sceneChanged', changes });
     else if (scene.playing !== this.state.scene.playing) this.act({ type: 'playToggled' });
+    if (isFigure(this.state.scene)) this.#changeFigureText(name, attributes);
+  }
+
+  #changeFigureText(name: string, attributes: SceneText): void {
+    const { figureText, written } = this.state;
+    const text = figureTextOf(
+      withFields(figureText?.text ?? written.text, new Map([[name, null]])),
+      attributes,
+    );
+    const figure = { text, unfinished: null, run: written.canonical };
+    this.#store.apply({ type: 'figureTextOpened', figure });
   }
 
   disconnectedCallback(): void {
@@ -226,7 +254,11 @@ export class RaftPlayground extends HTMLElement {
       host: { isQuestionSet: this.guest && this.hasAttribute('logs') },
     });
     this.#store.apply({ type: 'sceneChanged', changes: { controls: this.chosenControls() } });
-    await this.#effects?.opener.open({ ...openingOf(this, this.#places?.beforeReload), kept });
+    await this.#effects?.opener.open({
+      ...openingOf(this, this.#places?.beforeReload),
+      kept,
+      figure: this.#places?.savedFigure ?? null,
+    });
   }
 
   protected setPlaygroundUrl(playgroundUrl: string): void {
@@ -330,7 +362,7 @@ export class RaftPlayground extends HTMLElement {
     this.#loading = Promise.resolve().then(() => {
       const { mode, view, speed, playing } = this.state.scene;
       this.#isReopening = false;
-      return this.#open(mode.type === 'play' ? { view, speed, playing } : {});
+      return this.#open(isGuided(mode) ? {} : { view, speed, playing });
     });
   }
 

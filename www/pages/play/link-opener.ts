@@ -9,8 +9,12 @@ import { fetchText } from '../../scenario/fetch-text.ts';
 import { LONGEST_TEXT } from '../../scenario/link-compression.ts';
 import { FIRST_RELEASE, isRunOf, type LinkNotes, openLink, titleSourceOf } from '../../scenario/links.ts';
 import { FIELDS, type Field } from '../../scene/fields.ts';
+import { figureTextOf } from '../../scene/figure-link.ts';
+import { lineErrorsText, readFigureText, textFields } from '../../scene/figure-text.ts';
 import {
   hasFigureFields,
+  isFigure,
+  isGuided,
   NO_FIGURE,
   playsByDefault,
   readScene,
@@ -21,7 +25,9 @@ import {
 } from '../../scene/scene.ts';
 import { fieldsIn, joinUrl, type UrlParts } from '../../scene/url.ts';
 import { problem } from '../../state/actions.ts';
+import type { SavedFigure } from '../../state/figure-document.ts';
 import { invalidField, type Problem } from '../../state/problems.ts';
+import type { State } from '../../state/state.ts';
 import { helpers } from '../run/helpers.ts';
 import { PATIENCE_MS, type Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
@@ -42,6 +48,8 @@ export interface Opening {
   readonly attributes?: SceneText;
   /** What stays as it is, unless the URL or an attribute says otherwise. */
   readonly kept?: Partial<Scene>;
+  /** The figure's text as its author left it. A URL has no comments. */
+  readonly figure?: SavedFigure | null;
 }
 
 /** The scenario of an opening, as far as it could be found. */
@@ -80,7 +88,8 @@ export class LinkOpener {
       if (!isCurrent()) return;
       const { text, notes = {} } = found;
       const fields = fieldsIn(query, notes);
-      const stated = statedBy(fields, opening, this.#store.state.scene.controls);
+      const attributes = new Map([...textFields(text ?? ''), ...(opening.attributes ?? [])]);
+      const stated = statedBy(fields, attributes, opening, this.#store.state);
       const isLink = url.fragment !== '';
       const isLost = text === undefined && found.problem !== undefined;
       // An unreadable link must not cost the reader their run.
@@ -88,16 +97,31 @@ export class LinkOpener {
       const isLesson = stated.mode?.type === 'lesson'; // it opens its run itself
       const opens =
         !keepsRun && this.#openRun(isLesson ? undefined : isLost ? DEFAULT_TEXT : text, isLink, stated);
+      if (opens) {
+        const { isEmbedded } = this.#store.state;
+        const own = isEmbedded ? attributes : textFields(text ?? '');
+        const figure =
+          opening.figure ?? this.#figureOf(stated, figureFields(own, fields, isLink, isEmbedded));
+        apply({ type: 'figureTextOpened', figure });
+      }
       const missing = opens ? await this.#restore(stated, text, isCurrent) : [];
       if (!isCurrent()) return;
       const damaged = [...readScene(fields).damaged, ...missing.filter((field) => fields.has(field.name))];
-      const invalid = invalidAttributes(opening.attributes ?? new Map());
+      const invalid =
+        `${lineErrorsText(readFigureText(text ?? '').errors)} ${invalidAttributes(attributes)}`.trim();
       if (found.problem) apply(problem(found.problem));
       else if (invalid !== '') apply(problem({ type: 'fieldsInvalid', reason: invalid }));
       else if (damaged.length > 0) apply(problem({ type: 'fieldsDamaged', fields: damaged }));
       if ((opens && !found.problem) || found.problem?.type === 'unknownScenario')
         this.#compare(found, url).catch(() => {}); // the run of a lesson may be no scenario
     });
+  }
+
+  /** The text of the figure that has just opened, if it is one. */
+  #figureOf(stated: StatedScene, fields: SceneText): SavedFigure | null {
+    if (!isFigure(withDefaults(stated))) return null;
+    const text = figureTextOf(this.#store.state.written.text, fields);
+    return { text, unfinished: null, run: this.#run.text };
   }
 
   /** Shows another scene of the current run. */
@@ -135,7 +159,7 @@ export class LinkOpener {
     if (needsDefault && run.session === null) run.open(DEFAULT_TEXT);
     if (text === undefined) return true;
     // The previous run may have other sentences, which matter in a figure.
-    if (!isLink || hasFigureFields(withDefaults(stated)) || !this.#isPrevious(text)) return run.open(text);
+    if (!isLink || hasAuthor(withDefaults(stated)) || !this.#isPrevious(text)) return run.open(text);
     run.resumePrevious('keep');
     run.seek(0); // like any other run, until the link names its moment
     return true;
@@ -226,26 +250,42 @@ export class LinkOpener {
   }
 }
 
+const hasAuthor = (scene: Scene): boolean => isFigure(scene) || hasFigureFields(scene);
+
+/** The fields for a figure's text. A link plays unless it says otherwise, and a text only if it says so. */
+function figureFields(own: SceneText, linked: SceneText, isLink: boolean, isEmbedded: boolean): SceneText {
+  const fields = new Map([...own, ...linked]);
+  const { stated } = readScene(linked);
+  const mayPlay = readScene(own).stated.playing ?? (!isEmbedded && (isLink || linked.size > 0));
+  if (mayPlay && (stated.playing ?? playsByDefault(withDefaults(stated)))) fields.set('playing', '');
+  else fields.delete('playing');
+  return fields;
+}
+
 /** The message about a figure's invalid attributes. Other elements ignore theirs, as HTML does. */
 export function invalidAttributes(attributes: SceneText): string {
   const { stated, damaged } = readScene(attributes);
-  return attributes.has('show') || hasFigureFields(withDefaults(stated))
-    ? damaged.map(invalidField).join(' ')
-    : '';
+  return attributes.has('show') || hasAuthor(withDefaults(stated)) ? damaged.map(invalidField).join(' ') : '';
 }
 
 /** Combines the fields of a URL with the element's attributes. The URL wins, except for the moment and for whether to play at all. */
 function statedBy(
   fields: SceneText,
-  { attributes = new Map(), kept }: Opening,
-  controls: Scene['controls'],
+  attributes: SceneText,
+  opening: Opening,
+  { scene, isEmbedded }: State,
 ): StatedScene {
   const [linked, own] = [readScene(fields).stated, readScene(attributes).stated];
   const { stated } = readScene(new Map([...attributes, ...fields]));
-  const isFreePlay = stated.mode?.type === 'play';
+  const { kept } = opening;
+  // The element has read its own `controls`. The playground's page always has all of them.
+  const isChosen = !isEmbedded || opening.attributes?.has('controls');
+  const controls = isChosen ? scene.controls : (stated.controls ?? scene.controls);
+  const isFreePlay = !isGuided(stated.mode);
   const mayPlay = own.playing ?? (kept?.playing === true && own.atUs === undefined);
   return {
     ...(isFreePlay && kept),
+    ...(stated.mode?.type === 'figure' && { view: 'stage' }),
     ...stated,
     ...(own.atUs !== undefined && { atUs: own.atUs }),
     ...((controls === 'play' || controls === 'explore') && { view: 'stage' }),

@@ -2,7 +2,7 @@
 
 import { Lazy } from '../../engine/lazy.ts';
 import { FIGURE_VIEW } from '../../panels/page.ts';
-import { hasFigureFields, type ModeName, NO_FIGURE } from '../../scene/scene.ts';
+import { hasFigureFields, isFigure, type ModeName, NO_FIGURE } from '../../scene/scene.ts';
 import type { Action } from '../../state/actions.ts';
 import { problem } from '../../state/actions.ts';
 import type { Controller } from '../run/controller.ts';
@@ -16,7 +16,7 @@ export const FIGURE = new Lazy(
 
 export class Modes {
   readonly #store: Store;
-  readonly #controllers: Readonly<Record<ModeName, Lazy<Controller>>>;
+  readonly #controllers: Readonly<Record<Exclude<ModeName, 'figure'>, Lazy<Controller>>>;
   readonly #figure: Lazy<FigureController>;
   #current: ModeName = 'play';
 
@@ -32,19 +32,23 @@ export class Modes {
     };
   }
 
-  /** The controller of the current mode, once it has loaded. */
+  /** The controller of the current mode, once it has loaded. A figure has {@link figure} instead. */
   get controller(): Controller | undefined {
-    return this.#controllers[this.#store.state.scene.mode.type].value ?? undefined;
+    return this.#controllerOf(this.#store.state.scene.mode.type)?.value ?? undefined;
   }
 
-  /** In free play with the fields of a figure, this controller gets each action before the run does. */
+  #controllerOf(mode: ModeName): Lazy<Controller> | null {
+    return mode === 'figure' ? null : this.#controllers[mode];
+  }
+
+  /** Gets each action before the run does: in a figure, and in other views with its names or clip. */
   get figure(): FigureController | null {
     return this.#needsFigure ? this.#figure.value : null;
   }
 
   get #needsFigure(): boolean {
     const { scene } = this.#store.state;
-    return scene.mode.type === 'play' && hasFigureFields(scene);
+    return isFigure(scene) || (scene.mode.type === 'play' && hasFigureFields(scene));
   }
 
   /** The list of lessons can be open in any mode. */
@@ -56,6 +60,7 @@ export class Modes {
   get isLoading(): boolean {
     const { mode } = this.#store.state.scene;
     if (this.#needsFigure && !this.figure) return true;
+    if (mode.type === 'figure') return false;
     return this.controller === undefined && (mode.type !== 'play' || mode.panel !== null);
   }
 
@@ -64,7 +69,7 @@ export class Modes {
     const { mode, overlay } = this.#store.state.scene;
     const previous = this.#current;
     this.#current = mode.type;
-    if (previous !== mode.type) this.#controllers[previous].value?.leave?.();
+    if (previous !== mode.type) this.#controllerOf(previous)?.value?.leave?.();
     if (this.#store.state.figure && !this.#needsFigure)
       this.#store.apply({ type: 'figureChanged', figure: null });
     if (overlay === 'lessons') this.#controllers.lesson.request(); // it knows which ones are completed
@@ -76,7 +81,7 @@ export class Modes {
     const { mode } = state.scene;
     try {
       if (this.#needsFigure) await this.#figure.load();
-      if (this.isLoading) await this.#controllers[mode.type].load();
+      if (this.isLoading) await this.#controllerOf(mode.type)?.load();
     } catch {
       apply({ type: 'modeLeft' });
       apply({ type: 'sceneChanged', changes: NO_FIGURE });

@@ -2,6 +2,7 @@
 
 import { FIRST_PICTURE_US } from '../../explain/opening.ts';
 import { DEFAULT_SCENARIO, OPENING } from '../../scenario/catalog.ts';
+import { textFields } from '../../scene/figure-text.ts';
 import { FLAG, PICTURES, TIME } from '../../scene/formats.ts';
 import { ALL_FIELDS } from '../../scene/scene.ts';
 import type { UrlParts } from '../../scene/url.ts';
@@ -10,8 +11,9 @@ import { ownText } from './element-content.ts';
 import type { Opening } from './link-opener.ts';
 import { prefersWorkbench } from './memory.ts';
 
+/** The fields that an element states. Its attributes win over its content. */
 export function sceneAttributes(element: Element): Map<string, string> {
-  const attributes = new Map<string, string>();
+  const attributes = textFields(ownText(element));
   for (const { name, format } of ALL_FIELDS) {
     const value = element.getAttribute(name);
     // As in HTML, a boolean attribute is on whatever its value.

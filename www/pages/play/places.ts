@@ -1,5 +1,5 @@
 // Keeps the page's URL a link to what it shows, and gives each place an entry in the browser's history: a scenario, the stage or the
-// workbench, the list of lessons, a lesson, a question about logs.
+// workbench, the list of lessons, a lesson, a question about logs, a figure.
 
 import { LinkMaker } from '../../scenario/links.ts';
 import { ALL_FIELDS, type ModeName, writeScene } from '../../scene/scene.ts';
@@ -8,6 +8,8 @@ import { query } from '../../shell/address.ts';
 import { PageHistory } from '../../shell/history.ts';
 import { keepAcrossReload } from '../../shell/reload.ts';
 import type { Action, Report } from '../../state/actions.ts';
+import type { SavedFigure } from '../../state/figure-document.ts';
+import { linkedFigure } from '../../state/state.ts';
 import type { Store } from '../run/store.ts';
 import type { Effects } from './effects.ts';
 
@@ -24,12 +26,24 @@ interface Place {
   readonly isOnStage: boolean;
 }
 
+/** An entry also keeps the figure that the author is making, because a URL has no comments and no unfinished text. */
+interface Entry extends Place {
+  readonly figure?: SavedFigure;
+}
+
 interface Snapshot {
   readonly place: Place;
+  readonly figure: SavedFigure | null;
+  /** Whether the link is that of the figure. */
+  readonly isFigureLink: boolean;
   readonly link: () => SceneLink;
 }
 
-const isSame = (a: Place | null, b: Place): boolean => JSON.stringify(a) === JSON.stringify(b);
+const isSame = (a: object | null, b: object | null): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+/** An author's edit is written at once, so that leaving the page cannot lose it. */
+const changesFigure = (before: Snapshot, now: Snapshot): boolean =>
+  before.isFigureLink !== now.isFigureLink || !isSame(before.figure, now.figure);
 
 export class Places {
   /** What the page showed before a reload. Its URL lags behind, and a very long run has none. */
@@ -37,7 +51,7 @@ export class Places {
   readonly #store: Store;
   readonly #effects: Effects;
   readonly #links: LinkMaker;
-  readonly #history = new PageHistory<Place>('play');
+  readonly #history = new PageHistory<Entry>('play');
   #run: number;
   #follows = false;
   /** The page after its last action. `null` until the current entry has opened. */
@@ -60,6 +74,11 @@ export class Places {
     this.beforeReload = keepAcrossReload(import.meta.url, () => this.#immediateUrl());
   }
 
+  /** The figure of the current entry. */
+  get savedFigure(): SavedFigure | null {
+    return this.#history.state?.figure ?? null;
+  }
+
   /** Starts to update the URL. */
   follow(): void {
     if (this.#follows) return;
@@ -77,7 +96,8 @@ export class Places {
 
   #changed(change: Action | Report): void {
     const isNewRun = change.type === 'scenarioOpened' && change.written !== null && !change.typed;
-    if (isNewRun && !this.#effects.opener.isBusy) this.#run = Math.random();
+    if (change.type === 'figurePasted' || (isNewRun && !this.#effects.opener.isBusy))
+      this.#run = Math.random();
     const isPlayback =
       this.#store.state.scene.playing && (change.type === 'playheadMoved' || change.type === 'ticked');
     if (!this.#follows || isPlayback || this.#isDue) return;
@@ -94,13 +114,14 @@ export class Places {
     else if (before !== null && !isSame(before.place, now.place)) {
       if (this.#timer !== undefined) this.#write(before, 'replace');
       this.#write(now, 'push');
-    }
+    } else if (before !== null && changesFigure(before, now)) this.#write(now, 'replace');
     this.#updateSoon();
   }
 
   /** `null` while the page loads something, or shows the errors of a text. */
   #snapshot(): Snapshot | null {
-    const { scene, errors } = this.#store.state;
+    const { state } = this.#store;
+    const { scene, errors, figureText } = state;
     const { mode, overlay, view } = scene;
     const link = errors.length > 0 ? null : this.#effects.link();
     const place = {
@@ -110,7 +131,12 @@ export class Places {
       showsLessons: overlay === 'lessons',
       isOnStage: view === 'stage',
     };
-    return link && { place, link };
+    const figure = figureText && {
+      text: figureText.text,
+      unfinished: figureText.unfinished,
+      run: figureText.run,
+    };
+    return link && { place, figure, isFigureLink: linkedFigure(state) !== null, link };
   }
 
   #wait(): void {
@@ -134,15 +160,16 @@ export class Places {
     else if (this.#snapshot() !== null) this.#write(last, 'replace');
   }
 
-  #write({ place, link }: Snapshot, how: 'push' | 'replace'): void {
+  #write({ place, figure, link }: Snapshot, how: 'push' | 'replace'): void {
+    const entry: Entry = { ...place, ...(figure && { figure }) };
     const arrivals = this.#arrivals;
     const write = async () => {
       const url = await urlOf(link(), this.#links, false);
       if (arrivals !== this.#arrivals || !this.#history.isCurrent) return;
       const address = addressOf(url ?? { query: '', fragment: '' }, place); // a run that is too long has no link
       const isWritten =
-        address === location.pathname + location.search + location.hash && isSame(this.#history.state, place);
-      if (!isWritten) this.#history[how](address, place);
+        address === location.pathname + location.search + location.hash && isSame(this.#history.state, entry);
+      if (!isWritten) this.#history[how](address, entry);
     };
     this.#writing = this.#writing.then(write).catch(console.warn); // a failure must not end later updates
   }
@@ -164,7 +191,8 @@ export class Places {
     const isPasted = place === null && location.hash !== '' && query().has('lesson');
     const url = splitUrl(isPasted ? location.hash : location.search + location.hash);
     if (place === null && url.query === '' && url.fragment === '') return;
-    const isSameRun = place?.run === this.#run && place.mode === 'play' && state.scene.mode.type !== 'lesson';
+    const hasOwnRun = state.scene.mode.type === 'lesson' || state.scene.mode.type === 'figure';
+    const isSameRun = place?.run === this.#run && place.mode === 'play' && !hasOwnRun;
     this.#arrivals += 1;
     this.#wait();
     this.#last = null;
@@ -182,6 +210,7 @@ export class Places {
     void this.#effects.opener.open({
       url: keepsRun ? { ...url, fragment: '' } : url,
       kept: { playing: state.scene.playing },
+      figure: this.savedFigure,
     });
   }
 }

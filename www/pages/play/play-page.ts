@@ -1,5 +1,6 @@
 // The playground as the pages *Play* and *Lessons* of its own website: it answers the bar, and remembers its run when a link leads away.
 
+import { isGuided } from '../../scene/scene.ts';
 import { closeMenu, linkTo, markPage, offerShare } from '../../shell/bar.ts';
 import { carriedScenario } from '../../shell/carried.ts';
 import { opensHere } from '../../shell/history.ts';
@@ -48,7 +49,6 @@ export class PlayPage extends RaftPlayground {
     link.blur(); // the keys are for the playground again
     if (link === linkTo('play') && this.state.scene.mode.type === 'logs') this.act({ type: 'modeLeft' });
     if (link === linkTo('lessons')) void this.actForReader(SHOW_LESSONS);
-    else
-      void this.actForReader({ type: this.state.scene.mode.type === 'play' ? 'overlayClosed' : 'modeLeft' });
+    else void this.actForReader({ type: isGuided(this.state.scene.mode) ? 'modeLeft' : 'overlayClosed' });
   };
 }

@@ -1,7 +1,6 @@
 // A figure in an element. On the playground's own page, it comes with the ways to edit it and to explore its run.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { NO_FIGURE } from '../../scene/scene.ts';
 import type { PageProps } from '../card.ts';
 import { openDialog } from '../on-demand.ts';
 import { drawChosen } from '../stage/chosen.ts';
@@ -22,12 +21,14 @@ export function liveFigure(props: PageProps): TemplateResult {
   const card = (margin: number) =>
     figureCard(props, figure, Math.min(WIDEST, (state.page.width || WIDEST) - 2 * margin), table);
   if (!isWholePage(state)) return card(0);
+  const { theme, caption } = state.scene;
   return html`<div class="page"><div class="figure-page" role="main">
     <h1>${viewModel.frame.title || 'Figure'}</h1>
-    ${card(PAGE_MARGIN)}
+    <div class="figure-sheet" data-theme=${theme ?? nothing}>${card(PAGE_MARGIN)}
+      ${caption && html`<p class="figure-caption soft" dir="auto">${caption}</p>`}</div>
     <p>
       <button type="button" class="button" @click=${() => dispatch({ type: 'shareRequested' })}>Edit this figure</button>
-      <button type="button" class="button" @click=${() => dispatch({ type: 'sceneChanged', changes: NO_FIGURE })}>Explore this run</button>
+      <button type="button" class="button" @click=${() => dispatch({ type: 'modeLeft' })}>Explore this run</button>
     </p>
   </div>${openDialog(props)}</div>`;
 }

@@ -8,9 +8,11 @@ import { readersStartUs } from '../../scenario/readers-start.ts';
 import { PANES } from '../../scene/fields.ts';
 import {
   isFigure,
+  isGuided,
   modeOf,
   NO_FIGURE,
   playsByDefault,
+  type Scene,
   type StatedScene,
   type View,
   withDefaults,
@@ -55,7 +57,9 @@ let links: LinkMaker | undefined;
 
 export async function snippetOf(link: SceneLink, title: string, withFingerprint: boolean): Promise<Snippet> {
   links ??= new LinkMaker(await engine());
-  const { controls: _, playing, ...rest } = link.scene;
+  const { controls, playing, ...others } = link.scene;
+  // Only the link of a figure says which controls it has.
+  const rest = { ...others, ...(controls && others.mode?.type === 'figure' && { controls }) };
   const isUsual = playing === undefined || playing === playsByDefault(withDefaults(rest));
   const url = await urlOf({ ...link, scene: isUsual ? rest : { ...rest, playing } }, links, withFingerprint);
   return { title, url, scene: link.scene, text: link.run?.text };
@@ -83,12 +87,16 @@ export function shareableRun(props: PageProps, shown: SceneLink): Shareable<Opti
 
 /** When the sender's own part of the run begins. A link that is passed on keeps the time that it came with. */
 export function storyUsOf({ viewModel, state }: PageProps): number {
-  if (state.scene.mode.type !== 'play') return 0;
+  if (isGuided(state.scene.mode)) return 0;
   return state.scene.sinceUs ?? readersStartUs(viewModel.scenario, state.written.opened) ?? 0;
 }
 
+/** Outside its editor, a figure is shared as the run that it shows. */
+const screenOf = ({ state: { scene } }: PageProps): Scene =>
+  isFigure(scene) ? { ...scene, mode: modeOf('play') } : scene;
+
 function withDefaultOptions(chosen: Chosen<Options>, props: PageProps): Options {
-  const { view, speed, mode } = props.state.scene;
+  const { view, speed, mode } = screenOf(props);
   const panel = stagePanelOf(props.state);
   const embeds = isEmbedding(chosen.format);
   // A comparison of reads is about this moment.
@@ -107,12 +115,14 @@ function withDefaultOptions(chosen: Chosen<Options>, props: PageProps): Options 
 
 function linkWith(options: Options, shown: SceneLink, props: PageProps): SceneLink {
   const { format, start, view, speed, plays, explores } = options;
-  const { mode, atUs } = props.state.scene;
+  const { mode, atUs } = screenOf(props);
   const embeds = isEmbedding(format);
   const storyUs = storyUsOf(props);
   const { view: _, ...moment } = shown.scene;
-  if (isFigure(props.state.scene))
+  if (isFigure(props.state.scene)) {
     for (const key of Object.keys(NO_FIGURE)) delete moment[key as keyof typeof NO_FIGURE];
+    moment.mode = mode;
+  }
   const look: StatedScene = {
     ...(view !== withDefaults({ mode }).view && { view }),
     ...(embeds && explores && view === 'stage' && { controls: 'explore' }),
@@ -156,7 +166,7 @@ function looks(
   { state }: PageProps,
 ): TemplateResult {
   const embeds = isEmbedding(format);
-  const isFreePlay = state.scene.mode.type === 'play';
+  const isFreePlay = !isGuided(state.scene.mode);
   const fixed = SPEEDS.map((_, at) => [at, speedLabel(at)] as const);
   const speeds = view === 'stage' ? [[null, 'Adapted to the story'] as const, ...fixed] : fixed;
   return html`<div class="share-choices">

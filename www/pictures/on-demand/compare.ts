@@ -29,7 +29,7 @@ export default {
 /** The question is asked at the playhead. At time 0 there is nothing to read yet, so the default is the last moment of the clip. */
 function* paint(session: SessionView, scene: Scene, { range }: PaintRequest): Sliced<Painting> {
   const { mode, modes, lang } = scene;
-  const ask = () => askFiveWays(session, mode.type === 'play' ? mode.read : {});
+  const ask = () => askFiveWays(session, 'read' in mode ? mode.read : {});
   const playheadUs = session.atUs();
   // A scenario that has ended answers no read.
   const atUs = Math.max(

@@ -61,7 +61,8 @@ export function sourceOf({ viewModel, state }: PageProps): string {
 
 /** The figure that the page shows, or else a loop of what the sender has done. */
 export function firstDraft(props: PageProps, source: string, survey: RunSurvey): FigureDraft {
-  const { scene, figure, linkedUs, prefersStill } = props.state;
+  const { scene, figure, prefersStill } = props.state;
+  const linkedUs = scene.atUs;
   const says = parseScenario(source).script.filter((one): one is OwnSentence => one.command.type === 'say');
   const first = says.findIndex(({ command }) => command.text !== '');
   const common = { source, sentences: first < 0 ? [] : says.slice(first), theme: '' } as const;

@@ -1,0 +1,38 @@
+// Converts between a figure's text and its link. A link has no comments, so it carries the `#|` lines as fields.
+
+import { editScenario } from '../engine/engine.ts';
+import { asFigureText } from './edit-figure-text.ts';
+import { FIELDS } from './fields.ts';
+import { readFigureText } from './figure-text.ts';
+import { readScene, type SceneText, type StatedScene } from './scene.ts';
+import type { SceneLink } from './url.ts';
+
+const { pictures, controls, theme, caption, alt, atUs, playing, speed } = FIELDS.common;
+
+/** The fields that belong in a figure's text. Others, such as a selection, describe somebody's screen. */
+const TEXT_FIELDS = [
+  pictures,
+  ...Object.values(FIELDS.figure),
+  FIELDS.play.read,
+  ...[atUs, playing, speed, controls, theme, caption, alt],
+];
+
+/** The text of a figure whose fields come from a link or from attributes. Invalid fields are left out. */
+export function figureTextOf(scenario: string, fields: SceneText): string {
+  const valid = new Map<string, string>();
+  for (const { name, format } of TEXT_FIELDS) {
+    const value = fields.get(name);
+    if (value !== undefined && format.read(value) !== undefined) valid.set(name, value);
+  }
+  return asFigureText(scenario, valid);
+}
+
+/** What the `#|` lines of a text state. Like an element, a figure plays only if it says so. */
+export function figureSceneOf(text: string): StatedScene {
+  const { stated } = readScene(new Map([...readFigureText(text).fields, ['figure', '']]));
+  return { playing: false, ...stated };
+}
+
+export function figureLinkOf(text: string): SceneLink {
+  return { run: { text: editScenario(text, {}) }, scene: figureSceneOf(text) };
+}
