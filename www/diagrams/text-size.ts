@@ -87,3 +87,14 @@ export function wrapped(text: string, room: number, size: number): string[] {
   }
   return lines;
 }
+
+/** Like {@link wrapped}, with lines of about equal length, as `text-wrap: balance` makes them. */
+export function balanced(text: string, room: number, size: number): string[] {
+  let lines = wrapped(text, room, size);
+  for (let less = room; lines.length > 1 && less > room / 2; less -= size) {
+    const narrower = wrapped(text, less, size);
+    if (narrower.length > lines.length) break;
+    lines = narrower;
+  }
+  return lines;
+}

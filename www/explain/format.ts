@@ -27,7 +27,7 @@ export function durationRange([min, max]: readonly [number, number]): string {
   return `${unit === durationParts(max)[1] ? number : duration(min)}–${duration(max)}`;
 }
 
-function durationParts(us: number): [number: string, unit: string] {
+export function durationParts(us: number): [number: string, unit: string] {
   if (us < 1000) return [String(us), 'µs'];
   return us < 1_000_000 ? [withoutZeros(us / 1000), 'ms'] : [withoutZeros(us / 1_000_000), 's'];
 }

@@ -2,7 +2,7 @@
 
 import { svg } from 'lit-html';
 import { nameOf, translated } from '../diagrams/appearance.ts';
-import { wrapped } from '../diagrams/text-size.ts';
+import { balanced } from '../diagrams/text-size.ts';
 import type { Scene } from '../scene/scene.ts';
 import { drawFigure, inWords } from '../state/figure/draw.ts';
 import { isTimeless, PADDING } from '../state/figure/outline.ts';
@@ -25,16 +25,8 @@ export function figureSentence({ plan, scene }: PlannedFigure, moment: ToldMomen
   return aside ? `${text} ${aside}` : text;
 }
 
-/** Lines of about equal length, as `text-wrap: balance` makes them in the element. */
-export function sentenceLines(text: string, width: number): string[] {
-  let lines = wrapped(text, width - 2 * PADDING, FONT_SIZE);
-  for (let room = width - 2 * PADDING; lines.length > 1 && room > width / 2; room -= FONT_SIZE) {
-    const narrower = wrapped(text, room, FONT_SIZE);
-    if (narrower.length > lines.length) break;
-    lines = narrower;
-  }
-  return lines;
-}
+export const sentenceLines = (text: string, width: number): string[] =>
+  balanced(text, width - 2 * PADDING, FONT_SIZE);
 
 /** An SVG document. With `leastLines`, all frames of an animation get the same height. */
 export function figureSvg(

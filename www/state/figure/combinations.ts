@@ -19,7 +19,7 @@ const CLICKABLE: readonly string[] = ['cluster', 'roles'];
 export function senselessFields(scene: Scene, session: SessionView, planned: Planned): string[] {
   const { pictures, tables, hasClients } = planned;
   const { rerun, cases, slider, buttons, serverClick, readouts, hide } = scene;
-  const { protocol, servers } = session.scenario();
+  const { protocol, servers, clients } = session.scenario();
   const messages = scene.storyboard ? storyboardMessages(scene, session, planned) : [];
   const say = (message: string) => messages.push(message);
   if (rerun && !slider && !buttons?.some(changesStart))
@@ -35,10 +35,10 @@ export function senselessFields(scene: Scene, session: SessionView, planned: Pla
   if (readouts?.length && protocol === 'twoPhaseCommit') say('“readouts” needs a scenario of Raft.');
   const ofWrite = readouts?.find((name) => name !== 'quorum');
   if (ofWrite && !hasClients) say(`The readout “${ofWrite}” needs a client that writes.`);
-  // A slider or a case may add the server.
-  const missing = hide?.find((id) => id.startsWith('S') && Number(id.slice(1)) > servers);
-  if (missing && !cases && slider?.setting !== 'servers')
-    say(`“hide” names ${missing}, which this scenario does not have.`);
+  // A slider or a case may add servers.
+  const mostServers = cases || slider?.setting === 'servers' ? Infinity : servers;
+  const missing = hide?.find((id) => Number(id.slice(1)) > (id.startsWith('S') ? mostServers : clients));
+  if (missing) say(`“hide” names ${missing}, which this scenario does not have.`);
   return messages;
 }
 

@@ -27,6 +27,7 @@ const SIDE_SHARE = { least: 0.4, most: 0.46 };
 const MAIN_WIDTH = 340;
 /** Unless a picture knows better, a panel is about as wide as on a phone. */
 const PANEL_WIDTH = 300;
+const CAPTION_GAP = 6;
 /** Cases with only these pictures stand side by side. The others have an axis or columns, which must line up. */
 const UPRIGHT: readonly string[] = ['cluster', 'sequence', 'readouts'];
 
@@ -99,7 +100,10 @@ function drawPanel(
     }
     y += rowHeight;
   }
-  if (plan.stills.length > 0) addTitle('caption');
+  if (plan.stills.length > 0) {
+    y += CAPTION_GAP;
+    addTitle('caption');
+  }
   return pictures;
 }
 

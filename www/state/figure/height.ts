@@ -30,7 +30,8 @@ function controlRows({ toUs }: FigurePlan, scene: Scene, room: number): number {
   const widths: number[] = [];
   const time = scene.slider ? room - 2 * WIDTHS.icon : WIDTHS.time;
   if (hasPlayButton(scene)) widths.push(WIDTHS.icon + (toUs === null ? 0 : time));
-  if (scene.slider && room + 2 * PADDING < NARROW) widths.unshift(room);
+  if (scene.slider && room + 2 * PADDING < NARROW)
+    widths.unshift(hasPlayButton(scene) ? room : room - WIDTHS.icon);
   else if (scene.slider) widths.push(WIDTHS.slider);
   if (hasInputs(scene)) widths.push(WIDTHS.icon);
   const buttons = (scene.buttons ?? []).map(

@@ -77,6 +77,8 @@ export interface PaintRequest extends PictureChoice {
   readonly caseLabels?: readonly string[];
   /** What all cases share, such as an axis, is drawn only for the first. */
   readonly isFirstCase?: boolean;
+  /** In a storyboard, all frames that it will draw. So it can take just the room that they need. */
+  readonly stills?: readonly Frame[];
 }
 
 /** Reads from the run what a picture needs for a range of time. Throws a `FieldError` if the scene does not fit the run. */

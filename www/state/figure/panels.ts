@@ -3,7 +3,7 @@
 import { svg } from 'lit-html';
 import { withNames } from '../../diagrams/appearance.ts';
 import { firstIndexAtEnd } from '../../diagrams/logs/layout.ts';
-import { wrapped } from '../../diagrams/text-size.ts';
+import { balanced } from '../../diagrams/text-size.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import { NO_HIGHLIGHT } from '../../explain/violations.ts';
 import type { Frame } from '../../generated/engine.ts';
@@ -83,7 +83,7 @@ export function lettering(
   width: number,
   isCentred: boolean,
 ): SizedDrawing {
-  const lines = wrapped(title, width, ESTIMATED_SIZE[kind]);
+  const lines = balanced(title, width, ESTIMATED_SIZE[kind]);
   const height = lines.length * LINE_HEIGHT + 4;
   const look = kind === 'caption' ? 'still-caption' : isCentred ? 'case-heading middle' : 'case-heading';
   const texts = lines.map(

@@ -5,7 +5,6 @@ import { isLabel } from '../../diagrams/appearance/labels.ts';
 import { type Appearance, withNames } from '../../diagrams/appearance.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { isPictureName, type PictureName, timeOf } from '../../diagrams/show.ts';
-import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { hasCommand } from '../../engine/scenario.ts';
 import { finish, type Sliced, seekInSlices } from '../../engine/sliced.ts';
@@ -60,8 +59,6 @@ export interface PlanOptions {
   readonly presets?: readonly SystemPreset[];
   /** The pictures if the scene names none. Otherwise the figure has those that suit the run. */
   readonly pictures?: readonly FigurePicture[];
-  /** Replaces the range that would follow from the scene and the run. */
-  readonly range?: Ui['window'];
   /** What the user's buttons have changed, which overrides the cases. */
   readonly chosen?: readonly Variation[];
 }
@@ -118,7 +115,7 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
   const [scenario, frame] = [session.scenario(), session.frame(0, 3, true)];
   const scenarios = [scenario, ...planning.cases.map((one) => one.session.scenario())];
   for (const error of unknownKeys(scene, scenario)) note(error, errors);
-  const statedClip = options.range ?? clipOf(planning, frame);
+  const statedClip = clipOf(planning, frame);
   const range = statedClip ?? { fromUs: 0, toUs: Math.max(...scenarios.map(({ endUs }) => endUs)) };
   const hasClients = scenarios.some((one) => usesClients(scene, one));
   const appearance = appearanceFor(scene, scenario, hasClients);
@@ -128,7 +125,13 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
   for (const message of senselessFields(scene, session, { pictures, tables, range, hasClients }))
     errors.add(message);
 
-  const request = { range, appearance, hasCluster: pictures.includes('cluster') };
+  const stills = isStoryboard(scene) ? yield* stillsOf(session, range) : [];
+  const request = {
+    range,
+    appearance,
+    hasCluster: pictures.includes('cluster'),
+    ...(stills.length > 0 && { stills: stills.map((still) => still.frame) }),
+  };
   const cases = yield* paintCases(planning, pictures, request);
   const paintings =
     cases.length > 0
@@ -154,7 +157,7 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
     paintings,
     tables,
     cases,
-    stills: isStoryboard(scene) ? yield* stillsOf(session, range) : [],
+    stills,
     appearance,
     room: {
       frame: withMostServers(largest, scene),

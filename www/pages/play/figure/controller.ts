@@ -2,7 +2,7 @@
 
 import { commandText, type Session } from '../../../engine/engine.ts';
 import { leaderWait } from '../../../engine/settings.ts';
-import { type Sliced, seekInSlices } from '../../../engine/sliced.ts';
+import { type Sliced, seekInSlices, simulate } from '../../../engine/sliced.ts';
 import { addPictureStyles } from '../../../panels/figure/styles.ts';
 import { isFigure, NO_FIGURE, type Scene, type StatedScene } from '../../../scene/scene.ts';
 import { type Action, problem } from '../../../state/actions.ts';
@@ -156,10 +156,10 @@ export class FigureController {
     this.#pausesAtUs = Infinity;
     const { scene } = this.#store.state;
     const { room, pictures, sentences } = original;
-    const range = changedRange(figure, scene);
-    const plan = keepsMoment(scene)
-      ? yield* planInSlices(session, scene, painters, { pictures, presets, chosen, ...(range && { range }) })
-      : yield* planInSlices(session, { ...scene, clip: range ?? scene.clip }, painters, { pictures });
+    const clip = changedRange(figure, scene) ?? scene.clip;
+    const plan = yield* planInSlices(session, { ...scene, clip }, painters, { pictures, presets, chosen });
+    // The page may never have got the previous plan, if the handle moved on before that.
+    if (figure.plan !== this.#shownPlan) figure.plan.free();
     figure.plan = { ...plan, room, sentences: [...new Set([...sentences, ...plan.sentences])] };
     if (this.#planned) this.#planned.session = session;
     yield* this.#report(figure);
@@ -176,7 +176,7 @@ export class FigureController {
       case 'scrubbed':
       case 'stepChosen':
         this.#pausesAtUs = Infinity;
-        void run.goTo(withinClip(plan, Math.round(action.atUs)));
+        this.#goTo(figure, withinClip(plan, Math.round(action.atUs)));
         return true;
       case 'jumpedToStart':
         void run.goTo(plan.fromUs);
@@ -203,6 +203,13 @@ export class FigureController {
       default:
         return false;
     }
+  }
+
+  /** The page draws the cases at the playhead, so they must get there first. */
+  #goTo({ plan }: OpenFigure, atUs: number): void {
+    const run = this.#run;
+    const work = plan.cases.length > 0 ? run.inSlices(simulateCases(plan, atUs)) : null;
+    void (work ? work.then(() => run.goTo(atUs)) : run.goTo(atUs));
   }
 
   *#seek({ changes }: OpenFigure, atUs: number): Sliced {
@@ -366,6 +373,10 @@ function changedRange({ changes, original, plan }: OpenFigure, scene: Scene): Sc
   if (keepsMoment(scene) && lastUs < keptUs) return { fromUs, toUs: keptUs };
   const aftermathUs = AFTERMATH_TIMEOUTS * leaderWait(session.frame(1, 0, true).settings).maxUs;
   return { fromUs, toUs: Math.max(toUs, Math.max(fromUs, lastUs) + aftermathUs) };
+}
+
+function* simulateCases({ cases }: FigurePlan, untilUs: number): Sliced {
+  for (const { session } of cases) yield* simulate(session, untilUs);
 }
 
 const isAtEnd = ({ plan, changes: { session } }: OpenFigure): boolean =>

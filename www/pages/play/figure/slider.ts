@@ -3,7 +3,7 @@
 import { labelOf, nameOf, type Styled, translated, withNames } from '../../../diagrams/appearance.ts';
 import { commandText, parseValue, type Session, valueText } from '../../../engine/engine.ts';
 import { settingValue } from '../../../engine/settings.ts';
-import { duration, durationRange, percent } from '../../../explain/format.ts';
+import { duration, durationParts, durationRange, percent } from '../../../explain/format.ts';
 import type { Value } from '../../../generated/engine.ts';
 import { SETTINGS, type SettingWord } from '../../../scenario/language.ts';
 import { nearestStep, VALUE_FIELDS } from '../../../scenario/slider-steps.ts';
@@ -139,7 +139,7 @@ export class Slider {
     if (typeof value === 'object') {
       const { minUs, maxUs } = value;
       // The lower end stays in its place, so that only the number under the handle changes.
-      if (this.#isMax && minUs === maxUs) return `${duration(minUs).split(' ')[0]}–${duration(maxUs)}`;
+      if (this.#isMax && minUs === maxUs) return `${durationParts(minUs)[0]}–${duration(maxUs)}`;
       return durationRange([minUs, maxUs]);
     }
     if (typeof value === 'number' && kind === 'time') return duration(value);
