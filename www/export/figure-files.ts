@@ -9,6 +9,7 @@ import { type StatedScene, withDefaults } from '../scene/scene.ts';
 import { speedAt } from '../scene/speed.ts';
 import { REST_S } from '../state/export-request.ts';
 import { planInSlices, withinClip } from '../state/figure/plan.ts';
+import { loadPresets } from '../state/figure/presets.ts';
 import { readingSeconds } from '../state/own-story.ts';
 import { advance } from '../state/pace.ts';
 import type { ToldMoment } from '../state/sentence.ts';
@@ -68,11 +69,13 @@ export async function withFigure<Result>(
   use: (figure: RunningFigure) => Result | Promise<Result>,
 ): Promise<Result> {
   const scene = withDefaults({ controls: 'play', ...stated });
-  const painters = await loadPainters(scene);
+  const [painters, presets] = await Promise.all([loadPainters(scene), loadPresets(scene)]);
   const session = openSession(text);
+  let free = () => {};
   try {
     await finishInSlices(seekInSlices(session, scene.atUs));
-    const plan = await finishInSlices(planInSlices(session, scene, painters));
+    const plan = await finishInSlices(planInSlices(session, scene, painters, { presets }));
+    free = plan.free;
     const builder = new ViewModelBuilder(session);
     const momentAt = (wantedUs: number) => {
       const atUs = withinClip(plan, wantedUs);
@@ -84,10 +87,14 @@ export async function withFigure<Result>(
         if (!moment.story?.isReading) return moment;
       }
     };
-    const simulateTo = (atUs: number) => finishInSlices(simulate(session, withinClip(plan, atUs)));
+    const simulateTo = async (atUs: number) => {
+      for (const one of [{ session }, ...plan.cases])
+        await finishInSlices(simulate(one.session, withinClip(plan, atUs)));
+    };
     await simulateTo(plan.fromUs);
     return await use({ plan, scene, momentAt, simulateTo });
   } finally {
+    free();
     session.free();
   }
 }

@@ -36,7 +36,7 @@ export function figureSvg(
   width: number,
   leastLines = 0,
 ): string {
-  const { plan } = figure;
+  const { plan, scene } = figure;
   const { pictures, height, sentence } = drawFigure(plan, moment, width);
   const text = figureSentence(figure, moment);
   const lines = sentenceLines(text, width);
@@ -55,6 +55,6 @@ export function figureSvg(
   const hasPanels = plan.cases.length + plan.stills.length > 0;
   return renderer.picture(template, {
     title: title || 'Raft Playground',
-    description: text || (!hasPanels && ofPicture) || inWords(pictures, roles),
+    description: scene.alt || text || (!hasPanels && ofPicture) || inWords(pictures, roles),
   });
 }

@@ -40,12 +40,13 @@ function pictures(props: PageProps, { pictures, height }: FigureDrawing, width: 
     html`<svg width=${width} height=${height} viewBox="0 0 ${width} ${height}">${content}</svg>`;
   const placed = ({ name, box, svg: picture }: PlacedPicture) =>
     svg`<g data-figure=${name} transform="translate(${box.x} ${box.y})">${picture}</g>`;
-  const described = pictures.filter(({ describesItself }) => describesItself);
+  const { alt, serverClick } = props.state.scene;
+  const described = alt ? [] : pictures.filter(({ describesItself }) => describesItself);
   const others = pictures.filter((picture) => !described.includes(picture));
   return html`<div class="figure-pictures">
-    ${others.length > 0 ? html`<div role="img" aria-label=${inWords(others, description)}><div inert>${layer(others.map(placed))}</div></div>` : nothing}
+    ${others.length > 0 ? html`<div role="img" aria-label=${alt || inWords(others, description)}><div inert>${layer(others.map(placed))}</div></div>` : nothing}
     ${described.length > 0 ? html`<div>${layer(described.map(placed))}</div>` : nothing}
-    ${props.state.scene.serverClick ? html`<div class="figure-servers">${layer(serverButtons(props, pictures))}</div>` : nothing}
+    ${serverClick ? html`<div class="figure-servers">${layer(serverButtons(props, pictures))}</div>` : nothing}
   </div>`;
 }
 

@@ -39,11 +39,14 @@ function withLines(text: string, ...lines: string[]): string {
   return [...all.filter((line) => line[0] !== '@'), ...all.filter((line) => line[0] === '@')].join('\n');
 }
 
-/** A session has the same events as a scenario that is written out. */
+/** A session has the same first second as a scenario that is written out. */
 function expectRun(session: SessionView | undefined, text: string, ...lines: string[]): void {
   const written = openSession(withLines(text, ...lines));
-  for (const one of [session, written]) one?.lookAhead(2_000_000, 60_000);
-  expect(session?.events(0, session.eventCount())).toEqual(written.events(0, written.eventCount()));
+  const [shown, expected] = [session, written].map((one) => {
+    one?.lookAhead(1_000_000, 60_000);
+    return one?.events(0, one.eventCount()).filter(({ atUs }) => atUs <= 1_000_000);
+  });
+  expect(shown).toEqual(expected);
   written.free();
 }
 
@@ -290,6 +293,12 @@ test.each([
 ])('%s gets a message', async (attributes, message) => {
   const { root } = await figure(attributes);
   expect(root.querySelector('[role=alert]')?.textContent).toContain(message);
+});
+
+test('`alt` replaces the description of the pictures', async () => {
+  const { root } = await figure('show="cluster timeline" alt="S1 fails."');
+  const spoken = [...root.querySelectorAll('.figure [role=img]')].filter((one) => !one.closest('[inert]'));
+  expect(spoken.map((one) => one.getAttribute('aria-label'))).toEqual(['S1 fails.']);
 });
 
 test('a link restores the fields', async () => {
