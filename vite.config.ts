@@ -4,6 +4,7 @@ import { firstPicture } from './scripts/lib/first-picture.ts';
 import { thirdPartyNotices } from './scripts/lib/notices.mjs';
 import { projectAddress } from './scripts/lib/project-address.mjs';
 import {
+  framePage,
   inlineEngine,
   linkPreview,
   npmPackage,
@@ -32,7 +33,7 @@ const [NESTED_RULES, LIGHT_DARK] = [1, 1 << 20];
 /** The page. What a first visit needs is one file, because one file compresses better than many. */
 const page: UserConfig = {
   ...common,
-  plugins: [preloadEngine, siteBar, firstPicture(), linkPreview],
+  plugins: [preloadEngine, siteBar, firstPicture(), linkPreview, framePage],
   build: {
     ...target,
     modulePreload: { polyfill: false }, // all supported browsers preload modules
@@ -86,6 +87,27 @@ const whole: UserConfig = {
     rolldownOptions: {
       input: 'www/embed/main.ts',
       output: { codeSplitting: false, entryFileNames: 'raft-playground.whole.js' },
+    },
+  },
+};
+
+/** The script that turns code blocks into figures. It is no module, so that any `script` tag can load it. */
+const markdown: UserConfig = {
+  ...common,
+  plugins: [plainImports],
+  build: {
+    ...target,
+    emptyOutDir: false,
+    rolldownOptions: {
+      input: 'www/embed/markdown.ts',
+      external: ['./main.ts'],
+      makeAbsoluteExternalsRelative: false,
+      transform: { define: { 'import.meta': '{}' } }, // Vite passes it to its helper for imports, which is left out
+      output: {
+        format: 'iife',
+        entryFileNames: 'markdown.js',
+        paths: { './main.ts': './raft-playground.js' },
+      },
     },
   },
 };
@@ -178,6 +200,7 @@ const BUILDS: Readonly<Record<string, UserConfig>> = {
   production: withNotices(page),
   embed: withNotices(embed),
   whole: withNotices(whole),
+  markdown,
   single,
   pictures,
   reveal,

@@ -116,6 +116,7 @@ async function buildEmbeds({ folder }) {
   await buildStep('packages', `${embed}/.stamp`, digest([...PAGE, 'package.json']), async () => {
     await bundle('the element for other websites', 'embed', embed);
     await bundle('the element as one file', 'whole', embed);
+    await bundle('the script for code blocks', 'markdown', embed);
     await bundle('the prerenderer for other websites', 'ahead', embed);
     await bundle('the page as one file', 'single', folder);
   });

@@ -52,6 +52,25 @@ export const linkPreview: Plugin = {
     withPreview(html, { path: '', picture: 'start/pictures/playground.png' }, projectAddress()?.homepage),
 };
 
+/** Adds the page for iframes. It has no first picture, which a reader without scripts would take for the author's figure. */
+export const framePage: Plugin = {
+  name: 'frame-page',
+  generateBundle: {
+    order: 'post',
+    handler(_, { 'index.html': page }) {
+      if (page?.type !== 'asset') this.error('The build has no page.');
+      const source = String(page.source)
+        .replace('<title>', '<meta name="robots" content="noindex" />\n    $&')
+        .replace(/<header class="site-bar.*?<\/header>/s, '')
+        .replace(
+          /(<raft-playground [^>]*>).*(<\/raft-playground>)/s,
+          '$1$2\n    <noscript><p class="load-failure">This simulation needs JavaScript.</p></noscript>',
+        );
+      this.emitFile({ type: 'asset', fileName: 'frame.html', source });
+    },
+  },
+};
+
 /**
  * Puts the engine into the script, compressed, so that the script works without other files. Vite's `assetsInlineLimit` would not compress
  * it: each script would transfer 120 kB more.

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { SITE } from '../lib/builds.mjs';
 
@@ -19,6 +20,7 @@ test('the package contains both forms of the element, its types and the files th
       'assets',
       'custom-elements.json',
       'first-picture.js',
+      'markdown.js',
       'package.json',
       'raft-playground.d.ts',
       'raft-playground.js',
@@ -36,4 +38,10 @@ test('no script of the package imports a computed path, which Next.js refuses to
     /\bimport\((\w|`[^`]*\$\{)/.test(readFileSync(resolve(folder, name), 'utf8'));
   expect(scripts).toContain('raft-playground.js');
   expect(scripts.filter(computesPath)).toEqual([]);
+});
+
+test('the script for code blocks is under 3 kB with gzip, and also works as a classic script', () => {
+  const script = readFileSync(resolve(SITE, 'embed/markdown.js'), 'utf8');
+  expect(gzipSync(script).length).toBeLessThan(3000);
+  expect(() => new Function(script)).not.toThrow();
 });

@@ -24,6 +24,7 @@ import style from './embed.css?inline';
 import articleStyle from './in-article.css?inline';
 import { applyTheme, toggleSheet } from './page-theme.ts';
 import type { RaftCommandResult } from './raft-playground.d.ts';
+import { reportStranded } from './stranded.ts';
 import unseenStyle from './unseen.css?inline';
 
 /** Keys that are typed into the element's fields send these events too. */
@@ -68,6 +69,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   #isFigure = false;
   /** The fields that a link or a text can change after the element has chosen its look. */
   #look = '';
+  #isStranded = false;
   readonly #footer = document.createElement('div');
   readonly #sent = new Set<string>();
   #reported = { run: {}, text: '', branch: 0, playing: false, atUs: -1, seq: 0 };
@@ -110,6 +112,11 @@ export class EmbeddedPlayground extends RaftPlayground {
     applyTheme(this, null);
   }
 
+  protected override ready(): Promise<void> {
+    if (this.#reported.text === '') this.#isStranded = reportStranded(this);
+    return this.#isStranded ? Promise.resolve() : super.ready();
+  }
+
   /** Loads early what the playground needs, because a browser that prints does not wait for it. If this fails, the playground says so later. */
   readonly #prepare = (): void => {
     // A figure finds its height now, so that the text does not move when it scrolls into view.
@@ -133,6 +140,7 @@ export class EmbeddedPlayground extends RaftPlayground {
       if (name === 'scenario') this.#content.textContent = value; // on paper, if the element has no content
       this.#chooseLook();
       super.attributeChangedCallback(name, before, value);
+      if (this.#isStranded) void this.ready(); // the attribute may name a scenario
     }
   }
 

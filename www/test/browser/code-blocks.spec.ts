@@ -1,0 +1,111 @@
+// markdown.js on a page of another origin. www/test/generators tries it in real site generators.
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { SITE } from '../../../scripts/lib/builds.mjs';
+import { serve } from '../../../scripts/lib/server.mjs';
+import { expect, expectProblems, test } from './page.ts';
+
+let folder: string;
+let host: Awaited<ReturnType<typeof serve>>;
+let blog: typeof host;
+
+test.beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'blog-'));
+  blog = await serve(folder, '0');
+  host = await serve(SITE, '0', { 'Access-Control-Allow-Origin': '*' });
+});
+
+test.afterAll(() => {
+  blog.close();
+  host.close();
+  rmSync(folder, { recursive: true });
+});
+
+const block = (id: string, text: string) =>
+  `<pre id="${id}"><code class="language-raft">raft 1\n${text}\n</code></pre>`;
+const servers = (page: Page) => page.locator('raft-playground .server');
+
+async function openPost(page: Page, content: string, { type = 'module', root = '' } = {}): Promise<void> {
+  writeFileSync(
+    join(folder, 'index.html'),
+    `<!doctype html><html ${root}><meta charset="utf-8"><link rel="icon" href="data:,">
+    <script type="${type}" src="${host.address}embed/markdown.js"></script><main>${content}</main>`,
+  );
+  await page.goto(blog.address);
+}
+
+const navigate = (page: Page, content: string) =>
+  page.locator('main').evaluate((main, html) => {
+    main.innerHTML = html;
+  }, content);
+
+test('code blocks become figures, also after navigation, and the engine waits for the first @main', async ({
+  page,
+}) => {
+  const requests: string[] = [];
+  page.on('request', (request) => requests.push(request.url()));
+  await openPost(page, block('plain', '#| figure: false'));
+  await expect(page.locator('#plain')).toBeVisible();
+  expect(requests.filter((url) => url.startsWith(host.address))).toEqual([
+    `${host.address}embed/markdown.js`,
+  ]);
+
+  await navigate(page, block('good', 'servers 3') + block('bad', 'servers many'));
+  await expect(servers(page)).toHaveCount(3);
+  await expect(page.locator('#good')).toBeHidden();
+  await page.locator('#bad + raft-playground').scrollIntoViewIfNeeded();
+  await expect(page.getByRole('alert')).toContainText('servers many');
+  await expect(page.locator('#bad')).toBeVisible();
+
+  // A framework removes only its own nodes, and a live preview edits them.
+  await page.locator('#good').evaluate((pre) => pre.remove());
+  await page.locator('#bad code').evaluate((code) => {
+    (code.firstChild as Text).data = 'raft 1\nservers 2';
+  });
+  await expect(servers(page)).toHaveCount(2);
+  await expect(page.locator('raft-playground')).toHaveCount(1);
+  await expect(page.locator('#bad')).toBeHidden();
+});
+
+test('a classic script works too, and waits for hydration', async ({ page }) => {
+  await openPost(page, block('one', 'servers 3'), {
+    type: 'text/javascript',
+    root: 'data-has-hydrated="false"',
+  });
+  await page.waitForLoadState('networkidle');
+  await expect(page.locator('raft-playground')).toHaveCount(0);
+  await page.locator('html').evaluate((root) => root.setAttribute('data-has-hydrated', 'true'));
+  await expect(servers(page)).toHaveCount(3);
+});
+
+test('if the engine cannot be loaded, the block stays and says why', async ({ page }) => {
+  await page.route('**/raft-playground.js', (route) => route.abort());
+  await openPost(page, block('one', 'servers 3'));
+  await expect(page.getByRole('alert')).toContainText('raft-playground.js could not be loaded');
+  await expect(page.locator('#one')).toBeVisible();
+  expectProblems(page);
+});
+
+test('an element whose scenario is stranded says so, and plays no other', async ({ page }) => {
+  await openPost(page, '<p><raft-playground names="A, B"></p><p>raft 1\nservers 2</p>');
+  await expect(page.getByRole('alert')).toContainText('The scenario is outside its element');
+  await expect(servers(page)).toHaveCount(0);
+  await page
+    .locator('raft-playground')
+    .evaluate((element) => element.setAttribute('scenario', 'leader-crash'));
+  await expect(servers(page)).toHaveCount(5);
+  await expect(page.getByRole('alert')).toHaveCount(0);
+});
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('the page for iframes shows no picture', async ({ page }) => {
+    await page.goto('./frame.html?embed#raft+1/servers+3');
+    expect((await page.locator('body').innerText()).trim()).toBe('This simulation needs JavaScript.');
+    await expect(page.locator('svg')).toHaveCount(0);
+  });
+});

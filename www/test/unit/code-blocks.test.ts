@@ -1,0 +1,100 @@
+// @vitest-environment happy-dom
+// Scenarios in the HTML that site generators make. www/test/generators runs the generators themselves.
+
+import { describe, expect, test } from 'vitest';
+import { codeBlocks } from '../../embed/markdown-blocks.ts';
+import { isStranded } from '../../embed/stranded.ts';
+import { readFigureText } from '../../scene/figure-text.ts';
+
+function pageOf(html: string): HTMLElement {
+  document.body.innerHTML = html;
+  return document.body;
+}
+
+const TEXT = 'raft 1\n\n@1ms cut S1<->S2';
+const CODE = TEXT.replace('<', '&lt;');
+const eachLine = (wrap: (line: string, number: number) => string) =>
+  CODE.split('\n')
+    .map((line, at) => wrap(line, at + 1))
+    .join('');
+
+describe('a code block', () => {
+  test.each(
+    Object.entries({
+      CommonMark: `<pre><code class="language-raft">${CODE}\n</code></pre>`,
+      'no language': `<pre><code>${CODE}</code></pre>`,
+      Pandoc: `<pre class="raft"><code>${CODE}</code></pre>`,
+      Astro: `<pre data-language="raft"><code>${eachLine((line) => `<span class="line">${line}</span>\n`)}</code></pre>`,
+      Hexo: `<figure class="highlight plaintext"><table><tr><td class="gutter"><pre>1<br>2<br>3<br></pre></td>
+        <td class="code"><pre>${eachLine((line) => `<span class="line">${line}</span><br>`)}</pre></td></tr></table></figure>`,
+      'Pygments with line numbers': `<div class="highlight"><pre><code>${eachLine((line, number) => `<span class="linenos">${number}</span>${line}\n`)}</code></pre></div>`,
+      Docusaurus: `<div class="language-raft"><div><pre><code>${eachLine((line) => `<div>${line}<br></div>`)}</code></pre><button>Copy</button></div></div>`,
+      Marp: `<marp-pre><code class="language-raft">${CODE}</code></marp-pre>`,
+    }),
+  )('is found with its wrappers: %s', (_, html) => {
+    const page = pageOf(`<main class="language-en"><p>Before</p>${html}</main>`);
+    const found = [...codeBlocks(page)];
+    expect(found.map(([, text]) => text)).toEqual([TEXT]);
+    expect(found[0]?.[0]).toBe(page.querySelector('main > :last-child'));
+  });
+
+  test.each(
+    Object.entries({
+      'another language': `<pre><code class="language-text">${CODE}</code></pre>`,
+      'coloured by Pygments':
+        '<div class="highlight"><pre><code>raft <span class="m">1</span></code></pre></div>',
+      'a command': '<pre><code>raft run first.raft</code></pre>',
+      'an empty block': '<pre><code class="language-raft">\n</code></pre>',
+      'in an element': `<raft-playground><pre><code class="language-raft">${CODE}</code></pre></raft-playground>`,
+      'in an editor': `<div contenteditable="true"><pre><code class="language-raft">${CODE}</code></pre></div>`,
+    }),
+  )('is left alone: %s', (_, html) => {
+    expect(codeBlocks(pageOf(html)).size).toBe(0);
+  });
+
+  test('is found if its scenario has errors, so that the author learns about them', () => {
+    expect(codeBlocks(pageOf('<pre><code class="language-raft">rift 1</code></pre>')).size).toBe(1);
+  });
+
+  test.each([
+    '#| figure: false',
+    ' #|Figure:0 ',
+    '#｜ figure： FALSE',
+    '#| figure: "false"',
+    '#| figure: true',
+    '# figure: false',
+    '@1ms heal #| figure: false',
+  ])('with “%s” is a figure if the element would take it for one', (line) => {
+    const text = `#| loop: true\nraft 1\n${line}`;
+    expect(codeBlocks(pageOf(`<pre><code>${text}</code></pre>`)).size === 1).toBe(
+      readFigureText(text).isFigure,
+    );
+  });
+});
+
+describe('a scenario', () => {
+  const EMPTY = '<raft-playground names="A, B"></raft-playground>';
+  const isFirstStranded = (html: string) =>
+    isStranded(pageOf(html).querySelector('raft-playground') as Element);
+
+  test.each([
+    `<p>${EMPTY}</p>\n<p>raft 1\nservers 3</p>`,
+    `<p>${EMPTY}</p>\n<pre><code>raft 1\nservers 3</code></pre>`,
+    `<p>${EMPTY}</p>\n<h1>| loop: true</h1>`,
+    `${EMPTY}<!-- -->raft 1 servers 3`,
+    '<p><raft-playground>raft 1</raft-playground></p>\n<p>@100ms timeout S1</p>',
+  ])('is stranded in %j', (html) => {
+    expect(isFirstStranded(html)).toBe(true);
+  });
+
+  test.each([
+    EMPTY,
+    `${EMPTY}<p>Raft elects a leader.\nraft 1 is the first line of a scenario.</p>`,
+    `${EMPTY}<figure><raft-playground>raft 1</raft-playground></figure>`,
+    '<raft-playground scenario="figure-8"></raft-playground><pre>raft 1</pre>',
+    '<p><raft-playground>raft 1</raft-playground></p><pre>@100ms timeout S1</pre>',
+    '<p><raft-playground>raft 1</raft-playground></p><p>servers 3 and 4 are down.</p>',
+  ])('is not stranded in %j', (html) => {
+    expect(isFirstStranded(html)).toBe(false);
+  });
+});
