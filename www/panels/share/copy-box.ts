@@ -4,11 +4,19 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { AsyncDirective, directive } from 'lit-html/async-directive.js';
 import { copyField } from '../clipboard.ts';
 import { fileName } from '../scenario-file.ts';
-import { isEmbedding, isLocalUrl, type ShareFormat, type Snippet, snippetText } from './snippets.ts';
+import {
+  isEmbedding,
+  isLocalUrl,
+  type ShareFormat,
+  type Snippet,
+  scriptTag,
+  snippetText,
+} from './snippets.ts';
 
 const LABELS: Readonly<Record<ShareFormat, string>> = {
   link: 'Copy link',
   markdown: 'Copy Markdown',
+  block: 'Copy Markdown',
   tag: 'Copy HTML',
   frame: 'Copy iframe',
 };
@@ -36,9 +44,13 @@ class CopyBox extends AsyncDirective {
   #copied = { text: '', status: '' };
 
   render(given: Copyable): TemplateResult {
-    const { key, formats, ifTooLong } = given;
+    const { key, ifTooLong } = given;
     if (key !== this.#given?.key) void this.#make(given);
     this.#given = given;
+    // Only a figure can be a code block.
+    const formats = given.formats.filter(
+      (one) => one !== 'block' || this.#made?.snippet.figureText !== undefined,
+    );
     const format = formats.find((one) => one === this.#format) ?? formats[0] ?? 'link';
     const page = given.playgroundUrl ?? location.href.replace(/[?#].*$/s, '');
     const made = this.#made;
@@ -56,8 +68,7 @@ class CopyBox extends AsyncDirective {
       <div class="share-buttons">${formats.map(button)}
         <span class="soft" role="status">${status || (formats.map(textOf).includes(null) ? ifTooLong : '')}</span></div>
       ${made && text && !isEmbedding(format) && text.length > LONGEST_MESSAGE ? lengthWarning(text, made.snippet) : nothing}
-      ${format === 'tag' && !isLocalUrl(page) ? html`<p class="soft aside">If your page is on another host, the HTML needs this host to allow CORS, as GitHub Pages does. The iframe does not.</p>` : nothing}
-      ${format === 'frame' && !made?.snippet.theme ? html`<p class="soft aside">An iframe cannot see your page’s colours. On a dark page, change <code>theme=light</code> to <code>theme=dark</code>.</p>` : nothing}
+      ${made && isEmbedding(format) ? hints(format, made.snippet, page).map((hint) => html`<p class="soft aside">${hint}</p>`) : nothing}
       ${isLocalUrl(page) ? html`<p class="share-warning">Others cannot open this URL, because the playground is running on your computer. Share a picture or a file instead, or publish the playground: run <code>npm run build</code>, upload <code>dist/</code> to any web host, and share from there.</p>` : nothing}
     </div>${given.after?.(made?.snippet ?? null)}`;
   }
@@ -82,6 +93,29 @@ class CopyBox extends AsyncDirective {
   #redraw(): void {
     if (this.isConnected && this.#given) this.setValue(this.render(this.#given));
   }
+}
+
+/** What an author must know before they paste an embed. */
+function hints(format: ShareFormat, { figureText, theme }: Snippet, page: string): unknown[] {
+  const all: unknown[] = [];
+  if (format === 'block') {
+    const guide = new URL('docs/embedding.html#where-the-script-goes', page).href;
+    all.push(html`Add this script to your site once (<a class="link" target="_blank" rel="noopener" href=${guide}>where it goes</a>):
+      <code class="mono share-script">${scriptTag('markdown.js', page)}</code>`);
+    if (/\{[{%]/.test(figureText ?? ''))
+      all.push(
+        html`In Jekyll, put the block between <code>{% raw %}</code> and <code>{% endraw %}</code>, because it contains template syntax.`,
+      );
+  } else if (figureText !== undefined) all.push('For Hugo, VitePress or slides, copy the Markdown instead.');
+  if (format !== 'frame' && !isLocalUrl(page))
+    all.push(
+      'If your page is on another host, the script needs this host to allow CORS, as GitHub Pages does. The iframe does not.',
+    );
+  if (format === 'frame' && !theme)
+    all.push(
+      html`An iframe cannot see your page’s colours. On a dark page, change <code>theme=light</code> to <code>theme=dark</code>.`,
+    );
+  return all;
 }
 
 function lengthWarning({ length }: string, { title, text }: Snippet): TemplateResult {

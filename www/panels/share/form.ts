@@ -12,7 +12,7 @@ export type ShareTab = keyof typeof TABS;
 
 export const TAB_FORMATS: Readonly<Record<ShareTab, readonly ShareFormat[]>> = {
   link: ['link', 'markdown'],
-  embed: ['tag', 'frame'],
+  embed: ['block', 'tag', 'frame'],
   picture: [],
 };
 

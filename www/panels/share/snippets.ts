@@ -1,4 +1,4 @@
-// The texts with which something is shared: a link, Markdown, an iframe or a tag.
+// The texts with which something is shared: a link, a Markdown link, a code block, an iframe or a tag.
 
 import { type StatedScene, writeScene } from '../../scene/scene.ts';
 import { joinUrl, queryOf, type UrlParts } from '../../scene/url.ts';
@@ -7,9 +7,12 @@ import { ARTICLE_HEIGHT, QUESTION_HEIGHT } from '../../state/layout.ts';
 /** The element's default height. */
 const VIEW_HEIGHT = 580;
 
-export type ShareFormat = 'link' | 'markdown' | 'frame' | 'tag';
+/** MDX refuses a `style` that is a string, but passes this spelling on. HTML ignores the case. */
+const STYLE = 'Style';
 
-export const isEmbedding = (format: ShareFormat): boolean => format === 'frame' || format === 'tag';
+export type ShareFormat = 'link' | 'markdown' | 'block' | 'frame' | 'tag';
+
+export const isEmbedding = (format: ShareFormat): boolean => format !== 'link' && format !== 'markdown';
 
 export interface Snippet {
   readonly title: string;
@@ -38,15 +41,27 @@ export function isLocalUrl(url: string): boolean {
 export const isArticle = ({ view, controls, mode }: StatedScene): boolean =>
   view === 'stage' && controls === undefined && (mode?.type ?? 'play') === 'play';
 
-/** The text to copy; `null` if it needs a URL and has none. `page` is the URL of the playground. */
+/** The text to copy; `null` if it needs a URL or a figure, and has none. `page` is the URL of the playground. */
 export function snippetText(format: ShareFormat, snippet: Snippet, page: string): string | null {
   const { title, url } = snippet;
+  if (format === 'block') return snippet.figureText === undefined ? null : codeBlock(snippet.figureText);
   if (format === 'tag') return tag(snippet, page);
   if (url === null) return null;
   if (format === 'frame') return frame(snippet, url, page);
   return format === 'link'
     ? joinUrl(page, url)
     : `[${title.replace(/[\\[\]*_~`<!&]/g, '\\$&')}](${joinUrl(page, url)})`;
+}
+
+/** The tag that loads one of the playground's scripts for other websites. */
+export const scriptTag = (name: 'markdown.js' | 'raft-playground.js', page: string): string =>
+  `<script type="module" src="${quoted(new URL(`embed/${name}`, page).href)}"></script>`;
+
+function codeBlock(text: string): string {
+  let fence = '```';
+  for (const [backticks] of text.matchAll(/`{3,}/g))
+    if (backticks.length >= fence.length) fence = `${backticks}\``;
+  return `${fence}raft\n${text.trim()}\n${fence}`;
 }
 
 function heightOf({ room, scene }: Snippet): number {
@@ -66,43 +81,65 @@ function frame(snippet: Snippet, url: UrlParts, page: string): string {
   // An iframe cannot see the page around it. The system's setting would put a black box on a white blog.
   look.set('theme', theme || 'light');
   if (scene.playing) look.set('playing', '');
-  const src = joinUrl(page, { ...url, query: queryOf(look) + (url.query && `&${url.query}`) });
+  // Without scripts, the playground's own page would show its opening story. The playground as one file has none.
+  const framePage = page.replace(/\/(index\.html)?$/, '/frame.html');
+  const src = joinUrl(framePage, { ...url, query: queryOf(look) + (url.query && `&${url.query}`) });
   const all = {
     src,
     title,
     loading: 'lazy',
     width: '100%',
     height: String(heightOf(snippet)),
-    ...(room && { style: room.style }),
+    ...(room && { [STYLE]: room.style }),
     ...((room || isArticle(scene)) && { frameborder: '0' }),
   };
-  return `<iframe${attributes(Object.entries(all))}></iframe>`;
+  return `<iframe${attributes(Object.entries(all))}></iframe>\n<noscript>${fallback(snippet, page)}</noscript>`;
 }
 
 function tag(snippet: Snippet, page: string): string {
-  const { title, url, scene, text, theme, room } = snippet;
-  const fields = writeScene(scene);
-  if (!scene.playing) fields.delete('playing');
-  if (theme || !room) fields.set('theme', theme || 'page'); // the default of figures
-  fields.set('style', room?.style ?? `display:flex;height:${heightOf(snippet)}px`);
+  const { room, figureText } = snippet;
+  const fields = figureText === undefined ? sceneFields(snippet) : new Map([['figure', '']]);
+  fields.set(STYLE, room?.style ?? `display:flex;height:${heightOf(snippet)}px`);
+  const text = figureText ?? snippet.text;
+  // Markdown parsers do not know the element, but they leave the content of a `div` alone.
   return [
-    `<script type="module" src="${quoted(new URL('embed/raft-playground.js', page).href)}"></script>`,
+    '<div>',
+    scriptTag('raft-playground.js', page),
     `<raft-playground${attributes([...fields])}>`,
     ...(text ? [`<pre hidden>${escaped(text.trim())}</pre>`] : []),
-    // Readers see the link if the script does not load.
-    `<a href="${quoted(url ? joinUrl(page, url) : page)}">${quoted(title)}</a>`,
+    fallback(snippet, page),
     '</raft-playground>',
+    '</div>',
   ].join('\n');
 }
 
-/** Snippets also go into Markdown, where an empty line ends the HTML, and into templates, where a brace starts code. */
+function sceneFields({ scene, theme, room }: Snippet): Map<string, string> {
+  const fields = writeScene(scene);
+  if (!scene.playing) fields.delete('playing');
+  if (theme || !room) fields.set('theme', theme || 'page'); // the default of figures
+  return fields;
+}
+
+/** What readers see without scripts, and in a feed. */
+const fallback = ({ title, alt, url }: Snippet, page: string): string =>
+  `<a href="${quoted(url ? joinUrl(page, url) : page)}">${escaped((alt || title).replace(/\s+/g, ' '))}</a>`;
+
+/**
+ * What MDX would read as Markdown even inside a tag: emphasis, code, links, maths and directives, and what begins a heading, quote or list.
+ * In other Markdown an empty line ends the HTML, and in templates a brace starts code.
+ */
+const SPECIAL =
+  /[{}*_`~[\\$]|:(?=[\w:])|\n(?=[ \t]*(?:\n|[->+=|]|#(?!\|)|\d+[.)]))|(?<=\n)[ \t]|[ \t](?=\n)/g;
+
 const escaped = (text: string): string =>
+  text.replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(SPECIAL, entity);
+
+const quoted = (text: string): string =>
   text
     .replace(/&/g, '&amp;')
     .replace(/</g, '&lt;')
-    .replace(/[{}]|\n(?=\s*\n)/g, entity);
-
-const quoted = (text: string): string => escaped(text).replace(/"/g, '&quot;').replace(/[>\n]/g, entity);
+    .replace(/"/g, '&quot;')
+    .replace(/[{}>\n]/g, entity);
 
 const entity = (character: string): string => `&#${character.charCodeAt(0)};`;
 

@@ -27,7 +27,7 @@ test('the share dialog offers the stage for other pages, also from the workbench
   await page.getByRole('button', { name: 'Embed', exact: true }).click();
   await page.getByRole('button', { name: 'Share the whole playground' }).click();
   await expect(text).toHaveValue(
-    /<raft-playground view="stage" theme="page" style="display:flex;height:428px">/,
+    /<raft-playground view="stage" theme="page" Style="display:flex;height:428px">/,
   );
   await page.getByRole('button', { name: 'Copy iframe' }).click();
   await expect(text).toHaveValue(/^<iframe .*\/by=/);

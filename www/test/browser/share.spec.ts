@@ -56,7 +56,7 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
   await dialog.getByRole('button', { name: 'Copy HTML' }).click();
   await dialog.getByRole('radio', { name: 'This moment' }).check();
   await expect(toCopy(page)).toHaveValue(
-    /^<script type="module" .*\n<raft-playground view="space-time" at="[\d.]+ms" theme="page" style="[^"]+">\n<pre hidden>raft 1.*<\/pre>\n<a href="http/s,
+    /^<div>\n<script type="module" .*\n<raft-playground view="space-time" at="[\d.]+ms" theme="page" Style="[^"]+">\n<pre hidden>raft 1.*<\/pre>\n<a href="http/s,
   );
   await dialog.getByRole('button', { name: 'Link', exact: true }).click();
   await expect(toCopy(page)).toHaveValue(/^http/); // it appears with the next frame

@@ -299,10 +299,10 @@ test('a question is a link, a frame and a tag, with its answers or without them'
   };
   expect(await shared('link', null)).toBe('https://a.example/?logs=112/1/0');
   expect(await shared('frame', 'all')).toContain(
-    'src="https://a.example/?embed&amp;theme=light&amp;logs=112/1/0&amp;ask=all"',
+    'src="https://a.example/frame.html?embed&amp;theme=light&amp;logs=112/1/0&amp;ask=all"',
   );
   expect(await shared('tag', 'win')).toContain(
-    '<raft-playground logs="112/1/0" ask="win" theme="page" style="display:flex;height:640px">',
+    '<raft-playground logs="112/1/0" ask="win" theme="page" Style="display:flex;height:640px">',
   );
   expect([sharedAddress(puzzle, '').logs, sharedAddress(puzzle, null).logs]).toEqual([
     'puzzle-1',
