@@ -1,4 +1,4 @@
-// Writes the fields of the scene into the manual and into the package's types. It fails once to say so.
+// Writes the fields of the scene into the manual, the package's types and the editor's help. It fails once to say so.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -34,6 +34,8 @@ function attribute(row) {
   return `  /** ${row.meaning} */\n  ${key}?: ${type};\n`;
 }
 
+const help = ({ name, meaning }) => `  '${name}': ${JSON.stringify(meaning.replace(/[`*]/g, ''))},\n`;
+
 test.each([
   [
     'docs/SCENE.md',
@@ -44,6 +46,11 @@ test.each([
     'www/embed/raft-playground.d.ts',
     /(?<=\/\/ Generated.*\n)[^}]*/,
     Object.keys(FIELDS).flatMap(rowsOf).map(attribute).join(''),
+  ],
+  [
+    'www/generated/field-help.ts',
+    /(?<== \{\n)[\s\S]*(?=\};)/,
+    ['common', 'figureMode', 'figure', 'play'].flatMap(rowsOf).map(help).join(''),
   ],
 ])('%s has every field of the scene', (file, place, generated) => {
   const before = readFileSync(file, 'utf8');

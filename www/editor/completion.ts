@@ -8,8 +8,9 @@ import {
   completionKeymap,
   selectedCompletion,
 } from '@codemirror/autocomplete';
-import type { Extension } from '@codemirror/state';
+import type { EditorState, Extension } from '@codemirror/state';
 import { type EditorView, hoverTooltip, keymap, showPanel, tooltips } from '@codemirror/view';
+import { fieldCompletions, fieldHelp, isFieldLine } from './field-lines.ts';
 import { completionsAt, helpAt, nextWords, type ScenarioContext, type WordHelp } from './grammar.ts';
 
 /** Options with a higher boost come first. The library allows values from -99 to 99, which keeps up to 198 options in the tables' order. */
@@ -40,10 +41,31 @@ const completionSource =
     };
   };
 
+/** The same for a `#|` line. */
+const fieldCompletionSource =
+  (context: () => ScenarioContext) =>
+  ({ state, pos, explicit }: CompletionContext): CompletionResult | null => {
+    const { from: start, text } = state.doc.lineAt(pos);
+    const [typed, rest] = [text.slice(0, pos - start), text.slice(pos - start)];
+    const found = isFieldLine(typed) ? fieldCompletions(typed, rest, state.doc.toString(), context()) : null;
+    if (found === null) return null;
+    const { from, options, isRequired } = found;
+    const word = typed.slice(from);
+    const isFinished = options.some(({ label, apply }) => label === word && apply === undefined);
+    if (!explicit && (word === '' ? !isRequired : isFinished)) return null;
+    return {
+      from: start + from,
+      options: options.map((option, n) => ({ ...option, boost: Math.max(-MAX_BOOST, MAX_BOOST - n) })),
+    };
+  };
+
+const helpIn = ({ doc }: EditorState, pos: number): WordHelp | null =>
+  fieldHelp(doc.lineAt(pos).text) ?? helpAt(doc.toString(), pos);
+
 /** Completion and help: a tooltip explains the word under the pointer, and a panel below the text the word at the cursor. */
 export const completion = (context: () => ScenarioContext): Extension => [
   autocompletion({
-    override: [completionSource(context)],
+    override: [completionSource(context), fieldCompletionSource(context)],
     icons: false,
     activateOnCompletion: ({ apply }) => typeof apply === 'string' && apply.endsWith(' '),
   }),
@@ -51,7 +73,7 @@ export const completion = (context: () => ScenarioContext): Extension => [
   // Tooltips stay within the text, so that they do not cover the help panel or other parts of the page.
   tooltips({ tooltipSpace: ({ scrollDOM }) => scrollDOM.getBoundingClientRect() }),
   hoverTooltip((view, pos) => {
-    const help = helpAt(view.state.doc.toString(), pos);
+    const help = helpIn(view.state, pos);
     if (help === null) return null;
     const dom = document.createElement('div');
     dom.className = 'ed-meaning';
@@ -77,7 +99,7 @@ export const completion = (context: () => ScenarioContext): Extension => [
 const currentHelp = ({ state }: EditorView): Node[] =>
   helpElements(
     (selectedCompletion(state) as WordHelp | null) ??
-      helpAt(state.doc.toString(), state.selection.main.head) ?? {
+      helpIn(state, state.selection.main.head) ?? {
         label: '',
         detail: '',
         description: KEYS,

@@ -13,6 +13,7 @@ import {
 } from '@codemirror/view';
 import { ALIASES } from '../generated/language.ts';
 import { COMMANDS, EXPERIMENT_WORDS, HEADERS, OPERATIONS } from '../scenario/language.ts';
+import { fieldParts } from './field-lines.ts';
 import { parseStatements, timeOf } from './merge-edits.ts';
 
 const WORDS = new Set([
@@ -28,11 +29,13 @@ const PART =
 const STATEMENT_START = /(^|;|@\S+)\s*$/;
 const CLASSES = ['comment', 'quoted', 'at', 'name', 'number'] as const;
 const PART_DECORATIONS = new Map(
-  [...CLASSES, 'word'].map((name) => [name, Decoration.mark({ class: `ed-${name}` })]),
+  [...CLASSES, 'word', 'field'].map((name) => [name, Decoration.mark({ class: `ed-${name}` })]),
 );
 
 /** The highlighted parts of a line, each with its class. */
 export function highlightedParts(line: string): [from: number, to: number, kind: string][] {
+  const ofField = fieldParts(line);
+  if (ofField) return ofField;
   const found: [number, number, string][] = [];
   for (const match of line.matchAll(PART)) {
     const isWord =
@@ -67,7 +70,7 @@ function highlightVisible({ visibleRanges, state: { doc } }: EditorView): Decora
   const found: Range<Decoration>[] = [];
   for (const { from, to } of visibleRanges)
     for (let line = doc.lineAt(from); ; line = doc.line(line.number + 1)) {
-      const hang = /^(?:@\S+\s+|# +)/.exec(line.text)?.[0].length ?? 0;
+      const hang = /^(?:@\S+\s+|#\|? +)/.exec(line.text)?.[0].length ?? 0;
       if (hang > 0) found.push(hangingIndent(hang).range(line.from));
       for (const [start, end, kind] of highlightedParts(line.text))
         found.push((PART_DECORATIONS.get(kind) as Decoration).range(line.from + start, line.from + end));

@@ -20,6 +20,8 @@ import { completion } from './completion.ts';
 import { decorations, highlightLines, setErrors, setPlayhead, timeAt, timedCommands } from './decorations.ts';
 import { diffLines, type Hunk, mergeLines } from './diff.ts';
 import css from './editor.css?inline';
+import { fieldErrors } from './field-errors.ts';
+import { isFieldLine } from './field-lines.ts';
 import { mergeEdits } from './merge-edits.ts';
 import type { EditorModel } from './model.ts';
 import { offsetOf } from './position.ts';
@@ -126,6 +128,7 @@ class EditorSession {
       EditorView.contentAttributes.of({ 'aria-label': 'Scenario', tabindex: '0' }),
       history(),
       completion(context),
+      fieldErrors,
       keymap.of([
         { key: 'Mod-Enter', run: (view) => this.#playTo(view) },
         { key: 'Shift-Alt-f', run: formatText },
@@ -183,8 +186,9 @@ function replaceText(view: EditorView, text: string): void {
   const added: number[] = [];
   let shift = 0;
   for (const { from, to, lines } of hunks) {
-    for (let n = 0; n < lines.length; n += 1)
-      if (!lines[n]?.startsWith('#')) added.push(view.state.doc.line(from + shift + n + 1).from);
+    for (const [n, line] of lines.entries())
+      if (!line.startsWith('#') || isFieldLine(line))
+        added.push(view.state.doc.line(from + shift + n + 1).from);
     shift += lines.length - (to - from);
   }
   const [first] = added;
@@ -229,7 +233,8 @@ function leaveEditor(root: ShadowRoot, { contentDOM }: EditorView): boolean {
 /** The text with `\n` as line end, as CodeMirror has it. */
 const withEditorLineEnds = (text: string): string => text.replace(/\r\n?/g, '\n');
 
-const sessions = new WeakMap<Node, EditorSession>();
+/** By the editor's `id`, because a page can have a second editor in a dialog. */
+const sessions = new WeakMap<Node, Map<string, EditorSession>>();
 
 class ScenarioEditor extends HTMLElement {
   #desk: EditorSession | null = null;
@@ -242,8 +247,9 @@ class ScenarioEditor extends HTMLElement {
 
   connectedCallback(): void {
     const root = this.getRootNode() as ShadowRoot;
-    const desk = sessions.get(root) ?? new EditorSession();
-    sessions.set(root, desk);
+    const ofPage = sessions.get(root) ?? new Map<string, EditorSession>();
+    const desk = ofPage.get(this.id) ?? new EditorSession();
+    sessions.set(root, ofPage.set(this.id, desk));
     this.#desk = desk;
     if (this.#model) desk.update(this.#model);
     desk.open(this, root);

@@ -4,6 +4,7 @@
 // texts had the same statements. So the n-th command by time in one text is the n-th command by time in the other, and each later change
 // of the canonical text can be made in the author's text too.
 
+import { fieldLineOf } from '../scene/figure-text.ts';
 import type { ScenarioText } from '../state/state.ts';
 import { diffLines } from './diff.ts';
 
@@ -65,7 +66,7 @@ export function mergeEdits(
     text = formatted;
     places = locateLines(spelled, spelled, before);
   }
-  if (places === null) return current;
+  if (places === null) return withFieldLinesOf(written, current);
   const edits: Edit[] = [];
   for (const { from, to, lines } of diffLines(before, after)) {
     const newLines = [...lines];
@@ -93,6 +94,12 @@ export function mergeEdits(
   return edits
     .sort(([a], [b]) => b - a)
     .reduce((all, [from, to, insert]) => all.slice(0, from) + insert + all.slice(to), text);
+}
+
+/** A canonical text has no comments, but it must not lose the figure. */
+function withFieldLinesOf(written: string, canonical: string): string {
+  const [first = '', ...rest] = canonical.split('\n');
+  return [first, ...written.split(/\r?\n/).filter(fieldLineOf), ...rest].join('\n');
 }
 
 type Edit = [from: number, to: number, insert: string];
@@ -158,8 +165,19 @@ const endOfLine = (text: string, from: number): number => {
   return end < 0 ? text.length : text.slice(0, end).trimEnd().length;
 };
 
+/** The end of the `#|` lines directly below a line, or else `end`, the end of that line. */
+function endOfFieldLines(text: string, end: number): number {
+  let last = end;
+  for (let next = text.indexOf('\n', end) + 1; next > 0; next = text.indexOf('\n', next) + 1) {
+    const lineEnd = endOfLine(text, next);
+    if (!fieldLineOf(text.slice(next, lineEnd))) break;
+    last = lineEnd;
+  }
+  return last;
+}
+
 /**
- * Adds lines after the line of a statement. If a command follows on that line, the lines of the header go directly after the statement, because
+ * Adds lines after the line of a statement, and after the `#|` lines below it. If a command follows on that line, the lines of the header go directly after the statement, because
  * they must precede all commands.
  */
 function addAfter(text: string, { to, text: statement }: Statement, lines: readonly string[]): Edit[] {
@@ -168,8 +186,9 @@ function addAfter(text: string, { to, text: statement }: Statement, lines: reado
   const isHeader = (line: string) => isBeforeCommand && !/^(@|expect\b)/.test(line);
   const inLine = lines.filter(isHeader).map((line) => `; ${line}`);
   const below = lines.filter((line) => !isHeader(line)).map((line) => `\n${aligned(line, statement)}`);
+  const afterFields = endOfFieldLines(text, end);
   return [
-    [end, end, below.join('')],
+    [afterFields, afterFields, below.join('')],
     [to, to, inLine.join('')],
   ];
 }

@@ -249,3 +249,16 @@ test('if the editor cannot be loaded, a plain text field replaces it', async ({ 
   await expect(server(page, /^S\d, /)).toHaveCount(3);
   expectProblems(page); // the browser reports the failed request
 });
+
+test('the lines of a figure are completed and checked', async ({ page }) => {
+  await open(page, LEADER_CRASH);
+  const editor = await openEditor(page);
+  await write(editor, 'raft 1\n');
+  await page.keyboard.type('#| narr');
+  await page.getByRole('option', { name: /^narration/ }).click();
+  await page.getByRole('option', { name: 'own' }).click();
+  await page.keyboard.type('\n#| at: soon');
+  await expect(page.locator('.ed-field-errors')).toHaveText('Line 3: “at” takes a time such as 600ms.');
+  await expect(editor.locator('.ed-wrong')).toHaveText('soon');
+  expect(await textOf(page)).toBe('raft 1\n#| narration: own\n#| at: soon');
+});

@@ -280,3 +280,14 @@ test('an edit below a preset changes the line in effect, and revives no overridd
     session.free();
   }
 });
+
+test('the lines of a figure stay together and in place', () => {
+  const head = '#| loop: true\nraft 1\n#| show: cluster\n#| buttons: Repair: restart S1; heal\n';
+  const { written, session } = opened(`${head}@1s crash S1\n#| at: 1s\n`);
+  const changed = Session.open('raft 1;servers 3;@1s crash S1;@2s heal').text();
+  expect(mergeEdits(written, changed)).toBe(`${head}servers 3\n@1s crash S1\n#| at: 1s\n@2000ms heal\n`);
+  // Without a formatter, these statements cannot be matched with the canonical ones.
+  const unmatched = { ...written, text: `${head}at 1s: crash S1\n` };
+  expect(lines(mergeEdits(unmatched, changed)).filter((line) => line.startsWith('#|'))).toHaveLength(3);
+  session.free();
+});
