@@ -21,6 +21,12 @@ export function textMateGrammar(): object {
     name: 'Raft scenario',
     scopeName: 'source.raft',
     patterns: [
+      line('meta.field.raft', '^\\s*(#[|｜])\\s*([a-z][\\w-]*)\\s*(?:([:：])(.*))?$', {
+        1: { name: 'punctuation.definition.comment.raft' },
+        2: { name: 'entity.name.tag.raft' },
+        3: { name: 'punctuation.separator.key-value.raft' },
+        4: { name: 'string.unquoted.raft' },
+      }),
       { name: 'comment.line.number-sign.raft', match: '#.*$' },
       line('meta.title.raft', '^\\s*(title)\\s+(.*)$', {
         1: { name: 'keyword.control.raft' },

@@ -25,6 +25,13 @@ test('it colours settings, rules, commands and servers', () => {
   );
 });
 
+test('a field of a figure is no comment', () => {
+  const first = (text) => textMateGrammar().patterns.find(({ match }) => new RegExp(match).test(text)).name;
+  expect(first('#| buttons: Crash: crash S1')).toBe('meta.field.raft');
+  for (const comment of ['#| only a remark', '# show: logs', 'servers 3 #| show: logs'])
+    expect(first(comment), comment).toBe('comment.line.number-sign.raft');
+});
+
 test('a quotation mark within a text does not end it', () => {
   const text = textMateGrammar().patterns.find(({ name }) => name.startsWith('string'));
   const line = String.raw`say "S1 finds \"committed\" in its log" while leader S1`;
