@@ -1,6 +1,7 @@
 // @ts-check
 // Bundles www/shell/service-worker.ts with the list of the files that it stores.
 
+import { readFileSync } from 'node:fs';
 import { bundleScript } from './bundle-script.mjs';
 import { Stop } from './shell.mjs';
 
@@ -24,7 +25,11 @@ export async function writeServiceWorker(folder) {
     maximumFileSizeToCacheInBytes: 10_000_000, // the engine of the draft is larger than the default allows
   });
   if (warnings.length > 0) throw new Stop(warnings.join('\n'));
-  const define = { STORED_FILES: JSON.stringify(manifestEntries) };
+  const script = /<script type="module"[^>]* src="([^"]+)"/.exec(
+    readFileSync(`${folder}/index.html`, 'utf8'),
+  )?.[1];
+  if (script === undefined) throw new Stop(`${folder}/index.html has no main script.`);
+  const define = { STORED_FILES: JSON.stringify(manifestEntries), MAIN_SCRIPT: JSON.stringify(script) };
   await bundleScript(
     folder,
     'www/shell/service-worker.ts',

@@ -18,14 +18,16 @@ export function reloadAfterFailedImport(): void {
 /** The release for which this tab was reloaded. */
 const reloadedFor = new Stored('reloaded for release', 'tab');
 
+export const mainScriptOf = (page: Document): string | null =>
+  page.querySelector('script[type=module]')?.getAttribute('src') ?? null;
+
 /**
  * The main script's address on the server if it differs from this page's, or `null`. Its name has a hash of all that it imports. Rejects if the
  * server does not answer.
  */
 export async function newerRelease(): Promise<string | null> {
-  const scriptOf = (page: Document) => page.querySelector('script[type=module]')?.getAttribute('src') ?? null;
   const answer = await fetch('./', { cache: 'no-store' });
   if (!answer.ok) throw new Error(`The server responded with status ${answer.status}.`);
-  const script = scriptOf(new DOMParser().parseFromString(await answer.text(), 'text/html'));
-  return script === scriptOf(document) ? null : script;
+  const script = mainScriptOf(new DOMParser().parseFromString(await answer.text(), 'text/html'));
+  return script === mainScriptOf(document) ? null : script;
 }

@@ -2,8 +2,9 @@
 
 import { Workbox } from 'workbox-window';
 import { ENGINE } from '../engine/engine.ts';
-import { newerRelease } from './new-release.ts';
+import { mainScriptOf, newerRelease } from './new-release.ts';
 import { showNotice } from './notice.ts';
+import { releaseLock } from './release-lock.ts';
 
 /**
  * Registers the service worker when the page is idle. Without one (an old browser, a private window, a reader who saves data) the page
@@ -11,6 +12,7 @@ import { showNotice } from './notice.ts';
  */
 export async function keepForOffline(): Promise<void> {
   if (!('serviceWorker' in navigator) || savesData()) return;
+  holdReleaseLock();
   if (ENGINE.failures === 0) await ENGINE.load().catch(() => {}); // the page needs the network for this first
   await idle();
   const worker = new Workbox('./sw.js');
@@ -37,6 +39,16 @@ export async function keepForOffline(): Promise<void> {
   });
   await worker.register().catch(() => {});
   await deleteOldCaches();
+}
+
+/** Keeps a later service worker from deleting the files that this tab has not loaded yet. */
+function holdReleaseLock(): void {
+  const name = releaseLock(new URL(mainScriptOf(document) ?? '', location.href).href);
+  // A page that holds a lock cannot enter the back/forward cache.
+  const untilHidden = () => new Promise((resolve) => addEventListener('pagehide', resolve, { once: true }));
+  const hold = () => navigator.locks.request(name, { mode: 'shared' }, untilHidden).catch(() => {}); // storage is blocked
+  addEventListener('pageshow', ({ persisted }) => persisted && hold());
+  void hold();
 }
 
 /** Whether the reader asked the browser to transfer less. Only Chromium tells. */

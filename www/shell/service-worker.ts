@@ -1,16 +1,22 @@
-// The service worker. It stores one release of the website, and answers from that when the network does not. offline.ts registers it.
+// The service worker. It stores one release of the website, and answers from that when the network does not. It also keeps the assets of
+// earlier releases that open tabs still run. offline.ts registers it.
 
-import { cleanupOutdatedCaches, matchPrecache, type PrecacheEntry, precache } from 'workbox-precaching';
+import { cleanupOutdatedCaches, PrecacheController, type PrecacheEntry } from 'workbox-precaching';
+import { releaseLock } from './release-lock.ts';
 
 /** From scripts/lib/service-worker.mjs. */
 declare const STORED_FILES: PrecacheEntry[];
+declare const MAIN_SCRIPT: string;
+
+type LifecycleEvent = Event & { waitUntil(work: Promise<unknown>): void };
 
 /** TypeScript cannot check one project against the types of both windows and workers. */
 declare const self: {
   readonly registration: ServiceWorkerRegistration;
   readonly clients: { claim(): Promise<void> };
   skipWaiting(): Promise<void>;
-  addEventListener(type: 'activate' | 'message', listener: (event: MessageEvent) => void): void;
+  addEventListener(type: 'install' | 'activate', listener: (event: LifecycleEvent) => void): void;
+  addEventListener(type: 'message', listener: (event: MessageEvent) => void): void;
   addEventListener(
     type: 'fetch',
     listener: (event: { request: Request; respondWith(response: Promise<Response>): void }) => void,
@@ -22,13 +28,24 @@ const NETWORK_TIMEOUT_MS = 2_000;
 
 const { scope } = self.registration;
 
-precache(STORED_FILES);
+const ASSETS = `${scope}assets/`;
+/** The cache has a list of each release's assets, at the URL of its main script with this ending. */
+const LIST = '?assets';
+
+const precache = new PrecacheController();
+precache.addToCacheList(STORED_FILES);
+const { cacheName } = precache.strategy;
+const ownList = new URL(MAIN_SCRIPT, scope).href + LIST;
 cleanupOutdatedCaches();
 
-// The page of the first visit works offline too.
-self.addEventListener('activate', () => void self.clients.claim());
+self.addEventListener('install', (event) => event.waitUntil(precache.install(event).then(storeList)));
 
-// A new release waits until a page asks for it, because open pages need the old files.
+self.addEventListener('activate', (event) => {
+  // The page of the first visit works offline too.
+  event.waitUntil(Promise.all([self.clients.claim(), deleteUnusedFiles()]));
+});
+
+// A new release waits until a page asks for it, so that offline, an open page still reloads as the release that it is.
 self.addEventListener('message', ({ data }) => {
   if (data?.type === 'SKIP_WAITING') void self.skipWaiting();
 });
@@ -39,13 +56,35 @@ self.addEventListener('fetch', (event) => {
   if (method === 'GET' && url.startsWith(scope) && !asksServer) event.respondWith(respond(event.request));
 });
 
+async function storeList(): Promise<void> {
+  const assets = precache.getCachedURLs().filter((url) => url.startsWith(ASSETS));
+  await (await caches.open(cacheName)).put(ownList, new Response(JSON.stringify(assets)));
+}
+
+/** Workbox would delete all files of other releases. Those that stay here go at a later activation, once their tabs are closed. */
+async function deleteUnusedFiles(): Promise<void> {
+  const cache = await caches.open(cacheName);
+  const stored = (await cache.keys()).map(({ url }) => url);
+  const { held = [] } = await navigator.locks.query();
+  const used = new Set([ownList, ...precache.getURLsToCacheKeys().values()]);
+  for (const list of stored.filter((url) => url.endsWith(LIST))) {
+    const lock = releaseLock(list.slice(0, -LIST.length));
+    if (!held.some(({ name }) => name === lock)) continue;
+    const assets: string[] = (await (await cache.match(list))?.json()) ?? [];
+    for (const url of [list, ...assets]) used.add(url);
+  }
+  await Promise.all(stored.filter((url) => !used.has(url)).map((url) => cache.delete(url)));
+}
+
 async function respond(request: Request): Promise<Response> {
   const file = request.url.replace(/[?#].*/, '').replace(/\/$/, '/index.html');
-  const stored = await matchPrecache(file).catch(() => undefined); // damaged storage must not block the network
+  const isAsset = file.startsWith(ASSETS);
+  const lookup = isAsset ? caches.match(file, { cacheName }) : precache.matchPrecache(file);
+  const stored = await lookup.catch(() => undefined); // damaged storage must not block the network
   if (stored === undefined)
     return fetch(request).catch(() => (request.mode === 'navigate' ? offlinePage() : Response.error()));
   // The name of an asset has a hash of its content, so the files of two releases never mix.
-  if (file.startsWith(`${scope}assets/`)) return stored;
+  if (isAsset) return stored;
   // Other files come from the server if possible, so that a visitor gets a new release at once.
   const timeout = new Promise<null>((resolve) => setTimeout(resolve, NETWORK_TIMEOUT_MS, null));
   return (await Promise.race([download(request), timeout])) ?? stored;
