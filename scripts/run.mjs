@@ -1,8 +1,9 @@
 // The entry point of all npm commands. It imports only built-in modules, because it runs before `node_modules` exists.
 
-import { buildAll, buildAsDependency, usingBuild } from './lib/build.mjs';
+import { buildAll, buildAsDependency, isComplete, usingBuild } from './lib/build.mjs';
 import { DRAFT, PUBLISHED } from './lib/builds.mjs';
 import { check } from './lib/check.mjs';
+import { DEPLOY_FOLDER, prepareDeploy } from './lib/deploy.mjs';
 import { determinism } from './lib/determinism.mjs';
 import { dev } from './lib/dev.mjs';
 import { fuzz } from './lib/fuzz.mjs';
@@ -28,6 +29,19 @@ const commands = {
     }),
   /** Builds everything into `dist/`, with the earlier releases of the page. */
   releases: () => usingBuild(PUBLISHED, releases),
+  /** Copies `dist/` to `target/deploy/`, and adds the hashed files of the published website in the argument. */
+  'prepare-deploy': async () => {
+    const [published, ...others] = process.argv.slice(3);
+    if (!published || others.length > 0)
+      throw new Stop(
+        'Usage: node scripts/run.mjs prepare-deploy URL-OR-DIRECTORY (of the published website)',
+      );
+    await usingBuild(PUBLISHED, async () => {
+      // Building here could drop the earlier releases from `dist/` unnoticed.
+      if (!isComplete(PUBLISHED)) throw new Stop('Run `npm run build` or `npm run releases` first.');
+      await prepareDeploy(PUBLISHED.folder, published, DEPLOY_FOLDER);
+    });
+  },
   /** Takes one step of a release. */
   release,
   /** npm calls this after each installation. */

@@ -19,6 +19,9 @@ jobs:
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    permissions:
+      contents: read
+      pages: read
     steps:
       - uses: actions/checkout@v7
         with:
@@ -30,9 +33,14 @@ jobs:
           key: releases-${{ hashFiles('scripts/releases.json') }}
           restore-keys: releases-
       - run: npm run test:slow -- website # builds dist/, and opens it below a sub-path
+      # Runs of this workflow take turns, so the website is still that of the previous run.
+      - name: Keep the hashed files of the published website
+        run: node scripts/run.mjs prepare-deploy "$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url)"
+        env:
+          GH_TOKEN: ${{ github.token }}
       - uses: actions/upload-pages-artifact@v5
         with:
-          path: dist
+          path: target/deploy
   publish:
     needs: [test, build]
     runs-on: ubuntu-24.04

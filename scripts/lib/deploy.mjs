@@ -1,0 +1,131 @@
+// @ts-check
+// Prepares a deploy that breaks nothing. An open tab, or a script that a browser has cached, loads its later parts by their hashed names. So
+// the new website keeps the hashed files of the builds before it.
+
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { Stop, say } from './shell.mjs';
+
+/** Not `dist/`: the service worker and the npm package take all of its assets. */
+export const DEPLOY_FOLDER = 'target/deploy';
+
+/**
+ * A static host lists no directories, so the website has this list for the next deploy. It has an array of files for each build, the newest
+ * first. A file that several builds share belongs to the newest of them.
+ */
+const LIST = 'hashed-files.json';
+const HASHED_FOLDERS = ['assets', 'embed/assets'];
+const HASHED_FILE = /^(embed\/)?assets\/[\w-][\w.-]*$/;
+
+/** A build has less than 10 MB of hashed files, and this many outlast any cache, even on a day of many deploys. */
+export const KEPT_BUILDS = 10;
+/** As many as a browser makes to one host. */
+const PARALLEL_REQUESTS = 6;
+const TIMEOUT_MS = 60_000;
+
+/** @typedef {(path: string) => Promise<Buffer | null>} Reader `null` if there is no such file */
+
+/**
+ * Copies a build to `output`, and adds the hashed files of the earlier builds from the website that it will replace.
+ *
+ * @param {string} built the folder of the new build
+ * @param {string} published the URL or the folder of the current website. It need not exist yet.
+ * @param {string} output
+ */
+export async function prepareDeploy(built, published, output) {
+  const isUrl = /^https?:\/\//.test(published);
+  if (!isUrl && resolve(published) === resolve(output))
+    throw new Stop(`${output} is about to be replaced: name the website that is published.`);
+  const read = isUrl ? urlReader(published) : folderReader(published);
+  const listed = await read(LIST);
+  const earlier = listed ? parseList(listed, published) : [isUrl ? [] : hashedFilesIn(published)];
+  const [current = [], ...kept] = keptBuilds([hashedFilesIn(built), ...earlier]);
+
+  rmSync(output, { recursive: true, force: true });
+  cpSync(built, output, { recursive: true });
+  const missing = await copyFiles(kept.flat(), read, output);
+  const found = kept.map((files) => files.filter((file) => !missing.has(file)));
+  writeFileSync(join(output, LIST), JSON.stringify([current, ...found]));
+  if (missing.size > 0) say(`${published} lacks ${missing.size} of the files that it lists`);
+  say(`${output}/ is ready to upload. Files kept from earlier builds: ${found.flat().length}`);
+}
+
+/**
+ * Leaves each file in the newest build that has it. A build without files of its own does not count, so a change to the manual costs none.
+ *
+ * @param {string[][]} builds the newest first
+ */
+function keptBuilds(builds) {
+  const seen = new Set();
+  const kept = [];
+  for (const files of builds) {
+    const own = files.filter((file) => !seen.has(file));
+    for (const file of own) seen.add(file);
+    if (own.length > 0) kept.push(own);
+  }
+  return kept.slice(0, 1 + KEPT_BUILDS);
+}
+
+/** @type {(site: string) => string[]} */
+function hashedFilesIn(site) {
+  const folders = HASHED_FOLDERS.filter((folder) => existsSync(join(site, folder)));
+  const files = folders.flatMap((folder) =>
+    readdirSync(join(site, folder)).map((name) => `${folder}/${name}`),
+  );
+  return files.filter((file) => HASHED_FILE.test(file)).sort();
+}
+
+/** @type {(json: Buffer, published: string) => string[][]} */
+function parseList(json, published) {
+  const isBuild = (/** @type {unknown} */ files) =>
+    Array.isArray(files) && files.every((file) => typeof file === 'string' && HASHED_FILE.test(file));
+  try {
+    const builds = JSON.parse(json.toString());
+    if (builds.every(isBuild)) return builds;
+  } catch {
+    // Reported below.
+  }
+  throw new Stop(`${LIST} of ${published} is not a list of hashed files. Is that the playground's address?`);
+}
+
+/**
+ * Returns the files that do not exist.
+ *
+ * @type {(files: string[], read: Reader, output: string) => Promise<Set<string>>}
+ */
+async function copyFiles(files, read, output) {
+  const missing = new Set();
+  const queue = files.values();
+  async function work() {
+    for (const file of queue) {
+      const content = await read(file);
+      if (content === null) missing.add(file);
+      else writeFileSync(join(output, file), content);
+    }
+  }
+  await Promise.all(Array.from({ length: PARALLEL_REQUESTS }, work));
+  return missing;
+}
+
+/** @type {(folder: string) => Reader} */
+const folderReader = (folder) => async (path) =>
+  existsSync(join(folder, path)) ? readFileSync(join(folder, path)) : null;
+
+/** @type {(site: string) => Reader} */
+const urlReader = (site) => async (path) => {
+  // After a deploy a moment ago, a CDN may still have the list before it.
+  const url = `${site.replace(/\/?$/, '/')}${path}${path === LIST ? `?${Date.now()}` : ''}`;
+  try {
+    const response = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS) });
+    const content = Buffer.from(await response.arrayBuffer());
+    if (response.status === 404) return null;
+    if (response.ok) return content;
+    throw new Error(`status ${response.status}`);
+  } catch (error) {
+    // To go on would delete files that open pages need.
+    const { cause, message } = /** @type {Error} */ (error);
+    throw new Stop(
+      `${url} could not be downloaded (${cause instanceof Error ? cause.message : message}). Try again.`,
+    );
+  }
+};
