@@ -1,5 +1,6 @@
-// The manual's search field. The index and its library load when the field first gets the focus.
+// The script of the manual's pages, mainly their search field. The index and its library load when the field first gets the focus.
 
+import { showOwnUrl, withOwnUrl } from './own-url.ts';
 import type { ManualSearch, ManualSection } from './search-index.ts';
 
 const area = document.querySelector('.search') as HTMLElement;
@@ -8,6 +9,8 @@ const status = area.querySelector('[role=status]') as HTMLElement;
 const list = area.querySelector('ul') as HTMLElement;
 const site = area.dataset.site ?? '';
 
+showOwnUrl(site);
+
 let loading: Promise<ManualSearch> | undefined;
 
 async function load(): Promise<ManualSearch> {
@@ -15,7 +18,7 @@ async function load(): Promise<ManualSearch> {
     import('./search-index.ts'),
     fetch(`${site}docs/search.json`),
   ]);
-  return searchOf(await response.json());
+  return searchOf(JSON.parse(withOwnUrl(await response.text(), site)));
 }
 
 async function showResults(): Promise<void> {

@@ -1,0 +1,30 @@
+// The manual on a hosted copy.
+
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { SITE } from '../../../scripts/lib/builds.mjs';
+import { serve } from '../../../scripts/lib/server.mjs';
+import { expect, freshTest as test } from './page.ts';
+import { strict } from './policy.mjs';
+
+test('the manual and its search show the URL of their own copy', async ({ page }) => {
+  const folder = mkdtempSync(join(tmpdir(), 'manual-'));
+  mkdirSync(join(folder, 'docs'));
+  symlinkSync(resolve(SITE), join(folder, 'docs/$& 图'));
+  const server = await serve(folder, '0', strict('/docs/'));
+  const site = new URL('docs/$& 图/', server.address).href;
+  try {
+    await page.goto(`${site}docs/embedding.html?from=chat#recipes`);
+    await expect(page.getByRole('main')).toContainText(`src="${site}embed/`);
+    await page.goto(`${site}docs/cli.html`);
+    await expect(page.getByRole('main')).toContainText(`--home ${site}`);
+    await expect(page.getByRole('main')).not.toContainText('your.host');
+    await page.getByRole('searchbox').fill('markdown README home');
+    await expect(page.getByRole('search').getByRole('link').first()).toBeVisible();
+    await expect(page.getByRole('search')).not.toContainText('your.host');
+  } finally {
+    server.close();
+    rmSync(folder, { recursive: true });
+  }
+});
