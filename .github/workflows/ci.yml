@@ -25,6 +25,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/prepare
       - run: cargo install --locked cargo-deny@0.19.0
+      - run: go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 && echo "$(go env GOPATH)/bin" >> "$GITHUB_PATH"
       - run: npm run check
   oldest-rust:
     runs-on: ubuntu-24.04
