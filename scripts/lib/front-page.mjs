@@ -49,7 +49,7 @@ export async function writeFrontPage(site, address, { firstPicture, styles }) {
 /** A section's heading links to itself. */
 function heading({ text, depth }) {
   if (depth === 1) return false;
-  const id = text.toLowerCase().match(/\w+/g).join('-');
+  const id = (text.toLowerCase().match(/[\p{L}\p{N}_]+/gu) ?? ['section']).join('-');
   return `<h${depth} id="${id}"><a href="#${id}">${escaped(text)}</a></h${depth}>\n`;
 }
 
