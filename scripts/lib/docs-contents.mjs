@@ -23,6 +23,7 @@ export const CONTENTS = {
     'docs/SCENE.md': 'Attributes and URL options',
     'docs/LAYERS.md': 'Layers, names and labels',
     'docs/reference/flags.md': 'Commands and flags',
+    'docs/JSON.md': 'JSON output fields',
     'docs/reference/json.md': 'JSON output examples',
     'docs/reference/presets.md': 'System presets',
     'docs/reference/rules.md': 'Protocol rules',

@@ -75,7 +75,7 @@ function json() {
   const withJson = commands().filter((command) => /^ +--json\b/m.test(helpOf(command)));
   expect(Object.keys(JSON_EXAMPLES), 'each command with --json needs an example').toEqual(withJson);
   const parts = [
-    'With `--json`, a command prints one object per line. Each example shows the first object, indented, with only the first item of each array of objects. [The guide](../CLI.md) defines the fields.',
+    'With `--json`, a command prints one object per line. Each example shows the first object, indented, with only the first item of each array of objects. [Another page](../JSON.md) defines the fields.',
   ];
   for (const [command, args] of Object.entries(JSON_EXAMPLES)) {
     const { stdout } = spawnSync(RAFT, [command, '--json', ...args], { encoding: 'utf8' }); // a violation exits with 1
