@@ -128,3 +128,13 @@ test.each(systemPresets())(
     session.free();
   },
 );
+
+test('TiKV: commits go on while the leader’s disk hangs, and the notes say that the real system stops', () => {
+  const text = readFileSync(`${FOLDER}/tikv.raft`, 'utf8');
+  const session = open(text, '@0s timeout S1\n@1s stall S1 60s\n@2s C1 put x=1 via S1');
+  const committed = (us: number) => leaderOf(runTo(session, us))?.commitIndex;
+  expect([committed(1_900_000), committed(3_000_000)]).toEqual([1, 2]);
+  expect(systemPresets().find(({ name }) => name === 'TiKV')?.notes).toContainEqual(
+    expect.stringMatching(/disk hangs; this preset does not reproduce/),
+  );
+});
