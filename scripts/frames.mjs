@@ -6,6 +6,7 @@
 // `--seconds N`         measures each case for N seconds (20) at 60 frames per second
 // `--speeds 1/10,2`     measures only these speeds
 // `--controls`          measures only the controls
+// `--rerun`             measures figures with `rerun` instead: the time for each position of the slider, and the memory
 // `--size 390x844`      sets the size of the page
 // `--stage`             measures the load of the playing stage instead, for 10 s, also after a simulated minute and hour
 // `--against DIR`       with `--stage`: compares with the site of another build
@@ -17,6 +18,7 @@
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import { requireBrowser } from './lib/browser.mjs';
+import { measureReruns } from './lib/rerun-load.mjs';
 import { serve } from './lib/server.mjs';
 import { measureStageLoad, useSteadyFrames } from './lib/stage-load.mjs';
 
@@ -25,6 +27,7 @@ const { values: options } = parseArgs({
     seconds: { type: 'string' },
     speeds: { type: 'string' },
     controls: { type: 'boolean' },
+    rerun: { type: 'boolean' },
     stage: { type: 'boolean' },
     against: { type: 'string' },
     rounds: { type: 'string', default: '3' },
@@ -81,6 +84,11 @@ const browser = await chromium.launch({
   chromiumSandbox: process.getuid?.() !== 0,
   args: ['--disable-gpu'],
 });
+if (options.rerun) {
+  await measureReruns(browser, address);
+  await browser.close();
+  process.exit();
+}
 if (options.stage) {
   const { against, rounds, 'cpu-time': cpuTime } = options;
   await measureStageLoad(browser, address, { seconds: SECONDS, rounds: Number(rounds), against, cpuTime });

@@ -1,6 +1,7 @@
 // The controls of a figure: play, reset and the time slider, and the author's slider and buttons.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { live } from 'lit-html/directives/live.js';
 import { labelOf, withNames } from '../../diagrams/appearance.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import { hasInputs, hasPlayButton, keepsMoment } from '../../state/figure/outline.ts';
@@ -84,7 +85,7 @@ function settingSlider({ dispatch }: PageProps, { label, texts, position }: Figu
     });
   const longest = texts.reduce((a, b) => (b.length > a.length ? b : a));
   return html`<label class="figure-slider"><span class="soft">${label}</span>
-    <span class="time-track"><input type="range" class="time-slider" max=${texts.length - 1} .value=${String(position)}
+    <span class="time-track"><input type="range" class="time-slider" max=${texts.length - 1} .value=${live(String(position))}
       aria-valuetext=${texts[position]} @input=${moved} @change=${moved} /></span>
     <b aria-hidden="true" data-text=${longest}>${texts[position]}</b></label>`;
 }

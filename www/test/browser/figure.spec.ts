@@ -1,5 +1,6 @@
 // Figures on another website, under a strict Content Security Policy. unit/figure.test.ts has what needs no browser.
 
+import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { SITE } from '../../../scripts/lib/builds.mjs';
@@ -62,6 +63,31 @@ test('the keyboard and the author’s text control a figure, which keeps its hei
   await expect(page.getByRole('alert')).toContainText('“data-raft-at” takes a time');
 });
 
+test('with rerun, the picture follows a handle that is still held', async ({ page }) => {
+  await post(page, 'rerun slider="servers 3..7" readouts="quorum" narration="none" at="300ms"');
+  const slider = page.getByRole('slider', { name: /Servers/ });
+  const box = (await slider.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
+  await slider.hover({ position: { x: 8, y: box.height / 2 } });
+  await page.mouse.down();
+  await page.mouse.move(box.x + box.width, box.y + box.height / 2, { steps: 8 });
+  await expect(page.locator('.server')).toHaveCount(7);
+  await expect(page.getByRole('img', { name: '4 make a majority; 3 may fail' })).toBeVisible();
+  expect(await slider.boundingBox()).toEqual(box);
+  await page.mouse.up();
+  await page.getByRole('button', { name: 'Reset' }).click();
+  await expect(slider).toHaveValue('0');
+});
+
+test('server-click works with the pointer and the keyboard', async ({ page }) => {
+  await post(page, 'server-click="crash" narration="none" at="200ms"');
+  const server = await page.locator('.server', { hasText: 'S2' }).getByText('S2').boundingBox();
+  await page.mouse.click(server?.x ?? 0, server?.y ?? 0);
+  await expect(page.getByRole('button', { name: 'Restart S2' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('button', { name: 'Crash S2' })).toBeFocused();
+  expect(await accessibilityProblems(page, '.figure')).toEqual([]);
+});
+
 test('a figure’s link opens it in the playground, and an iframe fits it into any height', async ({
   page,
 }) => {
@@ -81,6 +107,16 @@ test('controls="none" offers no Heal', async ({ page }) => {
   await expect(page.locator('.heal')).toBeVisible();
   await element.evaluate((one) => one.setAttribute('controls', 'none'));
   await expect(page.locator('.heal')).toBeHidden();
+});
+
+test('cases and a storyboard can be prerendered', async () => {
+  const ahead: typeof import('../../embed/types/first-picture.d.ts') = await import(
+    pathToFileURL(`${SITE}/embed/first-picture.js`).href
+  );
+  const drawn = (name: string) =>
+    ahead.firstPicture({ text: readFileSync(`examples/figures/${name}.raft`, 'utf8') });
+  expect(await drawn('four-systems')).toMatch(/>Databend<.*>Another run</s);
+  expect(await drawn('figure-8')).toContain('(d) S5 wins');
 });
 
 test('a prerendered figure has the height of the live one', async ({ page }) => {
