@@ -24,14 +24,16 @@ const WAYS = [
   ...Object.entries(PICTURES)
     .filter(([, { paint }]) => paint !== 'table')
     .map(([name, { layers }]) => `--show=${[name, ...Object.keys(layers)].join(' ')}`),
+  '--show=timeline timers outages',
 ];
 
-/** Comparing reads needs Raft, and the table also needs reads. */
+/** Comparing reads needs Raft, and the table also needs reads. The timeline's layer `leases` needs stickiness. */
 function applies(way, file) {
   const text = textOf(file).replace(/^#.*|say ".*/gm, '');
   const isRaft = !/^protocol (?!raft)/m.test(text);
   if (way === '--view=reads') return isRaft && /^@.* (get|mixed)\b/m.test(text);
-  return way !== '--show=compare' || isRaft;
+  if (/^--show=timeline.* leases/.test(way)) return isRaft && /^set stickiness on/m.test(text);
+  return !/^--show=(compare|timeline)/.test(way) || isRaft;
 }
 
 function cases() {

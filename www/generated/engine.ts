@@ -873,6 +873,8 @@ export type OpFrame = {
 op: OpId,
 /** The client. */
 client: string,
+/** Its number among the operations of its client, from 1. */
+nth: number,
 /** What the client asks for. */
 operation: Operation,
 /** The same as in a scenario, to show it: `put x=1`. */
@@ -1394,6 +1396,8 @@ outages: Array<OutageSpan>,
 timers: Array<TimerSpan>,
 /** The leases. */
 leases: Array<LeaseSpan>,
+/** The writes among the operations that were acknowledged, and are lost at the end of the window, as the metric `lost-writes` defines it. */
+lostWrites: Array<OpId>,
 /** The end of the known history. */
 knownUs: number, };
 

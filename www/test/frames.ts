@@ -68,6 +68,7 @@ function operationOf(text: string): Operation {
 export const anOp = (client: string, text: string, given: Partial<OpFrame> = {}): OpFrame => ({
   op: 0,
   client,
+  nth: 1,
   operation: operationOf(text),
   text,
   seq: 0,

@@ -20,6 +20,8 @@ export const TIMELINE_LABELS = {
   'writes #': '写入 #',
   'reads #': '读取 #',
   'deletes #': '删除 #',
+  lost: '已丢失',
+  'acknowledged, then lost': '确认后丢失',
   'no answer': '无响应',
   '# is cut off': '# 被隔离',
   '# are cut off': '# 被隔离',

@@ -1,65 +1,92 @@
 // A client's lane: each operation is a bar from its start to its end, with its result.
 
 import { svg } from 'lit-html';
-import type { OpFrame } from '../../generated/engine.ts';
-import { round } from '../geometry.ts';
+import type { OpFrame, TimelineLanes } from '../../generated/engine.ts';
+import type { Styled } from '../appearance.ts';
+import { type Box, round, type Window } from '../geometry.ts';
 import { rowsOf } from '../space-time/client-lanes.ts';
 import { fittingText } from './band.ts';
-import type { Row, Sheet } from './sheet.ts';
+import type { Lane } from './layout.ts';
+import type { Sheet } from './sheet.ts';
 import { operationTexts } from './words.ts';
 
-const lookOf = ({ stale, outcome }: OpFrame): string =>
-  stale ? 'bad' : outcome === 'ok' ? 'good' : outcome === 'failed' ? 'warn' : 'unanswered';
+/** From the most to the least important. */
+const LOOKS = ['bad', 'warn', 'unanswered', 'good'] as const;
+
+export interface Bar extends Window {
+  readonly op: OpFrame;
+  readonly look: (typeof LOOKS)[number];
+  readonly isLost: boolean;
+}
+
+/** The operations of a lane, in the order of their start. */
+export function barsOf({ ids }: Lane, { lanes, lostWrites, knownUs }: TimelineLanes): Bar[] {
+  const lost = new Set(lostWrites);
+  return lanes.ops
+    .filter(({ client }) => ids.includes(client))
+    .map((op) => {
+      const isLost = lost.has(op.op);
+      const usual = op.outcome === 'ok' ? 'good' : op.outcome === 'failed' ? 'warn' : 'unanswered';
+      const look = op.stale || isLost ? 'bad' : usual;
+      return { op, look, isLost, fromUs: op.invokedUs, toUs: op.returnedUs ?? knownUs };
+    });
+}
+
+export const barTexts = (ui: Styled, { op, isLost }: Bar): string[] => operationTexts(ui, op, isLost);
+
+export const byImportance = (a: Bar, b: Bar): number => LOOKS.indexOf(a.look) - LOOKS.indexOf(b.look);
 
 /** Narrower bars share one path, so that a long load stays cheap. */
 const LEAST_BAR = 5;
 /** If operations are closer than this on average, a label beside one could belong to its neighbour. */
 const LEAST_DISTANCE = 40;
+/** More labels than this never fit, and each costs a search. */
+const MOST_LABELS = 20;
 
-export const isUnusual = ({ stale, outcome }: OpFrame): boolean => stale || outcome !== 'ok';
-
-export function drawClient(sheet: Sheet, lane: Row, all: readonly OpFrame[], knownUs: number): void {
-  const periodOf = (op: OpFrame) => ({ fromUs: op.invokedUs, toUs: op.returnedUs ?? knownUs });
-  const ops = all.filter((op) => sheet.shows(periodOf(op)));
-  const rows = rowsOf(ops);
+export function drawClient(sheet: Sheet, lane: Lane, data: TimelineLanes): void {
+  const bars = barsOf(lane, data).filter((bar) => sheet.shows(bar));
+  const rows = rowsOf(bars.map(({ op }) => op));
   const count = Math.max(1, ...rows.counts.values());
   const pitch = lane.height / count;
-  const ticks = new Map<string, string>();
-  const unnamed = [];
-  for (const [i, op] of ops.entries()) {
-    const row = {
-      y: round(lane.y + (rows.of[i] ?? 0) * pitch),
-      height: round(count > 1 ? 0.85 * pitch : pitch),
-    };
-    const box = sheet.box(periodOf(op), row);
-    const look = lookOf(op);
-    const [full = ''] = operationTexts(sheet.ui, op);
-    const texts = count === 1 && fittingText([full], box.width, sheet.fontSize) ? [full] : [];
-    if (box.width >= LEAST_BAR)
-      sheet.band({ ...box, width: box.width - 0.5 }, { look: `bar ${look}`, term: 0, texts });
-    else {
-      sheet.occupy(box);
-      ticks.set(look, `${ticks.get(look) ?? ''}M${box.x} ${box.y}h${box.width}v${box.height}H${box.x}Z`);
+  const height = round(count > 1 ? 0.85 * pitch : pitch);
+  const placed = bars.map((bar, i) => {
+    const box = sheet.box(bar, { y: round(lane.y + (rows.of[i] ?? 0) * pitch), height });
+    return { ...bar, box };
+  });
+  // Those that went wrong get their labels first.
+  placed.sort(byImportance);
+  for (const { box } of placed) sheet.occupy(box);
+  const isDense = bars.length * LEAST_DISTANCE > sheet.scale.right - sheet.scale.left;
+  const inside = placed.map((bar, i) => {
+    const isNamed = i < MOST_LABELS && !(isDense && bar.look === 'good');
+    const texts = isNamed || bar.box.width >= LEAST_DISTANCE ? barTexts(sheet.ui, bar) : [];
+    const room = count === 1 ? bar.box.width - 0.5 : 0;
+    for (const text of texts) {
+      if (fittingText([text], room, sheet.fontSize)) return [text];
+      if (isNamed && writeBeside(sheet, text, bar.box, lane, bar.look)) break;
     }
-    if (texts.length === 0) unnamed.push({ op, box });
+    return [];
+  });
+  for (const look of LOOKS.toReversed()) {
+    let d = '';
+    for (const [i, { box, look: own }] of placed.entries()) {
+      if (own !== look) continue;
+      if (box.width < LEAST_BAR) d += `M${box.x} ${box.y}h${box.width}v${box.height}H${box.x}Z`;
+      // The gap separates it from the next operation.
+      else
+        sheet.band(
+          { ...box, width: box.width - 0.5 },
+          { look: `bar ${look}`, term: 0, texts: inside[i] ?? [] },
+        );
+    }
+    if (d !== '') sheet.shapes.push(svg`<path class="bars ${look}" d=${d} />`);
   }
-  // Sorted so that a stale read is drawn last.
-  for (const [look, d] of [...ticks].sort(([a], [b]) => Number(a === 'bad') - Number(b === 'bad')))
-    sheet.shapes.push(svg`<path class="bars ${look}" d=${d} />`);
+}
 
-  const isDense = ops.length * LEAST_DISTANCE > sheet.scale.right - sheet.scale.left;
-  unnamed.sort(
-    (a, b) => Number(b.op.stale) - Number(a.op.stale) || Number(isUnusual(b.op)) - Number(isUnusual(a.op)),
-  );
-  for (const { op, box } of unnamed) {
-    if (isDense && !isUnusual(op)) break;
-    const spots = [
-      { x: box.x - 5, side: 'end' },
-      { x: box.x + box.width + 5, side: 'start' },
-    ] as const;
-    const [texts, style] = [operationTexts(sheet.ui, op), { look: lookOf(op), isBold: true }];
-    if (sheet.label(texts, spots, lane, style) || count > 1 || !fittingText(texts, box.width, sheet.fontSize))
-      continue;
-    sheet.band({ ...box, width: box.width - 0.5 }, { look: `bar ${style.look}`, term: 0, texts });
-  }
+function writeBeside(sheet: Sheet, text: string, box: Box, lane: Lane, look: string): boolean {
+  const spots = [
+    { x: box.x - 5, side: 'end' },
+    { x: box.x + box.width + 5, side: 'start' },
+  ] as const;
+  return sheet.label([text], spots, lane, { look, isBold: true }) !== null;
 }

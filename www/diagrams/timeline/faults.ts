@@ -44,7 +44,10 @@ function markTexts(ui: Styled, { kind, server, text }: LaneMark): string[] {
     ui,
     kind === 'clockJumped' ? 'clock' : kind === 'disk' ? 'disk' : kind === 'setting' ? 'setting' : 'members',
   );
-  const said = withNames(ui, translated(ui, text));
+  // The engine's text of a configuration is a label, followed by the servers.
+  const inLanguage =
+    kind === 'configuration' ? text.replace(/^\w+/, (word) => translated(ui, word)) : translated(ui, text);
+  const said = withNames(ui, inLanguage);
   if (server === null || kind === 'configuration') return [said, short];
   return [
     labelOf(ui, '#: #', nameOf(ui, server), said),

@@ -1,10 +1,11 @@
 // Arranges the rows of a timeline. Their heights follow from the scene alone, so that nothing moves when the run changes.
 
+import { serverName } from '../../explain/format.ts';
 import { ONE_BY_ONE, type TimelineLanes } from '../../generated/engine.ts';
 import { isHidden, nameOf, type Styled } from '../appearance.ts';
 import type { Window } from '../geometry.ts';
 import { textWidth } from '../text-size.ts';
-import type { Row } from './sheet.ts';
+import { NARROW, type Row } from './sheet.ts';
 
 export type TimelineLayer = 'timers' | 'leases' | 'outages' | 'leaders';
 
@@ -36,9 +37,12 @@ export interface TimelineLayout {
   /** Where the axis begins. */
   readonly left: number;
   readonly axis: Row | null;
-  /** The label of a case shares this row with the names of faults. */
+  /** For the names of faults. */
   readonly notes: Row | null;
-  readonly heading: string | null;
+  /** The label of a case. In a wide picture it shares the row of the notes. */
+  readonly heading: (Row & { readonly name: string }) | null;
+  /** Above the lane of the leaders, for the extent of each term. */
+  readonly terms: Row | null;
   readonly leaders: Lane | null;
   readonly servers: readonly Lane[];
   /** The part that the servers' lanes take, and a little more. */
@@ -49,7 +53,7 @@ export interface TimelineLayout {
 
 export const NAME_SIZE = 13;
 export const LEASE = { gap: 3, height: 17 };
-const HEIGHTS = { axis: 22, notes: 20, brackets: 32, gapLengths: 15, leaders: 30, client: 20 };
+const HEIGHTS = { axis: 22, notes: 20, terms: 26, brackets: 32, gapLengths: 15, leaders: 30, client: 20 };
 const CLIENT_GAP = 8;
 /** Longer names are shortened. */
 const GUTTER_SHARE = 0.28;
@@ -78,15 +82,15 @@ export function layOutTimeline(
 ): TimelineLayout {
   const { caseLabel = null, caseLabels = [] } = choice;
   const [hasLeaders, hasOutages] = [hasLayer(choice, 'leaders'), hasLayer(choice, 'outages')];
+  const [hasTimers, hasLeases] = [hasLayer(choice, 'timers'), hasLayer(choice, 'leases')];
   const isShown = (id: string) => !isHidden(ui, id);
   const clientIds = choice.clients.filter(isShown);
-  const possible = Array.from({ length: hasLeaders ? 0 : choice.mostServers }, (_, i) => `S${i + 1}`).filter(
-    isShown,
-  );
+  const hasServers = !hasLeaders || hasTimers || hasLeases;
+  const all = Array.from({ length: hasServers ? choice.mostServers : 0 }, (_, i) => serverName(i + 1));
+  const possible = all.filter(isShown);
   const count = Math.min(possible.length, ONE_BY_ONE);
   const isSingle = count + clientIds.length + Number(hasLeaders) === 1;
   const ownName = (name: string) => (isSingle ? (caseLabel ?? name) : name);
-  const heading = isSingle ? null : caseLabel;
 
   let y = 0;
   const take = (height: number, gap = 0): Row => {
@@ -94,35 +98,46 @@ export function layOutTimeline(
     return { y: y - height - gap, height };
   };
   const axis = choice.hasAxis ? take(HEIGHTS.axis) : null;
-  if (heading !== null && !axis) y += 8;
-  const notes = choice.hasNotes || heading !== null ? take(HEIGHTS.notes, 4) : null;
+  const hasHeading = caseLabel !== null && !isSingle;
+  if (hasHeading && !axis) y += 8;
+  const ownRow = hasHeading && choice.hasNotes && width < NARROW ? take(HEIGHTS.notes) : null;
+  const notes = choice.hasNotes || hasHeading ? take(HEIGHTS.notes, 4) : null;
+  const heading = hasHeading && notes ? { ...(ownRow ?? notes), name: caseLabel } : null;
+  if (hasTimers && !notes) y += 6;
   const top = y;
+  const terms =
+    hasLeaders && caseLabel === null && !isHidden(ui, 'term-numbers') ? take(HEIGHTS.terms) : null;
   const leaders = hasLeaders ? { ...take(HEIGHTS.leaders), name: ownName(''), ids: [] } : null;
-  const isCompact = count > 5 || (caseLabel !== null && !hasLayer(choice, 'timers'));
-  const [height, gap] = isCompact ? [22, 7] : [28, count > 3 ? 10 : 14];
-  const pitch = height + (hasLayer(choice, 'leases') ? LEASE.gap + LEASE.height + 10 : gap);
-  const groups = hasLeaders ? [] : serverGroups(choice.servers.filter(isShown), data);
+  const gapLengths = hasLeaders && hasOutages ? take(HEIGHTS.gapLengths, caseLabel === null ? 0 : 4) : null;
+  if (leaders && count > 0) y += 12;
+  const height = count > 5 || (caseLabel !== null && !hasTimers) ? 22 : 28;
+  // The label of a timer reaches into the gap above its lane.
+  const gap = hasTimers || hasLeases ? 12 : height === 22 ? 7 : 10;
+  const pitch = height + gap + (hasLeases ? LEASE.gap + LEASE.height : 0);
+  const groups = hasServers ? serverGroups(choice.servers.filter(isShown), data) : [];
   const servers = groups.map((ids, i) => {
     const name = ids.length > 1 ? `+${ids.length}` : ownName(nameOf(ui, ids[0] ?? ''));
-    return { y: top + i * pitch, height, name, ids };
+    return { y: y + i * pitch, height, name, ids };
   });
-  if (count > 0) y += count * pitch - (hasLayer(choice, 'leases') ? 10 : gap);
-  const cluster = { y: Math.max(0, top - 4), height: y + 3 - Math.max(0, top - 4) };
+  if (count > 0) y += count * pitch - gap;
+  const clusterTop = Math.max(0, top - 4);
+  const bottom = leaders && count === 0 ? leaders.y + leaders.height : y;
+  const cluster = { y: clusterTop, height: bottom + 3 - clusterTop };
   if (hasOutages && !hasLeaders) y += 10;
-  const outages = hasOutages ? take(hasLeaders ? HEIGHTS.gapLengths : HEIGHTS.brackets) : null;
+  const outages = gapLengths ?? (hasOutages ? take(HEIGHTS.brackets) : null);
   if (y > top && clientIds.length > 0) y += outages ? 6 : 14;
   const clients = clientIds.map((id) => ({
     ...take(HEIGHTS.client, CLIENT_GAP),
     name: ownName(nameOf(ui, id)),
     ids: [id],
   }));
-  if (clients.length === 0 && !outages) y += caseLabel === null ? 4 : 10;
+  if (y === bottom) y += caseLabel === null ? 4 : 10;
 
   // The widest name that any run can have, so that the axes of all cases and of all positions of a slider agree.
   const names =
     isSingle && caseLabel !== null ? caseLabels : [...possible, ...clientIds].map((id) => nameOf(ui, id));
-  const ofAnyCase = caseLabel !== null && !isSingle ? ['S101', ...(ui.appearance?.names.values() ?? [])] : [];
+  const ofAnyCase = caseLabel !== null && !isSingle ? ['+99', ...(ui.appearance?.names.values() ?? [])] : [];
   const widest = Math.max(0, ...[...names, ...ofAnyCase].map((name) => textWidth(name, NAME_SIZE, true)));
   const left = widest > 0 ? Math.round(Math.min(widest + 12, GUTTER_SHARE * width)) : 1;
-  return { height: y, left, axis, notes, heading, leaders, servers, cluster, outages, clients };
+  return { height: y, left, axis, notes, heading, terms, leaders, servers, cluster, outages, clients };
 }

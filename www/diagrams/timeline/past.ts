@@ -3,6 +3,7 @@
 import type { OpFrame, TimelineLanes } from '../../generated/engine.ts';
 import type { Window } from '../geometry.ts';
 
+/** The window of `data` must end at `nowUs` or before, because it decides which writes are lost. */
 export function pastOf(data: TimelineLanes, nowUs: number): TimelineLanes {
   const cut = <T extends Window>(periods: readonly T[], unfinished: Partial<T> = {}): T[] =>
     periods
@@ -27,6 +28,7 @@ export function pastOf(data: TimelineLanes, nowUs: number): TimelineLanes {
     leases: cut(data.leases).map((lease) =>
       (lease.successorUs ?? 0) > nowUs ? { ...lease, successorUs: null } : lease,
     ),
+    lostWrites: data.lostWrites,
     knownUs: Math.min(data.knownUs, nowUs),
   };
 }

@@ -17,16 +17,17 @@ import {
   type TimelineChoice,
   type TimelineLayout,
 } from './layout.ts';
-import { drawBrackets, drawGaps, drawLeaders } from './leaders.ts';
+import { drawBrackets, drawGaps, drawLeaders, drawTerms } from './leaders.ts';
 import { drawHandovers, drawLeases } from './leases.ts';
-import { drawOthers, drawServer, drawTimers, fullTimerUs } from './servers.ts';
+import { drawOthers, drawServer, drawTimers, fullTimerUs, nameTerms } from './servers.ts';
 import { type Row, Sheet } from './sheet.ts';
 
-export interface DrawnTimeline {
+/** With a playhead, what comes after it is faint. Only the playhead is rendered again when it moves. */
+export type DrawnTimeline = (playheadUs: number | null) => {
   readonly height: number;
-  /** An `<svg>`. With a playhead, what comes after it is faint. Only the playhead is rendered again when it moves. */
-  at(playheadUs: number | null): TemplateResult;
-}
+  readonly svg: TemplateResult;
+  readonly description: string;
+};
 
 export function drawTimeline(
   ui: Styled,
@@ -37,37 +38,32 @@ export function drawTimeline(
   const layout = layOutTimeline(ui, choice, data, width);
   const { height, axis, notes: notesRow, leaders, outages, cluster } = layout;
   const sheet = new Sheet(ui, { ...choice.window, left: layout.left, right: width - 1 });
-  const notes = notesRow ? notesOf(ui, data.lanes, choice.servers, choice.window) : [];
+  const notes = notesOf(ui, data.lanes, choice.servers, choice.window);
   const hasCluster = leaders !== null || layout.servers.length > 0;
   drawNames(sheet, layout);
   if (axis) drawAxis(sheet, axis);
   drawNoteLines(sheet, notes, hasCluster ? cluster : { y: cluster.y, height: height - cluster.y });
-  if (leaders) drawLeaders(sheet, leaders, data);
+  if (layout.terms) drawTerms(sheet, layout.terms, data);
+  if (leaders) drawLeaders(sheet, leaders, data, layout.terms === null);
   drawServers(sheet, choice, layout, data);
   if (notesRow && hasLayer(choice, 'leases')) drawHandovers(sheet, notesRow, cluster, data);
   if (notesRow) drawNoteTexts(sheet, notes, notesRow);
   if (outages && leaders) drawGaps(sheet, leaders, outages, data);
   else if (outages) drawBrackets(sheet, outages, data);
-  for (const lane of layout.clients)
-    drawClient(
-      sheet,
-      lane,
-      data.lanes.ops.filter(({ client }) => lane.ids.includes(client)),
-      data.knownUs,
-    );
+  for (const lane of layout.clients) drawClient(sheet, lane, data);
 
-  const description = describeTimeline(ui, choice, data);
+  const description = describeTimeline(ui, choice, layout, notes, data);
+  const label = choice.caseLabel ? `${choice.caseLabel}. ${description}` : description;
   const parts = svg`<g>${sheet.grounds}</g><g>${sheet.shapes}</g><g>${sheet.labels}</g>`;
-  const top = leaders || !notesRow ? (axis?.height ?? 0) : cluster.y;
   const playhead = (x: number) => svg`<g class="playhead">
-    <rect class="known" x=${x} y=${axis?.height ?? 0} width=${width - x} height=${height - (axis?.height ?? 0)} /><path d="M${x} ${top}V${height}" /></g>`;
-  return {
+    <rect class="known" x=${x} y=${cluster.y} width=${width - x} height=${height - cluster.y} /><path d="M${x} ${cluster.y}V${height}" /></g>`;
+  return (atUs) => ({
     height,
-    at: (atUs) =>
-      svg`<svg class="picture time-lanes" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img" aria-label=${description}>
-        ${guard([parts], () => parts)}${atUs !== null && atUs < choice.window.toUs ? playhead(sheet.x(atUs)) : nothing}
-      </svg>`,
-  };
+    description,
+    svg: svg`<svg class="picture time-lanes" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img" aria-label=${label}>
+      ${guard([parts], () => parts)}${atUs !== null && atUs < choice.window.toUs ? playhead(sheet.x(atUs)) : nothing}
+    </svg>`,
+  });
 }
 
 function drawServers(
@@ -90,7 +86,8 @@ function drawServers(
     if (lane.ids.length > 1) drawOthers(sheet, lane, spans);
     else {
       drawServer(sheet, lane, spans);
-      drawTimers(sheet, lane, spans, timers.filter(isOwn), fullUs);
+      if (hasLayer(choice, 'timers')) drawTimers(sheet, lane, spans, timers.filter(isOwn), fullUs);
+      else nameTerms(sheet, lane, spans);
     }
     if (hasLayer(choice, 'leases'))
       drawLeases(
@@ -101,7 +98,7 @@ function drawServers(
   }
 }
 
-function drawNames(sheet: Sheet, { leaders, servers, clients, heading, notes, left }: TimelineLayout): void {
+function drawNames(sheet: Sheet, { leaders, servers, clients, heading, left }: TimelineLayout): void {
   const write = (name: string, row: Row, room: number) => {
     const text = fitted([name], room, NAME_SIZE, true);
     sheet.occupy({ x: 0, y: row.y, height: row.height, width: textWidth(text, NAME_SIZE, true) + 4 });
@@ -111,21 +108,22 @@ function drawNames(sheet: Sheet, { leaders, servers, clients, heading, notes, le
   };
   for (const lane of [...(leaders ? [leaders] : []), ...servers, ...clients])
     if (lane.name !== '') write(lane.name, lane, left - 6);
-  if (heading !== null && notes) write(heading, notes, sheet.scale.right);
+  if (heading) write(heading.name, heading, sheet.scale.right);
 }
 
 const [MS, SECOND, MINUTE] = [1000, 1_000_000, 60_000_000];
 /** The least distance between two times on the axis. */
-const TICK_DISTANCE = 72;
+const TICK_DISTANCE = { narrow: 64, wide: 96 };
 
 function drawAxis(sheet: Sheet, row: Row): void {
   const { fromUs, toUs, left, right } = sheet.scale;
-  const leastUs = Math.max(1, ((toUs - fromUs) * TICK_DISTANCE) / Math.max(1, right - left));
+  const distance = sheet.isNarrow ? TICK_DISTANCE.narrow : TICK_DISTANCE.wide;
+  const leastUs = Math.max(1, ((toUs - fromUs) * distance) / Math.max(1, right - left));
   const base = leastUs > MINUTE / 3 ? MINUTE : MS;
   const power = base * 10 ** Math.floor(Math.log10(Math.max(leastUs / base, base === MINUTE ? 1 : 0)));
   const step = power * ([1, 2, 5].find((n) => n * power >= leastUs) ?? 10);
   const [unitUs, unit] =
-    base === MINUTE ? [MINUTE, 'min'] : toUs > 2 * SECOND && step >= 100 * MS ? [SECOND, 's'] : [MS, 'ms'];
+    base === MINUTE ? [MINUTE, 'min'] : toUs >= 1.5 * SECOND && step >= 100 * MS ? [SECOND, 's'] : [MS, 'ms'];
   let d = '';
   for (let n = Math.ceil(fromUs / step); n * step <= toUs; n += 1) {
     const x = sheet.x(n * step);

@@ -2,9 +2,9 @@
 
 import { svg } from 'lit-html';
 import type { LaneSpan, TimerSpan } from '../../generated/engine.ts';
-import { labelOf } from '../appearance.ts';
+import { isHidden, labelOf } from '../appearance.ts';
 import { clamp, round } from '../geometry.ts';
-import type { Row, Sheet } from './sheet.ts';
+import type { Row, Sheet, Spot } from './sheet.ts';
 import { drawStretches, merged, type Stretch } from './stretches.ts';
 import { spanTexts } from './words.ts';
 
@@ -14,6 +14,24 @@ const lookOf = ({ up, outage, role }: LaneSpan): Stretch['look'] =>
 export function drawServer(sheet: Sheet, row: Row, spans: readonly LaneSpan[]): void {
   const stretches = spans.map((span) => ({ ...span, look: lookOf(span), texts: spanTexts(sheet.ui, span) }));
   drawStretches(sheet, row, merged(sheet, stretches));
+}
+
+/** How far the label of a term moves to get out of the way of a line. */
+const STEP = 24;
+
+/** A follower has only a line in its term's colour, so its term is also written out. */
+export function nameTerms(sheet: Sheet, row: Row, spans: readonly LaneSpan[]): void {
+  if (isHidden(sheet.ui, 'term-numbers')) return;
+  const style = { look: 'plain', isSmall: true, avoidsLines: true };
+  for (const span of spans) {
+    if (lookOf(span) !== 'follower' || span.term === 0 || !sheet.shows(span)) continue;
+    const { x, width } = sheet.box(span, row);
+    const spots = [0, 1, 2].map(
+      (n): Spot => ({ x: x + 5 + n * STEP, side: 'start', within: [x, x + width] }),
+    );
+    const above = { y: row.y + row.height - 18, height: 16 };
+    sheet.label([labelOf(sheet.ui, 'term #', span.term)], spots, above, style);
+  }
 }
 
 /** One lane for the rest of a large cluster. It has a band wherever some of them do not follow. */
@@ -47,6 +65,9 @@ export function fullTimerUs(timers: readonly TimerSpan[]): number {
   return longestFired > 0 ? Math.min(longest, 2 * longestFired) : longest;
 }
 
+/** A full timer ends this far below the top of its lane, which leaves room for the label of one that runs out. */
+const HEADROOM = 6;
+
 /** Draws the time left on a follower's timer as a height. Call it after `drawServer`, whose bands its labels avoid. */
 export function drawTimers(
   sheet: Sheet,
@@ -65,7 +86,7 @@ export function drawTimers(
       const to = Math.min(toUs, span.toUs, scale.toUs);
       if (from >= to) continue;
       const top = (us: number) =>
-        `${sheet.x(us)} ${round(bottom - clamp((deadlineUs - us) / fullUs, 0, 1) * (row.height - 1))}`;
+        `${sheet.x(us)} ${round(bottom - clamp((deadlineUs - us) / fullUs, 0, 1) * (row.height - HEADROOM))}`;
       const knee = deadlineUs - fullUs > from ? `L${top(Math.min(to, deadlineUs - fullUs))}` : '';
       // A timer can also fire without an effect, for example on a learner.
       const startsElection = fired && to === toUs && elections.has(toUs);
@@ -75,7 +96,7 @@ export function drawTimers(
       // A command fires a timer that has not run out.
       const texts = [...(toUs < deadlineUs ? [] : [labelOf(ui, 'timer runs out')]), labelOf(ui, 'timeout')];
       const spot = { x: sheet.x(to) - 4, side: 'end', within: [sheet.x(span.fromUs), scale.right] } as const;
-      sheet.label(texts, [spot], { y: row.y, height: 12 }, { look: 'warn', isSmall: true });
+      sheet.label(texts, [spot], { y: row.y - 7, height: 12 }, { look: 'warn', isSmall: true });
     }
   }
   for (const [look, d] of Object.entries(paths))

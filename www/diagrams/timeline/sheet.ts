@@ -22,17 +22,20 @@ export interface LabelStyle {
   readonly look: string;
   readonly isBold?: boolean;
   readonly isSmall?: boolean;
+  /** Otherwise it interrupts the vertical lines that it meets. */
+  readonly avoidsLines?: boolean;
 }
 
 /** A shorter period would be invisible. */
 const LEAST_WIDTH = 2;
 const RADIUS = 5;
 /** On a phone, labels are smaller so that more of them fit. */
-const NARROW = 480;
+export const NARROW = 480;
 
 export class Sheet {
   readonly ui: Styled;
   readonly scale: TimeScale;
+  readonly isNarrow: boolean;
   readonly fontSize: number;
   /** From back to front. */
   readonly grounds: TemplateResult[] = [];
@@ -44,7 +47,8 @@ export class Sheet {
   constructor(ui: Styled, scale: TimeScale) {
     this.ui = ui;
     this.scale = scale;
-    this.fontSize = scale.right < NARROW ? 12 : 13;
+    this.isNarrow = scale.right < NARROW;
+    this.fontSize = this.isNarrow ? 12 : 13;
   }
 
   x(us: number): number {
@@ -82,8 +86,8 @@ export class Sheet {
     this.grounds.push(svg`<path class="moment ${look}" d="M${x} ${y}v${height}" />`);
   }
 
-  /** Writes the first text that has room at one of the spots. Returns false if none has. */
-  label(texts: readonly string[], spots: readonly Spot[], row: Row, style: LabelStyle): boolean {
+  /** Writes the first text that has room at one of the spots. Returns its box, or null. */
+  label(texts: readonly string[], spots: readonly Spot[], row: Row, style: LabelStyle): Box | null {
     const size = this.fontSize - (style.isSmall ? 1 : 0);
     const y = baseline(row, size);
     for (const text of texts) {
@@ -94,14 +98,15 @@ export class Sheet {
         const box = { x: start - 2, y: y - size + 1, width: width + 4, height: size + 2 };
         if (start < left - 0.1 || start + width > right + 0.1) continue;
         if (this.#occupied.some((other) => overlap(box, other))) continue;
-        this.occupy(box);
         const isCrossed = this.#lines.some((line) => overlap(box, line));
+        if (isCrossed && style.avoidsLines) continue;
+        this.occupy(box);
         const look = classes('words', style.look, side, style.isBold && 'bold', isCrossed && 'crossed');
         const anchor = round(side === 'middle' ? start + width / 2 : x);
         this.labels.push(svg`<text class=${look} x=${anchor} y=${y} font-size=${size}>${text}</text>`);
-        return true;
+        return box;
       }
     }
-    return false;
+    return null;
   }
 }

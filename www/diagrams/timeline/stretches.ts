@@ -49,17 +49,20 @@ export function merged(sheet: Sheet, stretches: readonly Stretch[]): Stretch[] {
 }
 
 function asOne({ ui }: Sheet, parts: readonly Stretch[]): Stretch {
-  const terms = parts.map(({ term }) => term).filter((term) => term > 0);
+  const withTerm = parts.filter(({ look }) => look !== 'empty');
+  const terms = withTerm.filter(({ look }) => look !== 'merged').map(({ term }) => term);
+  // What the engine has left out lies between its neighbours. At either end, it could have any term.
+  const isKnown = withTerm[0]?.look !== 'merged' && withTerm.at(-1)?.look !== 'merged';
   const [least, most] = [Math.min(...terms), Math.max(...terms)];
   const many = labelOf(ui, 'many changes');
   const range = labelOf(ui, 'terms #–#', least, most);
-  const hasRange = least < most && !isHidden(ui, 'term-numbers');
+  const hasRange = isKnown && least < most && !isHidden(ui, 'term-numbers');
   return {
     fromUs: parts[0]?.fromUs ?? 0,
     toUs: parts.at(-1)?.toUs ?? 0,
     look: 'merged',
     term: 0,
-    texts: hasRange ? [labelOf(ui, '#, #', many, range), range] : [many],
+    texts: hasRange ? [labelOf(ui, '#, #', many, range), range, `${least}–${most}`] : [many],
   };
 }
 

@@ -12,7 +12,7 @@ export function lengthText(us: number): string {
 }
 
 /** A role with its term, as far as the author shows them. */
-export function roleTexts(ui: Styled, role: string, term: number): string[] {
+function roleTexts(ui: Styled, role: string, term: number): string[] {
   const [hasRole, hasTerm] = [!isHidden(ui, 'roles'), !isHidden(ui, 'term-numbers')];
   if (!hasTerm) return hasRole ? [role] : [];
   const ofTerm = labelOf(ui, 'term #', term);
@@ -31,13 +31,19 @@ export function spanTexts(ui: Styled, { up, outage, role, term }: LaneSpan): str
 }
 
 /** `isLost`: the term ends without having had a working leader. */
-export function termTexts(ui: Styled, { leader, term }: TermSpan, isLost: boolean): string[] {
-  if (leader === null) return roleTexts(ui, labelOf(ui, isLost ? 'no leader' : 'election'), term);
-  const leads = labelOf(ui, '# leads', nameOf(ui, leader));
-  const withTerm = [leads, nameOf(ui, leader)].map((who) =>
-    labelOf(ui, '#, #', who, labelOf(ui, 'term #', term)),
-  );
-  return [...(isHidden(ui, 'term-numbers') ? [leads] : withTerm), nameOf(ui, leader)];
+export function termTexts(
+  ui: Styled,
+  { leader, term }: TermSpan,
+  isLost: boolean,
+  withTerm: boolean,
+): string[] {
+  const plain =
+    leader === null
+      ? [labelOf(ui, isLost ? 'no leader' : 'election')]
+      : [labelOf(ui, '# leads', nameOf(ui, leader)), nameOf(ui, leader)];
+  if (!withTerm || isHidden(ui, 'term-numbers')) return plain;
+  const [full = ''] = plain;
+  return [labelOf(ui, '#, #', full, labelOf(ui, 'term #', term)), ...plain];
 }
 
 /** `hasStaleLeader`: a server still believes that it leads, so "no leader" would contradict its band. */
@@ -50,14 +56,21 @@ export function outageTexts(ui: Styled, outage: OutageSpan, hasStaleLeader: bool
   ];
 }
 
-export function operationTexts(ui: Styled, { operation, outcome, value, stale }: OpFrame): string[] {
+/** `isLost`: it is a write that was acknowledged, but is no longer in the log. */
+export function operationTexts(ui: Styled, op: OpFrame, isLost: boolean): string[] {
+  const { operation, outcome, value, stale } = op;
   const { key } = operation;
   const written = writtenValue(operation);
   const reads = isRead(operation);
-  const shown = reads && outcome === 'ok' ? (value ?? labelOf(ui, 'none')) : written;
-  const pair = shown === null ? key : `${key}=${shown}`;
+  const hasRead = reads && outcome === 'ok';
+  const shown = hasRead ? value : written;
+  const pair = shown !== null ? `${key}=${shown}` : hasRead ? labelOf(ui, 'no #', key) : key;
   const full = labelOf(ui, reads ? 'reads #' : written === null ? 'deletes #' : 'writes #', pair);
-  if (outcome === 'ok' && !stale) return shown === null ? [full] : [full, pair];
-  const result = labelOf(ui, stale ? 'stale' : outcome === 'failed' ? 'failed' : 'no answer');
-  return [labelOf(ui, '#: #', full, result), labelOf(ui, '#: #', pair, result), result];
+  if (outcome === 'ok' && !stale && !isLost) return shown === null ? [full] : [full, pair];
+  const result = labelOf(
+    ui,
+    isLost ? 'lost' : stale ? 'stale' : outcome === 'failed' ? 'failed' : 'no answer',
+  );
+  const texts = [labelOf(ui, '#: #', full, result), labelOf(ui, '#: #', pair, result), result];
+  return isLost ? [labelOf(ui, '#: #', full, labelOf(ui, 'acknowledged, then lost')), ...texts] : texts;
 }

@@ -2,16 +2,15 @@
 
 import { html, type TemplateResult } from 'lit-html';
 import { isHidden } from '../../diagrams/appearance.ts';
-import type { Window } from '../../diagrams/geometry.ts';
+import { clamp, type Window } from '../../diagrams/geometry.ts';
 import type { LayerDefinition } from '../../diagrams/show.ts';
-import { describeTimeline } from '../../diagrams/timeline/description.ts';
 import { hasLayer, type TimelineChoice, type TimelineLayer } from '../../diagrams/timeline/layout.ts';
 import { hasRunOut } from '../../diagrams/timeline/leases.ts';
 import { pastOf } from '../../diagrams/timeline/past.ts';
 import { type DrawnTimeline, drawTimeline } from '../../diagrams/timeline/picture.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
-import { timedSettings } from '../../engine/scenario.ts';
+import { hasCommand, timedSettings } from '../../engine/scenario.ts';
 import { leaderWait } from '../../engine/settings.ts';
 import { type Sliced, simulate } from '../../engine/sliced.ts';
 import { clientName, serverName } from '../../explain/format.ts';
@@ -19,7 +18,7 @@ import type { Scenario, TimedCommand, TimelineLanes } from '../../generated/engi
 import { FIELDS } from '../../scene/fields.ts';
 import type { Scene } from '../../scene/scene.ts';
 import { FieldError } from '../../state/figure/field-error.ts';
-import { hasInputs, hasPlayButton } from '../../state/figure/outline.ts';
+import { hasInputs, hasPlayButton, isStoryboard, keepsMoment } from '../../state/figure/outline.ts';
 import type { FigureRoom, Painting, PaintRequest, SizedDrawing } from '../../state/figure/painters.ts';
 import styles from '../../style/time-lanes.css?inline';
 import { fittedArea } from '../areas.ts';
@@ -28,22 +27,24 @@ import type { PictureDefinition, StageRequest } from '../definition.ts';
 const LAYERS: Record<TimelineLayer, LayerDefinition> = {
   timers: {
     label: 'Timers',
-    about: "the time left on each follower's election timer, and the timer that runs out",
+    about:
+      "The time left on each follower's election timer, and the timer that runs out. A long clip has only the timers that run for long.",
     isCommon: true,
   },
   leases: {
     label: 'Leases',
-    about: 'each lease, and its margin or overlap with the next leader. Needs `stickiness`.',
+    about: 'Each lease, and its margin or overlap with the next leader. Needs `stickiness`.',
   },
   outages: {
     label: 'Outages',
     about:
-      'the times without a working leader, with their full length. If blocked disks deposed a leader, `raft run` also counts the time since they blocked.',
+      'The times without a working leader, with their full length. If blocked disks deposed a leader, `raft run` also counts the time since they blocked.',
     isCommon: true,
   },
   leaders: {
     label: 'One lane',
-    about: "one lane for all servers, with elections and terms, as in the paper's Figure 5",
+    about:
+      "One lane for all servers, with elections and terms, as in the paper's Figure 5. With `timers` or `leases`, the servers' own lanes stay below it.",
     isCommon: true,
   },
 };
@@ -70,18 +71,14 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
   const scenario = session.scenario();
   const reason = objection(scenario, scene, request);
   if (reason) throw new FieldError(FIELDS.common.pictures, reason);
-  const hasEnd =
-    scene.clip !== null || scene.loop || scenario.script.some(({ command }) => command.type === 'end');
-  const runsOn = !hasEnd && hasInputs(scene);
+  const hasEnd = scene.clip !== null || scene.loop || hasCommand(scenario, ({ type }) => type === 'end');
+  const runsOn = !hasEnd && hasInputs(scene) && !keepsMoment(scene);
+  const hasNotes = scenario.script.some((timed) => getsNote(timed, range)) || mayCut(scene);
   const choice: TimelineChoice = {
     ...lanesOf(scenario, scene.buttons),
     window: range,
     layers,
-    hasNotes:
-      runsOn ||
-      hasLayer(request, 'leases') ||
-      scenario.script.some((timed) => getsNote(timed, range)) ||
-      mayCut(scene),
+    hasNotes: hasNotes || hasLayer(request, 'leases'),
     hasAxis: isFirstCase,
     caseLabel,
     caseLabels,
@@ -91,16 +88,10 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
     const lengthUs = RECENT_TIMEOUTS * leaderWait(scenario.settings).maxUs;
     return {
       ...common,
-      draw(ui, width, frame, room) {
-        const fromUs = Math.max(0, frame.atUs - lengthUs);
+      draw(ui, width, { atUs }, room) {
+        const fromUs = Math.max(0, atUs - lengthUs);
         const window = { fromUs, toUs: fromUs + lengthUs };
-        return drawPast(
-          session,
-          ui,
-          { ...choice, window, mostServers: mostServers(choice, room) },
-          width,
-          frame.atUs,
-        );
+        return drawPast(session, ui, { ...withRoom(choice, room), window }, width, atUs);
       },
     };
   }
@@ -109,31 +100,30 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
   return {
     ...common,
     span: range,
-    description: describeTimeline(request, choice, data),
-    draw(ui, width, _frame, room) {
+    draw(ui, width, frame, room) {
+      const roomy = withRoom(choice, room);
+      if (isStoryboard(scene)) return drawPast(session, ui, roomy, width, frame.atUs);
       const { appearance } = ui;
-      const roomy = { ...choice, mostServers: mostServers(choice, room) };
       const key = `${width} ${roomy.mostServers}`;
       // Without the spotlight, which would change the rows from moment to moment.
       if (last?.key !== key || last.appearance !== appearance)
         last = { key, appearance, drawn: drawTimeline({ appearance }, roomy, data, width) };
-      return { height: last.drawn.height, svg: last.drawn.at(hasPlayButton(scene) ? ui.atUs : null) };
+      return last.drawn(hasPlayButton(scene) ? ui.atUs : null);
     },
   };
 }
 
-const mostServers = ({ servers }: TimelineChoice, room: FigureRoom): number =>
-  Math.max(servers.length, room.frame.servers.length);
+const withRoom = (choice: TimelineChoice, room: FigureRoom): TimelineChoice => ({
+  ...choice,
+  mostServers: Math.max(choice.servers.length, room.frame.servers.length),
+});
 
 /** Why the scene asks for a timeline that makes no sense. */
 function objection(scenario: Scenario, scene: Scene, request: PaintRequest): string | null {
   if (scenario.protocol !== 'raft') return NEEDS_RAFT;
   const { servers, clients } = lanesOf(scenario, scene.buttons);
   const isShown = (id: string) => !isHidden(request, id);
-  const hasLeaders = hasLayer(request, 'leaders');
   const perServer = (['timers', 'leases'] as const).find((layer) => hasLayer(request, layer));
-  if (perServer && hasLeaders)
-    return `“${perServer}” needs a lane for each server, but “leaders” has one for all.`;
   if (perServer && !servers.some(isShown)) return `“${perServer}” needs a server that is not hidden.`;
   if (request.layers.length === 0 && ![...servers, ...clients].some(isShown))
     return 'This timeline has no lane: all servers are hidden, and no client that is shown does anything.';
@@ -170,8 +160,8 @@ function getsNote({ atUs, latestUs, command }: TimedCommand, { fromUs, toUs }: W
 }
 
 /** The row of notes must be there before the user presses such a button. */
-const mayCut = ({ buttons }: Scene): boolean =>
-  (buttons ?? []).some(({ action }) => /\b(partition|cut)\b/.test(action));
+const mayCut = ({ buttons, serverClick }: Scene): boolean =>
+  serverClick === 'cut' || (buttons ?? []).some(({ action }) => /\b(partition|cut)\b/.test(action));
 
 /** Simulates the window, and beyond it until whatever is shown with a length or a result has ended, or the run has. */
 function* wholePeriods(session: SessionView, choice: TimelineChoice, endUs: number): Sliced<TimelineLanes> {
@@ -204,9 +194,8 @@ function drawPast(
   atUs: number,
 ): SizedDrawing {
   const { fromUs, toUs } = choice.window;
-  const data = pastOf(session.timelineLanes(fromUs, toUs, hasLayer(choice, 'timers')), atUs);
-  const drawn = drawTimeline({ appearance: ui.appearance }, choice, data, width);
-  return { height: drawn.height, svg: drawn.at(null) };
+  const known = session.timelineLanes(fromUs, clamp(atUs, fromUs, toUs), hasLayer(choice, 'timers'));
+  return drawTimeline({ appearance: ui.appearance }, choice, pastOf(known, atUs), width)(null);
 }
 
 function onStage({ viewModel, layers }: StageRequest): TemplateResult {

@@ -1,13 +1,14 @@
 //! The known history of one branch: every event so far, and the simulation at its end.
 
 use super::checkpoints::Checkpoints;
-use super::simulation::Simulation;
+use super::simulation::{ClusterAt, Simulation};
+use crate::LostWrites;
 use crate::view::Timeline;
 use raft_scenario::{Command, Scenario, Timed};
 use raft_sim::{SettingChange, World};
 use raft_trace::linearizability::Verdict;
-use raft_trace::{Fingerprint, Monitor, Seq, Trace, TraceEvent, Violation, WorldTime};
-use std::cell::Cell;
+use raft_trace::{Fingerprint, Monitor, OpId, Seq, Trace, TraceEvent, Violation, WorldTime};
+use std::cell::{Cell, RefCell};
 
 /// The largest number of events in a history. An hour of five servers with ten writes per second has 3.4 million events and takes less
 /// than 50 MB, so the largest such history takes less than 100 MB.
@@ -35,6 +36,8 @@ pub(crate) struct History {
     pub(super) skipped_end: Option<(Seq, WorldTime)>,
     /// The fingerprint that was computed last, and its position.
     last_fingerprint: Cell<(Seq, Fingerprint)>,
+    /// How far lost writes have been looked for. Most histories never need that.
+    last_search: RefCell<Option<Box<(ClusterAt, LostWrites)>>>,
 }
 
 impl History {
@@ -48,6 +51,7 @@ impl History {
             seen: Seq(0),
             skipped_end: None,
             last_fingerprint: Cell::default(),
+            last_search: RefCell::default(),
         };
         history.simulate_moment();
         history
@@ -122,6 +126,7 @@ impl History {
             trace,
             live,
             last_fingerprint: Cell::new(last_fingerprint.unwrap_or_default()),
+            last_search: RefCell::default(),
         }
     }
 
@@ -177,6 +182,23 @@ impl History {
         }
         self.last_fingerprint.set((position, fingerprint));
         fingerprint
+    }
+
+    /// The acknowledged writes that are lost before a position. Like the fingerprint, it continues from the last call.
+    pub(crate) fn lost_writes(&self, position: Seq) -> Vec<OpId> {
+        // Following every log takes time, and only a violation or the operator can lose a write.
+        if self.violations().is_empty() && !self.timeline().has_replaced_data {
+            return Vec::new();
+        }
+        let mut last = self.last_search.borrow_mut();
+        last.take_if(|last| last.0.seq > position);
+        let (state, writes) = &mut **last.get_or_insert_default();
+        let missing = position.0 - state.seq.0;
+        for event in self.trace.iter_from(state.seq).take(missing as usize) {
+            state.apply(&event);
+            writes.observe(&event);
+        }
+        writes.among(&state.cluster.servers)
     }
 
     /// The index of the trace for diagrams.

@@ -85,7 +85,8 @@ impl Session {
     /// The lanes of the picture `timeline` from `from` to `to`, from the whole known history of the current branch.
     #[must_use]
     pub fn timeline_lanes(&self, from: WorldTime, to: WorldTime, with_timers: bool) -> TimelineLanes {
-        self.view().timeline_lanes(from, to, with_timers)
+        let lost = self.history.lost_writes(self.trace().seq_at(to));
+        self.view().timeline_lanes(from, to, with_timers, &lost)
     }
 
     /// Of those lanes, only the marks of violations.

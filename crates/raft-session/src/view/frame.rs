@@ -306,6 +306,8 @@ pub struct TimelineLanes {
     pub timers: Vec<TimerSpan>,
     /// The leases.
     pub leases: Vec<LeaseSpan>,
+    /// The writes among the operations that were acknowledged, and are lost at the end of the window, as the metric `lost-writes` defines it.
+    pub lost_writes: Vec<OpId>,
     /// The end of the known history.
     pub known_us: u64,
 }
@@ -436,6 +438,8 @@ pub struct OpFrame {
     pub op: OpId,
     /// The client.
     pub client: String,
+    /// Its number among the operations of its client, from 1.
+    pub nth: u32,
     /// What the client asks for.
     pub operation: Operation,
     /// The same as in a scenario, to show it: `put x=1`.

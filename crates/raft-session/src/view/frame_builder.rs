@@ -179,7 +179,7 @@ impl<'a> View<'a> {
             current: client
                 .current
                 .as_ref()
-                .map(|current| in_progress(client.id, current)),
+                .map(|current| in_progress(client.id, self.timeline.nth_of(current.op), current)),
             waiting: client.waiting,
             last: last.map(|(ended, _)| self.op_frame(ended.op)),
         }
@@ -264,10 +264,11 @@ fn pair((key, value): (&str, &str)) -> PairFrame {
 }
 
 /// An operation in progress. The known history may already contain its result, but the playhead is before that.
-fn in_progress(client: ClientId, current: &Invocation) -> OpFrame {
+fn in_progress(client: ClientId, nth: u32, current: &Invocation) -> OpFrame {
     OpFrame {
         op: current.op,
         client: client.to_string(),
+        nth,
         operation: current.operation.clone(),
         text: current.operation.to_string(),
         seq: current.seq,

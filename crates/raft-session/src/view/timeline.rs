@@ -33,6 +33,8 @@ pub(crate) struct Timeline {
     pub(crate) leadership: Leadership,
     pub(super) timers: Timers,
     pub(super) stops: Stops,
+    /// Whether the operator has wiped a disk, restored a backup or forced a recovery.
+    pub(crate) has_replaced_data: bool,
 }
 
 /// The partition and the cut links from one time until the next change.
@@ -100,6 +102,10 @@ impl Timeline {
         }
         self.leases.push(event);
         self.stops.push(event);
+        self.has_replaced_data |= matches!(
+            event.event,
+            Event::Wiped { .. } | Event::BackupRestored { .. } | Event::Recovered { .. }
+        );
         match &event.event {
             Event::Began { servers, clients, .. } => self.begin(at, *servers, *clients),
             Event::ClientsAdded { clients } => {
@@ -347,6 +353,12 @@ impl Timeline {
     pub(crate) fn nth_op(&self, client: ClientId, nth: u32) -> Option<&Op> {
         let ops = self.ops_by_client.get(client.0.checked_sub(1)? as usize)?;
         self.get_op(*ops.get(nth.checked_sub(1)?.into())?)
+    }
+
+    /// The inverse of [`Timeline::nth_op`].
+    pub(super) fn nth_of(&self, op: OpId) -> u32 {
+        let ops = &self.ops_by_client[self.op(op).client.0 as usize - 1];
+        ops.partition_point(|other| *other <= op) as u32 // ids are u32
     }
 
     /// The sum of all jumps of a server's clock before a position, in µs.

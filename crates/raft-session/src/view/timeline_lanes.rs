@@ -5,7 +5,7 @@ use super::periods::{OPEN, Window};
 use super::source::View;
 use super::window::lane_span;
 use raft_core::NodeId;
-use raft_trace::WorldTime;
+use raft_trace::{OpId, WorldTime};
 
 /// The number of periods that a lane can tell apart: one for every two or three pixels.
 const MAX_PERIODS: u64 = 300;
@@ -20,7 +20,14 @@ fn is_shown(kind: MarkKind) -> bool {
 }
 
 impl View<'_> {
-    pub(crate) fn timeline_lanes(&self, from: WorldTime, to: WorldTime, with_timers: bool) -> TimelineLanes {
+    /// `lost` are the sorted ids of all lost writes.
+    pub(crate) fn timeline_lanes(
+        &self,
+        from: WorldTime,
+        to: WorldTime,
+        with_timers: bool,
+        lost: &[OpId],
+    ) -> TimelineLanes {
         let window = Window { from, to };
         let (timeline, servers) = (self.timeline, self.cluster.servers.len());
         let limit = if servers > super::frame::ONE_BY_ONE {
@@ -30,7 +37,9 @@ impl View<'_> {
         };
         let known = |at: WorldTime| at.min(self.known_until).0;
         let name = |lane: usize| NodeId(lane as u32 + 1).to_string();
-        let (ops, thinned) = self.ops_in(window);
+        let (ops, thinned) = self.ops_in(window, lost);
+        let shown_ids = ops.iter().map(|op| op.op);
+        let lost_writes = shown_ids.filter(|id| lost.binary_search(id).is_ok()).collect();
         let mut result = TimelineLanes {
             lanes: Lanes {
                 marks: self.marks_in(window, is_shown).0,
@@ -39,6 +48,7 @@ impl View<'_> {
                 thinned,
                 ..Lanes::default()
             },
+            lost_writes,
             known_us: self.known_until.0,
             ..TimelineLanes::default()
         };

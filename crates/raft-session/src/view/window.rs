@@ -65,7 +65,7 @@ impl View<'_> {
         let (spans, spans_thinned) = self.spans_in(window);
         let (marks, marks_thinned) = self.marks_in(window, |_| true);
         let (commits, commits_thinned) = self.commits_in(window);
-        let (ops, ops_thinned) = self.ops_in(window);
+        let (ops, ops_thinned) = self.ops_in(window, &[]);
         let arrows = self.timeline.arrows();
         let arrows_thinned = arrows.are_more_than(MAX_ARROWS, self.trace, from, to);
         Lanes {
@@ -234,13 +234,14 @@ impl View<'_> {
         }
     }
 
-    pub(super) fn ops_in(&self, window: Window) -> (Vec<OpFrame>, bool) {
+    pub(super) fn ops_in(&self, window: Window, lost: &[OpId]) -> (Vec<OpFrame>, bool) {
         let ops: Vec<OpId> = self.timeline.ops_in(window.from, window.to).collect();
         // Ordinary operations must not hide the few that went wrong.
         let group = |id: &OpId| {
             let op = self.timeline.op(*id);
             let is_ok = matches!(op.returned, Some((_, Outcome::Ok { .. })));
-            op.client.0 as usize * 3 + usize::from(is_ok) + usize::from(op.missed.is_some())
+            let is_wrong = op.missed.is_some() || lost.binary_search(id).is_ok();
+            op.client.0 as usize * 3 + usize::from(is_ok) + usize::from(is_wrong)
         };
         let started = |op: &OpId| self.timeline.op(*op).invoked_at;
         let (ops, thinned) = thin(ops, MAX_OTHERS, window, group, started);
@@ -259,6 +260,7 @@ impl View<'_> {
         OpFrame {
             op: id,
             client: op.client.to_string(),
+            nth: self.timeline.nth_of(id),
             operation: op.operation.clone(),
             text: op.operation.to_string(),
             seq: op.invoked_seq,

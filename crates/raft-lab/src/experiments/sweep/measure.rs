@@ -6,9 +6,9 @@ use super::{Record, Sample, TooLong};
 use crate::orders::Orders;
 use raft_core::Duration;
 use raft_scenario::{Measure, Scenario};
-use raft_session::{Figures, OperationStats, RunFigures};
+use raft_session::{Figures, LostWrites, OperationStats, RunFigures};
 use raft_sim::World;
-use raft_trace::{LogPositions, Operations, ServerState, Topology, TraceEvent, WorldTime};
+use raft_trace::{Operations, TraceEvent, WorldTime};
 use std::mem::take;
 
 /// One run that is measured. It can pause between any two steps of its world.
@@ -21,7 +21,7 @@ pub struct Measurement {
     leaderless: Leaderless,
     downtime: Downtime,
     latencies: Latencies,
-    writes: Writes,
+    writes: LostWrites,
     figures: RunFigures,
     /// Why the samples may not mean what the experiment's author intended.
     warnings: Vec<String>,
@@ -38,7 +38,7 @@ impl Measurement {
             leaderless: Leaderless::default(),
             downtime: Downtime::default(),
             latencies: Latencies::default(),
-            writes: Writes::default(),
+            writes: LostWrites::default(),
             figures: RunFigures::default(),
             warnings: Vec::new(),
         }
@@ -121,7 +121,7 @@ impl Measurement {
             Measure::Leaderless => return self.leaderless(),
             Measure::WriteLatency => return self.latencies(false),
             Measure::ReadLatency => return self.latencies(true),
-            Measure::LostWrites => Some(self.writes.lost(&self.world)),
+            Measure::LostWrites => Some(self.writes.among(&self.world.view().servers).len() as u64),
             Measure::StaleReads => Some(self.figures().stale_reads),
             Measure::Elections => self.figures().raft.map(|raft| raft.elections),
             Measure::MessagesPerCommit => {
@@ -203,42 +203,6 @@ impl Latencies {
                 value: ended.is_ok().then_some(took.0),
             });
         }
-    }
-}
-
-/// Which writes were acknowledged, and which logs have them.
-#[derive(Default)]
-struct Writes {
-    topology: Topology,
-    operations: Operations,
-    positions: LogPositions,
-}
-
-impl Writes {
-    fn observe(&mut self, event: &TraceEvent) {
-        self.topology.observe(&event.event);
-        self.operations.observe(event);
-        self.positions.observe(event);
-    }
-
-    /// How many acknowledged writes the leader lacks at the end. If no majority follows one, the most up-to-date log counts.
-    fn lost(&self, world: &World) -> u64 {
-        let leader = self.topology.followed_leader();
-        let rank = |server: &&ServerState| {
-            (
-                Some(server.id) == leader,
-                server.log.last_term(),
-                server.log.last_index(),
-            )
-        };
-        let servers = world.view().servers;
-        let best = servers.iter().rev().max_by_key(rank); // of equals, the lowest id
-        let kept = best.map(|server| self.positions.of(server)).unwrap_or_default();
-        let lost = self
-            .operations
-            .acknowledged_writes()
-            .filter(|id| kept.binary_search_by_key(id, |(op, _)| *op).is_err());
-        lost.count() as u64
     }
 }
 

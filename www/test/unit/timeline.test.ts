@@ -1,0 +1,195 @@
+// The picture `timeline` in a figure, drawn without a browser. scripts/test/timeline-oracle.test.mjs checks its data.
+
+import { readFileSync } from 'node:fs';
+import { beforeAll, expect, test } from 'vitest';
+import { markupOf } from '../../embed/ahead/markup.ts';
+import { loadPainters } from '../../pictures/load.ts';
+import { readFigureText } from '../../scene/figure-text.ts';
+import { readScene, withDefaults } from '../../scene/scene.ts';
+import { drawFigure } from '../../state/figure/draw.ts';
+import { planFigure } from '../../state/figure/plan.ts';
+import { INITIAL_STATE } from '../../state/state.ts';
+import { ViewModelBuilder } from '../../state/view-model.ts';
+import { ENGINE, startEngine } from '../engine.ts';
+import { sample } from '../sample.ts';
+import { brokenScenarioTexts, scenarioTexts } from '../scenarios.ts';
+
+beforeAll(startEngine);
+
+async function figureOf(scenario: string, ...fields: string[]) {
+  const text = [scenario, ...fields.map((field) => `#| ${field}`)].join('\n');
+  const read = readFigureText(text);
+  expect(read.errors).toEqual([]);
+  const [session, scene] = [ENGINE.open(text), withDefaults(readScene(read.fields).stated)];
+  const plan = planFigure(session, scene, await loadPainters(scene));
+  const draw = (width = 680, atUs = plan.atUs) => {
+    session.seek(atUs);
+    const moment = new ViewModelBuilder(session).build({ ...INITIAL_STATE, scene: { ...scene, atUs } }, null);
+    const { pictures, height } = drawFigure(plan, moment, width);
+    const markup = pictures.map(({ svg }) => markupOf(svg)).join('');
+    const texts = Array.from(markup.matchAll(/<text[^>]*>(.*?)<\/text>/g), ([, one]) => one);
+    return { height, markup, texts, spoken: pictures.map(({ description }) => description ?? '') };
+  };
+  return { errors: plan.errors, draw };
+}
+
+const file = (name: string): string => readFileSync(`${name}.raft`, 'utf8');
+
+const CRASH = `raft 1
+servers 3
+clients 0
+seed 2
+set latency 10ms
+@0ms timeout S1
+@300ms crash S1
+@2s end`;
+
+const lease = (drift: string): string => `raft 1
+servers 3
+clients 2
+set latency 5ms
+set client-retry never
+set heartbeat 20ms
+set stickiness on
+set reads lease
+set election-timeout 150ms
+set election-timeout S2 170ms
+set election-timeout S3 150ms..2s
+set drift S1 ${drift}
+@0ms timeout S1
+@100ms C1 put x=1 via S1
+@300ms partition S1 C1 | S2 S3 C2
+@490ms C2 put x=2 via S2
+@535ms C1 get x via S1
+@700ms end`;
+
+test('it opens fully drawn, and has a playhead only before its end', async () => {
+  const { draw } = await figureOf(CRASH, 'show: timeline timers outages', 'clip: 120ms..900ms');
+  const [whole, early] = [draw(), draw(680, 200_000)];
+  expect(whole.texts).toEqual(
+    expect.arrayContaining(['✗ crashed', 'timer runs out', 'no leader for 198 ms']),
+  );
+  expect(whole.markup).not.toContain('playhead');
+  expect(early.markup).toContain('playhead');
+  expect([early.texts, early.height]).toEqual([whole.texts, whole.height]);
+});
+
+test('a band begins and ends at its times on the axis', async () => {
+  const { markup } = (await figureOf(CRASH, 'show: timeline', 'clip: 100ms..700ms', 'hide: S2 S3')).draw();
+  const tick = (ms: number) => Number(new RegExp(`x="([\\d.]+)"[^>]*>${ms} ms`).exec(markup)?.[1]);
+  const [, x, width] =
+    /band \S+ leader"[^>]*>\s*<rect[^>]*? x="([\d.]+)"[^>]* width="([\d.]+)"/.exec(markup) ?? [];
+  expect(Number(x)).toBeCloseTo(2 * tick(200) - tick(300), 0);
+  expect(Number(x) + Number(width)).toBeCloseTo(tick(300), 0);
+});
+
+test('an outage has its full length beyond the axis, and a lower bound if it never ends', async () => {
+  const short = await figureOf(CRASH, 'show: timeline outages', 'clip: 320ms..400ms');
+  expect(short.draw().texts).toContain('no leader for 198 ms');
+  const ties = CRASH.replace('seed 2', 'set election-timeout 150ms');
+  const endless = await figureOf(ties, 'show: timeline outages', 'clip: 120ms..900ms');
+  expect(endless.draw().texts).toContain('no leader for at least 1.7 s');
+});
+
+test('a slow clock turns the margin of a lease into an overlap, and the read is stale', async () => {
+  const fields = ['show: timeline timers leases', 'clip: 240ms..640ms', 'hide: S3', 'names: C1=Ann'];
+  const exact = (await figureOf(lease('0%'), ...fields)).draw();
+  const slow = (await figureOf(lease('-45%'), ...fields)).draw();
+  expect(exact.texts).toEqual(expect.arrayContaining(['margin: 58 ms', 'reads x: no answer']));
+  expect(slow.height).toBe(exact.height);
+  expect(slow.texts).not.toContain('S3');
+  expect(slow.spoken).toEqual([
+    'Timeline from 240 ms to 640 ms. S1 is cut off at 300 ms. S1: leader, term 1. ' +
+      'S2: follower, term 1; candidate, term 2 at 443 ms; leader, term 2 at 457 ms. lease, overlap: 83 ms. ' +
+      'Ann: reads x=1: stale at 535 ms. C2: writes x=2 at 490 ms.',
+  ]);
+});
+
+test('in Chinese, only names and units keep their Latin letters', async () => {
+  const show = 'show: timeline timers leases outages leaders';
+  const { texts, spoken } = (await figureOf(lease('-45%'), show, 'lang: zh', 'names: 甲, 乙, 丙')).draw();
+  expect([...texts, ...spoken].join(' ').match(/\b(?!ms\b)[a-z]{2,}|S\d/g)).toBeNull();
+  expect(texts).toContain('甲 被隔离');
+});
+
+test('Figure 5 has a term without a leader', async () => {
+  const { texts } = (await figureOf(file('examples/figures/figure-5'))).draw();
+  expect(texts.filter((text) => /lead|election/.test(text ?? '')).join(', ')).toBe(
+    'election, S1 leads, election, S2 leads, no leader, election, S3 leads',
+  );
+});
+
+test('without servers, it has a lane for each client', async () => {
+  const { texts } = (await figureOf(file('examples/figures/client-history'))).draw();
+  expect(texts.filter((text) => !text?.endsWith(' ms')).join(', ')).toBe(
+    'reads x=1, writes x=2, reads x=2, reads x=1, Client A, Client B, Client C, Client D',
+  );
+});
+
+const WIPED = `raft 1
+servers 3
+@0ms timeout S1
+@200ms C1 put x=1 via S1
+@400ms wipe S1 S2 S3
+@1s C1 put y=1
+@2s end`;
+
+test.each([
+  ['a power failure', file('scenarios/power-failure-unsynced'), '0ms..649ms'],
+  ['wiped disks', WIPED, '0ms..399ms'],
+])('a write is red once it is lost through %s', async (_, text, before) => {
+  const lost = (await figureOf(text, 'show: timeline')).draw();
+  expect(lost.spoken[0]?.match(/writes \S+ acknowledged, then lost/g)).toEqual([
+    'writes x=1: acknowledged, then lost',
+  ]);
+  expect(lost.markup).toMatch(/class="words bad[^>]*>writes x=1: [^<]*lost</);
+  const kept = (await figureOf(text, 'show: timeline', `clip: ${before}`)).draw();
+  expect(kept.texts).toContain('writes x=1');
+});
+
+test('each still of a storyboard shows only its past', async () => {
+  const text = CRASH.replace('@300ms', '@200ms say "Before"\n@300ms').replace(
+    '@2s',
+    '@900ms say "After"\n@2s',
+  );
+  const { spoken } = (await figureOf(text, 'show: timeline', 'storyboard: true')).draw();
+  expect(spoken.filter(Boolean).map((one) => one.includes('crashed'))).toEqual([false, true]);
+});
+
+test('thousands of elections and operations are merged into a few hundred shapes', async () => {
+  const text =
+    'raft 1\nservers 2\nset election-timeout 150ms\n@1ms load C1 put every 2s\n@1ms crash S2\n@600s end';
+  const { markup, texts } = (await figureOf(text, 'show: timeline timers outages')).draw();
+  expect(texts.join()).toMatch(/many changes, terms 0–\d{4}/);
+  expect(markup.match(/<(rect|path|text)/g)?.length).toBeLessThan(200);
+});
+
+test('of many servers, the leaders get a lane and the rest share one', async () => {
+  const text =
+    'raft 1\nservers 31\nclients 0\n@0ms timeout S20\n@200ms crash S20\n@210ms timeout S30\n@300ms end';
+  const { texts } = (await figureOf(text, 'show: timeline')).draw();
+  expect(texts).toEqual(expect.arrayContaining(['S20', 'S30', '+23', '✗ crashed']));
+});
+
+test.each([
+  [CRASH, ['show: timeline leases'], 'only with “set stickiness on”'],
+  [CRASH, ['show: timeline', 'hide: servers'], 'has no lane'],
+  [CRASH, ['show: timeline timers', 'hide: servers'], '“timers” needs a server'],
+  [file('scenarios/two-phase-commit-blocks'), ['show: timeline'], 'two-phase commit'],
+])('what makes no sense gets a message (%#)', async (text, fields, message) => {
+  expect((await figureOf(text, ...fields)).errors.join()).toContain(message);
+});
+
+const OF_RAFT = [...scenarioTexts(), ...brokenScenarioTexts()].filter(
+  ({ text }) => !/^protocol two/m.test(text),
+);
+
+test.each(sample(OF_RAFT, 8))('$name is readable on a phone', async ({ text }) => {
+  const leases = /^set stickiness on/m.test(text) ? ' leases' : '';
+  const { errors, draw } = await figureOf(text, `show: timeline timers outages leaders${leases}`);
+  expect(errors).toEqual([]);
+  const { markup } = draw(390);
+  expect(markup).not.toMatch(/NaN|undefined|Infinity|(width|height)="-/);
+  const sizes = Array.from(markup.matchAll(/font-size="([\d.]+)"/g), ([, size]) => Number(size));
+  expect(Math.min(...sizes)).toBeGreaterThanOrEqual(11);
+});
