@@ -6,6 +6,7 @@ export const TIMELINE_LABELS = {
   'stays in term #': '仍在任期 #',
   'terms #–#': '任期 #–#',
   'many changes': '频繁变化',
+  'many outages': '多次不可用',
   '# down': '# 个宕机',
   '# in elections': '# 个参选',
   'timer runs out': '选举超时',

@@ -65,35 +65,39 @@ interface PlacedOutage {
   readonly texts: readonly string[];
 }
 
-/** More labels than this never fit, and each costs a search. */
+/** Among more outages than this, nobody could tell which one a length belongs to. */
 const MOST_LABELS = 20;
 
 /** The longest come first, so that they get the room for a label. */
 function placeOutages(sheet: Sheet, row: Row, data: TimelineLanes): PlacedOutage[] {
   const shown = data.outages.filter((outage) => sheet.shows(outage) && outage.toUs > outage.fromUs);
-  const placed = shown.map((outage, i) => {
+  const placed = shown.map((outage, i): PlacedOutage => {
     const [before, after] = [shown[i - 1], shown[i + 1]];
-    const within = [
-      before ? sheet.x(before.toUs) : 0,
-      after ? sheet.x(after.fromUs) : sheet.scale.right,
-    ] as const;
-    return { outage, box: sheet.box(outage, row), within };
+    return {
+      outage,
+      box: sheet.box(outage, row),
+      within: [before ? sheet.x(before.toUs) : 0, after ? sheet.x(after.fromUs) : sheet.scale.right],
+      texts: shown.length > MOST_LABELS ? [] : outageTexts(sheet.ui, outage, hasStaleLeader(outage, data)),
+    };
   });
-  const lengthOf = ({ outage }: { outage: OutageSpan }) => outage.toUs - outage.fromUs;
-  return placed
-    .sort((a, b) => lengthOf(b) - lengthOf(a))
-    .map((one, i) => {
-      const texts =
-        i < MOST_LABELS ? outageTexts(sheet.ui, one.outage, hasStaleLeader(one.outage, data)) : [];
-      return { ...one, texts };
-    });
+  const lengthOf = ({ outage }: PlacedOutage) => outage.toUs - outage.fromUs;
+  return placed.sort((a, b) => lengthOf(b) - lengthOf(a));
 }
 
 const STYLE = { look: 'bad', isBold: true };
 
+/** One label for outages that are too many to have their own. */
+function nameCrowd(sheet: Sheet, row: Row, placed: readonly PlacedOutage[]): void {
+  if (placed.length <= MOST_LABELS) return;
+  const spot = { x: (sheet.scale.left + sheet.scale.right) / 2, side: 'middle' } as const;
+  sheet.label([labelOf(sheet.ui, 'many outages')], [spot], row, STYLE);
+}
+
 /** Tints the gaps in the lane of the leaders. A length that does not fit into its gap is on a tab below it. */
 export function drawGaps(sheet: Sheet, lane: Row, below: Row, data: TimelineLanes): void {
-  for (const { box, within, texts } of placeOutages(sheet, lane, data)) {
+  const placed = placeOutages(sheet, lane, data);
+  nameCrowd(sheet, below, placed);
+  for (const { box, within, texts } of placed) {
     sheet.tint(box, 'bad');
     const middle = { x: box.x + box.width / 2, side: 'middle' } as const;
     if (sheet.label(texts, [{ ...middle, within: [box.x, box.x + box.width] }], lane, STYLE)) continue;
@@ -107,17 +111,14 @@ export function drawBrackets(sheet: Sheet, row: Row, data: TimelineLanes): void 
   const { fromUs, toUs } = sheet.scale;
   const below = { y: row.y + 12, height: row.height - 12 };
   let d = '';
-  let hasLabel = false;
   const placed = placeOutages(sheet, row, data);
   for (const { outage, box, within, texts } of placed) {
     const [left, right, y] = [round(box.x + 0.75), round(box.x + box.width - 0.75), row.y + 5];
     d += `M${left} ${y}H${right}`;
     d += outage.fromUs < fromUs ? `M${left + 5} ${y - 4}l-5 4 5 4` : `M${left} ${y - 5}v10`;
     d += outage.continues || outage.toUs > toUs ? `M${right - 5} ${y - 4}l5 4-5 4` : `M${right} ${y - 5}v10`;
-    if (sheet.label(texts, [{ x: box.x + box.width / 2, side: 'middle', within }], below, STYLE))
-      hasLabel = true;
+    sheet.label(texts, [{ x: box.x + box.width / 2, side: 'middle', within }], below, STYLE);
   }
   if (d !== '') sheet.shapes.push(svg`<path class="bracket" d=${d} />`);
-  if (placed.length > 0 && !hasLabel)
-    sheet.label([labelOf(sheet.ui, 'no leader')], [{ x: sheet.scale.left, side: 'start' }], below, STYLE);
+  nameCrowd(sheet, below, placed);
 }

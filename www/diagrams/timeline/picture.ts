@@ -123,7 +123,7 @@ function drawAxis(sheet: Sheet, row: Row): void {
   const power = base * 10 ** Math.floor(Math.log10(Math.max(leastUs / base, base === MINUTE ? 1 : 0)));
   const step = power * ([1, 2, 5].find((n) => n * power >= leastUs) ?? 10);
   const [unitUs, unit] =
-    base === MINUTE ? [MINUTE, 'min'] : toUs >= 1.5 * SECOND && step >= 100 * MS ? [SECOND, 's'] : [MS, 'ms'];
+    base === MINUTE ? [MINUTE, 'min'] : toUs > SECOND && step >= 100 * MS ? [SECOND, 's'] : [MS, 'ms'];
   let d = '';
   for (let n = Math.ceil(fromUs / step); n * step <= toUs; n += 1) {
     const x = sheet.x(n * step);

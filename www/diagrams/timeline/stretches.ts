@@ -62,7 +62,7 @@ function asOne({ ui }: Sheet, parts: readonly Stretch[]): Stretch {
     toUs: parts.at(-1)?.toUs ?? 0,
     look: 'merged',
     term: 0,
-    texts: hasRange ? [labelOf(ui, '#, #', many, range), range, `${least}–${most}`] : [many],
+    texts: hasRange ? [labelOf(ui, '#, #', many, range), range, `${least}–${most}`, '…'] : [many, '…'],
   };
 }
 

@@ -39,7 +39,9 @@ export function termTexts(
 ): string[] {
   const plain =
     leader === null
-      ? [labelOf(ui, isLost ? 'no leader' : 'election')]
+      ? (isLost ? (['no leader'] as const) : (['election', 'vote'] as const)).map((label) =>
+          labelOf(ui, label),
+        )
       : [labelOf(ui, '# leads', nameOf(ui, leader)), nameOf(ui, leader)];
   if (!withTerm || isHidden(ui, 'term-numbers')) return plain;
   const [full = ''] = plain;
