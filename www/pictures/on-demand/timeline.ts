@@ -73,7 +73,7 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
   if (reason) throw new FieldError(FIELDS.common.pictures, reason);
   const hasEnd = scene.clip !== null || scene.loop || hasCommand(scenario, ({ type }) => type === 'end');
   const runsOn = !hasEnd && hasInputs(scene) && !keepsMoment(scene);
-  const hasNotes = scenario.script.some((timed) => getsNote(timed, range)) || mayCut(scene);
+  const hasNotes = scenario.script.some((timed) => getsNote(timed, range)) || userMayAddNote(scene);
   const choice: TimelineChoice = {
     ...lanesOf(scenario, scene.buttons),
     window: range,
@@ -88,6 +88,7 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
     const lengthUs = RECENT_TIMEOUTS * leaderWait(scenario.settings).maxUs;
     return {
       ...common,
+      atUs: Math.min(range.toUs, lengthUs),
       draw(ui, width, { atUs }, room) {
         const fromUs = Math.max(0, atUs - lengthUs);
         const window = { fromUs, toUs: fromUs + lengthUs };
@@ -159,9 +160,16 @@ function getsNote({ atUs, latestUs, command }: TimedCommand, { fromUs, toUs }: W
   return command.type === 'fault' ? !IN_LANE.includes(command.fault) : NOTED.includes(command.type);
 }
 
-/** The row of notes must be there before the user presses such a button. */
-const mayCut = ({ buttons, serverClick }: Scene): boolean =>
-  serverClick === 'cut' || (buttons ?? []).some(({ action }) => /\b(partition|cut)\b/.test(action));
+/** The words of a button's commands that get a note. */
+const NOTED_WORDS =
+  /\b(partition|cut|add|learner|promote|remove|voters|recover|clock-jump|stall|wipe|backup)\b/;
+
+/** The row of notes must be there before the user causes one, so that no control moves. */
+function userMayAddNote({ buttons, serverClick, slider, rerun }: Scene): boolean {
+  if (serverClick === 'cut' || (slider && slider.setting !== 'servers' && !rerun)) return true;
+  const changesSetting = (action: string) => !rerun && /(^|;)\s*(set|on|off) /.test(action);
+  return (buttons ?? []).some(({ action }) => NOTED_WORDS.test(action) || changesSetting(action));
+}
 
 /** Simulates the window, and beyond it until whatever is shown with a length or a result has ended, or the run has. */
 function* wholePeriods(session: SessionView, choice: TimelineChoice, endUs: number): Sliced<TimelineLanes> {

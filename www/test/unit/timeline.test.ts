@@ -156,6 +156,18 @@ test('each still of a storyboard shows only its past', async () => {
   expect(spoken.filter(Boolean).map((one) => one.includes('crashed'))).toEqual([false, true]);
 });
 
+test('a figure that runs on shows the recent past, and keeps room for what its buttons do', async () => {
+  const text = 'raft 1\nservers 3\n@0ms timeout S1';
+  const fields = ['show: timeline', 'buttons: Cut: partition S1 | S2 S3'];
+  const before = (await figureOf(text, ...fields)).draw();
+  expect(before.spoken[0]).toMatch(/^Timeline from 0 ms to 3000 ms/);
+  const { draw } = await figureOf(`${text}\n@4s partition S1 | S2 S3`, ...fields);
+  const after = draw(680, 5_000_000);
+  expect(after.spoken[0]).toMatch(/^Timeline from 2000 ms to 5000 ms. S1 is cut off/);
+  expect(after.height).toBe(before.height);
+  expect(draw(680, 3_900_000).spoken[0]).not.toMatch(/cut off|term 2/);
+});
+
 test('thousands of elections and operations are merged into a few hundred shapes', async () => {
   const text =
     'raft 1\nservers 2\nset election-timeout 150ms\n@1ms load C1 put every 2s\n@1ms crash S2\n@600s end';
