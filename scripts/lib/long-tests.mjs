@@ -75,6 +75,7 @@ export const LONG_UNIT_TESTS = [
     'cards',
     'export',
     'figure',
+    'figure-editing',
     'front-page',
     'lesson-questions',
     'lesson-runner',

@@ -233,8 +233,7 @@ function leaveEditor(root: ShadowRoot, { contentDOM }: EditorView): boolean {
 /** The text with `\n` as line end, as CodeMirror has it. */
 const withEditorLineEnds = (text: string): string => text.replace(/\r\n?/g, '\n');
 
-/** By the editor's `id`, because a page can have a second editor in a dialog. */
-const sessions = new WeakMap<Node, Map<string, EditorSession>>();
+const sessions = new WeakMap<Node, EditorSession>();
 
 class ScenarioEditor extends HTMLElement {
   #desk: EditorSession | null = null;
@@ -247,9 +246,8 @@ class ScenarioEditor extends HTMLElement {
 
   connectedCallback(): void {
     const root = this.getRootNode() as ShadowRoot;
-    const ofPage = sessions.get(root) ?? new Map<string, EditorSession>();
-    const desk = ofPage.get(this.id) ?? new EditorSession();
-    sessions.set(root, ofPage.set(this.id, desk));
+    const desk = sessions.get(root) ?? new EditorSession();
+    sessions.set(root, desk);
     this.#desk = desk;
     if (this.#model) desk.update(this.#model);
     desk.open(this, root);

@@ -40,11 +40,11 @@ export function download(name: string, content: Blob): void {
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }
 
-/** A file name of letters that every system and every address accepts. */
+/** A file name of letters and digits, in any script. 60 of them stay below the 255 bytes that file systems allow. */
 export const fileStemOf = (title: string): string =>
   title
     .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')
     .replace(/^-|-$/g, '')
     .slice(0, 60) || 'run';
 

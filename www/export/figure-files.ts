@@ -11,10 +11,11 @@ import { REST_S } from '../state/export-request.ts';
 import { planInSlices, withinClip } from '../state/figure/plan.ts';
 import { loadPresets } from '../state/figure/presets.ts';
 import { readingSeconds } from '../state/own-story.ts';
-import { advance } from '../state/pace.ts';
+import { advance, type Pace } from '../state/pace.ts';
 import type { ToldMoment } from '../state/sentence.ts';
 import { INITIAL_STATE } from '../state/state.ts';
 import { ViewModelBuilder } from '../state/view-model.ts';
+import { sheetOf } from '../style/sheets.ts';
 import { pngOf, rasterize, svgBlob } from './download.ts';
 import { figureSentence, figureSvg, type PlannedFigure, sentenceLines } from './figure.ts';
 import { OffscreenRenderer } from './offscreen.ts';
@@ -29,12 +30,16 @@ interface FigureRequest {
   readonly theme: 'light' | 'dark';
   /** The moment of a still picture. */
   readonly atUs: number;
+  /** How many times as fast as the element a GIF plays. */
+  readonly speedUp?: number;
   readonly signal: AbortSignal;
   /** Gets the progress of a GIF, from 0 to 1. */
   report(progress: number): void;
 }
 
 interface RunningFigure extends PlannedFigure {
+  /** Those of its pictures, which the page may not have shown yet. */
+  readonly styles: string;
   /** Blocks until the run has reached that time, so a far moment needs `simulateTo` first. */
   momentAt(atUs: number): ToldMoment;
   simulateTo(atUs: number): Promise<void>;
@@ -52,8 +57,8 @@ const GIF = new Lazy(() => import('./gif.ts'));
 const FRAME_MS = 50;
 /** With the budget below, this stays within the 10 MB that GitHub accepts. */
 const LONGEST_GIF_S = 45;
-/** The size that a GIF should stay below: 2 MB for up to ten seconds, and as much for each further ten. */
-const BUDGET = { bytes: 2_000_000, durationMs: 10_000 };
+/** The size that a GIF should stay below, for each second that it lasts. */
+const BYTES_PER_S = 200_000;
 /** Text is sharpest at two pixels for each CSS pixel. A busy figure that exceeds its budget gets fewer pixels, and then fewer frames. */
 const QUALITIES = [
   { pixelRatio: 2, stride: 1 },
@@ -61,6 +66,18 @@ const QUALITIES = [
   { pixelRatio: 1, stride: 2 },
   { pixelRatio: 1, stride: 4 },
 ];
+
+/** The clip takes too long for a GIF, unless it plays this many times as fast. */
+export class GifTooLong extends Error {
+  readonly speedUp: number;
+
+  constructor(seconds: number, lastUs: number) {
+    super(
+      `A GIF can last at most ${LONGEST_GIF_S} seconds, and this clip takes about ${seconds}. End it at ${Math.floor(lastUs / 1000)} ms or earlier, or speed it up.`,
+    );
+    this.speedUp = Math.ceil((10 * (seconds + 1)) / LONGEST_GIF_S) / 10;
+  }
+}
 
 /** Runs a figure for as long as `use` takes. */
 export async function withFigure<Result>(
@@ -92,7 +109,8 @@ export async function withFigure<Result>(
         await finishInSlices(simulate(one.session, withinClip(plan, atUs)));
     };
     await simulateTo(plan.fromUs);
-    return await use({ plan, scene, momentAt, simulateTo });
+    const styles = Array.from(painters.values(), (picture) => picture.styles).join('');
+    return await use({ plan, scene, styles, momentAt, simulateTo });
   } finally {
     free();
     session.free();
@@ -111,7 +129,7 @@ export function figureFile(text: string, stated: StatedScene, request: FigureReq
       await pauseIfDue();
       request.signal.throwIfAborted();
     }
-    const renderer = new OffscreenRenderer(request.theme);
+    const renderer = new OffscreenRenderer(request.theme, [sheetOf(figure.styles)], figure.scene);
     try {
       if (request.format === 'gif') return await gifOf(figure, renderer, request);
       await figure.simulateTo(request.atUs);
@@ -124,8 +142,8 @@ export function figureFile(text: string, stated: StatedScene, request: FigureReq
 }
 
 /** The frames of the clip, at the pace of the element. Throws if it is too long. */
-async function gifFrames(figure: RunningFigure, signal: AbortSignal): Promise<GifFrame[]> {
-  const { plan, scene } = figure;
+async function gifFrames(figure: RunningFigure, { signal, speedUp = 1 }: FigureRequest): Promise<GifFrame[]> {
+  const { plan } = figure;
   const pauseIfDue = timeSlices();
   const frames: GifFrame[] = [];
   let exactUs = plan.fromUs;
@@ -138,28 +156,37 @@ async function gifFrames(figure: RunningFigure, signal: AbortSignal): Promise<Gi
       return [...frames, { atUs, sentence, delayMs: 1000 * Math.max(REST_S, readingSeconds(unread)) }];
     }
     frames.push({ atUs, sentence, delayMs: FRAME_MS });
-    const pace =
-      scene.speed === null && moment.story ? moment.story.pace : [{ fromUs: 0, speed: speedAt(scene.speed) }];
-    exactUs = advance(pace, exactUs, FRAME_MS / 1000);
+    exactUs = advance(paceOf(figure, moment), exactUs, (speedUp * FRAME_MS) / 1000);
     await pauseIfDue();
     signal.throwIfAborted();
   }
-  throw new Error(
-    `A GIF can last at most ${LONGEST_GIF_S} seconds, and this clip is longer. End it at ${Math.floor((frames.at(-1)?.atUs ?? 0) / 1000)} ms or earlier, or choose a higher speed under More.`,
-  );
+  let seconds = speedUp * LONGEST_GIF_S;
+  // The steps grow, so that even a clip of hours is measured quickly.
+  for (let step = 1; exactUs < (plan.toUs ?? 0); step = Math.ceil(seconds / 100)) {
+    await figure.simulateTo(exactUs);
+    exactUs = advance(paceOf(figure, figure.momentAt(Math.round(exactUs))), exactUs, step);
+    seconds += step;
+    await pauseIfDue();
+    signal.throwIfAborted();
+  }
+  throw new GifTooLong(Math.round(seconds), frames.at(-1)?.atUs ?? 0);
 }
+
+const paceOf = ({ scene }: RunningFigure, { story }: ToldMoment): Pace =>
+  scene.speed === null && story ? story.pace : [{ fromUs: 0, speed: speedAt(scene.speed) }];
 
 async function gifOf(
   figure: RunningFigure,
   renderer: PictureRenderer,
-  { width, signal, report }: FigureRequest,
+  request: FigureRequest,
 ): Promise<Blob> {
-  const frames = await gifFrames(figure, signal);
+  const { width, signal, report } = request;
+  const frames = await gifFrames(figure, request);
   const { GifWriter } = await GIF.load();
   const sentences = new Set(frames.map(({ sentence }) => sentence));
   const lines = Math.max(...[...sentences].map((sentence) => sentenceLines(sentence, width).length));
   const last = frames.length - 1;
-  const budget = BUDGET.bytes * Math.max(1, (last * FRAME_MS) / BUDGET.durationMs);
+  const budget = (BYTES_PER_S * frames.reduce((sum, { delayMs }) => sum + delayMs, 0)) / 1000;
   const pauseIfDue = timeSlices();
   const canvas = document.createElement('canvas');
   // A further attempt fills the rest of the progress bar.

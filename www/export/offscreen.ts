@@ -1,10 +1,12 @@
 // Draws diagrams for export, in an invisible element under the page's own style sheets.
 
 import { render, type TemplateResult } from 'lit-html';
+import type { StatedScene } from '../scene/scene.ts';
 import type { Theme } from '../state/export-request.ts';
 import { sheetOf, sheets } from '../style/sheets.ts';
+import { CaptionRenderer } from './caption.ts';
 import exportSheet from './pictures.css?inline';
-import { type Canvas, PictureRenderer } from './renderer.ts';
+import type { Canvas } from './renderer.ts';
 import type { SvgElement } from './svg.ts';
 
 /** Diagrams get their size as data, so the size of this element does not matter. */
@@ -40,13 +42,13 @@ class OffscreenCanvas implements Canvas {
   }
 }
 
-export class OffscreenRenderer extends PictureRenderer {
+export class OffscreenRenderer extends CaptionRenderer {
   readonly #canvas: OffscreenCanvas;
 
   /** `more` are the styles of a diagram that the page's own sheets do not have. */
-  constructor(theme: Theme, more: readonly CSSStyleSheet[] = []) {
+  constructor(theme: Theme, more: readonly CSSStyleSheet[] = [], scene: StatedScene = {}) {
     const canvas = new OffscreenCanvas(more);
-    super(theme, canvas);
+    super(theme, canvas, scene);
     this.#canvas = canvas;
   }
 

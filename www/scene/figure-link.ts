@@ -7,14 +7,26 @@ import { readFigureText } from './figure-text.ts';
 import { readScene, type SceneText, type StatedScene } from './scene.ts';
 import type { SceneLink } from './url.ts';
 
-const { pictures, controls, theme, caption, alt, atUs, playing, speed } = FIELDS.common;
+const {
+  pictures,
+  controls,
+  theme,
+  caption,
+  alt,
+  atUs,
+  playing,
+  speed,
+  window: zoom,
+  logFrom,
+  selection,
+} = FIELDS.common;
 
-/** The fields that belong in a figure's text. Others, such as a selection, describe somebody's screen. */
+/** The fields that belong in a figure's text. Others, such as an open dialog, describe somebody's screen. */
 const TEXT_FIELDS = [
   pictures,
   ...Object.values(FIELDS.figure),
   FIELDS.play.read,
-  ...[atUs, playing, speed, controls, theme, caption, alt],
+  ...[atUs, playing, speed, controls, theme, caption, alt, zoom, logFrom, selection],
 ];
 
 /** The text of a figure whose fields come from a link or from attributes. Invalid fields are left out. */

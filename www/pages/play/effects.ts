@@ -247,8 +247,8 @@ export class Effects {
   #showEditedFigure(): boolean {
     const { scene, figureText: figure, isEditingFigure } = this.#store.state;
     if (!isFigure(scene) || !isEditingFigure || !figure) return false;
-    const run = editScenario(figure.text, {});
-    void this.opener.open({ url: NO_URL, source: { text: figure.text }, figure: { ...figure, run } });
+    const attributes = new Map([['figure', '']]);
+    void this.opener.open({ url: NO_URL, source: { text: figure.text }, attributes, figure });
     return true;
   }
 

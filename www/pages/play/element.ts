@@ -18,19 +18,8 @@ import {
   WORKBENCH,
 } from '../../panels/page.ts';
 import { hasReads } from '../../scenario/read-modes.ts';
-import { withFields } from '../../scene/edit-figure-text.ts';
-import { FIELDS } from '../../scene/fields.ts';
-import { figureTextOf } from '../../scene/figure-link.ts';
-import type { Scene, SceneText } from '../../scene/scene.ts';
-import {
-  ALL_FIELDS,
-  isFigure,
-  isGuided,
-  modeOf,
-  NO_FIGURE,
-  readScene,
-  withDefaults,
-} from '../../scene/scene.ts';
+import type { Scene } from '../../scene/scene.ts';
+import { ALL_FIELDS, isFigure, isGuided, readScene, withDefaults } from '../../scene/scene.ts';
 import { speedAt } from '../../scene/speed.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { Inactivity } from '../../shell/inactivity.ts';
@@ -51,6 +40,7 @@ import { Effects } from './effects.ts';
 import { FIRST_PICTURE } from './element-content.ts';
 import { openPasted } from './files.ts';
 import { invalidAttributes } from './link-opener.ts';
+import { changeField, isLiveField } from './live-fields.ts';
 import { hasReadHints, rememberWorkbench } from './memory.ts';
 import { FIGURE } from './modes.ts';
 import { openingOf, sceneAttributes } from './opening.ts';
@@ -65,12 +55,6 @@ const SCENARIO_EVENTS = ['dragover', 'drop', 'paste'];
  * field sends its value when it loses the focus. `input` is not in the list, because the field already shows what was typed.
  */
 const RENDER_BEFORE = ['keydown', 'pointerdown', 'click', 'blur', 'submit'];
-
-/** The fields that change in place, by the names of their attributes. Any other attribute opens the run again. */
-const LIVE_FIELDS = new Map(
-  Object.entries({ ...FIELDS.common, ...FIELDS.figure }).map(([key, { name }]) => [name, key as keyof Scene]),
-);
-for (const name of ['at', 'clip', 'follow', 'chart']) LIVE_FIELDS.delete(name);
 
 /** How long a slow picture, such as a chart, computes in each frame. This leaves time for the article to scroll. */
 const PAINTING_SLICE_MS = 10;
@@ -174,45 +158,15 @@ export class RaftPlayground extends HTMLElement {
 
   attributeChangedCallback(name: string, before: string | null, value: string | null): void {
     if (this.#effects === null) return; // loading reads all attributes
-    const key = LIVE_FIELDS.get(name);
     const hasErrors =
       this.state.problem?.type === 'fieldsInvalid' || invalidAttributes(sceneAttributes(this)) !== '';
-    if (key !== undefined && !hasErrors) void this.#changeField(key, name);
+    if (isLiveField(name) && !hasErrors) void this.#changeField(name);
     else if (before !== value) this.#reopen();
   }
 
-  async #changeField(key: keyof Scene, name: string): Promise<void> {
+  async #changeField(name: string): Promise<void> {
     await this.ready();
-    const attributes = sceneAttributes(this);
-    const scene = withDefaults(readScene(attributes).stated);
-    // A figure that only its attributes have implied ends with the last of them.
-    const endsFigure =
-      isFigure(this.state.scene) && !isFigure(this.statedScene()) && !this.matches('[link], [src], [linked]');
-    const { view, editing, tab, sheet } = scene;
-    const changes = {
-      [key]: scene[key],
-      ...((key === 'view' ||
-        key === 'editing' ||
-        (key in NO_FIGURE && key !== 'lang' && !this.hasAttribute('link'))) && { view, editing }),
-      ...(key === 'selection' && { tab, sheet }),
-      ...(endsFigure && { mode: modeOf('play') }),
-      ...((key === 'controls' || !isFigure(this.state.scene) || endsFigure) && {
-        controls: this.chosenControls(),
-      }),
-    };
-    if (key !== 'playing') this.act({ type: 'sceneChanged', changes });
-    else if (scene.playing !== this.state.scene.playing) this.act({ type: 'playToggled' });
-    if (isFigure(this.state.scene)) this.#changeFigureText(name, attributes);
-  }
-
-  #changeFigureText(name: string, attributes: SceneText): void {
-    const { figureText, written } = this.state;
-    const text = figureTextOf(
-      withFields(figureText?.text ?? written.text, new Map([[name, null]])),
-      attributes,
-    );
-    const figure = { text, unfinished: null, run: written.canonical };
-    this.#store.apply({ type: 'figureTextOpened', figure });
+    changeField(this.#store, this, name, this.chosenControls());
   }
 
   disconnectedCallback(): void {

@@ -100,8 +100,11 @@ export class LinkOpener {
       if (opens) {
         const { isEmbedded } = this.#store.state;
         const own = isEmbedded ? attributes : textFields(text ?? '');
-        const figure =
-          opening.figure ?? this.#figureOf(stated, figureFields(own, fields, isLink, isEmbedded));
+        const figure = this.#figureOf(
+          stated,
+          opening.figure ?? null,
+          figureFields(own, fields, isLink, isEmbedded),
+        );
         apply({ type: 'figureTextOpened', figure });
       }
       const missing = opens ? await this.#restore(stated, text, isCurrent) : [];
@@ -117,11 +120,14 @@ export class LinkOpener {
     });
   }
 
-  /** The text of the figure that has just opened, if it is one. */
-  #figureOf(stated: StatedScene, fields: SceneText): SavedFigure | null {
-    if (!isFigure(withDefaults(stated))) return null;
-    const text = figureTextOf(this.#store.state.written.text, fields);
-    return { text, unfinished: null, run: this.#run.text };
+  /** The text of the figure that has just opened, or that its author was making of this run. */
+  #figureOf(stated: StatedScene, saved: SavedFigure | null, fields: SceneText): SavedFigure | null {
+    if (!isFigure(withDefaults(stated))) return saved;
+    const run = this.#run.text;
+    if (saved) return { ...saved, run };
+    // Only a text that was written as a figure keeps its comments and its spelling.
+    const { text } = this.#store.state.written;
+    return { text: figureTextOf(readFigureText(text).isFigure ? text : run, fields), unfinished: null, run };
   }
 
   /** Shows another scene of the current run. */

@@ -158,6 +158,8 @@ export function shortcut(
   story: StoryView | null = null,
 ): Action | null {
   if (state.scene.mode.type === 'logs') return questionKey(key, state);
+  // The run behind *Share* is what is being shared.
+  if (state.sharing !== null && key !== 'Escape' && key !== 's') return null;
   // A presenter's remote sends these keys. In an article or a dialog, they scroll.
   if (
     (key === 'PageDown' || key === 'PageUp') &&

@@ -63,7 +63,7 @@ function description({ frame, ui }: Panel): string {
 
 /** All of the author's sentences lie invisibly below the current one, so the place is as high as the longest. */
 function sentence(
-  { state: { scene } }: PageProps,
+  { state: { scene }, viewModel: { story } }: PageProps,
   { plan }: FigureState,
   drawing: FigureDrawing,
   width: number,
@@ -78,6 +78,6 @@ function sentence(
   const live = scene.loop && scene.playing ? 'off' : 'polite';
   return html`<div class=${classes('figure-words', isAutomatic && 'automatic')}>
     ${plan.sentences.map((one) => html`<span data-text=${one}></span>`)}
-    <p class=${classes('figure-sentence', isBad && 'bad', isLong && 'long')} dir="auto" aria-live=${live}>${text}${aside ? html` <span class="soft">${aside}</span>` : nothing}</p>
+    <p class=${classes('figure-sentence', isBad && 'bad', isLong && 'long')} dir="auto" data-since=${story?.steps[story.at]?.atUs ?? nothing} aria-live=${live}>${text}${aside ? html` <span class="soft">${aside}</span>` : nothing}</p>
   </div>`;
 }

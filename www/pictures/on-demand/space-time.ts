@@ -20,7 +20,7 @@ export default {
   about: 'the clip, or a short scenario, on a time axis',
   traits: { time: 'window' },
   layers: {},
-  button: { label: 'Space-time' },
+  button: { label: 'Space-time', isCommon: true, replacesOthers: true },
   styles,
   paint,
   onStage,

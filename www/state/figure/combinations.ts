@@ -14,7 +14,7 @@ interface Planned {
 }
 
 /** The pictures that say where their servers are. */
-const CLICKABLE: readonly string[] = ['cluster', 'roles'];
+export const CLICKABLE: readonly string[] = ['cluster', 'roles'];
 
 export function senselessFields(scene: Scene, session: SessionView, planned: Planned): string[] {
   const { pictures, tables, hasClients } = planned;

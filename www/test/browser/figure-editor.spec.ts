@@ -103,7 +103,7 @@ test.describe('from a first visit, 20 clicks are enough for', () => {
     await author.press('Share or embed', 'Embed', 'None', 'Term numbers', 'Roles');
     await author.rename({ S1: 'A', S2: 'B', S3: 'C' });
     const figure = await author.publish();
-    await expect(figure).toHaveAttribute('loop');
+    await expect(figure).toContainText('#| loop: true');
     await expect(figure.getByRole('img', { name: /^A: follower.*B: follower.*C: follower/ })).toBeVisible();
     await figure.getByRole('slider').press('End');
     await expect(figure.getByRole('img', { name: /[ABC]: leader/ })).toBeVisible();
@@ -118,10 +118,10 @@ test.describe('from a first visit, 20 clicks are enough for', () => {
     await author.press('Pause');
     await button(page, /^Link (S1 to S3|S3 to S1)/).dispatchEvent('click'); // a message may lie on its middle
     author.clicks += 1;
-    await author.press(/^Cut both ways/, 'Share or embed', 'Embed', 'Links', 'Term numbers', 'Roles');
+    await author.press(/^Cut both ways/, 'Share or embed', 'Embed', 'Links', 'Term numbers', 'Roles', 'Mine');
     await author.rename({ S1: 'node 1', S2: 'node 2', S3: 'node 3' });
     await author.replace(preview(page).locator('.figure-sentence'), sentence);
-    await expect(toCopy(page)).toHaveValue(/show="cluster links".*cut S[13]->S[13].*cut S[13]->S[13]/s);
+    await expect(toCopy(page)).toHaveValue(/show: cluster links.*cut S[13]->S[13].*cut S[13]->S[13]/s);
     const figure = await author.publish();
     await expect(figure.locator('.figure-sentence')).toHaveText(sentence);
     await expect(figure.locator('[data-name]')).toHaveText(['node 1', 'node 2', 'node 3']);
@@ -170,7 +170,7 @@ test('the keyboard edits a figure on a phone, and its link opens it for editing 
   for (const name of ['S3', 'Crash', 'Write', 'Split']) await button(page, name).press('Space');
   await page.getByRole('slider', { name: 'Start' }).press('ArrowRight');
   await expect(toCopy(page)).toHaveValue(
-    /names="1234567890123456, a\\, b\\=c" clip="1ms..2000ms".*@0ms +say "First\.".*say "Second\." about S3.*\/is=/s,
+    /names: 1234567890123456, a\\, b\\=c.*clip: 1ms..2000ms.*@0ms +say "First\.".*say "Second\." about S3/s,
   );
   await expect(preview(page).getByRole('button', { name: 'Heal' })).toBeVisible();
   expect(await accessibilityProblems(page)).toEqual([]);
@@ -178,13 +178,14 @@ test('the keyboard edits a figure on a phone, and its link opens it for editing 
 
   for (const playback of ['Loop', 'Still', 'Endless']) {
     await button(page, playback).click();
-    await expect(toCopy(page)).toHaveValue(/\/is=/);
-    const snippet = await toCopy(page).inputValue();
+    await expect(toCopy(page)).toHaveValue(/^```raft/);
+    const lines = async () => (await toCopy(page).inputValue()).replace(/ +/g, ' ').split('\n').sort();
+    const snippet = await lines();
     await page.keyboard.press('Escape');
     await button(page, 'Edit this figure').click();
     await expect(toCopy(page)).toHaveValue(/^http/);
     await edit(page, await toCopy(page).inputValue(), 'Embed');
-    await expect(toCopy(page)).toHaveValue(snippet);
+    await expect.poll(lines).toEqual(snippet); // a link has its own order of fields
   }
 });
 
@@ -235,6 +236,9 @@ test('a GIF plays the clip, can be cancelled, and is refused if it is too long',
   };
   await author.press('Save GIF');
   await expect(status(page)).toHaveText(/at most 45 seconds.* End it at 1000 ms/);
+  await author.press('Save it 2.2× as fast');
+  await expect(page.getByRole('progressbar')).toHaveAttribute('value', /^0\.\d/);
+  await author.press('Cancel');
   await endAt('1000');
   await author.press('Save GIF');
   await expect(page.getByRole('progressbar')).toHaveAttribute('value', /^0\.\d/);
@@ -244,6 +248,8 @@ test('a GIF plays the clip, can be cancelled, and is refused if it is too long',
   await endAt('115');
   await author.replace(preview(page).locator('.figure-sentence'), 'Votes are on their way.');
   const gif = await saved(page, 'GIF');
+  const { delay = [] } = await sharp(gif).metadata();
+  expect(gif.length).toBeLessThan(200 * delay.reduce((sum, ms) => sum + ms));
   expect(await sharp(gif).metadata()).toMatchObject({ width: 1360, pages: 16, loop: 0 });
   // The preview rests at the end of the clip, so the PNG shows the last frame.
   const last = await sharp(gif, { page: 15 }).removeAlpha().raw().toBuffer();
@@ -259,7 +265,91 @@ test('a GIF plays the clip, can be cancelled, and is refused if it is too long',
 
 test('replaced entries are struck out in a file too', async ({ page }) => {
   const author = await edit(page, './?scenario=figure-8&show=logs&narration=auto', 'Picture or GIF');
+  await preview(page).getByRole('slider').press('End');
   await author.press('Still');
   await expect(preview(page).locator('.removed').first()).toBeVisible();
   expect(String(await saved(page, 'SVG'))).toContain('text-decoration:line-through');
+});
+
+const textField = (page: Page) => page.getByRole('textbox', { name: 'The figure’s text' });
+
+test('typing, clicking and undo edit one text, which a reload and Back keep', async ({ page }) => {
+  const author = await edit(page, ELECTION, 'Embed');
+  await author.press('Text');
+  const typed = `# Mine\n${await textField(page).inputValue()}#| names: 甲\n`;
+  await textField(page).fill(typed);
+  await expect(preview(page).locator('[data-name=S1]')).toHaveText('甲');
+  await author.press('Options', 'More…', 'Dark', 'Once');
+  await page.keyboard.press('Control+z');
+  await page.keyboard.press('Control+z');
+  await author.press('Redo', 'Text');
+  const text = `${typed}#| theme: dark\n`;
+  await expect(textField(page)).toHaveValue(text);
+  await textField(page).fill(`${text}@1s crsh S1`);
+  await expect(page.getByText(/line \d+.*crash/i)).toBeVisible();
+
+  await page.goto('./frame.html');
+  await page.goBack();
+  await page.reload();
+  await expect(page.locator('.figure [data-name=S1]')).toHaveText('甲');
+  await expect(page.locator('.figure')).toHaveCSS('background-color', 'rgb(30, 32, 36)');
+  await author.press('Edit this figure');
+  await expect(textField(page)).toHaveValue(`${text}@1s crsh S1`);
+  await author.press('Undo');
+  await expect(textField(page)).toHaveValue(text);
+  await author.press('Options');
+  await page.getByRole('radio', { name: 'Timeline' }).check({ force: true });
+  await expect(toCopy(page)).toHaveValue(/show=timeline.*theme=dark/);
+  await author.press('Close');
+  await expect(page.locator('.figure [data-figure=timeline]')).toBeVisible();
+});
+
+test('a trimmed clip and its sentences outlast another command on the stage, and a reload', async ({
+  page,
+}) => {
+  const author = new Author(page);
+  await page.goto('./#raft+1/servers+3/0ms+timeout+S1/100ms+C1+put+x=1/view=stage/at=700ms');
+  await author.press('Share or embed', 'Embed', 'Mine');
+  await author.replace(preview(page).locator('.figure-sentence'), 'Late.');
+  for (const [name, ms] of [
+    ['Time of the sentence', '190'],
+    ['End', '150'],
+  ] as const) {
+    await page.getByRole('spinbutton', { name }).fill(ms);
+    await page.keyboard.press('Enter');
+  }
+  await author.press('Close', /^Write/);
+  await expect(page).toHaveURL(/put.*put/);
+  await page.reload();
+  await author.press('Share or embed', 'Embed', 'Text');
+  await expect(textField(page)).toHaveValue(/clip: 0ms..150ms.*put x=1.*@190ms +say "Late\.".*put/s);
+});
+
+test('an automatic sentence is edited at its own time, and Escape changes nothing', async ({ page }) => {
+  const author = await edit(page, './#raft+1/servers+3/100ms+timeout+S1/2s+end/figure=1/at=300ms', 'Embed');
+  const sentence = preview(page).locator('.figure-sentence');
+  await expect(sentence).toContainText('S1');
+  const automatic = await sentence.innerText();
+  await author.press('Change the sentence');
+  await expect(page.getByRole('textbox', { name: 'Sentence' })).toHaveValue(automatic);
+  await page.keyboard.press('Escape');
+  await expect(button(page, 'Undo')).toBeDisabled();
+  await author.replace(sentence, 'It has won.');
+  await expect(toCopy(page)).toHaveValue(/@177ms +say "It has won\."/);
+  await expect(button(page, 'Automatic')).toHaveAttribute('aria-pressed', 'true');
+});
+
+test('each kind of figure has a small picture of the run, and a file is named after a Chinese title', async ({
+  page,
+}) => {
+  const author = await edit(page, './?scenario=leader-crash&figure', 'Picture or GIF');
+  const kinds = page.getByRole('radiogroup', { name: 'Picture' });
+  await expect(kinds.locator('img')).toHaveCount(await kinds.getByRole('radio').count());
+  await kinds.getByRole('radio', { name: 'Storyboard' }).check({ force: true });
+  await expect(button(page, 'Loop')).toHaveCount(0);
+  await author.press('More…');
+  await page.getByRole('textbox', { name: 'Title' }).fill('领导者 宕机');
+  await page.keyboard.press('Enter');
+  await author.press('Save SVG');
+  await expect(status(page)).toHaveText(/^Saved 领导者-宕机\.svg/);
 });

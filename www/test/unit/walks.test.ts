@@ -5,9 +5,10 @@
 import { beforeAll, expect, test } from 'vitest';
 import { LESSONS } from '../../lessons/lesson.ts';
 import { SCENARIOS } from '../../scenario/catalog-titles.ts';
+import { readFigureText } from '../../scene/figure-text.ts';
 import { isLessonOnStage } from '../../state/lesson.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
-import { inTurn } from '../sample.ts';
+import { inTurn, type Pick, picker } from '../sample.ts';
 
 beforeAll(loadPage);
 
@@ -21,16 +22,6 @@ const WINDOWS = [
   { width: 390, height: 800 },
 ];
 const KEYS = [...'nnp.,[]0wWzgq12', 'ArrowRight', 'ArrowRight', 'ArrowLeft', 'End', 'Escape'];
-
-type Pick = <T>(all: readonly T[]) => T;
-
-function picker(seed: number): Pick {
-  let state = seed;
-  return (all) => {
-    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
-    return all[(Math.imul(state ^ (state >>> 15), 0x2c1b3c6d) >>> 8) % all.length] as never;
-  };
-}
 
 const scenario = (pick: Pick) => `?scenario=${pick(SCENARIOS).name}&at=${pick([150, 420, 700, 1100])}ms`;
 
@@ -53,7 +44,7 @@ const WALKS: Record<string, readonly [start: (pick: Pick) => string, mostly: str
 };
 
 /** These leave the page, or are not random by the seed. */
-const SKIPPED = /^(Share|Save|Pictures|Choose a scenario|.*[Ss]eed)/;
+const SKIPPED = /^(Share|Save|Copy|Pictures|Choose a scenario|.*[Ss]eed)/;
 
 const TYPED = 'typed into ';
 
@@ -61,14 +52,19 @@ const nameOf = (control: Element) =>
   (control.getAttribute('title') ?? control.getAttribute('aria-label') ?? control.textContent).trim();
 
 /** Uses a random control or key, and returns what it was. */
-async function move(page: DrawnPage, pick: Pick, mostly: string): Promise<string> {
+async function move(
+  page: DrawnPage,
+  pick: Pick,
+  mostly: string,
+  others = ['.page', 'keys'],
+): Promise<string> {
   const within = (scope: string) =>
     [...page.root.querySelectorAll(scope)].flatMap((part) => [
       ...part.querySelectorAll('button, [role=button], select, input'),
     ]);
   const usable = (control: Element) =>
     !control.closest('[inert], [disabled], [type=file]') && !SKIPPED.test(nameOf(control));
-  const controls = within(pick([mostly, mostly, mostly, '.page', 'keys'])).filter(usable);
+  const controls = within(pick([mostly, mostly, mostly, ...others])).filter(usable);
   if (controls.length === 0) {
     const key = pick(KEYS);
     await page.press(key);
@@ -126,11 +122,13 @@ function drawn({ root }: DrawnPage) {
     });
   return {
     title: words('.title, .ask-title'),
-    sentence: words('.stage-text, .lesson-words, .lesson-options, .ask-text, .notes > *').filter(Boolean),
+    sentence: words(
+      '.stage-text, .figure-sentence, .lesson-words, .lesson-options, .ask-text, .notes > *',
+    ).filter(Boolean),
     mainButton: words('.lesson .primary, .ask .primary'),
     tabs: words('[aria-selected=true]'),
     panels: words('.stage-menu, .inspect-card, .read-rows, .panel:has(.inspect-title), .beside'),
-    diagrams: all('[data-picture] > svg, .beside svg').flatMap(({ outerHTML }) =>
+    diagrams: all('[data-picture] > svg, .beside svg, .figure-pictures svg').flatMap(({ outerHTML }) =>
       plain(outerHTML)
         .split(/(?=<[a-z])/)
         .map(withSortedAttributes),
@@ -186,6 +184,53 @@ test.each(cases)(
       // Share's link and the address bar take turns.
       const url = link % 2 === 0 ? await sender.share() : await sender.url();
       await expectSame(sender, url, path);
+    }
+  },
+  240_000,
+);
+
+// The editor's preview is a playground of its own, which needs a browser.
+customElements.define(
+  'raft-playground',
+  class extends HTMLElement {
+    currentTime = 120;
+    paused = true;
+    async play() {}
+    async pause() {}
+    async seek() {}
+  },
+);
+
+test.each(Array.from({ length: SEEDS }, (_, n) => FIRST + n))(
+  'the URL follows the editor of a figure, and not its reader: seed %i',
+  async (seed) => {
+    const pick = picker(seed);
+    const path = [
+      `?scenario=${pick(['leader-crash', 'split-vote', 'figure-8'])}&figure&play=0&slider=latency+1ms..9ms`,
+    ];
+    const author = await drawnPage(path[0] ?? '', pick(WINDOWS));
+    author.store.apply({ type: 'hostChanged', host: { prefersStill: true } });
+    const text = () => author.state().figureText?.text ?? '';
+    for (let round = 0; round < LINKS_PER_WALK; round += 1) {
+      const before = text();
+      for (let n = 0; n < 3; n += 1) path.push(await move(author, pick, '.figure', []));
+      expect(text(), path.join(' › ')).toBe(before);
+      await author.click('Edit this figure');
+      for (let n = 0; n < 2 * MOVES_PER_LINK; n += 1) {
+        path.push(await move(author, pick, '.figure-editor > :last-child, .clip', []));
+        expect(readFigureText(text()).errors, path.join(' › ')).toEqual([]);
+      }
+      const url = await author.url();
+      author.dispatch({ type: 'overlayClosed' });
+      await author.settle();
+      expect(await author.url()).toBe(url);
+      const reader = await drawnPage(url, author.state().page);
+      for (const page of [author, reader]) {
+        page.dispatch({ type: 'scrubbed', atUs: 400_000 });
+        await page.settle();
+      }
+      expect(drawn(reader), `${path.join(' › ')}\n${text()}`).toEqual(drawn(author));
+      reader.session().free();
     }
   },
   240_000,

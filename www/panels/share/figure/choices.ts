@@ -2,23 +2,38 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Hideable } from '../../../diagrams/appearance.ts';
-import { isPictureName, layersOf, PICTURE_NAMES, type Picture, timeOf } from '../../../diagrams/show.ts';
+import {
+  hasWindow,
+  isPictureName,
+  PICTURE_NAMES,
+  type Picture,
+  type PictureName,
+  timeOf,
+  traitsOf,
+} from '../../../diagrams/show.ts';
+import { isRefusal, parseScenario } from '../../../engine/engine.ts';
 import { WAYS_TO_READ } from '../../../explain/ways-to-read.ts';
 import type { PictureButton } from '../../../pictures/definition.ts';
 import { PICTURES } from '../../../pictures/table.ts';
-import { type FigureButton, FOLLOW } from '../../../scene/figure-formats.ts';
+import { CASES, type FigureButton, FOLLOW } from '../../../scene/figure-formats.ts';
 import { type Scene, withDefaults } from '../../../scene/scene.ts';
 import { SPEEDS, speedLabel } from '../../../scene/speed.ts';
+import { CLICKABLE } from '../../../state/figure/combinations.ts';
 import { isTimeless } from '../../../state/figure/outline.ts';
+import { layersAfter } from '../../../state/figure/painters.ts';
 import { toggle } from '../form.ts';
 import { THEMES } from '../run.ts';
 import { type EditDraft, type FigureDraft, usesField } from './draft.ts';
+import { withPictures } from './kinds.ts';
+import { withScript } from './sentences.ts';
 import type { RunSurvey } from './survey.ts';
 
 export interface ChoiceProps {
   readonly draft: FigureDraft;
   readonly survey: RunSurvey;
   readonly edit: EditDraft;
+  /** Replaces the whole text. */
+  readonly write: (text: string) => void;
   /** A file has no controls. */
   readonly isForFile: boolean;
   readonly showsMore: boolean;
@@ -44,6 +59,24 @@ const SLIDERS = [
   { label: 'Message loss', setting: 'loss', from: '0%', to: '80%' },
   { label: 'Servers', setting: 'servers', from: '3', to: '9' },
 ];
+
+const COMPARISONS: readonly [lines: string, label: string][] = [
+  ['Without PreVote: set pre-vote off\nWith PreVote: set pre-vote on', 'Without and with PreVote'],
+  [
+    'Without CheckQuorum: set check-quorum off\nWith CheckQuorum: set check-quorum on',
+    'Without and with CheckQuorum',
+  ],
+  ['etcd: preset etcd\nConsul: preset consul\nTiKV: preset tikv', 'etcd, Consul and TiKV'],
+];
+
+const READOUTS = [
+  ['quorum', 'Quorum'],
+  ['messages-per-write', 'Messages per write'],
+  ['write-latency', 'Write latency'],
+] as const;
+
+/** A caption or an alt text must leave room for the scenario in a link. */
+const LONGEST_WORDS = 400;
 
 export const choiceRow = (label: string, content: unknown): TemplateResult =>
   html`<div class="share-row" role="group" aria-label=${label}><span class="soft">${label}</span><div class="share-buttons">${content}</div></div>`;
@@ -71,26 +104,16 @@ const unlessEmpty = <Item>(items: Item[]): Item[] | null => (items.length > 0 ? 
 const setFields = ({ draft, edit }: ChoiceProps, changes: Partial<Scene>) =>
   edit({ fields: { ...draft.fields, ...changes } });
 
-/** The words of `show` after a click on one of them. Each layer goes to the first picture that has it. */
-function withWordToggled(show: readonly Picture[], word: Picture): readonly Picture[] {
-  const replacesOthers = isPictureName(word) && PICTURES[word].button?.replacesOthers;
-  const words = new Set(replacesOthers && !show.includes(word) ? [word] : toggled(show, word));
-  const result: Picture[] = [];
-  for (const name of PICTURE_NAMES)
-    if (words.has(name)) result.push(name, ...layersOf(name).filter((layer) => words.delete(layer)));
-  return result.length > 0 ? result : show;
-}
-
 export function choices(props: ChoiceProps): TemplateResult {
   const { draft, edit, isForFile, showsMore } = props;
   const scene = withDefaults(draft.fields);
   const narration = exclusive<Scene['narration']>(
     [
-      ['auto', 'Automatic'],
+      [null, 'Automatic'],
       ['own', 'Mine'],
       ['none', 'None'],
     ],
-    scene.narration,
+    scene.narration === 'auto' ? null : scene.narration,
     (narration) => setFields(props, { narration }),
   );
   const playbacks = [
@@ -107,10 +130,11 @@ export function choices(props: ChoiceProps): TemplateResult {
   const themes = isForFile ? THEMES.slice(1) : THEMES;
   const theme = isForFile ? draft.theme || 'light' : draft.theme;
   return html`${pictureRows(props, scene)}
-    ${choiceRow('Sentences', narration)}
+    ${scene.storyboard ? nothing : choiceRow('Sentences', narration)}
     ${isTimeless(scene) ? nothing : choiceRow('Playback', playback)}
     ${isTimeless(scene) || isForFile ? nothing : readerRow(props, scene)}
-    ${showsMore ? rareRows(props, scene) : nothing}
+    ${showsMore && props.survey.isRaft && !isTimeless(scene) ? comparisonRows(props, scene) : nothing}
+    ${showsMore ? [rareRows(props, scene), wordRows(props, scene)] : nothing}
     ${
       showsMore || isForFile
         ? choiceRow(
@@ -121,70 +145,61 @@ export function choices(props: ChoiceProps): TemplateResult {
     }`;
 }
 
-type WordButtons = Map<Picture, PictureButton>;
-
-/** The buttons of all pictures, and of the layers of those that are shown. Layers with the same word share a button. */
-function buttonsFor(show: readonly Picture[]): { pictures: WordButtons; layers: WordButtons } {
-  const pictures: WordButtons = new Map();
-  const layers: WordButtons = new Map();
-  for (const name of PICTURE_NAMES) {
-    const picture = PICTURES[name];
-    if (picture.button) pictures.set(name, picture.button);
-    if (!show.includes(name)) continue;
-    for (const [word, layer] of Object.entries(picture.layers)) layers.set(word as Picture, layer);
-  }
-  return { pictures, layers };
+/** The words of `show` after a click on a picture, or on one of its layers. The others keep their order and their layers. */
+export function withWordToggled(show: readonly Picture[], name: PictureName, layer?: Picture): Picture[] {
+  let names = show.filter(isPictureName);
+  if (layer === undefined && !(names.length === 1 && names[0] === name)) names = toggled(names, name);
+  return names.flatMap((one) => {
+    const layers = layersAfter(one, show);
+    return [one, ...(one === name && layer ? toggled(layers, layer) : layers)];
+  });
 }
 
+/** A row for each picture that is shown, with its own options. */
 function pictureRows(props: ChoiceProps, scene: Scene): TemplateResult {
-  const { survey, showsMore, toggleMore } = props;
+  const { draft, survey, edit, showsMore, toggleMore } = props;
   const [show, hide] = [scene.pictures ?? [], scene.hide ?? []];
-  const operations = survey.operations.map(({ follow, label }) => [FOLLOW.write(follow), label] as const);
-  const choose = (word: Picture) => {
-    const pictures = withWordToggled(show, word);
-    // The latest operation is usually the one that the author has just tried.
-    const follow = usesField(show, 'follow') ? scene.follow : (survey.operations.at(-1)?.follow ?? null);
-    setFields(props, {
-      pictures,
-      chart: null,
-      follow: usesField(pictures, 'follow') ? follow : null,
-      modes: usesField(pictures, 'modes') ? scene.modes : null,
-    });
+  const names = show.filter(isPictureName);
+  const choose = (name: PictureName, layer?: Picture) =>
+    edit(withPictures(draft, survey, { pictures: withWordToggled(show, name, layer) }));
+  const isOffered = ({ isCommon, needsRaft }: Omit<PictureButton, 'label'>) =>
+    (isCommon || showsMore) && (survey.isRaft || !needsRaft);
+  const part = (word: Hideable, label: string) =>
+    toggle(label, !hide.includes(word), () => setFields(props, { hide: unlessEmpty(toggled(hide, word)) }));
+  const rowOf = (name: PictureName) => {
+    const shown: readonly string[] = layersAfter(name, show);
+    const buttons = Object.entries(PICTURES[name].layers)
+      .filter(([word, layer]) => isOffered(layer) || shown.includes(word))
+      .map(([word, { label }]) => toggle(label, shown.includes(word), () => choose(name, word as Picture)));
+    if (name === 'cluster')
+      buttons.push(part('timers', 'Timers'), part('term-numbers', 'Term numbers'), part('roles', 'Roles'));
+    if (traitsOf(name).field === 'follow') buttons.unshift(operationChoice(props, scene));
+    return buttons.length > 0 ? choiceRow(PICTURES[name].button?.label ?? name, buttons) : nothing;
   };
-  const toggles = (buttons: WordButtons, areCommon: boolean) =>
-    Array.from(buttons, ([word, { label, isCommon = false, needsRaft }]) => {
-      const isOffered = (isCommon || showsMore) && (survey.isRaft || !needsRaft);
-      if (isCommon !== areCommon || !(isOffered || show.includes(word))) return nothing;
-      return toggle(label, show.includes(word), () => choose(word));
-    });
-  const buttons = buttonsFor(show);
-  const part = (word: Hideable, label: string, isOffered: boolean) =>
-    isOffered
-      ? toggle(label, !hide.includes(word), () =>
-          setFields(props, { hide: unlessEmpty(toggled(hide, word)) }),
-        )
-      : nothing;
-  const hasCluster = show.includes('cluster');
-  const follow = dropDown(
+  // The cluster and the logs go with any picture. The others fill a figure by themselves.
+  const others = PICTURE_NAMES.filter((name) => name !== names[0]).map((name) => {
+    const { button } = PICTURES[name];
+    const isCommon = button?.isCommon === true && !button.replacesOthers;
+    if (!button || !(names.includes(name) || isOffered({ ...button, isCommon }))) return nothing;
+    return toggle(button.label, names.includes(name), () => choose(name));
+  });
+  const more = html`<button type="button" class="share-button" aria-expanded=${showsMore} @click=${toggleMore}>${showsMore ? 'Less' : 'More…'}</button>`;
+  const parts = [part('clients', 'Clients'), part('heartbeats', 'Heartbeats'), part('legend', 'Legend')];
+  return html`${names.map(rowOf)}
+    ${usesField(show, 'modes') ? modesRow(props, scene) : nothing}
+    ${choiceRow('Also show', [others, showsMore ? parts : nothing, more])}`;
+}
+
+function operationChoice(props: ChoiceProps, { follow }: Scene): TemplateResult {
+  const operations = props.survey.operations.map(
+    ({ follow, label }) => [FOLLOW.write(follow), label] as const,
+  );
+  return dropDown(
     'Operation',
     [['', 'All in the clip'], ...operations],
-    scene.follow ? FOLLOW.write(scene.follow) : '',
+    follow ? FOLLOW.write(follow) : '',
     (text) => setFields(props, { follow: FOLLOW.read(text) ?? null }),
   );
-  return html`${choiceRow('Picture', [toggles(buttons.pictures, true), toggles(buttons.pictures, false)])}
-    ${usesField(show, 'follow') ? choiceRow('Messages', follow) : nothing}
-    ${usesField(show, 'modes') ? modesRow(props, scene) : nothing}
-    ${choiceRow('With', [
-      part('timers', 'Timers', hasCluster),
-      toggles(buttons.layers, true),
-      part('term-numbers', 'Term numbers', hasCluster || showsMore),
-      part('roles', 'Roles', hasCluster || showsMore),
-      part('clients', 'Clients', showsMore),
-      part('heartbeats', 'Heartbeats', showsMore || usesField(show, 'follow')),
-      part('legend', 'Legend', showsMore),
-      toggles(buttons.layers, false),
-      html`<button type="button" class="share-button" aria-expanded=${showsMore} @click=${toggleMore}>${showsMore ? 'Less' : 'More…'}</button>`,
-    ])}`;
 }
 
 function modesRow(props: ChoiceProps, { modes }: Scene): TemplateResult {
@@ -224,24 +239,47 @@ function readerRow(props: ChoiceProps, scene: Scene): TemplateResult {
     offer('Crash', isRaft),
     offer('Write', hasClients),
     offer('Split', isRaft),
+    scene.serverClick || scene.pictures?.some((word) => CLICKABLE.includes(word))
+      ? toggle('Click a server', scene.serverClick !== null, () =>
+          setFields(props, { serverClick: scene.serverClick ? null : 'crash' }),
+        )
+      : nothing,
     dropDown(
       'Slider',
       [['', scene.slider ? 'No slider' : 'Move a slider…'], ...sliders],
       scene.slider?.setting ?? '',
-      (name) => setFields(props, { slider: SLIDERS.find(({ setting }) => setting === name) ?? null }),
+      (name) => {
+        const slider = SLIDERS.find(({ setting }) => setting === name);
+        // A picture of the whole clip shows at once what the slider changes.
+        const rerun = slider !== undefined && (scene.rerun || (scene.pictures ?? []).some(hasWindow));
+        setFields(props, {
+          slider: slider ? { setting: slider.setting, from: slider.from, to: slider.to } : null,
+          rerun,
+        });
+      },
     ),
+    scene.slider
+      ? toggle('From the start', scene.rerun, () => setFields(props, { rerun: !scene.rerun }))
+      : nothing,
   ]);
 }
 
-function rareRows(props: ChoiceProps, { speed, lang }: Scene): TemplateResult {
+function rareRows(props: ChoiceProps, scene: Scene): TemplateResult {
+  const { speed, lang } = scene;
   const { draft, edit, isForFile } = props;
   const speeds = SPEEDS.map((_, at) => [String(at), speedLabel(at)] as const);
-  return html`${choiceRow('Pace', [
-    dropDown('Speed', [['', 'Automatic speed'], ...speeds], String(speed ?? ''), (at) =>
-      setFields(props, { speed: at === '' ? null : Number(at) }),
-    ),
-    isForFile ? nothing : toggle('Autoplay', draft.autoplays, () => edit({ autoplays: !draft.autoplays })),
-  ])}
+  return html`${
+    isTimeless(scene)
+      ? nothing
+      : choiceRow('Pace', [
+          dropDown('Speed', [['', 'Automatic speed'], ...speeds], String(speed ?? ''), (at) =>
+            setFields(props, { speed: at === '' ? null : Number(at) }),
+          ),
+          isForFile
+            ? nothing
+            : toggle('Autoplay', draft.autoplays, () => edit({ autoplays: !draft.autoplays })),
+        ])
+  }
     ${choiceRow(
       'Labels',
       exclusive(
@@ -253,4 +291,47 @@ function rareRows(props: ChoiceProps, { speed, lang }: Scene): TemplateResult {
         (lang) => setFields(props, { lang }),
       ),
     )}`;
+}
+
+function casesChoice(props: ChoiceProps, { cases }: Scene): TemplateResult {
+  const written = cases ? CASES.write(cases) : '';
+  const options: [string, string][] = [['', 'One run'], ...COMPARISONS];
+  if (!options.some(([lines]) => lines === written)) options.push([written, 'Your cases']);
+  return dropDown('Cases', options, written, (lines) =>
+    setFields(props, { cases: (lines && CASES.read(lines)) || null }),
+  );
+}
+
+/** The rows that add runs and numbers to a figure of Raft. */
+function comparisonRows(props: ChoiceProps, scene: Scene): TemplateResult {
+  const readouts = scene.readouts ?? [];
+  const readout = ([name, label]: (typeof READOUTS)[number]) =>
+    name === 'quorum' || props.survey.hasClients
+      ? toggle(label, readouts.includes(name), () =>
+          setFields(props, { readouts: unlessEmpty(toggled(readouts, name)) }),
+        )
+      : nothing;
+  return html`${choiceRow('Compare', casesChoice(props, scene))}${choiceRow('Numbers', READOUTS.map(readout))}`;
+}
+
+function wordRows(props: ChoiceProps, { caption, alt }: Scene): TemplateResult {
+  const { draft, write } = props;
+  const row = (label: string, value: string | null, hint: string, change: (value: string) => void) => {
+    const changed = ({ target }: Event) => {
+      const field = target as HTMLInputElement;
+      try {
+        change(field.value.trim());
+      } catch (thrown) {
+        if (!isRefusal(thrown)) throw thrown;
+        field.setCustomValidity(thrown.message);
+        field.reportValidity();
+      }
+    };
+    const typed = ({ target }: Event) => (target as HTMLInputElement).setCustomValidity('');
+    return html`<label class="share-row"><span class="soft">${label}</span>
+      <input type="text" class="field" dir="auto" maxlength=${LONGEST_WORDS} placeholder=${hint} .value=${value ?? ''} @input=${typed} @change=${changed} /></label>`;
+  };
+  return html`${row('Title', parseScenario(draft.text).title, 'A run of Raft', (title) => write(withScript(draft.text, { title })))}
+    ${row('Caption', caption, 'Shown below the figure', (caption) => setFields(props, { caption: caption || null }))}
+    ${row('Alt text', alt, 'By default, the title and the sentences', (alt) => setFields(props, { alt: alt || null }))}`;
 }

@@ -5,16 +5,16 @@ import { live } from 'lit-html/directives/live.js';
 import { clamp } from '../../../diagrams/geometry.ts';
 import { hasWindow, timeOf } from '../../../diagrams/show.ts';
 import { time } from '../../../explain/format.ts';
-import { clipOf, type FigureDraft, isStill, STEP_US } from './draft.ts';
+import { clipOf, clipWith, type DraftChanges, type FigureDraft, isStill, STEP_US } from './draft.ts';
 import type { Landmark, RunSurvey } from './survey.ts';
 
-export type ClipEnd = 'fromUs' | 'toUs';
+export type ClipHandle = 'fromUs' | 'toUs' | 'momentUs';
 
 interface ClipProps {
   readonly draft: FigureDraft;
   readonly survey: RunSurvey;
   /** `isDone` is false while a handle is being dragged. */
-  trim(clip: FigureDraft['clip'], moved: ClipEnd, isDone: boolean): void;
+  trim(changes: DraftChanges, moved: ClipHandle, isDone: boolean): void;
   goTo(atUs: number): void;
 }
 
@@ -31,44 +31,52 @@ function spacedOut(landmarks: readonly Landmark[], gapUs: number): Landmark[] {
   return kept;
 }
 
+/** One handle pushes the other, so neither gets stuck beneath it. A still of the whole clip is drawn to its end. */
+function moved(clip: FigureDraft['clip'], handle: ClipHandle, us: number, endUs: number): DraftChanges {
+  if (handle === 'momentUs') return { momentUs: us, clip: clipWith(clip, us) };
+  const trimmed =
+    handle === 'toUs'
+      ? clipOf(clip.fromUs, us)
+      : clipOf(us, Math.min(Math.max(clip.toUs, us + STEP_US), endUs));
+  return { clip: trimmed, momentUs: trimmed.toUs };
+}
+
 export function clipTrack({ draft, survey, trim, goTo }: ClipProps): TemplateResult {
-  const { clip, playback, fields } = draft;
+  const { clip, playback, fields, momentUs } = draft;
+  const times = { ...clip, momentUs };
   const endUs = Math.max(survey.endUs, STEP_US);
   const isMoment =
-    isStill(draft) && !fields.pictures?.some((word) => timeOf(word) === 'clip' || hasWindow(word));
+    isStill(draft) &&
+    !fields.storyboard &&
+    !fields.pictures?.some((word) => timeOf(word) === 'clip' || hasWindow(word));
   const isEndless = !isStill(draft) && playback === 'endless';
-  const ends: [ClipEnd, string][] = isMoment ? [['toUs', 'Moment']] : [['fromUs', 'Start']];
+  const ends: [ClipHandle, string][] = isMoment ? [['momentUs', 'Moment']] : [['fromUs', 'Start']];
   if (!isMoment && !isEndless) ends.push(['toUs', 'End']);
 
-  // One handle pushes the other, so neither gets stuck beneath it.
   const move =
-    (end: ClipEnd) =>
+    (end: ClipHandle) =>
     ({ type, target }: Event) => {
       const { valueAsNumber } = target as HTMLInputElement;
       const us = Number.isNaN(valueAsNumber)
-        ? clip[end]
+        ? times[end]
         : clamp(
             Math.round(valueAsNumber * 1000),
             0,
-            end === 'toUs' && !survey.hasEnd ? Math.max(endUs, LATEST_US) : endUs,
+            end !== 'fromUs' && !survey.hasEnd ? Math.max(endUs, LATEST_US) : endUs,
           );
-      const moved =
-        end === 'toUs'
-          ? clipOf(clip.fromUs, us)
-          : clipOf(us, Math.min(Math.max(clip.toUs, us + STEP_US), endUs));
-      trim(moved, end, type === 'change');
+      trim(moved(clip, end, us, endUs), end, type === 'change');
     };
-  const handle = ([end, label]: [ClipEnd, string]) =>
-    html`<input type="range" aria-label=${label} aria-valuetext=${time(clip[end])} max=${Math.ceil(endUs / 1000)} .value=${live(String(clip[end] / 1000))} @input=${move(end)} @change=${move(end)} />`;
-  const field = ([end, label]: [ClipEnd, string]) =>
-    html`<label>${label} <input type="number" class="field" min="0" step="any" .value=${live(String(clip[end] / 1000))} @change=${move(end)} /> ms</label>`;
+  const handle = ([end, label]: [ClipHandle, string]) =>
+    html`<input type="range" aria-label=${label} aria-valuetext=${time(times[end])} max=${Math.ceil(endUs / 1000)} .value=${live(String(times[end] / 1000))} @input=${move(end)} @change=${move(end)} />`;
+  const field = ([end, label]: [ClipHandle, string]) =>
+    html`<label>${label} <input type="number" class="field" min="0" step="any" .value=${live(String(times[end] / 1000))} @change=${move(end)} /> ms</label>`;
 
   const wide = spacedOut(survey.landmarks, LABEL_SHARE.wide * endUs);
   const narrow = spacedOut(wide, LABEL_SHARE.narrow * endUs);
   const mark = (one: Landmark) =>
     html`<button type="button" class=${narrow.includes(one) ? nothing : 'crowded'} .style=${`--at:${one.atUs / endUs}`}
       aria-label="${one.label} at ${time(one.atUs)}" title="Go to ${time(one.atUs)}" @click=${() => goTo(one.atUs)}>${one.label}</button>`;
-  const [from, to] = [isMoment ? clip.toUs : clip.fromUs, isEndless ? endUs : clip.toUs];
+  const [from, to] = isMoment ? [momentUs, momentUs] : [clip.fromUs, isEndless ? endUs : clip.toUs];
   return html`<div class="clip" role="group" aria-label="Clip">
     <div class="clip-track" .style=${`--from:${from / endUs};--to:${to / endUs}`}>${ends.map(handle)}</div>
     <div class="clip-marks">${wide.toSorted((a, b) => a.atUs - b.atUs).map(mark)}</div>

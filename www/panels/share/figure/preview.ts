@@ -2,6 +2,7 @@
 
 import { engine } from '../../../engine/engine.ts';
 import { type StatedScene, writeScene } from '../../../scene/scene.ts';
+import { withoutFlagsOff } from './draft.ts';
 
 /** pages/play/element.ts defines it. */
 interface PreviewElement extends HTMLElement {
@@ -26,14 +27,16 @@ export class FigurePreview {
   }
 
   /** Shows a figure. With `pausedUs` it rests at that time, otherwise it does what it will do for readers. */
-  async show(text: string, scene: StatedScene, theme: string, pausedUs: number | null): Promise<void> {
+  async show(text: string, scene: StatedScene, pausedUs: number | null): Promise<void> {
     const { element } = this;
-    const attributes = writeScene({ controls: 'play', ...scene });
+    const attributes = writeScene(withoutFlagsOff({ controls: 'play', ...scene }));
     attributes.set('link', (await engine()).linkOf(text));
-    if (!scene.playing) attributes.delete('playing');
-    if (theme) attributes.set('theme', theme);
     // What the author has tried with these controls must not outlast them. Setting the link anew opens the run again.
-    if (['buttons', 'slider'].some((name) => element.hasAttribute(name) && !attributes.has(name)))
+    if (
+      ['buttons', 'slider', 'server-click'].some(
+        (name) => element.hasAttribute(name) && !attributes.has(name),
+      )
+    )
       element.removeAttribute('link');
     for (const name of element.getAttributeNames()) if (!attributes.has(name)) element.removeAttribute(name);
     for (const [name, value] of attributes)
@@ -55,6 +58,12 @@ export class FigurePreview {
       id: one.getAttribute('data-name') ?? SENTENCE,
       box: one.getBoundingClientRect(),
     }));
+  }
+
+  /** The sentence that is shown, and when it began. */
+  sentence(): { readonly text: string; readonly sinceUs: number } {
+    const shown = this.element.shadowRoot?.querySelector<HTMLElement>('.figure-sentence');
+    return { text: shown?.textContent.trim() ?? '', sinceUs: Number(shown?.dataset.since ?? this.atUs) };
   }
 
   /** The pictures are inert, so the event's target does not tell. */

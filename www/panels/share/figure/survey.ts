@@ -54,8 +54,8 @@ const BUDGET_MS = 400;
 /** A load has thousands of operations. */
 const MAX_OPERATIONS = 100;
 
-/** `seenUs` is how far the author has watched. */
-export function surveyRun(text: string, seenUs: number): RunSurvey {
+/** `seenUs` is how far the author has watched. The operations that start at `chosenUs` are always listed. */
+export function surveyRun(text: string, seenUs: number, chosenUs?: number): RunSurvey {
   const session = openSession(text);
   const frame = session.frame(0, 3, true);
   const { scenarioEndUs } = frame;
@@ -65,6 +65,9 @@ export function surveyRun(text: string, seenUs: number): RunSurvey {
   const knownUs = Math.min(wantedUs, session.lookAhead(wantedUs, BUDGET_MS));
   session.seek(knownUs);
   const { marks, ops } = session.lanes(0, knownUs);
+  // The lanes of a busy run have only a sample of its operations.
+  const latest = session.frame(1, 0, true).clients.flatMap(({ last }) => last ?? []);
+  const chosen = chosenUs === undefined ? [] : session.lanes(chosenUs, chosenUs + 1).ops;
   session.free();
 
   const landmarks: Landmark[] = [];
@@ -85,7 +88,7 @@ export function surveyRun(text: string, seenUs: number): RunSurvey {
     hasEnd: scenarioEndUs !== null,
     settledUs,
     landmarks,
-    operations: numbered(ops),
+    operations: listed([...ops, ...latest], chosen),
     servers: frame.servers.map(({ id }) => id),
     hasClients: frame.clients.length > 0,
     hasValues: ops.length > 0 || frame.servers.some(({ log }) => log.length > 0),
@@ -93,11 +96,15 @@ export function surveyRun(text: string, seenUs: number): RunSurvey {
   };
 }
 
-function numbered(operations: readonly OpFrame[]): RunSurvey['operations'] {
-  const counts = new Map<string, number>();
-  return operations.slice(0, MAX_OPERATIONS).map(({ client, text, invokedUs }) => {
-    const nth = (counts.get(client) ?? 0) + 1;
-    counts.set(client, nth);
-    return { invokedUs, follow: { client, nth }, label: `${client}: ${text}, at ${time(invokedUs)}` };
-  });
+/** The latest operations and the chosen ones, in the order of their start. */
+function listed(operations: readonly OpFrame[], chosen: readonly OpFrame[]): RunSurvey['operations'] {
+  const byStart = (a: OpFrame, b: OpFrame) => a.op - b.op;
+  const kept = [...operations.toSorted(byStart).slice(-MAX_OPERATIONS), ...chosen].sort(byStart);
+  return kept
+    .filter(({ op }, at) => op !== kept[at - 1]?.op)
+    .map(({ client, nth, text, invokedUs }) => ({
+      invokedUs,
+      follow: { client, nth },
+      label: `${client}: ${text}, at ${time(invokedUs)}`,
+    }));
 }

@@ -1,22 +1,25 @@
 // Lets an author rename servers and write sentences in place: a text field lies over the text in the preview.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { isParseError, isRefusal, parseScenario } from '../../../engine/engine.ts';
+import { live } from 'lit-html/directives/live.js';
+import { isParseError, isRefusal } from '../../../engine/engine.ts';
 import { time } from '../../../explain/format.ts';
 import { LONGEST_NAME } from '../../../scene/figure-formats.ts';
 import { icons } from '../../icons.ts';
 import { toggle } from '../form.ts';
 import { choiceRow, toggled } from './choices.ts';
+import { clipWith, type DraftChanges, type EditDraft, type FigureDraft, isStill } from './draft.ts';
+import { type FigurePreview, SENTENCE } from './preview.ts';
 import {
-  draftText,
-  type EditDraft,
-  type FigureDraft,
-  isStill,
+  freeTime,
+  justAfter,
   type OwnSentence,
   sentenceAt,
   withSentence,
-} from './draft.ts';
-import { type FigurePreview, SENTENCE } from './preview.ts';
+  withSentenceMoved,
+  withSentences,
+} from './sentences.ts';
+import type { RunSurvey } from './survey.ts';
 
 interface WordsHost {
   readonly preview: FigurePreview;
@@ -39,7 +42,7 @@ const MAX_SUBJECTS = 9;
 const byId = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
 
 /** The changes for a new name, or the reason why it is refused. An empty name restores the id. */
-function renamed({ fields }: FigureDraft, id: string, name: string): Partial<FigureDraft> | string {
+function renamed({ fields }: FigureDraft, id: string, name: string): DraftChanges | string {
   const { length } = [...name];
   if (length > LONGEST_NAME)
     return `A name can have at most ${LONGEST_NAME} characters. This one has ${length}.`;
@@ -51,11 +54,12 @@ function renamed({ fields }: FigureDraft, id: string, name: string): Partial<Fig
 }
 
 /** The changes for a new sentence, or the reason why the engine refuses it. */
-function reworded(draft: FigureDraft, atUs: number, text: string): Partial<FigureDraft> | string {
-  const sentences = withSentence(draft, atUs, { text });
+function reworded(draft: FigureDraft, atUs: number, text: string): DraftChanges | string {
+  const { fields } = draft;
+  const sentences = withSentence(draft.sentences, atUs, { text });
   try {
-    parseScenario(draftText({ ...draft, sentences }));
-    return { sentences };
+    withSentences(draft.text, sentences);
+    return { sentences, ...(fields.narration === 'none' && { fields: { ...fields, narration: 'own' } }) };
   } catch (thrown) {
     if (!isRefusal(thrown)) throw thrown;
     return `This sentence cannot be used: ${isParseError(thrown) ? `expected ${thrown.expected}.` : thrown.message}`;
@@ -85,7 +89,7 @@ export class WordsEditor {
       const text = event.target === preview.element && preview.textAt(event);
       if (!text || !this.#close()) return;
       if (text.id === SENTENCE) this.#openShownSentence();
-      else this.#open(text.id, 0, text.box);
+      else this.#openName(text.id, text.box);
     };
     const isSentence = field?.id === SENTENCE;
     const keys = isSentence
@@ -103,13 +107,18 @@ export class WordsEditor {
   }
 
   /** The author's sentences with their times. */
-  list(servers: readonly string[]): TemplateResult | typeof nothing {
-    const { preview, edit, goTo } = this.#host;
+  list({ servers, endUs }: RunSurvey): TemplateResult | typeof nothing {
+    const { preview, edit, goTo, redraw } = this.#host;
     const draft = this.#host.draft();
-    if (draft.fields.narration !== 'own' || draft.sentences.length === 0) return nothing;
-    const item = ({ atUs, command }: OwnSentence) => {
+    const { sentences } = draft;
+    const { narration, storyboard } = draft.fields;
+    // Among automatic sentences, the list appears once the author has opened one.
+    const isWanted = narration === 'own' || storyboard || (narration !== 'none' && this.#selectedUs !== null);
+    if (!isWanted || sentences.length === 0) return nothing;
+    const item = (sentence: OwnSentence) => {
+      const { atUs, command } = sentence;
       const change = (changes: Partial<typeof command>) =>
-        edit({ sentences: withSentence(draft, atUs, changes) });
+        edit({ sentences: withSentence(sentences, atUs, changes) });
       const about = command.about?.split(' ') ?? [];
       const subject = (id: string) =>
         toggle(draft.fields.names?.[id] ?? id, about.includes(id), () =>
@@ -117,18 +126,26 @@ export class WordsEditor {
         );
       const open = () => {
         goTo(atUs);
-        this.#open(SENTENCE, atUs);
+        this.#openSentence(atUs, command.text);
+      };
+      const move = ({ target }: Event) => {
+        const toUs = Math.round((target as HTMLInputElement).valueAsNumber * 1000);
+        if (!(toUs >= 0 && toUs <= Math.max(endUs, atUs))) return redraw();
+        const clip = toUs > draft.clip.toUs ? clipWith(draft.clip, toUs) : draft.clip;
+        edit({ sentences: withSentenceMoved(sentences, sentence, toUs), clip });
+        goTo(toUs);
       };
       const remove = () => {
         this.#focusHint(SENTENCE);
         change({ text: '' });
       };
-      return html`<li><button type="button" class="editor-sentence" @click=${open}><span class="soft">${time(atUs)}</span> <span dir="auto">${command.text || '(no sentence)'}</span></button>
+      return html`<li><label class="soft"><input type="number" class="field" min="0" max=${endUs / 1000} step="any" aria-label="Time of the sentence at ${time(atUs)}" .value=${live(String(atUs / 1000))} @change=${move} /> ms</label>
+        <button type="button" class="editor-sentence" dir="auto" @click=${open}>${command.text || '(no sentence)'}</button>
         <button type="button" class="tool small" aria-label="Remove the sentence at ${time(atUs)}" @click=${remove}>${icons.close}</button>
         ${atUs === this.#selectedUs && command.text ? choiceRow('Point at', servers.slice(0, MAX_SUBJECTS).map(subject)) : nothing}</li>`;
     };
     return html`<ul class="editor-sentences" aria-label="Your sentences">${draft.sentences.map(item)}
-      <li><button type="button" class="link" @click=${() => this.#open(SENTENCE, preview.atUs)}>Add a sentence at this moment</button></li></ul>`;
+      <li><button type="button" class="link" @click=${() => this.#openSentence(freeTime(sentences, preview.atUs), '')}>Add a sentence at this moment</button></li></ul>`;
   }
 
   get #frame(): HTMLElement {
@@ -139,11 +156,27 @@ export class WordsEditor {
     return this.#frame.querySelector('input') as HTMLInputElement;
   }
 
-  /** The first sentence covers the whole clip. *Add a sentence* starts a later one. */
   #openShownSentence(): void {
+    const { preview } = this.#host;
     const draft = this.#host.draft();
-    const startUs = draft.fields.follow || isStill(draft) ? 0 : draft.clip.fromUs;
-    this.#open(SENTENCE, sentenceAt(draft, this.#host.preview.atUs)?.atUs ?? startUs);
+    const { fields, sentences, clip } = draft;
+    const own = sentenceAt(sentences, preview.atUs);
+    const shown = preview.sentence();
+    const isAutomatic =
+      (fields.narration ?? 'auto') === 'auto' && shown.text !== '' && own?.atUs !== shown.sinceUs;
+    if (isAutomatic) this.#openSentence(freeTime(sentences, justAfter(shown.sinceUs)), shown.text);
+    else if (own) this.#openSentence(own.atUs, own.command.text);
+    // The first sentence covers the whole clip. *Add a sentence* starts a later one.
+    else this.#openSentence(fields.follow || isStill(draft) ? 0 : clip.fromUs, '');
+  }
+
+  #openSentence(atUs: number, before: string): void {
+    this.#selectedUs = atUs;
+    this.#open({ id: SENTENCE, atUs, before });
+  }
+
+  #openName(id: string, clicked?: DOMRect): void {
+    this.#open({ id, atUs: 0, before: this.#host.draft().fields.names?.[id] ?? id }, clicked);
   }
 
   /** Returns false after the last name. */
@@ -152,25 +185,18 @@ export class WordsEditor {
       .filter((id) => id !== SENTENCE)
       .sort(byId);
     const next = ids[ids.indexOf(after) + step];
-    if (next !== undefined) this.#open(next, 0);
+    if (next !== undefined) this.#openName(next);
     return next !== undefined;
   }
 
-  #open(id: string, atUs: number, clicked?: DOMRect): void {
-    const { preview, edit, redraw } = this.#host;
-    const { fields, sentences } = this.#host.draft();
-    if (id === SENTENCE && fields.narration !== 'own') edit({ fields: { ...fields, narration: 'own' } });
-    if (id === SENTENCE) this.#selectedUs = atUs;
+  #open(field: OpenField, clicked?: DOMRect): void {
+    const { preview, redraw } = this.#host;
     void preview.element.pause();
-    const before =
-      id === SENTENCE
-        ? (sentences.findLast((one) => one.atUs === atUs)?.command.text ?? '')
-        : (fields.names?.[id] ?? id);
-    this.#field = { id, atUs, before };
+    this.#field = field;
     this.#error = '';
     redraw();
     this.#place(clicked);
-    this.#input.value = before;
+    this.#input.value = field.before;
     this.#input.focus();
     this.#input.select();
   }
@@ -196,6 +222,7 @@ export class WordsEditor {
     else {
       this.#field = null;
       if (text !== before) this.#host.edit(changes);
+      if (id === SENTENCE && text !== before && this.#host.preview.atUs < atUs) this.#host.goTo(atUs);
     }
     this.#host.redraw();
     return this.#field === null;

@@ -1,13 +1,13 @@
 // A file has no page around it, so it contains the figure's caption and alt text itself.
 
 import { svg } from 'lit-html';
-import { wrapped } from '../../diagrams/text-size.ts';
-import type { Size } from '../../diagrams/types.ts';
-import type { StatedScene } from '../../scene/scene.ts';
-import type { Theme } from '../../state/export-request.ts';
-import { PADDING } from '../../state/figure/outline.ts';
-import { type Canvas, PictureRenderer, type PictureTexts } from '../renderer.ts';
-import { svgLines } from '../svg.ts';
+import { wrapped } from '../diagrams/text-size.ts';
+import type { Size } from '../diagrams/types.ts';
+import type { StatedScene } from '../scene/scene.ts';
+import type { Theme } from '../state/export-request.ts';
+import { PADDING } from '../state/figure/outline.ts';
+import { type Canvas, PictureRenderer, type PictureTexts } from './renderer.ts';
+import { svgLines } from './svg.ts';
 
 const FONT_SIZE = 14;
 const LINE_HEIGHT = 20;

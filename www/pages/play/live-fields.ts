@@ -1,0 +1,50 @@
+// The attributes that change an open scene in place. Any other attribute opens the run again.
+
+import { withFields } from '../../scene/edit-figure-text.ts';
+import { FIELDS } from '../../scene/fields.ts';
+import { figureTextOf } from '../../scene/figure-link.ts';
+import { isFigure, modeOf, NO_FIGURE, readScene, type Scene, withDefaults } from '../../scene/scene.ts';
+import type { Store } from '../run/store.ts';
+import { sceneAttributes } from './opening.ts';
+
+/** The fields of the scene, by the names of their attributes. */
+const LIVE_FIELDS = new Map(
+  Object.entries({ ...FIELDS.common, ...FIELDS.figure }).map(([key, { name }]) => [name, key as keyof Scene]),
+);
+for (const name of ['at', 'clip', 'follow', 'chart']) LIVE_FIELDS.delete(name);
+
+export const isLiveField = (name: string): boolean => LIVE_FIELDS.has(name);
+
+/** Applies the present value of an attribute. `controls` are those that the element has chosen. */
+export function changeField(store: Store, element: Element, name: string, controls: Scene['controls']): void {
+  const key = LIVE_FIELDS.get(name);
+  if (key === undefined) return;
+  const attributes = sceneAttributes(element);
+  const { stated } = readScene(attributes);
+  const scene = withDefaults(stated);
+  const { view, editing, tab, sheet } = scene;
+  const wasFigure = isFigure(store.state.scene);
+  // A figure that only its attributes have implied ends with the last of them.
+  const endsFigure =
+    wasFigure &&
+    !isFigure(withDefaults({ ...stated, controls })) &&
+    !element.matches('[link], [src], [linked]');
+  const impliesView = key in NO_FIGURE && key !== 'lang' && !element.hasAttribute('link');
+  const changes = {
+    [key]: scene[key],
+    ...((key === 'view' || key === 'editing' || impliesView) && { view, editing }),
+    ...(key === 'selection' && { tab, sheet }),
+    ...(endsFigure && { mode: modeOf('play') }),
+    // The link or the file of a figure may have chosen its controls.
+    ...((key === 'controls' || !wasFigure || endsFigure) && { controls }),
+  };
+  if (key !== 'playing') store.dispatch({ type: 'sceneChanged', changes });
+  else if (scene.playing !== store.state.scene.playing) store.dispatch({ type: 'playToggled' });
+  if (!isFigure(store.state.scene)) return;
+  const { figureText, written } = store.state;
+  const text = figureTextOf(
+    withFields(figureText?.text ?? written.text, new Map([[name, null]])),
+    attributes,
+  );
+  store.apply({ type: 'figureTextOpened', figure: { text, unfinished: null, run: written.canonical } });
+}

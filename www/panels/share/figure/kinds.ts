@@ -1,0 +1,171 @@
+// The kinds of figure that an author chooses from first, each as a small picture of their own run.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { isPictureName, PICTURE_NAMES, type PictureName, timeOf } from '../../../diagrams/show.ts';
+import { isRefusal } from '../../../engine/engine.ts';
+import { figureFile, withFigure } from '../../../export/figure-files.ts';
+import { PICTURES } from '../../../pictures/table.ts';
+import { figureSceneOf } from '../../../scene/figure-link.ts';
+import { type Scene, withDefaults } from '../../../scene/scene.ts';
+import { CLICKABLE } from '../../../state/figure/combinations.ts';
+import { isTimeless } from '../../../state/figure/outline.ts';
+import { changedText, type DraftChanges, type FigureDraft, usesField, usualPictures } from './draft.ts';
+import { justAfter, type OwnSentence, withSentence } from './sentences.ts';
+import type { RunSurvey } from './survey.ts';
+
+export type Kind = PictureName | 'storyboard';
+
+const NO_INPUTS = { buttons: null, slider: null, serverClick: null, rerun: false } as const;
+/** The width at which a thumbnail is drawn, before it shrinks. A narrower storyboard would stack its stills. */
+const DRAWN_WIDTH = 680;
+/** So many stills fit in one row. */
+const FIRST_STILLS = 4;
+
+function kindsOf({ isRaft }: RunSurvey): Kind[] {
+  const pictures = PICTURE_NAMES.filter((name) => {
+    const { isCommon = false, needsRaft = false } = PICTURES[name].button ?? {};
+    return isCommon && (isRaft || !needsRaft);
+  });
+  return [...pictures, 'storyboard'];
+}
+
+const labelOf = (kind: Kind): string =>
+  kind === 'storyboard' ? 'Storyboard' : (PICTURES[kind].button?.label ?? kind);
+
+export const kindOf = ({ fields }: FigureDraft): Kind | undefined =>
+  fields.storyboard ? 'storyboard' : fields.pictures?.find(isPictureName);
+
+/** The changes for other pictures. The fields of the pictures that are gone go with them. */
+export function withPictures(draft: FigureDraft, survey: RunSurvey, changes: Partial<Scene>): DraftChanges {
+  const pictures = changes.pictures ?? [];
+  const before = withDefaults(draft.fields);
+  // The latest operation is usually the one that the author has just tried.
+  const follow = usesField(before.pictures ?? [], 'follow')
+    ? before.follow
+    : (survey.operations.at(-1)?.follow ?? null);
+  const fields = {
+    ...draft.fields,
+    chart: null,
+    follow: usesField(pictures, 'follow') ? follow : null,
+    modes: usesField(pictures, 'modes') ? before.modes : null,
+    ...(!pictures.some((word) => CLICKABLE.includes(word)) && { serverClick: null }),
+    ...changes,
+  };
+  const startsMoving = isTimeless(before) && !isTimeless(withDefaults(fields));
+  return { fields, ...(startsMoving && { playback: 'loop', autoplays: true }) };
+}
+
+/** A picture of a whole clip says most when it is fully drawn, and a picture of a moment when it moves. */
+function playbackOf(kind: PictureName, draft: FigureDraft): DraftChanges {
+  const before = kindOf(draft) ?? 'storyboard';
+  const wasStillByChoice = draft.playback === 'still' && !isTimeless(withDefaults(draft.fields));
+  const isMoment = timeOf(kind) === 'moment';
+  if (wasStillByChoice) return isMoment ? {} : { momentUs: draft.clip.toUs };
+  if (timeOf(before) === timeOf(kind)) return {};
+  return isMoment ? { playback: 'loop', autoplays: true } : { playback: 'once', autoplays: false };
+}
+
+/** The figure's text after its author has chosen a kind. */
+export async function asKind(draft: FigureDraft, survey: RunSurvey, kind: Kind): Promise<string> {
+  if (kind !== 'storyboard') {
+    const pictures = kind === 'cluster' ? usualPictures(survey) : [kind];
+    const changes = withPictures(draft, survey, { pictures, storyboard: false });
+    return changedText(draft, { ...changes, ...playbackOf(kind, draft) });
+  }
+  const fields = {
+    ...NO_INPUTS,
+    cases: null,
+    storyboard: true,
+    narration: null,
+    pictures: usualPictures(survey).slice(-1),
+  };
+  const changes = withPictures(draft, survey, fields);
+  const { fromUs, toUs } = draft.clip;
+  if (draft.sentences.some(({ atUs, command }) => command.text !== '' && atUs >= fromUs && atUs <= toUs))
+    return changedText(draft, changes);
+  try {
+    return changedText(draft, { ...changes, sentences: await automaticSentences(draft) });
+  } catch (thrown) {
+    if (!isRefusal(thrown)) throw thrown;
+    return changedText(draft, changes); // the preview asks for sentences
+  }
+}
+
+/** The author's sentences, and a few of the automatic ones from the clip. */
+function automaticSentences({ text, clip, sentences }: FigureDraft): Promise<readonly OwnSentence[]> {
+  return withFigure(text, { narration: 'auto', clip }, async (figure) => {
+    await figure.simulateTo(clip.toUs);
+    const all = figure.momentAt(clip.toUs).story?.steps ?? [];
+    const steps = all.filter(({ atUs, text }) => text !== '' && atUs >= clip.fromUs && atUs <= clip.toUs);
+    const count = Math.min(FIRST_STILLS, steps.length);
+    let result = sentences;
+    for (let n = 1; n <= count; n++) {
+      const step = steps[Math.ceil((n * steps.length) / count) - 1];
+      if (step) result = withSentence(result, Math.min(justAfter(step.atUs), clip.toUs), { text: step.text });
+    }
+    return result;
+  });
+}
+
+export class KindChooser {
+  readonly #redraw: () => void;
+  /** The URLs of the thumbnails that are ready. */
+  readonly #thumbnails = new Map<Kind, string>();
+  #drawn: { readonly survey: RunSurvey; readonly work: AbortController } | null = null;
+
+  constructor(redraw: () => void) {
+    this.#redraw = redraw;
+  }
+
+  render(draft: FigureDraft, survey: RunSurvey, choose: (kind: Kind) => void): TemplateResult {
+    if (survey !== this.#drawn?.survey) void this.#draw(draft, survey);
+    const chosen = kindOf(draft);
+    const option = (kind: Kind) => {
+      const src = this.#thumbnails.get(kind);
+      return html`<label class="figure-kind" data-kind=${kind}><input type="radio" name="kind" class="visually-hidden" .checked=${kind === chosen} @change=${() => choose(kind)} />
+        <span>${src ? html`<img alt="" src=${src} />` : nothing}</span>${labelOf(kind)}</label>`;
+    };
+    return html`<div class="figure-kinds" role="radiogroup" aria-label="Picture">${kindsOf(survey).map(option)}</div>`;
+  }
+
+  cancel(): void {
+    this.#drawn?.work.abort();
+  }
+
+  async #draw(draft: FigureDraft, survey: RunSurvey): Promise<void> {
+    this.cancel();
+    const work = new AbortController();
+    this.#drawn = { survey, work };
+    const { signal } = work;
+    const theme = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
+    const request = {
+      format: 'svg',
+      width: DRAWN_WIDTH,
+      theme,
+      atUs: draft.clip.toUs,
+      signal,
+      report() {},
+    } as const;
+    for (const kind of kindsOf(survey)) {
+      await new Promise((resolve) => setTimeout(resolve)); // the large preview comes first
+      if (signal.aborted) return;
+      try {
+        const text = await asKind(draft, survey, kind);
+        const scene = {
+          ...figureSceneOf(text),
+          ...NO_INPUTS,
+          cases: null,
+          readouts: null,
+          caption: null,
+          clip: draft.clip,
+        };
+        const silent = kind === 'storyboard' ? scene : ({ ...scene, narration: 'none' } as const);
+        const svg = await figureFile(text, scene.follow ? { ...silent, clip: null } : silent, request);
+        this.#thumbnails.set(kind, `data:image/svg+xml,${encodeURIComponent(await svg.text())}`);
+      } catch {
+        this.#thumbnails.delete(kind); // if the author chooses it, the preview says why
+      }
+      if (!signal.aborted) this.#redraw();
+    }
+  }
+}

@@ -1,0 +1,91 @@
+// What an author copies: the figure's text without what readers never see, its link, its alt text, and the room that it needs.
+
+import { withNames } from '../../../diagrams/appearance.ts';
+import { isPictureName } from '../../../diagrams/show.ts';
+import { parseScenario } from '../../../engine/engine.ts';
+import { figureSentence } from '../../../export/figure.ts';
+import { withFigure } from '../../../export/figure-files.ts';
+import { PICTURES } from '../../../pictures/table.ts';
+import { asFigureText } from '../../../scene/edit-figure-text.ts';
+import { figureLinkOf, figureSceneOf } from '../../../scene/figure-link.ts';
+import { withDefaults } from '../../../scene/scene.ts';
+import { elementHeight, reservedStyle, USUAL_WIDTHS } from '../../../state/figure/height.ts';
+import { hasInputs } from '../../../state/figure/outline.ts';
+import { snippetOf } from '../run.ts';
+import type { Snippet } from '../snippets.ts';
+import { type OwnSentence, sentencesOf, withScript, withSentences } from './sentences.ts';
+
+/** The longest alt text that sentences are added to, as in `raft markdown`. */
+const LONGEST_ALT = 400;
+
+export const titleOf = (text: string): string => parseScenario(text).title || 'A run of Raft';
+
+/** Leaves out the `expect` lines, and the sentences that the figure never shows. */
+export function publishedText(text: string): string {
+  return asFigureText(withScript(withSentences(text, usedSentences(text)), { expects: [] }), new Map());
+}
+
+function usedSentences(text: string): OwnSentence[] {
+  const scene = withDefaults(figureSceneOf(text));
+  const { narration, clip, storyboard, pictures } = scene;
+  const sentences = sentencesOf(text);
+  // These pictures are divided by the sentences, even if they do not show them.
+  if (storyboard || pictures?.some((word: string) => word === 'arrows')) return sentences;
+  if (narration === 'none') return [];
+  if (!clip) return sentences;
+  const first = Math.max(
+    0,
+    sentences.findLastIndex(({ atUs }) => atUs <= clip.fromUs),
+  );
+  // A reader's command extends the clip.
+  return sentences.slice(first).filter(({ atUs }) => atUs <= clip.toUs || hasInputs(scene));
+}
+
+/** With `isEmbedded`, it is for another page. Otherwise its link keeps all sentences, because it also serves to go on editing. */
+export async function figureSnippet(
+  whole: string,
+  isEmbedded: boolean,
+  withFingerprint: boolean,
+): Promise<Snippet> {
+  const text = isEmbedded ? publishedText(whole) : whole;
+  const link = figureLinkOf(text);
+  const { theme, alt } = link.scene;
+  const title = titleOf(text);
+  const snippet = await snippetOf(link, title, withFingerprint);
+  const drawn = await withFigure(text, link.scene, async (figure) => {
+    const { plan, scene } = figure;
+    const moment = figure.momentAt(scene.atUs);
+    const room = {
+      height: elementHeight(plan, moment, scene, USUAL_WIDTHS.wide),
+      style: reservedStyle(plan, moment, scene),
+    };
+    const shown = plan.pictures.filter(isPictureName).map((name) => PICTURES[name].about);
+    const facts = plan.paintings.flatMap(({ description }) => description ?? []);
+    let { sentences } = plan;
+    if (sentences.length === 0 && plan.toUs !== null) {
+      await figure.simulateTo(plan.toUs);
+      sentences = [figureSentence(figure, figure.momentAt(plan.toUs))];
+    }
+    const parts = [...sentences, ...facts].filter(Boolean);
+    return {
+      room,
+      alt: altText(withNames(plan, title), parts.length > 0 ? parts : [`It shows ${shown.join('; and ')}.`]),
+    };
+  }).catch(() => null); // the preview says what is wrong
+  return {
+    ...snippet,
+    ...drawn,
+    ...(alt && { alt }),
+    ...(theme && theme !== 'page' && { theme }),
+    figureText: text,
+  };
+}
+
+function altText(title: string, sentences: readonly string[]): string {
+  let alt = /[.!?。！？]$/.test(title) ? title : `${title}.`;
+  for (const sentence of sentences) {
+    if (alt.length + sentence.length > LONGEST_ALT) break;
+    alt += ` ${sentence}`;
+  }
+  return alt;
+}
