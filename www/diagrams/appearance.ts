@@ -20,6 +20,8 @@ export interface Appearance {
   /** The words of `hide`. Ask `isHidden`. */
   readonly hidden: readonly string[];
   readonly layers: readonly ClusterLayer[];
+  /** The frame without the servers and clients that `hide` names, and without their messages. */
+  shownPart(frame: Frame): Frame;
   layOutCluster(frame: Frame, size: Size, ui: ClusterUi): ClusterLayout;
 }
 
@@ -31,7 +33,14 @@ export interface ClusterLayer {
   readonly drawsLinks?: boolean;
   /** Replaces the usual division into zones. */
   readonly zones?: (frame: Frame) => Zone[];
-  place(view: LayerView): PlacedLayer;
+  /** The least distance from the highest server of a ring to the lowest. */
+  readonly ringHeight?: number;
+  /** The height that it needs below the servers and clients. */
+  footer?(ui: ClusterUi, width: number): number;
+  /** Sorts the servers of each zone. */
+  rank?(id: string, ui: Styled): number;
+  /** `texts` are the boxes of the servers, the clients and the earlier layers. */
+  place(view: LayerView, texts: readonly Box[]): PlacedLayer;
 }
 
 export interface LayerRoom {
@@ -51,7 +60,7 @@ export interface LayerView {
   /** The frame as it is drawn: in a large cluster, one server stands for many. */
   readonly frame: Frame;
   readonly layout: ClusterLayout;
-  readonly ui: Styled;
+  readonly ui: ClusterUi;
 }
 
 export interface PlacedLayer {
@@ -64,6 +73,7 @@ export interface PlacedLayer {
 export interface ClusterUi extends Styled {
   readonly isOnStage: boolean;
   readonly isEnlarged?: boolean;
+  readonly isStill?: boolean;
 }
 
 /** The part of `Ui` that these functions read. */

@@ -56,7 +56,8 @@ const lastSummaries = new Map<
   { readonly frame: Frame; readonly key: string; readonly summary: Frame }
 >();
 
-const summaryOf = (frame: Frame, ui: Ui, most: number): Frame => {
+const summaryOf = (whole: Frame, ui: Ui, most: number): Frame => {
+  const frame = ui.appearance?.shownPart(whole) ?? whole;
   if (frame.servers.length <= ONE_BY_ONE) return frame;
   const focus = namesInFocus(frame, ui);
   const key = focus.join();

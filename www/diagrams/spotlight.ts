@@ -2,6 +2,7 @@
 
 import type { Thing } from '../explain/claims.ts';
 import type { LogCell } from '../generated/engine.ts';
+import type { LostWrite, Quorums, Round } from './history/types.ts';
 
 /** Whether a text is about this entry of a server's log. */
 export type Mark = (server: string, entry: LogCell) => boolean;
@@ -28,6 +29,11 @@ export interface Spotlight {
   readonly key?: string;
   /** A leader shows its lease, as a bar that runs out by its own clock. */
   readonly hasLeases?: boolean;
+  /** What the layers `arrows` and `quorums` draw. */
+  readonly rounds?: readonly Round[];
+  readonly quorums?: Quorums;
+  /** Their clients are red. */
+  readonly lostWrites?: readonly LostWrite[];
   /** These things have not been named yet, so they are not drawn. All else keeps its place. */
   readonly unnamed?: readonly Thing[];
 }

@@ -28,19 +28,20 @@ export function figureSentence({ plan, scene }: PlannedFigure, moment: ToldMomen
 export const sentenceLines = (text: string, width: number): string[] =>
   balanced(text, width - 2 * PADDING, FONT_SIZE);
 
-/** An SVG document. With `leastLines`, all frames of an animation get the same height. */
+/** An SVG document. The frames of an animation have `leastLines`, so that all get the same height. */
 export function figureSvg(
   renderer: PictureRenderer,
   figure: PlannedFigure,
   moment: ToldMoment,
   width: number,
-  leastLines = 0,
+  leastLines?: number,
 ): string {
   const { plan, scene } = figure;
-  const { pictures, height, sentence } = drawFigure(plan, moment, width);
+  const ui = { ...moment.ui, isStill: leastLines === undefined };
+  const { pictures, height, sentence } = drawFigure(plan, { ...moment, ui }, width);
   const text = figureSentence(figure, moment);
   const lines = sentenceLines(text, width);
-  const room = Math.max(lines.length, leastLines) * LINE_HEIGHT;
+  const room = Math.max(lines.length, leastLines ?? 0) * LINE_HEIGHT;
   const top = height + (room - lines.length * LINE_HEIGHT) / 2;
   const template = svg`<svg class="picture" width=${width} height=${Math.ceil(height + room + (room > 0 ? PADDING : 0))}>
     ${pictures.map(({ box, svg: picture }) => svg`<g transform="translate(${box.x} ${box.y})">${picture}</g>`)}

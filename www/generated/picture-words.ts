@@ -1,11 +1,12 @@
 // Generated from www/pictures/table.ts by scripts/test/picture-table.test.mjs. Do not edit.
 
 export const PICTURE_WORDS = {
-  "cluster": {"layers":["leases","values","regions","voters","links","disks"],"time":"moment"},
-  "logs": {"layers":["indexes","values","disks"],"time":"moment"},
+  "cluster": {"layers":["leases","values","regions","voters","quorums","links","disks","arrows"],"time":"moment"},
+  "logs": {"layers":["indexes","values","state","disks"],"time":"moment"},
   "terms": {"layers":["indexes","disks"],"time":"moment"},
+  "roles": {"layers":[],"time":"moment"},
   "timeline": {"layers":["timers","leases","outages","leaders"],"time":"window"},
-  "sequence": {"layers":[],"time":"clip","field":"follow"},
+  "sequence": {"layers":["heartbeats","numbers"],"time":"clip","field":"follow"},
   "space-time": {"layers":[],"time":"window"},
   "compare": {"layers":[],"time":"none","field":"modes"},
   "costs": {"layers":[],"time":"moment","fillsStage":true},
@@ -13,4 +14,4 @@ export const PICTURE_WORDS = {
 } as const;
 
 /** For error messages. */
-export const PICTURE_LIST = "cluster (leases, values, regions, voters, links, disks), logs (indexes, values, disks), terms (indexes, disks), timeline (timers, leases, outages, leaders), sequence, space-time or compare";
+export const PICTURE_LIST = "cluster (leases, values, regions, voters, quorums, links, disks, arrows), logs (indexes, values, state, disks), terms (indexes, disks), roles, timeline (timers, leases, outages, leaders), sequence (heartbeats, numbers), space-time or compare";

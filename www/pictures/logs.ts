@@ -1,21 +1,37 @@
 // The pictures `logs` and `terms`, and their layers.
 
-import { svg, type TemplateResult } from 'lit-html';
-import { isHidden } from '../diagrams/appearance.ts';
-import { drawnCount } from '../diagrams/large-clusters.ts';
+import { nothing, svg, type TemplateResult } from 'lit-html';
+import { isHidden, operationText } from '../diagrams/appearance.ts';
+import { lostWritesIn, spokenLosses } from '../diagrams/history/lost-writes.ts';
+import type { LostWrite } from '../diagrams/history/types.ts';
+import { sample } from '../diagrams/logs/legend.ts';
+import type { LogLayer } from '../diagrams/logs/rows.ts';
+import type { Ui } from '../diagrams/types.ts';
+import type { SessionView } from '../engine/engine.ts';
+import type { Frame } from '../generated/engine.ts';
+import type { Scene } from '../scene/scene.ts';
+import { drawnCount, summarizeBySide } from '../diagrams/large-clusters.ts';
+import { STATE_MACHINES, STATE_ROW, spokenStates, VALUES } from '../diagrams/logs/asides.ts';
 import { COPIES_HEIGHT } from '../diagrams/logs/copies.ts';
 import { COMMIT_INDEX, DETAILS, STORAGE } from '../diagrams/logs/details.ts';
 import type { LogsLook } from '../diagrams/logs/stage-logs.ts';
 import type { LayerDefinition } from '../diagrams/show.ts';
-import { NARROW, PADDING } from '../state/figure/outline.ts';
-import type { Painting, PictureChoice } from '../state/figure/painters.ts';
+import { hasPlayButton, NARROW, PADDING } from '../state/figure/outline.ts';
+import type { Painting, PaintRequest, PictureChoice } from '../state/figure/painters.ts';
+import styles from '../style/logs-layers.css?inline';
 import { filledArea, withSize } from './areas.ts';
+import { refuseTogether, requireRaft, requireServers } from './checks.ts';
 import type { PictureDefinition, StageRequest } from './definition.ts';
 import { PLAIN } from './plain.ts';
 
 const LAYERS = {
   indexes: { label: 'Indexes', about: "The leader's nextIndex and matchIndex.", look: { hasIndexes: true } },
-  values: { label: 'Values', about: 'The values that each server stores.', look: { hasValues: true } },
+  values: { label: 'Values', about: 'The values that each server stores.', look: { aside: VALUES } },
+  state: {
+    label: 'State machines',
+    about: "Each server's state machine, with an arrow from the last entry that it has applied, as in the paper's Figure 1.",
+    look: { aside: STATE_MACHINES },
+  },
   disks: { label: 'Disks', about: 'A line under the entries that are on disk.', look: { layers: [STORAGE] } },
 } satisfies Record<string, LayerDefinition & { look: LogsLook }>;
 
@@ -24,8 +40,8 @@ export const logs: PictureDefinition = {
   traits: { time: 'moment' },
   layers: LAYERS,
   button: { label: 'Logs', isCommon: true },
-  styles: '',
-  paint: (_session, _scene, choice) => painting({}, choice),
+  styles,
+  paint: (session, scene, request) => painting({}, session, scene, request),
   // As in a figure, a screen that chooses its details has to ask for the disks.
   onStage: (request) =>
     onStage({ layers: request.viewModel.ui.appearance ? [COMMIT_INDEX] : DETAILS }, request),
@@ -37,7 +53,7 @@ export const terms: PictureDefinition = {
   layers: { indexes: LAYERS.indexes, disks: LAYERS.disks },
   button: { label: 'Logs as terms' },
   styles: '',
-  paint: (_session, _scene, choice) => painting({ hasOnlyTerms: true }, choice),
+  paint: (session, scene, request) => painting({ hasOnlyTerms: true }, session, scene, request),
   onStage: (request) => onStage({ hasOnlyTerms: true }, request),
 };
 
@@ -64,14 +80,24 @@ function onStage(base: LogsLook, request: StageRequest): TemplateResult {
   );
 }
 
-function painting(base: LogsLook, choice: PictureChoice): Painting {
-  const { hasCluster } = choice;
-  const chosen = chosenLook(base, choice);
+function painting(base: LogsLook, session: SessionView, scene: Scene, request: PaintRequest): Painting {
+  const { hasCluster, layers } = request;
+  const scenario = session.scenario();
+  const hasState = layers.includes('state');
+  requireServers(base.hasOnlyTerms ? 'terms' : 'logs', scenario, request);
+  refuseTogether(layers, 'state', 'values');
+  if (hasState) requireRaft('state', scenario);
+  const chosen = chosenLook(base, request);
+  const lostWrites = lostWritesIn(session);
+  const row = hasState ? STATE_ROW : hasCluster ? HEIGHTS.compactRow : HEIGHTS.row;
   return {
-    column: 'side',
+    ...(!hasState && { column: 'side' }),
+    leastWidth: base.hasOnlyTerms ? 200 : 300,
     draw(ui, width, frame, room) {
+      const lost = lostWrites(frame);
       const look = {
         ...chosen,
+        layers: [...(chosen.layers ?? []), ...(lost.length > 0 ? [LOST] : [])],
         isPlain: hasCluster || isHidden(ui, 'roles'),
         hasCopies: !chosen.hasOnlyTerms && frame.protocol === 'raft' && !isHidden(ui, 'legend'),
       };
@@ -79,17 +105,44 @@ function painting(base: LogsLook, choice: PictureChoice): Painting {
       const size = {
         width: Math.floor(width / zoom),
         height:
-          drawnCount(room.frame) * (hasCluster ? HEIGHTS.compactRow : HEIGHTS.row) +
+          drawnCount(request.appearance.shownPart(room.frame)) * row +
           HEIGHTS.rest +
           (look.hasCopies ? COPIES_HEIGHT : 0) +
           (isHidden(ui, 'legend') ? 0 : HEIGHTS.legend),
       };
       const height = Math.round(size.height * zoom);
-      const drawn = PLAIN.logs(frame, withSize(ui, 'logs', size), () => {}, look);
+      const shown = { ...withLosses(ui, lost, frame), isStill: ui.isStill || !hasPlayButton(scene) };
+      const drawn = PLAIN.logs(frame, withSize(shown, 'logs', size), () => {}, look);
+      const facts = [
+        ...(hasState ? spokenStates(summarizeBySide(frame, ui), ui) : []),
+        // The cluster says it too.
+        ...(hasCluster && !isHidden(ui, 'clients') ? [] : spokenLosses(lost, ui)),
+      ];
       return {
         height,
         svg: svg`<svg width=${width} height=${height} viewBox="0 0 ${size.width} ${size.height}">${drawn}</svg>`,
+        description: facts.join('; '),
       };
     },
   };
+}
+
+/** Explains the entries that `withLosses` strikes out. */
+const LOST: LogLayer = {
+  draw: () => nothing,
+  legend: () => [{ mark: sample('removed'), texts: ['acknowledged, then lost', 'lost'] }],
+};
+
+/** A lost write is struck out in the log of the leader that took it, or else in the first log that is shown without it. */
+function withLosses(ui: Ui, lost: readonly LostWrite[], frame: Frame): Ui {
+  if (lost.length === 0) return ui;
+  const { servers } = summarizeBySide(frame, ui);
+  const removed = [...(ui.spotlight?.removed ?? [])];
+  for (const { server, index, term, operation } of lost) {
+    const without = servers.filter(({ log }) => !log.some((cell) => cell.index === index && cell.term === term));
+    const id = (without.find((one) => one.id === server) ?? without[0])?.id;
+    if (id && !removed.some((one) => one.server === id && one.index === index))
+      removed.push({ server: id, index, term, text: operationText(ui, operation) });
+  }
+  return { ...ui, spotlight: { ...ui.spotlight, removed } };
 }

@@ -9,6 +9,7 @@ import { logs, terms } from './logs.ts';
 import compare from './on-demand/compare.ts';
 import costs from './on-demand/costs.ts';
 import reads from './on-demand/reads.ts';
+import roles from './on-demand/roles.ts';
 import sequence from './on-demand/sequence.ts';
 import spaceTime from './on-demand/space-time.ts';
 import timeline from './on-demand/timeline.ts';
@@ -18,6 +19,7 @@ export const PICTURES: Readonly<Record<PictureName, PictureDefinition>> = {
   cluster,
   logs,
   terms,
+  roles,
   timeline,
   sequence,
   'space-time': spaceTime,

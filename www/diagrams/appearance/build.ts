@@ -2,6 +2,7 @@
 
 import type { Appearance } from '../appearance.ts';
 import { cachedLayouts } from './cluster-layout.ts';
+import { hiding } from './hiding.ts';
 import { labelsFor } from './labels.ts';
 import { layerDrawings } from './layers.ts';
 import type { NamedRegion } from './regions.ts';
@@ -41,6 +42,7 @@ function build(fields: AppearanceFields): Appearance {
     labels: labelsFor(lang, new Map(Object.entries(labels))),
     hidden: hide,
     layers: layerDrawings(show, named),
+    shownPart: hiding(hide),
     layOutCluster: cachedLayouts(),
   };
 }

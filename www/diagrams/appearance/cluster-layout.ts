@@ -47,7 +47,14 @@ function zonesFor(whole: Frame, ui: ClusterUi): readonly Zone[] {
   // Clients that a story has not introduced yet keep their room.
   const clients = ui.appearance?.hidden.includes('clients') ? [] : whole.clients;
   const frame = { ...whole, clients, groups: whole.groups && leftToRight(whole.groups) };
-  return (ui.appearance?.layers.find(({ zones }) => zones)?.zones ?? zonesOf)(frame);
+  const layers = ui.appearance?.layers ?? [];
+  const zones = (layers.find((layer) => layer.zones)?.zones ?? zonesOf)(frame);
+  const rank = layers.find((layer) => layer.rank)?.rank;
+  if (!rank) return zones;
+  return zones.map((zone) => ({
+    ...zone,
+    servers: [...zone.servers].sort((a, b) => rank(a, ui) - rank(b, ui)),
+  }));
 }
 
 /** Returns a function that lays out clusters for one appearance. Playback asks for the same layout in every frame. */
@@ -63,9 +70,10 @@ export function cachedLayouts(): (frame: Frame, size: Size, ui: ClusterUi) => Cl
     const hasCaption = !ui.isOnStage && !isHidden(ui, 'legend') && size.height >= LOWEST_WITH_CAPTION;
     const { groups } = frame;
     const arrangement = arrangementOf(zones);
-    const key = JSON.stringify([arrangement, groups, size, hasCaption, noteCount(ui, Infinity)]);
+    const footer = footerOf(ui, size.width);
+    const key = JSON.stringify([arrangement, groups, size, hasCaption, footer, noteCount(ui, Infinity)]);
     const layout = cache.get(key) ?? {
-      ...layOut(zones, size, hasCaption, ui),
+      ...layOutAbove(footer, zones, size, hasCaption, ui),
       arrangement,
       hasCaption,
       groups,
@@ -74,6 +82,14 @@ export function cachedLayouts(): (frame: Frame, size: Size, ui: ClusterUi) => Cl
     cache.set(key, layout);
     return layout;
   };
+}
+
+const footerOf = (ui: ClusterUi, width: number): number =>
+  Math.max(0, ...(ui.appearance?.layers.map((layer) => layer.footer?.(ui, width) ?? 0) ?? []));
+
+function layOutAbove(footer: number, zones: readonly Zone[], size: Size, hasCaption: boolean, ui: ClusterUi) {
+  const layout = layOut(zones, { ...size, height: Math.max(1, size.height - footer) }, hasCaption, ui);
+  return { ...layout, size: { ...layout.size, height: layout.size.height + footer } };
 }
 
 function layOut(zones: readonly Zone[], size: Size, hasCaption: boolean, ui: ClusterUi) {
@@ -94,11 +110,12 @@ const heights = new WeakMap<Frame, { key: string; appearance: Ui['appearance']; 
 export function clusterHeight(frame: Frame, ui: Ui, partitions: readonly Frame['groups'][] = []): number {
   const { appearance, size, isOnStage } = ui;
   const key = JSON.stringify([size.cluster.width, isOnStage, noteCount(ui, Infinity), partitions]);
-  const known = heights.get(frame);
-  if (known?.key === key && known.appearance === appearance) return known.height;
-  const height = findHeight(frame, ui, partitions);
-  heights.set(frame, { key, appearance, height });
-  return height;
+  let known = heights.get(frame);
+  if (known?.key !== key || known.appearance !== appearance)
+    known = { key, appearance, height: findHeight(frame, ui, partitions) };
+  heights.set(frame, known);
+  const zoom = zoomAt(size.cluster.width, ui);
+  return known.height + Math.ceil(zoom * footerOf(ui, Math.round(size.cluster.width / zoom)));
 }
 
 function findHeight(frame: Frame, ui: Ui, partitions: readonly Frame['groups'][]): number {
@@ -130,7 +147,9 @@ function findHeight(frame: Frame, ui: Ui, partitions: readonly Frame['groups'][]
 function ringHeight(zones: readonly Zone[], width: number, least: number, ui: ClusterUi): number | undefined {
   const count = Math.max(...zones.map(({ servers }) => servers.length));
   // From the highest server to the lowest. On a flatter ring, links would graze the servers beside them.
-  const span = count < 3 || zones.length > 1 ? 0 : Math.min(35 * count, 130 + 12 * count);
+  const ofLayers = ui.appearance?.layers.map((layer) => layer.ringHeight ?? 0) ?? [];
+  const span =
+    count < 3 || zones.length > 1 ? 0 : Math.max(Math.min(35 * count, 130 + 12 * count), ...ofLayers);
   const clients = zones.some(({ clients }) => clients.length > 0) ? 34 : 0;
   for (const r of RADII.planned) {
     const look = serverLook(r, 2, zones, ui);

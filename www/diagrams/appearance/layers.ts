@@ -4,8 +4,10 @@ import type { Frame, Scenario } from '../../generated/engine.ts';
 import type { ClusterLayer } from '../appearance.ts';
 import type { LayerDefinition } from '../show.ts';
 import type { Spotlight } from '../spotlight.ts';
+import { ARROWS } from './arrows.ts';
 import { DISKS } from './disks.ts';
 import { LINKS } from './links.ts';
+import { QUORUMS } from './quorums.ts';
 import { regionsLayer, type TitledRegion } from './regions.ts';
 import { VOTERS } from './voters.ts';
 
@@ -37,6 +39,12 @@ export const CLUSTER_LAYERS: Readonly<Record<string, LayerDefinition & Effect>> 
       'An outline around the voters; during joint consensus, one for the old set and one for the new. Each set counts its votes during an election, its acknowledged replicas while an entry is uncommitted and all voters are reachable, and otherwise its available servers. A tick marks a majority.',
     drawing: () => VOTERS,
   },
+  quorums: {
+    label: 'Quorums',
+    about:
+      'An outline around the servers that were counted when the latest write was committed, and a dashed one around those that elected the latest leader. Later replies do not join them.',
+    drawing: () => QUORUMS,
+  },
   links: {
     label: 'Links',
     about:
@@ -49,6 +57,12 @@ export const CLUSTER_LAYERS: Readonly<Record<string, LayerDefinition & Effect>> 
     about:
       "Each server's last entry, term and vote, both in memory and on disk. `+3` counts earlier entries. Memory includes the page cache, which survives a crash but not a power failure.",
     drawing: () => DISKS,
+  },
+  arrows: {
+    label: 'Arrows',
+    about:
+      'The messages that have arrived since the last `say` line, as labelled arrows that stay. Replies are dashed, and a lost message ends in a cross. Several rounds are numbered, up to the last six.',
+    drawing: () => ARROWS,
   },
 };
 

@@ -8,7 +8,7 @@ import { cellOf, type ServerLayout } from '../cluster/server-room.ts';
 import { isLand, type Zone } from '../cluster/zones.ts';
 import type { Box, Path, Point, Size } from '../geometry.ts';
 import { textWidth } from '../text-size.ts';
-import { serverLook } from './server-looks.ts';
+import { serverLook, slimLook } from './server-looks.ts';
 
 const PADDING = 5;
 export const ZONE_GAP = 14;
@@ -64,8 +64,8 @@ const bandWidth = (band: readonly Block[]): number =>
   sum(band.map(({ width }) => width + ZONE_GAP)) - ZONE_GAP;
 const bandHeight = (band: readonly Block[]): number => Math.max(...band.map(({ height }) => height));
 
-/** A drawing may be this much wider than its picture, and so scaled down, if that saves a row. */
-const OVERFLOW = 1.18;
+/** An enlarged drawing may be wider than its picture, and so scaled down, if that saves a row. Any other would get text under 11 px. */
+const overflowOf = ({ isEnlarged }: Partial<ClusterUi>): number => (isEnlarged ? 1.18 : 1);
 
 function planOf(zones: readonly Zone[], most: number, look: ServerLayout, width: number, ui: Styled) {
   let head = HEADROOM;
@@ -75,7 +75,7 @@ function planOf(zones: readonly Zone[], most: number, look: ServerLayout, width:
   for (const zone of zones) {
     const [block, band] = [blockOf(zone, most, head, look, ui), bands.at(-1)];
     // Clients that belong to no region stand below all regions.
-    if (band && zone.kind !== 'whole' && margins + bandWidth([...band, block]) <= width * OVERFLOW)
+    if (band && zone.kind !== 'whole' && margins + bandWidth([...band, block]) <= width * overflowOf(ui))
       band.push(block);
     else bands.push([block]);
   }
@@ -90,17 +90,21 @@ const LONG_ROW = 4;
 /** The lowest plan. Small servers must save about a row to be chosen. */
 function bestPlan(zones: readonly Zone[], width: number, ui: Partial<ClusterUi>, room = Infinity) {
   const longest = Math.max(1, ...zones.map(({ servers }) => servers.length));
-  const plans = [serverLook(29, 2, zones, ui), serverLook(23, 1, zones, ui)].flatMap((look) =>
+  const looks = [serverLook(29, 2, zones, ui), serverLook(23, 1, zones, ui)];
+  const slim = slimLook(zones, (width - roomFor(ui, 'left') - 2 - 2 * PADDING) / longest - 2 * roomFor(ui, 'beside'), ui);
+  if (!ui.isEnlarged) looks.push(slim);
+  const plans = looks.flatMap((look) =>
     Array.from({ length: longest }, (_, i) => planOf(zones, longest - i, look, width, ui)),
   );
   const cost = ({ look, bands, scale, height }: (typeof plans)[number]) => {
-    if (scale > OVERFLOW) return 1e6 * scale;
+    if (scale > overflowOf(ui)) return 1e6 * scale;
     // What a layer draws below the servers is easier to compare in one row, however long.
     const isCrowded =
       roomFor(ui, 'below') === 0 && bands.some((band) => sum(band.map(({ columns }) => columns)) > LONG_ROW);
     // On a projector, smaller servers are better than smaller text.
     const shrinksText = ui.isEnlarged && (scale > 1 || height > room);
-    return height * (look.lines === 1 ? 1.35 : 1) * (shrinksText ? 1.5 : 1) * (isCrowded ? 1.8 : 1);
+    const smallness = look === slim ? 1.6 : look.lines === 1 ? 1.35 : 1;
+    return height * smallness * (shrinksText ? 1.5 : 1) * (isCrowded ? 1.8 : 1);
   };
   return plans.reduce((best, plan) => (cost(plan) < cost(best) ? plan : best));
 }

@@ -8,7 +8,7 @@ import { clamp } from '../geometry.ts';
 import { textWidth, wrapped } from '../text-size.ts';
 
 /** Names that would be smaller than this stand below their circles. */
-const SMALLEST_NAME = 10.5;
+const SMALLEST_NAME = 11;
 /** Two servers with texts this wide fit side by side on a phone. Most Latin names of 16 letters need no second line then. */
 const WIDEST_TEXT = 136;
 
@@ -47,4 +47,12 @@ export function serverLook(r: number, lines: ServerLayout['lines'], zones: reado
     clientExtra: Math.max(0, ...extras),
     margins: { above: lines === 0 ? 16 : 19, below: 10 + count * NOTE_HEIGHT, beside: 11, text },
   } satisfies ServerLayout;
+}
+
+/** For a row of servers on a phone, where each has only this width. */
+export function slimLook(zones: readonly Zone[], width: number, ui: Styled): ReturnType<typeof serverLook> {
+  const look = serverLook(20, 1, zones, ui);
+  // "candidate" needs the least of these widths.
+  const text = look.namesBelow.size > 0 ? look.margins.text : Math.min(look.margins.text, Math.max(58, Math.floor(width)));
+  return { ...look, margins: { ...look.margins, beside: 9, text } };
 }

@@ -75,18 +75,18 @@ function voterSet(
 const MESSAGE_ROOM = 36;
 
 /** A count is at the edge of the picture, but stays near its set if the picture is much higher than the servers. */
-function countBaseline(isNew: boolean, { layout, ui }: LayerView): number {
+export function countBaseline(isNew: boolean, { layout, ui }: LayerView, above = MESSAGE_ROOM): number {
   const edge = isNew ? Math.max(...layout.grounds.map(({ box }) => box.y + box.height)) + 15 : 14;
   if (layout.grounds.some(isLand) || !ui.appearance?.hidden.includes('clients')) return edge;
   const cell = cellWithLayers(layout, ui);
   const tops = layout.servers.map(({ y }) => y - cell.top);
   return isNew
     ? Math.min(edge, Math.max(...tops) + cell.height + 24)
-    : Math.max(edge, Math.min(...tops) - MESSAGE_ROOM);
+    : Math.max(edge, Math.min(...tops) - above);
 }
 
 /** One shape for the members in each row. It passes the servers between them as a narrow band: the new set below, the old one above. */
-function outline(members: readonly string[], isNew: boolean, { layout, ui }: LayerView): string {
+export function outline(members: readonly string[], isNew: boolean, { layout, ui }: LayerView): string {
   const cell = cellWithLayers(layout, ui);
   // The two sets differ by a few pixels on each side, so that their outlines never coincide.
   const half = cell.width / 2 + (isNew ? -2 : 2);

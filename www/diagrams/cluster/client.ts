@@ -19,16 +19,21 @@ const ONE_LINE = 24;
 /** The width of the name, with the space after it. */
 const nameWidth = ({ id }: ClientFrame, ui: Styled): number => textWidth(nameOf(ui, id), 11, true) + 3;
 
+const isLost = ({ op }: OpFrame, { spotlight }: Styled): boolean =>
+  spotlight?.lostWrites?.some((write) => write.op === op) ?? false;
+
 /** What the operation is about, its state as a word and as a sign, and a shorter subject if there is one. */
 function partsOf(
-  { operation, outcome, value, stale }: OpFrame,
+  op: OpFrame,
   ui: Styled,
 ): [subject: string, word: Label, sign: string, brief?: string] {
+  const { operation, outcome, value, stale } = op;
   const [{ key }, written] = [operation, writtenValue(operation)];
   const subject = isRead(operation) ? `${key}?` : operationText(ui, operation);
   if (outcome === 'waiting') return [subject, 'waits', '…'];
   if (outcome === 'failed') return [subject, 'failed', '✗'];
   if (outcome === 'unknown') return [subject, 'unknown', '?'];
+  if (isLost(op, ui)) return [subject, 'lost', '✗'];
   if (!isRead(operation)) return [subject, written === null ? 'done' : 'written', '✓'];
   const answer = value === null ? labelOf(ui, 'no #', key) : labelOf(ui, '# is #', key, value);
   const brief = value === null ? answer : `${key}→${value}`;
@@ -110,7 +115,7 @@ export function client({ client: c, room, at, isInMinority, ui, dispatch }: Clie
   const [x, y, radius] = [-width / 2, -height / 2, Math.min(ONE_LINE, height) / 2];
   const selected = isSelected(ui.selection, c.id) || (ui.partitionChoice ?? ui.site ?? []).includes(c.id);
   const select = dispatching(dispatch, { type: 'clientSelected', id: c.id, operationSeq: op?.seq });
-  return svg`<g class=${classes('client', op?.stale ? 'stale' : (op?.outcome ?? 'idle'), isInMinority && 'minority', emphasis, selected && 'selected')}
+  return svg`<g class=${classes('client', op && (op.stale || isLost(op, ui)) ? 'stale' : (op?.outcome ?? 'idle'), isInMinority && 'minority', emphasis, selected && 'selected')}
       role="button" tabindex="0" aria-label="Client ${nameOf(ui, c.id)}, ${result}${spokenEmphasis(emphasis)}" aria-pressed=${selected}
       transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
     <rect class="focus" x=${x - 3} y=${y - 3} width=${width + 6} height=${height + 6} rx=${radius + 3} />

@@ -73,7 +73,7 @@ export const clusterDiagram: ClusterDiagram = (whole, wholeUi, dispatch) => {
   return svg`<svg class=${classes('picture cluster', ui.isEnlarged && 'enlarged', ui.partitionChoice && 'choosing-sides', ui.gesture && (ui.gesture.type === 'loop' ? 'gesturing' : 'dragging'))} width=${width} height=${height} viewBox="0 0 ${layout.size.width} ${layout.size.height}"
       role="group" aria-label="Cluster" @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.cancel} @touchmove=${listeners.hold}
       .positions=${moving(ui, (atUs) => recordPositions(flights || ui.motion ? positionsAt(atUs) : null))}
-      @click=${{ handleEvent: listeners.click, capture: true }} .glides=${glide(ui.glides ? arrangementOf(zonesOf(whole)) : null, ui.gesture?.type === 'line')} >
+      @click=${{ handleEvent: listeners.click, capture: true }} .glides=${glide(ui.glides ? (ui.spotlight?.quorums ? layout.arrangement : arrangementOf(zonesOf(whole))) : null, ui.gesture?.type === 'line')} >
     ${guard(inputs, () => belowMessages(scene, lettering()))}
     ${flights ? movingMessages(flights, layout, ui.atUs) : nothing}
     ${guard(inputs, () => moving(ui, (atUs) => drawTraffic(scene, trafficAt(atUs), atUs), frame.atUs))}

@@ -24,7 +24,6 @@ export interface Lettering {
 
 export function letteringOf(scene: Scene): Lettering {
   const { whole, frame, layout, ui } = scene;
-  const layers = ui.appearance?.layers.map((layer) => layer.place(scene)) ?? [];
   const labels = frame.servers.map((server) => labelsOf({ server, layout, frame: whole, ui }));
   const lands = censuses(layout, whole, ui);
   // A small circle has its term outside.
@@ -39,8 +38,13 @@ export function letteringOf(scene: Scene): Lettering {
     ...frame.clients.map((client, i) => clientBounds(client, layout.clients[i] as Box, ui)),
     ...headingBoxes(lands),
     ...[healBox(frame, layout, ui) ?? []].flat(),
-    ...layers.flatMap((layer) => layer.boxes),
   ];
+  const layers: PlacedLayer[] = [];
+  for (const layer of ui.appearance?.layers ?? []) {
+    const placed = layer.place(scene, boxes);
+    layers.push(placed);
+    boxes.push(...placed.boxes);
+  }
   return { labels, lands, layers, boxes };
 }
 

@@ -79,7 +79,7 @@ export const server = (props: ServerProps): TemplateResult => {
  * The name and term inside the circle, as large as it allows. In the smallest circles the term stands beside the name.
  */
 const nameAndTerm = ({ server: s, layout, ui }: ServerProps, r: number): TemplateResult => {
-  const smallest = ui.isEnlarged ? 11 : 10;
+  const smallest = ui.isEnlarged || ui.appearance ? 11 : 10;
   const hasTerm = !isHidden(ui, 'term-numbers');
   const value = s.up && hasValueInside(ui, layout.r) ? valueAt(s, ui) : undefined;
   if (r < 15 && value === undefined && !hasNameBelow(s, layout)) {
@@ -87,8 +87,9 @@ const nameAndTerm = ({ server: s, layout, ui }: ServerProps, r: number): Templat
     const out = round(Math.max(r * 0.86, 10.8)); // clear of the name
     const name = svg`<text class="name" font-size=${size} y=${round(size * 0.36)}>${shownName(s, ui)}</text>`;
     if (s.twoPhase || !hasTerm) return name;
-    const width = Math.ceil(6 + textWidth(String(s.term), 9, true));
-    return svg`${name}<rect class="term-dot" x=${round(out - width / 2)} y=${round(out - 6.5)} width=${width} height="13" rx="6.5" /><text class="term-number" x=${out} y=${round(out + 3.2)}>${s.term}</text>`;
+    const termSize = ui.appearance ? 11 : 9;
+    const width = Math.ceil(6 + textWidth(String(s.term), termSize, true));
+    return svg`${name}<rect class="term-dot" x=${round(out - width / 2)} y=${round(out - 6.5)} width=${width} height="13" rx="6.5" /><text class=${classes('term-number', termSize > 9 && 'large')} x=${out} y=${round(out + 3.2)}>${s.term}</text>`;
   }
   const name = round(Math.min(clamp(r * 0.5, 12, 19), ((layout.nameSize ?? Infinity) * r) / layout.r));
   const small = round(clamp(r * 0.33, smallest, 13));
@@ -103,7 +104,7 @@ const nameAndTerm = ({ server: s, layout, ui }: ServerProps, r: number): Templat
 
 /** The word is left out if the lower half of the circle has no room for it. */
 const termText = (term: number, r: number, size: number, ui: Styled): string =>
-  labelOf(ui, textWidth(labelOf(ui, 'term #', term), size) <= 1.72 * r ? 'term #' : 't#', term);
+  labelOf(ui, textWidth(labelOf(ui, 'term #', term), size) <= (ui.appearance && r < 22 ? 1.5 : 1.72) * r ? 'term #' : 't#', term);
 
 /** More circles behind the first one, because it stands for many servers. */
 const pile = (r: number): TemplateResult =>

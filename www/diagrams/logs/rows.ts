@@ -3,6 +3,7 @@
 import { svg, type TemplateResult } from 'lit-html';
 import { downReason } from '../../explain/server-down.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import type { Label } from '../appearance/labels.ts';
 import { isHidden, labelOf, translated } from '../appearance.ts';
 import { round } from '../geometry.ts';
 import { shownName } from '../large-clusters.ts';
@@ -31,7 +32,19 @@ export interface LogLayer {
   legend?(frame: Frame, ui: Ui): LegendItem[];
 }
 
-export const legendItems = (layers: readonly LogLayer[], frame: Frame, ui: Ui): LegendItem[] =>
+/** A column to the right of the logs. */
+export interface LogAside extends Pick<LogLayer, 'legend'> {
+  readonly heading: Label;
+  /** How much of its width is space on its left. */
+  readonly inset?: number;
+  /** The least vertical space that it needs between the entries of two logs. */
+  readonly spaceBetween?: number;
+  width(total: number): number;
+  lowestRow(frame: Frame): number;
+  draw(server: ServerFrame, left: number, width: number, view: LogsView): unknown;
+}
+
+export const legendItems = (layers: readonly Pick<LogLayer, 'legend'>[], frame: Frame, ui: Ui): LegendItem[] =>
   layers.flatMap((layer) => layer.legend?.(frame, ui) ?? []);
 
 /** The items in the language of a figure; none if it hides the legend. */

@@ -23,6 +23,7 @@ export interface Demands {
   readonly width: number;
   readonly isPlain: boolean;
   readonly hasOnlyTerms: boolean;
+  readonly hasIndexes?: boolean | undefined;
   /** The indexes that must be in view. */
   readonly subjects: readonly number[];
 }
@@ -37,34 +38,51 @@ const LEAST_SCALE = 0.75;
 /** Two columns show little of a run, so the logs in an article get slightly smaller to fit a third. */
 const FEW_COLUMNS = { count: 3, scale: 0.85 };
 
+/** The columns of a still are no wider than this, unless their texts need more. */
+const STILL_COLUMN = 76;
+
 export function columnsFor(frame: Frame, demands: Demands): Columns {
+  const columns = fittingColumns(frame, demands);
+  if (!demands.ui.isStill) return columns;
+  const marked = demands.hasIndexes ? frame.servers.flatMap(({ progress }) => progress) : [];
+  const last = Math.max(lastIndexOf(frame), ...demands.subjects, ...marked.map((one) => one.nextIndex));
+  const count = clamp(last + 1 - columns.from, 1, columns.count);
+  if (count === columns.count) return columns;
+  const wide = Math.min((columns.column * columns.count) / count, columns.isNarrow ? TERM_COLUMN.most : STILL_COLUMN);
+  return { ...columns, count, column: Math.max(columns.column, wide) };
+}
+
+function fittingColumns(frame: Frame, demands: Demands): Columns {
   const { width, subjects, hasOnlyTerms } = demands;
   const cells = frame.servers.flatMap(({ log }) => log);
   const last = Math.max(lastIndexOf(frame), ...subjects);
-  // Long names must not squeeze the columns: the logs shrink instead.
+  // Long names must not squeeze the columns of a figure.
   const fewest = demands.ui.appearance ? 2 : 0;
+  // Nor may its text shrink: long entries are shortened instead.
+  const keepsSize = demands.ui.appearance !== undefined;
   const span =
     subjects.length > 0 ? Math.min(STAGE_COLUMNS, Math.max(...subjects) - Math.min(...subjects) + 1) : 0;
   const widths = cells.map((cell) =>
     cellWidth(cell.record ? undefined : cell.term, entryText(cell, demands.ui), FONT_SIZE),
   );
-  const column = Math.max(cellWidth(1, USUAL_TEXT, FONT_SIZE), ...widths) + GAP;
+  const widest = keepsSize ? Math.floor((width - arrange(frame, demands, width, 0).needed) / fewest) : Infinity;
+  const column = Math.max(cellWidth(1, USUAL_TEXT, FONT_SIZE) + GAP, Math.min(widest, Math.max(0, ...widths) + GAP));
   const roomy = arrange(frame, demands, column, Math.max(span, FEW_COLUMNS.count));
   const usual =
-    roomy.needed * FEW_COLUMNS.scale <= width
+    roomy.needed * (keepsSize ? 1 : FEW_COLUMNS.scale) <= width
       ? roomy
       : arrange(frame, demands, column, Math.max(span, fewest));
   const saysNothing =
     (usual.count < last || cells.some(isInitialEntry)) &&
     cells.every((cell) => cell.kind === 'noop' || isInitialEntry(cell));
-  const needsTerms = frame.protocol === 'raft' && (saysNothing || usual.needed * LEAST_SCALE > width);
+  const needsTerms = frame.protocol === 'raft' && (saysNothing || usual.needed * (keepsSize ? 1 : LEAST_SCALE) > width);
   if (!hasOnlyTerms && !needsTerms) return usual;
   const highest = String(Math.max(last, ...cells.map(({ term }) => term)));
   const narrow = arrange(
     frame,
     demands,
     Math.max(TERM_COLUMN.least, textWidth(highest, FONT_SIZE, true) + GAP),
-    hasOnlyTerms ? STAGE_COLUMNS : clamp(last, fewest, STAGE_COLUMNS),
+    keepsSize ? fewest : hasOnlyTerms ? STAGE_COLUMNS : clamp(last, fewest, STAGE_COLUMNS),
   );
   return { ...narrow, column: Math.min(narrow.column, TERM_COLUMN.most), isNarrow: true };
 }

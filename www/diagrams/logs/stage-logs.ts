@@ -13,7 +13,7 @@ import { glide } from '../glide.ts';
 import { shownName, spokenName, summarizeBySide } from '../large-clusters.ts';
 import { classes } from '../selectable.ts';
 import { emphasisOfEntry, isNamed, type RemovedEntry } from '../spotlight.ts';
-import { fittedBy, monospaceWidth } from '../text-size.ts';
+import { fitted } from '../text-size.ts';
 import type { Dispatch, Ui } from '../types.ts';
 import { COPIES_HEIGHT, confirmedCopies, copyDots } from './copies.ts';
 import { ENTRIES } from './entries.ts';
@@ -33,6 +33,7 @@ import { progressLayer } from './progress.ts';
 import {
   FONT_SIZE,
   GAP,
+  type LogAside,
   type LogLayer,
   type LogsView,
   legendItems,
@@ -51,8 +52,7 @@ export interface LogsLook {
   readonly hasOnlyTerms?: boolean;
   /** Whether the leader's nextIndex and matchIndex are drawn. */
   readonly hasIndexes?: boolean;
-  /** Whether each log is followed by the values that its server stores. */
-  readonly hasValues?: boolean;
+  readonly aside?: LogAside;
   /** Whether the logs are in groups, like the islands of the cluster beside them. */
   readonly isGrouped?: boolean;
   /** Whether dots count the confirmed copies of the newest entry. Without room for their line, they replace the indexes. */
@@ -72,8 +72,6 @@ const GROUP_GAP = 0.4;
 const TRIANGLES = 8;
 /** The height of the line above a log for the label of its nextIndex, and of the line below it for replaced entries. */
 const ADDED_LINE = 18;
-const VALUES_WIDTH = 46;
-const VALUE_LINE = 14;
 
 /** The least height at which the logs of this many servers are not scaled down. */
 export const minStageLogsHeight = (servers: number): number => HEADER_HEIGHT + servers * LOWEST_ROW;
@@ -92,18 +90,18 @@ interface Row {
 
 export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispatch): TemplateResult {
   const frame = summarizeBySide(whole, ui);
-  const rows = rowsOf(frame, ui, look);
-  const { hasIndexes = false, layers = [] } = look;
+  const rows = rowsOf(frame, leaderOf(whole), ui, look);
+  const { hasIndexes = false, layers = [], aside } = look;
   const labelled = rows.filter(({ above }) => above > 0).map(({ server }) => server.id);
   const hasProgress = hasIndexes || labelled.length > 0;
   const progress = hasProgress
-    ? [progressLayer(leaderOf(frame), (id) => hasIndexes || labelled.includes(id))]
+    ? [progressLayer(leaderOf(whole), (id) => hasIndexes || labelled.includes(id))]
     : [];
-  const items = legendItems([...progress, ENTRIES], frame, ui);
+  const items = legendItems([...progress, ENTRIES, aside ?? {}], frame, ui);
   if (frame.protocol === 'raft' && !look.hasOnlyTerms) items.push(termItem(frame, ui, look));
   items.push(...legendItems(layers, frame, ui));
   const plan = planFor(frame, rows, styledLegend(items, ui), ui, { ...look, hasIndexes: hasProgress });
-  const { grid, isNarrow, width, height, right } = plan;
+  const { grid, isNarrow, width, height, right, asideWidth } = plan;
   const view = {
     grid,
     layers: [ENTRIES, REMOVED, ...layers, ...progress],
@@ -124,15 +122,15 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
     copies && isInView(copies.entry.index, grid) && copyDots(copies, grid, 7 - plan.copiesHeight, ui);
   const content = () => svg`<g transform=${translate(plan)}>
       ${dots && plan.copiesHeight === 0 ? nothing : indexHeader(grid, 7)}${dots || nothing}
-      ${look.hasValues ? label(labelOf(ui, 'stores'), { x: right + VALUES_WIDTH / 2, y: 7 }, FONT_SIZE, 'log-index') : nothing}
-      ${rows.map((row) => stageRow(row.server, topOf(row), right, look, view))}
-      ${lastIndexOf(frame) > 0 && isNamed('commits', ui.spotlight) ? plan.legend.draw(translate({ x: 0, y: plan.legendTop })) : nothing}
+      ${aside ? label(fitted([labelOf(ui, aside.heading)], asideWidth), { x: right + (asideWidth + (aside.inset ?? 0)) / 2, y: 7 }, FONT_SIZE, 'log-index') : nothing}
+      ${rows.map((row) => stageRow(row.server, topOf(row), plan, look, view))}
+      ${lastIndexOf(frame) > 0 && isNamed('commits', ui.spotlight) ? plan.legend.draw(translate({ x: plan.legendLeft, y: plan.legendTop })) : nothing}
     </g>`;
   return svg`<svg class=${classes('picture logs', !isShown && 'unnamed')} width=${given.width} height=${given.height} viewBox="0 0 ${round(width)} ${round(height)}"
       role="group" aria-label="Logs" .glides=${glide(ui.glides ? arrangement : null)}>${isShown ? content() : nothing}</svg>`;
 }
 
-function rowsOf(frame: Frame, ui: Ui, { isGrouped }: LogsLook): Row[] {
+function rowsOf(frame: Frame, leader: ServerFrame | undefined, ui: Ui, { isGrouped }: LogsLook): Row[] {
   const groups = isGrouped
     ? zonesOf(frame).map(({ servers }) => servers)
     : [frame.servers.map(({ id }) => id)];
@@ -140,7 +138,7 @@ function rowsOf(frame: Frame, ui: Ui, { isGrouped }: LogsLook): Row[] {
     .filter(({ length }) => length > 0)
     .flatMap((group, gaps) => group.map((id) => ({ id, gaps })));
   const places = new Map(inOrder.map(({ id, gaps }, i) => [id, i + gaps * GROUP_GAP]));
-  const known = leaderOf(frame)?.progress ?? [];
+  const known = leader?.progress ?? [];
   return frame.servers.map((server) => {
     const isLabelled = ui.spotlight?.nextIndexOf?.includes(server.id);
     const nextIndex = isLabelled ? known.find((one) => one.server === server.id)?.nextIndex : undefined;
@@ -170,13 +168,13 @@ function subjectsOf(rows: readonly Row[], ui: Ui): number[] {
 
 /** The sizes and places of everything. The drawing is larger than the diagram, and so scaled down, if it does not fit otherwise. */
 function planFor(frame: Frame, rows: readonly Row[], items: readonly LegendItem[], ui: Ui, look: LogsLook) {
-  const { isPlain = false, hasOnlyTerms = false, hasValues, hasIndexes } = look;
+  const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes } = look;
   const given = ui.size.logs;
   const count = Math.max(...rows.map(({ place }) => place)) + 1;
-  const [added, valuesWidth] = [addedHeight(rows), hasValues ? VALUES_WIDTH : 0];
+  const [added, asideWidth] = [addedHeight(rows), aside?.width(given.width) ?? 0];
   const triangles = hasIndexes ? TRIANGLES : 0;
-  const hasTwoValues = hasValues && frame.servers.some(({ state }) => state.length > 1);
-  const lowestRow = hasTwoValues ? 2 * VALUE_LINE : LOWEST_ROW + Math.max(0, triangles - 3);
+  const between = Math.max(triangles, aside?.spaceBetween ?? 0);
+  const lowestRow = Math.max(aside?.lowestRow(frame) ?? 0, LOWEST_ROW + Math.max(0, triangles - 3));
   const subjects = subjectsOf(rows, ui);
   const leastHeight = HEADER_HEIGHT + added + count * lowestRow;
   const copiesHeight = look.hasCopies && given.height >= leastHeight + COPIES_HEIGHT ? COPIES_HEIGHT : 0;
@@ -188,8 +186,8 @@ function planFor(frame: Frame, rows: readonly Row[], items: readonly LegendItem[
     const legend = logLegend(items, width, lines);
     const legendHeight = legend.height > 0 ? legend.height + 3 : 0;
     const row = Math.min((free - legendHeight) / count, isPlain ? 36 : 50);
-    const cellHeight = round(Math.max(13, Math.min(row * (isPlain ? 0.84 : 0.74), row - triangles)));
-    const demands = { width: width - valuesWidth, isPlain, hasOnlyTerms, subjects, ui };
+    const cellHeight = round(Math.max(13, Math.min(row * (isPlain ? 0.84 : 0.74), row - between)));
+    const demands = { width: width - asideWidth, isPlain, hasOnlyTerms, hasIndexes, subjects, ui };
     const { after, needed, isNarrow = false, ...chosen } = columnsFor(frame, demands);
     const cell = { width: round(chosen.column - GAP), height: cellHeight };
     const grid: LogGrid = { ...chosen, row, cell, fontSize: FONT_SIZE };
@@ -198,33 +196,24 @@ function planFor(frame: Frame, rows: readonly Row[], items: readonly LegendItem[
     const spare = free - count * row - legendHeight;
     // The added lines push the later rows down, and leave the earlier ones where they are.
     const y = copiesHeight + clamp((spare + added) / 2, 0, spare);
-    const x = (width - Math.max(right + valuesWidth, legend.width)) / 2;
-    return { grid, isNarrow, width, height, x, y, right, legend, legendTop, needed: needed + valuesWidth };
+    const x = (width - Math.max(right + asideWidth, ui.isStill ? 0 : legend.width)) / 2;
+    const legendLeft = ui.isStill ? (width - legend.width) / 2 - x : 0;
+    return { grid, isNarrow, width, height, x, y, right, legend, legendLeft, legendTop, needed: needed + asideWidth };
   };
   const plan = at(Math.max(1, leastHeight / given.height));
-  return { ...(plan.needed > plan.width ? at(plan.needed / given.width) : plan), copiesHeight };
+  return { ...(plan.needed > plan.width ? at(plan.needed / given.width) : plan), copiesHeight, asideWidth };
 }
 
 /** A row, with the numbers of the entries that are left out on both sides. */
-function stageRow(s: ServerFrame, y: number, right: number, look: LogsLook, view: LogsView): TemplateResult {
+function stageRow(s: ServerFrame, y: number, { right, asideWidth }: ReturnType<typeof planFor>, look: LogsLook, view: LogsView): TemplateResult {
   const { from, count, row, left } = view.grid;
   const [before, after] = [Math.min(s.lastIndex, from - 1), s.lastIndex + 1 - from - count];
   const counter = (side: string, n: number, x: number) =>
     n > 0 ? label(`+${n}`, { x, y: row / 2 }, FONT_SIZE, `${side} soft end`) : nothing;
   const name = `Log of ${spokenName(s, view.ui)}${before > 0 ? `, ${before} earlier entries not shown` : ''}${after > 0 ? `, ${after} later entries not shown` : ''}`;
   const head = svg`${look.isPlain ? rowHead(shownName(s, view.ui), view.grid) : serverHead(s, view.grid, view.ui)}
-    ${counter('before', before, left - 2)}${counter('after', after, right)}${look.hasValues ? values(s, right + 8, row) : nothing}`;
+    ${counter('before', before, left - 2)}${counter('after', after, right)}${look.aside?.draw(s, right, asideWidth, view)}`;
   return logRow(s, y, head, name, view);
-}
-
-/** The values of a server, in at most two lines. */
-function values({ state, up }: ServerFrame, x: number, row: number): TemplateResult[] {
-  const pairs = up ? state.map(({ key, value }) => `${key}=${value}`) : [];
-  const lines = pairs.length > 2 ? [...pairs.slice(0, 1), '…'] : pairs;
-  return lines.map((line, i) => {
-    const text = fittedBy((one) => monospaceWidth(one, 12), [line], VALUES_WIDTH - 8);
-    return label(text, { x, y: row / 2 + VALUE_LINE * (i + 0.5 - lines.length / 2) }, 12, 'value start');
-  });
 }
 
 function termItem({ servers }: Frame, ui: Ui, { isPlain }: LogsLook): LegendItem {

@@ -20,6 +20,7 @@ import {
 import {
   arrivalOf,
   bodyOf,
+  idOf,
   isClient,
   isHeartbeat,
   isReply,
@@ -216,9 +217,6 @@ function readIdOf(message: Transmission): string | null {
   if (body?.type === 'ReadIndex') return `${message.from} ${body.id}`;
   return body?.type === 'ReadIndexReply' ? `${message.to} ${body.id}` : null;
 }
-
-/** The client and the number with which a command begins, such as `C1.7`. */
-const idOf = (command: string): string | undefined => /C\d+\.\d+/.exec(command)?.[0];
 
 const includesCommand = (entries: readonly Entry[], id: string | undefined): boolean =>
   entries.some(({ payload }) => payload.type === 'command' && idOf(payload.text) === id);

@@ -14,6 +14,8 @@ import { arrowText, lifelineName, noteText, spokenText } from './words.ts';
 /** Lines of text, centred in a box. */
 export interface TextBlock extends Box {
   readonly lines: readonly string[];
+  /** Its number among the steps. It takes the first `STEP_WIDTH` pixels of the box. */
+  readonly step?: number | undefined;
 }
 
 export interface PlacedArrow {
@@ -36,6 +38,7 @@ const FAN = 11;
 const SHORT_OF = 18;
 export const LINE_HEIGHT = 1.25;
 export const TIME_SIZE = 12;
+export const STEP_WIDTH = 23;
 
 export class SequenceLayout {
   readonly heads: { readonly lifeline: Lifeline; readonly x: number; readonly block: TextBlock }[] = [];
@@ -58,11 +61,13 @@ export class SequenceLayout {
   readonly #taken: { left: number; right: number; bottom: number }[] = [];
   /** The last row that touches each lifeline. For `null`, the last note or late arrival, which ends a broadcast. */
   readonly #lastY = new Map<Name | null, number>();
+  /** The numbers of the steps; `null` if they get none. */
+  readonly #steps: Map<SequenceArrow | SequenceNote, number> | null;
   #y = 0;
 
-  constructor(sequence: Sequence, ui: Styled, width: number) {
+  constructor(sequence: Sequence, ui: Styled, width: number, isNumbered = false) {
     const author = { appearance: ui.appearance };
-    const lifelines = sequence.lifelines.filter(({ id }) => !(isClient(id) && isHidden(author, 'clients')));
+    const lifelines = sequence.lifelines.filter(({ id }) => !isHidden(author, id));
     const ids = lifelines.map(({ id }) => id);
     const rows = rowsOf(
       sequence.arrows.filter(
@@ -76,6 +81,7 @@ export class SequenceLayout {
     const count = Math.max(1, ids.length);
     this.width = width;
     this.#ui = ui;
+    this.#steps = isNumbered ? new Map() : null;
     this.#ids = ids;
     this.#gap = Math.min(MAX_GAP, width / count, (width - gutter) / (count - 0.5));
     this.#left = Math.max(gutter, (width - this.#gap * (count - 1)) / 2);
@@ -97,7 +103,8 @@ export class SequenceLayout {
     this.height = Math.ceil(this.#floor(0, width) + 18);
     this.description = rows
       .filter(({ type }) => type !== 'departure')
-      .map((row) => `${spokenText(ui, row.type === 'note' ? row.note : row.arrow)}.`)
+      .map((row) => (row.type === 'note' ? row.note : row.arrow))
+      .map((item) => `${this.#steps?.has(item) ? `(${this.#steps.get(item)}) ` : ''}${spokenText(ui, item)}.`)
       .join(' ');
   }
 
@@ -120,6 +127,15 @@ export class SequenceLayout {
     const lines = wrapped(text, room, size);
     const width = Math.max(0, ...lines.map((line) => textWidth(line, size)));
     return { lines, width, height: lines.length * size * LINE_HEIGHT };
+  }
+
+  /** Measures the text of the next step, with its number. */
+  #measureStep(item: SequenceArrow | SequenceNote, text: string, room: number, size = this.fontSize) {
+    if (!this.#steps) return this.#measure(text, room, size);
+    const step = this.#steps.size + 1;
+    this.#steps.set(item, step);
+    const block = this.#measure(text, room - STEP_WIDTH, size);
+    return { ...block, step, width: block.width + STEP_WIDTH, height: Math.max(block.height, 18) };
   }
 
   /** Names that are too wide for their columns alternate between two tiers, where each has twice the room. */
@@ -161,11 +177,14 @@ export class SequenceLayout {
 
     // A label stands beside its sender, between two lifelines if it fits there.
     const longestWord = Math.max(...text.split(' ').map((word) => textWidth(word, this.fontSize)));
+    const number = this.#steps ? STEP_WIDTH : 0;
     const room = Math.min(
-      Math.max(right - left - 8, longestWord + 1, NARROW_GAP),
+      Math.max(right - left - 8, longestWord + 1 + number, NARROW_GAP + number),
       this.width - this.#left - 2 * MARGIN,
     );
-    const size = this.#measure(text, room);
+    // The two halves of a broadcast to both sides are one step.
+    const isRepeat = sharesLabel || group.some((other) => arrowText(this.#ui, other.arrow) === text);
+    const size = isRepeat ? this.#measure(text, room) : this.#measureStep(arrow, text, room);
     const middle = from + direction * Math.max(this.#gap / 2, size.width / 2 + MARGIN);
     const x = clamp(middle - size.width / 2, this.#left + MARGIN, this.width - MARGIN - size.width);
 
@@ -240,16 +259,16 @@ export class SequenceLayout {
     ];
     if (at !== null) {
       const [onLeft, onRight] = [at - offset - this.#left, this.width - MARGIN - at - offset];
-      isOnLeft = onLeft > onRight && textWidth(text, fontSize) + padding > onRight;
+      isOnLeft = onLeft > onRight && textWidth(text, fontSize) + padding + (this.#steps ? STEP_WIDTH : 0) > onRight;
       room = isOnLeft ? onLeft : onRight;
     }
-    const size = this.#measure(text, room - padding, fontSize);
+    const size = at === null ? this.#measure(text, room - padding, fontSize) : this.#measureStep(note, text, room - padding, fontSize);
     const [width, height] = [at === null ? room : size.width + padding, size.height + 10];
     if (at !== null) x = isOnLeft ? at - offset - width : at + offset;
     const y = Math.round(
       Math.max(this.#y, this.#after(note.on, FAN), this.#floor(x, x + width) + 5 + height / 2),
     );
-    this.notes.push({ note, x: at, block: { lines: size.lines, x, y: y - height / 2, width, height } });
+    this.notes.push({ note, x: at, block: { ...size, x, y: y - height / 2, width, height } });
     this.#taken.push({ left: x, right: x + width, bottom: y + height / 2 });
     this.#lastY.set(note.on, y).set(null, y);
     return y;

@@ -5,6 +5,7 @@ import { serverName, serverNumber } from '../../explain/format.ts';
 import { ONE_BY_ONE } from '../../generated/engine.ts';
 import type { Name, Ui } from '../types.ts';
 import { OperationMessages } from './follow.ts';
+import { effectsOf } from './heartbeats.ts';
 import { catchUpOf, commitOf, noteOf, type SequenceNote } from './notes.ts';
 import {
   arrivalOf,
@@ -22,6 +23,10 @@ export interface SequenceRequest {
   /** One operation: a client's n-th, counted from 1, or the one that an event starts. `null` for everything in the range. */
   readonly follow: { readonly client: Name; readonly nth: number } | { readonly seq: number } | null;
   readonly range: Ui['window'];
+  /** The layer `heartbeats`. */
+  readonly hasHeartbeats?: boolean;
+  /** Further notes for the events of an excerpt. */
+  readonly notesFor?: (trace: TraceExcerpt) => SequenceNote[];
 }
 
 export interface Lifeline {
@@ -80,10 +85,11 @@ export const sequenceOf = (source: SequenceSource, request: SequenceRequest): Se
 /** Simulates and reads little more of the run than the diagram shows. */
 export function* sequenceInSlices(
   source: SequenceSource,
-  { follow, range }: SequenceRequest,
+  request: SequenceRequest,
   maxEvents = MAX_EVENTS,
 ): Sliced<Sequence> {
-  if (follow === null) return yield* clipSequence(source, range, maxEvents);
+  const { follow, range } = request;
+  if (follow === null) return yield* clipSequence(source, request, maxEvents);
   const seq =
     'seq' in follow ? follow.seq : yield* findInvocation(source, follow.client, follow.nth, range.toUs);
   const invoked = seq === null || seq >= source.eventCount() ? undefined : source.events(seq, 1)[0];
@@ -106,15 +112,16 @@ export function* sequenceInSlices(
     if (note && note.kind !== 'starts-election') content.notes.push(note);
   }
   const toUs = trace.events.at(-1)?.atUs ?? invoked.atUs;
-  return { ...assemble(trace, content, true), isComplete, fromUs: invoked.atUs, toUs };
+  return { ...assemble(trace, withLayers(trace, content, request), true), isComplete, fromUs: invoked.atUs, toUs };
 }
 
-function* clipSequence(source: SequenceSource, range: Ui['window'], maxEvents: number): Sliced<Sequence> {
+function* clipSequence(source: SequenceSource, request: SequenceRequest, maxEvents: number): Sliced<Sequence> {
+  const { range } = request;
   yield* simulate(source, range.fromUs);
   const trace = TraceExcerpt.between(source, range);
   for (let count = FIRST_EVENTS; ; count *= 2) {
     yield* trace.read(Math.min(count, maxEvents));
-    const sequence = { ...assemble(trace, yield* clipContent(trace), false), ...range };
+    const sequence = { ...assemble(trace, withLayers(trace, yield* clipContent(trace), request), false), ...range };
     if (!trace.isCutShort) return sequence;
     if (count >= maxEvents || isSettled(sequence, trace))
       return { ...sequence, toUs: trace.events.at(-1)?.atUs ?? range.toUs };
@@ -168,6 +175,21 @@ function* clipContent(trace: TraceExcerpt): Sliced<Content> {
     if (cause) all.add(cause);
   }
   return { all, decisive, surplus, notes: [...notes.values()] };
+}
+
+function withLayers(trace: TraceExcerpt, content: Content, { hasHeartbeats, notesFor }: SequenceRequest): Content {
+  const notes = [...content.notes, ...(notesFor?.(trace) ?? [])];
+  if (!hasHeartbeats) return { ...content, notes };
+  for (const message of trace.messages) if (isHeartbeat(message)) content.all.add(message);
+  for (const { note, causes } of effectsOf(trace, 2 * MAX_ROWS)) {
+    const same = notes.findIndex(({ kind, seq }) => kind === 'learns-commit' && seq === note.seq);
+    notes[same < 0 ? notes.length : same] = note;
+    for (const message of causes) {
+      content.all.add(message);
+      content.decisive.add(message);
+    }
+  }
+  return { ...content, notes };
 }
 
 const isLostOnTheWay = ({ end }: Transmission): boolean =>

@@ -1,7 +1,7 @@
 // The notes of a sequence diagram: what happens on a server or in the network between the messages.
 
 import { clientName, serverName, serverNumber } from '../../explain/format.ts';
-import type { Majority, TraceEvent } from '../../generated/engine.ts';
+import type { LogCell, Majority, Operation, TraceEvent } from '../../generated/engine.ts';
 import type { Name } from '../types.ts';
 import { bodyOf, type TraceExcerpt, type Transmission, termOf } from './trace.ts';
 
@@ -29,6 +29,10 @@ type NoteContent =
   | { readonly kind: 'backs-up'; readonly follower: Name; readonly index: number }
   | { readonly kind: 'synced'; readonly afterUs: number }
   | { readonly kind: 'commits'; readonly index: number; readonly count: readonly Majority[] }
+  /** `cell` is the last of the entries. */
+  | { readonly kind: 'applies'; readonly commits: boolean; readonly entries: number; readonly index: number; readonly cell: LogCell | undefined }
+  | { readonly kind: 'lease'; readonly isNew: boolean; readonly count: readonly Majority[] }
+  | { readonly kind: 'write-lost'; readonly operation: Operation }
   | { readonly kind: 'still-leader'; readonly count: readonly Majority[] }
   | { readonly kind: 'partition'; readonly groups: readonly (readonly Name[])[] }
   | { readonly kind: 'link-cut' | 'link-restored'; readonly from: Name; readonly to: Name }
@@ -50,7 +54,7 @@ export interface QuorumDecision {
 
 /** How many of the leader's voters these servers are. */
 export function countAt(
-  trace: TraceExcerpt,
+  trace: Pick<TraceExcerpt, 'source'>,
   seq: number,
   leader: Name,
   servers: readonly Name[],
@@ -62,12 +66,25 @@ export function countAt(
 
 /** Which copies of an entry a server knew of when it committed the entry. `null` if it is not the leader that created it. */
 export function commitOf(trace: TraceExcerpt, committed: TraceEvent, index: number): QuorumDecision | null {
-  if (committed.event.type !== 'Committed') return null;
+  const counted = confirmationsOf(trace, committed, index);
+  if (!counted?.isCreator) return null;
   const { seq, atUs } = committed;
+  const { on, count, replies } = counted;
+  return quorumDecision({ kind: 'commits', index, count, on, seq, atUs }, replies);
+}
+
+/** The same for any leader. It had an entry of an earlier term on disk when it stood for election. */
+export function confirmationsOf(trace: TraceExcerpt, committed: TraceEvent, index: number) {
+  if (committed.event.type !== 'Committed') return null;
+  const { seq } = committed;
   const { server } = committed.event;
   const leader = trace.source.roleAt(seq, server);
   if (leader?.role !== 'leader') return null;
   const replies = new Map<Name, Transmission>();
+  const counted = (isCreator: boolean, hasOwnCopy: boolean) => {
+    const count = countAt(trace, seq, leader.name, [...(hasOwnCopy ? [leader.name] : []), ...replies.keys()]);
+    return { on: leader.name, count, replies, isCreator };
+  };
   let synced = 0;
   for (const earlier of trace.before(committed)) {
     const { event } = earlier;
@@ -78,14 +95,13 @@ export function commitOf(trace: TraceExcerpt, committed: TraceEvent, index: numb
         replies.set(reply.from, reply);
     }
     if (!('server' in event) || event.server !== server) continue;
-    if (event.type === 'Noted' && event.note.type === 'Became' && event.note.role !== 'leader') break;
+    if (event.type === 'Noted' && event.note.type === 'Became' && event.note.role !== 'leader')
+      return counted(false, true);
     if (event.type === 'Synced' || event.type === 'SyncClaimed' || event.type === 'SyncPostponed')
       synced = Math.max(synced, event.through);
     if (event.type === 'Written' && event.write.append && event.write.append.first <= index) {
       // With a slow disk, the followers can be a majority before the leader's own copy counts.
-      const own = synced >= event.write.id ? [leader.name] : [];
-      const count = countAt(trace, seq, leader.name, [...own, ...replies.keys()]);
-      return quorumDecision({ kind: 'commits', index, count, on: leader.name, seq, atUs }, replies);
+      return counted(true, synced >= event.write.id);
     }
   }
   return null;

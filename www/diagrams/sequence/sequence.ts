@@ -6,7 +6,7 @@ import { clamp, type Point, round } from '../geometry.ts';
 import { moving } from '../motion.ts';
 import { classes } from '../selectable.ts';
 import { TWO_PHASE_TERM, termClass, type Ui } from '../types.ts';
-import { LINE_HEIGHT, type PlacedArrow, SequenceLayout, type TextBlock, TIME_SIZE } from './layout.ts';
+import { LINE_HEIGHT, type PlacedArrow, SequenceLayout, STEP_WIDTH, type TextBlock, TIME_SIZE } from './layout.ts';
 import type { Lifeline, Sequence } from './model.ts';
 import { OTHERS } from './model.ts';
 import type { SequenceNote } from './notes.ts';
@@ -14,10 +14,10 @@ import { termOf } from './trace.ts';
 
 const layouts = new WeakMap<Sequence, { appearance: Appearance | undefined; layout: SequenceLayout }>();
 
-function layoutOf(sequence: Sequence, { appearance }: Ui, width: number): SequenceLayout {
+function layoutOf(sequence: Sequence, { appearance }: Ui, width: number, isNumbered: boolean): SequenceLayout {
   const known = layouts.get(sequence);
   if (known && known.appearance === appearance && known.layout.width === width) return known.layout;
-  const layout = new SequenceLayout(sequence, { appearance }, width);
+  const layout = new SequenceLayout(sequence, { appearance }, width, isNumbered);
   layouts.set(sequence, { appearance, layout });
   return layout;
 }
@@ -26,8 +26,9 @@ export function sequenceDiagram(
   sequence: Sequence,
   ui: Ui,
   width: number,
+  isNumbered = false,
 ): { height: number; svg: TemplateResult } {
-  const layout = layoutOf(sequence, ui, width);
+  const layout = layoutOf(sequence, ui, width, isNumbered);
   const { height, heads, fontSize, noteSize } = layout;
   const arrows = layout.arrows.filter(({ arrow }) => arrow.message.sent.atUs <= ui.atUs);
   const notes = layout.notes.filter(({ note }) => note.atUs <= ui.atUs);
@@ -69,6 +70,7 @@ const NOTE_LOOKS: Partial<Record<SequenceNote['kind'], string>> = {
   blocked: 'of-fault',
   'gives-up': 'of-fault',
   stale: 'of-error',
+  'write-lost': 'of-error',
   omitted: 'of-diagram',
   'no-messages': 'of-diagram',
   'no-operation': 'of-diagram',
@@ -86,16 +88,22 @@ function headLook({ id, ledTerm, isUp }: Lifeline, past: readonly SequenceNote[]
   return look;
 }
 
-function centred({ x, y, width, height, lines }: TextBlock, size: number): TemplateResult[] {
+/** `inset` is the space between the edge of the box and the number of a step. */
+function centred({ x, y, width, height, lines, step }: TextBlock, size: number, inset = 0): TemplateResult[] {
   const first = y + height / 2 + size * (0.35 - ((lines.length - 1) * LINE_HEIGHT) / 2);
-  return lines.map(
+  const middle = x + (width + (step ? STEP_WIDTH : 0)) / 2;
+  const texts = lines.map(
     (line, i) =>
-      svg`<text x=${round(x + width / 2)} y=${round(first + i * size * LINE_HEIGHT)} font-size=${size}>${line}</text>`,
+      svg`<text x=${round(middle)} y=${round(first + i * size * LINE_HEIGHT)} font-size=${size}>${line}</text>`,
   );
+  if (!step) return texts;
+  const number = svg`<g class="step" transform="translate(${round(x + inset + 10)} ${round(y + height / 2)})">
+    <circle r=${step < 10 ? 8.5 : 9.5} /><text y="4" font-size="11">${step}</text></g>`;
+  return [number, ...texts];
 }
 
 const boxed = (block: TextBlock, size: number): TemplateResult =>
-  svg`<rect x=${round(block.x)} y=${round(block.y)} width=${round(block.width)} height=${round(block.height)} rx="7" />${centred(block, size)}`;
+  svg`<rect x=${round(block.x)} y=${round(block.y)} width=${round(block.width)} height=${round(block.height)} rx="7" />${centred(block, size, 4)}`;
 
 const arrowLabel = ({ label, isFaint }: PlacedArrow, size: number): TemplateResult | typeof nothing =>
   label ? svg`<g class=${classes('arrow-label', isFaint && 'surplus')}>${centred(label, size)}</g>` : nothing;

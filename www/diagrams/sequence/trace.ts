@@ -9,7 +9,7 @@ import type { Name, Ui } from '../types.ts';
 
 export type SequenceSource = Pick<
   Session,
-  'events' | 'eventCount' | 'lookAhead' | 'invocation' | 'lanes' | 'roleAt' | 'majoritiesAt'
+  'events' | 'eventCount' | 'lookAhead' | 'invocation' | 'lanes' | 'roleAt' | 'majoritiesAt' | 'logAt' | 'timelineLanes'
 >;
 
 /** One message on its way through the network. */
@@ -223,6 +223,9 @@ export function opOf({ packet }: Transmission): number | null {
   const inner = unwrapped(packet);
   return 'op' in inner ? inner.op : null;
 }
+
+/** The client and the number with which a command begins, such as `C1.7`. */
+export const idOf = (command: string): string | undefined => /C\d+\.\d+/.exec(command)?.[0];
 
 /** The number of the event that delivered a message; infinite if none did. */
 export const arrivalOf = ({ end }: Transmission): number =>

@@ -6,7 +6,7 @@ import { plainCommand } from '../../explain/message-names.ts';
 import { shortened } from '../../explain/operation-result.ts';
 import { changeText } from '../../explain/two-phase-names.ts';
 import type { Entry, Majority, Message, Reply, TwoPhaseBody } from '../../generated/engine.ts';
-import { isHidden, labelOf, nameOf, type Styled } from '../appearance.ts';
+import { isHidden, labelOf, nameOf, operationText, type Styled } from '../appearance.ts';
 import type { Name } from '../types.ts';
 import { OTHERS, type SequenceArrow } from './model.ts';
 import type { SequenceNote } from './notes.ts';
@@ -27,7 +27,7 @@ export function arrowText(ui: Styled, { message, isOvertaken, isEarlier, count }
   return count > 1 ? `${text} ×${count}` : text;
 }
 
-function messageText(ui: Styled, message: Transmission): string {
+export function messageText(ui: Styled, message: Transmission): string {
   const packet = unwrapped(message.packet);
   switch (packet.type) {
     case 'Raft':
@@ -143,7 +143,7 @@ function twoPhaseText(ui: Styled, body: TwoPhaseBody): string {
 }
 
 /** `2 of 3`, or `2 of 3 new, 2 of 3 old` during joint consensus. */
-function countText(ui: Styled, sets: readonly Majority[]): string {
+export function countText(ui: Styled, sets: readonly Majority[]): string {
   const [current = '', old] = sets.map(({ counted, voters }) =>
     labelOf(ui, '# of #', counted.length, voters.length),
   );
@@ -167,6 +167,12 @@ const PLAIN_NOTES = {
   omitted: 'further messages omitted',
   'no-messages': 'no messages to show',
 } as const;
+
+function appliedText(ui: Styled, { entries, index, cell }: Extract<SequenceNote, { kind: 'applies' }>): string {
+  if (entries > 1) return labelOf(ui, '# entries', entries);
+  if (!cell?.operation) return labelOf(ui, 'entry #', index);
+  return shortened(operationText(ui, cell.operation), MAX_VALUE_LENGTH);
+}
 
 export function noteText(ui: Styled, note: SequenceNote): string {
   const hidesTerms = isHidden({ appearance: ui.appearance }, 'term-numbers');
@@ -192,6 +198,12 @@ export function noteText(ui: Styled, note: SequenceNote): string {
       return labelOf(ui, 'commits entry #', note.index);
     case 'commits':
       return labelOf(ui, '#: commits entry #', countText(ui, note.count), note.index);
+    case 'applies':
+      return labelOf(ui, note.commits ? 'commits and applies #' : 'applies #', appliedText(ui, note));
+    case 'lease':
+      return labelOf(ui, note.isNew ? '#: lease begins' : '#: lease extended', countText(ui, note.count));
+    case 'write-lost':
+      return labelOf(ui, '# is lost', shortened(operationText(ui, note.operation), MAX_VALUE_LENGTH));
     case 'still-leader':
       return labelOf(ui, '#: still the leader', countText(ui, note.count));
     case 'partition':

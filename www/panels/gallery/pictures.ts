@@ -3,6 +3,7 @@
 import type { TemplateResult } from 'lit-html';
 import type { Styled } from '../../diagrams/appearance.ts';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
+import { VALUES } from '../../diagrams/logs/asides.ts';
 import { BESIDE_CLUSTER, type LogsLook, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { scenarioText } from '../../scenario/catalog.ts';
@@ -36,7 +37,7 @@ export async function drawThumbnail(
     case 'logs':
       return logs(BESIDE_CLUSTER);
     case 'values':
-      return logs({ ...BESIDE_CLUSTER, hasValues: true });
+      return logs({ ...BESIDE_CLUSTER, aside: VALUES });
     case 'terms':
       return logs({ isPlain: true, hasOnlyTerms: true });
   }

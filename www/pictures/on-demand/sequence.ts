@@ -8,6 +8,9 @@ import {
   sequenceOf,
 } from '../../diagrams/sequence/model.ts';
 import { sequenceDiagram } from '../../diagrams/sequence/sequence.ts';
+import { isHidden } from '../../diagrams/appearance.ts';
+import { lossNotes } from '../../diagrams/sequence/losses.ts';
+import type { TraceExcerpt } from '../../diagrams/sequence/trace.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import type { Sliced } from '../../engine/sliced.ts';
@@ -21,21 +24,35 @@ import type { Painting, PaintRequest } from '../../state/figure/painters.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import styles from '../../style/sequence.css?inline';
 import { fittedArea } from '../areas.ts';
+import { requireRaft, requireServers } from '../checks.ts';
 import type { PictureDefinition, StageRequest } from '../definition.ts';
 
 export default {
   about: 'the messages of the clip, or of the operation that `follow` names',
   traits: { time: 'clip', field: 'follow' },
-  layers: {},
+  layers: {
+    heartbeats: {
+      label: 'Heartbeats',
+      about: 'Also the heartbeats, with notes where a follower commits, where a server applies, and where a lease is extended.',
+    },
+    numbers: { label: 'Numbers', about: 'A number for each step. A broadcast is one step.' },
+  },
   button: { label: 'Sequence', isCommon: true, replacesOthers: true },
   styles,
   paint,
-  onStage: ({ viewModel, follow }) => followedSequence(viewModel, follow),
+  onStage: ({ viewModel, follow, layers }) => followedSequence(viewModel, follow, layers),
 } satisfies PictureDefinition;
 
-function* paint(session: SessionView, scene: Scene, { range }: PaintRequest): Sliced<Painting> {
+function* paint(session: SessionView, scene: Scene, request: PaintRequest): Sliced<Painting> {
   const { follow, buttons } = scene;
-  const sequence = yield* sequenceInSlices(session, { follow, range });
+  const { range, layers } = request;
+  const hasHeartbeats = layers.includes('heartbeats');
+  requireServers('sequence', session.scenario(), request);
+  if (hasHeartbeats) requireRaft('heartbeats', session.scenario());
+  if (hasHeartbeats && isHidden(request, 'heartbeats'))
+    throw new FieldError(FIELDS.figure.hide, '“show” asks for the heartbeats, and “hide” hides them.');
+  const notesFor = (trace: TraceExcerpt) => lossNotes(session, trace);
+  const sequence = yield* sequenceInSlices(session, { follow, range, hasHeartbeats, notesFor });
   const { fromUs, toUs, notes } = sequence;
   // A button may still start the operation.
   if (follow && !buttons && notes[0]?.kind === 'no-operation')
@@ -47,18 +64,18 @@ function* paint(session: SessionView, scene: Scene, { range }: PaintRequest): Sl
     ...(follow && toUs > fromUs && { span: { fromUs, toUs } }),
     ...(!follow && statedPictures(scene).length === 1 && { atUs: toUs }),
     describesItself: true,
-    draw: (ui, width) => sequenceDiagram(sequence, ui, width),
+    draw: (ui, width) => sequenceDiagram(sequence, ui, width, layers.includes('numbers')),
   };
 }
 
-export const sequenceArea = (sequence: Sequence, ui: Ui): TemplateResult =>
-  fittedArea('Messages', ui, (width) => sequenceDiagram(sequence, ui, width));
+export const sequenceArea = (sequence: Sequence, ui: Ui, isNumbered = false): TemplateResult =>
+  fittedArea('Messages', ui, (width) => sequenceDiagram(sequence, ui, width, isNumbered));
 
 /** Without `follow`, these are the messages of the latest operation, or else of the whole run. */
-export function followedSequence(viewModel: ViewModel, follow: StageRequest['follow']): TemplateResult {
+export function followedSequence(viewModel: ViewModel, follow: StageRequest['follow'], layers: readonly string[] = []): TemplateResult {
   const subject = follow ?? latestOperation(viewModel.frame);
-  const sequence = viewModel.query((session) => cachedSequence(session, viewModel, subject));
-  return sequenceArea(sequence, viewModel.ui);
+  const sequence = viewModel.query((session) => cachedSequence(session, viewModel, subject, layers));
+  return sequenceArea(sequence, viewModel.ui, layers.includes('numbers'));
 }
 
 /** The run is simulated this far ahead, so that the diagram has its final size. It is more than the default client timeout. */
@@ -71,16 +88,18 @@ function cachedSequence(
   session: SessionView,
   { frame, text }: ViewModel,
   subject: StageRequest['follow'],
+  layers: readonly string[],
 ): Sequence {
-  const key = JSON.stringify([subject, frame.branch, text]);
+  const key = JSON.stringify([subject, layers, frame.branch, text]);
   const known = ofRuns.get(session);
   if (known?.key === key && (known.sequence.isComplete || frame.atUs <= known.untilUs)) return known.sequence;
   const untilUs = session.lookAhead(frame.atUs + AHEAD_US, LOOK_AHEAD_MS);
+  const hasHeartbeats = layers.includes('heartbeats');
   const sequence = sequenceOf(
     session,
     subject && 'toUs' in subject
-      ? { follow: null, range: subject }
-      : { follow: subject, range: { fromUs: 0, toUs: untilUs } },
+      ? { follow: null, range: subject, hasHeartbeats }
+      : { follow: subject, range: { fromUs: 0, toUs: untilUs }, hasHeartbeats },
   );
   ofRuns.set(session, { key, untilUs, sequence });
   return sequence;

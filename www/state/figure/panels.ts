@@ -53,7 +53,7 @@ function told(frame: Frame, playheadUi: Ui, text: string): { ui: Ui; sentence: S
 
 function stillPanels({ stills, paintings, sentences }: FigurePlan, playheadUi: Ui): Panel[] {
   return stills.map(({ frame, text }, i) => {
-    const { ui, sentence } = told(frame, playheadUi, text);
+    const { ui, sentence } = told(frame, { ...playheadUi, isStill: true }, text);
     const letter = `(${String.fromCharCode('a'.charCodeAt(0) + i)})`;
     return { title: sentences.length > 0 ? `${letter} ${sentence.text}` : letter, frame, ui, paintings };
   });

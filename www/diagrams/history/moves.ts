@@ -1,0 +1,98 @@
+// Finds how each server got into its role.
+
+import type { SessionView } from '../../engine/engine.ts';
+import { serverNumber } from '../../explain/format.ts';
+import type { LaneSpan, Role, TraceEvent } from '../../generated/engine.ts';
+import { bodyOf, type TraceExcerpt } from '../sequence/trace.ts';
+import { eventsAt, lanesBackwards, type Moment, tracked } from './latest.ts';
+
+export type MoveReason =
+  | 'times out'
+  | 'times out again'
+  | 'wins a pre-vote'
+  | 'is told to take over'
+  | 'wins a majority'
+  | 'finds a leader'
+  | 'finds a higher term'
+  | 'grants a vote'
+  | 'loses its majority'
+  | 'is removed'
+  | 'restarts';
+
+/** A change of role, or another election. A follower that only adopts a term does not move. */
+export interface Move {
+  readonly server: string;
+  readonly from: Role | 'down';
+  readonly to: Role;
+  /** The server's term afterwards. */
+  readonly term: number;
+  readonly reason: MoveReason;
+  readonly seq: number;
+}
+
+/** The last move of each server that has made one. */
+export function movesIn(session: SessionView): (now: Moment) => readonly Move[] {
+  return tracked<Move>((known, sinceUs, now) => {
+    const found = new Map<string, Move>();
+    const instants = new Map<number, TraceExcerpt>();
+    for (const { spans } of lanesBackwards(session, sinceUs, now.atUs))
+      for (const { server, fromUs } of possibleMoves(spans)) {
+        if (found.has(server) || fromUs < sinceUs || fromUs > now.atUs) continue;
+        const trace = instants.get(fromUs) ?? eventsAt(session, fromUs);
+        instants.set(fromUs, trace);
+        const move = lastMove(trace, server, now.seq);
+        if (move) found.set(server, move);
+      }
+    return [...known.filter(({ server }) => !found.has(server)), ...found.values()];
+  });
+}
+
+/** The spans at whose start a server may have moved, the latest first. */
+function possibleMoves(spans: readonly LaneSpan[]): LaneSpan[] {
+  const previous = new Map<string, LaneSpan>();
+  const possible: LaneSpan[] = [];
+  const follows = (span: LaneSpan | undefined) => span?.up && span.role === 'follower';
+  for (const span of [...spans].sort((a, b) => a.fromUs - b.fromUs)) {
+    if (!follows(span) || !follows(previous.get(span.server))) possible.push(span);
+    previous.set(span.server, span);
+  }
+  return possible.reverse();
+}
+
+function lastMove(trace: TraceExcerpt, server: string, before: number): Move | null {
+  const number = serverNumber(server);
+  for (const traced of [...trace.events].reverse()) {
+    const { seq, event } = traced;
+    if (seq >= before || !('server' in event) || event.server !== number) continue;
+    const became = event.type === 'Noted' && event.note.type === 'Became' ? event.note : null;
+    const was = became || event.type === 'Restarted' ? trace.source.roleAt(seq, number) : null;
+    if (!was) continue;
+    if (!became) return { server, from: 'down', to: 'follower', term: was.term, reason: 'restarts', seq };
+    const { role: to, term } = became;
+    if (was.role === 'follower' && to === 'follower') continue;
+    const reason = reasonFor(trace, traced, was.role, to, term > was.term);
+    return { server, from: was.role, to, term, reason, seq };
+  }
+  return null;
+}
+
+function reasonFor(
+  trace: TraceExcerpt,
+  became: TraceEvent,
+  from: Role,
+  to: Role,
+  hasNewTerm: boolean,
+): MoveReason {
+  const trigger = trace.triggerOf(became);
+  const message = trigger && bodyOf(trigger)?.type;
+  if (to === 'leader') return 'wins a majority';
+  if (to !== 'follower') {
+    if (message === 'TimeoutNow') return 'is told to take over';
+    if (from === 'preCandidate' && to === 'candidate') return 'wins a pre-vote';
+    return from === 'follower' ? 'times out' : 'times out again';
+  }
+  if (hasNewTerm) return 'finds a higher term';
+  if (from !== 'leader') return message === 'RequestVote' ? 'grants a vote' : 'finds a leader';
+  const previous = trace.event(became.seq - 1)?.event;
+  return previous?.type === 'Noted' && previous.note.type === 'QuorumLost' ? 'loses its majority' : 'is removed';
+}

@@ -1,0 +1,44 @@
+// What pictures show of the past. A frame does not have it.
+
+import type { Majority, Operation } from '../../generated/engine.ts';
+
+/** The voters that were counted for a decision, in one set or in the two of joint consensus. */
+export interface Quorum {
+  readonly leader: string;
+  readonly term: number;
+  readonly sets: readonly Majority[];
+  /** The event of the decision. */
+  readonly seq: number;
+}
+
+export interface Quorums {
+  /** For the latest write that was committed. */
+  readonly commit: (Quorum & { readonly operation: Operation }) | null;
+  /** For the latest election that was won. */
+  readonly election: Quorum | null;
+}
+
+/** More numbers would not fit between the servers. The earlier rounds are left out. */
+export const MOST_ROUNDS = 6;
+
+/** Equal messages that one server or client has sent to others, or their replies. */
+export interface Round {
+  readonly text: string;
+  /** `null` for the messages of clients. */
+  readonly term: number | null;
+  readonly isReply: boolean;
+  readonly links: { readonly from: string; readonly to: string; isLost: boolean }[];
+}
+
+/** An entry, and the leader that created it. */
+export interface LogPosition {
+  readonly server: string;
+  readonly index: number;
+  readonly term: number;
+}
+
+/** A write that was acknowledged to its client, and then lost. */
+export interface LostWrite extends LogPosition {
+  readonly op: number;
+  readonly operation: Operation;
+}
