@@ -15,8 +15,7 @@ export function requireServers(word: string, { servers }: Scenario, ui: Styled):
 export const needsRaftText = (word: string): string => `“${word}” needs Raft, but this is two-phase commit.`;
 
 export function requireRaft(word: string, { protocol }: Scenario): void {
-  if (protocol !== 'raft')
-    throw new FieldError(FIELDS.common.pictures, needsRaftText(word));
+  if (protocol !== 'raft') throw new FieldError(FIELDS.common.pictures, needsRaftText(word));
 }
 
 export function refuseTogether(layers: readonly string[], one: string, other: string): void {

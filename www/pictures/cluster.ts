@@ -45,12 +45,19 @@ export default {
         const past = pastAt(whole);
         const isStill = ui.isStill || !hasPlayButton(scene);
         // The sentence's spotlight must not change the height.
-        const steady = withSize({ ...ui, isStill, spotlight: { ...spotlight, ...past } }, 'cluster', { width, height: 0 });
-        const height = clusterHeight(room.frame, steady, room.partitions);
-        const shown = withSize({ ...ui, isStill, spotlight: { ...ui.spotlight, ...spotlight, ...past } }, 'cluster', {
+        const steady = withSize({ ...ui, isStill, spotlight: { ...spotlight, ...past } }, 'cluster', {
           width,
-          height,
+          height: 0,
         });
+        const height = clusterHeight(room.frame, steady, room.partitions);
+        const shown = withSize(
+          { ...ui, isStill, spotlight: { ...ui.spotlight, ...spotlight, ...past } },
+          'cluster',
+          {
+            width,
+            height,
+          },
+        );
         // Arrows have their own crosses. At a sentence, the messages in flight belong to the next one.
         const frame = sentencesUs
           ? { ...whole, lost: [], messages: sentencesUs.includes(whole.atUs) ? [] : whole.messages }
@@ -71,7 +78,8 @@ export default {
   },
   onStage({ viewModel, layers, panels }) {
     const { ui, frame, scenario } = viewModel;
-    const past = layers.some((word) => word === 'arrows' || word === 'quorums') && pastOnStage(viewModel, layers)(frame);
+    const past =
+      layers.some((word) => word === 'arrows' || word === 'quorums') && pastOnStage(viewModel, layers)(frame);
     const spotlight = { ...ui.spotlight, ...layerSpotlight(layers, frame, scenario), ...past };
     return panels.cluster({ ...viewModel, ui: { ...ui, spotlight } });
   },

@@ -4,18 +4,18 @@ import { nothing, svg, type TemplateResult } from 'lit-html';
 import { isHidden, operationText } from '../diagrams/appearance.ts';
 import { lostWritesIn, spokenLosses } from '../diagrams/history/lost-writes.ts';
 import type { LostWrite } from '../diagrams/history/types.ts';
-import { sample } from '../diagrams/logs/legend.ts';
-import type { LogLayer } from '../diagrams/logs/rows.ts';
-import type { Ui } from '../diagrams/types.ts';
-import type { SessionView } from '../engine/engine.ts';
-import type { Frame } from '../generated/engine.ts';
-import type { Scene } from '../scene/scene.ts';
 import { drawnCount, summarizeBySide } from '../diagrams/large-clusters.ts';
 import { STATE_MACHINES, STATE_ROW, spokenStates, VALUES } from '../diagrams/logs/asides.ts';
 import { COPIES_HEIGHT } from '../diagrams/logs/copies.ts';
 import { COMMIT_INDEX, DETAILS, STORAGE } from '../diagrams/logs/details.ts';
+import { sample } from '../diagrams/logs/legend.ts';
+import type { LogLayer } from '../diagrams/logs/rows.ts';
 import type { LogsLook } from '../diagrams/logs/stage-logs.ts';
 import type { LayerDefinition } from '../diagrams/show.ts';
+import type { Ui } from '../diagrams/types.ts';
+import type { SessionView } from '../engine/engine.ts';
+import type { Frame } from '../generated/engine.ts';
+import type { Scene } from '../scene/scene.ts';
 import { hasPlayButton, NARROW, PADDING } from '../state/figure/outline.ts';
 import type { Painting, PaintRequest, PictureChoice } from '../state/figure/painters.ts';
 import styles from '../style/logs-layers.css?inline';
@@ -29,7 +29,8 @@ const LAYERS = {
   values: { label: 'Values', about: 'The values that each server stores.', look: { aside: VALUES } },
   state: {
     label: 'State machines',
-    about: "Each server's state machine, with an arrow from the last entry that it has applied, as in the paper's Figure 1.",
+    about:
+      "Each server's state machine, with an arrow from the last entry that it has applied, as in the paper's Figure 1.",
     look: { aside: STATE_MACHINES },
   },
   disks: { label: 'Disks', about: 'A line under the entries that are on disk.', look: { layers: [STORAGE] } },
@@ -139,7 +140,9 @@ function withLosses(ui: Ui, lost: readonly LostWrite[], frame: Frame): Ui {
   const { servers } = summarizeBySide(frame, ui);
   const removed = [...(ui.spotlight?.removed ?? [])];
   for (const { server, index, term, operation } of lost) {
-    const without = servers.filter(({ log }) => !log.some((cell) => cell.index === index && cell.term === term));
+    const without = servers.filter(
+      ({ log }) => !log.some((cell) => cell.index === index && cell.term === term),
+    );
     const id = (without.find((one) => one.id === server) ?? without[0])?.id;
     if (id && !removed.some((one) => one.server === id && one.index === index))
       removed.push({ server: id, index, term, text: operationText(ui, operation) });

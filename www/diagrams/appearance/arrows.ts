@@ -43,17 +43,22 @@ export const ARROWS: ClusterLayer = {
   place(view, texts) {
     const rounds = view.ui.spotlight?.rounds ?? [];
     const { size } = view.layout;
-    const arrows = [...arrowsOf(rounds, view).values()].map((arrow) => ({ ...arrow, points: clearPart(arrow.path, texts) }));
+    const arrows = [...arrowsOf(rounds, view).values()].map((arrow) => ({
+      ...arrow,
+      points: clearPart(arrow.path, texts),
+    }));
     const tips = arrows.flatMap(({ points }) => points.slice(-1).map((tip) => boxAround(tip, TIP)));
     const labels = keyOf(rounds, size);
     for (const { path, round: one, numbers } of arrows) {
-      const text = rounds.length > 1 ? numbers.join(', ') : fitted([one.text], size.width / 2, FONT_SIZE, true);
+      const text =
+        rounds.length > 1 ? numbers.join(', ') : fitted([one.text], size.width / 2, FONT_SIZE, true);
       const shape = { width: textWidth(text, FONT_SIZE, true) + 4, height: 16 };
       const at = freePlace(path, 0.55, shape, [...texts, ...tips, ...labels.map(({ box }) => box)], size);
       const box = at && boxAround(at, shape);
       const isOnPath = box && SAMPLES.some((t) => overlap(box, boxAround(pointOnPath(path, t), TIP)));
       // The words of a broadcast need not be on each of its arrows.
-      if (box && (isOnPath || !labels.some((label) => label.text === text))) labels.push({ text, box, round: one });
+      if (box && (isOnPath || !labels.some((label) => label.text === text)))
+        labels.push({ text, box, round: one });
     }
     return {
       boxes: labels.map(({ box }) => box),
@@ -101,7 +106,12 @@ function keyOf(rounds: readonly Round[], size: Size): RoundLabel[] {
     line.items.map(({ text, x, width, round: one }) => ({
       text,
       round: one,
-      box: { x: (size.width - line.width) / 2 + x, y: size.height - (length - i) * KEY_LINE, width, height: KEY_LINE },
+      box: {
+        x: (size.width - line.width) / 2 + x,
+        y: size.height - (length - i) * KEY_LINE,
+        width,
+        height: KEY_LINE,
+      },
     })),
   );
 }
@@ -126,7 +136,11 @@ function arrowsOf(rounds: readonly Round[], { layout }: LayerView): Map<string, 
   return arrows;
 }
 
-function drawArrow({ round: one, isLost }: Arrow, points: readonly Place[], texts: readonly Box[]): TemplateResult {
+function drawArrow(
+  { round: one, isLost }: Arrow,
+  points: readonly Place[],
+  texts: readonly Box[],
+): TemplateResult {
   const tip = points.at(-1);
   if (!tip) return svg``;
   return svg`<g class=${classes('round', colourOf(one), one.isReply && 'answer', isLost && 'is-lost')}>

@@ -91,7 +91,11 @@ const LONG_ROW = 4;
 function bestPlan(zones: readonly Zone[], width: number, ui: Partial<ClusterUi>, room = Infinity) {
   const longest = Math.max(1, ...zones.map(({ servers }) => servers.length));
   const looks = [serverLook(29, 2, zones, ui), serverLook(23, 1, zones, ui)];
-  const slim = slimLook(zones, (width - roomFor(ui, 'left') - 2 - 2 * PADDING) / longest - 2 * roomFor(ui, 'beside'), ui);
+  const slim = slimLook(
+    zones,
+    (width - roomFor(ui, 'left') - 2 - 2 * PADDING) / longest - 2 * roomFor(ui, 'beside'),
+    ui,
+  );
   if (!ui.isEnlarged) looks.push(slim);
   const plans = looks.flatMap((look) =>
     Array.from({ length: longest }, (_, i) => planOf(zones, longest - i, look, width, ui)),

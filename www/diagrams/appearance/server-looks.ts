@@ -53,6 +53,9 @@ export function serverLook(r: number, lines: ServerLayout['lines'], zones: reado
 export function slimLook(zones: readonly Zone[], width: number, ui: Styled): ReturnType<typeof serverLook> {
   const look = serverLook(20, 1, zones, ui);
   // "candidate" needs the least of these widths.
-  const text = look.namesBelow.size > 0 ? look.margins.text : Math.min(look.margins.text, Math.max(58, Math.floor(width)));
+  const text =
+    look.namesBelow.size > 0
+      ? look.margins.text
+      : Math.min(look.margins.text, Math.max(58, Math.floor(width)));
   return { ...look, margins: { ...look.margins, beside: 9, text } };
 }

@@ -23,10 +23,7 @@ const isLost = ({ op }: OpFrame, { spotlight }: Styled): boolean =>
   spotlight?.lostWrites?.some((write) => write.op === op) ?? false;
 
 /** What the operation is about, its state as a word and as a sign, and a shorter subject if there is one. */
-function partsOf(
-  op: OpFrame,
-  ui: Styled,
-): [subject: string, word: Label, sign: string, brief?: string] {
+function partsOf(op: OpFrame, ui: Styled): [subject: string, word: Label, sign: string, brief?: string] {
   const { operation, outcome, value, stale } = op;
   const [{ key }, written] = [operation, writtenValue(operation)];
   const subject = isRead(operation) ? `${key}?` : operationText(ui, operation);

@@ -104,7 +104,13 @@ const nameAndTerm = ({ server: s, layout, ui }: ServerProps, r: number): Templat
 
 /** The word is left out if the lower half of the circle has no room for it. */
 const termText = (term: number, r: number, size: number, ui: Styled): string =>
-  labelOf(ui, textWidth(labelOf(ui, 'term #', term), size) <= (ui.appearance && r < 22 ? 1.5 : 1.72) * r ? 'term #' : 't#', term);
+  labelOf(
+    ui,
+    textWidth(labelOf(ui, 'term #', term), size) <= (ui.appearance && r < 22 ? 1.5 : 1.72) * r
+      ? 'term #'
+      : 't#',
+    term,
+  );
 
 /** More circles behind the first one, because it stands for many servers. */
 const pile = (r: number): TemplateResult =>

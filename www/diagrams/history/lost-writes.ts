@@ -119,4 +119,6 @@ export function lostWritesIn(session: SessionView): (now: Moment) => readonly Lo
 }
 
 export const spokenLosses = (writes: readonly LostWrite[], ui: Styled): string[] =>
-  writes.map(({ operation }) => labelOf(ui, '#: #', operationText(ui, operation), labelOf(ui, 'acknowledged, then lost')));
+  writes.map(({ operation }) =>
+    labelOf(ui, '#: #', operationText(ui, operation), labelOf(ui, 'acknowledged, then lost')),
+  );

@@ -2,7 +2,7 @@
 
 import type { SessionView } from '../../engine/engine.ts';
 import { serverNumber } from '../../explain/format.ts';
-import type { LaneSpan, Role, TraceEvent } from '../../generated/engine.ts';
+import type { LaneSpan, Lanes, Role, TraceEvent } from '../../generated/engine.ts';
 import { bodyOf, type TraceExcerpt } from '../sequence/trace.ts';
 import { eventsAt, lanesBackwards, type Moment, tracked } from './latest.ts';
 
@@ -35,8 +35,8 @@ export function movesIn(session: SessionView): (now: Moment) => readonly Move[] 
   return tracked<Move>((known, sinceUs, now) => {
     const found = new Map<string, Move>();
     const instants = new Map<number, TraceExcerpt>();
-    for (const { spans } of lanesBackwards(session, sinceUs, now.atUs))
-      for (const { server, fromUs } of possibleMoves(spans)) {
+    for (const lanes of lanesBackwards(session, sinceUs, now.atUs))
+      for (const { server, fromUs } of possibleMoves(lanes)) {
         if (found.has(server) || fromUs < sinceUs || fromUs > now.atUs) continue;
         const trace = instants.get(fromUs) ?? eventsAt(session, fromUs);
         instants.set(fromUs, trace);
@@ -47,16 +47,17 @@ export function movesIn(session: SessionView): (now: Moment) => readonly Move[] 
   });
 }
 
-/** The spans at whose start a server may have moved, the latest first. */
-function possibleMoves(spans: readonly LaneSpan[]): LaneSpan[] {
+/** When a server may have moved, the latest first. */
+function possibleMoves({ spans, marks }: Lanes): Pick<LaneSpan, 'server' | 'fromUs'>[] {
   const previous = new Map<string, LaneSpan>();
-  const possible: LaneSpan[] = [];
+  // Another pre-vote changes neither role nor term, so it starts no span.
+  const possible = marks.flatMap(({ kind, server, atUs }) => (kind === 'timeout' && server ? { server, fromUs: atUs } : []));
   const follows = (span: LaneSpan | undefined) => span?.up && span.role === 'follower';
   for (const span of [...spans].sort((a, b) => a.fromUs - b.fromUs)) {
     if (!follows(span) || !follows(previous.get(span.server))) possible.push(span);
     previous.set(span.server, span);
   }
-  return possible.reverse();
+  return possible.sort((a, b) => b.fromUs - a.fromUs);
 }
 
 function lastMove(trace: TraceExcerpt, server: string, before: number): Move | null {
@@ -94,5 +95,7 @@ function reasonFor(
   if (hasNewTerm) return 'finds a higher term';
   if (from !== 'leader') return message === 'RequestVote' ? 'grants a vote' : 'finds a leader';
   const previous = trace.event(became.seq - 1)?.event;
-  return previous?.type === 'Noted' && previous.note.type === 'QuorumLost' ? 'loses its majority' : 'is removed';
+  return previous?.type === 'Noted' && previous.note.type === 'QuorumLost'
+    ? 'loses its majority'
+    : 'is removed';
 }

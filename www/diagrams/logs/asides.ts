@@ -6,14 +6,15 @@ import { labelOf, nameOf, type Styled } from '../appearance.ts';
 import { clamp, round } from '../geometry.ts';
 import { fittedBy, monospaceWidth } from '../text-size.ts';
 import { cellAt, columnAt, isInView, type LogGrid, label } from './grid.ts';
-import { type LogAside, type LogsView } from './rows.ts';
+import type { LogAside, LogsView } from './rows.ts';
 
 const VALUE_SIZE = 12;
 const VALUE_LINE = 14;
 const VALUES_WIDTH = 46;
 
 const valueWidth = (text: string): number => monospaceWidth(text, VALUE_SIZE);
-const pairsOf = ({ state, up }: ServerFrame): string[] => (up ? state.map(({ key, value }) => `${key}=${value}`) : []);
+const pairsOf = ({ state, up }: ServerFrame): string[] =>
+  up ? state.map(({ key, value }) => `${key}=${value}`) : [];
 
 /** The values of a server, in at most two lines. */
 export const VALUES: LogAside = {
@@ -94,6 +95,13 @@ export function spokenStates({ servers }: Frame, ui: Styled): string[] {
     .map((s) => {
       const pairs = pairsOf(s);
       const values = [...pairs.slice(0, 12), ...(pairs.length > 12 ? ['…'] : [])].join(', ');
-      return labelOf(ui, '# has applied # of # entries: #', nameOf(ui, s.id), s.lastApplied, s.lastIndex, values || labelOf(ui, 'no value'));
+      return labelOf(
+        ui,
+        '# has applied # of # entries: #',
+        nameOf(ui, s.id),
+        s.lastApplied,
+        s.lastIndex,
+        values || labelOf(ui, 'no value'),
+      );
     });
 }

@@ -44,8 +44,11 @@ export interface LogAside extends Pick<LogLayer, 'legend'> {
   draw(server: ServerFrame, left: number, width: number, view: LogsView): unknown;
 }
 
-export const legendItems = (layers: readonly Pick<LogLayer, 'legend'>[], frame: Frame, ui: Ui): LegendItem[] =>
-  layers.flatMap((layer) => layer.legend?.(frame, ui) ?? []);
+export const legendItems = (
+  layers: readonly Pick<LogLayer, 'legend'>[],
+  frame: Frame,
+  ui: Ui,
+): LegendItem[] => layers.flatMap((layer) => layer.legend?.(frame, ui) ?? []);
 
 /** The items in the language of a figure; none if it hides the legend. */
 export const styledLegend = (items: readonly LegendItem[], ui: Ui): LegendItem[] =>

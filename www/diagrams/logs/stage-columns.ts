@@ -48,7 +48,10 @@ export function columnsFor(frame: Frame, demands: Demands): Columns {
   const last = Math.max(lastIndexOf(frame), ...demands.subjects, ...marked.map((one) => one.nextIndex));
   const count = clamp(last + 1 - columns.from, 1, columns.count);
   if (count === columns.count) return columns;
-  const wide = Math.min((columns.column * columns.count) / count, columns.isNarrow ? TERM_COLUMN.most : STILL_COLUMN);
+  const wide = Math.min(
+    (columns.column * columns.count) / count,
+    columns.isNarrow ? TERM_COLUMN.most : STILL_COLUMN,
+  );
   return { ...columns, count, column: Math.max(columns.column, wide) };
 }
 
@@ -65,8 +68,13 @@ function fittingColumns(frame: Frame, demands: Demands): Columns {
   const widths = cells.map((cell) =>
     cellWidth(cell.record ? undefined : cell.term, entryText(cell, demands.ui), FONT_SIZE),
   );
-  const widest = keepsSize ? Math.floor((width - arrange(frame, demands, width, 0).needed) / fewest) : Infinity;
-  const column = Math.max(cellWidth(1, USUAL_TEXT, FONT_SIZE) + GAP, Math.min(widest, Math.max(0, ...widths) + GAP));
+  const widest = keepsSize
+    ? Math.floor((width - arrange(frame, demands, width, 0).needed) / fewest)
+    : Infinity;
+  const column = Math.max(
+    cellWidth(1, USUAL_TEXT, FONT_SIZE) + GAP,
+    Math.min(widest, Math.max(0, ...widths) + GAP),
+  );
   const roomy = arrange(frame, demands, column, Math.max(span, FEW_COLUMNS.count));
   const usual =
     roomy.needed * (keepsSize ? 1 : FEW_COLUMNS.scale) <= width
@@ -75,7 +83,8 @@ function fittingColumns(frame: Frame, demands: Demands): Columns {
   const saysNothing =
     (usual.count < last || cells.some(isInitialEntry)) &&
     cells.every((cell) => cell.kind === 'noop' || isInitialEntry(cell));
-  const needsTerms = frame.protocol === 'raft' && (saysNothing || usual.needed * (keepsSize ? 1 : LEAST_SCALE) > width);
+  const needsTerms =
+    frame.protocol === 'raft' && (saysNothing || usual.needed * (keepsSize ? 1 : LEAST_SCALE) > width);
   if (!hasOnlyTerms && !needsTerms) return usual;
   const highest = String(Math.max(last, ...cells.map(({ term }) => term)));
   const narrow = arrange(

@@ -198,14 +198,32 @@ function planFor(frame: Frame, rows: readonly Row[], items: readonly LegendItem[
     const y = copiesHeight + clamp((spare + added) / 2, 0, spare);
     const x = (width - Math.max(right + asideWidth, ui.isStill ? 0 : legend.width)) / 2;
     const legendLeft = ui.isStill ? (width - legend.width) / 2 - x : 0;
-    return { grid, isNarrow, width, height, x, y, right, legend, legendLeft, legendTop, needed: needed + asideWidth };
+    return {
+      grid,
+      isNarrow,
+      width,
+      height,
+      x,
+      y,
+      right,
+      legend,
+      legendLeft,
+      legendTop,
+      needed: needed + asideWidth,
+    };
   };
   const plan = at(Math.max(1, leastHeight / given.height));
   return { ...(plan.needed > plan.width ? at(plan.needed / given.width) : plan), copiesHeight, asideWidth };
 }
 
 /** A row, with the numbers of the entries that are left out on both sides. */
-function stageRow(s: ServerFrame, y: number, { right, asideWidth }: ReturnType<typeof planFor>, look: LogsLook, view: LogsView): TemplateResult {
+function stageRow(
+  s: ServerFrame,
+  y: number,
+  { right, asideWidth }: ReturnType<typeof planFor>,
+  look: LogsLook,
+  view: LogsView,
+): TemplateResult {
   const { from, count, row, left } = view.grid;
   const [before, after] = [Math.min(s.lastIndex, from - 1), s.lastIndex + 1 - from - count];
   const counter = (side: string, n: number, x: number) =>

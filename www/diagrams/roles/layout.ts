@@ -2,7 +2,7 @@
 
 import type { Role } from '../../generated/engine.ts';
 import { labelOf, nameOf, type Styled } from '../appearance.ts';
-import { type Box, type Point } from '../geometry.ts';
+import type { Box, Point } from '../geometry.ts';
 import { fitted, textWidth, wrapped } from '../text-size.ts';
 import { ROLE_LABELS, type RoleStates, type Transition } from './states.ts';
 
@@ -165,8 +165,10 @@ interface Extent {
 function labelRoom(arc: Extent, all: readonly Extent[], width: number): Arc['room'] {
   const walls: { x: number; margin: number }[] = [];
   for (const other of all.filter((one) => one !== arc)) {
-    if (other.span > Math.max(1, arc.span)) walls.push({ x: other.left, margin: 8 }, { x: other.right, margin: 8 });
-    else if (other.span === arc.span) walls.push({ x: (other.first + other.last + arc.first + arc.last) / 4, margin: 4 });
+    if (other.span > Math.max(1, arc.span))
+      walls.push({ x: other.left, margin: 8 }, { x: other.right, margin: 8 });
+    else if (other.span === arc.span)
+      walls.push({ x: (other.first + other.last + arc.first + arc.last) / 4, margin: 4 });
     else if (other.span === 0 && arc.span === 1) walls.push({ x: other.first, margin: LOOP_WIDTH + 2 });
   }
   const middle = (arc.first + arc.last) / 2;
@@ -180,7 +182,13 @@ function placed(arc: Arc, edge: number, isAbove: boolean): PlacedTransition {
   const { transition, start, end, depth, room } = arc;
   const outwards = isAbove ? -1 : 1;
   const points = shapeOf(arc).map(({ x, y }) => ({ x, y: edge + outwards * y }));
-  return { ...transition, points, isAbove, room, anchor: { x: (start + end) / 2, y: edge + outwards * (depth + 4) } };
+  return {
+    ...transition,
+    points,
+    isAbove,
+    room,
+    anchor: { x: (start + end) / 2, y: edge + outwards * (depth + 4) },
+  };
 }
 
 /** The points of an arrow, with `y` as the distance from the row. A deep one has straight sides, which clear the labels within. */
@@ -201,7 +209,10 @@ function shapeOf({ transition, start, end, depth }: Arc): Point[] {
     y: depth - CORNER * (1 - Math.sin((t * Math.PI) / 2)),
   }));
   const side = [{ x: 0, y: 0 }, ...corner];
-  return [...side.map(({ x, y }) => ({ x: start + x, y })), ...side.reverse().map(({ x, y }) => ({ x: end - x, y }))];
+  return [
+    ...side.map(({ x, y }) => ({ x: start + x, y })),
+    ...side.reverse().map(({ x, y }) => ({ x: end - x, y })),
+  ];
 }
 
 /** The centres of so many servers in a state. Each row is centred. */

@@ -32,7 +32,9 @@ export function currentMoves(moves: readonly Move[], frame: Frame, ui: Ui): Move
   const last = Math.max(...moves.map(({ seq }) => seq));
   const isUp = (id: string) => frame.servers[serverNumber(id) - 1]?.up;
   return moves
-    .filter((move) => (move.term === term || move.seq === last) && isUp(move.server) && !isHidden(ui, move.server))
+    .filter(
+      (move) => (move.term === term || move.seq === last) && isUp(move.server) && !isHidden(ui, move.server),
+    )
     .sort((a, b) => a.seq - b.seq);
 }
 
@@ -73,7 +75,9 @@ export function rolesDiagram(
       ${repeat(
         inOrder,
         ({ servers }) => servers[0].id,
-        (token) => svg`<g transform="translate(${round(token.at.x)} ${round(token.at.y)})" .journey=${travel(ui.glides ? journeyOf(token) : null)}>
+        (
+          token,
+        ) => svg`<g transform="translate(${round(token.at.x)} ${round(token.at.y)})" .journey=${travel(ui.glides ? journeyOf(token) : null)}>
           ${drawToken(token, layout, ui)}</g>`,
       )}
     </svg>`,
@@ -124,7 +128,11 @@ function restartArrow(from: Box, move: Move | undefined, { states, labelSize }: 
   };
 }
 
-function drawArrow({ points, lines, label, move }: Arrow, labels: readonly Box[], { labelSize }: RolesLayout) {
+function drawArrow(
+  { points, lines, label, move }: Arrow,
+  labels: readonly Box[],
+  { labelSize }: RolesLayout,
+) {
   const tip = points.at(-1) as Point;
   const isClear = ({ x, y }: Point) => Math.hypot(tip.x - x, tip.y - y) > TIP_LENGTH;
   const shaft = points.slice(0, points.findLastIndex(isClear) + 1);

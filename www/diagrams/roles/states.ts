@@ -23,7 +23,11 @@ export const ROLE_LABELS: Readonly<Record<Role, Label>> = {
   leader: 'leader',
 };
 
-const STANDS: Transition = { from: 'follower', to: 'candidate', labels: ['times out', 'is told to take over'] };
+const STANDS: Transition = {
+  from: 'follower',
+  to: 'candidate',
+  labels: ['times out', 'is told to take over'],
+};
 const STANDS_AGAIN: Transition = {
   from: 'candidate',
   to: 'candidate',
@@ -40,7 +44,11 @@ const PRE_VOTE: readonly Transition[] = [
   { from: 'follower', to: 'preCandidate', labels: ['times out'] },
   { from: 'preCandidate', to: 'preCandidate', labels: ['times out again'] },
   { from: 'preCandidate', to: 'candidate', labels: ['wins a pre-vote'] },
-  { from: 'preCandidate', to: 'follower', labels: ['finds a leader', 'finds a higher term', 'grants a vote'] },
+  {
+    from: 'preCandidate',
+    to: 'follower',
+    labels: ['finds a leader', 'finds a higher term', 'grants a vote'],
+  },
   { from: 'candidate', to: 'preCandidate', labels: ['times out again'] },
 ];
 

@@ -50,7 +50,9 @@ function applying(trace: TraceExcerpt, traced: TraceEvent): Effect | null {
   const [before] = event.type === 'Applied' ? batch(-1) : [];
   if (before && (before.event.type === 'Applied' || !leads)) return null;
 
-  const indexes = [traced, ...batch(1)].flatMap((one) => (one.event.type === 'Applied' ? one.event.index : []));
+  const indexes = [traced, ...batch(1)].flatMap((one) =>
+    one.event.type === 'Applied' ? one.event.index : [],
+  );
   const trigger = trace.triggerOf(traced);
   const causes = trigger && !leads ? [trigger] : [];
   const place = { on: serverName(server), seq, atUs };

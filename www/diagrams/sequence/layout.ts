@@ -259,10 +259,14 @@ export class SequenceLayout {
     ];
     if (at !== null) {
       const [onLeft, onRight] = [at - offset - this.#left, this.width - MARGIN - at - offset];
-      isOnLeft = onLeft > onRight && textWidth(text, fontSize) + padding + (this.#steps ? STEP_WIDTH : 0) > onRight;
+      isOnLeft =
+        onLeft > onRight && textWidth(text, fontSize) + padding + (this.#steps ? STEP_WIDTH : 0) > onRight;
       room = isOnLeft ? onLeft : onRight;
     }
-    const size = at === null ? this.#measure(text, room - padding, fontSize) : this.#measureStep(note, text, room - padding, fontSize);
+    const size =
+      at === null
+        ? this.#measure(text, room - padding, fontSize)
+        : this.#measureStep(note, text, room - padding, fontSize);
     const [width, height] = [at === null ? room : size.width + padding, size.height + 10];
     if (at !== null) x = isOnLeft ? at - offset - width : at + offset;
     const y = Math.round(

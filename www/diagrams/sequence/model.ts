@@ -112,16 +112,28 @@ export function* sequenceInSlices(
     if (note && note.kind !== 'starts-election') content.notes.push(note);
   }
   const toUs = trace.events.at(-1)?.atUs ?? invoked.atUs;
-  return { ...assemble(trace, withLayers(trace, content, request), true), isComplete, fromUs: invoked.atUs, toUs };
+  return {
+    ...assemble(trace, withLayers(trace, content, request), true),
+    isComplete,
+    fromUs: invoked.atUs,
+    toUs,
+  };
 }
 
-function* clipSequence(source: SequenceSource, request: SequenceRequest, maxEvents: number): Sliced<Sequence> {
+function* clipSequence(
+  source: SequenceSource,
+  request: SequenceRequest,
+  maxEvents: number,
+): Sliced<Sequence> {
   const { range } = request;
   yield* simulate(source, range.fromUs);
   const trace = TraceExcerpt.between(source, range);
   for (let count = FIRST_EVENTS; ; count *= 2) {
     yield* trace.read(Math.min(count, maxEvents));
-    const sequence = { ...assemble(trace, withLayers(trace, yield* clipContent(trace), request), false), ...range };
+    const sequence = {
+      ...assemble(trace, withLayers(trace, yield* clipContent(trace), request), false),
+      ...range,
+    };
     if (!trace.isCutShort) return sequence;
     if (count >= maxEvents || isSettled(sequence, trace))
       return { ...sequence, toUs: trace.events.at(-1)?.atUs ?? range.toUs };
@@ -177,7 +189,11 @@ function* clipContent(trace: TraceExcerpt): Sliced<Content> {
   return { all, decisive, surplus, notes: [...notes.values()] };
 }
 
-function withLayers(trace: TraceExcerpt, content: Content, { hasHeartbeats, notesFor }: SequenceRequest): Content {
+function withLayers(
+  trace: TraceExcerpt,
+  content: Content,
+  { hasHeartbeats, notesFor }: SequenceRequest,
+): Content {
   const notes = [...content.notes, ...(notesFor?.(trace) ?? [])];
   if (!hasHeartbeats) return { ...content, notes };
   for (const message of trace.messages) if (isHeartbeat(message)) content.all.add(message);

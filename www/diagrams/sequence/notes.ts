@@ -30,7 +30,13 @@ type NoteContent =
   | { readonly kind: 'synced'; readonly afterUs: number }
   | { readonly kind: 'commits'; readonly index: number; readonly count: readonly Majority[] }
   /** `cell` is the last of the entries. */
-  | { readonly kind: 'applies'; readonly commits: boolean; readonly entries: number; readonly index: number; readonly cell: LogCell | undefined }
+  | {
+      readonly kind: 'applies';
+      readonly commits: boolean;
+      readonly entries: number;
+      readonly index: number;
+      readonly cell: LogCell | undefined;
+    }
   | { readonly kind: 'lease'; readonly isNew: boolean; readonly count: readonly Majority[] }
   | { readonly kind: 'write-lost'; readonly operation: Operation }
   | { readonly kind: 'still-leader'; readonly count: readonly Majority[] }

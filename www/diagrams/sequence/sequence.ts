@@ -6,7 +6,14 @@ import { clamp, type Point, round } from '../geometry.ts';
 import { moving } from '../motion.ts';
 import { classes } from '../selectable.ts';
 import { TWO_PHASE_TERM, termClass, type Ui } from '../types.ts';
-import { LINE_HEIGHT, type PlacedArrow, SequenceLayout, STEP_WIDTH, type TextBlock, TIME_SIZE } from './layout.ts';
+import {
+  LINE_HEIGHT,
+  type PlacedArrow,
+  SequenceLayout,
+  STEP_WIDTH,
+  type TextBlock,
+  TIME_SIZE,
+} from './layout.ts';
 import type { Lifeline, Sequence } from './model.ts';
 import { OTHERS } from './model.ts';
 import type { SequenceNote } from './notes.ts';
@@ -14,7 +21,12 @@ import { termOf } from './trace.ts';
 
 const layouts = new WeakMap<Sequence, { appearance: Appearance | undefined; layout: SequenceLayout }>();
 
-function layoutOf(sequence: Sequence, { appearance }: Ui, width: number, isNumbered: boolean): SequenceLayout {
+function layoutOf(
+  sequence: Sequence,
+  { appearance }: Ui,
+  width: number,
+  isNumbered: boolean,
+): SequenceLayout {
   const known = layouts.get(sequence);
   if (known && known.appearance === appearance && known.layout.width === width) return known.layout;
   const layout = new SequenceLayout(sequence, { appearance }, width, isNumbered);

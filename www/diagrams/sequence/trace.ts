@@ -9,7 +9,15 @@ import type { Name, Ui } from '../types.ts';
 
 export type SequenceSource = Pick<
   Session,
-  'events' | 'eventCount' | 'lookAhead' | 'invocation' | 'lanes' | 'roleAt' | 'majoritiesAt' | 'logAt' | 'timelineLanes'
+  | 'events'
+  | 'eventCount'
+  | 'lookAhead'
+  | 'invocation'
+  | 'lanes'
+  | 'roleAt'
+  | 'majoritiesAt'
+  | 'logAt'
+  | 'timelineLanes'
 >;
 
 /** One message on its way through the network. */

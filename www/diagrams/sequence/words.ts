@@ -168,7 +168,10 @@ const PLAIN_NOTES = {
   'no-messages': 'no messages to show',
 } as const;
 
-function appliedText(ui: Styled, { entries, index, cell }: Extract<SequenceNote, { kind: 'applies' }>): string {
+function appliedText(
+  ui: Styled,
+  { entries, index, cell }: Extract<SequenceNote, { kind: 'applies' }>,
+): string {
   if (entries > 1) return labelOf(ui, '# entries', entries);
   if (!cell?.operation) return labelOf(ui, 'entry #', index);
   return shortened(operationText(ui, cell.operation), MAX_VALUE_LENGTH);

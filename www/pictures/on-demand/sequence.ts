@@ -1,6 +1,8 @@
 // The picture `sequence`: the messages of one operation, or of a range of time.
 
 import type { TemplateResult } from 'lit-html';
+import { isHidden } from '../../diagrams/appearance.ts';
+import { lossNotes } from '../../diagrams/sequence/losses.ts';
 import {
   type Sequence,
   type SequenceRequest,
@@ -8,8 +10,6 @@ import {
   sequenceOf,
 } from '../../diagrams/sequence/model.ts';
 import { sequenceDiagram } from '../../diagrams/sequence/sequence.ts';
-import { isHidden } from '../../diagrams/appearance.ts';
-import { lossNotes } from '../../diagrams/sequence/losses.ts';
 import type { TraceExcerpt } from '../../diagrams/sequence/trace.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
@@ -33,7 +33,8 @@ export default {
   layers: {
     heartbeats: {
       label: 'Heartbeats',
-      about: 'Also the heartbeats, with notes where a follower commits, where a server applies, and where a lease is extended.',
+      about:
+        'Also the heartbeats, with notes where a follower commits, where a server applies, and where a lease is extended.',
     },
     numbers: { label: 'Numbers', about: 'A number for each step. A broadcast is one step.' },
   },
@@ -72,7 +73,11 @@ export const sequenceArea = (sequence: Sequence, ui: Ui, isNumbered = false): Te
   fittedArea('Messages', ui, (width) => sequenceDiagram(sequence, ui, width, isNumbered));
 
 /** Without `follow`, these are the messages of the latest operation, or else of the whole run. */
-export function followedSequence(viewModel: ViewModel, follow: StageRequest['follow'], layers: readonly string[] = []): TemplateResult {
+export function followedSequence(
+  viewModel: ViewModel,
+  follow: StageRequest['follow'],
+  layers: readonly string[] = [],
+): TemplateResult {
   const subject = follow ?? latestOperation(viewModel.frame);
   const sequence = viewModel.query((session) => cachedSequence(session, viewModel, subject, layers));
   return sequenceArea(sequence, viewModel.ui, layers.includes('numbers'));
