@@ -93,7 +93,7 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
   const row = hasState ? STATE_ROW : hasCluster ? HEIGHTS.compactRow : HEIGHTS.row;
   return {
     ...(!hasState && { column: 'side' }),
-    leastWidth: base.hasOnlyTerms ? 200 : 300,
+    leastWidth: base.hasOnlyTerms ? 200 : chosen.aside ? 360 : 300,
     draw(ui, width, frame, room) {
       const lost = lostWrites(frame);
       const look = {
@@ -139,7 +139,9 @@ function withLosses(ui: Ui, lost: readonly LostWrite[], frame: Frame): Ui {
   if (lost.length === 0) return ui;
   const { servers } = summarizeBySide(frame, ui);
   const removed = [...(ui.spotlight?.removed ?? [])];
-  for (const { server, index, term, operation } of lost) {
+  for (const { position, operation } of lost) {
+    if (!position) continue;
+    const { server, index, term } = position;
     const without = servers.filter(
       ({ log }) => !log.some((cell) => cell.index === index && cell.term === term),
     );

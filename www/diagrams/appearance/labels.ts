@@ -158,7 +158,7 @@ const CHINESE = {
   'times out': '选举超时',
   'times out again': '再次超时',
   'wins a majority': '获得多数票',
-  'wins a pre-vote': 'PreVote 通过',
+  'wins a pre-vote': '预投票通过',
   'is told to take over': '受命接任',
   'finds a leader, or a higher term': '发现 Leader 或更高任期',
   'finds a leader': '发现 Leader',

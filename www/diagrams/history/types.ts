@@ -38,7 +38,8 @@ export interface LogPosition {
 }
 
 /** A write that was acknowledged to its client, and then lost. */
-export interface LostWrite extends LogPosition {
+export interface LostWrite {
+  readonly position: LogPosition | null;
   readonly op: number;
   readonly operation: Operation;
 }

@@ -1,29 +1,26 @@
 // Notes on a client's lifeline, where a write that it was told is done gets lost.
 
-import type { SessionView } from '../../engine/engine.ts';
-import { isAcknowledgedWrite, LostWrites } from '../history/lost-writes.ts';
-import { MAX_ROWS } from './model.ts';
+import { lostOperations } from '../history/lost-writes.ts';
 import type { SequenceNote } from './notes.ts';
 import type { TraceExcerpt } from './trace.ts';
 
-export function lossNotes(session: SessionView, trace: TraceExcerpt): SequenceNote[] {
-  const [first, last] = [trace.events[0], trace.events.at(-1)];
+/** Each write takes several rows, so a diagram has room for no more. */
+const MOST_NOTES = 12;
+
+export function lossNotes({ source, events }: TraceExcerpt): SequenceNote[] {
+  const [first, last] = [events[0], events.at(-1)];
   if (!first || !last) return [];
-  const writes = new LostWrites(session);
-  const notes: SequenceNote[] = [];
-  // Each write takes several rows, so the diagram has no later ones.
-  for (const op of session.lanes(first.atUs, last.atUs).ops.filter(isAcknowledgedWrite).slice(0, MAX_ROWS)) {
-    let [kept, lost] = [first.seq, last.seq + 1];
-    if (!writes.positionOf(op, lost)) continue;
-    while (lost - kept > 1) {
-      const middle = (kept + lost) >> 1;
-      if (writes.positionOf(op, middle)) lost = middle;
-      else kept = middle;
-    }
-    const { atUs } = trace.event(kept) ?? last;
-    // After the other notes of that instant, such as the one of the truncation.
-    const end = trace.events.findLast((event) => event.atUs === atUs)?.seq ?? kept;
-    notes.push({ kind: 'write-lost', operation: op.operation, on: op.client, seq: end + 0.75, atUs });
-  }
-  return notes;
+  return lostOperations(source, first.atUs, last.atUs)
+    .slice(0, MOST_NOTES)
+    .map(({ op, operation, client, invokedUs }) => {
+      let [keptUs, atUs] = [Math.max(first.atUs, invokedUs) - 1, last.atUs];
+      while (atUs - keptUs > 1) {
+        const middleUs = Math.floor((keptUs + atUs) / 2);
+        if (lostOperations(source, invokedUs, middleUs).some((one) => one.op === op)) atUs = middleUs;
+        else keptUs = middleUs;
+      }
+      // After the other notes of that instant, such as the one of a crash.
+      const { seq } = events.findLast((event) => event.atUs <= atUs) ?? last;
+      return { kind: 'write-lost', operation, on: client, seq: seq + 0.75, atUs };
+    });
 }

@@ -6,6 +6,7 @@ import { ONE_BY_ONE } from '../../generated/engine.ts';
 import type { Name, Ui } from '../types.ts';
 import { OperationMessages } from './follow.ts';
 import { effectsOf } from './heartbeats.ts';
+import { lossNotes } from './losses.ts';
 import { catchUpOf, commitOf, noteOf, type SequenceNote } from './notes.ts';
 import {
   arrivalOf,
@@ -25,8 +26,6 @@ export interface SequenceRequest {
   readonly range: Ui['window'];
   /** The layer `heartbeats`. */
   readonly hasHeartbeats?: boolean;
-  /** Further notes for the events of an excerpt. */
-  readonly notesFor?: (trace: TraceExcerpt) => SequenceNote[];
 }
 
 export interface Lifeline {
@@ -189,12 +188,13 @@ function* clipContent(trace: TraceExcerpt): Sliced<Content> {
   return { all, decisive, surplus, notes: [...notes.values()] };
 }
 
+/** Adds the lost writes, and what the layer `heartbeats` shows. */
 function withLayers(
   trace: TraceExcerpt,
   content: Content,
-  { hasHeartbeats, notesFor }: SequenceRequest,
+  { hasHeartbeats }: SequenceRequest,
 ): Content {
-  const notes = [...content.notes, ...(notesFor?.(trace) ?? [])];
+  const notes = [...content.notes, ...lossNotes(trace)];
   if (!hasHeartbeats) return { ...content, notes };
   for (const message of trace.messages) if (isHeartbeat(message)) content.all.add(message);
   for (const { note, causes } of effectsOf(trace, 2 * MAX_ROWS)) {

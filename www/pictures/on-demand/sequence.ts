@@ -2,7 +2,6 @@
 
 import type { TemplateResult } from 'lit-html';
 import { isHidden } from '../../diagrams/appearance.ts';
-import { lossNotes } from '../../diagrams/sequence/losses.ts';
 import {
   type Sequence,
   type SequenceRequest,
@@ -10,7 +9,6 @@ import {
   sequenceOf,
 } from '../../diagrams/sequence/model.ts';
 import { sequenceDiagram } from '../../diagrams/sequence/sequence.ts';
-import type { TraceExcerpt } from '../../diagrams/sequence/trace.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import type { Sliced } from '../../engine/sliced.ts';
@@ -52,8 +50,7 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
   if (hasHeartbeats) requireRaft('heartbeats', session.scenario());
   if (hasHeartbeats && isHidden(request, 'heartbeats'))
     throw new FieldError(FIELDS.figure.hide, '“show” asks for the heartbeats, and “hide” hides them.');
-  const notesFor = (trace: TraceExcerpt) => lossNotes(session, trace);
-  const sequence = yield* sequenceInSlices(session, { follow, range, hasHeartbeats, notesFor });
+  const sequence = yield* sequenceInSlices(session, { follow, range, hasHeartbeats });
   const { fromUs, toUs, notes } = sequence;
   // A button may still start the operation.
   if (follow && !buttons && notes[0]?.kind === 'no-operation')

@@ -153,17 +153,14 @@ test('a still has no empty columns', () => {
 });
 
 test('a write that was acknowledged and then lost is marked in words too', () => {
-  const text = builtIn('acknowledged-by-leader');
+  const text = builtIn('power-failure-unsynced');
   const { draw } = figure(text, { show: 'cluster logs' });
-  expect(draw(1100).texts('.client.stale, .removed .content')).toEqual([]);
-  expect(draw(1350).texts('.client.stale, .removed .content')).toEqual([
-    expect.stringMatching(/x=new.*(lost|✗)/),
-    'x=new',
-  ]);
-  expect(draw(1350).spoken).toBe('x=new: acknowledged, then lost');
-  expect(figure(text, { show: 'sequence', clip: '590ms..1300ms' }).draw().texts('.of-error')).toEqual([
-    'x=new is lost',
-  ]);
+  expect(draw(645).texts('.client.stale, .removed .content')).toEqual([]);
+  expect(draw(1500).texts('.client.stale, .removed .content')).toEqual(['C1 x=1 · lost', 'x=1']);
+  expect(draw(1500).spoken).toBe('x=1: acknowledged, then lost');
+  const sequence = figure(text, { show: 'sequence', clip: '590ms..700ms' });
+  expect(sequence.draw(649).texts('.of-error')).toEqual([]);
+  expect(sequence.draw(650).texts('.of-error')).toEqual(['x=1 is lost']);
 });
 
 test('Chinese figures keep the names of the roles in English', () => {

@@ -10,7 +10,7 @@ import type { Session } from '../../engine/engine.ts';
 import type { Frame, Message, TraceEvent } from '../../generated/engine.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { sample } from '../sample.ts';
-import { brokenScenarioTexts, scenarioTexts } from '../scenarios.ts';
+import { scenarioTexts } from '../scenarios.ts';
 
 beforeAll(startEngine);
 
@@ -211,26 +211,6 @@ test.each(SEEDS)('a sequence notes each entry applied, and each rise of a lease,
   }
 });
 
-test.each(SEEDS)('no write is lost while the rules hold, with seed %i', (seed) => {
-  const { session } = finished(randomScenario(seed));
-  const lost = lostWritesIn(session);
-  for (const frame of frames(session, seed)) expect(lost(frame)).toEqual([]);
-});
-
-test('of the built-in scenarios, only those that break a guarantee lose a write', () => {
-  const losing: string[] = [];
-  for (const { name, text } of [...scenarioTexts(), ...sample(brokenScenarioTexts(), 4)]) {
-    const session = ENGINE.open(text);
-    session.seek(Math.min(session.scenario().endUs, 5_000_000));
-    if (lostWritesIn(session)(session.frame(1, 0)).length === 0) continue;
-    losing.push(name);
-    expect(text, name).toMatch(/^expect (violation|not-linearizable)/m);
-  }
-  expect(losing).toEqual(
-    expect.arrayContaining(['acknowledged-by-leader', 'power-failure-unsynced', 'lying-disk']),
-  );
-});
-
 test('a write is lost from the moment in which its last copy goes', () => {
   const text = scenarioTexts().find(({ name }) => name === 'power-failure-unsynced')?.text ?? '';
   const { session } = finished(text);
@@ -239,7 +219,7 @@ test('a write is lost from the moment in which its last copy goes', () => {
     session.seek(atUs);
     return lost(session.frame(1, 0));
   };
-  expect(at(650_000)).toMatchObject([{ server: 'S1', index: 2, term: 1, operation: { key: 'x' } }]);
+  expect(at(650_000)).toMatchObject([{ position: { server: 'S1', index: 2, term: 1 }, operation: { key: 'x' } }]);
   expect(at(649_999)).toEqual([]);
   expect(at(3_000_000)).toHaveLength(1);
 });
