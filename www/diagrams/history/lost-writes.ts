@@ -13,7 +13,11 @@ import type { LogPosition, LostWrite } from './types.ts';
 const MOST_WRITES = 12;
 
 /** The operations within a range of time that are lost at its end. */
-export function lostOperations(source: Pick<SessionView, 'timelineLanes'>, fromUs: number, toUs: number): OpFrame[] {
+export function lostOperations(
+  source: Pick<SessionView, 'timelineLanes'>,
+  fromUs: number,
+  toUs: number,
+): OpFrame[] {
   const { lanes, lostWrites } = source.timelineLanes(fromUs, toUs, false);
   return lanes.ops.filter(({ op }) => lostWrites.includes(op)).sort((a, b) => a.op - b.op);
 }
@@ -55,7 +59,8 @@ function positionOf(session: SessionView, { seq, op, returnedUs }: OpFrame): Log
     const { first, entries } = event.write.append;
     for (const [i, { term, payload }] of entries.entries()) {
       if (payload.type !== 'command' || idOf(payload.text) !== idOf(packet.command)) continue;
-      if (!position || term > position.term) position = { server: serverName(event.server), index: first + i, term };
+      if (!position || term > position.term)
+        position = { server: serverName(event.server), index: first + i, term };
     }
   }
   return position ?? null;

@@ -51,7 +51,9 @@ export function movesIn(session: SessionView): (now: Moment) => readonly Move[] 
 function possibleMoves({ spans, marks }: Lanes): Pick<LaneSpan, 'server' | 'fromUs'>[] {
   const previous = new Map<string, LaneSpan>();
   // Another pre-vote changes neither role nor term, so it starts no span.
-  const possible = marks.flatMap(({ kind, server, atUs }) => (kind === 'timeout' && server ? { server, fromUs: atUs } : []));
+  const possible = marks.flatMap(({ kind, server, atUs }) =>
+    kind === 'timeout' && server ? { server, fromUs: atUs } : [],
+  );
   const follows = (span: LaneSpan | undefined) => span?.up && span.role === 'follower';
   for (const span of [...spans].sort((a, b) => a.fromUs - b.fromUs)) {
     if (!follows(span) || !follows(previous.get(span.server))) possible.push(span);

@@ -56,7 +56,10 @@ export function placeServers(whole: Frame, layout: RolesLayout, isRestarting: bo
     const room = (layout.width - 1 - x) / (used.length - i) - 2 * PADDING;
     const title = fitted([labelOf(ui, group)], Math.max(0, room - pitch), GROUP_SIZE);
     const titleWidth = textWidth(title, GROUP_SIZE) + 1.5 * PADDING;
-    const count = Math.min(at(group).length, Math.max(1, Math.floor((room + 1.5 * PADDING - titleWidth) / pitch)));
+    const count = Math.min(
+      at(group).length,
+      Math.max(1, Math.floor((room + 1.5 * PADDING - titleWidth) / pitch)),
+    );
     const box = {
       x,
       y: layout.height + OUTSIDE.gap,

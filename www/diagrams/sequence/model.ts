@@ -189,11 +189,7 @@ function* clipContent(trace: TraceExcerpt): Sliced<Content> {
 }
 
 /** Adds the lost writes, and what the layer `heartbeats` shows. */
-function withLayers(
-  trace: TraceExcerpt,
-  content: Content,
-  { hasHeartbeats }: SequenceRequest,
-): Content {
+function withLayers(trace: TraceExcerpt, content: Content, { hasHeartbeats }: SequenceRequest): Content {
   const notes = [...content.notes, ...lossNotes(trace)];
   if (!hasHeartbeats) return { ...content, notes };
   for (const message of trace.messages) if (isHeartbeat(message)) content.all.add(message);

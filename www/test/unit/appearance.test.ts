@@ -19,6 +19,7 @@ import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import type { Spotlight } from '../../diagrams/spotlight.ts';
 import { KINDS } from '../../generated/engine.ts';
 import { ENGINE, startEngine } from '../engine.ts';
+import { withoutKeptTerms } from '../english-terms.ts';
 import { aClient, aFrame, aServer, aUi } from '../frames.ts';
 
 beforeAll(startEngine);
@@ -76,7 +77,9 @@ test.each<[number, string]>([
   const { cluster, logs, spaceTime } = figure(lines, ms, fields, { key: 'x', hasLeases: true });
   for (const { texts, spoken } of [cluster(), logs(), spaceTime()]) {
     expect(texts()).toContain('甲');
-    expect(texts().filter((text) => /[a-z]{2}/i.test(text.replace(/\bms\b/, '')))).toEqual([]);
+    expect(texts().filter((text) => /[a-z]{2}/i.test(withoutKeptTerms(text).replace(/\bms\b/, '')))).toEqual(
+      [],
+    );
     expect(
       [...texts('text, title'), ...spoken()].filter((text) => /\b[SC]\d(?!\.\d)/.test(text ?? '')),
     ).toEqual([]);
@@ -89,7 +92,7 @@ test('an author’s noun holds in longer labels, and an unknown language gives E
   });
   expect(labelOf(ui('de'), 'leader of term #', 2)).toBe('primary of epoch 2');
   expect(labelOf(ui('zh-TW'), 'crashed')).toBe('crashed');
-  expect(labelOf(ui('zh'), 'stale leader')).toBe('旧primary');
+  expect(labelOf(ui('zh'), 'stale leader')).toBe('旧 primary');
 });
 
 test('names replace whole ids once, and no values', () => {

@@ -14,6 +14,7 @@ import { planFigure } from '../../state/figure/plan.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
 import { ViewModelBuilder } from '../../state/view-model.ts';
 import { ENGINE, startEngine } from '../engine.ts';
+import { withoutKeptTerms } from '../english-terms.ts';
 
 beforeAll(() => {
   startEngine();
@@ -71,7 +72,7 @@ test('compare has the chosen rows with the author’s names, for the end of the 
 test('compare in Chinese has no English', async () => {
   const { draw } = await figureOf(SPLIT, { pictures: ['compare'], lang: 'zh' });
   expect(draw().text).toContain('租约读');
-  expect(draw().text).not.toMatch(/[a-z]{3}/i);
+  expect(withoutKeptTerms(draw().text)).not.toMatch(/[a-z]{3}/i);
 });
 
 test('the logs count the copies of an uncommitted entry, unless the legend is hidden', async () => {

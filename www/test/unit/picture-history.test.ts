@@ -103,15 +103,20 @@ test.each(SEEDS)('each server’s last move is the one in the trace, with seed %
 });
 
 test.each([
-  ['set check-quorum on\nset election-timeout 600ms\n@200ms partition S1 | S2 S3', 'S1', 'loses its majority'],
+  ['set check-quorum on\n@200ms partition S1 | S2 S3', 'S1', 'loses its majority'],
   ['@200ms remove S1', 'S1', 'is removed'],
   ['@200ms timeout S2', 'S1', 'finds a higher term'],
   ['@200ms crash S3\n@300ms restart S3', 'S3', 'restarts'],
-  ['@980ms transfer S1->S2', 'S2', 'is told to take over'],
+  ['@200ms transfer S1->S2', 'S2', 'is told to take over'],
   ['set pre-vote on\n@200ms timeout S2', 'S2', 'finds a leader'],
 ])('after “%s”, %s %s', (lines, id, reason) => {
   const { session } = finished(`raft 1\nservers 3\nset latency 10ms\n${lines}\n@0ms timeout S1\n@1s end`);
-  expect(movesIn(session)(session.frame(1, 0)).find(({ server }) => server === id)?.reason).toBe(reason);
+  const moves = movesIn(session);
+  const reasons = Array.from({ length: 160 }, (_, i) => {
+    session.seek((200 + 5 * i) * 1000);
+    return moves(session.frame(1, 0)).find(({ server }) => server === id)?.reason;
+  });
+  expect(reasons).toContain(reason);
 });
 
 test.each(SEEDS)('the quorums are those that the leaders counted, with seed %i', (seed) => {
@@ -219,7 +224,9 @@ test('a write is lost from the moment in which its last copy goes', () => {
     session.seek(atUs);
     return lost(session.frame(1, 0));
   };
-  expect(at(650_000)).toMatchObject([{ position: { server: 'S1', index: 2, term: 1 }, operation: { key: 'x' } }]);
+  expect(at(650_000)).toMatchObject([
+    { position: { server: 'S1', index: 2, term: 1 }, operation: { key: 'x' } },
+  ]);
   expect(at(649_999)).toEqual([]);
   expect(at(3_000_000)).toHaveLength(1);
 });

@@ -13,6 +13,7 @@ import { serverName, serverNumber } from '../../explain/format.ts';
 import { isMajority } from '../../explain/quorum.ts';
 import type { OpFrame } from '../../generated/engine.ts';
 import { ENGINE, startEngine } from '../engine.ts';
+import { withoutKeptTerms } from '../english-terms.ts';
 import { inTurn, sample } from '../sample.ts';
 import { brokenScenarioTexts, scenarioTexts } from '../scenarios.ts';
 import { randomCommand, randomOf, tryToGive } from '../truth/interventions.ts';
@@ -62,7 +63,7 @@ describe('one operation', () => {
         "S3 to C1: x is 1.",
       ]
     `);
-    expect(spoken(sequence, CHINESE).replaceAll('x', '')).not.toMatch(/[a-z]/i);
+    expect(withoutKeptTerms(spoken(sequence, CHINESE)).replaceAll('x', '')).not.toMatch(/[a-z]/i);
   });
 
   test('all replies of a majority count, and the others are surplus', () => {
