@@ -101,5 +101,6 @@ function linkedFields(notes: ReadonlyMap<string, string>): SceneText {
     const note = notes.get(inFragment);
     if (note !== undefined && only !== 'workbench') fields.set(name, unescaped(note).trim());
   }
+  if (fields.get('view') === 'stage') fields.delete('view'); // the default of a figure
   return fields;
 }
