@@ -1,5 +1,6 @@
 // Checks the `#|` lines. The engine takes them for comments, so the scenario keeps running, and the editor reports their errors itself.
 
+import { completionStatus } from '@codemirror/autocomplete';
 import { type Extension, StateEffect, StateField, type Text } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, showPanel, ViewPlugin } from '@codemirror/view';
 import { fieldLineOf, readFigureText } from '../scene/figure-text.ts';
@@ -7,8 +8,6 @@ import { placesIn } from './field-lines.ts';
 
 /** Most values are wrong until their last letter is typed. */
 const TYPING_PAUSE_MS = 600;
-/** The list must leave room for the text. */
-const MOST_LISTED = 3;
 
 interface FieldError {
   readonly from: number;
@@ -44,11 +43,22 @@ const errors = StateField.define<{ readonly messages: readonly string[]; readonl
 });
 
 const checker = ViewPlugin.define((view) => {
-  const check = () => view.dispatch({ effects: checked.of(fieldErrorsIn(view.state.doc)) });
+  function check(): void {
+    const { state } = view;
+    const line = state.doc.lineAt(state.selection.main.head);
+    // A word is not wrong while the author is choosing its ending from the list.
+    const isCompleting = completionStatus(state) === 'active';
+    const found = fieldErrorsIn(state.doc).filter(
+      ({ from }) => !isCompleting || from < line.from || from > line.to,
+    );
+    // A new message takes room from the text, and must not cover the cursor.
+    const appears = found.length > 0 && state.field(errors).messages.length === 0;
+    view.dispatch({ effects: checked.of(found), scrollIntoView: appears && view.hasFocus });
+  }
   let timer = setTimeout(check);
   return {
-    update({ docChanged }) {
-      if (!docChanged) return;
+    update({ docChanged, startState, state }) {
+      if (!docChanged && completionStatus(startState) === completionStatus(state)) return;
       clearTimeout(timer);
       timer = setTimeout(check, TYPING_PAUSE_MS);
     },
@@ -56,8 +66,11 @@ const checker = ViewPlugin.define((view) => {
   };
 });
 
-/** It is there even without errors, because screen readers announce only changes of a region that they know. */
-const list = showPanel.of(() => {
+/**
+ * One message leaves room for the text on a phone. The panel is there even without errors, because screen readers announce only changes of a
+ * region that they know.
+ */
+const firstMessage = showPanel.of(() => {
   const dom = document.createElement('div');
   dom.className = 'ed-field-errors';
   dom.ariaLive = 'polite';
@@ -65,11 +78,12 @@ const list = showPanel.of(() => {
   return {
     dom,
     update({ state }) {
-      const text = state.field(errors).messages.slice(0, MOST_LISTED).join('\n');
+      const [first = '', ...others] = state.field(errors).messages;
+      const text = others.length > 0 ? `${first} (${others.length} more underlined)` : first;
       if (text !== shown) dom.textContent = text;
       shown = text;
     },
   };
 });
 
-export const fieldErrors: Extension = [errors, checker, list];
+export const fieldErrors: Extension = [errors, checker, firstMessage];
