@@ -124,22 +124,53 @@ test('an embed whose script comes from the cache loads its later parts', async (
 test.describe('with a service worker', () => {
   test.use({ serviceWorkers: 'allow' });
 
+  /** The assets of a build that the service worker does not have. */
+  const notStored = (page: Page, build: string): Promise<string[]> =>
+    page.evaluate(
+      async (names) => {
+        const stored = await Promise.all(names.map((name) => caches.match(`assets/${name}`)));
+        return names.filter((_, n) => !stored[n]);
+      },
+      readdirSync(join(build, 'assets')),
+    );
+
+  /** Opens a new tab, and waits until the service worker of the published build has taken over and cleaned up. */
+  async function activateIn(oldTab: Page): Promise<Page> {
+    const before = await oldTab.evaluateHandle(() => navigator.serviceWorker.controller);
+    const newTab = await oldTab.context().newPage();
+    await newTab.goto(`${site}?scenario=figure-8`);
+    await oldTab.waitForFunction(
+      (old) =>
+        navigator.serviceWorker.controller !== old &&
+        navigator.serviceWorker.controller?.state === 'activated',
+      before,
+      { polling: 100 },
+    );
+    return newTab;
+  }
+
   test('an old tab works offline after a new tab has activated the new build', async ({ page, context }) => {
     await page.goto(`${site}?scenario=leader-crash`);
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
     await deploy(join(folder, 'second'));
-    const activated = page.evaluate(
-      () =>
-        new Promise((done) => navigator.serviceWorker.addEventListener('controllerchange', () => done(null))),
-    );
-    const newTab = await context.newPage();
-    await newTab.goto(`${site}?scenario=figure-8`);
-    await activated;
-    expect(await isSecondBuild(newTab)).toBe(true);
+    expect(await isSecondBuild(await activateIn(page))).toBe(true);
+    expect(await notStored(page, SITE)).toEqual([]);
 
     server.close();
     await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
     await openEditor(page);
     expect(await isSecondBuild(page)).toBe(false);
+  });
+
+  test('the files of a build that no tab runs are deleted', async ({ page }) => {
+    await page.goto(`${site}?scenario=leader-crash`);
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    await page.goto(`${site}docs/`); // it keeps the old service worker in use, and runs no build
+    await deploy(join(folder, 'second'));
+    const newTab = await activateIn(page);
+    const gone = readdirSync(join(SITE, 'assets')).filter(
+      (name) => !existsSync(join(folder, 'second/assets', name)),
+    );
+    expect(await notStored(newTab, SITE)).toEqual(gone);
   });
 });
