@@ -1,7 +1,7 @@
 // Checks the `#|` lines. The engine takes them for comments, so the scenario keeps running, and the editor reports their errors itself.
 
-import { completionStatus } from '@codemirror/autocomplete';
-import { type Extension, StateEffect, StateField, type Text } from '@codemirror/state';
+import { currentCompletions } from '@codemirror/autocomplete';
+import { type EditorState, type Extension, StateEffect, StateField, type Text } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, showPanel, ViewPlugin } from '@codemirror/view';
 import { fieldLineOf, readFigureText } from '../scene/figure-text.ts';
 import { placesIn } from './field-lines.ts';
@@ -42,14 +42,15 @@ const errors = StateField.define<{ readonly messages: readonly string[]; readonl
   provide: (field) => EditorView.decorations.from(field, ({ marks }) => marks),
 });
 
+const isCompleting = (state: EditorState): boolean => currentCompletions(state).length > 0;
+
 const checker = ViewPlugin.define((view) => {
   function check(): void {
     const { state } = view;
     const line = state.doc.lineAt(state.selection.main.head);
     // A word is not wrong while the author is choosing its ending from the list.
-    const isCompleting = completionStatus(state) === 'active';
     const found = fieldErrorsIn(state.doc).filter(
-      ({ from }) => !isCompleting || from < line.from || from > line.to,
+      ({ from }) => !isCompleting(state) || from < line.from || from > line.to,
     );
     // A new message takes room from the text, and must not cover the cursor.
     const appears = found.length > 0 && state.field(errors).messages.length === 0;
@@ -58,7 +59,7 @@ const checker = ViewPlugin.define((view) => {
   let timer = setTimeout(check);
   return {
     update({ docChanged, startState, state }) {
-      if (!docChanged && completionStatus(startState) === completionStatus(state)) return;
+      if (!docChanged && isCompleting(startState) === isCompleting(state)) return;
       clearTimeout(timer);
       timer = setTimeout(check, TYPING_PAUSE_MS);
     },
