@@ -3,6 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { beforeAll, expect, test } from 'vitest';
 import { ENGINE, startEngine } from '../../www/test/engine.ts';
+import { brokenScenarioTexts, scenarioTexts } from '../../www/test/scenarios.ts';
 import { cargoTarget } from '../lib/cargo-target.mjs';
 
 beforeAll(startEngine);
@@ -133,5 +134,21 @@ test.each(SEEDS)('roles, timers, leases and outages are those of the run with se
   const part = session.timelineLanes(1_000_000, 1_700_000, true);
   for (const name of ['outages', 'leases', 'terms']) expect(part[name]).toEqual(data[name].filter(touches));
   expect(part.timers.length).toBe(data.timers.filter(touches).length);
+  session.free();
+});
+
+const WRITING = [...scenarioTexts(), ...brokenScenarioTexts()].filter(
+  ({ name, text }) =>
+    /^@.* put\b/m.test(text) &&
+    !/^protocol two/m.test(text) &&
+    (process.env.SWEEP || /acknowledged|power|backup|lost|figure-8/.test(name)),
+);
+
+test.each(WRITING)('$name loses as many writes as the metric `lost-writes` counts', ({ text }) => {
+  const session = ENGINE.open(text);
+  const { endUs } = session.scenario();
+  session.seek(endUs);
+  const sweep = raft('sweep', `${text.replace(/^expect .*/gm, '')}\nruns 1\nmeasure lost-writes`);
+  expect(session.timelineLanes(0, endUs, false).lostWrites.length).toBe(sweep.values[0]);
   session.free();
 });

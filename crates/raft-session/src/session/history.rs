@@ -186,8 +186,8 @@ impl History {
 
     /// The acknowledged writes that are lost before a position. Like the fingerprint, it continues from the last call.
     pub(crate) fn lost_writes(&self, position: Seq) -> Vec<OpId> {
-        // Following every log takes time, and only a violation or the operator can lose a write.
-        if self.violations().is_empty() && !self.timeline().has_replaced_data {
+        // Following every log takes time, and most runs cannot lose a write.
+        if self.violations().is_empty() && !self.timeline().may_lose_writes {
             return Vec::new();
         }
         let mut last = self.last_search.borrow_mut();

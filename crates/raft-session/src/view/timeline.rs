@@ -12,7 +12,7 @@ use super::stops::Stops;
 use super::timers::Timers;
 use raft_core::{Index, NodeId, Note, Role, SharedVec, Term, Timer, Write, WriteId};
 use raft_scenario::limits;
-use raft_trace::{ClientId, Event, OpId, Reachability, Seq, TraceEvent, WorldTime};
+use raft_trace::{ClientId, Event, OpId, Operation, Reachability, Seq, TraceEvent, WorldTime};
 use two_phase::{Record, TransactionId};
 
 /// The index of the whole known history of one branch. Clones share the lists that grow with the run, so each checkpoint has one.
@@ -33,8 +33,8 @@ pub(crate) struct Timeline {
     pub(crate) leadership: Leadership,
     pub(super) timers: Timers,
     pub(super) stops: Stops,
-    /// Whether the operator has wiped a disk, restored a backup or forced a recovery.
-    pub(crate) has_replaced_data: bool,
+    /// Whether something has happened after which a write can be lost without a violation.
+    pub(crate) may_lose_writes: bool,
 }
 
 /// The partition and the cut links from one time until the next change.
@@ -102,9 +102,15 @@ impl Timeline {
         }
         self.leases.push(event);
         self.stops.push(event);
-        self.has_replaced_data |= matches!(
+        self.may_lose_writes |= matches!(
             event.event,
-            Event::Wiped { .. } | Event::BackupRestored { .. } | Event::Recovered { .. }
+            Event::Wiped { .. }
+                | Event::BackupRestored { .. }
+                | Event::Recovered { .. }
+                | Event::Invoked {
+                    operation: Operation::LeaderWrite { .. },
+                    ..
+                }
         );
         match &event.event {
             Event::Began { servers, clients, .. } => self.begin(at, *servers, *clients),
