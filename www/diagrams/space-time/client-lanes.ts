@@ -13,7 +13,7 @@ import type { Dispatch, SpaceTimeData, Ui } from '../types.ts';
 
 /** Narrower bars are too small to click. They share one path per outcome, except those involved in a violation. */
 const MIN_BAR_WIDTH = 7;
-const labelWidth = (text: string): number => monospaceWidth(text, 10.5);
+const labelWidth = (text: string): number => monospaceWidth(text, 11);
 /** How far bars extend beyond the visible window, in pixels. */
 const OVERHANG = 12;
 

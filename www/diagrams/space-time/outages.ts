@@ -47,7 +47,7 @@ export const drawOutageLabels = (
       xWithinWindow(layout, fromUs),
       outage === null ? '' : translated(ui, outageLabel(outage)),
     ];
-    if (outage === null || xWithinWindow(layout, toUs) - from < textWidth(text, 10.5) + 8) return [];
+    if (outage === null || xWithinWindow(layout, toUs) - from < textWidth(text, 11) + 8) return [];
     const y =
       (layout.lanes[frame.servers.findIndex(({ id }) => id === server)] as number) +
       halfBandHeight(layout) +

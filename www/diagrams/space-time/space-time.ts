@@ -70,7 +70,7 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
     ${knownFuture(atUs, endUs, layout)}
     ${guard([frame.servers.map((s) => shownName(s)).join(), ui.appearance, frame.clients.length, width, height, ui.selection], () => laneNames(frame, layout, ui, dispatch))}
     ${ui.appearance && ui.isOnStage ? nothing : guard(inputs, () => zoomButtons(layout, ui, dispatch))}
-    ${playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}${ui.isOnStage ? drawStagedLabels(data, layout, ui, atUs) : nothing}
+    ${ui.isStill ? nothing : playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}${ui.isOnStage ? drawStagedLabels(data, layout, ui, atUs) : nothing}
   </svg>`;
 };
 
@@ -176,7 +176,7 @@ const playhead = (
 ): TemplateResult => {
   const { scale, top, bottom } = layout;
   const x = round(xOf(scale, atUs));
-  const halfWidth = round(monospaceWidth(label, 10.5) / 2 + 9);
+  const halfWidth = round(monospaceWidth(label, 11) / 2 + 9);
   // The playhead moves as one group. Only near the edges its label is offset, to stay in sight.
   const labelOffset = round(clamp(x, scale.left + halfWidth, scale.right - halfWidth) - x);
   const isVisible = x >= scale.left - 0.5 && x <= scale.right + 0.5;

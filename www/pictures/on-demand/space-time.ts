@@ -10,7 +10,7 @@ import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { type Sliced, simulate } from '../../engine/sliced.ts';
 import type { Scene } from '../../scene/scene.ts';
-import { NARROW, statedPictures } from '../../state/figure/outline.ts';
+import { hasPlayButton, NARROW, statedPictures } from '../../state/figure/outline.ts';
 import type { Painting, PaintRequest } from '../../state/figure/painters.ts';
 import styles from '../../style/space-time.css?inline';
 import { filledArea } from '../areas.ts';
@@ -49,7 +49,8 @@ function* paint(session: SessionView, scene: Scene, { range }: PaintRequest): Sl
       const marks = lanes.marks.filter(({ kind }) => kind !== 'said'); // nobody could point at them
       const data = { frame, arrows, lanes: { ...lanes, marks }, chain: new Set<number>() };
       const size = { ...ui.size, 'space-time': { width, height } };
-      return { height, svg: spaceTimeDiagram(data, { ...ui, window, size }, () => {}) };
+      const isStill = ui.isStill || !hasPlayButton(scene);
+      return { height, svg: spaceTimeDiagram(data, { ...ui, window, size, isStill }, () => {}) };
     },
   };
 }

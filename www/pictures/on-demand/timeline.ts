@@ -109,7 +109,7 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
       // Without the spotlight, which would change the rows from moment to moment.
       if (last?.key !== key || last.appearance !== appearance)
         last = { key, appearance, drawn: drawTimeline({ appearance }, roomy, data, width) };
-      return last.drawn(hasPlayButton(scene) ? ui.atUs : null);
+      return last.drawn(ui.isStill || !hasPlayButton(scene) ? null : ui.atUs);
     },
   };
 }

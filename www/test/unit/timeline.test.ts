@@ -22,10 +22,10 @@ async function figureOf(scenario: string, ...fields: string[]) {
   expect(read.errors).toEqual([]);
   const [session, scene] = [ENGINE.open(text), withDefaults(readScene(read.fields).stated)];
   const plan = planFigure(session, scene, await loadPainters(scene));
-  const draw = (width = 680, atUs = plan.atUs) => {
+  const draw = (width = 680, atUs = plan.atUs, isStill = false) => {
     session.seek(atUs);
     const moment = new ViewModelBuilder(session).build({ ...INITIAL_STATE, scene: { ...scene, atUs } }, null);
-    const { pictures, height } = drawFigure(plan, moment, width);
+    const { pictures, height } = drawFigure(plan, { ...moment, ui: { ...moment.ui, isStill } }, width);
     const markup = pictures.map(({ svg }) => markupOf(svg)).join('');
     const texts = Array.from(markup.matchAll(/<text[^>]*>(.*?)<\/text>/g), ([, one]) => one);
     return { height, markup, texts, spoken: pictures.map(({ description }) => description ?? '') };
@@ -74,6 +74,12 @@ test('it opens fully drawn, and has a playhead only before its end', async () =>
   expect([early.texts, early.height]).toEqual([whole.texts, whole.height]);
 });
 
+test.each(['timeline', 'space-time'])('a still of %s has no playhead', async (picture) => {
+  const { draw } = await figureOf(CRASH, `show: ${picture}`, 'clip: 120ms..900ms');
+  expect(draw(680, 400_000).markup).toContain('class="playhead"');
+  expect(draw(680, 400_000, true).markup).not.toContain('class="playhead"');
+});
+
 test('a band begins and ends at its times on the axis', async () => {
   const { markup } = (await figureOf(CRASH, 'show: timeline', 'clip: 100ms..700ms', 'hide: S2 S3')).draw();
   const tick = (ms: number) => Number(new RegExp(`x="([\\d.]+)"[^>]*>${ms} ms`).exec(markup)?.[1]);
@@ -105,7 +111,7 @@ test('a slow clock turns the margin of a lease into an overlap, and the read is 
   ]);
 });
 
-test('in Chinese, only names and units keep their Latin letters', async () => {
+test('in Chinese, only the roles, keys and units keep their Latin letters', async () => {
   const show = 'show: timeline timers leases outages leaders';
   const { texts, spoken } = (await figureOf(lease('-45%'), show, 'lang: zh', 'names: 甲, 乙, 丙')).draw();
   expect([...texts, ...spoken].join(' ').match(/\b(?!ms\b)[a-z]{2,}|S\d/g)).toBeNull();
