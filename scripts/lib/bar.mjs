@@ -27,7 +27,7 @@ export function bar(up, current) {
     ([name, title, address]) =>
       `<a href="${up + address}" data-page="${name}"${name === current ? ' aria-current="page"' : ''}>${title}</a>`,
   );
-  return `<header class="site-bar">
+  return `<header lang="en" class="site-bar">
       <a class="site-name" href="${up}start/">${LOGO}<span>Raft Playground</span></a>
       <nav id="site-pages" aria-label="Pages" popover>${links.join('')}</nav>
       <button type="button" class="site-share" aria-haspopup="dialog" hidden><span>Share<span class="site-long"> or embed</span></span></button>

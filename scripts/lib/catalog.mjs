@@ -17,9 +17,6 @@ export const scenarioGroups = () =>
       return { question, entries };
     });
 
-/** Unlisted scenarios exist only so that old links keep working. */
-export const listedScenarioGroups = () => scenarioGroups().filter(({ question }) => question !== 'Unlisted');
-
 /** The lessons in their order. */
 export const lessons = () =>
   readFileSync('lessons/order', 'utf8')

@@ -1,16 +1,29 @@
-// The front page: the article in www/start/article.md with its figures prerendered, and an index of the lessons and scenarios.
+// The front page: the article in each of its languages, with its `raft` code blocks prerendered as figures.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { Marked } from 'marked';
-import { lessons, listedScenarioGroups } from './catalog.mjs';
-import { escaped, htmlPage } from './html.mjs';
+import { escaped, htmlPage, upFrom } from './html.mjs';
 
-const FIGURE = /<raft-playground(?<attributes>(?:[^">]|"[^"]*")*)>\s*<pre hidden>(?<text>.*?)<\/pre>/gs;
+export const EDITIONS = [
+  {
+    lang: 'en',
+    source: 'www/start/article.md',
+    path: 'start/',
+    title: 'How Raft works',
+    description:
+      'An interactive explanation of the Raft consensus algorithm. Crash the leader, cut the network and pull the plug on a cluster in your browser.',
+  },
+  {
+    lang: 'zh-Hans',
+    source: 'www/start/article.zh.md',
+    path: 'start/zh/',
+    title: 'Raft 是如何工作的',
+    description:
+      'Raft 共识算法的交互式图解。在浏览器里运行一个集群，亲手让 Leader 宕机、切断网络、拔掉电源。',
+  },
+];
 
 const SHEETS = ['style/tokens', 'shell/bar', 'start/start', 'start/text', 'start/article'];
-
-const HEAD = `<link rel="preload" as="style" href="figures.css" />
-    <script type="module" src="../embed/raft-playground.js"></script>`;
 
 /**
  * Writes the front page and the style sheet of the website.
@@ -20,25 +33,28 @@ const HEAD = `<link rel="preload" as="style" href="figures.css" />
  * @param {typeof import('../../www/embed/types/first-picture.d.ts')} prerenderer
  */
 export async function writeFrontPage(site, address, { firstPicture, styles }) {
-  let article = new Marked({ renderer: { heading } }).parse(readFileSync('www/start/article.md', 'utf8'));
-  for (const [figure, attributes, text] of article.matchAll(FIGURE)) {
-    const options = { text, stylesheet: 'figures.css' };
-    for (const [, name, value] of attributes.matchAll(/([\w-]+)(?:="([^"]*)")?/g))
-      options[name] = value ?? true;
-    const picture = await firstPicture(options);
-    article = article.replace(figure, () => figure + picture);
+  for (const { source, ...edition } of EDITIONS) {
+    const up = upFrom(edition.path);
+    const stylesheet = `${up}start/figures.css`;
+    const article = await articleHtml(source, (text) => firstPicture({ text, stylesheet }));
+    const head = [
+      // Search engines accept only absolute URLs here.
+      ...EDITIONS.map(
+        ({ lang, path }) => `<link rel="alternate" hreflang="${lang}" href="${address ?? up}${path}" />`,
+      ),
+      `<link rel="preload" as="style" href="${stylesheet}" />`,
+      `<script type="module" src="${up}embed/raft-playground.js"></script>`,
+    ];
+    const page = {
+      ...edition,
+      picture: 'start/pictures/playground.png',
+      current: 'article',
+      head: head.join('\n    '),
+      body: `<main class="text explainer">\n${article}</main>`,
+    };
+    mkdirSync(`${site}/${edition.path}`, { recursive: true });
+    writeFileSync(`${site}/${edition.path}index.html`, htmlPage(page, address));
   }
-  const page = {
-    title: 'How Raft works',
-    description:
-      'An interactive explanation of the Raft consensus algorithm. Crash the leader, cut the network and pull the plug on a cluster in your browser.',
-    path: 'start/',
-    picture: 'start/pictures/playground.png',
-    current: 'article',
-    head: HEAD,
-    body: `<main class="text explainer">\n${article}${index()}\n</main>`,
-  };
-  writeFileSync(`${site}/start/index.html`, htmlPage(page, address));
   writeFileSync(`${site}/start/figures.css`, styles);
   writeFileSync(
     `${site}/start/start.css`,
@@ -46,28 +62,24 @@ export async function writeFrontPage(site, address, { firstPicture, styles }) {
   );
 }
 
+/** @type {(source: string, prerender: (text: string) => Promise<string>) => Promise<string>} */
+async function articleHtml(source, prerender) {
+  const marked = new Marked({ renderer: { heading } });
+  const tokens = marked.lexer(readFileSync(source, 'utf8'));
+  const blocks = tokens.filter((token) => token.type === 'code' && token.lang === 'raft');
+  for (const [at, block] of blocks.entries()) {
+    const picture = await prerender(block.text).catch((cause) => {
+      throw new Error(`${source}, figure ${at + 1}: ${cause.message}`, { cause });
+    });
+    const element = `<raft-playground id="fig-${at + 1}"><pre hidden>${escaped(block.text)}</pre>${picture}</raft-playground>`;
+    Object.assign(block, { type: 'html', text: `<figure>${element}</figure>\n` });
+  }
+  return marked.parser(tokens);
+}
+
 /** A section's heading links to itself. */
 function heading({ text, depth }) {
   if (depth === 1) return false;
   const id = (text.toLowerCase().match(/[\p{L}\p{N}_]+/gu) ?? ['section']).join('-');
   return `<h${depth} id="${id}"><a href="#${id}">${escaped(text)}</a></h${depth}>\n`;
-}
-
-function index() {
-  const links = (parameter, entries) =>
-    entries
-      .map(({ name, title }) => `<li><a href="../?${parameter}=${name}">${escaped(title)}</a></li>`)
-      .join('\n');
-  const groups = listedScenarioGroups().map(
-    ({ question, entries }) =>
-      `<details><summary>${escaped(question)}</summary><ul>${links('scenario', entries)}</ul></details>`,
-  );
-  return `<nav id="lessons" aria-labelledby="lessons-title">
-<h2 id="lessons-title">Lessons</h2>
-<ol>${links('lesson', lessons())}</ol>
-</nav>
-<nav id="scenarios" aria-labelledby="scenarios-title">
-<h2 id="scenarios-title">Scenarios</h2>
-${groups.join('\n')}
-</nav>`;
 }

@@ -38,13 +38,16 @@ export function withPreview(html, { path, picture }, address) {
 /**
  * A page below `start/` or `docs/`.
  *
- * @param {{ title: string, description: string, path: string, picture: string, body: string, current?: string, head?: string }} page `current` is its name in the bar
+ * @param {{ title: string, description: string, path: string, picture: string, body: string, current?: string, head?: string, lang?: string }} page `current` is its name in the bar
  * @param {string | undefined} address of the website
  */
-export function htmlPage({ title, description, path, picture, body, current, head = '' }, address) {
+export function htmlPage(
+  { title, description, path, picture, body, current, head = '', lang = 'en' },
+  address,
+) {
   const up = upFrom(path);
   const page = `<!doctype html>
-<html lang="en">
+<html lang="${lang}">
   <head>
     <meta charset="utf-8" />
     <meta name="viewport" content="width=device-width, initial-scale=1" />

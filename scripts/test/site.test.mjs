@@ -130,6 +130,16 @@ test('the published URLs of the manual keep working', () => {
   expect(names.filter((name) => !existsSync(join(sites.published, `docs/${name}.html`)))).toEqual([]);
 });
 
+test('each language of the article names both, and keeps the anchors of the former index', () => {
+  for (const path of ['start/', 'start/zh/']) {
+    const html = readFileSync(join(sites.published, path, 'index.html'), 'utf8');
+    expect(html).toContain(`hreflang="en" href="${ADDRESS.homepage}start/"`);
+    expect(html).toContain(`hreflang="zh-Hans" href="${ADDRESS.homepage}start/zh/"`);
+    expect(html).not.toContain('**'); // Markdown ignores emphasis between some Chinese characters
+    for (const id of ['lessons', 'scenarios']) expect(html).toContain(`id="${id}"`);
+  }
+});
+
 test('the search finds flags, rules, half-typed and misspelt words, and has no dead link', () => {
   const sections = JSON.parse(readFileSync(join(sites.published, 'docs/search.json'), 'utf8'));
   expect(sections.filter(({ url }) => problem(sites.published, 'index.html', url))).toEqual([]);
@@ -166,7 +176,9 @@ test.each([
 });
 
 test('every page has the bar', () => {
-  const without = pagesOf(sites.elsewhere).filter(({ html }) => !html.includes('<header class="site-bar">'));
+  const without = pagesOf(sites.elsewhere).filter(
+    ({ html }) => !html.includes('<header lang="en" class="site-bar">'),
+  );
   expect(without.map(({ path }) => path)).toEqual([]);
 });
 

@@ -148,7 +148,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   protected override chosenControls(): Scene['controls'] {
     const { view } = withDefaults(readScene(sceneAttributes(this)).stated);
     const isStage = view === 'stage' && !this.matches('[lesson], [logs]');
-    const controls = isStage && !this.hasAttribute('controls') ? 'play' : super.chosenControls();
+    const controls = isStage && !sceneAttributes(this).has('controls') ? 'play' : super.chosenControls();
     return (controls === 'play' || controls === 'explore') && !isStage ? 'time' : controls;
   }
 
@@ -219,7 +219,8 @@ export class EmbeddedPlayground extends RaftPlayground {
     if (isFigure(state.scene) !== this.#isFigure || lookOf(state.scene) !== this.#look) this.#chooseLook();
     this.#footer.classList.toggle('covered', false);
     const open = labelOf(viewModel.ui, OPEN);
-    if (this.#isFigure && this.#open.textContent !== open) this.#open.textContent = open;
+    if (this.#isFigure && this.#open.textContent !== open)
+      Object.assign(this.#open, { textContent: open, lang: state.scene.lang || 'en' });
     if (isOtherText || state.scene.mode !== this.#linked?.mode || (this.#isArticle && !playing))
       void this.#setLinks();
     if (isOtherText || previous.playing !== playing || (!playing && previous.atUs !== atUs))

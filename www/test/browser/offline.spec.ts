@@ -59,7 +59,7 @@ test.describe('after one visit', () => {
   test('the front page shows a picture offline, and a page that is not stored says so', async ({ page }) => {
     const site = await visitOnce(page);
     await page.goto(`${site}start/`);
-    await expect(page.locator('#cluster').getByRole('img', { name: /^S1: leader/ })).toBeVisible();
+    await expect(page.locator('#fig-1').getByRole('img', { name: /^S1: leader/ })).toBeVisible();
     await page.goto(`${site}start/scenarios/figure-8.html`);
     await expect(page.getByRole('heading')).toHaveText('This page is not available offline');
     expectProblems(page);

@@ -1,7 +1,6 @@
 // The front page.
 
 import type { Page } from '@playwright/test';
-import { lessons, listedScenarioGroups } from '../../../scripts/lib/catalog.mjs';
 import { collisions } from './collisions.ts';
 import {
   accessibilityProblems,
@@ -14,7 +13,7 @@ import {
   test,
 } from './page.ts';
 
-const FIGURES = 14;
+const FIGURES = 15;
 const pictures = (page: Page) => page.locator('.figure-pictures:visible');
 const heights = (page: Page) =>
   page.locator('figure').evaluateAll((all) => all.map((one) => one.clientHeight));
@@ -26,21 +25,23 @@ function layoutShift(): number {
   return observer.takeRecords().reduce((sum, entry) => sum + entry.toJSON().value, 0);
 }
 
-for (const [width, colorScheme] of inTurn(
+for (const [path, width, colorScheme] of sample(
   [
-    [1280, 'light'],
-    [390, 'dark'],
+    ['start/', 1280, 'light'],
+    ['start/', 390, 'dark'],
+    ['start/zh/', 1280, 'dark'],
+    ['start/zh/', 390, 'light'],
   ] as const,
-  0,
+  2,
 ))
   freshTest(
-    `the article loads without moving, is accessible and prints, at ${width} px`,
+    `the article at ${path} loads without moving, is accessible and prints, at ${width} px`,
     async ({ page }) => {
       freshTest.slow();
       await page.setViewportSize({ width, height: 844 });
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
       const release = await hold(page, /\.wasm/);
-      await page.goto('./start/');
+      await page.goto(`./${path}`);
       await expect(pictures(page)).toHaveCount(FIGURES);
       const before = await heights(page);
       release();
@@ -57,11 +58,18 @@ for (const [width, colorScheme] of inTurn(
         const id = `#${await figure.getAttribute('id')}`;
         await figure.scrollIntoViewIfNeeded();
         expect.soft(await collisions(page, id), id).toEqual([]);
-        for (const button of await figure.locator('.button').all()) {
+        for (const button of await figure.locator('.button, .figure-servers button').all()) {
+          if (await button.isDisabled()) continue;
           await button.click();
           expect.soft(await collisions(page, id), `${id}, ${await button.textContent()}`).toEqual([]);
         }
+        for (const slider of await figure.locator('.figure-slider input').all())
+          for (const key of ['Home', 'End']) {
+            await slider.press(key);
+            expect.soft(await collisions(page, id), `${id}, ${key}`).toEqual([]);
+          }
       }
+      await expect(page.locator('.figure-problem')).toHaveCount(0);
 
       await page.emulateMedia({ media: 'print' });
       await expect(pictures(page)).toHaveCount(FIGURES);
@@ -70,7 +78,7 @@ for (const [width, colorScheme] of inTurn(
   );
 
 freshTest(
-  'figures print before the engine loads, and a button rewinds one that is playing',
+  'figures print before the engine loads, and a button acts on one that is playing',
   async ({ page }) => {
     await page.emulateMedia({ media: 'print', reducedMotion: 'no-preference' });
     const release = await hold(page, /\.wasm/);
@@ -79,34 +87,33 @@ freshTest(
     await expect(pictures(page)).toHaveCount(FIGURES);
     await page.emulateMedia({ media: 'screen' });
     release();
-    const figure = page.locator('#systems');
+    const figure = page.locator('#fig-4');
     await figure.scrollIntoViewIfNeeded();
-    await figure.getByRole('button', { name: 'etcd' }).click();
-    await expect(figure.getByRole('img', { name: /leader, term 2/ })).toBeVisible();
-    const rewoundMs = await figure
-      .getByRole('button', { name: 'TiKV' })
-      .evaluate(async (button: HTMLElement) => {
-        const element = document.querySelector('#systems') as Element & { currentTime: number };
-        const before = element.currentTime;
-        button.click();
-        await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
-        return before - element.currentTime;
-      });
-    expect(rewoundMs).toBeGreaterThan(1000);
+    await expect(figure.locator('[slot=first-picture]')).toHaveCount(0);
+    for (const term of [4, 5]) {
+      await figure.getByRole('button', { name: 'Crash the leader' }).click();
+      await expect(figure.getByRole('img', { name: new RegExp(`leader, term ${term}`) })).toBeVisible();
+    }
   },
 );
 
 freshTest.describe('without JavaScript', () => {
   freshTest.use({ javaScriptEnabled: false });
-  freshTest('the article has still pictures, and links to every lesson and scenario', async ({ page }) => {
-    await page.goto('./start/');
-    await expect(pictures(page)).toHaveCount(FIGURES);
-    await expect(page.locator('.figure-controls:visible')).toHaveCount(0);
-    await expect(page.locator('#lessons a')).toHaveCount(lessons().length);
-    await expect(page.locator('#scenarios a')).toHaveCount(
-      listedScenarioGroups().flatMap(({ entries }) => entries).length,
-    );
-  });
+  freshTest(
+    'the article has still pictures in both languages, which link to each other',
+    async ({ page }) => {
+      await page.goto('./start/');
+      for (const [link, lang] of [
+        ['简体中文', 'zh-Hans'],
+        ['English', 'en'],
+      ] as const) {
+        await page.getByRole('link', { name: link }).click();
+        await expect(page.locator('html')).toHaveAttribute('lang', lang);
+        await expect(pictures(page)).toHaveCount(FIGURES);
+        await expect(page.locator('.figure-controls:visible')).toHaveCount(0);
+      }
+    },
+  );
 });
 
 for (const colorScheme of inTurn(['light', 'dark'] as const, 0))

@@ -1,22 +1,58 @@
 // @vitest-environment happy-dom
 
-// The article on the front page: its runs do what the text says, whenever a button is pressed.
+// The article on the front page: its runs do what the text says, in whatever order its controls are used.
 
 import { readFileSync } from 'node:fs';
-import { beforeAll, expect, test } from 'vitest';
-import { ownText } from '../../pages/play/element-content.ts';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { readFigureText } from '../../scene/figure-text.ts';
 import { element, opened } from '../drawn-figure.ts';
 import { loadPage } from '../drawn-page.ts';
 import { ENGINE } from '../engine.ts';
 
 beforeAll(loadPage);
 
-const ARTICLE = element(`<main>${readFileSync('www/start/article.md', 'utf8')}</main>`, 'main');
-const tagOf = (id: string) => ARTICLE.querySelector(`#${id}`) as Element;
-const ids = (selector: string) => Array.from(ARTICLE.querySelectorAll(selector), ({ id }) => id);
+const ENGLISH = readFileSync('www/start/article.md', 'utf8');
+const CHINESE = readFileSync('www/start/article.zh.md', 'utf8');
+const BLOCK = /^```raft\n(.*?)\n```$/gms;
 
-test.each(ids('raft-playground'))('the expectations of %s hold', (id) => {
-  const text = ownText(tagOf(id));
+const blocksOf = (article: string) => Array.from(article.matchAll(BLOCK), ([, text = '']) => text);
+const FIGURES = new Map(blocksOf(ENGLISH).map((text) => [/^title (.+)/m.exec(text)?.[1] ?? '', text]));
+const textOf = (title: string) => FIGURES.get(title) as string;
+const INTERACTIVE = [...FIGURES.keys()].filter((title) =>
+  /^#\| (buttons|slider|server-click):/m.test(textOf(title)),
+);
+
+async function figure(title: string) {
+  const tag = element('<raft-playground><pre></pre></raft-playground>');
+  tag.firstElementChild?.append(textOf(title));
+  const page = await opened(tag);
+  const wait = (ms: number) => page.seek(page.scene().atUs / 1000 + ms);
+  return {
+    ...page,
+    wait,
+    /** Presses each button, and gives the cluster time to react. */
+    async use(...labels: string[]) {
+      for (const label of labels) {
+        await page.click(label);
+        await wait(1000);
+      }
+    },
+    holds: (expectation: string) => page.session().holds(expectation),
+    inCases: (expectation: string) => page.plan().cases.map(({ session }) => session.holds(expectation)),
+    words: () => page.root.textContent.replace(/\s+/g, ' '),
+  };
+}
+
+test('the article is short, its figures are code blocks, and the reader can change most of them', () => {
+  const prose = ENGLISH.replace(BLOCK, (block) => block.match(/say ".*"/g)?.join(' ') ?? '');
+  expect(prose.split(/\s+/).length).toBeLessThan(2500);
+  expect(ENGLISH + CHINESE).not.toContain('<raft-playground');
+  expect(ENGLISH).not.toMatch(/^#\| buttons: .*: play /m);
+  expect(INTERACTIVE.length).toBeGreaterThanOrEqual(10);
+});
+
+test.each([...FIGURES.keys()])('the expectations of “%s” hold', (title) => {
+  const text = textOf(title);
   const session = ENGINE.open(text);
   const { endUs } = session.scenario();
   expect.hasAssertions();
@@ -26,30 +62,36 @@ test.each(ids('raft-playground'))('the expectations of %s hold', (id) => {
   }
 });
 
-test.each(ids('[buttons*=play]'))('each button of %s plays its part of the run, in any order', async (id) => {
-  const page = await opened(tagOf(id));
-  const text = page.session().text();
-  const buttons = [...(tagOf(id).getAttribute('buttons') ?? '').matchAll(/(\w.*): play (\d+)ms\.\.(\d+)ms/g)];
-  expect.hasAssertions();
-  page.dispatch({ type: 'commandsWritten', lines: 'crash S2' });
-  for (const [, label = '', from, to] of [...buttons.toReversed(), ...buttons]) {
-    await page.click(label);
-    expect(page.scene()).toMatchObject({ atUs: 1000 * Number(from), playing: true });
-    page.dispatch({ type: 'ticked', atUs: 5_000_000, restUs: null });
-    expect(page.scene()).toMatchObject({ atUs: 1000 * Number(to), playing: false });
-    expect(page.session().text()).toBe(text);
-  }
-});
+test.each(INTERACTIVE)(
+  'the controls of “%s” change the run in any order, and Reset restores it',
+  async (title) => {
+    const page = await figure(title);
+    const [original, atUs] = [page.session().text(), page.scene().atUs];
+    const buttons = () => page.root.querySelectorAll('.figure-buttons button, .figure-servers button');
+    const { texts = [] } = page.state().figure?.slider ?? {};
+    const actions = [
+      ...Array.from(buttons(), (_, i) => () => page.click(labelOf(buttons()[i] as Element))),
+      ...[texts[0], texts.at(-1)].flatMap((end) => (end ? [() => page.slide(end)] : [])),
+    ];
+    const runs = new Set([original]);
+    for (const act of [...actions.toReversed(), ...actions]) {
+      await act();
+      await page.wait(170);
+      runs.add(page.session().text());
+      expect(page.state().problem).toBeNull();
+      expect(page.sentence() ?? '').toBe(''); // it was about the author's run
+      if (title !== 'A lease depends on clocks') expect(page.holds('no-violation')).toBe(true);
+    }
+    expect(runs.size).toBeGreaterThan(1);
+    await page.click('Reset');
+    expect([page.session().text(), page.scene().atUs]).toEqual([original, atUs]);
+  },
+);
 
-test('with reduced motion, a button shows its result at once', async () => {
-  const page = await opened(tagOf('election'));
-  page.store.apply({ type: 'hostChanged', host: { prefersStill: true } });
-  await page.click('Crash the leader');
-  expect(page.scene()).toMatchObject({ atUs: 560_000, playing: false });
-});
+const labelOf = (button: Element) => (button.getAttribute('aria-label') ?? button.textContent).trim();
 
 test('the first cluster recovers from every crash', async () => {
-  const page = await opened(tagOf('cluster'));
+  const page = await figure('A cluster at work');
   for (let ms = 2000; ms < 7000; ms += 1111) {
     await page.click('Crash the leader');
     expect(page.session().hasLeader()).toBe(false);
@@ -59,44 +101,158 @@ test('the first cluster recovers from every crash', async () => {
   }
 });
 
-test.each([320, 337, 1234])('from %i ms, equal timeouts elect nobody, and random ones do', async (ms) => {
-  const page = await opened(tagOf('timeouts'));
-  for (let from = ms; from < 9000; from += 4013) {
-    await page.seek(from);
-    await page.click('Equal');
-    await page.seek(from + 3000);
-    expect(page.session().holds('role candidate')).toBe(true);
-    await page.click('Random');
-    await page.seek(from + 4000);
+test('the backup takes over in both cases, and the broken network leaves two values', async () => {
+  const page = await figure('Split brain');
+  expect(page.inCases('state x=3 on S2')).toEqual([true, true]);
+  expect(page.inCases('state x=2 on S1')).toEqual([false, true]);
+});
+
+test('a stalled server reaches the same state once it has the same log', async () => {
+  const page = await figure('Replicated state machines');
+  await page.use('Write x=4', 'Write x=5');
+  expect(['state x=5 on S1 S2', 'state x=1 on S3'].map(page.holds)).toEqual([true, true]);
+  await page.use('Let S3 catch up');
+  expect(page.holds('state x=5')).toBe(true);
+  await page.use('Write x=6', 'Let S3 catch up');
+  expect(page.holds('state x=6')).toBe(true);
+});
+
+test('elections succeed until a third server has crashed', async () => {
+  const page = await figure('Roles and terms');
+  for (const hasSuccessor of [true, true, false]) {
+    await page.use('Crash the leader');
+    await page.wait(2000);
+    expect(page.session().hasLeader()).toBe(hasSuccessor);
+  }
+  await page.use('Restart all');
+  expect(page.session().hasLeader()).toBe(true);
+});
+
+test('equal timeouts elect nobody, and random ones do', async () => {
+  const page = await figure('Why election timeouts are random');
+  for (let run = 0; run < 5; run++) {
+    await page.slide('150–300');
     expect(page.session().hasLeader()).toBe(true);
+    await page.slide('150–150');
+    expect(page.holds('role candidate')).toBe(true);
+    await page.click('Another run');
   }
 });
 
-test('the lease has expired when the figure says so', () => {
-  const session = ENGINE.open(
-    `${ownText(tagOf('lease'))}\nclients 2\n@300ms C1 get x via S1\n@430ms C2 get x via S1`,
-  );
-  session.seek(480_000);
-  expect(['C1 ok', 'C2 ok'].map((one) => session.holds(one))).toEqual([true, false]);
+test('one slow follower does not delay a write, but two do', async () => {
+  const page = await figure('Committing a write');
+  for (const [label, ms] of [
+    ['Both slow', 100],
+    ['None slow', 42],
+    ['One slow', 42],
+  ] as const) {
+    await page.click(label);
+    expect(page.words()).toMatch(new RegExp(`\\b${ms} ms ?write latency`));
+  }
 });
 
-test('a cluster of each size commits writes', async () => {
-  const page = await opened(tagOf('size'));
+test.each(['S1', 'S2'])('if S3 crashes before it passes the write on, %s still has it', async (survivor) => {
+  const page = await figure('Two majorities overlap');
+  expect(page.words()).toContain('in both: S3');
+  await page.use('Crash S3');
+  expect(['no-leader', 'log 1 on S4 S5'].map(page.holds)).toEqual([true, true]);
+  await page.use(`Restart ${survivor}`);
+  await page.wait(3000);
+  expect([`leader ${survivor}`, 'state x=1'].map(page.holds)).toEqual([true, true]);
+});
+
+test('only without the check does the server that missed a write win, and erase it', async () => {
+  const page = await figure('The election restriction');
+  expect(page.inCases('leader S3')).toEqual([false, true]);
+  expect(page.inCases('state x=1')).toEqual([true, false]);
+  expect(page.inCases('violation LeaderCompleteness')).toEqual([false, true]);
+});
+
+test('the smaller side commits nothing until the repair, whoever leads', async () => {
+  const page = await figure('A partition');
+  await page.use('Bob writes');
+  expect(['state x=3 on S3 S4 S5', 'no-state x on S1 S2'].map(page.holds)).toEqual([true, true]);
+  await page.use('Repair');
+  expect(['C1 ok', 'state x=1', 'log 1 2 2 2 2'].map(page.holds)).toEqual([true, true, true]);
+  await page.use('Cut', 'Ann writes', 'Bob writes');
+  const { servers, clients } = page.view().frame;
+  expect(servers.filter(({ role }) => role === 'leader')).toHaveLength(2);
+  expect(clients.map(({ current }) => current !== null)).toEqual([true, false]);
+  await page.use('Repair');
+  expect(['state x=4', 'linearizable'].map(page.holds)).toEqual([true, true]);
+});
+
+test('every power failure loses the acknowledged writes, unless they were synced', async () => {
+  const page = await figure('A power failure');
+  expect(page.inCases('state x=2')).toEqual([true, false]);
+  expect(page.inCases('violation Durability')).toEqual([false, true]);
+  await page.use('Write');
+  expect(page.inCases('state x=3')).toEqual([true, true]);
+  await page.use('Pull the plug');
+  expect(page.inCases('state x=3')).toEqual([true, false]);
+});
+
+test('only the leader that answers alone returns the old value', async () => {
+  const page = await figure('A stale read');
+  expect(page.words()).toMatch(/Leader alone.*x is 1.*ReadIndex.*waits, never stale.*Lease.*lease expired/);
+});
+
+test('the lease is safe with an exact clock, and gives a stale read with a slow one', async () => {
+  const page = await figure('A lease depends on clocks');
+  await page.slide('50');
+  expect(['C2 ok', 'C1 read 1', 'not-linearizable'].map(page.holds)).toEqual([true, true, true]);
+  expect(page.words()).toContain('overlap');
+  await page.slide('exact');
+  expect(['C2 ok', 'C1 read 1', 'linearizable'].map(page.holds)).toEqual([true, false, true]);
+  expect(page.words()).toContain('margin');
+});
+
+test('each server costs two messages per write, and every second one tolerates another failure', async () => {
+  const page = await figure('The cost of more servers');
   for (let servers = 9; servers >= 3; servers--) {
     await page.slide(String(servers));
-    await page.seek(400);
     expect(page.view().frame.servers).toHaveLength(servers);
-    expect(page.session().holds('C1 ok')).toBe(true);
+    expect(page.holds('C1 ok')).toBe(true);
+    const [mayFail, messages] = [Math.floor((servers - 1) / 2), 2 * (servers - 1)];
+    expect(page.words()).toMatch(new RegExp(`${mayFail} ?may fail ?${messages} ?messages per write`));
   }
 });
 
-test.each(['etcd', 'Databend', 'Consul', 'TiKV'])('%s fails over as fast as the table says', async (name) => {
-  const [, least, most] = new RegExp(`\\| ${name} \\|.*?\\| (\\d+)–(\\d+)`).exec(ARTICLE.textContent) ?? [];
-  const page = await opened(tagOf('systems'));
-  await page.click(name);
-  expect(page.session().hasLeader()).toBe(true);
-  await page.seek(41_000 + 1000 * Number(least));
-  expect(page.session().hasLeader()).toBe(false);
-  await page.seek(41_000 + 1000 * Number(most));
-  expect(page.session().hasLeader()).toBe(true);
+test('each system fails over as fast as the table says', async () => {
+  const page = await figure('Failover in four systems');
+  expect(page.plan().cases).toHaveLength(4);
+  for (const { label, session } of page.plan().cases) {
+    const [, least, most] = new RegExp(`\\| ${label} \\|.*?\\| (\\d+)–(\\d+)`).exec(ENGLISH) ?? [];
+    const hasLeaderAfter = (seconds: number) => {
+      session.seek((40 + seconds) * 1e6);
+      return session.hasLeader();
+    };
+    expect([-1, Number(least), Number(most)].map(hasLeaderAfter), label).toEqual([true, false, true]);
+  }
+});
+
+describe('the Chinese article', () => {
+  const withoutWords = (text: string) =>
+    text
+      .replace(/^(#\| lang:|title) .*\n/gm, '')
+      .replace(/^(#\| (?:buttons|cases):)[^:]+/gm, '$1')
+      .replace(/^#\| (names|labels):.*/gm, (line) => line.replace(/=[^,]+/g, ''))
+      .replace(/say ".+"/g, 'say "…"');
+
+  test('has the same runs and controls', () => {
+    expect(blocksOf(CHINESE).map(withoutWords)).toEqual(blocksOf(ENGLISH).map(withoutWords));
+  });
+
+  test('has Chinese labels and sentences in every figure', () => {
+    for (const text of blocksOf(CHINESE)) {
+      expect(readFigureText(text).fields.get('lang'), text).toBe('zh');
+      for (const [sentence] of text.matchAll(/say ".+"/g)) expect(sentence).toMatch(/\p{Script=Han}/u);
+    }
+  });
+
+  test('has the same links, and the same numbers in its table', () => {
+    const facts = (article: string) =>
+      article.replaceAll('../', '').match(/\]\(.*?\)|^\| \w+ \| \d.*?\|.*?\|/gm);
+    expect(facts(CHINESE)).toEqual(facts(ENGLISH));
+  });
 });
