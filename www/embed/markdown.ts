@@ -73,7 +73,13 @@ function update(): void {
 function figureFor(block: HTMLElement, text: string): HTMLElement {
   const figure = document.createElement(ELEMENT);
   figure.setAttribute('figure', '');
-  figure.append(Object.assign(document.createElement('pre'), { textContent: text }));
+  const source = figure.appendChild(document.createElement('pre'));
+  source.textContent = text;
+  if (block.closest('.reveal')) {
+    // reveal.js would read the text aloud. It centres a slide again only when the window's size changes.
+    source.setAttribute('aria-hidden', 'true');
+    new ResizeObserver(() => dispatchEvent(new Event('resize'))).observe(figure);
+  }
   setHidden(block, true);
   // If the element cannot open the run, it says why, and the block comes back.
   const root = figure.shadowRoot ?? figure;

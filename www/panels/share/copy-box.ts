@@ -69,7 +69,7 @@ class CopyBox extends AsyncDirective {
         <span class="soft" role="status">${status || (formats.map(textOf).includes(null) ? ifTooLong : '')}</span></div>
       ${made && text && !isEmbedding(format) && text.length > LONGEST_MESSAGE ? lengthWarning(text, made.snippet) : nothing}
       ${made && isEmbedding(format) ? hints(format, made.snippet, page).map((hint) => html`<p class="soft aside">${hint}</p>`) : nothing}
-      ${isLocalUrl(page) ? html`<p class="share-warning">Others cannot open this URL, because the playground is running on your computer. Share a picture or a file instead, or publish the playground: run <code>npm run build</code>, upload <code>dist/</code> to any web host, and share from there.</p>` : nothing}
+      ${isLocalUrl(page) ? localWarning(format) : nothing}
     </div>${given.after?.(made?.snippet ?? null)}`;
   }
 
@@ -106,7 +106,8 @@ function hints(format: ShareFormat, { figureText, theme }: Snippet, page: string
       all.push(
         html`In Jekyll, put the block between <code>{% raw %}</code> and <code>{% endraw %}</code>, because it contains template syntax.`,
       );
-  } else if (figureText !== undefined) all.push('For Hugo, VitePress or slides, copy the Markdown instead.');
+  } else if (figureText !== undefined)
+    all.push(`For ${format === 'tag' ? 'Hugo or VitePress' : 'Hugo'}, copy the Markdown instead.`);
   if (format !== 'frame' && !isLocalUrl(page))
     all.push(
       'If your page is on another host, the script needs this host to allow CORS, as GitHub Pages does. The iframe does not.',
@@ -116,6 +117,12 @@ function hints(format: ShareFormat, { figureText, theme }: Snippet, page: string
       html`An iframe cannot see your page’s colours. On a dark page, change <code>theme=light</code> to <code>theme=dark</code>.`,
     );
   return all;
+}
+
+function localWarning(format: ShareFormat): TemplateResult {
+  if (format === 'block')
+    return html`<p class="share-warning">Others cannot load this script, because the playground is running on your computer. Use the script of a hosted copy, or of the npm package.</p>`;
+  return html`<p class="share-warning">Others cannot open this URL, because the playground is running on your computer. Share a picture or a file instead, or publish the playground: run <code>npm run build</code>, upload <code>dist/</code> to any web host, and share from there.</p>`;
 }
 
 function lengthWarning({ length }: string, { title, text }: Snippet): TemplateResult {
