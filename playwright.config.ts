@@ -21,6 +21,8 @@ export default defineConfig({
     },
     // The website with the earlier releases, as it is published.
     { name: 'website', testDir: 'www/test/website' },
+    // Share's snippets in real site generators, which scripts/lib/generators.mjs installs.
+    { name: 'generators', testDir: 'www/test/generators' },
     // No test: `npm run gallery` takes screenshots.
     { name: 'gallery', testDir: 'www/test/gallery', testMatch: 'screens.ts' },
   ],

@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [browser-sweeps, page-sweeps, rust-sweeps, limits, searches, programs, libraries, fuzz, toolchains, website]
+        part: [browser-sweeps, page-sweeps, rust-sweeps, limits, searches, programs, libraries, fuzz, toolchains, generators, website]
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
@@ -24,4 +24,6 @@ jobs:
       - uses: ./.github/actions/prepare
       - if: matrix.part == 'website'
         run: sudo apt-get update && sudo apt-get install --yes hugo
+      - if: matrix.part == 'generators'
+        run: sudo apt-get update && sudo apt-get install --yes hugo jekyll
       - run: npm run test:slow -- ${{ matrix.part }}

@@ -23,6 +23,7 @@ const LOCKS = {
   rust: 'sets up Rust',
   chromium: 'sets up Chromium',
   firefox: 'sets up Firefox',
+  generators: 'installs site generators',
   apt: 'installs Debian packages',
 };
 

@@ -7,6 +7,7 @@ import { DRAFT, PUBLISHED } from './builds.mjs';
 import { inWords, one, printTotal, sum } from './counts.mjs';
 import { sameAsNative } from './determinism.mjs';
 import { fuzzFor } from './fuzz.mjs';
+import { installGenerators } from './generators.mjs';
 import { LONG_RUST_TESTS, LONG_UNIT_TESTS } from './long-tests.mjs';
 import { releases } from './releases.mjs';
 import { requireRust } from './rust.mjs';
@@ -56,6 +57,11 @@ const PARTS = {
     usingBuild(PUBLISHED, async () => {
       await buildAll(PUBLISHED);
       return [one(await run(process.execPath, ['scripts/toolchains.mjs']))];
+    }),
+  generators: () =>
+    usingBuild(PUBLISHED, async () => {
+      await allSettled([buildAll(PUBLISHED), installGenerators()]);
+      return [await chromiumTests('generators', { SITE: PUBLISHED.folder })];
     }),
   website: () =>
     usingBuild(PUBLISHED, async () => {

@@ -86,7 +86,7 @@ export async function unitTests(args = [], env = {}) {
 /**
  * The tests of a project in playwright.config.ts.
  *
- * @param {'main' | 'tests' | 'website'} project
+ * @param {'main' | 'tests' | 'website' | 'generators'} project
  * @param {Environment} env
  * @returns {Promise<Count>}
  */
