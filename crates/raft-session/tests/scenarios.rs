@@ -76,7 +76,9 @@ fn every_example_in_the_documentation_can_be_parsed() {
             let (_, body) = tag.split_once("</raft-playground>")?.0.split_once('>')?;
             Some(body)
         });
-        let blocks = page.split("```").skip(1).step_by(2);
+        let blocks = page
+            .split("```")
+            .map(|block| block.strip_prefix("raft\n").unwrap_or(block));
         let examples: Vec<_> = bodies
             .chain(blocks)
             .map(str::trim)

@@ -144,14 +144,16 @@ test.describe('the examples of the manual', () => {
 
   test('the recipes for figures', async ({ page }) => {
     const recipes = readFileSync('docs/EMBEDDING.md', 'utf8').matchAll(
-      /```html\n([^`]+)```\n\n!\[.*\]\((.+)\)/g,
+      /```(html|raft)\n([^`]+)```\n\n!\[.*\]\((.+)\)/g,
     );
     /** In ms, for the recipes whose first moment shows little. */
     const moments: Record<string, number> = { 'gallery/figure-loop.png': 121 };
     const sites = await hosts();
     await page.setViewportSize({ width: 696, height: 800 });
     await page.goto(sites.empty);
-    for (const [, markup = '', file = ''] of recipes) {
+    for (const [, language, text = '', file = ''] of recipes) {
+      const markup =
+        language === 'html' ? text : `<raft-playground>${text.replaceAll('<', '&lt;')}</raft-playground>`;
       await page.evaluate((html) => {
         document.body.innerHTML = html;
       }, markup);
