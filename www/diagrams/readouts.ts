@@ -20,12 +20,13 @@ const COLUMN_WIDTH = 150;
 export function readoutsDiagram(
   readouts: readonly Readout[],
   width: number,
-): { height: number; svg: TemplateResult } {
+): { height: number; svg: TemplateResult; description: string } {
   const isRow = readouts.length > 2 && width >= readouts.length * COLUMN_WIDTH;
   const height = isRow ? ROW_HEIGHT + FONT_SIZE.label + GAP : readouts.length * ROW_HEIGHT;
   const spoken = readouts.map(({ value, label }) => `${value} ${label}`).join('; ');
   return {
     height,
+    description: spoken,
     svg: svg`<svg class="readouts" width=${width} height=${height} role="img" aria-label=${spoken}>${(isRow ? row : list)(readouts, width)}</svg>`,
   };
 }

@@ -1,7 +1,7 @@
 // A whole figure as one picture, with its sentence. The page and the command line both use this.
 
 import { svg } from 'lit-html';
-import { nameOf, translated } from '../diagrams/appearance.ts';
+import { isHidden, nameOf, translated } from '../diagrams/appearance.ts';
 import { balanced } from '../diagrams/text-size.ts';
 import type { Scene } from '../scene/scene.ts';
 import { drawFigure, inWords } from '../state/figure/draw.ts';
@@ -50,6 +50,7 @@ export function figureSvg(
   const { title } = moment.frame;
   const roles = ({ frame }: Panel) =>
     frame.servers
+      .filter(({ id }) => !isHidden(plan, id))
       .map(({ id, up, role }) => `${nameOf(plan, id)}: ${translated(plan, up ? role : 'crashed')}`)
       .join('; ');
   const ofPicture = plan.paintings.find((one) => one.description)?.description;

@@ -1,7 +1,7 @@
 // A figure: its pictures, its sentence and its controls. The pictures take no clicks and no keys, apart from `server-click`.
 
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
-import { labelOf, nameOf, translated } from '../../diagrams/appearance.ts';
+import { isHidden, labelOf, nameOf, translated } from '../../diagrams/appearance.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import { drawFigure, type FigureDrawing, inWords, type PlacedPicture } from '../../state/figure/draw.ts';
 import { automaticLines, isTimeless } from '../../state/figure/outline.ts';
@@ -52,7 +52,8 @@ function pictures(props: PageProps, { pictures, height }: FigureDrawing, width: 
 
 /** The cluster for screen readers, with the figure's names and labels. */
 function description({ frame, ui }: Panel): string {
-  const servers = frame.servers.map(({ id, up, role, term, twoPhase }) => {
+  const shown = frame.servers.filter(({ id }) => !isHidden(ui, id));
+  const servers = shown.map(({ id, up, role, term, twoPhase }) => {
     if (!up) return `${nameOf(ui, id)}: ${labelOf(ui, 'crashed')}`;
     return twoPhase
       ? nameOf(ui, id)

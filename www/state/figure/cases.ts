@@ -35,7 +35,7 @@ export function openCases(
       for (const { session } of cases) session.free();
       if (!isRefusal(thrown)) throw thrown;
       // The line of a parse error is in a text that the author has never seen.
-      const reason = 'reason' in thrown ? thrown.reason : thrown.message;
+      const reason = thrown.message.replace(/^line \d+, column \d+: /, '');
       throw new FieldError(FIELDS.figure.cases, `In “${label}”: ${reason}`);
     }
   }

@@ -111,8 +111,10 @@ function drawPanel(
 export function inWords(pictures: readonly PlacedPicture[], serversOf: (panel: Panel) => string): string {
   const panels = [...new Set(pictures.map(({ panel }) => panel))];
   const parts = panels.flatMap((panel) => {
-    const descriptions = pictures.map((picture) => (picture.panel === panel && picture.description) || '');
-    return [panel.title, serversOf(panel), ...descriptions].filter((part) => part !== '');
+    const own = pictures.filter((picture) => picture.panel === panel);
+    const descriptions = own.flatMap(({ description }) => description ?? []);
+    const isComplete = descriptions.length > 0 && own.every(({ describesItself }) => describesItself);
+    return [panel.title, isComplete ? '' : serversOf(panel), ...descriptions].filter((part) => part !== '');
   });
   return parts
     .map((part, i) => (i === parts.length - 1 || /[.!?。！？]$/.test(part) ? part : `${part}.`))

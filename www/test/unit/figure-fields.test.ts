@@ -276,7 +276,7 @@ describe('readouts', () => {
 test.each([
   ['rerun', '“rerun” needs a slider'],
   ['cases="One: seed 2"', 'at least two cases'],
-  ['cases="A: seed 2\nB: crash S9"', 'In “B”: '],
+  ['cases="A: seed 2\nB: crash S9"', 'In “B”: found "S9"'],
   ['cases="A: seed x\nB: seed 2"', 'In “A”: '],
   ['cases="A: seed 2\nB: @soon heal"', 'In “B”: '],
   ['cases="A: seed 2\nB: preset mine"', 'the presets are '],
