@@ -15,7 +15,7 @@ export async function measureReruns(browser, address) {
     const page = await browser.newPage({ viewport: { width: 696, height: 700 } });
     const tools = await page.context().newCDPSession(page);
     await tools.send('Performance.enable', { timeDomain: 'threadTicks' });
-    await page.goto(`${address}LICENSE-MIT`); // any file that runs nothing
+    await page.goto(`${address}THIRD-PARTY-NOTICES.txt`); // any file that runs nothing
     await page.evaluate(showFigure, readFileSync(`examples/figures/${name}.raft`, 'utf8'));
     await page.locator('.figure-controls').waitFor();
 

@@ -39,8 +39,8 @@ export class UserChanges {
   readonly #hasCases: boolean;
   #start: OtherStart | null = null;
   #variations = UNVARIED;
-  /** Whether they make a difference. */
-  #isVaried = false;
+  /** The scenario with them; `null` if they make no difference. */
+  #variedText: string | null = null;
   #given: GivenCommand[] = [];
 
   constructor(run: Run, session: Session, preset: string | null, hasCases: boolean) {
@@ -51,7 +51,7 @@ export class UserChanges {
   }
 
   get isEmpty(): boolean {
-    return this.#start === null && !this.#isVaried && this.#given.length === 0;
+    return this.#start === null && this.#variedText === null && this.#given.length === 0;
   }
 
   get chosen(): readonly Variation[] {
@@ -93,10 +93,8 @@ export class UserChanges {
   /** Starts again with another cluster. `null` restores the author's run. */
   *restart(change: OtherStart | null): Sliced {
     const start = change && { ...this.#start, ...change };
-    this.#textWith(start); // throws before anything has changed
-    this.#start = start;
+    this.#begin(start, change === null ? UNVARIED : this.#variations);
     this.#given = [];
-    if (change === null) [this.#variations, this.#isVaried] = [UNVARIED, false];
     yield* this.#replay();
   }
 
@@ -127,15 +125,25 @@ export class UserChanges {
 
   /** Runs again, with the user's commands. */
   *#vary(change: Partial<Variations>): Sliced {
-    const variations = { ...this.#variations, ...change };
-    const { chosen, slider, seed } = variations;
-    const all = [...chosen, slider, seed];
-    const text = this.#textWith(this.#start);
-    parseScenario(variedText(text, all)); // throws before anything has changed
-    this.#variations = variations;
-    // A button that leaves the scenario as it is can still override a case.
-    this.#isVaried = (this.#hasCases && chosen.length > 0) || !isInForce(all, parseScenario(text));
+    this.#begin(this.#start, { ...this.#variations, ...change });
     yield* this.#replay();
+  }
+
+  /** If the changes are impossible, it throws and keeps the previous ones. */
+  #begin(start: OtherStart | null, variations: Variations): void {
+    const all = [...variations.chosen, variations.slider, variations.seed];
+    const text = this.#textWith(start);
+    const scenario = parseScenario(text);
+    // A button that leaves the scenario as it is can still override a case.
+    const overridesCase = this.#hasCases && variations.chosen.length > 0;
+    if (overridesCase || !isInForce(all, scenario)) {
+      const script = withoutCaptions(scenario.script);
+      const varied = variedText(script === scenario.script ? text : editScenario(text, { script }), all);
+      parseScenario(varied); // an edit does not check whether the settings fit together
+      this.#variedText = varied;
+    } else this.#variedText = null;
+    this.#start = start;
+    this.#variations = variations;
   }
 
   #textWith(start: OtherStart | null): string {
@@ -150,17 +158,9 @@ export class UserChanges {
     return editScenario(text, { script, expects: [] });
   }
 
-  #text(): string {
-    const text = this.#textWith(this.#start);
-    if (!this.#isVaried) return text;
-    const { chosen, slider, seed } = this.#variations;
-    const varied = variedText(text, [...chosen, slider, seed]);
-    return editScenario(varied, { script: withoutCaptions(parseScenario(varied).script) });
-  }
-
   *#replay(): Sliced {
-    const preset = this.#start || this.#isVaried ? null : this.#original.preset;
-    this.#run.open(this.#text(), { preset, written: null, isUndo: true });
+    const preset = this.#start || this.#variedText ? null : this.#original.preset;
+    this.#run.open(this.#variedText ?? this.#textWith(this.#start), { preset, written: null, isUndo: true });
     this.session = this.#run.session ?? this.session;
     for (const { atUs, lines } of this.#given) {
       yield* seekInSlices(this.session, Math.max(atUs, this.session.atUs()));
