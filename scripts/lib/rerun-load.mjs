@@ -22,19 +22,17 @@ export async function measureReruns(browser, address) {
     const times = [];
     for (let n = 0; n < TIMED_RERUNS; n += 1) {
       const before = await metrics(tools);
-      await page.evaluate(rerun, n);
+      await page.evaluate(rerun, 1);
       times.push(1000 * ((await metrics(tools)).TaskDuration - before.TaskDuration));
     }
     times.sort((a, b) => a - b);
 
-    // The first thousand fill the caches and the compiler's code space.
-    const sizes = [];
-    for (let round = 0; round < 2; round += 1) {
-      for (let n = 0; n < MEMORY_RERUNS; n += 1) await page.evaluate(rerun, n);
-      sizes.push(await memory(tools));
-    }
-    const percentiles = [0.5, 0.95].map((p) => times[Math.floor(p * times.length)].toFixed(1));
-    printRow(name, [...percentiles, ...sizes[1].map((size, i) => (size - sizes[0][i]).toFixed(0))]);
+    // The memory has grown to what the largest run needs only after the handle has been everywhere.
+    await page.evaluate(rerun, TIMED_RERUNS);
+    const before = await memory(tools);
+    await page.evaluate(rerun, MEMORY_RERUNS);
+    const growth = (await memory(tools)).map((size, i) => (size - before[i]).toFixed(0));
+    printRow(name, [...[0.5, 0.95].map((p) => times[Math.floor(p * times.length)].toFixed(1)), ...growth]);
     await page.close();
   }
 }
@@ -47,21 +45,23 @@ async function showFigure(text) {
   document.body.replaceChildren(figure);
 }
 
-/** Runs in the page. Moves the handle or presses the button, and waits until the result is painted. @param {number} n */
-async function rerun(n) {
+/** Runs in the page. Moves the handle or presses the button, and each time waits until the result is painted. @param {number} count */
+async function rerun(count) {
   const root = document.querySelector('raft-playground').shadowRoot;
   const slider = root.querySelector('.figure-slider input');
   const shown = () => (slider ? slider.ariaValueText : root.querySelector('.figure-pictures').innerHTML);
-  const before = shown();
-  if (slider) {
-    slider.value = (slider.valueAsNumber + 1) % (Number(slider.max) + 1);
-    slider.dispatchEvent(new Event('input'));
-  } else root.querySelector('.figure-buttons button').click();
-  for (let frames = 0; shown() === before; frames += 1) {
-    if (frames === 600) throw new Error(`Rerun ${n} was not drawn.`);
-    await new Promise(requestAnimationFrame);
+  for (let n = 0; n < count; n += 1) {
+    const before = shown();
+    if (slider) {
+      slider.value = (slider.valueAsNumber + 1) % (Number(slider.max) + 1);
+      slider.dispatchEvent(new Event('input'));
+    } else root.querySelector('.figure-buttons button').click();
+    for (let frames = 0; shown() === before; frames += 1) {
+      if (frames === 600) throw new Error('A rerun was not drawn.');
+      await new Promise(requestAnimationFrame);
+    }
+    await new Promise((resolve) => setTimeout(resolve));
   }
-  await new Promise((resolve) => setTimeout(resolve));
 }
 
 /** @param {import('@playwright/test').CDPSession} tools */
