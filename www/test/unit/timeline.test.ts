@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
+import { firstPicture } from '../../embed/ahead/first-picture.ts';
 import { markupOf } from '../../embed/ahead/markup.ts';
 import { loadPainters } from '../../pictures/load.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
@@ -123,6 +124,10 @@ test('Figure 5 has a term without a leader', async () => {
   expect(texts.filter((text) => /lead|election/.test(text ?? '')).join(', ')).toBe(
     'election, S1 leads, election, S2 leads, no leader, election, S3 leads',
   );
+});
+
+test('it can be prerendered', async () => {
+  expect(await firstPicture({ text: file('examples/figures/figure-5') })).toMatch(/time-lanes.*>no leader</s);
 });
 
 test('without servers, it has a lane for each client', async () => {
