@@ -19,11 +19,18 @@ const EXPERIMENTS = FILES.filter((file) => /^measure /m.test(textOf(file)));
 
 const help = execFileSync(RAFT, ['picture', '--help'], { encoding: 'utf8' });
 const VIEWS = /--view .*?possible values: (.*?)\]/s.exec(help)[1].split(', ');
+/** Each of these excludes another layer of its picture. */
+const ALONE = ['quorums', 'state'];
 const WAYS = [
   ...VIEWS.map((view) => `--view=${view}`),
   ...Object.entries(PICTURES)
     .filter(([, { paint }]) => paint !== 'table')
-    .map(([name, { layers }]) => `--show=${[name, ...Object.keys(layers)].join(' ')}`),
+    .map(
+      ([name, { layers }]) =>
+        `--show=${[name, ...Object.keys(layers).filter((layer) => !ALONE.includes(layer))].join(' ')}`,
+    ),
+  '--show=cluster quorums',
+  '--show=logs state',
   '--show=timeline timers outages',
 ];
 
@@ -33,7 +40,7 @@ function applies(way, file) {
   const isRaft = !/^protocol (?!raft)/m.test(text);
   if (way === '--view=reads') return isRaft && /^@.* (get|mixed)\b/m.test(text);
   if (/^--show=timeline.* leases/.test(way)) return isRaft && /^set stickiness on/m.test(text);
-  return !/^--show=(compare|timeline)/.test(way) || isRaft;
+  return !/^--show=(compare|timeline|roles|sequence|cluster quorums|logs state)/.test(way) || isRaft;
 }
 
 function cases() {

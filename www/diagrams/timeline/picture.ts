@@ -45,8 +45,8 @@ export function drawTimeline(
   drawNoteLines(sheet, notes, hasCluster ? cluster : { y: cluster.y, height: height - cluster.y });
   if (layout.terms) drawTerms(sheet, layout.terms, data);
   if (leaders) drawLeaders(sheet, leaders, data, layout.terms === null);
-  drawServers(sheet, choice, layout, data);
   if (notesRow && hasLayer(choice, 'leases')) drawHandovers(sheet, notesRow, cluster, data);
+  drawServers(sheet, choice, layout, data);
   if (notesRow) drawNoteTexts(sheet, notes, notesRow);
   if (outages && leaders) drawGaps(sheet, leaders, outages, data);
   else if (outages) drawBrackets(sheet, outages, data);

@@ -22,7 +22,7 @@ export interface LabelStyle {
   readonly look: string;
   readonly isBold?: boolean;
   readonly isSmall?: boolean;
-  /** Otherwise it interrupts the vertical lines that it meets. */
+  /** Otherwise it gets an opaque ground where it meets a line or the edge of a tint. */
   readonly avoidsLines?: boolean;
 }
 
@@ -43,6 +43,7 @@ export class Sheet {
   readonly labels: TemplateResult[] = [];
   readonly #occupied: Box[] = [];
   readonly #lines: Box[] = [];
+  readonly #tints: Box[] = [];
 
   constructor(ui: Styled, scale: TimeScale) {
     this.ui = ui;
@@ -76,7 +77,9 @@ export class Sheet {
   }
 
   /** A coloured area behind everything else. */
-  tint({ x, y, width, height }: Box, look: string): void {
+  tint(box: Box, look: string): void {
+    const { x, y, width, height } = box;
+    this.#tints.push(box);
     this.grounds.unshift(svg`<rect class="tint ${look}" x=${x} y=${y} width=${width} height=${height} />`);
   }
 
@@ -84,6 +87,16 @@ export class Sheet {
   line(x: number, { y, height }: Row, look: string): void {
     this.#lines.push({ x: x - 1, y, width: 2, height });
     this.grounds.push(svg`<path class="moment ${look}" d="M${x} ${y}v${height}" />`);
+  }
+
+  /** Whether a line, or the edge of a tint, runs through a box. */
+  #isCrossed(box: Box): boolean {
+    const contains = ({ x, y, width, height }: Box) =>
+      x <= box.x && y <= box.y && box.x + box.width <= x + width && box.y + box.height <= y + height;
+    return (
+      this.#lines.some((line) => overlap(box, line)) ||
+      this.#tints.some((tint) => overlap(box, tint) && !contains(tint))
+    );
   }
 
   /** Writes the first text that has room at one of the spots. Returns its box, or null. */
@@ -98,11 +111,15 @@ export class Sheet {
         const box = { x: start - 2, y: y - size + 1, width: width + 4, height: size + 2 };
         if (start < left - 0.1 || start + width > right + 0.1) continue;
         if (this.#occupied.some((other) => overlap(box, other))) continue;
-        const isCrossed = this.#lines.some((line) => overlap(box, line));
+        const isCrossed = this.#isCrossed({ ...box, x: start, width });
         if (isCrossed && style.avoidsLines) continue;
         this.occupy(box);
-        const look = classes('words', style.look, side, style.isBold && 'bold', isCrossed && 'crossed');
+        const look = classes('words', style.look, side, style.isBold && 'bold');
         const anchor = round(side === 'middle' ? start + width / 2 : x);
+        if (isCrossed)
+          this.labels.push(
+            svg`<rect class="ground" x=${round(box.x)} y=${round(box.y)} width=${round(box.width)} height=${box.height + 1} rx="3" />`,
+          );
         this.labels.push(svg`<text class=${look} x=${anchor} y=${y} font-size=${size}>${text}</text>`);
         return box;
       }
