@@ -6,6 +6,7 @@ import { type Flight, type StoryStep, wordCount } from '../explain/steps.ts';
 import type { Frame, Scenario } from '../generated/engine.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { Pace, Stretch } from './pace.ts';
+import type { State } from './state.ts';
 import type { StoryView } from './story.ts';
 
 /** How many seconds it takes to watch the longest election timeout, and an important message. */
@@ -20,6 +21,19 @@ const MOST_SLOWDOWN = 50;
 export const readingSeconds = (text: string): number => (text === '' ? 0 : 0.6 + 0.3 * wordCount(text));
 
 export const hasOwnStory = ({ narration }: Scene): boolean => narration === 'own' || narration === 'none';
+
+/** A paused figure without sentences needs nothing of the automatic story, which takes a third of the time of a rerun. */
+export const isSilentAndPaused = ({ figure, scene }: State): boolean =>
+  figure !== null && scene.narration === 'none' && !scene.playing;
+
+export const NO_STORY: StoryView = {
+  steps: [],
+  at: 0,
+  pace: [],
+  restUs: null,
+  horizonUs: 0,
+  isReading: false,
+};
 
 /** Replaces the automatic story. Only its important messages and its claims about the author's sentences are kept. */
 export function ownStory(automatic: StoryView, frame: Frame, scenario: Scenario, scene: Scene): StoryView {

@@ -27,7 +27,7 @@ import type {
 import type { Scene } from '../scene/scene.ts';
 import { type EventList, EventListBuilder } from './event-list.ts';
 import type { Inspection, Inspector } from './inspection.ts';
-import { hasOwnStory, ownStory } from './own-story.ts';
+import { hasOwnStory, isSilentAndPaused, NO_STORY, ownStory } from './own-story.ts';
 import { runsOn } from './running.ts';
 import { isOwnRun, playsAnswer, type State, tellsStory, uiOf } from './state.ts';
 import { mayShow, stillUntilUs } from './still-until.ts';
@@ -170,14 +170,13 @@ export class ViewModelBuilder {
     const builtIn = isOwnRun(undoable) ? null : state.preset;
     // An answer about logs needs a client only to create entries. The user's first command removes the end.
     const omitsClients = playsAnswer(state) && frame.scenarioEndUs !== null;
-    let story = tellsStory(state)
-      ? this.#story.build(this.session, frame, parts.text, {
-          playing,
-          builtIn,
-          runsOn: runsOn(state),
-          omitsClients,
-        })
-      : null;
+    let story: StoryView | null = null;
+    if (tellsStory(state)) {
+      const options = { playing, builtIn, runsOn: runsOn(state), omitsClients };
+      story = isSilentAndPaused(state)
+        ? NO_STORY
+        : this.#story.build(this.session, frame, parts.text, options);
+    }
     if (story && hasOwnStory(state.scene)) story = ownStory(story, frame, parts.scenario, state.scene);
     this.#still = playsOnStage
       ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, story) }
