@@ -148,7 +148,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   protected override chosenControls(): Scene['controls'] {
     const { view } = withDefaults(readScene(sceneAttributes(this)).stated);
     const isStage = view === 'stage' && !this.matches('[lesson], [logs]');
-    const controls = isStage && !this.hasAttribute('controls') ? 'play' : super.chosenControls();
+    const controls = isStage && !sceneAttributes(this).has('controls') ? 'play' : super.chosenControls();
     return (controls === 'play' || controls === 'explore') && !isStage ? 'time' : controls;
   }
 

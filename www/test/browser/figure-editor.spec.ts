@@ -353,3 +353,14 @@ test('each kind of figure has a small picture of the run, and a file is named af
   await author.press('Save SVG');
   await expect(status(page)).toHaveText(/^Saved 领导者-宕机\.svg/);
 });
+
+test('a still from Share has no controls in an article, and keeps its caption and colours', async ({
+  page,
+}) => {
+  const author = await edit(page, `${ELECTION}/figure=1/caption=Mine/theme=dark`, 'Embed');
+  await author.press('Still');
+  const figure = await author.publish();
+  await expect(figure.locator('.figure')).toHaveCSS('background-color', 'rgb(30, 32, 36)');
+  await expect(figure.locator('.about > span')).toHaveText('Mine');
+  await expect(figure.getByRole('button')).toHaveCount(0);
+});

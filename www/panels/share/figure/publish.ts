@@ -30,7 +30,7 @@ function usedSentences(text: string): OwnSentence[] {
   const { narration, clip, storyboard, pictures } = scene;
   const sentences = sentencesOf(text);
   // These pictures are divided by the sentences, even if they do not show them.
-  if (storyboard || pictures?.some((word: string) => word === 'arrows')) return sentences;
+  if (storyboard || pictures?.includes('arrows')) return sentences;
   if (narration === 'none') return [];
   if (!clip) return sentences;
   const first = Math.max(
