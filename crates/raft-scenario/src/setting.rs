@@ -221,7 +221,7 @@ settings! {
         "A leader begins its term with an entry without a command. Without it, the leader commits nothing until a client writes (§8)."
         "Until then, it cannot commit entries from earlier terms, answer linearizable reads or change the membership.";
     DriftBound drift_bound "drift-bound" Ppm = Ppm(0), InPpm, RAFT, reads "Maximum clock drift"
-        "How much clock rates may differ. Leases are shortened by this percentage (thesis 6.4.1).";
+        "How far each clock's rate may be from the true rate. Leases are shortened by about twice this percentage (thesis 6.4.1).";
     Reads reads "reads" Option<ReadMode> = None, READS, RAFT, reads "Default read mode"
         "How a get without a mode reads. log: as a command in the log. stale: from any server. leader-local: from a server that believes it is the leader. read-index: from the leader, after a round of heartbeats. lease: from the leader, without that round while its lease lasts (thesis 6.4).";
     MessageCost message_cost "message-cost" Duration = Duration(0), limits::MESSAGE_COST, BOTH, timing "Cost of a message"
