@@ -2,7 +2,9 @@
 
 import { svg, type TemplateResult } from 'lit-html';
 import { type ClusterLayer, type LayerView, labelOf, nameOf, type Styled } from '../appearance.ts';
+import { centreOf } from '../cluster/layout.ts';
 import { pathOf } from '../cluster/message-paths.ts';
+import { isLand } from '../cluster/zones.ts';
 import { type Box, overlap, type Path, pointOnPath, round, type Size, shorten } from '../geometry.ts';
 import { MOST_ROUNDS, type Round } from '../history/types.ts';
 import { boxAround, freePlace, lineWithGaps, type Place } from '../keep-clear.ts';
@@ -45,15 +47,16 @@ export const ARROWS: ClusterLayer = {
     const { size } = view.layout;
     const arrows = [...arrowsOf(rounds, view).values()].map((arrow) => ({
       ...arrow,
-      points: clearPart(arrow.path, texts),
+      points: clearPart(arrow.path, [...texts, ...marksAbove(view)]),
     }));
     const tips = arrows.flatMap(({ points }) => points.slice(-1).map((tip) => boxAround(tip, TIP)));
+    const taken = [...texts, ...tips, ...outlines(view)];
     const labels = keyOf(rounds, size);
     for (const { path, round: one, numbers } of arrows) {
       const text =
         rounds.length > 1 ? numbers.join(', ') : fitted([one.text], size.width / 2, FONT_SIZE, true);
       const shape = { width: textWidth(text, FONT_SIZE, true) + 4, height: 16 };
-      const at = freePlace(path, 0.55, shape, [...texts, ...tips, ...labels.map(({ box }) => box)], size);
+      const at = freePlace(path, 0.55, shape, [...taken, ...labels.map(({ box }) => box)], size);
       const box = at && boxAround(at, shape);
       const isOnPath = box && SAMPLES.some((t) => overlap(box, boxAround(pointOnPath(path, t), TIP)));
       // The words of a broadcast need not be on each of its arrows.
@@ -72,6 +75,26 @@ export const ARROWS: ClusterLayer = {
     };
   },
 };
+
+/** The crowns and crosses above the servers. */
+function marksAbove({ frame, layout }: LayerView): Box[] {
+  return frame.servers
+    .filter(({ up, role }) => !up || role === 'leader')
+    .map(({ id }) => centreOf(id, layout))
+    .map(({ x, y }) => boxAround({ x, y: y - layout.r - 10 }, TIP));
+}
+
+/** The servers with their timers, and the shores of the islands. */
+function outlines({ layout }: LayerView): Box[] {
+  const side = 2 * (layout.r + 7);
+  const shores = layout.grounds.filter(isLand).flatMap(({ box }) => [
+    { ...box, width: 1 },
+    { ...box, height: 1 },
+    { ...box, x: box.x + box.width - 1, width: 1 },
+    { ...box, y: box.y + box.height - 1, height: 1 },
+  ]);
+  return [...layout.servers.map((at) => boxAround(at, { width: side, height: side })), ...shores];
+}
 
 /** An arrow starts and ends beyond the texts that are in the way of its ends. */
 function clearPart(path: Path, texts: readonly Box[]): Place[] {

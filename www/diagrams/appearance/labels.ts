@@ -15,8 +15,8 @@ const CHINESE = {
   followers: 'Follower',
   candidate: 'Candidate',
   candidates: 'Candidate',
-  'pre-candidate': 'Pre-candidate',
-  'pre-candidates': 'Pre-candidate',
+  'pre-candidate': 'PreCandidate',
+  'pre-candidates': 'PreCandidate',
   learner: 'Learner',
   learners: 'Learner',
   joins: '正在加入',
@@ -146,6 +146,7 @@ const CHINESE = {
   'committed #: #': '提交 #：#',
   'elected #: #': '选出 #：#',
   'in both: #': '交集：#',
+  '# in both': '交集 # 个',
   'state machine': '状态机',
   '# has applied # of # entries: #': '# 已应用 #/# 条日志：#',
 

@@ -57,8 +57,13 @@ export const QUORUMS: ClusterLayer = {
     const quorums = ui.spotlight?.quorums ?? NONE;
     const texts = textsOf(quorums, ui);
     const right = layout.size.width - 4;
-    const shared = texts.both ? [texts.both, labelOf(ui, 'in both: #', inBoth(quorums).length)] : [];
-    const least = shared.length > 0 ? textWidth(shared.at(-1) ?? '', FONT_SIZE, true) + 16 : 0;
+    const shared = texts.both ? [texts.both, labelOf(ui, '# in both', inBoth(quorums).length)] : [];
+    // The caption of the election moves to the right as far as the names of those in both need.
+    const spare = right - 20 - textWidth(texts.election ?? '', FONT_SIZE, true);
+    const least =
+      shared.length > 0
+        ? textWidth(fitted(shared, Math.max(spare, 70), FONT_SIZE, true), FONT_SIZE, true) + 16
+        : 0;
     const commit =
       texts.commit && caption([texts.commit], membersOf(quorums.commit), false, [4, right], view);
     const election =

@@ -67,7 +67,7 @@ export function labelsOf(subject: Subject): ServerLabels {
   const lines = name.map((text, i) => nameLine(s.id, text, top + NOTE_HEIGHT * i));
   const shown = isHidden(ui, 'roles') ? [] : words.slice(skipped, skipped + layout.lines);
   for (const [i, text] of shown.entries())
-    lines.push(wordLine(text, skipped + i === 0, top + NOTE_HEIGHT * name.length + 13 * i, layout));
+    lines.push(wordLine(text, skipped + i === 0, top + NOTE_HEIGHT * name.length + 13 * i, layout, ui));
   const spoken = [...(s.twoPhase && s.up ? [] : [roleName]), ...words];
   const add = (note: (subject: Subject, y: number) => Note) => {
     const last = lines.at(-1);
@@ -92,10 +92,11 @@ const nameLine = (id: string, text: string, y: number): Line => ({
   drawn: svg`<text class="long-name" data-name=${id} y=${y}>${text}</text>`,
 });
 
-function wordLine(whole: string, isRole: boolean, y: number, { lines, margins }: ServerLayout): Line {
+function wordLine(whole: string, isRole: boolean, y: number, { lines, margins }: ServerLayout, ui: Ui): Line {
   const size = isRole && lines === 2 ? 12 : 11;
   // An author's label can have any length. The estimate is generous, and the English labels rely on that.
-  const text = margins ? fitted([whole], margins.text + 8, size, isRole && lines === 2) : whole;
+  const slack = ui.appearance?.layers.some(({ room }) => room?.beside) ? 2 : 8; // an outline comes close
+  const text = margins ? fitted([whole], margins.text + slack, size, isRole && lines === 2) : whole;
   const width = textWidth(text, size, isRole);
   return { y, width, drawn: svg`<text class=${isRole ? 'role' : 'detail'} y=${y}>${text}</text>` };
 }

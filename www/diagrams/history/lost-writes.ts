@@ -29,17 +29,34 @@ function isRisky(command: Command): boolean {
   return command.type === 'recover';
 }
 
+/** Who follows whom in which term. `null` unless all running servers follow the same leader. */
+function reignOf({ servers }: Frame): string | null {
+  const running = servers.filter(({ up }) => up);
+  const leader = running.find(({ role }) => role === 'leader');
+  if (
+    !leader ||
+    running.some((one) => one !== leader && (one.leader !== leader.id || one.term !== leader.term))
+  )
+    return null;
+  return [leader.id, leader.term, ...running.map(({ id }) => id)].join();
+}
+
 /** The latest writes that are lost in a frame. */
 export function lostWritesIn(session: SessionView): (frame: Frame) => readonly LostWrite[] {
   const hasRisk = hasCommand(session.scenario(), isRisky);
   const positions = new Map<number, LogPosition | null>();
-  let last = { seq: 0, lost: [] as LostWrite[] };
-  return ({ seq, atUs, violations, protocol }) => {
+  let last = { seq: 0, atUs: 0, reign: null as string | null, lost: [] as LostWrite[] };
+  return (frame) => {
+    const { seq, atUs, violations, protocol } = frame;
     // Most runs can lose nothing, and should not pay for the question in each frame.
     if (protocol !== 'raft' || (!hasRisk && violations.length === 0)) return [];
     if (seq === last.seq) return last.lost;
-    last = { seq, lost: [] };
-    for (const op of lostOperations(session, 0, atUs).slice(-MOST_WRITES)) {
+    // A leader keeps its entries. So during its reign, only the newest writes need a look.
+    const reign = reignOf(frame);
+    const wasSafe = reign !== null && reign === last.reign && last.lost.length === 0 && atUs >= last.atUs;
+    const fromUs = wasSafe ? last.atUs : 0;
+    last = { seq, atUs, reign, lost: [] };
+    for (const op of lostOperations(session, fromUs, atUs).slice(-MOST_WRITES)) {
       if (!positions.has(op.op)) positions.set(op.op, positionOf(session, op));
       last.lost.push({ op: op.op, operation: op.operation, position: positions.get(op.op) ?? null });
     }

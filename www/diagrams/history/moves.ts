@@ -54,9 +54,10 @@ function possibleMoves({ spans, marks }: Lanes): Pick<LaneSpan, 'server' | 'from
   const possible = marks.flatMap(({ kind, server, atUs }) =>
     kind === 'timeout' && server ? { server, fromUs: atUs } : [],
   );
-  const follows = (span: LaneSpan | undefined) => span?.up && span.role === 'follower';
+  const follows = (span: LaneSpan) => span.up && span.role === 'follower';
   for (const span of [...spans].sort((a, b) => a.fromUs - b.fromUs)) {
-    if (!follows(span) || !follows(previous.get(span.server))) possible.push(span);
+    const before = previous.get(span.server);
+    if (before ? !follows(span) || !follows(before) : span.fromUs === 0) possible.push(span);
     previous.set(span.server, span);
   }
   return possible.sort((a, b) => b.fromUs - a.fromUs);

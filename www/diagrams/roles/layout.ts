@@ -99,7 +99,8 @@ export function layOutRoles(
 
 function titleLines(label: string, room: number, size: number): string[] {
   const title = label.charAt(0).toUpperCase() + label.slice(1);
-  const lines = textWidth(title, size, true) <= room ? [title] : title.split(/(?<=-)| /, 2);
+  const lines =
+    textWidth(title, size, true) <= room ? [title] : title.split(/(?<=^Pre-|^Pre(?!-))| (?=\S+$)/);
   return lines.map((line) => fitted([line], room, size, true));
 }
 

@@ -9,7 +9,7 @@ import type { Lifeline, Sequence, SequenceArrow } from './model.ts';
 import type { SequenceNote } from './notes.ts';
 import { rowsOf, type SequenceRow } from './order.ts';
 import { isClient, isHeartbeat } from './trace.ts';
-import { arrowText, lifelineName, noteText, spokenText } from './words.ts';
+import { arrowText, lifelineName, messageText, noteText, spokenText } from './words.ts';
 
 /** Lines of text, centred in a box. */
 export interface TextBlock extends Box {
@@ -62,7 +62,7 @@ export class SequenceLayout {
   /** The last row that touches each lifeline. For `null`, the last note or late arrival, which ends a broadcast. */
   readonly #lastY = new Map<Name | null, number>();
   /** The numbers of the steps; `null` if they get none. */
-  readonly #steps: Map<SequenceArrow | SequenceNote, number> | null;
+  readonly #steps: Map<string | SequenceNote, number> | null;
   #y = 0;
 
   constructor(sequence: Sequence, ui: Styled, width: number, isNumbered = false) {
@@ -104,7 +104,10 @@ export class SequenceLayout {
     this.description = rows
       .filter(({ type }) => type !== 'departure')
       .map((row) => (row.type === 'note' ? row.note : row.arrow))
-      .map((item) => `${this.#steps?.has(item) ? `(${this.#steps.get(item)}) ` : ''}${spokenText(ui, item)}.`)
+      .map(
+        (item) =>
+          `${this.#steps?.has(stepKey(item)) ? `(${this.#steps.get(stepKey(item))}) ` : ''}${spokenText(ui, item)}.`,
+      )
       .join(' ');
   }
 
@@ -132,8 +135,8 @@ export class SequenceLayout {
   /** Measures the text of the next step, with its number. */
   #measureStep(item: SequenceArrow | SequenceNote, text: string, room: number, size = this.fontSize) {
     if (!this.#steps) return this.#measure(text, room, size);
-    const step = this.#steps.size + 1;
-    this.#steps.set(item, step);
+    const step = this.#steps.get(stepKey(item)) ?? this.#steps.size + 1;
+    this.#steps.set(stepKey(item), step);
     const block = this.#measure(text, room - STEP_WIDTH, size);
     return { ...block, step, width: block.width + STEP_WIDTH, height: Math.max(block.height, 18) };
   }
@@ -182,9 +185,7 @@ export class SequenceLayout {
       Math.max(right - left - 8, longestWord + 1 + number, NARROW_GAP + number),
       this.width - this.#left - 2 * MARGIN,
     );
-    // The two halves of a broadcast to both sides are one step.
-    const isRepeat = sharesLabel || group.some((other) => arrowText(this.#ui, other.arrow) === text);
-    const size = isRepeat ? this.#measure(text, room) : this.#measureStep(arrow, text, room);
+    const size = this.#measureStep(arrow, text, room);
     const middle = from + direction * Math.max(this.#gap / 2, size.width / 2 + MARGIN);
     const x = clamp(middle - size.width / 2, this.#left + MARGIN, this.width - MARGIN - size.width);
 
@@ -281,6 +282,13 @@ export class SequenceLayout {
   get noteSize(): number {
     return Math.max(TIME_SIZE, this.fontSize - 1);
   }
+}
+
+/** The messages of a broadcast are one step, wherever they are drawn. */
+function stepKey(item: SequenceArrow | SequenceNote): string | SequenceNote {
+  if ('kind' in item) return item;
+  const { from, message } = item;
+  return [from, message.sent.cause, message.sent.atUs, messageText({}, message)].join();
 }
 
 /** The time beside a row, or nothing. An operation shows only the times that its client sees. */

@@ -3,6 +3,7 @@
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { type Appearance, editableName, labelOf } from '../appearance.ts';
 import { clamp, type Point, round } from '../geometry.ts';
+import { lineWithGaps } from '../keep-clear.ts';
 import { moving } from '../motion.ts';
 import { classes } from '../selectable.ts';
 import { TWO_PHASE_TERM, termClass, type Ui } from '../types.ts';
@@ -54,7 +55,7 @@ export function sequenceDiagram(
       <path class="lifelines" d=${heads.map(({ x, block }) => lifelinePath(x, block.y + block.height, height - 2, labels)).join('')} />
       ${heads.map(({ lifeline, block }) => svg`<g class="lifeline-head ${headLook(lifeline, past)}" data-name=${lifeline.id === OTHERS ? nothing : editableName(ui, lifeline.id)}>${boxed(block, fontSize)}</g>`)}
       ${times.map(({ x, y, text }) => svg`<text class="row-time" x=${round(x)} y=${y + 4} font-size=${TIME_SIZE}>${text}</text>`)}
-      <g>${arrows.map((placed) => arrowLine(placed, ui, sequence.toUs))}</g>
+      <g>${arrows.map((placed) => arrowLine(placed, labels, ui, sequence.toUs))}</g>
       <g>${arrows.map((placed) => arrowLabel(placed, fontSize))}</g>
       <g>${notes.map(
         ({ note, x, block }) => svg`<g class=${classes('lifeline-note', NOTE_LOOKS[note.kind])}>
@@ -121,17 +122,20 @@ const arrowLabel = ({ label, isFaint }: PlacedArrow, size: number): TemplateResu
   label ? svg`<g class=${classes('arrow-label', isFaint && 'surplus')}>${centred(label, size)}</g>` : nothing;
 
 /** An arrow grows while its message travels. `lastUs` is the end of the diagram. */
-function arrowLine({ arrow, points }: PlacedArrow, ui: Ui, lastUs: number): TemplateResult {
+function arrowLine(
+  { arrow, points }: PlacedArrow,
+  labels: readonly TextBlock[],
+  ui: Ui,
+  lastUs: number,
+): TemplateResult {
   const { sent, end, isHeld } = arrow.message;
   const endUs = end?.atUs ?? Math.min(lastUs, 'arrivesUs' in sent.event ? sent.event.arrivesUs : lastUs);
   const isLost = end?.event.type === 'Lost' && endUs <= ui.atUs;
   const term = arrow.message.packet.type === 'TwoPhase' ? TWO_PHASE_TERM : termOf(arrow.message);
   const travelled = (atUs: number) =>
     partOf(points, atUs >= endUs ? 1 : clamp((atUs - sent.atUs) / (endUs - sent.atUs), 0.05, 1));
-  const line = (atUs: number) =>
-    `M${travelled(atUs)
-      .map(({ x, y }) => `${round(x)} ${round(y)}`)
-      .join('L')}`;
+  // Only an arrow that runs down can meet a label.
+  const line = (atUs: number) => lineWithGaps(travelled(atUs), points.length > 2 ? labels : []);
   const tip = (atUs: number) => tipOf(travelled(atUs), isLost);
   const atPlayhead = (draw: (atUs: number) => string) => (endUs <= ui.atUs ? draw(endUs) : moving(ui, draw));
   return svg`<g class=${classes('transmission', term !== null && termClass(term), arrow.isSurplus && 'surplus', isLost && 'is-lost', (isHeld || end === null) && 'is-delayed')}>

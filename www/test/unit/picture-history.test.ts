@@ -230,3 +230,15 @@ test('a write is lost from the moment in which its last copy goes', () => {
   expect(at(649_999)).toEqual([]);
   expect(at(3_000_000)).toHaveLength(1);
 });
+
+test('a write that only its leader acknowledged is lost once another leader has a majority without it', () => {
+  const { session } = finished(
+    scenarioTexts().find(({ name }) => name === 'acknowledged-by-leader')?.text ?? '',
+  );
+  const lost = lostWritesIn(session);
+  expect(lost(session.frame(1, 0))).toMatchObject([
+    { position: { server: 'S1', index: 3 }, operation: { value: 'new' } },
+  ]);
+  session.seek(621_000);
+  expect(lost(session.frame(1, 0))).toEqual([]);
+});
