@@ -73,8 +73,6 @@ function casePanels(plan: FigurePlan, playheadUi: Ui): { panels: Panel[]; senten
 
 const FONT_SIZE = 15;
 const LINE_HEIGHT = 20;
-/** The estimates of text-size.ts are for a wide font, and would break lines too early. */
-const ESTIMATED_SIZE = { heading: FONT_SIZE, caption: 14 };
 
 /** The title of a panel, in as many lines as it needs. */
 export function lettering(
@@ -83,7 +81,7 @@ export function lettering(
   width: number,
   isCentred: boolean,
 ): SizedDrawing {
-  const lines = balanced(title, width, ESTIMATED_SIZE[kind]);
+  const lines = balanced(title, width, FONT_SIZE);
   const height = lines.length * LINE_HEIGHT + 4;
   const look = kind === 'caption' ? 'still-caption' : isCentred ? 'case-heading middle' : 'case-heading';
   const texts = lines.map(
