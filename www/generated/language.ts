@@ -240,7 +240,7 @@ export const SETTINGS = [
     group: "reads",
     protocol: "raft",
     label: "Maximum clock drift",
-    description: "How much clock rates may differ. Leases are shortened by this percentage (thesis 6.4.1).",
+    description: "How far each clock's rate may be from the true rate. Leases are shortened by about twice this percentage (thesis 6.4.1).",
   },
   {
     name: "reads",
