@@ -51,7 +51,9 @@ export const server = (props: ServerProps): TemplateResult => {
   const select = dispatching(dispatch, { type: 'serverSelected', id: s.id });
   const memberRole = membership(s, asKnownTo(s.id, frame));
   const isNonVoter = memberRole === 'learner' || memberRole === 'not a member';
-  const r = isNonVoter ? round(layout.r * 0.8) : layout.r;
+  // An author's name shrinks with its circle, and must keep 11 px.
+  const least = hasNameBelow(s, layout) ? 0 : Math.min(1, 11 / (layout.nameSize ?? Infinity));
+  const r = isNonVoter ? round(layout.r * Math.max(0.8, least)) : layout.r;
   const role = !s.up ? 'crashed' : s.twoPhase?.prepared.some(({ blocked }) => blocked) ? 'blocked' : s.role;
   const details = new Set([
     spokenName(s, ui),

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { REFUSED_VOTE } from '../refused-vote.ts';
-import { collisions } from './collisions.ts';
+import { collisions, smallTexts } from './collisions.ts';
 import { goThroughLesson, largeButton } from './lesson-moves.ts';
 import { expect, inTurn, rendered, sample, server, test } from './page.ts';
 
@@ -226,7 +226,8 @@ for (const [n, show] of SHOWN.entries())
         for (const width of [680, 390]) {
           await page.setViewportSize({ width, height: 900 });
           await rendered(page);
-          expect.soft(await collisions(page), `${at} at ${width} px`).toEqual([]);
+          const found = [...(await collisions(page)), ...(await smallTexts(page))];
+          expect.soft(found, `${at} at ${width} px`).toEqual([]);
         }
       }
     });

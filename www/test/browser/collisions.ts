@@ -178,8 +178,10 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
   return found;
 }
 
-/** The texts that appear smaller than `least` pixels, after any scaling. */
-export const smallTexts = (page: Page, least: number): Promise<string[]> =>
+const SMALLEST_TEXT = 11;
+
+/** The texts that appear smaller than a figure allows, after any scaling. */
+export const smallTexts = (page: Page): Promise<string[]> =>
   page.locator('raft-playground').evaluate((host, limit) => {
     const found: string[] = [];
     for (const element of host.shadowRoot?.querySelectorAll('*') ?? []) {
@@ -191,4 +193,4 @@ export const smallTexts = (page: Page, least: number): Promise<string[]> =>
       if (size < 0.99 * limit) found.push(`“${element.textContent.trim()}” has ${size.toFixed(1)} px`);
     }
     return found;
-  }, least);
+  }, SMALLEST_TEXT);

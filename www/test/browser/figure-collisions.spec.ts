@@ -6,7 +6,6 @@ import { collisions, smallTexts } from './collisions.ts';
 import { expect, rendered, test } from './page.ts';
 
 const FOLDER = 'examples/figures';
-const SMALLEST_TEXT = 11;
 
 async function expectReadable(page: Page, text: string, attributes: Record<string, string>): Promise<void> {
   await page.evaluate(
@@ -24,7 +23,7 @@ async function expectReadable(page: Page, text: string, attributes: Record<strin
   for (const width of [680, 390]) {
     await page.setViewportSize({ width, height: 2000 });
     await rendered(page);
-    const found = [...(await collisions(page)), ...(await smallTexts(page, SMALLEST_TEXT))];
+    const found = [...(await collisions(page)), ...(await smallTexts(page))];
     expect.soft(found, `${JSON.stringify(attributes)} at ${width} px`).toEqual([]);
   }
 }
@@ -76,5 +75,5 @@ test('a text that is scaled down is found', async ({ page }) => {
     .locator('.token')
     .first()
     .evaluate((token) => token.setAttribute('transform', 'scale(0.5)'));
-  expect(await smallTexts(page, SMALLEST_TEXT)).toContain('“S1” has 6.0 px');
+  expect(await smallTexts(page)).toContain('“S1” has 6.0 px');
 });
