@@ -61,7 +61,7 @@ export const CLUSTER_LAYERS: Readonly<Record<string, LayerDefinition & Effect>> 
   arrows: {
     label: 'Arrows',
     about:
-      'The messages that have arrived since the last `say` line, as labelled arrows that stay. Replies are dashed, and a lost message ends in a cross. Several rounds are numbered, up to the last six.',
+      'The messages that have arrived since the last `say` line, as labelled arrows that stay. Replies are dashed, and a lost message ends in a cross. Several rounds get numbers and a key, up to the last six. Without a sentence, the arrows start with the clip.',
     drawing: () => ARROWS,
   },
 };

@@ -3,9 +3,10 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { REFUSED_VOTE } from '../refused-vote.ts';
-import { collisions, smallTexts } from './collisions.ts';
+import { collisions } from './collisions.ts';
 import { goThroughLesson, largeButton } from './lesson-moves.ts';
 import { expect, inTurn, rendered, sample, server, test } from './page.ts';
+import { smallFigureTexts } from './small-text.ts';
 
 test.use({ isFirstVisit: true });
 
@@ -226,7 +227,7 @@ for (const [n, show] of SHOWN.entries())
         for (const width of [680, 390]) {
           await page.setViewportSize({ width, height: 900 });
           await rendered(page);
-          const found = [...(await collisions(page)), ...(await smallTexts(page))];
+          const found = [...(await collisions(page)), ...(await smallFigureTexts(page))];
           expect.soft(found, `${at} at ${width} px`).toEqual([]);
         }
       }

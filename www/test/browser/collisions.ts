@@ -177,20 +177,3 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
   host.style.removeProperty('--font');
   return found;
 }
-
-const SMALLEST_TEXT = 11;
-
-/** The texts that appear smaller than a figure allows, after any scaling. */
-export const smallTexts = (page: Page): Promise<string[]> =>
-  page.locator('raft-playground').evaluate((host, limit) => {
-    const found: string[] = [];
-    for (const element of host.shadowRoot?.querySelectorAll('*') ?? []) {
-      const hasText = [...element.childNodes].some((node) => node instanceof Text && node.data.trim() !== '');
-      if (!hasText || element.matches('style, title') || !element.checkVisibility()) continue;
-      const zoom = element instanceof SVGTextElement ? (element.getScreenCTM()?.d ?? 1) : 1;
-      const size = zoom * Number.parseFloat(getComputedStyle(element).fontSize);
-      // A drawing's size is rounded to whole pixels, which scales it by a fraction of a percent.
-      if (size < 0.99 * limit) found.push(`“${element.textContent.trim()}” has ${size.toFixed(1)} px`);
-    }
-    return found;
-  }, SMALLEST_TEXT);

@@ -2,8 +2,9 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { collisions, smallTexts } from './collisions.ts';
+import { collisions } from './collisions.ts';
 import { expect, rendered, test } from './page.ts';
+import { smallFigureTexts } from './small-text.ts';
 
 const FOLDER = 'examples/figures';
 
@@ -23,7 +24,7 @@ async function expectReadable(page: Page, text: string, attributes: Record<strin
   for (const width of [680, 390]) {
     await page.setViewportSize({ width, height: 2000 });
     await rendered(page);
-    const found = [...(await collisions(page)), ...(await smallTexts(page))];
+    const found = [...(await collisions(page)), ...(await smallFigureTexts(page))];
     expect.soft(found, `${JSON.stringify(attributes)} at ${width} px`).toEqual([]);
   }
 }
@@ -75,5 +76,5 @@ test('a text that is scaled down is found', async ({ page }) => {
     .locator('.token')
     .first()
     .evaluate((token) => token.setAttribute('transform', 'scale(0.5)'));
-  expect(await smallTexts(page)).toContain('“S1” has 6.0 px');
+  expect(await smallFigureTexts(page)).toContain('S1: 6.0 px');
 });
