@@ -79,7 +79,8 @@ test.each(INTERACTIVE)(
       await page.wait(170);
       runs.add(page.session().text());
       expect(page.state().problem).toBeNull();
-      expect(page.sentence() ?? '').toBe(''); // it was about the author's run
+      // A sentence without a condition was about the author's run.
+      if (page.sentence()) expect(textOf(title)).toContain(`"${page.sentence()}" while `);
       if (title !== 'A lease depends on clocks') expect(page.holds('no-violation')).toBe(true);
     }
     expect(runs.size).toBeGreaterThan(1);
@@ -213,6 +214,7 @@ test('each server costs two messages per write, and every second one tolerates a
     await page.slide(String(servers));
     expect(page.view().frame.servers).toHaveLength(servers);
     expect(page.holds('C1 ok')).toBe(true);
+    expect(page.words()).not.toContain('RequestVote'); // the arrows are only those of the write
     const [mayFail, messages] = [Math.floor((servers - 1) / 2), 2 * (servers - 1)];
     expect(page.words()).toMatch(new RegExp(`${mayFail} ?may fail ?${messages} ?messages per write`));
   }
