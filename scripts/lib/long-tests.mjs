@@ -70,6 +70,7 @@ export const LONG_UNIT_TESTS = [
   'scripts/test/notices.test.mjs',
   'scripts/test/side-by-side.test.mjs',
   'scripts/test/site.test.mjs',
+  'scripts/test/timeline-oracle.test.mjs',
   ...[
     'break',
     'cards',

@@ -362,5 +362,5 @@ test('a still from Share has no controls in an article, and keeps its caption an
   const figure = await author.publish();
   await expect(figure.locator('.figure')).toHaveCSS('background-color', 'rgb(30, 32, 36)');
   await expect(figure.locator('.about > span')).toHaveText('Mine');
-  await expect(figure.getByRole('button')).toHaveCount(0);
+  await expect(figure.locator('.figure').locator('button, input')).toHaveCount(0);
 });
