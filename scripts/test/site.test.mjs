@@ -31,8 +31,14 @@ const sites = {
 
 beforeAll(async () => {
   startEngine();
-  await writeSite(sites.published, ADDRESS, prerenderer);
-  await writeSite(sites.elsewhere, null, prerenderer);
+  // Both websites have the same figures, which take most of the time.
+  const pictures = new Map();
+  const firstPicture = (options) => {
+    if (!pictures.has(options.text)) pictures.set(options.text, prerenderer.firstPicture(options));
+    return pictures.get(options.text);
+  };
+  await writeSite(sites.published, ADDRESS, { ...prerenderer, firstPicture });
+  await writeSite(sites.elsewhere, null, { ...prerenderer, firstPicture });
 });
 
 afterAll(() => {
