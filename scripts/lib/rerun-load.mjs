@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 
-/** Files in examples/figures. The last one has a button instead of a slider. */
+/** Files in examples/figures. The last one has a button instead of a slider, and is only timed. */
 const FIGURES = ['random-timeouts', 'lease-clock', 'cluster-size', 'four-systems'];
 const TIMED_RERUNS = 100;
 const MEMORY_RERUNS = 1000;
@@ -27,14 +27,23 @@ export async function measureReruns(browser, address) {
     }
     times.sort((a, b) => a - b);
 
-    // The memory has grown to what the largest run needs only after the handle has been everywhere.
-    await page.evaluate(rerun, TIMED_RERUNS);
-    const before = await memory(tools);
-    await page.evaluate(rerun, MEMORY_RERUNS);
-    const growth = (await memory(tools)).map((size, i) => (size - before[i]).toFixed(0));
+    const [slider] = await page.locator('.figure-slider input').all();
+    const growth = slider
+      ? await memoryGrowth(page, tools, Number(await slider.getAttribute('max')) + 1)
+      : [];
     printRow(name, [...[0.5, 0.95].map((p) => times[Math.floor(p * times.length)].toFixed(1)), ...growth]);
     await page.close();
   }
+}
+
+/** @param {import('@playwright/test').Page} page @param {import('@playwright/test').CDPSession} tools @param {number} positions */
+async function memoryGrowth(page, tools, positions) {
+  // The handle must end where it began, because pictures differ in size.
+  const count = Math.ceil(MEMORY_RERUNS / positions) * positions;
+  await page.evaluate(rerun, count); // meanwhile the heap still grows by compiled code
+  const before = await memory(tools);
+  await page.evaluate(rerun, count);
+  return (await memory(tools)).map((size, i) => (size - before[i]).toFixed(0));
 }
 
 /** Runs in the page. @param {string} text */
