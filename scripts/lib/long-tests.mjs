@@ -87,6 +87,8 @@ export const LONG_UNIT_TESTS = [
     'own-deadline',
     'own-programs',
     'pace',
+    'paper-figures',
+    'picture-history',
     'pictures',
     'read-reasons',
     'run',
