@@ -29,8 +29,8 @@ for (const [path, width, colorScheme] of sample(
   [
     ['start/', 1280, 'light'],
     ['start/', 390, 'dark'],
-    ['start/zh/', 1280, 'dark'],
     ['start/zh/', 390, 'light'],
+    ['start/zh/', 1280, 'dark'],
   ] as const,
   2,
 ))

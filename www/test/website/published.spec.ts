@@ -54,7 +54,7 @@ test('the page, a search in a worker, the front page and the manual open', async
   await expect(firstServer(page)).toBeVisible();
   await page.goto(`${site}?own`);
   await expect(page.getByRole('button', { name: /^S1, term 0/ })).toBeVisible();
-  for (const path of ['start/', 'docs/']) {
+  for (const path of ['start/', 'start/zh/', 'docs/']) {
     await page.goto(site + path, { waitUntil: 'networkidle' });
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
   }
