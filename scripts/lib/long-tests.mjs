@@ -77,6 +77,7 @@ export const LONG_UNIT_TESTS = [
     'export',
     'figure',
     'figure-editing',
+    'figure-fields',
     'front-page',
     'lesson-questions',
     'lesson-runner',
