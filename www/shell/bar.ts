@@ -5,8 +5,11 @@ import { addressedPage, isFrame, type PageName, query } from './address.ts';
 const inBar = <Found extends HTMLElement>(selector: string): Found | null =>
   document.querySelector<Found>(`.site-bar ${selector}`);
 
+/** Lessons and *Ask the logs* are modes of the playground, but have their own links. */
+export type BarLink = PageName | 'lessons' | 'logs';
+
 /** The bar's link to a page. */
-export const linkTo = (name: PageName | 'lessons'): HTMLElement | null => inBar(`[data-page=${name}]`);
+export const linkTo = (name: BarLink): HTMLElement | null => inBar(`[data-page=${name}]`);
 
 /** Shows the bar as the address needs it, or removes it from a frame. */
 export function placeBar(): void {
@@ -14,11 +17,12 @@ export function placeBar(): void {
   if (isFrame()) bar?.remove();
   bar?.classList.remove('unconfirmed');
   const page = addressedPage();
-  markPage(page === 'play' && query().has('lesson') ? 'lessons' : page);
+  const mode = query().has('logs') ? 'logs' : query().has('lesson') ? 'lessons' : 'play';
+  markPage(page === 'play' ? mode : page);
 }
 
 /** Marks a page in the bar, and gives the tab its title. */
-export function markPage(name: PageName | 'lessons'): void {
+export function markPage(name: BarLink): void {
   const link = linkTo(name);
   if (link === null || link.hasAttribute('aria-current')) return;
   inBar('[aria-current]')?.removeAttribute('aria-current');
@@ -26,9 +30,9 @@ export function markPage(name: PageName | 'lessons'): void {
   document.title = name === 'play' ? 'Raft Playground' : `${link.textContent} · Raft Playground`;
 }
 
-/** Closes the menu of a narrow page. */
+/** Closes *Tools*, and the menu of a narrow page. */
 export function closeMenu(): void {
-  inBar('nav')?.togglePopover?.(false);
+  for (const menu of ['#site-tools', 'nav']) inBar(menu)?.togglePopover?.(false);
 }
 
 /** Shows *Share or embed* in the bar, with what it does. `null` hides it. */

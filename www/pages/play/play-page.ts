@@ -1,16 +1,16 @@
 // The playground as the pages *Play* and *Lessons* of its own website: it answers the bar, and remembers its run when a link leads away.
 
 import { isGuided } from '../../scene/scene.ts';
-import { closeMenu, linkTo, markPage, offerShare } from '../../shell/bar.ts';
+import { type BarLink, closeMenu, linkTo, markPage, offerShare } from '../../shell/bar.ts';
 import { carriedScenario } from '../../shell/carried.ts';
 import { opensHere } from '../../shell/history.ts';
-import { SHOW_LESSONS } from '../../state/actions.ts';
+import { ASK_THE_LOGS, SHOW_LESSONS } from '../../state/actions.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { RaftPlayground } from './element.ts';
 
 export class PlayPage extends RaftPlayground {
-  #last: { readonly text: string; readonly page: 'play' | 'lessons' } | null = null;
+  #last: { readonly text: string; readonly page: BarLink } | null = null;
 
   /** The preview in the share dialog is a playground too. */
   get #isPage(): boolean {
@@ -30,7 +30,8 @@ export class PlayPage extends RaftPlayground {
   }
 
   protected override shown({ text }: ViewModel, { scene }: State): void {
-    const page = scene.mode.type === 'lesson' || scene.overlay === 'lessons' ? 'lessons' : 'play';
+    const isLearning = scene.mode.type === 'lesson' || scene.overlay === 'lessons';
+    const page = isLearning ? 'lessons' : scene.mode.type === 'logs' ? 'logs' : 'play';
     if (this.#isPage && page !== this.#last?.page) markPage(page);
     this.#last = { text, page };
   }
@@ -39,7 +40,7 @@ export class PlayPage extends RaftPlayground {
     const link = event.composedPath().find((target) => target instanceof HTMLAnchorElement);
     if (!link || this.#last === null || event.defaultPrevented || !opensHere(event)) return;
     const { text } = this.#last;
-    if (link !== linkTo('play') && link !== linkTo('lessons')) {
+    if (link !== linkTo('play') && link !== linkTo('lessons') && link !== linkTo('logs')) {
       carriedScenario.write(text); // so that the reader can break it
       void this.leave();
       return;
@@ -47,6 +48,10 @@ export class PlayPage extends RaftPlayground {
     event.preventDefault();
     closeMenu();
     link.blur(); // the keys are for the playground again
+    if (link === linkTo('logs')) {
+      if (this.state.scene.mode.type !== 'logs') void this.actForReader(ASK_THE_LOGS);
+      return;
+    }
     if (link === linkTo('play') && this.state.scene.mode.type === 'logs') this.act({ type: 'modeLeft' });
     if (link === linkTo('lessons')) void this.actForReader(SHOW_LESSONS);
     else void this.actForReader({ type: isGuided(this.state.scene.mode) ? 'modeLeft' : 'overlayClosed' });

@@ -1,6 +1,6 @@
 // The page "Break Raft".
 
-import { accessibilityProblems, expect, freshTest, test } from './page.ts';
+import { accessibilityProblems, expect, freshTest, goToPage, test } from './page.ts';
 
 test('a reader switches a rule off, sees the disaster and plays it @main', async ({ page }) => {
   await page.goto('./?break');
@@ -71,7 +71,7 @@ test('a reader breaks a scenario that comes from the playground, and shortens an
 }) => {
   await page.goto('./#raft+1/servers+3/1000ms+crash+S2/view=stage');
   await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
-  await page.getByRole('link', { name: 'Break Raft' }).click();
+  await goToPage(page, 'Break Raft');
   const scenario = page.getByRole('textbox', { name: 'Your scenario' });
   await expect(scenario).toHaveValue(/crash S2/);
   await scenario.fill('raft 1\nservers three\n');

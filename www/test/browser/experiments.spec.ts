@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Download, Page } from '@playwright/test';
-import { accessibilityProblems, expect, inTurn, test } from './page.ts';
+import { accessibilityProblems, expect, goToPage, inTurn, test } from './page.ts';
 
 /** Small enough for a slow machine. */
 const SMALL = `vary election-timeout 150ms..160ms, 150ms..300ms
@@ -115,7 +115,7 @@ test.describe('on a first visit', () => {
 
   test('the playground leads to the experiments, and each has its own address @slow', async ({ page }) => {
     await page.goto('./');
-    await page.getByRole('link', { name: 'Experiments' }).click();
+    await goToPage(page, 'Experiments');
     await page.getByRole('link', { name: 'Batching' }).click();
     await expect(page).toHaveURL(/\?experiments=batching$/);
     await expect(page.getByRole('heading', { level: 1 })).toContainText('per message?');

@@ -29,8 +29,11 @@ export async function chooseScenario(page: Page, title: string): Promise<void> {
 /** Follows a link of the bar, also where it is in a menu. */
 export async function goToPage(page: Page, name: string): Promise<void> {
   const bar = page.getByRole('banner');
+  await expect(bar.getByRole('link', { name: 'Raft Playground' })).toBeVisible();
   if (await bar.getByRole('button', { name: 'Menu' }).isVisible())
     await bar.getByRole('button', { name: 'Menu' }).click();
+  else if (!(await bar.getByRole('link', { name, exact: true }).isVisible()))
+    await bar.getByRole('button', { name: 'Tools' }).click();
   await bar.getByRole('link', { name, exact: true }).click();
 }
 

@@ -9,6 +9,7 @@ const PAGES = [
   'Intro',
   'Play',
   'Lessons',
+  'Ask the logs',
   'Break Raft',
   'Experiments',
   'Write Raft',
@@ -27,7 +28,13 @@ test('every page has the same bar, which is a menu on a phone, and a frame has n
   for (const name of PAGES) {
     await goToPage(page, name);
     await expect(current(page)).toHaveText(name);
-    await expect(bar(page).getByRole('navigation').getByRole('link')).toHaveText(PAGES);
+    await expect(bar(page).getByRole('navigation').locator('a')).toHaveText(PAGES);
+    await expect(bar(page).getByRole('navigation').getByRole('link')).toHaveText([
+      'Intro',
+      'Play',
+      'Lessons',
+      'Docs',
+    ]);
     const shares = !['Intro', 'Judge a trace', 'Docs'].includes(name);
     await expect(bar(page).getByRole('button', { name: 'Share or embed' })).toHaveCount(shares ? 1 : 0);
   }
