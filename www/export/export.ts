@@ -94,7 +94,8 @@ function drawingOf(source: ExportedView, { session, state }: ExportContext) {
     partitionChoice: null,
     site: null,
   };
-  const { frame, ui, spaceTime, outline } = new ViewModelBuilder(session).build(exported, null);
+  const { frame, ui, spaceTime } = new ViewModelBuilder(session).build(exported, null);
+  const outline = session.outline();
   return EXPORTED_VIEWS[source].draw({ frame, ui, spaceTime, outline, reads: state.reads.table });
 }
 

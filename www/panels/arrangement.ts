@@ -38,8 +38,13 @@ export const allViews = (parts: PageProps): TemplateResult =>
       ? wideLayout(parts)
       : mediumLayout(parts);
 
+/** The heading, margin and borders of a diagram's card. */
+const CARD_HEIGHT = 48;
+
 /** The cluster and the logs above the space-time diagram. */
-function diagrams({ viewModel, state, dispatch }: PageProps): TemplateResult {
+export function diagrams({ viewModel, state, dispatch }: PageProps): TemplateResult {
+  const { frame } = viewModel.spaceTime;
+  const needed = minSpaceTimeHeight(drawnCount(frame), frame.clients.length) + CARD_HEIGHT;
   const upper = splitPane(
     { name: 'cluster', direction: 'columns', label: 'Width of the cluster' },
     state,
@@ -48,7 +53,7 @@ function diagrams({ viewModel, state, dispatch }: PageProps): TemplateResult {
     logsAndReads({ viewModel, state, dispatch }),
   );
   return splitPane(
-    { name: 'space-time', direction: 'rows', label: 'Height of the space-time diagram' },
+    { name: 'space-time', direction: 'rows', label: 'Height of the space-time diagram', needed },
     state,
     dispatch,
     upper,

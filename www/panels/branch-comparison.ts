@@ -18,8 +18,8 @@ import type {
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
 import { isCatchingUp, type ViewModel } from '../state/view-model.ts';
-import { linearizabilityText } from './header.ts';
-import { clock, playbackButtons } from './transport.ts';
+import { clock, linearizabilityText } from './header.ts';
+import { eventSteps, playback } from './playback.ts';
 
 /** The comparison that the reader has chosen in the dialog of the branches. `nameOf` returns the name of a branch. */
 export function branchComparison(
@@ -35,6 +35,7 @@ export function branchComparison(
   const names = [nameOf(current), nameOf(other)];
   if (found === null)
     return html`<p class="soft">“${names[1]}” has too many events to compare. Switch to it to see its state.</p>`;
+  const props = { viewModel, state, dispatch };
   const there = found.frame;
   const { rows, same } = differences(here, found);
   const waiting = isCatchingUp(there, here.atUs);
@@ -42,7 +43,7 @@ export function branchComparison(
     <p class="says">${waiting ? `Simulating “${names[1]}” up to ${time(here.atUs)}…` : summarizeDifference(here, there)}${
       !waiting && there.atUs < here.atUs ? ` “${names[1]}” ended at ${time(there.atUs)}.` : nothing
     }</p>
-    <div class="row">${playbackButtons(state, here, dispatch)} ${clock(here.atUs)}</div>
+    ${playback(props, { name: 'Playback', ...eventSteps(props), rest: clock(here.atUs) })}
     <div class="pair">${[here, there].map((frame, i) => smallCluster(frame, `${i === 0 ? 'Current' : 'Other'}: ${names[i]}`, viewModel, state))}</div>
     ${
       rows.length === 0

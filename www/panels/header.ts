@@ -1,6 +1,7 @@
-// The parts of the toolbar that only the workbench has: the results of the checks, the branches, the views and help.
+// What only the workbench has in its bars: the results of the checks, the branches, the views, the clock and help.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { time } from '../explain/format.ts';
 import { withSpaces } from '../explain/violations.ts';
 import type { Frame } from '../generated/engine.ts';
 import { PANES, VIEWS } from '../scene/fields.ts';
@@ -55,16 +56,15 @@ export function checkResults({ frame }: ViewModel, state: State, dispatch: Dispa
 export const linearizabilityText = (verdict: Frame['linearizable']['verdict']): string =>
   ({ yes: 'Linearizable', no: 'Not linearizable', unknown: 'Linearizability unknown' })[verdict];
 
-/** A button that opens the branches. It appears with the second branch. A wide toolbar reserves its place, so that nothing moves then. */
+/** A button that opens the branches. It appears with the second branch, before the other buttons, so that they do not move. */
 export function branchButton(
   { branches }: ViewModel,
   state: State,
   dispatch: Dispatch,
 ): TemplateResult | typeof nothing {
-  const hasOneBranch = branches.length < 2;
-  if (hasOneBranch && state.layout !== 'wide') return nothing;
+  if (branches.length < 2) return nothing;
   const label = `${branches.length} branches`;
-  return html`<button type="button" class="tool with-words ${hasOneBranch ? 'absent' : ''}" aria-label=${label} title="${label}: switch, compare, delete (B)"
+  return html`<button type="button" class="tool with-words" aria-label=${label} title="${label}: switch, compare, delete (B)"
     aria-haspopup="dialog" aria-expanded=${state.scene.overlay === 'branches'}
     @click=${() => dispatch({ type: 'overlayToggled', overlay: 'branches' })}>
     ${icons.branch}<span>${branches.length}</span>
@@ -87,6 +87,9 @@ export function viewList(
     ${PANES.map((view) => html`<option .selected=${view === scene.view}>${VIEW_NAMES[view]}</option>`)}
   </select>`;
 }
+
+export const clock = (atUs: number): TemplateResult =>
+  html`<output class="clock" aria-label="Simulated time" title="Simulated time"><span>${time(atUs)}</span></output>`;
 
 export const helpButton = ({ scene: { overlay } }: State, dispatch: Dispatch): TemplateResult =>
   html`<button type="button" class="tool" aria-label="Help" title="Keys and colours (?)" aria-haspopup="dialog"

@@ -28,6 +28,8 @@ export const PARTS = {
   fiveReads: styled(() => import('./stage/five-reads.ts')),
   messages: styled(() => import('./stage/messages.ts')),
   timeouts: styled(() => import('./stage/timeouts.ts')),
+  /** The timeline in the bottom bar. */
+  timeline: new Lazy(() => import('./stage/timeline.ts')),
   /** The menu of a group of servers. */
   site: styled(() => import('./stage/site.ts')),
   /** The cards of servers, messages and entries. */

@@ -1,31 +1,34 @@
-// The workbench: toolbar, timeline, notes and all views, in each layout.
+// The workbench: the stage's bars, with notes and all views between them.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { withNames } from '../diagrams/appearance.ts';
-import { diagramArea } from '../diagrams/area.ts';
-import { timeline } from '../diagrams/timeline.ts';
 import { summary } from '../explain/summary.ts';
 import { captionOf } from '../scenario/captions.ts';
 import type { Sheet } from '../scene/scene.ts';
 import type { Dispatch } from '../state/actions.ts';
 import { VIEW_NAMES } from '../state/layout.ts';
 import { noticeOf } from '../state/problems.ts';
-import { isEditing, type State } from '../state/state.ts';
+import { hasMainControls, isEditing, isInspecting, type State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
-import { allViews, dock, scenarioPage, viewContent } from './arrangement.ts';
+import { allViews, diagrams, dock, scenarioPage, viewContent } from './arrangement.ts';
+import { bottomBar, mainControls } from './bottom-bar.ts';
 import { type PageProps, renderIfChanged } from './card.ts';
 import { clusterContent } from './cluster-card.ts';
 import { levels } from './events.ts';
-import { branchButton, checkResults, editButton, helpButton, viewList } from './header.ts';
+import { branchButton, checkResults, clock, editButton, helpButton, viewList } from './header.ts';
 import { helpLink } from './help-link.ts';
-import { hint } from './hints.ts';
 import { problemButtons, replayButton } from './notice.ts';
 import { openDialog, openWhatIf } from './on-demand.ts';
-import { undoButton } from './shared-tools.ts';
+import { eventSteps, playback } from './playback.ts';
+import { panelSentence, stagePanel } from './stage/panel.ts';
+import { isWholePage } from './stage/parts.ts';
+import { isLow } from './stage/shapes.ts';
 import { tabs } from './tabs.ts';
 import { scenarioTitle, titleRow } from './title-row.ts';
-import { clock, playbackButtons, speedList, speedSlider } from './transport.ts';
 import { violationNote } from './violations.ts';
+
+/** In a lower page, the event list has room for only one reason. */
+const SHORT = 720;
 
 /** The views that a narrow page shows as tabs. */
 const TABS = ['cluster', 'logs', 'space-time', 'events', 'reads'] as const;
@@ -42,10 +45,18 @@ export function workbench(
   const isNarrow = layout === 'narrow';
   const hasToolbar = controls === 'all';
   const showsAllViews = view === 'workbench' && !isNarrow;
-  return html`<div class="page ${layout} ${view === 'workbench' ? '' : 'alone'}">
-    ${hasToolbar ? header(parts) : nothing}${isNarrow || !hasToolbar ? nothing : layout === 'wide' ? timelineStrip(viewModel, dispatch) : timelineAndClock(viewModel, dispatch, isCrowded(state) ? transport(parts) : nothing)}${lessonLine}${openWhatIf(parts)}${notes(viewModel, state, dispatch)}
-    <div class="main" role=${state.isEmbedded ? nothing : 'main'}>${showsAllViews ? allViews(parts) : singleView(parts)}</div>
-    ${controls === 'time' || (isNarrow && hasToolbar) ? footer(parts) : nothing}${openDialog(parts)}
+  const panel = isInspecting(state) || isEditing(state) ? null : stagePanel(parts);
+  const aside = panel && html`<div class="stage-aside ${panel.isWide ? 'broad' : ''}">${panel.content}</div>`;
+  const views = !showsAllViews
+    ? singleView(parts, aside)
+    : aside
+      ? html`${diagrams(parts)}${aside}`
+      : allViews(parts);
+  return html`<div class="page ${layout} ${view === 'workbench' ? '' : 'alone'} ${isWholePage(state) ? 'whole' : ''} ${state.page.height < SHORT ? 'short' : ''} ${hasFive(state) ? 'with-controls' : ''}">
+    ${hasToolbar ? header(parts) : nothing}${hasToolbar || controls === 'time' ? footer(parts) : nothing}
+    ${lessonLine}${openWhatIf(parts)}${notes(viewModel, state, dispatch)}
+    <div class="main" role=${state.isEmbedded ? nothing : 'main'}>${views}</div>
+    ${openDialog(parts)}
   </div>`;
 }
 
@@ -56,57 +67,52 @@ function withCardInSpotlight(viewModel: ViewModel): ViewModel {
   return { ...viewModel, ui: { ...ui, spotlight: inspection.spotlight } };
 }
 
-/** An embed and a single view have more tools. Below this width, their playback controls move next to the timeline. */
-const ROOMY_TOOLBAR = 900;
-
-const isCrowded = ({ isEmbedded, scene, page }: State): boolean =>
-  (isEmbedded || scene.view !== 'workbench') && page.width < ROOMY_TOOLBAR;
-
-const transport = ({ viewModel, state, dispatch }: PageProps): TemplateResult =>
-  html`${playbackButtons(state, viewModel.frame, dispatch)} ${state.page.width < 1400 ? speedList(state, dispatch) : speedSlider(state, dispatch)}`;
-
 function header(props: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = props;
-  const { layout } = state;
-  const isNarrow = layout === 'narrow';
-  const left = () =>
-    html`${isNarrow && state.scene.view !== 'workbench' ? nothing : editButton(state, dispatch)}
-    ${isNarrow || isCrowded(state) ? nothing : transport(props)}`;
-  const right = () =>
-    html`${undoButton(viewModel, dispatch)} ${branchButton(viewModel, state, dispatch)}
+  const isSingle = state.layout === 'narrow' && state.scene.view !== 'workbench';
+  const tools = () =>
+    html`${branchButton(viewModel, state, dispatch)} ${isSingle ? nothing : editButton(state, dispatch)}
     ${checkResults(viewModel, state, dispatch)} ${viewList(state, dispatch)} ${helpButton(state, dispatch)}`;
-  // While time runs, only the clock changes in every frame.
-  const tools = html`${renderIfChanged('cluster', viewModel, left)} ${layout === 'wide' ? clock(viewModel.ui.atUs) : nothing}
-    <span class="spring"></span>
-    ${renderIfChanged('cluster', viewModel, right)}`;
-  return titleRow(props, scenarioTitle(props), tools);
+  return titleRow(
+    props,
+    scenarioTitle(props),
+    html`<span class="spring"></span>${renderIfChanged('cluster', viewModel, tools)}`,
+  );
 }
 
-/** The controls for time. On a narrow page they are at the bottom, within reach of the thumbs. */
-function footer({ viewModel, state, dispatch }: PageProps): TemplateResult {
-  const { frame } = viewModel;
-  return html`<div class="foot" role=${state.isEmbedded ? nothing : 'contentinfo'}>
-    ${timelineAndClock(viewModel, dispatch)}
-    <div class="bar">${playbackButtons(state, frame, dispatch)} ${speedList(state, dispatch)}</div>
-  </div>`;
-}
+/** Below this width, the main controls need a row of their own. A low window cannot spare it. */
+const ONE_ROW = 720;
 
-/** The timeline with the current time, for layouts whose toolbar has no room for it. */
-const timelineAndClock = (
-  viewModel: ViewModel,
-  dispatch: Dispatch,
-  controls: TemplateResult | typeof nothing = nothing,
-): TemplateResult =>
-  html`<div class="where">${controls}${timelineStrip(viewModel, dispatch)} ${clock(viewModel.ui.atUs)}</div>`;
+const hasFive = (state: State): boolean =>
+  hasMainControls(state) && (!isLow(state.page) || state.page.width >= ONE_ROW);
+
+function footer(props: PageProps): TemplateResult {
+  const { viewModel, state } = props;
+  const buttons = () =>
+    playback(props, {
+      name: 'Playback',
+      ...eventSteps(props),
+      hasUndo: state.scene.controls === 'all',
+      hasSpeed: true,
+    });
+  // While time runs, only the timeline and the clock change in every frame.
+  const bar = bottomBar(props, {
+    playback: renderIfChanged('cluster', viewModel, buttons),
+    controls: hasFive(state) ? renderIfChanged('cluster', viewModel, () => mainControls(props)) : nothing,
+    hasTimeline: true,
+    clock: clock(viewModel.ui.atUs),
+  });
+  return html`<div class="foot" role=${state.isEmbedded ? nothing : 'contentinfo'}>${bar}</div>`;
+}
 
 /** A single view, or all views as tabs. The inspector or the controls are next to it or below it. */
-function singleView(parts: PageProps): TemplateResult {
+function singleView(parts: PageProps, panel: TemplateResult | null): TemplateResult {
   const { viewModel, state, dispatch } = parts;
   if (isEditing(state)) return scenarioPage(parts);
   const { view: chosen, activeView } = state.scene;
   const hasTabs = chosen === 'workbench' || chosen === 'stage';
   const view = hasTabs ? activeView : chosen;
-  const docked = dock(parts, view);
+  const docked = panel ?? dock(parts, view);
   const content =
     view === 'cluster'
       ? clusterContent(parts, state.layout === 'narrow' ? 'below' : 'corner')
@@ -133,7 +139,7 @@ function singleView(parts: PageProps): TemplateResult {
     ${docked}`;
 }
 
-/** The notes above the views: the scenario's caption, a beginning that cannot arise, a limit of the engine, and one of a refusal, a violation or a hint. */
+/** The notes above the views: the scenario's caption, a beginning that cannot arise, a limit of the engine, and a refusal or a violation. */
 function notes(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult | typeof nothing {
   const { frame, violation } = viewModel;
   const limit = frame.live && frame.limit !== (state.problem && noticeOf(state.problem)) ? frame.limit : null;
@@ -141,15 +147,18 @@ function notes(viewModel: ViewModel, state: State, dispatch: Dispatch): Template
     state.problem !== null
       ? html`<div class="hint bad" role="alert"><p>${noticeOf(state.problem)}</p>${problemButtons(state.problem, dispatch)}</div>`
       : violation === null
-        ? hint(frame, state, dispatch)
+        ? nothing
         : violationNote(viewModel, state, dispatch);
   const inLesson = state.scene.mode.type === 'lesson'; // the lesson explains the run itself
   const help = inLesson ? nothing : helpLink(frame, state, dispatch);
   const replay = state.scene.sinceUs === null ? null : replayButton(dispatch);
+  const compared = panelSentence({ viewModel, state, dispatch });
   const caption =
     inLesson || state.scene.narration === 'none'
       ? null
-      : (captionOf(frame) ?? (help === nothing ? null : summary(frame)));
+      : compared
+        ? `${compared.text} ${compared.aside ?? ''}`
+        : (captionOf(frame) ?? (help === nothing ? null : summary(frame)));
   const warnings = [state.beginningNote, limit].filter((text) => text !== null);
   if ((caption ?? replay) === null && warnings.length === 0 && note === nothing) return nothing;
   return html`<section class="notes" aria-label="Notes">
@@ -158,8 +167,3 @@ function notes(viewModel: ViewModel, state: State, dispatch: Dispatch): Template
     ${note}
   </section>`;
 }
-
-const timelineStrip = (viewModel: ViewModel, dispatch: Dispatch): TemplateResult =>
-  html`<div class="strip">${diagramArea('timeline', viewModel.ui, () =>
-    timeline({ frame: viewModel.frame, lanes: viewModel.outline }, viewModel.ui, dispatch),
-  )}</div>`;

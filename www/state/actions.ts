@@ -135,8 +135,6 @@ export type Action =
   | { readonly type: 'overlayToggled'; readonly overlay: Overlay }
   | { readonly type: 'overlayClosed' }
   | { readonly type: 'exportRequested'; readonly request: ExportRequest }
-  | { readonly type: 'hintRead' }
-  | { readonly type: 'hintsSkipped' }
   /** The page around the element has changed an attribute. */
   | { readonly type: 'sceneChanged'; readonly changes: Partial<Scene> }
   /** Leaves a lesson or a figure, or closes *Ask the logs*. */

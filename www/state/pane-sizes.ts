@@ -15,7 +15,7 @@ export interface PaneSize {
 const READS_HEIGHT = 196;
 
 /** The height at which the card of controls shows the main ones of a tab. It opens with the faults, which leave more room for the events. */
-const CONTROLS_HEIGHT = { faults: 314, others: 440 };
+const CONTROLS_HEIGHT = { faults: 286, others: 440 };
 
 /** The minimum lengths of the panes before and after each divider. */
 const MIN_LENGTHS: Record<Divider, readonly [before: number, after: number]> = {
@@ -56,7 +56,7 @@ export function paneSizeOf(divider: Divider, context: PaneContext): PaneSize {
     editor: 1 - (wide ? clamp(page.width * 0.44, 400, 680) : page.width * 0.54) / length, // 80 characters, where there is room
     'space-time': wide ? 0.54 : clamp(1 - 238 / length, 0.4, 0.58),
     lower: wide
-      ? Math.max(0.56, CONTROLS_HEIGHT[context.group === 'faults' ? 'faults' : 'others'] / length)
+      ? Math.max(0.54, CONTROLS_HEIGHT[context.group === 'faults' ? 'faults' : 'others'] / length)
       : 0.5,
     reads: 1 - READS_HEIGHT / length,
     text: context.tab === 'controls' ? 0.36 : wide ? 0.68 : 0.6,
@@ -71,8 +71,7 @@ export const readsFitBelowLogs = (context: PaneContext): boolean => lengthOf('re
 function lengthOf(divider: Divider, context: PaneContext): number {
   const { width, height } = context.page;
   if (divider === 'reads') return lengthOf('space-time', context) * paneSizeOf('space-time', context).share;
-  if (divider === 'space-time' || divider === 'lower' || divider === 'text')
-    return height - (context.layout === 'wide' ? 150 : 120); // without the toolbar and the timeline
+  if (divider === 'space-time' || divider === 'lower' || divider === 'text') return height - 146; // without the title row, the bottom bar and the margins
   return divider === 'cluster'
     ? width * paneSizeOf(context.editing ? 'editor' : 'side', context).share
     : width;

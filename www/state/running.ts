@@ -21,8 +21,9 @@ export const runsOn = (state: State): boolean =>
 /** Whether the run plays after a command. `isWanted` says that the control exists to show what follows. */
 export function playsAfterCommand(state: State, isWanted = false): boolean {
   if (isLive(state)) return state.scene.playing || state.pausedBy !== 'user';
+  const isHeldByUser = state.scene.view !== 'stage' && state.pausedBy === 'user';
   const hasRunOut = state.stoppedAtMove === state.moves;
-  return state.scene.playing || hasRunOut || (isWanted && !state.prefersStill);
+  return state.scene.playing || hasRunOut || (isWanted && !state.prefersStill && !isHeldByUser);
 }
 
 /** Pauses the stage when a card, a dialog or *Compare reads* opens, and resumes when the last of them closes. */

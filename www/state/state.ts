@@ -148,8 +148,6 @@ export interface State extends Host {
     readonly at: number;
     readonly moves: number;
   } | null;
-  /** The index of the next hint for a new visitor. {@link HINT_COUNT} when there are no more hints. */
-  readonly nextHint: number;
 
   /** The scenario as its author wrote it, without the commands that the reader gave since. */
   readonly written: ScenarioText;
@@ -168,8 +166,6 @@ export const UNDO_SCENARIO_CHANGE = 'the change of scenario';
 export const isOwnRun = (undoable: string | null): boolean =>
   undoable !== null && undoable !== UNDO_SCENARIO_CHANGE;
 
-/** The number of hints for a new visitor. */
-export const HINT_COUNT = 3;
 /** The longest name of a branch, in characters. */
 export const MAX_BRANCH_NAME = 40;
 const NO_SIZE: Size = { width: 0, height: 0 };
@@ -217,7 +213,6 @@ export const INITIAL_STATE: State = {
   branches: { names: {}, prompt: null, comparedWith: null },
   diagnosis: null,
   evidence: null,
-  nextHint: 0,
   written: { text: '', canonical: '', canonicalAtOpening: '', opened: NO_SCENARIO, titleSource: 'page' },
   draft: null,
   errors: [],
@@ -235,6 +230,14 @@ export const showsControls = (state: State): boolean =>
   tellsStory(state) &&
   state.scene.mode.type === 'play' &&
   (state.scene.controls === 'explore' || (state.scene.controls === 'all' && !state.isEmbedded));
+
+/** The workbench on the playground's own page has them too. */
+export const hasMainControls = (state: State): boolean => {
+  const { view, mode, controls } = state.scene;
+  return view === 'stage'
+    ? showsControls(state)
+    : mode.type === 'play' && controls === 'all' && !state.isEmbedded;
+};
 
 /** The figure that the URL stands for: the one that is shown, or that is being edited. */
 export const linkedFigure = ({

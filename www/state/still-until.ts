@@ -30,7 +30,6 @@ export function stillUntilUs(state: State, frame: Frame, story: StoryView | null
     story?.steps[story.at + 1]?.atUs,
     step?.expiresUs,
     story?.restUs,
-    story && story.horizonUs + 1,
     frame.scenarioEndUs,
     lessonProgress?.atUs,
   ];

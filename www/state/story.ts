@@ -21,8 +21,6 @@ export interface StoryView {
   readonly pace: Pace;
   /** Where a stage that does not run on stops next. `null` before the end of a scenario, and while it is not known. */
   readonly restUs: number | null;
-  /** The end of the time slider. */
-  readonly horizonUs: number;
   /** Whether the next frame of the page will know more of the story. */
   readonly isReading: boolean;
   /** The messages that the steps are about. */
@@ -53,7 +51,7 @@ const MOST_STEPS = 12;
 const HEARTBEATS = 4;
 /** A stage that runs on shows a heartbeat this often. A message then takes most of a second, so it can be clicked. */
 const HEARTBEAT_S = 3;
-/** Such a stage reads ahead, and extends its time slider, by this many heartbeats at once. */
+/** Such a stage reads ahead by this many heartbeats at once. */
 const STRIDE = 10;
 /** An endless story starts afresh after this many events, so that its cost does not grow. */
 const LONGEST_EVENTS = 20_000;
@@ -75,7 +73,6 @@ export class StoryBuilder {
   #steps: readonly StoryStep[] = [];
   #pace: Pace = [];
   #options: StoryOptions = {};
-  #horizonUs = 0;
 
   /** The story at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
   build(session: SessionView, frame: Frame, text: string, options: StoryOptions = {}): StoryView {
@@ -83,7 +80,6 @@ export class StoryBuilder {
     const before = this.#options;
     if (builtIn !== before.builtIn || runsOn !== before.runsOn || omitsClients !== before.omitsClients)
       this.#teller = null;
-    if (text !== this.#text) this.#horizonUs = 0;
     this.#options = options;
     const teller = this.#tellerFor(session, frame, text);
     const knownUs = teller.knownUs;
@@ -95,15 +91,11 @@ export class StoryBuilder {
     const steps = this.#steps.map((step, i) => (i === at ? asOfNow(step, frame, teller) : step));
     if (omitsClients && steps[at]) steps[at] = { ...steps[at], unnamed: ['clients'] };
     const restUs = isEndless(frame) ? nextRest(steps, teller.commandedUs, frame) : null;
-    // It does not shrink while the user drags the slider back.
-    const lastUs = Math.max(frame.atUs, teller.commandedUs, steps.at(-1)?.atUs ?? 0);
-    this.#horizonUs = Math.max(this.#horizonUs, isEndless(frame) ? nextStride(lastUs, frame) : lastUs);
     return {
       steps,
       at,
       pace: this.#pace,
       restUs,
-      horizonUs: this.#horizonUs,
       isReading,
       flights: teller.flights,
     };

@@ -111,7 +111,12 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
         ? { view: 'workbench', editing: false }
         : withEditor(scene, !scene.editing);
     case 'viewChosen':
-      return { view: action.view, editing: false };
+      // A single view needs the whole width.
+      return {
+        ...(action.view !== 'stage' && action.view !== 'workbench' && inPlay(scene, { panel: null })),
+        view: action.view,
+        editing: false,
+      };
     case 'activeViewChosen':
       return { activeView: action.view, editing: false };
     case 'sheetToggled':
@@ -142,6 +147,8 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
       // Compare reads is about one moment, so it pauses.
       return {
         ...inPlay(scene, { panel, read: {} }),
+        // A card or the editor would have the panel's place.
+        ...(panel !== null && { ...unselected(state), editing: false }),
         messagesOf: null,
         playing: scene.playing && panel !== 'reads',
       };

@@ -11,14 +11,7 @@ import { speedAt } from '../scene/speed.ts';
 import type { State } from './state.ts';
 
 /** The parts of the page that are not updated in every frame. */
-export type UpdatedPart =
-  | 'cluster'
-  | 'logs'
-  | 'space-time'
-  | 'timeline'
-  | 'events'
-  | 'inspector'
-  | 'controls';
+export type UpdatedPart = 'cluster' | 'logs' | 'space-time' | 'events' | 'inspector' | 'controls';
 
 /** The search for the latest events starts some frames before the event list is updated, and then takes one step every 4th frame. */
 type Task = UpdatedPart | 'event search' | 'event search step';
@@ -31,7 +24,6 @@ const SLOW: Schedule = {
   'space-time': [4, 0],
   cluster: [4, 1],
   logs: [4, 2],
-  timeline: [16, 3],
   events: [32, 7],
   inspector: [16, 11],
   controls: [32, 15],
@@ -43,7 +35,6 @@ const SLOW: Schedule = {
 const FAST: Schedule = {
   ...SLOW,
   logs: [8, 2],
-  timeline: [32, 6],
   inspector: [32, 14],
   events: [32, 22],
   controls: [32, 30],
@@ -89,7 +80,6 @@ export class UpdateSchedule {
     cluster: 0,
     logs: 0,
     'space-time': 0,
-    timeline: 0,
     events: 0,
     inspector: 0,
     controls: 0,

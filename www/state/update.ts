@@ -1,8 +1,6 @@
 // Computes the next state of the page from the current state and an action.
 
 import type { Name } from '../diagrams/types.ts';
-import type { Command } from '../generated/engine.ts';
-import { makesClientRead } from '../scenario/read-modes.ts';
 import { readFigureText } from '../scene/figure-text.ts';
 import { modeFor } from '../scene/scene.ts';
 import type { Action, Report } from './actions.ts';
@@ -12,7 +10,6 @@ import { withPauses } from './running.ts';
 import {
   type BranchesState,
   type Fields,
-  HINT_COUNT,
   INITIAL_STATE,
   MAX_BRANCH_NAME,
   type State,
@@ -23,12 +20,7 @@ import { sceneChanges } from './update-scene.ts';
 /** How many rows "Earlier" and "Later" add to the event list. */
 const EXTRA_ROWS = 80;
 
-/** The command that completes each hint. */
-const HINT_COMMANDS: readonly ((command: Command) => boolean)[] = [
-  (command) => command.type === 'fault' && (command.fault === 'crash' || command.fault === 'power-off'),
-  ({ type }) => type === 'partition',
-  makesClientRead,
-];
+const AFTER_COMMAND: Changes = { problem: null, replay: null };
 
 type Changes = Partial<Omit<State, 'scene'>>;
 
@@ -119,12 +111,12 @@ function otherChanges(state: State, action: Action | Report): Changes {
 
     case 'gestureDone':
     case 'partitionConfirmed':
-      return { ...afterCommand(state, action.commands), partitionChoice: null, site: null };
+      return { ...AFTER_COMMAND, partitionChoice: null, site: null };
     case 'commandGiven':
-      return { ...afterCommand(state, action.commands), fields: withoutUnsentSettings(fields) };
+      return { ...AFTER_COMMAND, fields: withoutUnsentSettings(fields) };
     case 'commandsWritten':
     case 'undoRequested':
-      return afterCommand(state, []);
+      return AFTER_COMMAND;
     case 'problemFound':
       return { problem: action.problem, fields: withoutUnsentSettings(fields) };
     case 'problemDismissed':
@@ -182,10 +174,6 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { extraEvents: INITIAL_STATE.extraEvents };
     case 'listExtended':
       return { extraEvents: { ...extraEvents, [action.where]: extraEvents[action.where] + EXTRA_ROWS } };
-    case 'hintRead':
-      return { nextHint: state.nextHint + 1 };
-    case 'hintsSkipped':
-      return { nextHint: HINT_COUNT };
 
     case 'branchChosen':
     case 'branchRemoved':
@@ -232,12 +220,6 @@ function withPaneSize(
 ): State['paneSizes'] {
   const { [divider]: _, ...others } = shares;
   return share === null ? others : { ...others, [divider]: share };
-}
-
-/** If a command completes the current hint, the next one follows. */
-function afterCommand({ nextHint }: State, commands: readonly Command[]): Changes {
-  const completesHint = commands.some((command) => HINT_COMMANDS[nextHint]?.(command));
-  return { problem: null, replay: null, nextHint: completesHint ? nextHint + 1 : nextHint };
 }
 
 /** Removes the settings that the reader was editing, because the command has applied them. */

@@ -44,8 +44,10 @@ export interface ViewModel extends EventList {
   readonly spaceTime: SpaceTimeData;
   /** What the card of the selection shows; `null` without one, and until the cards have loaded. */
   readonly inspection: Inspection | null;
-  /** The whole known run, for the timeline. */
-  readonly outline: Lanes;
+  /** How far the timeline shows the run. The stage hides what it has simulated but not yet played. */
+  readonly reachedUs: number;
+  /** Changes whenever `scenario` does. */
+  readonly scenarioRevision: number;
   readonly branches: readonly BranchFrame[];
   /** The branch that the reader compares with the current one; `null` if there is none. */
   readonly branchComparison: BranchComparison | null;
@@ -123,7 +125,8 @@ export class ViewModelBuilder {
     highlight: NO_HIGHLIGHT,
     stale: null,
   };
-  #outline = { key: '', lanes: NO_LANES };
+  /** The latest time at which the playhead has been since the scenario changed. */
+  #reached = { text: '', revision: 0, us: 0 };
   #inspector: Inspector | undefined;
   #inspection: Inspection | null = null;
   #comparison: { key: string; branch: BranchComparison | null } = { key: '', branch: null };
@@ -145,6 +148,7 @@ export class ViewModelBuilder {
     const still = this.#still;
     if (!playing || still === null || this.session.seq() !== this.#frame?.seq) return false;
     if (atUs < still.motion.renderedUs || atUs >= still.untilUs) return false;
+    this.#reached.us = Math.max(this.#reached.us, atUs);
     still.motion.moveTo(atUs);
     return true;
   }
@@ -163,7 +167,7 @@ export class ViewModelBuilder {
     const violation = this.#shownViolation(state, frame);
     const branchComparison = this.#compareBranch(state, frame); // before the list of branches, because it may extend a branch
     const parts = this.#scenarioParts(state);
-    // The playing stage fetches only what it draws. The outline takes longer the longer the run is.
+    // The playing stage fetches only what it draws.
     const playsOnStage = playing && isOnStage;
     const unusedSpaceTime = playsOnStage && !mayShow(hasWindow, state) ? this.#spaceTime : null;
     const spaceTime = unusedSpaceTime ?? this.#spaceTimeData(state, frame, parts.scenario);
@@ -182,6 +186,7 @@ export class ViewModelBuilder {
     this.#still = playsOnStage
       ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, story) }
       : null;
+    const reached = this.#reach(parts.text, frame);
     const inspection = this.#inspect(state, frame, parts.text);
     return {
       frame: this.#withClaimedEntries(
@@ -206,7 +211,8 @@ export class ViewModelBuilder {
         highlight: violation === null ? NO_HIGHLIGHT : this.#violation.highlight,
       },
       spaceTime: { ...spaceTime, chain: this.#causingMessages(state) },
-      outline: playsOnStage ? NO_LANES : this.#runOutline(frame),
+      reachedUs: isOnStage ? reached.us : Math.max(reached.us, frame.endUs),
+      scenarioRevision: reached.revision,
       inspection,
       branchComparison,
       ...parts,
@@ -327,11 +333,11 @@ export class ViewModelBuilder {
     };
   }
 
-  #runOutline({ branch, version }: Frame): Lanes {
-    const key = `${branch} ${version}`;
-    if (key !== this.#outline.key && this.#schedule.isDue('timeline'))
-      this.#outline = { key, lanes: this.session.outline() };
-    return this.#outline.lanes;
+  #reach(text: string, { atUs }: Frame): { readonly revision: number; readonly us: number } {
+    const before = this.#reached;
+    if (text === before.text) before.us = Math.max(before.us, atUs);
+    else this.#reached = { text, revision: before.revision + 1, us: atUs };
+    return this.#reached;
   }
 
   #compareBranch(

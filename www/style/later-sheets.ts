@@ -20,7 +20,6 @@ import share from './share.css?inline';
 import { laterSheets } from './sheets.ts';
 import spaceTime from './space-time.css?inline';
 import stagePanels from './stage-panels.css?inline';
-import timeline from './timeline.css?inline';
 import toolbar from './toolbar.css?inline';
 import violations from './violations.css?inline';
 import workbench from './workbench.css?inline';
@@ -43,7 +42,6 @@ const texts: Record<keyof typeof laterSheets, string> = {
   share,
   spaceTime,
   stagePanels: compare + sequence + stagePanels,
-  timeline,
   toolbar,
   violations,
   workbench,

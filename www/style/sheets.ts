@@ -11,7 +11,6 @@ import picture from './picture.css?inline';
 import stage from './stage.css?inline';
 import stagePicture from './stage-picture.css?inline';
 import terms from './terms.css?inline';
-import timeSlider from './time-slider.css?inline';
 import titleRow from './title-row.css?inline';
 import tokens from './tokens.css?inline';
 
@@ -34,7 +33,6 @@ export const laterSheets = {
   share: new CSSStyleSheet(),
   spaceTime: new CSSStyleSheet(),
   stagePanels: new CSSStyleSheet(),
-  timeline: new CSSStyleSheet(),
   toolbar: new CSSStyleSheet(),
   violations: new CSSStyleSheet(),
   workbench: new CSSStyleSheet(),
@@ -43,9 +41,10 @@ export const laterSheets = {
 /** The styles of *Ask the logs*. The view fills this sheet when it loads. */
 export const askSheet = new CSSStyleSheet();
 
-/** The same for figures, and for the pictures that `show` chooses. */
+/** The same for figures, for the pictures that `show` chooses, and for the timeline. */
 export const figureSheet = new CSSStyleSheet();
 export const pictureSheet = new CSSStyleSheet();
+export const timelineSheet = new CSSStyleSheet();
 
 const cache = new Map<string, CSSStyleSheet>();
 
@@ -61,7 +60,6 @@ export const sheets: CSSStyleSheet[] = [
   laterSheets.settings,
   laterSheets.events,
   sheetOf(cluster),
-  laterSheets.timeline,
   sheetOf(logs),
   laterSheets.spaceTime,
   sheetOf(picture),
@@ -77,10 +75,11 @@ export const sheets: CSSStyleSheet[] = [
   laterSheets.share,
   laterSheets.gallery,
   sheetOf(stage),
-  sheetOf(footer + timeSlider),
+  sheetOf(footer),
   sheetOf(titleRow),
   sheetOf(stagePicture),
   pictureSheet,
+  timelineSheet,
   laterSheets.stagePanels,
   laterSheets.cards,
   askSheet,

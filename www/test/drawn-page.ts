@@ -29,7 +29,6 @@ export async function drawnPage(link: string, window = { width: 1366, height: 76
   const area = { width: Math.min(600, window.width), height: 360 };
   const size = { cluster: area, logs: area, 'space-time': area, timeline: { ...area, height: 30 } };
   app.dispatch({ type: 'resized', layout: layoutFor(window), page: window, size });
-  app.dispatch({ type: 'hintsSkipped' });
   let builder: ViewModelBuilder | undefined;
 
   function view() {

@@ -94,15 +94,42 @@ function nameCrowd(sheet: Sheet, row: Row, placed: readonly PlacedOutage[]): voi
 }
 
 /** Tints the gaps in the lane of the leaders. A length that does not fit into its gap is on a tab below it. */
-export function drawGaps(sheet: Sheet, lane: Row, below: Row, data: TimelineLanes): void {
+export function drawGaps(sheet: Sheet, lane: Row, below: Row | null, data: TimelineLanes): void {
   const placed = placeOutages(sheet, lane, data);
-  nameCrowd(sheet, below, placed);
+  if (below) nameCrowd(sheet, below, placed);
   for (const { box, within, texts } of placed) {
     sheet.tint(box, 'bad');
     const middle = { x: box.x + box.width / 2, side: 'middle' } as const;
-    if (sheet.label(texts, [{ ...middle, within: [box.x, box.x + box.width] }], lane, STYLE)) continue;
+    const inside = [box.x, box.x + box.width] as const;
+    // Without a row below, the length also moves out of the way of the election that ends the gap.
+    const spots = [middle, ...(below ? [] : [{ x: box.x + 3, side: 'start' } as const])];
+    if (
+      sheet.label(
+        texts,
+        spots.map((spot) => ({ ...spot, within: inside })),
+        lane,
+        STYLE,
+      )
+    )
+      continue;
+    if (!below) continue;
     const label = sheet.label(texts.slice(1), [{ ...middle, within }], below, { ...STYLE, isSmall: true });
     if (label) sheet.tint({ ...below, x: round(label.x), width: round(label.width) }, 'bad');
+  }
+}
+
+/** Tints each outage across all lanes, and writes its length below them. */
+export function drawOutages(sheet: Sheet, lanes: Row, below: Row, data: TimelineLanes): void {
+  const placed = placeOutages(sheet, lanes, data);
+  nameCrowd(sheet, below, placed);
+  for (const { box, within, texts } of placed) {
+    sheet.tint(box, 'bad');
+    // The time stands below the playhead, which is at the end of an outage that goes on.
+    const spots = [
+      { x: box.x + box.width / 2, side: 'middle', within },
+      { x: box.x + box.width - 2.2 * sheet.fontSize, side: 'end', within },
+    ] as const;
+    sheet.label(texts, spots, below, { look: 'bad' });
   }
 }
 

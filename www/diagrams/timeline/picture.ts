@@ -11,6 +11,7 @@ import { describeTimeline } from './description.ts';
 import { cutOff, drawNoteLines, drawNoteTexts, notesOf } from './faults.ts';
 import {
   hasLayer,
+  type Lane,
   LEASE,
   layOutTimeline,
   NAME_SIZE,
@@ -19,7 +20,7 @@ import {
 } from './layout.ts';
 import { drawBrackets, drawGaps, drawLeaders, drawTerms } from './leaders.ts';
 import { drawHandovers, drawLeases } from './leases.ts';
-import { drawOthers, drawServer, drawTimers, fullTimerUs, nameTerms } from './servers.ts';
+import { drawOthers, drawServer, drawTimers, fullTimerUs, isLowLane, nameTerms } from './servers.ts';
 import { type Row, Sheet } from './sheet.ts';
 
 /** With a playhead, what comes after it is faint. Only the playhead is rendered again when it moves. */
@@ -45,7 +46,7 @@ export function drawTimeline(
   drawNoteLines(sheet, notes, hasCluster ? cluster : { y: cluster.y, height: height - cluster.y });
   if (layout.terms) drawTerms(sheet, layout.terms, data);
   if (leaders) drawLeaders(sheet, leaders, data, layout.terms === null);
-  drawServers(sheet, choice, layout, data);
+  drawServers(sheet, choice, layout.servers, data);
   if (notesRow && hasLayer(choice, 'leases')) drawHandovers(sheet, notesRow, cluster, data);
   if (notesRow) drawNoteTexts(sheet, notes, notesRow);
   if (outages && leaders) drawGaps(sheet, leaders, outages, data);
@@ -66,10 +67,10 @@ export function drawTimeline(
   });
 }
 
-function drawServers(
+export function drawServers(
   sheet: Sheet,
-  choice: TimelineChoice,
-  { servers }: TimelineLayout,
+  choice: Pick<TimelineChoice, 'layers' | 'servers'>,
+  servers: readonly Lane[],
   data: TimelineLanes,
 ): void {
   const own = new Set(servers.flatMap(({ ids }) => (ids.length === 1 ? ids : [])));
@@ -78,11 +79,12 @@ function drawServers(
   const walls = data.lanes.walls.filter((wall) => sheet.shows(wall) && wall.toUs > wall.fromUs);
   const isolations = walls.map((wall) => ({ wall, ids: cutOff(wall, choice.servers) }));
   for (const lane of servers) {
+    const margin = isLowLane(lane) ? 1 : 3;
     const isOwn = ({ server }: { server: string }) => lane.ids.includes(server);
     const spans = data.lanes.spans.filter(isOwn);
     for (const { wall, ids } of isolations)
       if (lane.ids.every((id) => ids.includes(id)))
-        sheet.tint(sheet.box(wall, { y: lane.y - 3, height: lane.height + 6 }), 'warn');
+        sheet.tint(sheet.box(wall, { y: lane.y - margin, height: lane.height + 2 * margin }), 'warn');
     if (lane.ids.length > 1) drawOthers(sheet, lane, spans);
     else {
       drawServer(sheet, lane, spans);

@@ -68,6 +68,9 @@ export function fullTimerUs(timers: readonly TimerSpan[]): number {
 /** A full timer ends this far below the top of its lane, which leaves room for the label of one that runs out. */
 const HEADROOM = 6;
 
+/** The lanes below the stage are as high as their text and close together, so nothing fits between them. */
+export const isLowLane = ({ height }: Row): boolean => height < 20;
+
 /** Draws the time left on a follower's timer as a height. Call it after `drawServer`, whose bands its labels avoid. */
 export function drawTimers(
   sheet: Sheet,
@@ -78,6 +81,7 @@ export function drawTimers(
 ): void {
   const { scale, ui } = sheet;
   const bottom = row.y + row.height - 1;
+  const fullHeight = row.height - (isLowLane(row) ? 2 : HEADROOM);
   const elections = new Set(spans.filter(({ role }) => role !== 'follower').map(({ fromUs }) => fromUs));
   const paths = { reset: '', expired: '' };
   for (const span of spans.filter((one) => lookOf(one) === 'follower')) {
@@ -86,13 +90,13 @@ export function drawTimers(
       const to = Math.min(toUs, span.toUs, scale.toUs);
       if (from >= to) continue;
       const top = (us: number) =>
-        `${sheet.x(us)} ${round(bottom - clamp((deadlineUs - us) / fullUs, 0, 1) * (row.height - HEADROOM))}`;
+        `${sheet.x(us)} ${round(bottom - clamp((deadlineUs - us) / fullUs, 0, 1) * fullHeight)}`;
       const knee = deadlineUs - fullUs > from ? `L${top(Math.min(to, deadlineUs - fullUs))}` : '';
       // A timer can also fire without an effect, for example on a learner.
       const startsElection = fired && to === toUs && elections.has(toUs);
       paths[startsElection ? 'expired' : 'reset'] +=
         `M${sheet.x(from)} ${bottom}L${top(from)}${knee}L${top(to)}V${bottom}Z`;
-      if (!startsElection) continue;
+      if (!startsElection || isLowLane(row)) continue;
       // A command fires a timer that has not run out.
       const texts = [...(toUs < deadlineUs ? [] : [labelOf(ui, 'timer runs out')]), labelOf(ui, 'timeout')];
       const spot = { x: sheet.x(to) - 4, side: 'end', within: [sheet.x(span.fromUs), scale.right] } as const;

@@ -43,8 +43,11 @@ export class Sheet {
   readonly labels: TemplateResult[] = [];
   readonly #occupied: Box[] = [];
   readonly #lines: Box[] = [];
+  readonly #onlySize: number | undefined;
 
-  constructor(ui: Styled, scale: TimeScale) {
+  /** With `onlySize`, all text has that size. */
+  constructor(ui: Styled, scale: TimeScale, onlySize?: number) {
+    this.#onlySize = onlySize;
     this.ui = ui;
     this.scale = scale;
     this.isNarrow = scale.right < NARROW;
@@ -71,7 +74,7 @@ export class Sheet {
 
   band(box: Box, style: Omit<BandStyle, 'fontSize' | 'radius'>): void {
     this.occupy(box);
-    const fontSize = Math.min(this.fontSize, Math.max(11, box.height - 5));
+    const fontSize = this.#onlySize ?? Math.min(this.fontSize, Math.max(11, box.height - 5));
     this.shapes.push(drawBand(box, { ...style, fontSize, radius: RADIUS }));
   }
 
@@ -88,7 +91,7 @@ export class Sheet {
 
   /** Writes the first text that has room at one of the spots. Returns its box, or null. */
   label(texts: readonly string[], spots: readonly Spot[], row: Row, style: LabelStyle): Box | null {
-    const size = this.fontSize - (style.isSmall ? 1 : 0);
+    const size = this.#onlySize ?? this.fontSize - (style.isSmall ? 1 : 0);
     const y = baseline(row, size);
     for (const text of texts) {
       const width = textWidth(text, size, style.isBold);

@@ -2,8 +2,8 @@
 
 import { html } from 'lit-html';
 import { FIRST_PICTURE_US } from '../../explain/opening.ts';
+import { mainControls } from '../../panels/bottom-bar.ts';
 import { stillPicture } from '../../panels/stage/article.ts';
-import { footerWith } from '../../panels/stage/footer.ts';
 import { stageText } from '../../panels/stage/sentence.ts';
 import { STORY_SHAPES } from '../../panels/stage/shapes.ts';
 import { loadedText, OPENING } from '../../scenario/catalog.ts';
@@ -52,9 +52,9 @@ async function draw(): Promise<string> {
   return markupOf(html`<div slot="first-picture" class="unconfirmed"><div class="page stage whole story">
     <section class="bar title-row" aria-label="Tools"><h1 class="title"><button type="button" data-control="scenarios"><span>${frame.title}</span></button></h1></section>
     <main class="stage-main">
+      <div class="stage-footer">${mainControls({ viewModel, state: INITIAL_STATE, dispatch: () => {} })}${starting}<div class="timeline-row"></div></div>
       <div class="stage-picture" role="img" aria-label="A cluster of ${frame.servers.length} servers">${picture}</div>
       ${stageText(sentenceOf(viewModel))}
-      ${footerWith(starting, { viewModel, state: INITIAL_STATE, dispatch: () => {} })}
     </main>
   </div></div>`);
 }

@@ -18,7 +18,7 @@ import { isFigure } from '../../scene/scene.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { type Action, problem } from '../../state/actions.ts';
 import { runsOn } from '../../state/running.ts';
-import { HINT_COUNT, linkedFigure } from '../../state/state.ts';
+import { linkedFigure } from '../../state/state.ts';
 import { helpers } from '../run/helpers.ts';
 import { type OpenOptions, Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
@@ -26,7 +26,6 @@ import { nextMessage, skipRule } from './card-actions.ts';
 import { currentLink } from './current-link.ts';
 import { exportRun } from './files.ts';
 import { LinkOpener } from './link-opener.ts';
-import { rememberHintsRead } from './memory.ts';
 import { Modes } from './modes.ts';
 import { endOf, navigate } from './navigation.ts';
 import { ReadComparison } from './read-comparison.ts';
@@ -50,7 +49,6 @@ export class Effects {
   #waiting: Action | null = null;
   #typing: ReturnType<typeof setTimeout> | undefined;
   #isSettling = false;
-  #hintsStored = false;
 
   constructor(engine: Engine, store: Store) {
     this.#store = store;
@@ -116,7 +114,7 @@ export class Effects {
 
   /** Does the work that depends on the state, once it has stopped changing. */
   #settle(): void {
-    const { scene, nextHint } = this.#store.state;
+    const { scene } = this.#store.state;
     try {
       this.#modes.follow();
       if (!this.opener.isBusy && !this.run.work) {
@@ -127,8 +125,6 @@ export class Effects {
     } catch (thrown) {
       this.run.broke(thrown);
     }
-    if (nextHint >= HINT_COUNT && !this.#hintsStored) rememberHintsRead();
-    this.#hintsStored = nextHint >= HINT_COUNT;
     this.#isSettling = false;
   }
 

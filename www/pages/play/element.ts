@@ -41,7 +41,7 @@ import { FIRST_PICTURE } from './element-content.ts';
 import { openPasted } from './files.ts';
 import { invalidAttributes } from './link-opener.ts';
 import { changeField, isLiveField } from './live-fields.ts';
-import { hasReadHints, rememberWorkbench } from './memory.ts';
+import { rememberWorkbench } from './memory.ts';
 import { FIGURE } from './modes.ts';
 import { openingOf, sceneAttributes } from './opening.ts';
 import { Places } from './places.ts';
@@ -96,7 +96,7 @@ export class RaftPlayground extends HTMLElement {
   #loading: Promise<void> | null = null;
   /** Whether the reader did anything since the last rendering. Otherwise only time has passed, and little has to be rendered. */
   #acted = true;
-  #scrolledToEvent = '';
+  #scrolledTo: { box: Element; key: string } | null = null;
   #wasAsking = false;
 
   constructor() {
@@ -152,7 +152,6 @@ export class RaftPlayground extends HTMLElement {
     const home = guest ? '' : (this.getAttribute('home') ?? ''); // a guest has no pages of its own
     const prefersStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
     this.#store.apply({ type: 'hostChanged', host: { isEmbedded: guest, home, prefersStill } });
-    if (guest || this.inert || hasReadHints()) this.#store.apply({ type: 'hintsSkipped' });
     this.#render();
   }
 
@@ -475,10 +474,11 @@ export class RaftPlayground extends HTMLElement {
     const box = playing ? null : this.#root.querySelector<HTMLElement>('#events');
     const seq = selection?.type === 'event' ? selection.seq : box?.dataset.current;
     const row = box?.querySelector<HTMLElement>(`[data-seq="${seq}"]`);
-    const key = `${seq} ${selection?.type} ${level}`;
-    if (playing) this.#scrolledToEvent = '';
-    if (box && row && key !== this.#scrolledToEvent) {
-      this.#scrolledToEvent = key;
+    const key = `${seq} ${selection?.type} ${level} ${box?.clientHeight}`;
+    if (playing) this.#scrolledTo = null;
+    // A list that was hidden is a new element, which begins at its top.
+    if (box && row && (box !== this.#scrolledTo?.box || key !== this.#scrolledTo.key)) {
+      this.#scrolledTo = { box, key };
       const top = row.getBoundingClientRect().top - box.getBoundingClientRect().top + box.scrollTop;
       const above = top < box.scrollTop;
       const below = top + row.offsetHeight > box.scrollTop + box.clientHeight * 0.85;

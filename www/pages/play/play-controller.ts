@@ -1,10 +1,8 @@
 // The controller of free play. It keeps the open panel of the stage up to date with the run, and carries out what the reader chooses in Compare reads.
 
-import { isRefusal, type Session } from '../../engine/engine.ts';
-import { identityOf } from '../../engine/scenario.ts';
-import { whyNoWays } from '../../explain/five-reads.ts';
+import type { Session } from '../../engine/engine.ts';
 import type { Way } from '../../explain/ways-to-read.ts';
-import type { Command, Frame, Setting } from '../../generated/engine.ts';
+import type { Command } from '../../generated/engine.ts';
 import { scenarioText } from '../../scenario/catalog.ts';
 import { READ_CASES } from '../../scenario/read-question.ts';
 import type { Field } from '../../scene/fields.ts';
@@ -14,12 +12,12 @@ import type { Action } from '../../state/actions.ts';
 import { problem } from '../../state/actions.ts';
 import { askFiveWays } from '../../state/five-ways.ts';
 import type { FiveReads, PanelResults } from '../../state/stage-panels.ts';
-import { showsControls, stagePanelOf } from '../../state/state.ts';
+import { hasMainControls, stagePanelOf } from '../../state/state.ts';
 import type { Controller, ModeLink } from '../run/controller.ts';
 import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
 import { differenceAt } from './differing-reads.ts';
-import { electionsText, trialText } from './timeouts-report.ts';
+import { electionsText } from './timeouts-report.ts';
 
 /** While time runs, a panel gets new results at most this often. */
 const PAUSE_MS = { reads: 1000, timeouts: 200 };
@@ -35,7 +33,6 @@ export class PlayController implements Controller {
   #played: { session: Session; text: string; beganUs: number; canUndo: boolean } | null = null;
   /** The run of a prepared case, and the question in the run that the reader has left for it. */
   #visit: { session: Session | null; ownWish: Wish } | null = null;
-  #trial = { subject: '', text: '' };
 
   constructor(store: Store, run: Run) {
     this.#store = store;
@@ -87,22 +84,19 @@ export class PlayController implements Controller {
 
   settled(): void {
     const [{ session }, { state }] = [this.#run, this.#store];
-    const stagePanel = showsControls(state) ? stagePanelOf(state) : null;
-    const { stagePanels } = state;
+    const stagePanel = hasMainControls(state) ? stagePanelOf(state) : null;
     const { playing } = state.scene;
     if (session === null || stagePanel === null || (stagePanel === 'reads' && this.#isPlaying(session)))
       return;
-    const { draft } = stagePanels;
-    const subject = `${session.branch()} ${session.undoable()} ${draft && identityOf(draft)}`;
+    const subject = `${session.branch()} ${session.undoable()}`;
     const moment = `${session.seq()} ${session.atUs()}`;
     const [shown, realMs] = [this.#shown, performance.now()];
     const isSame = shown?.session === session && shown.subject === subject;
     if (isSame && (shown.moment === moment || (playing && realMs - shown.realMs < PAUSE_MS[stagePanel])))
       return;
-    if (!isSame) this.#trial.subject = '';
     this.#shown = { session, subject, moment, realMs };
     if (stagePanel === 'reads') this.#ask(session, null);
-    else this.#report(session, session.frame(1, 0), draft);
+    else this.#report(session);
   }
 
   /** Whether the run still plays a row. */
@@ -122,15 +116,10 @@ export class PlayController implements Controller {
     this.#tell({ fiveReads: { ...asked, played, readCase, canReturn: this.#visit !== null } });
   }
 
-  #report(session: Session, frame: Frame, draft: Setting | null): void {
-    let report = frame.protocol !== 'raft' ? '' : draft === null ? electionsText(session, frame) : null;
-    if (report === null && frame.limit === null && whyNoWays(session.scenario()) === null) {
-      // One trial holds until the reader changes something, or the cluster does.
-      const subject = frame.servers.map(({ up, term }) => (up ? term : '-')).join() + frame.groups;
-      if (subject !== this.#trial.subject) this.#trial = { subject, text: tried(session, draft) };
-      report = this.#trial.text;
-    }
-    if ((report ?? '') !== this.#store.state.stagePanels.report) this.#tell({ report: report ?? '' });
+  #report(session: Session): void {
+    const frame = session.frame(1, 0);
+    const report = (frame.protocol === 'raft' && electionsText(session, frame)) || '';
+    if (report !== this.#store.state.stagePanels.report) this.#tell({ report });
   }
 
   #tell(results: Partial<PanelResults>): void {
@@ -200,15 +189,5 @@ export class PlayController implements Controller {
     if (chosen && text && run.open(text)) run.seek(chosen.atUs);
     this.#visit = chosen ? { session: run.session, ownWish } : null;
     this.#pauseAndAsk(chosen?.question ?? ownWish);
-  }
-}
-
-/** The result of a trial; empty if there is none, as when the scenario can take no more commands. */
-function tried(session: Session, draft: Setting | null): string {
-  try {
-    return trialText(session, draft) ?? '';
-  } catch (thrown) {
-    if (isRefusal(thrown)) return '';
-    throw thrown;
   }
 }

@@ -18,7 +18,7 @@ import { DEFAULT_SPEED } from '../../scene/speed.ts';
 import { type Action, ASK_THE_LOGS, backToQuestion, SHOW_LESSONS } from '../../state/actions.ts';
 import { stepEvidence } from '../../state/evidence.ts';
 import { isLessonOnStage, isTimeHeld, lessonPhase, optionWithNumber } from '../../state/lesson.ts';
-import { hasDialog, type State, showsControls, stagePanelOf } from '../../state/state.ts';
+import { hasDialog, hasMainControls, type State, stagePanelOf } from '../../state/state.ts';
 import { continueStory, rewindStory, type StoryView } from '../../state/story.ts';
 import { showWholeRunAction, zoomWindowAction } from '../../state/time-window.ts';
 
@@ -98,7 +98,7 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   s: ({ sharing }) => ({ type: sharing ? 'overlayClosed' : 'shareRequested' }),
   Escape: (state) => {
     if (hasDialog(state)) return { type: 'overlayClosed' };
-    const panel = showsControls(state) ? stagePanelOf(state) : null;
+    const panel = hasMainControls(state) ? stagePanelOf(state) : null;
     if (
       panel !== null &&
       state.scene.selection === null &&
@@ -177,7 +177,8 @@ export function shortcut(
   const command = isLessonOnStage(state) ? lessonKey(key, state) : null;
   if (command) return !hasDialog(state) ? inLesson(state, command) : null;
   // The keys of a menu's actions belong to that menu while it is open.
-  const isMain = showsControls(state) && state.scene.selection === null && !hasDialog(state);
+  const isTaken = state.scene.view !== 'stage' && Object.hasOwn(KEYS, key);
+  const isMain = hasMainControls(state) && !isTaken && state.scene.selection === null && !hasDialog(state);
   const main = isMain ? withKey(key, Object.values(mainActions(frame))) : null;
   if (main) return main;
   if (state.scene.selection?.type === 'client' && /^[ar]$/.test(key)) return withSelected(key, state, frame);
@@ -218,5 +219,7 @@ export function belongsToFocus(event: KeyboardEvent, target = event.composedPath
   if (event.key === ' ' && target.closest('[data-keys=enter]')) return false;
   if (event.key === ' ' || event.key === 'Enter')
     return target.closest('button, a, summary, [role=button], [role=tab]') !== null;
+  // The timeline claims the keys that it uses, with `preventDefault`.
+  if (target.matches('.run-timeline')) return false;
   return (role === 'slider' || role === 'tab') && /Arrow|Home|End|Page/.test(event.key);
 }

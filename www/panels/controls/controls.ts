@@ -69,11 +69,11 @@ function groupList(groups: readonly TabItem<Group>[], group: Group, panel: Panel
 
 /** The last command, below all groups. The explanation of a control covers it while the control has the pointer or the focus. */
 function lastCommand(panel: Panel): Content {
-  const { viewModel, dispatch } = panel;
+  const { viewModel } = panel;
   const [first, ...more] = viewModel.lastCommands;
   return html`<div class="last">${
     first === undefined
       ? html`<p class="soft">Each control adds a command to the scenario at the current time: <code>${timeTag(panel)} …</code></p>`
-      : html`<p class="soft">Added: <code>${commandText(first)}</code>${more.length > 0 ? ` and ${more.length} more` : nothing}</p><button type="button" class="button small" title="Undo (Z)" @click=${() => dispatch({ type: 'undoRequested' })}>Undo</button>`
+      : html`<p class="soft">Added: <code>${commandText(first)}</code>${more.length > 0 ? ` and ${more.length} more` : nothing}</p>`
   }</div>`;
 }

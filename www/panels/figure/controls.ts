@@ -8,11 +8,12 @@ import { hasInputs, hasPlayButton, keepsMoment } from '../../state/figure/outlin
 import type { FigureSlider, FigureState, OfferedButton } from '../../state/figure/state.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
-import { timeSlider } from '../stage/time-slider.ts';
+import { playButton } from '../playback.ts';
+import { timeSlider } from './time-slider.ts';
 
 export function figureControls(props: PageProps, figure: FigureState): TemplateResult | typeof nothing {
   const {
-    viewModel: { ui },
+    viewModel: { ui, frame },
     state: { scene },
     dispatch,
   } = props;
@@ -28,7 +29,7 @@ export function figureControls(props: PageProps, figure: FigureState): TemplateR
   const seek = (atUs: number) => dispatch({ type: 'scrubbed', atUs });
   const hasTime = hasPlayer && toUs !== null && scene.controls !== 'none';
   return html`<div class="figure-controls" @pointerdown=${keepsMoment(scene) ? holdPictures : nothing} @pointerleave=${releasePictures}>
-    ${hasPlayer ? playButton(props, figure) : nothing}
+    ${hasPlayer ? playButton(props, { isAtEnd: frame.atUs >= (toUs ?? Infinity) }) : nothing}
     ${hasTime ? timeSlider({ fromUs, toUs, atUs: ui.atUs, motion: ui.motion }, seek, labelOf(ui, 'Time')) : nothing}
     ${slider && settingSlider(props, slider)}
     ${hasReset ? resetButton(props, isChanged) : nothing}
@@ -47,20 +48,6 @@ function holdPictures(event: PointerEvent): void {
 
 function releasePictures(event: PointerEvent): void {
   if (event.buttons === 0) picturesOf(event)?.style.removeProperty('height');
-}
-
-function playButton(
-  { viewModel: { ui, frame }, state, dispatch }: PageProps,
-  { plan }: FigureState,
-): TemplateResult {
-  const isAtEnd = frame.atUs >= (plan.toUs ?? Infinity);
-  const [label, icon] = state.scene.playing
-    ? [labelOf(ui, 'Pause'), icons.pause]
-    : isAtEnd
-      ? [labelOf(ui, 'Play again'), icons.again]
-      : [labelOf(ui, 'Play'), icons.play];
-  return html`<button type="button" class="tool" aria-label=${label} title=${label} ?disabled=${state.phase === 'loading'}
-    @click=${() => dispatch({ type: 'playToggled' })}>${icon}</button>`;
 }
 
 /** It keeps its place while it is hidden. */

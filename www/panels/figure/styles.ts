@@ -5,6 +5,7 @@ import type { Paintable } from '../../state/figure/painters.ts';
 import figure from '../../style/figure.css?inline';
 import lettering from '../../style/figure-lettering.css?inline';
 import { figureSheet, pictureSheet } from '../../style/sheets.ts';
+import timeSlider from '../../style/time-slider.css?inline';
 
 const added = new Set<string>();
 
@@ -14,5 +15,5 @@ export function addPictureStyles({ styles }: Paintable): void {
   pictureSheet.replaceSync([...added].join(''));
 }
 
-figureSheet.replaceSync(figure + lettering);
+figureSheet.replaceSync(timeSlider + figure + lettering);
 addPictureStyles(cluster);

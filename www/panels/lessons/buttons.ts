@@ -5,7 +5,8 @@ import { nextLesson } from '../../lessons/course.ts';
 import { SHOW_LESSONS } from '../../state/actions.ts';
 import { isTimeHeld } from '../../state/lesson.ts';
 import { hasDialog } from '../../state/state.ts';
-import { playButton, progressDots } from '../stage/parts.ts';
+import { playButton, playback } from '../playback.ts';
+import { progressDots } from '../stage/parts.ts';
 import { takeFocus } from './take-focus.ts';
 import type { LessonView } from './view.ts';
 
@@ -24,13 +25,17 @@ export function stageControls(view: LessonView): TemplateResult {
   };
   const help = helpButton(view);
   const canPlay = !isTimeHeld(state) && phase !== 'end';
-  return html`<div class="stage-controls" role="group" aria-label="Lesson">
-    ${backButton(view)}${largeButton(view)}
-    <div class="lesson-further">
+  // The play button shares its place with the help, so that the large button stays in the middle.
+  return playback(view, {
+    name: 'Lesson',
+    play: false,
+    back: backButton(view),
+    forward: largeButton(view),
+    rest: html`<div class="lesson-further">
       <div class="lesson-side">${help === nothing && canPlay ? playButton(view) : help}</div>
       ${progressDots(dots, choose)}
-    </div>
-  </div>`;
+    </div>`,
+  });
 }
 
 /** The commands that a task lets the reader choose from. */

@@ -12,7 +12,7 @@ import { sentenceOf, showing } from '../../state/sentence.ts';
 import { isTold } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import type { PageProps } from '../card.ts';
-import { icons } from '../icons.ts';
+import { playButton } from '../playback.ts';
 import { stageText } from './sentence.ts';
 import { ARTICLE_SHAPES, type Shapes, sizeFor } from './shapes.ts';
 
@@ -64,13 +64,10 @@ export function stillPicture(area: Area, viewModel: ViewModel, hasClients: boole
     ${hasLogs ? html`<div class="stage-logs" inert>${area('logs', logs)}</div>` : nothing}`;
 }
 
-function button({ viewModel: { frame, story }, state, dispatch }: PageProps): TemplateResult {
+function button(props: PageProps): TemplateResult {
+  const { viewModel, state, dispatch } = props;
+  const { frame, story } = viewModel;
   const rests = !state.scene.playing && state.scene.speed === null && story !== null && isTold(story);
-  const [label, icon] = state.scene.playing
-    ? ['Pause', icons.pause]
-    : rests || (frame.ended && frame.live)
-      ? ['Play again', icons.again]
-      : ['Play', icons.play];
   const press = () => {
     dispatch({ type: 'problemDismissed' });
     dispatch(
@@ -79,5 +76,5 @@ function button({ viewModel: { frame, story }, state, dispatch }: PageProps): Te
         : { type: 'playToggled' },
     );
   };
-  return html`<button type="button" class="button primary" aria-label=${label} title=${label} ?disabled=${state.phase === 'loading'} @click=${press}>${icon}</button>`;
+  return playButton(props, { isAtEnd: rests || (frame.ended && frame.live), isMain: true, press });
 }

@@ -13,14 +13,15 @@ import type { Dispatch } from '../../state/actions.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
 import type { PageProps } from '../card.ts';
 import { lines } from '../icons.ts';
+import { panelFrame } from './panel-frame.ts';
 
 const SEQUENCE_ICON = lines('M2 4.5h12m-3-3 3 3-3 3M14 11.5H2m3-3-3 3 3 3');
 
 export function fiveReadsPanel(props: PageProps): TemplateResult {
   const reads = props.state.stagePanels.fiveReads;
-  return html`<section class="stage-panel five-reads" aria-label="Compare reads">
-    ${reads === null ? html`<h2>Compare reads</h2>` : html`${answers(reads, props)}${tools(reads, props)}`}
-  </section>`;
+  const content =
+    reads === null ? html`<h2>Compare reads</h2>` : html`${answers(reads, props)}${tools(reads, props)}`;
+  return panelFrame(props, { panel: 'reads', label: 'Compare reads', look: 'five-reads' }, content);
 }
 
 function answers(reads: FiveReads, props: PageProps): TemplateResult {

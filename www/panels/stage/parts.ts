@@ -1,4 +1,4 @@
-// What every stage is made of, besides its picture: the page, the bar, the play button and the progress dots.
+// What every stage is made of, besides its picture: the page, the bar and the progress dots.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Dispatch } from '../../state/actions.ts';
@@ -6,7 +6,6 @@ import type { Problem } from '../../state/problems.ts';
 import { noticeOf } from '../../state/problems.ts';
 import { hasCard, type State } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
-import { icons } from '../icons.ts';
 import { problemButtons } from '../notice.ts';
 import { openDialog, openWhatIf } from '../on-demand.ts';
 import { isLow } from './shapes.ts';
@@ -38,11 +37,6 @@ export function stagePage(
 /** A notice takes the place of the sentence. */
 export const problemText = (problem: Problem, dispatch: Dispatch): TemplateResult =>
   html`<p class="stage-text bad" role="alert">${noticeOf(problem)} ${problemButtons(problem, dispatch)}</p>`;
-
-export function playButton({ state, dispatch }: PageProps): TemplateResult {
-  const label = state.scene.playing ? 'Pause' : 'Play';
-  return html`<button type="button" class="tool" aria-label=${label} title="${label} (Space)" @click=${() => dispatch({ type: 'playToggled' })}>${state.scene.playing ? icons.pause : icons.play}</button>`;
-}
 
 interface Progress<Step> {
   readonly steps: readonly Step[];

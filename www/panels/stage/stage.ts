@@ -10,7 +10,7 @@ import { askButton } from '../ask-buttons.ts';
 import type { PageProps } from '../card.ts';
 import { helpLink } from '../help-link.ts';
 import { replayButton } from '../notice.ts';
-import { undoButton } from '../shared-tools.ts';
+import { undoButton } from '../playback.ts';
 import { scenarioTitle, titleRow } from '../title-row.ts';
 import { article } from './article.ts';
 import { drawChosen } from './chosen.ts';
@@ -26,17 +26,19 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   const hasWayBack = playsAnswer(state);
   if (state.scene.controls === 'play' && !hasWayBack) return article(props);
   const said = sentenceOf(viewModel, viewModel.inspection?.conclusion ?? panelSentence(props) ?? undefined);
+  const controls = state.scene.controls === 'none' ? nothing : footer(props);
+  // The bottom bar precedes the picture, whose servers and entries are many Tab stops.
+  const hasBar = showsControls(state);
   return stagePage(props, {
     look: isWholePage(state) ? 'story' : '',
     bar: state.scene.controls === 'all' || hasWayBack ? bar(props) : nothing,
-    main: html`${picture(props, said)}${sentence(props, said)}${state.scene.controls === 'none' ? nothing : footer(props)}`,
+    main: html`${hasBar ? controls : nothing}${picture(props, said)}${sentence(props, said)}${hasBar ? nothing : controls}`,
   });
 }
 
 function bar(props: PageProps): TemplateResult {
-  const { viewModel, state, dispatch } = props;
-  const undo =
-    viewModel.undoable === null || showsControls(state) ? nothing : undoButton(viewModel, dispatch);
+  const { viewModel, state } = props;
+  const undo = viewModel.undoable === null || showsControls(state) ? nothing : undoButton(props);
   return titleRow(
     props,
     scenarioTitle(props),

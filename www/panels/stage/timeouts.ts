@@ -13,6 +13,7 @@ import { isAvailable } from '../../scenario/vocabulary.ts';
 import type { PageProps } from '../card.ts';
 import { presetNotes } from '../preset-notes.ts';
 import { choiceButton } from './choice.ts';
+import { panelFrame } from './panel-frame.ts';
 
 const SLIDERS = ['election-timeout', 'heartbeat', 'vote-timeout', 'ask-again', 'latency'].flatMap((name) =>
   SETTINGS.filter((one) => one.name === name),
@@ -24,12 +25,11 @@ const STEPS = SLIDERS.slice(0, 1).flatMap(sliderSteps);
 export function timeoutsPanel(props: PageProps): TemplateResult {
   const { viewModel, state } = props;
   const { protocol } = viewModel.frame;
-  return html`<section class="stage-panel timeouts" aria-label="Timeouts">
-    <h2>Timeouts</h2>
+  const content = html`<h2>Timeouts</h2>
     ${SLIDERS.filter((one) => isAvailable(one, protocol)).map((one) => slider(one, props))}
     ${protocol === 'raft' ? choices(props) : nothing}
-    <p class="outcome" role="status" aria-live=${state.scene.playing ? 'off' : 'polite'}>${state.stagePanels.report || 'Changes apply from now on.'}</p>
-  </section>`;
+    <p class="outcome" role="status" aria-live=${state.scene.playing ? 'off' : 'polite'}>${state.stagePanels.report || 'Changes apply from now on.'}</p>`;
+  return panelFrame(props, { panel: 'timeouts', label: 'Timeouts', look: 'timeouts' }, content);
 }
 
 function choices({ viewModel: { frame, scenario }, dispatch }: PageProps): TemplateResult {

@@ -151,7 +151,7 @@ freshTest('commands cause events at once, and playback leaves out no event', asy
     await expect(embedded(page, id).getByRole('button', { name: /^S1, / })).toBeVisible();
   }
   await embedded(page, 'slow').getByRole('button', { name: 'Play' }).click();
-  await embedded(page, 'quick').getByRole('button', { name: 'To the end' }).click();
+  await embedded(page, 'quick').getByRole('slider', { name: 'Time' }).press('End');
   const of = async (id: string) => (await events('raft-event', id)).map(({ seq }) => seq);
   await expect.poll(async () => (await of('quick')).length).toBeGreaterThan(8);
   await expect.poll(() => of('slow')).toEqual(await of('quick'));

@@ -71,7 +71,9 @@ function elementsThatDoNotFit(page: Page): Promise<string[]> {
 function overlappingParts(page: Page): Promise<string[]> {
   return page.locator('body > raft-playground').evaluate((host) => {
     const parts = [
-      ...(host.shadowRoot?.querySelectorAll('.bar > *, .strip, .notes > *, .card, .divider, .foot') ?? []),
+      ...(host.shadowRoot?.querySelectorAll(
+        '.bar > *, .timeline-row .drawing, .clock, .stage-controls > *, .control, .notes > *, .card, .divider, .foot',
+      ) ?? []),
     ].filter((part) => !part.matches('.spring, .visually-hidden') && !part.parentElement?.closest('.card'));
     const found: string[] = [];
     for (const [i, a] of parts.entries())
@@ -119,7 +121,7 @@ async function* looks(page: Page): AsyncGenerator<string> {
   yield 'inspector';
   await page.keyboard.press('i');
   for (let i = 0; i < 3; i++) await page.keyboard.press('n');
-  await expect(page.getByRole('button', { name: 'Heal the network' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Heal', exact: true })).toBeVisible();
   yield 'split';
   await page.keyboard.press('c');
   for (let i = 0; i < 6; i++) await page.keyboard.press('n');

@@ -78,7 +78,10 @@ test('the stage rests after two minutes without input, and goes on when the poin
   await counting(page);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=300ms/play=1');
-  await expect(page.getByRole('slider', { name: 'Time' })).not.toHaveValue('300000');
+  await expect(page.getByRole('slider', { name: 'Time' })).toHaveAttribute(
+    'aria-valuetext',
+    /^(?!300 )3\d\d|^[4-9]\d\d/,
+  );
   await page.evaluate(() => {
     const now = performance.now.bind(performance);
     performance.now = () => now() + 121_000;

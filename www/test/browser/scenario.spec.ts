@@ -1,4 +1,4 @@
-// Preset scenarios, the reader's own ones, hints for new visitors, and a failing engine.
+// Preset scenarios, the reader's own ones, and a failing engine.
 
 import { readFileSync } from 'node:fs';
 import {
@@ -96,29 +96,22 @@ freshTest('the page reports a failure of the engine and restarts the scenario', 
   expectProblems(page);
 });
 
-test('three hints guide a new visitor from an election to a stale read, and never return @slow', async ({
-  page,
-}) => {
+test('clicks lead from an election to a stale read @slow', async ({ page }) => {
   await open(page);
-  const hint = page.getByRole('complementary', { name: 'Hint' });
   const said = page.getByLabel('Notes').locator('.said');
-  await expect(hint).toContainText('Press Play');
   await playUntil(page, leader(page));
-  await expect(hint).toContainText('S3 is the leader and wears the crown');
   await leader(page).click();
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
   await expect(said).toContainText('There is no leader. S3 is down.'); // a summary, because the author's caption no longer applies
   await playUntil(page, leader(page));
   await expect(said).toHaveText(/^S\d is the leader in term 2\. S3 is down\./);
   const old = (await leader(page).getAttribute('aria-label'))?.slice(0, 2) ?? '';
-  await expect(hint).toContainText('split it off');
   await leader(page).click();
   await rendered(page);
   await page.getByRole('button', { name: 'Split off', exact: true }).click();
   const other = server(page, new RegExp(`^S[^3${old[1]}], .*leader`));
   await playUntil(page, other);
   await expect(said).toContainText(`${old} believes it is the leader, but cannot commit new entries.`);
-  await expect(hint).toContainText('read there');
   await page.getByRole('button', { name: /^Client C1/ }).click();
   await rendered(page);
   await page.getByRole('button', { name: /^Write x=/ }).click();
@@ -126,23 +119,12 @@ test('three hints guide a new visitor from an election to a stale read, and neve
   await server(page, new RegExp(`^${old}, `)).click();
   await rendered(page);
   await page.getByRole('button', { name: 'Read x here' }).click();
-  await expect(hint).toHaveCount(0);
   await playUntil(page, page.getByText('Not linearizable:'));
-  await page.getByRole('button', { name: 'Heal the network' }).click();
+  await page.getByRole('button', { name: 'Heal', exact: true }).click();
   await playUntil(page, server(page, new RegExp(`^${old}, .*follower`)));
-  await page.reload();
-  await expect(server(page, /^S1, /)).toBeVisible();
-  await expect(hint).toHaveCount(0);
 });
 
-test('hints can be skipped', async ({ page }) => {
-  await open(page);
-  const hint = page.getByRole('complementary', { name: 'Hint' });
-  for (const words of ['Next', 'Next', 'Done']) await hint.getByRole('button', { name: words }).click();
-  await expect(hint).toHaveCount(0);
-});
-
-test('the keys in the hints work, and a command at the end of the run continues playback', async ({
+test('the keys lead to a stale read, and a command at the end of the run continues playback', async ({
   page,
 }) => {
   await open(page);

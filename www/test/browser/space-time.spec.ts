@@ -26,7 +26,7 @@ test('faults, configurations and partitions are marked, can be selected, and are
   await page.setViewportSize({ width: 1440, height: 900 });
   await open(page);
   await runText(page, FAULTS);
-  await page.getByRole('button', { name: 'To the end' }).click();
+  await page.keyboard.press('End');
   await page.keyboard.press('0');
   const diagram = page.getByRole('group', { name: 'Space-time diagram' });
   for (const name of [
@@ -58,7 +58,7 @@ test('faults, configurations and partitions are marked, can be selected, and are
 
 test('a server that waits for a decision is hatched until the decision arrives @slow', async ({ page }) => {
   await open(page, 'Two-phase commit blocks');
-  await page.getByRole('button', { name: 'To the end' }).click();
+  await page.keyboard.press('End');
   await page.keyboard.press('0');
   const diagram = page.getByRole('group', { name: 'Space-time diagram' });
   for (const outage of ['prepared', 'blocked'])
@@ -72,7 +72,7 @@ test('a server that waits for a decision is hatched until the decision arrives @
 
 test('disk writes are visible after zooming in', async ({ page }) => {
   await open(page, 'All servers apply commands in the same order');
-  await page.getByRole('button', { name: 'To the end' }).click();
+  await page.keyboard.press('End');
   const synced = page.getByRole('group', { name: 'Space-time diagram' }).locator('.synced');
   await page.keyboard.press('0');
   await expect(synced).toHaveCount(0);
@@ -87,9 +87,8 @@ test('a shortcut applies to the state after the last action, even before it is r
 }) => {
   await open(page, 'Two-phase commit blocks');
   await page.evaluate(() => {
-    const root = document.querySelector('raft-playground')?.shadowRoot;
-    root?.querySelector<HTMLElement>('[aria-label="To the end"]')?.click();
-    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '0', bubbles: true, composed: true }));
+    for (const key of ['End', '0'])
+      document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, composed: true }));
   });
   await expect(page.getByRole('button', { name: 'S3: blocked by C1.1' })).toBeVisible();
 });

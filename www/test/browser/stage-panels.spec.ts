@@ -63,12 +63,13 @@ test('one button makes the reads differ, and a stranger who opens the link sees 
   await expect(button(page, 'Make them differ')).toBeVisible();
 });
 
-test('a drag or a held key is one change of a timeout, and its effect shows before it ends', async ({
+test('a drag or a held key is one change of a timeout, and the timeline shows the timers', async ({
   page,
 }) => {
   const panel = await openPanel(page, 'Timeouts');
-  const [report, undo] = [panel.getByRole('status'), button(page, /^Undo/)];
-  await expect(report).toContainText('replacing a crashed leader took');
+  const undo = button(page, /^Undo/);
+  await expect(panel).toBeFocused();
+  await expect(page.locator('.run-timeline .time-left.reset')).toHaveCount(4); // one for each follower
   expect([...(await accessibilityProblems(page)), ...(await smallTexts(page))]).toEqual([]);
   const {
     x = 0,
@@ -78,7 +79,7 @@ test('a drag or a held key is one change of a timeout, and its effect shows befo
   await page.mouse.move(x + width * 0.4, y + 16);
   await page.mouse.down();
   await page.mouse.move(x + width * 0.7, y + 16, { steps: 4 });
-  await expect(report).toContainText('In a trial without a new fault');
+  await expect(panel.getByRole('group', { name: 'Heartbeat' })).not.toContainText(/Heartbeat\s*50 ms/);
   await expect(undo).toHaveCount(0);
   await page.mouse.up();
   await undo.click();
@@ -86,10 +87,11 @@ test('a drag or a held key is one change of a timeout, and its effect shows befo
   await panel.getByRole('slider', { name: 'Election timeout, at most' }).focus();
   for (let n = 0; n < 3; n += 1) await page.keyboard.down('ArrowLeft');
   await page.keyboard.up('ArrowLeft');
-  await expect(report).toContainText('a crashed leader had no successor');
   await expect(undo).toHaveAttribute('title', /^Undo set election-timeout 150ms \(/);
   await undo.click();
   await expect(panel.getByRole('group', { name: 'Election timeout' })).toContainText('150–300 ms');
+  await panel.getByRole('button', { name: 'Close' }).click();
+  await expect(button(page, 'Timeouts')).toBeFocused();
 });
 
 test.describe('on a phone', () => {

@@ -47,22 +47,21 @@ test('the first story can be completed by keyboard, and ends with a crash of the
 }) => {
   await visit(page);
   const told: string[] = [];
-  const crash = button(page, /^Crash the leader$/);
+  const crash = page.locator('.control.invited');
   while ((await crash.count()) === 0) {
     told.push((await sentence(page).textContent()) ?? '');
     expect(told.length).toBeLessThan(30);
+    await expect(page.locator('.run-timeline')).toHaveCount(0);
     await page.keyboard.press('ArrowRight');
     await rendered(page);
   }
   expect(told.join(' ')).toMatch(/majority.*x=4.*commit/s);
   await page.keyboard.press('ArrowLeft');
   await expect(crash).toHaveCount(0);
+  await expect(page.locator('.run-timeline')).toBeVisible();
   await page.keyboard.press('End');
   await crash.press('Enter');
   await expect(sentence(page)).toContainText('S3 crashed');
-  await page.keyboard.press('z');
-  await page.getByRole('group', { name: 'Story' }).getByRole('link', { name: 'Intro' }).press('Enter');
-  await expect(page.getByRole('heading', { name: 'How Raft works' })).toBeVisible();
 });
 
 test('other stories end with their sequel, or with a broken rule', async ({ page }) => {
@@ -132,7 +131,7 @@ test.describe('by touch', () => {
     const goOn = button(page, /^Continue/);
     await expect(async () => {
       if ((await goOn.count()) > 0) await goOn.tap({ timeout: 1000 });
-      expect(await button(page, /^Crash the leader$/).count()).toBe(1);
+      expect(await page.locator('.control.invited').count()).toBe(1);
     }).toPass({ intervals: [20] });
     await leader(page).tap();
     await page.locator('.inspect-card').getByRole('button', { name: 'Crash' }).tap();
@@ -217,7 +216,7 @@ async function expectToFit(page: Page): Promise<void> {
 function overlaps(): string[] {
   const root = document.querySelector('raft-playground')?.shadowRoot;
   const parts = root?.querySelectorAll(
-    '.server .body, .bar > *:not(.spring, .visually-hidden), .stage-text, .stage-controls > :not(.time-track), .time-track svg, .control > span',
+    '.server .body, .bar > *:not(.spring, .visually-hidden), .stage-text, .stage-controls > *, .run-timeline, .control > span',
   );
   const boxes = [...(parts ?? [])]
     .map((part) => ({ part, box: part.getBoundingClientRect() }))

@@ -49,7 +49,7 @@ test('playback pauses at a violation, highlights it in every view, and continues
   await expect(cluster.getByRole('img', { name: /involved in the violation/ })).toHaveCount(0);
 
   // Playback pauses only once at the same violation.
-  await page.getByRole('button', { name: 'To the start' }).click();
+  await page.getByRole('slider', { name: 'Time', exact: true }).press('Home');
   await page.keyboard.press('k');
   await expect.poll(() => timeMs(page)).toBeGreaterThan(violationMs + 1);
 });
@@ -82,7 +82,7 @@ test('a stale read is marked, and pausing at violations can be turned off and on
   await expect(server(page, /^S1, /)).toBeVisible();
 
   await page.keyboard.press('f');
-  await page.getByRole('button', { name: 'To the start' }).click();
+  await page.getByRole('slider', { name: 'Time', exact: true }).press('Home');
   await page.keyboard.press('k');
   await expect(page.getByRole('alert')).toContainText('Not linearizable: get x stale returned 1');
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible(); // playback has paused

@@ -24,7 +24,6 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await page.addInitScript(usedWorkbench);
       await open(page);
       await chooseScenario(page, SCENARIO);
-      await page.getByRole('button', { name: 'No more hints' }).click();
       for (let n = 0; n < 26; n += 1) await page.keyboard.press('n');
       for (let n = 0; n < 4; n += 1) await page.keyboard.press('ArrowRight');
       await page.screenshot({ path: `screenshots/workbench-${name}.png` });
@@ -38,7 +37,6 @@ test('the first scenario as an animated and as a static picture', async ({ page 
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.addInitScript(usedWorkbench);
   await open(page);
-  await page.getByRole('button', { name: 'No more hints' }).click();
   for (const key of ['End', '0', 'x']) await page.keyboard.press(key);
   for (const [format, file] of [
     ['Animated SVG', 'first-value.svg'],

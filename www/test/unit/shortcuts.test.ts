@@ -38,7 +38,7 @@ test('a digit selects the server with this number, if there is one', () => {
 });
 
 test('C crashes the selected server, or restarts it if it is down', () => {
-  expect(shortcut('c', INITIAL_STATE, idleFrame)).toBeNull();
+  expect(shortcut('c', INITIAL_STATE, idleFrame)).toEqual(mainActions(idleFrame).crash.does);
   const selected: State = withScene({ selection: { type: 'server', id: 'S2' } });
   expect(shortcut('c', selected, idleFrame)).toEqual({
     type: 'commandGiven',
@@ -52,7 +52,7 @@ test('C crashes the selected server, or restarts it if it is down', () => {
 });
 
 test('I splits off the selected server, A writes, and R reads from the selected server', () => {
-  expect(shortcut('i', INITIAL_STATE, idleFrame)).toBeNull();
+  expect(shortcut('i', INITIAL_STATE, idleFrame)).toEqual(mainActions(idleFrame).split.does);
   const frame = { ...idleFrame, clients: [aClient(1)] };
   const selected: State = withScene({ selection: { type: 'server', id: 'S2' } });
   const line = (key: string, state = selected) =>

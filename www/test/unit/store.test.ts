@@ -3,7 +3,7 @@ import { NO_SCENARIO } from '../../engine/scenario.ts';
 import { SPEEDS } from '../../scene/speed.ts';
 import type { Action, Report } from '../../state/actions.ts';
 import { giving } from '../../state/actions.ts';
-import { HINT_COUNT, INITIAL_STATE, isEditing, type State } from '../../state/state.ts';
+import { INITIAL_STATE, isEditing, type State } from '../../state/state.ts';
 import { update } from '../../state/update.ts';
 import { commandsOf, given, startEngine } from '../engine.ts';
 import { withScene } from '../unrendered-page.ts';
@@ -232,23 +232,6 @@ test('opening a scenario clears the errors of the last text and the last refusal
   expect(refused).toMatchObject({ errors: [error], problem: { reason: 'No.' } });
   const next = after(refused, { type: 'scenarioOpened', preset: null, written: WRITTEN, typed: true });
   expect(next).toMatchObject({ errors: [], problem: null, draft: null });
-});
-
-test('the next hint appears only after the reader has followed the current one', () => {
-  const first = after(INITIAL_STATE, given('heal'), given('partition S1 | S2 S3'));
-  expect(first.nextHint).toBe(0);
-  const second = after(first, given('crash S3'));
-  expect(second.nextHint).toBe(1);
-  const third = after(second, given('crash S2'), {
-    type: 'gestureDone',
-    commands: commandsOf('partition S1 S2 | S3 S4 S5'),
-  });
-  expect(third.nextHint).toBe(2);
-  expect(
-    after(second, { type: 'partitionConfirmed', commands: commandsOf('partition S1 | S2 S3') }).nextHint,
-  ).toBe(2);
-  expect(after(third, given('C1 put x=11')).nextHint).toBe(2);
-  expect(after(third, given('C1 get x stale via S1')).nextHint).toBe(HINT_COUNT);
 });
 
 test('a command continues playback that had stopped at the end of the run, unless the reader moved or paused since', () => {

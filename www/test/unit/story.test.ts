@@ -78,7 +78,6 @@ test('a violation is news until the next step that is no caption', () => {
     { ...step, seq: 9, kind: 'caption' },
     { ...step, seq: 12, kind: 'heartbeats' },
   ] as const;
-  const isNews = (at: number) =>
-    isLatest(7, { steps, at, pace: [], restUs: null, horizonUs: 0, isReading: false });
+  const isNews = (at: number) => isLatest(7, { steps, at, pace: [], restUs: null, isReading: false });
   expect([0, 1, 2].map(isNews)).toEqual([true, true, false]);
 });

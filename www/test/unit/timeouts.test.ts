@@ -2,8 +2,8 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import first from '../../../scenarios/first-value.raft?raw';
-import { parseScenario, type Session } from '../../engine/engine.ts';
-import { electionsText, trialText } from '../../pages/play/timeouts-report.ts';
+import type { Session } from '../../engine/engine.ts';
+import { electionsText } from '../../pages/play/timeouts-report.ts';
 import { runLike, systemLike } from '../../scenario/system-presets.ts';
 import { choiceCommands, isChosen, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
 import { ENGINE, startEngine } from '../engine.ts';
@@ -58,20 +58,4 @@ test('choices in a row keep a majority running, and replace the settings of a sy
   choose(session, 'Usual', 1000);
   expect(systemLike(session.frame(1, 0).settings)).toBeNull();
   expect(session.text()).toContain('set pre-vote off');
-});
-
-test('a trial tells what settings would do, and leaves the run as it is', () => {
-  const session = at(1_200_000);
-  const before = [session.text(), session.fingerprint(), session.branches()];
-  const drafts = ['', 'set election-timeout 150ms', 'set heartbeat 400ms', 'set election-timeout 1s..2s'];
-  expect(
-    drafts.map((line) => trialText(session, parseScenario(`raft 1\n${line}`).settings[0] ?? null)),
-  ).toEqual([
-    'In a trial, replacing a crashed leader took 207 ms and 1 new term.',
-    'In a trial, a crashed leader had no successor after 7.5 s and 50 new terms.',
-    'In a trial without a new fault: 12 new terms in 3.1 s.',
-    'In a trial, replacing a crashed leader took 1.1 s and 1 new term.',
-  ]);
-  expect([session.text(), session.fingerprint(), session.branches()]).toEqual(before);
-  expect(trialText(at(2_000_000, 'raft 1\n@1s crash S1..S5'), null)).toBeNull();
 });

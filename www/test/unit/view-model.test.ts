@@ -69,7 +69,7 @@ test('each frame requests the messages in flight and at most one other slow item
   play(161, (_, calls, { scene: { atUs } }) => {
     if (atUs === 2_000_000) return; // the first frame requests everything
     expect(calls).toContain('flights');
-    const long = calls.filter((name) => ['frame', 'outline', 'events'].includes(name));
+    const long = calls.filter((name) => ['frame', 'events'].includes(name));
     expect(new Set(long).size, calls.join()).toBeLessThanOrEqual(1);
     expect(calls.includes('arrows') && calls.includes('frame'), calls.join()).toBe(false);
     for (const name of calls) often.set(name, (often.get(name) ?? 0) + 1);
@@ -78,7 +78,6 @@ test('each frame requests the messages in flight and at most one other slow item
   expect(often.get('frame')).toBe(40);
   expect(often.get('arrows')).toBe(40);
   expect(often.get('lanes')).toBe(40);
-  expect(often.get('outline')).toBe(9); // nothing has changed when it is its turn for the first time
 });
 
 test('during playback, each frame updates at most one part, and every part in turn', () => {
@@ -96,7 +95,7 @@ test('during playback, each frame updates at most one part, and every part in tu
   });
   expect(Object.fromEntries(turns)).toEqual({
     ...{ cluster: 16, 'space-time': 16, logs: 16 },
-    ...{ timeline: 4, events: 2, inspector: 4, controls: 2 },
+    ...{ events: 2, inspector: 4, controls: 2 },
   });
 });
 
@@ -165,7 +164,7 @@ test('messages and playheads move with every frame', () => {
       container,
     );
     const tail = container.querySelector('.moving .tail')?.getAttribute('d');
-    const [spaceTime, timeline] = ['.space-time .playhead', '.timeline > .at'].map((moves) =>
+    const [spaceTime, timeline] = ['.space-time .playhead', '.run-timeline > .now'].map((moves) =>
       container.querySelector(moves)?.getAttribute('transform'),
     );
     const now = [tail, spaceTime, timeline, container.querySelector('.clock')?.textContent].join('|');

@@ -128,10 +128,12 @@ function drawn({ root }: DrawnPage) {
     mainButton: words('.lesson .primary, .ask .primary'),
     tabs: words('[aria-selected=true]'),
     panels: words('.stage-menu, .inspect-card, .read-rows, .panel:has(.inspect-title), .beside'),
-    diagrams: all('[data-picture] > svg, .beside svg, .figure-pictures svg').flatMap(({ outerHTML }) =>
-      plain(outerHTML)
-        .split(/(?=<[a-z])/)
-        .map(withSortedAttributes),
+    // The timeline keeps its window, and shows how far the user has been. A link has neither.
+    diagrams: all('[data-picture] > svg:not(.run-timeline), .beside svg, .figure-pictures svg').flatMap(
+      ({ outerHTML }) =>
+        plain(outerHTML)
+          .split(/(?=<[a-z])/)
+          .map(withSortedAttributes),
     ),
   };
 }

@@ -1,0 +1,95 @@
+// The bar below the stage and the workbench: the timeline, and below it the playback controls and the five main controls.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { diagramArea } from '../diagrams/area.ts';
+import { type RunRows, runRows } from '../diagrams/timeline/run-rows.ts';
+import { hasMainControls, stagePanelOf } from '../state/state.ts';
+import type { PageProps } from './card.ts';
+import { lines } from './icons.ts';
+import { PARTS } from './on-demand.ts';
+import { placeholder } from './placeholder.ts';
+import { actionOf, type Item, isPossible, type MainAction, mainActions } from './selection-actions.ts';
+import { isWholePage } from './stage/parts.ts';
+import { isLow } from './stage/shapes.ts';
+
+type Content = TemplateResult | typeof nothing;
+
+interface BarParts {
+  readonly playback: Content;
+  readonly controls: Content;
+  readonly hasTimeline: boolean;
+  /** It stands at the end of the timeline. */
+  readonly clock?: Content;
+}
+
+/** The main controls come first, for the Tab key. The timeline's area is always there, so that it is measured when it appears. */
+export function bottomBar(
+  props: PageProps,
+  { playback, controls, hasTimeline, clock }: BarParts,
+): TemplateResult {
+  const rows = timelineRows(props);
+  const draw = () => {
+    if (!hasTimeline) return html``;
+    const drawn = PARTS.timeline.request()?.runTimeline(props, rows);
+    return drawn ?? (PARTS.timeline.failures > 0 ? placeholder(PARTS.timeline) : html``);
+  };
+  return html`<div class="stage-footer">${controls}${playback}
+    <div class="timeline-row" .style=${hasTimeline ? `height:${rows.height}px` : nothing}>${diagramArea('timeline', props.viewModel.ui, draw)}${clock}</div>
+  </div>`;
+}
+
+/** More lanes than this would take too much from the cluster. */
+const MOST_LANES = 7;
+/** The least heights of a page whose servers get their own lanes. The timers are worth more of its room. */
+const LANES_FROM = { usually: 700, withTimers: 560 };
+/** From this width on, the stage's text is large enough for a projector. */
+const PROJECTOR_WIDTH = 1100;
+
+function timelineRows({ viewModel: { frame }, state }: PageProps): RunRows {
+  const { page, scene, layout } = state;
+  const isOnStage = scene.view === 'stage';
+  const hasRoom =
+    hasMainControls(state) && stagePanelOf(state) === 'timeouts'
+      ? page.height >= LANES_FROM.withTimers
+      : isOnStage && layout === 'wide' && page.height >= LANES_FROM.usually && !scene.pictures;
+  const count = frame.servers.length;
+  const hasLanes = hasRoom && !isLow(page) && count <= MOST_LANES && frame.protocol === 'raft';
+  const isLarge = isOnStage && isWholePage(state) && page.width >= PROJECTOR_WIDTH;
+  return runRows(hasLanes ? count : 0, isLarge ? 16 : layout === 'narrow' ? 12 : 13);
+}
+
+const ICONS: Readonly<Record<MainAction, TemplateResult>> = {
+  write: lines('M8 3v10M3 8h10'),
+  crash: lines('M9 1.5 3 9h4.2l-.7 5.5L13 6.8H8.6z'),
+  restart: lines('M13 8a5 5 0 1 1-1.6-3.7M12 1.5v3H9'),
+  split: lines('M9 1.5 6.5 5.5l3 3.5L7 14.5M1.5 8H4M12 8h2.5'),
+  timeouts: lines('M8 3.5a5.5 5.5 0 1 0 .01 0M8 6v3l2 1.5M6.5 1.2h3'),
+  reads: lines('M2.5 4h5M2.5 8h11M2.5 12h8'),
+};
+
+/** `invited` is the control that the story asks the user to press. */
+export function mainControls(
+  { viewModel, state, dispatch }: PageProps,
+  invited?: MainAction,
+): TemplateResult {
+  const control = ([name, item]: [string, Item]) => {
+    if (name === 'restart' && !isPossible(item)) return nothing;
+    const action = actionOf(item);
+    const press = ({ currentTarget }: Event) => {
+      // *Restart* is about to go, and would take the focus with it.
+      if (name === 'restart') ((currentTarget as Element).previousElementSibling as HTMLElement).focus();
+      if (isPossible(item)) dispatch(action);
+    };
+    const isOpen = action.type === 'stagePanelToggled' ? stagePanelOf(state) === action.panel : nothing;
+    return html`<button type="button" class="control ${name === invited ? 'invited' : (item.kind ?? '')}" data-control=${name} aria-label=${item.label} title="${item.label} (${item.key})"
+      aria-expanded=${isOpen} aria-disabled=${isPossible(item) ? nothing : 'true'} @click=${press}>${ICONS[name as MainAction]}${label(name, item)}</button>`;
+  };
+  return html`<div class="main-controls" role="group" aria-label="Main controls">${Object.entries(mainActions(viewModel.frame)).map(control)}</div>`;
+}
+
+/** A label with the parts for which a small page has no room. */
+function label(name: string, { label: text, parts }: Item): TemplateResult {
+  if (name === 'reads') return html`<span class="long">${text}</span><span class="short">Reads</span>`;
+  const [verb, detail] = parts ?? [text];
+  return html`<span>${verb}${detail ? html`<span class="detail"> ${detail}</span>` : nothing}</span>`;
+}

@@ -1,0 +1,110 @@
+// The playback controls of stories, free play, lessons, figures and the workbench. They have the same order, look and names everywhere.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { labelOf } from '../diagrams/appearance.ts';
+import { DEFAULT_SPEED, SPEEDS, speedLabel } from '../scene/speed.ts';
+import type { PageProps } from './card.ts';
+import { icons, lines } from './icons.ts';
+
+type Content = TemplateResult | typeof nothing;
+
+/** A button that moves through the run. */
+export interface Move {
+  readonly label: string;
+  readonly key?: string;
+  readonly press: () => void;
+  /** It stays focusable, so that it can be pressed repeatedly. */
+  readonly isDisabled?: boolean;
+  /** The main way on has words instead of an icon. */
+  readonly isMain?: boolean;
+}
+
+export interface Playback {
+  /** The name of the group. */
+  readonly name: string;
+  /** `false` leaves the play button out. */
+  readonly play?: PlayOptions | false;
+  readonly back?: Move | Content;
+  readonly forward?: Move | Content;
+  readonly hasUndo?: boolean;
+  readonly hasSpeed?: boolean;
+  /** What appears and disappears comes last, so that it moves nothing. */
+  readonly rest?: Content;
+}
+
+const BACK = lines('m10 3.5-4.5 4.5 4.5 4.5');
+const FORWARD = lines('m6 3.5 4.5 4.5-4.5 4.5');
+
+/** One template for all uses, so the focus survives when a story ends and free play begins. */
+export function playback(props: PageProps, parts: Playback): TemplateResult {
+  const { name, play = {}, back, forward, hasUndo, hasSpeed, rest = nothing } = parts;
+  const button = (move: Playback['back'], icon: TemplateResult) =>
+    typeof move === 'object' && 'press' in move ? moveButton(move, icon) : move;
+  return html`<div class="stage-controls" role="group" aria-label=${name}>
+    ${play ? playButton(props, play) : nothing}${button(back, BACK)}${button(forward, FORWARD)}
+    ${hasUndo ? undoButton(props) : nothing}${hasSpeed ? speedList(props) : nothing}${rest}
+  </div>`;
+}
+
+/** The stage steps through its story. The workbench steps through events. */
+export function eventSteps({ viewModel: { frame }, dispatch }: PageProps): Omit<Playback, 'name'> {
+  const isAtEnd = (frame.ended || frame.limit !== null) && frame.live;
+  return {
+    play: { isAtEnd },
+    back: { label: 'Step back', key: '←', press: () => dispatch({ type: 'steppedBack' }) },
+    forward: {
+      label: 'Step forward',
+      key: '→',
+      press: () => dispatch({ type: 'steppedForward' }),
+      isDisabled: isAtEnd,
+    },
+  };
+}
+
+const moveButton = ({ label, key, press, isDisabled, isMain }: Move, icon: TemplateResult): TemplateResult =>
+  html`<button type="button" class=${isMain ? 'button primary' : 'tool'} aria-label=${label} title=${key ? `${label} (${key})` : nothing}
+    aria-disabled=${isDisabled ?? nothing} @click=${() => isDisabled || press()}>${isMain ? label : icon}</button>`;
+
+interface PlayOptions {
+  /** Whether playing starts the run again. */
+  readonly isAtEnd?: boolean;
+  /** Whether it is the only button, as in an article. */
+  readonly isMain?: boolean;
+  readonly press?: () => void;
+}
+
+export function playButton(
+  { viewModel: { ui }, state, dispatch }: PageProps,
+  { isAtEnd, isMain, press = () => dispatch({ type: 'playToggled' }) }: PlayOptions = {},
+): TemplateResult {
+  const [label, icon] = state.scene.playing
+    ? [labelOf(ui, 'Pause'), icons.pause]
+    : isAtEnd
+      ? [labelOf(ui, 'Play again'), icons.again]
+      : [labelOf(ui, 'Play'), icons.play];
+  // A figure may have another language.
+  const title = isMain || state.figure ? label : `${label} (Space)`;
+  return html`<button type="button" class=${isMain ? 'button primary' : 'tool'} aria-label=${label} title=${title}
+    ?disabled=${state.phase === 'loading'} @click=${press}>${icon}</button>`;
+}
+
+export function undoButton({ viewModel: { undoable }, dispatch }: PageProps): TemplateResult {
+  const label = undoable === null ? 'Nothing to undo' : `Undo ${undoable}`;
+  return html`<button type="button" class="tool undo" aria-label=${label} title="${label} (Z)" aria-disabled=${undoable === null}
+    @click=${() => undoable !== null && dispatch({ type: 'undoRequested' })}>${icons.undo}<span>Undo</span></button>`;
+}
+
+/** Only the stage can choose the speed itself, because it knows the story. */
+function speedList({ state, dispatch }: PageProps): TemplateResult {
+  const isOnStage = state.scene.view === 'stage';
+  const speed = state.scene.speed ?? (isOnStage ? null : DEFAULT_SPEED);
+  const choose = (event: Event) => {
+    const { value } = event.target as HTMLSelectElement;
+    dispatch({ type: 'speedChanged', speed: value === '' ? null : Number(value) });
+  };
+  const automatic = state.layout === 'wide' || state.isEmbedded ? 'Auto speed' : 'Auto';
+  return html`<select class="speed-list stage-speed" aria-label="Speed" title="Speed (+ and −): simulated time over real time" @change=${choose}>
+    ${isOnStage ? html`<option value="" .selected=${speed === null}>${automatic}</option>` : nothing}
+    ${SPEEDS.map((_, at) => html`<option value=${at} .selected=${at === speed}>${speedLabel(at)}</option>`)}
+  </select>`;
+}

@@ -1,0 +1,17 @@
+// What Timeouts and Compare reads share: they take the focus when they open, and have a button that closes them.
+
+import { html, type TemplateResult } from 'lit-html';
+import type { StagePanel } from '../../scene/scene.ts';
+import type { PageProps } from '../card.ts';
+import { icons } from '../icons.ts';
+import { popup } from '../popup.ts';
+
+export const panelFrame = (
+  { state, dispatch }: PageProps,
+  { panel, label, look }: { panel: StagePanel; label: string; look: string },
+  content: TemplateResult,
+): TemplateResult =>
+  html`<section class="stage-panel closable ${look}" aria-label=${label} tabindex="-1" ${popup({ isEmbedded: state.isEmbedded })}>
+    ${content}
+    <button type="button" class="tool small close" aria-label="Close" title="Close (Esc)" @click=${() => dispatch({ type: 'stagePanelToggled', panel })}>${icons.close}</button>
+  </section>`;

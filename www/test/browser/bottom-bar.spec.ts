@@ -1,0 +1,100 @@
+// The bar below the stage and the workbench: its timeline, and the places and order of its buttons.
+
+import type { Locator, Page } from '@playwright/test';
+import { accessibilityProblems, expect, server, test } from './page.ts';
+
+test.use({ isFirstVisit: true, viewport: { width: 1366, height: 768 } });
+
+const CRASH = '#raft+1/0ms+timeout+S1/600ms+crash+S1/700ms+timeout+S3';
+
+const timeline = (page: Page) => page.getByRole('slider', { name: 'Time', exact: true });
+const control = (page: Page, name: string) => page.locator(`[data-control=${name}]`);
+const atUs = async (page: Page) => Number(await timeline(page).getAttribute('aria-valuenow'));
+
+async function middleOf(part: Locator): Promise<[x: number, y: number]> {
+  const box = await part.boundingBox();
+  if (!box) throw new Error('It is not visible.');
+  return [box.x + box.width / 2, box.y + box.height / 2];
+}
+
+test('the timeline shows who led, a click on a band goes to its cause, and a drag moves the playhead', async ({
+  page,
+}) => {
+  await page.goto(`./${CRASH}/view=stage/at=1500ms`);
+  await expect(timeline(page).locator('.band.leader')).toHaveText(['leader, term 1', 'leader, term 2']);
+  await expect(timeline(page)).toContainText(/no leader for 1\d\d ms/);
+  expect(await accessibilityProblems(page)).toEqual([]);
+  const second = await middleOf(timeline(page).locator('.band.leader').last());
+  await page.mouse.click(...second);
+  await expect.poll(() => atUs(page)).toBe(700_000);
+  await page.mouse.click(...(await middleOf(timeline(page).getByText('crashed'))));
+  await expect.poll(() => atUs(page)).toBe(600_000);
+  await page.mouse.down();
+  await page.mouse.move(...second, { steps: 3 });
+  await page.mouse.up();
+  await expect.poll(() => atUs(page)).toBeGreaterThan(1_050_000);
+  await expect(server(page, /^S3, term 2, leader/)).toBeVisible();
+  await timeline(page).press('End');
+  await expect.poll(() => atUs(page)).toBe(1_500_000);
+});
+
+test('one drag reaches the start of a long run, and a click returns to its end', async ({ page }) => {
+  await page.goto(`./${CRASH}/view=stage/at=30000ms`);
+  await expect(timeline(page).locator('.band.leader')).toHaveText(['leader, term 2']);
+  const [x, y] = await middleOf(timeline(page));
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(1, y, { steps: 3 });
+  await page.mouse.up();
+  await expect(timeline(page).locator('.band.leader')).toHaveCount(2);
+  expect(await atUs(page)).toBe(0);
+  await page.mouse.click(1351, y);
+  await expect.poll(() => atUs(page)).toBe(30_000_000);
+});
+
+test('no button moves when Restart appears, or when the workbench opens', async ({ page }) => {
+  const places = () =>
+    page
+      .locator('.control:not([data-control=restart]), .stage-controls > .tool')
+      .evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
+  await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=500ms');
+  for (const [width, height] of [
+    [390, 844],
+    [640, 360],
+    [800, 600],
+    [1280, 720],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await expect(control(page, 'restart')).toHaveCount(0);
+    await expect(page.locator(height < 480 ? '.stage.low' : '.stage:not(.low)')).toBeVisible();
+    const before = await places();
+    await control(page, 'crash').click();
+    await expect(control(page, 'restart')).toBeInViewport({ ratio: 1 });
+    expect(await places(), `${width}`).toEqual(before);
+    await page.getByRole('button', { name: /^Undo/ }).click();
+  }
+  const onStage = await places();
+  await page.getByRole('button', { name: 'Workbench' }).click();
+  await expect(page.getByRole('combobox', { name: 'Views shown' })).toBeVisible();
+  expect(await places()).toEqual(onStage);
+});
+
+test('the Tab key reaches Write before the picture', async ({ page }) => {
+  await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=500ms');
+  await page.getByRole('button', { name: 'Workbench' }).press('Tab');
+  await expect(control(page, 'write')).toBeFocused();
+});
+
+test('the workbench opens the panels of the stage, and its events stay at the playhead', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(`./${CRASH}/view=workbench/at=1500ms`);
+  await control(page, 'reads').click();
+  await expect(page.getByRole('region', { name: 'Compare reads' }).locator('.read-row')).toHaveCount(5);
+  await page.keyboard.press('Escape');
+  await expect(control(page, 'reads')).toBeFocused();
+  await server(page, /^S2, /).click();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.event.current')).toBeInViewport({ ratio: 0.9 });
+  await page.getByRole('tab', { name: 'Members' }).click();
+  await expect(page.locator('.event.current')).toBeInViewport({ ratio: 0.5 });
+});
