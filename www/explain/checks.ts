@@ -66,7 +66,7 @@ export function checkText(check: RaftCheck, { from, to }: Parties): [question: s
     case 'leaderHas':
       return ['Does the leader have it?', `${to} has no entry ${q.index} of term ${q.term}.`];
     case 'copies':
-      return [`Does entry ${q.index} have enough copies?`, `Confirmed by ${tally(q.majorities)}`];
+      return ['Have enough voters confirmed it?', `Confirmed by ${tally(q.majorities)}`];
     case 'ownTerm':
       return [
         'Is it from the leader’s own term?',

@@ -64,7 +64,7 @@ export function entryConclusion(
   ];
   const name = `Entry ${index}`;
   const knows = index <= owner.commitIndex;
-  if (committedUs === null && !knows)
+  if (committedUs === null && !knows && copies.informed.length === 0)
     return { text: `${name} of ${owner.id} is not committed.`, aside: moral(checks), claims };
   const isUsual = commit?.reason === 'majority' || commit?.reason === 'laterEntry';
   return {

@@ -18,6 +18,8 @@ import { messageCard } from './message.ts';
 import type { CardContent } from './parts.ts';
 import { serverCard } from './server.ts';
 
+import { wholeRows } from './whole-rows.ts';
+
 export { whatIfNote } from './what-if.ts';
 
 /** From this width on, the cluster and the logs stay readable with the card between them. */
@@ -43,7 +45,7 @@ export function selectionCard(props: PageProps): TemplateResult {
   // Another selection starts at the top, with its sections folded.
   const scrolling = keyed(
     JSON.stringify(state.scene.selection),
-    html`<div class="inspect-body scroll" tabindex="0" role="group" aria-label=${title} ${ref(revealFailedCheck)}>${renamed(body, ui)}</div>`,
+    html`<div class="inspect-body scroll" tabindex="0" role="group" aria-label=${title} ${ref(revealFailedCheck)} ${wholeRows()}>${renamed(body, ui)}</div>`,
   );
   return html`<section class="inspect-card ${isOnStage ? placeOn(state.page) : ''}" id="inspector" aria-label="Inspector" aria-describedby="inspected" tabindex="-1"
       ${isOnStage ? popup({ isEmbedded: state.isEmbedded }) : nothing}>

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { whatBecomesOf } from '../../explain/entry-fate.ts';
 import { time } from '../../explain/format.ts';
-import { countText, currentConfiguration, majorities, membership, neededText } from '../../explain/quorum.ts';
+import { membership } from '../../explain/quorum.ts';
 import { whyNotCommitted } from '../../explain/why-not.ts';
 import type { LogCell, ServerFrame } from '../../generated/engine.ts';
 import type { InspectedEntry } from '../../state/inspection.ts';
@@ -28,15 +28,23 @@ export function entryCard(entry: InspectedEntry, conclusion: string, props: Page
     };
   }
   const { committedUs, copies } = facts;
-  const obstacle = committedUs === null && facts.checks.find(({ passed, isOff }) => !passed && !isOff);
-  const checks = facts.checks.map((check) => ({ ...check, stops: check === obstacle }));
-  const leader = facts.leader ?? '';
-  const sets = uncommitted?.copies ?? majorities(currentConfiguration(frame), copies.holders, 'commit');
   const isKnown = index <= owner.commitIndex;
-  const isForgotten = committedUs !== null && frame.servers.every(({ commitIndex }) => commitIndex < index);
+  const isCommitted = isKnown || committedUs !== null || copies.informed.length > 0;
+  // No leader of this run has checked an entry that was committed before it began.
+  const made = isCommitted && committedUs === null ? [] : facts.checks;
+  const obstacle = !isCommitted && made.find(({ passed, isOff }) => !passed && !isOff);
+  const checks = made.map((check) => ({ ...check, stops: check === obstacle }));
+  const leader = facts.leader ?? '';
+  const isCounted = !isCommitted && checks.some(({ question }) => question.type === 'copies');
+  const isForgotten = isCommitted && frame.servers.every(({ commitIndex }) => commitIndex < index);
   const why = isForgotten
     ? 'Every server that knew has since stopped, and commitIndex is not kept on disk (Figure 2).'
     : whyNotCommitted(uncommitted, frame, owner, cell);
+  const column: Column | null = isCommitted
+    ? ['knows of the commit', (s) => knowsSince(s, entry, props)]
+    : isCounted
+      ? [`confirmed to ${leader}`, ({ id }) => (facts.confirmed.includes(id) ? 'yes' : '–')]
+      : null;
   const heading =
     committedUs === null
       ? `${leader}, the leader, checks:`
@@ -44,39 +52,40 @@ export function entryCard(entry: InspectedEntry, conclusion: string, props: Page
   const body = html`${tiles([
     ['term', cell.term],
     [cell.kind === 'configuration' ? 'voters' : 'command', cell.text],
-    ['committed', isKnown || committedUs !== null ? 'yes' : 'no'],
+    ['committed', isCommitted ? 'yes' : 'no'],
     ['applied', index <= owner.lastApplied ? 'yes' : isKnown ? 'not yet' : 'no'],
   ])}
     ${cell.kind === 'noop' ? html`<p class="soft">A leader starts its term with a no-op.</p>` : nothing}
     ${checks.length > 0 ? html`<h3>${heading}</h3>` : nothing}
     ${checkList(checks, { from: owner.id, to: leader }, null, props.dispatch)}
     <p class="conclusion">${conclusion}</p>
-    ${answer('Why is this not known to be committed?', why)}
-    <h3>Held by ${countText(sets, frame)}; ${neededText(sets)}.</h3>
-    ${holders(entry, props)}
+    ${answer(isCommitted ? `Why does ${owner.id} not know that it is committed?` : 'Why is it not committed?', why)}
+    ${holders(entry, column)}
     ${answer('What happens to it?', whatBecomesOf(cell, fate, frame))}`;
   return { title, body, actions: [] };
 }
 
-function holders(
-  { frame, cell, commits }: InspectedEntry,
-  { viewModel, dispatch }: PageProps,
-): TemplateResult {
-  const { index } = cell;
-  const when = (id: string) => {
-    const event = viewModel.trace.event(commits.get(id) ?? -1);
-    return event ? timeLink(event.atUs, dispatch) : 'yes';
-  };
+/** The heading of the table's last column, and its cell for a server. */
+type Column = readonly [heading: string, cellOf: (server: ServerFrame) => unknown];
+
+function holders({ frame, cell }: InspectedEntry, column: Column | null): TemplateResult {
   return html`<table class="inspect-table">
-    <thead><tr><th scope="col">server</th><th scope="col">entry ${index}</th><th scope="col">knows of the commit</th></tr></thead>
+    <thead><tr><th scope="col">server</th><th scope="col">has it now</th>${column && html`<th scope="col">${column[0]}</th>`}</tr></thead>
     <tbody>${frame.servers.map((s) => {
       const place = entryAt(s, cell);
       const outside = membership(s, frame);
-      const knows = place !== 'no' && s.commitIndex >= index && s.up;
       return html`<tr><th scope="row">${s.id}${outside === 'learner' || outside === 'not a member' ? html` <span class="soft">${outside}</span>` : nothing}</th>
-        <td>${place === 'here' ? storedWhere(s, index) : place}</td><td>${knows && place === 'here' ? when(s.id) : knows ? '' : '–'}</td></tr>`;
+        <td>${place === 'here' ? storedWhere(s, cell.index) : place}</td>${column && html`<td>${column[1](s)}</td>`}</tr>`;
     })}</tbody>
   </table>`;
+}
+
+function knowsSince(s: ServerFrame, { cell, commits }: InspectedEntry, props: PageProps): unknown {
+  const place = entryAt(s, cell);
+  if (place === 'no' || s.commitIndex < cell.index || !s.up) return '–';
+  if (place !== 'here') return '';
+  const event = props.viewModel.trace.event(commits.get(s.id) ?? -1);
+  return event ? timeLink(event.atUs, props.dispatch) : 'yes';
 }
 
 /** What a server has at the index of this entry: the entry (`here`), its snapshot, another entry, or nothing (`no`). */

@@ -135,10 +135,7 @@ test('the inspector explains why a vote was refused and why an entry is not comm
   await playUntil(page, entry);
   await entry.click();
   await expect(page.locator('#inspector').getByText('1 of 3 servers; 2 are needed').first()).toBeVisible();
-  await expect(answer).toHaveText([
-    /^\s*Why is this not known to be committed\?/,
-    /^\s*What happens to it\?/,
-  ]);
+  await expect(answer).toHaveText([/^\s*Why is it not committed\?/, /^\s*What happens to it\?/]);
 });
 
 test('the buttons for notable events and the divider between two views work with the mouse', async ({

@@ -100,6 +100,27 @@ test('an entry of an earlier term is committed by a later entry, not by its copi
   expect(text(page, '.stage-text')).toBe('Entry 5 is committed: a majority has it on disk.');
 });
 
+test('an entry’s card agrees with itself while the entry is replicated and committed', async () => {
+  const questions = new Set<string>();
+  for (let ms = 208; ms <= 290; ms += 6)
+    for (const owner of ['S1', 'S2']) {
+      const page = await drawnPage(
+        `#raft+1/0ms+timeout+S1/200ms+C1+put+x=1+via+S1/view=stage/at=${ms}ms/select=${owner}.2`,
+      );
+      if (text(page, '.tiles') === '') continue;
+      const isCommitted = text(page, '.tiles').includes('committed yes');
+      const question = texts(page, '.inspect-answer h3').find((one) => one.startsWith('Why'));
+      questions.add(`${isCommitted}: ${question}`);
+      const confirmed = texts(page, '.inspect-table td:last-child').filter((one) => one === 'yes').length;
+      if (!isCommitted) expect(text(page, '.finds')).toContain(`Confirmed by ${confirmed} of 5`);
+    }
+  expect([...questions].sort()).toEqual([
+    'false: Why is it not committed?',
+    'true: Why does S2 not know that it is committed?',
+    'true: undefined',
+  ]);
+});
+
 test('in Figure 8, skipping the check of the term loses a committed entry', async () => {
   const scenario = readFileSync('scenarios/broken/own-term-commit.raft', 'utf8').replace(
     /^(off|expect) .*$/gm,
