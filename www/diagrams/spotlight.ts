@@ -13,7 +13,7 @@ export interface RemovedEntry extends Pick<LogCell, 'index' | 'term' | 'text'> {
 }
 
 export interface Spotlight {
-  /** These servers and clients stand out. If there are any, the others fade. */
+  /** These servers and clients are highlighted. */
   readonly names?: readonly string[];
   /** These links between servers stand out with both their ends, whatever their direction. */
   readonly links?: readonly { readonly from: string; readonly to: string }[];
@@ -41,18 +41,18 @@ export interface Spotlight {
 export const isNamed = (thing: Thing, spotlight: Spotlight | undefined): boolean =>
   !spotlight?.unnamed?.includes(thing);
 
-/** The class of a part that stands out or fades; `undefined` if no part of its kind stands out. */
-export type Emphasis = 'marked' | 'faded' | undefined;
+/** The class of a part; `undefined` if no part of its kind stands out. An unmarked part looks as usual: a pale server would look crashed. */
+export type Emphasis = 'marked' | 'unmarked' | undefined;
 
 export const emphasisOf = (name: string, { names = [], links = [] }: Spotlight = {}): Emphasis => {
   if (names.length + links.length === 0) return undefined;
   return names.includes(name) || links.some(({ from, to }) => from === name || to === name)
     ? 'marked'
-    : 'faded';
+    : 'unmarked';
 };
 
 export const emphasisOfEntry = (server: string, cell: LogCell, { entries }: Spotlight = {}): Emphasis =>
-  entries && (entries(server, cell) ? 'marked' : 'faded');
+  entries && (entries(server, cell) ? 'marked' : 'unmarked');
 
 /** What the description of a part for screen readers ends with. */
 export const spokenEmphasis = (emphasis: Emphasis): string =>

@@ -87,6 +87,8 @@ export interface Ui {
   readonly isOnStage: boolean;
   /** Whether the picture will never move. Then it has no playhead, and keeps no room for what comes later. */
   readonly isStill?: boolean;
+  /** Each server shows its value of this key where it has room. */
+  readonly latestKey?: string | undefined;
   /** Whether servers and clients glide to another side of the network. Otherwise they jump. */
   readonly glides?: boolean;
   /** Whether the cluster is drawn small and shown enlarged. Then it has smaller circles, no fine print, and no line at the bottom. */

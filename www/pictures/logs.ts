@@ -6,7 +6,6 @@ import { lostWritesIn, spokenLosses } from '../diagrams/history/lost-writes.ts';
 import type { LostWrite } from '../diagrams/history/types.ts';
 import { drawnCount, summarizeBySide } from '../diagrams/large-clusters.ts';
 import { STATE_MACHINES, STATE_ROW, spokenStates, VALUES } from '../diagrams/logs/asides.ts';
-import { COPIES_HEIGHT } from '../diagrams/logs/copies.ts';
 import { COMMIT_INDEX, DETAILS, STORAGE } from '../diagrams/logs/details.ts';
 import { sample } from '../diagrams/logs/legend.ts';
 import type { LogLayer } from '../diagrams/logs/rows.ts';
@@ -61,7 +60,7 @@ export const terms: PictureDefinition = {
 /** Logs that have a wide figure to themselves are enlarged, to match the size of its other text. */
 const ZOOM = 1.3;
 /** The heights of a log alone and with a cluster, of the legend, and of the indexes together with a line of replaced entries. */
-const HEIGHTS = { row: 34, compactRow: 26, legend: 38, rest: 34 };
+const HEIGHTS = { row: 34, compactRow: 29, legend: 38, rest: 34 };
 
 function chosenLook(base: LogsLook, { layers, hasCluster }: PictureChoice): LogsLook {
   const chosen = { ...base, isGrouped: hasCluster };
@@ -77,7 +76,7 @@ function chosenLook(base: LogsLook, { layers, hasCluster }: PictureChoice): Logs
 function onStage(base: LogsLook, request: StageRequest): TemplateResult {
   const { frame, ui } = request.viewModel;
   return filledArea('logs', ui, (zoomed) =>
-    PLAIN.logs(frame, zoomed, request.dispatch, chosenLook(base, request)),
+    PLAIN.logs(frame, zoomed, request.dispatch, { ...chosenLook(base, request), scrolls: true }),
   );
 }
 
@@ -108,7 +107,6 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
         height:
           drawnCount(request.appearance.shownPart(room.frame)) * row +
           HEIGHTS.rest +
-          (look.hasCopies ? COPIES_HEIGHT : 0) +
           (isHidden(ui, 'legend') ? 0 : HEIGHTS.legend),
       };
       const height = Math.round(size.height * zoom);

@@ -11,9 +11,33 @@ import { type State, stagePanelOf, tellsStory } from './state.ts';
 
 type Changes = Partial<Scene>;
 
+/** After these, a stage tells something new, so its logs return to what the sentence is about. */
+const MOVING_ON: readonly (Action | Report)['type'][] = [
+  'commandGiven',
+  'commandsWritten',
+  'gestureDone',
+  'undoRequested',
+  'playToggled',
+  'stepChosen',
+  'storyForward',
+  'storyBack',
+  'jumpedToStart',
+  'jumpedToEnd',
+  'scrubbed',
+  'messageSelected',
+  'lessonCommanded',
+];
+
 /** The fields of the scene that an action changes. */
-// biome-ignore lint/complexity/noExcessiveLinesPerFunction: a table, one row an action
 export function sceneChanges(state: State, action: Action | Report): Changes {
+  const { view, logFrom } = state.scene;
+  const changes = ownChanges(state, action);
+  const movesOn = view === 'stage' && logFrom !== null && MOVING_ON.includes(action.type);
+  return movesOn ? { ...changes, logFrom: null } : changes;
+}
+
+// biome-ignore lint/complexity/noExcessiveLinesPerFunction: a table, one row an action
+function ownChanges(state: State, action: Action | Report): Changes {
   const { scene } = state;
   switch (action.type) {
     case 'sceneChanged':

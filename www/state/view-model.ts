@@ -3,7 +3,8 @@
 // The builder asks the engine only for what may have changed since the last render. Diagrams and panels get plain data, and a page on
 // which nothing happens asks for nothing. While time runs, update-schedule.ts says which parts get new data in which frame.
 
-import { firstIndexAtEnd, lastIndexOf, logColumns, STAGE_COLUMNS } from '../diagrams/logs/layout.ts';
+import { drawnCount } from '../diagrams/large-clusters.ts';
+import { firstIndexAtEnd, lastIndexOf, STAGE_COLUMNS, workbenchColumns } from '../diagrams/logs/layout.ts';
 import { areArrowsVisible } from '../diagrams/message-rows.ts';
 import { Motion } from '../diagrams/motion.ts';
 import { hasWindow } from '../diagrams/show.ts';
@@ -155,11 +156,11 @@ export class ViewModelBuilder {
 
   /** The view model of the current moment. `undoable` is the command that undo would remove. */
   build(state: State, undoable: string | null): ViewModel {
-    const { playing } = state.scene;
+    const { playing, logFrom } = state.scene;
     this.#schedule.startFrame(state, this.#frame?.servers.length ?? 0, this.#spaceTime === null);
     const isOnStage = state.scene.view === 'stage';
     // A frame ends with empty columns, which the stage does not draw.
-    const logCount = isOnStage ? STAGE_COLUMNS + 2 : logColumns(state.size.logs.width);
+    const logCount = isOnStage ? STAGE_COLUMNS + 2 : workbenchColumns(state.size.logs, this.#rowCount());
     if (this.#frame === null || this.#schedule.isDue('cluster'))
       this.#frame = this.#fetchFrame(state.scene, logCount);
     const frame = this.#frame;
@@ -187,11 +188,9 @@ export class ViewModelBuilder {
       : null;
     const reached = this.#reach(parts.text, frame);
     const inspection = this.#inspect(state, frame, parts.text);
+    const said = isOnStage && inspection ? inspection.conclusion : story?.steps[story.at];
     return {
-      frame: this.#withClaimedEntries(
-        frame,
-        isOnStage && inspection ? inspection.conclusion : story?.steps[story.at],
-      ),
+      frame: logFrom === null ? this.#withClaimedEntries(frame, said) : frame,
       violation,
       story,
       fingerprint: state.scene.overlay === 'verdict' ? this.session.fingerprint() : null,
@@ -205,7 +204,8 @@ export class ViewModelBuilder {
         motion: this.#still?.motion,
         // The stage plays slowly and names each message, so it draws the messages of the frame.
         flights: playing && !isOnStage ? this.session.flights() : null,
-        logFrom: this.#logFrom,
+        // The stage chooses its own columns, so only it knows how far they can scroll.
+        logFrom: isOnStage ? (logFrom ?? this.#logFrom) : this.#logFrom,
         logCount,
         highlight: violation === null ? NO_HIGHLIGHT : this.#violation.highlight,
       },
@@ -221,6 +221,10 @@ export class ViewModelBuilder {
         ? this.#eventList.whilePlaying(state.scene.level, frame.seq, this.#schedule)
         : this.#eventList.whilePaused(state, frame, violation?.events ?? [], this.#trace)),
     };
+  }
+
+  #rowCount(): number {
+    return drawnCount(this.#frame ?? this.session.frame(0, 1, true));
   }
 
   #resetForBranch(branch: number): void {

@@ -126,7 +126,8 @@ const CHINESE = {
   '# waiting': '# 条等待中',
   'entry #': '日志 #',
   '# of # old, # of # new': '旧 #/#，新 #/#',
-  '# of # copies': '#/# 个副本',
+  '# of # confirmed': '#/# 已确认',
+  confirmed: '已确认',
 
   // The layers `voters` and `disks`.
   voters: '投票者',
@@ -311,7 +312,11 @@ export type Label = keyof typeof CHINESE;
 
 export const isChinese = (lang: string): boolean => /^zh(-CN|-Hans(-\w+)?)?$/i.test(lang);
 
-export const isLabel = (text: string): text is Label => Object.hasOwn(CHINESE, text);
+/** The earlier wording of a label. Published figures use it as a key. */
+const FORMER: Partial<Record<Label, string>> = { '# of # confirmed': '# of # copies' };
+
+export const isLabel = (text: string): boolean =>
+  Object.hasOwn(CHINESE, text) || Object.values(FORMER).includes(text);
 
 /** An author who replaces one of these means it in longer labels too: `leader=primary` gives "stale primary". */
 const NOUNS: readonly Label[] = [
@@ -335,7 +340,10 @@ export function labelsFor(lang: string, own: ReadonlyMap<string, string>): Map<s
   const labels = new Map<string, string>();
   if (own.has('term')) labels.set('t#', '#'); // "t" abbreviates nothing then
   for (const label of Object.keys(CHINESE) as Label[]) {
-    const text = own.get(label) ?? inLanguage(label).replace(anyNoun, (noun) => nouns.get(noun) ?? noun);
+    const text =
+      own.get(label) ??
+      own.get(FORMER[label] ?? label) ??
+      inLanguage(label).replace(anyNoun, (noun) => nouns.get(noun) ?? noun);
     if (text !== label) labels.set(label, text);
   }
   return labels;

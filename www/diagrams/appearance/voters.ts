@@ -35,7 +35,8 @@ function tally({ whole: frame, ui }: LayerView): { sets: readonly Majority[]; la
     // After a failure, the question is whether a majority is left, unless the sentence is about an entry.
     const isAboutCopies =
       ui.spotlight?.entries || reachable.every(({ counted, voters }) => counted.length === voters.length);
-    if (isAboutCopies && copies?.leader === leader.id) return { sets: copies.sets, label: '# of # copies' };
+    if (isAboutCopies && copies?.leader === leader.id)
+      return { sets: copies.sets, label: '# of # confirmed' };
     return { sets: reachable, label: '# of # reachable' };
   }
   const [candidate] = running

@@ -110,7 +110,7 @@ function belowMessages(scene: Scene, { labels, lands, layers, boxes }: Lettering
     lands.get(groundOf(name, layout) as Ground)?.isMinority ?? false;
   return svg`<rect class="ground" width=${layout.size.width} height=${layout.size.height} @click=${dispatching(dispatch, { type: 'selectionCleared' })} />
     ${frame.clients.length > 0 ? bridges(layout, boxes) : nothing}
-    ${islands(lands, effect?.island, ui)}${layers.map((layer) => layer.draw(boxes))}
+    ${islands(lands, effect?.island, frame, ui)}${layers.map((layer) => layer.draw(boxes))}
     ${ui.isRecorded ? nothing : links(scene, boxes)}
     ${cutMarks(frame, layout, ui, boxes)}
     ${drawGesture(gesture, effect !== null, layout)}

@@ -23,6 +23,9 @@ export const cornerTransform = (x: number, y: number, { r }: ServerLayout): stri
   return `translate(${round(x * out)} ${round(y * out)})${r < 26 ? ' scale(0.8)' : ''}`;
 };
 
+/** In a smaller circle than this, the term reaches into the corner. The smallest ones have it outside. */
+const isBeside = ({ r }: ServerLayout): boolean => r >= 15 && r < 26;
+
 /**
  * A drum, filled if everything is synced. An outlined drum holds the number of entries that are only in the page cache.
  */
@@ -47,8 +50,13 @@ export const diskIcon = (
         : 'all data is on disk',
     ...(fault ? [fault.description] : []),
   ].join('; ');
-  const digits = unsynced > 0 ? signsAt({ signs: strokesOf(unsynced) }, fault ? 14 : 0, 1.6) : '';
-  return svg`<g class=${classes('disk', fault?.name, isCached && 'cached')} transform=${cornerTransform(-1, 1, layout)}>
+  // The tag beside a faulty disk would cover the term.
+  const hasCount = unsynced > 0 && !(fault && isBeside(layout));
+  const digits = hasCount ? signsAt({ signs: strokesOf(unsynced) }, fault ? 14 : 0, 1.6) : '';
+  const place = isBeside(layout)
+    ? `translate(${-layout.r - 5.5} ${round(0.4 * layout.r)}) scale(0.8)`
+    : cornerTransform(-1, 1, layout);
+  return svg`<g class=${classes('disk', fault?.name, isCached && 'cached')} transform=${place}>
     ${fault && digits ? svg`<rect class="tag" x="6" y="-5" width=${unsynced > 9 ? 16 : 13} height="13" rx="3" />` : nothing}
     <path class="drum" d=${DRUM} /><path class="lid" d=${LID} />
     ${fault ? svg`<path class="sign" d="M0 0.5${fault.sign}" />` : nothing}${digits && svg`<path class="sign count" d=${digits} />`}

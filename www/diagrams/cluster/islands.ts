@@ -7,6 +7,7 @@ import type { Frame } from '../../generated/engine.ts';
 import { labelOf, nameOf, type Styled } from '../appearance.ts';
 import { type Box, clamp, type Point, round } from '../geometry.ts';
 import { lineWithGaps } from '../keep-clear.ts';
+import { alikeOf } from '../large-clusters.ts';
 import { classes } from '../selectable.ts';
 import { fitted, lineBox, textWidth } from '../text-size.ts';
 import type { Name } from '../types.ts';
@@ -125,20 +126,30 @@ export const headingBoxes = (all: ReadonlyMap<Ground, Census>): Box[] =>
     headingLines(census, heading).map((line, i) => lineBox(lineAt(heading, i), textWidth(line, 11, true))),
   );
 
+/** `S1 S2 C1`, or `S1 C1 and 7 more servers` if some are drawn as one. */
+function spokenMembers(ground: Ground, { servers }: Frame, ui: Styled): string {
+  const piles = servers.filter((s) => ground.servers.includes(s.id) && alikeOf(s).length > 1);
+  const names = membersOf(ground)
+    .filter((name) => !piles.some(({ id }) => id === name))
+    .map((name) => nameOf(ui, name))
+    .join(' ');
+  const more = piles.flatMap(alikeOf).length;
+  if (more === 0) return names;
+  return names === '' ? `${more} servers` : `${names} and ${more} more servers`;
+}
+
 /** The islands. `target` is the one on which a dragged server or client would land. */
 export const islands = (
   all: ReadonlyMap<Ground, Census>,
   target: Ground | undefined,
+  drawn: Frame,
   ui: Styled,
 ): TemplateResult[] =>
   [...all].map(([ground, census]) => {
     const { box, heading, kind, title } = ground;
-    const members = membersOf(ground)
-      .map((id) => nameOf(ui, id))
-      .join(' ');
     const said = [title, census.counts[0], census.verdicts[0]].filter(Boolean).join(', ');
     return svg`<g class=${classes('island', title ? 'region' : kind === 'site' && 'distant', census.isMinority && 'minority', ground === target && 'target')}
-        role="img" aria-label="${kind === 'site' ? 'Site' : 'Side'} of ${members}: ${said}">
+        role="img" aria-label="${kind === 'site' ? 'Site' : 'Side'} of ${spokenMembers(ground, drawn, ui)}: ${said}">
       <rect class="land" x=${round(box.x)} y=${round(box.y)} width=${round(box.width)} height=${round(box.height)} rx=${round(Math.min(14, box.width / 6))} />
       ${headingLines(census, heading).map((line, i) => svg`<text x=${lineAt(heading, i).x} y=${lineAt(heading, i).y}>${line}</text>`)}
     </g>`;

@@ -32,7 +32,7 @@ export const hasLinkLayer = ({ appearance }: Styled): boolean =>
 
 export function linkEmphasis(a: Name, b: Name, { spotlight }: Styled): Emphasis {
   if (!spotlight?.links?.length) return undefined;
-  return spotlight.links.some((link) => joins(link, a, b)) ? 'marked' : 'faded';
+  return spotlight.links.some((link) => joins(link, a, b)) ? 'marked' : 'unmarked';
 }
 
 /** In rows, a straight link could run through a third server. */

@@ -69,6 +69,15 @@ export function labelsOf(subject: Subject): ServerLabels {
   for (const [i, text] of shown.entries())
     lines.push(wordLine(text, skipped + i === 0, top + NOTE_HEIGHT * name.length + 13 * i, layout, ui));
   const spoken = [...(s.twoPhase && s.up ? [] : [roleName]), ...words];
+  const latest = isPile ? undefined : latestValue(subject);
+  if (latest !== undefined) {
+    spoken.push(latest);
+    const [onlyWord] = shown;
+    // The value never takes room from the circles: it has a free line, or shares the only one with the role.
+    if (shown.length < layout.lines) lines.push(latestLine(latest, top + 13 * shown.length, layout));
+    else if (onlyWord && layout.lines === 1 && textWidth(`${onlyWord} ${latest}`) <= textRoom(layout))
+      lines[0] = wordLine(`${onlyWord} ${latest}`, skipped === 0, top, layout);
+  }
   const add = (note: (subject: Subject, y: number) => Note) => {
     const last = lines.at(-1);
     const { said, ...line } = note(subject, last ? last.y + NOTE_HEIGHT : top);
@@ -99,6 +108,18 @@ function wordLine(whole: string, isRole: boolean, y: number, { lines, margins }:
   const text = margins ? fitted([whole], margins.text + slack, size, isRole && lines === 2) : whole;
   const width = textWidth(text, size, isRole);
   return { y, width, drawn: svg`<text class=${isRole ? 'role' : 'detail'} y=${y}>${text}</text>` };
+}
+
+/** `x=4`, unless the spotlight asks for a value. A server that lacks the latest key shows another one. */
+function latestValue({ server: s, ui }: Subject): string | undefined {
+  if (!s.up || ui.latestKey === undefined || ui.spotlight?.key !== undefined) return undefined;
+  const pair = s.state.find(({ key }) => key === ui.latestKey) ?? s.state.at(-1);
+  return pair && `${pair.key}=${pair.value}`;
+}
+
+function latestLine(whole: string, y: number, layout: ServerLayout): Line {
+  const text = fitted([whole], textRoom(layout), 11, true);
+  return { y, width: textWidth(text, 11, true), drawn: svg`<text class="latest" y=${y}>${text}</text>` };
 }
 
 interface Note extends Line {

@@ -45,6 +45,9 @@ export interface ServerProps extends Subject {
 export const server = (props: ServerProps): TemplateResult => {
   const { server: s, at, labels, layout, frame, ui, dispatch } = props;
   const emphasis = emphasisOf(s.id, ui.spotlight);
+  // A halo around every server would single out none.
+  const isHighlighted =
+    emphasis === 'marked' && frame.servers.some(({ id }) => emphasisOf(id, ui.spotlight) !== 'marked');
   const isTarget = ui.gesture?.type === 'line' && ui.gesture.to === s.id;
   const isMarked =
     isSelected(ui.selection, s.id) || isTarget || (ui.partitionChoice ?? ui.site ?? []).includes(s.id);
@@ -61,7 +64,7 @@ export const server = (props: ServerProps): TemplateResult => {
     ...(s.lastIndex > s.syncedIndex ? [`${s.lastIndex - s.syncedIndex} not on disk`] : []),
   ]);
   const label = [...details].join(', ') + spokenEmphasis(emphasis);
-  return svg`<g class=${classes('server', role, s.up && s.twoPhase?.coordinates && 'coordinator', s.unpowered && 'unpowered', s.paused && 'paused', isNonVoter && 'non-voter', serverColour(s), layout.lines < 2 && 'compact', emphasis, isMarked && 'selected')}
+  return svg`<g class=${classes('server', role, s.up && s.twoPhase?.coordinates && 'coordinator', s.unpowered && 'unpowered', s.paused && 'paused', isNonVoter && 'non-voter', serverColour(s), layout.lines < 2 && 'compact', emphasis, isHighlighted && 'highlighted', isMarked && 'selected')}
       role="button" tabindex="0" aria-label=${label} aria-pressed=${isMarked}
       transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
     <circle class="focus" r=${layout.r + 9.5} />
@@ -106,9 +109,7 @@ const nameAndTerm = ({ server: s, layout, ui }: ServerProps, r: number): Templat
 const termText = (term: number, r: number, size: number, ui: Styled): string =>
   labelOf(
     ui,
-    textWidth(labelOf(ui, 'term #', term), size) <= (ui.appearance && r < 22 ? 1.5 : 1.72) * r
-      ? 'term #'
-      : 't#',
+    textWidth(labelOf(ui, 'term #', term), size) <= (r < 22 ? 1.5 : 1.72) * r ? 'term #' : 't#',
     term,
   );
 

@@ -1,19 +1,20 @@
-// Dots above the logs that count the copies of an entry as its leader does: a copy counts once its server has confirmed it.
+// Counts the copies of an entry as its leader does: a copy counts once its server has confirmed it. Dots in the leader's row show the count.
 
-import { svg, type TemplateResult } from 'lit-html';
+import { nothing, svg, type TemplateResult } from 'lit-html';
 import { isMajority, leadersOf, majorities } from '../../explain/quorum.ts';
 import { rulesOffIn } from '../../explain/rules-off.ts';
 import type { Frame, LogCell, Majority, ServerFrame } from '../../generated/engine.ts';
 import { labelOf, nameOf } from '../appearance.ts';
-import { clamp } from '../geometry.ts';
+import { round } from '../geometry.ts';
 import { classes } from '../selectable.ts';
-import { textWidth } from '../text-size.ts';
+import { fitted } from '../text-size.ts';
 import { termClass, type Ui } from '../types.ts';
-import { columnAt, type LogGrid, label, translate } from './grid.ts';
-import { FONT_SIZE } from './rows.ts';
+import { columnAt, label, translate } from './grid.ts';
+import { FONT_SIZE, type LogLayer } from './rows.ts';
 
-export const COPIES_HEIGHT = 14;
-const DOT_PITCH = 9;
+/** The room that a count needs after the last entry of its leader. */
+export const COUNT_WIDTH = 61;
+const DOT_PITCH = 10;
 /** More dots than those of two sets of five voters cannot be counted at a glance. */
 const MOST_DOTS = 10;
 
@@ -39,6 +40,16 @@ export function confirmedCopies(frame: Frame, { spotlight }: Pick<Ui, 'spotlight
   return null;
 }
 
+/** What each leader has counted for its last entry, while that is uncommitted or in the spotlight. A stale leader counts too. */
+export function leadersCounts(frame: Frame, { spotlight }: Pick<Ui, 'spotlight'>): ConfirmedCopies[] {
+  return leadersOf(frame).flatMap((leader) => {
+    const entry = leader.log.find(({ index }) => index === leader.lastIndex);
+    if (entry?.term !== leader.term) return [];
+    const isNews = entry.index > leader.commitIndex || spotlight?.entries?.(leader.id, entry);
+    return (isNews && countCopies(entry, leader, frame)) || [];
+  });
+}
+
 function countCopies(entry: LogCell, leader: ServerFrame, frame: Frame): ConfirmedCopies | null {
   // A user's program need not report matchIndex.
   if (leader.progress.length === 0) return null;
@@ -53,32 +64,42 @@ function countCopies(entry: LogCell, leader: ServerFrame, frame: Frame): Confirm
   return ids.length === 0 || wasCommittedByOtherVoters ? null : { leader: leader.id, entry, sets };
 }
 
-/** The dots are centred above the entry's column. The text goes on the side that has more room. */
-export function copyDots(
-  { leader, entry, sets }: ConfirmedCopies,
-  grid: LogGrid,
-  y: number,
-  ui: Ui,
-): TemplateResult {
-  const [current = [], old] = sets.map(({ counted, voters }) => [counted.length, voters.length]);
-  const text = old
-    ? labelOf(ui, '# of # old, # of # new', ...old, ...current)
-    : labelOf(ui, '# of # copies', ...current);
-  const width = textWidth(text, FONT_SIZE);
-  const right = columnAt(grid.from + grid.count, grid);
-  const dots: TemplateResult[] = [];
-  let length = 0;
-  for (const { counted, voters } of [...sets].reverse()) {
-    for (let i = 0; i < voters.length; i += 1)
-      dots.push(
-        svg`<circle class=${classes('copy', i < counted.length && 'confirmed')} cx=${length + (i + 1) * DOT_PITCH} r="3" />`,
-      );
-    length += (voters.length + 1) * DOT_PITCH;
+/** A count stands right after its entry, where a leader's log is always empty. */
+export const countsLayer = (counts: readonly ConfirmedCopies[]): LogLayer => ({
+  draw({ id }, { grid, ui }) {
+    const count = counts.find(({ leader }) => leader === id);
+    if (!count) return nothing;
+    const { entry, sets } = count;
+    const [current = [], old] = sets.map(({ counted, voters }) => [counted.length, voters.length]);
+    const said = old
+      ? labelOf(ui, '# of # old, # of # new', ...old, ...current)
+      : labelOf(ui, '# of #', ...current);
+    const at = { x: columnAt(entry.index + 1, grid) + COUNT_WIDTH / 2 + 1, y: grid.row / 2 };
+    const spread = Math.min(0.24 * grid.row, 6);
+    return svg`<g class="copies ${termClass(entry.term)}" role="img" aria-label="Entry ${entry.index}, confirmed to ${nameOf(ui, id)}: ${said}" transform=${translate(at)}>
+      ${dots([...sets].reverse(), said, spread)}${label(fitted([labelOf(ui, 'confirmed')], COUNT_WIDTH - 2), { x: 0, y: spread }, FONT_SIZE, 'count')}</g>`;
+  },
+});
+
+/** One dot per voter, with a gap between the old and the new voters. If they are too many, numbers. */
+function dots(sets: readonly Majority[], said: string, spread: number): TemplateResult {
+  const total = sets.reduce((sum, { voters }) => sum + voters.length, 0);
+  if (total > MOST_DOTS) {
+    const fractions = sets.map(({ counted, voters }) => `${counted.length}/${voters.length}`).join(' ');
+    const text = fitted([said, fractions], COUNT_WIDTH - 2);
+    return label(text, { x: 0, y: -Math.max(spread, 5) }, FONT_SIZE, 'count');
   }
-  if (dots.length > MOST_DOTS || length + width > right) dots.length = length = 0;
-  const centred = clamp(columnAt(entry.index + 0.5, grid) - length / 2, 0, right - length);
-  const isTextAfter = centred <= right - centred - length;
-  const x = isTextAfter ? Math.min(centred, right - length - width) : Math.max(centred, width);
-  return svg`<g class="copies ${termClass(entry.term)}" role="img" aria-label="Entry ${entry.index}, confirmed to ${nameOf(ui, leader)}: ${text}" transform=${translate({ x, y })}>
-    ${dots}${label(text, { x: isTextAfter ? length : 0, y: 0 }, FONT_SIZE, isTextAfter ? 'soft start' : 'soft end')}</g>`;
+  const places = total + sets.length - 1;
+  const pitch = Math.min(DOT_PITCH, (COUNT_WIDTH - 4) / places);
+  const r = round(Math.min(0.34 * pitch, 0.6 * spread));
+  const circles: TemplateResult[] = [];
+  let x = (-(places - 1) * pitch) / 2;
+  for (const { counted, voters } of sets) {
+    for (let i = 0; i < voters.length; i += 1, x += pitch)
+      circles.push(
+        svg`<circle class=${classes('copy', i < counted.length && 'confirmed')} cx=${round(x)} cy=${round(-spread - 0.5)} r=${r} />`,
+      );
+    x += pitch;
+  }
+  return svg`${circles}`;
 }

@@ -38,7 +38,7 @@ export const ENTRIES: LogLayer = {
     const cells = isByColumn ? columns(grid).map((_, i) => shown[i]) : shown;
     const keyOf = (cell: LogCell | undefined, i: number): number =>
       ui.flights || !cell ? i : cell.index % (grid.count + 1);
-    return svg`<path class="empty" d=${emptyPlaces(s, shown, grid)} />${snapshotBlock(s, view)}${repeat(
+    return svg`<path class="empty" d=${emptyPlaces(s, shown, view)} />${snapshotBlock(s, view)}${repeat(
       cells,
       keyOf,
       (cell) =>
@@ -140,13 +140,16 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
 }
 
 /** The places without an entry, as one path. */
-function emptyPlaces({ snapshot }: ServerFrame, cells: readonly LogCell[], grid: LogGrid): string {
+function emptyPlaces(s: ServerFrame, cells: readonly LogCell[], { grid, taken }: LogsView): string {
+  const { snapshot, lastIndex } = s;
+  const lastTaken = lastIndex + Math.ceil((taken?.get(s.id) ?? 0) / grid.column);
   const r = 4;
   const [width, side] = [round(grid.cell.width - 2 * r), round(grid.cell.height - 2 * r)];
   const corner = (x: number, y: number): string => `a${r} ${r} 0 0 1 ${x} ${y}`;
   const box = `h${width}${corner(r, r)}v${side}${corner(-r, r)}h${-width}${corner(-r, -r)}v${-side}${corner(r, -r)}z`;
   return columns(grid)
     .filter((index) => index > (snapshot?.lastIndex ?? 0) && !cells.some((cell) => cell.index === index))
+    .filter((index) => index <= lastIndex || index > lastTaken)
     .map((index) => cellAt(index, grid))
     .map(({ x, y }) => `M${round(x + r)} ${y}${box}`)
     .join('');

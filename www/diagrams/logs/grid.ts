@@ -1,6 +1,6 @@
 // The grid on which all logs are drawn: one row per server, one column per index. Each sign has one meaning in all views:
 //
-//   colour, and the number before the divider   the term
+//   colour, and the bold number                 the term
 //   filled (class `committed`)                  the server knows that the entry is committed
 //   dashed (`open`)                             it does not know that
 //   solid border                                the picture says nothing about commitment
@@ -97,7 +97,7 @@ export function rowHead(
     ${hasNote ? label(note, { x: NAME_INSET, y: y + 13.5 }, fontSize, 'in-term start') : nothing}`;
 }
 
-/** A cell with both a term and a text is divided. */
+/** The term stands above the text, as in the paper's Figure 6. In a low cell it stands before it. */
 export interface CellContent {
   readonly term?: number | undefined;
   /** The ways to write the text, the longest first. */
@@ -106,11 +106,13 @@ export interface CellContent {
   readonly isWrong?: boolean;
 }
 
-const TEXT_PADDING = 4;
+const TEXT_PADDING = 3;
+/** The least height of a cell with its term above its text. */
+export const STACKED_CELL = 24;
 const dividerAt = (term: number | undefined, fontSize: number): number =>
   term === undefined ? 0 : Math.round(textWidth(String(term), fontSize, true) + 5);
 
-/** The width that a cell needs for a term and a text. */
+/** The width that a cell needs for a text, and for a term before it. */
 export const cellWidth = (term: number | undefined, text: string, fontSize: number): number =>
   Math.ceil(dividerAt(term, fontSize) + monospaceWidth(text, fontSize) + TEXT_PADDING);
 
@@ -134,13 +136,16 @@ export function cellShapes({ term, texts, isRound, isWrong }: CellContent, grid:
   const radius = round(isRound ? Math.min(9, y) : Math.min(fontSize / 2.75, height / 4));
   const margin = round(clamp((grid.column - width) / 2, 2, 3.5));
   const outer = { width: round(width + 2 * margin), height: round(height + 2 * margin) };
-  const divider = texts ? dividerAt(term, fontSize) : width;
+  const isStacked = term !== undefined && texts !== undefined && height >= STACKED_CELL;
+  const divider = isStacked ? 0 : texts ? dividerAt(term, fontSize) : width;
+  const spread = isStacked ? Math.min(0.2 * height, 7) : 0;
+  const termAt = { x: (isStacked ? width : divider) / 2, y: y - 1.1 * spread };
   const text =
     texts && fittedBy((one) => monospaceWidth(one, fontSize), texts, width - divider - TEXT_PADDING);
   return svg`<rect class="body" width=${width} height=${height} rx=${radius} />
-    ${term === undefined ? nothing : label(String(term), { x: divider / 2, y }, texts ? fontSize : termSize(term, grid), 'of-term')}
+    ${term === undefined ? nothing : label(String(term), termAt, texts ? fontSize : termSize(term, grid), 'of-term')}
     ${texts && divider > 0 ? svg`<path class="term-divider" d="M${divider} ${round(0.15 * height)}V${round(0.85 * height)}" />` : nothing}
-    ${text ? label(text, { x: (divider + width) / 2, y }, fontSize, 'content') : nothing}
+    ${text ? label(text, { x: (divider + width) / 2, y: y + 0.85 * spread }, fontSize, 'content') : nothing}
     <rect class="focus" x=${-margin} y=${-margin} width=${outer.width} height=${outer.height} rx=${round(radius + margin)} />
     ${isWrong ? svg`<path class="violation-mark" d="M${-margin} ${-margin}h${outer.width}v${outer.height}h${-outer.width}zm-3 -3l6 6m0 -6l-6 6" />` : nothing}`;
 }

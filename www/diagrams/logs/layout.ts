@@ -1,9 +1,12 @@
 // Computes how much of the logs fits, before they are drawn.
 
 import type { Frame } from '../../generated/engine.ts';
-import type { LogColumns } from '../types.ts';
+import { clamp, round } from '../geometry.ts';
+import type { LogColumns, Size } from '../types.ts';
+import { STACKED_CELL } from './grid.ts';
 
 export const HEADER_HEIGHT = 34;
+export const LEGEND_HEIGHT = 24;
 export const MIN_ROW_HEIGHT = 20;
 /** The most columns that the stage shows: those of Figure 7 in the paper. */
 export const STAGE_COLUMNS = 12;
@@ -13,8 +16,27 @@ export const HEAD_WIDTH = 58;
 /** A column has room for a term and seven letters. */
 const MIN_COLUMN_WIDTH = 68;
 
-export const logColumns: LogColumns = (width) =>
-  Math.max(3, Math.floor((width - HEAD_WIDTH - 6) / MIN_COLUMN_WIDTH));
+/** The same with the term above the letters. */
+const MIN_STACKED_WIDTH = 54;
+
+const columnsOf = (width: number, column: number): number =>
+  Math.max(3, Math.floor((width - HEAD_WIDTH - 6) / column));
+
+export const logColumns: LogColumns = (width) => columnsOf(width, MIN_COLUMN_WIDTH);
+
+/** How many columns the workbench shows. High rows allow more of them. */
+export const workbenchColumns = ({ width, height }: Size, servers: number): number =>
+  columnsOf(width, rowsIn(height, servers).cellHeight >= STACKED_CELL ? MIN_STACKED_WIDTH : MIN_COLUMN_WIDTH);
+
+/** The rows of the logs that scroll. If space is short, readable rows matter more than the legend. */
+export function rowsIn(height: number, servers: number) {
+  const hasLegend = height >= minLogsHeight(servers) + LEGEND_HEIGHT;
+  const available = height - HEADER_HEIGHT - (hasLegend ? LEGEND_HEIGHT : 2);
+  const row = clamp(available / Math.max(1, servers), MIN_ROW_HEIGHT, 76);
+  // The marks above and below a cell would like 14 px, and need 8.
+  const cellHeight = round(clamp(row - 14, Math.min(row - 8, STACKED_CELL), 46));
+  return { row, cellHeight, hasLegend };
+}
 
 /** The last index of the longest log. */
 export const lastIndexOf = ({ servers }: Frame): number => Math.max(0, ...servers.map((s) => s.lastIndex));

@@ -6,7 +6,7 @@ import { leaderOf } from '../../explain/quorum.ts';
 import { downReason } from '../../explain/server-down.ts';
 import type { Frame, ProgressFrame, ServerFrame } from '../../generated/engine.ts';
 import { nameOf } from '../appearance.ts';
-import { clamp, round } from '../geometry.ts';
+import { round } from '../geometry.ts';
 import { shownName, spokenName, summarize } from '../large-clusters.ts';
 import { dispatching, selectedLeader } from '../selectable.ts';
 import { textWidth } from '../text-size.ts';
@@ -14,8 +14,9 @@ import { type LogsDiagram, termClass } from '../types.ts';
 import { barItem, COMMIT_INDEX, STORAGE, storageItem } from './details.ts';
 import { ENTRIES, isSelectedRow } from './entries.ts';
 import { clipped, columnAt, indexHeader, type LogGrid, label, nameEnd, translate } from './grid.ts';
-import { firstIndexAtEnd, HEADER_HEIGHT, MIN_ROW_HEIGHT, minLogsHeight } from './layout.ts';
+import { firstIndexAtEnd, HEADER_HEIGHT, LEGEND_HEIGHT, rowsIn } from './layout.ts';
 import { type LegendItem, logLegend } from './legend.ts';
+import { followSwitch, overview } from './overview.ts';
 import { progressLayer } from './progress.ts';
 import {
   FONT_SIZE,
@@ -27,9 +28,8 @@ import {
   serverHead,
   styledLegend,
 } from './rows.ts';
-import { followSwitch, overview, scrollListeners } from './scroll.ts';
+import { scrollListeners } from './scroll.ts';
 
-const LEGEND_HEIGHT = 24;
 const MAX_COLUMN_WIDTH = 84;
 
 export const logsDiagram: LogsDiagram = (whole, ui, dispatch) => {
@@ -38,11 +38,8 @@ export const logsDiagram: LogsDiagram = (whole, ui, dispatch) => {
   const { logFrom: from, logCount: count, selection } = ui;
   const left = headWidth(frame, true, ui);
   const column = Math.min(MAX_COLUMN_WIDTH, (width - left - 6) / Math.max(1, count));
-  // If space is short, readable rows matter more than the legend.
-  const hasLegend = height >= minLogsHeight(frame.servers.length) + LEGEND_HEIGHT;
-  const available = height - HEADER_HEIGHT - (hasLegend ? LEGEND_HEIGHT : 2);
-  const row = clamp(available / Math.max(1, frame.servers.length), MIN_ROW_HEIGHT, 76);
-  const cell = { width: round(column - GAP), height: round(Math.min(row - (row > 30 ? 14 : 8), 46)) };
+  const { row, cellHeight, hasLegend } = rowsIn(height, frame.servers.length);
+  const cell = { width: round(column - GAP), height: cellHeight };
   const grid: LogGrid = { left, from, count, column, row, cell, fontSize: FONT_SIZE, scrolls: true };
   const range = { from, maxFrom: firstIndexAtEnd(frame, count), count, columnWidth: column };
   const listeners = scrollListeners(range, dispatch);

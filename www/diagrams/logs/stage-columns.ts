@@ -12,7 +12,7 @@ import { FONT_SIZE, GAP, headWidth } from './rows.ts';
 
 export interface Columns extends Pick<LogGrid, 'left' | 'from' | 'count' | 'column'> {
   readonly isNarrow?: boolean;
-  /** The width on the right for the number of later entries. */
+  /** The width on the right for the number of later entries, or for a leader's count. */
   readonly after: number;
   /** The width that they need. If there is less, the diagram is scaled down. */
   readonly needed: number;
@@ -24,12 +24,18 @@ export interface Demands {
   readonly isPlain: boolean;
   readonly hasOnlyTerms: boolean;
   readonly hasIndexes?: boolean | undefined;
+  /** Whether the rows are high enough for a term above its text. */
+  readonly isStacked: boolean;
+  /** The width that must stay free after the last entry. */
+  readonly margin: number;
+  /** Whether the user can scroll away from these columns. */
+  readonly scrolls?: boolean | undefined;
   /** The indexes that must be in view. */
   readonly subjects: readonly number[];
 }
 
 /** Columns have room for this from the start, so that the first writes do not move them. */
-const USUAL_TEXT = 'x=10';
+const USUAL_TEXT = 'no-op';
 /** The widths of a column that shows only terms. */
 const TERM_COLUMN = { least: 19, most: 48 };
 /** Entries rather show only their terms than get smaller than this. */
@@ -56,7 +62,7 @@ export function columnsFor(frame: Frame, demands: Demands): Columns {
 }
 
 function fittingColumns(frame: Frame, demands: Demands): Columns {
-  const { width, subjects, hasOnlyTerms } = demands;
+  const { width, subjects, hasOnlyTerms, isStacked } = demands;
   const cells = frame.servers.flatMap(({ log }) => log);
   const last = Math.max(lastIndexOf(frame), ...subjects);
   // Long names must not squeeze the columns of a figure.
@@ -66,13 +72,13 @@ function fittingColumns(frame: Frame, demands: Demands): Columns {
   const span =
     subjects.length > 0 ? Math.min(STAGE_COLUMNS, Math.max(...subjects) - Math.min(...subjects) + 1) : 0;
   const widths = cells.map((cell) =>
-    cellWidth(cell.record ? undefined : cell.term, entryText(cell, demands.ui), FONT_SIZE),
+    cellWidth(cell.record || isStacked ? undefined : cell.term, entryText(cell, demands.ui), FONT_SIZE),
   );
   const widest = keepsSize
     ? Math.floor((width - arrange(frame, demands, width, 0).needed) / fewest)
     : Infinity;
   const column = Math.max(
-    cellWidth(1, USUAL_TEXT, FONT_SIZE) + GAP,
+    cellWidth(isStacked ? undefined : 1, USUAL_TEXT, FONT_SIZE) + GAP,
     Math.min(widest, Math.max(0, ...widths) + GAP),
   );
   const roomy = arrange(frame, demands, column, Math.max(span, FEW_COLUMNS.count));
@@ -99,7 +105,7 @@ function fittingColumns(frame: Frame, demands: Demands): Columns {
 /** As many columns of at least this width as fit, and `fewest` in any case. */
 function arrange(
   frame: Frame,
-  { width, isPlain, subjects, ui }: Demands,
+  { width, isPlain, subjects, margin, scrolls, ui }: Demands,
   least: number,
   fewest: number,
 ): Columns {
@@ -114,8 +120,10 @@ function arrange(
     return { left, after, count, from, needed, column: Math.max(room / count, fewest > 0 ? least : 0) };
   };
   const hasLater = ({ from, count }: Columns) => from + count <= last;
-  const whole = between(names, 0);
+  const whole = between(names, margin);
   if (whole.from === 1 && !hasLater(whole)) return whole;
-  const atEnd = between(names + counter, 0);
-  return hasLater(atEnd) ? between(atEnd.from === 1 ? names : names + counter, counter) : atEnd;
+  const atEnd = between(names + counter, margin);
+  if (!scrolls && !hasLater(atEnd)) return atEnd;
+  // Columns that scroll keep their places, so both counters have room from the start.
+  return between(atEnd.from === 1 && !scrolls ? names : names + counter, Math.max(counter, margin));
 }

@@ -1,5 +1,5 @@
-// Draws the logs for the stage, without scrolling, and with only the marks that a lesson has explained. Of long logs it shows the end or
-// the entries in the spotlight, and how many entries are left out.
+// Draws the logs for the stage, with only the marks that a lesson has explained. Of long logs it shows the end, the entries in the
+// spotlight or those that the user has scrolled to, and how many entries are left out.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { leaderOf } from '../../explain/quorum.ts';
@@ -15,16 +15,18 @@ import { classes } from '../selectable.ts';
 import { emphasisOfEntry, isNamed, type RemovedEntry } from '../spotlight.ts';
 import { fitted } from '../text-size.ts';
 import type { Dispatch, Ui } from '../types.ts';
-import { COPIES_HEIGHT, confirmedCopies, copyDots } from './copies.ts';
+import { COUNT_WIDTH, countsLayer, leadersCounts } from './copies.ts';
 import { ENTRIES } from './entries.ts';
 import {
   cellAt,
   cellShapes,
+  columnAt,
   indexHeader,
   isInView,
   type LogGrid,
   label,
   rowHead,
+  STACKED_CELL,
   translate,
 } from './grid.ts';
 import { lastIndexOf } from './layout.ts';
@@ -42,6 +44,7 @@ import {
   styledLegend,
 } from './rows.ts';
 import { columnsFor } from './stage-columns.ts';
+import { stageScroll } from './stage-scroll.ts';
 
 export interface LogsLook {
   /** Whether the rows are compact, and a server shows only its name. */
@@ -55,8 +58,10 @@ export interface LogsLook {
   readonly aside?: LogAside;
   /** Whether the logs are in groups, like the islands of the cluster beside them. */
   readonly isGrouped?: boolean;
-  /** Whether dots count the confirmed copies of the newest entry. Without room for their line, they replace the indexes. */
+  /** Whether a leader's row counts the confirmations of its last entry. */
   readonly hasCopies?: boolean;
+  /** Whether the user can scroll long logs. */
+  readonly scrolls?: boolean;
 }
 
 /** The logs that accompany a cluster. */
@@ -66,6 +71,8 @@ const HEADER_HEIGHT = 16;
 const LOWEST_ROW = 16;
 /** The legend gets no room that the rows need to be this high. */
 const EASY_ROW = 24;
+/** Logs rather get this much smaller while they have gaps and added lines, than change the form of their entries. */
+const LEAST_STACKED_SCALE = 0.85;
 /** The space between two groups, in rows. */
 const GROUP_GAP = 0.4;
 /** The space between two entries that the triangles of nextIndex and matchIndex need. */
@@ -100,12 +107,26 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
   const items = legendItems([...progress, ENTRIES, aside ?? {}], frame, ui);
   if (frame.protocol === 'raft' && !look.hasOnlyTerms) items.push(termItem(frame, ui, look));
   items.push(...legendItems(layers, frame, ui));
-  const plan = planFor(frame, rows, styledLegend(items, ui), ui, { ...look, hasIndexes: hasProgress });
-  const { grid, isNarrow, width, height, right, asideWidth } = plan;
+  const isCounting = look.hasCopies === true && frame.protocol === 'raft';
+  const counts = isCounting
+    ? leadersCounts(whole, ui).filter(({ leader }) => removedFrom({ id: leader }, ui).length === 0)
+    : [];
+  // A picture that moves keeps the room, so that a count does not shift its columns.
+  const margin = counts.length > 0 || (isCounting && ui.isOnStage && !ui.isStill) ? COUNT_WIDTH : 0;
+  const plan = planFor(frame, rows, styledLegend(items, ui), ui, {
+    ...look,
+    hasIndexes: hasProgress,
+    margin,
+  });
+  const { isNarrow, width, height, right, asideWidth } = plan;
+  const scroll = look.scrolls ? stageScroll(lastIndexOf(frame), plan, ui, dispatch) : null;
+  const grid = scroll ? { ...plan.grid, from: scroll.from } : plan.grid;
+  const shownCounts = counts.filter(({ entry }) => isInView(entry.index, grid));
   const view = {
     grid,
-    layers: [ENTRIES, REMOVED, ...layers, ...progress],
+    layers: [ENTRIES, REMOVED, ...layers, ...progress, countsLayer(shownCounts)],
     hasOnlyTerms: isNarrow,
+    taken: new Map(shownCounts.map(({ leader }) => [leader, COUNT_WIDTH])),
     ui,
     dispatch,
   };
@@ -117,17 +138,15 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
     row.above +
     addedHeight(rows.filter(({ place }) => place < row.place));
   const arrangement = `${look.isGrouped ? arrangementOf(zonesOf(whole)) : ''} ${rows.map(({ above, below }) => above + below)}`;
-  const copies = look.hasCopies ? confirmedCopies(whole, ui) : null;
-  const dots =
-    copies && isInView(copies.entry.index, grid) && copyDots(copies, grid, 7 - plan.copiesHeight, ui);
   const content = () => svg`<g transform=${translate(plan)}>
-      ${dots && plan.copiesHeight === 0 ? nothing : indexHeader(grid, 7)}${dots || nothing}
+      ${scroll?.slider ?? nothing}${indexHeader(grid, 7)}
       ${aside ? label(fitted([labelOf(ui, aside.heading)], asideWidth), { x: right + (asideWidth + (aside.inset ?? 0)) / 2, y: 7 }, FONT_SIZE, 'log-index') : nothing}
       ${rows.map((row) => stageRow(row.server, topOf(row), plan, look, view))}
       ${lastIndexOf(frame) > 0 && isNamed('commits', ui.spotlight) ? plan.legend.draw(translate({ x: plan.legendLeft, y: plan.legendTop })) : nothing}
     </g>`;
-  return svg`<svg class=${classes('picture logs', !isShown && 'unnamed')} width=${given.width} height=${given.height} viewBox="0 0 ${round(width)} ${round(height)}"
-      role="group" aria-label="Logs" .glides=${glide(ui.glides ? arrangement : null)}>${isShown ? content() : nothing}</svg>`;
+  return svg`<svg class=${classes('picture logs', !isShown && 'unnamed', scroll && 'scrolls')} width=${given.width} height=${given.height} viewBox="0 0 ${round(width)} ${round(height)}"
+      role="group" aria-label="Logs" @click=${scroll?.click} @wheel=${scroll?.wheel} @pointerdown=${scroll?.down} @pointermove=${scroll?.move} @pointerup=${scroll?.up} @pointercancel=${scroll?.up}
+      .glides=${glide(ui.glides ? arrangement : null)}>${isShown ? content() : nothing}</svg>`;
 }
 
 function rowsOf(frame: Frame, leader: ServerFrame | undefined, ui: Ui, { isGrouped }: LogsLook): Row[] {
@@ -167,27 +186,54 @@ function subjectsOf(rows: readonly Row[], ui: Ui): number[] {
 }
 
 /** The sizes and places of everything. The drawing is larger than the diagram, and so scaled down, if it does not fit otherwise. */
-function planFor(frame: Frame, rows: readonly Row[], items: readonly LegendItem[], ui: Ui, look: LogsLook) {
-  const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes } = look;
+function planFor(
+  frame: Frame,
+  rows: readonly Row[],
+  items: readonly LegendItem[],
+  ui: Ui,
+  look: LogsLook & { readonly margin: number },
+) {
+  const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes, margin, scrolls } = look;
   const given = ui.size.logs;
   const count = Math.max(...rows.map(({ place }) => place)) + 1;
   const [added, asideWidth] = [addedHeight(rows), aside?.width(given.width) ?? 0];
   const triangles = hasIndexes ? TRIANGLES : 0;
   const between = Math.max(triangles, aside?.spaceBetween ?? 0);
-  const lowestRow = Math.max(aside?.lowestRow(frame) ?? 0, LOWEST_ROW + Math.max(0, triangles - 3));
+  // A line under an entry needs more space than its outline.
+  const stackedRow = STACKED_CELL + Math.max(between, isPlain && !look.layers?.length ? 3 : 7);
+  const isStacked =
+    !hasOnlyTerms &&
+    frame.protocol === 'raft' &&
+    HEADER_HEIGHT + rows.length * stackedRow <= given.height &&
+    (HEADER_HEIGHT + added + count * stackedRow) * LEAST_STACKED_SCALE <= given.height;
+  const lowestRow = Math.max(
+    aside?.lowestRow(frame) ?? 0,
+    isStacked ? stackedRow : LOWEST_ROW + Math.max(0, triangles - 3),
+  );
   const subjects = subjectsOf(rows, ui);
   const leastHeight = HEADER_HEIGHT + added + count * lowestRow;
-  const copiesHeight = look.hasCopies && given.height >= leastHeight + COPIES_HEIGHT ? COPIES_HEIGHT : 0;
   const at = (scale: number) => {
     const [width, height] = [given.width * scale, given.height * scale];
-    const free = height - copiesHeight - HEADER_HEIGHT - added;
+    const free = height - HEADER_HEIGHT - added;
     const easyRow = Math.max(lowestRow, isPlain || hasIndexes ? EASY_ROW : LOWEST_ROW + 4);
-    const lines = Math.floor((free + copiesHeight - count * easyRow - 3) / LEGEND_LINE);
+    const lines = Math.floor((free - count * easyRow - 3) / LEGEND_LINE);
     const legend = logLegend(items, width, lines);
     const legendHeight = legend.height > 0 ? legend.height + 3 : 0;
     const row = Math.min((free - legendHeight) / count, isPlain ? 36 : 50);
-    const cellHeight = round(Math.max(13, Math.min(row * (isPlain ? 0.84 : 0.74), row - between)));
-    const demands = { width: width - asideWidth, isPlain, hasOnlyTerms, hasIndexes, subjects, ui };
+    const cellHeight = round(
+      Math.max(isStacked ? STACKED_CELL : 13, Math.min(row * (isPlain ? 0.84 : 0.74), row - between)),
+    );
+    const demands = {
+      width: width - asideWidth,
+      isPlain,
+      hasOnlyTerms,
+      hasIndexes,
+      isStacked,
+      margin,
+      scrolls,
+      subjects,
+      ui,
+    };
     const { after, needed, isNarrow = false, ...chosen } = columnsFor(frame, demands);
     const cell = { width: round(chosen.column - GAP), height: cellHeight };
     const grid: LogGrid = { ...chosen, row, cell, fontSize: FONT_SIZE };
@@ -195,7 +241,7 @@ function planFor(frame: Frame, rows: readonly Row[], items: readonly LegendItem[
     const legendTop = HEADER_HEIGHT + count * row + added + 3.5;
     const spare = free - count * row - legendHeight;
     // The added lines push the later rows down, and leave the earlier ones where they are.
-    const y = copiesHeight + clamp((spare + added) / 2, 0, spare);
+    const y = clamp((spare + added) / 2, 0, spare);
     const x = (width - Math.max(right + asideWidth, ui.isStill ? 0 : legend.width)) / 2;
     const legendLeft = ui.isStill ? (width - legend.width) / 2 - x : 0;
     return {
@@ -213,7 +259,7 @@ function planFor(frame: Frame, rows: readonly Row[], items: readonly LegendItem[
     };
   };
   const plan = at(Math.max(1, leastHeight / given.height));
-  return { ...(plan.needed > plan.width ? at(plan.needed / given.width) : plan), copiesHeight, asideWidth };
+  return { ...(plan.needed > plan.width ? at(plan.needed / given.width) : plan), asideWidth };
 }
 
 /** A row, with the numbers of the entries that are left out on both sides. */
@@ -227,10 +273,12 @@ function stageRow(
   const { from, count, row, left } = view.grid;
   const [before, after] = [Math.min(s.lastIndex, from - 1), s.lastIndex + 1 - from - count];
   const counter = (side: string, n: number, x: number) =>
-    n > 0 ? label(`+${n}`, { x, y: row / 2 }, FONT_SIZE, `${side} soft end`) : nothing;
+    n > 0
+      ? label(`+${n}`, { x, y: row / 2 }, FONT_SIZE, `${side} soft ${side === 'before' ? 'end' : 'start'}`)
+      : nothing;
   const name = `Log of ${spokenName(s, view.ui)}${before > 0 ? `, ${before} earlier entries not shown` : ''}${after > 0 ? `, ${after} later entries not shown` : ''}`;
   const head = svg`${look.isPlain ? rowHead(shownName(s, view.ui), view.grid) : serverHead(s, view.grid, view.ui)}
-    ${counter('before', before, left - 2)}${counter('after', after, right)}${look.aside?.draw(s, right, asideWidth, view)}`;
+    ${counter('before', before, left - 2)}${counter('after', after, columnAt(from + count, view.grid) + 2)}${look.aside?.draw(s, right, asideWidth, view)}`;
   return logRow(s, y, head, name, view);
 }
 
@@ -244,7 +292,7 @@ function termItem({ servers }: Frame, ui: Ui, { isPlain }: LogsLook): LegendItem
   };
 }
 
-const removedFrom = ({ id }: ServerFrame, { spotlight }: Ui): RemovedEntry[] =>
+const removedFrom = ({ id }: Pick<ServerFrame, 'id'>, { spotlight }: Ui): RemovedEntry[] =>
   spotlight?.removed?.filter(({ server }) => server === id) ?? [];
 
 const hasReplaced = (s: ServerFrame, ui: Ui): boolean =>

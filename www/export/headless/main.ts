@@ -2,7 +2,7 @@
 // `www/generated/pictures.js`, which `raft` contains.
 
 import { drawnCount } from '../../diagrams/large-clusters.ts';
-import { firstIndexAtEnd, logColumns } from '../../diagrams/logs/layout.ts';
+import { firstIndexAtEnd, workbenchColumns } from '../../diagrams/logs/layout.ts';
 import { areArrowsVisible } from '../../diagrams/message-rows.ts';
 import { maxSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
@@ -112,7 +112,7 @@ function dataOf(
   size: Ui['size'],
   { selection = null, logFrom = null }: StatedScene,
 ): Omit<PictureData, 'reads'> {
-  const logCount = logColumns(size.logs.width);
+  const logCount = workbenchColumns(size.logs, drawnCount(session.frame(0, 1)));
   const frame = session.frame(logFrom ?? 0, logCount + 1);
   const hasArrows = areArrowsVisible(window, size['space-time'].width, frame.settings);
   const violation = violationAt(frame);

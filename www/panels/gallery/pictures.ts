@@ -28,7 +28,7 @@ export async function drawThumbnail(
   };
   const frame = { ...moment.frame, clients: [], lost: [] };
   const ignoreInput = () => {};
-  const logs = (look: LogsLook) => stageLogs(frame, ui, look, ignoreInput);
+  const logs = (look: LogsLook) => stageLogs(frame, ui, { ...look, hasCopies: false }, ignoreInput);
   switch (shows) {
     case 'servers':
       return clusterDiagram({ ...frame, messages: [] }, ui, ignoreInput);

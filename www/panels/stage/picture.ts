@@ -5,7 +5,10 @@ import { diagramArea } from '../../diagrams/area.ts';
 import { centredIn } from '../../diagrams/cluster/layout.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
+import { BESIDE_CLUSTER } from '../../diagrams/logs/stage-logs.ts';
+import { isNamed } from '../../diagrams/spotlight.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
+import type { Frame } from '../../generated/engine.ts';
 import { PLAIN } from '../../pictures/plain.ts';
 import type { State } from '../../state/state.ts';
 import { type PageProps, renderIfChanged } from '../card.ts';
@@ -18,11 +21,19 @@ import { isStacked, READABLE_ZOOM, type Shapes, sizeFor } from './shapes.ts';
 const DESIGN_SIZE: Size = { width: 600, height: 440 };
 /** The playground in a window of 1280×720, below the bar. */
 const PROJECTOR: Size = { width: 1280, height: 668 };
+/** Up to this width the diagrams do not grow, so that the logs get ten columns first. */
+const LAPTOP_WIDTH = 1366;
+/** On a smaller page, the diagrams are still enlarged if their areas are larger than this. */
+const USUAL: Record<keyof Shapes, Size> = {
+  cluster: { width: 332, height: 260 },
+  logs: { width: 535, height: 190 },
+};
+const SCROLLING = { ...BESIDE_CLUSTER, scrolls: true };
 /** The logs of more servers than this need more room below the cluster. */
 const FEW = 5;
 
 interface Options {
-  /** The shapes that the diagrams may have. Without them, each has the shape of its area. */
+  /** The shapes that the cluster may have until the logs are named. Otherwise it has the shape of its area. */
   readonly shapes?: Shapes;
   readonly hasLogs?: boolean;
   /** What stands between the cluster and the logs. By default, that is the card of the selection. */
@@ -44,14 +55,20 @@ export function stagePicture(
   // The panel with a client's messages has its actions too.
   const hasMenu =
     (selection?.type === 'client' && state.scene.messagesOf === null) || selection?.type === 'link';
-  const hasShapes = shapes && card === nothing;
+  const isStory = shapes && card === nothing && !panel;
+  const filling = (name: keyof Shapes, one: Size) =>
+    reduced(one, isStory ? clamp(centredIn(one, USUAL[name]).zoom, zoom, Math.max(zoom, 1.4)) : zoom);
   const size = {
     ...viewModel.ui.size,
-    cluster: hasShapes && !panel ? sizeFor(shapes.cluster, area) : reduced(area, zoom),
-    logs: hasShapes ? sizeFor(shapes.logs, logsArea) : reduced(logsArea, zoom),
+    cluster:
+      isStory && !isNamed('logs', viewModel.ui.spotlight)
+        ? sizeFor(shapes.cluster, area)
+        : filling('cluster', area),
+    logs: filling('logs', logsArea),
   };
-  const ui: Ui = { ...viewModel.ui, size, isEnlarged: isWholePage(state) };
-  const drawLogs = () => renderIfChanged('logs', viewModel, () => PLAIN.logs(frame, ui, dispatch));
+  const latestKey = state.scene.mode.type === 'play' ? latestKeyOf(frame) : undefined;
+  const ui: Ui = { ...viewModel.ui, size, isEnlarged: isWholePage(state), latestKey };
+  const drawLogs = () => renderIfChanged('logs', viewModel, () => PLAIN.logs(frame, ui, dispatch, SCROLLING));
   const logs = () =>
     html`<div class="stage-logs ${drawnCount(frame) > FEW ? 'many' : ''}">${diagramArea('logs', ui, drawLogs)}</div>`;
   const hasRoom = isRoomy(state);
@@ -67,11 +84,18 @@ export function stagePicture(
     ${hasRoom ? nothing : openSite(props, 'below')}`;
 }
 
+/** The key of the operation that began last. Without one it is empty, and each server shows any of its values. */
+function latestKeyOf({ clients }: Frame): string {
+  const [latest] = clients.flatMap(({ current, last }) => current ?? last ?? []).sort((a, b) => b.op - a.op);
+  return latest?.operation.key ?? '';
+}
+
 /** How much the diagrams are enlarged if the cluster has this area. */
-const zoomOf = (area: Size, state: State): number =>
-  isWholePage(state)
-    ? clamp(READABLE_ZOOM * centredIn(state.page, PROJECTOR).zoom, 1, 2)
-    : clamp(centredIn(area, DESIGN_SIZE).zoom, 1, 1.5);
+function zoomOf(area: Size, state: State): number {
+  if (!isWholePage(state)) return clamp(centredIn(area, DESIGN_SIZE).zoom, 1, 1.5);
+  const width = clamp(state.page.width, PROJECTOR.width, LAPTOP_WIDTH);
+  return clamp(READABLE_ZOOM * centredIn(state.page, { ...PROJECTOR, width }).zoom, 1, 2);
+}
 
 /** The size of a diagram that fills an area when it is enlarged. */
 const reduced = ({ width, height }: Size, zoom: number): Size => ({

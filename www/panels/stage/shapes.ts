@@ -20,28 +20,22 @@ const shape = (width: number, height: number, zoom: number): Shape => ({
 /** The shapes of each diagram. The first one that fits is chosen. */
 export type Shapes = Readonly<Record<'cluster' | 'logs', readonly Shape[]>>;
 
+/** The story begins without logs. Once it has named them, both diagrams fill their areas. */
 export const STORY_SHAPES: Shapes = {
   cluster: [
-    shape(580, 400, READABLE_ZOOM),
-    shape(550, 316, READABLE_ZOOM),
-    shape(500, 360, 1.2),
-    shape(580, 280, 1.1),
-    shape(330, 350, 1),
+    shape(368, 370, 2),
+    shape(500, 360, 1.3),
+    shape(354, 330, READABLE_ZOOM),
+    shape(332, 260, READABLE_ZOOM),
+    shape(330, 290, 1),
     shape(340, 250, 0.82),
   ],
-  logs: [
-    shape(270, 316, 2),
-    shape(520, 160, 1.2),
-    shape(270, 290, 1),
-    shape(320, 186, 1),
-    shape(320, 124, 0.85),
-    shape(184, 250, 0.85),
-  ],
+  logs: [shape(320, 124, 0)],
 };
 
 export const ARTICLE_SHAPES: Shapes = {
   cluster: [shape(550, 280, 0.9), shape(380, 280, 0.95), shape(360, 290, 0.75), shape(360, 190, 0.75)],
-  logs: [shape(190, 280, 0.9), shape(360, 96, 0.75)],
+  logs: [shape(280, 280, 0.8), shape(360, 96, 0.75)],
 };
 
 /** The size of the diagram for an area. If no shape fits, the diagram is not scaled. */

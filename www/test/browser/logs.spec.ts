@@ -1,7 +1,7 @@
 // Long logs, the inspector for log entries, and the faults that the cluster and the inspector show.
 
 import type { Locator, Page } from '@playwright/test';
-import { expect, open, runText, server, test, timeMs } from './page.ts';
+import { expect, open, rendered, runText, server, test, timeMs } from './page.ts';
 
 const LONG = 'raft 1\nservers 3\n@0ms timeout S1\n@200ms load C1 put every 20ms\n@3s end\n';
 
@@ -59,6 +59,58 @@ test('a long log scrolls with keys, wheel and pointer, and follows new entries a
   expect(await first(page)).toBe(end);
 });
 
+for (const [width, height, entries] of [
+  [1366, 768, 10],
+  [390, 844, 6],
+] as const)
+  test(`the stage shows ${entries} entries at ${width} px, and scrolls to the earlier ones`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto(
+      './#raft+1/0ms+timeout+S1/200ms+load+C1+put+every+20ms/2s+load+C1+stop/view=stage/at=2500ms',
+    );
+    const cells = entry(page, /^S2 entry /);
+    await expect(cells).toHaveCount(entries);
+    const end = await first(page);
+    const place = await cells.first().boundingBox();
+    if (!place) throw new Error('no entry');
+    await page.locator('.paging .earlier').click();
+    await expect.poll(() => first(page)).toBe(end - entries + 1);
+    await overview(page).press('Home');
+    await expect(entry(page, /^S2 entry 1: no-op/)).toBeVisible();
+    await expect(cells).toHaveCount(entries);
+    expect(await cells.first().boundingBox()).toEqual(place);
+    // A drag by three columns selects nothing.
+    const pitch = ((await cells.nth(1).boundingBox())?.x ?? 0) - place.x;
+    await page.mouse.move(place.x + 3.5 * pitch, place.y + 5);
+    await page.mouse.down();
+    await page.mouse.move(place.x + 0.5 * pitch, place.y + 5, { steps: 4 });
+    await expect.poll(() => first(page)).toBe(4);
+    await page.mouse.up();
+    await expect(page.locator('#inspector')).toHaveCount(0);
+    await overview(page).press('Home');
+    await page.locator('.page [data-control=write]').click();
+    await expect.poll(() => first(page)).toBeGreaterThanOrEqual(end);
+  });
+
+test('the lower edge of a leader’s card cuts no row', async ({ page }) => {
+  await page.goto('./#raft+1/servers+9/0ms+timeout+S1/200ms+C1+put+x=1/view=stage/at=500ms/select=S1');
+  await expect(page.locator('.inspect-body tr')).toHaveCount(9);
+  const cutRows = (body: Element) => {
+    const { bottom } = body.getBoundingClientRect();
+    return [...body.querySelectorAll('tr, .tiles > div')].filter((row) => {
+      const box = row.getBoundingClientRect();
+      return box.top < bottom - 1 && box.bottom > bottom + 1;
+    }).length;
+  };
+  for (const height of [720, 730, 768]) {
+    await page.setViewportSize({ width: 1280, height });
+    await rendered(page);
+    await expect.poll(() => page.locator('.inspect-body').evaluate(cutRows)).toBe(0);
+  }
+});
+
 test('only the visible entries of long logs are drawn', async ({ page }) => {
   await openLong(page);
   const cells = page.locator('svg.logs .entry');
@@ -78,7 +130,8 @@ test('the inspector shows which servers have an entry and since when it is commi
   await page.keyboard.press('Home');
   await entry(page, /^S1 entry 3: /).click();
   const inspector = page.getByRole('region', { name: 'Inspector', exact: true });
-  await expect(inspector).toContainText('3 of 3 servers; 2 are needed');
+  await expect(inspector).toContainText('Confirmed by 2 of 3');
+  await expect(inspector.getByRole('row', { name: /^S\d on disk/ })).toHaveCount(3);
   await follow(page).click();
   await expect(inspector.getByRole('row', { name: /^S3 on disk \d+/ })).toBeVisible();
   const end = await timeMs(page);

@@ -90,7 +90,8 @@ export const claimsWithoutSign = (page: Element, claims: readonly Claim[]): stri
 export function mismatches(page: Element, { text, aside, claims = [] }: Statement): string[] {
   const sentence = `${text} ${aside ?? ''}`;
   const found = (pattern: RegExp) => Array.from(sentence.matchAll(pattern), ([whole, part]) => part ?? whole);
-  const isLit = (element: Element | undefined) => element !== undefined && element.closest('.faded') === null;
+  const isLit = (element: Element | undefined) =>
+    element !== undefined && element.closest('.unmarked') === null;
   const lit = all(page, '.entry, .removed, .client, .server, .message').filter(isLit).map(words).join(' | ');
   const terms = all(page, '.in-term, .term-number').map(({ textContent }) => textContent?.replace(/\D/g, ''));
   return [
@@ -102,7 +103,7 @@ export function mismatches(page: Element, { text, aside, claims = [] }: Statemen
       claim.type === 'entry'
         ? claim.names
             .filter((name) => !isLit(entryAt(page, name, claim.index)))
-            .map((name) => `entry ${claim.index} of ${name} is faded`)
+            .map((name) => `entry ${claim.index} of ${name} is not in the spotlight`)
         : [],
     ),
     // The claims could leave out what the words say.

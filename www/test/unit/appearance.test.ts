@@ -144,7 +144,7 @@ describe('layers', () => {
     ).cluster();
     for (const sign of ['.works.marked', '.broken .sign', '.one-way .sign', '.glow'])
       expect(texts(sign), sign).toHaveLength(1);
-    expect(texts('.server.faded .name')).toEqual(['S3']);
+    expect(texts('.server.unmarked .name')).toEqual(['S3']);
     expect(spoken('.link')).toContain('Link S1 to S2, in the spotlight');
   });
 
@@ -173,8 +173,8 @@ describe('layers', () => {
       'new voters S1, S2, S4: 1 of 3 reachable',
     ]);
     expect(figure(JOINT, 210, fields).cluster().texts('.voters text')).toEqual([
-      'old voters: 1 of 3 copies',
-      'new voters: 1 of 3 copies',
+      'old voters: 1 of 3 confirmed',
+      'new voters: 1 of 3 confirmed',
     ]);
     const done = figure(JOINT, 300, fields);
     expect(done.cluster().spoken('.voters')).toEqual(['voters S1, S2, S4: 3 of 3 reachable ✓']);

@@ -75,10 +75,10 @@ test('compare in Chinese has no English', async () => {
   expect(withoutKeptTerms(draw().text)).not.toMatch(/[a-z]{3}/i);
 });
 
-test('the logs count the copies of an uncommitted entry, unless the legend is hidden', async () => {
+test('the logs count the confirmations of an uncommitted entry, unless the legend is hidden', async () => {
   const text = `${SPLIT}\n@400ms C1 put x=3 via S1`;
-  expect((await figureOf(text, { hide: [] })).draw(430_000).text).toContain('1 of 3 copies');
-  expect((await figureOf(text, { hide: ['legend'] })).draw(430_000).text).not.toContain('copies');
+  expect((await figureOf(text, { hide: [] })).draw(430_000).text).toMatch(/\bconfirmed/);
+  expect((await figureOf(text, { hide: ['legend'] })).draw(430_000).text).not.toMatch(/\bconfirmed/);
 });
 
 test('a space-time diagram opens with all of a short scenario, unless it plays', async () => {

@@ -236,8 +236,8 @@ describe('the logs beside the cluster', () => {
         .join(' '),
       '1:x=1 1:x=2',
     );
-    expect(drawn(long, '.log-index')).toEqual(['6', '7', '8', '9']);
-    expect(drawn(long, '.before')).toEqual(['+5', '+2']);
+    expect(drawn(long, '.log-index')).toEqual(['5', '6', '7', '8', '9']);
+    expect(drawn(long, '.before')).toEqual(['+4', '+2']);
   });
 
   test('have columns that are wide enough for their values', () => {

@@ -183,7 +183,7 @@ test('the check finds a sentence that its picture does not show', () => {
   const wrong = (text: string, ...claims: Claim[]) => mismatches(container, { text, claims });
   expect(wrong('x=11 is committed.')).toHaveLength(1);
   expect(wrong('S3 leads term 2.')).toHaveLength(1);
-  expect(wrong('C1 is faded.')).toHaveLength(1);
+  expect(wrong('C1 is not marked.')).toHaveLength(1);
   expect(wrong('', { type: 'entry', names: ['S1'], index: 2, is: 'committed' })).toHaveLength(1);
   expect(wrong('', ...hasRole(['S1'], 'leader'))).toHaveLength(1);
 });

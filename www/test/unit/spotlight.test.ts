@@ -47,13 +47,15 @@ const WRITES = upTo(10)
   .join(' ');
 
 describe('the cluster', () => {
-  test('fades all but the named servers and clients', () => {
+  test('highlights the named servers and clients', () => {
     const drawn = cluster(led({}), { names: ['S2', 'S4'] });
-    expect(drawn.texts('.faded .name')).toEqual(['S1', 'S3', 'S5', 'C1']);
+    expect(drawn.texts('.unmarked .name')).toEqual(['S1', 'S3', 'S5', 'C1']);
     expect(drawn.values('.marked', 'aria-label')).toEqual(
       ['S2', 'S4'].map((id) => `${id}, term 1, follower, in the spotlight`),
     );
-    expect(cluster(led({})).texts('.faded, .marked')).toEqual([]);
+    expect(drawn.texts('.highlighted .name')).toEqual(['S2', 'S4']);
+    expect(cluster(led({})).texts('.unmarked, .marked, .highlighted')).toEqual([]);
+    expect(cluster(led({}, {}, 2), { names: ['S1', 'S2'] }).texts('.highlighted')).toEqual([]);
   });
 
   test('shows a value in place of an unnamed term, and keeps the servers where they are', () => {
@@ -63,6 +65,36 @@ describe('the cluster', () => {
     expect(drawn.texts('.stored')).toEqual(['x=2', 'x=1', 'x=1']);
     expect(drawn.texts('.old, .value, .in-term')).toEqual([]);
     expect(drawn.values('.server', 'transform')).toEqual(cluster(frame).values('.server', 'transform'));
+  });
+
+  test('shows each running server’s value of the latest key beside its term', () => {
+    const storing = (value: string) => ({
+      state: [
+        { key: 'x', value: '1' },
+        { key: 'y', value },
+      ],
+    });
+    const frame = aFrame([
+      aServer(1, { term: 1, role: 'leader', ...storing('3') }),
+      aServer(2, { term: 1, ...storing('2') }),
+      aServer(3, { term: 1, state: [{ key: 'x', value: '1' }] }),
+      aServer(4, { term: 1, up: false }),
+    ]);
+    const drawn = drawing(
+      clusterDiagram(frame, aUi(550, 316, { isEnlarged: true, latestKey: 'y' }), () => {}),
+    );
+    expect(drawn.texts('.latest')).toEqual(['y=3', 'y=2', 'x=1']);
+    expect(drawn.texts('.in-term')).toHaveLength(4);
+    expect(drawn.values('.server', 'transform')).toEqual(cluster(frame).values('.server', 'transform'));
+  });
+
+  test('names all servers of a side, also those that are drawn as one', () => {
+    const ids = upTo(12).map((n) => `S${n}`);
+    const frame = { ...led({}, {}, 12), clients: [], groups: [ids.slice(0, 11), ids.slice(11)] };
+    const sides = cluster(frame).values('.island', 'aria-label');
+    const side = sides.find((one) => one?.startsWith('Side of S1 ')) ?? '';
+    const [, singles = '', more] = /^Side of (.+) and (\d+) more servers: /.exec(side) ?? [];
+    expect(singles.split(' ').length + Number(more)).toBe(11);
   });
 
   test('shows the vote of a server in the spotlight before its fault', () => {
@@ -153,7 +185,7 @@ describe('the logs', () => {
     const frame = led(withLog(WRITES));
     const marked = logs(frame, { entries: (_, { text }) => text === 'x=2' });
     expect(marked.texts('.marked .content')).toEqual(['x=2']);
-    expect(marked.texts('.faded .content')).toEqual(['x=3', 'x=4']);
+    expect(marked.texts('.unmarked .content')).toEqual(['x=3', 'x=4']);
     expect(marked.texts('.after')).toEqual(['+6']);
     const removed = logs(frame, { removed: [{ server: 'S1', index: 3, term: 1, text: 'y=11' }] });
     expect(removed.texts('.removed')).toEqual(['y=11']);
@@ -181,8 +213,14 @@ describe('the logs', () => {
     expect(drawn.texts('.entry text')).toEqual(['1', '3', '4']);
   });
 
-  test('put the term before a divider, and the content after it', () => {
-    const drawn = logs(led(withLog('12:x=10')));
+  test('put the term above the content, or before it in low rows', () => {
+    const frame = led(withLog('12:x=10'));
+    const high = logs(frame);
+    expect(high.values('.of-term', 'x')).toEqual(high.values('.content', 'x'));
+    expect(Number(high.values('.content', 'y')[0]) - Number(high.values('.of-term', 'y')[0])).toBeGreaterThan(
+      10,
+    );
+    const drawn = drawing(stageLogs(frame, aUi(270, 110, { isOnStage: true }), BESIDE_CLUSTER, () => {}));
     const divider = Number.parseFloat(drawn.values('.term-divider', 'd')[0]?.slice(1) ?? '');
     expect(drawn.texts('.entry text')).toEqual(['12', 'x=10']);
     expect(Number(drawn.values('.of-term', 'x')[0])).toBeLessThan(divider);
