@@ -76,7 +76,7 @@ const GRAMMAR: Readonly<Record<string, string>> = {
     | clock-jump SERVER+ JUMP | transfer LINK | (cut|mend) LINK+
     | (add|learner|remove|${Object.keys(ALIASES).join('|')}) SERVER [via SERVER]
     | voters SERVER+ [via SERVER] | partition <group> (BAR <group>)+ | heal
-    | (drop|hold|deliver|duplicate) (MESSAGE | <kind> LINK+) | clients NUMBER | load CLIENT+ (stop | <load>) | CLIENT <operation> <how>
+    | (drop|hold|deliver|duplicate) (MESSAGE | <kind> LINK+) | (servers|clients) NUMBER | load CLIENT+ (stop | <load>) | CLIENT <operation> <how>
     | set <setting> | (off|on) <rule> | say QUOTED [about <subject>+] [while <expected>] | end`,
   subject: 'SERVER | CLIENT | LINK | ENTRY | entry NUMBER',
   group: '(SERVER|CLIENT)+',

@@ -63,6 +63,11 @@ export function describeDetail(
     case 'LinkMended':
     case 'Planned':
       return describeNetwork(event);
+    case 'ServersAdded':
+      return {
+        what: interventionText(event),
+        why: 'A new server has an empty disk, and is no member until a leader adds it (§6).',
+      };
     case 'ClientsAdded':
       return {
         what: interventionText(event),

@@ -12,7 +12,7 @@ type Of<T extends Event['type']> = Extract<Event, { type: T }>;
 export type Delivery = Of<'Duplicated' | 'Delivered' | 'Lost' | 'Held' | 'Hastened'>;
 export type Intervention =
   | Of<'Ordered' | 'OrderLost' | 'Recovered' | 'Restored' | 'ClockJumped' | 'DiskStalled'>
-  | Of<'Partitioned' | 'Healed' | 'ClientsAdded'>;
+  | Of<'Partitioned' | 'Healed' | 'ServersAdded' | 'ClientsAdded'>;
 
 /** `isFreeze`: the event belongs to a machine that stands still. */
 export function interventionText(event: Intervention, isFreeze = false): string {
@@ -39,6 +39,8 @@ export function interventionText(event: Intervention, isFreeze = false): string 
       return `The network is split: ${event.groups.map((group) => list(group)).join(' | ')}.`;
     case 'Healed':
       return 'The network is healed.';
+    case 'ServersAdded':
+      return `There are ${event.servers} servers now.`;
     case 'ClientsAdded':
       return event.clients === 1 ? 'There is a client now.' : `There are ${event.clients} clients now.`;
     default:

@@ -39,7 +39,7 @@ export class StoryTeller implements Story {
   constructor(run: SessionView, from?: Frame, omitsClients = false) {
     this.#run = run;
     this.#trace = new TraceReader(run, 128);
-    this.#narration = new Narration(this.#trace, run);
+    this.#narration = new Narration(this.#trace, run, from?.servers.length);
     this.seq = from?.seq ?? 0;
     this.knownUs = from?.atUs ?? 0;
     if (from) this.#resume(from);

@@ -165,7 +165,7 @@ export type CheckQuestion = { "type": "member" } | { "type": "noLeader", leader:
 export type ClientFrame = {
 /** The name: `C1`… */
 id: string,
-/** The operation in progress. */
+/** The operation in progress; of several, the latest. */
 current: OpFrame | null,
 /** The number of operations that start after the current one. */
 waiting: number,
@@ -180,7 +180,7 @@ export type Command = { "type": "fault", fault: FaultName, servers: readonly str
 /** Only `voters` takes more than one server. */
 change: 'add' | 'learner' | 'remove' | 'voters', servers: readonly string[], via?: string | null, } | { "type": "recover", servers: readonly string[], } | { "type": "snapshot", server: string, } | { "type": "partition", groups: readonly (readonly string[])[], } | { "type": "heal" } | { "type": "cut", from: string, to: string, } | { "type": "mend", from: string, to: string, } | { "type": "plan", handling: Handling,
 /** `null` for a message of any kind. */
-kind: PacketKind | null, from: string, to: string, } | { "type": "handle", handling: Handling, message: MessageId, } | { "type": "clients", count: number, } | { "type": "operation", client: string, operation: Operation, via?: string | null, withinUs?: number | null, } | { "type": "load", client: string, load: Load, } | { "type": "stopLoad", client: string, } | { "type": "set", setting: Setting, } | { "type": "say", text: string,
+kind: PacketKind | null, from: string, to: string, } | { "type": "handle", handling: Handling, message: MessageId, } | { "type": "servers", count: number, } | { "type": "clients", count: number, } | { "type": "operation", client: string, operation: Operation, via?: string | null, withinUs?: number | null, } | { "type": "load", client: string, load: Load, } | { "type": "stopLoad", client: string, } | { "type": "set", setting: Setting, } | { "type": "say", text: string,
 /** What must hold for the caption to be true. Only the engine reads it. */
 condition?: string | null,
 /** What the caption is about, as in a scenario: `S2 S1->S3`. */
@@ -423,7 +423,9 @@ because: OrderLostBecause, } | { "type": "Partitioned",
 /** The groups. */
 groups: Array<Array<string>>, } | { "type": "ClientsAdded",
 /** The number of clients from now on. */
-clients: number, } | { "type": "Healed" } | { "type": "LinkCut",
+clients: number, } | { "type": "ServersAdded",
+/** The number of servers from now on. */
+servers: number, } | { "type": "Healed" } | { "type": "LinkCut",
 /** Messages from this endpoint … */
 from: string,
 /** … to this one are lost. */

@@ -557,6 +557,7 @@ export const COMMANDS = [
   'hold',
   'deliver',
   'duplicate',
+  'servers',
   'clients',
   'load',
   'set',

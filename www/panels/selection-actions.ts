@@ -6,7 +6,7 @@ import { isPartitioned, sideOf } from '../diagrams/cluster/partition-sides.ts';
 import { siteWith } from '../diagrams/cluster/sites.ts';
 import { namesOrCount } from '../diagrams/large-clusters.ts';
 import type { Name } from '../diagrams/types.ts';
-import { currentConfiguration, leaderOf } from '../explain/quorum.ts';
+import { currentConfiguration, leaderOf, membership } from '../explain/quorum.ts';
 import { suggestWrite } from '../explain/suggested-operations.ts';
 import { uncommittedEntry } from '../explain/uncommitted-entry.ts';
 import type { Command, Frame, Handling, MessageFrame, Operation, ServerFrame } from '../generated/engine.ts';
@@ -27,12 +27,14 @@ export interface Item {
   readonly kind?: 'danger' | 'cut' | 'primary';
   /** Whether it has an effect now. If this is missing, it has. */
   readonly can?: boolean;
+  /** Whether the commands are a client's write or read. */
+  readonly isRequest?: true;
   /** Commands, or another action of the page. */
   readonly does: readonly Command[] | Action;
 }
 
-export const actionOf = ({ does }: Item): Action =>
-  'type' in does ? does : { type: 'commandGiven', commands: does };
+export const actionOf = ({ does, isRequest }: Item): Action =>
+  'type' in does ? does : { type: 'commandGiven', commands: does, ...(isRequest && { isRequest }) };
 
 export const isPossible = ({ can }: Item): boolean => can !== false;
 
@@ -45,15 +47,23 @@ export const itemButtons = (items: readonly Item[], dispatch: Dispatch): readonl
       ?disabled=${!isPossible(item)} @click=${() => dispatch(actionOf(item))}>${item.label}</button>`,
   );
 
+/** Only a leader's configuration is sure to be current. */
+const isRemoved = (server: ServerFrame, frame: Frame): boolean =>
+  leaderOf(frame) !== undefined && membership(server, frame) === 'not a member';
+
 /** The five controls of the stage, and *Restart* while a server is down. Each does what is most instructive now, and its label names that. */
 export function mainActions(frame: Frame) {
-  const down = frame.servers.filter(({ up }) => !up).map(({ id }) => id);
+  const down = frame.servers.filter((server) => !server.up && !isRemoved(server, frame)).map(({ id }) => id);
   const [write, main] = [writeCommand(frame), mainServer(frame)?.id];
   const shows = (commands: readonly Command[]): Action => ({ type: 'commandGiven', commands, plays: true });
   const labelled = (verb: string, detail?: string): Pick<Item, 'label' | 'parts'> =>
     detail ? { label: `${verb} ${detail}`, parts: [verb, detail] } : { label: verb };
   return {
-    write: { ...labelled('Write', write.what), key: 'A', does: shows(write.commands) },
+    write: {
+      ...labelled('Write', write.what),
+      key: 'A',
+      does: { type: 'commandGiven', commands: write.commands, plays: true, isRequest: true },
+    },
     crash: {
       ...labelled('Crash', main),
       key: 'C',
@@ -110,6 +120,14 @@ export function serverActions(server: ServerFrame, frame: Frame) {
       can: up && role === 'follower' && !!leader && currentConfiguration(frame).voters.includes(id),
       does: [{ type: 'transfer', from: leader?.id ?? 'leader', to: id }],
     },
+    remove: {
+      label: 'Remove',
+      can:
+        frame.protocol === 'raft' &&
+        !isRemoved(server, frame) &&
+        currentConfiguration(frame).voters.some((voter) => voter !== id),
+      does: { type: 'membersChanged', removes: id },
+    },
     splitOff: splitOff(id, frame),
     heal: { label: 'Heal', key: 'H', can: isPartitioned(frame), does: [HEAL] },
     moveAway: {
@@ -161,11 +179,13 @@ export function operationItems(frame: Frame, server?: Name, client?: Name): read
     {
       label: `Write ${key}=${value}${here}`,
       key: 'A',
+      isRequest: true,
       does: asks({ type: 'Put', key, value: String(value) }),
     },
     {
       label: `Read ${key}${here}${isStale ? ', even if stale' : ''}`,
       key: 'R',
+      isRequest: true,
       does: asks(isStale ? { type: 'Read', key, mode: 'stale' } : { type: 'Get', key }),
     },
   ];

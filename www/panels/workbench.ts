@@ -2,8 +2,9 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { withNames } from '../diagrams/appearance.ts';
+import { time } from '../explain/format.ts';
 import { summary } from '../explain/summary.ts';
-import { captionOf } from '../scenario/captions.ts';
+import { captionOf, pastCaptionUs } from '../scenario/captions.ts';
 import type { Sheet } from '../scene/scene.ts';
 import type { Dispatch } from '../state/actions.ts';
 import { VIEW_NAMES } from '../state/layout.ts';
@@ -159,10 +160,14 @@ function notes(viewModel: ViewModel, state: State, dispatch: Dispatch): Template
       : compared
         ? `${compared.text} ${compared.aside ?? ''}`
         : (captionOf(frame) ?? (help === nothing ? null : summary(frame)));
+  const pastUs =
+    caption === null || compared
+      ? null
+      : viewModel.query((session) => pastCaptionUs(frame, viewModel.scenario, session));
   const warnings = [state.beginningNote, limit].filter((text) => text !== null);
   if ((caption ?? replay) === null && warnings.length === 0 && note === nothing) return nothing;
   return html`<section class="notes" aria-label="Notes">
-    ${(caption ?? replay) === null ? nothing : html`<p class="said">${withNames(viewModel.ui, caption ?? '')}${replay ?? help}</p>`}
+    ${(caption ?? replay) === null ? nothing : html`<p class="said ${pastUs === null ? '' : 'past'}">${pastUs === null ? nothing : html`<b>At ${time(pastUs)}:</b> `}${withNames(viewModel.ui, caption ?? '')}${replay ?? help}</p>`}
     ${warnings.map((text) => html`<p class="said warn">${text}</p>`)}
     ${note}
   </section>`;

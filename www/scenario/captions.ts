@@ -4,6 +4,7 @@
 // and `withoutCaptions` does the same when the reader changes the start of the run. A caption with a condition (`say "…" while leader S1`)
 // stays, and is true while the condition holds.
 
+import type { SessionView } from '../engine/engine.ts';
 import { identityOf } from '../engine/scenario.ts';
 import { summary } from '../explain/summary.ts';
 import type { Frame, Scenario, TimedCommand } from '../generated/engine.ts';
@@ -13,6 +14,26 @@ export function captionOf(frame: Frame): string | null {
   const { said, saidHolds } = frame;
   if (said === null) return null;
   return said !== '' && saidHolds !== false ? said : summary(frame);
+}
+
+/** A caption also speaks of what follows it at once. */
+const SAME_MOMENT_US = 5_000;
+
+/** When the caption was said, if a server has changed its role or term, or has stopped or started since. Otherwise `null`. */
+export function pastCaptionUs(
+  { said, atUs }: Frame,
+  { script }: Scenario,
+  session: SessionView,
+): number | null {
+  if (!said) return null;
+  const line = script.findLast(
+    (one) => one.atUs <= atUs && one.command.type === 'say' && one.command.text === said,
+  );
+  if (!line || !isPlainCaption(line)) return null;
+  const sinceUs = line.latestUs + SAME_MOMENT_US;
+  if (atUs <= sinceUs) return null;
+  const { spans } = session.timelineLanes(sinceUs, atUs, false).lanes;
+  return spans.some(({ fromUs }) => fromUs > sinceUs && fromUs <= atUs) ? line.atUs : null;
 }
 
 const isPlainCaption = ({ command }: TimedCommand): boolean => command.type === 'say' && !command.condition;

@@ -81,16 +81,19 @@ export function clientsOn(
   return { clients, setup };
 }
 
-/** Writes a new value. While the network is split, a client on each side writes a value of its own. */
+/** Writes a new value. While the network is split, a client on each side that has a leader writes a value of its own. */
 export function writeCommand(frame: Frame): { what: string; commands: readonly Command[] } {
   const { key, value } = suggestWrite(frame);
-  const targets = (frame.groups ?? []).flatMap((group, side) => {
-    const via = mainServer(
+  const sides = (frame.groups ?? []).flatMap((group, side) => {
+    const server = mainServer(
       frame,
       frame.servers.filter(({ id }) => group.includes(id)),
-    )?.id;
-    return via || frame.clients.some(({ id }) => group.includes(id)) ? [{ side, via }] : [];
+    );
+    const hasClient = frame.clients.some(({ id }) => group.includes(id));
+    return server || hasClient ? [{ side, via: server?.id, isLed: server?.role === 'leader' }] : [];
   });
+  const led = sides.filter(({ isLed }) => isLed);
+  const targets = led.length > 0 ? led : sides;
   const writes = targets.length > 0 ? targets.slice(0, MOST_CLIENTS) : [{ side: -1, via: undefined }];
   const { clients, setup } = clientsOn(
     writes.map(({ side }) => side),

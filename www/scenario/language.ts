@@ -175,6 +175,15 @@ export const COMMANDS: readonly CommandWord[] = [
     description: 'The next message of this kind on this link arrives twice.',
   },
   {
+    name: 'servers',
+    example: '6',
+    group: 'members',
+    protocol: 'raft',
+    label: 'Start spare servers',
+    description:
+      'Starts servers with empty disks until there are this many. They are spare until a command adds them.',
+  },
+  {
     name: 'clients',
     example: '2',
     group: 'clients',

@@ -5,6 +5,7 @@ import { inWords } from '../explain/format.ts';
 import type { Command, Scenario, Setting, TimedCommand } from '../generated/engine.ts';
 import { FAULTS } from '../generated/faults.ts';
 import { SETTINGS } from '../generated/language.ts';
+import { preparesWrite } from './direct-write.ts';
 
 /** A title leaves out its earliest parts until it has at most this many characters. */
 const LONGEST = 56;
@@ -17,7 +18,9 @@ interface Deed {
 
 /** What is done in `scenario`. Of its start, only what differs from `original` is told. With `onlyNew`, the same goes for its commands. */
 export function deedsOf(scenario: Scenario, original: Scenario, onlyNew = false): string {
-  const script = scenario.script.filter(({ command }) => !isWithoutEffect(command));
+  const script = scenario.script.filter(
+    (line) => !isWithoutEffect(line.command) && !preparesWrite(line, scenario.script),
+  );
   // Most runs first elect a leader and write. That is worth telling only if nothing else happens, and if the original does not do it.
   const known = new Set(original.script.map(identityOf));
   const starts = [
@@ -105,6 +108,7 @@ function deedOf(command: Command, groups: readonly (readonly string[])[]): Deed 
       return { verb: 'keep a client busy' };
     case 'set':
       return { verb: changeOf(command.setting) };
+    case 'servers':
     case 'clients':
     case 'stopLoad':
     case 'say':

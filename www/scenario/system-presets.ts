@@ -7,6 +7,7 @@ import { parseScenario } from '../engine/engine.ts';
 import { isSameValue, type Settings, settingValue } from '../engine/settings.ts';
 import type { Command, Frame, Scenario, ServerFrame } from '../generated/engine.ts';
 import { DEFAULTS } from '../generated/settings.ts';
+import { isWriteSetting } from './direct-write.ts';
 
 export interface SystemPreset {
   /** The name of its file. */
@@ -59,8 +60,11 @@ export const applySystem = (system: Pick<SystemPreset, 'settings'>, now: Setting
   settingsLike(system, now).map((setting) => ({ type: 'set', setting }));
 
 /** The name of the system whose settings a cluster has, or `null`. */
-export const systemLike = (now: Settings): string | null =>
-  systemPresets().find((system) => hasAll(now, settingsLike(system, now)))?.name ?? null;
+export function systemLike(now: Settings): string | null {
+  // A system keeps its name after *Write* has changed a setting that the system leaves open.
+  const others = now.filter((setting) => !isWriteSetting(setting));
+  return systemPresets().find((system) => hasAll(now, settingsLike(system, others)))?.name ?? null;
+}
 
 /** How often the client writes that {@link runLike} starts. */
 const PACE_US = 500_000;

@@ -239,6 +239,10 @@ export const hasMainControls = (state: State): boolean => {
     : mode.type === 'play' && controls === 'all' && !state.isEmbedded;
 };
 
+/** Whether the user can add and remove servers: in free play, with the built-in Raft. */
+export const canChangeMembers = ({ scene }: State, { protocol, program }: Scenario): boolean =>
+  scene.mode.type === 'play' && protocol === 'raft' && program === null;
+
 /** The figure that the URL stands for: the one that is shown, or that is being edited. */
 export const linkedFigure = ({
   scene,

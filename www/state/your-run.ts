@@ -1,4 +1,4 @@
-// A run that the reader has changed gets a title that says what happens in it. Its links, embeds and files have that title too.
+// A run that the reader has changed is “Your run” on the page. Its links, embeds and files get a title that says what happens in it.
 // The session keeps its own text, so that *Undo* brings the original back.
 
 import { editScenario, parseScenario } from '../engine/engine.ts';
@@ -32,7 +32,7 @@ const isInLesson = ({ scene }: State): boolean => scene.mode.type === 'lesson';
 
 /** The title to show. Empty if the scenario has none, and is unchanged. */
 export const titleOf = (run: Run, state: State): string =>
-  isInLesson(state) ? run.scenario.title : standaloneTitle(run, state);
+  isInLesson(state) || latestChange(run, state) === null ? run.scenario.title : 'Your run';
 
 /** The name of a shared link, embed or file. */
 export function sharedTitle(run: Run, state: State): string {
@@ -46,11 +46,11 @@ function standaloneTitle(run: Run, state: State): string {
   return change === null ? run.scenario.title : YOUR_RUN + (harmIn(run.frame, state) ?? change.deeds);
 }
 
-/** The same run, event for event, with the title that the page shows. */
+/** The same run, event for event, with a title that says what happens in it. */
 export function titledText(run: Run, state: State): string {
   return isInLesson(state) || latestChange(run, state) === null
     ? run.text
-    : editScenario(run.text, { title: titleOf(run, state) });
+    : editScenario(run.text, { title: standaloneTitle(run, state) });
 }
 
 /** The text to share if it plays from an earlier moment. */

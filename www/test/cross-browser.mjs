@@ -35,7 +35,7 @@ export async function useFiveControls(app, press) {
   for (const [name, key, sentence] of [
     [/^Crash S1$/, 'c', /^S1 crashed/],
     [/^Split$/, 'i', /can no longer reach/],
-    [/^Write on each side$/, 'a', /^C\d (asks|will) /],
+    [/^Write /, 'a', /^C\d (asks|will) /],
   ]) {
     await press(name, key);
     await app.find('text', sentence);

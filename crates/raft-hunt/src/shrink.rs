@@ -86,15 +86,19 @@ pub fn shrink(scenario: &Scenario, property: Property) -> Option<Shrunk> {
 }
 
 /// The scenario without anything that concerns other runs: the experiment, and times that depend on the seed. It has all its
-/// clients from the start, so that any command can be left out.
+/// servers and clients from the start, so that any command can be left out.
 pub(crate) fn as_one_run(scenario: &Scenario) -> Scenario {
+    let Scenario { servers, clients, .. } = scenario.world();
+    let voters = (servers > scenario.servers).then_some(scenario.servers);
     let mut scenario = Scenario {
         experiment: None,
-        clients: scenario.world().clients,
+        servers,
+        voters: scenario.voters.or(voters),
+        clients,
         ..scenario.clone()
     };
     let script = &mut scenario.script;
-    script.retain(|timed| !matches!(timed.command, Command::Clients(_)));
+    script.retain(|timed| !matches!(timed.command, Command::Servers(_) | Command::Clients(_)));
     draw_times(&mut scenario);
     scenario
 }
@@ -117,7 +121,9 @@ pub fn shrink_while(scenario: &Scenario, kept: Option<Setting>, test: Test<'_>) 
         test,
     };
     shrinker.best.expects.clear();
-    let at = (shrinker.test)(scenario)?;
+    // Clients also ask spare servers, so the run can differ if added servers are there from the start.
+    let is_same_run = shrinker.best.servers == scenario.servers;
+    let at = (shrinker.test)(if is_same_run { scenario } else { &shrinker.best })?;
     shrinker.cut(at);
     shrinker.without_comments();
     loop {

@@ -82,6 +82,8 @@ pub enum Command {
     Plan(Plan),
     /// `drop m17`: what is done to this message, if it is on its way.
     Handle(Handling, MessageId),
+    /// `servers 6`: starts spare servers until there are this many.
+    Servers(u32),
     /// `clients 2`: adds clients until there are this many.
     Clients(u32),
     /// `C1 put x=1 via S3`: a client begins an operation, or queues it if it is busy.

@@ -52,6 +52,7 @@ impl Scenario {
             keep_servers(&mut begin.servers, servers);
             begin.voted_for.take_if(|id| !exists(*id, servers));
         }
+        let servers = self.all_servers();
         for timed in &mut self.script {
             if let Some(ids) = timed.command.servers_mut() {
                 keep_servers(ids, servers);

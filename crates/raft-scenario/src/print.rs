@@ -100,6 +100,7 @@ impl Display for Command {
                     .collect();
                 write!(f, "partition {}", groups.join(" | "))
             }
+            Command::Servers(count) => write!(f, "servers {count}"),
             Command::Clients(count) => write!(f, "clients {count}"),
             Command::Heal => f.write_str("heal"),
             Command::Cut(link) => write!(f, "cut {link}"),

@@ -37,6 +37,7 @@ impl Command {
             | Command::Timeout(_)
             | Command::Transfer(..)
             | Command::Change { .. }
+            | Command::Servers(_)
             | Command::Snapshot(_)
             | Command::Client {
                 operation: Operation::Read { .. } | Operation::LeaderWrite { .. },

@@ -14,7 +14,7 @@ pub struct Scenario {
     pub protocol: Protocol,
     /// The program that the servers run instead of the built-in Raft. The protocol is then Raft.
     pub program: Option<Program>,
-    /// The number of servers, S1…Sn: 1 to 101.
+    /// The number of servers at the start, S1…Sn: 1 to 101. The command `servers` adds more.
     pub servers: u32,
     /// The first `voters` servers are the initial voters. The others are spare until they are added. `None`: all
     /// servers are voters.
@@ -59,6 +59,16 @@ impl Default for Scenario {
 }
 
 impl Scenario {
+    /// The number of servers after all commands.
+    #[must_use]
+    pub fn all_servers(&self) -> u32 {
+        let counts = self.script.iter().filter_map(|timed| match timed.command {
+            Command::Servers(count) => Some(count),
+            _ => None,
+        });
+        counts.fold(self.servers, u32::max)
+    }
+
     /// The number of clients after all commands up to this time.
     #[must_use]
     pub fn clients_at(&self, at: WorldTime) -> u32 {
@@ -90,12 +100,12 @@ impl Scenario {
         last.max().copied().unwrap_or_default()
     }
 
-    /// The same cluster, with all clients that it will have, without settings and commands.
+    /// The same cluster, with all servers and clients that it will have, without settings and commands.
     #[must_use]
     pub fn world(&self) -> Scenario {
         Scenario {
             protocol: self.protocol,
-            servers: self.servers,
+            servers: self.all_servers(),
             clients: self.clients_at(WorldTime(u64::MAX)),
             regions: self.regions.clone(),
             ..Scenario::default()

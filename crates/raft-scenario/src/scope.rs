@@ -2,7 +2,7 @@
 
 use crate::region::BETWEEN;
 use crate::text::spelling::Name;
-use crate::{Link, Ppm, RegionName};
+use crate::{Link, Ppm, RegionName, limits};
 use raft_core::NodeId;
 use raft_trace::{Endpoint, LinkLoss};
 use std::fmt::{self, Display, Formatter};
@@ -71,47 +71,62 @@ impl<T: PartialEq> Stored<T> for T {
 
 /// A value for each server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PerServer<T>(Vec<T>);
+pub struct PerServer<T> {
+    values: Vec<T>,
+    /// The value of servers that are added later.
+    others: T,
+}
 
 impl<T> PerServer<T> {
     /// The value for this server.
     #[must_use]
     pub fn of(&self, server: NodeId) -> &T {
-        &self.0[server.0 as usize - 1]
+        self.values.get(server.0 as usize - 1).unwrap_or(&self.others)
     }
 
-    /// The values of all servers, from S1 on.
+    /// The values from S1 on: of the initial servers, and up to the last added one that has its own.
     #[must_use]
     pub fn all(&self) -> &[T] {
-        &self.0
+        &self.values
     }
 }
 
 impl<T: Copy + PartialEq> Stored<T> for PerServer<T> {
     fn new(value: T, servers: u32) -> PerServer<T> {
-        PerServer(vec![value; servers as usize])
+        PerServer {
+            values: vec![value; servers as usize],
+            others: value,
+        }
     }
 
     fn set(&mut self, scope: Scope, value: T) {
         match scope {
-            Scope::Server(NodeId(n)) => self.0[n as usize - 1] = value,
-            _ => self.0.fill(value),
+            Scope::Server(NodeId(n)) => {
+                self.values.resize(self.values.len().max(n as usize), self.others);
+                self.values[n as usize - 1] = value;
+            }
+            _ => {
+                self.values.fill(value);
+                self.others = value;
+            }
         }
     }
 
     fn has(&self, scope: Scope, value: T) -> bool {
         match scope {
             Scope::Server(id) => *self.of(id) == value,
-            _ => self.0.iter().all(|own| *own == value),
+            _ => self.values.iter().all(|own| *own == value),
         }
     }
 }
 
-/// The position of a link in a dense table. The links of each further client follow all others, so a table grows only at its end.
+/// The position of a link in a dense table. `servers` is their number at the start. Clients follow these servers, and added servers follow
+/// all possible clients, so a position never changes.
 #[must_use]
 pub fn link_position(servers: u32, from: Endpoint, to: Endpoint) -> usize {
     let number = |endpoint| match endpoint {
-        Endpoint::Server(id) => id.0 - 1,
+        Endpoint::Server(id) if id.0 <= servers => id.0 - 1,
+        Endpoint::Server(id) => limits::CLIENTS + id.0 - 1,
         Endpoint::Client(id) => servers + id.0 - 1,
     };
     let (from, to) = (number(from), number(to));

@@ -104,7 +104,7 @@ macro_rules! settings {
                 }
             }
 
-            /// Whether this setting is already in force. Panics like [`Settings::apply`].
+            /// Whether this setting is already in force.
             #[must_use]
             pub fn has(&self, setting: &Setting) -> bool {
                 let scope = setting.scope();
@@ -120,9 +120,6 @@ macro_rules! settings {
 
             /// Changes one setting. A setting without a link or server applies to all of them, and also replaces values that
             /// were set for a single one.
-            ///
-            /// # Panics
-            /// If the setting names a server that does not exist in this run.
             pub fn apply(&mut self, setting: &Setting) {
                 let scope = setting.scope();
                 if let Scope::Regions(a, b) = scope {

@@ -47,9 +47,10 @@ pub(crate) fn refute(
             }
             up.find_map(|server| refute_fact(fact, server))
         }
-        Expected::Servers { fact, on } => on
-            .iter()
-            .find_map(|&id| cluster.server(id).and_then(|server| refute_fact(fact, server))),
+        Expected::Servers { fact, on } => on.iter().find_map(|&id| match cluster.server(id) {
+            Some(server) => refute_fact(fact, server),
+            None => Some(format!("{id} does not exist yet")),
+        }),
         Expected::Logs(_) => Some("this is checked only for the built-in Raft".to_owned()),
     }
 }

@@ -1,6 +1,7 @@
 //! The tests of runs, sessions and views.
 
 mod added_clients;
+mod added_servers;
 mod applied_changes;
 mod branches;
 mod built_in;

@@ -102,6 +102,7 @@ impl World {
             Command::Client { client, .. } | Command::Load { client, .. } | Command::LoadStop(client) => {
                 self.instruct(*client, command);
             }
+            Command::Servers(count) => self.add_servers(*count),
             Command::Clients(count) => self.add_clients(*count),
             Command::Set(setting) => self.set(setting),
             Command::Say(text, ..) => {
@@ -204,14 +205,32 @@ impl World {
         &mut self.servers[id.0 as usize - 1]
     }
 
+    /// Starts spare servers until there are this many.
+    fn add_servers(&mut self, servers: u32) {
+        let (env, clients) = (&mut self.env, self.clients.len() as u32);
+        let first = env.servers + 1;
+        if first > servers {
+            return;
+        }
+        env.servers = servers;
+        env.network.grow(servers, clients);
+        env.wakeups.grow(servers, clients);
+        let added = env.record(None, Event::ServersAdded { servers });
+        for id in (first..=servers).map(NodeId) {
+            let mut server = Server::new(id, *env.settings.drift.of(id), env.protocol, None);
+            server.start(added, env);
+            self.servers.push(server);
+        }
+    }
+
     /// Adds clients until there are this many.
     fn add_clients(&mut self, clients: u32) {
         let first = self.clients.len() as u32 + 1;
         if first <= clients {
             self.clients
                 .extend((first..=clients).map(ClientId).map(Client::new));
-            self.env.network.grow(clients);
-            self.env.wakeups.grow(clients);
+            self.env.network.grow(self.env.servers, clients);
+            self.env.wakeups.grow(self.env.servers, clients);
             self.env.record(None, Event::ClientsAdded { clients });
         }
     }

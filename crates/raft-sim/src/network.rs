@@ -17,8 +17,10 @@ const FASTEST: Duration = Duration::micros(1);
 /// The state of the network.
 #[derive(Clone, Debug)]
 pub(crate) struct Network {
+    /// The positions of the links depend on it.
+    initial_servers: u32,
     servers: u32,
-    endpoints: u32,
+    clients: u32,
     groups: Arc<[Vec<Endpoint>]>,
     cuts: Vec<Link>,
     links: Vec<LinkState>,
@@ -90,8 +92,9 @@ impl Network {
     pub(crate) fn new(servers: u32, clients: u32) -> Network {
         let endpoints = servers + clients;
         Network {
+            initial_servers: servers,
             servers,
-            endpoints,
+            clients,
             groups: Arc::from([]),
             cuts: Vec::new(),
             links: vec![LinkState::NEW; (endpoints * endpoints) as usize],
@@ -405,10 +408,17 @@ impl Network {
         self.update_open_links();
     }
 
-    /// Adds the links of new clients. They are in no group.
-    pub(crate) fn grow(&mut self, clients: u32) {
-        self.endpoints = self.servers + clients;
-        self.links.resize(self.endpoints.pow(2) as usize, LinkState::NEW);
+    /// Adds the links of new servers and clients. They are in no group.
+    pub(crate) fn grow(&mut self, servers: u32, clients: u32) {
+        (self.servers, self.clients) = (servers, clients);
+        let client_places = if servers > self.initial_servers {
+            limits::CLIENTS
+        } else {
+            clients
+        };
+        self.links
+            .resize((servers + client_places).pow(2) as usize, LinkState::NEW);
+        self.free_at.resize(servers as usize, WorldTime(0));
     }
 
     /// Cuts a link. Returns whether this changed anything.
@@ -573,7 +583,7 @@ impl Network {
     fn update_open_links(&mut self) {
         let all: Vec<Endpoint> = (1..=self.servers)
             .map(|n| Endpoint::Server(NodeId(n)))
-            .chain((1..=self.endpoints - self.servers).map(|n| Endpoint::Client(raft_trace::ClientId(n))))
+            .chain((1..=self.clients).map(|n| Endpoint::Client(raft_trace::ClientId(n))))
             .collect();
         let group = |e: Endpoint| self.groups.iter().position(|g| g.contains(&e));
         for &from in &all {
@@ -586,7 +596,7 @@ impl Network {
     }
 
     fn position(&self, from: Endpoint, to: Endpoint) -> usize {
-        raft_scenario::link_position(self.servers, from, to)
+        raft_scenario::link_position(self.initial_servers, from, to)
     }
 }
 

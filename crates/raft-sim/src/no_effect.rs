@@ -26,7 +26,7 @@ pub enum NoEffect {
     NothingToCompact,
     /// The disk of this server wrote nothing after it was stalled.
     IdleDisk(NodeId),
-    /// The same partition, cut or number of clients was in force.
+    /// The same partition, cut or number of servers or clients was in force.
     InForce,
     /// The setting had this value. The servers are still reconfigured, which ends a lease.
     SameValue,
@@ -86,7 +86,7 @@ impl World {
                 NoEffect::NothingToCompact
             }
             (Command::Heal, None) => NoEffect::NothingToHeal,
-            (Command::Cut(_) | Command::Clients(_), None) => NoEffect::InForce,
+            (Command::Cut(_) | Command::Servers(_) | Command::Clients(_), None) => NoEffect::InForce,
             (Command::Mend(_), None) => NoEffect::NotCut,
             (Command::Plan(_), None) => NoEffect::TooManyPlans,
             (Command::Plan(plan), Some(Event::Planned { .. })) => NoEffect::Unmatched(*plan),

@@ -69,9 +69,9 @@ impl Wakeups {
         }
     }
 
-    /// Makes room for new clients.
-    pub(crate) fn grow(&mut self, clients: u32) {
-        let old = std::mem::replace(self, Wakeups::new(self.servers, clients));
+    /// Makes room for new servers and clients.
+    pub(crate) fn grow(&mut self, servers: u32, clients: u32) {
+        let old = std::mem::replace(self, Wakeups::new(servers, clients));
         for place in (0..old.due.len() as u32).filter(|place| old.due[*place as usize] != NEVER) {
             let wakeup = old.wakeup(place);
             old.get(wakeup)

@@ -138,6 +138,13 @@ impl ClusterState {
             } => self.server_mut(*server).power_off(*through, *entries),
             Event::Wiped { server } => self.server_mut(*server).wipe(),
             Event::BackupRestored { server, write } => self.server_mut(*server).restore_backup(write, at),
+            Event::ServersAdded { servers } => {
+                for id in self.servers.len() as u32 + 1..=*servers {
+                    let mut server = ServerState::new(NodeId(id), self.voters);
+                    server.restart(self.voters, at);
+                    self.servers.push(server);
+                }
+            }
             Event::BeganWith { server, write } => {
                 let voters = self.voters;
                 let server = self.server_mut(*server);

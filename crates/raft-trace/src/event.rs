@@ -303,6 +303,11 @@ pub enum Event {
         /// The number of clients from now on.
         clients: u32,
     },
+    /// Servers with empty disks were started beside the running cluster. They are spare until a membership change adds them.
+    ServersAdded {
+        /// The number of servers from now on.
+        servers: u32,
+    },
     /// The partition and all cuts ended.
     Healed,
     /// One direction of a link was cut.

@@ -92,6 +92,7 @@ coded_enum!(Event {
     51 = BeganWith { server, write },
     52 = Kept { server, append },
     53 = ClientsAdded { clients },
+    54 = ServersAdded { servers },
 });
 
 coded_enum!(Note {

@@ -238,6 +238,7 @@ impl Monitor {
             }
             Event::BeganWith { server, write } => self.begin_with(event, *server, write),
             Event::Began { .. }
+            | Event::ServersAdded { .. }
             | Event::Crashed { .. }
             | Event::PoweredOff { .. }
             | Event::Wiped { .. }
@@ -267,6 +268,9 @@ impl Monitor {
                 self.servers = vec![MonitoredServer::default(); *servers as usize];
                 self.voters = *voters;
                 self.membership.begin(*voters);
+            }
+            Event::ServersAdded { servers } => {
+                self.servers.resize(*servers as usize, MonitoredServer::default())
             }
             Event::Crashed { server } => self.servers[position(*server)].crash(committed),
             Event::PoweredOff {

@@ -258,9 +258,11 @@ function lifelineIds(
   isOperation: boolean,
 ): Name[] {
   const began = trace.event(0)?.event;
-  const all = Array.from({ length: began?.type === 'Began' ? began.servers : 0 }, (_, i) =>
-    serverName(i + 1),
-  );
+  // A server that is added later gets a lifeline if something happens at it.
+  let length = began?.type === 'Began' ? began.servers : 0;
+  for (const id of [...messages.flatMap(({ from, to }) => [from, to]), ...notes.map(({ on }) => on)])
+    if (id?.startsWith('S')) length = Math.max(length, serverNumber(id));
+  const all = Array.from({ length }, (_, i) => serverName(i + 1));
   const involved = [...new Set([...messages.flatMap(({ from, to }) => [from, to]), ...all])];
   const clients = involved.filter(isClient).sort();
   const servers = isOperation ? involved.filter((id) => !isClient(id)) : all;

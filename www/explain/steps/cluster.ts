@@ -59,8 +59,9 @@ export class Cluster {
   readonly #servers: (ServerRole | null)[];
   #sides: readonly Reach[] | null = null;
 
-  constructor(session: SessionView) {
-    const { protocol, servers } = session.scenario();
+  /** `servers` is their number where the story begins. */
+  constructor(session: SessionView, servers = session.scenario().servers) {
+    const { protocol } = session.scenario();
     this.#session = session;
     this.isRaft = protocol === 'raft';
     this.#servers = new Array(servers).fill(null);
@@ -125,6 +126,10 @@ export class Cluster {
       case 'Healed':
         this.lastGroups = this.groups;
         this.groups = event.type === 'Healed' ? [] : event.groups;
+        this.#sides = null;
+        break;
+      case 'ServersAdded':
+        while (this.#servers.length < event.servers) this.#servers.push(null);
         this.#sides = null;
         break;
       case 'ClientsAdded':

@@ -151,7 +151,7 @@ export class Elections {
     const timing = badTiming(story.script.settingsAt(traceEvent.atUs));
     if (isNext) {
       const isRepeated = this.#changes === story.changes;
-      this.#election = { term, isWon: false, failed: isOpen ? last.term : null };
+      this.#election = { term, isWon: false, failed: isOpen ? term - 1 : null };
       this.#changes = story.changes;
       this.#failures = isOpen && isRepeated ? this.#failures + 1 : 0;
       story.isRestless = isRepeated && timing?.doLeadersLast === false;
@@ -172,7 +172,7 @@ export class Elections {
           aside: isTooShort ? `${TOO_SHORT}.` : null,
         };
       if (isOpen && isNext)
-        return { text: `Nobody has won term ${last.term}, so ${name} starts an election in term ${term}.` };
+        return { text: `Nobody has won term ${term - 1}, so ${name} starts an election in term ${term}.` };
       if (isOpen && term === last.term) return sentence([name], `is a candidate in term ${term} too.`);
       if (this.#story.hadLeader) return { text: `${why} ${name} starts an election in term ${term}.` };
       return sentence([name], `times out first and becomes a candidate in term ${term}.`);
@@ -278,7 +278,8 @@ export class Elections {
     const { cluster } = this.#story;
     this.#story.hadLeader = true;
     this.#failures = 0;
-    if (this.#election?.term === term) this.#election.isWon = true;
+    // The elections of a minority are not recorded, so this term can be a later one.
+    if (this.#election && this.#election.term <= term) this.#election.isWon = true;
     const gapUs = this.#stoppedUs === null ? null : traceEvent.atUs - this.#stoppedUs;
     this.#stoppedUs = null;
     const sets = cluster.count(votes, name);

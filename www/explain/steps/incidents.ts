@@ -17,6 +17,9 @@ import { SettingChanges } from './settings.ts';
 
 type NoteOf<T extends Note['type']> = Extract<Note, { type: T }>;
 
+/** The settings that come with the user's first write. The story tells the write. */
+const FOR_REQUESTS = ['storage', 'client-retry', 'client-window'];
+
 export class Incidents {
   readonly #story: Narration;
   readonly #settings = new SettingChanges();
@@ -44,8 +47,11 @@ export class Incidents {
         this.#tell(traceEvent, [`${event.from} to ${event.to}`], sayLinks(event.type), event.type);
         break;
       case 'SettingChanged':
-        this.#settings.add(event.setting, this.#story.changedSetting(traceEvent.seq));
-        this.#tell(traceEvent, [event.setting], this.#settings.say, 'settings');
+        this.#settingChanged(traceEvent, event.setting);
+        break;
+      case 'ServersAdded':
+        // Otherwise the story tells what the new server becomes.
+        if (![...this.#story.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
         break;
       case 'OrderLost':
       case 'Recovered':
@@ -87,6 +93,14 @@ export class Incidents {
 
   #tell(traceEvent: TraceEvent, names: readonly string[], say: Say, topic: string, once?: string): void {
     this.#story.tell(traceEvent, 'incident', names, say, once === undefined ? { topic } : { topic, once });
+  }
+
+  #settingChanged(traceEvent: TraceEvent, words: string): void {
+    const setting = this.#story.changedSetting(traceEvent.seq);
+    const isForClient = setting !== null && FOR_REQUESTS.includes(setting.name) && this.#story.script.isOpen;
+    if (isForClient && [...this.#story.rest(traceEvent)].some(({ type }) => type === 'Invoked')) return;
+    this.#settings.add(words, setting);
+    this.#tell(traceEvent, [words], this.#settings.say, 'settings');
   }
 
   /** Tells an event in the words of the event list. */

@@ -92,6 +92,8 @@ export class Mishaps {
     // During a change of members, the servers may count differently. Then no single share explains the outcome.
     const [areEnough, canElect] = [isMajority(sets), cluster.canElect(left)];
     if (!areEnough && !canElect) return `Only ${are}: no majority.`;
+    const hadNoVote =
+      sets.length > 0 && sets.every(({ voters }) => !names.some((name) => voters.includes(name)));
     const leaders = [
       ...this.#stoppedLeaders.values(),
       ...cluster.servers.filter(({ role }) => role === 'leader'),
@@ -99,6 +101,8 @@ export class Mishaps {
     const newest = Math.max(...leaders.map(({ term }) => term));
     const leader = leaders.find(({ name, term }) => names.includes(name) && term === newest);
     const led = leader && `${verb(names, 'It', leader.name)} was the leader.`;
+    if (!led && hadNoVote && script.isOpen)
+      return `${verb(names, 'It is not a voter', 'They are not voters')}.`;
     const isNews = areEnough && canElect && script.isOpen && cluster.groups.length === 0;
     return [led, isNews && `${capitalized(are)}: still a majority.`].filter(Boolean).join(' ') || null;
   }

@@ -149,8 +149,8 @@ export class Narration {
   /** The messages in flight that a step is about. */
   readonly #inFlight = new Map<number, { sentUs: number; arrivesUs: number }>();
 
-  constructor(lookup: EventLookup, session: SessionView) {
-    this.cluster = new Cluster(session);
+  constructor(lookup: EventLookup, session: SessionView, servers?: number) {
+    this.cluster = new Cluster(session, servers);
     this.changedSetting = (seq) => session.changedSetting(seq);
     this.lookup = lookup;
     this.loads = new Loads(lookup.scenario());

@@ -1,6 +1,7 @@
 // Tells what clients want, how their writes become committed, and what they learn. The first write is told in more detail. Requests
 // that a client sends one after another are one step. After an incident, one request of a slow load is told, to show what has changed.
 
+import { settingValue } from '../../engine/settings.ts';
 import type { Event, Operation, Outcome, TraceEvent } from '../../generated/engine.ts';
 import { type Claim, mentions, type Statement, sentence } from '../claims.ts';
 import { committedSentence } from '../commit-reasons.ts';
@@ -59,6 +60,8 @@ function wish(operation: Operation): string {
 export class Operations {
   readonly #story: Narration;
   readonly #requests = new Map<number, Request>();
+  /** The client of each operation that has not ended. */
+  readonly #unanswered = new Map<number, string>();
   /** The last request of each client. */
   readonly #last = new Map<number, Request>();
   /** The latest confirmed write of each key. */
@@ -108,6 +111,7 @@ export class Operations {
       staleCause: null,
     };
     this.#requests.set(op, request);
+    this.#unanswered.set(op, request.client);
     this.#last.set(client, request);
     if (!isRead(operation) && !isOfLoad) this.#example ??= request;
   }
@@ -168,23 +172,32 @@ export class Operations {
     else if (isAgain) this.#askedAgain(traceEvent, event, request, server);
     else {
       this.#story.watch(traceEvent.atUs, event);
-      const isStale = operation.type === 'Read' && operation.mode === 'stale';
       const asks = sentence([client], `asks ${server} to ${wish(operation)}.`);
       const before = this.#story.steps.at(-1);
       const say = (names: readonly string[]): Statement => {
         const claims = [...(names.length > 1 ? (before?.claims ?? []) : []), waits(client), mentions(server)];
         if (names.length > 2) return { text: `${list(names)} send requests.`, claims };
         if (names.length > 1 && before) return { text: before.text, aside: asks.text, claims };
-        return {
-          ...asks,
-          aside: isStale ? 'Any server may answer, even with a stale value.' : null,
-          claims,
-        };
+        return { ...asks, aside: this.#aboutRequest(request, server), claims };
       };
       const kind = isRead(operation) ? 'readRequested' : 'requested';
       this.#story.tell(traceEvent, kind, [client], say, { topic: 'requested' });
     }
     asked.push(server);
+  }
+
+  /** What the user should know when a client first asks. */
+  #aboutRequest({ client, operation, atUs }: Request, server: string): string | null {
+    const { cluster, script } = this.#story;
+    if (operation.type === 'Read' && operation.mode === 'stale')
+      return 'Any server may answer, even with a stale value.';
+    if (!cluster.isRaft || !script.isByHand(atUs) || isRead(operation)) return null;
+    if (settingValue(script.settingsAt(atUs), 'client-retry') !== 'never') return null;
+    const leaders = cluster.servers.filter(({ isUp, role }) => isUp && role === 'leader');
+    if (leaders.length === 0) return 'But there is no leader to accept it.';
+    const { unreachable } = cluster.sideOf(client);
+    if (leaders.every(({ name }) => unreachable.includes(name))) return 'But it reaches no leader.';
+    return leaders.some(({ name }) => name === server) ? null : `But ${server} is not the leader.`;
   }
 
   #stream(traceEvent: TraceEvent, client: string): void {
@@ -242,16 +255,22 @@ export class Operations {
     )
       return;
     const label = operationLabel(request.operation);
+    const [predicate, aside] = this.#aboutEntry(traceEvent, label, isExample);
     this.#story.tell(traceEvent, 'appended', [leader.name], () => ({
-      ...sentence(
-        [leader.name],
-        isExample
-          ? `adds ${label} to its log and sends it out.`
-          : `waits for a majority to confirm ${label}.`,
-      ),
-      aside: isExample ? 'It is not committed yet.' : null,
+      ...sentence([leader.name], predicate),
+      aside,
       claims: [{ type: 'entry', names: [leader.name], index, is: 'open' }],
     }));
+  }
+
+  /** A user who has paused here wants to know whether a crash can still lose the entry. */
+  #aboutEntry(traceEvent: TraceEvent, label: string, isExample: boolean): [string, string | null] {
+    const { script } = this.#story;
+    const isWriteFirst = settingValue(script.settingsAt(traceEvent.atUs), 'storage') === 'write-first';
+    if (isWriteFirst && script.isOpen) return [`adds ${label} to its log.`, 'It is not committed yet.'];
+    if (isExample) return [`adds ${label} to its log and sends it out.`, 'It is not committed yet.'];
+    const haveLeft = [...this.#story.rest(traceEvent)].some(sendsEntries);
+    return [`waits for a majority to confirm ${label}.`, haveLeft ? 'Copies have already left.' : null];
   }
 
   /** Tells the example when a majority has it on disk. */
@@ -367,6 +386,7 @@ export class Operations {
 
   #returned(traceEvent: TraceEvent, { op, outcome }: Of<'Returned'>): void {
     const request = this.#requests.get(op);
+    this.#unanswered.delete(op);
     if (!request) return;
     const { client, operation, isRepetition, atUs } = request;
     const isWrite = !isRead(operation);
@@ -379,9 +399,11 @@ export class Operations {
     const isUsual = isWrite && outcome.type === 'Ok' && request !== this.#example && !isLate;
     if (isRepetition || (isUsual && operation.type !== 'LeaderWrite')) return;
     // The picture of a client that goes on at once shows its next request.
-    const goesOn = [...this.#story.rest(traceEvent)].some(
-      (next) => next.type === 'Invoked' && clientName(next.client) === client,
-    );
+    const goesOn =
+      [...this.#unanswered.values()].includes(client) ||
+      [...this.#story.rest(traceEvent)].some(
+        (next) => next.type === 'Invoked' && clientName(next.client) === client,
+      );
     const { claims = [], ...words } = this.#aboutAnswer(request, outcome, goesOn);
     const result: Claim = goesOn
       ? mentions(client)
@@ -440,6 +462,11 @@ export class Operations {
       claims,
     };
   }
+}
+
+function sendsEntries(event: Event): boolean {
+  const body = event.type === 'Sent' && event.packet.type === 'Raft' ? event.packet.message.body : null;
+  return body?.type === 'AppendEntries' && body.entries.length > 0;
 }
 
 const RESULTS = { Ok: 'ok', Failed: 'failed', Unknown: 'unknown' } as const;

@@ -44,8 +44,11 @@ export function differenceAt(session: SessionView, key: string): Difference | nu
   const value = String(suggestWrite(elected, key).value);
   const write = ask(writer, { type: 'Put', key, value }, leaderIn(elected));
   const waitUs = elected.atUs - session.atUs();
-  // A wait cannot come first. Without it, the client finds the leader by itself.
-  const commands: Command[] = setup.length > 0 ? [...setup, { type: 'wait', us: waitUs }, write] : [write];
+  // A wait cannot come first, so a command without effect may have to precede it.
+  const first: readonly Command[] =
+    setup.length > 0 ? setup : [{ type: 'clients', count: elected.clients.length }];
+  const isReady = setup.length === 0 && waitUs <= 1;
+  const commands: Command[] = isReady ? [write] : [...first, { type: 'wait', us: waitUs }, write];
   const wish = { server: cutOff, key };
   // Other clients may write the key too, so any newer value will do.
   const isDone = (frame: Frame, copy: SessionView) => {
@@ -96,17 +99,18 @@ const majorityIn = (frame: Frame): number =>
   );
 
 /** Gives commands to a copy of the present moment, and runs it until a condition holds. `null` if that takes too long. */
-function firstFrame(
+export function firstFrame(
   session: SessionView,
   commands: readonly Command[],
   holds: (frame: Frame, copy: SessionView) => boolean,
+  looks = LOOKS_PER_ELECTION,
 ): Frame | null {
   return inCopy(session, (copy) => {
     if (commands.length > 0) copy.branchWith(commands);
     let frame = copy.frame(1, 0, true);
-    const stepUs = Math.ceil(settingValue(frame.settings, 'election-timeout').maxUs / LOOKS_PER_ELECTION);
+    const stepUs = Math.ceil(settingValue(frame.settings, 'election-timeout').maxUs / looks);
     for (let look = 0; !holds(frame, copy); look += 1) {
-      if (look === ELECTIONS * LOOKS_PER_ELECTION) return null;
+      if (look === ELECTIONS * looks) return null;
       copy.seek(frame.atUs + stepUs);
       frame = copy.frame(1, 0, true);
     }

@@ -5,10 +5,12 @@ import { isShownAt, TraceReader } from '../../engine/trace-reader.ts';
 import { violationAt } from '../../explain/violations.ts';
 import type { Command } from '../../generated/engine.ts';
 import { OPENING } from '../../scenario/catalog.ts';
+import { loadSettings } from '../../scenario/direct-write.ts';
 import type { Action } from '../../state/actions.ts';
 import { runsOn } from '../../state/running.ts';
 import type { State } from '../../state/state.ts';
 import { SEARCH_BUDGET_MS } from '../run/run.ts';
+import { requestDirectly } from './direct-request.ts';
 
 /** How much simulated time *Jump to the end* adds if the scenario has no end. */
 const BEYOND_END_US = 1_000_000;
@@ -47,6 +49,8 @@ export function navigate(session: Session, action: Action, state: State): boolea
     case 'commandGiven':
       if (action.replacesLast) session.undo();
       if (action.startsBranch) session.branchWith(action.commands);
+      else if (action.isRequest && hasDirectRequests(session, state))
+        requestDirectly(session, action.commands, !state.scene.playing, (all) => give(session, all, state));
       else give(session, action.commands, state);
       return true;
     case 'commandsWritten':
@@ -67,8 +71,13 @@ export function navigate(session: Session, action: Action, state: State): boolea
   }
 }
 
+/** Lessons and figures keep their authors' clients. Two-phase commit has no leader to go to. */
+const hasDirectRequests = (session: Session, { scene }: State): boolean =>
+  scene.mode.type === 'play' && session.scenario().protocol === 'raft';
+
 /** The user takes over from the opening: its later crashes would look like effects of their command. */
-function give(session: Session, commands: readonly Command[], { preset }: State): void {
+function give(session: Session, given: readonly Command[], { preset }: State): void {
+  const commands = [...loadSettings(given, session.scenario(), session.atUs()), ...given];
   if (preset === OPENING && session.undoable() === undefined) session.branchWith(commands);
   else session.give(commands);
 }

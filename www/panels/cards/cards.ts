@@ -7,6 +7,7 @@ import { ref } from 'lit-html/directives/ref.js';
 import { withNames } from '../../diagrams/appearance.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { capitalized } from '../../explain/format.ts';
+import { canChangeMembers } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { notAvailable } from '../facts.ts';
 import { icons } from '../icons.ts';
@@ -77,7 +78,12 @@ function contentOf(props: PageProps): CardContent {
   const { inspection, frame } = props.viewModel;
   switch (inspection?.type) {
     case 'server':
-      return serverCard(inspection.server, frame, props.dispatch);
+      return serverCard(
+        inspection.server,
+        frame,
+        props.dispatch,
+        canChangeMembers(props.state, props.viewModel.scenario),
+      );
     case 'message':
       return messageCard(inspection, inspection.conclusion.text, props);
     case 'entry':

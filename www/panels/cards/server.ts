@@ -12,7 +12,12 @@ import { type Fact, facts } from '../facts.ts';
 import { isPossible, moveItems, operationItems, serverActions } from '../selection-actions.ts';
 import { type CardContent, tiles } from './parts.ts';
 
-export function serverCard(server: ServerFrame, frame: Frame, dispatch: Dispatch): CardContent {
+export function serverCard(
+  server: ServerFrame,
+  frame: Frame,
+  dispatch: Dispatch,
+  canRemove = false,
+): CardContent {
   const { id, up, paused } = server;
   const trouble = diskFault(server, frame);
   const can = serverActions(server, frame);
@@ -21,6 +26,7 @@ export function serverCard(server: ServerFrame, frame: Frame, dispatch: Dispatch
     ...[can.pause, can.resume, can.timeout, can.splitOff, can.heal, can.transfer],
     ...moveItems(id, frame),
     can.moveAway,
+    ...(canRemove ? [can.remove] : []),
     ...(up ? operationItems(frame, id) : []),
   ].filter(isPossible);
   const body = html`

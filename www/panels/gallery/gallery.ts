@@ -65,8 +65,8 @@ function open({ kind, name }: Pick<Result, 'kind' | 'name'>, { state, dispatch }
   }
   dispatch({ type: 'presetChosen', name });
   // The stage begins to tell it.
-  if (state.scene.view === 'stage' && !state.scene.playing && !state.prefersStill)
-    dispatch({ type: 'playToggled' });
+  if (state.scene.view === 'stage' && !state.prefersStill)
+    dispatch({ type: 'sceneChanged', changes: { playing: true } });
 }
 
 function overview(props: PageProps): TemplateResult {

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Dispatch } from '../../state/actions.ts';
 import { type Sentence, sentenceOf, showing } from '../../state/sentence.ts';
-import { playsAnswer, type State, showsControls, stagePanelOf } from '../../state/state.ts';
+import { canChangeMembers, playsAnswer, type State, showsControls, stagePanelOf } from '../../state/state.ts';
 import { isAtRest } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { askButton } from '../ask-buttons.ts';
@@ -50,14 +50,22 @@ function bar(props: PageProps): TemplateResult {
 const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
 function serverCount({ viewModel, state, dispatch }: PageProps): TemplateResult {
-  const label = (size: number) =>
-    state.layout === 'narrow' ? size : `${size} ${size === 1 ? 'server' : 'servers'}`;
+  const label = (size: number) => `${size} ${size === 1 ? 'server' : 'servers'}`;
   const count = viewModel.frame.servers.length;
-  const choose = ({ target }: Event) =>
-    dispatch({ type: 'clusterStarted', servers: Number((target as HTMLSelectElement).value) });
-  return html`<select class="server-count" aria-label="Servers" title="Start a new cluster of this size" @change=${choose}>${[
-    ...new Set([...SIZES, count]),
-  ].map((size) => html`<option value=${size} .selected=${size === count}>${label(size)}</option>`)}</select>`;
+  // The list is a menu: it always shows the present size, which is no choice.
+  const choose = ({ target }: Event) => {
+    const list = target as HTMLSelectElement;
+    const { value } = list;
+    list.selectedIndex = 0;
+    dispatch(
+      value === 'add' ? { type: 'membersChanged' } : { type: 'clusterStarted', servers: Number(value) },
+    );
+  };
+  return html`<select class="server-count" aria-label="Servers" title="Add a server, or start a new cluster" @change=${choose}>
+    <option value="" selected hidden>${state.layout === 'narrow' ? count : label(count)}</option>
+    ${canChangeMembers(state, viewModel.scenario) ? html`<option value="add">Add a server</option>` : nothing}
+    <optgroup label="Start a new cluster">${SIZES.map((size) => html`<option value=${size}>${label(size)}</option>`)}</optgroup>
+  </select>`;
 }
 
 function picture(props: PageProps, said: Sentence): TemplateResult {

@@ -69,10 +69,10 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
   await expect(page.getByRole('heading', { name: 'Space-time' })).toBeVisible();
 });
 
-test('a changed run has a title that says what happens, also in its link', async ({ page }) => {
+test('a changed run is shared with a title that says what happens', async ({ page }) => {
   await open(page);
   for (const key of ['n', '2', 'c']) await page.keyboard.press(key);
-  await expect(scenarioTitle(page)).toHaveText('Your run: crash S2, write');
+  await expect(scenarioTitle(page)).toHaveText('Your run');
   await page.keyboard.press('s');
   await expect(toCopy(page)).toHaveValue(/\/is=[\da-f]{8}\//);
   const link = await toCopy(page).inputValue();

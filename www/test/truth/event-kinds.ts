@@ -473,6 +473,7 @@ export const NETWORK_KINDS: Kinds = {
     !frame.cuts.some((cut) => cut.from === from && cut.to === to),
   'The next {any} from {any} to {any} will be {any}.': happened('Planned'),
   'There is a client now.': (_, { frame }) => frame.clients.length === 1,
+  'There are {n} servers now.': ([n], { frame }) => frame.servers.length === Number(n),
   'There are {n} clients now.': ([n], { frame }) => frame.clients.length === Number(n),
   'A setting changed: {any}.': ([setting = ''], { event }) =>
     event?.event.type === 'SettingChanged' && event.event.setting === setting,

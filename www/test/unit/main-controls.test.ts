@@ -23,7 +23,7 @@ test('after the first story, each control names what it does, and the stage tell
   expect(press('write')).toMatchInlineSnapshot(`
     [
       "C1 asks S3 to write x=11.",
-      "S3 waits for a majority to confirm x=11.",
+      "S3 adds x=11 to its log. It is not committed yet.",
       "x=11 is committed: a majority has it on disk. S3 has answered C1.",
       "S3 is the leader in term 1. All five servers have the same log.",
     ]
@@ -68,9 +68,9 @@ test('two servers may fail and three may not: that takes three clicks', () => {
         "Only two of five servers are up: not a majority. Nobody can be elected, and nothing can be committed.",
       ],
       [
-        "C1 asks S3 to write x=11.",
-        "C1 finds no leader, so it cannot write x=11 yet.",
-        "C1 stops waiting for an answer. It cannot know whether x=11 will be written.",
+        "C1 asks S1 to write x=11. But there is no leader to accept it.",
+        "C1 learns that it could not write x=11.",
+        "S1 wants to lead, but cannot win. It reaches only two of five servers.",
         "Only two of five servers are up: not a majority. Nobody can be elected, and nothing can be committed.",
       ],
     ]
@@ -89,21 +89,16 @@ test('without a majority on any side, the state is told once, with its cause', (
   `);
 });
 
-test('writes on each side stay the subject while the majority has no leader yet', () => {
+test('while the majority has no leader yet, a write goes to the old leader and stays the subject', () => {
   const { press } = stage(FIRST, 1_200_000);
   press('split', 1);
   expect(press('write')).toMatchInlineSnapshot(`
     [
-      "C1 asks S3 to write x=11. C2 asks S1 to write x=12.",
-      "S3 waits for a majority to confirm x=11.",
-      "C2 finds no leader, so it cannot write x=12 yet.",
+      "C1 asks S3 to write x=11.",
+      "S3 adds x=11 to its log. It is not committed yet.",
       "No heartbeat came in time: S4 starts an election in term 2.",
       "S3 cannot commit x=11. It is on only two of five disks.",
       "S4 wins term 2 with three of five votes. S3 still thinks it is leader.",
-      "C2 finds the leader S4, and asks it to write x=12.",
-      "S4 waits for a majority to confirm x=12.",
-      "x=12 is committed: a majority has it on disk. S4 has answered C2.",
-      "C2 has its answer: x=12 is written.",
       "C1 stops waiting for an answer. It cannot know whether x=11 will be written.",
       "S3 reaches only two of five servers, so it cannot commit x=11. S4 leads the majority.",
     ]
@@ -144,8 +139,8 @@ test('Split puts the leader into the minority, and Write shows what each side ca
   expect(press('write')).toMatchInlineSnapshot(`
     [
       "C1 asks S3 to write x=11. C2 asks S4 to write x=12.",
-      "S4 waits for a majority to confirm x=12.",
-      "S3 waits for a majority to confirm x=11.",
+      "S4 adds x=12 to its log. It is not committed yet.",
+      "S3 adds x=11 to its log. It is not committed yet.",
       "x=12 is committed: a majority has it on disk. S4 has answered C2.",
       "S3 cannot commit x=11. It is on only two of five disks.",
       "C1 stops waiting for an answer. It cannot know whether x=11 will be written.",

@@ -8,7 +8,7 @@ import { editScenario, parseScenario, type Session } from '../../engine/engine.t
 import { isSameValue, type SettingName, settingValue } from '../../engine/settings.ts';
 import { duration, inWords, list } from '../../explain/format.ts';
 import { outcome } from '../../explain/outcome.ts';
-import { canDecide, leaderOf } from '../../explain/quorum.ts';
+import { canDecide, currentConfiguration, leaderOf } from '../../explain/quorum.ts';
 import { rulesOffIn } from '../../explain/rules-off.ts';
 import { type StoryStep, StoryTeller, wordCount } from '../../explain/steps.ts';
 import { summary } from '../../explain/summary.ts';
@@ -359,6 +359,17 @@ const PASSING_ASIDES =
 
 /** What each second sentence claims. */
 const ASIDES: readonly (readonly [RegExp, Claim])[] = [
+  [/^(S\d) is not a voter\./, (frame, id = '') => !currentConfiguration(frame).voters.includes(id)],
+  [
+    /^They are not voters\./,
+    (frame) => currentConfiguration(frame).voters.length <= frame.servers.length - 2,
+  ],
+  [/^Copies have already left\./, ({ messages }) => messages.some(({ entries }) => entries > 0)],
+  [/^But there is no leader to accept it\./, (frame) => leaderOf(frame) === undefined],
+  [
+    /^But (S\d) is not the leader\./,
+    (frame, id = '') => server(frame, id).role !== 'leader' || !server(frame, id).up,
+  ],
   [/^(\w+) of (\w+) are a majority\./, (_, part, of) => isLarger(part, of)],
   [/(\w+) of (\w+) (?:servers are|(?:is|are) left:) still a majority\./, (_, part, of) => isLarger(part, of)],
   [/^(S\d) was the leader\./, each(({ up }) => !up)],

@@ -6,7 +6,7 @@ import { parseScenario } from '../../engine/engine.ts';
 import { shareableRun } from '../../panels/share/run.ts';
 import { fingerprintOf, openLink } from '../../scenario/links.ts';
 import { deedsOf } from '../../scenario/run-title.ts';
-import { sharedText, titleOf } from '../../state/your-run.ts';
+import { sharedText, sharedTitle, titleOf } from '../../state/your-run.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { brokenScenarioTexts, scenarioTexts } from '../scenarios.ts';
 import { stage } from '../stage.ts';
@@ -20,10 +20,10 @@ function opened(text = textOf('first-value'), atUs = 750_000) {
   const run = () => ({ scenario: page.session().scenario(), text: page.text(), frame: page.frame() });
   /** `null` if the run is shared as it is. */
   const shared = () => {
-    const [title, text] = [titleOf(run(), page.state()), sharedText(run(), page.state())];
+    const [title, text] = [sharedTitle(run(), page.state()), sharedText(run(), page.state())];
     return title === page.frame().title && text === page.text() ? null : { title, text };
   };
-  return { ...page, shared };
+  return { ...page, shared, shown: () => titleOf(run(), page.state()) };
 }
 
 /** What happens in a scenario, apart from its captions. */
@@ -42,6 +42,7 @@ test('the title follows the reader’s commands, and undo brings the original ba
   page.press('write');
   page.press('split');
   expect(page.shared()?.title).toBe('Your run: split, write on each side, heal');
+  expect(page.shown(), 'the title on the page does not grow').toBe('Your run');
   for (let n = 0; n < 3; n += 1) page.dispatch({ type: 'undoRequested' });
   expect(page.shared()).toBeNull();
 });

@@ -277,7 +277,7 @@ impl<'a> Reruns<'a> {
             set.iter()
                 .any(|line| line.resolved().names(Endpoint::Server(NodeId(id))))
         };
-        sign.on_any_server = !(1..=self.lines.scenario.servers).any(is_named);
+        sign.on_any_server = !(1..=self.lines.scenario.all_servers()).any(is_named);
         let question = question.with(sign);
         self.smallest_set(&question, &suspects, &self.other_faults(set))
     }

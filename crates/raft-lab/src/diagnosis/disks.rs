@@ -32,7 +32,9 @@ impl DiskWaits {
     pub(super) fn observe(&mut self, event: &TraceEvent, cluster: &ClusterState) {
         let at = event.at;
         match event.event {
-            Event::Began { servers, .. } => self.disks = vec![WaitsOfDisk::default(); servers as usize],
+            Event::Began { servers, .. } | Event::ServersAdded { servers } => {
+                self.disks.resize(servers as usize, WaitsOfDisk::default())
+            }
             Event::DiskStalled { server, by } => self.disk_mut(server).stall.0 += by.0,
             Event::Written { server, .. } => {
                 self.disk_mut(server).busy_since.get_or_insert(at);

@@ -44,11 +44,8 @@ struct Look {
 }
 
 impl Followers {
-    pub(super) fn new(servers: u32) -> Followers {
-        Followers {
-            all: vec![Pursuit::default(); servers as usize],
-            next_look: WorldTime(0),
-        }
+    pub(super) fn grow(&mut self, servers: u32) {
+        self.all.resize(servers as usize, Pursuit::default());
     }
 
     /// A leader notes how far a follower is, and whether that is further than before. Returns the spell that this ends.

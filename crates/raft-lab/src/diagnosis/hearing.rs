@@ -58,7 +58,9 @@ impl Hearing {
         let at = event.at;
         self.disks.observe(event, &facts.cluster);
         match &event.event {
-            Event::Began { servers, .. } => self.servers = vec![Heard::default(); *servers as usize],
+            Event::Began { servers, .. } | Event::ServersAdded { servers } => {
+                self.servers.resize(*servers as usize, Heard::default())
+            }
             Event::TimerSet {
                 timer: Timer::Election,
                 deadline,

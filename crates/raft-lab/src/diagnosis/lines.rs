@@ -209,6 +209,7 @@ fn kind_of_command(command: &Command, had_leader: bool) -> LineKind {
         | Command::Set(_) => LineKind::Fault,
         Command::Heal
         | Command::Mend(_)
+        | Command::Servers(_)
         | Command::Clients(_)
         | Command::Client { .. }
         | Command::LoadStop(_)

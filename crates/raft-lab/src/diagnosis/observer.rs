@@ -77,7 +77,7 @@ impl Observer {
         }
         self.hearing.observe(event, &self.facts);
         match &event.event {
-            Event::Began { servers, .. } => self.followers = Followers::new(*servers),
+            Event::Began { servers, .. } | Event::ServersAdded { servers } => self.followers.grow(*servers),
             Event::Noted { server, note } => self.note(event, *server, note),
             Event::Returned {
                 client,

@@ -182,7 +182,7 @@ impl Disturbance {
             | Synced { .. } | SyncClaimed { .. } | SyncPostponed { .. } | DiskFull { .. } | Committed { .. }
             | Restored { .. } | Applied { .. } | Noted { .. } | Duplicated { .. } | Delivered { .. }
             | Planned { .. } | Held { .. } | Queued { .. } | Invoked { .. } | Returned { .. }
-            | Ordered { .. } | OrderLost { .. } | ClientsAdded { .. } | Said { .. } | Ended
+            | Ordered { .. } | OrderLost { .. } | ServersAdded { .. } | ClientsAdded { .. } | Said { .. } | Ended
             | ProtocolChosen { .. } | ReminderSet { .. } | ReminderFired { .. } | TwoPhaseNoted { .. }
             | BackedUp { .. } | BackupRestored { .. } | BeganWith { .. } | Kept { .. } => None,
         }

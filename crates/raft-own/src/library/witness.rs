@@ -123,7 +123,7 @@ fn words_for(event: &Event, now: WorldTime) -> Option<(&'static str, Option<&Nod
         | Hastened { .. } | Queued { .. } | Invoked { .. } | Returned { .. } | Ordered { .. }
         | OrderLost { .. } | ClientsAdded { .. } | SettingChanged { .. } | Said { .. } | Ended
         | ProtocolChosen { .. } | ReminderSet { .. } | ReminderFired { .. } | TwoPhaseNoted { .. }
-        | Frozen { .. } | BackedUp { .. } | BeganWith { .. } | Kept { .. } => return None,
+        | ServersAdded { .. } | Frozen { .. } | BackedUp { .. } | BeganWith { .. } | Kept { .. } => return None,
     })
 }
 

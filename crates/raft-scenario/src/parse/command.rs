@@ -59,6 +59,7 @@ const COMMANDS: &Keywords<Vec<Command>> = &[
     ("hold", |p| p.handle(Handling::Hold)),
     ("deliver", |p| p.handle(Handling::Deliver)),
     ("duplicate", |p| p.handle(Handling::Duplicate)),
+    ("servers", |p| Ok(vec![p.add_servers()?])),
     ("clients", |p| Ok(vec![p.add_clients()?])),
     ("load", |p| p.load()),
     ("set", |p| Ok(each(p.settings()?, Command::Set))),
@@ -222,6 +223,18 @@ impl Parser<'_> {
         }
         self.cursor.possible(&modes);
         Ok(Operation::Get { key })
+    }
+
+    /// Parses `servers 6`. The lines below can name the new servers from this time on.
+    fn add_servers(&mut self) -> Result<Command, ParseError> {
+        if self.scenario.program.is_some() {
+            return Err(self
+                .token()
+                .unexpected("servers without a time, because a program's cluster cannot grow"));
+        }
+        let count = self.server_count()?;
+        self.added_servers.push((self.time, count));
+        Ok(Command::Servers(count))
     }
 
     /// Parses `clients 2`. The lines below can name the new clients from this time on.

@@ -174,7 +174,9 @@ impl<'a> Parser<'a> {
         for command in commands {
             match command {
                 Command::End if min < max => return Err(time.unexpected("one time for the end, not a range")),
-                Command::Clients(_) if min < max => return Err(time.unexpected("one time, not a range")),
+                Command::Servers(_) | Command::Clients(_) if min < max => {
+                    return Err(time.unexpected("one time, not a range"));
+                }
                 _ => {}
             }
             let place = Timed { at, spread, command }.add_to(&mut self.scenario.script);

@@ -52,7 +52,8 @@ pub(crate) struct Parser<'a> {
     pub(crate) no_leader: Option<&'static str>,
     /// The time of the line that is being parsed.
     pub(crate) time: WorldTime,
-    /// The commands `clients` so far, with their times.
+    /// The commands `servers` and `clients` so far, with their times.
+    pub(crate) added_servers: Vec<(WorldTime, u32)>,
     pub(crate) added_clients: Vec<(WorldTime, u32)>,
     /// How many links the servers, ranges and regions so far stand for.
     pub(crate) group_links: usize,
@@ -104,6 +105,7 @@ impl<'a> Parser<'a> {
             cases: Cases::default(),
             no_leader: Some(NO_COMMAND),
             time: LAST,
+            added_servers: Vec::new(),
             added_clients: Vec::new(),
             group_links: 0,
         }
@@ -127,11 +129,13 @@ impl<'a> Parser<'a> {
 
     /// The servers and clients that exist in every case of the experiment.
     pub(crate) fn participants(&self) -> Participants {
-        let first = self.cases.clients.min(self.scenario.clients);
-        let added = self.added_clients.iter().filter(|(at, _)| *at <= self.time);
+        let count = |first: u32, added: &[(WorldTime, u32)]| {
+            let so_far = added.iter().filter(|(at, _)| *at <= self.time);
+            so_far.map(|(_, count)| *count).fold(first, u32::max)
+        };
         Participants {
-            servers: self.cases.servers.min(self.scenario.servers),
-            clients: added.map(|(_, count)| *count).fold(first, u32::max),
+            servers: count(self.cases.servers.min(self.scenario.servers), &self.added_servers),
+            clients: count(self.cases.clients.min(self.scenario.clients), &self.added_clients),
             no_leader: self.no_leader,
         }
     }

@@ -105,10 +105,18 @@ impl Session {
     fn give(&mut self, lines: &str, is_branch: bool) -> Result<(), CommandError> {
         let scenario = self.scenario();
         let present = Scenario {
+            servers: self.state.cluster.servers.len() as u32,
             clients: self.state.cluster.clients.len() as u32,
             ..scenario.world()
         };
         let (mut commands, delay, later) = parse(&present, lines)?;
+        if scenario.program.is_some()
+            && commands
+                .iter()
+                .any(|command| matches!(command, Command::Servers(_)))
+        {
+            return Err(CommandError::Refused("A program's cluster cannot grow.".into()));
+        }
         let end_of_caption = self.end_of_caption(&commands);
         let count = commands.len() + usize::from(end_of_caption.is_some());
         self.check_room(count, lines)?;

@@ -13,7 +13,7 @@ const START: WorldTime = WorldTime(0);
 
 impl Session {
     /// The initial settings together with these commands. Returns `None` unless all commands are settings, the playhead is at time 0, and
-    /// the script contains no `set`, `clients` or `end` at that time, which would come after the initial settings.
+    /// the script contains no `set`, `servers`, `clients` or `end` at that time, which would come after the initial settings.
     pub(super) fn initial_settings_with(&self, commands: &[Command]) -> Option<Vec<Setting>> {
         let mut scripted = self
             .scenario()
@@ -24,7 +24,7 @@ impl Session {
             && !scripted.any(|timed| {
                 matches!(
                     timed.command,
-                    Command::Set(_) | Command::Clients(_) | Command::End
+                    Command::Set(_) | Command::Servers(_) | Command::Clients(_) | Command::End
                 )
             });
         let mut settings = self.scenario().settings.clone();

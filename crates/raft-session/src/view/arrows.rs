@@ -114,7 +114,7 @@ impl Arrows {
         }
         let at = event.at;
         match &event.event {
-            Event::Began { servers, .. } => self.servers = *servers,
+            Event::Began { servers, .. } | Event::ServersAdded { servers } => self.servers = *servers,
             Event::Sent {
                 message,
                 packet,
@@ -231,6 +231,22 @@ impl Arrows {
         }
         found.retain(|arrow| arrow.sent_at <= to && arrow.end_at >= from);
         (found, sampled)
+    }
+
+    /// Like [`Arrows::within`], with the lanes of a moment at which only this many servers exist.
+    pub(crate) fn among(&self, servers: usize, trace: &Trace, from: WorldTime, to: WorldTime) -> Vec<Arrow> {
+        let (mut arrows, _) = self.within(trace, from, to);
+        let later = servers as u8..self.servers as u8; // there are at most 101
+        arrows.retain_mut(|arrow| {
+            let exists = !later.contains(&arrow.from_lane) && !later.contains(&arrow.to_lane);
+            for lane in [&mut arrow.from_lane, &mut arrow.to_lane] {
+                if *lane >= later.end {
+                    *lane -= later.len() as u8;
+                }
+            }
+            exists
+        });
+        arrows
     }
 
     /// For the message that this event sent: when it arrived or was lost, if it has, and whether it is held.

@@ -124,6 +124,7 @@ pub fn command(it: &impl Object, scenario: &Scenario) -> Option<Command> {
             })
         }
         "handle" => Command::Handle(handling(it)?, MessageId(it.count("message")?)),
+        "servers" => Command::Servers(it.count("count")?),
         "clients" => Command::Clients(it.count("count")?),
         "operation" => Command::Client {
             client: client(it)?,

@@ -113,7 +113,7 @@ pub struct CaptionSubjects {
 pub struct ClientFrame {
     /// The name: `C1`…
     pub id: String,
-    /// The operation in progress.
+    /// The operation in progress; of several, the latest.
     pub current: Option<OpFrame>,
     /// The number of operations that start after the current one.
     pub waiting: u32,

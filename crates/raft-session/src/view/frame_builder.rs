@@ -150,7 +150,7 @@ impl<'a> View<'a> {
         if !arrows.may_have_lost(from, self.at) {
             return Vec::new();
         }
-        let (arrows, _) = arrows.within(self.trace, from, self.at);
+        let arrows = arrows.among(self.cluster.servers.len(), self.trace, from, self.at);
         let lost = arrows.iter().filter(|arrow| {
             arrow.fate.is_lost() && arrow.sent_seq < self.seq && self.cluster.message(arrow.id).is_none()
         });
@@ -174,12 +174,10 @@ impl<'a> View<'a> {
 
     fn client(&self, client: &ClientState) -> ClientFrame {
         let last = client.last.as_ref();
+        let current = client.others.last().or(client.current.as_ref());
         ClientFrame {
             id: client.id.to_string(),
-            current: client
-                .current
-                .as_ref()
-                .map(|current| in_progress(client.id, self.timeline.nth_of(current.op), current)),
+            current: current.map(|current| in_progress(client.id, self.timeline.nth_of(current.op), current)),
             waiting: client.waiting,
             last: last.map(|(ended, _)| self.op_frame(ended.op)),
         }

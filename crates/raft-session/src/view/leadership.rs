@@ -39,7 +39,7 @@ impl Leadership {
 
     fn follow_roles(&mut self, event: &Event) {
         let (server, role) = match event {
-            Event::Began { servers, .. } => {
+            Event::Began { servers, .. } | Event::ServersAdded { servers } => {
                 return self.roles.resize(*servers as usize, (Role::Follower, Term(0)));
             }
             Event::Noted {

@@ -34,7 +34,7 @@ impl Holder {
 impl Leases {
     pub(super) fn push(&mut self, event: &TraceEvent) {
         match event.event {
-            Event::Began { servers, .. } => {
+            Event::Began { servers, .. } | Event::ServersAdded { servers } => {
                 self.changes.resize(servers as usize, SharedVec::default());
                 self.held.resize(servers as usize, Periods::default());
             }

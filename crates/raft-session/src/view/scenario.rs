@@ -179,6 +179,9 @@ pub enum CommandFrame {
         handling: Handling,
         message: MessageId,
     },
+    Servers {
+        count: u32,
+    },
     Clients {
         count: u32,
     },
@@ -266,6 +269,7 @@ impl From<&Command> for CommandFrame {
                 to: name(plan.to),
             },
             &Command::Handle(handling, message) => Self::Handle { handling, message },
+            &Command::Servers(count) => Self::Servers { count },
             &Command::Clients(count) => Self::Clients { count },
             Command::Client {
                 client: id,

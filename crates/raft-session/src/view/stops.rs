@@ -23,7 +23,9 @@ struct Knowledge {
 impl Stops {
     pub(super) fn push(&mut self, TraceEvent { seq, event, .. }: &TraceEvent) {
         match event {
-            Event::Began { servers, .. } => self.servers.resize(*servers as usize, Knowledge::default()),
+            Event::Began { servers, .. } | Event::ServersAdded { servers } => {
+                self.servers.resize(*servers as usize, Knowledge::default())
+            }
             Event::Committed { server, through } => self.of(*server).committed = *through,
             Event::Restarted { server } => self.of(*server).committed = Index(0),
             Event::Written { server, write } | Event::BeganWith { server, write } => {

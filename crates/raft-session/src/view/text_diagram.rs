@@ -81,7 +81,7 @@ impl TextDiagram {
         let ended = self.ended_message(&event.event);
         let heartbeat = ended.as_ref().is_some_and(|message| self.is_heartbeat(message));
         let role_before = self.role_of(&event.event);
-        if let Event::ClientsAdded { .. } = event.event {
+        if let Event::ServersAdded { .. } | Event::ClientsAdded { .. } = event.event {
             self.write_omitted();
             self.lines = self.lines.next_multiple_of(PAGE); // the new lanes need a new heading
         }
@@ -152,7 +152,9 @@ impl TextDiagram {
 
     fn follow_heartbeats(&mut self, event: &TraceEvent, ended: Option<&InFlight>, heartbeat: bool) {
         match (&event.event, ended) {
-            (Event::Began { servers, .. }, _) => self.last_heartbeat = vec![None; *servers as usize],
+            (Event::Began { servers, .. } | Event::ServersAdded { servers }, _) => {
+                self.last_heartbeat.resize(*servers as usize, None)
+            }
             (Event::Delivered { .. }, Some(message)) if heartbeat => {
                 if let Endpoint::Server(NodeId(n)) = message.packet.to() {
                     self.last_heartbeat[n as usize - 1] = Some(event.seq);

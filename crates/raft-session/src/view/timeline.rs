@@ -113,7 +113,11 @@ impl Timeline {
                 }
         );
         match &event.event {
-            Event::Began { servers, clients, .. } => self.begin(at, *servers, *clients),
+            Event::Began { servers, clients, .. } => {
+                self.add_lanes(at, *servers);
+                self.ops_by_client = vec![SharedVec::default(); *clients as usize];
+            }
+            Event::ServersAdded { servers } => self.add_lanes(at, *servers),
             Event::ClientsAdded { clients } => {
                 self.ops_by_client.resize(*clients as usize, SharedVec::default());
             }
@@ -147,7 +151,7 @@ impl Timeline {
         }
     }
 
-    fn begin(&mut self, at: WorldTime, servers: u32, clients: u32) {
+    fn add_lanes(&mut self, at: WorldTime, servers: u32) {
         let mut lane = Lane::default();
         lane.spans.push(Span {
             from: at,
@@ -156,8 +160,7 @@ impl Timeline {
             up: true,
             outage: None,
         });
-        self.lanes = vec![lane; servers as usize];
-        self.ops_by_client = vec![SharedVec::default(); clients as usize];
+        self.lanes.resize(servers as usize, lane);
     }
 
     /// Applies an event that concerns one server: its role and term, its faults, or the term on its disk.

@@ -86,7 +86,8 @@ impl View<'_> {
             });
         }
         if with_timers {
-            for timer in timeline.timers.within(self.trace, window, limit) {
+            let timers = timeline.timers.within(self.trace, window, limit);
+            for timer in timers.iter().filter(|timer| self.has_lane(timer.value.lane)) {
                 result.timers.push(TimerSpan {
                     server: name(timer.value.lane.into()),
                     from_us: timer.from.0,

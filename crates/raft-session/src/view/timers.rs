@@ -85,9 +85,9 @@ impl Running {
 impl Timers {
     /// Adds the next event of the trace.
     pub(super) fn push(&mut self, event: &TraceEvent) {
-        if let Event::Began { servers, .. } = event.event {
-            self.running = Running(vec![None; servers as usize]);
-            self.lasting = vec![Periods::default(); servers as usize];
+        if let Event::Began { servers, .. } | Event::ServersAdded { servers } = event.event {
+            self.running.0.resize(servers as usize, None);
+            self.lasting.resize(servers as usize, Periods::default());
         } else if let Some((ended, false)) = self.running.observe(event) {
             self.lasting[usize::from(ended.value.lane)].push(ended);
         }

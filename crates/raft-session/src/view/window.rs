@@ -33,7 +33,10 @@ const FATE: usize = 8;
 impl View<'_> {
     pub(crate) fn arrows(&self, from: WorldTime, to: WorldTime) -> Vec<f64> {
         let window = Window { from, to };
-        let (arrows, _) = self.timeline.arrows().within(self.trace, from, to);
+        let arrows = self
+            .timeline
+            .arrows()
+            .among(self.cluster.servers.len(), self.trace, from, to);
         // A message can represent its neighbours of the same kind. So heartbeats do not hide entries.
         let group = |a: &Arrow| {
             let kind = a.kind as usize * 2 + usize::from(a.refused);
@@ -92,6 +95,11 @@ impl View<'_> {
         }
     }
 
+    /// Whether this lane's server exists at the playhead. A window can reach beyond the playhead, to where servers are added.
+    pub(super) fn has_lane(&self, lane: u8) -> bool {
+        usize::from(lane) < self.cluster.servers.len()
+    }
+
     fn spans_in(&self, window: Window) -> (Vec<LaneSpan>, bool) {
         let (mut spans, mut thinned) = (Vec::new(), false);
         let servers = self.cluster.servers.len();
@@ -109,7 +117,7 @@ impl View<'_> {
     pub(super) fn marks_in(&self, window: Window, is_wanted: fn(MarkKind) -> bool) -> (Vec<LaneMark>, bool) {
         let group = |mark: &Mark| mark.kind as usize * 10 + mark.lane.map_or(9, usize::from);
         let mut marks = self.timeline.marks_in(window.from, window.to);
-        marks.retain(|mark| is_wanted(mark.kind));
+        marks.retain(|mark| is_wanted(mark.kind) && mark.lane.is_none_or(|lane| self.has_lane(lane)));
         let (marks, thinned) = thin(marks, MAX_OTHERS, window, group, |mark| mark.at);
         let mut marks: Vec<LaneMark> = marks.iter().map(|mark| self.lane_mark(mark)).collect();
         self.add_violation_marks(window, &mut marks);
@@ -139,7 +147,8 @@ impl View<'_> {
     }
 
     fn commits_in(&self, window: Window) -> (Vec<[u64; 2]>, bool) {
-        let all = self.timeline.commits_in(window.from, window.to);
+        let mut all = self.timeline.commits_in(window.from, window.to);
+        all.retain(|commit| self.has_lane(commit.lane));
         let (kept, thinned) = thin(all, MAX_OTHERS, window, |c| c.lane.into(), |c| c.at);
         let rows = kept.iter().map(|commit| [commit.lane.into(), commit.at.0]);
         (rows.collect(), thinned)
@@ -178,7 +187,7 @@ impl View<'_> {
         let begin = Seq(first.saturating_sub(LOOKBACK));
         for event in self.trace.iter_from(begin).take((last - begin.0) as usize) {
             match event.event {
-                Event::Written { server, ref write } => {
+                Event::Written { server, ref write } if self.cluster.server(server).is_some() => {
                     unsynced.push((writes.len(), write.id));
                     writes.push([u64::from(server.0) - 1, event.at.0, 0]);
                 }

@@ -153,6 +153,7 @@ impl Topology {
     fn update(&mut self, event: &Event) -> bool {
         match event {
             Event::Began { servers, voters, .. } => self.begin(*servers, *voters),
+            Event::ServersAdded { servers } => self.nodes.resize(*servers as usize, self.started_node()),
             Event::Crashed { server } | Event::PoweredOff { server, .. } => {
                 *self.node_mut(*server) = Node::default();
             }

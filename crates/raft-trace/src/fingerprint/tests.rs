@@ -35,8 +35,9 @@ fn counting_from(mut n: u64) -> Vec<Event> {
 #[test]
 fn the_fingerprint_of_all_samples_is_fixed() {
     let all = trace(counting_from(1 << 40));
-    assert_eq!(fingerprint(&all).to_string(), "d803a1b0a7621bce");
-    let (_clients_added, of_release_0_2) = all.split_last().expect("samples");
+    let (_servers_added, earlier) = all.split_last().expect("samples");
+    assert_eq!(fingerprint(earlier).to_string(), "d803a1b0a7621bce");
+    let (_clients_added, of_release_0_2) = earlier.split_last().expect("samples");
     assert_eq!(fingerprint(of_release_0_2).to_string(), "dcf8ec52fee68af2");
 }
 

@@ -28,7 +28,9 @@ impl Commits {
     /// Resets all servers at the start of a run, and one server when it stops. The commit index is not persistent.
     pub(super) fn start_or_stop(&mut self, event: &Event) {
         match event {
-            Event::Began { servers, .. } => self.servers = vec![Default::default(); *servers as usize],
+            Event::Began { servers, .. } | Event::ServersAdded { servers } => {
+                self.servers.resize(*servers as usize, Default::default())
+            }
             Event::Crashed { server } | Event::PoweredOff { server, .. } => {
                 self.servers[position(*server)] = Default::default();
             }

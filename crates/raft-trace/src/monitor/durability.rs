@@ -32,7 +32,9 @@ impl Durability {
         leaders: &Leaders,
     ) -> Option<Evidence> {
         match event {
-            Event::Began { servers, .. } => self.servers = vec![Reported::default(); *servers as usize],
+            Event::Began { servers, .. } | Event::ServersAdded { servers } => {
+                self.servers.resize(*servers as usize, Reported::default())
+            }
             Event::Crashed { server }
             | Event::PoweredOff { server, .. }
             | Event::Wiped { server }

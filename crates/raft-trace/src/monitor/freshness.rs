@@ -30,7 +30,9 @@ struct Waiting {
 impl Freshness {
     pub(crate) fn observe(&mut self, event: &Event) -> Option<Evidence> {
         match event {
-            Event::Began { servers, .. } => self.applied = vec![Index(0); *servers as usize],
+            Event::Began { servers, .. } | Event::ServersAdded { servers } => {
+                self.applied.resize(*servers as usize, Index(0))
+            }
             Event::Crashed { server } | Event::PoweredOff { server, .. } => *self.applied(*server) = Index(0),
             Event::Applied { server, index } => *self.applied(*server) = *index,
             Event::Restored { server, through } => *self.applied(*server) = *through,

@@ -94,6 +94,9 @@ impl ProgressCheck {
                 self.last_request = vec![None; *clients as usize];
                 self.servers = vec![ServerCondition::default(); *servers as usize];
             }
+            Event::ServersAdded { servers } => {
+                self.servers.resize(*servers as usize, ServerCondition::default())
+            }
             Event::ClientsAdded { clients } => self.last_request.resize(*clients as usize, None),
             Event::Crashed { server } | Event::PoweredOff { server, .. } | Event::Restarted { server } => {
                 *self.server(*server) = ServerCondition::default();

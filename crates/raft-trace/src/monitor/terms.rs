@@ -24,7 +24,9 @@ impl Terms {
     /// Resets everything at the start of a run. Checks a server's term when it restarts from its disk.
     pub(super) fn start_or_stop(&mut self, event: &Event, servers: &[MonitoredServer]) -> Option<Evidence> {
         match event {
-            Event::Began { servers, .. } => self.servers = vec![ServerTerms::default(); *servers as usize],
+            Event::Began { servers, .. } | Event::ServersAdded { servers } => {
+                self.servers.resize(*servers as usize, ServerTerms::default())
+            }
             Event::Crashed { server } | Event::PoweredOff { server, .. } => {
                 self.servers[position(*server)].running = Term(0);
             }

@@ -1,0 +1,76 @@
+// What a course asks its students to do, by clicking on the stage.
+
+import type { Page } from '@playwright/test';
+import { expect, leader, playUntil, server, test } from './page.ts';
+
+test.use({ isFirstVisit: true });
+
+const button = (page: Page, name: RegExp) => page.getByRole('button', { name });
+const control = (page: Page, name: RegExp) =>
+  page.getByRole('group', { name: 'Main controls' }).getByRole('button', { name });
+const entries = (page: Page, name: RegExp) =>
+  page.getByRole('group', { name: 'Logs' }).getByRole('button', { name });
+
+/** Skips the opening. The cluster then runs on, as it does for a visitor who has watched it. */
+async function afterOpening(page: Page): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto('./');
+  await expect(server(page, /^S1, /)).toBeVisible();
+  await expect(async () => {
+    await page.keyboard.press('End');
+    await expect(server(page, /^S3, .*leader/)).toBeVisible({ timeout: 1000 });
+  }).toPass();
+  await button(page, /^Play$/).click();
+}
+
+test('in six clicks, an entry is on the leader alone, then beside another, then removed @main', async ({
+  page,
+}) => {
+  await afterOpening(page);
+  const lost = entries(page, /^S\d entry \d+: x=5,/);
+
+  await button(page, /^Pause$/).click();
+  await control(page, /^Write x=5$/).click();
+  await expect(lost).toHaveAccessibleName(/^S3 entry 7: x=5, term 2, not known to be committed/);
+
+  await control(page, /^Crash S3$/).click();
+  await button(page, /^Play$/).click();
+  await expect(leader(page)).toBeVisible();
+  await control(page, /^Write x=6$/).click();
+  await expect(entries(page, /^S\d entry 8: x=6,/)).toHaveCount(4);
+  await expect(entries(page, /^S[1245] entry 7: no-op,/)).toHaveCount(4);
+  await expect(lost).toHaveAccessibleName(/^S3 entry 7: x=5, term 2/);
+
+  await control(page, /^Restart S3$/).click();
+  await expect(page.getByRole('img', { name: /^S3 has removed entry 7: x=5/ })).toBeVisible();
+  await expect(lost).toHaveCount(0);
+});
+
+test('a server joins the running cluster, another leaves, and a new cluster can be undone', async ({
+  page,
+}) => {
+  await afterOpening(page);
+  await button(page, /^Pause$/).click();
+  const menu = page.getByRole('combobox', { name: 'Servers' });
+  const sentence = page.locator('.stage-text');
+  await menu.selectOption('Add a server');
+  await expect(sentence).toContainText('S6 receives the log, but cannot vote');
+  await menu.blur();
+  await playUntil(page, sentence.filter({ hasText: 'All six servers have the same log' }), 'ArrowRight');
+  await server(page, /^S1, /).click();
+  await button(page, /^Remove$/).click();
+  await playUntil(page, server(page, /^S1, .*crashed/), 'ArrowRight');
+  await menu.selectOption('3 servers');
+  await expect(server(page, /^S\d, /)).toHaveCount(3);
+  await button(page, /^Undo the new cluster$/).click();
+  await expect(server(page, /^S\d, /)).toHaveCount(6);
+});
+
+test('a scenario from the gallery plays, and so does a write in it', async ({ page }) => {
+  await afterOpening(page);
+  await page.getByTitle('Choose a scenario').click();
+  await button(page, /^How is a leader elected\?$/).click();
+  await expect(leader(page)).toBeVisible();
+  await control(page, /^Write /).click();
+  await expect(entries(page, /^S\d entry 2: x=1,/)).toHaveCount(5);
+});
