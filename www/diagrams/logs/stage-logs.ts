@@ -107,17 +107,9 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
   const items = legendItems([...progress, ENTRIES, aside ?? {}], frame, ui);
   if (frame.protocol === 'raft' && !look.hasOnlyTerms) items.push(termItem(frame, ui, look));
   items.push(...legendItems(layers, frame, ui));
-  const isCounting = look.hasCopies === true && frame.protocol === 'raft';
-  const counts = isCounting
-    ? leadersCounts(whole, ui).filter(({ leader }) => removedFrom({ id: leader }, ui).length === 0)
-    : [];
-  // A picture that moves keeps the room, so that a count does not shift its columns.
-  const margin = counts.length > 0 || (isCounting && ui.isOnStage && !ui.isStill) ? COUNT_WIDTH : 0;
-  const plan = planFor(frame, rows, styledLegend(items, ui), ui, {
-    ...look,
-    hasIndexes: hasProgress,
-    margin,
-  });
+  const planWith = (margin: number) =>
+    planFor(frame, rows, styledLegend(items, ui), ui, { ...look, hasIndexes: hasProgress, margin });
+  const { plan, counts } = withCounts(whole, ui, look, planWith);
   const { isNarrow, width, height, right, asideWidth } = plan;
   const scroll = look.scrolls ? stageScroll(lastIndexOf(frame), plan, ui, dispatch) : null;
   const grid = scroll ? { ...plan.grid, from: scroll.from } : plan.grid;
@@ -147,6 +139,21 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
   return svg`<svg class=${classes('picture logs', !isShown && 'unnamed', scroll && 'scrolls')} width=${given.width} height=${given.height} viewBox="0 0 ${round(width)} ${round(height)}"
       role="group" aria-label="Logs" @click=${scroll?.click} @wheel=${scroll?.wheel} @pointerdown=${scroll?.down} @pointermove=${scroll?.move} @pointerup=${scroll?.up} @pointercancel=${scroll?.up}
       .glides=${glide(ui.glides ? arrangement : null)}>${isShown ? content() : nothing}</svg>`;
+}
+
+/** The leaders' counts, and a plan that has room for them. */
+function withCounts(frame: Frame, ui: Ui, { hasCopies }: LogsLook, planWith: (margin: number) => Plan) {
+  const isCounting = hasCopies && frame.protocol === 'raft';
+  const counts = (isCounting ? leadersCounts(frame, ui) : []).filter(
+    ({ leader }) => removedFrom({ id: leader }, ui).length === 0,
+  );
+  // A picture that moves keeps the room, so that a count does not shift its columns.
+  if (counts.length > 0 || (isCounting && ui.isOnStage && !ui.isStill)) {
+    const plan = planWith(COUNT_WIDTH);
+    // A figure's text must not shrink.
+    if (!ui.appearance || plan.needed <= ui.size.logs.width) return { plan, counts };
+  }
+  return { plan: planWith(0), counts: [] };
 }
 
 function rowsOf(frame: Frame, leader: ServerFrame | undefined, ui: Ui, { isGrouped }: LogsLook): Row[] {
@@ -185,6 +192,8 @@ function subjectsOf(rows: readonly Row[], ui: Ui): number[] {
   return Number.isFinite(first) ? indexes.filter((index) => index >= first) : indexes;
 }
 
+type Plan = ReturnType<typeof planFor>;
+
 /** The sizes and places of everything. The drawing is larger than the diagram, and so scaled down, if it does not fit otherwise. */
 function planFor(
   frame: Frame,
@@ -205,7 +214,7 @@ function planFor(
     !hasOnlyTerms &&
     frame.protocol === 'raft' &&
     HEADER_HEIGHT + rows.length * stackedRow <= given.height &&
-    (HEADER_HEIGHT + added + count * stackedRow) * LEAST_STACKED_SCALE <= given.height;
+    (HEADER_HEIGHT + added + count * stackedRow) * (ui.appearance ? 1 : LEAST_STACKED_SCALE) <= given.height;
   const lowestRow = Math.max(
     aside?.lowestRow(frame) ?? 0,
     isStacked ? stackedRow : LOWEST_ROW + Math.max(0, triangles - 3),
@@ -266,7 +275,7 @@ function planFor(
 function stageRow(
   s: ServerFrame,
   y: number,
-  { right, asideWidth }: ReturnType<typeof planFor>,
+  { right, asideWidth }: Plan,
   look: LogsLook,
   view: LogsView,
 ): TemplateResult {
