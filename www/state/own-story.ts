@@ -31,7 +31,6 @@ export const NO_STORY: StoryView = {
   at: 0,
   pace: [],
   restUs: null,
-  horizonUs: 0,
   isReading: false,
 };
 

@@ -76,7 +76,7 @@ export function labelsOf(subject: Subject): ServerLabels {
     // The value never takes room from the circles: it has a free line, or shares the only one with the role.
     if (shown.length < layout.lines) lines.push(latestLine(latest, top + 13 * shown.length, layout));
     else if (onlyWord && layout.lines === 1 && textWidth(`${onlyWord} ${latest}`) <= textRoom(layout))
-      lines[0] = wordLine(`${onlyWord} ${latest}`, skipped === 0, top, layout);
+      lines[0] = wordLine(`${onlyWord} ${latest}`, skipped === 0, top, layout, ui);
   }
   const add = (note: (subject: Subject, y: number) => Note) => {
     const last = lines.at(-1);

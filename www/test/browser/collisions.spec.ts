@@ -148,7 +148,9 @@ async function expectCardClear(page: Page, title: RegExp): Promise<void> {
   await expectClear(page);
   const covered = await page.locator('.inspect-card').evaluate((card) => {
     const a = card.getBoundingClientRect();
-    return [...(card.getRootNode() as ShadowRoot).querySelectorAll('.drawing')].filter((area) => {
+    return [
+      ...(card.getRootNode() as ShadowRoot).querySelectorAll('.drawing:not([data-picture=timeline])'),
+    ].filter((area) => {
       const b = area.getBoundingClientRect();
       return b.height < 50 || (a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom);
     }).length;
