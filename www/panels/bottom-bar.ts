@@ -42,6 +42,8 @@ export function bottomBar(
 const MOST_LANES = 7;
 /** The least heights of a page whose servers get their own lanes. The timers are worth more of its room. */
 const LANES_FROM = { usually: 700, withTimers: 560 };
+/** From this height on, the lanes have some air. */
+const ROOMY_HEIGHT = 900;
 /** From this width on, the stage's text is large enough for a projector. */
 const PROJECTOR_WIDTH = 1100;
 
@@ -55,7 +57,7 @@ function timelineRows({ viewModel: { frame }, state }: PageProps): RunRows {
   const count = frame.servers.length;
   const hasLanes = hasRoom && !isLow(page) && count <= MOST_LANES && frame.protocol === 'raft';
   const isLarge = isOnStage && isWholePage(state) && page.width >= PROJECTOR_WIDTH;
-  return runRows(hasLanes ? count : 0, isLarge ? 16 : layout === 'narrow' ? 12 : 13);
+  return runRows(hasLanes ? count : 0, isLarge ? 16 : layout === 'narrow' ? 12 : 13, page.height >= ROOMY_HEIGHT);
 }
 
 const ICONS: Readonly<Record<MainAction, TemplateResult>> = {

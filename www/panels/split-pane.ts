@@ -13,7 +13,7 @@ interface SplitOptions {
   readonly direction: 'columns' | 'rows';
   /** What the divider changes, for example `Width of the cluster`. */
   readonly label: string;
-  /** The length that the second pane needs, in px. It gets it if the first can spare it, until the reader moves the divider. */
+  /** The length that the second pane needs, in px. On a wide page it gets it if the first can spare it, until the reader moves the divider. */
   readonly needed?: number;
 }
 
@@ -36,7 +36,7 @@ export function splitPane(
     });
   const percent = (share: number) => Math.round(share * 100);
   // The style is set as a property, because the embedding page may forbid style attributes.
-  return html`<div class="divided ${direction}" .style=${`--share:${size.share};--needed:${name in state.paneSizes ? 0 : needed}px`}>${first}
+  return html`<div class="divided ${direction}" .style=${`--share:${size.share};--needed:${name in state.paneSizes || state.layout !== 'wide' ? 0 : needed}px`}>${first}
     <div class="divider" role="separator" tabindex="0" aria-orientation=${direction === 'columns' ? 'vertical' : 'horizontal'} aria-label=${label}
       title="${label}: drag or use the arrow keys. Double-click to reset" aria-valuenow=${percent(size.share)} aria-valuemin=${percent(size.min)}
       aria-valuemax=${percent(size.max)} aria-valuetext="${percent(size.share)} %" @pointerdown=${startDrag}

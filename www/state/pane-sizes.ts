@@ -15,7 +15,7 @@ export interface PaneSize {
 const READS_HEIGHT = 196;
 
 /** The height at which the card of controls shows the main ones of a tab. It opens with the faults, which leave more room for the events. */
-const CONTROLS_HEIGHT = { faults: 286, others: 440 };
+const CONTROLS_HEIGHT = { faults: 312, others: 440 };
 
 /** The minimum lengths of the panes before and after each divider. */
 const MIN_LENGTHS: Record<Divider, readonly [before: number, after: number]> = {

@@ -1,4 +1,4 @@
-// A band in a term's colour. The picture `timeline` and the workbench's strip both consist of them.
+// A band in a term's colour. All timelines consist of them.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { type Box, round } from '../geometry.ts';

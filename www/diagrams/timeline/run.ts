@@ -65,6 +65,9 @@ export interface RunMoment {
   readonly violationsUs: readonly number[];
 }
 
+/** The names of more faults than this would run together with the lengths of the outages. */
+const MOST_NOTES = 4;
+
 export function drawRun(layout: RunLayout, moment: RunMoment): TemplateResult {
   const { axis, fontSize, lanes, body, notes } = layout;
   const { atUs, reachedUs } = moment;
@@ -78,7 +81,7 @@ export function drawRun(layout: RunLayout, moment: RunMoment): TemplateResult {
     drawNoteLines(sheet, faults, body);
     drawServers(sheet, choice, lanes, data);
     drawOutages(sheet, body, notes, data);
-    drawNoteTexts(sheet, faults, notes);
+    if (faults.length <= MOST_NOTES) drawNoteTexts(sheet, faults, notes);
   } else if (data) {
     drawLeaders(sheet, body, data, true);
     drawGaps(sheet, body, null, data);

@@ -69,7 +69,7 @@ export function fullTimerUs(timers: readonly TimerSpan[]): number {
 const HEADROOM = 6;
 
 /** The lanes below the stage are as high as their text and close together, so nothing fits between them. */
-export const isLowLane = ({ height }: Row): boolean => height < 20;
+export const isLowLane = ({ height }: Row): boolean => height < 22;
 
 /** Draws the time left on a follower's timer as a height. Call it after `drawServer`, whose bands its labels avoid. */
 export function drawTimers(

@@ -11,7 +11,7 @@ import { isWellInside, timeOnAxis, windowAround } from '../../diagrams/timeline/
 import type { RunRows } from '../../diagrams/timeline/run-rows.ts';
 import { leaderWait } from '../../engine/settings.ts';
 import { duration } from '../../explain/format.ts';
-import type { TimelineLanes } from '../../generated/engine.ts';
+import type { TimelineLanes, TimerSpan } from '../../generated/engine.ts';
 import { stagePanelOf } from '../../state/state.ts';
 import own from '../../style/run-timeline.css?inline';
 import { timelineSheet } from '../../style/sheets.ts';
@@ -25,6 +25,10 @@ const TIMEOUT_WIDTH = 150;
 const TIMEOUTS = [5, 10] as const;
 /** A young run gets a shorter window than its timeouts ask for, but at least this one. */
 const FIRST_WINDOW_US = 2_000_000;
+/** A scenario with an end is shown whole if it is at most this many windows long. */
+const WHOLE_WINDOWS = 3;
+/** During playback, the picture is drawn again whenever the playhead has moved this many pixels. */
+const STEP = 2;
 /** A pointer that has moved this many pixels drags. */
 const DRAG_DISTANCE = 4;
 
@@ -48,7 +52,7 @@ class Timeline extends Directive {
     const run = query((session) => session);
     if (run !== this.#run) [this.#run, this.#window, this.#data, this.#drawn] = [run, null, null, ''];
     [this.#props, this.#rows] = [props, rows];
-    // Moving the playhead by less than a pixel changes nothing, so the texts for screen readers wait too.
+    // The texts for screen readers move in the same steps as the picture.
     const roughly = (atUs: number) => this.#moveTo(atUs);
     return html`<svg class="picture time-lanes run-timeline" width=${width} height=${rows.height} role="slider" tabindex="0" aria-label="Time"
       aria-valuemin="0" aria-valuemax=${moving(ui, (us) => Math.max(roughly(us), this.#endUs()))} aria-valuenow=${moving(ui, roughly)}
@@ -57,16 +61,16 @@ class Timeline extends Directive {
       @keydown=${this.#keyPressed}>${moving(ui, (us) => this.#draw(roughly(us)))}</svg>`;
   }
 
-  /** Makes the window follow the playhead. Returns the time to draw, which during playback is that of a whole pixel. */
+  /** Makes the window follow the playhead. Returns the time to draw, which during playback moves in steps. */
   #moveTo(atUs: number): number {
     const { viewModel, state } = this.#props;
     const reachedUs = Math.max(atUs, viewModel.reachedUs);
     if (this.#window === null || (this.#press === null && !isWellInside(atUs, this.#window)))
       this.#window = windowAround(atUs, reachedUs, this.#lengthUs(reachedUs));
     const { fromUs, toUs } = this.#window;
-    const pixelUs = state.scene.playing ? Math.ceil((toUs - fromUs) / viewModel.ui.size.timeline.width) : 1;
-    this.#atUs = Math.floor(atUs / pixelUs) * pixelUs;
-    this.#reachedUs = Math.floor(reachedUs / pixelUs) * pixelUs;
+    const stepUs = state.scene.playing ? Math.ceil((STEP * (toUs - fromUs)) / viewModel.ui.size.timeline.width) : 1;
+    this.#atUs = Math.floor(atUs / stepUs) * stepUs;
+    this.#reachedUs = Math.floor(reachedUs / stepUs) * stepUs;
     return this.#atUs;
   }
 
@@ -76,7 +80,8 @@ class Timeline extends Directive {
     const timeoutUs = Math.max(leaderWait(frame.settings).maxUs, leaderWait(scenario.settings).maxUs);
     const usualUs = timeoutUs * clamp(ui.size.timeline.width / TIMEOUT_WIDTH, ...TIMEOUTS);
     const neededUs = Math.max(1.5 * reachedUs, 1.2 * (frame.scenarioEndUs ?? 0) || FIRST_WINDOW_US);
-    return Math.ceil(Math.min(usualUs, neededUs));
+    const showsWhole = frame.scenarioEndUs !== null && neededUs <= WHOLE_WINDOWS * usualUs;
+    return Math.ceil(showsWhole ? neededUs : Math.min(usualUs, neededUs));
   }
 
   /** The end of what the axis reaches. */
@@ -138,11 +143,7 @@ class Timeline extends Directive {
     const known = this.#data;
     if (known?.key === key && known.lanes.knownUs >= Math.min(this.#reachedUs, toUs)) return known.lanes;
     const all = viewModel.query((session) => session.timelineLanes(fromUs, toUs, hasServerLanes));
-    // The timers that run while nobody leads explain who wins.
-    const decides = (timer: TimelineLanes['timers'][number]) =>
-      timer.fired ||
-      all.outages.some((outage) => outage.fromUs < timer.toUs && timer.fromUs <= outage.fromUs);
-    const timers = hasAllTimers ? all.timers : all.timers.filter(decides);
+    const timers = hasAllTimers ? all.timers : racingTimers(all.timers);
     this.#data = { key, lanes: { ...all, timers, lanes: { ...all.lanes, ops: [] } } };
     return this.#data.lanes;
   }
@@ -201,6 +202,12 @@ class Timeline extends Directive {
     event.preventDefault(); // so that the page's shortcuts do not step as well
     this.#seek(Math.max(0, Math.round(target)));
   };
+}
+
+/** The timers that ran out, and those that they beat. They explain who stands for election. */
+function racingTimers(timers: readonly TimerSpan[]): TimerSpan[] {
+  const endsUs = timers.filter((one) => one.fired && one.toUs >= one.deadlineUs).map(({ toUs }) => toUs);
+  return timers.filter(({ fromUs, toUs }) => endsUs.some((us) => fromUs < us && us <= toUs));
 }
 
 function pointOf({ currentTarget, clientX, clientY }: PointerEvent): { x: number; y: number } {

@@ -120,7 +120,7 @@ test('clicks lead from an election to a stale read @slow', async ({ page }) => {
   await rendered(page);
   await page.getByRole('button', { name: 'Read x here' }).click();
   await playUntil(page, page.getByText('Not linearizable:'));
-  await page.getByRole('button', { name: 'Heal', exact: true }).click();
+  await page.getByRole('group', { name: 'Main controls' }).getByRole('button', { name: 'Heal' }).click();
   await playUntil(page, server(page, new RegExp(`^${old}, .*follower`)));
 });
 
