@@ -57,7 +57,11 @@ function timelineRows({ viewModel: { frame }, state }: PageProps): RunRows {
   const count = frame.servers.length;
   const hasLanes = hasRoom && !isLow(page) && count <= MOST_LANES && frame.protocol === 'raft';
   const isLarge = isOnStage && isWholePage(state) && page.width >= PROJECTOR_WIDTH;
-  return runRows(hasLanes ? count : 0, isLarge ? 16 : layout === 'narrow' ? 12 : 13, page.height >= ROOMY_HEIGHT);
+  return runRows(
+    hasLanes ? count : 0,
+    isLarge ? 16 : layout === 'narrow' ? 12 : 13,
+    page.height >= ROOMY_HEIGHT,
+  );
 }
 
 const ICONS: Readonly<Record<MainAction, TemplateResult>> = {

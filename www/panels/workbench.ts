@@ -28,6 +28,8 @@ import { tabs } from './tabs.ts';
 import { scenarioTitle, titleRow } from './title-row.ts';
 import { violationNote } from './violations.ts';
 
+type Content = TemplateResult | typeof nothing;
+
 /** In a lower page, the event list has room for only one reason. */
 const SHORT = 720;
 
@@ -38,7 +40,7 @@ export function workbench(
   viewModel: ViewModel,
   state: State,
   dispatch: Dispatch,
-  lessonLine: TemplateResult | typeof nothing = nothing,
+  lessonLine: Content = nothing,
 ): TemplateResult {
   const { layout } = state;
   const { view, controls } = state.scene;
@@ -53,9 +55,12 @@ export function workbench(
     : aside
       ? html`${diagrams(parts)}${aside}`
       : allViews(parts);
+  const caption = captionLine(parts);
+  // There, it moves no view when it appears.
+  const hasCaptionInTitle = hasToolbar && layout === 'wide';
   return html`<div class="page ${layout} ${view === 'workbench' ? '' : 'alone'} ${isWholePage(state) ? 'whole' : ''} ${state.page.height < SHORT ? 'short' : ''} ${hasFive(state) ? 'with-controls' : ''}">
-    ${hasToolbar ? header(parts) : nothing}${hasToolbar || controls === 'time' ? footer(parts) : nothing}
-    ${lessonLine}${openWhatIf(parts)}${notes(viewModel, state, dispatch)}
+    ${hasToolbar ? header(parts, hasCaptionInTitle ? caption : nothing) : nothing}${hasToolbar || controls === 'time' ? footer(parts) : nothing}
+    ${lessonLine}${openWhatIf(parts)}${notes(parts, hasCaptionInTitle ? nothing : caption)}
     <div class="main" role=${state.isEmbedded ? nothing : 'main'}>${views}</div>
     ${openDialog(parts)}
   </div>`;
@@ -68,7 +73,7 @@ function withCardInSpotlight(viewModel: ViewModel): ViewModel {
   return { ...viewModel, ui: { ...ui, spotlight: inspection.spotlight } };
 }
 
-function header(props: PageProps): TemplateResult {
+function header(props: PageProps, caption: Content): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const isSingle = state.layout === 'narrow' && state.scene.view !== 'workbench';
   const tools = () =>
@@ -77,7 +82,7 @@ function header(props: PageProps): TemplateResult {
   return titleRow(
     props,
     scenarioTitle(props),
-    html`<span class="spring"></span>${renderIfChanged('cluster', viewModel, tools)}`,
+    html`<div class="spring">${caption}</div>${renderIfChanged('cluster', viewModel, tools)}`,
   );
 }
 
@@ -141,7 +146,7 @@ function singleView(parts: PageProps, panel: TemplateResult | null): TemplateRes
 }
 
 /** The notes above the views: the scenario's caption, a beginning that cannot arise, a limit of the engine, and a refusal or a violation. */
-function notes(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult | typeof nothing {
+function notes({ viewModel, state, dispatch }: PageProps, caption: Content): Content {
   const { frame, violation } = viewModel;
   const limit = frame.live && frame.limit !== (state.problem && noticeOf(state.problem)) ? frame.limit : null;
   const note =
@@ -150,6 +155,15 @@ function notes(viewModel: ViewModel, state: State, dispatch: Dispatch): Template
       : violation === null
         ? nothing
         : violationNote(viewModel, state, dispatch);
+  const warnings = [state.beginningNote, limit].filter((text) => text !== null);
+  if (caption === nothing && warnings.length === 0 && note === nothing) return nothing;
+  return html`<section class="notes" aria-label="Notes">
+    ${caption}${warnings.map((text) => html`<p class="said warn">${text}</p>`)}${note}
+  </section>`;
+}
+
+function captionLine({ viewModel, state, dispatch }: PageProps): Content {
+  const { frame } = viewModel;
   const inLesson = state.scene.mode.type === 'lesson'; // the lesson explains the run itself
   const help = inLesson ? nothing : helpLink(frame, state, dispatch);
   const replay = state.scene.sinceUs === null ? null : replayButton(dispatch);
@@ -164,11 +178,6 @@ function notes(viewModel: ViewModel, state: State, dispatch: Dispatch): Template
     caption === null || compared
       ? null
       : viewModel.query((session) => pastCaptionUs(frame, viewModel.scenario, session));
-  const warnings = [state.beginningNote, limit].filter((text) => text !== null);
-  if ((caption ?? replay) === null && warnings.length === 0 && note === nothing) return nothing;
-  return html`<section class="notes" aria-label="Notes">
-    ${(caption ?? replay) === null ? nothing : html`<p class="said ${pastUs === null ? '' : 'past'}">${pastUs === null ? nothing : html`<b>At ${time(pastUs)}:</b> `}${withNames(viewModel.ui, caption ?? '')}${replay ?? help}</p>`}
-    ${warnings.map((text) => html`<p class="said warn">${text}</p>`)}
-    ${note}
-  </section>`;
+  if ((caption ?? replay) === null) return nothing;
+  return html`<p class="said ${pastUs === null ? '' : 'past'}">${pastUs === null ? nothing : html`<b>At ${time(pastUs)}:</b> `}${withNames(viewModel.ui, caption ?? '')}${replay ?? help}</p>`;
 }

@@ -68,7 +68,9 @@ class Timeline extends Directive {
     if (this.#window === null || (this.#press === null && !isWellInside(atUs, this.#window)))
       this.#window = windowAround(atUs, reachedUs, this.#lengthUs(reachedUs));
     const { fromUs, toUs } = this.#window;
-    const stepUs = state.scene.playing ? Math.ceil((STEP * (toUs - fromUs)) / viewModel.ui.size.timeline.width) : 1;
+    const stepUs = state.scene.playing
+      ? Math.ceil((STEP * (toUs - fromUs)) / viewModel.ui.size.timeline.width)
+      : 1;
     this.#atUs = Math.floor(atUs / stepUs) * stepUs;
     this.#reachedUs = Math.floor(reachedUs / stepUs) * stepUs;
     return this.#atUs;

@@ -86,7 +86,7 @@ freshTest('an embedded element sends events to its page and links to the playgro
   const there = embedded(page, 'content');
   await expect(there.getByRole('button', { name: /^S1, / })).toBeVisible();
   await page.evaluate(() =>
-    document.querySelector('#content')?.shadowRoot?.querySelector<HTMLElement>('.play')?.click(),
+    document.querySelector('#content')?.shadowRoot?.querySelector<HTMLElement>('[aria-label=Play]')?.click(),
   );
   const events = () =>
     page.evaluate(

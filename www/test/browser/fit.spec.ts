@@ -121,7 +121,9 @@ async function* looks(page: Page): AsyncGenerator<string> {
   yield 'inspector';
   await page.keyboard.press('i');
   for (let i = 0; i < 3; i++) await page.keyboard.press('n');
-  await expect(page.getByRole('group', { name: 'Main controls' }).getByRole('button', { name: 'Heal' })).toBeVisible();
+  await expect(
+    page.getByRole('group', { name: 'Main controls' }).getByRole('button', { name: 'Heal' }),
+  ).toBeVisible();
   yield 'split';
   await page.keyboard.press('c');
   for (let i = 0; i < 6; i++) await page.keyboard.press('n');

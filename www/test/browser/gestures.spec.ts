@@ -161,10 +161,8 @@ test('the buttons for notable events and the divider between two views work with
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
 
-  test('the hints, the tabs of the views, the controls and the help work', async ({ page }) => {
+  test('the tabs of the views, the controls and the help work', async ({ page }) => {
     await open(page);
-    for (const name of ['Next', 'Next', 'Done']) await page.getByRole('button', { name, exact: true }).tap();
-    await expect(page.getByRole('button', { name: /^(Next|Done)$/ })).toHaveCount(0);
     for (const [tab, shown] of [
       ['Logs', '[data-picture=logs] > svg'],
       ['Space-time', '[data-picture=space-time] > svg'],

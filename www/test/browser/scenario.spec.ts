@@ -98,7 +98,7 @@ freshTest('the page reports a failure of the engine and restarts the scenario', 
 
 test('clicks lead from an election to a stale read @slow', async ({ page }) => {
   await open(page);
-  const said = page.getByLabel('Notes').locator('.said');
+  const said = page.locator('.said');
   await playUntil(page, leader(page));
   await leader(page).click();
   await page.getByRole('button', { name: 'Crash', exact: true }).click();

@@ -123,7 +123,7 @@ function drawn({ root }: DrawnPage) {
   return {
     title: words('.title, .ask-title'),
     sentence: words(
-      '.stage-text, .figure-sentence, .lesson-words, .lesson-options, .ask-text, .notes > *',
+      '.stage-text, .figure-sentence, .lesson-words, .lesson-options, .ask-text, .said, .notes > :not(.said)',
     ).filter(Boolean),
     mainButton: words('.lesson .primary, .ask .primary'),
     tabs: words('[aria-selected=true]'),
