@@ -6,6 +6,7 @@ import { REFUSED_VOTE } from '../refused-vote.ts';
 import { collisions } from './collisions.ts';
 import { goThroughLesson, largeButton } from './lesson-moves.ts';
 import { expect, inTurn, rendered, sample, server, test } from './page.ts';
+import { smallFigureTexts } from './small-text.ts';
 
 test.use({ isFirstVisit: true });
 
@@ -228,7 +229,8 @@ for (const [n, show] of SHOWN.entries())
         for (const width of [680, 390]) {
           await page.setViewportSize({ width, height: 900 });
           await rendered(page);
-          expect.soft(await collisions(page), `${at} at ${width} px`).toEqual([]);
+          const found = [...(await collisions(page)), ...(await smallFigureTexts(page))];
+          expect.soft(found, `${at} at ${width} px`).toEqual([]);
         }
       }
     });
