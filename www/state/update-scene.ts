@@ -107,12 +107,13 @@ function ownChanges(state: State, action: Action | Report): Changes {
     case 'speedChanged':
       return { speed: action.speed && Math.min(Math.max(Math.round(action.speed), 0), SPEEDS.length - 1) };
 
-    case 'commandGiven':
-      return {
-        // On the stage, the menu of the selection would cover what follows from the command.
-        ...(scene.view === 'stage' && unselected(state)),
-        playing: playsAfterCommand(state, action.plays),
-      };
+    case 'commandGiven': {
+      const playing = playsAfterCommand(state, action.plays);
+      // A server may need several timeouts to reach a term, and its card shows that term.
+      const keepsCard = !playing && scene.mode.type === 'play' && action.commands[0]?.type === 'timeout';
+      // On the stage, the menu of the selection would cover what follows from the command.
+      return { ...(scene.view === 'stage' && !keepsCard && unselected(state)), playing };
+    }
     case 'commandsWritten':
     case 'gestureDone':
     case 'partitionConfirmed':

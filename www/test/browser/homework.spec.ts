@@ -1,7 +1,7 @@
 // What a course asks its students to do, by clicking on the stage.
 
-import type { Page } from '@playwright/test';
-import { expect, leader, playUntil, server, test } from './page.ts';
+import type { Locator, Page } from '@playwright/test';
+import { chooseControls, expect, leader, playUntil, server, test } from './page.ts';
 
 test.use({ isFirstVisit: true });
 
@@ -14,13 +14,17 @@ const entries = (page: Page, name: RegExp) =>
 /** Skips the opening. The cluster then runs on, as it does for a visitor who has watched it. */
 async function afterOpening(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await skipOpening(page);
+  await button(page, /^Play$/).click();
+}
+
+async function skipOpening(page: Page): Promise<void> {
   await page.goto('./');
   await expect(server(page, /^S1, /)).toBeVisible();
   await expect(async () => {
     await page.keyboard.press('End');
     await expect(server(page, /^S3, .*leader/)).toBeVisible({ timeout: 1000 });
   }).toPass();
-  await button(page, /^Play$/).click();
 }
 
 test('in six clicks, an entry is on the leader alone, then beside another, then removed @main', async ({
@@ -42,15 +46,14 @@ test('in six clicks, an entry is on the leader alone, then beside another, then 
   await expect(lost).toHaveAccessibleName(/^S3 entry 7: x=5, term 2/);
 
   await control(page, /^Restart S3$/).click();
-  await expect(page.getByRole('img', { name: /^S3 has removed entry 7: x=5/ })).toBeVisible();
+  await expect(entries(page, /^S3 entry 7: no-op,/)).toBeVisible();
   await expect(lost).toHaveCount(0);
 });
 
 test('a server joins the running cluster, another leaves, and a new cluster can be undone', async ({
   page,
 }) => {
-  await afterOpening(page);
-  await button(page, /^Pause$/).click();
+  await skipOpening(page);
   const menu = page.getByRole('combobox', { name: 'Servers' });
   const sentence = page.locator('.stage-text');
   await menu.selectOption('Add a server');
@@ -73,4 +76,51 @@ test('a scenario from the gallery plays, and so does a write in it', async ({ pa
   await expect(leader(page)).toBeVisible();
   await control(page, /^Write /).click();
   await expect(entries(page, /^S\d entry 2: x=1,/)).toHaveCount(5);
+});
+
+test('the paper’s Figure 8 can be built by clicking: an entry on a majority is overwritten', async ({
+  page,
+}) => {
+  await skipOpening(page);
+  const old = entries(page, /^S\d entry 7: x=5, term 2, not known to be committed/);
+  const card = page.getByRole('region', { name: 'Inspector' });
+  const waitFor = (wanted: Locator) => playUntil(page, wanted, 'ArrowRight');
+  const nameOf = async (one: Locator) => (await one.getAttribute('aria-label')) ?? '';
+  const termOf = async (one: Locator) => Number(/term (\d+)/.exec(await nameOf(one))?.[1]);
+
+  // As in the figure, leaders add no no-op. It would commit the old entry.
+  await button(page, /^Workbench$/).click();
+  await chooseControls(page, 'Log');
+  await page.getByRole('switch', { name: /no-op/ }).click();
+  await button(page, /^Stage$/).click();
+
+  // (a) Two servers have the entry.
+  await control(page, /^Split$/).click();
+  await control(page, /^Write x=5$/).click();
+  const next = server(page, /^S[145], .*leader/);
+  await waitFor(next);
+  await expect(old).toHaveCount(2);
+
+  // (b) The next leader has another entry at that index.
+  const id = (await nameOf(next)).slice(0, 2);
+  const rival = server(page, new RegExp(`^${id}, `));
+  await rival.click();
+  await card.getByRole('button', { name: 'Write x=6 here' }).click();
+  await control(page, new RegExp(`^Crash ${id}$`)).click();
+
+  // (c) A third leader brings the old entry to a majority, but cannot commit it.
+  await control(page, /^Heal$/).click();
+  await waitFor(old.nth(2));
+  const term = await termOf(leader(page));
+
+  // (d) The rival times out until its term is the highest, wins, and overwrites the entry.
+  await control(page, /^Crash S\d$/).click();
+  await control(page, /^Restart all$/).click();
+  await expect(server(page, /crashed/)).toHaveCount(0);
+  await rival.click();
+  for (let reached = await termOf(rival); reached <= term; reached += 1)
+    await card.getByRole('button', { name: 'Time out now' }).click();
+  await page.keyboard.press('Escape');
+  await waitFor(entries(page, /^S\d entry 7: x=6,/).nth(4));
+  await expect(old).toHaveCount(0);
 });

@@ -90,6 +90,7 @@ test('a menu next to the selected server offers what can be done there, each wit
     'Pause',
     'Split off',
     'Move far away…',
+    'Remove',
     /^Write /,
     /^Read /,
   ]);
