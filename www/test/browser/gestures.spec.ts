@@ -131,7 +131,7 @@ test('the inspector explains why a vote was refused and why an entry is not comm
   await playUntil(page, leader(page));
   for (const key of ['2', 'i']) await page.keyboard.press(key);
   await page.getByRole('button', { name: 'Write x=1 here' }).click();
-  const entry = page.getByRole('button', { name: /^S2 entry 2: x=1, term 1, not known to be committed/ });
+  const entry = page.getByRole('button', { name: /^S2 entry 2: x=1, .*not known to be committed, on disk/ });
   await playUntil(page, entry);
   await entry.click();
   await expect(page.locator('#inspector').getByText('1 of 3 servers; 2 are needed').first()).toBeVisible();
