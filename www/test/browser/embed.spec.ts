@@ -178,7 +178,7 @@ test('shortcuts apply to the element with the focus, and a key that presses a bu
   await one.getByRole('button', { name: /^S1, / }).focus();
   for (const key of ['2', 'c', '3']) await page.keyboard.press(key);
   await one.getByRole('button', { name: 'Play' }).press(' ');
-  await expect(one.getByRole('button', { name: /^(Play|Pause)$/ })).toHaveAccessibleName('Pause'); // the space bar did not also toggle playback
+  await expect(one.getByTitle(/\(Space\)$/)).toHaveAccessibleName('Pause'); // the space bar did not also toggle playback
   await expect(one.getByRole('button', { name: /^S2, .*crashed/ })).toBeVisible();
   await expect(one.getByRole('button', { name: /^S3, / })).toHaveAttribute('aria-pressed', 'true');
   await expect(one.getByRole('button', { name: /^S1, .*crashed/ })).toHaveCount(0);

@@ -72,7 +72,7 @@ function overlappingParts(page: Page): Promise<string[]> {
   return page.locator('body > raft-playground').evaluate((host) => {
     const parts = [
       ...(host.shadowRoot?.querySelectorAll(
-        '.bar > *, .timeline-row .drawing, .clock, .stage-controls > *, .control, .notes > *, .card, .divider, .foot',
+        '.bar > *, .timeline-row > *, .foot .stage-controls > *, .control, .notes > *, .card, .divider, .foot',
       ) ?? []),
     ].filter((part) => !part.matches('.spring, .visually-hidden') && !part.parentElement?.closest('.card'));
     const found: string[] = [];

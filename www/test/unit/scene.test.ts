@@ -125,7 +125,9 @@ test('a link to the end of a lesson does not complete it, and Back leads through
 test('a scene chooses the pictures of the stage as a lesson does', async () => {
   const page = await drawnPage(`${RUN}/show=space-time/at=300ms`);
   await page.settle();
-  const pictures = [...page.root.querySelectorAll<HTMLElement>('[data-picture]')];
+  const pictures = [
+    ...page.root.querySelectorAll<HTMLElement>('[data-picture]:not([data-picture=timeline])'),
+  ];
   expect(pictures.map(({ dataset }) => dataset.picture)).toEqual(['space-time']);
 });
 
