@@ -11,9 +11,33 @@ import { type State, stagePanelOf, tellsStory } from './state.ts';
 
 type Changes = Partial<Scene>;
 
+/** After these, a stage tells something new, so its logs return to what the sentence is about. */
+const MOVING_ON: readonly (Action | Report)['type'][] = [
+  'commandGiven',
+  'commandsWritten',
+  'gestureDone',
+  'undoRequested',
+  'playToggled',
+  'stepChosen',
+  'storyForward',
+  'storyBack',
+  'jumpedToStart',
+  'jumpedToEnd',
+  'scrubbed',
+  'messageSelected',
+  'lessonCommanded',
+];
+
 /** The fields of the scene that an action changes. */
-// biome-ignore lint/complexity/noExcessiveLinesPerFunction: a table, one row an action
 export function sceneChanges(state: State, action: Action | Report): Changes {
+  const { view, logFrom } = state.scene;
+  const changes = ownChanges(state, action);
+  const movesOn = view === 'stage' && logFrom !== null && MOVING_ON.includes(action.type);
+  return movesOn ? { ...changes, logFrom: null } : changes;
+}
+
+// biome-ignore lint/complexity/noExcessiveLinesPerFunction: a table, one row an action
+function ownChanges(state: State, action: Action | Report): Changes {
   const { scene } = state;
   switch (action.type) {
     case 'sceneChanged':
@@ -83,12 +107,13 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
     case 'speedChanged':
       return { speed: action.speed && Math.min(Math.max(Math.round(action.speed), 0), SPEEDS.length - 1) };
 
-    case 'commandGiven':
-      return {
-        // On the stage, the menu of the selection would cover what follows from the command.
-        ...(scene.view === 'stage' && unselected(state)),
-        playing: playsAfterCommand(state, action.plays),
-      };
+    case 'commandGiven': {
+      const playing = playsAfterCommand(state, action.plays);
+      // A server may need several timeouts to reach a term, and its card shows that term.
+      const keepsCard = !playing && scene.mode.type === 'play' && action.commands[0]?.type === 'timeout';
+      // On the stage, the menu of the selection would cover what follows from the command.
+      return { ...(scene.view === 'stage' && !keepsCard && unselected(state)), playing };
+    }
     case 'commandsWritten':
     case 'gestureDone':
     case 'partitionConfirmed':
@@ -111,7 +136,12 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
         ? { view: 'workbench', editing: false }
         : withEditor(scene, !scene.editing);
     case 'viewChosen':
-      return { view: action.view, editing: false };
+      // A single view needs the whole width.
+      return {
+        ...(action.view !== 'stage' && action.view !== 'workbench' && inPlay(scene, { panel: null })),
+        view: action.view,
+        editing: false,
+      };
     case 'activeViewChosen':
       return { activeView: action.view, editing: false };
     case 'sheetToggled':
@@ -142,6 +172,8 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
       // Compare reads is about one moment, so it pauses.
       return {
         ...inPlay(scene, { panel, read: {} }),
+        // A card or the editor would have the panel's place.
+        ...(panel !== null && { ...unselected(state), editing: false }),
         messagesOf: null,
         playing: scene.playing && panel !== 'reads',
       };

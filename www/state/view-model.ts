@@ -3,7 +3,8 @@
 // The builder asks the engine only for what may have changed since the last render. Diagrams and panels get plain data, and a page on
 // which nothing happens asks for nothing. While time runs, update-schedule.ts says which parts get new data in which frame.
 
-import { firstIndexAtEnd, lastIndexOf, logColumns, STAGE_COLUMNS } from '../diagrams/logs/layout.ts';
+import { drawnCount } from '../diagrams/large-clusters.ts';
+import { firstIndexAtEnd, lastIndexOf, STAGE_COLUMNS, workbenchColumns } from '../diagrams/logs/layout.ts';
 import { areArrowsVisible } from '../diagrams/message-rows.ts';
 import { Motion } from '../diagrams/motion.ts';
 import { hasWindow } from '../diagrams/show.ts';
@@ -44,8 +45,10 @@ export interface ViewModel extends EventList {
   readonly spaceTime: SpaceTimeData;
   /** What the card of the selection shows; `null` without one, and until the cards have loaded. */
   readonly inspection: Inspection | null;
-  /** The whole known run, for the timeline. */
-  readonly outline: Lanes;
+  /** How far the timeline shows the run. The stage hides what it has simulated but not yet played. */
+  readonly reachedUs: number;
+  /** Changes whenever `scenario` does. */
+  readonly scenarioRevision: number;
   readonly branches: readonly BranchFrame[];
   /** The branch that the reader compares with the current one; `null` if there is none. */
   readonly branchComparison: BranchComparison | null;
@@ -123,7 +126,8 @@ export class ViewModelBuilder {
     highlight: NO_HIGHLIGHT,
     stale: null,
   };
-  #outline = { key: '', lanes: NO_LANES };
+  /** The latest time at which the playhead has been since the scenario changed. */
+  #reached = { text: '', revision: 0, us: 0 };
   #inspector: Inspector | undefined;
   #inspection: Inspection | null = null;
   #comparison: { key: string; branch: BranchComparison | null } = { key: '', branch: null };
@@ -145,17 +149,18 @@ export class ViewModelBuilder {
     const still = this.#still;
     if (!playing || still === null || this.session.seq() !== this.#frame?.seq) return false;
     if (atUs < still.motion.renderedUs || atUs >= still.untilUs) return false;
+    this.#reached.us = Math.max(this.#reached.us, atUs);
     still.motion.moveTo(atUs);
     return true;
   }
 
   /** The view model of the current moment. `undoable` is the command that undo would remove. */
   build(state: State, undoable: string | null): ViewModel {
-    const { playing } = state.scene;
+    const { playing, logFrom } = state.scene;
     this.#schedule.startFrame(state, this.#frame?.servers.length ?? 0, this.#spaceTime === null);
     const isOnStage = state.scene.view === 'stage';
     // A frame ends with empty columns, which the stage does not draw.
-    const logCount = isOnStage ? STAGE_COLUMNS + 2 : logColumns(state.size.logs.width);
+    const logCount = isOnStage ? STAGE_COLUMNS + 2 : workbenchColumns(state.size.logs, this.#rowCount());
     if (this.#frame === null || this.#schedule.isDue('cluster'))
       this.#frame = this.#fetchFrame(state.scene, logCount);
     const frame = this.#frame;
@@ -163,7 +168,7 @@ export class ViewModelBuilder {
     const violation = this.#shownViolation(state, frame);
     const branchComparison = this.#compareBranch(state, frame); // before the list of branches, because it may extend a branch
     const parts = this.#scenarioParts(state);
-    // The playing stage fetches only what it draws. The outline takes longer the longer the run is.
+    // The playing stage fetches only what it draws.
     const playsOnStage = playing && isOnStage;
     const unusedSpaceTime = playsOnStage && !mayShow(hasWindow, state) ? this.#spaceTime : null;
     const spaceTime = unusedSpaceTime ?? this.#spaceTimeData(state, frame, parts.scenario);
@@ -181,12 +186,11 @@ export class ViewModelBuilder {
     this.#still = playsOnStage
       ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, story) }
       : null;
+    const reached = this.#reach(parts.text, frame);
     const inspection = this.#inspect(state, frame, parts.text);
+    const said = isOnStage && inspection ? inspection.conclusion : story?.steps[story.at];
     return {
-      frame: this.#withClaimedEntries(
-        frame,
-        isOnStage && inspection ? inspection.conclusion : story?.steps[story.at],
-      ),
+      frame: logFrom === null ? this.#withClaimedEntries(frame, said) : frame,
       violation,
       story,
       fingerprint: state.scene.overlay === 'verdict' ? this.session.fingerprint() : null,
@@ -200,12 +204,14 @@ export class ViewModelBuilder {
         motion: this.#still?.motion,
         // The stage plays slowly and names each message, so it draws the messages of the frame.
         flights: playing && !isOnStage ? this.session.flights() : null,
-        logFrom: this.#logFrom,
+        // The stage chooses its own columns, so only it knows how far they can scroll.
+        logFrom: isOnStage ? (logFrom ?? this.#logFrom) : this.#logFrom,
         logCount,
         highlight: violation === null ? NO_HIGHLIGHT : this.#violation.highlight,
       },
       spaceTime: { ...spaceTime, chain: this.#causingMessages(state) },
-      outline: playsOnStage ? NO_LANES : this.#runOutline(frame),
+      reachedUs: isOnStage ? reached.us : Math.max(reached.us, frame.endUs),
+      scenarioRevision: reached.revision,
       inspection,
       branchComparison,
       ...parts,
@@ -215,6 +221,10 @@ export class ViewModelBuilder {
         ? this.#eventList.whilePlaying(state.scene.level, frame.seq, this.#schedule)
         : this.#eventList.whilePaused(state, frame, violation?.events ?? [], this.#trace)),
     };
+  }
+
+  #rowCount(): number {
+    return drawnCount(this.#frame ?? this.session.frame(0, 1, true));
   }
 
   #resetForBranch(branch: number): void {
@@ -326,11 +336,11 @@ export class ViewModelBuilder {
     };
   }
 
-  #runOutline({ branch, version }: Frame): Lanes {
-    const key = `${branch} ${version}`;
-    if (key !== this.#outline.key && this.#schedule.isDue('timeline'))
-      this.#outline = { key, lanes: this.session.outline() };
-    return this.#outline.lanes;
+  #reach(text: string, { atUs }: Frame): { readonly revision: number; readonly us: number } {
+    const before = this.#reached;
+    if (text === before.text) before.us = Math.max(before.us, atUs);
+    else this.#reached = { text, revision: before.revision + 1, us: atUs };
+    return this.#reached;
   }
 
   #compareBranch(

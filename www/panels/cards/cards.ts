@@ -7,6 +7,7 @@ import { ref } from 'lit-html/directives/ref.js';
 import { withNames } from '../../diagrams/appearance.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { capitalized } from '../../explain/format.ts';
+import { canChangeMembers } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { notAvailable } from '../facts.ts';
 import { icons } from '../icons.ts';
@@ -17,6 +18,8 @@ import { entryCard } from './entry.ts';
 import { messageCard } from './message.ts';
 import type { CardContent } from './parts.ts';
 import { serverCard } from './server.ts';
+
+import { wholeRows } from './whole-rows.ts';
 
 export { whatIfNote } from './what-if.ts';
 
@@ -43,7 +46,7 @@ export function selectionCard(props: PageProps): TemplateResult {
   // Another selection starts at the top, with its sections folded.
   const scrolling = keyed(
     JSON.stringify(state.scene.selection),
-    html`<div class="inspect-body scroll" tabindex="0" role="group" aria-label=${title} ${ref(revealFailedCheck)}>${renamed(body, ui)}</div>`,
+    html`<div class="inspect-body scroll" tabindex="0" role="group" aria-label=${title} ${ref(revealFailedCheck)} ${wholeRows()}>${renamed(body, ui)}</div>`,
   );
   return html`<section class="inspect-card ${isOnStage ? placeOn(state.page) : ''}" id="inspector" aria-label="Inspector" aria-describedby="inspected" tabindex="-1"
       ${isOnStage ? popup({ isEmbedded: state.isEmbedded }) : nothing}>
@@ -75,7 +78,12 @@ function contentOf(props: PageProps): CardContent {
   const { inspection, frame } = props.viewModel;
   switch (inspection?.type) {
     case 'server':
-      return serverCard(inspection.server, frame, props.dispatch);
+      return serverCard(
+        inspection.server,
+        frame,
+        props.dispatch,
+        canChangeMembers(props.state, props.viewModel.scenario),
+      );
     case 'message':
       return messageCard(inspection, inspection.conclusion.text, props);
     case 'entry':

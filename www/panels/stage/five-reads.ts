@@ -13,14 +13,15 @@ import type { Dispatch } from '../../state/actions.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
 import type { PageProps } from '../card.ts';
 import { lines } from '../icons.ts';
+import { panelFrame } from './panel-frame.ts';
 
 const SEQUENCE_ICON = lines('M2 4.5h12m-3-3 3 3-3 3M14 11.5H2m3-3-3 3 3 3');
 
 export function fiveReadsPanel(props: PageProps): TemplateResult {
   const reads = props.state.stagePanels.fiveReads;
-  return html`<section class="stage-panel five-reads" aria-label="Compare reads">
-    ${reads === null ? html`<h2>Compare reads</h2>` : html`${answers(reads, props)}${tools(reads, props)}`}
-  </section>`;
+  const content =
+    reads === null ? html`<h2>Compare reads</h2>` : html`${answers(reads, props)}${tools(reads, props)}`;
+  return panelFrame(props, { panel: 'reads', label: 'Compare reads', look: 'five-reads' }, content);
 }
 
 function answers(reads: FiveReads, props: PageProps): TemplateResult {
@@ -62,9 +63,10 @@ function tools(reads: FiveReads, { state, dispatch }: PageProps): TemplateResult
     dispatch({ type: 'readsMadeToDiffer' });
   };
   const openTable = () => dispatch({ type: 'viewChosen', view: 'reads' });
+  const differ = new Set(reads.rows.map(({ read }) => verdictOf(read))).size > 1;
   const effect = `Cuts a server off, and writes a new ${reads.question.key} on the other side`;
   return html`<div class="read-tools">
-    ${reads.canDiffer ? html`<button type="button" class="choice differ" title=${effect} @click=${makeDiffer}>Make them differ</button>` : nothing}
+    ${reads.canDiffer ? html`<button type="button" class="choice differ" title=${effect} @click=${makeDiffer}>${differ ? 'Make a read stale' : 'Make them differ'}</button>` : nothing}
     ${cases(reads, dispatch)}
     ${state.scene.controls === 'all' ? html`<button type="button" class="link" @click=${openTable}>Table of many reads</button>` : nothing}
   </div>`;

@@ -3,14 +3,14 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Dispatch } from '../../state/actions.ts';
 import { type Sentence, sentenceOf, showing } from '../../state/sentence.ts';
-import { playsAnswer, type State, showsControls, stagePanelOf } from '../../state/state.ts';
+import { canChangeMembers, playsAnswer, type State, showsControls, stagePanelOf } from '../../state/state.ts';
 import { isAtRest } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { askButton } from '../ask-buttons.ts';
 import type { PageProps } from '../card.ts';
 import { helpLink } from '../help-link.ts';
 import { replayButton } from '../notice.ts';
-import { undoButton } from '../shared-tools.ts';
+import { undoButton } from '../playback.ts';
 import { scenarioTitle, titleRow } from '../title-row.ts';
 import { article } from './article.ts';
 import { drawChosen } from './chosen.ts';
@@ -26,17 +26,19 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   const hasWayBack = playsAnswer(state);
   if (state.scene.controls === 'play' && !hasWayBack) return article(props);
   const said = sentenceOf(viewModel, viewModel.inspection?.conclusion ?? panelSentence(props) ?? undefined);
+  const controls = state.scene.controls === 'none' ? nothing : footer(props);
+  // The bottom bar precedes the picture, whose servers and entries are many Tab stops.
+  const hasBar = showsControls(state);
   return stagePage(props, {
     look: isWholePage(state) ? 'story' : '',
     bar: state.scene.controls === 'all' || hasWayBack ? bar(props) : nothing,
-    main: html`${picture(props, said)}${sentence(props, said)}${state.scene.controls === 'none' ? nothing : footer(props)}`,
+    main: html`${hasBar ? controls : nothing}${picture(props, said)}${sentence(props, said)}${hasBar ? nothing : controls}`,
   });
 }
 
 function bar(props: PageProps): TemplateResult {
-  const { viewModel, state, dispatch } = props;
-  const undo =
-    viewModel.undoable === null || showsControls(state) ? nothing : undoButton(viewModel, dispatch);
+  const { viewModel, state } = props;
+  const undo = viewModel.undoable === null || showsControls(state) ? nothing : undoButton(props);
   return titleRow(
     props,
     scenarioTitle(props),
@@ -48,14 +50,22 @@ function bar(props: PageProps): TemplateResult {
 const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
 function serverCount({ viewModel, state, dispatch }: PageProps): TemplateResult {
-  const label = (size: number) =>
-    state.layout === 'narrow' ? size : `${size} ${size === 1 ? 'server' : 'servers'}`;
+  const label = (size: number) => `${size} ${size === 1 ? 'server' : 'servers'}`;
   const count = viewModel.frame.servers.length;
-  const choose = ({ target }: Event) =>
-    dispatch({ type: 'clusterStarted', servers: Number((target as HTMLSelectElement).value) });
-  return html`<select class="server-count" aria-label="Servers" title="Start a new cluster of this size" @change=${choose}>${[
-    ...new Set([...SIZES, count]),
-  ].map((size) => html`<option value=${size} .selected=${size === count}>${label(size)}</option>`)}</select>`;
+  // The list is a menu: it always shows the present size, which is no choice.
+  const choose = ({ target }: Event) => {
+    const list = target as HTMLSelectElement;
+    const { value } = list;
+    list.selectedIndex = 0;
+    dispatch(
+      value === 'add' ? { type: 'membersChanged' } : { type: 'clusterStarted', servers: Number(value) },
+    );
+  };
+  return html`<select class="server-count" aria-label="Servers" title="Add a server, or start a new cluster" @change=${choose}>
+    <option value="" selected hidden>${state.layout === 'narrow' ? count : label(count)}</option>
+    ${canChangeMembers(state, viewModel.scenario) ? html`<option value="add">Add a server</option>` : nothing}
+    <optgroup label="Start a new cluster">${SIZES.map((size) => html`<option value=${size}>${label(size)}</option>`)}</optgroup>
+  </select>`;
 }
 
 function picture(props: PageProps, said: Sentence): TemplateResult {

@@ -86,7 +86,7 @@ freshTest('an embedded element sends events to its page and links to the playgro
   const there = embedded(page, 'content');
   await expect(there.getByRole('button', { name: /^S1, / })).toBeVisible();
   await page.evaluate(() =>
-    document.querySelector('#content')?.shadowRoot?.querySelector<HTMLElement>('.play')?.click(),
+    document.querySelector('#content')?.shadowRoot?.querySelector<HTMLElement>('[aria-label=Play]')?.click(),
   );
   const events = () =>
     page.evaluate(
@@ -151,7 +151,7 @@ freshTest('commands cause events at once, and playback leaves out no event', asy
     await expect(embedded(page, id).getByRole('button', { name: /^S1, / })).toBeVisible();
   }
   await embedded(page, 'slow').getByRole('button', { name: 'Play' }).click();
-  await embedded(page, 'quick').getByRole('button', { name: 'To the end' }).click();
+  await embedded(page, 'quick').getByRole('slider', { name: 'Time' }).press('End');
   const of = async (id: string) => (await events('raft-event', id)).map(({ seq }) => seq);
   await expect.poll(async () => (await of('quick')).length).toBeGreaterThan(8);
   await expect.poll(() => of('slow')).toEqual(await of('quick'));
@@ -178,7 +178,7 @@ test('shortcuts apply to the element with the focus, and a key that presses a bu
   await one.getByRole('button', { name: /^S1, / }).focus();
   for (const key of ['2', 'c', '3']) await page.keyboard.press(key);
   await one.getByRole('button', { name: 'Play' }).press(' ');
-  await expect(one.locator('.play')).toHaveAccessibleName('Pause'); // the space bar did not also toggle playback
+  await expect(one.getByTitle(/\(Space\)$/)).toHaveAccessibleName('Pause'); // the space bar did not also toggle playback
   await expect(one.getByRole('button', { name: /^S2, .*crashed/ })).toBeVisible();
   await expect(one.getByRole('button', { name: /^S3, / })).toHaveAttribute('aria-pressed', 'true');
   await expect(one.getByRole('button', { name: /^S1, .*crashed/ })).toHaveCount(0);

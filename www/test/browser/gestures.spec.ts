@@ -131,14 +131,11 @@ test('the inspector explains why a vote was refused and why an entry is not comm
   await playUntil(page, leader(page));
   for (const key of ['2', 'i']) await page.keyboard.press(key);
   await page.getByRole('button', { name: 'Write x=1 here' }).click();
-  const entry = page.getByRole('button', { name: /^S2 entry 2: x=1, term 1, not known to be committed/ });
+  const entry = page.getByRole('button', { name: /^S2 entry 2: x=1, .*not known to be committed, on disk/ });
   await playUntil(page, entry);
   await entry.click();
   await expect(page.locator('#inspector').getByText('1 of 3 servers; 2 are needed').first()).toBeVisible();
-  await expect(answer).toHaveText([
-    /^\s*Why is this not known to be committed\?/,
-    /^\s*What happens to it\?/,
-  ]);
+  await expect(answer).toHaveText([/^\s*Why is it not committed\?/, /^\s*What happens to it\?/]);
 });
 
 test('the buttons for notable events and the divider between two views work with the mouse', async ({
@@ -164,10 +161,8 @@ test('the buttons for notable events and the divider between two views work with
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
 
-  test('the hints, the tabs of the views, the controls and the help work', async ({ page }) => {
+  test('the tabs of the views, the controls and the help work', async ({ page }) => {
     await open(page);
-    for (const name of ['Next', 'Next', 'Done']) await page.getByRole('button', { name, exact: true }).tap();
-    await expect(page.getByRole('button', { name: /^(Next|Done)$/ })).toHaveCount(0);
     for (const [tab, shown] of [
       ['Logs', '[data-picture=logs] > svg'],
       ['Space-time', '[data-picture=space-time] > svg'],

@@ -1,0 +1,126 @@
+// What a course asks its students to do, by clicking on the stage.
+
+import type { Locator, Page } from '@playwright/test';
+import { chooseControls, expect, leader, playUntil, server, test } from './page.ts';
+
+test.use({ isFirstVisit: true });
+
+const button = (page: Page, name: RegExp) => page.getByRole('button', { name });
+const control = (page: Page, name: RegExp) =>
+  page.getByRole('group', { name: 'Main controls' }).getByRole('button', { name });
+const entries = (page: Page, name: RegExp) =>
+  page.getByRole('group', { name: 'Logs' }).getByRole('button', { name });
+
+/** Skips the opening. The cluster then runs on, as it does for a visitor who has watched it. */
+async function afterOpening(page: Page): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await skipOpening(page);
+  await button(page, /^Play$/).click();
+}
+
+async function skipOpening(page: Page): Promise<void> {
+  await page.goto('./');
+  await expect(server(page, /^S1, /)).toBeVisible();
+  await expect(async () => {
+    await page.keyboard.press('End');
+    await expect(server(page, /^S3, .*leader/)).toBeVisible({ timeout: 1000 });
+  }).toPass();
+}
+
+test('in six clicks, an entry is on the leader alone, then beside another, then removed @main', async ({
+  page,
+}) => {
+  await afterOpening(page);
+  const lost = entries(page, /^S\d entry \d+: x=5,/);
+
+  await button(page, /^Pause$/).click();
+  await control(page, /^Write x=5$/).click();
+  await expect(lost).toHaveAccessibleName(/^S3 entry 7: x=5, term 2, not known to be committed/);
+
+  await control(page, /^Crash S3$/).click();
+  await button(page, /^Play$/).click();
+  await expect(leader(page)).toBeVisible();
+  await control(page, /^Write x=6$/).click();
+  await expect(entries(page, /^S\d entry 8: x=6,/)).toHaveCount(4);
+  await expect(entries(page, /^S[1245] entry 7: no-op,/)).toHaveCount(4);
+  await expect(lost).toHaveAccessibleName(/^S3 entry 7: x=5, term 2/);
+
+  await control(page, /^Restart S3$/).click();
+  await expect(entries(page, /^S3 entry 7: no-op,/)).toBeVisible();
+  await expect(lost).toHaveCount(0);
+});
+
+test('a server joins the running cluster, another leaves, and a new cluster can be undone', async ({
+  page,
+}) => {
+  await skipOpening(page);
+  const menu = page.getByRole('combobox', { name: 'Servers' });
+  const sentence = page.locator('.stage-text');
+  await menu.selectOption('Add a server');
+  await expect(sentence).toContainText('S6 receives the log, but cannot vote');
+  await menu.blur();
+  await playUntil(page, sentence.filter({ hasText: 'All six servers have the same log' }), 'ArrowRight');
+  await server(page, /^S1, /).click();
+  await button(page, /^Remove$/).click();
+  await playUntil(page, server(page, /^S1, .*crashed/), 'ArrowRight');
+  await menu.selectOption('3 servers');
+  await expect(server(page, /^S\d, /)).toHaveCount(3);
+  await button(page, /^Undo the new cluster$/).click();
+  await expect(server(page, /^S\d, /)).toHaveCount(6);
+});
+
+test('a scenario from the gallery plays, and so does a write in it', async ({ page }) => {
+  await afterOpening(page);
+  await page.getByTitle('Choose a scenario').click();
+  await button(page, /^How is a leader elected\?$/).click();
+  await expect(leader(page)).toBeVisible();
+  await control(page, /^Write /).click();
+  await expect(entries(page, /^S\d entry 2: x=1,/)).toHaveCount(5);
+});
+
+test('the paper’s Figure 8 can be built by clicking: an entry on a majority is overwritten', async ({
+  page,
+}) => {
+  await skipOpening(page);
+  const old = entries(page, /^S\d entry 7: x=5, term 2, not known to be committed/);
+  const card = page.getByRole('region', { name: 'Inspector' });
+  const waitFor = (wanted: Locator) => playUntil(page, wanted, 'ArrowRight');
+  const nameOf = async (one: Locator) => (await one.getAttribute('aria-label')) ?? '';
+  const termOf = async (one: Locator) => Number(/term (\d+)/.exec(await nameOf(one))?.[1]);
+
+  // As in the figure, leaders add no no-op. It would commit the old entry.
+  await button(page, /^Workbench$/).click();
+  await chooseControls(page, 'Log');
+  await page.getByRole('switch', { name: /no-op/ }).click();
+  await button(page, /^Stage$/).click();
+
+  // (a) Two servers have the entry.
+  await control(page, /^Split$/).click();
+  await control(page, /^Write x=5$/).click();
+  const next = server(page, /^S[145], .*leader/);
+  await waitFor(next);
+  await expect(old).toHaveCount(2);
+
+  // (b) The next leader has another entry at that index.
+  const id = (await nameOf(next)).slice(0, 2);
+  const rival = server(page, new RegExp(`^${id}, `));
+  await rival.click();
+  await card.getByRole('button', { name: 'Write x=6 here' }).click();
+  await control(page, new RegExp(`^Crash ${id}$`)).click();
+
+  // (c) A third leader brings the old entry to a majority, but cannot commit it.
+  await control(page, /^Heal$/).click();
+  await waitFor(old.nth(2));
+  const term = await termOf(leader(page));
+
+  // (d) The rival times out until its term is the highest, wins, and overwrites the entry.
+  await control(page, /^Crash S\d$/).click();
+  await control(page, /^Restart all$/).click();
+  await expect(server(page, /crashed/)).toHaveCount(0);
+  await rival.click();
+  for (let reached = await termOf(rival); reached <= term; reached += 1)
+    await card.getByRole('button', { name: 'Time out now' }).click();
+  await page.keyboard.press('Escape');
+  await waitFor(entries(page, /^S\d entry 7: x=6,/).nth(4));
+  await expect(old).toHaveCount(0);
+});
