@@ -441,13 +441,13 @@ var pictures = (function(exports) {
 		"eight",
 		"nine"
 	];
-	var inWords = (n) => NUMBERS$1[n] ?? String(n);
+	var inWords$1 = (n) => NUMBERS$1[n] ?? String(n);
 	/** The form of a verb that fits these names: `verb(names, 'is', 'are')`. */
 	var verb = (names, ofOne, ofSeveral) => names.length > 1 ? ofSeveral : ofOne;
 	/** A longer list has ranges. */
 	var LONGEST_LIST = 12;
 	/** A list of names: `S1`, `S1 and S2`, `S1, S2 and S3`, `S1–S50 and C1`. */
-	function list(all, last = "and") {
+	function list$1(all, last = "and") {
 		const names = all.length > LONGEST_LIST ? inRanges(all) : all;
 		if (names.length < 2) return names.join("");
 		return `${names.slice(0, -1).join(", ")} ${last} ${names[names.length - 1]}`;
@@ -510,11 +510,21 @@ var pictures = (function(exports) {
 		if (writtenValue(op) !== null) return operationLabel(op);
 		return labelOf(ui, isRead(op) ? "get #" : "del #", op.key);
 	}
-	/** Whether the author hides something, or the story has not introduced it yet. */
+	var INTRODUCED = [
+		"timers",
+		"heartbeats",
+		"clients"
+	];
+	/**
+	* Whether the author hides something, or the story has not introduced it yet. `what` is a part, or the id of a server or client.
+	* `servers` and `clients` hide each of them.
+	*/
 	function isHidden({ appearance, spotlight }, what) {
-		if (appearance?.hidden.includes(what)) return true;
+		const group = what[0] === "S" ? "servers" : what[0] === "C" ? "clients" : what;
+		if (appearance?.hidden.some((word) => word === what || word === group)) return true;
 		if (what === "term-numbers") return !isNamed("terms", spotlight);
-		return (what === "timers" || what === "heartbeats" || what === "clients") && !isNamed(what, spotlight);
+		const thing = INTRODUCED.find((one) => one === group);
+		return thing !== void 0 && !isNamed(thing, spotlight);
 	}
 	/** The value of `data-name`, by which the editor of figures finds a name in a picture. */
 	var editableName = ({ appearance }, id) => appearance && id || A$1;
@@ -706,7 +716,8 @@ var pictures = (function(exports) {
 	var summarizeBySide = (frame, ui) => summaryOf(frame, ui, Infinity);
 	/** The last summary of each size. A diagram is drawn many times from the same frame, and draws again what is not the same object. */
 	var lastSummaries = /* @__PURE__ */ new Map();
-	var summaryOf = (frame, ui, most) => {
+	var summaryOf = (whole, ui, most) => {
+		const frame = ui.appearance?.shownPart(whole) ?? whole;
 		if (frame.servers.length <= 9) return frame;
 		const focus = namesInFocus(frame, ui);
 		const key = focus.join();
@@ -1016,7 +1027,7 @@ var pictures = (function(exports) {
 	});
 	var isInBox = ({ x, y }, box) => x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
 	/** Whether a point lies inside a closed polygon. */
-	var isWithin = ({ x, y }, loop) => loop.reduce((inside, a, i) => {
+	var isWithin$1 = ({ x, y }, loop) => loop.reduce((inside, a, i) => {
 		const b = loop[(i + 1) % loop.length];
 		return a.y > y !== b.y > y && x < a.x + (y - a.y) / (b.y - a.y) * (b.x - a.x) ? !inside : inside;
 	}, false);
@@ -1117,9 +1128,9 @@ var pictures = (function(exports) {
 		ops: new Set(ops),
 		stale,
 		events: new Set(events),
-		places: events.flatMap((seq) => lookup.event(seq) ?? []).map(placeOf$1)
+		places: events.flatMap((seq) => lookup.event(seq) ?? []).map(placeOf$2)
 	});
-	function placeOf$1({ seq, atUs, event }) {
+	function placeOf$2({ seq, atUs, event }) {
 		return {
 			seq,
 			atUs,
@@ -1213,7 +1224,7 @@ var pictures = (function(exports) {
 	/** Whether every set of voters has a majority. */
 	var isMajority = (sets) => sets.every(({ counted, needed }) => counted.length >= needed);
 	/** How many of the voters are counted: `two of five`. */
-	var shareOf = (sets) => sets.map(({ counted, voters }) => `${inWords(counted.length)} of ${inWords(voters.length)}`).join(" and ");
+	var shareOf = (sets) => sets.map(({ counted, voters }) => `${inWords$1(counted.length)} of ${inWords$1(voters.length)}`).join(" and ");
 	/** A server's place in the cluster, unless it is an ordinary voter. */
 	function membership({ id }, frame) {
 		if (frame.protocol !== "raft") return null;
@@ -1353,6 +1364,900 @@ var pictures = (function(exports) {
 	}
 	/** `ElectionSafety` as `Election Safety`. */
 	var withSpaces = (name) => name.replace(/(?<=[a-z])(?=[A-Z])/g, " ");
+	// www/generated/picture-words.ts
+	var PICTURE_WORDS = {
+		"cluster": {
+			"layers": [
+				"leases",
+				"values",
+				"regions",
+				"voters",
+				"quorums",
+				"links",
+				"disks",
+				"arrows"
+			],
+			"time": "moment"
+		},
+		"logs": {
+			"layers": [
+				"indexes",
+				"values",
+				"state",
+				"disks"
+			],
+			"time": "moment"
+		},
+		"terms": {
+			"layers": ["indexes", "disks"],
+			"time": "moment"
+		},
+		"roles": {
+			"layers": [],
+			"time": "moment"
+		},
+		"timeline": {
+			"layers": [
+				"timers",
+				"leases",
+				"outages",
+				"leaders"
+			],
+			"time": "window"
+		},
+		"sequence": {
+			"layers": ["heartbeats", "numbers"],
+			"time": "clip",
+			"field": "follow"
+		},
+		"space-time": {
+			"layers": [],
+			"time": "window"
+		},
+		"compare": {
+			"layers": [],
+			"time": "none",
+			"field": "modes"
+		},
+		"costs": {
+			"layers": [],
+			"time": "moment",
+			"fillsStage": true
+		},
+		"reads": {
+			"layers": [],
+			"time": "moment"
+		}
+	};
+	/** For error messages. */
+	var PICTURE_LIST = "cluster (leases, values, regions, voters, quorums, links, disks, arrows), logs (indexes, values, state, disks), terms (indexes, disks), roles, timeline (timers, leases, outages, leaders), sequence (heartbeats, numbers), space-time or compare";
+	// www/diagrams/show.ts
+	var PICTURE_NAMES = Object.keys(PICTURE_WORDS);
+	var isPictureName = (word) => Object.hasOwn(PICTURE_WORDS, word);
+	var traitsOf = (name) => PICTURE_WORDS[name];
+	var layersOf = (name) => PICTURE_WORDS[name].layers;
+	/** `null` if the word is not a picture. */
+	var timeOf$2 = (word) => isPictureName(word) ? traitsOf(word).time : null;
+	/** Published links open these on the ordinary stage. All others, and so all new pictures, make a figure. */
+	var COMBINATIONS = /^(cluster( leases)?( values)?|(cluster( leases)? )?((logs|terms)( indexes)?|logs values|space-time|sequence|reads)|costs)$/;
+	/** Returns `undefined` if these words need a figure instead of the stage. */
+	var readPictures = (text) => COMBINATIONS.test(text) ? text.split(" ") : void 0;
+	/** The words of a list, with English or Chinese punctuation between them. */
+	var wordsOf = (list) => list.match(/[^\s,，、;；]+/g) ?? [];
+	/** A figure grows with its content, so it can combine any pictures. Each may appear once. A repeated layer counts once. */
+	function readFigurePictures(text) {
+		const words = [];
+		let layers = [];
+		let pictureAt = 0;
+		for (const word of wordsOf(text)) {
+			if (isPictureName(word) && !words.includes(word)) {
+				layers = layersOf(word);
+				pictureAt = words.length;
+			} else if (!layers.includes(word)) return void 0;
+			if (!words.includes(word, pictureAt)) words.push(word);
+		}
+		return words.length > 0 ? words : void 0;
+	}
+	// www/generated/faults.ts
+	/** For each fault of a server, or its end: its word, the group of its control, the only protocol that has it, its label and its description. */
+	var FAULTS$1 = [
+		[
+			"crash",
+			"faults",
+			"",
+			"Crash",
+			"The process ends. What it has written survives, synced or not."
+		],
+		[
+			"restart",
+			"faults",
+			"",
+			"Restart",
+			"The server starts again. It first syncs what was written but not synced."
+		],
+		[
+			"power-off",
+			"faults",
+			"",
+			"Power off",
+			"The machine loses power. Unsynced data is lost."
+		],
+		[
+			"power-on",
+			"faults",
+			"",
+			"Power on",
+			"The machine starts again with what is on its disk."
+		],
+		[
+			"wipe",
+			"disk",
+			"raft",
+			"Wipe",
+			"The server starts again with an empty disk. Raft assumes that disks keep what they acknowledged (Figure 2)."
+		],
+		[
+			"pause",
+			"faults",
+			"",
+			"Pause",
+			"The process stops running. Messages wait; the disk and the clock continue."
+		],
+		[
+			"freeze",
+			"faults",
+			"",
+			"Freeze",
+			"The machine and its clock stop, as during a VM migration. After resume its clock is behind."
+		],
+		[
+			"resume",
+			"faults",
+			"",
+			"Resume",
+			"The process continues. It first handles everything that is due."
+		],
+		[
+			"backup",
+			"disk",
+			"raft",
+			"Back up",
+			"Copies what the server’s disk has synced."
+		],
+		[
+			"restore-backup",
+			"disk",
+			"raft",
+			"Restore backup",
+			"The server starts again with the last copy of its disk. It has forgotten what it promised since then (Figure 2)."
+		]
+	];
+	// www/scenario/vocabulary.ts
+	/** The groups of controls, in the order of their tabs. */
+	var GROUPS$1 = {
+		faults: "Faults",
+		clients: "Clients",
+		network: "Network",
+		timing: "Timing",
+		log: "Log",
+		reads: "Reading",
+		disk: "Disk",
+		clocks: "Clocks",
+		members: "Members",
+		rules: "Rules",
+		start: "Start"
+	};
+	[...FAULTS$1.map(([name, group, protocol, label, description]) => {
+		return {
+			name,
+			example: "S1 S2",
+			group,
+			protocol,
+			label,
+			description
+		};
+	})];
+	// www/scene/speed.ts
+	/** Simulated seconds per second. */
+	var SPEEDS$1 = [
+		.001,
+		.002,
+		.005,
+		.01,
+		.02,
+		.05,
+		.1,
+		.2,
+		.5,
+		1,
+		2,
+		5,
+		10
+	];
+	/** The position of the speed that is nearest to this one. */
+	function nearestSpeed(requested) {
+		const distances = SPEEDS$1.map((speed) => Math.abs(Math.log(speed / requested)));
+		return distances.indexOf(Math.min(...distances));
+	}
+	// www/scene/formats.ts
+	function oneOf(choices) {
+		return {
+			expected: `one of ${choices.join(", ")}`,
+			choices,
+			read: (text) => choices.find((word) => word.toLowerCase() === text.trim().toLowerCase()),
+			write: (word) => word.toLowerCase()
+		};
+	}
+	function listOf(item) {
+		return {
+			expected: item.expected,
+			read(text) {
+				const items = [...new Set(text.split(/_|[,，、;；] ?/))].map(item.read);
+				return items.every((one) => one !== void 0) ? items : void 0;
+			},
+			write: (items) => items.map(item.write).join("_")
+		};
+	}
+	var TEXT = {
+		expected: "text",
+		read: (text) => text,
+		write: (text) => text
+	};
+	/** The name alone switches a flag on. */
+	var FLAG = {
+		expected: "1 or 0",
+		read(text) {
+			if (/^(1|true|)$/i.test(text)) return true;
+			return /^(0|false)$/i.test(text) ? false : void 0;
+		},
+		write: (isOn) => isOn ? "" : "0"
+	};
+	/** The engine counts in 32 bits, so nine digits always fit. */
+	var COUNT = {
+		expected: "a whole number",
+		read: (text) => /^\d{1,9}$/.test(text) ? Number(text) : void 0,
+		write: (count) => String(Math.round(count))
+	};
+	/** People count from 1, and arrays from 0. */
+	var POSITION = {
+		expected: "a positive integer",
+		read: (text) => /^[1-9]\d{0,3}$/.test(text) ? Number(text) - 1 : void 0,
+		write: (index) => String(index + 1)
+	};
+	/** In µs. A number without a unit means milliseconds. */
+	var TIME = {
+		expected: "a time such as 600ms",
+		read(text) {
+			const [, number, unit] = /^\s*(\d{0,15}\.?\d{1,20})\s*(ms|s)?\s*$/.exec(text) ?? [];
+			if (number === void 0) return void 0;
+			return Math.round(Number(number) * (unit === "s" ? 1e6 : 1e3));
+		},
+		write: (us) => `${us / 1e3}ms`
+	};
+	/** `..`, and what a Chinese keyboard or a word processor makes of it. */
+	var RANGE_SIGN = /\.\.|。。|…+|[~～–]/;
+	var CLIP = {
+		expected: "a range such as 100ms..500ms",
+		read(text) {
+			const [fromUs, toUs, ...rest] = text.replace(RANGE_SIGN, "..").split("..").map(TIME.read);
+			if (fromUs === void 0 || toUs === void 0 || toUs <= fromUs || rest.length > 0) return void 0;
+			return {
+				fromUs,
+				toUs
+			};
+		},
+		write: ({ fromUs, toUs }) => `${TIME.write(fromUs)}..${TIME.write(toUs)}`
+	};
+	/** A range that the space-time diagram can show. */
+	var TIME_RANGE = {
+		...CLIP,
+		read(text) {
+			const range = CLIP.read(text);
+			return range && clampWindow(range.fromUs, range.toUs);
+		}
+	};
+	/** A position in {@link SPEEDS}. */
+	var SPEED = {
+		expected: "a speed such as 0.1",
+		read(text) {
+			const [, over, under = "1"] = /^\s*([\d.]+)(?:\s*\/\s*([\d.]+))?\s*[x×]?\s*$/.exec(text) ?? [];
+			const speed = Number(over) / Number(under);
+			return speed > 0 ? nearestSpeed(speed) : void 0;
+		},
+		write: (position) => String(SPEEDS$1[position])
+	};
+	var PICTURES$1 = {
+		expected: `pictures, each followed by its layers: ${PICTURE_LIST}`,
+		read: readFigurePictures,
+		write: (pictures) => pictures.join(" ")
+	};
+	var SELECTION = {
+		expected: "something in this run, such as S2, or S2.3 for an entry",
+		read(text) {
+			const [name = "", first = "", second = ""] = text.split(/[.-]/);
+			if (/^S\d+$/.test(text)) return {
+				type: "server",
+				id: name
+			};
+			if (/^C\d+$/.test(text)) return {
+				type: "client",
+				id: name
+			};
+			if (/^S\d+\.[1-9]\d{0,8}$/.test(text)) return {
+				type: "entry",
+				server: name,
+				index: Number(first)
+			};
+			if (/^[SC]\d+-[SC]\d+$/.test(text)) return {
+				type: "link",
+				from: name,
+				to: first
+			};
+			if (/^event\.\d{1,9}$/.test(text)) return {
+				type: "event",
+				seq: Number(first)
+			};
+			if (/^message(\.\d{1,9}){2}$/.test(text)) return {
+				type: "message",
+				id: Number(first),
+				seq: Number(second)
+			};
+		},
+		write(selection) {
+			switch (selection.type) {
+				case "server":
+				case "client": return selection.id;
+				case "entry": return `${selection.server}.${selection.index}`;
+				case "link": return `${selection.from}-${selection.to}`;
+				case "event": return `event.${selection.seq}`;
+				case "message": return `message.${selection.id}.${selection.seq}`;
+			}
+		}
+	};
+	/** Index 0 stands for the server itself. */
+	var CELL$1 = {
+		expected: "a server or entry of these logs, such as S2 or S2.3",
+		read(text) {
+			const [, server, index = 0] = /^S([1-9]\d?)(?:\.(\d{1,3}))?$/.exec(text) ?? [];
+			return server === void 0 ? void 0 : {
+				server: Number(server),
+				index: Number(index)
+			};
+		},
+		write: ({ server, index }) => index === 0 ? `S${server}` : `S${server}.${index}`
+	};
+	var READ = {
+		expected: "a client, a server and a key, such as C1.S3.x",
+		read(text) {
+			const [, client, server, key] = /^(C\d+)(?:\.(S\d+)(?:\.(.+))?)?$/.exec(text) ?? [];
+			return client === void 0 ? void 0 : {
+				client,
+				...server && { server },
+				...key && { key }
+			};
+		},
+		write: ({ client = "C1", server, key }) => [
+			client,
+			server,
+			key
+		].filter(Boolean).join(".")
+	};
+	/** How a branch began: `300ms.child.crash S1`. */
+	var FORK = {
+		expected: "a time and a command",
+		read(text) {
+			const [, time = "", child, undo, command = ""] = /^([\d.]+ms)\.(child\.)?(undo\.)?(.+)$/s.exec(text) ?? [];
+			const forkUs = TIME.read(time);
+			return forkUs === void 0 ? void 0 : {
+				forkUs,
+				command,
+				isChild: Boolean(child),
+				isUndo: Boolean(undo)
+			};
+		},
+		write: ({ forkUs, command, isChild, isUndo }) => `${TIME.write(forkUs)}.${isChild ? "child." : ""}${isUndo ? "undo." : ""}${command}`
+	};
+	/** Some labels are short phrases. */
+	var LONGEST_LABEL = 40;
+	/** More than there are labels, or servers, clients and regions. */
+	var MAX_TEXTS = 500;
+	/** Each button is checked again after every event. */
+	var MAX_BUTTONS = 50;
+	/** In characters. That is room for several commands with a sentence each. */
+	var LONGEST_BUTTON = 2e3;
+	function someOf(choices) {
+		return {
+			expected: `any of ${choices.join(", ")}`,
+			words: choices,
+			read(text) {
+				const words = [...new Set(wordsOf(text))];
+				return words.every((word) => choices.includes(word)) ? words : void 0;
+			},
+			write: (words) => words.join(" ")
+		};
+	}
+	var escaped = (text) => text.replace(/[\\,，、;；=＝]/g, "\\$&");
+	/** The key of an item. The full-width equals sign can also be part of a name, so it counts only after an ASCII key. */
+	var KEY = /^[^\\=]*(?==)|^[\s!-[\]-~]+(?=＝)/;
+	/** Commas always separate items. `、` and semicolons can also be part of a text, as in `S1=甲、乙` or `A;B, C`. */
+	function itemsOf(list) {
+		const items = list.match(/(?:\\.|[^,，、;；])+/g) ?? [];
+		const withKeys = items.filter((item) => KEY.test(item)).length;
+		if (withKeys === items.length || withKeys === 0 && !list.includes(", ")) return items;
+		return list.match(/(?:\\.|[^,，])+/g) ?? [];
+	}
+	/** Reads `key=text, key=text`. A backslash escapes the next character. `keyAt` gives the key of an item that has none. */
+	function readTexts(list, longest, keyAt) {
+		const items = itemsOf(list.trim());
+		if (items.length > MAX_TEXTS) return void 0;
+		const texts = /* @__PURE__ */ new Map();
+		for (const item of items) {
+			const stated = KEY.exec(item)?.[0];
+			const key = stated ?? keyAt?.(texts.size);
+			const text = (stated === void 0 ? item : item.slice(stated.length + 1)).trim().replace(/\\([\\,，、;；=＝])/g, "$1");
+			if (!key || text === "" || [...text].length > longest || texts.has(key.trim())) return void 0;
+			texts.set(key.trim(), text);
+		}
+		return Object.fromEntries(texts);
+	}
+	var LABELS = {
+		expected: `up to ${MAX_TEXTS} labels of at most ${LONGEST_LABEL} characters, such as “leader=primary, follower=replica”`,
+		read: (text) => readTexts(text, LONGEST_LABEL),
+		write: (texts) => Object.entries(texts).map(([key, text]) => `${key}=${escaped(text)}`).join(", ")
+	};
+	var NAMES = {
+		expected: `up to ${MAX_TEXTS} names of at most 16 characters, such as “A, B, C” or “S1=leader, C1=client”`,
+		read: (text) => readTexts(text, 16, (i) => `S${i + 1}`),
+		write(names) {
+			return Object.keys(names).every((id, i) => id === `S${i + 1}`) ? Object.values(names).map(escaped).join(", ") : LABELS.write(names);
+		}
+	};
+	/** `nth` counts the client's operations from 1. */
+	var FOLLOW = {
+		expected: "a client and the number of one of its operations, such as “C1 2”",
+		read(text) {
+			const [, client, nth = 1] = /^(C\d)(?:[\s,，、]+([1-9]\d{0,5}))?$/.exec(text.trim()) ?? [];
+			return client === void 0 ? void 0 : {
+				client,
+				nth: Number(nth)
+			};
+		},
+		write: ({ client, nth }) => `${client} ${nth}`
+	};
+	var BUTTONS = {
+		expected: `a label and a command on each line, such as “Crash the leader: crash leader” (up to ${MAX_BUTTONS} lines of ${LONGEST_BUTTON} characters)`,
+		read(text) {
+			const buttons = [];
+			for (const line of text.match(/\S.*/g) ?? []) {
+				if (buttons.length === MAX_BUTTONS || line.length > LONGEST_BUTTON) return void 0;
+				const [, label, action] = /^(.{1,80})(?:: |：)((?:[^"]|"[^"]*")+)$/.exec(line.trim()) ?? [];
+				if (!label || !action) return void 0;
+				buttons.push({
+					label,
+					action: action.trim()
+				});
+			}
+			return buttons;
+		},
+		write: (buttons) => buttons.map(({ label, action }) => `${label}: ${action}`).join("\n")
+	};
+	/** More versions of a run would not fit on a screen. */
+	var MAX_CASES = 5;
+	var CASES = {
+		expected: `2 to ${MAX_CASES} lines, each with a label and a change, such as “With PreVote: set pre-vote on”`,
+		read(text) {
+			const cases = BUTTONS.read(text);
+			return cases && cases.length <= MAX_CASES ? cases : void 0;
+		},
+		write: BUTTONS.write
+	};
+	var SLIDER = {
+		expected: "a numeric setting and a range, such as “election-timeout 20ms..600ms” or “Size: servers 3..9”",
+		read(text) {
+			const [, label, range = ""] = /^(?:(.{1,80})(?:: |：))?(.*)$/s.exec(text.trim()) ?? [];
+			const [, setting, max, from, to] = /^([a-z-]+(?: S\d+)?)( max)?\s+(\S{1,20}) ?\.\. ?(\S{1,20})$/.exec(range.trim().replace(RANGE_SIGN, "..")) ?? [];
+			if (!setting || !from || !to) return void 0;
+			return {
+				...label && { label },
+				setting,
+				...max && { isMax: true },
+				from,
+				to
+			};
+		},
+		write: ({ label, setting, isMax, from, to }) => `${label ? `${label}: ` : ""}${setting}${isMax ? " max" : ""} ${from}..${to}`
+	};
+	var PARTS$1 = [
+		"timers",
+		"term-numbers",
+		"roles",
+		"servers",
+		"clients",
+		"heartbeats",
+		"legend"
+	];
+	var HIDE = {
+		expected: `any of ${PARTS$1.join(", ")}, or single servers and clients, such as S3 or C1`,
+		words: PARTS$1,
+		read(text) {
+			const words = [...new Set(wordsOf(text))];
+			const isPart = (word) => PARTS$1.includes(word) || /^[SC][1-9]\d{0,2}$/.test(word);
+			return words.every(isPart) ? words : void 0;
+		},
+		write: (words) => words.join(" ")
+	};
+	// www/scene/fields.ts
+	function field(name, format, initial, options) {
+		return {
+			name,
+			format,
+			initial,
+			...options
+		};
+	}
+	function optional(name, format, options) {
+		return {
+			name,
+			format,
+			initial: null,
+			...options
+		};
+	}
+	/** The views that the workbench shows side by side. Each of them can be shown alone. */
+	var PANES = [
+		"cluster",
+		"logs",
+		"space-time",
+		"events",
+		"reads",
+		"controls",
+		"scenario"
+	];
+	var VIEWS$1 = [
+		"workbench",
+		...PANES,
+		"stage"
+	];
+	var WAYS$1 = [
+		"log",
+		"read-index",
+		"lease",
+		"leader-local",
+		"stale"
+	];
+	var OPERATION = {
+		expected: "an event number or a read mode",
+		read: (text) => COUNT.read(text) ?? oneOf(WAYS$1).read(text),
+		write: String
+	};
+	var WORKBENCH = { only: "workbench" };
+	var EMBED = { only: "embed" };
+	var FIELDS = {
+		/** In every mode */
+		common: {
+			/** The stage, the workbench, or one of its views alone. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
+			view: field("view", oneOf(VIEWS$1), "workbench"),
+			/** The pictures on the stage, each followed by its layers, such as `cluster links`, `logs indexes` or `sequence`. */
+			pictures: optional("show", PICTURES$1),
+			/** The controls of an embed. `play` is one button, and `explore` the stage's five controls; other views get `time` for both. The default is `play` on the stage, otherwise `all`. */
+			controls: field("controls", oneOf([
+				"all",
+				"explore",
+				"time",
+				"play",
+				"none"
+			]), "all", EMBED),
+			/** The colours of an embed. `page` follows the colour of the surrounding text, and is the default for a figure. Other embeds follow the user's system. */
+			theme: optional("theme", oneOf([
+				"light",
+				"dark",
+				"page"
+			]), EMBED),
+			/** A sentence below an embed. */
+			caption: optional("caption", TEXT, EMBED),
+			/** Describes a figure for readers who cannot see it. */
+			alt: optional("alt", TEXT, EMBED),
+			/** The playhead, such as `600ms`. */
+			atUs: field("at", TIME, 0),
+			/** Plays while visible, unless the user prefers reduced motion. */
+			playing: field("playing", FLAG, false, { inFragment: "play" }),
+			/** Simulated time per real time, from `0.001` to `10`. An attribute also takes `1/10`, which is the default. The stage adapts to its story instead. */
+			speed: optional("speed", SPEED),
+			/** Offers *Play how it came about*, which plays from this time to `at`. */
+			sinceUs: optional("since", TIME),
+			/** The selection: a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`), or a message and the event that sent it (`message.12.57`). */
+			selection: optional("select", SELECTION),
+			/** Shows the messages of one operation on the stage: the number of the event that starts it, or a row of *Compare reads*, such as `lease`. */
+			messagesOf: optional("messages", OPERATION),
+			/** The range of the space-time diagram, such as `100ms..500ms`. By default it follows the playhead. */
+			window: field("zoom", TIME_RANGE, {
+				fromUs: 0,
+				toUs: 4e5
+			}),
+			/** The first log index shown. By default the logs show their end. */
+			logFrom: optional("index", COUNT),
+			/** The number of an event whose violation is not pointed out. */
+			dismissedViolation: optional("dismissed", COUNT),
+			/** The open dialog. */
+			overlay: optional("dialog", oneOf([
+				"help",
+				"verdict",
+				"branches",
+				"export",
+				"lessons",
+				"scenarios"
+			])),
+			/** Opens the editor, in the workbench. */
+			editing: field("edit", FLAG, false, WORKBENCH),
+			/** The chosen tab, where views share a place. */
+			tab: field("tab", oneOf([...PANES, "inspector"]), "logs", WORKBENCH),
+			/** The view that a narrow workbench shows. */
+			activeView: field("pane", oneOf(PANES), "cluster", WORKBENCH),
+			/** The panel beside a single view. */
+			sheet: field("dock", oneOf([
+				"none",
+				"controls",
+				"inspector"
+			]), "none", WORKBENCH),
+			/** The open group of controls. */
+			group: field("group", oneOf(Object.keys(GROUPS$1)), "faults", WORKBENCH),
+			/** How much the list of events shows. */
+			level: field("detail", oneOf([
+				"story",
+				"messages",
+				"everything"
+			]), "story", WORKBENCH),
+			/** The read mode whose stale reads the view `reads` lists. */
+			staleReadsOf: optional("stale", TEXT)
+		},
+		/** As a figure */
+		figureMode: { 
+		/** Makes the stage a figure. Any field of the next table implies it, and so does a `#|` line. `#| figure: false` leaves a code block alone. */
+isOn: optional("figure", FLAG) },
+		/** In a figure */
+		figure: {
+			/** Which sentences appear: automatic ones too (the default), only your `say` lines, or none. The last two do not pause at a violation. */
+			narration: optional("narration", oneOf([
+				"auto",
+				"own",
+				"none"
+			])),
+			/** Names for servers, clients and regions, of at most 16 characters: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario keeps `S1`. */
+			names: optional("names", NAMES),
+			/** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `servers`, `clients`, `heartbeats` and `legend`, or single servers and clients, such as `S3` or `C1`. */
+			hide: optional("hide", HIDE),
+			/** The part of the run that plays, such as `450ms..1200ms`. `at` defaults to its start. */
+			clip: optional("clip", CLIP),
+			/** Starts again at the end. */
+			loop: field("loop", FLAG, false),
+			/** Limits the sequence diagram to one operation: `C1 2` is the second one of C1. */
+			follow: optional("follow", FOLLOW),
+			/** The rows of `show="compare"`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */
+			modes: optional("modes", someOf(WAYS$1)),
+			/** One button on each line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. `Another run: reseed` takes the next seed. */
+			buttons: optional("buttons", BUTTONS),
+			/** A slider for one setting, such as `election-timeout 20ms..600ms`, or `servers 3..9`. `election-timeout max 150ms..300ms` moves only the upper end. It can begin with a label, as a button does. */
+			slider: optional("slider", SLIDER),
+			/** The slider, and buttons with `set`, `on`, `off` or `preset`, change the scenario from its start. The picture follows the handle, and the playhead stays. */
+			rerun: field("rerun", FLAG, false),
+			/** Two to five versions of the run, drawn together. One on each line, such as `With PreVote: set pre-vote on` or `etcd: preset etcd`. */
+			cases: optional("cases", CASES),
+			/** One still for each `say` line, at most twelve, instead of a figure that plays. */
+			storyboard: field("storyboard", FLAG, false),
+			/** What a click on a server does: `crash` crashes or restarts it, and `cut` cuts it off or reconnects it. */
+			serverClick: optional("server-click", oneOf(["crash", "cut"]), { inFragment: "click" }),
+			/** Numbers beside the picture: any of `quorum`, and the latest write's `messages-per-write` and `write-latency`. */
+			readouts: optional("readouts", someOf([
+				"quorum",
+				"messages-per-write",
+				"write-latency"
+			])),
+			/** The language of a figure's labels: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, any other English. On its own, it has no effect. */
+			lang: optional("lang", TEXT),
+			/** Replaces single labels, such as `leader=primary, follower=replica`. */
+			labels: optional("labels", LABELS),
+			/** Shows the chart of a built-in experiment, such as `batching`. If it is empty, the experiment is the element's content. */
+			chart: optional("chart", {
+				...TEXT,
+				expected: "the name of an experiment, or nothing"
+			})
+		},
+		/** In free play, the default mode */
+		play: {
+			/** Opens *Timeouts* or *Compare reads* on a stage that has the five controls. */
+			panel: optional("panel", oneOf(["timeouts", "reads"])),
+			/** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
+			read: field("read", READ, {}, { inFragment: "ask" }),
+			/** Offers *Back to the question*, which opens *Ask the logs* with these logs. */
+			question: optional("question", TEXT)
+		},
+		/** In a lesson */
+		lesson: {
+			/** Opens a lesson, such as `01-consensus`. If it is empty, it opens the list of lessons. */
+			name: field("lesson", TEXT, ""),
+			/** The step of the lesson, from 1. */
+			step: field("step", POSITION, 0),
+			/** The paragraph of that step, from 1. */
+			screen: field("screen", POSITION, 0),
+			/** Confirms the task before this step. */
+			isJustDone: field("done", FLAG, false),
+			/** Shows the hint for the step's task. */
+			isHintShown: field("hint", FLAG, false),
+			/** The chosen options of the step's question, such as `1_3`. */
+			options: field("options", listOf(POSITION), []),
+			/** Shows the answer, and explains this option. */
+			explained: optional("explain", POSITION)
+		},
+		/** In *Ask the logs* */
+		logs: {
+			/** Opens *Ask the logs* with these logs, such as `1 1 2 / 1 1 / 1 3`, `figure-8` or `puzzle-3`. If it is empty, the logs are those of the run. */
+			logs: field("logs", TEXT, ""),
+			/** Asks the user before the answers show: `all`, or some of `win`, `safe`, `lost` and `arise`. */
+			ask: optional("ask", TEXT),
+			/** The server or entry that the sentence explains, such as `S2` or `S2.3`. */
+			cursor: optional("cell", CELL$1),
+			/** The servers or entries that the user has chosen as an answer, such as `S1_S3`. */
+			chosen: field("chosen", listOf(CELL$1), []),
+			/** The user's answer to a multiple-choice question. */
+			guess: optional("guess", oneOf([
+				"Safe",
+				"CanBeLost",
+				"WillBeLost",
+				"CanArise",
+				"CannotArise"
+			])),
+			/** Whether the answer was checked or revealed. */
+			phase: field("answer", oneOf([
+				"open",
+				"checked",
+				"told"
+			]), "open"),
+			/** Shows how the logs arose. */
+			showsStory: field("origin", FLAG, false)
+		},
+		/** Written by *Share* */
+		history: {
+			/** The number of the next event, if the playhead is between two events of the same time. */
+			seq: optional("event", COUNT),
+			/** How far the run was simulated beyond the playhead. */
+			knownUs: optional("known", TIME),
+			/** The run has continued past the scenario's `end`. */
+			isPastEnd: optional("pastend", FLAG),
+			/** The event of the violation whose evidence is selected. */
+			evidenceOf: optional("evidence", COUNT),
+			/** The name of the current branch. */
+			branchName: optional("branch", TEXT),
+			/** The compared branch, as its difference from the scenario. */
+			otherBranch: optional("versus", TEXT),
+			/** How the current branch began. */
+			fork: optional("fork", FORK),
+			/** How the compared branch began. */
+			otherFork: optional("versusfork", FORK),
+			/** The name of the compared branch. */
+			otherBranchName: optional("versusname", TEXT),
+			/** The row of *Compare reads* that the run plays. */
+			playedWay: optional("way", oneOf(WAYS$1)),
+			/** When that row began, or the lesson's step. A lesson uses the link's scenario only with this field. */
+			beganUs: optional("began", TIME),
+			/** The lesson's run with the user's solutions, as its difference from the scenario. */
+			solution: optional("solution", TEXT)
+		}
+	};
+	// www/scene/scene.ts
+	var rowsOf$5 = (section) => Object.entries(FIELDS[section]);
+	var ALL_FIELDS = Object.values(FIELDS).flatMap(Object.values);
+	function initial(section) {
+		return Object.fromEntries(rowsOf$5(section).map(([key, field]) => [key, field.initial]));
+	}
+	function modeOf(type, values = {}) {
+		return {
+			...initial(type),
+			...values,
+			type
+		};
+	}
+	/** The changes that turn a figure into an ordinary stage. */
+	var NO_FIGURE = {
+		...initial("figure"),
+		pictures: null
+	};
+	var INITIAL_SCENE = {
+		...initial("common"),
+		...NO_FIGURE,
+		mode: modeOf("play")
+	};
+	/** `lang` is missing, because any HTML element can have it. */
+	var FIGURE_ROWS = rowsOf$5("figure").filter(([key]) => key !== "lang");
+	/** Whether an author has set a field of figures. Names, labels and the clip then apply in every view. */
+	function hasFigureFields(scene) {
+		if (FIGURE_ROWS.some(([key, field]) => scene[key] !== field.initial)) return true;
+		const { pictures, controls } = scene;
+		return pictures !== null && (controls === "play" || controls === "none" || !readPictures(pictures.join(" ")));
+	}
+	var isFigure = ({ mode }) => mode.type === "figure";
+	/** Whether a lesson or a question determines the run. */
+	var isGuided = (mode) => mode?.type === "lesson" || mode?.type === "logs";
+	/** Chooses between free play and a figure. Older links and elements do not say `figure`, so its fields imply it. */
+	function modeFor(scene) {
+		const { mode, view, controls } = scene;
+		if (isGuided(mode)) return mode;
+		const canBeFigure = view === "stage" && controls !== "explore";
+		if (mode.type === "figure") return canBeFigure ? mode : modeOf("play", { read: mode.read });
+		return canBeFigure && hasFigureFields(scene) ? {
+			type: "figure",
+			read: mode.read
+		} : mode;
+	}
+	/** Completes a stated scene. A few defaults depend on other fields. */
+	function withDefaults({ history: _, ...stated }) {
+		const needsStage = stated.mode !== void 0 && stated.mode.type !== "play";
+		const inspects = stated.selection && stated.selection.type !== "event";
+		const scene = {
+			...INITIAL_SCENE,
+			...(needsStage || stated.pictures || hasFigureFields({
+				...INITIAL_SCENE,
+				...stated
+			})) && { view: "stage" },
+			...stated.clip && {
+				atUs: stated.clip.fromUs,
+				window: stated.clip
+			},
+			...inspects && {
+				tab: "inspector",
+				sheet: "inspector"
+			},
+			...stated
+		};
+		const view = scene.editing && scene.view === "stage" ? "workbench" : scene.view;
+		return {
+			...scene,
+			view,
+			mode: modeFor({
+				...scene,
+				view
+			})
+		};
+	}
+	/** Reads the fields. One that is damaged is left out and reported; unknown names are ignored. */
+	function readScene(text) {
+		const damaged = [];
+		function read(section) {
+			const values = {};
+			for (const [key, field] of rowsOf$5(section)) {
+				const written = text.get(field.name);
+				if (written === void 0) continue;
+				const value = field.format.read(written);
+				if (value === void 0) damaged.push(field);
+				else values[key] = value;
+			}
+			return values;
+		}
+		let mode;
+		if (text.has("logs")) mode = modeOf("logs", read("logs"));
+		else if (text.get("lesson")) mode = modeOf("lesson", read("lesson"));
+		else if (read("figureMode").isOn) mode = {
+			type: "figure",
+			read: read("play").read ?? {}
+		};
+		else mode = modeOf("play", read("play"));
+		let stated = {
+			...read("common"),
+			...read("figure"),
+			mode,
+			history: read("history")
+		};
+		if (FIGURE_ROWS.some(([, field]) => damaged.includes(field))) stated = {
+			narration: "auto",
+			...stated
+		};
+		return {
+			stated: text.get("lesson") === "" ? {
+				...stated,
+				overlay: "lessons"
+			} : stated,
+			damaged
+		};
+	}
 	// www/diagrams/text-size.ts
 	/** The widths of letters, in em. All others, such as Chinese characters, take 1 em. */
 	var WIDTHS = [
@@ -1427,10 +2332,60 @@ var pictures = (function(exports) {
 		}
 		return lines;
 	}
+	/** Like {@link wrapped}, with lines of about equal length, as `text-wrap: balance` makes them. */
+	function balanced(text, room, size) {
+		let lines = wrapped(text, room, size);
+		for (let less = room; lines.length > 1 && less > room / 2; less -= size) {
+			const narrower = wrapped(text, less, size);
+			if (narrower.length > lines.length) break;
+			lines = narrower;
+		}
+		return lines;
+	}
+	// www/state/figure/outline.ts
+	/** Empty if the scene leaves the choice to the scenario. */
+	function statedPictures(scene) {
+		if (scene.chart !== null) return ["chart"];
+		if (scene.pictures) return scene.pictures.filter(isPictureName);
+		for (const name of PICTURE_NAMES) {
+			const { field } = traitsOf(name);
+			if (field && scene[field]) return [name];
+		}
+		return [];
+	}
+	/** Whether no picture changes as the run plays. */
+	function isTimeless(scene) {
+		if (scene.chart !== null || isStoryboard(scene)) return true;
+		const pictures = statedPictures(scene);
+		return pictures.length > 0 && pictures.every((name) => timeOf$2(name) === "none");
+	}
+	/** Otherwise the figure does without `storyboard`, and says why. */
+	var isStoryboard = (scene) => scene.storyboard && !scene.rerun && !scene.cases && !hasInputs(scene);
+	/** With `controls="none"`, a figure that moves still has its pause button. */
+	var hasPlayButton = (scene) => !isTimeless(scene) && (scene.controls !== "none" || scene.playing || scene.loop || playsAfterInput(scene));
+	var hasInputs = ({ buttons, slider, serverClick }) => slider !== null || serverClick !== null || Boolean(buttons?.length);
+	/** Whether the playhead, the end and the user's commands stay when the start of the run changes. */
+	var keepsMoment = ({ rerun, cases }) => rerun || cases !== null;
+	var START_WORDS = [
+		"set",
+		"on",
+		"off",
+		"preset",
+		"reseed",
+		"seed",
+		"servers"
+	];
+	/** Whether a button can apply from the start of the run. */
+	var changesStart = ({ action }) => action.split(/[;；]/).every((command) => START_WORDS.includes(command.trim().split(" ")[0] ?? ""));
+	function playsAfterInput(scene) {
+		const { rerun, cases, slider, buttons, serverClick } = scene;
+		const isRerun = (button) => rerun ? changesStart(button) : cases && button.action === "reseed";
+		return serverClick !== null || slider !== null && !rerun || !(buttons ?? []).every(isRerun);
+	}
 	// www/explain/claims.ts
 	/** A sentence that begins with these servers or clients. */
 	function sentence$1(names, predicate) {
-		const name = list(names);
+		const name = list$1(names);
 		const text = `${name} ${predicate}`;
 		return names.length === 1 ? {
 			text,
@@ -1599,7 +2554,7 @@ var pictures = (function(exports) {
 			...minorities(frame)
 		] : ["S1 is the coordinator.", ...stopped]).filter((one) => one !== "").join(" ");
 	}
-	var sentence = (ids, singular, plural) => ids.length === 0 ? "" : `${list(ids)} ${ids.length === 1 ? singular : plural}.`;
+	var sentence = (ids, singular, plural) => ids.length === 0 ? "" : `${list$1(ids)} ${ids.length === 1 ? singular : plural}.`;
 	/** While one of these rules is off, a leader may commit entries although a majority is in a higher term. */
 	var COMMIT_RULES = ["commit-majority", "removed-does-not-count"];
 	function leaders(frame) {
@@ -1619,7 +2574,7 @@ var pictures = (function(exports) {
 			sentence(powerless, "believes it is the leader, but cannot commit new entries", "believe they are the leader, but cannot commit new entries")
 		];
 	}
-	var leading = (ids, term) => ids.length === 1 ? `${ids[0]} is the leader in term ${term}.` : `${list(ids)} are all leaders in term ${term}.`;
+	var leading = (ids, term) => ids.length === 1 ? `${ids[0]} is the leader in term ${term}.` : `${list$1(ids)} are all leaders in term ${term}.`;
 	function noLeader$1({ servers }) {
 		const [newest] = servers.filter(({ up, role }) => up && role === "candidate").sort((a, b) => b.term - a.term);
 		return `There is no leader${newest ? `: ${newest.id} is requesting votes in term ${newest.term}` : ""}.`;
@@ -1723,7 +2678,7 @@ var pictures = (function(exports) {
 		const unreached = frame.groups ? "No side of the split has a majority of running servers." : "No server reaches a majority.";
 		return {
 			text: canDecide(frame, running, "election") ? unreached : `Only ${share} servers ${verb(running, "is", "are")} up: not a majority.`,
-			aside: leaders.length > 0 ? `${list(leaders)} still ${verb(leaders, "acts", "act")} as leader, but can commit nothing.` : "Nobody can be elected, and nothing can be committed.",
+			aside: leaders.length > 0 ? `${list$1(leaders)} still ${verb(leaders, "acts", "act")} as leader, but can commit nothing.` : "Nobody can be elected, and nothing can be committed.",
 			claims: [areDown(frame), ...hasRole(leaders, "leader")]
 		};
 	}
@@ -1750,12 +2705,12 @@ var pictures = (function(exports) {
 		const old = idsOf(leadersOf(frame).filter((one) => one !== leader));
 		if (old.length > 0) return {
 			text,
-			aside: `${list(old)} still ${verb(old, "thinks it is leader", "think they are leaders")}.`,
+			aside: `${list$1(old)} still ${verb(old, "thinks it is leader", "think they are leaders")}.`,
 			claims: [...leads, ...hasRole(old, "leader")]
 		};
 		if (isSettled && servers.length > 1 && haveSameLog(servers)) return {
 			text,
-			aside: `All ${inWords(servers.length)} servers have the same log.`,
+			aside: `All ${inWords$1(servers.length)} servers have the same log.`,
 			claims: [...leads, {
 				type: "sameLogs",
 				names: idsOf(servers)
@@ -1831,7 +2786,7 @@ var pictures = (function(exports) {
 		index,
 		is
 	});
-	var VALUES = {
+	var VALUES$1 = {
 		type: "value",
 		names: ALL,
 		key: "x"
@@ -1845,42 +2800,42 @@ var pictures = (function(exports) {
 		{
 			atUs: 0,
 			text: "Five servers start and store their first value.",
-			claims: [VALUES]
+			claims: [VALUES$1]
 		},
 		{
 			atUs: 201500,
 			text: "Five servers keep the same data.",
 			aside: "One changes first, and the rest follow.",
-			claims: [VALUES]
+			claims: [VALUES$1]
 		},
 		{
 			atUs: 25e4,
 			text: "Two crash, and nothing is lost.",
-			claims: [VALUES, TWO_DOWN]
+			claims: [VALUES$1, TWO_DOWN]
 		},
 		{
 			atUs: 301e3,
 			text: "The other three keep working and store a new value.",
-			claims: [VALUES, TWO_DOWN]
+			claims: [VALUES$1, TWO_DOWN]
 		},
 		{
 			atUs: 345e3,
 			text: "That is Raft. Now see how it works.",
-			claims: [VALUES, TWO_DOWN]
+			claims: [VALUES$1, TWO_DOWN]
 		},
 		{
 			atUs: 36e4,
 			names: ["logs"],
 			text: "Each server keeps a log of changes.",
 			aside: "A no-op changes nothing.",
-			claims: [VALUES]
+			claims: [VALUES$1]
 		},
 		{
 			atUs: 385e3,
 			names: ["clients"],
 			text: "A client asks the leader to store x=4.",
 			claims: [
-				VALUES,
+				VALUES$1,
 				{
 					type: "sends",
 					names: ["C1"]
@@ -1893,7 +2848,7 @@ var pictures = (function(exports) {
 			text: "S1 sends x=4 to the others.",
 			aside: "One copy is not safe yet.",
 			claims: [
-				VALUES,
+				VALUES$1,
 				entry$1(5, ["S1"], "open"),
 				{
 					type: "lacks",
@@ -1909,19 +2864,19 @@ var pictures = (function(exports) {
 		{
 			atUs: 407667,
 			text: "They add it to their logs and reply.",
-			claims: [VALUES, entry$1(5, ["S1", "S2"], "open")]
+			claims: [VALUES$1, entry$1(5, ["S1", "S2"], "open")]
 		},
 		{
 			atUs: 419556,
 			text: "S2 has confirmed it. S1 needs three copies.",
-			claims: [VALUES, entry$1(5, REST, "open")]
+			claims: [VALUES$1, entry$1(5, REST, "open")]
 		},
 		{
 			atUs: 426351,
 			names: ["commits"],
 			text: "Three of five are a majority, so x=4 is committed.",
 			claims: [
-				VALUES,
+				VALUES$1,
 				entry$1(5, ["S1"], "committed"),
 				entry$1(5, REST, "present"),
 				mentions("C1")
@@ -1931,7 +2886,7 @@ var pictures = (function(exports) {
 			atUs: 46e4,
 			text: "S3 and S5 restart and get what they missed.",
 			claims: [{
-				...VALUES,
+				...VALUES$1,
 				names: REST
 			}, {
 				type: "process",
@@ -1943,12 +2898,12 @@ var pictures = (function(exports) {
 			atUs: 56e4,
 			names: ["timers", "heartbeats"],
 			text: "Each ring is a timer, which the leader’s heartbeats reset.",
-			claims: [VALUES, ...hasRole(["S1"], "leader")]
+			claims: [VALUES$1, ...hasRole(["S1"], "leader")]
 		},
 		{
 			atUs: 65e4,
 			text: "The leader crashes, so the timers run down.",
-			claims: [VALUES, {
+			claims: [VALUES$1, {
 				type: "process",
 				names: ["S1"],
 				is: "down"
@@ -2401,9 +3356,9 @@ var pictures = (function(exports) {
 			const why = this.#whyCandidate(traceEvent, isTooShort);
 			const failed = this.#election?.term === term ? this.#election.failed : null;
 			const words = (names) => {
-				if (names.length > 1 && failed !== null) return { text: `Nobody has won term ${failed}, so ${list(names)} become candidates together.` };
+				if (names.length > 1 && failed !== null) return { text: `Nobody has won term ${failed}, so ${list$1(names)} become candidates together.` };
 				if (names.length > 1) return {
-					text: `${list(names)} become candidates at the same time.`,
+					text: `${list$1(names)} become candidates at the same time.`,
 					aside: isTooShort ? `${TOO_SHORT}.` : null
 				};
 				if (isOpen && isNext) return { text: `Nobody has won term ${last.term}, so ${name} starts an election in term ${term}.` };
@@ -2433,7 +3388,7 @@ var pictures = (function(exports) {
 			const [set] = cluster.count([], name);
 			const say = (names) => ({
 				...sentence$1(names, `${verb(names, "votes for itself and asks", "vote for themselves and ask")} the others.`),
-				aside: set ? `${capitalized(inWords(set.needed))} of ${inWords(set.voters.length)} are a majority.` : null,
+				aside: set ? `${capitalized(inWords$1(set.needed))} of ${inWords$1(set.voters.length)} are a majority.` : null,
 				claims: hasRole(names, "candidate")
 			});
 			this.#story.tell(traceEvent, "votesRequested", [name], say, { topic: "votesRequested" });
@@ -2498,7 +3453,7 @@ var pictures = (function(exports) {
 			this.#stoppedUs = null;
 			const sets = cluster.count(votes, name);
 			const old = cluster.servers.filter((other) => other.isUp && other.role === "leader" && other.name !== name).map((other) => other.name);
-			const aside = !isMajority(sets) ? "No majority: a rule is off." : old.length > 0 ? `${list(old)} still ${verb(old, "thinks it is leader", "think they are leaders")}.` : gapUs === null ? null : `No leader for ${duration(Math.round(gapUs / 1e3) * 1e3)}.`;
+			const aside = !isMajority(sets) ? "No majority: a rule is off." : old.length > 0 ? `${list$1(old)} still ${verb(old, "thinks it is leader", "think they are leaders")}.` : gapUs === null ? null : `No leader for ${duration(Math.round(gapUs / 1e3) * 1e3)}.`;
 			this.#story.tell(traceEvent, "elected", [name], () => ({
 				...sentence$1([name], `wins term ${term} with ${shareOf(sets)} votes.`),
 				aside,
@@ -2629,7 +3584,7 @@ var pictures = (function(exports) {
 			case "OrderLost": return lostOrderText(event);
 			case "Recovered": {
 				const names = event.voters.map(serverName);
-				return `${list(names)} ${verb(names, "becomes", "become")} a new cluster.`;
+				return `${list$1(names)} ${verb(names, "becomes", "become")} a new cluster.`;
 			}
 			case "Restored": return `${serverName(event.server)} set its state machine to the state in the snapshot, after entry ${event.through}.`;
 			case "ClockJumped": {
@@ -2637,7 +3592,7 @@ var pictures = (function(exports) {
 				return `${serverName(event.server)}’s clock ${how} by ${duration(Math.abs(event.byUs))}.`;
 			}
 			case "DiskStalled": return `${serverName(event.server)}’s disk stalls for ${duration(event.byUs)}.`;
-			case "Partitioned": return `The network is split: ${event.groups.map((group) => list(group)).join(" | ")}.`;
+			case "Partitioned": return `The network is split: ${event.groups.map((group) => list$1(group)).join(" | ")}.`;
 			case "Healed": return "The network is healed.";
 			case "ClientsAdded": return event.clients === 1 ? "There is a client now." : `There are ${event.clients} clients now.`;
 			default: return undescribed(event);
@@ -2660,7 +3615,7 @@ var pictures = (function(exports) {
 			case "remove": return ["remove", `${serverName(change.servers)} from the cluster`];
 			case "voters": {
 				const names = change.servers.map(serverName);
-				return ["make", `${list(names)} the only ${verb(names, "voter", "voters")}`];
+				return ["make", `${list$1(names)} the only ${verb(names, "voter", "voters")}`];
 			}
 			default: return undescribed(change);
 		}
@@ -2723,7 +3678,7 @@ var pictures = (function(exports) {
 		]
 	];
 	/** The new time or range of a setting for all servers and links, in words. */
-	function timeOf$2(name, settings) {
+	function timeOf$1(name, settings) {
 		const value = settings.find((one) => one.name === name && !one.scope)?.value;
 		if (typeof value === "number") return duration(value);
 		if (typeof value !== "object" || value.rare) return null;
@@ -2748,7 +3703,7 @@ var pictures = (function(exports) {
 			aside: "More settings changed."
 		};
 		const [first, second] = TIMES.flatMap(([name, say, label]) => {
-			const time = timeOf$2(name, settings);
+			const time = timeOf$1(name, settings);
 			return time === null ? [] : [{
 				long: say(time),
 				short: `${label}: ${time}.`
@@ -2758,9 +3713,9 @@ var pictures = (function(exports) {
 			text: first.long,
 			aside: second?.short ?? null
 		};
-		if (settings.length <= MOST_LISTED) return { text: `${verb(words, "A setting", "The settings")} changed: ${list(words)}.` };
+		if (settings.length <= MOST_LISTED) return { text: `${verb(words, "A setting", "The settings")} changed: ${list$1(words)}.` };
 		return {
-			text: `${capitalized(inWords(settings.length))} settings changed.`,
+			text: `${capitalized(inWords$1(settings.length))} settings changed.`,
 			aside: first?.long ?? null
 		};
 	}
@@ -2775,7 +3730,7 @@ var pictures = (function(exports) {
 		if (between.length !== 2 * group.length * others.length || between.length === 0) return null;
 		const [few = [], many = []] = [group, others].sort((a, b) => a.length - b.length);
 		return {
-			text: `${list(few)} ${verb(few, "is", "are")} now ${duration(us)} from ${list(many)}.`,
+			text: `${list$1(few)} ${verb(few, "is", "are")} now ${duration(us)} from ${list$1(many)}.`,
 			aside: `Round trip: ${duration(2 * us)}.`
 		};
 	}
@@ -2873,7 +3828,7 @@ var pictures = (function(exports) {
 			const [leader, rival] = cluster.servers.filter(({ isUp, role }) => isUp && role === "leader");
 			const aside = ["Neither side has a majority.", leader && !rival && sides.some((side) => side.includes(leader.name) && !deciding.includes(side)) ? "The leader has no majority." : "One side has a majority."][deciding.length] ?? "Each side has a majority.";
 			this.#tell(traceEvent, [], () => ({
-				text: `${list(small)} can no longer reach ${list(large)}.`,
+				text: `${list$1(small)} can no longer reach ${list$1(large)}.`,
 				aside: cluster.isRaft ? aside : null,
 				claims: [{
 					type: "apart",
@@ -2888,7 +3843,7 @@ var pictures = (function(exports) {
 			const client = [...groups, ...lastGroups].flat().find((name) => !isServer(name) && String(sideOf(name, groups)) !== String(sideOf(name, lastGroups)));
 			if (client === void 0) return false;
 			const side = sideOf(client, groups);
-			const where = side ? `on the side of ${list(side) || "no server"}` : "between the sides";
+			const where = side ? `on the side of ${list$1(side) || "no server"}` : "between the sides";
 			if (![...this.#story.rest(traceEvent)].some(concernsClients)) this.#tell(traceEvent, [], () => ({
 				text: `${client} is now ${where}.`,
 				claims: [mentions(client, ...side ?? [])]
@@ -2950,7 +3905,7 @@ var pictures = (function(exports) {
 			const { removed } = cluster;
 			const isNamed = through - from < 2 && removed.length > through - from;
 			const texts = removed.map(({ text }) => text);
-			const what = isNamed ? list(texts) : entries(from, through);
+			const what = isNamed ? list$1(texts) : entries(from, through);
 			const isHarmless = removed.length > 0 && !removed.some((entry) => cluster.wasCommitted(entry));
 			const packet = this.#story.packetOf(traceEvent);
 			const leader = packet?.type === "Raft" ? [serverName(packet.message.from)] : [];
@@ -3007,7 +3962,7 @@ var pictures = (function(exports) {
 		}
 		#reconfigured(traceEvent, { name }, { index, configuration }) {
 			const { voters, outgoing, learners } = configuration;
-			const named = (ids) => list(ids.map(serverName));
+			const named = (ids) => list$1(ids.map(serverName));
 			const text = learners.length > 0 ? `${named(learners)} ${learners.length > 1 ? "receive" : "receives"} the log, but cannot vote.` : outgoing.length > 0 ? `The change to ${named(voters)} begins: both groups of voters must agree.` : `The voters are now ${named(voters)}.`;
 			this.#tell(traceEvent, [name], () => ({ text }), `configuration ${index}`);
 		}
@@ -3022,7 +3977,7 @@ var pictures = (function(exports) {
 	var isReconfiguration = (event) => event.type === "Noted" && event.note.type === "ConfigurationChanged";
 	var sayLinks = (type) => (links) => {
 		const change = type === "LinkCut" ? verb(links, "is cut", "are cut") : verb(links, "works again", "work again");
-		return { text: `The ${verb(links, "link", "links")} from ${list(links)} ${change}.` };
+		return { text: `The ${verb(links, "link", "links")} from ${list$1(links)} ${change}.` };
 	};
 	// www/explain/steps/mishaps.ts
 	var MISHAPS = {
@@ -3124,7 +4079,7 @@ var pictures = (function(exports) {
 	};
 	function mishapSentence(names, predicate) {
 		if (typeof predicate === "string") return sentence$1(names, `${predicate}.`);
-		const name = list(names);
+		const name = list$1(names);
 		return {
 			text: `${name}’s ${predicate.its}.`,
 			subject: {
@@ -3536,12 +4491,12 @@ var pictures = (function(exports) {
 	}
 	// www/explain/commit-reasons.ts
 	function committedSentence(reason, leader, entries, onDisk) {
-		const committed = `${list(entries)} ${verb(entries, "is", "are")} committed`;
+		const committed = `${list$1(entries)} ${verb(entries, "is", "are")} committed`;
 		switch (reason) {
 			case "majority": return `${committed}: a majority has ${verb(entries, "it", "them")} on disk.`;
 			case "laterEntry": return `${committed}: an entry of the leader’s own term reached a majority.`;
-			case "earlierTermCounted": return `${leader} commits ${list(entries)} without an entry of its own term.`;
-			case "tooFewCopies": return `${leader} commits ${list(entries)} with ${shareOf(onDisk)} copies on disk.`;
+			case "earlierTermCounted": return `${leader} commits ${list$1(entries)} without an entry of its own term.`;
+			case "tooFewCopies": return `${leader} commits ${list$1(entries)} with ${shareOf(onDisk)} copies on disk.`;
 		}
 	}
 	// www/explain/steps/operations.ts
@@ -3668,7 +4623,7 @@ var pictures = (function(exports) {
 						mentions(server)
 					];
 					if (names.length > 2) return {
-						text: `${list(names)} send requests.`,
+						text: `${list$1(names)} send requests.`,
 						claims
 					};
 					if (names.length > 1 && before) return {
@@ -3805,7 +4760,7 @@ var pictures = (function(exports) {
 			const before = this.#story.steps.at(-1)?.claims ?? [];
 			const reason = done.map((entry) => cluster.whyCommitted(id, entry)).findLast((one) => one !== "majority") ?? "majority";
 			const copies = cluster.count(cluster.copies(last).onDisk, server.name);
-			let aside = answers.length > 0 ? `${server.name} has answered ${list(answers)}.` : null;
+			let aside = answers.length > 0 ? `${server.name} has answered ${list$1(answers)}.` : null;
 			if (reason === "earlierTermCounted") aside = "A rule is off.";
 			if (reason === "tooFewCopies") aside = cluster.failureOfDisk ?? (cluster.knowsAll ? "A rule is off." : null);
 			const say = (all) => ({
@@ -3828,7 +4783,7 @@ var pictures = (function(exports) {
 			const { informed } = this.#story.cluster.copies(entry);
 			if (informed.length < servers.length) return;
 			this.#story.tell(traceEvent, "learned", [], () => ({
-				text: `All ${inWords(servers.length)} servers know that ${operationLabel(entry.request.operation)} is committed.`,
+				text: `All ${inWords$1(servers.length)} servers know that ${operationLabel(entry.request.operation)} is committed.`,
 				aside: "The leader’s next message told the others.",
 				claims: [{
 					type: "entry",
@@ -3849,7 +4804,7 @@ var pictures = (function(exports) {
 			const sets = cluster.count(holders, name);
 			const before = this.#story.steps.at(-1)?.claims ?? [];
 			this.#story.tell(traceEvent, "written", [operationLabel(entry.request.operation)], (names) => ({
-				text: `${name} cannot commit ${list(names)}.`,
+				text: `${name} cannot commit ${list$1(names)}.`,
 				aside: isMajority(sets) ? "It has not heard from a majority." : `${verb(names, "It is", "They are")} on only ${shareOf(sets)} disks.`,
 				claims: [
 					...names.length > 1 ? before : [],
@@ -4099,7 +5054,7 @@ var pictures = (function(exports) {
 		}
 		#begin(event) {
 			const { servers, isRaft } = this.#narration.cluster;
-			const names = `${inWords(servers.length)} server${servers.length === 1 ? "" : "s"}`;
+			const names = `${inWords$1(servers.length)} server${servers.length === 1 ? "" : "s"}`;
 			const { lookup } = this.#narration;
 			const waiting = lookup.scenario().script.some(({ latestUs, command }) => latestUs === 0 && command.type === "timeout") ? "Each has an election timer." : "Each waits for a random time.";
 			this.#narration.tell(event, "start", [], () => ({
@@ -4231,808 +5186,6 @@ var pictures = (function(exports) {
 			else high = middle;
 		}
 		return low;
-	}
-	// www/generated/picture-words.ts
-	var PICTURE_WORDS = {
-		"cluster": {
-			"layers": [
-				"leases",
-				"values",
-				"regions",
-				"voters",
-				"links",
-				"disks"
-			],
-			"time": "moment"
-		},
-		"logs": {
-			"layers": [
-				"indexes",
-				"values",
-				"disks"
-			],
-			"time": "moment"
-		},
-		"terms": {
-			"layers": ["indexes", "disks"],
-			"time": "moment"
-		},
-		"sequence": {
-			"layers": [],
-			"time": "clip",
-			"field": "follow"
-		},
-		"space-time": {
-			"layers": [],
-			"time": "window"
-		},
-		"compare": {
-			"layers": [],
-			"time": "none",
-			"field": "modes"
-		},
-		"costs": {
-			"layers": [],
-			"time": "moment",
-			"fillsStage": true
-		},
-		"reads": {
-			"layers": [],
-			"time": "moment"
-		}
-	};
-	/** For error messages. */
-	var PICTURE_LIST = "cluster (leases, values, regions, voters, links, disks), logs (indexes, values, disks), terms (indexes, disks), sequence, space-time or compare";
-	// www/diagrams/show.ts
-	var PICTURE_NAMES = Object.keys(PICTURE_WORDS);
-	var isPictureName = (word) => Object.hasOwn(PICTURE_WORDS, word);
-	var traitsOf = (name) => PICTURE_WORDS[name];
-	var layersOf = (name) => PICTURE_WORDS[name].layers;
-	/** `null` if the word is not a picture. */
-	var timeOf$1 = (word) => isPictureName(word) ? traitsOf(word).time : null;
-	/** Published links open these on the ordinary stage. All others, and so all new pictures, make a figure. */
-	var COMBINATIONS = /^(cluster( leases)?( values)?|(cluster( leases)? )?((logs|terms)( indexes)?|logs values|space-time|sequence|reads)|costs)$/;
-	/** Returns `undefined` if these words need a figure instead of the stage. */
-	var readPictures = (text) => COMBINATIONS.test(text) ? text.split(" ") : void 0;
-	/** The words of a list, with English or Chinese punctuation between them. */
-	var wordsOf = (list) => list.match(/[^\s,，、;；]+/g) ?? [];
-	/** A figure grows with its content, so it can combine any pictures. Each may appear once. A repeated layer counts once. */
-	function readFigurePictures(text) {
-		const words = [];
-		let layers = [];
-		let pictureAt = 0;
-		for (const word of wordsOf(text)) {
-			if (isPictureName(word) && !words.includes(word)) {
-				layers = layersOf(word);
-				pictureAt = words.length;
-			} else if (!layers.includes(word)) return void 0;
-			if (!words.includes(word, pictureAt)) words.push(word);
-		}
-		return words.length > 0 ? words : void 0;
-	}
-	// www/generated/faults.ts
-	/** For each fault of a server, or its end: its word, the group of its control, the only protocol that has it, its label and its description. */
-	var FAULTS$1 = [
-		[
-			"crash",
-			"faults",
-			"",
-			"Crash",
-			"The process ends. What it has written survives, synced or not."
-		],
-		[
-			"restart",
-			"faults",
-			"",
-			"Restart",
-			"The server starts again. It first syncs what was written but not synced."
-		],
-		[
-			"power-off",
-			"faults",
-			"",
-			"Power off",
-			"The machine loses power. Unsynced data is lost."
-		],
-		[
-			"power-on",
-			"faults",
-			"",
-			"Power on",
-			"The machine starts again with what is on its disk."
-		],
-		[
-			"wipe",
-			"disk",
-			"raft",
-			"Wipe",
-			"The server starts again with an empty disk. Raft assumes that disks keep what they acknowledged (Figure 2)."
-		],
-		[
-			"pause",
-			"faults",
-			"",
-			"Pause",
-			"The process stops running. Messages wait; the disk and the clock continue."
-		],
-		[
-			"freeze",
-			"faults",
-			"",
-			"Freeze",
-			"The machine and its clock stop, as during a VM migration. After resume its clock is behind."
-		],
-		[
-			"resume",
-			"faults",
-			"",
-			"Resume",
-			"The process continues. It first handles everything that is due."
-		],
-		[
-			"backup",
-			"disk",
-			"raft",
-			"Back up",
-			"Copies what the server’s disk has synced."
-		],
-		[
-			"restore-backup",
-			"disk",
-			"raft",
-			"Restore backup",
-			"The server starts again with the last copy of its disk. It has forgotten what it promised since then (Figure 2)."
-		]
-	];
-	// www/scenario/vocabulary.ts
-	/** The groups of controls, in the order of their tabs. */
-	var GROUPS = {
-		faults: "Faults",
-		clients: "Clients",
-		network: "Network",
-		timing: "Timing",
-		log: "Log",
-		reads: "Reading",
-		disk: "Disk",
-		clocks: "Clocks",
-		members: "Members",
-		rules: "Rules",
-		start: "Start"
-	};
-	[...FAULTS$1.map(([name, group, protocol, label, description]) => {
-		return {
-			name,
-			example: "S1 S2",
-			group,
-			protocol,
-			label,
-			description
-		};
-	})];
-	// www/scene/speed.ts
-	/** Simulated seconds per second. */
-	var SPEEDS$1 = [
-		.001,
-		.002,
-		.005,
-		.01,
-		.02,
-		.05,
-		.1,
-		.2,
-		.5,
-		1,
-		2,
-		5,
-		10
-	];
-	/** The position of the speed that is nearest to this one. */
-	function nearestSpeed(requested) {
-		const distances = SPEEDS$1.map((speed) => Math.abs(Math.log(speed / requested)));
-		return distances.indexOf(Math.min(...distances));
-	}
-	// www/scene/formats.ts
-	function oneOf(choices) {
-		return {
-			expected: `one of ${choices.join(", ")}`,
-			choices,
-			read: (text) => choices.find((word) => word.toLowerCase() === text.trim().toLowerCase()),
-			write: (word) => word.toLowerCase()
-		};
-	}
-	function listOf(item) {
-		return {
-			expected: item.expected,
-			read(text) {
-				const items = [...new Set(text.split(/_|[,，、;；] ?/))].map(item.read);
-				return items.every((one) => one !== void 0) ? items : void 0;
-			},
-			write: (items) => items.map(item.write).join("_")
-		};
-	}
-	var TEXT = {
-		expected: "text",
-		read: (text) => text,
-		write: (text) => text
-	};
-	/** The name alone switches a flag on. */
-	var FLAG = {
-		expected: "1 or 0",
-		read(text) {
-			if (/^(1|true|)$/i.test(text)) return true;
-			return /^(0|false)$/i.test(text) ? false : void 0;
-		},
-		write: (isOn) => isOn ? "" : "0"
-	};
-	/** The engine counts in 32 bits, so nine digits always fit. */
-	var COUNT = {
-		expected: "a whole number",
-		read: (text) => /^\d{1,9}$/.test(text) ? Number(text) : void 0,
-		write: (count) => String(Math.round(count))
-	};
-	/** People count from 1, and arrays from 0. */
-	var POSITION = {
-		expected: "a positive integer",
-		read: (text) => /^[1-9]\d{0,3}$/.test(text) ? Number(text) - 1 : void 0,
-		write: (index) => String(index + 1)
-	};
-	/** In µs. A number without a unit means milliseconds. */
-	var TIME = {
-		expected: "a time such as 600ms",
-		read(text) {
-			const [, number, unit] = /^\s*(\d{0,15}\.?\d{1,20})\s*(ms|s)?\s*$/.exec(text) ?? [];
-			if (number === void 0) return void 0;
-			return Math.round(Number(number) * (unit === "s" ? 1e6 : 1e3));
-		},
-		write: (us) => `${us / 1e3}ms`
-	};
-	/** `..`, and what a Chinese keyboard or a word processor makes of it. */
-	var RANGE_SIGN = /\.\.|。。|…+|[~～–]/;
-	var CLIP = {
-		expected: "a range such as 100ms..500ms",
-		read(text) {
-			const [fromUs, toUs, ...rest] = text.replace(RANGE_SIGN, "..").split("..").map(TIME.read);
-			if (fromUs === void 0 || toUs === void 0 || toUs <= fromUs || rest.length > 0) return void 0;
-			return {
-				fromUs,
-				toUs
-			};
-		},
-		write: ({ fromUs, toUs }) => `${TIME.write(fromUs)}..${TIME.write(toUs)}`
-	};
-	/** A range that the space-time diagram can show. */
-	var TIME_RANGE = {
-		...CLIP,
-		read(text) {
-			const range = CLIP.read(text);
-			return range && clampWindow(range.fromUs, range.toUs);
-		}
-	};
-	/** A position in {@link SPEEDS}. */
-	var SPEED = {
-		expected: "a speed such as 0.1",
-		read(text) {
-			const [, over, under = "1"] = /^\s*([\d.]+)(?:\s*\/\s*([\d.]+))?\s*[x×]?\s*$/.exec(text) ?? [];
-			const speed = Number(over) / Number(under);
-			return speed > 0 ? nearestSpeed(speed) : void 0;
-		},
-		write: (position) => String(SPEEDS$1[position])
-	};
-	var PICTURES$1 = {
-		expected: `pictures, each followed by its layers: ${PICTURE_LIST}`,
-		read: readFigurePictures,
-		write: (pictures) => pictures.join(" ")
-	};
-	var SELECTION = {
-		expected: "something in this run, such as S2, or S2.3 for an entry",
-		read(text) {
-			const [name = "", first = "", second = ""] = text.split(/[.-]/);
-			if (/^S\d+$/.test(text)) return {
-				type: "server",
-				id: name
-			};
-			if (/^C\d+$/.test(text)) return {
-				type: "client",
-				id: name
-			};
-			if (/^S\d+\.[1-9]\d{0,8}$/.test(text)) return {
-				type: "entry",
-				server: name,
-				index: Number(first)
-			};
-			if (/^[SC]\d+-[SC]\d+$/.test(text)) return {
-				type: "link",
-				from: name,
-				to: first
-			};
-			if (/^event\.\d{1,9}$/.test(text)) return {
-				type: "event",
-				seq: Number(first)
-			};
-			if (/^message(\.\d{1,9}){2}$/.test(text)) return {
-				type: "message",
-				id: Number(first),
-				seq: Number(second)
-			};
-		},
-		write(selection) {
-			switch (selection.type) {
-				case "server":
-				case "client": return selection.id;
-				case "entry": return `${selection.server}.${selection.index}`;
-				case "link": return `${selection.from}-${selection.to}`;
-				case "event": return `event.${selection.seq}`;
-				case "message": return `message.${selection.id}.${selection.seq}`;
-			}
-		}
-	};
-	/** Index 0 stands for the server itself. */
-	var CELL$1 = {
-		expected: "a server or entry of these logs, such as S2 or S2.3",
-		read(text) {
-			const [, server, index = 0] = /^S([1-9]\d?)(?:\.(\d{1,3}))?$/.exec(text) ?? [];
-			return server === void 0 ? void 0 : {
-				server: Number(server),
-				index: Number(index)
-			};
-		},
-		write: ({ server, index }) => index === 0 ? `S${server}` : `S${server}.${index}`
-	};
-	var READ = {
-		expected: "a client, a server and a key, such as C1.S3.x",
-		read(text) {
-			const [, client, server, key] = /^(C\d+)(?:\.(S\d+)(?:\.(.+))?)?$/.exec(text) ?? [];
-			return client === void 0 ? void 0 : {
-				client,
-				...server && { server },
-				...key && { key }
-			};
-		},
-		write: ({ client = "C1", server, key }) => [
-			client,
-			server,
-			key
-		].filter(Boolean).join(".")
-	};
-	/** How a branch began: `300ms.child.crash S1`. */
-	var FORK = {
-		expected: "a time and a command",
-		read(text) {
-			const [, time = "", child, undo, command = ""] = /^([\d.]+ms)\.(child\.)?(undo\.)?(.+)$/s.exec(text) ?? [];
-			const forkUs = TIME.read(time);
-			return forkUs === void 0 ? void 0 : {
-				forkUs,
-				command,
-				isChild: Boolean(child),
-				isUndo: Boolean(undo)
-			};
-		},
-		write: ({ forkUs, command, isChild, isUndo }) => `${TIME.write(forkUs)}.${isChild ? "child." : ""}${isUndo ? "undo." : ""}${command}`
-	};
-	/** Some labels are short phrases. */
-	var LONGEST_LABEL = 40;
-	/** More than there are labels, or servers, clients and regions. */
-	var MAX_TEXTS = 500;
-	/** Each button is checked again after every event. */
-	var MAX_BUTTONS = 50;
-	/** In characters. That is room for several commands with a sentence each. */
-	var LONGEST_BUTTON = 2e3;
-	function someOf(choices) {
-		return {
-			expected: `any of ${choices.join(", ")}`,
-			read(text) {
-				const words = [...new Set(wordsOf(text))];
-				return words.every((word) => choices.includes(word)) ? words : void 0;
-			},
-			write: (words) => words.join(" ")
-		};
-	}
-	var escaped = (text) => text.replace(/[\\,，、;；=＝]/g, "\\$&");
-	/** The key of an item. The full-width equals sign can also be part of a name, so it counts only after an ASCII key. */
-	var KEY = /^[^\\=]*(?==)|^[\s!-[\]-~]+(?=＝)/;
-	/** Commas always separate items. `、` and semicolons can also be part of a text, as in `S1=甲、乙` or `A;B, C`. */
-	function itemsOf(list) {
-		const items = list.match(/(?:\\.|[^,，、;；])+/g) ?? [];
-		const withKeys = items.filter((item) => KEY.test(item)).length;
-		if (withKeys === items.length || withKeys === 0 && !list.includes(", ")) return items;
-		return list.match(/(?:\\.|[^,，])+/g) ?? [];
-	}
-	/** Reads `key=text, key=text`. A backslash escapes the next character. `keyAt` gives the key of an item that has none. */
-	function readTexts(list, longest, keyAt) {
-		const items = itemsOf(list.trim());
-		if (items.length > MAX_TEXTS) return void 0;
-		const texts = /* @__PURE__ */ new Map();
-		for (const item of items) {
-			const stated = KEY.exec(item)?.[0];
-			const key = stated ?? keyAt?.(texts.size);
-			const text = (stated === void 0 ? item : item.slice(stated.length + 1)).trim().replace(/\\([\\,，、;；=＝])/g, "$1");
-			if (!key || text === "" || [...text].length > longest || texts.has(key.trim())) return void 0;
-			texts.set(key.trim(), text);
-		}
-		return Object.fromEntries(texts);
-	}
-	var LABELS = {
-		expected: `up to ${MAX_TEXTS} labels of at most ${LONGEST_LABEL} characters, such as “leader=primary, follower=replica”`,
-		read: (text) => readTexts(text, LONGEST_LABEL),
-		write: (texts) => Object.entries(texts).map(([key, text]) => `${key}=${escaped(text)}`).join(", ")
-	};
-	var NAMES = {
-		expected: `up to ${MAX_TEXTS} names of at most 16 characters, such as “A, B, C” or “S1=leader, C1=client”`,
-		read: (text) => readTexts(text, 16, (i) => `S${i + 1}`),
-		write(names) {
-			return Object.keys(names).every((id, i) => id === `S${i + 1}`) ? Object.values(names).map(escaped).join(", ") : LABELS.write(names);
-		}
-	};
-	/** `nth` counts the client's operations from 1. */
-	var FOLLOW = {
-		expected: "a client and the number of one of its operations, such as “C1 2”",
-		read(text) {
-			const [, client, nth = 1] = /^(C\d)(?:[\s,，、]+([1-9]\d{0,5}))?$/.exec(text.trim()) ?? [];
-			return client === void 0 ? void 0 : {
-				client,
-				nth: Number(nth)
-			};
-		},
-		write: ({ client, nth }) => `${client} ${nth}`
-	};
-	var BUTTONS = {
-		expected: `a label and a command on each line, such as “Crash the leader: crash leader” (up to ${MAX_BUTTONS} lines of ${LONGEST_BUTTON} characters)`,
-		read(text) {
-			const buttons = [];
-			for (const line of text.match(/\S.*/g) ?? []) {
-				if (buttons.length === MAX_BUTTONS || line.length > LONGEST_BUTTON) return void 0;
-				const [, label, action] = /^(.{1,80})(?:: |：)((?:[^"]|"[^"]*")+)$/.exec(line.trim()) ?? [];
-				if (!label || !action) return void 0;
-				buttons.push({
-					label,
-					action: action.trim()
-				});
-			}
-			return buttons;
-		},
-		write: (buttons) => buttons.map(({ label, action }) => `${label}: ${action}`).join("\n")
-	};
-	/** The engine parses `from` and `to`, because it knows the unit of each setting. `setting` can end with a server: `fsync S3`. */
-	var SLIDER = {
-		expected: "a numeric setting and a range, such as “election-timeout 20ms..600ms” or “servers 3..9”",
-		read(text) {
-			const [, setting, from, to] = /^([a-z-]+(?: S\d+)?)\s+(\S{1,20}) ?\.\. ?(\S{1,20})$/.exec(text.trim().replace(RANGE_SIGN, "..")) ?? [];
-			return setting && from && to ? {
-				setting,
-				from,
-				to
-			} : void 0;
-		},
-		write: ({ setting, from, to }) => `${setting} ${from}..${to}`
-	};
-	// www/scene/fields.ts
-	function field(name, format, initial, options) {
-		return {
-			name,
-			format,
-			initial,
-			...options
-		};
-	}
-	function optional(name, format, options) {
-		return {
-			name,
-			format,
-			initial: null,
-			...options
-		};
-	}
-	/** The views that the workbench shows side by side. Each of them can be shown alone. */
-	var PANES = [
-		"cluster",
-		"logs",
-		"space-time",
-		"events",
-		"reads",
-		"controls",
-		"scenario"
-	];
-	var VIEWS$1 = [
-		"workbench",
-		...PANES,
-		"stage"
-	];
-	var WAYS$1 = [
-		"log",
-		"read-index",
-		"lease",
-		"leader-local",
-		"stale"
-	];
-	var OPERATION = {
-		expected: "an event number or a read mode",
-		read: (text) => COUNT.read(text) ?? oneOf(WAYS$1).read(text),
-		write: String
-	};
-	var WORKBENCH = { only: "workbench" };
-	var FIELDS = {
-		/** In every mode */
-		common: {
-			/** The stage, the workbench, or one of its views alone. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
-			view: field("view", oneOf(VIEWS$1), "workbench"),
-			/** The pictures on the stage, each followed by its layers, such as `cluster links`, `logs indexes` or `sequence`. */
-			pictures: optional("show", PICTURES$1),
-			/** The controls of an embed. `play` is one button, and `explore` the stage's five controls; other views get `time` for both. The default is `play` on the stage, otherwise `all`. */
-			controls: field("controls", oneOf([
-				"all",
-				"explore",
-				"time",
-				"play",
-				"none"
-			]), "all", { only: "embed" }),
-			/** The playhead, such as `600ms`. */
-			atUs: field("at", TIME, 0),
-			/** Plays while visible, unless the user prefers reduced motion. */
-			playing: field("playing", FLAG, false, { inFragment: "play" }),
-			/** Simulated time per real time, from `0.001` to `10`. An attribute also takes `1/10`, which is the default. The stage adapts to its story instead. */
-			speed: optional("speed", SPEED),
-			/** Offers *Play how it came about*, which plays from this time to `at`. */
-			sinceUs: optional("since", TIME),
-			/** The selection: a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`), or a message and the event that sent it (`message.12.57`). */
-			selection: optional("select", SELECTION),
-			/** Shows the messages of one operation on the stage: the number of the event that starts it, or a row of *Compare reads*, such as `lease`. */
-			messagesOf: optional("messages", OPERATION),
-			/** The range of the space-time diagram, such as `100ms..500ms`. By default it follows the playhead. */
-			window: field("zoom", TIME_RANGE, {
-				fromUs: 0,
-				toUs: 4e5
-			}),
-			/** The first log index shown. By default the logs show their end. */
-			logFrom: optional("index", COUNT),
-			/** The number of an event whose violation is not pointed out. */
-			dismissedViolation: optional("dismissed", COUNT),
-			/** The open dialog. */
-			overlay: optional("dialog", oneOf([
-				"help",
-				"verdict",
-				"branches",
-				"export",
-				"lessons",
-				"scenarios"
-			])),
-			/** Opens the editor, in the workbench. */
-			editing: field("edit", FLAG, false, WORKBENCH),
-			/** The chosen tab, where views share a place. */
-			tab: field("tab", oneOf([...PANES, "inspector"]), "logs", WORKBENCH),
-			/** The view that a narrow workbench shows. */
-			activeView: field("pane", oneOf(PANES), "cluster", WORKBENCH),
-			/** The panel beside a single view. */
-			sheet: field("dock", oneOf([
-				"none",
-				"controls",
-				"inspector"
-			]), "none", WORKBENCH),
-			/** The open group of controls. */
-			group: field("group", oneOf(Object.keys(GROUPS)), "faults", WORKBENCH),
-			/** How much the list of events shows. */
-			level: field("detail", oneOf([
-				"story",
-				"messages",
-				"everything"
-			]), "story", WORKBENCH),
-			/** The read mode whose stale reads the view `reads` lists. */
-			staleReadsOf: optional("stale", TEXT)
-		},
-		/** In a figure */
-		figure: {
-			/** Which sentences appear: automatic ones too (the default), only your `say` lines, or none. The last two do not pause at a violation. */
-			narration: optional("narration", oneOf([
-				"auto",
-				"own",
-				"none"
-			])),
-			/** Names for servers, clients and regions, of at most 16 characters: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario keeps `S1`. */
-			names: optional("names", NAMES),
-			/** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `clients`, `heartbeats` and `legend`. */
-			hide: optional("hide", someOf([
-				"timers",
-				"term-numbers",
-				"roles",
-				"clients",
-				"heartbeats",
-				"legend"
-			])),
-			/** The part of the run that plays, such as `450ms..1200ms`. `at` defaults to its start. */
-			clip: optional("clip", CLIP),
-			/** Starts again at the end. */
-			loop: field("loop", FLAG, false),
-			/** Limits the sequence diagram to one operation: `C1 2` is the second one of C1. */
-			follow: optional("follow", FOLLOW),
-			/** The rows of `show="compare"`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */
-			modes: optional("modes", someOf(WAYS$1)),
-			/** One button on each line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. */
-			buttons: optional("buttons", BUTTONS),
-			/** A slider for one setting, such as `election-timeout 20ms..600ms`, or `servers 3..9`. */
-			slider: optional("slider", SLIDER),
-			/** The language of a figure's labels: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, any other English. On its own, it has no effect. */
-			lang: optional("lang", TEXT),
-			/** Replaces single labels, such as `leader=primary, follower=replica`. */
-			labels: optional("labels", LABELS),
-			/** Shows the chart of a built-in experiment, such as `batching`. If it is empty, the experiment is the element's content. */
-			chart: optional("chart", {
-				...TEXT,
-				expected: "the name of an experiment, or nothing"
-			})
-		},
-		/** In free play, the default mode */
-		play: {
-			/** Opens *Timeouts* or *Compare reads* on a stage that has the five controls. */
-			panel: optional("panel", oneOf(["timeouts", "reads"])),
-			/** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
-			read: field("read", READ, {}, { inFragment: "ask" }),
-			/** Offers *Back to the question*, which opens *Ask the logs* with these logs. */
-			question: optional("question", TEXT)
-		},
-		/** In a lesson */
-		lesson: {
-			/** Opens a lesson, such as `01-consensus`. If it is empty, it opens the list of lessons. */
-			name: field("lesson", TEXT, ""),
-			/** The step of the lesson, from 1. */
-			step: field("step", POSITION, 0),
-			/** The paragraph of that step, from 1. */
-			screen: field("screen", POSITION, 0),
-			/** Confirms the task before this step. */
-			isJustDone: field("done", FLAG, false),
-			/** Shows the hint for the step's task. */
-			isHintShown: field("hint", FLAG, false),
-			/** The chosen options of the step's question, such as `1_3`. */
-			options: field("options", listOf(POSITION), []),
-			/** Shows the answer, and explains this option. */
-			explained: optional("explain", POSITION)
-		},
-		/** In *Ask the logs* */
-		logs: {
-			/** Opens *Ask the logs* with these logs, such as `1 1 2 / 1 1 / 1 3`, `figure-8` or `puzzle-3`. If it is empty, the logs are those of the run. */
-			logs: field("logs", TEXT, ""),
-			/** Asks the user before the answers show: `all`, or some of `win`, `safe`, `lost` and `arise`. */
-			ask: optional("ask", TEXT),
-			/** The server or entry that the sentence explains, such as `S2` or `S2.3`. */
-			cursor: optional("cell", CELL$1),
-			/** The servers or entries that the user has chosen as an answer, such as `S1_S3`. */
-			chosen: field("chosen", listOf(CELL$1), []),
-			/** The user's answer to a multiple-choice question. */
-			guess: optional("guess", oneOf([
-				"Safe",
-				"CanBeLost",
-				"WillBeLost",
-				"CanArise",
-				"CannotArise"
-			])),
-			/** Whether the answer was checked or revealed. */
-			phase: field("answer", oneOf([
-				"open",
-				"checked",
-				"told"
-			]), "open"),
-			/** Shows how the logs arose. */
-			showsStory: field("origin", FLAG, false)
-		},
-		/** Written by *Share* */
-		history: {
-			/** The number of the next event, if the playhead is between two events of the same time. */
-			seq: optional("event", COUNT),
-			/** How far the run was simulated beyond the playhead. */
-			knownUs: optional("known", TIME),
-			/** The run has continued past the scenario's `end`. */
-			isPastEnd: optional("pastend", FLAG),
-			/** The event of the violation whose evidence is selected. */
-			evidenceOf: optional("evidence", COUNT),
-			/** The name of the current branch. */
-			branchName: optional("branch", TEXT),
-			/** The compared branch, as its difference from the scenario. */
-			otherBranch: optional("versus", TEXT),
-			/** How the current branch began. */
-			fork: optional("fork", FORK),
-			/** How the compared branch began. */
-			otherFork: optional("versusfork", FORK),
-			/** The name of the compared branch. */
-			otherBranchName: optional("versusname", TEXT),
-			/** The row of *Compare reads* that the run plays. */
-			playedWay: optional("way", oneOf(WAYS$1)),
-			/** When that row began, or the lesson's step. A lesson uses the link's scenario only with this field. */
-			beganUs: optional("began", TIME),
-			/** The lesson's run with the user's solutions, as its difference from the scenario. */
-			solution: optional("solution", TEXT)
-		}
-	};
-	// www/scene/scene.ts
-	var rowsOf$5 = (section) => Object.entries(FIELDS[section]);
-	Object.values(FIELDS).flatMap(Object.values);
-	function initial(section) {
-		return Object.fromEntries(rowsOf$5(section).map(([key, field]) => [key, field.initial]));
-	}
-	function modeOf(type, values = {}) {
-		return {
-			...initial(type),
-			...values,
-			type
-		};
-	}
-	/** The changes that turn a figure into an ordinary stage. */
-	var NO_FIGURE = {
-		...initial("figure"),
-		pictures: null
-	};
-	var INITIAL_SCENE = {
-		...initial("common"),
-		...NO_FIGURE,
-		mode: modeOf("play")
-	};
-	/** `lang` is missing, because any HTML element can have it. */
-	var FIGURE_ROWS = rowsOf$5("figure").filter(([key]) => key !== "lang");
-	/** Whether an author has set a field of figures. Names, labels and the clip then apply in every view. */
-	function hasFigureFields(scene) {
-		if (FIGURE_ROWS.some(([key, field]) => scene[key] !== field.initial)) return true;
-		const { pictures, controls } = scene;
-		return pictures !== null && (controls === "play" || controls === "none" || !readPictures(pictures.join(" ")));
-	}
-	/** Whether the stage is a figure: it has only the pictures, sentences and controls that its author chose. */
-	var isFigure = (scene) => scene.view === "stage" && scene.mode.type === "play" && scene.controls !== "explore" && hasFigureFields(scene);
-	/** Completes a stated scene. A few defaults depend on other fields. */
-	function withDefaults({ history: _, ...stated }) {
-		const isGuided = stated.mode !== void 0 && stated.mode.type !== "play";
-		const inspects = stated.selection && stated.selection.type !== "event";
-		const scene = {
-			...INITIAL_SCENE,
-			...(isGuided || stated.pictures || hasFigureFields({
-				...INITIAL_SCENE,
-				...stated
-			})) && { view: "stage" },
-			...stated.clip && {
-				atUs: stated.clip.fromUs,
-				window: stated.clip
-			},
-			...inspects && {
-				tab: "inspector",
-				sheet: "inspector"
-			},
-			...stated
-		};
-		return scene.editing && scene.view === "stage" ? {
-			...scene,
-			view: "workbench"
-		} : scene;
-	}
-	/** Reads the fields. One that is damaged is left out and reported; unknown names are ignored. */
-	function readScene(text) {
-		const damaged = [];
-		function read(section) {
-			const values = {};
-			for (const [key, field] of rowsOf$5(section)) {
-				const written = text.get(field.name);
-				if (written === void 0) continue;
-				const value = field.format.read(written);
-				if (value === void 0) damaged.push(field);
-				else values[key] = value;
-			}
-			return values;
-		}
-		let mode;
-		if (text.has("logs")) mode = modeOf("logs", read("logs"));
-		else if (text.get("lesson")) mode = modeOf("lesson", read("lesson"));
-		else mode = modeOf("play", read("play"));
-		let stated = {
-			...read("common"),
-			...read("figure"),
-			mode,
-			history: read("history")
-		};
-		if (FIGURE_ROWS.some(([, field]) => damaged.includes(field))) stated = {
-			narration: "auto",
-			...stated
-		};
-		return {
-			stated: text.get("lesson") === "" ? {
-				...stated,
-				overlay: "lessons"
-			} : stated,
-			damaged
-		};
 	}
 	INITIAL_SCENE.mode;
 	// www/state/story.ts
@@ -5262,22 +5415,159 @@ var pictures = (function(exports) {
 		if (isCaption && (frame.said === "" || frame.saidHolds === false)) return outcome$1(frame);
 		return step ?? { text: "" };
 	}
-	// www/state/figure/outline.ts
-	/** Empty if the scene leaves the choice to the scenario. */
-	function statedPictures(scene) {
-		if (scene.chart !== null) return ["chart"];
-		if (scene.pictures) return scene.pictures.filter(isPictureName);
-		for (const name of PICTURE_NAMES) {
-			const { field } = traitsOf(name);
-			if (field && scene[field]) return [name];
+	// www/engine/sliced.ts
+	var STEP_MS = 5;
+	/** `raft picture` has no clock, so a step also ends when the run has grown by this factor and this time. */
+	var [GROWTH, STEP_US$1] = [1.25, 1e5];
+	/** Does all of the work at once, for callers that have no page or know that it is short. */
+	function finish(work) {
+		for (;;) {
+			const step = work.next();
+			if (step.done) return step.value;
 		}
-		return [];
 	}
-	/** Whether no picture changes as the run plays. */
-	function isTimeless(scene) {
-		if (scene.chart !== null) return true;
-		const pictures = statedPictures(scene);
-		return pictures.length > 0 && pictures.every((name) => timeOf$1(name) === "none");
+	/** Simulates until a time, the end of the run, or `isEnough`. The playhead stays. */
+	function* simulate(session, untilUs, isEnough = () => false) {
+		let knownUs = -1;
+		while (!isEnough()) {
+			const [beforeUs, count] = [knownUs, session.eventCount()];
+			knownUs = session.lookAhead(Math.min(untilUs, Math.round(GROWTH * knownUs) + STEP_US$1), STEP_MS);
+			if (!(session.eventCount() > count) && (knownUs === beforeUs || knownUs >= untilUs)) return;
+			yield knownUs / Math.max(1, untilUs);
+		}
+	}
+	/** Like `Session.seek`. */
+	function* seekInSlices(session, atUs) {
+		yield* simulate(session, atUs);
+		session.seek(atUs);
+	}
+	/** The frame at a session's playhead, with as much of the logs as the stage has. */
+	var stageFrame = (session) => session.frame(0, 15);
+	/** The sentences within a range. One with a random time counts when it has certainly been said. */
+	function sentencesIn(session, { fromUs, toUs }) {
+		const sentences = [];
+		for (const { latestUs: atUs, command } of session.scenario().script) if (command.type === "say" && command.text !== "" && fromUs <= atUs && atUs <= toUs) sentences.push({
+			atUs,
+			text: command.text
+		});
+		return sentences;
+	}
+	/** Leaves the playhead where it is. A sentence whose condition does not hold gets no still. */
+	function* stillsOf(session, range) {
+		const playheadUs = session.atUs();
+		const stills = [];
+		for (const { atUs, text } of sentencesIn(session, range).slice(0, 12)) {
+			yield* seekInSlices(session, atUs);
+			const frame = stageFrame(session);
+			if (frame.said !== text || frame.saidHolds !== false) stills.push({
+				frame,
+				text
+			});
+		}
+		session.seek(playheadUs);
+		return stills;
+	}
+	// www/state/figure/panels.ts
+	/** What a figure shows at a moment. */
+	function panelsOf(plan, moment) {
+		const ui = {
+			...moment.ui,
+			appearance: plan.appearance,
+			isOnStage: true,
+			...moment.story?.isOwn && { highlight: NO_HIGHLIGHT }
+		};
+		if (plan.stills.length > 0) return {
+			panels: stillPanels(plan, ui),
+			sentence: { text: "" }
+		};
+		if (plan.cases.length > 0) return casePanels(plan, ui);
+		const sentence = sentenceOf$1({
+			...moment,
+			ui
+		});
+		return {
+			panels: [{
+				title: "",
+				frame: moment.frame,
+				paintings: plan.paintings,
+				ui: {
+					...ui,
+					spotlight: spotlightOf(sentence)
+				}
+			}],
+			sentence
+		};
+	}
+	/** A panel of another frame than the playhead's, with an author's sentence. */
+	function told(frame, playheadUi, text) {
+		const ui = {
+			...playheadUi,
+			atUs: frame.atUs,
+			logFrom: firstIndexAtEnd(frame, playheadUi.logCount),
+			motion: void 0,
+			flights: null,
+			highlight: NO_HIGHLIGHT
+		};
+		const sentence = sentenceOf$1({
+			frame,
+			ui,
+			story: null,
+			violation: null
+		}, { text });
+		return {
+			ui: {
+				...ui,
+				spotlight: spotlightOf(sentence)
+			},
+			sentence
+		};
+	}
+	function stillPanels({ stills, paintings, sentences }, playheadUi) {
+		return stills.map(({ frame, text }, i) => {
+			const { ui, sentence } = told(frame, {
+				...playheadUi,
+				isStill: true
+			}, text);
+			const letter = `(${String.fromCharCode("a".charCodeAt(0) + i)})`;
+			return {
+				title: sentences.length > 0 ? `${letter} ${sentence.text}` : letter,
+				frame,
+				ui,
+				paintings
+			};
+		});
+	}
+	/** The sentence appears once, and only while it is true of every case. */
+	function casePanels(plan, playheadUi) {
+		const cases = plan.cases.map(({ label, session, paintings }) => {
+			session.seek(playheadUi.atUs);
+			return {
+				title: withNames(plan, label),
+				frame: stageFrame(session),
+				paintings
+			};
+		});
+		const text = plan.sentences.length > 0 && cases.every(({ frame }) => frame.saidHolds !== false) && cases[0]?.frame.said || "";
+		const panels = cases.map((one) => ({
+			...one,
+			...told(one.frame, playheadUi, text)
+		}));
+		return {
+			panels,
+			sentence: panels[0]?.sentence ?? { text }
+		};
+	}
+	var FONT_SIZE$8 = 15;
+	var LINE_HEIGHT$3 = 20;
+	/** The title of a panel, in as many lines as it needs. */
+	function lettering(kind, title, width, isCentred) {
+		const lines = balanced(title, width, FONT_SIZE$8);
+		const height = lines.length * LINE_HEIGHT$3 + 4;
+		const look = kind === "caption" ? "still-caption" : isCentred ? "case-heading middle" : "case-heading";
+		return {
+			height,
+			svg: b`<svg class="lettering" width=${width} height=${height} overflow="visible">${lines.map((line, i) => b`<text class=${look} x=${isCentred ? width / 2 : 0} y=${FONT_SIZE$8 + i * LINE_HEIGHT$3}>${line}</text>`)}</svg>`
+		};
 	}
 	// www/state/figure/draw.ts
 	/** The part of the width that the side column gets. */
@@ -5287,35 +5577,83 @@ var pictures = (function(exports) {
 	};
 	/** It gets its larger share if that leaves the main column as much room as on a phone. */
 	var MAIN_WIDTH = 340;
+	/** Unless a picture knows better, a panel is about as wide as on a phone. */
+	var PANEL_WIDTH = 300;
+	var CAPTION_GAP = 6;
+	/** Cases with only these pictures stand side by side. The others have an axis or columns, which must line up. */
+	var UPRIGHT = [
+		"cluster",
+		"sequence",
+		"readouts"
+	];
 	function drawFigure(plan, moment, width) {
-		const { frame } = moment;
-		const base = {
-			...moment.ui,
-			appearance: plan.appearance,
-			isOnStage: true,
-			...moment.story?.isOwn && { highlight: NO_HIGHLIGHT }
-		};
-		const sentence = sentenceOf$1({
-			...moment,
-			ui: base
-		});
-		const ui = {
-			...base,
-			spotlight: spotlightOf(sentence)
-		};
+		const { panels, sentence } = panelsOf(plan, moment);
 		const inner = Math.max(1, width - 24);
-		const sideWidth = Math.round(clamp$1(inner - 12 - MAIN_WIDTH, inner * SIDE_SHARE.least, inner * SIDE_SHARE.most));
+		const columns = columnCount(plan, panels.length, inner);
+		const panelWidth = Math.floor((inner - (columns - 1) * 12) / columns);
+		const isSeamless = plan.cases.length > 0 && plan.paintings.every(({ labelsItsCase }) => labelsItsCase);
 		const pictures = [];
-		let y = 12;
-		for (const row of rowsOf$4(plan, width)) {
-			const widthOf = ({ column }) => row.length === 1 ? inner : column === "side" ? sideWidth : inner - sideWidth - 12;
+		let bottom = 0;
+		for (let first = 0; first < panels.length; first += columns) {
+			const y = bottom + (first === 0 ? 12 : isSeamless ? 0 : 18);
+			for (const [i, panel] of panels.slice(first, first + columns).entries()) {
+				const place = {
+					x: 12 + i * (panelWidth + 12),
+					y,
+					width: panelWidth
+				};
+				for (const picture of drawPanel(plan, panel, place, columns > 1)) {
+					pictures.push(picture);
+					bottom = Math.max(bottom, picture.box.y + picture.box.height);
+				}
+			}
+		}
+		return {
+			pictures,
+			height: bottom + 12,
+			sentence
+		};
+	}
+	/** As few rows as fit, and then as evenly filled as possible. */
+	function columnCount({ cases, paintings }, panels, width) {
+		if (cases.length > 0 && !paintings.every(({ name }) => UPRIGHT.includes(name))) return 1;
+		const leastWidth = Math.max(...paintings.map(({ leastWidth = PANEL_WIDTH }) => leastWidth));
+		const most = clamp$1(Math.floor((width + 12) / (leastWidth + 12)), 1, panels);
+		return Math.ceil(panels / Math.ceil(panels / most));
+	}
+	function drawPanel(plan, panel, place, isInGrid) {
+		const { title, frame, ui, paintings } = panel;
+		const { width } = place;
+		const sideWidth = Math.round(clamp$1(width - 12 - MAIN_WIDTH, width * SIDE_SHARE.least, width * SIDE_SHARE.most));
+		const pictures = [];
+		let { y } = place;
+		function addTitle(name) {
+			const { height, svg } = lettering(name, title, width, isInGrid || name === "caption");
+			const describesItself = paintings.every((painting) => painting.describesItself);
+			pictures.push({
+				name,
+				describesItself,
+				svg,
+				panel,
+				box: {
+					...place,
+					y,
+					height
+				}
+			});
+			y += height;
+		}
+		if (plan.cases.length > 0 && !paintings.every(({ labelsItsCase }) => labelsItsCase)) addTitle("heading");
+		for (const [i, row] of rowsOf$4(paintings, width).entries()) {
+			if (i > 0) y += 12;
+			const widthOf = ({ column }) => row.length === 1 ? width : column === "side" ? sideWidth : width - sideWidth - 12;
 			const drawn = row.map((painting) => ({
 				painting,
 				...painting.draw(ui, widthOf(painting), frame, plan.room)
 			}));
 			const rowHeight = Math.max(...drawn.map(({ height }) => height));
-			let x = 12;
-			for (const { painting, height, svg } of drawn) {
+			let { x } = place;
+			for (const { painting, height, ...drawing } of drawn) {
 				const { name, describesItself = false } = painting;
 				const box = {
 					x,
@@ -5324,26 +5662,42 @@ var pictures = (function(exports) {
 					height
 				};
 				pictures.push({
+					...drawing,
 					name,
 					describesItself,
-					svg,
-					box
+					box,
+					panel
 				});
 				x += box.width + 12;
 			}
-			y += rowHeight + 12;
+			y += rowHeight;
 		}
-		return {
-			pictures,
-			height: y,
-			sentence
-		};
+		if (plan.stills.length > 0) {
+			y += CAPTION_GAP;
+			addTitle("caption");
+		}
+		return pictures;
 	}
-	function rowsOf$4({ paintings }, width) {
+	/** Each panel in words: its title, its servers, and what its pictures add. */
+	function inWords(pictures, serversOf) {
+		const parts = [...new Set(pictures.map(({ panel }) => panel))].flatMap((panel) => {
+			const own = pictures.filter((picture) => picture.panel === panel);
+			const descriptions = own.flatMap(({ description }) => description ?? []);
+			const isComplete = descriptions.length > 0 && own.every(({ describesItself }) => describesItself);
+			return [
+				panel.title,
+				isComplete ? "" : serversOf(panel),
+				...descriptions
+			].filter((part) => part !== "");
+		});
+		return parts.map((part, i) => i === parts.length - 1 || /[.!?。！？]$/.test(part) ? part : `${part}.`).join(" ");
+	}
+	function rowsOf$4(paintings, width) {
+		const isWide = width + 24 >= 560;
 		const rows = [];
 		for (const painting of paintings) {
 			const last = rows.at(-1);
-			if (width >= 560 && painting.column === "side" && last?.at(-1)?.column === "main") last.push(painting);
+			if (isWide && painting.column === "side" && last?.at(-1)?.column === "main") last.push(painting);
 			else rows.push([painting]);
 		}
 		return rows;
@@ -5608,18 +5962,18 @@ var pictures = (function(exports) {
 		});
 		const sites = frame.groups ? null : sitesOf(frame);
 		const groups = frame.groups ?? sites?.groups.map((servers, i) => [...servers, ...sites.clients[i] ?? []]) ?? [];
-		const zones = groups.map((group) => zone(sites ? "site" : "island", (name) => group.includes(name))).filter((one) => membersOf(one).length > 0);
+		const zones = groups.map((group) => zone(sites ? "site" : "island", (name) => group.includes(name))).filter((one) => membersOf$1(one).length > 0);
 		if (zones.length < 2) return [zone("whole", () => true)];
 		const between = zone("between", (name) => !groups.some((group) => group.includes(name)));
-		if (membersOf(between).length > 0) zones.splice(Math.ceil(zones.length / 2), 0, between);
+		if (membersOf$1(between).length > 0) zones.splice(Math.ceil(zones.length / 2), 0, between);
 		return zones;
 	}
-	var membersOf = ({ servers, clients }) => [...servers, ...clients];
+	var membersOf$1 = ({ servers, clients }) => [...servers, ...clients];
 	/** Whether a zone is drawn as a piece of land. */
 	var isLand = ({ kind }) => kind === "island" || kind === "site";
 	// www/diagrams/cluster/seats.ts
-	var PADDING$2 = 5;
-	var GAP$1 = 4;
+	var PADDING$5 = 5;
+	var GAP$2 = 4;
 	/** The least sizes of a heading: one line, two lines, or a few signs. */
 	var HEADINGS = {
 		line: {
@@ -5652,13 +6006,13 @@ var pictures = (function(exports) {
 	};
 	var WIDEST_CLIENT = 260;
 	/** `undefined` if the zone does not fit into the box. */
-	function seatsIn(zone, box, look) {
+	function seatsIn$1(zone, box, look) {
 		const width = box.width - 10;
 		const height = isLand(zone) ? headingsFor(look).find((one) => one.width <= width)?.height : 0;
 		if (height === void 0) return void 0;
 		const heading = {
-			x: box.x + PADDING$2,
-			y: box.y + PADDING$2,
+			x: box.x + PADDING$5,
+			y: box.y + PADDING$5,
 			width,
 			height
 		};
@@ -5723,25 +6077,25 @@ var pictures = (function(exports) {
 	}
 	/** The ways to place clients of at least this size, each with the rest of the box: in rows at the bottom, and in columns on the left. */
 	function clientsIn(count, box, { width, height }) {
-		const [across, down] = [width + GAP$1, height + GAP$1];
-		const [perRow, perColumn] = [Math.floor((box.width + GAP$1) / across), Math.floor((box.height + GAP$1) / down)];
+		const [across, down] = [width + GAP$2, height + GAP$2];
+		const [perRow, perColumn] = [Math.floor((box.width + GAP$2) / across), Math.floor((box.height + GAP$2) / down)];
 		if (perRow < 1 || perColumn < 1) return [];
 		const grid = (columns, pitch, middle, top) => Array.from({ length: count }, (_, i) => {
 			const row = Math.floor(i / columns);
 			return {
-				x: middle + pitch * (i % columns - Math.min(columns, count - row * columns) / 2) + GAP$1 / 2,
+				x: middle + pitch * (i % columns - Math.min(columns, count - row * columns) / 2) + GAP$2 / 2,
 				y: top + row * down,
-				width: pitch - GAP$1,
+				width: pitch - GAP$2,
 				height
 			};
 		});
 		const rows = Math.ceil(count / perRow);
 		const inRow = Math.ceil(count / rows);
-		const above = box.height - rows * down + GAP$1;
-		const pitch = Math.min((box.width + GAP$1) / inRow, count === 1 ? Math.max(WIDEST_CLIENT, across) : 1.4 * across);
+		const above = box.height - rows * down + GAP$2;
+		const pitch = Math.min((box.width + GAP$2) / inRow, count === 1 ? Math.max(WIDEST_CLIENT, across) : 1.4 * across);
 		const columns = Math.ceil(count / perColumn);
-		const left = columns * across - GAP$1;
-		const top = box.y + (box.height + GAP$1 - Math.ceil(count / columns) * down) / 2;
+		const left = columns * across - GAP$2;
+		const top = box.y + (box.height + GAP$2 - Math.ceil(count / columns) * down) / 2;
 		return [{
 			clients: grid(inRow, pitch, box.x + box.width / 2, box.y + above),
 			rest: {
@@ -5763,8 +6117,8 @@ var pictures = (function(exports) {
 		const cell = cellOf(look);
 		const room = height - 10 - (isLand(zone) ? HEADINGS.line.height : 0);
 		const fitting = (free, one) => Math.max(1, Math.floor(free / one));
-		const clientHeight = CLIENTS.lines.height + GAP$1;
-		const clientsWidth = Math.ceil(clients / fitting(servers > 0 ? room / 3 : room, clientHeight)) * (CLIENTS.lines.width + (look.clientExtra ?? 0) + GAP$1);
+		const clientHeight = CLIENTS.lines.height + GAP$2;
+		const clientsWidth = Math.ceil(clients / fitting(servers > 0 ? room / 3 : room, clientHeight)) * (CLIENTS.lines.width + (look.clientExtra ?? 0) + GAP$2);
 		const isBeside = clients > 0 && room - clientHeight < cell.height;
 		const rows = fitting(room - (clients > 0 ? clientHeight : 0), cell.height);
 		const serversWidth = Math.max(Math.ceil(servers / rows), Math.min(3, Math.ceil(servers / 2))) * cell.width;
@@ -5774,8 +6128,8 @@ var pictures = (function(exports) {
 	}
 	/** The height of a zone of this width that has only clients. */
 	function stripHeight({ clients }, width, { clientExtra = 0 }) {
-		const perRow = Math.max(1, Math.floor((width - 10 + GAP$1) / (CLIENTS.line.width + clientExtra + GAP$1)));
-		return Math.ceil(clients.length / perRow) * (CLIENTS.line.height + GAP$1) - GAP$1 + 10;
+		const perRow = Math.max(1, Math.floor((width - 10 + GAP$2) / (CLIENTS.line.width + clientExtra + GAP$2)));
+		return Math.ceil(clients.length / perRow) * (CLIENTS.line.height + GAP$2) - GAP$2 + 10;
 	}
 	/** In an enlarged diagram, larger circles than these would leave no way for the messages. */
 	var ENLARGED_RADIUS = 29;
@@ -5801,7 +6155,7 @@ var pictures = (function(exports) {
 		cache$2.set(key, layout);
 		return layout;
 	}
-	var arrangementOf = (zones) => zones.map((zone) => `${zone.kind} ${membersOf(zone).join(" ")}`).join();
+	var arrangementOf = (zones) => zones.map((zone) => `${zone.kind} ${membersOf$1(zone).join(" ")}`).join();
 	function search(zones, given, hasCaption, looks) {
 		for (let scale = 1;; scale *= 1.15) {
 			const enlarged = (length) => Math.round(Math.max(1, length) * scale);
@@ -5876,7 +6230,7 @@ var pictures = (function(exports) {
 		const all = zones.flatMap(({ servers }) => servers);
 		for (const [i, zone] of zones.entries()) {
 			const box = boxes[i];
-			const found = box && seatsIn(zone, box, look);
+			const found = box && seatsIn$1(zone, box, look);
 			if (!found) return void 0;
 			grounds.push({
 				...zone,
@@ -5907,7 +6261,7 @@ var pictures = (function(exports) {
 		};
 	}
 	/** The centre of a server or client; of the whole diagram if it has nobody of this name. */
-	function centreOf(name, { names, servers, clients, size }) {
+	function centreOf$1(name, { names, servers, clients, size }) {
 		const lane = names.indexOf(name);
 		const { x, y, width, height } = clients[lane - servers.length] ?? {
 			x: 0,
@@ -6149,7 +6503,7 @@ var pictures = (function(exports) {
 		const who = server ? alikeOf(server) : [name];
 		const island = layout.grounds.find((ground) => isLand(ground) && isInBox(at, ground.box));
 		if (whole.groups === null && (island || isWithinRing(at, layout))) return null;
-		const commands = moveCommand(whole, who, island ? sideOf(membersOf(island)[0], whole) : server ? "alone" : "between");
+		const commands = moveCommand(whole, who, island ? sideOf(membersOf$1(island)[0], whole) : server ? "alone" : "between");
 		if (commands === null) return null;
 		const names = namesOrCount(who);
 		return {
@@ -6163,7 +6517,7 @@ var pictures = (function(exports) {
 		const [first = at, second = first] = servers;
 		const middle = interpolate(first, second, .5);
 		const isNear = nearestServer(at, layout).distance < 2 * r || Math.hypot(at.x - middle.x, at.y - middle.y) < 2 * r;
-		return grounds.length === 1 && (isNear || isWithin(at, servers));
+		return grounds.length === 1 && (isNear || isWithin$1(at, servers));
 	};
 	/**
 	* A partition between the servers inside the loop and all others. Clients are included only if the loop holds one:
@@ -6181,11 +6535,11 @@ var pictures = (function(exports) {
 		});
 		const servers = frame.servers.map((server, i) => ({
 			names: alikeOf(server),
-			isInside: isWithin(layout.servers[i], loop)
+			isInside: isWithin$1(layout.servers[i], loop)
 		}));
 		const clients = frame.clients.map(({ id }, i) => ({
 			names: [id],
-			isInside: isWithin(middle(layout.clients[i]), loop)
+			isInside: isWithin$1(middle(layout.clients[i]), loop)
 		}));
 		const of = (all, isInside) => all.filter((one) => one.isInside === isInside).flatMap(({ names }) => names);
 		return {
@@ -6262,7 +6616,7 @@ var pictures = (function(exports) {
 		height
 	});
 	/** The places that are tried: so far apart along a path, and so far beside it. The farthest clears a wide label such as "stale leader". */
-	var STEP = 3;
+	var STEP$1 = 3;
 	var ASIDE = [
 		0,
 		10,
@@ -6287,7 +6641,7 @@ var pictures = (function(exports) {
 		};
 		const best = pointOnPath(path, wanted);
 		if (isFree(best)) return best;
-		const steps = Math.ceil(Math.hypot(path.end.x - path.start.x, path.end.y - path.start.y) / STEP) || 1;
+		const steps = Math.ceil(Math.hypot(path.end.x - path.start.x, path.end.y - path.start.y) / STEP$1) || 1;
 		const places = Array.from({ length: steps + 1 }, (_, i) => i / steps).sort((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted)).map((share) => pointOnPath(path, share));
 		for (const aside of ASIDE) for (const { x, y, turn } of places) {
 			const angle = turn * Math.PI / 180;
@@ -6363,7 +6717,7 @@ var pictures = (function(exports) {
 				verdicts: [""],
 				isMinority: false
 			}];
-			const [name = ""] = membersOf(ground);
+			const [name = ""] = membersOf$1(ground);
 			const census = censusOf(groups.find((group) => group.includes(name)) ?? [], whole, ui);
 			if (!sites) return [ground, census];
 			return [ground, {
@@ -6394,7 +6748,7 @@ var pictures = (function(exports) {
 	/** The islands. `target` is the one on which a dragged server or client would land. */
 	var islands = (all, target, ui) => [...all].map(([ground, census]) => {
 		const { box, heading, kind, title } = ground;
-		const members = membersOf(ground).map((id) => nameOf$1(ui, id)).join(" ");
+		const members = membersOf$1(ground).map((id) => nameOf$1(ui, id)).join(" ");
 		const said = [
 			title,
 			census.counts[0],
@@ -6409,7 +6763,7 @@ var pictures = (function(exports) {
 	/** A line from each client between the islands to each of them. A server there has its links instead. */
 	function bridges(layout, texts) {
 		const lines = layout.grounds.find(({ kind }) => kind === "between")?.clients.flatMap((name) => {
-			const { x, y } = centreOf(name, layout);
+			const { x, y } = centreOf$1(name, layout);
 			return layout.grounds.filter(isLand).map(({ box }) => {
 				const shore = {
 					x: clamp$1(x, box.x, box.x + box.width),
@@ -6444,7 +6798,7 @@ var pictures = (function(exports) {
 		const name = hasNameBelow(s, layout) && layout.namesBelow?.get(s.id) || [];
 		const lines = name.map((text, i) => nameLine(s.id, text, top + 14 * i));
 		const shown = isHidden(ui, "roles") ? [] : words.slice(skipped, skipped + layout.lines);
-		for (const [i, text] of shown.entries()) lines.push(wordLine(text, skipped + i === 0, top + 14 * name.length + 13 * i, layout));
+		for (const [i, text] of shown.entries()) lines.push(wordLine(text, skipped + i === 0, top + 14 * name.length + 13 * i, layout, ui));
 		const spoken = [...s.twoPhase && s.up ? [] : [roleName], ...words];
 		const add = (note) => {
 			const last = lines.at(-1);
@@ -6468,9 +6822,10 @@ var pictures = (function(exports) {
 		width: textWidth(text, 12, true),
 		drawn: b`<text class="long-name" data-name=${id} y=${y}>${text}</text>`
 	});
-	function wordLine(whole, isRole, y, { lines, margins }) {
+	function wordLine(whole, isRole, y, { lines, margins }, ui) {
 		const size = isRole && lines === 2 ? 12 : 11;
-		const text = margins ? fitted([whole], margins.text + 8, size, isRole && lines === 2) : whole;
+		const slack = ui.appearance?.layers.some(({ room }) => room?.beside) ? 2 : 8;
+		const text = margins ? fitted([whole], margins.text + slack, size, isRole && lines === 2) : whole;
 		return {
 			y,
 			width: textWidth(text, size, isRole),
@@ -6589,7 +6944,7 @@ var pictures = (function(exports) {
 	};
 	// www/diagrams/appearance/server-looks.ts
 	/** Names that would be smaller than this stand below their circles. */
-	var SMALLEST_NAME = 10.5;
+	var SMALLEST_NAME = 11;
 	/** Two servers with texts this wide fit side by side on a phone. Most Latin names of 16 letters need no second line then. */
 	var WIDEST_TEXT = 136;
 	var boldWidth$1 = (text) => textWidth(text, 12, true);
@@ -6627,8 +6982,21 @@ var pictures = (function(exports) {
 			}
 		};
 	}
+	/** For a row of servers on a phone, where each has only this width. */
+	function slimLook(zones, width, ui) {
+		const look = serverLook(20, 1, zones, ui);
+		const text = look.namesBelow.size > 0 ? look.margins.text : Math.min(look.margins.text, Math.max(58, Math.floor(width)));
+		return {
+			...look,
+			margins: {
+				...look.margins,
+				beside: 9,
+				text
+			}
+		};
+	}
 	// www/diagrams/appearance/rows.ts
-	var PADDING$1 = 5;
+	var PADDING$4 = 5;
 	var TITLE$1 = {
 		size: 13,
 		height: 20
@@ -6641,7 +7009,7 @@ var pictures = (function(exports) {
 		distance: 14
 	};
 	/** The room above a row for the messages that pass over servers. */
-	var HEADROOM = 18;
+	var HEADROOM$1 = 18;
 	var WIDEST_PITCH = 150;
 	var sum = (numbers) => numbers.reduce((a, b) => a + b, 0);
 	/** The room that all layers need on one side. */
@@ -6679,16 +7047,16 @@ var pictures = (function(exports) {
 	}
 	var bandWidth = (band) => sum(band.map(({ width }) => width + 14)) - 14;
 	var bandHeight = (band) => Math.max(...band.map(({ height }) => height));
-	/** A drawing may be this much wider than its picture, and so scaled down, if that saves a row. */
-	var OVERFLOW = 1.18;
+	/** An enlarged drawing may be wider than its picture, and so scaled down, if that saves a row. Any other would get text under 11 px. */
+	var overflowOf = ({ isEnlarged }) => isEnlarged ? 1.18 : 1;
 	function planOf(zones, most, look, width, ui) {
-		let head = HEADROOM;
+		let head = HEADROOM$1;
 		if (zones.some(isLand)) head = HEADING_HEIGHT + (zones.some(({ title }) => title) ? TITLE$1.height : 4);
 		const margins = roomFor(ui, "left") + 2;
 		const bands = [];
 		for (const zone of zones) {
 			const [block, band] = [blockOf(zone, most, head, look, ui), bands.at(-1)];
-			if (band && zone.kind !== "whole" && margins + bandWidth([...band, block]) <= width * OVERFLOW) band.push(block);
+			if (band && zone.kind !== "whole" && margins + bandWidth([...band, block]) <= width * overflowOf(ui)) band.push(block);
 			else bands.push([block]);
 		}
 		return {
@@ -6703,12 +7071,15 @@ var pictures = (function(exports) {
 	/** The lowest plan. Small servers must save about a row to be chosen. */
 	function bestPlan(zones, width, ui, room = Infinity) {
 		const longest = Math.max(1, ...zones.map(({ servers }) => servers.length));
-		const plans = [serverLook(29, 2, zones, ui), serverLook(23, 1, zones, ui)].flatMap((look) => Array.from({ length: longest }, (_, i) => planOf(zones, longest - i, look, width, ui)));
+		const looks = [serverLook(29, 2, zones, ui), serverLook(23, 1, zones, ui)];
+		const slim = slimLook(zones, (width - roomFor(ui, "left") - 2 - 10) / longest - 2 * roomFor(ui, "beside"), ui);
+		if (!ui.isEnlarged) looks.push(slim);
+		const plans = looks.flatMap((look) => Array.from({ length: longest }, (_, i) => planOf(zones, longest - i, look, width, ui)));
 		const cost = ({ look, bands, scale, height }) => {
-			if (scale > OVERFLOW) return 1e6 * scale;
+			if (scale > overflowOf(ui)) return 1e6 * scale;
 			const isCrowded = roomFor(ui, "below") === 0 && bands.some((band) => sum(band.map(({ columns }) => columns)) > LONG_ROW);
 			const shrinksText = ui.isEnlarged && (scale > 1 || height > room);
-			return height * (look.lines === 1 ? 1.35 : 1) * (shrinksText ? 1.5 : 1) * (isCrowded ? 1.8 : 1);
+			return height * (look === slim ? 1.6 : look.lines === 1 ? 1.35 : 1) * (shrinksText ? 1.5 : 1) * (isCrowded ? 1.8 : 1);
 		};
 		return plans.reduce((best, plan) => cost(plan) < cost(best) ? plan : best);
 	}
@@ -6774,7 +7145,7 @@ var pictures = (function(exports) {
 				y: top + row * pitch.height
 			};
 		});
-		const top = box.y + PADDING$1;
+		const top = box.y + PADDING$4;
 		const server = {
 			...cell,
 			width: Math.min(width / columns, Math.max(WIDEST_PITCH, cell.width))
@@ -6783,10 +7154,10 @@ var pictures = (function(exports) {
 			...CLIENT,
 			width: width / Math.min(clientColumns, zone.clients.length)
 		};
-		const clients = centres(zone.clients.length, clientColumns, client, box.y + box.height - PADDING$1 - clientsHeight);
+		const clients = centres(zone.clients.length, clientColumns, client, box.y + box.height - PADDING$4 - clientsHeight);
 		return {
 			heading: {
-				x: box.x + PADDING$1,
+				x: box.x + PADDING$4,
 				y: top + (zone.title ? TITLE$1.height : 0),
 				width,
 				height: HEADING_HEIGHT
@@ -6861,7 +7232,14 @@ var pictures = (function(exports) {
 			clients,
 			groups: whole.groups && leftToRight(whole.groups)
 		};
-		return (ui.appearance?.layers.find(({ zones }) => zones)?.zones ?? zonesOf)(frame);
+		const layers = ui.appearance?.layers ?? [];
+		const zones = (layers.find((layer) => layer.zones)?.zones ?? zonesOf)(frame);
+		const rank = layers.find((layer) => layer.rank)?.rank;
+		if (!rank) return zones;
+		return zones.map((zone) => ({
+			...zone,
+			servers: [...zone.servers].sort((a, b) => rank(a, ui) - rank(b, ui))
+		}));
 	}
 	/** Returns a function that lays out clusters for one appearance. Playback asks for the same layout in every frame. */
 	function cachedLayouts() {
@@ -6876,15 +7254,17 @@ var pictures = (function(exports) {
 			const hasCaption = !ui.isOnStage && !isHidden(ui, "legend") && size.height >= 180;
 			const { groups } = frame;
 			const arrangement = arrangementOf(zones);
+			const footer = footerOf(ui, size.width);
 			const key = JSON.stringify([
 				arrangement,
 				groups,
 				size,
 				hasCaption,
+				footer,
 				noteCount(ui, Infinity)
 			]);
 			const layout = cache.get(key) ?? {
-				...layOut(zones, size, hasCaption, ui),
+				...layOutAbove(footer, zones, size, hasCaption, ui),
 				arrangement,
 				hasCaption,
 				groups
@@ -6892,6 +7272,20 @@ var pictures = (function(exports) {
 			if (cache.size > 32) cache.clear();
 			cache.set(key, layout);
 			return layout;
+		};
+	}
+	var footerOf = (ui, width) => Math.max(0, ...ui.appearance?.layers.map((layer) => layer.footer?.(ui, width) ?? 0) ?? []);
+	function layOutAbove(footer, zones, size, hasCaption, ui) {
+		const layout = layOut(zones, {
+			...size,
+			height: Math.max(1, size.height - footer)
+		}, hasCaption, ui);
+		return {
+			...layout,
+			size: {
+				...layout.size,
+				height: layout.size.height + footer
+			}
 		};
 	}
 	function layOut(zones, size, hasCaption, ui) {
@@ -6910,15 +7304,15 @@ var pictures = (function(exports) {
 			noteCount(ui, Infinity),
 			partitions
 		]);
-		const known = heights.get(frame);
-		if (known?.key === key && known.appearance === appearance) return known.height;
-		const height = findHeight(frame, ui, partitions);
-		heights.set(frame, {
+		let known = heights.get(frame);
+		if (known?.key !== key || known.appearance !== appearance) known = {
 			key,
 			appearance,
-			height
-		});
-		return height;
+			height: findHeight(frame, ui, partitions)
+		};
+		heights.set(frame, known);
+		const zoom = zoomAt(size.cluster.width, ui);
+		return known.height + Math.ceil(zoom * footerOf(ui, Math.round(size.cluster.width / zoom)));
 	}
 	function findHeight(frame, ui, partitions) {
 		const zoom = zoomAt(ui.size.cluster.width, ui);
@@ -6941,7 +7335,8 @@ var pictures = (function(exports) {
 	/** The least height from `least` on at which the servers are large, and have room for messages between them. */
 	function ringHeight(zones, width, least, ui) {
 		const count = Math.max(...zones.map(({ servers }) => servers.length));
-		const span = count < 3 || zones.length > 1 ? 0 : Math.min(35 * count, 130 + 12 * count);
+		const ofLayers = ui.appearance?.layers.map((layer) => layer.ringHeight ?? 0) ?? [];
+		const span = count < 3 || zones.length > 1 ? 0 : Math.max(Math.min(35 * count, 130 + 12 * count), ...ofLayers);
 		const clients = zones.some(({ clients }) => clients.length > 0) ? 34 : 0;
 		for (const r of RADII.planned) {
 			const look = serverLook(r, 2, zones, ui);
@@ -6952,18 +7347,85 @@ var pictures = (function(exports) {
 			}, false, [look])) return height;
 		}
 	}
+	// www/diagrams/appearance/hiding.ts
+	/** `hidden` has the words of `hide`. The same frame gives the same object, so that diagrams can tell when to draw again. */
+	function hiding(hidden) {
+		const isShown = ({ id }) => !hidden.includes(id);
+		const joinsShown = ({ from, to }) => !hidden.includes(from) && !hidden.includes(to);
+		const parts = /* @__PURE__ */ new WeakMap();
+		return (frame) => {
+			if (frame.servers.every(isShown) && frame.clients.every(isShown)) return frame;
+			const part = parts.get(frame) ?? {
+				...frame,
+				servers: frame.servers.some(isShown) ? frame.servers.filter(isShown) : frame.servers,
+				clients: frame.clients.filter(isShown),
+				messages: frame.messages.filter(joinsShown),
+				lost: frame.lost.filter(joinsShown),
+				cuts: frame.cuts.filter(joinsShown)
+			};
+			parts.set(frame, part);
+			return part;
+		};
+	}
 	// www/diagrams/appearance/labels.ts
 	var CHINESE = {
-		leader: "领导者",
-		"stale leader": "旧领导者",
-		follower: "跟随者",
-		followers: "跟随者",
-		candidate: "候选者",
-		candidates: "候选者",
-		"pre-candidate": "预候选者",
-		"pre-candidates": "预候选者",
-		learner: "学习者",
-		learners: "学习者",
+		"#, #": "#，#",
+		"#: #": "#：#",
+		"stays in term #": "仍在任期 #",
+		"terms #–#": "任期 #–#",
+		"many changes": "频繁变化",
+		"many outages": "多次不可用",
+		"# down": "# 个宕机",
+		"# in elections": "# 个参选",
+		"timer runs out": "选举超时",
+		election: "选举",
+		"# leads": "# 是 Leader",
+		"no leader": "无 Leader",
+		"no leader for #": "无 Leader：#",
+		"no working leader for #": "无可用 Leader：#",
+		"at least #": "至少 #",
+		"margin: #": "余量：#",
+		"overlap: #": "重叠：#",
+		"writes #": "写入 #",
+		"reads #": "读取 #",
+		"deletes #": "删除 #",
+		lost: "已丢失",
+		"acknowledged, then lost": "确认后丢失",
+		"no answer": "无响应",
+		"# is cut off": "# 被隔离",
+		"# are cut off": "# 被隔离",
+		"# servers are cut off": "# 个节点被隔离",
+		partition: "网络分区",
+		"links cut": "链路中断",
+		"link # ↔ # cut": "链路 # ↔ # 中断",
+		"Timeline from # to #": "时间线，从 # 到 #",
+		"# at #": "#（#）",
+		"Longest timeout": "最长超时",
+		"#, at most": "#上限",
+		"#’s clock": "# 的时钟",
+		exact: "准确",
+		"# slow": "慢 #",
+		"# fast": "快 #",
+		"Crash #": "让 # 宕机",
+		"Restart #": "重启 #",
+		"Cut off #": "断开 #",
+		"Reconnect #": "重新连接 #",
+		"makes a majority": "个构成多数派",
+		"make a majority": "个构成多数派",
+		"may fail": "个允许故障",
+		"message per write": "条消息（每次写入）",
+		"messages per write": "条消息（每次写入）",
+		"write latency": "写入延迟",
+		leader: "Leader",
+		"stale leader": "旧 Leader",
+		follower: "Follower",
+		followers: "Follower",
+		candidate: "Candidate",
+		candidates: "Candidate",
+		"pre-candidate": "PreCandidate",
+		"pre-candidates": "PreCandidate",
+		learner: "Learner",
+		learners: "Learner",
 		joins: "正在加入",
 		leaves: "正在退出",
 		"not a member": "非成员",
@@ -7030,9 +7492,9 @@ var pictures = (function(exports) {
 		vote: "投票",
 		refused: "已拒绝",
 		"client reply": "客户端回复",
-		"pre-vote": "预投票",
+		"pre-vote": "PreVote",
 		"timeout now": "立即选举",
-		"read index": "读索引",
+		"read index": "ReadIndex",
 		held: "已扣留",
 		copy: "副本",
 		members: "成员",
@@ -7056,8 +7518,8 @@ var pictures = (function(exports) {
 		"not on disk": "未落盘",
 		"not on disk yet": "尚未落盘",
 		"not yet": "未落盘",
-		nextIndex: "下一索引",
-		matchIndex: "匹配索引",
+		nextIndex: "nextIndex",
+		matchIndex: "matchIndex",
 		"# waiting": "# 条等待中",
 		"entry #": "日志 #",
 		"# of # old, # of # new": "旧 #/#，新 #/#",
@@ -7072,9 +7534,36 @@ var pictures = (function(exports) {
 		disk: "磁盘",
 		survives: "断电不丢失",
 		fsync: "落盘",
+		RequestVote: "RequestVote",
+		PreVote: "PreVote",
+		"committed #: #": "提交 #：#",
+		"elected #: #": "选出 #：#",
+		"in both: #": "交集：#",
+		"# in both": "交集 # 个",
+		"state machine": "状态机",
+		"# has applied # of # entries: #": "# 已应用 #/# 条日志：#",
+		lost: "已丢失",
+		"# is lost": "# 已丢失",
+		"acknowledged, then lost": "确认后丢失",
+		"times out": "选举超时",
+		"times out again": "再次超时",
+		"wins a majority": "获得多数票",
+		"wins a pre-vote": "预投票通过",
+		"is told to take over": "受命接任",
+		"finds a leader, or a higher term": "发现 Leader 或更高任期",
+		"finds a leader": "发现 Leader",
+		"finds a higher term": "发现更高任期",
+		"grants a vote": "投出选票",
+		"loses its majority": "失去多数派",
+		"is removed": "被移除",
+		restarts: "重启",
+		"applies #": "应用 #",
+		"commits and applies #": "提交并应用 #",
+		"#: lease begins": "#：获得租约",
+		"#: lease extended": "#：租约延长",
 		timeout: "超时",
-		"leader of term #": "任期 # 的领导者",
-		"follower, term #": "跟随者，任期 #",
+		"leader of term #": "任期 # 的 Leader",
+		"follower, term #": "Follower，任期 #",
 		"removes entries": "删除日志",
 		crash: "宕机",
 		restart: "重启",
@@ -7108,14 +7597,14 @@ var pictures = (function(exports) {
 		others: "其他节点",
 		"append #": "追加 #",
 		"have entry #?": "有条目 # 吗？",
-		"pre-vote?": "预投票？",
-		"ReadIndex?": "读索引？",
+		"pre-vote?": "PreVote？",
+		"ReadIndex?": "ReadIndex？",
 		"index #": "索引 #",
 		TimeoutNow: "立即选举",
 		"prepare #": "准备 #",
 		"decision?": "决定？",
 		accepted: "已接受",
-		"not the leader": "不是领导者",
+		"not the leader": "不是 Leader",
 		"try #": "请找 #",
 		"# (held)": "#（滞留）",
 		"# (duplicate)": "#（重复）",
@@ -7125,11 +7614,11 @@ var pictures = (function(exports) {
 		"# (in flight)": "#（传输中）",
 		"# (not needed)": "#（非必需）",
 		"# to #: #": "# 发给 #：#",
-		"#: still the leader": "#：仍是领导者",
+		"#: still the leader": "#：仍是 Leader",
 		"#: commits entry #": "#：提交日志 #",
 		"commits entry #": "提交日志 #",
 		"truncates from entry #": "从日志 # 起截断",
-		"candidate in term #": "任期 # 的候选者",
+		"candidate in term #": "任期 # 的 Candidate",
 		"steps down": "退位",
 		restarted: "已重启",
 		resumed: "已恢复",
@@ -7147,11 +7636,11 @@ var pictures = (function(exports) {
 		"# asks # for #": "# 向 # 读取 #",
 		"Any server": "任意节点",
 		"answers at once": "立即回答",
-		"Leader alone": "领导者本地读",
-		"thinks it is leader": "自认为仍是领导者",
+		"Leader alone": "Leader 本地读",
+		"thinks it is leader": "自认为仍是 Leader",
 		Lease: "租约读",
 		"trusts its clock": "依赖本地时钟",
-		ReadIndex: "读索引",
+		ReadIndex: "ReadIndex",
 		"asks a majority first": "先向多数派确认",
 		"Through the log": "日志读",
 		"commits the read": "先提交读请求",
@@ -7169,7 +7658,7 @@ var pictures = (function(exports) {
 		"Entries kept": "保留日志数",
 		"Snapshot restore": "快照恢复耗时",
 		"Quorum timeout": "多数派超时",
-		"Learner catch-up": "学习者进度",
+		"Learner catch-up": "Learner 进度",
 		"Maximum clock drift": "最大时钟漂移",
 		"Cost of a message": "消息处理耗时",
 		"Vote timeout": "投票超时",
@@ -7219,6 +7708,242 @@ var pictures = (function(exports) {
 			if (text !== label) labels.set(label, text);
 		}
 		return labels;
+	}
+	// www/diagrams/cluster/message-paths.ts
+	/** How far a message keeps to the right of its link, so that the two directions do not overlap. */
+	var SIDE_OFFSET = 4;
+	var cache$1 = /* @__PURE__ */ new WeakMap();
+	/** The path of a message between two lanes: servers from 0, then clients. `null` if one of them is not in the diagram. */
+	function messagePath(layout, from, to) {
+		const { names } = layout;
+		const [sender, receiver] = [names[from], names[to]];
+		if (sender === void 0 || receiver === void 0) return null;
+		const paths = cache$1.get(layout) ?? [];
+		cache$1.set(layout, paths);
+		paths[from * names.length + to] ??= findPath(layout, sender, receiver);
+		return paths[from * names.length + to];
+	}
+	/** The same by names. */
+	var pathOf = (layout, { from, to }) => messagePath(layout, layout.names.indexOf(from), layout.names.indexOf(to));
+	function findPath(layout, from, to) {
+		const [a, b] = [linkEnd(layout, from, to), linkEnd(layout, to, from)];
+		const island = areApart(from, to, layout) ? groundOf(from, layout) : void 0;
+		const arch = island ? void 0 : layout.arch?.(a.at, b.at);
+		if (arch) return {
+			...arch,
+			endsAtShore: false
+		};
+		const [start, end] = island ? shorten(a.at, exitPoint(island.box, a.at, b.at), a.distance, 0) : shorten(a.at, b.at, a.distance, b.distance, SIDE_OFFSET);
+		return {
+			...pathAround(start, end, layout.servers.filter((_, i) => ![from, to].includes(layout.names[i])), layout.r + 10),
+			endsAtShore: island !== void 0
+		};
+	}
+	/** The point at which links to a server or client end, seen from another one, and the distance to keep from it. */
+	function linkEnd(layout, name, other) {
+		const at = centreOf$1(name, layout);
+		const room = layout.clients[layout.names.indexOf(name) - layout.servers.length];
+		if (!room) return {
+			at,
+			distance: layout.r + 10
+		};
+		return {
+			at: edgePoint({
+				...room,
+				x: at.x - 30,
+				width: 60
+			}, centreOf$1(other, layout)),
+			distance: 4
+		};
+	}
+	/** The class that sets a term's colours. Term 0 is grey, because nothing happens in it. */
+	var termClass = (n) => n === 0 ? "term-none" : `term-${(n - 1) % 8}`;
+	/** The newest term in the cluster. It sets the colour of legends. */
+	var newestTerm = (frame) => frame.protocol === "raft" ? Math.max(0, ...frame.servers.map((s) => s.term)) : 1;
+	/** The class that sets a message's colour. Messages between clients and servers have no term. */
+	var messageColour = ({ kind, term: t }) => {
+		if (MESSAGES[kind].protocol === "twoPhaseCommit") return termClass(1);
+		return /^(Request|Query|Response)$/.test(kind) ? "of-client" : termClass(t ?? 0);
+	};
+	/** The class that sets a server's colour: the colour of its term. */
+	var serverColour = (server) => termClass(server.twoPhase ? 1 : server.term);
+	// www/diagrams/appearance/arrows.ts
+	var FONT_SIZE$7 = 11.5;
+	/** How far the arrows of a link that is used in both directions bend apart. */
+	var BEND$1 = 20;
+	var KEY_LINE = 16;
+	var KEY_GAP = 14;
+	var SAMPLES$1 = Array.from({ length: 25 }, (_, i) => i / 24);
+	/** The room for an arrowhead or a cross, in any direction. */
+	var TIP = {
+		width: 14,
+		height: 14
+	};
+	var ARROWS = {
+		ringHeight: 165,
+		footer({ isStill, spotlight }, width) {
+			return (isStill ? keyLines(spotlight?.rounds ?? [], width).length : 6 / keyColumns(width)) * KEY_LINE;
+		},
+		place(view, texts) {
+			const rounds = view.ui.spotlight?.rounds ?? [];
+			const { size } = view.layout;
+			const arrows = [...arrowsOf(rounds, view).values()].map((arrow) => ({
+				...arrow,
+				points: clearPart(arrow.path, [...texts, ...marksAbove(view)])
+			}));
+			const tips = arrows.flatMap(({ points }) => points.slice(-1).map((tip) => boxAround(tip, TIP)));
+			const taken = [
+				...texts,
+				...tips,
+				...outlines(view)
+			];
+			const labels = keyOf(rounds, size);
+			for (const { path, round: one, numbers } of arrows) {
+				const text = rounds.length > 1 ? numbers.join(", ") : fitted([one.text], size.width / 2, FONT_SIZE$7, true);
+				const shape = {
+					width: textWidth(text, FONT_SIZE$7, true) + 4,
+					height: 16
+				};
+				const at = freePlace(path, .55, shape, [...taken, ...labels.map(({ box }) => box)], size);
+				const box = at && boxAround(at, shape);
+				const isOnPath = box && SAMPLES$1.some((t) => overlap$1(box, boxAround(pointOnPath(path, t), TIP)));
+				if (box && (isOnPath || !labels.some((label) => label.text === text))) labels.push({
+					text,
+					box,
+					round: one
+				});
+			}
+			return {
+				boxes: labels.map(({ box }) => box),
+				draw: (all) => [...arrows.map((arrow) => drawArrow$1(arrow, arrow.points, all)), ...labels.map(({ text, box, round: one }) => b`<text class="round-label ${colourOf$1(one)}" x=${round$1(box.x + box.width / 2)} y=${round$1(box.y + 12)} font-size=${FONT_SIZE$7}>${text}</text>`)]
+			};
+		}
+	};
+	/** The crowns and crosses above the servers. */
+	function marksAbove({ frame, layout }) {
+		return frame.servers.filter(({ up, role }) => !up || role === "leader").map(({ id }) => centreOf$1(id, layout)).map(({ x, y }) => boxAround({
+			x,
+			y: y - layout.r - 10
+		}, TIP));
+	}
+	/** The servers with their timers, and the shores of the islands. */
+	function outlines({ layout }) {
+		const side = 2 * (layout.r + 7);
+		const shores = layout.grounds.filter(isLand).flatMap(({ box }) => [
+			{
+				...box,
+				width: 1
+			},
+			{
+				...box,
+				height: 1
+			},
+			{
+				...box,
+				x: box.x + box.width - 1,
+				width: 1
+			},
+			{
+				...box,
+				y: box.y + box.height - 1,
+				height: 1
+			}
+		]);
+		return [...layout.servers.map((at) => boxAround(at, {
+			width: side,
+			height: side
+		})), ...shores];
+	}
+	/** An arrow starts and ends beyond the texts that are in the way of its ends. */
+	function clearPart(path, texts) {
+		const points = SAMPLES$1.map((t) => pointOnPath(path, t));
+		const isCovered = (at, size) => texts.some((box) => overlap$1(box, boxAround(at, size)));
+		const last = points.findLastIndex((at) => !isCovered(at, TIP));
+		const first = points.slice(0, last / 2).findLastIndex((at) => isCovered(at, {
+			width: 2,
+			height: 2
+		}));
+		return points.slice(first + 1, last + 1);
+	}
+	/** At least so many rounds share a line of the key. */
+	var keyColumns = (width) => width < 420 ? 2 : 3;
+	function keyLines(rounds, width) {
+		const lines = [];
+		if (rounds.length < 2) return lines;
+		for (const [i, one] of rounds.entries()) {
+			const text = fitted([`${i + 1}. ${one.text}`], width / keyColumns(width) - KEY_GAP, FONT_SIZE$7, true);
+			const item = {
+				text,
+				x: 0,
+				width: textWidth(text, FONT_SIZE$7, true),
+				round: one
+			};
+			const line = lines.at(-1);
+			if (line && line.width + KEY_GAP + item.width <= width) {
+				line.items.push({
+					...item,
+					x: line.width + KEY_GAP
+				});
+				line.width += KEY_GAP + item.width;
+			} else lines.push({
+				width: item.width,
+				items: [item]
+			});
+		}
+		return lines;
+	}
+	/** The key is centred at the bottom. */
+	function keyOf(rounds, size) {
+		return keyLines(rounds, size.width).flatMap((line, i, { length }) => line.items.map(({ text, x, width, round: one }) => ({
+			text,
+			round: one,
+			box: {
+				x: (size.width - line.width) / 2 + x,
+				y: size.height - (length - i) * KEY_LINE,
+				width,
+				height: KEY_LINE
+			}
+		})));
+	}
+	var colourOf$1 = ({ term }) => termClass(term ?? 0);
+	/** One arrow for each direction of a link. It has the look of its latest round. */
+	function arrowsOf(rounds, { layout }) {
+		const used = new Set(rounds.flatMap(({ links }) => links.map(({ from, to }) => from + to)));
+		const arrows = /* @__PURE__ */ new Map();
+		for (const [i, one] of rounds.entries()) for (const { from, to, isLost } of one.links) {
+			const path = pathOf(layout, {
+				from,
+				to
+			});
+			if (!path) continue;
+			const [origin, aside] = [path.start, shorten(path.start, path.end, 0, 0, BEND$1)[0]];
+			const control = used.has(to + from) ? {
+				x: path.control.x + aside.x - origin.x,
+				y: path.control.y + aside.y - origin.y
+			} : path.control;
+			const numbers = [...arrows.get(from + to)?.numbers ?? [], i + 1];
+			arrows.set(from + to, {
+				path: {
+					...path,
+					control
+				},
+				round: one,
+				numbers,
+				isLost
+			});
+		}
+		return arrows;
+	}
+	function drawArrow$1({ round: one, isLost }, points, texts) {
+		const tip = points.at(-1);
+		if (!tip) return b``;
+		return b`<g class=${classes("round", colourOf$1(one), one.isReply && "answer", isLost && "is-lost")}>
+    <path class="shaft" d=${lineWithGaps(points, texts)} />
+    <path class="tip" d=${isLost ? "M-4 -4l8 8m0 -8l-8 8" : "M3 0L-6 -4V4Z"} transform="translate(${round$1(tip.x)} ${round$1(tip.y)}) rotate(${round$1(tip.turn)})" /></g>`;
+	}
+	/** The arrows for a screen reader. */
+	function spokenRounds(rounds, ui) {
+		return rounds.flatMap(({ text, links }) => links.map(({ from, to, isLost }) => labelOf(ui, "# to #: #", nameOf$1(ui, from), nameOf$1(ui, to), isLost ? labelOf(ui, "# (lost)", text) : text)));
 	}
 	// node_modules/lit-html/node/directive.js
 	/**
@@ -7359,17 +8084,6 @@ var pictures = (function(exports) {
 			return this.ut = a, p(s, v$2), E$1;
 		}
 	});
-	/** The class that sets a term's colours. Term 0 is grey, because nothing happens in it. */
-	var termClass = (n) => n === 0 ? "term-none" : `term-${(n - 1) % 8}`;
-	/** The newest term in the cluster. It sets the colour of legends. */
-	var newestTerm = (frame) => frame.protocol === "raft" ? Math.max(0, ...frame.servers.map((s) => s.term)) : 1;
-	/** The class that sets a message's colour. Messages between clients and servers have no term. */
-	var messageColour = ({ kind, term: t }) => {
-		if (MESSAGES[kind].protocol === "twoPhaseCommit") return termClass(1);
-		return /^(Request|Query|Response)$/.test(kind) ? "of-client" : termClass(t ?? 0);
-	};
-	/** The class that sets a server's colour: the colour of its term. */
-	var serverColour = (server) => termClass(server.twoPhase ? 1 : server.term);
 	// www/diagrams/logs/grid.ts
 	var columnAt = (index, { left, from, column }) => round$1(left + (index - from) * column);
 	/** The corner of a cell within its row. */
@@ -7780,53 +8494,6 @@ var pictures = (function(exports) {
 			y: STORE.height - 10
 		}, NOTE_SIZE, "note") : A$1}`;
 	}
-	// www/diagrams/cluster/message-paths.ts
-	/** How far a message keeps to the right of its link, so that the two directions do not overlap. */
-	var SIDE_OFFSET = 4;
-	var cache$1 = /* @__PURE__ */ new WeakMap();
-	/** The path of a message between two lanes: servers from 0, then clients. `null` if one of them is not in the diagram. */
-	function messagePath(layout, from, to) {
-		const { names } = layout;
-		const [sender, receiver] = [names[from], names[to]];
-		if (sender === void 0 || receiver === void 0) return null;
-		const paths = cache$1.get(layout) ?? [];
-		cache$1.set(layout, paths);
-		paths[from * names.length + to] ??= findPath(layout, sender, receiver);
-		return paths[from * names.length + to];
-	}
-	/** The same by names. */
-	var pathOf = (layout, { from, to }) => messagePath(layout, layout.names.indexOf(from), layout.names.indexOf(to));
-	function findPath(layout, from, to) {
-		const [a, b] = [linkEnd(layout, from, to), linkEnd(layout, to, from)];
-		const island = areApart(from, to, layout) ? groundOf(from, layout) : void 0;
-		const arch = island ? void 0 : layout.arch?.(a.at, b.at);
-		if (arch) return {
-			...arch,
-			endsAtShore: false
-		};
-		const [start, end] = island ? shorten(a.at, exitPoint(island.box, a.at, b.at), a.distance, 0) : shorten(a.at, b.at, a.distance, b.distance, SIDE_OFFSET);
-		return {
-			...pathAround(start, end, layout.servers.filter((_, i) => ![from, to].includes(layout.names[i])), layout.r + 10),
-			endsAtShore: island !== void 0
-		};
-	}
-	/** The point at which links to a server or client end, seen from another one, and the distance to keep from it. */
-	function linkEnd(layout, name, other) {
-		const at = centreOf(name, layout);
-		const room = layout.clients[layout.names.indexOf(name) - layout.servers.length];
-		if (!room) return {
-			at,
-			distance: layout.r + 10
-		};
-		return {
-			at: edgePoint({
-				...room,
-				x: at.x - 30,
-				width: 60
-			}, centreOf(other, layout)),
-			distance: 4
-		};
-	}
 	// www/diagrams/cluster/links.ts
 	/** Describes a link: whole, cut in this direction, cut in the other one, cut in both. */
 	var CUT_TEXTS = [
@@ -7845,7 +8512,7 @@ var pictures = (function(exports) {
 	}
 	/** In rows, a straight link could run through a third server. */
 	function linkPath(from, to, layout) {
-		const [a, b] = [centreOf(from, layout), centreOf(to, layout)];
+		const [a, b] = [centreOf$1(from, layout), centreOf$1(to, layout)];
 		const clearance = layout.r + 10;
 		return layout.arch?.(a, b) ?? pathAround(...shorten(a, b, clearance, clearance), layout.arch ? layout.servers : [], clearance);
 	}
@@ -7908,70 +8575,1193 @@ var pictures = (function(exports) {
     ${at ? b`<path class="sign" d=${state === "broken" ? CROSS$3 : ARROWHEAD} transform="translate(${round$1(at.x)} ${round$1(at.y)}) rotate(${state === "broken" ? 0 : round$1(at.turn)})" />` : A$1}
   </g>`;
 	}
-	// www/diagrams/appearance/regions.ts
-	var regionsLayer = (regions) => ({
-		room: {},
-		zones: (frame) => regionZones(regions, frame),
-		place({ layout, ui }) {
-			const titles = layout.grounds.flatMap(({ title, region, box }) => title ? {
-				title,
-				region,
-				x: round$1(box.x + box.width / 2),
-				y: round$1(box.y + TITLE$1.height)
-			} : []);
-			return {
-				boxes: titles.map(titleBox),
-				draw: () => b`<g class="regions" aria-hidden="true"><path class="divide" d=${divides(layout)} />
-        ${titles.map(({ title, region, x, y }) => b`<text data-name=${editableName(ui, region)} x=${x} y=${y} font-size=${TITLE$1.size}>${title}</text>`)}</g>`
-			};
+	// www/explain/operation-result.ts
+	/** An operation with its result: `get x → 1`, `put x=1 ✓`, `del x ✗`. */
+	var operationResult = (op, none = "none") => {
+		if (op.outcome === "waiting") return `${op.text} …`;
+		if (op.outcome === "failed") return `${op.text} ✗`;
+		if (op.outcome === "unknown") return `${op.text} ?`;
+		return isRead(op.operation) ? `${op.text} → ${op.value ?? none}` : `${op.text} ✓`;
+	};
+	/** Shortens a text to a number of characters. The last one is then an ellipsis. */
+	var shortened$1 = (text, length) => text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
+	// www/diagrams/sequence/trace.ts
+	/** The engine decodes its trace in chunks of this many events. */
+	var CHUNK = 512;
+	/** Reading this many events takes about half a second, and no diagram could show more. */
+	var MAX_EVENTS = 1e5;
+	/** Consecutive events of a trace, and the messages that are sent or arrive during them. */
+	var TraceExcerpt = class TraceExcerpt {
+		source;
+		events = [];
+		#chunks = /* @__PURE__ */ new Map();
+		/** By the number of the event that sent them. */
+		#messages = /* @__PURE__ */ new Map();
+		/** The delivered requests that have no reply yet, by link. */
+		#unanswered = /* @__PURE__ */ new Map();
+		#first;
+		#toUs;
+		#op;
+		/** In the order of sending. */
+		messages = [];
+		/** Whether events are left to read. */
+		isCutShort = true;
+		/** From the event `first` until a time, or until the operation `op` ends. It is empty until {@link read} is called. */
+		constructor(source, first, toUs, op) {
+			this.source = source;
+			this.#first = first;
+			this.#toUs = toUs;
+			this.#op = op;
 		}
-	});
-	/** Bold Chinese characters reach up to 2 px higher than the box of an ordinary line. */
-	function titleBox(at) {
-		const box = lineBox(at, textWidth(at.title, TITLE$1.size, true));
-		return {
-			...box,
-			y: box.y - 2,
-			height: box.height + 2
-		};
-	}
-	/** A partition that runs through a region gives it a box on each side. The boxes of one side stand together. */
-	function regionZones(regions, frame) {
-		const ids = [...frame.servers, ...frame.clients].map(({ id }) => id);
-		const others = {
-			name: "",
-			title: "",
-			members: ids.filter((id) => !regions.some(({ members }) => members.includes(id)))
-		};
-		const bySide = /* @__PURE__ */ new Map();
-		for (const { name, title, members } of [...regions, others]) {
-			const present = ids.filter((id) => members.includes(id));
-			const placeOf = (id) => sideOf(id.startsWith("C") && sideOf(id, frame) < 0 ? present[0] ?? id : id, frame);
-			for (const side of new Set(present.map(placeOf))) {
-				const here = (letter) => present.filter((id) => id.startsWith(letter) && placeOf(id) === side);
-				const kind = side >= 0 ? "island" : title ? "site" : "whole";
-				bySide.set(side, [...bySide.get(side) ?? [], {
-					kind,
-					title,
-					region: name,
-					servers: here("S"),
-					clients: here("C")
-				}]);
+		/** The run must be simulated up to the start of the range. */
+		static between(source, { fromUs, toUs }) {
+			let [low, high] = [0, source.eventCount()];
+			while (low < high) {
+				const middle = low + high >> 1;
+				if ((source.events(middle, 1)[0]?.atUs ?? Infinity) < fromUs) low = middle + 1;
+				else high = middle;
+			}
+			return new TraceExcerpt(source, low, toUs);
+		}
+		/** Simulates and reads on, until the excerpt is complete or has this many events. */
+		*read(count = MAX_EVENTS) {
+			const { source, events } = this;
+			while (this.isCutShort && events.length < count) {
+				const seq = this.#first + events.length;
+				if (events.length % CHUNK === 0) {
+					yield events.length / MAX_EVENTS;
+					yield* simulate(source, this.#toUs, () => source.eventCount() > seq + 2 * CHUNK);
+				}
+				const next = this.event(seq);
+				if (next === null || next.atUs > this.#toUs) {
+					this.isCutShort = false;
+					break;
+				}
+				events.push(next);
+				this.#track(next);
+				if (next.event.type === "Returned" && next.event.op === this.#op) this.isCutShort = false;
+			}
+			this.messages = [...this.#messages.values()].sort((a, b) => a.sent.seq - b.sent.seq);
+			return this;
+		}
+		/** The fraction of the excerpt that lies before an event. */
+		progressAt({ seq }) {
+			return (seq - this.#first) / this.events.length;
+		}
+		/** Any event of the trace, also outside the excerpt. */
+		event(seq) {
+			if (seq === null || seq < 0) return null;
+			const first = seq - seq % CHUNK;
+			const chunk = this.#chunks.get(first) ?? this.source.events(first, CHUNK);
+			this.#chunks.set(first, chunk);
+			return chunk[seq - first] ?? null;
+		}
+		/** The events before this one, the latest first. */
+		*before({ seq }) {
+			for (let at = seq - 1; at >= Math.max(0, seq - MAX_EVENTS); at--) yield this.event(at);
+		}
+		/** The message that this event delivers, or whose delivery led to it with no timer or disk in between. */
+		triggerOf(event) {
+			for (let at = event; at !== null; at = this.event(at.cause)) {
+				const { type } = at.event;
+				if (type === "Delivered") return this.#message(at.cause);
+				if (at !== event && type !== "Applied" && type !== "Committed" && type !== "Restored") break;
+			}
+			return null;
+		}
+		#message(seq) {
+			const sent = this.event(seq);
+			if (sent === null) return null;
+			const known = this.#messages.get(sent.seq);
+			if (known) return known;
+			const original = sent.event.type === "Duplicated" ? this.#message(sent.cause) : null;
+			const packet = sent.event.type === "Sent" ? sent.event.packet : original?.packet;
+			if (!packet) return null;
+			const [from, to] = endsOf(packet);
+			const next = this.event(sent.seq + 1);
+			const message = {
+				packet,
+				from,
+				to,
+				sent,
+				end: null,
+				isHeld: next?.event.type === "Held" && next.cause === sent.seq,
+				request: original?.request ?? null
+			};
+			this.#messages.set(sent.seq, message);
+			return message;
+		}
+		#track(event) {
+			const { type } = event.event;
+			if (type === "Sent" || type === "Duplicated") {
+				const message = this.#message(event.seq);
+				if (message && type === "Sent") message.request = this.#takeRequest(message);
+				if (message) this.#markProbe(message);
+			} else if (type === "Held" || type === "Delivered" || type === "Lost") {
+				const message = this.#message(event.cause);
+				if (message === null) return;
+				if (type === "Held") message.isHeld = true;
+				else message.end = event;
+				if (type === "Delivered" && !isReply(message.packet)) this.#waiting(message.from, message.to).push(message);
 			}
 		}
-		return [...bySide.values()].flat();
-	}
-	/** Regions stand apart anyway, so a line shows where a partition separates two neighbours. */
-	function divides(layout) {
-		let path = "";
-		for (const [i, one] of layout.grounds.entries()) for (const other of layout.grounds.slice(i + 1)) {
-			if (!areApart(membersOf(one)[0] ?? "", membersOf(other)[0] ?? "", layout)) continue;
-			const [a, b] = [one.box, other.box];
-			const [left, right] = [Math.max(a.x, b.x), Math.min(a.x + a.width, b.x + b.width)];
-			if (a.y === b.y && left - right < 15) path += `M${round$1(b.x - 7)} ${round$1(a.y)}v${round$1(a.height)}`;
-			else if (left < right && b.y - a.y - a.height < 15) path += `M${round$1(left)} ${round$1(b.y - 7)}H${round$1(right)}`;
+		#markProbe(message) {
+			const [append, reply] = message.request ? [message.request, message] : [message, this.triggerOf(message.sent)];
+			if (reply === null || reply.from !== append.to || !isHeartbeat(append)) return;
+			const body = bodyOf(reply);
+			if (body?.type === "AppendEntriesReply" && !body.success && termOf(reply) === termOf(append)) append.isProbe = true;
 		}
-		return path;
+		#waiting(from, to) {
+			const waiting = this.#unanswered.get(from + to) ?? [];
+			this.#unanswered.set(from + to, waiting);
+			return waiting;
+		}
+		/** The cause of a reply that waited for the disk is the last write of its batch. So such a reply is matched by content. */
+		#takeRequest(reply) {
+			if (!isReply(reply.packet)) return null;
+			const waiting = this.#waiting(reply.to, reply.from);
+			let at = waiting.findIndex(({ end }) => end?.seq === reply.sent.cause);
+			if (at < 0) at = waiting.findIndex((request) => answers(reply, request));
+			return at < 0 ? null : waiting.splice(at, 1)[0] ?? null;
+		}
+	};
+	function answers(reply, request) {
+		const [answer, append] = [bodyOf(reply), bodyOf(request)];
+		if (answer?.type !== "AppendEntriesReply" || append?.type !== "AppendEntries") return opOf(reply) !== null && opOf(reply) === opOf(request);
+		const index = append.prevLogIndex + (answer.success ? append.entries.length : 0);
+		return answer.round === append.round && answer.index === index;
+	}
+	function endsOf(packet) {
+		switch (packet.type) {
+			case "Request":
+			case "Query": return [clientName(packet.from), serverName(packet.to)];
+			case "Response": return [serverName(packet.from), clientName(packet.to)];
+			case "Forwarded": return [serverName(packet.from), serverName(packet.to)];
+			default: return [serverName(packet.message.from), serverName(packet.message.to)];
+		}
+	}
+	var isClient = (name) => name.startsWith("C");
+	/** A packet without the envelope in which a follower forwards it. */
+	var unwrapped = (packet) => packet.type === "Forwarded" ? unwrapped(packet.packet) : packet;
+	var isReply = (packet) => unwrapped(packet).type === "Response" || packet.type === "Raft" && packet.message.body.type.endsWith("Reply");
+	var bodyOf = ({ packet }) => packet.type === "Raft" ? packet.message.body : null;
+	var termOf = ({ packet }) => packet.type === "Raft" ? packet.message.term : null;
+	/** The operation of a client's request, or of the reply to it. */
+	function opOf({ packet }) {
+		const inner = unwrapped(packet);
+		return "op" in inner ? inner.op : null;
+	}
+	/** The client and the number with which a command begins, such as `C1.7`. */
+	var idOf = (command) => /C\d+\.\d+/.exec(command)?.[0];
+	/** The number of the event that delivered a message; infinite if none did. */
+	var arrivalOf = ({ end }) => end?.event.type === "Delivered" ? end.seq : Infinity;
+	/** Heartbeats and the successful replies to them: the most frequent messages, and the least informative. */
+	function isHeartbeat(message) {
+		const body = bodyOf(message);
+		if (body?.type === "AppendEntries") return body.entries.length === 0;
+		return body?.type === "AppendEntriesReply" && body.success && (!message.request || isHeartbeat(message.request));
+	}
+	/** The event that starts a client's operation, counted from 1; `null` if the run has none until this time. */
+	function* findInvocation(source, client, nth, toUs) {
+		const find = () => source.invocation(Number(client.slice(1)), nth) ?? null;
+		yield* simulate(source, toUs, () => find() !== null);
+		const seq = find();
+		return seq !== null && (source.events(seq, 1)[0]?.atUs ?? 0) <= toUs ? seq : null;
+	}
+	// www/diagrams/sequence/notes.ts
+	/** How many of the leader's voters these servers are. */
+	function countAt(trace, seq, leader, servers) {
+		return trace.source.majoritiesAt(seq, [], serverNumber(leader)).map((set) => ({
+			...set,
+			counted: set.voters.filter((voter) => servers.includes(voter))
+		}));
+	}
+	/** Which copies of an entry a server knew of when it committed the entry. `null` if it is not the leader that created it. */
+	function commitOf(trace, committed, index) {
+		const counted = confirmationsOf(trace, committed, index);
+		if (!counted?.isCreator) return null;
+		const { seq, atUs } = committed;
+		const { on, count, replies } = counted;
+		return quorumDecision({
+			kind: "commits",
+			index,
+			count,
+			on,
+			seq,
+			atUs
+		}, replies);
+	}
+	/** The same for any leader. It had an entry of an earlier term on disk when it stood for election. */
+	function confirmationsOf(trace, committed, index) {
+		if (committed.event.type !== "Committed") return null;
+		const { seq } = committed;
+		const { server } = committed.event;
+		const leader = trace.source.roleAt(seq, server);
+		if (leader?.role !== "leader") return null;
+		const replies = /* @__PURE__ */ new Map();
+		const counted = (isCreator, hasOwnCopy) => {
+			const count = countAt(trace, seq, leader.name, [...hasOwnCopy ? [leader.name] : [], ...replies.keys()]);
+			return {
+				on: leader.name,
+				count,
+				replies,
+				isCreator
+			};
+		};
+		let synced = 0;
+		for (const earlier of trace.before(committed)) {
+			const { event } = earlier;
+			const reply = event.type === "Delivered" ? trace.triggerOf(earlier) : null;
+			if (reply?.to === leader.name && termOf(reply) === leader.term) {
+				const body = bodyOf(reply);
+				if (body?.type === "AppendEntriesReply" && body.success && body.index >= index) replies.set(reply.from, reply);
+			}
+			if (!("server" in event) || event.server !== server) continue;
+			if (event.type === "Noted" && event.note.type === "Became" && event.note.role !== "leader") return counted(false, true);
+			if (event.type === "Synced" || event.type === "SyncClaimed" || event.type === "SyncPostponed") synced = Math.max(synced, event.through);
+			if (event.type === "Written" && event.write.append && event.write.append.first <= index) return counted(true, synced >= event.write.id);
+		}
+		return null;
+	}
+	/** Leaves out the replies of learners, which do not count. */
+	function quorumDecision(note, replies) {
+		const voters = note.count.flatMap(({ counted }) => counted);
+		return {
+			note,
+			replies: [...replies.values()].filter(({ from }) => voters.includes(from))
+		};
+	}
+	/** A faster disk takes less time than a message does by default, so it explains no wait. */
+	var SLOW_SYNC_US = 1e4;
+	/** Says when a slow write reached the disk, or that it has not by the end of the excerpt. */
+	function slowSyncOf({ events }, written) {
+		const [first, last] = [events[0], events.at(-1)];
+		if (written.event.type !== "Written" || !first || !last) return null;
+		const { server, write } = written.event;
+		const on = serverName(server);
+		for (let i = written.seq - first.seq; i < events.length; i++) {
+			const { event, seq, atUs } = events[i];
+			if (!("server" in event) || event.server !== server) continue;
+			if ([
+				"Crashed",
+				"PoweredOff",
+				"Wiped",
+				"Restarted",
+				"SyncClaimed",
+				"SyncPostponed"
+			].includes(event.type)) return null;
+			if (event.type !== "Synced" || event.through < write.id) continue;
+			const afterUs = atUs - written.atUs;
+			return afterUs < SLOW_SYNC_US ? null : {
+				kind: "synced",
+				afterUs,
+				on,
+				seq,
+				atUs
+			};
+		}
+		if (last.atUs - written.atUs < SLOW_SYNC_US) return null;
+		return {
+			kind: "unsynced",
+			on,
+			seq: last.seq + server / 1e3,
+			atUs: last.atUs
+		};
+	}
+	/** The note for a snapshot, or for a leader's step back after a refusal. They concern no single operation. */
+	function catchUpOf(trace, traced) {
+		const { seq, atUs, event } = traced;
+		if (event.type === "Written" && event.write.snapshot) return {
+			kind: "snapshot",
+			index: event.write.snapshot.lastIndex,
+			on: serverName(event.server),
+			seq,
+			atUs
+		};
+		if (event.type !== "Noted" || event.note.type !== "Progress" || event.note.state !== "probe") return null;
+		const reply = trace.triggerOf(traced);
+		const body = reply && bodyOf(reply);
+		if (!reply || body?.type !== "AppendEntriesReply" || body.success) return null;
+		return {
+			kind: "backs-up",
+			follower: serverName(event.note.follower),
+			index: event.note.nextIndex,
+			on: reply.to,
+			seq,
+			atUs
+		};
+	}
+	/** The note for an event, if it has one. */
+	function noteOf(trace, traced) {
+		const { seq, atUs, event } = traced;
+		const content = contentOf$1(trace, traced);
+		if (content === null) return null;
+		if ("server" in event) return {
+			...content,
+			on: serverName(event.server),
+			seq,
+			atUs
+		};
+		return {
+			...content,
+			on: "client" in event ? clientName(event.client) : null,
+			seq,
+			atUs
+		};
+	}
+	function contentOf$1({ source }, { seq, atUs, event }) {
+		switch (event.type) {
+			case "Crashed":
+			case "PoweredOff": return { kind: "crashes" };
+			case "Restarted": return { kind: "restarts" };
+			case "Paused":
+			case "Frozen": return { kind: "pauses" };
+			case "Resumed": return { kind: "resumes" };
+			case "Wiped": return { kind: "loses-disk" };
+			case "Partitioned": return {
+				kind: "partition",
+				groups: event.groups
+			};
+			case "Healed": return { kind: "healed" };
+			case "LinkCut": return {
+				kind: "link-cut",
+				from: event.from,
+				to: event.to
+			};
+			case "LinkMended": return {
+				kind: "link-restored",
+				from: event.from,
+				to: event.to
+			};
+			case "TwoPhaseNoted": return event.note.type === "Blocked" ? { kind: "blocked" } : null;
+			case "Returned":
+				if (event.outcome.type === "Unknown") return { kind: "gives-up" };
+				return source.lanes(atUs, atUs).ops.some(({ op, stale }) => op === event.op && stale) ? { kind: "stale" } : null;
+			case "Noted": {
+				const { note, server } = event;
+				if (note.type === "Truncated") return {
+					kind: "truncates",
+					index: note.from
+				};
+				if (note.type !== "Became") return null;
+				if (note.role === "leader") return {
+					kind: "elected",
+					term: note.term
+				};
+				if (note.role === "candidate") return {
+					kind: "starts-election",
+					term: note.term
+				};
+				return source.roleAt(seq, server)?.role === "leader" ? { kind: "steps-down" } : null;
+			}
+			default: return null;
+		}
+	}
+	// www/diagrams/sequence/follow.ts
+	var OperationMessages = class {
+		all = /* @__PURE__ */ new Set();
+		/** The messages that completed a majority or released the answer. They are never folded into earlier ones. */
+		decisive = /* @__PURE__ */ new Set();
+		/** The messages that the majority did not need. */
+		surplus = /* @__PURE__ */ new Set();
+		notes = [];
+		#trace;
+		constructor(trace) {
+			this.#trace = trace;
+		}
+		/** Each retry searches the whole excerpt, and a patient client makes thousands. */
+		*follow(op) {
+			const trace = this.#trace;
+			const own = this.#add((message) => opOf(message) === op);
+			const request = own.map(({ packet }) => unwrapped(packet)).find((packet) => !isReply(packet));
+			const answers = own.filter(isAnswer);
+			if (request?.type === "Request") yield* this.#followWrite(idOf(request.command), answers);
+			else if (request?.type === "Query") {
+				const lease = request.mode === "lease";
+				if (lease || request.mode === "read-index") yield* this.#followRead(own);
+				for (const { from, sent, request: query } of answers) if (query !== null && sent.cause === arrivalOf(query)) this.notes.push({
+					kind: lease ? "lease-read" : "local-read",
+					on: from,
+					seq: sent.seq - .5,
+					atUs: sent.atUs
+				});
+			}
+			for (const answer of [...this.all].filter(isAnswer)) {
+				const trigger = trace.triggerOf(answer.sent);
+				if (trigger && !isClient(trigger.from)) this.#needs(trigger);
+			}
+			return this;
+		}
+		/** Adds the messages that match, and the replies to them. */
+		#add(matches) {
+			const found = this.#trace.messages.filter((one) => matches(one) || one.request !== null && matches(one.request));
+			for (const message of found) this.all.add(message);
+			return found;
+		}
+		#needs(message) {
+			this.all.add(message);
+			this.decisive.add(message);
+			this.surplus.delete(message);
+			if (message.request) this.#needs(message.request);
+		}
+		/** Earlier attempts to reach a server that was counted are not surplus: they explain the wait. */
+		#decide({ note, replies }, attempts) {
+			if (!this.notes.some(({ seq }) => seq === note.seq)) this.notes.push(note);
+			for (const reply of replies) this.#needs(reply);
+			for (const message of attempts) {
+				const request = message.request ?? message;
+				if (request.from !== note.on || this.decisive.has(message)) continue;
+				const counted = replies.find(({ from }) => from === request.to);
+				if (!counted || request.sent.seq >= (counted.request ?? counted).sent.seq) this.surplus.add(message);
+			}
+		}
+		*#followWrite(id, answers) {
+			const trace = this.#trace;
+			const attempts = this.#add((message) => carries$1(message, id));
+			for (const traced of trace.events) {
+				if (traced.event.type !== "Written" || !includesCommand(traced.event.write.append?.entries ?? [], id)) continue;
+				yield trace.progressAt(traced);
+				const note = slowSyncOf(trace, traced);
+				if (note && !this.notes.some(({ seq }) => seq === note.seq)) this.notes.push(note);
+			}
+			for (const { sent, from } of answers) {
+				yield trace.progressAt(sent);
+				const applied = trace.event(sent.cause);
+				const committed = applied && trace.event(applied.cause);
+				if (applied?.event.type !== "Applied" || !committed) continue;
+				const { index } = applied.event;
+				const commit = commitOf(trace, committed, index);
+				if (commit) this.#decide(commit, attempts);
+				else this.notes.push({
+					kind: "learns-commit",
+					index,
+					on: from,
+					seq: committed.seq,
+					atUs: committed.atUs
+				});
+			}
+		}
+		*#followRead(own) {
+			const trace = this.#trace;
+			const forwards = trace.messages.filter((one) => bodyOf(one)?.type === "ReadIndex");
+			for (const query of own.filter(({ packet }) => !isReply(packet))) {
+				yield trace.progressAt(query.sent);
+				const forwarded = forwards.find((one) => one.sent.cause === arrivalOf(query));
+				if (forwarded) this.#add((one) => readIdOf(one) === readIdOf(forwarded));
+			}
+			const related = [...this.all].sort((a, b) => a.sent.seq - b.sent.seq);
+			for (const request of related.filter(({ packet }) => !isReply(packet))) {
+				yield trace.progressAt(request.sent);
+				const reply = related.find((one) => isReply(one.packet) && one.from === request.to && one.sent.seq > arrivalOf(request));
+				if (!this.notes.some(({ on, seq }) => on === request.to && seq > arrivalOf(request))) this.#followRounds(request, reply?.sent.seq ?? Infinity);
+			}
+		}
+		/** The rounds of heartbeats that a leader starts after a read has arrived, until a majority has answered one (thesis 6.4). */
+		#followRounds({ to: leader, end }, repliedSeq) {
+			if (end?.event.type !== "Delivered") return;
+			const trace = this.#trace;
+			const appends = trace.messages.filter((one) => one.from === leader && bodyOf(one)?.type === "AppendEntries" && one.sent.seq > end.seq && one.sent.seq < repliedSeq);
+			const [first] = appends;
+			if (first === void 0) return;
+			const oldRound = roundBefore(trace, first);
+			const fresh = new Set(appends.filter((one) => termOf(one) === termOf(first) && roundOf$1(one) > oldRound));
+			const confirmation = confirmationBy(trace, trace.messages.filter((one) => one.request && fresh.has(one.request) && termOf(one) === termOf(first) && arrivalOf(one) < repliedSeq).sort((a, b) => arrivalOf(a) - arrivalOf(b)));
+			const lastRound = confirmation ? Math.max(...confirmation.replies.map(roundOf$1)) : Infinity;
+			const attempts = this.#add((one) => fresh.has(one) && isHeartbeat(one) && roundOf$1(one) <= lastRound);
+			if (confirmation) this.#decide(confirmation, attempts);
+		}
+	};
+	/** The first of these replies that make a majority with their receiver, while it still leads. */
+	function confirmationBy(trace, replies) {
+		const counted = /* @__PURE__ */ new Map();
+		for (const reply of replies) {
+			const { from, to, end } = reply;
+			if (end === null || counted.has(from)) continue;
+			if (trace.source.roleAt(end.seq, serverNumber(to))?.role !== "leader") break;
+			counted.set(from, reply);
+			const count = countAt(trace, end.seq, to, [to, ...counted.keys()]);
+			if (isMajority(count)) return quorumDecision({
+				kind: "still-leader",
+				count,
+				on: to,
+				seq: end.seq + .5,
+				atUs: end.atUs
+			}, counted);
+		}
+		return null;
+	}
+	/** The round of the AppendEntries that the same leader sent before this one; -1 if this is its first. */
+	function roundBefore(trace, append) {
+		const leader = serverNumber(append.from);
+		for (const { event } of trace.before(append.sent)) {
+			if (event.type === "Noted" && event.server === leader && event.note.type === "Became") break;
+			if (event.type !== "Sent" || event.packet.type !== "Raft") continue;
+			const { from, body } = event.packet.message;
+			if (from === leader && body.type === "AppendEntries") return body.round;
+		}
+		return -1;
+	}
+	function roundOf$1(message) {
+		const body = bodyOf(message);
+		return body && "round" in body ? body.round : 0;
+	}
+	/** Identifies a read that a follower has forwarded. Each follower numbers its own. */
+	function readIdOf(message) {
+		const body = bodyOf(message);
+		if (body?.type === "ReadIndex") return `${message.from} ${body.id}`;
+		return body?.type === "ReadIndexReply" ? `${message.to} ${body.id}` : null;
+	}
+	var includesCommand = (entries, id) => entries.some(({ payload }) => payload.type === "command" && idOf(payload.text) === id);
+	function carries$1(message, id) {
+		if (message.packet.type === "TwoPhase") return transactionName(message.packet.message.transaction) === id;
+		const body = bodyOf(message);
+		return body?.type === "AppendEntries" && includesCommand(body.entries, id);
+	}
+	/** Whether a message has the result of an operation, or its read index. */
+	function isAnswer(message) {
+		const [packet, body] = [unwrapped(message.packet), bodyOf(message)];
+		if (packet.type === "Response") return packet.reply.type === "Done";
+		return body?.type === "ReadIndexReply" && body.index !== null;
+	}
+	// www/diagrams/sequence/heartbeats.ts
+	/** The first `most` effects in an excerpt. */
+	function effectsOf(trace, most) {
+		const [first, last] = [trace.events[0], trace.events.at(-1)];
+		if (!first || !last) return [];
+		const { leases } = trace.source.timelineLanes(first.atUs, last.atUs, false);
+		const rounds = leases.length > 0 ? new AnsweredRounds(trace, first, leases) : null;
+		const effects = [];
+		for (const traced of trace.events) {
+			if (effects.length >= most) break;
+			const effect = applying(trace, traced) ?? rounds?.extension(traced);
+			if (effect) effects.push(effect);
+		}
+		return effects;
+	}
+	/** One note for all that a server commits and applies at once. A leader's commit has a note of its own, with its count. */
+	function applying(trace, traced) {
+		const { seq, atUs, event } = traced;
+		if (event.type !== "Committed" && event.type !== "Applied") return null;
+		const { server } = event;
+		const isOfBatch = (other) => other?.atUs === atUs && "server" in other.event && other.event.server === server;
+		const leads = trace.source.roleAt(seq, server)?.role === "leader";
+		if (event.type === "Committed" && leads) return null;
+		const batch = (step) => {
+			const found = [];
+			for (let at = trace.event(seq + step); at?.atUs === atUs; at = trace.event(at.seq + step)) {
+				const { type } = at.event;
+				if (isOfBatch(at) && (type === "Applied" || type === "Committed" && step < 0)) found.push(at);
+				if (type === "Delivered" || type === "Committed" || step < 0 && found.length > 0) break;
+			}
+			return found;
+		};
+		const [before] = event.type === "Applied" ? batch(-1) : [];
+		if (before && (before.event.type === "Applied" || !leads)) return null;
+		const indexes = [traced, ...batch(1)].flatMap((one) => one.event.type === "Applied" ? one.event.index : []);
+		const trigger = trace.triggerOf(traced);
+		const causes = trigger && !leads ? [trigger] : [];
+		const place = {
+			on: serverName(server),
+			seq,
+			atUs
+		};
+		if (event.type === "Committed" && indexes.length === 0) return {
+			note: {
+				kind: "learns-commit",
+				index: event.through,
+				...place
+			},
+			causes
+		};
+		const index = indexes.at(-1) ?? 0;
+		const cell = trace.source.logAt(seq, server, index, 1)[0];
+		return {
+			note: {
+				kind: "applies",
+				commits: event.type === "Committed",
+				entries: indexes.length,
+				index,
+				cell,
+				...place
+			},
+			causes
+		};
+	}
+	/** Far enough back to find each follower's last reply, if it is still of any use to the leader. */
+	var EVENTS_BEFORE = 2e3;
+	/** A lease starts anew when a majority has answered a later round of heartbeats than before (thesis 6.4.1). */
+	var AnsweredRounds = class {
+		#trace;
+		#leases;
+		/** By leader and term, each follower's reply to the latest round. */
+		#replies = /* @__PURE__ */ new Map();
+		constructor(trace, first, leases) {
+			this.#trace = trace;
+			this.#leases = leases;
+			for (let seq = Math.max(0, first.seq - EVENTS_BEFORE); seq < first.seq; seq++) {
+				const reply = this.#newReply(trace.event(seq));
+				if (reply) this.#repliesWith(reply).set(reply.from, reply);
+			}
+		}
+		extension(traced) {
+			const reply = this.#newReply(traced);
+			if (!reply) return null;
+			const { seq, atUs } = traced;
+			const replies = this.#repliesWith(reply);
+			const before = this.#confirmed(seq, reply.to, [...replies.values()]);
+			replies.set(reply.from, reply);
+			const after = this.#confirmed(seq, reply.to, [...replies.values()]);
+			if (!after || after.round === before?.round) return null;
+			const lease = this.#leases.find(({ server, term, fromUs, toUs }) => server === reply.to && term === termOf(reply) && fromUs <= atUs && atUs <= toUs);
+			if (!lease || this.#trace.source.roleAt(seq, serverNumber(reply.to))?.role !== "leader") return null;
+			const { count, causes } = after;
+			return {
+				note: {
+					kind: "lease",
+					isNew: lease.fromUs === atUs,
+					count,
+					on: reply.to,
+					seq: seq + .5,
+					atUs
+				},
+				causes
+			};
+		}
+		#repliesWith(reply) {
+			const key = `${reply.to} ${termOf(reply)}`;
+			const replies = this.#replies.get(key) ?? /* @__PURE__ */ new Map();
+			this.#replies.set(key, replies);
+			return replies;
+		}
+		/** The reply that an event delivers, if it answers a later round than its sender has so far. */
+		#newReply(traced) {
+			const reply = traced.event.type === "Delivered" ? this.#trace.triggerOf(traced) : null;
+			return reply && roundOf(reply) > roundOf(this.#repliesWith(reply).get(reply.from)) ? reply : null;
+		}
+		/** The latest round that a majority has answered. */
+		#confirmed(seq, leader, replies) {
+			for (const round of [...new Set(replies.map(roundOf))].sort((a, b) => b - a)) {
+				const causes = replies.filter((reply) => roundOf(reply) >= round);
+				const count = countAt(this.#trace, seq, leader, [leader, ...causes.map(({ from }) => from)]);
+				if (isMajority(count)) return {
+					round,
+					count,
+					causes
+				};
+			}
+			return null;
+		}
+	};
+	function roundOf(reply) {
+		const body = reply && bodyOf(reply);
+		return body?.type === "AppendEntriesReply" ? body.round : 0;
+	}
+	// www/diagrams/history/lost-writes.ts
+	/** The operations within a range of time that are lost at its end. */
+	function lostOperations(source, fromUs, toUs) {
+		const { lanes, lostWrites } = source.timelineLanes(fromUs, toUs, false);
+		return lanes.ops.filter(({ op }) => lostWrites.includes(op)).sort((a, b) => a.op - b.op);
+	}
+	/** Whether a command can lose a write before any check reports a violation. */
+	function isRisky(command) {
+		if (command.type === "operation") return command.operation.type === "LeaderWrite";
+		if (command.type === "fault") return ![
+			"crash",
+			"restart",
+			"pause",
+			"resume"
+		].includes(command.fault);
+		return command.type === "recover";
+	}
+	/** Who follows whom in which term. `null` unless all running servers follow the same leader. */
+	function reignOf({ servers }) {
+		const running = servers.filter(({ up }) => up);
+		const leader = running.find(({ role }) => role === "leader");
+		if (!leader || running.some((one) => one !== leader && (one.leader !== leader.id || one.term !== leader.term))) return null;
+		return [
+			leader.id,
+			leader.term,
+			...running.map(({ id }) => id)
+		].join();
+	}
+	/** The latest writes that are lost in a frame. */
+	function lostWritesIn(session) {
+		const hasRisk = hasCommand(session.scenario(), isRisky);
+		const positions = /* @__PURE__ */ new Map();
+		let last = {
+			seq: 0,
+			atUs: 0,
+			reign: null,
+			lost: []
+		};
+		return (frame) => {
+			const { seq, atUs, violations, protocol } = frame;
+			if (protocol !== "raft" || !hasRisk && violations.length === 0) return [];
+			if (seq === last.seq) return last.lost;
+			const reign = reignOf(frame);
+			const fromUs = reign !== null && reign === last.reign && last.lost.length === 0 && atUs >= last.atUs ? last.atUs : 0;
+			last = {
+				seq,
+				atUs,
+				reign,
+				lost: []
+			};
+			for (const op of lostOperations(session, fromUs, atUs).slice(-12)) {
+				if (!positions.has(op.op)) positions.set(op.op, positionOf(session, op));
+				last.lost.push({
+					op: op.op,
+					operation: op.operation,
+					position: positions.get(op.op) ?? null
+				});
+			}
+			return last.lost;
+		};
+	}
+	/** The last entry that a leader made of a write. One that was retried can have several. */
+	function positionOf(session, { seq, op, returnedUs }) {
+		const trace = finish(new TraceExcerpt(session, seq, returnedUs ?? 0, op).read());
+		const request = trace.messages.find((message) => opOf(message) === op);
+		const packet = request && unwrapped(request.packet);
+		if (packet?.type !== "Request") return null;
+		let position;
+		for (const { event } of trace.events) {
+			if (event.type !== "Written" || !event.write.append) continue;
+			const { first, entries } = event.write.append;
+			for (const [i, { term, payload }] of entries.entries()) {
+				if (payload.type !== "command" || idOf(payload.text) !== idOf(packet.command)) continue;
+				if (!position || term > position.term) position = {
+					server: serverName(event.server),
+					index: first + i,
+					term
+				};
+			}
+		}
+		return position ?? null;
+	}
+	var spokenLosses = (writes, ui) => writes.map(({ operation }) => labelOf(ui, "#: #", operationText(ui, operation), labelOf(ui, "acknowledged, then lost")));
+	// www/diagrams/sequence/losses.ts
+	/** Each write takes several rows, so a diagram has room for no more. */
+	var MOST_NOTES = 12;
+	function lossNotes({ source, events }) {
+		const [first, last] = [events[0], events.at(-1)];
+		if (!first || !last) return [];
+		return lostOperations(source, first.atUs, last.atUs).slice(0, MOST_NOTES).map(({ op, operation, client, invokedUs }) => {
+			let [keptUs, atUs] = [Math.max(first.atUs, invokedUs) - 1, last.atUs];
+			while (atUs - keptUs > 1) {
+				const middleUs = Math.floor((keptUs + atUs) / 2);
+				if (lostOperations(source, invokedUs, middleUs).some((one) => one.op === op)) atUs = middleUs;
+				else keptUs = middleUs;
+			}
+			const { seq } = events.findLast((event) => event.atUs <= atUs) ?? last;
+			return {
+				kind: "write-lost",
+				operation,
+				on: client,
+				seq: seq + .75,
+				atUs
+			};
+		});
+	}
+	// www/diagrams/sequence/model.ts
+	/** The lifeline that stands for most servers of a large cluster. */
+	var OTHERS = "others";
+	/** In a large cluster, this many servers have a lifeline of their own. */
+	var NAMED_SERVERS = 4;
+	/** Usually enough to fill a diagram. The events of a clip are read in portions that start at this size and double. */
+	var FIRST_EVENTS = 8192;
+	/** The stage computes its diagram while it renders. The work grows with the square of a client's retries, so it reads fewer events. */
+	var UNSLICED_EVENTS = 2 * FIRST_EVENTS;
+	var sequenceOf = (source, request) => finish(sequenceInSlices(source, request, UNSLICED_EVENTS));
+	/** Simulates and reads little more of the run than the diagram shows. */
+	function* sequenceInSlices(source, request, maxEvents = MAX_EVENTS) {
+		const { follow, range } = request;
+		if (follow === null) return yield* clipSequence(source, request, maxEvents);
+		const seq = "seq" in follow ? follow.seq : yield* findInvocation(source, follow.client, follow.nth, range.toUs);
+		const invoked = seq === null || seq >= source.eventCount() ? void 0 : source.events(seq, 1)[0];
+		if (invoked?.event.type !== "Invoked") return {
+			lifelines: [],
+			arrows: [],
+			notes: [{
+				..."seq" in follow ? { kind: "no-messages" } : {
+					kind: "no-operation",
+					...follow
+				},
+				on: null,
+				seq: 0,
+				atUs: 0
+			}],
+			isOperation: true,
+			isComplete: false,
+			...range
+		};
+		const trace = yield* new TraceExcerpt(source, invoked.seq, range.toUs, invoked.event.op).read(maxEvents);
+		const content = yield* new OperationMessages(trace).follow(invoked.event.op);
+		let isComplete = trace.isCutShort;
+		for (const traced of trace.events) {
+			if (traced.event.type === "Returned") {
+				if (traced.event.op !== invoked.event.op) continue;
+				isComplete = true;
+			}
+			const note = noteOf(trace, traced);
+			if (note && note.kind !== "starts-election") content.notes.push(note);
+		}
+		const toUs = trace.events.at(-1)?.atUs ?? invoked.atUs;
+		return {
+			...assemble(trace, withLayers(trace, content, request), true),
+			isComplete,
+			fromUs: invoked.atUs,
+			toUs
+		};
+	}
+	function* clipSequence(source, request, maxEvents) {
+		const { range } = request;
+		yield* simulate(source, range.fromUs);
+		const trace = TraceExcerpt.between(source, range);
+		for (let count = FIRST_EVENTS;; count *= 2) {
+			yield* trace.read(Math.min(count, maxEvents));
+			const sequence = {
+				...assemble(trace, withLayers(trace, yield* clipContent(trace), request), false),
+				...range
+			};
+			if (!trace.isCutShort) return sequence;
+			if (count >= maxEvents || isSettled(sequence, trace)) return {
+				...sequence,
+				toUs: trace.events.at(-1)?.atUs ?? range.toUs
+			};
+		}
+	}
+	/** Whether the diagram is full, and the excerpt goes far enough beyond its last row to tell what became of each message. */
+	function isSettled({ arrows, notes }, { events }) {
+		return (notes.find(({ kind }) => kind === "omitted")?.atUs ?? Infinity) < (events[Math.floor(events.length / 2)]?.atUs ?? 0) && arrows.every(({ message }) => message.end !== null);
+	}
+	/** Everything but idle heartbeats. A heartbeat is not idle if it confirms a read, has an effect, or the network interferes with it. */
+	function* clipContent(trace) {
+		const [decisive, surplus] = [/* @__PURE__ */ new Set(), /* @__PURE__ */ new Set()];
+		const all = new Set(trace.messages.filter((one) => !isHeartbeat(one) || one.isHeld || isLostOnTheWay(one)));
+		for (const message of trace.messages) if ((message.request ?? message).isProbe) all.add(message);
+		const notes = /* @__PURE__ */ new Map();
+		let operations = 0;
+		for (const traced of trace.events) {
+			if (notes.size + operations > 140) break;
+			const { event } = traced;
+			if (event.type === "Invoked" || event.type === "Committed") yield trace.progressAt(traced);
+			if (event.type === "Invoked") {
+				operations += 1;
+				const operation = yield* new OperationMessages(trace).follow(event.op);
+				for (const message of operation.all) all.add(message);
+				for (const message of operation.decisive) decisive.add(message);
+				for (const note of operation.notes) notes.set(note.seq, note);
+			}
+			const late = event.type === "Noted" && event.note.type === "Ignored" && event.note.because === "notWaiting" ? trace.triggerOf(traced) : null;
+			if (late) surplus.add(late);
+			const commit = event.type === "Committed" ? commitOf(trace, traced, event.through) : null;
+			const note = commit?.note ?? noteOf(trace, traced) ?? catchUpOf(trace, traced);
+			if (note) notes.set(note.seq, note);
+			const trigger = note !== null || event.type === "Noted" && event.note.type === "LeaderKnown" ? trace.triggerOf(traced) : null;
+			for (const message of commit?.replies ?? (trigger ? [trigger] : [])) {
+				all.add(message);
+				decisive.add(message);
+			}
+		}
+		for (const { request, sent } of all) {
+			const cause = request ?? trace.triggerOf(sent);
+			if (cause) all.add(cause);
+		}
+		return {
+			all,
+			decisive,
+			surplus,
+			notes: [...notes.values()]
+		};
+	}
+	/** Adds the lost writes, and what the layer `heartbeats` shows. */
+	function withLayers(trace, content, { hasHeartbeats }) {
+		const notes = [...content.notes, ...lossNotes(trace)];
+		if (!hasHeartbeats) return {
+			...content,
+			notes
+		};
+		for (const message of trace.messages) if (isHeartbeat(message)) content.all.add(message);
+		for (const { note, causes } of effectsOf(trace, 140)) {
+			const same = notes.findIndex(({ kind, seq }) => kind === "learns-commit" && seq === note.seq);
+			notes[same < 0 ? notes.length : same] = note;
+			for (const message of causes) {
+				content.all.add(message);
+				content.decisive.add(message);
+			}
+		}
+		return {
+			...content,
+			notes
+		};
+	}
+	var isLostOnTheWay = ({ end }) => end?.event.type === "Lost" && end.event.because !== "receiverDown";
+	function assemble(trace, content, isOperation) {
+		const messages = trace.messages.filter((message) => content.all.has(message));
+		const ids = lifelineIds(trace, messages, content.notes, isOperation);
+		let notes = content.notes.filter(({ on }) => on === null || ids.includes(on)).sort((a, b) => a.seq - b.seq);
+		let arrows = foldedArrows(messages, {
+			...content,
+			notes
+		}, ids);
+		const rows = [...notes, ...arrows.map(({ message }) => message.sent)].sort((a, b) => a.seq - b.seq);
+		const isLong = rows.length > 70;
+		const cutFrom = isLong ? rows[isOperation ? 35 : 70] : trace.isCutShort && trace.events.at(-1);
+		if (cutFrom) {
+			const cutTo = isLong && isOperation && rows.at(-35)?.seq || Infinity;
+			const isKept = ({ seq }) => seq < cutFrom.seq || seq >= cutTo;
+			arrows = arrows.filter(({ message }) => isKept(message.sent));
+			notes = [...notes.filter(isKept), {
+				kind: "omitted",
+				on: null,
+				seq: cutTo - .25,
+				atUs: cutFrom.atUs
+			}];
+		}
+		if (rows.length === 0) notes = [{
+			kind: "no-messages",
+			on: null,
+			seq: 0,
+			atUs: 0
+		}];
+		const firstSeq = trace.events[0]?.seq ?? 0;
+		for (const arrow of arrows) {
+			arrow.isOvertaken = arrows.some((other) => overtakes(other.message, arrow.message));
+			arrow.isEarlier = isOperation && arrow.message.sent.seq < firstSeq;
+		}
+		return {
+			lifelines: ids.map((id) => {
+				const server = id === "others" || isClient(id) ? null : trace.source.roleAt(firstSeq, serverNumber(id));
+				return {
+					id,
+					ledTerm: server?.role === "leader" ? server.term : null,
+					isUp: server?.isUp ?? true
+				};
+			}),
+			arrows,
+			notes,
+			isOperation,
+			isComplete: Boolean(cutFrom)
+		};
+	}
+	var overtakes = (later, earlier) => later.from === earlier.from && later.to === earlier.to && later.sent.seq > earlier.sent.seq && arrivalOf(later) < arrivalOf(earlier) && arrivalOf(earlier) < Infinity;
+	/** Clients stand on the left. An operation then reads from left to right, in the order in which it reaches the servers. */
+	function lifelineIds(trace, messages, notes, isOperation) {
+		const began = trace.event(0)?.event;
+		const all = Array.from({ length: began?.type === "Began" ? began.servers : 0 }, (_, i) => serverName(i + 1));
+		const involved = [.../* @__PURE__ */ new Set([...messages.flatMap(({ from, to }) => [from, to]), ...all])];
+		const clients = involved.filter(isClient).sort();
+		const servers = isOperation ? involved.filter((id) => !isClient(id)) : all;
+		if (all.length <= 9) return [...clients, ...servers];
+		const leaders = notes.filter((note) => "count" in note || note.kind === "elected").map(({ on }) => on);
+		const active = messages.filter(({ packet }) => !isReply(packet)).map(({ from, to }) => isClient(from) ? to : from);
+		const named = [.../* @__PURE__ */ new Set([...leaders, ...active])].slice(0, NAMED_SERVERS);
+		return [
+			...clients,
+			...servers.filter((id) => named.includes(id)),
+			OTHERS
+		];
+	}
+	/** One arrow for the messages that have the same content, fate and reply, unless a note stands between them. */
+	function foldedArrows(messages, { decisive, surplus, notes }, ids) {
+		const replies = new Map(messages.map((message) => [message.request, message]));
+		const lifelineOf = (name) => ids.includes(name) ? name : OTHERS;
+		const arrows = /* @__PURE__ */ new Map();
+		let notesBefore = 0;
+		for (const message of messages) {
+			const [from, to, isSurplus] = [
+				lifelineOf(message.from),
+				lifelineOf(message.to),
+				surplus.has(message)
+			];
+			if (from === to) continue;
+			while ((notes[notesBefore]?.seq ?? Infinity) < message.sent.seq) notesBefore += 1;
+			const key = decisive.has(message) && from !== "others" && to !== "others" ? `${message.sent.seq}` : [
+				from,
+				to,
+				isSurplus,
+				notesBefore,
+				signature(message),
+				signature(replies.get(message))
+			].join();
+			const first = arrows.get(key);
+			if (first) first.count += 1;
+			else arrows.set(key, {
+				message,
+				from,
+				to,
+				isSurplus,
+				isOvertaken: false,
+				isEarlier: false,
+				count: 1
+			});
+		}
+		return [...arrows.values()];
+	}
+	/** The fields in which repeats of a message may differ. Its ends are compared as lifelines. */
+	var VARYING_FIELDS = /* @__PURE__ */ new Set([
+		"from",
+		"to",
+		"round",
+		"leaderCommit"
+	]);
+	function signature(message) {
+		if (message === void 0) return "";
+		return [
+			JSON.stringify(message.packet, (field, value) => VARYING_FIELDS.has(field) ? void 0 : value),
+			message.sent.event.type,
+			message.end?.event.type,
+			message.isHeld
+		].join();
+	}
+	// www/diagrams/sequence/words.ts
+	/** A longer key or value would take several lines on a phone. */
+	var MAX_VALUE_LENGTH = 20;
+	var lifelineName = (ui, id) => id === "others" ? labelOf(ui, "others") : nameOf$1(ui, id);
+	function arrowText(ui, { message, isOvertaken, isEarlier, count }) {
+		let text = messageText(ui, message);
+		if (message.isHeld) text = labelOf(ui, "# (held)", text);
+		else if (message.sent.event.type === "Duplicated") text = labelOf(ui, "# (duplicate)", text);
+		else if (isEarlier) text = labelOf(ui, "# (sent earlier)", text);
+		else if (isOvertaken) text = labelOf(ui, "# (overtaken)", text);
+		return count > 1 ? `${text} ×${count}` : text;
+	}
+	function messageText(ui, message) {
+		const packet = unwrapped(message.packet);
+		switch (packet.type) {
+			case "Raft": return raftText(ui, packet.message, message.isProbe);
+			case "TwoPhase": return twoPhaseText(ui, packet.message.body);
+			case "Request": return commandText(ui, packet.command);
+			case "Query": return labelOf(ui, "get #", shortened$1(packet.key, MAX_VALUE_LENGTH));
+			case "Response": return replyText(ui, packet.reply, keyReadBy(message.request));
+			default: return undescribed(packet);
+		}
+	}
+	/** The trace has commands as the log stores them: `C1.7 put x=1`. */
+	function decoded(command) {
+		const [verb = "", argument = ""] = plainCommand(command).split(" ");
+		return {
+			verb,
+			argument: shortened$1(argument, MAX_VALUE_LENGTH)
+		};
+	}
+	function commandText(ui, command) {
+		const { verb, argument } = decoded(command);
+		if (verb === "put" || verb === "get" || verb === "del") return labelOf(ui, `${verb} #`, argument);
+		return shortened$1(command, MAX_VALUE_LENGTH);
+	}
+	function keyReadBy(request) {
+		const packet = request && unwrapped(request.packet);
+		if (packet?.type === "Query") return shortened$1(packet.key, MAX_VALUE_LENGTH);
+		if (packet?.type !== "Request") return null;
+		const { verb, argument } = decoded(packet.command);
+		return verb === "get" ? argument : null;
+	}
+	function replyText(ui, reply, key) {
+		switch (reply.type) {
+			case "Done": {
+				const value = reply.value && shortened$1(reply.value, MAX_VALUE_LENGTH);
+				if (key === null) return value ?? labelOf(ui, "done");
+				return value === null ? labelOf(ui, "no #", key) : labelOf(ui, "# is #", key, value);
+			}
+			case "Accepted": return labelOf(ui, "accepted");
+			case "Aborted": return labelOf(ui, "failed");
+			case "NotLeader": return reply.leader === null ? labelOf(ui, "not the leader") : labelOf(ui, "try #", nameOf$1(ui, serverName(reply.leader)));
+			case "NotCoordinator": return labelOf(ui, "try #", nameOf$1(ui, serverName(reply.coordinator)));
+		}
+	}
+	function raftText(ui, { body }, isProbe = false) {
+		switch (body.type) {
+			case "RequestVote": return labelOf(ui, "vote?");
+			case "PreVote": return labelOf(ui, "pre-vote?");
+			case "RequestVoteReply":
+			case "PreVoteReply": return labelOf(ui, body.granted ? "yes" : "no");
+			case "AppendEntries": {
+				if (isProbe) return labelOf(ui, "have entry #?", body.prevLogIndex);
+				const [first] = body.entries;
+				if (first === void 0) return labelOf(ui, "heartbeat");
+				return labelOf(ui, "append #", body.entries.length > 1 ? labelOf(ui, "# entries", body.entries.length) : entryText(ui, first));
+			}
+			case "AppendEntriesReply": return labelOf(ui, body.success ? "ok" : "no");
+			case "InstallSnapshot": return labelOf(ui, "snapshot");
+			case "InstallSnapshotReply": return labelOf(ui, body.index > 0 ? "ok" : "no");
+			case "TimeoutNow": return labelOf(ui, "TimeoutNow");
+			case "ReadIndex": return labelOf(ui, "ReadIndex?");
+			case "ReadIndexReply": return body.index === null ? labelOf(ui, "not the leader") : labelOf(ui, "index #", body.index);
+		}
+	}
+	function entryText(ui, { payload }) {
+		if (payload.type !== "command") return labelOf(ui, payload.type === "noop" ? "no-op" : "configuration");
+		const { verb, argument } = decoded(payload.text);
+		return verb === "put" ? argument : commandText(ui, payload.text);
+	}
+	function twoPhaseText(ui, body) {
+		switch (body.type) {
+			case "Prepare": return labelOf(ui, "prepare #", shortened$1(changeText(body.change), MAX_VALUE_LENGTH));
+			case "Vote": return labelOf(ui, body.refused === null ? "yes" : "no");
+			case "Decided": return labelOf(ui, body.decision);
+			case "Acknowledged": return labelOf(ui, "ok");
+			case "Inquiry": return labelOf(ui, "decision?");
+			case "Uncertain": return labelOf(ui, "in doubt");
+		}
+	}
+	/** `2 of 3`, or `2 of 3 new, 2 of 3 old` during joint consensus. */
+	function countText(ui, sets) {
+		const [current = "", old] = sets.map(({ counted, voters }) => labelOf(ui, "# of #", counted.length, voters.length));
+		return old === void 0 ? current : `${labelOf(ui, "# new", current)}, ${labelOf(ui, "# old", old)}`;
+	}
+	var PLAIN_NOTES = {
+		crashes: "crashed",
+		restarts: "restarted",
+		pauses: "paused",
+		resumes: "resumed",
+		"loses-disk": "disk wiped",
+		"steps-down": "steps down",
+		healed: "network healed",
+		blocked: "blocked",
+		"gives-up": "gives up",
+		stale: "stale",
+		"local-read": "reads its own copy",
+		"lease-read": "lease read: asks nobody",
+		unsynced: "not on disk yet",
+		omitted: "further messages omitted",
+		"no-messages": "no messages to show"
+	};
+	function appliedText(ui, { entries, index, cell }) {
+		if (entries > 1) return labelOf(ui, "# entries", entries);
+		if (!cell?.operation) return labelOf(ui, "entry #", index);
+		return shortened$1(operationText(ui, cell.operation), MAX_VALUE_LENGTH);
+	}
+	function noteText(ui, note) {
+		const hidesTerms = isHidden({ appearance: ui.appearance }, "term-numbers");
+		switch (note.kind) {
+			case "starts-election": return hidesTerms ? labelOf(ui, "candidate") : labelOf(ui, "candidate in term #", note.term);
+			case "elected": return hidesTerms ? labelOf(ui, "leader") : labelOf(ui, "leader of term #", note.term);
+			case "truncates": return labelOf(ui, "truncates from entry #", note.index);
+			case "snapshot": return `${labelOf(ui, "snapshot")} ≤ ${note.index}`;
+			case "backs-up": return `${labelOf(ui, "nextIndex")}[${nameOf$1(ui, note.follower)}] = ${note.index}`;
+			case "synced": return labelOf(ui, "#, after #", labelOf(ui, "on disk"), duration(Math.round(note.afterUs / 1e3) * 1e3));
+			case "learns-commit": return labelOf(ui, "commits entry #", note.index);
+			case "commits": return labelOf(ui, "#: commits entry #", countText(ui, note.count), note.index);
+			case "applies": return labelOf(ui, note.commits ? "commits and applies #" : "applies #", appliedText(ui, note));
+			case "lease": return labelOf(ui, note.isNew ? "#: lease begins" : "#: lease extended", countText(ui, note.count));
+			case "write-lost": return labelOf(ui, "# is lost", shortened$1(operationText(ui, note.operation), MAX_VALUE_LENGTH));
+			case "still-leader": return labelOf(ui, "#: still the leader", countText(ui, note.count));
+			case "partition": return labelOf(ui, "partition: #", note.groups.map((group) => group.map((id) => nameOf$1(ui, id)).join(", ")).join(" | "));
+			case "link-cut": return labelOf(ui, "link # → # cut", nameOf$1(ui, note.from), nameOf$1(ui, note.to));
+			case "link-restored": return labelOf(ui, "link # → # restored", nameOf$1(ui, note.from), nameOf$1(ui, note.to));
+			case "no-operation": return labelOf(ui, "# has not started operation #", nameOf$1(ui, note.client), note.nth);
+			default: return labelOf(ui, PLAIN_NOTES[note.kind]);
+		}
+	}
+	/** An arrow or a note for a screen reader, with what the picture shows only by its shape. */
+	function spokenText(ui, item) {
+		if ("kind" in item) return item.on === null ? noteText(ui, item) : `${nameOf$1(ui, item.on)}: ${noteText(ui, item)}`;
+		const { from, to, message, isSurplus } = item;
+		const text = labelOf(ui, "# to #: #", lifelineName(ui, from), lifelineName(ui, to), arrowText(ui, item));
+		if (message.end === null) return labelOf(ui, "# (in flight)", text);
+		if (message.end.event.type === "Lost") return labelOf(ui, "# (lost)", text);
+		return isSurplus ? labelOf(ui, "# (not needed)", text) : text;
 	}
 	// www/diagrams/logs/copies.ts
 	var DOT_PITCH$1 = 9;
@@ -8098,12 +9888,12 @@ var pictures = (function(exports) {
 	/** Above the servers, a count leaves this much room for the messages that arc over them. */
 	var MESSAGE_ROOM = 36;
 	/** A count is at the edge of the picture, but stays near its set if the picture is much higher than the servers. */
-	function countBaseline(isNew, { layout, ui }) {
+	function countBaseline(isNew, { layout, ui }, above = MESSAGE_ROOM) {
 		const edge = isNew ? Math.max(...layout.grounds.map(({ box }) => box.y + box.height)) + 15 : 14;
 		if (layout.grounds.some(isLand) || !ui.appearance?.hidden.includes("clients")) return edge;
 		const cell = cellWithLayers(layout, ui);
 		const tops = layout.servers.map(({ y }) => y - cell.top);
-		return isNew ? Math.min(edge, Math.max(...tops) + cell.height + 24) : Math.max(edge, Math.min(...tops) - MESSAGE_ROOM);
+		return isNew ? Math.min(edge, Math.max(...tops) + cell.height + 24) : Math.max(edge, Math.min(...tops) - above);
 	}
 	/** One shape for the members in each row. It passes the servers between them as a narrow band: the new set below, the old one above. */
 	function outline(members, isNew, { layout, ui }) {
@@ -8151,16 +9941,168 @@ var pictures = (function(exports) {
 		return path;
 	}
 	/** A rounder corner would cut the last line of a server's labels. */
-	var CORNER = 22;
+	var CORNER$1 = 22;
 	function rounded(corners) {
 		const written = ({ x, y }) => `${round$1(x)} ${round$1(y)}`;
 		return `M${corners.map((at, i) => {
 			const towards = (step) => {
 				const other = corners.at((i + step) % corners.length);
-				return written(interpolate(at, other, Math.min(.5, CORNER / Math.hypot(other.x - at.x, other.y - at.y))));
+				return written(interpolate(at, other, Math.min(.5, CORNER$1 / Math.hypot(other.x - at.x, other.y - at.y))));
 			};
 			return `${towards(-1)}Q${written(at)} ${towards(1)}`;
 		}).join("L")}Z`;
+	}
+	// www/diagrams/appearance/quorums.ts
+	var FONT_SIZE$5 = 11.5;
+	var NONE = {
+		commit: null,
+		election: null
+	};
+	var membersOf = (quorum) => [...new Set(quorum?.sets.flatMap(({ counted }) => counted))];
+	var inBoth = ({ commit, election }) => membersOf(commit).filter((id) => membersOf(election).includes(id));
+	function textsOf$1(quorums, ui) {
+		const { commit, election } = quorums;
+		const shared = inBoth(quorums).map((id) => nameOf$1(ui, id));
+		return {
+			commit: commit && labelOf(ui, "committed #: #", operationText(ui, commit.operation), countText(ui, commit.sets)),
+			election: election && labelOf(ui, "elected #: #", nameOf$1(ui, election.leader), countText(ui, election.sets)),
+			both: commit && election && labelOf(ui, "in both: #", shared.join(", ") || labelOf(ui, "none"))
+		};
+	}
+	var QUORUMS = {
+		room: {
+			above: 11,
+			below: 11,
+			beside: 3,
+			edge: 20
+		},
+		rank(id, { spotlight }) {
+			const { commit, election } = spotlight?.quorums ?? NONE;
+			const hasVoted = membersOf(election).includes(id);
+			if (membersOf(commit).includes(id)) return hasVoted ? 1 : 0;
+			return hasVoted ? 2 : 3;
+		},
+		place(view) {
+			const { layout, ui } = view;
+			const quorums = ui.spotlight?.quorums ?? NONE;
+			const texts = textsOf$1(quorums, ui);
+			const right = layout.size.width - 4;
+			const shared = texts.both ? [texts.both, labelOf(ui, "# in both", inBoth(quorums).length)] : [];
+			const spare = right - 20 - textWidth(texts.election ?? "", FONT_SIZE$5, true);
+			const least = shared.length > 0 ? textWidth(fitted(shared, Math.max(spare, 70), FONT_SIZE$5, true), FONT_SIZE$5, true) + 16 : 0;
+			const commit = texts.commit && caption$1([texts.commit], membersOf(quorums.commit), false, [4, right], view);
+			const election = texts.election && caption$1([texts.election], membersOf(quorums.election), true, [4 + least, right], view, 1);
+			const both = election && texts.both && caption$1(shared, inBoth(quorums), true, [4, election.box.x - 10], view);
+			const set = (quorum, isBelow, text) => b`<g class=${classes("quorum", termClass(quorum.term), isBelow && "of-election")}>
+        <path class=${classes("set", layout.grounds.some(isLand) && "on-land")} d=${outline(drawnMembers(quorum, view), isBelow, view)} />${text}</g>`;
+			return {
+				boxes: [
+					commit,
+					election,
+					both
+				].flatMap((one) => one ? one.box : []),
+				draw: () => [
+					quorums.commit && commit ? set(quorums.commit, false, commit.drawn) : A$1,
+					quorums.election && election ? set(quorums.election, true, election.drawn) : A$1,
+					both ? b`<g class="quorum in-both">${both.drawn}</g>` : A$1
+				]
+			};
+		}
+	};
+	/** A server that stands for many is inside only if all of them are. */
+	function drawnMembers(quorum, { frame }) {
+		const members = membersOf(quorum);
+		return frame.servers.filter((s) => alikeOf(s).every((id) => members.includes(id))).map(({ id }) => id);
+	}
+	/** A text above or below some servers, within a range of x. `share` says where among them, from 0 at the left to 1. */
+	function caption$1(ways, members, isBelow, [left, right], view, share = .5) {
+		const { layout } = view;
+		const text = fitted(ways, right - left, FONT_SIZE$5, true);
+		const half = textWidth(text, FONT_SIZE$5, true) / 2;
+		const xs = members.filter((id) => layout.names.includes(id)).map((id) => centreOf$1(id, layout).x);
+		const at = {
+			x: round$1(clamp$1((xs.length > 0 ? Math.min(...xs) + share * (Math.max(...xs) - Math.min(...xs)) : left) - (share - .5) * half, left + half, right - half)),
+			y: round$1(countBaseline(isBelow, view, 8))
+		};
+		return {
+			box: lineBox(at, 2 * half),
+			drawn: b`<text x=${at.x} y=${at.y} font-size=${FONT_SIZE$5}>${text}</text>`
+		};
+	}
+	/** The sets for a screen reader. */
+	function spokenQuorums(quorums, ui) {
+		const { commit, election, both } = textsOf$1(quorums, ui);
+		const names = (quorum) => membersOf(quorum).map((id) => nameOf$1(ui, id)).join(", ");
+		return [
+			commit && `${commit} (${names(quorums.commit)})`,
+			election && `${election} (${names(quorums.election)})`,
+			both
+		].filter((text) => text !== null);
+	}
+	// www/diagrams/appearance/regions.ts
+	var regionsLayer = (regions) => ({
+		room: {},
+		zones: (frame) => regionZones(regions, frame),
+		place({ layout, ui }) {
+			const titles = layout.grounds.flatMap(({ title, region, box }) => title ? {
+				title,
+				region,
+				x: round$1(box.x + box.width / 2),
+				y: round$1(box.y + TITLE$1.height)
+			} : []);
+			return {
+				boxes: titles.map(titleBox),
+				draw: () => b`<g class="regions" aria-hidden="true"><path class="divide" d=${divides(layout)} />
+        ${titles.map(({ title, region, x, y }) => b`<text data-name=${editableName(ui, region)} x=${x} y=${y} font-size=${TITLE$1.size}>${title}</text>`)}</g>`
+			};
+		}
+	});
+	/** Bold Chinese characters reach up to 2 px higher than the box of an ordinary line. */
+	function titleBox(at) {
+		const box = lineBox(at, textWidth(at.title, TITLE$1.size, true));
+		return {
+			...box,
+			y: box.y - 2,
+			height: box.height + 2
+		};
+	}
+	/** A partition that runs through a region gives it a box on each side. The boxes of one side stand together. */
+	function regionZones(regions, frame) {
+		const ids = [...frame.servers, ...frame.clients].map(({ id }) => id);
+		const others = {
+			name: "",
+			title: "",
+			members: ids.filter((id) => !regions.some(({ members }) => members.includes(id)))
+		};
+		const bySide = /* @__PURE__ */ new Map();
+		for (const { name, title, members } of [...regions, others]) {
+			const present = ids.filter((id) => members.includes(id));
+			const placeOf = (id) => sideOf(id.startsWith("C") && sideOf(id, frame) < 0 ? present[0] ?? id : id, frame);
+			for (const side of new Set(present.map(placeOf))) {
+				const here = (letter) => present.filter((id) => id.startsWith(letter) && placeOf(id) === side);
+				const kind = side >= 0 ? "island" : title ? "site" : "whole";
+				bySide.set(side, [...bySide.get(side) ?? [], {
+					kind,
+					title,
+					region: name,
+					servers: here("S"),
+					clients: here("C")
+				}]);
+			}
+		}
+		return [...bySide.values()].flat();
+	}
+	/** Regions stand apart anyway, so a line shows where a partition separates two neighbours. */
+	function divides(layout) {
+		let path = "";
+		for (const [i, one] of layout.grounds.entries()) for (const other of layout.grounds.slice(i + 1)) {
+			if (!areApart(membersOf$1(one)[0] ?? "", membersOf$1(other)[0] ?? "", layout)) continue;
+			const [a, b] = [one.box, other.box];
+			const [left, right] = [Math.max(a.x, b.x), Math.min(a.x + a.width, b.x + b.width)];
+			if (a.y === b.y && left - right < 15) path += `M${round$1(b.x - 7)} ${round$1(a.y)}v${round$1(a.height)}`;
+			else if (left < right && b.y - a.y - a.height < 15) path += `M${round$1(left)} ${round$1(b.y - 7)}H${round$1(right)}`;
+		}
+		return path;
 	}
 	// www/diagrams/appearance/layers.ts
 	var CLUSTER_LAYERS = {
@@ -8184,6 +10126,11 @@ var pictures = (function(exports) {
 			about: "An outline around the voters; during joint consensus, one for the old set and one for the new. Each set counts its votes during an election, its acknowledged replicas while an entry is uncommitted and all voters are reachable, and otherwise its available servers. A tick marks a majority.",
 			drawing: () => VOTERS
 		},
+		quorums: {
+			label: "Quorums",
+			about: "An outline around the servers that were counted when the latest write was committed, and a dashed one around those that elected the latest leader. Later replies do not join them.",
+			drawing: () => QUORUMS
+		},
 		links: {
 			label: "Links",
 			about: "A line for each working link, coloured between a leader and its followers. A broken link is faint and has a cross. A one-way link has an arrowhead.",
@@ -8194,6 +10141,11 @@ var pictures = (function(exports) {
 			label: "Disks",
 			about: "Each server's last entry, term and vote, both in memory and on disk. `+3` counts earlier entries. Memory includes the page cache, which survives a crash but not a power failure.",
 			drawing: () => DISKS
+		},
+		arrows: {
+			label: "Arrows",
+			about: "The messages that have arrived since the last `say` line, as labelled arrows that stay. Replies are dashed, and a lost message ends in a cross. Several rounds get numbers and a key, up to the last six. Without a sentence, the arrows start with the clip.",
+			drawing: () => ARROWS
 		}
 	};
 	function layerDrawings(words, regions) {
@@ -8244,35 +10196,68 @@ var pictures = (function(exports) {
 			labels: labelsFor(lang, new Map(Object.entries(labels))),
 			hidden: hide,
 			layers: layerDrawings(show, named),
+			shownPart: hiding(hide),
 			layOutCluster: cachedLayouts()
 		};
 	}
-	// www/engine/sliced.ts
-	var STEP_MS = 5;
-	/** `raft picture` has no clock, so a step also ends when the run has grown by this factor and this time. */
-	var [GROWTH, STEP_US$1] = [1.25, 1e5];
-	/** Does all of the work at once, for callers that have no page or know that it is short. */
-	function finish(work) {
-		for (;;) {
-			const step = work.next();
-			if (step.done) return step.value;
-		}
+	// www/export/headless/engine.ts
+	var native;
+	/** Returns the session that the command line has opened. */
+	function connect(ask) {
+		native = ask;
+		return sessionWith(0);
 	}
-	/** Simulates until a time, the end of the run, or `isEnough`. The playhead stays. */
-	function* simulate(session, untilUs, isEnough = () => false) {
-		let knownUs = -1;
-		while (!isEnough()) {
-			const [beforeUs, count] = [knownUs, session.eventCount()];
-			knownUs = session.lookAhead(Math.min(untilUs, Math.round(GROWTH * knownUs) + STEP_US$1), STEP_MS);
-			if (!(session.eventCount() > count) && (knownUs === beforeUs || knownUs >= untilUs)) return;
-			yield knownUs / Math.max(1, untilUs);
-		}
+	function sessionWith(id) {
+		const ask = (question, ...args) => JSON.parse(native(id, question, ...args));
+		return {
+			copy: () => sessionWith(ask("copy")),
+			free: () => ask("free"),
+			tryRead: (commands) => ask("tryRead", JSON.stringify(commands)),
+			branchWith: (commands) => ask("branchWith", JSON.stringify(commands)),
+			command: (lines) => ask("command", lines),
+			seek: (atUs) => ask("seek", atUs),
+			lookAhead: (untilUs) => ask("lookAhead", untilUs),
+			stepBack: () => ask("stepBack"),
+			isOver: () => ask("isOver"),
+			seq: () => ask("seq"),
+			atUs: () => ask("atUs"),
+			scenario: () => ask("scenario"),
+			text: () => ask("text"),
+			fingerprint: () => ask("fingerprint"),
+			frame: (logFrom, logCount) => ask("frame", logFrom, logCount),
+			flights: () => new Float64Array(ask("flights")),
+			arrows: (fromUs, toUs) => new Float64Array(ask("arrows", fromUs, toUs)),
+			lanes: (...args) => ask("lanes", ...args),
+			timelineLanes: (fromUs, toUs, withTimers) => ask("timelineLanes", fromUs, toUs, Number(withTimers)),
+			violationMarks: (...args) => ask("violationMarks", ...args),
+			outline: () => ask("outline"),
+			events: (...args) => ask("events", ...args),
+			eventCount: () => ask("eventCount"),
+			operation: (op) => ask("operation", op),
+			invocation: (...args) => ask("invocation", ...args) ?? void 0,
+			committed: (...args) => ask("committed", ...args) ?? void 0,
+			changedSetting: (seq) => ask("changedSetting", seq),
+			violationContext: (seq) => ask("violationContext", seq),
+			roleAt: (...args) => ask("roleAt", ...args),
+			logAt: (...args) => ask("logAt", ...args),
+			sidesAt: (seq) => ask("sidesAt", seq),
+			majoritiesAt: (seq, servers, knownTo) => ask("majoritiesAt", seq, knownTo, ...servers),
+			canElectAt: (seq, servers) => ask("canElectAt", seq, ...servers),
+			copiesAt: (...args) => ask("copiesAt", ...args),
+			wasCommittedAt: (...args) => ask("wasCommittedAt", ...args),
+			whyCommittedAt: (...args) => ask("whyCommittedAt", ...args),
+			whyUncommitted: (...args) => ask("whyUncommitted", ...args)
+		};
 	}
-	/** Like `Session.seek`. */
-	function* seekInSlices(session, atUs) {
-		yield* simulate(session, atUs);
-		session.seek(atUs);
-	}
+	var NO_SESSION = -1;
+	/** A refusal arrives as an `Error` with the page's message, but without its line and column as fields. */
+	var call = (name, ...args) => JSON.parse(native(NO_SESSION, name, ...args));
+	var openSession = (text) => sessionWith(call("open", text));
+	var parseScenario = (text) => call("parseScenario", text);
+	var parseCommands = (text, lines) => call("parseCommands", text, lines);
+	var editScenario = (text, changes) => call("editScenario", text, JSON.stringify(changes));
+	var parseValue = (field, text) => call("parseValue", field, text);
+	var isRefusal = (thrown) => thrown instanceof Error && thrown.name === "Error";
 	// www/state/problems.ts
 	var invalidField = ({ name, format }) => `“${name}” takes ${format.expected}.`;
 	// www/state/figure/field-error.ts
@@ -8282,65 +10267,395 @@ var pictures = (function(exports) {
 			super(`${invalidField(field)} ${reason}`.trim());
 		}
 	};
+	// www/state/figure/variation.ts
+	/** Splits at a pattern, except within the quotes of a `say`. */
+	var splitUnquoted = (text, pattern) => text.split(new RegExp(`${pattern}(?=(?:[^"]*"[^"]*")*[^"]*$)`)).map((part) => part.trim());
+	/** Throws an error that lists the presets. */
+	function presetNamed(name, presets) {
+		const wanted = name.toLowerCase();
+		const preset = presets.find((one) => one.id === wanted || one.name.toLowerCase() === wanted);
+		if (!preset) throw new Error(`the presets are ${presets.map(({ id }) => id).join(", ")}.`);
+		return preset;
+	}
+	/** Reads what follows the label of a case or a button. A command happens at time 0, unless it names another. Throws for the author. */
+	function readVariation(action, text, presets) {
+		let header = {};
+		const settings = [];
+		const script = [];
+		for (const line of splitUnquoted(action, "[;；]")) {
+			const [, word = "", rest = ""] = /^(\S*)\s*(.*)$/s.exec(line) ?? [];
+			if (word === "preset") {
+				settings.push(...presetNamed(rest, presets).settings);
+				header = {
+					...header,
+					isPreset: true
+				};
+			} else if (word === "seed") header = {
+				...header,
+				seed: rest
+			};
+			else if (word === "servers") {
+				header = {
+					...header,
+					servers: parseScenario(`raft 1\n${line}`).servers
+				};
+				text = variedText(text, [header]);
+			} else if (word.startsWith("@")) {
+				const withoutScript = editScenario(text, {
+					script: [],
+					expects: []
+				});
+				script.push(...parseScenario(`${withoutScript}\n${line}`).script);
+			} else if (line !== "") for (const command of parseCommands(text, line)) if (command.type === "set") settings.push(command.setting);
+			else script.push({
+				atUs: 0,
+				latestUs: 0,
+				command
+			});
+		}
+		return {
+			...header,
+			settings,
+			script
+		};
+	}
+	/** Whether `later` makes `earlier` ineffective. */
+	function replaces(later, earlier, keepsExceptions = false) {
+		if (!later.scope && !keepsExceptions) return later.name === earlier.name;
+		return targetOf$1(later) === targetOf$1(earlier);
+	}
+	/** A later variation overrides an earlier one. */
+	function applied(scenario, variations) {
+		let { servers, seed, settings, script } = scenario;
+		for (const variation of variations) {
+			servers = variation.servers ?? servers;
+			seed = variation.seed ?? seed;
+			script = [...script, ...variation.script ?? []];
+			for (const setting of variation.settings ?? []) {
+				const others = settings.filter((old) => !replaces(setting, old, variation.keepsExceptions));
+				settings = setting.scope ? [...others, setting] : [setting, ...others];
+			}
+		}
+		return {
+			servers,
+			seed,
+			settings,
+			script
+		};
+	}
+	/** The scenario without its expectations, which were meant for the original. Throws the engine's refusal if a change is impossible. */
+	function variedText(text, variations) {
+		const servers = variations.findLast((one) => one.servers !== void 0)?.servers;
+		const resized = servers === void 0 ? text : editScenario(text, { servers });
+		const { seed, settings, script } = applied(parseScenario(resized), variations);
+		return editScenario(resized, {
+			seed,
+			settings: settings.filter(({ name, value }) => name !== "rule" || value === "off"),
+			...variations.some((one) => one.script?.length) && { script: [...script].sort((a, b) => a.atUs - b.atUs) },
+			expects: []
+		});
+	}
+	// www/state/figure/cases.ts
+	/** `chosen` is what the user's buttons have changed. The caller frees the sessions. Throws a `FieldError`. */
+	function openCases(base, scene, presets, chosen) {
+		const text = base.text();
+		const overrides = [...chosen, sliderValue(scene, base.scenario())];
+		const cases = [];
+		for (const { label, action } of scene.cases ?? []) try {
+			const variation = readVariation(action, text, presets);
+			cases.push({
+				label,
+				session: openSession(variedText(text, [variation, ...overrides]))
+			});
+		} catch (thrown) {
+			for (const { session } of cases) session.free();
+			if (!isRefusal(thrown)) throw thrown;
+			const reason = thrown.message.replace(/^line \d+, column \d+: /, "");
+			throw new FieldError(FIELDS.figure.cases, `In “${label}”: ${reason}`);
+		}
+		return cases;
+	}
+	var isSetting = (word) => Object.hasOwn(DEFAULTS, word);
+	/** The slider shows one value, so all cases have it, even before it is moved. */
+	function sliderValue({ slider }, { servers, settings }) {
+		const [name = "", scope = null] = slider?.setting.split(" ") ?? [];
+		if (name === "servers") return { servers };
+		if (!isSetting(name)) return {};
+		return {
+			settings: [{
+				name,
+				scope,
+				value: settingValue(settings, name, scope)
+			}],
+			keepsExceptions: true
+		};
+	}
+	// www/state/figure/combinations.ts
+	/** The pictures that say where their servers are. */
+	var CLICKABLE = ["cluster", "roles"];
+	function senselessFields(scene, session, planned) {
+		const { pictures, tables, hasClients } = planned;
+		const { rerun, cases, slider, buttons, serverClick, readouts, hide } = scene;
+		const { protocol, servers, clients } = session.scenario();
+		const messages = scene.storyboard ? storyboardMessages(scene, session, planned) : [];
+		const say = (message) => messages.push(message);
+		if (rerun && !slider && !buttons?.some(changesStart)) say("“rerun” needs a slider, or a button with set, on, off, preset or reseed.");
+		if (cases?.length === 1) say("“cases” needs at least two cases, one on each line.");
+		if (cases && tables.length > 0) say(`“cases” cannot show the table “${tables[0]}”.`);
+		if (pictures.includes("chart") && (rerun || cases || readouts)) say(`A chart runs its own experiment, so it cannot have “${rerun ? "rerun" : cases ? "cases" : "readouts"}”.`);
+		if (serverClick && (!pictures.some((name) => CLICKABLE.includes(name)) || hide?.includes("servers"))) say("“server-click” needs the servers of the picture “cluster” or “roles”.");
+		if (readouts?.length && protocol === "twoPhaseCommit") say("“readouts” needs a scenario of Raft.");
+		const ofWrite = readouts?.find((name) => name !== "quorum");
+		if (ofWrite && !hasClients) say(`The readout “${ofWrite}” needs a client that writes.`);
+		const mostServers = cases || slider?.setting === "servers" ? Infinity : servers;
+		const missing = hide?.find((id) => Number(id.slice(1)) > (id.startsWith("S") ? mostServers : clients));
+		if (missing) say(`“hide” names ${missing}, which this scenario does not have.`);
+		return messages;
+	}
+	function storyboardMessages(scene, session, { pictures, tables, range }) {
+		if (!isStoryboard(scene)) return [`A storyboard shows stills of one run, so it cannot have ${scene.cases ? "“cases”" : hasInputs(scene) ? "buttons, a slider or “server-click”" : "“rerun”"}.`];
+		const unfit = tables[0] ?? pictures.find((name) => name === "chart" || name === "compare");
+		if (unfit) return [`A storyboard cannot show “${unfit}”.`];
+		const { length } = sentencesIn(session, range);
+		if (length >= 1 && length <= 12) return [];
+		return [`A storyboard needs 1 to 12 “say” lines, one for each still, but this ${scene.clip ? "clip" : "scenario"} has ${length}.`];
+	}
 	// www/state/figure/painters.ts
 	/** The layers that follow a picture. */
 	function layersAfter(name, words) {
 		return words.filter((word, i) => !isPictureName(word) && words.slice(0, i).findLast(isPictureName) === name);
 	}
-	// www/state/figure/plan.ts
-	/** For callers without a page to keep responsive. */
-	var planFigure = (session, scene, painters) => finish(planInSlices(session, scene, painters));
-	/** Leaves the playhead where it is. If the scene names no pictures, the figure has `defaults`, or else those that suit the run. */
-	function* planInSlices(session, scene, painters, defaults) {
-		const [scenario, frame] = [session.scenario(), session.frame(0, 3, true)];
-		const errors = unknownKeys(scene, scenario);
-		const endUs = frame.scenarioEndUs;
-		let clip = scene.clip && {
-			...scene.clip,
-			toUs: Math.min(scene.clip.toUs, endUs ?? Infinity)
+	// www/diagrams/readouts.ts
+	var FONT_SIZE$4 = {
+		value: 28,
+		label: 15
+	};
+	var ROW_HEIGHT = 42;
+	var GAP$1 = 10;
+	/** With this much room for each, they stand side by side. */
+	var COLUMN_WIDTH = 150;
+	/** The places depend on no value, so nothing moves when one changes. */
+	function readoutsDiagram(readouts, width) {
+		const isRow = readouts.length > 2 && width >= readouts.length * COLUMN_WIDTH;
+		const height = isRow ? ROW_HEIGHT + FONT_SIZE$4.label + GAP$1 : readouts.length * ROW_HEIGHT;
+		const spoken = readouts.map(({ value, label }) => `${value} ${label}`).join("; ");
+		return {
+			height,
+			description: spoken,
+			svg: b`<svg class="readouts" width=${width} height=${height} role="img" aria-label=${spoken}>${(isRow ? row$2 : list)(readouts, width)}</svg>`
 		};
-		if (clip && clip.toUs <= clip.fromUs) {
-			errors.push(new FieldError(FIELDS.figure.clip, `This scenario ends at ${duration(clip.toUs)}.`));
-			clip = null;
+	}
+	function row$2(readouts, width) {
+		const room = width / readouts.length;
+		return readouts.map(({ value, label }, i) => {
+			const x = Math.round((i + .5) * room);
+			return b`<text class="readout-value middle" x=${x} y=${32}>${value}</text>
+      <text class="readout-label middle" x=${x} y=${ROW_HEIGHT + FONT_SIZE$4.label}>${fitted([label], room + GAP$1, FONT_SIZE$4.label - 1)}</text>`;
+		});
+	}
+	function list(readouts, width) {
+		const valueWidth = textWidth(readouts.some(({ isWide }) => isWide) ? "00.0 ms" : "000", FONT_SIZE$4.value);
+		const x = Math.round(Math.max(valueWidth, (width + valueWidth - COLUMN_WIDTH - GAP$1) / 2));
+		return readouts.map(({ value, label }, i) => {
+			const y = (i + 1) * ROW_HEIGHT - GAP$1;
+			return b`<text class="readout-value" x=${x} y=${y}>${value}</text>
+      <text class="readout-label" x=${x + GAP$1} y=${y - 1}>${fitted([label], width - x - GAP$1, FONT_SIZE$4.label - 1)}</text>`;
+		});
+	}
+	// www/state/figure/write-costs.ts
+	/** Reading this many events takes a few milliseconds. */
+	var EVENTS_PER_STEP = 1024;
+	var WriteCosts = class {
+		#session;
+		#writes = [];
+		#seq = 0;
+		/** The AppendEntries with the latest write that are in flight, by message number. */
+		#carriers = /* @__PURE__ */ new Map();
+		/** Those that have arrived and have no reply yet, by the event of their arrival. */
+		#unanswered = /* @__PURE__ */ new Map();
+		constructor(session) {
+			this.#session = session;
 		}
-		const range = clip ?? {
-			fromUs: 0,
-			toUs: scenario.endUs
-		};
-		const hasClients = usesClients(scene, scenario);
-		const appearance = appearanceFor(scene, scenario, hasClients);
-		const stated = statedPictures(scene);
-		const pictures = stated.length > 0 ? stated : defaults ?? defaultPictures(frame, hasClients);
-		const hasCluster = pictures.includes("cluster");
-		const paintings = [];
-		for (const name of pictures) {
-			const paint = painters.get(name)?.paint;
-			if (!paint || paint === "table") continue;
-			try {
-				const started = paint(session, scene, {
-					range,
-					appearance,
-					layers: isPictureName(name) ? layersAfter(name, scene.pictures ?? []) : [],
-					hasCluster
-				});
-				const painting = "draw" in started ? started : yield* started;
-				paintings.push({
-					...painting,
-					name
-				});
-				clip ??= painting.span ?? null;
-			} catch (thrown) {
-				if (!(thrown instanceof FieldError)) throw thrown;
-				errors.push(thrown);
+		/** Reads on to an event. */
+		*read(untilSeq) {
+			while (this.#seq < untilSeq) {
+				const count = Math.min(untilSeq - this.#seq, EVENTS_PER_STEP);
+				for (const event of this.#session.events(this.#seq, count)) this.#add(event);
+				this.#seq += count;
+				yield this.#seq / untilSeq;
 			}
 		}
-		const ofClip = paintings.find(({ name }) => timeOf$1(name) === "clip");
+		/** What the latest write has cost before an event; `null` if none has begun. */
+		before(seq) {
+			finish(this.read(seq));
+			const write = this.#writes.findLast(({ invoked }) => invoked.seq < seq);
+			if (!write) return null;
+			const { invoked, acknowledged, sent } = write;
+			return {
+				messages: sent.findLastIndex((one) => one < seq) + 1,
+				latencyUs: acknowledged && acknowledged.seq < seq ? acknowledged.atUs - invoked.atUs : null
+			};
+		}
+		#add(traced) {
+			const { event, seq } = traced;
+			if (event.type === "Invoked" && !isRead(event.operation)) {
+				this.#writes.push({
+					op: event.op,
+					invoked: traced,
+					command: null,
+					acknowledged: null,
+					sent: []
+				});
+				this.#carriers.clear();
+				this.#unanswered.clear();
+			}
+			const write = this.#writes.at(-1);
+			if (!write) return;
+			if (event.type === "Returned") {
+				if (event.op === write.op && event.outcome.type === "Ok") write.acknowledged = traced;
+			} else if (event.type === "Duplicated") {
+				const original = this.#carriers.get(event.original);
+				if (original) this.#carriers.set(event.message, original);
+			} else if (event.type === "Delivered") {
+				const carrier = this.#carriers.get(event.message);
+				if (carrier) this.#unanswered.set(seq, carrier);
+			} else if (event.type === "Sent") {
+				const packet = unwrapped(event.packet);
+				if (packet.type === "Request" && packet.op === write.op) write.command = packet.command;
+				if (packet.type !== "Raft") return;
+				const isCarrier = carries(packet.message, write.command);
+				if (isCarrier) this.#carriers.set(event.message, packet.message);
+				if (isCarrier || this.#takeRequest(packet.message, traced.cause)) write.sent.push(seq);
+			}
+		}
+		/** The cause of a reply that has waited for the disk is not its request, so such a reply is matched by its content. */
+		#takeRequest({ from, to, body }, cause) {
+			if (body.type !== "AppendEntriesReply") return false;
+			if (cause !== null && this.#unanswered.delete(cause)) return true;
+			for (const [seq, { from: leader, to: follower, body: append }] of this.#unanswered) {
+				if (append.type !== "AppendEntries" || leader !== to || follower !== from) continue;
+				const index = append.prevLogIndex + (body.success ? append.entries.length : 0);
+				if (body.round === append.round && body.index === index) return this.#unanswered.delete(seq);
+			}
+			return false;
+		}
+	};
+	var carries = ({ body }, command) => body.type === "AppendEntries" && body.entries.some(({ payload }) => payload.type === "command" && payload.text === command);
+	// www/state/figure/readouts.ts
+	var UNKNOWN = "–";
+	function* paintReadouts(session, names, untilUs) {
+		const costs = new WriteCosts(session);
+		if (names.some((name) => name !== "quorum")) {
+			yield* simulate(session, untilUs);
+			yield* costs.read(session.eventCount());
+		}
+		return {
+			column: "side",
+			describesItself: true,
+			draw: (ui, width, frame) => readoutsDiagram(names.flatMap((name) => name === "quorum" ? quorum(ui, frame) : ofWrite(ui, name, costs, frame)), width)
+		};
+	}
+	/** During joint consensus, both sets of voters need their majority. */
+	function quorum(ui, frame) {
+		const sets = majorities(currentConfiguration(frame), []);
+		const needed = sets.map((set) => set.needed).join("+");
+		const spare = Math.min(...sets.map(({ voters, needed }) => voters.length - needed));
+		return [{
+			value: needed || UNKNOWN,
+			label: labelOf(ui, needed === "1" ? "makes a majority" : "make a majority")
+		}, {
+			value: needed ? String(spare) : UNKNOWN,
+			label: labelOf(ui, "may fail")
+		}];
+	}
+	function ofWrite(ui, name, costs, { seq }) {
+		const { messages, latencyUs = null } = costs.before(seq) ?? {};
+		if (name === "write-latency") return {
+			value: latencyUs === null ? UNKNOWN : duration(latencyUs),
+			label: labelOf(ui, "write latency"),
+			isWide: true
+		};
+		return {
+			value: String(messages ?? UNKNOWN),
+			label: labelOf(ui, messages === 1 ? "message per write" : "messages per write")
+		};
+	}
+	// www/state/figure/plan.ts
+	/** For callers without a page to keep responsive. */
+	var planFigure = (session, scene, painters, options) => finish(planInSlices(session, scene, painters, options));
+	/** Leaves the playhead where it is. The caller frees the plan. */
+	function* planInSlices(session, scene, painters, options = {}) {
+		const errors = /* @__PURE__ */ new Set();
+		let cases = [];
+		const free = () => {
+			for (const one of cases.splice(0)) one.session.free();
+		};
+		try {
+			if (isFigure(scene)) cases = openCases(session, scene, options.presets ?? [], options.chosen ?? []);
+		} catch (thrown) {
+			note$1(thrown, errors);
+		}
+		let plan;
+		try {
+			plan = yield* planRuns({
+				session,
+				cases,
+				scene,
+				painters,
+				errors
+			}, options);
+			return {
+				...plan,
+				errors: [...errors],
+				free
+			};
+		} finally {
+			if (!plan) free();
+		}
+	}
+	function note$1(thrown, errors) {
+		if (!(thrown instanceof FieldError)) throw thrown;
+		errors.add(thrown.message);
+	}
+	function* planRuns(planning, options) {
+		const { session, scene, painters, errors } = planning;
+		const [scenario, frame] = [session.scenario(), session.frame(0, 3, true)];
+		const scenarios = [scenario, ...planning.cases.map((one) => one.session.scenario())];
+		for (const error of unknownKeys(scene, scenario)) note$1(error, errors);
+		const statedClip = clipOf(planning, frame);
+		const range = statedClip ?? {
+			fromUs: 0,
+			toUs: Math.max(...scenarios.map(({ endUs }) => endUs))
+		};
+		const hasClients = scenarios.some((one) => usesClients(scene, one));
+		const appearance = appearanceFor(scene, scenario, hasClients);
+		const stated = statedPictures(scene);
+		const pictures = stated.length > 0 ? stated : options.pictures ?? defaultPictures(frame, hasClients);
+		const tables = pictures.filter(isPictureName).filter((name) => painters.get(name)?.paint === "table");
+		for (const message of senselessFields(scene, session, {
+			pictures,
+			tables,
+			range,
+			hasClients
+		})) errors.add(message);
+		const stills = isStoryboard(scene) ? yield* stillsOf(session, range) : [];
+		const request = {
+			range,
+			appearance,
+			hasCluster: pictures.includes("cluster"),
+			...stills.length > 0 && { stills: stills.map((still) => still.frame) }
+		};
+		const cases = yield* paintCases(planning, pictures, request);
+		const paintings = cases.length > 0 ? cases.flatMap((one) => one.paintings) : yield* paintRun(planning, session, pictures, request);
+		const clip = statedClip ?? spanOf(paintings);
+		const ofClip = paintings.find(({ name }) => timeOf$2(name) === "clip");
 		const { fromUs, toUs } = clip ?? {
 			fromUs: 0,
-			toUs: scene.loop || ofClip ? range.toUs : endUs
+			toUs: scene.loop || ofClip ? range.toUs : frame.scenarioEndUs
 		};
 		const ownUs = ofClip ? ofClip.atUs ?? toUs : paintings.find(({ atUs }) => atUs !== void 0)?.atUs;
 		const said = scene.narration === "none" ? [] : inForce(scenario, ["say"], fromUs, toUs);
+		const largest = (cases.length > 0 ? cases.map((one) => one.session.frame(0, 3, true)) : [frame]).reduce((a, b) => b.servers.length > a.servers.length ? b : a);
 		return {
 			fromUs,
 			toUs,
@@ -8348,15 +10663,80 @@ var pictures = (function(exports) {
 			hasOwnMoment: ownUs !== void 0,
 			pictures,
 			paintings,
-			tables: pictures.filter(isPictureName).filter((name) => painters.get(name)?.paint === "table"),
+			tables,
+			cases,
+			stills,
 			appearance,
 			room: {
-				frame: withMostServers(frame, scene),
-				partitions: inForce(scenario, ["partition", "heal"], fromUs, toUs).flatMap((one) => one.type === "partition" ? [one.groups.map((group) => [...group])] : [])
+				frame: withMostServers(largest, scene),
+				partitions: scenarios.flatMap((one) => inForce(one, ["partition", "heal"], fromUs, toUs)).flatMap((one) => one.type === "partition" ? [one.groups.map((group) => [...group])] : [])
 			},
-			sentences: said.flatMap((one) => one.type === "say" && one.text !== "" ? withNames({ appearance }, one.text) : []),
-			errors: errors.map(({ message }) => message)
+			sentences: said.flatMap((one) => one.type === "say" && one.text !== "" ? withNames({ appearance }, one.text) : [])
 		};
+	}
+	/** The author's clip, as far as the scenario lasts. */
+	function clipOf({ scene: { clip }, errors }, { scenarioEndUs }) {
+		if (!clip) return null;
+		const toUs = Math.min(clip.toUs, scenarioEndUs ?? Infinity);
+		if (toUs > clip.fromUs) return {
+			...clip,
+			toUs
+		};
+		note$1(new FieldError(FIELDS.figure.clip, `This scenario ends at ${duration(toUs)}.`), errors);
+		return null;
+	}
+	/** What the pictures are about, in all cases. */
+	function spanOf(paintings) {
+		const spans = paintings.flatMap(({ span }) => span ?? []);
+		if (spans.length === 0) return null;
+		return {
+			fromUs: Math.min(...spans.map(({ fromUs }) => fromUs)),
+			toUs: Math.max(...spans.map(({ toUs }) => toUs))
+		};
+	}
+	function* paintCases(planning, pictures, request) {
+		const caseLabels = planning.cases.map(({ label }) => withNames(request, label));
+		const painted = [];
+		for (const [i, { label, session }] of planning.cases.entries()) {
+			yield* seekInSlices(session, planning.session.atUs());
+			const ofCase = {
+				...request,
+				caseLabel: withNames(request, label),
+				caseLabels,
+				isFirstCase: i === 0
+			};
+			painted.push({
+				label,
+				session,
+				paintings: yield* paintRun(planning, session, pictures, ofCase)
+			});
+		}
+		return painted;
+	}
+	function* paintRun({ scene, painters, errors }, session, pictures, request) {
+		const paintings = [];
+		for (const name of pictures) {
+			const paint = painters.get(name)?.paint;
+			if (!paint || paint === "table") continue;
+			try {
+				const layers = isPictureName(name) ? layersAfter(name, scene.pictures ?? []) : [];
+				const started = paint(session, scene, {
+					...request,
+					layers
+				});
+				paintings.push({
+					..."draw" in started ? started : yield* started,
+					name
+				});
+			} catch (thrown) {
+				note$1(thrown, errors);
+			}
+		}
+		if (scene.readouts?.length) paintings.push({
+			...yield* paintReadouts(session, scene.readouts, request.range.toUs),
+			name: "readouts"
+		});
+		return paintings;
 	}
 	var withinClip = ({ fromUs, toUs }, atUs) => clamp$1(atUs, fromUs, toUs ?? Infinity);
 	function defaultPictures({ servers }, hasClients) {
@@ -8408,47 +10788,274 @@ var pictures = (function(exports) {
 		}
 		return commands;
 	}
+	// www/export/svg.ts
+	/** The classes of invisible elements that only serve the pointer and the keyboard. */
+	var INPUT_ONLY = [
+		"hit",
+		"ground",
+		"timer-hit",
+		"timer-grip",
+		"axis-hit",
+		"zoom",
+		"follow",
+		"heal"
+	];
+	var INPUT_ATTRIBUTES = /^(tabindex|role|aria-(pressed|checked|hidden))$/;
+	/** Attributes that are dropped if the document has classes of its own. */
+	var PAGE_ATTRIBUTES = /^(tabindex|role|aria-.*|class|style|data-name)$/;
+	/** Elements in which white space matters. */
+	var TEXT_ELEMENTS = /* @__PURE__ */ new Set([
+		"text",
+		"title",
+		"tspan"
+	]);
+	/** An element and its descendants, one element per line, without elements of the classes in `excluded`. */
+	function svgLines(element, classNames, excluded = []) {
+		const lines = [];
+		write(element, 0, lines, {
+			classNames,
+			excluded: /* @__PURE__ */ new Set([...INPUT_ONLY, ...excluded])
+		});
+		return lines;
+	}
+	function write(element, depth, lines, options) {
+		if ((element.getAttribute("class")?.split(" ") ?? []).some((name) => options.excluded.has(name)) || isEmpty(element)) return;
+		const className = options.classNames?.classOf(element);
+		if (className === null) return;
+		const name = element.localName;
+		const start = `${" ".repeat(depth)}<${name}${attributes(element, className)}`;
+		if (TEXT_ELEMENTS.has(name)) lines.push(`${start}>${escapeXml((element.textContent ?? "").trim())}</${name}>`);
+		else if (element.firstElementChild === null) lines.push(`${start}/>`);
+		else {
+			const before = lines.push(`${start}>`);
+			for (const child of element.children) write(child, depth + 1, lines, options);
+			if (lines.length === before) lines.pop();
+			else lines.push(`${" ".repeat(depth)}</${name}>`);
+		}
+	}
+	/** Whether an element draws nothing: a path without data or a text without content. */
+	var isEmpty = (element) => element.getAttribute("d") === "" || TEXT_ELEMENTS.has(element.localName) && element.textContent?.trim() === "";
+	function attributes(element, className) {
+		let all = className ? ` class="${className}"` : "";
+		for (const name of element.getAttributeNames()) {
+			const value = element.getAttribute(name)?.trim().replace(/\s+/g, " ") ?? "";
+			if (!(className === void 0 ? INPUT_ATTRIBUTES : PAGE_ATTRIBUTES).test(name)) all += ` ${name}="${escapeXml(value)}"`;
+		}
+		return all;
+	}
+	var INVALID_CHARACTERS = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
+	var escapeXml = (text) => text.replace(INVALID_CHARACTERS, "�").replace(/&/g, "&amp;").replace(/</g, "&lt;").replace(/>/g, "&gt;").replace(/"/g, "&quot;");
+	// www/export/renderer.ts
+	/** The properties that an exported class may set, with their initial values. */
+	var PAINT_PROPERTIES = {
+		fill: "#000000",
+		"fill-opacity": "1",
+		"fill-rule": "nonzero",
+		stroke: "none",
+		"stroke-opacity": "1",
+		"stroke-width": "1px",
+		"stroke-dasharray": "none",
+		"stroke-linecap": "butt",
+		"stroke-linejoin": "miter",
+		"paint-order": "normal",
+		"vector-effect": "none"
+	};
+	var TEXT_PROPERTIES = {
+		"font-family": "",
+		"font-size": "",
+		"font-style": "normal",
+		"font-weight": "400",
+		"text-anchor": "start"
+	};
+	var CONTAINERS = /* @__PURE__ */ new Set([
+		"svg",
+		"g",
+		"defs",
+		"clipPath",
+		"pattern",
+		"title",
+		"desc"
+	]);
+	/** Attributes that set an element's look if its class does not. */
+	var LOOK_ATTRIBUTES = [
+		"font-size",
+		"opacity",
+		"fill",
+		"stroke"
+	];
+	/** Nobody can zoom into a file. */
+	var ZOOM_HINT$1 = "zoom-hint";
+	var TRANSPARENT = /^(none|rgba\(.*, 0\))$/;
+	/** Turns diagrams into documents. From the computed styles it creates a few classes with plain values. */
+	var PictureRenderer = class {
+		#canvas;
+		#theme;
+		/**
+		* The class of each kind of element, `null` if it is invisible. Elements with the same names and the same ancestors
+		* look the same.
+		*/
+		#classByKey = /* @__PURE__ */ new Map();
+		#classByRule = /* @__PURE__ */ new Map();
+		#rules = "";
+		#darkRules = "";
+		#keys = /* @__PURE__ */ new WeakMap();
+		constructor(theme, canvas) {
+			this.#theme = theme;
+			this.#canvas = canvas;
+			canvas.setLight(theme !== "dark");
+		}
+		classOf(element) {
+			return this.#classByKey.get(this.#keys.get(element) ?? "") ?? null;
+		}
+		/** Draws a diagram. The result can be read until the next call. */
+		draw(template) {
+			const picture = this.#canvas.draw(template);
+			const newElements = /* @__PURE__ */ new Map();
+			this.#assignKeys(picture, "", newElements);
+			const declarationsOf = (element) => declarations(element, this.#canvas);
+			const light = [...newElements.values()].map(declarationsOf);
+			this.#canvas.setLight(this.#theme !== "both");
+			const dark = this.#theme === "both" ? [...newElements.values()].map(declarationsOf) : light;
+			this.#canvas.setLight(this.#theme !== "dark");
+			[...newElements.keys()].forEach((key, i) => {
+				const [lightStyle, darkStyle] = [light[i], dark[i]];
+				this.#classByKey.set(key, lightStyle == null || darkStyle == null ? null : this.#classFor([lightStyle, darkStyle]));
+			});
+			return picture;
+		}
+		/** Returns a diagram as a document, without elements of the classes in `excluded`. */
+		picture(template, texts, excluded = []) {
+			const drawn = this.draw(template);
+			const [, , width = 0, height = 0] = (drawn.getAttribute("viewBox") ?? `0 0 ${drawn.getAttribute("width")} ${drawn.getAttribute("height")}`).split(" ").map(Number);
+			return this.document({
+				width,
+				height
+			}, texts, svgLines(drawn, this, [...excluded, ZOOM_HINT$1]).slice(1, -1));
+		}
+		/** Returns a document of these lines, with all classes created so far. */
+		document({ width, height }, { title, description }, lines, css = "") {
+			const background = this.draw(b`<svg class="picture"><rect class="paper" /></svg>`).firstElementChild;
+			const backgroundClass = background && this.classOf(background);
+			const dark = this.#darkRules && `@media (prefers-color-scheme:dark){${this.#darkRules}}`;
+			return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-labelledby="title desc">
+ <title id="title">${escapeXml(title)}</title>
+ <desc id="desc">${escapeXml(description)}</desc>
+ <style>${escapeXml(this.#rules + dark + css)}</style>
+ <rect class="${backgroundClass}" width="100%" height="100%"/>
+${lines.join("\n")}
+</svg>
+`;
+		}
+		/** Assigns each element a key that determines its look, and collects the elements with a new key. */
+		#assignKeys(element, parentKey, newElements) {
+			const own = [...LOOK_ATTRIBUTES, "class"].map((name) => element.getAttribute(name) ?? "").join();
+			const key = `${parentKey}>${element.localName},${own.replace(/\s+/g, " ")}`;
+			this.#keys.set(element, key);
+			if (!this.#classByKey.has(key) && !newElements.has(key)) newElements.set(key, element);
+			for (const child of element.children) this.#assignKeys(child, key, newElements);
+		}
+		#classFor([light, dark]) {
+			if (light === "" && dark === "") return "";
+			const key = `${light}|${dark}`;
+			const existing = this.#classByRule.get(key);
+			if (existing !== void 0) return existing;
+			const name = shortName(this.#classByRule.size);
+			this.#classByRule.set(key, name);
+			this.#rules += `.${name}{${light}}`;
+			const lightDeclarations = new Set(light.split(";"));
+			const darkOnly = dark.split(";").filter((one) => !lightDeclarations.has(one));
+			if (darkOnly.length > 0) this.#darkRules += `.${name}{${darkOnly.join(";")}}`;
+			return name;
+		}
+	};
+	/** A short class name: `a`, `b` … `z`, `aa` … */
+	var shortName = (n) => (n >= 26 ? shortName(Math.floor(n / 26) - 1) : "") + String.fromCharCode(97 + n % 26);
+	/** The declarations that make an element look as it does here; `null` if it is invisible. */
+	function declarations(element, canvas) {
+		const style = canvas.styleOf(element);
+		const value = (name) => style.getPropertyValue(name);
+		if (value("display") === "none") return null;
+		const all = [];
+		const add = (name, initial) => {
+			const current = plainValue(value(name));
+			if (current !== initial) all.push(`${name}:${current}`);
+		};
+		if (element.getAttribute("opacity") === null) add("opacity", "1");
+		if (CONTAINERS.has(element.localName)) return all.join(";");
+		if (["fill", "stroke"].every((name) => TRANSPARENT.test(value(name))) || value("visibility") === "hidden" || value("opacity") === "0") return null;
+		const hasLine = !TRANSPARENT.test(value("stroke"));
+		for (const [name, initial] of Object.entries(PAINT_PROPERTIES)) if (hasLine || !/^(stroke-|vector|paint)/.test(name)) add(name, initial);
+		if (element.localName === "text") for (const [name, initial] of Object.entries(TEXT_PROPERTIES)) add(name, initial);
+		if (value("text-decoration").includes("line-through")) all.push("text-decoration:line-through");
+		return all.join(";");
+	}
+	/** Converts colours to a form that every program understands, and removes links to external resources. */
+	var plainValue = (value) => value.replace(/color\(srgb ([\d.e-]+) ([\d.e-]+) ([\d.e-]+)\)/g, (_, ...parts) => hex$2(parts.slice(0, 3).map((part) => 255 * Number(part)))).replace(/rgb\((\d+), (\d+), (\d+)\)/g, (_, ...parts) => hex$2(parts.slice(0, 3).map(Number))).replace(/"/g, "'").replace(/url\((?!'?#)[^)]*\)/g, "none");
+	var hex$2 = (parts) => `#${parts.map((part) => Math.round(part).toString(16).padStart(2, "0")).join("")}`;
+	// www/export/caption.ts
+	var FONT_SIZE$3 = 14;
+	var LINE_HEIGHT$2 = 20;
+	var CaptionRenderer = class extends PictureRenderer {
+		#caption;
+		#alt;
+		constructor(theme, canvas, { caption, alt }) {
+			super(theme, canvas);
+			this.#caption = caption ?? "";
+			this.#alt = alt ?? "";
+		}
+		document({ width, height }, texts, lines, css = "") {
+			const described = {
+				...texts,
+				description: this.#alt || texts.description
+			};
+			const caption = wrapped(this.#caption, width - 24, FONT_SIZE$3);
+			if (caption.length === 0) return super.document({
+				width,
+				height
+			}, described, lines, css);
+			const drawn = this.draw(b`<svg class="picture">${caption.map((line, i) => b`<text class="export-caption" font-size=${FONT_SIZE$3} x=${width / 2} y=${height + FONT_SIZE$3 + i * LINE_HEIGHT$2}>${line}</text>`)}</svg>`);
+			const size = {
+				width,
+				height: height + caption.length * LINE_HEIGHT$2 + 12
+			};
+			return super.document(size, described, [...lines, ...svgLines(drawn, this).slice(1, -1)], css);
+		}
+	};
 	// www/export/figure.ts
 	var FONT_SIZE$2 = 17;
 	var LINE_HEIGHT$1 = 24;
 	function figureSentence({ plan, scene }, moment) {
 		if (isTimeless(scene) && scene.narration !== "own") return "";
-		const { text, aside } = sentenceOf$1({
-			...moment,
-			ui: {
-				...moment.ui,
-				appearance: plan.appearance
-			}
-		});
+		const { text, aside } = panelsOf(plan, moment).sentence;
 		return aside ? `${text} ${aside}` : text;
 	}
-	/** Lines of about equal length, as `text-wrap: balance` makes them in the element. */
-	function sentenceLines(text, width) {
-		let lines = wrapped(text, width - 24, FONT_SIZE$2);
-		for (let room = width - 24; lines.length > 1 && room > width / 2; room -= FONT_SIZE$2) {
-			const narrower = wrapped(text, room, FONT_SIZE$2);
-			if (narrower.length > lines.length) break;
-			lines = narrower;
-		}
-		return lines;
-	}
-	/** An SVG document. With `leastLines`, all frames of an animation get the same height. */
-	function figureSvg(renderer, figure, moment, width, leastLines = 0) {
-		const { plan } = figure;
-		const { pictures, height, sentence } = drawFigure(plan, moment, width);
+	var sentenceLines = (text, width) => balanced(text, width - 24, FONT_SIZE$2);
+	/** An SVG document. The frames of an animation have `leastLines`, so that all get the same height. */
+	function figureSvg(renderer, figure, moment, width, leastLines) {
+		const { plan, scene } = figure;
+		const ui = {
+			...moment.ui,
+			isStill: leastLines === void 0
+		};
+		const { pictures, height, sentence } = drawFigure(plan, {
+			...moment,
+			ui
+		}, width);
 		const text = figureSentence(figure, moment);
 		const lines = sentenceLines(text, width);
-		const room = Math.max(lines.length, leastLines) * LINE_HEIGHT$1;
+		const room = Math.max(lines.length, leastLines ?? 0) * LINE_HEIGHT$1;
 		const top = height + (room - lines.length * LINE_HEIGHT$1) / 2;
 		const template = b`<svg class="picture" width=${width} height=${Math.ceil(height + room + (room > 0 ? 12 : 0))}>
     ${pictures.map(({ box, svg: picture }) => b`<g transform="translate(${box.x} ${box.y})">${picture}</g>`)}
     ${lines.map((line, i) => b`<text class="export-sentence ${sentence.isBad ? "bad" : ""}" font-size=${FONT_SIZE$2} x=${width / 2} y=${top + FONT_SIZE$2 + i * LINE_HEIGHT$1}>${line}</text>`)}
   </svg>`;
-		const { title, servers } = moment.frame;
-		const roles = servers.map(({ id, up, role }) => `${nameOf$1(plan, id)}: ${translated(plan, up ? role : "crashed")}`);
+		const { title } = moment.frame;
+		const roles = ({ frame }) => frame.servers.filter(({ id }) => !isHidden(plan, id)).map(({ id, up, role }) => `${nameOf$1(plan, id)}: ${translated(plan, up ? role : "crashed")}`).join("; ");
+		const ofPicture = plan.paintings.find((one) => one.description)?.description;
+		const hasPanels = plan.cases.length + plan.stills.length > 0;
 		return renderer.picture(template, {
 			title: title || "Raft Playground",
-			description: text || plan.paintings.find((one) => one.description)?.description || roles.join("; ")
+			description: scene.alt || text || !hasPanels && ofPicture || inWords(pictures, roles)
 		});
 	}
 	// www/diagrams/logs/details.ts
@@ -8961,7 +11568,7 @@ var pictures = (function(exports) {
 	/** Formats a latency in ms. */
 	var formatLatency = (us) => us === null ? "–" : us >= 99950 ? String(Math.round(us / 1e3)) : (us / 1e3).toFixed(1);
 	// www/diagrams/space-time/arrows.ts
-	var LOST$1 = 2;
+	var LOST$2 = 2;
 	var LOST_ON_ARRIVAL$1 = 3;
 	var IN_FLIGHT$1 = 0;
 	/** The largest number of arrows that a browser draws smoothly. */
@@ -8969,7 +11576,7 @@ var pictures = (function(exports) {
 	var [HEARTBEAT, APPEND_REPLY] = [KINDS.indexOf("Heartbeat"), KINDS.indexOf("AppendEntriesReply")];
 	/** Heartbeats and their replies: the most frequent messages, and the least informative. */
 	var isRoutine = ({ kind, refused }) => kind === HEARTBEAT || kind === APPEND_REPLY && !refused;
-	var ZOOM_HINT$1 = "zoom in to see messages";
+	var ZOOM_HINT = "zoom in to see messages";
 	/** The arrows to draw: all, all but heartbeats, or none. `hint` tells how to see the others. */
 	var visibleArrows = (rows, layout) => {
 		const all = Array.from({ length: arrowCount(rows) }, (_, i) => arrowAt(rows, i));
@@ -8981,7 +11588,7 @@ var pictures = (function(exports) {
 		const informative = all.filter((arrow) => !isRoutine(arrow));
 		if (informative.length > MAX_ARROWS || averageWidth < MIN_ARROW_WIDTH.any) return {
 			arrows: [],
-			hint: ZOOM_HINT$1
+			hint: ZOOM_HINT
 		};
 		return {
 			arrows: informative,
@@ -8996,7 +11603,7 @@ var pictures = (function(exports) {
 		const perUs = pixelsPerUs(scale);
 		const x = (us) => scale.left + (us - scale.fromUs) * perUs;
 		const [y1, y2] = [lanes[a.from] ?? 0, lanes[a.to] ?? 0];
-		if (a.fate === LOST$1) return [
+		if (a.fate === LOST$2) return [
 			x(a.sentUs),
 			y1,
 			x(a.endUs),
@@ -9026,19 +11633,19 @@ var pictures = (function(exports) {
 		const shown = visibleArrows(rows, layout);
 		const { left, right } = layout.scale;
 		const { arrows } = shown;
-		const hint = lacksLatency || areArrowsVisible(layout.scale, right - left, frame.settings) ? shown.hint : ZOOM_HINT$1;
+		const hint = lacksLatency || areArrowsVisible(layout.scale, right - left, frame.settings) ? shown.hint : ZOOM_HINT;
 		const looks = /* @__PURE__ */ new Map();
 		let [crosses, bars] = ["", ""];
 		for (const arrow of arrows) {
 			const ends = arrowEnds(arrow, layout, frame.endUs);
-			const classNames = lookOf$2(arrow.term, arrow.kind, (isRoutine(arrow) ? ROUTINE_FLAG : 0) + (arrow.refused ? REFUSED_FLAG : 0) + (isLost(arrow) ? LOST_FLAG : 0));
+			const classNames = lookOf$3(arrow.term, arrow.kind, (isRoutine(arrow) ? ROUTINE_FLAG : 0) + (arrow.refused ? REFUSED_FLAG : 0) + (isLost$1(arrow) ? LOST_FLAG : 0));
 			const strokes = looks.get(classNames) ?? {
 				lines: "",
 				heads: ""
 			};
 			looks.set(classNames, strokes);
 			strokes.lines += arrow.fate === 5 ? wave(ends) : line$2(ends);
-			if (isLost(arrow)) crosses += cross$2(ends[2], ends[3]);
+			if (isLost$1(arrow)) crosses += cross$2(ends[2], ends[3]);
 			else if (arrow.fate === 4) bars += bar(ends[2], ends[3]);
 			else if (arrow.fate !== IN_FLIGHT$1) strokes.heads += head(ends);
 		}
@@ -9048,14 +11655,14 @@ var pictures = (function(exports) {
     </g>
     ${hint === null ? A$1 : b`<text class="caption zoom-hint" x=${layout.scale.left} y=${layout.bottom + 16}>${translated(ui, hint)}</text>`}`;
 	};
-	var isLost = ({ fate }) => fate === LOST$1 || fate === LOST_ON_ARRIVAL$1;
+	var isLost$1 = ({ fate }) => fate === LOST$2 || fate === LOST_ON_ARRIVAL$1;
 	var [ROUTINE_FLAG, REFUSED_FLAG, LOST_FLAG] = [
 		1,
 		2,
 		4
 	];
 	/** The classes of an arrow: the colour of its term, faint or strong, solid or dashed. */
-	var lookOf$2 = memoize((term, kindNumber, flags) => {
+	var lookOf$3 = memoize((term, kindNumber, flags) => {
 		const kind = KINDS[kindNumber];
 		return classes(messageColour({
 			kind,
@@ -9092,24 +11699,14 @@ var pictures = (function(exports) {
 		return `M${l} ${t}L${r} ${b}M${r} ${t}L${l} ${b}`;
 	};
 	var bar = (x, y) => `M${round$1(x)} ${round$1(y - 5)}V${round$1(y + 5)}`;
-	// www/explain/operation-result.ts
-	/** An operation with its result: `get x → 1`, `put x=1 ✓`, `del x ✗`. */
-	var operationResult = (op, none = "none") => {
-		if (op.outcome === "waiting") return `${op.text} …`;
-		if (op.outcome === "failed") return `${op.text} ✗`;
-		if (op.outcome === "unknown") return `${op.text} ?`;
-		return isRead(op.operation) ? `${op.text} → ${op.value ?? none}` : `${op.text} ✓`;
-	};
-	/** Shortens a text to a number of characters. The last one is then an ellipsis. */
-	var shortened$1 = (text, length) => text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
 	// www/diagrams/space-time/client-lanes.ts
 	/** Narrower bars are too small to click. They share one path per outcome, except those involved in a violation. */
 	var MIN_BAR_WIDTH = 7;
-	var labelWidth$2 = (text) => monospaceWidth(text, 10.5);
+	var labelWidth$2 = (text) => monospaceWidth(text, 11);
 	/** How far bars extend beyond the visible window, in pixels. */
 	var OVERHANG = 12;
 	var drawOperations = (data, layout, ui, dispatch) => {
-		const bars = barsOf(data, layout, ui.highlight);
+		const bars = barsOf$1(data, layout, ui.highlight);
 		const narrow = /* @__PURE__ */ new Map();
 		for (const { op, from, to, y, height } of bars.filter(isNarrow)) {
 			const bar = `M${round$1(from)} ${round$1(y)}H${round$1(to)}V${round$1(y + height)}H${round$1(from)}Z`;
@@ -9120,7 +11717,7 @@ var pictures = (function(exports) {
     ${c$1(wide, ({ op }, i) => ui.flights ? i : op.op, (bar) => drawBar(bar, layout, ui, dispatch))}`;
 	};
 	var isNarrow = ({ inViolation, from, to }) => to - from < MIN_BAR_WIDTH && !inViolation;
-	var barsOf = ({ lanes, frame }, layout, highlight) => {
+	var barsOf$1 = ({ lanes, frame }, layout, highlight) => {
 		const { scale, barHeight } = layout;
 		const rows = rowsOf$3(lanes.ops);
 		return lanes.ops.map((op, i) => {
@@ -9523,7 +12120,7 @@ var pictures = (function(exports) {
 		if (layout.pitch < MIN_TEXT_PITCH) return [];
 		return openSpans(lanes.spans, frame.endUs).flatMap(({ server, outage, fromUs, toUs }) => {
 			const [from, text] = [xWithinWindow(layout, fromUs), outage === null ? "" : translated(ui, outageLabel(outage))];
-			if (outage === null || xWithinWindow(layout, toUs) - from < textWidth(text, 10.5) + 8) return [];
+			if (outage === null || xWithinWindow(layout, toUs) - from < textWidth(text, 11) + 8) return [];
 			const y = layout.lanes[frame.servers.findIndex(({ id }) => id === server)] + halfBandHeight(layout) + 11;
 			return b`<text class="outage-label ${outage}" x=${from + 5} y=${y}>${text}</text>`;
 		});
@@ -9824,7 +12421,7 @@ var pictures = (function(exports) {
 			ui.selection
 		], () => laneNames(frame, layout, ui, dispatch))}
     ${ui.appearance && ui.isOnStage ? A$1 : i$2(inputs, () => zoomButtons(layout, ui, dispatch))}
-    ${playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}${ui.isOnStage ? drawStagedLabels(data, layout, ui, atUs) : A$1}
+    ${ui.isStill ? A$1 : playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}${ui.isOnStage ? drawStagedLabels(data, layout, ui, atUs) : A$1}
   </svg>`;
 	};
 	/** The number of axis steps that share one origin. */
@@ -9911,7 +12508,7 @@ var pictures = (function(exports) {
 	var playhead = (atUs, endUs, label, layout, listeners) => {
 		const { scale, top, bottom } = layout;
 		const x = round$1(xOf(scale, atUs));
-		const halfWidth = round$1(monospaceWidth(label, 10.5) / 2 + 9);
+		const halfWidth = round$1(monospaceWidth(label, 11) / 2 + 9);
 		const labelOffset = round$1(clamp$1(x, scale.left + halfWidth, scale.right - halfWidth) - x);
 		const isVisible = x >= scale.left - .5 && x <= scale.right + .5;
 		return b`<rect class="axis-hit" x=${scale.left} y="0" width=${scale.right - scale.left} height=${top} @pointerdown=${listeners.scrub}
@@ -9928,6 +12525,20 @@ var pictures = (function(exports) {
         </g>
       </g>` : A$1}`;
 	};
+	// www/diagrams/timeline/band.ts
+	/** The least room between a text and both ends of its band together. */
+	var PADDING$3 = 4;
+	var fittingText = (texts, width, fontSize) => texts.find((text) => textWidth(text, fontSize, true) <= width - PADDING$3);
+	/** The baseline that centres a line of text in a box. */
+	var baseline = ({ y, height }, fontSize) => round$1(y + height / 2 + .35 * fontSize);
+	function drawBand(box, { look, term, texts, fontSize, radius }) {
+		const { x, y, width, height } = box;
+		const text = fittingText(texts, width, fontSize);
+		return b`<g class=${classes("band", termClass(term), look)}>
+    <rect x=${round$1(x)} y=${round$1(y)} width=${round$1(width)} height=${round$1(height)} rx=${round$1(Math.min(radius, width / 2))} />
+    ${text ? b`<text x=${round$1(x + width / 2)} y=${baseline(box, fontSize)} font-size=${fontSize}>${text}</text>` : A$1}
+  </g>`;
+	}
 	// www/diagrams/timeline.ts
 	var STRIP = {
 		y: 4,
@@ -9958,8 +12569,8 @@ var pictures = (function(exports) {
 			lanes,
 			scale.toUs,
 			width
-		], () => b`${bands.slice(0, -1).map((band) => drawBand(band, x))}${drawTicks(lanes.marks, x)}`)}
-    ${bands.slice(-1).map((band) => drawBand({
+		], () => b`${bands.slice(0, -1).map((band) => drawTerm(band, x))}${drawTicks(lanes.marks, x)}`)}
+    ${bands.slice(-1).map((band) => drawTerm({
 			...band,
 			toUs: endUs
 		}, x))}
@@ -10014,18 +12625,17 @@ var pictures = (function(exports) {
 		}
 		return bands;
 	};
-	var drawBand = (band, x) => {
-		const [from, to] = [x(band.fromUs), x(band.toUs)];
-		const label = fitted([
-			`term ${band.term}`,
-			`${band.term}`,
-			""
-		], Math.max(0, to - from - 7), 10, true);
-		return b`<g class=${classes("band", termClass(band.term), band.hasLeader && "led")}>
-    <rect x=${from} y=${STRIP.y} width=${round$1(Math.max(1, to - from))} height=${STRIP.height} />
-    ${label && band.term > 0 ? b`<text x=${round$1((from + to) / 2)} y=${STRIP.y + 10.5}>${label}</text>` : A$1}
-  </g>`;
-	};
+	var drawTerm = ({ fromUs, toUs, term, hasLeader }, x) => drawBand({
+		...STRIP,
+		x: x(fromUs),
+		width: Math.max(1, x(toUs) - x(fromUs))
+	}, {
+		look: hasLeader ? "led" : "",
+		term,
+		texts: term > 0 ? [`term ${term}`, `${term}`] : [],
+		fontSize: 10,
+		radius: 0
+	});
 	var TICKS = {
 		crashed: "bad",
 		poweredOff: "bad",
@@ -10093,7 +12703,7 @@ var pictures = (function(exports) {
 	var MOVING = ".server, .client, .log-row";
 	/** What connects them. It is drawn at their new places, so it appears as they arrive. */
 	var FOLLOWING = ".link, .message, .cut-mark, .bridge, .in-violation";
-	var placeOf = (element) => (element.getAttribute("transform")?.match(/-?[\d.]+/g) ?? []).map(Number);
+	var placeOf$1 = (element) => (element.getAttribute("transform")?.match(/-?[\d.]+/g) ?? []).map(Number);
 	var Glide = class extends i$3 {
 		#arrangement = null;
 		#wasDragged = false;
@@ -10107,7 +12717,7 @@ var pictures = (function(exports) {
 		update({ element }, [arrangement, isDragged = false]) {
 			const hasChanged = arrangement !== this.#arrangement;
 			if (arrangement !== null && this.#arrangement !== null && (hasChanged || this.#wasDragged && !isDragged)) {
-				const before = [...element.querySelectorAll(MOVING)].map((part) => [part, placeOf(part)]);
+				const before = [...element.querySelectorAll(MOVING)].map((part) => [part, placeOf$1(part)]);
 				queueMicrotask(() => this.#start(element, before, hasChanged));
 			}
 			[this.#arrangement, this.#wasDragged] = [arrangement, isDragged];
@@ -10125,7 +12735,7 @@ var pictures = (function(exports) {
 			const fade = (selector, opacity) => [...hasChanged ? diagram.querySelectorAll(selector) : []].map((part) => part.animate({ opacity }, timing));
 			this.#running = [
 				...before.map(([part, [x = 0, y = 0]]) => {
-					const [toX = 0, toY = 0] = placeOf(part);
+					const [toX = 0, toY = 0] = placeOf$1(part);
 					return part.animate({ translate: [`${x - toX}px ${y - toY}px`, "0 0"] }, timing);
 				}),
 				...fade(".island", [0, 1]),
@@ -10612,12 +13222,14 @@ var pictures = (function(exports) {
 		})}</g>`;
 	};
 	// www/diagrams/cluster/client.ts
-	var PADDING = 14;
+	var PADDING$2 = 14;
 	var ONE_LINE = 24;
 	/** The width of the name, with the space after it. */
 	var nameWidth = ({ id }, ui) => textWidth(nameOf$1(ui, id), 11, true) + 3;
+	var isLost = ({ op }, { spotlight }) => spotlight?.lostWrites?.some((write) => write.op === op) ?? false;
 	/** What the operation is about, its state as a word and as a sign, and a shorter subject if there is one. */
-	function partsOf({ operation, outcome, value, stale }, ui) {
+	function partsOf(op, ui) {
+		const { operation, outcome, value, stale } = op;
 		const [{ key }, written] = [operation, writtenValue(operation)];
 		const subject = isRead(operation) ? `${key}?` : operationText(ui, operation);
 		if (outcome === "waiting") return [
@@ -10634,6 +13246,11 @@ var pictures = (function(exports) {
 			subject,
 			"unknown",
 			"?"
+		];
+		if (isLost(op, ui)) return [
+			subject,
+			"lost",
+			"✗"
 		];
 		if (!isRead(operation)) return [
 			subject,
@@ -10662,7 +13279,7 @@ var pictures = (function(exports) {
 		if (!op) return [labelOf(ui, "idle")];
 		const [subject, state, sign, brief = subject] = partsOf(op, ui);
 		const word = labelOf(ui, state);
-		const whole = room.width - PADDING;
+		const whole = room.width - PADDING$2;
 		const besideName = whole - nameWidth(client, ui);
 		const fits = (text) => textWidth(text) <= besideName;
 		const words = client.waiting > 0 ? [
@@ -10677,7 +13294,7 @@ var pictures = (function(exports) {
 			`${brief} ${sign}`
 		].find(fits) ?? `${fitted([brief], besideName - textWidth(sign))}${sign}`];
 	}
-	var widthOf = (client, [first = "", second = ""], room, ui) => Math.floor(clamp$1(Math.max(nameWidth(client, ui) + textWidth(first), textWidth(second)) + PADDING + 6, 60, room.width));
+	var widthOf = (client, [first = "", second = ""], room, ui) => Math.floor(clamp$1(Math.max(nameWidth(client, ui) + textWidth(first), textWidth(second)) + PADDING$2 + 6, 60, room.width));
 	/** The part of its room that a client covers. */
 	function clientBounds(client, room, ui = {}) {
 		const width = widthOf(client, clientLines(client, room, ui), room, ui);
@@ -10706,7 +13323,7 @@ var pictures = (function(exports) {
 			id: c.id,
 			operationSeq: op?.seq
 		});
-		return b`<g class=${classes("client", op?.stale ? "stale" : op?.outcome ?? "idle", isInMinority && "minority", emphasis, selected && "selected")}
+		return b`<g class=${classes("client", op && (op.stale || isLost(op, ui)) ? "stale" : op?.outcome ?? "idle", isInMinority && "minority", emphasis, selected && "selected")}
       role="button" tabindex="0" aria-label="Client ${nameOf$1(ui, c.id)}, ${result}${spokenEmphasis(emphasis)}" aria-pressed=${selected}
       transform="translate(${round$1(at.x)} ${round$1(at.y)})" @click=${select} @keydown=${select}>
     <rect class="focus" x=${x - 3} y=${y - 3} width=${width + 6} height=${height + 6} rx=${radius + 3} />
@@ -10735,7 +13352,7 @@ var pictures = (function(exports) {
 	/** Draws the line of a gesture. It is effective if the gesture would give a command now. */
 	var drawGesture = (gesture, isEffective, layout) => {
 		if (gesture === null || gesture.type === "timer") return void 0;
-		const path = `M${(gesture.type === "line" ? [centreOf(gesture.from, layout), gesture.at] : gesture.points).map((p) => `${round$1(p.x)} ${round$1(p.y)}`).join("L")}${gesture.type === "loop" ? "Z" : ""}`;
+		const path = `M${(gesture.type === "line" ? [centreOf$1(gesture.from, layout), gesture.at] : gesture.points).map((p) => `${round$1(p.x)} ${round$1(p.y)}`).join("L")}${gesture.type === "loop" ? "Z" : ""}`;
 		return b`<path class=${classes("gesture", isEffective && "effective")} d=${path} />`;
 	};
 	/** The place of the button that ends partitions and cuts: the corner, if no server or client is there. A figure has none. */
@@ -10764,7 +13381,6 @@ var pictures = (function(exports) {
 	// www/diagrams/cluster/lettering.ts
 	function letteringOf(scene) {
 		const { whole, frame, layout, ui } = scene;
-		const layers = ui.appearance?.layers.map((layer) => layer.place(scene)) ?? [];
 		const labels = frame.servers.map((server) => labelsOf$1({
 			server,
 			layout,
@@ -10784,17 +13400,23 @@ var pictures = (function(exports) {
 				y: at.y + y
 			}, width))
 		];
+		const boxes = [
+			...layout.servers.flatMap(ofServer),
+			...frame.clients.map((client, i) => clientBounds(client, layout.clients[i], ui)),
+			...headingBoxes(lands),
+			...[healBox(frame, layout, ui) ?? []].flat()
+		];
+		const layers = [];
+		for (const layer of ui.appearance?.layers ?? []) {
+			const placed = layer.place(scene, boxes);
+			layers.push(placed);
+			boxes.push(...placed.boxes);
+		}
 		return {
 			labels,
 			lands,
 			layers,
-			boxes: [
-				...layout.servers.flatMap(ofServer),
-				...frame.clients.map((client, i) => clientBounds(client, layout.clients[i], ui)),
-				...headingBoxes(lands),
-				...[healBox(frame, layout, ui) ?? []].flat(),
-				...layers.flatMap((layer) => layer.boxes)
-			]
+			boxes
 		};
 	}
 	/** The crown or the votes of a server. They are no text, but a message would hide what they say. */
@@ -10922,7 +13544,7 @@ var pictures = (function(exports) {
 		const flying = withQueues(scene, atUs).flatMap(({ message, waiting }) => {
 			const path = pathOf(layout, message);
 			const isWaiting = waiting > 0;
-			const words = isWaiting ? labelOf(ui, "# waiting", waiting) : contentOf$1(message, frame, ui);
+			const words = isWaiting ? labelOf(ui, "# waiting", waiting) : contentOf(message, frame, ui);
 			return path ? {
 				message,
 				path,
@@ -10985,7 +13607,7 @@ var pictures = (function(exports) {
 	var WIDEST_CONTENT = 125;
 	var shortened = (text) => fitted([text], WIDEST_CONTENT, 11, true);
 	/** Small messages such as heartbeats have no words. */
-	function contentOf$1(message, { servers, clients }, ui) {
+	function contentOf(message, { servers, clients }, ui) {
 		const { kind, success, text, entries, from, to, configuration, operation, value } = message;
 		switch (kind) {
 			case "RequestVote":
@@ -11016,7 +13638,7 @@ var pictures = (function(exports) {
 		const byColour = /* @__PURE__ */ new Map();
 		forEachMessage(flights, layout, atUs, (flight, x, y, turn, covered) => {
 			const { term, kind, refused, entries } = flight;
-			const look = lookOf$1(term, kind, Math.min(entries, 100), refused ? 1 : 0);
+			const look = lookOf$2(term, kind, Math.min(entries, 100), refused ? 1 : 0);
 			const parts = byColour.get(look.colour) ?? noParts();
 			byColour.set(look.colour, parts);
 			const tailLength = Math.round(Math.min(covered, look.tailLength));
@@ -11053,7 +13675,7 @@ var pictures = (function(exports) {
 		}
 	};
 	/** How a message looks. `halfWidth` is half the width of its tail, in tenths of a pixel. */
-	var lookOf$1 = memoize((term, kindNumber, entries, refused) => {
+	var lookOf$2 = memoize((term, kindNumber, entries, refused) => {
 		const kind = KINDS[kindNumber];
 		return {
 			glyph: glyphOf({
@@ -11166,7 +13788,8 @@ var pictures = (function(exports) {
 		});
 		const memberRole = membership(s, asKnownTo(s.id, frame));
 		const isNonVoter = memberRole === "learner" || memberRole === "not a member";
-		const r = isNonVoter ? round$1(layout.r * .8) : layout.r;
+		const least = hasNameBelow(s, layout) ? 0 : Math.min(1, 11 / (layout.nameSize ?? Infinity));
+		const r = isNonVoter ? round$1(layout.r * Math.max(.8, least)) : layout.r;
 		const role = !s.up ? "crashed" : s.twoPhase?.prepared.some(({ blocked }) => blocked) ? "blocked" : s.role;
 		const label = [.../* @__PURE__ */ new Set([
 			spokenName(s, ui),
@@ -11192,7 +13815,7 @@ var pictures = (function(exports) {
 	* The name and term inside the circle, as large as it allows. In the smallest circles the term stands beside the name.
 	*/
 	var nameAndTerm = ({ server: s, layout, ui }, r) => {
-		const smallest = ui.isEnlarged ? 11 : 10;
+		const smallest = ui.isEnlarged || ui.appearance ? 11 : 10;
 		const hasTerm = !isHidden(ui, "term-numbers");
 		const value = s.up && hasValueInside(ui, layout.r) ? valueAt(s, ui) : void 0;
 		if (r < 15 && value === void 0 && !hasNameBelow(s, layout)) {
@@ -11200,8 +13823,9 @@ var pictures = (function(exports) {
 			const out = round$1(Math.max(r * .86, 10.8));
 			const name = b`<text class="name" font-size=${size} y=${round$1(size * .36)}>${shownName(s, ui)}</text>`;
 			if (s.twoPhase || !hasTerm) return name;
-			const width = Math.ceil(6 + textWidth(String(s.term), 9, true));
-			return b`${name}<rect class="term-dot" x=${round$1(out - width / 2)} y=${round$1(out - 6.5)} width=${width} height="13" rx="6.5" /><text class="term-number" x=${out} y=${round$1(out + 3.2)}>${s.term}</text>`;
+			const termSize = ui.appearance ? 11 : 9;
+			const width = Math.ceil(6 + textWidth(String(s.term), termSize, true));
+			return b`${name}<rect class="term-dot" x=${round$1(out - width / 2)} y=${round$1(out - 6.5)} width=${width} height="13" rx="6.5" /><text class=${classes("term-number", termSize > 9 && "large")} x=${out} y=${round$1(out + 3.2)}>${s.term}</text>`;
 		}
 		const name = round$1(Math.min(clamp$1(r * .5, 12, 19), (layout.nameSize ?? Infinity) * r / layout.r));
 		const small = round$1(clamp$1(r * .33, smallest, 13));
@@ -11214,7 +13838,7 @@ var pictures = (function(exports) {
     ${under ? b`<text class=${look} font-size=${small} y=${round$1(clamp$1(r * .42, 11, 17))}>${under}</text>` : A$1}`;
 	};
 	/** The word is left out if the lower half of the circle has no room for it. */
-	var termText = (term, r, size, ui) => labelOf(ui, textWidth(labelOf(ui, "term #", term), size) <= 1.72 * r ? "term #" : "t#", term);
+	var termText = (term, r, size, ui) => labelOf(ui, textWidth(labelOf(ui, "term #", term), size) <= (ui.appearance && r < 22 ? 1.5 : 1.72) * r ? "term #" : "t#", term);
 	/** More circles behind the first one, because it stands for many servers. */
 	var pile = (r) => b`<circle class="pile" r=${r} cx="9" cy="-5" /><circle class="pile" r=${r} cx="4.5" cy="-2.5" />`;
 	/** A cross in place of the crown. Across the circle, it would run through the name. */
@@ -11342,7 +13966,7 @@ var pictures = (function(exports) {
       @click=${{
 			handleEvent: listeners.click,
 			capture: true
-		}} .glides=${glide(ui.glides ? arrangementOf(zonesOf(whole)) : null, ui.gesture?.type === "line")} >
+		}} .glides=${glide(ui.glides ? ui.spotlight?.quorums ? layout.arrangement : arrangementOf(zonesOf(whole)) : null, ui.gesture?.type === "line")} >
     ${i$2(inputs, () => belowMessages(scene, lettering()))}
     ${flights ? movingMessages(flights, layout, ui.atUs) : A$1}
     ${i$2(inputs, () => moving(ui, (atUs) => drawTraffic(scene, trafficAt(atUs), atUs), frame.atUs))}
@@ -11372,7 +13996,7 @@ var pictures = (function(exports) {
 		const { whole, frame, layout, ui, dispatch } = scene;
 		const { gesture } = ui;
 		const effect = gesture && effectOf(gesture, scene);
-		const placeOf = (name) => gesture?.type === "line" && gesture.from === name && gesture.to === null ? within(layout.size, gesture.at, layout.r) : centreOf(name, layout);
+		const placeOf = (name) => gesture?.type === "line" && gesture.from === name && gesture.to === null ? within(layout.size, gesture.at, layout.r) : centreOf$1(name, layout);
 		const isInMinority = (name) => lands.get(groundOf(name, layout))?.isMinority ?? false;
 		return b`<rect class="ground" width=${layout.size.width} height=${layout.size.height} @click=${dispatching(dispatch, { type: "selectionCleared" })} />
     ${frame.clients.length > 0 ? bridges(layout, boxes) : A$1}
@@ -11446,21 +14070,38 @@ var pictures = (function(exports) {
 		count: 3,
 		scale: .85
 	};
+	/** The columns of a still are no wider than this, unless their texts need more. */
+	var STILL_COLUMN = 76;
 	function columnsFor(frame, demands) {
+		const columns = fittingColumns(frame, demands);
+		if (!demands.ui.isStill) return columns;
+		const marked = demands.hasIndexes ? frame.servers.flatMap(({ progress }) => progress) : [];
+		const count = clamp$1(Math.max(lastIndexOf(frame), ...demands.subjects, ...marked.map((one) => one.nextIndex)) + 1 - columns.from, 1, columns.count);
+		if (count === columns.count) return columns;
+		const wide = Math.min(columns.column * columns.count / count, columns.isNarrow ? TERM_COLUMN.most : STILL_COLUMN);
+		return {
+			...columns,
+			count,
+			column: Math.max(columns.column, wide)
+		};
+	}
+	function fittingColumns(frame, demands) {
 		const { width, subjects, hasOnlyTerms } = demands;
 		const cells = frame.servers.flatMap(({ log }) => log);
 		const last = Math.max(lastIndexOf(frame), ...subjects);
 		const fewest = demands.ui.appearance ? 2 : 0;
+		const keepsSize = demands.ui.appearance !== void 0;
 		const span = subjects.length > 0 ? Math.min(12, Math.max(...subjects) - Math.min(...subjects) + 1) : 0;
 		const widths = cells.map((cell) => cellWidth(cell.record ? void 0 : cell.term, entryText$1(cell, demands.ui), 11));
-		const column = Math.max(cellWidth(1, USUAL_TEXT, 11), ...widths) + 4;
+		const widest = keepsSize ? Math.floor((width - arrange(frame, demands, width, 0).needed) / fewest) : Infinity;
+		const column = Math.max(cellWidth(1, USUAL_TEXT, 11) + 4, Math.min(widest, Math.max(0, ...widths) + 4));
 		const roomy = arrange(frame, demands, column, Math.max(span, FEW_COLUMNS.count));
-		const usual = roomy.needed * FEW_COLUMNS.scale <= width ? roomy : arrange(frame, demands, column, Math.max(span, fewest));
+		const usual = roomy.needed * (keepsSize ? 1 : FEW_COLUMNS.scale) <= width ? roomy : arrange(frame, demands, column, Math.max(span, fewest));
 		const saysNothing = (usual.count < last || cells.some(isInitialEntry)) && cells.every((cell) => cell.kind === "noop" || isInitialEntry(cell));
-		const needsTerms = frame.protocol === "raft" && (saysNothing || usual.needed * LEAST_SCALE > width);
+		const needsTerms = frame.protocol === "raft" && (saysNothing || usual.needed * (keepsSize ? 1 : LEAST_SCALE) > width);
 		if (!hasOnlyTerms && !needsTerms) return usual;
 		const highest = String(Math.max(last, ...cells.map(({ term }) => term)));
-		const narrow = arrange(frame, demands, Math.max(TERM_COLUMN.least, textWidth(highest, 11, true) + 4), hasOnlyTerms ? 12 : clamp$1(last, fewest, 12));
+		const narrow = arrange(frame, demands, Math.max(TERM_COLUMN.least, textWidth(highest, 11, true) + 4), keepsSize ? fewest : hasOnlyTerms ? 12 : clamp$1(last, fewest, 12));
 		return {
 			...narrow,
 			column: Math.min(narrow.column, TERM_COLUMN.most),
@@ -11507,23 +14148,25 @@ var pictures = (function(exports) {
 	var TRIANGLES = 8;
 	/** The height of the line above a log for the label of its nextIndex, and of the line below it for replaced entries. */
 	var ADDED_LINE = 18;
-	var VALUES_WIDTH = 46;
-	var VALUE_LINE = 14;
 	function stageLogs(whole, ui, look, dispatch) {
 		const frame = summarizeBySide(whole, ui);
-		const rows = rowsOf$2(frame, ui, look);
-		const { hasIndexes = false, layers = [] } = look;
+		const rows = rowsOf$2(frame, leaderOf(whole), ui, look);
+		const { hasIndexes = false, layers = [], aside } = look;
 		const labelled = rows.filter(({ above }) => above > 0).map(({ server }) => server.id);
 		const hasProgress = hasIndexes || labelled.length > 0;
-		const progress = hasProgress ? [progressLayer(leaderOf(frame), (id) => hasIndexes || labelled.includes(id))] : [];
-		const items = legendItems([...progress, ENTRIES], frame, ui);
+		const progress = hasProgress ? [progressLayer(leaderOf(whole), (id) => hasIndexes || labelled.includes(id))] : [];
+		const items = legendItems([
+			...progress,
+			ENTRIES,
+			aside ?? {}
+		], frame, ui);
 		if (frame.protocol === "raft" && !look.hasOnlyTerms) items.push(termItem(frame, ui, look));
 		items.push(...legendItems(layers, frame, ui));
 		const plan = planFor(frame, rows, styledLegend(items, ui), ui, {
 			...look,
 			hasIndexes: hasProgress
 		});
-		const { grid, isNarrow, width, height, right } = plan;
+		const { grid, isNarrow, width, height, right, asideWidth } = plan;
 		const view = {
 			grid,
 			layers: [
@@ -11544,27 +14187,27 @@ var pictures = (function(exports) {
 		const dots = copies && isInView(copies.entry.index, grid) && copyDots(copies, grid, 7 - plan.copiesHeight, ui);
 		const content = () => b`<g transform=${translate(plan)}>
       ${dots && plan.copiesHeight === 0 ? A$1 : indexHeader(grid, 7)}${dots || A$1}
-      ${look.hasValues ? label$1(labelOf(ui, "stores"), {
-			x: right + VALUES_WIDTH / 2,
+      ${aside ? label$1(fitted([labelOf(ui, aside.heading)], asideWidth), {
+			x: right + (asideWidth + (aside.inset ?? 0)) / 2,
 			y: 7
 		}, 11, "log-index") : A$1}
-      ${rows.map((row) => stageRow(row.server, topOf(row), right, look, view))}
+      ${rows.map((row) => stageRow(row.server, topOf(row), plan, look, view))}
       ${lastIndexOf(frame) > 0 && isNamed("commits", ui.spotlight) ? plan.legend.draw(translate({
-			x: 0,
+			x: plan.legendLeft,
 			y: plan.legendTop
 		})) : A$1}
     </g>`;
 		return b`<svg class=${classes("picture logs", !isShown && "unnamed")} width=${given.width} height=${given.height} viewBox="0 0 ${round$1(width)} ${round$1(height)}"
       role="group" aria-label="Logs" .glides=${glide(ui.glides ? arrangement : null)}>${isShown ? content() : A$1}</svg>`;
 	}
-	function rowsOf$2(frame, ui, { isGrouped }) {
+	function rowsOf$2(frame, leader, ui, { isGrouped }) {
 		const groups = isGrouped ? zonesOf(frame).map(({ servers }) => servers) : [frame.servers.map(({ id }) => id)];
 		const inOrder = (ui.appearance && frame.groups ? leftToRight(groups) : groups).filter(({ length }) => length > 0).flatMap((group, gaps) => group.map((id) => ({
 			id,
 			gaps
 		})));
 		const places = new Map(inOrder.map(({ id, gaps }, i) => [id, i + gaps * GROUP_GAP]));
-		const known = leaderOf(frame)?.progress ?? [];
+		const known = leader?.progress ?? [];
 		return frame.servers.map((server) => {
 			const nextIndex = ui.spotlight?.nextIndexOf?.includes(server.id) ? known.find((one) => one.server === server.id)?.nextIndex : void 0;
 			const above = nextIndex === void 0 ? 0 : ADDED_LINE;
@@ -11591,12 +14234,13 @@ var pictures = (function(exports) {
 	}
 	/** The sizes and places of everything. The drawing is larger than the diagram, and so scaled down, if it does not fit otherwise. */
 	function planFor(frame, rows, items, ui, look) {
-		const { isPlain = false, hasOnlyTerms = false, hasValues, hasIndexes } = look;
+		const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes } = look;
 		const given = ui.size.logs;
 		const count = Math.max(...rows.map(({ place }) => place)) + 1;
-		const [added, valuesWidth] = [addedHeight(rows), hasValues ? VALUES_WIDTH : 0];
+		const [added, asideWidth] = [addedHeight(rows), aside?.width(given.width) ?? 0];
 		const triangles = hasIndexes ? TRIANGLES : 0;
-		const lowestRow = hasValues && frame.servers.some(({ state }) => state.length > 1) ? 28 : LOWEST_ROW + Math.max(0, triangles - 3);
+		const between = Math.max(triangles, aside?.spaceBetween ?? 0);
+		const lowestRow = Math.max(aside?.lowestRow(frame) ?? 0, LOWEST_ROW + Math.max(0, triangles - 3));
 		const subjects = subjectsOf(rows, ui);
 		const leastHeight = HEADER_HEIGHT + added + count * lowestRow;
 		const copiesHeight = look.hasCopies && given.height >= leastHeight + 14 ? 14 : 0;
@@ -11607,11 +14251,12 @@ var pictures = (function(exports) {
 			const legend = logLegend(items, width, Math.floor((free + copiesHeight - count * easyRow - 3) / 17));
 			const legendHeight = legend.height > 0 ? legend.height + 3 : 0;
 			const row = Math.min((free - legendHeight) / count, isPlain ? 36 : 50);
-			const cellHeight = round$1(Math.max(13, Math.min(row * (isPlain ? .84 : .74), row - triangles)));
+			const cellHeight = round$1(Math.max(13, Math.min(row * (isPlain ? .84 : .74), row - between)));
 			const { after, needed, isNarrow = false, ...chosen } = columnsFor(frame, {
-				width: width - valuesWidth,
+				width: width - asideWidth,
 				isPlain,
 				hasOnlyTerms,
+				hasIndexes,
 				subjects,
 				ui
 			});
@@ -11629,27 +14274,30 @@ var pictures = (function(exports) {
 			const legendTop = HEADER_HEIGHT + count * row + added + 3.5;
 			const spare = free - count * row - legendHeight;
 			const y = copiesHeight + clamp$1((spare + added) / 2, 0, spare);
+			const x = (width - Math.max(right + asideWidth, ui.isStill ? 0 : legend.width)) / 2;
 			return {
 				grid,
 				isNarrow,
 				width,
 				height,
-				x: (width - Math.max(right + valuesWidth, legend.width)) / 2,
+				x,
 				y,
 				right,
 				legend,
+				legendLeft: ui.isStill ? (width - legend.width) / 2 - x : 0,
 				legendTop,
-				needed: needed + valuesWidth
+				needed: needed + asideWidth
 			};
 		};
 		const plan = at(Math.max(1, leastHeight / given.height));
 		return {
 			...plan.needed > plan.width ? at(plan.needed / given.width) : plan,
-			copiesHeight
+			copiesHeight,
+			asideWidth
 		};
 	}
 	/** A row, with the numbers of the entries that are left out on both sides. */
-	function stageRow(s, y, right, look, view) {
+	function stageRow(s, y, { right, asideWidth }, look, view) {
 		const { from, count, row, left } = view.grid;
 		const [before, after] = [Math.min(s.lastIndex, from - 1), s.lastIndex + 1 - from - count];
 		const counter = (side, n, x) => n > 0 ? label$1(`+${n}`, {
@@ -11658,18 +14306,7 @@ var pictures = (function(exports) {
 		}, 11, `${side} soft end`) : A$1;
 		const name = `Log of ${spokenName(s, view.ui)}${before > 0 ? `, ${before} earlier entries not shown` : ""}${after > 0 ? `, ${after} later entries not shown` : ""}`;
 		return logRow(s, y, b`${look.isPlain ? rowHead(shownName(s, view.ui), view.grid) : serverHead(s, view.grid, view.ui)}
-    ${counter("before", before, left - 2)}${counter("after", after, right)}${look.hasValues ? values(s, right + 8, row) : A$1}`, name, view);
-	}
-	/** The values of a server, in at most two lines. */
-	function values({ state, up }, x, row) {
-		const pairs = up ? state.map(({ key, value }) => `${key}=${value}`) : [];
-		const lines = pairs.length > 2 ? [...pairs.slice(0, 1), "…"] : pairs;
-		return lines.map((line, i) => {
-			return label$1(fittedBy((one) => monospaceWidth(one, 12), [line], 38), {
-				x,
-				y: row / 2 + VALUE_LINE * (i + .5 - lines.length / 2)
-			}, 12, "value start");
-		});
+    ${counter("before", before, left - 2)}${counter("after", after, right)}${look.aside?.draw(s, right, asideWidth, view)}`, name, view);
 	}
 	function termItem({ servers }, ui, { isPlain }) {
 		const shortTerms = servers.map(({ log }) => log.findLast(({ term }) => term < 10)?.term ?? 1);
@@ -11784,210 +14421,6 @@ var pictures = (function(exports) {
 	}
 	/** The part of the run that a comparison covers so far. */
 	var comparedRange = ({ table, running }) => running && table !== null ? `the run so far, to ${time(table.atUs)}` : "the whole run";
-	// www/export/svg.ts
-	/** The classes of invisible elements that only serve the pointer and the keyboard. */
-	var INPUT_ONLY = [
-		"hit",
-		"ground",
-		"timer-hit",
-		"timer-grip",
-		"axis-hit",
-		"zoom",
-		"follow",
-		"heal"
-	];
-	var INPUT_ATTRIBUTES = /^(tabindex|role|aria-(pressed|checked|hidden))$/;
-	/** Attributes that are dropped if the document has classes of its own. */
-	var PAGE_ATTRIBUTES = /^(tabindex|role|aria-.*|class|style|data-name)$/;
-	/** Elements in which white space matters. */
-	var TEXT_ELEMENTS = /* @__PURE__ */ new Set([
-		"text",
-		"title",
-		"tspan"
-	]);
-	/** An element and its descendants, one element per line, without elements of the classes in `excluded`. */
-	function svgLines(element, classNames, excluded = []) {
-		const lines = [];
-		write(element, 0, lines, {
-			classNames,
-			excluded: /* @__PURE__ */ new Set([...INPUT_ONLY, ...excluded])
-		});
-		return lines;
-	}
-	function write(element, depth, lines, options) {
-		if ((element.getAttribute("class")?.split(" ") ?? []).some((name) => options.excluded.has(name)) || isEmpty(element)) return;
-		const className = options.classNames?.classOf(element);
-		if (className === null) return;
-		const name = element.localName;
-		const start = `${" ".repeat(depth)}<${name}${attributes(element, className)}`;
-		if (TEXT_ELEMENTS.has(name)) lines.push(`${start}>${escapeXml((element.textContent ?? "").trim())}</${name}>`);
-		else if (element.firstElementChild === null) lines.push(`${start}/>`);
-		else {
-			const before = lines.push(`${start}>`);
-			for (const child of element.children) write(child, depth + 1, lines, options);
-			if (lines.length === before) lines.pop();
-			else lines.push(`${" ".repeat(depth)}</${name}>`);
-		}
-	}
-	/** Whether an element draws nothing: a path without data or a text without content. */
-	var isEmpty = (element) => element.getAttribute("d") === "" || TEXT_ELEMENTS.has(element.localName) && element.textContent?.trim() === "";
-	function attributes(element, className) {
-		let all = className ? ` class="${className}"` : "";
-		for (const name of element.getAttributeNames()) {
-			const value = element.getAttribute(name)?.trim().replace(/\s+/g, " ") ?? "";
-			if (!(className === void 0 ? INPUT_ATTRIBUTES : PAGE_ATTRIBUTES).test(name)) all += ` ${name}="${escapeXml(value)}"`;
-		}
-		return all;
-	}
-	var INVALID_CHARACTERS = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
-	var escapeXml = (text) => text.replace(INVALID_CHARACTERS, "�").replace(/&/g, "&amp;").replace(/</g, "&lt;").replace(/>/g, "&gt;").replace(/"/g, "&quot;");
-	// www/export/renderer.ts
-	/** The properties that an exported class may set, with their initial values. */
-	var PAINT_PROPERTIES = {
-		fill: "#000000",
-		"fill-opacity": "1",
-		"fill-rule": "nonzero",
-		stroke: "none",
-		"stroke-opacity": "1",
-		"stroke-width": "1px",
-		"stroke-dasharray": "none",
-		"stroke-linecap": "butt",
-		"stroke-linejoin": "miter",
-		"paint-order": "normal",
-		"vector-effect": "none"
-	};
-	var TEXT_PROPERTIES = {
-		"font-family": "",
-		"font-size": "",
-		"font-style": "normal",
-		"font-weight": "400",
-		"text-anchor": "start"
-	};
-	var CONTAINERS = /* @__PURE__ */ new Set([
-		"svg",
-		"g",
-		"defs",
-		"clipPath",
-		"pattern",
-		"title",
-		"desc"
-	]);
-	/** Attributes that set an element's look if its class does not. */
-	var LOOK_ATTRIBUTES = [
-		"font-size",
-		"opacity",
-		"fill",
-		"stroke"
-	];
-	/** Nobody can zoom into a file. */
-	var ZOOM_HINT = "zoom-hint";
-	var TRANSPARENT = /^(none|rgba\(.*, 0\))$/;
-	/** Turns diagrams into documents. From the computed styles it creates a few classes with plain values. */
-	var PictureRenderer = class {
-		#canvas;
-		#theme;
-		/**
-		* The class of each kind of element, `null` if it is invisible. Elements with the same names and the same ancestors
-		* look the same.
-		*/
-		#classByKey = /* @__PURE__ */ new Map();
-		#classByRule = /* @__PURE__ */ new Map();
-		#rules = "";
-		#darkRules = "";
-		#keys = /* @__PURE__ */ new WeakMap();
-		constructor(theme, canvas) {
-			this.#theme = theme;
-			this.#canvas = canvas;
-			canvas.setLight(theme !== "dark");
-		}
-		classOf(element) {
-			return this.#classByKey.get(this.#keys.get(element) ?? "") ?? null;
-		}
-		/** Draws a diagram. The result can be read until the next call. */
-		draw(template) {
-			const picture = this.#canvas.draw(template);
-			const newElements = /* @__PURE__ */ new Map();
-			this.#assignKeys(picture, "", newElements);
-			const declarationsOf = (element) => declarations(element, this.#canvas);
-			const light = [...newElements.values()].map(declarationsOf);
-			this.#canvas.setLight(this.#theme !== "both");
-			const dark = this.#theme === "both" ? [...newElements.values()].map(declarationsOf) : light;
-			this.#canvas.setLight(this.#theme !== "dark");
-			[...newElements.keys()].forEach((key, i) => {
-				const [lightStyle, darkStyle] = [light[i], dark[i]];
-				this.#classByKey.set(key, lightStyle == null || darkStyle == null ? null : this.#classFor([lightStyle, darkStyle]));
-			});
-			return picture;
-		}
-		/** Returns a diagram as a document, without elements of the classes in `excluded`. */
-		picture(template, texts, excluded = []) {
-			const drawn = this.draw(template);
-			const [, , width = 0, height = 0] = (drawn.getAttribute("viewBox") ?? `0 0 ${drawn.getAttribute("width")} ${drawn.getAttribute("height")}`).split(" ").map(Number);
-			return this.document({
-				width,
-				height
-			}, texts, svgLines(drawn, this, [...excluded, ZOOM_HINT]).slice(1, -1));
-		}
-		/** Returns a document of these lines, with all classes created so far. */
-		document({ width, height }, { title, description }, lines, css = "") {
-			const background = this.draw(b`<svg class="picture"><rect class="paper" /></svg>`).firstElementChild;
-			const backgroundClass = background && this.classOf(background);
-			const dark = this.#darkRules && `@media (prefers-color-scheme:dark){${this.#darkRules}}`;
-			return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-labelledby="title desc">
- <title id="title">${escapeXml(title)}</title>
- <desc id="desc">${escapeXml(description)}</desc>
- <style>${escapeXml(this.#rules + dark + css)}</style>
- <rect class="${backgroundClass}" width="100%" height="100%"/>
-${lines.join("\n")}
-</svg>
-`;
-		}
-		/** Assigns each element a key that determines its look, and collects the elements with a new key. */
-		#assignKeys(element, parentKey, newElements) {
-			const own = [...LOOK_ATTRIBUTES, "class"].map((name) => element.getAttribute(name) ?? "").join();
-			const key = `${parentKey}>${element.localName},${own.replace(/\s+/g, " ")}`;
-			this.#keys.set(element, key);
-			if (!this.#classByKey.has(key) && !newElements.has(key)) newElements.set(key, element);
-			for (const child of element.children) this.#assignKeys(child, key, newElements);
-		}
-		#classFor([light, dark]) {
-			if (light === "" && dark === "") return "";
-			const key = `${light}|${dark}`;
-			const existing = this.#classByRule.get(key);
-			if (existing !== void 0) return existing;
-			const name = shortName(this.#classByRule.size);
-			this.#classByRule.set(key, name);
-			this.#rules += `.${name}{${light}}`;
-			const lightDeclarations = new Set(light.split(";"));
-			const darkOnly = dark.split(";").filter((one) => !lightDeclarations.has(one));
-			if (darkOnly.length > 0) this.#darkRules += `.${name}{${darkOnly.join(";")}}`;
-			return name;
-		}
-	};
-	/** A short class name: `a`, `b` … `z`, `aa` … */
-	var shortName = (n) => (n >= 26 ? shortName(Math.floor(n / 26) - 1) : "") + String.fromCharCode(97 + n % 26);
-	/** The declarations that make an element look as it does here; `null` if it is invisible. */
-	function declarations(element, canvas) {
-		const style = canvas.styleOf(element);
-		const value = (name) => style.getPropertyValue(name);
-		if (value("display") === "none") return null;
-		const all = [];
-		const add = (name, initial) => {
-			const current = plainValue(value(name));
-			if (current !== initial) all.push(`${name}:${current}`);
-		};
-		if (element.getAttribute("opacity") === null) add("opacity", "1");
-		if (CONTAINERS.has(element.localName)) return all.join(";");
-		if (["fill", "stroke"].every((name) => TRANSPARENT.test(value(name))) || value("visibility") === "hidden" || value("opacity") === "0") return null;
-		const hasLine = !TRANSPARENT.test(value("stroke"));
-		for (const [name, initial] of Object.entries(PAINT_PROPERTIES)) if (hasLine || !/^(stroke-|vector|paint)/.test(name)) add(name, initial);
-		if (element.localName === "text") for (const [name, initial] of Object.entries(TEXT_PROPERTIES)) add(name, initial);
-		if (value("text-decoration").includes("line-through")) all.push("text-decoration:line-through");
-		return all.join(";");
-	}
-	/** Converts colours to a form that every program understands, and removes links to external resources. */
-	var plainValue = (value) => value.replace(/color\(srgb ([\d.e-]+) ([\d.e-]+) ([\d.e-]+)\)/g, (_, ...parts) => hex$2(parts.slice(0, 3).map((part) => 255 * Number(part)))).replace(/rgb\((\d+), (\d+), (\d+)\)/g, (_, ...parts) => hex$2(parts.slice(0, 3).map(Number))).replace(/"/g, "'").replace(/url\((?!'?#)[^)]*\)/g, "none");
-	var hex$2 = (parts) => `#${parts.map((part) => Math.round(part).toString(16).padStart(2, "0")).join("")}`;
 	// www/export/headless/elements.ts
 	/** An element of a drawn diagram. */
 	var HeadlessElement = class {
@@ -12079,55 +14512,6 @@ ${lines.join("\n")}
 		const { _$litDirective$: Class, values } = value;
 		return resolved(new Class({ type }).render(...values), type);
 	}
-	// www/export/headless/engine.ts
-	var native;
-	/** Returns the session that the command line has opened. */
-	function connect(ask) {
-		native = ask;
-		return sessionWith(0);
-	}
-	function sessionWith(id) {
-		const ask = (question, ...args) => JSON.parse(native(id, question, ...args));
-		return {
-			copy: () => sessionWith(ask("copy")),
-			free: () => ask("free"),
-			tryRead: (commands) => ask("tryRead", JSON.stringify(commands)),
-			branchWith: (commands) => ask("branchWith", JSON.stringify(commands)),
-			seek: (atUs) => ask("seek", atUs),
-			lookAhead: (untilUs) => ask("lookAhead", untilUs),
-			stepBack: () => ask("stepBack"),
-			isOver: () => ask("isOver"),
-			seq: () => ask("seq"),
-			atUs: () => ask("atUs"),
-			scenario: () => ask("scenario"),
-			text: () => ask("text"),
-			fingerprint: () => ask("fingerprint"),
-			frame: (logFrom, logCount) => ask("frame", logFrom, logCount),
-			flights: () => new Float64Array(ask("flights")),
-			arrows: (fromUs, toUs) => new Float64Array(ask("arrows", fromUs, toUs)),
-			lanes: (...args) => ask("lanes", ...args),
-			violationMarks: (...args) => ask("violationMarks", ...args),
-			outline: () => ask("outline"),
-			events: (...args) => ask("events", ...args),
-			eventCount: () => ask("eventCount"),
-			operation: (op) => ask("operation", op),
-			invocation: (...args) => ask("invocation", ...args) ?? void 0,
-			committed: (...args) => ask("committed", ...args) ?? void 0,
-			changedSetting: (seq) => ask("changedSetting", seq),
-			violationContext: (seq) => ask("violationContext", seq),
-			roleAt: (...args) => ask("roleAt", ...args),
-			logAt: (...args) => ask("logAt", ...args),
-			sidesAt: (seq) => ask("sidesAt", seq),
-			majoritiesAt: (seq, servers, knownTo) => ask("majoritiesAt", seq, knownTo, ...servers),
-			canElectAt: (seq, servers) => ask("canElectAt", seq, ...servers),
-			copiesAt: (...args) => ask("copiesAt", ...args),
-			wasCommittedAt: (...args) => ask("wasCommittedAt", ...args),
-			whyCommittedAt: (...args) => ask("whyCommittedAt", ...args),
-			whyUncommitted: (...args) => ask("whyUncommitted", ...args)
-		};
-	}
-	var parseValue = (field, text) => JSON.parse(native(0, "parseValue", field, text));
-	var isRefusal = (thrown) => thrown instanceof Error && thrown.name === "Error";
 	var EMPTY$1 = {
 		values: /* @__PURE__ */ new Float64Array(),
 		runs: /* @__PURE__ */ new Uint32Array(),
@@ -13661,7 +16045,7 @@ ${lines.join("\n")}
 		.9
 	];
 	/** The colour of a case, and for curves a dash pattern. Neighbours differ in both. */
-	var lookOf = (look, form = "curves") => `term-${look % 8} dash-${form === "curves" ? look % 3 : 0}`;
+	var lookOf$1 = (look, form = "curves") => `term-${look % 8} dash-${form === "curves" ? look % 3 : 0}`;
 	// www/diagrams/chart/curves.ts
 	/** A curve needs no more points than this, whatever the number of runs. */
 	var POINTS = 240;
@@ -13691,7 +16075,7 @@ ${lines.join("\n")}
 			xAt: (share) => near(one, share),
 			end: countEnded(one.data) / one.data.values.length
 		})), area, compared.map(({ quantiles }) => between(quantiles, axis)));
-		const lookOfCase = (index) => lookOf(shown.find((one) => one.index === index)?.look ?? 0);
+		const lookOfCase = (index) => lookOf$1(shown.find((one) => one.index === index)?.look ?? 0);
 		const right = area.x + area.width;
 		return {
 			area,
@@ -13750,12 +16134,12 @@ ${lines.join("\n")}
 	}
 	var line$1 = (points) => points.map(({ x, y }, n) => `${n === 0 ? "M" : "L"}${x} ${y}`).join("");
 	var standing = (index, mark) => mark === null ? "" : mark.index === index ? "strong" : "faint";
-	var curve = ({ index, look }, d, mark) => b`<path class="curve ${lookOf(look)} ${standing(index, mark)}" d=${d} />`;
+	var curve = ({ index, look }, d, mark) => b`<path class="curve ${lookOf$1(look)} ${standing(index, mark)}" d=${d} />`;
 	function name({ index, look, name }, label, mark) {
 		if (label === null) return A$1;
 		const { x, y, anchor, leader } = label;
 		const end = x + (anchor === "start" ? -3 : 3);
-		return b`<g class="name ${lookOf(look)} ${standing(index, mark)}">
+		return b`<g class="name ${lookOf$1(look)} ${standing(index, mark)}">
     ${leader === null ? A$1 : b`<path class="leader" d="M${round$1(leader)} ${round$1(y)}H${round$1(end)}" /><circle class="joint" cx=${round$1(leader)} cy=${round$1(y)} r="2.5" />`}
     <text class=${anchor} x=${round$1(x)} y=${round$1(y + 4)}>${name}</text></g>`;
 	}
@@ -13835,7 +16219,7 @@ ${lines.join("\n")}
 		const text = quantity(quantile(data, MEDIAN), unit);
 		const isLeft = high + 8 + labelWidth(text) > area.x + area.width;
 		const width = Math.max(2, round$1(high - low));
-		return b`<g class="row ${lookOf(look)} ${mark?.index === index ? "strong" : ""}">
+		return b`<g class="row ${lookOf$1(look)} ${mark?.index === index ? "strong" : ""}">
     <path class="grid" d="M${area.x} ${y}h${area.width}" />
     <rect class="band" x=${low} y=${y - HALF} width=${width} height=${18} rx="3" />
     <path class="curve dash-0" d="M${median} ${y - HALF - 2}v${22}" />
@@ -13858,7 +16242,7 @@ ${lines.join("\n")}
 		}));
 		const { at, ticks } = numberAxis(cases, [area.x + INSET, area.x + area.width - INSET]);
 		const shown = cases.filter(({ data }) => data.values.length > 0).sort((a, b) => a.x - b.x);
-		const look = lookOf(series[0]?.look ?? 0);
+		const look = lookOf$1(series[0]?.look ?? 0);
 		const place = (one, share) => ({
 			x: round$1(at(one.x)),
 			y: round$1(axis.at(quantile(one.data, share)))
@@ -13967,7 +16351,7 @@ ${lines.join("\n")}
 		const inner = form === "ranges" ? Math.max(...panels.map(rangesHeight)) : highest / (rows > 1 ? 1.5 : 1) - TOP - BOTTOM;
 		const height = TOP + title + inner + BOTTOM;
 		const extent = extentOf(data);
-		const left = form === "ranges" ? RIGHT : form === "curves" ? LEFT : labelRoom(data, extent, inner);
+		const left = form === "ranges" ? RIGHT : form === "curves" ? LEFT : labelRoom$1(data, extent, inner);
 		const cell = (width - BETWEEN * (columns - 1)) / columns;
 		const hasNames = form === "trend" && cell > PANEL + 112;
 		const areas = panels.map((_, n) => ({
@@ -14006,7 +16390,7 @@ ${lines.join("\n")}
 		return [Math.min(smallest, ...others), largest];
 	}
 	/** The width of the labels on the left of a trend. */
-	var labelRoom = (data, extent, height) => Math.max(...axisOf(data, extent, {
+	var labelRoom$1 = (data, extent, height) => Math.max(...axisOf(data, extent, {
 		x: 0,
 		y: 0,
 		width: 0,
@@ -14247,8 +16631,181 @@ ${lines.join("\n")}
 		description: "The chart of an experiment.",
 		draw: (_, width) => chartDiagram(results, width, 280)
 	});
+	// www/diagrams/history/latest.ts
+	/** Longer than most figures, so that one window is usually enough. */
+	var FIRST_WINDOW_US = 4e6;
+	/** The lanes of a range of time, from its end backwards, in windows so short that the engine leaves nothing out. */
+	function* lanesBackwards(session, fromUs, toUs) {
+		let lengthUs = FIRST_WINDOW_US;
+		for (let endUs = toUs; endUs >= fromUs;) {
+			const startUs = Math.max(fromUs, endUs - lengthUs);
+			const lanes = session.lanes(startUs, endUs);
+			if (lanes.thinned && startUs < endUs) {
+				lengthUs = Math.floor((endUs - startUs) / 2);
+				continue;
+			}
+			yield lanes;
+			if (startUs === fromUs) return;
+			endUs = Math.min(startUs, endUs - 1);
+			lengthUs = Math.ceil(1.25 * lengthUs) + 1;
+		}
+	}
+	/** The events of one instant. */
+	var eventsAt = (session, atUs) => finish(TraceExcerpt.between(session, {
+		fromUs: atUs,
+		toUs: atUs
+	}).read());
+	/**
+	* Follows the playhead. `search` gets what is known up to an earlier time, and adds what has happened since. So playback reads each part
+	* of the run once, and a step back costs nothing unless it passes one of the things that were found.
+	*/
+	function tracked(search) {
+		let until = {
+			seq: 0,
+			atUs: 0
+		};
+		let known = [];
+		return (now) => {
+			if (known.some(({ seq }) => seq >= now.seq)) [until, known] = [{
+				seq: 0,
+				atUs: 0
+			}, []];
+			if (now.seq > until.seq) [until, known] = [now, search(known, until.atUs, now)];
+			return known;
+		};
+	}
+	/** `find` searches one window for the last thing before an event. */
+	function latest(session, find) {
+		const at = tracked((known, sinceUs, { seq, atUs }) => {
+			for (const lanes of lanesBackwards(session, sinceUs, atUs)) {
+				const found = find(lanes, seq);
+				if (found) return [found];
+			}
+			return known;
+		});
+		return (now) => at(now)[0] ?? null;
+	}
+	// www/diagrams/history/quorums.ts
+	function quorumsIn(session) {
+		const commit = latest(session, (lanes, seq) => lastCommit(session, lanes, seq));
+		const election = latest(session, (lanes, seq) => lastElection(session, lanes, seq));
+		return (frame) => ({
+			commit: commit(frame),
+			election: election(frame)
+		});
+	}
+	function lastElection(session, { marks }, before) {
+		const mark = marks.findLast(({ kind, seq }) => kind === "elected" && seq < before);
+		const winner = mark?.server && session.roleAt(mark.seq, serverNumber(mark.server));
+		if (!mark || !winner) return null;
+		const sets = countAt({ source: session }, mark.seq, winner.name, winner.votes);
+		return {
+			leader: winner.name,
+			term: winner.term,
+			sets,
+			seq: mark.seq
+		};
+	}
+	function lastCommit(session, { commits, spans }, before) {
+		const reigns = spans.filter(({ role }) => role === "leader");
+		for (const [lane, atUs] of [...commits].reverse()) {
+			const leader = serverName(lane + 1);
+			const reign = reigns.find((one) => one.server === leader && one.fromUs <= atUs && atUs <= one.toUs);
+			if (!reign) continue;
+			const trace = eventsAt(session, atUs);
+			for (const traced of [...trace.events].reverse()) {
+				const { seq, event } = traced;
+				if (seq >= before || event.type !== "Committed" || event.server !== lane + 1) continue;
+				const operation = newWrite(session, seq, event.server, event.through);
+				const counted = operation && confirmationsOf(trace, traced, event.through);
+				if (counted) return {
+					leader,
+					term: reign.term,
+					sets: counted.count,
+					operation,
+					seq
+				};
+			}
+		}
+		return null;
+	}
+	/** The last write among the entries that a commit is the first to cover. */
+	function newWrite(session, seq, server, through) {
+		for (let index = through; index > 0; index--) {
+			const [cell] = session.logAt(seq, server, index, 1);
+			if (cell?.index !== index || session.wasCommittedAt(seq, index, cell.term)) break;
+			if (cell.operation && !isRead(cell.operation)) return cell.operation;
+		}
+		return null;
+	}
+	// www/diagrams/history/rounds.ts
+	/** Enough for all rounds among nine servers, and few enough to read again in each frame. */
+	var MOST_EVENTS = 500;
+	/** The times of the author's sentences. */
+	var sentenceTimes = (session) => session.scenario().script.flatMap(({ latestUs, command }) => command.type === "say" ? latestUs : []);
+	/** A sentence is about the messages before it, so those stay until a later one arrives. `startUs` is the start of the clip. */
+	function roundsIn(session, ui, startUs) {
+		const times = sentenceTimes(session).filter((us) => us > startUs);
+		let known = {
+			seq: -1,
+			ended: []
+		};
+		return ({ seq, atUs }) => {
+			if (known.seq !== seq) known = {
+				seq,
+				ended: endedBefore(session, seq, atUs, ui)
+			};
+			const since = (us) => known.ended.filter(({ end }) => end !== null && end.atUs > us);
+			const said = times.filter((us) => us <= atUs);
+			const newer = since(said.at(-1) ?? startUs - 1);
+			return roundsOf(newer.length > 0 ? newer : since(said.at(-2) ?? startUs - 1), ui);
+		};
+	}
+	function endedBefore(session, seq, atUs, ui) {
+		const first = Math.max(0, seq - MOST_EVENTS);
+		const { messages } = finish(new TraceExcerpt(session, first, atUs).read(seq - first));
+		const isShown = (one) => !isHidden(ui, one.from) && !isHidden(ui, one.to) && !(isHidden(ui, "heartbeats") && isHeartbeat(one));
+		return messages.filter((one) => one.end !== null && isShown(one)).sort((a, b) => (a.end?.seq ?? 0) - (b.end?.seq ?? 0));
+	}
+	function roundsOf(messages, ui) {
+		const rounds = /* @__PURE__ */ new Map();
+		for (const message of messages) {
+			const { from, to, request, packet, end } = message;
+			const [text, term, replies] = [
+				textOf(message, ui),
+				termOf(message),
+				isReply(packet)
+			];
+			const key = [
+				text,
+				term,
+				replies ? to : from,
+				request && textOf(request, ui)
+			].join();
+			const round = rounds.get(key) ?? {
+				text,
+				term,
+				isReply: replies,
+				links: []
+			};
+			rounds.set(key, round);
+			const isLost = end?.event.type === "Lost";
+			const link = round.links.find((one) => one.from === from && one.to === to);
+			if (link) link.isLost = isLost;
+			else round.links.push({
+				from,
+				to,
+				isLost
+			});
+		}
+		return [...rounds.values()].slice(-6);
+	}
+	function textOf(message, ui) {
+		const type = bodyOf(message)?.type;
+		return type === "RequestVote" || type === "PreVote" ? labelOf(ui, type) : messageText(ui, message);
+	}
 	// www/style/cluster-layers.css?inline
-	var cluster_layers_default = "svg.cluster :is(.connection, .regions, .voters, .stores) {\n  pointer-events: none;\n}\n\nsvg.cluster .connection {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.6px;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .connection.led {\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .connection:is(.broken, .down) .wire {\n  stroke: var(--line-strong);\n  stroke-width: 1.2px;\n  stroke-dasharray: 3 4;\n}\n\nsvg.cluster .connection.down .wire {\n  opacity: .5;\n}\n\nsvg.cluster .connection.one-way, svg.cluster .connection .sign {\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\nsvg.cluster .island.region .land {\n  stroke: none;\n}\n\nsvg.cluster .regions text {\n  text-anchor: middle;\n  font-weight: 700;\n}\n\nsvg.cluster .regions .divide {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .voters {\n  --set: var(--accent);\n}\n\nsvg.cluster .voters.incoming {\n  --set: var(--warn);\n  text-anchor: end;\n}\n\nsvg.cluster .voters .set {\n  fill: var(--set);\n  fill-opacity: .07;\n  stroke: var(--set);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster .voters .set.on-land {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .voters.incoming .set {\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .voters text {\n  fill: var(--set);\n  font-size: 11.5px;\n  font-weight: 600;\n}\n\nsvg.cluster .voters .dot {\n  fill: none;\n  stroke: var(--set);\n  stroke-width: 1.4px;\n}\n\nsvg.cluster .voters .dot.counted {\n  fill: var(--set);\n}\n\nsvg.cluster .stores {\n  text-anchor: middle;\n}\n\nsvg.cluster .stores .volatile {\n  fill: var(--warn-soft);\n  stroke: light-dark(#ecd2b2, #5c4223);\n}\n\nsvg.cluster .stores .volatile.wiped {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .stores .durable {\n  fill: var(--quiet);\n  stroke: var(--ink-soft);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster :is(.stores, .stores-legend) .note {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .stores .syncing {\n  fill: var(--warn);\n}\n\nsvg.cluster .stores-legend .heading, svg.cluster .stores :is(.syncing, .of-term) {\n  font-weight: 700;\n}\n\nsvg.cluster .last-entry {\n  fill: var(--term-text);\n}\n\nsvg.cluster .last-entry .content {\n  font-family: var(--mono);\n}\n\nsvg.cluster .last-entry .term-divider {\n  stroke: var(--term);\n  opacity: .5;\n}\n\nsvg.cluster .last-entry.open .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.cluster .last-entry.committed {\n  fill: var(--on-term);\n}\n\nsvg.cluster .last-entry.committed .body {\n  fill: var(--term);\n}\n\nsvg.cluster .last-entry.committed .term-divider {\n  stroke: var(--on-term);\n}\n";
+	var cluster_layers_default = "svg.cluster :is(.connection, .regions, .voters, .quorum, .round, .stores) {\n  pointer-events: none;\n}\n\nsvg.cluster .connection {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.6px;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .connection.led {\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .connection:is(.broken, .down) .wire {\n  stroke: var(--line-strong);\n  stroke-width: 1.2px;\n  stroke-dasharray: 3 4;\n}\n\nsvg.cluster .connection.down .wire {\n  opacity: .5;\n}\n\nsvg.cluster .connection.one-way, svg.cluster .connection .sign {\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\nsvg.cluster .island.region .land {\n  stroke: none;\n}\n\nsvg.cluster .regions text {\n  text-anchor: middle;\n  font-weight: 700;\n}\n\nsvg.cluster .regions .divide {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .voters {\n  --set: var(--accent);\n}\n\nsvg.cluster .voters.incoming {\n  --set: var(--warn);\n  text-anchor: end;\n}\n\nsvg.cluster .voters .set {\n  fill: var(--set);\n  fill-opacity: .07;\n  stroke: var(--set);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster .voters .set.on-land {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .voters.incoming .set {\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .voters text {\n  fill: var(--set);\n  font-size: 11.5px;\n  font-weight: 600;\n}\n\nsvg.cluster .voters .dot {\n  fill: none;\n  stroke: var(--set);\n  stroke-width: 1.4px;\n}\n\nsvg.cluster .voters .dot.counted {\n  fill: var(--set);\n}\n\nsvg.cluster .quorum .set {\n  fill: var(--term);\n  fill-opacity: .1;\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.cluster .quorum .set.on-land {\n  fill: none;\n}\n\nsvg.cluster .quorum.of-election .set {\n  stroke-dasharray: 5 3;\n}\n\nsvg.cluster .quorum text, svg.cluster .round-label {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .quorum.in-both text {\n  fill: var(--ink);\n}\n\nsvg.cluster .round path {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.7px;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .round .tip {\n  fill: var(--term);\n}\n\nsvg.cluster .round.answer .shaft {\n  stroke-dasharray: 3 3;\n}\n\nsvg.cluster .round.is-lost .tip {\n  stroke: var(--cut);\n  stroke-width: 2px;\n}\n\nsvg.cluster .stores {\n  text-anchor: middle;\n}\n\nsvg.cluster .stores .volatile {\n  fill: var(--warn-soft);\n  stroke: light-dark(#ecd2b2, #5c4223);\n}\n\nsvg.cluster .stores .volatile.wiped {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .stores .durable {\n  fill: var(--quiet);\n  stroke: var(--ink-soft);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster :is(.stores, .stores-legend) .note {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .stores .syncing {\n  fill: var(--warn);\n}\n\nsvg.cluster .stores-legend .heading, svg.cluster .stores :is(.syncing, .of-term) {\n  font-weight: 700;\n}\n\nsvg.cluster .last-entry {\n  fill: var(--term-text);\n}\n\nsvg.cluster .last-entry .content {\n  font-family: var(--mono);\n}\n\nsvg.cluster .last-entry .term-divider {\n  stroke: var(--term);\n  opacity: .5;\n}\n\nsvg.cluster .last-entry.open .body {\n  fill: var(--term-soft);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.cluster .last-entry.committed {\n  fill: var(--on-term);\n}\n\nsvg.cluster .last-entry.committed .body {\n  fill: var(--term);\n}\n\nsvg.cluster .last-entry.committed .term-divider {\n  stroke: var(--on-term);\n}\n";
 	// node_modules/lit-html/node/directives/keyed.js
 	/**
 	* @license
@@ -14314,6 +16871,40 @@ ${lines.join("\n")}
     ${drawn?.svg ?? A$1}
   </div>`;
 	}
+	// www/pictures/checks.ts
+	/** `word` is the picture or layer, as in `show`. */
+	function requireServers(word, { servers }, ui) {
+		for (let number = 1; number <= servers; number++) if (!isHidden(ui, serverName(number))) return;
+		throw new FieldError(FIELDS.figure.hide, `“${word}” needs a server that is not hidden.`);
+	}
+	var needsRaftText = (word) => `“${word}” needs Raft, but this is two-phase commit.`;
+	function requireRaft(word, { protocol }) {
+		if (protocol !== "raft") throw new FieldError(FIELDS.common.pictures, needsRaftText(word));
+	}
+	function refuseTogether(layers, one, other) {
+		if (layers.includes(one) && layers.includes(other)) throw new FieldError(FIELDS.common.pictures, `Choose either “${one}” or “${other}”.`);
+	}
+	// www/pictures/kept.ts
+	/** Calls `create` again only for another run, or another `key`. */
+	function keptFor(create) {
+		const ofRuns = /* @__PURE__ */ new WeakMap();
+		return (viewModel, key) => viewModel.query((session) => {
+			const inputs = [
+				String(key),
+				viewModel.frame.branch,
+				viewModel.text,
+				viewModel.ui.appearance
+			];
+			const known = ofRuns.get(session);
+			if (known?.inputs.every((input, i) => input === inputs[i])) return known.kept;
+			const kept = create(session, key, viewModel);
+			ofRuns.set(session, {
+				inputs,
+				kept
+			});
+			return kept;
+		});
+	}
 	// www/pictures/cluster.ts
 	var cluster_default$1 = {
 		about: "servers, clients and messages",
@@ -14324,42 +16915,70 @@ ${lines.join("\n")}
 			isCommon: true
 		},
 		styles: cluster_layers_default,
-		paint(session, _scene, { layers, appearance }) {
+		paint(session, scene, { layers, appearance, range }) {
 			const scenario = session.scenario();
+			requireServers("cluster", scenario, { appearance });
+			if (layers.includes("quorums")) requireRaft("quorums", scenario);
+			refuseTogether(layers, "quorums", "voters");
+			const pastAt = pastOf$1(session, layers, { appearance }, range.fromUs);
+			const sentencesUs = layers.includes("arrows") ? sentenceTimes(session) : null;
 			return {
+				leastWidth: leastWidthOf(scenario, { appearance }),
 				...!needsFullWidth({ appearance }) && { column: "main" },
-				draw(ui, width, frame, room) {
-					const spotlight = layerSpotlight(layers, frame, scenario);
+				draw(ui, width, whole, room) {
+					const spotlight = layerSpotlight(layers, whole, scenario);
+					const past = pastAt(whole);
+					const isStill = ui.isStill || !hasPlayButton(scene);
 					const steady = withSize({
 						...ui,
-						spotlight
+						isStill,
+						spotlight: {
+							...spotlight,
+							...past
+						}
 					}, "cluster", {
 						width,
 						height: 0
 					});
 					const height = clusterHeight(room.frame, steady, room.partitions);
-					const shown = {
+					const shown = withSize({
 						...ui,
+						isStill,
 						spotlight: {
 							...ui.spotlight,
-							...spotlight
+							...spotlight,
+							...past
 						}
-					};
+					}, "cluster", {
+						width,
+						height
+					});
+					const frame = sentencesUs ? {
+						...whole,
+						lost: [],
+						messages: sentencesUs.includes(whole.atUs) ? [] : whole.messages
+					} : whole;
+					const facts = [
+						...spokenRounds(past.rounds ?? [], ui),
+						...spokenLosses(past.lostWrites ?? [], ui),
+						...past.quorums ? spokenQuorums(past.quorums, ui) : []
+					];
 					return {
 						height,
-						svg: PLAIN.cluster(frame, withSize(shown, "cluster", {
-							width,
-							height
-						}), () => {})
+						svg: PLAIN.cluster(frame, shown, () => {}),
+						servers: drawnServers(frame, shown),
+						...facts.length > 0 && { description: facts.join("; ") }
 					};
 				}
 			};
 		},
 		onStage({ viewModel, layers, panels }) {
 			const { ui, frame, scenario } = viewModel;
+			const past = layers.some((word) => word === "arrows" || word === "quorums") && pastOnStage(viewModel, layers)(frame);
 			const spotlight = {
 				...ui.spotlight,
-				...layerSpotlight(layers, frame, scenario)
+				...layerSpotlight(layers, frame, scenario),
+				...past
 			};
 			return panels.cluster({
 				...viewModel,
@@ -14370,8 +16989,128 @@ ${lines.join("\n")}
 			});
 		}
 	};
+	/** Three servers fit into a narrow panel, unless something stands beside or between them. */
+	function leastWidthOf({ servers }, ui) {
+		return servers <= 3 && isHidden(ui, "clients") && !needsFullWidth(ui) ? 200 : 300;
+	}
+	var pastOnStage = keptFor((session, layers, { ui }) => pastOf$1(session, layers, { appearance: ui.appearance }, 0));
+	/** Reads from the trace what these layers need beyond a frame. */
+	function pastOf$1(session, layers, ui, startUs) {
+		const rounds = layers.includes("arrows") && roundsIn(session, ui, startUs);
+		const quorums = layers.includes("quorums") && quorumsIn(session);
+		const lostWrites = !isHidden(ui, "clients") && lostWritesIn(session);
+		return (frame) => ({
+			...lostWrites && { lostWrites: lostWrites(frame) },
+			...rounds && { rounds: rounds(frame) },
+			...quorums && { quorums: quorums(frame) }
+		});
+	}
+	/** A circle that stands for many servers is left out. */
+	function drawnServers(frame, ui) {
+		const layout = layoutOf$1(frame, ui);
+		const { zoom, left, top } = centredIn(ui.size.cluster, layout.size);
+		return summarizeBySide(frame, ui).servers.filter((server) => alikeOf(server).length === 1).map(({ id }) => {
+			const { x, y } = centreOf$1(id, layout);
+			return {
+				id,
+				x: left + zoom * x,
+				y: top + zoom * y,
+				radius: zoom * layout.r
+			};
+		});
+	}
+	// www/diagrams/logs/asides.ts
+	var VALUE_SIZE = 12;
+	var VALUE_LINE = 14;
+	var VALUES_WIDTH = 46;
+	var valueWidth = (text) => monospaceWidth(text, VALUE_SIZE);
+	var pairsOf = ({ state, up }) => up ? state.map(({ key, value }) => `${key}=${value}`) : [];
+	/** The values of a server, in at most two lines. */
+	var VALUES = {
+		heading: "stores",
+		width: () => VALUES_WIDTH,
+		lowestRow: ({ servers }) => servers.some(({ state }) => state.length > 1) ? 28 : 0,
+		draw(s, left, _width, { grid }) {
+			const pairs = pairsOf(s);
+			const lines = pairs.length > 2 ? [...pairs.slice(0, 1), "…"] : pairs;
+			return lines.map((line, i) => {
+				const at = {
+					x: left + 8,
+					y: grid.row / 2 + VALUE_LINE * (i + .5 - lines.length / 2)
+				};
+				return label$1(fittedBy(valueWidth, [line], 38), at, VALUE_SIZE, "value start");
+			});
+		}
+	};
+	/** The room for the arrow between the last column and the state machine. */
+	var ARROW_ROOM = 14;
+	/** Each state machine, and an arrow into it from the last entry that it has applied. */
+	var STATE_MACHINES = {
+		heading: "state machine",
+		inset: ARROW_ROOM,
+		spaceBetween: 22,
+		width: (total) => ARROW_ROOM + clamp$1(.23 * total, 84, 130),
+		lowestRow: () => 38,
+		draw(s, left, width, view) {
+			const { row } = view.grid;
+			const box = {
+				x: left + ARROW_ROOM,
+				y: 5,
+				width: width - ARROW_ROOM - 1,
+				height: row - 7
+			};
+			const lines = stateLines(pairsOf(s), box.width - 8);
+			const middle = {
+				x: box.x + box.width / 2,
+				y: box.y + box.height / 2
+			};
+			return b`<rect class="machine" x=${round$1(box.x)} y=${box.y} width=${round$1(box.width)} height=${round$1(box.height)} rx="7" />
+      ${lines.map((line, i) => label$1(line, {
+				...middle,
+				y: middle.y + VALUE_LINE * (i + .5 - lines.length / 2)
+			}, VALUE_SIZE, "value strong"))}
+      ${s.up && s.lastApplied > 0 ? appliedArrow(s, box.x, view) : A$1}`;
+		},
+		legend: ({ protocol }) => protocol === "raft" ? [{
+			mark: b`<path class="applies" d="M-6 -5V2H6m-4 -3l4 3l-4 3" />`,
+			texts: ["last applied"]
+		}] : []
+	};
+	/** At most two lines. The second one counts the pairs that do not fit. */
+	function stateLines(pairs, room) {
+		const lines = [];
+		for (const pair of pairs.slice(0, 12)) {
+			const last = lines.at(-1);
+			if (last && valueWidth([...last, pair].join(", ")) <= room) last.push(pair);
+			else lines.push([pair]);
+		}
+		const [first = [], second = []] = lines;
+		const left = pairs.length - first.length;
+		const ways = second.map((_, i) => {
+			const count = second.length - i;
+			return second.slice(0, count).join(", ") + (left > count ? ` +${left - count}` : "");
+		});
+		return [[first.join(", ")], left > 1 ? [...ways, `+${left}`] : ways].slice(0, lines.length).map((one) => fittedBy(valueWidth, one, room));
+	}
+	/** It starts beside the columns if its entry is not among them. */
+	function appliedArrow(s, end, { grid }) {
+		const bottom = cellAt(1, grid).y + grid.cell.height;
+		const y = round$1(bottom + 6);
+		return b`<path class="applies" d="${isInView(s.lastApplied, grid) ? `M${centreOf(s.lastApplied, grid)} ${round$1(bottom)}V${y}` : `M${round$1(s.lastApplied < grid.from ? grid.left - 8 : end - ARROW_ROOM)} ${y}`}H${round$1(end - 1)}m-5 -3.5l5 3.5l-5 3.5" />`;
+	}
+	var centreOf = (index, grid) => round$1(columnAt(index, grid) + grid.column / 2);
+	/** The state machines for a screen reader. */
+	function spokenStates({ servers }, ui) {
+		return servers.filter(({ up }) => up).map((s) => {
+			const pairs = pairsOf(s);
+			const values = [...pairs.slice(0, 12), ...pairs.length > 12 ? ["…"] : []].join(", ");
+			return labelOf(ui, "# has applied # of # entries: #", nameOf$1(ui, s.id), s.lastApplied, s.lastIndex, values || labelOf(ui, "no value"));
+		});
+	}
+	// www/style/logs-layers.css?inline
+	var logs_layers_default = "svg.logs .machine {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .crashed .machine {\n  fill: none;\n  stroke-dasharray: 4 3;\n}\n\nsvg.logs .applies {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.3px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n";
 	// www/pictures/logs.ts
-	var LAYERS = {
+	var LAYERS$1 = {
 		indexes: {
 			label: "Indexes",
 			about: "The leader's nextIndex and matchIndex.",
@@ -14380,7 +17119,12 @@ ${lines.join("\n")}
 		values: {
 			label: "Values",
 			about: "The values that each server stores.",
-			look: { hasValues: true }
+			look: { aside: VALUES }
+		},
+		state: {
+			label: "State machines",
+			about: "Each server's state machine, with an arrow from the last entry that it has applied, as in the paper's Figure 1.",
+			look: { aside: STATE_MACHINES }
 		},
 		disks: {
 			label: "Disks",
@@ -14391,31 +17135,31 @@ ${lines.join("\n")}
 	var logs$2 = {
 		about: "the entries of each server",
 		traits: { time: "moment" },
-		layers: LAYERS,
+		layers: LAYERS$1,
 		button: {
 			label: "Logs",
 			isCommon: true
 		},
-		styles: "",
-		paint: (_session, _scene, choice) => painting({}, choice),
-		onStage: (request) => onStage$2({ layers: request.viewModel.ui.appearance ? [COMMIT_INDEX] : DETAILS }, request)
+		styles: logs_layers_default,
+		paint: (session, scene, request) => painting({}, session, scene, request),
+		onStage: (request) => onStage$3({ layers: request.viewModel.ui.appearance ? [COMMIT_INDEX] : DETAILS }, request)
 	};
 	var terms = {
 		about: "logs with only the terms, as in the paper",
 		traits: { time: "moment" },
 		layers: {
-			indexes: LAYERS.indexes,
-			disks: LAYERS.disks
+			indexes: LAYERS$1.indexes,
+			disks: LAYERS$1.disks
 		},
 		button: { label: "Logs as terms" },
 		styles: "",
-		paint: (_session, _scene, choice) => painting({ hasOnlyTerms: true }, choice),
-		onStage: (request) => onStage$2({ hasOnlyTerms: true }, request)
+		paint: (session, scene, request) => painting({ hasOnlyTerms: true }, session, scene, request),
+		onStage: (request) => onStage$3({ hasOnlyTerms: true }, request)
 	};
 	/** Logs that have a wide figure to themselves are enlarged, to match the size of its other text. */
 	var ZOOM = 1.3;
 	/** The heights of a log alone and with a cluster, of the legend, and of the indexes together with a line of replaced entries. */
-	var HEIGHTS = {
+	var HEIGHTS$1 = {
 		row: 34,
 		compactRow: 26,
 		legend: 38,
@@ -14427,7 +17171,7 @@ ${lines.join("\n")}
 			isGrouped: hasCluster
 		};
 		const marks = new Set(base.layers);
-		for (const [word, { look }] of Object.entries(LAYERS)) {
+		for (const [word, { look }] of Object.entries(LAYERS$1)) {
 			if (!layers.some((layer) => layer === word)) continue;
 			Object.assign(chosen, look);
 			for (const mark of look.layers ?? []) marks.add(mark);
@@ -14437,32 +17181,81 @@ ${lines.join("\n")}
 			layers: [...marks]
 		};
 	}
-	function onStage$2(base, request) {
+	function onStage$3(base, request) {
 		const { frame, ui } = request.viewModel;
 		return filledArea("logs", ui, (zoomed) => PLAIN.logs(frame, zoomed, request.dispatch, chosenLook(base, request)));
 	}
-	function painting(base, choice) {
-		const { hasCluster } = choice;
-		const chosen = chosenLook(base, choice);
+	function painting(base, session, scene, request) {
+		const { hasCluster, layers } = request;
+		const scenario = session.scenario();
+		const hasState = layers.includes("state");
+		requireServers(base.hasOnlyTerms ? "terms" : "logs", scenario, request);
+		refuseTogether(layers, "state", "values");
+		if (hasState) requireRaft("state", scenario);
+		const chosen = chosenLook(base, request);
+		const lostWrites = lostWritesIn(session);
+		const row = hasState ? 48 : hasCluster ? HEIGHTS$1.compactRow : HEIGHTS$1.row;
 		return {
-			column: "side",
+			...!hasState && { column: "side" },
+			leastWidth: base.hasOnlyTerms ? 200 : chosen.aside ? 360 : 300,
 			draw(ui, width, frame, room) {
+				const lost = lostWrites(frame);
 				const look = {
 					...chosen,
+					layers: [...chosen.layers ?? [], ...lost.length > 0 ? [LOST$1] : []],
 					isPlain: hasCluster || isHidden(ui, "roles"),
 					hasCopies: !chosen.hasOnlyTerms && frame.protocol === "raft" && !isHidden(ui, "legend")
 				};
 				const zoom = width + 24 >= 560 ? ZOOM : 1;
 				const size = {
 					width: Math.floor(width / zoom),
-					height: drawnCount(room.frame) * (hasCluster ? HEIGHTS.compactRow : HEIGHTS.row) + HEIGHTS.rest + (look.hasCopies ? 14 : 0) + (isHidden(ui, "legend") ? 0 : HEIGHTS.legend)
+					height: drawnCount(request.appearance.shownPart(room.frame)) * row + HEIGHTS$1.rest + (look.hasCopies ? 14 : 0) + (isHidden(ui, "legend") ? 0 : HEIGHTS$1.legend)
 				};
 				const height = Math.round(size.height * zoom);
-				const drawn = PLAIN.logs(frame, withSize(ui, "logs", size), () => {}, look);
+				const shown = {
+					...withLosses(ui, lost, frame),
+					isStill: ui.isStill || !hasPlayButton(scene)
+				};
+				const drawn = PLAIN.logs(frame, withSize(shown, "logs", size), () => {}, look);
+				const facts = [...hasState ? spokenStates(summarizeBySide(frame, ui), ui) : [], ...hasCluster && !isHidden(ui, "clients") ? [] : spokenLosses(lost, ui)];
 				return {
 					height,
-					svg: b`<svg width=${width} height=${height} viewBox="0 0 ${size.width} ${size.height}">${drawn}</svg>`
+					svg: b`<svg width=${width} height=${height} viewBox="0 0 ${size.width} ${size.height}">${drawn}</svg>`,
+					description: facts.join("; ")
 				};
+			}
+		};
+	}
+	/** Explains the entries that `withLosses` strikes out. */
+	var LOST$1 = {
+		draw: () => A$1,
+		legend: () => [{
+			mark: sample("removed"),
+			texts: ["acknowledged, then lost", "lost"]
+		}]
+	};
+	/** A lost write is struck out in the log of the leader that took it, or else in the first log that is shown without it. */
+	function withLosses(ui, lost, frame) {
+		if (lost.length === 0) return ui;
+		const { servers } = summarizeBySide(frame, ui);
+		const removed = [...ui.spotlight?.removed ?? []];
+		for (const { position, operation } of lost) {
+			if (!position) continue;
+			const { server, index, term } = position;
+			const without = servers.filter(({ log }) => !log.some((cell) => cell.index === index && cell.term === term));
+			const id = (without.find((one) => one.id === server) ?? without[0])?.id;
+			if (id && !removed.some((one) => one.server === id && one.index === index)) removed.push({
+				server: id,
+				index,
+				term,
+				text: operationText(ui, operation)
+			});
+		}
+		return {
+			...ui,
+			spotlight: {
+				...ui.spotlight,
+				removed
 			}
 		};
 	}
@@ -14614,7 +17407,7 @@ ${lines.join("\n")}
 	var MOST_NAMED = 2;
 	function reachText(server, reached) {
 		if (reached.length === 0) return `${server} reaches nobody`;
-		return `${server} reaches only ${reached.length > MOST_NAMED ? `${reached.length} others` : list(reached)}`;
+		return `${server} reaches only ${reached.length > MOST_NAMED ? `${reached.length} others` : list$1(reached)}`;
 	}
 	// www/explain/five-reads.ts
 	var verdictOf$1 = ({ outcome, missed }) => outcome?.type !== "Ok" ? "unanswered" : missed === null ? "fresh" : "stale";
@@ -14999,13 +17792,13 @@ ${lines.join("\n")}
 			replacesOthers: true
 		},
 		styles: ".read-row, .compared {\n  --verdict: var(--ink);\n}\n\n:is(.read-row, .compared).proven {\n  --verdict: var(--good);\n}\n\n:is(.read-row, .compared).stale {\n  --verdict: var(--bad);\n}\n\n.compared .rule {\n  stroke: var(--line);\n}\n\n.compare .strong {\n  font-weight: 600;\n}\n\n.compare .detail {\n  fill: var(--ink-soft);\n}\n\n.compare .at-end {\n  text-anchor: end;\n}\n\n.compare .result {\n  fill: var(--verdict);\n}\n\n.read-course path {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n}\n\n.read-course > svg path {\n  vector-effect: non-scaling-stroke;\n}\n\n.read-course .lanes {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\n.read-course :is(.lost, .loss) {\n  stroke: var(--cut);\n}\n\n.read-course .loss {\n  stroke-width: 2.2px;\n}\n\n.read-course .waits {\n  stroke: var(--accent);\n  stroke-width: 2.5px;\n  stroke-dasharray: 1 7;\n}\n\n.read-course :is(.answer, .end) {\n  stroke: var(--verdict);\n  stroke-width: 2.2px;\n}\n\n.read-course .end {\n  stroke-width: 9px;\n}\n",
-		paint: paint$3,
-		onStage: onStage$1
+		paint: paint$4,
+		onStage: onStage$2
 	};
 	/** The question is asked at the playhead. At time 0 there is nothing to read yet, so the default is the last moment of the clip. */
-	function* paint$3(session, scene, { range }) {
+	function* paint$4(session, scene, { range }) {
 		const { mode, modes, lang } = scene;
-		const ask = () => askFiveWays(session, mode.type === "play" ? mode.read : {});
+		const ask = () => askFiveWays(session, "read" in mode ? mode.read : {});
 		const playheadUs = session.atUs();
 		const atUs = Math.max(0, Math.min(playheadUs || range.toUs, (session.frame(1, 0).scenarioEndUs ?? Infinity) - 1));
 		if (atUs !== playheadUs) yield* seekInSlices(session, atUs);
@@ -15026,7 +17819,7 @@ ${lines.join("\n")}
 			}
 		};
 	}
-	function onStage$1({ viewModel: { query, ui }, isPlaying }) {
+	function onStage$2({ viewModel: { query, ui }, isPlaying }) {
 		const compared = query((session) => shownReads(session, isPlaying));
 		if (compared.rows.length === 0) return T`<p class="soft">There are no reads to compare.</p>`;
 		return fittedArea("Read modes", ui, (width) => compareDiagram(compared, ui, width));
@@ -15100,758 +17893,660 @@ ${lines.join("\n")}
 		paint: "table",
 		onStage: ({ panels }) => T`<div class="reads-card fill">${panels.reads()}</div>`
 	};
-	// www/diagrams/sequence/trace.ts
-	/** The engine decodes its trace in chunks of this many events. */
-	var CHUNK = 512;
-	/** Reading this many events takes about half a second, and no diagram could show more. */
-	var MAX_EVENTS = 1e5;
-	/** Consecutive events of a trace, and the messages that are sent or arrive during them. */
-	var TraceExcerpt = class TraceExcerpt {
-		source;
-		events = [];
-		#chunks = /* @__PURE__ */ new Map();
-		/** By the number of the event that sent them. */
-		#messages = /* @__PURE__ */ new Map();
-		/** The delivered requests that have no reply yet, by link. */
-		#unanswered = /* @__PURE__ */ new Map();
-		#first;
-		#toUs;
-		#op;
-		/** In the order of sending. */
-		messages = [];
-		/** Whether events are left to read. */
-		isCutShort = true;
-		/** From the event `first` until a time, or until the operation `op` ends. It is empty until {@link read} is called. */
-		constructor(source, first, toUs, op) {
-			this.source = source;
-			this.#first = first;
-			this.#toUs = toUs;
-			this.#op = op;
-		}
-		/** The run must be simulated up to the start of the range. */
-		static between(source, { fromUs, toUs }) {
-			let [low, high] = [0, source.eventCount()];
-			while (low < high) {
-				const middle = low + high >> 1;
-				if ((source.events(middle, 1)[0]?.atUs ?? Infinity) < fromUs) low = middle + 1;
-				else high = middle;
+	// www/diagrams/history/moves.ts
+	/** The last move of each server that has made one. */
+	function movesIn(session) {
+		return tracked((known, sinceUs, now) => {
+			const found = /* @__PURE__ */ new Map();
+			const instants = /* @__PURE__ */ new Map();
+			for (const lanes of lanesBackwards(session, sinceUs, now.atUs)) for (const { server, fromUs } of possibleMoves(lanes)) {
+				if (found.has(server) || fromUs < sinceUs || fromUs > now.atUs) continue;
+				const trace = instants.get(fromUs) ?? eventsAt(session, fromUs);
+				instants.set(fromUs, trace);
+				const move = lastMove(trace, server, now.seq);
+				if (move) found.set(server, move);
 			}
-			return new TraceExcerpt(source, low, toUs);
+			return [...known.filter(({ server }) => !found.has(server)), ...found.values()];
+		});
+	}
+	/** When a server may have moved, the latest first. */
+	function possibleMoves({ spans, marks }) {
+		const previous = /* @__PURE__ */ new Map();
+		const possible = marks.flatMap(({ kind, server, atUs }) => kind === "timeout" && server ? {
+			server,
+			fromUs: atUs
+		} : []);
+		const follows = (span) => span.up && span.role === "follower";
+		for (const span of [...spans].sort((a, b) => a.fromUs - b.fromUs)) {
+			const before = previous.get(span.server);
+			if (before ? !follows(span) || !follows(before) : span.fromUs === 0) possible.push(span);
+			previous.set(span.server, span);
 		}
-		/** Simulates and reads on, until the excerpt is complete or has this many events. */
-		*read(count = MAX_EVENTS) {
-			const { source, events } = this;
-			while (this.isCutShort && events.length < count) {
-				const seq = this.#first + events.length;
-				if (events.length % CHUNK === 0) {
-					yield events.length / MAX_EVENTS;
-					yield* simulate(source, this.#toUs, () => source.eventCount() > seq + 2 * CHUNK);
-				}
-				const next = this.event(seq);
-				if (next === null || next.atUs > this.#toUs) {
-					this.isCutShort = false;
-					break;
-				}
-				events.push(next);
-				this.#track(next);
-				if (next.event.type === "Returned" && next.event.op === this.#op) this.isCutShort = false;
-			}
-			this.messages = [...this.#messages.values()].sort((a, b) => a.sent.seq - b.sent.seq);
-			return this;
-		}
-		/** The fraction of the excerpt that lies before an event. */
-		progressAt({ seq }) {
-			return (seq - this.#first) / this.events.length;
-		}
-		/** Any event of the trace, also outside the excerpt. */
-		event(seq) {
-			if (seq === null || seq < 0) return null;
-			const first = seq - seq % CHUNK;
-			const chunk = this.#chunks.get(first) ?? this.source.events(first, CHUNK);
-			this.#chunks.set(first, chunk);
-			return chunk[seq - first] ?? null;
-		}
-		/** The events before this one, the latest first. */
-		*before({ seq }) {
-			for (let at = seq - 1; at >= Math.max(0, seq - MAX_EVENTS); at--) yield this.event(at);
-		}
-		/** The message that this event delivers, or whose delivery led to it with no timer or disk in between. */
-		triggerOf(event) {
-			for (let at = event; at !== null; at = this.event(at.cause)) {
-				const { type } = at.event;
-				if (type === "Delivered") return this.#message(at.cause);
-				if (at !== event && type !== "Applied" && type !== "Committed" && type !== "Restored") break;
-			}
-			return null;
-		}
-		#message(seq) {
-			const sent = this.event(seq);
-			if (sent === null) return null;
-			const known = this.#messages.get(sent.seq);
-			if (known) return known;
-			const original = sent.event.type === "Duplicated" ? this.#message(sent.cause) : null;
-			const packet = sent.event.type === "Sent" ? sent.event.packet : original?.packet;
-			if (!packet) return null;
-			const [from, to] = endsOf(packet);
-			const next = this.event(sent.seq + 1);
-			const message = {
-				packet,
-				from,
-				to,
-				sent,
-				end: null,
-				isHeld: next?.event.type === "Held" && next.cause === sent.seq,
-				request: original?.request ?? null
+		return possible.sort((a, b) => b.fromUs - a.fromUs);
+	}
+	function lastMove(trace, server, before) {
+		const number = serverNumber(server);
+		for (const traced of [...trace.events].reverse()) {
+			const { seq, event } = traced;
+			if (seq >= before || !("server" in event) || event.server !== number) continue;
+			const became = event.type === "Noted" && event.note.type === "Became" ? event.note : null;
+			const was = became || event.type === "Restarted" ? trace.source.roleAt(seq, number) : null;
+			if (!was) continue;
+			if (!became) return {
+				server,
+				from: "down",
+				to: "follower",
+				term: was.term,
+				reason: "restarts",
+				seq
 			};
-			this.#messages.set(sent.seq, message);
-			return message;
+			const { role: to, term } = became;
+			if (was.role === "follower" && to === "follower") continue;
+			const reason = reasonFor(trace, traced, was.role, to, term > was.term);
+			return {
+				server,
+				from: was.role,
+				to,
+				term,
+				reason,
+				seq
+			};
 		}
-		#track(event) {
-			const { type } = event.event;
-			if (type === "Sent" || type === "Duplicated") {
-				const message = this.#message(event.seq);
-				if (message && type === "Sent") message.request = this.#takeRequest(message);
-				if (message) this.#markProbe(message);
-			} else if (type === "Held" || type === "Delivered" || type === "Lost") {
-				const message = this.#message(event.cause);
-				if (message === null) return;
-				if (type === "Held") message.isHeld = true;
-				else message.end = event;
-				if (type === "Delivered" && !isReply(message.packet)) this.#waiting(message.from, message.to).push(message);
+		return null;
+	}
+	function reasonFor(trace, became, from, to, hasNewTerm) {
+		const trigger = trace.triggerOf(became);
+		const message = trigger && bodyOf(trigger)?.type;
+		if (to === "leader") return "wins a majority";
+		if (to !== "follower") {
+			if (message === "TimeoutNow") return "is told to take over";
+			if (from === "preCandidate" && to === "candidate") return "wins a pre-vote";
+			return from === "follower" ? "times out" : "times out again";
+		}
+		if (hasNewTerm) return "finds a higher term";
+		if (from !== "leader") return message === "RequestVote" ? "grants a vote" : "finds a leader";
+		const previous = trace.event(became.seq - 1)?.event;
+		return previous?.type === "Noted" && previous.note.type === "QuorumLost" ? "loses its majority" : "is removed";
+	}
+	// www/diagrams/roles/states.ts
+	var ROLE_LABELS = {
+		follower: "follower",
+		preCandidate: "pre-candidate",
+		candidate: "candidate",
+		leader: "leader"
+	};
+	var STANDS = {
+		from: "follower",
+		to: "candidate",
+		labels: ["times out", "is told to take over"]
+	};
+	var STANDS_AGAIN = {
+		from: "candidate",
+		to: "candidate",
+		labels: ["times out again", "is told to take over"]
+	};
+	var ALWAYS = [
+		{
+			from: "candidate",
+			to: "leader",
+			labels: ["wins a majority"]
+		},
+		{
+			from: "candidate",
+			to: "follower",
+			labels: ["finds a leader, or a higher term"]
+		},
+		{
+			from: "leader",
+			to: "follower",
+			labels: [
+				"finds a higher term",
+				"loses its majority",
+				"is removed"
+			]
+		}
+	];
+	var PRE_VOTE = [
+		{
+			from: "follower",
+			to: "preCandidate",
+			labels: ["times out"]
+		},
+		{
+			from: "preCandidate",
+			to: "preCandidate",
+			labels: ["times out again"]
+		},
+		{
+			from: "preCandidate",
+			to: "candidate",
+			labels: ["wins a pre-vote"]
+		},
+		{
+			from: "preCandidate",
+			to: "follower",
+			labels: [
+				"finds a leader",
+				"finds a higher term",
+				"grants a vote"
+			]
+		},
+		{
+			from: "candidate",
+			to: "preCandidate",
+			labels: ["times out again"]
+		}
+	];
+	/** What a run can do. `skipsPreVote`: some election starts without it. */
+	function roleStates(hasPreVote, skipsPreVote, hasTransfer) {
+		if (!hasPreVote) return {
+			roles: [
+				"follower",
+				"candidate",
+				"leader"
+			],
+			transitions: [
+				STANDS,
+				STANDS_AGAIN,
+				...ALWAYS
+			]
+		};
+		const transitions = [...PRE_VOTE, ...ALWAYS];
+		if (skipsPreVote) transitions.push(STANDS);
+		else if (hasTransfer) transitions.push({
+			...STANDS,
+			labels: ["is told to take over"]
+		});
+		return {
+			roles: [
+				"follower",
+				"preCandidate",
+				"candidate",
+				"leader"
+			],
+			transitions
+		};
+	}
+	var PADDING$1 = 4;
+	/** How far an arrow bends away from what it passes. */
+	var BEND = 20;
+	var LOOP_WIDTH = 13;
+	var CORNER = 20;
+	var SAMPLES = 20;
+	/** The row of the servers that have no role, and the room above it for the arrow of a restart. */
+	var OUTSIDE = {
+		height: 44,
+		gap: 8
+	};
+	var lineHeight = (size) => size + 3;
+	/** The label of an arrow is bold while the arrow stands out. It keeps its lines then. */
+	var labelLines = (text, [left, right], size) => wrapped(text, (right - left) / textWidth("m", 1, true), size);
+	/** `servers` are those that may have to fit into one state. */
+	function layOutRoles({ roles, transitions }, servers, width, ui) {
+		const [labelSize, titleSize] = width / roles.length >= 150 ? [13, 15] : [11, width / roles.length >= 110 ? 13 : 12];
+		const widest = (width - 2 - 8 * (roles.length - 1)) / roles.length;
+		const names = servers.map((id) => textWidth(nameOf$1(ui, id), 12, true) + 12);
+		const tokenWidth = Math.min(Math.max(36, ...names), widest - 8);
+		const pitch = tokenWidth + 2;
+		const rows = Math.ceil(servers.length / Math.max(1, Math.floor((widest - PADDING$1 + 2) / pitch)));
+		const columns = Math.ceil(servers.length / rows);
+		const boxWidth = Math.min(widest, Math.max(columns * pitch + 16, .72 * width / roles.length));
+		const distance = (width - 2 - boxWidth) / (roles.length - 1);
+		const titles = roles.map((role) => titleLines(labelOf(ui, ROLE_LABELS[role]), boxWidth - 6, titleSize));
+		const head = Math.max(...titles.map(({ length }) => length)) * lineHeight(titleSize) + 10;
+		const boxHeight = head + rows * 38 + 6;
+		const row = {
+			roles,
+			boxWidth,
+			distance,
+			labelSize,
+			ui
+		};
+		const above = arcsOf(transitions, true, row);
+		const below = arcsOf(transitions, false, row);
+		const top = Math.ceil(above.depth) + 2;
+		return {
+			width,
+			height: Math.ceil(top + boxHeight + below.depth),
+			states: roles.map((role, i) => ({
+				role,
+				title: titles[i] ?? [],
+				box: {
+					x: 1 + i * distance,
+					y: top,
+					width: boxWidth,
+					height: boxHeight
+				}
+			})),
+			transitions: [...above.arcs.map((arc) => placed(arc, top, true)), ...below.arcs.map((arc) => placed(arc, top + boxHeight, false))],
+			labelSize,
+			titleSize,
+			head,
+			tokenWidth,
+			columns
+		};
+	}
+	function titleLines(label, room, size) {
+		const title = label.charAt(0).toUpperCase() + label.slice(1);
+		return (textWidth(title, size, true) <= room ? [title] : title.split(/(?<=^Pre-|^Pre(?!-))| (?=\S+$)/)).map((line) => fitted([line], room, size, true));
+	}
+	/** By the number of states that an arrow spans: how far from their middles it meets them, in widths of a state. */
+	var INSETS = [
+		0,
+		.27,
+		-.04,
+		-.22
+	];
+	/** The arrows on one side of the row, and how far they reach. A longer arrow passes around the shorter ones and their labels. */
+	function arcsOf(transitions, isAbove, row) {
+		const { roles, boxWidth, distance, labelSize, ui } = row;
+		const centreOf = (role) => 1 + roles.indexOf(role) * distance + boxWidth / 2;
+		const ofSide = transitions.filter(({ from, to }) => centreOf(from) <= centreOf(to) === isAbove).map((transition) => {
+			const span = Math.abs(roles.indexOf(transition.to) - roles.indexOf(transition.from));
+			const [first = 0, last = 0] = [transition.from, transition.to].map(centreOf).sort((a, b) => a - b);
+			const inset = span === 0 ? -13 / 2 : (INSETS[span] ?? 0) * boxWidth;
+			return {
+				transition,
+				span,
+				first,
+				last,
+				left: first + inset,
+				right: last - inset
+			};
+		});
+		const arcs = [];
+		let reached = 0;
+		for (const span of [
+			1,
+			0,
+			2,
+			3
+		]) {
+			const depth = span === 0 ? Math.max(reached - 2, 1.8 * BEND) : reached + (span === 1 ? BEND : 9);
+			for (const arc of ofSide.filter((one) => one.span === span)) {
+				const { transition, left, right } = arc;
+				const room = labelRoom(arc, ofSide, (roles.length - 1) * distance + boxWidth);
+				const lines = transition.labels.map((label) => labelLines(labelOf(ui, label), room, labelSize).length);
+				arcs.push({
+					transition,
+					start: isAbove ? left : right,
+					end: isAbove ? right : left,
+					depth,
+					room
+				});
+				reached = Math.max(reached, depth + 4 + Math.max(...lines) * lineHeight(labelSize));
 			}
 		}
-		#markProbe(message) {
-			const [append, reply] = message.request ? [message.request, message] : [message, this.triggerOf(message.sent)];
-			if (reply === null || reply.from !== append.to || !isHeartbeat(append)) return;
-			const body = bodyOf(reply);
-			if (body?.type === "AppendEntriesReply" && !body.success && termOf(reply) === termOf(append)) append.isProbe = true;
-		}
-		#waiting(from, to) {
-			const waiting = this.#unanswered.get(from + to) ?? [];
-			this.#unanswered.set(from + to, waiting);
-			return waiting;
-		}
-		/** The cause of a reply that waited for the disk is the last write of its batch. So such a reply is matched by content. */
-		#takeRequest(reply) {
-			if (!isReply(reply.packet)) return null;
-			const waiting = this.#waiting(reply.to, reply.from);
-			let at = waiting.findIndex(({ end }) => end?.seq === reply.sent.cause);
-			if (at < 0) at = waiting.findIndex((request) => answers(reply, request));
-			return at < 0 ? null : waiting.splice(at, 1)[0] ?? null;
-		}
-	};
-	function answers(reply, request) {
-		const [answer, append] = [bodyOf(reply), bodyOf(request)];
-		if (answer?.type !== "AppendEntriesReply" || append?.type !== "AppendEntries") return opOf(reply) !== null && opOf(reply) === opOf(request);
-		const index = append.prevLogIndex + (answer.success ? append.entries.length : 0);
-		return answer.round === append.round && answer.index === index;
+		return {
+			arcs,
+			depth: reached
+		};
 	}
-	function endsOf(packet) {
-		switch (packet.type) {
-			case "Request":
-			case "Query": return [clientName(packet.from), serverName(packet.to)];
-			case "Response": return [serverName(packet.from), clientName(packet.to)];
-			case "Forwarded": return [serverName(packet.from), serverName(packet.to)];
-			default: return [serverName(packet.message.from), serverName(packet.message.to)];
-		}
+	/** A label stays clear of the arrows that reach as far out as it does, and of their labels. */
+	function labelRoom(arc, all, width) {
+		const walls = [];
+		for (const other of all.filter((one) => one !== arc)) if (other.span > Math.max(1, arc.span)) walls.push({
+			x: other.left,
+			margin: 8
+		}, {
+			x: other.right,
+			margin: 8
+		});
+		else if (other.span === arc.span) walls.push({
+			x: (other.first + other.last + arc.first + arc.last) / 4,
+			margin: 4
+		});
+		else if (other.span === 0 && arc.span === 1) walls.push({
+			x: other.first,
+			margin: 15
+		});
+		const middle = (arc.first + arc.last) / 2;
+		return [Math.max(2, ...walls.flatMap(({ x, margin }) => x < middle ? x + margin : [])), Math.min(width, ...walls.flatMap(({ x, margin }) => x > middle ? x - margin : []))];
 	}
-	var isClient = (name) => name.startsWith("C");
-	/** A packet without the envelope in which a follower forwards it. */
-	var unwrapped = (packet) => packet.type === "Forwarded" ? unwrapped(packet.packet) : packet;
-	var isReply = (packet) => unwrapped(packet).type === "Response" || packet.type === "Raft" && packet.message.body.type.endsWith("Reply");
-	var bodyOf = ({ packet }) => packet.type === "Raft" ? packet.message.body : null;
-	var termOf = ({ packet }) => packet.type === "Raft" ? packet.message.term : null;
-	/** The operation of a client's request, or of the reply to it. */
-	function opOf({ packet }) {
-		const inner = unwrapped(packet);
-		return "op" in inner ? inner.op : null;
-	}
-	/** The number of the event that delivered a message; infinite if none did. */
-	var arrivalOf = ({ end }) => end?.event.type === "Delivered" ? end.seq : Infinity;
-	/** Heartbeats and the successful replies to them: the most frequent messages, and the least informative. */
-	function isHeartbeat(message) {
-		const body = bodyOf(message);
-		if (body?.type === "AppendEntries") return body.entries.length === 0;
-		return body?.type === "AppendEntriesReply" && body.success && (!message.request || isHeartbeat(message.request));
-	}
-	/** The event that starts a client's operation, counted from 1; `null` if the run has none until this time. */
-	function* findInvocation(source, client, nth, toUs) {
-		const find = () => source.invocation(Number(client.slice(1)), nth) ?? null;
-		yield* simulate(source, toUs, () => find() !== null);
-		const seq = find();
-		return seq !== null && (source.events(seq, 1)[0]?.atUs ?? 0) <= toUs ? seq : null;
-	}
-	// www/diagrams/sequence/notes.ts
-	/** How many of the leader's voters these servers are. */
-	function countAt(trace, seq, leader, servers) {
-		return trace.source.majoritiesAt(seq, [], serverNumber(leader)).map((set) => ({
-			...set,
-			counted: set.voters.filter((voter) => servers.includes(voter))
+	function placed(arc, edge, isAbove) {
+		const { transition, start, end, depth, room } = arc;
+		const outwards = isAbove ? -1 : 1;
+		const points = shapeOf(arc).map(({ x, y }) => ({
+			x,
+			y: edge + outwards * y
 		}));
-	}
-	/** Which copies of an entry a server knew of when it committed the entry. `null` if it is not the leader that created it. */
-	function commitOf(trace, committed, index) {
-		if (committed.event.type !== "Committed") return null;
-		const { seq, atUs } = committed;
-		const { server } = committed.event;
-		const leader = trace.source.roleAt(seq, server);
-		if (leader?.role !== "leader") return null;
-		const replies = /* @__PURE__ */ new Map();
-		let synced = 0;
-		for (const earlier of trace.before(committed)) {
-			const { event } = earlier;
-			const reply = event.type === "Delivered" ? trace.triggerOf(earlier) : null;
-			if (reply?.to === leader.name && termOf(reply) === leader.term) {
-				const body = bodyOf(reply);
-				if (body?.type === "AppendEntriesReply" && body.success && body.index >= index) replies.set(reply.from, reply);
-			}
-			if (!("server" in event) || event.server !== server) continue;
-			if (event.type === "Noted" && event.note.type === "Became" && event.note.role !== "leader") break;
-			if (event.type === "Synced" || event.type === "SyncClaimed" || event.type === "SyncPostponed") synced = Math.max(synced, event.through);
-			if (event.type === "Written" && event.write.append && event.write.append.first <= index) {
-				const own = synced >= event.write.id ? [leader.name] : [];
-				return quorumDecision({
-					kind: "commits",
-					index,
-					count: countAt(trace, seq, leader.name, [...own, ...replies.keys()]),
-					on: leader.name,
-					seq,
-					atUs
-				}, replies);
-			}
-		}
-		return null;
-	}
-	/** Leaves out the replies of learners, which do not count. */
-	function quorumDecision(note, replies) {
-		const voters = note.count.flatMap(({ counted }) => counted);
 		return {
-			note,
-			replies: [...replies.values()].filter(({ from }) => voters.includes(from))
+			...transition,
+			points,
+			isAbove,
+			room,
+			anchor: {
+				x: (start + end) / 2,
+				y: edge + outwards * (depth + 4)
+			}
 		};
 	}
-	/** A faster disk takes less time than a message does by default, so it explains no wait. */
-	var SLOW_SYNC_US = 1e4;
-	/** Says when a slow write reached the disk, or that it has not by the end of the excerpt. */
-	function slowSyncOf({ events }, written) {
-		const [first, last] = [events[0], events.at(-1)];
-		if (written.event.type !== "Written" || !first || !last) return null;
-		const { server, write } = written.event;
-		const on = serverName(server);
-		for (let i = written.seq - first.seq; i < events.length; i++) {
-			const { event, seq, atUs } = events[i];
-			if (!("server" in event) || event.server !== server) continue;
-			if ([
-				"Crashed",
-				"PoweredOff",
-				"Wiped",
-				"Restarted",
-				"SyncClaimed",
-				"SyncPostponed"
-			].includes(event.type)) return null;
-			if (event.type !== "Synced" || event.through < write.id) continue;
-			const afterUs = atUs - written.atUs;
-			return afterUs < SLOW_SYNC_US ? null : {
-				kind: "synced",
-				afterUs,
-				on,
-				seq,
-				atUs
-			};
-		}
-		if (last.atUs - written.atUs < SLOW_SYNC_US) return null;
-		return {
-			kind: "unsynced",
-			on,
-			seq: last.seq + server / 1e3,
-			atUs: last.atUs
-		};
-	}
-	/** The note for a snapshot, or for a leader's step back after a refusal. They concern no single operation. */
-	function catchUpOf(trace, traced) {
-		const { seq, atUs, event } = traced;
-		if (event.type === "Written" && event.write.snapshot) return {
-			kind: "snapshot",
-			index: event.write.snapshot.lastIndex,
-			on: serverName(event.server),
-			seq,
-			atUs
-		};
-		if (event.type !== "Noted" || event.note.type !== "Progress" || event.note.state !== "probe") return null;
-		const reply = trace.triggerOf(traced);
-		const body = reply && bodyOf(reply);
-		if (!reply || body?.type !== "AppendEntriesReply" || body.success) return null;
-		return {
-			kind: "backs-up",
-			follower: serverName(event.note.follower),
-			index: event.note.nextIndex,
-			on: reply.to,
-			seq,
-			atUs
-		};
-	}
-	/** The note for an event, if it has one. */
-	function noteOf(trace, traced) {
-		const { seq, atUs, event } = traced;
-		const content = contentOf(trace, traced);
-		if (content === null) return null;
-		if ("server" in event) return {
-			...content,
-			on: serverName(event.server),
-			seq,
-			atUs
-		};
-		return {
-			...content,
-			on: "client" in event ? clientName(event.client) : null,
-			seq,
-			atUs
-		};
-	}
-	function contentOf({ source }, { seq, atUs, event }) {
-		switch (event.type) {
-			case "Crashed":
-			case "PoweredOff": return { kind: "crashes" };
-			case "Restarted": return { kind: "restarts" };
-			case "Paused":
-			case "Frozen": return { kind: "pauses" };
-			case "Resumed": return { kind: "resumes" };
-			case "Wiped": return { kind: "loses-disk" };
-			case "Partitioned": return {
-				kind: "partition",
-				groups: event.groups
-			};
-			case "Healed": return { kind: "healed" };
-			case "LinkCut": return {
-				kind: "link-cut",
-				from: event.from,
-				to: event.to
-			};
-			case "LinkMended": return {
-				kind: "link-restored",
-				from: event.from,
-				to: event.to
-			};
-			case "TwoPhaseNoted": return event.note.type === "Blocked" ? { kind: "blocked" } : null;
-			case "Returned":
-				if (event.outcome.type === "Unknown") return { kind: "gives-up" };
-				return source.lanes(atUs, atUs).ops.some(({ op, stale }) => op === event.op && stale) ? { kind: "stale" } : null;
-			case "Noted": {
-				const { note, server } = event;
-				if (note.type === "Truncated") return {
-					kind: "truncates",
-					index: note.from
-				};
-				if (note.type !== "Became") return null;
-				if (note.role === "leader") return {
-					kind: "elected",
-					term: note.term
-				};
-				if (note.role === "candidate") return {
-					kind: "starts-election",
-					term: note.term
-				};
-				return source.roleAt(seq, server)?.role === "leader" ? { kind: "steps-down" } : null;
-			}
-			default: return null;
-		}
-	}
-	// www/diagrams/sequence/follow.ts
-	var OperationMessages = class {
-		all = /* @__PURE__ */ new Set();
-		/** The messages that completed a majority or released the answer. They are never folded into earlier ones. */
-		decisive = /* @__PURE__ */ new Set();
-		/** The messages that the majority did not need. */
-		surplus = /* @__PURE__ */ new Set();
-		notes = [];
-		#trace;
-		constructor(trace) {
-			this.#trace = trace;
-		}
-		/** Each retry searches the whole excerpt, and a patient client makes thousands. */
-		*follow(op) {
-			const trace = this.#trace;
-			const own = this.#add((message) => opOf(message) === op);
-			const request = own.map(({ packet }) => unwrapped(packet)).find((packet) => !isReply(packet));
-			const answers = own.filter(isAnswer);
-			if (request?.type === "Request") yield* this.#followWrite(idOf(request.command), answers);
-			else if (request?.type === "Query") {
-				const lease = request.mode === "lease";
-				if (lease || request.mode === "read-index") yield* this.#followRead(own);
-				for (const { from, sent, request: query } of answers) if (query !== null && sent.cause === arrivalOf(query)) this.notes.push({
-					kind: lease ? "lease-read" : "local-read",
-					on: from,
-					seq: sent.seq - .5,
-					atUs: sent.atUs
-				});
-			}
-			for (const answer of [...this.all].filter(isAnswer)) {
-				const trigger = trace.triggerOf(answer.sent);
-				if (trigger && !isClient(trigger.from)) this.#needs(trigger);
-			}
-			return this;
-		}
-		/** Adds the messages that match, and the replies to them. */
-		#add(matches) {
-			const found = this.#trace.messages.filter((one) => matches(one) || one.request !== null && matches(one.request));
-			for (const message of found) this.all.add(message);
-			return found;
-		}
-		#needs(message) {
-			this.all.add(message);
-			this.decisive.add(message);
-			this.surplus.delete(message);
-			if (message.request) this.#needs(message.request);
-		}
-		/** Earlier attempts to reach a server that was counted are not surplus: they explain the wait. */
-		#decide({ note, replies }, attempts) {
-			if (!this.notes.some(({ seq }) => seq === note.seq)) this.notes.push(note);
-			for (const reply of replies) this.#needs(reply);
-			for (const message of attempts) {
-				const request = message.request ?? message;
-				if (request.from !== note.on || this.decisive.has(message)) continue;
-				const counted = replies.find(({ from }) => from === request.to);
-				if (!counted || request.sent.seq >= (counted.request ?? counted).sent.seq) this.surplus.add(message);
-			}
-		}
-		*#followWrite(id, answers) {
-			const trace = this.#trace;
-			const attempts = this.#add((message) => carries(message, id));
-			for (const traced of trace.events) {
-				if (traced.event.type !== "Written" || !includesCommand(traced.event.write.append?.entries ?? [], id)) continue;
-				yield trace.progressAt(traced);
-				const note = slowSyncOf(trace, traced);
-				if (note && !this.notes.some(({ seq }) => seq === note.seq)) this.notes.push(note);
-			}
-			for (const { sent, from } of answers) {
-				yield trace.progressAt(sent);
-				const applied = trace.event(sent.cause);
-				const committed = applied && trace.event(applied.cause);
-				if (applied?.event.type !== "Applied" || !committed) continue;
-				const { index } = applied.event;
-				const commit = commitOf(trace, committed, index);
-				if (commit) this.#decide(commit, attempts);
-				else this.notes.push({
-					kind: "learns-commit",
-					index,
-					on: from,
-					seq: committed.seq,
-					atUs: committed.atUs
-				});
-			}
-		}
-		*#followRead(own) {
-			const trace = this.#trace;
-			const forwards = trace.messages.filter((one) => bodyOf(one)?.type === "ReadIndex");
-			for (const query of own.filter(({ packet }) => !isReply(packet))) {
-				yield trace.progressAt(query.sent);
-				const forwarded = forwards.find((one) => one.sent.cause === arrivalOf(query));
-				if (forwarded) this.#add((one) => readIdOf(one) === readIdOf(forwarded));
-			}
-			const related = [...this.all].sort((a, b) => a.sent.seq - b.sent.seq);
-			for (const request of related.filter(({ packet }) => !isReply(packet))) {
-				yield trace.progressAt(request.sent);
-				const reply = related.find((one) => isReply(one.packet) && one.from === request.to && one.sent.seq > arrivalOf(request));
-				if (!this.notes.some(({ on, seq }) => on === request.to && seq > arrivalOf(request))) this.#followRounds(request, reply?.sent.seq ?? Infinity);
-			}
-		}
-		/** The rounds of heartbeats that a leader starts after a read has arrived, until a majority has answered one (thesis 6.4). */
-		#followRounds({ to: leader, end }, repliedSeq) {
-			if (end?.event.type !== "Delivered") return;
-			const trace = this.#trace;
-			const appends = trace.messages.filter((one) => one.from === leader && bodyOf(one)?.type === "AppendEntries" && one.sent.seq > end.seq && one.sent.seq < repliedSeq);
-			const [first] = appends;
-			if (first === void 0) return;
-			const oldRound = roundBefore(trace, first);
-			const fresh = new Set(appends.filter((one) => termOf(one) === termOf(first) && roundOf(one) > oldRound));
-			const confirmation = confirmationBy(trace, trace.messages.filter((one) => one.request && fresh.has(one.request) && termOf(one) === termOf(first) && arrivalOf(one) < repliedSeq).sort((a, b) => arrivalOf(a) - arrivalOf(b)));
-			const lastRound = confirmation ? Math.max(...confirmation.replies.map(roundOf)) : Infinity;
-			const attempts = this.#add((one) => fresh.has(one) && isHeartbeat(one) && roundOf(one) <= lastRound);
-			if (confirmation) this.#decide(confirmation, attempts);
-		}
-	};
-	/** The first of these replies that make a majority with their receiver, while it still leads. */
-	function confirmationBy(trace, replies) {
-		const counted = /* @__PURE__ */ new Map();
-		for (const reply of replies) {
-			const { from, to, end } = reply;
-			if (end === null || counted.has(from)) continue;
-			if (trace.source.roleAt(end.seq, serverNumber(to))?.role !== "leader") break;
-			counted.set(from, reply);
-			const count = countAt(trace, end.seq, to, [to, ...counted.keys()]);
-			if (isMajority(count)) return quorumDecision({
-				kind: "still-leader",
-				count,
-				on: to,
-				seq: end.seq + .5,
-				atUs: end.atUs
-			}, counted);
-		}
-		return null;
-	}
-	/** The round of the AppendEntries that the same leader sent before this one; -1 if this is its first. */
-	function roundBefore(trace, append) {
-		const leader = serverNumber(append.from);
-		for (const { event } of trace.before(append.sent)) {
-			if (event.type === "Noted" && event.server === leader && event.note.type === "Became") break;
-			if (event.type !== "Sent" || event.packet.type !== "Raft") continue;
-			const { from, body } = event.packet.message;
-			if (from === leader && body.type === "AppendEntries") return body.round;
-		}
-		return -1;
-	}
-	function roundOf(message) {
-		const body = bodyOf(message);
-		return body && "round" in body ? body.round : 0;
-	}
-	/** Identifies a read that a follower has forwarded. Each follower numbers its own. */
-	function readIdOf(message) {
-		const body = bodyOf(message);
-		if (body?.type === "ReadIndex") return `${message.from} ${body.id}`;
-		return body?.type === "ReadIndexReply" ? `${message.to} ${body.id}` : null;
-	}
-	/** The client and the number with which a command begins, such as `C1.7`. */
-	var idOf = (command) => /C\d+\.\d+/.exec(command)?.[0];
-	var includesCommand = (entries, id) => entries.some(({ payload }) => payload.type === "command" && idOf(payload.text) === id);
-	function carries(message, id) {
-		if (message.packet.type === "TwoPhase") return transactionName(message.packet.message.transaction) === id;
-		const body = bodyOf(message);
-		return body?.type === "AppendEntries" && includesCommand(body.entries, id);
-	}
-	/** Whether a message has the result of an operation, or its read index. */
-	function isAnswer(message) {
-		const [packet, body] = [unwrapped(message.packet), bodyOf(message)];
-		if (packet.type === "Response") return packet.reply.type === "Done";
-		return body?.type === "ReadIndexReply" && body.index !== null;
-	}
-	// www/diagrams/sequence/model.ts
-	/** The lifeline that stands for most servers of a large cluster. */
-	var OTHERS = "others";
-	/** In a large cluster, this many servers have a lifeline of their own. */
-	var NAMED_SERVERS = 4;
-	/** Usually enough to fill a diagram. The events of a clip are read in portions that start at this size and double. */
-	var FIRST_EVENTS = 8192;
-	/** The stage computes its diagram while it renders. The work grows with the square of a client's retries, so it reads fewer events. */
-	var UNSLICED_EVENTS = 2 * FIRST_EVENTS;
-	var sequenceOf = (source, request) => finish(sequenceInSlices(source, request, UNSLICED_EVENTS));
-	/** Simulates and reads little more of the run than the diagram shows. */
-	function* sequenceInSlices(source, { follow, range }, maxEvents = MAX_EVENTS) {
-		if (follow === null) return yield* clipSequence(source, range, maxEvents);
-		const seq = "seq" in follow ? follow.seq : yield* findInvocation(source, follow.client, follow.nth, range.toUs);
-		const invoked = seq === null || seq >= source.eventCount() ? void 0 : source.events(seq, 1)[0];
-		if (invoked?.event.type !== "Invoked") return {
-			lifelines: [],
-			arrows: [],
-			notes: [{
-				..."seq" in follow ? { kind: "no-messages" } : {
-					kind: "no-operation",
-					...follow
-				},
-				on: null,
-				seq: 0,
-				atUs: 0
-			}],
-			isOperation: true,
-			isComplete: false,
-			...range
-		};
-		const trace = yield* new TraceExcerpt(source, invoked.seq, range.toUs, invoked.event.op).read(maxEvents);
-		const content = yield* new OperationMessages(trace).follow(invoked.event.op);
-		let isComplete = trace.isCutShort;
-		for (const traced of trace.events) {
-			if (traced.event.type === "Returned") {
-				if (traced.event.op !== invoked.event.op) continue;
-				isComplete = true;
-			}
-			const note = noteOf(trace, traced);
-			if (note && note.kind !== "starts-election") content.notes.push(note);
-		}
-		const toUs = trace.events.at(-1)?.atUs ?? invoked.atUs;
-		return {
-			...assemble(trace, content, true),
-			isComplete,
-			fromUs: invoked.atUs,
-			toUs
-		};
-	}
-	function* clipSequence(source, range, maxEvents) {
-		yield* simulate(source, range.fromUs);
-		const trace = TraceExcerpt.between(source, range);
-		for (let count = FIRST_EVENTS;; count *= 2) {
-			yield* trace.read(Math.min(count, maxEvents));
-			const sequence = {
-				...assemble(trace, yield* clipContent(trace), false),
-				...range
-			};
-			if (!trace.isCutShort) return sequence;
-			if (count >= maxEvents || isSettled(sequence, trace)) return {
-				...sequence,
-				toUs: trace.events.at(-1)?.atUs ?? range.toUs
-			};
-		}
-	}
-	/** Whether the diagram is full, and the excerpt goes far enough beyond its last row to tell what became of each message. */
-	function isSettled({ arrows, notes }, { events }) {
-		return (notes.find(({ kind }) => kind === "omitted")?.atUs ?? Infinity) < (events[Math.floor(events.length / 2)]?.atUs ?? 0) && arrows.every(({ message }) => message.end !== null);
-	}
-	/** Everything but idle heartbeats. A heartbeat is not idle if it confirms a read, has an effect, or the network interferes with it. */
-	function* clipContent(trace) {
-		const [decisive, surplus] = [/* @__PURE__ */ new Set(), /* @__PURE__ */ new Set()];
-		const all = new Set(trace.messages.filter((one) => !isHeartbeat(one) || one.isHeld || isLostOnTheWay(one)));
-		for (const message of trace.messages) if ((message.request ?? message).isProbe) all.add(message);
-		const notes = /* @__PURE__ */ new Map();
-		let operations = 0;
-		for (const traced of trace.events) {
-			if (notes.size + operations > 140) break;
-			const { event } = traced;
-			if (event.type === "Invoked" || event.type === "Committed") yield trace.progressAt(traced);
-			if (event.type === "Invoked") {
-				operations += 1;
-				const operation = yield* new OperationMessages(trace).follow(event.op);
-				for (const message of operation.all) all.add(message);
-				for (const message of operation.decisive) decisive.add(message);
-				for (const note of operation.notes) notes.set(note.seq, note);
-			}
-			const late = event.type === "Noted" && event.note.type === "Ignored" && event.note.because === "notWaiting" ? trace.triggerOf(traced) : null;
-			if (late) surplus.add(late);
-			const commit = event.type === "Committed" ? commitOf(trace, traced, event.through) : null;
-			const note = commit?.note ?? noteOf(trace, traced) ?? catchUpOf(trace, traced);
-			if (note) notes.set(note.seq, note);
-			const trigger = note !== null || event.type === "Noted" && event.note.type === "LeaderKnown" ? trace.triggerOf(traced) : null;
-			for (const message of commit?.replies ?? (trigger ? [trigger] : [])) {
-				all.add(message);
-				decisive.add(message);
-			}
-		}
-		for (const { request, sent } of all) {
-			const cause = request ?? trace.triggerOf(sent);
-			if (cause) all.add(cause);
-		}
-		return {
-			all,
-			decisive,
-			surplus,
-			notes: [...notes.values()]
-		};
-	}
-	var isLostOnTheWay = ({ end }) => end?.event.type === "Lost" && end.event.because !== "receiverDown";
-	function assemble(trace, content, isOperation) {
-		const messages = trace.messages.filter((message) => content.all.has(message));
-		const ids = lifelineIds(trace, messages, content.notes, isOperation);
-		let notes = content.notes.filter(({ on }) => on === null || ids.includes(on)).sort((a, b) => a.seq - b.seq);
-		let arrows = foldedArrows(messages, {
-			...content,
-			notes
-		}, ids);
-		const rows = [...notes, ...arrows.map(({ message }) => message.sent)].sort((a, b) => a.seq - b.seq);
-		const isLong = rows.length > 70;
-		const cutFrom = isLong ? rows[isOperation ? 35 : 70] : trace.isCutShort && trace.events.at(-1);
-		if (cutFrom) {
-			const cutTo = isLong && isOperation && rows.at(-35)?.seq || Infinity;
-			const isKept = ({ seq }) => seq < cutFrom.seq || seq >= cutTo;
-			arrows = arrows.filter(({ message }) => isKept(message.sent));
-			notes = [...notes.filter(isKept), {
-				kind: "omitted",
-				on: null,
-				seq: cutTo - .25,
-				atUs: cutFrom.atUs
-			}];
-		}
-		if (rows.length === 0) notes = [{
-			kind: "no-messages",
-			on: null,
-			seq: 0,
-			atUs: 0
-		}];
-		const firstSeq = trace.events[0]?.seq ?? 0;
-		for (const arrow of arrows) {
-			arrow.isOvertaken = arrows.some((other) => overtakes(other.message, arrow.message));
-			arrow.isEarlier = isOperation && arrow.message.sent.seq < firstSeq;
-		}
-		return {
-			lifelines: ids.map((id) => {
-				const server = id === "others" || isClient(id) ? null : trace.source.roleAt(firstSeq, serverNumber(id));
+	/** The points of an arrow, with `y` as the distance from the row. A deep one has straight sides, which clear the labels within. */
+	function shapeOf({ transition, start, end, depth }) {
+		const steps = Array.from({ length: 21 }, (_, i) => i / SAMPLES);
+		const isLoop = transition.from === transition.to;
+		if (isLoop || depth <= BEND) {
+			const lean = isLoop ? -1.6 * LOOP_WIDTH : (end - start) / 4;
+			return steps.map((t) => {
+				const u = 1 - t;
 				return {
-					id,
-					ledTerm: server?.role === "leader" ? server.term : null,
-					isUp: server?.isUp ?? true
+					x: u ** 3 * start + 3 * u * u * t * (start + lean) + 3 * u * t * t * (end - lean) + t ** 3 * end,
+					y: 4 * u * t * depth
 				};
-			}),
-			arrows,
-			notes,
-			isOperation,
-			isComplete: Boolean(cutFrom)
-		};
-	}
-	var overtakes = (later, earlier) => later.from === earlier.from && later.to === earlier.to && later.sent.seq > earlier.sent.seq && arrivalOf(later) < arrivalOf(earlier) && arrivalOf(earlier) < Infinity;
-	/** Clients stand on the left. An operation then reads from left to right, in the order in which it reaches the servers. */
-	function lifelineIds(trace, messages, notes, isOperation) {
-		const began = trace.event(0)?.event;
-		const all = Array.from({ length: began?.type === "Began" ? began.servers : 0 }, (_, i) => serverName(i + 1));
-		const involved = [.../* @__PURE__ */ new Set([...messages.flatMap(({ from, to }) => [from, to]), ...all])];
-		const clients = involved.filter(isClient).sort();
-		const servers = isOperation ? involved.filter((id) => !isClient(id)) : all;
-		if (all.length <= 9) return [...clients, ...servers];
-		const leaders = notes.filter((note) => "count" in note || note.kind === "elected").map(({ on }) => on);
-		const active = messages.filter(({ packet }) => !isReply(packet)).map(({ from, to }) => isClient(from) ? to : from);
-		const named = [.../* @__PURE__ */ new Set([...leaders, ...active])].slice(0, NAMED_SERVERS);
-		return [
-			...clients,
-			...servers.filter((id) => named.includes(id)),
-			OTHERS
-		];
-	}
-	/** One arrow for the messages that have the same content, fate and reply, unless a note stands between them. */
-	function foldedArrows(messages, { decisive, surplus, notes }, ids) {
-		const replies = new Map(messages.map((message) => [message.request, message]));
-		const lifelineOf = (name) => ids.includes(name) ? name : OTHERS;
-		const arrows = /* @__PURE__ */ new Map();
-		let notesBefore = 0;
-		for (const message of messages) {
-			const [from, to, isSurplus] = [
-				lifelineOf(message.from),
-				lifelineOf(message.to),
-				surplus.has(message)
-			];
-			if (from === to) continue;
-			while ((notes[notesBefore]?.seq ?? Infinity) < message.sent.seq) notesBefore += 1;
-			const key = decisive.has(message) && from !== "others" && to !== "others" ? `${message.sent.seq}` : [
-				from,
-				to,
-				isSurplus,
-				notesBefore,
-				signature(message),
-				signature(replies.get(message))
-			].join();
-			const first = arrows.get(key);
-			if (first) first.count += 1;
-			else arrows.set(key, {
-				message,
-				from,
-				to,
-				isSurplus,
-				isOvertaken: false,
-				isEarlier: false,
-				count: 1
 			});
 		}
-		return [...arrows.values()];
+		const radius = Math.sign(end - start) * CORNER;
+		const side = [{
+			x: 0,
+			y: 0
+		}, ...steps.map((t) => ({
+			x: radius * (1 - Math.cos(t * Math.PI / 2)),
+			y: depth - CORNER * (1 - Math.sin(t * Math.PI / 2))
+		}))];
+		return [...side.map(({ x, y }) => ({
+			x: start + x,
+			y
+		})), ...side.reverse().map(({ x, y }) => ({
+			x: end - x,
+			y
+		}))];
 	}
-	/** The fields in which repeats of a message may differ. Its ends are compared as lifelines. */
-	var VARYING_FIELDS = /* @__PURE__ */ new Set([
-		"from",
-		"to",
-		"round",
-		"leaderCommit"
-	]);
-	function signature(message) {
-		if (message === void 0) return "";
-		return [
-			JSON.stringify(message.packet, (field, value) => VARYING_FIELDS.has(field) ? void 0 : value),
-			message.sent.event.type,
-			message.end?.event.type,
-			message.isHeld
-		].join();
+	/** The centres of so many servers in a state. Each row is centred. */
+	function seatsIn({ box }, count, layout) {
+		const { columns, tokenWidth, head } = layout;
+		return Array.from({ length: count }, (_, i) => {
+			const row = Math.floor(i / columns);
+			const column = i % columns - (Math.min(columns, count - row * columns) - 1) / 2;
+			return {
+				x: box.x + box.width / 2 + column * (tokenWidth + 2),
+				y: box.y + head + row * 38 + 18
+			};
+		});
+	}
+	// www/diagrams/roles/places.ts
+	var GROUPS = [
+		"crashed",
+		"learner",
+		"not a member"
+	];
+	var PADDING = 8;
+	function placeOf(server, whole) {
+		if (!server.up) return "crashed";
+		const member = server.role === "follower" ? membership(server, asKnownTo(server.id, whole)) : null;
+		return member === "learner" || member === "not a member" ? member : server.role;
+	}
+	/** The last seat takes all servers that have none of their own. */
+	function seated(servers, seats) {
+		return seats.map((at, i) => ({
+			at,
+			servers: [servers[i], ...i === seats.length - 1 ? servers.slice(i + 1) : []]
+		}));
+	}
+	/** `isRestarting` keeps the place of the crashed servers, for the arrow that leaves it. */
+	function placeServers(whole, layout, isRestarting, ui) {
+		const { servers } = ui.appearance?.shownPart(whole) ?? whole;
+		const places = servers.map((server) => placeOf(server, whole));
+		const at = (place) => servers.filter((_, i) => places[i] === place);
+		const tokens = layout.states.flatMap((state) => seated(at(state.role), seatsIn(state, Math.min(at(state.role).length, 9), layout)));
+		const used = GROUPS.filter((group) => at(group).length > 0 || group === "crashed" && isRestarting);
+		const pitch = layout.tokenWidth + 2;
+		const groups = [];
+		let x = 1;
+		for (const [i, group] of used.entries()) {
+			const room = (layout.width - 1 - x) / (used.length - i) - 16;
+			const title = fitted([labelOf(ui, group)], Math.max(0, room - pitch), 12);
+			const titleWidth = textWidth(title, 12) + 1.5 * PADDING;
+			const count = Math.min(at(group).length, Math.max(1, Math.floor((room + 1.5 * PADDING - titleWidth) / pitch)));
+			const box = {
+				x,
+				y: layout.height + OUTSIDE.gap,
+				width: titleWidth + count * pitch + PADDING / 2,
+				height: OUTSIDE.height
+			};
+			const seats = Array.from({ length: count }, (_, seat) => ({
+				x: box.x + titleWidth + (seat + .5) * pitch,
+				y: box.y + box.height / 2
+			}));
+			tokens.push(...seated(at(group), seats));
+			groups.push({
+				group,
+				title,
+				box
+			});
+			x += box.width + PADDING;
+		}
+		return {
+			tokens,
+			groups
+		};
+	}
+	// www/diagrams/roles/travel.ts
+	var Travel = class extends i$3 {
+		#last = null;
+		#running;
+		/** With `null`, the server jumps. */
+		render(_journey) {
+			return E$1;
+		}
+		update({ element }, [journey]) {
+			const last = this.#last;
+			this.#last = journey;
+			if (!last || !journey) return E$1;
+			const { at, seq } = journey;
+			const arrow = seq > last.seq ? journey.arrow : [];
+			if (arrow.length === 0 && at.x === last.at.x && at.y === last.at.y) return E$1;
+			const way = [
+				last.at,
+				...arrow,
+				at
+			];
+			const lengths = [0];
+			for (const [i, { x, y }] of way.slice(1).entries()) {
+				const before = way[i];
+				lengths.push((lengths[i] ?? 0) + Math.hypot(x - before.x, y - before.y));
+			}
+			const frames = way.map(({ x, y }, i) => ({
+				translate: `${x - at.x}px ${y - at.y}px`,
+				offset: (lengths[i] ?? 0) / (lengths.at(-1) ?? 1)
+			}));
+			this.#running?.cancel();
+			this.#running = element.animate(frames, {
+				duration: arrow.length > 0 ? 750 : 500,
+				easing: "ease-in-out"
+			});
+			return E$1;
+		}
+	};
+	/** To be bound to any property of the server's element. */
+	var travel = e$2(Travel);
+	// www/diagrams/roles/roles.ts
+	var TIP_LENGTH = 8;
+	/** The moves that explain the picture: those into the newest term, and the very last one. The latest comes last. */
+	function currentMoves(moves, frame, ui) {
+		const term = Math.max(...frame.servers.map((server) => server.term));
+		const last = Math.max(...moves.map(({ seq }) => seq));
+		const isUp = (id) => frame.servers[serverNumber(id) - 1]?.up;
+		return moves.filter((move) => (move.term === term || move.seq === last) && isUp(move.server) && !isHidden(ui, move.server)).sort((a, b) => a.seq - b.seq);
+	}
+	/** `hasOutside` keeps room for servers without a role, even while there are none. */
+	function rolesDiagram(frame, lastMoves, layout, hasOutside, ui) {
+		const moves = currentMoves(lastMoves, frame, ui);
+		const { tokens, groups } = placeServers(frame, layout, moves.some(({ from }) => from === "down"), ui);
+		const { width } = layout;
+		const height = layout.height + (hasOutside || groups.length > 0 ? OUTSIDE.gap + OUTSIDE.height : 0) + 2;
+		const arrows = layout.transitions.map((transition) => {
+			return arrowOf(transition, moves.findLast(({ from, to }) => from === transition.from && to === transition.to), layout, ui);
+		});
+		const crashed = groups.find(({ group }) => group === "crashed");
+		if (crashed) {
+			const restart = moves.findLast(({ from }) => from === "down");
+			arrows.push(restartArrow(crashed.box, restart, layout, ui));
+		}
+		const labels = arrows.map(({ label }) => label);
+		const journeyOf = ({ servers: [{ id, up }], at }) => {
+			const move = lastMoves.find(({ server }) => server === id);
+			const arrow = up && arrows.find(({ from, to }) => from === move?.from && to === move.to);
+			return {
+				at,
+				seq: move?.seq ?? -1,
+				arrow: arrow ? arrow.points : []
+			};
+		};
+		const inOrder = [...tokens].sort((a, b) => serverNumber(a.servers[0].id) - serverNumber(b.servers[0].id));
+		return {
+			height,
+			svg: b`<svg class="picture roles" width=${width} height=${height} viewBox="0 0 ${width} ${height}">
+      ${layout.states.map((state) => drawState(state, layout))}${groups.map(drawGroup)}
+      ${arrows.map((arrow) => drawArrow(arrow, labels, layout))}
+      ${c$1(inOrder, ({ servers }) => servers[0].id, (token) => b`<g transform="translate(${round$1(token.at.x)} ${round$1(token.at.y)})" .journey=${travel(ui.glides ? journeyOf(token) : null)}>
+          ${drawToken(token, layout, ui)}</g>`)}
+    </svg>`,
+			servers: inOrder.filter(({ servers }) => servers.length === 1).map(({ servers: [{ id }], at }) => ({
+				id,
+				...at,
+				radius: 18
+			})),
+			description: moves.map(({ server, reason }) => labelOf(ui, "#: #", nameOf$1(ui, server), labelOf(ui, reason))).join("; ")
+		};
+	}
+	function arrowOf(transition, move, layout, ui) {
+		const { labels, room, anchor, isAbove } = transition;
+		const lines = labelLines(labelOf(ui, labels.find((one) => one === move?.reason) ?? labels[0]), room, layout.labelSize);
+		const width = Math.max(...lines.map((line) => textWidth(line, layout.labelSize, move !== void 0)));
+		const height = lines.length * lineHeight(layout.labelSize);
+		const label = {
+			x: clamp$1(anchor.x - width / 2, room[0], room[1] - width),
+			y: anchor.y - (isAbove ? height : 0),
+			width,
+			height
+		};
+		return {
+			...transition,
+			move,
+			lines,
+			label
+		};
+	}
+	/** It rises at the left edge, outside the arrows that return to the followers. */
+	function restartArrow(from, move, { states, labelSize }, ui) {
+		const { box } = states[0];
+		const x = from.x + 13;
+		const text = fitted([labelOf(ui, "restarts")], .6 * box.width + 20, labelSize, true);
+		const [width, height] = [textWidth(text, labelSize, true), lineHeight(labelSize)];
+		return {
+			from: "down",
+			to: "follower",
+			move,
+			points: [{
+				x,
+				y: from.y
+			}, {
+				x,
+				y: box.y + box.height
+			}],
+			lines: [text],
+			label: {
+				x: x + 3,
+				y: from.y - height - 3,
+				width,
+				height
+			}
+		};
+	}
+	function drawArrow({ points, lines, label, move }, labels, { labelSize }) {
+		const tip = points.at(-1);
+		const isClear = ({ x, y }) => Math.hypot(tip.x - x, tip.y - y) > TIP_LENGTH;
+		const shaft = points.slice(0, points.findLastIndex(isClear) + 1);
+		const before = shaft.at(-1) ?? tip;
+		const angle = Math.atan2(tip.y - before.y, tip.x - before.x);
+		shaft.push({
+			x: tip.x - 5 * Math.cos(angle),
+			y: tip.y - 5 * Math.sin(angle)
+		});
+		return b`<g class=${classes("transition", move && `taken ${termClass(move.term)}`)}>
+    <path class="shaft" d=${lineWithGaps(shaft, labels)} />
+    <path class="tip" d="M0 0l${-9} -4.5v9z" transform="translate(${round$1(tip.x)} ${round$1(tip.y)}) rotate(${round$1(angle * 180 / Math.PI)})" />
+    ${textLines(lines, label, labelSize)}</g>`;
+	}
+	var textLines = (lines, { x, y, width }, size) => lines.map((line, i) => b`<text x=${round$1(x + width / 2)} y=${round$1(y + size + i * lineHeight(size))} font-size=${size}>${line}</text>`);
+	var rectangle = ({ x, y, width, height }) => b`<rect x=${round$1(x)} y=${round$1(y)} width=${round$1(width)} height=${round$1(height)} rx="12" />`;
+	var drawState = ({ box, title }, { titleSize }) => b`<g class="role-state">${rectangle(box)}${textLines(title, {
+		...box,
+		y: box.y + 5
+	}, titleSize)}</g>`;
+	var drawGroup = ({ box, title }) => b`<g class="no-role">${rectangle(box)}<text x=${round$1(box.x + 8)} y=${round$1(box.y + box.height / 2 + 4)} font-size=${12}>${title}</text></g>`;
+	/** The signs are those of the cluster: a leader is filled, a candidate dashed, and a crashed server grey. */
+	function drawToken({ servers }, { tokenWidth }, ui) {
+		const [server] = servers;
+		const isOne = servers.length === 1;
+		const name = isOne ? nameOf$1(ui, server.id) : `+${servers.length}`;
+		const isOneTerm = servers.every(({ term }) => term === server.term);
+		const hasTerm = isOneTerm && !isHidden(ui, "term-numbers");
+		const terms = [
+			labelOf(ui, "term #", server.term),
+			labelOf(ui, "t#", server.term),
+			String(server.term)
+		];
+		const [width, height] = [round$1(tokenWidth - 2), 34];
+		return b`<g class=${classes("token", server.up ? server.role : "is-down", termClass(isOneTerm ? server.term : 0))}>
+    <rect x=${-width / 2} y=${-height / 2} width=${width} height=${height} rx=${height / 2} />
+    <text class="name" data-name=${editableName(ui, isOne ? server.id : void 0)} y=${hasTerm ? -1 : 4} font-size=${12}>${fitted([name], tokenWidth - 4, 12, true)}</text>
+    ${hasTerm ? b`<text class="in-term" y="10.5" font-size="11">${fitted(terms, width - 12)}</text>` : A$1}</g>`;
+	}
+	// www/pictures/on-demand/roles.ts
+	var roles_default = {
+		about: "each server in its role, and the arrow that brought it there, as in the paper's Figure 4",
+		traits: { time: "moment" },
+		layers: {},
+		button: {
+			label: "Roles",
+			isCommon: true,
+			needsRaft: true,
+			replacesOthers: true
+		},
+		styles: "svg.roles {\n  text-anchor: middle;\n}\n\nsvg.roles .role-state rect {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n  stroke-width: 1.4px;\n}\n\nsvg.roles :is(.role-state, .taken) text, svg.roles .token .name {\n  font-weight: 700;\n}\n\nsvg.roles .no-role rect {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-dasharray: 4 3;\n}\n\nsvg.roles .no-role text {\n  text-anchor: start;\n  fill: var(--ink-soft);\n}\n\nsvg.roles .transition .shaft {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-linecap: round;\n}\n\nsvg.roles .transition .tip {\n  fill: var(--ink-faint);\n}\n\nsvg.roles .transition text {\n  fill: var(--ink-soft);\n}\n\nsvg.roles .transition.taken .shaft {\n  stroke: var(--term);\n  stroke-width: 2.8px;\n}\n\nsvg.roles .transition.taken .tip {\n  fill: var(--term);\n}\n\nsvg.roles .transition.taken text, svg.roles .token .in-term {\n  fill: var(--term-text);\n}\n\nsvg.roles .token rect {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.8px;\n}\n\nsvg.roles .token:is(.candidate, .preCandidate) rect {\n  stroke-dasharray: 4 3;\n}\n\nsvg.roles .token.leader rect {\n  fill: var(--term);\n}\n\nsvg.roles .token.leader :is(.name, .in-term) {\n  fill: var(--on-term);\n}\n\nsvg.roles .token.is-down rect {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n}\n\nsvg.roles .token.is-down :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n",
+		paint(session, scene, request) {
+			const scenario = session.scenario();
+			requireRaft("roles", scenario);
+			requireServers("roles", scenario, request);
+			const draw = painter(session, hasInputs(scene));
+			return {
+				leastWidth: 320,
+				draw: (ui, width, frame, room) => draw(ui, width, frame, room.frame)
+			};
+		},
+		onStage({ viewModel }) {
+			const { ui, frame, scenario } = viewModel;
+			if (scenario.protocol !== "raft") return T`<p role="alert">${needsRaftText("roles")}</p>`;
+			const draw = onStagePainter(viewModel, "");
+			return fittedArea("Roles", ui, (width) => draw(ui, width, frame, frame));
+		}
+	};
+	var onStagePainter = keptFor((session) => painter(session, true));
+	/** `isSteered`: the user may crash a server at any time. */
+	function painter(session, isSteered) {
+		const scenario = session.scenario();
+		const states = statesOf(scenario);
+		const moves = movesIn(session);
+		const hasOutside = isSteered || (scenario.voters ?? scenario.servers) < scenario.servers || hasCommand(scenario, ({ type }) => type === "fault" || type === "change" || type === "recover");
+		let layout;
+		let appearance;
+		return (ui, width, frame, largest) => {
+			if (layout?.width !== width || appearance !== ui.appearance) {
+				appearance = ui.appearance;
+				const ids = (appearance?.shownPart(largest) ?? largest).servers.map(({ id }) => id);
+				layout = layOutRoles(states, ids.slice(-9), width, { appearance });
+			}
+			return rolesDiagram(frame, moves(frame), layout, hasOutside, ui);
+		};
+	}
+	function statesOf(scenario) {
+		const values = timedSettings(scenario).filter(({ atUs, setting }) => atUs > 0 && setting.name === "pre-vote").map(({ setting }) => setting.value);
+		const atStart = timedSettings(scenario).flatMap(({ atUs, setting }) => atUs === 0 ? setting : []);
+		for (let number = 1; number <= scenario.servers; number++) values.push(settingValue(atStart, "pre-vote", serverName(number)));
+		const isIgnored = timedSettings(scenario).some(({ setting }) => setting.name === "rule" && setting.scope === "pre-vote" && setting.value === "off");
+		const hasTransfer = hasCommand(scenario, ({ type }) => type === "transfer");
+		return roleStates(values.includes("on"), isIgnored || values.includes("off"), hasTransfer);
 	}
 	// www/diagrams/sequence/order.ts
 	function rowsOf$1(arrows, notes) {
@@ -15908,147 +18603,6 @@ ${lines.join("\n")}
 		ends.arrives = ends.leaves;
 		return "sending";
 	}
-	// www/diagrams/sequence/words.ts
-	/** A longer key or value would take several lines on a phone. */
-	var MAX_VALUE_LENGTH = 20;
-	var lifelineName = (ui, id) => id === "others" ? labelOf(ui, "others") : nameOf$1(ui, id);
-	function arrowText(ui, { message, isOvertaken, isEarlier, count }) {
-		let text = messageText(ui, message);
-		if (message.isHeld) text = labelOf(ui, "# (held)", text);
-		else if (message.sent.event.type === "Duplicated") text = labelOf(ui, "# (duplicate)", text);
-		else if (isEarlier) text = labelOf(ui, "# (sent earlier)", text);
-		else if (isOvertaken) text = labelOf(ui, "# (overtaken)", text);
-		return count > 1 ? `${text} ×${count}` : text;
-	}
-	function messageText(ui, message) {
-		const packet = unwrapped(message.packet);
-		switch (packet.type) {
-			case "Raft": return raftText(ui, packet.message, message.isProbe);
-			case "TwoPhase": return twoPhaseText(ui, packet.message.body);
-			case "Request": return commandText(ui, packet.command);
-			case "Query": return labelOf(ui, "get #", shortened$1(packet.key, MAX_VALUE_LENGTH));
-			case "Response": return replyText(ui, packet.reply, keyReadBy(message.request));
-			default: return undescribed(packet);
-		}
-	}
-	/** The trace has commands as the log stores them: `C1.7 put x=1`. */
-	function decoded(command) {
-		const [verb = "", argument = ""] = plainCommand(command).split(" ");
-		return {
-			verb,
-			argument: shortened$1(argument, MAX_VALUE_LENGTH)
-		};
-	}
-	function commandText(ui, command) {
-		const { verb, argument } = decoded(command);
-		if (verb === "put" || verb === "get" || verb === "del") return labelOf(ui, `${verb} #`, argument);
-		return shortened$1(command, MAX_VALUE_LENGTH);
-	}
-	function keyReadBy(request) {
-		const packet = request && unwrapped(request.packet);
-		if (packet?.type === "Query") return shortened$1(packet.key, MAX_VALUE_LENGTH);
-		if (packet?.type !== "Request") return null;
-		const { verb, argument } = decoded(packet.command);
-		return verb === "get" ? argument : null;
-	}
-	function replyText(ui, reply, key) {
-		switch (reply.type) {
-			case "Done": {
-				const value = reply.value && shortened$1(reply.value, MAX_VALUE_LENGTH);
-				if (key === null) return value ?? labelOf(ui, "done");
-				return value === null ? labelOf(ui, "no #", key) : labelOf(ui, "# is #", key, value);
-			}
-			case "Accepted": return labelOf(ui, "accepted");
-			case "Aborted": return labelOf(ui, "failed");
-			case "NotLeader": return reply.leader === null ? labelOf(ui, "not the leader") : labelOf(ui, "try #", nameOf$1(ui, serverName(reply.leader)));
-			case "NotCoordinator": return labelOf(ui, "try #", nameOf$1(ui, serverName(reply.coordinator)));
-		}
-	}
-	function raftText(ui, { body }, isProbe = false) {
-		switch (body.type) {
-			case "RequestVote": return labelOf(ui, "vote?");
-			case "PreVote": return labelOf(ui, "pre-vote?");
-			case "RequestVoteReply":
-			case "PreVoteReply": return labelOf(ui, body.granted ? "yes" : "no");
-			case "AppendEntries": {
-				if (isProbe) return labelOf(ui, "have entry #?", body.prevLogIndex);
-				const [first] = body.entries;
-				if (first === void 0) return labelOf(ui, "heartbeat");
-				return labelOf(ui, "append #", body.entries.length > 1 ? labelOf(ui, "# entries", body.entries.length) : entryText(ui, first));
-			}
-			case "AppendEntriesReply": return labelOf(ui, body.success ? "ok" : "no");
-			case "InstallSnapshot": return labelOf(ui, "snapshot");
-			case "InstallSnapshotReply": return labelOf(ui, body.index > 0 ? "ok" : "no");
-			case "TimeoutNow": return labelOf(ui, "TimeoutNow");
-			case "ReadIndex": return labelOf(ui, "ReadIndex?");
-			case "ReadIndexReply": return body.index === null ? labelOf(ui, "not the leader") : labelOf(ui, "index #", body.index);
-		}
-	}
-	function entryText(ui, { payload }) {
-		if (payload.type !== "command") return labelOf(ui, payload.type === "noop" ? "no-op" : "configuration");
-		const { verb, argument } = decoded(payload.text);
-		return verb === "put" ? argument : commandText(ui, payload.text);
-	}
-	function twoPhaseText(ui, body) {
-		switch (body.type) {
-			case "Prepare": return labelOf(ui, "prepare #", shortened$1(changeText(body.change), MAX_VALUE_LENGTH));
-			case "Vote": return labelOf(ui, body.refused === null ? "yes" : "no");
-			case "Decided": return labelOf(ui, body.decision);
-			case "Acknowledged": return labelOf(ui, "ok");
-			case "Inquiry": return labelOf(ui, "decision?");
-			case "Uncertain": return labelOf(ui, "in doubt");
-		}
-	}
-	/** `2 of 3`, or `2 of 3 new, 2 of 3 old` during joint consensus. */
-	function countText(ui, sets) {
-		const [current = "", old] = sets.map(({ counted, voters }) => labelOf(ui, "# of #", counted.length, voters.length));
-		return old === void 0 ? current : `${labelOf(ui, "# new", current)}, ${labelOf(ui, "# old", old)}`;
-	}
-	var PLAIN_NOTES = {
-		crashes: "crashed",
-		restarts: "restarted",
-		pauses: "paused",
-		resumes: "resumed",
-		"loses-disk": "disk wiped",
-		"steps-down": "steps down",
-		healed: "network healed",
-		blocked: "blocked",
-		"gives-up": "gives up",
-		stale: "stale",
-		"local-read": "reads its own copy",
-		"lease-read": "lease read: asks nobody",
-		unsynced: "not on disk yet",
-		omitted: "further messages omitted",
-		"no-messages": "no messages to show"
-	};
-	function noteText(ui, note) {
-		const hidesTerms = isHidden({ appearance: ui.appearance }, "term-numbers");
-		switch (note.kind) {
-			case "starts-election": return hidesTerms ? labelOf(ui, "candidate") : labelOf(ui, "candidate in term #", note.term);
-			case "elected": return hidesTerms ? labelOf(ui, "leader") : labelOf(ui, "leader of term #", note.term);
-			case "truncates": return labelOf(ui, "truncates from entry #", note.index);
-			case "snapshot": return `${labelOf(ui, "snapshot")} ≤ ${note.index}`;
-			case "backs-up": return `${labelOf(ui, "nextIndex")}[${nameOf$1(ui, note.follower)}] = ${note.index}`;
-			case "synced": return labelOf(ui, "#, after #", labelOf(ui, "on disk"), duration(Math.round(note.afterUs / 1e3) * 1e3));
-			case "learns-commit": return labelOf(ui, "commits entry #", note.index);
-			case "commits": return labelOf(ui, "#: commits entry #", countText(ui, note.count), note.index);
-			case "still-leader": return labelOf(ui, "#: still the leader", countText(ui, note.count));
-			case "partition": return labelOf(ui, "partition: #", note.groups.map((group) => group.map((id) => nameOf$1(ui, id)).join(", ")).join(" | "));
-			case "link-cut": return labelOf(ui, "link # → # cut", nameOf$1(ui, note.from), nameOf$1(ui, note.to));
-			case "link-restored": return labelOf(ui, "link # → # restored", nameOf$1(ui, note.from), nameOf$1(ui, note.to));
-			case "no-operation": return labelOf(ui, "# has not started operation #", nameOf$1(ui, note.client), note.nth);
-			default: return labelOf(ui, PLAIN_NOTES[note.kind]);
-		}
-	}
-	/** An arrow or a note for a screen reader, with what the picture shows only by its shape. */
-	function spokenText(ui, item) {
-		if ("kind" in item) return item.on === null ? noteText(ui, item) : `${nameOf$1(ui, item.on)}: ${noteText(ui, item)}`;
-		const { from, to, message, isSurplus } = item;
-		const text = labelOf(ui, "# to #: #", lifelineName(ui, from), lifelineName(ui, to), arrowText(ui, item));
-		if (message.end === null) return labelOf(ui, "# (in flight)", text);
-		if (message.end.event.type === "Lost") return labelOf(ui, "# (lost)", text);
-		return isSurplus ? labelOf(ui, "# (not needed)", text) : text;
-	}
 	// www/diagrams/sequence/layout.ts
 	/** Below this distance between lifelines, a label such as "append x=1" needs the smaller font. */
 	var NARROW_GAP = 110;
@@ -16080,10 +18634,12 @@ ${lines.join("\n")}
 		#taken = [];
 		/** The last row that touches each lifeline. For `null`, the last note or late arrival, which ends a broadcast. */
 		#lastY = /* @__PURE__ */ new Map();
+		/** The numbers of the steps; `null` if they get none. */
+		#steps;
 		#y = 0;
-		constructor(sequence, ui, width) {
+		constructor(sequence, ui, width, isNumbered = false) {
 			const author = { appearance: ui.appearance };
-			const lifelines = sequence.lifelines.filter(({ id }) => !(isClient(id) && isHidden(author, "clients")));
+			const lifelines = sequence.lifelines.filter(({ id }) => !isHidden(author, id));
 			const ids = lifelines.map(({ id }) => id);
 			const rows = rowsOf$1(sequence.arrows.filter(({ from, to, message }) => ids.includes(from) && ids.includes(to) && !(isHidden(author, "heartbeats") && isHeartbeat(message))), sequence.notes.filter(({ on }) => on === null || ids.includes(on)));
 			const times = rows.map((row) => timeOf(row, sequence));
@@ -16091,6 +18647,7 @@ ${lines.join("\n")}
 			const count = Math.max(1, ids.length);
 			this.width = width;
 			this.#ui = ui;
+			this.#steps = isNumbered ? /* @__PURE__ */ new Map() : null;
 			this.#ids = ids;
 			this.#gap = Math.min(MAX_GAP, width / count, (width - gutter) / (count - .5));
 			this.#left = Math.max(gutter, (width - this.#gap * (count - 1)) / 2);
@@ -16114,7 +18671,7 @@ ${lines.join("\n")}
 				});
 			}
 			this.height = Math.ceil(this.#floor(0, width) + 18);
-			this.description = rows.filter(({ type }) => type !== "departure").map((row) => `${spokenText(ui, row.type === "note" ? row.note : row.arrow)}.`).join(" ");
+			this.description = rows.filter(({ type }) => type !== "departure").map((row) => row.type === "note" ? row.note : row.arrow).map((item) => `${this.#steps?.has(stepKey(item)) ? `(${this.#steps.get(stepKey(item))}) ` : ""}${spokenText(ui, item)}.`).join(" ");
 		}
 		#x(id) {
 			return Math.round(this.#left + this.#ids.indexOf(id) * this.#gap);
@@ -16133,6 +18690,19 @@ ${lines.join("\n")}
 				lines,
 				width: Math.max(0, ...lines.map((line) => textWidth(line, size))),
 				height: lines.length * size * LINE_HEIGHT
+			};
+		}
+		/** Measures the text of the next step, with its number. */
+		#measureStep(item, text, room, size = this.fontSize) {
+			if (!this.#steps) return this.#measure(text, room, size);
+			const step = this.#steps.get(stepKey(item)) ?? this.#steps.size + 1;
+			this.#steps.set(stepKey(item), step);
+			const block = this.#measure(text, room - 23, size);
+			return {
+				...block,
+				step,
+				width: block.width + 23,
+				height: Math.max(block.height, 18)
 			};
 		}
 		/** Names that are too wide for their columns alternate between two tiers, where each has twice the room. */
@@ -16184,8 +18754,9 @@ ${lines.join("\n")}
 			const sharesLabel = above !== void 0 && arrowText(this.#ui, above.arrow) === text;
 			if (sharesLabel) above.isFaint &&= arrow.isSurplus;
 			const longestWord = Math.max(...text.split(" ").map((word) => textWidth(word, this.fontSize)));
-			const room = Math.min(Math.max(right - left - 8, longestWord + 1, NARROW_GAP), this.width - this.#left - 8);
-			const size = this.#measure(text, room);
+			const number = this.#steps ? 23 : 0;
+			const room = Math.min(Math.max(right - left - 8, longestWord + 1 + number, NARROW_GAP + number), this.width - this.#left - 8);
+			const size = this.#measureStep(arrow, text, room);
 			const x = clamp$1(from + direction * Math.max(this.#gap / 2, size.width / 2 + MARGIN) - size.width / 2, this.#left + MARGIN, this.width - MARGIN - size.width);
 			const step = 2.4 * this.fontSize;
 			let y = group[0]?.points[0]?.y ?? Math.max(this.#y, this.#after(arrow.from, step));
@@ -16271,10 +18842,10 @@ ${lines.join("\n")}
 			];
 			if (at !== null) {
 				const [onLeft, onRight] = [at - offset - this.#left, this.width - MARGIN - at - offset];
-				isOnLeft = onLeft > onRight && textWidth(text, fontSize) + padding > onRight;
+				isOnLeft = onLeft > onRight && textWidth(text, fontSize) + padding + (this.#steps ? 23 : 0) > onRight;
 				room = isOnLeft ? onLeft : onRight;
 			}
-			const size = this.#measure(text, room - padding, fontSize);
+			const size = at === null ? this.#measure(text, room - padding, fontSize) : this.#measureStep(note, text, room - padding, fontSize);
 			const [width, height] = [at === null ? room : size.width + padding, size.height + 10];
 			if (at !== null) x = isOnLeft ? at - offset - width : at + offset;
 			const y = Math.round(Math.max(this.#y, this.#after(note.on, FAN), this.#floor(x, x + width) + 5 + height / 2));
@@ -16282,7 +18853,7 @@ ${lines.join("\n")}
 				note,
 				x: at,
 				block: {
-					lines: size.lines,
+					...size,
 					x,
 					y: y - height / 2,
 					width,
@@ -16301,6 +18872,17 @@ ${lines.join("\n")}
 			return Math.max(12, this.fontSize - 1);
 		}
 	};
+	/** The messages of a broadcast are one step, wherever they are drawn. */
+	function stepKey(item) {
+		if ("kind" in item) return item;
+		const { from, message } = item;
+		return [
+			from,
+			message.sent.cause,
+			message.sent.atUs,
+			messageText({}, message)
+		].join();
+	}
 	/** The time beside a row, or nothing. An operation shows only the times that its client sees. */
 	function timeOf(row, { isOperation, fromUs, toUs }) {
 		if (row.type === "note") {
@@ -16311,18 +18893,18 @@ ${lines.join("\n")}
 	}
 	// www/diagrams/sequence/sequence.ts
 	var layouts = /* @__PURE__ */ new WeakMap();
-	function layoutOf(sequence, { appearance }, width) {
+	function layoutOf(sequence, { appearance }, width, isNumbered) {
 		const known = layouts.get(sequence);
 		if (known && known.appearance === appearance && known.layout.width === width) return known.layout;
-		const layout = new SequenceLayout(sequence, { appearance }, width);
+		const layout = new SequenceLayout(sequence, { appearance }, width, isNumbered);
 		layouts.set(sequence, {
 			appearance,
 			layout
 		});
 		return layout;
 	}
-	function sequenceDiagram(sequence, ui, width) {
-		const layout = layoutOf(sequence, ui, width);
+	function sequenceDiagram(sequence, ui, width, isNumbered = false) {
+		const layout = layoutOf(sequence, ui, width, isNumbered);
 		const { height, heads, fontSize, noteSize } = layout;
 		const arrows = layout.arrows.filter(({ arrow }) => arrow.message.sent.atUs <= ui.atUs);
 		const notes = layout.notes.filter(({ note }) => note.atUs <= ui.atUs);
@@ -16336,7 +18918,7 @@ ${lines.join("\n")}
       <path class="lifelines" d=${heads.map(({ x, block }) => lifelinePath(x, block.y + block.height, height - 2, labels)).join("")} />
       ${heads.map(({ lifeline, block }) => b`<g class="lifeline-head ${headLook(lifeline, past)}" data-name=${lifeline.id === "others" ? A$1 : editableName(ui, lifeline.id)}>${boxed(block, fontSize)}</g>`)}
       ${times.map(({ x, y, text }) => b`<text class="row-time" x=${round$1(x)} y=${y + 4} font-size=${12}>${text}</text>`)}
-      <g>${arrows.map((placed) => arrowLine(placed, ui, sequence.toUs))}</g>
+      <g>${arrows.map((placed) => arrowLine(placed, labels, ui, sequence.toUs))}</g>
       <g>${arrows.map((placed) => arrowLabel(placed, fontSize))}</g>
       <g>${notes.map(({ note, x, block }) => b`<g class=${classes("lifeline-note", NOTE_LOOKS[note.kind])}>
           ${x === null ? A$1 : b`<circle cx=${x} cy=${round$1(block.y + block.height / 2)} r="3.5" />`}${boxed(block, noteSize)}</g>`)}</g>
@@ -16359,6 +18941,7 @@ ${lines.join("\n")}
 		blocked: "of-fault",
 		"gives-up": "of-fault",
 		stale: "of-error",
+		"write-lost": "of-error",
 		omitted: "of-diagram",
 		"no-messages": "of-diagram",
 		"no-operation": "of-diagram"
@@ -16371,20 +18954,25 @@ ${lines.join("\n")}
 		else if (note.kind === "steps-down" || note.kind === "restarts" || note.kind === "starts-election") look = "";
 		return look;
 	}
-	function centred({ x, y, width, height, lines }, size) {
+	/** `inset` is the space between the edge of the box and the number of a step. */
+	function centred({ x, y, width, height, lines, step }, size, inset = 0) {
 		const first = y + height / 2 + size * (.35 - (lines.length - 1) * LINE_HEIGHT / 2);
-		return lines.map((line, i) => b`<text x=${round$1(x + width / 2)} y=${round$1(first + i * size * LINE_HEIGHT)} font-size=${size}>${line}</text>`);
+		const middle = x + (width + (step ? 23 : 0)) / 2;
+		const texts = lines.map((line, i) => b`<text x=${round$1(middle)} y=${round$1(first + i * size * LINE_HEIGHT)} font-size=${size}>${line}</text>`);
+		if (!step) return texts;
+		return [b`<g class="step" transform="translate(${round$1(x + inset + 10)} ${round$1(y + height / 2)})">
+    <circle r=${step < 10 ? 8.5 : 9.5} /><text y="4" font-size="11">${step}</text></g>`, ...texts];
 	}
-	var boxed = (block, size) => b`<rect x=${round$1(block.x)} y=${round$1(block.y)} width=${round$1(block.width)} height=${round$1(block.height)} rx="7" />${centred(block, size)}`;
+	var boxed = (block, size) => b`<rect x=${round$1(block.x)} y=${round$1(block.y)} width=${round$1(block.width)} height=${round$1(block.height)} rx="7" />${centred(block, size, 4)}`;
 	var arrowLabel = ({ label, isFaint }, size) => label ? b`<g class=${classes("arrow-label", isFaint && "surplus")}>${centred(label, size)}</g>` : A$1;
 	/** An arrow grows while its message travels. `lastUs` is the end of the diagram. */
-	function arrowLine({ arrow, points }, ui, lastUs) {
+	function arrowLine({ arrow, points }, labels, ui, lastUs) {
 		const { sent, end, isHeld } = arrow.message;
 		const endUs = end?.atUs ?? Math.min(lastUs, "arrivesUs" in sent.event ? sent.event.arrivesUs : lastUs);
 		const isLost = end?.event.type === "Lost" && endUs <= ui.atUs;
 		const term = arrow.message.packet.type === "TwoPhase" ? 1 : termOf(arrow.message);
 		const travelled = (atUs) => partOf(points, atUs >= endUs ? 1 : clamp$1((atUs - sent.atUs) / (endUs - sent.atUs), .05, 1));
-		const line = (atUs) => `M${travelled(atUs).map(({ x, y }) => `${round$1(x)} ${round$1(y)}`).join("L")}`;
+		const line = (atUs) => lineWithGaps(travelled(atUs), points.length > 2 ? labels : []);
 		const tip = (atUs) => tipOf(travelled(atUs), isLost);
 		const atPlayhead = (draw) => endUs <= ui.atUs ? draw(endUs) : moving(ui, draw);
 		return b`<g class=${classes("transmission", term !== null && termClass(term), arrow.isSurplus && "surplus", isLost && "is-lost", (isHeld || end === null) && "is-delayed")}>
@@ -16429,21 +19017,36 @@ ${lines.join("\n")}
 			time: "clip",
 			field: "follow"
 		},
-		layers: {},
+		layers: {
+			heartbeats: {
+				label: "Heartbeats",
+				about: "Also the heartbeats, with notes where a follower commits, where a server applies, and where a lease is extended."
+			},
+			numbers: {
+				label: "Numbers",
+				about: "A number for each step. A broadcast is one step."
+			}
+		},
 		button: {
 			label: "Sequence",
 			isCommon: true,
 			replacesOthers: true
 		},
-		styles: ".picture.sequence {\n  --term: var(--ink-soft);\n  text-anchor: middle;\n}\n\n.sequence .lifelines {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 2px;\n  opacity: .5;\n}\n\n.sequence .lifeline-head rect {\n  fill: var(--card);\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n}\n\n.sequence .lifeline-head text {\n  font-weight: 500;\n}\n\n.sequence .leads rect {\n  fill: var(--term);\n  stroke: var(--term);\n}\n\n.sequence .leads text {\n  fill: var(--on-term);\n}\n\n.sequence .is-down rect {\n  fill: var(--quiet);\n  stroke-dasharray: 4 3;\n}\n\n.sequence .row-time {\n  fill: var(--ink-soft);\n  text-anchor: end;\n}\n\n.sequence .transmission path {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.sequence .transmission circle {\n  fill: var(--term);\n}\n\n.sequence .transmission.surplus {\n  opacity: .4;\n}\n\n.sequence .is-delayed .shaft {\n  stroke-dasharray: 4 5;\n}\n\n.sequence .is-lost path {\n  stroke: var(--cut);\n}\n\n.sequence .arrow-label text {\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 5px;\n  stroke-linejoin: round;\n}\n\n.sequence :is(.surplus, .is-down) text {\n  fill: var(--ink-faint);\n}\n\n.sequence .lifeline-note {\n  --note: var(--accent);\n  --note-soft: var(--accent-soft);\n}\n\n.sequence .of-fault {\n  --note: var(--warn);\n  --note-soft: var(--warn-soft);\n}\n\n.sequence .of-error {\n  --note: var(--bad);\n  --note-soft: var(--bad-soft);\n  fill: var(--bad);\n}\n\n.sequence .of-diagram {\n  --note-soft: var(--quiet);\n}\n\n.sequence .lifeline-note rect {\n  fill: var(--note-soft);\n}\n\n.sequence .lifeline-note circle {\n  fill: var(--note);\n}\n",
-		paint: paint$2,
-		onStage: ({ viewModel, follow }) => followedSequence(viewModel, follow)
+		styles: ".picture.sequence {\n  --term: var(--ink-soft);\n  text-anchor: middle;\n}\n\n.sequence .lifelines {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 2px;\n  opacity: .5;\n}\n\n.sequence .lifeline-head rect {\n  fill: var(--card);\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n}\n\n.sequence .lifeline-head text {\n  font-weight: 500;\n}\n\n.sequence .leads rect {\n  fill: var(--term);\n  stroke: var(--term);\n}\n\n.sequence .leads text {\n  fill: var(--on-term);\n}\n\n.sequence .is-down rect {\n  fill: var(--quiet);\n  stroke-dasharray: 4 3;\n}\n\n.sequence .row-time {\n  fill: var(--ink-soft);\n  text-anchor: end;\n}\n\n.sequence .transmission path {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.sequence .transmission circle {\n  fill: var(--term);\n}\n\n.sequence .transmission.surplus {\n  opacity: .4;\n}\n\n.sequence .is-delayed .shaft {\n  stroke-dasharray: 4 5;\n}\n\n.sequence .is-lost path {\n  stroke: var(--cut);\n}\n\n.sequence .arrow-label text {\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 5px;\n  stroke-linejoin: round;\n}\n\n.sequence :is(.surplus, .is-down) text {\n  fill: var(--ink-faint);\n}\n\n.sequence .lifeline-note {\n  --note: var(--accent);\n  --note-soft: var(--accent-soft);\n}\n\n.sequence .of-fault {\n  --note: var(--warn);\n  --note-soft: var(--warn-soft);\n}\n\n.sequence .of-error {\n  --note: var(--bad);\n  --note-soft: var(--bad-soft);\n  fill: var(--bad);\n}\n\n.sequence .of-diagram {\n  --note-soft: var(--quiet);\n}\n\n.sequence .lifeline-note rect {\n  fill: var(--note-soft);\n}\n\n.sequence .lifeline-note circle {\n  fill: var(--note);\n}\n\n.picture.sequence .step circle {\n  fill: var(--ink);\n}\n\n.picture.sequence .step text {\n  fill: var(--card);\n  stroke: none;\n  font-weight: 700;\n}\n\n.picture.sequence .surplus .step circle {\n  fill: var(--ink-faint);\n}\n",
+		paint: paint$3,
+		onStage: ({ viewModel, follow, layers }) => followedSequence(viewModel, follow, layers)
 	};
-	function* paint$2(session, scene, { range }) {
+	function* paint$3(session, scene, request) {
 		const { follow, buttons } = scene;
+		const { range, layers } = request;
+		const hasHeartbeats = layers.includes("heartbeats");
+		requireServers("sequence", session.scenario(), request);
+		if (hasHeartbeats) requireRaft("heartbeats", session.scenario());
+		if (hasHeartbeats && isHidden(request, "heartbeats")) throw new FieldError(FIELDS.figure.hide, "“show” asks for the heartbeats, and “hide” hides them.");
 		const sequence = yield* sequenceInSlices(session, {
 			follow,
-			range
+			range,
+			hasHeartbeats
 		});
 		const { fromUs, toUs, notes } = sequence;
 		if (follow && !buttons && notes[0]?.kind === "no-operation") throw new FieldError(FIELDS.figure.follow, `${follow.client} has not started operation ${follow.nth} by ${duration(Math.min(toUs, session.frame(1, 0, true).endUs))}.`);
@@ -16454,37 +19057,41 @@ ${lines.join("\n")}
 			} },
 			...!follow && statedPictures(scene).length === 1 && { atUs: toUs },
 			describesItself: true,
-			draw: (ui, width) => sequenceDiagram(sequence, ui, width)
+			draw: (ui, width) => sequenceDiagram(sequence, ui, width, layers.includes("numbers"))
 		};
 	}
-	var sequenceArea = (sequence, ui) => fittedArea("Messages", ui, (width) => sequenceDiagram(sequence, ui, width));
+	var sequenceArea = (sequence, ui, isNumbered = false) => fittedArea("Messages", ui, (width) => sequenceDiagram(sequence, ui, width, isNumbered));
 	/** Without `follow`, these are the messages of the latest operation, or else of the whole run. */
-	function followedSequence(viewModel, follow) {
+	function followedSequence(viewModel, follow, layers = []) {
 		const subject = follow ?? latestOperation(viewModel.frame);
-		return sequenceArea(viewModel.query((session) => cachedSequence(session, viewModel, subject)), viewModel.ui);
+		return sequenceArea(viewModel.query((session) => cachedSequence(session, viewModel, subject, layers)), viewModel.ui, layers.includes("numbers"));
 	}
 	/** The run is simulated this far ahead, so that the diagram has its final size. It is more than the default client timeout. */
 	var AHEAD_US = 3e6;
 	var LOOK_AHEAD_MS = 100;
 	var ofRuns = /* @__PURE__ */ new WeakMap();
-	function cachedSequence(session, { frame, text }, subject) {
+	function cachedSequence(session, { frame, text }, subject, layers) {
 		const key = JSON.stringify([
 			subject,
+			layers,
 			frame.branch,
 			text
 		]);
 		const known = ofRuns.get(session);
 		if (known?.key === key && (known.sequence.isComplete || frame.atUs <= known.untilUs)) return known.sequence;
 		const untilUs = session.lookAhead(frame.atUs + AHEAD_US, LOOK_AHEAD_MS);
+		const hasHeartbeats = layers.includes("heartbeats");
 		const sequence = sequenceOf(session, subject && "toUs" in subject ? {
 			follow: null,
-			range: subject
+			range: subject,
+			hasHeartbeats
 		} : {
 			follow: subject,
 			range: {
 				fromUs: 0,
 				toUs: untilUs
-			}
+			},
+			hasHeartbeats
 		});
 		ofRuns.set(session, {
 			key,
@@ -16498,20 +19105,24 @@ ${lines.join("\n")}
 		return seqs.length > 0 ? { seq: Math.max(...seqs) } : null;
 	}
 	// www/style/space-time.css?inline
-	var space_time_default$1 = "svg.space-time {\n  touch-action: pan-y;\n}\n\nsvg.space-time .inert {\n  pointer-events: none;\n}\n\nsvg.space-time .pan-area {\n  fill: #0000;\n  cursor: grab;\n}\n\nsvg.space-time .pan-area:active {\n  cursor: grabbing;\n}\n\nsvg.space-time .grid {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.space-time .tick {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.space-time .tick.start {\n  text-anchor: start;\n}\n\nsvg.space-time .zoom .body {\n  fill: var(--quiet);\n}\n\nsvg.space-time .zoom:hover .body {\n  fill: var(--quiet-hover);\n}\n\nsvg.space-time .zoom .sign {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .not-yet {\n  fill: var(--quiet);\n  opacity: .7;\n  pointer-events: none;\n}\n\nsvg.space-time .axis-hit {\n  fill: #0000;\n  cursor: ew-resize;\n}\n\nsvg.space-time .zoom-hint {\n  text-anchor: start;\n  font-style: italic;\n}\n\nsvg.space-time .lane {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.space-time .lane.leader {\n  stroke-width: 6px;\n}\n\nsvg.space-time .lane.candidate {\n  stroke-width: 4px;\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .lane-name text {\n  text-anchor: end;\n}\n\nsvg.space-time .lane-name .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.space-time .lane-name .name.client {\n  fill: var(--ink-soft);\n  font-size: 12px;\n  font-weight: 400;\n}\n\nsvg.space-time .lane.down {\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1 5;\n}\n\nsvg.space-time .hatching {\n  fill: none;\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .hatching.paused {\n  stroke: var(--ink-faint);\n}\n\nsvg.space-time .hatching.doubt {\n  stroke: var(--warn);\n  opacity: .55;\n}\n\nsvg.space-time .outage {\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .outage.paused {\n  fill: url(\"#bars\");\n}\n\nsvg.space-time .outage.unpowered {\n  fill: none;\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .outage.prepared {\n  fill: url(\"#doubt\");\n}\n\nsvg.space-time .outage.blocked {\n  fill: url(\"#stuck\");\n  stroke: var(--warn);\n}\n\nsvg.space-time .outage-label {\n  fill: var(--ink-soft);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n  font-size: 10.5px;\n}\n\nsvg.space-time .outage-label:is(.prepared, .blocked) {\n  fill: var(--warn);\n}\n\nsvg.space-time .wall {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-dasharray: 6 4;\n}\n\nsvg.space-time .wall.below {\n  stroke-dasharray: none;\n  opacity: .5;\n}\n\nsvg.space-time .write {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .write.waiting {\n  stroke-dasharray: 1.5 2.5;\n}\n\nsvg.space-time .synced {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .arrow {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .arrow.answer {\n  stroke-dasharray: 3 2.5;\n}\n\nsvg.space-time .arrow.faint {\n  opacity: .5;\n}\n\nsvg.space-time .arrow-head {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .arrow-head.faint {\n  opacity: .65;\n}\n\nsvg.space-time .arrow-head.refused {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time :is(.arrow, .arrow-head).of-client {\n  --term: var(--ink-faint);\n}\n\nsvg.space-time .arrow.lost {\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .mark .sign {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.2px;\n  paint-order: stroke;\n}\n\nsvg.space-time .mark .label {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  stroke-linejoin: round;\n  paint-order: stroke;\n  font-size: 11px;\n}\n\nsvg.space-time .mark .label.left {\n  text-anchor: end;\n}\n\nsvg.space-time .mark:is(.elected, .crashed, .poweredOff, .violation) .label {\n  font-weight: 700;\n}\n\nsvg.space-time .commits {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .mark .sign.hollow {\n  fill: var(--card);\n  stroke: var(--term-text);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .paused, .cut, .healed, .decided, .committed) .sign {\n  fill: none;\n  stroke-width: 2.4px;\n}\n\nsvg.space-time .mark .across {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 2 4;\n}\n\nsvg.space-time .mark.blocked .sign, svg.space-time .mark.blocked .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .truncated, .violation) .sign {\n  stroke: var(--bad);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .violation) .label {\n  fill: var(--bad);\n}\n\nsvg.space-time .mark.restarted .sign {\n  stroke: var(--good);\n  stroke-width: 2px;\n}\n\nsvg.space-time .mark:is(.restarted, .healed) .label {\n  fill: var(--good);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped, .setting) :is(.across, .sign) {\n  stroke: var(--cut);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped) .label {\n  fill: var(--cut);\n}\n\nsvg.space-time .mark.resumed .sign {\n  fill: var(--good);\n}\n\nsvg.space-time .mark.healed :is(.across, .sign) {\n  stroke: var(--good);\n}\n\nsvg.space-time .mark.setting .sign {\n  fill: var(--card);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .op .body {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .op .label {\n  font-family: var(--mono);\n  fill: var(--ink);\n  font-size: 10.5px;\n}\n\nsvg.space-time .op.ok .body {\n  fill: var(--good-soft);\n  stroke: var(--good);\n}\n\nsvg.space-time .op.ok .label {\n  fill: var(--good);\n}\n\nsvg.space-time .op .label.beside {\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  paint-order: stroke;\n}\n\nsvg.space-time .op.failed .body {\n  fill: var(--bad-soft);\n  stroke: var(--bad);\n}\n\nsvg.space-time .op.failed .label {\n  fill: var(--bad);\n}\n\nsvg.space-time .op.unknown .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .op.unknown .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.in-violation .body {\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n}\n\nsvg.space-time .op.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.space-time .op.stale .label {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.space-time .selected-arrow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 3px;\n}\n\nsvg.space-time .chain {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 2.4px;\n  opacity: .75;\n}\n\nsvg.space-time .selected-head {\n  fill: var(--accent);\n}\n\nsvg.space-time .violation-event {\n  cursor: pointer;\n}\n\nsvg.space-time .violation-event .outline {\n  fill: #0000;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n}\n\nsvg.space-time .playhead {\n  cursor: ew-resize;\n  outline: none;\n}\n\nsvg.space-time .playhead .line {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .playhead :is(.grip, .flag) {\n  fill: var(--ink);\n}\n\nsvg.space-time .playhead .flag-text {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--card);\n  font-size: 10.5px;\n}\n\nsvg.space-time .playhead:focus-visible .focus {\n  stroke: var(--accent);\n}\n\n.card-head:has(.signs) {\n  flex-wrap: wrap;\n}\n\n.signs {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  margin-left: auto;\n}\n\n.signs[open] {\n  flex: 1 0 100%;\n  order: 3;\n}\n\n.signs summary {\n  cursor: pointer;\n}\n\n.signs:not([open]) ul {\n  display: none;\n}\n\n.signs ul {\n  flex-wrap: wrap;\n  gap: 2px 14px;\n  padding-top: 4px;\n  list-style: none;\n  display: flex;\n}\n\n.signs li {\n  align-items: center;\n  gap: 5px;\n  display: flex;\n}\n";
+	var space_time_default$1 = "svg.space-time {\n  touch-action: pan-y;\n}\n\nsvg.space-time .inert {\n  pointer-events: none;\n}\n\nsvg.space-time .pan-area {\n  fill: #0000;\n  cursor: grab;\n}\n\nsvg.space-time .pan-area:active {\n  cursor: grabbing;\n}\n\nsvg.space-time .grid {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.space-time .tick {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.space-time .tick.start {\n  text-anchor: start;\n}\n\nsvg.space-time .zoom .body {\n  fill: var(--quiet);\n}\n\nsvg.space-time .zoom:hover .body {\n  fill: var(--quiet-hover);\n}\n\nsvg.space-time .zoom .sign {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .not-yet {\n  fill: var(--quiet);\n  opacity: .7;\n  pointer-events: none;\n}\n\nsvg.space-time .axis-hit {\n  fill: #0000;\n  cursor: ew-resize;\n}\n\nsvg.space-time .zoom-hint {\n  text-anchor: start;\n  font-style: italic;\n}\n\nsvg.space-time .lane {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.space-time .lane.leader {\n  stroke-width: 6px;\n}\n\nsvg.space-time .lane.candidate {\n  stroke-width: 4px;\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .lane-name text {\n  text-anchor: end;\n}\n\nsvg.space-time .lane-name .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.space-time .lane-name .name.client {\n  fill: var(--ink-soft);\n  font-size: 12px;\n  font-weight: 400;\n}\n\nsvg.space-time .lane.down {\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1 5;\n}\n\nsvg.space-time .hatching {\n  fill: none;\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .hatching.paused {\n  stroke: var(--ink-faint);\n}\n\nsvg.space-time .hatching.doubt {\n  stroke: var(--warn);\n  opacity: .55;\n}\n\nsvg.space-time .outage {\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .outage.paused {\n  fill: url(\"#bars\");\n}\n\nsvg.space-time .outage.unpowered {\n  fill: none;\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .outage.prepared {\n  fill: url(\"#doubt\");\n}\n\nsvg.space-time .outage.blocked {\n  fill: url(\"#stuck\");\n  stroke: var(--warn);\n}\n\nsvg.space-time .outage-label {\n  fill: var(--ink-soft);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n  font-size: 11px;\n}\n\nsvg.space-time .outage-label:is(.prepared, .blocked) {\n  fill: var(--warn);\n}\n\nsvg.space-time .wall {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-dasharray: 6 4;\n}\n\nsvg.space-time .wall.below {\n  stroke-dasharray: none;\n  opacity: .5;\n}\n\nsvg.space-time .write {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .write.waiting {\n  stroke-dasharray: 1.5 2.5;\n}\n\nsvg.space-time .synced {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .arrow {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .arrow.answer {\n  stroke-dasharray: 3 2.5;\n}\n\nsvg.space-time .arrow.faint {\n  opacity: .5;\n}\n\nsvg.space-time .arrow-head {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .arrow-head.faint {\n  opacity: .65;\n}\n\nsvg.space-time .arrow-head.refused {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time :is(.arrow, .arrow-head).of-client {\n  --term: var(--ink-faint);\n}\n\nsvg.space-time .arrow.lost {\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .mark .sign {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.2px;\n  paint-order: stroke;\n}\n\nsvg.space-time .mark .label {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  stroke-linejoin: round;\n  paint-order: stroke;\n  font-size: 11px;\n}\n\nsvg.space-time .mark .label.left {\n  text-anchor: end;\n}\n\nsvg.space-time .mark:is(.elected, .crashed, .poweredOff, .violation) .label {\n  font-weight: 700;\n}\n\nsvg.space-time .commits {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .mark .sign.hollow {\n  fill: var(--card);\n  stroke: var(--term-text);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .paused, .cut, .healed, .decided, .committed) .sign {\n  fill: none;\n  stroke-width: 2.4px;\n}\n\nsvg.space-time .mark .across {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 2 4;\n}\n\nsvg.space-time .mark.blocked .sign, svg.space-time .mark.blocked .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .truncated, .violation) .sign {\n  stroke: var(--bad);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .violation) .label {\n  fill: var(--bad);\n}\n\nsvg.space-time .mark.restarted .sign {\n  stroke: var(--good);\n  stroke-width: 2px;\n}\n\nsvg.space-time .mark:is(.restarted, .healed) .label {\n  fill: var(--good);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped, .setting) :is(.across, .sign) {\n  stroke: var(--cut);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped) .label {\n  fill: var(--cut);\n}\n\nsvg.space-time .mark.resumed .sign {\n  fill: var(--good);\n}\n\nsvg.space-time .mark.healed :is(.across, .sign) {\n  stroke: var(--good);\n}\n\nsvg.space-time .mark.setting .sign {\n  fill: var(--card);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .op .body {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .op .label {\n  font-family: var(--mono);\n  fill: var(--ink);\n  font-size: 11px;\n}\n\nsvg.space-time .op.ok .body {\n  fill: var(--good-soft);\n  stroke: var(--good);\n}\n\nsvg.space-time .op.ok .label {\n  fill: var(--good);\n}\n\nsvg.space-time .op .label.beside {\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  paint-order: stroke;\n}\n\nsvg.space-time .op.failed .body {\n  fill: var(--bad-soft);\n  stroke: var(--bad);\n}\n\nsvg.space-time .op.failed .label {\n  fill: var(--bad);\n}\n\nsvg.space-time .op.unknown .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .op.unknown .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.in-violation .body {\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n}\n\nsvg.space-time .op.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.space-time .op.stale .label {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.space-time .selected-arrow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 3px;\n}\n\nsvg.space-time .chain {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 2.4px;\n  opacity: .75;\n}\n\nsvg.space-time .selected-head {\n  fill: var(--accent);\n}\n\nsvg.space-time .violation-event {\n  cursor: pointer;\n}\n\nsvg.space-time .violation-event .outline {\n  fill: #0000;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n}\n\nsvg.space-time .playhead {\n  cursor: ew-resize;\n  outline: none;\n}\n\nsvg.space-time .playhead .line {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .playhead :is(.grip, .flag) {\n  fill: var(--ink);\n}\n\nsvg.space-time .playhead .flag-text {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--card);\n  font-size: 11px;\n}\n\nsvg.space-time .playhead:focus-visible .focus {\n  stroke: var(--accent);\n}\n\n.card-head:has(.signs) {\n  flex-wrap: wrap;\n}\n\n.signs {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  margin-left: auto;\n}\n\n.signs[open] {\n  flex: 1 0 100%;\n  order: 3;\n}\n\n.signs summary {\n  cursor: pointer;\n}\n\n.signs:not([open]) ul {\n  display: none;\n}\n\n.signs ul {\n  flex-wrap: wrap;\n  gap: 2px 14px;\n  padding-top: 4px;\n  list-style: none;\n  display: flex;\n}\n\n.signs li {\n  align-items: center;\n  gap: 5px;\n  display: flex;\n}\n";
 	// www/pictures/on-demand/space-time.ts
 	var space_time_default = {
 		about: "the clip, or a short scenario, on a time axis",
 		traits: { time: "window" },
 		layers: {},
-		button: { label: "Space-time" },
+		button: {
+			label: "Space-time",
+			isCommon: true,
+			replacesOthers: true
+		},
 		styles: space_time_default$1,
-		paint: paint$1,
-		onStage
+		paint: paint$2,
+		onStage: onStage$1
 	};
 	/** Above this height, the lanes of many servers move closer together. */
 	var HIGHEST = 440;
-	function* paint$1(session, scene, { range }) {
+	function* paint$2(session, scene, { range }) {
 		const start = session.frame(1, 0);
 		const isShort = start.scenarioEndUs !== null && areArrowsVisible(range, 560, start.settings);
 		const clip = scene.clip || isShort ? clampWindow(range.fromUs, range.toUs) : null;
@@ -16542,19 +19153,1275 @@ ${lines.join("\n")}
 						height
 					}
 				};
+				const isStill = ui.isStill || !hasPlayButton(scene);
 				return {
 					height,
 					svg: spaceTimeDiagram(data, {
 						...ui,
 						window,
-						size
+						size,
+						isStill
 					}, () => {})
 				};
 			}
 		};
 	}
-	function onStage({ viewModel: { spaceTime, ui }, dispatch }) {
+	function onStage$1({ viewModel: { spaceTime, ui }, dispatch }) {
 		return T`<div class="fill" role="img" aria-label="Space-time diagram"><div class="fill" inert>${filledArea("space-time", ui, (zoomed) => spaceTimeDiagram(spaceTime, zoomed, dispatch))}</div></div>`;
+	}
+	// www/diagrams/timeline/sheet.ts
+	/** A shorter period would be invisible. */
+	var LEAST_WIDTH = 2;
+	var RADIUS = 5;
+	var Sheet = class {
+		ui;
+		scale;
+		isNarrow;
+		fontSize;
+		/** From back to front. */
+		grounds = [];
+		shapes = [];
+		labels = [];
+		#occupied = [];
+		#lines = [];
+		#tints = [];
+		constructor(ui, scale) {
+			this.ui = ui;
+			this.scale = scale;
+			this.isNarrow = scale.right < 480;
+			this.fontSize = this.isNarrow ? 12 : 13;
+		}
+		x(us) {
+			return round$1(clamp$1(xOf(this.scale, us), this.scale.left, this.scale.right));
+		}
+		/** Whether some of a period is on the axis. */
+		shows({ fromUs, toUs }) {
+			return fromUs < this.scale.toUs && (toUs > this.scale.fromUs || fromUs >= this.scale.fromUs);
+		}
+		box({ fromUs, toUs }, { y, height }) {
+			const width = Math.max(LEAST_WIDTH, round$1(this.x(toUs) - this.x(fromUs)));
+			return {
+				x: Math.min(this.x(fromUs), this.scale.right - width),
+				y,
+				width,
+				height
+			};
+		}
+		occupy(box) {
+			this.#occupied.push(box);
+		}
+		band(box, style) {
+			this.occupy(box);
+			const fontSize = Math.min(this.fontSize, Math.max(11, box.height - 5));
+			this.shapes.push(drawBand(box, {
+				...style,
+				fontSize,
+				radius: RADIUS
+			}));
+		}
+		/** A coloured area behind everything else. */
+		tint(box, look) {
+			const { x, y, width, height } = box;
+			this.#tints.push(box);
+			this.grounds.unshift(b`<rect class="tint ${look}" x=${x} y=${y} width=${width} height=${height} />`);
+		}
+		/** A vertical line behind the bands. */
+		line(x, { y, height }, look) {
+			this.#lines.push({
+				x: x - 1,
+				y,
+				width: 2,
+				height
+			});
+			this.grounds.push(b`<path class="moment ${look}" d="M${x} ${y}v${height}" />`);
+		}
+		/** Whether a line, or the edge of a tint, runs through a box. */
+		#isCrossed(box) {
+			const contains = ({ x, y, width, height }) => x <= box.x && y <= box.y && box.x + box.width <= x + width && box.y + box.height <= y + height;
+			return this.#lines.some((line) => overlap$1(box, line)) || this.#tints.some((tint) => overlap$1(box, tint) && !contains(tint));
+		}
+		/** Writes the first text that has room at one of the spots. Returns its box, or null. */
+		label(texts, spots, row, style) {
+			const size = this.fontSize - (style.isSmall ? 1 : 0);
+			const y = baseline(row, size);
+			for (const text of texts) {
+				const width = textWidth(text, size, style.isBold);
+				for (const { x, side, within: [left, right] = [this.scale.left, this.scale.right] } of spots) {
+					const centred = clamp$1(x - width / 2, left, right - width);
+					const start = side === "middle" ? centred : side === "start" ? x : x - width;
+					const box = {
+						x: start - 2,
+						y: y - size + 1,
+						width: width + 4,
+						height: size + 2
+					};
+					if (start < left - .1 || start + width > right + .1) continue;
+					if (this.#occupied.some((other) => overlap$1(box, other))) continue;
+					const isCrossed = this.#isCrossed({
+						...box,
+						x: start,
+						width
+					});
+					if (isCrossed && style.avoidsLines) continue;
+					this.occupy(box);
+					const look = classes("words", style.look, side, style.isBold && "bold");
+					const anchor = round$1(side === "middle" ? start + width / 2 : x);
+					if (isCrossed) this.labels.push(b`<rect class="ground" x=${round$1(box.x)} y=${round$1(box.y)} width=${round$1(box.width)} height=${box.height + 1} rx="3" />`);
+					this.labels.push(b`<text class=${look} x=${anchor} y=${y} font-size=${size}>${text}</text>`);
+					return box;
+				}
+			}
+			return null;
+		}
+	};
+	var LEASE = {
+		gap: 3,
+		height: 17
+	};
+	var HEIGHTS = {
+		axis: 22,
+		notes: 20,
+		terms: 26,
+		brackets: 32,
+		gapLengths: 15,
+		leaders: 30,
+		client: 20
+	};
+	var CLIENT_GAP = 8;
+	/** Longer names are shortened. */
+	var GUTTER_SHARE = .28;
+	var hasLayer = ({ layers }, layer) => layers.includes(layer);
+	/** Of a large cluster, the servers that lead, fail or stand for election get lanes, and the rest share the last one. */
+	function serverGroups(servers, { lanes }) {
+		if (servers.length <= 9) return servers.map((id) => [id]);
+		const weights = /* @__PURE__ */ new Map();
+		for (const { server, role, up, outage } of lanes.spans) {
+			const weight = role === "leader" ? 3 : !up || outage ? 2 : role === "follower" ? 0 : 1;
+			weights.set(server, Math.max(weight, weights.get(server) ?? 0));
+		}
+		const ranked = servers.toSorted((a, b) => (weights.get(b) ?? 0) - (weights.get(a) ?? 0));
+		const own = ranked.slice(0, 8);
+		return [...servers.filter((id) => own.includes(id)).map((id) => [id]), ranked.slice(own.length)];
+	}
+	function layOutTimeline(ui, choice, data, width) {
+		const { caseLabel = null, caseLabels = [] } = choice;
+		const [hasLeaders, hasOutages] = [hasLayer(choice, "leaders"), hasLayer(choice, "outages")];
+		const [hasTimers, hasLeases] = [hasLayer(choice, "timers"), hasLayer(choice, "leases")];
+		const isShown = (id) => !isHidden(ui, id);
+		const clientIds = choice.clients.filter(isShown);
+		const hasServers = !hasLeaders || hasTimers || hasLeases;
+		const possible = Array.from({ length: hasServers ? choice.mostServers : 0 }, (_, i) => serverName(i + 1)).filter(isShown);
+		const count = Math.min(possible.length, 9);
+		const isSingle = count + clientIds.length + Number(hasLeaders) === 1;
+		const ownName = (name) => isSingle ? caseLabel ?? name : name;
+		let y = 0;
+		const take = (height, gap = 0) => {
+			y += height + gap;
+			return {
+				y: y - height - gap,
+				height
+			};
+		};
+		const axis = choice.hasAxis ? take(HEIGHTS.axis) : null;
+		const hasHeading = caseLabel !== null && !isSingle;
+		if (hasHeading && !axis) y += 8;
+		const ownRow = hasHeading && choice.hasNotes && width < 480 ? take(HEIGHTS.notes) : null;
+		const notes = choice.hasNotes || hasHeading ? take(HEIGHTS.notes, 4) : null;
+		const heading = hasHeading && notes ? {
+			...ownRow ?? notes,
+			name: caseLabel
+		} : null;
+		if (hasTimers && !notes) y += 6;
+		const top = y;
+		const terms = hasLeaders && caseLabel === null && !isHidden(ui, "term-numbers") ? take(HEIGHTS.terms) : null;
+		const leaders = hasLeaders ? {
+			...take(HEIGHTS.leaders),
+			name: ownName(""),
+			ids: []
+		} : null;
+		const gapLengths = hasLeaders && hasOutages ? take(HEIGHTS.gapLengths, caseLabel === null ? 0 : 4) : null;
+		if (leaders && count > 0) y += 12;
+		const height = count > 5 || caseLabel !== null && !hasTimers ? 22 : 28;
+		const gap = hasTimers || hasLeases ? 12 : height === 22 ? 7 : 10;
+		const pitch = height + gap + (hasLeases ? LEASE.gap + LEASE.height : 0);
+		const servers = (hasServers ? serverGroups(choice.servers.filter(isShown), data) : []).map((ids, i) => {
+			const name = ids.length > 1 ? `+${ids.length}` : ownName(nameOf$1(ui, ids[0] ?? ""));
+			return {
+				y: y + i * pitch,
+				height,
+				name,
+				ids
+			};
+		});
+		if (count > 0) y += count * pitch - gap;
+		const clusterTop = Math.max(0, top - 4);
+		const bottom = leaders && count === 0 ? leaders.y + leaders.height : y;
+		const cluster = {
+			y: clusterTop,
+			height: bottom + 3 - clusterTop
+		};
+		if (hasOutages && !hasLeaders) y += 10;
+		const outages = gapLengths ?? (hasOutages ? take(HEIGHTS.brackets) : null);
+		if (y > top && clientIds.length > 0) y += outages ? 6 : 14;
+		const clients = clientIds.map((id) => ({
+			...take(HEIGHTS.client, CLIENT_GAP),
+			name: ownName(nameOf$1(ui, id)),
+			ids: [id]
+		}));
+		if (y === bottom) y += caseLabel === null ? 4 : 10;
+		const names = isSingle && caseLabel !== null ? caseLabels : [...possible, ...clientIds].map((id) => nameOf$1(ui, id));
+		const ofAnyCase = caseLabel !== null && !isSingle ? ["+99", ...ui.appearance?.names.values() ?? []] : [];
+		const widest = Math.max(0, ...[...names, ...ofAnyCase].map((name) => textWidth(name, 13, true)));
+		const left = widest > 0 ? Math.round(Math.min(widest + 12, GUTTER_SHARE * width)) : 1;
+		return {
+			height: y,
+			left,
+			axis,
+			notes,
+			heading,
+			terms,
+			leaders,
+			servers,
+			cluster,
+			outages,
+			clients
+		};
+	}
+	// www/diagrams/timeline/words.ts
+	/** `1.9 ms`, `189 ms`, `10.9 s`, `12.5 min`. Whole milliseconds are rounded down, as `raft run` does. */
+	function lengthText(us) {
+		if (us < 1e4) return `${Math.floor(us / 100) / 10} ms`;
+		if (us < 1e6) return `${Math.floor(us / 1e3)} ms`;
+		return us < 6e8 ? `${Math.round(us / 1e5) / 10} s` : `${Math.round(us / 6e6) / 10} min`;
+	}
+	/** A role with its term, as far as the author shows them. */
+	function roleTexts(ui, role, term) {
+		const [hasRole, hasTerm] = [!isHidden(ui, "roles"), !isHidden(ui, "term-numbers")];
+		if (!hasTerm) return hasRole ? [role] : [];
+		const ofTerm = labelOf(ui, "term #", term);
+		const both = [labelOf(ui, "#, #", role, ofTerm), labelOf(ui, "#, #", role, term)];
+		return [
+			...hasRole ? both : [],
+			ofTerm,
+			String(term)
+		];
+	}
+	function spanTexts(ui, { up, outage, role, term }) {
+		if (!up) return [labelOf(ui, outage === "unpowered" ? "no power" : "crashed")];
+		const name = labelOf(ui, role === "preCandidate" ? "pre-candidate" : role);
+		if (outage === "paused") return [labelOf(ui, "#, #", name, labelOf(ui, "paused")), labelOf(ui, "paused")];
+		const texts = roleTexts(ui, name, term);
+		if (role !== "preCandidate" || texts.length < 3) return texts;
+		return [
+			labelOf(ui, "#, #", name, labelOf(ui, "stays in term #", term)),
+			name,
+			labelOf(ui, "pre-vote")
+		];
+	}
+	/** `isLost`: the term ends without having had a working leader. */
+	function termTexts(ui, { leader, term }, isLost, withTerm) {
+		const plain = leader === null ? (isLost ? ["no leader"] : ["election", "vote"]).map((label) => labelOf(ui, label)) : [labelOf(ui, "# leads", nameOf$1(ui, leader)), nameOf$1(ui, leader)];
+		if (!withTerm || isHidden(ui, "term-numbers")) return plain;
+		const [full = ""] = plain;
+		return [labelOf(ui, "#, #", full, labelOf(ui, "term #", term)), ...plain];
+	}
+	/** `hasStaleLeader`: a server still believes that it leads, so "no leader" would contradict its band. */
+	function outageTexts(ui, outage, hasStaleLeader) {
+		const length = lengthText(outage.toUs - outage.fromUs);
+		const said = outage.continues ? labelOf(ui, "at least #", length) : length;
+		return [labelOf(ui, hasStaleLeader ? "no working leader for #" : "no leader for #", said), outage.continues ? `≥ ${length}` : length];
+	}
+	/** `isLost`: it is a write that was acknowledged, but is no longer in the log. */
+	function operationTexts(ui, op, isLost) {
+		const { operation, outcome, value, stale } = op;
+		const { key } = operation;
+		const written = writtenValue(operation);
+		const reads = isRead(operation);
+		const hasRead = reads && outcome === "ok";
+		const shown = hasRead ? value : written;
+		const pair = shown !== null ? `${key}=${shown}` : hasRead ? labelOf(ui, "no #", key) : key;
+		const full = labelOf(ui, reads ? "reads #" : written === null ? "deletes #" : "writes #", pair);
+		if (outcome === "ok" && !stale && !isLost) return shown === null ? [full] : [full, pair];
+		const result = labelOf(ui, isLost ? "lost" : stale ? "stale" : outcome === "failed" ? "failed" : "no answer");
+		const texts = [
+			labelOf(ui, "#: #", full, result),
+			labelOf(ui, "#: #", pair, result),
+			result
+		];
+		return isLost ? [labelOf(ui, "#: #", full, labelOf(ui, "acknowledged, then lost")), ...texts] : texts;
+	}
+	// www/diagrams/timeline/leases.ts
+	/** Whether the server went on as leader without its lease. One that crashes or steps down leaves no margin worth showing. */
+	var hasRunOut = ({ server, toUs, term }, { lanes }) => lanes.spans.some((span) => span.server === server && span.role === "leader" && span.term === term && span.fromUs <= toUs && toUs < span.toUs);
+	function handovers(data) {
+		const found = [];
+		for (const [i, lease] of data.leases.entries()) {
+			const { successorUs, fromUs, toUs } = lease;
+			if (successorUs === null) continue;
+			const next = data.leases[i + 1];
+			const isRenewed = next?.server === lease.server && next.term === lease.term;
+			if (successorUs < toUs) found.push({
+				fromUs: Math.max(fromUs, successorUs),
+				toUs,
+				overlaps: true,
+				continues: toUs === data.knownUs
+			});
+			else if (!isRenewed && hasRunOut(lease, data)) found.push({
+				fromUs: toUs,
+				toUs: successorUs,
+				overlaps: false,
+				continues: false
+			});
+		}
+		return found;
+	}
+	function handoverText(ui, { fromUs, toUs, overlaps, continues }) {
+		const length = `${continues ? "≥ " : ""}${lengthText(toUs - fromUs)}`;
+		return labelOf(ui, overlaps ? "overlap: #" : "margin: #", length);
+	}
+	function drawLeases(sheet, row, leases) {
+		for (const lease of leases.filter((one) => sheet.shows(one))) sheet.band(sheet.box(lease, row), {
+			look: "held",
+			term: lease.term,
+			texts: [labelOf(sheet.ui, "lease")]
+		});
+	}
+	/** Tints each handover across the lanes, and names it above them. */
+	function drawHandovers(sheet, notes, lanes, data) {
+		const shown = handovers(data).filter((handover) => sheet.shows(handover));
+		for (const handover of shown.sort((a, b) => Number(b.overlaps) - Number(a.overlaps))) {
+			const box = sheet.box(handover, lanes);
+			const look = handover.overlaps ? "bad" : "good";
+			sheet.tint(box, look);
+			const spots = [{
+				x: box.x + box.width / 2,
+				side: "middle"
+			}, {
+				x: box.x,
+				side: "start"
+			}];
+			sheet.label([handoverText(sheet.ui, handover)], spots, notes, {
+				look,
+				isBold: true
+			});
+		}
+	}
+	// www/diagrams/timeline/past.ts
+	/** The window of `data` must end at `nowUs` or before, because it decides which writes are lost. */
+	function pastOf(data, nowUs) {
+		const cut = (periods, unfinished = {}) => periods.filter(({ fromUs }) => fromUs <= nowUs).map((period) => period.toUs > nowUs ? {
+			...period,
+			...unfinished,
+			toUs: nowUs
+		} : period);
+		const soFar = (op) => (op.returnedUs ?? 0) > nowUs ? {
+			...op,
+			returnedUs: null,
+			outcome: "waiting",
+			value: null,
+			stale: false
+		} : op;
+		const { lanes } = data;
+		return {
+			lanes: {
+				...lanes,
+				spans: cut(lanes.spans),
+				walls: cut(lanes.walls),
+				marks: lanes.marks.filter(({ atUs }) => atUs <= nowUs),
+				ops: lanes.ops.filter(({ invokedUs }) => invokedUs <= nowUs).map(soFar)
+			},
+			terms: cut(data.terms),
+			outages: cut(data.outages, { continues: true }),
+			timers: cut(data.timers, { fired: false }),
+			leases: cut(data.leases).map((lease) => (lease.successorUs ?? 0) > nowUs ? {
+				...lease,
+				successorUs: null
+			} : lease),
+			lostWrites: data.lostWrites,
+			knownUs: Math.min(data.knownUs, nowUs)
+		};
+	}
+	// www/diagrams/timeline/clients.ts
+	/** From the most to the least important. */
+	var LOOKS = [
+		"bad",
+		"warn",
+		"unanswered",
+		"good"
+	];
+	/** The operations of a lane, in the order of their start. */
+	function barsOf({ ids }, { lanes, lostWrites, knownUs }) {
+		const lost = new Set(lostWrites);
+		return lanes.ops.filter(({ client }) => ids.includes(client)).map((op) => {
+			const isLost = lost.has(op.op);
+			const usual = op.outcome === "ok" ? "good" : op.outcome === "failed" ? "warn" : "unanswered";
+			return {
+				op,
+				look: op.stale || isLost ? "bad" : usual,
+				isLost,
+				fromUs: op.invokedUs,
+				toUs: op.returnedUs ?? knownUs
+			};
+		});
+	}
+	var barTexts = (ui, { op, isLost }) => operationTexts(ui, op, isLost);
+	var byImportance = (a, b) => LOOKS.indexOf(a.look) - LOOKS.indexOf(b.look);
+	/** Narrower bars share one path, so that a long load stays cheap. */
+	var LEAST_BAR = 5;
+	/** If operations are closer than this on average, a label beside one could belong to its neighbour. */
+	var LEAST_DISTANCE = 40;
+	/** More labels than this never fit, and each costs a search. */
+	var MOST_LABELS$1 = 20;
+	function drawClient(sheet, lane, data) {
+		const bars = barsOf(lane, data).filter((bar) => sheet.shows(bar));
+		const rows = rowsOf$3(bars.map(({ op }) => op));
+		const count = Math.max(1, ...rows.counts.values());
+		const pitch = lane.height / count;
+		const height = round$1(count > 1 ? .85 * pitch : pitch);
+		const placed = bars.map((bar, i) => {
+			const box = sheet.box(bar, {
+				y: round$1(lane.y + (rows.of[i] ?? 0) * pitch),
+				height
+			});
+			return {
+				...bar,
+				box
+			};
+		});
+		placed.sort(byImportance);
+		for (const { box } of placed) sheet.occupy(box);
+		const isDense = bars.length * LEAST_DISTANCE > sheet.scale.right - sheet.scale.left;
+		const inside = placed.map((bar, i) => {
+			const isNamed = i < MOST_LABELS$1 && !(isDense && bar.look === "good");
+			const texts = isNamed || bar.box.width >= LEAST_DISTANCE ? barTexts(sheet.ui, bar) : [];
+			const room = count === 1 ? bar.box.width - .5 : 0;
+			for (const text of texts) {
+				if (fittingText([text], room, sheet.fontSize)) return [text];
+				if (isNamed && writeBeside(sheet, text, bar.box, lane, bar.look)) break;
+			}
+			return [];
+		});
+		for (const look of LOOKS.toReversed()) {
+			let d = "";
+			for (const [i, { box, look: own }] of placed.entries()) {
+				if (own !== look) continue;
+				if (box.width < LEAST_BAR) d += `M${box.x} ${box.y}h${box.width}v${box.height}H${box.x}Z`;
+				else sheet.band({
+					...box,
+					width: box.width - .5
+				}, {
+					look: `bar ${look}`,
+					term: 0,
+					texts: inside[i] ?? []
+				});
+			}
+			if (d !== "") sheet.shapes.push(b`<path class="bars ${look}" d=${d} />`);
+		}
+	}
+	function writeBeside(sheet, text, box, lane, look) {
+		const spots = [{
+			x: box.x - 5,
+			side: "end"
+		}, {
+			x: box.x + box.width + 5,
+			side: "start"
+		}];
+		return sheet.label([text], spots, lane, {
+			look,
+			isBold: true
+		}) !== null;
+	}
+	// www/diagrams/timeline/stretches.ts
+	/** A narrower band has no room for its dashes. */
+	var SHORT_WIDTH = 6;
+	/** An election is a few short stretches, and should stay visible as such. */
+	var MOST_SHORT = 3;
+	/** A gap between two stretches stands for short ones that the engine has left out. */
+	function merged(sheet, stretches) {
+		const result = [];
+		let short = [];
+		const flush = () => {
+			const needsMerging = short.length > MOST_SHORT || short.some(({ look }) => look === "merged");
+			result.push(...needsMerging ? [asOne(sheet, short)] : short);
+			short = [];
+		};
+		for (const [i, stretch] of stretches.entries()) {
+			const before = stretches[i - 1];
+			if (before && before.toUs < stretch.fromUs) short.push({
+				fromUs: before.toUs,
+				toUs: stretch.fromUs,
+				look: "merged",
+				term: 0,
+				texts: []
+			});
+			if (sheet.x(stretch.toUs) - sheet.x(stretch.fromUs) < SHORT_WIDTH) short.push(stretch);
+			else {
+				flush();
+				result.push(stretch);
+			}
+		}
+		flush();
+		return result;
+	}
+	function asOne({ ui }, parts) {
+		const withTerm = parts.filter(({ look }) => look !== "empty");
+		const terms = withTerm.filter(({ look }) => look !== "merged").map(({ term }) => term);
+		const isKnown = withTerm[0]?.look !== "merged" && withTerm.at(-1)?.look !== "merged";
+		const [least, most] = [Math.min(...terms), Math.max(...terms)];
+		const many = labelOf(ui, "many changes");
+		const range = labelOf(ui, "terms #–#", least, most);
+		const hasRange = isKnown && least < most && !isHidden(ui, "term-numbers");
+		return {
+			fromUs: parts[0]?.fromUs ?? 0,
+			toUs: parts.at(-1)?.toUs ?? 0,
+			look: "merged",
+			term: 0,
+			texts: hasRange ? [
+				labelOf(ui, "#, #", many, range),
+				range,
+				`${least}–${most}`,
+				"…"
+			] : [many, "…"]
+		};
+	}
+	function drawStretches(sheet, row, stretches) {
+		const shown = stretches.filter((stretch) => sheet.shows(stretch) && stretch.toUs > stretch.fromUs);
+		for (const stretch of shown) {
+			const { look, term, texts } = stretch;
+			const box = sheet.box(stretch, row);
+			if (look === "follower" || look === "down") {
+				const d = `M${box.x} ${row.y + row.height - .75}h${box.width}`;
+				sheet.shapes.push(b`<path class="floor ${look} ${termClass(term)}" d=${d} />`);
+			} else if (look !== "empty") {
+				const inset = look !== "leader" && box.width >= SHORT_WIDTH ? .75 : 0;
+				const inner = {
+					x: box.x + inset,
+					y: box.y + .75,
+					width: box.width - 2 * inset,
+					height: box.height - 1.5
+				};
+				sheet.band(look === "leader" ? box : inner, {
+					look: box.width < SHORT_WIDTH ? `${look} thin` : look,
+					term,
+					texts
+				});
+			}
+		}
+		for (const stretch of shown) {
+			if (stretch.look !== "down") continue;
+			const { x, width } = sheet.box(stretch, row);
+			const texts = [...stretch.texts.map((text) => `✗ ${text}`), "✗"];
+			sheet.label(texts, [{
+				x: x + 5,
+				side: "start",
+				within: [x, x + width]
+			}], row, { look: "bad" });
+		}
+	}
+	// www/diagrams/timeline/leaders.ts
+	/** Whether the next term begins before this one has had a working leader. */
+	var isLostTerm = ({ leader, toUs, term }, { terms }) => leader === null && terms.some((next) => next.fromUs === toUs && next.term > term);
+	/** A narrower election would look like a flaw at the edge of the next band. */
+	var LEAST_ELECTION = 3;
+	/** One lane for all servers, as in Figure 5 of the paper. */
+	function drawLeaders(sheet, row, data, withTerms) {
+		const stretches = data.terms.map((span) => {
+			const look = span.leader !== null ? "leader" : span.term > 0 ? "candidate" : "empty";
+			return {
+				...span,
+				look,
+				texts: termTexts(sheet.ui, span, isLostTerm(span, data), withTerms)
+			};
+		});
+		const isVisible = (one) => one.look !== "candidate" || sheet.box(one, row).width >= LEAST_ELECTION;
+		drawStretches(sheet, row, merged(sheet, stretches).filter(isVisible));
+	}
+	/** A narrower term has no room for its number. */
+	var LEAST_TERM = 14;
+	/** Puts a bracket over the election and the leader of each term. */
+	function drawTerms(sheet, row, data) {
+		const terms = [];
+		for (const span of data.terms.filter((one) => one.term > 0 && sheet.shows(one))) {
+			const last = terms.at(-1);
+			if (last?.term === span.term) last.toUs = span.toUs;
+			else terms.push({ ...span });
+		}
+		for (const span of terms) {
+			const { x, width } = sheet.box(span, row);
+			if (width < LEAST_TERM) continue;
+			const look = termClass(span.term);
+			const d = `M${round$1(x + 1.5)} ${row.y + row.height - 3}v-4h${round$1(width - 3)}v4`;
+			sheet.shapes.push(b`<path class="extent ${look}" d=${d} />`);
+			const texts = [labelOf(sheet.ui, "term #", span.term), String(span.term)];
+			const spot = {
+				x: x + width / 2,
+				side: "middle",
+				within: [x, x + width]
+			};
+			sheet.label(texts, [spot], {
+				y: row.y,
+				height: row.height - 9
+			}, {
+				look: `of-term ${look}`,
+				isBold: true
+			});
+		}
+	}
+	var hasStaleLeader = ({ fromUs }, { lanes }) => lanes.spans.some((span) => span.role === "leader" && span.fromUs <= fromUs && fromUs < span.toUs);
+	/** Among more outages than this, nobody could tell which one a length belongs to. */
+	var MOST_LABELS = 20;
+	/** The longest come first, so that they get the room for a label. */
+	function placeOutages(sheet, row, data) {
+		const shown = data.outages.filter((outage) => sheet.shows(outage) && outage.toUs > outage.fromUs);
+		const placed = shown.map((outage, i) => {
+			const [before, after] = [shown[i - 1], shown[i + 1]];
+			return {
+				outage,
+				box: sheet.box(outage, row),
+				within: [before ? sheet.x(before.toUs) : 0, after ? sheet.x(after.fromUs) : sheet.scale.right],
+				texts: shown.length > MOST_LABELS ? [] : outageTexts(sheet.ui, outage, hasStaleLeader(outage, data))
+			};
+		});
+		const lengthOf = ({ outage }) => outage.toUs - outage.fromUs;
+		return placed.sort((a, b) => lengthOf(b) - lengthOf(a));
+	}
+	var STYLE = {
+		look: "bad",
+		isBold: true
+	};
+	/** One label for outages that are too many to have their own. */
+	function nameCrowd(sheet, row, placed) {
+		if (placed.length <= MOST_LABELS) return;
+		const spot = {
+			x: (sheet.scale.left + sheet.scale.right) / 2,
+			side: "middle"
+		};
+		sheet.label([labelOf(sheet.ui, "many outages")], [spot], row, STYLE);
+	}
+	/** Tints the gaps in the lane of the leaders. A length that does not fit into its gap is on a tab below it. */
+	function drawGaps(sheet, lane, below, data) {
+		const placed = placeOutages(sheet, lane, data);
+		nameCrowd(sheet, below, placed);
+		for (const { box, within, texts } of placed) {
+			sheet.tint(box, "bad");
+			const middle = {
+				x: box.x + box.width / 2,
+				side: "middle"
+			};
+			if (sheet.label(texts, [{
+				...middle,
+				within: [box.x, box.x + box.width]
+			}], lane, STYLE)) continue;
+			const label = sheet.label(texts.slice(1), [{
+				...middle,
+				within
+			}], below, {
+				...STYLE,
+				isSmall: true
+			});
+			if (label) sheet.tint({
+				...below,
+				x: round$1(label.x),
+				width: round$1(label.width)
+			}, "bad");
+		}
+	}
+	/** Measures each outage with a bracket. It is open where the outage goes on. */
+	function drawBrackets(sheet, row, data) {
+		const { fromUs, toUs } = sheet.scale;
+		const below = {
+			y: row.y + 12,
+			height: row.height - 12
+		};
+		let d = "";
+		const placed = placeOutages(sheet, row, data);
+		for (const { outage, box, within, texts } of placed) {
+			const [left, right, y] = [
+				round$1(box.x + .75),
+				round$1(box.x + box.width - .75),
+				row.y + 5
+			];
+			d += `M${left} ${y}H${right}`;
+			d += outage.fromUs < fromUs ? `M${left + 5} ${y - 4}l-5 4 5 4` : `M${left} ${y - 5}v10`;
+			d += outage.continues || outage.toUs > toUs ? `M${right - 5} ${y - 4}l5 4-5 4` : `M${right} ${y - 5}v10`;
+			sheet.label(texts, [{
+				x: box.x + box.width / 2,
+				side: "middle",
+				within
+			}], below, STYLE);
+		}
+		if (d !== "") sheet.shapes.push(b`<path class="bracket" d=${d} />`);
+		nameCrowd(sheet, below, placed);
+	}
+	// www/diagrams/timeline/description.ts
+	/** Nobody listens to more facts about one lane. */
+	var MOST_FACTS = 8;
+	/** Exact to the millisecond, so that two events of one election have different times. */
+	var timeText = (us) => us < 1e7 ? `${Math.floor(us / 1e3)} ms` : `${Math.floor(us / 1e3) / 1e3} s`;
+	function describeTimeline(ui, choice, layout, notes, data) {
+		const { window } = choice;
+		const isShown = ({ fromUs, toUs }) => fromUs < toUs && fromUs < window.toUs && toUs > window.fromUs;
+		const at = (us, [text = ""]) => us <= window.fromUs ? text : labelOf(ui, "# at #", text, timeText(us));
+		const sentences = [labelOf(ui, "Timeline from # to #", timeText(window.fromUs), timeText(window.toUs))];
+		function say(facts, textOf, id) {
+			const texts = facts.slice(0, MOST_FACTS).map(textOf);
+			if (facts.length > MOST_FACTS) texts.push(labelOf(ui, "# more", facts.length - MOST_FACTS));
+			const text = texts.join("; ");
+			if (text !== "") sentences.push(id ? labelOf(ui, "#: #", nameOf$1(ui, id), text) : text);
+		}
+		say(notes, ({ atUs, texts }) => at(atUs, texts));
+		if (layout.leaders) say(data.terms.filter((span) => span.term > 0 && isShown(span)), (span) => at(span.fromUs, termTexts(ui, span, isLostTerm(span, data), true)));
+		for (const { ids } of layout.servers.filter((lane) => lane.ids.length === 1)) say(data.lanes.spans.filter((span) => span.server === ids[0] && isShown(span)), (span) => at(span.fromUs, spanTexts(ui, span)), ids[0]);
+		if (layout.outages) say(data.outages.filter(isShown), (one) => at(one.fromUs, outageTexts(ui, one, hasStaleLeader(one, data))));
+		if (hasLayer(choice, "leases")) say(handovers(data).filter(isShown), (one) => labelOf(ui, "#, #", labelOf(ui, "lease"), handoverText(ui, one)));
+		for (const lane of layout.clients) {
+			const bars = barsOf(lane, data);
+			if (bars.length > MOST_FACTS) bars.sort(byImportance);
+			say(bars, (bar) => at(bar.fromUs, barTexts(ui, bar)), lane.ids[0]);
+		}
+		return `${sentences.join(". ")}.`;
+	}
+	// www/diagrams/timeline/faults.ts
+	/** The servers outside the largest side of a partition, and those that have lost all links to the others. */
+	function cutOff({ groups, cuts }, servers) {
+		const [, ...smaller] = groups.map((group) => group.filter((name) => servers.includes(name))).sort((a, b) => b.length - a.length);
+		const apart = new Set(smaller.flat());
+		const links = new Set(cuts.map(({ from, to }) => `${from} ${to}`));
+		const isAlone = (id) => servers.every((other) => other === id || links.has(`${id} ${other}`) && links.has(`${other} ${id}`));
+		return servers.filter((id) => apart.has(id) || servers.length > 1 && isAlone(id));
+	}
+	function wallTexts(ui, wall, servers) {
+		const names = cutOff(wall, servers).map((id) => nameOf$1(ui, id));
+		const short = labelOf(ui, "cut");
+		if (names.length === 1) return [labelOf(ui, "# is cut off", ...names), short];
+		if (names.length > 1) {
+			const counted = labelOf(ui, "# servers are cut off", names.length);
+			return [
+				...names.length <= 3 ? [labelOf(ui, "# are cut off", names.join(", "))] : [],
+				counted,
+				short
+			];
+		}
+		const [first] = wall.cuts;
+		const isOneLink = wall.cuts.every(({ from, to }) => [from, to].every((end) => end === first?.from || end === first?.to));
+		if (!first || !isOneLink) return [labelOf(ui, first ? "links cut" : "partition"), short];
+		return [labelOf(ui, wall.cuts.length > 1 ? "link # ↔ # cut" : "link # → # cut", nameOf$1(ui, first.from), nameOf$1(ui, first.to)), short];
+	}
+	function markTexts(ui, { kind, server, text }) {
+		const short = labelOf(ui, kind === "clockJumped" ? "clock" : kind === "disk" ? "disk" : kind === "setting" ? "setting" : "members");
+		const said = withNames(ui, kind === "configuration" ? text.replace(/^\w+/, (word) => translated(ui, word)) : translated(ui, text));
+		if (server === null || kind === "configuration") return [said, short];
+		return [
+			labelOf(ui, "#: #", nameOf$1(ui, server), said),
+			labelOf(ui, "#: #", nameOf$1(ui, server), short),
+			short
+		];
+	}
+	/** In the order of time, with one note for each moment. */
+	function notesOf(ui, { marks, walls }, servers, window) {
+		const notes = /* @__PURE__ */ new Map();
+		const configurations = /* @__PURE__ */ new Set();
+		for (const mark of marks) {
+			const { kind, atUs } = mark;
+			if (kind === "cut" || kind === "healed") {
+				const wall = walls.findLast(({ fromUs, toUs }) => fromUs === atUs && toUs > atUs);
+				if (wall) notes.set(atUs, {
+					atUs,
+					look: "warn",
+					texts: wallTexts(ui, wall, servers)
+				});
+				else notes.set(atUs, {
+					atUs,
+					look: kind === "cut" ? "warn" : "plain",
+					texts: [labelOf(ui, kind)]
+				});
+			} else if (kind === "configuration") {
+				if (!configurations.has(mark.text)) notes.set(atUs, {
+					atUs,
+					look: "plain",
+					texts: markTexts(ui, mark)
+				});
+				configurations.add(mark.text);
+			} else if (kind !== "violation" && !notes.has(atUs)) notes.set(atUs, {
+				atUs,
+				look: kind === "setting" ? "plain" : "warn",
+				texts: markTexts(ui, mark)
+			});
+		}
+		return [...notes.values()].filter(({ atUs }) => atUs > 0 && atUs >= window.fromUs && atUs < window.toUs);
+	}
+	/** With more notes than this, lines across the lanes would hide the bands' shapes. They become ticks. */
+	var MOST_LINES = 12;
+	function drawNoteLines(sheet, notes, lanes) {
+		const row = notes.length > MOST_LINES ? {
+			y: lanes.y,
+			height: 3
+		} : lanes;
+		let lastX = -Infinity;
+		for (const { atUs, look } of notes) {
+			const x = sheet.x(atUs);
+			if (x < lastX + 3) continue;
+			sheet.line(x, row, look);
+			lastX = x;
+		}
+	}
+	function drawNoteTexts(sheet, notes, row) {
+		if (notes.length > MOST_LINES) return;
+		for (const { atUs, look, texts } of notes.toSorted((a, b) => Number(b.look === "warn") - Number(a.look === "warn"))) {
+			const x = sheet.x(atUs);
+			const spots = [
+				{
+					x,
+					side: "middle"
+				},
+				{
+					x: x - 2,
+					side: "start"
+				},
+				{
+					x: x + 2,
+					side: "end"
+				}
+			];
+			sheet.label(texts, spots, row, { look });
+		}
+	}
+	// www/diagrams/timeline/servers.ts
+	var lookOf = ({ up, outage, role }) => !up ? "down" : outage === "paused" ? "paused" : role;
+	function drawServer(sheet, row, spans) {
+		drawStretches(sheet, row, merged(sheet, spans.map((span) => ({
+			...span,
+			look: lookOf(span),
+			texts: spanTexts(sheet.ui, span)
+		}))));
+	}
+	/** How far the label of a term moves to get out of the way of a line. */
+	var STEP = 24;
+	/** A follower has only a line in its term's colour, so its term is also written out. */
+	function nameTerms(sheet, row, spans) {
+		if (isHidden(sheet.ui, "term-numbers")) return;
+		const style = {
+			look: "plain",
+			isSmall: true,
+			avoidsLines: true
+		};
+		for (const span of spans) {
+			if (lookOf(span) !== "follower" || span.term === 0 || !sheet.shows(span)) continue;
+			const { x, width } = sheet.box(span, row);
+			const spots = [
+				0,
+				1,
+				2
+			].map((n) => ({
+				x: x + 5 + n * STEP,
+				side: "start",
+				within: [x, x + width]
+			}));
+			const above = {
+				y: row.y + row.height - 18,
+				height: 16
+			};
+			sheet.label([labelOf(sheet.ui, "term #", span.term)], spots, above, style);
+		}
+	}
+	/** One lane for the rest of a large cluster. It has a band wherever some of them do not follow. */
+	function drawOthers(sheet, row, spans) {
+		const groups = [];
+		const active = spans.filter((span) => lookOf(span) !== "follower" && sheet.shows(span));
+		for (const span of active.sort((a, b) => a.fromUs - b.fromUs)) {
+			const last = groups.at(-1);
+			if (last && sheet.x(span.fromUs) <= sheet.x(last.toUs) + 1) {
+				last.toUs = Math.max(last.toUs, span.toUs);
+				last.spans.push(span);
+			} else groups.push({
+				fromUs: span.fromUs,
+				toUs: span.toUs,
+				spans: [span]
+			});
+		}
+		const bands = groups.map(({ fromUs, toUs, spans: all }) => {
+			const { size } = new Set(all.map(({ server }) => server));
+			const areAll = (look) => all.every((span) => lookOf(span) === look);
+			const label = areAll("down") ? "# down" : areAll("candidate") ? "# in elections" : "many changes";
+			return {
+				fromUs,
+				toUs,
+				look: "merged",
+				term: 0,
+				texts: [labelOf(sheet.ui, label, size)]
+			};
+		});
+		drawStretches(sheet, row, [{
+			fromUs: 0,
+			toUs: spans.reduce((latest, span) => Math.max(latest, span.toUs), 0),
+			look: "follower",
+			term: 0,
+			texts: []
+		}, ...bands]);
+	}
+	/** The time left that fills a lane. A timer that was made very long to keep its server quiet must not flatten the others. */
+	function fullTimerUs(timers) {
+		let [longest, longestFired] = [1, 0];
+		for (const { fromUs, deadlineUs, fired } of timers) {
+			longest = Math.max(longest, deadlineUs - fromUs);
+			if (fired) longestFired = Math.max(longestFired, deadlineUs - fromUs);
+		}
+		return longestFired > 0 ? Math.min(longest, 2 * longestFired) : longest;
+	}
+	/** A full timer ends this far below the top of its lane, which leaves room for the label of one that runs out. */
+	var HEADROOM = 6;
+	/** Draws the time left on a follower's timer as a height. Call it after `drawServer`, whose bands its labels avoid. */
+	function drawTimers(sheet, row, spans, timers, fullUs) {
+		const { scale, ui } = sheet;
+		const bottom = row.y + row.height - 1;
+		const elections = new Set(spans.filter(({ role }) => role !== "follower").map(({ fromUs }) => fromUs));
+		const paths = {
+			reset: "",
+			expired: ""
+		};
+		for (const span of spans.filter((one) => lookOf(one) === "follower")) for (const { fromUs, toUs, deadlineUs, fired } of timers) {
+			const from = Math.max(fromUs, span.fromUs, scale.fromUs);
+			const to = Math.min(toUs, span.toUs, scale.toUs);
+			if (from >= to) continue;
+			const top = (us) => `${sheet.x(us)} ${round$1(bottom - clamp$1((deadlineUs - us) / fullUs, 0, 1) * (row.height - HEADROOM))}`;
+			const knee = deadlineUs - fullUs > from ? `L${top(Math.min(to, deadlineUs - fullUs))}` : "";
+			const startsElection = fired && to === toUs && elections.has(toUs);
+			paths[startsElection ? "expired" : "reset"] += `M${sheet.x(from)} ${bottom}L${top(from)}${knee}L${top(to)}V${bottom}Z`;
+			if (!startsElection) continue;
+			const texts = [...toUs < deadlineUs ? [] : [labelOf(ui, "timer runs out")], labelOf(ui, "timeout")];
+			const spot = {
+				x: sheet.x(to) - 4,
+				side: "end",
+				within: [sheet.x(span.fromUs), scale.right]
+			};
+			sheet.label(texts, [spot], {
+				y: row.y - 7,
+				height: 12
+			}, {
+				look: "warn",
+				isSmall: true
+			});
+		}
+		for (const [look, d] of Object.entries(paths)) if (d !== "") sheet.grounds.push(b`<path class="time-left ${look}" d=${d} />`);
+	}
+	// www/diagrams/timeline/picture.ts
+	function drawTimeline(ui, choice, data, width) {
+		const layout = layOutTimeline(ui, choice, data, width);
+		const { height, axis, notes: notesRow, leaders, outages, cluster } = layout;
+		const sheet = new Sheet(ui, {
+			...choice.window,
+			left: layout.left,
+			right: width - 1
+		});
+		const notes = notesOf(ui, data.lanes, choice.servers, choice.window);
+		const hasCluster = leaders !== null || layout.servers.length > 0;
+		drawNames(sheet, layout);
+		if (axis) drawAxis(sheet, axis);
+		drawNoteLines(sheet, notes, hasCluster ? cluster : {
+			y: cluster.y,
+			height: height - cluster.y
+		});
+		if (layout.terms) drawTerms(sheet, layout.terms, data);
+		if (leaders) drawLeaders(sheet, leaders, data, layout.terms === null);
+		if (notesRow && hasLayer(choice, "leases")) drawHandovers(sheet, notesRow, cluster, data);
+		drawServers(sheet, choice, layout, data);
+		if (notesRow) drawNoteTexts(sheet, notes, notesRow);
+		if (outages && leaders) drawGaps(sheet, leaders, outages, data);
+		else if (outages) drawBrackets(sheet, outages, data);
+		for (const lane of layout.clients) drawClient(sheet, lane, data);
+		const description = describeTimeline(ui, choice, layout, notes, data);
+		const label = choice.caseLabel ? `${choice.caseLabel}. ${description}` : description;
+		const parts = b`<g>${sheet.grounds}</g><g>${sheet.shapes}</g><g>${sheet.labels}</g>`;
+		const playhead = (x) => b`<g class="playhead">
+    <rect class="known" x=${x} y=${cluster.y} width=${width - x} height=${height - cluster.y} /><path d="M${x} ${cluster.y}V${height}" /></g>`;
+		return (atUs) => ({
+			height,
+			description,
+			svg: b`<svg class="picture time-lanes" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img" aria-label=${label}>
+      ${i$2([parts], () => parts)}${atUs !== null && atUs < choice.window.toUs ? playhead(sheet.x(atUs)) : A$1}
+    </svg>`
+		});
+	}
+	function drawServers(sheet, choice, { servers }, data) {
+		const own = new Set(servers.flatMap(({ ids }) => ids.length === 1 ? ids : []));
+		const timers = data.timers.filter(({ server }) => own.has(server));
+		const fullUs = fullTimerUs(timers);
+		const isolations = data.lanes.walls.filter((wall) => sheet.shows(wall) && wall.toUs > wall.fromUs).map((wall) => ({
+			wall,
+			ids: cutOff(wall, choice.servers)
+		}));
+		for (const lane of servers) {
+			const isOwn = ({ server }) => lane.ids.includes(server);
+			const spans = data.lanes.spans.filter(isOwn);
+			for (const { wall, ids } of isolations) if (lane.ids.every((id) => ids.includes(id))) sheet.tint(sheet.box(wall, {
+				y: lane.y - 3,
+				height: lane.height + 6
+			}), "warn");
+			if (lane.ids.length > 1) drawOthers(sheet, lane, spans);
+			else {
+				drawServer(sheet, lane, spans);
+				if (hasLayer(choice, "timers")) drawTimers(sheet, lane, spans, timers.filter(isOwn), fullUs);
+				else nameTerms(sheet, lane, spans);
+			}
+			if (hasLayer(choice, "leases")) drawLeases(sheet, {
+				y: lane.y + lane.height + LEASE.gap,
+				height: LEASE.height
+			}, data.leases.filter(isOwn));
+		}
+	}
+	function drawNames(sheet, { leaders, servers, clients, heading, left }) {
+		const write = (name, row, room) => {
+			const text = fitted([name], room, 13, true);
+			sheet.occupy({
+				x: 0,
+				y: row.y,
+				height: row.height,
+				width: textWidth(text, 13, true) + 4
+			});
+			sheet.labels.push(b`<text class="words bold" x="0" y=${baseline(row, 13)} font-size=${13}>${text}</text>`);
+		};
+		for (const lane of [
+			...leaders ? [leaders] : [],
+			...servers,
+			...clients
+		]) if (lane.name !== "") write(lane.name, lane, left - 6);
+		if (heading) write(heading.name, heading, sheet.scale.right);
+	}
+	var [MS, SECOND, MINUTE] = [
+		1e3,
+		1e6,
+		6e7
+	];
+	/** The least distance between two times on the axis. */
+	var TICK_DISTANCE = {
+		narrow: 64,
+		wide: 96
+	};
+	function drawAxis(sheet, row) {
+		const { fromUs, toUs, left, right } = sheet.scale;
+		const distance = sheet.isNarrow ? TICK_DISTANCE.narrow : TICK_DISTANCE.wide;
+		const leastUs = Math.max(1, (toUs - fromUs) * distance / Math.max(1, right - left));
+		const base = leastUs > MINUTE / 3 ? MINUTE : MS;
+		const power = base * 10 ** Math.floor(Math.log10(Math.max(leastUs / base, base === MINUTE ? 1 : 0)));
+		const step = power * ([
+			1,
+			2,
+			5
+		].find((n) => n * power >= leastUs) ?? 10);
+		const [unitUs, unit] = base === MINUTE ? [MINUTE, "min"] : toUs > SECOND && step >= 100 * MS ? [SECOND, "s"] : [MS, "ms"];
+		let d = "";
+		for (let n = Math.ceil(fromUs / step); n * step <= toUs; n += 1) {
+			const x = sheet.x(n * step);
+			const text = n === 0 ? "0" : `${Number((n * step / unitUs).toFixed(3))} ${unit}`;
+			const half = textWidth(text, sheet.fontSize - 1) / 2;
+			if (x + half > right || x - half < 0 && n > 0) continue;
+			const spot = {
+				x,
+				side: "middle",
+				within: [0, right]
+			};
+			if (sheet.label([text], [spot], {
+				y: row.y,
+				height: 14
+			}, {
+				look: "plain",
+				isSmall: true
+			})) d += `M${x} ${row.y + 15}v4`;
+		}
+		sheet.grounds.push(b`<path class="ticks" d=${d} />`);
+	}
+	var timeline_default$1 = {
+		about: "the roles and terms of the servers, and the operations of the clients, on a time axis",
+		traits: { time: "window" },
+		layers: {
+			timers: {
+				label: "Timers",
+				about: "The time left on each follower's election timer, and the timer that runs out. A long clip has only the timers that run for long.",
+				isCommon: true
+			},
+			leases: {
+				label: "Leases",
+				about: "Each lease, and its margin or overlap with the next leader. Needs `stickiness`."
+			},
+			outages: {
+				label: "Outages",
+				about: "The times without a working leader, with their full length. If blocked disks deposed a leader, `raft run` also counts the time since they blocked.",
+				isCommon: true
+			},
+			leaders: {
+				label: "One lane",
+				about: "One lane for all servers, with elections and terms, as in the paper's Figure 5. With `timers` or `leases`, the servers' own lanes stay below it.",
+				isCommon: true
+			}
+		},
+		button: {
+			label: "Timeline",
+			isCommon: true,
+			needsRaft: true,
+			replacesOthers: true
+		},
+		styles: ".time-lanes .good {\n  --tone: var(--good);\n  --tone-soft: var(--good-soft);\n}\n\n.time-lanes .bad {\n  --tone: var(--bad);\n  --tone-soft: var(--bad-soft);\n}\n\n.time-lanes .warn {\n  --tone: var(--warn);\n  --tone-soft: var(--warn-soft);\n}\n\n.time-lanes .plain, .time-lanes .unanswered {\n  --tone: var(--ink-soft);\n}\n\n.time-lanes .words {\n  fill: var(--tone, var(--ink));\n}\n\n.time-lanes .words.of-term {\n  fill: var(--term-text);\n}\n\n.time-lanes .words.middle {\n  text-anchor: middle;\n}\n\n.time-lanes .words.end {\n  text-anchor: end;\n}\n\n.time-lanes .words.bold {\n  font-weight: 600;\n}\n\n.time-lanes .ground {\n  fill: var(--card);\n}\n\n.time-lanes .tint {\n  fill: var(--tone-soft);\n}\n\n.time-lanes .ticks, .time-lanes .moment, .time-lanes .floor, .time-lanes .extent, .time-lanes .bracket, .time-lanes .playhead path {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\n.time-lanes .ticks {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\n.time-lanes .moment {\n  stroke: var(--tone);\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .moment.plain {\n  stroke: var(--line-strong);\n}\n\n.time-lanes .floor, .time-lanes .extent {\n  stroke: var(--term);\n}\n\n.time-lanes .floor.down {\n  stroke: var(--line-strong);\n  stroke-dasharray: 2 4;\n}\n\n.time-lanes .bracket {\n  stroke: var(--bad);\n  stroke-linejoin: round;\n}\n\n.time-lanes .playhead path {\n  stroke: var(--ink);\n}\n\n.time-lanes .time-left {\n  fill: light-dark(#e2dfd6, #3a3d44);\n}\n\n.time-lanes .time-left.expired {\n  fill: light-dark(#f0b987, #8a5524);\n}\n\n.time-lanes .band rect {\n  fill: var(--term-soft);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\n.time-lanes .band text {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.time-lanes .band.leader rect {\n  fill: var(--term);\n  stroke: none;\n}\n\n.time-lanes .band.leader text {\n  fill: var(--on-term);\n}\n\n.time-lanes .band.candidate rect {\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .band.preCandidate rect {\n  fill: var(--card);\n  stroke-dasharray: 1.5 3;\n}\n\n.time-lanes .band.thin rect {\n  stroke-width: 1px;\n  stroke-dasharray: none;\n}\n\n.time-lanes .band.held rect {\n  stroke-width: 1px;\n}\n\n.time-lanes .band.paused rect, .time-lanes .band.merged rect {\n  fill: var(--quiet-hover);\n  stroke: var(--line-strong);\n}\n\n.time-lanes .band.paused text, .time-lanes .band.merged text {\n  fill: var(--ink-soft);\n}\n\n.time-lanes .band.bar rect, .time-lanes .bars {\n  fill: var(--tone);\n  stroke: none;\n}\n\n.time-lanes .band.bar text {\n  fill: var(--card);\n}\n\n.time-lanes .band.unanswered rect, .time-lanes .bars.unanswered {\n  fill: var(--line-strong);\n}\n\n.time-lanes .band.unanswered text {\n  fill: var(--ink);\n}\n",
+		paint: paint$1,
+		onStage
+	};
+	var NEEDS_RAFT = "A timeline shows roles and terms, which two-phase commit does not have. Use “space-time”.";
+	/** A figure that runs on shows this many election timeouts: a few elections, and the calm between them. */
+	var RECENT_TIMEOUTS = 10;
+	/** The first step beyond the axis. Each further one is twice as long. */
+	var FIRST_STEP_US = 5e5;
+	function* paint$1(session, scene, request) {
+		const { range, layers, caseLabel, caseLabels, isFirstCase = true } = request;
+		const scenario = session.scenario();
+		const reason = objection(scenario, scene, request);
+		if (reason) throw new FieldError(FIELDS.common.pictures, reason);
+		const runsOn = !(scene.clip !== null || scene.loop || hasCommand(scenario, ({ type }) => type === "end")) && hasInputs(scene) && !keepsMoment(scene);
+		const hasNotes = scenario.script.some((timed) => getsNote(timed, range)) || userMayAddNote(scene);
+		const choice = {
+			...lanesOf(scenario, scene.buttons),
+			window: range,
+			layers,
+			hasNotes: hasNotes || hasLayer(request, "leases"),
+			hasAxis: isFirstCase,
+			caseLabel,
+			caseLabels
+		};
+		const common = {
+			atUs: range.toUs,
+			describesItself: true,
+			labelsItsCase: true
+		};
+		if (runsOn) {
+			const lengthUs = RECENT_TIMEOUTS * leaderWait(scenario.settings).maxUs;
+			return {
+				...common,
+				atUs: Math.min(range.toUs, lengthUs),
+				draw(ui, width, { atUs }, room) {
+					const fromUs = Math.max(0, atUs - lengthUs);
+					const window = {
+						fromUs,
+						toUs: fromUs + lengthUs
+					};
+					return drawPast(session, ui, {
+						...withRoom(choice, room),
+						window
+					}, width, atUs);
+				}
+			};
+		}
+		const data = yield* wholePeriods(session, choice, scenario.endUs);
+		let last;
+		return {
+			...common,
+			span: range,
+			draw(ui, width, frame, room) {
+				const roomy = withRoom(choice, room);
+				if (isStoryboard(scene)) return drawPast(session, ui, roomy, width, frame.atUs);
+				const { appearance } = ui;
+				const key = `${width} ${roomy.mostServers}`;
+				if (last?.key !== key || last.appearance !== appearance) last = {
+					key,
+					appearance,
+					drawn: drawTimeline({ appearance }, roomy, data, width)
+				};
+				return last.drawn(ui.isStill || !hasPlayButton(scene) ? null : ui.atUs);
+			}
+		};
+	}
+	var withRoom = (choice, room) => ({
+		...choice,
+		mostServers: Math.max(choice.servers.length, room.frame.servers.length)
+	});
+	/** Why the scene asks for a timeline that makes no sense. */
+	function objection(scenario, scene, request) {
+		if (scenario.protocol !== "raft") return NEEDS_RAFT;
+		const { servers, clients } = lanesOf(scenario, scene.buttons);
+		const isShown = (id) => !isHidden(request, id);
+		const perServer = ["timers", "leases"].find((layer) => hasLayer(request, layer));
+		if (perServer && !servers.some(isShown)) return `“${perServer}” needs a server that is not hidden.`;
+		if (request.layers.length === 0 && ![...servers, ...clients].some(isShown)) return "This timeline has no lane: all servers are hidden, and no client that is shown does anything.";
+		const hasLeases = timedSettings(scenario).some(({ setting }) => setting.name === "stickiness" && setting.value === "on");
+		if (hasLayer(request, "leases") && !hasLeases && !scene.buttons && request.caseLabel === void 0) return "Leaders hold leases only with “set stickiness on”.";
+		return null;
+	}
+	/** All servers, and the clients that the script or a button uses. */
+	function lanesOf(scenario, buttons) {
+		const used = new Set(scenario.script.flatMap(({ command }) => "client" in command ? command.client : []));
+		for (const { action } of buttons ?? []) {
+			for (const id of action.match(/\bC\d\b/g) ?? []) used.add(id);
+			if (/\bCLIENT\b/.test(action)) for (let n = 1; n <= scenario.clients; n += 1) used.add(clientName(n));
+		}
+		const servers = Array.from({ length: scenario.servers }, (_, i) => serverName(i + 1));
+		return {
+			servers,
+			clients: [...used].sort(),
+			mostServers: servers.length
+		};
+	}
+	var NOTED = [
+		"partition",
+		"heal",
+		"cut",
+		"mend",
+		"set",
+		"change",
+		"recover",
+		"clockJump",
+		"stall"
+	];
+	/** The faults that a server's lane shows itself. */
+	var IN_LANE = [
+		"crash",
+		"restart",
+		"power-off",
+		"power-on",
+		"pause",
+		"freeze",
+		"resume"
+	];
+	function getsNote({ atUs, latestUs, command }, { fromUs, toUs }) {
+		if (latestUs === 0 || latestUs < fromUs || atUs >= toUs) return false;
+		return command.type === "fault" ? !IN_LANE.includes(command.fault) : NOTED.includes(command.type);
+	}
+	/** The words of a button's commands that get a note. */
+	var NOTED_WORDS = /\b(partition|cut|add|learner|promote|remove|voters|recover|clock-jump|stall|wipe|backup)\b/;
+	/** The row of notes must be there before the user causes one, so that no control moves. */
+	function userMayAddNote({ buttons, serverClick, slider, rerun }) {
+		if (serverClick === "cut" || slider && slider.setting !== "servers" && !rerun) return true;
+		const changesSetting = (action) => !rerun && /(^|;)\s*(set|on|off) /.test(action);
+		return (buttons ?? []).some(({ action }) => NOTED_WORDS.test(action) || changesSetting(action));
+	}
+	/** Simulates the window, and beyond it until whatever is shown with a length or a result has ended, or the run has. */
+	function* wholePeriods(session, choice, endUs) {
+		const { fromUs, toUs } = choice.window;
+		let untilUs = toUs;
+		for (let stepUs = FIRST_STEP_US;; stepUs *= 2) {
+			yield* simulate(session, untilUs);
+			const data = session.timelineLanes(fromUs, toUs, hasLayer(choice, "timers"));
+			if (untilUs >= endUs || data.knownUs < untilUs || !isUnfinished(data, choice)) return data;
+			untilUs = Math.min(endUs, untilUs + stepUs);
+		}
+	}
+	function isUnfinished(data, choice) {
+		if (data.lanes.ops.some(({ returnedUs }) => returnedUs === null)) return true;
+		if (hasLayer(choice, "outages") && data.outages.some(({ continues }) => continues)) return true;
+		return (hasLayer(choice, "leases") ? [...new Map(data.leases.map((one) => [one.server, one])).values()] : []).some((lease) => lease.successorUs === null ? hasRunOut(lease, data) : lease.toUs === data.knownUs);
+	}
+	function drawPast(session, ui, choice, width, atUs) {
+		const { fromUs, toUs } = choice.window;
+		const known = session.timelineLanes(fromUs, clamp$1(atUs, fromUs, toUs), hasLayer(choice, "timers"));
+		return drawTimeline({ appearance: ui.appearance }, choice, pastOf(known, atUs), width)(null);
+	}
+	function onStage({ viewModel, layers }) {
+		const { ui, scenario, frame } = viewModel;
+		if (scenario.protocol !== "raft") return T`<p role="alert">${NEEDS_RAFT}</p>`;
+		const choice = {
+			...lanesOf(scenario, null),
+			window: ui.window,
+			layers,
+			hasNotes: true,
+			hasAxis: true
+		};
+		return fittedArea("Timeline", ui, (width) => viewModel.query((session) => drawPast(session, ui, choice, width, frame.atUs)));
 	}
 	// www/pictures/table.ts
 	/** The editor of figures arranges them in this order. */
@@ -16562,12 +20429,92 @@ ${lines.join("\n")}
 		cluster: cluster_default$1,
 		logs: logs$2,
 		terms,
+		roles: roles_default,
+		timeline: timeline_default$1,
 		sequence: sequence_default,
 		"space-time": space_time_default,
 		compare: compare_default,
 		costs: costs_default,
 		reads: reads_default$1
 	};
+	// scenarios/systems/clickhouse-keeper.raft?raw
+	var clickhouse_keeper_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: It changes one member at a time; here several can change at once. The leader of two\n# servers can remove the other one while it is down (NuRaft, src/handle_join_leave.cxx); here that\n# needs a majority. After a refusal, the leader jumps to the end of a shorter log, but steps back\n# through conflicting entries one by one; here it skips whole terms. By default, NuRaft lets a\n# server join if it is less than 99,999 entries behind; here there is no limit.\n#\n# Keeper uses the library NuRaft. A leader that reaches no majority steps down after 10 s, here\n# sooner. Each server answers reads from its own data, so a read can be stale.\n#\n# A crashed leader usually has a successor after 0.5 to 2 s.\nraft 1\ntitle ClickHouse Keeper\nset election-timeout 1s..2s  # ClickHouse, src/Coordination/CoordinationSettings.cpp, election_timeout_lower_bound_ms, …upper_bound_ms\nset heartbeat 500ms          # ClickHouse, src/Coordination/CoordinationSettings.cpp, heart_beat_interval_ms\nset max-entries 100          # ClickHouse, src/Coordination/CoordinationSettings.cpp, max_requests_append_size\nset inflight 1               # NuRaft, src/handle_append_entries.cxx, request_append_entries\nset pre-vote on              # NuRaft, src/handle_vote.cxx, request_prevote\nset check-quorum on          # ClickHouse, src/Coordination/CoordinationSettings.cpp, leadership_expiry_ms\nset reads stale              # ClickHouse, src/Coordination/CoordinationSettings.cpp, quorum_reads\nset snapshot-every 100000    # ClickHouse, src/Coordination/CoordinationSettings.cpp, snapshot_distance\nset snapshot-keep 100000     # ClickHouse, src/Coordination/CoordinationSettings.cpp, reserved_log_items\nset storage parallel         # ClickHouse, src/Coordination/KeeperServer.cpp, launchRaftServer (parallel_log_appending_)\nset membership when-applied  # NuRaft, src/handle_commit.cxx, commit_conf\nset repair conflict-hint     # NuRaft, src/handle_append_entries.cxx, handle_append_entries_resp\nset forwarding on            # ClickHouse, src/Coordination/CoordinationSettings, auto_forwarding\nset promote-at 0%            # an approximation of NuRaft, src/handle_join_leave.cxx (log_sync_stop_gap_)\n";
+	// scenarios/systems/cockroachdb.raft?raw
+	var cockroachdb_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: Heartbeats and support are for all ranges of a server together; here there is one\n# range, and one election timeout stands for both waits. A learner is promoted when it has received\n# a snapshot; here 90 % of the committed entries approximates that.\n#\n# The servers support the leader of a range for 3 s at a time. Until that support ends, the leader\n# has the lease of the range and answers reads without asking the others. Then they wait up to 2 s\n# more before an election. Up to 128 messages of 32 KiB can be in flight, more than this setting\n# allows. Before version 25.2, a lease did not depend on the leader and lasted 6 s.\n#\n# A crashed leader usually has a successor after 2 to 7 s.\nraft 1\ntitle CockroachDB\nset election-timeout 3s..5s  # CockroachDB 25.2, pkg/base/testdata/raft_config_recovery, Leader lease acquisition\nset heartbeat 1s             # CockroachDB 25.2, pkg/base/config.go, StoreLivenessHeartbeatInterval\nset inflight 100             # CockroachDB 25.2, pkg/base/config.go, RaftMaxInflightMsgs\nset pre-vote on              # CockroachDB 25.2, pkg/kv/kvserver/store.go, newRaftConfig\nset check-quorum on          # CockroachDB 25.2, pkg/base/config.go, RaftEnableCheckQuorum\nset stickiness on            # CockroachDB 25.2, pkg/raft/raft.go, Step (inFortifyLease)\nset reads lease              # CockroachDB 25.2, cluster setting kv.raft.leader_fortification.fraction_enabled\nset membership when-applied  # CockroachDB, pkg/raft/raft.go, hup (hasUnappliedConfChanges)\nset repair conflict-hint     # CockroachDB, pkg/raft/raft.go, stepLeader (findConflictByTerm)\nset forwarding on            # CockroachDB, pkg/kv/kvclient/kvcoord/dist_sender.go, sendToReplicas\nset read-forwarding on       # CockroachDB, pkg/kv/kvclient/kvcoord/dist_sender.go, sendToReplicas\nset promote-at 90%           # an approximation of CockroachDB, initializeRaftLearners\n";
+	// scenarios/systems/consul.raft?raw
+	var consul_default = "# Compared with the real system. No fitted values.\n#\n# Not modelled: Besides AppendEntries, hashicorp/raft sends separate, less frequent heartbeats. It\n# backs off from a follower that does not respond. It changes one member at a time; here several can\n# change at once. After a refusal, the leader jumps to the end of a shorter log, but steps back\n# through conflicting entries one by one; here it skips whole terms. Autopilot promotes a server\n# that is stable and at most a fixed number of entries behind; here 90 % of the committed entries\n# approximates that. A server without a leader holds a request and retries; here it refuses at once.\n#\n# With pre-vote off, failover times were compared with three servers of Consul 1.7.3, which has no\n# PreVote. With PreVote, Vault 2.0.1 stood in for a current Consul: it has the same library and\n# timeouts. The 10th, 50th and 90th percentiles agree within 10 %. Step-down time and stale reads\n# were compared too.\n#\n# Consul uses hashicorp/raft and multiplies its timeouts by 5. Every 5 to 10 s, a follower checks\n# whether the leader has been silent for 5 s. It refuses votes until such a check fails, so an\n# election waits for a majority to notice. A leader that reaches no majority steps down after 2.5 s.\n# An idle leader sends an empty AppendEntries every 50 to 100 ms; the mean is the heartbeat interval\n# here. By default the leader answers a read without asking the other servers. Reads that wait for a\n# paused leader can be stale. A leader that is cut off steps down before it has a successor. That\n# successor can miss the latest write until it commits its first entry: only consistent reads wait\n# for this.\n#\n# A crashed leader usually has a successor after 6 to 15 s.\nraft 1\ntitle Consul server\nset election-timeout 5s..10s  # hashicorp/raft, raft.go, runFollower (HeartbeatTimeout); Consul, agent/consul/config.go, DefaultRaftMultiplier\nset heartbeat 75ms            # hashicorp/raft, replication.go, replicate (CommitTimeout)\nset max-entries 64            # hashicorp/raft 1.7, config.go, DefaultConfig (MaxAppendEntries)\nset inflight 2                # hashicorp/raft 1.7, net_transport.go, DefaultMaxRPCsInFlight\nset pre-vote on               # hashicorp/raft 1.7, raft.go, runCandidate (preElectSelf)\nset check-quorum on           # hashicorp/raft 1.7, raft.go, checkLeaderLease\nset stickiness on             # hashicorp/raft 1.7, raft.go, requestVote\nset reads leader-local        # Consul, documentation, Consistency modes (default)\nset snapshot-every 16384      # Consul, agent/consul/config.go, DefaultConfig (SnapshotThreshold)\nset snapshot-keep 10240       # hashicorp/raft 1.7, config.go, DefaultConfig (TrailingLogs)\nset storage write-first       # hashicorp/raft 1.7, raft.go, dispatchLogs\nset follower-timer polling    # hashicorp/raft, raft.go, runFollower\nset sticky-until own-timeout  # hashicorp/raft, raft.go, requestPreVote and runFollower\nset quorum-timeout 2500ms     # hashicorp/raft, raft.go, checkLeaderLease (LeaderLeaseTimeout); the same multiplier\nset resume-order random       # hashicorp/raft, raft.go, leaderLoop (select)\nset repair conflict-hint      # hashicorp/raft, replication.go, replicateTo (LastLog)\nset forwarding on             # Consul, agent/consul/rpc.go, forwardRequestToLeader\nset read-forwarding on        # Consul, agent/consul/rpc.go, forwardRequestToLeader\nset promote-at 90%            # an approximation of hashicorp/raft-autopilot, types.go, isHealthy (MaxTrailingLogs)\n";
+	// scenarios/systems/databend.raft?raw
+	var databend_default = "# Compared only through openraft. The election timeout is fitted.\n#\n# Not modelled: A candidate yields to one with a higher id, so votes never split; here they can.\n# AppendEntries times out after one heartbeat interval, so nothing commits at a round trip above\n# 500 ms; here it does. A leader that restarts keeps leading; here it becomes a follower. The leader\n# finds a matching entry by binary search; here it uses a hint. Voters change by joint consensus;\n# here adding or removing a voter takes one step. Some of its APIs redirect a client to the leader;\n# here every request is forwarded.\n#\n# Failover times were compared with openraft 0.9.26, configured with Databend's times. The 10th,\n# 50th and 90th percentiles agree within 10 %. Databend itself was not run. It uses an alpha of\n# openraft 0.10, which may differ from 0.9.\n#\n# Databend's meta service uses openraft with a heartbeat interval of 500 ms. A follower waits for a\n# lease of 1.5 s, and then for 1 to 1.5 s. Timers are checked on a tick of 750 ms. One fitted range\n# stands for lease, timeout and tick. Followers forward requests to the leader. It reads from its\n# own state, so a read can be stale.\n#\n# A crashed leader usually has a successor after 1.8 to 3.8 s.\nraft 1\ntitle Databend\nset election-timeout 2500ms..3750ms  # fitted; databend-meta, crates/server/raft-config/src/config.rs, election_timeout\nset heartbeat 750ms                  # databend-meta, --heartbeat-interval; a tick of openraft is 1.5 times as long\nset max-entries 300                  # openraft 0.9, openraft/src/config/config.rs, max_payload_entries\nset pre-vote off                     # openraft 0.9, openraft/src/engine/engine_impl.rs, elect\nset stickiness on                    # openraft 0.9, openraft/src/engine/engine_impl.rs, handle_vote_req\nset snapshot-every 1024              # databend-meta, crates/server/raft-config/src/config.rs, snapshot_logs_since_last\nset snapshot-keep 1000               # databend-meta, crates/server/raft-config/src/config.rs, max_applied_log_to_keep\nset reads leader-local               # databend-meta, crates/server/service/src/meta_service/meta_leader.rs, handle\nset repair conflict-hint             # an approximation of openraft 0.9, openraft/src/progress/entry/mod.rs, next_send\nset forwarding on                    # databend-meta, MetaNode::handle_forwardable_request (handle_kv_transaction redirects instead)\nset read-forwarding on               # databend-meta, MetaNode::handle_forwardable_request (handle_kv_get_many redirects instead)\nset promote-at 0%                    # databend-meta, crates/server/service/src/meta_service/meta_leader.rs, join\n";
+	// scenarios/systems/docker-swarm.raft?raw
+	var docker_swarm_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: A server that hears from a leader ignores a request for its vote; here it refuses.\n# It does not remove a manager if too few others can be reached; here a leader does not check that.\n#\n# An election timeout is 10 to 19 ticks of 1 s. Up to 256 messages of 64 KiB can be in flight, more\n# than this setting allows. A manager sends a message when its own disk has what the message says.\n# While the disk works, it sends no heartbeats either; here it does. Other managers pass each\n# request on to the leader, which answers reads from its memory.\n#\n# A crashed leader usually has a successor after 9 to 19 s.\nraft 1\ntitle Docker Swarm\nset election-timeout 10s..19s  # Docker, daemon/cluster/cluster.go, New (RaftElectionTick)\nset heartbeat 1s               # SwarmKit, manager/state/raft/raft.go, NewNode (TickInterval)\nset inflight 100               # SwarmKit, manager/state/raft/raft.go, DefaultNodeConfig (MaxInflightMsgs)\nset pre-vote off               # SwarmKit, manager/state/raft/raft.go, NewNode (no PreVote)\nset check-quorum on            # SwarmKit, manager/state/raft/raft.go, DefaultNodeConfig (CheckQuorum)\nset stickiness on              # etcd-io/raft, raft.go, Step (inLease, with CheckQuorum)\nset reads leader-local         # SwarmKit, manager/manager.go, Run (NewRaftProxyControlServer)\nset snapshot-every 10000       # SwarmKit, manager/state/raft/raft.go, DefaultRaftConfig (SnapshotInterval)\nset snapshot-keep 500          # SwarmKit, manager/state/raft/raft.go, DefaultRaftConfig (LogEntriesForSlowFollowers)\nset storage write-first        # SwarmKit, manager/state/raft/raft.go, Run\nset membership when-applied    # SwarmKit, manager/state/raft/raft.go, processConfChange\nset repair conflict-hint       # etcd-io/raft, raft.go, stepLeader (findConflictByTerm)\nset forwarding on              # SwarmKit, manager/manager.go, Run (NewRaftProxyControlServer)\nset read-forwarding on         # SwarmKit, manager/manager.go, Run (NewRaftProxyControlServer)\nset promote-at 0%              # SwarmKit, manager/state/raft/raft.go, addMember (a voter at once)\n";
+	// scenarios/systems/etcd.raft?raw
+	var etcd_default = "# Compared with the real system. No fitted values.\n#\n# Not modelled: A server that hears from a leader ignores a request for its vote; here it refuses.\n# It rejects a change of members that leaves too few connected voters; here a leader does not check\n# that. A leader that is removed leads until its process ends, as etcd/raft does without\n# StepDownOnRemoval; here it steps down at once.\n#\n# Failover times were compared with three servers of etcd 3.4.16 with PreVote. The 10th, 50th and\n# 90th percentiles agree within 10 %.\n#\n# An election timeout is 10 to 19 ticks of 100 ms. Up to 512 messages can be in flight, more than\n# this setting allows. A message is limited to 1 MiB, not to a number of entries. One loop ticks,\n# sends and writes, so a server sends no heartbeat while its disk works.\n#\n# A crashed leader usually has a successor after 1 to 2 s.\nraft 1\ntitle etcd\nset election-timeout 1000ms..1900ms  # etcd 3.6, server/embed/config.go, NewConfig (ElectionMs, TickMs)\nset heartbeat 100ms                  # etcd 3.6, server/embed/config.go, NewConfig (TickMs)\nset inflight 100                     # etcd 3.6, server/etcdserver/raft.go, maxInflightMsgs\nset pre-vote on                      # etcd 3.6, server/embed/config.go, NewConfig (PreVote)\nset check-quorum on                  # etcd 3.6, server/etcdserver/bootstrap.go, raftConfig\nset stickiness on                    # etcd-io/raft 3.6, raft.go, Step (inLease, with CheckQuorum)\nset reads read-index                 # etcd 3.6, server/etcdserver/v3_server.go, Range\nset snapshot-every 10000             # etcd 3.6, server/etcdserver/server.go, DefaultSnapshotCount\nset snapshot-keep 5000               # etcd 3.6, server/etcdserver/server.go, DefaultSnapshotCatchUpEntries\nset storage blocking                 # etcd 3.6, server/etcdserver/raft.go, start\nset membership when-applied          # etcd-io/raft, raft.go, hup (hasUnappliedConfChanges)\nset repair conflict-hint             # etcd-io/raft, raft.go, stepLeader (findConflictByTerm)\nset forwarding on                    # etcd-io/raft, raft.go, stepFollower (MsgProp)\nset promote-at 90%                   # etcd, server/etcdserver/server.go, readyPercentThreshold\n";
+	// scenarios/systems/hashicorp-raft.raft?raw
+	var hashicorp_raft_default = "# Compared only through Consul and Vault. No fitted values.\n#\n# Not modelled: Besides AppendEntries, hashicorp/raft sends separate, less frequent heartbeats. It\n# backs off from a follower that does not respond. It changes one member at a time; here several can\n# change at once. After a refusal, the leader jumps to the end of a shorter log, but steps back\n# through conflicting entries one by one; here it skips whole terms.\n#\n# Every 1 to 2 s, a follower checks whether the leader has been silent for 1 s. It refuses votes\n# until such a check fails, so an election waits for a majority to notice. A leader that reaches no\n# majority steps down after 500 ms. An idle leader sends an empty AppendEntries every 50 to 100 ms;\n# the mean is the heartbeat interval here. The caller chooses how to read. A leader sends an entry\n# when its own disk has it. Heartbeats do not wait for the disk.\n#\n# A crashed leader usually has a successor after 1 to 3 s.\nraft 1\ntitle hashicorp/raft\nset election-timeout 1s..2s   # hashicorp/raft, raft.go, runFollower (HeartbeatTimeout)\nset heartbeat 75ms            # hashicorp/raft, replication.go, replicate (CommitTimeout)\nset max-entries 64            # hashicorp/raft 1.7, config.go, DefaultConfig (MaxAppendEntries)\nset inflight 2                # hashicorp/raft 1.7, net_transport.go, DefaultMaxRPCsInFlight\nset pre-vote on               # hashicorp/raft 1.7, raft.go, runCandidate (preElectSelf)\nset check-quorum on           # hashicorp/raft 1.7, raft.go, checkLeaderLease\nset stickiness on             # hashicorp/raft 1.7, raft.go, requestVote\nset snapshot-every 8192       # hashicorp/raft 1.7, config.go, DefaultConfig (SnapshotThreshold)\nset snapshot-keep 10240       # hashicorp/raft 1.7, config.go, DefaultConfig (TrailingLogs)\nset storage write-first       # hashicorp/raft 1.7, raft.go, dispatchLogs\nset follower-timer polling    # hashicorp/raft, raft.go, runFollower\nset sticky-until own-timeout  # hashicorp/raft, raft.go, requestPreVote and runFollower\nset quorum-timeout 500ms      # hashicorp/raft, raft.go, checkLeaderLease (LeaderLeaseTimeout)\nset resume-order random       # hashicorp/raft, raft.go, leaderLoop (select)\nset repair conflict-hint      # hashicorp/raft, replication.go, replicateTo (LastLog)\nset forwarding off            # hashicorp/raft, raft.go, runFollower (ErrNotLeader)\nset promote-at 0%             # hashicorp/raft, configuration.go, nextConfiguration (no check of the log)\n";
+	// scenarios/systems/k3s.raft?raw
+	var k3s_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: A server that hears from a leader ignores a request for its vote; here it refuses.\n# It rejects a change of members that leaves too few connected voters; here a leader does not check\n# that.\n#\n# K3s runs etcd inside its servers. Its heartbeat interval and its election timeout are five times\n# as long as those of etcd. The rest is as in etcd.\n#\n# A crashed leader usually has a successor after 4.5 to 9.5 s.\nraft 1\ntitle K3s\nset election-timeout 5000ms..9500ms  # K3s, pkg/etcd/etcd.go, cluster (ElectionTimeout)\nset heartbeat 500ms                  # K3s, pkg/etcd/etcd.go, cluster (HeartbeatInterval)\nset inflight 100                     # etcd 3.6, server/etcdserver/raft.go, maxInflightMsgs\nset pre-vote on                      # etcd 3.6, server/embed/config.go, NewConfig (PreVote)\nset check-quorum on                  # etcd 3.6, server/etcdserver/bootstrap.go, raftConfig\nset stickiness on                    # etcd-io/raft 3.6, raft.go, Step (inLease, with CheckQuorum)\nset reads read-index                 # etcd 3.6, server/etcdserver/v3_server.go, Range\nset snapshot-every 10000             # K3s, pkg/etcd/etcd.go, cluster (SnapshotCount)\nset snapshot-keep 5000               # etcd 3.6, server/etcdserver/server.go, DefaultSnapshotCatchUpEntries\nset storage blocking                 # etcd 3.6, server/etcdserver/raft.go, start\nset membership when-applied          # etcd-io/raft, raft.go, hup (hasUnappliedConfChanges)\nset repair conflict-hint             # etcd-io/raft, raft.go, stepLeader (findConflictByTerm)\nset forwarding on                    # etcd-io/raft, raft.go, stepFollower (MsgProp)\nset promote-at 90%                   # K3s, pkg/etcd/etcd.go, trackLearnerProgress; etcd, readyPercentThreshold\n";
+	// scenarios/systems/kafka.raft?raw
+	var kafka_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: Followers fetch entries; here the leader sends them unasked. Every new voter must\n# have caught up once; here only a learner is checked, and needs 90 % of the committed entries.\n#\n# Followers fetch entries from the leader, which answers after 500 ms at the latest. These answers\n# are the heartbeats. A follower looks for a new leader after 2 s without an answer. A candidate\n# waits 1 to 2 s for votes and, if it loses, up to 1 s more. One range stands for all of these here.\n# A leader that no majority asks for entries steps down after 3 s. One thread handles timers,\n# messages and the disk.\n#\n# A crashed leader usually has a successor after 1.5 to 3 s.\nraft 1\ntitle Kafka KRaft\nset election-timeout 2s..3s  # Kafka 4.0, raft/…/QuorumConfig.java, DEFAULT_QUORUM_FETCH_TIMEOUT_MS\nset heartbeat 500ms          # Kafka 4.0, raft/…/KafkaRaftClient.java, MAX_FETCH_WAIT_MS\nset pre-vote on              # Kafka 4.0, raft/…/ProspectiveState.java\nset check-quorum on          # Kafka 4.0, raft/…/LeaderState.java, CHECK_QUORUM_TIMEOUT_FACTOR\nset storage blocking         # Kafka 4.0, raft/…/KafkaRaftClient.java, flushLeaderLog\nset repair conflict-hint     # Kafka, raft/…/KafkaRaftClient.java, handleFetchResponse (divergingEpoch)\nset forwarding off           # Kafka, raft/…/KafkaRaftClient.java, append (NotLeaderException)\nset promote-at 90%           # an approximation of Kafka, raft/…/LeaderState.java, isReplicaCaughtUp\n";
+	// scenarios/systems/logcabin.raft?raw
+	var logcabin_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: New servers catch up first, and members change by joint consensus; here adding or\n# removing a voter takes one step. A server has caught up when its rounds of replication take about\n# equally long; here 90 % of the committed entries approximates that. After a refusal, the leader\n# jumps to the end of a shorter log, but steps back through conflicting entries one by one; here it\n# skips whole terms.\n#\n# A leader sends the next message to a follower when it has the reply to the previous one.\n#\n# A crashed leader usually has a successor after 0.3 to 1 s.\nraft 1\ntitle LogCabin\nset election-timeout 500ms..1000ms  # LogCabin, sample.conf, electionTimeoutMilliseconds\nset heartbeat 250ms                 # LogCabin, Server/RaftConsensus.cc, HEARTBEAT_PERIOD\nset max-entries 5000                # LogCabin, Server/RaftConsensus.cc, MAX_LOG_ENTRIES_PER_REQUEST\nset inflight 1                      # LogCabin, Server/RaftConsensus.cc, appendEntries\nset check-quorum on                 # LogCabin, Server/RaftConsensus.cc, stepDownThreadMain\nset stickiness on                   # LogCabin, Server/RaftConsensus.cc, handleRequestVote\nset reads read-index                # LogCabin, Server/RaftConsensus.cc, getLastCommitIndex\nset repair conflict-hint            # LogCabin, Server/RaftConsensus.cc, appendEntries (last_log_index)\nset forwarding off                  # LogCabin, Server/ClientService.cc (NOT_LEADER)\nset promote-at 90%                  # an approximation of LogCabin, Server/RaftConsensus.cc, appendEntries (isCaughtUp_)\n";
+	// scenarios/systems/mongodb.raft?raw
+	var mongodb_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: A change of members is not in the log, and heartbeats carry it; here it is an entry.\n# A new member votes after its initial sync; here 90 % of the committed entries approximates that.\n#\n# Its protocol is similar to Raft, but the other servers fetch entries from the primary or from each\n# other. PreVote is called a dry run of an election. By default the primary answers a read without\n# asking the others. The number of entries in a message is not compared here.\n#\n# A crashed leader usually has a successor after 8 to 12 s.\nraft 1\ntitle MongoDB\nset election-timeout 10000ms..11500ms  # MongoDB, src/mongo/db/repl/repl_set_config.cpp (10 s); repl_server_parameters.idl (up to 15 % more)\nset heartbeat 2s                       # MongoDB, src/mongo/db/repl/repl_set_config.cpp, kDefaultHeartbeatInterval\nset pre-vote on                        # MongoDB, src/mongo/db/repl/replication_coordinator_impl_elect_v1.cpp (dry run)\nset check-quorum on                    # MongoDB, src/mongo/db/repl/topology_coordinator.cpp\nset reads leader-local                 # MongoDB, documentation, Read Preference and Read Concern \"local\"\nset repair conflict-hint               # MongoDB, src/mongo/db/repl/oplog_fetcher.cpp (continues after its last entry)\nset forwarding off                     # MongoDB, assertCanWrite_inlock\nset promote-at 90%                     # an approximation of MongoDB, _reconfigToRemoveNewlyAddedField\n";
+	// scenarios/systems/nats.raft?raw
+	var nats_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: Older versions count a new member only when its entry is committed; here it counts\n# when it is appended.\n#\n# Its disks sync only every 2 minutes by default, so a power failure of several servers can lose\n# acknowledged writes. To see this, switch off the power of all servers after a write. A leader\n# looks every 10 s whether a majority has answered in the last 10 s. So it steps down after 10 to\n# 20 s without a majority, here sooner. It sends entries without waiting for replies. The leader\n# answers a read without asking the others; with direct gets, any server does.\n#\n# A crashed leader usually has a successor after 3 to 9 s.\nraft 1\ntitle NATS JetStream\nset election-timeout 4s..9s  # NATS, server/raft.go, minElectionTimeoutDefault, maxElectionTimeoutDefault\nset heartbeat 1s             # NATS, server/raft.go, hbIntervalDefault\nset max-entries 512          # NATS, server/raft.go, runAsLeader (maxEntries)\nset inflight 100             # NATS, server/raft.go, sendAppendEntry\nset check-quorum on          # NATS, server/raft.go, lostQuorumIntervalDefault, lostQuorumCheckIntervalDefault\nset reads leader-local       # NATS, server/jetstream_api.go, jsMsgGetRequest\nset sync-every 120s          # NATS, server/filestore.go, defaultSyncInterval\nset repair conflict-hint     # NATS, server/raft.go, catchupFollower\nset forwarding on            # NATS, server/stream.go, setLeader (requests are routed to the subscribed leader)\nset read-forwarding on       # NATS, server/jetstream_api.go, jsMsgGetRequest (all servers receive it; the leader answers)\nset promote-at 0%            # NATS, server/raft.go, ProposeAddPeer (no check of the log)\n";
+	// scenarios/systems/openraft.raft?raw
+	var openraft_default = "# Compared with the real library. The election timeout is fitted.\n#\n# Not modelled: A candidate yields to one with a higher id, so votes never split; here they can.\n# AppendEntries times out after one heartbeat interval, so nothing commits at a round trip above\n# 50 ms; here it does. A leader that restarts keeps leading; here it becomes a follower. The leader\n# finds a matching entry by binary search; here it uses a hint. Voters change by joint consensus;\n# here adding or removing a voter takes one step.\n#\n# Failover times were compared with three servers of openraft 0.9.26 in one process, on a simulated\n# clock. The 10th, 50th and 90th percentiles agree within 10 %.\n#\n# The configured election timeout is 150 to 300 ms. A follower first waits for the end of the\n# leader's lease, 300 ms, and refuses its vote until then. Timers are checked on a tick of 75 ms,\n# which delays elections and stretches the heartbeat interval of 50 ms. One fitted range stands for\n# lease, timeout and tick. The caller chooses how to read.\n#\n# A crashed leader usually has a successor after 0.4 to 1.2 s.\nraft 1\ntitle openraft\nset election-timeout 480ms..680ms  # fitted; openraft 0.9, openraft/src/config/config.rs, Config; engine/engine_config.rs, new (leader_lease)\nset heartbeat 75ms                 # openraft 0.9, openraft/src/raft/mod.rs, Raft::new (a tick is 1.5 × heartbeat_interval)\nset max-entries 300                # openraft 0.9, openraft/src/config/config.rs, max_payload_entries\nset pre-vote off                   # openraft 0.9, openraft/src/engine/engine_impl.rs, elect\nset stickiness on                  # openraft 0.9, openraft/src/engine/engine_impl.rs, handle_vote_req\nset snapshot-every 5000            # openraft 0.9, openraft/src/config/config.rs, snapshot_policy\nset snapshot-keep 1000             # openraft 0.9, openraft/src/config/config.rs, max_in_snapshot_log_to_keep\nset repair conflict-hint           # an approximation of openraft 0.9, openraft/src/progress/entry/mod.rs, next_send\nset forwarding off                 # openraft 0.9, openraft/src/engine/engine_impl.rs, get_leader_handler_or_reject\nset promote-at 0%                  # openraft 0.9, openraft/src/core/raft_core.rs, change_membership (no check of the log)\n";
+	// scenarios/systems/paper.raft?raw
+	var paper_default = "# Not compared with a real system. No fitted values.\n#\n# Not modelled: A snapshot is sent in chunks; here it is one message. Members change by joint\n# consensus; here adding or removing a voter takes one step, as in the thesis. The thesis promotes a\n# learner after a short round of replication (4.2.1); here it needs all committed entries.\n#\n# The paper recommends this election timeout. In the thesis' measurements, the heartbeat interval is\n# half of the shortest election timeout. The thesis describes ReadIndex and leases as ways to read.\n#\n# A crashed leader usually has a successor after 0.1 to 0.5 s.\nraft 1\ntitle Raft, the paper\nset election-timeout 150ms..300ms  # paper §9.3; thesis 9.4\nset heartbeat 75ms                 # thesis 9.4\nset repair step-back               # paper §5.3\nset forwarding off                 # paper §8\n";
+	// scenarios/systems/rabbitmq.raft?raw
+	var rabbitmq_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: Followers rely on a failure detector; here they wait for heartbeats. Applications\n# can connect to any node; here a client stands for the channel on that node, which looks for the\n# leader itself. A new member votes when it has the log as of its joining; here 90 % of the\n# committed entries approximates that.\n#\n# It has no heartbeats. A follower learns from the Erlang runtime that the connection to its leader\n# is gone, and starts an election 100 to 600 ms later. If only the queue's process has failed, it\n# waits 100 ms at most. If the server stops without closing its connections, a failure detector\n# notices it later. Up to 4,096 entries can be in flight.\n#\n# A crashed leader usually has a successor after 0.1 to 0.6 s.\nraft 1\ntitle RabbitMQ quorum queues\nset election-timeout 100ms..600ms  # ra, src/ra_server_proc.erl, follower and election_timeout_action (short)\nset max-entries 16                 # RabbitMQ, deps/rabbit/src/rabbit_ra_systems.erl, QUORUM_AER_MAX_RPC_SIZE\nset inflight 100                   # ra, src/ra_server.hrl, DEFAULT_MAX_PIPELINE_COUNT\nset pre-vote on                    # ra, src/ra_server_proc.erl, pre_vote\nset repair conflict-hint           # ra, src/ra_server.erl, handle_leader (append_entries_reply)\nset forwarding off                 # ra, src/ra_server_proc.erl, follower (maybe_redirect, reject_command)\nset promote-at 90%                 # an approximation of ra, src/ra_server.erl, maybe_promote_peer\n";
+	// scenarios/systems/raft-rs.raft?raw
+	var raft_rs_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: The caller decides when to write, send and apply; here a server does so at once. A\n# leader that removes itself remains the leader (src/raft.rs, post_conf_change); here it steps down.\n#\n# Times are in ticks: 2 for a heartbeat, 20 to 39 for an election timeout. The caller chooses the\n# length of a tick. It is 100 ms here, as in the library's example. Up to 256 messages can be in\n# flight, more than this setting allows.\n#\n# A crashed leader usually has a successor after 1.8 to 3.9 s.\nraft 1\ntitle raft-rs, the library\nset election-timeout 2000ms..3900ms  # raft-rs 0.7, src/config.rs, Default (election_tick)\nset heartbeat 200ms                  # raft-rs 0.7, src/config.rs, Default (heartbeat_tick)\nset max-entries 1                    # raft-rs 0.7, src/config.rs, Default (max_size_per_msg)\nset inflight 100                     # raft-rs 0.7, src/config.rs, Default (max_inflight_msgs)\nset pre-vote off                     # raft-rs 0.7, src/config.rs, Default (pre_vote)\nset check-quorum off                 # raft-rs 0.7, src/config.rs, Default (check_quorum)\nset reads read-index                 # raft-rs 0.7, src/config.rs, Default (read_only_option)\nset membership when-applied          # raft-rs 0.7, src/raft.rs, hup (num_pending_conf)\nset repair conflict-hint             # raft-rs 0.7, src/raft.rs, handle_append_response (find_conflict_by_term)\nset forwarding on                    # raft-rs 0.7, src/raft.rs, step_follower (MsgPropose)\nset promote-at 0%                    # raft-rs 0.7, src/raft.rs, step_leader (no check of the log)\n";
+	// scenarios/systems/tikv.raft?raw
+	var tikv_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: A server that hears from a leader ignores a request for its vote; here it refuses.\n# An idle region stops its heartbeats; here they go on. It refuses a promotion if the new majority\n# would need a snapshot, and the Placement Driver waits until a learner needs none; here 90 % of\n# the committed entries approximates that. Its users report that writes stop while the leader's\n# disk hangs; this preset does not reproduce that, because here the followers' copies are enough.\n#\n# An election timeout is 10 to 19 ticks of 1 s. The lease lasts 9 s, one tick less than the shortest\n# election timeout. A drift bound of 5.26% gives the same lease here. Up to 256 messages of 1 MiB\n# can be in flight, more than this setting allows. Each write is synced. The leader sends entries\n# before its own disk has them.\n#\n# A crashed leader usually has a successor after 8 to 19 s.\nraft 1\ntitle TiKV\nset election-timeout 10s..19s  # TiKV 8.5, components/raftstore/src/store/config.rs, raft_election_timeout_ticks\nset heartbeat 2s               # TiKV 8.5, components/raftstore/src/store/config.rs, raft_heartbeat_ticks\nset inflight 100               # TiKV 8.5, components/raftstore/src/store/config.rs, raft_max_inflight_msgs\nset pre-vote on                # TiKV 8.5, components/raftstore/src/store/config.rs, prevote\nset check-quorum on            # TiKV 8.5, components/raftstore/src/store/peer.rs, Peer::new (check_quorum)\nset stickiness on              # raft-rs 0.7, src/raft.rs, step (in_lease, with check_quorum)\nset drift-bound 5.26%          # TiKV 8.5, components/raftstore/src/store/config.rs, raft_store_max_leader_lease\nset reads lease                # TiKV 8.5, components/raftstore/src/store/worker/read.rs, LocalReader\nset storage parallel           # TiKV 8.5, components/raftstore/src/store/async_io/write.rs (consume_and_shrink with sync)\nset membership when-applied    # raft-rs 0.7, src/raft.rs, hup (num_pending_conf)\nset repair conflict-hint       # raft-rs 0.7, src/raft.rs, handle_append_response (find_conflict_by_term)\nset forwarding off             # TiKV, components/raftstore/src/store/fsm/peer.rs (Error::NotLeader)\nset promote-at 90%             # an approximation of PD, pkg/schedule/operator/step.go, AddLearner.IsFinish\n";
+	// scenarios/systems/vault.raft?raw
+	var vault_default = "# Compared with the real system. No fitted values.\n#\n# Not modelled: Besides AppendEntries, hashicorp/raft sends separate, less frequent heartbeats. It\n# backs off from a follower that does not respond. It changes one member at a time; here several can\n# change at once. After a refusal, the leader jumps to the end of a shorter log, but steps back\n# through conflicting entries one by one; here it skips whole terms. Autopilot promotes a server\n# that is stable and at most a fixed number of entries behind; here 90 % of the committed entries\n# approximates that. A restarted Vault must be unsealed, and begins with a longer timeout. A new\n# leader needs time to become the active server; here it serves at once, so its very first reads can\n# miss the latest write.\n#\n# Failover times were compared with three servers of Vault 2.0.1. The 10th, 50th and 90th\n# percentiles agree within 10 %. Step-down time and stale reads were compared too.\n#\n# Vault's integrated storage uses hashicorp/raft and multiplies its timeouts by 5, like Consul.\n# Every 5 to 10 s, a follower checks whether the leader has been silent for 5 s. It refuses votes\n# until such a check fails, so an election waits for a majority to notice. A leader that reaches no\n# majority steps down after 2.5 s. An idle leader sends an empty AppendEntries every 50 to 100 ms;\n# the mean is the heartbeat interval here. The active server answers a read without asking the other\n# servers. Reads that wait for a paused leader can be stale. A leader that is cut off steps down\n# before it has a successor.\n#\n# A crashed leader usually has a successor after 6 to 15 s.\nraft 1\ntitle Vault\nset election-timeout 5s..10s  # hashicorp/raft, raft.go, runFollower (HeartbeatTimeout); Vault, physical/raft/raft.go, applyConfigSettings\nset heartbeat 75ms            # hashicorp/raft, replication.go, replicate (CommitTimeout)\nset max-entries 64            # Vault, physical/raft/raft.go, applyConfigSettings (MaxAppendEntries)\nset inflight 2                # hashicorp/raft 1.7, net_transport.go, DefaultMaxRPCsInFlight\nset pre-vote on               # hashicorp/raft 1.7, raft.go, runCandidate (preElectSelf)\nset check-quorum on           # hashicorp/raft 1.7, raft.go, checkLeaderLease\nset stickiness on             # hashicorp/raft 1.7, raft.go, requestVote\nset reads leader-local        # Vault, physical/raft/raft.go, Get\nset snapshot-every 8192       # hashicorp/raft 1.7, config.go, DefaultConfig (SnapshotThreshold)\nset snapshot-keep 10240       # hashicorp/raft 1.7, config.go, DefaultConfig (TrailingLogs)\nset storage write-first       # hashicorp/raft 1.7, raft.go, dispatchLogs\nset follower-timer polling    # hashicorp/raft, raft.go, runFollower\nset sticky-until own-timeout  # hashicorp/raft, raft.go, requestPreVote and runFollower\nset quorum-timeout 2500ms     # hashicorp/raft, raft.go, checkLeaderLease (LeaderLeaseTimeout); the same multiplier\nset resume-order random       # hashicorp/raft, raft.go, leaderLoop (select)\nset repair conflict-hint      # hashicorp/raft, replication.go, replicateTo (LastLog)\nset forwarding on             # Vault, http/handler.go, handleRequestForwarding\nset read-forwarding on        # Vault, http/handler.go, handleRequestForwarding\nset promote-at 90%            # an approximation of hashicorp/raft-autopilot, types.go, isHealthy (MaxTrailingLogs)\n";
+	// scenarios/systems/order?raw
+	var order_raw_default = "etcd               etcd\nk3s                K3s\nconsul             Consul server\nvault              Vault\ndocker-swarm       Docker Swarm\nkafka              Kafka KRaft\nclickhouse-keeper  ClickHouse Keeper\ncockroachdb        CockroachDB\ntikv               TiKV\ndatabend           Databend\nmongodb            MongoDB\nnats               NATS JetStream\nrabbitmq           RabbitMQ quorum queues\nhashicorp-raft     hashicorp/raft\nopenraft           openraft\nraft-rs            raft-rs, the library\nlogcabin           LogCabin\npaper              Raft, the paper\n";
+	// www/scenario/system-presets.ts
+	var TEXTS = /* #__PURE__ */ Object.assign({
+		"../../scenarios/systems/clickhouse-keeper.raft": clickhouse_keeper_default,
+		"../../scenarios/systems/cockroachdb.raft": cockroachdb_default,
+		"../../scenarios/systems/consul.raft": consul_default,
+		"../../scenarios/systems/databend.raft": databend_default,
+		"../../scenarios/systems/docker-swarm.raft": docker_swarm_default,
+		"../../scenarios/systems/etcd.raft": etcd_default,
+		"../../scenarios/systems/hashicorp-raft.raft": hashicorp_raft_default,
+		"../../scenarios/systems/k3s.raft": k3s_default,
+		"../../scenarios/systems/kafka.raft": kafka_default,
+		"../../scenarios/systems/logcabin.raft": logcabin_default,
+		"../../scenarios/systems/mongodb.raft": mongodb_default,
+		"../../scenarios/systems/nats.raft": nats_default,
+		"../../scenarios/systems/openraft.raft": openraft_default,
+		"../../scenarios/systems/paper.raft": paper_default,
+		"../../scenarios/systems/rabbitmq.raft": rabbitmq_default,
+		"../../scenarios/systems/raft-rs.raft": raft_rs_default,
+		"../../scenarios/systems/tikv.raft": tikv_default,
+		"../../scenarios/systems/vault.raft": vault_default
+	});
+	var presets;
+	/** The systems, in the order of the file `order`. The engine must be loaded. */
+	function systemPresets() {
+		presets ??= Array.from(order_raw_default.matchAll(/^(\S+) +(.+)$/gm), ([, file = "", name = ""]) => {
+			const text = TEXTS[`../../scenarios/systems/${file}.raft`] ?? "";
+			const comments = (part, place) => Array.from(part.matchAll(place), ([, words = ""]) => words);
+			const [summary = "", ...notes] = text.split(/^#$/m).map((part) => comments(part, /^# (.+)$/gm).join(" "));
+			const sources = comments(text, /^[^#\n]+# (.+)$/gm);
+			return {
+				id: file,
+				name,
+				settings: parseScenario(text).settings,
+				sources,
+				summary,
+				notes
+			};
+		});
+		return presets;
+	}
 	// www/state/own-story.ts
 	/** How many seconds it takes to watch the longest election timeout, and an important message. */
 	var TIMEOUT_S = 4;
@@ -16690,7 +20637,7 @@ ${lines.join("\n")}
 			view: painters ? "stage" : "workbench",
 			controls: "none"
 		});
-		const plan = planFigure(session, scene, painters ?? /* @__PURE__ */ new Map());
+		const plan = planFigure(session, scene, painters ?? /* @__PURE__ */ new Map(), { presets: scene.cases ? systemPresets() : [] });
 		if (plan.errors.length > 0) throw new Error(plan.errors.join(" "));
 		if (plan.tables.length > 0) throw new Error(`“${plan.tables[0]}” is a table. Use --view reads instead.`);
 		return {
@@ -16732,9 +20679,11 @@ ${lines.join("\n")}
 	// www/pictures/styles.ts
 	var PICTURE_STYLES = [...Object.values(PICTURES).map(({ styles }) => styles), chart_default];
 	// www/style/cluster.css?inline
-	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 10.5px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed .role {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client:is(.failed, .stale) {\n  --state: var(--bad);\n}\n\nsvg.cluster .client.unknown, svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .faded > :not(text, .focus, .lease) {\n  opacity: .4;\n}\n\nsvg.cluster .server.faded .term-dot, svg.cluster .server.faded:is(.leader, .coordinator):not(.paused) .body {\n  fill: var(--term-soft);\n  stroke-opacity: .4;\n  opacity: 1;\n}\n\nsvg.cluster .server.faded:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored), svg.cluster .server.faded :is(.name, .in-term, .stored, .term-number, .role, .detail, .long-name), svg.cluster .client.faded text.name, svg.cluster .client.faded text.operation {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
+	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 11px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .term-number.large {\n  font-size: 11px;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed .role {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client:is(.failed, .stale) {\n  --state: var(--bad);\n}\n\nsvg.cluster .client.unknown, svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .faded > :not(text, .focus, .lease) {\n  opacity: .4;\n}\n\nsvg.cluster .server.faded .term-dot, svg.cluster .server.faded:is(.leader, .coordinator):not(.paused) .body {\n  fill: var(--term-soft);\n  stroke-opacity: .4;\n  opacity: 1;\n}\n\nsvg.cluster .server.faded:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored), svg.cluster .server.faded :is(.name, .in-term, .stored, .term-number, .role, .detail, .long-name), svg.cluster .client.faded text.name, svg.cluster .client.faded text.operation {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
+	// www/style/figure-lettering.css?inline
+	var figure_lettering_default = ".lettering .case-heading {\n  fill: var(--ink);\n  font-size: 15px;\n  font-weight: 650;\n}\n\n.lettering .still-caption {\n  fill: var(--ink);\n  text-anchor: middle;\n  font-size: 15px;\n}\n\n.readouts .readout-value {\n  fill: var(--ink);\n  text-anchor: end;\n  font-size: 28px;\n  font-weight: 700;\n}\n\n.readouts .readout-label {\n  fill: var(--ink-soft);\n  font-size: 15px;\n}\n\n.lettering text.middle, .readouts text.middle {\n  text-anchor: middle;\n}\n";
 	// www/style/logs.css?inline
-	var logs_default = "svg.logs {\n  touch-action: pan-y;\n  text-anchor: middle;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .start {\n  text-anchor: start;\n}\n\nsvg.logs .end {\n  text-anchor: end;\n}\n\nsvg.logs :is(.strong, .name, .of-term, .next-index) {\n  font-weight: 700;\n}\n\nsvg.logs :is(.soft, .log-index) {\n  fill: var(--ink-soft);\n}\n\nsvg.logs :is(.of-term, .content, .in-term, .in-flight, .next-index), svg.logs .leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs :is(.content, .value) {\n  font-family: var(--mono);\n}\n\nsvg.logs .band {\n  fill: var(--accent);\n  fill-opacity: .1;\n}\n\nsvg.logs .crown {\n  fill: var(--term);\n}\n\nsvg.logs .crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs :is(.body, .pile) {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .term-divider {\n  stroke: var(--term);\n  opacity: .5;\n}\n\nsvg.logs .open .body {\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .committed .body {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.logs .committed text {\n  fill: var(--on-term);\n}\n\nsvg.logs .committed .term-divider {\n  stroke: var(--on-term);\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .removed .body {\n  stroke: var(--bad);\n}\n\nsvg.logs .removed text {\n  fill: var(--bad);\n  text-decoration: line-through;\n}\n\nsvg.logs .entry:hover:not(.selected, .marked, .cursor, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .marked:not(.selected, :focus-visible) .focus {\n  stroke: var(--ink);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .selected .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs .copy {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .copy.confirmed {\n  fill: var(--term);\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .sending {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
+	var logs_default = "svg.logs {\n  touch-action: pan-y;\n  text-anchor: middle;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .start {\n  text-anchor: start;\n}\n\nsvg.logs .end {\n  text-anchor: end;\n}\n\nsvg.logs :is(.strong, .name, .of-term, .next-index) {\n  font-weight: 700;\n}\n\nsvg.logs :is(.soft, .log-index) {\n  fill: var(--ink-soft);\n}\n\nsvg.logs :is(.of-term, .content, .in-term, .in-flight, .next-index), svg.logs .leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs :is(.content, .value) {\n  font-family: var(--mono);\n}\n\nsvg.logs .band {\n  fill: var(--accent);\n  fill-opacity: .1;\n}\n\nsvg.logs .crown {\n  fill: var(--term);\n}\n\nsvg.logs .crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs :is(.body, .pile) {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .term-divider {\n  stroke: var(--term);\n  opacity: .5;\n}\n\nsvg.logs .open .body {\n  fill: var(--term-soft);\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .committed .body {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.logs .committed text {\n  fill: var(--on-term);\n}\n\nsvg.logs .committed .term-divider {\n  stroke: var(--on-term);\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .removed .body {\n  stroke: var(--bad);\n}\n\nsvg.logs .removed text {\n  fill: var(--bad);\n  text-decoration: line-through;\n}\n\nsvg.logs .entry:hover:not(.selected, .marked, .cursor, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .marked:not(.selected, :focus-visible) .focus {\n  stroke: var(--ink);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .selected .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs .copy {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .copy.confirmed {\n  fill: var(--term);\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .sending {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
 	// www/style/picture.css?inline
 	var picture_default = ".picture {\n  font-family: var(--font);\n  fill: var(--ink);\n  -webkit-user-select: none;\n  user-select: none;\n  display: block;\n}\n\n.picture text {\n  pointer-events: none;\n}\n\n.picture .hit {\n  fill: #0000;\n  stroke: none;\n}\n\n.picture [role=\"button\"] {\n  cursor: pointer;\n  outline: none;\n}\n\n.picture .focus {\n  fill: none;\n  stroke: none;\n  stroke-width: 2px;\n}\n\n.picture .selected > .focus {\n  stroke: var(--accent);\n}\n\n.picture [role=\"button\"]:focus-visible > .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n\n.picture .caption {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\n.picture .caption.start {\n  text-anchor: start;\n}\n\n.picture .lost-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\n.picture .known {\n  fill: var(--card);\n  opacity: .6;\n  pointer-events: none;\n}\n\n.paper {\n  fill: var(--card);\n}\n\n.picture .cut-text {\n  fill: var(--cut);\n  font-weight: 600;\n}\n\n.picture .held-mark {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n";
 	// www/style/reads.css?inline
@@ -16744,11 +20693,11 @@ ${lines.join("\n")}
 	// www/style/terms.css?inline
 	var terms_default = ".term-none {\n  --term: light-dark(#85837b, #8d8b84);\n  --on-term: #141412;\n  --term-text: var(--ink-soft);\n}\n\n.term-0 {\n  --term: light-dark(#2a6fd6, #5b97fa);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#1b61c7, #70a6ff);\n}\n\n.term-1 {\n  --term: light-dark(#106861, #4fdcc8);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#106861, #4fdcc8);\n}\n\n.term-2 {\n  --term: light-dark(#733ca8, #906dc7);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#733ca8, #b28eec);\n}\n\n.term-3 {\n  --term: light-dark(#a79301, #d0b405);\n  --on-term: #141412;\n  --term-text: light-dark(#7c6700, #d0b405);\n}\n\n.term-4 {\n  --term: light-dark(#131c96, #5e7ffd);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#131c96, #799dff);\n}\n\n.term-5 {\n  --term: light-dark(#01a1c2, #35c2e6);\n  --on-term: #141412;\n  --term-text: light-dark(#007191, #35c2e6);\n}\n\n.term-6 {\n  --term: light-dark(#607f00, #bae33b);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#516f00, #bae33b);\n}\n\n.term-7 {\n  --term: light-dark(#5e0169, #b483b6);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#5e0169, #c795c9);\n}\n\n[class*=\"term-\"] {\n  --term-soft: light-dark(color-mix(in srgb, var(--term) 16%, var(--card)), color-mix(in srgb, var(--term) 22%, var(--card)));\n}\n";
 	// www/style/timeline.css?inline
-	var timeline_default = "svg.timeline {\n  cursor: ew-resize;\n  touch-action: none;\n  outline: none;\n}\n\nsvg.timeline .track {\n  fill: var(--quiet);\n}\n\nsvg.timeline .band rect {\n  fill: var(--term-soft);\n}\n\nsvg.timeline .band.led rect {\n  fill: var(--term);\n}\n\nsvg.timeline .band text {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 10px;\n  font-weight: 600;\n}\n\nsvg.timeline .band.led text {\n  fill: var(--on-term);\n}\n\nsvg.timeline .tick-mark {\n  stroke-width: 2px;\n}\n\nsvg.timeline .tick-mark.bad {\n  stroke: var(--bad);\n}\n\nsvg.timeline .tick-mark.good {\n  stroke: var(--good);\n}\n\nsvg.timeline .tick-mark.cut {\n  stroke: var(--cut);\n}\n\nsvg.timeline .window {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\nsvg.timeline .line {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.timeline .grip {\n  fill: var(--ink);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.timeline:focus-visible .focus {\n  stroke: var(--accent);\n}\n";
+	var timeline_default = "svg.timeline {\n  cursor: ew-resize;\n  touch-action: none;\n  outline: none;\n}\n\nsvg.timeline .track {\n  fill: var(--quiet);\n}\n\nsvg.timeline .band rect {\n  fill: var(--term-soft);\n}\n\nsvg.timeline .band.led rect {\n  fill: var(--term);\n}\n\nsvg.timeline .band text {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\nsvg.timeline .band.led text {\n  fill: var(--on-term);\n}\n\nsvg.timeline .tick-mark {\n  stroke-width: 2px;\n}\n\nsvg.timeline .tick-mark.bad {\n  stroke: var(--bad);\n}\n\nsvg.timeline .tick-mark.good {\n  stroke: var(--good);\n}\n\nsvg.timeline .tick-mark.cut {\n  stroke: var(--cut);\n}\n\nsvg.timeline .window {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\nsvg.timeline .line {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.timeline .grip {\n  fill: var(--ink);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.timeline:focus-visible .focus {\n  stroke: var(--accent);\n}\n";
 	// www/style/tokens.css?inline
 	var tokens_default = ":host, :root {\n  color-scheme: light dark;\n  --font: system-ui, -apple-system, \"Segoe UI\", Roboto, \"Helvetica Neue\", Arial, sans-serif;\n  --mono: ui-monospace, SFMono-Regular, Menlo, Consolas, \"DejaVu Sans Mono\", monospace;\n  --size-small: 12px;\n  --size: 13.5px;\n  --size-large: 16px;\n  --radius: 10px;\n  --radius-small: 6px;\n  --gap: 12px;\n  --page: light-dark(#f7f6f2, #151619);\n  --card: light-dark(#fff, #1e2024);\n  --quiet: light-dark(#f3f2ed, #282a2f);\n  --quiet-hover: light-dark(#e9e7e0, #33363c);\n  --line: light-dark(#e7e5de, #32353b);\n  --line-strong: light-dark(#c4c1b7, #555961);\n  --ink: light-dark(#1f1e1b, #eceae4);\n  --ink-soft: light-dark(#57554e, #b4b2ab);\n  --ink-faint: light-dark(#6a675f, #9c9a93);\n  --accent: light-dark(#1f5fbf, #86b4ff);\n  --on-accent: light-dark(#fff, #10131a);\n  --accent-soft: light-dark(#e8effb, #22314b);\n  --good: light-dark(#1b6e3c, #7fd69b);\n  --good-soft: light-dark(#e4f3e9, #1d3526);\n  --bad: light-dark(#b3261e, #ff9d94);\n  --bad-soft: light-dark(#fbe8e6, #43211f);\n  --warn: light-dark(#9a4300, #ffb169);\n  --warn-soft: light-dark(#fdf0e1, #3b2914);\n  --cut: light-dark(#bd4a00, #ff9d4d);\n  --shade: 0 1px 2px light-dark(#2823140f, #0000004d);\n  --shade-high: 0 8px 30px light-dark(#2823142e, #0000008c);\n}\n\n:host([theme=\"light\"]) {\n  color-scheme: light;\n}\n\n:host([theme=\"dark\"]) {\n  color-scheme: dark;\n}\n";
 	// www/export/pictures.css?inline
-	var pictures_default = ".export-text {\n  text-anchor: middle;\n  font-size: 14px;\n}\n\n.export-text.start {\n  text-anchor: start;\n}\n\n.elapsed {\n  fill: var(--accent);\n}\n\n.export-sentence {\n  text-anchor: middle;\n}\n\ntext.export-sentence.bad {\n  fill: var(--bad);\n}\n";
+	var pictures_default = ".export-text {\n  text-anchor: middle;\n  font-size: 14px;\n}\n\n.export-text.start {\n  text-anchor: start;\n}\n\n.elapsed {\n  fill: var(--accent);\n}\n\n.export-sentence {\n  text-anchor: middle;\n}\n\ntext.export-sentence.bad {\n  fill: var(--bad);\n}\n\ntext.export-caption {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n}\n";
 	// www/export/headless/selectors.ts
 	var PART = /:(is|not)\(([^)]*)\)|\.([\w-]+)|\[class\*="([^"]*)"\]|(:root)|(::?[\w-]+|\[[^\]]*\])|([\w-]+)|\*|(.)/g;
 	function patternOf(selector) {
@@ -16783,6 +20732,7 @@ ${lines.join("\n")}
 		reads_default,
 		stage_picture_default,
 		...PICTURE_STYLES,
+		figure_lettering_default,
 		pictures_default
 	];
 	/** The properties that pictures use, with their initial values. */
@@ -16896,17 +20846,18 @@ ${lines.join("\n")}
 	function draw(ask, request) {
 		const { view, theme, window, width, height, marksMoment, scene = {}, chart } = JSON.parse(request);
 		const session = connect(ask);
-		const renderer = new PictureRenderer(theme, new HeadlessCanvas());
+		const { stated } = readScene(new Map(Object.entries(scene)));
+		const renderer = new CaptionRenderer(theme, new HeadlessCanvas(), stated);
 		const frame = session.frame(1, 0);
 		const sizes = sizesFor(frame, width, height);
 		if (view === "stage") {
 			const figure = plannedFigure(session, scene, allPainters(chart ?? null));
 			const { plan } = figure;
 			session.seek(plan.hasOwnMoment && !marksMoment ? plan.atUs : withinClip(plan, frame.atUs));
-			return figureSvg(renderer, figure, toldMoment(session, figure.scene, dataOf(session, window, sizes).ui), width ?? USUAL_WIDTHS.wide);
+			return figureSvg(renderer, figure, toldMoment(session, figure.scene, dataOf(session, window, sizes, stated).ui), width ?? USUAL_WIDTHS.wide);
 		}
 		const reads = view === "reads" ? JSON.parse(ask(0, "reads")) : null;
-		const data = dataOf(session, window, sizes);
+		const data = dataOf(session, window, sizes, stated);
 		const appearance = Object.keys(scene).length > 0 ? plannedFigure(session, scene, null).plan.appearance : void 0;
 		const template = EXPORTED_VIEWS[view].draw({
 			...data,
@@ -16946,10 +20897,10 @@ ${lines.join("\n")}
 			timeline: sizeFor(timeline, timeline.height)
 		}, frame);
 	}
-	/** Asks the engine for what `state/view-model.ts` asks for, for a page on which nothing is selected. */
-	function dataOf(session, window, size) {
+	/** Asks the engine for what `state/view-model.ts` asks for. */
+	function dataOf(session, window, size, { selection = null, logFrom = null }) {
 		const logCount = logColumns(size.logs.width);
-		const frame = session.frame(0, logCount + 1);
+		const frame = session.frame(logFrom ?? 0, logCount + 1);
 		const hasArrows = areArrowsVisible(window, size["space-time"].width, frame.settings);
 		const violation = violationAt(frame);
 		const event = (seq) => session.events(seq, 1)[0] ?? null;
@@ -16967,10 +20918,10 @@ ${lines.join("\n")}
 				window,
 				logCount,
 				atUs: frame.atUs,
-				logFrom: firstIndexAtEnd(frame, logCount),
-				logFollows: true,
+				logFrom: logFrom ?? firstIndexAtEnd(frame, logCount),
+				logFollows: logFrom === null,
 				highlight: violation ? highlightOf$1(session.violationContext(violation.seq), { event }) : NO_HIGHLIGHT,
-				selection: null,
+				selection,
 				flights: null,
 				partitionChoice: null,
 				site: null,
@@ -16978,6 +20929,196 @@ ${lines.join("\n")}
 				isOnStage: false
 			}
 		};
+	}
+	// www/scenario/link-escapes.ts
+	var unescaped = (value) => value.replaceAll("+", " ").replace(/\.x([\da-f]{2,4})x/g, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
+	// www/scene/figure-text.ts
+	/** Fields with one item on each line. For any other field, the last line wins. */
+	var LIST_FIELDS = ["buttons", "cases"];
+	var FIELD_LINE = /^\s*#[|｜]\s*([a-z][\w-]*)\s*([:：])?(.*)$/is;
+	/** `null` for a line that does not begin with `#|` and a name. */
+	function fieldLineOf(line) {
+		const [, written, colon, value = ""] = FIELD_LINE.exec(line) ?? [];
+		if (written === void 0) return null;
+		const name = written.toLowerCase();
+		return {
+			name,
+			field: ALL_FIELDS.find((one) => one.name === name),
+			hasColon: colon !== void 0,
+			value: unquoted(value.trim())
+		};
+	}
+	/** As in YAML, a value can be in double quotes. Then it can also contain `\n`. */
+	function unquoted(value) {
+		try {
+			return value.startsWith("\"") ? JSON.parse(value) : value;
+		} catch {
+			return value;
+		}
+	}
+	function readFigureText(text) {
+		const fields = /* @__PURE__ */ new Map();
+		const errors = [];
+		for (const [at, written] of text.split("\n").entries()) {
+			const line = fieldLineOf(written);
+			const message = line && addField(fields, line);
+			if (message) errors.push({
+				line: at + 1,
+				message
+			});
+		}
+		if (FLAG.read(fields.get("figure") ?? "") === false) return {
+			fields: /* @__PURE__ */ new Map(),
+			errors: [],
+			isFigure: false
+		};
+		return {
+			fields,
+			errors,
+			isFigure: fields.size + errors.length > 0
+		};
+	}
+	/** Returns what is wrong with the line, if anything. */
+	function addField(fields, { name, field, hasColon, value }) {
+		if (!field) {
+			const meant = hasColon || value === "" ? nearMiss(name) : void 0;
+			return meant ? `There is no field “${name}”. Did you mean “${meant}”?` : null;
+		}
+		const isFlag = field.format === FLAG;
+		if (!hasColon && !(isFlag && value === "")) return `Expected a colon after “${name}”.`;
+		const before = LIST_FIELDS.includes(name) ? fields.get(name) : void 0;
+		const whole = before === void 0 ? value : `${before}\n${value}`;
+		if (field.format.read(whole) === void 0) return `“${name}” takes ${isFlag ? "true or false" : field.format.expected}.`;
+		fields.set(name, whole);
+		return null;
+	}
+	/** The field of a figure that a name is a typo of. */
+	function nearMiss(name) {
+		const fields = [
+			FIELDS.figureMode,
+			FIELDS.figure,
+			FIELDS.common
+		].flatMap(Object.values);
+		const typos = name.length >= 7 ? 2 : name.length >= 3 ? 1 : 0;
+		return fields.find((field) => field.only !== "workbench" && isWithin(typos, name, field.name))?.name;
+	}
+	/** Whether this many missing, extra, wrong or swapped letters turn one word into the other. */
+	function isWithin(typos, a, b) {
+		if (a === b) return true;
+		if (a[0] === b[0]) return isWithin(typos, a.slice(1), b.slice(1));
+		if (typos === 0) return false;
+		const isSwap = a[0] === b[1] && a[1] === b[0];
+		return isWithin(typos - 1, a.slice(1), b) || isWithin(typos - 1, a, b.slice(1)) || isWithin(typos - 1, a.slice(isSwap ? 2 : 1), b.slice(isSwap ? 2 : 1));
+	}
+	// www/scene/edit-figure-text.ts
+	/** Sets fields in place, or adds them after the other fields. `null` removes a field. */
+	function withFields(text, changes) {
+		const { fields } = readFigureText(text);
+		const lineEnd = text.includes("\r\n") ? "\r\n" : "\n";
+		const lines = text.split(/\r?\n/);
+		for (const [name, value] of changes) {
+			if (value === fields.get(name)) continue;
+			let place = null;
+			for (let at = lines.length - 1; at >= 0; at--) {
+				if (fieldLineOf(lines[at] ?? "")?.name !== name) continue;
+				lines.splice(at, 1);
+				place = at;
+			}
+			if (value !== null) lines.splice(place ?? placeOfNewField(lines), 0, ...linesOf(name, value));
+		}
+		return lines.join(lineEnd);
+	}
+	/** A text that is this figure. It states `figure` only if it has no other field. */
+	function asFigureText(text, fields) {
+		const changes = new Map(fields);
+		changes.delete("figure");
+		const changed = withFields(text, changes);
+		return readFigureText(changed).isFigure ? changed : withFields(changed, /* @__PURE__ */ new Map([["figure", ""]]));
+	}
+	function placeOfNewField(lines) {
+		const last = lines.findLastIndex((line) => fieldLineOf(line)?.field);
+		return 1 + (last >= 0 ? last : lines.findIndex((line) => /^\s*raft\s*\d/i.test(line)));
+	}
+	function linesOf(name, value) {
+		if (ALL_FIELDS.find((one) => one.name === name)?.format === FLAG) return [`#| ${name}: ${FLAG.read(value) ?? value}`];
+		return (LIST_FIELDS.includes(name) ? value.match(/\S(.*\S)?/g) ?? [""] : [value]).map((item) => {
+			return `#| ${name}: ${/^\s|\s$|[\p{Cc}\p{Zl}\p{Zp}]/u.test(item) || unquoted(item) !== item ? JSON.stringify(item) : item}`.trimEnd();
+		});
+	}
+	// www/export/headless/read-figure.ts
+	/** A link with one of these fields is that of a figure. */
+	var FIGURE_MARKS = [
+		FIELDS.common.pictures,
+		FIELDS.figureMode.isOn,
+		...Object.values(FIELDS.figure)
+	].filter((field) => field !== FIELDS.figure.lang);
+	/** Takes and returns JSON: `{ text, notes }`, and a {@link Figure}. */
+	function readFigure(request) {
+		const given = JSON.parse(request);
+		const linked = linkedFields(new Map(given.notes));
+		const isFigure = FIGURE_MARKS.some(({ name }) => linked.has(name)) || readFigureText(given.text).isFigure;
+		return JSON.stringify(figureOf(isFigure ? asFigureText(given.text, linked) : given.text));
+	}
+	function figureOf(text) {
+		const { fields, errors, isFigure } = readFigureText(text);
+		const lines = [];
+		const lineNumbers = /* @__PURE__ */ new Map();
+		for (const [at, line] of text.split(/\r?\n/).entries()) {
+			const field = fieldLineOf(line)?.field;
+			if (!field) continue;
+			lines.push(line.trim());
+			lineNumbers.set(field.name, at + 1);
+		}
+		const stated = [];
+		for (const field of ALL_FIELDS) {
+			const { name, inFragment = name, format } = field;
+			const value = fields.get(name);
+			if (value === void 0) continue;
+			const note = [inFragment, format === FLAG ? String(Number(FLAG.read(value))) : value];
+			stated.push({
+				name,
+				value,
+				note,
+				line: lineNumbers.get(name) ?? 1,
+				complaint: invalidField(field)
+			});
+		}
+		const { view, theme, atUs = null, clip = null, window: zoom = null } = readScene(fields).stated;
+		return {
+			kind: isFigure ? "figure" : lines.length > 0 ? "code" : "scenario",
+			text,
+			lines,
+			errors: [...errors, ...otherModes(stated)],
+			fields: stated,
+			view: view && Object.hasOwn(EXPORTED_VIEWS, view) ? view : "stage",
+			theme: theme === "light" || theme === "dark" ? theme : "both",
+			atUs,
+			clip,
+			zoom
+		};
+	}
+	/** These fields replace the scenario, so a picture of it would be the wrong one. */
+	function otherModes(stated) {
+		return stated.filter(({ name }) => name === FIELDS.lesson.name.name || name === FIELDS.logs.logs.name).map(({ name, line }) => ({
+			line,
+			message: `“${name}” needs a browser. It cannot be drawn as a picture.`
+		}));
+	}
+	function linkedFields(notes) {
+		const { common, figureMode, figure, play } = FIELDS;
+		const rows = [
+			common,
+			figureMode,
+			figure,
+			play
+		].flatMap(Object.values);
+		const fields = /* @__PURE__ */ new Map();
+		for (const { name, inFragment = name, only } of rows) {
+			const note = notes.get(inFragment);
+			if (note !== void 0 && only !== "workbench") fields.set(name, unescaped(note).trim());
+		}
+		if (fields.get("view") === "stage") fields.delete("view");
+		return fields;
 	}
 	// www/style/arrangement.css?inline
 	var arrangement_default = ":host {\n  all: initial;\n  visibility: inherit;\n  height: 580px;\n  font: var(--size) / 1.4 var(--font);\n  font-variant-numeric: tabular-nums;\n  color: var(--ink);\n  background: var(--page);\n  -webkit-text-size-adjust: 100%;\n  -moz-text-size-adjust: 100%;\n  text-size-adjust: 100%;\n  display: block;\n  container-type: inline-size;\n}\n\n:host([hidden]) {\n  display: none;\n}\n\n*, :before, :after {\n  box-sizing: border-box;\n}\n\nh1, h2, h3, p, ul, ol, dl, dd, pre {\n  margin: 0;\n  padding: 0;\n}\n\nul, ol {\n  list-style: none;\n}\n\n.root, .page {\n  height: 100%;\n}\n\n.work-progress {\n  z-index: 1;\n  width: 100%;\n  height: 8px;\n  accent-color: var(--accent);\n  flex: none;\n  margin-bottom: -8px;\n  display: block;\n  position: relative;\n}\n\n.root:focus-visible {\n  outline: none;\n}\n\n.page {\n  flex-direction: column;\n  display: flex;\n  position: relative;\n  overflow: hidden;\n}\n\n.page.centred {\n  justify-content: center;\n  align-items: center;\n  padding: 16px;\n}\n\n.bar {\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 8px;\n  min-width: 0;\n  padding: 8px 14px;\n  display: flex;\n}\n\n@container (width >= 1700px) {\n  .bar {\n    gap: 12px;\n  }\n}\n\n.bar h1 {\n  letter-spacing: -.01em;\n  flex: none;\n  font-size: 15px;\n  font-weight: 700;\n}\n\n.spring {\n  flex: 1 1 0;\n}\n\n.narrow > .bar {\n  border-bottom: 1px solid var(--line);\n  gap: 3px;\n}\n\n.narrow .bar {\n  padding: 8px 12px;\n}\n\n.narrow > .bar > :is(.tool, .badge) {\n  width: auto;\n  min-width: min(34px, 9.4cqw);\n  padding: 0 5px;\n}\n\n.card {\n  background: var(--card);\n  border: 1px solid var(--line);\n  border-radius: var(--radius);\n  min-width: 0;\n  min-height: 0;\n  box-shadow: var(--shade);\n  flex-direction: column;\n  display: flex;\n  position: relative;\n}\n\nh2 {\n  color: var(--ink-soft);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.drawing {\n  flex: 1 1 0;\n  min-width: 0;\n  min-height: 0;\n  margin: 0 10px 8px;\n  position: relative;\n  overflow: hidden;\n}\n\n.drawing > svg {\n  position: absolute;\n  inset: 0;\n}\n\n.medium .bar {\n  padding: 6px 12px;\n}\n\n.medium .drawing, .narrow .drawing {\n  margin: 0 6px 6px;\n}\n\n.trouble {\n  gap: 12px;\n  max-width: 560px;\n  padding: 20px 24px;\n}\n\n.trouble h2 {\n  color: var(--ink);\n  font-size: 18px;\n}\n\n.trouble pre {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  max-height: 160px;\n  padding: 8px 10px;\n  overflow: auto;\n}\n\n.trouble .button {\n  align-self: flex-start;\n}\n\n.visually-hidden {\n  clip-path: inset(50%);\n  white-space: nowrap;\n  width: 1px;\n  height: 1px;\n  margin: -1px;\n  position: absolute;\n  overflow: hidden;\n}\n\n:focus-visible {\n  outline: 2px solid var(--accent);\n  outline-offset: 2px;\n}\n\n@media (prefers-reduced-motion: no-preference) {\n  .button, .tool, .tabs button {\n    transition: background-color .12s;\n  }\n}\n\nh3 {\n  font-size: var(--size-small);\n  color: var(--ink-soft);\n}\n\n.pad {\n  padding: 6px 14px 12px;\n}\n";
@@ -17201,7 +21342,7 @@ ${lines.join("\n")}
 		return deeds.length > 0 ? deeds : [{ what: `${replay.run.simulation ? "reports" : "prints"} its state` }];
 	}
 	/** `S1 enters term 4 and votes for S0.` */
-	var sentenceOf = (replay, at) => `${replay.step(at).server} ${list(deedsOf(replay, at).map(({ what }) => what))}.`;
+	var sentenceOf = (replay, at) => `${replay.step(at).server} ${list$1(deedsOf(replay, at).map(({ what }) => what))}.`;
 	/** The earlier steps that led to this one, the latest first. */
 	function causesOf(replay, at) {
 		const causes = new Set(deedsOf(replay, at).flatMap(({ causes = [] }) => causes));
@@ -17260,7 +21401,7 @@ ${lines.join("\n")}
 		switch (role) {
 			case "leader": {
 				const causes = replay.votesFor(server, term, at);
-				const given = causes.length === 0 ? "" : ` The trace shows votes of ${list(causes.map((one) => replay.step(one).server))}.`;
+				const given = causes.length === 0 ? "" : ` The trace shows votes of ${list$1(causes.map((one) => replay.step(one).server))}.`;
 				return [{
 					what: `becomes leader of term ${term}`,
 					why: `A candidate needs the votes of ${majorityText(after, replay)} (§5.2).${given}`,
@@ -17363,10 +21504,10 @@ ${lines.join("\n")}
 		const entry = replay.entryAt(after, after.commit);
 		return [{
 			what,
-			why: `A leader may commit an entry of its own term once ${majorityText(after, replay)} have it (§5.4.2).` + ((entry && ` Entry ${entry.index} has term ${entry.term}, and the trace shows it on ${list(replay.holders(entry, at))}.`) ?? "")
+			why: `A leader may commit an entry of its own term once ${majorityText(after, replay)} have it (§5.4.2).` + ((entry && ` Entry ${entry.index} has term ${entry.term}, and the trace shows it on ${list$1(replay.holders(entry, at))}.`) ?? "")
 		}];
 	}
-	var voters = ({ before, after }) => after.voters === null || after.voters.join() === before.voters?.join() ? [] : [{ what: `counts ${list(after.voters) || "nobody"} as voters` }];
+	var voters = ({ before, after }) => after.voters === null || after.voters.join() === before.voters?.join() ? [] : [{ what: `counts ${list$1(after.voters) || "nobody"} as voters` }];
 	/** Why a server may not know that one of its entries is committed. `null` if it knows. */
 	function whyNotCommitted(replay, at, server, entry) {
 		const own = replay.stateOf(server, at);
@@ -17378,7 +21519,7 @@ ${lines.join("\n")}
 		const same = knowing.find((name) => holders.includes(name));
 		if (same) return `${same} has committed it, but ${server} has not learned that yet (§5.3).`;
 		if (knowing.length > 0) return `${knowing[0]} has committed index ${entry.index} without this entry.`;
-		if (holders.filter((name) => voters.includes(name)).length < (own.majority ?? replay.run.majority)) return `It is only on ${list(holders)}. A commit needs ${majorityText(own, replay)} (§5.3).`;
+		if (holders.filter((name) => voters.includes(name)).length < (own.majority ?? replay.run.majority)) return `It is only on ${list$1(holders)}. A commit needs ${majorityText(own, replay)} (§5.3).`;
 		return [...replay.clusterAt(at).values()].some(({ role, term }) => role === "leader" && term === entry.term) ? "A majority has it. The leader may commit it once it has their replies (§5.3)." : `A majority has it, but its term ${entry.term} has no leader now. A later leader may commit it only with an entry of its own term (§5.4.2).`;
 	}
 	// www/pages/judge/conflicts.ts
@@ -18037,7 +22178,7 @@ ${lines.join("\n")}
 			};
 		};
 		return {
-			start: `It repeats the election of term ${term} from the same state, with ${list(candidates)} as candidate${candidates.length > 1 ? "s" : ""}.`,
+			start: `It repeats the election of term ${term} from the same state, with ${list$1(candidates)} as candidate${candidates.length > 1 ? "s" : ""}.`,
 			cluster: new Map(replay.names.map((name) => [name, before(name)])),
 			candidates
 		};
@@ -18079,7 +22220,7 @@ ${lines.join("\n")}
 	function differences({ order, indices }) {
 		const renamed = order.flatMap((name, i) => name === `S${i + 1}` ? [] : `${name} is S${i + 1}`);
 		const longest = indices.at(-1) ?? 0;
-		return [renamed.length === 0 ? "" : `In the scenario, ${list(renamed)}.`, longest === indices.length ? "" : `The scenario keeps ${indices.length} of the ${longest} log indices, among them the end of each log.`].join(" ").trim();
+		return [renamed.length === 0 ? "" : `In the scenario, ${list$1(renamed)}.`, longest === indices.length ? "" : `The scenario keeps ${indices.length} of the ${longest} log indices, among them the end of each log.`].join(" ").trim();
 	}
 	// www/pages/judge/comparison.ts
 	/** Without a violation, the comparison follows the trace for so many changes. */
@@ -18646,7 +22787,7 @@ ${lines.join("\n")}
     <p>${run.simulation ? NOT_DRAWN : "A trace does not show disks, timers or cut links. They are neither drawn nor judged."}</p>
     <h2>Judged${isPartial ? `, as far as the ${props.replay.unit}s could be read` : " in the whole run"}</h2>
     <ul class="verdict-properties">${[...judged].map((name) => result(props, name, isPartial))}</ul>
-    ${renamed.length === 0 ? A$1 : T`<h2>Names</h2><p>${list(renamed.map(({ id, printed }) => `${id} is ${printed}`))}.</p>`}
+    ${renamed.length === 0 ? A$1 : T`<h2>Names</h2><p>${list$1(renamed.map(({ id, printed }) => `${id} is ${printed}`))}.</p>`}
   </div>`;
 	}
 	var NOT_DRAWN = "The simulator does not parse messages, so only their labels are shown. Disks, timers and clients are not drawn. A server’s new state appears once its writes are on disk.";
@@ -18665,7 +22806,7 @@ ${lines.join("\n")}
     <p><b>Why it is safe:</b> ${reason}</p><p><b>What it can cost:</b> ${cost}</p>`;
 	function lacking(run) {
 		return [...new Set(run.lacking.map(([, needs]) => needs))].map((need) => {
-			return paragraph(`Without ${need}: ${list(run.lacking.filter(([, needs]) => needs === need).map(([name]) => withSpaces(name)))}.`);
+			return paragraph(`Without ${need}: ${list$1(run.lacking.filter(([, needs]) => needs === need).map(([name]) => withSpaces(name)))}.`);
 		});
 	}
 	function result({ replay, dispatch }, name, isPartial) {
@@ -18731,7 +22872,7 @@ ${lines.join("\n")}
 			["log", replay.showsLogs(at) && logEnd(replay.lastEntry(state))],
 			["snapshot", state.base && `up to entry ${state.base[0]}, term ${state.base[1]}`],
 			["commitIndex", replay.run.judged.includes("MonotonicCommit") && state.commit],
-			["voters", state.voters && list(state.voters)],
+			["voters", state.voters && list$1(state.voters)],
 			["last change", lineLink(props, changed)]
 		])}<code class="quoted">${replay.step(changed).text}</code>`;
 	}
@@ -18745,7 +22886,7 @@ ${lines.join("\n")}
 		return T`${known([
 			["command", entry.text !== "" && T`<span class="mono">${entry.text}</span>`],
 			["term", entry.term],
-			["held by", list(replay.holders(entry, at))],
+			["held by", list$1(replay.holders(entry, at))],
 			["committed in", why === null && committed !== void 0 && lineLink(props, committed)]
 		])}${answer("Why is this not known to be committed?", why)}`;
 	}
@@ -19229,6 +23370,7 @@ ${lines.join("\n")}
 		shadow.append(viewer.element);
 	}
 	exports.draw = draw;
+	exports.readFigure = readFigure;
 	exports.showReport = showReport;
 	return exports;
 })({});
