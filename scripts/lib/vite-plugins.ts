@@ -61,7 +61,7 @@ export const framePage: Plugin = {
       if (page?.type !== 'asset') this.error('The build has no page.');
       const source = String(page.source)
         .replace('<title>', '<meta name="robots" content="noindex" />\n    $&')
-        .replace(/<header class="site-bar.*?<\/header>/s, '')
+        .replace(/<header [^>]*class="site-bar.*?<\/header>/s, '')
         .replace(
           /(<raft-playground [^>]*>).*(<\/raft-playground>)/s,
           '$1$2\n    <noscript><p class="load-failure">This simulation needs JavaScript.</p></noscript>',
