@@ -6,7 +6,7 @@ import { labelOf, nameOf, withNames } from '../appearance.ts';
 import { clamp } from '../geometry.ts';
 import { textWidth } from '../text-size.ts';
 import { termClass } from '../types.ts';
-import { cellAt, columnAt, isInView, type LogGrid, label, translate } from './grid.ts';
+import { cellAt, columnAt, isInView, type LogGrid, label, STACKED_CELL, translate } from './grid.ts';
 import type { LogLayer } from './rows.ts';
 
 const TRIANGLES = { next: 'M-5.5 -4.5H5.5L0 4Z', match: 'M-5.5 4.5H5.5L0 -4Z' };
@@ -20,11 +20,14 @@ export const progressLayer = (
     const progress = leader?.progress.find(({ server }) => server === id);
     if (!leader || !progress || !isShown(id)) return nothing;
     const { nextIndex, matchIndex } = progress;
-    const top = cellAt(1, grid).y - (grid.scrolls ? 1 : 2.5); // a clipped row has less room
+    const { height } = grid.cell;
+    // Two lines of text fill such a cell to its edges.
+    const isFull = height >= STACKED_CELL && height < STACKED_CELL + 8;
+    const top = cellAt(1, grid).y - (grid.scrolls && !isFull ? 1 : 2.5); // a clipped row has less room
     const mark = (index: number, look: keyof typeof TRIANGLES, y: number, description: string) => {
       if (!isInView(index, grid)) return nothing;
       const x = columnAt(index, grid) + grid.column / 2;
-      return svg`<path class=${look} d=${TRIANGLES[look]} transform="${translate({ x, y })}${grid.cell.height > 20 ? '' : ' scale(0.72)'}"><title>${withNames(ui, description)}</title></path>`;
+      return svg`<path class=${look} d=${TRIANGLES[look]} transform="${translate({ x, y })}${height > 20 && !isFull ? '' : ' scale(0.72)'}"><title>${withNames(ui, description)}</title></path>`;
     };
     return svg`<g class="progress ${termClass(leader.term)}">
       ${mark(nextIndex, 'next', top, `Next index: ${leader.id} sends entry ${nextIndex} to ${id} next`)}

@@ -199,6 +199,16 @@ test('the cards show all fields and checks in the workbench at 1366×768', async
     await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
 });
 
+for (const size of [{ width: 1366, height: 768 }, ...WINDOWS.slice(0, 1)])
+  test(`the workbench with two leaders and a stalled disk at ${sized(size)}`, async ({ page }) => {
+    await page.setViewportSize(size);
+    const script =
+      '0ms+timeout+S1/100ms+C1+put+x=1/300ms+partition+S1+S2+C1+|+S3+S4+S5/310ms+C1+put+x=2/320ms+stall+S2+1s';
+    await visit(page, `./#raft+1/${script}/view=workbench/at=700ms`);
+    await expect(page.locator('svg.logs .next').first()).toBeVisible();
+    expect(await collisions(page)).toEqual([]);
+  });
+
 const namesLike = (name: (n: number) => string): string =>
   ['S1', 'S2', 'S3', 'S4', 'S5', 'C1', 'north', 'south'].map((id, n) => `${id}=${name(n + 1)}`).join();
 /** Names that just fit into a circle, and the longest ones. */
