@@ -22,6 +22,10 @@ export const NO_SCENARIO: Scenario = {
 export const hasCommand = ({ script }: Scenario, isIt: (command: Command) => boolean): boolean =>
   script.some(({ command }) => isIt(command));
 
+/** The number of servers after all commands. */
+export const allServers = ({ servers, script }: Scenario): number =>
+  Math.max(servers, ...script.map(({ command }) => (command.type === 'servers' ? command.count : 0)));
+
 /** Each setting that a scenario gives, in the order of time. Those of its start come first. */
 export const timedSettings = ({ settings, script }: Scenario): { atUs: number; setting: Setting }[] => [
   ...settings.map((setting) => ({ atUs: 0, setting })),

@@ -1,6 +1,7 @@
 //! A deterministic simulation of a cluster: servers, network, disks, clocks, clients and faults.
 #![forbid(unsafe_code)]
 
+mod arrival;
 mod begin;
 mod client;
 mod clock;

@@ -1,6 +1,7 @@
 //! The network: latency, loss, duplication, bandwidth, partitions and cuts, and the operator's actions on single
 //! messages. There is a link in each direction between any two endpoints.
 
+use crate::arrival::Arrival;
 use crate::link_state::{LINK_CAPACITY, LinkState};
 use crate::recorder::EventRecorder;
 use crate::seeded_rng::{Purpose, SeededRng};
@@ -45,26 +46,6 @@ pub(crate) struct Network {
     /// How many messages the operator has duplicated.
     copies: u32,
     next_message: MessageId,
-}
-
-/// When a message leaves the network, its id (which decides the order at equal times) and its slot. All three are
-/// packed into one number, because that is faster to move and compare. The id fits in 32 bits: no run has more than
-/// about 20 million events.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Arrival(u128);
-
-impl Arrival {
-    fn new(at: WorldTime, message: MessageId, slot: u32) -> Arrival {
-        Arrival(u128::from(at.0) << 64 | u128::from(message.0) << 32 | u128::from(slot))
-    }
-
-    fn at(self) -> WorldTime {
-        WorldTime((self.0 >> 64) as u64)
-    }
-
-    fn slot(self) -> u32 {
-        self.0 as u32 // the slot is in the lowest 32 bits
-    }
 }
 
 /// A message on its way.

@@ -270,7 +270,7 @@ impl Monitor {
                 self.membership.begin(*voters);
             }
             Event::ServersAdded { servers } => {
-                self.servers.resize(*servers as usize, MonitoredServer::default())
+                self.servers.resize(*servers as usize, MonitoredServer::default());
             }
             Event::Crashed { server } => self.servers[position(*server)].crash(committed),
             Event::PoweredOff {

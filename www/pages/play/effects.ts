@@ -249,7 +249,6 @@ export class Effects {
             script: [],
             expects: [],
           }),
-          { undoLabel: 'the new cluster' },
         );
         return true;
       case 'freshSeedRequested':

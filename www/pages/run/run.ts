@@ -9,7 +9,7 @@ import { isMainViolationAhead } from '../../scenario/expected-violation.ts';
 import { titleSourceOf } from '../../scenario/links.ts';
 import { problem, type Report } from '../../state/actions.ts';
 import { runsOn } from '../../state/running.ts';
-import type { ScenarioText } from '../../state/state.ts';
+import { type ScenarioText, UNDO_SCENARIO_CHANGE } from '../../state/state.ts';
 import { noteOnBeginning } from './beginning.ts';
 import type { Controller } from './controller.ts';
 import { scenarioErrors } from './scenario-errors.ts';
@@ -50,8 +50,6 @@ export interface OpenOptions {
   /** Whether this undoes a change of the scenario, so the current scenario is not kept. */
   readonly isUndo?: boolean;
   readonly isLesson?: boolean;
-  /** What *Undo* calls this change. With it, the stage offers to undo it like a command. */
-  readonly undoLabel?: string;
 }
 
 export class Run {
@@ -90,7 +88,7 @@ export class Run {
 
   /** What undo would remove: the last command, otherwise the last change of the scenario. */
   get undoable(): string | null {
-    return this.#session?.undoable() ?? this.#history.undoLabel;
+    return this.#session?.undoable() ?? (this.#history.isEmpty ? null : UNDO_SCENARIO_CHANGE);
   }
 
   /** Opens a scenario, or reports its errors and returns false. A scenario with a program needs `prepare` first. */
@@ -114,7 +112,7 @@ export class Run {
     // Undo must not restore a draft that now runs, or one that stays in the editor because only the start of the scenario has changed.
     const kept = typed || written === null ? { ...state, draft: null } : state;
     if (isUndo) this.#session?.free();
-    else this.#history.push(this.#session, this.#text, kept, typed, options.undoLabel);
+    else this.#history.push(this.#session, this.#text, kept, typed);
     const opened = session.scenario();
     const titleSource = options.isLesson ? 'lesson' : titleSourceOf(opened);
     const fresh: ScenarioText = { text, canonical, canonicalAtOpening: canonical, opened, titleSource };

@@ -1,7 +1,7 @@
 // The scenarios that were open before the current one, so that undo and the browser's *Back* can return to them.
 
 import type { Session } from '../../engine/engine.ts';
-import { type State, UNDO_SCENARIO_CHANGE } from '../../state/state.ts';
+import type { State } from '../../state/state.ts';
 
 /** How many previous scenarios are kept. */
 const MOST_PREVIOUS = 20;
@@ -10,8 +10,6 @@ const MOST_PREVIOUS = 20;
 export interface PreviousScenario extends Pick<State, 'preset' | 'written' | 'draft' | 'branches'> {
   readonly text: string;
   readonly atUs: number;
-  /** What *Undo* calls the change that replaced it. */
-  readonly undoLabel: string;
   /** The run with its branches. Only the most recent scenario keeps it, because a run takes much memory. */
   readonly session: Session | null;
 }
@@ -21,9 +19,8 @@ export class ScenarioHistory {
   /** Whether the current run began while its text was being typed. */
   #isTyping = false;
 
-  /** `null` if there is no previous scenario. */
-  get undoLabel(): string | null {
-    return this.#previous.at(-1)?.undoLabel ?? null;
+  get isEmpty(): boolean {
+    return this.#previous.length === 0;
   }
 
   /** The text of the most recent scenario's run, if the run is kept. */
@@ -35,17 +32,11 @@ export class ScenarioHistory {
    * Keeps the current scenario, because another one replaces it. Versions that are typed one after the other count as one, so
    * undo returns to the scenario before the typing.
    */
-  push(
-    session: Session | null,
-    text: string,
-    state: State,
-    typed: boolean,
-    undoLabel = UNDO_SCENARIO_CHANGE,
-  ): void {
+  push(session: Session | null, text: string, state: State, typed: boolean): void {
     if (typed && this.#isTyping && session?.undoable() === undefined) session?.free();
     else if (session !== null) {
       const { preset, written, draft, branches } = state;
-      const current = { text, session, preset, written, draft, atUs: session.atUs(), branches, undoLabel };
+      const current = { text, session, preset, written, draft, atUs: session.atUs(), branches };
       this.#previous = [...this.#previous.map(withoutRun), current].slice(-MOST_PREVIOUS);
     }
     this.#isTyping = typed;

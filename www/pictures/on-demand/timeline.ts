@@ -10,7 +10,7 @@ import { pastOf } from '../../diagrams/timeline/past.ts';
 import { type DrawnTimeline, drawTimeline } from '../../diagrams/timeline/picture.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
-import { hasCommand, timedSettings } from '../../engine/scenario.ts';
+import { allServers, hasCommand, timedSettings } from '../../engine/scenario.ts';
 import { leaderWait } from '../../engine/settings.ts';
 import { type Sliced, simulate } from '../../engine/sliced.ts';
 import { clientName, serverName } from '../../explain/format.ts';
@@ -147,7 +147,7 @@ function lanesOf(
     for (const id of action.match(/\bC\d\b/g) ?? []) used.add(id);
     if (/\bCLIENT\b/.test(action)) for (let n = 1; n <= scenario.clients; n += 1) used.add(clientName(n));
   }
-  const servers = Array.from({ length: scenario.servers }, (_, i) => serverName(i + 1));
+  const servers = Array.from({ length: allServers(scenario) }, (_, i) => serverName(i + 1));
   return { servers, clients: [...used].sort(), mostServers: servers.length };
 }
 

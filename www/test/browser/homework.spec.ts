@@ -65,7 +65,7 @@ test('a server joins the running cluster, another leaves, and a new cluster can 
   await playUntil(page, server(page, /^S1, .*crashed/), 'ArrowRight');
   await menu.selectOption('3 servers');
   await expect(server(page, /^S\d, /)).toHaveCount(3);
-  await button(page, /^Undo the new cluster$/).click();
+  await button(page, /^Undo the change of scenario$/).click();
   await expect(server(page, /^S\d, /)).toHaveCount(6);
 });
 

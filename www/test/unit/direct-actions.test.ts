@@ -7,7 +7,6 @@ import { currentConfiguration, leaderOf } from '../../explain/quorum.ts';
 import { actionOf, type MainAction, mainActions } from '../../panels/selection-actions.ts';
 import { pastCaptionUs } from '../../scenario/captions.ts';
 import { applySystem, systemLike, systemPresets } from '../../scenario/system-presets.ts';
-import { isOwnRun } from '../../state/state.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { sample } from '../sample.ts';
 import { stage } from '../stage.ts';
@@ -133,6 +132,14 @@ test.each(SEEDS)('an added server catches up and votes, and the past stays (seed
   expect([frame().servers.length, session().fingerprint()]).toEqual([5, before]);
 });
 
+test('a timeline has the lane of a server that is added after the playhead', () => {
+  const session = ENGINE.open('raft 1;servers 3;@500ms servers 4');
+  session.lookAhead(1_000_000, Infinity);
+  const added = (toUs: number) =>
+    session.timelineLanes(0, toUs, true).lanes.spans.find(({ server }) => server === 'S4');
+  expect([added(400_000), added(1_000_000)?.fromUs]).toEqual([undefined, 500_000]);
+});
+
 test.each(['S1', 'S4'])('%s stops once it is removed, and disturbs nobody', async (id) => {
   const { wait, frame, changeMembers, labels } = cluster();
   await changeMembers(id);
@@ -154,12 +161,11 @@ test('a leader without a majority cannot change the members', async () => {
 });
 
 test('a new cluster can be undone, and then the commands before it', () => {
-  const { click, dispatch, text, effects } = cluster();
+  const { click, dispatch, text } = cluster();
   const start = text();
   click('crash');
   const crashed = text();
   dispatch({ type: 'clusterStarted', servers: 3 });
-  expect(isOwnRun(effects.run.undoable)).toBe(true);
   dispatch({ type: 'undoRequested' });
   expect(text()).toBe(crashed);
   dispatch({ type: 'undoRequested' });

@@ -33,7 +33,7 @@ impl DiskWaits {
         let at = event.at;
         match event.event {
             Event::Began { servers, .. } | Event::ServersAdded { servers } => {
-                self.disks.resize(servers as usize, WaitsOfDisk::default())
+                self.disks.resize(servers as usize, WaitsOfDisk::default());
             }
             Event::DiskStalled { server, by } => self.disk_mut(server).stall.0 += by.0,
             Event::Written { server, .. } => {

@@ -58,9 +58,7 @@ impl Hearing {
         let at = event.at;
         self.disks.observe(event, &facts.cluster);
         match &event.event {
-            Event::Began { servers, .. } | Event::ServersAdded { servers } => {
-                self.servers.resize(*servers as usize, Heard::default())
-            }
+            Event::Began { servers, .. } | Event::ServersAdded { servers } => self.grow(*servers),
             Event::TimerSet {
                 timer: Timer::Election,
                 deadline,
@@ -126,6 +124,10 @@ impl Hearing {
             Event::Restarted { server } => *self.server(*server) = Heard::default(),
             _ => {}
         }
+    }
+
+    fn grow(&mut self, servers: u32) {
+        self.servers.resize(servers as usize, Heard::default());
     }
 
     /// For how long this server has had committed entries that it has not applied.

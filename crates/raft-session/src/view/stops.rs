@@ -24,7 +24,7 @@ impl Stops {
     pub(super) fn push(&mut self, TraceEvent { seq, event, .. }: &TraceEvent) {
         match event {
             Event::Began { servers, .. } | Event::ServersAdded { servers } => {
-                self.servers.resize(*servers as usize, Knowledge::default())
+                self.servers.resize(*servers as usize, Knowledge::default());
             }
             Event::Committed { server, through } => self.of(*server).committed = *through,
             Event::Restarted { server } => self.of(*server).committed = Index(0),

@@ -153,7 +153,7 @@ impl TextDiagram {
     fn follow_heartbeats(&mut self, event: &TraceEvent, ended: Option<&InFlight>, heartbeat: bool) {
         match (&event.event, ended) {
             (Event::Began { servers, .. } | Event::ServersAdded { servers }, _) => {
-                self.last_heartbeat.resize(*servers as usize, None)
+                self.last_heartbeat.resize(*servers as usize, None);
             }
             (Event::Delivered { .. }, Some(message)) if heartbeat => {
                 if let Endpoint::Server(NodeId(n)) = message.packet.to() {

@@ -317,6 +317,11 @@ impl Timeline {
         positions.filter_map(move |i| Some((*all.get(i)?, start(i + 1))))
     }
 
+    /// The number of servers at the end of the known run.
+    pub(super) fn servers(&self) -> usize {
+        self.lanes.len()
+    }
+
     /// Every change of the partition and the cut links.
     pub(crate) fn partitions(&self) -> &[Partition] {
         &self.partitions

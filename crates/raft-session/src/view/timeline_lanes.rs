@@ -29,7 +29,7 @@ impl View<'_> {
         lost: &[OpId],
     ) -> TimelineLanes {
         let window = Window { from, to };
-        let (timeline, servers) = (self.timeline, self.cluster.servers.len());
+        let (timeline, servers) = (self.timeline, self.timeline.servers());
         let limit = if servers > super::frame::ONE_BY_ONE {
             MAX_PERIODS_OF_MANY
         } else {
@@ -86,8 +86,7 @@ impl View<'_> {
             });
         }
         if with_timers {
-            let timers = timeline.timers.within(self.trace, window, limit);
-            for timer in timers.iter().filter(|timer| self.has_lane(timer.value.lane)) {
+            for timer in timeline.timers.within(self.trace, window, limit) {
                 result.timers.push(TimerSpan {
                     server: name(timer.value.lane.into()),
                     from_us: timer.from.0,

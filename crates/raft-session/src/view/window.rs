@@ -96,7 +96,7 @@ impl View<'_> {
     }
 
     /// Whether this lane's server exists at the playhead. A window can reach beyond the playhead, to where servers are added.
-    pub(super) fn has_lane(&self, lane: u8) -> bool {
+    fn has_lane(&self, lane: u8) -> bool {
         usize::from(lane) < self.cluster.servers.len()
     }
 

@@ -29,7 +29,7 @@ impl Commits {
     pub(super) fn start_or_stop(&mut self, event: &Event) {
         match event {
             Event::Began { servers, .. } | Event::ServersAdded { servers } => {
-                self.servers.resize(*servers as usize, Default::default())
+                self.servers.resize(*servers as usize, Default::default());
             }
             Event::Crashed { server } | Event::PoweredOff { server, .. } => {
                 self.servers[position(*server)] = Default::default();

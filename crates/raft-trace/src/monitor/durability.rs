@@ -33,7 +33,7 @@ impl Durability {
     ) -> Option<Evidence> {
         match event {
             Event::Began { servers, .. } | Event::ServersAdded { servers } => {
-                self.servers.resize(*servers as usize, Reported::default())
+                self.servers.resize(*servers as usize, Reported::default());
             }
             Event::Crashed { server }
             | Event::PoweredOff { server, .. }

@@ -31,7 +31,7 @@ impl Freshness {
     pub(crate) fn observe(&mut self, event: &Event) -> Option<Evidence> {
         match event {
             Event::Began { servers, .. } | Event::ServersAdded { servers } => {
-                self.applied.resize(*servers as usize, Index(0))
+                self.applied.resize(*servers as usize, Index(0));
             }
             Event::Crashed { server } | Event::PoweredOff { server, .. } => *self.applied(*server) = Index(0),
             Event::Applied { server, index } => *self.applied(*server) = *index,

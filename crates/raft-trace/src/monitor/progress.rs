@@ -95,7 +95,7 @@ impl ProgressCheck {
                 self.servers = vec![ServerCondition::default(); *servers as usize];
             }
             Event::ServersAdded { servers } => {
-                self.servers.resize(*servers as usize, ServerCondition::default())
+                self.servers.resize(*servers as usize, ServerCondition::default());
             }
             Event::ClientsAdded { clients } => self.last_request.resize(*clients as usize, None),
             Event::Crashed { server } | Event::PoweredOff { server, .. } | Event::Restarted { server } => {

@@ -25,7 +25,7 @@ impl Terms {
     pub(super) fn start_or_stop(&mut self, event: &Event, servers: &[MonitoredServer]) -> Option<Evidence> {
         match event {
             Event::Began { servers, .. } | Event::ServersAdded { servers } => {
-                self.servers.resize(*servers as usize, ServerTerms::default())
+                self.servers.resize(*servers as usize, ServerTerms::default());
             }
             Event::Crashed { server } | Event::PoweredOff { server, .. } => {
                 self.servers[position(*server)].running = Term(0);
