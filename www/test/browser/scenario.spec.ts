@@ -98,7 +98,7 @@ freshTest('the page reports a failure of the engine and restarts the scenario', 
 
 test('clicks lead from an election to a stale read @slow', async ({ page }) => {
   await open(page);
-  const said = page.locator('.said');
+  const said = page.locator('p.said');
   await playUntil(page, leader(page));
   await leader(page).click();
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
@@ -112,10 +112,14 @@ test('clicks lead from an election to a stale read @slow', async ({ page }) => {
   const other = server(page, new RegExp(`^S[^3${old[1]}], .*leader`));
   await playUntil(page, other);
   await expect(said).toContainText(`${old} believes it is the leader, but cannot commit new entries.`);
+  await playUntil(page, page.getByRole('button', { name: /^Client C1, put x=10 ✓/ })); // the scenario's own write
   await page.getByRole('button', { name: /^Client C1/ }).click();
   await rendered(page);
-  await page.getByRole('button', { name: /^Write x=/ }).click();
-  await playUntil(page, page.getByRole('button', { name: /^Client C1, put x=\d+ ✓/ }));
+  await page
+    .getByRole('button', { name: /^Write x=/ })
+    .first()
+    .click();
+  await playUntil(page, page.getByRole('button', { name: /^Client C1, put x=11 ✓/ }));
   await server(page, new RegExp(`^${old}, `)).click();
   await rendered(page);
   await page.getByRole('button', { name: 'Read x here' }).click();
@@ -136,7 +140,9 @@ test('the keys lead to a stale read, and a command at the end of the run continu
   await expect(leader(page)).toHaveCount(1);
   await expect(page.getByRole('button', { name: 'Pause', exact: true }).first()).toBeVisible();
   const at = await leader(page).getAttribute('aria-label');
-  for (const key of [at?.[1] ?? '', 'i', 'a']) await page.keyboard.press(key);
+  for (const key of [at?.[1] ?? '', 'i']) await page.keyboard.press(key);
+  await expect(leader(page)).toHaveCount(2); // a write is sent only once, to the newest leader
+  await page.keyboard.press('a');
   await expect(page.getByRole('button', { name: /^Client C1, put x=11 ✓/ })).toBeVisible();
   await page.keyboard.press('r');
   await expect(page.getByText('Not linearizable:')).toBeVisible();
