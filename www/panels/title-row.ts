@@ -1,6 +1,7 @@
 // The row above the stage and above the workbench: the title of the scenario on the left, and the switch between both on the right.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { shownTitle } from '../scenario/links.ts';
 import type { Overlay } from '../scene/scene.ts';
 import { SHOW_LESSONS } from '../state/actions.ts';
 import { backButton } from './ask-buttons.ts';
@@ -35,7 +36,7 @@ export const titleButton = (
 /** The title of the scenario. It opens the gallery. */
 export function scenarioTitle(props: PageProps): TemplateResult {
   const { viewModel, state } = props;
-  const title = PARTS.yourRun.value?.titleOf(viewModel, state) ?? viewModel.frame.title;
+  const title = PARTS.yourRun.value?.titleOf(viewModel, state) ?? shownTitle(viewModel.frame.title);
   if (state.isQuestionSet) return html`${title}`;
   return titleButton(props, title || 'Your scenario', 'scenarios', 'Choose a scenario');
 }

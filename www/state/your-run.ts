@@ -9,7 +9,7 @@ import type { Command, Frame, Scenario } from '../generated/engine.ts';
 import { OPENING } from '../scenario/catalog.ts';
 import { TEXTS } from '../scenario/catalog-files.ts';
 import { SCENARIOS } from '../scenario/catalog-titles.ts';
-import { YOUR_RUN } from '../scenario/links.ts';
+import { shownTitle, YOUR_RUN } from '../scenario/links.ts';
 import { deedsOf } from '../scenario/run-title.ts';
 import type { State } from './state.ts';
 import type { ViewModel } from './view-model.ts';
@@ -32,7 +32,7 @@ const isInLesson = ({ scene }: State): boolean => scene.mode.type === 'lesson';
 
 /** The title to show. Empty if the scenario has none, and is unchanged. */
 export const titleOf = (run: Run, state: State): string =>
-  isInLesson(state) || latestChange(run, state) === null ? run.scenario.title : 'Your run';
+  shownTitle(isInLesson(state) ? run.scenario.title : standaloneTitle(run, state));
 
 /** The name of a shared link, embed or file. */
 export function sharedTitle(run: Run, state: State): string {
