@@ -16,6 +16,8 @@ import {
 } from '../state/export-request.ts';
 import type { State } from '../state/state.ts';
 import { ViewModelBuilder } from '../state/view-model.ts';
+import { sheetOf } from '../style/sheets.ts';
+import termsStyle from '../style/timeline.css?inline';
 import { Animation, type AnimationScript, sampleTimes } from './animation.ts';
 import { download, fileStemOf, kB, pngOf, svgBlob } from './download.ts';
 import { History } from './jsonl.ts';
@@ -73,7 +75,9 @@ async function picture(
 ): Promise<ExportedFile | string> {
   const isPng = format === 'png';
   const isDark = isPng && theme === 'both' && matchMedia('(prefers-color-scheme: dark)').matches;
-  const renderer = new OffscreenRenderer(isPng && theme === 'both' ? (isDark ? 'dark' : 'light') : theme);
+  const renderer = new OffscreenRenderer(isPng && theme === 'both' ? (isDark ? 'dark' : 'light') : theme, [
+    sheetOf(termsStyle),
+  ]);
   try {
     const template = drawingOf(source, context);
     if (template === null) return 'There are no reads to compare yet.';

@@ -256,13 +256,13 @@ test('the lines of a figure are completed and checked', async ({ page }) => {
   await write(editor, 'raft 1\n');
   await page.keyboard.type('#| narr');
   await page.getByRole('option', { name: /^narration/ }).click();
-  await page.getByRole('option', { name: 'own' }).click();
+  await page.getByRole('option', { name: /^own/ }).click();
   await page.keyboard.type('\n#| at: soon');
   await expect(page.locator('.ed-field-errors')).toHaveText('Line 3: “at” takes a time such as 600ms.');
   await expect(editor.locator('.ed-wrong')).toHaveText('soon');
   expect(await textOf(page)).toBe('raft 1\n#| narration: own\n#| at: soon');
   await page.keyboard.type('\n#| theme: d');
-  await expect(page.getByRole('option', { name: 'dark' })).toBeVisible();
+  await expect(page.getByRole('option', { name: /^dark/ })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.locator('.ed-field-errors')).toContainText('(1 more underlined)');
 });
