@@ -120,6 +120,8 @@ export class Effects {
       if (!this.opener.isBusy && !this.run.work) {
         this.#modes.controller?.settled?.();
         this.#modes.figure?.settled();
+        // The fields of a figure can outlast a lesson that does not exist.
+        if (isFigure(scene) && this.#modes.isLoading) void this.#modes.load().then(() => this.#settle());
       }
       if (scene.overlay === 'verdict' && !scene.playing) void this.#diagnose();
     } catch (thrown) {

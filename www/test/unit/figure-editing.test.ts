@@ -70,6 +70,11 @@ describe('a text with #| lines', () => {
   });
 });
 
+test('a figure appears even if its element names a lesson that does not exist', async () => {
+  const figure = await opened(element('<raft-playground lesson="none" names="A">raft 1</raft-playground>'));
+  expect(figure.root.querySelector('.figure [data-name=S1]')?.textContent).toBe('A');
+});
+
 describe('an edit', () => {
   test('changes only its own line', () => {
     expect(changed(FIGURE, { clip: { fromUs: 0, toUs: 500_000 } })).toBe(
