@@ -492,9 +492,9 @@ var pictures = (function(exports) {
 	var isNamed = (thing, spotlight) => !spotlight?.unnamed?.includes(thing);
 	var emphasisOf = (name, { names = [], links = [] } = {}) => {
 		if (names.length + links.length === 0) return void 0;
-		return names.includes(name) || links.some(({ from, to }) => from === name || to === name) ? "marked" : "faded";
+		return names.includes(name) || links.some(({ from, to }) => from === name || to === name) ? "marked" : "unmarked";
 	};
-	var emphasisOfEntry = (server, cell, { entries } = {}) => entries && (entries(server, cell) ? "marked" : "faded");
+	var emphasisOfEntry = (server, cell, { entries } = {}) => entries && (entries(server, cell) ? "marked" : "unmarked");
 	/** What the description of a part for screen readers ends with. */
 	var spokenEmphasis = (emphasis) => emphasis === "marked" ? ", in the spotlight" : "";
 	// www/diagrams/appearance.ts
@@ -918,15 +918,6 @@ var pictures = (function(exports) {
 			writes: drawn(lanes.writes)
 		};
 	};
-	/** A column has room for a term and seven letters. */
-	var MIN_COLUMN_WIDTH = 68;
-	var logColumns = (width) => Math.max(3, Math.floor((width - 58 - 6) / MIN_COLUMN_WIDTH));
-	/** The last index of the longest log. */
-	var lastIndexOf = ({ servers }) => Math.max(0, ...servers.map((s) => s.lastIndex));
-	/** The first index to show so that the end of the logs is visible, followed by one empty column. */
-	var firstIndexAtEnd = (frame, count) => Math.max(1, lastIndexOf(frame) + 2 - count);
-	/** The least height at which the logs are readable. */
-	var minLogsHeight = (servers) => 34 + servers * 20 + 2;
 	// www/diagrams/geometry.ts
 	/** Rounds to one decimal. A finer position is invisible and would only make the document longer. */
 	var round$1 = (n) => Math.round(n * 10) / 10;
@@ -1067,6 +1058,203 @@ var pictures = (function(exports) {
 			toUs: from + span
 		};
 	}
+	// www/diagrams/text-size.ts
+	/** The widths of letters, in em. All others, such as Chinese characters, take 1 em. */
+	var WIDTHS = [
+		[/[\p{Mn}\p{Cf}]/u, 0],
+		[/[ijlI.,:;'’!|/· \u00a0\u202f]/, .32],
+		[/[frt()-]/, .4],
+		[/[csz?]/, .55],
+		[/[kvxy]/, .59],
+		[/[a-ln-u\d_µ–]/, .64],
+		[/[DGOQ]/, .79],
+		[/[A-LN-VX-Z]/, .74],
+		[/[w=+−→×≤✓✗]/, .84],
+		[/[ЖШЩЮЉЊŒœ]/, 1.16],
+		[/(?![mæжмфшщыюљњω])\p{Ll}/u, .7],
+		[/\p{Emoji_Presentation}/u, 1.35]
+	];
+	/** The width of a letter in a monospace font, and the scripts and symbols that such a font has. */
+	var MONO = {
+		width: .605,
+		letters: /[ -\u052f\u2000-\u22ff✓✗]/
+	};
+	var BOLD = 1.14;
+	var known$2 = /* @__PURE__ */ new Map();
+	function letterWidth(letter) {
+		const width = known$2.get(letter) ?? WIDTHS.find(([letters]) => letters.test(letter))?.[1] ?? 1;
+		known$2.set(letter, width);
+		return width;
+	}
+	function textWidth(text, size = 11, isBold = false) {
+		let width = 0;
+		for (const letter of text) width += letterWidth(letter);
+		return width * size * (isBold ? BOLD : 1);
+	}
+	function monospaceWidth(text, size = 11) {
+		let width = 0;
+		for (const letter of text) width += MONO.letters.test(letter) ? MONO.width : letterWidth(letter);
+		return width * size;
+	}
+	/** The box of a centred line of text, with a little space around it. `y` is its baseline. */
+	var lineBox = ({ x, y }, width) => ({
+		x: x - width / 2 - 2,
+		y: y - 11,
+		width: width + 4,
+		height: 15
+	});
+	/** The longest prefix that fits, and at least one letter. */
+	function fittingPrefix(text, room, measure) {
+		let [prefix, width] = ["", 0];
+		for (const letter of text) {
+			width += measure(letter);
+			if (width > room && prefix !== "") break;
+			prefix += letter;
+		}
+		return prefix;
+	}
+	/** The first text that is at most this wide, or else the last one with an ellipsis for what does not fit. */
+	var fittedBy = (measure, texts, room) => texts.find((text) => measure(text) <= room) ?? `${fittingPrefix(texts.at(-1) ?? "", room - measure("…"), measure)}…`;
+	var fitted = (texts, room, size = 11, isBold = false) => fittedBy((text) => textWidth(text, size, isBold), texts, room);
+	/** A space, or a Japanese or Chinese letter. Their punctuation must not start a line. */
+	var CAN_START_LINE = /[ \u3041-\u30fa\u3400-\u9fff]/;
+	/** Breaks a text into lines. A word that is longer than a line is broken anywhere. */
+	function wrapped(text, room, size) {
+		const lines = [];
+		let rest = text.trim().replace(/[ \t\r\n]+/g, " ");
+		while (rest !== "") {
+			const { length } = fittingPrefix(rest, room, (letter) => textWidth(letter, size));
+			let end = length;
+			while (end > 0 && end < rest.length && !CAN_START_LINE.test(rest.charAt(end))) end -= 1;
+			if (end === 0) end = length;
+			lines.push(rest.slice(0, end).trimEnd());
+			rest = rest.slice(end).trimStart();
+		}
+		return lines;
+	}
+	/** Like {@link wrapped}, with lines of about equal length, as `text-wrap: balance` makes them. */
+	function balanced(text, room, size) {
+		let lines = wrapped(text, room, size);
+		for (let less = room; lines.length > 1 && less > room / 2; less -= size) {
+			const narrower = wrapped(text, less, size);
+			if (narrower.length > lines.length) break;
+			lines = narrower;
+		}
+		return lines;
+	}
+	// www/diagrams/logs/grid.ts
+	var columnAt = (index, { left, from, column }) => round$1(left + (index - from) * column);
+	/** The corner of a cell within its row. */
+	var cellAt = (index, grid) => ({
+		x: round$1(columnAt(index, grid) + (grid.column - grid.cell.width) / 2),
+		y: round$1((grid.row - grid.cell.height) / 2)
+	});
+	var isInView = (index, { from, count }) => index > from - 1 && index < from + count;
+	/** The visible indexes. */
+	function columns({ from, count }) {
+		const first = Math.floor(from);
+		return Array.from({ length: count + (first === from ? 0 : 1) }, (_, i) => first + i);
+	}
+	var translate = ({ x, y }) => `translate(${round$1(x)} ${round$1(y)})`;
+	/** A text whose middle is at the height of the point. */
+	var label$1 = (text, { x, y }, size, look) => b`<text class=${look} x=${round$1(x)} y=${round$1(y + .36 * size)} font-size=${size}>${text}</text>`;
+	/** How far marks may extend beyond the columns. */
+	var OVERHANG$1 = 3;
+	function clipped(content, height, { scrolls, left, count, column }) {
+		if (!scrolls) return content;
+		return b`<svg x=${left - OVERHANG$1} width=${round$1(count * column + 6)} height=${round$1(height)}><g transform="translate(${OVERHANG$1 - left} 0)">${content}</g></svg>`;
+	}
+	/** The indexes above the columns. A table that skips entries numbers its columns with `numberOf`. */
+	function indexHeader(grid, y, numberOf = (index) => index) {
+		const indexes = columns(grid);
+		const widest = textWidth(String(numberOf(indexes.at(-1) ?? 1)), 1);
+		const size = Math.min(grid.fontSize, Math.floor((grid.column - 4) / widest));
+		return b`<g aria-hidden="true">${clipped(indexes.map((index) => label$1(String(numberOf(index)), {
+			x: columnAt(index, grid) + grid.column / 2,
+			y
+		}, size, "log-index")), y + size, grid)}</g>`;
+	}
+	var NAME_INSET = 5;
+	/** A lower row has no room for a note below its name. */
+	var TWO_LINES = 30;
+	var nameSize = (fontSize) => Math.max(12, fontSize);
+	/** The x coordinate at which a name ends. */
+	var nameEnd = (name, fontSize) => Math.ceil(NAME_INSET + textWidth(name, nameSize(fontSize), true));
+	/** The name of a row, a note below it, and a badge of about 16 px beside it. */
+	function rowHead(name, { row, fontSize }, note = "", badge) {
+		const hasNote = note !== "" && row >= TWO_LINES;
+		const y = row / 2 - (hasNote ? 5.5 : 0);
+		return b`${label$1(name, {
+			x: NAME_INSET,
+			y
+		}, nameSize(fontSize), "name start")}
+    ${badge ? b`<g transform=${translate({
+			x: nameEnd(name, fontSize) + 8,
+			y
+		})}>${badge}</g>` : A$1}
+    ${hasNote ? label$1(note, {
+			x: NAME_INSET,
+			y: y + 13.5
+		}, fontSize, "in-term start") : A$1}`;
+	}
+	var TEXT_PADDING = 3;
+	var dividerAt = (term, fontSize) => term === void 0 ? 0 : Math.round(textWidth(String(term), fontSize, true) + 5);
+	/** The width that a cell needs for a text, and for a term before it. */
+	var cellWidth = (term, text, fontSize) => Math.ceil(dividerAt(term, fontSize) + monospaceWidth(text, fontSize) + TEXT_PADDING);
+	/** The font size of a term that has the cell to itself. */
+	var termSize = (term, { cell, fontSize }) => Math.floor(clamp$1(Math.min(.58 * cell.height, .6 * cell.width / textWidth(String(term), 1, true)), 11, fontSize + 3));
+	/** The shapes of a cell, with its corner at the origin. The classes of the group around them choose the signs. */
+	function cellShapes({ term, texts, isRound, isWrong }, grid) {
+		const { cell: { width, height }, fontSize } = grid;
+		const y = height / 2;
+		const radius = round$1(isRound ? Math.min(9, y) : Math.min(fontSize / 2.75, height / 4));
+		const margin = round$1(clamp$1((grid.column - width) / 2, 2, 3.5));
+		const outer = {
+			width: round$1(width + 2 * margin),
+			height: round$1(height + 2 * margin)
+		};
+		const isStacked = term !== void 0 && texts !== void 0 && height >= 24;
+		const divider = isStacked ? 0 : texts ? dividerAt(term, fontSize) : width;
+		const spread = isStacked ? Math.min(.2 * height, 7) : 0;
+		const termAt = {
+			x: (isStacked ? width : divider) / 2,
+			y: y - 1.1 * spread
+		};
+		const text = texts && fittedBy((one) => monospaceWidth(one, fontSize), texts, width - divider - TEXT_PADDING);
+		return b`<rect class="body" width=${width} height=${height} rx=${radius} />
+    ${term === void 0 ? A$1 : label$1(String(term), termAt, texts ? fontSize : termSize(term, grid), "of-term")}
+    ${texts && divider > 0 ? b`<path class="term-divider" d="M${divider} ${round$1(.15 * height)}V${round$1(.85 * height)}" />` : A$1}
+    ${text ? label$1(text, {
+			x: (divider + width) / 2,
+			y: y + .85 * spread
+		}, fontSize, "content") : A$1}
+    <rect class="focus" x=${-margin} y=${-margin} width=${outer.width} height=${outer.height} rx=${round$1(radius + margin)} />
+    ${isWrong ? b`<path class="violation-mark" d="M${-margin} ${-margin}h${outer.width}v${outer.height}h${-outer.width}zm-3 -3l6 6m0 -6l-6 6" />` : A$1}`;
+	}
+	/** A column has room for a term and seven letters. */
+	var MIN_COLUMN_WIDTH = 68;
+	/** The same with the term above the letters. */
+	var MIN_STACKED_WIDTH = 54;
+	var columnsOf = (width, column) => Math.max(3, Math.floor((width - 58 - 6) / column));
+	var logColumns = (width) => columnsOf(width, MIN_COLUMN_WIDTH);
+	/** How many columns the workbench shows. High rows allow more of them. */
+	var workbenchColumns = ({ width, height }, servers) => columnsOf(width, rowsIn(height, servers).cellHeight >= 24 ? MIN_STACKED_WIDTH : MIN_COLUMN_WIDTH);
+	/** The rows of the logs that scroll. If space is short, readable rows matter more than the legend. */
+	function rowsIn(height, servers) {
+		const hasLegend = height >= minLogsHeight(servers) + 24;
+		const row = clamp$1((height - 34 - (hasLegend ? 24 : 2)) / Math.max(1, servers), 20, 76);
+		return {
+			row,
+			cellHeight: round$1(clamp$1(row - 14, Math.min(row - 8, 24), 46)),
+			hasLegend
+		};
+	}
+	/** The last index of the longest log. */
+	var lastIndexOf = ({ servers }) => Math.max(0, ...servers.map((s) => s.lastIndex));
+	/** The first index to show so that the end of the logs is visible, followed by one empty column. */
+	var firstIndexAtEnd = (frame, count) => Math.max(1, lastIndexOf(frame) + 2 - count);
+	/** The least height at which the logs are readable. */
+	var minLogsHeight = (servers) => 34 + servers * 20 + 2;
 	// www/diagrams/space-time/layout.ts
 	/** Round times within the scale, far enough apart for labels of `labelWidth` pixels. */
 	var ticks$1 = (s, labelWidth) => {
@@ -2258,90 +2446,6 @@ isOn: optional("figure", FLAG) },
 			damaged
 		};
 	}
-	// www/diagrams/text-size.ts
-	/** The widths of letters, in em. All others, such as Chinese characters, take 1 em. */
-	var WIDTHS = [
-		[/[\p{Mn}\p{Cf}]/u, 0],
-		[/[ijlI.,:;'’!|/· \u00a0\u202f]/, .32],
-		[/[frt()-]/, .4],
-		[/[csz?]/, .55],
-		[/[kvxy]/, .59],
-		[/[a-ln-u\d_µ–]/, .64],
-		[/[DGOQ]/, .79],
-		[/[A-LN-VX-Z]/, .74],
-		[/[w=+−→×≤✓✗]/, .84],
-		[/[ЖШЩЮЉЊŒœ]/, 1.16],
-		[/(?![mæжмфшщыюљњω])\p{Ll}/u, .7],
-		[/\p{Emoji_Presentation}/u, 1.35]
-	];
-	/** The width of a letter in a monospace font, and the scripts and symbols that such a font has. */
-	var MONO = {
-		width: .605,
-		letters: /[ -\u052f\u2000-\u22ff✓✗]/
-	};
-	var BOLD = 1.14;
-	var known$2 = /* @__PURE__ */ new Map();
-	function letterWidth(letter) {
-		const width = known$2.get(letter) ?? WIDTHS.find(([letters]) => letters.test(letter))?.[1] ?? 1;
-		known$2.set(letter, width);
-		return width;
-	}
-	function textWidth(text, size = 11, isBold = false) {
-		let width = 0;
-		for (const letter of text) width += letterWidth(letter);
-		return width * size * (isBold ? BOLD : 1);
-	}
-	function monospaceWidth(text, size = 11) {
-		let width = 0;
-		for (const letter of text) width += MONO.letters.test(letter) ? MONO.width : letterWidth(letter);
-		return width * size;
-	}
-	/** The box of a centred line of text, with a little space around it. `y` is its baseline. */
-	var lineBox = ({ x, y }, width) => ({
-		x: x - width / 2 - 2,
-		y: y - 11,
-		width: width + 4,
-		height: 15
-	});
-	/** The longest prefix that fits, and at least one letter. */
-	function fittingPrefix(text, room, measure) {
-		let [prefix, width] = ["", 0];
-		for (const letter of text) {
-			width += measure(letter);
-			if (width > room && prefix !== "") break;
-			prefix += letter;
-		}
-		return prefix;
-	}
-	/** The first text that is at most this wide, or else the last one with an ellipsis for what does not fit. */
-	var fittedBy = (measure, texts, room) => texts.find((text) => measure(text) <= room) ?? `${fittingPrefix(texts.at(-1) ?? "", room - measure("…"), measure)}…`;
-	var fitted = (texts, room, size = 11, isBold = false) => fittedBy((text) => textWidth(text, size, isBold), texts, room);
-	/** A space, or a Japanese or Chinese letter. Their punctuation must not start a line. */
-	var CAN_START_LINE = /[ \u3041-\u30fa\u3400-\u9fff]/;
-	/** Breaks a text into lines. A word that is longer than a line is broken anywhere. */
-	function wrapped(text, room, size) {
-		const lines = [];
-		let rest = text.trim().replace(/[ \t\r\n]+/g, " ");
-		while (rest !== "") {
-			const { length } = fittingPrefix(rest, room, (letter) => textWidth(letter, size));
-			let end = length;
-			while (end > 0 && end < rest.length && !CAN_START_LINE.test(rest.charAt(end))) end -= 1;
-			if (end === 0) end = length;
-			lines.push(rest.slice(0, end).trimEnd());
-			rest = rest.slice(end).trimStart();
-		}
-		return lines;
-	}
-	/** Like {@link wrapped}, with lines of about equal length, as `text-wrap: balance` makes them. */
-	function balanced(text, room, size) {
-		let lines = wrapped(text, room, size);
-		for (let less = room; lines.length > 1 && less > room / 2; less -= size) {
-			const narrower = wrapped(text, less, size);
-			if (narrower.length > lines.length) break;
-			lines = narrower;
-		}
-		return lines;
-	}
 	// www/state/figure/outline.ts
 	/** Empty if the scene leaves the choice to the scenario. */
 	function statedPictures(scene) {
@@ -2429,6 +2533,8 @@ isOn: optional("figure", FLAG) },
 	};
 	/** Whether the script has such a command. */
 	var hasCommand = ({ script }, isIt) => script.some(({ command }) => isIt(command));
+	/** The number of servers after all commands. */
+	var allServers = ({ servers, script }) => Math.max(servers, ...script.map(({ command }) => command.type === "servers" ? command.count : 0));
 	/** Each setting that a scenario gives, in the order of time. Those of its start come first. */
 	var timedSettings = ({ settings, script }) => [...settings.map((setting) => ({
 		atUs: 0,
@@ -3340,7 +3446,7 @@ isOn: optional("figure", FLAG) },
 				this.#election = {
 					term,
 					isWon: false,
-					failed: isOpen ? last.term : null
+					failed: isOpen ? term - 1 : null
 				};
 				this.#changes = story.changes;
 				this.#failures = isOpen && isRepeated ? this.#failures + 1 : 0;
@@ -3361,7 +3467,7 @@ isOn: optional("figure", FLAG) },
 					text: `${list$1(names)} become candidates at the same time.`,
 					aside: isTooShort ? `${TOO_SHORT}.` : null
 				};
-				if (isOpen && isNext) return { text: `Nobody has won term ${last.term}, so ${name} starts an election in term ${term}.` };
+				if (isOpen && isNext) return { text: `Nobody has won term ${term - 1}, so ${name} starts an election in term ${term}.` };
 				if (isOpen && term === last.term) return sentence$1([name], `is a candidate in term ${term} too.`);
 				if (this.#story.hadLeader) return { text: `${why} ${name} starts an election in term ${term}.` };
 				return sentence$1([name], `times out first and becomes a candidate in term ${term}.`);
@@ -3448,7 +3554,7 @@ isOn: optional("figure", FLAG) },
 			const { cluster } = this.#story;
 			this.#story.hadLeader = true;
 			this.#failures = 0;
-			if (this.#election?.term === term) this.#election.isWon = true;
+			if (this.#election && this.#election.term <= term) this.#election.isWon = true;
 			const gapUs = this.#stoppedUs === null ? null : traceEvent.atUs - this.#stoppedUs;
 			this.#stoppedUs = null;
 			const sets = cluster.count(votes, name);
@@ -3594,6 +3700,7 @@ isOn: optional("figure", FLAG) },
 			case "DiskStalled": return `${serverName(event.server)}’s disk stalls for ${duration(event.byUs)}.`;
 			case "Partitioned": return `The network is split: ${event.groups.map((group) => list$1(group)).join(" | ")}.`;
 			case "Healed": return "The network is healed.";
+			case "ServersAdded": return `There are ${event.servers} servers now.`;
 			case "ClientsAdded": return event.clients === 1 ? "There is a client now." : `There are ${event.clients} clients now.`;
 			default: return undescribed(event);
 		}
@@ -3735,6 +3842,12 @@ isOn: optional("figure", FLAG) },
 		};
 	}
 	// www/explain/steps/incidents.ts
+	/** The settings that come with the user's first write. The story tells the write. */
+	var FOR_REQUESTS = [
+		"storage",
+		"client-retry",
+		"client-window"
+	];
 	var Incidents = class {
 		#story;
 		#settings = new SettingChanges();
@@ -3757,8 +3870,10 @@ isOn: optional("figure", FLAG) },
 					this.#tell(traceEvent, [`${event.from} to ${event.to}`], sayLinks(event.type), event.type);
 					break;
 				case "SettingChanged":
-					this.#settings.add(event.setting, this.#story.changedSetting(traceEvent.seq));
-					this.#tell(traceEvent, [event.setting], this.#settings.say, "settings");
+					this.#settingChanged(traceEvent, event.setting);
+					break;
+				case "ServersAdded":
+					if (![...this.#story.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
 					break;
 				case "OrderLost":
 				case "Recovered":
@@ -3802,6 +3917,12 @@ isOn: optional("figure", FLAG) },
 				topic,
 				once
 			});
+		}
+		#settingChanged(traceEvent, words) {
+			const setting = this.#story.changedSetting(traceEvent.seq);
+			if (setting !== null && FOR_REQUESTS.includes(setting.name) && this.#story.script.isOpen && [...this.#story.rest(traceEvent)].some(({ type }) => type === "Invoked")) return;
+			this.#settings.add(words, setting);
+			this.#tell(traceEvent, [words], this.#settings.say, "settings");
 		}
 		/** Tells an event in the words of the event list. */
 		#describe(traceEvent, event, claims = []) {
@@ -4071,10 +4192,13 @@ isOn: optional("figure", FLAG) },
 			const are = `${shareOf(sets)} ${verb(sets.flatMap(({ counted }) => counted), "is", "are")} left`;
 			const [areEnough, canElect] = [isMajority(sets), cluster.canElect(left)];
 			if (!areEnough && !canElect) return `Only ${are}: no majority.`;
+			const hadNoVote = sets.length > 0 && sets.every(({ voters }) => !names.some((name) => voters.includes(name)));
 			const leaders = [...this.#stoppedLeaders.values(), ...cluster.servers.filter(({ role }) => role === "leader")];
 			const newest = Math.max(...leaders.map(({ term }) => term));
 			const leader = leaders.find(({ name, term }) => names.includes(name) && term === newest);
-			return [leader && `${verb(names, "It", leader.name)} was the leader.`, areEnough && canElect && script.isOpen && cluster.groups.length === 0 && `${capitalized(are)}: still a majority.`].filter(Boolean).join(" ") || null;
+			const led = leader && `${verb(names, "It", leader.name)} was the leader.`;
+			if (!led && hadNoVote && script.isOpen) return `${verb(names, "It is not a voter", "They are not voters")}.`;
+			return [led, areEnough && canElect && script.isOpen && cluster.groups.length === 0 && `${capitalized(are)}: still a majority.`].filter(Boolean).join(" ") || null;
 		}
 	};
 	function mishapSentence(names, predicate) {
@@ -4130,8 +4254,9 @@ isOn: optional("figure", FLAG) },
 		#seq = 0;
 		#servers;
 		#sides = null;
-		constructor(session) {
-			const { protocol, servers } = session.scenario();
+		/** `servers` is their number where the story begins. */
+		constructor(session, servers = session.scenario().servers) {
+			const { protocol } = session.scenario();
 			this.#session = session;
 			this.isRaft = protocol === "raft";
 			this.#servers = new Array(servers).fill(null);
@@ -4182,6 +4307,10 @@ isOn: optional("figure", FLAG) },
 				case "Healed":
 					this.lastGroups = this.groups;
 					this.groups = event.type === "Healed" ? [] : event.groups;
+					this.#sides = null;
+					break;
+				case "ServersAdded":
+					while (this.#servers.length < event.servers) this.#servers.push(null);
 					this.#sides = null;
 					break;
 				case "ClientsAdded":
@@ -4347,8 +4476,8 @@ isOn: optional("figure", FLAG) },
 		#told = /* @__PURE__ */ new Set();
 		/** The messages in flight that a step is about. */
 		#inFlight = /* @__PURE__ */ new Map();
-		constructor(lookup, session) {
-			this.cluster = new Cluster(session);
+		constructor(lookup, session, servers) {
+			this.cluster = new Cluster(session, servers);
 			this.changedSetting = (seq) => session.changedSetting(seq);
 			this.lookup = lookup;
 			this.loads = new Loads(lookup.scenario());
@@ -4516,6 +4645,8 @@ isOn: optional("figure", FLAG) },
 	var Operations = class {
 		#story;
 		#requests = /* @__PURE__ */ new Map();
+		/** The client of each operation that has not ended. */
+		#unanswered = /* @__PURE__ */ new Map();
 		/** The last request of each client. */
 		#last = /* @__PURE__ */ new Map();
 		/** The latest confirmed write of each key. */
@@ -4558,6 +4689,7 @@ isOn: optional("figure", FLAG) },
 				staleCause: null
 			};
 			this.#requests.set(op, request);
+			this.#unanswered.set(op, request.client);
 			this.#last.set(client, request);
 			if (!isRead(operation) && !isOfLoad) this.#example ??= request;
 		}
@@ -4613,7 +4745,6 @@ isOn: optional("figure", FLAG) },
 			else if (isAgain) this.#askedAgain(traceEvent, event, request, server);
 			else {
 				this.#story.watch(traceEvent.atUs, event);
-				const isStale = operation.type === "Read" && operation.mode === "stale";
 				const asks = sentence$1([client], `asks ${server} to ${wish(operation)}.`);
 				const before = this.#story.steps.at(-1);
 				const say = (names) => {
@@ -4633,7 +4764,7 @@ isOn: optional("figure", FLAG) },
 					};
 					return {
 						...asks,
-						aside: isStale ? "Any server may answer, even with a stale value." : null,
+						aside: this.#aboutRequest(request, server),
 						claims
 					};
 				};
@@ -4641,6 +4772,18 @@ isOn: optional("figure", FLAG) },
 				this.#story.tell(traceEvent, kind, [client], say, { topic: "requested" });
 			}
 			asked.push(server);
+		}
+		/** What the user should know when a client first asks. */
+		#aboutRequest({ client, operation, atUs }, server) {
+			const { cluster, script } = this.#story;
+			if (operation.type === "Read" && operation.mode === "stale") return "Any server may answer, even with a stale value.";
+			if (!cluster.isRaft || !script.isByHand(atUs) || isRead(operation)) return null;
+			if (settingValue(script.settingsAt(atUs), "client-retry") !== "never") return null;
+			const leaders = cluster.servers.filter(({ isUp, role }) => isUp && role === "leader");
+			if (leaders.length === 0) return "But there is no leader to accept it.";
+			const { unreachable } = cluster.sideOf(client);
+			if (leaders.every(({ name }) => unreachable.includes(name))) return "But it reaches no leader.";
+			return leaders.some(({ name }) => name === server) ? null : `But ${server} is not the leader.`;
 		}
 		#stream(traceEvent, client) {
 			if (traceEvent.atUs === this.#story.incidentUs) return;
@@ -4695,9 +4838,10 @@ isOn: optional("figure", FLAG) },
 			if (isExample) this.#exampleEntry = entry;
 			else if (!this.#story.script.isByHand(request.atUs) || !this.#story.isNew(`${request.seq} appended by ${id}`)) return;
 			const label = operationLabel(request.operation);
+			const [predicate, aside] = this.#aboutEntry(traceEvent, label, isExample);
 			this.#story.tell(traceEvent, "appended", [leader.name], () => ({
-				...sentence$1([leader.name], isExample ? `adds ${label} to its log and sends it out.` : `waits for a majority to confirm ${label}.`),
-				aside: isExample ? "It is not committed yet." : null,
+				...sentence$1([leader.name], predicate),
+				aside,
 				claims: [{
 					type: "entry",
 					names: [leader.name],
@@ -4705,6 +4849,14 @@ isOn: optional("figure", FLAG) },
 					is: "open"
 				}]
 			}));
+		}
+		/** A user who has paused here wants to know whether a crash can still lose the entry. */
+		#aboutEntry(traceEvent, label, isExample) {
+			const { script } = this.#story;
+			if (settingValue(script.settingsAt(traceEvent.atUs), "storage") === "write-first" && script.isOpen) return [`adds ${label} to its log.`, "It is not committed yet."];
+			if (isExample) return [`adds ${label} to its log and sends it out.`, "It is not committed yet."];
+			const haveLeft = [...this.#story.rest(traceEvent)].some(sendsEntries);
+			return [`waits for a majority to confirm ${label}.`, haveLeft ? "Copies have already left." : null];
 		}
 		/** Tells the example when a majority has it on disk. */
 		#synced(traceEvent) {
@@ -4825,6 +4977,7 @@ isOn: optional("figure", FLAG) },
 		}
 		#returned(traceEvent, { op, outcome }) {
 			const request = this.#requests.get(op);
+			this.#unanswered.delete(op);
 			if (!request) return;
 			const { client, operation, isRepetition, atUs } = request;
 			const isWrite = !isRead(operation);
@@ -4836,7 +4989,7 @@ isOn: optional("figure", FLAG) },
 			const isLate = traceEvent.atUs - atUs > LATE_US;
 			const isUsual = isWrite && outcome.type === "Ok" && request !== this.#example && !isLate;
 			if (isRepetition || isUsual && operation.type !== "LeaderWrite") return;
-			const goesOn = [...this.#story.rest(traceEvent)].some((next) => next.type === "Invoked" && clientName(next.client) === client);
+			const goesOn = [...this.#unanswered.values()].includes(client) || [...this.#story.rest(traceEvent)].some((next) => next.type === "Invoked" && clientName(next.client) === client);
 			const { claims = [], ...words } = this.#aboutAnswer(request, outcome, goesOn);
 			const result = goesOn ? mentions(client) : {
 				type: "client",
@@ -4902,6 +5055,10 @@ isOn: optional("figure", FLAG) },
 			};
 		}
 	};
+	function sendsEntries(event) {
+		const body = event.type === "Sent" && event.packet.type === "Raft" ? event.packet.message.body : null;
+		return body?.type === "AppendEntries" && body.entries.length > 0;
+	}
 	var RESULTS = {
 		Ok: "ok",
 		Failed: "failed",
@@ -4995,7 +5152,7 @@ isOn: optional("figure", FLAG) },
 		constructor(run, from, omitsClients = false) {
 			this.#run = run;
 			this.#trace = new TraceReader(run, 128);
-			this.#narration = new Narration(this.#trace, run);
+			this.#narration = new Narration(this.#trace, run, from?.servers.length);
 			this.seq = from?.seq ?? 0;
 			this.knownUs = from?.atUs ?? 0;
 			if (from) this.#resume(from);
@@ -5215,7 +5372,7 @@ isOn: optional("figure", FLAG) },
 	var HEARTBEATS = 4;
 	/** A stage that runs on shows a heartbeat this often. A message then takes most of a second, so it can be clicked. */
 	var HEARTBEAT_S = 3;
-	/** Such a stage reads ahead, and extends its time slider, by this many heartbeats at once. */
+	/** Such a stage reads ahead by this many heartbeats at once. */
 	var STRIDE = 10;
 	/** An endless story starts afresh after this many events, so that its cost does not grow. */
 	var LONGEST_EVENTS = 2e4;
@@ -5227,13 +5384,11 @@ isOn: optional("figure", FLAG) },
 		#steps = [];
 		#pace = [];
 		#options = {};
-		#horizonUs = 0;
 		/** The story at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
 		build(session, frame, text, options = {}) {
 			const { playing, builtIn, runsOn, omitsClients } = options;
 			const before = this.#options;
 			if (builtIn !== before.builtIn || runsOn !== before.runsOn || omitsClients !== before.omitsClients) this.#teller = null;
-			if (text !== this.#text) this.#horizonUs = 0;
 			this.#options = options;
 			const teller = this.#tellerFor(session, frame, text);
 			const knownUs = teller.knownUs;
@@ -5247,14 +5402,11 @@ isOn: optional("figure", FLAG) },
 				unnamed: ["clients"]
 			};
 			const restUs = isEndless(frame) ? nextRest(steps, teller.commandedUs, frame) : null;
-			const lastUs = Math.max(frame.atUs, teller.commandedUs, steps.at(-1)?.atUs ?? 0);
-			this.#horizonUs = Math.max(this.#horizonUs, isEndless(frame) ? nextStride(lastUs, frame) : lastUs);
 			return {
 				steps,
 				at,
 				pace: this.#pace,
 				restUs,
-				horizonUs: this.#horizonUs,
 				isReading,
 				flights: teller.flights
 			};
@@ -6745,17 +6897,24 @@ isOn: optional("figure", FLAG) },
 		y: round$1(y + 11 + line * LINE$2)
 	});
 	var headingBoxes = (all) => [...all].flatMap(([{ heading }, census]) => headingLines(census, heading).map((line, i) => lineBox(lineAt(heading, i), textWidth(line, 11, true))));
+	/** `S1 S2 C1`, or `S1 C1 and 7 more servers` if some are drawn as one. */
+	function spokenMembers(ground, { servers }, ui) {
+		const piles = servers.filter((s) => ground.servers.includes(s.id) && alikeOf(s).length > 1);
+		const names = membersOf$1(ground).filter((name) => !piles.some(({ id }) => id === name)).map((name) => nameOf$1(ui, name)).join(" ");
+		const more = piles.flatMap(alikeOf).length;
+		if (more === 0) return names;
+		return names === "" ? `${more} servers` : `${names} and ${more} more servers`;
+	}
 	/** The islands. `target` is the one on which a dragged server or client would land. */
-	var islands = (all, target, ui) => [...all].map(([ground, census]) => {
+	var islands = (all, target, drawn, ui) => [...all].map(([ground, census]) => {
 		const { box, heading, kind, title } = ground;
-		const members = membersOf$1(ground).map((id) => nameOf$1(ui, id)).join(" ");
 		const said = [
 			title,
 			census.counts[0],
 			census.verdicts[0]
 		].filter(Boolean).join(", ");
 		return b`<g class=${classes("island", title ? "region" : kind === "site" && "distant", census.isMinority && "minority", ground === target && "target")}
-        role="img" aria-label="${kind === "site" ? "Site" : "Side"} of ${members}: ${said}">
+        role="img" aria-label="${kind === "site" ? "Site" : "Side"} of ${spokenMembers(ground, drawn, ui)}: ${said}">
       <rect class="land" x=${round$1(box.x)} y=${round$1(box.y)} width=${round$1(box.width)} height=${round$1(box.height)} rx=${round$1(Math.min(14, box.width / 6))} />
       ${headingLines(census, heading).map((line, i) => b`<text x=${lineAt(heading, i).x} y=${lineAt(heading, i).y}>${line}</text>`)}
     </g>`;
@@ -6800,6 +6959,13 @@ isOn: optional("figure", FLAG) },
 		const shown = isHidden(ui, "roles") ? [] : words.slice(skipped, skipped + layout.lines);
 		for (const [i, text] of shown.entries()) lines.push(wordLine(text, skipped + i === 0, top + 14 * name.length + 13 * i, layout, ui));
 		const spoken = [...s.twoPhase && s.up ? [] : [roleName], ...words];
+		const latest = isPile ? void 0 : latestValue(subject);
+		if (latest !== void 0) {
+			spoken.push(latest);
+			const [onlyWord] = shown;
+			if (shown.length < layout.lines) lines.push(latestLine(latest, top + 13 * shown.length, layout));
+			else if (onlyWord && layout.lines === 1 && textWidth(`${onlyWord} ${latest}`) <= textRoom(layout)) lines[0] = wordLine(`${onlyWord} ${latest}`, skipped === 0, top, layout, ui);
+		}
 		const add = (note) => {
 			const last = lines.at(-1);
 			const { said, ...line } = note(subject, last ? last.y + 14 : top);
@@ -6830,6 +6996,20 @@ isOn: optional("figure", FLAG) },
 			y,
 			width: textWidth(text, size, isRole),
 			drawn: b`<text class=${isRole ? "role" : "detail"} y=${y}>${text}</text>`
+		};
+	}
+	/** `x=4`, unless the spotlight asks for a value. A server that lacks the latest key shows another one. */
+	function latestValue({ server: s, ui }) {
+		if (!s.up || ui.latestKey === void 0 || ui.spotlight?.key !== void 0) return void 0;
+		const pair = s.state.find(({ key }) => key === ui.latestKey) ?? s.state.at(-1);
+		return pair && `${pair.key}=${pair.value}`;
+	}
+	function latestLine(whole, y, layout) {
+		const text = fitted([whole], textRoom(layout), 11, true);
+		return {
+			y,
+			width: textWidth(text, 11, true),
+			drawn: b`<text class="latest" y=${y}>${text}</text>`
 		};
 	}
 	/** The word, and beside it a bar that runs out. */
@@ -7523,7 +7703,8 @@ isOn: optional("figure", FLAG) },
 		"# waiting": "# 条等待中",
 		"entry #": "日志 #",
 		"# of # old, # of # new": "旧 #/#，新 #/#",
-		"# of # copies": "#/# 个副本",
+		"# of # confirmed": "#/# 已确认",
+		confirmed: "已确认",
 		voters: "投票者",
 		"old voters": "旧投票者",
 		"new voters": "新投票者",
@@ -7682,7 +7863,9 @@ isOn: optional("figure", FLAG) },
 		"Open in the playground": "在演练场中打开"
 	};
 	var isChinese = (lang) => /^zh(-CN|-Hans(-\w+)?)?$/i.test(lang);
-	var isLabel = (text) => Object.hasOwn(CHINESE, text);
+	/** The earlier wording of a label. Published figures use it as a key. */
+	var FORMER = { "# of # confirmed": "# of # copies" };
+	var isLabel = (text) => Object.hasOwn(CHINESE, text) || Object.values(FORMER).includes(text);
 	/** An author who replaces one of these means it in longer labels too: `leader=primary` gives "stale primary". */
 	var NOUNS = [
 		"leader",
@@ -7704,7 +7887,7 @@ isOn: optional("figure", FLAG) },
 		const labels = /* @__PURE__ */ new Map();
 		if (own.has("term")) labels.set("t#", "#");
 		for (const label of Object.keys(CHINESE)) {
-			const text = own.get(label) ?? inLanguage(label).replace(anyNoun, (noun) => nouns.get(noun) ?? noun);
+			const text = own.get(label) ?? own.get(FORMER[label] ?? label) ?? inLanguage(label).replace(anyNoun, (noun) => nouns.get(noun) ?? noun);
 			if (text !== label) labels.set(label, text);
 		}
 		return labels;
@@ -8084,92 +8267,6 @@ isOn: optional("figure", FLAG) },
 			return this.ut = a, p(s, v$2), E$1;
 		}
 	});
-	// www/diagrams/logs/grid.ts
-	var columnAt = (index, { left, from, column }) => round$1(left + (index - from) * column);
-	/** The corner of a cell within its row. */
-	var cellAt = (index, grid) => ({
-		x: round$1(columnAt(index, grid) + (grid.column - grid.cell.width) / 2),
-		y: round$1((grid.row - grid.cell.height) / 2)
-	});
-	var isInView = (index, { from, count }) => index > from - 1 && index < from + count;
-	/** The visible indexes. */
-	function columns({ from, count }) {
-		const first = Math.floor(from);
-		return Array.from({ length: count + (first === from ? 0 : 1) }, (_, i) => first + i);
-	}
-	var translate = ({ x, y }) => `translate(${round$1(x)} ${round$1(y)})`;
-	/** A text whose middle is at the height of the point. */
-	var label$1 = (text, { x, y }, size, look) => b`<text class=${look} x=${round$1(x)} y=${round$1(y + .36 * size)} font-size=${size}>${text}</text>`;
-	/** How far marks may extend beyond the columns. */
-	var OVERHANG$1 = 3;
-	function clipped(content, height, { scrolls, left, count, column }) {
-		if (!scrolls) return content;
-		return b`<svg x=${left - OVERHANG$1} width=${round$1(count * column + 6)} height=${round$1(height)}><g transform="translate(${OVERHANG$1 - left} 0)">${content}</g></svg>`;
-	}
-	/** The indexes above the columns. A table that skips entries numbers its columns with `numberOf`. */
-	function indexHeader(grid, y, numberOf = (index) => index) {
-		const indexes = columns(grid);
-		const widest = textWidth(String(numberOf(indexes.at(-1) ?? 1)), 1);
-		const size = Math.min(grid.fontSize, Math.floor((grid.column - 4) / widest));
-		return b`<g aria-hidden="true">${clipped(indexes.map((index) => label$1(String(numberOf(index)), {
-			x: columnAt(index, grid) + grid.column / 2,
-			y
-		}, size, "log-index")), y + size, grid)}</g>`;
-	}
-	var NAME_INSET = 5;
-	/** A lower row has no room for a note below its name. */
-	var TWO_LINES = 30;
-	var nameSize = (fontSize) => Math.max(12, fontSize);
-	/** The x coordinate at which a name ends. */
-	var nameEnd = (name, fontSize) => Math.ceil(NAME_INSET + textWidth(name, nameSize(fontSize), true));
-	/** The name of a row, a note below it, and a badge of about 16 px beside it. */
-	function rowHead(name, { row, fontSize }, note = "", badge) {
-		const hasNote = note !== "" && row >= TWO_LINES;
-		const y = row / 2 - (hasNote ? 5.5 : 0);
-		return b`${label$1(name, {
-			x: NAME_INSET,
-			y
-		}, nameSize(fontSize), "name start")}
-    ${badge ? b`<g transform=${translate({
-			x: nameEnd(name, fontSize) + 8,
-			y
-		})}>${badge}</g>` : A$1}
-    ${hasNote ? label$1(note, {
-			x: NAME_INSET,
-			y: y + 13.5
-		}, fontSize, "in-term start") : A$1}`;
-	}
-	var TEXT_PADDING = 4;
-	var dividerAt = (term, fontSize) => term === void 0 ? 0 : Math.round(textWidth(String(term), fontSize, true) + 5);
-	/** The width that a cell needs for a term and a text. */
-	var cellWidth = (term, text, fontSize) => Math.ceil(dividerAt(term, fontSize) + monospaceWidth(text, fontSize) + TEXT_PADDING);
-	/** The font size of a term that has the cell to itself. */
-	var termSize = (term, { cell, fontSize }) => Math.floor(clamp$1(Math.min(.58 * cell.height, .6 * cell.width / textWidth(String(term), 1, true)), 11, fontSize + 3));
-	/** The shapes of a cell, with its corner at the origin. The classes of the group around them choose the signs. */
-	function cellShapes({ term, texts, isRound, isWrong }, grid) {
-		const { cell: { width, height }, fontSize } = grid;
-		const y = height / 2;
-		const radius = round$1(isRound ? Math.min(9, y) : Math.min(fontSize / 2.75, height / 4));
-		const margin = round$1(clamp$1((grid.column - width) / 2, 2, 3.5));
-		const outer = {
-			width: round$1(width + 2 * margin),
-			height: round$1(height + 2 * margin)
-		};
-		const divider = texts ? dividerAt(term, fontSize) : width;
-		const text = texts && fittedBy((one) => monospaceWidth(one, fontSize), texts, width - divider - TEXT_PADDING);
-		return b`<rect class="body" width=${width} height=${height} rx=${radius} />
-    ${term === void 0 ? A$1 : label$1(String(term), {
-			x: divider / 2,
-			y
-		}, texts ? fontSize : termSize(term, grid), "of-term")}
-    ${texts && divider > 0 ? b`<path class="term-divider" d="M${divider} ${round$1(.15 * height)}V${round$1(.85 * height)}" />` : A$1}
-    ${text ? label$1(text, {
-			x: (divider + width) / 2,
-			y
-		}, fontSize, "content") : A$1}
-    <rect class="focus" x=${-margin} y=${-margin} width=${outer.width} height=${outer.height} rx=${round$1(radius + margin)} />
-    ${isWrong ? b`<path class="violation-mark" d="M${-margin} ${-margin}h${outer.width}v${outer.height}h${-outer.width}zm-3 -3l6 6m0 -6l-6 6" />` : A$1}`;
-	}
 	/** The width of a mark, with the space after it. */
 	var MARK = 19;
 	/** A small cell with the signs of this class. */
@@ -8239,7 +8336,7 @@ isOn: optional("figure", FLAG) },
 			const shown = s.log.filter(({ index }) => isInView(index, grid));
 			const cells = grid.scrolls && ui.flights !== null && !isSelectedRow(s, ui) ? columns(grid).map((_, i) => shown[i]) : shown;
 			const keyOf = (cell, i) => ui.flights || !cell ? i : cell.index % (grid.count + 1);
-			return b`<path class="empty" d=${emptyPlaces(s, shown, grid)} />${snapshotBlock(s, view)}${c$1(cells, keyOf, (cell) => b`<g aria-hidden=${cell ? A$1 : true} transform=${translate(cell ? cellAt(cell.index, grid) : {
+			return b`<path class="empty" d=${emptyPlaces(s, shown, view)} />${snapshotBlock(s, view)}${c$1(cells, keyOf, (cell) => b`<g aria-hidden=${cell ? A$1 : true} transform=${translate(cell ? cellAt(cell.index, grid) : {
 				x: -999,
 				y: 0
 			})}>${cell ? entry(cell, s, view) : E$1}</g>`)}`;
@@ -8347,12 +8444,14 @@ isOn: optional("figure", FLAG) },
 		});
 	}
 	/** The places without an entry, as one path. */
-	function emptyPlaces({ snapshot }, cells, grid) {
+	function emptyPlaces(s, cells, { grid, taken }) {
+		const { snapshot, lastIndex } = s;
+		const lastTaken = lastIndex + Math.ceil((taken?.get(s.id) ?? 0) / grid.column);
 		const r = 4;
 		const [width, side] = [round$1(grid.cell.width - 8), round$1(grid.cell.height - 8)];
 		const corner = (x, y) => `a${r} ${r} 0 0 1 ${x} ${y}`;
 		const box = `h${width}${corner(r, r)}v${side}${corner(-4, r)}h${-width}${corner(-4, -4)}v${-side}${corner(r, -4)}z`;
-		return columns(grid).filter((index) => index > (snapshot?.lastIndex ?? 0) && !cells.some((cell) => cell.index === index)).map((index) => cellAt(index, grid)).map(({ x, y }) => `M${round$1(x + r)} ${y}${box}`).join("");
+		return columns(grid).filter((index) => index > (snapshot?.lastIndex ?? 0) && !cells.some((cell) => cell.index === index)).filter((index) => index <= lastIndex || index > lastTaken).map((index) => cellAt(index, grid)).map(({ x, y }) => `M${round$1(x + r)} ${y}${box}`).join("");
 	}
 	/** The width of the visible part of a snapshot. */
 	var snapshotWidth = ({ snapshot }, { from, count, column }) => round$1(Math.min(count, (snapshot?.lastIndex ?? 0) + 1 - from) * column - 4);
@@ -8508,7 +8607,7 @@ isOn: optional("figure", FLAG) },
 	var hasLinkLayer = ({ appearance }) => appearance?.layers.some(({ drawsLinks }) => drawsLinks) ?? false;
 	function linkEmphasis(a, b, { spotlight }) {
 		if (!spotlight?.links?.length) return void 0;
-		return spotlight.links.some((link) => joins(link, a, b)) ? "marked" : "faded";
+		return spotlight.links.some((link) => joins(link, a, b)) ? "marked" : "unmarked";
 	}
 	/** In rows, a straight link could run through a third server. */
 	function linkPath(from, to, layout) {
@@ -9548,7 +9647,9 @@ isOn: optional("figure", FLAG) },
 	/** Clients stand on the left. An operation then reads from left to right, in the order in which it reaches the servers. */
 	function lifelineIds(trace, messages, notes, isOperation) {
 		const began = trace.event(0)?.event;
-		const all = Array.from({ length: began?.type === "Began" ? began.servers : 0 }, (_, i) => serverName(i + 1));
+		let length = began?.type === "Began" ? began.servers : 0;
+		for (const id of [...messages.flatMap(({ from, to }) => [from, to]), ...notes.map(({ on }) => on)]) if (id?.startsWith("S")) length = Math.max(length, serverNumber(id));
+		const all = Array.from({ length }, (_, i) => serverName(i + 1));
 		const involved = [.../* @__PURE__ */ new Set([...messages.flatMap(({ from, to }) => [from, to]), ...all])];
 		const clients = involved.filter(isClient).sort();
 		const servers = isOperation ? involved.filter((id) => !isClient(id)) : all;
@@ -9763,8 +9864,7 @@ isOn: optional("figure", FLAG) },
 		if (message.end.event.type === "Lost") return labelOf(ui, "# (lost)", text);
 		return isSurplus ? labelOf(ui, "# (not needed)", text) : text;
 	}
-	// www/diagrams/logs/copies.ts
-	var DOT_PITCH$1 = 9;
+	var DOT_PITCH$1 = 10;
 	/** More dots than those of two sets of five voters cannot be counted at a glance. */
 	var MOST_DOTS$1 = 10;
 	/** The copies of a leader's last entry in the spotlight, or else of its newest entry while that is uncommitted. */
@@ -9777,6 +9877,14 @@ isOn: optional("figure", FLAG) },
 			if (entry?.term === leader.term) return countCopies(entry, leader, frame);
 		}
 		return null;
+	}
+	/** What each leader has counted for its last entry, while that is uncommitted or in the spotlight. A stale leader counts too. */
+	function leadersCounts(frame, { spotlight }) {
+		return leadersOf(frame).flatMap((leader) => {
+			const entry = leader.log.find(({ index }) => index === leader.lastIndex);
+			if (entry?.term !== leader.term) return [];
+			return (entry.index > leader.commitIndex || spotlight?.entries?.(leader.id, entry)) && countCopies(entry, leader, frame) || [];
+		});
 	}
 	function countCopies(entry, leader, frame) {
 		if (leader.progress.length === 0) return null;
@@ -9791,30 +9899,41 @@ isOn: optional("figure", FLAG) },
 			sets
 		};
 	}
-	/** The dots are centred above the entry's column. The text goes on the side that has more room. */
-	function copyDots({ leader, entry, sets }, grid, y, ui) {
+	/** A count stands right after its entry, where a leader's log is always empty. */
+	var countsLayer = (counts) => ({ draw({ id }, { grid, ui }) {
+		const count = counts.find(({ leader }) => leader === id);
+		if (!count) return A$1;
+		const { entry, sets } = count;
 		const [current = [], old] = sets.map(({ counted, voters }) => [counted.length, voters.length]);
-		const text = old ? labelOf(ui, "# of # old, # of # new", ...old, ...current) : labelOf(ui, "# of # copies", ...current);
-		const width = textWidth(text, 11);
-		const right = columnAt(grid.from + grid.count, grid);
-		const dots = [];
-		let length = 0;
-		for (const { counted, voters } of [...sets].reverse()) {
-			for (let i = 0; i < voters.length; i += 1) dots.push(b`<circle class=${classes("copy", i < counted.length && "confirmed")} cx=${length + (i + 1) * DOT_PITCH$1} r="3" />`);
-			length += (voters.length + 1) * DOT_PITCH$1;
+		const said = old ? labelOf(ui, "# of # old, # of # new", ...old, ...current) : labelOf(ui, "# of #", ...current);
+		const at = {
+			x: columnAt(entry.index + 1, grid) + 61 / 2 + 1,
+			y: grid.row / 2
+		};
+		const spread = Math.min(.24 * grid.row, 6);
+		return b`<g class="copies ${termClass(entry.term)}" role="img" aria-label="Entry ${entry.index}, confirmed to ${nameOf$1(ui, id)}: ${said}" transform=${translate(at)}>
+      ${dots([...sets].reverse(), said, spread)}${label$1(fitted([labelOf(ui, "confirmed")], 59), {
+			x: 0,
+			y: spread
+		}, 11, "count")}</g>`;
+	} });
+	/** One dot per voter, with a gap between the old and the new voters. If they are too many, numbers. */
+	function dots(sets, said, spread) {
+		const total = sets.reduce((sum, { voters }) => sum + voters.length, 0);
+		if (total > MOST_DOTS$1) return label$1(fitted([said, sets.map(({ counted, voters }) => `${counted.length}/${voters.length}`).join(" ")], 59), {
+			x: 0,
+			y: -Math.max(spread, 5)
+		}, 11, "count");
+		const places = total + sets.length - 1;
+		const pitch = Math.min(DOT_PITCH$1, 57 / places);
+		const r = round$1(Math.min(.34 * pitch, .6 * spread));
+		const circles = [];
+		let x = -(places - 1) * pitch / 2;
+		for (const { counted, voters } of sets) {
+			for (let i = 0; i < voters.length; i += 1, x += pitch) circles.push(b`<circle class=${classes("copy", i < counted.length && "confirmed")} cx=${round$1(x)} cy=${round$1(-spread - .5)} r=${r} />`);
+			x += pitch;
 		}
-		if (dots.length > MOST_DOTS$1 || length + width > right) dots.length = length = 0;
-		const centred = clamp$1(columnAt(entry.index + .5, grid) - length / 2, 0, right - length);
-		const isTextAfter = centred <= right - centred - length;
-		const x = isTextAfter ? Math.min(centred, right - length - width) : Math.max(centred, width);
-		return b`<g class="copies ${termClass(entry.term)}" role="img" aria-label="Entry ${entry.index}, confirmed to ${nameOf$1(ui, leader)}: ${text}" transform=${translate({
-			x,
-			y
-		})}>
-    ${dots}${label$1(text, {
-			x: isTextAfter ? length : 0,
-			y: 0
-		}, 11, isTextAfter ? "soft start" : "soft end")}</g>`;
+		return b`${circles}`;
 	}
 	// www/diagrams/appearance/voters.ts
 	var DOT_PITCH = 11;
@@ -9845,7 +9964,7 @@ isOn: optional("figure", FLAG) },
 			const reachable = count(reachedBy(frame, leader.id));
 			if ((ui.spotlight?.entries || reachable.every(({ counted, voters }) => counted.length === voters.length)) && copies?.leader === leader.id) return {
 				sets: copies.sets,
-				label: "# of # copies"
+				label: "# of # confirmed"
 			};
 			return {
 				sets: reachable,
@@ -11105,50 +11224,6 @@ ${lines.join("\n")}
 		legend: ({ protocol }) => protocol === "raft" ? [barItem("commit-bar", "commit index")] : []
 	};
 	var DETAILS = [COMMIT_INDEX, STORAGE];
-	// www/diagrams/logs/progress.ts
-	var TRIANGLES$1 = {
-		next: "M-5.5 -4.5H5.5L0 4Z",
-		match: "M-5.5 4.5H5.5L0 -4Z"
-	};
-	/** `isShown` chooses the followers. Those in the spotlight also get a label. */
-	var progressLayer = (leader, isShown) => ({
-		draw({ id }, { grid, ui }) {
-			const progress = leader?.progress.find(({ server }) => server === id);
-			if (!leader || !progress || !isShown(id)) return A$1;
-			const { nextIndex, matchIndex } = progress;
-			const top = cellAt(1, grid).y - (grid.scrolls ? 1 : 2.5);
-			const mark = (index, look, y, description) => {
-				if (!isInView(index, grid)) return A$1;
-				const x = columnAt(index, grid) + grid.column / 2;
-				return b`<path class=${look} d=${TRIANGLES$1[look]} transform="${translate({
-					x,
-					y
-				})}${grid.cell.height > 20 ? "" : " scale(0.72)"}"><title>${withNames(ui, description)}</title></path>`;
-			};
-			return b`<g class="progress ${termClass(leader.term)}">
-      ${mark(nextIndex, "next", top, `Next index: ${leader.id} sends entry ${nextIndex} to ${id} next`)}
-      ${mark(matchIndex, "match", grid.row - top, `Match index: ${leader.id} knows that the log of ${id} matches its own up to entry ${matchIndex}`)}
-      ${ui.spotlight?.nextIndexOf?.includes(id) ? b`<g role="img" aria-label="The nextIndex of ${nameOf$1(ui, leader.id)} for ${nameOf$1(ui, id)} is ${nextIndex}">${nextIndexLabel(labelOf(ui, "nextIndex"), nextIndex, top, grid)}</g>` : A$1}
-    </g>`;
-		},
-		legend: () => [{
-			mark: b`<path class="next" d=${TRIANGLES$1.next} />`,
-			texts: ["nextIndex"]
-		}, {
-			mark: b`<path class="match" d=${TRIANGLES$1.match} />`,
-			texts: ["matchIndex"]
-		}]
-	});
-	/** The label stands above the triangle, as far as the edges allow. */
-	function nextIndexLabel(word, index, top, grid) {
-		const { left, count, column, fontSize } = grid;
-		const text = `${word} ${index}`;
-		const half = textWidth(text, fontSize, true) / 2;
-		return label$1(text, {
-			x: clamp$1(columnAt(index, grid) + column / 2, left + half, left + count * column - half),
-			y: top - 10.5
-		}, fontSize, "next-index");
-	}
 	// www/diagrams/logs/scroll.ts
 	var scrollTo = (from, { maxFrom }, dispatch) => dispatch({
 		type: "logScrolled",
@@ -11162,6 +11237,8 @@ ${lines.join("\n")}
 	*/
 	var GLIDE_FACTOR = .996;
 	var MIN_GLIDE_SPEED = 8e-4;
+	/** The width of a column on the screen. A stage enlarges its diagrams. */
+	var columnPixels = ({ currentTarget }, { columnWidth }) => columnWidth * (currentTarget.getScreenCTM()?.a ?? 1);
 	var drags$1 = /* @__PURE__ */ new WeakMap();
 	var scrollListeners = (range, dispatch) => ({
 		wheel: (event) => onWheel$1(event, range, dispatch),
@@ -11183,8 +11260,8 @@ ${lines.join("\n")}
 		move: (event) => {
 			const drag = drags$1.get(event.currentTarget);
 			if (!drag || event.buttons === 0) return;
-			const columns = (drag.x - event.clientX) / range.columnWidth;
-			if (!drag.moved && Math.abs(columns * range.columnWidth) < CLICK_TOLERANCE$1) return;
+			const columns = (drag.x - event.clientX) / columnPixels(event, range);
+			if (!drag.moved && Math.abs(drag.x - event.clientX) < CLICK_TOLERANCE$1) return;
 			if (!drag.moved) event.currentTarget.setPointerCapture(event.pointerId);
 			drag.moved = true;
 			drag.speed = columns / Math.max(1, event.timeStamp - drag.at);
@@ -11223,13 +11300,29 @@ ${lines.join("\n")}
 			20,
 			400
 		][event.deltaMode] ?? 1;
-		const from = clamp$1(range.from + (isVertical ? y : x) * unit / range.columnWidth, 1, range.maxFrom);
+		const from = clamp$1(range.from + (isVertical ? y : x) * unit / columnPixels(event, range), 1, range.maxFrom);
 		if (from === range.from) return;
 		event.preventDefault();
 		scrollTo(from, range, dispatch);
 	};
 	/** Whether the diagram is inside something that scrolls vertically. */
 	var isInsideScroller = (diagram) => [diagram.parentElement, document.scrollingElement].some((box) => box !== null && box.scrollHeight > box.clientHeight + 1);
+	var onKey$1 = (event, range, dispatch) => {
+		const { from, maxFrom, count } = range;
+		const target = {
+			ArrowLeft: Math.ceil(from) - 1,
+			ArrowRight: Math.floor(from) + 1,
+			PageUp: from - count,
+			PageDown: from + count,
+			Home: 1,
+			End: maxFrom
+		}[event.key];
+		if (target === void 0) return;
+		event.preventDefault();
+		event.stopPropagation();
+		scrollTo(target, range, dispatch);
+	};
+	// www/diagrams/logs/overview.ts
 	var OVERVIEW_HEIGHT = 12;
 	/**
 	* The overview above the logs: the length of each log, its committed part darker, and the visible range. Nothing if all
@@ -11266,21 +11359,6 @@ ${lines.join("\n")}
     <rect class="hit" y="-5" width=${width} height="24" @pointerdown=${onDrag} @pointermove=${onDrag} />
   </g>`;
 	};
-	var onKey$1 = (event, range, dispatch) => {
-		const { from, maxFrom, count } = range;
-		const target = {
-			ArrowLeft: Math.ceil(from) - 1,
-			ArrowRight: Math.floor(from) + 1,
-			PageUp: from - count,
-			PageDown: from + count,
-			Home: 1,
-			End: maxFrom
-		}[event.key];
-		if (target === void 0) return;
-		event.preventDefault();
-		event.stopPropagation();
-		scrollTo(target, range, dispatch);
-	};
 	/** The switch beside the overview that follows the end of the logs. Scrolling turns it off. */
 	var followSwitch = (ui, range, width, dispatch) => {
 		if (range.maxFrom <= 1) return A$1;
@@ -11294,8 +11372,53 @@ ${lines.join("\n")}
     <text x=${width / 2} y="10">follow</text><title>${ui.logFollows ? "The view follows the end of the logs" : "Go to the end of the logs and follow it"}</title>
   </g>`;
 	};
+	// www/diagrams/logs/progress.ts
+	var TRIANGLES$1 = {
+		next: "M-5.5 -4.5H5.5L0 4Z",
+		match: "M-5.5 4.5H5.5L0 -4Z"
+	};
+	/** `isShown` chooses the followers. Those in the spotlight also get a label. */
+	var progressLayer = (leader, isShown) => ({
+		draw({ id }, { grid, ui }) {
+			const progress = leader?.progress.find(({ server }) => server === id);
+			if (!leader || !progress || !isShown(id)) return A$1;
+			const { nextIndex, matchIndex } = progress;
+			const { height } = grid.cell;
+			const isFull = height >= 24 && height < 32;
+			const top = cellAt(1, grid).y - (grid.scrolls && !isFull ? 1 : 2.5);
+			const mark = (index, look, y, description) => {
+				if (!isInView(index, grid)) return A$1;
+				const x = columnAt(index, grid) + grid.column / 2;
+				return b`<path class=${look} d=${TRIANGLES$1[look]} transform="${translate({
+					x,
+					y
+				})}${height > 20 && !isFull ? "" : " scale(0.72)"}"><title>${withNames(ui, description)}</title></path>`;
+			};
+			return b`<g class="progress ${termClass(leader.term)}">
+      ${mark(nextIndex, "next", top, `Next index: ${leader.id} sends entry ${nextIndex} to ${id} next`)}
+      ${mark(matchIndex, "match", grid.row - top, `Match index: ${leader.id} knows that the log of ${id} matches its own up to entry ${matchIndex}`)}
+      ${ui.spotlight?.nextIndexOf?.includes(id) ? b`<g role="img" aria-label="The nextIndex of ${nameOf$1(ui, leader.id)} for ${nameOf$1(ui, id)} is ${nextIndex}">${nextIndexLabel(labelOf(ui, "nextIndex"), nextIndex, top, grid)}</g>` : A$1}
+    </g>`;
+		},
+		legend: () => [{
+			mark: b`<path class="next" d=${TRIANGLES$1.next} />`,
+			texts: ["nextIndex"]
+		}, {
+			mark: b`<path class="match" d=${TRIANGLES$1.match} />`,
+			texts: ["matchIndex"]
+		}]
+	});
+	/** The label stands above the triangle, as far as the edges allow. */
+	function nextIndexLabel(word, index, top, grid) {
+		const { left, count, column, fontSize } = grid;
+		const text = `${word} ${index}`;
+		const half = textWidth(text, fontSize, true) / 2;
+		return label$1(text, {
+			x: clamp$1(columnAt(index, grid) + column / 2, left + half, left + count * column - half),
+			y: top - 10.5
+		}, fontSize, "next-index");
+	}
 	// www/diagrams/logs/logs.ts
-	var LEGEND_HEIGHT = 24;
 	var MAX_COLUMN_WIDTH = 84;
 	var logsDiagram = (whole, ui, dispatch) => {
 		const frame = summarize(whole, ui);
@@ -11303,8 +11426,7 @@ ${lines.join("\n")}
 		const { logFrom: from, logCount: count, selection } = ui;
 		const left = headWidth(frame, true, ui);
 		const column = Math.min(MAX_COLUMN_WIDTH, (width - left - 6) / Math.max(1, count));
-		const hasLegend = height >= minLogsHeight(frame.servers.length) + LEGEND_HEIGHT;
-		const row = clamp$1((height - 34 - (hasLegend ? LEGEND_HEIGHT : 2)) / Math.max(1, frame.servers.length), 20, 76);
+		const { row, cellHeight, hasLegend } = rowsIn(height, frame.servers.length);
 		const grid = {
 			left,
 			from,
@@ -11313,7 +11435,7 @@ ${lines.join("\n")}
 			row,
 			cell: {
 				width: round$1(column - 4),
-				height: round$1(Math.min(row - (row > 30 ? 14 : 8), 46))
+				height: cellHeight
 			},
 			fontSize: 11,
 			scrolls: true
@@ -11344,7 +11466,7 @@ ${lines.join("\n")}
 		const shownItems = items.map(({ texts, isShown = true }) => isShown && texts[0]).join();
 		const legend = () => logLegend(styledLegend(items, ui), width - 8, 1).draw(translate({
 			x: 4,
-			y: height - LEGEND_HEIGHT + 3
+			y: height - 24 + 3
 		}));
 		return b`<svg class="picture logs" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group" aria-label="Logs"
       @click=${{
@@ -13716,6 +13838,8 @@ ${lines.join("\n")}
 		const out = r * .71 + (r < 20 ? 3 : 4);
 		return `translate(${round$1(x * out)} ${round$1(y * out)})${r < 26 ? " scale(0.8)" : ""}`;
 	};
+	/** In a smaller circle than this, the term reaches into the corner. The smallest ones have it outside. */
+	var isBeside = ({ r }) => r >= 15 && r < 26;
 	/**
 	* A drum, filled if everything is synced. An outlined drum holds the number of entries that are only in the page cache.
 	*/
@@ -13726,8 +13850,9 @@ ${lines.join("\n")}
 		if (layout.r < 18 && fault === null && s.unsynced === 0 && unsynced <= 0) return A$1;
 		const isCached = unsynced > 0 || s.unsynced > 0;
 		const description = [unsynced > 0 ? `${unsynced === 1 ? "one entry is" : `${unsynced} entries are`} not on disk yet` : isCached ? "term or vote is not on disk yet" : "all data is on disk", ...fault ? [fault.description] : []].join("; ");
-		const digits = unsynced > 0 ? signsAt({ signs: strokesOf(unsynced) }, fault ? 14 : 0, 1.6) : "";
-		return b`<g class=${classes("disk", fault?.name, isCached && "cached")} transform=${cornerTransform(-1, 1, layout)}>
+		const digits = unsynced > 0 && !(fault && isBeside(layout)) ? signsAt({ signs: strokesOf(unsynced) }, fault ? 14 : 0, 1.6) : "";
+		const place = isBeside(layout) ? `translate(${-layout.r - 5.5} ${round$1(.4 * layout.r)}) scale(0.8)` : cornerTransform(-1, 1, layout);
+		return b`<g class=${classes("disk", fault?.name, isCached && "cached")} transform=${place}>
     ${fault && digits ? b`<rect class="tag" x="6" y="-5" width=${unsynced > 9 ? 16 : 13} height="13" rx="3" />` : A$1}
     <path class="drum" d=${DRUM} /><path class="lid" d=${LID} />
     ${fault ? b`<path class="sign" d="M0 0.5${fault.sign}" />` : A$1}${digits && b`<path class="sign count" d=${digits} />`}
@@ -13780,6 +13905,7 @@ ${lines.join("\n")}
 	var server = (props) => {
 		const { server: s, at, labels, layout, frame, ui, dispatch } = props;
 		const emphasis = emphasisOf(s.id, ui.spotlight);
+		const isHighlighted = emphasis === "marked" && frame.servers.some(({ id }) => emphasisOf(id, ui.spotlight) !== "marked");
 		const isTarget = ui.gesture?.type === "line" && ui.gesture.to === s.id;
 		const isMarked = isSelected(ui.selection, s.id) || isTarget || (ui.partitionChoice ?? ui.site ?? []).includes(s.id);
 		const select = dispatching(dispatch, {
@@ -13798,7 +13924,7 @@ ${lines.join("\n")}
 			...allFaults(s, frame),
 			...s.lastIndex > s.syncedIndex ? [`${s.lastIndex - s.syncedIndex} not on disk`] : []
 		])].join(", ") + spokenEmphasis(emphasis);
-		return b`<g class=${classes("server", role, s.up && s.twoPhase?.coordinates && "coordinator", s.unpowered && "unpowered", s.paused && "paused", isNonVoter && "non-voter", serverColour(s), layout.lines < 2 && "compact", emphasis, isMarked && "selected")}
+		return b`<g class=${classes("server", role, s.up && s.twoPhase?.coordinates && "coordinator", s.unpowered && "unpowered", s.paused && "paused", isNonVoter && "non-voter", serverColour(s), layout.lines < 2 && "compact", emphasis, isHighlighted && "highlighted", isMarked && "selected")}
       role="button" tabindex="0" aria-label=${label} aria-pressed=${isMarked}
       transform="translate(${round$1(at.x)} ${round$1(at.y)})" @click=${select} @keydown=${select}>
     <circle class="focus" r=${layout.r + 9.5} />
@@ -13838,7 +13964,7 @@ ${lines.join("\n")}
     ${under ? b`<text class=${look} font-size=${small} y=${round$1(clamp$1(r * .42, 11, 17))}>${under}</text>` : A$1}`;
 	};
 	/** The word is left out if the lower half of the circle has no room for it. */
-	var termText = (term, r, size, ui) => labelOf(ui, textWidth(labelOf(ui, "term #", term), size) <= (ui.appearance && r < 22 ? 1.5 : 1.72) * r ? "term #" : "t#", term);
+	var termText = (term, r, size, ui) => labelOf(ui, textWidth(labelOf(ui, "term #", term), size) <= (r < 22 ? 1.5 : 1.72) * r ? "term #" : "t#", term);
 	/** More circles behind the first one, because it stands for many servers. */
 	var pile = (r) => b`<circle class="pile" r=${r} cx="9" cy="-5" /><circle class="pile" r=${r} cx="4.5" cy="-2.5" />`;
 	/** A cross in place of the crown. Across the circle, it would run through the name. */
@@ -14000,7 +14126,7 @@ ${lines.join("\n")}
 		const isInMinority = (name) => lands.get(groundOf(name, layout))?.isMinority ?? false;
 		return b`<rect class="ground" width=${layout.size.width} height=${layout.size.height} @click=${dispatching(dispatch, { type: "selectionCleared" })} />
     ${frame.clients.length > 0 ? bridges(layout, boxes) : A$1}
-    ${islands(lands, effect?.island, ui)}${layers.map((layer) => layer.draw(boxes))}
+    ${islands(lands, effect?.island, frame, ui)}${layers.map((layer) => layer.draw(boxes))}
     ${ui.isRecorded ? A$1 : links(scene, boxes)}
     ${cutMarks(frame, layout, ui, boxes)}
     ${drawGesture(gesture, effect !== null, layout)}
@@ -14057,7 +14183,7 @@ ${lines.join("\n")}
 	}
 	// www/diagrams/logs/stage-columns.ts
 	/** Columns have room for this from the start, so that the first writes do not move them. */
-	var USUAL_TEXT = "x=10";
+	var USUAL_TEXT = "no-op";
 	/** The widths of a column that shows only terms. */
 	var TERM_COLUMN = {
 		least: 19,
@@ -14086,15 +14212,15 @@ ${lines.join("\n")}
 		};
 	}
 	function fittingColumns(frame, demands) {
-		const { width, subjects, hasOnlyTerms } = demands;
+		const { width, subjects, hasOnlyTerms, isStacked } = demands;
 		const cells = frame.servers.flatMap(({ log }) => log);
 		const last = Math.max(lastIndexOf(frame), ...subjects);
 		const fewest = demands.ui.appearance ? 2 : 0;
 		const keepsSize = demands.ui.appearance !== void 0;
 		const span = subjects.length > 0 ? Math.min(12, Math.max(...subjects) - Math.min(...subjects) + 1) : 0;
-		const widths = cells.map((cell) => cellWidth(cell.record ? void 0 : cell.term, entryText$1(cell, demands.ui), 11));
+		const widths = cells.map((cell) => cellWidth(cell.record || isStacked ? void 0 : cell.term, entryText$1(cell, demands.ui), 11));
 		const widest = keepsSize ? Math.floor((width - arrange(frame, demands, width, 0).needed) / fewest) : Infinity;
-		const column = Math.max(cellWidth(1, USUAL_TEXT, 11) + 4, Math.min(widest, Math.max(0, ...widths) + 4));
+		const column = Math.max(cellWidth(isStacked ? void 0 : 1, USUAL_TEXT, 11) + 4, Math.min(widest, Math.max(0, ...widths) + 4));
 		const roomy = arrange(frame, demands, column, Math.max(span, FEW_COLUMNS.count));
 		const usual = roomy.needed * (keepsSize ? 1 : FEW_COLUMNS.scale) <= width ? roomy : arrange(frame, demands, column, Math.max(span, fewest));
 		const saysNothing = (usual.count < last || cells.some(isInitialEntry)) && cells.every((cell) => cell.kind === "noop" || isInitialEntry(cell));
@@ -14109,7 +14235,7 @@ ${lines.join("\n")}
 		};
 	}
 	/** As many columns of at least this width as fit, and `fewest` in any case. */
-	function arrange(frame, { width, isPlain, subjects, ui }, least, fewest) {
+	function arrange(frame, { width, isPlain, subjects, margin, scrolls, ui }, least, fewest) {
 		const last = Math.max(lastIndexOf(frame), ...subjects);
 		const names = headWidth(frame, !isPlain, ui);
 		const counter = textWidth(`+${last}`, 11) + 4;
@@ -14126,10 +14252,54 @@ ${lines.join("\n")}
 			};
 		};
 		const hasLater = ({ from, count }) => from + count <= last;
-		const whole = between(names, 0);
+		const whole = between(names, margin);
 		if (whole.from === 1 && !hasLater(whole)) return whole;
-		const atEnd = between(names + counter, 0);
-		return hasLater(atEnd) ? between(atEnd.from === 1 ? names : names + counter, counter) : atEnd;
+		const atEnd = between(names + counter, margin);
+		if (!scrolls && !hasLater(atEnd)) return atEnd;
+		return between(atEnd.from === 1 && !scrolls ? names : names + counter, Math.max(counter, margin));
+	}
+	// www/diagrams/logs/stage-scroll.ts
+	/** The first index to show, the listeners of the diagram, and the control. `null` if the columns show all of the logs. */
+	function stageScroll(last, plan, ui, dispatch) {
+		const { grid, right, legendTop: bottom } = plan;
+		const { count, left } = grid;
+		const maxFrom = Math.max(grid.from, last + 1 - count);
+		if (maxFrom <= 1) return null;
+		const exact = ui.logFollows ? grid.from : clamp$1(ui.logFrom, 1, maxFrom);
+		const from = Math.round(exact);
+		const range = {
+			from: exact,
+			maxFrom,
+			count,
+			columnWidth: grid.column
+		};
+		const scrolled = (action) => dispatch(action.type === "logScrolled" && grid.from < maxFrom ? {
+			...action,
+			from: action.from ?? maxFrom
+		} : action);
+		const end = columnAt(grid.from + count, grid);
+		const page = (direction, x, width, arrowX) => b`<g class=${direction < 0 ? "earlier" : "later"} @click=${() => scrollTo(from + direction * (count - 1), range, scrolled)}>
+      <rect class="hit" x=${round$1(x)} y="-2" width=${round$1(width)} height=${round$1(bottom)} rx="5" />
+      <path d="M${round$1(arrowX)} 3l${4 * direction} 4l${-4 * direction} 4" /><title>${direction < 0 ? "Earlier" : "Later"} entries</title></g>`;
+		const slider = b`<g class="paging" role="slider" tabindex="0" aria-label="First entry shown" aria-valuemin="1" aria-valuemax=${maxFrom}
+      aria-valuenow=${from} aria-valuetext="entries ${from} to ${Math.min(last, from + count - 1)} of ${last}"
+      @keydown=${(event) => onKey$1(event, {
+			...range,
+			from
+		}, scrolled)}>
+    <rect class="focus" x="1" y="-0.5" width=${round$1(right - 2)} height="15" rx="5" />
+    ${from > 1 ? page(-1, 0, left, left - 8) : A$1}${from < maxFrom ? page(1, end, right - end, end + 8) : A$1}
+  </g>`;
+		const listeners = scrollListeners(range, scrolled);
+		return {
+			...listeners,
+			click: {
+				handleEvent: listeners.click,
+				capture: true
+			},
+			from,
+			slider
+		};
 	}
 	// www/diagrams/logs/stage-logs.ts
 	/** The logs that accompany a cluster. */
@@ -14142,6 +14312,8 @@ ${lines.join("\n")}
 	var LOWEST_ROW = 16;
 	/** The legend gets no room that the rows need to be this high. */
 	var EASY_ROW = 24;
+	/** Logs rather get this much smaller while they have gaps and added lines, than change the form of their entries. */
+	var LEAST_STACKED_SCALE = .85;
 	/** The space between two groups, in rows. */
 	var GROUP_GAP = .4;
 	/** The space between two entries that the triangles of nextIndex and matchIndex need. */
@@ -14162,20 +14334,30 @@ ${lines.join("\n")}
 		], frame, ui);
 		if (frame.protocol === "raft" && !look.hasOnlyTerms) items.push(termItem(frame, ui, look));
 		items.push(...legendItems(layers, frame, ui));
-		const plan = planFor(frame, rows, styledLegend(items, ui), ui, {
+		const planWith = (margin) => planFor(frame, rows, styledLegend(items, ui), ui, {
 			...look,
-			hasIndexes: hasProgress
+			hasIndexes: hasProgress,
+			margin
 		});
-		const { grid, isNarrow, width, height, right, asideWidth } = plan;
+		const { plan, counts } = withCounts(whole, ui, look, planWith);
+		const { isNarrow, width, height, right, asideWidth } = plan;
+		const scroll = look.scrolls ? stageScroll(lastIndexOf(frame), plan, ui, dispatch) : null;
+		const grid = scroll ? {
+			...plan.grid,
+			from: scroll.from
+		} : plan.grid;
+		const shownCounts = counts.filter(({ entry }) => isInView(entry.index, grid));
 		const view = {
 			grid,
 			layers: [
 				ENTRIES,
 				REMOVED,
 				...layers,
-				...progress
+				...progress,
+				countsLayer(shownCounts)
 			],
 			hasOnlyTerms: isNarrow,
+			taken: new Map(shownCounts.map(({ leader }) => [leader, 61])),
 			ui,
 			dispatch
 		};
@@ -14183,10 +14365,8 @@ ${lines.join("\n")}
 		const isShown = isNamed("logs", ui.spotlight);
 		const topOf = (row) => HEADER_HEIGHT + row.place * grid.row + row.above + addedHeight(rows.filter(({ place }) => place < row.place));
 		const arrangement = `${look.isGrouped ? arrangementOf(zonesOf(whole)) : ""} ${rows.map(({ above, below }) => above + below)}`;
-		const copies = look.hasCopies ? confirmedCopies(whole, ui) : null;
-		const dots = copies && isInView(copies.entry.index, grid) && copyDots(copies, grid, 7 - plan.copiesHeight, ui);
 		const content = () => b`<g transform=${translate(plan)}>
-      ${dots && plan.copiesHeight === 0 ? A$1 : indexHeader(grid, 7)}${dots || A$1}
+      ${scroll?.slider ?? A$1}${indexHeader(grid, 7)}
       ${aside ? label$1(fitted([labelOf(ui, aside.heading)], asideWidth), {
 			x: right + (asideWidth + (aside.inset ?? 0)) / 2,
 			y: 7
@@ -14197,8 +14377,25 @@ ${lines.join("\n")}
 			y: plan.legendTop
 		})) : A$1}
     </g>`;
-		return b`<svg class=${classes("picture logs", !isShown && "unnamed")} width=${given.width} height=${given.height} viewBox="0 0 ${round$1(width)} ${round$1(height)}"
-      role="group" aria-label="Logs" .glides=${glide(ui.glides ? arrangement : null)}>${isShown ? content() : A$1}</svg>`;
+		return b`<svg class=${classes("picture logs", !isShown && "unnamed", scroll && "scrolls")} width=${given.width} height=${given.height} viewBox="0 0 ${round$1(width)} ${round$1(height)}"
+      role="group" aria-label="Logs" @click=${scroll?.click} @wheel=${scroll?.wheel} @pointerdown=${scroll?.down} @pointermove=${scroll?.move} @pointerup=${scroll?.up} @pointercancel=${scroll?.up}
+      .glides=${glide(ui.glides ? arrangement : null)}>${isShown ? content() : A$1}</svg>`;
+	}
+	/** The leaders' counts, and a plan that has room for them. */
+	function withCounts(frame, ui, { hasCopies }, planWith) {
+		const isCounting = hasCopies && frame.protocol === "raft";
+		const counts = (isCounting ? leadersCounts(frame, ui) : []).filter(({ leader }) => removedFrom({ id: leader }, ui).length === 0);
+		if (counts.length > 0 || isCounting && ui.isOnStage && !ui.isStill) {
+			const plan = planWith(61);
+			if (!ui.appearance || plan.needed <= ui.size.logs.width) return {
+				plan,
+				counts
+			};
+		}
+		return {
+			plan: planWith(0),
+			counts: []
+		};
 	}
 	function rowsOf$2(frame, leader, ui, { isGrouped }) {
 		const groups = isGrouped ? zonesOf(frame).map(({ servers }) => servers) : [frame.servers.map(({ id }) => id)];
@@ -14234,29 +14431,32 @@ ${lines.join("\n")}
 	}
 	/** The sizes and places of everything. The drawing is larger than the diagram, and so scaled down, if it does not fit otherwise. */
 	function planFor(frame, rows, items, ui, look) {
-		const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes } = look;
+		const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes, margin, scrolls } = look;
 		const given = ui.size.logs;
 		const count = Math.max(...rows.map(({ place }) => place)) + 1;
 		const [added, asideWidth] = [addedHeight(rows), aside?.width(given.width) ?? 0];
 		const triangles = hasIndexes ? TRIANGLES : 0;
 		const between = Math.max(triangles, aside?.spaceBetween ?? 0);
-		const lowestRow = Math.max(aside?.lowestRow(frame) ?? 0, LOWEST_ROW + Math.max(0, triangles - 3));
+		const stackedRow = 24 + Math.max(between, isPlain && !look.layers?.length ? 3 : 7);
+		const isStacked = !hasOnlyTerms && frame.protocol === "raft" && HEADER_HEIGHT + rows.length * stackedRow <= given.height && (HEADER_HEIGHT + added + count * stackedRow) * (ui.appearance ? 1 : LEAST_STACKED_SCALE) <= given.height;
+		const lowestRow = Math.max(aside?.lowestRow(frame) ?? 0, isStacked ? stackedRow : LOWEST_ROW + Math.max(0, triangles - 3));
 		const subjects = subjectsOf(rows, ui);
 		const leastHeight = HEADER_HEIGHT + added + count * lowestRow;
-		const copiesHeight = look.hasCopies && given.height >= leastHeight + 14 ? 14 : 0;
 		const at = (scale) => {
 			const [width, height] = [given.width * scale, given.height * scale];
-			const free = height - copiesHeight - HEADER_HEIGHT - added;
-			const easyRow = Math.max(lowestRow, isPlain || hasIndexes ? EASY_ROW : 20);
-			const legend = logLegend(items, width, Math.floor((free + copiesHeight - count * easyRow - 3) / 17));
+			const free = height - HEADER_HEIGHT - added;
+			const legend = logLegend(items, width, Math.floor((free - count * Math.max(lowestRow, isPlain || hasIndexes ? EASY_ROW : 20) - 3) / 17));
 			const legendHeight = legend.height > 0 ? legend.height + 3 : 0;
 			const row = Math.min((free - legendHeight) / count, isPlain ? 36 : 50);
-			const cellHeight = round$1(Math.max(13, Math.min(row * (isPlain ? .84 : .74), row - between)));
+			const cellHeight = round$1(Math.max(isStacked ? 24 : 13, Math.min(row * (isPlain ? .84 : .74), row - between)));
 			const { after, needed, isNarrow = false, ...chosen } = columnsFor(frame, {
 				width: width - asideWidth,
 				isPlain,
 				hasOnlyTerms,
 				hasIndexes,
+				isStacked,
+				margin,
+				scrolls,
 				subjects,
 				ui
 			});
@@ -14273,7 +14473,7 @@ ${lines.join("\n")}
 			const right = grid.left + grid.count * grid.column + after;
 			const legendTop = HEADER_HEIGHT + count * row + added + 3.5;
 			const spare = free - count * row - legendHeight;
-			const y = copiesHeight + clamp$1((spare + added) / 2, 0, spare);
+			const y = clamp$1((spare + added) / 2, 0, spare);
 			const x = (width - Math.max(right + asideWidth, ui.isStill ? 0 : legend.width)) / 2;
 			return {
 				grid,
@@ -14292,7 +14492,6 @@ ${lines.join("\n")}
 		const plan = at(Math.max(1, leastHeight / given.height));
 		return {
 			...plan.needed > plan.width ? at(plan.needed / given.width) : plan,
-			copiesHeight,
 			asideWidth
 		};
 	}
@@ -14303,10 +14502,10 @@ ${lines.join("\n")}
 		const counter = (side, n, x) => n > 0 ? label$1(`+${n}`, {
 			x,
 			y: row / 2
-		}, 11, `${side} soft end`) : A$1;
+		}, 11, `${side} soft ${side === "before" ? "end" : "start"}`) : A$1;
 		const name = `Log of ${spokenName(s, view.ui)}${before > 0 ? `, ${before} earlier entries not shown` : ""}${after > 0 ? `, ${after} later entries not shown` : ""}`;
 		return logRow(s, y, b`${look.isPlain ? rowHead(shownName(s, view.ui), view.grid) : serverHead(s, view.grid, view.ui)}
-    ${counter("before", before, left - 2)}${counter("after", after, right)}${look.aside?.draw(s, right, asideWidth, view)}`, name, view);
+    ${counter("before", before, left - 2)}${counter("after", after, columnAt(from + count, view.grid) + 2)}${look.aside?.draw(s, right, asideWidth, view)}`, name, view);
 	}
 	function termItem({ servers }, ui, { isPlain }) {
 		const shortTerms = servers.map(({ log }) => log.findLast(({ term }) => term < 10)?.term ?? 1);
@@ -17161,7 +17360,7 @@ ${lines.join("\n")}
 	/** The heights of a log alone and with a cluster, of the legend, and of the indexes together with a line of replaced entries. */
 	var HEIGHTS$1 = {
 		row: 34,
-		compactRow: 26,
+		compactRow: 29,
 		legend: 38,
 		rest: 34
 	};
@@ -17183,7 +17382,10 @@ ${lines.join("\n")}
 	}
 	function onStage$3(base, request) {
 		const { frame, ui } = request.viewModel;
-		return filledArea("logs", ui, (zoomed) => PLAIN.logs(frame, zoomed, request.dispatch, chosenLook(base, request)));
+		return filledArea("logs", ui, (zoomed) => PLAIN.logs(frame, zoomed, request.dispatch, {
+			...chosenLook(base, request),
+			scrolls: true
+		}));
 	}
 	function painting(base, session, scene, request) {
 		const { hasCluster, layers } = request;
@@ -17209,7 +17411,7 @@ ${lines.join("\n")}
 				const zoom = width + 24 >= 560 ? ZOOM : 1;
 				const size = {
 					width: Math.floor(width / zoom),
-					height: drawnCount(request.appearance.shownPart(room.frame)) * row + HEIGHTS$1.rest + (look.hasCopies ? 14 : 0) + (isHidden(ui, "legend") ? 0 : HEIGHTS$1.legend)
+					height: drawnCount(request.appearance.shownPart(room.frame)) * row + HEIGHTS$1.rest + (isHidden(ui, "legend") ? 0 : HEIGHTS$1.legend)
 				};
 				const height = Math.round(size.height * zoom);
 				const shown = {
@@ -19184,8 +19386,11 @@ ${lines.join("\n")}
 		labels = [];
 		#occupied = [];
 		#lines = [];
+		#onlySize;
 		#tints = [];
-		constructor(ui, scale) {
+		/** With `onlySize`, all text has that size. */
+		constructor(ui, scale, onlySize) {
+			this.#onlySize = onlySize;
 			this.ui = ui;
 			this.scale = scale;
 			this.isNarrow = scale.right < 480;
@@ -19212,7 +19417,7 @@ ${lines.join("\n")}
 		}
 		band(box, style) {
 			this.occupy(box);
-			const fontSize = Math.min(this.fontSize, Math.max(11, box.height - 5));
+			const fontSize = this.#onlySize ?? Math.min(this.fontSize, Math.max(11, box.height - 5));
 			this.shapes.push(drawBand(box, {
 				...style,
 				fontSize,
@@ -19242,7 +19447,7 @@ ${lines.join("\n")}
 		}
 		/** Writes the first text that has room at one of the spots. Returns its box, or null. */
 		label(texts, spots, row, style) {
-			const size = this.fontSize - (style.isSmall ? 1 : 0);
+			const size = this.#onlySize ?? this.fontSize - (style.isSmall ? 1 : 0);
 			const y = baseline(row, size);
 			for (const text of texts) {
 				const width = textWidth(text, size, style.isBold);
@@ -19801,17 +20006,23 @@ ${lines.join("\n")}
 	/** Tints the gaps in the lane of the leaders. A length that does not fit into its gap is on a tab below it. */
 	function drawGaps(sheet, lane, below, data) {
 		const placed = placeOutages(sheet, lane, data);
-		nameCrowd(sheet, below, placed);
+		if (below) nameCrowd(sheet, below, placed);
 		for (const { box, within, texts } of placed) {
 			sheet.tint(box, "bad");
 			const middle = {
 				x: box.x + box.width / 2,
 				side: "middle"
 			};
-			if (sheet.label(texts, [{
-				...middle,
-				within: [box.x, box.x + box.width]
-			}], lane, STYLE)) continue;
+			const inside = [box.x, box.x + box.width];
+			const spots = [middle, ...below ? [] : [{
+				x: box.x + 3,
+				side: "start"
+			}]];
+			if (sheet.label(texts, spots.map((spot) => ({
+				...spot,
+				within: inside
+			})), lane, STYLE)) continue;
+			if (!below) continue;
 			const label = sheet.label(texts.slice(1), [{
 				...middle,
 				within
@@ -20070,10 +20281,13 @@ ${lines.join("\n")}
 	}
 	/** A full timer ends this far below the top of its lane, which leaves room for the label of one that runs out. */
 	var HEADROOM = 6;
+	/** The lanes below the stage are as high as their text and close together, so nothing fits between them. */
+	var isLowLane = ({ height }) => height < 22;
 	/** Draws the time left on a follower's timer as a height. Call it after `drawServer`, whose bands its labels avoid. */
 	function drawTimers(sheet, row, spans, timers, fullUs) {
 		const { scale, ui } = sheet;
 		const bottom = row.y + row.height - 1;
+		const fullHeight = row.height - (isLowLane(row) ? 2 : HEADROOM);
 		const elections = new Set(spans.filter(({ role }) => role !== "follower").map(({ fromUs }) => fromUs));
 		const paths = {
 			reset: "",
@@ -20083,11 +20297,11 @@ ${lines.join("\n")}
 			const from = Math.max(fromUs, span.fromUs, scale.fromUs);
 			const to = Math.min(toUs, span.toUs, scale.toUs);
 			if (from >= to) continue;
-			const top = (us) => `${sheet.x(us)} ${round$1(bottom - clamp$1((deadlineUs - us) / fullUs, 0, 1) * (row.height - HEADROOM))}`;
+			const top = (us) => `${sheet.x(us)} ${round$1(bottom - clamp$1((deadlineUs - us) / fullUs, 0, 1) * fullHeight)}`;
 			const knee = deadlineUs - fullUs > from ? `L${top(Math.min(to, deadlineUs - fullUs))}` : "";
 			const startsElection = fired && to === toUs && elections.has(toUs);
 			paths[startsElection ? "expired" : "reset"] += `M${sheet.x(from)} ${bottom}L${top(from)}${knee}L${top(to)}V${bottom}Z`;
-			if (!startsElection) continue;
+			if (!startsElection || isLowLane(row)) continue;
 			const texts = [...toUs < deadlineUs ? [] : [labelOf(ui, "timer runs out")], labelOf(ui, "timeout")];
 			const spot = {
 				x: sheet.x(to) - 4,
@@ -20124,7 +20338,7 @@ ${lines.join("\n")}
 		if (layout.terms) drawTerms(sheet, layout.terms, data);
 		if (leaders) drawLeaders(sheet, leaders, data, layout.terms === null);
 		if (notesRow && hasLayer(choice, "leases")) drawHandovers(sheet, notesRow, cluster, data);
-		drawServers(sheet, choice, layout, data);
+		drawServers(sheet, choice, layout.servers, data);
 		if (notesRow) drawNoteTexts(sheet, notes, notesRow);
 		if (outages && leaders) drawGaps(sheet, leaders, outages, data);
 		else if (outages) drawBrackets(sheet, outages, data);
@@ -20142,7 +20356,7 @@ ${lines.join("\n")}
     </svg>`
 		});
 	}
-	function drawServers(sheet, choice, { servers }, data) {
+	function drawServers(sheet, choice, servers, data) {
 		const own = new Set(servers.flatMap(({ ids }) => ids.length === 1 ? ids : []));
 		const timers = data.timers.filter(({ server }) => own.has(server));
 		const fullUs = fullTimerUs(timers);
@@ -20151,11 +20365,12 @@ ${lines.join("\n")}
 			ids: cutOff(wall, choice.servers)
 		}));
 		for (const lane of servers) {
+			const margin = isLowLane(lane) ? 1 : 3;
 			const isOwn = ({ server }) => lane.ids.includes(server);
 			const spans = data.lanes.spans.filter(isOwn);
 			for (const { wall, ids } of isolations) if (lane.ids.every((id) => ids.includes(id))) sheet.tint(sheet.box(wall, {
-				y: lane.y - 3,
-				height: lane.height + 6
+				y: lane.y - margin,
+				height: lane.height + 2 * margin
 			}), "warn");
 			if (lane.ids.length > 1) drawOthers(sheet, lane, spans);
 			else {
@@ -20350,7 +20565,7 @@ ${lines.join("\n")}
 			for (const id of action.match(/\bC\d\b/g) ?? []) used.add(id);
 			if (/\bCLIENT\b/.test(action)) for (let n = 1; n <= scenario.clients; n += 1) used.add(clientName(n));
 		}
-		const servers = Array.from({ length: scenario.servers }, (_, i) => serverName(i + 1));
+		const servers = Array.from({ length: allServers(scenario) }, (_, i) => serverName(i + 1));
 		return {
 			servers,
 			clients: [...used].sort(),
@@ -20679,17 +20894,17 @@ ${lines.join("\n")}
 	// www/pictures/styles.ts
 	var PICTURE_STYLES = [...Object.values(PICTURES).map(({ styles }) => styles), chart_default];
 	// www/style/cluster.css?inline
-	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 11px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .term-number.large {\n  font-size: 11px;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed .role {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client:is(.failed, .stale) {\n  --state: var(--bad);\n}\n\nsvg.cluster .client.unknown, svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .faded > :not(text, .focus, .lease) {\n  opacity: .4;\n}\n\nsvg.cluster .server.faded .term-dot, svg.cluster .server.faded:is(.leader, .coordinator):not(.paused) .body {\n  fill: var(--term-soft);\n  stroke-opacity: .4;\n  opacity: 1;\n}\n\nsvg.cluster .server.faded:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored), svg.cluster .server.faded :is(.name, .in-term, .stored, .term-number, .role, .detail, .long-name), svg.cluster .client.faded text.name, svg.cluster .client.faded text.operation {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
+	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 11px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .term-number.large {\n  font-size: 11px;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed .role {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .latest {\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client:is(.failed, .stale) {\n  --state: var(--bad);\n}\n\nsvg.cluster .client.unknown, svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster :is(.server.highlighted, .client.marked) > .focus {\n  fill: var(--term);\n  fill-opacity: .22;\n}\n\nsvg.cluster :is(.server.crashed.highlighted, .client.marked) > .focus {\n  fill: var(--ink-faint);\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
 	// www/style/figure-lettering.css?inline
 	var figure_lettering_default = ".lettering .case-heading {\n  fill: var(--ink);\n  font-size: 15px;\n  font-weight: 650;\n}\n\n.lettering .still-caption {\n  fill: var(--ink);\n  text-anchor: middle;\n  font-size: 15px;\n}\n\n.readouts .readout-value {\n  fill: var(--ink);\n  text-anchor: end;\n  font-size: 28px;\n  font-weight: 700;\n}\n\n.readouts .readout-label {\n  fill: var(--ink-soft);\n  font-size: 15px;\n}\n\n.lettering text.middle, .readouts text.middle {\n  text-anchor: middle;\n}\n";
 	// www/style/logs.css?inline
-	var logs_default = "svg.logs {\n  touch-action: pan-y;\n  text-anchor: middle;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .start {\n  text-anchor: start;\n}\n\nsvg.logs .end {\n  text-anchor: end;\n}\n\nsvg.logs :is(.strong, .name, .of-term, .next-index) {\n  font-weight: 700;\n}\n\nsvg.logs :is(.soft, .log-index) {\n  fill: var(--ink-soft);\n}\n\nsvg.logs :is(.of-term, .content, .in-term, .in-flight, .next-index), svg.logs .leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs :is(.content, .value) {\n  font-family: var(--mono);\n}\n\nsvg.logs .band {\n  fill: var(--accent);\n  fill-opacity: .1;\n}\n\nsvg.logs .crown {\n  fill: var(--term);\n}\n\nsvg.logs .crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs :is(.body, .pile) {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .term-divider {\n  stroke: var(--term);\n  opacity: .5;\n}\n\nsvg.logs .open .body {\n  fill: var(--term-soft);\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .committed .body {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.logs .committed text {\n  fill: var(--on-term);\n}\n\nsvg.logs .committed .term-divider {\n  stroke: var(--on-term);\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .removed .body {\n  stroke: var(--bad);\n}\n\nsvg.logs .removed text {\n  fill: var(--bad);\n  text-decoration: line-through;\n}\n\nsvg.logs .entry:hover:not(.selected, .marked, .cursor, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .marked:not(.selected, :focus-visible) .focus {\n  stroke: var(--ink);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .selected .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs .copy {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .copy.confirmed {\n  fill: var(--term);\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .sending {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
+	var logs_default = "svg.logs {\n  touch-action: pan-y;\n  text-anchor: middle;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .start {\n  text-anchor: start;\n}\n\nsvg.logs .end {\n  text-anchor: end;\n}\n\nsvg.logs :is(.strong, .name, .of-term, .next-index) {\n  font-weight: 700;\n}\n\nsvg.logs :is(.soft, .log-index) {\n  fill: var(--ink-soft);\n}\n\nsvg.logs :is(.of-term, .content, .in-term, .count, .in-flight, .next-index), svg.logs .leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs :is(.content, .value) {\n  font-family: var(--mono);\n}\n\nsvg.logs .band {\n  fill: var(--accent);\n  fill-opacity: .1;\n}\n\nsvg.logs .crown {\n  fill: var(--term);\n}\n\nsvg.logs .crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs :is(.body, .pile) {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .term-divider {\n  stroke: var(--term);\n  opacity: .5;\n}\n\nsvg.logs .open .body {\n  fill: var(--term-soft);\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .committed .body {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.logs .committed text {\n  fill: var(--on-term);\n}\n\nsvg.logs .committed .term-divider {\n  stroke: var(--on-term);\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .removed .body {\n  stroke: var(--bad);\n}\n\nsvg.logs .removed text {\n  fill: var(--bad);\n  text-decoration: line-through;\n}\n\nsvg.logs .entry:hover:not(.selected, .marked, .cursor, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .marked:not(.selected, :focus-visible) .focus {\n  stroke: var(--ink);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .selected .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs .copy {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .copy.confirmed {\n  fill: var(--term);\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .sending {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs.scrolls :is(.before, .after) {\n  fill: var(--accent);\n}\n\nsvg.logs .paging {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .paging path {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n@media (hover: hover) {\n  svg.logs .paging .hit:hover {\n    fill: var(--accent-soft);\n  }\n}\n\nsvg.logs .paging:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
 	// www/style/picture.css?inline
 	var picture_default = ".picture {\n  font-family: var(--font);\n  fill: var(--ink);\n  -webkit-user-select: none;\n  user-select: none;\n  display: block;\n}\n\n.picture text {\n  pointer-events: none;\n}\n\n.picture .hit {\n  fill: #0000;\n  stroke: none;\n}\n\n.picture [role=\"button\"] {\n  cursor: pointer;\n  outline: none;\n}\n\n.picture .focus {\n  fill: none;\n  stroke: none;\n  stroke-width: 2px;\n}\n\n.picture .selected > .focus {\n  stroke: var(--accent);\n}\n\n.picture [role=\"button\"]:focus-visible > .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n\n.picture .caption {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\n.picture .caption.start {\n  text-anchor: start;\n}\n\n.picture .lost-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\n.picture .known {\n  fill: var(--card);\n  opacity: .6;\n  pointer-events: none;\n}\n\n.paper {\n  fill: var(--card);\n}\n\n.picture .cut-text {\n  fill: var(--cut);\n  font-weight: 600;\n}\n\n.picture .held-mark {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n";
 	// www/style/reads.css?inline
 	var reads_default = ".reads-card {\n  position: relative;\n  container-type: size;\n}\n\n.ways {\n  min-height: 0;\n  font-size: var(--size-small);\n  flex: 1 1 0;\n  grid-template-columns: auto repeat(4, auto) auto minmax(72px, 1fr);\n  grid-auto-rows: max-content;\n  align-content: start;\n  gap: 0 8px;\n  padding: 2px 14px 8px;\n  display: grid;\n}\n\n.ways > [role=\"row\"] {\n  grid-column: 1 / -1;\n  grid-template-columns: subgrid;\n  align-items: center;\n  min-height: 22px;\n  display: grid;\n}\n\n.ways > .way + .way {\n  border-top: 1px solid var(--line);\n}\n\n.ways > .current [role=\"rowheader\"] {\n  font-weight: 650;\n}\n\n.ways [role=\"rowheader\"] button {\n  text-decoration: none;\n}\n\n.ways [role=\"rowheader\"] button:hover {\n  text-decoration: underline;\n}\n\n.ways [role=\"rowheader\"] {\n  white-space: nowrap;\n}\n\n.ways [role=\"columnheader\"] {\n  color: var(--ink-faint);\n}\n\n.ways :is([role=\"columnheader\"]:nth-child(n+2), [role=\"cell\"]):not(.verdict, .took, .listed > div) {\n  text-align: right;\n}\n\n.ways .verdict {\n  white-space: nowrap;\n}\n\n.ways :is(.verdict, .link).good {\n  color: var(--good);\n}\n\n.ways :is(.verdict, .link).bad {\n  color: var(--bad);\n}\n\n.took {\n  cursor: crosshair;\n  min-height: var(--hill, 18px);\n  align-self: stretch;\n  position: relative;\n}\n\n.hills {\n  width: 100%;\n  height: var(--hill, 18px);\n  position: absolute;\n  inset: auto 0 0;\n}\n\n.hills path {\n  fill: none;\n  vector-effect: non-scaling-stroke;\n}\n\n.hills .base {\n  stroke: var(--line);\n}\n\n.hills .hill {\n  fill: color-mix(in srgb, var(--accent) 45%, var(--card));\n}\n\n.hills .p50 {\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\n.hills .p99 {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n}\n\n.hills .point {\n  stroke: var(--accent);\n}\n\n.within {\n  background: var(--card);\n  border-radius: 3px;\n  padding: 0 2px;\n  position: absolute;\n  inset: 2px 2px auto auto;\n}\n\n.within.left {\n  inset: 2px auto auto 2px;\n}\n\n.scale {\n  outline-offset: -2px;\n  border-radius: 3px;\n  position: absolute;\n  inset: 0;\n}\n\n.scale > span {\n  top: 50%;\n  left: calc(var(--x) * 1%);\n  transform: translate(calc(var(--x) * -1%), -50%);\n  white-space: nowrap;\n  position: absolute;\n}\n\n.listed > div {\n  grid-column: 1 / -1;\n  margin-bottom: 4px;\n}\n\n.stale-read[aria-pressed=\"true\"] {\n  background: var(--bad-soft);\n}\n\n.pad.none {\n  flex-direction: column;\n  align-items: flex-start;\n  gap: 10px;\n  display: flex;\n}\n\n.reads-card > progress {\n  width: auto;\n  height: 3px;\n  accent-color: var(--accent);\n  position: absolute;\n  inset: 0 14px auto;\n}\n\n@container (width <= 470px) {\n  .ways {\n    grid-template-columns: auto repeat(4, auto) auto;\n    justify-content: space-between;\n    gap: 0 6px;\n    padding: 2px 10px 8px;\n  }\n\n  .ways [role=\"rowheader\"] button {\n    white-space: normal;\n    text-align: left;\n  }\n\n  .ways .took {\n    grid-column: 1 / -1;\n  }\n\n  .ways .heads .took {\n    grid-row: 1;\n  }\n\n  .ways .heads > :not(.took) {\n    grid-row: 2;\n  }\n}\n\n.ways > .caveat {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 6px;\n}\n\n.ways > .key {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 10px;\n  display: none;\n}\n\n@container (height >= 330px) {\n  .ways {\n    --hill: 28px;\n  }\n\n  .ways > [role=\"row\"] {\n    min-height: 30px;\n  }\n\n  .ways > .key {\n    display: block;\n  }\n}\n";
 	// www/style/stage-picture.css?inline
-	var stage_picture_default = ".stage-picture {\n  flex: 1;\n  align-self: stretch;\n  gap: 4px 1.5%;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(27%, 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: 38%;\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n.stage-picture:not(.stacked) > .stage-cluster:has( + .stage-logs .unnamed) {\n  translate: 25.5%;\n}\n\n.stage-picture.stacked > .stage-cluster:has( + .stage-logs .unnamed) {\n  translate: 0 18%;\n}\n\n.stage-logs:has(.unnamed) {\n  opacity: 0;\n  pointer-events: none;\n}\n\n@media (prefers-reduced-motion: no-preference) {\n  .stage-cluster {\n    transition: translate .5s ease-in-out;\n  }\n\n  .stage-logs {\n    transition: opacity .3s .35s;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n.stage .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n:is(.stage-picture, .lesson-scene):has( ~ .stage-footer) .heal {\n  display: none;\n}\n\n.stage .disk:not(.lies, .full, .blocks, .stalls, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
+	var stage_picture_default = ".stage-picture {\n  flex: 1;\n  align-self: stretch;\n  gap: 4px 1.5%;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n.stage-picture {\n  --logs: max(32.5%, 160px);\n  --centring: 25.5%;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n    --centring: 38.5%;\n  }\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 59%;\n    --centring: 76.5%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs);\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n.stage-picture:not(.stacked) > .stage-cluster:has( + .stage-logs .unnamed) {\n  translate: var(--centring) 0;\n}\n\n.stage-picture.stacked > .stage-cluster:has( + .stage-logs .unnamed) {\n  translate: 0 27%;\n}\n\n.stage-logs:has(.unnamed) {\n  opacity: 0;\n  pointer-events: none;\n}\n\n@media (prefers-reduced-motion: no-preference) {\n  .stage-cluster {\n    transition: translate .5s ease-in-out;\n  }\n\n  .stage-logs {\n    transition: opacity .3s .35s;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n.stage .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .disk:not(.lies, .full, .blocks, .stalls, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
 	// www/style/terms.css?inline
 	var terms_default = ".term-none {\n  --term: light-dark(#85837b, #8d8b84);\n  --on-term: #141412;\n  --term-text: var(--ink-soft);\n}\n\n.term-0 {\n  --term: light-dark(#2a6fd6, #5b97fa);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#1b61c7, #70a6ff);\n}\n\n.term-1 {\n  --term: light-dark(#106861, #4fdcc8);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#106861, #4fdcc8);\n}\n\n.term-2 {\n  --term: light-dark(#733ca8, #906dc7);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#733ca8, #b28eec);\n}\n\n.term-3 {\n  --term: light-dark(#a79301, #d0b405);\n  --on-term: #141412;\n  --term-text: light-dark(#7c6700, #d0b405);\n}\n\n.term-4 {\n  --term: light-dark(#131c96, #5e7ffd);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#131c96, #799dff);\n}\n\n.term-5 {\n  --term: light-dark(#01a1c2, #35c2e6);\n  --on-term: #141412;\n  --term-text: light-dark(#007191, #35c2e6);\n}\n\n.term-6 {\n  --term: light-dark(#607f00, #bae33b);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#516f00, #bae33b);\n}\n\n.term-7 {\n  --term: light-dark(#5e0169, #b483b6);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#5e0169, #c795c9);\n}\n\n[class*=\"term-\"] {\n  --term-soft: light-dark(color-mix(in srgb, var(--term) 16%, var(--card)), color-mix(in srgb, var(--term) 22%, var(--card)));\n}\n";
 	// www/style/timeline.css?inline
@@ -20899,7 +21114,7 @@ ${lines.join("\n")}
 	}
 	/** Asks the engine for what `state/view-model.ts` asks for. */
 	function dataOf(session, window, size, { selection = null, logFrom = null }) {
-		const logCount = logColumns(size.logs.width);
+		const logCount = workbenchColumns(size.logs, drawnCount(session.frame(0, 1)));
 		const frame = session.frame(logFrom ?? 0, logCount + 1);
 		const hasArrows = areArrowsVisible(window, size["space-time"].width, frame.settings);
 		const violation = violationAt(frame);
@@ -21125,13 +21340,13 @@ ${lines.join("\n")}
 	// www/style/controls.css?inline
 	var controls_default = "button, input, select, textarea {\n  font: inherit;\n  color: inherit;\n}\n\n@supports (background: -webkit-named-image(i)) {\n  select {\n    appearance: none;\n    background-image: conic-gradient(from -45deg at bottom, currentColor 25%, transparent 0) !important;\n    background-position: right 8px center !important;\n    background-repeat: no-repeat !important;\n    background-size: 10px 5px !important;\n    padding-right: 22px !important;\n  }\n}\n\nbutton {\n  cursor: pointer;\n}\n\nbutton:disabled {\n  cursor: default;\n}\n\n.mono {\n  font-family: var(--mono);\n  font-size: .93em;\n}\n\n.soft {\n  color: var(--ink-soft);\n}\n\n.icon {\n  fill: currentColor;\n  width: 16px;\n  height: 16px;\n  display: block;\n}\n\n.icon .stroke {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.8px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.button, .tool {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  color: var(--ink);\n  border: 0;\n  flex: none;\n}\n\n.button:hover:not(:disabled), .tool:hover:not([aria-disabled=\"true\"]) {\n  background: var(--quiet-hover);\n}\n\n.button:disabled, .tool[aria-disabled=\"true\"] {\n  color: var(--ink-faint);\n  opacity: .55;\n}\n\n.button {\n  min-height: 30px;\n  padding: 3px 12px;\n}\n\na.button {\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.button.danger:not(:disabled) {\n  color: var(--warn);\n}\n\n.button.danger:hover:not(:disabled) {\n  background: var(--warn-soft);\n}\n\n.tool {\n  justify-content: center;\n  align-items: center;\n  gap: 5px;\n  min-width: 34px;\n  height: 34px;\n  padding: 0 8px;\n  font-weight: 600;\n  display: inline-flex;\n}\n\n.tool.small {\n  min-width: 28px;\n  height: 28px;\n  color: var(--ink-soft);\n  background: none;\n  padding: 0 5px;\n}\n\n.narrow .tool {\n  min-width: min(40px, 10.4cqw);\n  height: 40px;\n}\n\n.narrow .tool.small {\n  min-width: 34px;\n  height: 34px;\n}\n\n.link {\n  color: var(--accent);\n  text-align: left;\n  text-decoration: underline;\n  -webkit-text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-underline-offset: 2px;\n  background: none;\n  border: 0;\n  padding: 0;\n}\n\n.link:hover {\n  text-decoration-color: currentColor;\n}\n\n.picker, .speed-list, .field {\n  border: 1px solid var(--line-strong);\n  border-radius: var(--radius-small);\n  background: var(--card);\n  min-width: 0;\n  min-height: 30px;\n  padding: 3px 8px;\n}\n\n.picker {\n  background: var(--quiet);\n  text-overflow: ellipsis;\n  border-color: #0000;\n  flex: 0 360px;\n  width: 100%;\n  min-width: 60px;\n  height: 34px;\n}\n\n.narrow .picker {\n  height: 40px;\n}\n\n.speed-list {\n  background: var(--quiet);\n  border-color: #0000;\n  flex: none;\n  height: 34px;\n}\n\n.narrow .speed-list {\n  height: 40px;\n  padding: 3px 4px;\n}\n\n.medium > .bar {\n  gap: 4px;\n}\n\n.medium > .bar > .speed-list {\n  width: 78px;\n  padding: 3px 4px;\n}\n\n.medium > .bar .tool {\n  min-width: 32px;\n  padding: 0 6px;\n}\n\ninput[type=\"range\"] {\n  accent-color: var(--accent);\n  min-width: 0;\n}\n\n@media (forced-colors: active) {\n  .button, .tool, .badge, .switch, .chip {\n    border: 1px solid;\n  }\n\n  button:is([aria-pressed=\"true\"], [aria-selected=\"true\"], [aria-checked=\"true\"], [aria-current]) {\n    forced-color-adjust: none;\n  }\n\n  .switch:before {\n    background: buttontext;\n  }\n}\n\n.button.small {\n  min-height: 26px;\n  font-size: var(--size-small);\n  padding: 2px 9px;\n}\n\n.button.primary {\n  background: var(--accent);\n  color: var(--on-accent);\n}\n\n.button.primary:hover:not(:disabled) {\n  background: color-mix(in srgb, var(--accent) 88%, var(--ink));\n}\n\n.tool[aria-pressed=\"true\"] {\n  background: var(--accent-soft);\n  color: var(--accent);\n}\n\nkbd {\n  border: 1px solid var(--line-strong);\n  min-width: 24px;\n  font: inherit;\n  font-size: var(--size-small);\n  text-align: center;\n  border-bottom-width: 2px;\n  border-radius: 5px;\n  padding: 1px 6px;\n  display: inline-block;\n}\n\n.aside {\n  font-size: var(--size-small);\n}\n\n.titled {\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 8px;\n  display: flex;\n}\n";
 	// www/style/events.css?inline
-	var events_default = ".events {\n  contain: strict;\n  flex: 1 1 0;\n  min-height: 0;\n  margin-top: 6px;\n  padding: 0 6px 8px;\n}\n\n.events.playing {\n  flex-direction: column;\n  justify-content: flex-end;\n  display: flex;\n  overflow: hidden;\n}\n\n.event > button, .branch, .stale-read {\n  border-radius: var(--radius-small);\n  text-align: left;\n  overflow-wrap: anywhere;\n  background: none;\n  border: 0;\n  padding: 4px 8px;\n}\n\n.event > button:hover, .branch:hover, .stale-read:hover {\n  background: var(--quiet);\n}\n\n.event > button, .stale-read, .because li {\n  grid-template-columns: 74px minmax(0, 1fr);\n  gap: 8px;\n  width: 100%;\n  display: grid;\n}\n\n:is(.event, .because, .stale-read) .when {\n  color: var(--ink-faint);\n  font-size: var(--size-small);\n  text-align: right;\n  line-height: 19px;\n}\n\n.why, .event .why {\n  color: var(--ink-soft);\n}\n\n.event .why {\n  font-size: var(--size-small);\n  display: block;\n}\n\n.event.current > button {\n  background: var(--accent-soft);\n}\n\n:is(.blame, .fall b) .icon {\n  vertical-align: -3px;\n  display: inline-block;\n}\n\n.event.future .what {\n  color: var(--ink-soft);\n}\n\n.event.future .why {\n  display: none;\n}\n\n.event.guilty > button {\n  background: var(--bad-soft);\n}\n\n.event .blame {\n  color: var(--bad);\n}\n\n.event > button[aria-pressed=\"true\"] {\n  box-shadow: inset 0 0 0 1.5px var(--accent);\n}\n\n.because {\n  font-size: var(--size-small);\n  padding: 4px 8px 8px;\n}\n\n.because p {\n  margin-left: 82px;\n}\n\n.because li {\n  margin-top: 3px;\n}\n\n.extend {\n  text-align: center;\n  width: 100%;\n  font-size: var(--size-small);\n  padding: 6px;\n  display: block;\n}\n";
+	var events_default = ".events {\n  contain: strict;\n  flex: 1 1 0;\n  min-height: 0;\n  margin-top: 6px;\n  padding: 0 6px 8px;\n}\n\n.events.playing {\n  flex-direction: column;\n  justify-content: flex-end;\n  display: flex;\n  overflow: hidden;\n}\n\n.event > button, .branch, .stale-read {\n  border-radius: var(--radius-small);\n  text-align: left;\n  overflow-wrap: anywhere;\n  background: none;\n  border: 0;\n  padding: 4px 8px;\n}\n\n.event > button:hover, .branch:hover, .stale-read:hover {\n  background: var(--quiet);\n}\n\n.event > button, .stale-read, .because li {\n  grid-template-columns: 74px minmax(0, 1fr);\n  gap: 8px;\n  width: 100%;\n  display: grid;\n}\n\n:is(.event, .because, .stale-read) .when {\n  color: var(--ink-faint);\n  font-size: var(--size-small);\n  text-align: right;\n  line-height: 19px;\n}\n\n.why, .event .why {\n  color: var(--ink-soft);\n}\n\n.event .why {\n  font-size: var(--size-small);\n  display: block;\n}\n\n.event.current > button {\n  background: var(--accent-soft);\n}\n\n:is(.blame, .fall b) .icon {\n  vertical-align: -3px;\n  display: inline-block;\n}\n\n.event.future .what {\n  color: var(--ink-soft);\n}\n\n.short .event:not(.current) [aria-pressed=\"false\"] .why, .event.future .why {\n  display: none;\n}\n\n.event.guilty > button {\n  background: var(--bad-soft);\n}\n\n.event .blame {\n  color: var(--bad);\n}\n\n.event > button[aria-pressed=\"true\"] {\n  box-shadow: inset 0 0 0 1.5px var(--accent);\n}\n\n.because {\n  font-size: var(--size-small);\n  padding: 4px 8px 8px;\n}\n\n.because p {\n  margin-left: 82px;\n}\n\n.because li {\n  margin-top: 3px;\n}\n\n.extend {\n  text-align: center;\n  width: 100%;\n  font-size: var(--size-small);\n  padding: 6px;\n  display: block;\n}\n";
 	// www/style/inspector.css?inline
 	var inspector_default = ".inspect-title {\n  font-size: var(--size-large);\n  color: var(--ink);\n}\n\n.inspect-facts {\n  grid-template-columns: auto minmax(0, 1fr);\n  gap: 4px 14px;\n  display: grid;\n}\n\n.inspect-facts dt {\n  color: var(--ink-soft);\n}\n\n.inspect-facts dd {\n  overflow-wrap: anywhere;\n}\n\n.inspect-facts .chip {\n  padding: 0 8px;\n}\n\n.inspect-table {\n  border-collapse: collapse;\n  font-size: var(--size-small);\n}\n\n.inspect-table :is(th, td) {\n  text-align: left;\n  padding: 2px 10px 2px 0;\n  font-weight: 400;\n}\n\n.inspect-table thead th {\n  color: var(--ink-soft);\n}\n\n.inspect-answer {\n  border-left: 3px solid var(--accent);\n  border-radius: var(--radius-small);\n  background: var(--accent-soft);\n  flex-direction: column;\n  gap: 3px;\n  padding: 8px 12px;\n  display: flex;\n}\n\n.inspect-answer h3 {\n  color: var(--ink);\n}\n";
 	// www/style/panels.css?inline
 	var panels_default = ".panel {\n  flex-direction: column;\n  flex: 1 1 0;\n  gap: 10px;\n  min-height: 0;\n  padding: 12px 14px 14px;\n  display: flex;\n}\n\n:is(.field:user-invalid, .field[aria-invalid=\"true\"]) {\n  border-color: var(--bad);\n}\n\n.chip {\n  background: var(--term, var(--quiet));\n  min-width: 30px;\n  color: var(--on-term, var(--ink));\n  text-align: center;\n  border: 0;\n  border-radius: 12px;\n  padding: 2px 8px;\n  font-weight: 650;\n  display: inline-block;\n}\n\n.chip.toggle {\n  background: var(--card);\n  min-width: 38px;\n  min-height: 30px;\n  box-shadow: inset 0 0 0 1px var(--line-strong);\n  border-radius: 15px;\n}\n\n.chip.toggle[aria-pressed=\"true\"] {\n  background: var(--accent);\n  color: var(--on-accent);\n}\n\n.chips, .buttons {\n  flex-wrap: wrap;\n  gap: 6px;\n  display: flex;\n}\n\n.segments {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  display: flex;\n}\n\n.segments button {\n  border-radius: var(--radius-small);\n  min-height: 26px;\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  background: none;\n  border: 0;\n  padding: 2px 8px;\n}\n\n:is(.segments, .tools) [aria-pressed=\"true\"] {\n  background: var(--card);\n  box-shadow: inset 0 0 0 1px var(--line-strong);\n  color: var(--ink);\n}\n";
 	// www/style/toolbar.css?inline
-	var toolbar_default = ".tool.absent {\n  visibility: hidden;\n}\n\n.transport {\n  flex: none;\n  gap: 4px;\n  display: flex;\n}\n\n.tool.play {\n  background: var(--accent);\n  min-width: 48px;\n  color: var(--on-accent);\n}\n\n.tool.play:hover {\n  background: color-mix(in srgb, var(--accent) 88%, var(--ink));\n}\n\n.narrow .tool.play {\n  min-width: 52px;\n}\n\n.medium > .bar > .views {\n  width: 64px;\n}\n\n.medium.alone > .bar > .views {\n  width: auto;\n}\n\n.where > .speed-list {\n  margin: 4px 8px;\n}\n\n.page.narrow:not(.stage) > .bar.title-row {\n  flex-wrap: wrap;\n  justify-content: end;\n  height: auto;\n  min-height: 48px;\n}\n\n.page.narrow.low:not(.stage) > .bar.title-row {\n  min-height: 40px;\n}\n\n.page.narrow:not(.stage) > .title-row .title {\n  flex: 99 56px;\n}\n\n.page.narrow.alone > .title-row .title {\n  flex-basis: 140px;\n}\n\n.speed {\n  align-items: center;\n  gap: 8px;\n  display: flex;\n}\n\n.speed-label {\n  text-align: right;\n  width: 6.2ch;\n  color: var(--ink-soft);\n}\n\n.speed input {\n  width: 110px;\n}\n\n.clock {\n  width: 11ch;\n  height: 1.4em;\n  font-family: var(--mono);\n  text-align: right;\n  white-space: nowrap;\n  flex: none;\n  position: relative;\n}\n\n.clock > span {\n  contain: strict;\n  position: absolute;\n  inset: 0;\n}\n\n.medium .clock, .narrow .clock {\n  font-size: 12.5px;\n}\n\n.badge {\n  white-space: nowrap;\n  border: 0;\n  border-radius: 17px;\n  flex: none;\n  justify-content: center;\n  align-items: center;\n  gap: 6px;\n  width: 34px;\n  height: 34px;\n  padding: 0;\n  display: inline-flex;\n}\n\n.badge-words {\n  display: none;\n}\n\n@container (width >= 1440px) {\n  .wide .badge.clients {\n    width: 152px;\n  }\n\n  .wide .clients .badge-words {\n    display: inline;\n  }\n}\n\n@container (width >= 1700px) {\n  .wide .badge {\n    width: 170px;\n  }\n\n  .wide .badge-words {\n    display: inline;\n  }\n}\n\n.badge.good {\n  background: var(--good-soft);\n  color: var(--good);\n}\n\n.narrow .badge {\n  height: 40px;\n}\n\n.tabs {\n  flex: none;\n  gap: 2px;\n  min-width: 0;\n  display: flex;\n}\n\n.tabs button {\n  min-width: 0;\n  min-height: 28px;\n  color: var(--ink-soft);\n  white-space: nowrap;\n  background: none;\n  border: 0;\n  border-radius: 14px;\n  flex: 0 auto;\n  padding: 3px 9px;\n  font-size: 12.5px;\n}\n\n.narrow .tabs button {\n  border-radius: 18px;\n  flex: auto;\n  min-height: 36px;\n  padding: 3px clamp(1px, 10cqw - 34px, 5px);\n}\n\n.medium .tabs button {\n  padding: 3px 8px;\n}\n\n.tabs button:hover {\n  background: var(--quiet);\n}\n\n.tabs button[aria-selected=\"true\"] {\n  background: var(--ink);\n  color: var(--card);\n}\n\n.row {\n  align-items: center;\n  gap: 6px;\n  display: flex;\n}\n\n.row > .button {\n  justify-content: center;\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.badge.bad {\n  background: var(--bad-soft);\n  color: var(--bad);\n}\n\n.badge.open {\n  background: var(--warn-soft);\n  color: var(--warn);\n}\n\n.fill > .tabs {\n  padding: 2px 10px 0;\n}\n\n.fill > .tabs button[aria-selected=\"true\"] {\n  background: var(--quiet-hover);\n  color: var(--ink);\n}\n\n.medium .card-head .speed-list {\n  height: 28px;\n  min-height: 28px;\n}\n\n.row.wrap {\n  flex-wrap: wrap;\n}\n\n.row.wrap:empty {\n  display: none;\n}\n";
+	var toolbar_default = ".tool.absent {\n  visibility: hidden;\n}\n\n.transport {\n  flex: none;\n  gap: 4px;\n  display: flex;\n}\n\n.tool.play {\n  background: var(--accent);\n  min-width: 48px;\n  color: var(--on-accent);\n}\n\n.tool.play:hover {\n  background: color-mix(in srgb, var(--accent) 88%, var(--ink));\n}\n\n.medium > .bar > .views {\n  width: 64px;\n}\n\n.medium.alone > .bar > .views {\n  width: auto;\n}\n\n.page.narrow:not(.stage) > .bar.title-row {\n  flex-wrap: wrap;\n  justify-content: end;\n  height: auto;\n  min-height: 48px;\n}\n\n.page.narrow.low:not(.stage) > .bar.title-row {\n  min-height: 40px;\n}\n\n.page.narrow:not(.stage) > .title-row .title {\n  flex: 99 56px;\n}\n\n.page.narrow.alone > .title-row .title {\n  flex-basis: 140px;\n}\n\n.clock {\n  width: 11ch;\n  height: 1.4em;\n  font-family: var(--mono);\n  text-align: right;\n  white-space: nowrap;\n  flex: none;\n  position: relative;\n}\n\n.clock > span {\n  contain: strict;\n  position: absolute;\n  inset: 0;\n}\n\n.medium .clock, .narrow .clock {\n  font-size: 12.5px;\n}\n\n.badge {\n  white-space: nowrap;\n  border: 0;\n  border-radius: 17px;\n  flex: none;\n  justify-content: center;\n  align-items: center;\n  gap: 6px;\n  width: 34px;\n  height: 34px;\n  padding: 0;\n  display: inline-flex;\n}\n\n.badge-words {\n  display: none;\n}\n\n@container (width >= 1440px) {\n  .wide .badge.clients {\n    width: 152px;\n  }\n\n  .wide .clients .badge-words {\n    display: inline;\n  }\n}\n\n@container (width >= 1700px) {\n  .wide .badge {\n    width: 170px;\n  }\n\n  .wide .badge-words {\n    display: inline;\n  }\n}\n\n.badge.good {\n  background: var(--good-soft);\n  color: var(--good);\n}\n\n.narrow .badge {\n  height: 40px;\n}\n\n.tabs {\n  flex: none;\n  gap: 2px;\n  min-width: 0;\n  display: flex;\n}\n\n.tabs button {\n  min-width: 0;\n  min-height: 28px;\n  color: var(--ink-soft);\n  white-space: nowrap;\n  background: none;\n  border: 0;\n  border-radius: 14px;\n  flex: 0 auto;\n  padding: 3px 9px;\n  font-size: 12.5px;\n}\n\n.narrow .tabs button {\n  border-radius: 18px;\n  flex: auto;\n  min-height: 36px;\n  padding: 3px clamp(1px, 10cqw - 34px, 5px);\n}\n\n.medium .tabs button {\n  padding: 3px 8px;\n}\n\n.tabs button:hover {\n  background: var(--quiet);\n}\n\n.tabs button[aria-selected=\"true\"] {\n  background: var(--ink);\n  color: var(--card);\n}\n\n.row {\n  align-items: center;\n  gap: 6px;\n  display: flex;\n}\n\n.row > .button {\n  justify-content: center;\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.badge.bad {\n  background: var(--bad-soft);\n  color: var(--bad);\n}\n\n.badge.open {\n  background: var(--warn-soft);\n  color: var(--warn);\n}\n\n.fill > .tabs {\n  padding: 2px 10px 0;\n}\n\n.fill > .tabs button[aria-selected=\"true\"] {\n  background: var(--quiet-hover);\n  color: var(--ink);\n}\n\n.medium .card-head .speed-list {\n  height: 28px;\n  min-height: 28px;\n}\n\n.row.wrap {\n  flex-wrap: wrap;\n}\n\n.row.wrap:empty {\n  display: none;\n}\n";
 	// www/style/violations.css?inline
 	var violations_default = ".fall {\n  border-left: 3px solid var(--bad);\n  border-radius: var(--radius-small);\n  background: var(--bad-soft);\n  flex-wrap: wrap;\n  flex: 100%;\n  align-items: center;\n  gap: 4px 16px;\n  padding: 5px 6px 5px 12px;\n  display: flex;\n}\n\n.fall p {\n  flex: 340px;\n}\n\n.fall b {\n  color: var(--bad);\n}\n\n.fall .when {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n}\n\n.fall .row {\n  flex-wrap: wrap;\n}\n\n.narrow .fall :is(.when, .check) {\n  display: none;\n}\n\n.narrow .fall {\n  flex: none;\n}\n\n.fall .count {\n  font-size: var(--size-small);\n  white-space: nowrap;\n}\n\n.verdict-properties {\n  flex-direction: column;\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties li {\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties .icon {\n  flex: none;\n  margin-top: 2px;\n}\n\n.verdict-properties li.good > .icon {\n  color: var(--good);\n}\n\n.verdict-properties li.bad :is(.icon, .verdict-word) {\n  color: var(--bad);\n}\n\n.check {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.troubles li {\n  flex-direction: column;\n  gap: 6px;\n}\n\n.troubles .row {\n  flex-wrap: wrap;\n  gap: 4px 12px;\n}\n\n:is(.troubles, .remedies) code {\n  display: inline-block;\n}\n\n.remedies {\n  flex-direction: column;\n  gap: 12px;\n  display: flex;\n}\n\n.remedies li {\n  flex-wrap: wrap;\n  justify-content: space-between;\n  align-items: center;\n  gap: 4px 12px;\n  display: flex;\n}\n\n.remedies span {\n  flex: 100%;\n}\n";
 	// www/pages/judge/recording.css?inline

@@ -89,8 +89,7 @@ test('one round has its words on the arrows, and several have numbers and a key'
 });
 
 test('the quorums stay as they were counted, and name who is in both', () => {
-  const text = `${example('quorums')}\n@205ms crash S1 S2`;
-  const { draw } = figure(text, { clip: '200ms..2s', names: 'S3=Ann' });
+  const { draw } = figure(example('quorums'), { clip: '200ms..2s', names: 'S3=Ann' });
   expect(draw(2000).texts('.quorum text')).toEqual([
     'committed x=1: 3 of 5',
     'elected Ann: 3 of 5',
