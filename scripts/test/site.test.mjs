@@ -18,7 +18,7 @@ const OPENS = {
   scenario: (name) => existsSync(`scenarios/${name}.raft`),
   lesson: (name) => name === '' || existsSync(`lessons/${name}/lesson.md`),
   break: (rule) => rule === '' || existsSync(`scenarios/broken/${rule}.raft`),
-  logs: (name) => Object.hasOwn(FIGURES, name),
+  logs: (name) => name === '' || Object.hasOwn(FIGURES, name),
   experiments: (name) => name === '',
   own: (name) => name === '',
   run: (name) => name === '',
