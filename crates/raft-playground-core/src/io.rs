@@ -42,7 +42,8 @@ pub struct Config {
     /// Whether a server that hears from a leader refuses vote requests and ignores their terms (thesis 4.2.3). Leases depend on this:
     /// without it there are none.
     pub stickiness: bool,
-    /// The maximum error of any server's clock, in parts per million. Leases allow for it.
+    /// How far the rate of each server's clock may be from the true rate, in parts per million. Leases are shortened by about twice this
+    /// much, because the leader's clock may run slow while a follower's runs fast.
     pub clock_drift: u32,
     /// The rules that this server enforces. Switch one off to see what breaks without it.
     pub rules: Rules,

@@ -5,6 +5,7 @@ use core::ops::{Add, Sub};
 
 number! {
     /// A time on this server's own clock, in µs since the clock started. Times of different servers are not comparable.
+    /// Use a monotonic clock: one that is set back would extend a lease.
     Instant(u64)
 }
 number! {
