@@ -13,7 +13,7 @@ const PARTS = [
   {
     name: 'break',
     title: 'Break Raft',
-    text: 'Switch off one rule of Raft and see, seconds later, the shortest run in which that loses a committed entry, elects two leaders or returns an old value.',
+    text: 'Switch off one rule of Raft and see, seconds later, a short run in which that loses a committed entry, elects two leaders or returns an old value.',
   },
   {
     name: 'experiments',
@@ -23,7 +23,7 @@ const PARTS = [
   {
     name: 'own',
     title: 'Write Raft',
-    text: 'Write the functions of the Raft paper in JavaScript, right in the browser. Simulated servers run them, and the playground finds the shortest run that breaks them.',
+    text: 'Write the functions of the Raft paper in JavaScript, right in the browser. Simulated servers run them, and the playground finds a short run that breaks them.',
   },
   {
     name: 'run',
@@ -84,7 +84,7 @@ function scenarioPage(name, title, scenario) {
   const path = `start/scenarios/${name}.html`;
   const rule = /^broken\/(?<rule>.+)/.exec(name)?.groups.rule;
   const links = [[`?scenario=${name}`, 'Play it']];
-  if (rule !== undefined) links.push([`?break=${rule}`, 'Find the shortest run without this rule']);
+  if (rule !== undefined) links.push([`?break=${rule}`, 'Find a short run that fails without this rule']);
   const body = about(
     { path, title, text: `<p class="lead">${escaped(text)}</p>` },
     runImage(path, name),

@@ -18,4 +18,4 @@ export const breakLink = (
 ): TemplateResult | typeof nothing =>
   home === ''
     ? nothing
-    : html`<a class=${look} aria-label=${name ?? nothing} href=${rule === '' ? '?break' : `?break=${rule}`} title="See the shortest run that violates a property without ${rule === '' ? 'a rule of Raft' : 'this rule'}">${label}</a>`;
+    : html`<a class=${look} aria-label=${name ?? nothing} href=${rule === '' ? '?break' : `?break=${rule}`} title="See a short run that violates a property without ${rule === '' ? 'a rule of Raft' : 'this rule'}">${label}</a>`;

@@ -15,7 +15,7 @@ use std::ops::Range;
 use std::process::ExitCode;
 use std::time::Duration;
 
-/// Search for the shortest run that violates a property
+/// Search for a short run that violates a property
 #[derive(clap::Args)]
 #[command(
     mut_arg("program", |program| program.conflicts_with_all(["off", "all", "control", "merge"])),

@@ -56,7 +56,7 @@ const entry = (rule: string) => RULES.find(([name]) => name === rule);
 export const breakPage = (view: BreakView, actions: BreakActions): TemplateResult => html`
   <div class="side-page break">
     <main>
-      <h1>Take one rule away. <span>See the shortest way to disaster.</span></h1>
+      <h1>Take one rule away. <span>See how quickly Raft breaks.</span></h1>
       <div class="columns">
         ${ruleList(view, actions)}
         <div class="results">${view.off === null ? allRulesOn() : result(view, view.off, actions)}${scenarioCard(view.own, actions.own)}</div>
