@@ -9,6 +9,7 @@ import { PUBLISHED } from './builds.mjs';
 import { cargoTarget } from './cargo-target.mjs';
 import { NOTICES_FILE, noticesText, programNotices } from './notices.mjs';
 import { installPackages } from './packages.mjs';
+import { projectAddress } from './project-address.mjs';
 import { releases } from './releases.mjs';
 import { ask, run, Stop, say } from './shell.mjs';
 
@@ -143,7 +144,30 @@ async function crate({ version, dryRun }) {
   // Without `--registry`, Cargo would find the crate in this workspace.
   if (ask('cargo', ['info', '--registry', 'crates-io', `${CRATE}@${version}`]) !== undefined)
     return say(`crates.io has ${CRATE} ${version} already`);
-  await must('cargo', ['publish', '--locked', '--package', CRATE, ...dryRun]);
+  // Only the clone knows its address, so the manifest names the repository just while it is published. That takes `--allow-dirty`, which
+  // must not let any other change through.
+  const folder = `crates/${CRATE}`;
+  if (ask('git', ['status', '--porcelain', folder, 'Cargo.toml']) !== '')
+    throw new Stop(`${folder} or Cargo.toml has changes that are not committed.`);
+  const file = `${folder}/Cargo.toml`;
+  const manifest = readFileSync(file, 'utf8');
+  writeFileSync(file, withAddress(manifest, projectAddress()));
+  try {
+    await must('cargo', ['publish', '--locked', '--allow-dirty', '--package', CRATE, ...dryRun]);
+  } finally {
+    writeFileSync(file, manifest);
+  }
+}
+
+/**
+ * A crate's manifest with the project's repository and website, if they are known.
+ *
+ * @type {(manifest: string, address: { repository: string, homepage: string } | null) => string}
+ */
+export function withAddress(manifest, address) {
+  if (address === null) return manifest;
+  const fields = `repository = "${address.repository}"\nhomepage = "${address.homepage}"`;
+  return manifest.replace(/^\[package\]$/m, `[package]\n${fields}`);
 }
 
 /** @type {(name: string, folder: string, content: string[]) => Promise<void>} */

@@ -12,13 +12,25 @@ import { machine, tmpdir, type } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { checkGlibc, notesOf } from '../lib/release.mjs';
+import { projectAddress } from '../lib/project-address.mjs';
+import { checkGlibc, notesOf, withAddress } from '../lib/release.mjs';
 
 test('the notes of a release are its section of the changelog, once it is released', () => {
   const changelog =
     '# Changelog\n\n## 0.4.0 (not released yet)\n\nNew.\n\n## 0.3.0\n\n### Added\n\n* This.\n\n## 0.2.0\n';
   expect(notesOf('0.3.0', changelog)).toBe('### Added\n\n* This.');
   expect(notesOf('0.4.0', changelog)).toBeUndefined();
+});
+
+test('the published crate names the repository of the clone, if that is on GitHub', () => {
+  const manifest = readFileSync('crates/raft-playground-core/Cargo.toml', 'utf8');
+  const published = withAddress(manifest, projectAddress('git@github.com:ann/raft.git'));
+  const [, fields] = published.split(/^\[.+\]$/m);
+  expect(fields.match(/^(repository|homepage)\b.*/gm)).toEqual([
+    'repository = "https://github.com/ann/raft"',
+    'homepage = "https://ann.github.io/raft/"',
+  ]);
+  expect(withAddress(manifest, projectAddress('/srv/raft'))).toBe(manifest);
 });
 
 test('the action installs the program of a release only if its checksum is right', () => {
