@@ -20,11 +20,11 @@ export const CONTENTS = {
   },
   Reference: {
     'docs/SCENARIO.md': 'Scenario language',
+    'docs/reference/settings.md': 'Settings',
     'docs/SCENE.md': 'Attributes and URL options',
     'docs/LAYERS.md': 'Layers, names and labels',
     'docs/reference/flags.md': 'Commands and flags',
-    'docs/JSON.md': 'JSON output fields',
-    'docs/reference/json.md': 'JSON output examples',
+    'docs/reference/json.md': 'JSON output',
     'docs/reference/presets.md': 'System presets',
     'docs/reference/rules.md': 'Protocol rules',
     'docs/reference/keys.md': 'Keyboard shortcuts',

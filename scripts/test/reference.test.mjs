@@ -10,6 +10,7 @@ import { SHORTCUTS } from '../../www/panels/help.ts';
 import { RULE_CHAPTERS } from '../../www/scenario/rules.ts';
 import { cargoTarget } from '../lib/cargo-target.mjs';
 import { CONTENTS } from '../lib/docs-contents.mjs';
+import { JSON_OUTPUTS } from '../lib/json-fields.mjs';
 
 const RAFT = cargoTarget('debug/raft');
 
@@ -61,36 +62,65 @@ function flags() {
   return parts;
 }
 
-/** @type {Record<string, string[]>} */
-const JSON_EXAMPLES = {
-  run: ['leader-crash'],
-  reads: ['four-ways-to-read'],
-  judge: ['examples/trace/outputs/candidate-without-own-vote.txt'],
-  own: ['--stage', '1', 'crates/raft-own/src/course/solution.js'],
-  sweep: ['raft 1;vary servers 3, 5;runs 2;measure leaderless;@1s crash leader;@3s end'],
-  hunt: ['--off', 'one-vote'],
-};
+/**
+ * The names of the fields of a JSON value, at any depth. The keys of a server's `state` are data.
+ *
+ * @type {(value: unknown) => string[]}
+ */
+function fieldsIn(value) {
+  if (Array.isArray(value)) return value.flatMap(fieldsIn);
+  if (!(value instanceof Object)) return [];
+  return Object.entries(value).flatMap(([name, inner]) => [
+    name,
+    ...(name === 'state' ? [] : fieldsIn(inner)),
+  ]);
+}
+
+/** @type {(fields: Record<string, string>) => string} */
+const fieldTable = (fields) =>
+  table(
+    ['field', 'meaning'],
+    Object.entries(fields).map(([names, meaning]) => [names.split(' ').map(code).join(', '), meaning]),
+  );
+
+/** @type {(fields: Record<string, string>) => string[]} */
+const namesOf = (fields) => Object.keys(fields).flatMap((names) => names.split(' '));
 
 function json() {
   const withJson = commands().filter((command) => /^ +--json\b/m.test(helpOf(command)));
-  expect(Object.keys(JSON_EXAMPLES), 'each command with --json needs an example').toEqual(withJson);
-  const parts = [
-    'With `--json`, a command prints one object per line. Each example shows the first object, indented, with only the first item of each array of objects. [Another page](../JSON.md) defines the fields.',
+  expect(Object.keys(JSON_OUTPUTS), 'each command with --json needs a description').toEqual(withJson);
+  const page = [
+    'With `--json`, a [command](../CLI.md) prints one object per line. Fields ending in `_us` or `Us` are in µs. Each example shows the first object, indented, with only the first item of each array of objects.',
   ];
-  for (const [command, args] of Object.entries(JSON_EXAMPLES)) {
-    const { stdout } = spawnSync(RAFT, [command, '--json', ...args], { encoding: 'utf8' }); // a violation exits with 1
+  for (const [command, { example, per, fields, parts = {}, more }] of Object.entries(JSON_OUTPUTS)) {
+    const { stdout } = spawnSync(RAFT, [command, '--json', ...example], { encoding: 'utf8' }); // a violation exits with 1
     const first = JSON.parse(stdout.split('\n')[0], (_, value) =>
       Array.isArray(value) && value[0] instanceof Object ? value.slice(0, 1) : value,
     );
-    const line = `raft ${command} --json ${args.map((arg) => (arg.includes(' ') ? `'${arg}'` : arg)).join(' ')}`;
-    parts.push(`## raft ${command}`, block('sh', line), block('json', JSON.stringify(first, null, 2)));
+    const text = [
+      `## raft ${command}`,
+      `One object per ${per}:`,
+      fieldTable(fields),
+      ...(more ? [more] : []),
+    ];
+    for (const [title, part] of Object.entries(parts)) text.push(`### ${title}`, fieldTable(part));
+
+    const printed = fieldsIn(first);
+    expect(namesOf(fields).sort(), command).toEqual(Object.keys(first).sort());
+    expect(printed, command).toEqual(expect.arrayContaining(Object.values(parts).flatMap(namesOf)));
+    const undescribed = printed.filter((name) => !text.join().includes(code(name)));
+    expect(undescribed, command).toEqual([]);
+
+    const line = `raft ${command} --json ${example.map((arg) => (arg.includes(' ') ? `'${arg}'` : arg)).join(' ')}`;
+    page.push(...text, '### Example', block('sh', line), block('json', JSON.stringify(first, null, 2)));
   }
-  return parts;
+  return page;
 }
 
 function presets() {
   const parts = [
-    'A preset gives the simulated Raft the default [settings](../SCENARIO.md) of a real system. Choose one under *Timeouts* in the playground, or copy the `set` lines of its file into a scenario.',
+    'A preset gives the simulated Raft the default [settings](settings.md) of a real system. Choose one under *Timeouts* in the playground, or copy the `set` lines of its file into a scenario.',
+    'In every preset, clients retry, and the servers keep client sessions, so that each write is applied only once. Not every real system has sessions. The failover time at the end of each preset is simulated; [Benchmarks](../BENCHMARKS.md#failover) has the measurements of real clusters.',
   ];
   for (const [, name, title] of readFileSync('scenarios/systems/order', 'utf8').matchAll(/^(\S+) +(.+)$/gm)) {
     const file = `scenarios/systems/${name}.raft`;

@@ -1,4 +1,4 @@
-// The figures of the run that an operator would look at first. docs/CLI.md defines each of them.
+// The figures of the run that an operator would look at first. docs/reference/json.md defines each of them.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { count, duration } from '../explain/format.ts';

@@ -1,5 +1,5 @@
 //! The settings. Each has one row, and the rest follows from the rows: the parser, the printer, the values in force, the tables in
-//! `docs/SCENARIO.md`, and the controls and the editor of the page.
+//! `docs/reference/settings.md`, and the controls and the editor of the page.
 
 use crate::kind::{Choice, InPpm, Kind, Or, Share};
 use crate::limits::{self, CLIENT, DISK, LATENCY, RATE, TIMER};
@@ -218,7 +218,8 @@ settings! {
         "A leader begins its term with an entry without a command. Without it, the leader commits nothing until a client writes (§8)."
         "Until then, it cannot commit entries from earlier terms, answer linearizable reads or change the membership.";
     DriftBound drift_bound "drift-bound" Ppm = Ppm(0), InPpm, RAFT, reads "Maximum clock drift"
-        "How far each clock's rate may be from the true rate. Leases are shortened by about twice this percentage (thesis 6.4.1).";
+        "How far each clock's rate may be from the true rate. Leases are shortened by about twice this percentage (thesis 6.4.1)."
+        "The bound applies to each clock, not to their difference: the leader’s clock may run slow while a follower’s runs fast, and either can break a lease.";
     Reads reads "reads" Option<ReadMode> = None, READS, RAFT, reads "Default read mode"
         "How a get without a mode reads. log: as a command in the log. stale: from any server. leader-local: from a server that believes it is the leader. read-index: from the leader, after a round of heartbeats. lease: from the leader, without that round while its lease lasts (thesis 6.4).";
     MessageCost message_cost "message-cost" Duration = Duration(0), limits::MESSAGE_COST, BOTH, timing "Cost of a message"
@@ -234,7 +235,7 @@ settings! {
         "How long a client tries one operation.";
     ClientRetry client_retry "client-retry" Option<Duration> = Some(Duration::millis(400)), Or("never", CLIENT), BOTH, clients "Client retry"
         "How long a client waits for a reply before it tries another server. With never, it sends each operation only once."
-        "If a server refuses because it knows no leader, the client waits an eighth of this time.";
+        "If a server refuses because it knows no leader, the client waits an eighth of this time. The servers keep client sessions, so they apply a retried write only once (thesis 6.3).";
     ClientWindow client_window "client-window" u32 = 1, 1..=limits::CLIENT_WINDOW, BOTH, clients "Operations at once"
         "How many operations a client can have in flight. The others wait."
         "A few clients with many operations can keep a cluster busy.";

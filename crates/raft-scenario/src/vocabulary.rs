@@ -2,7 +2,7 @@
 
 use crate::fault::CONTROLS;
 use crate::kind::Form;
-use crate::manual::{brief, grammar, manual};
+use crate::manual::{brief, grammar, reference};
 use crate::parse::command::{ALIASES, OPERATIONS, command_words};
 use crate::parse::expect::{EXPECTS, PROPERTIES};
 use crate::parse::line::LINES;
@@ -26,7 +26,7 @@ fn the_committed_words_are_these() {
         ("www/generated/settings.ts", settings()),
         ("www/generated/rules.ts", rules()),
         ("www/generated/faults.ts", faults()),
-        ("docs/SCENARIO.md", manual(&read("docs/SCENARIO.md"))),
+        ("docs/reference/settings.md", reference()),
         ("docs/scenario.ebnf", grammar(&read("docs/scenario.ebnf"))),
     ];
     old.retain(|(name, text)| read(name) != *text);

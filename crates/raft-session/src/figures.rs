@@ -1,5 +1,5 @@
 //! The figures that an operator would look at first: elections, times without a leader or without writes, and the cost of an entry.
-//! `docs/CLI.md` defines each of them.
+//! `docs/reference/json.md` defines each of them.
 
 use crate::reads::ReadStats;
 use crate::session::Session;

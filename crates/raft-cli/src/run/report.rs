@@ -246,7 +246,7 @@ struct Report<'a> {
     not_judged: Option<Vec<diagnosis::NotJudgedJson>>,
 }
 
-/// `docs/CLI.md` defines each figure. Those of Raft are `null` in two-phase commit.
+/// `docs/reference/json.md` defines each figure. Those of Raft are `null` in two-phase commit.
 #[derive(Serialize)]
 struct FiguresOfARun {
     elections: Option<u64>,
