@@ -22,8 +22,9 @@ jobs:
         with:
           fetch-depth: 0 # earlier releases are built from the history
       - uses: ./.github/actions/prepare
+      - run: sudo apt-get update && sudo apt-get install --yes fonts-wqy-microhei # tests measure Chinese labels
       - if: matrix.part == 'website'
-        run: sudo apt-get update && sudo apt-get install --yes hugo
+        run: sudo apt-get install --yes hugo
       - if: matrix.part == 'generators'
-        run: sudo apt-get update && sudo apt-get install --yes hugo jekyll
+        run: sudo apt-get install --yes hugo jekyll
       - run: npm run test:slow -- ${{ matrix.part }}
