@@ -11,7 +11,7 @@ export const CONTENTS = {
     'docs/README.md': 'Start here',
     'README.md': 'Overview and installation',
     'docs/PLAYGROUND.md': 'Use the playground',
-    'docs/EMBEDDING.md': 'Embed a simulation',
+    'docs/EMBEDDING.md': 'Make and embed figures',
     'docs/PICTURES.md': 'Export images and data',
     'docs/CLI.md': 'Use the command line',
     'docs/OWN.md': 'Write your own Raft',
@@ -21,8 +21,8 @@ export const CONTENTS = {
   Reference: {
     'docs/SCENARIO.md': 'Scenario language',
     'docs/reference/settings.md': 'Settings',
+    'docs/reference/fields.md': 'Fields, pictures and layers',
     'docs/SCENE.md': 'Attributes and URL options',
-    'docs/LAYERS.md': 'Layers, names and labels',
     'docs/reference/flags.md': 'Commands and flags',
     'docs/reference/json.md': 'JSON output',
     'docs/reference/presets.md': 'System presets',
@@ -43,3 +43,6 @@ export const CONTENTS = {
     'docs/RELEASING.md': 'Publish a release',
   },
 };
+
+/** Published pages that have become a section of another page. That page also has their anchors. */
+export const MOVED = { 'docs/layers.html': 'embedding.html#pictures' };

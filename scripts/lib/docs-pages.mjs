@@ -4,18 +4,25 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFi
 import { basename, dirname, posix } from 'node:path';
 import { Marked, Renderer } from 'marked';
 import { bundleScript } from './bundle-script.mjs';
-import { CONTENTS } from './docs-contents.mjs';
+import { CONTENTS, MOVED } from './docs-contents.mjs';
 import { escaped, htmlPage, summary, upFrom } from './html.mjs';
 import { NOTICES_FILE } from './notices.mjs';
 
 const DECISIONS = 'docs/decisions';
 /** The first page. It is for readers of the website, who have nothing to install. */
 const FIRST = 'docs/README.md';
+const PREVIEW = 'start/pictures/playground.png';
 
 const TITLES = Object.assign({}, ...Object.values(CONTENTS));
 
 /** A link or a picture in HTML within Markdown. */
 const ADDRESS_IN_HTML = /\b(src|srcset|href)="([^"]+)"/g;
+
+/** A link that has a target only on the website, such as the article, whose source is useless on GitHub. */
+const LINK_TO_PAGE = /\bdata-page="([^"]+)"/g;
+
+/** On GitHub, only a table can put two things side by side. Here they stack, so that they fit a phone. */
+const LAYOUT_TABLE = /<\/?(table|tr|td)>/g;
 
 /**
  * Writes the pages, the pictures that they show, and the search.
@@ -44,14 +51,39 @@ ${html}</main>
 ${navigation(pages, path)}
 </div>`;
     mkdirSync(dirname(`${site}/${path}`), { recursive: true });
-    const picture = 'start/pictures/playground.png';
     writeFileSync(
       `${site}/${path}`,
-      htmlPage({ title, description, path, picture, body, current: 'docs' }, address?.homepage),
+      htmlPage({ title, description, path, picture: PREVIEW, body, current: 'docs' }, address?.homepage),
     );
   }
+  writeRedirects(site, address);
   writeFileSync(`${site}/docs/search.json`, JSON.stringify(sections));
   await bundleScript(site, 'www/start/search.ts', { entryFileNames: 'docs/search.js' });
+}
+
+/** A static host cannot redirect. A refresh would lose the anchor, so it is only for readers without scripts. */
+function writeRedirects(site, address) {
+  const script = 'docs/moved.js';
+  writeFileSync(
+    `${site}/${script}`,
+    `const link = document.querySelector('main a');
+if (location.hash) link.hash = location.hash;
+location.replace(link.href);
+`,
+  );
+  for (const [path, target] of Object.entries(MOVED)) {
+    const page = {
+      title: `Moved: ${basename(path, '.html')} · Docs`,
+      description: 'This page is now part of another page of the docs.',
+      path,
+      picture: PREVIEW,
+      head: `<script type="module" src="${relative(path, script)}"></script>
+    <noscript><meta http-equiv="refresh" content="0; url=${target}" /></noscript>`,
+      body: `<main class="text"><h1>This page has moved</h1><p><a href="${target}">Go to its new place</a></p></main>`,
+      current: 'docs',
+    };
+    writeFileSync(`${site}/${path}`, htmlPage(page, address?.homepage));
+  }
 }
 
 /** The pages of the sidebar, and all others in `docs/`. */
@@ -93,10 +125,13 @@ function render(text, place) {
       if (token.type === 'link') token.href = resolved(token.href, place);
       else if (token.type === 'image') token.href = picture(token.href, place);
       else if (token.type === 'html')
-        token.text = token.text.replace(
-          ADDRESS_IN_HTML,
-          (_, name, href) => `${name}="${name === 'href' ? resolved(href, place) : picture(href, place)}"`,
-        );
+        token.text = token.text
+          .replace(
+            ADDRESS_IN_HTML,
+            (_, name, href) => `${name}="${name === 'href' ? resolved(href, place) : picture(href, place)}"`,
+          )
+          .replace(LAYOUT_TABLE, '')
+          .replace(LINK_TO_PAGE, (_, page) => `href="${relative(place.path, page)}"`);
     },
     renderer: {
       heading({ tokens, depth, text: title }) {
@@ -141,7 +176,7 @@ function resolved(href, { source, path, pages, address }) {
   if (/^(#|[a-z]+:)/.test(href)) return href;
   const [file, hash] = href.split('#');
   const target = posix.join(source === DECISIONS ? 'docs' : dirname(source), file);
-  const page = target === 'www/start/article.md' ? 'start/index.html' : pages.get(target);
+  const page = pages.get(target);
   if (page !== undefined) return relative(path, page) + (hash ? `#${hash}` : '');
   return address ? `${address.repository}/blob/HEAD/${target}` : null;
 }

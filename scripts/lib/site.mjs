@@ -2,6 +2,7 @@
 
 import { copyFileSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
+import { MOVED } from './docs-contents.mjs';
 import { writeDocs } from './docs-pages.mjs';
 import { writeFrontPage } from './front-page.mjs';
 import { writeLinkPages } from './link-pages.mjs';
@@ -28,7 +29,7 @@ export async function writeSite(site, address = projectAddress(), prerenderer = 
 function writeSitemap(site, homepage) {
   const pages = ['start', 'docs'].flatMap((folder) =>
     readdirSync(`${site}/${folder}`, { recursive: true })
-      .filter((name) => name.endsWith('.html'))
+      .filter((name) => name.endsWith('.html') && !(`${folder}/${name}` in MOVED))
       .sort()
       .map(
         (name) => `${folder}/${name.replaceAll('\\', '/').replace(/^index\.html$|(?<=\/)index\.html$/, '')}`,

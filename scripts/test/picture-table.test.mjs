@@ -1,4 +1,4 @@
-// Writes the table of pictures into the page's keywords and into the manual. It fails once to say so.
+// Writes the table of pictures into the page's keywords. It fails once to say so.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -11,8 +11,6 @@ const ALL = Object.entries(PICTURES).map(([name, picture]) => ({
 }));
 /** Tables are meant for lessons, so authors of figures are not told about them. */
 const DIAGRAMS = ALL.filter(({ paint }) => paint !== 'table');
-
-const code = (words) => words.map((word) => `\`${word}\``).join(', ');
 
 function keywords() {
   const rows = ALL.map(
@@ -30,31 +28,11 @@ export const PICTURE_LIST = "${items.slice(0, -1).join(', ')} or ${items.at(-1)}
 `;
 }
 
-const pictureRows = () =>
-  DIAGRAMS.map(({ name, about, words }) => `| \`${name}\` | ${about} | ${code(words)} |\n`).join('');
-
-/** A layer that several pictures share has one row. */
-function layerRows() {
-  const rows = new Set();
-  for (const [word, layer] of DIAGRAMS.flatMap(({ layers }) => Object.entries(layers))) {
-    const owners = DIAGRAMS.filter(({ layers }) => layers[word] === layer).map(({ name }) => name);
-    rows.add(`| \`${word}\` | ${code(owners)} | ${layer.about} |\n`);
-  }
-  return [...rows].join('');
-}
-
-const TABLE_BODY = /(?<=<!-- Generated from www\/pictures.*\n\n.*\n.*\n)(\|.*\n)+/;
-
-test.each([
-  ['www/generated/picture-words.ts', /.*/s, keywords()],
-  ['docs/EMBEDDING.md', TABLE_BODY, pictureRows()],
-  ['docs/LAYERS.md', TABLE_BODY, layerRows()],
-])('%s follows the table of pictures', (file, place, generated) => {
-  const before = readFileSync(file, 'utf8');
-  expect(before).toMatch(place);
-  const after = before.replace(place, () => generated);
-  if (after !== before) writeFileSync(file, after);
-  expect(after === before, `${file} was out of date. Check and commit it.`).toBe(true);
+test('the keywords follow the table of pictures', () => {
+  const file = 'www/generated/picture-words.ts';
+  const isCurrent = readFileSync(file, 'utf8') === keywords();
+  if (!isCurrent) writeFileSync(file, keywords());
+  expect(isCurrent, `${file} was out of date. Check and commit it.`).toBe(true);
 });
 
 test('the page loads each picture by its word', async () => {

@@ -6,7 +6,7 @@ import * as prerenderer from '../../www/embed/ahead/first-picture.ts';
 import { FIGURES } from '../../www/scenario/logs/prepared.ts';
 import { searchOf } from '../../www/start/search-index.ts';
 import { startEngine } from '../../www/test/engine.ts';
-import { CONTENTS } from '../lib/docs-contents.mjs';
+import { CONTENTS, MOVED } from '../lib/docs-contents.mjs';
 import { summary } from '../lib/html.mjs';
 import { writeSite } from '../lib/site.mjs';
 
@@ -119,6 +119,7 @@ test('the repository has only pictures that a page of the website shows', () => 
 test('the docs begin with the page, not with a command to install it', () => {
   const first = readFileSync(join(sites.elsewhere, 'docs/index.html'), 'utf8');
   expect(first).toContain('<h1>Start here</h1>');
+  expect(first).toContain('<a href="../start/index.html">How Raft works</a>');
   expect(first).not.toContain('npm ');
   expect(readFileSync(join(sites.elsewhere, 'docs/project.html'), 'utf8')).toContain('npm start');
 });
@@ -131,9 +132,18 @@ test('the sidebar lists every page of the manual', () => {
 
 test('the published URLs of the manual keep working', () => {
   const names =
-    `architecture bench benchmarks changelog cli contributing decisions/index embedding glossary index lessons libraries own
+    `architecture bench benchmarks changelog cli contributing decisions/index embedding glossary index layers lessons libraries own
     pictures playground project releasing scenario scene sections traces verification`.split(/\s+/);
   expect(names.filter((name) => !existsSync(join(sites.published, `docs/${name}.html`)))).toEqual([]);
+});
+
+test.each([
+  ['embedding', 'automatic-narration figures hiding-parts labels layers-of-the-cluster markdown names time'],
+  ['scene', 'fields in-a-figure in-a-lesson in-every-mode written-by-share'],
+  ['playground', 'making-a-figure'],
+])('%s.html has the published anchors whose text has moved', (name, ids) => {
+  const isDead = (id) => problem(sites.published, 'docs/index.html', `${name}.html#${id}`) !== null;
+  expect(ids.split(' ').filter(isDead)).toEqual([]);
 });
 
 test('each language of the article names both, and keeps the anchors of the former index', () => {
@@ -191,9 +201,9 @@ test('every page has the bar', () => {
 test('search engines find all pages of a website whose address is known', () => {
   const sitemap = readFileSync(join(sites.published, 'sitemap.xml'), 'utf8');
   const listed = [...sitemap.matchAll(/<loc>(.*?)<\/loc>/g)].map(([, address]) => address);
-  const pages = pagesOf(sites.published).map(
-    ({ path }) => ADDRESS.homepage + path.replace(/(?<=\/)index\.html$/, ''),
-  );
+  const pages = pagesOf(sites.published)
+    .filter(({ path }) => !(path in MOVED))
+    .map(({ path }) => ADDRESS.homepage + path.replace(/(?<=\/)index\.html$/, ''));
   expect(listed.sort()).toEqual([ADDRESS.homepage, ...pages].sort());
   expect(readFileSync(join(sites.published, 'robots.txt'), 'utf8')).toContain(
     `${ADDRESS.homepage}sitemap.xml`,

@@ -54,11 +54,11 @@ export interface RaftPlaygroundAttributes {
   /** The address of the playground to which the element links. */
   home?: string;
   // Generated from the table of the scene.
-  /** The stage, the workbench, or one of its views alone. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
+  /** Shows the stage, the workbench, or one view of the workbench. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
   view?: 'workbench' | 'cluster' | 'logs' | 'space-time' | 'events' | 'reads' | 'controls' | 'scenario' | 'stage';
-  /** The pictures on the stage, each followed by its layers, such as `cluster links`, `logs indexes` or `sequence`. */
+  /** The pictures to draw, each followed by its layers: `cluster links logs indexes`. */
   show?: string;
-  /** The controls of an embed. `play` is one button, and `explore` the stage's five controls; other views get `time` for both. The default is `play` on the stage, otherwise `all`. */
+  /** The controls of an embed. On the stage, `play` (the default) gives one button and `explore` the five main controls. Other views default to `all`, and treat `play` and `explore` as `time`. */
   controls?: 'all' | 'explore' | 'time' | 'play' | 'none';
   /** The colours of an embed. `page` follows the colour of the surrounding text, and is the default for a figure. Other embeds follow the user's system. */
   theme?: 'light' | 'dark' | 'page';
@@ -66,77 +66,77 @@ export interface RaftPlaygroundAttributes {
   caption?: string;
   /** Describes a figure for readers who cannot see it. */
   alt?: string;
-  /** The playhead, such as `600ms`. */
+  /** The time at which the run opens, such as `600ms`. */
   at?: string;
   /** Plays while visible, unless the user prefers reduced motion. */
   playing?: boolean | '';
-  /** Simulated time per real time, from `0.001` to `10`. An attribute also takes `1/10`, which is the default. The stage adapts to its story instead. */
+  /** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The workbench defaults to `1/10`, and the stage to a pace at which its sentences can be read. */
   speed?: string;
-  /** Offers *Play how it came about*, which plays from this time to `at`. */
+  /** Offers a replay from this time to `at`. */
   since?: string;
-  /** The selection: a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`), or a message and the event that sent it (`message.12.57`). */
+  /** Selects a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`) or message (`message.12.57` is message 12, sent by event 57). */
   select?: string;
-  /** Shows the messages of one operation on the stage: the number of the event that starts it, or a row of *Compare reads*, such as `lease`. */
+  /** Opens the sequence diagram of one operation. Give the number of its first event, or a read mode of *Compare reads*, such as `lease`. */
   messages?: string;
-  /** The range of the space-time diagram, such as `100ms..500ms`. By default it follows the playhead. */
+  /** The time range of the space-time diagram, such as `100ms..500ms`. By default it follows the playhead. */
   zoom?: string;
-  /** The first log index shown. By default the logs show their end. */
+  /** The first log index shown. By default the latest entries are shown. */
   index?: string;
-  /** The number of an event whose violation is not pointed out. */
+  /** Hides the notice about the violation at the event with this number. */
   dismissed?: string;
   /** The open dialog. */
   dialog?: 'help' | 'verdict' | 'branches' | 'export' | 'lessons' | 'scenarios';
-  /** Opens the editor, in the workbench. */
+  /** Opens the scenario editor of the workbench. */
   edit?: boolean | '';
-  /** The chosen tab, where views share a place. */
+  /** The selected tab, in a panel of the workbench that holds several views. */
   tab?: 'cluster' | 'logs' | 'space-time' | 'events' | 'reads' | 'controls' | 'scenario' | 'inspector';
-  /** The view that a narrow workbench shows. */
+  /** The view that the workbench shows on a phone. */
   pane?: 'cluster' | 'logs' | 'space-time' | 'events' | 'reads' | 'controls' | 'scenario';
   /** The panel beside a single view. */
   dock?: 'none' | 'controls' | 'inspector';
   /** The open group of controls. */
   group?: 'faults' | 'clients' | 'network' | 'timing' | 'log' | 'reads' | 'disk' | 'clocks' | 'members' | 'rules' | 'start';
-  /** How much the list of events shows. */
+  /** The level of detail of the event list. */
   detail?: 'story' | 'messages' | 'everything';
-  /** The read mode whose stale reads the view `reads` lists. */
+  /** Lists the stale reads of this read mode in the view `reads`. */
   stale?: string;
-  /** Makes the stage a figure. Any field of the next table implies it, and so does a `#|` line. `#| figure: false` leaves a code block alone. */
+  /** Shows the run as a figure. Any `#|` line or figure field implies this. `#| figure: false` leaves a code block as code. */
   figure?: boolean | '';
-  /** Which sentences appear: automatic ones too (the default), only your `say` lines, or none. The last two do not pause at a violation. */
+  /** `auto` (the default) shows automatic sentences and your `say` lines, and pauses at a violation. `own` shows only your lines. */
   narration?: 'auto' | 'own' | 'none';
-  /** Names for servers, clients and regions, of at most 16 characters: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario keeps `S1`. */
+  /** Names for servers, clients and regions, of up to 16 characters each: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario still uses `S1`. */
   names?: string;
   /** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `servers`, `clients`, `heartbeats` and `legend`, or single servers and clients, such as `S3` or `C1`. */
   hide?: string;
   /** The part of the run that plays, such as `450ms..1200ms`. `at` defaults to its start. */
   clip?: string;
-  /** Starts again at the end. */
+  /** Restarts playback when it reaches the end. */
   loop?: boolean | '';
-  /** Limits the sequence diagram to one operation: `C1 2` is the second one of C1. */
+  /** Limits the sequence diagram to one operation: `C1 2` is the second operation of C1. */
   follow?: string;
-  /** The rows of `show="compare"`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */
+  /** The rows of the picture `compare`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */
   modes?: string;
-  /** One button on each line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. `Another run: reseed` takes the next seed. */
+  /** Adds one button per line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. `Another run: reseed` takes the next seed. */
   buttons?: string;
   /** A slider for one setting, such as `election-timeout 20ms..600ms`, or `servers 3..9`. `election-timeout max 150ms..300ms` moves only the upper end. It can begin with a label, as a button does. */
   slider?: string;
-  /** The slider, and buttons with `set`, `on`, `off` or `preset`, change the scenario from its start. The picture follows the handle, and the playhead stays. */
+  /** Makes the slider, and buttons that change settings, rerun the scenario from its start. The playhead stays where it is. */
   rerun?: boolean | '';
-  /** Two to five versions of the run, drawn together. One on each line, such as `With PreVote: set pre-vote on` or `etcd: preset etcd`. */
+  /** Draws two to five versions of the run together. Write one per line, such as `With PreVote: set pre-vote on` or `etcd: preset etcd`. */
   cases?: string;
-  /** One still for each `say` line, at most twelve, instead of a figure that plays. */
+  /** Draws a still for each `say` line of the clip, up to twelve, instead of an animation. */
   storyboard?: boolean | '';
   /** What a click on a server does: `crash` crashes or restarts it, and `cut` cuts it off or reconnects it. */
   'server-click'?: 'crash' | 'cut';
-  /** Numbers beside the picture: any of `quorum`, and the latest write's `messages-per-write` and `write-latency`. */
+  /** Shows numbers beside the picture: any of `quorum`, `messages-per-write` and `write-latency`. */
   readouts?: string;
-  /** The language of a figure's labels: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, any other English. On its own, it has no effect. */
+  /** The language of a figure's labels: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, and anything else English. This field alone does not make a figure. */
   lang?: string;
   /** Replaces single labels, such as `leader=primary, follower=replica`. */
   labels?: string;
   /** Shows the chart of a built-in experiment, such as `batching`. If it is empty, the experiment is the element's content. */
   chart?: string;
-  /** Opens *Timeouts* or *Compare reads* on a stage that has the five controls. */
+  /** Opens *Timeouts* or *Compare reads* on a stage that has the main controls. */
   panel?: 'timeouts' | 'reads';
   /** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
   read?: string;
@@ -148,17 +148,17 @@ export interface RaftPlaygroundAttributes {
   step?: string;
   /** The paragraph of that step, from 1. */
   screen?: string;
-  /** Confirms the task before this step. */
+  /** Shows that the previous step's task has been completed. */
   done?: boolean | '';
   /** Shows the hint for the step's task. */
   hint?: boolean | '';
-  /** The chosen options of the step's question, such as `1_3`. */
+  /** The options that the user has chosen in the step's question, such as `1_3`. */
   options?: string;
-  /** Shows the answer, and explains this option. */
+  /** Reveals the answer, with the explanation of this option. */
   explain?: string;
   /** Opens *Ask the logs* with these logs, such as `1 1 2 / 1 1 / 1 3`, `figure-8` or `puzzle-3`. If it is empty, the logs are those of the run. */
   logs?: string;
-  /** Asks the user before the answers show: `all`, or some of `win`, `safe`, `lost` and `arise`. */
+  /** Hides the answers until the user has answered: `all`, or any of `win` (who can win), `safe` (which entries are safe), `lost` (which will be lost) and `arise` (whether the logs can arise). */
   ask?: string;
   /** The server or entry that the sentence explains, such as `S2` or `S2.3`. */
   cell?: string;
@@ -168,29 +168,29 @@ export interface RaftPlaygroundAttributes {
   guess?: 'safe' | 'canbelost' | 'willbelost' | 'canarise' | 'cannotarise';
   /** Whether the answer was checked or revealed. */
   answer?: 'open' | 'checked' | 'told';
-  /** Shows how the logs arose. */
+  /** Shows a run that produces the logs. */
   origin?: boolean | '';
-  /** The number of the next event, if the playhead is between two events of the same time. */
+  /** The number of the next event, if several events happen at the time `at`. */
   event?: string;
   /** How far the run was simulated beyond the playhead. */
   known?: string;
-  /** The run has continued past the scenario's `end`. */
+  /** Whether the run has continued past the scenario's `end`. */
   pastend?: boolean | '';
-  /** The event of the violation whose evidence is selected. */
+  /** Selects the evidence for the violation at the event with this number. */
   evidence?: string;
   /** The name of the current branch. */
   branch?: string;
   /** The compared branch, as its difference from the scenario. */
   versus?: string;
-  /** How the current branch began. */
+  /** The time and the command at which the current branch forked. */
   fork?: string;
-  /** How the compared branch began. */
+  /** The time and the command at which the compared branch forked. */
   versusfork?: string;
   /** The name of the compared branch. */
   versusname?: string;
-  /** The row of *Compare reads* that the run plays. */
+  /** The read mode that the user chose to play in *Compare reads*. */
   way?: 'log' | 'read-index' | 'lease' | 'leader-local' | 'stale';
-  /** When that row began, or the lesson's step. A lesson uses the link's scenario only with this field. */
+  /** The time at which the read of `way`, or the lesson's current step, started. Without this field, a lesson ignores the link's scenario. */
   began?: string;
   /** The lesson's run with the user's solutions, as its difference from the scenario. */
   solution?: string;

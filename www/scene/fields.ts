@@ -70,11 +70,11 @@ const EMBED = { only: 'embed' } as const;
 export const FIELDS = {
   /** In every mode */
   common: {
-    /** The stage, the workbench, or one of its views alone. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
+    /** Shows the stage, the workbench, or one view of the workbench. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
     view: field('view', oneOf(VIEWS), 'workbench'),
-    /** The pictures on the stage, each followed by its layers, such as `cluster links`, `logs indexes` or `sequence`. */
+    /** The pictures to draw, each followed by its layers: `cluster links logs indexes`. */
     pictures: optional('show', PICTURES),
-    /** The controls of an embed. `play` is one button, and `explore` the stage's five controls; other views get `time` for both. The default is `play` on the stage, otherwise `all`. */
+    /** The controls of an embed. On the stage, `play` (the default) gives one button and `explore` the five main controls. Other views default to `all`, and treat `play` and `explore` as `time`. */
     controls: field('controls', oneOf(['all', 'explore', 'time', 'play', 'none']), 'all', EMBED),
     /** The colours of an embed. `page` follows the colour of the surrounding text, and is the default for a figure. Other embeds follow the user's system. */
     theme: optional('theme', oneOf(['light', 'dark', 'page']), EMBED),
@@ -82,79 +82,79 @@ export const FIELDS = {
     caption: optional('caption', TEXT, EMBED),
     /** Describes a figure for readers who cannot see it. */
     alt: optional('alt', TEXT, EMBED),
-    /** The playhead, such as `600ms`. */
+    /** The time at which the run opens, such as `600ms`. */
     atUs: field('at', TIME, 0),
     /** Plays while visible, unless the user prefers reduced motion. */
     playing: field('playing', FLAG, false, { inFragment: 'play' }),
-    /** Simulated time per real time, from `0.001` to `10`. An attribute also takes `1/10`, which is the default. The stage adapts to its story instead. */
+    /** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The workbench defaults to `1/10`, and the stage to a pace at which its sentences can be read. */
     speed: optional('speed', SPEED),
-    /** Offers *Play how it came about*, which plays from this time to `at`. */
+    /** Offers a replay from this time to `at`. */
     sinceUs: optional('since', TIME),
-    /** The selection: a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`), or a message and the event that sent it (`message.12.57`). */
+    /** Selects a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`) or message (`message.12.57` is message 12, sent by event 57). */
     selection: optional('select', SELECTION),
-    /** Shows the messages of one operation on the stage: the number of the event that starts it, or a row of *Compare reads*, such as `lease`. */
+    /** Opens the sequence diagram of one operation. Give the number of its first event, or a read mode of *Compare reads*, such as `lease`. */
     messagesOf: optional('messages', OPERATION),
-    /** The range of the space-time diagram, such as `100ms..500ms`. By default it follows the playhead. */
+    /** The time range of the space-time diagram, such as `100ms..500ms`. By default it follows the playhead. */
     window: field('zoom', TIME_RANGE, { fromUs: 0, toUs: 400_000 }),
-    /** The first log index shown. By default the logs show their end. */
+    /** The first log index shown. By default the latest entries are shown. */
     logFrom: optional('index', COUNT),
-    /** The number of an event whose violation is not pointed out. */
+    /** Hides the notice about the violation at the event with this number. */
     dismissedViolation: optional('dismissed', COUNT),
     /** The open dialog. */
     overlay: optional('dialog', oneOf(['help', 'verdict', 'branches', 'export', 'lessons', 'scenarios'])),
-    /** Opens the editor, in the workbench. */
+    /** Opens the scenario editor of the workbench. */
     editing: field('edit', FLAG, false, WORKBENCH),
-    /** The chosen tab, where views share a place. */
+    /** The selected tab, in a panel of the workbench that holds several views. */
     tab: field('tab', oneOf([...PANES, 'inspector']), 'logs', WORKBENCH),
-    /** The view that a narrow workbench shows. */
+    /** The view that the workbench shows on a phone. */
     activeView: field('pane', oneOf(PANES), 'cluster', WORKBENCH),
     /** The panel beside a single view. */
     sheet: field('dock', oneOf(['none', 'controls', 'inspector']), 'none', WORKBENCH),
     /** The open group of controls. */
     group: field('group', oneOf(Object.keys(GROUPS) as Group[]), 'faults', WORKBENCH),
-    /** How much the list of events shows. */
+    /** The level of detail of the event list. */
     level: field('detail', oneOf(['story', 'messages', 'everything']), 'story', WORKBENCH),
-    /** The read mode whose stale reads the view `reads` lists. */
+    /** Lists the stale reads of this read mode in the view `reads`. */
     staleReadsOf: optional('stale', TEXT),
   },
 
-  /** As a figure */
+  /** Turning a figure on or off */
   figureMode: {
-    /** Makes the stage a figure. Any field of the next table implies it, and so does a `#|` line. `#| figure: false` leaves a code block alone. */
+    /** Shows the run as a figure. Any `#|` line or figure field implies this. `#| figure: false` leaves a code block as code. */
     isOn: optional('figure', FLAG),
   },
 
   /** In a figure */
   figure: {
-    /** Which sentences appear: automatic ones too (the default), only your `say` lines, or none. The last two do not pause at a violation. */
+    /** `auto` (the default) shows automatic sentences and your `say` lines, and pauses at a violation. `own` shows only your lines. */
     narration: optional('narration', oneOf(['auto', 'own', 'none'])),
-    /** Names for servers, clients and regions, of at most 16 characters: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario keeps `S1`. */
+    /** Names for servers, clients and regions, of up to 16 characters each: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario still uses `S1`. */
     names: optional('names', NAMES),
     /** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `servers`, `clients`, `heartbeats` and `legend`, or single servers and clients, such as `S3` or `C1`. */
     hide: optional('hide', HIDE),
     /** The part of the run that plays, such as `450ms..1200ms`. `at` defaults to its start. */
     clip: optional('clip', CLIP),
-    /** Starts again at the end. */
+    /** Restarts playback when it reaches the end. */
     loop: field('loop', FLAG, false),
-    /** Limits the sequence diagram to one operation: `C1 2` is the second one of C1. */
+    /** Limits the sequence diagram to one operation: `C1 2` is the second operation of C1. */
     follow: optional('follow', FOLLOW),
-    /** The rows of `show="compare"`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */
+    /** The rows of the picture `compare`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */
     modes: optional('modes', someOf(WAYS)),
-    /** One button on each line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. `Another run: reseed` takes the next seed. */
+    /** Adds one button per line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. `Another run: reseed` takes the next seed. */
     buttons: optional('buttons', BUTTONS),
     /** A slider for one setting, such as `election-timeout 20ms..600ms`, or `servers 3..9`. `election-timeout max 150ms..300ms` moves only the upper end. It can begin with a label, as a button does. */
     slider: optional('slider', SLIDER),
-    /** The slider, and buttons with `set`, `on`, `off` or `preset`, change the scenario from its start. The picture follows the handle, and the playhead stays. */
+    /** Makes the slider, and buttons that change settings, rerun the scenario from its start. The playhead stays where it is. */
     rerun: field('rerun', FLAG, false),
-    /** Two to five versions of the run, drawn together. One on each line, such as `With PreVote: set pre-vote on` or `etcd: preset etcd`. */
+    /** Draws two to five versions of the run together. Write one per line, such as `With PreVote: set pre-vote on` or `etcd: preset etcd`. */
     cases: optional('cases', CASES),
-    /** One still for each `say` line, at most twelve, instead of a figure that plays. */
+    /** Draws a still for each `say` line of the clip, up to twelve, instead of an animation. */
     storyboard: field('storyboard', FLAG, false),
     /** What a click on a server does: `crash` crashes or restarts it, and `cut` cuts it off or reconnects it. */
     serverClick: optional('server-click', oneOf(['crash', 'cut']), { inFragment: 'click' }),
-    /** Numbers beside the picture: any of `quorum`, and the latest write's `messages-per-write` and `write-latency`. */
+    /** Shows numbers beside the picture: any of `quorum`, `messages-per-write` and `write-latency`. */
     readouts: optional('readouts', someOf(['quorum', 'messages-per-write', 'write-latency'])),
-    /** The language of a figure's labels: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, any other English. On its own, it has no effect. */
+    /** The language of a figure's labels: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, and anything else English. This field alone does not make a figure. */
     lang: optional('lang', TEXT),
     /** Replaces single labels, such as `leader=primary, follower=replica`. */
     labels: optional('labels', LABELS),
@@ -164,7 +164,7 @@ export const FIELDS = {
 
   /** In free play, the default mode */
   play: {
-    /** Opens *Timeouts* or *Compare reads* on a stage that has the five controls. */
+    /** Opens *Timeouts* or *Compare reads* on a stage that has the main controls. */
     panel: optional('panel', oneOf(['timeouts', 'reads'])),
     /** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
     read: field('read', READ, {}, { inFragment: 'ask' }),
@@ -180,13 +180,13 @@ export const FIELDS = {
     step: field('step', POSITION, 0),
     /** The paragraph of that step, from 1. */
     screen: field('screen', POSITION, 0),
-    /** Confirms the task before this step. */
+    /** Shows that the previous step's task has been completed. */
     isJustDone: field('done', FLAG, false),
     /** Shows the hint for the step's task. */
     isHintShown: field('hint', FLAG, false),
-    /** The chosen options of the step's question, such as `1_3`. */
+    /** The options that the user has chosen in the step's question, such as `1_3`. */
     options: field('options', listOf(POSITION), []),
-    /** Shows the answer, and explains this option. */
+    /** Reveals the answer, with the explanation of this option. */
     explained: optional('explain', POSITION),
   },
 
@@ -194,7 +194,7 @@ export const FIELDS = {
   logs: {
     /** Opens *Ask the logs* with these logs, such as `1 1 2 / 1 1 / 1 3`, `figure-8` or `puzzle-3`. If it is empty, the logs are those of the run. */
     logs: field('logs', TEXT, ''),
-    /** Asks the user before the answers show: `all`, or some of `win`, `safe`, `lost` and `arise`. */
+    /** Hides the answers until the user has answered: `all`, or any of `win` (who can win), `safe` (which entries are safe), `lost` (which will be lost) and `arise` (whether the logs can arise). */
     ask: optional('ask', TEXT),
     /** The server or entry that the sentence explains, such as `S2` or `S2.3`. */
     cursor: optional('cell', CELL),
@@ -204,33 +204,33 @@ export const FIELDS = {
     guess: optional('guess', oneOf(['Safe', 'CanBeLost', 'WillBeLost', 'CanArise', 'CannotArise'])),
     /** Whether the answer was checked or revealed. */
     phase: field('answer', oneOf(['open', 'checked', 'told']), 'open'),
-    /** Shows how the logs arose. */
+    /** Shows a run that produces the logs. */
     showsStory: field('origin', FLAG, false),
   },
 
   /** Written by *Share* */
   history: {
-    /** The number of the next event, if the playhead is between two events of the same time. */
+    /** The number of the next event, if several events happen at the time `at`. */
     seq: optional('event', COUNT),
     /** How far the run was simulated beyond the playhead. */
     knownUs: optional('known', TIME),
-    /** The run has continued past the scenario's `end`. */
+    /** Whether the run has continued past the scenario's `end`. */
     isPastEnd: optional('pastend', FLAG),
-    /** The event of the violation whose evidence is selected. */
+    /** Selects the evidence for the violation at the event with this number. */
     evidenceOf: optional('evidence', COUNT),
     /** The name of the current branch. */
     branchName: optional('branch', TEXT),
     /** The compared branch, as its difference from the scenario. */
     otherBranch: optional('versus', TEXT),
-    /** How the current branch began. */
+    /** The time and the command at which the current branch forked. */
     fork: optional('fork', FORK),
-    /** How the compared branch began. */
+    /** The time and the command at which the compared branch forked. */
     otherFork: optional('versusfork', FORK),
     /** The name of the compared branch. */
     otherBranchName: optional('versusname', TEXT),
-    /** The row of *Compare reads* that the run plays. */
+    /** The read mode that the user chose to play in *Compare reads*. */
     playedWay: optional('way', oneOf(WAYS)),
-    /** When that row began, or the lesson's step. A lesson uses the link's scenario only with this field. */
+    /** The time at which the read of `way`, or the lesson's current step, started. Without this field, a lesson ignores the link's scenario. */
     beganUs: optional('began', TIME),
     /** The lesson's run with the user's solutions, as its difference from the scenario. */
     solution: optional('solution', TEXT),

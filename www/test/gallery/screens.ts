@@ -2,10 +2,11 @@
 // Also renews the pictures in docs/gallery, which the README and the previews of links show.
 
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { type Page, test } from '@playwright/test';
 import { hosts } from '../browser/hosts.ts';
 import { chooseScenario, open, usedWorkbench } from '../browser/page.ts';
+import { README_GIF, readmeFigure, stamped } from './readme-figure.ts';
 
 const SCENARIO = 'In a partition, only the majority commits';
 const SIZES = [
@@ -117,17 +118,19 @@ test.describe('the examples of the manual', () => {
 
   test('the figure of the README', async ({ page }) => {
     test.slow();
-    const scene = '?show=cluster+logs&narration=own&hide=legend&clip=100ms..700ms&loop';
-    await page.goto(
-      `./${scene}${linkTo(readFileSync('examples/failover.raft', 'utf8').replace(/^#.*/, ''))}`,
-    );
-    for (const name of ['Edit this figure', 'Picture or GIF'])
+    const text = readmeFigure();
+    await page.goto(`./#${encodeURIComponent(text)}`);
+    for (const name of ['Edit this figure', 'Picture or GIF', 'Phone'])
       await page.getByRole('button', { name }).click();
-    for (const format of ['GIF', 'PNG']) {
+    const save = async (format: string) => {
       const download = page.waitForEvent('download');
       await page.getByRole('button', { name: `Save ${format}` }).click();
-      await (await download).saveAs(`docs/gallery/failover.${format.toLowerCase()}`);
-    }
+      return readFileSync(await (await download).path());
+    };
+    writeFileSync(README_GIF, stamped(await save('GIF'), text));
+    // Only at the end does the still show the whole timeline.
+    await page.getByRole('dialog').getByRole('slider', { name: 'Time' }).press('End');
+    writeFileSync('docs/gallery/failover.svg', await save('SVG'));
   });
 
   test('the first scenario', async ({ page }) => {
