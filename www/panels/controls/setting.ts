@@ -12,6 +12,7 @@ import { type Group, isAvailable } from '../../scenario/vocabulary.ts';
 import { giving } from '../../state/actions.ts';
 import { UNSENT_SETTING } from '../../state/state.ts';
 import { icons } from '../icons.ts';
+import { unlessTyping } from '../unless-typing.ts';
 import { linksOf, targetLink } from './links.ts';
 import {
   type ButtonOptions,
@@ -109,7 +110,7 @@ function sometimesField(
     else apply({ ...range, rare: (typeof value === 'object' && value?.rare) || null });
   };
   return html`<label class="sometimes soft">sometimes <input class="field number" aria-label="${label}, sometimes" aria-describedby="says-${name}"
-    autocomplete="off" spellcheck="false" placeholder="500ms 1%" .value=${live(valueText('rare', range))} @change=${change} /></label>`;
+    autocomplete="off" spellcheck="false" placeholder="500ms 1%" .value=${unlessTyping(valueText('rare', range))} @change=${change} /></label>`;
 }
 
 function choice({ name, label, values }: SettingWord, current: Value, apply: Apply): TemplateResult {

@@ -5,6 +5,7 @@ import { live } from 'lit-html/directives/live.js';
 import { clamp } from '../../../diagrams/geometry.ts';
 import { hasWindow, timeOf } from '../../../diagrams/show.ts';
 import { time } from '../../../explain/format.ts';
+import { unlessTyping } from '../../unless-typing.ts';
 import { clipOf, clipWith, type DraftChanges, type FigureDraft, isStill, STEP_US } from './draft.ts';
 import type { Landmark, RunSurvey } from './survey.ts';
 
@@ -69,7 +70,7 @@ export function clipTrack({ draft, survey, trim, goTo }: ClipProps): TemplateRes
   const handle = ([end, label]: [ClipHandle, string]) =>
     html`<input type="range" aria-label=${label} aria-valuetext=${time(times[end])} max=${Math.ceil(endUs / 1000)} .value=${live(String(times[end] / 1000))} @input=${move(end)} @change=${move(end)} />`;
   const field = ([end, label]: [ClipHandle, string]) =>
-    html`<label>${label} <input type="number" class="field" min="0" step="any" .value=${live(String(times[end] / 1000))} @change=${move(end)} /> ms</label>`;
+    html`<label>${label} <input type="number" class="field" min="0" step="any" .value=${unlessTyping(String(times[end] / 1000))} @change=${move(end)} /> ms</label>`;
 
   const wide = spacedOut(survey.landmarks, LABEL_SHARE.wide * endUs);
   const narrow = spacedOut(wide, LABEL_SHARE.narrow * endUs);

@@ -1,11 +1,11 @@
 // Lets an author rename servers and write sentences in place: a text field lies over the text in the preview.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { live } from 'lit-html/directives/live.js';
 import { isParseError, isRefusal } from '../../../engine/engine.ts';
 import { time } from '../../../explain/format.ts';
 import { LONGEST_NAME } from '../../../scene/figure-formats.ts';
 import { icons } from '../../icons.ts';
+import { unlessTyping } from '../../unless-typing.ts';
 import { toggle } from '../form.ts';
 import { choiceRow, toggled } from './choices.ts';
 import { clipWith, type DraftChanges, type EditDraft, type FigureDraft, isStill } from './draft.ts';
@@ -139,7 +139,7 @@ export class WordsEditor {
         this.#focusHint(SENTENCE);
         change({ text: '' });
       };
-      return html`<li><label class="soft"><input type="number" class="field" min="0" max=${endUs / 1000} step="any" aria-label="Time of the sentence at ${time(atUs)}" .value=${live(String(atUs / 1000))} @change=${move} /> ms</label>
+      return html`<li><label class="soft"><input type="number" class="field" min="0" max=${endUs / 1000} step="any" aria-label="Time of the sentence at ${time(atUs)}" .value=${unlessTyping(String(atUs / 1000))} @change=${move} /> ms</label>
         <button type="button" class="editor-sentence" dir="auto" @click=${open}>${command.text || '(no sentence)'}</button>
         <button type="button" class="tool small" aria-label="Remove the sentence at ${time(atUs)}" @click=${remove}>${icons.close}</button>
         ${atUs === this.#selectedUs && command.text ? choiceRow('Point at', servers.slice(0, MAX_SUBJECTS).map(subject)) : nothing}</li>`;
