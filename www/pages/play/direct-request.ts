@@ -1,7 +1,7 @@
 // Carries out a write or read that the user has clicked in free play.
 
 import type { Session } from '../../engine/engine.ts';
-import type { Command, MessageFrame } from '../../generated/engine.ts';
+import type { Command } from '../../generated/engine.ts';
 import { serverFor, writeSettings } from '../../scenario/direct-write.ts';
 
 /** Gives the commands through `give`. With `isPaused`, the run advances until the leaders have a write in their logs. */
@@ -12,8 +12,8 @@ export function requestDirectly(
   give: (commands: readonly Command[]) => void,
 ): void {
   const writes = commands.some((one) => one.type === 'operation' && one.operation.type === 'Put');
-  // Latency varies, so a write could overtake one that is still on its way.
-  if (writes) awaitArrival(session, requestsToLeaders(session));
+  // Latency varies, so a write could overtake one that is still on its way. Without a leader, writes would also pile up on the wire.
+  if (writes) awaitRequests(session, 'any');
   const frame = session.frame(1, 0, true);
   give([
     ...(writes ? writeSettings(frame, session.scenario()) : []),
@@ -21,17 +21,16 @@ export function requestDirectly(
       one.type === 'operation' ? { ...one, via: one.via ?? serverFor(one.client, frame) } : one,
     ),
   ]);
-  if (writes && isPaused) awaitArrival(session, requestsToLeaders(session));
+  if (writes && isPaused) awaitRequests(session, 'leader');
 }
 
-function requestsToLeaders(session: Session): MessageFrame[] {
+/** Advances the run until the clients' requests to running servers of this role have arrived. */
+function awaitRequests(session: Session, role: 'leader' | 'any'): void {
   const { messages, servers } = session.frame(1, 0);
-  const leads = (name: string) =>
-    servers.some(({ id, up, paused, role }) => id === name && up && !paused && role === 'leader');
-  return messages.filter(({ kind, to, heldUs }) => kind === 'Request' && heldUs === null && leads(to));
-}
-
-function awaitArrival(session: Session, requests: readonly MessageFrame[]): void {
-  const lastUs = Math.max(...requests.map(({ arrivesUs }) => arrivesUs));
+  const receivers = servers.filter((one) => one.up && !one.paused && (role === 'any' || one.role === role));
+  let lastUs = 0;
+  for (const { kind, to, heldUs, arrivesUs } of messages)
+    if (kind === 'Request' && heldUs === null && receivers.some(({ id }) => id === to))
+      lastUs = Math.max(lastUs, arrivesUs);
   if (lastUs > session.atUs()) session.seek(lastUs);
 }

@@ -196,6 +196,8 @@ export class Effects {
     if (!members) apply(problem({ type: 'partNotLoaded' }));
     if (!members || !session) return;
     try {
+      members.finishEarlierChange(session);
+      this.run.moved();
       const planned = removes ? members.removal(session, removes) : members.addition(session);
       dispatch(
         'type' in planned ? problem(planned) : { type: 'commandGiven', commands: planned, plays: true },

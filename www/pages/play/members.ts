@@ -1,6 +1,6 @@
 // Adds a server to the running cluster, or removes one. Each takes two steps, and a copy of the run shows when the second one is due.
 
-import type { SessionView } from '../../engine/engine.ts';
+import type { Session, SessionView } from '../../engine/engine.ts';
 import { serverName } from '../../explain/format.ts';
 import { currentConfiguration, leaderOf } from '../../explain/quorum.ts';
 import type { Command, Frame } from '../../generated/engine.ts';
@@ -13,6 +13,25 @@ const change = (kind: 'learner' | 'add' | 'remove', server: string): Command => 
   change: kind,
   servers: [server],
 });
+
+/** An uncommitted configuration is looked for among this many entries at the end of the leader's log. */
+const LAST_ENTRIES = 64;
+
+/** Raft changes one member at a time. So this advances the run until the change that has begun is complete. */
+export function finishEarlierChange(session: Session): void {
+  const { script } = session.scenario();
+  const nowUs = session.atUs();
+  const begun = script.findLast(({ atUs, command }) => atUs <= nowUs && command.type === 'change')?.command;
+  if (begun?.type !== 'change') return;
+  const next = script.find(({ atUs }) => atUs > nowUs);
+  if (next && 'servers' in next.command && next.command.servers[0] === begun.servers[0])
+    session.seek(next.atUs);
+  const leader = leaderOf(session.frame(0, LAST_ENTRIES, true));
+  const index = leader?.log.findLast(({ kind }) => kind === 'configuration')?.index ?? 0;
+  const isCommitted = (later: Frame) => (leaderOf(later)?.commitIndex ?? 0) >= index;
+  const done = firstFrame(session, [], isCommitted, LOOKS_PER_ELECTION);
+  if (done && done.atUs > session.atUs()) session.seek(done.atUs);
+}
 
 /** A learner catches up, and then becomes a voter. It is a running server that has no vote yet, or else a new one. */
 export function addition(session: SessionView): readonly Command[] | Problem {

@@ -29,9 +29,9 @@ function cluster(header = '', { isPaused = false } = {}) {
   const holders = (text: string) =>
     page.frame().servers.flatMap(({ id }) => (writesOn(id).includes(text) ? id : []));
   const changeMembers = async (removes?: string) => {
-    const { moves, problem } = page.state();
+    const [text, { problem }] = [page.text(), page.state()];
     page.dispatch({ type: 'membersChanged', ...(removes && { removes }) });
-    await vi.waitUntil(() => page.state().moves !== moves || page.state().problem !== problem, 30_000);
+    await vi.waitUntil(() => page.text() !== text || page.state().problem !== problem, 30_000);
   };
   const expectReplay = () => {
     const replay = ENGINE.open(page.text());
@@ -74,6 +74,13 @@ test('the first write brings its settings, and one undo removes them', () => {
   dispatch({ type: 'undoRequested' });
   dispatch({ type: 'undoRequested' });
   expect(text()).toBe(before);
+});
+
+test('writes without a leader do not keep the election waiting', () => {
+  const { click, frame } = cluster();
+  click('crash');
+  for (let n = 0; n < 60; n += 1) click('write');
+  expect(leaderOf(frame())?.term).toBeGreaterThan(1);
 });
 
 test('a scenario keeps its own settings, and the stage says that copies have left', () => {
@@ -150,6 +157,21 @@ test.each(['S1', 'S4'])('%s stops once it is removed, and disturbs nobody', asyn
   expect(frame().servers.flatMap((server) => (server.up ? [] : server.id))).toEqual([id]);
   expect(leaderOf(frame())?.term).toBe(id === 'S1' ? 2 : 1);
   expect(labels().join()).not.toContain('Restart');
+});
+
+test('a change of members is completed, although the user does not wait for it', async () => {
+  const { click, wait, frame, changeMembers, expectReplay } = cluster();
+  await changeMembers();
+  click('write');
+  await changeMembers();
+  click('write');
+  await changeMembers('S4');
+  click('write');
+  wait(3_000_000);
+  expect(currentConfiguration(frame()).voters).toEqual(['S1', 'S2', 'S3', 'S5', 'S6', 'S7']);
+  expect(frame().servers.flatMap(({ id, up }) => (up ? [] : id))).toEqual(['S4']);
+  expect(leaderOf(frame())?.term).toBe(1);
+  expectReplay();
 });
 
 test('a leader without a majority cannot change the members', async () => {
