@@ -63,10 +63,9 @@ function tools(reads: FiveReads, { state, dispatch }: PageProps): TemplateResult
     dispatch({ type: 'readsMadeToDiffer' });
   };
   const openTable = () => dispatch({ type: 'viewChosen', view: 'reads' });
-  const differ = new Set(reads.rows.map(({ read }) => verdictOf(read))).size > 1;
   const effect = `Cuts a server off, and writes a new ${reads.question.key} on the other side`;
   return html`<div class="read-tools">
-    ${reads.canDiffer ? html`<button type="button" class="choice differ" title=${effect} @click=${makeDiffer}>${differ ? 'Make a read stale' : 'Make them differ'}</button>` : nothing}
+    ${reads.canDiffer ? html`<button type="button" class="choice differ" title=${effect} @click=${makeDiffer}>Make a read stale</button>` : nothing}
     ${cases(reads, dispatch)}
     ${state.scene.controls === 'all' ? html`<button type="button" class="link" @click=${openTable}>Table of many reads</button>` : nothing}
   </div>`;

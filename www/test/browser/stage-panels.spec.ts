@@ -48,7 +48,7 @@ test('one button makes the reads differ, and a stranger who opens the link sees 
   context,
 }) => {
   await openPanel(page, 'Compare reads');
-  await button(page, 'Make them differ').press('Enter');
+  await button(page, 'Make a read stale').press('Enter');
   await expect(button(page, /^Any server .* stale: x is 10/)).toBeFocused();
   await expect(page).toHaveURL(/put\+x=11.*\/at=[\d.]+ms\/panel=reads\/ask=C1\.S3\.x/);
   const stranger = await context.newPage();
@@ -60,7 +60,7 @@ test('one button makes the reads differ, and a stranger who opens the link sees 
   await expect(stranger.locator('.server .value.old')).toHaveText([/x is 10/, /x is 10/]);
   await stranger.close();
   await button(page, /^Undo/).click();
-  await expect(button(page, 'Make them differ')).toBeVisible();
+  await expect(button(page, 'Make a read stale')).toBeVisible();
 });
 
 test('a drag or a held key is one change of a timeout, and the timeline shows the timers', async ({
