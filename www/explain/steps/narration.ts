@@ -269,6 +269,7 @@ export class Narration {
 /** Tells two steps of one moment as one. If the second cannot be the aside of the first, returns the one that matters more. */
 function asOneStep(last: Draft, next: Draft): Draft {
   const { kind, subject, text, seq, atUs } = next;
+  if (text === last.text) return last;
   const aside = subject && subject.name === last.subject?.name ? subject.withPronoun : text;
   const isViolation = kind === 'violation' && last.kind !== 'violation' && last.kind !== 'violating';
   if (fits(last.text, aside) && (last.aside === null || (isViolation && last.kind !== 'answered'))) {

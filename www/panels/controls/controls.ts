@@ -70,10 +70,12 @@ function groupList(groups: readonly TabItem<Group>[], group: Group, panel: Panel
 /** The last command, below all groups. The explanation of a control covers it while the control has the pointer or the focus. */
 function lastCommand(panel: Panel): Content {
   const { viewModel } = panel;
-  const [first, ...more] = viewModel.lastCommands;
+  const commands = viewModel.lastCommands;
+  // The first write comes after its settings.
+  const first = commands.find(({ type }) => type === 'operation') ?? commands[0];
   return html`<div class="last">${
     first === undefined
       ? html`<p class="soft">Each control adds a command to the scenario at the current time: <code>${timeTag(panel)} …</code></p>`
-      : html`<p class="soft">Added: <code>${commandText(first)}</code>${more.length > 0 ? ` and ${more.length} more` : nothing}</p>`
+      : html`<p class="soft">Added: <code>${commandText(first)}</code>${commands.length > 1 ? ` and ${commands.length - 1} more` : nothing}</p>`
   }</div>`;
 }

@@ -11,7 +11,8 @@ import { isWellInside, timeOnAxis, windowAround } from '../../diagrams/timeline/
 import type { RunRows } from '../../diagrams/timeline/run-rows.ts';
 import { leaderWait } from '../../engine/settings.ts';
 import { duration } from '../../explain/format.ts';
-import type { TimelineLanes, TimerSpan } from '../../generated/engine.ts';
+import type { LaneMark, Scenario, TimelineLanes, TimerSpan } from '../../generated/engine.ts';
+import { preparesWrite } from '../../scenario/direct-write.ts';
 import { stagePanelOf } from '../../state/state.ts';
 import own from '../../style/run-timeline.css?inline';
 import { timelineSheet } from '../../style/sheets.ts';
@@ -146,7 +147,8 @@ class Timeline extends Directive {
     if (known?.key === key && known.lanes.knownUs >= Math.min(this.#reachedUs, toUs)) return known.lanes;
     const all = viewModel.query((session) => session.timelineLanes(fromUs, toUs, hasServerLanes));
     const timers = hasAllTimers ? all.timers : racingTimers(all.timers);
-    this.#data = { key, lanes: { ...all, timers, lanes: { ...all.lanes, ops: [] } } };
+    const marks = withoutWriteSettings(all.lanes.marks, viewModel.scenario);
+    this.#data = { key, lanes: { ...all, timers, lanes: { ...all.lanes, marks, ops: [] } } };
     return this.#data.lanes;
   }
 
@@ -204,6 +206,12 @@ class Timeline extends Directive {
     event.preventDefault(); // so that the page's shortcuts do not step as well
     this.#seek(Math.max(0, Math.round(target)));
   };
+}
+
+/** The user has not chosen the settings that come with the first write, so a note about them would only puzzle. */
+function withoutWriteSettings(marks: readonly LaneMark[], { script }: Scenario): LaneMark[] {
+  const timesUs = script.filter((line) => preparesWrite(line, script)).map(({ atUs }) => atUs);
+  return marks.filter(({ kind, atUs }) => kind !== 'setting' || !timesUs.includes(atUs));
 }
 
 /** The timers that ran out, and those that they beat. They explain who stands for election. */
