@@ -22,13 +22,23 @@ const EXTRA_ROWS = 80;
 
 const AFTER_COMMAND: Changes = { problem: null, replay: null };
 
+/** On the stage, a notice takes the place of the sentence. These actions need that place for their answer. */
+const NEED_SENTENCE: ReadonlySet<string> = new Set([
+  'serverSelected',
+  'entrySelected',
+  'messageSelected',
+  'stagePanelToggled',
+  'stepChosen',
+] satisfies Action['type'][]);
+
 type Changes = Partial<Omit<State, 'scene'>>;
 
 /** The state after an action. A pure function: commands to the engine and other effects are in pages/play/effects.ts. */
 export function update(state: State, action: Action | Report): State {
   const scene = { ...state.scene, ...sceneChanges(state, action) };
   if (scene.view !== state.scene.view || action.type === 'sceneChanged') scene.mode = modeFor(scene);
-  const next = { ...state, ...otherChanges(state, action), scene };
+  const isDismissed = scene.view === 'stage' && scene.mode.type === 'play' && NEED_SENTENCE.has(action.type);
+  const next = { ...state, ...(isDismissed && { problem: null }), ...otherChanges(state, action), scene };
   return withPauses(state, next, action);
 }
 

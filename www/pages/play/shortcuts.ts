@@ -98,6 +98,7 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   s: ({ sharing }) => ({ type: sharing ? 'overlayClosed' : 'shareRequested' }),
   Escape: (state) => {
     if (hasDialog(state)) return { type: 'overlayClosed' };
+    if (state.problem !== null && state.scene.view === 'stage') return { type: 'problemDismissed' };
     const panel = hasMainControls(state) ? stagePanelOf(state) : null;
     if (
       panel !== null &&

@@ -115,12 +115,14 @@ test('a load that starts after a write still finds the next leader', () => {
 });
 
 test('without a leader, the stage says so', async () => {
-  const { click, sentence, changeMembers, notice } = cluster();
+  const { click, sentence, changeMembers, notice, state } = cluster();
   click('crash');
   click('write');
   expect(sentence()).toBe('C1 asks S2 to write x=1. But there is no leader to accept it.');
   await changeMembers();
   expect(notice()).toMatch(/^Only a leader/);
+  click('timeouts');
+  expect(state().problem, 'the notice gives way to the next answer').toBeNull();
 });
 
 test.each(SEEDS)('an added server catches up and votes, and the past stays (seed %i)', async (seed) => {
