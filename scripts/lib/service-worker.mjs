@@ -9,7 +9,12 @@ import { Stop } from './shell.mjs';
  * All pages with their engines, the front page and the manual. Screenshots, the pages for link previews and the element for other websites
  * would double the size. Without the element, the front page shows its figures as still pictures.
  */
-const STORED = ['index.html', 'assets/*', 'start/{index.html,*.css}', 'docs/**/*.{html,svg,js,json}'];
+const STORED = [
+  'index.html',
+  'assets/*',
+  'start/{index.html,zh/index.html,*.css}',
+  'docs/**/*.{html,svg,js,json}',
+];
 
 /**
  * Writes `sw.js`.
