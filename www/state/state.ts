@@ -82,7 +82,7 @@ export interface State extends Host {
   readonly scene: Scene;
   /** The mode that *Ask the logs* covers. */
   readonly covered: Mode;
-  /** The scene at which *Play how it came about* will stop. */
+  /** The scene at which *Replay up to here* will stop. */
   readonly replay: (Scene & StatedScene) | null;
   /** What the open Share dialog is about. */
   readonly sharing: SceneLink | null;

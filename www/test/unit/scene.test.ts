@@ -81,7 +81,7 @@ test('one click plays how the moment came about, and ends on the sender’s scre
   sender.dispatch({ type: 'scrubbed', atUs: 800_000 });
   await sender.press('2');
   const reader = await drawnPage(await sender.share());
-  await reader.click('Play how it came about');
+  await reader.click('Replay up to here');
   expect(reader.scene()).toMatchObject({ playing: true, selection: null });
   expect(reader.scene().atUs / 1e6).toBeCloseTo(0.3, 2);
   expect(reader.frame().servers[0]?.up).toBe(true);
