@@ -6,7 +6,7 @@ export const PICTURE_WORDS = {
   "terms": {"layers":["indexes","disks"],"time":"moment"},
   "roles": {"layers":[],"time":"moment"},
   "timeline": {"layers":["timers","leases","outages","leaders"],"time":"window"},
-  "sequence": {"layers":["heartbeats","numbers"],"time":"clip","field":"follow"},
+  "sequence": {"layers":["heartbeats","disks","numbers"],"time":"clip","field":"follow"},
   "space-time": {"layers":[],"time":"window"},
   "compare": {"layers":[],"time":"none","field":"modes"},
   "costs": {"layers":[],"time":"moment","fillsStage":true},
@@ -14,4 +14,4 @@ export const PICTURE_WORDS = {
 } as const;
 
 /** For error messages. */
-export const PICTURE_LIST = "cluster (leases, values, regions, voters, quorums, links, disks, arrows), logs (indexes, values, state, disks), terms (indexes, disks), roles, timeline (timers, leases, outages, leaders), sequence (heartbeats, numbers), space-time or compare";
+export const PICTURE_LIST = "cluster (leases, values, regions, voters, quorums, links, disks, arrows), logs (indexes, values, state, disks), terms (indexes, disks), roles, timeline (timers, leases, outages, leaders), sequence (heartbeats, disks, numbers), space-time or compare";

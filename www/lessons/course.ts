@@ -31,7 +31,7 @@ export function lessonsOf(chapter: CourseChapter): readonly LessonSummary[] {
 
 /** These lessons must make sense without the ones between them. */
 export const SHORT_PATH: readonly LessonSummary[] = LESSONS.filter(({ name }) =>
-  ['01-consensus', '02-elections', '04-commitment', '07-partitions'].includes(name),
+  ['01-consensus', '02-elections', '04-commitment', '09-quorums', '07-partitions'].includes(name),
 );
 
 export function nextLesson({

@@ -5,23 +5,32 @@ import type { Mark } from '../diagrams/spotlight.ts';
 import { type ParsedCondition, parseCondition, parseTime } from './conditions.ts';
 import { errorAt, hasContent, parseAt } from './lines.ts';
 
-const HIDEABLE = ['timers', 'term-numbers', 'roles', 'clients', 'heartbeats', 'legend'] as const;
+const HIDEABLE = ['timers', 'term-numbers', 'roles', 'clients', 'heartbeats', 'legend'];
 
 /** What a screen draws. The following screens inherit it. */
 export interface ScreenLook {
   readonly pictures: readonly Picture[];
-  readonly hidden: readonly (typeof HIDEABLE)[number][];
-  /** The operation or the time range of the sequence diagram; `null` for the latest operation. */
+  /** Words of {@link HIDEABLE}, and names of servers and clients. */
+  readonly hidden: readonly string[];
+  /** The operation or the time range of the sequence diagram or the timeline; `null` for the latest. */
   readonly follow:
     | { readonly client: string; readonly nth: number }
     | { readonly fromUs: number; readonly toUs: number }
     | null;
+  /** Whether the same run under Raft is drawn beside a cluster of two-phase commit. */
+  readonly isBesideRaft: boolean;
 }
 
-export const FIRST_LOOK: ScreenLook = { pictures: ['cluster'], hidden: [], follow: null };
+export const FIRST_LOOK: ScreenLook = {
+  pictures: ['cluster'],
+  hidden: [],
+  follow: null,
+  isBesideRaft: false,
+};
 
 /** A pattern for the first words of the lines that describe a screen. A sentence that begins with one of the last three is text. */
-export const SCREEN_KEYWORDS = 'show|mark next|mark|(?:hide|follow|claim)(?!.*[.,?!](?: |$))';
+export const SCREEN_KEYWORDS =
+  'show|mark next|mark|beside(?= raft$)|(?:hide|follow|claim)(?!.*[.,?!](?: |$))';
 
 export interface Screen extends ScreenLook {
   readonly text: string;
@@ -52,7 +61,13 @@ export class ScreenReader {
   direct(number: number, word: string, rest: string): void {
     const look = this.#look;
     if (word === 'show')
-      this.#look = { ...look, pictures: parseAt(number, parsePictures, rest), follow: null };
+      this.#look = {
+        ...look,
+        pictures: parseAt(number, parsePictures, rest),
+        follow: null,
+        isBesideRaft: false,
+      };
+    else if (word === 'beside') this.#look = { ...look, isBesideRaft: true };
     else if (word === 'hide') this.#look = { ...look, hidden: parseAt(number, parseHidden, rest) };
     else if (word === 'follow') this.#look = { ...look, follow: parseAt(number, parseFollow, rest) };
     else if (word === 'claim') this.#claim = { text: rest, ...parseAt(number, parseCondition, rest) };
@@ -91,10 +106,11 @@ function parsePictures(text: string): readonly Picture[] {
 
 function parseHidden(text: string): ScreenLook['hidden'] {
   const words = text === 'nothing' ? [] : text.split(' ');
-  const hidden = HIDEABLE.filter((word) => words.includes(word));
-  if (hidden.length < words.length)
-    throw new Error(`expected "nothing", or any of ${HIDEABLE.join(', ')}, found "${text}"`);
-  return hidden;
+  if (!words.every((word) => HIDEABLE.includes(word) || /^[SC]\d+$/.test(word)))
+    throw new Error(
+      `expected "nothing", or any of ${HIDEABLE.join(', ')} and names such as S4, found "${text}"`,
+    );
+  return words;
 }
 
 function parseFollow(text: string): ScreenLook['follow'] {

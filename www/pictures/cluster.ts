@@ -78,8 +78,7 @@ export default {
   },
   onStage({ viewModel, layers, panels }) {
     const { ui, frame, scenario } = viewModel;
-    const past =
-      layers.some((word) => word === 'arrows' || word === 'quorums') && pastOnStage(viewModel, layers)(frame);
+    const past = pastOnStage(viewModel, layers)(frame);
     const spotlight = { ...ui.spotlight, ...layerSpotlight(layers, frame, scenario), ...past };
     return panels.cluster({ ...viewModel, ui: { ...ui, spotlight } });
   },

@@ -21,6 +21,7 @@ import styles from '../style/logs-layers.css?inline';
 import { filledArea, withSize } from './areas.ts';
 import { refuseTogether, requireRaft, requireServers } from './checks.ts';
 import type { PictureDefinition, StageRequest } from './definition.ts';
+import { keptFor } from './kept.ts';
 import { PLAIN } from './plain.ts';
 
 const LAYERS = {
@@ -75,10 +76,15 @@ function chosenLook(base: LogsLook, { layers, hasCluster }: PictureChoice): Logs
 
 function onStage(base: LogsLook, request: StageRequest): TemplateResult {
   const { frame, ui } = request.viewModel;
-  return filledArea('logs', ui, (zoomed) =>
-    PLAIN.logs(frame, zoomed, request.dispatch, { ...chosenLook(base, request), scrolls: true }),
+  const lost = lostOnStage(request.viewModel, '')(frame);
+  const chosen = chosenLook(base, request);
+  const look = { ...chosen, layers: layersWithLosses(chosen, lost), scrolls: true };
+  return filledArea('logs', withLosses(ui, lost, frame), (zoomed) =>
+    PLAIN.logs(frame, zoomed, request.dispatch, look),
   );
 }
+
+const lostOnStage = keptFor(lostWritesIn);
 
 function painting(base: LogsLook, session: SessionView, scene: Scene, request: PaintRequest): Painting {
   const { hasCluster, layers } = request;
@@ -97,7 +103,7 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
       const lost = lostWrites(frame);
       const look = {
         ...chosen,
-        layers: [...(chosen.layers ?? []), ...(lost.length > 0 ? [LOST] : [])],
+        layers: layersWithLosses(chosen, lost),
         isPlain: hasCluster || isHidden(ui, 'roles'),
         hasCopies: !chosen.hasOnlyTerms && frame.protocol === 'raft' && !isHidden(ui, 'legend'),
       };
@@ -131,6 +137,9 @@ const LOST: LogLayer = {
   draw: () => nothing,
   legend: () => [{ mark: sample('removed'), texts: ['acknowledged, then lost', 'lost'] }],
 };
+
+const layersWithLosses = ({ layers = [] }: LogsLook, lost: readonly LostWrite[]): readonly LogLayer[] =>
+  lost.length > 0 ? [...layers, LOST] : layers;
 
 /** A lost write is struck out in the log of the leader that took it, or else in the first log that is shown without it. */
 function withLosses(ui: Ui, lost: readonly LostWrite[], frame: Frame): Ui {

@@ -1,7 +1,7 @@
 // The layer `disks`: below each server, what it has in memory and what is on its disk.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import type { ServerFrame } from '../../generated/engine.ts';
+import type { LogCell, ServerFrame } from '../../generated/engine.ts';
 import { type ClusterLayer, isHidden, type LayerView, labelOf, nameOf, type Styled } from '../appearance.ts';
 import type { Box } from '../geometry.ts';
 import { entryTexts } from '../logs/entries.ts';
@@ -17,12 +17,15 @@ const HEIGHT = DISK_TOP + STORE.height;
 const LEGEND_WIDTH = 73;
 /** The stage enlarges this to 16 px on a projector. */
 const NOTE_SIZE = 11;
-const CELL = { width: 62, height: 23 };
+const CELL = { width: 37, height: 28 };
+/** With one entry in a box, a longer log would look like other data. More than two do not fit on a phone. */
+const COLUMNS = 2;
+const COLUMN = CELL.width + 1;
 const GRID: LogGrid = {
   left: 0,
   from: 1,
-  count: 1,
-  column: CELL.width,
+  count: COLUMNS,
+  column: COLUMN,
   row: CELL.height,
   cell: CELL,
   fontSize: 11,
@@ -86,7 +89,7 @@ function stores(s: ServerFrame, box: Box, ui: Styled): TemplateResult {
     ${store('durable', DISK_TOP, contents(s, s.syncedIndex, s.onDisk ?? s, ui))}</g>`;
 }
 
-/** The last entry, the number of earlier ones, and the vote. Without term numbers, a vote would say nothing. */
+/** The last entries, the number of earlier ones, and the vote. Without term numbers, a vote would say nothing. */
 function contents(
   s: ServerFrame,
   last: number,
@@ -104,19 +107,22 @@ function contents(
     STORE.width - 2,
     NOTE_SIZE,
   );
-  const y = hasTerm ? 7 : (STORE.height - CELL.height) / 2;
-  const cell = s.log.find(({ index }) => index === last);
-  const earlier = cell ? last - 1 : last;
-  const x = earlier > 0 ? STORE.width - CELL.width - 6 : (STORE.width - CELL.width) / 2;
-  const count = cell ? fitted([`+${earlier}`, '…'], x - 2, NOTE_SIZE) : labelOf(ui, '# entries', earlier);
+  const y = hasTerm ? 4 : (STORE.height - CELL.height) / 2;
+  // An entry has the same column in memory and on disk.
+  const first = Math.max(1, Math.max(s.lastIndex, s.syncedIndex) - COLUMNS + 1);
+  const cells = s.log.filter(({ index }) => index >= first && index <= last);
+  const earlier = last - cells.length;
+  const spare = STORE.width - COLUMNS * COLUMN;
+  const left = first > 1 ? spare - 1 : spare / 2;
+  const count =
+    cells.length > 0 ? fitted([`+${earlier}`, '…'], left, NOTE_SIZE) : labelOf(ui, '# entries', earlier);
+  const countX = (cells.length > 0 ? left : STORE.width) / 2;
   // The commit index is not on disk, so a stopped server shows none.
-  const isCommitted = last <= (s.twoPhase ? s.syncedIndex : s.commitIndex);
-  return svg`${earlier > 0 ? label(count, { x: (cell ? x : STORE.width) / 2, y: y + CELL.height / 2 }, NOTE_SIZE, 'note') : nothing}
-    ${
-      cell
-        ? svg`<g class=${classes('last-entry', termClass(cell.term), isCommitted ? 'committed' : 'open')} transform=${translate({ x, y })}>
-          ${cellShapes({ term: hasTerm ? cell.term : undefined, texts: entryTexts(cell, ui) }, GRID)}</g>`
-        : nothing
-    }
-    ${hasTerm ? label(state, { x: STORE.width / 2, y: STORE.height - 10 }, NOTE_SIZE, 'note') : nothing}`;
+  const committed = s.twoPhase ? s.syncedIndex : s.commitIndex;
+  const entry = (cell: LogCell) =>
+    svg`<g class=${classes('last-entry', termClass(cell.term), cell.index <= committed ? 'committed' : 'open')} transform=${translate({ x: left + (cell.index - first) * COLUMN, y })}>
+      ${cellShapes({ term: hasTerm ? cell.term : undefined, texts: entryTexts(cell, ui) }, GRID)}</g>`;
+  return svg`${earlier > 0 ? label(count, { x: countX, y: y + CELL.height / 2 }, NOTE_SIZE, 'note') : nothing}
+    ${cells.map(entry)}
+    ${hasTerm ? label(state, { x: STORE.width / 2, y: STORE.height - 9 }, NOTE_SIZE, 'note') : nothing}`;
 }

@@ -15,7 +15,7 @@ import {
   type QuorumDecision,
   quorumDecision,
   type SequenceNote,
-  slowSyncOf,
+  syncOf,
 } from './notes.ts';
 import {
   arrivalOf,
@@ -39,9 +39,11 @@ export class OperationMessages {
   readonly surplus = new Set<Transmission>();
   readonly notes: SequenceNote[] = [];
   readonly #trace: TraceExcerpt;
+  readonly #hasDisks: boolean;
 
-  constructor(trace: TraceExcerpt) {
+  constructor(trace: TraceExcerpt, hasDisks = false) {
     this.#trace = trace;
+    this.#hasDisks = hasDisks;
   }
 
   /** Each retry searches the whole excerpt, and a patient client makes thousands. */
@@ -108,7 +110,7 @@ export class OperationMessages {
       if (traced.event.type !== 'Written' || !includesCommand(traced.event.write.append?.entries ?? [], id))
         continue;
       yield trace.progressAt(traced);
-      const note = slowSyncOf(trace, traced);
+      const note = syncOf(trace, traced, this.#hasDisks);
       if (note && !this.notes.some(({ seq }) => seq === note.seq)) this.notes.push(note);
     }
     for (const { sent, from } of answers) {

@@ -26,6 +26,8 @@ export interface SequenceRequest {
   readonly range: Ui['window'];
   /** The layer `heartbeats`. */
   readonly hasHeartbeats?: boolean;
+  /** The layer `disks`. */
+  readonly hasDisks?: boolean;
 }
 
 export interface Lifeline {
@@ -99,7 +101,7 @@ export function* sequenceInSlices(
     return { lifelines: [], arrows: [], notes, isOperation: true, isComplete: false, ...range };
   }
   const trace = yield* new TraceExcerpt(source, invoked.seq, range.toUs, invoked.event.op).read(maxEvents);
-  const content = yield* new OperationMessages(trace).follow(invoked.event.op);
+  const content = yield* new OperationMessages(trace, request.hasDisks).follow(invoked.event.op);
   let isComplete = trace.isCutShort;
   for (const traced of trace.events) {
     if (traced.event.type === 'Returned') {
@@ -130,7 +132,7 @@ function* clipSequence(
   for (let count = FIRST_EVENTS; ; count *= 2) {
     yield* trace.read(Math.min(count, maxEvents));
     const sequence = {
-      ...assemble(trace, withLayers(trace, yield* clipContent(trace), request), false),
+      ...assemble(trace, withLayers(trace, yield* clipContent(trace, request), request), false),
       ...range,
     };
     if (!trace.isCutShort) return sequence;
@@ -147,7 +149,7 @@ function isSettled({ arrows, notes }: Sequence, { events }: TraceExcerpt): boole
 }
 
 /** Everything but idle heartbeats. A heartbeat is not idle if it confirms a read, has an effect, or the network interferes with it. */
-function* clipContent(trace: TraceExcerpt): Sliced<Content> {
+function* clipContent(trace: TraceExcerpt, { hasDisks }: SequenceRequest): Sliced<Content> {
   const [decisive, surplus] = [new Set<Transmission>(), new Set<Transmission>()];
   const all = new Set(trace.messages.filter((one) => !isHeartbeat(one) || one.isHeld || isLostOnTheWay(one)));
   for (const message of trace.messages) if ((message.request ?? message).isProbe) all.add(message);
@@ -161,7 +163,7 @@ function* clipContent(trace: TraceExcerpt): Sliced<Content> {
     if (event.type === 'Invoked' || event.type === 'Committed') yield trace.progressAt(traced);
     if (event.type === 'Invoked') {
       operations += 1;
-      const operation = yield* new OperationMessages(trace).follow(event.op);
+      const operation = yield* new OperationMessages(trace, hasDisks).follow(event.op);
       for (const message of operation.all) all.add(message);
       for (const message of operation.decisive) decisive.add(message);
       for (const note of operation.notes) notes.set(note.seq, note);

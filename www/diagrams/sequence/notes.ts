@@ -125,8 +125,12 @@ export function quorumDecision(
 /** A faster disk takes less time than a message does by default, so it explains no wait. */
 const SLOW_SYNC_US = 10_000;
 
-/** Says when a slow write reached the disk, or that it has not by the end of the excerpt. */
-export function slowSyncOf({ events }: TraceExcerpt, written: TraceEvent): SequenceNote | null {
+/** Says when a write reached the disk, or that it has not by the end of the excerpt. A fast one gets a note only with `showsFast`. */
+export function syncOf(
+  { events }: TraceExcerpt,
+  written: TraceEvent,
+  showsFast: boolean,
+): SequenceNote | null {
   const [first, last] = [events[0], events.at(-1)];
   if (written.event.type !== 'Written' || !first || !last) return null;
   const { server, write } = written.event;
@@ -138,7 +142,7 @@ export function slowSyncOf({ events }: TraceExcerpt, written: TraceEvent): Seque
       return null;
     if (event.type !== 'Synced' || event.through < write.id) continue;
     const afterUs = atUs - written.atUs;
-    return afterUs < SLOW_SYNC_US ? null : { kind: 'synced', afterUs, on, seq, atUs };
+    return afterUs < SLOW_SYNC_US && !showsFast ? null : { kind: 'synced', afterUs, on, seq, atUs };
   }
   if (last.atUs - written.atUs < SLOW_SYNC_US) return null;
   return { kind: 'unsynced', on, seq: last.seq + server / 1000, atUs: last.atUs };

@@ -195,7 +195,7 @@ export function noteText(ui: Styled, note: SequenceNote): string {
         ui,
         '#, after #',
         labelOf(ui, 'on disk'),
-        duration(Math.round(note.afterUs / 1000) * 1000),
+        duration(note.afterUs < 1000 ? note.afterUs : Math.round(note.afterUs / 1000) * 1000),
       );
     case 'learns-commit':
       return labelOf(ui, 'commits entry #', note.index);

@@ -57,9 +57,10 @@ export function backButton({ phase, progress, state, dispatch, act }: LessonView
     @click=${press}>${undoes ? 'Undo' : '◂ Back'}</button>`;
 }
 
-/** Answers a question or does a task for the reader. A task with a single button needs no help. */
+/** Answers a question or does a task for the reader. A task with a single button and no controls needs no help. */
 export function helpButton({ phase, step, state, act }: LessonView): TemplateResult | typeof nothing {
-  const canDoTask = phase === 'task' && !state.scene.playing && step.goal?.buttons.length !== 1;
+  const isOnePress = step.goal?.buttons.length === 1 && step.goal.controls.length === 0;
+  const canDoTask = phase === 'task' && !state.scene.playing && !isOnePress;
   if (phase !== 'question' && !canDoTask) return nothing;
   const press = () => {
     act({ type: 'focus' });

@@ -58,7 +58,7 @@ function shortPath(
     act({ type: 'focus' });
   };
   return html`<div class="short-path">
-    <p><b>Raft in ${minutes} minutes</b> Lessons ${list(numbers)}: the log, elections, commits and partitions.</p>
+    <p><b>Raft in ${minutes} minutes</b> Lessons ${list(numbers)}: the log, elections, commits, who may lead, and partitions.</p>
     <button type="button" class="button primary" @click=${open}>${next === SHORT_PATH[0] ? 'Start' : 'Continue'} the short path ▸</button>
   </div>`;
 }

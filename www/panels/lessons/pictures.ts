@@ -2,22 +2,17 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { appearanceOf } from '../../diagrams/appearance/build.ts';
-import {
-  hasWindow,
-  isPictureName,
-  PICTURE_NAMES,
-  type Picture,
-  type PictureName,
-} from '../../diagrams/show.ts';
+import { isPictureName, PICTURE_NAMES, type Picture, type PictureName } from '../../diagrams/show.ts';
 import type { Spotlight } from '../../diagrams/spotlight.ts';
-import type { Ui } from '../../diagrams/types.ts';
+import type { Size, Ui } from '../../diagrams/types.ts';
 import type { StageRequest } from '../../pictures/definition.ts';
 import { LOADERS } from '../../pictures/load.ts';
 import { layersAfter } from '../../state/figure/painters.ts';
 import type { PageProps } from '../card.ts';
 import { addPictureStyles } from '../figure/styles.ts';
 import { openCard, PARTS, withPart } from '../on-demand.ts';
-import { stagePicture } from '../stage/picture.ts';
+import { stagePicture, zoomOf } from '../stage/picture.ts';
+import { clusterUnderRaft } from './beside-raft.ts';
 import { choosingInPicture, chosenInPicture, hasOptions } from './options.ts';
 import type { LessonView } from './view.ts';
 
@@ -25,6 +20,9 @@ import type { LessonView } from './view.ts';
 const TALL = 720;
 /** An upright page of this height has room for two pictures above the options of a question. */
 const TALL_WITH_OPTIONS = 640;
+
+/** The least page with room for the timeline or the roles beside the cluster, and below it. */
+const ROOMY = { width: 900, height: 560, uprightHeight: 900 };
 
 export function lessonPictures(lesson: LessonView): TemplateResult {
   const { screen, state, phase, viewModel } = lesson;
@@ -42,15 +40,24 @@ export function lessonPictures(lesson: LessonView): TemplateResult {
     },
   };
   const { width, height } = state.page;
-  const pictures = state.scene.pictures ?? screen.pictures;
-  const hasSpareRoom = height > width && height >= TALL && pictures.some(hasWindow);
+  const pictures = state.scene.pictures ?? fitting(screen.pictures, state.page);
+  const hasSpareRoom = height > width && height >= TALL && pictures.includes('space-time');
   return chosenPictures(view, pictures, {
     // The reader's commands take effect in the cluster.
     needsCluster: hasSpareRoom || phase === 'own',
     // On a small phone, the options of a question leave room for only one picture.
     isCramped: height > width && height < TALL_WITH_OPTIONS && hasOptions(lesson),
     follow: screen.follow,
+    isBesideRaft: screen.isBesideRaft && phase === 'text',
   });
+}
+
+/** The timeline and the roles cannot shrink like the logs. On a small page, they give way to the cluster. */
+function fitting(pictures: readonly Picture[], { width, height }: Size): readonly Picture[] {
+  const hasRoom =
+    height > width ? height >= ROOMY.uprightHeight : width >= ROOMY.width && height >= ROOMY.height;
+  const at = pictures.findIndex((word) => word === 'timeline' || word === 'roles');
+  return hasRoom || at <= 0 ? pictures : pictures.slice(0, at);
 }
 
 /** The next screen should not have to wait for a download. */
@@ -61,9 +68,10 @@ function requestPictures({ lesson }: LessonView): void {
 }
 
 /** A screen that hides nothing and has none of a figure's layers looks like the stage. */
-function appearanceFor({ screen, viewModel }: LessonView): Ui['appearance'] {
+function appearanceFor({ screen, phase, viewModel }: LessonView): Ui['appearance'] {
   const appearance = appearanceOf({
-    hide: screen.hidden,
+    // The reader's own run may involve any server or client.
+    hide: phase === 'own' ? screen.hidden.filter((word) => !/^[SC]\d/.test(word)) : screen.hidden,
     show: layersAfter('cluster', screen.pictures),
     regions: viewModel.scenario.regions,
   });
@@ -76,13 +84,15 @@ interface Options {
   readonly isCramped?: boolean;
   /** It applies unless the scene names an operation. */
   readonly follow?: StageRequest['follow'];
+  /** It applies if the cluster is the only picture. */
+  readonly isBesideRaft?: boolean;
 }
 
 /** Draws the pictures that a `show` names. There is room for one besides the cluster. */
 export function chosenPictures(
   props: PageProps,
   pictures: readonly Picture[],
-  { needsCluster = false, isCramped = false, follow = null }: Options = {},
+  { needsCluster = false, isCramped = false, follow = null, isBesideRaft = false }: Options = {},
 ): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { scene } = state;
@@ -105,8 +115,12 @@ export function chosenPictures(
   const other = PICTURE_NAMES.findLast((name) => name !== 'cluster' && pictures.includes(name));
   const hasMenu = scene.selection !== null || state.site !== null; // menus open in the cluster
   const hasCluster = request.hasCluster || needsCluster || hasMenu || !other;
+  const isCompared = isBesideRaft && !other;
+  const title = (text: string) => (isCompared ? html`<p class="lesson-case">${text}</p>` : nothing);
+  const underRaft = () => clusterUnderRaft(viewModel, zoomOf(viewModel.ui.size.cluster, state));
   return html`<div class="lesson-scene ${state.page.height > state.page.width ? 'upright' : ''}">
-    ${hasCluster ? html`<div class="lesson-cluster">${draw('cluster')}</div>` : nothing}
+    ${hasCluster ? html`<div class="lesson-cluster">${title('Two-phase commit')}${draw('cluster')}</div>` : nothing}
+    ${isCompared ? html`<div class="lesson-cluster under-raft">${title('Raft')}${underRaft()}</div>` : nothing}
     ${openCard(props)}
     ${other ? html`<div class="lesson-picture">${draw(other)}</div>` : nothing}
   </div>`;

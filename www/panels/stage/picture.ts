@@ -91,7 +91,7 @@ function latestKeyOf({ clients }: Frame): string {
 }
 
 /** How much the diagrams are enlarged if the cluster has this area. */
-function zoomOf(area: Size, state: State): number {
+export function zoomOf(area: Size, state: State): number {
   if (!isWholePage(state)) return clamp(centredIn(area, DESIGN_SIZE).zoom, 1, 1.5);
   const width = clamp(state.page.width, PROJECTOR.width, LAPTOP_WIDTH);
   return clamp(READABLE_ZOOM * centredIn(state.page, { ...PROJECTOR, width }).zoom, 1, 2);

@@ -34,6 +34,10 @@ export default {
       about:
         'Also the heartbeats, with notes where a follower commits, where a server applies, and where a lease is extended.',
     },
+    disks: {
+      label: 'Disks',
+      about: "A note where an operation's entry reaches a disk. Without it, only a slow disk gets one.",
+    },
     numbers: { label: 'Numbers', about: 'A number for each step. A broadcast is one step.' },
   },
   button: { label: 'Sequence', isCommon: true, replacesOthers: true },
@@ -50,7 +54,12 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
   if (hasHeartbeats) requireRaft('heartbeats', session.scenario());
   if (hasHeartbeats && isHidden(request, 'heartbeats'))
     throw new FieldError(FIELDS.figure.hide, '“show” asks for the heartbeats, and “hide” hides them.');
-  const sequence = yield* sequenceInSlices(session, { follow, range, hasHeartbeats });
+  const sequence = yield* sequenceInSlices(session, {
+    follow,
+    range,
+    hasHeartbeats,
+    hasDisks: layers.includes('disks'),
+  });
   const { fromUs, toUs, notes } = sequence;
   // A button may still start the operation.
   if (follow && !buttons && notes[0]?.kind === 'no-operation')
@@ -96,12 +105,12 @@ function cachedSequence(
   const known = ofRuns.get(session);
   if (known?.key === key && (known.sequence.isComplete || frame.atUs <= known.untilUs)) return known.sequence;
   const untilUs = session.lookAhead(frame.atUs + AHEAD_US, LOOK_AHEAD_MS);
-  const hasHeartbeats = layers.includes('heartbeats');
+  const chosen = { hasHeartbeats: layers.includes('heartbeats'), hasDisks: layers.includes('disks') };
   const sequence = sequenceOf(
     session,
     subject && 'toUs' in subject
-      ? { follow: null, range: subject, hasHeartbeats }
-      : { follow: subject, range: { fromUs: 0, toUs: untilUs }, hasHeartbeats },
+      ? { follow: null, range: subject, ...chosen }
+      : { follow: subject, range: { fromUs: 0, toUs: untilUs }, ...chosen },
   );
   ofRuns.set(session, { key, untilUs, sequence });
   return sequence;

@@ -206,10 +206,21 @@ function drawPast(
   return drawTimeline({ appearance: ui.appearance }, choice, pastOf(known, atUs), width)(null);
 }
 
-function onStage({ viewModel, layers }: StageRequest): TemplateResult {
+/** A range that the lesson names moves on once the playhead has passed its end. */
+function windowOnStage({
+  viewModel: { ui, frame },
+  follow,
+}: Pick<StageRequest, 'viewModel' | 'follow'>): Window {
+  if (!follow || !('toUs' in follow)) return ui.window;
+  const beyondUs = Math.max(0, frame.atUs - follow.toUs);
+  return { fromUs: follow.fromUs + beyondUs, toUs: follow.toUs + beyondUs };
+}
+
+function onStage({ viewModel, layers, follow }: StageRequest): TemplateResult {
   const { ui, scenario, frame } = viewModel;
   if (scenario.protocol !== 'raft') return html`<p role="alert">${NEEDS_RAFT}</p>`;
-  const choice = { ...lanesOf(scenario, null), window: ui.window, layers, hasNotes: true, hasAxis: true };
+  const window = windowOnStage({ viewModel, follow });
+  const choice = { ...lanesOf(scenario, null), window, layers, hasNotes: true, hasAxis: true };
   return fittedArea('Timeline', ui, (width) =>
     viewModel.query((session) => drawPast(session, ui, choice, width, frame.atUs)),
   );

@@ -223,6 +223,29 @@ test('a task with controls tells the next move only on request', async ({ page }
   await expect(told(page)).toContainText('You broke it');
 });
 
+test('the large button does not name the move that a task asks for', async ({ page }) => {
+  await openLesson(page, '18-two-phase-commit&step=9');
+  await expect(largeButton(page)).toHaveText('Show a hint');
+  await expect(button(page, 'Do it for me')).toBeVisible();
+  await button(page, 'Restart S1').press('Enter');
+  await expect(told(page)).toContainText('No server is waiting for the decision.');
+});
+
+test('links and results of an earlier release stay with their lessons, whatever their numbers', async ({
+  page,
+}) => {
+  const { localStorage: items } = JSON.parse(readFileSync('www/test/stored/fe11f70.json', 'utf8'));
+  await page.addInitScript((stored) => Object.assign(localStorage, stored), items);
+  await openLesson(page, '09-quorums&step=4&screen=3');
+  await expect(told(page)).toContainText(/S4 asks for votes.*any two majorities overlap/);
+  await page.keyboard.press('l');
+  const done = list(page)
+    .getByRole('link')
+    .filter({ has: page.getByRole('img', { name: 'done' }) });
+  await expect(done).toHaveText([/Consensus and the replicated log/, /Figure 8/]);
+  await expect(list(page).getByRole('link', { name: /^Terms and leader/ })).toContainText('1 of 2 answered');
+});
+
 test('the chapters have pictures, and the short path skips lessons', async ({ page }) => {
   await page.goto('./?lesson');
   await expect(list(page).locator('.still > svg')).toHaveCount(6);

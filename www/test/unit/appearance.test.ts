@@ -190,6 +190,8 @@ describe('layers', () => {
       'Entries of S2: 2 in memory, 1 on disk',
       'Entries of S3: 0 in memory, 1 on disk',
     ]);
+    // S1's memory and disk, S2's memory and disk, and S3's disk.
+    expect(at(135).texts('.stores .content').join(' ')).toBe('no-op x=1 no-op x=1 no-op x=1 no-op no-op');
   });
 });
 

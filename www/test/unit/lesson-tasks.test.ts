@@ -2,11 +2,12 @@
 
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { LESSONS, type Lesson } from '../../lessons/lesson.ts';
+import type { OfferedCommand } from '../../lessons/progress.ts';
 import { shortcut } from '../../pages/play/shortcuts.ts';
 import { DEFAULT_SPEED, SPEEDS } from '../../scene/speed.ts';
 import { commandsOf, given } from '../engine.ts';
 import { goBack, goToStep, type LessonPage, openLesson, resetBrowser, startLessons } from '../lessons.ts';
-import { sample } from '../sample.ts';
+import { picker, sample } from '../sample.ts';
 
 beforeAll(startLessons);
 beforeEach(resetBrowser);
@@ -268,5 +269,72 @@ describe('a task with controls', () => {
       vi.runAllTimers();
     }
     expect(page.progress().step, stateOf(page)).toBe(7);
+  });
+});
+
+/** For each task whose move the reader has to find: its step from 1, the controls that solve it, and those that do not help. */
+const PUZZLES: readonly (readonly [lesson: string, step: number, solution: string[], useless: string[]])[] = [
+  ['04-commitment', 7, ['Crash', 'Crash', 'Crash', 'Write'], ['Slow', 'Write', 'Crash', 'Crash', 'Write']],
+  ['05-repair', 9, ['Cut off', 'Write', 'Heal'], ['Write', 'Heal', 'Restart', 'Crash', 'Write', 'Restart']],
+  ['11-reading', 8, ['own copy'], ['log', 'ReadIndex', 'lease']],
+  ['17-membership', 9, ['Restart', 'learner', 'voter'], ['Hand over', 'voter', 'learner']],
+  ['15-cost', 7, ['S5', 'Write'], ['S2', 'disks', 'batches', 'Write']],
+  ['18-two-phase-commit', 9, ['Restart S1'], ['Reboot', 'Write']],
+];
+
+describe.each(PUZZLES)('the task of %s', (name, step, solution, useless) => {
+  async function atTask(): Promise<LessonPage> {
+    const page = await openLesson(name);
+    goToStep(page, step - 1);
+    return page;
+  }
+
+  function press(page: LessonPage, offered: OfferedCommand | undefined): void {
+    page.act(offered ? { type: 'press', offered } : { type: 'next' });
+    vi.runAllTimers();
+    expect(page.state().problem).toBeNull();
+  }
+
+  function pressAll(page: LessonPage, labels: readonly string[]): void {
+    for (const label of labels) {
+      const offered = page.progress().controls.find((one) => one.label.includes(label));
+      if (!offered) throw new Error(`no control says "${label}"`);
+      press(page, offered);
+    }
+  }
+
+  function expectHintsToSolve(page: LessonPage, after: string): void {
+    for (let moves = 0; moves < 16 && page.progress().step < step; moves++)
+      press(page, page.progress().offered[0]);
+    expect(page.progress().step, `after ${after}\n${stateOf(page)}`).toBe(step);
+  }
+
+  test('is solved with its controls alone', async () => {
+    const page = await atTask();
+    pressAll(page, solution);
+    letTimeRun(page, step - 1);
+    expect(page.progress().step).toBe(step);
+  });
+
+  test('is not solved by the other controls, and its hints lead on from any moves', {
+    timeout: 0,
+  }, async () => {
+    const page = await atTask();
+    pressAll(page, useless);
+    page.expectStep(step - 1);
+    expectHintsToSolve(page, useless.join());
+    for (let seed = 0; seed < (process.env.SWEEP ? 25 : 1); seed++) {
+      page.act({ type: 'goTo', step: step - 1 });
+      page.act({ type: 'again' });
+      page.expectStep(step - 1);
+      const pick = picker(seed);
+      const pressed: string[] = [];
+      while (pressed.length < 4 && page.progress().step < step) {
+        const offered = pick(page.progress().controls);
+        pressed.push(offered.label);
+        press(page, offered);
+      }
+      expectHintsToSolve(page, pressed.join());
+    }
   });
 });

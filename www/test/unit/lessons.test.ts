@@ -33,12 +33,32 @@ test('the list agrees with the text of every lesson', async () => {
   }
 });
 
-test('the chapters list each lesson once, and the short path takes about twenty minutes', () => {
+test('the chapters list each lesson once, and the short path takes about 25 minutes', () => {
   expect(CHAPTERS.flatMap(lessonsOf)).toEqual(LESSONS);
-  expect(Math.abs(SHORT_PATH.reduce((sum, { minutes }) => sum + minutes, 0) - 20)).toBeLessThan(4);
+  expect(Math.abs(SHORT_PATH.reduce((sum, { minutes }) => sum + minutes, 0) - 25)).toBeLessThan(4);
   expect(nextLesson({ name: '02-elections', isOnShortPath: false })?.name).toBe('03-split-votes');
   expect(nextLesson({ name: '02-elections', isOnShortPath: true })?.name).toBe('04-commitment');
   expect(nextLesson({ name: '07-partitions', isOnShortPath: true })).toBeUndefined();
+});
+
+test('who may be elected is on the short path, and comes before Figure 8', () => {
+  expect(nextLesson({ name: '04-commitment', isOnShortPath: true })?.name).toBe('09-quorums');
+  const names = LESSONS.map(({ name }) => name);
+  expect(names.indexOf('09-quorums')).toBeLessThan(names.indexOf('06-figure-8'));
+});
+
+// Links name a step by its number, and a score counts the questions. In the file, `?` marks a question and `!` a task.
+test('each released lesson keeps its name, and its steps, questions and tasks keep their places', async () => {
+  const released: Record<string, string[]> = JSON.parse(
+    readFileSync('www/test/released-lessons.json', 'utf8'),
+  );
+  for (const [name, steps] of Object.entries(released)) {
+    const { lesson } = await fetchLesson(name);
+    const found = lesson.steps.map(
+      ({ title, question, goal }) => `${question ? '? ' : ''}${goal?.isTask ? '! ' : ''}${title}`,
+    );
+    expect(found, name).toEqual(steps);
+  }
 });
 
 test('lessons name rules by the labels that the page shows', async () => {
@@ -113,6 +133,21 @@ test('hide lasts, follow lasts until the next show, and a claim is for one parag
     { hidden: ['timers'], follow: { client: 'C1', nth: 2 }, claim: { text: 'split' } },
     { hidden: ['timers'], follow: { client: 'C1', nth: 2 }, claim: null },
     { hidden: ['timers'], follow: null, text: 'follow the leader.' },
+  ]);
+});
+
+test('hide takes names, and beside lasts until the next show', () => {
+  const { steps } = parseLesson(
+    LESSON.replace('show cluster logs', 'hide S4 timers C2\nbeside raft').replace(
+      'Done.',
+      'show cluster\nbeside raft lies Paxos.',
+    ),
+  );
+  expect(steps.flatMap(({ screens }) => screens)).toMatchObject([
+    { hidden: [], isBesideRaft: false },
+    { hidden: ['S4', 'timers', 'C2'], isBesideRaft: true },
+    { isBesideRaft: true },
+    { isBesideRaft: false, text: 'beside raft lies Paxos.' },
   ]);
 });
 

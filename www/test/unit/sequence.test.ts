@@ -66,6 +66,14 @@ describe('one operation', () => {
     expect(withoutKeptTerms(spoken(sequence, CHINESE)).replaceAll('x', '')).not.toMatch(/[a-z]/i);
   });
 
+  test('a fast disk gets a note only with the layer disks', () => {
+    const session = cluster('@150ms set write 0ms;@150ms set fsync 300us;@200ms C1 put x=1 via S1');
+    const request = { follow: { client: 'C1', nth: 1 }, range: { fromUs: 0, toUs: 1_000_000 } };
+    expect(spoken(sequenceOf(session, request))).not.toContain('on disk');
+    const text = spoken(sequenceOf(session, { ...request, hasDisks: true }));
+    expect(text.match(/S\d(?=: on disk, after 300 µs)/g)?.sort()).toEqual(['S1', 'S2', 'S3']);
+  });
+
   test('all replies of a majority count, and the others are surplus', () => {
     const text = spoken(followed(cluster('@200ms C1 put x=1 via S1', 5), 1));
     expect(text.match(/: ok\./g)).toHaveLength(2);

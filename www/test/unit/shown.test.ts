@@ -314,6 +314,7 @@ function missingInPicture(view: LessonView, frame: Frame, steps: readonly string
   // These have texts and tests of their own.
   if (shows('reads', 'space-time', 'compare', 'sequence')) return [];
   const picture = drawn(lessonPictures(view));
+  if (screen.pictures[0] === 'timeline') return missingInTimeline(view, frame, steps, picture);
   if (shows('costs')) return numbersNotShown(screen.text, picture);
   const marked = frame.servers.flatMap(({ id, log }) =>
     log.filter((cell) => screen.mark?.(id, cell)).map(({ index }) => [id, index] as const),
@@ -339,12 +340,48 @@ function missingInPicture(view: LessonView, frame: Frame, steps: readonly string
   ];
 }
 
+/** A timeline that stands alone must reach the moment of the text, and show what the step says about roles and results. */
+function missingInTimeline(
+  view: LessonView,
+  frame: Frame,
+  steps: readonly string[],
+  picture: Element,
+): string[] {
+  const said = picture.querySelector('svg.time-lanes')?.getAttribute('aria-label') ?? '';
+  const [, fromMs, toMs] = /^Timeline from (\d+) ms to (\d+) ms/.exec(said) ?? [];
+  const atMs = Math.floor(frame.atUs / 1000);
+  const problems = Number(fromMs) < atMs && atMs <= Number(toMs) ? [] : [`${atMs} ms is not on the axis`];
+  const lane = (name: string) => said.split('. ').find((one) => one.startsWith(`${name}: `)) ?? '';
+  const clauses = [
+    ...clausesOf(steps[view.progress.step - 1] ?? '').atEnd,
+    ...(view.screen.claim?.text.split(' and ') ?? []),
+  ];
+  for (const claim of clauses.flatMap((clause) => claimsOf(clause, frame))) {
+    const sign =
+      claim.type === 'role' ? claim.is : claim.type === 'client' ? TIMELINE_RESULTS[claim.is] : undefined;
+    for (const name of claim.names)
+      if (sign === undefined || !lane(name).includes(sign))
+        problems.push(`${name} lacks ${sign ?? claim.type} in: ${said}`);
+  }
+  return problems;
+}
+
+const TIMELINE_RESULTS: Readonly<Record<string, string>> = { unknown: 'no answer', ok: 'x=' };
+
 /** The stressed counts and the times of a text that the picture of costs lacks. */
 function numbersNotShown(text: string, picture: Element): string[] {
   const shown = [...picture.querySelectorAll('td, dd')].map(({ textContent }) => textContent.trim());
   const named = text.match(/(?<=\*\*)\d+(?=\*\*)|(?<=(took|takes|waited) )\d+ ms/g) ?? [];
   return named.filter((number) => !shown.includes(number)).map((number) => `${text}: ${number} is not shown`);
 }
+
+const HALF = { width: 620, height: 440 };
+const LESSON_PAGE: Action = {
+  type: 'resized',
+  layout: 'wide',
+  page: { width: 1280, height: 668 },
+  size: { cluster: HALF, logs: HALF, 'space-time': HALF },
+};
 
 describe('lessons', () => {
   beforeEach(resetBrowser);
@@ -360,13 +397,40 @@ describe('lessons', () => {
     expect(falseClauses(page, { text, claim: null })).toEqual(['down on S4', 'some committed 2+']);
   });
 
+  async function pictureAt(name: string, step: number): Promise<Element> {
+    const page = await openLesson(name);
+    page.dispatch({ type: 'viewChosen', view: 'stage' });
+    page.dispatch(LESSON_PAGE);
+    goToStep(page, step);
+    const state = page.state();
+    const viewModel = withoutGlides(new ViewModelBuilder(page.session()).build(state, null));
+    const view = lessonView({ viewModel, state, dispatch: () => {} });
+    if (view === null) throw new Error('The lesson has closed.');
+    return drawn(lessonPictures(view));
+  }
+
+  test('a write that a power failure has erased is shown as lost', async () => {
+    expect(figure(await pictureAt('10-durability', 10), 'C1')?.textContent).toContain('lost');
+  });
+
+  test('Raft answers the clients that two-phase commit leaves waiting', async () => {
+    const clusters = (await pictureAt('18-two-phase-commit', 7)).querySelectorAll('.lesson-cluster');
+    const clients = [...clusters].map((one) =>
+      [...one.querySelectorAll('.client')].map((client) => client.textContent).join(),
+    );
+    expect(clients).toEqual([
+      expect.stringMatching(/waits.*unknown/s),
+      expect.stringMatching(/written.*x is 2/s),
+    ]);
+  });
+
   test.each(sample(LESSONS, 4))(
     '$name shows its marks, its conditions and its answers',
     { timeout: 0 },
     async ({ name }) => {
       const page = await openLesson(name);
       page.dispatch({ type: 'viewChosen', view: 'stage' });
-      page.dispatch(resized([1280, 668], [620, 440], [620, 440]));
+      page.dispatch(LESSON_PAGE);
       const steps = readFileSync(`lessons/${name}/lesson.md`, 'utf8').split(/^## /m).slice(1);
       const problems: string[] = [];
       while (page.phase() !== 'end') {
