@@ -9,6 +9,8 @@ import type { SizedDrawing } from '../state/figure/painters.ts';
 /** The sizes for which the diagrams are made. In a larger area everything in them is drawn larger. */
 const FILLED = { width: 390, height: 270, largestZoom: 2.4 };
 const FITTED = { width: 460, height: 320, largestZoom: 1.8 };
+/** The timeline and the roles have labels of 11 px. Beside the cluster on a projector, this enlarges them to 16 px. */
+export const FINE_PRINT = { width: 400, height: 250, largestZoom: 1.8 };
 /** A long diagram shrinks to fit, down to this scale. A longer one scrolls, so that it stays readable. */
 const LEAST_ZOOM = 0.9;
 
@@ -29,9 +31,14 @@ export function filledArea(name: keyof Ui['size'], ui: Ui, draw: (ui: Ui) => Tem
 }
 
 /** For a diagram that chooses its height. It is measured as the space-time diagram, whose place it takes. */
-export function fittedArea(label: string, ui: Ui, draw: (width: number) => SizedDrawing): TemplateResult {
+export function fittedArea(
+  label: string,
+  ui: Ui,
+  draw: (width: number) => SizedDrawing,
+  design = FITTED,
+): TemplateResult {
   const area = ui.size['space-time'];
-  const zoom = zoomFor(area, FITTED);
+  const zoom = zoomFor(area, design);
   const drawn = area.width > 0 ? draw(Math.floor(area.width / zoom)) : null;
   const fits = drawn && drawn.height * LEAST_ZOOM <= area.height;
   return html`<div class="sequence-area ${fits ? 'fits' : ''}" data-picture="space-time" role="group" aria-label=${label} tabindex="0">

@@ -13,7 +13,7 @@ import { serverName } from '../../explain/format.ts';
 import { type Frame, ONE_BY_ONE, type Scenario } from '../../generated/engine.ts';
 import { hasInputs } from '../../state/figure/outline.ts';
 import styles from '../../style/roles.css?inline';
-import { fittedArea } from '../areas.ts';
+import { FINE_PRINT, fittedArea } from '../areas.ts';
 import { needsRaftText, requireRaft, requireServers } from '../checks.ts';
 import type { PictureDefinition } from '../definition.ts';
 import { keptFor } from '../kept.ts';
@@ -35,11 +35,12 @@ export default {
     const { ui, frame, scenario } = viewModel;
     if (scenario.protocol !== 'raft') return html`<p role="alert">${needsRaftText('roles')}</p>`;
     const draw = onStagePainter(viewModel, '');
-    return fittedArea('Roles', ui, (width) => draw(ui, width, frame, frame));
+    return fittedArea('Roles', ui, (width) => draw(ui, width, frame, frame), FINE_PRINT);
   },
 } satisfies PictureDefinition;
 
-const onStagePainter = keptFor((session) => painter(session, true));
+/** A command of the user changes the scenario, which gives a new painter. So no row has to be kept free. */
+const onStagePainter = keptFor((session) => painter(session, false));
 
 /** `isSteered`: the user may crash a server at any time. */
 function painter(session: SessionView, isSteered: boolean) {

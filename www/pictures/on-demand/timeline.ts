@@ -21,7 +21,7 @@ import { FieldError } from '../../state/figure/field-error.ts';
 import { hasInputs, hasPlayButton, isStoryboard, keepsMoment } from '../../state/figure/outline.ts';
 import type { FigureRoom, Painting, PaintRequest, SizedDrawing } from '../../state/figure/painters.ts';
 import styles from '../../style/time-lanes.css?inline';
-import { fittedArea } from '../areas.ts';
+import { FINE_PRINT, fittedArea } from '../areas.ts';
 import type { PictureDefinition, StageRequest } from '../definition.ts';
 
 const LAYERS: Record<TimelineLayer, LayerDefinition> = {
@@ -221,7 +221,7 @@ function onStage({ viewModel, layers, follow }: StageRequest): TemplateResult {
   if (scenario.protocol !== 'raft') return html`<p role="alert">${NEEDS_RAFT}</p>`;
   const window = windowOnStage({ viewModel, follow });
   const choice = { ...lanesOf(scenario, null), window, layers, hasNotes: true, hasAxis: true };
-  return fittedArea('Timeline', ui, (width) =>
-    viewModel.query((session) => drawPast(session, ui, choice, width, frame.atUs)),
-  );
+  const draw = (width: number) =>
+    viewModel.query((session) => drawPast(session, ui, choice, width, frame.atUs));
+  return fittedArea('Timeline', ui, draw, FINE_PRINT);
 }

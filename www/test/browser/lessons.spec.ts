@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { goThroughLesson, largeButton, options } from './lesson-moves.ts';
-import { accessibilityProblems, expect, goToPage, inTurn, open, server, test } from './page.ts';
+import { accessibilityProblems, expect, freshTest, goToPage, inTurn, open, server, test } from './page.ts';
 import { smallTexts } from './small-text.ts';
 
 const LESSONS = readFileSync('lessons/order', 'utf8').match(/^\S+/gm) ?? [];
@@ -231,20 +231,23 @@ test('the large button does not name the move that a task asks for', async ({ pa
   await expect(told(page)).toContainText('No server is waiting for the decision.');
 });
 
-test('links and results of an earlier release stay with their lessons, whatever their numbers', async ({
-  page,
-}) => {
-  const { localStorage: items } = JSON.parse(readFileSync('www/test/stored/fe11f70.json', 'utf8'));
-  await page.addInitScript((stored) => Object.assign(localStorage, stored), items);
-  await openLesson(page, '09-quorums&step=4&screen=3');
-  await expect(told(page)).toContainText(/S4 asks for votes.*any two majorities overlap/);
-  await page.keyboard.press('l');
-  const done = list(page)
-    .getByRole('link')
-    .filter({ has: page.getByRole('img', { name: 'done' }) });
-  await expect(done).toHaveText([/Consensus and the replicated log/, /Figure 8/]);
-  await expect(list(page).getByRole('link', { name: /^Terms and leader/ })).toContainText('1 of 2 answered');
-});
+freshTest(
+  'links and results of an earlier release stay with their lessons, whatever their numbers',
+  async ({ page }) => {
+    const { localStorage: items } = JSON.parse(readFileSync('www/test/stored/fe11f70.json', 'utf8'));
+    await page.addInitScript((stored) => Object.assign(localStorage, stored), items);
+    await openLesson(page, '09-quorums&step=4&screen=3');
+    await expect(told(page)).toContainText(/S4 asks for votes.*any two majorities overlap/);
+    await page.keyboard.press('l');
+    const done = list(page)
+      .getByRole('link')
+      .filter({ has: page.getByRole('img', { name: 'done' }) });
+    await expect(done).toHaveText([/Consensus and the replicated log/, /Figure 8/]);
+    await expect(list(page).getByRole('link', { name: /^Terms and leader/ })).toContainText(
+      '1 of 2 answered',
+    );
+  },
+);
 
 test('the chapters have pictures, and the short path skips lessons', async ({ page }) => {
   await page.goto('./?lesson');
