@@ -8,7 +8,7 @@
 // `--controls`          measures only the controls
 // `--rerun`             measures figures with `rerun` instead: the time for each position of the slider, and the memory
 // `--size 390x844`      sets the size of the page
-// `--stage`             measures the load of the playing stage instead, for 10 s, also after a simulated minute and hour
+// `--stage`             measures the load of the playing stage instead, for 10 s, also after a simulated hour
 // `--against DIR`       with `--stage`: compares with the site of another build
 // `--rounds N`          with `--stage`: takes the median of N runs (3)
 // `--cpu-time`          with `--stage`: counts CPU time instead of elapsed time, for a busy machine

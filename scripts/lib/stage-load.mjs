@@ -14,7 +14,7 @@ const linkTo = (end, atMs) =>
 /** @param {import('@playwright/test').Browser} browser @param {string} address @param {LoadOptions} options */
 export async function measureStageLoad(browser, address, options) {
   const other = options.against ? await serve(options.against, '0') : null;
-  const start = linkTo('60s+end/', 300);
+  const [start, minute, hour] = [linkTo('60s+end/', 300), linkTo('', 60_300), linkTo('', 3_600_300)];
   console.log(
     `\nMain thread ${options.cpuTime ? 'CPU ' : ''}time in ms per second, median of ${options.rounds} runs of ${options.seconds} s`,
   );
@@ -24,8 +24,8 @@ export async function measureStageLoad(browser, address, options) {
     'this build': address + start,
   });
   await compare(browser, options, {
-    'after a minute': address + linkTo('', 60_300),
-    'after an hour': address + linkTo('', 3_600_300),
+    ...(other ? { 'other, an hour': other.address + hour } : { 'after a minute': address + minute }),
+    'after an hour': address + hour,
   });
   other?.close();
 }
