@@ -237,7 +237,7 @@ for (const [n, show] of SHOWN.entries())
         await expect(page.locator('.figure .picture').first()).toBeVisible();
         await expect(page.locator('.figure-problem')).toHaveCount(0);
         for (const width of [680, 390]) {
-          await page.setViewportSize({ width, height: 900 });
+          await page.setViewportSize({ width, height: 1400 }); // a lower iframe would scale the figure down
           await rendered(page);
           const found = [...(await collisions(page)), ...(await smallFigureTexts(page))];
           expect.soft(found, `${at} at ${width} px`).toEqual([]);
