@@ -1594,7 +1594,11 @@ var pictures = (function(exports) {
 			"time": "window"
 		},
 		"sequence": {
-			"layers": ["heartbeats", "numbers"],
+			"layers": [
+				"heartbeats",
+				"disks",
+				"numbers"
+			],
 			"time": "clip",
 			"field": "follow"
 		},
@@ -1618,7 +1622,7 @@ var pictures = (function(exports) {
 		}
 	};
 	/** For error messages. */
-	var PICTURE_LIST = "cluster (leases, values, regions, voters, quorums, links, disks, arrows), logs (indexes, values, state, disks), terms (indexes, disks), roles, timeline (timers, leases, outages, leaders), sequence (heartbeats, numbers), space-time or compare";
+	var PICTURE_LIST = "cluster (leases, values, regions, voters, quorums, links, disks, arrows), logs (indexes, values, state, disks), terms (indexes, disks), roles, timeline (timers, leases, outages, leaders), sequence (heartbeats, disks, numbers), space-time or compare";
 	// www/diagrams/show.ts
 	var PICTURE_NAMES = Object.keys(PICTURE_WORDS);
 	var isPictureName = (word) => Object.hasOwn(PICTURE_WORDS, word);
@@ -2123,11 +2127,11 @@ var pictures = (function(exports) {
 	var FIELDS = {
 		/** In every mode */
 		common: {
-			/** The stage, the workbench, or one of its views alone. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
+			/** Shows the stage, the workbench, or one view of the workbench. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
 			view: field("view", oneOf(VIEWS$1), "workbench"),
-			/** The pictures on the stage, each followed by its layers, such as `cluster links`, `logs indexes` or `sequence`. */
+			/** The pictures to draw, each followed by its layers: `cluster links logs indexes`. */
 			pictures: optional("show", PICTURES$1),
-			/** The controls of an embed. `play` is one button, and `explore` the stage's five controls; other views get `time` for both. The default is `play` on the stage, otherwise `all`. */
+			/** The controls of an embed. On the stage, `play` (the default) gives one button and `explore` the five main controls. Other views default to `all`, and treat `play` and `explore` as `time`. */
 			controls: field("controls", oneOf([
 				"all",
 				"explore",
@@ -2145,26 +2149,26 @@ var pictures = (function(exports) {
 			caption: optional("caption", TEXT, EMBED),
 			/** Describes a figure for readers who cannot see it. */
 			alt: optional("alt", TEXT, EMBED),
-			/** The playhead, such as `600ms`. */
+			/** The time at which the run opens, such as `600ms`. */
 			atUs: field("at", TIME, 0),
 			/** Plays while visible, unless the user prefers reduced motion. */
 			playing: field("playing", FLAG, false, { inFragment: "play" }),
-			/** Simulated time per real time, from `0.001` to `10`. An attribute also takes `1/10`, which is the default. The stage adapts to its story instead. */
+			/** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The workbench defaults to `1/10`, and the stage to a pace at which its sentences can be read. */
 			speed: optional("speed", SPEED),
-			/** Offers *Play how it came about*, which plays from this time to `at`. */
+			/** Offers a replay from this time to `at`. */
 			sinceUs: optional("since", TIME),
-			/** The selection: a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`), or a message and the event that sent it (`message.12.57`). */
+			/** Selects a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`) or message (`message.12.57` is message 12, sent by event 57). */
 			selection: optional("select", SELECTION),
-			/** Shows the messages of one operation on the stage: the number of the event that starts it, or a row of *Compare reads*, such as `lease`. */
+			/** Opens the sequence diagram of one operation. Give the number of its first event, or a read mode of *Compare reads*, such as `lease`. */
 			messagesOf: optional("messages", OPERATION),
-			/** The range of the space-time diagram, such as `100ms..500ms`. By default it follows the playhead. */
+			/** The time range of the space-time diagram, such as `100ms..500ms`. By default it follows the playhead. */
 			window: field("zoom", TIME_RANGE, {
 				fromUs: 0,
 				toUs: 4e5
 			}),
-			/** The first log index shown. By default the logs show their end. */
+			/** The first log index shown. By default the latest entries are shown. */
 			logFrom: optional("index", COUNT),
-			/** The number of an event whose violation is not pointed out. */
+			/** Hides the notice about the violation at the event with this number. */
 			dismissedViolation: optional("dismissed", COUNT),
 			/** The open dialog. */
 			overlay: optional("dialog", oneOf([
@@ -2175,11 +2179,11 @@ var pictures = (function(exports) {
 				"lessons",
 				"scenarios"
 			])),
-			/** Opens the editor, in the workbench. */
+			/** Opens the scenario editor of the workbench. */
 			editing: field("edit", FLAG, false, WORKBENCH),
-			/** The chosen tab, where views share a place. */
+			/** The selected tab, in a panel of the workbench that holds several views. */
 			tab: field("tab", oneOf([...PANES, "inspector"]), "logs", WORKBENCH),
-			/** The view that a narrow workbench shows. */
+			/** The view that the workbench shows on a phone. */
 			activeView: field("pane", oneOf(PANES), "cluster", WORKBENCH),
 			/** The panel beside a single view. */
 			sheet: field("dock", oneOf([
@@ -2189,58 +2193,58 @@ var pictures = (function(exports) {
 			]), "none", WORKBENCH),
 			/** The open group of controls. */
 			group: field("group", oneOf(Object.keys(GROUPS$1)), "faults", WORKBENCH),
-			/** How much the list of events shows. */
+			/** The level of detail of the event list. */
 			level: field("detail", oneOf([
 				"story",
 				"messages",
 				"everything"
 			]), "story", WORKBENCH),
-			/** The read mode whose stale reads the view `reads` lists. */
+			/** Lists the stale reads of this read mode in the view `reads`. */
 			staleReadsOf: optional("stale", TEXT)
 		},
-		/** As a figure */
+		/** Turning a figure on or off */
 		figureMode: { 
-		/** Makes the stage a figure. Any field of the next table implies it, and so does a `#|` line. `#| figure: false` leaves a code block alone. */
+		/** Shows the run as a figure. Any `#|` line or figure field implies this. `#| figure: false` leaves a code block as code. */
 isOn: optional("figure", FLAG) },
 		/** In a figure */
 		figure: {
-			/** Which sentences appear: automatic ones too (the default), only your `say` lines, or none. The last two do not pause at a violation. */
+			/** `auto` (the default) shows automatic sentences and your `say` lines, and pauses at a violation. `own` shows only your lines. */
 			narration: optional("narration", oneOf([
 				"auto",
 				"own",
 				"none"
 			])),
-			/** Names for servers, clients and regions, of at most 16 characters: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario keeps `S1`. */
+			/** Names for servers, clients and regions, of up to 16 characters each: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario still uses `S1`. */
 			names: optional("names", NAMES),
 			/** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `servers`, `clients`, `heartbeats` and `legend`, or single servers and clients, such as `S3` or `C1`. */
 			hide: optional("hide", HIDE),
 			/** The part of the run that plays, such as `450ms..1200ms`. `at` defaults to its start. */
 			clip: optional("clip", CLIP),
-			/** Starts again at the end. */
+			/** Restarts playback when it reaches the end. */
 			loop: field("loop", FLAG, false),
-			/** Limits the sequence diagram to one operation: `C1 2` is the second one of C1. */
+			/** Limits the sequence diagram to one operation: `C1 2` is the second operation of C1. */
 			follow: optional("follow", FOLLOW),
-			/** The rows of `show="compare"`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */
+			/** The rows of the picture `compare`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */
 			modes: optional("modes", someOf(WAYS$1)),
-			/** One button on each line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. `Another run: reseed` takes the next seed. */
+			/** Adds one button per line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. `Another run: reseed` takes the next seed. */
 			buttons: optional("buttons", BUTTONS),
 			/** A slider for one setting, such as `election-timeout 20ms..600ms`, or `servers 3..9`. `election-timeout max 150ms..300ms` moves only the upper end. It can begin with a label, as a button does. */
 			slider: optional("slider", SLIDER),
-			/** The slider, and buttons with `set`, `on`, `off` or `preset`, change the scenario from its start. The picture follows the handle, and the playhead stays. */
+			/** Makes the slider, and buttons that change settings, rerun the scenario from its start. The playhead stays where it is. */
 			rerun: field("rerun", FLAG, false),
-			/** Two to five versions of the run, drawn together. One on each line, such as `With PreVote: set pre-vote on` or `etcd: preset etcd`. */
+			/** Draws two to five versions of the run together. Write one per line, such as `With PreVote: set pre-vote on` or `etcd: preset etcd`. */
 			cases: optional("cases", CASES),
-			/** One still for each `say` line, at most twelve, instead of a figure that plays. */
+			/** Draws a still for each `say` line of the clip, up to twelve, instead of an animation. */
 			storyboard: field("storyboard", FLAG, false),
 			/** What a click on a server does: `crash` crashes or restarts it, and `cut` cuts it off or reconnects it. */
 			serverClick: optional("server-click", oneOf(["crash", "cut"]), { inFragment: "click" }),
-			/** Numbers beside the picture: any of `quorum`, and the latest write's `messages-per-write` and `write-latency`. */
+			/** Shows numbers beside the picture: any of `quorum`, `messages-per-write` and `write-latency`. */
 			readouts: optional("readouts", someOf([
 				"quorum",
 				"messages-per-write",
 				"write-latency"
 			])),
-			/** The language of a figure's labels: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, any other English. On its own, it has no effect. */
+			/** The language of a figure's labels: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, and anything else English. This field alone does not make a figure. */
 			lang: optional("lang", TEXT),
 			/** Replaces single labels, such as `leader=primary, follower=replica`. */
 			labels: optional("labels", LABELS),
@@ -2252,7 +2256,7 @@ isOn: optional("figure", FLAG) },
 		},
 		/** In free play, the default mode */
 		play: {
-			/** Opens *Timeouts* or *Compare reads* on a stage that has the five controls. */
+			/** Opens *Timeouts* or *Compare reads* on a stage that has the main controls. */
 			panel: optional("panel", oneOf(["timeouts", "reads"])),
 			/** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
 			read: field("read", READ, {}, { inFragment: "ask" }),
@@ -2267,20 +2271,20 @@ isOn: optional("figure", FLAG) },
 			step: field("step", POSITION, 0),
 			/** The paragraph of that step, from 1. */
 			screen: field("screen", POSITION, 0),
-			/** Confirms the task before this step. */
+			/** Shows that the previous step's task has been completed. */
 			isJustDone: field("done", FLAG, false),
 			/** Shows the hint for the step's task. */
 			isHintShown: field("hint", FLAG, false),
-			/** The chosen options of the step's question, such as `1_3`. */
+			/** The options that the user has chosen in the step's question, such as `1_3`. */
 			options: field("options", listOf(POSITION), []),
-			/** Shows the answer, and explains this option. */
+			/** Reveals the answer, with the explanation of this option. */
 			explained: optional("explain", POSITION)
 		},
 		/** In *Ask the logs* */
 		logs: {
 			/** Opens *Ask the logs* with these logs, such as `1 1 2 / 1 1 / 1 3`, `figure-8` or `puzzle-3`. If it is empty, the logs are those of the run. */
 			logs: field("logs", TEXT, ""),
-			/** Asks the user before the answers show: `all`, or some of `win`, `safe`, `lost` and `arise`. */
+			/** Hides the answers until the user has answered: `all`, or any of `win` (who can win), `safe` (which entries are safe), `lost` (which will be lost) and `arise` (whether the logs can arise). */
 			ask: optional("ask", TEXT),
 			/** The server or entry that the sentence explains, such as `S2` or `S2.3`. */
 			cursor: optional("cell", CELL$1),
@@ -2300,32 +2304,32 @@ isOn: optional("figure", FLAG) },
 				"checked",
 				"told"
 			]), "open"),
-			/** Shows how the logs arose. */
+			/** Shows a run that produces the logs. */
 			showsStory: field("origin", FLAG, false)
 		},
 		/** Written by *Share* */
 		history: {
-			/** The number of the next event, if the playhead is between two events of the same time. */
+			/** The number of the next event, if several events happen at the time `at`. */
 			seq: optional("event", COUNT),
 			/** How far the run was simulated beyond the playhead. */
 			knownUs: optional("known", TIME),
-			/** The run has continued past the scenario's `end`. */
+			/** Whether the run has continued past the scenario's `end`. */
 			isPastEnd: optional("pastend", FLAG),
-			/** The event of the violation whose evidence is selected. */
+			/** Selects the evidence for the violation at the event with this number. */
 			evidenceOf: optional("evidence", COUNT),
 			/** The name of the current branch. */
 			branchName: optional("branch", TEXT),
 			/** The compared branch, as its difference from the scenario. */
 			otherBranch: optional("versus", TEXT),
-			/** How the current branch began. */
+			/** The time and the command at which the current branch forked. */
 			fork: optional("fork", FORK),
-			/** How the compared branch began. */
+			/** The time and the command at which the compared branch forked. */
 			otherFork: optional("versusfork", FORK),
 			/** The name of the compared branch. */
 			otherBranchName: optional("versusname", TEXT),
-			/** The row of *Compare reads* that the run plays. */
+			/** The read mode that the user chose to play in *Compare reads*. */
 			playedWay: optional("way", oneOf(WAYS$1)),
-			/** When that row began, or the lesson's step. A lesson uses the link's scenario only with this field. */
+			/** The time at which the read of `way`, or the lesson's current step, started. Without this field, a lesson ignores the link's scenario. */
 			beganUs: optional("began", TIME),
 			/** The lesson's run with the user's solutions, as its difference from the scenario. */
 			solution: optional("solution", TEXT)
@@ -4590,6 +4594,7 @@ isOn: optional("figure", FLAG) },
 	/** Tells two steps of one moment as one. If the second cannot be the aside of the first, returns the one that matters more. */
 	function asOneStep(last, next) {
 		const { kind, subject, text, seq, atUs } = next;
+		if (text === last.text) return last;
 		const aside = subject && subject.name === last.subject?.name ? subject.withPronoun : text;
 		const isViolation = kind === "violation" && last.kind !== "violation" && last.kind !== "violating";
 		if (fits(last.text, aside) && (last.aside === null || isViolation && last.kind !== "answered")) {
@@ -8492,14 +8497,17 @@ isOn: optional("figure", FLAG) },
 	/** The stage enlarges this to 16 px on a projector. */
 	var NOTE_SIZE = 11;
 	var CELL = {
-		width: 62,
-		height: 23
+		width: 37,
+		height: 28
 	};
+	/** With one entry in a box, a longer log would look like other data. More than two do not fit on a phone. */
+	var COLUMNS$1 = 2;
+	var COLUMN = CELL.width + 1;
 	var GRID = {
 		left: 0,
 		from: 1,
-		count: 1,
-		column: CELL.width,
+		count: COLUMNS$1,
+		column: COLUMN,
 		row: CELL.height,
 		cell: CELL,
 		fontSize: 11
@@ -8561,7 +8569,7 @@ isOn: optional("figure", FLAG) },
 		}, NOTE_SIZE, isSyncing && s.up ? "syncing" : "note")}
     ${store("durable", DISK_TOP, contents(s, s.syncedIndex, s.onDisk ?? s, ui))}</g>`;
 	}
-	/** The last entry, the number of earlier ones, and the vote. Without term numbers, a vote would say nothing. */
+	/** The last entries, the number of earlier ones, and the vote. Without term numbers, a vote would say nothing. */
 	function contents(s, last, { term, votedFor }, ui) {
 		const hasTerm = !s.twoPhase && !isHidden(ui, "term-numbers");
 		const vote = votedFor ? `, ${labelOf(ui, "vote")} ${nameOf$1(ui, votedFor)}` : "";
@@ -8570,27 +8578,31 @@ isOn: optional("figure", FLAG) },
 			labelOf(ui, "t#", term) + vote,
 			`${labelOf(ui, "t#", term)}${votedFor ? `, ${labelOf(ui, "voted")}` : ""}`
 		], STORE.width - 2, NOTE_SIZE);
-		const y = hasTerm ? 7 : (STORE.height - CELL.height) / 2;
-		const cell = s.log.find(({ index }) => index === last);
-		const earlier = cell ? last - 1 : last;
-		const x = earlier > 0 ? STORE.width - CELL.width - 6 : (STORE.width - CELL.width) / 2;
-		const count = cell ? fitted([`+${earlier}`, "…"], x - 2, NOTE_SIZE) : labelOf(ui, "# entries", earlier);
-		const isCommitted = last <= (s.twoPhase ? s.syncedIndex : s.commitIndex);
-		return b`${earlier > 0 ? label$1(count, {
-			x: (cell ? x : STORE.width) / 2,
-			y: y + CELL.height / 2
-		}, NOTE_SIZE, "note") : A$1}
-    ${cell ? b`<g class=${classes("last-entry", termClass(cell.term), isCommitted ? "committed" : "open")} transform=${translate({
-			x,
+		const y = hasTerm ? 4 : (STORE.height - CELL.height) / 2;
+		const first = Math.max(1, Math.max(s.lastIndex, s.syncedIndex) - COLUMNS$1 + 1);
+		const cells = s.log.filter(({ index }) => index >= first && index <= last);
+		const earlier = last - cells.length;
+		const spare = STORE.width - COLUMNS$1 * COLUMN;
+		const left = first > 1 ? spare - 1 : spare / 2;
+		const count = cells.length > 0 ? fitted([`+${earlier}`, "…"], left, NOTE_SIZE) : labelOf(ui, "# entries", earlier);
+		const countX = (cells.length > 0 ? left : STORE.width) / 2;
+		const committed = s.twoPhase ? s.syncedIndex : s.commitIndex;
+		const entry = (cell) => b`<g class=${classes("last-entry", termClass(cell.term), cell.index <= committed ? "committed" : "open")} transform=${translate({
+			x: left + (cell.index - first) * COLUMN,
 			y
 		})}>
-          ${cellShapes({
+      ${cellShapes({
 			term: hasTerm ? cell.term : void 0,
 			texts: entryTexts(cell, ui)
-		}, GRID)}</g>` : A$1}
+		}, GRID)}</g>`;
+		return b`${earlier > 0 ? label$1(count, {
+			x: countX,
+			y: y + CELL.height / 2
+		}, NOTE_SIZE, "note") : A$1}
+    ${cells.map(entry)}
     ${hasTerm ? label$1(state, {
 			x: STORE.width / 2,
-			y: STORE.height - 10
+			y: STORE.height - 9
 		}, NOTE_SIZE, "note") : A$1}`;
 	}
 	// www/diagrams/cluster/links.ts
@@ -8932,8 +8944,8 @@ isOn: optional("figure", FLAG) },
 	}
 	/** A faster disk takes less time than a message does by default, so it explains no wait. */
 	var SLOW_SYNC_US = 1e4;
-	/** Says when a slow write reached the disk, or that it has not by the end of the excerpt. */
-	function slowSyncOf({ events }, written) {
+	/** Says when a write reached the disk, or that it has not by the end of the excerpt. A fast one gets a note only with `showsFast`. */
+	function syncOf({ events }, written, showsFast) {
 		const [first, last] = [events[0], events.at(-1)];
 		if (written.event.type !== "Written" || !first || !last) return null;
 		const { server, write } = written.event;
@@ -8951,7 +8963,7 @@ isOn: optional("figure", FLAG) },
 			].includes(event.type)) return null;
 			if (event.type !== "Synced" || event.through < write.id) continue;
 			const afterUs = atUs - written.atUs;
-			return afterUs < SLOW_SYNC_US ? null : {
+			return afterUs < SLOW_SYNC_US && !showsFast ? null : {
 				kind: "synced",
 				afterUs,
 				on,
@@ -9065,8 +9077,10 @@ isOn: optional("figure", FLAG) },
 		surplus = /* @__PURE__ */ new Set();
 		notes = [];
 		#trace;
-		constructor(trace) {
+		#hasDisks;
+		constructor(trace, hasDisks = false) {
 			this.#trace = trace;
+			this.#hasDisks = hasDisks;
 		}
 		/** Each retry searches the whole excerpt, and a patient client makes thousands. */
 		*follow(op) {
@@ -9120,7 +9134,7 @@ isOn: optional("figure", FLAG) },
 			for (const traced of trace.events) {
 				if (traced.event.type !== "Written" || !includesCommand(traced.event.write.append?.entries ?? [], id)) continue;
 				yield trace.progressAt(traced);
-				const note = slowSyncOf(trace, traced);
+				const note = syncOf(trace, traced, this.#hasDisks);
 				if (note && !this.notes.some(({ seq }) => seq === note.seq)) this.notes.push(note);
 			}
 			for (const { sent, from } of answers) {
@@ -9494,7 +9508,7 @@ isOn: optional("figure", FLAG) },
 			...range
 		};
 		const trace = yield* new TraceExcerpt(source, invoked.seq, range.toUs, invoked.event.op).read(maxEvents);
-		const content = yield* new OperationMessages(trace).follow(invoked.event.op);
+		const content = yield* new OperationMessages(trace, request.hasDisks).follow(invoked.event.op);
 		let isComplete = trace.isCutShort;
 		for (const traced of trace.events) {
 			if (traced.event.type === "Returned") {
@@ -9519,7 +9533,7 @@ isOn: optional("figure", FLAG) },
 		for (let count = FIRST_EVENTS;; count *= 2) {
 			yield* trace.read(Math.min(count, maxEvents));
 			const sequence = {
-				...assemble(trace, withLayers(trace, yield* clipContent(trace), request), false),
+				...assemble(trace, withLayers(trace, yield* clipContent(trace, request), request), false),
 				...range
 			};
 			if (!trace.isCutShort) return sequence;
@@ -9534,7 +9548,7 @@ isOn: optional("figure", FLAG) },
 		return (notes.find(({ kind }) => kind === "omitted")?.atUs ?? Infinity) < (events[Math.floor(events.length / 2)]?.atUs ?? 0) && arrows.every(({ message }) => message.end !== null);
 	}
 	/** Everything but idle heartbeats. A heartbeat is not idle if it confirms a read, has an effect, or the network interferes with it. */
-	function* clipContent(trace) {
+	function* clipContent(trace, { hasDisks }) {
 		const [decisive, surplus] = [/* @__PURE__ */ new Set(), /* @__PURE__ */ new Set()];
 		const all = new Set(trace.messages.filter((one) => !isHeartbeat(one) || one.isHeld || isLostOnTheWay(one)));
 		for (const message of trace.messages) if ((message.request ?? message).isProbe) all.add(message);
@@ -9546,7 +9560,7 @@ isOn: optional("figure", FLAG) },
 			if (event.type === "Invoked" || event.type === "Committed") yield trace.progressAt(traced);
 			if (event.type === "Invoked") {
 				operations += 1;
-				const operation = yield* new OperationMessages(trace).follow(event.op);
+				const operation = yield* new OperationMessages(trace, hasDisks).follow(event.op);
 				for (const message of operation.all) all.add(message);
 				for (const message of operation.decisive) decisive.add(message);
 				for (const note of operation.notes) notes.set(note.seq, note);
@@ -9841,7 +9855,7 @@ isOn: optional("figure", FLAG) },
 			case "truncates": return labelOf(ui, "truncates from entry #", note.index);
 			case "snapshot": return `${labelOf(ui, "snapshot")} ≤ ${note.index}`;
 			case "backs-up": return `${labelOf(ui, "nextIndex")}[${nameOf$1(ui, note.follower)}] = ${note.index}`;
-			case "synced": return labelOf(ui, "#, after #", labelOf(ui, "on disk"), duration(Math.round(note.afterUs / 1e3) * 1e3));
+			case "synced": return labelOf(ui, "#, after #", labelOf(ui, "on disk"), duration(note.afterUs < 1e3 ? note.afterUs : Math.round(note.afterUs / 1e3) * 1e3));
 			case "learns-commit": return labelOf(ui, "commits entry #", note.index);
 			case "commits": return labelOf(ui, "#: commits entry #", countText(ui, note.count), note.index);
 			case "applies": return labelOf(ui, note.commits ? "commits and applies #" : "applies #", appliedText(ui, note));
@@ -17041,6 +17055,12 @@ ${lines.join("\n")}
 		height: 320,
 		largestZoom: 1.8
 	};
+	/** The timeline and the roles have labels of 11 px. Beside the cluster on a projector, this enlarges them to 16 px. */
+	var FINE_PRINT = {
+		width: 400,
+		height: 250,
+		largestZoom: 1.8
+	};
 	/** A long diagram shrinks to fit, down to this scale. A longer one scrolls, so that it stays readable. */
 	var LEAST_ZOOM = .9;
 	var zoomFor = (area, { width, height, largestZoom }) => clamp$1(Math.min(area.width / width, area.height / height), 1, largestZoom);
@@ -17062,9 +17082,9 @@ ${lines.join("\n")}
 		return diagramArea(name, ui, () => draw(withSize(ui, name, size)));
 	}
 	/** For a diagram that chooses its height. It is measured as the space-time diagram, whose place it takes. */
-	function fittedArea(label, ui, draw) {
+	function fittedArea(label, ui, draw, design = FITTED) {
 		const area = ui.size["space-time"];
-		const zoom = zoomFor(area, FITTED);
+		const zoom = zoomFor(area, design);
 		const drawn = area.width > 0 ? draw(Math.floor(area.width / zoom)) : null;
 		return T`<div class="sequence-area ${drawn && drawn.height * LEAST_ZOOM <= area.height ? "fits" : ""}" data-picture="space-time" role="group" aria-label=${label} tabindex="0">
     ${drawn?.svg ?? A$1}
@@ -17173,7 +17193,7 @@ ${lines.join("\n")}
 		},
 		onStage({ viewModel, layers, panels }) {
 			const { ui, frame, scenario } = viewModel;
-			const past = layers.some((word) => word === "arrows" || word === "quorums") && pastOnStage(viewModel, layers)(frame);
+			const past = pastOnStage(viewModel, layers)(frame);
 			const spotlight = {
 				...ui.spotlight,
 				...layerSpotlight(layers, frame, scenario),
@@ -17382,11 +17402,16 @@ ${lines.join("\n")}
 	}
 	function onStage$3(base, request) {
 		const { frame, ui } = request.viewModel;
-		return filledArea("logs", ui, (zoomed) => PLAIN.logs(frame, zoomed, request.dispatch, {
-			...chosenLook(base, request),
+		const lost = lostOnStage(request.viewModel, "")(frame);
+		const chosen = chosenLook(base, request);
+		const look = {
+			...chosen,
+			layers: layersWithLosses(chosen, lost),
 			scrolls: true
-		}));
+		};
+		return filledArea("logs", withLosses(ui, lost, frame), (zoomed) => PLAIN.logs(frame, zoomed, request.dispatch, look));
 	}
+	var lostOnStage = keptFor(lostWritesIn);
 	function painting(base, session, scene, request) {
 		const { hasCluster, layers } = request;
 		const scenario = session.scenario();
@@ -17404,7 +17429,7 @@ ${lines.join("\n")}
 				const lost = lostWrites(frame);
 				const look = {
 					...chosen,
-					layers: [...chosen.layers ?? [], ...lost.length > 0 ? [LOST$1] : []],
+					layers: layersWithLosses(chosen, lost),
 					isPlain: hasCluster || isHidden(ui, "roles"),
 					hasCopies: !chosen.hasOnlyTerms && frame.protocol === "raft" && !isHidden(ui, "legend")
 				};
@@ -17436,6 +17461,7 @@ ${lines.join("\n")}
 			texts: ["acknowledged, then lost", "lost"]
 		}]
 	};
+	var layersWithLosses = ({ layers = [] }, lost) => lost.length > 0 ? [...layers, LOST$1] : layers;
 	/** A lost write is struck out in the log of the leader that took it, or else in the first log that is shown without it. */
 	function withLosses(ui, lost, frame) {
 		if (lost.length === 0) return ui;
@@ -18721,10 +18747,11 @@ ${lines.join("\n")}
 			const { ui, frame, scenario } = viewModel;
 			if (scenario.protocol !== "raft") return T`<p role="alert">${needsRaftText("roles")}</p>`;
 			const draw = onStagePainter(viewModel, "");
-			return fittedArea("Roles", ui, (width) => draw(ui, width, frame, frame));
+			return fittedArea("Roles", ui, (width) => draw(ui, width, frame, frame), FINE_PRINT);
 		}
 	};
-	var onStagePainter = keptFor((session) => painter(session, true));
+	/** A command of the user changes the scenario, which gives a new painter. So no row has to be kept free. */
+	var onStagePainter = keptFor((session) => painter(session, false));
 	/** `isSteered`: the user may crash a server at any time. */
 	function painter(session, isSteered) {
 		const scenario = session.scenario();
@@ -19224,6 +19251,10 @@ ${lines.join("\n")}
 				label: "Heartbeats",
 				about: "Also the heartbeats, with notes where a follower commits, where a server applies, and where a lease is extended."
 			},
+			disks: {
+				label: "Disks",
+				about: "A note where an operation's entry reaches a disk. Without it, only a slow disk gets one."
+			},
 			numbers: {
 				label: "Numbers",
 				about: "A number for each step. A broadcast is one step."
@@ -19248,7 +19279,8 @@ ${lines.join("\n")}
 		const sequence = yield* sequenceInSlices(session, {
 			follow,
 			range,
-			hasHeartbeats
+			hasHeartbeats,
+			hasDisks: layers.includes("disks")
 		});
 		const { fromUs, toUs, notes } = sequence;
 		if (follow && !buttons && notes[0]?.kind === "no-operation") throw new FieldError(FIELDS.figure.follow, `${follow.client} has not started operation ${follow.nth} by ${duration(Math.min(toUs, session.frame(1, 0, true).endUs))}.`);
@@ -19282,18 +19314,21 @@ ${lines.join("\n")}
 		const known = ofRuns.get(session);
 		if (known?.key === key && (known.sequence.isComplete || frame.atUs <= known.untilUs)) return known.sequence;
 		const untilUs = session.lookAhead(frame.atUs + AHEAD_US, LOOK_AHEAD_MS);
-		const hasHeartbeats = layers.includes("heartbeats");
+		const chosen = {
+			hasHeartbeats: layers.includes("heartbeats"),
+			hasDisks: layers.includes("disks")
+		};
 		const sequence = sequenceOf(session, subject && "toUs" in subject ? {
 			follow: null,
 			range: subject,
-			hasHeartbeats
+			...chosen
 		} : {
 			follow: subject,
 			range: {
 				fromUs: 0,
 				toUs: untilUs
 			},
-			hasHeartbeats
+			...chosen
 		});
 		ofRuns.set(session, {
 			key,
@@ -20626,17 +20661,31 @@ ${lines.join("\n")}
 		const known = session.timelineLanes(fromUs, clamp$1(atUs, fromUs, toUs), hasLayer(choice, "timers"));
 		return drawTimeline({ appearance: ui.appearance }, choice, pastOf(known, atUs), width)(null);
 	}
-	function onStage({ viewModel, layers }) {
+	/** A range that the lesson names moves on once the playhead has passed its end. */
+	function windowOnStage({ viewModel: { ui, frame }, follow }) {
+		if (!follow || !("toUs" in follow)) return ui.window;
+		const beyondUs = Math.max(0, frame.atUs - follow.toUs);
+		return {
+			fromUs: follow.fromUs + beyondUs,
+			toUs: follow.toUs + beyondUs
+		};
+	}
+	function onStage({ viewModel, layers, follow }) {
 		const { ui, scenario, frame } = viewModel;
 		if (scenario.protocol !== "raft") return T`<p role="alert">${NEEDS_RAFT}</p>`;
+		const window = windowOnStage({
+			viewModel,
+			follow
+		});
 		const choice = {
 			...lanesOf(scenario, null),
-			window: ui.window,
+			window,
 			layers,
 			hasNotes: true,
 			hasAxis: true
 		};
-		return fittedArea("Timeline", ui, (width) => viewModel.query((session) => drawPast(session, ui, choice, width, frame.atUs)));
+		const draw = (width) => viewModel.query((session) => drawPast(session, ui, choice, width, frame.atUs));
+		return fittedArea("Timeline", ui, draw, FINE_PRINT);
 	}
 	// www/pictures/table.ts
 	/** The editor of figures arranges them in this order. */
@@ -20657,17 +20706,17 @@ ${lines.join("\n")}
 	// scenarios/systems/cockroachdb.raft?raw
 	var cockroachdb_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: Heartbeats and support are for all ranges of a server together; here there is one\n# range, and one election timeout stands for both waits. A learner is promoted when it has received\n# a snapshot; here 90 % of the committed entries approximates that.\n#\n# The servers support the leader of a range for 3 s at a time. Until that support ends, the leader\n# has the lease of the range and answers reads without asking the others. Then they wait up to 2 s\n# more before an election. Up to 128 messages of 32 KiB can be in flight, more than this setting\n# allows. Before version 25.2, a lease did not depend on the leader and lasted 6 s.\n#\n# A crashed leader usually has a successor after 2 to 7 s.\nraft 1\ntitle CockroachDB\nset election-timeout 3s..5s  # CockroachDB 25.2, pkg/base/testdata/raft_config_recovery, Leader lease acquisition\nset heartbeat 1s             # CockroachDB 25.2, pkg/base/config.go, StoreLivenessHeartbeatInterval\nset inflight 100             # CockroachDB 25.2, pkg/base/config.go, RaftMaxInflightMsgs\nset pre-vote on              # CockroachDB 25.2, pkg/kv/kvserver/store.go, newRaftConfig\nset check-quorum on          # CockroachDB 25.2, pkg/base/config.go, RaftEnableCheckQuorum\nset stickiness on            # CockroachDB 25.2, pkg/raft/raft.go, Step (inFortifyLease)\nset reads lease              # CockroachDB 25.2, cluster setting kv.raft.leader_fortification.fraction_enabled\nset membership when-applied  # CockroachDB, pkg/raft/raft.go, hup (hasUnappliedConfChanges)\nset repair conflict-hint     # CockroachDB, pkg/raft/raft.go, stepLeader (findConflictByTerm)\nset forwarding on            # CockroachDB, pkg/kv/kvclient/kvcoord/dist_sender.go, sendToReplicas\nset read-forwarding on       # CockroachDB, pkg/kv/kvclient/kvcoord/dist_sender.go, sendToReplicas\nset promote-at 90%           # an approximation of CockroachDB, initializeRaftLearners\n";
 	// scenarios/systems/consul.raft?raw
-	var consul_default = "# Compared with the real system. No fitted values.\n#\n# Not modelled: Besides AppendEntries, hashicorp/raft sends separate, less frequent heartbeats. It\n# backs off from a follower that does not respond. It changes one member at a time; here several can\n# change at once. After a refusal, the leader jumps to the end of a shorter log, but steps back\n# through conflicting entries one by one; here it skips whole terms. Autopilot promotes a server\n# that is stable and at most a fixed number of entries behind; here 90 % of the committed entries\n# approximates that. A server without a leader holds a request and retries; here it refuses at once.\n#\n# With pre-vote off, failover times were compared with three servers of Consul 1.7.3, which has no\n# PreVote. With PreVote, Vault 2.0.1 stood in for a current Consul: it has the same library and\n# timeouts. The 10th, 50th and 90th percentiles agree within 10 %. Step-down time and stale reads\n# were compared too.\n#\n# Consul uses hashicorp/raft and multiplies its timeouts by 5. Every 5 to 10 s, a follower checks\n# whether the leader has been silent for 5 s. It refuses votes until such a check fails, so an\n# election waits for a majority to notice. A leader that reaches no majority steps down after 2.5 s.\n# An idle leader sends an empty AppendEntries every 50 to 100 ms; the mean is the heartbeat interval\n# here. By default the leader answers a read without asking the other servers. Reads that wait for a\n# paused leader can be stale. A leader that is cut off steps down before it has a successor. That\n# successor can miss the latest write until it commits its first entry: only consistent reads wait\n# for this.\n#\n# A crashed leader usually has a successor after 6 to 15 s.\nraft 1\ntitle Consul server\nset election-timeout 5s..10s  # hashicorp/raft, raft.go, runFollower (HeartbeatTimeout); Consul, agent/consul/config.go, DefaultRaftMultiplier\nset heartbeat 75ms            # hashicorp/raft, replication.go, replicate (CommitTimeout)\nset max-entries 64            # hashicorp/raft 1.7, config.go, DefaultConfig (MaxAppendEntries)\nset inflight 2                # hashicorp/raft 1.7, net_transport.go, DefaultMaxRPCsInFlight\nset pre-vote on               # hashicorp/raft 1.7, raft.go, runCandidate (preElectSelf)\nset check-quorum on           # hashicorp/raft 1.7, raft.go, checkLeaderLease\nset stickiness on             # hashicorp/raft 1.7, raft.go, requestVote\nset reads leader-local        # Consul, documentation, Consistency modes (default)\nset snapshot-every 16384      # Consul, agent/consul/config.go, DefaultConfig (SnapshotThreshold)\nset snapshot-keep 10240       # hashicorp/raft 1.7, config.go, DefaultConfig (TrailingLogs)\nset storage write-first       # hashicorp/raft 1.7, raft.go, dispatchLogs\nset follower-timer polling    # hashicorp/raft, raft.go, runFollower\nset sticky-until own-timeout  # hashicorp/raft, raft.go, requestPreVote and runFollower\nset quorum-timeout 2500ms     # hashicorp/raft, raft.go, checkLeaderLease (LeaderLeaseTimeout); the same multiplier\nset resume-order random       # hashicorp/raft, raft.go, leaderLoop (select)\nset repair conflict-hint      # hashicorp/raft, replication.go, replicateTo (LastLog)\nset forwarding on             # Consul, agent/consul/rpc.go, forwardRequestToLeader\nset read-forwarding on        # Consul, agent/consul/rpc.go, forwardRequestToLeader\nset promote-at 90%            # an approximation of hashicorp/raft-autopilot, types.go, isHealthy (MaxTrailingLogs)\n";
+	var consul_default = "# Compared with the real system. No fitted values.\n#\n# Not modelled: The limits of the hashicorp/raft preset apply here too. Autopilot promotes a server\n# that is stable and at most a fixed number of entries behind; here 90 % of the committed entries\n# approximates that. A server without a leader holds a request and retries; here it refuses at once.\n#\n# With pre-vote off, failover times were compared with three servers of Consul 1.7.3, which has no\n# PreVote. With PreVote, Vault 2.0.1 stood in for a current Consul: it has the same library and\n# timeouts. The 10th, 50th and 90th percentiles agree within 10 %. Step-down time and stale reads\n# were compared too.\n#\n# Consul works like the hashicorp/raft preset, but multiplies its timeouts by 5. That default is\n# meant for very small machines. For production, HashiCorp recommends raft_multiplier = 1, which\n# gives an election timeout of 1 to 2 s.\n#\n# By default, the leader answers a read without asking the other servers. Consul's documentation\n# calls this \"leader leasing\": a leader that is cut off steps down after 2.5 s, before it has a\n# successor. But reads that wait for a paused leader can be stale. A new leader can also miss the\n# latest write until it commits its first entry; only consistent reads wait for that. DNS queries\n# are stale reads by default, so any server can answer them.\n#\n# A crashed leader usually has a successor after 6 to 15 s.\nraft 1\ntitle Consul server\nset election-timeout 5s..10s  # hashicorp/raft, raft.go, runFollower (HeartbeatTimeout); Consul, agent/consul/config.go, DefaultRaftMultiplier\nset heartbeat 75ms            # hashicorp/raft, replication.go, replicate (CommitTimeout)\nset max-entries 64            # hashicorp/raft 1.7, config.go, DefaultConfig (MaxAppendEntries)\nset inflight 2                # hashicorp/raft 1.7, net_transport.go, DefaultMaxRPCsInFlight\nset pre-vote on               # hashicorp/raft 1.7, raft.go, runCandidate (preElectSelf)\nset check-quorum on           # hashicorp/raft 1.7, raft.go, checkLeaderLease\nset stickiness on             # hashicorp/raft 1.7, raft.go, requestVote\nset reads leader-local        # Consul, documentation, Consistency modes (default)\nset snapshot-every 16384      # Consul, agent/consul/config.go, DefaultConfig (SnapshotThreshold)\nset snapshot-keep 10240       # hashicorp/raft 1.7, config.go, DefaultConfig (TrailingLogs)\nset storage write-first       # hashicorp/raft 1.7, raft.go, dispatchLogs\nset follower-timer polling    # hashicorp/raft, raft.go, runFollower\nset sticky-until own-timeout  # hashicorp/raft, raft.go, requestPreVote and runFollower\nset quorum-timeout 2500ms     # hashicorp/raft, raft.go, checkLeaderLease (LeaderLeaseTimeout); the same multiplier\nset resume-order random       # hashicorp/raft, raft.go, leaderLoop (select)\nset repair conflict-hint      # hashicorp/raft, replication.go, replicateTo (LastLog)\nset forwarding on             # Consul, agent/consul/rpc.go, forwardRequestToLeader\nset read-forwarding on        # Consul, agent/consul/rpc.go, forwardRequestToLeader\nset promote-at 90%            # an approximation of hashicorp/raft-autopilot, types.go, isHealthy (MaxTrailingLogs)\n";
 	// scenarios/systems/databend.raft?raw
-	var databend_default = "# Compared only through openraft. The election timeout is fitted.\n#\n# Not modelled: A candidate yields to one with a higher id, so votes never split; here they can.\n# AppendEntries times out after one heartbeat interval, so nothing commits at a round trip above\n# 500 ms; here it does. A leader that restarts keeps leading; here it becomes a follower. The leader\n# finds a matching entry by binary search; here it uses a hint. Voters change by joint consensus;\n# here adding or removing a voter takes one step. Some of its APIs redirect a client to the leader;\n# here every request is forwarded.\n#\n# Failover times were compared with openraft 0.9.26, configured with Databend's times. The 10th,\n# 50th and 90th percentiles agree within 10 %. Databend itself was not run. It uses an alpha of\n# openraft 0.10, which may differ from 0.9.\n#\n# Databend's meta service uses openraft with a heartbeat interval of 500 ms. A follower waits for a\n# lease of 1.5 s, and then for 1 to 1.5 s. Timers are checked on a tick of 750 ms. One fitted range\n# stands for lease, timeout and tick. Followers forward requests to the leader. It reads from its\n# own state, so a read can be stale.\n#\n# A crashed leader usually has a successor after 1.8 to 3.8 s.\nraft 1\ntitle Databend\nset election-timeout 2500ms..3750ms  # fitted; databend-meta, crates/server/raft-config/src/config.rs, election_timeout\nset heartbeat 750ms                  # databend-meta, --heartbeat-interval; a tick of openraft is 1.5 times as long\nset max-entries 300                  # openraft 0.9, openraft/src/config/config.rs, max_payload_entries\nset pre-vote off                     # openraft 0.9, openraft/src/engine/engine_impl.rs, elect\nset stickiness on                    # openraft 0.9, openraft/src/engine/engine_impl.rs, handle_vote_req\nset snapshot-every 1024              # databend-meta, crates/server/raft-config/src/config.rs, snapshot_logs_since_last\nset snapshot-keep 1000               # databend-meta, crates/server/raft-config/src/config.rs, max_applied_log_to_keep\nset reads leader-local               # databend-meta, crates/server/service/src/meta_service/meta_leader.rs, handle\nset repair conflict-hint             # an approximation of openraft 0.9, openraft/src/progress/entry/mod.rs, next_send\nset forwarding on                    # databend-meta, MetaNode::handle_forwardable_request (handle_kv_transaction redirects instead)\nset read-forwarding on               # databend-meta, MetaNode::handle_forwardable_request (handle_kv_get_many redirects instead)\nset promote-at 0%                    # databend-meta, crates/server/service/src/meta_service/meta_leader.rs, join\n";
+	var databend_default = "# Compared only through openraft. The election timeout is fitted.\n#\n# Not modelled: The limits of the openraft preset apply here too, but AppendEntries times out after\n# 500 ms. Some of Databend's APIs redirect a client to the leader; here every request is forwarded.\n#\n# Failover times were compared with openraft 0.9.26, configured with Databend's times. The 10th,\n# 50th and 90th percentiles agree within 10 %. Databend itself was not run. It uses an alpha of\n# openraft 0.10, which may differ from 0.9.\n#\n# Databend's meta service uses openraft with a heartbeat interval of 500 ms. A follower waits for a\n# lease of 1.5 s, and then for 1 to 1.5 s. Timers are checked on a tick of 750 ms. One fitted range\n# stands for lease, timeout and tick. Followers forward requests to the leader. It reads from its\n# own state, so a read can be stale.\n#\n# A crashed leader usually has a successor after 2 to 4 s.\nraft 1\ntitle Databend\nset election-timeout 2500ms..3750ms  # fitted; databend-meta, crates/server/raft-config/src/config.rs, election_timeout\nset heartbeat 750ms                  # databend-meta, --heartbeat-interval; a tick of openraft is 1.5 times as long\nset max-entries 300                  # openraft 0.9, openraft/src/config/config.rs, max_payload_entries\nset pre-vote off                     # openraft 0.9, openraft/src/engine/engine_impl.rs, elect\nset stickiness on                    # openraft 0.9, openraft/src/engine/engine_impl.rs, handle_vote_req\nset snapshot-every 1024              # databend-meta, crates/server/raft-config/src/config.rs, snapshot_logs_since_last\nset snapshot-keep 1000               # databend-meta, crates/server/raft-config/src/config.rs, max_applied_log_to_keep\nset reads leader-local               # databend-meta, crates/server/service/src/meta_service/meta_leader.rs, handle\nset repair conflict-hint             # an approximation of openraft 0.9, openraft/src/progress/entry/mod.rs, next_send\nset forwarding on                    # databend-meta, MetaNode::handle_forwardable_request (handle_kv_transaction redirects instead)\nset read-forwarding on               # databend-meta, MetaNode::handle_forwardable_request (handle_kv_get_many redirects instead)\nset promote-at 0%                    # databend-meta, crates/server/service/src/meta_service/meta_leader.rs, join\n";
 	// scenarios/systems/docker-swarm.raft?raw
-	var docker_swarm_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: A server that hears from a leader ignores a request for its vote; here it refuses.\n# It does not remove a manager if too few others can be reached; here a leader does not check that.\n#\n# An election timeout is 10 to 19 ticks of 1 s. Up to 256 messages of 64 KiB can be in flight, more\n# than this setting allows. A manager sends a message when its own disk has what the message says.\n# While the disk works, it sends no heartbeats either; here it does. Other managers pass each\n# request on to the leader, which answers reads from its memory.\n#\n# A crashed leader usually has a successor after 9 to 19 s.\nraft 1\ntitle Docker Swarm\nset election-timeout 10s..19s  # Docker, daemon/cluster/cluster.go, New (RaftElectionTick)\nset heartbeat 1s               # SwarmKit, manager/state/raft/raft.go, NewNode (TickInterval)\nset inflight 100               # SwarmKit, manager/state/raft/raft.go, DefaultNodeConfig (MaxInflightMsgs)\nset pre-vote off               # SwarmKit, manager/state/raft/raft.go, NewNode (no PreVote)\nset check-quorum on            # SwarmKit, manager/state/raft/raft.go, DefaultNodeConfig (CheckQuorum)\nset stickiness on              # etcd-io/raft, raft.go, Step (inLease, with CheckQuorum)\nset reads leader-local         # SwarmKit, manager/manager.go, Run (NewRaftProxyControlServer)\nset snapshot-every 10000       # SwarmKit, manager/state/raft/raft.go, DefaultRaftConfig (SnapshotInterval)\nset snapshot-keep 500          # SwarmKit, manager/state/raft/raft.go, DefaultRaftConfig (LogEntriesForSlowFollowers)\nset storage write-first        # SwarmKit, manager/state/raft/raft.go, Run\nset membership when-applied    # SwarmKit, manager/state/raft/raft.go, processConfChange\nset repair conflict-hint       # etcd-io/raft, raft.go, stepLeader (findConflictByTerm)\nset forwarding on              # SwarmKit, manager/manager.go, Run (NewRaftProxyControlServer)\nset read-forwarding on         # SwarmKit, manager/manager.go, Run (NewRaftProxyControlServer)\nset promote-at 0%              # SwarmKit, manager/state/raft/raft.go, addMember (a voter at once)\n";
+	var docker_swarm_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: As in etcd, a server that hears from a leader ignores vote requests; here it refuses\n# them. Swarm does not remove a manager if too few others can be reached; here a leader does not\n# check that.\n#\n# An election timeout is 10 to 19 ticks of 1 s. Up to 256 messages of 64 KiB can be in flight, more\n# than this setting allows. A manager sends a message when its own disk has what the message says.\n# While the disk works, it sends no heartbeats either; here it does. Other managers pass each\n# request on to the leader, which answers reads from its memory.\n#\n# A crashed leader usually has a successor after 9 to 19 s.\nraft 1\ntitle Docker Swarm\nset election-timeout 10s..19s  # Docker, daemon/cluster/cluster.go, New (RaftElectionTick)\nset heartbeat 1s               # SwarmKit, manager/state/raft/raft.go, NewNode (TickInterval)\nset inflight 100               # SwarmKit, manager/state/raft/raft.go, DefaultNodeConfig (MaxInflightMsgs)\nset pre-vote off               # SwarmKit, manager/state/raft/raft.go, NewNode (no PreVote)\nset check-quorum on            # SwarmKit, manager/state/raft/raft.go, DefaultNodeConfig (CheckQuorum)\nset stickiness on              # etcd-io/raft, raft.go, Step (inLease, with CheckQuorum)\nset reads leader-local         # SwarmKit, manager/manager.go, Run (NewRaftProxyControlServer)\nset snapshot-every 10000       # SwarmKit, manager/state/raft/raft.go, DefaultRaftConfig (SnapshotInterval)\nset snapshot-keep 500          # SwarmKit, manager/state/raft/raft.go, DefaultRaftConfig (LogEntriesForSlowFollowers)\nset storage write-first        # SwarmKit, manager/state/raft/raft.go, Run\nset membership when-applied    # SwarmKit, manager/state/raft/raft.go, processConfChange\nset repair conflict-hint       # etcd-io/raft, raft.go, stepLeader (findConflictByTerm)\nset forwarding on              # SwarmKit, manager/manager.go, Run (NewRaftProxyControlServer)\nset read-forwarding on         # SwarmKit, manager/manager.go, Run (NewRaftProxyControlServer)\nset promote-at 0%              # SwarmKit, manager/state/raft/raft.go, addMember (a voter at once)\n";
 	// scenarios/systems/etcd.raft?raw
-	var etcd_default = "# Compared with the real system. No fitted values.\n#\n# Not modelled: A server that hears from a leader ignores a request for its vote; here it refuses.\n# It rejects a change of members that leaves too few connected voters; here a leader does not check\n# that. A leader that is removed leads until its process ends, as etcd/raft does without\n# StepDownOnRemoval; here it steps down at once.\n#\n# Failover times were compared with three servers of etcd 3.4.16 with PreVote. The 10th, 50th and\n# 90th percentiles agree within 10 %.\n#\n# An election timeout is 10 to 19 ticks of 100 ms. Up to 512 messages can be in flight, more than\n# this setting allows. A message is limited to 1 MiB, not to a number of entries. One loop ticks,\n# sends and writes, so a server sends no heartbeat while its disk works.\n#\n# A crashed leader usually has a successor after 1 to 2 s.\nraft 1\ntitle etcd\nset election-timeout 1000ms..1900ms  # etcd 3.6, server/embed/config.go, NewConfig (ElectionMs, TickMs)\nset heartbeat 100ms                  # etcd 3.6, server/embed/config.go, NewConfig (TickMs)\nset inflight 100                     # etcd 3.6, server/etcdserver/raft.go, maxInflightMsgs\nset pre-vote on                      # etcd 3.6, server/embed/config.go, NewConfig (PreVote)\nset check-quorum on                  # etcd 3.6, server/etcdserver/bootstrap.go, raftConfig\nset stickiness on                    # etcd-io/raft 3.6, raft.go, Step (inLease, with CheckQuorum)\nset reads read-index                 # etcd 3.6, server/etcdserver/v3_server.go, Range\nset snapshot-every 10000             # etcd 3.6, server/etcdserver/server.go, DefaultSnapshotCount\nset snapshot-keep 5000               # etcd 3.6, server/etcdserver/server.go, DefaultSnapshotCatchUpEntries\nset storage blocking                 # etcd 3.6, server/etcdserver/raft.go, start\nset membership when-applied          # etcd-io/raft, raft.go, hup (hasUnappliedConfChanges)\nset repair conflict-hint             # etcd-io/raft, raft.go, stepLeader (findConflictByTerm)\nset forwarding on                    # etcd-io/raft, raft.go, stepFollower (MsgProp)\nset promote-at 90%                   # etcd, server/etcdserver/server.go, readyPercentThreshold\n";
+	var etcd_default = "# Compared with the real system. No fitted values.\n#\n# Not modelled: A server that hears from a leader ignores vote requests; here it refuses them. etcd\n# rejects a membership change that leaves too few connected voters; here a leader does not check\n# that. A leader that is removed leads until its process ends, as etcd/raft does without\n# StepDownOnRemoval; here it steps down at once. etcd has no client sessions, so its client does not\n# retry a write that it has sent; here a client retries, and the servers apply the write only once.\n#\n# Failover times were compared with three servers of etcd 3.4.16 with PreVote. The 10th, 50th and\n# 90th percentiles agree within 10 %.\n#\n# An election timeout is 10 to 19 ticks of 100 ms. Up to 512 messages can be in flight, more than\n# this setting allows. A message is limited to 1 MiB, not to a number of entries. One loop ticks,\n# sends and writes, so a server sends no heartbeat while its disk works.\n#\n# A crashed leader usually has a successor after 1 to 2 s.\nraft 1\ntitle etcd\nset election-timeout 1000ms..1900ms  # etcd 3.6, server/embed/config.go, NewConfig (ElectionMs, TickMs)\nset heartbeat 100ms                  # etcd 3.6, server/embed/config.go, NewConfig (TickMs)\nset inflight 100                     # etcd 3.6, server/etcdserver/raft.go, maxInflightMsgs\nset pre-vote on                      # etcd 3.6, server/embed/config.go, NewConfig (PreVote)\nset check-quorum on                  # etcd 3.6, server/etcdserver/bootstrap.go, raftConfig\nset stickiness on                    # etcd-io/raft 3.6, raft.go, Step (inLease, with CheckQuorum)\nset reads read-index                 # etcd 3.6, server/etcdserver/v3_server.go, Range\nset snapshot-every 10000             # etcd 3.6, server/etcdserver/server.go, DefaultSnapshotCount\nset snapshot-keep 5000               # etcd 3.6, server/etcdserver/server.go, DefaultSnapshotCatchUpEntries\nset storage blocking                 # etcd 3.6, server/etcdserver/raft.go, start\nset membership when-applied          # etcd-io/raft, raft.go, hup (hasUnappliedConfChanges)\nset repair conflict-hint             # etcd-io/raft, raft.go, stepLeader (findConflictByTerm)\nset forwarding on                    # etcd-io/raft, raft.go, stepFollower (MsgProp)\nset promote-at 90%                   # etcd, server/etcdserver/server.go, readyPercentThreshold\n";
 	// scenarios/systems/hashicorp-raft.raft?raw
 	var hashicorp_raft_default = "# Compared only through Consul and Vault. No fitted values.\n#\n# Not modelled: Besides AppendEntries, hashicorp/raft sends separate, less frequent heartbeats. It\n# backs off from a follower that does not respond. It changes one member at a time; here several can\n# change at once. After a refusal, the leader jumps to the end of a shorter log, but steps back\n# through conflicting entries one by one; here it skips whole terms.\n#\n# Every 1 to 2 s, a follower checks whether the leader has been silent for 1 s. It refuses votes\n# until such a check fails, so an election waits for a majority to notice. A leader that reaches no\n# majority steps down after 500 ms. An idle leader sends an empty AppendEntries every 50 to 100 ms;\n# the mean is the heartbeat interval here. The caller chooses how to read. A leader sends an entry\n# when its own disk has it. Heartbeats do not wait for the disk.\n#\n# A crashed leader usually has a successor after 1 to 3 s.\nraft 1\ntitle hashicorp/raft\nset election-timeout 1s..2s   # hashicorp/raft, raft.go, runFollower (HeartbeatTimeout)\nset heartbeat 75ms            # hashicorp/raft, replication.go, replicate (CommitTimeout)\nset max-entries 64            # hashicorp/raft 1.7, config.go, DefaultConfig (MaxAppendEntries)\nset inflight 2                # hashicorp/raft 1.7, net_transport.go, DefaultMaxRPCsInFlight\nset pre-vote on               # hashicorp/raft 1.7, raft.go, runCandidate (preElectSelf)\nset check-quorum on           # hashicorp/raft 1.7, raft.go, checkLeaderLease\nset stickiness on             # hashicorp/raft 1.7, raft.go, requestVote\nset snapshot-every 8192       # hashicorp/raft 1.7, config.go, DefaultConfig (SnapshotThreshold)\nset snapshot-keep 10240       # hashicorp/raft 1.7, config.go, DefaultConfig (TrailingLogs)\nset storage write-first       # hashicorp/raft 1.7, raft.go, dispatchLogs\nset follower-timer polling    # hashicorp/raft, raft.go, runFollower\nset sticky-until own-timeout  # hashicorp/raft, raft.go, requestPreVote and runFollower\nset quorum-timeout 500ms      # hashicorp/raft, raft.go, checkLeaderLease (LeaderLeaseTimeout)\nset resume-order random       # hashicorp/raft, raft.go, leaderLoop (select)\nset repair conflict-hint      # hashicorp/raft, replication.go, replicateTo (LastLog)\nset forwarding off            # hashicorp/raft, raft.go, runFollower (ErrNotLeader)\nset promote-at 0%             # hashicorp/raft, configuration.go, nextConfiguration (no check of the log)\n";
 	// scenarios/systems/k3s.raft?raw
-	var k3s_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: A server that hears from a leader ignores a request for its vote; here it refuses.\n# It rejects a change of members that leaves too few connected voters; here a leader does not check\n# that.\n#\n# K3s runs etcd inside its servers. Its heartbeat interval and its election timeout are five times\n# as long as those of etcd. The rest is as in etcd.\n#\n# A crashed leader usually has a successor after 4.5 to 9.5 s.\nraft 1\ntitle K3s\nset election-timeout 5000ms..9500ms  # K3s, pkg/etcd/etcd.go, cluster (ElectionTimeout)\nset heartbeat 500ms                  # K3s, pkg/etcd/etcd.go, cluster (HeartbeatInterval)\nset inflight 100                     # etcd 3.6, server/etcdserver/raft.go, maxInflightMsgs\nset pre-vote on                      # etcd 3.6, server/embed/config.go, NewConfig (PreVote)\nset check-quorum on                  # etcd 3.6, server/etcdserver/bootstrap.go, raftConfig\nset stickiness on                    # etcd-io/raft 3.6, raft.go, Step (inLease, with CheckQuorum)\nset reads read-index                 # etcd 3.6, server/etcdserver/v3_server.go, Range\nset snapshot-every 10000             # K3s, pkg/etcd/etcd.go, cluster (SnapshotCount)\nset snapshot-keep 5000               # etcd 3.6, server/etcdserver/server.go, DefaultSnapshotCatchUpEntries\nset storage blocking                 # etcd 3.6, server/etcdserver/raft.go, start\nset membership when-applied          # etcd-io/raft, raft.go, hup (hasUnappliedConfChanges)\nset repair conflict-hint             # etcd-io/raft, raft.go, stepLeader (findConflictByTerm)\nset forwarding on                    # etcd-io/raft, raft.go, stepFollower (MsgProp)\nset promote-at 90%                   # K3s, pkg/etcd/etcd.go, trackLearnerProgress; etcd, readyPercentThreshold\n";
+	var k3s_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: The limits of the etcd preset apply here too.\n#\n# K3s runs etcd inside its servers. Its heartbeat interval and its election timeout are five times\n# as long as those of etcd. The rest is as in etcd.\n#\n# A crashed leader usually has a successor after 4.5 to 9.5 s.\nraft 1\ntitle K3s\nset election-timeout 5000ms..9500ms  # K3s, pkg/etcd/etcd.go, cluster (ElectionTimeout)\nset heartbeat 500ms                  # K3s, pkg/etcd/etcd.go, cluster (HeartbeatInterval)\nset inflight 100                     # etcd 3.6, server/etcdserver/raft.go, maxInflightMsgs\nset pre-vote on                      # etcd 3.6, server/embed/config.go, NewConfig (PreVote)\nset check-quorum on                  # etcd 3.6, server/etcdserver/bootstrap.go, raftConfig\nset stickiness on                    # etcd-io/raft 3.6, raft.go, Step (inLease, with CheckQuorum)\nset reads read-index                 # etcd 3.6, server/etcdserver/v3_server.go, Range\nset snapshot-every 10000             # K3s, pkg/etcd/etcd.go, cluster (SnapshotCount)\nset snapshot-keep 5000               # etcd 3.6, server/etcdserver/server.go, DefaultSnapshotCatchUpEntries\nset storage blocking                 # etcd 3.6, server/etcdserver/raft.go, start\nset membership when-applied          # etcd-io/raft, raft.go, hup (hasUnappliedConfChanges)\nset repair conflict-hint             # etcd-io/raft, raft.go, stepLeader (findConflictByTerm)\nset forwarding on                    # etcd-io/raft, raft.go, stepFollower (MsgProp)\nset promote-at 90%                   # K3s, pkg/etcd/etcd.go, trackLearnerProgress; etcd, readyPercentThreshold\n";
 	// scenarios/systems/kafka.raft?raw
 	var kafka_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: Followers fetch entries; here the leader sends them unasked. Every new voter must\n# have caught up once; here only a learner is checked, and needs 90 % of the committed entries.\n#\n# Followers fetch entries from the leader, which answers after 500 ms at the latest. These answers\n# are the heartbeats. A follower looks for a new leader after 2 s without an answer. A candidate\n# waits 1 to 2 s for votes and, if it loses, up to 1 s more. One range stands for all of these here.\n# A leader that no majority asks for entries steps down after 3 s. One thread handles timers,\n# messages and the disk.\n#\n# A crashed leader usually has a successor after 1.5 to 3 s.\nraft 1\ntitle Kafka KRaft\nset election-timeout 2s..3s  # Kafka 4.0, raft/…/QuorumConfig.java, DEFAULT_QUORUM_FETCH_TIMEOUT_MS\nset heartbeat 500ms          # Kafka 4.0, raft/…/KafkaRaftClient.java, MAX_FETCH_WAIT_MS\nset pre-vote on              # Kafka 4.0, raft/…/ProspectiveState.java\nset check-quorum on          # Kafka 4.0, raft/…/LeaderState.java, CHECK_QUORUM_TIMEOUT_FACTOR\nset storage blocking         # Kafka 4.0, raft/…/KafkaRaftClient.java, flushLeaderLog\nset repair conflict-hint     # Kafka, raft/…/KafkaRaftClient.java, handleFetchResponse (divergingEpoch)\nset forwarding off           # Kafka, raft/…/KafkaRaftClient.java, append (NotLeaderException)\nset promote-at 90%           # an approximation of Kafka, raft/…/LeaderState.java, isReplicaCaughtUp\n";
 	// scenarios/systems/logcabin.raft?raw
@@ -20685,9 +20734,9 @@ ${lines.join("\n")}
 	// scenarios/systems/raft-rs.raft?raw
 	var raft_rs_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: The caller decides when to write, send and apply; here a server does so at once. A\n# leader that removes itself remains the leader (src/raft.rs, post_conf_change); here it steps down.\n#\n# Times are in ticks: 2 for a heartbeat, 20 to 39 for an election timeout. The caller chooses the\n# length of a tick. It is 100 ms here, as in the library's example. Up to 256 messages can be in\n# flight, more than this setting allows.\n#\n# A crashed leader usually has a successor after 1.8 to 3.9 s.\nraft 1\ntitle raft-rs, the library\nset election-timeout 2000ms..3900ms  # raft-rs 0.7, src/config.rs, Default (election_tick)\nset heartbeat 200ms                  # raft-rs 0.7, src/config.rs, Default (heartbeat_tick)\nset max-entries 1                    # raft-rs 0.7, src/config.rs, Default (max_size_per_msg)\nset inflight 100                     # raft-rs 0.7, src/config.rs, Default (max_inflight_msgs)\nset pre-vote off                     # raft-rs 0.7, src/config.rs, Default (pre_vote)\nset check-quorum off                 # raft-rs 0.7, src/config.rs, Default (check_quorum)\nset reads read-index                 # raft-rs 0.7, src/config.rs, Default (read_only_option)\nset membership when-applied          # raft-rs 0.7, src/raft.rs, hup (num_pending_conf)\nset repair conflict-hint             # raft-rs 0.7, src/raft.rs, handle_append_response (find_conflict_by_term)\nset forwarding on                    # raft-rs 0.7, src/raft.rs, step_follower (MsgPropose)\nset promote-at 0%                    # raft-rs 0.7, src/raft.rs, step_leader (no check of the log)\n";
 	// scenarios/systems/tikv.raft?raw
-	var tikv_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: A server that hears from a leader ignores a request for its vote; here it refuses.\n# An idle region stops its heartbeats; here they go on. It refuses a promotion if the new majority\n# would need a snapshot, and the Placement Driver waits until a learner needs none; here 90 % of\n# the committed entries approximates that. Its users report that writes stop while the leader's\n# disk hangs; this preset does not reproduce that, because here the followers' copies are enough.\n#\n# An election timeout is 10 to 19 ticks of 1 s. The lease lasts 9 s, one tick less than the shortest\n# election timeout. A drift bound of 5.26% gives the same lease here. Up to 256 messages of 1 MiB\n# can be in flight, more than this setting allows. Each write is synced. The leader sends entries\n# before its own disk has them.\n#\n# A crashed leader usually has a successor after 8 to 19 s.\nraft 1\ntitle TiKV\nset election-timeout 10s..19s  # TiKV 8.5, components/raftstore/src/store/config.rs, raft_election_timeout_ticks\nset heartbeat 2s               # TiKV 8.5, components/raftstore/src/store/config.rs, raft_heartbeat_ticks\nset inflight 100               # TiKV 8.5, components/raftstore/src/store/config.rs, raft_max_inflight_msgs\nset pre-vote on                # TiKV 8.5, components/raftstore/src/store/config.rs, prevote\nset check-quorum on            # TiKV 8.5, components/raftstore/src/store/peer.rs, Peer::new (check_quorum)\nset stickiness on              # raft-rs 0.7, src/raft.rs, step (in_lease, with check_quorum)\nset drift-bound 5.26%          # TiKV 8.5, components/raftstore/src/store/config.rs, raft_store_max_leader_lease\nset reads lease                # TiKV 8.5, components/raftstore/src/store/worker/read.rs, LocalReader\nset storage parallel           # TiKV 8.5, components/raftstore/src/store/async_io/write.rs (consume_and_shrink with sync)\nset membership when-applied    # raft-rs 0.7, src/raft.rs, hup (num_pending_conf)\nset repair conflict-hint       # raft-rs 0.7, src/raft.rs, handle_append_response (find_conflict_by_term)\nset forwarding off             # TiKV, components/raftstore/src/store/fsm/peer.rs (Error::NotLeader)\nset promote-at 90%             # an approximation of PD, pkg/schedule/operator/step.go, AddLearner.IsFinish\n";
+	var tikv_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: A server that hears from a leader ignores vote requests; here it refuses them. An\n# idle region stops its heartbeats; here they go on. TiKV refuses a promotion if the new majority\n# would need a snapshot, and the Placement Driver waits until a learner needs none; here 90 % of the\n# committed entries approximates that. Its users report that writes stop while the leader's disk\n# hangs; this preset does not reproduce that, because here the followers' copies are enough.\n#\n# An election timeout is 10 to 19 ticks of 1 s. The lease lasts 9 s, one tick less than the shortest\n# election timeout. TiKV measures it with a monotonic clock. A drift bound of 5.26% gives the same\n# lease here, because a lease is shortened by about twice the bound. Up to 256 messages of 1 MiB can\n# be in flight, more than this setting allows. Each write is synced. The leader sends entries before\n# its own disk has them.\n#\n# A crashed leader usually has a successor after 8 to 19 s.\nraft 1\ntitle TiKV\nset election-timeout 10s..19s  # TiKV 8.5, components/raftstore/src/store/config.rs, raft_election_timeout_ticks\nset heartbeat 2s               # TiKV 8.5, components/raftstore/src/store/config.rs, raft_heartbeat_ticks\nset inflight 100               # TiKV 8.5, components/raftstore/src/store/config.rs, raft_max_inflight_msgs\nset pre-vote on                # TiKV 8.5, components/raftstore/src/store/config.rs, prevote\nset check-quorum on            # TiKV 8.5, components/raftstore/src/store/peer.rs, Peer::new (check_quorum)\nset stickiness on              # raft-rs 0.7, src/raft.rs, step (in_lease, with check_quorum)\nset drift-bound 5.26%          # TiKV 8.5, components/raftstore/src/store/config.rs, raft_store_max_leader_lease\nset reads lease                # TiKV 8.5, components/raftstore/src/store/worker/read.rs, LocalReader\nset storage parallel           # TiKV 8.5, components/raftstore/src/store/async_io/write.rs (consume_and_shrink with sync)\nset membership when-applied    # raft-rs 0.7, src/raft.rs, hup (num_pending_conf)\nset repair conflict-hint       # raft-rs 0.7, src/raft.rs, handle_append_response (find_conflict_by_term)\nset forwarding off             # TiKV, components/raftstore/src/store/fsm/peer.rs (Error::NotLeader)\nset promote-at 90%             # an approximation of PD, pkg/schedule/operator/step.go, AddLearner.IsFinish\n";
 	// scenarios/systems/vault.raft?raw
-	var vault_default = "# Compared with the real system. No fitted values.\n#\n# Not modelled: Besides AppendEntries, hashicorp/raft sends separate, less frequent heartbeats. It\n# backs off from a follower that does not respond. It changes one member at a time; here several can\n# change at once. After a refusal, the leader jumps to the end of a shorter log, but steps back\n# through conflicting entries one by one; here it skips whole terms. Autopilot promotes a server\n# that is stable and at most a fixed number of entries behind; here 90 % of the committed entries\n# approximates that. A restarted Vault must be unsealed, and begins with a longer timeout. A new\n# leader needs time to become the active server; here it serves at once, so its very first reads can\n# miss the latest write.\n#\n# Failover times were compared with three servers of Vault 2.0.1. The 10th, 50th and 90th\n# percentiles agree within 10 %. Step-down time and stale reads were compared too.\n#\n# Vault's integrated storage uses hashicorp/raft and multiplies its timeouts by 5, like Consul.\n# Every 5 to 10 s, a follower checks whether the leader has been silent for 5 s. It refuses votes\n# until such a check fails, so an election waits for a majority to notice. A leader that reaches no\n# majority steps down after 2.5 s. An idle leader sends an empty AppendEntries every 50 to 100 ms;\n# the mean is the heartbeat interval here. The active server answers a read without asking the other\n# servers. Reads that wait for a paused leader can be stale. A leader that is cut off steps down\n# before it has a successor.\n#\n# A crashed leader usually has a successor after 6 to 15 s.\nraft 1\ntitle Vault\nset election-timeout 5s..10s  # hashicorp/raft, raft.go, runFollower (HeartbeatTimeout); Vault, physical/raft/raft.go, applyConfigSettings\nset heartbeat 75ms            # hashicorp/raft, replication.go, replicate (CommitTimeout)\nset max-entries 64            # Vault, physical/raft/raft.go, applyConfigSettings (MaxAppendEntries)\nset inflight 2                # hashicorp/raft 1.7, net_transport.go, DefaultMaxRPCsInFlight\nset pre-vote on               # hashicorp/raft 1.7, raft.go, runCandidate (preElectSelf)\nset check-quorum on           # hashicorp/raft 1.7, raft.go, checkLeaderLease\nset stickiness on             # hashicorp/raft 1.7, raft.go, requestVote\nset reads leader-local        # Vault, physical/raft/raft.go, Get\nset snapshot-every 8192       # hashicorp/raft 1.7, config.go, DefaultConfig (SnapshotThreshold)\nset snapshot-keep 10240       # hashicorp/raft 1.7, config.go, DefaultConfig (TrailingLogs)\nset storage write-first       # hashicorp/raft 1.7, raft.go, dispatchLogs\nset follower-timer polling    # hashicorp/raft, raft.go, runFollower\nset sticky-until own-timeout  # hashicorp/raft, raft.go, requestPreVote and runFollower\nset quorum-timeout 2500ms     # hashicorp/raft, raft.go, checkLeaderLease (LeaderLeaseTimeout); the same multiplier\nset resume-order random       # hashicorp/raft, raft.go, leaderLoop (select)\nset repair conflict-hint      # hashicorp/raft, replication.go, replicateTo (LastLog)\nset forwarding on             # Vault, http/handler.go, handleRequestForwarding\nset read-forwarding on        # Vault, http/handler.go, handleRequestForwarding\nset promote-at 90%            # an approximation of hashicorp/raft-autopilot, types.go, isHealthy (MaxTrailingLogs)\n";
+	var vault_default = "# Compared with the real system. No fitted values.\n#\n# Not modelled: The limits of the hashicorp/raft preset apply here too. Autopilot promotes a server\n# that is stable and at most a fixed number of entries behind; here 90 % of the committed entries\n# approximates that. A restarted Vault must be unsealed, and begins with a longer timeout. A new\n# leader needs time to become the active server; here it serves at once, so its very first reads can\n# miss the latest write.\n#\n# Failover times were compared with three servers of Vault 2.0.1. The 10th, 50th and 90th\n# percentiles agree within 10 %. Step-down time and stale reads were compared too.\n#\n# Vault's integrated storage works like the hashicorp/raft preset, but multiplies its timeouts by 5,\n# as Consul does. The active server answers a read without asking the other servers. A leader that\n# is cut off steps down after 2.5 s, before it has a successor. But reads that wait for a paused\n# leader can be stale.\n#\n# A crashed leader usually has a successor after 6 to 15 s.\nraft 1\ntitle Vault\nset election-timeout 5s..10s  # hashicorp/raft, raft.go, runFollower (HeartbeatTimeout); Vault, physical/raft/raft.go, applyConfigSettings\nset heartbeat 75ms            # hashicorp/raft, replication.go, replicate (CommitTimeout)\nset max-entries 64            # Vault, physical/raft/raft.go, applyConfigSettings (MaxAppendEntries)\nset inflight 2                # hashicorp/raft 1.7, net_transport.go, DefaultMaxRPCsInFlight\nset pre-vote on               # hashicorp/raft 1.7, raft.go, runCandidate (preElectSelf)\nset check-quorum on           # hashicorp/raft 1.7, raft.go, checkLeaderLease\nset stickiness on             # hashicorp/raft 1.7, raft.go, requestVote\nset reads leader-local        # Vault, physical/raft/raft.go, Get\nset snapshot-every 8192       # hashicorp/raft 1.7, config.go, DefaultConfig (SnapshotThreshold)\nset snapshot-keep 10240       # hashicorp/raft 1.7, config.go, DefaultConfig (TrailingLogs)\nset storage write-first       # hashicorp/raft 1.7, raft.go, dispatchLogs\nset follower-timer polling    # hashicorp/raft, raft.go, runFollower\nset sticky-until own-timeout  # hashicorp/raft, raft.go, requestPreVote and runFollower\nset quorum-timeout 2500ms     # hashicorp/raft, raft.go, checkLeaderLease (LeaderLeaseTimeout); the same multiplier\nset resume-order random       # hashicorp/raft, raft.go, leaderLoop (select)\nset repair conflict-hint      # hashicorp/raft, replication.go, replicateTo (LastLog)\nset forwarding on             # Vault, http/handler.go, handleRequestForwarding\nset read-forwarding on        # Vault, http/handler.go, handleRequestForwarding\nset promote-at 90%            # an approximation of hashicorp/raft-autopilot, types.go, isHealthy (MaxTrailingLogs)\n";
 	// scenarios/systems/order?raw
 	var order_raw_default = "etcd               etcd\nk3s                K3s\nconsul             Consul server\nvault              Vault\ndocker-swarm       Docker Swarm\nkafka              Kafka KRaft\nclickhouse-keeper  ClickHouse Keeper\ncockroachdb        CockroachDB\ntikv               TiKV\ndatabend           Databend\nmongodb            MongoDB\nnats               NATS JetStream\nrabbitmq           RabbitMQ quorum queues\nhashicorp-raft     hashicorp/raft\nopenraft           openraft\nraft-rs            raft-rs, the library\nlogcabin           LogCabin\npaper              Raft, the paper\n";
 	// www/scenario/system-presets.ts
@@ -20904,7 +20953,7 @@ ${lines.join("\n")}
 	// www/style/reads.css?inline
 	var reads_default = ".reads-card {\n  position: relative;\n  container-type: size;\n}\n\n.ways {\n  min-height: 0;\n  font-size: var(--size-small);\n  flex: 1 1 0;\n  grid-template-columns: auto repeat(4, auto) auto minmax(72px, 1fr);\n  grid-auto-rows: max-content;\n  align-content: start;\n  gap: 0 8px;\n  padding: 2px 14px 8px;\n  display: grid;\n}\n\n.ways > [role=\"row\"] {\n  grid-column: 1 / -1;\n  grid-template-columns: subgrid;\n  align-items: center;\n  min-height: 22px;\n  display: grid;\n}\n\n.ways > .way + .way {\n  border-top: 1px solid var(--line);\n}\n\n.ways > .current [role=\"rowheader\"] {\n  font-weight: 650;\n}\n\n.ways [role=\"rowheader\"] button {\n  text-decoration: none;\n}\n\n.ways [role=\"rowheader\"] button:hover {\n  text-decoration: underline;\n}\n\n.ways [role=\"rowheader\"] {\n  white-space: nowrap;\n}\n\n.ways [role=\"columnheader\"] {\n  color: var(--ink-faint);\n}\n\n.ways :is([role=\"columnheader\"]:nth-child(n+2), [role=\"cell\"]):not(.verdict, .took, .listed > div) {\n  text-align: right;\n}\n\n.ways .verdict {\n  white-space: nowrap;\n}\n\n.ways :is(.verdict, .link).good {\n  color: var(--good);\n}\n\n.ways :is(.verdict, .link).bad {\n  color: var(--bad);\n}\n\n.took {\n  cursor: crosshair;\n  min-height: var(--hill, 18px);\n  align-self: stretch;\n  position: relative;\n}\n\n.hills {\n  width: 100%;\n  height: var(--hill, 18px);\n  position: absolute;\n  inset: auto 0 0;\n}\n\n.hills path {\n  fill: none;\n  vector-effect: non-scaling-stroke;\n}\n\n.hills .base {\n  stroke: var(--line);\n}\n\n.hills .hill {\n  fill: color-mix(in srgb, var(--accent) 45%, var(--card));\n}\n\n.hills .p50 {\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\n.hills .p99 {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n}\n\n.hills .point {\n  stroke: var(--accent);\n}\n\n.within {\n  background: var(--card);\n  border-radius: 3px;\n  padding: 0 2px;\n  position: absolute;\n  inset: 2px 2px auto auto;\n}\n\n.within.left {\n  inset: 2px auto auto 2px;\n}\n\n.scale {\n  outline-offset: -2px;\n  border-radius: 3px;\n  position: absolute;\n  inset: 0;\n}\n\n.scale > span {\n  top: 50%;\n  left: calc(var(--x) * 1%);\n  transform: translate(calc(var(--x) * -1%), -50%);\n  white-space: nowrap;\n  position: absolute;\n}\n\n.listed > div {\n  grid-column: 1 / -1;\n  margin-bottom: 4px;\n}\n\n.stale-read[aria-pressed=\"true\"] {\n  background: var(--bad-soft);\n}\n\n.pad.none {\n  flex-direction: column;\n  align-items: flex-start;\n  gap: 10px;\n  display: flex;\n}\n\n.reads-card > progress {\n  width: auto;\n  height: 3px;\n  accent-color: var(--accent);\n  position: absolute;\n  inset: 0 14px auto;\n}\n\n@container (width <= 470px) {\n  .ways {\n    grid-template-columns: auto repeat(4, auto) auto;\n    justify-content: space-between;\n    gap: 0 6px;\n    padding: 2px 10px 8px;\n  }\n\n  .ways [role=\"rowheader\"] button {\n    white-space: normal;\n    text-align: left;\n  }\n\n  .ways .took {\n    grid-column: 1 / -1;\n  }\n\n  .ways .heads .took {\n    grid-row: 1;\n  }\n\n  .ways .heads > :not(.took) {\n    grid-row: 2;\n  }\n}\n\n.ways > .caveat {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 6px;\n}\n\n.ways > .key {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 10px;\n  display: none;\n}\n\n@container (height >= 330px) {\n  .ways {\n    --hill: 28px;\n  }\n\n  .ways > [role=\"row\"] {\n    min-height: 30px;\n  }\n\n  .ways > .key {\n    display: block;\n  }\n}\n";
 	// www/style/stage-picture.css?inline
-	var stage_picture_default = ".stage-picture {\n  flex: 1;\n  align-self: stretch;\n  gap: 4px 1.5%;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n.stage-picture {\n  --logs: max(32.5%, 160px);\n  --centring: 25.5%;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n    --centring: 38.5%;\n  }\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 59%;\n    --centring: 76.5%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs);\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n.stage-picture:not(.stacked) > .stage-cluster:has( + .stage-logs .unnamed) {\n  translate: var(--centring) 0;\n}\n\n.stage-picture.stacked > .stage-cluster:has( + .stage-logs .unnamed) {\n  translate: 0 27%;\n}\n\n.stage-logs:has(.unnamed) {\n  opacity: 0;\n  pointer-events: none;\n}\n\n@media (prefers-reduced-motion: no-preference) {\n  .stage-cluster {\n    transition: translate .5s ease-in-out;\n  }\n\n  .stage-logs {\n    transition: opacity .3s .35s;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n.stage .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .disk:not(.lies, .full, .blocks, .stalls, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
+	var stage_picture_default = ".stage-picture {\n  flex: 1;\n  align-self: stretch;\n  gap: 4px 1.5%;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n.stage-picture {\n  --logs: max(32.5%, 160px);\n  --centring: 25.5%;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n    --centring: 38.5%;\n  }\n}\n\n@container (width >= 760px) {\n  .stage.low .stage-picture {\n    --logs: 42%;\n    --centring: 38.5%;\n  }\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 59%;\n    --centring: 76.5%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs);\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n.stage-picture:not(.stacked) > .stage-cluster:has( + .stage-logs .unnamed) {\n  translate: var(--centring) 0;\n}\n\n.stage-picture.stacked > .stage-cluster:has( + .stage-logs .unnamed) {\n  translate: 0 27%;\n}\n\n.stage-logs:has(.unnamed) {\n  opacity: 0;\n  pointer-events: none;\n}\n\n@media (prefers-reduced-motion: no-preference) {\n  .stage-cluster {\n    transition: translate .5s ease-in-out;\n  }\n\n  .stage-logs {\n    transition: opacity .3s .35s;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n.stage .cluster .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .disk:not(.lies, .full, .blocks, .stalls, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
 	// www/style/terms.css?inline
 	var terms_default = ".term-none {\n  --term: light-dark(#85837b, #8d8b84);\n  --on-term: #141412;\n  --term-text: var(--ink-soft);\n}\n\n.term-0 {\n  --term: light-dark(#2a6fd6, #5b97fa);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#1b61c7, #70a6ff);\n}\n\n.term-1 {\n  --term: light-dark(#106861, #4fdcc8);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#106861, #4fdcc8);\n}\n\n.term-2 {\n  --term: light-dark(#733ca8, #906dc7);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#733ca8, #b28eec);\n}\n\n.term-3 {\n  --term: light-dark(#a79301, #d0b405);\n  --on-term: #141412;\n  --term-text: light-dark(#7c6700, #d0b405);\n}\n\n.term-4 {\n  --term: light-dark(#131c96, #5e7ffd);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#131c96, #799dff);\n}\n\n.term-5 {\n  --term: light-dark(#01a1c2, #35c2e6);\n  --on-term: #141412;\n  --term-text: light-dark(#007191, #35c2e6);\n}\n\n.term-6 {\n  --term: light-dark(#607f00, #bae33b);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#516f00, #bae33b);\n}\n\n.term-7 {\n  --term: light-dark(#5e0169, #b483b6);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#5e0169, #c795c9);\n}\n\n[class*=\"term-\"] {\n  --term-soft: light-dark(color-mix(in srgb, var(--term) 16%, var(--card)), color-mix(in srgb, var(--term) 22%, var(--card)));\n}\n";
 	// www/style/timeline.css?inline
