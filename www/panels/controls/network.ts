@@ -129,7 +129,7 @@ function partitionForm(frame: Frame, { state, dispatch }: Panel): TemplateResult
     )}</div>
     <div class="row wrap">
       <button type="button" class="button primary" title=${linesOf(commands)} ?disabled=${commands.length === 0}
-        @click=${() => dispatch({ type: 'partitionConfirmed', commands })}>Split</button>
+        @click=${() => dispatch({ type: 'partitionConfirmed', commands })}>Split them off</button>
       <button type="button" class="button" @click=${() => dispatch({ type: 'partitionCancelled' })}>Cancel</button>
     </div>
   </div>`;

@@ -26,11 +26,11 @@ test('a partition isolates the leader, the others elect a new one, and healing r
   await page.getByRole('button', { name: 'Other…' }).click();
   // The test isolates the leader by a click on it in the cluster.
   await leader(page).click();
-  await page.getByRole('button', { name: 'Split', exact: true }).click();
+  await page.getByRole('button', { name: 'Split them off' }).click();
   const other = server(page, new RegExp(`^S[^${old[1]}], .*leader`));
   await playUntil(page, other);
   await expect(server(page, new RegExp(`^${old}, .*leader`))).toBeVisible(); // the old leader does not know about the new one
-  await page.getByRole('button', { name: 'Heal', exact: true }).click();
+  await page.getByRole('group', { name: 'Main controls' }).getByRole('button', { name: 'Heal' }).click();
   await playUntil(page, server(page, new RegExp(`^${old}, .*follower`)));
   await expect(leader(page)).toHaveCount(1);
 });

@@ -113,7 +113,7 @@ test('a partition of many cut links takes one click, and one undo @slow', async 
   await expect(page.getByRole('button', { name: /→ S\d: mend$/ })).toHaveCount(0);
   await page.getByRole('button', { name: 'Leader cannot receive' }).click();
   await expect(page.getByRole('button', { name: /→ S\d: mend$/ })).toHaveCount(4);
-  await page.getByRole('button', { name: 'Heal', exact: true }).click();
+  await page.getByRole('group', { name: 'Main controls' }).getByRole('button', { name: 'Heal' }).click();
   await expect(page.getByRole('button', { name: /→ S\d: mend$/ })).toHaveCount(0);
 });
 
