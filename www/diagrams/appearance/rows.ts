@@ -16,6 +16,8 @@ export const TITLE = { size: 13, height: 20 };
 const HEADING_HEIGHT = 16;
 /** A client with the space around it, and the way that its messages have to the servers. */
 const CLIENT = { width: 126, height: 28, distance: 14 };
+/** A wider client would not fit beside a layer's legend on a phone. It shortens its state instead. */
+const WIDEST_CLIENT = 280;
 /** The room above a row for the messages that pass over servers. */
 const HEADROOM = 18;
 const WIDEST_PITCH = 150;
@@ -41,7 +43,8 @@ function blockOf(zone: Zone, most: number, head: number, look: ServerLayout, ui:
   const cell = cellWithLayers(look, ui);
   const rows = Math.ceil(zone.servers.length / most);
   const columns = Math.ceil(zone.servers.length / Math.max(1, rows));
-  const clientWidth = zone.clients.length > 0 ? CLIENT.width + (look.clientExtra ?? 0) : 0;
+  const clientWidth =
+    zone.clients.length > 0 ? Math.min(CLIENT.width + (look.clientExtra ?? 0), WIDEST_CLIENT) : 0;
   const width = Math.max(columns * cell.width, clientWidth, textWidth(zone.title ?? '', TITLE.size, true));
   const clientColumns = Math.max(1, Math.floor(width / Math.max(1, clientWidth)));
   const clientsHeight = Math.ceil(zone.clients.length / clientColumns) * CLIENT.height;

@@ -10,7 +10,7 @@ import { editableName, nameOf } from '../appearance.ts';
 import { clamp, pixelsPerUs, round, type SpaceTimeLayout, xOf, zoomWindow } from '../geometry.ts';
 import { shownName, spokenName, summarizeWindow } from '../large-clusters.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
-import { monospaceWidth, textWidth } from '../text-size.ts';
+import { balanced, monospaceWidth, textWidth } from '../text-size.ts';
 import type { Dispatch, SpaceTimeDiagram, Ui } from '../types.ts';
 import { drawArrows } from './arrows.ts';
 import { drawOperations } from './client-lanes.ts';
@@ -111,6 +111,9 @@ const tickLabel = (us: number, stepUs: number, toUs: number): string => {
 const ownNameWidth = (id: string, { appearance }: Ui): number =>
   textWidth(appearance?.names.get(id) ?? '', 13, true);
 
+/** At a smaller zoom, a client's name would be under 11 px. */
+const SMALLEST_NAME_ZOOM = 11 / 12;
+
 /** Draws the names at the left. Clicking one selects its server or client. */
 const laneNames = (frame: Frame, layout: SpaceTimeLayout, ui: Ui, dispatch: Dispatch): TemplateResult => {
   const name = (
@@ -123,12 +126,17 @@ const laneNames = (frame: Frame, layout: SpaceTimeLayout, ui: Ui, dispatch: Disp
     const select = dispatching(dispatch, { type, id });
     const y = layout.lanes[i] as number;
     const end = layout.scale.left - 12;
-    const zoom = Math.min(1, end / ownNameWidth(id, ui));
+    const wraps = end / ownNameWidth(id, ui) < SMALLEST_NAME_ZOOM;
+    const lines = wraps ? balanced(text, (textWidth(text, 13) * 2) / 3, 13) : [text];
+    const width = wraps ? Math.max(...lines.map((line) => textWidth(line, 13, true))) : ownNameWidth(id, ui);
+    const zoom = Math.min(1, end / width);
+    const line = (words: string, n: number) =>
+      svg`<text class=${type === 'serverSelected' ? 'name' : 'name client'} data-name=${editableName(ui, id)} x=${round(end / zoom)} y=${4.5 + 13 * (n - (lines.length - 1) / 2)} transform=${zoom < 1 ? `scale(${zoom.toFixed(3)})` : nothing}>${words}</text>`;
     return svg`<g class=${classes('lane-name', isSelected(ui.selection, id) && 'selected')} role="button" tabindex="0" aria-label="Lane of ${spoken}"
         transform="translate(0 ${y})" @click=${select} @keydown=${select}>
       <rect class="hit" y="-12" width=${layout.scale.left - 2} height="24" />
       <rect class="focus" x="4" y="-10" width=${layout.scale.left - 10} height="20" rx="5" />
-      <text class=${type === 'serverSelected' ? 'name' : 'name client'} data-name=${editableName(ui, id)} x=${round(end / zoom)} y="4.5" transform=${zoom < 1 ? `scale(${zoom.toFixed(3)})` : nothing}>${text}</text>
+      ${lines.map(line)}
     </g>`;
   };
   return svg`${frame.servers.map((s, i) => name(s.id, i, 'serverSelected', shownName(s, ui), spokenName(s, ui)))}
