@@ -36,7 +36,8 @@ test.describe('after one visit', () => {
       ['?logs=112/11/13', '.ask-table svg'],
       ['?embed&scenario=figure-8', '[data-picture] svg'],
       ['index.html?scenario=figure-8', '[data-picture] svg'],
-      ['docs/cli.html', 'table'],
+      ['docs/cli.html', 'main pre'],
+      ['start/zh/', '#fig-1'],
     ] as const) {
       await page.goto(site + path);
       await expect(page.locator(content).first(), path).toBeVisible();
