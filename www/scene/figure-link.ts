@@ -1,7 +1,7 @@
 // Converts between a figure's text and its link. A link has no comments, so it carries the `#|` lines as fields.
 
 import { editScenario } from '../engine/engine.ts';
-import { asFigureText } from './edit-figure-text.ts';
+import { asFigureText, withFields } from './edit-figure-text.ts';
 import { FIELDS } from './fields.ts';
 import { readFigureText } from './figure-text.ts';
 import { readScene, type SceneText, type StatedScene } from './scene.ts';
@@ -46,5 +46,8 @@ export function figureSceneOf(text: string): StatedScene {
 }
 
 export function figureLinkOf(text: string): SceneLink {
-  return { run: { text: editScenario(text, {}) }, scene: figureSceneOf(text) };
+  // With long attributes, the whole text can exceed the engine's limit for a scenario.
+  const names = [...readFigureText(text).fields.keys()];
+  const scenario = withFields(text, new Map(names.map((name) => [name, null])));
+  return { run: { text: editScenario(scenario, {}) }, scene: figureSceneOf(text) };
 }
