@@ -37,7 +37,6 @@ test.describe('after one visit', () => {
       ['?embed&scenario=figure-8', '[data-picture] svg'],
       ['index.html?scenario=figure-8', '[data-picture] svg'],
       ['docs/cli.html', 'main pre'],
-      ['start/zh/', '#fig-1'],
     ] as const) {
       await page.goto(site + path);
       await expect(page.locator(content).first(), path).toBeVisible();
@@ -61,6 +60,8 @@ test.describe('after one visit', () => {
     const site = await visitOnce(page);
     await page.goto(`${site}start/`);
     await expect(page.locator('#fig-1').getByRole('img', { name: /^S1: leader/ })).toBeVisible();
+    await page.goto(`${site}start/zh/`);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Raft 是如何工作的');
     await page.goto(`${site}start/scenarios/figure-8.html`);
     await expect(page.getByRole('heading')).toHaveText('This page is not available offline');
     expectProblems(page);

@@ -62,7 +62,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     for (let n = 0; n < 3; n += 1) await app.press('+');
     await app.click('button', /^Play$/);
     await app.find('button', /^Play again$/);
-    await app.find('text', /^S3 is the leader and wears the crown/);
+    await app.find('text', /^The next heartbeat told the followers/);
     await app.click('button', LEADER);
     await app.click('button', /^Crash$/);
     await app.find('text', /^S\d is the leader in term \d\. S3 is down\.$/);
