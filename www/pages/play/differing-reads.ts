@@ -98,6 +98,10 @@ const majorityIn = (frame: Frame): number =>
     (group) => isMajority(majorities(currentConfiguration(frame), group)) && outside(group, frame).length > 0,
   );
 
+/** How far `firstFrame` looks ahead. */
+export const longestWaitUs = ({ settings }: Frame): number =>
+  ELECTIONS * settingValue(settings, 'election-timeout').maxUs;
+
 /** Gives commands to a copy of the present moment, and runs it until a condition holds. `null` if that takes too long. */
 export function firstFrame(
   session: SessionView,

@@ -6,7 +6,7 @@ import { currentConfiguration, leaderOf } from '../../explain/quorum.ts';
 import type { Command, Frame } from '../../generated/engine.ts';
 import { fault, partition } from '../../scenario/commands.ts';
 import type { Problem } from '../../state/problems.ts';
-import { firstFrame } from './differing-reads.ts';
+import { firstFrame, longestWaitUs } from './differing-reads.ts';
 
 const change = (kind: 'learner' | 'add' | 'remove', server: string): Command => ({
   type: 'change',
@@ -21,16 +21,24 @@ const LAST_ENTRIES = 64;
 export function finishEarlierChange(session: Session): void {
   const { script } = session.scenario();
   const nowUs = session.atUs();
-  const begun = script.findLast(({ atUs, command }) => atUs <= nowUs && command.type === 'change')?.command;
-  if (begun?.type !== 'change') return;
+  const begun = script.findLast(({ atUs, command }) => atUs <= nowUs && command.type === 'change');
+  if (!begun) return;
   const next = script.find(({ atUs }) => atUs > nowUs);
-  if (next && 'servers' in next.command && next.command.servers[0] === begun.servers[0])
-    session.seek(next.atUs);
+  // `inTwoSteps` never waits longer. A later line is part of the scenario's own story.
+  const latestUs = begun.atUs + longestWaitUs(session.frame(1, 0, true)) + 1;
+  if (next && next.atUs <= latestUs && isSecondStep(begun.command, next.command)) session.seek(next.atUs);
   const leader = leaderOf(session.frame(0, LAST_ENTRIES, true));
   const index = leader?.log.findLast(({ kind }) => kind === 'configuration')?.index ?? 0;
   const isCommitted = (later: Frame) => (leaderOf(later)?.commitIndex ?? 0) >= index;
   const done = firstFrame(session, [], isCommitted, LOOKS_PER_ELECTION);
   if (done && done.atUs > session.atUs()) session.seek(done.atUs);
+}
+
+function isSecondStep(first: Command, second: Command): boolean {
+  if (first.type !== 'change' || !('servers' in second) || second.servers[0] !== first.servers[0])
+    return false;
+  if (first.change === 'learner') return second.type === 'change' && second.change === 'add';
+  return first.change === 'remove' && second.type === 'fault' && second.fault === 'crash';
 }
 
 /** A learner catches up, and then becomes a voter. It is a running server that has no vote yet, or else a new one. */

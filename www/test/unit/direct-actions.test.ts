@@ -176,6 +176,12 @@ test('a change of members is completed, although the user does not wait for it',
   expectReplay();
 });
 
+test('a change of members does not skip ahead to a later line of the scenario', async () => {
+  const { frame, changeMembers } = cluster('@100ms remove S5;@60s crash S5');
+  await changeMembers('S4');
+  expect(frame().atUs).toBeLessThan(300_000);
+});
+
 test('a leader without a majority cannot change the members', async () => {
   const { click, changeMembers, notice, text } = cluster();
   click('split');
