@@ -37,7 +37,8 @@ export function overlay(
   if (state.sharing !== null) {
     const question = state.scene.mode.type === 'logs' ? state.asking : null;
     const figureEditor: Shareable<unknown>['figureEditor'] = (tab, chooseFigure) =>
-      EDITOR.request()?.figureEditor({ props, tab, chooseFigure }) ?? placeholder(EDITOR);
+      EDITOR.request()?.figureEditor({ props, tab, chooseFigure }) ??
+      html`<div class="editor-loading">${placeholder(EDITOR)}</div>`;
     const { playgroundUrl } = state;
     const form = question
       ? shareForm({ ...shareableQuestion(props, question, state.sharing), playgroundUrl })

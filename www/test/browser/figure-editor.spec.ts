@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import sharp from 'sharp';
-import { accessibilityProblems, expect, leader, test } from './page.ts';
+import { accessibilityProblems, expect, hold, leader, test } from './page.ts';
 
 test.use({ isFirstVisit: true });
 
@@ -226,6 +226,16 @@ test('the editor names a slider that it does not offer itself, and the way to a 
   await expect(page.getByRole('combobox', { name: 'Slider' })).toHaveValue('fsync S3');
   await author.press('Picture or GIF', 'Still');
   await expect(page.getByText('For a GIF, choose Once or Loop.')).toBeVisible();
+});
+
+test('the tabs stay in their place while the editor loads', async ({ page }) => {
+  const release = await hold(page, /\/editor-/);
+  await page.goto(ELECTION);
+  await button(page, 'Edit this figure').click();
+  const before = await button(page, 'Picture or GIF').boundingBox();
+  release();
+  await expect(preview(page)).toBeVisible();
+  expect(await button(page, 'Picture or GIF').boundingBox()).toEqual(before);
 });
 
 test('a GIF plays the clip, can be cancelled, and is refused if it is too long', async ({ page }) => {
