@@ -193,6 +193,8 @@ export type Report =
   /** A link begins to open. */
   | { readonly type: 'sceneEntered'; readonly scene: Scene }
   | { readonly type: 'linkOpened' }
+  /** The controller that the mode was waiting for has loaded, so the page has a link again. */
+  | { readonly type: 'modeLoaded' }
   | { readonly type: 'workProgressed'; readonly progress: State['progress'] }
   | { readonly type: 'figureChanged'; readonly figure: State['figure'] }
   | { readonly type: 'figureTextOpened'; readonly figure: SavedFigure | null }

@@ -121,7 +121,7 @@ export class Effects {
         this.#modes.controller?.settled?.();
         this.#modes.figure?.settled();
         // The fields of a figure can outlast a lesson that does not exist.
-        if (isFigure(scene) && this.#modes.isLoading) void this.#modes.load().then(() => this.#settle());
+        if (isFigure(scene) && this.#modes.isLoading) void this.#modes.load();
       }
       if (scene.overlay === 'verdict' && !scene.playing) void this.#diagnose();
     } catch (thrown) {

@@ -79,9 +79,11 @@ export class Modes {
   async load(): Promise<Controller | undefined> {
     const { state, apply } = this.#store;
     const { mode } = state.scene;
+    const wasLoading = this.isLoading;
     try {
       if (this.#needsFigure) await this.#figure.load();
       if (this.isLoading) await this.#controllerOf(mode.type)?.load();
+      if (wasLoading) apply({ type: 'modeLoaded' });
     } catch {
       apply({ type: 'modeLeft' });
       apply({ type: 'sceneChanged', changes: NO_FIGURE });

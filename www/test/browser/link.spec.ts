@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { SITE } from '../../../scripts/lib/builds.mjs';
-import { chooseScenario, expect, open, scenarioTitle, server, test, timeMs } from './page.ts';
+import { chooseScenario, expect, hold, open, scenarioTitle, server, test, timeMs } from './page.ts';
 
 const LINK =
   '#raft+1/title+Three+of+them/servers+3/seed+7/100ms+timeout+S1/600ms+C1+put+x=1/2000ms+end/at=700.5ms/view=space-time';
@@ -126,6 +126,15 @@ test('a link whose run differs today leads to the build that gives its fingerpri
   await expect(server(page, /^S\d, /)).toHaveCount(4);
   const original = page.getByRole('link', { name: 'Open the original run' });
   await expect(original).toHaveAttribute('href', new URL(`releases/0.2.0-bd70c6d/${link}`, page.url()).href);
+});
+
+test('the address follows a panel whose code arrives late', async ({ page }) => {
+  const release = await hold(page, /play-controller/);
+  await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=100ms');
+  await page.getByRole('button', { name: 'Timeouts', exact: true }).click();
+  await page.waitForTimeout(1500); // longer than the pause between two updates of the address
+  release();
+  await expect.poll(() => hash(page)).toContain('/panel=timeouts');
 });
 
 test('a paused page does not change its address', async ({ page }) => {
