@@ -44,7 +44,7 @@ export class StoryTeller implements Story {
     this.knownUs = from?.atUs ?? 0;
     if (from) this.#resume(from);
     this.#tellers = [Mishaps, Incidents, Elections, ...(omitsClients ? [] : [Operations]), Transactions].map(
-      (Teller) => new Teller(this.#narration),
+      (Teller) => new Teller(this.#narration, from),
     );
   }
 

@@ -2,7 +2,7 @@
 // that a client sends one after another are one step. After an incident, one request of a slow load is told, to show what has changed.
 
 import { settingValue } from '../../engine/settings.ts';
-import type { Event, Operation, Outcome, TraceEvent } from '../../generated/engine.ts';
+import type { Event, Frame, Operation, Outcome, TraceEvent } from '../../generated/engine.ts';
 import { type Claim, mentions, type Statement, sentence } from '../claims.ts';
 import { committedSentence } from '../commit-reasons.ts';
 import { clientName, inWords, list, serverName, verb } from '../format.ts';
@@ -71,8 +71,10 @@ export class Operations {
   #example: Request | null = null;
   #exampleEntry: OpenEntry | null = null;
 
-  constructor(story: Narration) {
+  /** `from` is where the story begins, if not with the run. */
+  constructor(story: Narration, from?: Frame) {
     this.#story = story;
+    for (const { id, current } of from?.clients ?? []) if (current) this.#unanswered.set(current.op, id);
   }
 
   read(traceEvent: TraceEvent): void {

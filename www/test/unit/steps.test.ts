@@ -559,6 +559,15 @@ test('a story that begins in the middle of a run is true too', () => {
   }
 });
 
+test('a story that begins while a client waits does not name a later write, which its picture hides', () => {
+  const { session, endUs } = storyOf(`raft 1;set client-retry never;set client-window 2;set client-timeout 9s
+@0ms timeout S1;@100ms crash S5;@200ms C1 put x=1 via S5;@500ms C1 put x=2 via S2;@1s end`);
+  session.seek(400_000);
+  const story = new StoryTeller(session, session.frame(0, 4));
+  story.readOn(endUs);
+  expect(story.steps.at(-1)?.text).toBe('C1 learns that its write has failed.');
+});
+
 test('after a system is chosen, its writes are one step, until the reader does something', () => {
   const session = ENGINE.open('raft 1\n@0ms timeout S1\n');
   while (session.playTo(500_000, 100) < 500_000) {}
