@@ -550,9 +550,7 @@ export class RaftPlayground extends HTMLElement {
     this.#renderActions();
     if (this.#viewModel === null) return false;
     const { frame, violation, story } = this.#viewModel;
-    const action: Action | null | undefined = isFigure(this.state.scene)
-      ? { type: 'playToggled' }
-      : shortcut(event.key, this.state, frame, violation, story);
+    const action = shortcut(event.key, this.state, frame, violation, story);
     if (!action) return false;
     event.preventDefault();
     const skipsText = event.repeat && action.type === 'lessonCommanded'; // the reader holds the key

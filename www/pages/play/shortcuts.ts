@@ -14,6 +14,7 @@ import {
 } from '../../panels/selection-actions.ts';
 import { HEAL } from '../../scenario/commands.ts';
 import { VIEWS } from '../../scene/fields.ts';
+import { isFigure } from '../../scene/scene.ts';
 import { DEFAULT_SPEED } from '../../scene/speed.ts';
 import { type Action, ASK_THE_LOGS, backToQuestion, SHOW_LESSONS } from '../../state/actions.ts';
 import { stepEvidence } from '../../state/evidence.ts';
@@ -158,6 +159,7 @@ export function shortcut(
   violation: ShownViolation | null = null,
   story: StoryView | null = null,
 ): Action | null {
+  if (isFigure(state.scene)) return key === ' ' ? { type: 'playToggled' } : null;
   if (state.scene.mode.type === 'logs') return questionKey(key, state);
   // The run behind *Share* is what is being shared.
   if (state.sharing !== null && key !== 'Escape' && key !== 's') return null;
