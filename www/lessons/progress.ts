@@ -1,6 +1,6 @@
 // The reader's progress in the lessons, and the commands that control a lesson.
 
-import type { LogCell } from '../generated/engine.ts';
+import type { Command, LogCell } from '../generated/engine.ts';
 import type { Lesson } from './lesson.ts';
 
 export interface LessonResults {
@@ -36,6 +36,8 @@ export interface LessonProgress extends LessonResults {
   readonly isOriginalRun: boolean;
   /** Whether the reader has changed the run since the step began. */
   readonly isChanged: boolean;
+  /** If so, the last command that the lesson's own run does not have. */
+  readonly lastChange: Command | null;
   /** Whether the run skips ahead, as fast as possible, until the condition of the step holds. */
   readonly isSearching: boolean;
   /** Whether the lesson is on its way to the step of a link. */
@@ -75,6 +77,7 @@ export const NO_PROGRESS: LessonProgress = {
   captionAtStart: null,
   isOriginalRun: true,
   isChanged: false,
+  lastChange: null,
   isSearching: false,
   isRestoring: false,
   offered: [],

@@ -9,7 +9,7 @@ import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
 import { offeredCommands } from './commands.ts';
 import { syncResults } from './completed.ts';
-import { firstDifferenceUs } from './original-run.ts';
+import { firstDifferenceUs, lastAddedCommand } from './original-run.ts';
 import { positionOf, windowBefore } from './position.ts';
 import { Quiz } from './quiz.ts';
 import { StepEvents, type StepStart } from './step-events.ts';
@@ -159,13 +159,17 @@ export class LessonCursor {
   /** Compares the run on the page with the lesson's own run. */
   compare(session: Session): void {
     const text = session.text();
-    if (text !== this.#followedText) this.#events = null;
+    const isNewText = text !== this.#followedText;
+    if (isNewText) this.#events = null;
     this.#followedText = text;
     const { isOriginalRun, isChanged } = this.progress;
     const isOurs = this.isLessonRun(session);
-    const differs = isOurs && Number.isFinite(firstDifferenceUs(text, this.trialText ?? this.ownText));
-    if (isOurs !== isOriginalRun || differs !== isChanged)
-      this.update({ isOriginalRun: isOurs, isChanged: differs });
+    const own = this.trialText ?? this.ownText;
+    const differs = isOurs && Number.isFinite(firstDifferenceUs(text, own));
+    if (isOurs !== isOriginalRun || differs !== isChanged || (differs && isNewText)) {
+      const lastChange = differs ? lastAddedCommand(text, own) : null;
+      this.update({ isOriginalRun: isOurs, isChanged: differs, lastChange });
+    }
   }
 
   /** The events since the current step began, in the run on the page. */

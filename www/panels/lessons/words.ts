@@ -155,10 +155,10 @@ function toldOf(violation: ShownViolation): string {
 }
 
 /** Why the page does not show what the lesson's text describes. */
-function deed({ progress, viewModel }: LessonView): string {
+function deed({ progress }: LessonView): string {
   if (!progress.isOriginalRun) return 'You opened another scenario.';
   if (!progress.isChanged) return 'You moved to another moment.';
-  const command = viewModel.lastCommands.at(-1);
+  const command = progress.lastChange;
   return `You ${(command && deedOf(command)) ?? 'changed the run'}.`;
 }
 

@@ -238,6 +238,14 @@ test.each(Array.from({ length: SEEDS }, (_, n) => FIRST + n))(
   240_000,
 );
 
+test('a link to a changed lesson names the change', async () => {
+  const sender = await drawnPage('?lesson=07-partitions&step=2');
+  sender.dispatch({ type: 'commandsWritten', lines: 'crash S2' });
+  await finishInput(sender);
+  expect(drawn(sender).sentence.join()).toContain('You crashed S2.');
+  await expectSame(sender, await sender.url(), []);
+});
+
 // A random walk seldom gets as far as a lesson's tasks.
 test.each(inTurn(LESSONS, 2))(
   'a link draws each screen of the lesson $name',
