@@ -28,6 +28,8 @@ export class StoryTeller implements Story {
   readonly #trace: TraceReader;
   readonly #narration: Narration;
   readonly #tellers: readonly { read(event: TraceEvent): void }[];
+  /** Where the story begins. Its first step can be later, if a caption has replaced the start. */
+  readonly start: Pick<Frame, 'seq' | 'atUs'>;
   /** The next event to read. */
   seq: number;
   /** Until when the run has been read. */
@@ -40,8 +42,9 @@ export class StoryTeller implements Story {
     this.#run = run;
     this.#trace = new TraceReader(run, 128);
     this.#narration = new Narration(this.#trace, run, from?.servers.length);
-    this.seq = from?.seq ?? 0;
-    this.knownUs = from?.atUs ?? 0;
+    this.start = { seq: from?.seq ?? 0, atUs: from?.atUs ?? 0 };
+    this.seq = this.start.seq;
+    this.knownUs = this.start.atUs;
     if (from) this.#resume(from);
     this.#tellers = [Mishaps, Incidents, Elections, ...(omitsClients ? [] : [Operations]), Transactions].map(
       (Teller) => new Teller(this.#narration, from),

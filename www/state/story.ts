@@ -105,8 +105,8 @@ export class StoryBuilder {
   #tellerFor(session: SessionView, frame: Frame, text: string): StoryTeller {
     const { branch, seq, atUs } = frame;
     const teller = this.#teller;
-    const isNear = teller && (teller.steps[0]?.atUs ?? 0) <= atUs && seq < teller.seq + 2 * PAST_EVENTS;
-    const isLong = teller && isEndless(frame) && seq > (teller.steps[0]?.seq ?? 0) + LONGEST_EVENTS;
+    const isNear = teller && teller.start.atUs <= atUs && seq < teller.seq + 2 * PAST_EVENTS;
+    const isLong = teller && isEndless(frame) && seq > teller.start.seq + LONGEST_EVENTS;
     if (isNear && !isLong && branch === this.#branch && text === this.#text) return teller;
     this.#branch = branch;
     this.#text = text;

@@ -71,6 +71,13 @@ test('the story goes on with a run that has no end, and follows a command to its
   expect(before).toBeGreaterThan(3);
 });
 
+test('a story is read to its end, although a caption just after the playhead replaces its start', () => {
+  const session = ENGINE.open('raft 1\n@1ms say "Five servers."\n@10s end');
+  const builder = new StoryBuilder();
+  for (let frame = 0; frame < 20; frame += 1) view(builder, session);
+  expect(view(builder, session)).toMatchObject({ isReading: false, at: 0 });
+});
+
 test('a violation is news until the next step that is no caption', () => {
   const step = { atUs: 0, untilUs: 0, text: '', aside: null, claims: [] };
   const steps = [
