@@ -138,17 +138,20 @@ function drawn({ root }: DrawnPage) {
   };
 }
 
+/** Lets two pages know the same part of the future. */
+async function lookEquallyFar(...pages: DrawnPage[]) {
+  const knownUs = Math.max(...pages.map((page) => page.frame().endUs));
+  for (const { session, settle } of pages) {
+    session().lookAhead(knownUs, Infinity);
+    await settle();
+  }
+}
+
 async function expectSame(sender: DrawnPage, url: string, path: readonly string[]) {
   const reader = await drawnPage(url, sender.state().page);
   const how = `${path.join(' › ')}\n${url}\n`;
-  if (isLessonOnStage(sender.state())) {
-    // The style sheet hides the future there, so the link does not say how much of it is known.
-    const knownUs = Math.max(sender.frame().endUs, reader.frame().endUs);
-    for (const { session, settle } of [sender, reader]) {
-      session().lookAhead(knownUs, Infinity);
-      await settle();
-    }
-  }
+  // The style sheet hides the future there, so the link does not say how much of it is known.
+  if (isLessonOnStage(sender.state())) await lookEquallyFar(sender, reader);
   expect(reader.refusals, how).toEqual([]);
   expect(reader.scene().playing, how).toBe(false);
   expect(drawn(reader), how).toEqual(drawn(sender));
@@ -231,6 +234,8 @@ test.each(Array.from({ length: SEEDS }, (_, n) => FIRST + n))(
         page.dispatch({ type: 'scrubbed', atUs: 400_000 });
         await page.settle();
       }
+      // This diagram also has shapes beyond its window, which it clips.
+      if (reader.root.querySelector('.figure .space-time')) await lookEquallyFar(author, reader);
       expect(drawn(reader), `${path.join(' › ')}\n${text()}`).toEqual(drawn(author));
       reader.session().free();
     }
