@@ -4660,8 +4660,10 @@ isOn: optional("figure", FLAG) },
 		/** The write that is told in detail. */
 		#example = null;
 		#exampleEntry = null;
-		constructor(story) {
+		/** `from` is where the story begins, if not with the run. */
+		constructor(story, from) {
 			this.#story = story;
+			for (const { id, current } of from?.clients ?? []) if (current) this.#unanswered.set(current.op, id);
 		}
 		read(traceEvent) {
 			const { event } = traceEvent;
@@ -5147,6 +5149,8 @@ isOn: optional("figure", FLAG) },
 		#trace;
 		#narration;
 		#tellers;
+		/** Where the story begins. Its first step can be later, if a caption has replaced the start. */
+		start;
 		/** The next event to read. */
 		seq;
 		/** Until when the run has been read. */
@@ -5158,8 +5162,12 @@ isOn: optional("figure", FLAG) },
 			this.#run = run;
 			this.#trace = new TraceReader(run, 128);
 			this.#narration = new Narration(this.#trace, run, from?.servers.length);
-			this.seq = from?.seq ?? 0;
-			this.knownUs = from?.atUs ?? 0;
+			this.start = {
+				seq: from?.seq ?? 0,
+				atUs: from?.atUs ?? 0
+			};
+			this.seq = this.start.seq;
+			this.knownUs = this.start.atUs;
 			if (from) this.#resume(from);
 			this.#tellers = [
 				Mishaps,
@@ -5167,7 +5175,7 @@ isOn: optional("figure", FLAG) },
 				Elections,
 				...omitsClients ? [] : [Operations],
 				Transactions
-			].map((Teller) => new Teller(this.#narration));
+			].map((Teller) => new Teller(this.#narration, from));
 		}
 		get steps() {
 			return this.#narration.steps;
@@ -5420,8 +5428,8 @@ isOn: optional("figure", FLAG) },
 		#tellerFor(session, frame, text) {
 			const { branch, seq, atUs } = frame;
 			const teller = this.#teller;
-			const isNear = teller && (teller.steps[0]?.atUs ?? 0) <= atUs && seq < teller.seq + 2 * PAST_EVENTS;
-			const isLong = teller && isEndless(frame) && seq > (teller.steps[0]?.seq ?? 0) + LONGEST_EVENTS;
+			const isNear = teller && teller.start.atUs <= atUs && seq < teller.seq + 2 * PAST_EVENTS;
+			const isLong = teller && isEndless(frame) && seq > teller.start.seq + LONGEST_EVENTS;
 			if (isNear && !isLong && branch === this.#branch && text === this.#text) return teller;
 			this.#branch = branch;
 			this.#text = text;
