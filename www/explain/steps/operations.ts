@@ -71,7 +71,7 @@ export class Operations {
   #example: Request | null = null;
   #exampleEntry: OpenEntry | null = null;
 
-  /** `from` is where the story begins, if not with the run. */
+  /** `from` is the first frame of a story that begins in the middle of a run. */
   constructor(story: Narration, from?: Frame) {
     this.#story = story;
     for (const { id, current } of from?.clients ?? []) if (current) this.#unanswered.set(current.op, id);

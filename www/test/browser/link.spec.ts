@@ -128,11 +128,11 @@ test('a link whose run differs today leads to the build that gives its fingerpri
   await expect(original).toHaveAttribute('href', new URL(`releases/0.2.0-bd70c6d/${link}`, page.url()).href);
 });
 
-test('the address follows a panel whose code arrives late', async ({ page }) => {
+test('the URL is updated after a panel’s code loads late', async ({ page }) => {
   const release = await hold(page, /play-controller/);
   await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=100ms');
   await page.getByRole('button', { name: 'Timeouts', exact: true }).click();
-  await page.waitForTimeout(1500); // longer than the pause between two updates of the address
+  await page.waitForTimeout(1500); // longer than the pause between two updates of the URL
   release();
   await expect.poll(() => hash(page)).toContain('/panel=timeouts');
 });
