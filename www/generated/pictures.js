@@ -4660,7 +4660,7 @@ isOn: optional("figure", FLAG) },
 		/** The write that is told in detail. */
 		#example = null;
 		#exampleEntry = null;
-		/** `from` is where the story begins, if not with the run. */
+		/** `from` is the first frame of a story that begins in the middle of a run. */
 		constructor(story, from) {
 			this.#story = story;
 			for (const { id, current } of from?.clients ?? []) if (current) this.#unanswered.set(current.op, id);
