@@ -13,6 +13,7 @@ import { commandButton } from './controls/panel.ts';
 import { answer, facts, notAvailable } from './facts.ts';
 import { icons } from './icons.ts';
 import { openCard } from './on-demand.ts';
+import { keepsFocus } from './popup.ts';
 import { clientItems, itemButtons, linkItems } from './selection-actions.ts';
 
 export function inspector(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
@@ -21,7 +22,7 @@ export function inspector(viewModel: ViewModel, state: State, dispatch: Dispatch
     return html`${openCard({ viewModel, state, dispatch })}`;
   const title =
     selection.type === 'client' ? `Client ${selection.id}` : `Link ${selection.from} – ${selection.to}`;
-  return html`<div class="panel scroll" id="inspector" tabindex="0" role="region" aria-label="Inspector">
+  return html`<div class="panel scroll" id="inspector" tabindex="0" role="region" aria-label="Inspector" ${keepsFocus()}>
     <div class="titled">
       <h2 class="inspect-title">${title}</h2>
       <button type="button" class="tool small" aria-label="Close the inspector" title="Close (Esc)" @click=${() => dispatch({ type: 'selectionCleared' })}>${icons.close}</button>

@@ -1,6 +1,6 @@
 // What dialogs and menus share: they take the focus when they appear, and give it back when they disappear.
 
-import { AsyncDirective, directive, type ElementPart } from 'lit-html/async-directive.js';
+import { AsyncDirective, Directive, directive, type ElementPart } from 'lit-html/async-directive.js';
 
 export interface PopupOptions {
   /** Within another page, a popup takes the focus only from its own playground. */
@@ -60,6 +60,18 @@ export class Popup<Options extends PopupOptions = PopupOptions> extends AsyncDir
 }
 
 export const popup = directive(Popup<PopupOptions>);
+
+class KeepsFocus extends Directive {
+  render(): void {}
+
+  override update({ element }: ElementPart): void {
+    if (!element.contains(focusedBeside(element))) return;
+    queueMicrotask(() => isFocusLost() && focus(element));
+  }
+}
+
+/** A directive for a panel that is no popup. Like a popup, it takes the focus when a rendering removes its focused control. */
+export const keepsFocus = directive(KeepsFocus);
 
 /** What has the focus in the same shadow tree. */
 const focusedBeside = (element: Element): Element | null =>

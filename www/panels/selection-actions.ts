@@ -1,7 +1,7 @@
 // What the reader can do with the cluster, a server, a client, a link or a message: the label, key, condition and effect of each action. The
 // footer and the menus of the stage, the inspector, the controls for faults, the keys and the help read this file.
 
-import { html, type TemplateResult } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import { isPartitioned, sideOf } from '../diagrams/cluster/partition-sides.ts';
 import { siteWith } from '../diagrams/cluster/sites.ts';
 import { namesOrCount } from '../diagrams/large-clusters.ts';
@@ -38,14 +38,17 @@ export const actionOf = ({ does, isRequest }: Item): Action =>
 
 export const isPossible = ({ can }: Item): boolean => can !== false;
 
-/** The items as buttons. Those that have no effect now are disabled. */
-export const itemButtons = (items: readonly Item[], dispatch: Dispatch): readonly TemplateResult[] =>
-  items.map(
-    (
-      item,
-    ) => html`<button type="button" class="button ${item.kind ?? ''}" title="${'type' in item.does ? item.label : linesOf(item.does)}${item.key ? ` (${item.key})` : ''}"
-      ?disabled=${!isPossible(item)} @click=${() => dispatch(actionOf(item))}>${item.label}</button>`,
-  );
+/**
+ * A button for each item that has an effect now. Buttons are reused by their position in `items`, so do not filter that list: the focused
+ * button would turn into another action.
+ */
+export function itemButtons(items: readonly Item[], dispatch: Dispatch): (TemplateResult | typeof nothing)[] {
+  return items.map((item) => {
+    if (!isPossible(item)) return nothing;
+    return html`<button type="button" class="button ${item.kind ?? ''}" title="${'type' in item.does ? item.label : linesOf(item.does)}${item.key ? ` (${item.key})` : ''}"
+      @click=${() => dispatch(actionOf(item))}>${item.label}</button>`;
+  });
+}
 
 /** Only a leader's configuration is sure to be current. */
 const isRemoved = (server: ServerFrame, frame: Frame): boolean =>
@@ -192,8 +195,11 @@ export function operationItems(frame: Frame, server?: Name, client?: Name): read
 }
 
 /** What can be done with a client. */
-export const clientItems = (id: Name, frame: Frame): readonly Item[] =>
-  [...operationItems(frame, undefined, id), splitOff(id, frame), ...moveItems(id, frame)].filter(isPossible);
+export const clientItems = (id: Name, frame: Frame): readonly Item[] => [
+  ...operationItems(frame, undefined, id),
+  splitOff(id, frame),
+  ...moveItems(id, frame),
+];
 
 /** Cuts a link or mends it: both ways at once, and each direction alone. */
 export function linkItems(a: Name, b: Name, { cuts }: Frame): readonly Item[] {
@@ -203,7 +209,7 @@ export function linkItems(a: Name, b: Name, { cuts }: Frame): readonly Item[] {
     does[0]?.type === 'cut' ? { label: `Cut ${what}`, does, kind: 'cut' } : { label: `Mend ${what}`, does };
   const [there, back] = [toggle(a, b), toggle(b, a)];
   return [
-    ...(there.type === back.type ? [item('both ways', there, back)] : []),
+    { ...item('both ways', there, back), can: there.type === back.type },
     item(`${a} → ${b}`, there),
     item(`${b} → ${a}`, back),
   ];
@@ -217,7 +223,7 @@ export function messageItems({ id, heldUs }: MessageFrame): readonly Item[] {
   });
   return [
     { ...item('Drop', 'drop'), kind: 'danger' },
-    ...(heldUs === null ? [item('Hold', 'hold')] : []),
+    { ...item('Hold', 'hold'), can: heldUs === null },
     item('Deliver now', 'deliver'),
     item('Duplicate', 'duplicate'),
   ];

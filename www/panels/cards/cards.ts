@@ -11,7 +11,7 @@ import { canChangeMembers } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { notAvailable } from '../facts.ts';
 import { icons } from '../icons.ts';
-import { popup } from '../popup.ts';
+import { keepsFocus, popup } from '../popup.ts';
 import { itemButtons } from '../selection-actions.ts';
 import { isLow, isStacked } from '../stage/shapes.ts';
 import { entryCard } from './entry.ts';
@@ -49,7 +49,7 @@ export function selectionCard(props: PageProps): TemplateResult {
     html`<div class="inspect-body scroll" tabindex="0" role="group" aria-label=${title} ${ref(revealFailedCheck)} ${wholeRows()}>${renamed(body, ui)}</div>`,
   );
   return html`<section class="inspect-card ${isOnStage ? placeOn(state.page) : ''}" id="inspector" aria-label="Inspector" aria-describedby="inspected" tabindex="-1"
-      ${isOnStage ? popup({ isEmbedded: state.isEmbedded }) : nothing}>
+      ${isOnStage ? popup({ isEmbedded: state.isEmbedded }) : keepsFocus()}>
     <div class="titled">
       <h2 class="inspect-title" id="inspected" aria-live=${state.scene.playing ? 'off' : 'polite'}>${title}</h2>
       <button type="button" class="tool small" aria-label="Close the inspector" title="Close (Esc)" @click=${() => dispatch({ type: 'selectionCleared' })}>${icons.close}</button>

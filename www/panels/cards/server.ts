@@ -9,7 +9,7 @@ import { clockError, DISK_FAULT_TEXTS, diskFault } from '../../explain/server-he
 import type { Frame, ProgressFrame, ServerFrame, TimerFrame, TwoPhaseFrame } from '../../generated/engine.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import { type Fact, facts } from '../facts.ts';
-import { isPossible, moveItems, operationItems, serverActions } from '../selection-actions.ts';
+import { moveItems, operationItems, serverActions } from '../selection-actions.ts';
 import { type CardContent, tiles } from './parts.ts';
 
 export function serverCard(
@@ -21,14 +21,16 @@ export function serverCard(
   const { id, up, paused } = server;
   const trouble = diskFault(server, frame);
   const can = serverActions(server, frame);
+  // Opposites share a button. The moves come last, because their number changes.
   const actions = [
-    ...(up ? [can.crash, can['power-off']] : [can.restart]),
-    ...[can.pause, can.resume, can.timeout, can.splitOff, can.heal, can.transfer],
+    up ? can.crash : can.restart,
+    { ...can['power-off'], can: up },
+    paused ? can.resume : can.pause,
+    ...[can.timeout, can.splitOff, can.heal, can.transfer, can.moveAway],
+    { ...can.remove, can: canRemove && can.remove.can },
+    ...operationItems(frame, id).map((item) => ({ ...item, can: up })),
     ...moveItems(id, frame),
-    can.moveAway,
-    ...(canRemove ? [can.remove] : []),
-    ...(up ? operationItems(frame, id) : []),
-  ].filter(isPossible);
+  ];
   const body = html`
     ${up ? nothing : html`<p class="soft">${whatSurvives(server)}</p>`}
     ${paused ? html`<p class="notice">The process is paused. Its timers have no effect, and incoming messages wait.</p>` : nothing}

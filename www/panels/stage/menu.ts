@@ -8,7 +8,7 @@ import type { Selection, Size, Ui } from '../../diagrams/types.ts';
 import type { Frame } from '../../generated/engine.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
-import { actionOf, clientItems, type Item, linkItems } from '../selection-actions.ts';
+import { actionOf, clientItems, type Item, isPossible, linkItems } from '../selection-actions.ts';
 import { anchored } from './anchored.ts';
 
 type WithMenu = Extract<Selection, { type: 'client' | 'link' }>;
@@ -22,13 +22,12 @@ export function stageMenu(
   const { frame } = viewModel;
   const menu = menuOf(selection, frame);
   const anchor = anchorOf(selection, frame, ui, viewModel.ui.size.cluster);
+  const button = (item: Item) =>
+    html`<button type="button" class="menu-item ${item.kind ?? ''}" @click=${() => dispatch(actionOf(item))}><span>${item.label}</span>${item.key ? html`<kbd>${item.key}</kbd>` : nothing}</button>`;
   return html`<div class="stage-menu" role="group" aria-label=${menu.title} tabindex="-1" ${anchored({ anchor, isEmbedded: state.isEmbedded })}>
     <div class="titled"><h2>${menu.title}</h2>
       <button type="button" class="tool small" aria-label="Close the menu" title="Close (Esc)" @click=${() => dispatch({ type: 'selectionCleared' })}>${icons.close}</button></div>
-    ${menu.items.map(
-      (item) =>
-        html`<button type="button" class="menu-item ${item.kind ?? ''}" @click=${() => dispatch(actionOf(item))}><span>${item.label}</span>${item.key ? html`<kbd>${item.key}</kbd>` : nothing}</button>`,
-    )}
+    ${menu.items.map((item) => (isPossible(item) ? button(item) : nothing))}
   </div>`;
 }
 

@@ -138,6 +138,23 @@ test('the inspector explains why a vote was refused and why an entry is not comm
   await expect(answer).toHaveText([/^\s*Why is it not committed\?/, /^\s*What happens to it\?/]);
 });
 
+test('the focus stays on an action of the inspector, and in the inspector when the action is gone', async ({
+  page,
+}) => {
+  await open(page);
+  await playUntil(page, leader(page));
+  await leader(page).press('Enter');
+  const inspector = page.getByRole('region', { name: 'Inspector', exact: true });
+  const action = (name: string | RegExp) => inspector.getByRole('button', { name, exact: true });
+  await action(/^Write /).press('i');
+  await expect(action('Heal')).toBeVisible();
+  await expect(action(/^Write /)).toBeFocused();
+  await action('Heal').press('Enter');
+  await expect(inspector).toBeFocused();
+  await action('Crash').press('Enter');
+  await expect(action('Restart')).toBeFocused();
+});
+
 test('the buttons for notable events and the divider between two views work with the mouse', async ({
   page,
 }) => {

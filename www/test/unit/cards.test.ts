@@ -48,6 +48,23 @@ describe.each(['stage', 'workbench'])('in the view %s', (view) => {
     expect(texts(page, '.inspect-actions button')).toEqual(['Drop', 'Hold', 'Deliver now', 'Duplicate']);
   });
 
+  test.each([
+    ['partition+S1+|+S2+S3+S4+S5', 'S1', 'Write'],
+    ['crash+S1', 'S1', 'Move far away'],
+    ['timeout+S3', 'S3', 'Read'],
+    ['cut+S1->S2', 'S1-S2', 'Cut S2 → S1'],
+  ])('a button keeps its action when %s changes the other buttons', async (command, selection, label) => {
+    const page = await drawnPage(
+      `#raft+1/0ms+timeout+S1/110ms+${command}/view=${view}/at=100ms/select=${selection}`,
+    );
+    const buttons = () => [...page.root.querySelectorAll('#inspector button, .stage-menu button')];
+    const [count, button] = [buttons().length, buttons().find((one) => one.textContent.startsWith(label))];
+    page.dispatch({ type: 'scrubbed', atUs: 111_000 });
+    await page.settle();
+    expect(buttons()).not.toHaveLength(count);
+    expect(buttons().find((one) => one === button)?.textContent).toContain(label);
+  });
+
   test('keys go through the messages, and a link opens one that has arrived', async () => {
     const page = await at(5);
     for (const key of 'ooO') await page.press(key);
