@@ -28,6 +28,7 @@ async function expectTrap(page: Page): Promise<void> {
 for (const url of ['./', '?break', '?logs=112/11/13'])
   test(`the dialog of ${url} traps the focus and restores it`, async ({ page }) => {
     await page.goto(url);
+    await expect(page.getByRole('main')).toBeVisible(); // a view may take the focus when it appears
     const [share, dialog] = [page.locator('.site-share'), page.getByRole('dialog')];
     for (const close of [() => page.keyboard.press('Escape'), () => page.mouse.click(5, 400)]) {
       await share.click();

@@ -1,7 +1,7 @@
 // What a course asks its students to do, by clicking on the stage.
 
 import type { Locator, Page } from '@playwright/test';
-import { chooseControls, expect, leader, playUntil, server, test } from './page.ts';
+import { chooseControls, expect, leader, playUntil, scenarioTitle, server, test } from './page.ts';
 
 test.use({ isFirstVisit: true });
 
@@ -71,11 +71,14 @@ test('a server joins the running cluster, another leaves, and a new cluster can 
 
 test('a scenario from the gallery plays, and so does a write in it', async ({ page }) => {
   await afterOpening(page);
-  await page.getByTitle('Choose a scenario').click();
+  await scenarioTitle(page).click();
   await button(page, /^How is a leader elected\?$/).click();
+  // Until the scenario has loaded, the leader is that of the opening.
+  await expect(scenarioTitle(page)).toHaveText('Electing a leader and committing a value');
   await expect(leader(page)).toBeVisible();
   await control(page, /^Write /).click();
-  await expect(entries(page, /^S\d entry 2: x=1,/)).toHaveCount(5);
+  // On a busy machine, the click comes after the scenario's own write of x=10.
+  await expect(entries(page, /^S\d entry (2: x=1|3: x=11?),/)).toHaveCount(5);
 });
 
 test('the paper’s Figure 8 can be built by clicking: an entry on a majority is overwritten', async ({

@@ -72,10 +72,12 @@ export async function chooseControls(page: Page, group: string): Promise<void> {
     .getByRole('tablist', { name: 'Controls' })
     .getByRole('tab', { name: new RegExp(`^${group}!?$`) });
   const list = page.getByRole('combobox', { name: 'Control group' });
+  // The controls are a tab on a medium page, and a panel on a phone.
+  const inTabs = page.getByRole('tab', { name: 'Controls', exact: true });
+  const sheet = page.getByRole('button', { name: 'Controls', exact: true });
+  await rendered(page);
+  await expect(tab.or(list).or(inTabs).or(sheet).first()).toBeVisible(); // the workbench may still be loading
   if ((await tab.or(list).count()) === 0) {
-    // The controls are a tab on a medium page, and a panel on a phone.
-    const inTabs = page.getByRole('tab', { name: 'Controls', exact: true });
-    const sheet = page.getByRole('button', { name: 'Controls', exact: true });
     await inTabs.or(sheet).click();
     await expect(tab.or(list)).toBeVisible();
   }

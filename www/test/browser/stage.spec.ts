@@ -80,6 +80,7 @@ test('a menu next to the selected server offers what can be done there, each wit
 }) => {
   await visit(page);
   await page.keyboard.press('End');
+  await rendered(page); // the leader changes
   await leader(page).focus();
   await page.keyboard.press('Enter');
   const menu = page.locator('.inspect-card');
