@@ -91,9 +91,9 @@ test('invalid content and attributes', async ({ page }) => {
         const within = <T>(selector: string) => element.shadowRoot?.querySelector(selector) as T | null;
         const settled = () => within('.page:not(.centred), .figure') ?? within('[role=alert]');
         const begun = performance.now();
-        while (settled() === null && performance.now() - begun < 20_000)
-          await new Promise((done) => setTimeout(done, 4));
-        await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+        await element.pause(); // resolves when the element has opened its content; until then, views may come and go
+        do await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+        while (settled() === null && performance.now() - begun < 20_000);
         return {
           settled: settled() !== null,
           broke: within('.trouble button') !== null,

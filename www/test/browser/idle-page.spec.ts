@@ -39,7 +39,7 @@ test('a paused page requests no frames and no timers', async ({ page }) => {
   await playUntil(page, leader(page));
   await expect.poll(() => withinASecond(page)).toEqual({ frames: 0, timers: 0 });
   await page.getByRole('button', { name: 'Play' }).click();
-  expect((await withinASecond(page)).frames).toBeGreaterThan(5);
+  await expect.poll(async () => (await withinASecond(page)).frames).toBeGreaterThan(5);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expect.poll(() => withinASecond(page)).toEqual({ frames: 0, timers: 0 });
 });
@@ -68,8 +68,7 @@ test('a hidden page requests no frames, and continues when it is visible again',
   // The click on Play may still load parts of the page and update the address.
   await expect.poll(() => withinASecond(page)).toEqual({ frames: 0, timers: 0 });
   await scrollTo(0);
-  await page.waitForTimeout(300);
-  expect((await withinASecond(page)).frames).toBeGreaterThan(5);
+  await expect.poll(async () => (await withinASecond(page)).frames).toBeGreaterThan(5);
 });
 
 test('the stage rests after two minutes without input, and goes on when the pointer moves', async ({

@@ -3,7 +3,17 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { goThroughLesson, largeButton, options } from './lesson-moves.ts';
-import { accessibilityProblems, expect, freshTest, goToPage, inTurn, open, server, test } from './page.ts';
+import {
+  accessibilityProblems,
+  expect,
+  freshTest,
+  goToPage,
+  inTurn,
+  open,
+  rendered,
+  server,
+  test,
+} from './page.ts';
 import { smallTexts } from './small-text.ts';
 
 const LESSONS = readFileSync('lessons/order', 'utf8').match(/^\S+/gm) ?? [];
@@ -255,6 +265,7 @@ test('the chapters have pictures, and the short path skips lessons', async ({ pa
   await button(page, 'Start the short path ▸').click();
   for (const number of [1, 2]) {
     await expect(page).toHaveURL(new RegExp(`lesson=0${number}`));
+    await rendered(page); // the URL can be ahead of the steps
     await page
       .getByRole('button', { name: /^Step \d+:/ })
       .last()

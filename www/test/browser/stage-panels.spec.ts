@@ -37,6 +37,7 @@ test('a case of Compare reads is played, shared and left again @main', async ({ 
   await embedded.goto(/src="(.*?)"/.exec(await frame.inputValue())?.[1]?.replaceAll('&amp;', '&') ?? '');
   await expect(button(embedded, stale)).toBeVisible();
   await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toHaveCount(0); // its preview has the same panel
   await panel.getByRole('combobox', { name: 'Case' }).selectOption('Back to your run');
   await expect(panel.getByRole('button', { name: / x is 10, after \d+ ms / })).toHaveCount(5);
   await button(page, 'Table of many reads').click();
