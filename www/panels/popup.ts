@@ -70,7 +70,7 @@ class KeepsFocus extends Directive {
   }
 }
 
-/** A directive for a panel that is no popup. Like a popup, it takes the focus when a rendering removes its focused control. */
+/** A directive for a panel that is not a popup. Like a popup, it takes the focus when a rendering removes its focused control. */
 export const keepsFocus = directive(KeepsFocus);
 
 /** What has the focus in the same shadow tree. */

@@ -158,15 +158,12 @@ const splitOff = (name: Name, frame: Frame) =>
   ({ ...moveItem('Split off', name, 'alone', frame), key: 'I', kind: 'cut' }) satisfies Item;
 
 /** Moves a server or client to each other side of the split. A client can also stand between the sides and reach all of them. */
-export const moveItems = (name: Name, frame: Frame): readonly Item[] =>
-  [
-    ...(frame.groups ?? []).map((group, side) =>
-      moveItem(`Move to ${namesOrCount(group)}`, name, side, frame),
-    ),
-    ...(frame.groups && name.startsWith('C')
-      ? [moveItem('Move between the sides', name, 'between', frame)]
-      : []),
-  ].filter(isPossible);
+export const moveItems = (name: Name, frame: Frame): readonly Item[] => [
+  ...(frame.groups ?? []).map((group, side) => moveItem(`Move to ${namesOrCount(group)}`, name, side, frame)),
+  ...(frame.groups && name.startsWith('C')
+    ? [moveItem('Move between the sides', name, 'between', frame)]
+    : []),
+];
 
 /** A write and a read, at this server or by this client. In a split, the client that asks a server is on its side. */
 export function operationItems(frame: Frame, server?: Name, client?: Name): readonly Item[] {

@@ -65,6 +65,18 @@ describe.each(['stage', 'workbench'])('in the view %s', (view) => {
     expect(buttons().find((one) => one === button)?.textContent).toContain(label);
   });
 
+  test('a button that moves a server keeps its side', async () => {
+    const splits = '0ms+partition+S1+S2+|+S3+|+S4+S5/110ms+partition+S1+|+S2+S3+|+S4+S5';
+    const page = await drawnPage(`#raft+1/${splits}/view=${view}/at=100ms/select=S2`);
+    const button = [...page.root.querySelectorAll('#inspector button')].find(
+      (one) => one.textContent === 'Move to S3',
+    );
+    page.dispatch({ type: 'scrubbed', atUs: 111_000 });
+    await page.settle();
+    expect(texts(page, '#inspector button')).toContain('Move to S1');
+    expect(button?.textContent).toBe('Move to S3');
+  });
+
   test('keys go through the messages, and a link opens one that has arrived', async () => {
     const page = await at(5);
     for (const key of 'ooO') await page.press(key);
