@@ -152,6 +152,11 @@ const CHINESE = {
   'state machine': '状态机',
   '# has applied # of # entries: #': '# 已应用 #/# 条日志：#',
 
+  // The author's notes.
+  'Note: #': '注：#',
+  'Note on #: #': '# 的注释：#',
+  'entries #–#': '日志 #–#',
+
   // Writes that are lost.
   lost: '已丢失',
   '# is lost': '# 已丢失',
