@@ -3,7 +3,7 @@
 import { nothing } from 'lit-html';
 import { filledIn } from '../explain/format.ts';
 import { isRead, operationLabel, writtenValue } from '../explain/operation.ts';
-import type { Frame, Operation } from '../generated/engine.ts';
+import type { Frame, Operation, ServerFrame } from '../generated/engine.ts';
 import type { Label } from './appearance/labels.ts';
 import type { ClusterLayout } from './cluster/layout.ts';
 import type { Zone } from './cluster/zones.ts';
@@ -23,6 +23,12 @@ export interface Appearance {
   /** The frame without the servers and clients that `hide` names, and without their messages. */
   shownPart(frame: Frame): Frame;
   layOutCluster(frame: Frame, size: Size, ui: ClusterUi): ClusterLayout;
+  /** The lines below a server, wrapped or shortened to the room that it has. */
+  fitLabels(labels: readonly string[], startsWithRole: boolean, subject: LabelledServer): readonly string[];
+}
+
+export interface LabelledServer extends Omit<LayerView, 'whole'> {
+  readonly server: ServerFrame;
 }
 
 /** Something that is drawn behind the servers and messages. */

@@ -103,6 +103,7 @@ const namesInFocus = (frame: Frame, ui: Ui): Name[] => {
   return [
     ...names,
     ...subjectsOf(spotlight),
+    ...(ui.annotations?.names ?? []),
     ...highlight.names,
     ...(chosen.length < MOST_CHOSEN ? chosen : []),
   ];

@@ -18,7 +18,9 @@ import {
   type MessageFrame,
   type ServerFrame,
 } from '../generated/engine.ts';
-import type { Appearance } from './appearance.ts';
+import type { LogAnnotations } from './annotations/types.ts';
+import type { Appearance, ClusterLayer } from './appearance.ts';
+import type { ClusterLayout } from './cluster/layout.ts';
 import type { Point, Size, SpaceTimeLayout } from './geometry.ts';
 import type { Motion } from './motion.ts';
 import type { Spotlight } from './spotlight.ts';
@@ -84,6 +86,8 @@ export interface Ui {
   /** The names, labels and layers that the author of a figure has chosen. */
   readonly appearance?: Appearance | undefined;
   readonly names?: Appearance['names'] | undefined;
+  /** Draws the author's notes, if the scenario has any. */
+  readonly annotations?: Annotator | undefined;
   /** Whether the cluster is on the stage. Then messages say what they contain. */
   readonly isOnStage: boolean;
   /** Whether the picture will never move. Then it has no playhead, and keeps no room for what comes later. */
@@ -111,6 +115,15 @@ export const UNTOUCHED = {
   gesture: null,
   isOnStage: false,
 } as const satisfies Partial<Ui>;
+
+/** Adds the author's notes to the cluster and the logs. Its code, in annotations/, is not part of a first visit. */
+export interface Annotator extends ClusterLayer {
+  /** The servers and clients that the notes are about. A large cluster draws them one by one. */
+  readonly names: readonly Name[];
+  layOutCluster(whole: Frame, ui: Ui): ClusterLayout;
+  /** `frame` has the servers that are drawn. */
+  inLogs(frame: Frame, ui: Ui, hasCluster: boolean): LogAnnotations;
+}
 
 /** Writes the names of messages over the diagrams. */
 export interface Labels {

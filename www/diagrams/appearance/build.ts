@@ -3,6 +3,7 @@
 import type { Appearance } from '../appearance.ts';
 import { cachedLayouts } from './cluster-layout.ts';
 import { hiding } from './hiding.ts';
+import { fitLabels } from './label-room.ts';
 import { labelsFor } from './labels.ts';
 import { layerDrawings } from './layers.ts';
 import type { NamedRegion } from './regions.ts';
@@ -44,5 +45,6 @@ function build(fields: AppearanceFields): Appearance {
     layers: layerDrawings(show, named),
     shownPart: hiding(hide),
     layOutCluster: cachedLayouts(),
+    fitLabels,
   };
 }

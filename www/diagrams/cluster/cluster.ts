@@ -40,6 +40,7 @@ import { zonesOf } from './zones.ts';
 
 /** Where the diagram has the servers and clients of this frame. */
 export const layoutOf = (whole: Frame, ui: Ui): ClusterLayout =>
+  ui.annotations?.layOutCluster(whole, ui) ??
   ui.appearance?.layOutCluster(summarizeBySide(whole, ui), ui.size.cluster, ui) ??
   layOutCluster(zonesOf(summarizeBySide(whole, ui)), ui.size.cluster, ui.isEnlarged, (r) => noteCount(ui, r));
 

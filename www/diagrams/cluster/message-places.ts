@@ -115,8 +115,10 @@ const longestTail = ({ kind }: MessageFrame, { start }: Path, at: Place): number
   Math.min(Math.hypot(at.x - start.x, at.y - start.y), kind === 'Heartbeat' ? 16 : 26);
 
 function sizeOf({ kind, heldUs, copy }: MessageFrame, words: string): Size {
-  if (words !== '') return { width: Math.max(22, Math.ceil(textWidth(words, 11, true)) + 9), height: 18 };
-  const side = heldUs !== null || copy ? 24 : kind === 'Heartbeat' ? 9 : 17;
+  const isBulky = kind === 'InstallSnapshot';
+  if (words !== '')
+    return { width: Math.max(22, Math.ceil(textWidth(words, 11, true)) + 9), height: isBulky ? 30 : 18 };
+  const side = heldUs !== null || copy || isBulky ? 24 : kind === 'Heartbeat' ? 9 : 17;
   return { width: side, height: side };
 }
 
@@ -150,6 +152,8 @@ function contentOf(
         entries > 1 ? labelOf(ui, '# entries', entries) : entry ? entryText(entry, ui) : translated(ui, text),
       );
     }
+    case 'InstallSnapshot':
+      return shortened(labelOf(ui, 'snapshot'));
     case 'Request':
     case 'Query':
       return shortened(operation ? operationText(ui, operation) : text);

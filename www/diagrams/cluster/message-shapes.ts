@@ -106,7 +106,7 @@ export const glyphOf = ({ kind, entries, success }: ShapeFields): Glyph => {
     case 'Heartbeat':
       return request(circle(4));
     case 'InstallSnapshot':
-      return request(square(7.5), LETTER_S);
+      return request(square(10), LETTER_S);
     case 'Prepare':
       return request(hexagon(8.5), QUESTION_MARK);
     case 'Vote':

@@ -32,10 +32,10 @@ export const message = (placed: PlacedMessage, ui: Ui, dispatch: Dispatch): Temp
 };
 
 /** A message with its content in words. */
-const labelled = ({ message: m, words, size: { width } }: PlacedMessage): TemplateResult => {
+const labelled = ({ message: m, words, size: { width, height } }: PlacedMessage): TemplateResult => {
   const isRequest = m.success === null;
-  return svg`<rect class="focus" x=${-width / 2 - 3} y="-12" width=${width + 6} height="24" rx="12" />
-    <rect class=${classes('glyph', !isRequest && 'answer')} x=${-width / 2} y="-9" width=${width} height="18" rx="9" />
+  return svg`<rect class="focus" x=${-width / 2 - 3} y=${-height / 2 - 3} width=${width + 6} height=${height + 6} rx="12" />
+    <rect class=${classes('glyph', !isRequest && 'answer')} x=${-width / 2} y=${-height / 2} width=${width} height=${height} rx="9" />
     <text class=${classes('content', isRequest && 'on-solid', m.success === false && 'no')} y="4">${words}</text>
     ${m.heldUs === null ? nothing : svg`<path class="held-mark" d="M${-width / 2 - 1} -10v20m${width + 2} -20v20" />`}`;
 };

@@ -14,12 +14,13 @@ import { fitted, textWidth } from '../text-size.ts';
 import type { Ui } from '../types.ts';
 import { FIRES_BELOW } from './gestures.ts';
 import { asKnownTo } from './islands.ts';
+import type { ClusterLayout } from './layout.ts';
 import { NOTE_HEIGHT, type ServerLayout, textRoom } from './server-room.ts';
 
 /** A server and what its picture depends on. */
 export interface Subject {
   readonly server: ServerFrame;
-  readonly layout: ServerLayout;
+  readonly layout: ClusterLayout;
   readonly frame: Frame;
   readonly ui: Ui;
 }
@@ -66,17 +67,20 @@ export function labelsOf(subject: Subject): ServerLabels {
   const name = (hasNameBelow(s, layout) && layout.namesBelow?.get(s.id)) || [];
   const lines = name.map((text, i) => nameLine(s.id, text, top + NOTE_HEIGHT * i));
   const shown = isHidden(ui, 'roles') ? [] : words.slice(skipped, skipped + layout.lines);
-  for (const [i, text] of shown.entries())
-    lines.push(wordLine(text, skipped + i === 0, top + NOTE_HEIGHT * name.length + 13 * i, layout, ui));
+  const fitting = ui.appearance?.fitLabels(shown, skipped === 0, subject) ?? shown;
+  for (const [i, text] of fitting.entries()) {
+    const isRole = skipped === 0 && (i === 0 || shown.length === 1);
+    lines.push(wordLine(text, isRole, top + NOTE_HEIGHT * name.length + 13 * i, layout));
+  }
   const spoken = [...(s.twoPhase && s.up ? [] : [roleName]), ...words];
   const latest = isPile ? undefined : latestValue(subject);
   if (latest !== undefined) {
     spoken.push(latest);
     const [onlyWord] = shown;
     // The value never takes room from the circles: it has a free line, or shares the only one with the role.
-    if (shown.length < layout.lines) lines.push(latestLine(latest, top + 13 * shown.length, layout));
+    if (fitting.length < layout.lines) lines.push(latestLine(latest, top + 13 * fitting.length, layout));
     else if (onlyWord && layout.lines === 1 && textWidth(`${onlyWord} ${latest}`) <= textRoom(layout))
-      lines[0] = wordLine(`${onlyWord} ${latest}`, skipped === 0, top, layout, ui);
+      lines[0] = wordLine(`${onlyWord} ${latest}`, skipped === 0, top, layout);
   }
   const add = (note: (subject: Subject, y: number) => Note) => {
     const last = lines.at(-1);
@@ -101,11 +105,8 @@ const nameLine = (id: string, text: string, y: number): Line => ({
   drawn: svg`<text class="long-name" data-name=${id} y=${y}>${text}</text>`,
 });
 
-function wordLine(whole: string, isRole: boolean, y: number, { lines, margins }: ServerLayout, ui: Ui): Line {
+function wordLine(text: string, isRole: boolean, y: number, { lines }: ServerLayout): Line {
   const size = isRole && lines === 2 ? 12 : 11;
-  // An author's label can have any length. The estimate is generous, and the English labels rely on that.
-  const slack = ui.appearance?.layers.some(({ room }) => room?.beside) ? 2 : 8; // an outline comes close
-  const text = margins ? fitted([whole], margins.text + slack, size, isRole && lines === 2) : whole;
   const width = textWidth(text, size, isRole);
   return { y, width, drawn: svg`<text class=${isRole ? 'role' : 'detail'} y=${y}>${text}</text>` };
 }

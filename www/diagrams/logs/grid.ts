@@ -8,9 +8,8 @@
 //   red outline with a cross                    something is wrong with it
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { clamp, type Point, round } from '../geometry.ts';
+import { clamp, type Point, round, type Size } from '../geometry.ts';
 import { fittedBy, monospaceWidth, textWidth } from '../text-size.ts';
-import type { Size } from '../types.ts';
 
 export interface LogGrid {
   /** The x coordinate of the first column, right of the row heads. */

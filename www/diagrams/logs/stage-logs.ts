@@ -5,6 +5,7 @@ import { nothing, svg, type TemplateResult } from 'lit-html';
 import { leaderOf } from '../../explain/quorum.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { leftToRight } from '../../scenario/partition.ts';
+import type { LogAnnotations } from '../annotations/types.ts';
 import { isHidden, labelOf, nameOf, translated, withNames } from '../appearance.ts';
 import { arrangementOf } from '../cluster/layout.ts';
 import { zonesOf } from '../cluster/zones.ts';
@@ -97,9 +98,10 @@ interface Row {
 
 export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispatch): TemplateResult {
   const frame = summarizeBySide(whole, ui);
-  const rows = rowsOf(frame, leaderOf(whole), ui, look);
+  const notes = ui.annotations?.inLogs(frame, ui, look.isGrouped ?? false);
+  const rows = rowsOf(frame, leaderOf(whole), ui, look, notes);
   const { hasIndexes = false, layers = [], aside } = look;
-  const labelled = rows.filter(({ above }) => above > 0).map(({ server }) => server.id);
+  const labelled = rows.filter(({ nextIndex }) => nextIndex !== undefined).map(({ server }) => server.id);
   const hasProgress = hasIndexes || labelled.length > 0;
   const progress = hasProgress
     ? [progressLayer(leaderOf(whole), (id) => hasIndexes || labelled.includes(id))]
@@ -108,7 +110,7 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
   if (frame.protocol === 'raft' && !look.hasOnlyTerms) items.push(termItem(frame, ui, look));
   items.push(...legendItems(layers, frame, ui));
   const planWith = (margin: number) =>
-    planFor(frame, rows, styledLegend(items, ui), ui, { ...look, hasIndexes: hasProgress, margin });
+    planFor(frame, rows, styledLegend(items, ui), ui, { ...look, hasIndexes: hasProgress, margin, notes });
   const { plan, counts } = withCounts(whole, ui, look, planWith);
   const { isNarrow, width, height, right, asideWidth } = plan;
   const scroll = look.scrolls ? stageScroll(lastIndexOf(frame), plan, ui, dispatch) : null;
@@ -129,12 +131,18 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
     row.place * grid.row +
     row.above +
     addedHeight(rows.filter(({ place }) => place < row.place));
+  const extentOf = (row: Row) => ({
+    id: row.server.id,
+    top: topOf(row) - row.above,
+    bottom: topOf(row) + grid.row + row.below,
+  });
   const arrangement = `${look.isGrouped ? arrangementOf(zonesOf(whole)) : ''} ${rows.map(({ above, below }) => above + below)}`;
   const content = () => svg`<g transform=${translate(plan)}>
       ${scroll?.slider ?? nothing}${indexHeader(grid, 7)}
       ${aside ? label(fitted([labelOf(ui, aside.heading)], asideWidth), { x: right + (asideWidth + (aside.inset ?? 0)) / 2, y: 7 }, FONT_SIZE, 'log-index') : nothing}
       ${rows.map((row) => stageRow(row.server, topOf(row), plan, look, view))}
       ${lastIndexOf(frame) > 0 && isNamed('commits', ui.spotlight) ? plan.legend.draw(translate({ x: plan.legendLeft, y: plan.legendTop })) : nothing}
+      ${notes?.draw({ grid, rows: rows.map(extentOf), left: -plan.x, bottom: plan.legendTop + plan.legend.height })}
     </g>`;
   return svg`<svg class=${classes('picture logs', !isShown && 'unnamed', scroll && 'scrolls')} width=${given.width} height=${given.height} viewBox="0 0 ${round(width)} ${round(height)}"
       role="group" aria-label="Logs" @click=${scroll?.click} @wheel=${scroll?.wheel} @pointerdown=${scroll?.down} @pointermove=${scroll?.move} @pointerup=${scroll?.up} @pointercancel=${scroll?.up}
@@ -156,7 +164,13 @@ function withCounts(frame: Frame, ui: Ui, { hasCopies }: LogsLook, planWith: (ma
   return { plan: planWith(0), counts: [] };
 }
 
-function rowsOf(frame: Frame, leader: ServerFrame | undefined, ui: Ui, { isGrouped }: LogsLook): Row[] {
+function rowsOf(
+  frame: Frame,
+  leader: ServerFrame | undefined,
+  ui: Ui,
+  { isGrouped }: LogsLook,
+  notes?: LogAnnotations,
+): Row[] {
   const groups = isGrouped
     ? zonesOf(frame).map(({ servers }) => servers)
     : [frame.servers.map(({ id }) => id)];
@@ -168,8 +182,8 @@ function rowsOf(frame: Frame, leader: ServerFrame | undefined, ui: Ui, { isGroup
   return frame.servers.map((server) => {
     const isLabelled = ui.spotlight?.nextIndexOf?.includes(server.id);
     const nextIndex = isLabelled ? known.find((one) => one.server === server.id)?.nextIndex : undefined;
-    const above = nextIndex === undefined ? 0 : ADDED_LINE;
-    const below = hasReplaced(server, ui) ? ADDED_LINE : 0;
+    const above = (nextIndex === undefined ? 0 : ADDED_LINE) + (notes?.above(server.id) ?? 0);
+    const below = (hasReplaced(server, ui) ? ADDED_LINE : 0) + (notes?.below(server.id) ?? 0);
     return { server, place: places.get(server.id) ?? 0, nextIndex, above, below };
   });
 }
@@ -178,7 +192,7 @@ const addedHeight = (rows: readonly Row[]): number =>
   rows.reduce((sum, { above, below }) => sum + above + below, 0);
 
 /** The indexes that the spotlight is on, as far as the frame has their entries. */
-function subjectsOf(rows: readonly Row[], ui: Ui): number[] {
+function subjectsOf(rows: readonly Row[], ui: Ui, noted: readonly number[] = []): number[] {
   const first = Math.min(
     ...rows.map(({ server }) => (server.snapshot ? Infinity : (server.log[0]?.index ?? Infinity))),
   );
@@ -189,6 +203,7 @@ function subjectsOf(rows: readonly Row[], ui: Ui): number[] {
     ...removedFrom(server, ui).map(({ index }) => index),
     ...(nextIndex === undefined ? [] : [nextIndex]),
   ]);
+  indexes.push(...noted);
   return Number.isFinite(first) ? indexes.filter((index) => index >= first) : indexes;
 }
 
@@ -200,12 +215,13 @@ function planFor(
   rows: readonly Row[],
   items: readonly LegendItem[],
   ui: Ui,
-  look: LogsLook & { readonly margin: number },
+  look: LogsLook & { readonly margin: number; readonly notes: LogAnnotations | undefined },
 ) {
-  const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes, margin, scrolls } = look;
+  const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes, margin, scrolls, notes } = look;
+  const { top = 0, bottom = 0 } = notes ?? {};
   const given = ui.size.logs;
   const count = Math.max(...rows.map(({ place }) => place)) + 1;
-  const [added, asideWidth] = [addedHeight(rows), aside?.width(given.width) ?? 0];
+  const [added, asideWidth] = [addedHeight(rows) + top + bottom, aside?.width(given.width) ?? 0];
   const triangles = hasIndexes ? TRIANGLES : 0;
   const between = Math.max(triangles, aside?.spaceBetween ?? 0);
   // A line under an entry needs more space than its outline.
@@ -219,7 +235,7 @@ function planFor(
     aside?.lowestRow(frame) ?? 0,
     isStacked ? stackedRow : LOWEST_ROW + Math.max(0, triangles - 3),
   );
-  const subjects = subjectsOf(rows, ui);
+  const subjects = subjectsOf(rows, ui, notes?.subjects);
   const leastHeight = HEADER_HEIGHT + added + count * lowestRow;
   const at = (scale: number) => {
     const [width, height] = [given.width * scale, given.height * scale];
@@ -247,10 +263,10 @@ function planFor(
     const cell = { width: round(chosen.column - GAP), height: cellHeight };
     const grid: LogGrid = { ...chosen, row, cell, fontSize: FONT_SIZE };
     const right = grid.left + grid.count * grid.column + after;
-    const legendTop = HEADER_HEIGHT + count * row + added + 3.5;
+    const legendTop = HEADER_HEIGHT + count * row + addedHeight(rows) + 3.5;
     const spare = free - count * row - legendHeight;
     // The added lines push the later rows down, and leave the earlier ones where they are.
-    const y = clamp((spare + added) / 2, 0, spare);
+    const y = top + clamp((spare + added) / 2, 0, spare);
     const x = (width - Math.max(right + asideWidth, ui.isStill ? 0 : legend.width)) / 2;
     const legendLeft = ui.isStill ? (width - legend.width) / 2 - x : 0;
     return {
