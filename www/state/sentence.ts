@@ -1,15 +1,22 @@
 // The sentence of a stage or a figure: what happens at the playhead.
 
 import { withNames } from '../diagrams/appearance.ts';
+import type { ColouredRange } from '../diagrams/coloured-text.ts';
 import type { Statement } from '../explain/claims.ts';
 import { outcome } from '../explain/outcome.ts';
+import { withAside } from '../explain/steps/results.ts';
+import type { StepKind } from '../explain/steps.ts';
 import { violationSentence } from '../explain/violations.ts';
+import { coloursOf } from './sentence-colours.ts';
 import { spotlightOf } from './spotlight.ts';
 import { isLatest } from './story.ts';
 import type { ViewModel } from './view-model.ts';
 
 export interface Sentence extends Statement {
   readonly isBad?: boolean;
+  readonly kind?: StepKind;
+  /** Within the text, a space and the aside. */
+  readonly colours?: readonly ColouredRange[];
 }
 
 /** The part of a view model from which the sentence and its picture follow. */
@@ -21,9 +28,17 @@ export function sentenceOf(moment: ToldMoment, said = chooseSentence(moment)): S
   return {
     ...said,
     ...(frame.saidAbout && said.text === frame.said && { about: frame.saidAbout }),
+    colours: coloursOf(generatedPart(said, frame.said), frame, ui, said.claims),
     text: withNames(ui, said.text),
     ...(said.aside && { aside: withNames(ui, said.aside) }),
   };
+}
+
+/** What an author has written stays plain: a caption, also below a violation, and the line of a running step. */
+function generatedPart(said: Sentence, caption: string | null): string {
+  const { kind, text, aside } = said;
+  if (kind === 'running' || kind === 'waiting' || kind === 'caption' || text === caption) return '';
+  return aside === caption ? text : withAside(said);
 }
 
 /** Why the run cannot go on, a new violation, or else the current step of the story. */

@@ -2,6 +2,7 @@
 
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { isHidden, labelOf, nameOf, translated } from '../../diagrams/appearance.ts';
+import { colouredHtml } from '../../diagrams/coloured-text.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import { withAside } from '../../explain/steps/results.ts';
 import { screenOf } from '../../scene/screen.ts';
@@ -80,13 +81,13 @@ function sentence(
   const sentences = sentencesBelow(plan);
   if (!isAutomatic && (sentences.length === 0 || (isTimeless(scene) && scene.narration !== 'own')))
     return nothing;
-  const { text, aside, isBad } = drawing.sentence;
+  const { text, aside, isBad, colours } = drawing.sentence;
   const isLong =
     !sentences.includes(withAside(drawing.sentence)) && text.length + (aside?.length ?? 0) > LONG;
   // A loop would interrupt a screen reader forever.
   const live = scene.loop && scene.playing ? 'off' : 'polite';
   return html`<div class=${classes('figure-words', isAutomatic && 'automatic')}>
     ${sentences.map((one) => html`<span data-text=${one}></span>`)}
-    <p class=${classes('figure-sentence', isBad && 'bad', isLong && 'long')} dir="auto" data-since=${story?.steps[story.at]?.atUs ?? nothing} aria-live=${live}>${text}${aside ? html` <span class="soft">${aside}</span>` : nothing}</p>
+    <p class=${classes('figure-sentence', isBad && 'bad', isLong && 'long')} dir="auto" data-since=${story?.steps[story.at]?.atUs ?? nothing} aria-live=${live}>${colouredHtml(text, colours)}${aside ? html` <span class="soft">${colouredHtml(aside, colours, text.length + 1)}</span>` : nothing}</p>
   </div>`;
 }

@@ -1,0 +1,45 @@
+// Draws a text in which some words have the colour of a term.
+
+import { html, svg } from 'lit-html';
+
+export interface ColouredRange {
+  readonly from: number;
+  readonly to: number;
+  /** A class of style/terms.css. */
+  readonly colour: string;
+}
+
+/** `text` begins at `offset` of the text that the ranges refer to. */
+function split(text: string, ranges: readonly ColouredRange[], offset: number) {
+  const pieces: { words: string; colour?: string }[] = [];
+  let done = 0;
+  for (const { from, to, colour } of ranges) {
+    if (to <= offset || from >= offset + text.length) continue;
+    const start = Math.max(0, from - offset);
+    pieces.push({ words: text.slice(done, start) }, { words: text.slice(start, to - offset), colour });
+    done = to - offset;
+  }
+  return [...pieces, { words: text.slice(done) }];
+}
+
+export const colouredHtml = (text: string, ranges: readonly ColouredRange[] = [], offset = 0): unknown[] =>
+  split(text, ranges, offset).map(({ words, colour }) =>
+    colour ? html`<span class="mention ${colour}">${words}</span>` : words,
+  );
+
+/** The content of an SVG `text` for each line into which `text` was wrapped. */
+export function colouredLines(
+  text: string,
+  lines: readonly string[],
+  ranges: readonly ColouredRange[] = [],
+): unknown[] {
+  let end = 0;
+  return lines.map((line) => {
+    const offset = text.indexOf(line, end);
+    if (offset < 0 || ranges.length === 0) return line;
+    end = offset + line.length;
+    return split(line, ranges, offset).map(({ words, colour }) =>
+      colour ? svg`<tspan class="mention ${colour}">${words}</tspan>` : svg`<tspan>${words}</tspan>`,
+    );
+  });
+}
