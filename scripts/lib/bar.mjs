@@ -7,12 +7,13 @@ const PLAYGROUND = [
   ['play', 'Play', ''],
   ['lessons', 'Lessons', '?lesson'],
 ];
+/** A tool also has a line that says what it is. */
 const TOOLS = [
-  ['logs', 'Ask the logs', '?logs'],
-  ['break', 'Break Raft', '?break'],
-  ['experiments', 'Experiments', '?experiments'],
-  ['write', 'Write Raft', '?own'],
-  ['judge', 'Judge a trace', '?run'],
+  ['logs', 'Ask the logs', '?logs', 'See who can win, and which entries are safe'],
+  ['break', 'Break Raft', '?break', 'Turn off a rule and find what goes wrong'],
+  ['experiments', 'Experiments', '?experiments', 'Vary a setting and chart many runs'],
+  ['write', 'Write Raft', '?own', 'Implement it yourself, with tests'],
+  ['judge', 'Judge a trace', '?run', 'Check the output of your implementation'],
 ];
 const DOCS = ['docs', 'Docs', 'docs/'];
 
@@ -26,12 +27,14 @@ const LOGO =
  * @param {string} [current] the name of the page
  */
 export function bar(up, current) {
-  const link = ([name, title, address]) =>
-    `<a href="${up + address}" data-page="${name}"${name === current ? ' aria-current="page"' : ''}>${title}</a>`;
-  const tools = `<button type="button" popovertarget="site-tools">Tools</button><div id="site-tools" role="group" aria-label="Tools" popover>${TOOLS.map(link).join('')}</div>`;
+  const link = ([name, title, address], attributes = '') =>
+    `<a href="${up + address}" data-page="${name}"${attributes}${name === current ? ' aria-current="page"' : ''}>${title}</a>`;
+  const tool = ([name, title, address, about]) =>
+    `<div>${link([name, title, address], ` aria-describedby="about-${name}"`)}<small id="about-${name}">${about}</small></div>`;
+  const tools = `<button type="button" popovertarget="site-tools">Tools</button><div id="site-tools" role="group" aria-label="Tools" popover>${TOOLS.map(tool).join('')}</div>`;
   return `<header lang="en" class="site-bar">
       <a class="site-name" href="${up}start/">${LOGO}<span>Raft Playground</span></a>
-      <nav id="site-pages" aria-label="Pages" popover>${PLAYGROUND.map(link).join('')}${tools}${link(DOCS)}</nav>
+      <nav id="site-pages" aria-label="Pages" popover>${PLAYGROUND.map((page) => link(page)).join('')}${tools}${link(DOCS)}</nav>
       <button type="button" class="site-share" aria-haspopup="dialog" hidden><span>Share<span class="site-long"> or embed</span></span></button>
       <button type="button" class="site-menu" popovertarget="site-pages">Menu</button>
     </header>`;

@@ -5,6 +5,7 @@ import { shownTitle } from '../scenario/links.ts';
 import type { Overlay } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import { SHOW_LESSONS } from '../state/actions.ts';
+import type { State } from '../state/state.ts';
 import { backButton } from './ask-buttons.ts';
 import type { PageProps } from './card.ts';
 import { icons, lines } from './icons.ts';
@@ -19,27 +20,35 @@ export function titleRow(props: PageProps, title: TemplateResult, tools: Content
   const { isEmbedded, isQuestionSet } = props.state;
   return html`<div class="bar title-row" role=${isEmbedded ? nothing : 'region'} aria-label=${isEmbedded ? nothing : 'Tools'}>
     ${backButton(props)}
-    ${isEmbedded ? html`<div class="title">${title}</div>` : html`<h1 class="title">${title}</h1>`}
+    ${title}
     ${tools}${isQuestionSet ? nothing : html`${withoutBar(props)}${viewSwitch(props)}`}
   </div>`;
 }
 
+const heading = ({ isEmbedded }: State, title: TemplateResult | string): TemplateResult =>
+  isEmbedded ? html`<div class="title">${title}</div>` : html`<h1 class="title">${title}</h1>`;
+
 /** A title that opens a dialog with its alternatives. */
 export const titleButton = (
-  { dispatch }: PageProps,
+  { state, dispatch }: PageProps,
   title: TemplateResult | string,
   overlay: Overlay,
   hint: string,
 ): TemplateResult =>
-  html`<button type="button" data-control=${overlay} title=${hint} aria-haspopup="dialog"
-    @click=${() => dispatch({ type: 'overlayToggled', overlay })}><span>${title}</span>${icons.down}</button>`;
+  heading(
+    state,
+    html`<button type="button" data-control=${overlay} title=${hint} aria-haspopup="dialog"
+    @click=${() => dispatch({ type: 'overlayToggled', overlay })}><span>${title}</span>${icons.down}</button>`,
+  );
 
-/** The title of the scenario. It opens the gallery. */
+/** The title of the scenario, and the button that opens the gallery. */
 export function scenarioTitle(props: PageProps): TemplateResult {
-  const { viewModel, state } = props;
+  const { viewModel, state, dispatch } = props;
   const title = PARTS.yourRun.value?.titleOf(viewModel, state) ?? shownTitle(viewModel.frame.title);
-  if (state.isQuestionSet) return html`${title}`;
-  return titleButton(props, title || 'Your scenario', 'scenarios', 'Choose a scenario');
+  if (state.isQuestionSet) return heading(state, title);
+  return html`<div class="scenario-title">${heading(state, title || 'Your scenario')}
+    <button type="button" data-control="scenarios" title="Choose a scenario" aria-haspopup="dialog"
+      @click=${() => dispatch({ type: 'overlayToggled', overlay: 'scenarios' })}>Scenarios${icons.down}</button></div>`;
 }
 
 /** Where the playground is no page of its own website, it has no bar. Then this row leads to the lessons and shares. */

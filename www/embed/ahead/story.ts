@@ -7,6 +7,7 @@ import { FIRST_PICTURE_US } from '../../explain/opening.ts';
 import { mainControls } from '../../panels/bottom-bar.ts';
 import { stageText } from '../../panels/stage/sentence.ts';
 import { type Shape, type Shapes, STORY_SHAPES } from '../../panels/stage/shapes.ts';
+import { scenarioTitle } from '../../panels/title-row.ts';
 import { loadedText, OPENING } from '../../scenario/catalog.ts';
 import { momentOf } from '../../state/moment.ts';
 import { sentenceOf, showing } from '../../state/sentence.ts';
@@ -73,11 +74,12 @@ async function draw(): Promise<string> {
       <a class="link" href="start/">About the playground</a></noscript>
   </div>`;
   const { frame } = viewModel;
+  const props = { viewModel, state: INITIAL_STATE, dispatch: () => {} };
   const shown = showing(sentenceOf(viewModel), viewModel);
   return markupOf(html`<div slot="first-picture" class="unconfirmed"><div class="page stage whole story">
-    <section class="bar title-row" aria-label="Tools"><h1 class="title"><button type="button" data-control="scenarios"><span>${frame.title}</span></button></h1></section>
+    <section class="bar title-row" aria-label="Tools">${scenarioTitle(props)}</section>
     <main class="stage-main">
-      <div class="stage-footer">${mainControls({ viewModel, state: INITIAL_STATE, dispatch: () => {} })}${starting}<div class="timeline-row"></div></div>
+      <div class="stage-footer">${mainControls(props)}${starting}<div class="timeline-row"></div></div>
       <div class="stage-picture" role="img" aria-label="A cluster of ${frame.servers.length} servers">${inAllShapes('cluster', shown)}${inAllShapes('logs', shown)}</div>
       ${stageText(sentenceOf(viewModel))}
     </main>

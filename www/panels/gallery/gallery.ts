@@ -7,7 +7,7 @@ import { screenOf } from '../../scene/screen.ts';
 import type { PageProps } from '../card.ts';
 import { FEATURED, type Featured } from './featured.ts';
 import type { Result, Results } from './find.ts';
-import { type DescribedScenario, GROUPS } from './scenarios.ts';
+import { type DescribedScenario, GROUPS, RULES_QUESTION } from './scenarios.ts';
 
 const pictures = new Lazy(async () => (await import('./pictures.ts')).drawPictures());
 /** The search, with its library and the texts of all lessons. */
@@ -77,8 +77,15 @@ function overview(props: PageProps): TemplateResult {
   const line = ({ name, title, about }: DescribedScenario) =>
     html`<li><button type="button" aria-label=${title} title=${about} aria-current=${name === props.state.preset}
       @click=${() => open({ kind: 'scenario', name }, props)}>${title}</button></li>`;
+  const section = ({ question, scenarios }: (typeof GROUPS)[number]) =>
+    html`<section><h3>${question.replace(RULES_QUESTION, '')}</h3><ul>${scenarios.map(line)}</ul></section>`;
+  const folded = GROUPS.filter(({ question }) => question.startsWith(RULES_QUESTION));
+  const broken = folded.flatMap(({ scenarios }) => scenarios);
   return html`<ul class="featured" aria-label="Begin with one of these">${FEATURED.map(picture)}</ul>
-    <div class="questions">${GROUPS.map(({ question, scenarios }) => html`<section><h3>${question}</h3><ul>${scenarios.map(line)}</ul></section>`)}</div>`;
+    <div class="questions">${GROUPS.filter((group) => !folded.includes(group)).map(section)}
+      <details ?open=${broken.some(({ name }) => name === props.state.preset)}>
+        <summary><b>${RULES_QUESTION}</b> <span class="soft">${broken.length} scenarios</span></summary>${folded.map(section)}
+      </details></div>`;
 }
 
 const resultList = (results: readonly Result[], props: PageProps): TemplateResult =>
@@ -105,7 +112,11 @@ function nothingFound(props: PageProps): TemplateResult {
 function moveFocus(event: KeyboardEvent): void {
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (step === undefined) return;
-  const stops = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>('input, button')];
+  const stops = [
+    ...(event.currentTarget as Element).querySelectorAll<HTMLElement>(
+      'input, summary, button:not(details:not([open]) *)',
+    ),
+  ];
   stops[stops.indexOf(event.target as HTMLElement) + step]?.focus();
   event.preventDefault();
   event.stopPropagation();

@@ -18,3 +18,6 @@ export const GROUPS = SCENARIO_GROUPS.map(({ question, scenarios }) => ({
   question,
   scenarios: scenarios.map(described),
 }));
+
+/** The groups of scenarios with a broken rule begin with this question, and go on with their topic. */
+export const RULES_QUESTION = 'What breaks if a rule is off?';

@@ -1,7 +1,16 @@
 // The gallery of scenarios and its search.
 
 import type { Page } from '@playwright/test';
-import { accessibilityProblems, expect, freshTest, inTurn, open, scenarioTitle, test } from './page.ts';
+import {
+  accessibilityProblems,
+  expect,
+  freshTest,
+  galleryButton,
+  inTurn,
+  open,
+  scenarioTitle,
+  test,
+} from './page.ts';
 
 const galleryOf = (page: Page) => page.getByRole('dialog', { name: 'Scenarios' });
 
@@ -23,7 +32,7 @@ for (const colorScheme of inTurn(['light', 'dark'] as const, 0))
   test(`the gallery begins with eight pictures, and cuts off no text, ${colorScheme}`, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
     await open(page);
-    await scenarioTitle(page).click();
+    await galleryButton(page).click();
     await expect(galleryOf(page).locator('.featured svg.picture')).toHaveCount(8);
     expect(await accessibilityProblems(page)).toEqual([]);
     for (const width of [1280, 320]) {
@@ -36,7 +45,7 @@ for (const colorScheme of inTurn(['light', 'dark'] as const, 0))
 
 test('the keyboard finds a lesson, and a search without results offers others', async ({ page }) => {
   await open(page);
-  await scenarioTitle(page).press('Enter');
+  await galleryButton(page).press('Enter');
   const status = galleryOf(page).getByRole('status');
   await galleryOf(page).getByRole('searchbox').fill('zebra');
   await expect(status).toHaveText('No results');
@@ -61,6 +70,6 @@ freshTest('the search loads only when the gallery opens', async ({ page }) => {
   await page.keyboard.press('?');
   await page.getByRole('dialog', { name: 'Help' }).press('Escape');
   expect(hasSearch()).toBe(false);
-  await scenarioTitle(page).click();
+  await galleryButton(page).click();
   await expect.poll(hasSearch).toBe(true);
 });

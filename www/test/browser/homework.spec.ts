@@ -1,7 +1,16 @@
 // What a course asks its students to do, by clicking on the stage.
 
 import type { Locator, Page } from '@playwright/test';
-import { chooseControls, expect, leader, playUntil, scenarioTitle, server, test } from './page.ts';
+import {
+  chooseControls,
+  expect,
+  galleryButton,
+  leader,
+  playUntil,
+  scenarioTitle,
+  server,
+  test,
+} from './page.ts';
 
 test.use({ isFirstVisit: true });
 
@@ -72,7 +81,7 @@ test('a server joins the running cluster, another leaves, and a new cluster can 
 
 test('a scenario from the gallery plays, and so does a write in it', async ({ page }) => {
   await afterOpening(page);
-  await scenarioTitle(page).click();
+  await galleryButton(page).click();
   await button(page, /^How is a leader elected\?$/).click();
   // Until the scenario has loaded, the leader is that of the opening.
   await expect(scenarioTitle(page)).toHaveText('Electing a leader and committing a value');
@@ -119,7 +128,7 @@ test('the paper’s Figure 8 can be built by clicking: an entry on a majority is
 
   // (d) The rival times out until its term is the highest, wins, and overwrites the entry.
   await control(page, /^Crash S\d$/).click();
-  await control(page, /^Restart all$/).click();
+  await control(page, /^Restart S\d, S\d$/).click();
   await expect(server(page, /crashed/)).toHaveCount(0);
   await rival.click();
   for (let reached = await termOf(rival); reached <= term; reached += 1)

@@ -15,12 +15,14 @@ export async function open(page: Page, title?: string): Promise<void> {
   if (title !== undefined) await chooseScenario(page, title);
 }
 
-/** The title of the running scenario, which opens the gallery. */
-export const scenarioTitle = (within: Page | Locator): Locator => within.getByTitle('Choose a scenario');
+export const scenarioTitle = (within: Page | Locator): Locator => within.locator('.scenario-title .title');
+
+export const galleryButton = (page: Page): Locator =>
+  page.getByRole('button', { name: 'Scenarios', exact: true });
 
 /** Chooses a built-in scenario in the gallery, and waits until it runs. */
 export async function chooseScenario(page: Page, title: string): Promise<void> {
-  await scenarioTitle(page).click();
+  await galleryButton(page).click();
   await page.locator(`.gallery [aria-label="${title}"]`).click();
   await expect(page.locator('.gallery')).toHaveCount(0);
   await expect(scenarioTitle(page)).toHaveText(title);

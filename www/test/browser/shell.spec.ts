@@ -1,7 +1,7 @@
 // What all pages share: the bar, and the browser's history.
 
 import type { Page } from '@playwright/test';
-import { expect, goToPage, scenarioTitle, server, test } from './page.ts';
+import { expect, galleryButton, goToPage, scenarioTitle, server, test } from './page.ts';
 
 test.use({ isFirstVisit: true });
 
@@ -85,7 +85,7 @@ test('Back and Forward lead through stage, workbench, lessons and other pages, a
   await expect(current(page)).toHaveText('Lessons');
 
   await goToPage(page, 'Play');
-  await scenarioTitle(page).click();
+  await galleryButton(page).click();
   await expect(page.getByRole('searchbox')).toBeFocused();
   await page.keyboard.type('split vote resolved');
   await page.keyboard.press('Enter');
