@@ -42,6 +42,9 @@ export const entries = (from: number, through: number): string =>
 const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 export const inWords = (n: number): string => NUMBERS[n] ?? String(n);
 
+/** `Both servers`, `All five servers`. */
+export const allServers = (n: number): string => (n === 2 ? 'Both servers' : `All ${inWords(n)} servers`);
+
 /** A number with its noun: `1 server`, `5 servers`. */
 export const count = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`;
 

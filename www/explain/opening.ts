@@ -30,23 +30,9 @@ const TWO_DOWN: Claim = { type: 'process', names: CRASHED, is: 'down' };
 export const FIRST_PICTURE_US = 201_500;
 
 const TWO_MAY_CRASH: readonly Moment[] = [
-  { atUs: 0, text: 'Five servers start and store their first value.', claims: [VALUES] },
-  {
-    atUs: FIRST_PICTURE_US,
-    text: 'Five servers keep the same data.',
-    aside: 'One changes first, and the rest follow.',
-    claims: [VALUES],
-  },
-  { atUs: 250_000, text: 'Two crash, and nothing is lost.', claims: [VALUES, TWO_DOWN] },
-  { atUs: 301_000, text: 'The other three keep working and store a new value.', claims: [VALUES, TWO_DOWN] },
-  { atUs: 345_000, text: 'That is Raft. Now see how it works.', claims: [VALUES, TWO_DOWN] },
-  {
-    atUs: 360_000,
-    names: ['logs'],
-    text: 'Each server keeps a log of changes.',
-    aside: 'A no-op changes nothing.',
-    claims: [VALUES],
-  },
+  { atUs: 0, text: 'Five servers keep the same data.', claims: [VALUES] },
+  { atUs: 250_000, text: 'Two crash, and the other three keep working.', claims: [VALUES, TWO_DOWN] },
+  { atUs: 360_000, text: 'Each row is a server’s log of changes, which Raft replicates.', claims: [VALUES] },
   {
     atUs: 385_000,
     names: ['clients'],
@@ -55,24 +41,8 @@ const TWO_MAY_CRASH: readonly Moment[] = [
   },
   {
     atUs: 397_665,
-    text: 'S1 sends x=4 to the others.',
-    aside: 'One copy is not safe yet.',
-    claims: [
-      VALUES,
-      entry(5, ['S1'], 'open'),
-      { type: 'lacks', names: ALL.slice(1), index: 5 },
-      { type: 'sends', names: ['S1'] },
-    ],
-  },
-  {
-    atUs: 407_667,
-    text: 'They add it to their logs and reply.',
-    claims: [VALUES, entry(5, ['S1', 'S2'], 'open')],
-  },
-  {
-    atUs: 419_556,
-    text: 'S2 has confirmed it. S1 needs three copies.',
-    claims: [VALUES, entry(5, REST, 'open')],
+    text: 'S1 adds x=4 to its log and sends out copies.',
+    claims: [VALUES, entry(5, ['S1'], 'open')],
   },
   {
     atUs: 426_351,
@@ -102,24 +72,17 @@ const TWO_MAY_CRASH: readonly Moment[] = [
   {
     atUs: 800_868,
     names: ['terms'],
-    text: 'S3 times out first and asks for votes.',
-    aside: 'It is a candidate for term 2.',
+    text: 'S3 times out first, starts term 2 and asks for votes.',
     claims: [...hasRole(LEADER, 'candidate', 2), mentions(...ALL)],
   },
   {
     atUs: 827_604,
-    text: 'S3 wins with three votes.',
-    aside: 'A term has at most one leader.',
+    text: 'S3 wins term 2: a term is a numbered period with at most one leader.',
     claims: [...hasRole(LEADER, 'leader', 2), { type: 'votes', names: LEADER, count: 3 }, mentions(...ALL)],
   },
   {
-    atUs: 920_000,
-    text: 'S1 restarts as a follower.',
-    claims: [...hasRole(['S1'], 'follower'), mentions(...ALL)],
-  },
-  {
     atUs: 966_000,
-    text: 'All five logs agree. Now it is your turn.',
+    text: 'S1 is back, all five logs agree, and now it is your turn.',
     claims: [{ type: 'sameLogs', names: ALL }, mentions('C1')],
   },
 ];
@@ -136,7 +99,7 @@ const FIVE_SERVERS: readonly Moment[] = [
     text: 'C1 is a client. It will ask for a change.',
     claims: [mentions('C1')],
   },
-  { atUs: 2_000, names: ['logs'], text: 'Each server keeps a log: the list of all changes, in order.' },
+  { atUs: 2_000, text: 'Each server keeps a log: the list of all changes, in order.' },
   {
     atUs: 3_000,
     names: ['timers'],
@@ -208,15 +171,38 @@ const FIVE_SERVERS: readonly Moment[] = [
   },
 ];
 
-const STORIES = new Map([
-  ['two-may-crash', TWO_MAY_CRASH],
-  ['five-servers', FIVE_SERVERS],
+interface WrittenStory {
+  readonly moments: readonly Moment[];
+  /** What it never names. */
+  readonly omits: readonly Thing[];
+  /** How long each picture stays after its sentence has been read. */
+  readonly lookSeconds: number;
+}
+
+const STORIES = new Map<string, WrittenStory>([
+  ['two-may-crash', { moments: TWO_MAY_CRASH, omits: ['no-ops'], lookSeconds: 2 }],
+  ['five-servers', { moments: FIVE_SERVERS, omits: [], lookSeconds: 0 }],
 ]);
 
 /** The steps of a built-in scenario that ends at this time, if they are written by hand. */
-export const openingSteps = (scenario: string, endUs: number): StoryStep[] | undefined =>
-  STORIES.get(scenario)?.map(({ atUs, text, aside = null, claims = [] }, i, moments) => {
+export function openingSteps(scenario: string, endUs: number): StoryStep[] | undefined {
+  const story = STORIES.get(scenario);
+  if (!story) return undefined;
+  const { moments, omits, lookSeconds } = story;
+  return moments.map(({ atUs, text, aside = null, claims = [] }, i) => {
     const untilUs = moments[i + 1]?.atUs ?? endUs;
-    const unnamed = moments.slice(i + 1).flatMap(({ names }) => names ?? []);
-    return { seq: i, atUs, untilUs, kind: 'opening', text, aside, claims, unnamed };
+    const unnamed = [...omits, ...moments.slice(i + 1).flatMap(({ names }) => names ?? [])];
+    return { seq: i, atUs, untilUs, kind: 'opening', text, aside, claims, unnamed, lookSeconds };
   });
+}
+
+/** The steps as they are paced. A visitor joins in the middle of the first one, and needs its full time from there. */
+export function splitAtFirstPicture(steps: readonly StoryStep[]): readonly StoryStep[] {
+  const [first, ...rest] = steps;
+  if (!first || first.untilUs <= FIRST_PICTURE_US) return steps;
+  return [
+    { ...first, untilUs: FIRST_PICTURE_US, lookSeconds: 0 },
+    { ...first, atUs: FIRST_PICTURE_US },
+    ...rest,
+  ];
+}

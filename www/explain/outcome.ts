@@ -3,7 +3,7 @@
 
 import type { Frame, ServerFrame } from '../generated/engine.ts';
 import { type Claim, hasRole, mentions, type Statement } from './claims.ts';
-import { capitalized, inWords, list, verb } from './format.ts';
+import { allServers, capitalized, list, verb } from './format.ts';
 import {
   hasMajority,
   isMajority,
@@ -124,7 +124,7 @@ function led(frame: Frame, isSettled: boolean): Statement {
   if (isSettled && servers.length > 1 && haveSameLog(servers))
     return {
       text,
-      aside: `All ${inWords(servers.length)} servers have the same log.`,
+      aside: `${allServers(servers.length)} have the same log.`,
       claims: [...leads, { type: 'sameLogs', names: idsOf(servers) }],
     };
   const reached = reachedBy(frame, leader.id);

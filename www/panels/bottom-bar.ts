@@ -68,7 +68,7 @@ function timelineRows({ viewModel: { frame }, state }: PageProps): RunRows {
 const ICONS: Readonly<Record<MainAction, TemplateResult>> = {
   write: lines('M8 3v10M3 8h10'),
   crash: lines('M9 1.5 3 9h4.2l-.7 5.5L13 6.8H8.6z'),
-  restart: lines('M13 8a5 5 0 1 1-1.6-3.7M12 1.5v3H9'),
+  restart: lines('M8 1.5v6M4.8 4a5.3 5.3 0 1 0 6.4 0'),
   split: lines('M9 1.5 6.5 5.5l3 3.5L7 14.5M1.5 8H4M12 8h2.5'),
   timeouts: lines('M8 3.5a5.5 5.5 0 1 0 .01 0M8 6v3l2 1.5M6.5 1.2h3'),
   reads: lines('M2.5 4h5M2.5 8h11M2.5 12h8'),

@@ -72,7 +72,7 @@ export function mainActions(frame: Frame) {
       does: shows([fault('crash', [main ?? 'leader'])]),
     },
     restart: {
-      ...labelled('Restart', down.length === 1 ? down[0] : 'all'),
+      ...labelled('Restart', down.length > 2 ? `${down.length} servers` : down.join(', ')),
       key: 'U',
       kind: 'cut',
       can: down.length > 0,

@@ -147,16 +147,14 @@ class Timeline extends Directive {
     const { fromUs, toUs } = this.#layout.axis.main;
     const { atUs } = this.#props.playhead;
     const [small, large] = [(toUs - fromUs) / 100, (toUs - fromUs) / 2];
-    // In the workbench, End keeps its meaning: it also simulates more of the run.
+    // In the workbench, End keeps its meaning: it also simulates more of the run. On the stage, the page keys belong to a presenter's remote.
     const targets: Record<string, number | undefined> = {
       ArrowLeft: atUs - small,
       ArrowDown: atUs - small,
       ArrowRight: atUs + small,
       ArrowUp: atUs + small,
-      PageDown: atUs - large,
-      PageUp: atUs + large,
       Home: 0,
-      ...(this.#props.isOnStage && { End: this.#endUs() }),
+      ...(this.#props.isOnStage ? { End: this.#endUs() } : { PageDown: atUs - large, PageUp: atUs + large }),
     };
     const target = targets[event.key];
     if (target === undefined || event.altKey || event.ctrlKey || event.metaKey) return;

@@ -105,9 +105,12 @@ function partsOf({ atUs, untilUs }: StoryStep, flights: readonly Flight[]): read
 }
 
 /** The speeds of one step. */
-function stretchesOf({ text, aside }: StoryStep, parts: readonly Part[]): readonly Stretch[] {
+function stretchesOf(
+  { text, aside, lookSeconds = 0 }: StoryStep,
+  parts: readonly Part[],
+): readonly Stretch[] {
   const seconds = ({ us, speed }: Part): number => us / 1e6 / (speed ?? SLOW);
-  const reading = Math.max(SHORTEST_STEP_S, wordCount(`${text} ${aside ?? ''}`) * S_PER_WORD);
+  const reading = Math.max(SHORTEST_STEP_S, wordCount(`${text} ${aside ?? ''}`) * S_PER_WORD) + lookSeconds;
   const longest = Math.max(reading, LONGEST_STEP_S); // a long caption of the author needs more time
   const slow = sum(parts.map(seconds));
   // Even in slow motion the step is too short to be read, so it becomes slower still.

@@ -4,7 +4,7 @@
 import type { SessionView } from '../engine/engine.ts';
 import { exceptions, settingValue } from '../engine/settings.ts';
 import { mentions } from '../explain/claims.ts';
-import { openingSteps } from '../explain/opening.ts';
+import { openingSteps, splitAtFirstPicture } from '../explain/opening.ts';
 import { outcome } from '../explain/outcome.ts';
 import { type Flight, type StoryStep, StoryTeller } from '../explain/steps.ts';
 import type { Frame } from '../generated/engine.ts';
@@ -126,7 +126,7 @@ export class StoryBuilder {
     if (!last || written || Math.max(changedUs, last.atUs) <= endUs) {
       this.#steps = written ?? steps.map((step) => ({ ...step, untilUs: Math.min(step.untilUs, endUs) }));
       this.#pace = paceOf(
-        { steps: this.#steps, flights: written ? [] : flights },
+        written ? { steps: splitAtFirstPicture(written), flights: [] } : { steps: this.#steps, flights },
         knownUs >= endUs ? idleSpeed : undefined,
       );
       return;
@@ -292,6 +292,13 @@ export function nextStep(state: State, story: StoryView): Action {
   return next && !state.scene.playing
     ? { type: 'stepChosen', atUs: next.atUs, playing: false }
     : continueStory(state, story);
+}
+
+/** For a presenter: like {@link nextStep}, but a stop that an author has prepared also pauses the run. */
+export function nextSlide(state: State, story: StoryView): Action {
+  const next = nextStop(story.steps, story.at);
+  const isPrepared = next?.kind === 'caption' || next?.kind === 'result';
+  return isPrepared ? { type: 'stepChosen', atUs: next.atUs, playing: false } : nextStep(state, story);
 }
 
 /** Goes back to the beginning of the step, or to the previous one if the playhead has just reached this one. */

@@ -56,6 +56,8 @@ export interface StoryStep extends Statement {
   readonly kind: StepKind;
   /** Whether it is part of a scenario's steps, outside `wait`. Then time stands still while it is read. */
   readonly isSteered?: boolean;
+  /** How long it stays after its sentence has been read. */
+  readonly lookSeconds?: number;
   readonly aside: string | null;
   readonly claims: readonly Claim[];
 }

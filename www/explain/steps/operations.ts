@@ -5,7 +5,7 @@ import { settingValue } from '../../engine/settings.ts';
 import type { Event, Frame, Operation, Outcome, TraceEvent } from '../../generated/engine.ts';
 import { type Claim, mentions, type Statement, sentence } from '../claims.ts';
 import { committedSentence } from '../commit-reasons.ts';
-import { clientName, inWords, list, serverName, verb } from '../format.ts';
+import { allServers, clientName, list, serverName, verb } from '../format.ts';
 import { isRead, operationLabel, writtenValue } from '../operation.ts';
 import { isMajority, shareOf } from '../quorum.ts';
 import { type StaleCause, staleCause, staleSentence } from '../stale-answer.ts';
@@ -349,7 +349,7 @@ export class Operations {
       'learned',
       [],
       () => ({
-        text: `All ${inWords(servers.length)} servers know that ${operationLabel(entry.request.operation)} is committed.`,
+        text: `${allServers(servers.length)} know that ${operationLabel(entry.request.operation)} is committed.`,
         aside: 'The leader’s next message told the others.',
         claims: [{ type: 'entry', names: informed, index: entry.index, is: 'committed' }],
       }),

@@ -4,7 +4,8 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { startUsOf } from '../../engine/scenario.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { backToQuestion } from '../../state/actions.ts';
-import { isOwnRun, playsAnswer } from '../../state/state.ts';
+import { runsOn } from '../../state/running.ts';
+import { isOwnRun, playsAnswer, stagePanelOf } from '../../state/state.ts';
 import {
   continueStory,
   hasEnded,
@@ -35,20 +36,20 @@ const FIRST_LESSON = '01-consensus';
 
 export function footer(props: PageProps): TemplateResult | typeof nothing {
   const { viewModel, state } = props;
-  const { story, frame, reachedUs } = viewModel;
+  const { story, frame } = viewModel;
   if (story === null) return nothing;
   const invites = isInvitation(props, story);
   const { isWholePage, hasMainControls } = screenOf(state);
-  const isFreePlay = isWholePage && (frame.scenarioEndUs === null || hasEnded(frame) || invites);
+  const isFreePlay =
+    isWholePage && (frame.scenarioEndUs === null || hasEnded(frame) || hasSeenOpening(props, story));
   const controls = storyControls(props, story, isFreePlay);
   if (!hasMainControls) return controls;
-  // The opening adds one idea at a time. Once the timeline is there, it stays when the user goes back.
-  const last = story.steps.at(-1);
-  const isOpening = !isFreePlay && last?.kind === 'opening' && reachedUs < last.atUs;
+  // The opening adds one idea at a time.
+  const hasTimeline = isWholePage && (isFreePlay || !isOpening(story));
   return bottomBar(props, {
     playback: controls,
     controls: mainControls(props, invites ? 'crash' : undefined),
-    hasTimeline: isWholePage && !isOpening,
+    hasTimeline,
   });
 }
 
@@ -80,7 +81,7 @@ function storyControls(props: PageProps, story: StoryView, isFreePlay: boolean):
     undo: hasUndo ? undoButton(props) : nothing,
     speed: hasSpeed ? speedList(props) : nothing,
     rest: html`${isFreePlay || isOwn || invites ? nothing : progressDots(stopsOf(story, startUs), ({ atUs }) => pauseAt(atUs))}
-      ${restart}${invites && state.home === '' ? firstLessonLink(props) : nothing}`,
+      ${restart}${isOpening(story) && !isFreePlay && !isAtRest(story, frame) ? skipButton(props) : nothing}`,
   });
 }
 
@@ -94,16 +95,47 @@ function stopsOf(story: StoryView, startUs: number): StoryView {
   };
 }
 
+const isOpening = ({ steps, at }: StoryView): boolean => steps[at]?.kind === 'opening';
+
+/** Whether the user has reached the opening's last step, or has given a command and undone it. The controls then stay when they go back. */
+const hasSeenOpening = (
+  { state, viewModel: { reachedUs, branches } }: PageProps,
+  story: StoryView,
+): boolean =>
+  screenOf(state).hasMainControls &&
+  isOpening(story) &&
+  (reachedUs >= (story.steps.at(-1)?.atUs ?? 0) || branches.length > 1);
+
+function skipButton({ viewModel: { frame }, state, dispatch }: PageProps): TemplateResult {
+  const skip = ({ currentTarget }: Event) => {
+    // The button is about to go, and would take the focus with it.
+    (currentTarget as Element).parentElement?.querySelector('button')?.focus();
+    dispatch({
+      type: 'stepChosen',
+      atUs: frame.scenarioEndUs ?? 0,
+      playing: state.scene.playing && runsOn(state),
+    });
+  };
+  return html`<button type="button" class="tool" title="Skip the introduction" @click=${skip}>Skip</button>`;
+}
+
 /** Whether the opening has come to its end, which invites the reader to crash the leader. */
 const isInvitation = ({ state, viewModel }: PageProps, story: StoryView): boolean =>
-  screenOf(state).hasMainControls &&
-  story.steps[story.at]?.kind === 'opening' &&
-  isAtRest(story, viewModel.frame);
+  screenOf(state).hasMainControls && isOpening(story) && isAtRest(story, viewModel.frame);
 
-/** An embed and the single file have no top bar that leads on. */
-function firstLessonLink({ dispatch }: PageProps): TemplateResult {
-  const open = () => dispatch({ type: 'lessonCommanded', command: { type: 'open', name: FIRST_LESSON } });
-  return html`<button type="button" class="button link" @click=${open}>Lesson 1</button>`;
+/** What follows the last sentence of the opening. `null` at other times. */
+export function lessonsOffer(props: PageProps): TemplateResult | null {
+  const {
+    viewModel: { story },
+    state,
+    dispatch,
+  } = props;
+  if (story === null || !isInvitation(props, story) || stagePanelOf(state) !== null) return null;
+  const open = () => {
+    dispatch({ type: 'lessonCommanded', command: { type: 'open', name: FIRST_LESSON } });
+    dispatch({ type: 'lessonCommanded', command: { type: 'focus' } });
+  };
+  return html` Click a message, drag a server, or <button type="button" class="link" @click=${open}>start the lessons</button>.`;
 }
 
 /** *Continue*, or what follows the end of the story. */

@@ -44,18 +44,17 @@ interface Progress<Step> {
   readonly filled?: number;
 }
 
-/** One dot per step. Of many steps, those around the current one are shown. */
+/** One dot per step. Many steps share dots, which fill step by step. */
 export function progressDots<Step extends { readonly text: string }>(
   { steps, at, filled = 1 }: Progress<Step>,
   choose: (step: Step, index: number) => void,
 ): TemplateResult {
-  const first = Math.max(0, Math.min(at - MOST_DOTS / 2, steps.length - MOST_DOTS));
-  const shown = steps.slice(first, first + MOST_DOTS);
-  return html`<div class="stage-progress" role="group" aria-label="Step ${at + 1} of ${steps.length}" .style=${`--filled:${filled * 100}%`}>${shown.map(
-    (step, i) => {
-      const n = first + i;
-      return html`<button type="button" class=${n === at ? 'here' : n < at ? 'past' : ''} tabindex="-1" aria-label="Step ${n + 1}: ${step.text}" title=${n <= at ? step.text : `Step ${n + 1}`}
-        aria-current=${n === at ? 'step' : nothing} @click=${() => choose(step, n)}></button>`;
-    },
-  )}</div>`;
+  const perDot = Math.ceil(steps.length / MOST_DOTS) || 1;
+  const here = at - (at % perDot);
+  const share = (at - here + filled) / Math.min(perDot, steps.length - here);
+  const dot = (step: Step, n: number) =>
+    html`<button type="button" class=${n === here ? 'here' : n < here ? 'past' : ''} tabindex="-1" aria-label="Step ${n + 1}: ${step.text}" title=${n <= at ? step.text : `Step ${n + 1}`}
+      aria-current=${n === here ? 'step' : nothing} @click=${() => choose(step, n)}></button>`;
+  const dots = steps.flatMap((step, n) => (n % perDot === 0 ? dot(step, n) : []));
+  return html`<div class="stage-progress" role="group" aria-label="Step ${at + 1} of ${steps.length}" .style=${`--filled:${share * 100}%`}>${dots}</div>`;
 }

@@ -16,7 +16,7 @@ import { replayButton } from '../notice.ts';
 import { undoButton } from '../playback.ts';
 import { scenarioTitle, titleRow } from '../title-row.ts';
 import { drawChosen } from './chosen.ts';
-import { footer } from './footer.ts';
+import { footer, lessonsOffer } from './footer.ts';
 import { panelClaims, panelSentence, stagePanel } from './panel.ts';
 import { problemText, stagePage } from './parts.ts';
 import { stagePicture } from './picture.ts';
@@ -102,11 +102,14 @@ function sentence(props: PageProps, said: Sentence): TemplateResult {
       ? helpLink(frame, state, dispatch, isIdle || !state.scene.playing)
       : nothing;
   const hint =
-    invites && isIdle && !hasSteps(viewModel.scenario) ? html` Click a message, or drag a server.` : nothing;
+    lessonsOffer(props) ??
+    (invites && isIdle && !hasSteps(viewModel.scenario)
+      ? html` Click a message, or drag a server.`
+      : nothing);
   // The note stands at the beginning and at the end, so that it is not in the way of the story.
   const hasNote = story?.at === 0 || ((isIdle || frame.ended) && help === nothing);
   const replay = state.scene.sinceUs === null ? undefined : replayButton(dispatch);
   if (hasNote && state.beginningNote !== null && !said.isBad)
-    return stageText({ ...said, aside: state.beginningNote }, replay);
+    return stageText({ ...said, aside: state.beginningNote, colours: [] }, replay);
   return stageText(said, replay ?? (help === nothing ? hint : help));
 }

@@ -105,7 +105,7 @@ test('Page Down and Page Up move through the steps', () => {
     dispatch(shortcut(key, state(), frame(), null, view().story) as Action);
     return view().story?.at;
   };
-  expect(['PageDown', 'PageDown', 'PageUp'].map(press)).toEqual([2, 3, 2]);
+  expect(['PageDown', 'PageDown', 'PageUp'].map(press)).toEqual([1, 2, 1]);
 });
 
 test('another number of servers starts a running cluster, and Undo brings the run back', () => {

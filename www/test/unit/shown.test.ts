@@ -75,25 +75,23 @@ function checkedStage(text: string, atUs: number, size: Action, onStep = (_pictu
 }
 
 describe.each([
-  ['the opening', OPENING, FIRST_PICTURE_US, 'Now it is your turn.'],
+  ['the opening', OPENING, FIRST_PICTURE_US, 'now it is your turn.'],
   ['five-servers', FIVE_SERVERS, 0, 'Now crash the leader.'],
 ])('%s', (_, scenario, startUs, invitation) => {
   test('is true in every frame, and draws each thing from the step that names it, and not before', () => {
     const THINGS = {
       committed: '.log-legend',
       client: '.client',
-      log: '.log-row',
       timer: '.timer',
       term: '.in-term',
-      candidate: '.server.candidate',
-      'no-op': '.entry',
+      'asks for votes': '.server.candidate',
     };
     let heard = '';
     const page = checkedStage(scenario, startUs, LAPTOP, (picture) => {
       heard += page.sentence();
       const seen = Object.entries(THINGS).filter(([, selector]) => picture.querySelector(selector));
       for (const [word] of seen) expect(heard).toContain(word);
-      for (const word of ['client', 'log', 'timer', 'term'])
+      for (const word of ['client', 'timer', 'term'])
         expect(
           seen.some(([one]) => one === word),
           `${word} after ${heard}`,

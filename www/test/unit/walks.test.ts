@@ -45,7 +45,7 @@ const WALKS: Record<string, readonly [start: (pick: Pick) => string, mostly: str
 };
 
 /** These leave the page, or are not random by the seed. */
-const SKIPPED = /^(Share|Save|Copy|Pictures|Choose a scenario|.*[Ss]eed)/;
+const SKIPPED = /^(Share|Save|Copy|Pictures|Choose a scenario|Scenarios|.*[Ss]eed)/;
 
 const TYPED = 'typed into ';
 
@@ -110,7 +110,7 @@ const withSortedAttributes = (tag: string) =>
   tag.replace(/( [\w-]+="[^"]*")+/, (all) => (all.match(/ [\w-]+="[^"]*"/g) ?? []).sort().join(''));
 
 /** These depend on what the viewer has tried before. */
-const HINTS = /Click a message, or drag a server\.|Choose (one|an answer).*?\./;
+const HINTS = /Click a message, .*?\.|Choose (one|an answer).*?\./;
 
 /** Every diagram, shape by shape, and every text about the run. */
 function drawn({ root }: DrawnPage) {
