@@ -7,7 +7,7 @@ import { RaftPlayground } from '../pages/play/element.ts';
 import { FIRST_PICTURE } from '../pages/play/element-content.ts';
 import { openingOf } from '../pages/play/opening.ts';
 import { loadForOpening } from '../pages/play/screen-code.ts';
-import { belongsToFocus } from '../pages/play/shortcuts.ts';
+import { belongsToFocus, STOP_KEYS } from '../pages/play/shortcuts.ts';
 import { helpers } from '../pages/run/helpers.ts';
 import { LinkMaker } from '../scenario/links.ts';
 import { TIME } from '../scene/formats.ts';
@@ -17,7 +17,8 @@ import { isFigure } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import { joinUrl, urlOf } from '../scene/url.ts';
 import { problem } from '../state/actions.ts';
-import { roughHeight } from '../state/figure/outline.ts';
+import { isTimeless, roughHeight } from '../state/figure/outline.ts';
+import { neighbourUs } from '../state/figure/stops.ts';
 import { invalidField, noticeOf } from '../state/problems.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
@@ -27,6 +28,7 @@ import style from './embed.css?inline';
 import articleStyle from './in-article.css?inline';
 import { applyTheme, toggleSheet } from './page-theme.ts';
 import type { RaftCommandResult } from './raft-playground.d.ts';
+import { hasTurn, isInDeck } from './slides.ts';
 import { reportStranded } from './stranded.ts';
 import unseenStyle from './unseen.css?inline';
 import { warnAuthor } from './warn-author.ts';
@@ -103,6 +105,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     super.connectedCallback();
     this.#followHome();
     window.addEventListener('beforeprint', this.#print);
+    window.addEventListener('keydown', this.#presenterKey, { capture: true });
     this.#caption.hidden = this.querySelector(FIRST_PICTURE) !== null; // which has the caption too
     this.#chooseLook();
     void whenIdle().then(this.#prepare);
@@ -111,6 +114,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     window.removeEventListener('beforeprint', this.#print);
+    window.removeEventListener('keydown', this.#presenterKey, { capture: true });
     applyTheme(this, null);
   }
 
@@ -180,6 +184,55 @@ export class EmbeddedPlayground extends RaftPlayground {
         return refuse(`“data-raft-command” takes a command such as “crash leader”. ${result.error}`);
     }
     if (raftPlay !== undefined || (raftCommand !== undefined && !this.state.prefersStill)) await this.play();
+  }
+
+  /** Like the button Next. Resolves to false if there is no later stop. */
+  next(): Promise<boolean> {
+    return this.inOrder(() => this.#step(1));
+  }
+
+  /** Like the button Back. Resolves to false if there is no earlier stop. */
+  previous(): Promise<boolean> {
+    return this.inOrder(() => this.#step(-1));
+  }
+
+  #canStep(by: 1 | -1): boolean {
+    const { figure, scene } = this.state;
+    return (
+      figure !== null &&
+      isFigure(scene) &&
+      !isTimeless(scene) &&
+      neighbourUs(figure.plan, scene.atUs, by) !== null
+    );
+  }
+
+  #step(by: 1 | -1): boolean {
+    if (!this.#canStep(by)) return false;
+    this.act({ type: 'figureStepped', by });
+    return true;
+  }
+
+  /** On a slide, the figure hears a key before the deck does, and keeps it unless it has run out of stops. */
+  readonly #presenterKey = (event: KeyboardEvent): void => {
+    const { key, shiftKey, altKey, ctrlKey, metaKey } = event;
+    const by = key === ' ' ? 1 : STOP_KEYS[key];
+    if (!by || shiftKey || altKey || ctrlKey || metaKey || !isInDeck(this)) return;
+    // The remote must still work after the presenter has touched the figure's slider.
+    if (belongsToFocus(event) && !(event.target === this && key.startsWith('Page'))) return;
+    const canMove = (one: Element) =>
+      one instanceof EmbeddedPlayground && one.state.figure?.plan.hasStopButtons === true && one.#canStep(by);
+    if (!canMove(this) || !hasTurn(this, by, canMove)) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    this.#step(by);
+  };
+
+  protected override takesKeyInArticle(event: KeyboardEvent): boolean {
+    if (!super.takesKeyInArticle(event)) return false;
+    if (!this.state.figure?.plan.hasStopButtons || belongsToFocus(event)) return true;
+    // At either end, the key goes on to the page, which may be a deck of another kind.
+    const by = STOP_KEYS[event.key];
+    return !isInDeck(this) && (by === undefined || this.#canStep(by));
   }
 
   /** Gives a command at the playhead, such as `crash S1`. If it is wrong, the playground and the result say why. */

@@ -58,8 +58,8 @@ export interface RaftPlaygroundAttributes {
   view?: 'workbench' | 'cluster' | 'logs' | 'space-time' | 'events' | 'reads' | 'controls' | 'scenario' | 'stage';
   /** The pictures to draw, each followed by its layers: `cluster links logs indexes`. */
   show?: string;
-  /** The controls of an embed. On the stage, `play` (the default) gives one button and `explore` the five main controls. Other views default to `all`, and treat `play` and `explore` as `time`. */
-  controls?: 'all' | 'explore' | 'time' | 'play' | 'none';
+  /** The controls of an embed. On the stage, `play` (the default) gives a play button and a time slider, and `explore` the five main controls. `steps` gives *Back* and *Next*, and is the default for a figure with steps. Other views default to `all`, and treat these three as `time`. */
+  controls?: 'all' | 'explore' | 'time' | 'play' | 'steps' | 'none';
   /** The colours of an embed. `page` follows the colour of the surrounding text, and is the default for a figure. Other embeds follow the user's system. */
   theme?: 'light' | 'dark' | 'page';
   /** A sentence below an embed. */
@@ -124,7 +124,7 @@ export interface RaftPlaygroundAttributes {
   rerun?: boolean | '';
   /** Draws two to five versions of the run together. Write one per line, such as `With PreVote: set pre-vote on` or `etcd: preset etcd`. */
   cases?: string;
-  /** Draws a still for each `say` line of the clip, up to twelve, instead of an animation. */
+  /** Draws a still for each `say` line of the clip, up to twelve, instead of an animation. A scenario with steps gets one for each stop, up to 26. */
   storyboard?: boolean | '';
   /** What a click on a server does: `crash` crashes or restarts it, and `cut` cuts it off or reconnects it. */
   'server-click'?: 'crash' | 'cut';
@@ -196,7 +196,7 @@ export interface RaftPlaygroundAttributes {
   solution?: string;
   /** What a reader has changed in a figure. *Reset* removes it. */
   changes?: string;
-  /** The time at which the changed figure opens, paused. */
+  /** The time at which a figure opens, paused, after a reader has changed it or moved to another stop. */
   seen?: string;
 }
 
@@ -210,6 +210,10 @@ export interface RaftPlaygroundElement extends HTMLElement {
   pause(): Promise<void>;
   /** Moves the playhead to a time in milliseconds. */
   seek(ms: number): Promise<void>;
+  /** Starts playing to a figure's next stop, or skips there if it is already playing. Resolves to false if there is none. */
+  next(): Promise<boolean>;
+  /** Goes to a figure's previous stop. Resolves to false if there is none. */
+  previous(): Promise<boolean>;
   /** Gives a command at the playhead, such as `crash S1`. If it is wrong, the playground and the result say why. */
   command<Expected = unknown>(line: string): RaftCommandPromise<Expected>;
 }

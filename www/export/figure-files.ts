@@ -172,9 +172,8 @@ async function gifFrames(figure: RunningFigure, { signal, speedUp = 1 }: FigureR
 }
 
 const paceOf = ({ scene, plan }: RunningFigure, { story }: ToldMoment): Pace =>
-  scene.speed === null && story
-    ? (plan.lockstep ?? story).pace
-    : [{ fromUs: 0, speed: speedAt(scene.speed) }];
+  plan.pace(scene) ??
+  (scene.speed === null && story ? story.pace : [{ fromUs: 0, speed: speedAt(scene.speed) }]);
 
 async function gifOf(
   figure: RunningFigure,

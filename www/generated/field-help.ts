@@ -3,7 +3,7 @@
 export const FIELD_HELP: Readonly<Record<string, string>> = {
   'view': "Shows the stage, the workbench, or one view of the workbench. The default is stage for a figure, a lesson or logs, otherwise workbench.",
   'show': "The pictures to draw, each followed by its layers: cluster links logs indexes.",
-  'controls': "The controls of an embed. On the stage, play (the default) gives one button and explore the five main controls. Other views default to all, and treat play and explore as time.",
+  'controls': "The controls of an embed. On the stage, play (the default) gives a play button and a time slider, and explore the five main controls. steps gives Back and Next, and is the default for a figure with steps. Other views default to all, and treat these three as time.",
   'theme': "The colours of an embed. page follows the colour of the surrounding text, and is the default for a figure. Other embeds follow the user's system.",
   'caption': "A sentence below an embed.",
   'alt': "Describes a figure for readers who cannot see it.",
@@ -36,7 +36,7 @@ export const FIELD_HELP: Readonly<Record<string, string>> = {
   'slider': "A slider for one setting, such as election-timeout 20ms..600ms, or servers 3..9. election-timeout max 150ms..300ms moves only the upper end. It can begin with a label, as a button does.",
   'rerun': "Makes the slider, and buttons that change settings, rerun the scenario from its start. The playhead stays where it is.",
   'cases': "Draws two to five versions of the run together. Write one per line, such as With PreVote: set pre-vote on or etcd: preset etcd.",
-  'storyboard': "Draws a still for each say line of the clip, up to twelve, instead of an animation.",
+  'storyboard': "Draws a still for each say line of the clip, up to twelve, instead of an animation. A scenario with steps gets one for each stop, up to 26.",
   'server-click': "What a click on a server does: crash crashes or restarts it, and cut cuts it off or reconnects it.",
   'readouts': "Shows numbers beside the picture: any of quorum, messages-per-write and write-latency.",
   'lang': "The language of a figure's labels: zh, zh-CN and zh-Hans give simplified Chinese, and anything else English. This field alone does not make a figure.",

@@ -76,8 +76,8 @@ export const FIELDS = {
     view: field('view', oneOf(VIEWS), 'workbench'),
     /** The pictures to draw, each followed by its layers: `cluster links logs indexes`. */
     pictures: optional('show', PICTURES),
-    /** The controls of an embed. On the stage, `play` (the default) gives one button and `explore` the five main controls. Other views default to `all`, and treat `play` and `explore` as `time`. */
-    controls: field('controls', oneOf(['all', 'explore', 'time', 'play', 'none']), 'all', EMBED),
+    /** The controls of an embed. On the stage, `play` (the default) gives a play button and a time slider, and `explore` the five main controls. `steps` gives *Back* and *Next*, and is the default for a figure with steps. Other views default to `all`, and treat these three as `time`. */
+    controls: field('controls', oneOf(['all', 'explore', 'time', 'play', 'steps', 'none']), 'all', EMBED),
     /** The colours of an embed. `page` follows the colour of the surrounding text, and is the default for a figure. Other embeds follow the user's system. */
     theme: optional('theme', oneOf(['light', 'dark', 'page']), EMBED),
     /** A sentence below an embed. */
@@ -150,7 +150,7 @@ export const FIELDS = {
     rerun: field('rerun', FLAG, false),
     /** Draws two to five versions of the run together. Write one per line, such as `With PreVote: set pre-vote on` or `etcd: preset etcd`. */
     cases: optional('cases', CASES),
-    /** Draws a still for each `say` line of the clip, up to twelve, instead of an animation. */
+    /** Draws a still for each `say` line of the clip, up to twelve, instead of an animation. A scenario with steps gets one for each stop, up to 26. */
     storyboard: field('storyboard', FLAG, false),
     /** What a click on a server does: `crash` crashes or restarts it, and `cut` cuts it off or reconnects it. */
     serverClick: optional('server-click', oneOf(['crash', 'cut']), { inFragment: 'click' }),
@@ -238,7 +238,7 @@ export const FIELDS = {
     solution: optional('solution', TEXT),
     /** What a reader has changed in a figure. *Reset* removes it. */
     changes: optional('changes', TEXT),
-    /** The time at which the changed figure opens, paused. */
+    /** The time at which a figure opens, paused, after a reader has changed it or moved to another stop. */
     seenUs: optional('seen', TIME),
   },
 };

@@ -28,7 +28,7 @@ export function controlsFor(attributes: SceneText, isEmbedded: boolean): Scene['
   if (!isEmbedded) return controls;
   if (withDefaults(stated).view === 'stage' && !attributes.has('lesson') && !attributes.has('logs'))
     return attributes.has('controls') ? controls : 'play';
-  return controls === 'play' || controls === 'explore' ? 'time' : controls;
+  return controls === 'play' || controls === 'steps' || controls === 'explore' ? 'time' : controls;
 }
 
 /**
@@ -56,6 +56,7 @@ export function requestedScene(
     ...(own.atUs !== undefined && { atUs: own.atUs }),
     ...((controls === 'play' || controls === 'explore') && { view: 'stage' }),
     controls,
+    ...(attributes.has('controls') && { statedControls: own.controls }),
     playing:
       isFreePlay &&
       stated.overlay !== 'lessons' &&

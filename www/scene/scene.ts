@@ -20,6 +20,8 @@ export type ModeName = Mode['type'];
 
 export interface Scene extends Values<'common'>, Values<'figure'> {
   readonly mode: Mode;
+  /** `controls` as the author wrote it. Hosts fill in or replace that field, but a figure's default depends on its scenario. */
+  readonly statedControls?: Values<'common'>['controls'] | undefined;
 }
 
 /** What a link or attributes state. The session and the controllers keep the `history` once it is restored. */
@@ -64,6 +66,7 @@ const FIGURE_ROWS = rowsOf('figure').filter(([key]) => key !== 'lang');
 export function hasFigureFields(scene: Scene): boolean {
   if (FIGURE_ROWS.some(([key, field]) => scene[key as keyof Scene] !== field.initial)) return true;
   const { pictures, controls } = scene;
+  if (controls === 'steps') return true;
   // A stage with its own controls can show the pictures of a lesson too.
   return (
     pictures !== null && (controls === 'play' || controls === 'none' || !readPictures(pictures.join(' ')))
@@ -126,7 +129,7 @@ export function withoutDefaults(scene: Scene, implied: Partial<Scene>): StatedSc
     selection: null,
     ...implied,
   };
-  const stated: Record<string, unknown> = { ...scene };
+  const { statedControls: _, ...stated }: Record<string, unknown> = { ...scene };
   for (const [key, { only }] of [...rowsOf('common'), ...rowsOf('figure')]) {
     const isUnused = only === 'embed' || (only === 'workbench' && view === 'stage');
     if (isUnused || isSame(stated[key], defaults[key])) delete stated[key];
@@ -154,6 +157,7 @@ export function readScene(text: SceneText): { stated: StatedScene; damaged: Fiel
   else if (read('figureMode').isOn) mode = { type: 'figure', read: read('play').read ?? {} };
   else mode = modeOf('play', read('play'));
   let stated: StatedScene = { ...read('common'), ...read('figure'), mode, history: read('history') };
+  if (stated.controls) stated = { ...stated, statedControls: stated.controls };
   // A figure whose only field is damaged is still a figure.
   if (FIGURE_ROWS.some(([, field]) => damaged.includes(field))) stated = { narration: 'auto', ...stated };
   return { stated: text.get('lesson') === '' ? { ...stated, overlay: 'lessons' } : stated, damaged };

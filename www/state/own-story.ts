@@ -22,6 +22,10 @@ const MOST_SLOWDOWN = 50;
 export const isSilentAndPaused = ({ figure, scene }: State): boolean =>
   figure !== null && scene.narration === 'none' && !scene.playing;
 
+/** On the way from one of the author's sentences to the next, automatic ones would only hold the reader up. */
+export const keepsSentence = ({ figure, scene }: State): boolean =>
+  scene.playing && figure?.isAdvancing === true && figure.plan.stops.some(({ isSaid }) => isSaid);
+
 export const NO_STORY: StoryView = {
   steps: [],
   at: 0,

@@ -238,8 +238,10 @@ export const linkedFigure = ({
 
 /** What a figure's link adds to the author's text, so that it shows what the reader sees. An edit of that text ends the changes. */
 export function readersChanges({ scene, figure, isEditingFigure }: State): StatedScene['history'] {
-  if (!figure?.linkedChanges || isEditingFigure) return undefined;
-  return { changes: figure.linkedChanges, seenUs: scene.atUs };
+  if (!figure || isEditingFigure) return undefined;
+  if (figure.linkedChanges) return { changes: figure.linkedChanges, seenUs: scene.atUs };
+  const isElsewhere = figure.plan.hasStopButtons && !scene.playing && scene.atUs !== figure.openingUs;
+  return isElsewhere ? { seenUs: scene.atUs } : undefined;
 }
 
 export const stagePanelOf = ({ scene: { mode } }: State): StagePanel | null =>

@@ -30,7 +30,7 @@ import { hasOwnStory, type Scene } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import { type EventList, EventListBuilder } from './event-list.ts';
 import type { Inspection, Inspector } from './inspection.ts';
-import { isSilentAndPaused, NO_STORY, ownStory } from './own-story.ts';
+import { isSilentAndPaused, keepsSentence, NO_STORY, ownStory } from './own-story.ts';
 import { runsOn } from './running.ts';
 import { stageNames } from './stage-names.ts';
 import { isOwnRun, playsAnswer, type State, uiOf } from './state.ts';
@@ -187,7 +187,8 @@ export class ViewModelBuilder {
         ? NO_STORY
         : this.#story.build(this.session, frame, parts.text, options);
     }
-    if (story && hasOwnStory(state.scene)) story = ownStory(story, frame, parts.scenario, state.scene);
+    if (story && (hasOwnStory(state.scene) || keepsSentence(state)))
+      story = ownStory(story, frame, parts.scenario, state.scene);
     this.#still = playsOnStage
       ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, story) }
       : null;

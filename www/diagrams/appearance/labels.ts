@@ -310,6 +310,8 @@ const CHINESE = {
   Pause: '暂停',
   'Play again': '重播',
   Reset: '重置',
+  Back: '上一步',
+  Next: '下一步',
   Time: '时间',
   'Open in the playground': '在演练场中打开',
 } as const;

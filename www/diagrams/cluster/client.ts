@@ -37,9 +37,11 @@ function partsOf(op: OpFrame, ui: Styled): [subject: string, word: Label, sign: 
   return stale ? [answer, 'stale', '✗', brief] : [answer, 'read', '✓', brief];
 }
 
-/** The current operation, or else the last one. A stale answer stays in sight while the operation that was queued behind it runs. */
-export const shownOp = ({ current, last }: ClientFrame): OpFrame | null =>
-  last?.stale && current?.invokedUs === last.returnedUs ? last : (current ?? last);
+/** The latest operation, even if an older one is still open. A stale answer stays in sight while the operation that was queued behind it runs. */
+export function shownOp({ current, last }: ClientFrame): OpFrame | null {
+  if (!current || !last) return current ?? last;
+  return last.nth > current.nth || (last.stale && current.invokedUs === last.returnedUs) ? last : current;
+}
 
 /** The text after the name, and the second line if the room has one. The value is the last thing to be shortened. */
 export function clientLines(client: ClientFrame, room: Box, ui: Styled = {}): string[] {

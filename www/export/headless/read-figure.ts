@@ -112,6 +112,8 @@ function linkedFields(notes: ReadonlyMap<string, string>): SceneText {
     const note = notes.get(inFragment);
     if (note !== undefined && only !== 'workbench') fields.set(name, unescaped(note).trim());
   }
+  const stop = notes.get('seen');
+  if (stop !== undefined && !notes.has('changes')) fields.set('at', stop);
   if (fields.get('view') === 'stage') fields.delete('view'); // the default of a figure
   return fields;
 }

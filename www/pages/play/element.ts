@@ -37,7 +37,7 @@ import { rememberWorkbench } from './memory.ts';
 import { openingOf, sceneAttributes } from './opening.ts';
 import { Places } from './places.ts';
 import { loadForFirstClick, loadForFirstPicture, loadForOpening, loadRestWhenIdle } from './screen-code.ts';
-import { belongsToFocus, shortcut } from './shortcuts.ts';
+import { belongsToFocus, STOP_KEYS, shortcut } from './shortcuts.ts';
 
 /** Events that can bring a scenario from outside the page. */
 const SCENARIO_EVENTS = ['dragover', 'drop', 'paste'];
@@ -401,11 +401,13 @@ export class RaftPlayground extends HTMLElement {
     const { playing, atUs, speed } = this.state.scene;
     const isSeen = this.#isVisible && document.visibilityState === 'visible';
     const running = playing && !this.#isForgotten() && isSeen;
-    const pace =
-      speed !== null
-        ? undefined
-        : (this.state.figure?.plan.lockstep?.pace ?? this.#viewModel?.story?.pace ?? lessonPace(this.state));
-    this.#player.follow(atUs, running, pace ?? speedAt(speed));
+    const pace = speed !== null ? undefined : (this.#viewModel?.story?.pace ?? lessonPace(this.state));
+    const { figure, scene } = this.state;
+    this.#player.follow(
+      atUs,
+      running,
+      figure?.plan.pace(scene, figure.isAdvancing) ?? pace ?? speedAt(speed),
+    );
     // Elements appear and disappear through actions, not through time. Searching for them in every frame would take a tenth of its time.
     const acted = !playing || this.#acted;
     this.#acted = false;
@@ -529,11 +531,18 @@ export class RaftPlayground extends HTMLElement {
     const isOutside = event.target instanceof Element && event.target.matches('body, .site-share');
     const wholePage = isOutside && this.clientHeight >= window.innerHeight * 0.8;
     if (event.currentTarget !== this && !wholePage) return;
-    if (screenOf(this.state).isInArticle && event.key !== ' ') return; // the other keys belong to the article
+    if (screenOf(this.state).isInArticle && !this.takesKeyInArticle(event)) return;
     this.#readerActed();
     const isUsed = belongsToFocus(event) || this.#useShortcut(event);
     if (isUsed && this.guest) event.stopPropagation();
   };
+
+  /** All other keys belong to the article. */
+  protected takesKeyInArticle({ key, shiftKey, currentTarget }: KeyboardEvent): boolean {
+    if (!this.state.figure?.plan.hasStopButtons) return key === ' ';
+    const hasFocus = currentTarget === this || !this.guest;
+    return hasFocus && !shiftKey && (key === ' ' || key in STOP_KEYS);
+  }
 
   #useShortcut(event: KeyboardEvent): boolean {
     this.#renderActions();

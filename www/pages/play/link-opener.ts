@@ -221,7 +221,8 @@ export class LinkOpener {
     const { view, tab, sheet } = scene;
     const isPartMissing = this.#store.state.problem?.type === 'partNotLoaded';
     const { prefersStill, figure } = this.#store.state;
-    const playing = scene.playing && !prefersStill && !figure?.isChanged;
+    const isAtStop = figure?.plan.hasStopButtons && stated.history?.seenUs !== undefined;
+    const playing = scene.playing && !prefersStill && !figure?.isChanged && !isAtStop;
     apply({
       type: 'sceneChanged',
       changes: {

@@ -31,10 +31,12 @@ export function changeField(store: Store, element: Element, name: string): void 
     wasFigure &&
     !isFigure(withDefaults({ ...stated, controls })) &&
     !element.matches('[link], [src], [linked]');
-  const impliesView = key in NO_FIGURE && key !== 'lang' && !element.hasAttribute('link');
+  const isOfFigure = key === 'controls' ? controls === 'steps' : key in NO_FIGURE && key !== 'lang';
+  const impliesView = isOfFigure && !element.hasAttribute('link');
   const changes = {
     [key]: scene[key],
     ...((key === 'view' || key === 'editing' || impliesView) && { view, editing }),
+    ...(key === 'controls' && { statedControls: stated.controls }),
     ...(key === 'selection' && { tab, sheet }),
     ...(endsFigure && { mode: modeOf('play') }),
     // The link or the file of a figure may have chosen its controls.

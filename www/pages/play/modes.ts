@@ -82,7 +82,7 @@ export class Modes {
       const { controls } = this.#store.state.scene;
       apply({
         type: 'sceneChanged',
-        changes: { ...NO_FIGURE, controls: controls === 'play' ? 'time' : controls },
+        changes: { ...NO_FIGURE, controls: controls === 'play' || controls === 'steps' ? 'time' : controls },
       });
       apply(problem({ type: 'partNotLoaded' }));
     }

@@ -53,6 +53,22 @@ const withSelected = (key: string, state: State, frame: Frame): Action | null =>
 const withKey = (key: string, items: readonly Item[]): Action | null =>
   act(items.find((item) => item.key?.toLowerCase() === key && isPossible(item)));
 
+/** The keys for Next and Back. A presenter's remote sends either pair. */
+export const STOP_KEYS: Readonly<Record<string, 1 | -1>> = {
+  ArrowRight: 1,
+  PageDown: 1,
+  ArrowLeft: -1,
+  PageUp: -1,
+};
+
+function figureKey(key: string, state: State): Action | null {
+  const { figure } = state;
+  const hasStops = figure?.plan.hasStopButtons;
+  if (key === ' ' && (!hasStops || figure.hasPlayed)) return { type: 'playToggled' };
+  const by = key === ' ' ? 1 : STOP_KEYS[key];
+  return by && hasStops && !hasDialog(state) ? { type: 'figureStepped', by } : null;
+}
+
 const faster: Shortcut = ({ scene }) => ({ type: 'speedChanged', speed: (scene.speed ?? DEFAULT_SPEED) + 1 });
 const slower: Shortcut = ({ scene }) => ({ type: 'speedChanged', speed: (scene.speed ?? DEFAULT_SPEED) - 1 });
 
@@ -160,7 +176,7 @@ export function shortcut(
   story: StoryView | null = null,
 ): Action | null {
   const { layout, isOnStage, isWholePage, hasMainControls } = screenOf(state);
-  if (layout === 'figure') return key === ' ' ? { type: 'playToggled' } : null;
+  if (layout === 'figure') return figureKey(key, state);
   if (layout === 'question') return questionKey(key, state);
   // The run behind *Share* is what is being shared.
   if (state.sharing !== null && key !== 'Escape' && key !== 's') return null;

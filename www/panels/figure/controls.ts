@@ -5,12 +5,13 @@ import { live } from 'lit-html/directives/live.js';
 import { labelOf, withNames } from '../../diagrams/appearance.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import { screenOf } from '../../scene/screen.ts';
-import { hasInputs, hasPlayButton, keepsMoment } from '../../state/figure/outline.ts';
+import { hasInputs, hasPlayButton, keepsMoment, movesByItself } from '../../state/figure/outline.ts';
 import type { FigureSlider, FigureState, OfferedButton } from '../../state/figure/state.ts';
 import { isTold } from '../../state/story.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 import { playButton } from '../playback.ts';
+import { stopButtons } from './stop-buttons.ts';
 import { timeSlider } from './time-slider.ts';
 
 export function figureControls(props: PageProps, figure: FigureState): TemplateResult | typeof nothing {
@@ -20,17 +21,20 @@ export function figureControls(props: PageProps, figure: FigureState): TemplateR
     dispatch,
   } = props;
   const {
-    plan: { fromUs, toUs },
+    plan: { fromUs, toUs, hasStopButtons },
     buttons,
     slider,
     isChanged,
   } = figure;
-  const hasPlayer = hasPlayButton({ ...scene, playing: scene.playing || figure.hasPlayed });
+  const isAdvancing = scene.playing && figure.isAdvancing === true;
+  const played = { ...scene, playing: (scene.playing && !isAdvancing) || figure.hasPlayed };
+  const hasPlayer = hasStopButtons ? movesByItself(played) : hasPlayButton(played);
   const hasReset = isChanged || hasInputs(scene);
-  if (!hasPlayer && !hasReset) return nothing;
+  if (!hasPlayer && !hasReset && !hasStopButtons) return nothing;
   const seek = (atUs: number) => dispatch({ type: 'scrubbed', atUs });
-  const hasTime = hasPlayer && toUs !== null && screenOf(props.state).hasPlayback;
+  const hasTime = hasPlayer && !hasStopButtons && toUs !== null && screenOf(props.state).hasPlayback;
   return html`<div class="figure-controls" @pointerdown=${keepsMoment(scene) ? holdPictures : nothing} @pointerleave=${releasePictures}>
+    ${hasStopButtons ? stopButtons(figure.plan, ui, isAdvancing, (by) => dispatch({ type: 'figureStepped', by })) : nothing}
     ${hasPlayer ? playButton(props, afterStory(props) ?? { isAtEnd: frame.atUs >= (toUs ?? Infinity) }) : nothing}
     ${hasTime ? timeSlider({ fromUs, toUs, atUs: ui.atUs, motion: ui.motion }, seek, labelOf(ui, 'Time')) : nothing}
     ${slider && settingSlider(props, slider)}

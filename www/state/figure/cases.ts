@@ -2,7 +2,13 @@
 //
 // They derive from the run that the playhead belongs to, which is not drawn. So they share its seed and the user's commands.
 
-import { isRefusal, openSession, type Session, type SessionView } from '../../engine/engine.ts';
+import {
+  isRefusal,
+  openSession,
+  parseScenario,
+  type Session,
+  type SessionView,
+} from '../../engine/engine.ts';
 import { settingValue } from '../../engine/settings.ts';
 import type { Scenario } from '../../generated/engine.ts';
 import { DEFAULTS, type SettingValues } from '../../generated/settings.ts';
@@ -31,7 +37,7 @@ export function openCases(
   chosen: readonly Variation[],
   added?: AddedSteps,
 ): OpenCase[] {
-  const text = added?.text ?? base.text();
+  const text = baseOfCases(added?.text ?? base.text(), scene, presets);
   const overrides = [...chosen, sliderValue(scene, base.scenario())];
   const cases: OpenCase[] = [];
   for (const { label, action } of scene.cases ?? []) {
@@ -48,6 +54,22 @@ export function openCases(
     }
   }
   return cases;
+}
+
+/** A scenario without commands can go on with times or with steps. It gets steps if a case is valid only that way. */
+export function baseOfCases(text: string, { cases }: Scene, presets: readonly SystemPreset[]): string {
+  if (!cases || parseScenario(text).script.length > 0) return text;
+  function fits(base: string, action: string): boolean {
+    try {
+      variedText(base, [readVariation(action, base, presets)]);
+      return true;
+    } catch (thrown) {
+      if (!isRefusal(thrown)) throw thrown;
+      return false;
+    }
+  }
+  const inSteps = `${text}\nstart`;
+  return cases.some(({ action }) => !fits(text, action) && fits(inSteps, action)) ? inSteps : text;
 }
 
 const isSetting = (word: string): word is keyof SettingValues => Object.hasOwn(DEFAULTS, word);

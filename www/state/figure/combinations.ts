@@ -6,7 +6,7 @@ import type { SessionView } from '../../engine/engine.ts';
 import { hasSteps } from '../../engine/scenario.ts';
 import type { Scene } from '../../scene/scene.ts';
 import { changesStart, type FigurePicture, hasInputs, isStoryboard } from './outline.ts';
-import { MAX_STILLS, sentencesIn } from './storyboard.ts';
+import { maxStills, storyboardStops } from './storyboard.ts';
 
 interface Planned {
   readonly pictures: readonly FigurePicture[];
@@ -56,13 +56,15 @@ function storyboardMessages(
   }
   const unfit = tables[0] ?? pictures.find((name) => name === 'chart' || timeOf(name) === 'none');
   if (unfit) return [`A storyboard cannot show “${unfit}”.`];
-  const { length } = sentencesIn(session, range);
-  if (length >= 1 && length <= MAX_STILLS) return [];
-  if (length > MAX_STILLS && hasSteps(session.scenario()))
+  const scenario = session.scenario();
+  const { length } = storyboardStops(scenario, range);
+  const most = maxStills(scenario);
+  if (length >= 1 && length <= most) return [];
+  if (length > most && hasSteps(scenario))
     return [
-      `A storyboard has at most ${MAX_STILLS} stills, but these steps give ${length}. Choose some with “say” or “start”.`,
+      `A storyboard has at most ${most} stills, but these steps give ${length}. Choose some with “say” or “start”.`,
     ];
   return [
-    `A storyboard needs 1 to ${MAX_STILLS} “say” lines, one for each still, but this ${scene.clip ? 'clip' : 'scenario'} has ${length}.`,
+    `A storyboard needs 1 to ${most} “say” lines, one for each still, but this ${scene.clip ? 'clip' : 'scenario'} has ${length}.`,
   ];
 }

@@ -5,7 +5,15 @@ import type { Scene } from '../../scene/scene.ts';
 import { ARTICLE_HEIGHT } from '../layout.ts';
 import type { ToldMoment } from '../sentence.ts';
 import { drawFigure } from './draw.ts';
-import { automaticLines, HEIGHTS, hasInputs, hasPlayButton, NARROW, PADDING } from './outline.ts';
+import {
+  automaticLines,
+  HEIGHTS,
+  hasInputs,
+  hasPlayButton,
+  movesByItself,
+  NARROW,
+  PADDING,
+} from './outline.ts';
 import { type FigurePlan, sentencesBelow } from './plan.ts';
 
 /** The column of a typical blog, and that of a phone. */
@@ -13,7 +21,7 @@ export const USUAL_WIDTHS = { wide: 680, narrow: 358 };
 /** The estimates of text-size.ts are for a wide font, so a smaller size gives the width in a usual one. */
 const FONT_SIZE = { sentence: 15.5, button: 14 };
 /** The least widths of the controls, with the gap after each. */
-const WIDTHS = { icon: 44, time: 148, slider: 328, buttonPadding: 40 };
+const WIDTHS = { icon: 44, stops: 264, time: 148, slider: 328, buttonPadding: 40 };
 
 /** The height of the whole element, with its sentence, controls and link. */
 export function elementHeight(plan: FigurePlan, moment: ToldMoment, scene: Scene, width: number): number {
@@ -35,10 +43,11 @@ export function fittedHeight(scene: Scene, width: number, ofElement: number): nu
   return Math.max(200, Math.min(ofElement || ARTICLE_HEIGHT, ARTICLE_HEIGHT) - below);
 }
 
-function controlRows({ toUs }: FigurePlan, scene: Scene, room: number): number {
+function controlRows({ toUs, hasStopButtons }: FigurePlan, scene: Scene, room: number): number {
   const widths: number[] = [];
   const time = scene.slider ? room - 2 * WIDTHS.icon : WIDTHS.time;
-  if (hasPlayButton(scene)) widths.push(WIDTHS.icon + (toUs === null ? 0 : time));
+  if (hasStopButtons) widths.push(WIDTHS.stops + (movesByItself(scene) ? WIDTHS.icon : 0));
+  else if (hasPlayButton(scene)) widths.push(WIDTHS.icon + (toUs === null ? 0 : time));
   if (scene.slider && room + 2 * PADDING < NARROW)
     widths.unshift(hasPlayButton(scene) ? room : room - WIDTHS.icon);
   else if (scene.slider) widths.push(WIDTHS.slider);

@@ -1,31 +1,48 @@
-// Plays cases with steps side by side, one step at a time.
+// Plays cases with steps side by side, from stop to stop.
 //
 // The same step takes a different time in each case, and a case can have more steps than the run that the playhead belongs to. So the
-// playhead's range is divided evenly into rounds. In each round every case plays one step, and then shows its result.
+// playhead's range is divided evenly into rounds. In the first half of a round every case plays to its next stop, and then it rests.
 
 import { clamp } from '../../diagrams/geometry.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import { startUsOf } from '../../engine/scenario.ts';
-import { stepCaptionAt } from '../../explain/steps/results.ts';
-import type { Scenario, StepResultFrame } from '../../generated/engine.ts';
+import type { Scenario } from '../../generated/engine.ts';
 import { type Pace, readingSeconds } from '../pace.ts';
+import { type Route, type Stop, stopsOfSteps } from './stops.ts';
 
 /** How long the messages of a round take, and the least time for its result. */
 const MOVING_S = 2.5;
 const RESTING_S = 1;
+/** Steps that happen at once are 1 µs apart, so a shorter way has nothing to watch. */
+const INSTANT_US = 100;
+
+/** A stop of one case, and where the way to it begins. */
+type Leg = Stop & { readonly fromUs: number };
 
 export class Lockstep {
-  readonly pace: Pace;
-  readonly #cases: readonly { scenario: Scenario; rounds: StepResultFrame[] }[];
+  readonly route: Route;
+  readonly #cases: readonly { scenario: Scenario; legs: Leg[] }[];
   readonly #range: Ui['window'];
   readonly #roundUs: number;
+  readonly #showsResults: boolean;
 
   constructor(scenarios: readonly Scenario[], range: Ui['window'], showsResults: boolean) {
-    this.#cases = scenarios.map((scenario) => ({ scenario, rounds: roundsOf(scenario) }));
+    this.#cases = scenarios.map((scenario) => ({ scenario, legs: legsOf(scenario) }));
     this.#range = range;
-    const length = Math.max(1, ...this.#cases.map(({ rounds }) => rounds.length));
+    this.#showsResults = showsResults;
+    const length = Math.max(1, ...this.#cases.map(({ legs }) => legs.length));
     this.#roundUs = (range.toUs - range.fromUs) / length;
-    this.pace = Array.from({ length }, (_, round) => this.#paceOf(round, showsResults)).flat();
+    const stops = Array.from({ length }, (_, round) => ({
+      atUs: this.#timeOf(round + 0.5),
+      leavesUs: this.#timeOf(round + 1),
+      text: '',
+    }));
+    const opensWithSentence = length > 1 && this.#cases.every(({ legs }) => legs[0]?.isSaid);
+    this.route = { stops, firstUs: this.#timeOf(opensWithSentence ? 0.5 : 0) };
+  }
+
+  #timeOf(rounds: number): number {
+    return Math.ceil(this.#range.fromUs + rounds * this.#roundUs);
   }
 
   /** The time in a case when the playhead is at `atUs`. */
@@ -34,43 +51,36 @@ export class Lockstep {
     if (!one) return atUs;
     if (atUs <= this.#range.fromUs) return startUsOf(one.scenario);
     const position = (atUs - this.#range.fromUs) / this.#roundUs;
-    const step = one.rounds[Math.floor(position)];
-    if (!step || atUs >= this.#range.toUs) return one.scenario.endUs;
-    return Math.floor(step.fromUs + clamp(2 * (position % 1), 0, 1) * (step.toUs - step.fromUs));
+    const leg = one.legs[Math.floor(position)];
+    if (!leg || atUs >= this.#range.toUs) return one.scenario.endUs;
+    return Math.round(leg.fromUs + clamp(2 * (position % 1), 0, 1) * (leg.atUs - leg.fromUs));
   }
 
-  /** Where the playhead is when the shortest case begins its last `count` steps. */
+  /** Where the playhead is when the shortest case sets out for its last `count` stops. */
   beforeLast(count: number): number {
-    const round = Math.min(...this.#cases.map(({ rounds }) => rounds.length)) - count;
-    return Math.ceil(this.#range.fromUs + Math.max(0, round) * this.#roundUs);
+    return this.#timeOf(Math.max(0, Math.min(...this.#cases.map(({ legs }) => legs.length)) - count));
   }
 
-  /** The first half of a round moves, and the second half rests. */
-  #paceOf(round: number, showsResults: boolean): Pace {
-    let moving = 0;
-    const sentences = new Set<string>();
-    for (const { scenario, rounds } of this.#cases) {
-      const step = rounds[round];
-      if (!step) continue;
-      if (step.fromUs < step.toUs) moving = MOVING_S;
-      if (showsResults) sentences.add(stepCaptionAt(scenario, step.toUs) ?? '');
-      for (const { atUs, command } of scenario.script)
-        if (atUs === step.toUs && command.type === 'say') sentences.add(command.text);
-    }
-    const resting = Math.max(RESTING_S, readingSeconds([...sentences].join(' ')));
-    const halfUs = this.#roundUs / 2;
-    const fromUs = this.#range.fromUs + round * this.#roundUs;
-    return [
-      { fromUs, speed: halfUs / 1e6 / moving },
-      { fromUs: fromUs + halfUs, speed: halfUs / 1e6 / resting },
-    ];
+  /** With a `speed`, the slowest case of each round moves at that speed. */
+  pace(speed: number | null): Pace {
+    return this.route.stops.flatMap(({ atUs }, round) => {
+      const legs = this.#cases.flatMap((one) => one.legs[round] ?? []);
+      const longestUs = Math.max(0, ...legs.map((leg) => leg.atUs - leg.fromUs));
+      const usual = longestUs < INSTANT_US ? 0 : MOVING_S;
+      const moving = speed === null ? usual : longestUs / 1e6 / speed;
+      const sentences = new Set(legs.map(({ text, isSaid }) => (isSaid || this.#showsResults ? text : '')));
+      const resting = Math.max(RESTING_S, readingSeconds([...sentences].join(' ')));
+      const half = this.#roundUs / 2 / 1e6;
+      return [
+        { fromUs: this.#timeOf(round), speed: half / moving },
+        { fromUs: atUs, speed: half / resting },
+      ];
+    });
   }
 }
 
-/** The steps after the set-up that show or say something. */
-function roundsOf({ steps }: Scenario): StepResultFrame[] {
-  const start = steps.findIndex(({ kind, result }) => kind === 'start' && result);
-  return steps
-    .slice(start + 1)
-    .flatMap(({ kind, result }) => (result && kind !== 'expect' && kind !== 'end' ? result : []));
+function legsOf(scenario: Scenario): Leg[] {
+  const fromUs = startUsOf(scenario);
+  const stops = stopsOfSteps(scenario, { fromUs, toUs: scenario.endUs });
+  return stops.map((stop, i) => ({ ...stop, fromUs: stops[i - 1]?.atUs ?? fromUs }));
 }

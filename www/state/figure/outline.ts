@@ -2,7 +2,7 @@
 
 import { isPictureName, PICTURE_NAMES, type PictureName, timeOf, traitsOf } from '../../diagrams/show.ts';
 import type { FigureButton } from '../../scene/figure-formats.ts';
-import type { Scene } from '../../scene/scene.ts';
+import { isFigure, type Scene } from '../../scene/scene.ts';
 
 export type FigurePicture = PictureName | 'chart';
 
@@ -35,7 +35,18 @@ export const isStoryboard = (scene: Scene): boolean =>
 
 /** With `controls="none"`, a figure that moves still has its pause button. */
 export const hasPlayButton = (scene: Scene): boolean =>
-  !isTimeless(scene) && (scene.controls !== 'none' || scene.playing || scene.loop || playsAfterInput(scene));
+  !isTimeless(scene) && (scene.controls !== 'none' || movesByItself(scene));
+
+export const movesByItself = (scene: Scene): boolean => scene.playing || scene.loop || playsAfterInput(scene);
+
+export const asksForStops = ({ controls, statedControls = controls }: Scene): boolean =>
+  statedControls === 'steps';
+
+/** Whether a figure has Back and Next. With steps it does, unless its author has chosen other controls. */
+export function hasStopButtons(scene: Scene, hasSteps: boolean): boolean {
+  if (!isFigure(scene) || isTimeless(scene) || scene.controls === 'none') return false;
+  return asksForStops(scene) || (hasSteps && scene.statedControls === undefined);
+}
 
 export const hasInputs = ({ buttons, slider, serverClick }: Scene): boolean =>
   slider !== null || serverClick !== null || Boolean(buttons?.length);

@@ -19,9 +19,19 @@ import { type AddedSteps, type OpenCase, openCases } from './cases.ts';
 import { senselessFields } from './combinations.ts';
 import { FieldError } from './field-error.ts';
 import { Lockstep } from './lockstep.ts';
-import { type FigurePicture, hasPlayButton, isStoryboard, isTimeless, statedPictures } from './outline.ts';
+import {
+  asksForStops,
+  type FigurePicture,
+  hasPlayButton,
+  hasStopButtons,
+  isStoryboard,
+  isTimeless,
+  statedPictures,
+} from './outline.ts';
+import { type Pacing, pacingOf } from './pacing.ts';
 import { type FigureRoom, layersAfter, type Painters, type Painting, type PaintRequest } from './painters.ts';
 import { paintReadouts } from './readouts.ts';
+import { type Route, routeOf } from './stops.ts';
 import { type Still, stillsOf } from './storyboard.ts';
 import type { Variation } from './variation.ts';
 
@@ -34,7 +44,7 @@ export interface PaintedCase extends OpenCase {
   readonly scenario: Scenario;
 }
 
-export interface FigurePlan {
+export interface FigurePlan extends Route {
   readonly fromUs: number;
   /** `null` if the figure runs on. */
   readonly toUs: number | null;
@@ -42,6 +52,8 @@ export interface FigurePlan {
   readonly atUs: number;
   /** Whether a picture has chosen that moment. */
   readonly hasOwnMoment: boolean;
+  readonly hasStopButtons: boolean;
+  readonly pace: Pacing;
   readonly pictures: readonly FigurePicture[];
   /** In the order of `pictures`, without the tables and those that have failed. With cases, those of one case after another. */
   readonly paintings: readonly NamedPainting[];
@@ -133,7 +145,10 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
   const hasClients = scenarios.some((one) => usesClients(scene, one));
   const appearance = appearanceFor(scene, scenario, hasClients);
   const stated = statedPictures(scene);
-  const pictures = stated.length > 0 ? stated : (options.pictures ?? defaultPictures(frame, hasClients));
+  const pictures =
+    stated.length > 0
+      ? stated
+      : (options.pictures ?? defaultPictures(frame, hasClients || scenarios.some(hasSteps)));
   const tables = pictures.filter(isPictureName).filter((name) => painters.get(name)?.paint === 'table');
   for (const message of senselessFields(scene, session, { pictures, tables, range, hasClients }))
     errors.add(message);
@@ -157,6 +172,7 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
   const largest = frames.reduce((a, b) => (b.servers.length > a.servers.length ? b : a));
   return {
     ...times,
+    ...(yield* playbackOf(planning, scenarios, times)),
     results: shownResults(scene, cases.length > 0 ? scenarios.slice(1) : scenarios, range).map((text) =>
       withNames({ appearance }, text),
     ),
@@ -181,22 +197,55 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
 /** That of the playhead's run, and those of the cases. */
 type Scenarios = readonly [Scenario, ...Scenario[]];
 
+type Times = Pick<FigurePlan, 'fromUs' | 'toUs' | 'atUs' | 'hasOwnMoment' | 'lockstep'>;
+
+/** How a figure moves through its times. */
+function* playbackOf(
+  { session, scene }: Planning,
+  scenarios: Scenarios,
+  { fromUs, toUs, atUs, hasOwnMoment, lockstep }: Times,
+): Sliced<Route & Pick<FigurePlan, 'atUs' | 'hasStopButtons' | 'pace'>> {
+  const [scenario] = scenarios;
+  const hasButtons = hasStopButtons(scene, scenarios.some(hasSteps));
+  const route =
+    lockstep?.route ??
+    (yield* routeOf(session, scenario, {
+      range: { fromUs, toUs: toUs ?? scenario.endUs },
+      hasEnd: toUs !== null,
+      hasClip: scene.clip !== null,
+      searches: hasButtons,
+    }));
+  // A sequence or a timeline opens fully drawn, unless its author asks for Back and Next.
+  const opensAtFirst = hasButtons && !scene.playing && (!hasOwnMoment || asksForStops(scene));
+  return {
+    ...route,
+    atUs: opensAtFirst ? route.firstUs : atUs,
+    hasStopButtons: hasButtons,
+    pace: pacingOf(scenario, lockstep),
+  };
+}
+
 function timesOf(
   scene: Scene,
   scenarios: Scenarios,
   paintings: readonly NamedPainting[],
   statedClip: Scene['clip'],
   { scenarioEndUs }: Frame,
-): Pick<FigurePlan, 'fromUs' | 'toUs' | 'atUs' | 'hasOwnMoment' | 'lockstep'> {
+): Times {
   const [scenario, ...cases] = scenarios;
   const ofClip = paintings.find(({ name }) => timeOf(name) === 'clip');
   // A still of steps shows what they lead to.
-  const showsEnd = hasSteps(scenario) && !hasPlayButton(scene);
-  if (hasSteps(scenario) && cases.length > 0 && !statedClip) {
+  const showsEnd = scenarios.some(hasSteps) && !hasPlayButton(scene);
+  if (cases.some(hasSteps) && !statedClip) {
     // The set-up is part of the range, because nothing may follow it but the steps of the cases.
     const range = { fromUs: 0, toUs: scenario.endUs };
     const atUs = !scene.playing && (ofClip || showsEnd) ? range.toUs : 0;
-    return { ...range, atUs, hasOwnMoment: false, lockstep: new Lockstep(cases, range, !hasOwnStory(scene)) };
+    return {
+      ...range,
+      atUs,
+      hasOwnMoment: atUs > 0,
+      lockstep: new Lockstep(cases, range, !hasOwnStory(scene)),
+    };
   }
   const { fromUs, toUs } = statedClip ??
     spanOf(paintings) ?? {
@@ -300,9 +349,9 @@ function* paintRun(
 export const withinClip = ({ fromUs, toUs }: FigurePlan, atUs: number): number =>
   clamp(atUs, fromUs, toUs ?? Infinity);
 
-function defaultPictures({ servers }: Frame, hasClients: boolean): FigurePicture[] {
+function defaultPictures({ servers }: Frame, needsLogs: boolean): FigurePicture[] {
   const hasValues = servers.some(({ log }) => log.some(({ kind }) => kind === 'command'));
-  return hasClients || hasValues ? ['cluster', 'logs'] : ['cluster'];
+  return needsLogs || hasValues ? ['cluster', 'logs'] : ['cluster'];
 }
 
 const usesClients = ({ buttons }: Scene, scenario: Scenario): boolean =>

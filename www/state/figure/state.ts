@@ -28,6 +28,10 @@ export interface FigureState {
   /** Those changes, as the field `changes` of a link. */
   readonly linkedChanges?: string;
   readonly hasPlayed: boolean;
+  /** Whether Next is playing to a stop. */
+  readonly isAdvancing?: boolean;
+  /** Where the author's figure opens. */
+  readonly openingUs?: number;
 }
 
 export type FigureAction =
@@ -36,4 +40,6 @@ export type FigureAction =
   | { readonly type: 'figureSliderMoved'; readonly position: number; readonly isReleased: boolean }
   /** `isOut`: the server is shown as crashed or cut off, so the click brings it back. */
   | { readonly type: 'figureServerClicked'; readonly server: string; readonly isOut: boolean }
+  /** Next or Back. */
+  | { readonly type: 'figureStepped'; readonly by: 1 | -1 }
   | { readonly type: 'figureReset' };

@@ -104,14 +104,14 @@ describe('figures', () => {
     expect((await figure('controls="none"', WITH_SET_UP)).scene().atUs).toBe(endOf(page));
   });
 
-  test('a storyboard has a still for each step, and joins crashes if there are too many', async () => {
+  test('a storyboard has a still for each step', async () => {
     expect((await figure('storyboard')).plan().stills).toHaveLength(3);
     const { stills, errors } = (await figure('storyboard', example('figure-8-overwritten.raft'))).plan();
-    expect([stills.length, errors]).toEqual([11, []]);
+    expect([stills.length, errors]).toEqual([16, []]);
   });
 
   test('each case plays its own further steps to their end, and then those of a button', async () => {
-    const page = await figure('cases="B: set latency 50ms; elect B\nC: elect C" buttons="Back: restart A"');
+    const page = await figure('cases="B: set latency 50ms; elect B\nC: elect C" buttons="Return: restart A"');
     const results = () => {
       page.dispatch({ type: 'scrubbed', atUs: endOf(page) });
       return panelsOf(page.plan(), page.view()).panels.map(({ result }) => result);
@@ -120,7 +120,7 @@ describe('figures', () => {
       expect.stringContaining('B wins term 2'),
       expect.stringContaining('C cannot win'),
     ]);
-    await page.click('Back');
+    await page.click('Return');
     expect(results()).toEqual(['A restarts.', 'A restarts.']);
   });
 

@@ -10,6 +10,7 @@ import type { SystemPreset } from '../../../scenario/system-presets.ts';
 import { FIELDS } from '../../../scene/fields.ts';
 import type { FigureButton } from '../../../scene/figure-formats.ts';
 import type { Scene } from '../../../scene/scene.ts';
+import { baseOfCases } from '../../../state/figure/cases.ts';
 import { FieldError } from '../../../state/figure/field-error.ts';
 import { changesStart, keepsMoment } from '../../../state/figure/outline.ts';
 import type { FigurePlan } from '../../../state/figure/plan.ts';
@@ -90,8 +91,8 @@ export class Buttons {
     if (name !== undefined) return { ...plain, preset: presetNamed(name, presets) };
     // Who will lead or be down is not known yet, so any server stands in.
     const example = withNames(lines.replace(/\b(LEADER|DEPOSED|DOWN)\b/g, 'FOLLOWER'), start);
-    if (example !== null && hasSteps(session.scenario()))
-      withReadersSteps(session.text(), example.split('\n'));
+    const text = baseOfCases(session.text(), scene, presets);
+    if (example !== null && hasSteps(parseScenario(text))) withReadersSteps(text, example.split('\n'));
     else if (example !== null) parseCommands(session.text(), example.replace(/^\s*\+\S+/gm, ''));
     // Each case has its own leader, which the engine finds.
     return scene.cases ? { ...plain, lines: lines.replace(/\bLEADER\b/g, 'leader') } : plain;

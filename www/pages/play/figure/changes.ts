@@ -7,6 +7,7 @@ import type { Settings } from '../../../engine/settings.ts';
 import { type Sliced, seekInSlices } from '../../../engine/sliced.ts';
 import { textWithoutCaptions, withoutCaptions } from '../../../scenario/captions.ts';
 import { withSettings } from '../../../scenario/with-settings.ts';
+import type { FigurePlan } from '../../../state/figure/plan.ts';
 import {
   isInForce,
   replaces,
@@ -58,11 +59,11 @@ export class UserChanges {
   #variedText: string | null = null;
   #given: GivenCommand[] = [];
 
-  constructor(run: Run, session: Session, preset: string | null, hasCases: boolean) {
+  constructor(run: Run, session: Session, preset: string | null, cases: FigurePlan['cases']) {
     this.#run = run;
-    this.#hasCases = hasCases;
+    this.#hasCases = cases.length > 0;
     this.session = session;
-    this.hasSteps = hasSteps(session.scenario());
+    this.hasSteps = hasSteps(session.scenario()) || cases.some(({ scenario }) => hasSteps(scenario));
     this.#original = { text: session.text(), preset };
   }
 

@@ -13,6 +13,7 @@ import { type Action, problem } from '../../../state/actions.ts';
 import { isTimeless, keepsMoment } from '../../../state/figure/outline.ts';
 import { type FigurePlan, planInSlices, withinClip } from '../../../state/figure/plan.ts';
 import { clickCommand } from '../../../state/figure/server-click.ts';
+import { neighbourUs, stopNumber } from '../../../state/figure/stops.ts';
 import { readingSeconds } from '../../../state/pace.ts';
 import type { Controller, PlayResult } from '../../run/controller.ts';
 import { PATIENCE_MS, type Run } from '../../run/run.ts';
@@ -26,7 +27,7 @@ const LOOP_PAUSE_MS = 1200;
 /** After a change, the figure plays for at least this many election timeouts: enough for a leader to step down and another to win. */
 const AFTERMATH_TIMEOUTS = 3;
 /** The fields from which the plan follows. */
-const PLANNED = [...Object.keys(NO_FIGURE), 'view', 'controls'] as (keyof Scene)[];
+const PLANNED = [...Object.keys(NO_FIGURE), 'view', 'controls', 'statedControls'] as (keyof Scene)[];
 
 /** A figure whose parts have loaded. */
 interface OpenFigure extends FigureParts {
@@ -57,14 +58,23 @@ export class FigureController implements Controller {
   #loopsAtMs: number | null = null;
   /** The end of the part that a button plays. */
   #pausesAtUs = Infinity;
+  /** Whether that button is Next. */
+  #isAdvancing = false;
 
   constructor(store: Store, run: Run) {
     this.#store = store;
     this.#run = run;
     store.subscribe((change) => {
       if (change.type === 'figureSliderMoved') this.#latestPosition = change.position;
+      if (this.#isAdvancing && !store.state.scene.playing) this.#playThrough();
       this.#freeReplacedPlan();
     });
+  }
+
+  /** Forgets where a button wanted playback to pause. */
+  #playThrough(): void {
+    this.#pausesAtUs = Infinity;
+    this.#isAdvancing = false;
   }
 
   #freeReplacedPlan(): void {
@@ -80,7 +90,7 @@ export class FigureController implements Controller {
   async restore(stated: StatedScene): Promise<Field<unknown>[]> {
     this.#figure = null;
     this.#dragged = null;
-    this.#pausesAtUs = Infinity;
+    this.#playThrough();
     const playing = stated.playing === true && !this.#store.state.prefersStill;
     await this.#prepare({ ...this.#store.state.scene, playing });
     const figure = this.#current;
@@ -90,11 +100,12 @@ export class FigureController implements Controller {
     this.#opening = { atUs: withinClip(plan, stated.atUs === undefined ? plan.atUs : atUs), playing };
     const { changes, seenUs } = stated.history ?? {};
     if (changes && (await this.#restoreChanges(figure, changes, seenUs ?? atUs))) return [];
+    const stopUs = plan.hasStopButtons ? (seenUs ?? null) : null;
+    const opensUs = withinClip(plan, stopUs ?? this.#opening.atUs);
     // Before the clip, the link has already given up on reaching it.
     const patienceMs = atUs < (stated.clip?.fromUs ?? 0) ? 0 : PATIENCE_MS;
-    if (this.#opening.atUs !== this.#store.state.scene.atUs)
-      await this.#run.goTo(this.#opening.atUs, { patienceMs });
-    if (playing && figure === this.#current && isAtEnd(figure))
+    if (opensUs !== this.#store.state.scene.atUs) await this.#run.goTo(opensUs, { patienceMs });
+    if (playing && stopUs === null && figure === this.#current && isAtEnd(figure))
       await this.#run.inSlices(this.#playAgain(figure));
     return changes ? [FIELDS.history.changes] : [];
   }
@@ -149,8 +160,8 @@ export class FigureController implements Controller {
     const { plan, painters, error: reason } = parts;
     for (const picture of painters.values()) addPictureStyles(picture);
     const before = this.#figure?.changes.session === session ? this.#figure : null;
-    const { preset, scene } = this.#store.state;
-    const changes = before?.changes ?? new UserChanges(this.#run, session, preset, scene.cases !== null);
+    const { preset } = this.#store.state;
+    const changes = before?.changes ?? new UserChanges(this.#run, session, preset, plan.cases);
     const original = before && !changes.isEmpty ? before.original : plan;
     this.#figure = { ...parts, changes, original };
     if (changes.isEmpty) yield* this.#report(this.#figure);
@@ -174,7 +185,8 @@ export class FigureController implements Controller {
       this.#prepare(scene).catch(this.#run.broke);
     else if (figure) {
       const hasNews = (figure.buttons || figure.slider) && figure.changes.session.seq() !== this.#reportedSeq;
-      if (!shown || hasNews || (scene.playing && !shown.hasPlayed))
+      const isOutdated = shown?.isAdvancing !== this.#isAdvancing || shown.openingUs !== this.#opening.atUs;
+      if (isOutdated || hasNews || (scene.playing && !this.#isAdvancing && !shown.hasPlayed))
         void this.#run.inSlices(this.#report(figure));
     }
   }
@@ -189,7 +201,9 @@ export class FigureController implements Controller {
       slider: slider?.shown(session, this.#dragged) ?? null,
       isChanged: !changes.isEmpty,
       ...(linkedChanges && { linkedChanges }),
-      hasPlayed: state.scene.playing || Boolean(state.figure?.hasPlayed),
+      hasPlayed: (state.scene.playing && !this.#isAdvancing) || Boolean(state.figure?.hasPlayed),
+      isAdvancing: this.#isAdvancing,
+      openingUs: this.#opening.atUs,
     };
     const { plan: shownPlan, ...shown } = state.figure ?? { plan: null };
     if (plan !== shownPlan || JSON.stringify(controls) !== JSON.stringify(shown))
@@ -201,7 +215,7 @@ export class FigureController implements Controller {
     const { changes, original, painters, presets } = figure;
     const { session, chosen, steps } = changes;
     const added = steps.length > 0 ? { text: changes.startText, steps } : undefined;
-    this.#pausesAtUs = Infinity;
+    this.#playThrough();
     const { scene } = this.#store.state;
     const { room, pictures, sentences } = original;
     const clip = changedRange(figure, scene) ?? scene.clip;
@@ -229,7 +243,7 @@ export class FigureController implements Controller {
     switch (action.type) {
       case 'scrubbed':
       case 'stepChosen':
-        this.#pausesAtUs = Infinity;
+        this.#playThrough();
         this.#goTo(figure, withinClip(plan, Math.round(action.atUs)));
         return true;
       case 'jumpedToStart':
@@ -251,6 +265,9 @@ export class FigureController implements Controller {
       case 'figureServerClicked':
         void run.inSlices(this.#click(figure, action));
         return true;
+      case 'figureStepped':
+        this.#step(figure, action.by);
+        return true;
       case 'figureReset':
         void run.inSlices(this.#reset(figure));
         return true;
@@ -262,6 +279,22 @@ export class FigureController implements Controller {
   /** A command that the run has carried out can move the end, or bring the first client. */
   handle({ type }: Action): void {
     if (type === 'commandsWritten' && screenOf(this.#store.state).isDefaultFigure) this.#planned = null;
+  }
+
+  /** Next plays to its stop, or skips there if the figure is already playing. Back always skips. */
+  #step(figure: OpenFigure, by: 1 | -1): void {
+    const { plan } = figure;
+    const { state, apply } = this.#store;
+    const { atUs, playing } = state.scene;
+    const toUs = neighbourUs(plan, atUs, by);
+    if (toUs === null) return;
+    // The reader has read this stop's sentence, so playback need not wait for that.
+    const fromUs = Math.max(atUs + 1, plan.stops[stopNumber(plan, atUs) - 1]?.leavesUs ?? 0);
+    const plays = fromUs < toUs && !playing && !state.prefersStill;
+    apply({ type: 'sceneChanged', changes: { playing: plays } });
+    this.#isAdvancing = plays;
+    this.#pausesAtUs = plays ? toUs : Infinity;
+    this.#goTo(figure, plays ? fromUs : toUs);
   }
 
   /** The page draws the cases at the playhead, so they must get there first. */
@@ -422,10 +455,11 @@ export class FigureController implements Controller {
     if (!figure || screenOf(this.#store.state).isDefaultFigure) return null;
     const { scene } = this.#store.state;
     if (isTimeless(scene)) return { atUs: session.atUs(), over: true };
-    const stopsAt = hasOwnStory(scene) || scene.loop || scene.cases ? undefined : unseenFrom;
+    const stopsAt =
+      hasOwnStory(scene) || scene.loop || scene.cases || this.#isAdvancing ? undefined : unseenFrom;
     const atUs = session.playTo(withinClip(figure.plan, Math.min(toUs, this.#pausesAtUs)), budgetMs, stopsAt);
     if (atUs >= this.#pausesAtUs) {
-      this.#pausesAtUs = Infinity;
+      this.#playThrough();
       return { atUs, over: true };
     }
     if (!scene.loop || !isAtEnd(figure)) {

@@ -1,0 +1,33 @@
+// The pace of a figure, where that is neither its story's nor a constant speed.
+
+import { hasSteps } from '../../engine/scenario.ts';
+import type { Scenario } from '../../generated/engine.ts';
+import { hasOwnStory, type Scene } from '../../scene/scene.ts';
+import { speedAt } from '../../scene/speed.ts';
+import { type Pace, readingSeconds } from '../pace.ts';
+import type { Lockstep } from './lockstep.ts';
+import { resultStops, saidStops } from './stops.ts';
+
+/** Long enough to notice a step that has no sentence. */
+const GLANCE_S = 0.4;
+
+/** `isAdvancing`: Next plays to a stop, and the reader decides how long to stay there. */
+export type Pacing = (scene: Scene, isAdvancing?: boolean) => Pace | null;
+
+export function pacingOf(scenario: Scenario, lockstep: Lockstep | null): Pacing {
+  return (scene, isAdvancing) => {
+    const speed = scene.speed === null ? null : speedAt(scene.speed);
+    if (lockstep) return lockstep.pace(speed);
+    if (speed === null || isAdvancing || !hasSteps(scenario)) return null;
+    // A result holds for only 1 µs, so at a constant speed nobody would see it.
+    const range = { fromUs: 0, toUs: scenario.endUs };
+    const pauses = [...saidStops(scenario, range), ...resultStops(scenario, range)];
+    const pace = [{ fromUs: 0, speed }];
+    for (const { atUs, text, isSaid } of pauses.sort((a, b) => a.atUs - b.atUs)) {
+      const isShown = isSaid ? scene.narration !== 'none' : !hasOwnStory(scene);
+      const seconds = isShown ? readingSeconds(text) : GLANCE_S;
+      pace.push({ fromUs: atUs, speed: 1e-6 / seconds }, { fromUs: atUs + 1, speed });
+    }
+    return pace;
+  };
+}
