@@ -87,7 +87,8 @@ const GRAMMAR: Readonly<Record<string, string>> = {
     | [cancel] ((join|retire) SERVER | failover)
     | voters SERVER+ [via SERVER] | partition <group> (BAR <group>)+ | heal
     | (drop|hold|deliver|duplicate) (MESSAGE | <kind> LINK+) | (servers|clients) NUMBER | load CLIENT+ (stop | <load>) | CLIENT <operation> <how>
-    | set <setting> | (off|on) <rule> | say QUOTED [about <subject>+] [while <expected>] | end`,
+    | set <setting> | (off|on) <rule> | say QUOTED [about <subject>+] [while <expected>]
+    | note [SERVER | CLIENT | LINK | ENTRIES | entry INDEXES] QUOTED | end`,
   subject: 'SERVER | CLIENT | LINK | ENTRY | entry NUMBER',
   group: '(SERVER|CLIENT)+',
   kind: [...KINDS, 'message'].join('|'),
@@ -126,6 +127,8 @@ const VARIABLES: Record<string, readonly [RegExp, string]> = {
     /^[\w.-]+<?->[\w.-]+$/,
     'A link between two servers, or a server and a client: -> is one direction, <-> both. An end can be a range or a region, as in europe<->us.',
   ],
+  ENTRIES: [/^S\d+:\d+(\.\.\d+)?$/, 'A server and indexes in its log: S2:4 or S2:4..5.'],
+  INDEXES: [/^\d+(\.\.\d+)?$/, 'An index or a range: 4 or 4..5.'],
   ENTRY: [/^S\d+:\d+$/, 'A server and an index in its log: S2:4.'],
   MESSAGE: [/^m\d+$/, 'The number of a message in flight.'],
   TIME: [new RegExp(`^${TIME}$`), 'A number with us, ms, s, m or h.'],

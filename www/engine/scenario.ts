@@ -37,7 +37,8 @@ export const timedSettings = ({ settings, script }: Scenario): { atUs: number; s
 ];
 
 /** Whether a command only explains the run or ends it. */
-export const isWithoutEffect = ({ type }: Command): boolean => type === 'say' || type === 'end';
+export const isWithoutEffect = ({ type }: Command): boolean =>
+  type === 'say' || type === 'note' || type === 'end';
 
 /** Equal for equal parts of scenarios, if both come from the engine. */
 export const identityOf = (part: object): string => JSON.stringify(part);

@@ -34,6 +34,9 @@ Uncertain: { isReply: true, protocol: "twoPhaseCommit", does: "does not know the
 /** The kinds of messages, in the order in which the engine numbers them. */
 export const KINDS = Object.keys(MESSAGES) as readonly PacketKind[];
 
+/** What a note points at. */
+export type AnnotationTarget = { "kind": "instant" } | { "kind": "endpoint", name: string, } | { "kind": "link", from: string, to: string, } | { "kind": "entries", server: string | null, first: number, last: number, };
+
 /** The results and latencies of some operations. */
 export type AnswersRow = {
 /** The number of operations that started. */
@@ -186,7 +189,7 @@ line: string, } | { "type": "stopLoad", client: string, } | { "type": "set", set
 /** What must hold for the caption to be true. Only the engine reads it. */
 condition?: string | null,
 /** What the caption is about, as in a scenario: `S2 S1->S3`. */
-about?: string, } | { "type": "end" } | { "type": "wait",
+about?: string, } | { "type": "note", target: AnnotationTarget, text: string, } | { "type": "end" } | { "type": "wait",
 /** The commands after this one happen so much later, rounded up to milliseconds. The page can give one `wait` between other
  * commands. A script has none. */
 us: number, };
@@ -1483,7 +1486,7 @@ export type ToldStepFrame = {
 /** Its canonical spelling, with S1, S2 and so on. The page chooses the names. */
 text: string,
 /** `caption` is a `say` without a condition. */
-kind: 'action' | 'wait' | 'caption' | 'condition' | 'expect' | 'start' | 'end',
+kind: 'action' | 'wait' | 'caption' | 'condition' | 'note' | 'expect' | 'start' | 'end',
 /** `null` after the step at which the run stops. */
 result: StepResultFrame | null, };
 

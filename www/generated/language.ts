@@ -568,6 +568,7 @@ export const COMMANDS = [
   'off',
   'on',
   'say',
+  'note',
   'end',
 ] as const;
 

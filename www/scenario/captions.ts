@@ -36,7 +36,9 @@ export function pastCaptionUs(
   return spans.some(({ fromUs }) => fromUs > sinceUs && fromUs <= atUs) ? line.atUs : null;
 }
 
-const isPlainCaption = ({ command }: TimedCommand): boolean => command.type === 'say' && !command.condition;
+/** A note counts as a caption without a condition. */
+const isPlainCaption = ({ command }: TimedCommand): boolean =>
+  command.type === 'note' || (command.type === 'say' && !command.condition);
 
 const withoutPlainCaptions = (script: Scenario['script']) => script.filter((timed) => !isPlainCaption(timed));
 
@@ -57,6 +59,6 @@ export function textWithoutCaptions(text: string): string {
   const { script, steps } = parseScenario(text);
   if (steps.length === 0) return editScenario(text, { script: withoutCaptions(script) });
   return editScenario(text, {
-    steps: steps.filter(({ kind }) => kind !== 'caption').map((step) => step.text),
+    steps: steps.filter(({ kind }) => kind !== 'caption' && kind !== 'note').map((step) => step.text),
   });
 }

@@ -258,6 +258,15 @@ export const COMMANDS: readonly CommandWord[] = [
       'Shows a caption to the reader. With “about S2 S4” after the text, the picture highlights these.',
   },
   {
+    name: 'note',
+    example: 'S1 "about to time out"',
+    group: '',
+    protocol: '',
+    label: '',
+    description:
+      'Shows a few words in the picture, beside a server, a client, a link (S1->S2) or entries (S1:4..5).',
+  },
+  {
     name: 'end',
     example: '',
     group: 'start',

@@ -121,6 +121,7 @@ function deedOf(command: Command, groups: readonly (readonly string[])[]): Deed 
     case 'stopLoad':
     case 'steer':
     case 'say':
+    case 'note':
     case 'wait':
     case 'end':
       return null;

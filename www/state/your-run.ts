@@ -104,7 +104,7 @@ function withoutCaptionsOf(author: Scenario, script: Scenario['script']): Scenar
   const authors = new Set(author.script.map(({ command }) => identityOf(command)));
   const isAuthors = (command: Command) =>
     command.type === 'say' && !command.condition && authors.has(identityOf(command));
-  const rest = script.filter(({ command }) => !isAuthors(command));
+  const rest = script.filter(({ command }) => command.type !== 'note' && !isAuthors(command));
   const hasCaption = rest.some(({ command }) => command.type === 'say' && command.text !== '');
   return hasCaption ? rest : rest.filter(({ command }) => command.type !== 'say');
 }

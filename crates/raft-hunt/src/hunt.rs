@@ -206,6 +206,6 @@ impl Found {
 fn commands(scenario: &Scenario) -> usize {
     let commands = scenario.script.iter().map(|timed| &timed.command);
     commands
-        .filter(|command| !matches!(command, Command::End | Command::Say(..)))
+        .filter(|command| !matches!(command, Command::End | Command::Say(..) | Command::Annotate(..)))
         .count()
 }

@@ -207,7 +207,7 @@ impl Shrinker<'_> {
 
     fn without_comments(&mut self) {
         let script = &mut self.best.script;
-        script.retain(|timed| !matches!(timed.command, Command::Say(..)));
+        script.retain(|timed| !matches!(timed.command, Command::Say(..) | Command::Annotate(..)));
     }
 
     /// Leaves out commands: first many at once, in the end one by one.

@@ -1,6 +1,6 @@
 //! What a scenario or a person can do to the cluster, and when.
 
-use crate::{Expected, Fault, Link, Ppm, Procedure, Setting, Steering};
+use crate::{AnnotationTarget, Expected, Fault, Link, Ppm, Procedure, Setting, Steering};
 use raft_core::{Change, Duration, Index, NodeId};
 use raft_trace::{ClientId, Endpoint, Handling, MessageId, Operation, Plan, Text, WorldTime};
 use std::sync::Arc;
@@ -121,6 +121,8 @@ pub enum Command {
     /// `say "…" while leader S1`: the comment is true only while this holds.
     /// `say "…" about S2 S4`: the picture highlights these.
     Say(Text, Option<Expected>, Vec<CaptionSubject>),
+    /// `note S1 "…"`: shows at most 60 characters beside this target. An empty text ends its note.
+    Annotate(AnnotationTarget, Text),
     /// `end`: ends the scenario.
     End,
 }

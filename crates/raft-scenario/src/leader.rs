@@ -1,6 +1,6 @@
 //! `leader` in place of a server: whoever leads when the command is carried out.
 
-use crate::{Command, LEADER, Link, Procedure, Scope, Steering};
+use crate::{AnnotationTarget, Command, LEADER, Link, Procedure, Scope, Steering};
 use raft_core::{Change, NodeId};
 use raft_trace::{ClientId, Endpoint, Plan};
 use std::sync::Arc;
@@ -41,6 +41,7 @@ impl Command {
             Command::Transfer(from, to) => from == to,
             Command::Cut(Link { from, to })
             | Command::Mend(Link { from, to })
+            | Command::Annotate(AnnotationTarget::Link(Link { from, to }), _)
             | Command::Plan(Plan { from, to, .. }) => from == to,
             Command::Set(setting) => matches!(setting.scope(), Scope::Link(Link { from, to }) if from == to),
             _ => false,
@@ -72,6 +73,7 @@ impl Command {
             | Command::Timeout(id)
             | Command::Procedure(Procedure::Join(id) | Procedure::Retire(id))
             | Command::Cancel(Procedure::Join(id) | Procedure::Retire(id))
+            | Command::Annotate(AnnotationTarget::Entries(Some(id), ..), _)
             | Command::Snapshot(id) => {
                 replace_server(id, by);
             }
@@ -85,7 +87,9 @@ impl Command {
             Command::Partition(groups) => groups.iter_mut().flatten().for_each(|named| *named = by(*named)),
             Command::Cut(Link { from, to })
             | Command::Mend(Link { from, to })
+            | Command::Annotate(AnnotationTarget::Link(Link { from, to }), _)
             | Command::Plan(Plan { from, to, .. }) => (*from, *to) = (by(*from), by(*to)),
+            Command::Annotate(AnnotationTarget::Endpoint(named), _) => *named = by(*named),
             Command::Client { client, via, .. } | Command::Retry(client, via) => {
                 replace_of_client(*client, via, by);
             }

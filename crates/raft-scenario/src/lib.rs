@@ -9,6 +9,7 @@
 
 #![forbid(unsafe_code)]
 
+mod annotation;
 mod begin;
 mod command;
 mod decode;
@@ -49,6 +50,7 @@ extern crate self as raft_scenario;
 #[path = "../tests/all.rs"]
 mod tests;
 
+pub use annotation::{AnnotationTarget, ShownAnnotations};
 pub use begin::Begin;
 pub use command::{CaptionSubject, Command, Keys, Load, LoadKind, Pace, Timed};
 pub use decode::{decode, is_undecoded};

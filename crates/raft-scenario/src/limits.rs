@@ -35,6 +35,10 @@ pub const EXPECTS: usize = 200;
 pub const TITLE: usize = 80;
 /// Characters of a `say` comment.
 pub const SAY: usize = 280;
+/// Characters of a `note`.
+pub const NOTE: usize = 60;
+/// Notes that show at once.
+pub const NOTES: usize = 6;
 /// Characters of a key or value.
 pub const WORD: usize = 32;
 /// Terms in an expected log.

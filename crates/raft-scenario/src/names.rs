@@ -13,10 +13,14 @@ impl Scenario {
         if self.names.is_empty() {
             return text.to_owned();
         }
-        let (quotation, rest) = text.split_at(text.rfind('"').map_or(0, |at| at + 1));
-        let mut named = quotation.to_owned();
+        if let (Some(first), Some(last)) = (text.find('"'), text.rfind('"')) {
+            return self.with_names(&text[..first])
+                + &text[first..=last]
+                + &self.with_names(&text[last + 1..]);
+        }
+        let mut named = String::new();
         let (mut previous, mut is_load) = ("", false);
-        for word in rest.split_inclusive(' ') {
+        for word in text.split_inclusive(' ') {
             if word.contains('=') || BEFORE_DATA.contains(&previous) || is_load && previous == "on" {
                 named.push_str(word);
             } else {

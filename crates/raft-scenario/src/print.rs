@@ -7,8 +7,8 @@ use crate::protocol::{OWN, PROGRAM};
 use crate::steps::DEFAULTS;
 use crate::text::spelling::{Name, Range, Time};
 use crate::{
-    CaptionSubject, Command, Ending, Expect, Expected, ExpectedOfLogs, Fact, Keys, Link, Load, LoadKind,
-    Pace, Scenario, Setting, Timed,
+    AnnotationTarget, CaptionSubject, Command, Ending, Expect, Expected, ExpectedOfLogs, Fact, Keys, Link,
+    Load, LoadKind, Pace, Scenario, Setting, Timed,
 };
 use raft_core::{Change, Duration, NodeId, Role, Span};
 use raft_trace::{Endpoint, MessageId, PacketKind, Protocol};
@@ -154,7 +154,7 @@ impl Display for Command {
             Command::Set(rule @ Setting::Rule(..)) => rule.fmt(f),
             Command::Set(setting) => write!(f, "set {setting}"),
             Command::Say(text, condition, subjects) => {
-                write!(f, "say \"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))?;
+                write!(f, "say {}", quoted(text))?;
                 for (i, subject) in subjects.iter().enumerate() {
                     f.write_str(if i == 0 { " about " } else { " " })?;
                     subject.fmt(f)?;
@@ -163,9 +163,33 @@ impl Display for Command {
                     .as_ref()
                     .map_or(Ok(()), |condition| write!(f, " while {condition}"))
             }
+            Command::Annotate(target, text) => write_annotation(f, *target, text),
             Command::End => f.write_str("end"),
         }
     }
+}
+
+fn quoted(text: &str) -> String {
+    format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))
+}
+
+fn write_annotation(f: &mut Formatter<'_>, target: AnnotationTarget, text: &str) -> fmt::Result {
+    f.write_str("note")?;
+    match target {
+        AnnotationTarget::Instant => {}
+        AnnotationTarget::Endpoint(endpoint) => write!(f, " {}", Name(endpoint))?,
+        AnnotationTarget::Link(link) => write!(f, " {link}")?,
+        AnnotationTarget::Entries(server, first, last) => {
+            match server {
+                Some(server) => write!(f, " {}:{}", Name(Endpoint::Server(server)), first.0)?,
+                None => write!(f, " entry {}", first.0)?,
+            }
+            if first != last {
+                write!(f, "..{}", last.0)?;
+            }
+        }
+    }
+    write!(f, " {}", quoted(text))
 }
 
 impl Display for CaptionSubject {

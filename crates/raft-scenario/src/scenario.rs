@@ -96,9 +96,15 @@ impl Scenario {
         {
             return end.at;
         }
-        let commanded = self.script.iter().map(Timed::latest).max();
+        // A note must not change the run, so it prolongs it only if it would otherwise never show.
+        let commands = self
+            .script
+            .iter()
+            .filter(|timed| !matches!(timed.command, Command::Annotate(..)));
+        let commanded = commands.map(Timed::latest).max();
         let expected = self.expects.iter().filter_map(|expect| expect.at).max();
-        commanded.max(expected).unwrap_or_default() + Duration::secs(5)
+        let end = commanded.max(expected).unwrap_or_default() + Duration::secs(5);
+        self.script.last().map_or(end, |last| end.max(last.at))
     }
 
     /// The latest term in any log at the start of the run. A server begins in this term, unless its `begin` line names another. The

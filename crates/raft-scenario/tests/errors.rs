@@ -51,7 +51,7 @@ fn an_error_names_the_position_the_text_and_the_nearest_word() {
     assert_eq!(
         refusal("@0ms    dance S1"),
         "column 9: found \"dance\", expected a client such as C1, or a command: crash, restart, power-off, power-on, wipe, pause, freeze, resume, backup, restore-backup, stall, clock-jump, timeout, transfer, add, \
-         learner, remove, voters, join, retire, failover, cancel, recover, snapshot, partition, heal, cut, mend, drop, hold, deliver, duplicate, servers, clients, load, set, off, on, say or end"
+         learner, remove, voters, join, retire, failover, cancel, recover, snapshot, partition, heal, cut, mend, drop, hold, deliver, duplicate, servers, clients, load, set, off, on, say, note or end"
     );
     assert_eq!(
         refusal("sett loss 1%"),

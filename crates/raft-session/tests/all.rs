@@ -2,6 +2,7 @@
 
 mod added_clients;
 mod added_servers;
+mod annotations;
 mod applied_changes;
 mod branches;
 mod built_in;

@@ -57,7 +57,7 @@ impl World {
             Command::Transfer(from, to) if self.has(Endpoint::Server(*to)) => {
                 self.order(Some(*from), &Order::Transfer { to: *to });
             }
-            Command::Transfer(..) => {}
+            Command::Transfer(..) | Command::Annotate(..) => {}
             Command::Change { change, via } => {
                 self.give_way_to(change);
                 let change = change.clone();

@@ -66,7 +66,9 @@ export interface RunMoment {
 }
 
 export const commandTimes = ({ script }: Scenario): number[] =>
-  script.filter(({ command }) => !['say', 'end', 'steer'].includes(command.type)).map(({ atUs }) => atUs);
+  script
+    .filter(({ command }) => !['say', 'note', 'end', 'steer'].includes(command.type))
+    .map(({ atUs }) => atUs);
 
 /** The names of more faults than this would run together with the lengths of the outages. */
 const MOST_NOTES = 4;

@@ -127,6 +127,6 @@ export function withReadersSteps(text: string, lines: readonly string[]): string
     played.map((step) => (step.result?.stopsRun ? { ...step, text: tried(step.text) } : step)),
   );
   // The author's last sentence was about another end.
-  if (played.some(({ kind }) => kind === 'caption')) steps.push('say ""');
+  if (played.some(({ kind }) => kind === 'caption' || kind === 'note')) steps.push('say ""');
   return editScenario(text, { steps: [...steps, ...lines.filter((line) => line !== '').map(tried)] });
 }

@@ -221,6 +221,7 @@ fn kind_of_command(command: &Command, had_leader: bool) -> LineKind {
         | Command::Client { .. }
         | Command::LoadStop(_)
         | Command::Say(..)
+        | Command::Annotate(..)
         | Command::Retry(..)
         | Command::Steer(_)
         | Command::End => LineKind::Fixed,

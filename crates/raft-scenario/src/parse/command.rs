@@ -80,6 +80,7 @@ const COMMANDS: &Keywords<Vec<Command>> = &[
     ("off", |p| Ok(vec![Command::Set(Setting::Rule(p.rule()?, false))])),
     ("on", |p| Ok(vec![Command::Set(Setting::Rule(p.rule()?, true))])),
     ("say", |p| Ok(vec![p.say()?])),
+    ("note", |p| Ok(vec![p.annotation()?])),
     ("end", |_| Ok(vec![Command::End])),
 ];
 

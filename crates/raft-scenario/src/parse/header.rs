@@ -103,7 +103,7 @@ fn header_lines_among_steps(mut ahead: Cursor<'_>) -> Vec<(&'static str, usize, 
         let (start, mut rest) = (ahead.clone(), ahead.clone());
         skip_line(&mut ahead);
         match rest.name(&words).map(|n| words[n]) {
-            None if rest.name(&["raft", "say"]).is_some() => {}
+            None if rest.name(&["raft", "say", "note"]).is_some() => {}
             None if is_step(&start, &step_words) => has_begun = true,
             None => break,
             Some("expect") => {}
@@ -119,8 +119,8 @@ pub(super) fn skip_line(line: &mut Cursor<'_>) {
     let has_prefix = is_time(line.peek_word()) || line.clone().name(&["at", "try"]).is_some();
     if has_prefix {
         skip_quotation(line);
-    } else if line.name(&["say"]).is_some() {
-        drop(line.quoted()); // an error shows when the step is read
+    } else {
+        skip_authors_words(line);
     }
     line.rest_of_line();
 }
@@ -136,8 +136,19 @@ fn rank(word: &str, rest: &Cursor<'_>) -> usize {
 /// Skips a command up to the end of its quoted text, in which `;` and `#` do not end the line.
 fn skip_quotation(command: &mut Cursor<'_>) {
     while !command.token().text.is_empty() {
-        if command.name(&["say"]).is_some() {
-            return drop(command.quoted()); // an error shows when the command is read
+        if skip_authors_words(command) {
+            return;
         }
     }
+}
+
+/// Skips a `say` or `note` up to the end of its text. Returns whether one came.
+fn skip_authors_words(command: &mut Cursor<'_>) -> bool {
+    if command.name(&["note"]).is_some() {
+        while !command.token_before_quotation().text.is_empty() {}
+    } else if command.name(&["say"]).is_none() {
+        return false;
+    }
+    drop(command.quoted()); // an error shows when the command is read
+    true
 }

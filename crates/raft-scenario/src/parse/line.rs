@@ -201,7 +201,7 @@ impl<'a> Parser<'a> {
         for command in commands {
             match command {
                 Command::End if min < max => return Err(time.unexpected("one time for the end, not a range")),
-                Command::Servers(_) | Command::Clients(_) if min < max => {
+                Command::Servers(_) | Command::Clients(_) | Command::Annotate(..) if min < max => {
                     return Err(time.unexpected("one time, not a range"));
                 }
                 _ => {}
@@ -234,6 +234,7 @@ impl<'a> Parser<'a> {
     pub(super) fn finish(mut self) -> Result<Scenario, ParseError> {
         self.finish_experiment()?;
         self.finish_begins()?;
+        self.check_timed_annotations()?;
         let mut script = self.scenario.script.iter();
         if let Some(end) = script.position(|timed| matches!(timed.command, Command::End)) {
             let at = self.scenario.script[end].at;

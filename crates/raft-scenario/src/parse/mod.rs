@@ -1,6 +1,7 @@
 //! Turns text into a scenario. `whole` goes through the lines, the `header` first. `line` chooses by the first word which of the other
 //! files reads the rest. All of them add methods to the `parser`.
 
+mod annotation;
 mod begin;
 mod cluster;
 pub(crate) mod command;

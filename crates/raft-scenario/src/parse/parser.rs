@@ -6,7 +6,7 @@ use crate::text::choice::choice;
 use crate::text::cursor::{Cursor, Token};
 use crate::text::plain::{UTF8, in_original, plain};
 use crate::text::values::{self, Participants, starts_with_endpoint};
-use crate::{ParseError, Scenario, Scope, is_undecoded, limits};
+use crate::{ParseError, Scenario, Scope, ShownAnnotations, is_undecoded, limits};
 use raft_core::{Duration, NodeId, Rule};
 use raft_trace::{ClientId, Protocol, WorldTime};
 use std::ops::RangeInclusive;
@@ -61,6 +61,8 @@ pub(crate) struct Parser<'a> {
     pub(crate) experiment_at: Option<Token<'a>>,
     pub(crate) varied: VaryLine,
     pub(crate) cases: Cases,
+    /// The notes that show after the steps so far.
+    pub(super) annotations: ShownAnnotations,
     /// Why `leader` cannot stand for a server here. `None`: it can.
     pub(crate) no_leader: Option<&'static str>,
     /// The time of the line that is being parsed.
@@ -122,6 +124,7 @@ impl<'a> Parser<'a> {
             experiment_at: None,
             varied: VaryLine::default(),
             cases: Cases::default(),
+            annotations: ShownAnnotations::default(),
             no_leader: Some(NO_COMMAND),
             time: LAST,
             added_servers: Vec::new(),

@@ -79,6 +79,9 @@ impl Parser<'_> {
         while self.clause(&mut step)? {}
         self.no_leader = Some(NO_COMMAND);
         self.end_of_step(first, &step)?;
+        if let Some(command) = step.action.command() {
+            self.check_annotation_step(command, first)?;
+        }
         Ok(step)
     }
 

@@ -36,7 +36,7 @@ pub(super) fn survey(original: &str, plain: &str) -> Result<Survey, ParseError> 
             survey.names = server_names(original, line)?;
         } else if !has_times && line.name(&["title"]).is_none() {
             let is_step = is_step(&line, &words);
-            let is_caption = line.name(&["say"]).is_some();
+            let is_caption = line.name(&["say", "note"]).is_some();
             survey.has_steps |= is_step;
             has_begun |= is_step && !is_caption;
             if !is_caption {

@@ -225,12 +225,23 @@ impl<'a> Cursor<'a> {
         self.take(line.trim_end_matches(is_blank).len())
     }
 
+    pub(crate) fn is_at_quotation(&self) -> bool {
+        self.peek().text.starts_with(is_quote)
+    }
+
+    /// Takes the next token, but not a quotation that follows without a blank, as in `S1“文字”`.
+    pub(crate) fn token_before_quotation(&mut self) -> Token<'a> {
+        let length = length_until(self.peek().text, is_quote);
+        self.skip_separators();
+        self.take(length)
+    }
+
     /// Takes a quoted text, in which `\"` stands for `"` and `\\` for `\`. Returns the text and its token.
     pub(crate) fn quoted(&mut self) -> Result<(String, Token<'a>), ParseError> {
         self.skip_separators();
         let start = self.clone();
         let mut rest = self.rest.chars();
-        let first = rest.next().filter(|c| matches!(similar(*c), '"' | '\''));
+        let first = rest.next().filter(|c| is_quote(*c));
         let Some((first, length)) = first.and_then(|c| Some((c, quotation(c, rest.as_str())?))) else {
             let line = self.rest_of_line();
             let expected = "a quoted string, such as \"Hello.\"";
@@ -324,6 +335,10 @@ impl<'a> Cursor<'a> {
         self.column += characters(text);
         token
     }
+}
+
+fn is_quote(c: char) -> bool {
+    matches!(similar(c), '"' | '\'')
 }
 
 /// A carriage return counts as a blank, so that files from Windows can be read.

@@ -71,7 +71,9 @@ fn write(line: &str, plain: &mut String, is_statement: fn(&str) -> bool) {
         // How much of the text stays as it is.
         let copied = match c {
             '#' => behind.len(),
-            '"' | '\'' if !is_inside || ends_with_say(plain) => quotation(first, behind).unwrap_or(0),
+            '"' | '\'' if !is_inside || ends_with_say(plain) || is_in_note(plain) => {
+                quotation(first, behind).unwrap_or(0)
+            }
             _ if is_title => title_length(behind, is_statement),
             _ => 0,
         };
@@ -112,6 +114,18 @@ fn ends_with_say(text: &str) -> bool {
     text.as_bytes()
         .last_chunk::<3>()
         .is_some_and(|word| word.eq_ignore_ascii_case(b"say"))
+}
+
+/// Whether the last statement is a `note`, with or without a time.
+fn is_in_note(text: &str) -> bool {
+    // Longer than a time, the keyword and any target. Without a bound, a line full of quotes would take quadratic time.
+    const REACH: usize = 200;
+    let near = &text.as_bytes()[text.len().saturating_sub(REACH)..];
+    let statement = near.rsplit(|c| matches!(c, b'\n' | b';')).next().unwrap_or(near);
+    let words = statement
+        .split(u8::is_ascii_whitespace)
+        .filter(|word| !word.is_empty());
+    words.take(2).any(|word| word.eq_ignore_ascii_case(b"note"))
 }
 
 /// Where a title ends. A wide semicolon is ordinary punctuation in it, unless a statement follows.

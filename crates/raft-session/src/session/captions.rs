@@ -4,18 +4,20 @@
 //! stays, because the condition says when it is true.
 
 use super::Session;
-use raft_scenario::{Command, Timed};
+use raft_scenario::{Command, ShownAnnotations, Timed};
 use raft_trace::WorldTime;
 
 impl Session {
-    /// The command that ends the current caption, if these commands may make it wrong. Captions that the user gave stay.
-    pub(super) fn end_of_caption(&self, commands: &[Command]) -> Option<Command> {
+    /// The commands that end the current caption and the notes, if these commands may make them wrong. Captions that the user gave stay.
+    pub(super) fn end_of_caption(&self, commands: &[Command]) -> Vec<Command> {
         if commands.iter().all(is_caption) {
-            return None;
+            return Vec::new();
         }
         let script = &self.scenario().script;
         let ends = match &self.state.cluster.said {
-            None => script.iter().any(|timed| is_unconditional(&timed.command)),
+            None => script
+                .iter()
+                .any(|timed| matches!(timed.command, Command::Say(_, None, _))),
             Some(current) => {
                 let is_current = |timed: &&Timed| {
                     timed.at <= self.at && matches!(&timed.command, Command::Say(text, ..) if text == current)
@@ -27,7 +29,18 @@ impl Session {
                     && !own.any(|timed| is_current(&timed))
             }
         };
-        ends.then(end)
+        if ends {
+            return vec![end()];
+        }
+        let mut shown = ShownAnnotations::default();
+        for timed in script.iter().take_while(|timed| timed.at <= self.at) {
+            shown.apply(timed.at, &timed.command);
+        }
+        shown
+            .0
+            .iter()
+            .map(|(target, _)| Command::Annotate(*target, "".into()))
+            .collect()
     }
 }
 
@@ -73,9 +86,9 @@ fn is_end(command: &Command) -> bool {
 }
 
 fn is_caption(command: &Command) -> bool {
-    matches!(command, Command::Say(..))
+    matches!(command, Command::Say(..) | Command::Annotate(..))
 }
 
 pub(super) fn is_unconditional(command: &Command) -> bool {
-    matches!(command, Command::Say(_, None, _))
+    matches!(command, Command::Say(_, None, _) | Command::Annotate(..))
 }

@@ -175,7 +175,7 @@ impl Session {
 
     /// What ends when the user takes over: the author's caption, and the steering of a step.
     fn endings_before(&self, commands: &[Command]) -> Vec<Command> {
-        let mut endings = Vec::from_iter(self.end_of_caption(commands));
+        let mut endings = self.end_of_caption(commands);
         if self.state.cluster.steered {
             endings.push(Command::Steer(None));
         }
@@ -423,7 +423,7 @@ fn delayed(lines: &str) -> Option<(&str, Duration, &str)> {
 fn asked(commands: &[Timed]) -> impl Iterator<Item = &Command> {
     let commands = commands.iter().map(|timed| &timed.command);
     commands.filter(|command| {
-        !matches!(command, Command::Say(text, ..) if text.is_empty())
+        !matches!(command, Command::Say(text, ..) | Command::Annotate(_, text) if text.is_empty())
             && !matches!(command, Command::Steer(None))
     })
 }

@@ -59,7 +59,7 @@ impl Session {
         self.check_room(3, &command)?;
         let (given_on, at, position) = (self.current_id(), self.at, self.seq());
         self.seek_known(WorldTime(from.0 - 1));
-        if let Some(end) = self.end_of_caption(std::slice::from_ref(&commands[0].command)) {
+        for end in self.end_of_caption(std::slice::from_ref(&commands[0].command)) {
             commands.push(Timed::new(from, end));
         }
         let (scenario, history) = self.replay(from, &commands);

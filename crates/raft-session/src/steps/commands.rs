@@ -95,6 +95,7 @@ impl Player<'_> {
                 within,
                 ..
             } => return self.operate(*client, operation, *within, step),
+            Command::Annotate(..) => return self.annotate(first),
             Command::Retry(client, _) => return self.retry(*client, step),
             Command::Change { change, .. } => return self.change_members(change, step),
             Command::Procedure(procedure) => return self.procedure(*procedure, step),

@@ -125,13 +125,7 @@ impl<'a> Player<'a> {
     /// Gives commands at the next instant. If none has an effect, returns why the last has none.
     pub(super) fn give(&mut self, commands: &[Command]) -> Played<Option<NoEffect>> {
         let at = self.now + TICK;
-        // One is kept for `end`.
-        if self.script.len() + commands.len() >= limits::COMMANDS {
-            return Err(Report::limit("2,000 timed commands"));
-        }
-        for command in commands {
-            self.make_room(&command.to_string())?;
-        }
+        self.make_room_for(commands)?;
         let (mut reason, mut has_effect) = (None, false);
         for command in commands {
             reason = self.act(at, command.clone());
@@ -139,6 +133,24 @@ impl<'a> Player<'a> {
         }
         self.run_to(at)?;
         Ok(if has_effect { None } else { reason })
+    }
+
+    /// A note belongs to the result of the step before it. It takes no time, because that would change the run.
+    pub(super) fn annotate(&mut self, note: &Command) -> Played {
+        self.make_room_for(std::slice::from_ref(note))?;
+        self.script.push(Timed::new(self.now, note.clone()));
+        Ok(Report::done(String::new()))
+    }
+
+    fn make_room_for(&mut self, commands: &[Command]) -> Played<()> {
+        // One is kept for `end`.
+        if self.script.len() + commands.len() >= limits::COMMANDS {
+            return Err(Report::limit("2,000 timed commands"));
+        }
+        for command in commands {
+            self.make_room(&command.to_string())?;
+        }
+        Ok(())
     }
 
     fn act(&mut self, at: WorldTime, command: Command) -> Option<NoEffect> {

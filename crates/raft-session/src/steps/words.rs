@@ -154,6 +154,7 @@ pub(super) fn carried_out(commands: &[Command]) -> String {
         | Command::Retry(..)
         | Command::Steer(_)
         | Command::Say(..)
+        | Command::Annotate(..)
         | Command::End => return String::new(),
     };
     format!("{who} {}.", if is_one { one } else { several })

@@ -5,10 +5,11 @@
 
 use super::object::Object;
 use super::scenario::protocol_named;
-use raft_core::{Change, Duration, NodeId, ReadMode, Rule, Span};
+use raft_core::{Change, Duration, Index, NodeId, ReadMode, Rule, Span};
 use raft_scenario::{
-    CaptionSubject, Command, Delay, Fault, Field, Keys, LEADER, Link, Load, LoadKind, MakeEngine, Pace, Ppm,
-    Procedure, Program, RegionName, Scenario, Scope, Setting, StepAction, Timed, Value, limits,
+    AnnotationTarget, CaptionSubject, Command, Delay, Fault, Field, Keys, LEADER, Link, Load, LoadKind,
+    MakeEngine, Pace, Ppm, Procedure, Program, RegionName, Scenario, Scope, Setting, StepAction, Timed,
+    Value, limits,
 };
 use raft_trace::{ClientId, Endpoint, Handling, MessageId, Operation, PacketKind, Plan, Text, WorldTime};
 
@@ -159,6 +160,7 @@ pub fn command(it: &impl Object, scenario: &Scenario) -> Option<Command> {
             };
             Command::Say(word(it, "text")?, condition, subjects)
         }
+        "note" => Command::Annotate(annotation_target(&it.get("target"))?, word(it, "text")?),
         "end" => Command::End,
         _ => return None,
     })
@@ -175,6 +177,17 @@ fn subjects(about: &str) -> Option<Vec<CaptionSubject>> {
         Command::Say(_, _, subjects) => Some(subjects),
         _ => None,
     }
+}
+
+fn annotation_target(it: &impl Object) -> Option<AnnotationTarget> {
+    let index = |field| Some(Index(it.count(field)?.into()));
+    Some(match &*it.text("kind")? {
+        "instant" => AnnotationTarget::Instant,
+        "endpoint" => AnnotationTarget::Endpoint(endpoint(&it.get("name"))?),
+        "link" => AnnotationTarget::Link(link(it)?),
+        "entries" => AnnotationTarget::Entries(server(it, "server"), index("first")?, index("last")?),
+        _ => return None,
+    })
 }
 
 fn change(it: &impl Object) -> Option<Change> {

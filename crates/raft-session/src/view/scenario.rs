@@ -6,8 +6,8 @@ use super::names::names;
 use super::steps::{ToldStepFrame, step_frame};
 use raft_core::{Change, Duration, NodeId};
 use raft_scenario::{
-    Command, Expected, Keys, LEADER, Link, Load, LoadKind, Pace, Procedure, Scenario, Scope, Setting, Timed,
-    Value,
+    AnnotationTarget, Command, Expected, Keys, LEADER, Link, Load, LoadKind, Pace, Procedure, Scenario,
+    Scope, Setting, Timed, Value,
 };
 use raft_trace::{ClientId, Endpoint, Handling, MessageId, Operation, PacketKind, Property, Protocol};
 use serde::Serialize;
@@ -236,6 +236,10 @@ pub enum CommandFrame {
         #[cfg_attr(test, ts(optional))]
         about: Option<String>,
     },
+    Note {
+        target: AnnotationTargetFrame,
+        text: String,
+    },
     End,
     Wait {
         /// The commands after this one happen so much later, rounded up to milliseconds. The page can give one `wait` between other
@@ -331,7 +335,49 @@ impl From<&Command> for CommandFrame {
                 condition: condition.as_ref().map(ToString::to_string),
                 about: (!subjects.is_empty()).then(|| names(subjects).join(" ")),
             },
+            Command::Annotate(target, text) => Self::Note {
+                target: (*target).into(),
+                text: String::from(&**text),
+            },
             Command::End => Self::End,
+        }
+    }
+}
+
+/// What a note points at.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(tag = "kind", rename_all = "camelCase")]
+#[cfg_attr(test, derive(TS), ts(rename = "AnnotationTarget"))]
+#[allow(missing_docs)] // the names of the fields say it
+pub enum AnnotationTargetFrame {
+    /// The time of the note.
+    Instant,
+    /// A server or a client.
+    Endpoint { name: String },
+    /// One direction between two of them.
+    Link { from: String, to: String },
+    /// Entries of one log, or without a server of all logs.
+    Entries {
+        server: Option<String>,
+        first: u64,
+        last: u64,
+    },
+}
+
+impl From<AnnotationTarget> for AnnotationTargetFrame {
+    fn from(target: AnnotationTarget) -> Self {
+        match target {
+            AnnotationTarget::Instant => Self::Instant,
+            AnnotationTarget::Endpoint(endpoint) => Self::Endpoint { name: name(endpoint) },
+            AnnotationTarget::Link(Link { from, to }) => Self::Link {
+                from: name(from),
+                to: name(to),
+            },
+            AnnotationTarget::Entries(id, first, last) => Self::Entries {
+                server: id.map(server),
+                first: first.0,
+                last: last.0,
+            },
         }
     }
 }

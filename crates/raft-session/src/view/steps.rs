@@ -12,7 +12,7 @@ pub(super) struct ToldStepFrame {
     /// `caption` is a `say` without a condition.
     #[cfg_attr(
         test,
-        ts(type = "'action' | 'wait' | 'caption' | 'condition' | 'expect' | 'start' | 'end'")
+        ts(type = "'action' | 'wait' | 'caption' | 'condition' | 'note' | 'expect' | 'start' | 'end'")
     )]
     kind: &'static str,
     /// `null` after the step at which the run stops.
@@ -53,6 +53,7 @@ pub(super) fn step_frame(step: &ToldStep) -> ToldStepFrame {
             (StepAction::Start, _) => "start",
             (_, Some(Command::Say(_, None, _))) => "caption",
             (_, Some(Command::Say(..))) => "condition",
+            (_, Some(Command::Annotate(..))) => "note",
             (_, Some(Command::End)) => "end",
             _ => "action",
         },

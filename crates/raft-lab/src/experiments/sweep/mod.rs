@@ -54,7 +54,7 @@ fn fingerprint(scenario: &Scenario) -> Fingerprint {
     };
     essential
         .script
-        .retain(|timed| !matches!(timed.command, Command::Say(..)));
+        .retain(|timed| !matches!(timed.command, Command::Say(..) | Command::Annotate(..)));
     // Without an `end` line, a caption or an expectation can decide when the run ends.
     Fingerprint::of_text(&format!("{essential}{}", scenario.ends_at().0))
 }
