@@ -23,7 +23,7 @@ import type { Appearance, ClusterLayer } from './appearance.ts';
 import type { ClusterLayout } from './cluster/layout.ts';
 import type { Point, Size, SpaceTimeLayout } from './geometry.ts';
 import type { Motion } from './motion.ts';
-import type { Spotlight } from './spotlight.ts';
+import type { RemovedEntry, Spotlight } from './spotlight.ts';
 
 /** The name of a server, `S1` to `S101`, or of a client, `C1` to `C9`. */
 export type Name = string;
@@ -94,6 +94,10 @@ export interface Ui {
   readonly isStill?: boolean;
   /** Each server shows its value of this key where it has room. */
   readonly latestKey?: string | undefined;
+  /** Whether a value or lease in the spotlight takes the place of another label, so that no server moves. */
+  readonly isSteady?: boolean;
+  /** The entries that servers have removed since the last command. */
+  readonly overwritten?: readonly RemovedEntry[];
   /** Whether servers and clients glide to another side of the network. Otherwise they jump. */
   readonly glides?: boolean;
   /** Whether the cluster is drawn small and shown enlarged. Then it has smaller circles, no fine print, and no line at the bottom. */

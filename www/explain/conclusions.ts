@@ -32,17 +32,6 @@ export function standing(server: ServerFrame, frame: Frame): string {
   return `${isDeposed(server, frame) ? 'stale leader' : roleName(role)} ${role === 'leader' ? 'of' : 'in'} term ${term}`;
 }
 
-export function serverConclusion(server: ServerFrame, frame: Frame): Statement {
-  const { id, up, role } = server;
-  return {
-    text: up
-      ? `${id} is ${role === 'leader' ? 'the' : 'a'} ${standing(server, frame)}.`
-      : `${id} ${server.removed ? 'was removed, and ' : ''}is down.`,
-    aside: 'After a restart, it knows only what it has written to disk.',
-    claims: [mentions(id)],
-  };
-}
-
 const outlined = (checks: readonly RaftCheck[]): Claim[] =>
   checks
     .flatMap(({ entries }) => entries)

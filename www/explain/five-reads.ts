@@ -61,7 +61,7 @@ export function answerText(
   if (verdictOf(read) === 'unanswered')
     return text(way === 'read-index' || way === 'log' ? 'waits, never stale' : 'waits');
   const value = valueIn(read);
-  const state = value === null ? text('no #', key) : text('# is #', key, value);
+  const state = value === null ? text('no #', key) : text('#=#', key, value);
   const brief = state.length <= LONGEST_STATE ? state : shortened(value ?? text('no value'), LONGEST_STATE);
   return text('#, after #', brief, roughly(tookUs(read)));
 }

@@ -5,12 +5,7 @@ import type { Selection } from '../diagrams/types.ts';
 import type { EventLookup } from '../engine/causes.ts';
 import type { Session } from '../engine/engine.ts';
 import type { Statement } from '../explain/claims.ts';
-import {
-  type CommitFacts,
-  entryConclusion,
-  messageConclusion,
-  serverConclusion,
-} from '../explain/conclusions.ts';
+import { type CommitFacts, entryConclusion, messageConclusion } from '../explain/conclusions.ts';
 import { serverNumber } from '../explain/format.ts';
 import { isRefusal } from '../explain/why-not.ts';
 import type {
@@ -47,11 +42,9 @@ export interface InspectedEntry {
   readonly uncommitted: Uncommitted | null;
 }
 
-type Inspected = { readonly conclusion: Statement } & (
-  | InspectedMessage
-  | InspectedEntry
-  | { readonly type: 'server'; readonly server: ServerFrame }
-);
+type Inspected =
+  | ((InspectedMessage | InspectedEntry) & { readonly conclusion: Statement })
+  | { readonly type: 'server'; readonly server: ServerFrame; readonly conclusion: null };
 
 export type Inspection = Inspected & { readonly spotlight: Spotlight };
 
@@ -78,7 +71,13 @@ export class Inspector {
     const moment = `${frame.seq} ${frame.atUs}`;
     if (this.#latest?.moment !== moment) {
       const found = this.#find(selection, frame, trace);
-      this.#latest = { moment, inspection: found && { ...found, spotlight: spotlightOf(found.conclusion) } };
+      this.#latest = {
+        moment,
+        inspection: found && {
+          ...found,
+          spotlight: found.type === 'server' ? { names: [found.server.id] } : spotlightOf(found.conclusion),
+        },
+      };
     }
     return this.#latest.inspection;
   }
@@ -87,7 +86,7 @@ export class Inspector {
     if (selection.type === 'entry') return this.#entry(serverNumber(selection.server), selection.index);
     if (selection.type === 'server') {
       const server = frame.servers.find(({ id }) => id === selection.id);
-      return server ? { type: 'server', server, conclusion: serverConclusion(server, frame) } : null;
+      return server ? { type: 'server', server, conclusion: null } : null;
     }
     if (selection.type !== 'message') return null;
     // The engine looks only so far ahead, so a message that waits may be handled after all.

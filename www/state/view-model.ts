@@ -30,6 +30,7 @@ import { hasOwnStory, type Scene } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import { type EventList, EventListBuilder } from './event-list.ts';
 import type { Inspection, Inspector } from './inspection.ts';
+import { OverwrittenEntries } from './overwritten.ts';
 import { isSilentAndPaused, keepsSentence, NO_STORY, ownStory } from './own-story.ts';
 import { runsOn } from './running.ts';
 import { stageNames } from './stage-names.ts';
@@ -105,6 +106,7 @@ export class ViewModelBuilder {
   readonly #schedule = new UpdateSchedule();
   readonly #eventList: EventListBuilder;
   readonly #story = new StoryBuilder();
+  readonly #overwritten = new OverwrittenEntries();
   #branch = -1;
   #trace: TraceReader;
   #frame: Frame | null = null;
@@ -163,7 +165,7 @@ export class ViewModelBuilder {
   build(state: State, undoable: string | null): ViewModel {
     const { playing, logFrom } = state.scene;
     this.#schedule.startFrame(state, this.#frame?.servers.length ?? 0, this.#spaceTime === null);
-    const { isOnStage, tellsStory } = screenOf(state);
+    const { isOnStage, tellsStory, layout } = screenOf(state);
     // A frame ends with empty columns, which the stage does not draw.
     const logCount = isOnStage ? STAGE_COLUMNS + 2 : workbenchColumns(state.size.logs, this.#rowCount());
     if (this.#frame === null || this.#schedule.isDue('cluster'))
@@ -194,7 +196,7 @@ export class ViewModelBuilder {
       : null;
     const reached = this.#reach(parts.text, frame);
     const inspection = this.#inspect(state, frame, parts.text);
-    const said = isOnStage && inspection ? inspection.conclusion : story?.steps[story.at];
+    const said = (isOnStage && inspection?.conclusion) || story?.steps[story.at];
     return {
       frame: logFrom === null ? this.#withClaimedEntries(frame, said) : frame,
       violation,
@@ -214,6 +216,10 @@ export class ViewModelBuilder {
         // The stage chooses its own columns, so only it knows how far they can scroll.
         logFrom: isOnStage ? (logFrom ?? this.#logFrom) : this.#logFrom,
         logCount,
+        overwritten:
+          layout === 'stage'
+            ? this.#overwritten.at(this.session, frame, parts.scenario, reached.revision)
+            : [],
         highlight: violation === null ? NO_HIGHLIGHT : this.#violation.highlight,
       },
       spaceTime: { ...spaceTime, chain: this.#causingMessages(state) },

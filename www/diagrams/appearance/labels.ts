@@ -33,7 +33,7 @@ const CHINESE = {
   'transfers to #': '移交给 #',
   lease: '租约',
   'no lease': '无租约',
-  '# is #': '# 为 #',
+  '#=#': '#=#',
   'no #': '无 #',
   '# (old)': '#（旧）',
   none: '无',
@@ -104,6 +104,8 @@ const CHINESE = {
   // Logs.
   'no-op': '空操作',
   joint: '联合共识',
+  '1 learner': '1 个 Learner',
+  '# learners': '# 个 Learner',
   '1 voter': '1 个投票者',
   '# voters': '# 个投票者',
   snapshot: '快照',
@@ -322,7 +324,7 @@ export const isChinese = (lang: string): boolean =>
   /^zh([-_](CN|SG|Hans([-_]\w+)?))?(\.UTF-?8)?$/i.test(lang);
 
 /** The earlier wording of a label. Published figures use it as a key. */
-const FORMER: Partial<Record<Label, string>> = { '# of # confirmed': '# of # copies' };
+const FORMER: Partial<Record<Label, string>> = { '# of # confirmed': '# of # copies', '#=#': '# is #' };
 
 export const isLabel = (text: string): boolean =>
   Object.hasOwn(CHINESE, text) || Object.values(FORMER).includes(text);

@@ -22,8 +22,8 @@ const nameWidth = ({ id }: ClientFrame, ui: Styled): number => textWidth(nameOf(
 const isLost = ({ op }: OpFrame, { spotlight }: Styled): boolean =>
   spotlight?.lostWrites?.some((write) => write.op === op) ?? false;
 
-/** What the operation is about, its state as a word and as a sign, and a shorter subject if there is one. */
-function partsOf(op: OpFrame, ui: Styled): [subject: string, word: Label, sign: string, brief?: string] {
+/** What the operation is about, and its state as a word and as a sign. */
+function partsOf(op: OpFrame, ui: Styled): [subject: string, word: Label, sign: string] {
   const { operation, outcome, value, stale } = op;
   const [{ key }, written] = [operation, writtenValue(operation)];
   const subject = isRead(operation) ? `${key}?` : operationText(ui, operation);
@@ -32,9 +32,8 @@ function partsOf(op: OpFrame, ui: Styled): [subject: string, word: Label, sign: 
   if (outcome === 'unknown') return [subject, 'unknown', '?'];
   if (isLost(op, ui)) return [subject, 'lost', '✗'];
   if (!isRead(operation)) return [subject, written === null ? 'done' : 'written', '✓'];
-  const answer = value === null ? labelOf(ui, 'no #', key) : labelOf(ui, '# is #', key, value);
-  const brief = value === null ? answer : `${key}→${value}`;
-  return stale ? [answer, 'stale', '✗', brief] : [answer, 'read', '✓', brief];
+  const answer = value === null ? labelOf(ui, 'no #', key) : labelOf(ui, '#=#', key, value);
+  return stale ? [answer, 'stale', '✗'] : [answer, 'read', '✓'];
 }
 
 /** The latest operation, even if an older one is still open. A stale answer stays in sight while the operation that was queued behind it runs. */
@@ -47,7 +46,7 @@ export function shownOp({ current, last }: ClientFrame): OpFrame | null {
 export function clientLines(client: ClientFrame, room: Box, ui: Styled = {}): string[] {
   const op = shownOp(client);
   if (!op) return [labelOf(ui, 'idle')];
-  const [subject, state, sign, brief = subject] = partsOf(op, ui);
+  const [subject, state, sign] = partsOf(op, ui);
   const word = labelOf(ui, state);
   const whole = room.width - PADDING;
   const besideName = whole - nameWidth(client, ui);
@@ -64,8 +63,8 @@ export function clientLines(client: ClientFrame, room: Box, ui: Styled = {}): st
     return fits(subject)
       ? [subject, fitted(words, whole)]
       : [fits(word) ? word : sign, fitted([subject], whole)];
-  const ways = [...words.map((one) => `${subject} · ${one}`), `${subject} ${sign}`, `${brief} ${sign}`];
-  return [ways.find(fits) ?? `${fitted([brief], besideName - textWidth(sign))}${sign}`];
+  const ways = [...words.map((one) => `${subject} · ${one}`), `${subject} ${sign}`];
+  return [ways.find(fits) ?? `${fitted([subject], besideName - textWidth(sign))}${sign}`];
 }
 
 const widthOf = (

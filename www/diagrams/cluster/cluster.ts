@@ -42,7 +42,13 @@ import { zonesOf } from './zones.ts';
 export const layoutOf = (whole: Frame, ui: Ui): ClusterLayout =>
   ui.annotations?.layOutCluster(whole, ui) ??
   ui.appearance?.layOutCluster(summarizeBySide(whole, ui), ui.size.cluster, ui) ??
-  layOutCluster(zonesOf(summarizeBySide(whole, ui)), ui.size.cluster, ui.isEnlarged, (r) => noteCount(ui, r));
+  layOutCluster(
+    zonesOf(summarizeBySide(whole, ui)),
+    ui.size.cluster,
+    ui.isEnlarged,
+    (r) => noteCount(ui, r),
+    ui.isSteady,
+  );
 
 export const clusterDiagram: ClusterDiagram = (whole, wholeUi, dispatch) => {
   const summary = summarizeBySide(whole, wholeUi);

@@ -3,7 +3,7 @@
 import { type Box, clamp, type Path, type Point, type Size } from '../geometry.ts';
 import { asOnRing } from './ring.ts';
 import { type Seats, seatsIn, stripHeight, widthFor } from './seats.ts';
-import { cellOf, SERVER_SIZES, type ServerLayout } from './server-room.ts';
+import { cellOf, SERVER_SIZES, type ServerLayout, STEADY_SIZES } from './server-room.ts';
 import { membersOf, type Zone } from './zones.ts';
 
 /** A zone and its place. */
@@ -36,6 +36,7 @@ export const CAPTION_HEIGHT = 22;
 export const LOWEST_WITH_CAPTION = 180;
 /** In an enlarged diagram, larger circles than these would leave no way for the messages. */
 const ENLARGED_RADIUS = 29;
+const CLIENT_GAP = 6;
 /** The search takes about a millisecond, and playback asks for the same layout in every frame. A storyboard shows several at once. */
 const cache = new Map<string, ClusterLayout>();
 const MOST_CACHED = 32;
@@ -46,17 +47,20 @@ export function layOutCluster(
   size: Size,
   isEnlarged = false,
   notesAt: (r: number) => number = () => 0,
+  isSteady = false,
 ): ClusterLayout {
   const arrangement = arrangementOf(zones);
-  const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged} ${notesAt(0)} ${notesAt(ENLARGED_RADIUS)}`;
+  const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged} ${isSteady} ${notesAt(0)} ${notesAt(ENLARGED_RADIUS)}`;
   const known = cache.get(key);
   if (known) return known;
   if (cache.size >= MOST_CACHED) cache.clear();
   const hasCaption = !isEnlarged && size.height >= LOWEST_WITH_CAPTION;
-  const looks = SERVER_SIZES.filter(({ r }) => !isEnlarged || r <= ENLARGED_RADIUS).map((look) => ({
+  const usual = SERVER_SIZES.filter(({ r }) => !isEnlarged || r <= ENLARGED_RADIUS).map((look) => ({
     ...look,
     notes: notesAt(look.r),
   }));
+  const sizes = isSteady ? [...STEADY_SIZES, ...usual.filter(({ lines }) => lines === 0)] : usual;
+  const looks = sizes.map((look) => ({ ...look, clientGap: isEnlarged && look.lines > 0 ? CLIENT_GAP : 0 }));
   const layout = { ...search(zones, size, hasCaption, looks), arrangement, hasCaption };
   cache.set(key, layout);
   return layout;

@@ -162,7 +162,7 @@ function contentOf(
       const asked = clients.find(({ id }) => id === to)?.current?.operation;
       if (!asked) return '';
       if (writtenValue(asked) !== null) return labelOf(ui, 'ok');
-      return isRead(asked) && value !== undefined ? shortened(labelOf(ui, '# is #', asked.key, value)) : '';
+      return isRead(asked) && value !== undefined ? shortened(labelOf(ui, '#=#', asked.key, value)) : '';
     }
     default:
       return success === false ? labelOf(ui, 'no') : '';

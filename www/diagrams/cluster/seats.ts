@@ -52,7 +52,12 @@ function waysToSeat(count: number, box: Box, look: ServerLayout): { clients: Box
   const sizes = [CLIENTS.line, CLIENTS.lines, ...(isSpacious(look) ? [] : [CLIENTS.signs])];
   const isHigh = isSpacious(look) && box.height > 2 * cellOf(look).height;
   return sizes.flatMap((size) => {
-    const ways = clientsIn(count, box, { ...size, width: size.width + (look.clientExtra ?? 0) });
+    const ways = clientsIn(
+      count,
+      box,
+      { ...size, width: size.width + (look.clientExtra ?? 0) },
+      look.clientGap,
+    );
     return isHigh
       ? ways.slice(0, 1)
       : box.width > 2 * box.height && box.height > cellOf(look).height
@@ -84,7 +89,12 @@ function serversIn({ kind, servers: { length } }: Zone, box: Box, look: ServerLa
 }
 
 /** The ways to place clients of at least this size, each with the rest of the box: in rows at the bottom, and in columns on the left. */
-function clientsIn(count: number, box: Box, { width, height }: Size): { clients: Box[]; rest: Box }[] {
+function clientsIn(
+  count: number,
+  box: Box,
+  { width, height }: Size,
+  gap = 0,
+): { clients: Box[]; rest: Box }[] {
   const [across, down] = [width + GAP, height + GAP];
   const [perRow, perColumn] = [Math.floor((box.width + GAP) / across), Math.floor((box.height + GAP) / down)];
   if (perRow < 1 || perColumn < 1) return [];
@@ -105,7 +115,10 @@ function clientsIn(count: number, box: Box, { width, height }: Size): { clients:
   const left = columns * across - GAP;
   const top = box.y + (box.height + GAP - Math.ceil(count / columns) * down) / 2;
   return [
-    { clients: grid(inRow, pitch, box.x + box.width / 2, box.y + above), rest: { ...box, height: above } },
+    {
+      clients: grid(inRow, pitch, box.x + box.width / 2, box.y + above),
+      rest: { ...box, height: Math.max(0, above - gap) },
+    },
     {
       clients: grid(columns, across, box.x + left / 2, top),
       rest: { ...box, x: box.x + left, width: box.width - left },

@@ -66,7 +66,10 @@ export function labelsOf(subject: Subject): ServerLabels {
   const top = layout.r + (layout.lines < 2 ? 19 : 21);
   const name = (hasNameBelow(s, layout) && layout.namesBelow?.get(s.id)) || [];
   const lines = name.map((text, i) => nameLine(s.id, text, top + NOTE_HEIGHT * i));
-  const shown = isHidden(ui, 'roles') ? [] : words.slice(skipped, skipped + layout.lines);
+  const room = ui.isSteady ? layout.lines + (layout.notes ?? 0) : Infinity;
+  const notes = notesOf(subject).slice(-room);
+  const free = ui.isSteady ? room - notes.length : layout.lines;
+  const shown = isHidden(ui, 'roles') ? [] : words.slice(skipped, skipped + free);
   const fitting = ui.appearance?.fitLabels(shown, skipped === 0, subject) ?? shown;
   for (const [i, text] of fitting.entries()) {
     const isRole = skipped === 0 && (i === 0 || shown.length === 1);
@@ -76,24 +79,25 @@ export function labelsOf(subject: Subject): ServerLabels {
   const latest = isPile ? undefined : latestValue(subject);
   if (latest !== undefined) {
     spoken.push(latest);
-    const [onlyWord] = shown;
-    // The value never takes room from the circles: it has a free line, or shares the only one with the role.
-    if (fitting.length < layout.lines) lines.push(latestLine(latest, top + 13 * fitting.length, layout));
-    else if (onlyWord && layout.lines === 1 && textWidth(`${onlyWord} ${latest}`) <= textRoom(layout))
-      lines[0] = wordLine(`${onlyWord} ${latest}`, skipped === 0, top, layout);
+    // The value never takes room from the circles.
+    if (shown.length < free) lines.push(latestLine(latest, top + 13 * shown.length, layout));
   }
-  const add = (note: (subject: Subject, y: number) => Note) => {
+  for (const note of notes) {
     const last = lines.at(-1);
     const { said, ...line } = note(subject, last ? last.y + NOTE_HEIGHT : top);
     lines.push(line);
     spoken.push(said);
-  };
-  if (ui.spotlight?.hasLeases && s.up && s.role === 'leader') add(leaseNote);
-  if (ui.spotlight?.key !== undefined && s.up) {
-    if (hasValueInside(ui, layout.r)) spoken.push(valueText(s, ui));
-    else add(valueNote);
   }
+  if (s.up && hasValueInside(ui, layout.r)) spoken.push(valueText(s, ui));
   return { lines, spoken };
+}
+
+/** The lines that the spotlight asks for, the most important last. */
+function notesOf({ server: s, layout, ui }: Subject): ((subject: Subject, y: number) => Note)[] {
+  const notes = [];
+  if (s.up && ui.spotlight?.hasLeases && s.role === 'leader') notes.push(leaseNote);
+  if (s.up && ui.spotlight?.key !== undefined && !hasValueInside(ui, layout.r)) notes.push(valueNote);
+  return notes;
 }
 
 export const hasNameBelow = (s: ServerFrame, { namesBelow }: ServerLayout): boolean =>
@@ -143,7 +147,7 @@ function leaseNote({ server: { leaseLeft }, layout, ui }: Subject, y: number): N
 
 function valueText(s: ServerFrame, ui: Ui): string {
   const [key = '', value] = [ui.spotlight?.key, valueAt(s, ui)];
-  return value === undefined ? labelOf(ui, 'no #', key) : labelOf(ui, '# is #', key, value);
+  return value === undefined ? labelOf(ui, 'no #', key) : labelOf(ui, '#=#', key, value);
 }
 
 /** The server's value of the key. It is old if a server that has applied more entries has another one. */

@@ -15,6 +15,8 @@ export interface ServerLayout {
   readonly namesBelow?: ReadonlyMap<string, readonly string[]>;
   /** How much wider the clients are because of their names. */
   readonly clientExtra?: number;
+  /** The space between the servers' labels and the clients below them. */
+  readonly clientGap?: number;
 }
 
 type ServerMargins = Record<'above' | 'below' | 'beside' | 'text', number>;
@@ -30,6 +32,13 @@ export const SERVER_SIZES: readonly ServerLayout[] = [
   ...sizes(44, 24, 2),
   ...sizes(27, 14, 1),
   ...sizes(20, 9, 0),
+];
+
+/** The sizes with labels on a steady stage. As long as the circles stay readable, there is a line for the role and one for the value. */
+export const STEADY_SIZES: readonly ServerLayout[] = [
+  ...sizes(29, 24, 2),
+  ...sizes(25, 18, 1).map((look) => ({ ...look, notes: 1 })),
+  ...sizes(24, 11, 1),
 ];
 
 /** Servers of this size are not crowded: there is room for messages between them. */

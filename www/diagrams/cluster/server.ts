@@ -1,6 +1,6 @@
 // Draws one server. A leader is filled and has a crown. A follower is an outline and needs no label. A candidate has a dashed outline and
 // one dot per possible vote. A crashed server is grey and has a cross, a server without power is an empty outline, and a server without a
-// vote is small inside a wider, dashed ring.
+// vote is small inside a wider, grey ring.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';

@@ -5,7 +5,7 @@ import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { labelOf, nameOf, type Styled } from '../appearance.ts';
 import { clamp, round } from '../geometry.ts';
 import { fittedBy, monospaceWidth } from '../text-size.ts';
-import { cellAt, columnAt, isInView, type LogGrid, label } from './grid.ts';
+import { cellAt, columnCentre, isInView, label } from './grid.ts';
 import type { LogAside, LogsView } from './rows.ts';
 
 const VALUE_SIZE = 12;
@@ -81,12 +81,10 @@ function appliedArrow(s: ServerFrame, end: number, { grid }: LogsView): Template
   const bottom = cellAt(1, grid).y + grid.cell.height;
   const y = round(bottom + 6);
   const start = isInView(s.lastApplied, grid)
-    ? `M${centreOf(s.lastApplied, grid)} ${round(bottom)}V${y}`
+    ? `M${round(columnCentre(s.lastApplied, grid))} ${round(bottom)}V${y}`
     : `M${round(s.lastApplied < grid.from ? grid.left - 8 : end - ARROW_ROOM)} ${y}`;
   return svg`<path class="applies" d="${start}H${round(end - 1)}m-5 -3.5l5 3.5l-5 3.5" />`;
 }
-
-const centreOf = (index: number, grid: LogGrid): number => round(columnAt(index, grid) + grid.column / 2);
 
 /** The state machines for a screen reader. */
 export function spokenStates({ servers }: Frame, ui: Styled): string[] {

@@ -1,22 +1,17 @@
-// Counts the copies of an entry as its leader does: a copy counts once its server has confirmed it. Dots in the leader's row show the count.
+// Counts the copies of an entry as its leader does: a copy counts once its server has confirmed it. The leader's row shows the count.
 
-import { nothing, svg, type TemplateResult } from 'lit-html';
+import { nothing, svg } from 'lit-html';
 import { isMajority, leadersOf, majorities } from '../../explain/quorum.ts';
 import { rulesOffIn } from '../../explain/rules-off.ts';
 import type { Frame, LogCell, Majority, ServerFrame } from '../../generated/engine.ts';
 import { labelOf, nameOf } from '../appearance.ts';
-import { round } from '../geometry.ts';
-import { classes } from '../selectable.ts';
 import { fitted } from '../text-size.ts';
 import { termClass, type Ui } from '../types.ts';
 import { columnAt, label, translate } from './grid.ts';
 import { FONT_SIZE, type LogLayer } from './rows.ts';
 
 /** The room that a count needs after the last entry of its leader. */
-export const COUNT_WIDTH = 61;
-const DOT_PITCH = 10;
-/** More dots than those of two sets of five voters cannot be counted at a glance. */
-const MOST_DOTS = 10;
+export const COUNT_WIDTH = 46;
 
 export interface ConfirmedCopies {
   readonly leader: string;
@@ -75,31 +70,21 @@ export const countsLayer = (counts: readonly ConfirmedCopies[]): LogLayer => ({
       ? labelOf(ui, '# of # old, # of # new', ...old, ...current)
       : labelOf(ui, '# of #', ...current);
     const at = { x: columnAt(entry.index + 1, grid) + COUNT_WIDTH / 2 + 1, y: grid.row / 2 };
-    const spread = Math.min(0.24 * grid.row, 6);
-    return svg`<g class="copies ${termClass(entry.term)}" role="img" aria-label="Entry ${entry.index}, confirmed to ${nameOf(ui, id)}: ${said}" transform=${translate(at)}>
-      ${dots([...sets].reverse(), said, spread)}${label(fitted([labelOf(ui, 'confirmed')], COUNT_WIDTH - 2), { x: 0, y: spread }, FONT_SIZE, 'count')}</g>`;
+    const [fraction, oldFraction] = [current.join('/'), old?.join('/')];
+    const lines = oldFraction
+      ? [
+          [labelOf(ui, '# old', oldFraction), oldFraction],
+          [labelOf(ui, '# new', fraction), fraction],
+        ]
+      : [[said, fraction]];
+    const texts = lines.map((ways, i) =>
+      label(
+        fitted(ways, COUNT_WIDTH),
+        { x: 0, y: FONT_SIZE * (i + 0.5 - lines.length / 2) },
+        FONT_SIZE,
+        'count',
+      ),
+    );
+    return svg`<g class="copies ${termClass(entry.term)}" role="img" aria-label="Entry ${entry.index}, ${labelOf(ui, 'confirmed')} to ${nameOf(ui, id)}: ${said}" transform=${translate(at)}>${texts}</g>`;
   },
 });
-
-/** One dot per voter, with a gap between the old and the new voters. If they are too many, numbers. */
-function dots(sets: readonly Majority[], said: string, spread: number): TemplateResult {
-  const total = sets.reduce((sum, { voters }) => sum + voters.length, 0);
-  if (total > MOST_DOTS) {
-    const fractions = sets.map(({ counted, voters }) => `${counted.length}/${voters.length}`).join(' ');
-    const text = fitted([said, fractions], COUNT_WIDTH - 2);
-    return label(text, { x: 0, y: -Math.max(spread, 5) }, FONT_SIZE, 'count');
-  }
-  const places = total + sets.length - 1;
-  const pitch = Math.min(DOT_PITCH, (COUNT_WIDTH - 4) / places);
-  const r = round(Math.min(0.34 * pitch, 0.6 * spread));
-  const circles: TemplateResult[] = [];
-  let x = (-(places - 1) * pitch) / 2;
-  for (const { counted, voters } of sets) {
-    for (let i = 0; i < voters.length; i += 1, x += pitch)
-      circles.push(
-        svg`<circle class=${classes('copy', i < counted.length && 'confirmed')} cx=${round(x)} cy=${round(-spread - 0.5)} r=${r} />`,
-      );
-    x += pitch;
-  }
-  return svg`${circles}`;
-}

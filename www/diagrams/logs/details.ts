@@ -3,7 +3,7 @@
 import { nothing, svg } from 'lit-html';
 import { clamp, round } from '../geometry.ts';
 import { type EntryStorage, snapshotWidth, storageOf } from './entries.ts';
-import { cellAt, columnAt, isInView } from './grid.ts';
+import { cellAt, columnAt, isInView, sizedFor } from './grid.ts';
 import type { LegendItem } from './legend.ts';
 import type { LogLayer } from './rows.ts';
 
@@ -27,7 +27,7 @@ export const STORAGE: LogLayer = {
     for (const { index } of s.log) {
       const storage = storageOf(index, s);
       if (storage !== 'in-memory' && isInView(index, grid))
-        paths[storage] += underline(storage, cellAt(index, grid).x, y, grid.cell.width);
+        paths[storage] += underline(storage, cellAt(index, grid).x, y, sizedFor(index, grid).cell.width);
     }
     return Object.entries(paths).map(([storage, d]) => svg`<path class=${storage} d=${d} />`);
   },

@@ -1,4 +1,4 @@
-// The layer that every view of a run has: entries, snapshots and empty places.
+// The layer that every view of a run has: entries and snapshots.
 
 import { noChange, nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
@@ -24,7 +24,16 @@ import { round } from '../geometry.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
 import { emphasisOfEntry, spokenEmphasis } from '../spotlight.ts';
 import { serverColour, termClass, type Ui } from '../types.ts';
-import { cellAt, cellShapes, columns, isInView, type LogGrid, translate } from './grid.ts';
+import {
+  cellAt,
+  cellShapes,
+  columnAt,
+  columns,
+  isInView,
+  type LogGrid,
+  sizedFor,
+  translate,
+} from './grid.ts';
 import { sample } from './legend.ts';
 import { GAP, type LogLayer, type LogsView } from './rows.ts';
 
@@ -38,7 +47,7 @@ export const ENTRIES: LogLayer = {
     const cells = isByColumn ? columns(grid).map((_, i) => shown[i]) : shown;
     const keyOf = (cell: LogCell | undefined, i: number): number =>
       ui.flights || !cell ? i : cell.index % (grid.count + 1);
-    return svg`<path class="empty" d=${emptyPlaces(s, shown, view)} />${snapshotBlock(s, view)}${repeat(
+    return svg`${grid.scrolls ? svg`<path class="empty" d=${emptyPlaces(s, shown, grid)} />` : nothing}${snapshotBlock(s, view)}${repeat(
       cells,
       keyOf,
       (cell) =>
@@ -71,22 +80,24 @@ export function storageOf(index: number, s: ServerFrame): EntryStorage {
   return index <= s.writtenIndex ? 'in-cache' : 'in-memory';
 }
 
-/** The text for which a column should have room. Of a configuration, that is the number of voters, and in a figure its members. */
+/** The text for which a column should have room. Of a configuration, that is the number of learners or voters, and in a figure the voters. */
 export function entryText(cell: LogCell, ui: Styled): string {
   if (cell.record) return translated(ui, recordText(cell));
   if (!cell.configuration)
     return cell.operation && ui.appearance ? operationText(ui, cell.operation) : translated(ui, cell.text);
-  const { voters, outgoing } = cell.configuration;
+  const { voters, outgoing, learners } = cell.configuration;
+  if (learners.length > 0 && outgoing.length === 0)
+    return labelOf(ui, learners.length === 1 ? '1 learner' : '# learners', learners.length);
   if ((ui.appearance || ui.names) && voters.length <= ONE_BY_ONE) return membersText(cell.configuration, ui);
   if (outgoing.length > 0) return labelOf(ui, 'joint');
   return labelOf(ui, voters.length === 1 ? '1 voter' : '# voters', voters.length);
 }
 
-/** `1,2,3→1,2,4` for a joint configuration, and `1,2,3+4` with a learner. A name of one letter replaces its number. */
-function membersText({ voters, outgoing, learners }: ConfigurationFrame, ui: Styled): string {
+/** `1,2,3→1,2,4` for a joint configuration. A name of one letter replaces its number. */
+function membersText({ voters, outgoing }: ConfigurationFrame, ui: Styled): string {
   const list = (ids: readonly string[]) =>
     ids.map((id) => (nameOf(ui, id).length === 1 ? nameOf(ui, id) : id.slice(1))).join();
-  return `${outgoing.length > 0 ? `${list(outgoing)}→` : ''}${list(voters)}${learners.length > 0 ? `+${list(learners)}` : ''}`;
+  return `${outgoing.length > 0 ? `${list(outgoing)}→` : ''}${list(voters)}`;
 }
 
 export function entryTexts(cell: LogCell, ui: Styled): string[] {
@@ -98,7 +109,8 @@ export function entryTexts(cell: LogCell, ui: Styled): string[] {
 }
 
 function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
-  const { grid, ui, dispatch } = view;
+  const { ui, dispatch, settledIndex = 0 } = view;
+  const grid = sizedFor(cell.index, view.grid);
   const hasOnlyTerms = view.hasOnlyTerms || (ui.isOnStage && isInitialEntry(cell));
   const { index, term, text } = cell;
   const storage = storageOf(index, s);
@@ -111,7 +123,9 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
   const isWrong = ui.highlight.entries.has(`${s.id} ${index}`);
   const emphasis = emphasisOfEntry(s.id, cell, ui.spotlight);
   const hasTerm = hasOnlyTerms || (!s.twoPhase && !isHidden(ui, 'term-numbers'));
+  const isSettled = isCommitted && index <= settledIndex && emphasis !== 'marked' && !isWrong;
   const state = [
+    isSettled,
     storage,
     isCommitted,
     isApplied,
@@ -131,7 +145,7 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
     if (!ui.isRecorded) facts.push(STORAGE_NAMES[storage]);
     const description = withNames(ui, facts.join(', '));
     const select = dispatching(dispatch, { type: 'entrySelected', server: s.id, index });
-    return svg`<g class=${classes('entry', s.twoPhase ? serverColour(s) : termClass(term), isCommitted ? 'committed' : 'open', emphasis, isChosen && 'selected')}
+    return svg`<g class=${classes('entry', s.twoPhase ? serverColour(s) : termClass(term), isCommitted ? 'committed' : 'open', isSettled && 'settled', emphasis, isChosen && 'selected')}
         role="button" tabindex=${isTabStop ? 0 : -1} @click=${select} @keydown=${select}
         aria-label=${`${nameOf(ui, s.id)} entry ${description}${isWrong ? ', involved in the violation' : ''}${spokenEmphasis(emphasis)}`}>
       ${cellShapes({ term: hasTerm ? term : undefined, texts: hasOnlyTerms ? undefined : entryTexts(cell, ui), isRound, isWrong }, grid)}
@@ -140,25 +154,22 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
   });
 }
 
-/** The places without an entry, as one path. */
-function emptyPlaces(s: ServerFrame, cells: readonly LogCell[], { grid, taken }: LogsView): string {
-  const { snapshot, lastIndex } = s;
-  const lastTaken = lastIndex + Math.ceil((taken?.get(s.id) ?? 0) / grid.column);
+/** The places without an entry, as one path. They show how far the workbench's logs have scrolled. */
+function emptyPlaces({ snapshot }: ServerFrame, cells: readonly LogCell[], grid: LogGrid): string {
   const r = 4;
   const [width, side] = [round(grid.cell.width - 2 * r), round(grid.cell.height - 2 * r)];
   const corner = (x: number, y: number): string => `a${r} ${r} 0 0 1 ${x} ${y}`;
   const box = `h${width}${corner(r, r)}v${side}${corner(-r, r)}h${-width}${corner(-r, -r)}v${-side}${corner(r, -r)}z`;
   return columns(grid)
     .filter((index) => index > (snapshot?.lastIndex ?? 0) && !cells.some((cell) => cell.index === index))
-    .filter((index) => index <= lastIndex || index > lastTaken)
     .map((index) => cellAt(index, grid))
     .map(({ x, y }) => `M${round(x + r)} ${y}${box}`)
     .join('');
 }
 
 /** The width of the visible part of a snapshot. */
-export const snapshotWidth = ({ snapshot }: ServerFrame, { from, count, column }: LogGrid): number =>
-  round(Math.min(count, (snapshot?.lastIndex ?? 0) + 1 - from) * column - GAP);
+export const snapshotWidth = ({ snapshot }: ServerFrame, grid: LogGrid): number =>
+  round(columnAt(Math.min(grid.from + grid.count, (snapshot?.lastIndex ?? 0) + 1), grid) - grid.left - GAP);
 
 /** One wide cell in place of all entries that a snapshot covers. */
 function snapshotBlock(s: ServerFrame, { grid, ui, dispatch }: LogsView): TemplateResult | typeof nothing {

@@ -2,6 +2,7 @@
 //
 //   colour, and the bold number                 the term
 //   filled (class `committed`)                  the server knows that the entry is committed
+//   pale (`settled`)                            all running servers have known that for a while
 //   dashed (`open`)                             it does not know that
 //   solid border                                the picture says nothing about commitment
 //   outline around it (`marked`, `selected`)    the text is about this entry, or the user has selected it
@@ -22,12 +23,35 @@ export interface LogGrid {
   readonly row: number;
   readonly cell: Size;
   readonly fontSize: number;
+  /** The additional width of some columns, by index. */
+  readonly widened?: ReadonlyMap<number, number>;
   /** Whether columns can be partly out of sight, and so must be clipped. */
   readonly scrolls?: boolean;
 }
 
-export const columnAt = (index: number, { left, from, column }: LogGrid): number =>
-  round(left + (index - from) * column);
+/** The additional width of the columns from `from` up to `to`, without `to`. */
+export function extraWidth(widened: LogGrid['widened'], from: number, to: number): number {
+  let sum = 0;
+  for (const [index, extra] of widened ?? []) if (index >= from && index < to) sum += extra;
+  return sum;
+}
+
+export const columnAt = (index: number, { left, from, column, widened }: LogGrid): number =>
+  round(left + (index - from) * column + extraWidth(widened, from, index));
+
+export const columnCentre = (index: number, grid: LogGrid): number =>
+  columnAt(index, grid) + sizedFor(index, grid).column / 2;
+
+/** The grid with the widths of this index's column and cell. */
+export function sizedFor(index: number, grid: LogGrid): LogGrid {
+  const extra = grid.widened?.get(index);
+  if (!extra) return grid;
+  return {
+    ...grid,
+    column: grid.column + extra,
+    cell: { ...grid.cell, width: round(grid.cell.width + extra) },
+  };
+}
 
 /** The corner of a cell within its row. */
 export const cellAt = (index: number, grid: LogGrid): Point => ({
@@ -68,7 +92,7 @@ export function indexHeader(grid: LogGrid, y: number, numberOf = (index: number)
   const widest = textWidth(String(numberOf(indexes.at(-1) ?? 1)), 1);
   const size = Math.min(grid.fontSize, Math.floor((grid.column - 4) / widest));
   const labels = indexes.map((index) =>
-    label(String(numberOf(index)), { x: columnAt(index, grid) + grid.column / 2, y }, size, 'log-index'),
+    label(String(numberOf(index)), { x: columnCentre(index, grid), y }, size, 'log-index'),
   );
   return svg`<g aria-hidden="true">${clipped(labels, y + size, grid)}</g>`;
 }

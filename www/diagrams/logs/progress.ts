@@ -1,12 +1,22 @@
 // The layer for what a leader knows about its followers: nextIndex above a log, and matchIndex below it.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import type { ServerFrame } from '../../generated/engine.ts';
+import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { labelOf, nameOf, withNames } from '../appearance.ts';
+import { isBlocked } from '../cluster/partition-sides.ts';
 import { clamp } from '../geometry.ts';
 import { textWidth } from '../text-size.ts';
 import { termClass } from '../types.ts';
-import { cellAt, columnAt, isInView, type LogGrid, label, STACKED_CELL, translate } from './grid.ts';
+import {
+  cellAt,
+  columnAt,
+  columnCentre,
+  isInView,
+  type LogGrid,
+  label,
+  STACKED_CELL,
+  translate,
+} from './grid.ts';
 import type { LogLayer } from './rows.ts';
 
 const TRIANGLES = { next: 'M-5.5 -4.5H5.5L0 4Z', match: 'M-5.5 4.5H5.5L0 -4Z' };
@@ -26,7 +36,7 @@ export const progressLayer = (
     const top = cellAt(1, grid).y - (grid.scrolls && !isFull ? 1 : 2.5); // a clipped row has less room
     const mark = (index: number, look: keyof typeof TRIANGLES, y: number, description: string) => {
       if (!isInView(index, grid)) return nothing;
-      const x = columnAt(index, grid) + grid.column / 2;
+      const x = columnCentre(index, grid);
       return svg`<path class=${look} d=${TRIANGLES[look]} transform="${translate({ x, y })}${height > 20 && !isFull ? '' : ' scale(0.72)'}"><title>${withNames(ui, description)}</title></path>`;
     };
     return svg`<g class="progress ${termClass(leader.term)}">
@@ -41,11 +51,22 @@ export const progressLayer = (
   ],
 });
 
+/** Whether the leader is searching for the last entry that it shares with this follower, or sending what follows it. */
+export function isBeingRepaired(follower: ServerFrame, leader: ServerFrame, frame: Frame): boolean {
+  const progress = leader.progress.find(({ server }) => server === follower.id);
+  if (!progress || !follower.up || follower.term > leader.term) return false;
+  if (progress.state === 'replicate' || isBlocked(leader.id, follower.id, frame)) return false;
+  // A new leader probes all followers, including those that lack only its latest entry.
+  const shared = leader.log.find(({ index }) => index === follower.lastIndex);
+  const isPrefix = follower.lastIndex <= leader.lastIndex && (!shared || shared.term === follower.lastTerm);
+  return !isPrefix || Math.min(progress.nextIndex, follower.lastIndex + 1) < leader.lastIndex;
+}
+
 /** The label stands above the triangle, as far as the edges allow. */
 function nextIndexLabel(word: string, index: number, top: number, grid: LogGrid): TemplateResult {
-  const { left, count, column, fontSize } = grid;
+  const { left, from, count, fontSize } = grid;
   const text = `${word} ${index}`;
   const half = textWidth(text, fontSize, true) / 2;
-  const x = clamp(columnAt(index, grid) + column / 2, left + half, left + count * column - half);
+  const x = clamp(columnCentre(index, grid), left + half, columnAt(from + count, grid) - half);
   return label(text, { x, y: top - 10.5 }, fontSize, 'next-index');
 }

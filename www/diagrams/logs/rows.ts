@@ -22,8 +22,8 @@ export interface LogsView {
   readonly grid: LogGrid;
   readonly layers: readonly LogLayer[];
   readonly hasOnlyTerms?: boolean;
-  /** For each server, the width after its last entry in which a layer draws. It has no empty places. */
-  readonly taken?: ReadonlyMap<string, number>;
+  /** The committed entries up to this index are pale. */
+  readonly settledIndex?: number;
   readonly ui: Ui;
   readonly dispatch: Dispatch;
 }

@@ -1,19 +1,21 @@
 // Chooses the columns of the logs on a stage: the end of the logs, unless the spotlight is on earlier entries.
 
 import { isInitialEntry } from '../../explain/operation.ts';
-import type { Frame } from '../../generated/engine.ts';
+import type { Frame, LogCell } from '../../generated/engine.ts';
 import { clamp } from '../geometry.ts';
 import { textWidth } from '../text-size.ts';
 import type { Ui } from '../types.ts';
 import { entryText } from './entries.ts';
-import { cellWidth, type LogGrid } from './grid.ts';
+import { cellWidth, extraWidth, type LogGrid } from './grid.ts';
 import { lastIndexOf, STAGE_COLUMNS } from './layout.ts';
 import { FONT_SIZE, GAP, headWidth } from './rows.ts';
 
-export interface Columns extends Pick<LogGrid, 'left' | 'from' | 'count' | 'column'> {
+export interface Columns extends Pick<LogGrid, 'left' | 'from' | 'count' | 'column' | 'widened'> {
   readonly isNarrow?: boolean;
   /** The width on the right for the number of later entries, or for a leader's count. */
   readonly after: number;
+  /** What the widened columns in view add to the width. */
+  readonly extra: number;
   /** The width that they need. If there is less, the diagram is scaled down. */
   readonly needed: number;
 }
@@ -28,8 +30,12 @@ export interface Demands {
   readonly isStacked: boolean;
   /** The width that must stay free after the last entry. */
   readonly margin: number;
+  /** The width of the removed entries beside the logs. They share the margin, but not the room of a counter. */
+  readonly removedWidth: number;
   /** Whether the user can scroll away from these columns. */
   readonly scrolls?: boolean | undefined;
+  /** Columns share spare room up to this width. */
+  readonly widestColumn: number;
   /** The indexes that must be in view. */
   readonly subjects: readonly number[];
 }
@@ -71,21 +77,26 @@ function fittingColumns(frame: Frame, demands: Demands): Columns {
   const keepsSize = demands.ui.appearance !== undefined;
   const span =
     subjects.length > 0 ? Math.min(STAGE_COLUMNS, Math.max(...subjects) - Math.min(...subjects) + 1) : 0;
-  const widths = cells.map((cell) =>
-    cellWidth(cell.record || isStacked ? undefined : cell.term, entryText(cell, demands.ui), FONT_SIZE),
-  );
+  const widthOf = (cell: LogCell) =>
+    cellWidth(cell.record || isStacked ? undefined : cell.term, entryText(cell, demands.ui), FONT_SIZE) + GAP;
   const widest = keepsSize
     ? Math.floor((width - arrange(frame, demands, width, 0).needed) / fewest)
     : Infinity;
   const column = Math.max(
     cellWidth(isStacked ? undefined : 1, USUAL_TEXT, FONT_SIZE) + GAP,
-    Math.min(widest, Math.max(0, ...widths) + GAP),
+    Math.min(widest, Math.max(0, ...cells.filter((cell) => !cell.configuration).map(widthOf))),
   );
-  const roomy = arrange(frame, demands, column, Math.max(span, FEW_COLUMNS.count));
+  // A configuration has a long text, and widens only its own column.
+  const widened = new Map<number, number>();
+  for (const cell of cells) {
+    const extra = cell.configuration ? Math.min(widest, widthOf(cell)) - column : 0;
+    if (extra > (widened.get(cell.index) ?? 0)) widened.set(cell.index, extra);
+  }
+  const roomy = arrange(frame, demands, column, Math.max(span, FEW_COLUMNS.count), widened);
   const usual =
     roomy.needed * (keepsSize ? 1 : FEW_COLUMNS.scale) <= width
       ? roomy
-      : arrange(frame, demands, column, Math.max(span, fewest));
+      : arrange(frame, demands, column, Math.max(span, fewest), widened);
   const saysNothing =
     (usual.count < last || cells.some(isInitialEntry)) &&
     cells.every((cell) => cell.kind === 'noop' || isInitialEntry(cell));
@@ -105,9 +116,10 @@ function fittingColumns(frame: Frame, demands: Demands): Columns {
 /** As many columns of at least this width as fit, and `fewest` in any case. */
 function arrange(
   frame: Frame,
-  { width, isPlain, subjects, margin, scrolls, ui }: Demands,
+  { width, isPlain, subjects, margin, scrolls, ui, widestColumn, removedWidth }: Demands,
   least: number,
   fewest: number,
+  widened: ReadonlyMap<number, number> = new Map(),
 ): Columns {
   const last = Math.max(lastIndexOf(frame), ...subjects);
   const names = headWidth(frame, !isPlain, ui);
@@ -116,16 +128,32 @@ function arrange(
   const fixedFrom = scrolls || ui.logFollows ? null : Math.round(ui.logFrom);
   const between = (left: number, after: number): Columns => {
     const room = width - left - after - 2;
-    const count = clamp(Math.floor(room / least), Math.max(2, fewest), STAGE_COLUMNS);
-    const from = Math.max(1, fixedFrom ?? Math.min(last + 1 - count, ...subjects));
-    const needed = left + after + 2 + (fewest > 0 ? Math.max(2, fewest) * least : 0);
-    return { left, after, count, from, needed, column: Math.max(room / count, fewest > 0 ? least : 0) };
+    const fromFor = (count: number) => Math.max(1, fixedFrom ?? Math.min(last + 1 - count, ...subjects));
+    const extraFor = (count: number) => {
+      const latest = Math.max(fromFor(count), last + 1 - count);
+      const shown = scrolls && !ui.logFollows ? clamp(Math.round(ui.logFrom), 1, latest) : fromFor(count);
+      return extraWidth(widened, shown, shown + count);
+    };
+    const widthFor = (count: number) => count * least + extraFor(count);
+    const leastCount = Math.max(2, fewest);
+    let count = STAGE_COLUMNS;
+    while (count > leastCount && widthFor(count) > room) count -= 1;
+    const needed = left + after + 2 + (fewest > 0 ? widthFor(leastCount) : 0);
+    const column = clamp(
+      (room - extraFor(count)) / count,
+      fewest > 0 ? least : 0,
+      Math.max(least, widestColumn),
+    );
+    return { left, after, count, from: fromFor(count), needed, column, widened, extra: extraFor(count) };
   };
   const hasLater = ({ from, count }: Columns) => from + count <= last;
-  const whole = between(names, margin);
+  const whole = between(names, Math.max(margin, removedWidth));
   if (whole.from === 1 && !hasLater(whole)) return whole;
-  const atEnd = between(names + counter, margin);
-  if (!scrolls && !hasLater(atEnd)) return atEnd;
+  const atEnd = between(names + counter, whole.after);
+  if (!hasLater(atEnd) && (!scrolls || (removedWidth > 0 && ui.logFollows))) return atEnd;
   // Columns that scroll keep their places, so both counters have room from the start.
-  return between(atEnd.from === 1 && !scrolls ? names : names + counter, Math.max(counter, margin));
+  return between(
+    atEnd.from === 1 && !scrolls ? names : names + counter,
+    Math.max(counter + removedWidth, margin),
+  );
 }

@@ -6,21 +6,19 @@ import { leaderOf } from '../../explain/quorum.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { leftToRight } from '../../scenario/partition.ts';
 import type { LogAnnotations } from '../annotations/types.ts';
-import { isHidden, labelOf, nameOf, translated, withNames } from '../appearance.ts';
+import { isHidden, labelOf } from '../appearance.ts';
 import { arrangementOf } from '../cluster/layout.ts';
 import { zonesOf } from '../cluster/zones.ts';
 import { clamp, round } from '../geometry.ts';
 import { glide } from '../glide.ts';
 import { shownName, spokenName, summarizeBySide } from '../large-clusters.ts';
 import { classes } from '../selectable.ts';
-import { emphasisOfEntry, isNamed, type RemovedEntry } from '../spotlight.ts';
+import { emphasisOfEntry, isNamed } from '../spotlight.ts';
 import { fitted } from '../text-size.ts';
 import type { Dispatch, Ui } from '../types.ts';
 import { COUNT_WIDTH, countsLayer, leadersCounts } from './copies.ts';
 import { ENTRIES } from './entries.ts';
 import {
-  cellAt,
-  cellShapes,
   columnAt,
   indexHeader,
   isInView,
@@ -32,7 +30,9 @@ import {
 } from './grid.ts';
 import { lastIndexOf } from './layout.ts';
 import { LEGEND_LINE, type LegendItem, logLegend } from './legend.ts';
+import { newsIn } from './news.ts';
 import { progressLayer } from './progress.ts';
+import { hasReplaced, REMOVED, REPLACED_LINE, removedFrom } from './removed.ts';
 import {
   FONT_SIZE,
   GAP,
@@ -44,7 +44,7 @@ import {
   serverHead,
   styledLegend,
 } from './rows.ts';
-import { columnsFor } from './stage-columns.ts';
+import { columnsFor, type Demands } from './stage-columns.ts';
 import { stageScroll } from './stage-scroll.ts';
 
 export interface LogsLook {
@@ -63,11 +63,16 @@ export interface LogsLook {
   readonly hasCopies?: boolean;
   /** Whether the user can scroll long logs. */
   readonly scrolls?: boolean;
+  /** Whether old entries are pale, so that what is new stands out. Such logs grow from the left in columns of a constant width. */
+  readonly showsNews?: boolean;
 }
 
 /** The logs that accompany a cluster. */
 export const BESIDE_CLUSTER: LogsLook = { isPlain: true, isGrouped: true, hasCopies: true };
 
+export const ON_STAGE: LogsLook = { ...BESIDE_CLUSTER, scrolls: true, showsNews: true };
+
+const NEWS_COLUMN = 41;
 const HEADER_HEIGHT = 16;
 const LOWEST_ROW = 16;
 /** The legend gets no room that the rows need to be this high. */
@@ -78,7 +83,7 @@ const LEAST_STACKED_SCALE = 0.85;
 const GROUP_GAP = 0.4;
 /** The space between two entries that the triangles of nextIndex and matchIndex need. */
 const TRIANGLES = 8;
-/** The height of the line above a log for the label of its nextIndex, and of the line below it for replaced entries. */
+/** The height of the line above a log for the label of its nextIndex. */
 const ADDED_LINE = 18;
 
 /** The least height at which the logs of this many servers are not scaled down. */
@@ -100,27 +105,27 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
   const frame = summarizeBySide(whole, ui);
   const notes = ui.annotations?.inLogs(frame, ui, look.isGrouped ?? false);
   const rows = rowsOf(frame, leaderOf(whole), ui, look, notes);
-  const { hasIndexes = false, layers = [], aside } = look;
-  const labelled = rows.filter(({ nextIndex }) => nextIndex !== undefined).map(({ server }) => server.id);
-  const hasProgress = hasIndexes || labelled.length > 0;
-  const progress = hasProgress
-    ? [progressLayer(leaderOf(whole), (id) => hasIndexes || labelled.includes(id))]
-    : [];
-  const items = legendItems([...progress, ENTRIES, aside ?? {}], frame, ui);
-  if (frame.protocol === 'raft' && !look.hasOnlyTerms) items.push(termItem(frame, ui, look));
-  items.push(...legendItems(layers, frame, ui));
+  const { aside } = look;
+  const news = look.showsNews ? newsIn(whole, frame, ui) : null;
+  const { layers, items, hasIndexes } = layersOf(frame, leaderOf(whole), rows, ui, look, news?.progress);
+  const removedWidth = news?.removedWidth ?? 0;
   const planWith = (margin: number) =>
-    planFor(frame, rows, styledLegend(items, ui), ui, { ...look, hasIndexes: hasProgress, margin, notes });
-  const { plan, counts } = withCounts(whole, ui, look, planWith);
+    planFor(frame, rows, styledLegend(items, ui), ui, { ...look, hasIndexes, margin, removedWidth, notes });
+  const { plan, counts } = withCounts(whole, ui, look, planWith, news?.removed);
   const { isNarrow, width, height, right, asideWidth } = plan;
   const scroll = look.scrolls ? stageScroll(lastIndexOf(frame), plan, ui, dispatch) : null;
   const grid = scroll ? { ...plan.grid, from: scroll.from } : plan.grid;
   const shownCounts = counts.filter(({ entry }) => isInView(entry.index, grid));
   const view = {
     grid,
-    layers: [ENTRIES, REMOVED, ...layers, ...progress, countsLayer(shownCounts)],
+    layers: [
+      ENTRIES,
+      ...(news?.removedLayers(grid, right) ?? [REMOVED]),
+      ...layers,
+      countsLayer(shownCounts),
+    ],
     hasOnlyTerms: isNarrow,
-    taken: new Map(shownCounts.map(({ leader }) => [leader, COUNT_WIDTH])),
+    settledIndex: news?.settledIndex ?? 0,
     ui,
     dispatch,
   };
@@ -137,8 +142,9 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
     bottom: topOf(row) + grid.row + row.below,
   });
   const arrangement = `${look.isGrouped ? arrangementOf(zonesOf(whole)) : ''} ${rows.map(({ above, below }) => above + below)}`;
+  const used = news ? clamp(lastIndexOf(frame) + 1 - grid.from, 1, grid.count) : grid.count;
   const content = () => svg`<g transform=${translate(plan)}>
-      ${scroll?.slider ?? nothing}${indexHeader(grid, 7)}
+      ${scroll?.slider ?? nothing}${indexHeader({ ...grid, count: used }, 7)}${news?.removedHeading(grid, right, 7)}
       ${aside ? label(fitted([labelOf(ui, aside.heading)], asideWidth), { x: right + (asideWidth + (aside.inset ?? 0)) / 2, y: 7 }, FONT_SIZE, 'log-index') : nothing}
       ${rows.map((row) => stageRow(row.server, topOf(row), plan, look, view))}
       ${lastIndexOf(frame) > 0 && isNamed('commits', ui.spotlight) ? plan.legend.draw(translate({ x: plan.legendLeft, y: plan.legendTop })) : nothing}
@@ -149,11 +155,38 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
       .glides=${glide(ui.glides ? arrangement : null)}>${isShown ? content() : nothing}</svg>`;
 }
 
+/** What is drawn on top of the entries, and the legend. `passing` marks come and go, so the rows keep no room for them. */
+function layersOf(
+  frame: Frame,
+  leader: ServerFrame | undefined,
+  rows: readonly Row[],
+  ui: Ui,
+  look: LogsLook,
+  passing?: LogLayer,
+) {
+  const labelled = rows.filter(({ nextIndex }) => nextIndex !== undefined).map(({ server }) => server.id);
+  const hasIndexes = !passing && (look.hasIndexes || labelled.length > 0);
+  const progress = hasIndexes
+    ? [progressLayer(leader, (id) => look.hasIndexes || labelled.includes(id))]
+    : [];
+  const others = [...(look.layers ?? []), ...(passing ? [passing] : [])];
+  const items = legendItems([...progress, ENTRIES, look.aside ?? {}], frame, ui);
+  if (frame.protocol === 'raft' && !look.hasOnlyTerms) items.push(termItem(frame, ui, look));
+  items.push(...legendItems(others, frame, ui));
+  return { layers: [...others, ...progress], items, hasIndexes };
+}
+
 /** The leaders' counts, and a plan that has room for them. */
-function withCounts(frame: Frame, ui: Ui, { hasCopies }: LogsLook, planWith: (margin: number) => Plan) {
+function withCounts(
+  frame: Frame,
+  ui: Ui,
+  { hasCopies }: LogsLook,
+  planWith: (margin: number) => Plan,
+  removed = ui.spotlight?.removed,
+) {
   const isCounting = hasCopies && frame.protocol === 'raft';
   const counts = (isCounting ? leadersCounts(frame, ui) : []).filter(
-    ({ leader }) => removedFrom({ id: leader }, ui).length === 0,
+    ({ leader }) => !removed?.some(({ server }) => server === leader),
   );
   // A picture that moves keeps the room, so that a count does not shift its columns.
   if (counts.length > 0 || (isCounting && ui.isOnStage && !ui.isStill)) {
@@ -168,7 +201,7 @@ function rowsOf(
   frame: Frame,
   leader: ServerFrame | undefined,
   ui: Ui,
-  { isGrouped }: LogsLook,
+  { isGrouped, showsNews }: LogsLook,
   notes?: LogAnnotations,
 ): Row[] {
   const groups = isGrouped
@@ -183,7 +216,8 @@ function rowsOf(
     const isLabelled = ui.spotlight?.nextIndexOf?.includes(server.id);
     const nextIndex = isLabelled ? known.find((one) => one.server === server.id)?.nextIndex : undefined;
     const above = (nextIndex === undefined ? 0 : ADDED_LINE) + (notes?.above(server.id) ?? 0);
-    const below = (hasReplaced(server, ui) ? ADDED_LINE : 0) + (notes?.below(server.id) ?? 0);
+    const below =
+      (!showsNews && hasReplaced(server, ui) ? REPLACED_LINE : 0) + (notes?.below(server.id) ?? 0);
     return { server, place: places.get(server.id) ?? 0, nextIndex, above, below };
   });
 }
@@ -192,7 +226,12 @@ const addedHeight = (rows: readonly Row[]): number =>
   rows.reduce((sum, { above, below }) => sum + above + below, 0);
 
 /** The indexes that the spotlight is on, as far as the frame has their entries. */
-function subjectsOf(rows: readonly Row[], ui: Ui, noted: readonly number[] = []): number[] {
+function subjectsOf(
+  rows: readonly Row[],
+  ui: Ui,
+  { showsNews }: LogsLook,
+  noted: readonly number[] = [],
+): number[] {
   const first = Math.min(
     ...rows.map(({ server }) => (server.snapshot ? Infinity : (server.log[0]?.index ?? Infinity))),
   );
@@ -200,7 +239,7 @@ function subjectsOf(rows: readonly Row[], ui: Ui, noted: readonly number[] = [])
     ...server.log
       .filter((cell) => emphasisOfEntry(server.id, cell, ui.spotlight) === 'marked')
       .map(({ index }) => index),
-    ...removedFrom(server, ui).map(({ index }) => index),
+    ...(showsNews ? [] : removedFrom(server, ui).map(({ index }) => index)),
     ...(nextIndex === undefined ? [] : [nextIndex]),
   ]);
   indexes.push(...noted);
@@ -215,9 +254,9 @@ function planFor(
   rows: readonly Row[],
   items: readonly LegendItem[],
   ui: Ui,
-  look: LogsLook & { readonly margin: number; readonly notes: LogAnnotations | undefined },
+  look: LogsLook & Pick<Demands, 'margin' | 'removedWidth'> & { readonly notes: LogAnnotations | undefined },
 ) {
-  const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes, margin, scrolls, notes } = look;
+  const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes, showsNews, notes } = look;
   const { top = 0, bottom = 0 } = notes ?? {};
   const given = ui.size.logs;
   const count = Math.max(...rows.map(({ place }) => place)) + 1;
@@ -235,7 +274,7 @@ function planFor(
     aside?.lowestRow(frame) ?? 0,
     isStacked ? stackedRow : LOWEST_ROW + Math.max(0, triangles - 3),
   );
-  const subjects = subjectsOf(rows, ui, notes?.subjects);
+  const subjects = subjectsOf(rows, ui, look, notes?.subjects);
   const leastHeight = HEADER_HEIGHT + added + count * lowestRow;
   const at = (scale: number) => {
     const [width, height] = [given.width * scale, given.height * scale];
@@ -249,25 +288,24 @@ function planFor(
       Math.max(isStacked ? STACKED_CELL : 13, Math.min(row * (isPlain ? 0.84 : 0.74), row - between)),
     );
     const demands = {
+      ...look,
       width: width - asideWidth,
+      widestColumn: showsNews ? NEWS_COLUMN : Infinity,
       isPlain,
       hasOnlyTerms,
-      hasIndexes,
       isStacked,
-      margin,
-      scrolls,
       subjects,
       ui,
     };
-    const { after, needed, isNarrow = false, ...chosen } = columnsFor(frame, demands);
+    const { after, extra, needed, isNarrow = false, ...chosen } = columnsFor(frame, demands);
     const cell = { width: round(chosen.column - GAP), height: cellHeight };
     const grid: LogGrid = { ...chosen, row, cell, fontSize: FONT_SIZE };
-    const right = grid.left + grid.count * grid.column + after;
+    const right = grid.left + grid.count * grid.column + extra + after;
     const legendTop = HEADER_HEIGHT + count * row + addedHeight(rows) + 3.5;
     const spare = free - count * row - legendHeight;
-    // The added lines push the later rows down, and leave the earlier ones where they are.
-    const y = top + clamp((spare + added) / 2, 0, spare);
-    const x = (width - Math.max(right + asideWidth, ui.isStill ? 0 : legend.width)) / 2;
+    // The added lines push the later rows down, and leave the earlier ones where they are. So does a legend that wraps beside a card.
+    const y = top + clamp((spare + added + (showsNews ? legendHeight - LEGEND_LINE : 0)) / 2, 0, spare);
+    const x = showsNews ? 0 : (width - Math.max(right + asideWidth, ui.isStill ? 0 : legend.width)) / 2;
     const legendLeft = ui.isStill ? (width - legend.width) / 2 - x : 0;
     return {
       grid,
@@ -316,23 +354,3 @@ function termItem({ servers }: Frame, ui: Ui, { isPlain }: LogsLook): LegendItem
     isShown: !isHidden(ui, 'term-numbers'),
   };
 }
-
-const removedFrom = ({ id }: Pick<ServerFrame, 'id'>, { spotlight }: Ui): RemovedEntry[] =>
-  spotlight?.removed?.filter(({ server }) => server === id) ?? [];
-
-const hasReplaced = (s: ServerFrame, ui: Ui): boolean =>
-  removedFrom(s, ui).some(({ index }) => index <= s.lastIndex);
-
-/** Removed entries are struck out in their empty places, or below the entries that replaced them. */
-const REMOVED: LogLayer = {
-  draw(s, { grid, hasOnlyTerms, ui }) {
-    const isBelow = hasReplaced(s, ui);
-    const cell = isBelow ? { ...grid.cell, height: ADDED_LINE - 3 } : grid.cell;
-    const shown = removedFrom(s, ui).filter(({ index }) => isInView(index, grid));
-    return shown.map(({ index, term, text }) => {
-      const { x, y } = cellAt(index, grid);
-      return svg`<g class="removed" role="img" aria-label="${nameOf(ui, s.id)} has removed entry ${index}: ${withNames(ui, text)}, term ${term}"
-        transform=${translate({ x, y: isBelow ? grid.row + 1.5 : y })}>${cellShapes(hasOnlyTerms ? { term } : { texts: [withNames(ui, translated(ui, text))] }, { ...grid, cell })}</g>`;
-    });
-  },
-};

@@ -30,7 +30,7 @@ export function stageScroll(last: number, plan: Plan, ui: Ui, dispatch: Dispatch
         ? { ...action, from: action.from ?? maxFrom }
         : action,
     );
-  const end = columnAt(grid.from + count, grid);
+  const end = columnAt(from + count, { ...grid, from });
   const page = (direction: number, x: number, width: number, arrowX: number) =>
     svg`<g class=${direction < 0 ? 'earlier' : 'later'} @click=${() => scrollTo(from + direction * (count - 1), range, scrolled)}>
       <rect class="hit" x=${round(x)} y="-2" width=${round(width)} height=${round(bottom)} rx="5" />

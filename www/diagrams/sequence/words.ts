@@ -70,7 +70,7 @@ function replyText(ui: Styled, reply: Reply, key: string | null): string {
     case 'Done': {
       const value = reply.value && shortened(reply.value, MAX_VALUE_LENGTH);
       if (key === null) return value ?? labelOf(ui, 'done');
-      return value === null ? labelOf(ui, 'no #', key) : labelOf(ui, '# is #', key, value);
+      return value === null ? labelOf(ui, 'no #', key) : labelOf(ui, '#=#', key, value);
     }
     case 'Accepted':
       return labelOf(ui, 'accepted');

@@ -6,7 +6,7 @@ import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import { centredIn } from '../../diagrams/cluster/layout.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
-import { BESIDE_CLUSTER, stageLogs } from '../../diagrams/logs/stage-logs.ts';
+import { ON_STAGE, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import { isNamed } from '../../diagrams/spotlight.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import type { Frame } from '../../generated/engine.ts';
@@ -29,7 +29,6 @@ const USUAL: Record<keyof Shapes, Size> = {
   cluster: { width: 332, height: 260 },
   logs: { width: 535, height: 190 },
 };
-const SCROLLING = { ...BESIDE_CLUSTER, scrolls: true };
 /** The logs of more servers than this need more room below the cluster. */
 const FEW = 5;
 
@@ -69,7 +68,7 @@ export function stagePicture(
   };
   const latestKey = screenOf(state).isFreePlay ? latestKeyOf(frame) : undefined;
   const ui: Ui = { ...viewModel.ui, size, isEnlarged: screenOf(state).isWholePage, latestKey };
-  const drawLogs = () => renderIfChanged('logs', viewModel, () => stageLogs(frame, ui, SCROLLING, dispatch));
+  const drawLogs = () => renderIfChanged('logs', viewModel, () => stageLogs(frame, ui, ON_STAGE, dispatch));
   const logs = () =>
     html`<div class="stage-logs ${drawnCount(frame) > FEW ? 'many' : ''}">${diagramArea('logs', ui, drawLogs)}</div>`;
   const hasRoom = isRoomy(state);

@@ -140,9 +140,7 @@ test.describe('from a first visit, 20 clicks are enough for', () => {
     await author.rename({ C1: 'client', [id]: 'leader', [a]: 'follower A', [b]: 'follower B' });
     const figure = await author.publish();
     await expect(figure.locator('[data-name]')).toHaveText(['client', 'follower A', 'leader', 'follower B']);
-    await expect(figure.locator('svg.sequence')).toContainText(
-      /get x.*ReadIndex\?.*x is 1.*still the leader/s,
-    );
+    await expect(figure.locator('svg.sequence')).toContainText(/get x.*ReadIndex\?.*x=1.*still the leader/s);
   });
 });
 

@@ -19,13 +19,13 @@ async function openPanel(page: Page, name: string) {
 
 test('a case of Compare reads is played, shared and left again @main', async ({ page, context }) => {
   const panel = await openPanel(page, 'Compare reads');
-  await expect(panel.getByRole('button', { name: / x is 10, after \d+ ms / })).toHaveCount(5);
+  await expect(panel.getByRole('button', { name: / x=10, after \d+ ms / })).toHaveCount(5);
   await panel.getByRole('combobox', { name: 'Case' }).selectOption('Leader cut off');
   await expect(page.locator('.stage-text')).toContainText(
     'S1 answers 1, but x is already 2. S1 is cut off and does not know that S4 has replaced it.',
   );
   expect([...(await accessibilityProblems(page)), ...(await smallTexts(page))]).toEqual([]);
-  const stale = /^Leader alone .* stale: x is 1, after 21 ms S1 does not know that S4 leads$/;
+  const stale = /^Leader alone .* stale: x=1, after 21 ms S1 does not know that S4 leads$/;
   await button(page, stale).press('Enter');
   await expect(button(page, stale)).toHaveAttribute('aria-pressed', 'true');
   await expect(page).toHaveURL(/C1\+get\+x\+leader-local\+via\+S1\/.*panel=reads\/ask=C1\.S1\.x/);
@@ -39,7 +39,7 @@ test('a case of Compare reads is played, shared and left again @main', async ({ 
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toHaveCount(0); // its preview has the same panel
   await panel.getByRole('combobox', { name: 'Case' }).selectOption('Back to your run');
-  await expect(panel.getByRole('button', { name: / x is 10, after \d+ ms / })).toHaveCount(5);
+  await expect(panel.getByRole('button', { name: / x=10, after \d+ ms / })).toHaveCount(5);
   await button(page, 'Table of many reads').click();
   await expect(page.getByText('No client reads in this scenario.')).toBeVisible();
 });
@@ -50,7 +50,7 @@ test('one button makes the reads differ, and a stranger who opens the link sees 
 }) => {
   await openPanel(page, 'Compare reads');
   await button(page, 'Make a read stale').press('Enter');
-  await expect(button(page, /^Any server .* stale: x is 10/)).toBeFocused();
+  await expect(button(page, /^Any server .* stale: x=10/)).toBeFocused();
   await expect(page).toHaveURL(/put\+x=11.*\/at=[\d.]+ms\/panel=reads\/ask=C1\.S3\.x/);
   const stranger = await context.newPage();
   await stranger.goto(page.url());
@@ -58,7 +58,7 @@ test('one button makes the reads differ, and a stranger who opens the link sees 
     /S3 answers 10, but x is already 11\. S3 is cut off and does not know that S\d has replaced it\./,
   );
   await expect(stranger.locator('.server .value')).toHaveCount(5);
-  await expect(stranger.locator('.server .value.old')).toHaveText([/x is 10/, /x is 10/]);
+  await expect(stranger.locator('.server .value.old')).toHaveText([/x=10/, /x=10/]);
   await stranger.close();
   await button(page, /^Undo/).click();
   await expect(button(page, 'Make a read stale')).toBeVisible();

@@ -1,4 +1,4 @@
-// The dots in a leader's row count what the leader counts.
+// A leader's row counts what the leader counts.
 
 import { beforeAll, expect, test } from 'vitest';
 import { hidesRows, layOutTable } from '../../diagrams/log-table/layout.ts';
@@ -30,18 +30,15 @@ type Drawn = ReturnType<typeof drawElement>;
 const partsOf = (element: Drawn, path: string): Drawn[] =>
   element.path.startsWith(path) ? [element] : element.children.flatMap((child) => partsOf(child, path));
 
-/** Each count that is drawn, as its row and its dots: `S1 ●●○○○`. */
+/** Each count that is drawn, as its row and its text: `S1 2 of 5`. */
 function countsIn(frames: readonly Frame[], ui = PLAIN): string[] {
   const rows = frames.flatMap((frame) =>
     partsOf(drawElement(stageLogs(frame, ui, BESIDE_CLUSTER, () => {})), '/g.log-row'),
   );
   const counts = rows.flatMap((row) =>
     partsOf(row, '/g.copies').map((count) => {
-      expect(count.textContent.trim()).toBe('confirmed');
-      const dots = partsOf(count, '/circle.copy').map(({ path }) =>
-        path.startsWith('/circle.copy.confirmed') ? '●' : '○',
-      );
-      return `${partsOf(row, '/text.name')[0]?.textContent} ${dots.join('')}`;
+      const lines = partsOf(count, '/text.count').map(({ textContent }) => textContent);
+      return `${partsOf(row, '/text.name')[0]?.textContent} ${lines.join(', ')}`;
     }),
   );
   return [...new Set(counts)];
@@ -49,22 +46,20 @@ function countsIn(frames: readonly Frame[], ui = PLAIN): string[] {
 
 test('an entry is counted until it is committed, and longer in the spotlight', () => {
   const frames = framesOf('', '@200ms C1 put x=1');
-  expect(countsIn(frames)).toEqual(['S1 ●○○○○', 'S1 ●●○○○']);
-  expect(countsIn(frames, spotlightOn(2))).toEqual(
-    [1, 2, 3, 4, 5].map((n) => `S1 ${'●'.repeat(n).padEnd(5, '○')}`),
-  );
+  expect(countsIn(frames)).toEqual(['S1 1 of 5', 'S1 2 of 5']);
+  expect(countsIn(frames, spotlightOn(2))).toEqual([1, 2, 3, 4, 5].map((n) => `S1 ${n} of 5`));
 });
 
 test('a copy whose confirmation is lost does not count', () => {
   const frames = framesOf('servers 3', '@200ms cut S2->S1\n@200ms cut S3->S1\n@200ms C1 put x=1');
   expect(frames.at(-1)?.servers.map(({ lastIndex }) => lastIndex)).toEqual([2, 2, 2]);
-  expect(countsIn(frames)).toEqual(['S1 ●○○']);
+  expect(countsIn(frames)).toEqual(['S1 1 of 3']);
 });
 
 test.each([
-  ['a stalled disk', '', '@150ms stall S1 1s\n@200ms C1 put x=1', 'S1 ●●○○○'],
-  ['a learner', 'voters 3', '@100ms learner S4\n@200ms C1 put x=1', 'S1 ●○○'],
-  ['joint consensus', 'voters 3', '@100ms voters S1 S4 S5', 'S1 ●○○●○○'],
+  ['a stalled disk', '', '@150ms stall S1 1s\n@200ms C1 put x=1', 'S1 2 of 5'],
+  ['a learner', 'voters 3', '@100ms learner S4\n@200ms C1 put x=1', 'S1 1 of 3'],
+  ['joint consensus', 'voters 3', '@100ms voters S1 S4 S5', 'S1 1/3 old, 1/3 new'],
 ])('with %s, an uncommitted entry never shows a majority', (_, header, script, count) => {
   const frames = framesOf(header, script);
   expect(countsIn(frames)).toContain(count);
@@ -77,7 +72,7 @@ test.each([
 test('a stale leader and its successor each count in their own row', () => {
   const script = '@100ms partition S1 S2 C1 | S3 S4 S5\n@110ms C1 put x=1 via S1\n@200ms timeout S3';
   const both = framesOf('', script).map((frame) => countsIn([frame]).join());
-  expect(both).toContain('S1 ●●○○○,S3 ●○○○○');
+  expect(both).toContain('S1 2 of 5,S3 1 of 5');
 });
 
 test('an entry of an earlier term is not counted, even in the spotlight', () => {

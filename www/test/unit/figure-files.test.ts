@@ -95,7 +95,7 @@ test('the command line draws a figure with its names and its sentence', () => {
   expect(drawnTexts({ narration: 'own' }, 350_000)).toMatch(/ a &lt; b$/);
   expect(drawnTexts({ narration: 'none' }, 350_000)).not.toContain('a &lt; b');
   expect(drawnTexts({ narration: 'own', clip: '0ms..200ms' }, 350_000)).not.toContain('a &lt; b');
-  expect(drawnTexts({ follow: 'C1 2', narration: 'none' }, 0)).toMatch(/ReadIndex\?.*x is 1/);
+  expect(drawnTexts({ follow: 'C1 2', narration: 'none' }, 0)).toMatch(/ReadIndex\?.*x=1/);
   expect(drawnTexts({ names }, 350_000, 'logs')).toContain('Bob');
 });
 

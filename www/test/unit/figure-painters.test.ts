@@ -64,9 +64,9 @@ test('compare has the chosen rows with the author’s names, for the end of the 
     names: { S1: 'A', C1: 'Ann' },
   });
   expect(draw().spoken).toMatch(
-    /^Ann asks A for x\. ReadIndex: waits, never stale, A reaches nobody\. Leader alone: ✗ x is 1, [^.]*\.$/,
+    /^Ann asks A for x\. ReadIndex: waits, never stale, A reaches nobody\. Leader alone: ✗ x=1, [^.]*\.$/,
   );
-  expect(draw(250_000).spoken).toContain('ReadIndex: x is 1');
+  expect(draw(250_000).spoken).toContain('ReadIndex: x=1');
 });
 
 test('compare in Chinese has no English', async () => {
@@ -77,8 +77,8 @@ test('compare in Chinese has no English', async () => {
 
 test('the logs count the confirmations of an uncommitted entry, unless the legend is hidden', async () => {
   const text = `${SPLIT}\n@400ms C1 put x=3 via S1`;
-  expect((await figureOf(text, { hide: [] })).draw(430_000).text).toMatch(/\bconfirmed/);
-  expect((await figureOf(text, { hide: ['legend'] })).draw(430_000).text).not.toMatch(/\bconfirmed/);
+  expect((await figureOf(text, { hide: [] })).draw(430_000).text).toMatch(/x=3\s.*\sx=3\s.*1 of 3/s);
+  expect((await figureOf(text, { hide: ['legend'] })).draw(430_000).text).not.toMatch(/x=3\s.*\sx=3\s.*1 of 3/s);
 });
 
 test('a space-time diagram opens with all of a short scenario, unless it plays', async () => {

@@ -329,6 +329,6 @@ describe.each([
   });
 
   test('values are those of the key of the first operation', async () => {
-    expect((await shown('cluster', 'values')).textContent).toContain('z is 1');
+    expect((await shown('cluster', 'values')).textContent).toContain('z=1');
   });
 });

@@ -76,35 +76,35 @@ test('each prepared case makes one more way fail, and the reader can return to t
   expect(table).toMatchInlineSnapshot(`
     {
       "A follower lags": [
-        "✗ x is 1, after 28 ms | S3 has only the old value",
-        "x is 2, after 55 ms | S3 is not leader; S1 answers",
-        "✓ x is 2, after 55 ms | S3 is not leader; S1 answers",
-        "✓ x is 2, after 456 ms | S3 is silent; S1 answers",
-        "✓ x is 2, after 85 ms | S3 is not leader; S1 answers",
+        "✗ x=1, after 28 ms | S3 has only the old value",
+        "x=2, after 55 ms | S3 is not leader; S1 answers",
+        "✓ x=2, after 55 ms | S3 is not leader; S1 answers",
+        "✓ x=2, after 456 ms | S3 is silent; S1 answers",
+        "✓ x=2, after 85 ms | S3 is not leader; S1 answers",
         "S3 answers 1, but x is already 2.",
         "S3 answers from its own copy, which lacks the newest write. Four modes answer 2.",
       ],
       "All is well": [
-        "x is 1, after 21 ms | S1 reads its own copy",
-        "x is 1, after 21 ms | S1 asks nobody else",
-        "x is 1, after 21 ms | S1’s lease is valid",
-        "x is 1, after 48 ms | a majority confirms S1",
-        "x is 1, after 49 ms | a majority stored the read",
+        "x=1, after 21 ms | S1 reads its own copy",
+        "x=1, after 21 ms | S1 asks nobody else",
+        "x=1, after 21 ms | S1’s lease is valid",
+        "x=1, after 48 ms | a majority confirms S1",
+        "x=1, after 49 ms | a majority stored the read",
         "All five modes answer 1.",
         "So far they differ only in latency: from 21 ms to 49 ms.",
       ],
       "Clocks drift": [
-        "✗ x is 1, after 2 ms | S1 has only the old value",
-        "✗ x is 1, after 2 ms | S1 does not know that S2 leads",
-        "✗ x is 1, after 2 ms | S1’s clock is behind",
+        "✗ x=1, after 2 ms | S1 has only the old value",
+        "✗ x=1, after 2 ms | S1 does not know that S2 leads",
+        "✗ x=1, after 2 ms | S1’s clock is behind",
         "waits, never stale | S1 reaches nobody",
         "waits, never stale | S1 reaches nobody",
         "S1 answers 1, but x is already 2.",
         "S1’s clock is behind, so it still trusts its lease after S2 has replaced it. Two modes wait for a majority.",
       ],
       "Leader cut off": [
-        "✗ x is 1, after 21 ms | S1 has only the old value",
-        "✗ x is 1, after 21 ms | S1 does not know that S4 leads",
+        "✗ x=1, after 21 ms | S1 has only the old value",
+        "✗ x=1, after 21 ms | S1 does not know that S4 leads",
         "waits | no lease: S1 reaches only S2",
         "waits, never stale | S1 reaches only S2",
         "waits, never stale | S1 reaches only S2",
@@ -128,8 +128,8 @@ test('a busy client gets a new one at its side, which asks the leader that was r
 test('until the new leader has written, the old one is right by luck, and gets no tick', () => {
   expect(words(asked(SPLIT, 1_190_000))).toMatchInlineSnapshot(`
     [
-      "x is 1, after 21 ms | by luck: x has not changed",
-      "x is 1, after 21 ms | by luck: x has not changed",
+      "x=1, after 21 ms | by luck: x has not changed",
+      "x=1, after 21 ms | by luck: x has not changed",
       "waits | no lease: S1 reaches only S2",
       "waits, never stale | S1 reaches only S2",
       "waits, never stale | S1 reaches only S2",
@@ -144,11 +144,11 @@ test('without a leader, only one way answers before the election', () => {
     words(asked('raft 1\n@0ms timeout S1\n@400ms C1 put x=1\n@600ms crash S1', 601_000)),
   ).toMatchInlineSnapshot(`
     [
-      "x is 1, after 25 ms | S2 reads its own copy",
-      "x is 1, after 473 ms | from S5, after an election",
-      "x is 1, after 473 ms | from S5, after an election",
-      "x is 1, after 327 ms | from S2, after an election",
-      "x is 1, after 498 ms | from S5, after an election",
+      "x=1, after 25 ms | S2 reads its own copy",
+      "x=1, after 473 ms | from S5, after an election",
+      "x=1, after 473 ms | from S5, after an election",
+      "x=1, after 327 ms | from S2, after an election",
+      "x=1, after 498 ms | from S5, after an election",
       "All five modes answer 1.",
       "There is no leader, so four of them must wait for an election.",
     ]

@@ -35,7 +35,7 @@ test('a row of Compare reads shows its messages without changing the run, also w
   const text = page.session().text();
   await page.click('Show the messages: ReadIndex');
   const readIndex = spoken(page);
-  expect(readIndex).toMatch(/2 of 3: still the leader.*x is 1/);
+  expect(readIndex).toMatch(/2 of 3: still the leader.*x=1/);
   expect(page.session().text()).toBe(text);
   expect(spoken(await drawnPage(await page.share()))).toBe(readIndex);
   await page.press('Escape');

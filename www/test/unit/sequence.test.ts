@@ -60,7 +60,7 @@ describe('one operation', () => {
         "S1: 2 of 3: still the leader",
         "S3 to S1: ok (not needed)",
         "S1 to S3: index 2",
-        "S3 to C1: x is 1.",
+        "S3 to C1: x=1.",
       ]
     `);
     expect(withoutKeptTerms(spoken(sequence, CHINESE)).replaceAll('x', '')).not.toMatch(/[a-z]/i);

@@ -418,7 +418,7 @@ describe('lessons', () => {
     );
     expect(clients).toEqual([
       expect.stringMatching(/waits.*unknown/s),
-      expect.stringMatching(/written.*x is 2/s),
+      expect.stringMatching(/written.*x=2/s),
     ]);
   });
 

@@ -145,8 +145,8 @@ describe('the cluster', () => {
   test('marks a value as old if a later entry has replaced it', () => {
     const has = (value: string, lastApplied: number) => ({ state: [{ key: 'x', value }], lastApplied });
     const drawn = cluster(led(has('10', 2), has('12', 4), 3), { key: 'x' });
-    expect(drawn.texts('.value:not(.old)')).toEqual(['x is 12', 'x is 12']);
-    expect(drawn.texts('.value.old')).toEqual([expect.stringMatching(/^x is 10 /)]);
+    expect(drawn.texts('.value:not(.old)')).toEqual(['x=12', 'x=12']);
+    expect(drawn.texts('.value.old')).toEqual([expect.stringMatching(/^x=10 /)]);
     expect(cluster(led(has('10', 2), has('10', 4)), { key: 'x' }).texts('.old')).toEqual([]);
   });
 
@@ -169,7 +169,7 @@ describe('the cluster', () => {
         ...led({}),
         clients: [aClient(1, { last, current: anOp('C1', 'put x=3', { invokedUs }) })],
       }).texts('.operation');
-    expect([said(9), said(10)]).toEqual([['x is 1 · stale'], ['x=3 · waits']]);
+    expect([said(9), said(10)]).toEqual([['x=1 · stale'], ['x=3 · waits']]);
   });
 });
 
@@ -178,15 +178,14 @@ describe('the logs', () => {
     const frame = led(withLog('2:x=1 4:x=2 5:no-op'));
     expect(logs(frame).texts('.entry .of-term')).toEqual(['2', '4', '5']);
     expect(logs(frame, { unnamed: ['terms'] }).texts('.of-term, .term-sample')).toEqual([]);
-    expect(logs(frame, { unnamed: ['logs'] }).texts('text')).toEqual([]);
   });
 
   test('scroll to marked and removed entries, and say how many follow', () => {
     const frame = led(withLog(WRITES));
     const marked = logs(frame, { entries: (_, { text }) => text === 'x=2' });
     expect(marked.texts('.marked .content')).toEqual(['x=2']);
-    expect(marked.texts('.unmarked .content')).toEqual(['x=3', 'x=4']);
-    expect(marked.texts('.after')).toEqual(['+6']);
+    expect(marked.texts('.unmarked .content')).toEqual(['x=3', 'x=4', 'x=5']);
+    expect(marked.texts('.after')).toEqual(['+5']);
     const removed = logs(frame, { removed: [{ server: 'S1', index: 3, term: 1, text: 'y=11' }] });
     expect(removed.texts('.removed')).toEqual(['y=11']);
     expect(removed.texts('.log-index')[0]).toBe('3');
