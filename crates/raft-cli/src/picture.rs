@@ -53,7 +53,7 @@ const OTHER_FORMATS: &[&str] = &[
 /// What a picture shows, and how.
 #[derive(clap::Args, Clone)]
 pub(crate) struct Look {
-    /// The diagram [default: space-time; with `#|` lines, --show, --narration, --follow, --modes or --chart the stage]
+    /// The diagram [default: space-time; with steps, `#|` lines, --show, --narration, --follow, --modes or --chart the stage]
     #[arg(long, value_enum)]
     view: Option<View>,
     /// The moment to show, such as 600ms [default: the end; for the cluster and the stage the start of the clip, the last violation, or else the last caption]
@@ -175,6 +175,8 @@ pub(crate) struct Picture {
 /// Runs a scenario and draws it. The flags override the figure's fields.
 pub(crate) fn draw(scenario: &Scenario, figure: &Figure, flags: &Look) -> Result<Picture, Problem> {
     figure.check()?;
+    let figure =
+        &figure.for_steps(!scenario.steps.is_empty() && flags.view.is_none_or(|view| view == View::Stage));
     let end = scenario.ends_at();
     let look = flags.completed_by(figure, end);
     let view = look.view.unwrap_or_default();
@@ -232,7 +234,7 @@ pub(crate) fn draw(scenario: &Scenario, figure: &Figure, flags: &Look) -> Result
         view,
         at,
         is_at_stated: look.at.is_some(),
-        notes: figure.notes().chain(overrides).collect(),
+        notes: figure.notes(scenario).chain(overrides).collect(),
         fingerprint,
     })
 }
@@ -252,6 +254,7 @@ fn default_moment(
         {
             WorldTime(0)
         }
+        _ if !scenario.steps.is_empty() => clip.map_or(end, |(_, to)| to.min(end)),
         // A figure plays its clip, and its point is seldom at the start.
         (View::Cluster | View::Stage, Some((from, to))) if figure.kind == Kind::Figure => {
             notable_moment(session, scenario, &(from..=to)).unwrap_or(to.min(end))

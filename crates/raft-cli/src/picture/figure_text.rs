@@ -161,9 +161,26 @@ impl Figure {
     }
 
     /// The fields as a link has them.
-    pub(super) fn notes(&self) -> impl Iterator<Item = (String, String)> {
+    pub(super) fn notes(&self, scenario: &Scenario) -> impl Iterator<Item = (String, String)> {
         let mark = (self.kind == Kind::Figure).then(|| ("figure".into(), "1".into()));
-        self.fields.iter().map(|field| field.note.clone()).chain(mark)
+        // A link plays by default, but these figures wait for *Next*.
+        let has_stops =
+            !scenario.steps.is_empty() || self.field("controls").is_some_and(|field| field.value == "steps");
+        let pause = (has_stops && self.field("playing").is_none()).then(|| ("play".into(), "0".into()));
+        self.fields
+            .iter()
+            .map(|field| field.note.clone())
+            .chain(mark)
+            .chain(pause)
+    }
+
+    /// A text with steps is a figure even without `#|` lines.
+    pub(super) fn for_steps(&self, has_steps: bool) -> Figure {
+        let mut figure = self.clone();
+        if has_steps && self.kind == Kind::Scenario {
+            (figure.kind, figure.view) = (Kind::Figure, View::Stage);
+        }
+        figure
     }
 
     pub(super) fn problem_in(&self, name: &str, message: String) -> Problem {
