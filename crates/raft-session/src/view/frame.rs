@@ -417,6 +417,10 @@ pub enum MarkKind {
     Disk,
     /// A server switched to another configuration.
     Configuration,
+    /// A leader began to transfer its leadership.
+    Transfer,
+    /// A server wrote a snapshot.
+    Snapshot,
     /// The network was partitioned, or a link was cut.
     Cut,
     /// A partition or a cut link was healed.

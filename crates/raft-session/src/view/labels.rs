@@ -167,6 +167,13 @@ pub(crate) fn mark(event: &Event) -> String {
             };
             format!("{kind} {}", members(configuration))
         }
+        Event::Noted {
+            note: Note::TransferStarted { to, .. },
+            ..
+        } => format!("transfers to {to}"),
+        Event::Written { write, .. } => write.snapshot.as_ref().map_or_else(String::new, |snapshot| {
+            format!("snapshot ≤ {}", snapshot.last_index.0)
+        }),
         Event::LinkCut { from, to } => format!("cut {from}→{to}"),
         Event::Healed => "heal".into(),
         Event::LinkMended { from, to } => format!("mend {from}→{to}"),

@@ -257,6 +257,7 @@ impl Timeline {
                 timer: Timer::Election,
             } => (MarkKind::Timeout, server),
             Event::Noted { server, note } => (self.note_kind(*server, note)?, server),
+            Event::Written { server, write } if write.snapshot.is_some() => (MarkKind::Snapshot, server),
             Event::TwoPhaseNoted { server, note } => (two_phase_kind(*server, note)?, server),
             Event::Partitioned { .. } | Event::LinkCut { .. } => return Some((MarkKind::Cut, None)),
             Event::Healed | Event::LinkMended { .. } => return Some((MarkKind::Healed, None)),
@@ -283,6 +284,7 @@ impl Timeline {
                 lane.stepped_down().then_some(MarkKind::SteppedDown)
             }
             Note::Truncated { .. } => Some(MarkKind::Truncated),
+            Note::TransferStarted { .. } => Some(MarkKind::Transfer),
             Note::ConfigurationChanged { .. } => Some(MarkKind::Configuration),
             _ => None,
         }

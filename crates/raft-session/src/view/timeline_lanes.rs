@@ -17,10 +17,13 @@ const MAX_PERIODS: u64 = 300;
 /// The same for the servers of a cluster that is too large to be drawn one by one.
 const MAX_PERIODS_OF_MANY: u64 = 80;
 
-/// The marks that no span or period shows.
+/// The marks that no span or period shows. A restart can reset a server's configuration.
 fn is_shown(kind: MarkKind) -> bool {
-    use MarkKind::{ClockJumped, Configuration, Cut, Disk, Healed, Setting};
-    matches!(kind, Cut | Healed | Setting | ClockJumped | Disk | Configuration)
+    use MarkKind::{ClockJumped, Configuration, Cut, Disk, Healed, Restarted, Setting, Snapshot, Transfer};
+    matches!(
+        kind,
+        Cut | Healed | Setting | ClockJumped | Disk | Configuration | Transfer | Snapshot | Restarted
+    )
 }
 
 impl View<'_> {

@@ -106,6 +106,10 @@ impl View<'_> {
         let mut marks = self.timeline.marks_in(window.from, window.to);
         marks.retain(|mark| is_wanted(mark.kind) && mark.lane.is_none_or(|lane| self.has_lane(lane)));
         marks.retain(|mark| !self.marks_write_setting(mark));
+        // Snapshots are routine under load, and must not crowd out rarer marks.
+        if marks.len() > MAX_OTHERS {
+            marks.retain(|mark| mark.kind != MarkKind::Snapshot);
+        }
         let (marks, thinned) = thin(marks, MAX_OTHERS, window, group, |mark| mark.at);
         let mut marks: Vec<LaneMark> = marks.iter().map(|mark| self.lane_mark(mark)).collect();
         self.add_violation_marks(window, &mut marks);
