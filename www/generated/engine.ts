@@ -734,7 +734,7 @@ counted: Array<string>,
 needed: number, };
 
 /** The kinds of marks. */
-export type MarkKind = "timeout" | "elected" | "steppedDown" | "truncated" | "crashed" | "poweredOff" | "restarted" | "paused" | "resumed" | "clockJumped" | "disk" | "configuration" | "cut" | "healed" | "setting" | "said" | "violation" | "decided" | "blocked";
+export type MarkKind = "timeout" | "elected" | "steppedDown" | "truncated" | "crashed" | "poweredOff" | "restarted" | "paused" | "resumed" | "clockJumped" | "disk" | "configuration" | "transfer" | "snapshot" | "cut" | "healed" | "setting" | "said" | "violation" | "decided" | "blocked";
 
 /** A message between two servers. An RPC is two messages, because the network may lose, delay or repeat each of them. */
 export type Message = {
@@ -1414,6 +1414,8 @@ toUs: number,
 failed: boolean, stopsRun: boolean,
 /** Empty unless the step is an `action` or a `wait`. */
 sentence: string,
+/** The result in a few words, for the margin of an editor. Empty if the line says it all. */
+brief: string,
 /** What happened besides, one sentence each. */
 asides: Array<string>, };
 

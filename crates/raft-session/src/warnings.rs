@@ -51,7 +51,9 @@ impl WarningSearch {
     /// Takes the result of [`Scenario::parse_located`].
     #[must_use]
     pub fn new(mut scenario: Scenario, mut lines: SourceLines) -> WarningSearch {
-        resolve_steps(&mut scenario);
+        if scenario.script.is_empty() {
+            resolve_steps(&mut scenario);
+        }
         locate_timed_form(&scenario, &mut lines);
         WarningSearch {
             run: Run::new(&scenario).with_max_events(MAX_CHECKED_EVENTS),

@@ -1,5 +1,6 @@
 //! Conversions between Rust and JavaScript values, and the browser's clock.
 
+use crate::resolved::resolved;
 use js_sys::Reflect;
 use raft_scenario::{ParseError, Scenario};
 use raft_session::view::frame::{Frame, ParseErrorFrame};
@@ -7,7 +8,6 @@ use raft_session::view::{Object, commands};
 use raft_trace::WorldTime;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
-use std::cell::RefCell;
 use std::mem;
 use std::sync::Arc;
 use wasm_bindgen::{JsCast, JsError, JsValue};
@@ -112,25 +112,10 @@ pub(crate) fn malformed() -> JsValue {
     plain_error(commands::MALFORMED)
 }
 
-thread_local! {
-    /// The latest text with steps, and its scenario. The page asks about a text several times, and resolving it can take a while.
-    static RESOLVED: RefCell<Option<(String, Scenario)>> = const { RefCell::new(None) };
-}
-
 /// Parses a scenario, and resolves its steps. The error is a `ParseErrorFrame`.
 pub(crate) fn parse_scenario(text: &str) -> Result<Scenario, JsValue> {
-    let mut scenario =
-        Scenario::parse_with(text, raft_program::js::engine).map_err(|error| parse_error(&error))?;
-    if scenario.steps.is_empty() {
-        return Ok(scenario);
-    }
-    let canonical = scenario.to_string();
-    match RESOLVED.take() {
-        Some((known, resolved)) if known == canonical => scenario = resolved,
-        _ => raft_session::resolve_steps(&mut scenario),
-    }
-    RESOLVED.set(Some((canonical, scenario.clone())));
-    Ok(scenario)
+    let parsed = Scenario::parse_with(text, raft_program::js::engine);
+    Ok(resolved(parsed.map_err(|error| parse_error(&error))?))
 }
 
 /// Parses a scenario to run it. The error is a `ParseErrorFrame`, or an `Error` if the page must load QuickJS first.

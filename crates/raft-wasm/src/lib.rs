@@ -7,12 +7,15 @@ mod experiments;
 mod facts;
 mod javascript;
 mod language;
+mod resolved;
 mod session;
+mod steps;
 mod warnings;
 
 pub use experiments::{ReadModes, Run};
 pub use language::{command_text, edit_scenario, parse_commands, parse_value, scenario_in, value_text};
 pub use session::Session;
+pub use steps::StepResolver;
 pub use warnings::WarningSearch;
 
 use javascript::{parse_error, parse_scenario, plain_error, to_object};

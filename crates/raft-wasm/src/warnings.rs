@@ -2,6 +2,7 @@
 
 use crate::STEPS_PER_CLOCK_CHECK;
 use crate::javascript::{now, parse_error, runnable, to_object};
+use crate::resolved::resolved;
 use raft_scenario::Scenario;
 use raft_session::warnings;
 use wasm_bindgen::JsValue;
@@ -21,7 +22,7 @@ impl WarningSearch {
         let parsed = Scenario::parse_located(text, raft_program::js::engine);
         let (scenario, lines) = parsed.map_err(|error| parse_error(&error))?;
         Ok(WarningSearch(warnings::WarningSearch::new(
-            runnable(scenario)?,
+            runnable(resolved(scenario))?,
             lines,
         )))
     }

@@ -1,7 +1,10 @@
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { editScenario, parseScenario } from '../../engine/engine.ts';
 import { annotationsOf } from '../../scenario/annotations.ts';
 import { textWithoutCaptions } from '../../scenario/captions.ts';
+import { startEngine } from '../engine.ts';
+
+beforeAll(startEngine);
 
 const TIMED = `@1ms note S1 "a"
 @1ms say "At the same time."

@@ -18,7 +18,7 @@ pub(super) struct Before {
     plans: Vec<Plan>,
 }
 
-impl Player<'_> {
+impl Player {
     pub(super) fn mark(&self) -> Before {
         Before {
             events: self.events.len(),
@@ -70,7 +70,9 @@ impl Player<'_> {
         {
             0 => {}
             1 => asides.push("A message that was on its way is lost.".into()),
-            count => asides.push(format!("{count} messages that were on their way are lost.")),
+            count => asides.push(format!(
+                "The network loses {count} messages that were on their way."
+            )),
         }
         let mut waiting = self.run.state().plans;
         for plan in &before.plans {
@@ -185,7 +187,9 @@ impl Player<'_> {
             (last, too) = (Index(last.0 - 1), " too");
         }
         if first != last {
-            return (first < last).then(|| format!("Entries {} to {} are committed{too}.", first.0, last.0));
+            let to = if first.next() == last { "and" } else { "to" };
+            return (first < last)
+                .then(|| format!("Entries {} {to} {} are committed{too}.", first.0, last.0));
         }
         let payload = self.payload(first, self.run.monitor().committed_term(first)?);
         // A no-op and a read's own entry go without saying.

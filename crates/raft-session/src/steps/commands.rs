@@ -8,7 +8,7 @@ use raft_scenario::{Command, Fault, Field, LEADER, Link, Steering, ToldStep, Val
 use raft_sim::{NoEffect, Transit};
 use raft_trace::{Endpoint, Event, Handling, Plan};
 
-impl Player<'_> {
+impl Player {
     pub(super) fn wait(&mut self, time: Duration) -> Played {
         let end = self.now + TICK + time;
         if self.world().steering().is_some() {

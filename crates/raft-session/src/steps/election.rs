@@ -11,7 +11,7 @@ use raft_trace::{Endpoint, PacketKind};
 /// One attempt shows a candidate the latest term, and the next one exceeds it. PreVote and lost replies can need more.
 const ATTEMPTS: [&str; 4] = ["first", "second", "third", "fourth"];
 
-impl Player<'_> {
+impl Player {
     pub(super) fn elect(&mut self, candidates: &[NodeId], step: &ToldStep) -> Played {
         let aim = match step.action {
             StepAction::Timeout(_) => Aim::OneRound,
@@ -131,7 +131,7 @@ impl Player<'_> {
         ));
         let waits_for_leaders = settings.check_quorum && election.aim != Aim::OneRound;
         let others = self.servers_where(&|id| voters.contains(&id) && !loyal.contains(&id));
-        let is_sticky = |player: &Player<'_>, id| {
+        let is_sticky = |player: &Player, id| {
             let raft = player.world().raft(id);
             !candidates.contains(&id) && raft.is_some_and(|raft| raft.refuses_until_timeout(candidates[0]))
         };
@@ -242,7 +242,7 @@ impl Player<'_> {
     /// Plays one round of votes. Returns a report if `until` ends it early.
     pub(super) fn vote(&mut self, election: &Election, until: Option<Until>) -> Played<Option<Box<Report>>> {
         let candidates = &election.candidates;
-        let awaited = |player: &Player<'_>| {
+        let awaited = |player: &Player| {
             let is_own = |end| matches!(end, Endpoint::Server(id) if candidates.contains(&id));
             let found = player.arriving(&|Transit { packet, .. }| {
                 let kind = packet.kind();
@@ -255,16 +255,16 @@ impl Player<'_> {
             });
             found.map(|transit| transit.id)
         };
-        let is_idle = |player: &Player<'_>, ids: &[NodeId]| !ids.iter().any(|id| player.world().is_busy(*id));
+        let is_idle = |player: &Player, ids: &[NodeId]| !ids.iter().any(|id| player.world().is_busy(*id));
         // Voters that the winner does not need are heard out too, so that their terms do not depend on the latencies.
-        let is_decided = |player: &Player<'_>| {
+        let is_decided = |player: &Player| {
             player.winner(election).is_some()
                 && is_idle(player, &election.named)
                 && player
                     .arriving(&|transit| is_vote(transit.packet.kind()))
                     .is_none()
         };
-        let entries_arrive = |player: &Player<'_>| {
+        let entries_arrive = |player: &Player| {
             player
                 .arriving(&|transit| is_entry_of(transit, candidates) && transit.arrives <= player.next_at())
                 .is_some()

@@ -10,7 +10,7 @@ use raft_scenario::{Command, ToldStep};
 use raft_sim::Transit;
 use raft_trace::{Endpoint, Event, Handling, PacketKind, Plan};
 
-impl Player<'_> {
+impl Player {
     /// The message that a command is about: the oldest held one that matches, or else the oldest one on its way.
     fn message_for(&self, command: &Command) -> Option<Transit<'_>> {
         let matches = |transit: &Transit<'_>| match command {

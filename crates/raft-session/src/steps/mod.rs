@@ -20,38 +20,88 @@ mod words;
 use activity::Activity;
 use player::{Played, Player, Report, TICK};
 use raft_scenario::{Command, Expect, LEADER, Scenario, StepAction, StepResult, Timed, ToldStep};
+use raft_trace::WorldTime;
+use std::fmt;
 
 /// Plays the steps of a scenario, and replaces their results, its script and its expectations. Call it after parsing, and again after a
 /// change of the header or the steps. A scenario without steps stays as it is.
 pub fn resolve_steps(scenario: &mut Scenario) {
-    if scenario.steps.is_empty() {
-        return;
+    if !scenario.steps.is_empty() {
+        *scenario = StepResolver::new(std::mem::take(scenario)).finish();
     }
-    let mut steps = std::mem::take(&mut scenario.steps);
-    scenario.script.clear();
-    scenario.expects.clear();
-    let mut player = Player::new(scenario);
-    let (mut expects, mut has_stopped) = (Vec::new(), false);
-    for step in &mut steps {
-        step.result = None;
-        if has_stopped {
-            continue;
-        }
-        step.result = Some(player.result_of(step));
-        has_stopped = step.stops_run();
-        if let StepAction::Expect(what) = &step.action
-            && !has_stopped
-        {
-            let (what, at) = (what.clone(), Some(player.now));
-            expects.push(Expect { what, at });
-        }
-    }
-    let mut script = player.script;
-    script.push(Timed::new(player.now + TICK, Command::End));
-    (scenario.script, scenario.expects, scenario.steps) = (script, expects, steps);
 }
 
-impl Player<'_> {
+/// The cases of a figure share the time axis of their base, so even `crash S1` alone must leave room for their steps.
+const SHORTEST_RUN: WorldTime = WorldTime(10_000);
+
+/// [`resolve_steps`], one step at a time.
+pub struct StepResolver {
+    player: Player,
+    steps: Vec<ToldStep>,
+    next: usize,
+    expects: Vec<Expect>,
+}
+
+impl StepResolver {
+    /// Takes a scenario with steps.
+    #[must_use]
+    pub fn new(mut scenario: Scenario) -> StepResolver {
+        let mut steps = std::mem::take(&mut scenario.steps);
+        for step in &mut steps {
+            step.result = None;
+        }
+        scenario.script.clear();
+        scenario.expects.clear();
+        StepResolver {
+            player: Player::new(scenario),
+            steps,
+            next: 0,
+            expects: Vec::new(),
+        }
+    }
+
+    /// Returns false if no step was left to play.
+    pub fn play_next(&mut self) -> bool {
+        let Some(step) = self.steps.get_mut(self.next) else {
+            return false;
+        };
+        step.result = Some(self.player.result_of(step));
+        self.next += 1;
+        if step.stops_run() {
+            self.next = self.steps.len();
+        } else if let StepAction::Expect(what) = &step.action {
+            let (what, at) = (what.clone(), Some(self.player.now));
+            self.expects.push(Expect { what, at });
+        }
+        true
+    }
+
+    /// Plays the remaining steps, and returns the resolved scenario.
+    #[must_use]
+    pub fn finish(mut self) -> Scenario {
+        while self.play_next() {}
+        // Nothing may happen after the last step.
+        let end = SHORTEST_RUN
+            .min(self.player.next_at())
+            .max(self.player.now + TICK);
+        let mut script = self.player.script;
+        script.push(Timed::new(end, Command::End));
+        Scenario {
+            script,
+            expects: self.expects,
+            steps: self.steps,
+            ..self.player.scenario
+        }
+    }
+}
+
+impl fmt::Debug for StepResolver {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "StepResolver at step {}", self.next)
+    }
+}
+
+impl Player {
     fn result_of(&mut self, step: &ToldStep) -> StepResult {
         let (before, from) = (self.mark(), self.now + TICK);
         let (Ok(mut report) | Err(mut report)) = self.play(step);

@@ -6,7 +6,7 @@ use raft_core::{Duration, NodeId, ReadMode, Rule};
 use raft_scenario::{Command, Steering, StepOutcome, ToldStep};
 use raft_trace::{ClientId, Endpoint, Event, Handling, OpId, Operation, Outcome, PacketKind, Plan};
 
-impl Player<'_> {
+impl Player {
     pub(super) fn operate(
         &mut self,
         client: ClientId,

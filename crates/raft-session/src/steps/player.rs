@@ -57,9 +57,9 @@ pub(super) struct Created {
     pub(super) op: Option<OpId>,
 }
 
-pub(super) struct Player<'a> {
+pub(super) struct Player {
     /// The header.
-    pub(super) scenario: &'a Scenario,
+    pub(super) scenario: Scenario,
     pub(super) run: Run<()>,
     pub(super) script: Vec<Timed>,
     /// Everything up to and including this time has happened.
@@ -90,11 +90,10 @@ pub(super) struct Player<'a> {
     text_length: usize,
 }
 
-impl<'a> Player<'a> {
-    pub(super) fn new(scenario: &'a Scenario) -> Player<'a> {
+impl Player {
+    pub(super) fn new(scenario: Scenario) -> Player {
         let mut player = Player {
-            scenario,
-            run: Run::with_observer(scenario, ()),
+            run: Run::with_observer(&scenario, ()),
             script: Vec::new(),
             now: WorldTime(0),
             topology: Topology::default(),
@@ -111,6 +110,7 @@ impl<'a> Player<'a> {
             told_win: None,
             work: 0,
             text_length: scenario.to_string().len(),
+            scenario,
         };
         player.run.step();
         player.observe();

@@ -7,7 +7,7 @@ use raft_core::{Change, Index, Instant, NodeId, Rule};
 use raft_scenario::{Command, Procedure, Steering, StepOutcome, Storage, ToldStep, Until};
 use raft_trace::Handling;
 
-impl Player<'_> {
+impl Player {
     pub(super) fn replicate(&mut self, step: &ToldStep) -> Played {
         let leader = self.acting_leader(step.via)?;
         self.replicate_log(leader, step.with.as_deref(), step.through, step.until)
@@ -185,13 +185,12 @@ impl Player<'_> {
 
     pub(super) fn finish_replication(&mut self, replication: Replication, until: Option<Until>) -> Played {
         let contacts = self.contacts(&replication);
-        let is_reached =
-            |player: &Player<'_>| until.is_some_and(|until| player.has_reached(&replication, until));
-        let early_reply = |player: &Player<'_>| match until {
+        let is_reached = |player: &Player| until.is_some_and(|until| player.has_reached(&replication, until));
+        let early_reply = |player: &Player| match until {
             Some(Until::Stored) => player.next_acknowledgement(&replication),
             _ => None,
         };
-        let stop = |player: &Player<'_>| is_reached(player) || early_reply(player).is_some();
+        let stop = |player: &Player| is_reached(player) || early_reply(player).is_some();
         while self.settle(&stop)? && !is_reached(self) {
             // The leader must not hear from a quick follower while a slow one still lacks the entry.
             let reply = early_reply(self).expect("it has stopped the step");

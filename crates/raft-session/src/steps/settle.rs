@@ -16,14 +16,14 @@ const QUIET_TRIPS: u64 = 4;
 const MAX_LOSSES: u32 = 1_000;
 
 /// Whether a step ends before nothing changes any more. It is asked between any two instants.
-pub(super) type Stop<'s> = &'s dyn Fn(&Player<'_>) -> bool;
+pub(super) type Stop<'s> = &'s dyn Fn(&Player) -> bool;
 
 enum Ahead {
     ChangeAt(WorldTime),
     QuietThrough(WorldTime),
 }
 
-impl Player<'_> {
+impl Player {
     /// Returns whether it ended because of `stop`.
     pub(super) fn settle(&mut self, stop: Stop<'_>) -> Played<bool> {
         while !stop(self) {

@@ -7,7 +7,7 @@ use raft_core::{Index, Log, NodeId, Payload, Rule, Term};
 use raft_scenario::{EntrySpread, StepOutcome, Until};
 use raft_trace::{PacketKind, is_quorum};
 
-impl Player<'_> {
+impl Player {
     pub(super) fn is_committed(&self, index: Index, term: Term) -> bool {
         self.run.monitor().committed_term(index) == Some(term)
     }

@@ -46,7 +46,7 @@ pub(super) struct VoteTally {
     ballots: Vec<(NodeId, Ballot)>,
 }
 
-impl Player<'_> {
+impl Player {
     /// The votes of a candidate's latest attempt. Fails if it did not stand.
     pub(super) fn tally(&self, candidate: NodeId, election: &Election) -> Played<VoteTally> {
         self.require_running(candidate)?;

@@ -7,7 +7,7 @@ use raft_scenario::Until;
 use raft_sim::Transit;
 use raft_trace::{Endpoint, MessageId, OpId, Operation, Packet, PacketKind};
 
-impl Player<'_> {
+impl Player {
     /// The entry that the step is about, once it exists.
     pub(super) fn entry_of(&self, replication: &Replication) -> Option<(Index, Term)> {
         let mut own = self

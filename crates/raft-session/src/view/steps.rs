@@ -1,6 +1,6 @@
 //! The steps of a scenario and their results, as the page gets them.
 
-use raft_scenario::{Command, StepAction, StepResult, ToldStep};
+use raft_scenario::{Command, StepAction, StepOutcome, StepResult, ToldStep};
 use serde::Serialize;
 
 /// A line of a text without times.
@@ -32,8 +32,25 @@ pub(super) struct StepResultFrame {
     stops_run: bool,
     /// Empty unless the step is an `action` or a `wait`.
     sentence: String,
+    /// The result in a few words, for the margin of an editor. Empty if the line says it all.
+    brief: String,
     /// What happened besides, one sentence each.
     asides: Vec<String>,
+}
+
+fn brief(step: &ToldStep, result: &StepResult) -> String {
+    match result.outcome {
+        StepOutcome::Done if !matches!(step.action, StepAction::Wait(_)) => String::new(),
+        StepOutcome::Entry(entry) if entry.is_committed && entry.copies == entry.voters => "committed".into(),
+        StepOutcome::Entry(entry) => {
+            let not = if entry.is_committed { "" } else { "not " };
+            format!("on {} of {}, {not}committed", entry.copies, entry.voters)
+        }
+        _ => {
+            let first = result.sentence.split(". ").next().unwrap_or_default();
+            first.trim_end_matches('.').into()
+        }
+    }
 }
 
 pub(super) fn step_frame(step: &ToldStep) -> ToldStepFrame {
@@ -43,6 +60,7 @@ pub(super) fn step_frame(step: &ToldStep) -> ToldStepFrame {
         failed: result.outcome.is_failure(),
         stops_run: step.stops_run(),
         sentence: result.sentence.clone(),
+        brief: brief(step, result),
         asides: result.asides.clone(),
     };
     ToldStepFrame {
