@@ -66,7 +66,7 @@ function drawTerms({ frame, ui, session }: PictureData): TemplateResult {
   const { width, height } = ui.size.timeline;
   const endUs = Math.max(frame.endUs, 1000);
   const servers = frame.servers.map(({ id }) => id);
-  const rows = runRows(0, 12, false);
+  const rows = runRows(0, 12);
   const drawn = drawRun(
     layOutRun(rows, servers, { window: { fromUs: 0, toUs: endUs }, endUs }, width, false),
     {

@@ -3,7 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { type Styled, withNames } from '../diagrams/appearance.ts';
 import { diagramArea } from '../diagrams/area.ts';
-import { type RunRows, runRows } from '../diagrams/timeline/run-rows.ts';
+import type { RunRows } from '../diagrams/timeline/run-rows.ts';
+import type { Frame } from '../generated/engine.ts';
 import { screenOf } from '../scene/screen.ts';
 import { stagePanelOf } from '../state/state.ts';
 import type { PageProps } from './card.ts';
@@ -11,7 +12,8 @@ import { lines } from './icons.ts';
 import { PARTS } from './on-demand.ts';
 import { placeholder } from './placeholder.ts';
 import { actionOf, type Item, isPossible, type MainAction, mainActions } from './selection-actions.ts';
-import { isLow } from './stage/shapes.ts';
+import { holdsStill } from './stage/shapes.ts';
+import { hasRoomForLanes, timelineRows } from './stage/timeline-rows.ts';
 
 type Content = TemplateResult | typeof nothing;
 
@@ -28,41 +30,38 @@ export function bottomBar(
   props: PageProps,
   { playback, controls, hasTimeline, clock }: BarParts,
 ): TemplateResult {
-  const rows = timelineRows(props);
+  const rows = rowsBelow(props);
   const draw = () => {
     if (!hasTimeline) return html``;
     const drawn = PARTS.timeline.request()?.runTimeline(props, rows);
     return drawn ?? (PARTS.timeline.failures > 0 ? placeholder(PARTS.timeline) : html``);
   };
-  return html`<div class="stage-footer">${controls}${playback}
+  // The opening keeps the room of the timeline that follows it.
+  const room =
+    !hasTimeline && screenOf(props.state).isWholePage ? `--timeline-room:${rows.height}px` : nothing;
+  return html`<div class="stage-footer" .style=${room}>${controls}${playback}
     <div class="timeline-row" .style=${hasTimeline ? `height:${rows.height}px` : nothing}>${diagramArea('timeline', props.viewModel.ui, draw)}${clock}</div>
   </div>`;
 }
 
 /** More lanes than this would take too much from the cluster. */
 const MOST_LANES = 7;
-/** The least heights of a page whose servers get their own lanes. The timers are worth more of its room. */
-const LANES_FROM = { usually: 700, withTimers: 560 };
-/** From this height on, the lanes have some air. */
-const ROOMY_HEIGHT = 900;
-/** From this width on, the stage's text is large enough for a projector. */
-const PROJECTOR_WIDTH = 1100;
+/** From this height on, a page that need not hold still makes room for the lanes while *Timeouts* is open. */
+const TIMERS_FROM = 560;
 
-function timelineRows({ viewModel: { frame }, state }: PageProps): RunRows {
-  const { page, scene, layout } = state;
+/** How many lanes the timeline has if there is room. */
+export const laneCount = ({ servers, protocol }: Frame): number =>
+  servers.length <= MOST_LANES && protocol === 'raft' ? servers.length : 0;
+
+function rowsBelow({ viewModel: { frame }, state }: PageProps): RunRows {
+  const { page, scene } = state;
   const { isOnStage, isWholePage, hasMainControls } = screenOf(state);
-  const hasRoom =
-    hasMainControls && stagePanelOf(state) === 'timeouts'
-      ? page.height >= LANES_FROM.withTimers
-      : isOnStage && layout === 'wide' && page.height >= LANES_FROM.usually && !scene.pictures;
-  const count = frame.servers.length;
-  const hasLanes = hasRoom && !isLow(page) && count <= MOST_LANES && frame.protocol === 'raft';
-  const isLarge = isOnStage && isWholePage && page.width >= PROJECTOR_WIDTH;
-  return runRows(
-    hasLanes ? count : 0,
-    isLarge ? 16 : layout === 'narrow' ? 12 : 13,
-    page.height >= ROOMY_HEIGHT,
-  );
+  const showsTimers = hasMainControls && stagePanelOf(state) === 'timeouts';
+  const hasLanes =
+    isOnStage && holdsStill(page)
+      ? hasRoomForLanes(page) && (showsTimers || !scene.pictures)
+      : showsTimers && page.height >= TIMERS_FROM;
+  return timelineRows(page, hasLanes ? laneCount(frame) : 0, isOnStage && isWholePage);
 }
 
 const ICONS: Readonly<Record<MainAction, TemplateResult>> = {

@@ -113,7 +113,7 @@ export function serverActions(server: ServerFrame, frame: Frame) {
     freeze: item('freeze', up && !paused),
     resume: { ...item('resume', up && paused), kind: 'primary' },
     timeout: {
-      label: 'Time out now',
+      label: 'Time out',
       can: up && !paused && role !== 'leader' && server.twoPhase === null,
       does: [{ type: 'timeout', server: id }],
       key: 'T',
@@ -171,7 +171,11 @@ export const moveItems = (name: Name, frame: Frame): readonly Item[] => [
 ];
 
 /** A write and a read, at this server or by this client. In a split, the client that asks a server is on its side. */
-export function operationItems(frame: Frame, server?: Name, client?: Name): readonly Item[] {
+export function operationItems(
+  frame: Frame,
+  server?: Name,
+  client?: Name,
+): readonly [write: Item, read: Item] {
   const { key, value } = suggestWrite(frame);
   const { clients, setup } = client
     ? { clients: [client], setup: [] }

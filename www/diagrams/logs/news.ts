@@ -19,31 +19,28 @@ export function newsIn(whole: Frame, frame: Frame, ui: Ui) {
   const removed = removedIn(frame, ui);
   const columns = removedColumns(removed, ui);
   const last = lastIndexOf(frame);
-  const hasLater = ({ from, count }: LogGrid) => from + count <= last;
-  /** Removed entries follow the longest log, or the counters of the later entries. */
-  const leftOf = (grid: LogGrid, right: number) =>
-    hasLater(grid) ? right - (columns?.width ?? 0) : columnAt(last + 1, grid);
-
   const selected = selectedLeader(whole, ui);
   const leader = selected ?? leaderOf(whole);
   const followers = frame.servers.filter(
     (s) =>
       selected || ui.spotlight?.nextIndexOf?.includes(s.id) || (leader && isBeingRepaired(s, leader, whole)),
   );
-  const marks = progressLayer(leader, (id) => followers.some((s) => s.id === id));
+  const marks = progressLayer(leader, (id) => followers.some((s) => s.id === id), { hasMatch: false });
+  // A selected leader's nextIndex usually points just past the longest log.
+  const lastIndex = Math.max(last, ...(selected?.progress ?? []).map(({ nextIndex }) => nextIndex));
+  const hasLater = ({ from, count }: LogGrid) => from + count <= lastIndex;
+  /** Removed entries follow the longest log, or the counters of the later entries. */
+  const leftOf = (grid: LogGrid, right: number) =>
+    hasLater(grid) ? right - (columns?.width ?? 0) : columnAt(lastIndex + 1, grid);
   const progress: LogLayer = {
-    // A nextIndex can point just past the last column.
-    draw: (s, view) =>
-      marks.draw(
-        s,
-        hasLater(view.grid) ? view : { ...view, grid: { ...view.grid, count: view.grid.count + 1 } },
-      ),
+    draw: marks.draw,
     legend: () =>
       (marks.legend?.(frame, ui) ?? []).map((item) => ({ ...item, isShown: followers.length > 0 })),
   };
   return {
     settledIndex: Math.min(settledIndexOf(whole), ...removed.map(({ index }) => index - 1)),
     progress,
+    lastIndex,
     removed,
     removedWidth: columns?.width ?? 0,
     removedLayers: (grid: LogGrid, right: number) => (columns ? [columns.layer(leftOf(grid, right))] : []),

@@ -15,6 +15,7 @@ import {
   type LogGrid,
   label,
   STACKED_CELL,
+  sizedFor,
   translate,
 } from './grid.ts';
 import type { LogLayer } from './rows.ts';
@@ -25,8 +26,9 @@ const TRIANGLES = { next: 'M-5.5 -4.5H5.5L0 4Z', match: 'M-5.5 4.5H5.5L0 -4Z' };
 export const progressLayer = (
   leader: ServerFrame | undefined,
   isShown: (server: string) => boolean,
+  { hasMatch = true } = {},
 ): LogLayer => ({
-  draw({ id }, { grid, ui }) {
+  draw({ id, lastIndex }, { grid, ui }) {
     const progress = leader?.progress.find(({ server }) => server === id);
     if (!leader || !progress || !isShown(id)) return nothing;
     const { nextIndex, matchIndex } = progress;
@@ -40,16 +42,23 @@ export const progressLayer = (
       return svg`<path class=${look} d=${TRIANGLES[look]} transform="${translate({ x, y })}${height > 20 && !isFull ? '' : ' scale(0.72)'}"><title>${withNames(ui, description)}</title></path>`;
     };
     return svg`<g class="progress ${termClass(leader.term)}">
+      ${nextIndex > lastIndex && !grid.scrolls && isInView(nextIndex, grid) ? emptyPlace(nextIndex, grid) : nothing}
       ${mark(nextIndex, 'next', top, `Next index: ${leader.id} sends entry ${nextIndex} to ${id} next`)}
-      ${mark(matchIndex, 'match', grid.row - top, `Match index: ${leader.id} knows that the log of ${id} matches its own up to entry ${matchIndex}`)}
+      ${!hasMatch ? nothing : mark(matchIndex, 'match', grid.row - top, `Match index: ${leader.id} knows that the log of ${id} matches its own up to entry ${matchIndex}`)}
       ${ui.spotlight?.nextIndexOf?.includes(id) ? svg`<g role="img" aria-label="The nextIndex of ${nameOf(ui, leader.id)} for ${nameOf(ui, id)} is ${nextIndex}">${nextIndexLabel(labelOf(ui, 'nextIndex'), nextIndex, top, grid)}</g>` : nothing}
     </g>`;
   },
   legend: () => [
     { mark: svg`<path class="next" d=${TRIANGLES.next} />`, texts: ['nextIndex'] },
-    { mark: svg`<path class="match" d=${TRIANGLES.match} />`, texts: ['matchIndex'] },
+    ...(hasMatch ? [{ mark: svg`<path class="match" d=${TRIANGLES.match} />`, texts: ['matchIndex'] }] : []),
   ],
 });
+
+/** Gives a nextIndex beyond the end of a log something to point at. */
+function emptyPlace(index: number, grid: LogGrid): TemplateResult {
+  const { width, height } = sizedFor(index, grid).cell;
+  return svg`<rect class="empty" transform=${translate(cellAt(index, grid))} width=${width} height=${height} rx="4" />`;
+}
 
 /** Whether the leader is searching for the last entry that it shares with this follower, or sending what follows it. */
 export function isBeingRepaired(follower: ServerFrame, leader: ServerFrame, frame: Frame): boolean {

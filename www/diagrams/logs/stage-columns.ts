@@ -34,6 +34,8 @@ export interface Demands {
   readonly removedWidth: number;
   /** Whether the user can scroll away from these columns. */
   readonly scrolls?: boolean | undefined;
+  /** The last index that needs a column. */
+  readonly lastIndex: number;
   /** Columns share spare room up to this width. */
   readonly widestColumn: number;
   /** The indexes that must be in view. */
@@ -116,12 +118,14 @@ function fittingColumns(frame: Frame, demands: Demands): Columns {
 /** As many columns of at least this width as fit, and `fewest` in any case. */
 function arrange(
   frame: Frame,
-  { width, isPlain, subjects, margin, scrolls, ui, widestColumn, removedWidth }: Demands,
+  { width, isPlain, subjects, margin, scrolls, ui, widestColumn, removedWidth, lastIndex }: Demands,
   least: number,
   fewest: number,
   widened: ReadonlyMap<number, number> = new Map(),
 ): Columns {
-  const last = Math.max(lastIndexOf(frame), ...subjects);
+  const last = Math.max(lastIndex, ...subjects);
+  // What follows the last entry can use an empty last column.
+  const free = Math.max(0, margin - (lastIndex > lastIndexOf(frame) ? least : 0));
   const names = headWidth(frame, !isPlain, ui);
   const counter = textWidth(`+${last}`, FONT_SIZE) + GAP;
   // Logs that cannot scroll begin where their author says.
@@ -147,13 +151,13 @@ function arrange(
     return { left, after, count, from: fromFor(count), needed, column, widened, extra: extraFor(count) };
   };
   const hasLater = ({ from, count }: Columns) => from + count <= last;
-  const whole = between(names, Math.max(margin, removedWidth));
+  const whole = between(names, Math.max(free, removedWidth));
   if (whole.from === 1 && !hasLater(whole)) return whole;
   const atEnd = between(names + counter, whole.after);
   if (!hasLater(atEnd) && (!scrolls || (removedWidth > 0 && ui.logFollows))) return atEnd;
   // Columns that scroll keep their places, so both counters have room from the start.
   return between(
     atEnd.from === 1 && !scrolls ? names : names + counter,
-    Math.max(counter + removedWidth, margin),
+    Math.max(counter + removedWidth, free),
   );
 }

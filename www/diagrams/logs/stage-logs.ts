@@ -108,12 +108,19 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
   const { aside } = look;
   const news = look.showsNews ? newsIn(whole, frame, ui) : null;
   const { layers, items, hasIndexes } = layersOf(frame, leaderOf(whole), rows, ui, look, news?.progress);
-  const removedWidth = news?.removedWidth ?? 0;
+  const { removedWidth = 0, lastIndex = lastIndexOf(frame) } = news ?? {};
   const planWith = (margin: number) =>
-    planFor(frame, rows, styledLegend(items, ui), ui, { ...look, hasIndexes, margin, removedWidth, notes });
+    planFor(frame, rows, styledLegend(items, ui), ui, {
+      ...look,
+      hasIndexes,
+      margin,
+      removedWidth,
+      lastIndex,
+      notes,
+    });
   const { plan, counts } = withCounts(whole, ui, look, planWith, news?.removed);
   const { isNarrow, width, height, right, asideWidth } = plan;
-  const scroll = look.scrolls ? stageScroll(lastIndexOf(frame), plan, ui, dispatch) : null;
+  const scroll = look.scrolls ? stageScroll(lastIndex, plan, ui, dispatch) : null;
   const grid = scroll ? { ...plan.grid, from: scroll.from } : plan.grid;
   const shownCounts = counts.filter(({ entry }) => isInView(entry.index, grid));
   const view = {
@@ -130,7 +137,6 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
     dispatch,
   };
   const given = ui.size.logs;
-  const isShown = isNamed('logs', ui.spotlight);
   const topOf = (row: Row) =>
     HEADER_HEIGHT +
     row.place * grid.row +
@@ -142,17 +148,17 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
     bottom: topOf(row) + grid.row + row.below,
   });
   const arrangement = `${look.isGrouped ? arrangementOf(zonesOf(whole)) : ''} ${rows.map(({ above, below }) => above + below)}`;
-  const used = news ? clamp(lastIndexOf(frame) + 1 - grid.from, 1, grid.count) : grid.count;
-  const content = () => svg`<g transform=${translate(plan)}>
+  const used = news ? clamp(news.lastIndex + 1 - grid.from, 1, grid.count) : grid.count;
+  const content = svg`<g transform=${translate(plan)}>
       ${scroll?.slider ?? nothing}${indexHeader({ ...grid, count: used }, 7)}${news?.removedHeading(grid, right, 7)}
       ${aside ? label(fitted([labelOf(ui, aside.heading)], asideWidth), { x: right + (asideWidth + (aside.inset ?? 0)) / 2, y: 7 }, FONT_SIZE, 'log-index') : nothing}
       ${rows.map((row) => stageRow(row.server, topOf(row), plan, look, view))}
       ${lastIndexOf(frame) > 0 && isNamed('commits', ui.spotlight) ? plan.legend.draw(translate({ x: plan.legendLeft, y: plan.legendTop })) : nothing}
       ${notes?.draw({ grid, rows: rows.map(extentOf), left: -plan.x, bottom: plan.legendTop + plan.legend.height })}
     </g>`;
-  return svg`<svg class=${classes('picture logs', !isShown && 'unnamed', scroll && 'scrolls')} width=${given.width} height=${given.height} viewBox="0 0 ${round(width)} ${round(height)}"
+  return svg`<svg class=${classes('picture logs', scroll && 'scrolls')} width=${given.width} height=${given.height} viewBox="0 0 ${round(width)} ${round(height)}"
       role="group" aria-label="Logs" @click=${scroll?.click} @wheel=${scroll?.wheel} @pointerdown=${scroll?.down} @pointermove=${scroll?.move} @pointerup=${scroll?.up} @pointercancel=${scroll?.up}
-      .glides=${glide(ui.glides ? arrangement : null)}>${isShown ? content() : nothing}</svg>`;
+      .glides=${glide(ui.glides ? arrangement : null)}>${content}</svg>`;
 }
 
 /** What is drawn on top of the entries, and the legend. `passing` marks come and go, so the rows keep no room for them. */
@@ -254,7 +260,8 @@ function planFor(
   rows: readonly Row[],
   items: readonly LegendItem[],
   ui: Ui,
-  look: LogsLook & Pick<Demands, 'margin' | 'removedWidth'> & { readonly notes: LogAnnotations | undefined },
+  look: LogsLook &
+    Pick<Demands, 'margin' | 'removedWidth' | 'lastIndex'> & { readonly notes: LogAnnotations | undefined },
 ) {
   const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes, showsNews, notes } = look;
   const { top = 0, bottom = 0 } = notes ?? {};
@@ -281,7 +288,7 @@ function planFor(
     const free = height - HEADER_HEIGHT - added;
     const easyRow = Math.max(lowestRow, isPlain || hasIndexes ? EASY_ROW : LOWEST_ROW + 4);
     const lines = Math.floor((free - count * easyRow - 3) / LEGEND_LINE);
-    const legend = logLegend(items, width, lines);
+    const legend = logLegend(items, width, showsNews ? Math.min(lines, 3) : lines);
     const legendHeight = legend.height > 0 ? legend.height + 3 : 0;
     const row = Math.min((free - legendHeight) / count, isPlain ? 36 : 50);
     const cellHeight = round(

@@ -11,10 +11,10 @@ export interface RunRows {
 }
 
 /** `servers` is the number of lanes, or 0 if all servers share one. */
-export function runRows(servers: number, fontSize: number, isRoomy: boolean): RunRows {
+export function runRows(servers: number, fontSize: number, padding = 2): RunRows {
   const top = 7;
-  const laneHeight = servers > 0 ? fontSize + (isRoomy ? 5 : 2) : 20;
-  const pitch = laneHeight + (isRoomy ? 3 : 2);
+  const laneHeight = servers > 0 ? fontSize + padding : Math.max(20, fontSize + 4);
+  const pitch = laneHeight + 2;
   const height = top + (servers > 0 ? servers * pitch + fontSize + 3 : laneHeight + 4);
   return { hasServerLanes: servers > 0, fontSize, top, laneHeight, pitch, height };
 }

@@ -3,12 +3,15 @@
 import { FIRST_PICTURE } from '../../pages/play/element-content.ts';
 import { prefersWorkbench } from '../../pages/play/memory.ts';
 import { isLow, isStacked } from '../../panels/stage/shapes.ts';
+import { hasRoomForLanes, timelineRows } from '../../panels/stage/timeline-rows.ts';
 import { placeBar } from '../../shell/bar.ts';
 import { loadFailure } from '../../shell/load-failure.ts';
 import { layoutFor } from '../../state/layout.ts';
 
 /** Other websites add these parameters to their links. Any other one may choose what the page shows. */
 const TRACKING = /^(utm_\w+|ref|\w+clid)$/;
+/** The size of the opening's cluster. */
+const SERVERS = 5;
 
 placeBar();
 document
@@ -20,11 +23,14 @@ const isPlain =
   [...new URLSearchParams(location.search).keys()].every((name) => TRACKING.test(name));
 if (isPlain && !prefersWorkbench()) {
   const size = () => ({ width: innerWidth, height: picture?.parentElement?.clientHeight ?? innerHeight });
-  const stack = () =>
+  const arrange = () => {
     picture?.querySelector('.stage-picture')?.classList.toggle('stacked', isStacked(size()));
+    const { height } = timelineRows(size(), hasRoomForLanes(size()) ? SERVERS : 0, true);
+    picture?.querySelector<HTMLElement>('.stage-footer')?.style.setProperty('--timeline-room', `${height}px`);
+  };
   picture?.firstElementChild?.classList.add(layoutFor(size()), ...(isLow(size()) ? ['low'] : []));
-  stack();
-  addEventListener('resize', stack);
+  arrange();
+  addEventListener('resize', arrange);
   picture?.classList.remove('unconfirmed');
   // The element repeats these clicks as soon as it runs.
   picture?.querySelector('.stage-cluster')?.removeAttribute('inert');

@@ -2,7 +2,7 @@
 
 import { html } from 'lit-html';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
-import { BESIDE_CLUSTER, stageLogs } from '../../diagrams/logs/stage-logs.ts';
+import { ON_STAGE, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import { FIRST_PICTURE_US } from '../../explain/opening.ts';
 import { mainControls } from '../../panels/bottom-bar.ts';
 import { stageText } from '../../panels/stage/sentence.ts';
@@ -59,9 +59,14 @@ function choiceAmong(name: string, shapes: readonly Shape[]): string[] {
 
 function inAllShapes(name: keyof Shapes, { frame, ui }: ViewModel) {
   const drawn = STORY_SHAPES[name].map(({ size }) => {
-    const sized = { ...ui, size: { ...ui.size, cluster: size, logs: size }, isEnlarged: true };
+    const sized = {
+      ...ui,
+      size: { ...ui.size, cluster: size, logs: size },
+      isEnlarged: true,
+      isSteady: true,
+    };
     if (name === 'cluster') return clusterDiagram(frame, sized, () => {});
-    return stageLogs(frame, sized, BESIDE_CLUSTER, () => {});
+    return stageLogs(frame, sized, ON_STAGE, () => {});
   });
   return html`<div class="stage-${name}" inert><div class="drawing">${drawn}</div></div>`;
 }

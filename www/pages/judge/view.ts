@@ -78,7 +78,7 @@ const wholeRun = ({ replay, lanes, state, dispatch }: Props, width: number): Tem
     reachedUs: replay.endUs,
     endUs: replay.endUs,
     width,
-    rows: runRows(0, 12, false),
+    rows: runRows(0, 12),
     servers: replay.names,
     commandsUs: lanes.faultsUs,
     violationsUs: replay.run.findings.map(({ step }) => replay.timeOf(step)),

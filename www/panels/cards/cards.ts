@@ -6,17 +6,18 @@ import { keyed } from 'lit-html/directives/keyed.js';
 import { ref } from 'lit-html/directives/ref.js';
 import { withNames } from '../../diagrams/appearance.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
+import type { Statement } from '../../explain/claims.ts';
 import { capitalized } from '../../explain/format.ts';
 import { screenOf } from '../../scene/screen.ts';
-import { canChangeMembers } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { notAvailable } from '../facts.ts';
 import { icons } from '../icons.ts';
 import { keepsFocus, popup } from '../popup.ts';
 import { itemButtons } from '../selection-actions.ts';
-import { isLow, isStacked } from '../stage/shapes.ts';
+import { holdsStill, isLow, isStacked } from '../stage/shapes.ts';
 import { entryCard } from './entry.ts';
 import { messageCard } from './message.ts';
+import { moreMenu } from './more.ts';
 import type { CardContent } from './parts.ts';
 import { serverCard } from './server.ts';
 
@@ -24,24 +25,23 @@ import { wholeRows } from './whole-rows.ts';
 
 export { whatIfNote } from './what-if.ts';
 
-/** From this width on, the cluster and the logs stay readable with the card between them. */
-const THREE_COLUMNS = 1000;
-/** A low page cannot stack them, so it accepts narrower columns. */
+/** From this width on, a low page has the cluster, the logs and the card side by side. */
 const THREE_LOW_COLUMNS = 720;
-/** A page of less than this height gives the card the room of the controls. */
+/** A page of less than this height gives the card the room of the main controls. */
 const ROOM_FOR_CONTROLS = 600;
 
 /** Where the card is among the pictures of a stage. style/cards.css makes room for it. */
 function placeOn(page: Size): string {
+  if (holdsStill(page)) return 'at-right';
   if (isStacked(page)) return 'at-bottom cramped';
-  const place = page.width >= (isLow(page) ? THREE_LOW_COLUMNS : THREE_COLUMNS) ? 'in-middle' : 'at-side';
+  const place = isLow(page) && page.width >= THREE_LOW_COLUMNS ? 'in-row' : 'at-side';
   return page.height < ROOM_FOR_CONTROLS ? `${place} cramped` : place;
 }
 
 export function selectionCard(props: PageProps): TemplateResult {
   const { state, dispatch } = props;
   const { ui } = props.viewModel;
-  const { body, actions, ...content } = contentOf(props);
+  const { body, actions, more = [], ...content } = contentOf(props);
   const title = withNames(ui, content.title);
   const { isOnStage } = screenOf(state);
   // Another selection starts at the top, with its sections folded.
@@ -56,7 +56,7 @@ export function selectionCard(props: PageProps): TemplateResult {
       <button type="button" class="tool small" aria-label="Close the inspector" title="Close (Esc)" @click=${() => dispatch({ type: 'selectionCleared' })}>${icons.close}</button>
     </div>
     ${scrolling}
-    ${actions.length > 0 ? html`<div class="inspect-actions">${renamed(itemButtons(actions, dispatch), ui)}</div>` : nothing}
+    ${actions.length > 0 ? html`<div class="inspect-actions">${renamed(itemButtons(actions, dispatch), ui)}${renamed(moreMenu(more, dispatch), ui)}</div>` : nothing}
   </section>`;
 }
 
@@ -75,20 +75,18 @@ function revealFailedCheck(body?: Element): void {
   });
 }
 
+const concluded = ({ text, aside }: Statement): TemplateResult =>
+  html`<p class="conclusion"><b>${text}</b> ${aside}</p>`;
+
 function contentOf(props: PageProps): CardContent {
-  const { inspection, frame } = props.viewModel;
+  const { inspection } = props.viewModel;
   switch (inspection?.type) {
     case 'server':
-      return serverCard(
-        inspection.server,
-        frame,
-        props.dispatch,
-        canChangeMembers(props.state, props.viewModel.scenario),
-      );
+      return serverCard(inspection.server, props);
     case 'message':
-      return messageCard(inspection, inspection.conclusion.text, props);
+      return messageCard(inspection, concluded(inspection.conclusion), props);
     case 'entry':
-      return entryCard(inspection, inspection.conclusion.text, props);
+      return entryCard(inspection, concluded(inspection.conclusion), props);
     case undefined:
       return { title: capitalized(props.state.scene.selection?.type ?? ''), body: notAvailable, actions: [] };
   }

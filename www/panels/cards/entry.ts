@@ -11,7 +11,7 @@ import type { PageProps } from '../card.ts';
 import { answer } from '../facts.ts';
 import { type CardContent, checkList, tiles, timeLink } from './parts.ts';
 
-export function entryCard(entry: InspectedEntry, conclusion: string, props: PageProps): CardContent {
+export function entryCard(entry: InspectedEntry, conclusion: TemplateResult, props: PageProps): CardContent {
   const { frame, owner, cell, facts, fate, uncommitted } = entry;
   const { index } = cell;
   const title = `Entry ${index} of ${owner.id}`;
@@ -49,7 +49,7 @@ export function entryCard(entry: InspectedEntry, conclusion: string, props: Page
     committedUs === null
       ? `${leader}, the leader, checks:`
       : `${leader} committed it at ${time(committedUs)}:`;
-  const body = html`${tiles([
+  const body = html`${conclusion}${tiles([
     ['term', cell.term],
     [cell.kind === 'configuration' ? 'voters' : 'command', cell.text],
     ['committed', isCommitted ? 'yes' : 'no'],
@@ -58,7 +58,6 @@ export function entryCard(entry: InspectedEntry, conclusion: string, props: Page
     ${cell.kind === 'noop' ? html`<p class="soft">A leader starts its term with a no-op.</p>` : nothing}
     ${checks.length > 0 ? html`<h3>${heading}</h3>` : nothing}
     ${checkList(checks, { from: owner.id, to: leader }, null, props.dispatch)}
-    <p class="conclusion">${conclusion}</p>
     ${answer(isCommitted ? `Why does ${owner.id} not know that it is committed?` : 'Why is it not committed?', why)}
     ${holders(entry, column)}
     ${answer('What happens to it?', whatBecomesOf(cell, fate, frame))}`;

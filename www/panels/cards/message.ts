@@ -27,7 +27,7 @@ const REFUSED: Readonly<Record<string, string>> = { RequestVote: 'its vote', Pre
 
 export function messageCard(
   { message, request, refused }: InspectedMessage,
-  conclusion: string,
+  conclusion: TemplateResult,
   props: PageProps,
 ): CardContent {
   const { from, to } = partiesOf(message);
@@ -35,17 +35,16 @@ export function messageCard(
   const actions = flying ? messageItems(flying) : [];
   const own = fieldsAndChecks(message, props);
   const details = journey(message, flying?.heldUs ?? null, props);
-  const concluded = html`<p class="conclusion">${conclusion}</p>`;
   if (refused) {
     const kind = kindOf(refused.packet);
-    const body = html`<h3>It answers this ${kind} from ${to}:</h3>
+    const body = html`${conclusion}<h3>It answers this ${kind} from ${to}:</h3>
       ${tiles(packetFacts(refused.packet, refused.entries))}
       ${checkList(refused.checks, partiesOf(refused), refused.replayUs, props.dispatch)}
-      ${concluded}${folded(`The reply, and what ${to} does with it`, html`${own}${details}`)}`;
+      ${folded(`The reply, and what ${to} does with it`, html`${own}${details}`)}`;
     return { title: `Why ${from} refused ${REFUSED[kind] ?? kind}`, body, actions };
   }
-  const body = html`${own}
-    ${message.checks.length > 0 ? html`${concluded}${folded('Purpose and timing', details)}` : details}
+  const body = html`${message.checks.length > 0 ? conclusion : nothing}${own}
+    ${message.checks.length > 0 ? folded('Purpose and timing', details) : details}
     ${request ? folded(`The ${kindOf(request.packet)} that it answers`, fieldsAndChecks(request, props)) : nothing}`;
   return { title: `${kindOf(message.packet)} from ${from} to ${to}`, body, actions };
 }

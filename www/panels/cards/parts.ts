@@ -14,7 +14,11 @@ export interface CardContent {
   readonly title: string;
   readonly body: TemplateResult;
   readonly actions: readonly Item[];
+  /** The actions under *More*. */
+  readonly more?: readonly ExplainedItem[];
 }
+
+export type ExplainedItem = readonly [item: Item, effect: string];
 
 export const tiles = (fields: readonly Fact[]): TemplateResult =>
   html`<dl class="tiles">${fields.map(([name, value]) => html`<div><dt>${name}</dt> <dd>${value}</dd></div> `)}</dl>`;

@@ -7,43 +7,70 @@ import { capitalized, duration, list } from '../../explain/format.ts';
 import { currentConfiguration, majorities, membership, neededText } from '../../explain/quorum.ts';
 import { clockError, DISK_FAULT_TEXTS, diskFault } from '../../explain/server-health.ts';
 import type { Frame, ProgressFrame, ServerFrame, TimerFrame, TwoPhaseFrame } from '../../generated/engine.ts';
+import { screenOf } from '../../scene/screen.ts';
 import type { Dispatch } from '../../state/actions.ts';
+import { canChangeMembers } from '../../state/state.ts';
+import type { PageProps } from '../card.ts';
 import { type Fact, facts } from '../facts.ts';
-import { moveItems, operationItems, serverActions } from '../selection-actions.ts';
-import { type CardContent, tiles } from './parts.ts';
+import { type Item, isPossible, moveItems, operationItems, serverActions } from '../selection-actions.ts';
+import { type CardContent, folded, tiles } from './parts.ts';
 
-export function serverCard(
-  server: ServerFrame,
-  frame: Frame,
-  dispatch: Dispatch,
-  canChangeMembers = false,
-): CardContent {
+export function serverCard(server: ServerFrame, { viewModel, state, dispatch }: PageProps): CardContent {
+  const { frame, scenario } = viewModel;
   const { id, up, paused } = server;
   const trouble = diskFault(server, frame);
   const can = serverActions(server, frame);
-  // Opposites share a button. The moves come last, because their number changes.
-  const actions = [
-    up ? can.crash : can.restart,
-    { ...can['power-off'], can: up },
-    paused ? can.resume : can.pause,
-    ...[can.timeout, can.splitOff, can.heal, can.transfer, can.moveAway],
-    ...[can.join, can.remove].map((item) => ({ ...item, can: canChangeMembers && item.can })),
-    ...operationItems(frame, id).map((item) => ({ ...item, can: up })),
-    ...moveItems(id, frame),
-  ];
+  const details = html`${server.progress.length > 0 ? sending(server) : nothing}${raftFacts(server, frame)}`;
   const body = html`
     ${up ? nothing : html`<p class="soft">${whatSurvives(server)}</p>`}
     ${paused ? html`<p class="notice">The process is paused. Its timers have no effect, and incoming messages wait.</p>` : nothing}
     ${trouble === null ? nothing : html`<p class="notice">${capitalized(DISK_FAULT_TEXTS[trouble][1])}.</p>`}
     ${server.twoPhase ? facts([...twoPhaseFacts(server, server.twoPhase, frame), storedValues(server)]) : variables(server, dispatch)}
+    ${indexes(server)}
     ${can.askWhy.can ? html`<p><button type="button" class="link" @click=${() => dispatch(can.askWhy.does)}>${can.askWhy.label}</button></p>` : nothing}
-    ${server.progress.length > 0 ? progress(server) : nothing}
-    ${server.twoPhase ? nothing : raftFacts(server, frame)}`;
-  return { title: `${id}, ${standing(server, frame)}`, body, actions };
+    ${server.twoPhase ? nothing : screenOf(state).isOnStage ? folded('Details', details) : details}`;
+  return {
+    title: `${id}, ${standing(server, frame)}`,
+    body,
+    ...actionsOf(server, frame, canChangeMembers(state, scenario)),
+  };
+}
+
+/** At most three actions have a button. Opposites share one. */
+function actionsOf(
+  server: ServerFrame,
+  frame: Frame,
+  changesMembers: boolean,
+): Pick<CardContent, 'actions' | 'more'> {
+  const { id, up, paused } = server;
+  const can = serverActions(server, frame);
+  const only = (isOffered: boolean, item: Item): Item => ({ ...item, can: isOffered && isPossible(item) });
+  const [write, read] = operationItems(frame, id);
+  return {
+    actions: [
+      up ? can.crash : can.restart,
+      can.timeout,
+      only(!can.timeout.can, paused ? can.resume : can.pause),
+      can.splitOff.can ? can.splitOff : can.heal,
+    ],
+    more: [
+      [only(up, can['power-off']), 'Crash, and lose what is not on disk.'],
+      [only(can.timeout.can, can.pause), 'Suspend it. Its messages wait.'],
+      [only(can.splitOff.can, can.heal), 'Reconnect all servers.'],
+      [can.transfer, 'Transfer the leadership to this server.'],
+      [can.moveAway, 'Add latency to its links.'],
+      [only(changesMembers, can.join), 'Let it vote once it has caught up.'],
+      [only(changesMembers, can.remove), 'Take it out of the cluster.'],
+      [only(up, write), 'Send a client’s write to this server.'],
+      [only(up, read), 'Ask this server for its value.'],
+      // These come last, because their number changes.
+      ...moveItems(id, frame).map((item) => [item, 'Put it on that side of the partition.'] as const),
+    ],
+  };
 }
 
 const storedValues = ({ state }: ServerFrame): Fact => [
-  'stored values',
+  'values',
   state.map(({ key, value }) => `${key}=${value}`).join(', ') || 'none',
 ];
 
@@ -63,7 +90,7 @@ function variables(server: ServerFrame, dispatch: Dispatch): TemplateResult {
       ['votedFor', html`${votedFor ?? 'none'}${lag(votedFor, disk.votedFor)}`],
       ['log', html`${log}${lag(lastIndex, syncedIndex)}`],
     ])}
-    <h3>In memory</h3>
+    <h3>In memory, lost in a crash</h3>
     ${tiles([['commitIndex', server.commitIndex], ['lastApplied', server.lastApplied], storedValues(server)])}`;
 }
 
@@ -156,11 +183,28 @@ function timerFact(name: string, timer: TimerFrame | null, { atUs }: Frame): Fac
       ];
 }
 
-function progress({ id, progress }: ServerFrame): TemplateResult {
-  const row = ({ server, matchIndex, nextIndex, state, flying }: ProgressFrame) =>
-    html`<tr><th scope="row">${server}</th><td>${matchIndex}</td><td>${nextIndex}</td><td title=${`${id} ${PROGRESS_SHAPES[state].text}`}>${state}</td><td>${flying}</td></tr>`;
+/** A card has room for this many followers side by side. */
+const FOLLOWERS_IN_ROW = 4;
+
+function indexes({ progress }: ServerFrame): TemplateResult[] {
+  const tables = [];
+  for (let first = 0; first < progress.length; first += FOLLOWERS_IN_ROW) {
+    const followers = progress.slice(first, first + FOLLOWERS_IN_ROW);
+    const row = (name: 'nextIndex' | 'matchIndex') =>
+      html`<tr><th scope="row">${name}</th>${followers.map((one) => html`<td>${one[name]}</td>`)}</tr>`;
+    tables.push(html`<table class="inspect-table follower-indexes">
+      <thead><tr><td></td>${followers.map(({ server }) => html`<th scope="col">${server}</th>`)}</tr></thead>
+      <tbody>${row('nextIndex')}${row('matchIndex')}</tbody>
+    </table>`);
+  }
+  return tables;
+}
+
+function sending({ id, progress }: ServerFrame): TemplateResult {
+  const row = ({ server, state, flying }: ProgressFrame) =>
+    html`<tr><th scope="row">${server}</th><td title=${`${id} ${PROGRESS_SHAPES[state].text}`}>${state}</td><td>${flying}</td></tr>`;
   return html`<table class="inspect-table">
-    <thead><tr><th scope="col">to</th><th scope="col">matchIndex</th><th scope="col">nextIndex</th><th scope="col">state</th><th scope="col" title="Messages in flight with entries or a snapshot">in flight</th></tr></thead>
+    <thead><tr><th scope="col">to</th><th scope="col">state</th><th scope="col" title="Messages in flight with entries or a snapshot">in flight</th></tr></thead>
     <tbody>${progress.map(row)}</tbody>
   </table>`;
 }

@@ -1,18 +1,28 @@
-// The panel that the stage shows in place of the logs. Its code and its styles load on demand.
+// The panel that the stage shows beside the logs, or in their place. Its code and its styles load on demand.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { runRows } from '../../diagrams/timeline/run-rows.ts';
 import { settingValue } from '../../engine/settings.ts';
 import type { Claim } from '../../explain/claims.ts';
 import { readClaims } from '../../explain/stale-answer.ts';
 import { screenOf } from '../../scene/screen.ts';
 import type { Sentence } from '../../state/sentence.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
-import { type State, stagePanelOf } from '../../state/state.ts';
+import { hasCard, type State, stagePanelOf } from '../../state/state.ts';
+import { laneCount } from '../bottom-bar.ts';
 import type { PageProps } from '../card.ts';
 import { PARTS, withPart } from '../on-demand.ts';
+import { hasRoomForLanes, timelineRows } from './timeline-rows.ts';
 
-/** The open panel, as `stagePicture` takes it. */
-export function stagePanel(props: PageProps): { content: TemplateResult; isWide: boolean } | null {
+export interface OpenPanel {
+  readonly content: TemplateResult;
+  /** Whether it needs the room of the logs. */
+  readonly isWide: boolean;
+  /** Draws another diagram in the area of the logs. */
+  readonly drawBeside?: () => TemplateResult;
+}
+
+export function stagePanel(props: PageProps): OpenPanel | null {
   const { state } = props;
   const panel = screenOf(state).hasMainControls ? stagePanelOf(state) : null;
   const hasMessages = state.scene.messagesOf !== null;
@@ -21,7 +31,20 @@ export function stagePanel(props: PageProps): { content: TemplateResult; isWide:
   const content = html`${panel === 'reads' ? withPart(PARTS.fiveReads, ({ fiveReadsPanel }) => fiveReadsPanel(props)) : nothing}
     ${panel === 'timeouts' ? withPart(PARTS.timeouts, ({ timeoutsPanel }) => timeoutsPanel(props)) : nothing}
     ${hasMessages ? withPart(PARTS.messages, ({ messagesPanel }) => messagesPanel(props)) : nothing}`;
-  return { content, isWide: hasMessages || panel === 'reads' };
+  const isWide = hasMessages || panel === 'reads';
+  const lacksTimers =
+    screenOf(state).isWholePage && !hasRoomForLanes(state.page) && laneCount(props.viewModel.frame) > 0;
+  return { content, isWide, ...(lacksTimers && { drawBeside: () => timerLanes(props) }) };
+}
+
+/** The timers need a lane for each server. If the bottom bar has no room for them, they stand beside their sliders. */
+function timerLanes(props: PageProps): TemplateResult {
+  const { viewModel, state } = props;
+  const { ui, frame } = viewModel;
+  const beside = { ...viewModel, ui: { ...ui, size: { ...ui.size, timeline: ui.size.logs } } };
+  const { fontSize } = timelineRows(state.page, 0, true);
+  const rows = runRows(laneCount(frame), fontSize, fontSize);
+  return html`<div class="timer-lanes" inert>${PARTS.timeline.request()?.runTimeline({ ...props, viewModel: beside }, rows)}</div>`;
 }
 
 const fiveReadsIn = (state: State): FiveReads | null =>
@@ -30,7 +53,7 @@ const fiveReadsIn = (state: State): FiveReads | null =>
 /** What the five answers show. It takes the place of the story while the stage stands still at their moment. */
 export function panelSentence({ state }: PageProps): Sentence | null {
   const reads = fiveReadsIn(state);
-  return reads?.played === null && !state.scene.playing ? reads.comparison : null;
+  return reads?.played === null && !state.scene.playing && !hasCard(state) ? reads.comparison : null;
 }
 
 /** While Compare reads is open, the picture shows each server's value of the key, whatever the sentence is. */

@@ -7,7 +7,6 @@ import { centredIn } from '../../diagrams/cluster/layout.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
 import { ON_STAGE, stageLogs } from '../../diagrams/logs/stage-logs.ts';
-import { isNamed } from '../../diagrams/spotlight.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { screenOf } from '../../scene/screen.ts';
@@ -15,8 +14,9 @@ import type { State } from '../../state/state.ts';
 import { type PageProps, renderIfChanged } from '../card.ts';
 import { openSite } from '../cluster-card.ts';
 import { openCard, PARTS, withPart } from '../on-demand.ts';
+import type { OpenPanel } from './panel.ts';
 import { isRoomy } from './parts.ts';
-import { isStacked, READABLE_ZOOM, type Shapes, sizeFor } from './shapes.ts';
+import { holdsStill, isStacked, READABLE_ZOOM, type Shapes, sizeFor, WIDE_LOGS } from './shapes.ts';
 
 /** Within another page, a diagram is enlarged if its area is larger than this. */
 const DESIGN_SIZE: Size = { width: 600, height: 440 };
@@ -29,17 +29,18 @@ const USUAL: Record<keyof Shapes, Size> = {
   cluster: { width: 332, height: 260 },
   logs: { width: 535, height: 190 },
 };
+/** The ratio of their widths in style/stage-picture.css. */
+const LOGS_TO_CLUSTER = 1.5;
 /** The logs of more servers than this need more room below the cluster. */
 const FEW = 5;
 
 interface Options {
-  /** The shapes that the cluster may have until the logs are named. Otherwise it has the shape of its area. */
+  /** The shapes of the first picture. Without them, each diagram has the shape of its area. */
   readonly shapes?: Shapes;
   readonly hasLogs?: boolean;
-  /** What stands between the cluster and the logs. By default, that is the card of the selection. */
+  /** What stands to the right of the logs. By default, that is the card of the selection. */
   readonly card?: TemplateResult | typeof nothing;
-  /** What stands beside the cluster instead of the logs. A wide panel gets more room than the cluster. */
-  readonly panel?: { readonly content: TemplateResult; readonly isWide?: boolean } | null;
+  readonly panel?: OpenPanel | null;
 }
 
 /** The cluster and its logs fill `.stage-picture`. On a page without room, the menu of a group of servers follows as a second element. */
@@ -49,28 +50,18 @@ export function stagePicture(
 ): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { frame } = viewModel;
-  const { cluster: area, logs: logsArea } = viewModel.ui.size;
-  const zoom = zoomOf(area, state);
+  const area = viewModel.ui.size.cluster;
   const { selection } = state.scene;
   // The panel with a client's messages has its actions too.
   const hasMenu =
     (selection?.type === 'client' && state.scene.messagesOf === null) || selection?.type === 'link';
-  const isStory = shapes && card === nothing && !panel;
-  const filling = (name: keyof Shapes, one: Size) =>
-    reduced(one, isStory ? clamp(centredIn(one, USUAL[name]).zoom, zoom, Math.max(zoom, 1.4)) : zoom);
-  const size = {
-    ...viewModel.ui.size,
-    cluster:
-      isStory && !isNamed('logs', viewModel.ui.spotlight)
-        ? sizeFor(shapes.cluster, area)
-        : filling('cluster', area),
-    logs: filling('logs', logsArea),
-  };
+  const size = { ...viewModel.ui.size, ...diagramSizes(props, shapes, card !== nothing || panel !== null) };
+  const isSteady = screenOf(state).isFreePlay && (holdsStill(state.page) || !panel);
   const latestKey = screenOf(state).isFreePlay ? latestKeyOf(frame) : undefined;
-  const ui: Ui = { ...viewModel.ui, size, isEnlarged: screenOf(state).isWholePage, latestKey };
+  const ui: Ui = { ...viewModel.ui, size, isEnlarged: screenOf(state).isWholePage, isSteady, latestKey };
   const drawLogs = () => renderIfChanged('logs', viewModel, () => stageLogs(frame, ui, ON_STAGE, dispatch));
   const logs = () =>
-    html`<div class="stage-logs ${drawnCount(frame) > FEW ? 'many' : ''}">${diagramArea('logs', ui, drawLogs)}</div>`;
+    html`<div class="stage-logs ${drawnCount(frame) > FEW ? 'many' : ''}">${diagramArea('logs', ui, panel?.drawBeside ?? drawLogs)}</div>`;
   const hasRoom = isRoomy(state);
   return html`<div class="stage-picture ${isStacked(state.page) ? 'stacked' : ''}">
       <div class="stage-cluster">
@@ -78,10 +69,38 @@ export function stagePicture(
         ${area.width > 0 && hasMenu ? withPart(PARTS.menu, ({ stageMenu }) => stageMenu(props, selection, ui)) : nothing}
       </div>
       ${card}
-      ${panel ? html`<div class="stage-aside ${panel.isWide ? 'broad' : ''}">${panel.content}</div>` : hasLogs ? logs() : nothing}
+      ${panel ? html`<div class="stage-aside ${panel.isWide ? 'broad' : ''}">${panel.content}</div>` : nothing}
+      ${hasLogs && (!panel || (holdsStill(state.page) && !panel.isWide)) ? logs() : nothing}
       ${hasRoom ? openSite(props, 'corner') : nothing}
     </div>
     ${hasRoom ? nothing : openSite(props, 'below')}`;
+}
+
+/** The sizes at which the diagrams are drawn. The style sheet enlarges them to fill their areas. */
+function diagramSizes(
+  { viewModel, state }: PageProps,
+  shapes: Shapes | undefined,
+  hasAside: boolean,
+): Record<keyof Shapes, Size> {
+  const { story, frame, ui } = viewModel;
+  const { cluster, logs } = ui.size;
+  const zoom = zoomOf(cluster, state);
+  if (!shapes) return { cluster: reduced(cluster, zoom), logs: reduced(logs, zoom) };
+  const filling = (name: keyof Shapes) =>
+    reduced(ui.size[name], clamp(centredIn(ui.size[name], USUAL[name]).zoom, zoom, Math.max(zoom, 1.4)));
+  const isOpening = story?.steps[story.at]?.kind === 'opening';
+  const shape = sizeFor(shapes.cluster, cluster);
+  if (isOpening && !hasAside) return { cluster: shape, logs: sizeFor(shapes.logs, logs) };
+  // The cluster keeps the shape of the opening, unless it needs all of its area.
+  const keepsShape =
+    drawnCount(frame) <= FEW && (shape.height <= cluster.height || (isOpening && holdsStill(state.page)));
+  // Beside a card, the logs lose columns and keep their scale.
+  const wholeLogs = { width: LOGS_TO_CLUSTER * cluster.width, height: logs.height };
+  const hasColumns = holdsStill(state.page) && !isStacked(state.page);
+  return {
+    cluster: keepsShape ? shape : filling('cluster'),
+    logs: hasColumns ? reduced(logs, Math.max(1, centredIn(wholeLogs, WIDE_LOGS).zoom)) : filling('logs'),
+  };
 }
 
 /** The key of the operation that began last. Without one it is empty, and each server shows any of its values. */

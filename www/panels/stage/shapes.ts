@@ -20,17 +20,18 @@ const shape = (width: number, height: number, zoom: number): Shape => ({
 /** The shapes of each diagram. The first one that fits is chosen. */
 export type Shapes = Readonly<Record<'cluster' | 'logs', readonly Shape[]>>;
 
-/** The story begins without logs. Once it has named them, both diagrams fill their areas. */
+/** The logs of a wide page have room for ten entries. */
+export const WIDE_LOGS: Size = { width: 508, height: 236 };
+
 export const STORY_SHAPES: Shapes = {
   cluster: [
-    shape(368, 370, 2),
-    shape(500, 360, 1.3),
-    shape(354, 330, READABLE_ZOOM),
-    shape(332, 260, READABLE_ZOOM),
+    shape(372, 328, READABLE_ZOOM),
+    shape(338, 308, READABLE_ZOOM),
+    shape(362, 280, 1.15),
     shape(330, 290, 1),
     shape(340, 250, 0.82),
   ],
-  logs: [shape(320, 124, 0)],
+  logs: [shape(WIDE_LOGS.width, WIDE_LOGS.height, 1.1), shape(320, 152, 0)],
 };
 
 /** The size of the diagram for an area. If no shape fits, the diagram is not scaled. */
@@ -42,6 +43,9 @@ const LOW = 480;
 
 /** Whether the sentence and the controls are next to the cluster. */
 export const isLow = ({ width, height }: Size): boolean => height < LOW && width > height;
+
+/** Whether cards and panels find room beside the logs, so that the cluster never moves. The style sheets have this width too. */
+export const holdsStill = (page: Size): boolean => page.width >= 960 && !isLow(page);
 
 /** Whether the logs, or a panel in their place, are below the cluster. Otherwise they are beside it. */
 export const isStacked = (page: Size): boolean =>

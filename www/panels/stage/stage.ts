@@ -6,7 +6,7 @@ import { addServer } from '../../scenario/members.ts';
 import { screenOf } from '../../scene/screen.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import { type Sentence, sentenceOf, showing } from '../../state/sentence.ts';
-import { canChangeMembers, playsAnswer, type State, stagePanelOf } from '../../state/state.ts';
+import { canChangeMembers, hasCard, playsAnswer, type State, stagePanelOf } from '../../state/state.ts';
 import { isAtRest } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { askButton } from '../ask-buttons.ts';
@@ -26,7 +26,7 @@ import { STORY_SHAPES } from './shapes.ts';
 export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const props = { viewModel, state, dispatch };
   const { isWholePage, hasToolbar, hasPlayback, hasMainControls } = screenOf(state);
-  const said = sentenceOf(viewModel, viewModel.inspection?.conclusion ?? panelSentence(props) ?? undefined);
+  const said = sentenceOf(viewModel, panelSentence(props) ?? undefined);
   const controls = hasPlayback ? footer(props) : nothing;
   // The bottom bar precedes the picture, whose servers and entries are many Tab stops.
   return stagePage(props, {
@@ -72,12 +72,13 @@ function serverCount({ viewModel, state, dispatch }: PageProps): TemplateResult 
 
 function picture(props: PageProps, said: Sentence): TemplateResult {
   const { viewModel, state } = props;
-  const panel = viewModel.inspection ? null : stagePanel(props);
+  const panel = hasCard(state) ? null : stagePanel(props);
   // A reader who has selected something needs the whole picture. During a drag, nothing may move under the pointer.
   const isBusy = state.scene.selection !== null || state.site !== null;
-  const told: Sentence = isBusy && !viewModel.inspection ? { text: '' } : said;
+  // The card of a message or entry points at what it explains.
+  const told: Sentence = viewModel.inspection?.conclusion ?? said;
   const claims = [...panelClaims(props), ...(told.claims ?? [])];
-  const shown = showing(panel ? { ...told, claims, unnamed: [] } : told, viewModel);
+  const shown = showing(panel || isBusy ? { ...told, claims, unnamed: [] } : told, viewModel);
   const { pictures } = state.scene;
   if (pictures && !panel) return drawChosen({ ...props, viewModel: shown }, pictures);
   return stagePicture(
@@ -89,8 +90,6 @@ function picture(props: PageProps, said: Sentence): TemplateResult {
 function sentence(props: PageProps, said: Sentence): TemplateResult {
   const { viewModel, state, dispatch } = props;
   if (state.problem !== null) return problemText(state.problem, dispatch);
-  if (viewModel.inspection)
-    return stageText(said, state.scene.sinceUs === null ? nothing : replayButton(dispatch));
   const invites =
     screenOf(state).hasMainControls && !state.hasSelected && stagePanelOf(state) === null && !said.isBad;
   const { story, frame } = viewModel;

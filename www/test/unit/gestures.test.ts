@@ -329,7 +329,7 @@ test('the timeline is a slider', () => {
       reachedUs: past.endUs,
       endUs: null,
       width: 1012,
-      rows: runRows(0, 12, false),
+      rows: runRows(0, 12),
       servers: [],
       commandsUs: [],
       violationsUs: [],

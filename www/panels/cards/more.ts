@@ -1,0 +1,42 @@
+// The button *More* of a card, and its list of the less common actions.
+
+import { computePosition, flip, offset, shift } from '@floating-ui/dom';
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type { Dispatch } from '../../state/actions.ts';
+import { actionOf, isPossible } from '../selection-actions.ts';
+import type { ExplainedItem } from './parts.ts';
+
+export function moreMenu(
+  items: readonly ExplainedItem[],
+  dispatch: Dispatch,
+): TemplateResult | typeof nothing {
+  if (!items.some(([item]) => isPossible(item))) return nothing;
+  const row = ([item, effect]: ExplainedItem, i: number) => {
+    if (!isPossible(item)) return nothing;
+    return html`<button type="button" popovertarget="more-actions" popovertargetaction="hide" aria-label=${item.label} aria-describedby="effect-${i}"
+      @click=${() => dispatch(actionOf(item))}><b>${item.label}</b> <span class="soft" id="effect-${i}">${effect}</span></button>`;
+  };
+  return html`<button type="button" class="button more" popovertarget="more-actions" @keydown=${keepEscape}>More</button>
+    <div class="more-actions" id="more-actions" popover role="group" aria-label="More actions" @beforetoggle=${place} @keydown=${keepEscape}>${items.map(row)}</div>`;
+}
+
+/** The browser closes the list on Escape. The page would close the card too. */
+function keepEscape(event: KeyboardEvent): void {
+  const row = (event.currentTarget as Element).parentElement;
+  if (event.key === 'Escape' && row?.querySelector(':popover-open')) event.stopPropagation();
+}
+
+function place({ target, newState }: ToggleEvent): void {
+  const list = target as HTMLElement;
+  const button = list.previousElementSibling;
+  if (newState !== 'open' || !button) return;
+  // By then the list has a size, and is not painted yet.
+  requestAnimationFrame(async () => {
+    const { x, y } = await computePosition(button, list, {
+      strategy: 'fixed',
+      placement: 'top-end',
+      middleware: [offset(4), flip(), shift({ crossAxis: true, padding: 8 })],
+    });
+    list.style.setProperty('inset', `${y}px auto auto ${x}px`);
+  });
+}
