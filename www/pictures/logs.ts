@@ -130,7 +130,12 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
 /** Explains the entries that `withLosses` strikes out. */
 const LOST: LogLayer = {
   draw: () => nothing,
-  legend: () => [{ mark: sample('removed'), texts: ['acknowledged, then lost', 'lost'] }],
+  legend: () => [
+    {
+      mark: svg`${sample('removed')}<path class="strike" d="M-6 4.5L6 -4.5" />`,
+      texts: ['acknowledged, then lost', 'lost'],
+    },
+  ],
 };
 
 const layersWithLosses = ({ layers = [] }: LogsLook, lost: readonly LostWrite[]): readonly LogLayer[] =>

@@ -38,7 +38,7 @@ export function newsIn(whole: Frame, frame: Frame, ui: Ui) {
       (marks.legend?.(frame, ui) ?? []).map((item) => ({ ...item, isShown: followers.length > 0 })),
   };
   return {
-    settledIndex: Math.min(settledIndexOf(whole), ...removed.map(({ index }) => index - 1)),
+    settledIndex: settledIndexOf(whole),
     progress,
     lastIndex,
     removed,

@@ -6,7 +6,7 @@ import { nameOf, translated, withNames } from '../appearance.ts';
 import type { Point } from '../geometry.ts';
 import type { RemovedEntry } from '../spotlight.ts';
 import { fitted } from '../text-size.ts';
-import type { Ui } from '../types.ts';
+import { termClass, type Ui } from '../types.ts';
 import {
   type CellContent,
   cellAt,
@@ -26,7 +26,7 @@ export const REPLACED_LINE = 18;
 /** The space between the logs and the entries beside them. */
 const DISTANCE = 8;
 /** The entries beside the logs take at most this share of the width. */
-const LARGEST_SHARE = 0.4;
+const LARGEST_SHARE = 1 / 3;
 
 export const removedFrom = ({ id }: Pick<ServerFrame, 'id'>, { spotlight }: Ui): RemovedEntry[] =>
   spotlight?.removed?.filter(({ server }) => server === id) ?? [];
@@ -48,7 +48,7 @@ function struckOut(
     ({ server, index, term, text }) =>
       `${nameOf(ui, server)} has removed entry ${index}: ${withNames(ui, text)}, term ${term}`,
   );
-  return svg`<g class="removed" role="img" aria-label=${spoken.join('. ')} transform=${translate(at)}>${cellShapes(content, grid)}</g>`;
+  return svg`<g class="removed ${termClass(entries[0]?.term ?? 0)}" role="img" aria-label=${spoken.join('. ')} transform=${translate(at)}>${cellShapes(content, grid)}<path class="strike" d="M1 ${grid.cell.height - 1}L${grid.cell.width - 1} 1" /></g>`;
 }
 
 /** Each entry stays in its column. */

@@ -27,7 +27,7 @@ export const STORY_SHAPES: Shapes = {
   cluster: [
     shape(372, 328, READABLE_ZOOM),
     shape(338, 308, READABLE_ZOOM),
-    shape(362, 280, 1.15),
+    shape(372, 288, 1.15),
     shape(330, 290, 1),
     shape(340, 250, 0.82),
   ],

@@ -1,7 +1,17 @@
 // "What happens to my etcd cluster if two sites are 80 ms apart?" takes three actions: choose the system, draw a loop, enter the distance.
 
 import type { Page } from '@playwright/test';
-import { accessibilityProblems, expect, leader, open, openEditor, playUntil, server, test } from './page.ts';
+import {
+  accessibilityProblems,
+  chooseMore,
+  expect,
+  leader,
+  open,
+  openEditor,
+  playUntil,
+  server,
+  test,
+} from './page.ts';
 
 const menu = (page: Page) => page.locator('.stage-menu.site');
 const system = (page: Page) => page.getByRole('combobox', { name: 'Settings of' });
@@ -121,7 +131,7 @@ test.describe('on the stage', () => {
       await timeouts(page).tap();
       await playUntil(page, leader(page), 'ArrowRight');
       await server(page, /^S4, /).tap();
-      await page.getByRole('button', { name: 'Move far away…' }).tap();
+      await chooseMore(page, 'Move far away…');
       await menu(page).getByRole('button', { name: 'S5', exact: true }).tap();
       await menu(page).getByRole('textbox').fill('80');
       await menu(page).getByRole('button', { name: 'Set' }).tap();

@@ -1,7 +1,18 @@
 // Gestures with mouse and fingers in the diagrams, and the page on a phone.
 
 import type { Locator, Page } from '@playwright/test';
-import { chooseControls, expect, leader, open, playUntil, runText, server, test, timeMs } from './page.ts';
+import {
+  chooseControls,
+  chooseMore,
+  expect,
+  leader,
+  open,
+  playUntil,
+  runText,
+  server,
+  test,
+  timeMs,
+} from './page.ts';
 
 /** Two servers become candidates at the same time, so each refuses the other its vote. */
 const TWO_CANDIDATES = 'raft 1\nservers 3\n@100ms timeout S1\n@100ms timeout S2\n@1s end\n';
@@ -130,7 +141,7 @@ test('the inspector explains why a vote was refused and why an entry is not comm
   await expect(answer).toHaveText(/^\s*Why was this refused\?.*vote/s);
   await playUntil(page, leader(page));
   for (const key of ['2', 'i']) await page.keyboard.press(key);
-  await page.getByRole('button', { name: 'Write x=1 here' }).click();
+  await chooseMore(page, 'Write x=1 here');
   const entry = page.getByRole('button', { name: /^S2 entry 2: x=1, .*not known to be committed, on disk/ });
   await playUntil(page, entry);
   await entry.click();

@@ -3,6 +3,7 @@
 import type { Locator, Page } from '@playwright/test';
 import {
   chooseControls,
+  chooseMore,
   expect,
   galleryButton,
   leader,
@@ -70,7 +71,7 @@ test('a server joins the running cluster, another leaves, and a new cluster can 
   await menu.blur();
   await playUntil(page, sentence.filter({ hasText: 'All six servers have the same log' }), 'ArrowRight');
   await server(page, /^S1, /).click();
-  await button(page, /^Remove$/).click();
+  await chooseMore(page, /^Remove$/);
   await playUntil(page, server(page, /^S1, .*removed/), 'ArrowRight');
   await expect(menu.locator('option').first()).toHaveText('5 servers');
   await menu.selectOption('3 servers');
@@ -118,7 +119,7 @@ test('the paper’s Figure 8 can be built by clicking: an entry on a majority is
   const id = (await nameOf(next)).slice(0, 2);
   const rival = server(page, new RegExp(`^${id}, `));
   await rival.click();
-  await card.getByRole('button', { name: 'Write x=6 here' }).click();
+  await chooseMore(page, 'Write x=6 here');
   await control(page, new RegExp(`^Crash ${id}$`)).click();
 
   // (c) A third leader brings the old entry to a majority, but cannot commit it.
@@ -132,7 +133,7 @@ test('the paper’s Figure 8 can be built by clicking: an entry on a majority is
   await expect(server(page, /crashed/)).toHaveCount(0);
   await rival.click();
   for (let reached = await termOf(rival); reached <= term; reached += 1)
-    await card.getByRole('button', { name: 'Time out now' }).click();
+    await card.getByRole('button', { name: 'Time out' }).click();
   await page.keyboard.press('Escape');
   await waitFor(entries(page, /^S\d entry 7: x=6,/).nth(4));
   await expect(old).toHaveCount(0);

@@ -5,6 +5,7 @@ import type { Locator, Page } from '@playwright/test';
 import { goThroughLesson, largeButton, options } from './lesson-moves.ts';
 import {
   accessibilityProblems,
+  chooseMore,
   expect,
   freshTest,
   goToPage,
@@ -215,7 +216,7 @@ test('the menu of a server hands over in the task about it @slow', async ({ page
   await openLesson(page, '13-transfer');
   await goToStep(page, 'Transfer leadership');
   await server(page, /^S1, /).click();
-  await button(page, 'Hand over to it').click();
+  await chooseMore(page, 'Hand over to it');
   await page.keyboard.press('g');
   await expect(told(page)).toContainText('Another server leads after a transfer.');
 });

@@ -55,6 +55,12 @@ export const server = (page: Page, name: RegExp): Locator =>
 
 export const leader = (page: Page): Locator => server(page, /^S\d, .*leader/);
 
+/** Chooses an action under *More* on a server's card. */
+export async function chooseMore(page: Page, name: string | RegExp): Promise<void> {
+  await page.locator('.inspect-actions .more').click();
+  await page.getByRole('group', { name: 'More actions' }).getByRole('button', { name }).click();
+}
+
 /** Waits until the page shows the effect of the last action, which it renders in the next frame. Assertions that retry do not need this. */
 export const rendered = (page: Page): Promise<unknown> =>
   page.evaluate(() => new Promise(requestAnimationFrame));

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import {
   chooseControls,
+  chooseMore,
   chooseScenario,
   expect,
   expectProblems,
@@ -122,7 +123,7 @@ test('clicks lead from an election to a stale read @slow', async ({ page }) => {
   await playUntil(page, page.getByRole('button', { name: /^Client C1, put x=11 ✓/ }));
   await server(page, new RegExp(`^${old}, `)).click();
   await rendered(page);
-  await page.getByRole('button', { name: 'Read x here' }).click();
+  await chooseMore(page, 'Read x here');
   await playUntil(page, page.getByText('Not linearizable:'));
   await page.getByRole('group', { name: 'Main controls' }).getByRole('button', { name: 'Heal' }).click();
   await playUntil(page, server(page, new RegExp(`^${old}, .*follower`)));

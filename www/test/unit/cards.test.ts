@@ -40,9 +40,7 @@ describe.each(['stage', 'workbench'])('in the view %s', (view) => {
       'It has not voted in term 4.',
       'It ends in term 2, and S2’s in term 3.',
     ]);
-    expect(text(page, view === 'stage' ? '.stage-text' : '.conclusion')).toContain(
-      'S2 refuses: its own log ends in a later term.',
-    );
+    expect(text(page, '.conclusion')).toContain('S2 refuses: its own log ends in a later term.');
     expect(marked(page, 'entry')).toEqual(['S1 entry 4', 'S2 entry 3']);
     expect(marked(page, 'server')).toEqual(['S1', 'S2']);
     expect(texts(page, '.inspect-actions button')).toEqual(['Drop', 'Hold', 'Deliver now', 'Duplicate']);

@@ -1,0 +1,84 @@
+// From 1024 px on, nothing that the user opens moves the cluster.
+
+import type { Locator, Page } from '@playwright/test';
+import { expect, rendered, server, test } from './page.ts';
+
+test.use({ isFirstVisit: true });
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+/** The edges of all circles. A new size is measured in one frame, and drawn in the next. */
+async function edges(page: Page): Promise<number[]> {
+  await rendered(page);
+  await rendered(page);
+  return page.locator('.server > .focus').evaluateAll((circles) =>
+    circles.flatMap((circle) => {
+      const { left, top, right, bottom } = circle.getBoundingClientRect();
+      return [left, top, right, bottom];
+    }),
+  );
+}
+
+async function expectUnmoved(page: Page, before: readonly number[], what: string): Promise<void> {
+  const now = await edges(page);
+  expect(now).toHaveLength(before.length);
+  expect(Math.max(...now.map((edge, i) => Math.abs(edge - (before[i] ?? 0)))), what).toBeLessThanOrEqual(2);
+}
+
+async function openEach(page: Page): Promise<void> {
+  const before = await edges(page);
+  const openers: [opener: Locator, opened: string][] = [
+    [page.locator('.server.leader'), '.follower-indexes'],
+    [page.locator('.entry'), '.inspect-card'],
+    [page.locator('.message'), '.inspect-card'],
+    [page.locator('.client'), '.messages-panel'],
+    [button(page, 'Timeouts'), '.timeouts'],
+    [button(page, 'Compare reads'), '.read-rows'],
+  ];
+  for (const [opener, opened] of openers) {
+    await opener.first().press('Enter');
+    await expect(page.locator(opened)).toBeInViewport({ ratio: 0.99 });
+    await expectUnmoved(page, before, opened);
+    await page.keyboard.press('Escape');
+    await expect(page.locator(opened)).toHaveCount(0);
+  }
+}
+
+for (const [width, height, tag] of [
+  [1024, 768, ''],
+  [1366, 768, ''],
+  [1920, 1080, ''],
+  [1366, 650, ' @slow'],
+  [1024, 1366, ' @slow'],
+] as const)
+  test(`at ${width}×${height}, no card or panel moves a server${tag}`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto('./');
+    await expect(button(page, 'Skip')).toBeVisible();
+    const atFirst = await edges(page);
+    expect(atFirst).toHaveLength(5 * 4);
+    await button(page, 'Skip').click();
+    await expect(server(page, /^S3, .*leader/)).toBeVisible();
+    await expectUnmoved(page, atFirst, 'the end of the opening');
+    await openEach(page);
+    await button(page, 'Split').click();
+    await expect(page.locator('.island')).toHaveCount(2);
+    await openEach(page);
+  });
+
+test('on a phone, a card leaves playback in view, and Escape closes More before the card', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('./');
+  await button(page, 'Skip').click();
+  await server(page, /^S3, .*leader/).click();
+  await button(page, 'More').press('Enter');
+  await expect(button(page, 'Play')).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Tab');
+  await expect(button(page, 'Power off')).toBeFocused();
+  await expect(button(page, 'Power off')).toHaveAccessibleDescription(/not on disk/);
+  await page.keyboard.press('Escape');
+  await expect(button(page, 'More')).toBeFocused();
+  await expect(button(page, 'Power off')).toBeHidden();
+});

@@ -1,0 +1,77 @@
+// What stands out in the logs of the stage.
+
+import { beforeAll, expect, test } from 'vitest';
+import { ON_STAGE, stageLogs } from '../../diagrams/logs/stage-logs.ts';
+import { drawElement } from '../../export/headless/elements.ts';
+import { WIDE_LOGS } from '../../panels/stage/shapes.ts';
+import { startEngine } from '../engine.ts';
+import { stage } from '../stage.ts';
+
+beforeAll(startEngine);
+
+type Drawn = ReturnType<typeof drawElement>;
+const partsOf = (element: Drawn, look: string): Drawn[] =>
+  element.getAttribute('class')?.split(' ').includes(look)
+    ? [element]
+    : element.children.flatMap((child) => partsOf(child, look));
+
+function rowsOf(page: ReturnType<typeof stage>): Drawn[] {
+  const { frame, ui } = page.view();
+  const sized = { ...ui, size: { ...ui.size, logs: WIDE_LOGS } };
+  return partsOf(drawElement(stageLogs(frame, sized, ON_STAGE, () => {})), 'log-row');
+}
+const counts = (page: ReturnType<typeof stage>, look: string) =>
+  rowsOf(page).map((row) => partsOf(row, look).length);
+
+/** S1 keeps x=3 and x=4 to itself, and S2 overwrites them. */
+const OVERWRITING = `raft 1
+servers 3
+clients 2
+client-retry 10s
+client-timeout 10s
+@0ms timeout S1
+@100ms C1 put x=1 via S1
+@200ms C1 put x=2 via S1
+@320ms partition S1 C1 C2 | S2 S3
+@330ms C1 put x=3 via S1
+@350ms C2 put x=4 via S1
+@400ms crash S1
+@400ms timeout S2
+@600ms heal
+@600ms restart S1
+@1s say "Later"`;
+
+test('entries turn pale once all running servers have committed later ones, also during a restart', () => {
+  expect(counts(stage(OVERWRITING, 190_000), 'settled')).toEqual([0, 0, 0]);
+  expect(counts(stage(OVERWRITING, 600_001), 'settled')).toEqual([0, 2, 2]);
+  expect(counts(stage(OVERWRITING, 900_000), 'settled')).toEqual([2, 2, 2]);
+  expect(counts(stage(OVERWRITING, 900_000), 'empty')).toEqual([0, 0, 0]);
+});
+
+test('overwritten entries stay until the next command, and follow the playhead', () => {
+  const page = stage(OVERWRITING, 5_000_000);
+  expect(counts(page, 'removed')).toEqual([2, 0, 0]);
+  page.dispatch({ type: 'scrubbed', atUs: 600_001 });
+  expect(counts(page, 'removed')).toEqual([0, 0, 0]);
+  page.dispatch({ type: 'scrubbed', atUs: 2_000_000 });
+  expect(counts(page, 'removed')).toEqual([2, 0, 0]);
+  page.give('crash S3');
+  expect(counts(page, 'removed')).toEqual([0, 0, 0]);
+});
+
+test('nextIndex is drawn during a repair, and while the leader is selected', () => {
+  expect(counts(stage(OVERWRITING, 440_000), 'next')).toEqual([0, 0, 0]);
+  expect(counts(stage(OVERWRITING, 600_001), 'next')).toEqual([1, 0, 0]);
+  const page = stage(OVERWRITING, 900_000);
+  expect(counts(page, 'next')).toEqual([0, 0, 0]);
+  page.dispatch({ type: 'serverSelected', id: 'S2' });
+  expect(counts(page, 'next')).toEqual([1, 0, 1]);
+});
+
+test('a configuration widens only its own column', () => {
+  const text = 'raft 1\nvoters 3\n@0ms timeout S1\n@100ms learner S4\n@200ms C1 put x=1 via S1';
+  const widthsAt = (atUs: number) =>
+    partsOf(rowsOf(stage(text, atUs))[0] as Drawn, 'body').map((body) => Number(body.getAttribute('width')));
+  const [usual = 0] = widthsAt(90_000);
+  expect(widthsAt(300_000).map((width) => Math.sign(width - usual))).toEqual([0, 1, 0]);
+});
