@@ -2,6 +2,7 @@
 
 import { svg } from 'lit-html';
 import { isHidden, nameOf, translated } from '../diagrams/appearance.ts';
+import { colouredLines } from '../diagrams/coloured-text.ts';
 import { balanced } from '../diagrams/text-size.ts';
 import type { Scene } from '../scene/scene.ts';
 import { drawFigure, inWords } from '../state/figure/draw.ts';
@@ -45,7 +46,7 @@ export function figureSvg(
   const top = height + (room - lines.length * LINE_HEIGHT) / 2;
   const template = svg`<svg class="picture" width=${width} height=${Math.ceil(height + room + (room > 0 ? PADDING : 0))}>
     ${pictures.map(({ box, svg: picture }) => svg`<g transform="translate(${box.x} ${box.y})">${picture}</g>`)}
-    ${lines.map((line, i) => svg`<text class="export-sentence ${sentence.isBad ? 'bad' : ''}" font-size=${FONT_SIZE} x=${width / 2} y=${top + FONT_SIZE + i * LINE_HEIGHT}>${line}</text>`)}
+    ${colouredLines(text, lines, sentence.colours).map((line, i) => svg`<text class="export-sentence ${sentence.isBad ? 'bad' : ''}" font-size=${FONT_SIZE} x=${width / 2} y=${top + FONT_SIZE + i * LINE_HEIGHT}>${line}</text>`)}
   </svg>`;
   const { title } = moment.frame;
   const roles = ({ frame }: Panel) =>

@@ -177,6 +177,7 @@ function declarations(element: SvgElement, canvas: Canvas): string | null {
     if (hasLine || !/^(stroke-|vector|paint)/.test(name)) add(name, initial);
   if (element.localName === 'text')
     for (const [name, initial] of Object.entries(TEXT_PROPERTIES)) add(name, initial);
+  if (element.localName === 'tspan') add('font-weight', '400');
   // Browsers compute this shorthand differently, and only this value occurs.
   if (value('text-decoration').includes('line-through')) all.push('text-decoration:line-through');
   return all.join(';');

@@ -55,7 +55,9 @@ function write(element: SvgElement, depth: number, lines: string[], options: Wri
   if (className === null) return;
   const name = element.localName;
   const start = `${' '.repeat(depth)}<${name}${attributes(element, className)}`;
-  if (TEXT_ELEMENTS.has(name))
+  if (element.firstElementChild?.localName === 'tspan')
+    lines.push(`${start}>${spans(element, options)}</${name}>`);
+  else if (TEXT_ELEMENTS.has(name))
     lines.push(`${start}>${escapeXml((element.textContent ?? '').trim())}</${name}>`);
   else if (element.firstElementChild === null) lines.push(`${start}/>`);
   else {
@@ -64,6 +66,17 @@ function write(element: SvgElement, depth: number, lines: string[], options: Wri
     if (lines.length === before) lines.pop();
     else lines.push(`${' '.repeat(depth)}</${name}>`);
   }
+}
+
+/** The content of a text that consists of spans. Only those with a class stay elements. */
+function spans(text: SvgElement, { classNames }: WriteOptions): string {
+  let content = '';
+  for (const span of text.children) {
+    const words = escapeXml(span.textContent ?? '');
+    const className = span.getAttribute('class') && (classNames?.classOf(span) ?? span.getAttribute('class'));
+    content += className ? `<tspan class="${className}">${words}</tspan>` : words;
+  }
+  return content;
 }
 
 /** Whether an element draws nothing: a path without data or a text without content. */

@@ -80,7 +80,13 @@ function drawPanel(
   const pictures: PlacedPicture[] = [];
   let { y } = place;
   function addTitle(name: 'heading' | 'caption', text = title, leastHeight = 0): void {
-    const { height: needed, svg } = lettering(name, text, width, isInGrid || name === 'caption');
+    const { height: needed, svg } = lettering(
+      name,
+      text,
+      width,
+      isInGrid || name === 'caption',
+      panel.colours,
+    );
     const height = Math.max(needed, leastHeight);
     const describesItself = paintings.every((painting) => painting.describesItself);
     pictures.push({ name, describesItself, svg, panel, box: { ...place, y, height } });

@@ -2,6 +2,7 @@
 
 import { svg } from 'lit-html';
 import { withNames } from '../../diagrams/appearance.ts';
+import { type ColouredRange, colouredLines } from '../../diagrams/coloured-text.ts';
 import { firstIndexAtEnd } from '../../diagrams/logs/layout.ts';
 import { balanced } from '../../diagrams/text-size.ts';
 import type { Ui } from '../../diagrams/types.ts';
@@ -9,6 +10,7 @@ import { stepCaptionAt } from '../../explain/steps/results.ts';
 import { NO_HIGHLIGHT } from '../../explain/violations.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { type Sentence, sentenceOf, type ToldMoment } from '../sentence.ts';
+import { coloursOf } from '../sentence-colours.ts';
 import { spotlightOf } from '../spotlight.ts';
 import type { SizedDrawing } from './painters.ts';
 import type { FigurePlan, NamedPainting } from './plan.ts';
@@ -19,6 +21,8 @@ export interface Panel {
   readonly title: string;
   /** What the current step does in its case. */
   readonly result?: string;
+  /** Of its caption: the sentence of its still, or the result. */
+  readonly colours?: readonly ColouredRange[];
   readonly frame: Frame;
   readonly ui: Ui;
   readonly paintings: readonly NamedPainting[];
@@ -58,7 +62,8 @@ function stillPanels({ stills, paintings }: FigurePlan, playheadUi: Ui): Panel[]
   return stills.map(({ frame, text, isSilent }, i) => {
     const { ui, sentence } = told(frame, { ...playheadUi, isStill: true }, text);
     const letter = `(${String.fromCharCode('a'.charCodeAt(0) + i)})`;
-    return { title: isSilent ? letter : `${letter} ${sentence.text}`, frame, ui, paintings };
+    const colours = sentence.colours?.length ? coloursOf(`${letter} ${text}`, frame, ui) : [];
+    return { title: isSilent ? letter : `${letter} ${sentence.text}`, colours, frame, ui, paintings };
   });
 }
 
@@ -66,11 +71,14 @@ function stillPanels({ stills, paintings }: FigurePlan, playheadUi: Ui): Panel[]
 function casePanels(plan: FigurePlan, playheadUi: Ui): { panels: Panel[]; sentence: Sentence } {
   const cases = plan.cases.map(({ label, session, scenario, paintings }, i) => {
     session.seek(plan.lockstep?.timeIn(i, playheadUi.atUs) ?? playheadUi.atUs);
-    const result = withNames(plan, stepCaptionAt(scenario, session.atUs()) ?? '');
+    const caption = stepCaptionAt(scenario, session.atUs()) ?? '';
+    const result = withNames(plan, caption);
+    const frame = stageFrame(session, playheadUi.logFollows ? null : playheadUi.logFrom);
     return {
       result: plan.results.includes(result) ? result : '',
       title: withNames(plan, label),
-      frame: stageFrame(session, playheadUi.logFollows ? null : playheadUi.logFrom),
+      colours: coloursOf(caption, frame, plan),
+      frame,
       paintings,
     };
   });
@@ -89,11 +97,12 @@ export function lettering(
   title: string,
   width: number,
   isCentred: boolean,
+  colours?: readonly ColouredRange[],
 ): SizedDrawing {
   const lines = balanced(title, width, FONT_SIZE);
   const height = lines.length * LINE_HEIGHT + 4;
   const look = kind === 'caption' ? 'still-caption' : isCentred ? 'case-heading middle' : 'case-heading';
-  const texts = lines.map(
+  const texts = colouredLines(title, lines, kind === 'caption' ? colours : []).map(
     (line, i) =>
       svg`<text class=${look} x=${isCentred ? width / 2 : 0} y=${FONT_SIZE + i * LINE_HEIGHT}>${line}</text>`,
   );
