@@ -32,6 +32,8 @@ export interface TimelineProps {
   readonly names?: Ui['names'];
   readonly commandsUs: readonly number[];
   readonly violationsUs: readonly number[];
+  /** Where the interesting part of the run begins. When that changes, the timeline gets a new window. */
+  readonly focusUs?: number | null;
   windowAt(atUs: number, reachedUs: number): Window;
   /** `null` if the run has no roles and terms. */
   lanesIn(window: Window): TimelineLanes | null;
@@ -51,6 +53,7 @@ class Timeline extends Directive {
   #layout!: RunLayout;
   #run: object | null = null;
   #window: Window | null = null;
+  #focusUs: TimelineProps['focusUs'];
   #data: { key: string; lanes: TimelineLanes } | null = null;
   /** What the picture on the page shows. */
   #drawn = '';
@@ -74,10 +77,13 @@ class Timeline extends Directive {
 
   /** Makes the window follow the playhead. Returns the time to draw, which during playback moves in steps. */
   #moveTo(atUs: number): number {
-    const { isPlaying, width, windowAt } = this.#props;
+    const { isPlaying, width, focusUs, windowAt } = this.#props;
     const reachedUs = Math.max(atUs, this.#props.reachedUs);
-    if (this.#window === null || (this.#press === null && !isWellInside(atUs, this.#window)))
+    const fits = this.#window && focusUs === this.#focusUs && isWellInside(atUs, this.#window);
+    if (this.#window === null || (this.#press === null && !fits)) {
       this.#window = windowAt(atUs, reachedUs);
+      this.#focusUs = focusUs;
+    }
     const { fromUs, toUs } = this.#window;
     const stepUs = isPlaying ? Math.ceil((STEP * (toUs - fromUs)) / width) : 1;
     this.#atUs = Math.floor(atUs / stepUs) * stepUs;
@@ -94,7 +100,7 @@ class Timeline extends Directive {
     const { width, rows, servers, names, commandsUs, violationsUs, isOnStage = false } = this.#props;
     const [window, reachedUs, endUs] = [this.#window as Window, this.#reachedUs, this.#endUs()];
     const data = this.#lanesOf(window);
-    const times = [window.fromUs, atUs, reachedUs, endUs];
+    const times = [window.fromUs, window.toUs, atUs, reachedUs, endUs];
     const counts = [commandsUs.length, violationsUs.length, names?.size];
     const key = [this.#data?.key, times, counts, width, rows.height, rows.fontSize, isOnStage].join();
     if (key === this.#drawn) return noChange;

@@ -60,3 +60,13 @@ export function windowAround(atUs: number, reachedUs: number, lengthUs: number):
   const fromUs = startUs < LEAST_FOLD * lengthUs ? 0 : startUs;
   return { fromUs, toUs: fromUs + lengthUs };
 }
+
+/** A window that begins at `fromUs` and grows with the run. Once it would be longer than `mostUs`, it moves instead. */
+export function growingWindow(
+  atUs: number,
+  reachedUs: number,
+  { fromUs, leastUs, mostUs }: { fromUs: number; leastUs: number; mostUs: number },
+): Window {
+  const lengthUs = Math.ceil(Math.max(leastUs, (reachedUs - fromUs) / PAST_SHARE));
+  return lengthUs > mostUs ? windowAround(atUs, reachedUs, mostUs) : { fromUs, toUs: fromUs + lengthUs };
+}
