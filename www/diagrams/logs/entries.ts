@@ -22,7 +22,7 @@ import {
 } from '../appearance.ts';
 import { round } from '../geometry.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
-import { emphasisOfEntry, spokenEmphasis } from '../spotlight.ts';
+import { emphasisOfEntry, isNamed, spokenEmphasis } from '../spotlight.ts';
 import { serverColour, termClass, type Ui } from '../types.ts';
 import {
   cellAt,
@@ -111,7 +111,8 @@ export function entryTexts(cell: LogCell, ui: Styled): string[] {
 function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
   const { ui, dispatch, settledIndex = 0 } = view;
   const grid = sizedFor(cell.index, view.grid);
-  const hasOnlyTerms = view.hasOnlyTerms || (ui.isOnStage && isInitialEntry(cell));
+  const isUnexplained = cell.kind === 'noop' && !isNamed('no-ops', ui.spotlight);
+  const hasOnlyTerms = view.hasOnlyTerms || isUnexplained || (ui.isOnStage && isInitialEntry(cell));
   const { index, term, text } = cell;
   const storage = storageOf(index, s);
   // A two-phase commit record is final once it is on disk.

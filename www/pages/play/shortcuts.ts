@@ -20,7 +20,7 @@ import { type Action, ASK_THE_LOGS, backToQuestion, SHOW_LESSONS } from '../../s
 import { stepEvidence } from '../../state/evidence.ts';
 import { isTimeHeld, lessonPhase, optionWithNumber } from '../../state/lesson.ts';
 import { hasDialog, type State, stagePanelOf } from '../../state/state.ts';
-import { continueStory, rewindStory, type StoryView } from '../../state/story.ts';
+import { continueStory, nextSlide, rewindStory, type StoryView } from '../../state/story.ts';
 import { showWholeRunAction, zoomWindowAction } from '../../state/time-window.ts';
 
 /** The actions without parameters. */
@@ -160,11 +160,13 @@ function lessonKey(key: string, state: State): LessonCommand | null {
 /** *Ask the logs* covers the run, so the keys that act on the run do nothing. Its table has keys of its own. */
 function questionKey(key: string, state: State): Action | null {
   if (hasDialog(state)) return key === 'Escape' ? { type: 'overlayClosed' } : null;
-  if (key === 'Escape' || key === 'z')
-    return { type: 'askCommanded', command: { type: key === 'z' ? 'undone' : 'cleared' } };
+  if (key === 'z') return { type: 'askCommanded', command: { type: 'undone' } };
+  const { cursor, field, showsStory } = state.asking ?? {};
+  if (key === 'Escape' && (cursor || field || showsStory))
+    return { type: 'askCommanded', command: { type: 'cleared' } };
   if (state.isQuestionSet) return null;
   if (key === 's' || key === 'x') return { type: 'shareRequested' };
-  return key === 'q' ? { type: 'modeLeft' } : null;
+  return key === 'q' || key === 'Escape' ? { type: 'modeLeft' } : null;
 }
 
 /** The action of a key, or `null` if the key has none. Digits select servers, or the options of a lesson's question. */
@@ -181,8 +183,10 @@ export function shortcut(
   // The run behind *Share* is what is being shared.
   if (state.sharing !== null && key !== 'Escape' && key !== 's') return null;
   // A presenter's remote sends these keys. In an article or a dialog, they scroll.
-  if ((key === 'PageDown' || key === 'PageUp') && isOnStage && isWholePage && !hasDialog(state))
+  if ((key === 'PageDown' || key === 'PageUp') && isOnStage && isWholePage && !hasDialog(state)) {
+    if (key === 'PageDown' && story && layout !== 'lesson') return nextSlide(state, story);
     return shortcut(key === 'PageDown' ? 'ArrowRight' : 'ArrowLeft', state, frame, violation, story);
+  }
   if (/^[1-9]$/.test(key)) {
     const option = optionWithNumber(state, Number(key));
     if (option !== undefined) return inLesson(state, { type: 'choose', option });

@@ -91,3 +91,11 @@ test('Back and Forward lead through stage, workbench, lessons and other pages, a
   await page.keyboard.press('Enter');
   await expect(scenarioTitle(page)).toHaveText('A split vote, resolved in the next term');
 });
+
+test('each tool says what it is', async ({ page }) => {
+  await page.goto('./');
+  await page.getByRole('button', { name: 'Tools' }).click();
+  const tools = page.getByRole('group', { name: 'Tools' }).getByRole('link');
+  await expect(tools).toHaveCount(5);
+  for (const tool of await tools.all()) await expect(tool).toHaveAccessibleDescription(/\w+ \w+ \w+/);
+});
