@@ -79,6 +79,8 @@ export const LONG_UNIT_TESTS = [
     'figure',
     'figure-editing',
     'figure-fields',
+    'first-minute',
+    'free-play',
     'front-page',
     'lesson-questions',
     'lesson-runner',

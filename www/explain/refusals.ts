@@ -2,7 +2,7 @@
 
 import type { Refusal } from '../generated/engine.ts';
 import { undescribed } from './explanation.ts';
-import { serverName } from './format.ts';
+import { serverName, verb } from './format.ts';
 import type { RuleName, RulesOff } from './rules-off.ts';
 
 type Of<T extends Refusal['type']> = Extract<Refusal, { type: T }>;
@@ -96,14 +96,17 @@ export function sharedRefusal(reasons: readonly BriefRefusal[]): string | null {
 }
 
 /** Why a server refuses a leader's message, as a clause. */
-export function appendRefusal(because: Of<'StaleTerm' | 'LogTooShort' | 'TermMismatch'>): string {
+export function appendRefusal(
+  because: Of<'StaleTerm' | 'LogTooShort' | 'TermMismatch'>,
+  refusers: readonly string[] = [],
+): string {
   switch (because.type) {
     case 'StaleTerm':
       return `it is from term ${because.theirs}`;
     case 'LogTooShort':
-      return `it lacks entry ${because.prevLogIndex}`;
+      return `${verb(refusers, 'it lacks', 'they lack')} entry ${because.prevLogIndex}`;
     case 'TermMismatch':
-      return `its entry ${because.prevLogIndex} is different`;
+      return `${verb(refusers, 'its', 'their')} entry ${because.prevLogIndex} is different`;
   }
 }
 

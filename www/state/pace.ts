@@ -18,6 +18,8 @@ const S_PER_WORD = 60 / 200;
 /** How long a step lasts, in seconds. */
 const SHORTEST_STEP_S = 1.5;
 const LONGEST_STEP_S = 5;
+/** How long the user waits at most for the effect of a command. */
+const EFFECT_S = 1.8;
 /** How long a message takes to cross; and how long at least, where a step would otherwise last too long. */
 const CROSSING_S = 1;
 const SHORTEST_CROSSING_S = 0.7;
@@ -46,7 +48,7 @@ const clamp = (n: number, least: number, most: number): number => Math.min(Math.
 /** 200 words a minute, and a moment to notice the sentence. */
 export const readingSeconds = (text: string): number => (text === '' ? 0 : 0.6 + 0.3 * wordCount(text));
 
-/** The pace at which a story is told. After its last step, the run plays at `lastSpeed`. */
+/** The pace at which a story is told. Under an outcome and after the last step, the run plays at `lastSpeed`. */
 export function paceOf({ steps, flights }: Story, lastSpeed = SLOW): Pace {
   const inOrder = [...flights].sort((a, b) => a.sentUs - b.sentUs);
   let passed = 0;
@@ -58,6 +60,7 @@ export function paceOf({ steps, flights }: Story, lastSpeed = SLOW): Pace {
       passed += 1;
     }
     if (step.isSteered) return steered(step, open);
+    if (step.kind === 'outcome') return [{ fromUs: step.atUs, speed: lastSpeed }];
     const { untilUs, expiresUs = untilUs } = step;
     if (expiresUs >= untilUs) return stretchesOf(step, partsOf(step, open));
     return [
@@ -66,6 +69,23 @@ export function paceOf({ steps, flights }: Story, lastSpeed = SLOW): Pace {
     ];
   });
   return [...pace, { fromUs: steps.at(-1)?.untilUs ?? 0, speed: lastSpeed }];
+}
+
+/** Speeds up the steps that only confirm a command, so that the user sees its effect soon. The last step leads to none. */
+export function withPromptEffects(pace: Pace, steps: readonly StoryStep[]): Pace {
+  const hastened = [...pace];
+  for (const { atUs, untilUs, awaitsEffect } of steps.slice(0, -1)) {
+    if (!awaitsEffect) continue;
+    const first = indexAt(pace, atUs);
+    const own = pace.slice(first, indexAt(pace, untilUs));
+    const seconds = sum(
+      own.map(({ fromUs, speed }, i) => ((own[i + 1]?.fromUs ?? untilUs) - fromUs) / 1e6 / speed),
+    );
+    const haste = Math.max(1, seconds / EFFECT_S);
+    for (const [i, { fromUs, speed }] of own.entries())
+      hastened[first + i] = { fromUs, speed: speed * haste };
+  }
+  return hastened;
 }
 
 /** A result may hold for only 1 µs, so the first µs lasts until the sentence is read. Time without messages is skipped. */

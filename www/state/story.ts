@@ -9,7 +9,7 @@ import { outcome } from '../explain/outcome.ts';
 import { type Flight, type StoryStep, StoryTeller } from '../explain/steps.ts';
 import type { Frame } from '../generated/engine.ts';
 import type { Action } from './actions.ts';
-import { type Pace, paceOf } from './pace.ts';
+import { type Pace, paceOf, withPromptEffects } from './pace.ts';
 import { runsOn } from './running.ts';
 import type { State } from './state.ts';
 
@@ -45,6 +45,8 @@ const PAST_EVENTS = 1_000;
 const PAST_ENTRIES = 16;
 /** The logs get this much time after the last step to become equal. */
 const SETTLING_US = [1_000, 1_000_000] as const;
+/** After a step, all servers usually know of its result within this many heartbeats. */
+const SETTLING_HEARTBEATS = 2.5;
 /** A run that never calms down stands still after this many steps. */
 const MOST_STEPS = 12;
 /** Where there is nothing more to tell, *Continue* shows this many heartbeats, one each second. */
@@ -139,24 +141,38 @@ export class StoryBuilder {
     const isRestless = this.#options.runsOn && changedUs - toldUs > most;
     const settlingUs = isRestless ? longest(frame, 'heartbeat') : Math.max(changedUs - toldUs, least);
     const atUs = toldUs + (isCalm ? Math.min(settlingUs, most) : least);
-    const told = [...steps.slice(0, -1), { ...last, untilUs: atUs }];
-    const end: StoryStep = {
-      seq: last.seq + 1,
-      atUs,
-      untilUs: atUs,
-      kind: 'outcome',
-      text: '',
-      aside: null,
-      claims: [],
-    };
-    this.#steps = isCalm ? [...told, end] : told;
+    let told = [...steps.slice(0, -1), { ...last, untilUs: atUs }];
+    if (this.#options.runsOn) told = withLulls(told, frame);
+    this.#steps = isCalm ? [...told, outcomeAfter(last, atUs, atUs)] : told;
     this.#pace = paceOf({ steps: told, flights }, isCalm ? idleSpeed : undefined);
+    if (this.#options.runsOn) this.#pace = withPromptEffects(this.#pace, told);
   }
+}
+
+const outcomeAfter = ({ seq }: StoryStep, atUs: number, untilUs: number): StoryStep => ({
+  seq: seq + 1,
+  atUs,
+  untilUs,
+  kind: 'outcome',
+  text: '',
+  aside: null,
+  claims: [],
+});
+
+/** That a client gives up much later is not worth rushing to. Until then, the stage says how things stand. */
+function withLulls(steps: readonly StoryStep[], frame: Frame): StoryStep[] {
+  const settlingUs = SETTLING_HEARTBEATS * longest(frame, 'heartbeat');
+  return steps.flatMap((step, i) => {
+    const settledUs = step.atUs + settlingUs;
+    if (steps[i + 1]?.kind !== 'gaveUp' || step.untilUs < settledUs + settlingUs) return step;
+    return [{ ...step, untilUs: settledUs }, outcomeAfter(step, settledUs, step.untilUs)];
+  });
 }
 
 /** The step at the playhead, with a sentence that is true there. */
 function asOfNow(step: StoryStep, frame: Frame, { changedUs }: StoryTeller): StoryStep {
   const hasExpired = frame.atUs >= (step.expiresUs ?? Infinity);
+  if (step.kind === 'outcome' && step.untilUs > step.atUs) return { ...step, ...outcome(frame) }; // a lull
   if (step.kind === 'outcome' || hasExpired) return { ...step, ...outcome(frame, changedUs <= frame.atUs) };
   if (!hasEnded(frame) || step.atUs > (frame.scenarioEndUs ?? 0) || frame.ended) return step;
   // Nothing fades under the last sentence of a story.

@@ -8,6 +8,7 @@ import { isMajority, shareOf } from '../quorum.ts';
 import { type BriefRefusal, briefRefusal, sharedRefusal } from '../refusals.ts';
 import { rulesOffAt } from '../rules-off.ts';
 import { badTiming } from '../timing.ts';
+import { Defeats } from './defeats.ts';
 import type { Narration } from './narration.ts';
 
 type NoteOf<T extends Note['type']> = Extract<Note, { type: T }>;
@@ -27,6 +28,7 @@ interface Election {
 
 export class Elections {
   readonly #story: Narration;
+  readonly #defeats: Defeats;
   #election: Election | null = null;
   /** How many elections have failed in a row since the latest change from outside. */
   #failures = 0;
@@ -37,6 +39,7 @@ export class Elections {
 
   constructor(story: Narration) {
     this.#story = story;
+    this.#defeats = new Defeats(story);
   }
 
   /** Whether the story has said that elections go on and on. */
@@ -60,6 +63,7 @@ export class Elections {
 
   read(traceEvent: TraceEvent): void {
     const { event } = traceEvent;
+    if (!this.#isOldNews) this.#defeats.read(traceEvent);
     if (event.type === 'Sent' && event.packet.type === 'Raft') {
       const { from, to, term, body } = event.packet.message;
       if (!isAboutVotes(body) || this.#isOldNews || this.#isHopeless(from, traceEvent)) return;
@@ -170,12 +174,16 @@ export class Elections {
       this.#election = { term, isWon: false, failed: isOpen ? term - 1 : null };
       this.#changes = story.changes;
       this.#failures = isOpen && isRepeated ? this.#failures + 1 : 0;
-      story.isRestless = isRepeated && timing?.doLeadersLast === false;
+      // A user who has chosen such a timeout wants to see its effect, not the details of the first election.
+      story.isRestless =
+        (isRepeated || (story.script.isOpen && story.hadLeader)) && timing?.doLeadersLast === false;
+      if (story.isRestless) this.#election = null; // the story no longer follows who wins
       const text = story.isRestless ? 'Leadership is unstable.' : 'One election after another fails.';
       if (story.isRestless || this.#failures === MOST_FAILURES)
         story.tell(traceEvent, 'stalemate', [], () => ({ text, aside: timing?.cause ?? null }));
     }
     if (this.#isOldNews) return;
+    const wasUndecided = this.#defeats.follow(name, term);
     const isTooShort = timing?.doLeadersLast === false;
     const why = this.#whyCandidate(traceEvent, isTooShort);
     const failed = this.#election?.term === term ? this.#election.failed : null;
@@ -187,6 +195,8 @@ export class Elections {
           text: `${list(names)} become candidates at the same time.`,
           aside: isTooShort ? `${TOO_SHORT}.` : null,
         };
+      if (wasUndecided)
+        return sentence([name], `got too few votes in time, so it tries again in term ${term}.`);
       if (isOpen && isNext)
         return { text: `Nobody has won term ${term - 1}, so ${name} starts an election in term ${term}.` };
       if (isOpen && term === last.term) return sentence([name], `is a candidate in term ${term} too.`);
@@ -198,7 +208,7 @@ export class Elections {
       'timeout',
       [name],
       (names) => ({ ...words(names), claims: hasRole(names, 'candidate', term) }),
-      { topic: `timeout ${term}` },
+      { topic: `timeout ${term}`, ...story.oneRound },
     );
   }
 

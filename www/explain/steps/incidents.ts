@@ -1,7 +1,7 @@
 // Tells what happens to the network, what is changed from outside, and how the servers repair their logs afterwards.
 
 import type { Event, Note, ServerRole, TraceEvent, Write } from '../../generated/engine.ts';
-import { type Claim, mentions, type Statement, sentence } from '../claims.ts';
+import { type Claim, mentions, sentence } from '../claims.ts';
 import { entries, list, serverName, verb } from '../format.ts';
 import {
   type Delivery,
@@ -16,9 +16,6 @@ import type { Narration, Say } from './narration.ts';
 import { SettingChanges } from './settings.ts';
 
 type NoteOf<T extends Note['type']> = Extract<Note, { type: T }>;
-
-/** The settings that come with the user's first write. The story tells the write. */
-const FOR_REQUESTS = ['storage', 'client-retry', 'client-window'];
 
 export class Incidents {
   readonly #story: Narration;
@@ -96,10 +93,8 @@ export class Incidents {
   }
 
   #settingChanged(traceEvent: TraceEvent, words: string): void {
-    const setting = this.#story.changedSetting(traceEvent.seq);
-    const isForClient = setting !== null && FOR_REQUESTS.includes(setting.name) && this.#story.script.isOpen;
-    if (isForClient && [...this.#story.rest(traceEvent)].some(({ type }) => type === 'Invoked')) return;
-    this.#settings.add(words, setting);
+    if (this.#story.preparesWrite(traceEvent)) return;
+    this.#settings.add(words, this.#story.changedSetting(traceEvent.seq));
     this.#tell(traceEvent, [words], this.#settings.say, 'settings');
   }
 
@@ -235,13 +230,16 @@ export class Incidents {
       aside: isHarmless ? `${verb(texts, 'It was', 'They were')} never committed.` : null,
       claims: [claim(names), mentions(...leader)],
     });
-    this.#tell(traceEvent, [server.name], say, `removed ${from} ${removed.map(({ term }) => term)}`);
+    const topic = `removed ${from} ${removed.map(({ term }) => term)}`;
+    this.#story.tell(traceEvent, 'incident', [server.name], say, { topic, ...this.#story.oneRound });
   }
 
   #refused(traceEvent: TraceEvent, { name }: ServerRole, { leader, because }: NoteOf<'AppendRefused'>): void {
     const sender = this.#story.cluster.server(leader);
     const once = `${name} ${because.type} ${sender.name} ${sender.term}`;
     if (because.type === 'StaleTerm') {
+      // The story has already said that the sender has stepped down.
+      if (this.#story.script.isOpen && sender.term > because.theirs) return;
       const said = sentence(
         [name],
         `refuses a message from ${sender.name}, because ${appendRefusal(because)}.`,
@@ -258,17 +256,22 @@ export class Incidents {
     }
     if (because.type !== 'LogTooShort' && because.type !== 'TermMismatch') return;
     const index = because.prevLogIndex;
-    const say = (): Statement => ({
-      ...sentence([name], `refuses ${sender.name}’s message: ${appendRefusal(because)}.`),
+    if (!this.#story.isNew(once)) return;
+    const say: Say = (names) => ({
+      ...sentence(
+        names,
+        `${verb(names, 'refuses', 'refuse')} ${sender.name}’s message: ${appendRefusal(because, names)}.`,
+      ),
       aside: `${sender.name} retries from an earlier entry.`,
       claims: [
         because.type === 'LogTooShort'
-          ? { type: 'lacks', names: [name], index }
-          : { type: 'entry', names: [name], index, is: 'present' },
+          ? { type: 'lacks', names, index }
+          : { type: 'entry', names, index, is: 'present' },
         { type: 'entry', names: [sender.name], index, is: 'present' },
       ],
     });
-    this.#tell(traceEvent, [name], say, once, once);
+    const topic = `${because.type} ${sender.name} ${sender.term} ${index}`;
+    this.#tell(traceEvent, [name], say, topic, `${topic} ${this.#story.changes}`);
   }
 
   #reconfigured(

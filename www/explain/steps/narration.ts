@@ -18,6 +18,8 @@ export type StepKind =
   | 'votesGranted'
   | 'refused'
   | 'elected'
+  /** A candidate loses. */
+  | 'lost'
   | 'steppedDown'
   | 'heartbeats'
   | 'requested'
@@ -27,6 +29,8 @@ export type StepKind =
   | 'written'
   | 'committed'
   | 'answered'
+  /** A client stops waiting. */
+  | 'gaveUp'
   /** The followers know that an entry is committed. */
   | 'learned'
   /** Something stops, fails or is changed from outside, or works again. */
@@ -58,6 +62,8 @@ export interface StoryStep extends Statement {
   readonly isSteered?: boolean;
   /** How long it stays after its sentence has been read. */
   readonly lookSeconds?: number;
+  /** It confirms a command of the user whose effect on the servers is still to come. */
+  readonly awaitsEffect?: boolean;
   readonly aside: string | null;
   readonly claims: readonly Claim[];
 }
@@ -82,6 +88,8 @@ interface Options {
 
 /** Events of one kind belong to one step if no more time than this passes between the first and the last of them. */
 const TOGETHER_US = 5_000;
+/** About a round trip at the default latency. */
+const ROUND_US = 30_000;
 /** Between two steps there is at least this much time. Otherwise the second one is left out, or becomes the aside of the first. */
 const SHORTEST_US = 50;
 /** A caption shows the entries that were removed at most this long before it. */
@@ -126,6 +134,12 @@ const CHANGES: ReadonlySet<Event['type']> = new Set([
   'SettingChanged',
 ]);
 
+/** These change no server at once. */
+const INDIRECT_CHANGES: ReadonlySet<Event['type']> = new Set(['Healed', 'LinkMended', 'SettingChanged']);
+
+/** The settings that come with the user's first write. */
+const FOR_REQUESTS = ['storage', 'client-retry', 'client-window'];
+
 type Draft = { -readonly [key in keyof StoryStep]: StoryStep[key] } & {
   readonly names: readonly string[];
   readonly topic: string | undefined;
@@ -145,12 +159,16 @@ export class Narration {
   readonly removals: { readonly atUs: number; readonly claim: Claim }[] = [];
   /** When the latest incident happened. */
   incidentUs = -1;
+  /** When the network was last repaired. */
+  healedUs = -1;
   /** How often servers, the network or the settings have been changed from outside. */
   changes = 0;
   /** Whether the story has said that no leader lasts. Until the next change, the comings and goings of leaders are no news then. */
   isRestless = false;
   /** Whether there has been a leader before. */
   hadLeader = false;
+  /** The latest of the {@link INDIRECT_CHANGES} that the user may have made. */
+  #indirectSeq = -1;
   readonly #told = new Set<string>();
   /** The messages in flight that a step is about. */
   readonly #inFlight = new Map<number, { sentUs: number; arrivesUs: number }>();
@@ -161,6 +179,18 @@ export class Narration {
     this.lookup = lookup;
     this.loads = new Loads(lookup.scenario());
     this.script = new Script(lookup.scenario());
+  }
+
+  /** In free play, the events of one round of messages share a step. A prepared scenario may be about their order. */
+  get oneRound(): Options {
+    return this.script.isOpen ? { withinUs: ROUND_US } : {};
+  }
+
+  /** Whether a setting changes only for the sake of the user's write. The story tells the write. */
+  preparesWrite(traceEvent: TraceEvent): boolean {
+    if (traceEvent.event.type !== 'SettingChanged' || !this.script.isOpen) return false;
+    const name = this.changedSetting(traceEvent.seq)?.name ?? '';
+    return FOR_REQUESTS.includes(name) && [...this.rest(traceEvent)].some(({ type }) => type === 'Invoked');
   }
 
   /** Adds a step, or adds these names to the last step if that has the same topic. */
@@ -191,7 +221,20 @@ export class Narration {
     const { text, subject, aside: more = null, claims = [] } = say(all);
     const aside = more !== null && fits(text, more) ? more : null;
     const beganUs = joins ? last.beganUs : atUs;
-    const step = { seq, atUs, untilUs: atUs, kind, text, subject, aside, claims, names: all, topic, beganUs };
+    const step: Draft = {
+      seq,
+      atUs,
+      untilUs: atUs,
+      kind,
+      text,
+      subject,
+      aside,
+      claims,
+      names: all,
+      topic,
+      beganUs,
+    };
+    if (seq === this.#indirectSeq) step.awaitsEffect = true;
     // Nor does a later event replace the step of such a command.
     const isSameMoment =
       last !== undefined && atUs - last.atUs < (this.script.isByHand(last.atUs) ? 1 : SHORTEST_US);
@@ -279,7 +322,9 @@ export class Narration {
       )
         step.expiresUs = atUs;
     if (event.type === 'Sent' && this.script.isSteered(atUs)) this.watch(atUs, event);
-    if (CHANGES.has(event.type)) {
+    if (CHANGES.has(event.type) && !this.preparesWrite(traceEvent)) {
+      if (event.type === 'Healed' || event.type === 'LinkMended') this.healedUs = atUs;
+      if (INDIRECT_CHANGES.has(event.type) && this.script.isByHand(atUs)) this.#indirectSeq = traceEvent.seq;
       this.changes += 1;
       this.isRestless = false;
     }

@@ -5,7 +5,7 @@ import { settingValue } from '../../engine/settings.ts';
 import type { Event, Frame, Operation, Outcome, TraceEvent } from '../../generated/engine.ts';
 import { type Claim, mentions, type Statement, sentence } from '../claims.ts';
 import { committedSentence } from '../commit-reasons.ts';
-import { allServers, clientName, list, serverName, verb } from '../format.ts';
+import { allServers, clientName, inWords, list, serverName, verb } from '../format.ts';
 import { isRead, operationLabel, writtenValue } from '../operation.ts';
 import { isMajority, shareOf } from '../quorum.ts';
 import { type StaleCause, staleCause, staleSentence } from '../stale-answer.ts';
@@ -19,6 +19,8 @@ const STREAM_US = 150_000;
 const STUCK_US = 120_000;
 /** An answer that takes longer than this is worth telling. */
 const LATE_US = 300_000;
+/** A sentence lists at most this many writes that are stuck. */
+const MOST_LISTED = 3;
 
 interface Request {
   readonly client: string;
@@ -32,6 +34,8 @@ interface Request {
   readonly confirmed: Request | null;
   /** The servers that were asked, the last one at the end. */
   readonly asked: string[];
+  /** Whether the first of them reached a majority at that time. Only known for requests that are told. */
+  hadMajority?: boolean;
   isCommitted: boolean;
   /** The event with which the client learned that it is done. */
   doneSeq: number | null;
@@ -174,6 +178,7 @@ export class Operations {
     else if (isAgain) this.#askedAgain(traceEvent, event, request, server);
     else {
       this.#story.watch(traceEvent.atUs, event);
+      request.hadMajority = this.#story.cluster.sideOf(server).canCommit;
       const asks = sentence([client], `asks ${server} to ${wish(operation)}.`);
       const before = this.#story.steps.at(-1);
       const say = (names: readonly string[]): Statement => {
@@ -247,7 +252,14 @@ export class Operations {
     if (!request || request.isRepetition || request.isCommitted || isRead(request.operation)) return;
     const index = append.first + append.entries.length - 1;
     const { atUs } = traceEvent;
-    const entry: OpenEntry = { request, leader: id, index, term: leader.term, atUs, isStuck: false };
+    const entry: OpenEntry = {
+      request,
+      leader: id,
+      index,
+      term: leader.term,
+      atUs,
+      isStuck: false,
+    };
     this.#open.push(entry);
     const isExample = request === this.#example && this.#exampleEntry === null;
     if (isExample) this.#exampleEntry = entry;
@@ -256,6 +268,7 @@ export class Operations {
       !this.#story.isNew(`${request.seq} appended by ${id}`)
     )
       return;
+    if (this.#isHealedSince(request.atUs)) return;
     const label = operationLabel(request.operation);
     const [predicate, aside] = this.#aboutEntry(traceEvent, label, isExample);
     this.#story.tell(traceEvent, 'appended', [leader.name], () => ({
@@ -263,6 +276,12 @@ export class Operations {
       aside,
       claims: [{ type: 'entry', names: [leader.name], index, is: 'open' }],
     }));
+  }
+
+  /** A user who has healed the network waits for the effect of that. The progress of earlier writes is old news then. */
+  #isHealedSince(atUs: number): boolean {
+    const { healedUs, script } = this.#story;
+    return healedUs > atUs && script.isByHand(healedUs);
   }
 
   /** A user who has paused here wants to know whether a crash can still lose the entry. */
@@ -309,6 +328,7 @@ export class Operations {
     const requests = new Set(done.map(({ request }) => request));
     for (const request of requests) request.isCommitted = true;
     this.#open = this.#open.filter(({ request }) => !requests.has(request));
+    if (done.every(({ request }) => request.hadMajority && this.#isHealedSince(request.atUs))) return;
     const names = done.map(({ request }) => operationLabel(request.operation));
     const answers = [...this.#story.rest(traceEvent)].flatMap((event) =>
       event.type === 'Sent' && event.packet.type === 'Response' ? [clientName(event.packet.to)] : [],
@@ -332,7 +352,10 @@ export class Operations {
       aside,
       claims: [...(all.length > names.length ? before : []), ...claims, mentions(...answers)],
     });
-    this.#story.tell(traceEvent, 'committed', names, say, { topic: `committed ${reason}` });
+    this.#story.tell(traceEvent, 'committed', names, say, {
+      topic: `committed ${reason}`,
+      ...this.#story.oneRound,
+    });
   }
 
   /** Tells when all servers know that the example is committed. */
@@ -357,33 +380,35 @@ export class Operations {
     );
   }
 
-  /** Tells why an entry is not committed. */
+  /** Tells why an entry is not committed, together with the leader's later ones. */
   #stuck(traceEvent: TraceEvent, entry: OpenEntry): void {
-    entry.isStuck = true;
+    const waiting = this.#open.filter(
+      ({ leader, term, isStuck }) => leader === entry.leader && term === entry.term && !isStuck,
+    );
+    for (const one of waiting) one.isStuck = true;
     const { cluster } = this.#story;
     const { name, isUp, role, term } = cluster.server(entry.leader);
     if (!isUp || role !== 'leader' || term !== entry.term) return;
-    const { index } = entry;
+    if (this.#isHealedSince(entry.atUs) && cluster.sideOf(name).canCommit) return;
     const holders = cluster.copies(entry).onDisk;
     const sets = cluster.count(holders, name);
-    const before = this.#story.steps.at(-1)?.claims ?? [];
-    this.#story.tell(
-      traceEvent,
-      'written',
-      [operationLabel(entry.request.operation)],
-      (names) => ({
-        text: `${name} cannot commit ${list(names)}.`,
-        aside: isMajority(sets)
-          ? 'It has not heard from a majority.'
-          : `${verb(names, 'It is', 'They are')} on only ${shareOf(sets)} disks.`,
-        claims: [
-          ...(names.length > 1 ? before : []),
-          { type: 'entry', names: [name], index, is: 'open' },
-          { type: 'entry', names: holders, index, is: 'present' },
-        ],
-      }),
-      { topic: `${name} is stuck` },
-    );
+    const labels = [...new Set(waiting.map(({ request }) => operationLabel(request.operation)))];
+    const [first, ...later] = labels;
+    const isEven = waiting.every((one) => cluster.copies(one).onDisk.length === holders.length);
+    const isListed = labels.length <= MOST_LISTED;
+    const subject = isEven ? verb(labels, 'It is', 'They are') : `${first} is`;
+    this.#story.tell(traceEvent, 'written', labels, () => ({
+      text: `${name} cannot commit ${isListed ? list(labels) : `${first} and ${inWords(later.length)} more`}.`,
+      aside: isMajority(sets)
+        ? 'It has not heard from a majority.'
+        : `${subject} on only ${shareOf(sets)} disks.`,
+      claims: [
+        ...(isListed ? waiting : [entry]).map(
+          ({ index }): Claim => ({ type: 'entry', names: [name], index, is: 'open' }),
+        ),
+        { type: 'entry', names: holders, index: entry.index, is: 'present' },
+      ],
+    }));
   }
 
   #returned(traceEvent: TraceEvent, { op, outcome }: Of<'Returned'>): void {
@@ -410,7 +435,19 @@ export class Operations {
     const result: Claim = goesOn
       ? mentions(client)
       : { type: 'client', names: [client], is: RESULTS[outcome.type] };
-    this.#story.tell(traceEvent, 'answered', [client], () => ({ ...words, claims: [result, ...claims] }));
+    const say = ({ length }: readonly string[]): Statement => ({
+      ...(length > 1 ? sentence([client], SEVERAL_RESULTS[outcome.type](inWords(length))) : words),
+      claims: [result, ...claims],
+    });
+    const shared =
+      isWrite && this.#story.script.isOpen ? { topic: `${client} ${outcome.type}`, withinUs: Infinity } : {};
+    this.#story.tell(
+      traceEvent,
+      outcome.type === 'Unknown' ? 'gaveUp' : 'answered',
+      [String(op)],
+      say,
+      shared,
+    );
   }
 
   /** If the client goes on at once, the picture no longer shows what it had asked for. So the sentence does not name that. */
@@ -472,5 +509,12 @@ function sendsEntries(event: Event): boolean {
 }
 
 const RESULTS = { Ok: 'ok', Failed: 'failed', Unknown: 'unknown' } as const;
+
+/** What a client does when several of its writes end in the same way. */
+const SEVERAL_RESULTS: Readonly<Record<Outcome['type'], (count: string) => string>> = {
+  Ok: (count) => `learns that ${count} writes have succeeded.`,
+  Failed: (count) => `learns that ${count} writes have failed.`,
+  Unknown: (count) => `stops waiting for ${count} answers. It cannot know what will be written.`,
+};
 
 const waits = (client: string): Claim => ({ type: 'client', names: [client], is: 'waiting' });

@@ -70,7 +70,6 @@ test('two servers may fail and three may not: that takes three clicks', () => {
       [
         "C1 asks S1 to write x=11. But there is no leader to accept it.",
         "C1 learns that it could not write x=11.",
-        "S1 wants to lead, but cannot win. It reaches only two of five servers.",
         "Only two of five servers are up: not a majority. Nobody can be elected, and nothing can be committed.",
       ],
     ]
@@ -99,7 +98,6 @@ test('while the majority has no leader yet, a write goes to the old leader and s
       "No heartbeat came in time: S4 starts an election in term 2.",
       "S3 cannot commit x=11. It is on only two of five disks.",
       "S4 wins term 2 with three of five votes. S3 still thinks it is leader.",
-      "C1 stops waiting for an answer. It cannot know whether x=11 will be written.",
       "S3 reaches only two of five servers, so it cannot commit x=11. S4 leads the majority.",
     ]
   `);
@@ -143,16 +141,16 @@ test('Split puts the leader into the minority, and Write shows what each side ca
       "S3 adds x=11 to its log. It is not committed yet.",
       "x=12 is committed: a majority has it on disk. S4 has answered C2.",
       "S3 cannot commit x=11. It is on only two of five disks.",
-      "C1 stops waiting for an answer. It cannot know whether x=11 will be written.",
       "S3 reaches only two of five servers, so it cannot commit x=11. S4 leads the majority.",
     ]
   `);
   expect(press('split')).toMatchInlineSnapshot(`
     [
       "The network is healed.",
-      "S5 refuses a message from S3, because it is from term 1.",
+      "S1 refuses a message from S3, because it is from term 1.",
       "S3 learns of term 2 and steps down.",
       "S2 and S3 remove x=11 to match the leader’s log. It was never committed.",
+      "C1 learns that it could not write x=11.",
       "S4 is the leader in term 2. All five servers have the same log.",
     ]
   `);
@@ -266,6 +264,7 @@ test('a write at a server of the minority gets no tick, and no sentence denies w
     plays: true,
   });
   expect(watch().at(-1)).toMatch(/^S3 reaches only two of five servers, so it cannot commit x=11\./);
+  expect(watch().join()).toContain('C1 stops waiting');
   expect(frame().clients[0]?.last?.outcome).toBe('unknown');
   expect(press('split').join()).toContain('remove x=11 to match');
 });

@@ -21,6 +21,7 @@ import { ENGINE, linesOf, presetContext, startEngine } from '../engine.ts';
 import { sample } from '../sample.ts';
 import { scenarioTexts } from '../scenarios.ts';
 import { sentence, storyOf, told } from '../stories.ts';
+import { DEFEATS } from '../truth/defeats.ts';
 import { randomCommand, randomOf, tryToGive } from '../truth/interventions.ts';
 import { canDecide } from '../truth/votes.ts';
 
@@ -213,7 +214,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
   [/^(S\d) waits for a majority to confirm (.+)\./, each(isPending)],
   [/^(.+) ha(?:ve|s) (.+) too\./, each((one, entry) => placesOf(one, entry).length > 0)],
   [
-    /^(S\d) cannot commit (.+)\./,
+    /^(S\d) cannot commit (.+?)(?: and \w+ more)?\./,
     each((one, entries) => names(entries).every((entry) => isPending(one, entry))),
   ],
   [
@@ -228,11 +229,14 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
   ],
   [/^(S\d) commits (\S+) with/, each(isCommittedOn)],
   [
-    /^All \w+ servers know that (.+) is committed\./,
+    /^(?:All \w+|Both) servers know that (.+) is committed\./,
     // A server that was removed has a snapshot instead of its log.
     ({ servers }, entry) => servers.every((one) => isCommittedOn(one, entry) || one.snapshot !== null),
   ],
-  [/^(C\d) has its answer/, (frame, id) => client(frame, id)?.last?.outcome === 'ok'],
+  [
+    /^(C\d) (?:has its answer|learns that \w+ writes have succeeded)/,
+    (frame, id) => client(frame, id)?.last?.outcome === 'ok',
+  ],
   [
     /^(C\d) reads \S+ and (?:gets (\S+)|finds no value)\./,
     (frame, id, value) => client(frame, id)?.last?.value === (value ?? null),
@@ -241,9 +245,9 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     /^S\d (?:answers (\S+)|finds no \S+), but /,
     ({ clients }, value) => clients.some(({ last }) => last?.stale && last.value === (value ?? null)),
   ],
-  [/^(C\d) stops waiting for an answer\./, (frame, id) => client(frame, id)?.last?.outcome === 'unknown'],
+  [/^(C\d) stops waiting for \w+ answers?\./, (frame, id) => client(frame, id)?.last?.outcome === 'unknown'],
   [
-    /^(C\d) learns that (?:it could not|its write has failed)/,
+    /^(C\d) learns that (?:it could not|its write has failed|\w+ writes have failed)/,
     (frame, id) => client(frame, id)?.last?.outcome === 'failed',
   ],
   [/^(.+) (?:crashed|lost power)\./, each(({ up }) => !up)],
@@ -255,16 +259,18 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
   [/^(S\d)’s machine freezes/, each(({ paused }) => paused)],
   [/^(.+) gets? an older copy of/, each(({ up }) => up)],
   [/^(S\d) resumed\./, each(({ paused }) => !paused)],
-  [/^(S\d) refuses S\d’s message: it lacks entry (\d+)\./, each(({ lastIndex }, n) => lastIndex < Number(n))],
   [
-    /^(S\d) refuses (S\d)’s message: its entry (\d+) is different\./,
-    (frame, id, sender, n) => {
-      const [own, theirs] = [id, sender].map((one) =>
-        server(frame, one).log.find(({ index }) => index === Number(n)),
-      );
-      return own !== undefined && own.term !== theirs?.term;
+    /^(.+) refuses? S\d’s message: (?:it lacks|they lack) entry (\d+)\./,
+    each(({ lastIndex }, n) => lastIndex < Number(n)),
+  ],
+  [
+    /^(.+) refuses? (S\d)’s message: (?:its|their) entry (\d+) is different\./,
+    (frame, ids, sender, n) => {
+      const termOn = (id?: string) => server(frame, id).log.find(({ index }) => index === Number(n))?.term;
+      return names(ids).every((id) => termOn(id) !== undefined && termOn(id) !== termOn(sender));
     },
   ],
+  ...DEFEATS,
   [/^With no leader,/, ({ servers }) => servers.every(({ role, paused }) => role !== 'leader' || paused)],
   [/^(S\d) is down, so/, each(({ up }) => !up)],
   [/^(S\d) is paused, so/, each(({ paused }) => paused)],

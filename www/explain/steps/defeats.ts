@@ -1,0 +1,124 @@
+// Tells why a candidate loses: as soon as it has too many refusals, or else when it gives up.
+
+import type { Event, Refusal, TraceEvent } from '../../generated/engine.ts';
+import { mentions, type Statement, sentence } from '../claims.ts';
+import { serverName, verb } from '../format.ts';
+import { isMajority } from '../quorum.ts';
+import { rulesOffAt } from '../rules-off.ts';
+import type { Narration } from './narration.ts';
+
+interface Campaign {
+  readonly term: number;
+  /** The answers that have been given, by voter. */
+  readonly answers: Map<string, Refusal['type'] | 'granted'>;
+  /** The voters whose refusal has arrived. */
+  readonly refusers: Set<string>;
+  /** When those became too many. */
+  lostUs?: number;
+}
+
+/** The rest of the sentence, after "loses the election:". */
+type Reason = (losers: readonly string[]) => string;
+
+/** Candidates that lose for the same reason within this time share a sentence. */
+const TOGETHER_US = 20_000;
+
+export class Defeats {
+  readonly #story: Narration;
+  /** By candidate. */
+  readonly #campaigns = new Map<string, Campaign>();
+
+  constructor(story: Narration) {
+    this.#story = story;
+  }
+
+  /** Follows a new candidate. Returns whether its previous election has timed out undecided. */
+  follow(name: string, term: number): boolean {
+    const last = this.#campaigns.get(name);
+    this.#campaigns.set(name, { term, answers: new Map(), refusers: new Set() });
+    return last?.term === term - 1 && last.lostUs === undefined;
+  }
+
+  read(traceEvent: TraceEvent): void {
+    if (this.#campaigns.size === 0) return;
+    const { event } = traceEvent;
+    if (event.type === 'Delivered') this.#delivered(traceEvent);
+    else if (event.type === 'Noted') this.#noted(traceEvent, event);
+    else if (event.type === 'Crashed' || event.type === 'PoweredOff')
+      this.#campaigns.delete(serverName(event.server));
+  }
+
+  #campaign(id: number, term: number | undefined): Campaign | undefined {
+    const campaign = this.#campaigns.get(serverName(id));
+    return campaign?.term === term ? campaign : undefined;
+  }
+
+  #messageOf(traceEvent: TraceEvent) {
+    const packet = this.#story.packetOf(traceEvent);
+    return packet?.type === 'Raft' ? packet.message : null;
+  }
+
+  #noted(traceEvent: TraceEvent, { server, note }: Extract<Event, { type: 'Noted' }>): void {
+    const name = serverName(server);
+    if (note.type === 'VoteGranted' || note.type === 'VoteRefused') {
+      const request = this.#messageOf(traceEvent);
+      if (request?.body.type !== 'RequestVote') return;
+      const answer = note.type === 'VoteGranted' ? 'granted' : note.because.type;
+      this.#campaign(request.from, request.term)?.answers.set(name, answer);
+    } else if (note.type === 'Became' && note.role === 'leader') this.#campaigns.delete(name);
+    else if (note.type === 'Became' && note.role === 'follower') this.#gaveUp(traceEvent, server);
+  }
+
+  #delivered(traceEvent: TraceEvent): void {
+    const reply = this.#messageOf(traceEvent);
+    if (reply?.body.type !== 'RequestVoteReply' || reply.body.granted) return;
+    const campaign = this.#campaign(reply.to, reply.term);
+    if (!campaign || campaign.lostUs !== undefined) return;
+    const { cluster, lookup } = this.#story;
+    const { answers, refusers } = campaign;
+    const name = serverName(reply.to);
+    refusers.add(serverName(reply.from));
+    const { unreachable } = cluster.sideOf(name);
+    const possible = cluster.servers
+      .map((server) => server.name)
+      .filter((one) => answers.get(one) === 'granted' || !(refusers.has(one) || unreachable.includes(one)));
+    // With a rule off, fewer votes may be enough.
+    if (isMajority(cluster.count(possible, name)) || rulesOffAt(traceEvent, lookup).size > 0) return;
+    campaign.lostUs = traceEvent.atUs;
+    this.#tell(traceEvent, name, campaign, refusalReason(campaign));
+  }
+
+  #gaveUp(traceEvent: TraceEvent, id: number): void {
+    const { cluster } = this.#story;
+    const { name, term } = cluster.server(id);
+    const campaign = this.#campaign(id, cluster.previous?.term);
+    const message = this.#messageOf(traceEvent);
+    this.#campaigns.delete(name);
+    if (!campaign || !message) return;
+    // Another step of the same moment, such as the winner's, may have displaced the defeat.
+    const told = this.#story.steps.findLast(({ kind, names }) => kind === 'lost' && names.includes(name));
+    if (told && told.atUs >= (campaign.lostUs ?? Infinity)) return;
+    const winner = serverName(message.from);
+    if (term > campaign.term) this.#tell(traceEvent, name, campaign, () => `term ${term} has already begun`);
+    else this.#tell(traceEvent, name, campaign, () => `${winner} got enough votes first`, winner);
+  }
+
+  #tell(traceEvent: TraceEvent, name: string, { term }: Campaign, reason: Reason, ...others: string[]): void {
+    const say = (names: readonly string[]): Statement => ({
+      ...sentence(names, `${verb(names, 'loses', 'lose')} the election: ${reason(names)}.`),
+      claims: [mentions(...names, ...others)],
+    });
+    const once = `${name} lost ${reason([])} ${this.#story.changes}`;
+    const topic = `lost ${term} ${reason([])}`;
+    this.#story.tell(traceEvent, 'lost', [name], say, { topic, once, withinUs: TOGETHER_US });
+  }
+}
+
+function refusalReason({ answers, refusers }: Campaign): Reason {
+  const reasons = new Set([...refusers].map((name) => answers.get(name)));
+  if (reasons.has('LogBehind')) {
+    const more = reasons.has('AlreadyVoted') ? ', and the votes are split' : '';
+    return (names) => `${verb(names, 'its log is', 'their logs are')} behind${more}`;
+  }
+  return () => (reasons.has('AlreadyVoted') ? 'too many votes went to others' : 'too many servers refuse');
+}
