@@ -41,12 +41,16 @@ export interface ClusterLayer {
   readonly zones?: (frame: Frame) => Zone[];
   /** The least distance from the highest server of a ring to the lowest. */
   readonly ringHeight?: number;
+  /** Whether the links between the servers of a row rise above the outlines, each to a height of its own. */
+  readonly hasHighArches?: boolean;
+  /** All that it may draw on in this layout, if that changes with time. Notes keep off it. */
+  reserved?(view: LayerView): readonly Box[];
   /** The height that it needs below the servers and clients. */
   footer?(ui: ClusterUi, width: number): number;
   /** Sorts the servers of each zone. */
   rank?(id: string, ui: Styled): number;
   /** `texts` are the boxes of the servers, the clients and the earlier layers. */
-  place(view: LayerView, texts: readonly Box[]): PlacedLayer;
+  place(view: LayerView, texts: readonly Box[], outlines?: readonly Box[]): PlacedLayer;
 }
 
 export interface LayerRoom {
@@ -72,6 +76,8 @@ export interface LayerView {
 export interface PlacedLayer {
   /** What lines and messages must not cover. */
   readonly boxes: readonly Box[];
+  /** Its lines, as thin boxes. The texts of later layers keep off them. */
+  readonly outlines?: readonly Box[];
   /** `texts` are these boxes of the whole picture. */
   draw(texts: readonly Box[]): unknown;
 }

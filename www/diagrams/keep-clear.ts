@@ -7,7 +7,7 @@ import type { Size } from './types.ts';
 type Stretch = readonly [from: number, to: number];
 
 /** The part of the line from `a` to `b` that is inside a box; `undefined` if there is none. */
-function stretchIn(box: Box, a: Point, b: Point): Stretch | undefined {
+export function stretchIn(box: Box, a: Point, b: Point): Stretch | undefined {
   const [dx, dy] = [b.x - a.x || 1e-9, b.y - a.y || 1e-9];
   const [x1, x2] = [(box.x - a.x) / dx, (box.x + box.width - a.x) / dx];
   const [y1, y2] = [(box.y - a.y) / dy, (box.y + box.height - a.y) / dy];

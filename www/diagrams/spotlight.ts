@@ -29,6 +29,8 @@ export interface Spotlight {
   readonly key?: string;
   /** A leader shows its lease, as a bar that runs out by its own clock. */
   readonly hasLeases?: boolean;
+  /** A still keeps its heartbeats. */
+  readonly hasHeartbeats?: boolean;
   /** What the layers `arrows` and `quorums` draw. */
   readonly rounds?: readonly Round[];
   readonly quorums?: Quorums;
@@ -37,6 +39,9 @@ export interface Spotlight {
   /** These things have not been named yet, so they are not drawn. All else keeps its place. */
   readonly unnamed?: readonly Thing[];
 }
+
+/** An author's words have no other form than their text. */
+export const mentionsHeartbeats = (text: string): boolean => /heartbeat|心跳/i.test(text);
 
 export const isNamed = (thing: Thing, spotlight: Spotlight | undefined): boolean =>
   !spotlight?.unnamed?.includes(thing);

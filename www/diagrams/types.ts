@@ -124,6 +124,8 @@ export const UNTOUCHED = {
 export interface Annotator extends ClusterLayer {
   /** The servers and clients that the notes are about. A large cluster draws them one by one. */
   readonly names: readonly Name[];
+  /** The log indexes that must be in view. */
+  indexesAt(frame: Frame): readonly number[];
   layOutCluster(whole: Frame, ui: Ui): ClusterLayout;
   /** `frame` has the servers that are drawn. */
   inLogs(frame: Frame, ui: Ui, hasCluster: boolean): LogAnnotations;

@@ -5,7 +5,7 @@ import { isHidden, nameOf, translated } from '../diagrams/appearance.ts';
 import { colouredLines } from '../diagrams/coloured-text.ts';
 import { balanced } from '../diagrams/text-size.ts';
 import type { Scene } from '../scene/scene.ts';
-import { drawFigure, inWords } from '../state/figure/draw.ts';
+import { drawFigure, inWords, withAnnotations } from '../state/figure/draw.ts';
 import { isTimeless, PADDING } from '../state/figure/outline.ts';
 import { type Panel, panelsOf } from '../state/figure/panels.ts';
 import type { FigurePlan } from '../state/figure/plan.ts';
@@ -59,8 +59,9 @@ export function figureSvg(
       .join('; ');
   const ofPicture = plan.paintings.find((one) => one.description)?.description;
   const hasPanels = plan.cases.length + plan.stills.length > 0;
+  const summary = scene.alt || text || (!hasPanels && ofPicture);
   return renderer.picture(template, {
     title: title || 'Raft Playground',
-    description: scene.alt || text || (!hasPanels && ofPicture) || inWords(pictures, roles),
+    description: summary ? withAnnotations(summary, pictures) : inWords(pictures, roles),
   });
 }

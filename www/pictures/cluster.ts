@@ -4,20 +4,24 @@ import { spokenRounds } from '../diagrams/appearance/arrows.ts';
 import { clusterHeight, needsFullWidth } from '../diagrams/appearance/cluster-layout.ts';
 import { CLUSTER_LAYERS, layerSpotlight } from '../diagrams/appearance/layers.ts';
 import { spokenQuorums } from '../diagrams/appearance/quorums.ts';
+import { type IsSubject, withoutStrayHeartbeats } from '../diagrams/appearance/stray-heartbeats.ts';
 import { isHidden, type Styled } from '../diagrams/appearance.ts';
 import { clusterDiagram, layoutOf } from '../diagrams/cluster/cluster.ts';
 import { centredIn, centreOf } from '../diagrams/cluster/layout.ts';
 import { lostWritesIn, spokenLosses } from '../diagrams/history/lost-writes.ts';
 import { quorumsIn } from '../diagrams/history/quorums.ts';
-import { roundsIn, sentenceTimes } from '../diagrams/history/rounds.ts';
+import { type RoundOptions, roundsIn, sentenceTimes } from '../diagrams/history/rounds.ts';
 import { alikeOf, summarizeBySide } from '../diagrams/large-clusters.ts';
-import type { Spotlight } from '../diagrams/spotlight.ts';
+import { mentionsHeartbeats, type Spotlight } from '../diagrams/spotlight.ts';
 import type { Ui } from '../diagrams/types.ts';
 import type { SessionView } from '../engine/engine.ts';
 import type { Frame, Scenario } from '../generated/engine.ts';
+import { type Annotation, annotationsOf } from '../scenario/annotations.ts';
+import type { Scene } from '../scene/scene.ts';
 import { hasPlayButton } from '../state/figure/outline.ts';
-import type { DrawnServer } from '../state/figure/painters.ts';
+import type { DrawnServer, Painting, PaintRequest } from '../state/figure/painters.ts';
 import styles from '../style/cluster-layers.css?inline';
+import { FigureAnnotations } from './annotations.ts';
 import { withSize } from './areas.ts';
 import { refuseTogether, requireRaft, requireServers } from './checks.ts';
 import type { PictureDefinition } from './definition.ts';
@@ -29,53 +33,7 @@ export default {
   layers: CLUSTER_LAYERS,
   button: { label: 'Cluster', isCommon: true },
   styles,
-  paint(session, scene, { layers, appearance, range }) {
-    const scenario = session.scenario();
-    requireServers('cluster', scenario, { appearance });
-    if (layers.includes('quorums')) requireRaft('quorums', scenario);
-    refuseTogether(layers, 'quorums', 'voters');
-    const pastAt = pastOf(session, layers, { appearance }, range.fromUs);
-    const sentencesUs = layers.includes('arrows') ? sentenceTimes(session) : null;
-    return {
-      isUpright: true,
-      leastWidth: leastWidthOf(scenario, { appearance }),
-      ...(!needsFullWidth({ appearance }) && { column: 'main' }),
-      draw(ui, width, whole, room) {
-        const spotlight = layerSpotlight(layers, whole, scenario);
-        const past = pastAt(whole);
-        const isStill = ui.isStill || !hasPlayButton(scene);
-        // The sentence's spotlight must not change the height.
-        const steady = withSize({ ...ui, isStill, spotlight: { ...spotlight, ...past } }, 'cluster', {
-          width,
-          height: 0,
-        });
-        const height = room.height ?? clusterHeight(room.frame, steady, room.partitions);
-        const shown = withSize(
-          { ...ui, isStill, spotlight: { ...ui.spotlight, ...spotlight, ...past } },
-          'cluster',
-          {
-            width,
-            height,
-          },
-        );
-        // Arrows have their own crosses. At a sentence, the messages in flight belong to the next one.
-        const frame = sentencesUs
-          ? { ...whole, lost: [], messages: sentencesUs.includes(whole.atUs) ? [] : whole.messages }
-          : whole;
-        const facts = [
-          ...spokenRounds(past.rounds ?? [], ui),
-          ...spokenLosses(past.lostWrites ?? [], ui),
-          ...(past.quorums ? spokenQuorums(past.quorums, ui) : []),
-        ];
-        return {
-          height,
-          svg: clusterDiagram(frame, shown, () => {}),
-          servers: drawnServers(frame, shown),
-          ...(facts.length > 0 && { description: facts.join('; ') }),
-        };
-      },
-    };
-  },
+  paint,
   onStage({ viewModel, layers, panels }) {
     const { ui, frame, scenario } = viewModel;
     const past = pastOnStage(viewModel, layers)(frame);
@@ -83,6 +41,85 @@ export default {
     return panels.cluster({ ...viewModel, ui: { ...ui, spotlight } });
   },
 } satisfies PictureDefinition;
+
+function paint(session: SessionView, scene: Scene, request: PaintRequest): Painting {
+  const { layers, appearance, range } = request;
+  const scenario = session.scenario();
+  requireServers('cluster', scenario, { appearance });
+  if (layers.includes('quorums')) requireRaft('quorums', scenario);
+  refuseTogether(layers, 'quorums', 'voters');
+  const pastAt = pastOf(session, layers, { appearance }, range.fromUs);
+  const notes = new FigureAnnotations(scenario, request);
+  const restsUs = [
+    ...sentenceTimes(scenario),
+    ...annotationsOf(scenario).map(({ fromUs }) => fromUs),
+    range.toUs,
+  ];
+  return {
+    isUpright: true,
+    leastWidth: leastWidthOf(scenario, { appearance }),
+    ...(!needsFullWidth({ appearance }) && { column: 'main' }),
+    draw(ui, width, whole, room) {
+      const isStill = ui.isStill || !hasPlayButton(scene);
+      const isAtRest = isStill || restsUs.includes(whole.atUs);
+      const isSubject = heartbeatSubjects(ui, scene, notes.shownAt(whole.atUs));
+      const past = pastAt(whole, { includesFlights: isAtRest, isSubject });
+      const spotlight = { ...layerSpotlight(layers, whole, scenario), ...past };
+      // The sentence's spotlight must not change the height.
+      const steady = (height: number) =>
+        withSize({ ...ui, isStill, spotlight, annotations: undefined }, 'cluster', { width, height });
+      const planned = room.height ?? clusterHeight(room.frame, steady(0), room.partitions);
+      const {
+        annotations,
+        height: added,
+        spoken,
+      } = notes.inCluster(whole, steady(planned), room, ui.isStill);
+      const height = (room.height ?? legibleHeight(whole, steady(planned))) + added;
+      const shown = { ...steady(height), annotations, spotlight: { ...ui.spotlight, ...spotlight } };
+      let frame = isAtRest ? withoutStrayHeartbeats(whole, isSubject) : whole;
+      // Arrows have their own crosses, and at rest they stand for the messages in flight.
+      if (past.rounds) frame = { ...whole, lost: [], messages: isAtRest ? [] : whole.messages };
+      const facts = [
+        ...spokenRounds(past.rounds ?? [], ui),
+        ...spokenLosses(past.lostWrites ?? [], ui),
+        ...(past.quorums ? spokenQuorums(past.quorums, ui) : []),
+      ];
+      return {
+        height,
+        svg: clusterDiagram(frame, shown, () => {}),
+        servers: drawnServers(frame, shown),
+        annotations: spoken,
+        ...(facts.length > 0 && { description: facts.join('; ') }),
+      };
+    },
+  };
+}
+
+/** No room is planned for a reader's partition. If it would scale the text down, the picture grows instead. */
+function legibleHeight(frame: Frame, ui: Ui): number {
+  const { width, height } = ui.size.cluster;
+  if (layoutOf(frame, ui).size.width <= width) return height;
+  return Math.max(height, clusterHeight(frame, ui, [frame.groups]));
+}
+
+/** A figure is about the heartbeats on the links that it points at, or about all if its words mention them. */
+function heartbeatSubjects(
+  { spotlight }: Styled,
+  { caption, alt }: Scene,
+  notes: readonly Annotation[],
+): IsSubject {
+  const words = [
+    caption,
+    alt,
+    ...notes.filter(({ target }) => target.kind !== 'link').map(({ text }) => text),
+  ];
+  if (spotlight?.hasHeartbeats || mentionsHeartbeats(words.join())) return () => true;
+  const links = [
+    ...(spotlight?.links ?? []),
+    ...notes.flatMap(({ target }) => (target.kind === 'link' ? target : [])),
+  ];
+  return ({ from, to }) => links.some((link) => link.from === from && link.to === to);
+}
 
 /** Three servers fit into a narrow panel, unless something stands beside or between them. */
 function leastWidthOf({ servers }: Scenario, ui: Styled): number {
@@ -100,13 +137,13 @@ function pastOf(
   layers: readonly string[],
   ui: Styled,
   startUs: number,
-): (frame: Frame) => Spotlight {
+): (frame: Frame, options?: RoundOptions) => Spotlight {
   const rounds = layers.includes('arrows') && roundsIn(session, ui, startUs);
   const quorums = layers.includes('quorums') && quorumsIn(session);
   const lostWrites = !isHidden(ui, 'clients') && lostWritesIn(session);
-  return (frame) => ({
+  return (frame, options) => ({
     ...(lostWrites && { lostWrites: lostWrites(frame) }),
-    ...(rounds && { rounds: rounds(frame) }),
+    ...(rounds && { rounds: rounds(frame, options) }),
     ...(quorums && { quorums: quorums(frame) }),
   });
 }

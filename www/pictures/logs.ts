@@ -18,6 +18,7 @@ import type { Scene } from '../scene/scene.ts';
 import { hasPlayButton, NARROW, PADDING } from '../state/figure/outline.ts';
 import type { Painting, PaintRequest, PictureChoice } from '../state/figure/painters.ts';
 import styles from '../style/logs-layers.css?inline';
+import { FigureAnnotations, notedEntriesIn } from './annotations.ts';
 import { filledArea, withSize } from './areas.ts';
 import { refuseTogether, requireRaft, requireServers } from './checks.ts';
 import type { PictureDefinition, StageRequest } from './definition.ts';
@@ -94,11 +95,14 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
   if (hasState) requireRaft('state', scenario);
   const chosen = chosenLook(base, request);
   const lostWrites = lostWritesIn(session);
+  const notes = new FigureAnnotations(scenario, request);
+  const withNoted = notedEntriesIn(session, notes, request.stills);
   const row = hasState ? STATE_ROW : hasCluster ? HEIGHTS.compactRow : HEIGHTS.row;
   return {
     ...(!hasState && { column: 'side' }),
     leastWidth: base.hasOnlyTerms ? 200 : chosen.aside ? 360 : 300,
-    draw(ui, width, frame, room) {
+    draw(ui, width, given, room) {
+      const frame = ui.logFollows ? withNoted(given) : given;
       const lost = lostWrites(frame);
       const look = {
         ...chosen,
@@ -108,10 +112,16 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
       };
       const zoom = width + 2 * PADDING >= NARROW ? ZOOM : 1;
       const legend = isHidden(ui, 'legend') ? 0 : HEIGHTS.legend;
-      const needed = drawnCount(request.appearance.shownPart(room.frame)) * row + HEIGHTS.rest + legend;
+      const { annotations, height: added, spoken } = notes.inLogs(frame, ui, room, Math.floor(width / zoom));
+      const needed =
+        drawnCount(request.appearance.shownPart(room.frame)) * row + HEIGHTS.rest + legend + added;
       const size = { width: Math.floor(width / zoom), height: Math.min(needed, room.height ?? needed) };
       const height = Math.round(size.height * zoom);
-      const shown = { ...withLosses(ui, lost, frame), isStill: ui.isStill || !hasPlayButton(scene) };
+      const shown = {
+        ...withLosses(ui, lost, frame),
+        annotations,
+        isStill: ui.isStill || !hasPlayButton(scene),
+      };
       const drawn = stageLogs(frame, withSize(shown, 'logs', size), look, () => {});
       const facts = [
         ...(hasState ? spokenStates(summarizeBySide(frame, ui), ui) : []),
@@ -121,6 +131,7 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
       return {
         height,
         svg: svg`<svg width=${width} height=${height} viewBox="0 0 ${size.width} ${size.height}">${drawn}</svg>`,
+        annotations: spoken,
         description: facts.join('; '),
       };
     },

@@ -4,12 +4,17 @@
 import { hasWindow, type Picture } from '../diagrams/show.ts';
 import { settingValue } from '../engine/settings.ts';
 import { driftOf } from '../explain/server-health.ts';
-import type { Frame, ServerFrame } from '../generated/engine.ts';
+import type { Frame, Scenario, ServerFrame } from '../generated/engine.ts';
 import { type State, stagePanelOf } from './state.ts';
 import type { StoryView } from './story.ts';
 
 /** The first time that needs a full render. */
-export function stillUntilUs(state: State, frame: Frame, story: StoryView | null): number {
+export function stillUntilUs(
+  state: State,
+  frame: Frame,
+  story: StoryView | null,
+  { script }: Scenario,
+): number {
   const { scene, lessonProgress } = state;
   const step = story?.steps[story.at];
   const mayShowLeases =
@@ -33,6 +38,7 @@ export function stillUntilUs(state: State, frame: Frame, story: StoryView | null
     story?.restUs,
     frame.scenarioEndUs,
     lessonProgress?.atUs,
+    script.find(({ atUs, command }) => command.type === 'note' && atUs > frame.atUs)?.atUs,
   ];
   let untilUs = Infinity;
   for (const atUs of changes) if (atUs && atUs > frame.atUs) untilUs = Math.min(untilUs, atUs);

@@ -33,6 +33,7 @@ import type { Inspection, Inspector } from './inspection.ts';
 import { OverwrittenEntries } from './overwritten.ts';
 import { isSilentAndPaused, keepsSentence, NO_STORY, ownStory } from './own-story.ts';
 import { runsOn } from './running.ts';
+import { stageAnnotations } from './stage-annotations.ts';
 import { stageNames } from './stage-names.ts';
 import { isOwnRun, playsAnswer, type State, uiOf } from './state.ts';
 import { mayShow, stillUntilUs } from './still-until.ts';
@@ -192,13 +193,14 @@ export class ViewModelBuilder {
     if (story && (hasOwnStory(state.scene) || keepsSentence(state)))
       story = ownStory(story, frame, parts.scenario, state.scene);
     this.#still = playsOnStage
-      ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, story) }
+      ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, story, parts.scenario) }
       : null;
+    const annotations = stageAnnotations(state, parts.scenario);
     const reached = this.#reach(parts.text, frame);
     const inspection = this.#inspect(state, frame, parts.text);
     const said = (isOnStage && inspection?.conclusion) || story?.steps[story.at];
     return {
-      frame: logFrom === null ? this.#withClaimedEntries(frame, said) : frame,
+      frame: logFrom === null ? this.#withClaimedEntries(frame, said, annotations) : frame,
       violation,
       story,
       fingerprint: state.scene.overlay === 'verdict' ? this.session.fingerprint() : null,
@@ -208,6 +210,7 @@ export class ViewModelBuilder {
       ui: {
         ...uiOf(state),
         names: stageNames(state, parts.scenario),
+        annotations,
         window: spaceTime.window,
         atUs: playing ? state.scene.atUs : frame.atUs,
         motion: this.#still?.motion,
@@ -262,9 +265,10 @@ export class ViewModelBuilder {
   }
 
   /** A frame has only the end of long logs. If the sentence is about earlier entries, this one begins with them. */
-  #withClaimedEntries(frame: Frame, said: Statement | undefined): Frame {
+  #withClaimedEntries(frame: Frame, said: Statement | undefined, annotations: Ui['annotations']): Frame {
+    const noted = annotations?.indexesAt(frame) ?? [];
     const named = said ? (frame.saidAbout?.entries ?? []) : [];
-    const first = Math.min(...indexesOf(said?.claims ?? []), ...named.map(({ index }) => index));
+    const first = Math.min(...noted, ...indexesOf(said?.claims ?? []), ...named.map(({ index }) => index));
     if (first >= this.#logFrom) return frame;
     return this.session.frame(first, Math.min(lastIndexOf(frame) + 1 - first, MOST_ENTRIES));
   }

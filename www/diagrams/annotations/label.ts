@@ -24,6 +24,10 @@ export function annotationLabel(text: string, maxWidth: number): AnnotationLabel
   };
 }
 
+/** Whether the label is too narrow for one of its words. Chinese and Japanese can break between any letters. */
+export const breaksWord = ({ lines }: AnnotationLabel, text: string): boolean =>
+  text.split(/[\s\u3000-\u9fff\uff00-\uffef]+/).some((word) => !lines.some((line) => line.includes(word)));
+
 /** Where the line to `anchor` leaves a label. It avoids the rounded corners. */
 export function pointerStart({ x, y, width, height }: Box, anchor: Point): Point {
   const isBeside = anchor.y > y && anchor.y < y + height;

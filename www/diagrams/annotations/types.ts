@@ -4,9 +4,10 @@ import type { LogGrid } from '../logs/grid.ts';
 
 /** The heights are the same at every moment. */
 export interface LogAnnotations {
-  /** Above the indexes, and below the legend. */
+  /** Above the indexes, and below the last row. A part of the latter is before the legend. */
   readonly top: number;
   readonly bottom: number;
+  readonly beforeLegend: number;
   above(server: string): number;
   below(server: string): number;
   /** The indexes that must be in view. */

@@ -1,32 +1,32 @@
-// The layer `arrows`: messages as labelled arrows that stay. Several rounds are numbered, and a key below has their words.
+// The layer `arrows`: messages as labelled arrows that stay. Rounds that share their links are numbered, and a key below has their words.
 
 import { svg, type TemplateResult } from 'lit-html';
 import { type ClusterLayer, type LayerView, labelOf, nameOf, type Styled } from '../appearance.ts';
 import { centreOf } from '../cluster/layout.ts';
 import { pathOf } from '../cluster/message-paths.ts';
-import { isLand } from '../cluster/zones.ts';
-import { type Box, overlap, type Path, pointOnPath, round, type Size, shorten } from '../geometry.ts';
-import { MOST_ROUNDS, type Round } from '../history/types.ts';
+import { type Box, overlap, type Path, round, type Size } from '../geometry.ts';
+import { MOST_ROUNDS, type Round, type RoundLink } from '../history/types.ts';
 import { boxAround, freePlace, lineWithGaps, type Place } from '../keep-clear.ts';
+import { grown, segmentsOf } from '../segments.ts';
 import { classes } from '../selectable.ts';
 import { fitted, textWidth } from '../text-size.ts';
 import { termClass } from '../types.ts';
+import { boxBeside, clearPart, shores, TIP } from './arrow-paths.ts';
 
 const FONT_SIZE = 11.5;
-/** How far the arrows of a link that is used in both directions bend apart. */
-const BEND = 20;
-const KEY_LINE = 16;
+const LINE = 16;
 const KEY_GAP = 14;
-const SAMPLES = Array.from({ length: 25 }, (_, i) => i / 24);
-/** The room for an arrowhead or a cross, in any direction. */
-const TIP = { width: 14, height: 14 };
+/** The share of its way that the arrow of a message in flight covers. */
+const IN_FLIGHT = 0.85;
 
 interface Arrow {
   readonly path: Path;
+  /** The part that is drawn. */
+  readonly points: readonly Place[];
   /** The latest of its rounds, and the numbers of all. */
   readonly round: Round;
   readonly numbers: readonly number[];
-  readonly isLost: boolean;
+  readonly fate: RoundLink['fate'];
 }
 
 interface RoundLabel {
@@ -37,36 +37,30 @@ interface RoundLabel {
 
 export const ARROWS: ClusterLayer = {
   ringHeight: 165,
+  hasHighArches: true,
   // A picture that moves keeps the room for the longest key.
-  footer({ isStill, spotlight }, width) {
-    const lines = isStill ? keyLines(spotlight?.rounds ?? [], width).length : MOST_ROUNDS / keyColumns(width);
-    return lines * KEY_LINE;
-  },
-  place(view, texts) {
+  footer: ({ isStill, spotlight }, width) =>
+    LINE * (isStill ? keyLines(spotlight?.rounds ?? [], width, true).length : mostKeyLines(width)),
+  // The labels give way to notes.
+  reserved: () => [],
+  place(view, texts, outlines = []) {
     const rounds = view.ui.spotlight?.rounds ?? [];
-    const { size } = view.layout;
-    const arrows = [...arrowsOf(rounds, view).values()].map((arrow) => ({
-      ...arrow,
-      points: clearPart(arrow.path, [...texts, ...marksAbove(view)]),
-    }));
-    const tips = arrows.flatMap(({ points }) => points.slice(-1).map((tip) => boxAround(tip, TIP)));
-    const taken = [...texts, ...tips, ...outlines(view)];
-    const labels = keyOf(rounds, size);
-    for (const { path, round: one, numbers } of arrows) {
-      const text =
-        rounds.length > 1 ? numbers.join(', ') : fitted([one.text], size.width / 2, FONT_SIZE, true);
-      const shape = { width: textWidth(text, FONT_SIZE, true) + 4, height: 16 };
-      const at = freePlace(path, 0.55, shape, [...taken, ...labels.map(({ box }) => box)], size);
-      const box = at && boxAround(at, shape);
-      const isOnPath = box && SAMPLES.some((t) => overlap(box, boxAround(pointOnPath(path, t), TIP)));
-      // The words of a broadcast need not be on each of its arrows.
-      if (box && (isOnPath || !labels.some((label) => label.text === text)))
-        labels.push({ text, box, round: one });
-    }
+    const { size, servers, r } = view.layout;
+    const arrows = arrowsOf(rounds, view, [...texts, ...marksAbove(view)]);
+    const key = keyOf(rounds, size, view.ui.isStill ?? false);
+    const taken = [
+      ...texts,
+      ...outlines,
+      ...shores(view.layout),
+      ...key.map(({ box }) => box),
+      ...arrows.flatMap(({ points }) => points.slice(-1).map((tip) => boxAround(tip, TIP))),
+      ...servers.map((at) => boxAround(at, { width: 2 * (r + 7), height: 2 * (r + 7) })),
+    ];
+    const labels = [...key, ...labelArrows(arrows, key.length > 0, taken, size)];
     return {
       boxes: labels.map(({ box }) => box),
       draw: (all) => [
-        ...arrows.map((arrow) => drawArrow(arrow, arrow.points, all)),
+        ...arrows.map((arrow) => drawArrow(arrow, all)),
         ...labels.map(
           ({ text, box, round: one }) =>
             svg`<text class="round-label ${colourOf(one)}" x=${round(box.x + box.width / 2)} y=${round(box.y + 12)} font-size=${FONT_SIZE}>${text}</text>`,
@@ -76,6 +70,44 @@ export const ARROWS: ClusterLayer = {
   },
 };
 
+const widthOf = (text: string): number => textWidth(text, FONT_SIZE, true);
+
+/** A label stands beside its arrow, or else in a gap of it. A reason is given once, and other arrows of its round only say "no". */
+function labelArrows(
+  arrows: readonly Arrow[],
+  isNumbered: boolean,
+  obstacles: readonly Box[],
+  area: Size,
+): RoundLabel[] {
+  const taken = [...obstacles];
+  const lines = arrows.flatMap(({ path }) => segmentsOf(path));
+  const labels = new Map<Arrow, RoundLabel>();
+  const isSaid = (text: string) => [...labels.values()].some((label) => label.text === text);
+  const beside = (arrow: Arrow, shape: Size) => boxBeside(arrow.points, shape, taken, lines, area);
+  const anywhere = (arrow: Arrow, shape: Size) => {
+    const at = freePlace(arrow.path, 0.55, shape, taken, area);
+    return at && boxAround(at, shape);
+  };
+  for (const [find, isBrief] of [
+    [beside, false],
+    [anywhere, false],
+    [beside, true],
+    [anywhere, true],
+  ] as const)
+    for (const arrow of arrows) {
+      const { text: whole, brief } = arrow.round;
+      const text = isNumbered ? arrow.numbers.join(', ') : isBrief ? brief : whole;
+      if (labels.has(arrow) || (!isBrief && isSaid(text))) continue;
+      const box = find(arrow, { width: widthOf(text) + 4, height: LINE });
+      if (!box) continue;
+      // The words of a broadcast need not be on each of its arrows.
+      if (isSaid(text) && !arrow.points.some((at) => overlap(grown(box, 6), boxAround(at, TIP)))) continue;
+      labels.set(arrow, { text, box, round: arrow.round });
+      taken.push(box);
+    }
+  return arrows.flatMap((arrow) => labels.get(arrow) ?? []);
+}
+
 /** The crowns and crosses above the servers. */
 function marksAbove({ frame, layout }: LayerView): Box[] {
   return frame.servers
@@ -84,36 +116,32 @@ function marksAbove({ frame, layout }: LayerView): Box[] {
     .map(({ x, y }) => boxAround({ x, y: y - layout.r - 10 }, TIP));
 }
 
-/** The servers with their timers, and the shores of the islands. */
-function outlines({ layout }: LayerView): Box[] {
-  const side = 2 * (layout.r + 7);
-  const shores = layout.grounds.filter(isLand).flatMap(({ box }) => [
-    { ...box, width: 1 },
-    { ...box, height: 1 },
-    { ...box, x: box.x + box.width - 1, width: 1 },
-    { ...box, y: box.y + box.height - 1, height: 1 },
-  ]);
-  return [...layout.servers.map((at) => boxAround(at, { width: side, height: side })), ...shores];
+/** Words are clear if each link has one arrow, or if there is only a request and its reply. */
+function needsNumbers(rounds: readonly Round[]): boolean {
+  const links = rounds.flatMap(({ links }) =>
+    links.map(({ from, to }) => (rounds.length > 2 ? [from, to].sort() : [from, to]).join()),
+  );
+  return new Set(links).size < links.length;
 }
 
-/** An arrow starts and ends beyond the texts that are in the way of its ends. */
-function clearPart(path: Path, texts: readonly Box[]): Place[] {
-  const points = SAMPLES.map((t) => pointOnPath(path, t));
-  const isCovered = (at: Place, size: Size) => texts.some((box) => overlap(box, boxAround(at, size)));
-  const last = points.findLastIndex((at) => !isCovered(at, TIP));
-  const first = points.slice(0, last / 2).findLastIndex((at) => isCovered(at, { width: 2, height: 2 }));
-  return points.slice(first + 1, last + 1);
-}
-
-/** At least so many rounds share a line of the key. */
+/** At least so many rounds share a line of a moving picture's key. */
 const keyColumns = (width: number): number => (width < 420 ? 2 : 3);
+const mostKeyLines = (width: number): number => MOST_ROUNDS / keyColumns(width);
 
-function keyLines(rounds: readonly Round[], width: number) {
+/** Texts are shortened only if the key would outgrow its room. */
+function keyLines(rounds: readonly Round[], width: number, canGrow: boolean) {
+  if (!needsNumbers(rounds)) return [];
+  const whole = flowedKey(rounds, width, width);
+  return canGrow || whole.length <= mostKeyLines(width)
+    ? whole
+    : flowedKey(rounds, width, width / keyColumns(width) - KEY_GAP);
+}
+
+function flowedKey(rounds: readonly Round[], width: number, widestItem: number) {
   const lines: { width: number; items: { text: string; x: number; width: number; round: Round }[] }[] = [];
-  if (rounds.length < 2) return lines;
   for (const [i, one] of rounds.entries()) {
-    const text = fitted([`${i + 1}. ${one.text}`], width / keyColumns(width) - KEY_GAP, FONT_SIZE, true);
-    const item = { text, x: 0, width: textWidth(text, FONT_SIZE, true), round: one };
+    const text = fitted([`${i + 1}. ${one.text}`, `${i + 1}. ${one.brief}`], widestItem, FONT_SIZE, true);
+    const item = { text, x: 0, width: widthOf(text), round: one };
     const line = lines.at(-1);
     if (line && line.width + KEY_GAP + item.width <= width) {
       line.items.push({ ...item, x: line.width + KEY_GAP });
@@ -124,64 +152,64 @@ function keyLines(rounds: readonly Round[], width: number) {
 }
 
 /** The key is centred at the bottom. */
-function keyOf(rounds: readonly Round[], size: Size): RoundLabel[] {
-  return keyLines(rounds, size.width).flatMap((line, i, { length }) =>
+function keyOf(rounds: readonly Round[], size: Size, canGrow: boolean): RoundLabel[] {
+  return keyLines(rounds, size.width, canGrow).flatMap((line, i, { length }) =>
     line.items.map(({ text, x, width, round: one }) => ({
       text,
       round: one,
       box: {
         x: (size.width - line.width) / 2 + x,
-        y: size.height - (length - i) * KEY_LINE,
+        y: size.height - (length - i) * LINE,
         width,
-        height: KEY_LINE,
+        height: LINE,
       },
     })),
   );
 }
 
-const colourOf = ({ term }: Round): string => termClass(term ?? 0);
+const colourOf = ({ kind, term }: Round): string =>
+  kind === 'granted' || kind === 'refused' ? kind : termClass(term ?? 0);
 
-/** One arrow for each direction of a link. It has the look of its latest round. */
-function arrowsOf(rounds: readonly Round[], { layout }: LayerView): Map<string, Arrow> {
-  const used = new Set(rounds.flatMap(({ links }) => links.map(({ from, to }) => from + to)));
+/** One arrow for each direction of a link. It has the look of its latest round, unless an earlier one is a snapshot. */
+function arrowsOf(rounds: readonly Round[], { layout }: LayerView, texts: readonly Box[]): Arrow[] {
   const arrows = new Map<string, Arrow>();
   for (const [i, one] of rounds.entries())
-    for (const { from, to, isLost } of one.links) {
+    for (const { from, to, fate } of one.links) {
       const path = pathOf(layout, { from, to });
       if (!path) continue;
-      const [origin, aside] = [path.start, shorten(path.start, path.end, 0, 0, BEND)[0]];
-      const control = used.has(to + from)
-        ? { x: path.control.x + aside.x - origin.x, y: path.control.y + aside.y - origin.y }
-        : path.control;
-      const numbers = [...(arrows.get(from + to)?.numbers ?? []), i + 1];
-      arrows.set(from + to, { path: { ...path, control }, round: one, numbers, isLost });
+      const earlier = arrows.get(from + to);
+      const whole = earlier?.points ?? clearPart(path, texts);
+      const points =
+        fate === 'flying' && !earlier ? whole.slice(0, Math.ceil(IN_FLIGHT * whole.length)) : whole;
+      const numbers = [...(earlier?.numbers ?? []), i + 1];
+      arrows.set(from + to, {
+        path,
+        points,
+        round: earlier?.round.kind === 'snapshot' ? earlier.round : one,
+        numbers,
+        fate,
+      });
     }
-  return arrows;
+  return [...arrows.values()];
 }
 
-function drawArrow(
-  { round: one, isLost }: Arrow,
-  points: readonly Place[],
-  texts: readonly Box[],
-): TemplateResult {
+function drawArrow({ round: one, fate, points }: Arrow, texts: readonly Box[]): TemplateResult {
   const tip = points.at(-1);
   if (!tip) return svg``;
-  return svg`<g class=${classes('round', colourOf(one), one.isReply && 'answer', isLost && 'is-lost')}>
-    <path class="shaft" d=${lineWithGaps(points, texts)} />
-    <path class="tip" d=${isLost ? 'M-4 -4l8 8m0 -8l-8 8' : 'M3 0L-6 -4V4Z'} transform="translate(${round(tip.x)} ${round(tip.y)}) rotate(${round(tip.turn)})" /></g>`;
+  const isBulky = one.kind === 'snapshot';
+  const head = isBulky ? 'M7 0L-6 -7V7Z' : 'M3 0L-6 -4V4Z';
+  return svg`<g class=${classes('round', colourOf(one), one.kind === 'reply' && 'answer', isBulky && 'bulky', `is-${fate}`)}>
+    <path class="shaft" d=${lineWithGaps(points, isBulky ? texts.map((box) => grown(box, 2)) : texts)} />
+    <path class="tip" d=${fate === 'lost' ? 'M-4 -4l8 8m0 -8l-8 8' : head} transform="translate(${round(tip.x)} ${round(tip.y)}) rotate(${round(tip.turn)})" /></g>`;
 }
 
 /** The arrows for a screen reader. */
 export function spokenRounds(rounds: readonly Round[], ui: Styled): string[] {
   return rounds.flatMap(({ text, links }) =>
-    links.map(({ from, to, isLost }) =>
-      labelOf(
-        ui,
-        '# to #: #',
-        nameOf(ui, from),
-        nameOf(ui, to),
-        isLost ? labelOf(ui, '# (lost)', text) : text,
-      ),
-    ),
+    links.map(({ from, to, fate }) => {
+      const said =
+        fate === 'arrived' ? text : labelOf(ui, fate === 'lost' ? '# (lost)' : '# (in flight)', text);
+      return labelOf(ui, '# to #: #', nameOf(ui, from), nameOf(ui, to), said);
+    }),
   );
 }

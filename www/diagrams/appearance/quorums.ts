@@ -18,7 +18,7 @@ import { classes } from '../selectable.ts';
 import { countText } from '../sequence/words.ts';
 import { fitted, lineBox, textWidth } from '../text-size.ts';
 import { termClass } from '../types.ts';
-import { countBaseline, outline } from './voters.ts';
+import { countBaseline, outline, outlineEdges, rowBoxes } from './voters.ts';
 
 const FONT_SIZE = 11.5;
 const NONE: Quorums = { commit: null, election: null };
@@ -52,6 +52,13 @@ export const QUORUMS: ClusterLayer = {
     if (membersOf(commit).includes(id)) return hasVoted ? 1 : 0;
     return hasVoted ? 2 : 3;
   },
+  reserved(view) {
+    const { width } = view.layout.size;
+    const captions = [false, true].map((isBelow) =>
+      lineBox({ x: width / 2, y: countBaseline(isBelow, view, 8) }, width),
+    );
+    return [...rowBoxes(view), ...captions];
+  },
   place(view) {
     const { layout, ui } = view;
     const quorums = ui.spotlight?.quorums ?? NONE;
@@ -76,6 +83,9 @@ export const QUORUMS: ClusterLayer = {
         <path class=${classes('set', layout.grounds.some(isLand) && 'on-land')} d=${outline(drawnMembers(quorum, view), isBelow, view)} />${text}</g>`;
     return {
       boxes: [commit, election, both].flatMap((one) => (one ? one.box : [])),
+      outlines: [quorums.commit, quorums.election].flatMap((one, i) =>
+        one ? outlineEdges(drawnMembers(one, view), i > 0, view) : [],
+      ),
       draw: () => [
         quorums.commit && commit ? set(quorums.commit, false, commit.drawn) : nothing,
         quorums.election && election ? set(quorums.election, true, election.drawn) : nothing,

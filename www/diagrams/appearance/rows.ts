@@ -20,6 +20,8 @@ const CLIENT = { width: 126, height: 28, distance: 14 };
 const WIDEST_CLIENT = 280;
 /** The room above a row for the messages that pass over servers. */
 const HEADROOM = 18;
+/** What labelled arrows need in addition, above each row. */
+const ARCH_ROOM = 34;
 const WIDEST_PITCH = 150;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
@@ -38,9 +40,14 @@ export function cellWithLayers(look: ServerLayout, ui: Styled): Size & { readonl
   };
 }
 
+export const hasHighArches = ({ appearance }: Styled): boolean =>
+  appearance?.layers.some((layer) => layer.hasHighArches) ?? false;
+
 /** The least size of a zone that has at most `most` servers or clients in a row. */
 function blockOf(zone: Zone, most: number, head: number, look: ServerLayout, ui: Styled) {
-  const cell = cellWithLayers(look, ui);
+  const own = cellWithLayers(look, ui);
+  const arches = hasHighArches(ui) && most > 2 ? ARCH_ROOM : 0;
+  const cell = { ...own, height: own.height + arches, top: own.top + arches };
   const rows = Math.ceil(zone.servers.length / most);
   const columns = Math.ceil(zone.servers.length / Math.max(1, rows));
   const clientWidth =
@@ -157,7 +164,7 @@ export function layOutInRows(zones: readonly Zone[], given: Size, footer: number
     ...places,
     grounds,
     size,
-    arch: (a: Point, b: Point) => arch(a, b, places.servers, look.r),
+    arch: (a: Point, b: Point) => arch(a, b, places.servers, look.r, hasHighArches(ui)),
   };
 }
 
@@ -195,12 +202,19 @@ function seatsOf(
 }
 
 /** The way between two servers of a row, if others stand between them or a message would not fit there. */
-function arch(a: Point, b: Point, all: readonly Point[], r: number): Path | undefined {
-  const between = all.filter(({ x, y }) => y === a.y && (x - a.x) * (x - b.x) < 0).length;
+function arch(a: Point, b: Point, all: readonly Point[], r: number, isHigh: boolean): Path | undefined {
+  const between = all.filter(({ x, y }) => Math.abs(y - a.y) < 1 && (x - a.x) * (x - b.x) < 0).length;
   if (a.y !== b.y || (between === 0 && Math.abs(b.x - a.x) > 2 * r + 44)) return undefined;
-  const out = 0.71 * (r + 9);
-  const aside = Math.sign(b.x - a.x) * out;
-  const apex = r + (between === 0 ? 4 : Math.min(32, 20 + 4 * between));
+  let [out, reach] = [0.71 * (r + 9), 0.71 * (r + 9)];
+  let apex = r + (between === 0 ? 4 : Math.min(32, 20 + 4 * between));
+  if (isHigh) {
+    // Longer arches start steeper and rise higher, and the way back lies inside, so that none of them cross.
+    const level = 2 * Math.min(between, 2) + (b.x > a.x ? 1 : 0);
+    const angle = 0.15 + 0.2 * level;
+    [out, reach] = [Math.sin(angle) * (r + 10), Math.cos(angle) * (r + 10)];
+    apex = between === 0 ? out + 3 : Math.min(r + 16 + 12 * level, a.y - 4);
+  }
+  const aside = Math.sign(b.x - a.x) * reach;
   return {
     start: { x: a.x + aside, y: a.y - out },
     control: { x: (a.x + b.x) / 2, y: a.y + out - 2 * apex },

@@ -5,22 +5,38 @@ import { currentConfiguration, leaderOf, majorities, reachedBy } from '../../exp
 import { type Majority, ONE_BY_ONE } from '../../generated/engine.ts';
 import { type ClusterLayer, type LayerView, labelOf, nameOf } from '../appearance.ts';
 import { isLand } from '../cluster/zones.ts';
-import { interpolate, type Point, round } from '../geometry.ts';
+import { type Box, interpolate, type Point, round } from '../geometry.ts';
 import { confirmedCopies } from '../logs/copies.ts';
+import { grown } from '../segments.ts';
 import { classes } from '../selectable.ts';
 import { fitted, textWidth } from '../text-size.ts';
 import type { Label } from './labels.ts';
-import { cellWithLayers } from './rows.ts';
+import { cellWithLayers, hasHighArches } from './rows.ts';
 
 const DOT_PITCH = 11;
+const WIDEST_COUNT = 340;
 
 export const VOTERS: ClusterLayer = {
   room: { above: 11, below: 11, beside: 3, edge: 20 },
+  reserved(view) {
+    const width = Math.min(WIDEST_COUNT, view.layout.size.width);
+    const line = (x: number, baseline: number) => ({ x, y: baseline - 12, width, height: 16 });
+    return [
+      ...rowBoxes(view),
+      line(0, countBaseline(false, view)),
+      line(0, onlyCountBaseline(view)),
+      line(view.layout.size.width - width, countBaseline(true, view)),
+    ];
+  },
   place(view) {
     const { sets, label } = tally(view);
     const titles: Label[] = sets.length > 1 ? ['old voters', 'new voters'] : ['voters'];
     const placed = [...sets].reverse().map((set, i) => voterSet(set, titles[i] as Label, label, i > 0, view));
-    return { boxes: placed.map(({ box }) => box), draw: () => placed.map(({ drawn }) => drawn) };
+    return {
+      boxes: placed.map(({ box }) => box),
+      outlines: placed.flatMap(({ edges }) => edges),
+      draw: () => placed.map(({ drawn }) => drawn),
+    };
   },
 };
 
@@ -61,15 +77,24 @@ function voterSet(
   const dots = voters.length > ONE_BY_ONE ? [] : voters;
   const dotsWidth = dots.length * DOT_PITCH + 4;
   const count = `${labelOf(ui, label, counted.length, voters.length)}${counted.length >= needed ? ' ✓' : ''}`;
-  const text = fitted([`${labelOf(ui, title)}: ${count}`], layout.size.width - dotsWidth - 28, 11.5, true);
+  const text = fitted(
+    [`${labelOf(ui, title)}: ${count}`],
+    Math.min(WIDEST_COUNT + 14, layout.size.width) - dotsWidth - 28,
+    11.5,
+    true,
+  );
   const width = dotsWidth + textWidth(text, 11.5, true);
   const [start, direction] = isNew ? [layout.size.width - 14, -1] : [14, 1];
-  const y = round(countBaseline(isNew, view));
+  const y = round(title === 'voters' ? onlyCountBaseline(view) : countBaseline(isNew, view));
   const drawn = svg`<g class=${classes('voters', isNew && 'incoming')} role="img" aria-label="${labelOf(ui, title)} ${voters.map((id) => nameOf(ui, id)).join(', ')}: ${count}">
     <path class=${classes('set', layout.grounds.some(isLand) && 'on-land')} d=${outline(voters, isNew, view)} />
     ${dots.map((_, i) => svg`<circle class=${classes('dot', i < counted.length && 'counted')} r="3.6" cx=${start + (isNew ? 8 - dotsWidth : 4) + i * DOT_PITCH} cy=${y - 4} />`)}
     <text x=${start + direction * dotsWidth} y=${y}>${text}</text></g>`;
-  return { drawn, box: { x: isNew ? start - width : start, y: y - 12, width, height: 16 } };
+  return {
+    drawn,
+    edges: outlineEdges(voters, isNew, view),
+    box: { x: isNew ? start - width : start, y: y - 12, width, height: 16 },
+  };
 }
 
 /** Above the servers, a count leaves this much room for the messages that arc over them. */
@@ -77,8 +102,15 @@ const MESSAGE_ROOM = 36;
 
 /** A count is at the edge of the picture, but stays near its set if the picture is much higher than the servers. */
 export function countBaseline(isNew: boolean, { layout, ui }: LayerView, above = MESSAGE_ROOM): number {
-  const edge = isNew ? Math.max(...layout.grounds.map(({ box }) => box.y + box.height)) + 15 : 14;
-  if (layout.grounds.some(isLand) || !ui.appearance?.hidden.includes('clients')) return edge;
+  const edge = isNew
+    ? Math.max(...layout.grounds.map(({ box }) => box.y + box.height)) + 15
+    : Math.min(...layout.grounds.map(({ box }) => box.y)) - 7;
+  if (
+    layout.grounds.some(isLand) ||
+    (hasHighArches(ui) && !isNew) ||
+    !ui.appearance?.hidden.includes('clients')
+  )
+    return edge;
   const cell = cellWithLayers(layout, ui);
   const tops = layout.servers.map(({ y }) => y - cell.top);
   return isNew
@@ -86,13 +118,50 @@ export function countBaseline(isNew: boolean, { layout, ui }: LayerView, above =
     : Math.max(edge, Math.min(...tops) - above);
 }
 
+/** High arches would separate a count from its set, so it stands below if no other count is there. */
+function onlyCountBaseline(view: LayerView): number {
+  if (!hasHighArches(view.ui) || view.layout.grounds.some(isLand)) return countBaseline(false, view);
+  return Math.max(...rowBoxes(view).map(({ y, height }) => y + height)) + 11;
+}
+
+/** What the outlines of each row can enclose. */
+export function rowBoxes({ layout, ui }: LayerView): Box[] {
+  const cell = cellWithLayers(layout, ui);
+  return [...new Set(layout.servers.map(({ y }) => y))].map((y) => {
+    const xs = layout.servers.filter((at) => at.y === y).map(({ x }) => x);
+    const [left, right] = [Math.min(...xs), Math.max(...xs)];
+    return {
+      x: left - cell.width / 2 - 2,
+      y: y - cell.top,
+      width: right - left + cell.width + 4,
+      height: cell.height,
+    };
+  });
+}
+
+export const outline = (members: readonly string[], isNew: boolean, view: LayerView): string =>
+  outlineCorners(members, isNew, view).map(rounded).join('');
+
+/** The sides of an outline as thin boxes, and its rounded corners. */
+export function outlineEdges(members: readonly string[], isNew: boolean, view: LayerView): Box[] {
+  const between = (a: Point, b: Point): Box => ({
+    x: Math.min(a.x, b.x),
+    y: Math.min(a.y, b.y),
+    width: Math.abs(a.x - b.x) + 1,
+    height: Math.abs(a.y - b.y) + 1,
+  });
+  return outlineCorners(members, isNew, view).flatMap((corners) =>
+    corners.flatMap((at, i) => [between(at, corners.at(i - 1) as Point), grown(between(at, at), CORNER / 2)]),
+  );
+}
+
 /** One shape for the members in each row. It passes the servers between them as a narrow band: the new set below, the old one above. */
-export function outline(members: readonly string[], isNew: boolean, { layout, ui }: LayerView): string {
+function outlineCorners(members: readonly string[], isNew: boolean, { layout, ui }: LayerView): Point[][] {
   const cell = cellWithLayers(layout, ui);
   // The two sets differ by a few pixels on each side, so that their outlines never coincide.
   const half = cell.width / 2 + (isNew ? -2 : 2);
   const seats = layout.servers.map((at, i) => ({ ...at, isMember: members.includes(layout.names[i] ?? '') }));
-  let path = '';
+  const shapes: Point[][] = [];
   for (const y of new Set(seats.map((seat) => seat.y))) {
     const [top, bottom] = [y - cell.top, y - cell.top + cell.height];
     const [base, band, far] = isNew ? [bottom - 1, bottom - 4, top + 8] : [top + 1, top + 4, bottom - 8];
@@ -103,11 +172,9 @@ export function outline(members: readonly string[], isNew: boolean, { layout, ui
       if (isMember && !row[i + 1]?.isMember) corners.push({ x: x + half, y: far }, { x: x + half, y: band });
     }
     if (corners.length > 0)
-      path += rounded(
-        corners.map((at, i) => (i === 0 || i === corners.length - 1 ? { ...at, y: base } : at)),
-      );
+      shapes.push(corners.map((at, i) => (i === 0 || i === corners.length - 1 ? { ...at, y: base } : at)));
   }
-  return path;
+  return shapes;
 }
 
 /** A rounder corner would cut the last line of a server's labels. */

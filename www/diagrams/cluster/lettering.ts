@@ -41,7 +41,11 @@ export function letteringOf(scene: Scene): Lettering {
   ];
   const layers: PlacedLayer[] = [];
   for (const layer of [ui.annotations ?? [], ui.appearance?.layers ?? []].flat()) {
-    const placed = layer.place(scene, boxes);
+    const placed = layer.place(
+      scene,
+      boxes,
+      layers.flatMap(({ outlines = [] }) => outlines),
+    );
     layers.push(placed);
     boxes.push(...placed.boxes);
   }

@@ -1,60 +1,144 @@
-// Collects the messages that have arrived or been lost since the author's last sentence.
+// Collects the messages that have arrived or been lost since the author's last sentence, and those in flight.
 
 import type { SessionView } from '../../engine/engine.ts';
+import { hasSteps } from '../../engine/scenario.ts';
 import { finish } from '../../engine/sliced.ts';
-import type { Frame } from '../../generated/engine.ts';
+import type { Frame, Scenario } from '../../generated/engine.ts';
+import type { IsSubject } from '../appearance/stray-heartbeats.ts';
 import { isHidden, labelOf, type Styled } from '../appearance.ts';
-import { bodyOf, isHeartbeat, isReply, TraceExcerpt, type Transmission, termOf } from '../sequence/trace.ts';
+import {
+  bodyOf,
+  isHeartbeat,
+  isReply,
+  TraceExcerpt,
+  type Transmission,
+  termOf,
+  unwrapped,
+} from '../sequence/trace.ts';
 import { messageText } from '../sequence/words.ts';
 import { MOST_ROUNDS, type Round } from './types.ts';
 
 /** Enough for all rounds among nine servers, and few enough to read again in each frame. */
 const MOST_EVENTS = 500;
+/** One for each direction of each link among nine servers. */
+const MOST_FLIGHTS = 72;
 
 /** The times of the author's sentences, or else those of the steps' results. */
-export function sentenceTimes(session: SessionView): number[] {
-  const { script, steps } = session.scenario();
+export function sentenceTimes({ script, steps }: Scenario): number[] {
   const said = script.flatMap(({ latestUs, command }) => (command.type === 'say' ? latestUs : []));
   return said.length > 0 ? said : steps.flatMap(({ result }) => (result?.sentence ? result.toUs : []));
 }
 
+export interface RoundOptions {
+  /** Otherwise the picture shows the messages in flight as they move. */
+  readonly includesFlights?: boolean;
+  /** Which heartbeats the picture is about. Others show only if they make a difference, or if there is nothing else. */
+  readonly isSubject?: IsSubject;
+}
+
 /** A sentence is about the messages before it, so those stay until a later one arrives. `startUs` is the start of the clip. */
-export function roundsIn(session: SessionView, ui: Styled, startUs: number): (frame: Frame) => Round[] {
-  const times = sentenceTimes(session).filter((us) => us > startUs);
-  let known = { seq: -1, ended: [] as Transmission[] };
-  return ({ seq, atUs }) => {
-    if (known.seq !== seq) known = { seq, ended: endedBefore(session, seq, atUs, ui) };
-    const since = (us: number) => known.ended.filter(({ end }) => end !== null && end.atUs > us);
+export function roundsIn(
+  session: SessionView,
+  ui: Styled,
+  startUs: number,
+): (frame: Frame, options?: RoundOptions) => Round[] {
+  const scenario = session.scenario();
+  const times = sentenceTimes(scenario).filter((us) => us > startUs);
+  const isInSteps = hasSteps(scenario);
+  let known = { seq: -1, messages: [] as Transmission[] };
+  return ({ seq, atUs, messages: inFlight }, { includesFlights = false, isSubject = () => false } = {}) => {
+    if (known.seq !== seq) known = { seq, messages: sentBefore(session, seq, atUs, ui) };
+    const since = (us: number) => known.messages.filter(({ end }) => end !== null && end.atUs > us);
     const said = times.filter((us) => us <= atUs);
     const newer = since(said.at(-1) ?? startUs - 1);
-    return roundsOf(newer.length > 0 ? newer : since(said.at(-2) ?? startUs - 1), ui);
+    const ended = newer.length > 0 ? newer : since(said.at(-2) ?? startUs - 1);
+    // A slow or held message can be older than all that has been read.
+    const flying = (includesFlights ? inFlight.slice(0, MOST_FLIGHTS) : []).flatMap(
+      (one) =>
+        known.messages.find(({ sent }) => sent.seq === one.seq) ??
+        sentBefore(session, one.seq + 1, atUs, ui, 1),
+    );
+    const messages = withoutRoutine([...ended, ...flying], isSubject);
+    return roundsOf(isInSteps ? withoutSettledRequests(messages) : messages, ui);
   };
 }
 
-function endedBefore(session: SessionView, seq: number, atUs: number, ui: Styled): Transmission[] {
-  const first = Math.max(0, seq - MOST_EVENTS);
+/** In the order of their arrival. */
+function sentBefore(
+  session: SessionView,
+  seq: number,
+  atUs: number,
+  ui: Styled,
+  events = MOST_EVENTS,
+): Transmission[] {
+  const first = Math.max(0, seq - events);
   const { messages } = finish(new TraceExcerpt(session, first, atUs).read(seq - first));
   const isShown = (one: Transmission) =>
     !isHidden(ui, one.from) && !isHidden(ui, one.to) && !(isHidden(ui, 'heartbeats') && isHeartbeat(one));
-  return messages
-    .filter((one) => one.end !== null && isShown(one))
-    .sort((a, b) => (a.end?.seq ?? 0) - (b.end?.seq ?? 0));
+  return messages.filter(isShown).sort((a, b) => (a.end?.seq ?? seq) - (b.end?.seq ?? seq));
+}
+
+const lostBecause = ({ end }: Transmission) => (end?.event.type === 'Lost' ? end.event.because : null);
+
+/** A heartbeat makes a difference if it confirms a read, repairs a log, is refused, or does not get through to a running server. */
+function withoutRoutine(messages: readonly Transmission[], isSubject: IsSubject): readonly Transmission[] {
+  if (messages.some(({ packet }) => unwrapped(packet).type === 'Query')) return messages;
+  const refused = new Set(messages.filter((one) => kindOf(one) === 'refused').map(({ request }) => request));
+  const isNews = (one: Transmission) =>
+    !isHeartbeat(one) || one.isProbe || one.request?.isProbe || one.isHeld || refused.has(one);
+  const isBlocked = (one: Transmission) => ![null, 'receiverDown'].includes(lostBecause(one));
+  const news = messages.filter(isNews);
+  const hasNews = ({ from, to }: Transmission) => news.some((one) => one.from === from && one.to === to);
+  return messages.filter(
+    (one) =>
+      isNews(one) ||
+      (news.length === 0 && one.end !== null) ||
+      (!hasNews(one) && (isBlocked(one) || isSubject(one))),
+  );
+}
+
+/** A step is about its result. A vote implies its request, and a crashed server explains its own silence. */
+function withoutSettledRequests(messages: readonly Transmission[]): Transmission[] {
+  return messages.filter((one) => {
+    const type = bodyOf(one)?.type;
+    if (type !== 'RequestVote' && type !== 'PreVote') return true;
+    const replies = messages.filter(
+      (reply) =>
+        bodyOf(reply)?.type === `${type}Reply` && reply.to === one.from && reply.sent.seq > one.sent.seq,
+    );
+    return !replies.some(({ from }) => from === one.to || lostBecause(one) === 'receiverDown');
+  });
 }
 
 function roundsOf(messages: readonly Transmission[], ui: Styled): Round[] {
   const rounds = new Map<string, Round>();
   for (const message of messages) {
     const { from, to, request, packet, end } = message;
-    const [text, term, replies] = [textOf(message, ui), termOf(message), isReply(packet)];
-    const key = [text, term, replies ? to : from, request && textOf(request, ui)].join();
-    const round = rounds.get(key) ?? { text, term, isReply: replies, links: [] };
+    const [text, term, kind] = [textOf(message, ui), termOf(message), kindOf(message)];
+    const key = [text, term, isReply(packet) ? to : from, request && textOf(request, ui)].join();
+    const round = rounds.get(key) ?? {
+      text,
+      brief: kind === 'refused' ? labelOf(ui, 'no') : text,
+      term,
+      kind,
+      links: [],
+    };
     rounds.set(key, round);
-    const isLost = end?.event.type === 'Lost';
+    const fate = end === null ? 'flying' : end.event.type === 'Lost' ? 'lost' : 'arrived';
     const link = round.links.find((one) => one.from === from && one.to === to);
-    if (link) link.isLost = isLost;
-    else round.links.push({ from, to, isLost });
+    if (!link) round.links.push({ from, to, fate });
+    else if (fate !== 'flying') link.fate = fate;
   }
   return [...rounds.values()].slice(-MOST_ROUNDS);
+}
+
+function kindOf(message: Transmission): Round['kind'] {
+  const body = bodyOf(message);
+  if (body?.type === 'InstallSnapshot') return 'snapshot';
+  if (body?.type === 'RequestVoteReply' || body?.type === 'PreVoteReply')
+    return body.granted ? 'granted' : 'refused';
+  if (body?.type === 'AppendEntriesReply' && !body.success) return 'refused';
+  return isReply(message.packet) ? 'reply' : 'request';
 }
 
 function textOf(message: Transmission, ui: Styled): string {

@@ -24,10 +24,19 @@ export const MOST_ROUNDS = 6;
 /** Equal messages that one server or client has sent to others, or their replies. */
 export interface Round {
   readonly text: string;
+  /** The text without its reason. */
+  readonly brief: string;
   /** `null` for the messages of clients. */
   readonly term: number | null;
-  readonly isReply: boolean;
-  readonly links: { readonly from: string; readonly to: string; isLost: boolean }[];
+  /** `granted` is a vote, and `refused` any "no" between servers. */
+  readonly kind: 'request' | 'snapshot' | 'reply' | 'granted' | 'refused';
+  readonly links: RoundLink[];
+}
+
+export interface RoundLink {
+  readonly from: string;
+  readonly to: string;
+  fate: 'arrived' | 'lost' | 'flying';
 }
 
 /** An entry, and the leader that created it. */

@@ -264,7 +264,7 @@ function planFor(
     Pick<Demands, 'margin' | 'removedWidth' | 'lastIndex'> & { readonly notes: LogAnnotations | undefined },
 ) {
   const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes, showsNews, notes } = look;
-  const { top = 0, bottom = 0 } = notes ?? {};
+  const { top = 0, bottom = 0, beforeLegend = 0 } = notes ?? {};
   const given = ui.size.logs;
   const count = Math.max(...rows.map(({ place }) => place)) + 1;
   const [added, asideWidth] = [addedHeight(rows) + top + bottom, aside?.width(given.width) ?? 0];
@@ -308,7 +308,7 @@ function planFor(
     const cell = { width: round(chosen.column - GAP), height: cellHeight };
     const grid: LogGrid = { ...chosen, row, cell, fontSize: FONT_SIZE };
     const right = grid.left + grid.count * grid.column + extra + after;
-    const legendTop = HEADER_HEIGHT + count * row + addedHeight(rows) + 3.5;
+    const legendTop = HEADER_HEIGHT + count * row + addedHeight(rows) + beforeLegend + 3.5;
     const spare = free - count * row - legendHeight;
     // The added lines push the later rows down, and leave the earlier ones where they are. So does a legend that wraps beside a card.
     const y = top + clamp((spare + added + (showsNews ? legendHeight - LEGEND_LINE : 0)) / 2, 0, spare);

@@ -1,6 +1,7 @@
 // Draws pictures for the command line, which has no browser. This file and everything that it imports are part of one script,
 // `www/generated/pictures.js`, which `raft` contains.
 
+import { stageAnnotator } from '../../diagrams/annotations/annotator.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
 import { firstIndexAtEnd, workbenchColumns } from '../../diagrams/logs/layout.ts';
 import { areArrowsVisible } from '../../diagrams/message-rows.ts';
@@ -79,7 +80,8 @@ export function draw(ask: Ask, request: string): string {
     Object.keys(scene).length > 0 || session.scenario().names.length > 0
       ? plannedFigure(session, scene, null).plan.appearance
       : undefined;
-  const template = EXPORTED_VIEWS[view].draw({ ...data, ui: { ...data.ui, appearance }, reads });
+  const annotations = stageAnnotator(session.scenario());
+  const template = EXPORTED_VIEWS[view].draw({ ...data, ui: { ...data.ui, appearance, annotations }, reads });
   const texts = describePicture(view, frame, {
     window,
     reads: { table: reads, running: false },

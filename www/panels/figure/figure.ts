@@ -6,7 +6,13 @@ import { colouredHtml } from '../../diagrams/coloured-text.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import { withAside } from '../../explain/steps/results.ts';
 import { screenOf } from '../../scene/screen.ts';
-import { drawFigure, type FigureDrawing, inWords, type PlacedPicture } from '../../state/figure/draw.ts';
+import {
+  drawFigure,
+  type FigureDrawing,
+  inWords,
+  type PlacedPicture,
+  withAnnotations,
+} from '../../state/figure/draw.ts';
 import { fittedHeight } from '../../state/figure/height.ts';
 import { automaticLines, isTimeless } from '../../state/figure/outline.ts';
 import type { Panel } from '../../state/figure/panels.ts';
@@ -51,7 +57,7 @@ function pictures(props: PageProps, { pictures, height }: FigureDrawing, width: 
   const described = alt ? [] : pictures.filter(({ describesItself }) => describesItself);
   const others = pictures.filter((picture) => !described.includes(picture));
   return html`<div class="figure-pictures">
-    ${others.length > 0 ? html`<div role="img" aria-label=${alt || inWords(others, description)}><div inert>${layer(others.map(placed))}</div></div>` : nothing}
+    ${others.length > 0 ? html`<div role="img" aria-label=${alt ? withAnnotations(alt, others) : inWords(others, description)}><div inert>${layer(others.map(placed))}</div></div>` : nothing}
     ${described.length > 0 ? html`<div>${layer(described.map(placed))}</div>` : nothing}
     ${serverClick ? html`<div class="figure-servers">${layer(serverButtons(props, pictures))}</div>` : nothing}
   </div>`;

@@ -134,7 +134,9 @@ export function inWords(pictures: readonly PlacedPicture[], serversOf: (panel: P
   const panels = [...new Set(pictures.map(({ panel }) => panel))];
   const parts = panels.flatMap((panel) => {
     const own = pictures.filter((picture) => picture.panel === panel);
-    const descriptions = own.flatMap(({ description }) => description ?? []);
+    const descriptions = own.flatMap(({ description = [], annotations = [] }) =>
+      [description, annotations].flat(),
+    );
     const isComplete = descriptions.length > 0 && own.every(({ describesItself }) => describesItself);
     return [panel.title, panel.result ?? '', isComplete ? '' : serversOf(panel), ...descriptions].filter(
       (part) => part !== '',
@@ -144,6 +146,10 @@ export function inWords(pictures: readonly PlacedPicture[], serversOf: (panel: P
     .map((part, i) => (i === parts.length - 1 || /[.!?。！？]$/.test(part) ? part : `${part}.`))
     .join(' ');
 }
+
+/** An author's own description, and the notes that it cannot know of at every moment. */
+export const withAnnotations = (text: string, pictures: readonly PlacedPicture[]): string =>
+  [text, pictures.flatMap(({ annotations = [] }) => annotations).join('; ')].join(' ').trim();
 
 function rowsOf(paintings: readonly NamedPainting[], width: number): NamedPainting[][] {
   const isWide = width + 2 * PADDING >= NARROW;

@@ -3,8 +3,9 @@
 import type { LineWarning, Scenario } from '../../generated/engine.ts';
 import { type FieldEntry, fieldEntries, fieldLineOf, isMarkedLine } from '../../scene/field-entries.ts';
 import { LIST_FIELDS, readFigureText, textFields, whatItTakes } from '../../scene/figure-text.ts';
-import type { SceneText } from '../../scene/scene.ts';
+import { readScene, type SceneText, withDefaults } from '../../scene/scene.ts';
 import { yamlValue } from '../../scene/yaml-values.ts';
+import { annotationWarnings } from './annotation-warnings.ts';
 import { ineffectiveFields } from './ineffective-fields.ts';
 
 /** What Quarto, HTML and others call our fields. */
@@ -34,7 +35,8 @@ export function fieldWarnings(
   const { errors, isFigure } = readFigureText(text);
   if (!isFigure && entries.some(({ field }) => field)) return []; // it says `figure: false`
   const own = textFields(text);
-  const ineffective = ineffectiveFields(new Map([...own, ...overrides]), scenario);
+  const fields = new Map([...own, ...overrides]);
+  const ineffective = ineffectiveFields(fields, scenario);
   const wrongLines = new Set(errors.map(({ line }) => line));
   const valid = entries.filter(({ line }) => !wrongLines.has(line));
   const lastLines = new Map(valid.map(({ name, line }) => [name, line]));
@@ -54,6 +56,8 @@ export function fieldWarnings(
   const messages = lines.map(strayLine);
   for (const { line, below } of entries) messages.fill(undefined, line - 1, line + below.length);
   for (const entry of valid) messages[entry.line - 1] = warningOf(entry);
+  for (const { line, message } of annotationWarnings(lines, scenario, withDefaults(readScene(fields).stated)))
+    messages[line - 1] ??= message;
   return messages.flatMap((message, at) => (message ? { line: at + 1, message } : []));
 }
 

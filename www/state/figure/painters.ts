@@ -1,6 +1,7 @@
 // The interface between a figure and its pictures, which are in pictures/.
 
 import type { TemplateResult } from 'lit-html';
+import type { AnnotatedRun } from '../../diagrams/annotations/annotator.ts';
 import type { Appearance } from '../../diagrams/appearance.ts';
 import { isPictureName, type Picture, type PictureName } from '../../diagrams/show.ts';
 import type { Ui } from '../../diagrams/types.ts';
@@ -14,6 +15,8 @@ import type { FigurePicture } from './outline.ts';
 export interface FigureRoom {
   readonly frame: Frame;
   readonly partitions: readonly Frame['groups'][];
+  /** The author's notes, for each case that has any. */
+  readonly annotations: readonly AnnotatedRun[];
   /** The picture's share of a fixed height. Without one, it takes what it needs. */
   readonly height?: number;
 }
@@ -33,6 +36,8 @@ export interface SizedDrawing {
   readonly servers?: readonly DrawnServer[];
   /** What it shows besides the roles and terms of the servers, in words. Screen readers and files get it. */
   readonly description?: string;
+  /** The author's notes with their targets. Screen readers get them even if `alt` replaces the description. */
+  readonly annotations?: readonly string[];
 }
 
 export interface Painting {

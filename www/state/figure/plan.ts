@@ -1,5 +1,7 @@
 // Works out what stays the same while a figure plays: its clip, its pictures, and the room that they need.
 
+import { annotatedPeriods } from '../../diagrams/annotations/periods.ts';
+import { namesOf } from '../../diagrams/annotations/targets.ts';
 import { appearanceOf } from '../../diagrams/appearance/build.ts';
 import { isLabel } from '../../diagrams/appearance/labels.ts';
 import { type Appearance, withNames } from '../../diagrams/appearance.ts';
@@ -148,7 +150,8 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
   const pictures =
     stated.length > 0
       ? stated
-      : (options.pictures ?? defaultPictures(frame, hasClients || scenarios.some(hasSteps)));
+      : (options.pictures ??
+        defaultPictures(frame, hasClients || scenarios.some(hasSteps) || hasNoteOnEntries(scenario)));
   const tables = pictures.filter(isPictureName).filter((name) => painters.get(name)?.paint === 'table');
   for (const message of senselessFields(scene, session, { pictures, tables, range, hasClients }))
     errors.add(message);
@@ -184,6 +187,7 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
     appearance,
     room: {
       frame: withMostServers(largest, scene),
+      annotations: scenarios.map((one) => annotatedPeriods(one, range)).filter(({ length }) => length > 0),
       partitions: scenarios
         .flatMap((one) => inForce(one, ['partition', 'heal'], fromUs, toUs))
         .flatMap((one) => (one.type === 'partition' ? [one.groups.map((group) => [...group])] : [])),
@@ -354,8 +358,15 @@ function defaultPictures({ servers }: Frame, needsLogs: boolean): FigurePicture[
   return needsLogs || hasValues ? ['cluster', 'logs'] : ['cluster'];
 }
 
+const hasNoteOnEntries = (scenario: Scenario): boolean =>
+  hasCommand(scenario, (command) => command.type === 'note' && command.target.kind === 'entries');
+
 const usesClients = ({ buttons }: Scene, scenario: Scenario): boolean =>
   hasCommand(scenario, (command) => 'client' in command) ||
+  hasCommand(
+    scenario,
+    (command) => command.type === 'note' && namesOf(command.target).some((id) => id.startsWith('C')),
+  ) ||
   (buttons ?? []).some(({ action }) => /\b(C\d|CLIENT|put|get|del)\b/.test(action));
 
 function appearanceFor(scene: Scene, scenario: Scenario, hasClients: boolean): Appearance {

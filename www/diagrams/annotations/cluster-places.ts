@@ -1,0 +1,160 @@
+// Places notes around the cluster. They avoid everything that a layout can have at any moment, so they stand still while the run plays.
+
+import type { Annotation, AnnotationTarget } from '../../scenario/annotations.ts';
+import { shores } from '../appearance/arrow-paths.ts';
+import { labelRoom } from '../appearance/label-room.ts';
+import { roomFor } from '../appearance/rows.ts';
+import { type LayerView, withNames } from '../appearance.ts';
+import { type ClusterLayout, centreOf } from '../cluster/layout.ts';
+import { NARROWEST_CLIENT, pathOf } from '../cluster/message-paths.ts';
+import { boxesOf } from '../cluster/server-room.ts';
+import { isLand } from '../cluster/zones.ts';
+import { type Box, pointOnPath } from '../geometry.ts';
+import { boxAround } from '../keep-clear.ts';
+import { grown, type Segment, segmentsOf } from '../segments.ts';
+import { freeNumber, type Key, type KeyItem, layOutKey, numberLabel, showTogether } from './key.ts';
+import { type AnnotationLabel, annotationLabel, breaksWord, pointerStart } from './label.ts';
+import { type Anchor, findPlace, type Placement, type Surroundings } from './search.ts';
+
+/** The heights that notes add to a cluster. */
+export interface Margins {
+  readonly top: number;
+  readonly bottom: number;
+  readonly key: number;
+}
+
+export interface ClusterPlaces {
+  /** The label of each note, or its number. */
+  readonly placed: ReadonlyMap<Annotation, Placement>;
+  readonly key: Key;
+  readonly needed: Margins;
+}
+
+const LABEL_WIDTHS = [230, 150, 110, 80];
+const MOST_LINES = 3;
+/** How far a server's timer reaches beyond its circle. */
+const TIMER = 7;
+
+/** Where the servers, the clients and their layers end. Legends follow. */
+export const contentBottom = ({ layout, ui }: LayerView): number =>
+  Math.max(...layout.grounds.map(({ box }) => box.y + box.height)) + roomFor(ui, 'edge');
+
+/** Earlier notes choose first. They may reach into the margins that are `allowed`, and avoid the page's `buttons`. */
+export function placeInCluster(
+  notes: readonly Annotation[],
+  view: LayerView,
+  allowed: Margins,
+  buttons: readonly Box[],
+): ClusterPlaces {
+  const { layout, ui } = view;
+  const area = { x: 1, y: 1, width: layout.size.width - 2, height: contentBottom(view) - 1 };
+  const bounds = { ...area, y: area.y - allowed.top, height: area.height + allowed.top + allowed.bottom };
+  const placed = new Map<Annotation, Placement>();
+  const keyed: KeyItem[] = [];
+  const reserved = [...reservedBoxes(view), ...buttons];
+  const links = notes.length > 0 ? linkSegments(layout) : [];
+  for (const note of notes) {
+    const others = [...placed].filter(([other]) => showTogether(note, other)).map(([, place]) => place);
+    const pointers = others.map(({ label, anchor }): Segment => [pointerStart(label, anchor), anchor]);
+    const solids = [...solidBoxes(note.target, layout), ...others.map(({ label }) => label)];
+    const around: Surroundings = { area, bounds, reserved, solids, lines: [...pointers, ...links] };
+    const anchors = anchorsOf(note.target, layout);
+    let place = findPlace(waysToWrap(withNames(ui, note.text), area.width), anchors, around);
+    if (!place) {
+      const number = freeNumber(note, keyed);
+      // A number is small enough to interrupt a link.
+      place = findPlace([numberLabel(number)], anchors, { ...around, lines: pointers });
+      keyed.push(place ? { note, number } : { note });
+    }
+    if (place) placed.set(note, place);
+  }
+  const key = layOutKey(keyed, Math.min(layout.size.width, ...buttons.map(({ x }) => x)), ui);
+  const labels = [...placed.values()].map(({ label }) => label);
+  const top = Math.max(0, ...labels.map(({ y }) => area.y - y));
+  const bottom = Math.max(0, ...labels.map(({ y, height }) => y + height - area.y - area.height));
+  return { placed, key, needed: { top, bottom, key: key.height } };
+}
+
+function waysToWrap(text: string, room: number): AnnotationLabel[] {
+  const ways: AnnotationLabel[] = [];
+  for (const width of LABEL_WIDTHS) {
+    const label = annotationLabel(text, Math.min(width, room));
+    if (ways.length > 0 && (label.lines.length > MOST_LINES || breaksWord(label, text))) break;
+    if (label.lines.length !== ways.at(-1)?.lines.length) ways.push(label);
+  }
+  return ways;
+}
+
+/** The servers with their crowns and labels, and the clients. A line may come close to its own target. */
+function solidBoxes(target: AnnotationTarget, layout: ClusterLayout): Box[] {
+  const { r, names, servers, clients } = layout;
+  const boxes = [...clients];
+  for (const [i, at] of servers.entries()) {
+    const id = names[i] as string;
+    const side = target.kind === 'endpoint' && target.name === id ? 1.4 * r : 2 * (r + 3);
+    boxes.push(
+      boxAround(at, { width: side, height: side }),
+      boxAround({ x: at.x, y: at.y - r - 11 }, { width: 26, height: 14 }),
+    );
+    const [, text] = boxesOf(at, layout);
+    const width = text ? Math.max(text.width, labelRoom(id, layout)) : 0;
+    if (text) boxes.push({ ...text, x: at.x - width / 2, width });
+  }
+  return boxes;
+}
+
+function reservedBoxes(view: LayerView): Box[] {
+  const { layout, ui } = view;
+  return [
+    ...layout.servers.flatMap((at) => boxesOf(at, layout).slice(0, 1)),
+    ...layout.grounds.filter(isLand).map(({ heading }) => heading),
+    ...shores(layout),
+    ...(ui.appearance?.layers ?? []).flatMap(
+      (layer) => layer.reserved?.(view) ?? layer.place(view, []).boxes,
+    ),
+  ];
+}
+
+/** The ways that messages and arrows can take. */
+function linkSegments(layout: ClusterLayout): Segment[] {
+  const segments: Segment[] = [];
+  for (const from of layout.names)
+    for (const to of layout.names) {
+      const path =
+        from !== to && (from.startsWith('S') || to.startsWith('S')) && pathOf(layout, { from, to });
+      if (path) segments.push(...segmentsOf(path));
+    }
+  return segments;
+}
+
+/** None if the layout does not have the target. */
+function anchorsOf(target: AnnotationTarget, layout: ClusterLayout): Anchor[] {
+  if (target.kind === 'link') {
+    const path = pathOf(layout, target);
+    if (!path) return [];
+    return [0.5, 0.35, 0.65, 0.2, 0.8].flatMap((share) => {
+      const at = pointOnPath(path, share);
+      return [-90, 90].map((side) => ({ ...at, turn: at.turn + side, cost: 80 * Math.abs(share - 0.5) }));
+    });
+  }
+  if (target.kind !== 'endpoint' || !layout.names.includes(target.name)) return [];
+  const { x, y } = centreOf(target.name, layout);
+  const client = layout.clients[layout.names.indexOf(target.name) - layout.servers.length];
+  if (client) {
+    // Its width changes with its text, so only its top and bottom are certain.
+    const { height } = grown(client, 0.5);
+    return [0, -1, 1].flatMap((side) =>
+      [-1, 1].map((down) => ({
+        x: x + (side * NARROWEST_CLIENT) / 3,
+        y: y + (down * height) / 2,
+        turn: down * (90 - 20 * side),
+        cost: 4 * Math.abs(side),
+      })),
+    );
+  }
+  return [-60, -120, -30, -150, 0, 180, 30, 150, 90].map((turn, i) => {
+    const angle = (turn * Math.PI) / 180;
+    const distance = layout.r + TIMER / 2;
+    return { x: x + distance * Math.cos(angle), y: y + distance * Math.sin(angle), turn, cost: i / 2 };
+  });
+}

@@ -1,0 +1,32 @@
+// Decides which notes the cluster and the logs draw.
+
+import type { Annotation, AnnotationTarget } from '../../scenario/annotations.ts';
+import { isHidden, type Styled } from '../appearance.ts';
+
+/** The servers and clients of a target. */
+export function namesOf(target: AnnotationTarget): string[] {
+  switch (target.kind) {
+    case 'instant':
+      return [];
+    case 'endpoint':
+      return [target.name];
+    case 'link':
+      return [target.from, target.to];
+    case 'entries':
+      return target.server === null ? [] : [target.server];
+  }
+}
+
+export const hasHiddenTarget = ({ target }: Annotation, { appearance }: Styled): boolean =>
+  namesOf(target).some((name) => isHidden({ appearance }, name));
+
+export const belongsInCluster = (note: Annotation, ui: Styled): boolean =>
+  note.target.kind !== 'entries' && !hasHiddenTarget(note, ui);
+
+/** Without a cluster, the logs also take the notes on servers and those without a target. */
+export function belongsInLogs(note: Annotation, ui: Styled, hasCluster: boolean): boolean {
+  const { target } = note;
+  if (hasHiddenTarget(note, ui) || target.kind === 'link') return false;
+  if (target.kind === 'entries') return true;
+  return !hasCluster && (target.kind === 'instant' || target.name.startsWith('S'));
+}

@@ -1,0 +1,53 @@
+// Where an arrow in the cluster begins and ends, and where its label stands.
+
+import type { ClusterLayout } from '../cluster/layout.ts';
+import { isLand } from '../cluster/zones.ts';
+import { type Box, overlap, type Path, pointOnPath, type Size } from '../geometry.ts';
+import { boxAround, type Place } from '../keep-clear.ts';
+import { crosses, type Segment, sidesOf } from '../segments.ts';
+
+const SAMPLES = Array.from({ length: 25 }, (_, i) => i / 24);
+/** The room for an arrowhead or a cross, in any direction. */
+export const TIP = { width: 14, height: 14 };
+
+export const shores = ({ grounds }: ClusterLayout): Box[] =>
+  grounds.filter(isLand).flatMap(({ box }) => sidesOf(box));
+
+/** An arrow starts and ends beyond the texts that are in the way of its ends. */
+export function clearPart(path: Path, texts: readonly Box[]): Place[] {
+  const points = SAMPLES.map((t) => pointOnPath(path, t));
+  const isCovered = (at: Place, size: Size) => texts.some((box) => overlap(box, boxAround(at, size)));
+  const last = points.findLastIndex((at) => !isCovered(at, TIP));
+  const first = points.slice(0, last / 2).findLastIndex((at) => isCovered(at, { width: 2, height: 2 }));
+  return points.slice(first + 1, last + 1);
+}
+
+/** A box right beside an arrow that touches no other box or line; `undefined` if there is none. */
+export function boxBeside(
+  points: readonly Place[],
+  shape: Size,
+  taken: readonly Box[],
+  lines: readonly Segment[],
+  area: Size,
+): Box | undefined {
+  for (const share of [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1]) {
+    const at = points[Math.floor(share * points.length)];
+    if (!at) break;
+    const angle = (at.turn * Math.PI) / 180;
+    const [dx, dy] = [-Math.sin(angle), Math.cos(angle)];
+    const distance = (Math.abs(dx) * shape.width + Math.abs(dy) * shape.height) / 2 + 3;
+    // Above the arrow is better than below it.
+    for (const aside of dy < 0 ? [distance, -distance] : [-distance, distance]) {
+      const box = boxAround({ x: at.x + aside * dx, y: at.y + aside * dy }, shape);
+      const isInside =
+        box.x >= 0 && box.y >= 0 && box.x + box.width <= area.width && box.y + box.height <= area.height;
+      if (
+        isInside &&
+        !taken.some((other) => overlap(box, other)) &&
+        !lines.some((line) => crosses(line, box))
+      )
+        return box;
+    }
+  }
+  return undefined;
+}

@@ -1,0 +1,119 @@
+// The author's notes in a figure's cluster and logs, and the room that they add.
+
+import { type AnnotatedRun, annotatorOf, memo } from '../diagrams/annotations/annotator.ts';
+import { marginsFor, NO_MARGINS, totalOf } from '../diagrams/annotations/cluster.ts';
+import type { Margins } from '../diagrams/annotations/cluster-places.ts';
+import { addedHeight, notedIndexes } from '../diagrams/annotations/logs.ts';
+import { annotatedPeriods, notesIn } from '../diagrams/annotations/periods.ts';
+import { spokenAnnotation } from '../diagrams/annotations/spoken.ts';
+import { belongsInCluster, belongsInLogs } from '../diagrams/annotations/targets.ts';
+import { summarizeBySide } from '../diagrams/large-clusters.ts';
+import { lastIndexOf, STAGE_COLUMNS } from '../diagrams/logs/layout.ts';
+import type { Annotator, Ui } from '../diagrams/types.ts';
+import type { SessionView } from '../engine/engine.ts';
+import type { Frame, Scenario } from '../generated/engine.ts';
+import { type Annotation, annotationsAt } from '../scenario/annotations.ts';
+import type { FigureRoom, PaintRequest } from '../state/figure/painters.ts';
+import { withSize } from './areas.ts';
+
+export interface PictureAnnotations {
+  readonly annotations: Annotator | undefined;
+  /** What they add to the picture. It is the same at every moment. */
+  readonly height: number;
+  readonly spoken: readonly string[];
+}
+
+const NONE: PictureAnnotations = { annotations: undefined, height: 0, spoken: [] };
+/** Above the cluster, and again below it. A note that is farther away is better off in the key. */
+const WIDEST_MARGIN = 76;
+
+const plannedMargins = memo<Margins>();
+
+export class FigureAnnotations {
+  readonly #scenario: Scenario;
+  readonly #request: PaintRequest;
+  readonly #run: AnnotatedRun;
+
+  constructor(scenario: Scenario, request: PaintRequest) {
+    this.#scenario = scenario;
+    this.#request = request;
+    this.#run = annotatedPeriods(scenario, request.range);
+  }
+
+  shownAt(atUs: number): Annotation[] {
+    return annotationsAt(notesIn(this.#run), atUs);
+  }
+
+  /** `ui` has the size of the cluster without notes. */
+  inCluster(frame: Frame, ui: Ui, room: FigureRoom, isFile = false): PictureAnnotations {
+    const { run, runs } = this.#runsFor(frame, room, isFile);
+    if (run.length + runs.length === 0) return NONE;
+    const notes = this.shownAt(frame.atUs).filter((note) => belongsInCluster(note, ui));
+    const spoken = notes.map((note) => spokenAnnotation(note, ui));
+    if (room.height !== undefined) return { annotations: annotatorOf(run), height: 0, spoken };
+    const margins = plannedMargins(runs, [ui.size.cluster.width, ui.isStill], () =>
+      marginsOf(runs, room.frame, ui),
+    );
+    return { annotations: annotatorOf(run, { margins }), height: totalOf(margins), spoken };
+  }
+
+  inLogs(frame: Frame, ui: Ui, room: FigureRoom, width: number): PictureAnnotations {
+    const { run, runs } = this.#runsFor(frame, room, ui.isStill);
+    if (run.length + runs.length === 0) return NONE;
+    const { hasCluster } = this.#request;
+    const annotations = annotatorOf(run, { runs });
+    const unlimited = withSize({ ...ui, annotations }, 'logs', { width, height: Infinity });
+    const drawn = summarizeBySide(room.frame, unlimited);
+    const notes = this.shownAt(frame.atUs).filter((note) => belongsInLogs(note, ui, hasCluster));
+    return {
+      annotations,
+      height: addedHeight(annotations.inLogs(drawn, unlimited, hasCluster), drawn),
+      spoken: notes.map((note) => spokenAnnotation(note, ui)),
+    };
+  }
+
+  /** The notes to draw, and those that get room. A file with one panel needs none for other moments. */
+  #runsFor({ atUs }: Frame, room: FigureRoom, isFile = false) {
+    if (!isFile || this.#request.stills || this.#request.caseLabels)
+      return { run: this.#run, runs: room.annotations };
+    const run = annotatedPeriods(this.#scenario, { fromUs: atUs, toUs: atUs });
+    return { run, runs: run.length > 0 ? [run] : [] };
+  }
+}
+
+/** A frame has only the end of long logs. Returns a function that gives it the earlier entries that notes are about instead. */
+export function notedEntriesIn(
+  session: SessionView,
+  notes: FigureAnnotations,
+  stills: readonly Frame[] = [],
+): (frame: Frame) => Frame {
+  function fetched(frame: Frame): Frame {
+    const [first = Infinity] = notedIndexes(notes.shownAt(frame.atUs), frame);
+    if (first > lastIndexOf(frame) - STAGE_COLUMNS) return frame;
+    const playheadUs = session.atUs();
+    if (playheadUs === frame.atUs) return session.frame(first, STAGE_COLUMNS);
+    session.seek(frame.atUs);
+    const earlier = session.frame(first, STAGE_COLUMNS);
+    session.seek(playheadUs);
+    return earlier;
+  }
+  const ofStills = new Map(stills.map((frame) => [frame, fetched(frame)]));
+  return (frame) => ofStills.get(frame) ?? fetched(frame);
+}
+
+function marginsOf(runs: readonly AnnotatedRun[], frame: Frame, ui: Ui): Margins {
+  const margins = { ...NO_MARGINS };
+  for (const run of runs)
+    for (const { groups, notes } of run) {
+      const own = notes.filter((note) => belongsInCluster(note, ui));
+      const needed = marginsFor(
+        own,
+        { ...frame, groups },
+        { ...ui, annotations: annotatorOf(run) },
+        WIDEST_MARGIN,
+      );
+      for (const side of ['top', 'bottom', 'key'] as const)
+        margins[side] = Math.max(margins[side], needed[side]);
+    }
+  return margins;
+}
