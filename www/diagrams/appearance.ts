@@ -40,7 +40,7 @@ export interface ClusterLayer {
   /** Replaces the usual division into zones. */
   readonly zones?: (frame: Frame) => Zone[];
   /** The least distance from the highest server of a ring to the lowest. */
-  readonly ringHeight?: number;
+  ringHeight?(servers: number): number;
   /** Whether the links between the servers of a row rise above the outlines, each to a height of its own. */
   readonly hasHighArches?: boolean;
   /** All that it may draw on in this layout, if that changes with time. Notes keep off it. */

@@ -2,7 +2,7 @@
 
 import type { Thing } from '../explain/claims.ts';
 import type { LogCell } from '../generated/engine.ts';
-import type { LostWrite, Quorums, Round } from './history/types.ts';
+import type { LostWrite, Quorums, Round, RoundLink } from './history/types.ts';
 
 /** Whether a text is about this entry of a server's log. */
 export type Mark = (server: string, entry: LogCell) => boolean;
@@ -42,6 +42,13 @@ export interface Spotlight {
 
 /** An author's words have no other form than their text. */
 export const mentionsHeartbeats = (text: string): boolean => /heartbeat|心跳/i.test(text);
+
+/** The latest message that the layer `arrows` draws on a link. */
+export const arrowOn = (
+  link: Omit<RoundLink, 'fate'>,
+  { rounds = [] }: Spotlight = {},
+): RoundLink | undefined =>
+  rounds.flatMap(({ links }) => links).findLast(({ from, to }) => from === link.from && to === link.to);
 
 export const isNamed = (thing: Thing, spotlight: Spotlight | undefined): boolean =>
   !spotlight?.unnamed?.includes(thing);

@@ -195,12 +195,11 @@ export class ViewModelBuilder {
     this.#still = playsOnStage
       ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, story, parts.scenario) }
       : null;
-    const annotations = stageAnnotations(state, parts.scenario);
     const reached = this.#reach(parts.text, frame);
     const inspection = this.#inspect(state, frame, parts.text);
     const said = (isOnStage && inspection?.conclusion) || story?.steps[story.at];
     return {
-      frame: logFrom === null ? this.#withClaimedEntries(frame, said, annotations) : frame,
+      frame: logFrom === null ? this.#withClaimedEntries(frame, said, state) : frame,
       violation,
       story,
       fingerprint: state.scene.overlay === 'verdict' ? this.session.fingerprint() : null,
@@ -210,7 +209,7 @@ export class ViewModelBuilder {
       ui: {
         ...uiOf(state),
         names: stageNames(state, parts.scenario),
-        annotations,
+        annotations: stageAnnotations(state, parts.scenario),
         window: spaceTime.window,
         atUs: playing ? state.scene.atUs : frame.atUs,
         motion: this.#still?.motion,
@@ -265,8 +264,8 @@ export class ViewModelBuilder {
   }
 
   /** A frame has only the end of long logs. If the sentence is about earlier entries, this one begins with them. */
-  #withClaimedEntries(frame: Frame, said: Statement | undefined, annotations: Ui['annotations']): Frame {
-    const noted = annotations?.indexesAt(frame) ?? [];
+  #withClaimedEntries(frame: Frame, said: Statement | undefined, state: State): Frame {
+    const noted = stageAnnotations(state, this.#scenarioParts(state).scenario)?.indexesAt(frame) ?? [];
     const named = said ? (frame.saidAbout?.entries ?? []) : [];
     const first = Math.min(...noted, ...indexesOf(said?.claims ?? []), ...named.map(({ index }) => index));
     if (first >= this.#logFrom) return frame;

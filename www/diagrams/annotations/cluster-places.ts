@@ -1,7 +1,7 @@
 // Places notes around the cluster. They avoid everything that a layout can have at any moment, so they stand still while the run plays.
 
 import type { Annotation, AnnotationTarget } from '../../scenario/annotations.ts';
-import { shores } from '../appearance/arrow-paths.ts';
+import { clearPart, shores } from '../appearance/arrow-paths.ts';
 import { labelRoom } from '../appearance/label-room.ts';
 import { roomFor } from '../appearance/rows.ts';
 import { type LayerView, withNames } from '../appearance.ts';
@@ -85,7 +85,7 @@ function waysToWrap(text: string, room: number): AnnotationLabel[] {
   return ways;
 }
 
-/** The servers with their crowns and labels, and the clients. A line may come close to its own target. */
+/** The servers with their crowns, votes and labels, and the clients. A line may come close to its own target. */
 function solidBoxes(target: AnnotationTarget, layout: ClusterLayout): Box[] {
   const { r, names, servers, clients } = layout;
   const boxes = [...clients];
@@ -94,7 +94,7 @@ function solidBoxes(target: AnnotationTarget, layout: ClusterLayout): Box[] {
     const side = target.kind === 'endpoint' && target.name === id ? 1.4 * r : 2 * (r + 3);
     boxes.push(
       boxAround(at, { width: side, height: side }),
-      boxAround({ x: at.x, y: at.y - r - 11 }, { width: 26, height: 14 }),
+      boxAround({ x: at.x, y: at.y - r - 11 }, { width: 46, height: 16 }),
     );
     const [, text] = boxesOf(at, layout);
     const width = text ? Math.max(text.width, labelRoom(id, layout)) : 0;
@@ -132,8 +132,10 @@ function anchorsOf(target: AnnotationTarget, layout: ClusterLayout): Anchor[] {
   if (target.kind === 'link') {
     const path = pathOf(layout, target);
     if (!path) return [];
+    // Only this part of the link is always drawn.
+    const points = clearPart(path, solidBoxes(target, layout));
     return [0.5, 0.35, 0.65, 0.2, 0.8].flatMap((share) => {
-      const at = pointOnPath(path, share);
+      const at = points[Math.floor(share * points.length)] ?? pointOnPath(path, share);
       return [-90, 90].map((side) => ({ ...at, turn: at.turn + side, cost: 80 * Math.abs(share - 0.5) }));
     });
   }
@@ -152,7 +154,7 @@ function anchorsOf(target: AnnotationTarget, layout: ClusterLayout): Anchor[] {
       })),
     );
   }
-  return [-60, -120, -30, -150, 0, 180, 30, 150, 90].map((turn, i) => {
+  return [-48, -132, -25, -155, 0, 180, 30, 150, 90].map((turn, i) => {
     const angle = (turn * Math.PI) / 180;
     const distance = layout.r + TIMER / 2;
     return { x: x + distance * Math.cos(angle), y: y + distance * Math.sin(angle), turn, cost: i / 2 };

@@ -12,6 +12,7 @@ import { pathOf } from '../cluster/message-paths.ts';
 import { type Box, interpolate, isInBox, type Path, type Point, shorten } from '../geometry.ts';
 import { boxAround, lineWithGaps } from '../keep-clear.ts';
 import { summarizeBySide } from '../large-clusters.ts';
+import { arrowOn } from '../spotlight.ts';
 import type { Ui } from '../types.ts';
 import { type ClusterPlaces, contentBottom, type Margins, placeInCluster } from './cluster-places.ts';
 import { drawAnnotation, pointerPath, pointerStart } from './label.ts';
@@ -173,10 +174,8 @@ function pointerOf(
       texts.filter((box) => !layout.servers.some((at) => isInBox(at, box))),
     );
   const pointer = pointerPath(label, anchor, texts);
-  const hasArrow = ui.spotlight?.rounds?.some(({ links }) =>
-    links.some(({ from, to }) => from === target.from && to === target.to),
-  );
-  const points = hasArrow ? [] : clearPart(path, texts);
+
+  const points = arrowOn(target, ui.spotlight) ? [] : clearPart(path, texts);
   const [before, tip] = points.slice(-2);
   if (!before || !tip) return pointer;
   const [left, right] = [-4, 4].map((aside) => shorten(tip, before, 7, 0, aside)[0]) as [Point, Point];

@@ -31,6 +31,7 @@ export interface LogLanes {
 /** From the edge of a row to the labels: a bracket, and a line. */
 export const POINTER_ROOM = 14;
 const WIDEST_LABEL = 260;
+const USUAL_COLUMN = 60;
 const MOST_LINES = 3;
 
 /** A note on a server points at its name, which stands before the first entry. */
@@ -39,6 +40,15 @@ export const rangeOf = ({ target }: Annotation): { first: number; last: number }
 
 const shareEntries = (a: Annotation, b: Annotation): boolean =>
   showTogether(a, b) && rangeOf(a).first <= rangeOf(b).last && rangeOf(b).first <= rangeOf(a).last;
+
+/** Whether a label would probably be pushed away from its entries. */
+function isCrowded({ labels }: Lane, note: Annotation, { width }: AnnotationLabel): boolean {
+  const middleOf = (one: Annotation) => ((rangeOf(one).first + rangeOf(one).last) / 2) * USUAL_COLUMN;
+  return [...labels].some(
+    ([other, label]) =>
+      showTogether(note, other) && Math.abs(middleOf(note) - middleOf(other)) < (width + label.width) / 2,
+  );
+}
 
 /** `servers` are those whose logs are drawn. */
 export function layOutLanes(
@@ -57,8 +67,10 @@ export function layOutLanes(
     const owner = servers.length === 1 && servers[0] === named ? null : named;
     const own = note.target.kind === 'instant' ? [] : lanes.filter(({ server }) => server === owner);
     if (named === null) own.reverse(); // below the last log, it would seem to be about that one
-    const lane = own.find(({ labels }) => ![...labels.keys()].some((other) => shareEntries(note, other)));
-    if (lane) lane.labels.set(note, annotationLabel(withNames(ui, note.text), Math.min(width, WIDEST_LABEL)));
+    const label = annotationLabel(withNames(ui, note.text), Math.min(width, WIDEST_LABEL));
+    const free = own.filter(({ labels }) => ![...labels.keys()].some((other) => shareEntries(note, other)));
+    const lane = free.find((one) => !isCrowded(one, note, label)) ?? free[0];
+    if (lane) lane.labels.set(note, label);
     else keyed.push({ note });
   }
   for (const lane of lanes) {

@@ -36,7 +36,8 @@ interface RoundLabel {
 }
 
 export const ARROWS: ClusterLayer = {
-  ringHeight: 165,
+  // An arrow to the next higher server ends below its labels.
+  ringHeight: (servers) => (servers < 4 ? 165 : 240),
   hasHighArches: true,
   // A picture that moves keeps the room for the longest key.
   footer: ({ isStill, spotlight }, width) =>

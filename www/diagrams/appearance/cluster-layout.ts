@@ -147,7 +147,7 @@ function findHeight(frame: Frame, ui: Ui, partitions: readonly Frame['groups'][]
 function ringHeight(zones: readonly Zone[], width: number, least: number, ui: ClusterUi): number | undefined {
   const count = Math.max(...zones.map(({ servers }) => servers.length));
   // From the highest server to the lowest. On a flatter ring, links would graze the servers beside them.
-  const ofLayers = ui.appearance?.layers.map((layer) => layer.ringHeight ?? 0) ?? [];
+  const ofLayers = ui.appearance?.layers.map((layer) => layer.ringHeight?.(count) ?? 0) ?? [];
   const span =
     count < 3 || zones.length > 1 ? 0 : Math.max(Math.min(35 * count, 130 + 12 * count), ...ofLayers);
   const clients = zones.some(({ clients }) => clients.length > 0) ? 34 : 0;

@@ -208,11 +208,11 @@ function arch(a: Point, b: Point, all: readonly Point[], r: number, isHigh: bool
   let [out, reach] = [0.71 * (r + 9), 0.71 * (r + 9)];
   let apex = r + (between === 0 ? 4 : Math.min(32, 20 + 4 * between));
   if (isHigh) {
-    // Longer arches start steeper and rise higher, and the way back lies inside, so that none of them cross.
-    const level = 2 * Math.min(between, 2) + (b.x > a.x ? 1 : 0);
-    const angle = 0.15 + 0.2 * level;
+    // Longer arches start steeper and rise higher, and the way back lies inside, so that they can be told apart.
+    const level = 2 * Math.min(between, 3) + (b.x > a.x ? 1 : 0);
+    const angle = Math.min(0.45 + 0.17 * level, 1.25);
     [out, reach] = [Math.sin(angle) * (r + 10), Math.cos(angle) * (r + 10)];
-    apex = between === 0 ? out + 3 : Math.min(r + 16 + 12 * level, a.y - 4);
+    apex = between === 0 ? out + 6 + 5 * level : Math.min(r + 22 + 8 * level, a.y - 4);
   }
   const aside = Math.sign(b.x - a.x) * reach;
   return {

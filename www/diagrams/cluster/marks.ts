@@ -6,6 +6,7 @@ import { HEAL } from '../../scenario/commands.ts';
 import { type Box, overlap, pointOnPath, round, shorten } from '../geometry.ts';
 import { freePlace, lineWithGaps } from '../keep-clear.ts';
 import { classes, dispatching } from '../selectable.ts';
+import { arrowOn } from '../spotlight.ts';
 import type { Dispatch, Gesture, Ui } from '../types.ts';
 import { type ClusterLayout, centreOf } from './layout.ts';
 import { hasLinkLayer } from './links.ts';
@@ -16,6 +17,7 @@ import { boxesOf } from './server-room.ts';
 export const cutMarks = ({ cuts }: Frame, layout: ClusterLayout, ui: Ui, texts: readonly Box[]) =>
   cuts
     .filter(({ from, to }) => !hasLinkLayer(ui) || from.startsWith('C') || to.startsWith('C'))
+    .filter((cut) => arrowOn(cut, ui.spotlight)?.fate !== 'lost') // that has a cross of its own
     .map((cut) => cutMark(pathOf(layout, cut), layout, texts));
 
 /** The room for the head of the arrow and the cross, in any direction. */

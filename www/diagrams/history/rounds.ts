@@ -3,7 +3,7 @@
 import type { SessionView } from '../../engine/engine.ts';
 import { hasSteps } from '../../engine/scenario.ts';
 import { finish } from '../../engine/sliced.ts';
-import type { Frame, Scenario } from '../../generated/engine.ts';
+import type { Body, Frame, Scenario } from '../../generated/engine.ts';
 import type { IsSubject } from '../appearance/stray-heartbeats.ts';
 import { isHidden, labelOf, type Styled } from '../appearance.ts';
 import {
@@ -46,7 +46,10 @@ export function roundsIn(
   const times = sentenceTimes(scenario).filter((us) => us > startUs);
   const isInSteps = hasSteps(scenario);
   let known = { seq: -1, messages: [] as Transmission[] };
-  return ({ seq, atUs, messages: inFlight }, { includesFlights = false, isSubject = () => false } = {}) => {
+  return (
+    { seq, atUs, servers, messages: inFlight },
+    { includesFlights = false, isSubject = () => false } = {},
+  ) => {
     if (known.seq !== seq) known = { seq, messages: sentBefore(session, seq, atUs, ui) };
     const since = (us: number) => known.messages.filter(({ end }) => end !== null && end.atUs > us);
     const said = times.filter((us) => us <= atUs);
@@ -58,8 +61,9 @@ export function roundsIn(
         known.messages.find(({ sent }) => sent.seq === one.seq) ??
         sentBefore(session, one.seq + 1, atUs, ui, 1),
     );
-    const messages = withoutRoutine([...ended, ...flying], isSubject);
-    return roundsOf(isInSteps ? withoutSettledRequests(messages) : messages, ui);
+    const down = servers.filter(({ up }) => !up).map(({ id }) => id);
+    const messages = withoutRoutine(withoutRejectedAppends([...ended, ...flying]), down, isSubject);
+    return roundsOf(isInSteps ? withoutSettledRequests(messages, down) : messages, ui);
   };
 }
 
@@ -78,15 +82,17 @@ function sentBefore(
   return messages.filter(isShown).sort((a, b) => (a.end?.seq ?? seq) - (b.end?.seq ?? seq));
 }
 
-const lostBecause = ({ end }: Transmission) => (end?.event.type === 'Lost' ? end.event.because : null);
-
 /** A heartbeat makes a difference if it confirms a read, repairs a log, is refused, or does not get through to a running server. */
-function withoutRoutine(messages: readonly Transmission[], isSubject: IsSubject): readonly Transmission[] {
+function withoutRoutine(
+  messages: readonly Transmission[],
+  down: readonly string[],
+  isSubject: IsSubject,
+): readonly Transmission[] {
   if (messages.some(({ packet }) => unwrapped(packet).type === 'Query')) return messages;
   const refused = new Set(messages.filter((one) => kindOf(one) === 'refused').map(({ request }) => request));
   const isNews = (one: Transmission) =>
     !isHeartbeat(one) || one.isProbe || one.request?.isProbe || one.isHeld || refused.has(one);
-  const isBlocked = (one: Transmission) => ![null, 'receiverDown'].includes(lostBecause(one));
+  const isBlocked = (one: Transmission) => one.end?.event.type === 'Lost' && !down.includes(one.to);
   const news = messages.filter(isNews);
   const hasNews = ({ from, to }: Transmission) => news.some((one) => one.from === from && one.to === to);
   return messages.filter(
@@ -97,17 +103,39 @@ function withoutRoutine(messages: readonly Transmission[], isSubject: IsSubject)
   );
 }
 
-/** A step is about its result. A vote implies its request, and a crashed server explains its own silence. */
-function withoutSettledRequests(messages: readonly Transmission[]): Transmission[] {
+/** A step is about its result: only a candidate's last attempt counts, a vote implies its request, and a crashed server explains its silence. */
+function withoutSettledRequests(messages: readonly Transmission[], down: readonly string[]): Transmission[] {
+  const requests = messages.filter(asksForVote);
+  const isOutdated = (candidate: string, { sent }: Transmission) =>
+    requests.some((later) => later.from === candidate && later.sent.atUs > sent.atUs);
+  const votes = messages.filter((one) => isVote(one) && !isOutdated(one.to, one));
   return messages.filter((one) => {
-    const type = bodyOf(one)?.type;
-    if (type !== 'RequestVote' && type !== 'PreVote') return true;
-    const replies = messages.filter(
-      (reply) =>
-        bodyOf(reply)?.type === `${type}Reply` && reply.to === one.from && reply.sent.seq > one.sent.seq,
+    if (isVote(one)) return votes.includes(one);
+    if (!asksForVote(one)) return true;
+    const isSettled = votes.some(
+      ({ from, to }) => to === one.from && (from === one.to || down.includes(one.to)),
     );
-    return !replies.some(({ from }) => from === one.to || lostBecause(one) === 'receiverDown');
+    return !isSettled && !isOutdated(one.from, one);
   });
+}
+
+const hasType = (message: Transmission, ...types: Body['type'][]): boolean =>
+  types.some((type) => bodyOf(message)?.type === type);
+const asksForVote = (message: Transmission): boolean => hasType(message, 'RequestVote', 'PreVote');
+const isVote = (message: Transmission): boolean => hasType(message, 'RequestVoteReply', 'PreVoteReply');
+
+/** A snapshot implies the rejected appends that led to it, and those that go on until it arrives. */
+function withoutRejectedAppends(messages: readonly Transmission[]): Transmission[] {
+  const snapshots = messages.filter((one) => hasType(one, 'InstallSnapshot'));
+  const rejections = messages.filter(
+    (one) =>
+      hasType(one, 'AppendEntriesReply') &&
+      kindOf(one) === 'refused' &&
+      snapshots.some(({ from, to }) => from === one.to && to === one.from),
+  );
+  return messages.filter(
+    (one) => !rejections.some((rejection) => rejection === one || rejection.request === one),
+  );
 }
 
 function roundsOf(messages: readonly Transmission[], ui: Styled): Round[] {

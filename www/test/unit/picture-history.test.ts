@@ -178,7 +178,7 @@ test.each(SEEDS)('the arrows are the messages since the last sentence, with seed
     const ends = packet && ('message' in packet ? packet.message : packet);
     return `${ends?.from} ${ends?.to}`;
   });
-  const rounds = roundsIn(session, {}, 0)(session.frame(1, 0));
+  const rounds = roundsIn(session, {}, 0)(session.frame(1, 0), { isSubject: () => true });
   const found = rounds.flatMap(({ links }) => links.map(({ from, to }) => `${from.slice(1)} ${to.slice(1)}`));
   expect(new Set(found)).toEqual(new Set(expected));
 });
