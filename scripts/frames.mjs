@@ -7,6 +7,7 @@
 // `--speeds 1/10,2`     measures only these speeds
 // `--controls`          measures only the controls
 // `--rerun`             measures figures with `rerun` instead: the time for each position of the slider, and the memory
+// `--editor`            measures how soon the page Editor follows an edit and the cursor instead
 // `--size 390x844`      sets the size of the page
 // `--stage`             measures the load of the playing stage instead, for 10 s, also after a simulated hour
 // `--against DIR`       with `--stage`: compares with the site of another build
@@ -18,6 +19,7 @@
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import { requireBrowser } from './lib/browser.mjs';
+import { measureEditor } from './lib/editor-load.mjs';
 import { measureReruns } from './lib/rerun-load.mjs';
 import { serve } from './lib/server.mjs';
 import { measureStageLoad, useSteadyFrames } from './lib/stage-load.mjs';
@@ -28,6 +30,7 @@ const { values: options } = parseArgs({
     speeds: { type: 'string' },
     controls: { type: 'boolean' },
     rerun: { type: 'boolean' },
+    editor: { type: 'boolean' },
     stage: { type: 'boolean' },
     against: { type: 'string' },
     rounds: { type: 'string', default: '3' },
@@ -84,8 +87,8 @@ const browser = await chromium.launch({
   chromiumSandbox: process.getuid?.() !== 0,
   args: ['--disable-gpu'],
 });
-if (options.rerun) {
-  await measureReruns(browser, address);
+if (options.rerun || options.editor) {
+  await (options.editor ? measureEditor : measureReruns)(browser, address);
   await browser.close();
   process.exit();
 }

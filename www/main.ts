@@ -1,7 +1,7 @@
 // Entry point of the playground's own page. Shows the page that the address names.
 //
 // `?scenario=leader-crash` opens a scenario, `?lesson=02-elections` a lesson, `?logs=112/11/13` a question about logs, and `?edit` the
-// editor. `?embed` is for frames.
+// workbench with its text. `?embed` is for frames.
 // shell/address.ts has the parameters of the other pages.
 
 import { modules } from './engine/compiled.ts';
@@ -15,11 +15,13 @@ import { placeBar } from './shell/bar.ts';
 import { PageHistory } from './shell/history.ts';
 import { loadFailure } from './shell/load-failure.ts';
 import { reloadAfterFailedImport } from './shell/new-release.ts';
+import { problem } from './state/actions.ts';
 
 const playground = document.querySelector('body > raft-playground') as HTMLElement;
 
 /** The other pages. The playground is there already, and keeps its run while one of them is shown. */
 const PAGES = {
+  editor: new Lazy(() => import('./pages/editor/editor-page.ts')),
   break: new Lazy(() => import('./pages/break/break-page.ts')),
   experiments: new Lazy(() => import('./pages/experiments/experiments-page.ts')),
   write: new Lazy(() => import('./pages/write/write-page.ts')),
@@ -64,6 +66,12 @@ async function openTrace(given: File | string, leave: () => Promise<void>): Prom
 }
 
 helpers.diagnose = async (text, atUs) => (await DIAGNOSIS.load()).diagnose(text, atUs);
+helpers.openEditor = async (props, leave) => {
+  const page = await PAGES.editor.load().catch(() => null);
+  if (page === null) return props.dispatch(problem({ type: 'partNotLoaded' }));
+  await page.enterFrom(props, leave);
+  await followAddress();
+};
 helpers.originalRun = originalRun;
 
 if (import.meta.env.MODE === 'draft')

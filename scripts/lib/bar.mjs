@@ -6,6 +6,7 @@ const PLAYGROUND = [
   ['article', 'Intro', 'start/'],
   ['play', 'Play', ''],
   ['lessons', 'Lessons', '?lesson'],
+  ['editor', 'Editor', '?editor'],
 ];
 /** A tool also has a line that says what it is. */
 const TOOLS = [

@@ -233,15 +233,17 @@ const errorAttributes = EditorView.contentAttributes.of(({ state }) =>
   state.field(errorDecorations).size > 0 ? { 'aria-invalid': 'true', 'aria-describedby': 'mistake' } : null,
 );
 
-/** All decorations. `goTo` moves the playhead. */
-export const decorations = (goTo: (atUs: number) => void): Extension => [
+/** The decorations that need no playhead. */
+export const highlighting: Extension = [
   syntaxHighlighting,
   errorDecorations,
   errorAttributes,
   highlightedLines,
-  playheadGutter(goTo),
   // The highlight of added lines fades out in an animation. It is removed when the animation ends.
   EditorView.domEventHandlers({
     animationend: (_, view) => view.dispatch({ effects: highlightLines.of([]) }),
   }),
 ];
+
+/** All decorations. `goTo` moves the playhead. */
+export const decorations = (goTo: (atUs: number) => void): Extension => [highlighting, playheadGutter(goTo)];

@@ -5,45 +5,21 @@
 // typed text; the page's own undo affects only commands.
 
 import { history, historyKeymap, standardKeymap } from '@codemirror/commands';
-import {
-  Annotation,
-  type ChangeSpec,
-  EditorState,
-  type Extension,
-  type StateEffect,
-  type Text,
-  Transaction,
-} from '@codemirror/state';
+import { Annotation, EditorState, type Extension, type StateEffect, Transaction } from '@codemirror/state';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
-import { type Engine, engine } from '../engine/engine.ts';
+import { changesOf, formatText, formatted, markErrors, replaceTypedSelection } from './commands.ts';
 import { completion } from './completion.ts';
-import { decorations, highlightLines, setErrors, setPlayhead, timeAt, timedCommands } from './decorations.ts';
-import { diffLines, type Hunk, mergeLines } from './diff.ts';
+import { decorations, highlightLines, setPlayhead, timeAt, timedCommands } from './decorations.ts';
+import { diffLines, mergeLines } from './diff.ts';
 import css from './editor.css?inline';
 import { fieldErrors } from './field-errors.ts';
 import { isFieldLine } from './field-lines.ts';
 import { mergeEdits } from './merge-edits.ts';
 import type { EditorModel } from './model.ts';
-import { offsetOf } from './position.ts';
 import { setResults, stepResults, stepsByLine } from './step-results.ts';
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(css);
-
-/** The engine is loaded before the editor. */
-let loaded: Engine | null = null;
-void engine().then((value) => {
-  loaded = value;
-});
-
-/** The text in its canonical spelling, with its comments. A text with errors stays as it is. */
-function formatted(text: string): string {
-  try {
-    return loaded?.formatScenario(text) ?? text;
-  } catch {
-    return text;
-  }
-}
 
 /** Marks a change that the page made, not the reader. */
 const fromPage = Annotation.define<boolean>();
@@ -96,7 +72,8 @@ class EditorSession {
       model.draft !== last?.draft;
     if (changed) this.#rewrite(view, model);
     if (changed && model.draft === null) view.dispatch({ effects: setResults.of(model.scenario) });
-    if (changed || model.errors !== last?.errors) view.dispatch({ effects: markErrors(view.state, model) });
+    if (changed || model.errors !== last?.errors)
+      view.dispatch({ effects: markErrors(view.state, model.errors) });
     this.#movePlayhead(view, model.atUs, changed);
   }
 
@@ -162,26 +139,6 @@ class EditorSession {
 
 const PAGE_CHANGE = { annotations: [fromPage.of(true), Transaction.addToHistory.of(false)] };
 
-/** The changes of whole lines, as the editor expects them. */
-const changesOf = (doc: Text, hunks: readonly Hunk[]): ChangeSpec[] =>
-  hunks.map(({ from, to, lines }) => {
-    // A change covers whole lines with the line end after them, or before them at the end of the text.
-    const atEnd = to === doc.lines;
-    const start = from === doc.lines ? doc.length : doc.line(from + 1).from;
-    const cut = atEnd && from > 0 && lines.length === 0 ? doc.line(from).to : start;
-    const end = atEnd ? doc.length : doc.line(to + 1).from;
-    const insert = lines.length === 0 ? '' : lines.join('\n') + (atEnd ? '' : '\n');
-    return { from: cut, to: end, insert: from === doc.lines ? `\n${insert}` : insert };
-  });
-
-/** Writes the text in its canonical spelling, as a change of the reader. */
-function formatText(view: EditorView): boolean {
-  const { doc } = view.state;
-  const hunks = diffLines(doc.toString().split('\n'), formatted(doc.toString()).split('\n'));
-  if (hunks.length > 0) view.dispatch({ changes: changesOf(doc, hunks), userEvent: 'input.format' });
-  return true;
-}
-
 /** Replaces the text. Only lines that differ are changed. New lines are highlighted and scrolled into view. */
 function replaceText(view: EditorView, text: string): void {
   const { doc } = view.state;
@@ -200,31 +157,6 @@ function replaceText(view: EditorView, text: string): void {
   if (first === undefined) return;
   const scroll: StateEffect<unknown> = EditorView.scrollIntoView(first, { y: 'nearest', yMargin: 40 });
   view.dispatch({ effects: [highlightLines.of(added), scroll] });
-}
-
-/** Underlines the errors. For an error at the end of a line, the word before it is underlined. */
-function markErrors({ doc }: EditorState, { errors }: EditorModel): StateEffect<unknown> {
-  const places = errors.map(({ line, column, found }) => {
-    const from = Math.min(offsetOf(doc.toString(), line, column), doc.length);
-    const { from: start, to: end, text } = doc.lineAt(from);
-    if (found !== '') return [from, Math.min(end, from + found.length)] as const;
-    const before = /\S+\s*$/.exec(text.slice(0, from - start))?.[0].trimEnd() ?? '';
-    const at = start + text.slice(0, from - start).trimEnd().length;
-    return [at - before.length, at] as const;
-  });
-  return setErrors.of([...places].sort(([a], [b]) => a - b));
-}
-
-/**
- * Replaces the selection with the typed text. Chromium would preserve the style of the replaced text in a `style` attribute, which a strict
- * Content Security Policy forbids.
- */
-function replaceTypedSelection(event: InputEvent, view: EditorView): boolean {
-  const { state, composing } = view;
-  const { inputType, data } = event;
-  if (inputType !== 'insertText' || !data || composing || state.selection.main.empty) return false;
-  view.dispatch(state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
-  return true;
 }
 
 /** Moves the focus out of the editor, so that the page's shortcuts work again. */

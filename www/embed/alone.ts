@@ -1,5 +1,25 @@
 // Entry point of the page as a single file, which works without a server. It has no service worker.
 
+import { create, enterFrom } from '../pages/editor/editor-page.ts';
 import { RaftPlayground } from '../pages/play/element.ts';
+import { helpers } from '../pages/run/helpers.ts';
+import { addressedPage } from '../shell/address.ts';
 
-customElements.define('raft-playground', RaftPlayground);
+const playground = document.querySelector('raft-playground') as HTMLElement;
+let editor: HTMLElement | null = null;
+
+/** Of the other pages, this file has only the editor. */
+function followAddress(): void {
+  if (addressedPage() === 'editor') {
+    editor ??= create();
+    playground.replaceWith(editor);
+    return;
+  }
+  editor?.replaceWith(playground);
+  editor = null;
+  if (!customElements.get('raft-playground')) customElements.define('raft-playground', RaftPlayground);
+}
+
+helpers.openEditor = (props, leave) => enterFrom(props, leave).then(followAddress);
+window.addEventListener('popstate', followAddress);
+followAddress();

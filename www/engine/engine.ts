@@ -14,6 +14,7 @@ import init, {
   ReadModes,
   readLink,
   Session,
+  StepResolver,
   valueText,
   version,
   WarningSearch,
@@ -44,6 +45,9 @@ export const openSession = Session.open;
 
 /** Starts to look for the lines of a text that do not do what they say. Throws a {@link ParseErrorFrame}. */
 export const searchWarnings = WarningSearch.open;
+
+/** Starts to play the steps of a text in slices. Throws a {@link ParseErrorFrame}. */
+export const resolveSteps = (text: string): StepResolver => StepResolver.open(text);
 
 const FUNCTIONS = {
   open: openSession,

@@ -1,8 +1,6 @@
 // The dialogs above the page: help, properties, export, sharing, scenarios, lessons and branches.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { Lazy } from '../engine/lazy.ts';
-import { isGuided } from '../scene/scene.ts';
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
@@ -14,13 +12,10 @@ import { runFigures } from './figures.ts';
 import { gallery } from './gallery/gallery.ts';
 import { help } from './help.ts';
 import { lessonList } from './lessons/list.ts';
-import { placeholder } from './placeholder.ts';
-import { SHARE_TITLE, type Shareable, shareForm } from './share/form.ts';
+import { SHARE_TITLE, shareForm } from './share/form.ts';
 import { shareableQuestion } from './share/question.ts';
 import { shareableRun } from './share/run.ts';
 import { propertyList } from './violations.ts';
-
-const EDITOR = new Lazy(() => import('./share/figure/editor.ts'));
 
 export function overlay(
   viewModel: ViewModel,
@@ -36,17 +31,10 @@ export function overlay(
     dialog(title, body, close, look, state.isEmbedded ? 'embed' : scope);
   if (state.sharing !== null) {
     const question = state.scene.mode.type === 'logs' ? state.asking : null;
-    const figureEditor: Shareable<unknown>['figureEditor'] = (tab, chooseFigure) =>
-      EDITOR.request()?.figureEditor({ props, tab, chooseFigure }) ??
-      html`<div class="editor-loading">${placeholder(EDITOR)}</div>`;
     const { playgroundUrl } = state;
     const form = question
       ? shareForm({ ...shareableQuestion(props, question, state.sharing), playgroundUrl })
-      : shareForm({
-          ...shareableRun(props, state.sharing),
-          playgroundUrl,
-          ...(!isGuided(state.scene.mode) && { figureEditor }),
-        });
+      : shareForm({ ...shareableRun(props, state.sharing), playgroundUrl });
     return show(SHARE_TITLE, html`${form}`, 'share');
   }
   switch (state.scene.overlay) {

@@ -3,7 +3,13 @@
 import { withoutEnding } from '../scene/query-ending.ts';
 
 /** The pages beside the playground, and the parameter that opens each of them. If an address has several, the first one counts. */
-const PARAMETERS = { break: 'break', experiments: 'experiments', write: 'own', judge: 'run' } as const;
+const PARAMETERS = {
+  break: 'break',
+  experiments: 'experiments',
+  write: 'own',
+  judge: 'run',
+  editor: 'editor',
+} as const;
 
 /** The pages that have an element of their own. The lessons are in the element of `play`. */
 export type PageName = 'play' | keyof typeof PARAMETERS;

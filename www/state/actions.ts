@@ -16,7 +16,6 @@ import type { SceneLink } from '../scene/url.ts';
 import type { Answered, AskCommand } from './ask/asking.ts';
 import type { ExportRequest } from './export-request.ts';
 import type { FigureAction } from './figure/state.ts';
-import type { FigureEdit, SavedFigure } from './figure-document.ts';
 import type { Divider, Layout } from './layout.ts';
 import type { Problem } from './problems.ts';
 import type { PanelResults, StagePanels } from './stage-panels.ts';
@@ -70,7 +69,6 @@ export type Action =
       readonly seq: number;
     }
   | FigureAction
-  | FigureEdit
   | { readonly type: 'playToggled' }
   | { readonly type: 'paused' }
   /** Playback moves on. It stops at `restUs`. */
@@ -142,6 +140,8 @@ export type Action =
   /** Leaves a lesson or a figure, or closes *Ask the logs*. */
   | { readonly type: 'modeLeft' }
   | { readonly type: 'shareRequested' }
+  /** Opens the figure or the run on the page *Editor*. */
+  | { readonly type: 'editorRequested' }
   /** Plays how the moment of a link came about. */
   | { readonly type: 'replayRequested' }
   | { readonly type: 'problemFound'; readonly problem: Problem };
@@ -195,7 +195,7 @@ export type Report =
   | { readonly type: 'modeLoaded' }
   | { readonly type: 'workProgressed'; readonly progress: State['progress'] }
   | { readonly type: 'figureChanged'; readonly figure: State['figure'] }
-  | { readonly type: 'figureTextOpened'; readonly figure: SavedFigure | null }
+  | { readonly type: 'figureTextOpened'; readonly text: string | null }
   | { readonly type: 'whatIfAnswered'; readonly whatIf: State['whatIf'] }
   | { readonly type: 'replayStarted'; readonly until: State['replay'] }
   | { readonly type: 'shareOpened'; readonly link: SceneLink }

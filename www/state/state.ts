@@ -13,7 +13,6 @@ import { screenOf } from '../scene/screen.ts';
 import type { SceneLink } from '../scene/url.ts';
 import type { Answered } from './ask/asking.ts';
 import type { FigureState } from './figure/state.ts';
-import type { FigureDocument } from './figure-document.ts';
 import type { Divider, Layout } from './layout.ts';
 import type { Problem } from './problems.ts';
 import type { StagePanels } from './stage-panels.ts';
@@ -92,10 +91,8 @@ export interface State extends Host {
   readonly problem: Problem | null;
   /** `null` unless the scene has the fields of a figure. */
   readonly figure: FigureState | null;
-  /** The figure that is shown, or that its author is making of this run. */
-  readonly figureText: FigureDocument | null;
-  /** Whether the author has edited it since the Share dialog opened. */
-  readonly isEditingFigure: boolean;
+  /** The text of the figure that is shown, or whose run is being explored. What a reader does never changes it. */
+  readonly figureText: string | null;
   /** Where *Play again* begins: the `at` of an embed. */
   readonly startUs: number;
   readonly whatIf: WhatIf | null;
@@ -186,7 +183,6 @@ export const INITIAL_STATE: State = {
   figure: null,
   startUs: 0,
   figureText: null,
-  isEditingFigure: false,
   whatIf: null,
   phase: 'loading',
   failure: null,
@@ -227,18 +223,13 @@ export const isEditing = ({ scene }: State): boolean => scene.editing || scene.v
 export const canChangeMembers = (state: State, { protocol, program }: Scenario): boolean =>
   screenOf(state).isFreePlay && protocol === 'raft' && program === null;
 
-/** The figure that the URL stands for: the one that is shown, or that is being edited. */
-export const linkedFigure = ({
-  scene,
-  figureText,
-  sharing,
-  isEditingFigure,
-}: State): FigureDocument | null =>
-  scene.mode.type === 'figure' || (sharing !== null && isEditingFigure) ? figureText : null;
+/** The text of the figure that the URL stands for. */
+export const linkedFigure = ({ scene, figureText }: State): string | null =>
+  scene.mode.type === 'figure' ? figureText : null;
 
-/** What a figure's link adds to the author's text, so that it shows what the reader sees. An edit of that text ends the changes. */
-export function readersChanges({ scene, figure, isEditingFigure }: State): StatedScene['history'] {
-  if (!figure || isEditingFigure) return undefined;
+/** What a figure's link adds to the author's text, so that it shows what the reader sees. */
+export function readersChanges({ scene, figure }: State): StatedScene['history'] {
+  if (!figure) return undefined;
   if (figure.linkedChanges) return { changes: figure.linkedChanges, seenUs: scene.atUs };
   const isElsewhere = figure.plan.hasStopButtons && !scene.playing && scene.atUs !== figure.openingUs;
   return isElsewhere ? { seenUs: scene.atUs } : undefined;

@@ -1,11 +1,9 @@
 // Computes the next state of the page from the current state and an action.
 
 import type { Name } from '../diagrams/types.ts';
-import { readFigureText } from '../scene/figure-text.ts';
 import { modeFor } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import type { Action, Report } from './actions.ts';
-import { documentOf, edited } from './figure-document.ts';
 import type { Divider } from './layout.ts';
 import { withPauses } from './running.ts';
 import {
@@ -59,7 +57,6 @@ function otherChanges(state: State, action: Action | Report): Changes {
         asking: null,
         startUs: screenOf({ ...state, scene: action.scene }).isWholePage ? 0 : action.scene.atUs,
         sharing: null,
-        isEditingFigure: false,
         replay: null,
       };
     }
@@ -68,16 +65,12 @@ function otherChanges(state: State, action: Action | Report): Changes {
     case 'figureChanged':
       return { figure: action.figure };
     case 'figureTextOpened':
-      return { figureText: action.figure && documentOf(action.figure) };
-    case 'figureEdited':
-    case 'figureMistyped':
-    case 'figureEditUndone':
-    case 'figureEditRedone':
-      return { figureText: edited(state.figureText, action), isEditingFigure: true };
+      return { figureText: action.text };
     case 'workProgressed':
       return { progress: action.progress };
     case 'shareOpened':
-      return { sharing: action.link, isEditingFigure: false };
+      return { sharing: action.link };
+    case 'editorRequested':
     case 'overlayToggled':
     case 'overlayClosed':
       return { sharing: null };
@@ -146,11 +139,11 @@ function otherChanges(state: State, action: Action | Report): Changes {
     case 'draftDiscarded':
       return { draft: null, errors: [] };
     case 'scenarioOpened':
-      return { ...afterOpening(action), figureText: figureTextAfter(state, action) };
+      return { ...afterOpening(action), figureText: action.written === null ? state.figureText : null };
     case 'beginningNoted':
       return { beginningNote: action.note };
     case 'scenarioReworded':
-      return { written: action.written, draft: null, errors: [], figureText: figureTextAfter(state, action) };
+      return { written: action.written, draft: null, errors: [], figureText: null };
     case 'scenarioRefused':
       return { errors: action.errors, ...(!action.typed && { draft: action.text }) };
 
@@ -256,17 +249,6 @@ function afterOpening({ preset, written, typed, names = {} }: Report & { type: '
   const { partitionChoice, site, targets, fields, evidence, extraEvents, sharing, exportStatus } =
     INITIAL_STATE;
   return { ...fresh, partitionChoice, site, targets, fields, evidence, extraEvents, sharing, exportStatus };
-}
-
-/** A figure ends with its scenario, or when its author types other `#|` lines into the scenario editor. */
-function figureTextAfter(
-  state: State,
-  report: Report & { type: 'scenarioOpened' | 'scenarioReworded' },
-): State['figureText'] {
-  if (report.written === null) return state.figureText;
-  if (report.type === 'scenarioOpened' && !report.typed) return null;
-  const fieldsOf = ({ text }: State['written']) => JSON.stringify([...readFigureText(text).fields]);
-  return fieldsOf(report.written) === fieldsOf(state.written) ? state.figureText : null;
 }
 
 function afterMove(

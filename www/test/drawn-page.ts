@@ -24,21 +24,6 @@ export async function loadPage() {
   await Promise.all(parts.map((part) => part.load()));
 }
 
-/** The preview of the figure editor is a playground of its own, which needs a browser. */
-export function stubPreview(): void {
-  if (customElements.get('raft-playground')) return; // test files can share a window
-  customElements.define(
-    'raft-playground',
-    class extends HTMLElement {
-      currentTime = 120;
-      paused = true;
-      async play() {}
-      async pause() {}
-      async seek() {}
-    },
-  );
-}
-
 export async function drawnPage(link: string, window = { width: 1366, height: 768 }) {
   const app = unrenderedPage();
   const root = document.createElement('div');

@@ -243,6 +243,7 @@ const PAGE_FOLDERS: &[&str] = &[
     "pages/run",
     "pages/lessons",
     "pages/play",
+    "pages/editor",
     "pages/experiments",
     "pages/break",
     "pages/write",

@@ -14,7 +14,7 @@ import { PARTS } from '../../panels/on-demand.ts';
 import { isSameRun, textWithoutCaptions, withoutCaptions } from '../../scenario/captions.ts';
 import { DEFAULT_SCENARIO, loadedText, scenarioText } from '../../scenario/catalog.ts';
 import { figureLinkOf } from '../../scene/figure-link.ts';
-import { isFigure, isGuided } from '../../scene/scene.ts';
+import { isGuided } from '../../scene/scene.ts';
 import { screenOf } from '../../scene/screen.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { type Action, problem } from '../../state/actions.ts';
@@ -74,7 +74,7 @@ export class Effects {
   link(): (() => SceneLink) | null {
     const figure = linkedFigure(this.#store.state);
     const changes = readersChanges(this.#store.state);
-    return figure && !this.opener.isBusy ? () => figureLinkOf(figure.text, changes) : this.#screenLink();
+    return figure && !this.opener.isBusy ? () => figureLinkOf(figure, changes) : this.#screenLink();
   }
 
   #screenLink(): (() => SceneLink) | null {
@@ -227,8 +227,6 @@ export class Effects {
       case 'figurePasted':
         void this.opener.open({ url: NO_URL, source: { text: action.text } });
         return true;
-      case 'overlayClosed':
-        return this.#showEditedFigure();
       case 'draftEdited':
         clearTimeout(this.#typing);
         this.#typing = setTimeout(() => this.#runDraft(action.text), TYPING_PAUSE_MS);
@@ -255,15 +253,6 @@ export class Effects {
       default:
         return false;
     }
-  }
-
-  /** The page behind the editor shows the old figure until the editor closes. */
-  #showEditedFigure(): boolean {
-    const { scene, figureText: figure, isEditingFigure } = this.#store.state;
-    if (!isFigure(scene) || !isEditingFigure || !figure) return false;
-    const attributes = new Map([['figure', '']]);
-    void this.opener.open({ url: NO_URL, source: { text: figure.text }, attributes, figure });
-    return true;
   }
 
   /** The draft may have been discarded or replaced meanwhile. */

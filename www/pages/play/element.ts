@@ -31,7 +31,7 @@ import { earlyPresses } from './early-presses.ts';
 import { Effects } from './effects.ts';
 import { FIRST_PICTURE } from './element-content.ts';
 import { openPasted } from './files.ts';
-import { invalidAttributes } from './link-opener.ts';
+import { invalidAttributes, type Opening } from './link-opener.ts';
 import { changeField, isLiveField } from './live-fields.ts';
 import { rememberWorkbench } from './memory.ts';
 import { openingOf, sceneAttributes } from './opening.ts';
@@ -61,6 +61,8 @@ export class RaftPlayground extends HTMLElement {
 
   /** Whether the element is part of another page, which has its own title and landmarks. */
   protected readonly guest: boolean = false;
+  /** While this is set, the last rendering stays. */
+  protected keepsPicture = false;
   readonly #root = document.createElement('div');
   readonly #live = document.createElement('div');
   /** Not part of the template, which is not rendered during sliced work. */
@@ -152,7 +154,7 @@ export class RaftPlayground extends HTMLElement {
     const hasErrors =
       this.state.problem?.type === 'fieldsInvalid' || invalidAttributes(sceneAttributes(this)) !== '';
     if (isLiveField(name) && !hasErrors) void this.#changeField(name);
-    else if (before !== value) this.#reopen();
+    else if (before !== value) this.reopen();
   }
 
   async #changeField(name: string): Promise<void> {
@@ -185,7 +187,7 @@ export class RaftPlayground extends HTMLElement {
 
   async #load(): Promise<void> {
     try {
-      const opening = openingOf(this);
+      const opening = this.opening();
       const [loaded] = await Promise.all([engine(), loadForOpening(opening, this.guest)]);
       this.#effects = new Effects(loaded, this.#store);
       if (this.hasAttribute('linked')) this.#places = new Places(this.#store, this.#effects);
@@ -205,10 +207,15 @@ export class RaftPlayground extends HTMLElement {
       host: { isQuestionSet: this.guest && this.hasAttribute('logs') },
     });
     await this.#effects?.opener.open({
-      ...openingOf(this, this.#places?.beforeReload),
+      ...this.opening(),
       kept,
       figure: this.#places?.savedFigure ?? null,
     });
+  }
+
+  /** What the element opens. */
+  protected opening(): Opening {
+    return openingOf(this, this.#places?.beforeReload);
   }
 
   protected setPlaygroundUrl(playgroundUrl: string): void {
@@ -218,6 +225,10 @@ export class RaftPlayground extends HTMLElement {
   #changed(change: Action | Report): void {
     if (change.type === 'viewChosen' && this.hasAttribute('linked'))
       rememberWorkbench(change.view !== 'stage');
+    if (change.type === 'editorRequested' && this.#viewModel) {
+      const shown = { viewModel: this.#viewModel, state: this.state, dispatch: this.act };
+      void helpers.openEditor?.(shown, () => this.leave());
+    }
     if (change.type === 'restartRequested' && this.#effects === null) void this.#load();
     if (change.type !== 'ticked' && change.type !== 'playheadMoved') this.#acted = true;
     this.#requestRender();
@@ -294,7 +305,7 @@ export class RaftPlayground extends HTMLElement {
   }
 
   /** Opens what the attributes name, after they have changed. */
-  #reopen(): void {
+  protected reopen(): void {
     if (this.#isReopening) return;
     this.#isReopening = true;
     // A script often changes several attributes in a row.
@@ -345,7 +356,7 @@ export class RaftPlayground extends HTMLElement {
     if (this.#requestedFrame !== null) cancelAnimationFrame(this.#requestedFrame);
     this.#requestedFrame = null;
     this.#showProgress();
-    if (this.#effects?.run.work) return;
+    if (this.#effects?.run.work || this.keepsPicture) return;
     this.#isRendering = true;
     try {
       this.#viewModel = this.#buildViewModel();
@@ -393,7 +404,11 @@ export class RaftPlayground extends HTMLElement {
       return this.state.errors.length > 0
         ? unreadableScenario(this.state)
         : html`<slot name="first-picture">${loadingPage()}</slot>`;
-    return page(this.#viewModel, this.state, this.act);
+    return this.draw(this.#viewModel);
+  }
+
+  protected draw(viewModel: ViewModel): TemplateResult {
+    return page(viewModel, this.state, this.act);
   }
 
   /** Called after each rendering. Does the work that depends on it, such as measuring and scrolling. */

@@ -27,7 +27,6 @@ import {
 } from '../../scene/scene.ts';
 import { fieldsIn, joinUrl, type UrlParts } from '../../scene/url.ts';
 import { problem } from '../../state/actions.ts';
-import type { SavedFigure } from '../../state/figure-document.ts';
 import { invalidField, type Problem } from '../../state/problems.ts';
 import { helpers } from '../run/helpers.ts';
 import { PATIENCE_MS, type Run } from '../run/run.ts';
@@ -45,8 +44,8 @@ export type ScenarioSource = { readonly text: string } | { readonly src: string 
 export interface Opening extends SceneRequest {
   /** Without one, the current run stays. */
   readonly source?: ScenarioSource;
-  /** The figure's text as its author left it. A URL has no comments. */
-  readonly figure?: SavedFigure | null;
+  /** The figure's text as its author wrote it. A URL has no comments. */
+  readonly figure?: string | null;
 }
 
 /** The scenario of an opening, as far as it could be found. */
@@ -98,12 +97,9 @@ export class LinkOpener {
         !keepsRun && this.#openRun(isLesson ? undefined : isLost ? DEFAULT_TEXT : text, isLink, stated);
       if (opens) {
         const own = isEmbedded ? attributes : inText;
-        const figure = this.#figureOf(
-          stated,
-          opening.figure ?? null,
-          figureFields(own, fields, isLink, isEmbedded),
-        );
-        apply({ type: 'figureTextOpened', figure });
+        const figure =
+          opening.figure ?? this.#figureOf(stated, figureFields(own, fields, isLink, isEmbedded));
+        apply({ type: 'figureTextOpened', text: figure });
       }
       const missing = opens ? await this.#restore(stated, text, isCurrent) : [];
       if (!isCurrent()) return;
@@ -123,14 +119,12 @@ export class LinkOpener {
     });
   }
 
-  /** The text of the figure that has just opened, or that its author was making of this run. */
-  #figureOf(stated: StatedScene, saved: SavedFigure | null, fields: SceneText): SavedFigure | null {
-    if (!isFigure(withDefaults(stated))) return saved;
-    const run = this.#run.text;
-    if (saved) return { ...saved, run };
+  /** The text of the figure that has just opened. */
+  #figureOf(stated: StatedScene, fields: SceneText): string | null {
+    if (!isFigure(withDefaults(stated))) return null;
     // Only a text that was written as a figure keeps its comments and its spelling.
     const { text } = this.#store.state.written;
-    return { text: figureTextOf(readFigureText(text).isFigure ? text : run, fields), unfinished: null, run };
+    return figureTextOf(readFigureText(text).isFigure ? text : this.#run.text, fields);
   }
 
   /** Shows another scene of the current run. */
@@ -264,7 +258,12 @@ export class LinkOpener {
 const hasAuthor = (scene: Scene): boolean => isFigure(scene) || hasFigureFields(scene);
 
 /** The fields for a figure's text. A link plays unless it says otherwise, and a text only if it says so. */
-function figureFields(own: SceneText, linked: SceneText, isLink: boolean, isEmbedded: boolean): SceneText {
+export function figureFields(
+  own: SceneText,
+  linked: SceneText,
+  isLink: boolean,
+  isEmbedded: boolean,
+): SceneText {
   const fields = new Map([...own, ...linked]);
   const { stated } = readScene(linked);
   const mayPlay = readScene(own).stated.playing ?? (!isEmbedded && (isLink || linked.size > 0));

@@ -46,9 +46,6 @@ export function changeField(store: Store, element: Element, name: string): void 
   else if (scene.playing !== store.state.scene.playing) store.dispatch({ type: 'playToggled' });
   if (!isFigure(store.state.scene)) return;
   const { figureText, written } = store.state;
-  const text = figureTextOf(
-    withFields(figureText?.text ?? written.text, new Map([[name, null]])),
-    attributes,
-  );
-  store.apply({ type: 'figureTextOpened', figure: { text, unfinished: null, run: written.canonical } });
+  const text = figureTextOf(withFields(figureText ?? written.text, new Map([[name, null]])), attributes);
+  store.apply({ type: 'figureTextOpened', text });
 }

@@ -9,8 +9,6 @@ import { query } from '../../shell/address.ts';
 import { PageHistory } from '../../shell/history.ts';
 import { keepAcrossReload } from '../../shell/reload.ts';
 import type { Action, Report } from '../../state/actions.ts';
-import type { SavedFigure } from '../../state/figure-document.ts';
-import { linkedFigure } from '../../state/state.ts';
 import type { Store } from '../run/store.ts';
 import type { Effects } from './effects.ts';
 
@@ -27,24 +25,18 @@ interface Place {
   readonly isOnStage: boolean;
 }
 
-/** An entry also keeps the figure that the author is making, because a URL has no comments and no unfinished text. */
+/** An entry also keeps the text of its figure, because a URL has no comments. */
 interface Entry extends Place {
-  readonly figure?: SavedFigure;
+  readonly figure?: { readonly text: string };
 }
 
 interface Snapshot {
   readonly place: Place;
-  readonly figure: SavedFigure | null;
-  /** Whether the link is that of the figure. */
-  readonly isFigureLink: boolean;
+  readonly figure: string | null;
   readonly link: () => SceneLink;
 }
 
 const isSame = (a: object | null, b: object | null): boolean => JSON.stringify(a) === JSON.stringify(b);
-
-/** An author's edit is written at once, so that leaving the page cannot lose it. */
-const changesFigure = (before: Snapshot, now: Snapshot): boolean =>
-  before.isFigureLink !== now.isFigureLink || !isSame(before.figure, now.figure);
 
 export class Places {
   /** What the page showed before a reload. Its URL lags behind, and a very long run has none. */
@@ -76,8 +68,8 @@ export class Places {
   }
 
   /** The figure of the current entry. */
-  get savedFigure(): SavedFigure | null {
-    return this.#history.state?.figure ?? null;
+  get savedFigure(): string | null {
+    return this.#history.state?.figure?.text ?? null;
   }
 
   /** Starts to update the URL. */
@@ -115,7 +107,7 @@ export class Places {
     else if (before !== null && !isSame(before.place, now.place)) {
       if (this.#timer !== undefined) this.#write(before, 'replace');
       this.#write(now, 'push');
-    } else if (before !== null && changesFigure(before, now)) this.#write(now, 'replace');
+    }
     this.#updateSoon();
   }
 
@@ -132,12 +124,7 @@ export class Places {
       showsLessons: overlay === 'lessons',
       isOnStage: view === 'stage',
     };
-    const figure = figureText && {
-      text: figureText.text,
-      unfinished: figureText.unfinished,
-      run: figureText.run,
-    };
-    return link && { place, figure, isFigureLink: linkedFigure(state) !== null, link };
+    return link && { place, figure: figureText, link };
   }
 
   #wait(): void {
@@ -162,7 +149,7 @@ export class Places {
   }
 
   #write({ place, figure, link }: Snapshot, how: 'push' | 'replace'): void {
-    const entry: Entry = { ...place, ...(figure && { figure }) };
+    const entry: Entry = { ...place, ...(figure && { figure: { text: figure } }) };
     const arrivals = this.#arrivals;
     const write = async () => {
       const url = await urlOf(link(), this.#links, false);

@@ -1,6 +1,7 @@
 // What only the playground's own page can do, or only the element for other pages. Neither downloads the parts of the other.
 
 import type { DiagnosisFrame } from '../../generated/diagnosis.ts';
+import type { PageProps } from '../../panels/card.ts';
 import type { SceneText } from '../../scene/scene.ts';
 
 export const helpers: {
@@ -8,6 +9,8 @@ export const helpers: {
   diagnose?: (text: string, atUs: number) => Promise<DiagnosisFrame | null>;
   /** Opens what was dropped or pasted if it is the trace of another Raft. Returns whether it has done so. It calls `leave` first. */
   openTrace?: (given: File | string, leave: () => Promise<void>) => Promise<boolean>;
+  /** Goes to the page *Editor* with what the playground shows. It calls `leave` first. */
+  openEditor?: (shown: PageProps, leave: () => Promise<void>) => Promise<void>;
   /** The URL of a link in the earlier release that made it, if this website keeps that release. */
   originalRun?: (
     release: string,

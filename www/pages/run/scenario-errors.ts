@@ -1,6 +1,6 @@
 // Finds the errors of a scenario that the engine refuses, so that the editor can underline several at once.
 
-import { type Engine, isParseError, isRefusal, type Refused } from '../../engine/engine.ts';
+import { isParseError, isRefusal, type Refused } from '../../engine/engine.ts';
 import type { ParseErrorFrame } from '../../generated/engine.ts';
 import { looksLikeTrace } from '../../scenario/trace-or-scenario.ts';
 import { helpers } from './helpers.ts';
@@ -14,7 +14,10 @@ const A_TRACE =
   'This looks like a trace from another Raft implementation. To judge it, drop its file on the page, or paste it outside this editor.';
 
 /** The first error of the text, and the errors that remain when the lines with errors are left out. */
-export function scenarioErrors(text: string, engine: Pick<Engine, 'open'>): ParseErrorFrame[] {
+export function scenarioErrors(
+  text: string,
+  engine: { open(text: string): { free(): void } },
+): ParseErrorFrame[] {
   if (helpers.openTrace && looksLikeTrace(text)) return [withPlace({ message: A_TRACE })];
   const lines = text.split('\n');
   const errors: ParseErrorFrame[] = [];

@@ -27,9 +27,14 @@ import { serverButtons } from './server-buttons.ts';
 /** A longer automatic sentence is set in smaller type, so that it fits its lines. */
 const LONG = 110;
 
+export interface FigureProps extends PageProps {
+  /** The editor lays its own buttons over the pictures. */
+  readonly overPictures?: (pictures: readonly PlacedPicture[]) => unknown;
+}
+
 /** `table` is a picture that is not SVG. */
 export function figureCard(
-  props: PageProps,
+  props: FigureProps,
   figure: FigureState,
   width: number,
   table?: TemplateResult,
@@ -48,18 +53,19 @@ export function figureCard(
 }
 
 /** One SVG holds all pictures, so they shrink together if the page gives the figure less height than it needs. */
-function pictures(props: PageProps, { pictures, height }: FigureDrawing, width: number): TemplateResult {
+function pictures(props: FigureProps, { pictures, height }: FigureDrawing, width: number): TemplateResult {
   const layer = (content: unknown) =>
     html`<svg width=${width} height=${height} viewBox="0 0 ${width} ${height}">${content}</svg>`;
   const placed = ({ name, box, svg: picture }: PlacedPicture) =>
     svg`<g data-figure=${name} transform="translate(${box.x} ${box.y})">${picture}</g>`;
   const { alt, serverClick } = props.state.scene;
+  const buttons = props.overPictures?.(pictures) ?? (serverClick && serverButtons(props, pictures));
   const described = alt ? [] : pictures.filter(({ describesItself }) => describesItself);
   const others = pictures.filter((picture) => !described.includes(picture));
   return html`<div class="figure-pictures">
     ${others.length > 0 ? html`<div role="img" aria-label=${alt ? withAnnotations(alt, others) : inWords(others, description)}><div inert>${layer(others.map(placed))}</div></div>` : nothing}
     ${described.length > 0 ? html`<div>${layer(described.map(placed))}</div>` : nothing}
-    ${serverClick ? html`<div class="figure-servers">${layer(serverButtons(props, pictures))}</div>` : nothing}
+    ${buttons ? html`<div class="figure-servers">${layer(buttons)}</div>` : nothing}
   </div>`;
 }
 
@@ -77,7 +83,7 @@ function description({ frame, ui }: Panel): string {
 
 /** All of the author's sentences lie invisibly below the current one, so the place is as high as the longest. */
 function sentence(
-  { state: { scene }, viewModel: { story } }: PageProps,
+  { state: { scene } }: PageProps,
   { plan }: FigureState,
   drawing: FigureDrawing,
   width: number,
@@ -94,6 +100,6 @@ function sentence(
   const live = scene.loop && scene.playing ? 'off' : 'polite';
   return html`<div class=${classes('figure-words', isAutomatic && 'automatic')}>
     ${sentences.map((one) => html`<span data-text=${one}></span>`)}
-    <p class=${classes('figure-sentence', isBad && 'bad', isLong && 'long')} dir="auto" data-since=${story?.steps[story.at]?.atUs ?? nothing} aria-live=${live}>${colouredHtml(text, colours)}${aside ? html` <span class="soft">${colouredHtml(aside, colours, text.length + 1)}</span>` : nothing}</p>
+    <p class=${classes('figure-sentence', isBad && 'bad', isLong && 'long')} dir="auto" aria-live=${live}>${colouredHtml(text, colours)}${aside ? html` <span class="soft">${colouredHtml(aside, colours, text.length + 1)}</span>` : nothing}</p>
   </div>`;
 }

@@ -4,16 +4,15 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { screenOf } from '../../scene/screen.ts';
 import { USUAL_WIDTHS } from '../../state/figure/height.ts';
 import { NARROW } from '../../state/figure/outline.ts';
-import type { PageProps } from '../card.ts';
 import { openDialog } from '../on-demand.ts';
 import { drawChosen } from '../stage/chosen.ts';
-import { figureCard } from './figure.ts';
+import { type FigureProps, figureCard } from './figure.ts';
 
 /** In a wider element, the pictures are centred. */
 const WIDEST = 860;
 const PAGE_MARGIN = 16;
 
-export function liveFigure(props: PageProps): TemplateResult {
+export function liveFigure(props: FigureProps): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { figure } = state;
   if (!figure) return html`${nothing}`;
@@ -33,7 +32,7 @@ export function liveFigure(props: PageProps): TemplateResult {
     <div class="figure-sheet" data-theme=${theme ?? nothing}>${card(PAGE_MARGIN)}
       ${caption && html`<p class="figure-caption soft" dir="auto">${caption}</p>`}</div>
     <p>
-      <button type="button" class="button" @click=${() => dispatch({ type: 'shareRequested' })}>Edit this figure</button>
+      <button type="button" class="button" @click=${() => dispatch({ type: 'editorRequested' })}>Edit this figure</button>
       <button type="button" class="button" @click=${() => dispatch({ type: 'modeLeft' })}>Explore this run</button>
     </p>
   </div>${openDialog(props)}</div>`;

@@ -44,13 +44,9 @@ class CopyBox extends AsyncDirective {
   #copied = { text: '', status: '' };
 
   render(given: Copyable): TemplateResult {
-    const { key, ifTooLong } = given;
+    const { key, formats, ifTooLong } = given;
     if (key !== this.#given?.key) void this.#make(given);
     this.#given = given;
-    // Only a figure can be a code block.
-    const formats = given.formats.filter(
-      (one) => one !== 'block' || this.#made?.snippet.figureText !== undefined,
-    );
     const format = formats.find((one) => one === this.#format) ?? formats[0] ?? 'link';
     const page = given.playgroundUrl ?? location.href.replace(/[?#].*$/s, '');
     const made = this.#made;

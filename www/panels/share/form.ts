@@ -1,19 +1,18 @@
 // The content of the dialog *Share*, on every page: its tabs, the text to copy, and the options of what is shared.
 
-import { html, nothing, type TemplateResult } from 'lit-html';
+import { html, type TemplateResult } from 'lit-html';
 import { AsyncDirective, directive } from 'lit-html/async-directive.js';
 import { copyBox } from './copy-box.ts';
 import { isEmbedding, type ShareFormat, type Snippet } from './snippets.ts';
 
 export const SHARE_TITLE = 'Share';
 
-const TABS = { link: 'Link', embed: 'Embed', picture: 'Picture or GIF' };
-export type ShareTab = keyof typeof TABS;
+const TABS = { link: 'Link', embed: 'Embed' };
+type ShareTab = keyof typeof TABS;
 
-export const TAB_FORMATS: Readonly<Record<ShareTab, readonly ShareFormat[]>> = {
+const TAB_FORMATS: Readonly<Record<ShareTab, readonly ShareFormat[]>> = {
   link: ['link', 'markdown'],
-  embed: ['block', 'tag', 'frame'],
-  picture: [],
+  embed: ['tag', 'frame'],
 };
 
 /** What the sender has chosen. An option that they have not touched is missing, because its default can depend on the others. */
@@ -36,10 +35,8 @@ export interface Shareable<Options> {
     choose: (change: Partial<Options>) => void,
     snippet: Snippet | null,
   ): unknown;
-  /** The editor, if a figure can be made of what is shared. */
-  figureEditor?(tab: ShareTab, chooseFigure: (isFigure: boolean) => void): unknown;
-  /** Whether it is a figure already. */
-  readonly isFigure?: boolean;
+  /** What stands beside the tabs. */
+  readonly besideTabs?: unknown;
 }
 
 /** Keeps the sender's choices for as long as the dialog is open. */
@@ -47,29 +44,24 @@ class ShareForm<Options> extends AsyncDirective {
   #shared: Shareable<Options> | null = null;
   #tab: ShareTab = 'link';
   #chosen = { format: 'link' } as Chosen<Options>;
-  /** Until the sender chooses or edits a figure, a link opens their screen, and an embed is a figure. */
-  #isFigure: boolean | null = null;
 
   render(shared: Shareable<Options>): TemplateResult {
     this.#shared = shared;
-    const { figureEditor } = shared;
     const tab = this.#tab;
     const formatsOf = (one: ShareTab) =>
       TAB_FORMATS[one].filter((format) => shared.formats?.includes(format) ?? true);
-    const tabs = (Object.keys(TABS) as ShareTab[]).filter((one) => figureEditor || formatsOf(one).length > 0);
+    const tabs = (Object.keys(TABS) as ShareTab[]).filter((one) => formatsOf(one).length > 0);
     const open = (one: ShareTab) => {
       this.#tab = one;
       this.#choose({ format: formatsOf(one)[0] ?? 'link' });
     };
-    const isFigure = tab === 'picture' || (this.#isFigure ?? (shared.isFigure || tab === 'embed'));
-    return html`<div class="share-tabs share-buttons" role="group" aria-label="Share as">${tabs.map((one) => toggle(TABS[one], one === tab, () => open(one)))}</div>
-      ${figureEditor && isFigure ? figureEditor(tab, this.#chooseFigure) : this.#plainForm(shared, formatsOf(tab))}`;
+    return html`<div class="share-tabs share-buttons" role="group" aria-label="Share as">${tabs.map((one) => toggle(TABS[one], one === tab, () => open(one)))}${shared.besideTabs}</div>
+      ${this.#plainForm(shared, formatsOf(tab))}`;
   }
 
   #plainForm(shared: Shareable<Options>, formats: readonly ShareFormat[]): TemplateResult {
     const chosen = this.#chosen;
-    return html`<p class="soft">${isEmbedding(chosen.format) ? 'For a blog or a course: a live playground inside your page.' : shared.about}
-      ${this.#isFigure === false ? html`<button type="button" class="link" @click=${() => this.#chooseFigure(true)}>Back to the figure</button>` : nothing}</p>
+    return html`<p class="soft">${isEmbedding(chosen.format) ? 'For a blog or a course: a live playground inside your page.' : shared.about}</p>
       ${copyBox({
         key: chosen,
         formats,
@@ -79,11 +71,6 @@ class ShareForm<Options> extends AsyncDirective {
         after: (snippet) => shared.options?.(chosen, this.#choose, snippet),
       })}`;
   }
-
-  readonly #chooseFigure = (isFigure: boolean): void => {
-    this.#isFigure = isFigure;
-    this.#choose({});
-  };
 
   readonly #choose = (change: Partial<Options> | { format: ShareFormat }): void => {
     this.#chosen = { ...this.#chosen, ...change };

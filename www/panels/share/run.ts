@@ -2,10 +2,11 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
-import { engine } from '../../engine/engine.ts';
+import { ENGINE, engine } from '../../engine/engine.ts';
 import { LinkMaker } from '../../scenario/links.ts';
 import { readersStartUs } from '../../scenario/readers-start.ts';
 import { PANES } from '../../scene/fields.ts';
+import { figureLinkOf } from '../../scene/figure-link.ts';
 import {
   isFigure,
   isGuided,
@@ -20,7 +21,7 @@ import {
 import { DEFAULT_SPEED, SPEEDS, speedLabel } from '../../scene/speed.ts';
 import { joinUrl, type SceneLink, urlOf } from '../../scene/url.ts';
 import { VIEW_NAMES } from '../../state/layout.ts';
-import { stagePanelOf } from '../../state/state.ts';
+import { linkedFigure, readersChanges, stagePanelOf } from '../../state/state.ts';
 import { sharedText, sharedTitle } from '../../state/your-run.ts';
 import type { PageProps } from '../card.ts';
 import { fileName, readFile } from '../scenario-file.ts';
@@ -67,11 +68,14 @@ export async function snippetOf(link: SceneLink, title: string, withFingerprint:
 
 export function shareableRun(props: PageProps, shown: SceneLink): Shareable<Options> {
   const title = sharedTitle(props.viewModel, props.state);
+  const figure = linkedFigure(props.state);
   return {
     about: 'For chats, emails and bookmarks. Nothing is uploaded.',
     ifTooLong: TOO_LONG,
-    isFigure: isFigure(props.state.scene),
+    besideTabs: editorButton(props, shown),
     async snippet(chosen, withFingerprint) {
+      if (figure && !isEmbedding(chosen.format))
+        return snippetOf(figureLinkOf(figure, readersChanges(props.state)), title, withFingerprint);
       const options = withDefaultOptions(chosen, props);
       return {
         ...(await snippetOf(linkWith(options, shown, props), title, withFingerprint)),
@@ -79,10 +83,23 @@ export function shareableRun(props: PageProps, shown: SceneLink): Shareable<Opti
       };
     },
     options(chosen, choose, snippet) {
+      if (figure && !isEmbedding(chosen.format)) return nothing;
       const options = withDefaultOptions(chosen, props);
       return html`${starts(options, choose, props)}${looks(options, choose, props)}${snippet && preview(snippet, options)}${asFile(title, props)}`;
     },
   };
+}
+
+/** An embed has no editor, so it links to that of its playground. */
+function editorButton({ state, dispatch }: PageProps, { run }: SceneLink): TemplateResult | typeof nothing {
+  const { scene, isEmbedded, playgroundUrl } = state;
+  if (isGuided(scene.mode) || run === null) return nothing;
+  const label = isFigure(scene) ? 'Edit the figure' : 'Make a figure';
+  if (!isEmbedded)
+    return html`<button type="button" class="share-button" @click=${() => dispatch({ type: 'editorRequested' })}>${label}</button>`;
+  if (!playgroundUrl) return nothing;
+  const href = joinUrl(playgroundUrl, { query: 'editor', fragment: ENGINE.value?.linkOf(run.text) ?? '' });
+  return html`<a class="link" target="_blank" rel="noopener" href=${href}>${label}</a>`;
 }
 
 /** When the sender's own part of the run begins. A link that is passed on keeps the time that it came with. */
@@ -91,7 +108,7 @@ export function storyUsOf({ viewModel, state }: PageProps): number {
   return state.scene.sinceUs ?? readersStartUs(viewModel.scenario, state.written.opened) ?? 0;
 }
 
-/** Outside its editor, a figure is shared as the run that it shows. */
+/** The whole playground embeds a figure as the run that it shows. */
 const sharedScene = ({ state: { scene } }: PageProps): Scene =>
   isFigure(scene) ? { ...scene, mode: modeOf('play') } : scene;
 

@@ -44,9 +44,7 @@ const share = (way: string): Look =>
   sheet(`share as ${way}`, async (page) => {
     if (way === 'Link') await page.keyboard.press('s');
     await page.getByRole('group', { name: 'Share as' }).getByRole('button', { name: way }).click();
-    await expect(
-      way === 'Link' ? page.getByRole('heading', { name: 'Preview' }) : page.locator('.figure'),
-    ).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Preview' })).toBeVisible();
   });
 
 const LOOKS: Readonly<Record<string, readonly Look[]>> = {
@@ -57,7 +55,6 @@ const LOOKS: Readonly<Record<string, readonly Look[]>> = {
     sheet('branches', press('b')),
     share('Link'),
     share('Embed'),
-    share('Picture or GIF'),
     sheet('two branches', async (page) => {
       await page.keyboard.press('Escape');
       for (const key of ['1', 'c', 'n', 'p', 'p', '2', 'c', 'b']) await page.keyboard.press(key);

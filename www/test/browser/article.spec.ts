@@ -27,7 +27,6 @@ test('the share dialog offers the stage for other pages, also from the workbench
   await page.keyboard.press('s');
   const text = page.getByRole('textbox', { name: 'Text to copy' });
   await page.getByRole('button', { name: 'Embed', exact: true }).click();
-  await page.getByRole('button', { name: 'Share the whole playground' }).click();
   await expect(text).toHaveValue(
     /<raft-playground view="stage" theme="page" Style="display:flex;height:428px">/,
   );

@@ -48,7 +48,6 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
   await dialog.getByRole('button', { name: 'Markdown' }).click();
   await expect(toCopy(page)).toHaveValue(/^\[Electing a leader and committing a value\]\(http:\S+\)$/);
   await dialog.getByRole('button', { name: 'Embed', exact: true }).click();
-  await dialog.getByRole('button', { name: 'Share the whole playground' }).click();
   await dialog.getByRole('button', { name: 'Copy iframe' }).click();
   await expect(toCopy(page)).toHaveValue(
     /^<iframe src="http:\S+\?embed&amp;view=space-time&amp;theme=light#raft\+1\S+" title="[^"]+"/,

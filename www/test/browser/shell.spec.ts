@@ -9,6 +9,7 @@ const PAGES = [
   'Intro',
   'Play',
   'Lessons',
+  'Editor',
   'Ask the logs',
   'Break Raft',
   'Experiments',
@@ -33,9 +34,10 @@ test('every page has the same bar, which is a menu on a phone, and a frame has n
       'Intro',
       'Play',
       'Lessons',
+      'Editor',
       'Docs',
     ]);
-    const shares = !['Intro', 'Judge a trace', 'Docs'].includes(name);
+    const shares = !['Intro', 'Editor', 'Judge a trace', 'Docs'].includes(name);
     await expect(bar(page).getByRole('button', { name: 'Share or embed' })).toHaveCount(shares ? 1 : 0);
   }
   await page.goBack();

@@ -120,7 +120,7 @@ test.describe('the examples of the manual', () => {
     test.slow();
     const text = readmeFigure();
     await page.goto(`./#${encodeURIComponent(text)}`);
-    for (const name of ['Edit this figure', 'Picture or GIF', 'Phone'])
+    for (const name of ['Edit this figure', 'Export', 'Phone'])
       await page.getByRole('button', { name }).click();
     const save = async (format: string) => {
       const download = page.waitForEvent('download');

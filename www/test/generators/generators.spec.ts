@@ -25,7 +25,7 @@ const test = base.extend<object, { playground: Playground }>({
     async ({ browser }, use) => {
       const { address, close } = await serve(SITE, '0', { 'Access-Control-Allow-Origin': '*' });
       const page = await browser.newPage({ serviceWorkers: 'block' });
-      const copied = await copyFromShare(page, address);
+      const copied = await copyFromEditor(page, address);
       await page.close();
       await use({ url: address, copied });
       close();
@@ -34,7 +34,7 @@ const test = base.extend<object, { playground: Playground }>({
   ],
 });
 
-async function copyFromShare(page: Page, url: string): Promise<Record<Form, string>> {
+async function copyFromEditor(page: Page, url: string): Promise<Record<Form, string>> {
   await page.goto(url);
   await expect(page.locator('[slot=first-picture]')).toHaveCount(0);
   await page.evaluate((text) => {
@@ -42,11 +42,14 @@ async function copyFromShare(page: Page, url: string): Promise<Record<Form, stri
     clipboardData.setData('text', text);
     document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
   }, FIGURE);
-  for (const name of ['Edit this figure', 'Embed'])
+  for (const name of ['Edit this figure', 'Export', 'Embed'])
     await page.getByRole('button', { name, exact: true }).click();
   const copied = { Markdown: '', HTML: '', iframe: '' };
   for (const form of FORMS) {
-    await page.getByRole('button', { name: `Copy ${form}` }).click();
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: `Copy ${form}` })
+      .click();
     copied[form] = await page.getByRole('textbox', { name: 'Text to copy' }).inputValue();
   }
   return copied;

@@ -4,18 +4,17 @@
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import { editScenario, parseScenario } from '../../engine/engine.ts';
+import { withCommandsOf } from '../../pages/editor/first-text.ts';
+import { withWordToggled } from '../../pages/editor/options/choices.ts';
+import { changedText, type DraftChanges, draftOf } from '../../pages/editor/options/draft.ts';
+import { surveyRun } from '../../pages/editor/options/survey.ts';
+import { figureSnippet, publishedText } from '../../pages/editor/publish.ts';
+import { sentencesOf, withSentence } from '../../pages/editor/sentences.ts';
 import { readFile } from '../../panels/scenario-file.ts';
-import { withWordToggled } from '../../panels/share/figure/choices.ts';
-import { changedText, type DraftChanges, draftOf } from '../../panels/share/figure/draft.ts';
-import { carriedOver } from '../../panels/share/figure/first-text.ts';
-import { figureSnippet, publishedText } from '../../panels/share/figure/publish.ts';
-import { sentencesOf, withSentence, withSentenceMoved } from '../../panels/share/figure/sentences.ts';
-import { surveyRun } from '../../panels/share/figure/survey.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
 import { withDefaults } from '../../scene/scene.ts';
 import { joinUrl } from '../../scene/url.ts';
-import { edited } from '../../state/figure-document.ts';
 import { element, opened } from '../drawn-figure.ts';
 import { drawnPage, loadPage } from '../drawn-page.ts';
 import { picker } from '../sample.ts';
@@ -54,13 +53,13 @@ describe('a text with #| lines', () => {
   test('is a figure in an element, whose attributes win', async () => {
     const figure = await opened(element(`<raft-playground names="X">${FIGURE}</raft-playground>`));
     expect(figure.scene()).toMatchObject({ mode: { type: 'figure' }, loop: true, names: { S1: 'X' } });
-    expect(figure.state().figureText?.text).toBe(FIGURE.trim().replace('A, B, C', 'X'));
+    expect(figure.state().figureText).toBe(FIGURE.trim().replace('A, B, C', 'X'));
   });
 
   test('is a figure when it is dropped, also with the fences of its code block', async () => {
     const page = await pasted(`\`\`\`raft\n${FIGURE}\`\`\`\n`);
     expect(page.root.querySelector('.figure-sentence')?.textContent).toBe('A leads.');
-    expect(page.state().figureText?.text).toBe(FIGURE);
+    expect(page.state().figureText).toBe(FIGURE);
   });
 
   test('names the line of a wrong value, and still draws', async () => {
@@ -90,12 +89,6 @@ describe('an edit', () => {
     expect(fieldsIn(changed(still, { playback: 'loop', autoplays: true }))).toEqual(fieldsIn(FIGURE));
   });
 
-  test('that moves a sentence onto another keeps both', () => {
-    const all = sentencesOf(FIGURE);
-    const sentences = withSentenceMoved(all, all[1] as (typeof all)[0], 100_000);
-    expect(said(changed(FIGURE, { sentences }))).toEqual(['100 A leads.', '101 Later.']);
-  });
-
   test('of a layer leaves those of other pictures where they are', () => {
     expect(withWordToggled(['cluster', 'logs', 'disks'], 'cluster', 'links')).toEqual([
       'cluster',
@@ -104,31 +97,28 @@ describe('an edit', () => {
       'disks',
     ]);
   });
-
-  test('can be undone and redone, and so can a text with errors', () => {
-    const run = 'run';
-    let document = edited(null, { type: 'figureEdited', from: 'a', text: 'b', run });
-    document = edited(document, { type: 'figureMistyped', from: 'b', text: 'b?', run });
-    const shown = (
-      ['figureEditUndone', 'figureEditUndone', 'figureEditUndone', 'figureEditRedone'] as const
-    ).map((type) => {
-      document = edited(document, { type });
-      return document?.unfinished ?? document?.text;
-    });
-    expect(shown).toEqual(['b', 'a', 'a', 'b']);
-  });
 });
 
-test('a command after the editor has closed keeps a trimmed clip, and the sentences beyond it', () => {
-  const before = editScenario(FIGURE.replace(/^.* say .*\n/gm, ''), {});
-  const now = editScenario(`${before}@900ms C1 put x=1\n`, {});
-  expect(carriedOver(FIGURE, before, now)).toBe(FIGURE.replace('@2s', '@900ms C1 put x=1\n@2s'));
+test('a command given while exploring a figure keeps its clip, its later sentences and its end', () => {
+  const explored = 'servers 3\n@0ms timeout S1\n@300ms say ""\n@300ms C1 put x=1';
+  expect(withCommandsOf(FIGURE, explored)).toBe(FIGURE.replace('@400ms', '@300ms C1 put x=1\n@400ms'));
+});
+
+test('among steps, that command becomes a step', async () => {
+  const text = '#| show: logs\nservers A B C\nleader A\ncrash C # mine\nsay "Later."\n';
+  const page = await pasted(text);
+  page.dispatch({ type: 'scrubbed', atUs: parseScenario(text).steps[0]?.result?.toUs ?? 0 });
+  await page.click('Explore this run');
+  await page.click('Write');
+  expect(withCommandsOf(text, page.text())).toMatch(
+    /leader A\n(set .*\n)?put x=1.*\ncrash C # mine\nsay "Later."\n$/,
+  );
 });
 
 test('a clip that was not trimmed grows with the run', () => {
   const before = editScenario('raft 1\nservers 3\n@0ms timeout S1', {});
   const text = changed(before, { playback: 'loop' });
-  const grown = carriedOver(text, before, editScenario(`${before}@3s crash S1\n`, {}));
+  const grown = withCommandsOf(text, editScenario(`${before}@3s crash S1\n`, {}));
   expect(figureSceneOf(grown).clip?.toUs).toBeGreaterThan(3_000_000);
 });
 
@@ -214,7 +204,7 @@ test.each(SEEDS)(
       await page.settle();
     }
     expect((await page.url()).split('/changes=')[0]).toBe(address);
-    const inEditor = changed(page.state().figureText?.text ?? '', {});
+    const inEditor = changed(page.state().figureText ?? '', {});
     expect(withDefaults(figureSceneOf(inEditor))).toEqual(withDefaults(figureSceneOf(text)));
     expect(parseScenario(inEditor)).toEqual(parseScenario(text));
     page.session().free();

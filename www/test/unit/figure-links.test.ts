@@ -4,10 +4,9 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { element, opened } from '../drawn-figure.ts';
-import { drawnPage, loadPage, stubPreview } from '../drawn-page.ts';
+import { drawnPage, loadPage } from '../drawn-page.ts';
 
 beforeAll(loadPage);
-beforeAll(stubPreview);
 
 const RUN = `raft 1
 #| at: 100ms
@@ -63,7 +62,6 @@ test.each([
 test('Share offers that link too', async () => {
   const page = await drawnPage('#raft+1/servers+3/click=crash/at=400ms');
   await page.click('Crash S2');
-  await page.click('Edit this figure'); // loads the editor
   const reader = await drawnPage(await page.share());
   expect(reader.frame().servers.map(({ up }) => up)).toEqual([true, false, true]);
 });

@@ -5,8 +5,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { finish } from '../../engine/sliced.ts';
-import { draftOf } from '../../panels/share/figure/draft.ts';
-import { surveyRun } from '../../panels/share/figure/survey.ts';
+import { draftOf } from '../../pages/editor/options/draft.ts';
+import { surveyRun } from '../../pages/editor/options/survey.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
 import { warningsOf } from '../../state/figure/warnings.ts';

@@ -10,11 +10,11 @@ import { highlightedParts } from '../../editor/decorations.ts';
 import { stepsByLine } from '../../editor/step-results.ts';
 import { editScenario, parseScenario } from '../../engine/engine.ts';
 import { serverNames } from '../../engine/scenario.ts';
-import { changedText, draftOf } from '../../panels/share/figure/draft.ts';
-import { firstText } from '../../panels/share/figure/first-text.ts';
-import { publishedText } from '../../panels/share/figure/publish.ts';
-import { rewritten, withScript, withSentence } from '../../panels/share/figure/sentences.ts';
-import { surveyRun } from '../../panels/share/figure/survey.ts';
+import { firstText } from '../../pages/editor/first-text.ts';
+import { changedText, draftOf } from '../../pages/editor/options/draft.ts';
+import { surveyRun } from '../../pages/editor/options/survey.ts';
+import { publishedText } from '../../pages/editor/publish.ts';
+import { rewritten, withScript } from '../../pages/editor/sentences.ts';
 import { panelsOf } from '../../state/figure/panels.ts';
 import { advance } from '../../state/pace.ts';
 import { sentenceOf } from '../../state/sentence.ts';
@@ -180,13 +180,12 @@ describe('the playground', () => {
 });
 
 describe('editing', () => {
-  test('Share makes a figure of the steps without times, and puts a sentence between them', async () => {
+  test('Share makes a figure of the steps without times', async () => {
     const page = await stage(WITH_SET_UP);
-    const { text } = firstText({ viewModel: page.view(), state: page.state(), dispatch: page.dispatch });
+    const text = firstText({ viewModel: page.view(), state: page.state(), dispatch: page.dispatch });
     const draft = draftOf(text, surveyRun(text, 0));
-    const sentences = withSentence([], endOf(page) - 2, { text: 'Stored.' });
-    const changed = publishedText(changedText(draft, { sentences, playback: 'still' }));
-    expect(changed).toContain('start\nput x=1 to B\nsay "Stored."\ncrash A');
+    const changed = publishedText(changedText(draft, { playback: 'still' }));
+    expect(changed).toContain('start\nput x=1 to B\ncrash A');
     expect(changed).not.toMatch(/@|clip:|at:|set /);
     expect(publishedText(STORY)).toMatch(/^raft 1\n/);
   });

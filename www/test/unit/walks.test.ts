@@ -5,13 +5,11 @@
 import { beforeAll, expect, test } from 'vitest';
 import { LESSONS } from '../../lessons/lesson.ts';
 import { SCENARIOS } from '../../scenario/catalog-titles.ts';
-import { readFigureText } from '../../scene/figure-text.ts';
 import { screenOf } from '../../scene/screen.ts';
-import { type DrawnPage, drawnPage, loadPage, stubPreview } from '../drawn-page.ts';
+import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
 import { inTurn, type Pick, picker } from '../sample.ts';
 
 beforeAll(loadPage);
-beforeAll(stubPreview);
 
 const SEEDS = Number(process.env.SWEEP ?? 1);
 const FIRST = Number(process.env.FIRST_SEED ?? 0);
@@ -196,7 +194,7 @@ test.each(cases)(
 );
 
 test.each(Array.from({ length: SEEDS }, (_, n) => FIRST + n))(
-  'the URL follows the editor and the reader of a figure, and only the editor changes its text: seed %i',
+  'the URL follows the reader of a figure, who never changes its text: seed %i',
   async (seed) => {
     const pick = picker(seed);
     const path = [
@@ -204,20 +202,12 @@ test.each(Array.from({ length: SEEDS }, (_, n) => FIRST + n))(
     ];
     const author = await drawnPage(path[0] ?? '', pick(WINDOWS));
     author.store.apply({ type: 'hostChanged', host: { prefersStill: true } });
-    const text = () => author.state().figureText?.text ?? '';
+    const text = () => author.state().figureText ?? '';
     for (let round = 0; round < LINKS_PER_WALK; round += 1) {
       const before = text();
       for (let n = 0; n < 3; n += 1) path.push(await move(author, pick, '.figure', []));
       expect(text(), path.join(' › ')).toBe(before);
-      await author.click('Edit this figure');
-      for (let n = 0; n < 2 * MOVES_PER_LINK; n += 1) {
-        path.push(await move(author, pick, '.figure-editor > :last-child, .clip', []));
-        expect(readFigureText(text()).errors, path.join(' › ')).toEqual([]);
-      }
       const url = await author.url();
-      author.dispatch({ type: 'overlayClosed' });
-      await author.settle();
-      expect(await author.url()).toBe(url);
       const reader = await drawnPage(url, author.state().page);
       for (const page of [author, reader]) {
         page.dispatch({ type: 'scrubbed', atUs: 400_000 });

@@ -100,7 +100,7 @@ export class FigureController implements Controller {
     this.#opening = { atUs: withinClip(plan, stated.atUs === undefined ? plan.atUs : atUs), playing };
     const { changes, seenUs } = stated.history ?? {};
     if (changes && (await this.#restoreChanges(figure, changes, seenUs ?? atUs))) return [];
-    const stopUs = plan.hasStopButtons ? (seenUs ?? null) : null;
+    const stopUs = plan.hasStopButtons || !changes ? (seenUs ?? null) : null;
     const opensUs = withinClip(plan, stopUs ?? this.#opening.atUs);
     // Before the clip, the link has already given up on reaching it.
     const patienceMs = atUs < (stated.clip?.fromUs ?? 0) ? 0 : PATIENCE_MS;

@@ -1,20 +1,20 @@
 // What an author copies: the figure's text without what readers never see, its link, its alt text, and the room that it needs.
 
-import { withNames } from '../../../diagrams/appearance.ts';
-import { isPictureName } from '../../../diagrams/show.ts';
-import { parseStatements } from '../../../editor/merge-edits.ts';
-import { parseScenario } from '../../../engine/engine.ts';
-import { hasSteps } from '../../../engine/scenario.ts';
-import { figureSentence } from '../../../export/figure.ts';
-import { withFigure } from '../../../export/figure-files.ts';
-import { PICTURES } from '../../../pictures/table.ts';
-import { asFigureText } from '../../../scene/edit-figure-text.ts';
-import { figureLinkOf, figureSceneOf } from '../../../scene/figure-link.ts';
-import { type StatedScene, withDefaults } from '../../../scene/scene.ts';
-import { elementHeight, reservedStyle, USUAL_WIDTHS } from '../../../state/figure/height.ts';
-import { hasInputs } from '../../../state/figure/outline.ts';
-import { snippetOf } from '../run.ts';
-import type { Snippet } from '../snippets.ts';
+import { withNames } from '../../diagrams/appearance.ts';
+import { isPictureName } from '../../diagrams/show.ts';
+import { parseStatements } from '../../editor/merge-edits.ts';
+import { parseScenario } from '../../engine/engine.ts';
+import { hasSteps } from '../../engine/scenario.ts';
+import { figureSentence } from '../../export/figure.ts';
+import { withFigure } from '../../export/figure-files.ts';
+import { snippetOf } from '../../panels/share/run.ts';
+import type { Snippet } from '../../panels/share/snippets.ts';
+import { PICTURES } from '../../pictures/table.ts';
+import { asFigureText } from '../../scene/edit-figure-text.ts';
+import { figureLinkOf, figureSceneOf } from '../../scene/figure-link.ts';
+import { type StatedScene, withDefaults } from '../../scene/scene.ts';
+import { elementHeight, reservedStyle, USUAL_WIDTHS } from '../../state/figure/height.ts';
+import { hasInputs } from '../../state/figure/outline.ts';
 import { type OwnSentence, sentencesOf, withScript, withSentences } from './sentences.ts';
 
 /** The longest alt text that sentences are added to, as in `raft markdown`. */

@@ -1,6 +1,5 @@
-// The kinds of figure that an author chooses from first, each as a small picture of their own run.
+// The kinds of figure that an author chooses from, and how each changes the text.
 
-import { html, nothing, type TemplateResult } from 'lit-html';
 import {
   isClickable,
   isPictureName,
@@ -9,24 +8,21 @@ import {
   timeOf,
 } from '../../../diagrams/show.ts';
 import { isRefusal } from '../../../engine/engine.ts';
-import { figureFile, withFigure } from '../../../export/figure-files.ts';
+import { withFigure } from '../../../export/figure-files.ts';
 import { PICTURES } from '../../../pictures/table.ts';
-import { figureSceneOf } from '../../../scene/figure-link.ts';
 import { type Scene, withDefaults } from '../../../scene/scene.ts';
 import { isTimeless } from '../../../state/figure/outline.ts';
+import { justAfter, type OwnSentence, withSentence } from '../sentences.ts';
 import { changedText, type DraftChanges, type FigureDraft, usesField, usualPictures } from './draft.ts';
-import { justAfter, type OwnSentence, withSentence } from './sentences.ts';
 import type { RunSurvey } from './survey.ts';
 
 export type Kind = PictureName | 'storyboard';
 
 const NO_INPUTS = { buttons: null, slider: null, serverClick: null, rerun: false } as const;
-/** The width at which a thumbnail is drawn, before it shrinks. A narrower storyboard would stack its stills. */
-const DRAWN_WIDTH = 680;
 /** So many stills fit in one row. */
 const FIRST_STILLS = 4;
 
-function kindsOf({ isRaft }: RunSurvey): Kind[] {
+export function kindsOf({ isRaft }: RunSurvey): Kind[] {
   const pictures = PICTURE_NAMES.filter((name) => {
     const { isCommon = false, needsRaft = false } = PICTURES[name].button ?? {};
     return isCommon && (isRaft || !needsRaft);
@@ -34,7 +30,7 @@ function kindsOf({ isRaft }: RunSurvey): Kind[] {
   return [...pictures, 'storyboard'];
 }
 
-const labelOf = (kind: Kind): string =>
+export const kindLabel = (kind: Kind): string =>
   kind === 'storyboard' ? 'Storyboard' : (PICTURES[kind].button?.label ?? kind);
 
 export const kindOf = ({ fields }: FigureDraft): Kind | undefined =>
@@ -44,10 +40,11 @@ export const kindOf = ({ fields }: FigureDraft): Kind | undefined =>
 export function withPictures(draft: FigureDraft, survey: RunSurvey, changes: Partial<Scene>): DraftChanges {
   const pictures = changes.pictures ?? [];
   const before = withDefaults(draft.fields);
-  // The latest operation is usually the one that the author has just tried.
-  const follow = usesField(before.pictures ?? [], 'follow')
-    ? before.follow
-    : (survey.operations.at(-1)?.follow ?? null);
+  // The latest operation is usually the one that the author has just tried. A story is shown whole.
+  const follow =
+    draft.story || usesField(before.pictures ?? [], 'follow')
+      ? before.follow
+      : (survey.operations.at(-1)?.follow ?? null);
   const fields = {
     ...draft.fields,
     chart: null,
@@ -57,11 +54,13 @@ export function withPictures(draft: FigureDraft, survey: RunSurvey, changes: Par
     ...changes,
   };
   const startsMoving = isTimeless(before) && !isTimeless(withDefaults(fields));
-  return { fields, ...(startsMoving && { playback: 'loop', autoplays: true }) };
+  if (!startsMoving) return { fields };
+  return draft.story ? { fields, playback: 'steps' } : { fields, playback: 'loop', autoplays: true };
 }
 
 /** A picture of a whole clip says most when it is fully drawn, and a picture of a moment when it moves. */
 function playbackOf(kind: PictureName, draft: FigureDraft): DraftChanges {
+  if (draft.story || draft.playback === 'steps') return {};
   const before = kindOf(draft) ?? 'storyboard';
   const wasStillByChoice = draft.playback === 'still' && !isTimeless(withDefaults(draft.fields));
   const isMoment = timeOf(kind) === 'moment';
@@ -113,67 +112,4 @@ function automaticSentences({ text, clip, sentences }: FigureDraft): Promise<rea
     }
     return result;
   });
-}
-
-export class KindChooser {
-  readonly #redraw: () => void;
-  /** The URLs of the thumbnails that are ready. */
-  readonly #thumbnails = new Map<Kind, string>();
-  #drawn: { readonly survey: RunSurvey; readonly work: AbortController } | null = null;
-
-  constructor(redraw: () => void) {
-    this.#redraw = redraw;
-  }
-
-  render(draft: FigureDraft, survey: RunSurvey, choose: (kind: Kind) => void): TemplateResult {
-    if (survey !== this.#drawn?.survey) void this.#draw(draft, survey);
-    const chosen = kindOf(draft);
-    const option = (kind: Kind) => {
-      const src = this.#thumbnails.get(kind);
-      return html`<label class="figure-kind" data-kind=${kind}><input type="radio" name="kind" class="visually-hidden" .checked=${kind === chosen} @change=${() => choose(kind)} />
-        <span>${src ? html`<img alt="" src=${src} />` : nothing}</span>${labelOf(kind)}</label>`;
-    };
-    return html`<div class="figure-kinds" role="radiogroup" aria-label="Picture">${kindsOf(survey).map(option)}</div>`;
-  }
-
-  cancel(): void {
-    this.#drawn?.work.abort();
-  }
-
-  async #draw(draft: FigureDraft, survey: RunSurvey): Promise<void> {
-    this.cancel();
-    const work = new AbortController();
-    this.#drawn = { survey, work };
-    const { signal } = work;
-    const theme = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
-    const request = {
-      format: 'svg',
-      width: DRAWN_WIDTH,
-      theme,
-      atUs: draft.clip.toUs,
-      signal,
-      report() {},
-    } as const;
-    for (const kind of kindsOf(survey)) {
-      await new Promise((resolve) => setTimeout(resolve)); // the large preview comes first
-      if (signal.aborted) return;
-      try {
-        const text = await asKind(draft, survey, kind);
-        const scene = {
-          ...figureSceneOf(text),
-          ...NO_INPUTS,
-          cases: null,
-          readouts: null,
-          caption: null,
-          clip: draft.clip,
-        };
-        const silent = kind === 'storyboard' ? scene : ({ ...scene, narration: 'none' } as const);
-        const svg = await figureFile(text, scene.follow ? { ...silent, clip: null } : silent, request);
-        this.#thumbnails.set(kind, `data:image/svg+xml,${encodeURIComponent(await svg.text())}`);
-      } catch {
-        this.#thumbnails.delete(kind); // if the author chooses it, the preview says why
-      }
-      if (!signal.aborted) this.#redraw();
-    }
-  }
 }

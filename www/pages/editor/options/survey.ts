@@ -25,7 +25,6 @@ export interface RunSurvey {
     readonly follow: NonNullable<Scene['follow']>;
     readonly label: string;
   }[];
-  readonly servers: readonly string[];
   readonly hasClients: boolean;
   readonly hasValues: boolean;
   readonly isRaft: boolean;
@@ -49,7 +48,7 @@ const LABELS: Partial<Record<MarkKind, string>> = {
 
 /** The consequences of a command, such as a split vote and a second election, take about this many election timeouts. */
 const AFTERMATH_TIMEOUTS = 3;
-/** How long the dialog may block to simulate the run. */
+/** How long the page may block to simulate the run. */
 const BUDGET_MS = 400;
 /** A load has thousands of operations. */
 const MAX_OPERATIONS = 100;
@@ -89,7 +88,6 @@ export function surveyRun(text: string, seenUs: number, chosenUs?: number): RunS
     settledUs,
     landmarks,
     operations: listed([...ops, ...latest], chosen),
-    servers: frame.servers.map(({ id }) => id),
     hasClients: frame.clients.length > 0,
     hasValues: ops.length > 0 || frame.servers.some(({ log }) => log.length > 0),
     isRaft: frame.protocol === 'raft',

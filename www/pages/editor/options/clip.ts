@@ -5,7 +5,7 @@ import { live } from 'lit-html/directives/live.js';
 import { clamp } from '../../../diagrams/geometry.ts';
 import { hasWindow, timeOf } from '../../../diagrams/show.ts';
 import { time } from '../../../explain/format.ts';
-import { unlessTyping } from '../../unless-typing.ts';
+import { unlessTyping } from '../../../panels/unless-typing.ts';
 import { clipOf, clipWith, type DraftChanges, type FigureDraft, isStill, STEP_US } from './draft.ts';
 import type { Landmark, RunSurvey } from './survey.ts';
 
@@ -19,10 +19,10 @@ interface ClipProps {
   goTo(atUs: number): void;
 }
 
-/** The part of the track that a label needs, in a wide dialog and on a phone. */
-const LABEL_SHARE = { wide: 0.11, narrow: 0.21 };
+/** The part of the track that a label needs, on a wide page and on a phone. */
+const LABEL_SHARE = { wide: 0.14, narrow: 0.21 };
 
-/** How far a typed time can extend a run. The dialog must simulate it without a noticeable wait. */
+/** How far a typed time can extend a run. The page must simulate it without a noticeable wait. */
 const LATEST_US = 60_000_000;
 
 function spacedOut(landmarks: readonly Landmark[], gapUs: number): Landmark[] {

@@ -4,11 +4,11 @@ import { isPictureName, type Picture, type PictureTraits, timeOf, traitsOf } fro
 import type { Ui } from '../../../diagrams/types.ts';
 import { parseScenario } from '../../../engine/engine.ts';
 import { hasSteps, startUsOf } from '../../../engine/scenario.ts';
-import { asFigureText, withFields } from '../../../scene/edit-figure-text.ts';
+import { withFields } from '../../../scene/edit-figure-text.ts';
 import { figureSceneOf } from '../../../scene/figure-link.ts';
 import { type Scene, type StatedScene, withDefaults, writeScene } from '../../../scene/scene.ts';
 import { isTimeless, statedPictures } from '../../../state/figure/outline.ts';
-import { type OwnSentence, sentencesOf, withScript, withSentences } from './sentences.ts';
+import { type OwnSentence, sentencesOf, withScript, withSentences } from '../sentences.ts';
 import type { RunSurvey } from './survey.ts';
 
 export interface FigureDraft {
@@ -23,7 +23,7 @@ export interface FigureDraft {
   readonly story: Ui['window'] | null;
   /** The moment of a still. */
   readonly momentUs: number;
-  readonly playback: 'still' | 'once' | 'loop' | 'endless';
+  readonly playback: 'still' | 'steps' | 'once' | 'loop' | 'endless';
   readonly autoplays: boolean;
   readonly theme: '' | 'light' | 'dark';
 }
@@ -33,16 +33,17 @@ export type EditDraft = (changes: DraftChanges) => void;
 
 export function draftOf(text: string, survey: RunSurvey): FigureDraft {
   const stated = figureSceneOf(text);
-  const { clip, loop, playing, atUs, controls, theme, history: _, ...fields } = stated;
+  const { clip, loop, playing, atUs, controls, theme, history: _, statedControls: __, ...fields } = stated;
   const scene = withDefaults(stated);
   const pictures = scene.pictures ?? statedPictures(scene).filter(isPictureName);
+  const story = storyRange(text);
   let playback: FigureDraft['playback'] = 'endless';
   if (loop) playback = 'loop';
   else if (controls === 'none' && !playing) playback = 'still';
+  else if (controls === 'steps' || (story && !controls)) playback = 'steps';
   else if (clip || scene.follow || survey.hasEnd || pictures.some((word) => timeOf(word) === 'clip'))
     playback = 'once';
   const fromUs = playback === 'endless' ? (atUs ?? 0) : 0;
-  const story = storyRange(text);
   const range = clip ?? story ?? clipOf(fromUs, Math.max(survey.settledUs, (atUs ?? 0) + STEP_US));
   // As for readers, a still opens at its start unless a picture shows a range of time.
   const staysAtStart =
@@ -52,7 +53,7 @@ export function draftOf(text: string, survey: RunSurvey): FigureDraft {
     sentences: sentencesOf(text),
     fields:
       scene.chart === null
-        ? { ...fields, pictures: pictures.length > 0 ? pictures : usualPictures(survey) }
+        ? { ...fields, pictures: pictures.length > 0 ? pictures : usualPictures(survey, story !== null) }
         : fields,
     clip: range,
     story,
@@ -63,13 +64,13 @@ export function draftOf(text: string, survey: RunSurvey): FigureDraft {
   };
 }
 
-export function storyRange(text: string): FigureDraft['story'] {
+function storyRange(text: string): FigureDraft['story'] {
   const scenario = parseScenario(text);
   return hasSteps(scenario) ? { fromUs: startUsOf(scenario), toUs: scenario.endUs } : null;
 }
 
-export const usualPictures = ({ hasValues }: RunSurvey): Picture[] =>
-  hasValues ? ['cluster', 'logs'] : ['cluster'];
+export const usualPictures = ({ hasValues }: RunSurvey, isStory = false): Picture[] =>
+  hasValues || isStory ? ['cluster', 'logs'] : ['cluster'];
 
 /** The text after a change. Comments, and the fields that do not change, stay as their author wrote them. */
 export function changedText(draft: FigureDraft, changes: DraftChanges): string {
@@ -83,7 +84,7 @@ export function changedText(draft: FigureDraft, changes: DraftChanges): string {
     text = withScript(text, {
       script: parseScenario(text).script.filter(({ command }) => command.type !== 'end'),
     });
-  return asFigureText(withFields(text, changed), new Map());
+  return withFields(text, changed);
 }
 
 /** The handles of the clip move in steps of a millisecond. */
@@ -126,6 +127,8 @@ export function fieldsOf(draft: Omit<FigureDraft, 'text' | 'sentences'>): Map<st
     if (typeof chosen.chart !== 'string' && !chosen.storyboard && !isAtEnd(momentUs)) scene.atUs = momentUs;
   } else {
     if (playback === 'endless' && hasClip(draft) && clip.fromUs > 0) scene.atUs = clip.fromUs;
+    if (playback === 'steps' && !story) scene.controls = 'steps';
+    if (playback !== 'steps' && story) scene.controls = 'play';
     scene.loop = playback === 'loop';
     scene.playing = autoplays;
   }
@@ -135,5 +138,5 @@ export function fieldsOf(draft: Omit<FigureDraft, 'text' | 'sentences'>): Map<st
 }
 
 /** A flag that is off needs no line, and as an attribute it would be on. */
-export const withoutFlagsOff = (scene: StatedScene): StatedScene =>
+const withoutFlagsOff = (scene: StatedScene): StatedScene =>
   Object.fromEntries(Object.entries(scene).filter(([, value]) => value !== false));

@@ -12,8 +12,12 @@ import {
   timeOf,
   traitsOf,
 } from '../../../diagrams/show.ts';
+import { withServerCount, withSwitch } from '../../../editor/line-edits.ts';
 import { isRefusal, parseScenario } from '../../../engine/engine.ts';
+import { settingValue } from '../../../engine/settings.ts';
 import { WAYS_TO_READ } from '../../../explain/ways-to-read.ts';
+import { toggle } from '../../../panels/share/form.ts';
+import { THEMES } from '../../../panels/share/run.ts';
 import type { PictureButton } from '../../../pictures/definition.ts';
 import { PICTURES } from '../../../pictures/table.ts';
 import { CASES, type FigureButton, FOLLOW } from '../../../scene/figure-formats.ts';
@@ -21,11 +25,9 @@ import { type Scene, withDefaults } from '../../../scene/scene.ts';
 import { SPEEDS, speedLabel } from '../../../scene/speed.ts';
 import { isTimeless } from '../../../state/figure/outline.ts';
 import { layersAfter } from '../../../state/figure/painters.ts';
-import { toggle } from '../form.ts';
-import { THEMES } from '../run.ts';
+import { withScript } from '../sentences.ts';
 import { type EditDraft, type FigureDraft, usesField } from './draft.ts';
 import { withPictures } from './kinds.ts';
-import { withScript } from './sentences.ts';
 import type { RunSurvey } from './survey.ts';
 
 export interface ChoiceProps {
@@ -34,8 +36,6 @@ export interface ChoiceProps {
   readonly edit: EditDraft;
   /** Replaces the whole text. */
   readonly write: (text: string) => void;
-  /** A file has no controls. */
-  readonly isForFile: boolean;
   readonly showsMore: boolean;
   readonly toggleMore: () => void;
 }
@@ -68,6 +68,12 @@ const COMPARISONS: readonly [lines: string, label: string][] = [
   ],
   ['etcd: preset etcd\nConsul: preset consul\nTiKV: preset tikv', 'etcd, Consul and TiKV'],
 ];
+
+const FEATURES = [
+  ['no-op', 'No-op entries'],
+  ['pre-vote', 'PreVote'],
+  ['check-quorum', 'CheckQuorum'],
+] as const;
 
 const READOUTS = [
   ['quorum', 'Quorum'],
@@ -105,7 +111,7 @@ const setFields = ({ draft, edit }: ChoiceProps, changes: Partial<Scene>) =>
   edit({ fields: { ...draft.fields, ...changes } });
 
 export function choices(props: ChoiceProps): TemplateResult {
-  const { draft, edit, isForFile, showsMore } = props;
+  const { draft, edit, showsMore } = props;
   const scene = withDefaults(draft.fields);
   const narration = exclusive<Scene['narration']>(
     [
@@ -118,31 +124,42 @@ export function choices(props: ChoiceProps): TemplateResult {
   );
   const playbacks = [
     ['still', 'Still'],
+    ['steps', 'Back and Next'],
     ['once', 'Once'],
     ['loop', 'Loop'],
     ['endless', 'Endless'],
   ] as const;
-  const needsEnd = isForFile || scene.pictures?.some((word) => timeOf(word) === 'clip');
+  const needsEnd = scene.pictures?.some((word) => timeOf(word) === 'clip');
   const canRunOn = draft.playback === 'endless' || !(needsEnd || draft.story);
   const playback = exclusive(canRunOn ? playbacks : playbacks.slice(0, -1), draft.playback, (playback) =>
     edit({ playback }),
   );
-  const themes = isForFile ? THEMES.slice(1) : THEMES;
-  const theme = isForFile ? draft.theme || 'light' : draft.theme;
-  return html`${pictureRows(props, scene)}
+  return html`${props.survey.isRaft ? clusterRows(props) : nothing}${pictureRows(props, scene)}
     ${scene.storyboard ? nothing : choiceRow('Sentences', narration)}
     ${isTimeless(scene) ? nothing : choiceRow('Playback', playback)}
-    ${isTimeless(scene) || isForFile ? nothing : readerRow(props, scene)}
+    ${isTimeless(scene) ? nothing : readerRow(props, scene)}
     ${showsMore && props.survey.isRaft && !isTimeless(scene) ? comparisonRows(props, scene) : nothing}
     ${showsMore ? [rareRows(props, scene), wordRows(props, scene)] : nothing}
     ${
-      showsMore || isForFile
+      showsMore
         ? choiceRow(
             'Colours',
-            exclusive(themes, theme, (theme) => edit({ theme })),
+            exclusive(THEMES, draft.theme, (theme) => edit({ theme })),
           )
         : nothing
     }`;
+}
+
+/** The header lines that most stories need. */
+function clusterRows({ draft: { text }, write }: ChoiceProps): TemplateResult {
+  const { servers, settings } = parseScenario(text);
+  const sizes = [3, 4, 5, 7].map((count) => [count, String(count)] as const);
+  const features = FEATURES.map(([name, label]) => {
+    const isOn = settingValue(settings, name) === 'on';
+    return toggle(label, isOn, () => write(withSwitch(text, name, !isOn)));
+  });
+  const resize = (count: number) => write(withServerCount(text, count));
+  return html`${choiceRow('Servers', exclusive(sizes, servers, resize))}${choiceRow('Features', features)}`;
 }
 
 /** The words of `show` after a click on a picture, or on one of its layers. The others keep their order and their layers. */
@@ -266,7 +283,7 @@ function readerRow(props: ChoiceProps, scene: Scene): TemplateResult {
 
 function rareRows(props: ChoiceProps, scene: Scene): TemplateResult {
   const { speed, lang } = scene;
-  const { draft, edit, isForFile } = props;
+  const { draft, edit } = props;
   const speeds = SPEEDS.map((_, at) => [String(at), speedLabel(at)] as const);
   return html`${
     isTimeless(scene)
@@ -275,9 +292,7 @@ function rareRows(props: ChoiceProps, scene: Scene): TemplateResult {
           dropDown('Speed', [['', 'Automatic speed'], ...speeds], String(speed ?? ''), (at) =>
             setFields(props, { speed: at === '' ? null : Number(at) }),
           ),
-          isForFile
-            ? nothing
-            : toggle('Autoplay', draft.autoplays, () => edit({ autoplays: !draft.autoplays })),
+          toggle('Autoplay', draft.autoplays, () => edit({ autoplays: !draft.autoplays })),
         ])
   }
     ${choiceRow(

@@ -1,0 +1,46 @@
+// Shows in a column beside the text what each line did.
+
+import { type EditorState, type Line, type Range, StateEffect, StateField } from '@codemirror/state';
+import { Decoration, type DecorationSet, EditorView } from '@codemirror/view';
+
+export interface LineResult {
+  readonly text: string;
+  /** `failed` stops the run or makes the text invalid. After a `warning`, the run goes on. */
+  readonly look: 'plain' | 'warning' | 'failed' | 'unreached';
+}
+
+/** By line number, from 1. */
+export type LineResults = ReadonlyMap<number, LineResult>;
+
+/** With `keepsOthers`, the plain results of the other lines stay, so that nothing jumps while a line is half typed. */
+export const setLineResults = StateEffect.define<{ results: LineResults; keepsOthers: boolean }>();
+
+/** CSS draws the result, so it is never selected, copied, or in the way of an input method. */
+function decorationOf(result: LineResult, { from, length }: Line): Range<Decoration> {
+  const { look, text } = result;
+  const style = `--line-length: ${length}; --result-length: ${text.length}`;
+  return Decoration.line({ result, attributes: { class: `ed-${look}`, 'data-outcome': text, style } }).range(
+    from,
+  );
+}
+
+export const lineResults = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update(old, { changes, effects, newDoc }) {
+    const given = effects.find((effect) => effect.is(setLineResults))?.value;
+    if (!given) return old.map(changes);
+    const add: Range<Decoration>[] = [];
+    for (const [line, result] of given.results)
+      if (line <= newDoc.lines) add.push(decorationOf(result, newDoc.line(line)));
+    const filter = (from: number, _to: number, { spec }: Decoration) =>
+      given.keepsOthers && spec.result.look === 'plain' && !given.results.has(newDoc.lineAt(from).number);
+    return old.map(changes).update({ add, filter, sort: true });
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+export function resultAtCursor(state: EditorState): LineResult | undefined {
+  const { from } = state.doc.lineAt(state.selection.main.head);
+  const first = state.field(lineResults).iter(from);
+  return first.from === from ? first.value?.spec.result : undefined;
+}

@@ -1,0 +1,49 @@
+// Finds the text with which the editor opens: that of the history entry, a link, an example, or the latest draft.
+
+import { engine } from '../../engine/engine.ts';
+import { openLink } from '../../scenario/links.ts';
+import { figureTextOf } from '../../scene/figure-link.ts';
+import { isFigure, readScene, withDefaults } from '../../scene/scene.ts';
+import { fieldsIn } from '../../scene/url.ts';
+import { query } from '../../shell/address.ts';
+import { messageOf } from '../../shell/errors.ts';
+import { noticeOf } from '../../state/problems.ts';
+import { figureFields } from '../play/link-opener.ts';
+import { type EditorEntry, editorHistory, savedDrafts } from './drafts.ts';
+import { exampleText, FIRST_EXAMPLE } from './examples.ts';
+
+export interface Arrival extends EditorEntry {
+  /** Where the link's playhead was. */
+  readonly atUs?: number | undefined;
+  /** What is wrong with the address. */
+  readonly notice?: string;
+}
+
+export async function arrival(): Promise<Arrival> {
+  if (editorHistory.state) return editorHistory.state;
+  if (location.hash !== '')
+    return linked(location.hash).catch((thrown) => ({ ...latest(), notice: messageOf(thrown) }));
+  const name = query().get('editor');
+  if (!name) return latest();
+  const text = exampleText(name);
+  return text ? { text } : { ...latest(), notice: `There is no example “${name.slice(0, 40)}”.` };
+}
+
+function latest(): EditorEntry {
+  const [draft] = savedDrafts();
+  return draft ? { text: draft.text, key: draft.key } : { text: exampleText(FIRST_EXAMPLE) ?? '' };
+}
+
+async function linked(fragment: string): Promise<Arrival> {
+  const opened = await openLink(await engine(), fragment);
+  if (!opened?.text) throw new Error(noticeOf({ type: 'noScenarioInLink' }));
+  const fields = fieldsIn(query(), opened.notes);
+  const { stated } = readScene(fields);
+  return {
+    text: isFigure(withDefaults(stated))
+      ? figureTextOf(opened.text, figureFields(new Map(), fields, true, false))
+      : opened.text,
+    atUs: stated.history?.seenUs ?? stated.atUs,
+    ...(!opened.isWhole && { notice: noticeOf({ type: 'linkCutOff' }) }),
+  };
+}

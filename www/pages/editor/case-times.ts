@@ -1,0 +1,33 @@
+// With cases, a step has other times in each run, and the playhead has its own. These functions match them by the step's position.
+
+import type { Scenario } from '../../generated/engine.ts';
+import type { FigurePlan } from '../../state/figure/plan.ts';
+
+/** When the step that is under way in one run ends in another. */
+function endOfSameStep(from: Scenario, to: Scenario, atUs: number): number {
+  const index = from.steps.findLastIndex(({ result }) => result && result.fromUs <= atUs);
+  return index < 0 ? 0 : (to.steps[index]?.result?.toUs ?? to.endUs);
+}
+
+/** The time in the text's own run that the playhead stands for. */
+export function timeInText(
+  { lockstep, cases: [first] }: FigurePlan,
+  scenario: Scenario,
+  playheadUs: number,
+): number {
+  return lockstep && first
+    ? endOfSameStep(first.scenario, scenario, lockstep.timeIn(0, playheadUs))
+    : playheadUs;
+}
+
+/** The reverse. Cases are in step only at their stops, so this is the first stop that includes the step. */
+export function playheadAt(
+  { lockstep, stops, cases: [first] }: FigurePlan,
+  scenario: Scenario,
+  atUs: number,
+): number {
+  if (!lockstep || !first) return atUs;
+  const inCaseUs = endOfSameStep(scenario, first.scenario, atUs);
+  if (inCaseUs <= lockstep.timeIn(0, 0)) return 0;
+  return stops.find((stop) => lockstep.timeIn(0, stop.atUs) >= inCaseUs)?.atUs ?? scenario.endUs;
+}

@@ -1,0 +1,269 @@
+// Writes lines by clicking: the buttons below the picture, the menu of a server, and the questions that they ask.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { keyed } from 'lit-html/directives/keyed.js';
+import { withNames } from '../../diagrams/appearance.ts';
+import { lineBeforeCommand, lineBeforeStep, withSayReplaced } from '../../editor/line-edits.ts';
+import { time } from '../../explain/format.ts';
+import { popup } from '../../panels/popup.ts';
+import { toggle } from '../../panels/share/form.ts';
+import { withFields } from '../../scene/edit-figure-text.ts';
+import { LONGEST_NAME, NAMES } from '../../scene/figure-formats.ts';
+import { TIME } from '../../scene/formats.ts';
+import type { LiveText } from './live-text.ts';
+import { toggled } from './options/choices.ts';
+import { type Offer, type Reply, StepOffers, type StepPrompt } from './prompts.ts';
+import { errorsOf, lineAtMoment, momentAfter, type Reading } from './reading.ts';
+
+interface OpenPrompt {
+  readonly prompt: StepPrompt;
+  chosen: readonly string[];
+  typed: string;
+}
+
+/** Its message says why an answer cannot be used. */
+class WrongAnswer extends Error {}
+
+export class Composer {
+  readonly #live: LiveText;
+  readonly #root: HTMLElement;
+  /** Renders at once, so that the focus can follow. */
+  readonly #render: () => void;
+  #open: OpenPrompt | null = null;
+  #menu: { readonly id: string; readonly box: DOMRect; readonly offers: readonly Offer[] } | null = null;
+  #error = '';
+  /** Gets the focus back after a question. */
+  #opener: Element | null = null;
+
+  constructor(live: LiveText, root: HTMLElement, render: () => void) {
+    this.#live = live;
+    this.#root = root;
+    this.#render = render;
+  }
+
+  /** For each server that the open question offers: whether it is chosen. */
+  get picked(): ReadonlyMap<string, boolean> {
+    const open = this.#open;
+    return new Map(open?.prompt.choices.map((id) => [id, open.chosen.includes(id)]));
+  }
+
+  get #offers(): StepOffers | null {
+    const { reading, preview } = this.#live;
+    return reading && preview.frame && new StepOffers(reading, preview.frame);
+  }
+
+  /** Drops the question or the menu, which were about another text. */
+  reset(): void {
+    this.#open = this.#menu = null;
+    this.#error = '';
+  }
+
+  readonly cancel = (): void => {
+    if (this.#open || this.#menu) this.#continue(() => null);
+  };
+
+  async nameClicked(id: string, box: DOMRect): Promise<void> {
+    if (this.#open) return this.#choose(this.#open, id);
+    const reading = await this.#begin();
+    if (!reading) return;
+    const server = this.#live.preview.frame?.servers.find((one) => one.id === id);
+    const offers = (server && this.#offers?.menu(server)) ?? [];
+    this.#menu = { id, box, offers: [...offers, ['Rename…', this.#renaming(reading, id)]] };
+    this.#render();
+  }
+
+  /** Edits the author's sentence that is shown. An automatic one is the start of a new one. */
+  async sentenceClicked(shown: string): Promise<void> {
+    const reading = await this.#begin();
+    const { pane, preview } = this.#live;
+    const offers = this.#offers;
+    if (!reading || !offers) return;
+    const said = reading.scenario.script.findLast(
+      ({ atUs, command }) => command.type === 'say' && atUs <= preview.atUs,
+    );
+    const own = reading.lines.find(({ timed, step, atUs }) => (step ? atUs === said?.atUs : timed === said));
+    if (
+      said?.command.type !== 'say' ||
+      !own ||
+      !shown.includes(withNames(preview.figure?.plan ?? {}, said.command.text) || '\n')
+    )
+      return this.#continue(() => offers.sentence(shown));
+    const { text, about, condition } = said.command;
+    const prompt = offers.sentence(text);
+    const answer: StepPrompt['answer'] = (ids, typed) => {
+      const statement = `${prompt.answer(ids, typed)}${condition ? ` while ${condition}` : ''}`;
+      if (typed === '') pane.removeLine(own.line);
+      else pane.changeLine(own.line, (line) => withSayReplaced(line, statement));
+      return null;
+    };
+    this.#continue(() => ({ ...prompt, chosen: about?.split(' ') ?? [], verb: 'Save', answer }));
+  }
+
+  async #begin(): Promise<Reading | null> {
+    const { preview } = this.#live;
+    this.#opener = preview.shadowRoot?.activeElement ?? this.#root.querySelector(':focus');
+    await preview.pause();
+    return this.#live.settled();
+  }
+
+  async #press(label: string): Promise<void> {
+    if (await this.#begin()) this.#continue(() => new Map(this.#offers?.buttons()).get(label) ?? null);
+  }
+
+  #choose(open: OpenPrompt, id: string): void {
+    const { prompt, typed } = open;
+    if (!prompt.choices.includes(id)) return;
+    if (prompt.isSingle) this.#continue(() => prompt.answer([id], typed));
+    else open.chosen = toggled(open.chosen, id);
+    this.#render();
+  }
+
+  /** Writes the line, or asks the next question. */
+  #continue(reply: () => Reply): void {
+    this.#menu = null;
+    try {
+      const next = reply();
+      if (typeof next === 'string') this.#insert(next);
+      this.reset();
+      if (next && typeof next !== 'string')
+        this.#open = { prompt: next, chosen: next.chosen ?? [], typed: next.field?.value ?? '' };
+    } catch (thrown) {
+      if (!(thrown instanceof WrongAnswer)) throw thrown;
+      this.#error = thrown.message;
+    }
+    this.#render();
+    // A short field has a good default, so a phone need not open its keyboard.
+    const first = this.#root.querySelector('.composer form :is(.long, button)') ?? this.#opener;
+    if (first instanceof HTMLElement) first.focus({ preventScroll: true });
+    if (first instanceof HTMLInputElement) first.select();
+  }
+
+  /** The line that a new one follows, and its time if the text has times. */
+  #place(reading: Reading): { after: number; atUs: number | null } {
+    const { pane, preview } = this.#live;
+    if (!reading.isTimed) {
+      // Nothing runs after a step that fails, and in a `#|` line the cursor has no moment of its own.
+      const failed = reading.lines.find(({ step }) => step?.result?.stopsRun)?.line ?? Infinity;
+      const line = momentAfter(reading, pane.line) === null ? lineAtMoment(reading, preview.atUs) : pane.line;
+      return { after: lineBeforeStep(pane.text, Math.min(line, failed - 1)), atUs: null };
+    }
+    const isAtLine = momentAfter(reading, pane.line) === preview.atUs;
+    const rounded = Math.min(Math.ceil(preview.atUs / 1000) * 1000, preview.figure?.plan.toUs ?? Infinity);
+    const atUs = isAtLine ? preview.atUs : rounded;
+    return { after: lineBeforeCommand(pane.text, pane.line, atUs), atUs };
+  }
+
+  #insert(command: string): void {
+    const { pane, current } = this.#live;
+    if (!current) return;
+    const { after, atUs } = this.#place(current);
+    const line = atUs === null ? command : `@${TIME.write(atUs)} ${command}`;
+    const errors = errorsOf(pane.text.split('\n').toSpliced(after, 0, line).join('\n'));
+    const [error] = errors?.results.values() ?? [];
+    if (error) throw new WrongAnswer(`This cannot be added: ${error.text}`);
+    pane.insertLine(after, line);
+  }
+
+  #nameOf(id: string): string {
+    const { reading } = this.#live;
+    return reading?.scene.names?.[id] ?? reading?.names.get(id) ?? id;
+  }
+
+  #renaming({ text, scene, names: written }: Reading, id: string): StepPrompt {
+    const answer: StepPrompt['answer'] = (_, name) => {
+      const { length } = [...name];
+      if (length > LONGEST_NAME)
+        throw new WrongAnswer(`A name can have at most ${LONGEST_NAME} characters. This one has ${length}.`);
+      const names = { ...scene.names, [id]: name };
+      if (name === '' || name === (written.get(id) ?? id)) delete names[id];
+      const value = Object.keys(names).length > 0 ? NAMES.write(names) : null;
+      this.#live.pane.replace(withFields(text, new Map([['names', value]])));
+      return null;
+    };
+    const field = { label: 'Name', value: this.#nameOf(id), isLong: true };
+    return {
+      question: `What does the picture call ${written.get(id) ?? id}?`,
+      field,
+      choices: [],
+      verb: 'Save',
+      answer,
+    };
+  }
+
+  view(): TemplateResult {
+    const { error } = this.#live;
+    const button = ([label, reply]: Offer) =>
+      reply &&
+      html`<button type="button" class="share-button" ?disabled=${error !== null} @click=${() => this.#press(label)}>${label}</button>`;
+    return html`<section class="composer" aria-label="Add a line">
+      ${this.#heading()}
+      <div class="share-buttons" ?hidden=${this.#open !== null}>${this.#offers?.buttons().map(button)}</div>
+      ${this.#open && keyed(this.#open, this.#form(this.#open))}
+      ${this.#menuView()}
+    </section>`;
+  }
+
+  #heading(): TemplateResult {
+    const { reading, error, pane } = this.#live;
+    if (error) {
+      const show = () => {
+        pane.mark(error.line);
+        pane.focus();
+      };
+      return html`<p id="mistake" class="wrong" role="alert"><span><button type="button" class="link" @click=${show}>Line ${error.line}</button>
+        has an error.<span class="visually-hidden"> ${error.text}.</span> ${reading && 'The picture shows the last valid text.'}</span></p>`;
+    }
+    if (this.#error) return html`<p class="wrong" role="alert">${this.#error}</p>`;
+    if (this.#open || !reading) return html`<p class="asking">${this.#open?.prompt.question}</p>`;
+    const { after, atUs } = this.#place(reading);
+    const where =
+      atUs !== null
+        ? `a command at ${time(atUs)}`
+        : after > 0
+          ? `a step after line ${after}`
+          : 'a first step';
+    const canRemove = reading.lines.some(({ line }) => line === pane.line);
+    return html`<p class="soft"><span>Add ${where}<span class="roomy">, or click a server</span></span>
+      ${canRemove ? html`<button type="button" class="link" @click=${() => pane.removeLine(pane.line)}>Remove line ${pane.line}</button>` : nothing}</p>`;
+  }
+
+  #form(open: OpenPrompt): TemplateResult {
+    const { question, field, choices, shortcuts, verb = 'Add', answer } = open.prompt;
+    const answers =
+      open.chosen.length === 0 && shortcuts
+        ? shortcuts
+        : [[verb, (typed: string) => answer(open.chosen, typed)] as const];
+    const submit = (event: SubmitEvent) => {
+      event.preventDefault();
+      const reply = answers[Number(event.submitter?.getAttribute('value') ?? 0)]?.[1];
+      if (reply) this.#continue(() => reply(open.typed));
+    };
+    const type = ({ target }: Event) => {
+      open.typed = (target as HTMLInputElement).value.replace(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' ').trim();
+    };
+    return html`<form class="share-buttons" aria-label=${question} @submit=${submit}>
+      ${field && html`<input type="text" class="field ${field.isLong ? 'long' : 'mono'}" dir="auto" autocomplete="off" autocapitalize="off" enterkeyhint="done" aria-label=${field.label} value=${field.value} @input=${type} />`}
+      ${choices.map((id) => toggle(this.#nameOf(id), open.chosen.includes(id), () => this.#choose(open, id)))}
+      <span class="share-buttons answers">${answers.map(([label], i) => html`<button class="share-button ${i === 0 ? 'primary' : ''}" value=${i}>${label}</button>`)}
+        <button type="button" class="share-button" @click=${this.cancel}>Cancel</button></span>
+    </form>`;
+  }
+
+  #menuView(): TemplateResult | typeof nothing {
+    if (!this.#menu) return nothing;
+    const { id, box, offers } = this.#menu;
+    const item = ([label, reply]: Offer) =>
+      html`<button type="button" role="menuitem" @click=${() => this.#continue(() => reply)}>${label}</button>`;
+    return html`<div class="menu-veil" @click=${this.cancel}></div>
+      <div class="server-menu" role="menu" aria-label=${this.#nameOf(id)} tabindex="-1" ${popup({ isEmbedded: false, field: 'button' })}
+        .style=${`--x:${box.right}px;--y:${box.top}px;--items:${offers.length}`} @keydown=${moveInMenu}>${offers.map(item)}</div>`;
+  }
+}
+
+function moveInMenu(event: KeyboardEvent): void {
+  const by = { ArrowDown: 1, ArrowUp: -1, Tab: event.shiftKey ? -1 : 1 }[event.key];
+  if (by === undefined) return;
+  event.preventDefault();
+  const items = [...(event.currentTarget as Element).querySelectorAll('button')];
+  items.at((items.indexOf(event.target as HTMLButtonElement) + by) % items.length)?.focus();
+}

@@ -1,0 +1,131 @@
+// The contents of the editor's dialogs: *Examples*, *Picture* and *Export*.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { summaryOf } from '../../editor/line-edits.ts';
+import { time } from '../../explain/format.ts';
+import { icons } from '../../panels/icons.ts';
+import { fileName } from '../../panels/scenario-file.ts';
+import { copyBox } from '../../panels/share/copy-box.ts';
+import { TOO_LONG } from '../../panels/share/run.ts';
+import { deleteDraft, type EditorEntry, type SavedDraft, savedDrafts, storeDraft } from './drafts.ts';
+import { EXAMPLES, emptyCluster, exampleText } from './examples.ts';
+import type { LiveText } from './live-text.ts';
+import { exclusive } from './options/choices.ts';
+import { asKind, type Kind, kindLabel, kindOf, kindsOf } from './options/kinds.ts';
+import { optionValues } from './options/panel.ts';
+import { figureSnippet, titleOf } from './publish.ts';
+import { momentAfter, type Reading } from './reading.ts';
+import { FigureSaver } from './saver.ts';
+import { overviewOf, Thumbnails } from './thumbnails.ts';
+
+export interface DialogHost {
+  readonly live: LiveText;
+  /** Aborts when the dialog closes. */
+  readonly signal: AbortSignal;
+  readonly redraw: () => void;
+  readonly close: () => void;
+}
+
+export interface EditorDialog {
+  readonly title: 'Examples' | 'Picture' | 'Export';
+  view(): TemplateResult;
+}
+
+const tile = (label: string, image: unknown, choose: () => void, isChosen?: boolean): TemplateResult =>
+  html`<button type="button" class="tile" aria-pressed=${isChosen ?? nothing} @click=${choose}><span>${image}</span>${label}</button>`;
+
+export function examplesDialog(
+  { signal, redraw }: DialogHost,
+  open: (entry: EditorEntry, example?: string) => void,
+): EditorDialog {
+  const thumbnails = new Thumbnails(redraw, signal);
+  const drafts = savedDrafts();
+  const deleted = new Set<SavedDraft>();
+  function example([name, label]: (typeof EXAMPLES)[number]): TemplateResult {
+    const text = exampleText(name) ?? '';
+    return tile(
+      label,
+      thumbnails.image(name, () => overviewOf(text)),
+      () => open({ text }, name),
+    );
+  }
+  const empty = (servers: number) =>
+    html`<button type="button" class="share-button" @click=${() => open({ text: emptyCluster(servers) })}>${servers} servers</button>`;
+  function row(draft: SavedDraft): TemplateResult {
+    const { text, key, savedAt } = draft;
+    const isDeleted = deleted.has(draft);
+    const toggle = () => {
+      if (deleted.delete(draft)) storeDraft(draft);
+      else {
+        deleted.add(draft);
+        deleteDraft(draft);
+      }
+      redraw();
+    };
+    const date = new Date(savedAt).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
+    const label = `${isDeleted ? 'Restore' : 'Delete'} the draft of ${date}`;
+    return html`<li><button type="button" class="draft" ?disabled=${isDeleted} @click=${() => open({ text, key })}><span>${summaryOf(text) || 'Empty'}</span><span class="soft">${date}</span></button>
+      <button type="button" class="tool small" aria-label=${label} title=${label} @click=${toggle}>${isDeleted ? icons.undo : icons.close}</button></li>`;
+  }
+  const view =
+    () => html`<div class="share-buttons"><span class="soft">Start empty:</span>${[3, 5].map(empty)}</div>
+    ${drafts.length > 0 ? html`<h3>Your drafts</h3><ul class="drafts">${drafts.map(row)}</ul>` : nothing}
+    <div class="tiles">${EXAMPLES.map(example)}</div>`;
+  return { title: 'Examples', view };
+}
+
+export function pictureDialog({ live, signal, redraw, close }: DialogHost, reading: Reading): EditorDialog {
+  const thumbnails = new Thumbnails(redraw, signal);
+  const { draft, survey } = optionValues(reading);
+  function option(kind: Kind): TemplateResult {
+    const image = thumbnails.image(kind, async () => overviewOf(await asKind(draft, survey, kind)));
+    const choose = async () => {
+      const text = await asKind(draft, survey, kind);
+      if (signal.aborted) return;
+      live.pane.replace(text);
+      close();
+    };
+    return tile(kindLabel(kind), image, choose, kind === kindOf(draft));
+  }
+  return { title: 'Picture', view: () => html`<div class="tiles">${kindsOf(survey).map(option)}</div>` };
+}
+
+const EXPORT_TABS = [
+  ['picture', 'Picture or GIF'],
+  ['embed', 'Embed'],
+  ['link', 'Link'],
+] as const;
+export type ExportTab = (typeof EXPORT_TABS)[number][0];
+
+export function exportDialog(
+  { live, signal, redraw }: DialogHost,
+  reading: Reading,
+  first: ExportTab,
+): EditorDialog {
+  const { text } = reading;
+  const { draft } = optionValues(reading);
+  const { atUs } = live.preview;
+  const saver = new FigureSaver(draft, atUs, redraw, signal);
+  const { line } = live.pane;
+  let moment = momentAfter(reading, line) === atUs ? `after line ${line}` : `at ${time(atUs)}`;
+  if (atUs < draft.clip.fromUs && (draft.story || reading.scene.clip)) moment = 'at which the figure starts';
+  if (atUs > (reading.scene.clip?.toUs ?? Infinity)) moment = 'at which the clip ends';
+  let tab = first;
+  const choose = (chosen: ExportTab) => {
+    tab = chosen;
+    redraw();
+  };
+  const copying = (isEmbedded: boolean) =>
+    copyBox({
+      key: isEmbedded,
+      formats: isEmbedded ? ['block', 'tag', 'frame'] : ['link', 'markdown'],
+      ifTooLong: TOO_LONG,
+      playgroundUrl: null,
+      snippet: (withFingerprint) => figureSnippet(text, isEmbedded, withFingerprint),
+    });
+  const view =
+    () => html`<div class="share-buttons" role="group" aria-label="Export as">${exclusive(EXPORT_TABS, tab, choose)}
+      <a class="link" download=${fileName(titleOf(text))} href="data:text/plain;charset=utf-8,${encodeURIComponent(text.toWellFormed())}">Save the text</a></div>
+    ${tab === 'picture' ? saver.render(moment) : copying(tab === 'embed')}`;
+  return { title: 'Export', view };
+}

@@ -1,0 +1,295 @@
+// The page *Editor*: a figure's text with the result of each line, and beside it the picture after the cursor's line.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { isPictureName } from '../../diagrams/show.ts';
+import textStyle from '../../editor/editor.css?inline';
+import { engine } from '../../engine/engine.ts';
+import type { PageProps } from '../../panels/card.ts';
+import { copyText } from '../../panels/clipboard.ts';
+import { dialog } from '../../panels/dialog.ts';
+import { icons } from '../../panels/icons.ts';
+import { isLocalUrl, snippetText } from '../../panels/share/snippets.ts';
+import { loadFailure } from '../../shell/load-failure.ts';
+import { createPage, Page } from '../../shell/page.ts';
+import { notStored } from '../../shell/storage.ts';
+import { USUAL_WIDTHS } from '../../state/figure/height.ts';
+import '../../style/later-sheets.ts';
+import { sheetOf, sheets } from '../../style/sheets.ts';
+import { STOP_KEYS } from '../play/shortcuts.ts';
+import { arrival } from './arrival.ts';
+import { Composer } from './composer.ts';
+import {
+  type DialogHost,
+  type EditorDialog,
+  type ExportTab,
+  examplesDialog,
+  exportDialog,
+  pictureDialog,
+} from './dialogs.ts';
+import { DraftKeeper, type EditorEntry, editorHistory } from './drafts.ts';
+import style from './editor-page.css?inline';
+import { firstText } from './first-text.ts';
+import { LiveText } from './live-text.ts';
+import { kindLabel } from './options/kinds.ts';
+import optionsStyle from './options/options.css?inline';
+import { OptionsPanel } from './options/panel.ts';
+import { figureSnippet } from './publish.ts';
+
+/** The figure is enlarged only as long as it keeps this height, which suits the cluster with a sentence and its controls. */
+const USUAL_HEIGHT = 430;
+
+class EditorPage extends Page {
+  readonly #live = new LiveText(
+    this.shadowRoot as ShadowRoot,
+    () => this.#edited(),
+    () => this.#changed(),
+  );
+  readonly #composer = new Composer(this.#live, this.root, () => this.render());
+  /** `null` until the first text is open. */
+  #keeper: DraftKeeper | null = null;
+  #options: OptionsPanel | null = null;
+  #dialog: (EditorDialog & { readonly close: () => void }) | null = null;
+  #notice: string | TemplateResult | null = null;
+  #isPresenting = false;
+  readonly #frameSize = new ResizeObserver(([entry]) => entry && this.#fit(entry.contentRect));
+
+  constructor() {
+    super([...sheets, ...[textStyle, optionsStyle, style].map(sheetOf)]);
+    this.#live.preview.listener = {
+      played: () => this.#live.followPlayhead(),
+      nameClicked: (id, box) => void this.#composer.nameClicked(id, box),
+      sentenceClicked: (text) => void this.#composer.sentenceClicked(text),
+    };
+  }
+
+  protected begin(signal: AbortSignal): void {
+    const { pane } = this.#live;
+    const arrive = () => this.#arrive().catch(() => this.root.replaceWith(loadFailure()));
+    editorHistory.listen(arrive, signal);
+    window.addEventListener('storage', (event) => this.#keeper?.storageChanged(event), { signal });
+    window.addEventListener('beforeunload', () => this.#keeper?.flush(), { signal });
+    window.addEventListener('pagehide', () => pane.storeUndoHistory(), { signal });
+    window.addEventListener('keydown', (event) => this.#keyPressed(event), { signal });
+    document.addEventListener('fullscreenchange', () => document.fullscreenElement || this.#present(false), {
+      signal,
+    });
+    signal.addEventListener('abort', () => {
+      this.#keeper?.close();
+      this.#dialog?.close();
+      this.#live.stop();
+      this.#frameSize.disconnect();
+      pane.storeUndoHistory();
+      pane.destroy();
+    });
+    void arrive();
+  }
+
+  async #arrive(): Promise<void> {
+    const { pane } = this.#live;
+    this.#keeper?.close();
+    this.#dialog?.close();
+    await engine();
+    const { atUs, notice = null, ...entry } = await arrival();
+    if (!this.isConnected) return;
+    const isFirst = this.#keeper === null;
+    this.#keeper?.close();
+    this.#keeper = new DraftKeeper(entry);
+    if (isFirst) pane.open(this.#keeper.text);
+    else pane.replace(this.#keeper.text);
+    this.#notice = notice;
+    this.render();
+    this.#frameSize.observe(this.root.querySelector('.preview-frame') as Element);
+    if (entry.line) pane.mark(entry.line);
+    this.#live.start(entry.line ? 'cursor' : (atUs ?? 'fullest'));
+  }
+
+  /** Another text gets another history entry and another draft. So *Back* and *Undo* both return to this one. */
+  readonly #open = (entry: EditorEntry, example?: string): void => {
+    this.#keeper?.flush();
+    editorHistory.push(example ? `?editor=${example}` : '?editor', entry);
+    void this.#arrive();
+  };
+
+  #edited(): void {
+    this.#keeper?.save(this.#live.pane.text);
+    this.#composer.reset();
+    this.#notice = null;
+  }
+
+  #changed(): void {
+    this.#keeper?.saveLine(this.#live.pane.line);
+    this.requestRender();
+  }
+
+  #fit({ width, height }: DOMRectReadOnly): void {
+    const scale = Math.max(1, Math.min(width / USUAL_WIDTHS.wide, height / USUAL_HEIGHT));
+    this.#live.preview.style.setProperty('--scale', String(scale));
+  }
+
+  #keyPressed(event: KeyboardEvent): void {
+    const { key, ctrlKey, metaKey, shiftKey, defaultPrevented, isComposing } = event;
+    const { pane, preview } = this.#live;
+    if (defaultPrevented || isComposing || this.#dialog) return;
+    if (key === 'Escape') {
+      this.#composer.cancel();
+      this.#present(false);
+    }
+    const [target] = event.composedPath();
+    if (target instanceof HTMLInputElement) return; // it has its own undo and arrow keys
+    const by = key === ' ' && !(target instanceof HTMLButtonElement) ? 1 : STOP_KEYS[key];
+    const letter = ctrlKey || metaKey ? key.toLowerCase() : '';
+    if (letter === 'y' || (letter === 'z' && shiftKey)) pane.redo();
+    else if (letter === 'z') pane.undo();
+    else if (this.#isPresenting && by) preview.step(by);
+    else return;
+    event.preventDefault();
+  }
+
+  /** Where a page cannot fill the screen, as on an iPhone, the figure fills the window. */
+  #present(isPresenting: boolean): void {
+    if (isPresenting === this.#isPresenting) return;
+    this.#isPresenting = isPresenting;
+    this.#composer.reset();
+    this.#notice = null;
+    this.classList.toggle('presenting', isPresenting);
+    this.render();
+    this.root.querySelector<HTMLElement>(isPresenting ? '.picture-card' : '.present')?.focus();
+    if (isPresenting) this.requestFullscreen?.().catch(() => {});
+    else if (document.fullscreenElement) void document.exitFullscreen();
+  }
+
+  #showDialog(create: (host: DialogHost) => EditorDialog): void {
+    const open = new AbortController();
+    const close = () => {
+      open.abort();
+      this.#dialog = null;
+      this.render();
+    };
+    this.#notice = null;
+    this.#dialog = {
+      ...create({ live: this.#live, signal: open.signal, redraw: this.requestRender, close }),
+      close,
+    };
+    this.render();
+  }
+
+  async #choosePicture(): Promise<void> {
+    const reading = await this.#live.settled();
+    if (reading) this.#showDialog((host) => pictureDialog(host, reading));
+  }
+
+  async #export(tab: ExportTab): Promise<void> {
+    await this.#live.preview.pause();
+    const reading = await this.#live.settled();
+    if (reading) this.#showDialog((host) => exportDialog(host, reading, tab));
+  }
+
+  #toggleOptions(): void {
+    this.#options = this.#options ? null : new OptionsPanel(this.#live, this.requestRender);
+    this.render();
+  }
+
+  async #copy(format: 'link' | 'block'): Promise<void> {
+    const page = location.href.replace(/[?#].*$/s, '');
+    const making = this.#live.settled().then(async (reading) => {
+      const moment =
+        format === 'link' && !reading?.scene.playing ? { seenUs: this.#live.preview.atUs } : undefined;
+      const text =
+        reading &&
+        snippetText(
+          format,
+          await figureSnippet(reading.text, format === 'block', format === 'link', moment),
+          page,
+        );
+      if (!text) throw new Error('There is nothing to copy.');
+      return new Blob([text], { type: 'text/plain' });
+    });
+    making.catch(() => {});
+    // The dialog has the text to copy by hand, or says why there is none.
+    if (!(await copyText(making))) return this.#export(format === 'link' ? 'link' : 'embed');
+    if (format === 'block')
+      this.#notice = html`Copied. Paste it into a post. Your site needs <button type="button" class="link" @click=${() => this.#export('embed')}>one script</button>.`;
+    else
+      this.#notice = isLocalUrl(page)
+        ? 'Copied. The link works only on this computer, where the playground is running.'
+        : 'Copied. The link opens this figure.';
+    this.render();
+  }
+
+  protected view(): unknown {
+    if (!this.#keeper)
+      return html`<div class="page centred"><p class="soft" role="status">Starting the editor…</p></div>`;
+    const { pane, preview, reading, error } = this.#live;
+    const { failure } = this.#keeper;
+    const { theme, caption } = reading?.scene ?? {};
+    const shown = this.#dialog;
+    preview.picked = this.#composer.picked;
+    preview.isPresenting = this.#isPresenting;
+    preview.setAttribute('theme', theme ?? '');
+    const dismiss = () => {
+      this.#notice = null;
+      this.render();
+    };
+    return html`<main class="editor-page ${error ? 'invalid' : ''} ${reading?.isTimed ? 'timed' : ''} ${this.#options ? 'with-options' : ''}">
+      <h1 class="visually-hidden">Editor</h1>
+      ${this.#textTools()}
+      <div class="text-card">
+        ${failure && html`<p class="share-warning" role="alert">${notStored(failure, 'your draft')} Copy the text before you close this tab.</p>`}
+        <div class="editor">${pane.element}</div>
+        <p class="visually-hidden" role="status">${pane.result && preview.paused ? `Line ${pane.line}: ${pane.result.text}` : nothing}</p>
+      </div>
+      ${this.#pictureTools()}${reading && this.#options?.view(reading)}${this.#outputTools()}
+      <section class="picture-card" aria-label="Figure" tabindex="-1">
+        <div class="preview-frame">${reading && preview}</div>
+        ${caption && html`<p class="soft" dir="auto">${caption}</p>`}
+        ${this.#isPresenting ? closeButton('Stop presenting', () => this.#present(false)) : nothing}
+        <div class="editor-notice" role="status">${this.#notice && html`<p><span>${this.#notice}</span>${closeButton('Dismiss', dismiss)}</p>`}</div>
+      </section>
+      ${this.#composer.view()}
+    </main>${shown && dialog(shown.title, shown.view(), shown.close, `for-${shown.title.toLowerCase()}`)}`;
+  }
+
+  #textTools(): TemplateResult {
+    const { pane } = this.#live;
+    return html`<div class="editor-tools for-text">
+      <button type="button" class="share-button" aria-haspopup="dialog" @click=${() => this.#showDialog((host) => examplesDialog(host, this.#open))}>Examples</button>
+      <button type="button" class="share-button" aria-disabled=${!pane.canUndo} @click=${pane.undo}>Undo</button>
+      <button type="button" class="share-button" aria-disabled=${!pane.canRedo} @click=${pane.redo}>Redo</button>
+    </div>`;
+  }
+
+  #pictureTools(): TemplateResult {
+    const { preview, reading, error } = this.#live;
+    const kinds = reading?.scene.storyboard
+      ? (['storyboard'] as const)
+      : (preview.figure?.plan.pictures.filter(isPictureName) ?? []);
+    const [first = 'Chart', second, third] = kinds.map(kindLabel);
+    const name = second ? `${first} and ${third ? 'more' : second.toLowerCase()}` : first;
+    return html`<div class="editor-tools for-look">
+      <button type="button" class="share-button" aria-haspopup="dialog" ?disabled=${error !== null} @click=${() => this.#choosePicture()}>Picture${preview.figure && html`<span class="roomy">: ${name}</span>`}</button>
+      <button type="button" class="share-button" aria-expanded=${this.#options !== null} @click=${() => this.#toggleOptions()}>Options</button>
+    </div>`;
+  }
+
+  #outputTools(): TemplateResult {
+    const { reading, error, preview } = this.#live;
+    const isOff = !reading || error !== null || preview.fieldErrors !== '';
+    return html`<div class="editor-tools for-output">
+      <button type="button" class="share-button present" ?disabled=${!reading} @click=${() => this.#present(true)}>Present</button>
+      <button type="button" class="share-button" aria-haspopup="dialog" ?disabled=${isOff} @click=${() => this.#export('picture')}>Export</button>
+      <button type="button" class="share-button" ?disabled=${isOff} @click=${() => this.#copy('link')}>Copy link</button>
+      <button type="button" class="share-button primary" ?disabled=${isOff} @click=${() => this.#copy('block')}>Copy Markdown</button>
+    </div>`;
+  }
+}
+
+const closeButton = (label: string, close: () => void): TemplateResult =>
+  html`<button type="button" class="tool small" aria-label=${label} title=${label} @click=${close}>${icons.close}</button>`;
+
+export const create = (): HTMLElement => createPage('raft-editor', EditorPage);
+
+/** Adds the history entry in which the editor has what a playground shows. */
+export async function enterFrom(props: PageProps, leave: () => Promise<void>): Promise<void> {
+  await leave();
+  if (!editorHistory.isCurrent) editorHistory.push('?editor', { text: firstText(props) });
+}

@@ -1,0 +1,205 @@
+// Keeps the results and the picture in step with the text, and the playhead with the cursor.
+
+import { isFieldLine } from '../../editor/field-lines.ts';
+import type { LineResult } from '../../editor/line-results.ts';
+import { isRefusal, resolveSteps } from '../../engine/engine.ts';
+import { prepare } from '../../engine/prepare.ts';
+import { startUsOf } from '../../engine/scenario.ts';
+import type { Sliced } from '../../engine/sliced.ts';
+import { timeSlices } from '../../export/time-slices.ts';
+import { fieldEntries } from '../../scene/field-entries.ts';
+import { CLIP } from '../../scene/formats.ts';
+import { withDefaults } from '../../scene/scene.ts';
+import { messageOf } from '../../shell/errors.ts';
+import { createPage } from '../../shell/page.ts';
+import { isTimeless } from '../../state/figure/outline.ts';
+import { invalidField } from '../../state/problems.ts';
+import { playheadAt, timeInText } from './case-times.ts';
+import { FigurePreview } from './preview.ts';
+import { errorsOf, lineAtMoment, momentAfter, type Reading, readingOf, type TextErrors } from './reading.ts';
+import { resultsOf } from './results.ts';
+import { TextPane } from './text-pane.ts';
+
+const TYPING_PAUSE_MS = 150;
+/** Most lines are wrong until their last letter is typed, so errors wait this much longer. */
+const ERROR_PAUSE_MS = 450;
+const STEP_MS = 5;
+
+/** Where the picture goes after the next run. With `fullest`, it shows as much of a new text as it can. */
+type Destination = 'cursor' | 'fullest' | number;
+
+export class LiveText {
+  readonly pane: TextPane;
+  readonly preview = createPage('raft-figure-preview', FigurePreview);
+  /** That of the latest valid text. */
+  reading: Reading | null = null;
+  /** The first error of the text that was read last. */
+  error: { readonly line: number; readonly text: string } | null = null;
+  readonly #changed: () => void;
+  #destination: Destination = 'fullest';
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #work = new AbortController();
+  #running: Promise<void> = Promise.resolve();
+
+  constructor(root: ShadowRoot, edited: () => void, changed: () => void) {
+    this.#changed = changed;
+    this.pane = new TextPane(root, {
+      edited: (isTyped) => {
+        edited();
+        if (isTyped) this.#runAfterPause();
+        else this.#runNow();
+        changed();
+      },
+      lineChosen: () => this.goTo('cursor'),
+      finished: () => void this.settled(),
+      context: () => ({ servers: 5, clients: 1, ...this.reading?.scenario, atUs: this.preview.atUs }),
+    });
+  }
+
+  /** The reading of the text as it is now; `null` while it has errors, or has not been read. */
+  get current(): Reading | null {
+    return this.reading?.text === this.pane.text ? this.reading : null;
+  }
+
+  /** Shows a text that has just been put into the pane. */
+  start(destination: Destination): void {
+    this.#destination = destination;
+    this.#runNow();
+  }
+
+  /** Resolves when the picture shows what has been typed. */
+  async settled(): Promise<Reading | null> {
+    if (this.#timer !== undefined) this.#runNow();
+    await this.#running;
+    return this.current;
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    this.#work.abort();
+  }
+
+  goTo(destination: Destination): void {
+    this.#destination = destination;
+    if (this.current) void this.#show(this.current);
+    this.#changed();
+  }
+
+  /** Moves the cursor to the line of the playhead. */
+  followPlayhead(): void {
+    const { current, pane, preview } = this;
+    if (!current || !preview.figure) return;
+    const atUs = timeInText(preview.figure.plan, current.scenario, preview.atUs);
+    const line = lineAtMoment(current, atUs);
+    if (line !== pane.line) pane.mark(line);
+    this.#destination = current.isTimed || momentAfter(current, line) !== atUs ? atUs : 'cursor';
+    this.#changed();
+  }
+
+  #runAfterPause(): void {
+    this.stop();
+    this.#timer = setTimeout(
+      () => (this.pane.isComposing ? this.#runAfterPause() : this.#runNow(ERROR_PAUSE_MS)),
+      TYPING_PAUSE_MS,
+    );
+  }
+
+  #runNow(errorPauseMs = 0): void {
+    this.stop();
+    this.#work = new AbortController();
+    const { signal } = this.#work;
+    this.#running = this.#run(signal, errorPauseMs).catch((thrown) => this.#failed(thrown, signal));
+  }
+
+  #failed(thrown: unknown, signal: AbortSignal): void {
+    if (!signal.aborted)
+      this.#showErrors({ results: new Map([[1, { text: messageOf(thrown), look: 'failed' }]]), places: [] });
+  }
+
+  async #run(signal: AbortSignal, errorPauseMs: number): Promise<void> {
+    const { text } = this.pane;
+    await untilAborted(resolving(text), signal);
+    await prepare(text);
+    signal.throwIfAborted();
+    const errors = errorsOf(text);
+    if (errors) {
+      if (errorPauseMs === 0) this.#showErrors(errors);
+      else this.#timer = setTimeout(() => this.#runNow(), errorPauseMs);
+      return;
+    }
+    const reading = readingOf(text);
+    this.reading = reading;
+    this.error = null;
+    await this.#show(reading);
+    // Those of a long timed run take seconds, and nothing else needs them.
+    this.#showResults(reading, signal).catch((thrown) => this.#failed(thrown, signal));
+  }
+
+  #showErrors({ results, places }: TextErrors): void {
+    const line = Math.min(...results.keys());
+    this.error = { line, text: results.get(line)?.text ?? '' };
+    this.pane.showErrors(results, places);
+    this.#changed();
+  }
+
+  async #showResults(reading: Reading, signal: AbortSignal): Promise<void> {
+    const results = new Map<number, LineResult>(await untilAborted(resultsOf(reading), signal));
+    for (const { field, line } of fieldEntries(reading.text.split('\n')))
+      if (field && this.preview.fieldErrors.includes(invalidField(field)))
+        results.set(line, { text: 'does not fit this run', look: 'failed' });
+    this.pane.showResults(results);
+    this.#changed();
+  }
+
+  async #show(reading: Reading): Promise<void> {
+    const { scenario, scene, text, isTimed } = reading;
+    const destination = this.#destination;
+    const atUs = this.#momentOf(reading);
+    // Readers never see the set-up, or what is outside the clip, but its author must.
+    const { fromUs, toUs } = scene.clip ?? { fromUs: startUsOf(scenario), toUs: Infinity };
+    const overrides = new Map<string, string>();
+    if (atUs !== null && (atUs < fromUs || atUs > toUs) && !isTimeless(withDefaults(scene)))
+      overrides.set('clip', CLIP.write({ fromUs: 0, toUs: Math.max(atUs, scenario.endUs) }));
+    const isShown = await this.preview.show(text, overrides, ({ plan }) => {
+      if (atUs !== null) return playheadAt(plan, scenario, atUs);
+      const showsEnd = destination === 'fullest' || isFieldLine(text.split('\n')[this.pane.line - 1] ?? '');
+      if (!showsEnd) return plan.fromUs;
+      const lastUs = plan.hasStopButtons ? plan.stops.at(-1)?.atUs : plan.toUs;
+      return (
+        scene.atUs ??
+        (isTimed && !plan.hasStopButtons && plan.hasOwnMoment ? plan.atUs : (lastUs ?? plan.atUs))
+      );
+    });
+    if (isShown && this.#destination !== 'cursor') this.followPlayhead();
+    this.#changed();
+  }
+
+  #momentOf(reading: Reading): number | null {
+    const destination = this.#destination;
+    if (destination === 'fullest') return null;
+    return destination === 'cursor' ? momentAfter(reading, this.pane.line) : destination;
+  }
+}
+
+/** Plays the steps in slices. The engine remembers the result, so later calls with this text do not block. */
+function* resolving(text: string): Sliced {
+  let resolver: ReturnType<typeof resolveSteps> | undefined;
+  try {
+    resolver = resolveSteps(text);
+    while (resolver.runSome(STEP_MS)) yield 0;
+  } catch (thrown) {
+    if (!isRefusal(thrown)) throw thrown; // `errorsOf` reports it
+  } finally {
+    resolver?.free();
+  }
+}
+
+async function untilAborted<Result>(work: Sliced<Result>, signal: AbortSignal): Promise<Result> {
+  const pauseIfDue = timeSlices();
+  for (;;) {
+    const step = signal.aborted ? work.throw(signal.reason) : work.next();
+    if (step.done) return step.value;
+    await pauseIfDue();
+  }
+}

@@ -1,0 +1,76 @@
+// The panel *Options*. Its controls show the `#|` lines, and edit them.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type { LiveText } from '../live-text.ts';
+import type { Reading } from '../reading.ts';
+import { choices } from './choices.ts';
+import { type ClipHandle, clipTrack } from './clip.ts';
+import { changedText, clipWith, type DraftChanges, draftOf, type FigureDraft, hasClip } from './draft.ts';
+import { type RunSurvey, surveyRun } from './survey.ts';
+
+interface OptionValues {
+  readonly draft: FigureDraft;
+  readonly survey: RunSurvey;
+}
+
+const known = new WeakMap<Reading, OptionValues>();
+
+/** This runs the text, so it is done only when a control needs it. */
+export function optionValues(reading: Reading): OptionValues {
+  const { text, scene } = reading;
+  let values = known.get(reading);
+  if (!values) {
+    const survey = surveyRun(text, Math.max(scene.clip?.toUs ?? 0, scene.atUs ?? 0));
+    values = { survey, draft: draftOf(text, survey) };
+    known.set(reading, values);
+  }
+  return values;
+}
+
+export class OptionsPanel {
+  readonly #live: LiveText;
+  readonly #redraw: () => void;
+  /** The changes while a handle of the clip is being dragged. */
+  #dragged: DraftChanges | null = null;
+  #showsMore = false;
+
+  constructor(live: LiveText, redraw: () => void) {
+    this.#live = live;
+    this.#redraw = redraw;
+  }
+
+  view(reading: Reading): TemplateResult {
+    const live = this.#live;
+    const { draft, survey } = optionValues(reading);
+    // A control that was drawn for an older text must not undo what has been typed since.
+    const write = (text: string) => live.pane.text === draft.text && live.pane.replace(text);
+    const edit = (changes: DraftChanges) =>
+      write(changedText(draft, { ...this.#withPlayback(draft, changes), ...changes }));
+    const toggleMore = () => {
+      this.#showsMore = !this.#showsMore;
+      this.#redraw();
+    };
+    const trim = (changes: DraftChanges, handle: ClipHandle, isDone: boolean) => {
+      const { clip, momentUs } = { ...draft, ...changes };
+      this.#dragged = isDone ? null : changes;
+      if (isDone) edit(changes);
+      live.goTo(handle === 'momentUs' ? momentUs : clip[handle]);
+    };
+    const goTo = (atUs: number) =>
+      trim({ clip: clipWith(draft.clip, atUs), momentUs: atUs }, 'momentUs', true);
+    return html`<fieldset class="options" aria-label="Options" tabindex="-1" ?disabled=${live.error !== null}>
+      ${choices({ draft, survey, edit, write, showsMore: this.#showsMore, toggleMore })}
+      ${hasClip(draft) && (reading.isTimed || this.#showsMore) ? clipTrack({ draft: { ...draft, ...this.#dragged }, survey, trim, goTo }) : nothing}
+    </fieldset>`;
+  }
+
+  /** A still keeps the moment that the author sees, and a figure that moves again starts by itself. */
+  #withPlayback(draft: FigureDraft, { playback }: DraftChanges): DraftChanges {
+    if (!playback || playback === draft.playback) return {};
+    if (playback === 'steps') return { autoplays: false };
+    if (playback !== 'still')
+      return draft.playback === 'still' || playback === 'loop' ? { autoplays: true } : {};
+    const momentUs = this.#live.preview.atUs;
+    return { momentUs, clip: clipWith(draft.clip, momentUs) };
+  }
+}

@@ -1,0 +1,172 @@
+// The editor's picture. It is the element that readers get, with buttons over its servers.
+
+import { nothing, svg, type TemplateResult } from 'lit-html';
+import { nameOf } from '../../diagrams/appearance.ts';
+import { clamp } from '../../diagrams/geometry.ts';
+import type { Frame } from '../../generated/engine.ts';
+import { liveFigure } from '../../panels/figure/live.ts';
+import type { SceneText } from '../../scene/scene.ts';
+import type { PlacedPicture } from '../../state/figure/draw.ts';
+import { USUAL_WIDTHS } from '../../state/figure/height.ts';
+import { NARROW } from '../../state/figure/outline.ts';
+import type { FigureState } from '../../state/figure/state.ts';
+import type { ViewModel } from '../../state/view-model.ts';
+import { sheetOf } from '../../style/sheets.ts';
+import { RaftPlayground } from '../play/element.ts';
+import type { Opening } from '../play/link-opener.ts';
+import style from './preview.css?inline';
+
+export interface PreviewListener {
+  /** The figure's own controls have moved the playhead. */
+  played(atUs: number): void;
+  /** `id` is that of a server, a client or a region, and `box` its place in the window. */
+  nameClicked(id: string, box: DOMRect): void;
+  sentenceClicked(text: string): void;
+}
+
+/** A finger may miss a name by this many pixels. */
+const TOLERANCE = 12;
+/** A button is a little larger than its server, and large enough for a fingertip. */
+const [MARGIN, LEAST_RADIUS] = [6, 22];
+
+export class FigurePreview extends RaftPlayground {
+  static override readonly observedAttributes = [];
+  protected override readonly guest = true;
+  listener: PreviewListener | null = null;
+  /** The cluster at the playhead. */
+  frame: Frame | null = null;
+  #text = '';
+  #overrides: SceneText = new Map();
+  #picked: ReadonlyMap<string, boolean> = new Map();
+  #isPresenting = false;
+  /** The latest time that the listener knows. */
+  #knownUs = 0;
+  #moves = 0;
+
+  constructor() {
+    super();
+    this.shadowRoot?.adoptedStyleSheets.push(sheetOf(style));
+    this.addEventListener('click', (event) => this.#clicked(event));
+  }
+
+  get atUs(): number {
+    return this.state.scene.atUs;
+  }
+
+  get figure(): FigureState | null {
+    return this.state.figure;
+  }
+
+  /** Says which fields do not fit the run. */
+  get fieldErrors(): string {
+    return this.state.problem?.type === 'fieldsInvalid' ? this.state.problem.reason : '';
+  }
+
+  /** Rings the servers that can be chosen, and those that are. */
+  set picked(picked: ReadonlyMap<string, boolean>) {
+    if (String([...picked]) === String([...this.#picked])) return;
+    this.#picked = picked;
+    this.renderNow();
+  }
+
+  set isPresenting(isPresenting: boolean) {
+    if (isPresenting === this.#isPresenting) return;
+    this.#isPresenting = isPresenting;
+    this.renderNow();
+  }
+
+  /**
+   * Shows a text, paused at the moment that `choose` returns for its figure. The old picture stays until the new one is complete.
+   * Returns false if a later call has taken over.
+   */
+  async show(text: string, overrides: SceneText, choose: (figure: FigureState) => number): Promise<boolean> {
+    const move = ++this.#moves;
+    const isOpen =
+      text === this.#text &&
+      String([...overrides]) === String([...this.#overrides]) &&
+      !this.figure?.isChanged;
+    const isFirst = move === 1;
+    this.keepsPicture = true;
+    [this.#text, this.#overrides] = [text, overrides];
+    if (!isOpen && !isFirst) {
+      await this.ready();
+      this.reopen();
+    }
+    await this.pause();
+    if (move === this.#moves && this.figure) await this.seek(choose(this.figure) / 1000);
+    if (move !== this.#moves) return false;
+    this.#knownUs = this.atUs;
+    this.keepsPicture = false;
+    this.renderNow();
+    return true;
+  }
+
+  /** Presses *Next* (1) or *Back* (-1). A figure without them plays, or goes back to its start. */
+  step(by: 1 | -1): void {
+    if (this.figure?.plan.hasStopButtons) this.act({ type: 'figureStepped', by });
+    else this.act({ type: by === 1 ? 'playToggled' : 'jumpedToStart' });
+  }
+
+  protected override opening(): Opening {
+    const attributes = new Map([['figure', ''], ...this.#overrides]);
+    return { url: { query: '', fragment: '' }, source: { text: this.#text }, attributes };
+  }
+
+  protected override draw(viewModel: ViewModel): TemplateResult {
+    if (!this.figure) return super.draw(viewModel);
+    const page = { ...this.state.page, width: this.#drawnWidth };
+    return liveFigure({
+      viewModel,
+      state: { ...this.state, page },
+      dispatch: this.act,
+      overPictures: (pictures) => this.#serverButtons(pictures),
+    });
+  }
+
+  /** At most that of a blog and of an exported file. The page enlarges it if there is room. */
+  get #drawnWidth(): number {
+    const { paintings = [], stills = [] } = this.figure?.plan ?? {};
+    // On a phone, logs below the cluster would leave no room for the text. So both shrink to stay side by side.
+    const isPair = paintings.map(({ column }) => column).join() === 'main,side' && stills.length === 0;
+    return clamp(this.state.page.width, isPair && !this.#isPresenting ? NARROW : 0, USUAL_WIDTHS.wide);
+  }
+
+  protected override shown({ frame }: ViewModel): void {
+    this.frame = frame;
+    if (this.atUs !== this.#knownUs && !this.figure?.isChanged) this.listener?.played(this.atUs);
+    this.#knownUs = this.atUs;
+  }
+
+  #serverButtons(pictures: readonly PlacedPicture[]): unknown {
+    const height = Math.max(0, ...pictures.map(({ box }) => box.y + box.height));
+    const scale = Math.min(1, this.state.page.width / (this.#drawnWidth || 1));
+    this.style.setProperty('--drawn-height', `${height * scale}px`);
+    if (this.#isPresenting) return null;
+    return pictures.map(({ box, panel, servers = [] }) =>
+      servers.map(({ id, x, y, radius }) => {
+        const r = Math.max(radius + MARGIN, LEAST_RADIUS);
+        const click = ({ target }: Event) =>
+          this.listener?.nameClicked(id, (target as Element).getBoundingClientRect());
+        return svg`<foreignObject x=${box.x + x - r} y=${box.y + y - r} width=${2 * r} height=${2 * r}><button type="button"
+          aria-label="Server ${nameOf(panel.ui, id)}" aria-pressed=${this.#picked.get(id) ?? nothing} @click=${click}></button></foreignObject>`;
+      }),
+    );
+  }
+
+  /** The pictures are inert, so only the position tells which name was clicked. */
+  #clicked(event: MouseEvent): void {
+    const target = event.composedPath()[0] as Element;
+    if (this.#isPresenting || target.closest('button, input')) return;
+    const sentence = target.closest('.figure-sentence');
+    if (sentence) this.listener?.sentenceClicked(sentence.textContent.trim());
+    if (!target.closest('.figure-pictures')) return;
+    const { clientX: x, clientY: y } = event;
+    let nearest = { id: '', box: new DOMRect(), distance: TOLERANCE };
+    for (const name of this.shadowRoot?.querySelectorAll('[data-name]') ?? []) {
+      const box = name.getBoundingClientRect();
+      const distance = Math.max(box.left - x, x - box.right, box.top - y, y - box.bottom);
+      if (distance <= nearest.distance) nearest = { id: name.getAttribute('data-name') ?? '', box, distance };
+    }
+    if (nearest.id) this.listener?.nameClicked(nearest.id, nearest.box);
+  }
+}

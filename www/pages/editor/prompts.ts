@@ -1,0 +1,203 @@
+// What the editor's buttons and a server's menu ask, and the lines that the answers become.
+
+import { currentConfiguration } from '../../explain/quorum.ts';
+import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import type { Reading } from './reading.ts';
+
+/** A finished line, or the next question. */
+export type Reply = string | StepPrompt | null;
+
+export interface StepPrompt {
+  readonly question: string;
+  /** The ids that can be chosen. */
+  readonly choices: readonly string[];
+  readonly chosen?: readonly string[];
+  /** Whether the first choice answers it. */
+  readonly isSingle?: boolean;
+  readonly field?: { readonly label: string; readonly value: string; readonly isLong?: boolean };
+  /** The buttons that answer it while nothing is chosen. Enter presses the first. Without them, there is *Add*. */
+  readonly shortcuts?: readonly (readonly [label: string, reply: (typed: string) => Reply])[];
+  /** Replaces the label *Add*. */
+  readonly verb?: string;
+  answer(chosen: readonly string[], typed: string): Reply;
+}
+
+export type Offer = readonly [label: string, reply: Reply];
+
+const quoted = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`;
+
+/** The offers for one moment of a text. */
+export class StepOffers {
+  readonly #reading: Reading;
+  readonly #frame: Frame;
+  readonly #leader: string | undefined;
+
+  constructor(reading: Reading, frame: Frame) {
+    this.#reading = reading;
+    this.#frame = frame;
+    const leaders = frame.servers.filter(({ up, role }) => up && role === 'leader');
+    this.#leader = leaders.sort((a, b) => b.term - a.term)[0]?.id;
+  }
+
+  /** Those that the text cannot express are `null`. */
+  buttons(): Offer[] {
+    const isRaft = this.#frame.protocol === 'raft';
+    const running = this.#ids(({ up }) => up);
+    const stopOrStart = (id: string) => this.#line(running.includes(id) ? 'crash' : 'restart', id);
+    const crashQuestion = running.length < this.#ids().length ? 'Who crashes or restarts?' : 'Who crashes?';
+    return [
+      [
+        'Elect…',
+        isRaft ? oneOf('Who stands for election?', running, (id) => this.#election('elect', id)) : null,
+      ],
+      ['Write…', this.#write()],
+      ['Replicate…', this.#reading.isTimed ? null : this.#replicate()],
+      ['Read…', this.#read()],
+      ['Crash…', oneOf(crashQuestion, this.#ids(), stopOrStart)],
+      ['Split…', this.#split()],
+      ['Sentence', this.sentence('')],
+      ['Note', this.#note([])],
+    ];
+  }
+
+  menu({ id, up, role }: ServerFrame): Offer[] {
+    const { isTimed } = this.#reading;
+    const isRaft = this.#frame.protocol === 'raft';
+    const offers: Offer[] = [];
+    if (up && isRaft && role === 'leader') {
+      offers.push(['Write…', this.#write(id)]);
+      if (!isTimed) offers.push(['Replicate…', this.#replicate(id)]);
+    } else if (up && isRaft && isTimed) offers.push(['Time out', this.#election('timeout', id)]);
+    else if (up && isRaft)
+      offers.push(
+        ['Make leader', this.#line('leader', id)],
+        ['Elect…', this.#election('elect', id)],
+        ['Time out…', this.#election('timeout', id)],
+      );
+    offers.push(up ? ['Crash', this.#line('crash', id)] : ['Restart', this.#line('restart', id)]);
+    if (this.#ids().length > 1) offers.push(['Isolate', this.#partition([id])]);
+    if (up && isRaft) offers.push(['Take a snapshot', this.#line('snapshot', id)]);
+    if (isRaft) {
+      const isVoter = currentConfiguration(this.#frame).voters.includes(id);
+      offers.push(
+        isVoter
+          ? ['Remove from the cluster', this.#line('remove', id)]
+          : ['Add to the cluster', this.#line('add', id)],
+      );
+    }
+    return [...offers, ['Note…', this.#note([id])]];
+  }
+
+  sentence(value: string): StepPrompt {
+    return {
+      question: 'Write a sentence. You can click the servers that it is about.',
+      field: { label: 'Sentence', value, isLong: true },
+      choices: this.#ids(),
+      answer: (ids, typed) => `say ${quoted(typed)}${ids.length > 0 ? this.#line(' about', ...ids) : ''}`,
+    };
+  }
+
+  #note(chosen: readonly string[]): StepPrompt {
+    return {
+      question: 'Write a note. Click its server, or both ends of its link.',
+      field: { label: 'Note', value: '', isLong: true },
+      choices: this.#ids(),
+      chosen,
+      answer: (ids, typed) => ['note', this.#names(ids).join('->'), quoted(typed)].filter(Boolean).join(' '),
+    };
+  }
+
+  #election(word: 'elect' | 'timeout', id: string): Reply {
+    if (this.#reading.isTimed) return this.#line('timeout', id);
+    const question = `Who gets ${this.#names([id])}’s request for votes?`;
+    return this.#receivers(question, id, word === 'elect' ? 'by' : 'to', () => this.#line(word, id));
+  }
+
+  #write(via = this.#leader): StepPrompt {
+    const field = { label: 'Key and value', value: `x=${this.#freeValue()}` };
+    const start = (typed: string) => `put ${typed}${this.#via(via)}`;
+    if (!this.#reading.isTimed) return { ...this.#receivers('Who gets it?', via, 'to', start), field };
+    return {
+      question: 'What does the client write?',
+      field,
+      choices: [],
+      answer: (_, typed) => `C1 ${start(typed)}`,
+    };
+  }
+
+  #replicate(via = this.#leader): StepPrompt {
+    return this.#receivers('Who gets the leader’s log?', via, 'to', () => `replicate${this.#via(via)}`);
+  }
+
+  #read(): StepPrompt {
+    const start = (key: string) => `${this.#reading.isTimed ? 'C1 ' : ''}get ${key}`;
+    return {
+      question: 'Whom does the client ask?',
+      field: { label: 'Key', value: 'x' },
+      choices: this.#ids(({ up }) => up),
+      isSingle: true,
+      shortcuts: [['The leader', start]],
+      answer: (ids, key) => this.#line(`${start(key)} via`, ...ids),
+    };
+  }
+
+  #split(): StepPrompt {
+    return {
+      question: 'Who is cut off from the others?',
+      choices: this.#ids(),
+      shortcuts: [['Heal the network', () => 'heal']],
+      answer: (ids) => this.#partition(ids),
+    };
+  }
+
+  #partition(side: readonly string[]): string {
+    const others = this.#ids(({ id }) => !side.includes(id));
+    return others.length === 0 ? 'heal' : this.#line('partition', ...side, '|', ...others);
+  }
+
+  #receivers(
+    question: string,
+    actor: string | undefined,
+    clause: string,
+    start: (typed: string) => string,
+  ): StepPrompt {
+    return {
+      question,
+      choices: this.#ids(({ id, up }) => up && id !== actor),
+      shortcuts: [
+        ['Everyone', start],
+        ['Nobody', (typed) => `${start(typed)} ${clause} nobody`],
+      ],
+      answer: (ids, typed) =>
+        this.#line(`${start(typed)} ${clause}`, ...this.#ids(({ id }) => ids.includes(id))),
+    };
+  }
+
+  /** The first number that the text does not write yet. */
+  #freeValue(): number {
+    const taken = new Set(this.#reading.text.match(/(?<==)\d+/g));
+    let value = 1;
+    while (taken.has(String(value))) value += 1;
+    return value;
+  }
+
+  #via(id: string | undefined): string {
+    return id && id !== this.#leader ? this.#line(' via', id) : '';
+  }
+
+  #ids(isIt: (server: ServerFrame) => boolean = () => true): string[] {
+    return this.#frame.servers.filter(isIt).map(({ id }) => id);
+  }
+
+  #names(ids: readonly string[]): string[] {
+    return ids.map((id) => this.#reading.names.get(id) ?? id);
+  }
+
+  #line(start: string, ...ids: string[]): string {
+    return [start, ...this.#names(ids)].join(' ');
+  }
+}
+
+function oneOf(question: string, choices: readonly string[], reply: (id: string) => Reply): StepPrompt {
+  return { question, choices, isSingle: true, shortcuts: [], answer: ([id]) => (id ? reply(id) : null) };
+}

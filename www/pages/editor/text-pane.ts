@@ -1,0 +1,241 @@
+// The text, which is the editor's only state. Typing and clicks are both transactions of CodeMirror, so they share its undo history.
+
+import {
+  history,
+  historyField,
+  historyKeymap,
+  isolateHistory,
+  redo,
+  redoDepth,
+  standardKeymap,
+  undo,
+  undoDepth,
+} from '@codemirror/commands';
+import {
+  Annotation,
+  EditorState,
+  type Extension,
+  Transaction,
+  type TransactionSpec,
+} from '@codemirror/state';
+import {
+  EditorView,
+  highlightActiveLine,
+  highlightActiveLineGutter,
+  keymap,
+  lineNumbers,
+  placeholder,
+  type ViewUpdate,
+} from '@codemirror/view';
+import { changesOf, formatText, markErrors, replaceTypedSelection } from '../../editor/commands.ts';
+import { completion } from '../../editor/completion.ts';
+import { highlighting } from '../../editor/decorations.ts';
+import { diffLines } from '../../editor/diff.ts';
+import type { ScenarioContext } from '../../editor/grammar.ts';
+import { withoutFences } from '../../editor/line-edits.ts';
+import {
+  type LineResult,
+  type LineResults,
+  lineResults,
+  resultAtCursor,
+  setLineResults,
+} from '../../editor/line-results.ts';
+import type { ParseErrorFrame } from '../../generated/engine.ts';
+import { Stored } from '../../shell/storage.ts';
+
+interface TextListener {
+  edited(isTyped: boolean): void;
+  /** The author has put the cursor on a line. */
+  lineChosen(): void;
+  /** The author has finished typing, so there is no need to wait for a pause. */
+  finished(): void;
+  context(): ScenarioContext;
+}
+
+/** Marks a move of the cursor that only follows the playhead. */
+const following = Annotation.define<boolean>();
+
+const undoHistory = new Stored('raft-playground.editor-undo', 'tab');
+const STORED_FIELDS = { history: historyField };
+
+const lineOf = ({ doc, selection }: EditorState): number => doc.lineAt(selection.main.head).number;
+
+export class TextPane {
+  readonly #view: EditorView;
+  readonly #listener: TextListener;
+
+  constructor(root: ShadowRoot, listener: TextListener) {
+    this.#listener = listener;
+    this.#view = new EditorView({ root, extensions: EditorView.editable.of(false) });
+  }
+
+  get element(): HTMLElement {
+    return this.#view.dom;
+  }
+
+  get text(): string {
+    return this.#view.state.doc.toString();
+  }
+
+  /** The cursor's line, from 1. */
+  get line(): number {
+    return lineOf(this.#view.state);
+  }
+
+  get result(): LineResult | undefined {
+    return resultAtCursor(this.#view.state);
+  }
+
+  /** Whether an input method is in the middle of a word. */
+  get isComposing(): boolean {
+    return this.#view.composing;
+  }
+
+  get canUndo(): boolean {
+    return undoDepth(this.#view.state) > 0;
+  }
+
+  get canRedo(): boolean {
+    return redoDepth(this.#view.state) > 0;
+  }
+
+  readonly undo = (): void => void undo(this.#view);
+  readonly redo = (): void => void redo(this.#view);
+
+  focus(): void {
+    this.#view.focus();
+  }
+
+  /** Starts with a text. If this tab was left with that text, it gets its undo history back. */
+  open(text: string): void {
+    const config = { doc: text, extensions: this.#extensions() };
+    const stored = undoHistory.readJson() as { doc?: unknown } | null;
+    let state = EditorState.create(config);
+    try {
+      if (stored?.doc === text) state = EditorState.fromJSON(stored, config, STORED_FIELDS);
+    } catch {
+      // Another version of CodeMirror has stored it.
+    }
+    this.#view.setState(state);
+  }
+
+  storeUndoHistory(): void {
+    if (this.canUndo || this.canRedo)
+      undoHistory.write(JSON.stringify(this.#view.state.toJSON(STORED_FIELDS)));
+  }
+
+  destroy(): void {
+    this.#view.destroy();
+  }
+
+  /** Changes only the lines that differ, so the cursor stays on its own. */
+  replace(text: string): void {
+    const { doc } = this.#view.state;
+    const hunks = diffLines(doc.toJSON(), text.split(/\r\n?|\n/));
+    if (hunks.length > 0) this.#edit({ changes: changesOf(doc, hunks) });
+  }
+
+  /** Adds a line after another one, or after 0 at the top, and puts the cursor on it. */
+  insertLine(after: number, text: string): void {
+    const { doc } = this.#view.state;
+    const isFirst = after === 0 || doc.length === 0;
+    const from = isFirst ? 0 : doc.line(after).to;
+    this.#edit({
+      changes: { from, insert: isFirst ? `${text}\n` : `\n${text}` },
+      selection: { anchor: from + text.length + (isFirst ? 0 : 1) },
+      scrollIntoView: true,
+    });
+  }
+
+  changeLine(line: number, change: (text: string) => string): void {
+    const { from, to, text } = this.#view.state.doc.line(line);
+    const insert = change(text);
+    this.#edit({
+      changes: { from, to, insert },
+      selection: { anchor: from + insert.length },
+      scrollIntoView: true,
+    });
+  }
+
+  removeLine(line: number): void {
+    const { doc } = this.#view.state;
+    const { from, to } = doc.line(line);
+    const changes = from > 0 ? { from: from - 1, to } : { from, to: Math.min(to + 1, doc.length) };
+    this.#edit({ changes, selection: { anchor: changes.from }, scrollIntoView: true });
+  }
+
+  /** Puts the cursor at the end of a line, without telling the listener. */
+  mark(line: number): void {
+    const { doc } = this.#view.state;
+    const anchor = doc.line(Math.min(line, doc.lines)).to;
+    this.#view.dispatch({
+      selection: { anchor },
+      effects: EditorView.scrollIntoView(anchor, { yMargin: 30 }),
+      annotations: [following.of(true), Transaction.addToHistory.of(false)],
+    });
+  }
+
+  showResults(results: LineResults): void {
+    const effects = [setLineResults.of({ results, keepsOthers: false }), markErrors(this.#view.state, [])];
+    this.#view.dispatch({ effects });
+  }
+
+  showErrors(results: LineResults, errors: readonly ParseErrorFrame[]): void {
+    const effects = [setLineResults.of({ results, keepsOthers: true }), markErrors(this.#view.state, errors)];
+    this.#view.dispatch({ effects });
+  }
+
+  /** Each click is one step of the undo history. */
+  #edit(spec: TransactionSpec): void {
+    this.#view.dispatch(spec, { annotations: isolateHistory.of('full') });
+  }
+
+  #extensions(): Extension {
+    const listener = this.#listener;
+    const goToLine = () => {
+      listener.finished();
+      listener.lineChosen();
+      return true;
+    };
+    const leave = ({ contentDOM }: EditorView) => {
+      contentDOM.blur();
+      return true;
+    };
+    return [
+      lineNumbers(),
+      highlightActiveLine(),
+      highlightActiveLineGutter(),
+      placeholder('Write one step per line, such as “leader S1”.'),
+      EditorView.lineWrapping,
+      EditorView.contentAttributes.of({ 'aria-label': 'The figure’s text', tabindex: '0' }),
+      EditorView.clipboardInputFilter.of(withoutFences),
+      // Undo takes back one line at a time, however fast they were typed.
+      history({
+        minDepth: 1000,
+        joinToEvent: ({ startState, newDoc }, isAdjacent) =>
+          isAdjacent && startState.doc.lines === newDoc.lines,
+      }),
+      completion(listener.context),
+      keymap.of([
+        { key: 'Mod-Enter', run: goToLine },
+        { key: 'Shift-Alt-f', run: formatText },
+        { key: 'Escape', run: leave },
+        ...historyKeymap,
+        ...standardKeymap,
+      ]),
+      highlighting,
+      lineResults,
+      EditorView.domEventHandlers({ beforeinput: replaceTypedSelection, blur: () => listener.finished() }),
+      EditorView.updateListener.of((update) => this.#updated(update)),
+    ];
+  }
+
+  #updated({ docChanged, startState, state, transactions }: ViewUpdate): void {
+    const has = (event: string) => transactions.some((one) => one.isUserEvent(event));
+    if (transactions.some((one) => one.annotation(following))) return;
+    if (docChanged) this.#listener.edited(has('input') || has('delete'));
+    const isPlaced = docChanged && transactions.some(({ selection }) => selection);
+    const hasMoved = !docChanged && lineOf(state) !== lineOf(startState);
+    if (isPlaced || hasMoved || has('select.pointer') || has('delete')) this.#listener.lineChosen();
+  }
+}

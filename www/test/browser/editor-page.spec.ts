@@ -1,0 +1,256 @@
+// The page *Editor*: typing, clicking, the playhead, and that nothing is lost.
+
+import { picker, sample } from '../sample.ts';
+import {
+  answer,
+  button,
+  copied,
+  drawn,
+  expectText,
+  line,
+  openArticle,
+  openEditor,
+  press,
+  saved,
+  sentence,
+  textField,
+  textOf,
+  write,
+} from './editor-page.ts';
+import { freshTest } from './fixtures.ts';
+import { accessibilityProblems, expect, test } from './page.ts';
+
+test.use({ isFirstVisit: true });
+
+test('four clicks from the first page put an example on the clipboard @main', async ({ page }) => {
+  await page.goto('./');
+  await page.getByRole('link', { name: 'Editor' }).click();
+  await press(page, 'Examples', 'A split vote');
+  await expect(line(page, /^timeout/).first()).toHaveAttribute('data-outcome', /votes/);
+  expect(await copied(page, 'Markdown')).toMatch(/^```raft\n.*title A split vote.*```$/s);
+});
+
+test('clicks build Figure 8, one changed line stops the last candidate, and the link shows why', async ({
+  page,
+  browser,
+}) => {
+  test.slow();
+  await openEditor(page);
+  await press(page, 'Examples', '5 servers', 'Options', 'No-op entries', 'Options', 'Server B');
+  await page.getByRole('menuitem', { name: 'Make leader' }).click();
+  const clicks = `Write… Everyone, Elect… A Everyone, Write… B Add, Crash… A, Elect… E C D Add, Write… Nobody, Crash… E, Crash… A,
+    Elect… A B C Add, Replicate… B C Add, Write… Nobody, Crash… A, Crash… E, Elect… E Everyone, Replicate… Everyone`;
+  await press(page, ...clicks.split(/[\s,]+/).map((name) => (name.length === 1 ? `Server ${name}` : name)));
+  await expect(line(page, /^elect E$/)).toHaveAttribute('data-outcome', /E wins/);
+
+  await line(page, 'put x=4 to nobody').click();
+  await press(page, /^Remove line/, 'Write…', 'B', 'C', 'Add');
+  await expect(line(page, /^elect E$/)).toHaveAttribute('data-outcome', /E cannot win/);
+  await expect(line(page, /^replicate$/)).toHaveAttribute('data-outcome', 'not reached');
+  await line(page, /^elect E$/).click();
+  const why = /E cannot win\. The logs of B and C end in term 4, and its own in term 3/;
+  await expect(sentence(page)).toHaveText(why);
+
+  const fresh = await browser.newPage({ viewport: { width: 712, height: 900 } });
+  await fresh.goto(await copied(page, 'link'));
+  await expect(sentence(fresh)).toHaveText(why);
+  await expect.poll(() => drawn(fresh)).toEqual(await drawn(page));
+  await press(fresh, 'Edit this figure');
+  await expect(fresh.locator('.cm-activeLine')).toHaveText('elect E');
+  await fresh.goBack();
+  await expect(button(fresh, 'Edit this figure')).toBeVisible();
+  await fresh.close();
+});
+
+test('the cursor is the playhead, and undo takes back one line or click at a time', async ({ page }) => {
+  await openEditor(page);
+  await line(page, 'put x=1').click();
+  await page.keyboard.press('ArrowDown');
+  await expect(sentence(page)).toContainText('x=2');
+  await press(page, /Next/);
+  await expect(page.locator('.cm-activeLine')).toHaveText('crash A');
+  await press(page, 'Crash…', 'A');
+  await expect(sentence(page)).toHaveText('A restarts.');
+  await textField(page).focus();
+  await page.keyboard.type('\nqq B\nheal\nheal\nheal');
+  await expect(line(page, 'qq B')).toHaveClass(/ed-failed/);
+  await expect(button(page, 'Copy Markdown')).toBeDisabled();
+  await expect(page.locator('.figure-pictures')).toBeVisible();
+  const typed = await textOf(page);
+  await page.keyboard.press('ControlOrMeta+z');
+  await expectText(page).toContain('qq B\nheal\nheal\n');
+  await press(page, 'Redo');
+  await page.reload();
+  await expectText(page).toBe(typed);
+  while ((await textOf(page)).includes('restart A')) await press(page, 'Undo');
+  await expect(page.locator('.cm-activeLine')).toHaveText('crash A');
+  await expect(sentence(page)).toHaveText('A crashes.');
+});
+
+test('a draft outlasts an example, a link, Back and a second tab, even while it is invalid', async ({
+  page,
+  context,
+}) => {
+  await openEditor(page);
+  await write(page, 'title Mine\nqq');
+  await press(page, 'Examples', 'A split vote');
+  await expectText(page).toContain('split vote');
+  await page.goBack();
+  await expectText(page).toBe('title Mine\nqq');
+  await page.goto('./?editor#raft+1/title+Linked');
+  await expectText(page).toContain('Linked');
+  await page.goBack();
+
+  const other = await context.newPage();
+  await other.goto('./?editor');
+  await expectText(other).toBe('title Mine\nqq');
+  await write(other, 'title Other');
+  await page.reload();
+  await expectText(page).toBe('title Mine\nqq');
+  await press(other, 'Examples');
+  await expect(other.locator('.draft')).toHaveText([/^Other/, /^Mine/]);
+});
+
+freshTest('without storage the editor says so, and a reload still keeps the text', async ({ page }) => {
+  await page.addInitScript(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('', 'QuotaExceededError');
+    };
+  });
+  await openEditor(page);
+  await write(page, 'leader S2');
+  await expect(page.getByRole('alert')).toContainText('no space to store your draft');
+  await page.reload();
+  await expect(sentence(page)).toContainText('S2 wins');
+});
+
+test('an input method and the keyboard write a figure on a phone', async ({ page, context }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openEditor(page);
+  await write(page, 'servers 甲 乙 丙\nleader ');
+  const tools = await context.newCDPSession(page);
+  await tools.send('Input.imeSetComposition', { text: 'yi', selectionStart: 2, selectionEnd: 2 });
+  await tools.send('Input.insertText', { text: '乙' });
+  await expect(line(page, /^leader 乙$/)).toHaveAttribute('data-outcome', /乙/);
+  await button(page, 'Server 甲').press('Enter');
+  await expect(page.getByRole('menuitem').first()).toBeFocused();
+  for (const key of ['ArrowUp', 'Enter']) await page.keyboard.press(key);
+  await answer(page, '12345678901234567');
+  await expect(page.getByRole('alert')).toHaveText('A name can have at most 16 characters. This one has 17.');
+  await answer(page, 'a, b=c');
+  await expect(button(page, 'Server a, b=c')).toBeFocused();
+  await button(page, 'Note').press('Enter');
+  await button(page, '丙').press('Space');
+  await answer(page, '跟随者');
+  await expectText(page).toMatch(/leader 乙\nnote 丙 "跟随者"$/);
+  for (const name of ['Options', 'Examples']) {
+    expect(await accessibilityProblems(page)).toEqual([]);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+    await press(page, name);
+  }
+  expect(await accessibilityProblems(page)).toEqual([]);
+});
+
+test('in a timed text, a new sentence shows at once, and later lines stay', async ({ page }) => {
+  await openEditor(page, '#raft+1/servers+3/100ms+timeout+S1/2s+end/at=300.4ms');
+  const automatic = await sentence(page).innerText();
+  await sentence(page).click();
+  await expect(page.getByRole('textbox', { name: 'Sentence' })).toHaveValue(automatic);
+  await page.keyboard.press('Escape');
+  await expect(button(page, 'Undo')).toBeDisabled();
+  for (const text of ['It leads.', 'It has won.']) {
+    await sentence(page).click();
+    await answer(page, text);
+    await expect(sentence(page)).toHaveText(text);
+  }
+  await press(page, 'Write…', 'Add');
+  await expectText(page).toMatch(/S1\n@301ms say "It has won\."\n@301ms C1 put x=1\n@2s +end/);
+});
+
+test('Present fills the window, and a remote steps through it', async ({ page }) => {
+  await openEditor(page);
+  await line(page, 'put x=2').click();
+  await press(page, 'Present');
+  await expect(textField(page)).toBeHidden();
+  await page.keyboard.press('PageDown');
+  await expect(sentence(page)).toHaveText('A crashes.');
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.cm-activeLine')).toHaveText('crash A');
+  await expect(button(page, 'Present')).toBeFocused();
+});
+
+test('the editor, the embed and the file of an example show the same', async ({ page, context }) => {
+  test.setTimeout(600_000);
+  const article = await context.newPage();
+  await openEditor(page);
+  await press(page, 'Examples');
+  const names = await page.locator('.tile').allInnerTexts();
+  await expect(page.locator('.tile img')).toHaveCount(names.length, { timeout: 60_000 });
+  for (const name of sample(names, 6)) {
+    await press(page, name);
+    const text = (await copied(page, 'Markdown')).replace(/^```.*/gm, '').replaceAll('<', '&lt;');
+    const ms = await page.locator('raft-figure-preview').evaluate((one: HTMLMediaElement) => one.currentTime);
+    const embed = await openArticle(
+      article,
+      `<script type="module" src="embed/raft-playground.js"></script><raft-playground><pre>${text}</pre></raft-playground>`,
+    );
+    await expect(embed.locator('.figure')).toBeVisible();
+    await embed.evaluate((one, currentTime) => void Object.assign(one, { currentTime }), ms);
+    await expect.poll(() => drawn(article), name).toEqual(await drawn(page));
+
+    await press(page, 'Export');
+    const inFile = String(await saved(page, 'SVG'))
+      .replace(/<desc.*<\/style>|<[^>]*>|\s/gs, '')
+      .replaceAll('&quot;', '"');
+    const words = await page.locator('[data-figure] text:visible, .figure-sentence').allTextContents();
+    expect(
+      words.filter((one) => !inFile.includes(one.replace(/\s/g, ''))),
+      name,
+    ).toEqual([]);
+    await press(page, 'Close', 'Examples');
+  }
+});
+
+// As in walks.test.ts, but CodeMirror needs a browser.
+for (let seed = 0; seed < Number(process.env.SWEEP ?? 1); seed += 1)
+  test(`after random clicks a reload shows the same, and undo leads back to the start: seed ${seed}`, async ({
+    page,
+  }) => {
+    test.slow();
+    const pick = picker(seed);
+    const path = [pick(['stale-candidate', 'split-vote', 'roles', 'write-steps'])];
+    await openEditor(page, `=${path[0]}`);
+    const first = await textOf(page);
+    await press(page, 'Options', 'More…');
+    for (let n = 0; n < 30; n += 1) {
+      const scope = pick(['.composer', '.composer', '.options', '.figure-servers', '.figure-controls']);
+      const isAsking = (await page.locator('.server-menu, .composer form').count()) > 0;
+      const controls = page
+        .locator(isAsking ? '.server-menu, .composer form' : scope)
+        .locator('button:enabled:visible');
+      const name = await controls.evaluateAll(
+        async (all: HTMLElement[], at) => {
+          const control = all[at % all.length];
+          control?.click();
+          for (let frame = 0; frame < 3; frame += 1) await new Promise(requestAnimationFrame);
+          return control?.ariaLabel ?? control?.textContent ?? '';
+        },
+        pick([...Array(997).keys()]),
+      );
+      path.push(name);
+      // Only a smaller cluster may make the text invalid.
+      if (/^\d$/.test(name) && (await page.locator('#mistake').isVisible())) await press(page, 'Undo');
+      await expect(page.locator('#mistake'), path.join(' › ')).toBeHidden();
+    }
+    await page.keyboard.press('Escape');
+    await press(page, 'Options');
+    await textField(page).press('ControlOrMeta+Enter');
+    await press(page, /^Picture/, 'Close'); // waits for the picture
+    const [text, picture] = [await textOf(page), await drawn(page)];
+    await page.reload();
+    await expectText(page).toBe(text);
+    await expect.poll(() => drawn(page), `${path.join(' › ')}\n${text}`).toEqual(picture);
+    await textField(page).focus();
+    for (const _ of path) await page.keyboard.press('ControlOrMeta+z');
+    await expectText(page).toBe(first);
+  });
