@@ -117,7 +117,7 @@ function clientsIn(
   return [
     {
       clients: grid(inRow, pitch, box.x + box.width / 2, box.y + above),
-      rest: { ...box, height: Math.max(0, above - gap) },
+      rest: { ...box, height: above > gap ? above - gap : above },
     },
     {
       clients: grid(columns, across, box.x + left / 2, top),

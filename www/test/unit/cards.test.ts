@@ -67,12 +67,12 @@ describe.each(['stage', 'workbench'])('in the view %s', (view) => {
     const splits = '0ms+partition+S1+S2+|+S3+|+S4+S5/110ms+partition+S1+|+S2+S3+|+S4+S5';
     const page = await drawnPage(`#raft+1/${splits}/view=${view}/at=100ms/select=S2`);
     const button = [...page.root.querySelectorAll('#inspector button')].find(
-      (one) => one.textContent === 'Move to S3',
+      (one) => one.getAttribute('aria-label') === 'Move to S3',
     );
     page.dispatch({ type: 'scrubbed', atUs: 111_000 });
     await page.settle();
-    expect(texts(page, '#inspector button')).toContain('Move to S1');
-    expect(button?.textContent).toBe('Move to S3');
+    expect(texts(page, '#inspector button b')).toContain('Move to S1');
+    expect(button?.getAttribute('aria-label')).toBe('Move to S3');
   });
 
   test('keys go through the messages, and a link opens one that has arrived', async () => {
@@ -120,11 +120,11 @@ describe.each(['stage', 'workbench'])('in the view %s', (view) => {
 
 test('an entry of an earlier term is committed by a later entry, not by its copies', async () => {
   const page = await drawnPage(`${REFUSED_VOTE}/view=stage/at=200ms/select=S1.4`);
-  expect(text(page, '.stage-text')).toBe(
+  expect(text(page, '.conclusion')).toBe(
     'Entry 4 is committed: an entry of the leader’s own term reached a majority.',
   );
   await page.click('S1 entry 5');
-  expect(text(page, '.stage-text')).toBe('Entry 5 is committed: a majority has it on disk.');
+  expect(text(page, '.conclusion')).toBe('Entry 5 is committed: a majority has it on disk.');
 });
 
 test('an entry’s card agrees with itself while the entry is replicated and committed', async () => {
@@ -154,7 +154,7 @@ test('in Figure 8, skipping the check of the term loses a committed entry', asyn
     '',
   );
   const page = await drawnPage(`#${ENGINE.linkOf(scenario)}/view=stage/at=391ms/select=S1.2`);
-  expect(text(page, '.stage-text')).toContain('Entry 2 of S1 is not committed.');
+  expect(text(page, '.conclusion')).toContain('Entry 2 of S1 is not committed.');
   await skipFailedCheck(page);
   expect(text(page, '.what-if')).toContain('A committed entry is lost');
   await page.click('Skip to it');
@@ -195,7 +195,7 @@ test.each(
 test('a refusal names the later term, also if the other log is longer than the candidate’s', async () => {
   const page = await drawnPage('#raft+1/begin+S1+log+1/begin+S2+log+1+1+3/1ms+timeout+S1/view=stage/at=6ms');
   await page.click('S1 to S2');
-  expect(text(page, '.stage-text')).toContain('its own log ends in a later term');
+  expect(text(page, '.conclusion')).toContain('its own log ends in a later term');
 });
 
 test('an entry stays committed after all servers have restarted', async () => {
@@ -203,7 +203,7 @@ test('an entry stays committed after all servers have restarted', async () => {
   const page = await drawnPage(
     `${REFUSED_VOTE}/300ms+crash+${all}/310ms+restart+${all}/view=stage/at=320ms/select=S2.5`,
   );
-  expect(text(page, '.stage-text')).toMatch(/^Entry 5 is committed.* S2 does not know that\.$/);
+  expect(text(page, '.conclusion')).toMatch(/^Entry 5 is committed.* S2 does not know that\.$/);
   expect(text(page, '.inspect-answer')).toContain('commitIndex is not kept on disk');
 });
 

@@ -27,8 +27,8 @@ const counts = (page: ReturnType<typeof stage>, look: string) =>
 const OVERWRITING = `raft 1
 servers 3
 clients 2
-client-retry 10s
-client-timeout 10s
+set client-retry 10s
+set client-timeout 10s
 @0ms timeout S1
 @100ms C1 put x=1 via S1
 @200ms C1 put x=2 via S1
