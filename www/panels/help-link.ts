@@ -26,10 +26,11 @@ function hasTrouble(frame: Frame): boolean {
   const { protocol, servers, clients, atUs } = frame;
   const isCandidate = servers.some(({ up, role }) => up && role === 'candidate');
   const hadLeader = servers.some(({ commitIndex, lastIndex }) => commitIndex + lastIndex > 0);
-  const isUnserved = clients.some(
-    ({ current, last }) =>
-      current !== null && (last?.outcome === 'unknown' || atUs - current.invokedUs >= LONG_WAIT_US),
-  );
+  const isUnserved = clients.some(({ current, last }) => {
+    // A lost request is no trouble once a later one has succeeded.
+    if (current === null || (last?.outcome === 'ok' && last.invokedUs > current.invokedUs)) return false;
+    return last?.outcome === 'unknown' || atUs - current.invokedUs >= LONG_WAIT_US;
+  });
   const leader = leaderOf(frame);
   if (protocol !== 'raft') return false;
   if (servers.length > 1 && badTiming(frame.settings)?.doLeadersLast === false) return true;

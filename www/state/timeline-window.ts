@@ -16,7 +16,7 @@ const FIRST_WINDOW_US = 2_000_000;
 /** A scenario with an end is shown whole if it is at most this many windows long. */
 const WHOLE_WINDOWS = 3;
 /** On the stage, in election timeouts: what is shown before the user's command, and a pause after which they begin something new. */
-const [LEAD_IN, PAUSE] = [0.5, 4];
+const [LEAD_IN, PAUSE] = [0.25, 4];
 
 export interface WindowChoice {
   /** Shortly before what the user is doing. `null` if the window does not depend on that. */
@@ -28,8 +28,8 @@ export function windowChoice(viewModel: ViewModel, state: State): WindowChoice {
   const { frame, scenario, ui } = viewModel;
   const endUs = frame.scenarioEndUs;
   // After a change to shorter timeouts, the window still shows the time before it.
-  const leastUs = leaderWait(scenario.settings).maxUs;
-  const timeoutUs = Math.max(leaderWait(frame.settings).maxUs, leastUs);
+  const firstTimeoutUs = leaderWait(scenario.settings).maxUs;
+  const timeoutUs = Math.max(leaderWait(frame.settings).maxUs, firstTimeoutUs);
   const mostUs = Math.ceil(timeoutUs * clamp(ui.size.timeline.width / TIMEOUT_WIDTH, ...TIMEOUTS));
   const { isOnStage } = screenOf(state);
 
@@ -43,10 +43,11 @@ export function windowChoice(viewModel: ViewModel, state: State): WindowChoice {
     return { focusUs: null, windowAt };
   }
 
-  const startUs = Math.round(activityStartUs(viewModel, state, PAUSE * timeoutUs) - LEAD_IN * leastUs);
-  const focusUs = startUs > leastUs && startUs <= frame.atUs ? startUs : 0;
+  const leadInUs = LEAD_IN * firstTimeoutUs;
+  const startUs = Math.round(activityStartUs(viewModel, state, PAUSE * timeoutUs) - leadInUs);
+  const focusUs = startUs > firstTimeoutUs && startUs <= frame.atUs ? startUs : 0;
   const windowAt = (atUs: number, reachedUs: number) =>
-    growingWindow(atUs, reachedUs, { fromUs: focusUs, leastUs, mostUs });
+    growingWindow(atUs, reachedUs, { fromUs: focusUs, leastUs: 2 * leadInUs, mostUs });
   return { focusUs, windowAt };
 }
 

@@ -112,7 +112,7 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
   const { ui, dispatch, settledIndex = 0 } = view;
   const grid = sizedFor(cell.index, view.grid);
   const isUnexplained = cell.kind === 'noop' && !isNamed('no-ops', ui.spotlight);
-  const hasOnlyTerms = view.hasOnlyTerms || isUnexplained || (ui.isOnStage && isInitialEntry(cell));
+  const hasOnlyTerms = view.hasOnlyTerms || (ui.isOnStage && isInitialEntry(cell));
   const { index, term, text } = cell;
   const storage = storageOf(index, s);
   // A two-phase commit record is final once it is on disk.
@@ -135,11 +135,13 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
     isWrong,
     emphasis,
     hasTerm,
+    isUnexplained,
     ui.appearance,
     ui.names?.size,
   ];
   return guard([s.id, index, term, text, grid.cell.width, grid.cell.height, hasOnlyTerms, ...state], () => {
     const isRound = cell.kind === 'configuration';
+    const texts = isUnexplained ? [''] : entryTexts(cell, ui);
     const facts = [`${index}: ${isRound ? 'voters ' : ''}${text}`];
     if (!s.twoPhase) facts.push(`term ${term}`, isCommitted ? 'committed' : 'not known to be committed');
     if (!s.twoPhase && isCommitted && !isApplied) facts.push('not applied yet');
@@ -149,7 +151,7 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
     return svg`<g class=${classes('entry', s.twoPhase ? serverColour(s) : termClass(term), isCommitted ? 'committed' : 'open', isSettled && 'settled', emphasis, isChosen && 'selected')}
         role="button" tabindex=${isTabStop ? 0 : -1} @click=${select} @keydown=${select}
         aria-label=${`${nameOf(ui, s.id)} entry ${description}${isWrong ? ', involved in the violation' : ''}${spokenEmphasis(emphasis)}`}>
-      ${cellShapes({ term: hasTerm ? term : undefined, texts: hasOnlyTerms ? undefined : entryTexts(cell, ui), isRound, isWrong }, grid)}
+      ${cellShapes({ term: hasTerm ? term : undefined, texts: hasOnlyTerms ? undefined : texts, isRound, isWrong }, grid)}
       <title>${description}</title>
     </g>`;
   });

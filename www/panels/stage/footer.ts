@@ -135,7 +135,7 @@ export function lessonsOffer(props: PageProps): TemplateResult | null {
     dispatch({ type: 'lessonCommanded', command: { type: 'open', name: FIRST_LESSON } });
     dispatch({ type: 'lessonCommanded', command: { type: 'focus' } });
   };
-  return html` Click a message, drag a server, or <button type="button" class="link" @click=${open}>start the lessons</button>.`;
+  return html` Click a message, or <button type="button" class="link" @click=${open}>start the lessons</button>.`;
 }
 
 /** *Continue*, or what follows the end of the story. */

@@ -1,6 +1,8 @@
 // What the stage tells after the user's commands, how soon, and which part of the run its timeline shows.
 
+import { nothing } from 'lit-html';
 import { beforeAll, expect, test } from 'vitest';
+import { helpLink } from '../../panels/help-link.ts';
 import { actionOf, type MainAction, mainActions } from '../../panels/selection-actions.ts';
 import { loadedText, OPENING } from '../../scenario/catalog.ts';
 import { choiceCommands, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
@@ -95,4 +97,14 @@ test.each([
 test('two servers are “both”', () => {
   const said = stage('raft 1;servers 2;@0ms timeout S1', 200_000).press('write').join();
   expect(said).toMatch(/Both servers know.*Both servers have the same log/);
+});
+
+test('a lost write needs no help once a later one has succeeded', () => {
+  const { click, press, frame, state, dispatch } = afterOpening();
+  click('write', 0);
+  press('crash');
+  press('write');
+  dispatch({ type: 'scrubbed', atUs: 2_000_000 });
+  expect(frame().clients[0]?.current).not.toBeNull();
+  expect(helpLink(frame(), { ...state(), home: './' }, dispatch, true)).toBe(nothing);
 });

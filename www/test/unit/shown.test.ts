@@ -91,7 +91,7 @@ describe.each([
       heard += page.sentence();
       const seen = Object.entries(THINGS).filter(([, selector]) => picture.querySelector(selector));
       for (const [word] of seen) expect(heard).toContain(word);
-      const labels = [...picture.querySelectorAll('.entry text')].map((one) => one.textContent);
+      const labels = [...picture.querySelectorAll('svg text')].map((one) => one.textContent);
       if (labels.join().includes('no-op')) expect(heard).toContain('no-op');
       for (const word of ['client', 'timer', 'term'])
         expect(
