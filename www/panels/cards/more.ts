@@ -17,7 +17,7 @@ export function moreMenu(
       @click=${() => dispatch(actionOf(item))}><b>${item.label}</b> <span class="soft" id="effect-${i}">${effect}</span></button>`;
   };
   return html`<button type="button" class="button more" popovertarget="more-actions" @keydown=${keepEscape}>More</button>
-    <div class="more-actions" id="more-actions" popover role="group" aria-label="More actions" @beforetoggle=${place} @keydown=${keepEscape}>${items.map(row)}</div>`;
+    <div class="more-actions" id="more-actions" popover role="group" aria-label="More actions" @beforetoggle=${beforeToggle} @keydown=${keepEscape}>${items.map(row)}</div>`;
 }
 
 /** The browser closes the list on Escape. The page would close the card too. */
@@ -26,11 +26,16 @@ function keepEscape(event: KeyboardEvent): void {
   if (event.key === 'Escape' && row?.querySelector(':popover-open')) event.stopPropagation();
 }
 
-function place({ target, newState }: ToggleEvent): void {
+function beforeToggle({ target, newState }: ToggleEvent): void {
   const list = target as HTMLElement;
-  const button = list.previousElementSibling;
-  if (newState !== 'open' || !button) return;
-  // By then the list has a size, and is not painted yet.
+  const button = list.previousElementSibling as HTMLElement;
+  if (newState === 'open') place(list, button);
+  // Chromium does not restore the focus inside a shadow tree.
+  else if (list.matches(':focus-within')) button.focus();
+}
+
+function place(list: HTMLElement, button: HTMLElement): void {
+  // In the next frame the list has a size, and is not painted yet.
   requestAnimationFrame(async () => {
     const { x, y } = await computePosition(button, list, {
       strategy: 'fixed',

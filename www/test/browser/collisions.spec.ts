@@ -177,8 +177,7 @@ for (const { size, query } of CARD_PAGES)
     await page.keyboard.press('1');
     await expectCardClear(page, /^S1, candidate/);
     await expect(page.locator('.tiles dd').first()).toBeInViewport();
-    // On the smallest phones, the later actions scroll.
-    await expect(page.locator('.inspect-actions button').nth(size.width > 320 ? -1 : 0)).toBeInViewport();
+    await expect(page.locator('.inspect-actions .more')).toBeInViewport();
   });
 
 for (const size of WINDOWS.slice(0, 2))

@@ -85,11 +85,9 @@ test('a menu next to the selected server offers what can be done there, each wit
   await page.keyboard.press('Enter');
   const menu = page.locator('.inspect-card');
   await expect(menu).toBeFocused();
-  await expect(menu.locator('.inspect-actions button')).toHaveText([
-    'Crash',
+  await expect(menu.locator('.inspect-actions > button')).toHaveText(['Crash', 'Pause', 'Split off', 'More']);
+  await expect(menu.locator('.more-actions b')).toHaveText([
     'Power off',
-    'Pause',
-    'Split off',
     'Move far away…',
     'Remove',
     /^Write /,

@@ -118,6 +118,14 @@ describe.each(['stage', 'workbench'])('in the view %s', (view) => {
   });
 });
 
+test.each(['S2', 'S2.3'])('the card of %s leaves the sentence to the run', async (selection) => {
+  const link = `${REFUSED_VOTE}/view=stage/at=18ms`;
+  const told = text(await drawnPage(link), '.stage-text');
+  const page = await drawnPage(`${link}/select=${selection}`);
+  expect(text(page, '.inspect-title')).toContain('S2');
+  expect(text(page, '.stage-text')).toBe(told);
+});
+
 test('an entry of an earlier term is committed by a later entry, not by its copies', async () => {
   const page = await drawnPage(`${REFUSED_VOTE}/view=stage/at=200ms/select=S1.4`);
   expect(text(page, '.conclusion')).toBe(

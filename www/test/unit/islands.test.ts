@@ -129,7 +129,11 @@ describe.each([...ENLARGED, ...PLAIN])('at $width × $height', (size) => {
   test('everybody is inside their island, and nothing overlaps', () => {
     for (const seed of upTo(SEEDS)) {
       const frame = randomFrame(seed + size.width * size.height);
-      const faults = faultsOf(frame, summarizeBySide(frame, ui), layoutOf(frame, ui));
+      const faults = faultsOf(
+        frame,
+        summarizeBySide(frame, ui),
+        layoutOf(frame, { ...ui, isSteady: ENLARGED.includes(size) && seed % 2 === 0 }),
+      );
       expect(faults, `${frame.servers.length} servers, ${JSON.stringify(frame.groups)}`).toEqual([]);
     }
   });
