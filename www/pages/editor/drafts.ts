@@ -46,6 +46,14 @@ export const deleteDraft = ({ key }: SavedDraft): void => void new Stored(key).w
 export const storeDraft = ({ key, ...record }: SavedDraft): StorageFailure | null =>
   new Stored(key).write(JSON.stringify(record));
 
+/** Whether one change has removed most lines, as pasting over everything does. Then the old text stays as a draft. */
+function isReplaced(before: string, now: string): boolean {
+  const kept = new Set(now.split('\n'));
+  const lines = before.split('\n').filter(Boolean);
+  const removed = lines.filter((line) => !kept.has(line)).length;
+  return removed > 2 && removed > lines.length / 2;
+}
+
 /** Saves the text of one history entry. It overwrites a draft only if that is still as this tab has last seen it. */
 export class DraftKeeper {
   /** Why the latest text could not be stored. */
@@ -114,9 +122,13 @@ export class DraftKeeper {
   #store(): void {
     const { text } = this;
     const own = draftAt(this.#key);
-    const key = own?.text === this.#stored ? own.key : PREFIX + newId();
-    // Undo can lead back to the text of another draft, which needs no copy.
-    if (key !== this.#key && savedDrafts().some((draft) => draft.text === text)) return;
+    // Undo can lead back to the text of another draft. That needs no copy, and must not replace this one.
+    if (savedDrafts().some((draft) => draft.text === text)) {
+      if (own?.text !== text) this.#key = undefined;
+      this.failure = null;
+      return;
+    }
+    const key = own?.text === this.#stored && !isReplaced(own.text, text) ? own.key : PREFIX + newId();
     this.failure = storeDraft({ key, text, savedAt: this.#savedAt, writer: this.#writer });
     if (this.failure === null) [this.#key, this.#stored] = [key, text];
   }

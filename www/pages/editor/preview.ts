@@ -29,6 +29,9 @@ const TOLERANCE = 12;
 /** A button is a little larger than its server, and large enough for a fingertip. */
 const [MARGIN, LEAST_RADIUS] = [6, 22];
 
+/** Leaves room for the sentence or the note that may follow the latest row. */
+const SCROLL_MARGIN = 60;
+
 export class FigurePreview extends RaftPlayground {
   static override readonly observedAttributes = [];
   protected override readonly guest = true;
@@ -41,6 +44,7 @@ export class FigurePreview extends RaftPlayground {
   #isPresenting = false;
   /** The latest time that the listener knows. */
   #knownUs = 0;
+  #scrolledUs = -1;
   #moves = 0;
 
   constructor() {
@@ -135,6 +139,24 @@ export class FigurePreview extends RaftPlayground {
     this.frame = frame;
     if (this.atUs !== this.#knownUs && !this.figure?.isChanged) this.listener?.played(this.atUs);
     this.#knownUs = this.atUs;
+    this.#scrollToPlayhead();
+  }
+
+  /** A tall sequence scrolls to its latest row, and a storyboard to the still that includes the playhead. */
+  #scrollToPlayhead(): void {
+    const box = this.shadowRoot?.querySelector('.figure-pictures');
+    if (!box || this.#scrolledUs === this.atUs) return;
+    this.#scrolledUs = this.atUs;
+    const stills = this.figure?.plan.stills ?? [];
+    const parts = box.querySelectorAll(
+      stills.length > 0 ? '[data-figure=caption]' : '.transmission, .lifeline-note',
+    );
+    const shown =
+      stills.length > 0 ? 1 + stills.filter(({ frame }) => frame.atUs < this.atUs).length : Infinity;
+    const bottoms = Array.from(parts, (part) => part.getBoundingClientRect().bottom).slice(0, shown);
+    if (bottoms.length === 0) return;
+    const { bottom, height } = box.getBoundingClientRect();
+    box.scrollTop += ((Math.max(...bottoms) - bottom) * box.clientHeight) / height + SCROLL_MARGIN;
   }
 
   #serverButtons(pictures: readonly PlacedPicture[]): unknown {

@@ -1,5 +1,7 @@
 // The page *Editor*: typing, clicking, the playhead, and that nothing is lost.
 
+import { pathToFileURL } from 'node:url';
+import { SITE } from '../../../scripts/lib/builds.mjs';
 import { picker, sample } from '../sample.ts';
 import {
   answer,
@@ -179,6 +181,21 @@ test('Present fills the window, and a remote steps through it', async ({ page })
   await expect(button(page, 'Present')).toBeFocused();
 });
 
+/** The texts that are not among the others, however those are wrapped. */
+function missing(texts: readonly string[], others: readonly string[]): string[] {
+  const all = others.join('').replace(/\s/g, '');
+  return texts.filter((text) => !all.includes(text.replace(/\s/g, '')));
+}
+
+freshTest('the playground as one file has the editor', async ({ page }) => {
+  await page.goto(`${pathToFileURL(`${SITE}/raft-playground.html`)}#raft+1/leader+S1/view=stage`);
+  await press(page, /^Share/, 'Make a figure', 'Crash…', 'S2');
+  await page.reload();
+  await expect(sentence(page)).toHaveText('S2 crashes.');
+  await page.goBack();
+  await expect(button(page, /^Share/)).toBeVisible();
+});
+
 test('the editor, the embed and the file of an example show the same', async ({ page, context }) => {
   test.setTimeout(600_000);
   const article = await context.newPage();
@@ -199,14 +216,18 @@ test('the editor, the embed and the file of an example show the same', async ({ 
     await expect.poll(() => drawn(article), name).toEqual(await drawn(page));
 
     await press(page, 'Export');
-    const inFile = String(await saved(page, 'SVG'))
-      .replace(/<desc.*<\/style>|<[^>]*>|\s/gs, '')
-      .replaceAll('&quot;', '"');
-    const words = await page.locator('[data-figure] text:visible, .figure-sentence').allTextContents();
+    const svg = String(await saved(page, 'SVG')).replace(/<style>.*<\/style>/s, ''); // the page's policy forbids styles
+    const inFile = await page.evaluate((file) => {
+      const texts = new DOMParser().parseFromString(file, 'image/svg+xml').querySelectorAll('text');
+      return Array.from(texts, (one) => one.textContent);
+    }, svg);
+    const shown = await page.locator('[data-figure] text:visible, .figure-sentence').allTextContents();
+    // A still leaves out the numbers of empty columns.
     expect(
-      words.filter((one) => !inFile.includes(one.replace(/\s/g, ''))),
+      missing(shown, inFile).filter((one) => !/^\d+$/.test(one)),
       name,
     ).toEqual([]);
+    expect(missing(inFile, shown), name).toEqual([]);
     await press(page, 'Close', 'Examples');
   }
 });

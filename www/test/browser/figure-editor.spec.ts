@@ -104,7 +104,7 @@ test('the link of a figure opens it for editing again, with each playback', asyn
   await expectText(page).toContain('clip: 1ms..2000ms');
   await expect(button(page, 'Heal')).toBeVisible();
   // A link has its own order of fields.
-  const lines = async () => (await textOf(page)).trim().replace(/ +/g, ' ').split('\n').sort();
+  const lines = async () => (await textOf(page)).match(/^#\|.*/gm)?.sort();
   for (const playback of ['Still', 'Back and Next', 'Endless']) {
     await press(page, playback);
     const [link, before] = [await copied(page, 'link'), await lines()];
@@ -197,7 +197,9 @@ test('replaced entries are struck out in a file too', async ({ page }) => {
   await page.goto('./?scenario=figure-8&show=logs&narration=auto');
   await press(page, 'Edit this figure', 'Export');
   await expect(page.locator('.figure .removed').first()).toBeVisible();
-  expect(String(await saved(page, 'SVG'))).toContain('text-decoration:line-through');
+  expect(String(await saved(page, 'SVG'))).toContain(
+    `d="${await page.locator('.figure .removed path').first().getAttribute('d')}"`,
+  );
 });
 
 test('each kind of figure has a small picture of the run, and a file is named after a Chinese title', async ({

@@ -122,3 +122,11 @@ test('two tabs that edit one draft both keep their text, and a link is stored on
       .sort(),
   ).toEqual(['ab1', 'ab2']);
 });
+
+test('a draft is kept when all of it is replaced, or when undo leads back to another draft', () => {
+  localStorage.clear();
+  const keeper = new DraftKeeper({ text: '' });
+  for (const text of ['a\nb\nc', 'x', 'xy', 'a\nb\nc']) keeper.save(text);
+  keeper.close();
+  expect(new Set(savedDrafts().map(({ text }) => text))).toEqual(new Set(['a\nb\nc', 'xy']));
+});
