@@ -5,6 +5,7 @@ import { firstPicture } from './scripts/lib/first-picture.ts';
 import { thirdPartyNotices } from './scripts/lib/notices.mjs';
 import { projectAddress } from './scripts/lib/project-address.mjs';
 import {
+  compressedEngine,
   framePage,
   inlineEngine,
   linkPreview,
@@ -38,7 +39,7 @@ const [NESTED_RULES, LIGHT_DARK] = [1, 1 << 20];
 
 const page: UserConfig = {
   ...common,
-  plugins: [preloadEngine, siteBar, firstPicture(), linkPreview, framePage, inlineRuntime],
+  plugins: [compressedEngine, preloadEngine, siteBar, firstPicture(), linkPreview, framePage, inlineRuntime],
   build: {
     ...target,
     modulePreload: { polyfill: false }, // all supported browsers preload modules
@@ -65,7 +66,7 @@ const published: UserConfig = {
 const embed: UserConfig = {
   ...common,
   ...published,
-  plugins: [inlineEngine, plainImports, npmPackage, inlineRuntime],
+  plugins: [compressedEngine, inlineEngine, plainImports, npmPackage, inlineRuntime],
   build: {
     ...target,
     rolldownOptions: {
@@ -84,7 +85,7 @@ const embed: UserConfig = {
 const whole: UserConfig = {
   ...common,
   ...published,
-  plugins: [withoutCharts, withoutPrograms, inlineEngine],
+  plugins: [withoutCharts, withoutPrograms, compressedEngine, inlineEngine],
   build: {
     ...target,
     emptyOutDir: false,
@@ -114,7 +115,7 @@ const markdown: UserConfig = {
 /** The page as one file. */
 const single: UserConfig = {
   ...common,
-  plugins: [withoutCharts, withoutPrograms, inlineEngine, singleFilePage],
+  plugins: [withoutCharts, withoutPrograms, compressedEngine, inlineEngine, singleFilePage],
   build: {
     ...target,
     emptyOutDir: false,

@@ -46,6 +46,8 @@ export async function buildModules({ profile }, names = MODULES) {
       say(`Writing the JavaScript bindings of ${name}`);
       const task = profile === PUBLISHED.profile ? 'sorted-bindings' : 'bindings'; // the draft need not be small
       await xtask(task, cargoTarget(`${WASM}/${profile}/${name.replaceAll('-', '_')}.wasm`), 'www/pkg');
+      if (profile === PUBLISHED.profile && name === ENGINE)
+        await xtask('compress', 'www/pkg/raft_wasm_bg.wasm', 'www/pkg/raft_wasm_bg.wasm.xz');
     });
   }
 }

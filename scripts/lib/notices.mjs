@@ -53,7 +53,7 @@ export function bundleNotices(modules) {
   for (const id of modules) {
     if (id.startsWith('\0')) continue; // made by a plugin
     const file = id.replace(/\?.*/, '');
-    const crate = /\/www\/pkg\/(\w+)_bg\.wasm$/.exec(file)?.[1];
+    const crate = /\/www\/pkg\/(\w+)_bg\.wasm(\.xz)?$/.exec(file)?.[1];
     const folder = /^.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0];
     if (crate) crates.add(crate.replaceAll('_', '-'));
     else if (file.endsWith('/quickjs.wasm')) {
@@ -66,7 +66,10 @@ export function bundleNotices(modules) {
   }
   for (const folder of packages) {
     const { name, version, license } = JSON.parse(read(`${folder}/package.json`));
-    notices.push(notice(`${name} ${version}`, license, folder));
+    // This package states its licence only in the header of its script.
+    if (name === 'xz-decompress')
+      notices.push(`${name} ${version} (${license})\n\n${read(`scripts/lib/licences/${name}.txt`)}`);
+    else notices.push(notice(`${name} ${version}`, license, folder));
   }
   if (crates.size > 0) notices.push(...crateNotices([...crates], WASM));
   return notices;

@@ -6,13 +6,12 @@ import { gzipSync } from 'node:zlib';
 
 /**
  * The most that may be downloaded, with gzip. www/test/browser/downloads.spec.ts checks the published build.
- * The bytes are just above the current sizes, which miss the targets in docs/BENCHMARKS.md. Lower them when the engine shrinks.
  */
 export const BUDGETS = {
-  firstVisit: { requests: 5, bytes: 685_000 },
+  firstVisit: { requests: 5, bytes: 640_000 },
   /** Figures without a chart or a program. */
-  codeBlock: { requests: 8, bytes: 760_000 },
-  iframe: { requests: 8, bytes: 825_000 },
+  codeBlock: { requests: 8, bytes: 720_000 },
+  iframe: { requests: 8, bytes: 790_000 },
 };
 
 /** The files that other websites use or download. */

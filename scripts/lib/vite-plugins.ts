@@ -22,18 +22,31 @@ export const preloadEngine: Plugin = {
     order: 'post',
     handler: (_, { bundle = {} }) =>
       Object.keys(bundle)
-        .filter((name) => /\braft_wasm_bg\b.*\.wasm$/.test(name))
+        .filter((name) => /\braft_wasm_bg\b.*\.(wasm|xz)$/.test(name))
         .map((name) => ({
           tag: 'link',
           injectTo: 'head-prepend',
           attrs: {
             rel: 'preload',
             as: 'fetch',
-            type: 'application/wasm',
             crossorigin: true,
             href: `./${name}`,
           },
         })),
+  },
+};
+
+/** Gives the published build the engine that `xtask` has compressed with xz. That takes too long for the draft. */
+export const compressedEngine: Plugin = {
+  name: 'compressed-engine',
+  apply: 'build',
+  enforce: 'pre',
+  resolveId: {
+    filter: { id: /\braft_wasm_bg\.wasm\?url$/ },
+    handler(id, importer) {
+      const isPublished = this.environment.config.build.outDir.split('/')[0] === PUBLISHED.folder;
+      return isPublished ? this.resolve(id.replace('?url', '.xz?url'), importer) : null;
+    },
   },
 };
 
@@ -82,22 +95,12 @@ export const inlineEngine: Plugin = {
   apply: 'build',
   enforce: 'pre',
   load: {
-    filter: { id: /\.wasm\?url$/ },
-    async handler(id) {
+    filter: { id: /\.wasm(\.xz)?\?url$/ },
+    handler(id) {
       const isEngine = id.includes('raft_wasm_bg');
-      const { mode, build } = this.environment.config;
-      const module = readFileSync(id.replace('?url', ''));
-      // Zopfli's gzip is 5% smaller, but takes seconds. So only the engine that readers of figures wait for gets it.
-      const packed =
-        isEngine && mode === 'embed' && build.outDir === `${PUBLISHED.folder}/embed`
-          ? Buffer.from(
-              await (await import('@gfx/zopfli')).gzipAsync(module, {
-                numiterations: 3,
-                blocksplittingmax: 0,
-              }),
-            )
-          : gzipSync(module, { level: 9 });
-      const code = `export default "data:application/gzip;base64,${packed.toString('base64')}"`;
+      const file = readFileSync(id.replace('?url', ''));
+      const [type, packed] = id.endsWith('.xz?url') ? ['x-xz', file] : ['gzip', gzipSync(file, { level: 9 })];
+      const code = `export default "data:application/${type};base64,${packed.toString('base64')}"`;
       // embed/main.ts imports the engine only to download it.
       return { code, moduleSideEffects: isEngine && 'no-treeshake' };
     },

@@ -25,10 +25,15 @@ async function compile(address: string): Promise<WebAssembly.Module> {
  * `connect-src` of another page may forbid `data:` addresses.
  */
 export function unpacked(address: string): Response {
+  const module = inlined(address).pipeThrough(new DecompressionStream('gzip'));
+  return new Response(module, { headers: { 'Content-Type': 'application/wasm' } });
+}
+
+/** The bytes of a `data:` URL. */
+export function inlined(address: string): ReadableStream<Uint8Array<ArrayBuffer>> {
   const characters = atob(address.slice(address.indexOf(',') + 1));
   // `Uint8Array.from` is many times slower.
   const packed = new Uint8Array(characters.length);
   for (let i = 0; i < packed.length; i++) packed[i] = characters.charCodeAt(i);
-  const module = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'));
-  return new Response(module, { headers: { 'Content-Type': 'application/wasm' } });
+  return new Blob([packed]).stream();
 }

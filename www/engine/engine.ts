@@ -19,7 +19,7 @@ import init, {
   version,
   WarningSearch,
 } from '../pkg/raft_wasm.js';
-import { unpacked } from './compiled.ts';
+import { downloadEngine } from './download.ts';
 import { Lazy } from './lazy.ts';
 
 export type { Field, ScenarioChanges } from '../pkg/raft_wasm.js';
@@ -68,7 +68,7 @@ export type Refused = ParseErrorFrame | { readonly message: string };
 
 export const ENGINE = new Lazy<Engine>(async () => {
   const { default: wasm } = await import('./wasm-url.ts');
-  await init({ module_or_path: wasm.startsWith('data:') ? unpacked(wasm) : wasm });
+  await init({ module_or_path: downloadEngine(wasm) });
   return FUNCTIONS;
 });
 

@@ -19,7 +19,7 @@ test('a first visit loads the engine once, no other parts on demand, and nothing
   await open(page);
   await expect.poll(() => timeMs(page)).toBeGreaterThan(1150); // the scenario ends soon after
   expect([...origins]).toEqual([new URL(page.url()).origin]);
-  expect(requests.filter((path) => path.endsWith('.wasm'))).toHaveLength(1);
+  expect(requests.filter((path) => path.includes('.wasm'))).toHaveLength(1);
   const built = readdirSync(`${SITE}/assets`);
   for (const part of ['editor', 'groups', 'overlays']) {
     expect(built.some((name) => name.startsWith(`${part}-`))).toBe(true);

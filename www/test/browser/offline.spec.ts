@@ -91,7 +91,7 @@ test.describe('after one visit', () => {
 for (const [what, files, paths] of [
   ['main script', /assets\/index-.*js/, ['./', '?break', '?embed']],
   ['own script', /assets\/(\w+-page|shared)-/, [...SIDE_PAGES, '?embed']],
-  ['WebAssembly', /\.wasm$/, ['./', '?break', '?experiments', '?own', '?embed']],
+  ['WebAssembly', /\.(wasm|xz)$/, ['./', '?break', '?experiments', '?own', '?embed']],
 ] as const)
   test(`a page whose ${what} cannot be loaded says so`, async ({ page }) => {
     await page.route(files, (route) => route.abort());
@@ -103,7 +103,7 @@ for (const [what, files, paths] of [
   });
 
 test('the engine loads at the second attempt', async ({ page }) => {
-  await page.route(/\.wasm$/, (route) => route.fulfill({ status: 503 }));
+  await page.route(/\.(wasm|xz)$/, (route) => route.fulfill({ status: 503 }));
   await page.goto('./');
   await expect(page.getByRole('alert')).toContainText('The simulation could not be loaded');
   await page.unrouteAll();
