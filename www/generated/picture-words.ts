@@ -5,7 +5,7 @@ export const PICTURE_WORDS = {
   "logs": {"layers":["indexes","values","state","disks"],"time":"moment"},
   "terms": {"layers":["indexes","disks"],"time":"moment"},
   "roles": {"layers":[],"time":"moment","hasFinePrint":true,"isClickable":true},
-  "timeline": {"layers":["timers","leases","outages","leaders"],"time":"window","hasFinePrint":true},
+  "timeline": {"layers":["timers","leases","outages","leaders","members"],"time":"window","hasFinePrint":true},
   "sequence": {"layers":["heartbeats","disks","numbers"],"time":"clip","field":"follow"},
   "space-time": {"layers":[],"time":"window"},
   "compare": {"layers":[],"time":"none","field":"modes"},
@@ -14,4 +14,4 @@ export const PICTURE_WORDS = {
 } as const;
 
 /** For error messages. */
-export const PICTURE_LIST = "cluster (leases, values, regions, voters, quorums, links, disks, arrows), logs (indexes, values, state, disks), terms (indexes, disks), roles, timeline (timers, leases, outages, leaders), sequence (heartbeats, disks, numbers), space-time or compare";
+export const PICTURE_LIST = "cluster (leases, values, regions, voters, quorums, links, disks, arrows), logs (indexes, values, state, disks), terms (indexes, disks), roles, timeline (timers, leases, outages, leaders, members), sequence (heartbeats, disks, numbers), space-time or compare";

@@ -30,6 +30,15 @@ export const TIMELINE_LABELS = {
   partition: '网络分区',
   'links cut': '链路中断',
   'link # ↔ # cut': '链路 # ↔ # 中断',
+  voter: '投票者',
+  '# added': '# 加入',
+  '# becomes a learner': '# 成为 Learner',
+  '# promoted': '# 获得投票权',
+  '# removed': '# 被移除',
+  transfer: '移交',
+  'many snapshots': '多次快照',
+  backup: '备份',
+  'backup restored': '已从备份恢复',
 
   // For screen readers.
   'Timeline from # to #': '时间线，从 # 到 #',

@@ -2,10 +2,12 @@
 // key, so a picture in English needs no table. Each `#` stands for a number or a name.
 
 import { CONTROL_LABELS } from './labels-controls.ts';
+import { SETTING_LABELS } from './labels-settings.ts';
 import { TIMELINE_LABELS } from './labels-timeline.ts';
 
 const CHINESE = {
   ...TIMELINE_LABELS,
+  ...SETTING_LABELS,
   ...CONTROL_LABELS,
 
   // Servers.

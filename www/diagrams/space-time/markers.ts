@@ -37,6 +37,8 @@ export const SIGNS: Record<Kind, Sign> = {
   clockJumped: { path: CLOCK, text: 'clock', isHollow: true },
   disk: { path: DRUM, text: 'disk', isHollow: true },
   configuration: { path: 'M-5.5 0L-2.8 -4.8H2.8L5.5 0L2.8 4.8H-2.8Z', text: 'configuration', isHollow: true },
+  transfer: { path: 'M-6 0H5M1 -4L5 0L1 4', text: 'transfer', isHollow: true },
+  snapshot: { path: 'M-5 -4H5V4H-5ZM-5 -1H5', text: 'snapshot', isHollow: true },
   cut: { path: 'M-7 0H-2.5M2.5 0H7M-2.5 -5V5M2.5 -5V5', text: 'cut', isHollow: true },
   healed: { path: 'M-7 0H7M-2.5 -3V3M2.5 -3V3', text: 'healed', isHollow: true },
   setting: { path: 'M-4 -4H4V4H-4Z', text: 'setting' },

@@ -26,11 +26,16 @@ export const fittingText = (texts: readonly string[], width: number, fontSize: n
 export const baseline = ({ y, height }: Pick<Box, 'y' | 'height'>, fontSize: number): number =>
   round(y + height / 2 + 0.35 * fontSize);
 
-export function drawBand(box: Box, { look, term, texts, fontSize, radius }: BandStyle): TemplateResult {
+/** `middle` is that of its text. */
+export function drawBand(
+  box: Box,
+  { look, term, texts, fontSize, radius }: BandStyle,
+  middle = box.x + box.width / 2,
+): TemplateResult {
   const { x, y, width, height } = box;
   const text = fittingText(texts, width, fontSize);
   return svg`<g class=${classes('band', termClass(term), look)}>
     <rect x=${round(x)} y=${round(y)} width=${round(width)} height=${round(height)} rx=${round(Math.min(radius, width / 2))} />
-    ${text ? svg`<text x=${round(x + width / 2)} y=${baseline(box, fontSize)} font-size=${fontSize}>${text}</text>` : nothing}
+    ${text ? svg`<text x=${round(middle)} y=${baseline(box, fontSize)} font-size=${fontSize}>${text}</text>` : nothing}
   </g>`;
 }

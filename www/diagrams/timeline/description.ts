@@ -1,6 +1,7 @@
 // The facts of a timeline in words, for screen readers.
 
 import type { TimelineLanes } from '../../generated/engine.ts';
+import { spokenAnnotation } from '../annotations/spoken.ts';
 import { labelOf, nameOf, type Styled } from '../appearance.ts';
 import type { Window } from '../geometry.ts';
 import { barsOf, barTexts, byImportance } from './clients.ts';
@@ -8,6 +9,7 @@ import type { Note } from './faults.ts';
 import { hasLayer, type TimelineChoice, type TimelineLayout } from './layout.ts';
 import { hasStaleLeader, isLostTerm } from './leaders.ts';
 import { handovers, handoverText } from './leases.ts';
+import { type MemberSpan, memberTexts } from './members.ts';
 import { outageTexts, spanTexts, termTexts } from './words.ts';
 
 /** Nobody listens to more facts about one lane. */
@@ -21,7 +23,7 @@ export function describeTimeline(
   ui: Styled,
   choice: TimelineChoice,
   layout: TimelineLayout,
-  notes: readonly Note[],
+  { notes, members }: { notes: readonly Note[]; members: readonly MemberSpan[] },
   data: TimelineLanes,
 ): string {
   const { window } = choice;
@@ -43,6 +45,8 @@ export function describeTimeline(
   for (const { ids } of layout.servers.filter((lane) => lane.ids.length === 1)) {
     const spans = data.lanes.spans.filter((span) => span.server === ids[0] && isShown(span));
     say(spans, (span) => at(span.fromUs, spanTexts(ui, span)), ids[0]);
+    const configurations = members.filter((span) => span.server === ids[0] && isShown(span));
+    say(configurations, (span) => at(span.fromUs, memberTexts(ui, span)), ids[0]);
   }
   if (layout.outages)
     say(data.outages.filter(isShown), (one) =>
@@ -57,5 +61,7 @@ export function describeTimeline(
     if (bars.length > MOST_FACTS) bars.sort(byImportance);
     say(bars, (bar) => at(bar.fromUs, barTexts(ui, bar)), lane.ids[0]);
   }
+  for (const { annotation } of layout.annotations.toSorted((a, b) => a.anchor.x - b.anchor.x))
+    sentences.push(at(annotation.fromUs, [spokenAnnotation(annotation, ui)]));
   return `${sentences.join('. ')}.`;
 }

@@ -1,5 +1,6 @@
-// What happens to the cluster besides crashes and pauses: partitions, cut links, and changes of members, settings, clocks and disks.
+// What happens to the cluster besides crashes and pauses: partitions, cut links, transfers, snapshots, and changes of members, settings, clocks and disks.
 
+import { filledIn } from '../../explain/format.ts';
 import type { LaneMark, TimelineLanes, WallSpan } from '../../generated/engine.ts';
 import { labelOf, nameOf, type Styled, translated, withNames } from '../appearance.ts';
 import type { Window } from '../geometry.ts';
@@ -30,21 +31,22 @@ function wallTexts(ui: Styled, wall: WallSpan): string[] {
   return [labelOf(ui, label, nameOf(ui, first.from), nameOf(ui, first.to)), short];
 }
 
+/** The engine's text is a phrase with its values, or the words of a `set` command. */
+function inLanguage(ui: Styled, text: string): string {
+  const [, phrase = '', values = ''] = /^([a-z -]*[a-z])(.*)/.exec(text) ?? [];
+  const labels = ui.appearance?.labels;
+  if (labels?.has(`${phrase} #`)) return filledIn(translated(ui, `${phrase} #`), values.trim());
+  // The names of rules have no translation.
+  const words = labels?.has('rule') ? text.replace(/^(on|off) .*/, '$1 rule') : text;
+  return words.replace(phrase, () => translated(ui, phrase)).replace(/\S+/g, (word) => translated(ui, word));
+}
+
 function markTexts(ui: Styled, { kind, server, text }: LaneMark): string[] {
-  const short = labelOf(
-    ui,
-    kind === 'clockJumped' ? 'clock' : kind === 'disk' ? 'disk' : kind === 'setting' ? 'setting' : 'members',
-  );
-  // The engine's text of a configuration is a label, followed by the servers.
-  const inLanguage =
-    kind === 'configuration' ? text.replace(/^\w+/, (word) => translated(ui, word)) : translated(ui, text);
-  const said = withNames(ui, inLanguage);
+  const said = withNames(ui, inLanguage(ui, text));
+  const [word = ''] = text.split(' ');
+  const short = translated(ui, kind === 'transfer' ? kind : word.replace(/^(on|off)$/, 'rule'));
   if (server === null || kind === 'configuration') return [said, short];
-  return [
-    labelOf(ui, '#: #', nameOf(ui, server), said),
-    labelOf(ui, '#: #', nameOf(ui, server), short),
-    short,
-  ];
+  return [...[said, short].map((one) => labelOf(ui, '#: #', nameOf(ui, server), one)), short];
 }
 
 /** A line such as `set latency S3 50ms` changes several links. Naming only the first would hide the others. */
@@ -59,12 +61,17 @@ function settingTexts(ui: Styled, mark: LaneMark, marks: readonly LaneMark[]): s
   ];
 }
 
-/** In the order of time, with one note for each moment. */
-export function notesOf(ui: Styled, data: TimelineLanes, window: Window): Note[] {
+/** More snapshots than this are routine, and would crowd out the other notes. */
+const MOST_SNAPSHOTS = 6;
+
+/** In the order of time. The faults of one moment share a note. `changes` replace the engine's words for the changes of members. */
+export function notesOf(ui: Styled, data: TimelineLanes, window: Window, changes?: readonly Note[]): Note[] {
   const { marks, walls } = data.lanes;
   const notes = new Map<number, Note>();
   const add = (atUs: number, look: Note['look'], texts: string[]) => notes.set(atUs, { atUs, look, texts });
   const configurations = new Set<string>();
+  const planned = [...(changes ?? [])];
+  const snapshots = marks.filter(({ kind }) => kind === 'snapshot');
   for (const mark of marks) {
     const { kind, atUs } = mark;
     if (kind === 'cut' || kind === 'healed') {
@@ -73,12 +80,18 @@ export function notesOf(ui: Styled, data: TimelineLanes, window: Window): Note[]
       else add(atUs, kind === 'cut' ? 'warn' : 'plain', [labelOf(ui, kind)]);
     } else if (kind === 'configuration') {
       // Each server adopts a configuration at its own time. Only the first is of interest.
-      if (atUs > 0 && !configurations.has(mark.text)) add(atUs, 'plain', markTexts(ui, mark));
+      if (!changes && atUs > 0 && !configurations.has(mark.text)) add(atUs, 'plain', markTexts(ui, mark));
       configurations.add(mark.text);
+    } else if (kind === 'transfer' || kind === 'snapshot') {
+      if (kind === 'transfer' || snapshots.length <= MOST_SNAPSHOTS)
+        planned.push({ atUs, look: 'plain', texts: markTexts(ui, mark) });
+      else if (mark === snapshots[0])
+        planned.push({ atUs, look: 'plain', texts: [labelOf(ui, 'many snapshots')] });
     } else if (kind === 'setting') {
       // Settings at the start are the setup of the run, like those of the header.
       if (atUs > 0 && !notes.has(atUs)) add(atUs, 'plain', settingTexts(ui, mark, marks));
-    } else if (kind !== 'violation' && !notes.has(atUs)) add(atUs, 'warn', markTexts(ui, mark));
+    } else if ((kind === 'disk' || kind === 'clockJumped') && !notes.has(atUs))
+      add(atUs, 'warn', markTexts(ui, mark));
   }
   for (const [i, { fromUs, servers }] of data.isolations.entries()) {
     const before = data.isolations[i - 1];
@@ -87,7 +100,9 @@ export function notesOf(ui: Styled, data: TimelineLanes, window: Window): Note[]
     if (isNews || walls.some((wall) => wall.fromUs === fromUs))
       add(fromUs, 'warn', isolationTexts(ui, servers));
   }
-  const shown = [...notes.values()].filter(({ atUs }) => atUs >= window.fromUs && atUs < window.toUs);
+  const shown = [...notes.values(), ...planned].filter(
+    ({ atUs }) => atUs >= window.fromUs && atUs < window.toUs,
+  );
   return shown.sort((a, b) => a.atUs - b.atUs);
 }
 
@@ -105,17 +120,30 @@ export function drawNoteLines(sheet: Sheet, notes: readonly Note[], lanes: Row):
   }
 }
 
-export function drawNoteTexts(sheet: Sheet, notes: readonly Note[], row: Row): void {
-  if (notes.length > MOST_LINES) return;
-  for (const { atUs, look, texts } of notes.toSorted(
-    (a, b) => Number(b.look === 'warn') - Number(a.look === 'warn'),
-  )) {
-    const x = sheet.x(atUs);
-    const spots = [
-      { x, side: 'middle' },
-      { x: x - 2, side: 'start' },
-      { x: x + 2, side: 'end' },
-    ] as const;
-    sheet.label(texts, spots, row, { look });
+/** A note that does not fit into `row` goes into one of those above it. Returns whether each has got its full text. */
+export function drawNoteTexts(sheet: Sheet, notes: readonly Note[], row: Row, rowCount = 1): boolean {
+  if (notes.length > MOST_LINES) return true;
+  let isComplete = true;
+  for (const note of notes.toSorted((a, b) => Number(b.look === 'warn') - Number(a.look === 'warn'))) {
+    const written = note.texts.findIndex((text) => writeNote(sheet, note, text, row, rowCount));
+    isComplete &&= written === 0;
   }
+  return isComplete;
+}
+
+export const NOTE_PITCH = 17;
+
+function writeNote(sheet: Sheet, { atUs, look }: Note, text: string, row: Row, rowCount: number): boolean {
+  const x = sheet.x(atUs);
+  const spots = [
+    { x, side: 'middle' },
+    { x: x - 2, side: 'start' },
+    { x: x + 2, side: 'end' },
+  ] as const;
+  for (let rise = 0; rise < rowCount * NOTE_PITCH; rise += NOTE_PITCH) {
+    if (!sheet.label([text], spots, { ...row, y: row.y - rise }, { look })) continue;
+    if (rise > 0) sheet.line(x, { y: row.y + row.height - rise, height: rise }, look);
+    return true;
+  }
+  return false;
 }

@@ -6,6 +6,8 @@ import type { Window } from '../geometry.ts';
 import type { Row, Sheet } from './sheet.ts';
 import { lengthText } from './words.ts';
 
+export const LEASE = { gap: 3, height: 17 };
+
 /** The time between the end of a lease and the election of the next leader, in either order. */
 export interface Handover extends Window {
   readonly overlaps: boolean;

@@ -3,24 +3,35 @@
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import type { TimelineLanes } from '../../generated/engine.ts';
-import type { Styled } from '../appearance.ts';
+import type { Annotation } from '../../scenario/annotations.ts';
+import { drawAnnotation } from '../annotations/label.ts';
+import { spokenAnnotation } from '../annotations/spoken.ts';
+import { labelOf, nameOf, type Styled } from '../appearance.ts';
+import {
+  configurationTexts,
+  type MemberChange,
+  type MemberHistory,
+  singleChange,
+} from '../history/members.ts';
+import { lineWithGaps } from '../keep-clear.ts';
 import { fitted, textWidth } from '../text-size.ts';
+import type { TimelineAnnotation } from './annotations.ts';
 import { baseline } from './band.ts';
 import { drawClient } from './clients.ts';
 import { describeTimeline } from './description.ts';
-import { drawNoteLines, drawNoteTexts, notesOf } from './faults.ts';
+import { drawNoteLines, drawNoteTexts, type Note, notesOf } from './faults.ts';
 import {
   hasLayer,
-  type Lane,
-  LEASE,
   layOutTimeline,
   NAME_SIZE,
+  outlineOf,
   type TimelineChoice,
   type TimelineLayout,
 } from './layout.ts';
 import { drawBrackets, drawGaps, drawLeaders, drawTerms } from './leaders.ts';
-import { drawHandovers, drawLeases } from './leases.ts';
-import { drawOthers, drawServer, drawTimers, fullTimerUs, isLowLane, nameTerms } from './servers.ts';
+import { drawHandovers } from './leases.ts';
+import { drawMembers, isSpelledOut, type MemberSpan, memberSpans } from './members.ts';
+import { drawServers } from './servers.ts';
 import { type Row, Sheet } from './sheet.ts';
 
 /** With a playhead, what comes after it is faint. Only the playhead is rendered again when it moves. */
@@ -30,16 +41,28 @@ export type DrawnTimeline = (playheadUs: number | null) => {
   readonly description: string;
 };
 
+export interface TimelineData extends TimelineLanes {
+  /** `null` if nothing in the picture needs it. */
+  readonly members: MemberHistory | null;
+  /** The author's notes that show. */
+  readonly annotations: readonly Annotation[];
+}
+
 export function drawTimeline(
   ui: Styled,
   choice: TimelineChoice,
-  data: TimelineLanes,
+  data: TimelineData,
   width: number,
 ): DrawnTimeline {
   const layout = layOutTimeline(ui, choice, data, width);
   const { height, axis, notes: notesRow, leaders, outages, cluster } = layout;
-  const sheet = new Sheet(ui, { ...choice.window, left: layout.left, right: width - 1 });
-  const notes = notesOf(ui, data, choice.window);
+  const sheet = new Sheet(ui, layout.scale);
+  const { notes, members } = contentOf(sheet, choice, data);
+  const annotations = layout.annotations.filter(({ annotation }) => data.annotations.includes(annotation));
+  for (const { label, anchor } of annotations) {
+    sheet.occupy(label);
+    if (anchor.y < label.y) sheet.keepClear(anchor.x);
+  }
   const hasCluster = leaders !== null || layout.servers.length > 0;
   drawNames(sheet, layout);
   if (axis) drawAxis(sheet, axis);
@@ -47,13 +70,21 @@ export function drawTimeline(
   if (layout.terms) drawTerms(sheet, layout.terms, data);
   if (leaders) drawLeaders(sheet, leaders, data, layout.terms === null);
   if (notesRow && hasLayer(choice, 'leases')) drawHandovers(sheet, notesRow, cluster, data);
+  for (const { members: row, ids } of layout.servers)
+    if (row)
+      drawMembers(
+        sheet,
+        row,
+        members.filter(({ server }) => ids.includes(server)),
+      );
   drawServers(sheet, choice, layout.servers, data);
-  if (notesRow) drawNoteTexts(sheet, notes, notesRow);
+  if (notesRow) drawNoteTexts(sheet, notes, notesRow, Math.max(1, choice.noteRows));
   if (outages && leaders) drawGaps(sheet, leaders, outages, data);
   else if (outages) drawBrackets(sheet, outages, data);
   for (const lane of layout.clients) drawClient(sheet, lane, data);
 
-  const description = describeTimeline(ui, choice, layout, notes, data);
+  const description = describeTimeline(ui, choice, { ...layout, annotations }, { notes, members }, data);
+  const drawn = drawAnnotations(sheet, layout, annotations);
   const label = choice.caseLabel ? `${choice.caseLabel}. ${description}` : description;
   const parts = svg`<g>${sheet.grounds}</g><g>${sheet.shapes}</g><g>${sheet.labels}</g>`;
   const playhead = (x: number) => svg`<g class="playhead">
@@ -63,43 +94,69 @@ export function drawTimeline(
     description,
     svg: svg`<svg class="picture time-lanes" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img" aria-label=${label}>
       ${guard([parts], () => parts)}${atUs !== null && atUs < choice.window.toUs ? playhead(sheet.x(atUs)) : nothing}
+      ${drawn.map(({ fromUs, template }) => (fromUs <= (atUs ?? Infinity) ? template : nothing))}
     </svg>`,
   });
 }
 
-export function drawServers(
+function contentOf(
   sheet: Sheet,
-  choice: Pick<TimelineChoice, 'layers'>,
-  servers: readonly Lane[],
-  data: TimelineLanes,
-): void {
-  const own = new Set(servers.flatMap(({ ids }) => (ids.length === 1 ? ids : [])));
-  const timers = data.timers.filter(({ server }) => own.has(server));
-  const fullUs = fullTimerUs(timers);
-  const isolations = data.isolations.filter((one) => sheet.shows(one) && one.toUs > one.fromUs);
-  for (const lane of servers) {
-    const margin = isLowLane(lane) ? 1 : 3;
-    const isOwn = ({ server }: { server: string }) => lane.ids.includes(server);
-    const spans = data.lanes.spans.filter(isOwn);
-    for (const isolation of isolations)
-      if (lane.ids.every((id) => isolation.servers.includes(id)))
-        sheet.tint(sheet.box(isolation, { y: lane.y - margin, height: lane.height + 2 * margin }), 'warn');
-    if (lane.ids.length > 1) drawOthers(sheet, lane, spans);
-    else {
-      drawServer(sheet, lane, spans);
-      if (hasLayer(choice, 'timers')) drawTimers(sheet, lane, spans, timers.filter(isOwn), fullUs);
-      else nameTerms(sheet, lane, spans);
-    }
-    if (hasLayer(choice, 'leases'))
-      drawLeases(
-        sheet,
-        { y: lane.y + lane.height + LEASE.gap, height: LEASE.height },
-        data.leases.filter(isOwn),
-      );
-  }
+  choice: TimelineChoice,
+  data: TimelineData,
+): { notes: Note[]; members: MemberSpan[] } {
+  const members = data.members && hasLayer(choice, 'members') ? memberSpans(data.members, data) : [];
+  const changes = (data.members?.changes ?? [])
+    .filter(({ isFirst, atUs, after }) => isFirst && atUs > 0 && !isSpelledOut(sheet, members, after))
+    .map((change): Note => ({ atUs: change.atUs, look: 'plain', texts: changeTexts(sheet.ui, change) }));
+  return { members, notes: notesOf(sheet.ui, data, choice.window, changes) };
 }
 
-function drawNames(sheet: Sheet, { leaders, servers, clients, heading, left }: TimelineLayout): void {
+function changeTexts(ui: Styled, change: MemberChange): string[] {
+  const single = singleChange(change);
+  if (single === null) {
+    const texts = configurationTexts(ui, { ...change.after, learners: [] });
+    return change.after.outgoing.length > 0 ? [...texts, labelOf(ui, 'joint')] : texts;
+  }
+  const name = nameOf(ui, single.server);
+  if (single.kind === 'learner')
+    return [labelOf(ui, '# becomes a learner', name), `${labelOf(ui, 'learner')} ${name}`];
+  return [labelOf(ui, `# ${single.kind}`, name), `${single.kind === 'removed' ? '−' : '+'}${name}`];
+}
+
+const MOST_NOTE_ROWS = 4;
+
+/** How many rows it takes to name all faults and changes in full. */
+export function noteRowsFor(ui: Styled, choice: TimelineChoice, data: TimelineData, width: number): number {
+  const { scale } = outlineOf(ui, choice, width);
+  const { notes } = contentOf(new Sheet(ui, scale), choice, data);
+  if (notes.length === 0) return Number(hasLayer(choice, 'leases'));
+  let rows = 1;
+  while (rows < MOST_NOTE_ROWS && !drawNoteTexts(new Sheet(ui, scale), notes, { y: 0, height: 0 }, rows))
+    rows += 1;
+  return rows;
+}
+
+/** Call it last, because the lines leave a gap at each text. */
+function drawAnnotations(
+  sheet: Sheet,
+  { servers, clients }: TimelineLayout,
+  all: readonly TimelineAnnotation[],
+) {
+  return all.map(({ annotation, label, anchor: { x, y } }) => {
+    // A follower has only a line at the bottom of its lane.
+    const lane = [...servers, ...clients].find((one) => one.y === y && y > label.y);
+    const end = { x, y: lane && sheet.isFree({ ...lane, x, width: 1 }) ? y + lane.height : y };
+    const start = { x, y: y < label.y ? label.y : label.y + label.height };
+    const others = all.map((other) => other.label).filter((other) => other !== label);
+    const pointer = lineWithGaps([start, end], [...sheet.texts, ...others]);
+    return {
+      fromUs: annotation.fromUs,
+      template: drawAnnotation(label, spokenAnnotation(annotation, sheet.ui), pointer),
+    };
+  });
+}
+
+function drawNames(sheet: Sheet, { leaders, servers, clients, heading, scale }: TimelineLayout): void {
   const write = (name: string, row: Row, room: number) => {
     const text = fitted([name], room, NAME_SIZE, true);
     sheet.occupy({ x: 0, y: row.y, height: row.height, width: textWidth(text, NAME_SIZE, true) + 4 });
@@ -108,7 +165,7 @@ function drawNames(sheet: Sheet, { leaders, servers, clients, heading, left }: T
     );
   };
   for (const lane of [...(leaders ? [leaders] : []), ...servers, ...clients])
-    if (lane.name !== '') write(lane.name, lane, left - 6);
+    if (lane.name !== '') write(lane.name, lane.members ?? lane, scale.left - 6);
   if (heading) write(heading.name, heading, sheet.scale.right);
 }
 

@@ -9,9 +9,9 @@ import { baseline } from './band.ts';
 import { drawNoteLines, drawNoteTexts, notesOf } from './faults.ts';
 import type { Lane } from './layout.ts';
 import { drawGaps, drawLeaders, drawOutages } from './leaders.ts';
-import { drawServers } from './picture.ts';
 import { type RunAxis, runAxis, xOnAxis } from './run-axis.ts';
 import type { RunRows } from './run-rows.ts';
+import { drawServers } from './servers.ts';
 import { type Row, Sheet } from './sheet.ts';
 import { lengthText } from './words.ts';
 

@@ -1,9 +1,11 @@
 // The lanes of the servers: their roles and terms, and the layer `timers`.
 
 import { svg } from 'lit-html';
-import type { LaneSpan, TimerSpan } from '../../generated/engine.ts';
+import type { LaneSpan, TimelineLanes, TimerSpan } from '../../generated/engine.ts';
 import { isHidden, labelOf } from '../appearance.ts';
 import { clamp, round } from '../geometry.ts';
+import type { Lane, TimelineChoice } from './layout.ts';
+import { drawLeases, LEASE } from './leases.ts';
 import type { Row, Sheet, Spot } from './sheet.ts';
 import { drawStretches, merged, type Stretch } from './stretches.ts';
 import { spanTexts } from './words.ts';
@@ -11,8 +13,50 @@ import { spanTexts } from './words.ts';
 const lookOf = ({ up, outage, role }: LaneSpan): Stretch['look'] =>
   !up ? 'down' : outage === 'paused' ? 'paused' : role;
 
-export function drawServer(sheet: Sheet, row: Row, spans: readonly LaneSpan[]): void {
-  const stretches = spans.map((span) => ({ ...span, look: lookOf(span), texts: spanTexts(sheet.ui, span) }));
+export function drawServers(
+  sheet: Sheet,
+  { layers }: Pick<TimelineChoice, 'layers'>,
+  servers: readonly Lane[],
+  data: TimelineLanes,
+): void {
+  const own = new Set(servers.flatMap(({ ids }) => (ids.length === 1 ? ids : [])));
+  const timers = data.timers.filter(({ server }) => own.has(server));
+  const fullUs = fullTimerUs(timers);
+  const isolations = data.isolations.filter((one) => sheet.shows(one) && one.toUs > one.fromUs);
+  for (const lane of servers) {
+    const margin = isLowLane(lane) ? 1 : 3;
+    const isOwn = ({ server }: { server: string }) => lane.ids.includes(server);
+    const spans = data.lanes.spans.filter(isOwn);
+    const top = (lane.members ?? lane).y - margin;
+    for (const isolation of isolations)
+      if (lane.ids.every((id) => isolation.servers.includes(id)))
+        sheet.tint(sheet.box(isolation, { y: top, height: lane.y + lane.height + margin - top }), 'warn');
+    if (lane.ids.length > 1) drawOthers(sheet, lane, spans);
+    else if (lane.members && isLowLane(lane)) drawServer(sheet, lane, spans, 'empty');
+    else {
+      drawServer(sheet, lane, spans);
+      if (layers.includes('timers')) drawTimers(sheet, lane, spans, timers.filter(isOwn), fullUs);
+      else nameTerms(sheet, lane, spans);
+    }
+    if (layers.includes('leases'))
+      drawLeases(
+        sheet,
+        { y: lane.y + lane.height + LEASE.gap, height: LEASE.height },
+        data.leases.filter(isOwn),
+      );
+  }
+}
+
+function drawServer(
+  sheet: Sheet,
+  row: Row,
+  spans: readonly LaneSpan[],
+  ofFollower: Stretch['look'] = 'follower',
+): void {
+  const stretches = spans.map((span) => {
+    const look = lookOf(span);
+    return { ...span, look: look === 'follower' ? ofFollower : look, texts: spanTexts(sheet.ui, span) };
+  });
   drawStretches(sheet, row, merged(sheet, stretches));
 }
 
@@ -20,7 +64,7 @@ export function drawServer(sheet: Sheet, row: Row, spans: readonly LaneSpan[]): 
 const STEP = 24;
 
 /** A follower has only a line in its term's colour, so its term is also written out. */
-export function nameTerms(sheet: Sheet, row: Row, spans: readonly LaneSpan[]): void {
+function nameTerms(sheet: Sheet, row: Row, spans: readonly LaneSpan[]): void {
   if (isHidden(sheet.ui, 'term-numbers')) return;
   const style = { look: 'plain', isSmall: true, avoidsLines: true };
   for (const span of spans) {
@@ -35,7 +79,7 @@ export function nameTerms(sheet: Sheet, row: Row, spans: readonly LaneSpan[]): v
 }
 
 /** One lane for the rest of a large cluster. It has a band wherever some of them do not follow. */
-export function drawOthers(sheet: Sheet, row: Row, spans: readonly LaneSpan[]): void {
+function drawOthers(sheet: Sheet, row: Row, spans: readonly LaneSpan[]): void {
   const groups: { fromUs: number; toUs: number; spans: LaneSpan[] }[] = [];
   const active = spans.filter((span) => lookOf(span) !== 'follower' && sheet.shows(span));
   for (const span of active.sort((a, b) => a.fromUs - b.fromUs)) {
@@ -57,7 +101,7 @@ export function drawOthers(sheet: Sheet, row: Row, spans: readonly LaneSpan[]): 
 }
 
 /** The time left that fills a lane. A timer that was made very long to keep its server quiet must not flatten the others. */
-export function fullTimerUs(timers: readonly TimerSpan[]): number {
+function fullTimerUs(timers: readonly TimerSpan[]): number {
   let [longest, longestFired] = [1, 0];
   for (const { fromUs, deadlineUs, fired } of timers) {
     longest = Math.max(longest, deadlineUs - fromUs);
@@ -70,10 +114,10 @@ export function fullTimerUs(timers: readonly TimerSpan[]): number {
 const HEADROOM = 6;
 
 /** The lanes below the stage are as high as their text and close together, so nothing fits between them. */
-export const isLowLane = ({ height }: Row): boolean => height < 22;
+const isLowLane = ({ height }: Row): boolean => height < 22;
 
 /** Draws the time left on a follower's timer as a height. Call it after `drawServer`, whose bands its labels avoid. */
-export function drawTimers(
+function drawTimers(
   sheet: Sheet,
   row: Row,
   spans: readonly LaneSpan[],

@@ -3,9 +3,10 @@
 import { svg, type TemplateResult } from 'lit-html';
 import type { Styled } from '../appearance.ts';
 import { type Box, clamp, overlap, round, type TimeScale, type Window, xOf } from '../geometry.ts';
+import { lineWithGaps } from '../keep-clear.ts';
 import { classes } from '../selectable.ts';
 import { textWidth } from '../text-size.ts';
-import { type BandStyle, baseline, drawBand } from './band.ts';
+import { type BandStyle, baseline, drawBand, fittingText } from './band.ts';
 
 /** A horizontal strip of the picture. */
 export type Row = Pick<Box, 'y' | 'height'>;
@@ -41,6 +42,10 @@ export class Sheet {
   readonly grounds: TemplateResult[] = [];
   readonly shapes: TemplateResult[] = [];
   readonly labels: TemplateResult[] = [];
+  /** The boxes of all texts so far. */
+  readonly texts: Box[] = [];
+  /** Where lines will be drawn across the bands. */
+  readonly #pointers: number[] = [];
   readonly #occupied: Box[] = [];
   readonly #lines: Box[] = [];
   readonly #onlySize: number | undefined;
@@ -73,10 +78,36 @@ export class Sheet {
     this.#occupied.push(box);
   }
 
+  isFree(box: Box): boolean {
+    return !this.#occupied.some((other) => overlap(box, other));
+  }
+
   band(box: Box, style: Omit<BandStyle, 'fontSize' | 'radius'>): void {
     this.occupy(box);
     const fontSize = this.#onlySize ?? Math.min(this.fontSize, Math.max(11, box.height - 5));
-    this.shapes.push(drawBand(box, { ...style, fontSize, radius: RADIUS }));
+    const clear = this.#clearPart(box);
+    const room = fittingText(style.texts.slice(0, 2), clear.width, fontSize) ? clear : box;
+    const [text, middle] = [fittingText(style.texts, room.width, fontSize), room.x + room.width / 2];
+    if (text) {
+      const width = textWidth(text, fontSize, true);
+      this.texts.push({ ...box, x: middle - width / 2, width });
+    }
+    this.shapes.push(
+      drawBand(box, { ...style, texts: text ? [text] : [], fontSize, radius: RADIUS }, middle),
+    );
+  }
+
+  /** The texts of later bands make way for a vertical line here, if they can. Call it from left to right. */
+  keepClear(x: number): void {
+    this.#pointers.push(x);
+  }
+
+  /** The widest part of a box that no such line crosses. */
+  #clearPart(box: Box): Box {
+    const right = box.x + box.width;
+    const starts = [box.x, ...this.#pointers.filter((x) => x > box.x && x < right)];
+    const parts = starts.map((x, i) => ({ ...box, x, width: (starts[i + 1] ?? right) - x }));
+    return parts.reduce((a, b) => (b.width > a.width ? b : a));
   }
 
   /** A coloured area behind everything else. */
@@ -89,7 +120,14 @@ export class Sheet {
   /** A vertical line behind the bands. */
   line(x: number, { y, height }: Row, look: string): void {
     this.#lines.push({ x: x - 1, y, width: 2, height });
-    this.grounds.push(svg`<path class="moment ${look}" d="M${x} ${y}v${height}" />`);
+    const d = lineWithGaps(
+      [
+        { x, y },
+        { x, y: y + height },
+      ],
+      this.texts,
+    );
+    this.grounds.push(svg`<path class="moment ${look}" d=${d} />`);
   }
 
   /** Whether a line, or the edge of a tint, runs through a box. */
@@ -113,10 +151,11 @@ export class Sheet {
         const start = side === 'middle' ? centred : side === 'start' ? x : x - width;
         const box = { x: start - 2, y: y - size + 1, width: width + 4, height: size + 2 };
         if (start < left - 0.1 || start + width > right + 0.1) continue;
-        if (this.#occupied.some((other) => overlap(box, other))) continue;
+        if (!this.isFree(box)) continue;
         const isCrossed = this.#isCrossed({ ...box, x: start, width });
         if (isCrossed && style.avoidsLines) continue;
         this.occupy(box);
+        this.texts.push(box);
         const look = classes('words', style.look, side, style.isBold && 'bold');
         const anchor = round(side === 'middle' ? start + width / 2 : x);
         if (isCrossed)

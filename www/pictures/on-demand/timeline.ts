@@ -4,18 +4,25 @@ import { html, type TemplateResult } from 'lit-html';
 import { isHidden } from '../../diagrams/appearance.ts';
 import { clamp, type Window } from '../../diagrams/geometry.ts';
 import type { LayerDefinition } from '../../diagrams/show.ts';
-import { hasLayer, type TimelineChoice, type TimelineLayer } from '../../diagrams/timeline/layout.ts';
+import { timelineData, withLastState } from '../../diagrams/timeline/data.ts';
+import {
+  hasLayer,
+  SERVER_LAYERS,
+  type TimelineChoice,
+  type TimelineLayer,
+} from '../../diagrams/timeline/layout.ts';
 import { hasRunOut } from '../../diagrams/timeline/leases.ts';
 import { pastOf } from '../../diagrams/timeline/past.ts';
-import { type DrawnTimeline, drawTimeline } from '../../diagrams/timeline/picture.ts';
+import { type DrawnTimeline, drawTimeline, noteRowsFor } from '../../diagrams/timeline/picture.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
-import { allServers, hasCommand, timedSettings } from '../../engine/scenario.ts';
+import { allServers, hasCommand, hasSteps, timedSettings } from '../../engine/scenario.ts';
 import type { Settings } from '../../engine/settings.ts';
 import { leaderWait } from '../../engine/settings.ts';
 import { type Sliced, simulate } from '../../engine/sliced.ts';
 import { clientName, serverName } from '../../explain/format.ts';
 import type { Scenario, TimedCommand, TimelineLanes } from '../../generated/engine.ts';
+import { annotationsOf } from '../../scenario/annotations.ts';
 import { preparesWrite } from '../../scenario/direct-write.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import type { Scene } from '../../scene/scene.ts';
@@ -49,6 +56,10 @@ const LAYERS: Record<TimelineLayer, LayerDefinition> = {
       "One lane for all servers, with elections and terms, as in the paper's Figure 5. With `timers` or `leases`, the servers' own lanes stay below it.",
     isCommon: true,
   },
+  members: {
+    label: 'Members',
+    about: "Each server's own configuration, above its role, as in the paper's Figure 10.",
+  },
 };
 
 export default {
@@ -67,6 +78,8 @@ const NEEDS_RAFT =
 const RECENT_TIMEOUTS = 10;
 /** The first step beyond the axis. Each further one is twice as long. */
 const FIRST_STEP_US = 500_000;
+/** The axis of steps is longer by this share, so that the result of the last one has a width. */
+const LAST_STATE_SHARE = 0.15;
 
 function* paint(session: SessionView, scene: Scene, request: PaintRequest): Sliced<Painting> {
   const { range, layers, caseLabel, caseLabels, isFirstCase = true } = request;
@@ -75,15 +88,18 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
   if (reason) throw new FieldError(FIELDS.common.pictures, reason);
   const hasEnd = scene.clip !== null || scene.loop || hasCommand(scenario, ({ type }) => type === 'end');
   const runsOn = !hasEnd && hasInputs(scene) && !keepsMoment(scene);
-  const hasNotes =
-    (range.fromUs === 0 && scenario.settings.some(cutsLinks)) ||
-    scenario.script.some((timed) => getsNote(timed, range) && !preparesWrite(timed, scenario.script)) ||
-    userMayAddNote(scene);
+  const extraUs =
+    hasSteps(scenario) && !scene.clip ? Math.ceil(LAST_STATE_SHARE * (range.toUs - range.fromUs)) : 0;
+  const window = { fromUs: range.fromUs, toUs: range.toUs + extraUs };
   const choice: TimelineChoice = {
     ...lanesOf(scenario, scene.buttons),
-    window: range,
+    window,
     layers,
-    hasNotes: hasNotes || hasLayer(request, 'leases'),
+    noteRows: Number(mayHaveNotes(scenario, window) || userMayAddNote(scene) || hasLayer(request, 'leases')),
+    annotations: annotationsOf(scenario).filter(
+      ({ fromUs }) => runsOn || (range.fromUs <= fromUs && fromUs <= range.toUs),
+    ),
+    isMoving: runsOn,
     hasAxis: isFirstCase,
     caseLabel,
     caseLabels,
@@ -101,20 +117,24 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
       },
     };
   }
-  const data = yield* wholePeriods(session, choice, scenario.endUs);
+  const lanes = yield* wholePeriods(session, { ...choice, window: range }, scenario.endUs);
+  const data = timelineData(session, choice, withLastState(lanes, scenario.endUs, extraUs), range.toUs);
   let last: { key: string; appearance: Ui['appearance']; drawn: DrawnTimeline } | undefined;
   return {
     ...common,
     span: range,
     draw(ui, width, frame, room) {
-      const roomy = withRoom(choice, room);
-      if (isStoryboard(scene)) return drawPast(session, ui, roomy, width, frame.atUs);
-      const { appearance } = ui;
-      const key = `${width} ${roomy.mostServers}`;
       // Without the spotlight, which would change the rows from moment to moment.
+      const { appearance } = ui;
+      const roomy = withRoom(choice, room);
+      // If the user can change the run, the height must not depend on it.
+      const fitted = () =>
+        hasInputs(scene) ? roomy : { ...roomy, noteRows: noteRowsFor({ appearance }, roomy, data, width) };
+      if (isStoryboard(scene)) return drawPast(session, ui, fitted(), width, frame.atUs, extraUs);
+      const key = `${width} ${roomy.mostServers}`;
       if (last?.key !== key || last.appearance !== appearance)
-        last = { key, appearance, drawn: drawTimeline({ appearance }, roomy, data, width) };
-      return last.drawn(ui.isStill || !hasPlayButton(scene) ? null : ui.atUs);
+        last = { key, appearance, drawn: drawTimeline({ appearance }, fitted(), data, width) };
+      return last.drawn(ui.isStill || !hasPlayButton(scene) || ui.atUs >= range.toUs ? null : ui.atUs);
     },
   };
 }
@@ -129,7 +149,7 @@ function objection(scenario: Scenario, scene: Scene, request: PaintRequest): str
   if (scenario.protocol !== 'raft') return NEEDS_RAFT;
   const { servers, clients } = lanesOf(scenario, scene.buttons);
   const isShown = (id: string) => !isHidden(request, id);
-  const perServer = (['timers', 'leases'] as const).find((layer) => hasLayer(request, layer));
+  const perServer = SERVER_LAYERS.find((layer) => hasLayer(request, layer));
   if (perServer && !servers.some(isShown)) return `“${perServer}” needs a server that is not hidden.`;
   if (request.layers.length === 0 && ![...servers, ...clients].some(isShown))
     return 'This timeline has no lane: all servers are hidden, and no client that is shown does anything.';
@@ -156,15 +176,32 @@ function lanesOf(
   return { servers, clients: [...used].sort(), mostServers: servers.length };
 }
 
-const NOTED = ['partition', 'heal', 'cut', 'mend', 'set', 'change', 'recover', 'clockJump', 'stall'];
+const NOTED = [
+  'partition',
+  'heal',
+  'cut',
+  'mend',
+  'set',
+  'change',
+  'recover',
+  'clockJump',
+  'stall',
+  'transfer',
+  'snapshot',
+];
 /** The faults that a server's lane shows itself. */
 const IN_LANE = ['crash', 'restart', 'power-off', 'power-on', 'pause', 'freeze', 'resume'];
 
 const cutsLinks = ({ name, value }: Settings[number]): boolean => name === 'loss' && value === 1_000_000;
 
+const mayHaveNotes = (scenario: Scenario, window: Window): boolean =>
+  (window.fromUs === 0 && scenario.settings.some(cutsLinks)) ||
+  timedSettings(scenario).some(({ setting }) => setting.name === 'snapshot-every') ||
+  scenario.script.some((timed) => getsNote(timed, window) && !preparesWrite(timed, scenario.script));
+
 function getsNote({ atUs, latestUs, command }: TimedCommand, { fromUs, toUs }: Window): boolean {
   // A procedure can act at any later time.
-  if (command.type === 'procedure') return command.procedure.kind !== 'failover' && atUs < toUs;
+  if (command.type === 'procedure') return atUs < toUs;
   if (latestUs < fromUs || atUs >= toUs) return false;
   if (latestUs === 0 && command.type === 'set') return cutsLinks(command.setting);
   return command.type === 'fault' ? !IN_LANE.includes(command.fault) : NOTED.includes(command.type);
@@ -172,7 +209,7 @@ function getsNote({ atUs, latestUs, command }: TimedCommand, { fromUs, toUs }: W
 
 /** The words of a button's commands that get a note. */
 const NOTED_WORDS =
-  /\b(partition|cut|add|learner|promote|remove|join|retire|voters|recover|clock-jump|stall|wipe|backup)\b/;
+  /\b(partition|cut|add|learner|promote|remove|join|retire|voters|recover|clock-jump|stall|wipe|backup|transfer|failover|snapshot)\b/;
 
 /** The row of notes must be there before the user causes one, so that no control moves. */
 function userMayAddNote({ buttons, serverClick, slider, rerun }: Scene): boolean {
@@ -210,10 +247,12 @@ function drawPast(
   choice: TimelineChoice,
   width: number,
   atUs: number,
+  extraUs = 0,
 ): SizedDrawing {
   const { fromUs, toUs } = choice.window;
   const known = session.timelineLanes(fromUs, clamp(atUs, fromUs, toUs), hasLayer(choice, 'timers'));
-  return drawTimeline({ appearance: ui.appearance }, choice, pastOf(known, atUs), width)(null);
+  const data = timelineData(session, choice, withLastState(pastOf(known, atUs), atUs, extraUs), atUs);
+  return drawTimeline({ appearance: ui.appearance, names: ui.names }, choice, data, width)(null);
 }
 
 /** A range that the lesson names moves on once the playhead has passed its end. */
@@ -230,7 +269,15 @@ function onStage({ viewModel, layers, follow }: StageRequest): TemplateResult {
   const { ui, scenario, frame } = viewModel;
   if (scenario.protocol !== 'raft') return html`<p role="alert">${NEEDS_RAFT}</p>`;
   const window = windowOnStage({ viewModel, follow });
-  const choice = { ...lanesOf(scenario, null), window, layers, hasNotes: true, hasAxis: true };
+  const choice = {
+    ...lanesOf(scenario, null),
+    window,
+    layers,
+    noteRows: 1,
+    annotations: annotationsOf(scenario),
+    isMoving: true,
+    hasAxis: true,
+  };
   const draw = (width: number) =>
     viewModel.query((session) => drawPast(session, ui, choice, width, frame.atUs));
   return fittedArea('Timeline', ui, draw, FINE_PRINT);

@@ -1,0 +1,77 @@
+// Completes the engine's lanes with what only the picture `timeline` shows.
+
+import type { SessionView } from '../../engine/engine.ts';
+import { serverNumber } from '../../explain/format.ts';
+import type { Configuration, TimelineLanes } from '../../generated/engine.ts';
+import type { Window } from '../geometry.ts';
+import {
+  configurationKey,
+  type MemberChange,
+  type MemberHistory,
+  memberHistory,
+} from '../history/members.ts';
+import { hasLayer, type TimelineChoice } from './layout.ts';
+import type { TimelineData } from './picture.ts';
+
+/** Adds the configurations and the author's notes until `nowUs`. */
+export function timelineData(
+  session: SessionView,
+  choice: TimelineChoice,
+  data: TimelineLanes,
+  nowUs: number,
+): TimelineData {
+  const { window } = choice;
+  const toUs = Math.min(nowUs, window.toUs);
+  const needsMembers =
+    hasLayer(choice, 'members') || data.lanes.marks.some(({ kind }) => kind === 'configuration');
+  return {
+    ...data,
+    members: needsMembers ? asCounted(session, memberHistory(session, toUs)) : null,
+    annotations: choice.annotations.filter(({ fromUs }) => window.fromUs <= fromUs && fromUs <= toUs),
+  };
+}
+
+/** Without the rule `both-majorities`, the old voters of a joint configuration do not count. That makes it a direct switch. */
+function asCounted(session: SessionView, history: MemberHistory): MemberHistory {
+  const current = new Map<string, Configuration>();
+  const changes: MemberChange[] = [];
+  for (const change of history.changes) {
+    const { server, seq } = change;
+    const isDirect =
+      change.after.outgoing.length > 0 &&
+      session.majoritiesAt(seq + 1, [], serverNumber(server)).length === 1;
+    const before = current.get(server) ?? history.initial;
+    const after = isDirect ? { ...change.after, outgoing: [] } : change.after;
+    if (configurationKey(before) !== configurationKey(after)) changes.push({ ...change, before, after });
+    current.set(server, after);
+  }
+  return { ...history, changes };
+}
+
+/** Lets the state at `endUs` last longer. Periods that are shown with their length stay as they are. */
+export function withLastState(data: TimelineLanes, endUs: number, extraUs: number): TimelineLanes {
+  if (extraUs === 0) return data;
+  const toUs = endUs + extraUs;
+  const prolonged = <T extends Window>(
+    periods: readonly T[],
+    laneOf: (period: T) => string = () => '',
+  ): T[] => {
+    const last = new Map(periods.map((period) => [laneOf(period), period]));
+    return periods.map((one) =>
+      one.toUs >= endUs && last.get(laneOf(one)) === one ? { ...one, toUs } : one,
+    );
+  };
+  const { lanes } = data;
+  const hasHealed = lanes.marks.some(({ kind, atUs }) => kind === 'healed' && atUs === endUs);
+  return {
+    ...data,
+    lanes: {
+      ...lanes,
+      spans: prolonged(lanes.spans, ({ server }) => server),
+      walls: hasHealed ? lanes.walls : prolonged(lanes.walls),
+    },
+    terms: prolonged(data.terms),
+    isolations: hasHealed ? data.isolations : prolonged(data.isolations),
+    knownUs: toUs,
+  };
+}
