@@ -6,6 +6,7 @@ import { finish } from '../engine/sliced.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
 import { count, time } from '../explain/format.ts';
 import { stepCaptionAt } from '../explain/steps/results.ts';
+import { annotationsOf } from '../scenario/annotations.ts';
 import {
   animationRange,
   type ExportedView,
@@ -115,7 +116,15 @@ function diagram(fileStem: string, { state, session }: ExportContext): ExportedF
   const reader = new TraceReader(session);
   const { fromUs, toUs } = state.scene.window;
   const known = { fromUs, toUs: Math.min(toUs, frame.endUs) };
-  const { text, omitted } = mermaid(frame, finish(TraceExcerpt.between(session, known).read()), reader);
+  const annotations = annotationsOf(session.scenario()).filter(
+    (one) => fromUs <= one.fromUs && one.fromUs <= known.toUs,
+  );
+  const { text, omitted } = mermaid(
+    frame,
+    finish(TraceExcerpt.between(session, known).read()),
+    reader,
+    annotations,
+  );
   return { name: `${fileStem}.mmd`, content: new Blob([text], { type: 'text/plain' }), remark: omitted };
 }
 

@@ -23,6 +23,8 @@ export interface PlannedFigure {
 export function figureSentence({ plan, scene }: PlannedFigure, moment: ToldMoment): string {
   if (isTimeless(scene) && scene.narration !== 'own') return '';
   const { text, aside } = panelsOf(plan, moment).sentence;
+  // A sequence diagram has the author's sentences as banners.
+  if (plan.pictures.includes('sequence') && plan.sentences.includes(text)) return '';
   return aside ? `${text} ${aside}` : text;
 }
 

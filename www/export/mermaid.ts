@@ -1,6 +1,8 @@
 // Formats the space-time diagram as text for Mermaid, which code hosts and notebooks render: the messages in the order
 // of arrival, with notable events as notes. Mermaid has no time axis, so the notes contain the time.
 
+import { annotationText } from '../diagrams/annotations/lanes.ts';
+import { namesOf } from '../diagrams/annotations/targets.ts';
 import { isHeartbeat, isReply, type TraceExcerpt, type Transmission } from '../diagrams/sequence/trace.ts';
 import type { EventLookup } from '../engine/causes.ts';
 import { levelOf } from '../engine/trace-reader.ts';
@@ -9,6 +11,7 @@ import { clientName, serverName, time } from '../explain/format.ts';
 import { messageParts } from '../explain/message-names.ts';
 import { shortened } from '../explain/operation-result.ts';
 import type { Event, Frame, TraceEvent } from '../generated/engine.ts';
+import type { Annotation } from '../scenario/annotations.ts';
 
 /** Larger diagrams are unreadable, and code hosts reject texts of more than 50,000 characters. */
 export const MAX_MESSAGES = 150;
@@ -21,7 +24,12 @@ export interface Diagram {
   readonly omitted: string | null;
 }
 
-export function mermaid(frame: Frame, trace: TraceExcerpt, lookup: EventLookup): Diagram {
+export function mermaid(
+  frame: Frame,
+  trace: TraceExcerpt,
+  lookup: EventLookup,
+  annotations: readonly Annotation[],
+): Diagram {
   const names = [...frame.servers, ...frame.clients].map(({ id }) => id);
   const all = `${names[0]}${names.length > 1 ? `,${names.at(-1)}` : ''}`;
   const endedBy = new Map(trace.messages.map((message) => [message.end?.seq, message]));
@@ -29,6 +37,9 @@ export function mermaid(frame: Frame, trace: TraceExcerpt, lookup: EventLookup):
     const message = endedBy.get(event.seq);
     return message ? arrowLine(message, event, names) : noteLine(event, names, all, lookup);
   });
+  // The sort is stable, so a note follows the events of its instant.
+  steps.push(...annotations.map((annotation) => annotationLine(annotation, names, all)));
+  steps.sort((a, b) => a.atUs - b.atUs);
   const isMany = steps.filter(({ isRoutine }) => isRoutine !== null).length > MAX_MESSAGES;
   const informative = isMany ? steps.filter(({ isRoutine }) => isRoutine !== true) : steps;
   let [messages, characters] = [0, 0];
@@ -92,6 +103,12 @@ function noteLine(
       isRoutine: null,
     },
   ];
+}
+
+function annotationLine(annotation: Annotation, names: readonly string[], all: string): SequenceLine {
+  const over = namesOf(annotation.target).filter((name) => names.includes(name));
+  const text = escapeText(annotationText({}, annotation, over.length > 0));
+  return { line: `Note over ${over.join() || all}: ${text}`, atUs: annotation.fromUs, isRoutine: null };
 }
 
 /** Events that the messages already show, or that do not help here. */

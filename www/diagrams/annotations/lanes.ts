@@ -1,15 +1,15 @@
 // The author's notes in pictures that have a lane for each server and client: timelines and sequences.
 
-import type { Annotation, AnnotationTarget } from '../../scenario/annotations.ts';
+import type { Annotation } from '../../scenario/annotations.ts';
 import { labelOf, type Styled, withNames } from '../appearance.ts';
+import type { Window } from '../geometry.ts';
 import { targetText } from './spoken.ts';
 
-/** The servers and clients of a target. The note stands at the lane of the first. */
-export function endpointsOf(target: AnnotationTarget): string[] {
-  if (target.kind === 'endpoint') return [target.name];
-  if (target.kind === 'link') return [target.from, target.to];
-  return target.kind === 'entries' && target.server !== null ? [target.server] : [];
-}
+/** The notes of a range of time. One that is showing when the range begins stands at its start. */
+export const annotationsIn = (all: readonly Annotation[], { fromUs, toUs }: Window): Annotation[] =>
+  all
+    .filter((one) => one.untilUs > fromUs && one.fromUs <= toUs)
+    .map((one) => ({ ...one, fromUs: Math.max(one.fromUs, fromUs) }));
 
 /** A note names the part of its target that it cannot point at. */
 export function annotationText(ui: Styled, { text, target }: Annotation, isAtLane: boolean): string {

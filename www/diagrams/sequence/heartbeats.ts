@@ -13,15 +13,13 @@ export interface Effect {
   readonly causes: readonly Transmission[];
 }
 
-/** The first `most` effects in an excerpt. */
-export function effectsOf(trace: TraceExcerpt, most: number): Effect[] {
+export function effectsOf(trace: TraceExcerpt): Effect[] {
   const [first, last] = [trace.events[0], trace.events.at(-1)];
   if (!first || !last) return [];
   const { leases } = trace.source.timelineLanes(first.atUs, last.atUs, false);
   const rounds = leases.length > 0 ? new AnsweredRounds(trace, first, leases) : null;
   const effects: Effect[] = [];
   for (const traced of trace.events) {
-    if (effects.length >= most) break;
     const effect = applying(trace, traced) ?? rounds?.extension(traced);
     if (effect) effects.push(effect);
   }

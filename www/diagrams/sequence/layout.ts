@@ -1,14 +1,17 @@
 // Places the lifelines, arrows and notes of a sequence diagram in a given width. The height follows from them.
 
 import { duration } from '../../explain/format.ts';
-import { isHidden, type Styled } from '../appearance.ts';
+import { annotationLabel } from '../annotations/label.ts';
+import { hasHiddenTarget } from '../annotations/targets.ts';
+import { isHidden, type Styled, withNames } from '../appearance.ts';
 import { type Box, clamp, type Point } from '../geometry.ts';
-import { textWidth, wrapped } from '../text-size.ts';
+import { balanced, textWidth } from '../text-size.ts';
 import type { Name } from '../types.ts';
-import type { Lifeline, Sequence, SequenceArrow } from './model.ts';
-import type { SequenceNote } from './notes.ts';
-import { rowsOf, type SequenceRow } from './order.ts';
-import { isClient, isHeartbeat } from './trace.ts';
+import type { SequenceArrow } from './fold.ts';
+import { isShown, type Lifeline, type Sequence } from './model.ts';
+import { isAuthors, type SequenceNote } from './notes.ts';
+import { rowsOf, type SequenceRow, withAuthorsFirst } from './order.ts';
+import { isClient } from './trace.ts';
 import { arrowText, lifelineName, messageText, noteText, spokenText } from './words.ts';
 
 /** Lines of text, centred in a box. */
@@ -27,6 +30,13 @@ export interface PlacedArrow {
   isFaint: boolean;
 }
 
+export interface PlacedNote {
+  readonly note: SequenceNote;
+  /** The point of a lifeline or an arrow that it is about. */
+  readonly anchor: Point | null;
+  readonly block: TextBlock;
+}
+
 /** Below this distance between lifelines, a label such as "append x=1" needs the smaller font. */
 const NARROW_GAP = 110;
 /** Longer arrows only make the eye travel. */
@@ -39,12 +49,14 @@ const SHORT_OF = 18;
 export const LINE_HEIGHT = 1.25;
 export const TIME_SIZE = 12;
 export const STEP_WIDTH = 23;
+export const BANNER_PADDING = 10;
+/** The length of the line from an author's note to its target. */
+const POINTER = 16;
 
 export class SequenceLayout {
   readonly heads: { readonly lifeline: Lifeline; readonly x: number; readonly block: TextBlock }[] = [];
   readonly arrows: PlacedArrow[] = [];
-  readonly notes: { readonly note: SequenceNote; readonly x: number | null; readonly block: TextBlock }[] =
-    [];
+  readonly notes: PlacedNote[] = [];
   /** Each ends at `x`. */
   readonly times: (Point & { readonly text: string; readonly atUs: number })[] = [];
   readonly fontSize: number;
@@ -69,13 +81,17 @@ export class SequenceLayout {
     const author = { appearance: ui.appearance };
     const lifelines = sequence.lifelines.filter(({ id }) => !isHidden(author, id));
     const ids = lifelines.map(({ id }) => id);
-    const rows = rowsOf(
+    const inOrder = rowsOf(
       sequence.arrows.filter(
-        ({ from, to, message }) =>
-          ids.includes(from) && ids.includes(to) && !(isHidden(author, 'heartbeats') && isHeartbeat(message)),
+        ({ from, to, message }) => ids.includes(from) && ids.includes(to) && isShown(author, message),
       ),
-      sequence.notes.filter(({ on }) => on === null || ids.includes(on)),
+      sequence.notes.filter((note) =>
+        note.kind === 'annotation'
+          ? !hasHiddenTarget(note.annotation, author)
+          : note.on === null || ids.includes(note.on),
+      ),
     );
+    const rows = sequence.hasSteps ? withAuthorsFirst(inOrder) : inOrder;
     const times = rows.map((row) => timeOf(row, sequence));
     const gutter = Math.max(0, ...times.map((text) => textWidth(text, TIME_SIZE))) + 16;
     const count = Math.max(1, ids.length);
@@ -94,7 +110,10 @@ export class SequenceLayout {
       if (isNewTime) this.#y += TIME_SIZE * LINE_HEIGHT;
       else if (last && row.atUs !== last.atUs) this.#y = Math.max(this.#y, last.y + FAN);
       let y: number;
-      if (row.type === 'note') y = this.#placeNote(row.note);
+      if (row.type === 'note' && row.note.kind === 'banner') y = this.#placeBanner(row.note);
+      else if (row.type === 'note' && row.note.kind === 'annotation')
+        y = this.#placeAnnotation(row.note, row.pointsAt);
+      else if (row.type === 'note') y = this.#placeNote(row.note);
       else if (row.type === 'arrival') y = this.#placeArrival(row.arrow);
       else y = this.#placeArrow(row.arrow, row.type === 'departure');
       this.#y = Math.max(this.#y, y);
@@ -106,8 +125,9 @@ export class SequenceLayout {
       .map((row) => (row.type === 'note' ? row.note : row.arrow))
       .map(
         (item) =>
-          `${this.#steps?.has(stepKey(item)) ? `(${this.#steps.get(stepKey(item))}) ` : ''}${spokenText(ui, item)}.`,
+          `${this.#steps?.has(stepKey(item)) ? `(${this.#steps.get(stepKey(item))}) ` : ''}${spokenText(ui, item)}`,
       )
+      .map((text) => (/[.。]$/.test(text) ? text : `${text}.`))
       .join(' ');
   }
 
@@ -127,7 +147,7 @@ export class SequenceLayout {
   }
 
   #measure(text: string, room: number, size = this.fontSize): Omit<TextBlock, 'x' | 'y'> {
-    const lines = wrapped(text, room, size);
+    const lines = balanced(text, room, size);
     const width = Math.max(0, ...lines.map((line) => textWidth(line, size)));
     return { lines, width, height: lines.length * size * LINE_HEIGHT };
   }
@@ -175,7 +195,12 @@ export class SequenceLayout {
     const above = group.findLast(
       (other) => other.label && Math.sign(this.#x(other.arrow.to) - from) === direction,
     );
-    const sharesLabel = above !== undefined && arrowText(this.#ui, above.arrow) === text;
+    // The cross of a lost message says that it gets no reply.
+    const isLost = arrow.message.end?.event.type === 'Lost';
+    const sharesLabel =
+      above !== undefined &&
+      (arrowText(this.#ui, above.arrow) === text ||
+        (isLost && above.arrow.reply !== undefined && messageText(this.#ui, above.arrow.message) === text));
     if (sharesLabel) above.isFaint &&= arrow.isSurplus;
 
     // A label stands beside its sender, between two lifelines if it fits there.
@@ -273,10 +298,66 @@ export class SequenceLayout {
     const y = Math.round(
       Math.max(this.#y, this.#after(note.on, FAN), this.#floor(x, x + width) + 5 + height / 2),
     );
-    this.notes.push({ note, x: at, block: { ...size, x, y: y - height / 2, width, height } });
+    this.notes.push({
+      note,
+      anchor: at === null ? null : { x: at, y },
+      block: { ...size, x, y: y - height / 2, width, height },
+    });
     this.#taken.push({ left: x, right: x + width, bottom: y + height / 2 });
     this.#lastY.set(note.on, y).set(null, y);
     return y;
+  }
+
+  #placeBanner(note: SequenceNote): number {
+    const text = noteText(this.#ui, note);
+    const boldness = textWidth(text, this.noteSize, true) / textWidth(text, this.noteSize);
+    const { lines, height } = this.#measure(
+      text,
+      (this.width - 2 * BANNER_PADDING) / boldness,
+      this.noteSize,
+    );
+    const y = Math.round(this.#floor(0, this.width) + (this.#y > 0 ? 14 : 2));
+    return this.#add({
+      note,
+      anchor: null,
+      block: { lines, x: 0, y, width: this.width, height: height + 12 },
+    });
+  }
+
+  /** An author's note stands below its arrow, beside its lifeline, or in the middle. */
+  #placeAnnotation(note: Extract<SequenceNote, { kind: 'annotation' }>, pointsAt?: SequenceArrow): number {
+    const [start, end] = this.arrows.find(({ arrow }) => arrow === pointsAt)?.points ?? [];
+    const text = start ? withNames(this.#ui, note.annotation.text) : noteText(this.#ui, note);
+    const [left, right] = [this.times.length > 0 ? this.#left : MARGIN, this.width - MARGIN];
+    if (start || note.on === null) {
+      const size = annotationLabel(text, right - left);
+      const anchor =
+        start && end ? { x: end.x + (Math.sign(start.x - end.x) * this.#gap) / 3, y: start.y } : null;
+      const x = clamp((anchor?.x ?? this.width / 2) - size.width / 2, left, right - size.width);
+      return this.#add({
+        note,
+        anchor,
+        block: { ...size, x, y: Math.round(this.#floor(0, this.width) + 6) },
+      });
+    }
+    const at = this.#x(note.on);
+    const [onLeft, onRight] = [at - POINTER - left, right - at - POINTER];
+    const isOnLeft = onLeft > onRight && annotationLabel(text, this.width).width > onRight;
+    const size = annotationLabel(text, isOnLeft ? onLeft : onRight);
+    const x = isOnLeft ? at - POINTER - size.width : at + POINTER;
+    const floor = this.#floor(Math.min(x, at) - MARGIN, Math.max(x + size.width, at) + MARGIN);
+    const y = Math.round(Math.max(this.#y - size.height / 2, floor + 5));
+    return this.#add({ note, anchor: { x: at, y: y + size.height / 2 }, block: { ...size, x, y } });
+  }
+
+  /** Returns the height of its middle. */
+  #add(placed: PlacedNote): number {
+    const { x, y, width, height } = placed.block;
+    const at = placed.anchor?.x ?? x;
+    this.notes.push(placed);
+    this.#taken.push({ left: Math.min(x, at), right: Math.max(x + width, at), bottom: y + height });
+    this.#lastY.set(placed.note.on, y + height / 2).set(null, y + height / 2);
+    return y + height / 2;
   }
 
   get noteSize(): number {
@@ -292,10 +373,11 @@ function stepKey(item: SequenceArrow | SequenceNote): string | SequenceNote {
 }
 
 /** The time beside a row, or nothing. An operation shows only the times that its client sees. */
-function timeOf(row: SequenceRow, { isOperation, fromUs, toUs }: Sequence): string {
+function timeOf(row: SequenceRow, { isOperation, hasTimes, fromUs, toUs }: Sequence): string {
+  if (!hasTimes) return '';
   if (row.type === 'note') {
-    if (row.note.kind === 'omitted' || row.seq === 0 || (isOperation && !isClient(row.note.on ?? '')))
-      return '';
+    if (isAuthors(row.note) || row.note.kind === 'omitted' || row.note.kind === 'repeats') return '';
+    if (row.seq === 0 || (isOperation && !isClient(row.note.on ?? ''))) return '';
   } else if (!isClient(row.seq === row.arrow.message.sent.seq ? row.arrow.from : row.arrow.to)) return '';
   const ms = (row.atUs - (isOperation ? fromUs : 0)) / 1000;
   // Tenths of a millisecond matter only in fast networks.

@@ -1,33 +1,39 @@
 // Decides what a sequence diagram shows: its lifelines, arrows and notes. The result depends neither on the playhead nor on the size.
 
+import { hasSteps } from '../../engine/scenario.ts';
 import { finish, type Sliced, simulate } from '../../engine/sliced.ts';
 import { serverName, serverNumber } from '../../explain/format.ts';
 import { ONE_BY_ONE } from '../../generated/engine.ts';
+import { isHidden, type Styled } from '../appearance.ts';
 import type { Name, Ui } from '../types.ts';
+import { annotationRows, bannersOf } from './author.ts';
+import { type Content, clipContent, isLeftOut, type SequenceLayers, withLayers } from './content.ts';
+import { bySeq, folded, isLandmark, MAX_ROWS, type SequenceArrow, withoutMiddle } from './fold.ts';
 import { OperationMessages } from './follow.ts';
-import { effectsOf } from './heartbeats.ts';
-import { lossNotes } from './losses.ts';
-import { catchUpOf, commitOf, noteOf, type SequenceNote } from './notes.ts';
+import { noteOf, type SequenceNote } from './notes.ts';
 import {
   arrivalOf,
   findInvocation,
+  firstSeqAt,
+  hasJustLeft,
   isClient,
   isHeartbeat,
   isReply,
+  isSuppressed,
   MAX_EVENTS,
   type SequenceSource,
+  signature,
   TraceExcerpt,
   type Transmission,
 } from './trace.ts';
 
-export interface SequenceRequest {
+/** What the appearance hides does not count for the length of a diagram. */
+export interface SequenceRequest extends SequenceLayers, Pick<Styled, 'appearance'> {
   /** One operation: a client's n-th, counted from 1, or the one that an event starts. `null` for everything in the range. */
   readonly follow: { readonly client: Name; readonly nth: number } | { readonly seq: number } | null;
   readonly range: Ui['window'];
-  /** The layer `heartbeats`. */
-  readonly hasHeartbeats?: boolean;
-  /** The layer `disks`. */
-  readonly hasDisks?: boolean;
+  /** Whether it shows the author's captions. */
+  readonly hasBanners?: boolean;
 }
 
 export interface Lifeline {
@@ -37,21 +43,6 @@ export interface Lifeline {
   readonly isUp: boolean;
 }
 
-export interface SequenceArrow {
-  readonly message: Transmission;
-  /** Lifelines. In a large cluster, one of them may be {@link OTHERS}. */
-  readonly from: Name;
-  readonly to: Name;
-  /** Whether a majority was complete without this message. */
-  readonly isSurplus: boolean;
-  /** Whether the diagram has a later message on the same link that arrives first. */
-  isOvertaken: boolean;
-  /** Whether it was sent before the operation began, like the old reply that confirms a read when a rule is off. */
-  isEarlier: boolean;
-  /** How often the same message was sent, with the same result. */
-  count: number;
-}
-
 export interface Sequence {
   readonly lifelines: readonly Lifeline[];
   /** In the order of sending. */
@@ -59,10 +50,12 @@ export interface Sequence {
   readonly notes: readonly SequenceNote[];
   /** Whether it follows one operation. Then times count from `fromUs`. */
   readonly isOperation: boolean;
+  readonly hasSteps: boolean;
+  /** Steps have an order, but their times mean nothing unless one of them waits. */
+  readonly hasTimes: boolean;
   /** Whether simulating further would add nothing. */
   readonly isComplete: boolean;
   readonly fromUs: number;
-  /** Earlier than the end of the range if the diagram is full by then. */
   readonly toUs: number;
 }
 
@@ -70,20 +63,16 @@ export interface Sequence {
 export const OTHERS = 'others';
 /** In a large cluster, this many servers have a lifeline of their own. */
 const NAMED_SERVERS = 4;
-/** This many arrows and notes fill about two screens. */
-export const MAX_ROWS = 70;
-/** Usually enough to fill a diagram. The events of a clip are read in portions that start at this size and double. */
-const FIRST_EVENTS = 8192;
-
-type Content = Pick<OperationMessages, 'all' | 'decisive' | 'surplus' | 'notes'>;
+/** The events of a clip are read in portions of this size. */
+const PORTION = 1024;
 
 /** The stage computes its diagram while it renders. The work grows with the square of a client's retries, so it reads fewer events. */
-const UNSLICED_EVENTS = 2 * FIRST_EVENTS;
+const UNSLICED_EVENTS = 16 * PORTION;
 
 export const sequenceOf = (source: SequenceSource, request: SequenceRequest): Sequence =>
   finish(sequenceInSlices(source, request, UNSLICED_EVENTS));
 
-/** Simulates and reads little more of the run than the diagram shows. */
+/** Reads little more of the run than the diagram shows. */
 export function* sequenceInSlices(
   source: SequenceSource,
   request: SequenceRequest,
@@ -98,7 +87,16 @@ export function* sequenceInSlices(
     const content =
       'seq' in follow ? ({ kind: 'no-messages' } as const) : ({ kind: 'no-operation', ...follow } as const);
     const notes = [{ ...content, on: null, seq: 0, atUs: 0 }];
-    return { lifelines: [], arrows: [], notes, isOperation: true, isComplete: false, ...range };
+    return {
+      lifelines: [],
+      arrows: [],
+      notes,
+      isOperation: true,
+      hasSteps: false,
+      hasTimes: true,
+      isComplete: false,
+      ...range,
+    };
   }
   const trace = yield* new TraceExcerpt(source, invoked.seq, range.toUs, invoked.event.op).read(maxEvents);
   const content = yield* new OperationMessages(trace, request.hasDisks).follow(invoked.event.op);
@@ -113,14 +111,27 @@ export function* sequenceInSlices(
     if (note && note.kind !== 'starts-election') content.notes.push(note);
   }
   const toUs = trace.events.at(-1)?.atUs ?? invoked.atUs;
-  return {
-    ...assemble(trace, withLayers(trace, content, request), true),
-    isComplete,
-    fromUs: invoked.atUs,
-    toUs,
-  };
+  if (trace.isCutShort) content.notes.push(gapAfter(trace.events.at(-1) ?? invoked));
+  const shown = { ...request, range: { fromUs: invoked.atUs, toUs } };
+  return { ...assemble(trace, withLayers(trace, content, request), shown), isComplete };
 }
 
+const gapAfter = ({ seq, atUs }: { seq: number; atUs: number }): SequenceNote => ({
+  kind: 'omitted',
+  on: null,
+  seq: seq + 0.7,
+  atUs,
+});
+
+/** Whether an excerpt has more operations and elections than a diagram has rows. */
+const isBusy = ({ events }: TraceExcerpt): boolean =>
+  events.filter(
+    ({ event }) =>
+      event.type === 'Invoked' ||
+      (event.type === 'Noted' && event.note.type === 'Became' && event.note.role === 'candidate'),
+  ).length > MAX_ROWS;
+
+/** Of a busy clip, it reads only the beginning, the landmarks and the end. With more than `maxEvents`, only the beginning. */
 function* clipSequence(
   source: SequenceSource,
   request: SequenceRequest,
@@ -128,110 +139,73 @@ function* clipSequence(
 ): Sliced<Sequence> {
   const { range } = request;
   yield* simulate(source, range.fromUs);
-  const trace = TraceExcerpt.between(source, range);
-  for (let count = FIRST_EVENTS; ; count *= 2) {
-    yield* trace.read(Math.min(count, maxEvents));
-    const sequence = {
-      ...assemble(trace, withLayers(trace, yield* clipContent(trace, request), request), false),
-      ...range,
+  const lastSeq = firstSeqAt(source, range.fromUs) + maxEvents;
+  yield* simulate(source, range.toUs, () => source.eventCount() > lastSeq);
+  const endSeq = firstSeqAt(source, range.toUs + 1);
+  const tailSeq = endSeq > lastSeq ? Infinity : endSeq - PORTION;
+  const head = TraceExcerpt.between(source, range);
+  for (let count = PORTION; head.isCutShort && head.events.length < maxEvents && !isBusy(head); count *= 2)
+    yield* head.read(Math.min(count, maxEvents));
+  if ((head.events.at(-1)?.seq ?? 0) + PORTION >= tailSeq) yield* head.read(Infinity);
+  const content = withLayers(head, yield* clipContent(head, request), request);
+  const last = head.events.at(-1);
+  if (!head.isCutShort || !last) return assemble(head, content, request);
+  // What became of these is not known.
+  for (const message of content.all) if (message.end === null) content.all.delete(message);
+  content.notes.push(gapAfter(last));
+  if (tailSeq === Infinity)
+    return {
+      ...assemble(head, content, { ...request, range: { ...range, toUs: last.atUs } }),
+      isComplete: true,
     };
-    if (!trace.isCutShort) return sequence;
-    if (count >= maxEvents || isSettled(sequence, trace))
-      return { ...sequence, toUs: trace.events.at(-1)?.atUs ?? range.toUs };
+
+  const tail = yield* new TraceExcerpt(source, tailSeq, range.toUs).read();
+  const end = withLayers(tail, yield* clipContent(tail, request), request);
+  for (const set of ['all', 'decisive', 'surplus'] as const)
+    for (const message of end[set]) if (message.sent.seq >= tailSeq) content[set].add(message);
+  content.notes.push(...end.notes);
+  for (const { seq, kind } of source.lanes(last.atUs, range.toUs).marks) {
+    if (seq <= last.seq || seq >= tailSeq || kind === 'timeout' || kind === 'snapshot') continue;
+    yield seq / tailSeq;
+    const [traced] = source.events(seq, 1);
+    const note = traced && noteOf(head, traced);
+    if (note && isLandmark(note)) content.notes.push(note, gapAfter(note));
   }
+  return assemble(head, content, request);
 }
 
-/** Whether the diagram is full, and the excerpt goes far enough beyond its last row to tell what became of each message. */
-function isSettled({ arrows, notes }: Sequence, { events }: TraceExcerpt): boolean {
-  const fullUs = notes.find(({ kind }) => kind === 'omitted')?.atUs ?? Infinity;
-  const middleUs = events[Math.floor(events.length / 2)]?.atUs ?? 0;
-  return fullUs < middleUs && arrows.every(({ message }) => message.end !== null);
+/** With a hidden heartbeat goes its reply, even a refusal. A probe is no heartbeat to the reader. */
+export function isShown(author: Styled, message: Transmission): boolean {
+  const request = message.request ?? message;
+  if (isHidden(author, 'heartbeats') && isHeartbeat(request) && !request.isProbe) return false;
+  return !isHidden(author, message.from) && !isHidden(author, message.to);
 }
 
-/** Everything but idle heartbeats. A heartbeat is not idle if it confirms a read, has an effect, or the network interferes with it. */
-function* clipContent(trace: TraceExcerpt, { hasDisks }: SequenceRequest): Sliced<Content> {
-  const [decisive, surplus] = [new Set<Transmission>(), new Set<Transmission>()];
-  const all = new Set(trace.messages.filter((one) => !isHeartbeat(one) || one.isHeld || isLostOnTheWay(one)));
-  for (const message of trace.messages) if ((message.request ?? message).isProbe) all.add(message);
-  const notes = new Map<number, SequenceNote>();
-  let operations = 0;
-  for (const traced of trace.events) {
-    // Each of them takes a row, so the diagram has ended by then.
-    if (notes.size + operations > 2 * MAX_ROWS) break;
-    const { event } = traced;
-    // Only these search the excerpt.
-    if (event.type === 'Invoked' || event.type === 'Committed') yield trace.progressAt(traced);
-    if (event.type === 'Invoked') {
-      operations += 1;
-      const operation = yield* new OperationMessages(trace, hasDisks).follow(event.op);
-      for (const message of operation.all) all.add(message);
-      for (const message of operation.decisive) decisive.add(message);
-      for (const note of operation.notes) notes.set(note.seq, note);
-    }
-    // Such as a vote that arrives after the election is won.
-    const isLate =
-      event.type === 'Noted' && event.note.type === 'Ignored' && event.note.because === 'notWaiting';
-    const late = isLate ? trace.triggerOf(traced) : null;
-    if (late) surplus.add(late);
-    const commit = event.type === 'Committed' ? commitOf(trace, traced, event.through) : null;
-    const note = commit?.note ?? noteOf(trace, traced) ?? catchUpOf(trace, traced);
-    if (note) notes.set(note.seq, note);
-    const hasEffect = note !== null || (event.type === 'Noted' && event.note.type === 'LeaderKnown');
-    const trigger = hasEffect ? trace.triggerOf(traced) : null;
-    for (const message of commit?.replies ?? (trigger ? [trigger] : [])) {
-      all.add(message);
-      decisive.add(message);
-    }
-  }
-  for (const { request, sent } of all) {
-    const cause = request ?? trace.triggerOf(sent);
-    if (cause) all.add(cause);
-  }
-  return { all, decisive, surplus, notes: [...notes.values()] };
-}
-
-/** Adds the lost writes, and what the layer `heartbeats` shows. */
-function withLayers(trace: TraceExcerpt, content: Content, { hasHeartbeats }: SequenceRequest): Content {
-  const notes = [...content.notes, ...lossNotes(trace)];
-  if (!hasHeartbeats) return { ...content, notes };
-  for (const message of trace.messages) if (isHeartbeat(message)) content.all.add(message);
-  for (const { note, causes } of effectsOf(trace, 2 * MAX_ROWS)) {
-    const same = notes.findIndex(({ kind, seq }) => kind === 'learns-commit' && seq === note.seq);
-    notes[same < 0 ? notes.length : same] = note;
-    for (const message of causes) {
-      content.all.add(message);
-      content.decisive.add(message);
-    }
-  }
-  return { ...content, notes };
-}
-
-const isLostOnTheWay = ({ end }: Transmission): boolean =>
-  end?.event.type === 'Lost' && end.event.because !== 'receiverDown';
-
-function assemble(
-  trace: TraceExcerpt,
-  content: Content,
-  isOperation: boolean,
-): Omit<Sequence, 'fromUs' | 'toUs'> {
-  const messages = trace.messages.filter((message) => content.all.has(message));
-  const ids = lifelineIds(trace, messages, content.notes, isOperation);
-  let notes = content.notes.filter(({ on }) => on === null || ids.includes(on)).sort((a, b) => a.seq - b.seq);
-  let arrows = foldedArrows(messages, { ...content, notes }, ids);
-
-  const rows = [...notes, ...arrows.map(({ message }) => message.sent)].sort((a, b) => a.seq - b.seq);
-  const isLong = rows.length > MAX_ROWS;
-  const cutFrom = isLong
-    ? rows[isOperation ? MAX_ROWS / 2 : MAX_ROWS]
-    : trace.isCutShort && trace.events.at(-1);
-  if (cutFrom) {
-    // An operation keeps its end, because that shows how it was answered.
-    const cutTo = (isLong && isOperation && rows.at(-MAX_ROWS / 2)?.seq) || Infinity;
-    const isKept = ({ seq }: { seq: number }) => seq < cutFrom.seq || seq >= cutTo;
-    arrows = arrows.filter(({ message }) => isKept(message.sent));
-    notes = [...notes.filter(isKept), { kind: 'omitted', on: null, seq: cutTo - 0.25, atUs: cutFrom.atUs }];
-  }
-  if (rows.length === 0) notes = [{ kind: 'no-messages', on: null, seq: 0, atUs: 0 }];
+function assemble(trace: TraceExcerpt, content: Content, request: SequenceRequest): Sequence {
+  const { source } = trace;
+  const { range, follow, hasBanners } = request;
+  const [scenario, isOperation] = [source.scenario(), follow !== null];
+  const all = [...content.all]
+    .filter((one) => !isSuppressed(one) && !isLeftOut(trace, scenario, one))
+    // What leaves as the last step ends would belong to a further one.
+    .filter((one) => !(hasSteps(scenario) && hasJustLeft(one, scenario.endUs)))
+    .sort((a, b) => bySeq(a.sent, b.sent));
+  // The step of an operation goes on after its answer.
+  const lastStep = isOperation
+    ? scenario.steps.find(({ result }) => result && result.toUs >= range.toUs)
+    : undefined;
+  const authors = [
+    ...(hasBanners ? bannersOf(source, scenario, range) : []),
+    ...annotationRows(source, scenario, range, lastStep?.result?.toUs ?? range.toUs),
+  ];
+  const ids = lifelineIds(trace, all, [...authors, ...content.notes], isOperation);
+  const shown = [
+    ...content.notes.filter(({ on }) => on === null || ids.includes(on)),
+    ...authors.map((note) => (ids.includes(note.on ?? '') ? note : { ...note, on: null })),
+  ].sort(bySeq);
+  const messages = all.filter((message) => isShown(request, message));
+  const rows = { arrows: foldedArrows(messages, { ...content, notes: shown }, ids), notes: shown };
+  const { arrows, notes } = isOperation ? withoutMiddle(rows) : folded(rows);
 
   const firstSeq = trace.events[0]?.seq ?? 0;
   for (const arrow of arrows) {
@@ -239,10 +213,19 @@ function assemble(
     arrow.isEarlier = isOperation && arrow.message.sent.seq < firstSeq;
   }
   const lifelines = ids.map((id) => {
-    const server = id === OTHERS || isClient(id) ? null : trace.source.roleAt(firstSeq, serverNumber(id));
+    const server = id === OTHERS || isClient(id) ? null : source.roleAt(firstSeq, serverNumber(id));
     return { id, ledTerm: server?.role === 'leader' ? server.term : null, isUp: server?.isUp ?? true };
   });
-  return { lifelines, arrows, notes, isOperation, isComplete: Boolean(cutFrom) };
+  return {
+    ...range,
+    lifelines,
+    arrows,
+    notes: arrows.length + notes.length > 0 ? notes : [{ kind: 'no-messages', on: null, seq: 0, atUs: 0 }],
+    isOperation,
+    hasSteps: hasSteps(scenario),
+    hasTimes: !hasSteps(scenario) || scenario.steps.some(({ kind }) => kind === 'wait'),
+    isComplete: false,
+  };
 }
 
 const overtakes = (later: Transmission, earlier: Transmission): boolean =>
@@ -266,14 +249,18 @@ function lifelineIds(
     if (id?.startsWith('S')) length = Math.max(length, serverNumber(id));
   const all = Array.from({ length }, (_, i) => serverName(i + 1));
   const involved = [...new Set([...messages.flatMap(({ from, to }) => [from, to]), ...all])];
-  const clients = involved.filter(isClient).sort();
+  const annotated = notes.flatMap(({ kind, on }) => (kind === 'annotation' && on) || []);
+  const clients = [...new Set([...involved, ...annotated])].filter(isClient).sort();
   const servers = isOperation ? involved.filter((id) => !isClient(id)) : all;
   if (all.length <= ONE_BY_ONE) return [...clients, ...servers];
   const leaders = notes.filter((note) => 'count' in note || note.kind === 'elected').map(({ on }) => on);
   const active = messages
     .filter(({ packet }) => !isReply(packet))
     .map(({ from, to }) => (isClient(from) ? to : from));
-  const named = [...new Set([...leaders, ...active])].slice(0, NAMED_SERVERS);
+  const named = [...new Set([...leaders, ...annotated.filter((id) => !isClient(id)), ...active])].slice(
+    0,
+    NAMED_SERVERS,
+  );
   return [...clients, ...servers.filter((id) => named.includes(id)), OTHERS];
 }
 
@@ -291,24 +278,15 @@ function foldedArrows(
     const [from, to, isSurplus] = [lifelineOf(message.from), lifelineOf(message.to), surplus.has(message)];
     if (from === to) continue;
     while ((notes[notesBefore]?.seq ?? Infinity) < message.sent.seq) notesBefore += 1;
-    const isUnique = decisive.has(message) && from !== OTHERS && to !== OTHERS;
+    const reply = replies.get(message);
+    const isUnique =
+      (decisive.has(message) || (reply && decisive.has(reply))) && from !== OTHERS && to !== OTHERS;
     const key = isUnique
       ? `${message.sent.seq}`
-      : [from, to, isSurplus, notesBefore, signature(message), signature(replies.get(message))].join();
+      : [from, to, isSurplus, notesBefore, signature(message), to === OTHERS ? '' : signature(reply)].join();
     const first = arrows.get(key);
     if (first) first.count += 1;
     else arrows.set(key, { message, from, to, isSurplus, isOvertaken: false, isEarlier: false, count: 1 });
   }
   return [...arrows.values()];
-}
-
-/** The fields in which repeats of a message may differ. Its ends are compared as lifelines. */
-const VARYING_FIELDS = new Set(['from', 'to', 'round', 'leaderCommit']);
-
-function signature(message: Transmission | undefined): string {
-  if (message === undefined) return '';
-  const content = JSON.stringify(message.packet, (field, value) =>
-    VARYING_FIELDS.has(field) ? undefined : value,
-  );
-  return [content, message.sent.event.type, message.end?.event.type, message.isHeld].join();
 }

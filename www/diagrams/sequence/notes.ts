@@ -1,7 +1,17 @@
 // The notes of a sequence diagram: what happens on a server or in the network between the messages.
 
 import { clientName, serverName, serverNumber } from '../../explain/format.ts';
-import type { LogCell, Majority, Operation, TraceEvent } from '../../generated/engine.ts';
+import type {
+  ChangeRefusal,
+  LogCell,
+  Majority,
+  Note,
+  Operation,
+  TraceEvent,
+  TransferRefusal,
+} from '../../generated/engine.ts';
+import type { Annotation } from '../../scenario/annotations.ts';
+import { type MemberChange, type MemberStatus, statusIn } from '../history/members.ts';
 import type { Name } from '../types.ts';
 import { bodyOf, type TraceExcerpt, type Transmission, termOf } from './trace.ts';
 
@@ -13,6 +23,7 @@ type NoteContent =
         | 'resumes'
         | 'loses-disk'
         | 'steps-down'
+        | 'aborts-transfer'
         | 'healed'
         | 'blocked'
         | 'gives-up'
@@ -25,7 +36,20 @@ type NoteContent =
     }
   | { readonly kind: 'crashes'; readonly isRemoved?: boolean }
   | { readonly kind: 'starts-election' | 'elected'; readonly term: number }
-  | { readonly kind: 'truncates' | 'learns-commit' | 'snapshot'; readonly index: number }
+  | { readonly kind: 'truncates' | 'learns-commit'; readonly index: number }
+  | { readonly kind: 'snapshot'; readonly index: number; readonly isReceived: boolean }
+  | { readonly kind: 'changes-members'; readonly change: MemberChange }
+  | { readonly kind: 'status'; readonly status: MemberStatus }
+  | {
+      readonly kind: 'refuses';
+      readonly what: 'change' | 'transfer';
+      readonly because: ChangeRefusal | TransferRefusal;
+    }
+  | { readonly kind: 'transfers'; readonly to: Name }
+  | { readonly kind: 'repeats'; readonly what: 'elections' | 'operations'; readonly times: number }
+  | { readonly kind: 'banner'; readonly text: string }
+  | { readonly kind: 'annotation'; readonly annotation: Annotation }
+  | { readonly kind: 'recovers'; readonly voters: number[] }
   | { readonly kind: 'backs-up'; readonly follower: Name; readonly index: number }
   | { readonly kind: 'synced'; readonly afterUs: number }
   | { readonly kind: 'commits'; readonly index: number; readonly count: readonly Majority[] }
@@ -51,6 +75,8 @@ export type SequenceNote = NoteContent & {
   readonly seq: number;
   readonly atUs: number;
 };
+
+export const isAuthors = ({ kind }: SequenceNote): boolean => kind === 'banner' || kind === 'annotation';
 
 /** A leader's decision, and the replies that it counted for it. */
 export interface QuorumDecision {
@@ -151,14 +177,21 @@ export function syncOf(
 /** The note for a snapshot, or for a leader's step back after a refusal. They concern no single operation. */
 export function catchUpOf(trace: TraceExcerpt, traced: TraceEvent): SequenceNote | null {
   const { seq, atUs, event } = traced;
-  if (event.type === 'Written' && event.write.snapshot)
+  if (event.type === 'Written' && event.write.snapshot) {
+    const trigger = trace.triggerOf(traced);
+    const isReceived = trigger !== null && bodyOf(trigger)?.type === 'InstallSnapshot';
+    // A server takes a snapshot when it is removed, which is only bookkeeping.
+    if (!isReceived && statusIn(event.write.snapshot.configuration, event.server) === 'not a member')
+      return null;
     return {
       kind: 'snapshot',
       index: event.write.snapshot.lastIndex,
+      isReceived,
       on: serverName(event.server),
       seq,
       atUs,
     };
+  }
   if (event.type !== 'Noted' || event.note.type !== 'Progress' || event.note.state !== 'probe') return null;
   const reply = trace.triggerOf(traced);
   const body = reply && bodyOf(reply);
@@ -182,7 +215,9 @@ export function noteOf(trace: TraceExcerpt, traced: TraceEvent): SequenceNote | 
   return { ...content, on: 'client' in event ? clientName(event.client) : null, seq, atUs };
 }
 
-function contentOf({ source }: TraceExcerpt, { seq, atUs, event }: TraceEvent): NoteContent | null {
+function contentOf(trace: TraceExcerpt, traced: TraceEvent): NoteContent | null {
+  const { source } = trace;
+  const { atUs, event } = traced;
   switch (event.type) {
     case 'Crashed': {
       const { spans } = source.lanes(atUs, atUs);
@@ -215,14 +250,45 @@ function contentOf({ source }: TraceExcerpt, { seq, atUs, event }: TraceEvent): 
       return source.lanes(atUs, atUs).ops.some(({ op, stale }) => op === event.op && stale)
         ? { kind: 'stale' }
         : null;
-    case 'Noted': {
-      const { note, server } = event;
-      if (note.type === 'Truncated') return { kind: 'truncates', index: note.from };
-      if (note.type !== 'Became') return null;
+    case 'Recovered':
+      return { kind: 'recovers', voters: event.voters };
+    case 'Noted':
+      return notedContent(trace, traced, event.server, event.note);
+    default:
+      return null;
+  }
+}
+
+function notedContent(
+  trace: TraceExcerpt,
+  traced: TraceEvent,
+  server: number,
+  note: Note,
+): NoteContent | null {
+  const leads = () => trace.source.roleAt(traced.seq, server)?.role === 'leader';
+  switch (note.type) {
+    case 'Truncated':
+      return { kind: 'truncates', index: note.from };
+    case 'Became':
       if (note.role === 'leader') return { kind: 'elected', term: note.term };
       if (note.role === 'candidate') return { kind: 'starts-election', term: note.term };
-      return source.roleAt(seq, server)?.role === 'leader' ? { kind: 'steps-down' } : null;
+      return leads() ? { kind: 'steps-down' } : null;
+    case 'ConfigurationChanged': {
+      const change = trace.memberChange(traced);
+      if (!change) return null;
+      if (leads()) return { kind: 'changes-members', change };
+      // The arrow already says what a follower gets. It needs a note only if its own part changes.
+      const status = statusIn(change.after, server);
+      return status === statusIn(change.before, server) ? null : { kind: 'status', status };
     }
+    case 'ChangeRefused':
+      return { kind: 'refuses', what: 'change', because: note.because };
+    case 'TransferRefused':
+      return { kind: 'refuses', what: 'transfer', because: note.because };
+    case 'TransferStarted':
+      return { kind: 'transfers', to: serverName(note.to) };
+    case 'TransferAborted':
+      return { kind: 'aborts-transfer' };
     default:
       return null;
   }

@@ -1,6 +1,8 @@
 // Draws a sequence diagram up to the playhead. Everything has its place from the start, so nothing moves as the diagram fills in.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
+import { drawAnnotation, pointerPath } from '../annotations/label.ts';
+import { spokenAnnotation } from '../annotations/spoken.ts';
 import { type Appearance, editableName, labelOf } from '../appearance.ts';
 import { clamp, type Point, round } from '../geometry.ts';
 import { lineWithGaps } from '../keep-clear.ts';
@@ -8,8 +10,10 @@ import { moving } from '../motion.ts';
 import { classes } from '../selectable.ts';
 import { TWO_PHASE_TERM, termClass, type Ui } from '../types.ts';
 import {
+  BANNER_PADDING,
   LINE_HEIGHT,
   type PlacedArrow,
+  type PlacedNote,
   SequenceLayout,
   STEP_WIDTH,
   type TextBlock,
@@ -40,7 +44,7 @@ export function sequenceDiagram(
   ui: Ui,
   width: number,
   isNumbered = false,
-): { height: number; svg: TemplateResult } {
+): { height: number; svg: TemplateResult; annotations: string[] } {
   const layout = layoutOf(sequence, ui, width, isNumbered);
   const { height, heads, fontSize, noteSize } = layout;
   const arrows = layout.arrows.filter(({ arrow }) => arrow.message.sent.atUs <= ui.atUs);
@@ -50,6 +54,9 @@ export function sequenceDiagram(
   const past = notes.map(({ note }) => note);
   return {
     height,
+    annotations: past.flatMap((note) =>
+      note.kind === 'annotation' ? spokenAnnotation(note.annotation, ui) : [],
+    ),
     svg: svg`<svg class="picture sequence" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img"
         aria-label="${labelOf(ui, 'Sequence diagram')}. ${layout.description}">
       <path class="lifelines" d=${heads.map(({ x, block }) => lifelinePath(x, block.y + block.height, height - 2, labels)).join('')} />
@@ -57,12 +64,27 @@ export function sequenceDiagram(
       ${times.map(({ x, y, text }) => svg`<text class="row-time" x=${round(x)} y=${y + 4} font-size=${TIME_SIZE}>${text}</text>`)}
       <g>${arrows.map((placed) => arrowLine(placed, labels, ui, sequence.toUs))}</g>
       <g>${arrows.map((placed) => arrowLabel(placed, fontSize))}</g>
-      <g>${notes.map(
-        ({ note, x, block }) => svg`<g class=${classes('lifeline-note', NOTE_LOOKS[note.kind])}>
-          ${x === null ? nothing : svg`<circle cx=${x} cy=${round(block.y + block.height / 2)} r="3.5" />`}${boxed(block, noteSize)}</g>`,
-      )}</g>
+      <g>${notes.map((placed) => drawNote(placed, noteSize, labels, ui))}</g>
     </svg>`,
   };
+}
+
+function drawNote(
+  { note, anchor, block }: PlacedNote,
+  size: number,
+  labels: readonly TextBlock[],
+  ui: Ui,
+): TemplateResult {
+  if (note.kind === 'annotation') {
+    const pointer =
+      anchor &&
+      `${pointerPath(block, anchor, labels)}M${round(anchor.x)} ${round(anchor.y - 2)}a2 2 0 1 0 .1 0`;
+    return drawAnnotation(block, spokenAnnotation(note.annotation, ui), pointer ?? '');
+  }
+  if (note.kind === 'banner')
+    return svg`<g class="section-banner">${frameOf(block)}${centred({ ...block, x: BANNER_PADDING, width: 0 }, size)}</g>`;
+  return svg`<g class=${classes('lifeline-note', NOTE_LOOKS[note.kind])}>
+    ${anchor ? svg`<circle cx=${anchor.x} cy=${anchor.y} r="3.5" />` : nothing}${boxed(block, size)}</g>`;
 }
 
 /** A vertical line with a gap for each label that crosses it. The labels are sorted from the top. */
@@ -84,12 +106,15 @@ const NOTE_LOOKS: Partial<Record<SequenceNote['kind'], string>> = {
   'gives-up': 'of-fault',
   stale: 'of-error',
   'write-lost': 'of-error',
+  refuses: 'of-fault',
+  'aborts-transfer': 'of-fault',
+  repeats: 'of-diagram',
   omitted: 'of-diagram',
   'no-messages': 'of-diagram',
   'no-operation': 'of-diagram',
 };
 
-/** As in the cluster, a leader is filled with the colour of its term, and a server that is down is dashed. */
+/** As in the cluster, a leader is filled with the colour of its term, and a server that is down is grey. */
 function headLook({ id, ledTerm, isUp }: Lifeline, past: readonly SequenceNote[]): string {
   let look = classes(!isUp && 'is-down', ledTerm !== null && `leads ${termClass(ledTerm)}`);
   for (const note of past.filter(({ on }) => on === id)) {
@@ -115,8 +140,11 @@ function centred({ x, y, width, height, lines, step }: TextBlock, size: number, 
   return [number, ...texts];
 }
 
+const frameOf = (block: TextBlock): TemplateResult =>
+  svg`<rect x=${round(block.x)} y=${round(block.y)} width=${round(block.width)} height=${round(block.height)} rx="7" />`;
+
 const boxed = (block: TextBlock, size: number): TemplateResult =>
-  svg`<rect x=${round(block.x)} y=${round(block.y)} width=${round(block.width)} height=${round(block.height)} rx="7" />${centred(block, size, 4)}`;
+  svg`${frameOf(block)}${centred(block, size, 4)}`;
 
 const arrowLabel = ({ label, isFaint }: PlacedArrow, size: number): TemplateResult | typeof nothing =>
   label ? svg`<g class=${classes('arrow-label', isFaint && 'surplus')}>${centred(label, size)}</g>` : nothing;
@@ -136,7 +164,8 @@ function arrowLine(
     partOf(points, atUs >= endUs ? 1 : clamp((atUs - sent.atUs) / (endUs - sent.atUs), 0.05, 1));
   // Only an arrow that runs down can meet a label.
   const line = (atUs: number) => lineWithGaps(travelled(atUs), points.length > 2 ? labels : []);
-  const tip = (atUs: number) => tipOf(travelled(atUs), isLost);
+  const back = (arrow.reply?.end?.atUs ?? Infinity) <= ui.atUs ? tipOf(points.toReversed(), false) : '';
+  const tip = (atUs: number) => tipOf(travelled(atUs), isLost) + back;
   const atPlayhead = (draw: (atUs: number) => string) => (endUs <= ui.atUs ? draw(endUs) : moving(ui, draw));
   return svg`<g class=${classes('transmission', term !== null && termClass(term), arrow.isSurplus && 'surplus', isLost && 'is-lost', (isHeld || end === null) && 'is-delayed')}>
     <circle cx=${points[0]?.x} cy=${points[0]?.y} r="2.5" /><path class="shaft" d=${atPlayhead(line)} /><path class="shaft-tip" d=${atPlayhead(tip)} /></g>`;

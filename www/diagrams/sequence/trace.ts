@@ -1,14 +1,19 @@
 // Reads the part of a trace that a sequence diagram shows, and pairs each message with its arrival and its request.
 // The Mermaid export uses the same messages.
 
-import type { Session } from '../../engine/engine.ts';
+import type { SessionView } from '../../engine/engine.ts';
 import { type Sliced, simulate } from '../../engine/sliced.ts';
 import { clientName, serverName } from '../../explain/format.ts';
-import type { Body, Packet, TraceEvent } from '../../generated/engine.ts';
+import type { Body, Packet, Refusal, TraceEvent } from '../../generated/engine.ts';
+import { type MemberChange, memberHistory } from '../history/members.ts';
 import type { Name, Ui } from '../types.ts';
 
 export type SequenceSource = Pick<
-  Session,
+  SessionView,
+  | 'scenario'
+  | 'atUs'
+  | 'seek'
+  | 'frame'
   | 'events'
   | 'eventCount'
   | 'lookAhead'
@@ -32,14 +37,19 @@ export interface Transmission {
   isHeld: boolean;
   /** An empty AppendEntries that searches for the last matching entry: it fails the consistency check, or follows one that did. */
   isProbe?: boolean;
-  /** For a reply to AppendEntries or to a client: the message that it answers. */
+  /** For a reply to a request for a vote, to entries, to a snapshot or to a client: the message that it answers. */
   request: Transmission | null;
+  /** Why a vote or entries are refused. */
+  refusal?: Refusal | undefined;
 }
 
 /** The engine decodes its trace in chunks of this many events. */
 const CHUNK = 512;
 /** Reading this many events takes about half a second, and no diagram could show more. */
 export const MAX_EVENTS = 100_000;
+
+/** A reply can wait for a slow disk, but hardly for more events than this. */
+const EVENTS_BEFORE_REPLY = 2000;
 
 /** Consecutive events of a trace, and the messages that are sent or arrive during them. */
 export class TraceExcerpt {
@@ -53,6 +63,7 @@ export class TraceExcerpt {
   readonly #first: number;
   readonly #toUs: number;
   readonly #op: number | undefined;
+  #changes: readonly MemberChange[] = [];
   /** In the order of sending. */
   messages: readonly Transmission[] = [];
   /** Whether events are left to read. */
@@ -68,13 +79,7 @@ export class TraceExcerpt {
 
   /** The run must be simulated up to the start of the range. */
   static between(source: SequenceSource, { fromUs, toUs }: Ui['window']): TraceExcerpt {
-    let [low, high] = [0, source.eventCount()];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((source.events(middle, 1)[0]?.atUs ?? Infinity) < fromUs) low = middle + 1;
-      else high = middle;
-    }
-    return new TraceExcerpt(source, low, toUs);
+    return new TraceExcerpt(source, firstSeqAt(source, fromUs), toUs);
   }
 
   /** Simulates and reads on, until the excerpt is complete or has this many events. */
@@ -131,6 +136,13 @@ export class TraceExcerpt {
     return null;
   }
 
+  /** The change that an event `ConfigurationChanged` makes, if any. */
+  memberChange({ seq }: TraceEvent): MemberChange | undefined {
+    if ((this.#changes.at(-1)?.seq ?? 0) < seq)
+      this.#changes = memberHistory(this.source, this.#toUs).changes;
+    return this.#changes.find((change) => change.seq === seq);
+  }
+
   #message(seq: number | null): Transmission | null {
     const sent = this.event(seq);
     if (sent === null) return null;
@@ -142,7 +154,16 @@ export class TraceExcerpt {
     const [from, to] = endsOf(packet);
     const next = this.event(sent.seq + 1);
     const isHeld = next?.event.type === 'Held' && next.cause === sent.seq;
-    const message = { packet, from, to, sent, end: null, isHeld, request: original?.request ?? null };
+    const message: Transmission = {
+      packet,
+      from,
+      to,
+      sent,
+      end: null,
+      isHeld,
+      request: original?.request ?? null,
+    };
+    message.refusal = original ? original.refusal : this.#refusalOf(message);
     this.#messages.set(sent.seq, message);
     return message;
   }
@@ -152,6 +173,7 @@ export class TraceExcerpt {
     if (type === 'Sent' || type === 'Duplicated') {
       const message = this.#message(event.seq);
       if (message && type === 'Sent') message.request = this.#takeRequest(message);
+      if (message?.request && type === 'Sent') message.refusal = this.#refusalOf(message);
       if (message) this.#markProbe(message);
     } else if (type === 'Held' || type === 'Delivered' || type === 'Lost') {
       const message = this.#message(event.cause);
@@ -161,6 +183,20 @@ export class TraceExcerpt {
       if (type === 'Delivered' && !isReply(message.packet))
         this.#waiting(message.from, message.to).push(message);
     }
+  }
+
+  /** A reply has no reason in it, but its sender notes one when the request arrives. */
+  #refusalOf(reply: Transmission): Refusal | undefined {
+    if (!isRefusal(reply)) return undefined;
+    for (const { seq, cause, event } of this.before(reply.sent)) {
+      if (seq < reply.sent.seq - EVENTS_BEFORE_REPLY) break;
+      if (event.type !== 'Noted' || serverName(event.server) !== reply.from) continue;
+      if (reply.request && cause !== arrivalOf(reply.request)) continue;
+      const { note } = event;
+      if (note.type !== (isVote(reply) ? 'VoteRefused' : 'AppendRefused')) continue;
+      if (serverName('candidate' in note ? note.candidate : note.leader) === reply.to) return note.because;
+    }
+    return undefined;
   }
 
   #markProbe(message: Transmission): void {
@@ -190,8 +226,21 @@ export class TraceExcerpt {
   }
 }
 
+/** The number of the first event at or after a time. */
+export function firstSeqAt(source: SequenceSource, atUs: number): number {
+  let [low, high] = [0, source.eventCount()];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((source.events(middle, 1)[0]?.atUs ?? Infinity) < atUs) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
 function answers(reply: Transmission, request: Transmission): boolean {
   const [answer, append] = [bodyOf(reply), bodyOf(request)];
+  if (answer?.type === 'RequestVoteReply' || answer?.type === 'InstallSnapshotReply')
+    return answer.type === `${append?.type}Reply` && termOf(reply) === termOf(request);
   if (answer?.type !== 'AppendEntriesReply' || append?.type !== 'AppendEntries')
     return opOf(reply) !== null && opOf(reply) === opOf(request);
   const index = append.prevLogIndex + (answer.success ? append.entries.length : 0);
@@ -225,6 +274,15 @@ export const isReply = (packet: Packet): boolean =>
 export const bodyOf = ({ packet }: Transmission): Body | null =>
   packet.type === 'Raft' ? packet.message.body : null;
 
+/** Whether it is the reply to a request for a vote or a pre-vote. */
+export const isVote = (message: Transmission): boolean => 'granted' in (bodyOf(message) ?? {});
+
+export function isRefusal(message: Transmission): boolean {
+  const body = bodyOf(message);
+  if (body?.type === 'InstallSnapshotReply') return body.index === 0;
+  return body !== null && ('granted' in body ? !body.granted : 'success' in body && !body.success);
+}
+
 export const termOf = ({ packet }: Transmission): number | null =>
   packet.type === 'Raft' ? packet.message.term : null;
 
@@ -240,6 +298,12 @@ export const idOf = (command: string): string | undefined => /C\d+\.\d+/.exec(co
 /** The number of the event that delivered a message; infinite if none did. */
 export const arrivalOf = ({ end }: Transmission): number =>
   end?.event.type === 'Delivered' ? end.seq : Infinity;
+
+/** Whether a message has covered less than a third of its way. One that a step stops at is halfway. */
+export const hasJustLeft = ({ sent, end }: Transmission, atUs: number): boolean =>
+  'arrivesUs' in sent.event &&
+  3 * (atUs - sent.atUs) < sent.event.arrivesUs - sent.atUs &&
+  (end?.atUs ?? Infinity) > atUs;
 
 /** Heartbeats and the successful replies to them: the most frequent messages, and the least informative. */
 export function isHeartbeat(message: Transmission): boolean {
@@ -264,5 +328,23 @@ export function* findInvocation(
 }
 
 /** Whether it is a heartbeat that is not part of a scenario's step. */
-const isSuppressed = ({ end }: Transmission): boolean =>
+export const isSuppressed = ({ end }: Transmission): boolean =>
   end?.event.type === 'Lost' && end.event.because === 'suppressed';
+
+/** The fields in which repeats of a message may differ. Its ends are compared as lifelines. */
+const VARYING_FIELDS = new Set(['from', 'to', 'round', 'leaderCommit']);
+
+/** Equal for messages with the same content and fate. */
+export function signature(message: Transmission | undefined): string {
+  if (message === undefined) return '';
+  const content = JSON.stringify(message.packet, (field, value) =>
+    VARYING_FIELDS.has(field) ? undefined : value,
+  );
+  return [
+    content,
+    message.sent.event.type,
+    message.end?.event.type,
+    message.isHeld,
+    message.refusal?.type,
+  ].join();
+}

@@ -5,10 +5,14 @@ import { duration, serverName } from '../../explain/format.ts';
 import { plainCommand } from '../../explain/message-names.ts';
 import { shortened } from '../../explain/operation-result.ts';
 import { changeText } from '../../explain/two-phase-names.ts';
-import type { Entry, Majority, Message, Reply, TwoPhaseBody } from '../../generated/engine.ts';
-import { isHidden, labelOf, nameOf, operationText, type Styled } from '../appearance.ts';
+import type { Entry, Majority, Message, Refusal, Reply, TwoPhaseBody } from '../../generated/engine.ts';
+import { annotationText } from '../annotations/lanes.ts';
+import { spokenAnnotation } from '../annotations/spoken.ts';
+import { isHidden, labelOf, nameOf, operationText, type Styled, withNames } from '../appearance.ts';
+import { configurationTexts, type MemberChange, singleChange } from '../history/members.ts';
 import type { Name } from '../types.ts';
-import { OTHERS, type SequenceArrow } from './model.ts';
+import type { SequenceArrow } from './fold.ts';
+import { OTHERS } from './model.ts';
 import type { SequenceNote } from './notes.ts';
 import { type Transmission, unwrapped } from './trace.ts';
 
@@ -18,8 +22,11 @@ const MAX_VALUE_LENGTH = 20;
 export const lifelineName = (ui: Styled, id: Name): string =>
   id === OTHERS ? labelOf(ui, 'others') : nameOf(ui, id);
 
-export function arrowText(ui: Styled, { message, isOvertaken, isEarlier, count }: SequenceArrow): string {
+export function arrowText(ui: Styled, arrow: SequenceArrow): string {
+  const { message, isOvertaken, isEarlier, count, rounds, reply } = arrow;
+  if (rounds) return labelOf(ui, 'catches up: # rounds', rounds);
   let text = messageText(ui, message);
+  if (reply) text = `${text} → ${messageText(ui, reply)}`;
   if (message.isHeld) text = labelOf(ui, '# (held)', text);
   else if (message.sent.event.type === 'Duplicated') text = labelOf(ui, '# (duplicate)', text);
   else if (isEarlier) text = labelOf(ui, '# (sent earlier)', text);
@@ -31,6 +38,7 @@ export function messageText(ui: Styled, message: Transmission): string {
   const packet = unwrapped(message.packet);
   switch (packet.type) {
     case 'Raft':
+      if (message.refusal) return noBecause(ui, refusalText(ui, message.refusal, message.from));
       return raftText(ui, packet.message, message.isProbe);
     case 'TwoPhase':
       return twoPhaseText(ui, packet.message.body);
@@ -42,6 +50,32 @@ export function messageText(ui: Styled, message: Transmission): string {
       return replyText(ui, packet.reply, keyReadBy(message.request));
     default:
       return undescribed(packet);
+  }
+}
+
+const noBecause = (ui: Styled, reason: string): string => labelOf(ui, '#: #', labelOf(ui, 'no'), reason);
+
+/** In the words of the server that refuses. */
+function refusalText(ui: Styled, refusal: Refusal, server: Name): string {
+  switch (refusal.type) {
+    case 'StaleTerm':
+      return labelOf(ui, 'your term is old');
+    case 'AlreadyVoted': {
+      const candidate = serverName(refusal.candidate);
+      return candidate === server
+        ? labelOf(ui, 'voted for myself')
+        : labelOf(ui, 'voted for #', nameOf(ui, candidate));
+    }
+    case 'LogBehind':
+      return labelOf(ui, 'your log is behind');
+    case 'NoVote':
+      return labelOf(ui, 'not a voter');
+    case 'HearsLeader':
+      return labelOf(ui, refusal.leader === null ? 'just restarted' : 'we have a leader');
+    case 'LogTooShort':
+      return labelOf(ui, 'entry # is missing', refusal.prevLogIndex);
+    case 'TermMismatch':
+      return labelOf(ui, 'entry # differs', refusal.prevLogIndex);
   }
 }
 
@@ -120,7 +154,8 @@ function raftText(ui: Styled, { body }: Message, isProbe = false): string {
 }
 
 function entryText(ui: Styled, { payload }: Entry): string {
-  if (payload.type !== 'command') return labelOf(ui, payload.type === 'noop' ? 'no-op' : 'configuration');
+  if (payload.type === 'noop') return labelOf(ui, 'no-op');
+  if (payload.type === 'configuration') return configurationTexts(ui, payload.text)[0] ?? '';
   const { verb, argument } = decoded(payload.text);
   return verb === 'put' ? argument : commandText(ui, payload.text);
 }
@@ -130,7 +165,11 @@ function twoPhaseText(ui: Styled, body: TwoPhaseBody): string {
     case 'Prepare':
       return labelOf(ui, 'prepare #', shortened(changeText(body.change), MAX_VALUE_LENGTH));
     case 'Vote':
-      return labelOf(ui, body.refused === null ? 'yes' : 'no');
+      if (body.refused === null) return labelOf(ui, 'yes');
+      return noBecause(
+        ui,
+        labelOf(ui, body.refused.type === 'Locked' ? 'the key is locked' : 'already decided'),
+      );
     case 'Decided':
       return labelOf(ui, body.decision);
     case 'Acknowledged':
@@ -156,6 +195,7 @@ const PLAIN_NOTES = {
   resumes: 'resumed',
   'loses-disk': 'disk wiped',
   'steps-down': 'steps down',
+  'aborts-transfer': 'aborts the transfer',
   healed: 'network healed',
   blocked: 'blocked',
   'gives-up': 'gives up',
@@ -166,6 +206,30 @@ const PLAIN_NOTES = {
   omitted: 'further messages omitted',
   'no-messages': 'no messages to show',
 } as const;
+
+const REFUSED_ORDERS = {
+  notLeader: 'not the leader',
+  handingOver: 'a transfer is under way',
+  changeUnderWay: 'another change is under way',
+  nothingCommitted: 'nothing committed in this term',
+  noVoters: 'no voters would be left',
+  nothingToChange: 'nothing to change',
+  notCaughtUp: 'the learner has not caught up',
+  notAnotherVoter: 'the target is not another voter',
+} as const;
+
+const SINGLE_CHANGES = {
+  added: 'adds the voter #',
+  learner: 'adds the learner #',
+  promoted: 'promotes #',
+  removed: 'removes #',
+} as const;
+
+function memberChangeText(ui: Styled, change: MemberChange): string {
+  const single = singleChange(change);
+  if (single) return labelOf(ui, SINGLE_CHANGES[single.kind], nameOf(ui, single.server));
+  return labelOf(ui, 'switches to #', configurationTexts(ui, change.after)[0] ?? '');
+}
 
 function appliedText(
   ui: Styled,
@@ -188,7 +252,27 @@ export function noteText(ui: Styled, note: SequenceNote): string {
     case 'truncates':
       return labelOf(ui, 'truncates from entry #', note.index);
     case 'snapshot':
-      return `${labelOf(ui, 'snapshot')} ≤ ${note.index}`;
+      return `${labelOf(ui, note.isReceived ? 'installs the snapshot' : 'takes a snapshot')} ≤ ${note.index}`;
+    case 'changes-members':
+      return memberChangeText(ui, note.change);
+    case 'status':
+      return labelOf(ui, note.status);
+    case 'recovers':
+      return labelOf(
+        ui,
+        'forced recovery: #',
+        ...configurationTexts(ui, { ...note, outgoing: [], learners: [] }),
+      );
+    case 'refuses':
+      return labelOf(ui, `${note.what} refused: #`, labelOf(ui, REFUSED_ORDERS[note.because]));
+    case 'transfers':
+      return labelOf(ui, 'transfers to #', nameOf(ui, note.to));
+    case 'repeats':
+      return labelOf(ui, `# more ${note.what}`, note.times);
+    case 'banner':
+      return withNames(ui, note.text);
+    case 'annotation':
+      return annotationText(ui, note.annotation, note.on !== null);
     case 'backs-up':
       return `${labelOf(ui, 'nextIndex')}[${nameOf(ui, note.follower)}] = ${note.index}`;
     case 'synced':
@@ -229,6 +313,7 @@ export function noteText(ui: Styled, note: SequenceNote): string {
 
 /** An arrow or a note for a screen reader, with what the picture shows only by its shape. */
 export function spokenText(ui: Styled, item: SequenceArrow | SequenceNote): string {
+  if ('annotation' in item) return spokenAnnotation(item.annotation, ui);
   if ('kind' in item)
     return item.on === null ? noteText(ui, item) : `${nameOf(ui, item.on)}: ${noteText(ui, item)}`;
   const { from, to, message, isSurplus } = item;

@@ -7,7 +7,7 @@ import { type Box, round, type Window } from '../geometry.ts';
 import { rowsOf } from '../space-time/client-lanes.ts';
 import { fittingText } from './band.ts';
 import type { Lane } from './layout.ts';
-import type { Sheet } from './sheet.ts';
+import type { Row, Sheet } from './sheet.ts';
 import { operationTexts } from './words.ts';
 
 /** From the most to the least important. */
@@ -36,6 +36,8 @@ export const barTexts = (ui: Styled, { op, isLost }: Bar): string[] => operation
 
 export const byImportance = (a: Bar, b: Bar): number => LOOKS.indexOf(a.look) - LOOKS.indexOf(b.look);
 
+/** A lower bar has no room for a text. */
+const FULL_ROW = 20;
 /** Narrower bars share one path, so that a long load stays cheap. */
 const LEAST_BAR = 5;
 /** If operations are closer than this on average, a label beside one could belong to its neighbour. */
@@ -48,6 +50,7 @@ export function drawClient(sheet: Sheet, lane: Lane, data: TimelineLanes): void 
   const rows = rowsOf(bars.map(({ op }) => op));
   const count = Math.max(1, ...rows.counts.values());
   const pitch = lane.height / count;
+  const hasFullRows = pitch >= FULL_ROW;
   const height = round(count > 1 ? 0.85 * pitch : pitch);
   const placed = bars.map((bar, i) => {
     const box = sheet.box(bar, { y: round(lane.y + (rows.of[i] ?? 0) * pitch), height });
@@ -60,10 +63,10 @@ export function drawClient(sheet: Sheet, lane: Lane, data: TimelineLanes): void 
   const inside = placed.map((bar, i) => {
     const isNamed = i < MOST_LABELS && !(isDense && bar.look === 'good');
     const texts = isNamed || bar.box.width >= LEAST_DISTANCE ? barTexts(sheet.ui, bar) : [];
-    const room = count === 1 ? bar.box.width - 0.5 : 0;
+    const room = hasFullRows ? bar.box.width - 0.5 : 0;
     for (const text of texts) {
       if (fittingText([text], room, sheet.fontSize)) return [text];
-      if (isNamed && writeBeside(sheet, text, bar.box, lane, bar.look)) break;
+      if (isNamed && writeBeside(sheet, text, bar.box, hasFullRows ? bar.box : lane, bar.look)) break;
     }
     return [];
   });
@@ -83,10 +86,10 @@ export function drawClient(sheet: Sheet, lane: Lane, data: TimelineLanes): void 
   }
 }
 
-function writeBeside(sheet: Sheet, text: string, box: Box, lane: Lane, look: string): boolean {
+function writeBeside(sheet: Sheet, text: string, box: Box, row: Row, look: string): boolean {
   const spots = [
     { x: box.x - 5, side: 'end' },
     { x: box.x + box.width + 5, side: 'start' },
   ] as const;
-  return sheet.label([text], spots, lane, { look, isBold: true }) !== null;
+  return sheet.label([text], spots, row, { look, isBold: true }) !== null;
 }

@@ -1,6 +1,7 @@
 // Completes the engine's lanes with what only the picture `timeline` shows.
 
 import type { SessionView } from '../../engine/engine.ts';
+import { timedSettings } from '../../engine/scenario.ts';
 import { serverNumber } from '../../explain/format.ts';
 import type { Configuration, TimelineLanes } from '../../generated/engine.ts';
 import type { Window } from '../geometry.ts';
@@ -9,6 +10,7 @@ import {
   type MemberChange,
   type MemberHistory,
   memberHistory,
+  statusIn,
 } from '../history/members.ts';
 import { hasLayer, type TimelineChoice } from './layout.ts';
 import type { TimelineData } from './picture.ts';
@@ -24,22 +26,32 @@ export function timelineData(
   const toUs = Math.min(nowUs, window.toUs);
   const needsMembers =
     hasLayer(choice, 'members') || data.lanes.marks.some(({ kind }) => kind === 'configuration');
+  const members = needsMembers ? asCounted(session, memberHistory(session, toUs)) : null;
+  // A server takes a snapshot when it is removed, which is only bookkeeping.
+  const marks = data.lanes.marks.filter(({ kind, server, seq }) => {
+    const last =
+      kind === 'snapshot' && members?.changes.findLast((one) => one.server === server && one.seq < seq);
+    return !last || statusIn(last.after, serverNumber(last.server)) !== 'not a member';
+  });
   return {
     ...data,
-    members: needsMembers ? asCounted(session, memberHistory(session, toUs)) : null,
+    lanes: { ...data.lanes, marks },
+    members,
     annotations: choice.annotations.filter(({ fromUs }) => window.fromUs <= fromUs && fromUs <= toUs),
   };
 }
 
 /** Without the rule `both-majorities`, the old voters of a joint configuration do not count. That makes it a direct switch. */
 function asCounted(session: SessionView, history: MemberHistory): MemberHistory {
+  if (history.changes.every(({ after }) => after.outgoing.length === 0)) return history;
+  const switches = timedSettings(session.scenario()).filter(
+    ({ setting }) => setting.name === 'rule' && setting.scope === 'both-majorities',
+  );
   const current = new Map<string, Configuration>();
   const changes: MemberChange[] = [];
   for (const change of history.changes) {
-    const { server, seq } = change;
-    const isDirect =
-      change.after.outgoing.length > 0 &&
-      session.majoritiesAt(seq + 1, [], serverNumber(server)).length === 1;
+    const { server, atUs } = change;
+    const isDirect = switches.findLast((one) => one.atUs <= atUs)?.setting.value === 'off';
     const before = current.get(server) ?? history.initial;
     const after = isDirect ? { ...change.after, outgoing: [] } : change.after;
     if (configurationKey(before) !== configurationKey(after)) changes.push({ ...change, before, after });

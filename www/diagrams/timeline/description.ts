@@ -1,6 +1,7 @@
 // The facts of a timeline in words, for screen readers.
 
 import type { TimelineLanes } from '../../generated/engine.ts';
+import type { Annotation } from '../../scenario/annotations.ts';
 import { spokenAnnotation } from '../annotations/spoken.ts';
 import { labelOf, nameOf, type Styled } from '../appearance.ts';
 import type { Window } from '../geometry.ts';
@@ -61,7 +62,10 @@ export function describeTimeline(
     if (bars.length > MOST_FACTS) bars.sort(byImportance);
     say(bars, (bar) => at(bar.fromUs, barTexts(ui, bar)), lane.ids[0]);
   }
-  for (const { annotation } of layout.annotations.toSorted((a, b) => a.anchor.x - b.anchor.x))
-    sentences.push(at(annotation.fromUs, [spokenAnnotation(annotation, ui)]));
   return `${sentences.join('. ')}.`;
 }
+
+export const spokenAnnotations = (ui: Styled, annotations: readonly Annotation[]): string[] =>
+  annotations
+    .toSorted((a, b) => a.fromUs - b.fromUs)
+    .map((one) => labelOf(ui, '# at #', spokenAnnotation(one, ui), timeText(one.fromUs)));

@@ -3,7 +3,7 @@
 import { serverName } from '../../explain/format.ts';
 import { ONE_BY_ONE, type TimelineLanes } from '../../generated/engine.ts';
 import type { Annotation } from '../../scenario/annotations.ts';
-import { endpointsOf } from '../annotations/lanes.ts';
+import { namesOf } from '../annotations/targets.ts';
 import { isHidden, nameOf, type Styled } from '../appearance.ts';
 import type { TimeScale, Window } from '../geometry.ts';
 import { textWidth } from '../text-size.ts';
@@ -28,8 +28,11 @@ export interface TimelineChoice {
   readonly mostServers: number;
   /** The number of rows for the names of faults. */
   readonly noteRows: number;
-  /** It keeps room for these. */
+  /** For the clients whose concurrent operations each get a full row. */
+  readonly clientRows?: ReadonlyMap<string, number>;
   readonly annotations: readonly Annotation[];
+  /** The notes that the reader's changes have removed. Their room stays. */
+  readonly formerAnnotations?: readonly Annotation[];
   /** Whether the window follows the playhead. */
   readonly isMoving: boolean;
   readonly hasAxis: boolean;
@@ -67,7 +70,7 @@ export interface TimelineLayout {
 
 export const NAME_SIZE = 13;
 /** With `members`, the roles are a low strip below the configurations. */
-const MEMBERS = { height: 26, gap: 2, roles: 16 };
+const MEMBERS = { height: 26, gap: 1, roles: 16 };
 const HEIGHTS = { axis: 22, notes: 20, terms: 26, brackets: 32, gapLengths: 15, leaders: 30, client: 20 };
 const CLIENT_GAP = 8;
 /** Longer names are shortened. */
@@ -111,7 +114,7 @@ export function outlineOf(ui: Styled, choice: TimelineChoice, width: number) {
 /** The height of a server's lane, and the gap between two. */
 function laneSize(choice: TimelineChoice, count: number): { height: number; gap: number } {
   const hasTimers = hasLayer(choice, 'timers');
-  if (hasLayer(choice, 'members') && !hasTimers) return { height: MEMBERS.roles, gap: 6 };
+  if (hasLayer(choice, 'members') && !hasTimers) return { height: MEMBERS.roles, gap: 10 };
   const height = count > 5 || (choice.caseLabel !== undefined && !hasTimers) ? 22 : 28;
   // The label of a timer reaches into the gap above its lane.
   return { height, gap: hasTimers || hasLayer(choice, 'leases') ? 12 : height === 22 ? 7 : 10 };
@@ -135,9 +138,11 @@ export function layOutTimeline(
     return { y: y - height - gap, height };
   };
   const annotations: TimelineAnnotation[] = [];
-  let unplaced = choice.annotations.filter(({ target }) => endpointsOf(target).every(isShown));
+  let unplaced = [...choice.annotations, ...(choice.formerAnnotations ?? [])].filter(({ target }) =>
+    namesOf(target).every(isShown),
+  );
   const annotate = (id: string | undefined) => {
-    const own = unplaced.filter(({ target }) => endpointsOf(target)[0] === id);
+    const own = unplaced.filter(({ target }) => namesOf(target)[0] === id);
     const { placed, height } = placeAnnotations(ui, own, { y, scale, isMoving });
     unplaced = unplaced.filter((one) => !own.includes(one));
     annotations.push(...placed);
@@ -177,7 +182,11 @@ export function layOutTimeline(
   if (y > top && clientIds.length > 0) y += outages ? 6 : 14;
   const clients = clientIds.map((id) => {
     annotate(id);
-    return { ...take(HEIGHTS.client, CLIENT_GAP), name: ownName(nameOf(ui, id)), ids: [id] };
+    return {
+      ...take(HEIGHTS.client * (choice.clientRows?.get(id) ?? 1), CLIENT_GAP),
+      name: ownName(nameOf(ui, id)),
+      ids: [id],
+    };
   });
   if (y === bottom) y += caseLabel === null ? 4 : 10;
   const below = placeAnnotations(ui, unplaced, { y, scale, isMoving, topY: clusterTop });

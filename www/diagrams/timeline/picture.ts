@@ -14,11 +14,12 @@ import {
   singleChange,
 } from '../history/members.ts';
 import { lineWithGaps } from '../keep-clear.ts';
+import { rowsOf } from '../space-time/client-lanes.ts';
 import { fitted, textWidth } from '../text-size.ts';
 import type { TimelineAnnotation } from './annotations.ts';
 import { baseline } from './band.ts';
 import { drawClient } from './clients.ts';
-import { describeTimeline } from './description.ts';
+import { describeTimeline, spokenAnnotations } from './description.ts';
 import { drawNoteLines, drawNoteTexts, type Note, notesOf } from './faults.ts';
 import {
   hasLayer,
@@ -39,6 +40,7 @@ export type DrawnTimeline = (playheadUs: number | null) => {
   readonly height: number;
   readonly svg: TemplateResult;
   readonly description: string;
+  readonly annotations: readonly string[];
 };
 
 export interface TimelineData extends TimelineLanes {
@@ -83,15 +85,21 @@ export function drawTimeline(
   else if (outages) drawBrackets(sheet, outages, data);
   for (const lane of layout.clients) drawClient(sheet, lane, data);
 
-  const description = describeTimeline(ui, choice, { ...layout, annotations }, { notes, members }, data);
+  const description = describeTimeline(ui, choice, layout, { notes, members }, data);
   const drawn = drawAnnotations(sheet, layout, annotations);
-  const label = choice.caseLabel ? `${choice.caseLabel}. ${description}` : description;
+  const spoken = spokenAnnotations(
+    ui,
+    annotations.map(({ annotation }) => annotation),
+  );
+  const facts = [description, ...spoken.map((text) => `${text}.`)].join(' ');
+  const label = choice.caseLabel ? `${choice.caseLabel}. ${facts}` : facts;
   const parts = svg`<g>${sheet.grounds}</g><g>${sheet.shapes}</g><g>${sheet.labels}</g>`;
   const playhead = (x: number) => svg`<g class="playhead">
     <rect class="known" x=${x} y=${cluster.y} width=${width - x} height=${height - cluster.y} /><path d="M${x} ${cluster.y}V${height}" /></g>`;
   return (atUs) => ({
     height,
     description,
+    annotations: spoken,
     svg: svg`<svg class="picture time-lanes" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img" aria-label=${label}>
       ${guard([parts], () => parts)}${atUs !== null && atUs < choice.window.toUs ? playhead(sheet.x(atUs)) : nothing}
       ${drawn.map(({ fromUs, template }) => (fromUs <= (atUs ?? Infinity) ? template : nothing))}
@@ -123,15 +131,26 @@ function changeTexts(ui: Styled, change: MemberChange): string[] {
   return [labelOf(ui, `# ${single.kind}`, name), `${single.kind === 'removed' ? '−' : '+'}${name}`];
 }
 
-const MOST_NOTE_ROWS = 4;
+const MOST_ROWS = 4;
+
+/** With as many rows as this run needs. */
+export function fittedTo(
+  ui: Styled,
+  choice: TimelineChoice,
+  data: TimelineData,
+  width: number,
+): TimelineChoice {
+  const clientRows = new Map([...rowsOf(data.lanes.ops).counts].filter(([, rows]) => rows <= MOST_ROWS));
+  return { ...choice, clientRows, noteRows: noteRowsFor(ui, choice, data, width) };
+}
 
 /** How many rows it takes to name all faults and changes in full. */
-export function noteRowsFor(ui: Styled, choice: TimelineChoice, data: TimelineData, width: number): number {
+function noteRowsFor(ui: Styled, choice: TimelineChoice, data: TimelineData, width: number): number {
   const { scale } = outlineOf(ui, choice, width);
   const { notes } = contentOf(new Sheet(ui, scale), choice, data);
   if (notes.length === 0) return Number(hasLayer(choice, 'leases'));
   let rows = 1;
-  while (rows < MOST_NOTE_ROWS && !drawNoteTexts(new Sheet(ui, scale), notes, { y: 0, height: 0 }, rows))
+  while (rows < MOST_ROWS && !drawNoteTexts(new Sheet(ui, scale), notes, { y: 0, height: 0 }, rows))
     rows += 1;
   return rows;
 }

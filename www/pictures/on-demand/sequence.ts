@@ -17,7 +17,7 @@ import type { Frame } from '../../generated/engine.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import type { Scene } from '../../scene/scene.ts';
 import { FieldError } from '../../state/figure/field-error.ts';
-import { statedPictures } from '../../state/figure/outline.ts';
+import { isStoryboard, statedPictures } from '../../state/figure/outline.ts';
 import type { Painting, PaintRequest } from '../../state/figure/painters.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import styles from '../../style/sequence.css?inline';
@@ -58,6 +58,8 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
     follow,
     range,
     hasHeartbeats,
+    hasBanners: scene.narration !== 'none' && !isStoryboard(scene),
+    appearance: request.appearance,
     hasDisks: layers.includes('disks'),
   });
   const { fromUs, toUs, notes } = sequence;

@@ -1,6 +1,8 @@
 // The picture `timeline`. In a figure it shows the whole clip. On the stage, and in a figure that runs on, it shows the recent past.
 
 import { html, type TemplateResult } from 'lit-html';
+import { annotationsIn } from '../../diagrams/annotations/lanes.ts';
+import { notesIn } from '../../diagrams/annotations/periods.ts';
 import { isHidden } from '../../diagrams/appearance.ts';
 import { clamp, type Window } from '../../diagrams/geometry.ts';
 import type { LayerDefinition } from '../../diagrams/show.ts';
@@ -13,7 +15,7 @@ import {
 } from '../../diagrams/timeline/layout.ts';
 import { hasRunOut } from '../../diagrams/timeline/leases.ts';
 import { pastOf } from '../../diagrams/timeline/past.ts';
-import { type DrawnTimeline, drawTimeline, noteRowsFor } from '../../diagrams/timeline/picture.ts';
+import { type DrawnTimeline, drawTimeline, fittedTo } from '../../diagrams/timeline/picture.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { allServers, hasCommand, hasSteps, timedSettings } from '../../engine/scenario.ts';
@@ -96,9 +98,7 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
     window,
     layers,
     noteRows: Number(mayHaveNotes(scenario, window) || userMayAddNote(scene) || hasLayer(request, 'leases')),
-    annotations: annotationsOf(scenario).filter(
-      ({ fromUs }) => runsOn || (range.fromUs <= fromUs && fromUs <= range.toUs),
-    ),
+    annotations: annotationsIn(annotationsOf(scenario), runsOn ? { fromUs: 0, toUs: Infinity } : range),
     isMoving: runsOn,
     hasAxis: isFirstCase,
     caseLabel,
@@ -128,8 +128,7 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
       const { appearance } = ui;
       const roomy = withRoom(choice, room);
       // If the user can change the run, the height must not depend on it.
-      const fitted = () =>
-        hasInputs(scene) ? roomy : { ...roomy, noteRows: noteRowsFor({ appearance }, roomy, data, width) };
+      const fitted = () => (hasInputs(scene) ? roomy : fittedTo({ appearance }, roomy, data, width));
       if (isStoryboard(scene)) return drawPast(session, ui, fitted(), width, frame.atUs, extraUs);
       const key = `${width} ${roomy.mostServers}`;
       if (last?.key !== key || last.appearance !== appearance)
@@ -139,10 +138,15 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
   };
 }
 
-const withRoom = (choice: TimelineChoice, room: FigureRoom): TimelineChoice => ({
-  ...choice,
-  mostServers: Math.max(choice.servers.length, room.frame.servers.length),
-});
+function withRoom(choice: TimelineChoice, room: FigureRoom): TimelineChoice {
+  // A change of the run removes the notes from some time on.
+  const authors = annotationsIn(notesIn(room.annotations[0] ?? []), choice.window);
+  return {
+    ...choice,
+    mostServers: Math.max(choice.servers.length, room.frame.servers.length),
+    formerAnnotations: authors.slice(choice.annotations.length),
+  };
+}
 
 /** Why the scene asks for a timeline that makes no sense. */
 function objection(scenario: Scenario, scene: Scene, request: PaintRequest): string | null {

@@ -3,7 +3,8 @@
 // No figure blocks its page. These tests count the events that one call to the engine handles, so the machine's speed does not matter.
 
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { MAX_ROWS, sequenceInSlices, sequenceOf } from '../../diagrams/sequence/model.ts';
+import { MAX_ROWS } from '../../diagrams/sequence/fold.ts';
+import { sequenceInSlices, sequenceOf } from '../../diagrams/sequence/model.ts';
 import type { Session } from '../../engine/engine.ts';
 import { ALL_FIELDS } from '../../scene/scene.ts';
 import { element, opened } from '../drawn-figure.ts';
@@ -109,8 +110,9 @@ test('sliced work reports its progress, holds back actions, and ends with its ru
 test('a sequence diagram simulates and reads little of what it omits', () => {
   const session = ENGINE.open('raft 1;@0ms load C1 put every 100ms;@36000s end');
   const until = (toUs: number) => sequenceOf(session, { follow: null, range: { fromUs: 0, toUs } });
-  const [short, long] = [until(3e6), until(36_000e6)];
-  expect(long.arrows.length + long.notes.length).toBe(MAX_ROWS + 1);
+  const [short, long] = [until(60e6), until(36_000e6)];
+  expect(long.arrows.length + long.notes.length).toBeLessThan(MAX_ROWS);
+  expect(long.notes.at(-1)?.kind).toBe('omitted');
   expect([long.arrows, long.notes]).toEqual([short.arrows, short.notes]);
   expect(session.eventCount()).toBeLessThan(20_000);
 });

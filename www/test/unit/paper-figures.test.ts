@@ -107,7 +107,11 @@ test('a sequence numbers its steps, and shows when the followers apply a write',
       .map(Number)
       .sort((a, b) => a - b),
   ).toEqual(Array.from({ length: 12 }, (_, i) => i + 1));
-  expect(drawn.texts('.lifeline-note text').slice(-3)).toEqual(['x=1', '10', 'commits and applies x=1']);
+  expect(drawn.texts('.lifeline-note text').slice(-3)).toEqual([
+    'applies x=1',
+    '10',
+    'commits and applies x=1',
+  ]);
   expect(figure(example('write-steps'), { show: 'sequence' }).draw().markup).not.toMatch(
     /applies|class="step/,
   );

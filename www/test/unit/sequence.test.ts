@@ -4,10 +4,11 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { appearanceOf } from '../../diagrams/appearance/build.ts';
 import type { Styled } from '../../diagrams/appearance.ts';
-import { SequenceLayout } from '../../diagrams/sequence/layout.ts';
-import { MAX_ROWS, OTHERS, type Sequence, sequenceOf } from '../../diagrams/sequence/model.ts';
+import { MAX_ROWS } from '../../diagrams/sequence/fold.ts';
+import { type PlacedArrow, SequenceLayout } from '../../diagrams/sequence/layout.ts';
+import { OTHERS, type Sequence, sequenceOf } from '../../diagrams/sequence/model.ts';
 import type { SequenceNote } from '../../diagrams/sequence/notes.ts';
-import { arrivalOf, bodyOf, opOf } from '../../diagrams/sequence/trace.ts';
+import { arrivalOf, bodyOf, isVote, opOf } from '../../diagrams/sequence/trace.ts';
 import type { Session } from '../../engine/engine.ts';
 import { serverName, serverNumber } from '../../explain/format.ts';
 import { isMajority } from '../../explain/quorum.ts';
@@ -167,13 +168,16 @@ describe('a clip', () => {
     const lagging = cluster(
       '@90ms crash S3\n@100ms C1 put x=1 via S1\n@600ms snapshot S1\n@650ms restart S3',
     );
-    expect(spoken(clip(lagging, 590_000, 900_000))).toMatch(/^S1: snapshot ≤ 2.*S3: snapshot ≤ 2/);
+    expect(spoken(clip(lagging, 590_000, 900_000))).toMatch(
+      /^S1: takes a snapshot ≤ 2.*S3: installs the snapshot ≤ 2/,
+    );
   });
 
-  test('that is too long says so', () => {
+  test('that is too long says what it folds, and reaches its end', () => {
     const sequence = clip(cluster('@100ms load C1 put every 20ms'), 0, 3_000_000);
     expect(sequence.arrows.length + sequence.notes.length).toBeLessThanOrEqual(MAX_ROWS + 1);
-    expect(spoken(sequence)).toMatch(/further messages omitted\.$/);
+    expect(spoken(sequence)).toMatch(/put x=1\..* \d\d more operations\./);
+    expect(sequence.arrows.at(-1)?.message.sent.atUs).toBeGreaterThan(2_900_000);
   });
 });
 
@@ -279,6 +283,17 @@ function checkLayout(sequence: Sequence, ui: Styled, width: number): void {
     const request = arrows.find(({ arrow }) => arrow.message === reply.arrow.message.request);
     if ((request?.points.at(-1)?.y ?? 0) >= (reply.points[0]?.y ?? 0))
       faults.push('a reply is above its request');
+  }
+  for (const vote of arrows.filter(({ arrow }) => isVote(arrow.message) && arrow.from !== OTHERS)) {
+    const { from, to, sent } = vote.arrow.message;
+    const isTooEarly = ({ arrow: { message }, points }: PlacedArrow) =>
+      bodyOf(message)?.type === 'AppendEntries' &&
+      message.from === to &&
+      message.to === from &&
+      arrivalOf(message) > sent.seq &&
+      arrivalOf(message) < Infinity &&
+      (points.at(-1)?.y ?? 0) <= (vote.points[0]?.y ?? 0);
+    if (arrows.some(isTooEarly)) faults.push('a vote is below the heartbeat that followed it');
   }
   expect(faults).toEqual([]);
 }

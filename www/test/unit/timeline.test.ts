@@ -2,8 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
+import { memberHistory } from '../../diagrams/history/members.ts';
 import { firstPicture } from '../../embed/ahead/first-picture.ts';
 import { markupOf } from '../../embed/ahead/markup.ts';
+import { serverName } from '../../explain/format.ts';
+import { SETTINGS } from '../../generated/language.ts';
 import { loadPainters } from '../../pictures/load.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
 import { readScene, withDefaults } from '../../scene/scene.ts';
@@ -12,6 +15,7 @@ import { planFigure } from '../../state/figure/plan.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
 import { ViewModelBuilder } from '../../state/view-model.ts';
 import { ENGINE, startEngine } from '../engine.ts';
+import { withoutKeptTerms } from '../english-terms.ts';
 import { sample } from '../sample.ts';
 import { brokenScenarioTexts, scenarioTexts } from '../scenarios.ts';
 
@@ -29,9 +33,16 @@ async function figureOf(scenario: string, ...fields: string[]) {
     const { pictures, height } = drawFigure(plan, { ...moment, ui: { ...moment.ui, isStill } }, width);
     const markup = pictures.map(({ svg }) => markupOf(svg)).join('');
     const texts = Array.from(markup.matchAll(/<text[^>]*>(.*?)<\/text>/g), ([, one]) => one);
-    return { height, markup, texts, spoken: pictures.map(({ description }) => description ?? '') };
+    return {
+      height,
+      markup,
+      texts,
+      spoken: pictures.map(({ description = '', annotations = [] }) =>
+        [description, ...annotations].join(' '),
+      ),
+    };
   };
-  return { errors: plan.errors, draw };
+  return { plan, errors: plan.errors, draw };
 }
 
 const file = (name: string): string => readFileSync(`${name}.raft`, 'utf8');
@@ -134,6 +145,120 @@ test.each([
   ['servers 3;@300ms set loss S3 10%', expect.stringMatching(/^loss .* 10%, 5 more$/)],
 ])('"%s" gets its note', async (lines, note) => {
   expect((await drawn(`${lines};@900ms end`, 'show: timeline')).texts).toContainEqual(note);
+});
+
+test.each([
+  ['@200ms remove S1', ['S1 removed']],
+  [
+    'voters 3;@200ms learner S4;@201ms snapshot S2;@400ms promote S4',
+    ['S4 becomes a learner', 'S2: snapshot ≤ 1', 'S4 promoted'],
+  ],
+  [
+    'set pre-vote on;@200ms remove S3;@400ms add S3;@600ms remove S3',
+    ['S3 removed', 'S3 added', 'S3 removed'],
+  ],
+  ['@200ms voters S1 S2 S3', ['joint: S1–S5 and S1–S3', 'voters S1–S3']],
+  ['@200ms transfer S1->S2', ['S1: transfers to S2']],
+  ['set snapshot-every 2;@100ms load C1 put every 50ms;@500ms remove S5', ['many snapshots', 'S5 removed']],
+])('"%s" is named in full, even on a phone', async (lines, names) => {
+  const { draw } = await figureOf(`raft 1;${lines};@0ms timeout S1;@900ms end`, 'show: timeline');
+  expect(draw(390).texts.filter((text = '') => /^(S\d:? |joint|voters|many)/.test(text))).toEqual(names);
+});
+
+test('in Chinese, no setting, fault or change stays English', async () => {
+  const settings = SETTINGS.filter(({ protocol }) => protocol !== '2pc').flatMap(
+    ({ name, scope, kind, values, initial }) =>
+      (kind === 'choice' ? values : [initial]).map(
+        (value) => `set ${name} ${scope === 'server' ? 'S2' : ''} ${value}`,
+      ),
+  );
+  const others = [
+    'off one-vote',
+    'stall S2 5ms',
+    'clock-jump S2 +5ms',
+    'wipe S2',
+    'backup S2',
+    'snapshot S1',
+    'transfer S1->S2',
+    'remove S2',
+    'voters S1',
+  ];
+  const english: string[] = [];
+  for (const command of [...settings, ...others]) {
+    const { texts, spoken } = await drawn(
+      `servers 3;@100ms ${command};@150ms end`,
+      'show: timeline members',
+      'lang: zh',
+    );
+    english.push(...(withoutKeptTerms([...texts, ...spoken].join(' ')).match(/(?![mu]s\b)[a-z]{2,}/g) ?? []));
+  }
+  expect(english).toEqual([]);
+});
+
+test('Figure 10 has a direct switch, two leaders and its note', async () => {
+  const { draw } = await figureOf(file('examples/figures/two-majorities'));
+  const { texts, spoken, height } = draw();
+  expect(texts.filter((text = '') => /voters|joint|leader/.test(text)).join('; ')).toBe(
+    'voters S1–S3; voters S1–S3; voters S1–S3; voters S1–S5; voters S1–S5; voters S1–S5; leader, term 2; leader, term 1',
+  );
+  expect(spoken[0]).toMatch(
+    /S4: not a member; voters S1–S5 at.*Note: two majorities that share no server at/,
+  );
+  const early = draw(680, 200_000);
+  expect(early.markup).not.toContain('class="annotation"');
+  expect(early.height).toBe(height);
+});
+
+test.each([
+  ...[
+    'broken/roll-back-configuration',
+    'broken/configuration-from-disk',
+    'joint-consensus',
+    'lost-majority',
+  ].map((name) => file(`scenarios/${name}`)),
+  'raft 1;@0ms timeout S1;@100ms remove S5;@300ms wipe S2;@400ms crash S3;@500ms restart S3;@900ms end',
+])('the configurations are those that the servers have (%#)', (text) => {
+  const session = ENGINE.open(text);
+  const { endUs } = session.scenario();
+  session.seek(endUs);
+  const { initial, changes } = memberHistory(session, endUs);
+  for (let atUs = 0; atUs < endUs; atUs += Math.ceil(endUs / 60)) {
+    session.seek(atUs);
+    for (const { id, configuration } of session.frame(1, 0).servers.filter(({ up }) => up)) {
+      const own = changes.findLast((one) => one.server === id && one.atUs <= atUs)?.after ?? initial;
+      for (const part of ['voters', 'outgoing', 'learners'] as const)
+        expect(own[part].map(serverName), `${id} at ${atUs}`).toEqual(configuration[part]);
+    }
+  }
+});
+
+test.each([
+  ['elect B', /^leader, (term )?2$/],
+  ['crash A', /crashed/],
+  ['isolate A', /A is cut off/],
+])('the last step "%s" is visible', async (step, text) => {
+  const { draw } = await figureOf(`raft 1;servers A B C;leader A;${step}`, 'show: timeline');
+  expect(draw().texts).toContainEqual(expect.stringMatching(text));
+});
+
+test('a note names the part of its target that has no lane', async () => {
+  const lines =
+    'servers 3;@99ms note S1 "a";@99ms note S1->S2 "b";@99ms note S2:1 "c";@99ms note S3 "d";@200ms end';
+  const notes = async (show: string) =>
+    (await drawn(lines, `show: ${show}`, 'hide: S3')).texts.filter((text = '') => /\b[a-d]$/.test(text));
+  expect(await notes('timeline')).toEqual(['a', 'S1 → S2: b', 'entry 1: c']);
+  expect(await notes('timeline leaders')).toEqual(['S1: a', 'S1 → S2: b', 'S2, entry 1: c']);
+});
+
+test('the room of notes stays when the reader changes the run', async () => {
+  const figure = (line: string) =>
+    figureOf(`${CRASH}\n${line}`, 'show: timeline', 'buttons: Crash: crash S2');
+  const [authors, changed] = [await figure('@1s note S2 "leads"'), await figure('')];
+  expect(changed.draw().height).toBeLessThan(authors.draw().height);
+  const replanned = await figure('');
+  Object.assign(replanned.plan, { room: authors.plan.room });
+  expect(replanned.draw().height).toBe(authors.draw().height);
+  expect(replanned.draw().texts).not.toContain('leads');
 });
 
 test('an operation stays pending while many later ones of its client end', async () => {

@@ -1,0 +1,51 @@
+// The author's words in a sequence diagram: a banner for each `say`, and the notes.
+
+import type { Scenario } from '../../generated/engine.ts';
+import { annotationsOf } from '../../scenario/annotations.ts';
+import { annotationsIn } from '../annotations/lanes.ts';
+import { namesOf } from '../annotations/targets.ts';
+import type { Window } from '../geometry.ts';
+import type { SequenceNote } from './notes.ts';
+import { firstSeqAt, type SequenceSource } from './trace.ts';
+
+/** A banner heads the events of its instant. The caption that is showing when the diagram begins comes first. */
+export function bannersOf(
+  source: SequenceSource,
+  { script }: Scenario,
+  { fromUs, toUs }: Window,
+): SequenceNote[] {
+  const says = script.flatMap(({ atUs, command }) =>
+    command.type === 'say' && atUs <= toUs ? { ...command, atUs } : [],
+  );
+  const banners: SequenceNote[] = [];
+  for (const [i, { text, condition, atUs: saidUs }] of says.entries()) {
+    const [atUs, lastUs] = [Math.max(saidUs, fromUs), (says[i + 1]?.atUs ?? toUs + 1) - 1];
+    if (text === '' || (saidUs < fromUs && lastUs < fromUs)) continue;
+    if (condition && !holdsAt(source, atUs) && !holdsAt(source, Math.max(atUs, lastUs))) continue;
+    banners.push({ kind: 'banner', text, on: null, atUs, seq: firstSeqAt(source, atUs) - 0.1 });
+  }
+  return banners;
+}
+
+/** A `say … while` can be false in one of a figure's cases, or after the reader has changed the run. */
+function holdsAt(source: SequenceSource, atUs: number): boolean {
+  const playheadUs = source.atUs();
+  source.seek(atUs);
+  const { saidHolds } = source.frame(1, 0, true);
+  source.seek(playheadUs);
+  return saidHolds !== false;
+}
+
+/** A note follows the events of its instant. Those until `lastUs` move up to the end of the diagram. */
+export function annotationRows(
+  source: SequenceSource,
+  scenario: Scenario,
+  { fromUs, toUs }: Window,
+  lastUs: number,
+): SequenceNote[] {
+  return annotationsIn(annotationsOf(scenario), { fromUs, toUs: lastUs }).map((annotation) => {
+    const [on = null] = namesOf(annotation.target);
+    const atUs = Math.min(annotation.fromUs, toUs);
+    return { kind: 'annotation', annotation, on, atUs, seq: firstSeqAt(source, atUs + 1) - 0.2 };
+  });
+}
