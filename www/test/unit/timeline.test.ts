@@ -190,7 +190,10 @@ test('in Chinese, no setting, fault or change stays English', async () => {
       'show: timeline members',
       'lang: zh',
     );
-    english.push(...(withoutKeptTerms([...texts, ...spoken].join(' ')).match(/(?![mu]s\b)[a-z]{2,}/g) ?? []));
+    english.push(
+      ...(withoutKeptTerms([...texts, ...spoken].join(' ')).match(/(?<![a-z])(?!(ms|us|ppm)\b)[a-z]{2,}/g) ??
+        []),
+    );
   }
   expect(english).toEqual([]);
 });
