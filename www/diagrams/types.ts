@@ -92,6 +92,8 @@ export interface Ui {
   readonly isOnStage: boolean;
   /** Whether the picture will never move. Then it has no playhead, and keeps no room for what comes later. */
   readonly isStill?: boolean;
+  /** Other moments of the same figure, such as the stills of a storyboard. The logs have just enough columns for all. */
+  readonly series?: readonly Frame[];
   /** Each server shows its value of this key where it has room. */
   readonly latestKey?: string | undefined;
   /** Whether a value or lease in the spotlight takes the place of another label, so that no server moves. */

@@ -3,6 +3,7 @@
 import { isInitialEntry } from '../../explain/operation.ts';
 import type { Frame, LogCell } from '../../generated/engine.ts';
 import { clamp } from '../geometry.ts';
+import { summarizeBySide } from '../large-clusters.ts';
 import { textWidth } from '../text-size.ts';
 import type { Ui } from '../types.ts';
 import { entryText } from './entries.ts';
@@ -56,8 +57,20 @@ const FEW_COLUMNS = { count: 3, scale: 0.85 };
 const STILL_COLUMN = 76;
 
 export function columnsFor(frame: Frame, demands: Demands): Columns {
+  const { ui } = demands;
+  if (ui.series) {
+    const others = ui.series.flatMap((one) => summarizeBySide(one, ui).servers);
+    const all = { ...frame, servers: [...frame.servers, ...others] };
+    const shared = usedColumns(all, { ...demands, lastIndex: lastIndexOf(all) });
+    // Of logs that are too long for that, each moment shows its own end.
+    if (shared.from === 1 || !ui.logFollows) return shared;
+  }
+  return ui.isStill ? usedColumns(frame, demands) : fittingColumns(frame, demands);
+}
+
+/** Leaves out the empty columns, and widens the others. */
+function usedColumns(frame: Frame, demands: Demands): Columns {
   const columns = fittingColumns(frame, demands);
-  if (!demands.ui.isStill) return columns;
   const marked = demands.hasIndexes ? frame.servers.flatMap(({ progress }) => progress) : [];
   const last = Math.max(lastIndexOf(frame), ...demands.subjects, ...marked.map((one) => one.nextIndex));
   const count = clamp(last + 1 - columns.from, 1, columns.count);

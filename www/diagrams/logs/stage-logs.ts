@@ -195,7 +195,8 @@ function withCounts(
     ({ leader }) => !removed?.some(({ server }) => server === leader),
   );
   // A picture that moves keeps the room, so that a count does not shift its columns.
-  if (counts.length > 0 || (isCounting && ui.isOnStage && !ui.isStill)) {
+  const keepsRoom = ui.isStill ? ui.series?.some((one) => leadersCounts(one, ui).length > 0) : ui.isOnStage;
+  if (counts.length > 0 || (isCounting && keepsRoom)) {
     const plan = planWith(COUNT_WIDTH);
     // A figure's text must not shrink.
     if (!ui.appearance || plan.needed <= ui.size.logs.width) return { plan, counts };

@@ -1,17 +1,16 @@
 // Messages about fields of a figure that are valid alone, but make no sense together or in this scenario.
 
 import { isClickable, timeOf } from '../../diagrams/show.ts';
-import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
-import { hasSteps } from '../../engine/scenario.ts';
 import type { Scene } from '../../scene/scene.ts';
 import { changesStart, type FigurePicture, hasInputs, isStoryboard } from './outline.ts';
-import { maxStills, storyboardStops } from './storyboard.ts';
+import { maxStills } from './storyboard.ts';
 
 interface Planned {
   readonly pictures: readonly FigurePicture[];
   readonly tables: readonly FigurePicture[];
-  readonly range: Ui['window'];
+  readonly stillCount: number;
+  readonly isInSteps: boolean;
   readonly hasClients: boolean;
 }
 
@@ -19,7 +18,7 @@ export function senselessFields(scene: Scene, session: SessionView, planned: Pla
   const { pictures, tables, hasClients } = planned;
   const { rerun, cases, slider, buttons, serverClick, readouts, hide } = scene;
   const { protocol, servers, clients } = session.scenario();
-  const messages = scene.storyboard ? storyboardMessages(scene, session, planned) : [];
+  const messages = scene.storyboard ? storyboardMessages(scene, planned) : [];
   const say = (message: string) => messages.push(message);
   if (rerun && !slider && !buttons?.some(changesStart))
     say('“rerun” needs a slider, or a button with set, on, off, preset or reseed.');
@@ -43,24 +42,19 @@ export function senselessFields(scene: Scene, session: SessionView, planned: Pla
 
 function storyboardMessages(
   scene: Scene,
-  session: SessionView,
-  { pictures, tables, range }: Planned,
+  { pictures, tables, stillCount: length, isInSteps }: Planned,
 ): string[] {
   if (!isStoryboard(scene)) {
-    const other = scene.cases
-      ? '“cases”'
-      : hasInputs(scene)
-        ? 'buttons, a slider or “server-click”'
-        : '“rerun”';
+    const other = hasInputs(scene) ? 'buttons, a slider or “server-click”' : '“rerun”';
     return [`A storyboard shows stills of one run, so it cannot have ${other}.`];
   }
+  if (scene.cases && !isInSteps) return ['A storyboard cannot have “cases”, unless its scenario has steps.'];
   const unfit = tables[0] ?? pictures.find((name) => name === 'chart' || timeOf(name) === 'none');
   if (unfit) return [`A storyboard cannot show “${unfit}”.`];
-  const scenario = session.scenario();
-  const { length } = storyboardStops(scenario, range);
-  const most = maxStills(scenario);
+
+  const most = maxStills(isInSteps);
   if (length >= 1 && length <= most) return [];
-  if (length > most && hasSteps(scenario))
+  if (length > most && isInSteps)
     return [
       `A storyboard has at most ${most} stills, but these steps give ${length}. Choose some with “say” or “start”.`,
     ];

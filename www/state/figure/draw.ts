@@ -58,8 +58,10 @@ export function drawFigure(
 }
 
 /** As few rows as fit, and then as evenly filled as possible. */
-function columnCount({ cases, paintings }: FigurePlan, panels: number, width: number): number {
-  if (cases.length > 0 && !paintings.every(({ isUpright }) => isUpright)) return 1;
+function columnCount({ cases, paintings, lockstep }: FigurePlan, panels: number, width: number): number {
+  // Cases with steps are stories of their own, so their logs need not line up.
+  const standsBeside = ({ isUpright, column }: NamedPainting) => isUpright || (lockstep && column === 'side');
+  if (cases.length > 0 && !paintings.every(standsBeside)) return 1;
   const leastWidth = Math.max(...paintings.map(({ leastWidth = PANEL_WIDTH }) => leastWidth));
   const most = clamp(Math.floor((width + PADDING) / (leastWidth + PADDING)), 1, panels);
   return Math.ceil(panels / Math.ceil(panels / most));

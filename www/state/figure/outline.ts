@@ -30,8 +30,7 @@ export function isTimeless(scene: Scene): boolean {
 }
 
 /** Otherwise the figure does without `storyboard`, and says why. */
-export const isStoryboard = (scene: Scene): boolean =>
-  scene.storyboard && !scene.rerun && !scene.cases && !hasInputs(scene);
+export const isStoryboard = (scene: Scene): boolean => scene.storyboard && !scene.rerun && !hasInputs(scene);
 
 /** With `controls="none"`, a figure that moves still has its pause button. */
 export const hasPlayButton = (scene: Scene): boolean =>

@@ -14,6 +14,7 @@ import { coloursOf } from '../sentence-colours.ts';
 import { spotlightOf } from '../spotlight.ts';
 import type { SizedDrawing } from './painters.ts';
 import type { FigurePlan, NamedPainting } from './plan.ts';
+import { tidied } from './stops.ts';
 import { stageFrame } from './storyboard.ts';
 
 export interface Panel {
@@ -34,13 +35,15 @@ export function panelsOf(plan: FigurePlan, moment: ToldMoment): { panels: Panel[
     ...moment.ui,
     appearance: plan.appearance,
     isOnStage: true,
+    ...(plan.series.length > 0 && { series: plan.series }),
     // Only automatic narration explains the marks of a violation.
     ...(moment.story?.isOwn && { highlight: NO_HIGHLIGHT }),
   };
   if (plan.stills.length > 0) return { panels: stillPanels(plan, ui), sentence: { text: '' } };
   if (plan.cases.length > 0) return casePanels(plan, ui);
   const sentence = sentenceOf({ ...moment, ui });
-  const panel = { title: '', frame: moment.frame, paintings: plan.paintings };
+  const frame = ui.motion ? moment.frame : tidied(moment.frame, plan.scenario);
+  const panel = { title: '', frame, paintings: plan.paintings };
   return { panels: [{ ...panel, ui: { ...ui, spotlight: spotlightOf(sentence) } }], sentence };
 }
 
@@ -58,12 +61,14 @@ function told(frame: Frame, playheadUi: Ui, text: string): { ui: Ui; sentence: S
   return { ui: { ...ui, spotlight: spotlightOf(sentence) }, sentence };
 }
 
-function stillPanels({ stills, paintings }: FigurePlan, playheadUi: Ui): Panel[] {
-  return stills.map(({ frame, text, isSilent }, i) => {
+function stillPanels({ stills }: FigurePlan, playheadUi: Ui): Panel[] {
+  return stills.map(({ frame, label, text, isSilent, paintings }, i) => {
     const { ui, sentence } = told(frame, { ...playheadUi, isStill: true }, text);
     const letter = `(${String.fromCharCode('a'.charCodeAt(0) + i)})`;
-    const colours = sentence.colours?.length ? coloursOf(`${letter} ${text}`, frame, ui) : [];
-    return { title: isSilent ? letter : `${letter} ${sentence.text}`, colours, frame, ui, paintings };
+    const caption = [label, isSilent ? '' : text].filter((part) => part !== '').join(': ');
+    const title = `${letter} ${caption}`.trim();
+    const colours = sentence.colours?.length ? coloursOf(title, frame, ui) : [];
+    return { title: withNames(ui, title), colours, frame, ui, paintings };
   });
 }
 
@@ -71,19 +76,20 @@ function stillPanels({ stills, paintings }: FigurePlan, playheadUi: Ui): Panel[]
 function casePanels(plan: FigurePlan, playheadUi: Ui): { panels: Panel[]; sentence: Sentence } {
   const cases = plan.cases.map(({ label, session, scenario, paintings }, i) => {
     session.seek(plan.lockstep?.timeIn(i, playheadUi.atUs) ?? playheadUi.atUs);
-    const caption = stepCaptionAt(scenario, session.atUs()) ?? '';
-    const result = withNames(plan, caption);
-    const frame = stageFrame(session, playheadUi.logFollows ? null : playheadUi.logFrom);
+    const frame = tidied(stageFrame(session, playheadUi.logFollows ? null : playheadUi.logFrom), scenario);
+    const candidates = [stepCaptionAt(scenario, session.atUs()), frame.said];
+    const caption = candidates.find((text) => text && plan.results.includes(withNames(plan, text))) ?? '';
     return {
-      result: plan.results.includes(result) ? result : '',
+      result: withNames(plan, caption),
       title: withNames(plan, label),
-      colours: coloursOf(caption, frame, plan),
+      colours: caption === frame.said ? [] : coloursOf(caption, frame, plan),
       frame,
       paintings,
     };
   });
   const isTrue = plan.sentences.length > 0 && cases.every(({ frame }) => frame.saidHolds !== false);
-  const text = (isTrue && cases[0]?.frame.said) || '';
+  const isShared = !cases.some(({ frame }) => plan.results.includes(withNames(plan, frame.said ?? '')));
+  const text = (isTrue && isShared && cases[0]?.frame.said) || '';
   const panels = cases.map((one) => ({ ...one, ...told(one.frame, playheadUi, text) }));
   return { panels, sentence: panels[0]?.sentence ?? { text } };
 }

@@ -33,8 +33,8 @@ import {
 import { type Pacing, pacingOf } from './pacing.ts';
 import { type FigureRoom, layersAfter, type Painters, type Painting, type PaintRequest } from './painters.ts';
 import { paintReadouts } from './readouts.ts';
-import { type Route, routeOf } from './stops.ts';
-import { type Still, stillsOf } from './storyboard.ts';
+import { type Route, routeOf, saidStops } from './stops.ts';
+import { frameAt, maxStills, type Still, stillsOf, storyboardStops } from './storyboard.ts';
 import type { Variation } from './variation.ts';
 
 export interface NamedPainting extends Painting {
@@ -44,6 +44,10 @@ export interface NamedPainting extends Painting {
 export interface PaintedCase extends OpenCase {
   readonly paintings: readonly NamedPainting[];
   readonly scenario: Scenario;
+}
+
+export interface PaintedStill extends Still {
+  readonly paintings: readonly NamedPainting[];
 }
 
 export interface FigurePlan extends Route {
@@ -63,7 +67,11 @@ export interface FigurePlan extends Route {
   readonly cases: readonly PaintedCase[];
   /** Set if the cases have steps, unless the author's clip ties them to one time. */
   readonly lockstep: Lockstep | null;
-  readonly stills: readonly Still[];
+  readonly stills: readonly PaintedStill[];
+  /** The moments from which the logs take their columns. Empty if the run may go on. */
+  readonly series: readonly Frame[];
+  /** That of the playhead's run. */
+  readonly scenario: Scenario;
   readonly appearance: Appearance;
   readonly room: FigureRoom;
   /** The author's sentences within the clip. */
@@ -145,28 +153,26 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
     toUs: Math.max(...scenarios.map(({ endUs }) => endUs)),
   };
   const hasClients = scenarios.some((one) => usesClients(scene, one));
-  const appearance = appearanceFor(scene, scenario, hasClients);
+  const isInSteps = scenarios.some(hasSteps);
   const stated = statedPictures(scene);
   const pictures =
     stated.length > 0
       ? stated
-      : (options.pictures ??
-        defaultPictures(frame, hasClients || scenarios.some(hasSteps) || hasNoteOnEntries(scenario)));
+      : (options.pictures ?? defaultPictures(frame, hasClients || isInSteps || hasNoteOnEntries(scenario)));
   const tables = pictures.filter(isPictureName).filter((name) => painters.get(name)?.paint === 'table');
-  for (const message of senselessFields(scene, session, { pictures, tables, range, hasClients }))
-    errors.add(message);
+  const stops = isStoryboard(scene) ? storyboardStops(session, planning.cases, range) : [];
+  const planned = { pictures, tables, hasClients, isInSteps, stillCount: stops.length };
+  for (const message of senselessFields(scene, session, planned)) errors.add(message);
 
-  const stills = isStoryboard(scene) ? yield* stillsOf(session, range, scene) : [];
-  const request = {
-    range,
-    appearance,
-    hasCluster: pictures.includes('cluster'),
-    ...(stills.length > 0 && { stills: stills.map((still) => still.frame) }),
-  };
-  const cases = yield* paintCases(planning, pictures, request);
+  const moments = yield* stillsOf(stops.slice(0, maxStills(isInSteps)), scene);
+  const appearance = appearanceFor(scene, scenario, hasClients, moments);
+  const request = { range, appearance, hasCluster: pictures.includes('cluster') };
+  const stills = yield* paintStills(planning, moments, pictures, request);
+  const cases = stills.length > 0 ? [] : yield* paintCases(planning, pictures, request);
+  const panels = [...cases, ...stills];
   const paintings =
-    cases.length > 0
-      ? cases.flatMap((one) => one.paintings)
+    panels.length > 0
+      ? [...new Set(panels.flatMap((one) => one.paintings))]
       : yield* paintRun(planning, session, pictures, request);
   const times = timesOf(scene, scenarios, paintings, statedClip, frame);
   const { fromUs, toUs } = times;
@@ -176,21 +182,23 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
   return {
     ...times,
     ...(yield* playbackOf(planning, scenarios, times)),
-    results: shownResults(scene, cases.length > 0 ? scenarios.slice(1) : scenarios, range).map((text) =>
-      withNames({ appearance }, text),
-    ),
+    results: shownResults(scene, scenarios, range).map((text) => withNames({ appearance }, text)),
     pictures,
     paintings,
     tables,
     cases,
     stills,
+    series:
+      isInSteps && stills.length === 0
+        ? yield* lastFrames(planning, range.toUs)
+        : stills.map((still) => still.frame),
+    scenario,
     appearance,
     room: {
       frame: withMostServers(largest, scene),
       annotations: scenarios.map((one) => annotatedPeriods(one, range)).filter(({ length }) => length > 0),
-      partitions: scenarios
-        .flatMap((one) => inForce(one, ['partition', 'heal'], fromUs, toUs))
-        .flatMap((one) => (one.type === 'partition' ? [one.groups.map((group) => [...group])] : [])),
+      partitions:
+        stills.length > 0 ? stills.map((still) => still.frame.groups) : partitionsIn(scenarios, times),
     },
     sentences: said.flatMap((one) =>
       one.type === 'say' && one.text !== '' ? withNames({ appearance }, one.text) : [],
@@ -271,16 +279,23 @@ function timesOf(
 /** An author's own narration leaves out all but the step at which the run stops. */
 function shownResults(
   scene: Scene,
-  scenarios: readonly Scenario[],
+  [base, ...cases]: Scenarios,
   { fromUs, toUs }: PaintRequest['range'],
 ): string[] {
   if (scene.narration === 'none' || isTimeless(scene)) return [];
-  const shown = scenarios
+  const shown = (cases.length > 0 ? cases : [base])
     .flatMap(stepSentences)
     .filter(
       ({ atUs, kind }) => fromUs <= atUs && atUs <= toUs && (kind === 'stopped' || !hasOwnStory(scene)),
     );
-  return [...new Set(shown.map(withAside))];
+  // What only one case says stands below that case.
+  const saidIn = (one: Scenario) => saidStops(one, { fromUs, toUs }).map(({ text }) => text);
+  const shared = saidIn(base);
+  const own = cases
+    .filter(hasSteps)
+    .flatMap(saidIn)
+    .filter((text) => !shared.includes(text));
+  return [...new Set([...shown.map(withAside), ...own])];
 }
 
 /** The author's clip, as far as the scenario lasts. */
@@ -320,6 +335,29 @@ function* paintCases(
       scenario: session.scenario(),
       paintings: yield* paintRun(planning, session, pictures, ofCase),
     });
+  }
+  return painted;
+}
+
+function* lastFrames({ session, cases, scene }: Planning, toUs: number): Sliced<Frame[]> {
+  const frames: Frame[] = [];
+  for (const one of cases.length > 0 ? cases : [{ session }])
+    frames.push(yield* frameAt(one.session, toUs, scene.logFrom));
+  return frames;
+}
+
+function* paintStills(
+  planning: Planning,
+  stills: readonly Still[],
+  pictures: readonly FigurePicture[],
+  request: Request,
+): Sliced<PaintedStill[]> {
+  const painted: PaintedStill[] = [];
+  for (const session of new Set(stills.map((still) => still.session))) {
+    const own = stills.filter((still) => still.session === session);
+    const ofRun = { ...request, stills: own.map(({ frame }) => frame) };
+    const paintings = yield* paintRun(planning, session, pictures, ofRun);
+    for (const still of own) painted.push({ ...still, paintings });
   }
   return painted;
 }
@@ -369,7 +407,14 @@ const usesClients = ({ buttons }: Scene, scenario: Scenario): boolean =>
   ) ||
   (buttons ?? []).some(({ action }) => /\b(C\d|CLIENT|put|get|del)\b/.test(action));
 
-function appearanceFor(scene: Scene, scenario: Scenario, hasClients: boolean): Appearance {
+function appearanceFor(
+  scene: Scene,
+  scenario: Scenario,
+  hasClients: boolean,
+  stills: readonly Still[],
+): Appearance {
+  const layers = new Set(layersAfter('cluster', scene.pictures ?? []));
+  if (stills.some(({ needsLinks }) => needsLinks)) layers.add('links');
   const hide = scene.hide ?? [];
   return appearanceOf({
     names: { ...Object.fromEntries(serverNames(scenario)), ...scene.names },
@@ -377,7 +422,7 @@ function appearanceFor(scene: Scene, scenario: Scenario, hasClients: boolean): A
     lang: scene.lang ?? '',
     labels: scene.labels ?? {},
     hide: hasClients || layoutOf(scene) !== 'figure' ? hide : [...hide, 'clients'],
-    show: layersAfter('cluster', scene.pictures ?? []),
+    show: [...layers],
   });
 }
 
@@ -406,6 +451,11 @@ function withMostServers(frame: Frame, { slider }: Scene): Frame {
   while (first && servers.length < most) servers.push({ ...first, id: serverName(servers.length + 1) });
   return { ...frame, servers };
 }
+
+const partitionsIn = (scenarios: Scenarios, { fromUs, toUs }: Times): Frame['groups'][] =>
+  scenarios
+    .flatMap((one) => inForce(one, ['partition', 'heal'], fromUs, toUs))
+    .flatMap((one) => (one.type === 'partition' ? [one.groups.map((group) => [...group])] : []));
 
 /** The commands of these types that are in force at some moment of a clip. Each replaces the one before. */
 function inForce(

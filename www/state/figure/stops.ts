@@ -6,7 +6,7 @@ import { hasSteps } from '../../engine/scenario.ts';
 import { type Sliced, simulate } from '../../engine/sliced.ts';
 import { resultSentence, withAside } from '../../explain/steps/results.ts';
 import { StoryTeller } from '../../explain/steps.ts';
-import type { Scenario } from '../../generated/engine.ts';
+import type { Frame, MessageFrame, Scenario } from '../../generated/engine.ts';
 
 export interface Stop {
   readonly atUs: number;
@@ -113,4 +113,18 @@ export function neighbourUs({ stops, firstUs }: Route, atUs: number, by: 1 | -1)
   const shownUs = Math.min(atUs, stops.at(-1)?.atUs ?? 0);
   if (shownUs <= firstUs) return null;
   return stops.findLast((stop) => stop.atUs < shownUs)?.atUs ?? firstUs;
+}
+
+/** Between two steps, this leaves out the fading traces of lost messages, and the requests that belong to the next step. */
+export function tidied(frame: Frame, { steps }: Scenario): Frame {
+  const { atUs } = frame;
+  const step = steps.findLast(({ result }) => result && result.fromUs <= atUs && result.fromUs < result.toUs);
+  const endedUs = step?.result?.toUs ?? Infinity;
+  if (atUs < endedUs) return frame;
+  // `until` leaves a message halfway. A new leader's first entries have hardly left.
+  const isUnderWay = ({ sentUs, arrivesUs }: MessageFrame) => endedUs - sentUs > (arrivesUs - sentUs) / 3;
+  const messages = frame.messages.filter(
+    (one) => one.kind !== 'AppendEntries' || one.heldUs !== null || isUnderWay(one),
+  );
+  return { ...frame, lost: [], messages };
 }

@@ -109,6 +109,23 @@ test('controls="none" offers no Heal', async ({ page }) => {
   await expect(page.locator('.heal')).toBeHidden();
 });
 
+test('Back and Next take keys only with the focus, and have methods', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.setViewportSize({ width: 680, height: 400 }); // the figure fills the window
+  const element = await post(page, 'controls="steps"');
+  const counter = page.locator('.figure-stops span');
+  const call = (name: 'next' | 'previous') =>
+    element.evaluate((one: HTMLElementTagNameMap['raft-playground'], method) => one[method](), name);
+  for (const key of ['PageDown', 'ArrowRight', ' ']) await page.keyboard.press(key);
+  expect([await call('previous'), await call('next'), await call('next')]).toEqual([false, true, false]);
+  await page.getByRole('button', { name: 'Back', exact: true }).click();
+  await expect(counter).toHaveText('1 of 2');
+  await page.keyboard.press('ArrowRight');
+  await expect(counter).toHaveText('2 of 2');
+  await expect(page.getByRole('link', { name: 'Open in' })).toHaveAttribute('href', /seen=2/);
+  expect(await accessibilityProblems(page)).toEqual([]);
+});
+
 test('cases and a storyboard can be prerendered', async () => {
   const ahead: typeof import('../../embed/types/first-picture.d.ts') = await import(
     pathToFileURL(`${SITE}/embed/first-picture.js`).href
@@ -117,6 +134,7 @@ test('cases and a storyboard can be prerendered', async () => {
     ahead.firstPicture({ text: readFileSync(`examples/figures/${name}.raft`, 'utf8') });
   expect(await drawn('four-systems')).toMatch(/>Databend<.*>Another run</s);
   expect(await drawn('figure-8')).toContain('(d) S5 wins');
+  expect(await drawn('talk')).toMatch(/>Back<.*>Next<.*>1 of 20</s);
 });
 
 test('a prerendered figure has the height of the live one', async ({ page }) => {

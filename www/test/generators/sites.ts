@@ -122,10 +122,16 @@ export const siteOf = (name: string): string =>
  * Builds a page from the Markdown of each post.
  *
  * @param urls the real URLs, by the placeholders that the examples have instead
+ * @param site its name for `siteOf`, if a generator builds several
  */
-export function buildSite(name: string, posts: Record<string, string>, urls: Record<string, string>): void {
+export function buildSite(
+  name: string,
+  posts: Record<string, string>,
+  urls: Record<string, string>,
+  site = name,
+): void {
   const { example, posts: directory, command, adapt = String } = GENERATORS[name] as Generator;
-  const folder = dirname(siteOf(name));
+  const folder = dirname(siteOf(site));
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(join(folder, directory), { recursive: true });
   if (existsSync(join(EXAMPLES, example))) cpSync(join(EXAMPLES, example), folder, { recursive: true });

@@ -2,10 +2,12 @@
 
 // Back and Next: where a figure stops, and how it gets there.
 
+import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { shownOp } from '../../diagrams/cluster/client.ts';
 import { hasTurn, isInDeck } from '../../embed/slides.ts';
 import { readFigure } from '../../export/headless/read-figure.ts';
+import { drawFigure } from '../../state/figure/draw.ts';
 import { panelsOf } from '../../state/figure/panels.ts';
 import { advance } from '../../state/pace.ts';
 import { element, opened } from '../drawn-figure.ts';
@@ -175,6 +177,11 @@ describe('cases', () => {
     expect(page.plan()).toMatchObject({ lockstep: null, hasStopButtons: false, errors: [] });
   });
 
+  test('have their own sentences below them', async () => {
+    const page = await figure(`#| cases: 1: crash A; say "Left."\n#| cases: 2: crash B\n${TOLD}`, 'at="end"');
+    expect([page.sentence(), ...results(page)]).toEqual(['', 'Left.', 'B crashes.']);
+  });
+
   test('reach each sentence together', async () => {
     const page = await figure(TOLD, 'cases="Near: set latency 1ms\nFar: set latency 30ms"');
     expect(shown(page)).toBe('1 of 2: One.');
@@ -184,6 +191,47 @@ describe('cases', () => {
       'Two.',
     ]);
   });
+});
+
+describe('a storyboard', () => {
+  test('shows the endings of its cases after the shared stops', async () => {
+    const page = await figure(readFileSync('examples/figures/figure-8-both-endings.raft', 'utf8'));
+    const { panels } = panelsOf(page.plan(), page.view());
+    const logs = panels.map(({ frame }) =>
+      frame.servers.map(({ log }) => log.map(({ term }) => term).join('')).join(' '),
+    );
+    expect(logs).toEqual([
+      '12 12 1 1 1',
+      '12 12 1 1 13',
+      '124 12 12 1 13',
+      '13 13 13 13 13',
+      '124 124 124 1 13',
+    ]);
+    expect(panels[4]?.title).toMatch(/^\(e\) Or: S1 first/);
+  });
+
+  test('keeps its servers and entries in place during a partition', async () => {
+    const page = await figure('leader S1\nisolate S2\nput x=1\nput x=2 to nobody\nheal', 'storyboard');
+    const { pictures } = drawFigure(page.plan(), page.view(), 680);
+    const places = pictures.flatMap(({ servers }) => (servers ? JSON.stringify(servers) : []));
+    expect(places).toEqual(Array(5).fill(places[0]));
+    expect(page.plan().stills.map(({ frame }) => frame.cuts.length)).toEqual([0, 8, 8, 8, 0]);
+    const grids = Array.from(page.root.querySelectorAll('.logs'), (logs) =>
+      Array.from(logs.querySelectorAll('.logs > g, .log-row'), (row) => row.getAttribute('transform')),
+    );
+    expect(grids[0]).toHaveLength(6);
+    expect(grids).toEqual(Array(5).fill(grids[0]));
+  });
+});
+
+test.each([
+  ['elect S1 by S2 S3', 0],
+  ['leader S1\nput x=1 to S2 until AppendEntries', 1],
+])('after %j, the picture has %i entries on their way, and no lost messages', async (text, count) => {
+  const page = await figure(text, 'at="end"');
+  const frame = panelsOf(page.plan(), page.view()).panels[0]?.frame;
+  expect(frame?.messages.filter(({ entries, to }) => entries > 0 && to === 'S2')).toHaveLength(count);
+  expect(frame?.lost).toEqual([]);
 });
 
 test('a client shows its latest write, although an older one is still open', async () => {
