@@ -84,3 +84,18 @@ fn an_experiment_resolves_the_steps_for_each_case() {
     // Four trips and one sync.
     assert!(text.contains(" 402"), "{text}");
 }
+
+#[test]
+fn a_picture_of_steps_shows_the_last_result_and_the_notes() {
+    let text = "servers A B C; say \"First.\"; leader A; note B \"next in line\"; crash A";
+    let (status, svg) = raft(&["picture", text]);
+    assert_eq!(status, 0, "{svg}");
+    for words in ["next in line", "crashes", "no-op"] {
+        assert!(svg.contains(words), "{words}");
+    }
+    assert!(
+        !raft(&["picture", "--view", "space-time", text])
+            .1
+            .contains("crashes.")
+    );
+}

@@ -77,6 +77,8 @@ pub(super) struct Player {
     pub(super) unfinished: Option<Activity>,
     /// The messages that this step has left on their way, heartbeats aside.
     pub(super) left_in_flight: Vec<MessageId>,
+    /// The messages at which the latest `until` has stopped. The same `until` again means their next round.
+    pub(super) halfway: Vec<MessageId>,
     /// The clients that have a load.
     pub(super) loaded: Vec<ClientId>,
     /// What the current step has done on its own account.
@@ -104,6 +106,7 @@ impl Player {
             committed: Index(0),
             unfinished: None,
             left_in_flight: Vec::new(),
+            halfway: Vec::new(),
             loaded: Vec::new(),
             asides: Vec::new(),
             own_op: None,

@@ -5,6 +5,7 @@ use super::player::{Played, Player, Report};
 use super::words::missed;
 use raft_core::{Change, Index, Instant, NodeId, Rule};
 use raft_scenario::{Command, Procedure, Steering, StepOutcome, Storage, ToldStep, Until};
+use raft_sim::Transit;
 use raft_trace::Handling;
 
 impl Player {
@@ -214,6 +215,13 @@ impl Player {
             Some(message) => self.stop_halfway(message)?,
             None => self.report_on_early_end(&replication, until),
         };
+        let is_awaited = |transit: &Transit<'_>| until == Until::Halfway(transit.packet.kind());
+        self.halfway = self
+            .world()
+            .transits()
+            .filter(is_awaited)
+            .map(|transit| transit.id)
+            .collect();
         self.end_early(Activity::Replication(replication));
         Ok(report)
     }

@@ -70,7 +70,11 @@ impl Player {
                 return own.filter(|own| own.packet.kind() == kind).map(|own| own.id);
             }
         }
-        let found = self.arriving(&|transit| transit.packet.kind() == kind && transit.last_entry() >= least);
+        let found = self.arriving(&|transit| {
+            transit.packet.kind() == kind
+                && transit.last_entry() >= least
+                && !self.halfway.contains(&transit.id)
+        });
         found.map(|transit| transit.id)
     }
 
