@@ -116,6 +116,9 @@ export class Composer {
     if (prompt.isSingle) this.#continue(() => prompt.answer([id], typed));
     else open.chosen = toggled(open.chosen, id);
     this.#render();
+    // After a click with the mouse, typing goes on in the field.
+    if (matchMedia('(hover: hover)').matches && !this.#root.querySelector('button:focus-visible'))
+      this.#root.querySelector<HTMLElement>('.composer .long')?.focus();
   }
 
   /** Writes the line, or asks the next question. */

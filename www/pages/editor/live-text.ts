@@ -2,6 +2,7 @@
 
 import { isFieldLine } from '../../editor/field-lines.ts';
 import type { LineResult } from '../../editor/line-results.ts';
+import { parseStatements } from '../../editor/merge-edits.ts';
 import { isRefusal, resolveSteps } from '../../engine/engine.ts';
 import { prepare } from '../../engine/prepare.ts';
 import { startUsOf } from '../../engine/scenario.ts';
@@ -56,9 +57,15 @@ export class LiveText {
     });
   }
 
+  /** The engine refuses an empty text. Here it is a cluster that waits for its first step. */
+  get #text(): string {
+    const { text } = this.pane;
+    return parseStatements(text).length > 0 ? text : `${text}\nraft 1`;
+  }
+
   /** The reading of the text as it is now; `null` while it has errors, or has not been read. */
   get current(): Reading | null {
-    return this.reading?.text === this.pane.text ? this.reading : null;
+    return this.reading?.text === this.#text ? this.reading : null;
   }
 
   /** Shows a text that has just been put into the pane. */
@@ -118,7 +125,7 @@ export class LiveText {
   }
 
   async #run(signal: AbortSignal, errorPauseMs: number): Promise<void> {
-    const { text } = this.pane;
+    const text = this.#text;
     await untilAborted(resolving(text), signal);
     await prepare(text);
     signal.throwIfAborted();
@@ -131,6 +138,7 @@ export class LiveText {
     const reading = readingOf(text);
     this.reading = reading;
     this.error = null;
+    this.#changed();
     await this.#show(reading);
     // Those of a long timed run take seconds, and nothing else needs them.
     this.#showResults(reading, signal).catch((thrown) => this.#failed(thrown, signal));

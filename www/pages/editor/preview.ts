@@ -31,6 +31,7 @@ const [MARGIN, LEAST_RADIUS] = [6, 22];
 
 /** Leaves room for the sentence or the note that may follow the latest row. */
 const SCROLL_MARGIN = 60;
+const LEAST_SCALE = { editing: 0.72, presenting: 0.45 };
 
 export class FigurePreview extends RaftPlayground {
   static override readonly observedAttributes = [];
@@ -46,6 +47,7 @@ export class FigurePreview extends RaftPlayground {
   #knownUs = 0;
   #scrolledUs = -1;
   #moves = 0;
+  #loaded: Promise<void> | null = null;
 
   constructor() {
     super();
@@ -89,19 +91,25 @@ export class FigurePreview extends RaftPlayground {
       text === this.#text &&
       String([...overrides]) === String([...this.#overrides]) &&
       !this.figure?.isChanged;
-    const isFirst = move === 1;
     this.keepsPicture = true;
     [this.#text, this.#overrides] = [text, overrides];
-    if (!isOpen && !isFirst) {
-      await this.ready();
-      this.reopen();
-    }
-    await this.pause();
-    if (move === this.#moves && this.figure) await this.seek(choose(this.figure) / 1000);
+    // Only the first load must finish. After that, a new opening ends the one before.
+    this.#loaded ??= this.ready();
+    await this.#loaded;
+    if (!isOpen && move > 1) this.reopen();
+    await this.ready();
+    if (move !== this.#moves) return false;
+    // Unlike `seek`, this does not wait until an earlier, distant moment is reached.
+    this.act({ type: 'paused' });
+    if (this.figure) this.act({ type: 'scrubbed', atUs: choose(this.figure) });
+    await this.inOrder(() => {});
     if (move !== this.#moves) return false;
     this.#knownUs = this.atUs;
+    this.#scrolledUs = -1;
     this.keepsPicture = false;
-    this.renderNow();
+    // The editor's buttons need the servers of a new text at once. A mere move can wait for the next frame.
+    if (isOpen && this.frame) this.act({ type: 'paused' });
+    else this.renderNow();
     return true;
   }
 
@@ -123,7 +131,10 @@ export class FigurePreview extends RaftPlayground {
       viewModel,
       state: { ...this.state, page },
       dispatch: this.act,
-      overPictures: (pictures) => this.#serverButtons(pictures),
+      overPictures: (pictures) => {
+        this.#limitShrinking(pictures);
+        return this.#isPresenting ? null : this.#serverButtons(pictures);
+      },
     });
   }
 
@@ -159,11 +170,16 @@ export class FigurePreview extends RaftPlayground {
     box.scrollTop += ((Math.max(...bottoms) - bottom) * box.clientHeight) / height + SCROLL_MARGIN;
   }
 
+  /** Pictures that would not fit even if they shrank keep their size. An audience cannot scroll, so there they shrink further. */
+  #limitShrinking(pictures: readonly PlacedPicture[]): void {
+    const { page } = this.state;
+    const drawn = Math.max(0, ...pictures.map(({ box }) => box.y + box.height));
+    const height = drawn * Math.min(1, page.width / (this.#drawnWidth || 1));
+    const least = height * (this.#isPresenting ? LEAST_SCALE.presenting : LEAST_SCALE.editing);
+    this.style.setProperty('--least-height', `${least > page.height ? height : least}px`);
+  }
+
   #serverButtons(pictures: readonly PlacedPicture[]): unknown {
-    const height = Math.max(0, ...pictures.map(({ box }) => box.y + box.height));
-    const scale = Math.min(1, this.state.page.width / (this.#drawnWidth || 1));
-    this.style.setProperty('--drawn-height', `${height * scale}px`);
-    if (this.#isPresenting) return null;
     return pictures.map(({ box, panel, servers = [] }) =>
       servers.map(({ id, x, y, radius }) => {
         const r = Math.max(radius + MARGIN, LEAST_RADIUS);

@@ -99,7 +99,7 @@ export class StepOffers {
 
   #note(chosen: readonly string[]): StepPrompt {
     return {
-      question: 'Write a note. Click its server, or both ends of its link.',
+      question: 'Write a note on a server, or on the link between two.',
       field: { label: 'Note', value: '', isLong: true },
       choices: this.#ids(),
       chosen,

@@ -52,19 +52,21 @@ export function errorsOf(text: string): TextErrors | null {
   return results.size > 0 ? { results, places } : null;
 }
 
-const isTimed = (scenario: Scenario): boolean =>
-  !hasSteps(scenario) && (scenario.script.length > 0 || scenario.protocol !== 'raft');
+const isTimed = (scenario: Scenario, { clip, atUs }: StatedScene): boolean =>
+  !hasSteps(scenario) &&
+  (scenario.script.length > 0 || scenario.protocol !== 'raft' || Boolean(clip || atUs));
 
 /** The text must be valid. */
 export function readingOf(text: string): Reading {
   const scenario = parseScenario(text);
+  const scene = figureSceneOf(text);
   const doc = Text.of(text.split('\n'));
   const lines = hasSteps(scenario) ? stepLines(doc, scenario) : timedLines(doc, scenario);
   return {
     text,
     scenario,
-    scene: figureSceneOf(text),
-    isTimed: isTimed(scenario),
+    scene,
+    isTimed: isTimed(scenario, scene),
     names: serverNames(scenario),
     lines,
   };

@@ -32,7 +32,7 @@ export function* resultsOf(reading: Reading): Sliced<LineResults> {
   if (reading.isTimed) for (const [line, result] of yield* timedResults(reading)) add(line, result);
   for (const { line, message } of yield* warningsOf(reading.text)) {
     // A warning begins by quoting its line, which is right beside it here.
-    const text = message.replace(/^`[^`]*` /, '').replace(/`([^`]*)`/g, '“$1”');
+    const text = message.replace(/^`[^`]*` (at [\d.\s]+\S+ )?(was )?/, '').replace(/`([^`]*)`/g, '“$1”');
     if (results.get(line)?.look !== 'failed') results.set(line, { text, look: 'warning' });
   }
   return results;

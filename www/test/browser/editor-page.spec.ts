@@ -120,7 +120,9 @@ freshTest('without storage the editor says so, and a reload still keeps the text
     };
   });
   await openEditor(page);
-  await write(page, 'leader S2');
+  await write(page, '# Nothing yet');
+  await press(page, 'Server S2');
+  await page.getByRole('menuitem', { name: 'Make leader' }).click();
   await expect(page.getByRole('alert')).toContainText('no space to store your draft');
   await page.reload();
   await expect(sentence(page)).toContainText('S2 wins');

@@ -72,7 +72,7 @@ function playbackOf(kind: PictureName, draft: FigureDraft): DraftChanges {
 /** The figure's text after its author has chosen a kind. */
 export async function asKind(draft: FigureDraft, survey: RunSurvey, kind: Kind): Promise<string> {
   if (kind !== 'storyboard') {
-    const pictures = kind === 'cluster' ? usualPictures(survey) : [kind];
+    const pictures = kind === 'cluster' ? usualPictures(survey, draft.story !== null) : [kind];
     const changes = withPictures(draft, survey, { pictures, storyboard: false });
     return changedText(draft, { ...changes, ...playbackOf(kind, draft) });
   }

@@ -43,7 +43,7 @@ export class OptionsPanel {
     const live = this.#live;
     const { draft, survey } = optionValues(reading);
     // A control that was drawn for an older text must not undo what has been typed since.
-    const write = (text: string) => live.pane.text === draft.text && live.pane.replace(text);
+    const write = (text: string) => live.current?.text === draft.text && live.pane.replace(text);
     const edit = (changes: DraftChanges) =>
       write(changedText(draft, { ...this.#withPlayback(draft, changes), ...changes }));
     const toggleMore = () => {
