@@ -68,7 +68,7 @@ export type Refused = ParseErrorFrame | { readonly message: string };
 
 export const ENGINE = new Lazy<Engine>(async () => {
   const { default: wasm } = await import('./wasm-url.ts');
-  await init({ module_or_path: downloadEngine(wasm) });
+  await init({ module_or_path: await downloadEngine(wasm) });
   return FUNCTIONS;
 });
 
