@@ -39,6 +39,8 @@ pub const SAY: usize = 280;
 pub const NOTE: usize = 60;
 /// Notes that show at once.
 pub const NOTES: usize = 6;
+/// Notes in a text. A figure places all of them before its first picture.
+pub const ALL_NOTES: usize = 200;
 /// Characters of a key or value.
 pub const WORD: usize = 32;
 /// Terms in an expected log.

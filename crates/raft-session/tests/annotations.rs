@@ -75,6 +75,7 @@ fn mistakes_name_their_line() {
             1,
             "at most 6 notes",
         ),
+        (six("").repeat(40), 201, "at most 200 notes"),
         ("note S1 S2 \"x\"".into(), 1, "only one target"),
         ("note S1 behind".into(), 1, "quotes"),
         ("note log \"x\"".into(), 1, "S2:4..5"),

@@ -23,6 +23,10 @@ impl Parser<'_> {
         let (text, token) = self.cursor.quoted()?;
         if !text.is_empty() {
             limited(token, &text, limits::NOTE)?;
+            self.annotation_count += 1;
+        }
+        if self.annotation_count > limits::ALL_NOTES {
+            return Err(token.unexpected(format!("at most {} notes in a text", limits::ALL_NOTES)));
         }
         Ok(Command::Annotate(target, text.into()))
     }

@@ -63,6 +63,7 @@ pub(crate) struct Parser<'a> {
     pub(crate) cases: Cases,
     /// The notes that show after the steps so far.
     pub(super) annotations: ShownAnnotations,
+    pub(super) annotation_count: usize,
     /// Why `leader` cannot stand for a server here. `None`: it can.
     pub(crate) no_leader: Option<&'static str>,
     /// The time of the line that is being parsed.
@@ -125,6 +126,7 @@ impl<'a> Parser<'a> {
             varied: VaryLine::default(),
             cases: Cases::default(),
             annotations: ShownAnnotations::default(),
+            annotation_count: 0,
             no_leader: Some(NO_COMMAND),
             time: LAST,
             added_servers: Vec::new(),
