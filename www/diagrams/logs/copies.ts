@@ -11,7 +11,7 @@ import { columnAt, label, translate } from './grid.ts';
 import { FONT_SIZE, type LogLayer } from './rows.ts';
 
 /** The room that a count needs after the last entry of its leader. */
-export const COUNT_WIDTH = 46;
+export const COUNT_WIDTH = 43;
 
 export interface ConfirmedCopies {
   readonly leader: string;
@@ -79,7 +79,7 @@ export const countsLayer = (counts: readonly ConfirmedCopies[]): LogLayer => ({
       : [[said, fraction]];
     const texts = lines.map((ways, i) =>
       label(
-        fitted(ways, COUNT_WIDTH),
+        fitted(ways, COUNT_WIDTH + 2),
         { x: 0, y: FONT_SIZE * (i + 0.5 - lines.length / 2) },
         FONT_SIZE,
         'count',

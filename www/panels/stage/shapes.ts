@@ -21,7 +21,7 @@ const shape = (width: number, height: number, zoom: number): Shape => ({
 export type Shapes = Readonly<Record<'cluster' | 'logs', readonly Shape[]>>;
 
 /** The logs of a wide page have room for ten entries. */
-export const WIDE_LOGS: Size = { width: 508, height: 236 };
+export const WIDE_LOGS: Size = { width: 510, height: 236 };
 
 export const STORY_SHAPES: Shapes = {
   cluster: [

@@ -39,7 +39,8 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
   const all = [...(host.shadowRoot?.querySelectorAll('*') ?? [])].filter(
     (element) =>
       element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
-      !element.closest('.visually-hidden'),
+      // The line through a removed entry is meant to cross its text.
+      !element.closest('.visually-hidden, .removed > .strike'),
   );
   const ruler = new OffscreenCanvas(1, 1).getContext('2d') as OffscreenCanvasRenderingContext2D;
   /** Boxes may overlap by this much, because letters do not fill their corners. */

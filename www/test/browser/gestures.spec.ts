@@ -157,13 +157,15 @@ test('the focus stays on an action of the inspector, and in the inspector when t
   await leader(page).press('Enter');
   const inspector = page.getByRole('region', { name: 'Inspector', exact: true });
   const action = (name: string | RegExp) => inspector.getByRole('button', { name, exact: true });
-  await action(/^Write /).press('i');
+  await action('Pause').press('i');
   await expect(action('Heal')).toBeVisible();
-  await expect(action(/^Write /)).toBeFocused();
+  await expect(action('Pause')).toBeFocused();
   await action('Heal').press('Enter');
+  await expect(action('Split off')).toBeFocused();
+  await action('Pause').press('c');
   await expect(inspector).toBeFocused();
-  await action('Crash').press('Enter');
-  await expect(action('Restart')).toBeFocused();
+  await action('Restart').press('Enter');
+  await expect(action('Crash')).toBeFocused();
 });
 
 test('the buttons for notable events and the divider between two views work with the mouse', async ({

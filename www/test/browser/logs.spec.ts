@@ -96,10 +96,10 @@ for (const [width, height, entries] of [
 
 test('the lower edge of a leader’s card cuts no row', async ({ page }) => {
   await page.goto('./#raft+1/servers+9/0ms+timeout+S1/200ms+C1+put+x=1/view=stage/at=500ms/select=S1');
-  await expect(page.locator('.inspect-body tr')).toHaveCount(9);
+  await expect(page.locator('.follower-indexes tbody td')).toHaveCount(2 * 8);
   const cutRows = (body: Element) => {
     const { bottom } = body.getBoundingClientRect();
-    return [...body.querySelectorAll('tr, .tiles > div')].filter((row) => {
+    return [...body.querySelectorAll('.follower-indexes tr, .tiles > div')].filter((row) => {
       const box = row.getBoundingClientRect();
       return box.top < bottom - 1 && box.bottom > bottom + 1;
     }).length;
@@ -181,7 +181,8 @@ test('faults of servers are drawn, labelled and explained', async ({ page }) => 
   await server(page, /^S1, /).click();
   await expect(inspector).toContainText('−500 ms off');
   await expect(inspector).toContainText('voters S1, S2, S3, S4 and S5; learners S6');
-  await expect(inspector.getByRole('row', { name: /^S6 4 5 replicate 0/ })).toBeVisible();
+  for (const name of [/^nextIndex 5$/, /^matchIndex 4$/, /^S6 replicate 0/])
+    await expect(inspector.getByRole('row', { name })).toBeVisible();
   await server(page, /^S7, /).click();
   await expect(inspector).toContainText('not a member; voters');
 });
