@@ -1,6 +1,6 @@
 // What the page loads before the engine opens a scenario.
 
-import { programOf, type Session } from './engine.ts';
+import { isRefusal, programOf, resolveSteps, type Session } from './engine.ts';
 import { Lazy } from './lazy.ts';
 
 const PROGRAMS = new Lazy(async () => {
@@ -12,6 +12,26 @@ const PROGRAMS = new Lazy(async () => {
 /** Loads what runs programs if this scenario has one. `null`: the engine can open the scenario now. */
 export function prepare(text: string): Promise<unknown> | null {
   return PROGRAMS.value !== null || programOf(text) === null ? null : PROGRAMS.load();
+}
+
+/** Enough for an ordinary story, and less than a frame. */
+const SLICE_MS = 12;
+
+/** Like {@link prepare}, and plays the text's steps in slices. The engine remembers the result, so opening the text does not block the page. */
+export async function prepareInSlices(text: string, signal?: AbortSignal): Promise<void> {
+  let resolver: ReturnType<typeof resolveSteps> | undefined;
+  try {
+    resolver = resolveSteps(text);
+    while (resolver.runSome(SLICE_MS)) {
+      await new Promise((resolve) => setTimeout(resolve));
+      signal?.throwIfAborted();
+    }
+  } catch (thrown) {
+    if (signal?.aborted || !isRefusal(thrown)) throw thrown; // a mistake in the text is reported when it opens
+  } finally {
+    resolver?.free();
+  }
+  await prepare(text);
 }
 
 /** Calls `refused` with the reason if the program of this run takes too long, or has already. Returns a function that ends this. */

@@ -1,7 +1,7 @@
 // Makes links to a run. A link contains the scenario, the first digits of the run's fingerprint, and the scene.
 
 import { type Engine, parseScenario } from '../engine/engine.ts';
-import { prepare } from '../engine/prepare.ts';
+import { prepareInSlices } from '../engine/prepare.ts';
 import type { Scenario } from '../generated/engine.ts';
 import { scenarioText } from './catalog.ts';
 import { compress, decompress } from './link-compression.ts';
@@ -54,7 +54,7 @@ export async function openLink(
   if (scenario !== undefined) return { text: (await builtInText(scenario)) ?? '', notes, isWhole: true };
   const text = deflate === undefined ? read.text : await decompress(deflate, Number(length));
   if (text === null) throw new Error('This link is damaged: its scenario is incomplete.');
-  await prepare(text);
+  await prepareInSlices(text);
   const isWhole = length === undefined || Number(length) === byteLength(text);
   try {
     const own = from === undefined ? null : await builtInText(from);

@@ -3,8 +3,7 @@
 import { isFieldLine } from '../../editor/field-lines.ts';
 import type { LineResult } from '../../editor/line-results.ts';
 import { parseStatements } from '../../editor/merge-edits.ts';
-import { isRefusal, resolveSteps } from '../../engine/engine.ts';
-import { prepare } from '../../engine/prepare.ts';
+import { prepareInSlices } from '../../engine/prepare.ts';
 import { startUsOf } from '../../engine/scenario.ts';
 import type { Sliced } from '../../engine/sliced.ts';
 import { timeSlices } from '../../export/time-slices.ts';
@@ -24,7 +23,6 @@ import { TextPane } from './text-pane.ts';
 const TYPING_PAUSE_MS = 150;
 /** Most lines are wrong until their last letter is typed, so errors wait this much longer. */
 const ERROR_PAUSE_MS = 450;
-const STEP_MS = 5;
 
 /** Where the picture goes after the next run. With `fullest`, it shows as much of a new text as it can. */
 type Destination = 'cursor' | 'fullest' | number;
@@ -126,8 +124,7 @@ export class LiveText {
 
   async #run(signal: AbortSignal, errorPauseMs: number): Promise<void> {
     const text = this.#text;
-    await untilAborted(resolving(text), signal);
-    await prepare(text);
+    await prepareInSlices(text, signal);
     signal.throwIfAborted();
     const errors = errorsOf(text);
     if (errors) {
@@ -187,19 +184,6 @@ export class LiveText {
     const destination = this.#destination;
     if (destination === 'fullest') return null;
     return destination === 'cursor' ? momentAfter(reading, this.pane.line) : destination;
-  }
-}
-
-/** Plays the steps in slices. The engine remembers the result, so later calls with this text do not block. */
-function* resolving(text: string): Sliced {
-  let resolver: ReturnType<typeof resolveSteps> | undefined;
-  try {
-    resolver = resolveSteps(text);
-    while (resolver.runSome(STEP_MS)) yield 0;
-  } catch (thrown) {
-    if (!isRefusal(thrown)) throw thrown; // `errorsOf` reports it
-  } finally {
-    resolver?.free();
   }
 }
 

@@ -2,7 +2,7 @@
 
 import { followPlayhead } from '../../diagrams/geometry.ts';
 import { parseScenario } from '../../engine/engine.ts';
-import { prepare } from '../../engine/prepare.ts';
+import { prepareInSlices } from '../../engine/prepare.ts';
 import { startUsOf } from '../../engine/scenario.ts';
 import { isSameRun } from '../../scenario/captions.ts';
 import { DEFAULT_SCENARIO, loadedText, scenarioText } from '../../scenario/catalog.ts';
@@ -286,7 +286,7 @@ async function fetched(source: ScenarioSource | undefined): Promise<Found> {
       return text === null ? { problem: { type: 'unknownScenario', ...source } } : { text };
     }
     const text = 'src' in source ? await fetchText(source.src) : source.text;
-    await prepare(text);
+    await prepareInSlices(text);
     return { text };
   } catch (thrown) {
     if ('src' in source) return { problem: { type: 'fileUnreadable', reason: (thrown as Error).message } };

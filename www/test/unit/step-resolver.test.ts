@@ -1,4 +1,5 @@
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
+import { prepareInSlices } from '../../engine/prepare.ts';
 import { parseScenario, StepResolver } from '../../pkg/raft_wasm.js';
 import { startEngine } from '../engine.ts';
 
@@ -14,6 +15,19 @@ test('steps resolve in slices to the same run, and only once', () => {
   expect(slices).toBe(5);
   expect(StepResolver.open(text).runSome(0)).toBe(false);
   expect(parseScenario(text)).toEqual({ ...parseScenario(STORY), title: 'In slices' });
+});
+
+test('the page runs other tasks while a slow text is prepared, and can give it up', async () => {
+  let now = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 20));
+  const text = `title Slow\n${STORY}`;
+  await expect(prepareInSlices(text, AbortSignal.abort())).rejects.toThrow();
+  const task = vi.fn();
+  setTimeout(task);
+  await prepareInSlices(text);
+  clock.mockRestore();
+  expect(task).toHaveBeenCalled();
+  expect(StepResolver.open(text).runSome(0)).toBe(false);
 });
 
 test('each result has a brief form', () => {
