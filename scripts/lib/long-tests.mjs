@@ -82,6 +82,7 @@ export const LONG_UNIT_TESTS = [
     'first-minute',
     'free-play',
     'front-page',
+    'lesson-feedback',
     'lesson-questions',
     'lesson-runner',
     'lesson-tasks',

@@ -3,9 +3,11 @@
 
 import { commandText, type Session } from '../engine/engine.ts';
 import { settingValue } from '../engine/settings.ts';
+import { hasMajority } from '../explain/quorum.ts';
 import type { Frame, ServerFrame } from '../generated/engine.ts';
 import { EXPECTATIONS } from '../generated/language.ts';
 import { hasContent } from './lines.ts';
+import type { ReaderMove } from './move.ts';
 import type { Since } from './since.ts';
 
 /** The data that a condition is checked against. */
@@ -17,6 +19,8 @@ export interface ConditionContext {
   readonly start: Frame;
   /** What has happened since then. */
   readonly since: Since;
+  /** The reader's latest command, for the conditions of `explain`. */
+  readonly move?: ReaderMove;
 }
 
 export type Condition = (context: ConditionContext) => boolean;
@@ -89,6 +93,8 @@ const SERVER_CONDITIONS: Readonly<Record<string, Row<ServerCondition>>> = {
     parse: (words) => (server) => server.log.some((entry) => hasContent(entry, words.join(' '))),
   },
   voters: (words) => (server) => server.configuration.voters.join(' ') === words.join(' '),
+  voter: () => (server, frame) => frame.configuration.voters.includes(server.id),
+  learner: () => (server, frame) => frame.configuration.learners.includes(server.id),
   down: () => (server) => !server.up,
   up: () => (server) => server.up,
   lease: { needsClock: true, parse: () => (server) => (server.leaseLeft ?? 0) > 0 },
@@ -99,6 +105,7 @@ const SERVER_CONDITIONS: Readonly<Record<string, Row<ServerCondition>>> = {
 const GLOBAL_CONDITIONS: Readonly<Record<string, Row<FrameCondition>>> = {
   leaders: countOf(leadersOf),
   crashed: countOf((frame) => frame.servers.filter((server) => !server.up)),
+  'leader-has-majority': () => (frame) => leadersOf(frame).some(({ id }) => hasMajority(frame, id)),
   // A deposed leader cannot commit, a new one soon will.
   uncommitted: () => (frame) =>
     leadersOf(frame)
@@ -134,6 +141,14 @@ const GLOBAL_CONDITIONS: Readonly<Record<string, Row<FrameCondition>>> = {
 /** The conditions on what has changed since the step began. A reader can meet them with any key, value or server. */
 const CONDITIONS_SINCE: Readonly<Record<string, Row<Condition>>> = {
   seen: (words) => (context) => context.since.names.has(words.join(' ').replace(' on ', ' ')),
+  did: (words) => {
+    if (words.length === 0) throw new Error('expected words of a command, such as "did crash"');
+    return ({ move }) => {
+      const line = move ? commandText(move.command).split(' ') : [];
+      return words.every((word) => line.includes(word));
+    };
+  },
+  succeeded: () => (context) => context.move?.hasSucceeded ?? false,
   written: ([how, amount]) => {
     const succeeded = ({ since }: ConditionContext) => since.writes.filter(({ outcome }) => outcome === 'Ok');
     if (how === undefined) return (context) => succeeded(context).length > 0;

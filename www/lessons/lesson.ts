@@ -34,6 +34,14 @@ export interface Goal extends ParsedCondition {
   readonly buttons: readonly TaskButton[];
   /** Commands for the reader to choose from, useful or not. A task that has them shows its buttons only as hints. */
   readonly controls: readonly TaskButton[];
+  /** Why a move has not completed the task. The first that applies is shown. */
+  readonly reasons: readonly TaskReason[];
+}
+
+export interface TaskReason {
+  /** `null` for always. */
+  readonly when: ParsedCondition | null;
+  readonly text: string;
 }
 
 /** A button with a command. Words in capitals, such as `LEADER`, stand for what the cluster has at that moment. */
@@ -129,7 +137,7 @@ export function parseLesson(text: string): Lesson {
   };
 }
 
-const KEYWORD = new RegExp(`^(until|task|button|control(?=.*: )|replay|${SCREEN_KEYWORDS}) (.*)$`);
+const KEYWORD = new RegExp(`^(until|task|button|(?:control|explain)(?=.*: )|replay|${SCREEN_KEYWORDS}) (.*)$`);
 
 /** The place of the line with which the question of a step begins; the number of lines if it has none. */
 function questionStart(lines: readonly NumberedLine[]): number {
@@ -145,21 +153,24 @@ function parseStep(lines: NumberedLine[], shown: ScreenLook, isLast: boolean): L
   let goal: Goal | null = null;
   const buttons: TaskButton[] = [];
   const controls: TaskButton[] = [];
+  const reasons: TaskReason[] = [];
   const screens: Screen[] = [];
   for (const [number, line] of joinParagraphs(lines.slice(1, asksAt), KEYWORD)) {
     const [, word, rest = ''] = KEYWORD.exec(line) ?? [];
     if (word === undefined) screens.push(reader.screen(number, line));
     else if (word === 'button' || word === 'replay') buttons.push(parseButton(number, word, rest));
     else if (word === 'control') controls.push(parseButton(number, 'button', rest));
+    else if (word === 'explain') reasons.push(parseReason(number, rest));
     else if (word === 'until' || word === 'task') {
       if (goal !== null) throw errorAt(number, 'a step can have only one "until" or "task"');
-      goal = { ...parseGoal(number, rest), isTask: word === 'task', buttons, controls };
+      goal = { ...parseGoal(number, rest), isTask: word === 'task', buttons, controls, reasons };
     } else reader.direct(number, word, rest);
   }
   if (goal !== null && isLast) throw errorAt(first, 'the last step cannot have "until" or "task"');
   if ((goal?.isTask ?? false) !== buttons.length > 0)
     throw errorAt(first, 'a task needs at least one "button" or "replay", and only a task has them');
   if (controls.length > 0 && !goal?.isTask) throw errorAt(first, 'only a task can have a "control"');
+  if (reasons.length > 0 && !goal?.isTask) throw errorAt(first, 'only a task can have "explain"');
   const last = screens.at(-1);
   if (!last) throw errorAt(first, 'a step needs a paragraph');
   const question = asksAt < lines.length ? parseQuestion(lines.slice(asksAt), last) : null;
@@ -172,6 +183,17 @@ function parseStep(lines: NumberedLine[], shown: ScreenLook, isLast: boolean): L
 function parseGoal(number: number, line: string): ParsedCondition & Pick<Goal, 'text'> {
   const [text, condition] = splitAtColon(number, line, 'WORDS: CONDITION');
   return { text, ...parseAt(number, parseCondition, condition) };
+}
+
+/** A reason shares two lines with the result of the move. */
+const LONGEST_REASON = 110;
+
+function parseReason(number: number, line: string): TaskReason {
+  const [condition, text] = splitAtColon(number, line, 'CONDITION: TEXT');
+  const { length } = text.replace(/[*`]/g, '');
+  if (length > LONGEST_REASON)
+    throw errorAt(number, `a reason can have at most ${LONGEST_REASON} characters, but this one has ${length}`);
+  return { when: condition === 'otherwise' ? null : parseAt(number, parseCondition, condition), text };
 }
 
 /** Parses `LABEL: COMMAND when CONDITION` of a button, or `500ms LABEL: COMMAND` of a replay. */

@@ -1,6 +1,6 @@
 // The reader's progress in the lessons, and the commands that control a lesson.
 
-import type { Command, LogCell } from '../generated/engine.ts';
+import type { LogCell, TimedCommand } from '../generated/engine.ts';
 import type { Lesson } from './lesson.ts';
 
 export interface LessonResults {
@@ -37,7 +37,9 @@ export interface LessonProgress extends LessonResults {
   /** Whether the reader has changed the run since the step began. */
   readonly isChanged: boolean;
   /** If so, the last command that the lesson's own run does not have. */
-  readonly lastChange: Command | null;
+  readonly lastChange: TimedCommand | null;
+  /** What a task says about that command. */
+  readonly feedback: MoveFeedback | null;
   /** Whether the run skips ahead, as fast as possible, until the condition of the step holds. */
   readonly isSearching: boolean;
   /** Whether the lesson is on its way to the step of a link. */
@@ -78,6 +80,7 @@ export const NO_PROGRESS: LessonProgress = {
   isOriginalRun: true,
   isChanged: false,
   lastChange: null,
+  feedback: null,
   isSearching: false,
   isRestoring: false,
   offered: [],
@@ -89,6 +92,13 @@ export const NO_PROGRESS: LessonProgress = {
   verdict: null,
   error: null,
 };
+
+export interface MoveFeedback {
+  /** What has happened. */
+  readonly result: string;
+  /** Why the task is not done; `null` if the lesson does not say. */
+  readonly reason: string | null;
+}
 
 export interface LessonScore {
   /** How many questions the reader has answered correctly, at the first attempt and without *Tell me*. */

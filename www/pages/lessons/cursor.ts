@@ -9,6 +9,7 @@ import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
 import { offeredCommands } from './commands.ts';
 import { syncResults } from './completed.ts';
+import { feedbackOn, isReplayOf } from './feedback.ts';
 import { firstDifferenceUs, lastAddedCommand } from './original-run.ts';
 import { positionOf, windowBefore } from './position.ts';
 import { Quiz } from './quiz.ts';
@@ -142,6 +143,7 @@ export class LessonCursor {
       removed: start.removed,
       captionAtStart,
       isChanged: false,
+      feedback: null,
       offered: [],
       controls: [],
       isHintShown: false,
@@ -185,14 +187,23 @@ export class LessonCursor {
       : [];
   }
 
-  /** Keeps the buttons of a task up to date with the cluster. */
+  /** Keeps the buttons and the feedback of a task up to date with the cluster. */
   offer(session: Session, goal: Goal): void {
     const offered = this.steering === 'reader' ? this.offeredNow(session, goal.buttons) : [];
     const controls = this.offeredNow(session, goal.controls);
-    if (
-      JSON.stringify([offered, controls]) !== JSON.stringify([this.progress.offered, this.progress.controls])
-    )
-      this.update({ offered, controls });
+    const feedback = this.#feedback(session, goal);
+    const shown = [this.progress.offered, this.progress.controls, this.progress.feedback];
+    if (JSON.stringify([offered, controls, feedback]) !== JSON.stringify(shown))
+      this.update({ offered, controls, feedback });
+  }
+
+  #feedback(session: Session, goal: Goal): LessonProgress['feedback'] {
+    const [{ isChanged, lastChange }, events] = [this.progress, this.stepEvents];
+    if (!goal.isTask || !isChanged || !events || !lastChange || lastChange.atUs > session.atUs()) return null;
+    if (goal.buttons.some((button) => isReplayOf(button, lastChange, this.ownText))) return null;
+    const needsLogs = goal.reasons.some(({ when }) => when?.needsLogs);
+    const context = events.context(session, needsLogs);
+    return context && feedbackOn(events.move(session, lastChange), goal, context);
   }
 
   /** Makes this the lesson's own run, and starts a step in it. */

@@ -2,7 +2,7 @@
 
 import { editScenario, parseCommands, parseScenario } from '../../engine/engine.ts';
 import { identityOf, isWithoutEffect } from '../../engine/scenario.ts';
-import type { Command } from '../../generated/engine.ts';
+import type { TimedCommand } from '../../generated/engine.ts';
 
 /** A lesson compares the same few runs after each move of the playhead: its own, the reader's, and those at the start of its steps. */
 const CACHED_RUNS = 16;
@@ -29,11 +29,11 @@ export function firstDifferenceUs(one: string, other: string): number {
 }
 
 /** The last command of a scenario that the original lacks. */
-export function lastAddedCommand(text: string, original: string): Command | null {
+export function lastAddedCommand(text: string, original: string): TimedCommand | null {
   const known = effectsOf(original);
   const { script } = parseScenario(text);
   const added = script.findLast((timed) => !isWithoutEffect(timed.command) && !known.has(identityOf(timed)));
-  return added?.command ?? null;
+  return added ?? null;
 }
 
 /** The same scenario with the commands that a lesson has written. The expectations belong to the run without them. */

@@ -1,8 +1,9 @@
 // Reads the events since a step began, each only once, so that the step's conditions can be checked at every millisecond.
 
 import type { Session } from '../../engine/engine.ts';
-import type { Frame } from '../../generated/engine.ts';
+import type { Frame, TimedCommand } from '../../generated/engine.ts';
 import type { ConditionContext, ParsedCondition } from '../../lessons/conditions.ts';
+import { ReaderMove } from '../../lessons/move.ts';
 import type { LessonProgress } from '../../lessons/progress.ts';
 import { Since } from '../../lessons/since.ts';
 import { firstDifferenceUs } from './original-run.ts';
@@ -24,6 +25,7 @@ export class StepEvents {
   readonly #start: StepStart;
   #since: Since | null = null;
   #readTo = 0;
+  #followed: { readonly move: ReaderMove; readTo: number } | null = null;
   #lastCheck: { readonly condition: ParsedCondition; readonly context: ConditionContext | null } | null =
     null;
 
@@ -54,6 +56,17 @@ export class StepEvents {
     for (const event of session.events(this.#readTo, frame.seq - this.#readTo)) this.#since.add(event);
     this.#readTo = frame.seq;
     return { session, frame, start: start.frame, since: this.#since };
+  }
+
+  /** What has become of a command of the reader, which must not lie after the playhead. */
+  move(session: Session, given: TimedCommand): ReaderMove {
+    const seq = session.seq();
+    if (this.#followed?.move.command !== given.command || seq < this.#followed.readTo)
+      this.#followed = { move: new ReaderMove(given), readTo: firstEventFrom(session, given.atUs) };
+    const { move, readTo } = this.#followed;
+    for (const event of session.events(readTo, Math.max(0, seq - readTo))) move.add(event);
+    this.#followed.readTo = Math.max(readTo, seq);
+    return move;
   }
 
   /** The entries that servers have removed up to the playhead. */

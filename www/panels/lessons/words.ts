@@ -4,11 +4,10 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { list, verb } from '../../explain/format.ts';
 import { summary } from '../../explain/summary.ts';
 import { type ShownViolation, violationSentence } from '../../explain/violations.ts';
-import type { Command } from '../../generated/engine.ts';
 import { nextLesson } from '../../lessons/course.ts';
+import { deedOf } from '../../lessons/deeds.ts';
 import { LESSONS } from '../../lessons/lesson.ts';
 import { isRewoundAfter, type QuestionSubject } from '../../lessons/question.ts';
-import { makesClientRead } from '../../scenario/read-modes.ts';
 import { labelOf } from '../../scenario/rules.ts';
 import { breakLink } from '../break-link.ts';
 import { formatInline } from './inline.ts';
@@ -19,39 +18,20 @@ interface Words {
   readonly heading: string;
   /** What the heading does with the reader's answer to a question. */
   readonly tone?: 'praises' | 'corrects';
+  /** What the reader's move in a task did. It leads the text. */
+  readonly result?: string | undefined;
   readonly text: string;
   readonly aside?: string | null;
   /** Whether the text tells of a violation. */
   readonly isBad?: boolean;
 }
 
-/** What the reader did by a command, for the commands that the stage offers. */
-function deedOf(command: Command): string | undefined {
-  switch (command.type) {
-    case 'fault':
-      return command.fault === 'crash' || command.fault === 'restart'
-        ? `${command.fault}ed ${list(command.servers)}`
-        : undefined;
-    case 'timeout':
-      return `let ${command.server} time out`;
-    case 'cut':
-      return `cut the link from ${command.from} to ${command.to}`;
-    case 'operation':
-      return `let ${command.client} ${makesClientRead(command) ? 'read' : 'write'}`;
-    case 'partition':
-      return 'split the network';
-    case 'heal':
-      return 'healed the network';
-    default:
-      return undefined;
-  }
-}
-
 export function words(view: LessonView): TemplateResult {
-  const { heading, tone, text, aside, isBad } = wordsOf(view);
+  const { heading, tone, result, text, aside, isBad } = wordsOf(view);
+  const lead = result ? html`<strong>${formatInline(result)}</strong> ` : nothing;
   // The smaller line can change many times a second, which is too often to be read aloud.
   return html`<div class="lesson-words">
-    <div role="status"><h2 class=${tone ?? ''}>${heading}</h2> ${hint(view)} <p class=${isBad ? 'bad' : ''}>${formatInline(text)}</p></div>
+    <div role="status"><h2 class=${tone ?? ''}>${heading}</h2> ${hint(view)} <p class=${isBad ? 'bad' : ''}>${lead}${formatInline(text)}</p></div>
     ${aside ? html`<p class="aside">${formatInline(aside)}</p>` : nothing}
     ${view.phase === 'end' ? links(view) : nothing}
     ${view.phase === 'end' || view.phase === 'verdict' ? unsavedNotice(view.progress) : nothing}
@@ -101,7 +81,12 @@ function wordsOf(view: LessonView): Words {
       if (move) return { heading: step.title, text: `Hint: **${move.label}**.` };
       const standing =
         progress.isChanged && progress.controls.length === 0 ? `You are done when ${goal}.` : null;
-      return { heading: step.title, text: screen.text, aside: frame.ended ? 'The run has ended.' : standing };
+      return {
+        heading: step.title,
+        result: progress.feedback?.result,
+        text: progress.feedback?.reason ?? screen.text,
+        aside: frame.ended ? 'The run has ended.' : standing,
+      };
     }
     case 'done': {
       const text = `${goal.charAt(0).toUpperCase()}${goal.slice(1)}.`;
@@ -158,8 +143,7 @@ function toldOf(violation: ShownViolation): string {
 function deed({ progress }: LessonView): string {
   if (!progress.isOriginalRun) return 'You opened another scenario.';
   if (!progress.isChanged) return 'You moved to another moment.';
-  const command = progress.lastChange;
-  return `You ${(command && deedOf(command)) ?? 'changed the run'}.`;
+  return `You ${progress.lastChange ? deedOf(progress.lastChange.command) : 'changed the run'}.`;
 }
 
 /** Where a reader can go on after a lesson. */
