@@ -31,6 +31,10 @@ export interface Spotlight {
   readonly hasLeases?: boolean;
   /** A still keeps its heartbeats. */
   readonly hasHeartbeats?: boolean;
+  /** The layer `disks` tells the process from the page cache. */
+  readonly hasPageCache?: boolean;
+  /** Logs and rows of servers stay in the order of their numbers, as far as a partition allows. */
+  readonly keepsOrder?: boolean;
   /** What the layers `arrows` and `quorums` draw. */
   readonly rounds?: readonly Round[];
   readonly quorums?: Quorums;

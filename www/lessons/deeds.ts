@@ -1,11 +1,12 @@
 // Says what the reader did by a command.
 
 import { commandText } from '../engine/engine.ts';
+import { scopeText } from '../engine/settings.ts';
 import { duration, list } from '../explain/format.ts';
 import { isRead } from '../explain/operation.ts';
-import type { Command, FaultName, Setting } from '../generated/engine.ts';
+import type { Command, Setting } from '../generated/engine.ts';
 
-const FAULT_VERBS: Partial<Record<FaultName, string>> = {
+const FAULT_VERBS: Partial<Record<Extract<Command, { type: 'fault' }>['fault'], string>> = {
   crash: 'crashed',
   restart: 'restarted',
   pause: 'paused',
@@ -54,24 +55,17 @@ function inWords(command: Command): string | undefined {
   }
 }
 
-function settingInWords(setting: Setting): string | undefined {
-  switch (setting.name) {
-    case 'latency': {
-      const link = setting.link ? ` from ${setting.link.from} to ${setting.link.to}` : '';
-      return `set the latency${link} to ${range(setting.value)}`;
-    }
-    case 'election-timeout':
-      return `set the election timeout to ${range(setting.value)}`;
-    case 'fsync':
-      return `made fsync take ${range(setting.value)}`;
-    case 'max-entries':
-      return `set the batch size to ${setting.value}`;
-    case 'pre-vote':
-      return `switched PreVote ${setting.value}`;
-    default:
-      return undefined;
-  }
-}
+const SETTING_NOUNS: Partial<Record<Setting['name'], string>> = {
+  latency: 'the latency',
+  'election-timeout': 'the election timeout',
+  fsync: 'the fsync time',
+  'max-entries': 'the batch size',
+};
 
-const range = ({ minUs, maxUs }: { minUs: number; maxUs: number }): string =>
-  minUs === maxUs ? duration(minUs) : `between ${duration(minUs)} and ${duration(maxUs)}`;
+function settingInWords({ name, scope, value }: Setting): string | undefined {
+  if (name === 'pre-vote' && !scope) return `switched PreVote ${value}`;
+  const noun = SETTING_NOUNS[name];
+  const isTime = typeof value === 'object';
+  if (!noun || (isTime && (value.minUs !== value.maxUs || value.rare))) return undefined;
+  return `set ${noun}${scope ? ` of ${scopeText(scope)}` : ''} to ${isTime ? duration(value.minUs) : value}`;
+}

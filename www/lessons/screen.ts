@@ -30,7 +30,15 @@ export const FIRST_LOOK: ScreenLook = {
 
 /** A pattern for the first words of the lines that describe a screen. A sentence that begins with one of the last three is text. */
 export const SCREEN_KEYWORDS =
-  'show|mark next|mark|beside(?= raft$)|(?:hide|follow|claim)(?!.*[.,?!](?: |$))';
+  'show|mark next|mark|beside(?= raft$)|suppose(?= \\d+ms\\.\\.)|(?:hide|follow|claim)(?!.*[.,?!](?: |$))';
+
+/** A variant of the lesson's run: with more commands at `fromUs`, and played to `toUs`. */
+export interface Supposition {
+  readonly fromUs: number;
+  readonly toUs: number;
+  /** One command per line. */
+  readonly lines: string;
+}
 
 export interface Screen extends ScreenLook {
   readonly text: string;
@@ -40,6 +48,8 @@ export interface Screen extends ScreenLook {
   readonly mark: Mark | null;
   /** The servers whose nextIndex the text is about. */
   readonly nextIndexOf: readonly string[];
+  /** What the pictures show instead of the lesson's run. */
+  readonly supposed: Supposition | null;
 }
 
 /** More characters do not fit into two lines on a projector. */
@@ -51,6 +61,7 @@ export class ScreenReader {
   #claim: Screen['claim'] = null;
   #mark: Mark | null = null;
   #nextIndexOf: readonly string[] = [];
+  #supposed: Supposition | null = null;
 
   /** `shown` is the screen before. */
   constructor(shown: ScreenLook) {
@@ -70,6 +81,7 @@ export class ScreenReader {
     else if (word === 'beside') this.#look = { ...look, isBesideRaft: true };
     else if (word === 'hide') this.#look = { ...look, hidden: parseAt(number, parseHidden, rest) };
     else if (word === 'follow') this.#look = { ...look, follow: parseAt(number, parseFollow, rest) };
+    else if (word === 'suppose') this.#supposed = parseAt(number, parseSupposition, rest);
     else if (word === 'claim') this.#claim = { text: rest, ...parseAt(number, parseCondition, rest) };
     else if (word === 'mark next') this.#nextIndexOf = parseAt(number, parseServers, rest);
     else this.#mark = parseAt(number, parseMark, rest);
@@ -88,8 +100,9 @@ export class ScreenReader {
       claim: this.#claim,
       mark: this.#mark,
       nextIndexOf: this.#nextIndexOf,
+      supposed: this.#supposed,
     };
-    [this.#claim, this.#mark, this.#nextIndexOf] = [null, null, []];
+    [this.#claim, this.#mark, this.#nextIndexOf, this.#supposed] = [null, null, [], null];
     return screen;
   }
 }
@@ -98,7 +111,7 @@ export class ScreenReader {
 function parsePictures(text: string): readonly Picture[] {
   const pictures = readFigurePictures(text) ?? [];
   const names = pictures.filter(isPictureName);
-  const most = names[0] === 'cluster' && !names.some((name) => traitsOf(name).fillsStage) ? 2 : 1;
+  const most = names.includes('cluster') && !names.some((name) => traitsOf(name).fillsStage) ? 2 : 1;
   if (names.length === 0 || names.length > most)
     throw new Error(`expected "cluster", one other picture such as "logs", or both, found "${text}"`);
   return pictures;
@@ -119,6 +132,13 @@ function parseFollow(text: string): ScreenLook['follow'] {
   const [fromUs = 0, toUs = 0] = /^(\w+)\.\.(\w+)$/.exec(text)?.slice(1).map(parseTime) ?? [];
   if (fromUs < toUs) return { fromUs, toUs };
   throw new Error(`expected an operation such as "C1 2", or times such as "400ms..450ms", found "${text}"`);
+}
+
+function parseSupposition(text: string): Supposition {
+  const [, from = '0ms', to = '0ms', commands = ''] = /^(\w+)\.\.(\w+) (.+)$/.exec(text) ?? [];
+  const [fromUs, toUs] = [parseTime(from), parseTime(to)];
+  if (fromUs < toUs) return { fromUs, toUs, lines: commands.replaceAll('; ', '\n') };
+  throw new Error(`expected times and a command, such as "400ms..450ms crash S1", found "${text}"`);
 }
 
 /** Parses the words after `mark next`, such as `S4 S5`. Throws an error message if they are wrong. */

@@ -78,7 +78,8 @@ function onStage(base: LogsLook, request: StageRequest): TemplateResult {
   const { frame, ui } = request.viewModel;
   const lost = lostOnStage(request.viewModel, '')(frame);
   const chosen = chosenLook(base, request);
-  const look = { ...chosen, layers: layersWithLosses(chosen, lost), scrolls: true };
+  const isGrouped = request.hasCluster && !ui.spotlight?.keepsOrder;
+  const look = { ...chosen, isGrouped, layers: layersWithLosses(chosen, lost), scrolls: true };
   return filledArea('logs', withLosses(ui, lost, frame), (zoomed) =>
     stageLogs(frame, zoomed, look, request.dispatch),
   );

@@ -43,14 +43,21 @@ export const needsFullWidth = (ui: Styled): boolean =>
     ([id, name]) => /^S\d+$/.test(id) && textWidth(name, 12, true) > WIDEST_NAME_BESIDE,
   );
 
+function byFirstServer(groups: readonly string[][], { servers }: Frame): string[][] {
+  const first = (group: readonly string[]) => servers.findIndex(({ id }) => group.includes(id));
+  return [...groups].sort((a, b) => first(a) - first(b));
+}
+
 function zonesFor(whole: Frame, ui: ClusterUi): readonly Zone[] {
   // Clients that a story has not introduced yet keep their room.
   const clients = ui.appearance?.hidden.includes('clients') ? [] : whole.clients;
-  const frame = { ...whole, clients, groups: whole.groups && leftToRight(whole.groups) };
+  const keepsOrder = ui.spotlight?.keepsOrder && needsRows(ui);
+  const groups = whole.groups && (keepsOrder ? byFirstServer(whole.groups, whole) : leftToRight(whole.groups));
+  const frame = { ...whole, clients, groups };
   const layers = ui.appearance?.layers ?? [];
   const zones = (layers.find((layer) => layer.zones)?.zones ?? zonesOf)(frame);
   const rank = layers.find((layer) => layer.rank)?.rank;
-  if (!rank) return zones;
+  if (!rank || keepsOrder) return zones;
   return zones.map((zone) => ({
     ...zone,
     servers: [...zone.servers].sort((a, b) => rank(a, ui) - rank(b, ui)),

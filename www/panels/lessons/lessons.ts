@@ -21,7 +21,7 @@ export function lessonStage(props: PageProps): TemplateResult {
     look: `lesson lesson-${view?.phase ?? 'loading'} ${view && (hasOptions(view) || taskControls(view) !== nothing) ? 'asks' : ''}`,
     bar: screenOf(props.state).hasToolbar ? bar(props, view) : nothing,
     main: view
-      ? html`${lessonPictures(view)}${refusal ?? words(view)}${options(view)}${taskControls(view)}${stageControls(view)}`
+      ? html`${lessonPictures(view)}<div class="lesson-below">${refusal ?? words(view)}${options(view)}${taskControls(view)}</div>${stageControls(view)}`
       : (refusal ?? html`<p class="soft pad" role="status">Loading…</p>`),
   });
 }

@@ -20,6 +20,7 @@ import { openCard, PARTS, withPart } from '../on-demand.ts';
 import { stagePicture, zoomOf } from '../stage/picture.ts';
 import { clusterUnderRaft } from './beside-raft.ts';
 import { choosingInPicture, chosenInPicture, hasOptions } from './options.ts';
+import { supposedViewModel } from './supposed-run.ts';
 import type { LessonView } from './view.ts';
 
 /** An upright page of this height has room for the cluster above the space-time diagram. */
@@ -31,17 +32,20 @@ const TALL_WITH_OPTIONS = 640;
 const ROOMY = { width: 900, height: 560, uprightHeight: 900 };
 
 export function lessonPictures(lesson: LessonView): TemplateResult {
-  const { screen, state, phase, viewModel } = lesson;
+  const { screen, state, phase } = lesson;
+  const supposed = phase === 'text' && state.scene.selection === null ? screen.supposed : null;
+  const viewModel = supposed ? supposedViewModel(supposed, lesson.viewModel, state) : lesson.viewModel;
   requestPictures(lesson);
   const view = {
     ...lesson,
-    dispatch: choosingInPicture(lesson),
+    // Cards and commands belong to the lesson's own run.
+    dispatch: supposed ? () => {} : choosingInPicture(lesson),
     viewModel: {
       ...viewModel,
       ui: {
         ...viewModel.ui,
         appearance: appearanceFor(lesson),
-        spotlight: viewModel.inspection?.spotlight ?? spotlightOf(lesson),
+        spotlight: { ...(viewModel.inspection?.spotlight ?? spotlightOf(lesson)), keepsOrder: true, hasPageCache: true },
       },
     },
   };
@@ -58,12 +62,14 @@ export function lessonPictures(lesson: LessonView): TemplateResult {
   });
 }
 
-/** On a small page, a picture with fine print gives way to the cluster. */
+/** On a small page, the second picture gives way if it is the cluster, or if either has fine print. */
 function fitting(pictures: readonly Picture[], { width, height }: Size): readonly Picture[] {
   const hasRoom =
     height > width ? height >= ROOMY.uprightHeight : width >= ROOMY.width && height >= ROOMY.height;
-  const at = pictures.findIndex((word) => isPictureName(word) && traitsOf(word).hasFinePrint);
-  return hasRoom || at <= 0 ? pictures : pictures.slice(0, at);
+  const [, second] = pictures.filter(isPictureName);
+  if (hasRoom || !second) return pictures;
+  const hasFinePrint = traitsOf(second).hasFinePrint || layersAfter('cluster', pictures).includes('disks');
+  return second === 'cluster' || hasFinePrint ? pictures.slice(0, pictures.indexOf(second)) : pictures;
 }
 
 /** The next screen should not have to wait for a download. */
@@ -124,7 +130,7 @@ export function chosenPictures(
   const isCompared = isBesideRaft && !other;
   const title = (text: string) => (isCompared ? html`<p class="lesson-case">${text}</p>` : nothing);
   const underRaft = () => clusterUnderRaft(viewModel, zoomOf(viewModel.ui.size.cluster, state));
-  return html`<div class="lesson-scene ${state.page.height > state.page.width ? 'upright' : ''}">
+  return html`<div class="lesson-scene ${state.page.height > state.page.width ? 'upright' : ''} ${hasCluster ? 'with-cluster' : ''}">
     ${hasCluster ? html`<div class="lesson-cluster">${title('Two-phase commit')}${draw('cluster')}</div>` : nothing}
     ${isCompared ? html`<div class="lesson-cluster under-raft">${title('Raft')}${underRaft()}</div>` : nothing}
     ${openCard(props)}

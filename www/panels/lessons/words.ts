@@ -59,6 +59,8 @@ function wordsOf(view: LessonView): Words {
   const goal = (step.goal ?? explained?.until)?.text ?? '';
   switch (phase) {
     case 'text': {
+      if (screen.supposed)
+        return { heading: step.title, text: screen.text, aside: 'This is only a what-if. The lesson’s run is unchanged.' };
       const isRewound =
         progress.screen === 0 && isRewoundAfter(view.lesson.steps[progress.step - 1]?.question);
       return {
