@@ -137,7 +137,9 @@ export function parseLesson(text: string): Lesson {
   };
 }
 
-const KEYWORD = new RegExp(`^(until|task|button|(?:control|explain)(?=.*: )|replay|${SCREEN_KEYWORDS}) (.*)$`);
+const KEYWORD = new RegExp(
+  `^(until|task|button|(?:control|explain)(?=.*: )|replay|${SCREEN_KEYWORDS}) (.*)$`,
+);
 
 /** The place of the line with which the question of a step begins; the number of lines if it has none. */
 function questionStart(lines: readonly NumberedLine[]): number {
@@ -192,7 +194,10 @@ function parseReason(number: number, line: string): TaskReason {
   const [condition, text] = splitAtColon(number, line, 'CONDITION: TEXT');
   const { length } = text.replace(/[*`]/g, '');
   if (length > LONGEST_REASON)
-    throw errorAt(number, `a reason can have at most ${LONGEST_REASON} characters, but this one has ${length}`);
+    throw errorAt(
+      number,
+      `a reason can have at most ${LONGEST_REASON} characters, but this one has ${length}`,
+    );
   return { when: condition === 'otherwise' ? null : parseAt(number, parseCondition, condition), text };
 }
 

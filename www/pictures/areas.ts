@@ -8,7 +8,7 @@ import type { SizedDrawing } from '../state/figure/painters.ts';
 
 /** The sizes for which the diagrams are made. In a larger area everything in them is drawn larger. */
 const FILLED = { width: 390, height: 270, largestZoom: 2.4 };
-const FITTED = { width: 460, height: 320, largestZoom: 1.8 };
+const FITTED = { width: 440, height: 305, largestZoom: 1.8 };
 /** The timeline and the roles have labels of 11 px. Beside the cluster on a projector, this enlarges them to 16 px. */
 export const FINE_PRINT = { width: 400, height: 250, largestZoom: 1.8 };
 /** A long diagram shrinks to fit, down to this scale. A longer one scrolls, so that it stays readable. */

@@ -52,7 +52,8 @@ function zonesFor(whole: Frame, ui: ClusterUi): readonly Zone[] {
   // Clients that a story has not introduced yet keep their room.
   const clients = ui.appearance?.hidden.includes('clients') ? [] : whole.clients;
   const keepsOrder = ui.spotlight?.keepsOrder && needsRows(ui);
-  const groups = whole.groups && (keepsOrder ? byFirstServer(whole.groups, whole) : leftToRight(whole.groups));
+  const groups =
+    whole.groups && (keepsOrder ? byFirstServer(whole.groups, whole) : leftToRight(whole.groups));
   const frame = { ...whole, clients, groups };
   const layers = ui.appearance?.layers ?? [];
   const zones = (layers.find((layer) => layer.zones)?.zones ?? zonesOf)(frame);

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { appearanceOf } from '../../diagrams/appearance/build.ts';
+import { classes } from '../../diagrams/selectable.ts';
 import {
   isPictureName,
   PICTURE_NAMES,
@@ -23,7 +24,7 @@ import { choosingInPicture, chosenInPicture, hasOptions } from './options.ts';
 import { supposedViewModel } from './supposed-run.ts';
 import type { LessonView } from './view.ts';
 
-/** An upright page of this height has room for the cluster above the space-time diagram. */
+/** An upright page of this height has room for the cluster above the space-time diagram, and keeps room for options. */
 const TALL = 720;
 /** An upright page of this height has room for two pictures above the options of a question. */
 const TALL_WITH_OPTIONS = 640;
@@ -45,7 +46,11 @@ export function lessonPictures(lesson: LessonView): TemplateResult {
       ui: {
         ...viewModel.ui,
         appearance: appearanceFor(lesson),
-        spotlight: { ...(viewModel.inspection?.spotlight ?? spotlightOf(lesson)), keepsOrder: true, hasPageCache: true },
+        spotlight: {
+          ...(viewModel.inspection?.spotlight ?? spotlightOf(lesson)),
+          keepsOrder: true,
+          hasPageCache: true,
+        },
       },
     },
   };
@@ -130,7 +135,14 @@ export function chosenPictures(
   const isCompared = isBesideRaft && !other;
   const title = (text: string) => (isCompared ? html`<p class="lesson-case">${text}</p>` : nothing);
   const underRaft = () => clusterUnderRaft(viewModel, zoomOf(viewModel.ui.size.cluster, state));
-  return html`<div class="lesson-scene ${state.page.height > state.page.width ? 'upright' : ''} ${hasCluster ? 'with-cluster' : ''}">
+  const { width, height } = state.page;
+  const look = classes(
+    'lesson-scene',
+    height > width && 'upright',
+    height >= TALL && 'tall',
+    hasCluster && 'with-cluster',
+  );
+  return html`<div class=${look}>
     ${hasCluster ? html`<div class="lesson-cluster">${title('Two-phase commit')}${draw('cluster')}</div>` : nothing}
     ${isCompared ? html`<div class="lesson-cluster under-raft">${title('Raft')}${underRaft()}</div>` : nothing}
     ${openCard(props)}

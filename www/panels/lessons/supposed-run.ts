@@ -8,7 +8,11 @@ import { type ViewModel, ViewModelBuilder } from '../../state/view-model.ts';
 /** Pictures query the session whenever they are drawn, so it stays open until another one is needed. */
 let last: { supposed: Supposition; text: string; builder: ViewModelBuilder } | undefined;
 
-export function supposedViewModel(supposed: Supposition, { text, scenario }: ViewModel, state: State): ViewModel {
+export function supposedViewModel(
+  supposed: Supposition,
+  { text, scenario }: ViewModel,
+  state: State,
+): ViewModel {
   const { fromUs, toUs, lines } = supposed;
   if (last?.supposed !== supposed || last.text !== text) {
     const added = parseCommands(text, lines).map((command) => ({ atUs: fromUs, latestUs: fromUs, command }));

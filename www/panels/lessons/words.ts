@@ -30,7 +30,7 @@ export function words(view: LessonView): TemplateResult {
   const { heading, tone, result, text, aside, isBad } = wordsOf(view);
   const lead = result ? html`<strong>${formatInline(result)}</strong> ` : nothing;
   // The smaller line can change many times a second, which is too often to be read aloud.
-  return html`<div class="lesson-words">
+  return html`<div class="lesson-words ${result ? 'has-result' : ''}">
     <div role="status"><h2 class=${tone ?? ''}>${heading}</h2> ${hint(view)} <p class=${isBad ? 'bad' : ''}>${lead}${formatInline(text)}</p></div>
     ${aside ? html`<p class="aside">${formatInline(aside)}</p>` : nothing}
     ${view.phase === 'end' ? links(view) : nothing}
@@ -60,7 +60,11 @@ function wordsOf(view: LessonView): Words {
   switch (phase) {
     case 'text': {
       if (screen.supposed)
-        return { heading: step.title, text: screen.text, aside: 'This is only a what-if. The lesson’s run is unchanged.' };
+        return {
+          heading: step.title,
+          text: screen.text,
+          aside: 'This is only a what-if. The lesson’s run is unchanged.',
+        };
       const isRewound =
         progress.screen === 0 && isRewoundAfter(view.lesson.steps[progress.step - 1]?.question);
       return {

@@ -76,6 +76,32 @@ for (const name of process.env.SWEEP ? LESSONS : ['19-figure-7'])
     await expect(list(page).locator(`a[href$="${name}"]`).getByRole('img', { name: 'done' })).toBeVisible();
   });
 
+// These lessons have no partition, which would move servers to their islands.
+for (const [n, name] of inTurn(['17-membership', '02-elections', '10-durability'], 0).entries())
+  for (const viewport of inTurn(
+    [
+      { width: 1024, height: 768 },
+      { width: 1366, height: 768 },
+      { width: 1920, height: 1080 },
+    ],
+    n,
+  ))
+    test(`no server moves during ${name} at ${viewport.width}×${viewport.height}`, async ({ page }) => {
+      await page.setViewportSize(viewport);
+      await openLesson(page, name);
+      const centres = () =>
+        page.locator('.lesson-cluster .server').evaluateAll((servers) =>
+          servers.flatMap((one) => {
+            const { x, y, width, height } = (one.querySelector('circle') ?? one).getBoundingClientRect();
+            return [x + width / 2, y + height / 2];
+          }),
+        );
+      await expect(server(page, /^S1, /)).toBeVisible();
+      await rendered(page);
+      const first = (await centres()).map((at) => expect.closeTo(at, 0));
+      await goThrough(page, 'keyboard', () => expect.poll(centres).toEqual(first));
+    });
+
 const SMALL_SIZES = [
   { width: 390, height: 844 },
   { width: 667, height: 375 },
@@ -238,6 +264,11 @@ test('the large button does not name the move that a task asks for', async ({ pa
   await openLesson(page, '18-two-phase-commit&step=9');
   await expect(largeButton(page)).toHaveText('Show a hint');
   await expect(button(page, 'Do it for me')).toBeVisible();
+  await button(page, 'Reboot S2 to S5').click();
+  await expect(told(page)).toContainText(/You restarted S2, S3, S4 and S5\. .* locks x again/);
+  await expect(page).toHaveURL(/#./);
+  await page.reload();
+  await expect(told(page)).toContainText('locks x again');
   await button(page, 'Restart S1').press('Enter');
   await expect(told(page)).toContainText('No server is waiting for the decision.');
 });

@@ -2,6 +2,8 @@
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { layerDrawings } from '../../diagrams/appearance/layers.ts';
+import { isPictureName } from '../../diagrams/show.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { parseCondition } from '../../lessons/conditions.ts';
 import { CHAPTERS, lessonsOf, nextLesson, SHORT_PATH } from '../../lessons/course.ts';
@@ -11,6 +13,7 @@ import { firstDifferenceUs, withCommands } from '../../pages/lessons/original-ru
 import { StepEvents } from '../../pages/lessons/step-events.ts';
 import { SCENARIOS } from '../../scenario/catalog-titles.ts';
 import { RULE_CHAPTERS } from '../../scenario/rules.ts';
+import { layersAfter } from '../../state/figure/painters.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { aLog } from '../frames.ts';
 
@@ -59,6 +62,37 @@ test('each released lesson keeps its name, and its steps, questions and tasks ke
     );
     expect(found, name).toEqual(steps);
   }
+});
+
+// lessons.spec.ts measures the positions.
+test.each(LESSONS)('$name keeps one arrangement of the cluster', async ({ name }) => {
+  const { lesson } = await fetchLesson(name);
+  const arrangements = new Set<string>();
+  for (const { screens, question } of lesson.steps) {
+    const explanations = question?.options.map(({ explanation }) => explanation) ?? [];
+    for (const { pictures, hidden, isBesideRaft } of [...screens, ...explanations]) {
+      if (!pictures.includes('cluster')) continue;
+      const layers = layersAfter('cluster', pictures);
+      const arrangement = {
+        isAlone: pictures.filter(isPictureName).length === 1 && !isBesideRaft,
+        room: layerDrawings(layers, []).flatMap(({ room }) => room ?? []),
+        hasLeases: layers.includes('leases'),
+        hasRoles: !hidden.includes('roles'),
+        // This cluster grows from three servers to nine, which need the clients' room.
+        hasClients: name === '15-cost' || !hidden.includes('clients'),
+      };
+      arrangements.add(JSON.stringify(arrangement));
+    }
+  }
+  expect([...arrangements]).toHaveLength(1);
+});
+
+test('each paragraph of a step about elections has a picture of its own', async () => {
+  const { lesson } = await fetchLesson('02-elections');
+  for (const { title, screens } of lesson.steps)
+    expect(new Set(screens.map(({ pictures, hidden }) => `${pictures} ${hidden}`)).size, title).toBe(
+      screens.length,
+    );
 });
 
 test('lessons name rules by the labels that the page shows', async () => {
@@ -178,6 +212,10 @@ test.each([
   ['show cluster logs', 'follow 9ms..2ms', 'line 9: expected an operation'],
   ['show cluster logs', 'claim leeder', 'line 9: there is no condition "leeder"'],
   ['show cluster logs', 'control Heal: heal', 'line 5: only a task can have a "control"'],
+  ['show cluster logs', 'explain split: No.', 'line 5: only a task can have "explain"'],
+  ['Do it.', 'explain did: No.', 'line 19: expected words of a command'],
+  ['Do it.', `explain otherwise: ${'x'.repeat(111)}`, 'line 19: a reason can have at most 110 characters'],
+  ['show cluster logs', 'suppose 9ms..2ms heal', 'line 9: expected times and a command'],
   ['2..3', '2-3', 'line 10: expected servers or entries'],
   [
     'Another one.',
