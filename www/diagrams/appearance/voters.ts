@@ -1,7 +1,14 @@
 // The layer `voters`: an outline around each set of voters that must agree, and a count of how many of them do.
 
 import { svg } from 'lit-html';
-import { currentConfiguration, leaderOf, majorities, reachedBy } from '../../explain/quorum.ts';
+import {
+  currentConfiguration,
+  isMajority,
+  leaderOf,
+  leadersOf,
+  majorities,
+  reachedBy,
+} from '../../explain/quorum.ts';
 import { type Majority, ONE_BY_ONE } from '../../generated/engine.ts';
 import { type ClusterLayer, type LayerView, labelOf, nameOf } from '../appearance.ts';
 import { isLand } from '../cluster/zones.ts';
@@ -29,9 +36,7 @@ export const VOTERS: ClusterLayer = {
     ];
   },
   place(view) {
-    const { sets, label } = tally(view);
-    const titles: Label[] = sets.length > 1 ? ['old voters', 'new voters'] : ['voters'];
-    const placed = [...sets].reverse().map((set, i) => voterSet(set, titles[i] as Label, label, i > 0, view));
+    const placed = rivalSets(view) ?? agreedSets(view);
     return {
       boxes: placed.map(({ box }) => box),
       outlines: placed.flatMap(({ edges }) => edges),
@@ -39,6 +44,25 @@ export const VOTERS: ClusterLayer = {
     };
   },
 };
+
+function agreedSets(view: LayerView) {
+  const { sets, label } = tally(view);
+  const titles: Label[] = sets.length > 1 ? ['old voters', 'new voters'] : ['voters'];
+  return [...sets].reverse().map((set, i) => voterSet(set, titles[i] as Label, label, i > 0, view));
+}
+
+/** If two leaders each reach a majority of different voters, each gets its own outline. That takes a broken rule. */
+function rivalSets(view: LayerView) {
+  const { whole: frame } = view;
+  const rivals = leadersOf(frame)
+    .sort((a, b) => a.commitIndex - b.commitIndex)
+    .flatMap(({ id, configuration }) => {
+      const [set, outgoing] = majorities(configuration, reachedBy(frame, id), 'commit');
+      return set && !outgoing && isMajority([set]) ? [{ id, set }] : [];
+    });
+  if (rivals.length !== 2 || rivals[0]?.set.voters.join() === rivals[1]?.set.voters.join()) return null;
+  return rivals.map(({ id, set }, i) => voterSet(set, 'leader', '# of # reachable', i > 0, view, id));
+}
 
 /** Counts what the cluster waits for: votes in an election, or confirmed copies of the leader's last entry. Otherwise, who is available. */
 function tally({ whole: frame, ui }: LayerView): { sets: readonly Majority[]; label: Label } {
@@ -72,13 +96,15 @@ function voterSet(
   label: Label,
   isNew: boolean,
   view: LayerView,
+  owner?: string,
 ) {
   const { layout, ui } = view;
+  const heading = labelOf(ui, title) + (owner ? ` ${nameOf(ui, owner)}` : '');
   const dots = voters.length > ONE_BY_ONE ? [] : voters;
   const dotsWidth = dots.length * DOT_PITCH + 4;
   const count = `${labelOf(ui, label, counted.length, voters.length)}${counted.length >= needed ? ' ✓' : ''}`;
   const text = fitted(
-    [`${labelOf(ui, title)}: ${count}`],
+    [`${heading}: ${count}`],
     Math.min(WIDEST_COUNT + 14, layout.size.width) - dotsWidth - 28,
     11.5,
     true,
@@ -86,7 +112,7 @@ function voterSet(
   const width = dotsWidth + textWidth(text, 11.5, true);
   const [start, direction] = isNew ? [layout.size.width - 14, -1] : [14, 1];
   const y = round(title === 'voters' ? onlyCountBaseline(view) : countBaseline(isNew, view));
-  const drawn = svg`<g class=${classes('voters', isNew && 'incoming')} role="img" aria-label="${labelOf(ui, title)} ${voters.map((id) => nameOf(ui, id)).join(', ')}: ${count}">
+  const drawn = svg`<g class=${classes('voters', isNew && 'incoming')} role="img" aria-label="${heading}${owner ? `, ${labelOf(ui, 'voters')}` : ''} ${voters.map((id) => nameOf(ui, id)).join(', ')}: ${count}">
     <path class=${classes('set', layout.grounds.some(isLand) && 'on-land')} d=${outline(voters, isNew, view)} />
     ${dots.map((_, i) => svg`<circle class=${classes('dot', i < counted.length && 'counted')} r="3.6" cx=${start + (isNew ? 8 - dotsWidth : 4) + i * DOT_PITCH} cy=${y - 4} />`)}
     <text x=${start + direction * dotsWidth} y=${y}>${text}</text></g>`;

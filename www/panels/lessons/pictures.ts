@@ -55,26 +55,36 @@ export function lessonPictures(lesson: LessonView): TemplateResult {
     },
   };
   const { width, height } = state.page;
-  const pictures = state.scene.pictures ?? fitting(screen.pictures, state.page);
+  // On a small phone, the options of a question leave room for only one picture.
+  const isCramped = height > width && height < TALL_WITH_OPTIONS && hasOptions(lesson);
+  const pictures = state.scene.pictures ?? fitting(screen.pictures, state.page, isCramped);
   const hasSpareRoom = height > width && height >= TALL && pictures.includes('space-time');
   return chosenPictures(view, pictures, {
     // The reader's commands take effect in the cluster.
     needsCluster: hasSpareRoom || phase === 'own',
-    // On a small phone, the options of a question leave room for only one picture.
-    isCramped: height > width && height < TALL_WITH_OPTIONS && hasOptions(lesson),
+    isCramped,
     follow: screen.follow,
     isBesideRaft: screen.isBesideRaft && phase === 'text',
   });
 }
 
 /** On a small page, the second picture gives way if it is the cluster, or if either has fine print. */
-function fitting(pictures: readonly Picture[], { width, height }: Size): readonly Picture[] {
+function fitting(
+  pictures: readonly Picture[],
+  { width, height }: Size,
+  isCramped: boolean,
+): readonly Picture[] {
   const hasRoom =
     height > width ? height >= ROOMY.uprightHeight : width >= ROOMY.width && height >= ROOMY.height;
   const [, second] = pictures.filter(isPictureName);
   if (hasRoom || !second) return pictures;
-  const hasFinePrint = traitsOf(second).hasFinePrint || layersAfter('cluster', pictures).includes('disks');
-  return second === 'cluster' || hasFinePrint ? pictures.slice(0, pictures.indexOf(second)) : pictures;
+  const layers = layersAfter('cluster', pictures);
+  const hasFinePrint = traitsOf(second).hasFinePrint || layers.includes('disks');
+  // Questions about values are answered in the cluster.
+  const needsValues = isCramped && layers.includes('values');
+  return second === 'cluster' || hasFinePrint || needsValues
+    ? pictures.slice(0, pictures.indexOf(second))
+    : pictures;
 }
 
 /** The next screen should not have to wait for a download. */
