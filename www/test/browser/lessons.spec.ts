@@ -77,7 +77,7 @@ for (const name of process.env.SWEEP ? LESSONS : ['19-figure-7'])
   });
 
 // These lessons have no partition, which would move servers to their islands.
-for (const [n, name] of inTurn(['17-membership', '02-elections', '10-durability'], 0).entries())
+for (const [n, name] of inTurn(['02-elections', '01-consensus', '10-durability'], 0).entries())
   for (const viewport of inTurn(
     [
       { width: 1024, height: 768 },

@@ -41,7 +41,10 @@ function falseStatements(text: string, { servers, clients, configuration, groups
   const statements: [RegExp, (first: string, second: string) => boolean][] = [
     [/(C\d)(?:'s \S+ has no answer yet| is still busy)/, (id) => client(id)?.current !== null],
     [/(C\d)'s \S+ timed out/, (id) => client(id)?.last?.outcome === 'unknown'],
-    [/(\S+) succeeded in/, (pair) => servers.some(({ log }) => log.some((entry) => entry.text === pair))],
+    [
+      /(\S+) succeeded in/,
+      (pair) => servers.some(({ state }) => state.some(({ key, value }) => `${key}=${value}` === pair)),
+    ],
     [/(C\d) read x=(\d+)/, (id, value) => client(id)?.last?.value === value],
     [/(S\d) (?:is still|was already|counts as a voter, but it is) down/, (id) => !server(id).up],
     [/(S\d) (?:is|was already) running/, (id) => server(id).up],
