@@ -83,6 +83,7 @@ export const LONG_UNIT_TESTS = [
     'free-play',
     'front-page',
     'lesson-feedback',
+    'lesson-pictures',
     'lesson-questions',
     'lesson-runner',
     'lesson-tasks',
