@@ -16,6 +16,7 @@ import type { SystemPreset } from '../../scenario/system-presets.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import type { Scene } from '../../scene/scene.ts';
 import { FieldError } from './field-error.ts';
+import { changesStart } from './outline.ts';
 import { readVariation, type Variation, variedText, withReadersSteps } from './variation.ts';
 
 export interface OpenCase {
@@ -58,7 +59,7 @@ export function openCases(
 
 /** A scenario without commands can go on with times or with steps. It gets steps if a case is valid only that way. */
 export function baseOfCases(text: string, { cases }: Scene, presets: readonly SystemPreset[]): string {
-  if (!cases || parseScenario(text).script.length > 0) return text;
+  if (!cases || cases.every(changesStart) || parseScenario(text).script.length > 0) return text;
   function fits(base: string, action: string): boolean {
     try {
       variedText(base, [readVariation(action, base, presets)]);

@@ -33,7 +33,7 @@ import {
 import { type Pacing, pacingOf } from './pacing.ts';
 import { type FigureRoom, layersAfter, type Painters, type Painting, type PaintRequest } from './painters.ts';
 import { paintReadouts } from './readouts.ts';
-import { type Route, routeOf, saidStops } from './stops.ts';
+import { type Route, routeOf, saidStops, stopsOfSteps } from './stops.ts';
 import { frameAt, maxStills, type Still, stillsOf, storyboardStops } from './storyboard.ts';
 import type { Variation } from './variation.ts';
 
@@ -283,11 +283,15 @@ function shownResults(
   { fromUs, toUs }: PaintRequest['range'],
 ): string[] {
   if (scene.narration === 'none' || isTimeless(scene)) return [];
-  const shown = (cases.length > 0 ? cases : [base])
-    .flatMap(stepSentences)
-    .filter(
-      ({ atUs, kind }) => fromUs <= atUs && atUs <= toUs && (kind === 'stopped' || !hasOwnStory(scene)),
-    );
+  // Between an author's sentences, cases move too quickly for their results to be read.
+  function sentencesOfCase(one: Scenario) {
+    const stops = stopsOfSteps(one, { fromUs, toUs });
+    if (!stops.some(({ isSaid }) => isSaid)) return stepSentences(one);
+    return stepSentences(one).filter(({ atUs }) => stops.some((stop) => stop.atUs === atUs));
+  }
+  const shown = (cases.length > 0 ? cases.flatMap(sentencesOfCase) : stepSentences(base)).filter(
+    ({ atUs, kind }) => fromUs <= atUs && atUs <= toUs && (kind === 'stopped' || !hasOwnStory(scene)),
+  );
   // What only one case says stands below that case.
   const saidIn = (one: Scenario) => saidStops(one, { fromUs, toUs }).map(({ text }) => text);
   const shared = saidIn(base);

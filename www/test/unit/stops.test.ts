@@ -184,7 +184,7 @@ describe('cases', () => {
 
   test('reach each sentence together', async () => {
     const page = await figure(TOLD, 'cases="Near: set latency 1ms\nFar: set latency 30ms"');
-    expect(shown(page)).toBe('1 of 2: One.');
+    expect([shown(page), page.plan().results]).toEqual(['1 of 2: One.', []]);
     await playToStop(page);
     expect(panelsOf(page.plan(), page.view()).panels.map(({ frame }) => frame.said)).toEqual([
       'Two.',
