@@ -88,13 +88,17 @@ export function wrapped(text: string, room: number, size: number): string[] {
   return lines;
 }
 
+/** These words stay on the line of their number. */
+const NUMBERED = /\b(term|entry|index) (?=\d)/gi;
+
 /** Like {@link wrapped}, with lines of about equal length, as `text-wrap: balance` makes them. */
 export function balanced(text: string, room: number, size: number): string[] {
-  let lines = wrapped(text, room, size);
+  const glued = text.replace(NUMBERED, '$1\u00a0');
+  let lines = wrapped(glued, room, size);
   for (let less = room; lines.length > 1 && less > room / 2; less -= size) {
-    const narrower = wrapped(text, less, size);
+    const narrower = wrapped(glued, less, size);
     if (narrower.length > lines.length) break;
     lines = narrower;
   }
-  return lines;
+  return glued === text ? lines : lines.map((line) => line.replaceAll('\u00a0', ' '));
 }

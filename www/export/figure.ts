@@ -8,11 +8,12 @@ import type { Scene } from '../scene/scene.ts';
 import { drawFigure, inWords, withAnnotations } from '../state/figure/draw.ts';
 import { isTimeless, PADDING } from '../state/figure/outline.ts';
 import { type Panel, panelsOf } from '../state/figure/panels.ts';
-import type { FigurePlan } from '../state/figure/plan.ts';
+import { type FigurePlan, withHeadline } from '../state/figure/plan.ts';
 import type { ToldMoment } from '../state/sentence.ts';
 import type { PictureRenderer } from './renderer.ts';
 
 const FONT_SIZE = 17;
+const DETAILS_SIZE = 15;
 const LINE_HEIGHT = 24;
 
 export interface PlannedFigure {
@@ -25,11 +26,11 @@ export function figureSentence({ plan, scene }: PlannedFigure, moment: ToldMomen
   const { text, aside } = panelsOf(plan, moment).sentence;
   // A sequence diagram has the author's sentences as banners.
   if (plan.pictures.includes('sequence') && plan.sentences.includes(text)) return '';
-  return aside ? `${text} ${aside}` : text;
+  return withHeadline(plan, aside ? `${text} ${aside}` : text);
 }
 
 export const sentenceLines = (text: string, width: number): string[] =>
-  balanced(text, width - 2 * PADDING, FONT_SIZE);
+  text.split('\n').flatMap((part) => balanced(part, width - 2 * PADDING, FONT_SIZE));
 
 /** An SVG document. The frames of an animation have `leastLines`, so that all get the same height. */
 export function figureSvg(
@@ -44,11 +45,13 @@ export function figureSvg(
   const { pictures, height, sentence } = drawFigure(plan, { ...moment, ui }, width);
   const text = figureSentence(figure, moment);
   const lines = sentenceLines(text, width);
+  const headlines = sentenceLines(text.split('\n')[0] ?? '', width).length;
   const room = Math.max(lines.length, leastLines ?? 0) * LINE_HEIGHT;
   const top = height + (room - lines.length * LINE_HEIGHT) / 2;
+  const look = sentence.isBad ? 'bad' : '';
   const template = svg`<svg class="picture" width=${width} height=${Math.ceil(height + room + (room > 0 ? PADDING : 0))}>
     ${pictures.map(({ box, svg: picture }) => svg`<g transform="translate(${box.x} ${box.y})">${picture}</g>`)}
-    ${colouredLines(text, lines, sentence.colours).map((line, i) => svg`<text class="export-sentence ${sentence.isBad ? 'bad' : ''}" font-size=${FONT_SIZE} x=${width / 2} y=${top + FONT_SIZE + i * LINE_HEIGHT}>${line}</text>`)}
+    ${colouredLines(text, lines, sentence.colours).map((line, i) => svg`<text class="export-sentence ${i < headlines ? look : 'details'}" font-size=${i < headlines ? FONT_SIZE : DETAILS_SIZE} x=${width / 2} y=${top + FONT_SIZE + i * LINE_HEIGHT}>${line}</text>`)}
   </svg>`;
   const { title } = moment.frame;
   const roles = ({ frame }: Panel) =>
@@ -61,7 +64,7 @@ export function figureSvg(
       .join('; ');
   const ofPicture = plan.paintings.find((one) => one.description)?.description;
   const hasPanels = plan.cases.length + plan.stills.length > 0;
-  const summary = scene.alt || text || (!hasPanels && ofPicture);
+  const summary = scene.alt || text.replace('\n', ' ') || (!hasPanels && ofPicture);
   return renderer.picture(template, {
     title: title || 'Raft Playground',
     description: summary ? withAnnotations(summary, pictures) : inWords(pictures, roles),

@@ -36,10 +36,8 @@ export function resultSentence(
   line: string,
   { toUs, stopsRun, sentence, asides }: StepResultFrame,
 ): StepSentence {
-  const aside = asides.join(' ') || null;
-  if (stopsRun)
-    return { atUs: toUs, kind: 'stopped', text: `The run stops at “${line}”: ${sentence}`, aside };
-  return { atUs: toUs, kind: 'result', text: sentence, aside };
+  const all = stopsRun ? [...asides, `The run stops at “${line}”.`] : asides;
+  return { atUs: toUs, kind: stopsRun ? 'stopped' : 'result', text: sentence, aside: all.join(' ') || null };
 }
 
 export const withAside = ({ text, aside }: { text: string; aside?: string | null }): string =>

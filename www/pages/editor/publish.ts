@@ -73,7 +73,7 @@ export async function figureSnippet(
     let { sentences } = plan;
     if (sentences.length === 0 && plan.toUs !== null) {
       await figure.simulateTo(plan.toUs);
-      sentences = [figureSentence(figure, figure.momentAt(plan.toUs))];
+      sentences = [figureSentence(figure, figure.momentAt(plan.toUs)).replace('\n', ' ')];
     }
     const parts = [...sentences, ...facts].filter(Boolean);
     return {

@@ -16,7 +16,7 @@ import {
 import { fittedHeight } from '../../state/figure/height.ts';
 import { automaticLines, isTimeless } from '../../state/figure/outline.ts';
 import type { Panel } from '../../state/figure/panels.ts';
-import { sentencesBelow } from '../../state/figure/plan.ts';
+import { sentencesBelow, withHeadline } from '../../state/figure/plan.ts';
 import type { FigureState } from '../../state/figure/state.ts';
 import { noticeOf } from '../../state/problems.ts';
 import type { PageProps } from '../card.ts';
@@ -93,13 +93,15 @@ function sentence(
   const sentences = sentencesBelow(plan);
   if (!isAutomatic && (sentences.length === 0 || (isTimeless(scene) && scene.narration !== 'own')))
     return nothing;
-  const { text, aside, isBad, colours } = drawing.sentence;
+  const { isBad, colours } = drawing.sentence;
+  const [headline = '', details] = withHeadline(plan, withAside(drawing.sentence)).split('\n');
+  const { text, aside } = details ? { text: headline, aside: details } : drawing.sentence;
   const isLong =
     !sentences.includes(withAside(drawing.sentence)) && text.length + (aside?.length ?? 0) > LONG;
   // A loop would interrupt a screen reader forever.
   const live = scene.loop && scene.playing ? 'off' : 'polite';
   return html`<div class=${classes('figure-words', isAutomatic && 'automatic')}>
-    ${sentences.map((one) => html`<span data-text=${one}></span>`)}
-    <p class=${classes('figure-sentence', isBad && 'bad', isLong && 'long')} dir="auto" aria-live=${live}>${colouredHtml(text, colours)}${aside ? html` <span class="soft">${colouredHtml(aside, colours, text.length + 1)}</span>` : nothing}</p>
+    ${sentences.map((one) => html`<span data-text=${withHeadline(plan, one)}></span>`)}
+    <p class=${classes('figure-sentence', isBad && 'bad', isLong && 'long')} dir="auto" aria-live=${live}>${colouredHtml(text, colours)}${aside ? html` <span class=${classes('soft', details !== undefined && 'details')}>${colouredHtml(aside, colours, text.length + 1)}</span>` : nothing}</p>
   </div>`;
 }

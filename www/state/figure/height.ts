@@ -14,7 +14,7 @@ import {
   NARROW,
   PADDING,
 } from './outline.ts';
-import { type FigurePlan, sentencesBelow } from './plan.ts';
+import { type FigurePlan, sentencesBelow, withHeadline } from './plan.ts';
 
 /** The column of a typical blog, and that of a phone. */
 export const USUAL_WIDTHS = { wide: 680, narrow: 358 };
@@ -27,7 +27,12 @@ const WIDTHS = { icon: 44, stops: 264, time: 148, slider: 328, buttonPadding: 40
 export function elementHeight(plan: FigurePlan, moment: ToldMoment, scene: Scene, width: number): number {
   const inner = width - 2 * PADDING;
   const sentences = sentencesBelow(plan);
-  const ownLines = sentences.map((text) => wrapped(text, inner, FONT_SIZE.sentence).length);
+  const ownLines = sentences.map(
+    (text) =>
+      withHeadline(plan, text)
+        .split('\n')
+        .flatMap((part) => wrapped(part, inner, FONT_SIZE.sentence)).length,
+  );
   const lines = Math.max(automaticLines(scene, width), ...ownLines);
   const below = lines * HEIGHTS.sentenceLine + controlRows(plan, scene, inner) * HEIGHTS.controlRow;
   return Math.ceil(

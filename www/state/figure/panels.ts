@@ -41,7 +41,9 @@ export function panelsOf(plan: FigurePlan, moment: ToldMoment): { panels: Panel[
   };
   if (plan.stills.length > 0) return { panels: stillPanels(plan, ui), sentence: { text: '' } };
   if (plan.cases.length > 0) return casePanels(plan, ui);
-  const sentence = sentenceOf({ ...moment, ui });
+  const said = sentenceOf({ ...moment, ui });
+  // A step that Raft forbids is often the point of a figure, so only violations are red.
+  const sentence = said.kind === 'stopped' ? { ...said, isBad: false } : said;
   const frame = ui.motion ? moment.frame : tidied(moment.frame, plan.scenario);
   const panel = { title: '', frame, paintings: plan.paintings };
   return { panels: [{ ...panel, ui: { ...ui, spotlight: spotlightOf(sentence) } }], sentence };

@@ -482,3 +482,7 @@ export function sentencesBelow({ sentences, results, stills, cases }: FigurePlan
   if (stills.length > 0) return [];
   return cases.length > 0 ? sentences : [...sentences, ...results];
 }
+
+/** A step's result has its first sentence as a headline, and the details on a new line. */
+export const withHeadline = ({ results }: FigurePlan, text: string): string =>
+  results.includes(text) ? text.replace('. ', '.\n') : text;

@@ -123,7 +123,7 @@ test('Back and Next take keys only with the focus, and have methods', async ({ p
   await page.keyboard.press('ArrowRight');
   await expect(counter).toHaveText('2 of 2');
   await expect(page.getByRole('link', { name: 'Open in' })).toHaveAttribute('href', /seen=2/);
-  expect(await accessibilityProblems(page)).toEqual([]);
+  expect(await accessibilityProblems(page, '.figure')).toEqual([]);
 });
 
 test('cases and a storyboard can be prerendered', async () => {

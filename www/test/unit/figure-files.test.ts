@@ -104,3 +104,11 @@ test('the command line says why it cannot draw a figure', () => {
   expect(() => drawnTexts({ clip: '1s..2s' }, 0)).toThrow(/clip.*ends at/);
   expect(() => drawnTexts({ show: 'costs' }, 0)).toThrow('--view reads');
 });
+
+test('a headline has its own line, and no line ends before the number of a term', () => {
+  for (let width = 200; width < 500; width += 10) {
+    const lines = sentenceLines('C cannot win.\nThe log of B ends in term 4, and its own in term 3.', width);
+    expect(lines[0]).toBe('C cannot win.');
+    expect(lines.join('\n')).toMatch(/term 4.*term 3/s);
+  }
+});

@@ -47,7 +47,7 @@ describe('the stops', () => {
       'include a failure',
       `${TOLD}\nisolate C\nelect C\nsay "No."`,
       '',
-      [/One/, /Two/, /^3 of 3: The run stops/],
+      [/One/, /Two/, /^3 of 3: C cannot win.*The run stops/],
     ],
     ['work with times', `${TIMED}\n@900ms end`, 'controls="steps"', [/^1 of 3: One/, /Two/, /^3 of 3/]],
     ['count a last sentence once', `${TIMED}\n@250ms end`, 'controls="steps"', [/One/, /^2 of 2: Two/]],

@@ -74,9 +74,9 @@ describe('narration', () => {
 
   test.each(['auto', 'own'])('narration %s says where the run stops', async (narration) => {
     const page = await figure(`narration="${narration}" controls="none"`, `${STORY}\nelect C\nsay "Never."`);
-    expect(page.root.querySelector('.figure-sentence.bad')?.textContent).toContain(
-      'The run stops at “elect C”: C cannot win.',
-    );
+    const details = page.root.querySelector('.figure-sentence .details')?.textContent;
+    expect(details).toMatch(/^The log of B .* The run stops at “elect C”.$/);
+    expect(page.sentence()).toBe(`C cannot win. ${details}`);
   });
 
   test('automatic sentences come only within wait', async () => {
