@@ -34,6 +34,8 @@ export interface TimelineProps {
   readonly violationsUs: readonly number[];
   /** Where the interesting part of the run begins. When that changes, the timeline gets a new window. */
   readonly focusUs?: number | null;
+  /** A shorter window is redrawn only as often as one of this length, so that zooming in costs nothing. */
+  readonly redrawLengthUs?: number;
   windowAt(atUs: number, reachedUs: number): Window;
   /** `null` if the run has no roles and terms. */
   lanesIn(window: Window): TimelineLanes | null;
@@ -77,7 +79,7 @@ class Timeline extends Directive {
 
   /** Makes the window follow the playhead. Returns the time to draw, which during playback moves in steps. */
   #moveTo(atUs: number): number {
-    const { isPlaying, width, focusUs, windowAt } = this.#props;
+    const { isPlaying, width, focusUs, redrawLengthUs = 0, windowAt } = this.#props;
     const reachedUs = Math.max(atUs, this.#props.reachedUs);
     const fits = this.#window && focusUs === this.#focusUs && isWellInside(atUs, this.#window);
     if (this.#window === null || (this.#press === null && !fits)) {
@@ -85,7 +87,7 @@ class Timeline extends Directive {
       this.#focusUs = focusUs;
     }
     const { fromUs, toUs } = this.#window;
-    const stepUs = isPlaying ? Math.ceil((STEP * (toUs - fromUs)) / width) : 1;
+    const stepUs = isPlaying ? Math.ceil((STEP * Math.max(toUs - fromUs, redrawLengthUs)) / width) : 1;
     this.#atUs = Math.floor(atUs / stepUs) * stepUs;
     this.#reachedUs = Math.floor(reachedUs / stepUs) * stepUs;
     return this.#atUs;

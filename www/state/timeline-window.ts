@@ -21,6 +21,7 @@ const [LEAD_IN, PAUSE] = [0.25, 4];
 export interface WindowChoice {
   /** Shortly before what the user is doing. `null` if the window does not depend on that. */
   readonly focusUs: number | null;
+  readonly redrawLengthUs?: number;
   windowAt(atUs: number, reachedUs: number): Window;
 }
 
@@ -35,8 +36,7 @@ export function windowChoice(viewModel: ViewModel, state: State): WindowChoice {
 
   if (!isOnStage || endUs !== null) {
     const windowAt = (atUs: number, reachedUs: number) => {
-      const growth = isOnStage ? 1.2 : 1.5;
-      const neededUs = Math.ceil(Math.max(growth * reachedUs, 1.2 * (endUs ?? 0) || FIRST_WINDOW_US));
+      const neededUs = Math.ceil(Math.max(1.5 * reachedUs, 1.2 * (endUs ?? 0) || FIRST_WINDOW_US));
       const showsWhole = endUs !== null && neededUs <= WHOLE_WINDOWS * mostUs;
       return windowAround(atUs, reachedUs, showsWhole ? neededUs : Math.min(mostUs, neededUs));
     };
@@ -48,7 +48,7 @@ export function windowChoice(viewModel: ViewModel, state: State): WindowChoice {
   const focusUs = startUs > firstTimeoutUs && startUs <= frame.atUs ? startUs : 0;
   const windowAt = (atUs: number, reachedUs: number) =>
     growingWindow(atUs, reachedUs, { fromUs: focusUs, leastUs: 2 * leadInUs, mostUs });
-  return { focusUs, windowAt };
+  return { focusUs, windowAt, redrawLengthUs: Math.min(mostUs, FIRST_WINDOW_US) };
 }
 
 /** When the user's latest series of commands began. A link says where its sender's did. */

@@ -130,7 +130,7 @@ async function* looks(page: Page): AsyncGenerator<string> {
   await page.keyboard.press('p');
   await page.keyboard.press('c');
   yield 'branches';
-  expect((await scenarioTitle(page).boundingBox())?.width).toBeGreaterThan(90);
+  expect((await scenarioTitle(page).locator('..').boundingBox())?.width).toBeGreaterThan(90);
   for (const name of ['Help', /properties hold/, /branches/]) {
     await page.getByRole('button', { name, exact: true }).click();
     yield String(name);
