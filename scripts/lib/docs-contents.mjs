@@ -43,6 +43,3 @@ export const CONTENTS = {
     'docs/RELEASING.md': 'Publish a release',
   },
 };
-
-/** Published pages that have become a section of another page. That page also has their anchors. */
-export const MOVED = { 'docs/layers.html': 'embedding.html#pictures' };

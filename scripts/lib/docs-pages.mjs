@@ -4,7 +4,9 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFi
 import { basename, dirname, posix } from 'node:path';
 import { Marked, Renderer } from 'marked';
 import { bundleScript } from './bundle-script.mjs';
-import { CONTENTS, MOVED } from './docs-contents.mjs';
+import { CONTENTS } from './docs-contents.mjs';
+import { editorUrl, figuresHead, liveFigure } from './live-figures.mjs';
+import { MOVED, withFormerAnchors } from './moved-urls.mjs';
 import { escaped, htmlPage, summary, upFrom } from './html.mjs';
 import { NOTICES_FILE } from './notices.mjs';
 
@@ -30,8 +32,9 @@ const LAYOUT_TABLE = /<\/?(table|tr|td)>/g;
  * @param {string} site the folder of the website
  * @param {{ homepage: string, repository: string } | null} address A link to a file that is no page leads to the repository. If that is not
  * known, only the text of the link remains.
+ * @param {typeof import('../../www/embed/types/first-picture.d.ts')} prerenderer
  */
-export async function writeDocs(site, address) {
+export async function writeDocs(site, address, prerenderer) {
   const sources = markdownFiles();
   const pages = new Map(sources.map((source) => [source, pathOf(source)]));
   const texts = new Map(sources.map((source) => [source, readFileSync(source, 'utf8')]));
@@ -40,20 +43,21 @@ export async function writeDocs(site, address) {
   const sections = [];
   for (const [source, path] of pages) {
     const page = titleOf(source, texts.get(source));
-    const { html, description } = render(texts.get(source), { source, path, page, pages, site, address });
+    const place = { source, path, page, pages, site, address };
+    const { html, description, head } = await render(texts.get(source), place, prerenderer);
     sections.push(...sectionsOf(html, source, path, page));
     const title = `${page} · Docs`;
     const body = `<div class="docs">
 ${searchField(path)}
 <main class="text">
 <a class="to-pages" href="#pages">All pages of the docs</a>
-${html}</main>
+${withFormerAnchors(html, source)}</main>
 ${navigation(pages, path)}
 </div>`;
     mkdirSync(dirname(`${site}/${path}`), { recursive: true });
     writeFileSync(
       `${site}/${path}`,
-      htmlPage({ title, description, path, picture: PREVIEW, body, current: 'docs' }, address?.homepage),
+      htmlPage({ title, description, path, picture: PREVIEW, head, body, current: 'docs' }, address?.homepage),
     );
   }
   writeRedirects(site, address);
@@ -117,22 +121,10 @@ function listOfDecisions(texts) {
   return `# Design decisions\n\nDecisions that are not obvious from the code, and their reasons.\n\n${entries.join('\n')}\n`;
 }
 
-/** The HTML of a Markdown text, and its first paragraph as a description. */
-function render(text, place) {
+/** The HTML of a Markdown text, its first paragraph as a description, and what it needs in the page's `head`. */
+async function render(text, place, prerenderer) {
   const used = new Map();
   const marked = new Marked({
-    walkTokens(token) {
-      if (token.type === 'link') token.href = resolved(token.href, place);
-      else if (token.type === 'image') token.href = picture(token.href, place);
-      else if (token.type === 'html')
-        token.text = token.text
-          .replace(
-            ADDRESS_IN_HTML,
-            (_, name, href) => `${name}="${name === 'href' ? resolved(href, place) : picture(href, place)}"`,
-          )
-          .replace(LAYOUT_TABLE, '')
-          .replace(LINK_TO_PAGE, (_, page) => `href="${relative(place.path, page)}"`);
-    },
     renderer: {
       heading({ tokens, depth, text: title }) {
         const id = anchor(title, used);
@@ -144,7 +136,11 @@ function render(text, place) {
         const content = this.parser.parseInline(tokens);
         return href === null ? content : `<a href="${escaped(href)}">${content}</a>`;
       },
-      code: ({ text: code }) => `<pre tabindex="0"><code>${escaped(code)}\n</code></pre>\n`,
+      code({ text: code, lang }) {
+        const block = `<pre tabindex="0"><code>${escaped(code)}\n</code></pre>\n`;
+        if (lang !== 'raft') return block;
+        return `<div class="editable">${block}<a class="edit" href="${editorUrl(`${code}\n`, place.path)}">Edit</a></div>\n`;
+      },
       // A wide table scrolls by itself, so the page does not.
       table(token) {
         const table = Renderer.prototype.table.call(this, token);
@@ -155,8 +151,41 @@ function render(text, place) {
   });
   const tokens = marked.lexer(text);
   const first = tokens.find(({ type }) => type === 'paragraph');
-  return { html: marked.parse(text), description: summary(plain(first.text)) };
+  marked.walkTokens(tokens, (token) => resolveUrls(token, place));
+  const stills = stillsIn(tokens);
+  for (const [at, { still, code }] of stills.entries())
+    Object.assign(still, { type: 'html', text: await liveFigure(code, at + 1, place, prerenderer) });
+  return {
+    html: marked.parser(tokens),
+    description: summary(plain(first.text)),
+    head: stills.length > 0 ? figuresHead(place.path) : '',
+  };
 }
+
+/** An image right after a `raft` block stands in for its figure on GitHub, which runs no scripts. */
+function stillsIn(tokens) {
+  const blocks = tokens.filter(({ type }) => type !== 'space');
+  const stills = [];
+  for (const [at, block] of blocks.entries()) {
+    const next = blocks[at + 1];
+    if (block.lang === 'raft' && next?.tokens?.length === 1 && next.tokens[0].type === 'image')
+      stills.push({ still: next, code: block.text });
+  }
+  return stills;
+}
+
+    function resolveUrls(token, place) {
+      if (token.type === 'link') token.href = resolved(token.href, place);
+      else if (token.type === 'image') token.href = picture(token.href, place);
+      else if (token.type === 'html')
+        token.text = token.text
+          .replace(
+            ADDRESS_IN_HTML,
+            (_, name, href) => `${name}="${name === 'href' ? resolved(href, place) : picture(href, place)}"`,
+          )
+          .replace(LAYOUT_TABLE, '')
+          .replace(LINK_TO_PAGE, (_, page) => `href="${relative(place.path, page)}"`);
+    }
 
 /** The same names for headings as on GitHub, so that links work on both. */
 function anchor(title, used) {
@@ -223,7 +252,8 @@ function sectionsOf(html, source, path, page) {
   // The changelog, the presets and the contributors' pages mention everything, but are seldom the answer.
   const isPrimary =
     !/CHANGELOG|presets/.test(source) && (source in CONTENTS.Guides || source in CONTENTS.Reference);
-  const sections = html.matchAll(/<h\d(?: id="([^"]*)")?>(.*?)<\/h\d>(.*?)(?=<h\d|$)/gs);
+  const prose = html.replace(/<figure>.*?<\/raft-playground>|<a class="edit".*?<\/a>/gs, '');
+  const sections = prose.matchAll(/<h\d(?: id="([^"]*)")?>(.*?)<\/h\d>(.*?)(?=<h\d|$)/gs);
   return Array.from(sections, ([, id, heading, text]) => ({
     url: id ? `${path}#${id}` : path,
     page,

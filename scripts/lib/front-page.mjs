@@ -3,6 +3,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { Marked } from 'marked';
 import { escaped, htmlPage, upFrom } from './html.mjs';
+import { FIGURE_STYLES, figuresHead, liveFigure } from './live-figures.mjs';
+import { withFormerAnchors } from './moved-urls.mjs';
 
 export const EDITIONS = [
   {
@@ -32,18 +34,16 @@ const SHEETS = ['style/tokens', 'shell/bar', 'start/start', 'start/text', 'start
  * @param {string | undefined} address of the website, if it is known
  * @param {typeof import('../../www/embed/types/first-picture.d.ts')} prerenderer
  */
-export async function writeFrontPage(site, address, { firstPicture, styles }) {
+export async function writeFrontPage(site, address, prerenderer) {
   for (const { source, ...edition } of EDITIONS) {
     const up = upFrom(edition.path);
-    const stylesheet = `${up}start/figures.css`;
-    const article = await articleHtml(source, (text) => firstPicture({ text, stylesheet }));
+    const article = await articleHtml({ source, path: edition.path }, prerenderer);
     const head = [
       // Search engines accept only absolute URLs here.
       ...EDITIONS.map(
         ({ lang, path }) => `<link rel="alternate" hreflang="${lang}" href="${address ?? up}${path}" />`,
       ),
-      `<link rel="preload" as="style" href="${stylesheet}" />`,
-      `<script type="module" src="${up}embed/raft-playground.js"></script>`,
+      figuresHead(edition.path),
     ];
     const page = {
       ...edition,
@@ -55,26 +55,20 @@ export async function writeFrontPage(site, address, { firstPicture, styles }) {
     mkdirSync(`${site}/${edition.path}`, { recursive: true });
     writeFileSync(`${site}/${edition.path}index.html`, htmlPage(page, address));
   }
-  writeFileSync(`${site}/start/figures.css`, styles);
+  writeFileSync(`${site}/${FIGURE_STYLES}`, prerenderer.styles);
   writeFileSync(
     `${site}/start/start.css`,
     SHEETS.map((name) => readFileSync(`www/${name}.css`, 'utf8')).join('\n'),
   );
 }
 
-/** @type {(source: string, prerender: (text: string) => Promise<string>) => Promise<string>} */
-async function articleHtml(source, prerender) {
+async function articleHtml(page, prerenderer) {
   const marked = new Marked({ renderer: { heading } });
-  const tokens = marked.lexer(readFileSync(source, 'utf8'));
+  const tokens = marked.lexer(readFileSync(page.source, 'utf8'));
   const blocks = tokens.filter((token) => token.type === 'code' && token.lang === 'raft');
-  for (const [at, block] of blocks.entries()) {
-    const picture = await prerender(block.text).catch((cause) => {
-      throw new Error(`${source}, figure ${at + 1}: ${cause.message}`, { cause });
-    });
-    const element = `<raft-playground id="fig-${at + 1}"><pre hidden>${escaped(block.text)}</pre>${picture}</raft-playground>`;
-    Object.assign(block, { type: 'html', text: `<figure>${element}</figure>\n` });
-  }
-  return marked.parser(tokens);
+  for (const [at, block] of blocks.entries())
+    Object.assign(block, { type: 'html', text: await liveFigure(block.text, at + 1, page, prerenderer) });
+  return withFormerAnchors(marked.parser(tokens), page.source);
 }
 
 /** A section's heading links to itself. */

@@ -2,7 +2,7 @@
 
 import { copyFileSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { MOVED } from './docs-contents.mjs';
+import { MOVED } from './moved-urls.mjs';
 import { writeDocs } from './docs-pages.mjs';
 import { writeFrontPage } from './front-page.mjs';
 import { notFoundPage } from './html.mjs';
@@ -13,7 +13,7 @@ import { projectAddress } from './project-address.mjs';
  * Writes `start/` and `docs/`. If the address of the website is known, search engines get a list of all pages.
  *
  * @param {string} site the folder of the website
- * @param [prerenderer] draws the front page's figures; by default, the one that was built into `site`
+ * @param [prerenderer] draws the figures; by default, the one that was built into `site`
  */
 export async function writeSite(site, address = projectAddress(), prerenderer = undefined) {
   mkdirSync(`${site}/start/pictures`, { recursive: true });
@@ -22,7 +22,7 @@ export async function writeSite(site, address = projectAddress(), prerenderer = 
   prerenderer ??= await import(pathToFileURL(`${site}/embed/first-picture.js`).href);
   await writeFrontPage(site, address?.homepage, prerenderer);
   await writeLinkPages(site, address?.homepage);
-  await writeDocs(site, address);
+  await writeDocs(site, address, prerenderer);
   for (const name of ['LICENSE-MIT', 'LICENSE-APACHE']) copyFileSync(name, `${site}/${name}`);
   writeFileSync(`${site}/404.html`, notFoundPage(address?.homepage));
   if (address) writeSitemap(site, address.homepage);

@@ -5,8 +5,11 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import * as prerenderer from '../../www/embed/ahead/first-picture.ts';
 import { FIGURES } from '../../www/scenario/logs/prepared.ts';
 import { searchOf } from '../../www/start/search-index.ts';
-import { startEngine } from '../../www/test/engine.ts';
-import { CONTENTS, MOVED } from '../lib/docs-contents.mjs';
+import { ENGINE, startEngine } from '../../www/test/engine.ts';
+import { CONTENTS } from '../lib/docs-contents.mjs';
+import { MOVED, withFormerAnchors } from '../lib/moved-urls.mjs';
+import { openLink } from '../../www/scenario/links.ts';
+import { exampleText } from '../../www/pages/editor/examples.ts';
 import { summary, withPreview } from '../lib/html.mjs';
 import { writeSite } from '../lib/site.mjs';
 
@@ -20,6 +23,7 @@ const OPENS = {
   break: (rule) => rule === '' || existsSync(`scenarios/broken/${rule}.raft`),
   logs: (name) => name === '' || Object.hasOwn(FIGURES, name),
   experiments: (name) => name === '',
+  editor: (name) => name === '' || exampleText(name) !== undefined,
   own: (name) => name === '',
   run: (name) => name === '',
 };
@@ -110,12 +114,39 @@ test('every page has a title, a description, and a picture for chats', () => {
   }
 });
 
-test('the repository has only pictures that a page of the website shows', () => {
+test('the repository has only pictures that the website or a recipe shows', () => {
   const html = pagesOf(sites.published)
     .map((page) => page.html)
     .join('');
   const pictures = readdirSync('docs/gallery', { recursive: true }).filter((name) => name.includes('.'));
-  expect(pictures.filter((name) => !html.includes(`pictures/${posix.basename(name)}"`))).toEqual([]);
+  const recipes = readFileSync('docs/EMBEDDING.md', 'utf8');
+  const isShown = (name) => html.includes(`pictures/${posix.basename(name)}"`) || recipes.includes(`(gallery/${name})`);
+  expect(pictures.filter((name) => !isShown(name))).toEqual([]);
+});
+
+test('each recipe is live, and its link opens its text in the editor', async () => {
+  const blocks = readFileSync('docs/EMBEDDING.md', 'utf8').matchAll(/\n\n```raft\n([^`]+)```/g);
+  const texts = Array.from(blocks, ([, text]) => text);
+  const html = readFileSync(join(sites.published, 'docs/embedding.html'), 'utf8');
+  expect(html.match(/<raft-playground /g)).toHaveLength(texts.length);
+  expect(html).not.toContain('pictures/recipe-');
+  const links = Array.from(html.matchAll(/\?editor(#[^"]+)">Edit</g), ([, link]) => openLink(ENGINE, link));
+  expect(await Promise.all(links)).toMatchObject(texts.map((text) => ({ text, isWhole: true })));
+});
+
+test('the manual links to today’s anchors, because GitHub has no others', () => {
+  const dead = [];
+  for (const { path, html } of pagesOf(sites.published)) {
+    for (const [, file, id] of html.matchAll(/href="([\w./-]+\.html)?#([^"]+)"/g)) {
+      const target = file ? readFileSync(join(sites.published, posix.dirname(path), file), 'utf8') : html;
+      if (target.includes(`<a id="${id}"></a>`)) dead.push(`${path}: #${id}`);
+    }
+  }
+  expect(dead).toEqual([]);
+});
+
+test('the build fails if a former anchor loses its heading', () => {
+  expect(() => withFormerAnchors('<h2 id="other">', 'docs/SCENE.md')).toThrow('has no #fields');
 });
 
 test('the docs begin with the page, not with a command to install it', () => {

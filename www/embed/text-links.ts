@@ -10,7 +10,11 @@ const CONTROL = '[data-raft-at], [data-raft-command], [data-raft-play]';
 /** The element that a control names, or else the last one before it, or else the first one. */
 function targetOf(control: HTMLElement): Element | null | undefined {
   const id = control.dataset.raftFor ?? /^#(.+)/.exec(control.getAttribute('href') ?? '')?.[1];
-  if (id !== undefined) return document.getElementById(id);
+  if (id !== undefined) {
+    // Markdown has no common way to give a code block an id, so an element around it can have one.
+    const named = document.getElementById(id);
+    return named?.querySelector('raft-playground') ?? named;
+  }
   const all = [...document.querySelectorAll('raft-playground')];
   return (
     all.findLast((one) => control.compareDocumentPosition(one) & Node.DOCUMENT_POSITION_PRECEDING) ?? all[0]
