@@ -21,7 +21,7 @@ async function post(page: Page, attributes: string, after = '') {
   await page.goto(sites.empty);
   await page.evaluate((markup) => {
     document.body.innerHTML = markup;
-  }, `<raft-playground id="one" ${attributes}>${RUN}</raft-playground>${after}`);
+  }, `<div id="around"><raft-playground id="one" ${attributes}>${RUN}</raft-playground></div>${after}`);
   await expect(page.locator('.server')).toHaveCount(3);
   return page.locator('raft-playground');
 }
@@ -44,7 +44,7 @@ test('the keyboard and the author’s text control a figure, which keeps its hei
   const element = await post(
     page,
     'narration="own" slider="heartbeat 10ms..90ms" buttons="Heal: heal"',
-    '<a href="#one" data-raft-at="500ms">later</a> <button data-raft-command="crash S2">crash</button> <button data-raft-at="soon">wrong</button>',
+    '<a href="#one" data-raft-at="500ms">later</a> <button data-raft-for="around" data-raft-command="crash S2">crash</button> <button data-raft-at="soon">wrong</button>',
   );
   const box = await element.boundingBox();
   await page.getByText('later').click();

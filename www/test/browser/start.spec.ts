@@ -13,7 +13,7 @@ import {
   test,
 } from './page.ts';
 
-const FIGURES = 15;
+const FIGURES = 18;
 const pictures = (page: Page) => page.locator('.figure-pictures:visible');
 const heights = (page: Page) =>
   page.locator('figure').evaluateAll((all) => all.map((one) => one.clientHeight));
@@ -87,7 +87,7 @@ freshTest(
     await expect(pictures(page)).toHaveCount(FIGURES);
     await page.emulateMedia({ media: 'screen' });
     release();
-    const figure = page.locator('#fig-4');
+    const figure = page.locator('#fig-5');
     await figure.scrollIntoViewIfNeeded();
     await expect(figure.locator('[slot=first-picture]')).toHaveCount(0);
     for (const term of [4, 5]) {

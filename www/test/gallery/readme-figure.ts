@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 
-export const README_GIF = 'docs/gallery/failover.gif';
+export const README_GIF = 'docs/gallery/readme.gif';
 
 export function readmeFigure(): string {
   const text = /^```raft\n([^`]+)```$/m.exec(readFileSync('README.md', 'utf8'))?.[1];

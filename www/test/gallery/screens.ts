@@ -4,7 +4,8 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { type Page, test } from '@playwright/test';
-import { hosts } from '../browser/hosts.ts';
+import { editorUrl } from '../../../scripts/lib/live-figures.mjs';
+import { line, openEditor, press, saved, sentence } from '../browser/editor-page.ts';
 import { chooseScenario, open, usedWorkbench } from '../browser/page.ts';
 import { README_GIF, readmeFigure, stamped } from './readme-figure.ts';
 
@@ -119,18 +120,18 @@ test.describe('the examples of the manual', () => {
   test('the figure of the README', async ({ page }) => {
     test.slow();
     const text = readmeFigure();
-    await page.goto(`./#${encodeURIComponent(text)}`);
-    for (const name of ['Edit this figure', 'Export', 'Phone'])
-      await page.getByRole('button', { name }).click();
-    const save = async (format: string) => {
-      const download = page.waitForEvent('download');
-      await page.getByRole('button', { name: `Save ${format}` }).click();
-      return readFileSync(await (await download).path());
-    };
-    writeFileSync(README_GIF, stamped(await save('GIF'), text));
-    // Only at the end does the still show the whole timeline.
-    await page.getByRole('dialog').getByRole('slider', { name: 'Time' }).press('End');
-    writeFileSync('docs/gallery/failover.svg', await save('SVG'));
+    await page.goto(editorUrl(text, ''));
+    await press(page, 'Export', /^Phone/);
+    writeFileSync('docs/gallery/readme.svg', await saved(page, 'SVG'));
+    writeFileSync(README_GIF, stamped(await saved(page, 'GIF'), text));
+  });
+
+  test('the editor', async ({ page }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await openEditor(page, '=figure-8-committed');
+    await line(page, 'try elect E').click();
+    await sentence(page).getByText('cannot win').first().waitFor();
+    await page.screenshot({ path: 'docs/gallery/editor.png', animations: 'disabled' });
   });
 
   test('the first scenario', async ({ page }) => {
@@ -144,29 +145,14 @@ test.describe('the examples of the manual', () => {
   });
 
   test('the recipes for figures', async ({ page }) => {
-    const recipes = readFileSync('docs/EMBEDDING.md', 'utf8').matchAll(
-      /```(html|raft)\n([^`]+)```\n\n!\[.*\]\((.+)\)/g,
-    );
-    /** In ms, for the recipes whose first moment shows little. */
-    const moments: Record<string, number> = { 'gallery/figure-loop.png': 121 };
-    const sites = await hosts();
-    await page.setViewportSize({ width: 696, height: 800 });
-    await page.goto(sites.empty);
-    for (const [, language, text = '', file = ''] of recipes) {
-      const markup =
-        language === 'html' ? text : `<raft-playground>${text.replaceAll('<', '&lt;')}</raft-playground>`;
-      await page.evaluate((html) => {
-        document.body.innerHTML = html;
-      }, markup);
-      const element = page.locator('raft-playground');
-      await element.getByRole('link').waitFor();
-      await element.evaluate(
-        (one: HTMLElementTagNameMap['raft-playground'], ms) => one.seek(ms ?? one.currentTime),
-        moments[file],
-      );
-      await element.screenshot({ path: `docs/${file}`, animations: 'disabled' });
+    test.slow();
+    const recipes = readFileSync('docs/EMBEDDING.md', 'utf8').matchAll(/```raft\n([^`]+)```\n\n!\[.*\]\((.+)\)/g);
+    for (const [, text = '', file] of recipes) {
+      await page.goto('about:blank');
+      await page.goto(editorUrl(text, ''));
+      await press(page, 'Export');
+      writeFileSync(`docs/${file}`, await saved(page, 'SVG'));
     }
-    sites.close();
   });
 
   test('the command line', () => {

@@ -4,6 +4,7 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { exampleText } from '../../pages/editor/examples.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
 import { element, opened } from '../drawn-figure.ts';
 import { loadPage } from '../drawn-page.ts';
@@ -44,18 +45,26 @@ async function figure(title: string) {
 }
 
 test('the article is short, its figures are code blocks, and the reader can change most of them', () => {
-  const prose = ENGLISH.replace(BLOCK, (block) => block.match(/say ".*"/g)?.join(' ') ?? '');
-  expect(prose.split(/\s+/).length).toBeLessThan(2500);
+  const prose = ENGLISH.replace(BLOCK, (block) => block.match(/".*"/g)?.join(' ') ?? '');
+  expect(prose.split(/\s+/).length).toBeLessThan(2700);
   expect(ENGLISH + CHINESE).not.toContain('<raft-playground');
   expect(ENGLISH).not.toMatch(/^#\| buttons: .*: play /m);
-  expect(INTERACTIVE.length).toBeGreaterThanOrEqual(10);
+  expect(INTERACTIVE.length).toBeGreaterThan(FIGURES.size / 2);
 });
 
 test.each([...FIGURES.keys()])('the expectations of “%s” hold', (title) => {
   const text = textOf(title);
   const session = ENGINE.open(text);
-  const { endUs } = session.scenario();
+  const { endUs, steps } = session.scenario();
   expect.hasAssertions();
+  if (steps.length > 0) {
+    for (const { text: line, result } of steps.filter(({ kind }) => kind === 'expect')) {
+      expect(result, line).toBeTruthy();
+      session.seek(result?.toUs ?? 0);
+      expect(session.holds(line.replace('expect ', '')), line).toBe(true);
+    }
+    return;
+  }
   for (const [line, expectation = '', ms] of text.matchAll(/^expect (.+?)(?: at (\d+)ms)?$/gm)) {
     session.seek(ms ? 1000 * Number(ms) : endUs);
     expect(session.holds(expectation), line).toBe(true);
@@ -183,19 +192,37 @@ test('the smaller side commits nothing until the repair, whoever leads', async (
   expect(['state x=4', 'linearizable'].map(page.holds)).toEqual([true, true]);
 });
 
-test('every power failure loses the acknowledged writes, unless they were synced', async () => {
+test('the leader tries one entry earlier at each stop of the repair', async () => {
+  const page = await figure('Repairing a log');
+  const nextIndexes = [];
+  for (const { atUs } of page.plan().stops) {
+    await page.seek(atUs / 1000);
+    nextIndexes.push(page.view().frame.servers[1]?.progress[0]?.nextIndex);
+  }
+  expect(nextIndexes).toEqual([5, 4, 3, 5]);
+});
+
+test('a power failure loses the acknowledged writes, unless they were synced', async () => {
   const page = await figure('A power failure');
+  expect(page.inCases('state x=2')).toEqual([true, true]);
+  await page.wait(1000);
   expect(page.inCases('state x=2')).toEqual([true, false]);
   expect(page.inCases('violation Durability')).toEqual([false, true]);
-  await page.use('Write');
-  expect(page.inCases('state x=3')).toEqual([true, true]);
-  await page.use('Pull the plug');
-  expect(page.inCases('state x=3')).toEqual([true, false]);
+});
+
+test.each([
+  ['to B', true],
+  ['to B C', false],
+])('in the closing exercise, the last candidate wins after `put x=4 %s`: %s', (receivers, wins) => {
+  const text = exampleText(/\?editor=([\w-]+)/.exec(ENGLISH)?.[1] ?? '') ?? '';
+  const session = ENGINE.open(text.replace('put x=4 to nobody', `put x=4 ${receivers}`));
+  session.seek(session.scenario().endUs);
+  expect(session.hasLeader()).toBe(wins);
 });
 
 test('only the leader that answers alone returns the old value', async () => {
   const page = await figure('A stale read');
-  expect(page.words()).toMatch(/Leader alone.*x=1.*ReadIndex.*waits, never stale.*Lease.*lease expired/);
+  expect(page.words()).toMatch(/Local read.*x=1.*ReadIndex.*waits, never stale.*Lease.*lease expired/);
 });
 
 test('the lease is safe with an exact clock, and gives a stale read with a slow one', async () => {
@@ -239,7 +266,7 @@ describe('the Chinese article', () => {
       .replace(/^(#\| lang:|title) .*\n/gm, '')
       .replace(/^(#\| (?:buttons|cases):)[^:]+/gm, '$1')
       .replace(/^#\| (names|labels):.*/gm, (line) => line.replace(/=[^,]+/g, ''))
-      .replace(/say ".+"/g, 'say "…"');
+      .replace(/".+"/g, '"…"');
 
   test('has the same runs and controls', () => {
     expect(blocksOf(CHINESE).map(withoutWords)).toEqual(blocksOf(ENGLISH).map(withoutWords));
@@ -248,7 +275,7 @@ describe('the Chinese article', () => {
   test('has Chinese labels and sentences in every figure', () => {
     for (const text of blocksOf(CHINESE)) {
       expect(readFigureText(text).fields.get('lang'), text).toBe('zh');
-      for (const [sentence] of text.matchAll(/say ".+"/g)) expect(sentence).toMatch(/\p{Script=Han}/u);
+      for (const [sentence] of text.matchAll(/".+"/g)) expect(sentence).toMatch(/\p{Script=Han}/u);
     }
   });
 
