@@ -5,9 +5,9 @@ import { basename, dirname, posix } from 'node:path';
 import { Marked, Renderer } from 'marked';
 import { bundleScript } from './bundle-script.mjs';
 import { CONTENTS } from './docs-contents.mjs';
+import { escaped, htmlPage, summary, upFrom } from './html.mjs';
 import { editorUrl, figuresHead, liveFigure } from './live-figures.mjs';
 import { MOVED, withFormerAnchors } from './moved-urls.mjs';
-import { escaped, htmlPage, summary, upFrom } from './html.mjs';
 import { NOTICES_FILE } from './notices.mjs';
 
 const DECISIONS = 'docs/decisions';
@@ -57,7 +57,10 @@ ${navigation(pages, path)}
     mkdirSync(dirname(`${site}/${path}`), { recursive: true });
     writeFileSync(
       `${site}/${path}`,
-      htmlPage({ title, description, path, picture: PREVIEW, head, body, current: 'docs' }, address?.homepage),
+      htmlPage(
+        { title, description, path, picture: PREVIEW, head, body, current: 'docs' },
+        address?.homepage,
+      ),
     );
   }
   writeRedirects(site, address);
@@ -174,18 +177,18 @@ function stillsIn(tokens) {
   return stills;
 }
 
-    function resolveUrls(token, place) {
-      if (token.type === 'link') token.href = resolved(token.href, place);
-      else if (token.type === 'image') token.href = picture(token.href, place);
-      else if (token.type === 'html')
-        token.text = token.text
-          .replace(
-            ADDRESS_IN_HTML,
-            (_, name, href) => `${name}="${name === 'href' ? resolved(href, place) : picture(href, place)}"`,
-          )
-          .replace(LAYOUT_TABLE, '')
-          .replace(LINK_TO_PAGE, (_, page) => `href="${relative(place.path, page)}"`);
-    }
+function resolveUrls(token, place) {
+  if (token.type === 'link') token.href = resolved(token.href, place);
+  else if (token.type === 'image') token.href = picture(token.href, place);
+  else if (token.type === 'html')
+    token.text = token.text
+      .replace(
+        ADDRESS_IN_HTML,
+        (_, name, href) => `${name}="${name === 'href' ? resolved(href, place) : picture(href, place)}"`,
+      )
+      .replace(LAYOUT_TABLE, '')
+      .replace(LINK_TO_PAGE, (_, page) => `href="${relative(place.path, page)}"`);
+}
 
 /** The same names for headings as on GitHub, so that links work on both. */
 function anchor(title, used) {

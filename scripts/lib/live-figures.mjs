@@ -27,5 +27,5 @@ export async function liveFigure(text, number, { source, path }, { firstPicture 
 /** Opens a text in the editor. Only the deflated form of a link (docs/SCENARIO.md) keeps its comments and spacing. */
 export function editorUrl(text, path) {
   const deflated = deflateRawSync(text).toString('base64url').replaceAll('_', '=');
-  return `${upFrom(path)}?editor#deflate=${deflated}/length=${Buffer.byteLength(text)}`;
+  return `${upFrom(path)}?editor#raft+1/deflate=${deflated}/length=${Buffer.byteLength(text)}`;
 }

@@ -9,7 +9,91 @@ export const MOVED = { 'docs/layers.html': 'embedding.html#pictures' };
  *
  * @type {Record<string, Record<string, string[]>>}
  */
-const FORMER_ANCHORS = {"CHANGELOG.md": {"050": ["050-not-released-yet"], "040": ["040-not-released-yet"], "fixed-2": ["corrected"], "fixed-3": ["corrected-1"], "fixed-4": ["corrected-2"]}, "README.md": {"embed-it": ["embed-and-share"], "open-it": ["watch-and-break"], "other-tools": ["bring-your-own"], "limitations": ["what-it-leaves-out"]}, "docs/ARCHITECTURE.md": {"cards-and-figures": ["pictures"], "the-ui-www": ["the-page-www"]}, "docs/BENCHMARKS.md": {"the-playground": ["the-page"]}, "docs/CLI.md": {"raft-run": ["figures", "json-of-raft-run", "metrics"], "other-commands": ["raft-judge", "raft-own", "raft-rules", "raft-bench", "raft-completions", "checks-of-the-engine"]}, "docs/EMBEDDING.md": {"where-the-script-goes": ["markdown"], "setting-fields": ["figures"], "the-editor": ["making-a-figure-by-clicking"], "pictures": ["layers", "layers-of-the-cluster"], "playback-and-controls": ["time"], "the-element": ["automatic-narration"], "prerendering": ["the-first-picture"], "printing": ["on-paper"], "in-an-iframe": ["a-frame"]}, "docs/GLOSSARY.md": {"findings-and-severity": ["what-is-wrong"]}, "docs/LIBRARIES.md": {"faults-and-checks": ["what-is-tried-and-judged"]}, "docs/OWN.md": {"in-the-playground": ["the-page"]}, "docs/PLAYGROUND.md": {"sharing-a-run": ["making-a-figure"]}, "docs/RELEASING.md": {"tested-platforms": ["what-was-tried"]}, "docs/SCENARIO.md": {"a-scenario-with-times": ["a-first-scenario"], "initial-state": ["how-servers-begin"], "settings": ["timing", "log", "reads", "clients", "network", "disk", "clocks", "in-each-protocol"]}, "docs/SCENE.md": {"fields": ["in-every-mode", "as-a-figure", "in-a-figure", "in-free-play-the-default-mode", "in-a-lesson", "in-ask-the-logs", "written-by-share"]}, "docs/TRACES.md": {"mit-65840-labs": ["the-labs-of-mit-65840"], "when-to-print": ["print-it"], "indexing-and-other-conventions": ["other-ways-to-count"], "in-the-playground": ["on-the-page"]}, "docs/VERIFICATION.md": {"ask-the-logs": ["answers-about-logs"], "metrics": ["measures"]}, "lessons/README.md": {"header": ["the-head"]}, "www/start/article.md": {"fig-1": ["cluster"], "why-copies-must-agree": ["split-brain"], "one-leader-per-term": ["election"], "breaking-ties": ["timeouts"], "when-is-a-write-done": ["commit"], "majorities-overlap": ["overlap"], "who-may-be-elected": ["vote-check"], "a-partition-and-the-repair": ["partition"], "pulling-the-plug": ["power"], "reading-is-harder-than-it-looks": ["stale-read", "read-index", "lease"], "what-more-servers-cost": ["size"], "raft-in-production": ["systems"]}, "www/start/article.zh.md": {"选票瓜分": ["打破平局"]}};
+const FORMER_ANCHORS = {
+  'CHANGELOG.md': {
+    '050': ['050-not-released-yet'],
+    '040': ['040-not-released-yet'],
+    'fixed-2': ['corrected'],
+    'fixed-3': ['corrected-1'],
+    'fixed-4': ['corrected-2'],
+  },
+  'README.md': {
+    'embed-it': ['embed-and-share'],
+    'open-it': ['watch-and-break'],
+    'other-tools': ['bring-your-own'],
+    limitations: ['what-it-leaves-out'],
+  },
+  'docs/ARCHITECTURE.md': { 'cards-and-figures': ['pictures'], 'the-ui-www': ['the-page-www'] },
+  'docs/BENCHMARKS.md': { 'the-playground': ['the-page'] },
+  'docs/CLI.md': {
+    'raft-run': ['figures', 'json-of-raft-run', 'metrics'],
+    'other-commands': [
+      'raft-judge',
+      'raft-own',
+      'raft-rules',
+      'raft-bench',
+      'raft-completions',
+      'checks-of-the-engine',
+    ],
+  },
+  'docs/EMBEDDING.md': {
+    'a-cluster-to-play-with': ['a-slider-and-a-button'],
+    'where-the-script-goes': ['markdown'],
+    'setting-fields': ['figures'],
+    'the-editor': ['making-a-figure-by-clicking'],
+    pictures: ['layers', 'roles', 'layers-of-the-cluster'],
+    'playback-and-controls': ['time'],
+    'the-element': ['automatic-narration'],
+    prerendering: ['the-first-picture'],
+    printing: ['on-paper'],
+    'in-an-iframe': ['a-frame'],
+  },
+  'docs/GLOSSARY.md': { 'findings-and-severity': ['what-is-wrong'] },
+  'docs/LIBRARIES.md': { 'faults-and-checks': ['what-is-tried-and-judged'] },
+  'docs/OWN.md': { 'in-the-playground': ['the-page'] },
+  'docs/PLAYGROUND.md': { 'sharing-a-run': ['making-a-figure'] },
+  'docs/RELEASING.md': { 'tested-platforms': ['what-was-tried'] },
+  'docs/SCENARIO.md': {
+    structure: ['figures'],
+    'a-scenario-with-times': ['a-first-scenario'],
+    'initial-state': ['how-servers-begin'],
+    settings: ['timing', 'log', 'reads', 'clients', 'network', 'disk', 'clocks', 'in-each-protocol'],
+  },
+  'docs/SCENE.md': {
+    fields: [
+      'in-every-mode',
+      'as-a-figure',
+      'in-a-figure',
+      'in-free-play-the-default-mode',
+      'in-a-lesson',
+      'in-ask-the-logs',
+      'written-by-share',
+    ],
+  },
+  'docs/TRACES.md': {
+    'mit-65840-labs': ['the-labs-of-mit-65840'],
+    'when-to-print': ['print-it'],
+    'indexing-and-other-conventions': ['other-ways-to-count'],
+    'in-the-playground': ['on-the-page'],
+  },
+  'docs/VERIFICATION.md': { 'ask-the-logs': ['answers-about-logs'], metrics: ['measures'] },
+  'lessons/README.md': { header: ['the-head'] },
+  'www/start/article.md': {
+    'fig-1': ['cluster'],
+    'why-copies-must-agree': ['split-brain'],
+    'one-leader-per-term': ['election'],
+    'breaking-ties': ['timeouts'],
+    'when-is-a-write-done': ['commit'],
+    'majorities-overlap': ['overlap'],
+    'who-may-be-elected': ['vote-check'],
+    'a-partition-and-the-repair': ['partition'],
+    'pulling-the-plug': ['power'],
+    'reading-is-harder-than-it-looks': ['stale-read', 'read-index', 'lease'],
+    'what-more-servers-cost': ['size'],
+    'raft-in-production': ['systems'],
+  },
+  'www/start/article.zh.md': { 选票瓜分: ['打破平局'] },
+};
 
 /**
  * Adds the former anchors to a page, so that they work without scripts.

@@ -2,11 +2,11 @@
 
 import { copyFileSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { MOVED } from './moved-urls.mjs';
 import { writeDocs } from './docs-pages.mjs';
 import { writeFrontPage } from './front-page.mjs';
 import { notFoundPage } from './html.mjs';
 import { writeLinkPages } from './link-pages.mjs';
+import { MOVED } from './moved-urls.mjs';
 import { projectAddress } from './project-address.mjs';
 
 /**

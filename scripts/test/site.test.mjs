@@ -3,14 +3,14 @@ import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import * as prerenderer from '../../www/embed/ahead/first-picture.ts';
+import { exampleText } from '../../www/pages/editor/examples.ts';
+import { openLink } from '../../www/scenario/links.ts';
 import { FIGURES } from '../../www/scenario/logs/prepared.ts';
 import { searchOf } from '../../www/start/search-index.ts';
 import { ENGINE, startEngine } from '../../www/test/engine.ts';
 import { CONTENTS } from '../lib/docs-contents.mjs';
-import { MOVED, withFormerAnchors } from '../lib/moved-urls.mjs';
-import { openLink } from '../../www/scenario/links.ts';
-import { exampleText } from '../../www/pages/editor/examples.ts';
 import { summary, withPreview } from '../lib/html.mjs';
+import { MOVED, withFormerAnchors } from '../lib/moved-urls.mjs';
 import { writeSite } from '../lib/site.mjs';
 
 const ADDRESS = { homepage: 'https://someone.example/raft/', repository: 'https://code.example/raft' };
@@ -120,7 +120,8 @@ test('the repository has only pictures that the website or a recipe shows', () =
     .join('');
   const pictures = readdirSync('docs/gallery', { recursive: true }).filter((name) => name.includes('.'));
   const recipes = readFileSync('docs/EMBEDDING.md', 'utf8');
-  const isShown = (name) => html.includes(`pictures/${posix.basename(name)}"`) || recipes.includes(`(gallery/${name})`);
+  const isShown = (name) =>
+    html.includes(`pictures/${posix.basename(name)}"`) || recipes.includes(`(gallery/${name})`);
   expect(pictures.filter((name) => !isShown(name))).toEqual([]);
 });
 

@@ -18,7 +18,7 @@ export const CONTROL_LABELS = {
   // `readouts`. Each follows a number.
   'makes a majority': '个构成多数派',
   'make a majority': '个构成多数派',
-  'may fail': '个允许故障',
+  'may fail': '个节点可宕机',
   'message per write': '条消息（每次写入）',
   'messages per write': '条消息（每次写入）',
   'write latency': '写入延迟',

@@ -2,14 +2,14 @@
 
 export const SETTING_LABELS = {
   'election-timeout': '选举超时',
-  'max-entries': '每条消息的日志数',
+  'max-entries': '每条消息的条目数',
   inflight: '在途消息数',
   repair: '日志修复',
   'step-back': '逐条回退',
   'conflict-hint': '冲突提示',
-  apply: '应用日志耗时',
+  apply: '应用条目耗时',
   'snapshot-every': '快照间隔',
-  'snapshot-keep': '保留日志数',
+  'snapshot-keep': '保留条目数',
   restore: '快照恢复耗时',
   'check-quorum': '多数派检查',
   'quorum-timeout': '多数派超时',

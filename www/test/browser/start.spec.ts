@@ -13,7 +13,7 @@ import {
   test,
 } from './page.ts';
 
-const FIGURES = 18;
+const FIGURES = 17;
 const pictures = (page: Page) => page.locator('.figure-pictures:visible');
 const heights = (page: Page) =>
   page.locator('figure').evaluateAll((all) => all.map((one) => one.clientHeight));

@@ -5,7 +5,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { type Page, test } from '@playwright/test';
 import { editorUrl } from '../../../scripts/lib/live-figures.mjs';
-import { line, openEditor, press, saved, sentence } from '../browser/editor-page.ts';
+import { expectText, line, openEditor, press, saved, sentence } from '../browser/editor-page.ts';
 import { chooseScenario, open, usedWorkbench } from '../browser/page.ts';
 import { README_GIF, readmeFigure, stamped } from './readme-figure.ts';
 
@@ -114,13 +114,20 @@ test('the first experiment of the guide', async ({ page }) => {
 /** The end of an address that opens a scenario. */
 const linkTo = (text: string): string => `#${encodeURIComponent(text.trim().replace(/\s*\n\s*/g, ';'))}`;
 
+async function edit(page: Page, text: string): Promise<void> {
+  await page.goto('about:blank');
+  await page.goto(editorUrl(text, ''));
+  await page.locator('.figure').waitFor();
+  await expectText(page).toBe(text);
+}
+
 test.describe('the examples of the manual', () => {
   test.use({ colorScheme: 'light', contextOptions: { reducedMotion: 'reduce' } });
 
   test('the figure of the README', async ({ page }) => {
     test.slow();
     const text = readmeFigure();
-    await page.goto(editorUrl(text, ''));
+    await edit(page, text);
     await press(page, 'Export', /^Phone/);
     writeFileSync('docs/gallery/readme.svg', await saved(page, 'SVG'));
     writeFileSync(README_GIF, stamped(await saved(page, 'GIF'), text));
@@ -146,10 +153,11 @@ test.describe('the examples of the manual', () => {
 
   test('the recipes for figures', async ({ page }) => {
     test.slow();
-    const recipes = readFileSync('docs/EMBEDDING.md', 'utf8').matchAll(/```raft\n([^`]+)```\n\n!\[.*\]\((.+)\)/g);
+    const recipes = readFileSync('docs/EMBEDDING.md', 'utf8').matchAll(
+      /```raft\n([^`]+)```\n\n!\[.*\]\((.+)\)/g,
+    );
     for (const [, text = '', file] of recipes) {
-      await page.goto('about:blank');
-      await page.goto(editorUrl(text, ''));
+      await edit(page, text);
       await press(page, 'Export');
       writeFileSync(`docs/${file}`, await saved(page, 'SVG'));
     }

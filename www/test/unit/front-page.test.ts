@@ -178,6 +178,20 @@ test('only without the check does the server that missed a write win, and erase 
   expect(page.inCases('violation LeaderCompleteness')).toEqual([false, true]);
 });
 
+test('Figure 8 has the five panels of the paper', async () => {
+  const { stills } = (await figure('Figure 8 of the paper')).plan();
+  const logs = stills.map(({ frame }) =>
+    frame.servers.map(({ log }) => log.map(({ term }) => term).join('')).join(' '),
+  );
+  expect(logs).toEqual([
+    '12 12 1 1 1',
+    '12 12 1 1 13',
+    '124 12 12 1 13',
+    '13 13 13 13 13',
+    '124 124 124 1 13',
+  ]);
+});
+
 test('the smaller side commits nothing until the repair, whoever leads', async () => {
   const page = await figure('A partition');
   await page.use('Bob writes');
