@@ -1,4 +1,7 @@
-// Measures how soon a figure follows its slider, and whether reruns leave memory behind. docs/BENCHMARKS.md describes the method.
+// Measures how soon a figure follows its slider, and whether reruns leave memory behind.
+//
+// It moves the slider of a figure 680 px wide by one position at a time, and waits for the next paint. Chromium's TaskDuration includes
+// the run, style, layout and paint. Memory is measured over a second series of moves, after one to warm up.
 
 import { readFileSync } from 'node:fs';
 

@@ -1,4 +1,8 @@
-// Measures how busy the playing stage keeps the main thread, by Chromium's TaskDuration. docs/BENCHMARKS.md describes the method.
+// Measures how busy the playing stage keeps the main thread, by Chromium's TaskDuration.
+//
+// It opens a link at 1366×768, waits two seconds, and counts tasks and animation frames for ten more. The builds take turns, and the
+// median of three runs counts. Then it does the same after a simulated hour. Without `--against`, it compares that hour with the first
+// minute. `--cpu-time` suits a busy machine: each frame then advances the page by 1/60 s, however long it takes.
 
 import { serve } from './server.mjs';
 

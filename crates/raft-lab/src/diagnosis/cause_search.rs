@@ -2,6 +2,13 @@
 //!
 //! Any line shifts what follows it, so one run can lose a trouble by chance. Therefore a line counts as needed only if the trouble stays
 //! away without it with several seeds. These seeds take over at the first fault, so that the same server leads when it happens.
+//!
+//! * Faults are tried first, then loads and disk and link speeds, then other settings. In the header, message loss and a single bad
+//!   disk, link or clock count as faults.
+//! * Recovery commands such as `restart` are kept, and a `timeout` that ends an outage is not blamed for the next.
+//! * Simultaneous cuts count as one line, and so do identical loads that start together. An omitted load becomes two operations per second.
+//! * Lines that changed the run are preferred, such as the first of two crashes without a restart.
+//! * A problem of one follower must recur on that follower, unless the faults hit all servers alike.
 
 use super::cause::Cause;
 use super::lines::{LineGroup, LineKind, ScenarioLine};

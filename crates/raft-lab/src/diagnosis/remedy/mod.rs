@@ -1,5 +1,12 @@
 //! Finds remedies. `settings` and `actions` make proposals for a trouble, and `proof` keeps those with which clients are better off.
 //! `measure` says by how much. `violation` and `stale_reads` find what prevents wrong results.
+//!
+//! Smaller changes come first: enabling a rule, ending a fault or transferring leadership, toggling a feature, changing a duration or
+//! size, crashing a server, and finally `recover`. A trial continues for ten election timeouts (at least 5 s) past the end. Clients must
+//! be served when it ends, and be better off; for a lagging follower, no worse off.
+//!
+//! A remedy for a violation enables a rule, syncs each write, or keeps the servers that lost data stopped. In the last two cases, the
+//! cluster must serve clients afterwards.
 
 mod actions;
 mod measure;
