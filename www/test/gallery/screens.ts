@@ -134,7 +134,7 @@ test.describe('the examples of the manual', () => {
   });
 
   test('the editor', async ({ page }) => {
-    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.setViewportSize({ width: 1280, height: 860 });
     await openEditor(page, '=figure-8-committed');
     await line(page, 'try elect E').click();
     await sentence(page).getByText('cannot win').first().waitFor();
