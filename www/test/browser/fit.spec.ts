@@ -143,6 +143,8 @@ async function* looks(page: Page): AsyncGenerator<string> {
   await page.getByRole('button', { name: 'Share' }).click();
   await expect(page.getByRole('heading', { name: 'Preview' })).toBeVisible();
   await page.getByRole('button', { name: 'Embed', exact: true }).click(); // this form has the most options
+  // The preview starts when it comes into view.
+  await page.getByRole('heading', { name: 'Preview' }).scrollIntoViewIfNeeded();
   await expect(page.locator('.figure')).toBeVisible();
   yield 'share';
   await page.keyboard.press('Escape');
