@@ -22,9 +22,15 @@ export function annotationsOf({ script }: Pick<Scenario, 'script'>): Annotation[
     if (annotation) annotation.untilUs = atUs;
     shown.delete(target);
   }
+  let saidUs = -1;
   for (const { atUs, command } of script) {
     if (command.type === 'say') {
-      for (const [target, { fromUs }] of shown) if (fromUs < atUs || command.text === '') end(target, atUs);
+      for (const [target, { fromUs }] of shown) {
+        // As a step, a `say` comes 1 µs after the notes above it. They belong to it, unless they follow another `say`.
+        const belongs = fromUs === atUs || (fromUs + 1 === atUs && fromUs !== saidUs);
+        if (!belongs || command.text === '') end(target, atUs);
+      }
+      saidUs = atUs;
     } else if (command.type === 'note') {
       const { text, target } = command;
       end(identityOf(target), atUs);

@@ -17,19 +17,30 @@ pub enum AnnotationTarget {
     Entries(Option<NodeId>, Index, Index),
 }
 
-/// The notes that show after some commands: their targets, and since when.
+/// The notes that show after some commands.
 #[derive(Debug, Default)]
-pub struct ShownAnnotations(pub Vec<(AnnotationTarget, WorldTime)>);
+pub struct ShownAnnotations {
+    /// Their targets, and since when.
+    pub notes: Vec<(AnnotationTarget, WorldTime)>,
+    said_at: Option<WorldTime>,
+}
 
 impl ShownAnnotations {
     /// Takes the next command. A note stays until a later `say`, a `say ""`, or another note on its target.
     pub fn apply(&mut self, at: WorldTime, command: &Command) {
         match command {
-            Command::Say(text, ..) => self.0.retain(|(_, since)| *since == at && !text.is_empty()),
+            Command::Say(text, ..) => {
+                // As a step, a `say` comes 1 µs after the notes above it. They belong to it, unless they follow another `say`.
+                let previous = self.said_at.replace(at);
+                let belongs =
+                    |since: WorldTime| since == at || since.0 + 1 == at.0 && previous != Some(since);
+                self.notes
+                    .retain(|(_, since)| belongs(*since) && !text.is_empty());
+            }
             Command::Annotate(target, text) => {
-                self.0.retain(|(other, _)| other != target);
+                self.notes.retain(|(other, _)| other != target);
                 if !text.is_empty() {
-                    self.0.push((*target, at));
+                    self.notes.push((*target, at));
                 }
             }
             _ => {}

@@ -76,6 +76,11 @@ fn mistakes_name_their_line() {
             "at most 6 notes",
         ),
         (six("").repeat(40), 201, "at most 200 notes"),
+        (
+            six("") + "say \"They stay.\"\nnote S1 \"x\"",
+            8,
+            "at most 6 notes",
+        ),
         ("note S1 S2 \"x\"".into(), 1, "only one target"),
         ("note S1 behind".into(), 1, "quotes"),
         ("note log \"x\"".into(), 1, "S2:4..5"),
@@ -88,7 +93,10 @@ fn mistakes_name_their_line() {
             "{text}: {error}"
         );
     }
-    open(&format!("{}say \"Next.\"\nnote S1 \"x\"", six("")));
+    open(&format!(
+        "say \"First.\"\n{}say \"Next.\"\nnote S1 \"x\"",
+        six("")
+    ));
     open(&format!("{}@2s note S1 \"x\"\n@2s say \"Next.\"", six("@1s ")));
     open(&six("").repeat(2));
 }
@@ -120,7 +128,7 @@ fn a_readers_command_ends_the_notes_and_undo_brings_them_back() {
             for timed in &session.scenario().script {
                 shown.apply(timed.at, &timed.command);
             }
-            assert_eq!(shown.0, [], "{}", session.scenario());
+            assert_eq!(shown.notes, [], "{}", session.scenario());
             assert_eq!(session.undoable().as_deref(), Some("crash S3"));
             let mut again = open(&session.scenario().to_string());
             for one in [&mut session, &mut again] {

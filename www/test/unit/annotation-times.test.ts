@@ -27,6 +27,12 @@ test('a note appears with the result of the step before it', () => {
   ]);
 });
 
+test('notes directly above or below a caption show with it', () => {
+  const scenario = parseScenario('elect S2\nnote S1 "a"\nsay "One."\nnote S2 "b"\nsay "Two."');
+  const secondUs = scenario.steps[4]?.result?.toUs;
+  expect(annotationsOf(scenario).map(({ untilUs }) => untilUs)).toEqual([secondUs, secondUs]);
+});
+
 test('notes survive an edit, and go with the captions', () => {
   const { script } = parseScenario(TIMED);
   expect(parseScenario(editScenario('raft 1', { script })).script).toEqual(script);

@@ -3,7 +3,7 @@
 use super::parser::{Parser, limited};
 use crate::text::cursor::Token;
 use crate::text::values::{self, Arrow, named_server, starts_with_endpoint};
-use crate::{AnnotationTarget, Command, ParseError, ShownAnnotations, limits};
+use crate::{AnnotationTarget, Command, ParseError, ShownAnnotations, StepAction, ToldStep, limits};
 use raft_core::{Index, NodeId};
 use raft_trace::WorldTime;
 
@@ -71,8 +71,14 @@ impl Parser<'_> {
         command: &Command,
         token: Token<'_>,
     ) -> Result<(), ParseError> {
-        // Steps have no times yet, but their order says which `say` is later.
-        let at = WorldTime(self.scenario.steps.len() as u64);
+        // Steps have no times yet, so count 1 µs for each that takes any.
+        let is_note = |command: &Command| matches!(command, Command::Annotate(..));
+        let takes_time = |step: &&ToldStep| {
+            !matches!(step.action, StepAction::Expect(_) | StepAction::Start)
+                && !step.action.command().is_some_and(is_note)
+        };
+        let before = self.scenario.steps.iter().filter(takes_time).count() as u64;
+        let at = WorldTime(before + u64::from(!is_note(command)));
         self.annotations.apply(at, command);
         check_count(&self.annotations, token)
     }
@@ -92,11 +98,11 @@ impl Parser<'_> {
 }
 
 fn check_count(shown: &ShownAnnotations, token: Token<'_>) -> Result<(), ParseError> {
-    if shown.0.len() <= limits::NOTES {
+    if shown.notes.len() <= limits::NOTES {
         return Ok(());
     }
     Err(token.unexpected(format!(
-        "at most {} notes at once. A say line ends all notes, and note S1 \"\" ends that of S1",
+        "at most {} notes at once. A later say ends all notes, and note S1 \"\" ends that of S1",
         limits::NOTES
     )))
 }

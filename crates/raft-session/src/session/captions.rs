@@ -37,7 +37,7 @@ impl Session {
             shown.apply(timed.at, &timed.command);
         }
         shown
-            .0
+            .notes
             .iter()
             .map(|(target, _)| Command::Annotate(*target, "".into()))
             .collect()
