@@ -39,6 +39,9 @@ export function* clipContent(trace: TraceExcerpt, { hasDisks }: SequenceLayers):
       event.type === 'Noted' && event.note.type === 'Ignored' && event.note.because === 'notWaiting';
     const late = isLate ? trace.triggerOf(traced) : null;
     if (late) surplus.add(late);
+    // A leader that has stepped down learns nothing from the refusals of its last heartbeats.
+    if (late?.request && isHeartbeat(late.request) && !late.isHeld && !all.has(late.request))
+      all.delete(late);
     const commit = event.type === 'Committed' ? commitOf(trace, traced, event.through) : null;
     const note = commit?.note ?? noteOf(trace, traced) ?? catchUpOf(trace, traced);
     if (note) notes.set(note.seq, note);
@@ -64,7 +67,7 @@ export function withLayers(
 ): Content {
   const notes = [...content.notes, ...lossNotes(trace)];
   if (!hasHeartbeats) return { ...content, notes };
-  for (const message of trace.messages) if (isHeartbeat(message)) content.all.add(message);
+  for (const message of trace.messages) if (isHeartbeat(message.request ?? message)) content.all.add(message);
   for (const { note, causes } of effectsOf(trace)) {
     const same = notes.findIndex(({ kind, seq }) => kind === 'learns-commit' && seq === note.seq);
     notes[same < 0 ? notes.length : same] = note;

@@ -69,6 +69,7 @@ export class SequenceLayout {
   /** The first lifeline, and the distance to the next. */
   readonly #left: number;
   readonly #gap: number;
+  readonly #hasTimes: boolean;
   /** What is drawn so far. Nothing else is placed above the bottom of any of these. */
   readonly #taken: { left: number; right: number; bottom: number }[] = [];
   /** The last row that touches each lifeline. For `null`, the last note or late arrival, which ends a broadcast. */
@@ -99,6 +100,7 @@ export class SequenceLayout {
     this.#ui = ui;
     this.#steps = isNumbered ? new Map() : null;
     this.#ids = ids;
+    this.#hasTimes = sequence.hasTimes && count > 1;
     this.#gap = Math.min(MAX_GAP, width / count, (width - gutter) / (count - 0.5));
     this.#left = Math.max(gutter, (width - this.#gap * (count - 1)) / 2);
     this.fontSize = this.#gap < NARROW_GAP ? 12 : 14;
@@ -328,7 +330,7 @@ export class SequenceLayout {
   #placeAnnotation(note: Extract<SequenceNote, { kind: 'annotation' }>, pointsAt?: SequenceArrow): number {
     const [start, end] = this.arrows.find(({ arrow }) => arrow === pointsAt)?.points ?? [];
     const text = start ? withNames(this.#ui, note.annotation.text) : noteText(this.#ui, note);
-    const [left, right] = [this.times.length > 0 ? this.#left : MARGIN, this.width - MARGIN];
+    const [left, right] = [this.#hasTimes ? this.#left : MARGIN, this.width - MARGIN];
     if (start || note.on === null) {
       const size = annotationLabel(text, right - left);
       const anchor =
