@@ -3,6 +3,7 @@
 import { followPlayhead } from '../diagrams/geometry.ts';
 import { openSession } from '../engine/engine.ts';
 import { Lazy } from '../engine/lazy.ts';
+import { leaderWait } from '../engine/settings.ts';
 import { seekInSlices, simulate } from '../engine/sliced.ts';
 import { loadPainters } from '../pictures/load.ts';
 import { type StatedScene, withDefaults } from '../scene/scene.ts';
@@ -17,6 +18,7 @@ import { ViewModelBuilder } from '../state/view-model.ts';
 import { sheetOf } from '../style/sheets.ts';
 import { pngOf, rasterize, svgBlob } from './download.ts';
 import { figureSentence, figureSvg, type PlannedFigure, sentenceLines } from './figure.ts';
+import { type GifFrame, thinned, withPauses } from './gif-frames.ts';
 import { OffscreenRenderer } from './offscreen.ts';
 import type { PictureRenderer } from './renderer.ts';
 import { finishInSlices, SLICE_MS, timeSlices } from './time-slices.ts';
@@ -44,16 +46,12 @@ interface RunningFigure extends PlannedFigure {
   simulateTo(atUs: number): Promise<void>;
 }
 
-interface GifFrame {
-  readonly atUs: number;
-  readonly sentence: string;
-  readonly delayMs: number;
-}
-
 const GIF = new Lazy(() => import('./gif.ts'));
 
 /** GIF counts in hundredths of a second, and this is 20 frames a second. */
 const FRAME_MS = 50;
+/** At the usual speed, a message crosses in this many frames, and an election timer runs out in this many. */
+const USUAL_FRAMES = { message: 12, timer: 80 };
 /** With the budget below, this stays within the 10 MB that GitHub accepts. */
 const LONGEST_GIF_S = 45;
 /** The size that a GIF should stay below, for each second that it lasts. */
@@ -152,9 +150,12 @@ async function gifFrames(figure: RunningFigure, { signal, speedUp = 1 }: FigureR
     const sentence = figureSentence(figure, moment);
     if (atUs === plan.toUs) {
       const unread = sentence === frames.at(-1)?.sentence ? '' : sentence;
-      return [...frames, { atUs, sentence, delayMs: 1000 * Math.max(REST_S, readingSeconds(unread)) }];
+      const delayMs = 1000 * Math.max(REST_S, readingSeconds(unread));
+      return withPauses([...frames, { atUs, sentence, delayMs, leastStepUs: 0 }]);
     }
-    frames.push({ atUs, sentence, delayMs: FRAME_MS });
+    // An author's speed stays as it is, and the runs of cases have other messages than this one.
+    const mayPause = sentence !== '' && figure.scene.speed === null && plan.cases.length === 0;
+    frames.push({ atUs, sentence, delayMs: FRAME_MS, leastStepUs: mayPause ? usualStepUs(moment) : 0 });
     exactUs = advance(paceOf(figure, moment), exactUs, (speedUp * FRAME_MS) / 1000);
     await pauseIfDue();
     signal.throwIfAborted();
@@ -171,6 +172,11 @@ async function gifFrames(figure: RunningFigure, { signal, speedUp = 1 }: FigureR
   throw new GifTooLong(Math.round(seconds), frames.at(-1)?.atUs ?? 0);
 }
 
+function usualStepUs({ frame: { messages, settings } }: ToldMoment): number {
+  const steps = messages.map(({ sentUs, arrivesUs }) => (arrivesUs - sentUs) / USUAL_FRAMES.message);
+  return Math.floor(Math.min(leaderWait(settings).maxUs / USUAL_FRAMES.timer, ...steps));
+}
+
 const paceOf = ({ scene, plan }: RunningFigure, { story }: ToldMoment): Pace =>
   plan.pace(scene) ??
   (scene.speed === null && story ? story.pace : [{ fromUs: 0, speed: speedAt(scene.speed) }]);
@@ -185,7 +191,6 @@ async function gifOf(
   const { GifWriter } = await GIF.load();
   const sentences = new Set(frames.map(({ sentence }) => sentence));
   const lines = Math.max(...[...sentences].map((sentence) => sentenceLines(sentence, width).length));
-  const last = frames.length - 1;
   const budget = (BYTES_PER_S * frames.reduce((sum, { delayMs }) => sum + delayMs, 0)) / 1000;
   const pauseIfDue = timeSlices();
   const canvas = document.createElement('canvas');
@@ -194,24 +199,22 @@ async function gifOf(
   for (const { pixelRatio, stride } of QUALITIES) {
     const gif = new GifWriter(figure.scene.loop);
     const before = progress;
-    for (const [i, { atUs, delayMs }] of frames.entries()) {
-      if (i % stride !== 0 && i !== last) continue;
+    const shown = thinned(frames, stride * FRAME_MS);
+    for (const [i, { atUs, delayMs }] of shown.entries()) {
       const context = await rasterize(
         figureSvg(renderer, figure, figure.momentAt(atUs), width, lines),
         canvas,
         pixelRatio,
       );
-      gif.add(
-        context.getImageData(0, 0, canvas.width, canvas.height),
-        i === last ? delayMs : delayMs * stride,
-      );
+      gif.add(context.getImageData(0, 0, canvas.width, canvas.height), delayMs);
       if (gif.size >= budget) break;
-      progress = before + ((1 - before) * (i + 1)) / frames.length;
+      progress = before + ((1 - before) * (i + 1)) / shown.length;
       report(progress);
       await pauseIfDue();
       signal.throwIfAborted();
     }
-    if (gif.size < budget) return gif.finish();
+    const file = gif.finish();
+    if (file.size < budget) return file;
   }
   throw new Error('This figure has too much motion for a GIF. Choose fewer pictures, or a smaller width.');
 }

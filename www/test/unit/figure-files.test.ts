@@ -4,6 +4,7 @@ import sharp from 'sharp';
 import { beforeAll, expect, test } from 'vitest';
 import { sentenceLines } from '../../export/figure.ts';
 import { GifWriter } from '../../export/gif.ts';
+import { type GifFrame, thinned, withPauses } from '../../export/gif-frames.ts';
 import { draw } from '../../export/headless/main.ts';
 import { isLocalUrl, snippetText } from '../../panels/share/snippets.ts';
 import { ENGINE, startEngine } from '../engine.ts';
@@ -20,8 +21,27 @@ test('a GIF keeps similar colours apart, so that nothing leaves a trail', async 
   const gif = new GifWriter(false);
   for (const data of frames) gif.add({ data, width, height }, 50);
   const decoded = sharp(await gif.finish().arrayBuffer(), { animated: true });
-  expect(await decoded.metadata()).toMatchObject({ loop: 1, delay: [50, 50, 50, 50] });
-  expect([...(await decoded.ensureAlpha().raw().toBuffer())]).toEqual(frames.flatMap((frame) => [...frame]));
+  expect(await decoded.metadata()).toMatchObject({ loop: 1, delay: [50, 100, 50] });
+  expect([...(await decoded.ensureAlpha().raw().toBuffer())]).toEqual(
+    frames.toSpliced(2, 1).flatMap((frame) => [...frame]),
+  );
+});
+
+test('slow motion becomes one long frame, followed by even steps', () => {
+  const frames = Array.from({ length: 100 }, (_, i) => ({
+    atUs: i < 60 ? 30 * i : 2000,
+    sentence: i < 60 ? 'It crawls.' : 'It stands.',
+    delayMs: 50,
+    leastStepUs: 400,
+  }));
+  const timing = (all: readonly GifFrame[]) =>
+    all.map(({ atUs, delayMs }) => `${atUs}: ${delayMs}`).join(', ');
+  expect(timing(withPauses(frames))).toBe('0: 2800, 400: 50, 800: 50, 1200: 50, 1600: 50, 2000: 2000');
+  expect(timing(thinned(withPauses(frames), 100))).toBe('0: 2800, 400: 100, 1200: 100, 2000: 2000');
+});
+
+test('lines of equal length break no word', () => {
+  expect(sentenceLines('Linearizability is', 160)).toEqual(['Linearizability', 'is']);
 });
 
 test('a Chinese sentence with a space gets lines of equal length', () => {
