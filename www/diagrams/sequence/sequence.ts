@@ -44,7 +44,7 @@ export function sequenceDiagram(
   ui: Ui,
   width: number,
   isNumbered = false,
-): { height: number; svg: TemplateResult; annotations: string[] } {
+): { height: number; svg: TemplateResult; description?: string; annotations: string[] } {
   const layout = layoutOf(sequence, ui, width, isNumbered);
   const { height, heads, fontSize, noteSize } = layout;
   const arrows = layout.arrows.filter(({ arrow }) => arrow.message.sent.atUs <= ui.atUs);
@@ -54,6 +54,8 @@ export function sequenceDiagram(
   const past = notes.map(({ note }) => note);
   return {
     height,
+    // A file has one description for all its pictures.
+    ...(ui.isStill && ui.atUs >= sequence.toUs && { description: layout.description }),
     annotations: past.flatMap((note) =>
       note.kind === 'annotation' ? spokenAnnotation(note.annotation, ui) : [],
     ),
