@@ -1,6 +1,6 @@
 // Decides what a sequence diagram shows: its lifelines, arrows and notes. The result depends neither on the playhead nor on the size.
 
-import { hasSteps } from '../../engine/scenario.ts';
+import { hasSteps, startUsOf } from '../../engine/scenario.ts';
 import { finish, type Sliced, simulate } from '../../engine/sliced.ts';
 import { serverName, serverNumber } from '../../explain/format.ts';
 import { ONE_BY_ONE } from '../../generated/engine.ts';
@@ -143,7 +143,9 @@ function* clipSequence(
   yield* simulate(source, range.toUs, () => source.eventCount() > lastSeq);
   const endSeq = firstSeqAt(source, range.toUs + 1);
   const tailSeq = endSeq > lastSeq ? Infinity : endSeq - PORTION;
-  const head = TraceExcerpt.between(source, range);
+  // The events at the instant of `start` end the step before it.
+  const isStart = range.fromUs > 0 && range.fromUs === startUsOf(source.scenario());
+  const head = TraceExcerpt.between(source, { ...range, fromUs: range.fromUs + Number(isStart) });
   for (let count = PORTION; head.isCutShort && head.events.length < maxEvents && !isBusy(head); count *= 2)
     yield* head.read(Math.min(count, maxEvents));
   if ((head.events.at(-1)?.seq ?? 0) + PORTION >= tailSeq) yield* head.read(Infinity);
@@ -207,7 +209,7 @@ function assemble(trace: TraceExcerpt, content: Content, request: SequenceReques
   const rows = { arrows: foldedArrows(messages, { ...content, notes: shown }, ids), notes: shown };
   const { arrows, notes } = isOperation ? withoutMiddle(rows) : folded(rows);
 
-  const firstSeq = trace.events[0]?.seq ?? 0;
+  const firstSeq = trace.events[0]?.seq ?? firstSeqAt(source, range.toUs);
   for (const arrow of arrows) {
     arrow.isOvertaken = arrows.some((other) => overtakes(other.message, arrow.message));
     arrow.isEarlier = isOperation && arrow.message.sent.seq < firstSeq;

@@ -84,6 +84,10 @@ test('steps show no messages to those who take no part, and none that leave at t
   expect(told('elect A')).not.toMatch(/append/);
 });
 
+test('nothing is left of the steps before "start"', () => {
+  expect(told('leader A;crash C;start;put x=1')).toMatch(/^C1 to A: put x=1/);
+});
+
 test('a caption whose condition is false gets no banner', () => {
   const { spoken } = diagram(
     'raft 1;@0ms timeout S1;@100ms say "One" while leader S1;@200ms say "Two" while leader S2;@300ms end',
