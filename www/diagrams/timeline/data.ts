@@ -3,7 +3,8 @@
 import type { SessionView } from '../../engine/engine.ts';
 import { timedSettings } from '../../engine/scenario.ts';
 import { serverNumber } from '../../explain/format.ts';
-import type { Configuration, TimelineLanes } from '../../generated/engine.ts';
+import type { Configuration, LaneMark, TimelineLanes } from '../../generated/engine.ts';
+import type { Styled } from '../appearance.ts';
 import type { Window } from '../geometry.ts';
 import {
   configurationKey,
@@ -18,6 +19,7 @@ import type { TimelineData } from './picture.ts';
 /** Adds the configurations and the author's notes until `nowUs`. */
 export function timelineData(
   session: SessionView,
+  ui: Styled,
   choice: TimelineChoice,
   data: TimelineLanes,
   nowUs: number,
@@ -35,10 +37,19 @@ export function timelineData(
   });
   return {
     ...data,
-    lanes: { ...data.lanes, marks },
+    lanes: {
+      ...data.lanes,
+      marks: ui.appearance?.labels.has('rule') ? marks.map((mark) => withoutRuleName(session, mark)) : marks,
+    },
     members,
     annotations: choice.annotations.filter(({ fromUs }) => window.fromUs <= fromUs && fromUs <= toUs),
   };
+}
+
+/** The names of rules have no translation. */
+function withoutRuleName(session: SessionView, mark: LaneMark): LaneMark {
+  const setting = mark.kind === 'setting' ? session.changedSetting(mark.seq) : null;
+  return setting?.name === 'rule' ? { ...mark, text: `rule ${setting.value}` } : mark;
 }
 
 /** Without the rule `both-majorities`, the old voters of a joint configuration do not count. That makes it a direct switch. */

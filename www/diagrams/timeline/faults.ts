@@ -36,15 +36,14 @@ function inLanguage(ui: Styled, text: string): string {
   const [, phrase = '', values = ''] = /^([a-z -]*[a-z])(.*)/.exec(text) ?? [];
   const labels = ui.appearance?.labels;
   if (labels?.has(`${phrase} #`)) return filledIn(translated(ui, `${phrase} #`), values.trim());
-  // The names of rules have no translation.
-  const words = labels?.has('rule') ? text.replace(/^(on|off) .*/, '$1 rule') : text;
-  return words.replace(phrase, () => translated(ui, phrase)).replace(/\S+/g, (word) => translated(ui, word));
+  return text.replace(phrase, () => translated(ui, phrase)).replace(/\S+/g, (word) => translated(ui, word));
 }
 
 function markTexts(ui: Styled, { kind, server, text }: LaneMark): string[] {
   const said = withNames(ui, inLanguage(ui, text));
-  const [word = ''] = text.split(' ');
-  const short = translated(ui, kind === 'transfer' ? kind : word.replace(/^(on|off)$/, 'rule'));
+  const [word = '', ...values] = text.split(' ');
+  const short = translated(ui, kind === 'transfer' ? kind : word);
+  if (kind === 'setting' && values.length === 1) return [said];
   if (server === null || kind === 'configuration') return [said, short];
   return [...[said, short].map((one) => labelOf(ui, '#: #', nameOf(ui, server), one)), short];
 }

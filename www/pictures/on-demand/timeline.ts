@@ -118,7 +118,13 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
     };
   }
   const lanes = yield* wholePeriods(session, { ...choice, window: range }, scenario.endUs);
-  const data = timelineData(session, choice, withLastState(lanes, scenario.endUs, extraUs), range.toUs);
+  const data = timelineData(
+    session,
+    request,
+    choice,
+    withLastState(lanes, scenario.endUs, extraUs),
+    range.toUs,
+  );
   let last: { key: string; appearance: Ui['appearance']; drawn: DrawnTimeline } | undefined;
   return {
     ...common,
@@ -255,7 +261,7 @@ function drawPast(
 ): SizedDrawing {
   const { fromUs, toUs } = choice.window;
   const known = session.timelineLanes(fromUs, clamp(atUs, fromUs, toUs), hasLayer(choice, 'timers'));
-  const data = timelineData(session, choice, withLastState(pastOf(known, atUs), atUs, extraUs), atUs);
+  const data = timelineData(session, ui, choice, withLastState(pastOf(known, atUs), atUs, extraUs), atUs);
   return drawTimeline({ appearance: ui.appearance, names: ui.names }, choice, data, width)(null);
 }
 
