@@ -95,7 +95,9 @@ const NUMBERED = /\b(term|entry|index) (?=\d)/gi;
 export function balanced(text: string, room: number, size: number): string[] {
   const glued = text.replace(NUMBERED, '$1\u00a0');
   let lines = wrapped(glued, room, size);
-  for (let less = room; lines.length > 1 && less > room / 2; less -= size) {
+  const words = lines.flatMap((line) => line.split(CAN_START_LINE));
+  const least = Math.max(room / 2, ...words.map((word) => textWidth(word, size)));
+  for (let less = room; lines.length > 1 && less > least; less -= size) {
     const narrower = wrapped(glued, less, size);
     if (narrower.length > lines.length) break;
     lines = narrower;
