@@ -101,10 +101,10 @@ function fittingColumns(frame: Frame, demands: Demands): Columns {
     cellWidth(isStacked ? undefined : 1, USUAL_TEXT, FONT_SIZE) + GAP,
     Math.min(widest, Math.max(0, ...cells.filter((cell) => !cell.configuration).map(widthOf))),
   );
-  // A configuration has a long text, and widens only its own column.
+  // A configuration has a long text and round corners, and widens only its own column.
   const widened = new Map<number, number>();
   for (const cell of cells) {
-    const extra = cell.configuration ? Math.min(widest, widthOf(cell)) - column : 0;
+    const extra = cell.configuration ? Math.min(widest, widthOf(cell) + GAP) - column : 0;
     if (extra > (widened.get(cell.index) ?? 0)) widened.set(cell.index, extra);
   }
   const roomy = arrange(frame, demands, column, Math.max(span, FEW_COLUMNS.count), widened);
