@@ -24,7 +24,7 @@ export function drawServers(
   const fullUs = fullTimerUs(timers);
   const isolations = data.isolations.filter((one) => sheet.shows(one) && one.toUs > one.fromUs);
   for (const lane of servers) {
-    const margin = isLowLane(lane) ? 1 : 3;
+    const margin = isLowLane(lane, sheet) ? 1 : 3;
     const isOwn = ({ server }: { server: string }) => lane.ids.includes(server);
     const spans = data.lanes.spans.filter(isOwn);
     const top = (lane.members ?? lane).y - margin;
@@ -32,7 +32,7 @@ export function drawServers(
       if (lane.ids.every((id) => isolation.servers.includes(id)))
         sheet.tint(sheet.box(isolation, { y: top, height: lane.y + lane.height + margin - top }), 'warn');
     if (lane.ids.length > 1) drawOthers(sheet, lane, spans);
-    else if (lane.members && isLowLane(lane)) drawServer(sheet, lane, spans, 'empty');
+    else if (lane.members && isLowLane(lane, sheet)) drawServer(sheet, lane, spans, 'empty');
     else {
       drawServer(sheet, lane, spans);
       if (layers.includes('timers')) drawTimers(sheet, lane, spans, timers.filter(isOwn), fullUs);
@@ -114,7 +114,7 @@ function fullTimerUs(timers: readonly TimerSpan[]): number {
 const HEADROOM = 6;
 
 /** The lanes below the stage are as high as their text and close together, so nothing fits between them. */
-const isLowLane = ({ height }: Row): boolean => height < 22;
+const isLowLane = ({ height }: Row, { onlySize }: Sheet): boolean => height < 22 || Boolean(onlySize);
 
 /** Draws the time left on a follower's timer as a height. Call it after `drawServer`, whose bands its labels avoid. */
 function drawTimers(
@@ -126,7 +126,7 @@ function drawTimers(
 ): void {
   const { scale, ui } = sheet;
   const bottom = row.y + row.height - 1;
-  const fullHeight = row.height - (isLowLane(row) ? 2 : HEADROOM);
+  const fullHeight = row.height - (isLowLane(row, sheet) ? 2 : HEADROOM);
   const elections = new Set(spans.filter(({ role }) => role !== 'follower').map(({ fromUs }) => fromUs));
   const paths = { reset: '', expired: '' };
   for (const span of spans.filter((one) => lookOf(one) === 'follower')) {
@@ -141,7 +141,7 @@ function drawTimers(
       const startsElection = fired && to === toUs && elections.has(toUs);
       paths[startsElection ? 'expired' : 'reset'] +=
         `M${sheet.x(from)} ${bottom}L${top(from)}${knee}L${top(to)}V${bottom}Z`;
-      if (!startsElection || isLowLane(row)) continue;
+      if (!startsElection || isLowLane(row, sheet)) continue;
       // A command fires a timer that has not run out.
       const texts = [...(toUs < deadlineUs ? [] : [labelOf(ui, 'timer runs out')]), labelOf(ui, 'timeout')];
       const spot = { x: sheet.x(to) - 4, side: 'end', within: [sheet.x(span.fromUs), scale.right] } as const;

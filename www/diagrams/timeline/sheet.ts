@@ -48,12 +48,12 @@ export class Sheet {
   readonly #pointers: number[] = [];
   readonly #occupied: Box[] = [];
   readonly #lines: Box[] = [];
-  readonly #onlySize: number | undefined;
+  readonly onlySize: number | undefined;
   readonly #tints: Box[] = [];
 
   /** With `onlySize`, all text has that size. */
   constructor(ui: Styled, scale: TimeScale, onlySize?: number) {
-    this.#onlySize = onlySize;
+    this.onlySize = onlySize;
     this.ui = ui;
     this.scale = scale;
     this.isNarrow = scale.right < NARROW;
@@ -84,7 +84,7 @@ export class Sheet {
 
   band(box: Box, style: Omit<BandStyle, 'fontSize' | 'radius'>): void {
     this.occupy(box);
-    const fontSize = this.#onlySize ?? Math.min(this.fontSize, Math.max(11, box.height - 5));
+    const fontSize = this.onlySize ?? Math.min(this.fontSize, Math.max(11, box.height - 5));
     const clear = this.#clearPart(box);
     const room = fittingText(style.texts.slice(0, 2), clear.width, fontSize) ? clear : box;
     const [text, middle] = [fittingText(style.texts, room.width, fontSize), room.x + room.width / 2];
@@ -142,7 +142,7 @@ export class Sheet {
 
   /** Writes the first text that has room at one of the spots. Returns its box, or null. */
   label(texts: readonly string[], spots: readonly Spot[], row: Row, style: LabelStyle): Box | null {
-    const size = this.#onlySize ?? this.fontSize - (style.isSmall ? 1 : 0);
+    const size = this.onlySize ?? this.fontSize - (style.isSmall ? 1 : 0);
     const y = baseline(row, size);
     for (const text of texts) {
       const width = textWidth(text, size, style.isBold);
