@@ -198,7 +198,7 @@ freshTest('the playground as one file has the editor', async ({ page }) => {
   await expect(button(page, /^Share/)).toBeVisible();
 });
 
-test('the editor, the embed and the file of an example show the same', async ({ page, context }) => {
+test('the editor, the embed and the file of an example show the same @slow', async ({ page, context }) => {
   test.setTimeout(600_000);
   const article = await context.newPage();
   await openEditor(page);

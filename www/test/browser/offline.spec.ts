@@ -29,6 +29,7 @@ test.describe('after one visit', () => {
   test('all pages work offline', async ({ page }) => {
     const site = await visitOnce(page);
     for (const [path, content] of [
+      ['?editor', '.figure'],
       ['?break', 'h1'],
       ['?experiments', 'h1'],
       ['?own', '.cm-editor'],
