@@ -15,7 +15,7 @@ import {
 
 const LABELS: Readonly<Record<ShareFormat, string>> = {
   link: 'Copy link',
-  markdown: 'Copy Markdown',
+  markdown: 'Copy Markdown link',
   block: 'Copy Markdown',
   tag: 'Copy HTML',
   frame: 'Copy iframe',

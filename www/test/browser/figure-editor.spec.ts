@@ -197,9 +197,9 @@ test('replaced entries are struck out in a file too', async ({ page }) => {
   await page.goto('./?scenario=figure-8&show=logs&narration=auto');
   await press(page, 'Edit this figure', 'Export');
   await expect(page.locator('.figure .removed').first()).toBeVisible();
-  expect(String(await saved(page, 'SVG'))).toContain(
-    `d="${await page.locator('.figure .removed path').first().getAttribute('d')}"`,
-  );
+  // A file has wider columns, but the same stroke across each entry.
+  const strokes = String(await saved(page, 'SVG')).match(/<path class="\w+" d="M1 \d+L[\d.]+ 1"/g);
+  expect(strokes).toHaveLength(await page.locator('.figure .removed path').count());
 });
 
 test('each kind of figure has a small picture of the run, and a file is named after a Chinese title', async ({
