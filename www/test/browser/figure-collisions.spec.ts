@@ -1,9 +1,10 @@
-// No text of the figures in examples/figures is covered, crossed, cut off or too small.
+// No text of the figures in examples/figures, or of one with random notes, is covered, crossed, cut off or too small.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { NOTED_MS, randomNotes } from '../random-notes.ts';
 import { collisions } from './collisions.ts';
-import { expect, rendered, test } from './page.ts';
+import { expect, rendered, sample, test } from './page.ts';
 import { smallFigureTexts } from './small-text.ts';
 
 const FOLDER = 'examples/figures';
@@ -21,13 +22,31 @@ async function expectReadable(page: Page, text: string, attributes: Record<strin
   );
   await expect(page.locator('.figure .picture').first()).toBeVisible();
   await expect(page.locator('.figure-problem')).toHaveCount(0);
+  await expectClear(page, JSON.stringify(attributes));
+}
+
+async function expectClear(page: Page, what: string): Promise<void> {
   for (const width of [680, 390]) {
     await page.setViewportSize({ width, height: 2000 });
     await rendered(page);
-    const found = [...(await collisions(page)), ...(await smallFigureTexts(page))];
-    expect.soft(found, `${JSON.stringify(attributes)} at ${width} px`).toEqual([]);
+    const found = [...(await collisions(page)), ...(await smallFigureTexts(page)), ...(await coveredByNotes(page))];
+    expect.soft(found, `${what} at ${width} px`).toEqual([]);
   }
 }
+
+/** The notes whose labels touch another note, a server, a client, an entry or a message. */
+const coveredByNotes = (page: Page): Promise<string[]> =>
+  page.locator('.figure').evaluate((figure) => {
+    const shapes = [...figure.querySelectorAll('.annotation rect, .body, .glyph, .crown, .round .tip')];
+    return [...figure.querySelectorAll('.annotation rect')].flatMap((label) => {
+      const a = label.getBoundingClientRect();
+      const covered = shapes.filter((shape) => {
+        const b = shape.getBoundingClientRect();
+        return shape !== label && a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom;
+      });
+      return covered.map((shape) => `${label.parentElement?.ariaLabel} covers ${shape.parentElement?.classList}`);
+    });
+  });
 
 for (const file of readdirSync(FOLDER).filter((name) => name.endsWith('.raft')))
   test(`the figure ${file}`, async ({ page }) => {
@@ -67,6 +86,43 @@ for (const show of [
       lang: 'zh',
       names: 'S1=etcd-frankfurt-1, S2=北京市朝阳区数据中心',
     });
+  });
+
+const WITH_NOTES = [
+  'cluster logs',
+  'cluster voters arrows',
+  'logs state',
+  'sequence',
+  'timeline',
+  'cluster arrows terms indexes',
+  'cluster regions links',
+  'cluster quorums leases values',
+  'cluster disks',
+  'logs disks values',
+  'timeline members',
+];
+
+for (const [n, show] of WITH_NOTES.entries())
+  for (const seed of sample([0, 1, 2, 3], 4).map((i) => 5 * n + i))
+    test(`random notes in ${show}, seed ${seed}${n < 5 ? '' : ' @slow'}`, async ({ page }) => {
+      await page.goto('./?embed');
+      // Before its end, a picture of the whole clip is veiled on purpose.
+      for (const ms of /sequence|timeline/.test(show) ? [440] : NOTED_MS)
+        await expectReadable(page, randomNotes(seed, show), { at: `${ms}ms` });
+    });
+
+for (const show of sample(['cluster logs', 'cluster voters', 'cluster arrows logs state', 'cluster disks'], 4))
+  test(`a reader’s partitions keep ${show} readable`, async ({ page }) => {
+    await page.goto('./?embed');
+    const text = 'raft 1\nleader S1\nput x=1\nnote S1 "leads"\nnote S2:2 "a copy"';
+    await expectReadable(page, text, { show, 'server-click': 'cut', at: 'end' });
+    await expect(page.locator('.annotation')).not.toHaveCount(0);
+    for (const n of [0, 1, 2]) {
+      await page.locator('.figure-servers [role=button]').nth(n).click();
+      await expect(page.locator('.island')).toHaveCount(n + 2);
+      await expect(page.locator('.annotation')).toHaveCount(0);
+      await expectClear(page, `${n + 1} cut off`);
+    }
   });
 
 test('a text that is scaled down is found', async ({ page }) => {
