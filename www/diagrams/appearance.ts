@@ -41,8 +41,8 @@ export interface ClusterLayer {
   readonly zones?: (frame: Frame) => Zone[];
   /** The least distance from the highest server of a ring to the lowest. */
   ringHeight?(servers: number): number;
-  /** Whether the links between the servers of a row rise above the outlines, each to a height of its own. */
-  readonly hasHighArches?: boolean;
+  /** Whether it draws messages as arrows. Over a row of servers, they need higher arches than messages do. */
+  readonly drawsArrows?: boolean;
   /** All that it may draw on in this layout, if that changes with time. Notes keep off it. */
   reserved?(view: LayerView): readonly Box[];
   /** The height that it needs below the servers and clients. */

@@ -3,9 +3,10 @@
 import type { Annotation, AnnotationTarget } from '../../scenario/annotations.ts';
 import { clearPart, shores } from '../appearance/arrow-paths.ts';
 import { labelRoom } from '../appearance/label-room.ts';
-import { roomFor } from '../appearance/rows.ts';
+import { hasArrowLayer, roomFor } from '../appearance/rows.ts';
 import { type LayerView, withNames } from '../appearance.ts';
 import { type ClusterLayout, centreOf } from '../cluster/layout.ts';
+import { hasLinkLayer } from '../cluster/links.ts';
 import { NARROWEST_CLIENT, pathOf } from '../cluster/message-paths.ts';
 import { boxesOf } from '../cluster/server-room.ts';
 import { isLand } from '../cluster/zones.ts';
@@ -59,11 +60,18 @@ export function placeInCluster(
     const solids = [...solidBoxes(note.target, layout), ...others.map(({ label }) => label)];
     const around: Surroundings = { area, bounds, reserved, solids, lines: [...pointers, ...links] };
     const anchors = anchorsOf(note.target, layout);
-    let place = findPlace(waysToWrap(withNames(ui, note.text), area.width), anchors, around);
+    const ways = waysToWrap(withNames(ui, note.text), area.width);
+    const noted = notes
+      .filter((other) => showTogether(note, other))
+      .flatMap(({ target }) => (target.kind === 'link' ? segmentsBetween(target, layout) : []));
+    const overLinks = { ...around, lines: [...pointers, ...noted] };
+    let place = findPlace(ways, anchors, around);
+    // Unless a layer draws them, links are only ways for messages, which go around a note.
+    if (!hasLinkLayer(ui) && !hasArrowLayer(ui)) place ??= findPlace(ways, anchors, overLinks);
     if (!place) {
       const number = freeNumber(note, keyed);
       // A number is small enough to interrupt a link.
-      place = findPlace([numberLabel(number)], anchors, { ...around, lines: pointers });
+      place = findPlace([numberLabel(number)], anchors, overLinks);
       keyed.push(place ? { note, number } : { note });
     }
     if (place) placed.set(note, place);
@@ -115,14 +123,18 @@ function reservedBoxes(view: LayerView): Box[] {
   ];
 }
 
+function segmentsBetween(link: { from: string; to: string }, layout: ClusterLayout): Segment[] {
+  const path = pathOf(layout, link);
+  return path ? segmentsOf(path) : [];
+}
+
 /** The ways that messages and arrows can take. */
 function linkSegments(layout: ClusterLayout): Segment[] {
   const segments: Segment[] = [];
   for (const from of layout.names)
     for (const to of layout.names) {
-      const path =
-        from !== to && (from.startsWith('S') || to.startsWith('S')) && pathOf(layout, { from, to });
-      if (path) segments.push(...segmentsOf(path));
+      if (from !== to && (from.startsWith('S') || to.startsWith('S')))
+        segments.push(...segmentsBetween({ from, to }, layout));
     }
   return segments;
 }

@@ -3,13 +3,13 @@
 import { svg } from 'lit-html';
 import type { Frame } from '../../generated/engine.ts';
 import { type Annotation, annotationsAt } from '../../scenario/annotations.ts';
-import { clearPart } from '../appearance/arrow-paths.ts';
+import { clearPart, withoutServers } from '../appearance/arrow-paths.ts';
 import type { LayerView, PlacedLayer } from '../appearance.ts';
 import { layoutOf } from '../cluster/cluster.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
 import { healBox } from '../cluster/marks.ts';
 import { pathOf } from '../cluster/message-paths.ts';
-import { type Box, interpolate, isInBox, type Path, type Point, shorten } from '../geometry.ts';
+import { type Box, interpolate, type Path, type Point, shorten } from '../geometry.ts';
 import { boxAround, lineWithGaps } from '../keep-clear.ts';
 import { summarizeBySide } from '../large-clusters.ts';
 import { arrowOn } from '../spotlight.ts';
@@ -166,13 +166,7 @@ function pointerOf(
   texts: readonly Box[],
 ): string {
   const path = target.kind === 'link' && pathOf(layout, target);
-  // A server's box has corners that its circle does not fill.
-  if (!path)
-    return pointerPath(
-      label,
-      anchor,
-      texts.filter((box) => !layout.servers.some((at) => isInBox(at, box))),
-    );
+  if (!path) return pointerPath(label, anchor, withoutServers(texts, layout));
   const pointer = pointerPath(label, anchor, texts);
 
   const points = arrowOn(target, ui.spotlight) ? [] : clearPart(path, texts);

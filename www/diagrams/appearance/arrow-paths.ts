@@ -2,7 +2,16 @@
 
 import type { ClusterLayout } from '../cluster/layout.ts';
 import { isLand } from '../cluster/zones.ts';
-import { type Box, overlap, type Path, pointOnPath, type Size } from '../geometry.ts';
+import {
+  type Box,
+  interpolate,
+  isInBox,
+  overlap,
+  type Path,
+  type Point,
+  pointOnPath,
+  type Size,
+} from '../geometry.ts';
 import { boxAround, type Place } from '../keep-clear.ts';
 import { crosses, type Segment, sidesOf } from '../segments.ts';
 
@@ -12,6 +21,25 @@ export const TIP = { width: 14, height: 14 };
 
 export const shores = ({ grounds }: ClusterLayout): Box[] =>
   grounds.filter(isLand).flatMap(({ box }) => sidesOf(box));
+
+/** A server's box has corners that its circle does not fill. */
+export const withoutServers = (boxes: readonly Box[], { servers }: ClusterLayout): Box[] =>
+  boxes.filter((box) => !servers.some((at) => isInBox(at, box)));
+
+/** Three boxes that roughly cover a circle. */
+export const discAround = (at: Point, r: number): Box[] => [
+  boxAround(at, { width: 2 * r, height: r }),
+  boxAround(at, { width: r, height: 2 * r }),
+  boxAround(at, { width: 1.7 * r, height: 1.7 * r }),
+];
+
+/** The curve through the first, the middle and the last of these points. */
+export function pathThrough(points: readonly Point[]): Path | undefined {
+  const [start, middle, end] = [points[0], points[points.length >> 1], points.at(-1)];
+  return (
+    start && middle && end && { start, control: interpolate(interpolate(start, end, 0.5), middle, 2), end }
+  );
+}
 
 /** An arrow starts and ends beyond the texts that are in the way of its ends. */
 export function clearPart(path: Path, texts: readonly Box[]): Place[] {

@@ -11,7 +11,7 @@ import { grown, segmentsOf } from '../segments.ts';
 import { classes } from '../selectable.ts';
 import { fitted, textWidth } from '../text-size.ts';
 import { termClass } from '../types.ts';
-import { boxBeside, clearPart, shores, TIP } from './arrow-paths.ts';
+import { boxBeside, clearPart, discAround, pathThrough, shores, TIP, withoutServers } from './arrow-paths.ts';
 
 const FONT_SIZE = 11.5;
 const LINE = 16;
@@ -38,7 +38,7 @@ interface RoundLabel {
 export const ARROWS: ClusterLayer = {
   // An arrow to the next higher server ends below its labels.
   ringHeight: (servers) => (servers < 4 ? 165 : 240),
-  hasHighArches: true,
+  drawsArrows: true,
   // A picture that moves keeps the room for the longest key.
   footer: ({ isStill, spotlight }, width) =>
     LINE * (isStill ? keyLines(spotlight?.rounds ?? [], width, true).length : mostKeyLines(width)),
@@ -50,12 +50,12 @@ export const ARROWS: ClusterLayer = {
     const arrows = arrowsOf(rounds, view, [...texts, ...marksAbove(view)]);
     const key = keyOf(rounds, size, view.ui.isStill ?? false);
     const taken = [
-      ...texts,
+      ...withoutServers(texts, view.layout),
       ...outlines,
       ...shores(view.layout),
       ...key.map(({ box }) => box),
       ...arrows.flatMap(({ points }) => points.slice(-1).map((tip) => boxAround(tip, TIP))),
-      ...servers.map((at) => boxAround(at, { width: 2 * (r + 7), height: 2 * (r + 7) })),
+      ...servers.flatMap((at) => discAround(at, r + 7)),
     ];
     const labels = [...key, ...labelArrows(arrows, key.length > 0, taken, size)];
     return {
@@ -86,7 +86,7 @@ function labelArrows(
   const isSaid = (text: string) => [...labels.values()].some((label) => label.text === text);
   const beside = (arrow: Arrow, shape: Size) => boxBeside(arrow.points, shape, taken, lines, area);
   const anywhere = (arrow: Arrow, shape: Size) => {
-    const at = freePlace(arrow.path, 0.55, shape, taken, area);
+    const at = freePlace(pathThrough(arrow.points) ?? arrow.path, 0.5, shape, taken, area);
     return at && boxAround(at, shape);
   };
   for (const [find, isBrief] of [
@@ -178,12 +178,11 @@ function arrowsOf(rounds: readonly Round[], { layout }: LayerView, texts: readon
     for (const { from, to, fate } of one.links) {
       const path = pathOf(layout, { from, to });
       if (!path) continue;
-      const earlier = arrows.get(from + to);
-      const whole = earlier?.points ?? clearPart(path, texts);
-      const points =
-        fate === 'flying' && !earlier ? whole.slice(0, Math.ceil(IN_FLIGHT * whole.length)) : whole;
+      const earlier = arrows.get(`${from} ${to}`);
+      const points = earlier?.points ?? clearPart(path, texts);
+
       const numbers = [...(earlier?.numbers ?? []), i + 1];
-      arrows.set(from + to, {
+      arrows.set(`${from} ${to}`, {
         path,
         points,
         round: earlier?.round.kind === 'snapshot' ? earlier.round : one,
@@ -191,7 +190,21 @@ function arrowsOf(rounds: readonly Round[], { layout }: LayerView, texts: readon
         fate,
       });
     }
-  return [...arrows.values()];
+  return [...arrows].map(([key, arrow]) => {
+    const back = arrows.get(key.split(' ').reverse().join(' '));
+    // Where both directions share an arch, each has the half at its receiver.
+    const isShared =
+      back && Math.hypot(back.path.start.x - arrow.path.end.x, back.path.start.y - arrow.path.end.y) < 1;
+    const { length } = arrow.points;
+    const isOnItsWay = arrow.fate === 'flying' && arrow.numbers.length === 1;
+    return {
+      ...arrow,
+      points: arrow.points.slice(
+        isShared ? length / 2 : 0,
+        isOnItsWay ? Math.ceil(IN_FLIGHT * length) : length,
+      ),
+    };
+  });
 }
 
 function drawArrow({ round: one, fate, points }: Arrow, texts: readonly Box[]): TemplateResult {

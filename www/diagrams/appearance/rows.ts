@@ -40,13 +40,13 @@ export function cellWithLayers(look: ServerLayout, ui: Styled): Size & { readonl
   };
 }
 
-export const hasHighArches = ({ appearance }: Styled): boolean =>
-  appearance?.layers.some((layer) => layer.hasHighArches) ?? false;
+export const hasArrowLayer = ({ appearance }: Styled): boolean =>
+  appearance?.layers.some((layer) => layer.drawsArrows) ?? false;
 
 /** The least size of a zone that has at most `most` servers or clients in a row. */
 function blockOf(zone: Zone, most: number, head: number, look: ServerLayout, ui: Styled) {
   const own = cellWithLayers(look, ui);
-  const arches = hasHighArches(ui) && most > 2 ? ARCH_ROOM : 0;
+  const arches = hasArrowLayer(ui) && most > 2 ? ARCH_ROOM : 0;
   const cell = { ...own, height: own.height + arches, top: own.top + arches };
   const rows = Math.ceil(zone.servers.length / most);
   const columns = Math.ceil(zone.servers.length / Math.max(1, rows));
@@ -164,7 +164,7 @@ export function layOutInRows(zones: readonly Zone[], given: Size, footer: number
     ...places,
     grounds,
     size,
-    arch: (a: Point, b: Point) => arch(a, b, places.servers, look.r, hasHighArches(ui)),
+    arch: (a: Point, b: Point) => arch(a, b, places.servers, look.r, hasArrowLayer(ui)),
   };
 }
 
@@ -208,11 +208,11 @@ function arch(a: Point, b: Point, all: readonly Point[], r: number, isHigh: bool
   let [out, reach] = [0.71 * (r + 9), 0.71 * (r + 9)];
   let apex = r + (between === 0 ? 4 : Math.min(32, 20 + 4 * between));
   if (isHigh) {
-    // Longer arches start steeper and rise higher, and the way back lies inside, so that they can be told apart.
-    const level = 2 * Math.min(between, 3) + (b.x > a.x ? 1 : 0);
+    // Longer arches start steeper and rise higher, so that they can be told apart. Only neighbours have one for each direction.
+    const level = between > 0 ? 2 * Math.min(between, 3) : Number(b.x > a.x);
     const angle = Math.min(0.45 + 0.17 * level, 1.25);
     [out, reach] = [Math.sin(angle) * (r + 10), Math.cos(angle) * (r + 10)];
-    apex = between === 0 ? out + 6 + 5 * level : Math.min(r + 22 + 8 * level, a.y - 4);
+    apex = between === 0 ? out + 6 + 5 * level : Math.min(r + 24 + 9 * level, a.y - 4);
   }
   const aside = Math.sign(b.x - a.x) * reach;
   return {

@@ -18,7 +18,7 @@ import { grown } from '../segments.ts';
 import { classes } from '../selectable.ts';
 import { fitted, textWidth } from '../text-size.ts';
 import type { Label } from './labels.ts';
-import { cellWithLayers, hasHighArches } from './rows.ts';
+import { cellWithLayers, hasArrowLayer } from './rows.ts';
 
 const DOT_PITCH = 11;
 const WIDEST_COUNT = 340;
@@ -133,7 +133,7 @@ export function countBaseline(isNew: boolean, { layout, ui }: LayerView, above =
     : Math.min(...layout.grounds.map(({ box }) => box.y)) - 7;
   if (
     layout.grounds.some(isLand) ||
-    (hasHighArches(ui) && !isNew) ||
+    (hasArrowLayer(ui) && !isNew) ||
     !ui.appearance?.hidden.includes('clients')
   )
     return edge;
@@ -146,7 +146,7 @@ export function countBaseline(isNew: boolean, { layout, ui }: LayerView, above =
 
 /** High arches would separate a count from its set, so it stands below if no other count is there. */
 function onlyCountBaseline(view: LayerView): number {
-  if (!hasHighArches(view.ui) || view.layout.grounds.some(isLand)) return countBaseline(false, view);
+  if (!hasArrowLayer(view.ui) || view.layout.grounds.some(isLand)) return countBaseline(false, view);
   return Math.max(...rowBoxes(view).map(({ y, height }) => y + height)) + 11;
 }
 

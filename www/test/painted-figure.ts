@@ -1,0 +1,37 @@
+// A figure's pictures in happy-dom, without a page.
+
+import { expect } from 'vitest';
+import { markupOf } from '../embed/ahead/markup.ts';
+import { allPainters, toldMoment } from '../export/headless/figure.ts';
+import { readFigureText } from '../scene/figure-text.ts';
+import { readScene, withDefaults } from '../scene/scene.ts';
+import { drawFigure } from '../state/figure/draw.ts';
+import { planFigure } from '../state/figure/plan.ts';
+import { ENGINE } from './engine.ts';
+import { aUi } from './frames.ts';
+
+export function figure(text: string, fields: Record<string, string> = {}) {
+  const { stated, damaged } = readScene(new Map([...readFigureText(text).fields, ...Object.entries(fields)]));
+  expect(damaged).toEqual([]);
+  const scene = withDefaults({ narration: 'none', controls: 'play', ...stated });
+  const session = ENGINE.open(text);
+  const plan = planFigure(session, scene, allPainters(null));
+  function draw(ms = (stated.atUs ?? plan.atUs) / 1000, width = 390) {
+    session.seek(ms * 1000);
+    const moment = toldMoment(session, scene, aUi(0, 0, { atUs: ms * 1000 }));
+    const { pictures, height } = drawFigure(plan, moment, width);
+    const markup = pictures.map(({ svg }) => markupOf(svg)).join('');
+    const root = document.createElement('div');
+    root.innerHTML = markup;
+    return {
+      height,
+      markup,
+      root,
+      servers: pictures.flatMap(({ servers = [] }) => servers),
+      spoken: pictures.map(({ description = '' }) => description).join(''),
+      texts: (selector: string) =>
+        Array.from(root.querySelectorAll(selector), (one) => one.textContent.trim().replace(/\s+/g, ' ')),
+    };
+  }
+  return { plan, draw, session };
+}

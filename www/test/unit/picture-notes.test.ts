@@ -1,0 +1,136 @@
+// @vitest-environment happy-dom
+
+// The author's notes in the cluster and the logs. figure-collisions.spec.ts measures that they cover nothing.
+
+import { readFileSync } from 'node:fs';
+import { beforeAll, expect, test } from 'vitest';
+import { parseScenario } from '../../engine/engine.ts';
+import { annotationsAt, annotationsOf } from '../../scenario/annotations.ts';
+import { drawFigure } from '../../state/figure/draw.ts';
+import { fieldWarnings } from '../../state/figure/field-warnings.ts';
+import { ANNOTATOR } from '../../state/stage-annotations.ts';
+import { element, opened } from '../drawn-figure.ts';
+import { drawnPage } from '../drawn-page.ts';
+import { startEngine } from '../engine.ts';
+import { figure } from '../painted-figure.ts';
+import { NOTED_MS, randomNotes } from '../random-notes.ts';
+import { sample } from '../sample.ts';
+
+beforeAll(startEngine);
+
+const RUN = 'raft 1\nservers 3\n@0ms timeout S1\n@100ms C1 put x=1 via S1\n@600ms end';
+const NOTED = `${RUN}\n@200ms note S1 "leads"\n@300ms note S2:1..2 "copies"\n@300ms note S1->S3 "<b>slow</b>"\n@400ms say "Later."`;
+
+const attributes = (root: ParentNode, selector: string, name: string) =>
+  Array.from(root.querySelectorAll(selector), (one) => one.getAttribute(name));
+const spoken = (root: ParentNode) => attributes(root, '.annotation', 'aria-label');
+
+test('notes come and go, and nothing else moves', () => {
+  const { draw } = figure(NOTED);
+  const moments = [190, 200, 300, 400].map((ms) => draw(ms));
+  expect(moments.map(({ texts }) => texts('.annotation'))).toEqual([
+    [],
+    ['leads'],
+    ['leads', '<b>slow</b>', 'copies'],
+    [],
+  ]);
+  const places = moments.map(({ root, height }) =>
+    [height, attributes(root, '.server, .log-row', 'transform')].join(),
+  );
+  expect(new Set(places).size).toBe(1);
+  const [, alone, withOthers] = moments.map(({ root }) => root.querySelector('.annotation rect')?.outerHTML);
+  expect(withOthers).toBe(alone);
+});
+
+test.each(sample([...Array(40).keys()], 13))(
+  'random notes show in full, at one height, with seed %i',
+  (seed) => {
+    const text = randomNotes(seed, seed % 3 === 0 ? 'cluster logs' : 'cluster voters arrows terms');
+    const { draw, session } = figure(text);
+    const { height } = draw(290);
+    for (const ms of NOTED_MS) {
+      const drawn = draw(ms);
+      expect(drawn.height).toBe(height);
+      const shown = drawn.texts('.annotation').join().replaceAll(' ', '');
+      for (const note of annotationsAt(annotationsOf(session.scenario()), ms * 1000))
+        expect(shown).toContain(note.text.replaceAll(' ', ''));
+    }
+  },
+);
+
+test('a note without room becomes a number with a key', () => {
+  const long = 'a note that is much too long to stand beside five others';
+  const notes = [1, 2, 3, 4, 5, 6].map((index) => `note S1:${index} "${long}"`);
+  const text = `raft 1\nservers 1\nleader S1\n${'put x=1\n'.repeat(5)}${notes.join('\n')}`;
+  const texts = figure(text, { show: 'logs', controls: 'none' }).draw().texts('.annotation text');
+  expect(texts).toContain('1');
+  expect(texts.join(' ')).toContain(`1. ${long}`);
+});
+
+test('a bracket spans exactly its entries', () => {
+  const { root } = figure(readFileSync('examples/figures/parts-of-a-log.raft', 'utf8')).draw();
+  const path = root.querySelector('[aria-label$=": committed"] path')?.getAttribute('d') ?? '';
+  const [, from = 0, to = 0] = (/^M([\d.]+) .*?H([\d.]+)/.exec(path) ?? []).map(Number);
+  const xs = attributes(root, '.log-index', 'x').map(Number);
+  expect(xs.flatMap((x, i) => (from < x && x < to ? i + 1 : []))).toEqual([4, 5]);
+});
+
+test('a note brings an early entry, or a server of a large cluster, into view', () => {
+  const long = `raft 1\nservers 1\nleader S1\nput a=1\n${'put x=1\n'.repeat(20)}note S1:2 "first"`;
+  expect(figure(long, { controls: 'none' }).draw().texts('.entry .content')).toContain('a=1');
+  const { servers } = figure('raft 1\nservers 30\n@0ms note S27 "this one"').draw();
+  expect(servers.map(({ id }) => id)).toContain('S27');
+});
+
+const live = (fields: string) => {
+  const tag = element(`<raft-playground figure at="300ms" ${fields}></raft-playground>`);
+  tag.textContent = NOTED;
+  return opened(tag);
+};
+
+test.each(['', 'alt="A cluster."'])('a screen reader gets each note with its target: %s', async (alt) => {
+  const { root } = await live(`names="A, B, C" ${alt}`);
+  const [description] = attributes(root, '.figure-pictures > [role=img]', 'aria-label');
+  for (const note of ['A: leads', 'A → C: <b>slow</b>', 'B, entries 1–2: copies'])
+    expect(description).toContain(`Note on ${note}`);
+});
+
+test.each(['', 'rerun'])('a slider hides the notes, and their room stays: %s', async (rerun) => {
+  const page = await live(`slider="latency 1ms..50ms" ${rerun}`);
+  const height = () => drawFigure(page.plan(), page.view(), 680).height;
+  const before = height();
+  expect(spoken(page.root)).toHaveLength(3);
+  await page.slide('50');
+  await page.seek(310);
+  expect(spoken(page.root)).toEqual([]);
+  expect(height()).toBe(before);
+});
+
+test.each(['', '/show=cluster+links+logs'])(
+  'the stage draws notes until the user gives a command: %s',
+  async (show) => {
+    await ANNOTATOR.load();
+    const page = await drawnPage(
+      `#raft+1/0ms+timeout+S1/200ms+note+S1+"leads"/200ms+note+entry+1+"no-op"/view=stage/controls=all/at=300ms${show}`,
+    );
+    expect(spoken(page.root)).toEqual(['Note on S1: leads', 'Note on entry 1: no-op']);
+    page.dispatch({ type: 'commandGiven', commands: [{ type: 'fault', fault: 'crash', servers: ['S1'] }] });
+    await page.settle();
+    expect(spoken(page.root)).toEqual([]);
+  },
+);
+
+test.each([
+  ['show: cluster', 'S1:2', 'Add “logs” to “show”.'],
+  ['show: logs', 'S1->S2', 'Add “cluster” to “show”.'],
+  ['show: roles', '', 'Add “cluster” to “show”.'],
+  ['hide: S2', 'S1->S2', '“hide” leaves out its target.'],
+  ['clip: 0ms..100ms', 'S1', 'It is outside the clip.'],
+  ['show: logs', 'S1', null],
+  ['show: sequence', 'S1:2', null],
+])('with “%s”, a note on “%s” gets the warning: %s', (field, target, reason) => {
+  const text = `${RUN}\n#| ${field}\n@200ms note ${target} "here"`;
+  expect(fieldWarnings(text, parseScenario(text))).toEqual(
+    reason ? [{ line: 7, message: `No picture shows the note “here”. ${reason}` }] : [],
+  );
+});
