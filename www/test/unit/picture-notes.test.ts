@@ -10,13 +10,12 @@ import { drawFigure } from '../../state/figure/draw.ts';
 import { fieldWarnings } from '../../state/figure/field-warnings.ts';
 import { ANNOTATOR } from '../../state/stage-annotations.ts';
 import { element, opened } from '../drawn-figure.ts';
-import { drawnPage } from '../drawn-page.ts';
-import { startEngine } from '../engine.ts';
+import { drawnPage, loadPage } from '../drawn-page.ts';
 import { figure } from '../painted-figure.ts';
 import { NOTED_MS, randomNotes } from '../random-notes.ts';
 import { sample } from '../sample.ts';
 
-beforeAll(startEngine);
+beforeAll(loadPage);
 
 const RUN = 'raft 1\nservers 3\n@0ms timeout S1\n@100ms C1 put x=1 via S1\n@600ms end';
 const NOTED = `${RUN}\n@200ms note S1 "leads"\n@300ms note S2:1..2 "copies"\n@300ms note S1->S3 "<b>slow</b>"\n@400ms say "Later."`;
@@ -69,7 +68,7 @@ test('a note without room becomes a number with a key', () => {
 
 test('a bracket spans exactly its entries', () => {
   const { root } = figure(readFileSync('examples/figures/parts-of-a-log.raft', 'utf8')).draw();
-  const path = root.querySelector('[aria-label$=": committed"] path')?.getAttribute('d') ?? '';
+  const path = attributes(root, '.annotation path', 'd')[spoken(root).indexOf('Note on S1, entries 4–5: committed')] ?? '';
   const [, from = 0, to = 0] = (/^M([\d.]+) .*?H([\d.]+)/.exec(path) ?? []).map(Number);
   const xs = attributes(root, '.log-index', 'x').map(Number);
   expect(xs.flatMap((x, i) => (from < x && x < to ? i + 1 : []))).toEqual([4, 5]);
