@@ -1,6 +1,6 @@
 // The author's notes in a figure's cluster and logs, and the room that they add.
 
-import { type AnnotatedRun, annotatorOf, memo } from '../diagrams/annotations/annotator.ts';
+import { type AnnotatedRun, annotatorOf } from '../diagrams/annotations/annotator.ts';
 import { marginsFor, NO_MARGINS, totalOf } from '../diagrams/annotations/cluster.ts';
 import type { Margins } from '../diagrams/annotations/cluster-places.ts';
 import { addedHeight, notedIndexes } from '../diagrams/annotations/logs.ts';
@@ -9,6 +9,7 @@ import { spokenAnnotation } from '../diagrams/annotations/spoken.ts';
 import { belongsInCluster, belongsInLogs } from '../diagrams/annotations/targets.ts';
 import { summarizeBySide } from '../diagrams/large-clusters.ts';
 import { lastIndexOf, STAGE_COLUMNS } from '../diagrams/logs/layout.ts';
+import { memo } from '../diagrams/memo.ts';
 import type { Annotator, Ui } from '../diagrams/types.ts';
 import type { SessionView } from '../engine/engine.ts';
 import type { Frame, Scenario } from '../generated/engine.ts';
@@ -30,25 +31,38 @@ const WIDEST_MARGIN = 76;
 const plannedMargins = memo<Margins>();
 
 export class FigureAnnotations {
-  readonly #scenario: Scenario;
+  readonly #session: SessionView;
   readonly #request: PaintRequest;
-  readonly #run: AnnotatedRun;
+  #run: AnnotatedRun;
+  readonly #hasNotes: boolean;
+  #version = '';
 
-  constructor(scenario: Scenario, request: PaintRequest) {
-    this.#scenario = scenario;
+  constructor(session: SessionView, scenario: Scenario, request: PaintRequest) {
+    this.#session = session;
     this.#request = request;
     this.#run = annotatedPeriods(scenario, request.range);
+    this.#hasNotes = this.#run.length > 0;
   }
 
-  shownAt(atUs: number): Annotation[] {
-    return annotationsAt(notesIn(this.#run), atUs);
+  shownIn(frame: Frame): Annotation[] {
+    return annotationsAt(notesIn(this.#runOf(frame)), frame.atUs);
+  }
+
+  /** A command ends the notes, and not every command leads to a new plan. */
+  #runOf({ branch, version }: Frame): AnnotatedRun {
+    if (!this.#hasNotes || this.#version === `${branch} ${version}`) return this.#run;
+    this.#version = `${branch} ${version}`;
+    const run = annotatedPeriods(this.#session.scenario(), this.#request.range);
+    // The places of the notes are remembered for this object.
+    if (JSON.stringify(run) !== JSON.stringify(this.#run)) this.#run = run;
+    return this.#run;
   }
 
   /** `ui` has the size of the cluster without notes. */
   inCluster(frame: Frame, ui: Ui, room: FigureRoom, isFile = false): PictureAnnotations {
     const { run, runs } = this.#runsFor(frame, room, isFile);
     if (run.length + runs.length === 0) return NONE;
-    const notes = this.shownAt(frame.atUs).filter((note) => belongsInCluster(note, ui));
+    const notes = this.shownIn(frame).filter((note) => belongsInCluster(note, ui));
     const spoken = notes.map((note) => spokenAnnotation(note, ui));
     if (room.height !== undefined) return { annotations: annotatorOf(run), height: 0, spoken };
     const margins = plannedMargins(runs, [ui.size.cluster.width, ui.isStill], () =>
@@ -64,7 +78,7 @@ export class FigureAnnotations {
     const annotations = annotatorOf(run, { runs });
     const unlimited = withSize({ ...ui, annotations }, 'logs', { width, height: Infinity });
     const drawn = summarizeBySide(room.frame, unlimited);
-    const notes = this.shownAt(frame.atUs).filter((note) => belongsInLogs(note, ui, hasCluster));
+    const notes = this.shownIn(frame).filter((note) => belongsInLogs(note, ui, hasCluster));
     return {
       annotations,
       height: addedHeight(annotations.inLogs(drawn, unlimited, hasCluster), drawn),
@@ -73,10 +87,10 @@ export class FigureAnnotations {
   }
 
   /** The notes to draw, and those that get room. A file with one panel needs none for other moments. */
-  #runsFor({ atUs }: Frame, room: FigureRoom, isFile = false) {
+  #runsFor(frame: Frame, room: FigureRoom, isFile = false) {
     if (!isFile || this.#request.stills || this.#request.caseLabels)
-      return { run: this.#run, runs: room.annotations };
-    const run = annotatedPeriods(this.#scenario, { fromUs: atUs, toUs: atUs });
+      return { run: this.#runOf(frame), runs: room.annotations };
+    const run = annotatedPeriods(this.#session.scenario(), { fromUs: frame.atUs, toUs: frame.atUs });
     return { run, runs: run.length > 0 ? [run] : [] };
   }
 }
@@ -88,7 +102,7 @@ export function notedEntriesIn(
   stills: readonly Frame[] = [],
 ): (frame: Frame) => Frame {
   function fetched(frame: Frame): Frame {
-    const [first = Infinity] = notedIndexes(notes.shownAt(frame.atUs), frame);
+    const [first = Infinity] = notedIndexes(notes.shownIn(frame), frame);
     if (first > lastIndexOf(frame) - STAGE_COLUMNS) return frame;
     const playheadUs = session.atUs();
     if (playheadUs === frame.atUs) return session.frame(first, STAGE_COLUMNS);

@@ -26,6 +26,7 @@ import { withSize } from './areas.ts';
 import { refuseTogether, requireRaft, requireServers } from './checks.ts';
 import type { PictureDefinition } from './definition.ts';
 import { keptFor } from './kept.ts';
+import { heightForInputs, legibleHeight } from './readers-partitions.ts';
 
 export default {
   about: 'servers, clients and messages',
@@ -49,7 +50,7 @@ function paint(session: SessionView, scene: Scene, request: PaintRequest): Paint
   if (layers.includes('quorums')) requireRaft('quorums', scenario);
   refuseTogether(layers, 'quorums', 'voters');
   const pastAt = pastOf(session, layers, { appearance }, range.fromUs);
-  const notes = new FigureAnnotations(scenario, request);
+  const notes = new FigureAnnotations(session, scenario, request);
   const restsUs = [
     ...sentenceTimes(scenario),
     ...annotationsOf(scenario).map(({ fromUs }) => fromUs),
@@ -62,13 +63,15 @@ function paint(session: SessionView, scene: Scene, request: PaintRequest): Paint
     draw(ui, width, whole, room) {
       const isStill = ui.isStill || !hasPlayButton(scene);
       const isAtRest = isStill || restsUs.includes(whole.atUs);
-      const isSubject = heartbeatSubjects(ui, scene, notes.shownAt(whole.atUs));
+      const isSubject = heartbeatSubjects(ui, scene, notes.shownIn(whole));
       const past = pastAt(whole, { includesFlights: isAtRest, isSubject });
       const spotlight = { ...layerSpotlight(layers, whole, scenario), ...past };
       // The sentence's spotlight must not change the height.
       const steady = (height: number) =>
         withSize({ ...ui, isStill, spotlight, annotations: undefined }, 'cluster', { width, height });
-      const planned = room.height ?? clusterHeight(room.frame, steady(0), room.partitions);
+      const planned =
+        room.height ??
+        heightForInputs(scene, room.frame, steady(clusterHeight(room.frame, steady(0), room.partitions)));
       const {
         annotations,
         height: added,
@@ -93,13 +96,6 @@ function paint(session: SessionView, scene: Scene, request: PaintRequest): Paint
       };
     },
   };
-}
-
-/** No room is planned for a reader's partition. If it would scale the text down, the picture grows instead. */
-function legibleHeight(frame: Frame, ui: Ui): number {
-  const { width, height } = ui.size.cluster;
-  if (layoutOf(frame, ui).size.width <= width) return height;
-  return Math.max(height, clusterHeight(frame, ui, [frame.groups]));
 }
 
 /** A figure is about the heartbeats on the links that it points at, or about all if its words mention them. */

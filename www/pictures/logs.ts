@@ -96,7 +96,7 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
   if (hasState) requireRaft('state', scenario);
   const chosen = chosenLook(base, request);
   const lostWrites = lostWritesIn(session);
-  const notes = new FigureAnnotations(scenario, request);
+  const notes = new FigureAnnotations(session, scenario, request);
   const withNoted = notedEntriesIn(session, notes, request.stills);
   const row = hasState ? STATE_ROW : hasCluster ? HEIGHTS.compactRow : HEIGHTS.row;
   return {

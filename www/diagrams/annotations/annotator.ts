@@ -4,6 +4,7 @@ import type { Frame, Scenario } from '../../generated/engine.ts';
 import { annotationsAt } from '../../scenario/annotations.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
 import { minStageLogsHeight } from '../logs/stage-logs.ts';
+import { memo } from '../memo.ts';
 import type { Annotator, Ui } from '../types.ts';
 import {
   type AnnotatedCluster,
@@ -31,19 +32,6 @@ export interface AddedRoom {
 
 /** The most that notes take above a cluster of a fixed height, and again below it. */
 const MARGIN_SHARE = 0.14;
-
-/** Returns a function that computes a value once for each owner and key. */
-export function memo<Value>(): (owner: object, key: readonly unknown[], compute: () => Value) => Value {
-  const owners = new WeakMap<object, { key: readonly unknown[]; value: Value }[]>();
-  return (owner, key, compute) => {
-    const known = owners.get(owner) ?? [];
-    const found = known.find((one) => one.key.every((part, i) => part === key[i]));
-    if (found) return found.value;
-    const value = compute();
-    owners.set(owner, [{ key, value }, ...known.slice(0, 15)]); // resizing a window adds one for each width
-    return value;
-  };
-}
 
 const clusters = memo<AnnotatedCluster>();
 const logLanes = memo<LogLanes>();

@@ -29,7 +29,11 @@ async function expectClear(page: Page, what: string): Promise<void> {
   for (const width of [680, 390]) {
     await page.setViewportSize({ width, height: 2000 });
     await rendered(page);
-    const found = [...(await collisions(page)), ...(await smallFigureTexts(page)), ...(await coveredByNotes(page))];
+    const found = [
+      ...(await collisions(page)),
+      ...(await smallFigureTexts(page)),
+      ...(await coveredByNotes(page)),
+    ];
     expect.soft(found, `${what} at ${width} px`).toEqual([]);
   }
 }
@@ -42,9 +46,17 @@ const coveredByNotes = (page: Page): Promise<string[]> =>
       const a = label.getBoundingClientRect();
       const covered = shapes.filter((shape) => {
         const b = shape.getBoundingClientRect();
-        return shape !== label && a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom;
+        return (
+          shape !== label &&
+          a.left + 1 < b.right &&
+          b.left + 1 < a.right &&
+          a.top + 1 < b.bottom &&
+          b.top + 1 < a.bottom
+        );
       });
-      return covered.map((shape) => `${label.parentElement?.ariaLabel} covers ${shape.parentElement?.classList}`);
+      return covered.map(
+        (shape) => `${label.parentElement?.ariaLabel} covers ${shape.parentElement?.classList}`,
+      );
     });
   });
 
@@ -111,14 +123,17 @@ for (const [n, show] of WITH_NOTES.entries())
         await expectReadable(page, randomNotes(seed, show), { at: `${ms}ms` });
     });
 
-for (const show of sample(['cluster logs', 'cluster voters', 'cluster arrows logs state', 'cluster disks'], 4))
+for (const show of sample(
+  ['cluster voters logs', 'cluster logs', 'cluster arrows logs state', 'cluster disks'],
+  4,
+))
   test(`a reader’s partitions keep ${show} readable`, async ({ page }) => {
     await page.goto('./?embed');
     const text = 'raft 1\nleader S1\nput x=1\nnote S1 "leads"\nnote S2:2 "a copy"';
     await expectReadable(page, text, { show, 'server-click': 'cut', at: 'end' });
     await expect(page.locator('.annotation')).not.toHaveCount(0);
     for (const n of [0, 1, 2]) {
-      await page.locator('.figure-servers [role=button]').nth(n).click();
+      await page.locator('.figure-servers button').nth(n).click();
       await expect(page.locator('.island')).toHaveCount(n + 2);
       await expect(page.locator('.annotation')).toHaveCount(0);
       await expectClear(page, `${n + 1} cut off`);

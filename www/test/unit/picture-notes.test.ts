@@ -68,7 +68,9 @@ test('a note without room becomes a number with a key', () => {
 
 test('a bracket spans exactly its entries', () => {
   const { root } = figure(readFileSync('examples/figures/parts-of-a-log.raft', 'utf8')).draw();
-  const path = attributes(root, '.annotation path', 'd')[spoken(root).indexOf('Note on S1, entries 4–5: committed')] ?? '';
+  const path =
+    attributes(root, '.annotation path', 'd')[spoken(root).indexOf('Note on S1, entries 4–5: committed')] ??
+    '';
   const [, from = 0, to = 0] = (/^M([\d.]+) .*?H([\d.]+)/.exec(path) ?? []).map(Number);
   const xs = attributes(root, '.log-index', 'x').map(Number);
   expect(xs.flatMap((x, i) => (from < x && x < to ? i + 1 : []))).toEqual([4, 5]);
@@ -106,11 +108,11 @@ test.each(['', 'rerun'])('a slider hides the notes, and their room stays: %s', a
 });
 
 test.each(['', '/show=cluster+links+logs'])(
-  'the stage draws notes until the user gives a command: %s',
+  'the stage and a figure draw notes until the user gives a command: %s',
   async (show) => {
     await ANNOTATOR.load();
     const page = await drawnPage(
-      `#raft+1/0ms+timeout+S1/200ms+note+S1+"leads"/200ms+note+entry+1+"no-op"/view=stage/controls=all/at=300ms${show}`,
+      `#raft+1/0ms+timeout+S1/200ms+note+S1+"leads"/200ms+note+entry+1+"no-op"/view=stage/at=300ms${show}`,
     );
     expect(spoken(page.root)).toEqual(['Note on S1: leads', 'Note on entry 1: no-op']);
     page.dispatch({ type: 'commandGiven', commands: [{ type: 'fault', fault: 'crash', servers: ['S1'] }] });
