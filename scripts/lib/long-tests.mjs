@@ -95,6 +95,7 @@ export const LONG_UNIT_TESTS = [
     'pace',
     'paper-figures',
     'picture-history',
+    'picture-notes',
     'pictures',
     'read-reasons',
     'run',

@@ -15,6 +15,7 @@ import { alikeOf, summarizeBySide } from '../diagrams/large-clusters.ts';
 import { mentionsHeartbeats, type Spotlight } from '../diagrams/spotlight.ts';
 import type { Ui } from '../diagrams/types.ts';
 import type { SessionView } from '../engine/engine.ts';
+import { hasSteps } from '../engine/scenario.ts';
 import type { Frame, Scenario } from '../generated/engine.ts';
 import { type Annotation, annotationsOf } from '../scenario/annotations.ts';
 import type { Scene } from '../scene/scene.ts';
@@ -80,6 +81,8 @@ function paint(session: SessionView, scene: Scene, request: PaintRequest): Paint
       const height = (room.height ?? legibleHeight(whole, steady(planned))) + added;
       const shown = { ...steady(height), annotations, spotlight: { ...ui.spotlight, ...spotlight } };
       let frame = isAtRest ? withoutStrayHeartbeats(whole, isSubject) : whole;
+      // A step's result says who was left out, so the fading crosses add nothing.
+      if (isAtRest && hasSteps(scenario)) frame = { ...frame, lost: [] };
       // Arrows have their own crosses, and at rest they stand for the messages in flight.
       if (past.rounds) frame = { ...whole, lost: [], messages: isAtRest ? [] : whole.messages };
       const facts = [

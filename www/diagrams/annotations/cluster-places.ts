@@ -32,6 +32,8 @@ export interface ClusterPlaces {
 }
 
 const LABEL_WIDTHS = [230, 150, 110, 80];
+/** A note stands in the way of messages only if that shortens its line by this much. */
+const OVER_LINK_COST = 25;
 const MOST_LINES = 3;
 /** How far a server's timer reaches beyond its circle. */
 const TIMER = 7;
@@ -67,7 +69,10 @@ export function placeInCluster(
     const overLinks = { ...around, lines: [...pointers, ...noted] };
     let place = findPlace(ways, anchors, around);
     // Unless a layer draws them, links are only ways for messages, which go around a note.
-    if (!hasLinkLayer(ui) && !hasArrowLayer(ui)) place ??= findPlace(ways, anchors, overLinks);
+    if (!hasLinkLayer(ui) && !hasArrowLayer(ui)) {
+      const nearer = findPlace(ways, anchors, overLinks);
+      if (nearer && nearer.cost + OVER_LINK_COST < (place?.cost ?? Infinity)) place = nearer;
+    }
     if (!place) {
       const number = freeNumber(note, keyed);
       // A number is small enough to interrupt a link.
@@ -93,22 +98,27 @@ function waysToWrap(text: string, room: number): AnnotationLabel[] {
   return ways;
 }
 
-/** The servers with their crowns, votes and labels, and the clients. A line may come close to its own target. */
+/** The clients, and the servers with their crowns, votes and labels. A line may pass those of its own server, with gaps. */
 function solidBoxes(target: AnnotationTarget, layout: ClusterLayout): Box[] {
   const { r, names, servers, clients } = layout;
-  const boxes = [...clients];
-  for (const [i, at] of servers.entries()) {
-    const id = names[i] as string;
-    const side = target.kind === 'endpoint' && target.name === id ? 1.4 * r : 2 * (r + 3);
-    boxes.push(
-      boxAround(at, { width: side, height: side }),
-      boxAround({ x: at.x, y: at.y - r - 11 }, { width: 46, height: 16 }),
-    );
-    const [, text] = boxesOf(at, layout);
-    const width = text ? Math.max(text.width, labelRoom(id, layout)) : 0;
-    if (text) boxes.push({ ...text, x: at.x - width / 2, width });
-  }
-  return boxes;
+  const others = names
+    .slice(0, servers.length)
+    .filter((id) => target.kind !== 'endpoint' || target.name !== id);
+  const circle = { width: 2 * (r + 3), height: 2 * (r + 3) };
+  return [
+    ...clients,
+    ...others.flatMap((id) => [boxAround(centreOf(id, layout), circle), ...signsOf(id, layout)]),
+  ];
+}
+
+/** The room above a server for its crown or votes, and that below it for its labels. */
+function signsOf(id: string, layout: ClusterLayout): Box[] {
+  const at = centreOf(id, layout);
+  const above = boxAround({ x: at.x, y: at.y - layout.r - 11 }, { width: 46, height: 16 });
+  const [, text] = boxesOf(at, layout);
+  if (!text) return [above];
+  const width = Math.max(text.width, labelRoom(id, layout));
+  return [above, { ...text, x: at.x - width / 2, width }];
 }
 
 function reservedBoxes(view: LayerView): Box[] {
@@ -116,6 +126,7 @@ function reservedBoxes(view: LayerView): Box[] {
   return [
     ...layout.servers.flatMap((at) => boxesOf(at, layout).slice(0, 1)),
     ...layout.grounds.filter(isLand).map(({ heading }) => heading),
+    ...layout.names.slice(0, layout.servers.length).flatMap((id) => signsOf(id, layout)),
     ...shores(layout),
     ...(ui.appearance?.layers ?? []).flatMap(
       (layer) => layer.reserved?.(view) ?? layer.place(view, []).boxes,
@@ -166,7 +177,7 @@ function anchorsOf(target: AnnotationTarget, layout: ClusterLayout): Anchor[] {
       })),
     );
   }
-  return [-48, -132, -25, -155, 0, 180, 30, 150, 90].map((turn, i) => {
+  return [-48, -132, -25, -155, 0, 180, 30, 150, -90, 90].map((turn, i) => {
     const angle = (turn * Math.PI) / 180;
     const distance = layout.r + TIMER / 2;
     return { x: x + distance * Math.cos(angle), y: y + distance * Math.sin(angle), turn, cost: i / 2 };

@@ -3,7 +3,7 @@
 import { svg } from 'lit-html';
 import type { Frame } from '../../generated/engine.ts';
 import { type Annotation, annotationsAt } from '../../scenario/annotations.ts';
-import { clearPart, withoutServers } from '../appearance/arrow-paths.ts';
+import { clearPart, marksAbove, withoutServers } from '../appearance/arrow-paths.ts';
 import type { LayerView, PlacedLayer } from '../appearance.ts';
 import { layoutOf } from '../cluster/cluster.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
@@ -140,7 +140,11 @@ export function shownInCluster({ places, top, keyTop }: AnnotatedCluster, view: 
     outlines: placed.flatMap(({ label, anchor }) => dotted(pointerStart(label, anchor), anchor)),
     draw: (texts) => [
       placed.map((one) =>
-        drawAnnotation(one.label, spokenAnnotation(one.note, view.ui), pointerOf(one.note, one, view, texts)),
+        drawAnnotation(
+          one.label,
+          spokenAnnotation(one.note, view.ui),
+          pointerOf(one.note, one, view, [...texts, ...marksAbove(view)]),
+        ),
       ),
       keyed.map(
         ({ note, label }) =>
@@ -161,7 +165,7 @@ function dotted(from: Point, to: Point): Box[] {
 /** An idle link is invisible, so a note draws its link as an arrow, unless the layer `arrows` has one there. */
 function pointerOf(
   { target }: Annotation,
-  { label, anchor }: Placement,
+  { label, anchor }: Omit<Placement, 'cost'>,
   { layout, ui }: LayerView,
   texts: readonly Box[],
 ): string {

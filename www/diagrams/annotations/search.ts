@@ -24,13 +24,14 @@ export interface Surroundings {
 export interface Placement {
   readonly label: AnnotationLabel & Point;
   readonly anchor: Anchor;
+  readonly cost: number;
 }
 
 const DISTANCES = [12, 22, 34, 48, 64, 84, 108, 136];
 /** From an anchor's own direction, in degrees. */
 const TURNS = [0, -30, 30, -60, 60];
 /** In pixels of the line's length: each further line of text, each pixel outside the area, each degree, and each crossing. */
-const COSTS = { line: 16, outside: 0.7, turn: 0.08, crossing: 18 };
+const COSTS = { line: 16, outside: 0.5, turn: 0.08, crossing: 18 };
 const CLEARANCE = 3;
 
 /** `labels` are the ways to wrap one text. */
@@ -49,7 +50,7 @@ export function findPlace(
           if (base + distance >= least) continue;
           const box = boxBeyond(anchor, anchor.turn + turn, distance, size, around.bounds);
           const cost = base + costOf(box, anchor, around);
-          if (cost < least) [best, least] = [{ label: { ...size, ...box }, anchor }, cost];
+          if (cost < least) [best, least] = [{ label: { ...size, ...box }, anchor, cost }, cost];
         }
   return best;
 }
@@ -81,6 +82,9 @@ function costOf(box: Box, anchor: Anchor, { area, solids, reserved, lines }: Sur
   const pointer: Segment = [start, anchor];
   const length = Math.hypot(start.x - anchor.x, start.y - anchor.y);
   if (length < 8 || solids.some((solid) => crosses(pointer, solid))) return Infinity;
+  // The line must lead away from its target, and not graze it.
+  if (Math.cos(Math.atan2(start.y - anchor.y, start.x - anchor.x) - (anchor.turn * Math.PI) / 180) < 0.45)
+    return Infinity;
   if (lines.some((line) => crosses(line, padded))) return Infinity;
   const outside = Math.max(0, area.y - box.y, box.y + box.height - area.y - area.height);
   const crossings =

@@ -1,6 +1,7 @@
 // Where an arrow in the cluster begins and ends, and where its label stands.
 
-import type { ClusterLayout } from '../cluster/layout.ts';
+import type { LayerView } from '../appearance.ts';
+import { type ClusterLayout, centreOf } from '../cluster/layout.ts';
 import { isLand } from '../cluster/zones.ts';
 import {
   type Box,
@@ -21,6 +22,14 @@ export const TIP = { width: 14, height: 14 };
 
 export const shores = ({ grounds }: ClusterLayout): Box[] =>
   grounds.filter(isLand).flatMap(({ box }) => sidesOf(box));
+
+/** The crowns and crosses above the servers. */
+export function marksAbove({ frame, layout }: LayerView): Box[] {
+  return frame.servers
+    .filter(({ up, role }) => !up || role === 'leader')
+    .map(({ id }) => centreOf(id, layout))
+    .map(({ x, y }) => boxAround({ x, y: y - layout.r - 10 }, TIP));
+}
 
 /** A server's box has corners that its circle does not fill. */
 export const withoutServers = (boxes: readonly Box[], { servers }: ClusterLayout): Box[] =>
@@ -50,20 +59,21 @@ export function clearPart(path: Path, texts: readonly Box[]): Place[] {
   return points.slice(first + 1, last + 1);
 }
 
-/** A box right beside an arrow that touches no other box or line; `undefined` if there is none. */
+/** A box beside an arrow that touches no other box or line; `undefined` if there is none. */
 export function boxBeside(
   points: readonly Place[],
   shape: Size,
   taken: readonly Box[],
   lines: readonly Segment[],
   area: Size,
+  gap = 3,
 ): Box | undefined {
   for (const share of [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1]) {
     const at = points[Math.floor(share * points.length)];
     if (!at) break;
     const angle = (at.turn * Math.PI) / 180;
     const [dx, dy] = [-Math.sin(angle), Math.cos(angle)];
-    const distance = (Math.abs(dx) * shape.width + Math.abs(dy) * shape.height) / 2 + 3;
+    const distance = (Math.abs(dx) * shape.width + Math.abs(dy) * shape.height) / 2 + gap;
     // Above the arrow is better than below it.
     for (const aside of dy < 0 ? [distance, -distance] : [-distance, distance]) {
       const box = boxAround({ x: at.x + aside * dx, y: at.y + aside * dy }, shape);

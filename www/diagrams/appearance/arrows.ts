@@ -2,7 +2,6 @@
 
 import { svg, type TemplateResult } from 'lit-html';
 import { type ClusterLayer, type LayerView, labelOf, nameOf, type Styled } from '../appearance.ts';
-import { centreOf } from '../cluster/layout.ts';
 import { pathOf } from '../cluster/message-paths.ts';
 import { type Box, overlap, type Path, round, type Size } from '../geometry.ts';
 import { MOST_ROUNDS, type Round, type RoundLink } from '../history/types.ts';
@@ -11,7 +10,16 @@ import { grown, segmentsOf } from '../segments.ts';
 import { classes } from '../selectable.ts';
 import { fitted, textWidth } from '../text-size.ts';
 import { termClass } from '../types.ts';
-import { boxBeside, clearPart, discAround, pathThrough, shores, TIP, withoutServers } from './arrow-paths.ts';
+import {
+  boxBeside,
+  clearPart,
+  discAround,
+  marksAbove,
+  pathThrough,
+  shores,
+  TIP,
+  withoutServers,
+} from './arrow-paths.ts';
 
 const FONT_SIZE = 11.5;
 const LINE = 16;
@@ -71,6 +79,7 @@ export const ARROWS: ClusterLayer = {
   },
 };
 
+const lengthOf = ({ start, end }: Path): number => Math.hypot(end.x - start.x, end.y - start.y);
 const widthOf = (text: string): number => textWidth(text, FONT_SIZE, true);
 
 /** A label stands beside its arrow, or else in a gap of it. A reason is given once, and other arrows of its round only say "no". */
@@ -86,6 +95,11 @@ function labelArrows(
   const isSaid = (text: string) => [...labels.values()].some((label) => label.text === text);
   const beside = (arrow: Arrow, shape: Size) => boxBeside(arrow.points, shape, taken, lines, area);
   const anywhere = (arrow: Arrow, shape: Size) => {
+    // Words that are longer than their arrow can reach over the curves of its servers.
+    for (let gap = 7; !isNumbered && gap < 36 && shape.width > lengthOf(arrow.path); gap += 4) {
+      const box = boxBeside(arrow.points, shape, taken, lines, area, gap);
+      if (box) return box;
+    }
     const at = freePlace(pathThrough(arrow.points) ?? arrow.path, 0.5, shape, taken, area);
     return at && boxAround(at, shape);
   };
@@ -107,14 +121,6 @@ function labelArrows(
       taken.push(box);
     }
   return arrows.flatMap((arrow) => labels.get(arrow) ?? []);
-}
-
-/** The crowns and crosses above the servers. */
-function marksAbove({ frame, layout }: LayerView): Box[] {
-  return frame.servers
-    .filter(({ up, role }) => !up || role === 'leader')
-    .map(({ id }) => centreOf(id, layout))
-    .map(({ x, y }) => boxAround({ x, y: y - layout.r - 10 }, TIP));
 }
 
 /** Words are clear if each link has one arrow, or if there is only a request and its reply. */

@@ -4,6 +4,7 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
+import { firstPicture } from '../../embed/ahead/first-picture.ts';
 import { parseScenario } from '../../engine/engine.ts';
 import { annotationsAt, annotationsOf } from '../../scenario/annotations.ts';
 import { drawFigure } from '../../state/figure/draw.ts';
@@ -67,10 +68,8 @@ test('a note without room becomes a number with a key', () => {
 });
 
 test('a bracket spans exactly its entries', () => {
-  const { root } = figure(readFileSync('examples/figures/parts-of-a-log.raft', 'utf8')).draw();
-  const path =
-    attributes(root, '.annotation path', 'd')[spoken(root).indexOf('Note on S1, entries 4–5: committed')] ??
-    '';
+  const { root, texts } = figure(readFileSync('examples/figures/parts-of-a-log.raft', 'utf8')).draw();
+  const path = attributes(root, '.annotation path', 'd')[texts('.annotation').indexOf('committed')] ?? '';
   const [, from = 0, to = 0] = (/^M([\d.]+) .*?H([\d.]+)/.exec(path) ?? []).map(Number);
   const xs = attributes(root, '.log-index', 'x').map(Number);
   expect(xs.flatMap((x, i) => (from < x && x < to ? i + 1 : []))).toEqual([4, 5]);
@@ -81,6 +80,12 @@ test('a note brings an early entry, or a server of a large cluster, into view', 
   expect(figure(long, { controls: 'none' }).draw().texts('.entry .content')).toContain('a=1');
   const { servers } = figure('raft 1\nservers 30\n@0ms note S27 "this one"').draw();
   expect(servers.map(({ id }) => id)).toContain('S27');
+});
+
+test('a prerendered figure has its notes', async () => {
+  const markup = await firstPicture({ text: `${NOTED}\n#| at: 300ms` });
+  expect(markup).toContain('&lt;b&gt;slow');
+  expect(markup).toContain('Note on S1: leads');
 });
 
 const live = (fields: string) => {

@@ -23,6 +23,12 @@ test('a still has heartbeats only if it is about them', () => {
   expect(count('@200ms note S1->S2 "still here"', STILL)).toBe(1);
 });
 
+test('a still of a step has no crosses of lost messages', () => {
+  expect(
+    figure('raft 1\nservers 3\nleader S1\ncrash S1\ntimeout S2', STILL).draw().texts('.message.lost'),
+  ).toEqual([]);
+});
+
 test('arrows include the messages in flight', () => {
   const { spoken, texts } = figure(example('write')).draw();
   expect(spoken).toBe('C1 to A: put x=2; A to B: append x=2 (in flight); A to C: append x=2 (in flight)');
