@@ -202,13 +202,13 @@ function arrowsOf(rounds: readonly Round[], { layout }: LayerView, texts: readon
     const isShared =
       back && Math.hypot(back.path.start.x - arrow.path.end.x, back.path.start.y - arrow.path.end.y) < 1;
     const { length } = arrow.points;
+    const early = arrow.points.findIndex(
+      (at, i) => i + 1 >= IN_FLIGHT * length && !texts.some((box) => overlap(box, boxAround(at, TIP))),
+    );
     const isOnItsWay = arrow.fate === 'flying' && arrow.numbers.length === 1;
     return {
       ...arrow,
-      points: arrow.points.slice(
-        isShared ? length / 2 : 0,
-        isOnItsWay ? Math.ceil(IN_FLIGHT * length) : length,
-      ),
+      points: arrow.points.slice(isShared ? length / 2 : 0, isOnItsWay ? early + 1 : length),
     };
   });
 }

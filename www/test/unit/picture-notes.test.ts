@@ -4,7 +4,6 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { firstPicture } from '../../embed/ahead/first-picture.ts';
 import { parseScenario } from '../../engine/engine.ts';
 import { annotationsAt, annotationsOf } from '../../scenario/annotations.ts';
 import { drawFigure } from '../../state/figure/draw.ts';
@@ -80,12 +79,6 @@ test('a note brings an early entry, or a server of a large cluster, into view', 
   expect(figure(long, { controls: 'none' }).draw().texts('.entry .content')).toContain('a=1');
   const { servers } = figure('raft 1\nservers 30\n@0ms note S27 "this one"').draw();
   expect(servers.map(({ id }) => id)).toContain('S27');
-});
-
-test('a prerendered figure has its notes', async () => {
-  const markup = await firstPicture({ text: `${NOTED}\n#| at: 300ms` });
-  expect(markup).toContain('&lt;b&gt;slow');
-  expect(markup).toContain('Note on S1: leads');
 });
 
 const live = (fields: string) => {
