@@ -64,7 +64,7 @@ const ZOOM = 1.3;
 const HEIGHTS = { row: 34, compactRow: 29, legend: 38, rest: 34 };
 
 function chosenLook(base: LogsLook, { layers, hasCluster }: PictureChoice): LogsLook {
-  const chosen = { ...base, isGrouped: hasCluster };
+  const chosen = { ...base, hasCluster, isGrouped: hasCluster };
   const marks = new Set(base.layers);
   for (const [word, { look }] of Object.entries<{ look: LogsLook }>(LAYERS)) {
     if (!layers.some((layer) => layer === word)) continue;

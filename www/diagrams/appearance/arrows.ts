@@ -60,7 +60,7 @@ export const ARROWS: ClusterLayer = {
     const taken = [
       ...withoutServers(texts, view.layout),
       ...outlines,
-      ...shores(view.layout),
+      ...shores(view.layout).map((shore) => grown(shore, 3)), // a client's bridge ends there in a dot
       ...key.map(({ box }) => box),
       ...arrows.flatMap(({ points }) => points.slice(-1).map((tip) => boxAround(tip, TIP))),
       ...servers.flatMap((at) => discAround(at, r + 7)),

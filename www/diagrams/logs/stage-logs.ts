@@ -59,6 +59,8 @@ export interface LogsLook {
   readonly aside?: LogAside;
   /** Whether the logs are in groups, like the islands of the cluster beside them. */
   readonly isGrouped?: boolean;
+  /** Whether a cluster is shown too, which takes the notes on servers. */
+  readonly hasCluster?: boolean;
   /** Whether a leader's row counts the confirmations of its last entry. */
   readonly hasCopies?: boolean;
   /** Whether the user can scroll long logs. */
@@ -68,7 +70,7 @@ export interface LogsLook {
 }
 
 /** The logs that accompany a cluster. */
-export const BESIDE_CLUSTER: LogsLook = { isPlain: true, isGrouped: true, hasCopies: true };
+export const BESIDE_CLUSTER: LogsLook = { isPlain: true, isGrouped: true, hasCluster: true, hasCopies: true };
 
 export const ON_STAGE: LogsLook = { ...BESIDE_CLUSTER, scrolls: true, showsNews: true };
 
@@ -103,7 +105,7 @@ interface Row {
 
 export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispatch): TemplateResult {
   const frame = summarizeBySide(whole, ui);
-  const notes = ui.annotations?.inLogs(frame, ui, look.isGrouped ?? false);
+  const notes = ui.annotations?.inLogs(frame, ui, look.hasCluster ?? false);
   const rows = rowsOf(frame, leaderOf(whole), ui, look, notes);
   const { aside } = look;
   const news = look.showsNews ? newsIn(whole, frame, ui) : null;
