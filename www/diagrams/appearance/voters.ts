@@ -54,12 +54,10 @@ function agreedSets(view: LayerView) {
 /** If two leaders each reach a majority of different voters, each gets its own outline. That takes a broken rule. */
 function rivalSets(view: LayerView) {
   const { whole: frame } = view;
-  const rivals = leadersOf(frame)
-    .sort((a, b) => a.commitIndex - b.commitIndex)
-    .flatMap(({ id, configuration }) => {
-      const [set, outgoing] = majorities(configuration, reachedBy(frame, id), 'commit');
-      return set && !outgoing && isMajority([set]) ? [{ id, set }] : [];
-    });
+  const rivals = leadersOf(frame).flatMap(({ id, configuration }) => {
+    const [set, outgoing] = majorities(configuration, reachedBy(frame, id), 'commit');
+    return set && !outgoing && isMajority([set]) ? [{ id, set }] : [];
+  });
   if (rivals.length !== 2 || rivals[0]?.set.voters.join() === rivals[1]?.set.voters.join()) return null;
   return rivals.map(({ id, set }, i) => voterSet(set, 'leader', '# of # reachable', i > 0, view, id));
 }

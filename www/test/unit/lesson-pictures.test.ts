@@ -53,8 +53,8 @@ test('a direct switch shows two leaders with different voters, and leaves the ru
 test('two leaders with different voters each get an outline', async () => {
   const { labels } = await pictureOf('17-membership', 10);
   expect(labels('.voters')).toEqual([
-    'leader S3, voters S1, S2, S3: 2 of 3 reachable ✓',
     'leader S1, voters S1, S4, S5: 3 of 3 reachable ✓',
+    'leader S3, voters S1, S2, S3: 2 of 3 reachable ✓',
   ]);
 });
 
