@@ -64,6 +64,7 @@ export class LessonController implements Controller {
   handle(action: Action): void {
     if (action.type === 'lessonCommanded') this.#do(action.command);
     else if (COMMANDS.has(action.type)) this.#player.commanded();
+    else if (action.type !== 'ticked') this.#player.updateOffer();
   }
 
   leave(): void {

@@ -189,7 +189,9 @@ export class LessonCursor {
 
   /** Keeps the buttons and the feedback of a task up to date with the cluster. */
   offer(session: Session, goal: Goal): void {
-    const offered = this.steering === 'reader' ? this.offeredNow(session, goal.buttons) : [];
+    // A paused reader can take over, like one who opens a link to this moment.
+    const isPaused = !this.#store.state.scene.playing && !this.progress.isSearching;
+    const offered = this.steering === 'reader' || isPaused ? this.offeredNow(session, goal.buttons) : [];
     const controls = this.offeredNow(session, goal.controls);
     const feedback = this.#feedback(session, goal);
     const shown = [this.progress.offered, this.progress.controls, this.progress.feedback];

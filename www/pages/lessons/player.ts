@@ -116,6 +116,12 @@ export class StepPlayer {
       this.#store.apply({ type: 'playToggled' });
   }
 
+  /** While the lesson steers, the buttons depend on whether playback is paused. */
+  updateOffer(): void {
+    const [session, goal] = [this.#run.session, this.#cursor.goalOf()];
+    if (session && goal && this.#cursor.steering !== 'reader') this.#cursor.offer(session, goal);
+  }
+
   #complete(session: Session, goal: Goal): void {
     this.stopFastForward();
     this.#cursor.pause();
