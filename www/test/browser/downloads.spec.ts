@@ -6,7 +6,7 @@ import { PUBLISHED, SITE } from '../../../scripts/lib/builds.mjs';
 import { BUDGETS, firstVisit, total, weigh } from '../../../scripts/lib/size.mjs';
 import { expect, hold, freshTest as test } from './page.ts';
 
-const ENGINE = /\/assets\/(engine|raft_wasm_bg)-/;
+const ENGINE = /\/assets\/(engine-|raft_wasm_bg)/;
 /** What the manual asks for. */
 const POLICY = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'; img-src data:";
 
