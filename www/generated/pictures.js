@@ -14508,7 +14508,7 @@ isOn: optional("figure", FLAG) },
 	/** If two leaders each reach a majority of different voters, each gets its own outline. That takes a broken rule. */
 	function rivalSets(view) {
 		const { whole: frame } = view;
-		const rivals = leadersOf(frame).sort((a, b) => a.commitIndex - b.commitIndex).flatMap(({ id, configuration }) => {
+		const rivals = leadersOf(frame).flatMap(({ id, configuration }) => {
 			const [set, outgoing] = majorities(configuration, reachedBy(frame, id), "commit");
 			return set && !outgoing && isMajority([set]) ? [{
 				id,
