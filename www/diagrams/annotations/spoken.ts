@@ -14,7 +14,8 @@ export function targetText(target: AnnotationTarget, ui: Styled): string {
       return `${nameOf(ui, target.from)} → ${nameOf(ui, target.to)}`;
     case 'entries': {
       const { server, first, last } = target;
-      const entries = first === last ? labelOf(ui, 'entry #', first) : labelOf(ui, 'entries #–#', first, last);
+      const entries =
+        first === last ? labelOf(ui, 'entry #', first) : labelOf(ui, 'entries #–#', first, last);
       return server === null ? entries : `${nameOf(ui, server)}, ${entries}`;
     }
   }

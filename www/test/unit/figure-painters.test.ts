@@ -78,7 +78,9 @@ test('compare in Chinese has no English', async () => {
 test('the logs count the confirmations of an uncommitted entry, unless the legend is hidden', async () => {
   const text = `${SPLIT}\n@400ms C1 put x=3 via S1`;
   expect((await figureOf(text, { hide: [] })).draw(430_000).text).toMatch(/x=3\s.*\sx=3\s.*1 of 3/s);
-  expect((await figureOf(text, { hide: ['legend'] })).draw(430_000).text).not.toMatch(/x=3\s.*\sx=3\s.*1 of 3/s);
+  expect((await figureOf(text, { hide: ['legend'] })).draw(430_000).text).not.toMatch(
+    /x=3\s.*\sx=3\s.*1 of 3/s,
+  );
 });
 
 test('a space-time diagram opens with all of a short scenario, unless it plays', async () => {
