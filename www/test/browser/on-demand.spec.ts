@@ -68,7 +68,10 @@ test.describe('on a first visit', () => {
   });
 
   test('the menu of a client loads before the first action', async ({ page, context }) => {
-    await page.goto('./?scenario=first-value&view=stage&at=500ms', { waitUntil: 'networkidle' });
+    // On a busy machine, the network is also idle while the engine starts.
+    const menu = page.waitForRequest(/\/menu-[\w-]{8}\.js/);
+    await page.goto('./?scenario=first-value&view=stage&at=500ms');
+    await page.evaluate(`import('${(await menu).url()}').then(() => {})`);
     await context.setOffline(true);
     await page.getByRole('button', { name: /^Client C1/ }).click();
     await expect(
