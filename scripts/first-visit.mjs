@@ -4,7 +4,7 @@
 //
 // `--visits N`   the number of visits (7). Each begins with an empty cache. The result is the median.
 // `--slower N`   how many times slower than this machine the phone computes (4)
-// `--against DIR` compares `dist/` with another built website, on slow 4G. Their visits alternate.
+// `--against DIR` compares `dist/` with the `dist/` of another checkout, on slow 4G. Their visits alternate.
 
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -79,7 +79,9 @@ function printRow(label, cells) {
 /** Serves a compressed copy of a website, with a post that has the README's code block. */
 async function publish(site) {
   const folder = compressed(site);
-  const [, text] = /^```raft\n(.*?)^```/ms.exec(readFileSync('README.md', 'utf8'));
+  // An earlier release may not understand today's block, so both draw the one from its checkout.
+  const readme = join(options.against ?? 'dist', '..', 'README.md');
+  const [, text] = /^```raft\n(.*?)^```/ms.exec(readFileSync(readme, 'utf8'));
   const post = `<!doctype html><meta charset="utf-8"><meta name="viewport" content="width=device-width"><link rel="icon" href="data:,">
     <script type="module" src="embed/markdown.js"></script><pre><code class="language-raft">${text}</code></pre>`;
   writeFileSync(join(folder, 'post.html'), gzipSync(post));
