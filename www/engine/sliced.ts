@@ -6,8 +6,8 @@ import type { SessionView } from './engine.ts';
 export type Sliced<Result = void> = Generator<number, Result, void>;
 
 const STEP_MS = 5;
-/** `raft picture` has no clock, so a step also ends when the run has grown by this factor and this time. */
-const [GROWTH, STEP_US] = [1.25, 100_000];
+/** A step also ends when the run has grown by this factor and this time. That bounds it on a fast machine, and in `raft picture`, which has no clock. */
+const [GROWTH, STEP_US] = [1.15, 100_000];
 
 /** Does all of the work at once, for callers that have no page or know that it is short. */
 export function finish<Result>(work: Sliced<Result>): Result {

@@ -2,7 +2,7 @@
 
 // No figure blocks its page. These tests count the events that one call to the engine handles, so the machine's speed does not matter.
 
-import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { MAX_ROWS } from '../../diagrams/sequence/fold.ts';
 import { sequenceInSlices, sequenceOf } from '../../diagrams/sequence/model.ts';
 import type { Session } from '../../engine/engine.ts';
@@ -108,6 +108,8 @@ test('sliced work reports its progress, holds back actions, and ends with its ru
 });
 
 test('a sequence diagram simulates and reads little of what it omits', () => {
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(0); // the fastest machine simulates the most
+  onTestFinished(() => clock.mockRestore());
   const session = ENGINE.open('raft 1;@0ms load C1 put every 100ms;@36000s end');
   const until = (toUs: number) => sequenceOf(session, { follow: null, range: { fromUs: 0, toUs } });
   const [short, long] = [until(60e6), until(36_000e6)];
