@@ -68,7 +68,7 @@ function steps() {
   const [once, tenTimes] = [text, text + again.repeat(9)].map((story) => {
     const all = parseScenario(story).steps;
     if (all.some(({ result }) => result?.stopsRun)) throw new Error('The story stops before its end.');
-    // Each try has its own seed, because the engine caches the last text.
+    // Each try has its own seed, because the engine remembers the latest texts.
     const texts = Array.from({ length: 50 }, (_, n) => story.replace('raft 1', `raft 1\nseed ${n + 2}`));
     const ms = Math.min(...texts.map((seeded) => milliseconds(() => parseScenario(seeded))));
     row(`Figure 8, ${all.length} steps`, ms, 'ms');

@@ -1,7 +1,7 @@
 // @ts-check
 // Counts tests and checks, and prints their total.
 
-/** @typedef {{ passed: number, failed: number, skipped: number }} Count */
+/** @typedef {{ passed: number, failed: number, skipped: number, failures?: string[] }} Count `failures` has the names that are known */
 
 /** @type {(ok: boolean) => Count} */
 export const one = (ok) => ({ passed: Number(ok), failed: Number(!ok), skipped: 0 });
@@ -16,9 +16,10 @@ export const honest = (ok, count) =>
 
 /** @type {(counts: Count[]) => Count} */
 export function sum(counts) {
-  /** @param {keyof Count} key */
+  /** @param {'passed' | 'failed' | 'skipped'} key */
   const total = (key) => counts.reduce((sum, count) => sum + count[key], 0);
-  return { passed: total('passed'), failed: total('failed'), skipped: total('skipped') };
+  const failures = counts.flatMap((count) => count.failures ?? []);
+  return { passed: total('passed'), failed: total('failed'), skipped: total('skipped'), failures };
 }
 
 /** @type {(count: Count) => string} */
@@ -26,12 +27,13 @@ export const inWords = ({ passed, failed, skipped }) =>
   `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
 
 /**
- * Prints one line with the total, and makes the command fail if a test failed.
+ * Prints the failed tests, which a long log would bury, and the total. It makes the command fail if a test failed.
  *
  * @param {Count[]} counts
  */
 export function printTotal(counts) {
   const total = sum(counts);
+  for (const name of total.failures ?? []) console.log(`failed: ${name}`);
   console.log(`\n${inWords(total)}`);
   if (total.failed > 0) process.exitCode = 1;
 }

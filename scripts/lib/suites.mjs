@@ -2,7 +2,7 @@
 // Starts the test runners, and counts their results. test.mjs and slow-tests.mjs say which run.
 
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { findWebKit, requireBrowser, tryFirefox } from './browser.mjs';
 import { honest, inWords, one, without } from './counts.mjs';
 import { locked } from './lock.mjs';
@@ -54,7 +54,8 @@ export async function rustTests(args = [], env = {}) {
 function countRustTests(output) {
   /** @param {string} result */
   const count = (result) => output.match(new RegExp(`^test .* \\.\\.\\. ${result}`, 'gm'))?.length ?? 0;
-  return { passed: count('ok'), failed: count('FAILED'), skipped: count('ignored') };
+  const failures = output.match(/(?<=^test ).*(?= \.\.\. FAILED)/gm) ?? [];
+  return { passed: count('ok'), failed: failures.length, skipped: count('ignored'), failures };
 }
 
 /** `raft-core` compiles without the standard library. */
@@ -78,8 +79,12 @@ export async function unitTests(args = [], env = {}) {
     const report = freshReport('vitest');
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
     const ok = await run(npmBin('vitest'), ['run', ...reporters, ...args], env);
-    const { numPassedTests = 0, numFailedTests = 0, numPendingTests = 0 } = read(report);
-    return honest(ok, { passed: numPassedTests, failed: numFailedTests, skipped: numPendingTests });
+    const { numPassedTests = 0, numFailedTests = 0, numPendingTests = 0, testResults = [] } = read(report);
+    const failures = [];
+    for (const { name, assertionResults } of testResults)
+      for (const { status, title } of assertionResults)
+        if (status === 'failed') failures.push(`${basename(name)}: ${title}`);
+    return honest(ok, { passed: numPassedTests, failed: numFailedTests, skipped: numPendingTests, failures });
   });
 }
 
@@ -96,10 +101,22 @@ export async function chromiumTests(project, env = {}) {
     const all = { ...env, BROWSER_PATH: await requireBrowser(), PLAYWRIGHT_JSON_OUTPUT_FILE: report };
     say('Tests in Chromium');
     const ok = await run(npmBin('playwright'), ['test', `--project=${project}`, '--reporter=list,json'], all);
-    const { expected = 0, unexpected = 0, flaky = 0, skipped = 0 } = read(report).stats ?? {};
-    return honest(ok, { passed: expected + flaky, failed: unexpected, skipped });
+    const { stats = {}, suites = [] } = read(report);
+    const { expected = 0, unexpected = 0, flaky = 0, skipped = 0 } = stats;
+    return honest(ok, {
+      passed: expected + flaky,
+      failed: unexpected,
+      skipped,
+      failures: suites.flatMap(failuresIn),
+    });
   });
 }
+
+/** @type {(suite: import('@playwright/test/reporter').JSONReportSuite) => string[]} */
+const failuresIn = ({ specs, suites = [] }) => [
+  ...specs.filter(({ ok }) => !ok).map(({ file, title }) => `${file}: ${title}`),
+  ...suites.flatMap(failuresIn),
+];
 
 /**
  * What differs between browsers, in Firefox.
