@@ -233,10 +233,14 @@ export class ViewModelBuilder {
       trace: this.#trace,
       query: (read) => read(this.session),
       procedures: () => this.session.procedures(),
-      ...(playing
-        ? this.#eventList.whilePlaying(state.scene.level, frame.seq, this.#schedule)
-        : this.#eventList.whilePaused(state, frame, violation?.events ?? [], this.#trace)),
+      ...(isOnStage && story ? this.#eventList.none() : this.#events(state, frame, violation)),
     };
+  }
+
+  #events(state: State, frame: Frame, violation: ShownViolation | null): EventList {
+    if (state.scene.playing)
+      return this.#eventList.whilePlaying(state.scene.level, frame.seq, this.#schedule);
+    return this.#eventList.whilePaused(state, frame, violation?.events ?? [], this.#trace);
   }
 
   #rowCount(): number {
