@@ -49,6 +49,19 @@ export const searchWarnings = WarningSearch.open;
 /** Starts to play the steps of a text in slices. Throws a {@link ParseErrorFrame}. */
 export const resolveSteps = (text: string): StepResolver => StepResolver.open(text);
 
+/** Enough for an ordinary story, and less than a frame. */
+const SLICE_MS = 12;
+
+/** Plays the steps of a text. The engine remembers the result, so opening the text afterwards is quick. Throws a {@link ParseErrorFrame}. */
+export function* resolveInSlices(text: string): Generator<number, void, void> {
+  const resolver = resolveSteps(text);
+  try {
+    while (resolver.runSome(SLICE_MS)) yield 0;
+  } finally {
+    resolver.free();
+  }
+}
+
 const FUNCTIONS = {
   open: openSession,
   /** Prepares a comparison of the read modes of a scenario. Throws a {@link ParseErrorFrame}. */

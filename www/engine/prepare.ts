@@ -1,6 +1,6 @@
 // What the page loads before the engine opens a scenario.
 
-import { isRefusal, programOf, resolveSteps, type Session } from './engine.ts';
+import { isRefusal, programOf, resolveInSlices, type Session } from './engine.ts';
 import { Lazy } from './lazy.ts';
 
 const PROGRAMS = new Lazy(async () => {
@@ -14,22 +14,15 @@ export function prepare(text: string): Promise<unknown> | null {
   return PROGRAMS.value !== null || programOf(text) === null ? null : PROGRAMS.load();
 }
 
-/** Enough for an ordinary story, and less than a frame. */
-const SLICE_MS = 12;
-
-/** Like {@link prepare}, and plays the text's steps in slices. The engine remembers the result, so opening the text does not block the page. */
+/** Like {@link prepare}, and plays the text's steps in slices, so that opening the text does not block the page. */
 export async function prepareInSlices(text: string, signal?: AbortSignal): Promise<void> {
-  let resolver: ReturnType<typeof resolveSteps> | undefined;
   try {
-    resolver = resolveSteps(text);
-    while (resolver.runSome(SLICE_MS)) {
+    for (const _ of resolveInSlices(text)) {
       await new Promise((resolve) => setTimeout(resolve));
       signal?.throwIfAborted();
     }
   } catch (thrown) {
     if (signal?.aborted || !isRefusal(thrown)) throw thrown; // a mistake in the text is reported when it opens
-  } finally {
-    resolver?.free();
   }
   await prepare(text);
 }

@@ -79,4 +79,7 @@ export const parseValue: typeof Page.parseValue = (field, text) => call('parseVa
 export const valueText: typeof Page.valueText = (field, value) =>
   call('valueText', field, JSON.stringify(value));
 
+/** There is no page to keep responsive, so steps are played when a text opens. */
+export const resolveInSlices = (): number[] => [];
+
 export const isRefusal = (thrown: unknown): boolean => thrown instanceof Error && thrown.name === 'Error';

@@ -1,7 +1,7 @@
 // Keeps the results and the picture in step with the text, and the playhead with the cursor.
 
 import { isFieldLine } from '../../editor/field-lines.ts';
-import type { LineResult } from '../../editor/line-results.ts';
+import type { LineResults } from '../../editor/line-results.ts';
 import { parseStatements } from '../../editor/merge-edits.ts';
 import { prepareInSlices } from '../../engine/prepare.ts';
 import { startUsOf } from '../../engine/scenario.ts';
@@ -79,6 +79,14 @@ export class LiveText {
     return this.current;
   }
 
+  /** Does work in slices, unless the text changes first. */
+  untilEdited<Result>(work: Sliced<Result>, done: (result: Result) => void): void {
+    const { signal } = this.#work;
+    untilAborted(work, signal)
+      .then(done)
+      .catch((thrown) => this.#failed(thrown, signal));
+  }
+
   stop(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
@@ -138,7 +146,8 @@ export class LiveText {
     this.#changed();
     await this.#show(reading);
     // Those of a long timed run take seconds, and nothing else needs them.
-    this.#showResults(reading, signal).catch((thrown) => this.#failed(thrown, signal));
+    if (!signal.aborted)
+      this.untilEdited(resultsOf(reading), (results) => this.#showResults(reading, results));
   }
 
   #showErrors({ results, places }: TextErrors): void {
@@ -148,8 +157,8 @@ export class LiveText {
     this.#changed();
   }
 
-  async #showResults(reading: Reading, signal: AbortSignal): Promise<void> {
-    const results = new Map<number, LineResult>(await untilAborted(resultsOf(reading), signal));
+  #showResults(reading: Reading, ofRun: LineResults): void {
+    const results = new Map(ofRun);
     for (const { field, line } of fieldEntries(reading.text.split('\n')))
       if (field && this.preview.fieldErrors.includes(invalidField(field)))
         results.set(line, { text: 'does not fit this run', look: 'failed' });

@@ -6,10 +6,12 @@ import {
   isRefusal,
   openSession,
   parseScenario,
+  resolveInSlices,
   type Session,
   type SessionView,
 } from '../../engine/engine.ts';
 import { settingValue } from '../../engine/settings.ts';
+import type { Sliced } from '../../engine/sliced.ts';
 import type { Scenario } from '../../generated/engine.ts';
 import { DEFAULTS, type SettingValues } from '../../generated/settings.ts';
 import type { SystemPreset } from '../../scenario/system-presets.ts';
@@ -30,31 +32,31 @@ export interface AddedSteps {
   readonly steps: readonly string[];
 }
 
-/** `chosen` is what the user's buttons have changed. The caller frees the sessions. Throws a `FieldError`. */
-export function openCases(
+/** Adds them to `cases`, which the caller frees however this ends. `chosen` is what the user's buttons have changed. Throws a `FieldError`. */
+export function* openCases(
+  cases: OpenCase[],
   base: SessionView,
   scene: Scene,
   presets: readonly SystemPreset[],
   chosen: readonly Variation[],
   added?: AddedSteps,
-): OpenCase[] {
+): Sliced {
   const text = baseOfCases(added?.text ?? base.text(), scene, presets);
   const overrides = [...chosen, sliderValue(scene, base.scenario())];
-  const cases: OpenCase[] = [];
   for (const { label, action } of scene.cases ?? []) {
     try {
       const variation = readVariation(action, text, presets);
-      const varied = variedText(text, [variation, ...overrides]);
-      cases.push({ label, session: openSession(added ? withReadersSteps(varied, added.steps) : varied) });
+      let varied = variedText(text, [variation, ...overrides]);
+      yield* resolveInSlices(varied);
+      if (added) varied = withReadersSteps(varied, added.steps);
+      cases.push({ label, session: openSession(varied) });
     } catch (thrown) {
-      for (const { session } of cases) session.free();
       if (!isRefusal(thrown)) throw thrown;
       // The line of a parse error is in a text that the author has never seen.
       const reason = thrown.message.replace(/^line \d+, column \d+: /, '');
       throw new FieldError(FIELDS.figure.cases, `In “${label}”: ${reason}`);
     }
   }
-  return cases;
 }
 
 /** A scenario without commands can go on with times or with steps. It gets steps if a case is valid only that way. */

@@ -110,18 +110,19 @@ export function* planInSlices(
   options: PlanOptions = {},
 ): Sliced<FigurePlan> {
   const errors = new Set<string>();
-  let cases: OpenCase[] = [];
+  const cases: OpenCase[] = [];
   const free = () => {
     for (const one of cases.splice(0)) one.session.free();
   };
-  try {
-    if (isFigure(scene))
-      cases = openCases(session, scene, options.presets ?? [], options.chosen ?? [], options.added);
-  } catch (thrown) {
-    note(thrown, errors);
-  }
   let plan: Omit<FigurePlan, 'errors' | 'free'> | undefined;
   try {
+    try {
+      if (isFigure(scene) && scene.cases)
+        yield* openCases(cases, session, scene, options.presets ?? [], options.chosen ?? [], options.added);
+    } catch (thrown) {
+      free();
+      note(thrown, errors);
+    }
     plan = yield* planRuns({ session, cases, scene, painters, errors }, options);
     return { ...plan, errors: [...errors], free };
   } finally {

@@ -1,12 +1,13 @@
 // The panel *Options*. Its controls show the `#|` lines, and edit them.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { finish, type Sliced } from '../../../engine/sliced.ts';
 import type { LiveText } from '../live-text.ts';
 import type { Reading } from '../reading.ts';
 import { choices } from './choices.ts';
 import { type ClipHandle, clipTrack } from './clip.ts';
 import { changedText, clipWith, type DraftChanges, draftOf, type FigureDraft, hasClip } from './draft.ts';
-import { type RunSurvey, surveyRun } from './survey.ts';
+import { type RunSurvey, surveyInSlices } from './survey.ts';
 
 interface OptionValues {
   readonly draft: FigureDraft;
@@ -16,11 +17,13 @@ interface OptionValues {
 const known = new WeakMap<Reading, OptionValues>();
 
 /** This runs the text, so it is done only when a control needs it. */
-export function optionValues(reading: Reading): OptionValues {
+export const optionValues = (reading: Reading): OptionValues => finish(valuesInSlices(reading));
+
+function* valuesInSlices(reading: Reading): Sliced<OptionValues> {
   const { text, scene } = reading;
   let values = known.get(reading);
   if (!values) {
-    const survey = surveyRun(text, Math.max(scene.clip?.toUs ?? 0, scene.atUs ?? 0));
+    const survey = yield* surveyInSlices(text, Math.max(scene.clip?.toUs ?? 0, scene.atUs ?? 0));
     values = { survey, draft: draftOf(text, survey) };
     known.set(reading, values);
   }
@@ -33,6 +36,8 @@ export class OptionsPanel {
   /** The changes while a handle of the clip is being dragged. */
   #dragged: DraftChanges | null = null;
   #showsMore = false;
+  #values: OptionValues | null = null;
+  #requested: Reading | null = null;
 
   constructor(live: LiveText, redraw: () => void) {
     this.#live = live;
@@ -41,7 +46,7 @@ export class OptionsPanel {
 
   view(reading: Reading): TemplateResult {
     const live = this.#live;
-    const { draft, survey } = optionValues(reading);
+    const { draft, survey } = this.#valuesFor(reading);
     // A control that was drawn for an older text must not undo what has been typed since.
     const write = (text: string) => live.current?.text === draft.text && live.pane.replace(text);
     const edit = (changes: DraftChanges) =>
@@ -62,6 +67,19 @@ export class OptionsPanel {
       ${choices({ draft, survey, edit, write, showsMore: this.#showsMore, toggleMore })}
       ${hasClip(draft) && (reading.isTimed || this.#showsMore) ? clipTrack({ draft: { ...draft, ...this.#dragged }, survey, trim, goTo }) : nothing}
     </fieldset>`;
+  }
+
+  /** After an edit, the controls keep their old values until a long run has been surveyed, so that typing does not wait for it. */
+  #valuesFor(reading: Reading): OptionValues {
+    this.#values ??= optionValues(reading);
+    if (reading !== this.#requested) {
+      this.#requested = reading;
+      this.#live.untilEdited(valuesInSlices(reading), (values) => {
+        this.#values = values;
+        this.#redraw();
+      });
+    }
+    return this.#values;
   }
 
   /** A still keeps the moment that the author sees, and a figure that moves again starts by itself. */

@@ -1,6 +1,7 @@
 // What the editor offers from a run: how far a clip can reach, the moments worth marking, and the clients' operations.
 
-import { openSession } from '../../../engine/engine.ts';
+import { openSession, type Session } from '../../../engine/engine.ts';
+import { finish, type Sliced, simulate } from '../../../engine/sliced.ts';
 import { time } from '../../../explain/format.ts';
 import { isRead } from '../../../explain/operation.ts';
 import type { MarkKind, OpFrame } from '../../../generated/engine.ts';
@@ -48,26 +49,37 @@ const LABELS: Partial<Record<MarkKind, string>> = {
 
 /** The consequences of a command, such as a split vote and a second election, take about this many election timeouts. */
 const AFTERMATH_TIMEOUTS = 3;
-/** How long the page may block to simulate the run. */
-const BUDGET_MS = 400;
+/** A longer run is surveyed only in part. These events take a few tenths of a second. */
+const MOST_EVENTS = 400_000;
 /** A load has thousands of operations. */
 const MAX_OPERATIONS = 100;
 
 /** `seenUs` is how far the author has watched. The operations that start at `chosenUs` are always listed. */
-export function surveyRun(text: string, seenUs: number, chosenUs?: number): RunSurvey {
+export const surveyRun = (text: string, seenUs: number, chosenUs?: number): RunSurvey =>
+  finish(surveyInSlices(text, seenUs, chosenUs));
+
+export function* surveyInSlices(text: string, seenUs: number, chosenUs?: number): Sliced<RunSurvey> {
   const session = openSession(text);
+  try {
+    return yield* surveyOf(session, seenUs, chosenUs);
+  } finally {
+    session.free();
+  }
+}
+
+function* surveyOf(session: Session, seenUs: number, chosenUs?: number): Sliced<RunSurvey> {
   const frame = session.frame(0, 3, true);
   const { scenarioEndUs } = frame;
   const commandedUs = session.scenario().script.at(-1)?.latestUs ?? 0;
   const wantedUs =
     scenarioEndUs ?? Math.max(seenUs, commandedUs + AFTERMATH_TIMEOUTS * longest(frame, 'election-timeout'));
-  const knownUs = Math.min(wantedUs, session.lookAhead(wantedUs, BUDGET_MS));
+  yield* simulate(session, wantedUs, () => session.eventCount() > MOST_EVENTS);
+  const knownUs = Math.min(wantedUs, session.lookAhead(wantedUs, 0));
   session.seek(knownUs);
   const { marks, ops } = session.lanes(0, knownUs);
   // The lanes of a busy run have only a sample of its operations.
   const latest = session.frame(1, 0, true).clients.flatMap(({ last }) => last ?? []);
   const chosen = chosenUs === undefined ? [] : session.lanes(chosenUs, chosenUs + 1).ops;
-  session.free();
 
   const landmarks: Landmark[] = [];
   for (const [kind, label] of Object.entries(LABELS))
