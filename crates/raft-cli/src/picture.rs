@@ -53,7 +53,7 @@ const OTHER_FORMATS: &[&str] = &[
 /// What a picture shows, and how.
 #[derive(clap::Args, Clone)]
 pub(crate) struct Look {
-    /// The diagram [default: space-time; with steps, `#|` lines, --show, --narration, --follow, --modes or --chart the stage]
+    /// The diagram [default: space-time; with steps, notes, `#|` lines, --show, --narration, --follow, --modes or --chart the stage]
     #[arg(long, value_enum)]
     view: Option<View>,
     /// The moment to show, such as 600ms [default: the end; for the cluster and the stage the start of the clip, the last violation, or else the last caption]
@@ -175,8 +175,12 @@ pub(crate) struct Picture {
 /// Runs a scenario and draws it. The flags override the figure's fields.
 pub(crate) fn draw(scenario: &Scenario, figure: &Figure, flags: &Look) -> Result<Picture, Problem> {
     figure.check()?;
-    let figure =
-        &figure.for_steps(!scenario.steps.is_empty() && flags.view.is_none_or(|view| view == View::Stage));
+    let has_notes = scenario
+        .script
+        .iter()
+        .any(|timed| matches!(timed.command, Command::Annotate(..)));
+    let is_story = has_notes || !scenario.steps.is_empty();
+    let figure = &figure.for_story(is_story && flags.view.is_none_or(|view| view == View::Stage));
     let end = scenario.ends_at();
     let look = flags.completed_by(figure, end);
     let view = look.view.unwrap_or_default();
@@ -326,6 +330,6 @@ fn notable_moment(
     let captions = scenario
         .script
         .iter()
-        .filter(|timed| matches!(&timed.command, Command::Say(text, ..) if !text.is_empty()));
+        .filter(|timed| matches!(&timed.command, Command::Say(text, ..) | Command::Annotate(_, text) if !text.is_empty()));
     violation.or_else(|| captions.map(|timed| timed.at).rfind(|at| range.contains(at)))
 }

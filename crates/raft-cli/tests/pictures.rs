@@ -27,6 +27,12 @@ fn every_view_is_a_picture_with_plain_colours() {
 }
 
 #[test]
+fn a_timed_text_shows_its_last_note_without_any_flag() {
+    let run = "servers 3;@0ms timeout S2;@5ms say \"asks\";@90ms note S2 \"has won\"";
+    assert!(stdout(&raft(Path::new("."), &["picture", run])).contains(">has won<"));
+}
+
+#[test]
 fn flags_choose_the_moment_the_range_and_the_look() {
     let run = "raft 1;title T;servers 3;@0ms timeout S2;@5ms say \"asks\";@100ms end";
     let draw = |flags: &str| {

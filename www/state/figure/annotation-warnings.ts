@@ -40,11 +40,18 @@ function whyNotShown(note: Annotation, scene: Scene): string | null {
   return `Add “${note.target.kind === 'entries' ? 'logs' : 'cluster'}” to “show”.`;
 }
 
+const QUOTE = /["'“”„‘’«»「」＂]/;
+/** Captures the rest of the line after a note's opening quote. */
+const NOTE = new RegExp(String.raw`\bnote\b.*?${QUOTE.source}(?=(.*))`, 'gi');
+
 /** Commands do not know their lines, so this looks for the text. Several notes can have the same. */
 function lineOf(text: string, nth: number, lines: readonly string[]): number {
   const found = lines.flatMap((line, i) => {
-    const quoted = /^[^#"]*\bnote\b[^"“]*["“](.*)/i.exec(line)?.[1]?.replace(/\\(.)/g, '$1');
-    return quoted?.startsWith(`${text}"`) || quoted?.startsWith(`${text}”`) ? i + 1 : [];
+    if (line.trimStart().startsWith('#')) return [];
+    const texts = Array.from(line.matchAll(NOTE), ([, rest = '']) => rest.replace(/\\(["\\])/g, '$1'));
+    return texts
+      .filter((rest) => rest.startsWith(text) && QUOTE.test(rest.charAt(text.length)))
+      .map(() => i + 1);
   });
   return found[nth] ?? found[0] ?? 1;
 }

@@ -133,3 +133,26 @@ test.each([
     reason ? [{ line: 7, message: `No picture shows the note “here”. ${reason}` }] : [],
   );
 });
+
+test.each([`note S1 'here'`, 'note S1 “here”', 'say "first"; @200ms NOTE S1 "here"'])(
+  'the warning for %s names its line',
+  (line) => {
+    const text = `${RUN}\n#| show: roles\n# note S1 "here"\n@200ms ${line}`;
+    expect(fieldWarnings(text, parseScenario(text))).toMatchObject([{ line: 8 }]);
+  },
+);
+
+test('the engine’s limit counts exactly the notes that a picture draws', () => {
+  const six = [1, 2, 3, 4, 5, 6].map((index) => `@10us note entry ${index} "a"`);
+  const commands = ['say "b"', 'say ""', 'note entry 1 ""', 'note entry 1 "b"'];
+  const lines = [9, 10, 11, 12].flatMap((us) => commands.map((command) => `@${us}us ${command}`));
+  for (const before of lines)
+    for (const after of lines) {
+      const text = [before, ...six, after].join('\n');
+      const free = 6 - annotationsAt(annotationsOf(parseScenario(text)), 20).length;
+      const withMore = (length: number) => () =>
+        parseScenario([text, ...Array.from({ length }, (_, i) => `@20us note S1:${i + 1} "c"`)].join('\n'));
+      expect(withMore(free), text).not.toThrow();
+      expect(withMore(free + 1), text).toThrow('at most 6 notes');
+    }
+});

@@ -174,10 +174,10 @@ impl Figure {
             .chain(pause)
     }
 
-    /// A text with steps is a figure even without `#|` lines.
-    pub(super) fn for_steps(&self, has_steps: bool) -> Figure {
+    /// A text with steps or notes is a figure even without `#|` lines.
+    pub(super) fn for_story(&self, is_story: bool) -> Figure {
         let mut figure = self.clone();
-        if has_steps && self.kind == Kind::Scenario {
+        if is_story && self.kind == Kind::Scenario {
             (figure.kind, figure.view) = (Kind::Figure, View::Stage);
         }
         figure
