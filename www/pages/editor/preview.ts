@@ -2,13 +2,11 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { nameOf } from '../../diagrams/appearance.ts';
-import { clamp } from '../../diagrams/geometry.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { liveFigure } from '../../panels/figure/live.ts';
 import type { SceneText } from '../../scene/scene.ts';
 import type { PlacedPicture } from '../../state/figure/draw.ts';
 import { USUAL_WIDTHS } from '../../state/figure/height.ts';
-import { NARROW } from '../../state/figure/outline.ts';
 import type { FigureState } from '../../state/figure/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { sheetOf } from '../../style/sheets.ts';
@@ -31,7 +29,8 @@ const [MARGIN, LEAST_RADIUS] = [6, 22];
 
 /** Leaves room for the sentence or the note that may follow the latest row. */
 const SCROLL_MARGIN = 60;
-const LEAST_SCALE = { editing: 0.72, presenting: 0.45 };
+/** How far pictures shrink in a presentation, whose audience cannot scroll. */
+const LEAST_PRESENTED = 0.45;
 
 export class FigurePreview extends RaftPlayground {
   static override readonly observedAttributes = [];
@@ -140,10 +139,7 @@ export class FigurePreview extends RaftPlayground {
 
   /** At most that of a blog and of an exported file. The page enlarges it if there is room. */
   get #drawnWidth(): number {
-    const { paintings = [], stills = [] } = this.figure?.plan ?? {};
-    // On a phone, logs below the cluster would leave no room for the text. So both shrink to stay side by side.
-    const isPair = paintings.map(({ column }) => column).join() === 'main,side' && stills.length === 0;
-    return clamp(this.state.page.width, isPair && !this.#isPresenting ? NARROW : 0, USUAL_WIDTHS.wide);
+    return Math.min(this.state.page.width, USUAL_WIDTHS.wide);
   }
 
   protected override shown({ frame }: ViewModel): void {
@@ -170,12 +166,12 @@ export class FigurePreview extends RaftPlayground {
     box.scrollTop += ((Math.max(...bottoms) - bottom) * box.clientHeight) / height + SCROLL_MARGIN;
   }
 
-  /** Pictures that would not fit even if they shrank keep their size. An audience cannot scroll, so there they shrink further. */
+  /** Pictures give up the page's enlargement to fit, but never get smaller than readers see them. If that cannot help, they scroll. */
   #limitShrinking(pictures: readonly PlacedPicture[]): void {
     const { page } = this.state;
-    const drawn = Math.max(0, ...pictures.map(({ box }) => box.y + box.height));
-    const height = drawn * Math.min(1, page.width / (this.#drawnWidth || 1));
-    const least = height * (this.#isPresenting ? LEAST_SCALE.presenting : LEAST_SCALE.editing);
+    const height = Math.max(0, ...pictures.map(({ box }) => box.y + box.height));
+    const scale = Number(this.style.getPropertyValue('--scale') || 1);
+    const least = this.#isPresenting ? height * LEAST_PRESENTED : height / scale;
     this.style.setProperty('--least-height', `${least > page.height ? height : least}px`);
   }
 

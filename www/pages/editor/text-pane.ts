@@ -15,6 +15,7 @@ import {
   Annotation,
   EditorState,
   type Extension,
+  type SelectionRange,
   Transaction,
   type TransactionSpec,
 } from '@codemirror/state';
@@ -59,6 +60,16 @@ const undoHistory = new Stored('raft-playground.editor-undo', 'tab');
 const STORED_FIELDS = { history: historyField };
 
 const lineOf = ({ doc, selection }: EditorState): number => doc.lineAt(selection.main.head).number;
+
+/** On a phone the text is below the picture. Following *Next* or a click there must not scroll the page away from the picture. */
+function scrollOnlyText(view: EditorView, { head }: SelectionRange): boolean {
+  if (view.hasFocus) return false;
+  const { scrollDOM, documentPadding, defaultLineHeight: margin } = view;
+  const { top, bottom } = view.lineBlockAt(head);
+  const least = documentPadding.top + bottom + margin - scrollDOM.clientHeight;
+  scrollDOM.scrollTop = Math.min(Math.max(scrollDOM.scrollTop, least), top - margin);
+  return true;
+}
 
 export class TextPane {
   readonly #view: EditorView;
@@ -207,6 +218,7 @@ export class TextPane {
       highlightActiveLineGutter(),
       placeholder('Write one step per line, such as “leader S1”.'),
       EditorView.lineWrapping,
+      EditorView.scrollHandler.of(scrollOnlyText),
       EditorView.contentAttributes.of({ 'aria-label': 'The figure’s text', tabindex: '0' }),
       EditorView.clipboardInputFilter.of(withoutFences),
       // Undo takes back one line at a time, however fast they were typed.

@@ -155,6 +155,20 @@ test('an input method and the keyboard write a figure on a phone', async ({ page
   expect(await accessibilityProblems(page)).toEqual([]);
 });
 
+test('on a phone the picture has the size that readers see, and the text stays in view', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('./?editor=figure-8-overwritten');
+  await press(page, 'Back', 'Back');
+  await expect(page.locator('.figure-stops')).toContainText('14 of 16');
+  await expect(page.locator('[data-figure=logs]')).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.cm-activeLine')).toBeInViewport();
+  const scale = await page
+    .locator('.figure-pictures svg')
+    .first()
+    .evaluate((svg: SVGSVGElement) => svg.getScreenCTM()?.a);
+  expect(scale).toBeCloseTo(1);
+});
+
 test('in a timed text, a new sentence shows at once, and later lines stay', async ({ page }) => {
   await openEditor(page, '#raft+1/servers+3/100ms+timeout+S1/2s+end/at=300.4ms');
   const automatic = await sentence(page).innerText();
@@ -224,11 +238,7 @@ test('the editor, the embed and the file of an example show the same @slow', asy
       return Array.from(texts, (one) => one.textContent);
     }, svg);
     const shown = await page.locator('[data-figure] text:visible, .figure-sentence').allTextContents();
-    // A still leaves out the numbers of empty columns.
-    expect(
-      missing(shown, inFile).filter((one) => !/^\d+$/.test(one)),
-      name,
-    ).toEqual([]);
+    expect(missing(shown, inFile), name).toEqual([]);
     expect(missing(inFile, shown), name).toEqual([]);
     await press(page, 'Close', 'Examples');
   }
