@@ -1,5 +1,6 @@
 // A script of a few hundred bytes that runs long before the page's own. It shows the bar, and the first picture if the story opens.
 
+import type { Size } from '../../diagrams/types.ts';
 import { FIRST_PICTURE } from '../../pages/play/element-content.ts';
 import { prefersWorkbench } from '../../pages/play/memory.ts';
 import { isLow, isStacked } from '../../panels/stage/shapes.ts';
@@ -22,16 +23,21 @@ const isPlain =
   location.hash === '' &&
   [...new URLSearchParams(location.search).keys()].every((name) => TRACKING.test(name));
 if (isPlain && !prefersWorkbench()) {
-  const size = () => ({ width: innerWidth, height: picture?.parentElement?.clientHeight ?? innerHeight });
-  const arrange = () => {
-    picture?.querySelector('.stage-picture')?.classList.toggle('stacked', isStacked(size()));
-    const { height } = timelineRows(size(), hasRoomForLanes(size()) ? SERVERS : 0, true);
+  const measure = () => ({ width: innerWidth, height: picture?.parentElement?.clientHeight ?? innerHeight });
+  const arrange = (size: Size) => {
+    picture?.querySelector('.stage-picture')?.classList.toggle('stacked', isStacked(size));
+    const { height } = timelineRows(size, hasRoomForLanes(size) ? SERVERS : 0, true);
     picture?.querySelector<HTMLElement>('.stage-footer')?.style.setProperty('--timeline-room', `${height}px`);
   };
-  picture?.firstElementChild?.classList.add(layoutFor(size()), ...(isLow(size()) ? ['low'] : []));
-  arrange();
-  addEventListener('resize', arrange);
+  const size = measure();
+  picture?.firstElementChild?.classList.add(layoutFor(size), ...(isLow(size) ? ['low'] : []));
+  arrange(size);
+  addEventListener('resize', () => arrange(measure()));
   picture?.classList.remove('unconfirmed');
+  // Loading the logs' font takes a slow phone about 40 ms, which the cluster need not wait for.
+  const logs = picture?.querySelector('.stage-logs .drawing');
+  logs?.toggleAttribute('hidden');
+  requestAnimationFrame(() => setTimeout(() => logs?.toggleAttribute('hidden')));
   // The element repeats these clicks as soon as it runs.
   picture?.querySelector('.stage-cluster')?.removeAttribute('inert');
   for (const control of picture?.querySelectorAll('[data-control], .server') ?? [])

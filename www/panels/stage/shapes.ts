@@ -31,7 +31,7 @@ export const STORY_SHAPES: Shapes = {
     shape(330, 290, 1),
     shape(340, 250, 0.82),
   ],
-  logs: [shape(WIDE_LOGS.width, WIDE_LOGS.height, 1.1), shape(320, 152, 0)],
+  logs: [shape(WIDE_LOGS.width, WIDE_LOGS.height, 1.1), shape(320, 152, 0.8), shape(210, 152, 0)],
 };
 
 /** The size of the diagram for an area. If no shape fits, the diagram is not scaled. */
