@@ -1,6 +1,7 @@
 // From 1024 px on, nothing that the user opens moves the cluster.
 
 import type { Locator, Page } from '@playwright/test';
+import { REFUSED_VOTE } from '../refused-vote.ts';
 import { expect, rendered, server, test } from './page.ts';
 
 test.use({ isFirstVisit: true });
@@ -65,6 +66,17 @@ for (const [width, height, tag] of [
     await expect(page.locator('.island')).toHaveCount(2);
     await openEach(page);
   });
+
+test('the answer to “What if…” moves no server', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.goto(`./${REFUSED_VOTE}/view=stage/at=300ms/play=0`);
+  await expect(server(page, /^S1, .*leader/)).toBeVisible();
+  const before = await edges(page);
+  await page.keyboard.press('o');
+  await button(page, 'What if nobody checked this?').first().click();
+  await expect(page.locator('.what-if')).toBeVisible();
+  await expectUnmoved(page, before, 'What if');
+});
 
 test('on a phone, a card leaves playback in view, and Escape closes More before the card', async ({
   page,
