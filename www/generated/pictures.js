@@ -2485,6 +2485,7 @@ var pictures = (function(exports) {
 	}
 	/** `1,2,3→1,2,4` for a joint configuration. A name of one letter replaces its number. */
 	function membersText({ voters, outgoing }, ui) {
+		if (voters.length === 1 && outgoing.length === 0) return labelOf(ui, "1 voter");
 		const list = (ids) => ids.map((id) => nameOf$1(ui, id).length === 1 ? nameOf$1(ui, id) : id.slice(1)).join();
 		return `${outgoing.length > 0 ? `${list(outgoing)}→` : ""}${list(voters)}`;
 	}
@@ -2539,7 +2540,7 @@ var pictures = (function(exports) {
 			...state
 		], () => {
 			const isRound = cell.kind === "configuration";
-			const texts = isUnexplained ? [""] : entryTexts(cell, ui);
+			const texts = isUnexplained ? ["–"] : entryTexts(cell, ui);
 			const facts = [`${index}: ${isRound ? "voters " : ""}${text}`];
 			if (!s.twoPhase) facts.push(`term ${term}`, isCommitted ? "committed" : "not known to be committed");
 			if (!s.twoPhase && isCommitted && !isApplied) facts.push("not applied yet");
@@ -5882,7 +5883,7 @@ var pictures = (function(exports) {
 			const isOutlined = hasOutlines && [...voters, ...outgoing].includes(server.id);
 			const room = isOutlined ? planned : Math.max(planned, labelRoom$2(server.id, layout));
 			const hasFreeLine = labels.length === 1 && (lines === 2 || hasOutlines && !isOutlined);
-			const parts = wrapped(label, room * textWidth(label, size) / width, size);
+			const parts = wrapped(label.replace(/^\S+-(?=\S+$)/, "$& "), room * textWidth(label, size) / width, size);
 			return hasFreeLine && parts.length === 2 ? parts : fitted([label], room, size, isLarge);
 		});
 	}
@@ -11286,8 +11287,8 @@ isOn: optional("figure", FLAG) },
 	}
 	// www/engine/sliced.ts
 	var STEP_MS = 5;
-	/** `raft picture` has no clock, so a step also ends when the run has grown by this factor and this time. */
-	var [GROWTH, STEP_US$1] = [1.25, 1e5];
+	/** A step also ends when the run has grown by this factor and this time. That bounds it on a fast machine, and in `raft picture`, which has no clock. */
+	var [GROWTH, STEP_US$1] = [1.15, 1e5];
 	/** Does all of the work at once, for callers that have no page or know that it is short. */
 	function finish(work) {
 		for (;;) {
@@ -14981,6 +14982,8 @@ isOn: optional("figure", FLAG) },
 	var parseCommands = (text, lines) => call("parseCommands", text, lines);
 	var editScenario = (text, changes) => call("editScenario", text, JSON.stringify(changes));
 	var parseValue = (field, text) => call("parseValue", field, text);
+	/** There is no page to keep responsive, so steps are played when a text opens. */
+	var resolveInSlices = () => [];
 	var isRefusal = (thrown) => thrown instanceof Error && thrown.name === "Error";
 	// www/state/problems.ts
 	var invalidField = ({ name, format }) => `“${name}” takes ${format.expected}.`;
@@ -15103,24 +15106,23 @@ isOn: optional("figure", FLAG) },
 		return editScenario(text, { steps: [...steps, ...lines.filter((line) => line !== "").map(tried)] });
 	}
 	// www/state/figure/cases.ts
-	/** `chosen` is what the user's buttons have changed. The caller frees the sessions. Throws a `FieldError`. */
-	function openCases(base, scene, presets, chosen, added) {
+	/** Adds them to `cases`, which the caller frees however this ends. `chosen` is what the user's buttons have changed. Throws a `FieldError`. */
+	function* openCases(cases, base, scene, presets, chosen, added) {
 		const text = baseOfCases(added?.text ?? base.text(), scene, presets);
 		const overrides = [...chosen, sliderValue(scene, base.scenario())];
-		const cases = [];
 		for (const { label, action } of scene.cases ?? []) try {
-			const varied = variedText(text, [readVariation(action, text, presets), ...overrides]);
+			let varied = variedText(text, [readVariation(action, text, presets), ...overrides]);
+			yield* resolveInSlices(varied);
+			if (added) varied = withReadersSteps(varied, added.steps);
 			cases.push({
 				label,
-				session: openSession(added ? withReadersSteps(varied, added.steps) : varied)
+				session: openSession(varied)
 			});
 		} catch (thrown) {
-			for (const { session } of cases) session.free();
 			if (!isRefusal(thrown)) throw thrown;
 			const reason = thrown.message.replace(/^line \d+, column \d+: /, "");
 			throw new FieldError(FIELDS.figure.cases, `In “${label}”: ${reason}`);
 		}
-		return cases;
 	}
 	/** A scenario without commands can go on with times or with steps. It gets steps if a case is valid only that way. */
 	function baseOfCases(text, { cases }, presets) {
@@ -15458,17 +15460,18 @@ isOn: optional("figure", FLAG) },
 	/** Leaves the playhead where it is. The caller frees the plan. */
 	function* planInSlices(session, scene, painters, options = {}) {
 		const errors = /* @__PURE__ */ new Set();
-		let cases = [];
+		const cases = [];
 		const free = () => {
 			for (const one of cases.splice(0)) one.session.free();
 		};
-		try {
-			if (isFigure(scene)) cases = openCases(session, scene, options.presets ?? [], options.chosen ?? [], options.added);
-		} catch (thrown) {
-			note$1(thrown, errors);
-		}
 		let plan;
 		try {
+			try {
+				if (isFigure(scene) && scene.cases) yield* openCases(cases, session, scene, options.presets ?? [], options.chosen ?? [], options.added);
+			} catch (thrown) {
+				free();
+				note$1(thrown, errors);
+			}
 			plan = yield* planRuns({
 				session,
 				cases,
@@ -17462,7 +17465,7 @@ ${lines.join("\n")}
 		}
 		for (const [i, { fromUs, servers }] of data.isolations.entries()) {
 			const before = data.isolations[i - 1];
-			if (before?.toUs !== fromUs || servers.some((id) => !before.servers.includes(id)) || walls.some((wall) => wall.fromUs === fromUs)) add(fromUs, "warn", isolationTexts(ui, servers));
+			if (!(before && (before.toUs === fromUs || walls.some((wall) => wall.fromUs <= before.fromUs && fromUs < wall.toUs))) || servers.some((id) => !before.servers.includes(id)) || walls.some((wall) => wall.fromUs === fromUs)) add(fromUs, "warn", isolationTexts(ui, servers));
 		}
 		return [...notes.values(), ...planned].filter(({ atUs }) => atUs >= window.fromUs && atUs < window.toUs).sort((a, b) => a.atUs - b.atUs);
 	}
@@ -25420,11 +25423,14 @@ ${lines.join("\n")}
 		if ((pictures.includes("logs") || pictures.includes("terms")) && belongsInLogs(note, ui, hasCluster)) return null;
 		return `Add “${note.target.kind === "entries" ? "logs" : "cluster"}” to “show”.`;
 	}
+	var QUOTE = /["'“”„‘’«»「」＂]/;
+	/** Captures the rest of the line after a note's opening quote. */
+	var NOTE = new RegExp(String.raw`\bnote\b.*?${QUOTE.source}(?=(.*))`, "gi");
 	/** Commands do not know their lines, so this looks for the text. Several notes can have the same. */
 	function lineOf(text, nth, lines) {
 		const found = lines.flatMap((line, i) => {
-			const quoted = /^[^#"]*\bnote\b[^"“]*["“](.*)/i.exec(line)?.[1]?.replace(/\\(.)/g, "$1");
-			return quoted?.startsWith(`${text}"`) || quoted?.startsWith(`${text}”`) ? i + 1 : [];
+			if (line.trimStart().startsWith("#")) return [];
+			return Array.from(line.matchAll(NOTE), ([, rest = ""]) => rest.replace(/\\(["\\])/g, "$1")).filter((rest) => rest.startsWith(text) && QUOTE.test(rest.charAt(text.length))).map(() => i + 1);
 		});
 		return found[nth] ?? found[0] ?? 1;
 	}

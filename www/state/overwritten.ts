@@ -2,11 +2,9 @@
 
 import type { RemovedEntry } from '../diagrams/spotlight.ts';
 import type { Session } from '../engine/engine.ts';
+import { isWithoutEffect } from '../engine/scenario.ts';
 import { entriesAt } from '../explain/steps/cluster.ts';
 import type { Frame, Scenario } from '../generated/engine.ts';
-
-/** These lines of a script do nothing to the cluster. */
-const PASSIVE: readonly string[] = ['say', 'note', 'expect', 'steer', 'end'];
 
 export class OverwrittenEntries {
   #key = '';
@@ -16,7 +14,8 @@ export class OverwrittenEntries {
   at(session: Session, frame: Frame, { script }: Scenario, revision: number): readonly RemovedEntry[] {
     let commandUs = -1;
     for (const { atUs, command } of script)
-      if (atUs <= frame.atUs && !PASSIVE.includes(command.type)) commandUs = Math.max(commandUs, atUs);
+      if (atUs <= frame.atUs && !isWithoutEffect(command) && command.type !== 'steer')
+        commandUs = Math.max(commandUs, atUs);
     // Overwriting changes the term of a log's last entry, so there is nothing new to find while those terms stay.
     const key = [revision, frame.branch, commandUs, ...frame.servers.map(({ lastTerm }) => lastTerm)].join();
     if (key !== this.#key) this.#entries = removedAfter(commandUs, session, frame);

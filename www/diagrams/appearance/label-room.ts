@@ -45,7 +45,12 @@ export function fitLabels(
     const room = isOutlined ? planned : Math.max(planned, labelRoom(server.id, layout));
     // A server outside the outlines can use the height that they take.
     const hasFreeLine = labels.length === 1 && (lines === 2 || (hasOutlines && !isOutlined));
-    const parts = wrapped(label, (room * textWidth(label, size)) / width, size);
+    // A single word breaks at its hyphen, as in "pre-candidate".
+    const parts = wrapped(
+      label.replace(/^\S+-(?=\S+$)/, '$& '),
+      (room * textWidth(label, size)) / width,
+      size,
+    );
     return hasFreeLine && parts.length === 2 ? parts : fitted([label], room, size, isLarge);
   });
 }

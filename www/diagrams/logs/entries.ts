@@ -95,6 +95,8 @@ export function entryText(cell: LogCell, ui: Styled): string {
 
 /** `1,2,3→1,2,4` for a joint configuration. A name of one letter replaces its number. */
 function membersText({ voters, outgoing }: ConfigurationFrame, ui: Styled): string {
+  // One number alone would look like a term or a value.
+  if (voters.length === 1 && outgoing.length === 0) return labelOf(ui, '1 voter');
   const list = (ids: readonly string[]) =>
     ids.map((id) => (nameOf(ui, id).length === 1 ? nameOf(ui, id) : id.slice(1))).join();
   return `${outgoing.length > 0 ? `${list(outgoing)}→` : ''}${list(voters)}`;
@@ -142,7 +144,7 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
   ];
   return guard([s.id, index, term, text, grid.cell.width, grid.cell.height, hasOnlyTerms, ...state], () => {
     const isRound = cell.kind === 'configuration';
-    const texts = isUnexplained ? [''] : entryTexts(cell, ui);
+    const texts = isUnexplained ? ['–'] : entryTexts(cell, ui);
     const facts = [`${index}: ${isRound ? 'voters ' : ''}${text}`];
     if (!s.twoPhase) facts.push(`term ${term}`, isCommitted ? 'committed' : 'not known to be committed');
     if (!s.twoPhase && isCommitted && !isApplied) facts.push('not applied yet');

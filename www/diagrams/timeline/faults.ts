@@ -95,7 +95,11 @@ export function notesOf(ui: Styled, data: TimelineLanes, window: Window, changes
   for (const [i, { fromUs, servers }] of data.isolations.entries()) {
     const before = data.isolations[i - 1];
     // If one of several isolated servers crashes, it is no news that the others are still cut off.
-    const isNews = before?.toUs !== fromUs || servers.some((id) => !before.servers.includes(id));
+    // Nor is it if a change of the voters interrupts their isolation, while the network stays as it is.
+    const goesOn =
+      before &&
+      (before.toUs === fromUs || walls.some((wall) => wall.fromUs <= before.fromUs && fromUs < wall.toUs));
+    const isNews = !goesOn || servers.some((id) => !before.servers.includes(id));
     if (isNews || walls.some((wall) => wall.fromUs === fromUs))
       add(fromUs, 'warn', isolationTexts(ui, servers));
   }

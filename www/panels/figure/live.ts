@@ -1,6 +1,7 @@
 // A figure in an element. On the playground's own page, it comes with the ways to edit it and to explore its run.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { clamp } from '../../diagrams/geometry.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { USUAL_WIDTHS } from '../../state/figure/height.ts';
 import { NARROW } from '../../state/figure/outline.ts';
@@ -10,6 +11,8 @@ import { type FigureProps, figureCard } from './figure.ts';
 
 /** In a wider element, the pictures are centred. */
 const WIDEST = 860;
+/** In a narrower one, such as a panel that is sliding open, they are scaled down. */
+const NARROWEST = 200;
 const PAGE_MARGIN = 16;
 
 export function liveFigure(props: FigureProps): TemplateResult {
@@ -24,7 +27,7 @@ export function liveFigure(props: FigureProps): TemplateResult {
   const table =
     tables.length > 0 ? html`<div class="figure-table">${drawChosen(props, tables)}</div>` : undefined;
   const card = (margin: number) =>
-    figureCard(props, figure, Math.min(WIDEST, (state.page.width || WIDEST) - 2 * margin), table);
+    figureCard(props, figure, clamp((state.page.width || WIDEST) - 2 * margin, NARROWEST, WIDEST), table);
   if (!isWholePage) return card(0);
   const { theme, caption } = state.scene;
   return html`<div class="page"><div class="figure-page" role="main">

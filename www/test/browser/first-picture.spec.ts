@@ -105,6 +105,8 @@ test('an article that is built ahead has its first picture too', async ({ page }
     pathToFileURL(`${SITE}/embed/first-picture.js`).href
   );
   await expect(ahead.firstPicture({ text: 'raft 1\n@1s crash S9' })).rejects.toThrow(/line 2/i);
+  const noted = await ahead.firstPicture({ text: '#| controls: none\nleader S1\nnote S1 "<b>leads</b>"' });
+  expect(noted).toMatch(/<text [^>]*>&lt;b(>|&gt;)leads/);
   await expect(ahead.firstPicture({ scenario: 'mine' })).rejects.toThrow('no scenario named “mine”');
   const text = 'raft 1\n@0ms timeout S1\n@90ms say "<b>S1</b> leads & costs $&"\n@1s end';
   const picture = await ahead.firstPicture({

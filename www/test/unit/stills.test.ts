@@ -81,3 +81,11 @@ test.each([
     }
   }
 });
+
+test('a long role breaks at its hyphen', () => {
+  const text = 'voters 4\nset pre-vote on\nleader S1\nremove S2 to S3 S4\ntimeout S2 to nobody';
+  const labels = figure(text, { ...STILL, show: 'cluster voters' })
+    .draw(undefined, 390)
+    .texts('.server :is(.role, .detail)');
+  expect(labels).toEqual(expect.arrayContaining(['pre-', 'candidate']));
+});

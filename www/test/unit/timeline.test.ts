@@ -133,6 +133,13 @@ test('in Chinese, only the roles, keys and units keep their Latin letters', asyn
 const drawn = async (lines: string, ...fields: string[]) =>
   (await figureOf(`raft 1;${lines};@0ms timeout S1`.replaceAll(';', '\n'), ...fields)).draw();
 
+test('one partition gets one note, even if the voters change during it', async () => {
+  const lines =
+    'voters 3;off both-majorities;@200ms partition S1 S4 S5 | S2 S3;@210ms voters S1 S4 S5;@1s end';
+  const { texts } = await drawn(lines, 'show: timeline');
+  expect(texts.filter((text) => text === 'S1 is cut off')).toHaveLength(1);
+});
+
 test.each([
   ['voters 3;@200ms partition S1 S2 | S3 S4 S5', 'S3 is cut off'],
   ['@100ms voters S1 S2 S3;@300ms partition S1 S2 | S3 S4 S5', 'S3 is cut off'],
