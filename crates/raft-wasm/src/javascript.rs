@@ -1,6 +1,6 @@
 //! Conversions between Rust and JavaScript values, and the browser's clock.
 
-use crate::resolved::resolved;
+use crate::resolved::{recall, remember, resolved};
 use js_sys::Reflect;
 use raft_scenario::{ParseError, Scenario};
 use raft_session::view::frame::{Frame, ParseErrorFrame};
@@ -114,8 +114,13 @@ pub(crate) fn malformed() -> JsValue {
 
 /// Parses a scenario, and resolves its steps. The error is a `ParseErrorFrame`.
 pub(crate) fn parse_scenario(text: &str) -> Result<Scenario, JsValue> {
+    if let Some(known) = recall(text) {
+        return Ok(known);
+    }
     let parsed = Scenario::parse_with(text, raft_program::js::engine);
-    Ok(resolved(parsed.map_err(|error| parse_error(&error))?))
+    let scenario = resolved(parsed.map_err(|error| parse_error(&error))?);
+    remember(text, &scenario);
+    Ok(scenario)
 }
 
 /// Parses a scenario to run it. The error is a `ParseErrorFrame`, or an `Error` if the page must load QuickJS first.

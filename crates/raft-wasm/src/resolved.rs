@@ -1,13 +1,13 @@
-//! Remembers the latest scenarios whose steps were resolved.
+//! Remembers the latest scenarios. The page asks about a text several times, and parsing it or resolving its steps can take a while.
 
 use raft_scenario::Scenario;
 use std::cell::RefCell;
 
-/// Enough for a figure and its cases.
-const REMEMBERED: usize = 8;
+/// Enough for a figure and its cases, each as it was written and in its canonical form.
+const REMEMBERED: usize = 16;
 
 thread_local! {
-    /// Canonical texts and their resolved scenarios. The page asks about a text several times, and resolving it can take a while.
+    /// Texts and their resolved scenarios. The one that was used last comes first.
     static RESOLVED: RefCell<Vec<(String, Scenario)>> = const { RefCell::new(Vec::new()) };
 }
 
@@ -15,22 +15,31 @@ pub(crate) fn resolved(mut scenario: Scenario) -> Scenario {
     if scenario.steps.is_empty() {
         return scenario;
     }
-    if let Some(known) = recall(&scenario) {
+    let canonical = scenario.to_string();
+    if let Some(known) = recall(&canonical) {
         return known;
     }
     raft_session::resolve_steps(&mut scenario);
-    remember(scenario.clone());
+    remember(&canonical, &scenario);
     scenario
 }
 
-pub(crate) fn recall(scenario: &Scenario) -> Option<Scenario> {
-    let text = scenario.to_string();
-    RESOLVED.with_borrow(|all| Some(all.iter().find(|(known, _)| *known == text)?.1.clone()))
+pub(crate) fn recall(text: &str) -> Option<Scenario> {
+    RESOLVED.with_borrow_mut(|all| {
+        let found = all.remove(all.iter().position(|(known, _)| known == text)?);
+        all.insert(0, found);
+        Some(all[0].1.clone())
+    })
 }
 
-pub(crate) fn remember(scenario: Scenario) {
+pub(crate) fn remember(text: &str, scenario: &Scenario) {
+    // A program has state, such as a missed deadline, which the next run must not inherit.
+    if scenario.program.is_some() {
+        return;
+    }
     RESOLVED.with_borrow_mut(|all| {
-        all.insert(0, (scenario.to_string(), scenario));
+        all.retain(|(known, _)| known != text);
+        all.insert(0, (text.into(), scenario.clone()));
         all.truncate(REMEMBERED);
     });
 }

@@ -17,7 +17,7 @@ impl StepResolver {
     pub fn open(text: &str) -> Result<StepResolver, JsValue> {
         let scenario =
             Scenario::parse_with(text, raft_program::js::engine).map_err(|error| parse_error(&error))?;
-        let has_work = !scenario.steps.is_empty() && recall(&scenario).is_none();
+        let has_work = !scenario.steps.is_empty() && recall(&scenario.to_string()).is_none();
         Ok(StepResolver(
             has_work.then(|| raft_session::StepResolver::new(scenario)),
         ))
@@ -33,7 +33,8 @@ impl StepResolver {
             }
         }
         if let Some(resolver) = self.0.take() {
-            remember(resolver.finish());
+            let scenario = resolver.finish();
+            remember(&scenario.to_string(), &scenario);
         }
         false
     }
