@@ -135,6 +135,7 @@ export class Composer {
       this.#error = thrown.message;
     }
     this.#render();
+    this.#root.querySelector('.composer form')?.scrollIntoView({ block: 'nearest' });
     // A short field has a good default, so a phone need not open its keyboard.
     const first = this.#root.querySelector('.composer form :is(.long, button)') ?? this.#opener;
     if (first instanceof HTMLElement) first.focus({ preventScroll: true });

@@ -7,6 +7,7 @@ import { liveFigure } from '../../panels/figure/live.ts';
 import type { SceneText } from '../../scene/scene.ts';
 import type { PlacedPicture } from '../../state/figure/draw.ts';
 import { USUAL_WIDTHS } from '../../state/figure/height.ts';
+import { PADDING } from '../../state/figure/outline.ts';
 import type { FigureState } from '../../state/figure/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { sheetOf } from '../../style/sheets.ts';
@@ -32,6 +33,18 @@ const SCROLL_MARGIN = 60;
 /** How far pictures shrink in a presentation, whose audience cannot scroll. */
 const LEAST_PRESENTED = 0.45;
 
+/** The names of a tall sequence stay at the top while its rows scroll. */
+function keepNamesInView(box: Element): void {
+  for (const picture of box.querySelectorAll<SVGGElement>('[data-figure=sequence]')) {
+    const { d: scale, f: top } = picture.getScreenCTM() ?? new DOMMatrix();
+    const hidden = Math.max(0, box.getBoundingClientRect().top - top) / scale;
+    const heads = picture.querySelectorAll<SVGGElement>('.lifeline-head');
+    const height = Math.max(0, ...Array.from(heads, (head) => head.getBBox().height));
+    picture.style.setProperty('--names-top', `${hidden}px`);
+    picture.style.setProperty('--rows-top', `${hidden + height}px`);
+  }
+}
+
 export class FigurePreview extends RaftPlayground {
   static override readonly observedAttributes = [];
   protected override readonly guest = true;
@@ -44,7 +57,8 @@ export class FigurePreview extends RaftPlayground {
   #isPresenting = false;
   /** The latest time that the listener knows. */
   #knownUs = 0;
-  #scrolledUs = -1;
+  /** The time and the size for which it has scrolled last. */
+  #scrolledFor = '';
   #moves = 0;
   #loaded: Promise<void> | null = null;
 
@@ -52,6 +66,9 @@ export class FigurePreview extends RaftPlayground {
     super();
     this.shadowRoot?.adoptedStyleSheets.push(sheetOf(style));
     this.addEventListener('click', (event) => this.#clicked(event));
+    this.shadowRoot?.addEventListener('scroll', ({ target }) => keepNamesInView(target as Element), {
+      capture: true,
+    });
   }
 
   get atUs(): number {
@@ -104,7 +121,7 @@ export class FigurePreview extends RaftPlayground {
     await this.inOrder(() => {});
     if (move !== this.#moves) return false;
     this.#knownUs = this.atUs;
-    this.#scrolledUs = -1;
+    this.#scrolledFor = '';
     this.keepsPicture = false;
     // The editor's buttons need the servers of a new text at once. A mere move can wait for the next frame.
     if (isOpen && this.frame) this.act({ type: 'paused' });
@@ -152,8 +169,9 @@ export class FigurePreview extends RaftPlayground {
   /** A tall sequence scrolls to its latest row, and a storyboard to the still that includes the playhead. */
   #scrollToPlayhead(): void {
     const box = this.shadowRoot?.querySelector('.figure-pictures');
-    if (!box || this.#scrolledUs === this.atUs) return;
-    this.#scrolledUs = this.atUs;
+    const key = JSON.stringify([this.atUs, this.state.page]);
+    if (!box || this.#scrolledFor === key) return;
+    this.#scrolledFor = key;
     const stills = this.figure?.plan.stills ?? [];
     const parts = box.querySelectorAll(
       stills.length > 0 ? '[data-figure=caption]' : '.transmission, .lifeline-note',
@@ -164,12 +182,13 @@ export class FigurePreview extends RaftPlayground {
     if (bottoms.length === 0) return;
     const { bottom, height } = box.getBoundingClientRect();
     box.scrollTop += ((Math.max(...bottoms) - bottom) * box.clientHeight) / height + SCROLL_MARGIN;
+    keepNamesInView(box);
   }
 
   /** Pictures give up the page's enlargement to fit, but never get smaller than readers see them. If that cannot help, they scroll. */
   #limitShrinking(pictures: readonly PlacedPicture[]): void {
     const { page } = this.state;
-    const height = Math.max(0, ...pictures.map(({ box }) => box.y + box.height));
+    const height = PADDING + Math.max(0, ...pictures.map(({ box }) => box.y + box.height));
     const scale = Number(this.style.getPropertyValue('--scale') || 1);
     const least = this.#isPresenting ? height * LEAST_PRESENTED : height / scale;
     this.style.setProperty('--least-height', `${least > page.height ? height : least}px`);

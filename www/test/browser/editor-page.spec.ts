@@ -169,6 +169,13 @@ test('on a phone the picture has the size that readers see, and the text stays i
   expect(scale).toBeCloseTo(1);
 });
 
+test('a tall sequence scrolls to its last row, and keeps its names in view', async ({ page }) => {
+  await page.goto('./?editor#raft+1/leader+S1/put+x=1/put+x=2/crash+S1/figure=1/show=sequence');
+  await expect(page.locator('.lifeline-note', { hasText: 'crashed' })).toBeInViewport();
+  await expect(page.locator('.lifeline-note').first()).not.toBeInViewport();
+  await expect(page.locator('.lifeline-head').first()).toBeInViewport();
+});
+
 test('in a timed text, a new sentence shows at once, and later lines stay', async ({ page }) => {
   await openEditor(page, '#raft+1/servers+3/100ms+timeout+S1/2s+end/at=300.4ms');
   const automatic = await sentence(page).innerText();
