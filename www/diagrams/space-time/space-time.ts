@@ -131,7 +131,7 @@ const laneNames = (frame: Frame, layout: SpaceTimeLayout, ui: Ui, dispatch: Disp
     const width = wraps ? Math.max(...lines.map((line) => textWidth(line, 13, true))) : ownNameWidth(id, ui);
     const zoom = Math.min(1, end / width);
     const line = (words: string, n: number) =>
-      svg`<text class=${type === 'serverSelected' ? 'name' : 'name client'} data-name=${editableName(ui, id)} x=${round(end / zoom)} y=${4.5 + 13 * (n - (lines.length - 1) / 2)} transform=${zoom < 1 ? `scale(${zoom.toFixed(3)})` : nothing}>${words}</text>`;
+      svg`<text class=${type === 'serverSelected' ? 'name' : 'name client'} data-name=${editableName(ui, id)} x=${round(end / zoom)} y=${4.5 + 15 * (n - (lines.length - 1) / 2)} transform=${zoom < 1 ? `scale(${zoom.toFixed(3)})` : nothing}>${words}</text>`;
     return svg`<g class=${classes('lane-name', isSelected(ui.selection, id) && 'selected')} role="button" tabindex="0" aria-label="Lane of ${spoken}"
         transform="translate(0 ${y})" @click=${select} @keydown=${select}>
       <rect class="hit" y="-12" width=${layout.scale.left - 2} height="24" />
