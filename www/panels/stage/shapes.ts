@@ -30,6 +30,7 @@ export const STORY_SHAPES: Shapes = {
     shape(372, 288, 1.15),
     shape(330, 290, 1),
     shape(340, 250, 0.82),
+    shape(340, 190, 0.9),
   ],
   logs: [shape(WIDE_LOGS.width, WIDE_LOGS.height, 1.1), shape(320, 152, 0.8), shape(210, 152, 0)],
 };
