@@ -2633,12 +2633,19 @@ var pictures = (function(exports) {
 			const { height } = grid.cell;
 			const isFull = height >= 24 && height < 32;
 			const top = cellAt(1, grid).y - (grid.scrolls && !isFull ? 1 : 2.5);
+			const shift = isFull && !hasMatch && grid.row - height < 6 ? {
+				x: -13,
+				y: 3
+			} : {
+				x: 0,
+				y: 0
+			};
 			const mark = (index, look, y, description) => {
 				if (!isInView(index, grid)) return A$1;
-				const x = columnCentre(index, grid);
+				const x = columnCentre(index, grid) + shift.x;
 				return b`<path class=${look} d=${TRIANGLES$1[look]} transform="${translate({
 					x,
-					y
+					y: y + shift.y
 				})}${height > 20 && !isFull ? "" : " scale(0.72)"}"><title>${withNames(ui, description)}</title></path>`;
 			};
 			return b`<g class="progress ${termClass(leader.term)}">
@@ -13769,7 +13776,7 @@ isOn: optional("figure", FLAG) },
 		}
 		for (const { request, sent } of all) {
 			const cause = request ?? trace.triggerOf(sent);
-			if (cause) all.add(cause);
+			if (cause && (request || cause.end)) all.add(cause);
 		}
 		return {
 			all,
@@ -17306,7 +17313,7 @@ ${lines.join("\n")}
 			const lines = wraps ? balanced(text, textWidth(text, 13) * 2 / 3, 13) : [text];
 			const width = wraps ? Math.max(...lines.map((line) => textWidth(line, 13, true))) : ownNameWidth(id, ui);
 			const zoom = Math.min(1, end / width);
-			const line = (words, n) => b`<text class=${type === "serverSelected" ? "name" : "name client"} data-name=${editableName(ui, id)} x=${round$1(end / zoom)} y=${4.5 + 13 * (n - (lines.length - 1) / 2)} transform=${zoom < 1 ? `scale(${zoom.toFixed(3)})` : A$1}>${words}</text>`;
+			const line = (words, n) => b`<text class=${type === "serverSelected" ? "name" : "name client"} data-name=${editableName(ui, id)} x=${round$1(end / zoom)} y=${4.5 + 15 * (n - (lines.length - 1) / 2)} transform=${zoom < 1 ? `scale(${zoom.toFixed(3)})` : A$1}>${words}</text>`;
 			return b`<g class=${classes("lane-name", isSelected(ui.selection, id) && "selected")} role="button" tabindex="0" aria-label="Lane of ${spoken}"
         transform="translate(0 ${y})" @click=${select} @keydown=${select}>
       <rect class="hit" y="-12" width=${layout.scale.left - 2} height="24" />

@@ -54,7 +54,8 @@ export function* clipContent(trace: TraceExcerpt, { hasDisks }: SequenceLayers):
   }
   for (const { request, sent } of all) {
     const cause = request ?? trace.triggerOf(sent);
-    if (cause) all.add(cause);
+    // A trigger without an end has arrived before the excerpt, and would be drawn as still on its way.
+    if (cause && (request || cause.end)) all.add(cause);
   }
   return { all, decisive, surplus, notes: [...notes.values()] };
 }

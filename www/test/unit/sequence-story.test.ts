@@ -157,3 +157,10 @@ test('Mermaid gets the notes at their time, as text', () => {
   const { text } = mermaid(session.frame(1, 0), trace, new TraceReader(session), annotationsOf(scenario));
   expect(text).toMatch(/Note over S1,S3: #60;b#62;\n.*S2-->>S1.*Note over S1,S2: [^\n]*next\n.*crash/s);
 });
+
+test('a message that arrived before the clip is not drawn as still on its way', () => {
+  const session = ENGINE.open(file('lessons/05-repair/scenario.raft'));
+  const range = { fromUs: 660_000, toUs: 729_000 };
+  const [first] = finish(sequenceInSlices(session, { follow: null, range })).arrows;
+  expect(first).toMatchObject({ from: 'S3', to: 'S5', message: { end: { event: { type: 'Delivered' } } } });
+});
