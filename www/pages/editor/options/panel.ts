@@ -63,7 +63,7 @@ export class OptionsPanel {
     };
     const goTo = (atUs: number) =>
       trim({ clip: clipWith(draft.clip, atUs), momentUs: atUs }, 'momentUs', true);
-    return html`<fieldset class="options" aria-label="Options" tabindex="-1" ?disabled=${live.error !== null}>
+    return html`<fieldset class="options" aria-label="Options" tabindex="-1" ?disabled=${live.error !== null} aria-disabled=${live.current?.text !== draft.text}>
       ${choices({ draft, survey, edit, write, showsMore: this.#showsMore, toggleMore })}
       ${hasClip(draft) && (reading.isTimed || this.#showsMore) ? clipTrack({ draft: { ...draft, ...this.#dragged }, survey, trim, goTo }) : nothing}
     </fieldset>`;
