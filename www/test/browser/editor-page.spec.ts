@@ -285,7 +285,8 @@ for (let seed = 0; seed < Number(process.env.SWEEP ?? 1); seed += 1)
     await page.keyboard.press('Escape');
     await press(page, 'Options');
     await textField(page).press('ControlOrMeta+Enter');
-    await press(page, /^Picture/, 'Close'); // waits for the picture
+    await press(page, /^Picture/); // waits for the picture
+    await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
     const [text, picture] = [await textOf(page), await drawn(page)];
     await page.reload();
     await expectText(page).toBe(text);
