@@ -57,9 +57,11 @@ const draft: UserConfig = {
   worker: { format: 'es', plugins: () => [referToLateModules()] },
 };
 
-/** The element links to the playground. */
 const published: UserConfig = {
-  define: { PUBLISHED_AT: JSON.stringify(projectAddress()?.homepage ?? '') },
+  define: {
+    PUBLISHED_AT: JSON.stringify(projectAddress()?.homepage ?? ''), // the element links to the playground
+    'define.amd': 'false', // removes the AMD wrapper of xz-decompress, whose Node import Next.js would try to resolve
+  },
 };
 
 /** The element for other websites. The engine and the parts that load on demand are separate files next to it. */

@@ -1,6 +1,6 @@
 // The budgets for downloads. The draft's engine is larger, so bytes count only in the published build.
 
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { PUBLISHED, SITE } from '../../../scripts/lib/builds.mjs';
 import { BUDGETS, firstVisit, total, weigh } from '../../../scripts/lib/size.mjs';
@@ -84,4 +84,14 @@ for (const address of [
 test('an iframe with `src` needs one more request, and none waits for the engine', ({ page }) => {
   const budget = { ...BUDGETS.iframe, requests: BUDGETS.iframe.requests + 1 };
   return expectFigureWithin(budget, page, './frame.html?embed&src=mine.raft');
+});
+
+test('the element names no Node module that a bundler would try to resolve', () => {
+  const folder = `${SITE}/embed`;
+  const scripts = readdirSync(`${folder}/assets`).map((name) => `assets/${name}`);
+  for (const name of [...scripts, 'raft-playground.whole.js'])
+    expect(
+      /(define|require)\(\[?["`](node:|stream\b)/.test(readFileSync(`${folder}/${name}`, 'utf8')),
+      name,
+    ).toBe(false);
 });
