@@ -110,16 +110,16 @@ function isLucky({ frame, question: { server, key } }: Trial, value: string | nu
 }
 
 /** A client that joins for this read gets its side of the network only in the trial. */
-function reachedByClient({ frame, frameAt, read, question: { client } }: Trial): readonly string[] {
+function frameWithClient({ frame, frameAt, read, question: { client } }: Trial): Frame {
   const isNew = !frame.clients.some(({ id }) => id === client);
-  return reachedBy(isNew ? frameAt(read.beganUs ?? frame.atUs) : frame, client);
+  return isNew ? frameAt(read.beganUs ?? frame.atUs) : frame;
 }
 
 function whyNoAnswer(trial: Trial): Reason {
   const { way, read, question, frame } = trial;
   const { client, server } = question;
   if (read.beganUs === null) return { kind: 'busy', server };
-  const near = reachedByClient(trial);
+  const near = reachedBy(frameWithClient(trial), client);
   if (near.length === 0) return { kind: 'no-server', server };
   const silence = silenceOf(trial);
   const named = read.messages.find(({ from, to }) => from === client && near.includes(to))?.to;
@@ -152,7 +152,9 @@ function silenceOf(trial: Trial): Silence {
   if (refusalsOf(trial).some(({ from }) => from === question.server)) return 'refuses';
   if (!asked?.up) return 'down';
   if (asked.paused) return 'paused';
-  return reachedByClient(trial).includes(asked.id) ? 'silent' : 'apart';
+  const later = frameWithClient(trial);
+  const hasStopped = later.servers.some(({ id, up, paused }) => id === asked.id && (!up || paused));
+  return hasStopped || reachedBy(later, question.client).includes(asked.id) ? 'silent' : 'apart';
 }
 
 /** A reason in a few words. */

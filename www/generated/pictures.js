@@ -2689,8 +2689,8 @@ var pictures = (function(exports) {
 	// www/diagrams/logs/removed.ts
 	/** The space between the logs and the entries beside them. */
 	var DISTANCE = 8;
-	/** The entries beside the logs take at most this share of the width. */
-	var LARGEST_SHARE = 1 / 3;
+	/** The entries beside the logs take at most this share of the width, except for the two that a sentence can name. */
+	var [LARGEST_SHARE, NAMED] = [1 / 3, 2];
 	var removedFrom = ({ id }, { spotlight }) => spotlight?.removed?.filter(({ server }) => server === id) ?? [];
 	var hasReplaced = (s, ui) => removedFrom(s, ui).some(({ index }) => index <= s.lastIndex);
 	var textOf$1 = ({ text }, ui) => withNames(ui, translated(ui, text));
@@ -2728,7 +2728,7 @@ var pictures = (function(exports) {
 		const room = LARGEST_SHARE * ui.size.logs.width;
 		const texts = ["no-op", ...entries.map((entry) => textOf$1(entry, ui))];
 		const column = Math.min(room, 4 + Math.max(...texts.map((text) => cellWidth(void 0, text, 11))));
-		const firsts = indexes.slice(0, Math.floor(room / column));
+		const firsts = indexes.slice(0, Math.max(NAMED, Math.floor(room / column)));
 		const width = firsts.length * column;
 		const range = indexes.length > 1 ? `${indexes[0]}–${indexes.at(-1)}` : `${indexes[0]}`;
 		const heading = fitted([`${indexes.length > 1 ? "were" : "was"} ${range}`, range], width + DISTANCE);
@@ -10494,6 +10494,7 @@ isOn: optional("figure", FLAG) },
 			const { servers } = this.#story.cluster;
 			const { informed } = this.#story.cluster.copies(entry);
 			if (informed.length < servers.length) return;
+			if ([...this.#story.rest(traceEvent)].some(({ type }) => type === "Crashed")) return;
 			this.#story.tell(traceEvent, "learned", [], () => ({
 				text: `${allServers(servers.length)} know that ${operationLabel(entry.request.operation)} is committed.`,
 				aside: "The leader’s next message told the others.",
@@ -11182,6 +11183,11 @@ isOn: optional("figure", FLAG) },
 			...outcome$1(frame, changedUs <= frame.atUs)
 		};
 		if (!hasEnded(frame) || step.atUs > (frame.scenarioEndUs ?? 0) || frame.ended) return step;
+		if (step.kind !== "opening" && frame.seq > step.seq + PAST_EVENTS && frame.atUs > (frame.scenarioEndUs ?? 0)) return {
+			...step,
+			aside: null,
+			...outcome$1(frame, changedUs <= frame.atUs)
+		};
 		return {
 			...step,
 			claims: [...step.claims, mentions(...[...frame.servers, ...frame.clients].map(({ id }) => id))]
@@ -21625,8 +21631,8 @@ ${lines.join("\n")}
 		return !hasMajority(frame, server) && valueOn(newest, key) === value;
 	}
 	/** A client that joins for this read gets its side of the network only in the trial. */
-	function reachedByClient({ frame, frameAt, read, question: { client } }) {
-		return reachedBy(!frame.clients.some(({ id }) => id === client) ? frameAt(read.beganUs ?? frame.atUs) : frame, client);
+	function frameWithClient({ frame, frameAt, read, question: { client } }) {
+		return !frame.clients.some(({ id }) => id === client) ? frameAt(read.beganUs ?? frame.atUs) : frame;
 	}
 	function whyNoAnswer(trial) {
 		const { way, read, question, frame } = trial;
@@ -21635,7 +21641,7 @@ ${lines.join("\n")}
 			kind: "busy",
 			server
 		};
-		const near = reachedByClient(trial);
+		const near = reachedBy(frameWithClient(trial), client);
 		if (near.length === 0) return {
 			kind: "no-server",
 			server
@@ -21677,7 +21683,8 @@ ${lines.join("\n")}
 		if (refusalsOf(trial).some(({ from }) => from === question.server)) return "refuses";
 		if (!asked?.up) return "down";
 		if (asked.paused) return "paused";
-		return reachedByClient(trial).includes(asked.id) ? "silent" : "apart";
+		const later = frameWithClient(trial);
+		return later.servers.some(({ id, up, paused }) => id === asked.id && (!up || paused)) || reachedBy(later, question.client).includes(asked.id) ? "silent" : "apart";
 	}
 	/** A reason in a few words. */
 	function reasonText(reason, way, question) {

@@ -175,6 +175,10 @@ function asOfNow(step: StoryStep, frame: Frame, { changedUs }: StoryTeller): Sto
   if (step.kind === 'outcome' && step.untilUs > step.atUs) return { ...step, ...outcome(frame) }; // a lull
   if (step.kind === 'outcome' || hasExpired) return { ...step, ...outcome(frame, changedUs <= frame.atUs) };
   if (!hasEnded(frame) || step.atUs > (frame.scenarioEndUs ?? 0) || frame.ended) return step;
+  // A link to this moment would not read back as far as the last sentence.
+  const isLongAgo = step.kind !== 'opening' && frame.seq > step.seq + PAST_EVENTS;
+  if (isLongAgo && frame.atUs > (frame.scenarioEndUs ?? 0))
+    return { ...step, aside: null, ...outcome(frame, changedUs <= frame.atUs) };
   // Nothing fades under the last sentence of a story.
   return {
     ...step,

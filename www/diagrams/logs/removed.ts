@@ -25,8 +25,8 @@ import { FONT_SIZE, GAP, type LogLayer } from './rows.ts';
 export const REPLACED_LINE = 18;
 /** The space between the logs and the entries beside them. */
 const DISTANCE = 8;
-/** The entries beside the logs take at most this share of the width. */
-const LARGEST_SHARE = 1 / 3;
+/** The entries beside the logs take at most this share of the width, except for the two that a sentence can name. */
+const [LARGEST_SHARE, NAMED] = [1 / 3, 2];
 
 export const removedFrom = ({ id }: Pick<ServerFrame, 'id'>, { spotlight }: Ui): RemovedEntry[] =>
   spotlight?.removed?.filter(({ server }) => server === id) ?? [];
@@ -84,7 +84,7 @@ export function removedColumns(entries: readonly RemovedEntry[], ui: Ui) {
     room,
     GAP + Math.max(...texts.map((text) => cellWidth(undefined, text, FONT_SIZE))),
   );
-  const firsts = indexes.slice(0, Math.floor(room / column));
+  const firsts = indexes.slice(0, Math.max(NAMED, Math.floor(room / column)));
   const width = firsts.length * column;
   const range = indexes.length > 1 ? `${indexes[0]}–${indexes.at(-1)}` : `${indexes[0]}`;
   const verb = indexes.length > 1 ? 'were' : 'was';

@@ -367,6 +367,8 @@ export class Operations {
     const { servers } = this.#story.cluster;
     const { informed } = this.#story.cluster.copies(entry);
     if (informed.length < servers.length) return;
+    // `failover` can crash the leader at this very instant.
+    if ([...this.#story.rest(traceEvent)].some(({ type }) => type === 'Crashed')) return;
     this.#story.tell(
       traceEvent,
       'learned',

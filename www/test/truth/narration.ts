@@ -127,7 +127,12 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
   [
     /^Only .+ servers (?:is|are) up: not a majority\.|^No side of the split has|^No server reaches a majority|^Nobody can be elected/,
     (frame) =>
-      frame.servers.every(({ id, up }) => !up || !canDecide(frame, reachedBy(frame, id), 'election')),
+      frame.servers.every(({ id, up, configuration: { voters, outgoing } }) => {
+        // A spare in no group reaches both sides, but it does not relay their votes.
+        const isVoter = [...voters, ...outgoing].includes(id);
+        const isBetweenSides = frame.groups?.every((group) => !group.includes(id));
+        return !up || (isBetweenSides && !isVoter) || !canDecide(frame, reachedBy(frame, id), 'election');
+      }),
   ],
   [
     /^(?:There is|The majority has) no leader yet\./,
