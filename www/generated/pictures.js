@@ -11185,7 +11185,6 @@ isOn: optional("figure", FLAG) },
 		if (!hasEnded(frame) || step.atUs > (frame.scenarioEndUs ?? 0) || frame.ended) return step;
 		if (step.kind !== "opening" && frame.seq > step.seq + PAST_EVENTS && frame.atUs > (frame.scenarioEndUs ?? 0)) return {
 			...step,
-			aside: null,
 			...outcome$1(frame, changedUs <= frame.atUs)
 		};
 		return {

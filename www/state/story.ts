@@ -178,7 +178,7 @@ function asOfNow(step: StoryStep, frame: Frame, { changedUs }: StoryTeller): Sto
   // A link to this moment would not read back as far as the last sentence.
   const isLongAgo = step.kind !== 'opening' && frame.seq > step.seq + PAST_EVENTS;
   if (isLongAgo && frame.atUs > (frame.scenarioEndUs ?? 0))
-    return { ...step, aside: null, ...outcome(frame, changedUs <= frame.atUs) };
+    return { ...step, ...outcome(frame, changedUs <= frame.atUs) };
   // Nothing fades under the last sentence of a story.
   return {
     ...step,
