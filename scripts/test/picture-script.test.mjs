@@ -21,7 +21,7 @@ test('the command line answers each function of the engine', () => {
   const answered = readFileSync('crates/raft-cli/src/picture/script.rs', 'utf8').match(
     /(?<=^ +")\w+(?=" =>)/gm,
   );
-  const { connect, isRefusal, openSession, ...language } = headless;
+  const { connect, isRefusal, openSession, resolveInSlices, ...language } = headless;
   const asked = [...Object.keys(connect(() => 'null')), ...Object.keys(language), 'open', 'reads'];
   expect(answered.toSorted()).toEqual(asked.toSorted());
 });

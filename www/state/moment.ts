@@ -1,6 +1,7 @@
 // One moment of a run that the page does not play, for a still picture.
 
 import { engine, isRefusal } from '../engine/engine.ts';
+import { finish, simulate } from '../engine/sliced.ts';
 import type { StatedScene } from '../scene/scene.ts';
 import { withDefaults } from '../scene/scene.ts';
 import { INITIAL_STATE } from './state.ts';
@@ -21,7 +22,7 @@ export async function momentOf(
   try {
     const session = open(text);
     session.seek(atUs);
-    session.lookAhead(atUs + AHEAD_US, Infinity);
+    finish(simulate(session, atUs + AHEAD_US));
     const viewModel = new ViewModelBuilder(session).build({ ...INITIAL_STATE, scene, preset }, null);
     session.free();
     return viewModel;
