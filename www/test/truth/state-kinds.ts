@@ -56,7 +56,10 @@ function isMinority(ids: readonly string[], moment: Moment, slack: number): bool
       if (configuration.learners.includes(id) && !isLeader(one)) return true;
       // A server that knows that its removal is committed starts no election (thesis 4.2.2).
       const isVoter = [...configuration.voters, ...configuration.outgoing].includes(id);
-      if (!isVoter && one.role === 'follower' && one.commitIndex === lastIndex) return true;
+      const isChanging = one.log.some(
+        ({ kind, index }) => kind === 'configuration' && index > one.commitIndex,
+      );
+      if (!isVoter && !isChanging && one.role === 'follower') return true;
       const isAhead = (other: ServerFrame) =>
         other.lastTerm > lastTerm || (other.lastTerm === lastTerm && other.lastIndex > lastIndex);
       const votes = members.filter((other) => !isAhead(other)).map((other) => other.id);
