@@ -1,6 +1,7 @@
 // Describes how a server changes its role, how it votes, and how it counts votes.
 
 import { type EventLookup, packetOf } from '../engine/causes.ts';
+import { timedSettings } from '../engine/scenario.ts';
 import type { Note, Packet, Role, TraceEvent } from '../generated/engine.ts';
 import { type Explanation, undescribed } from './explanation.ts';
 import { serverName } from './format.ts';
@@ -14,7 +15,7 @@ type NoteOf<T extends Note['type']> = Extract<Note, { type: T }>;
 
 /** A timer event without a cause comes from a command: a timer that expires by itself was set by an earlier event. */
 export function describeElectionTimeout(
-  { seq, cause }: TraceEvent,
+  { seq, atUs, cause }: TraceEvent,
   server: number,
   lookup: EventLookup,
 ): Explanation {
@@ -22,21 +23,33 @@ export function describeElectionTimeout(
   const reaction = reactionToTimeout(seq, lookup);
   const what =
     cause === null ? `A command made ${name}’s election timer expire.` : `${name}’s election timer expired.`;
-  if (reaction === null)
-    return { what, why: 'It does not start an election: only a voter that is not the leader does (§5.2).' };
+  if (reaction === null) return { what, why: whyNoElection(atUs, lookup) };
   return cause === null
     ? { what, why: `The server ${reaction}.` }
     : { what, why: `It did not hear from a leader in that time, so it ${reaction}.` };
 }
 
-/** What a server does when its election timer expires; `null` if nothing. The next event shows it, as the server changes its role first. */
+/** What a server does when its election timer expires; `null` if nothing. */
 function reactionToTimeout(seq: number, lookup: EventLookup): string | null {
-  const next = lookup.event(seq + 1)?.event;
-  if (next === undefined) return 'starts an election (§5.2)';
-  if (next.type !== 'Noted' || next.note.type !== 'Became') return null;
-  return next.note.role === 'preCandidate'
-    ? 'asks whether it could win an election (thesis 9.6)'
-    : 'starts an election (§5.2)';
+  if (lookup.event(seq + 1) === null) return 'starts an election (§5.2)';
+  for (let next = lookup.event(seq + 1); next?.cause === seq; next = lookup.event(next.seq + 1)) {
+    const { event } = next;
+    if (event.type !== 'Noted' || event.note.type !== 'Became') continue;
+    return event.note.role === 'preCandidate'
+      ? 'asks whether it could win an election (thesis 9.6)'
+      : 'starts an election (§5.2)';
+  }
+  return null;
+}
+
+function whyNoElection(atUs: number, lookup: EventLookup): string {
+  const rule = 'It does not start an election: only a voter that is not the leader does (§5.2)';
+  const membership = timedSettings(lookup.scenario()).findLast(
+    (one) => one.atUs <= atUs && one.setting.name === 'membership',
+  );
+  return membership?.setting.value === 'when-applied'
+    ? `${rule}, and only after it has applied every committed membership change.`
+    : `${rule}.`;
 }
 
 /** Describes that a server has a new role. */

@@ -104,16 +104,25 @@ function hasHeardLeader({ event, trace, frame }: Moment): boolean {
   return false;
 }
 
+const timedOut =
+  (holds: (server: ServerFrame) => boolean): Predicate =>
+  (_, moment) => {
+    const { event } = moment.event ?? {};
+    return event?.type === 'TimerFired' && holds(serverIn(moment, `S${event.server}`));
+  };
+
+const mayNotCampaign = ({ id, role, configuration: { voters, outgoing } }: ServerFrame): boolean =>
+  role === 'leader' || ![...voters, ...outgoing].includes(id);
+
+const hasChangeToApply = ({ log, lastApplied, commitIndex }: ServerFrame): boolean =>
+  log.some(({ index, configuration }) => configuration && index > lastApplied && index <= commitIndex);
+
 export const ELECTION_KINDS: Kinds = {
   '{S}’s election timer expired.': happened('TimerFired'),
   'A command made {S}’s election timer expire.': happened('TimerFired'),
-  'It does not start an election: only a voter that is not the leader does (§5.2).': (_, moment) => {
-    const { event } = moment.event ?? {};
-    if (event?.type !== 'TimerFired') return false;
-    const server = serverIn(moment, `S${event.server}`);
-    const { voters, outgoing } = server.configuration;
-    return server.role === 'leader' || ![...voters, ...outgoing].includes(server.id);
-  },
+  'It does not start an election: only a voter that is not the leader does (§5.2).': timedOut(mayNotCampaign),
+  'It does not start an election: only a voter that is not the leader does (§5.2), and only after it has applied every committed membership change.':
+    timedOut((server) => mayNotCampaign(server) || hasChangeToApply(server)),
   'The server starts an election (§5.2).': startsElection,
   'The server asks whether it could win an election (thesis 9.6).': startsElection,
   'It did not hear from a leader in that time, so it starts an election (§5.2).': (parts, moment) =>

@@ -169,6 +169,18 @@ test.each(sample(TEXTS, 5))('every sentence is true in %s, whatever the reader d
   for (let seed = 0; seed < SWEEP; seed += 1) play(text, seed + name.length);
 });
 
+test.each([
+  ['only then adopts a membership change', 'off effective-when-appended'],
+  ['has yet to apply a membership change', 'set membership when-applied; @90ms set apply 1s'],
+])('every sentence is true of a voter that times out and %s', (_, lines) => {
+  const script =
+    '@10ms timeout S1; @100ms voters S1 S4 S5; @250ms crash S1; @320ms timeout S2; @320ms timeout S5';
+  const run = new Run(`raft 1; servers 5; voters 3; ${lines}; ${script}`);
+  run.playTo(310_000);
+  while (run.frame.atUs <= 320_000) run.step();
+  run.free();
+});
+
 afterAll(() => {
   if (SWEEP > 1)
     for (const checker of [ofState, ofEvents, ofEntries, ofOperations])
