@@ -170,8 +170,11 @@ const hasEntry = ({ log }: ServerFrame): boolean =>
 function isCount(text: string, { frame }: Moment): boolean {
   const holders = idsOf(frame, hasEntry);
   const sets = [...text.matchAll(/(\d+) of (\d+)/g)].map(([, held, all]) => `${held} ${all}`);
-  // During a membership change servers can differ about the voters: one of their views must fit.
-  const views = frame.servers.map(({ configuration: { voters, outgoing } }) =>
+  // During a membership change servers can differ about the voters: one of their views must fit. A stopped server has only its log.
+  const configurations = frame.servers.flatMap(({ up, configuration, log }) =>
+    up ? configuration : log.flatMap((entry) => entry.configuration ?? []),
+  );
+  const views = configurations.map(({ voters, outgoing }) =>
     [voters, outgoing]
       .filter((set) => set.length > 0)
       .map((set) => `${set.filter((id) => holders.includes(id)).length} ${set.length}`),
