@@ -103,7 +103,11 @@ fn play(session: &mut Session, at: WorldTime, moments: &mut u32) {
 
 /// Running the scenario of the current branch gives the same result.
 fn replays(session: &mut Session) {
-    reads_back(session.scenario());
+    let text = session.scenario().to_string();
+    let mut parsed = Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    reads_back(&parsed);
+    resolve_steps(&mut parsed);
+    assert_eq!(&parsed, session.scenario(), "{text}");
     session.seek(session.known_until());
     let mut run = Run::new(session.scenario());
     run.until(session.at());

@@ -28,7 +28,7 @@ fn every_link_is_a_scenario_or_is_refused() {
 
 #[test]
 fn no_sequence_of_commands_crashes_a_session() {
-    for (name, text) in texts(&["fuzz/seeds/steer"]) {
+    for (name, text) in texts(&["fuzz/seeds/steer", "examples/steps"]) {
         check(&name, || properties::steer(&text));
     }
 }
