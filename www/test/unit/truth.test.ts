@@ -1,6 +1,6 @@
 // Plays scenarios and lessons, steers each run at random, and checks every sentence that the page shows against the state.
 //
-// `npm test` plays a sample of them once. SWEEP=20 plays all of them with 20 seeds, and prints how often each kind of sentence occurred.
+// By default, it plays a sample of them once. SWEEP=20 plays all of them with 20 seeds, and prints how often each kind of sentence occurred.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
