@@ -74,13 +74,13 @@ impl<'a> Token<'a> {
         }
     }
 
-    /// The error that something else was expected here.
+    /// The error that something else was expected here. The description may quote the user's text.
     pub(crate) fn unexpected(&self, expected: impl Into<String>) -> ParseError {
         ParseError {
             line: self.line,
             column: self.column,
             found: shown(self.text),
-            expected: expected.into(),
+            expected: expected.into().chars().map(printable).collect(),
             nearest: None,
         }
     }
