@@ -151,6 +151,8 @@ async function fiveReads() {
     logLevel: 'error',
     server: { middlewareMode: true },
     optimizeDeps: { noDiscovery: true },
+    // Node does not find the named exports of this CommonJS package.
+    ssr: { noExternal: ['xz-decompress'], optimizeDeps: { include: ['xz-decompress'] } },
   });
   const { askFiveWays } = await server.ssrLoadModule('/www/state/five-ways.ts');
   await server.close();
