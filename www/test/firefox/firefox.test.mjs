@@ -23,14 +23,14 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
 
   slowPageTest(
     'a trace is read in a worker, kept and continued, and the file of raft judge opens',
-    async ({ page }) => {
+    async (app) => {
+      const page = await app.visit(`${running.server.address}?run`);
       const trace = join(process.cwd(), 'www/pages/judge/example.ndjson');
       const inPage = (selector, text) =>
         [...document.querySelector('raft-run, [data-runs]').shadowRoot.querySelectorAll(selector)].find(
           (one) => one.textContent.includes(text),
         );
       const find = async (selector, text = '') => (await until(page, inPage, selector, text)).asElement();
-      await page.goto(`${running.server.address}?run`);
       await (await find('input[type=file]')).uploadFile(trace);
       await (await find('button', 'Keep')).click();
       await find('button', 'Kept');
@@ -47,8 +47,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
   );
 
   slowPageTest('each of the five controls of the stage takes one click, tap or key', async (app) => {
-    const { page } = app;
-    await page.goto(running.server.address + STAGE_WITH_LEADER);
+    const page = await app.visit(running.server.address + STAGE_WITH_LEADER);
     const tap = async (name) => {
       const { x, y } = await app.centre('button', name);
       await page.touchscreen.tap(x, y);
@@ -207,8 +206,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     const copied = await app.clipboardText();
     assert.match(copied, /^http\S+#raft\+1\/by=[\d.]+\/is=\w{8}\/\S+\/at=[\d.]+ms\/since=0ms/);
     const at = await app.text('.clock');
-    await app.page.goto('about:blank');
-    await app.page.goto(copied);
+    await app.visit(copied);
     await app.find('button', LEADER);
     assert.equal(await app.text('.clock'), at);
     await app.press('x');
@@ -228,8 +226,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
     const link = linkOf(read('programs/mistakes.raft').toString());
     const [, fingerprint] = /^mistakes (\w{8})/m.exec(read('fingerprints.txt'));
-    await app.page.goto('about:blank');
-    await app.page.goto(`${running.server.address}#${link}/at=2000ms`);
+    await app.visit(`${running.server.address}#${link}/at=2000ms`);
     await until(app.page, (is) => location.hash.includes(`/is=${is}`), fingerprint);
   });
 

@@ -92,25 +92,37 @@ export async function resize(page, viewport) {
 
 /** An open playground. Its elements are found by their accessible names, which a screen reader reads aloud. */
 export class Playground {
-  /** @param {import('puppeteer-core').Page} page */
-  constructor(page) {
-    this.page = page;
+  /** @param {import('puppeteer-core').Browser} browser */
+  constructor(browser) {
+    this.browser = browser;
     this.problems = [];
-    page.on('pageerror', (error) => this.problems.push(error.message));
-    page.on('console', (message) => message.type() === 'error' && this.problems.push(message.text()));
   }
 
   /** Opens the page and waits until it is ready. */
   static async open(browser, address) {
-    const app = new Playground(await browser.newPage());
-    await resize(app.page, { width: 1280, height: 800 });
-    // A visitor who used the workbench last gets it again.
-    await app.page.evaluateOnNewDocument(() => {
-      if (location.protocol.startsWith('http')) localStorage.setItem('raft-playground.workbench', '1');
-    });
-    await app.page.goto(address);
+    const app = new Playground(browser);
+    await app.visit(address);
     await app.find('button', /^S1, /);
     return app;
+  }
+
+  /**
+   * Replaces the tab with a new one at this URL. Navigating would abort the modules that the old page is still loading, and Firefox reports
+   * each of them as an error of the service worker.
+   */
+  async visit(address) {
+    await this.page?.removeAllListeners('console').close();
+    const page = await this.browser.newPage();
+    this.page = page;
+    page.on('pageerror', (error) => this.problems.push(error.message));
+    page.on('console', (message) => message.type() === 'error' && this.problems.push(message.text()));
+    await resize(page, { width: 1280, height: 800 });
+    // A visitor who used the workbench last gets it again.
+    await page.evaluateOnNewDocument(() => {
+      if (location.protocol.startsWith('http')) localStorage.setItem('raft-playground.workbench', '1');
+    });
+    await page.goto(address);
+    return page;
   }
 
   /** Waits for an element with this role and a name that matches, and returns it. */
