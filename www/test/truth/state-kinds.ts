@@ -1,5 +1,6 @@
 // The sentences about the state of the cluster: the summary, and the answers to "why not?".
 
+import { isDeepStrictEqual } from 'node:util';
 import { settingValue } from '../../engine/settings.ts';
 import type { ConfigurationFrame, Frame, ServerFrame } from '../../generated/engine.ts';
 import {
@@ -170,10 +171,13 @@ const hasEntry = ({ log }: ServerFrame): boolean =>
 function isCount(text: string, { frame }: Moment): boolean {
   const holders = idsOf(frame, hasEntry);
   const sets = [...text.matchAll(/(\d+) of (\d+)/g)].map(([, held, all]) => `${held} ${all}`);
-  // During a membership change servers can differ about the voters: one of their views must fit. A stopped server has only its log.
-  const configurations = frame.servers.flatMap(({ up, configuration, log }) =>
-    up ? configuration : log.flatMap((entry) => entry.configuration ?? []),
+  // During a membership change servers can differ about the voters: one of their views must fit.
+  const configurations = frame.servers.map(({ configuration }) => configuration);
+  // Stopped servers have no view. The voters that the page shows also count if a log has them.
+  const isLogged = frame.servers.some(({ log }) =>
+    log.some(({ configuration }) => isDeepStrictEqual(configuration, frame.configuration)),
   );
+  if (isLogged) configurations.push(frame.configuration);
   const views = configurations.map(({ voters, outgoing }) =>
     [voters, outgoing]
       .filter((set) => set.length > 0)

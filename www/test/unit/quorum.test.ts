@@ -29,6 +29,7 @@ test.each([
 const REPLACED =
   'voters 3;set election-timeout 5s;set client-window 4;@100ms partition S1 C1 | S2 S3 S4 S5;' +
   '@100ms load C1 put after 0ms via S1;@200ms timeout S2;@400ms add S4;@700ms remove S1;@900ms crash S2';
+const UNSYNCED = 'voters 3;@1s add S5;@1s cut S1->S2..S5;@1000001us';
 
 test.each([
   ['an old leader has the longest log', `${REPLACED};@200ms crash S1;@1s restart S1;@1s heal`, 'S2 S3 S4'],
@@ -44,6 +45,14 @@ test.each([
     'only a removed server has the last voters, from before its removal',
     '@900ms remove S4;@1s crash S3;@1s add S4;@1001ms partition S1 | S2..S5',
     'S1 S2 S3 S5',
+  ],
+  ['an unsynced change survives a crash', `${UNSYNCED} crash S1..S5`, 'S1 S2 S3 S5'],
+  ['a power failure erases the only change', `${UNSYNCED} power-off S1..S3`, 'S1 S2 S3'],
+  ['a power failure erases the second change', `${UNSYNCED} power-off S1..S5;@200ms add S4`, 'S1 S2 S3 S4'],
+  [
+    'only snapshots have the change before the erased one',
+    `set snapshot-every 1;${UNSYNCED} power-off S1..S5;@200ms add S4`,
+    'S1 S2 S3 S4',
   ],
   ['the cluster was recovered', '@1s crash S1..S3;@1s recover S4 S5', 'S4 S5'],
 ])('a frame has the voters when %s', (_, lines, voters) => {

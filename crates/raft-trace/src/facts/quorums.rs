@@ -128,6 +128,6 @@ fn may_lead(server: &ServerState) -> bool {
         && uncommitted.any(|entry| matches!(entry.payload, Payload::Configuration(_)))
 }
 
-fn log_end(server: &ServerState) -> (Term, Index) {
+pub(super) fn log_end(server: &ServerState) -> (Term, Index) {
     (server.log.last_term(), server.log.last_index())
 }
