@@ -174,8 +174,9 @@ function isCount(text: string, { frame }: Moment): boolean {
   // During a membership change servers can differ about the voters: one of their views must fit.
   const configurations = frame.servers.map(({ configuration }) => configuration);
   // Stopped servers have no view. The voters that the page shows also count if a log has them.
+  const { needed: _, ...shown } = frame.configuration;
   const isLogged = frame.servers.some(({ log }) =>
-    log.some(({ configuration }) => isDeepStrictEqual(configuration, frame.configuration)),
+    log.some(({ configuration }) => isDeepStrictEqual(configuration, shown)),
   );
   if (isLogged) configurations.push(frame.configuration);
   const views = configurations.map(({ voters, outgoing }) =>
