@@ -17,8 +17,12 @@ function selectorsOf(css: string): string[] {
 }
 
 // Chromium pools what all :has() rules can affect. With one `*` in that pool, it restyles the whole subtree of every such element.
-test('no rule with :has() styles `*`', () => {
+test('no rule with :has() styles `*`, or a bare pseudo-class that implies it', () => {
   const files = readdirSync('www/style').filter((name) => name.endsWith('.css'));
   const selectors = files.flatMap((name) => selectorsOf(readFileSync(`www/style/${name}`, 'utf8')));
-  expect(selectors.filter((selector) => /:has\(.*\*(,|$)/s.test(selector))).toEqual([]);
+  expect(
+    selectors.filter((selector) =>
+      /:has\(.*(\*|\s:(?!is\(|where\()[\w-]+(\([^()]*\))?)(,|$)/s.test(selector),
+    ),
+  ).toEqual([]);
 });
