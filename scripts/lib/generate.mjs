@@ -32,7 +32,7 @@ export async function generate(flags = process.argv.slice(3)) {
   await inNode('program-scripts');
   await inRust('the_committed_words', 'the_committed_types', 'the_committed_diagrams');
   await inNode('picture-table', '--testNamePattern=the keywords'); // its other tests would see the old keywords
-  await inNode('scene-reference', 'textmate-grammar');
+  await inNode('scene-reference', 'textmate-grammar', 'unit/snapshots');
   await inNode('picture-script', '--testNamePattern=current functions');
   await inRust('examples_print_what', ...(flags.length > 0 ? FINGERPRINTS : []));
   await inNode('test/reference');

@@ -1,6 +1,6 @@
 // A whole figure as one picture, with its sentence. The page and the command line both use this.
 
-import { svg } from 'lit-html';
+import { svg, type TemplateResult } from 'lit-html';
 import { isHidden, nameOf, translated } from '../diagrams/appearance.ts';
 import { colouredLines } from '../diagrams/coloured-text.ts';
 import { balanced } from '../diagrams/text-size.ts';
@@ -10,7 +10,7 @@ import { isTimeless, PADDING } from '../state/figure/outline.ts';
 import { type Panel, panelsOf } from '../state/figure/panels.ts';
 import { type FigurePlan, withHeadline } from '../state/figure/plan.ts';
 import type { ToldMoment } from '../state/sentence.ts';
-import type { PictureRenderer } from './renderer.ts';
+import type { PictureRenderer, PictureTexts } from './renderer.ts';
 
 const FONT_SIZE = 17;
 const DETAILS_SIZE = 15;
@@ -32,14 +32,19 @@ export function figureSentence({ plan, scene }: PlannedFigure, moment: ToldMomen
 export const sentenceLines = (text: string, width: number): string[] =>
   text.split('\n').flatMap((part) => balanced(part, width - 2 * PADDING, FONT_SIZE));
 
-/** An SVG document. The frames of an animation have `leastLines`, so that all get the same height. */
-export function figureSvg(
-  renderer: PictureRenderer,
+/** An SVG document. */
+export function figureSvg(renderer: PictureRenderer, ...request: Parameters<typeof figurePicture>): string {
+  const { template, texts } = figurePicture(...request);
+  return renderer.picture(template, texts);
+}
+
+/** The frames of an animation have `leastLines`, so that all get the same height. */
+export function figurePicture(
   figure: PlannedFigure,
   moment: ToldMoment,
   width: number,
   leastLines?: number,
-): string {
+): { template: TemplateResult; texts: PictureTexts } {
   const { plan, scene } = figure;
   const ui = { ...moment.ui, isStill: leastLines === undefined };
   const { pictures, height, sentence } = drawFigure(plan, { ...moment, ui }, width);
@@ -65,8 +70,6 @@ export function figureSvg(
   const ofPicture = plan.paintings.find((one) => one.description)?.description;
   const hasPanels = plan.cases.length + plan.stills.length > 0;
   const summary = scene.alt || text.replace('\n', ' ') || (!hasPanels && ofPicture);
-  return renderer.picture(template, {
-    title: title || 'Raft Playground',
-    description: summary ? withAnnotations(summary, pictures) : inWords(pictures, roles),
-  });
+  const description = summary ? withAnnotations(summary, pictures) : inWords(pictures, roles);
+  return { template, texts: { title: title || 'Raft Playground', description } };
 }

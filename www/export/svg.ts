@@ -24,14 +24,6 @@ const PAGE_ATTRIBUTES = /^(tabindex|role|aria-.*|class|style|data-name)$/;
 /** Elements in which white space matters. */
 const TEXT_ELEMENTS = new Set(['text', 'title', 'tspan']);
 
-/** The diagram as text, one element per line, identical in every browser. Its styles are in the linked sheets. */
-export function standaloneSvg(picture: SvgElement, sheets: readonly string[]): string {
-  const links = sheets.map((href) => `<?xml-stylesheet href="${escapeXml(href)}"?>\n`);
-  const [first = '', ...rest] = svgLines(picture);
-  const head = first.replace('<svg ', '<svg xmlns="http://www.w3.org/2000/svg" ');
-  return `${links.join('')}${[head, ' <rect class="paper" width="100%" height="100%"/>', ...rest].join('\n')}\n`;
-}
-
 /** An element and its descendants, one element per line, without elements of the classes in `excluded`. */
 export function svgLines(
   element: SvgElement,

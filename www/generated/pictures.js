@@ -16041,8 +16041,13 @@ ${lines.join("\n")}
 		return withHeadline(plan, aside ? `${text} ${aside}` : text);
 	}
 	var sentenceLines = (text, width) => text.split("\n").flatMap((part) => balanced(part, width - 24, FONT_SIZE$2));
-	/** An SVG document. The frames of an animation have `leastLines`, so that all get the same height. */
-	function figureSvg(renderer, figure, moment, width, leastLines) {
+	/** An SVG document. */
+	function figureSvg(renderer, ...request) {
+		const { template, texts } = figurePicture(...request);
+		return renderer.picture(template, texts);
+	}
+	/** The frames of an animation have `leastLines`, so that all get the same height. */
+	function figurePicture(figure, moment, width, leastLines) {
 		const { plan, scene } = figure;
 		const ui = {
 			...moment.ui,
@@ -16067,10 +16072,14 @@ ${lines.join("\n")}
 		const ofPicture = plan.paintings.find((one) => one.description)?.description;
 		const hasPanels = plan.cases.length + plan.stills.length > 0;
 		const summary = scene.alt || text.replace("\n", " ") || !hasPanels && ofPicture;
-		return renderer.picture(template, {
-			title: title || "Raft Playground",
-			description: summary ? withAnnotations(summary, pictures) : inWords(pictures, roles)
-		});
+		const description = summary ? withAnnotations(summary, pictures) : inWords(pictures, roles);
+		return {
+			template,
+			texts: {
+				title: title || "Raft Playground",
+				description
+			}
+		};
 	}
 	// www/diagrams/logs/details.ts
 	var underline = (storage, x, y, width) => `M${round$1(x + 2)} ${round$1(y)}${storage === "claimed" ? "q2 -3.5 4 0t4 0".repeat(Math.max(1, (width - 4) / 8)) : `h${round$1(width - 4)}`}`;
