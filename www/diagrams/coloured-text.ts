@@ -1,6 +1,7 @@
 // Draws a text in which some words have the colour of a term.
 
 import { html, svg } from 'lit-html';
+import { withoutDirectionMark } from './text-direction.ts';
 
 export interface ColouredRange {
   readonly from: number;
@@ -35,10 +36,11 @@ export function colouredLines(
 ): unknown[] {
   let end = 0;
   return lines.map((line) => {
-    const offset = text.indexOf(line, end);
+    const bare = withoutDirectionMark(line);
+    const offset = text.indexOf(bare, end);
     if (offset < 0 || ranges.length === 0) return line;
-    end = offset + line.length;
-    return split(line, ranges, offset).map(({ words, colour }) =>
+    end = offset + bare.length;
+    return split(line, ranges, end - line.length).map(({ words, colour }) =>
       colour ? svg`<tspan class="mention ${colour}">${words}</tspan>` : svg`<tspan>${words}</tspan>`,
     );
   });

@@ -1,6 +1,7 @@
 // Estimates the size of a text before it is drawn. A diagram does not know the system's font, so it assumes a wide one, such as Verdana.
 
 import type { Box, Point } from './geometry.ts';
+import { inDirectionOf } from './text-direction.ts';
 
 /** The widths of letters, in em. All others, such as Chinese characters, take 1 em. */
 const WIDTHS: readonly (readonly [letters: RegExp, width: number])[] = [
@@ -73,7 +74,7 @@ export const fitted = (texts: readonly string[], room: number, size = 11, isBold
 /** A space, or a Japanese or Chinese letter. Their punctuation must not start a line. */
 const CAN_START_LINE = /[ \u3041-\u30fa\u3400-\u9fff]/;
 
-/** Breaks a text into lines. A word that is longer than a line is broken anywhere. */
+/** Breaks a text into lines, which all keep its direction. A word that is longer than a line is broken anywhere. */
 export function wrapped(text: string, room: number, size: number): string[] {
   const lines: string[] = [];
   let rest = text.trim().replace(/[ \t\r\n]+/g, ' ');
@@ -82,7 +83,7 @@ export function wrapped(text: string, room: number, size: number): string[] {
     let end = length;
     while (end > 0 && end < rest.length && !CAN_START_LINE.test(rest.charAt(end))) end -= 1;
     if (end === 0) end = length;
-    lines.push(rest.slice(0, end).trimEnd());
+    lines.push(inDirectionOf(text, rest.slice(0, end).trimEnd()));
     rest = rest.slice(end).trimStart();
   }
   return lines;

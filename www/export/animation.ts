@@ -235,7 +235,7 @@ export class Animation {
     const elements = [...layers.flat(), ...this.#progress(size.width, height)];
     const defs = [...this.#shapes].map(([shape, name]) => `<g id="${name}">${shape}</g>`);
     const css =
-      '.still{display:none}@media (prefers-reduced-motion:reduce){.still{display:inline}.moving{display:none}}';
+      '.raft-still{display:none}@media (prefers-reduced-motion:reduce){.raft-still{display:inline}.raft-moving{display:none}}';
     return this.#renderer.document(
       { width: size.width, height },
       texts,
@@ -243,10 +243,10 @@ export class Animation {
         '<defs>',
         ...defs,
         '</defs>',
-        '<g class="moving">',
+        '<g class="raft-moving">',
         ...elements,
         '</g>',
-        '<g class="still">',
+        '<g class="raft-still">',
         ...this.#stillPicture.lines,
         '</g>',
       ],

@@ -3,6 +3,7 @@
 import { svg, type TemplateResult } from 'lit-html';
 import type { Size } from '../diagrams/types.ts';
 import type { Theme } from '../state/export-request.ts';
+import { hashedName, RESET, SCOPE, scoped } from './scope.ts';
 import { type ClassNames, escapeXml, type SvgElement, svgLines } from './svg.ts';
 
 /** The title and description of a picture, for screen readers. */
@@ -120,14 +121,14 @@ export class PictureRenderer implements ClassNames {
     const background = this.draw(svg`<svg class="picture"><rect class="paper" /></svg>`).firstElementChild;
     const backgroundClass = background && this.classOf(background);
     const dark = this.#darkRules && `@media (prefers-color-scheme:dark){${this.#darkRules}}`;
-    return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-labelledby="title desc">
+    return scoped(`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" class="${SCOPE}" role="img" aria-labelledby="${SCOPE}-title ${SCOPE}-desc">
  <title id="title">${escapeXml(title)}</title>
  <desc id="desc">${escapeXml(description)}</desc>
- <style>${escapeXml(this.#rules + dark + css)}</style>
+ <style>${RESET}${this.#rules}${dark}${css}</style>
  <rect class="${backgroundClass}" width="100%" height="100%"/>
 ${lines.join('\n')}
 </svg>
-`;
+`);
   }
 
   /** Assigns each element a key that determines its look, and collects the elements with a new key. */
@@ -144,7 +145,8 @@ ${lines.join('\n')}
     const key = `${light}|${dark}`;
     const existing = this.#classByRule.get(key);
     if (existing !== undefined) return existing;
-    const name = shortName(this.#classByRule.size);
+    // A pattern belongs to one document, and so does a class that refers to it.
+    const name = key.includes(SCOPE) ? `${SCOPE}-${hashedName(key)}` : hashedName(key);
     this.#classByRule.set(key, name);
     this.#rules += `.${name}{${light}}`;
     const lightDeclarations = new Set(light.split(';'));
@@ -153,10 +155,6 @@ ${lines.join('\n')}
     return name;
   }
 }
-
-/** A short class name: `a`, `b` … `z`, `aa` … */
-const shortName = (n: number): string =>
-  (n >= 26 ? shortName(Math.floor(n / 26) - 1) : '') + String.fromCharCode(97 + (n % 26));
 
 /** The declarations that make an element look as it does here; `null` if it is invisible. */
 function declarations(element: SvgElement, canvas: Canvas): string | null {
@@ -183,15 +181,15 @@ function declarations(element: SvgElement, canvas: Canvas): string | null {
   return all.join(';');
 }
 
-/** Converts colours to a form that every program understands, and removes links to external resources. */
+/** Converts colours to a form that every program understands, removes links to external resources, and escapes the rest. */
 const plainValue = (value: string): string =>
-  value
+  escapeXml(value.replace(/"/g, "'"))
     .replace(/color\(srgb ([\d.e-]+) ([\d.e-]+) ([\d.e-]+)\)/g, (_, ...parts) =>
       hex(parts.slice(0, 3).map((part) => 255 * Number(part))),
     )
     .replace(/rgb\((\d+), (\d+), (\d+)\)/g, (_, ...parts) => hex(parts.slice(0, 3).map(Number)))
-    .replace(/"/g, "'")
-    .replace(/url\((?!'?#)[^)]*\)/g, 'none');
+    .replace(/url\((?!'?#)[^)]*\)/g, 'none')
+    .replace(/url\('?#/g, `$&${SCOPE}-`);
 
 const hex = (parts: readonly number[]): string =>
   `#${parts.map((part) => Math.round(part).toString(16).padStart(2, '0')).join('')}`;

@@ -1,5 +1,7 @@
 // Turns a diagram of the page into an SVG document of its own, without the parts that only serve input.
 
+import { isRightToLeft } from '../diagrams/text-direction.ts';
+
 /** What an export reads of an element. Elements of a page have it, and those that `headless/` makes without a page. */
 export interface SvgElement {
   readonly localName: string;
@@ -47,10 +49,7 @@ function write(element: SvgElement, depth: number, lines: string[], options: Wri
   if (className === null) return;
   const name = element.localName;
   const start = `${' '.repeat(depth)}<${name}${attributes(element, className)}`;
-  if (element.firstElementChild?.localName === 'tspan')
-    lines.push(`${start}>${spans(element, options)}</${name}>`);
-  else if (TEXT_ELEMENTS.has(name))
-    lines.push(`${start}>${escapeXml((element.textContent ?? '').trim())}</${name}>`);
+  if (TEXT_ELEMENTS.has(name)) lines.push(`${start}>${contentOf(element, options)}</${name}>`);
   else if (element.firstElementChild === null) lines.push(`${start}/>`);
   else {
     const before = lines.push(`${start}>`);
@@ -58,6 +57,14 @@ function write(element: SvgElement, depth: number, lines: string[], options: Wri
     if (lines.length === before) lines.pop();
     else lines.push(`${' '.repeat(depth)}</${name}>`);
   }
+}
+
+function contentOf(element: SvgElement, options: WriteOptions): string {
+  const text = (element.textContent ?? '').trim();
+  const content =
+    element.firstElementChild?.localName === 'tspan' ? spans(element, options) : escapeXml(text);
+  // Unicode's right-to-left embedding needs no support for CSS. Unlike `direction`, it does not swap the meanings of `text-anchor`.
+  return element.localName === 'text' && isRightToLeft(text) ? `\u202b${content}\u202c` : content;
 }
 
 /** The content of a text that consists of spans. Only those with a class stay elements. */

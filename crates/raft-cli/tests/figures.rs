@@ -50,10 +50,7 @@ fn a_still_shows_the_last_sentence_of_the_clip_and_has_the_caption_and_the_alt_t
         svg.contains(">asks<") && svg.contains(">图 1: &lt;votes"),
         "{svg}"
     );
-    assert!(
-        svg.contains("<desc id=\"desc\">S2 &amp; its votes</desc>"),
-        "{svg}"
-    );
+    assert!(svg.contains("-desc\">S2 &amp; its votes</desc>"), "{svg}");
 }
 
 #[test]

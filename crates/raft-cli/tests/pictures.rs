@@ -42,17 +42,14 @@ fn flags_choose_the_moment_the_range_and_the_look() {
         assert_eq!(output.status.code(), Some(0), "{flags}: {}", stderr(&output));
         stdout(&output)
     };
-    assert!(draw("--view cluster").contains("<desc id=\"desc\">5.0 ms. S1: follower"));
-    assert!(
-        draw("--view cluster --at 90ms")
-            .contains("<desc id=\"desc\">90.0 ms. S1: follower, term 1; S2: leader")
-    );
-    assert!(draw("--from 10ms --to 40ms").contains("<desc id=\"desc\">10.0 ms to 40.0 ms."));
+    assert!(draw("--view cluster").contains("-desc\">5.0 ms. S1: follower"));
+    assert!(draw("--view cluster --at 90ms").contains("-desc\">90.0 ms. S1: follower, term 1; S2: leader"));
+    assert!(draw("--from 10ms --to 40ms").contains("-desc\">10.0 ms to 40.0 ms."));
     assert_eq!(
         draw("--clip 5ms..40ms --from 10ms"),
         draw("--clip 10ms..90ms --to 40ms")
     );
-    assert!(draw("--clip 10ms..40ms").contains("<desc id=\"desc\">10.0 ms to 40.0 ms."));
+    assert!(draw("--clip 10ms..40ms").contains("-desc\">10.0 ms to 40.0 ms."));
     assert!(draw("--view stage").contains(">asks<") && !draw("--narration none").contains(">asks<"));
     for view in ["stage", "cluster", "space-time"] {
         let svg = draw(&format!("--view {view} --names A,<B>,北京"));

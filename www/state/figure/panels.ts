@@ -4,6 +4,7 @@ import { svg } from 'lit-html';
 import { withNames } from '../../diagrams/appearance.ts';
 import { type ColouredRange, colouredLines } from '../../diagrams/coloured-text.ts';
 import { firstIndexAtEnd } from '../../diagrams/logs/layout.ts';
+import { inDirectionOf } from '../../diagrams/text-direction.ts';
 import { balanced } from '../../diagrams/text-size.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import { stepCaptionAt } from '../../explain/steps/results.ts';
@@ -68,7 +69,7 @@ function stillPanels({ stills }: FigurePlan, playheadUi: Ui): Panel[] {
     const { ui, sentence } = told(frame, { ...playheadUi, isStill: true }, text);
     const letter = `(${String.fromCharCode('a'.charCodeAt(0) + i)})`;
     const caption = [label, isSilent ? '' : text].filter((part) => part !== '').join(': ');
-    const title = `${letter} ${caption}`.trim();
+    const title = inDirectionOf(withNames(ui, caption), `${letter} ${caption}`.trim());
     const colours = sentence.colours?.length ? coloursOf(title, frame, ui) : [];
     return { title: withNames(ui, title), colours, frame, ui, paintings };
   });

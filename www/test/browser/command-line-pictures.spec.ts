@@ -22,6 +22,10 @@ const VIEWS = [
 /** The flag for a time that the description of a picture contains, such as `2 500.0 ms`. */
 const time = (flag: string, text: string): string[] => [flag, text.replace(/\s/g, '')];
 
+/** The name of a document is a hash of its content, which includes the last digits of its coordinates. */
+const linesOf = (svg: string): string[] =>
+  svg.replaceAll(/class="(\w+)"/.exec(svg)?.[1] ?? '', 'name').split('\n');
+
 const NUMBER = /-?\d+(?:\.\d+)?/g;
 
 /**
@@ -55,14 +59,14 @@ for (const [title, name] of sample(
     for (const [label, view] of VIEWS) {
       const downloading = page.waitForEvent('download');
       await dialog.getByRole('button', { name: `${label}: SVG`, exact: true }).click();
-      const expected = (await readFile(await (await downloading).path(), 'utf8')).split('\n');
+      const expected = linesOf(await readFile(await (await downloading).path(), 'utf8'));
       const [, width = '', height = ''] = /width="(\d+)" height="(\d+)"/.exec(expected[0] ?? '') ?? [];
       const description = expected[2] ?? '';
       const [, at = ''] = /fingerprint \w+ at ([\d.\s]+ m?s)/.exec(description) ?? [];
-      const [, from, to] = /<desc id="desc">([\d.\s]+ m?s) to ([\d.\s]+ m?s)/.exec(description) ?? [];
+      const [, from, to] = /-desc">([\d.\s]+ m?s) to ([\d.\s]+ m?s)/.exec(description) ?? [];
       if (from && to) range = [...time('--from', from), ...time('--to', to)];
       const size = ['--width', width, '--height', height];
-      const svg = drawn(name, '--view', view, ...size, ...time('--at', at), ...range).split('\n');
+      const svg = linesOf(drawn(name, '--view', view, ...size, ...time('--at', at), ...range));
       const different = expected.flatMap((line, i) => (isSame(line, svg[i]) ? [] : [[line, svg[i]]]));
       expect(different, label).toEqual([]);
       expect(svg.length, label).toBe(expected.length);

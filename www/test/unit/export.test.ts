@@ -220,9 +220,9 @@ describe('an animated picture', () => {
   test('does not move if the reader prefers reduced motion', () => {
     const text = animate(scenario('leader-crash'), 0, 300_000);
     expect(text).toContain(
-      '@media (prefers-reduced-motion:reduce){.still{display:inline}.moving{display:none}}',
+      '@media (prefers-reduced-motion:reduce){.raft-still{display:inline}.raft-moving{display:none}}',
     );
-    const still = text.slice(text.indexOf('<g class="still">'));
+    const still = text.slice(text.indexOf('<g class="raft-still">'));
     expect(still).toContain('leader');
     expect(still).not.toContain('<animate');
   });

@@ -51,6 +51,11 @@ test('a Chinese sentence with a space gets lines of equal length', () => {
   ]);
 });
 
+test('each line keeps the direction of its sentence', () => {
+  expect(sentenceLines('שלום Raftraft!', 130)).toEqual(['שלום', '\u200fRaftraft!']);
+  expect(sentenceLines('Raftraft שלום!', 130)).toEqual(['Raftraft', '\u200eשלום!']);
+});
+
 test('only URLs of this computer are local', () => {
   const local = [
     'http://localhost:8080/',
@@ -117,6 +122,11 @@ test('the command line draws a figure with its names and its sentence', () => {
   expect(drawnTexts({ narration: 'own', clip: '0ms..200ms' }, 350_000)).not.toContain('a &lt; b');
   expect(drawnTexts({ follow: 'C1 2', narration: 'none' }, 0)).toMatch(/ReadIndex\?.*x=1/);
   expect(drawnTexts({ names }, 350_000, 'logs')).toContain('Bob');
+});
+
+test('the command line writes a right-to-left caption as such, and no other', () => {
+  expect(drawnTexts({ caption: '1. مرحبا (Raft)!' }, 0)).toMatch(/ \u202b1. مرحبا \(Raft\)!\u202c$/);
+  expect(drawnTexts({ caption: 'Raft مرحبا!' }, 0)).toMatch(/ Raft مرحبا!$/);
 });
 
 test('the command line says why it cannot draw a figure', () => {

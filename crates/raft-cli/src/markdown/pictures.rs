@@ -143,9 +143,9 @@ fn split_name(name: &str) -> Option<(&str, usize)> {
 fn is_drawn_by_raft(svg: &str) -> bool {
     let mut lines = svg.lines();
     [
-        ("<svg xmlns=", r#" role="img" aria-labelledby="title desc">"#),
-        (r#" <title id="title">"#, "</title>"),
-        (r#" <desc id="desc">"#, "</desc>"),
+        ("<svg xmlns=", r#"desc">"#),
+        (" <title id=", "</title>"),
+        (" <desc id=", "</desc>"),
         (" <style>", "</style>"),
         (" <rect class=", r#" width="100%" height="100%"/>"#),
     ]
