@@ -11,8 +11,6 @@ test('times and durations are formatted for the reader', () => {
   expect(percent(25_000)).toBe('2.5 %');
 });
 
-test('durations in the scenario language are exact', () => {});
-
 test('numbers, entries and lists are formatted', () => {
   expect([count(1, 'server'), count(5, 'server')]).toEqual(['1 server', '5 servers']);
   expect([entries(4, 4), entries(4, 6)]).toEqual(['entry 4', 'entries 4–6']);
