@@ -176,6 +176,12 @@ const OTHER_SOLUTIONS: readonly (readonly [lesson: string, step: number, solutio
   ['18-two-phase-commit', 9, 'power-on S1'],
 ];
 
+test('Do it for me adds the new voter as a learner first', async () => {
+  const page = await openLesson('17-membership');
+  goToStep(page, 9);
+  expect(page.session().text()).toMatch(/restart S2\n.* learner S2\n.* add S2\n/);
+});
+
 /** Gives the commands of a solution at their times. */
 function solve({ dispatch, state }: LessonPage, solution: string): void {
   for (const part of solution.split('; ')) {
