@@ -52,6 +52,8 @@ const BUDGET_MS = 2_000;
 export const LOG_ENTRIES = 8;
 /** Steps of at least this weight are always shown if there is room. */
 const TURNING_POINT = 4;
+/** The weight of a step that a later picture refers to, which is above all others. */
+const CITED = 6;
 /** How often a storyboard says the same about other servers, terms or values. */
 const MOST_REPETITIONS = 3;
 /** An event has at most this many causes between it and the call that led to it: messages wait for the disk. */
@@ -155,7 +157,11 @@ export function panelsOf(
   const violation = end.violations.find(({ property }) => property === run.property);
   const harmUs = violation?.atUs ?? end.atUs;
   const all = [...steps, ...(violation ? commitsBefore(violation, steps, session) : [])];
-  const panels = panelsBefore(session, all, harmUs, most - 1);
+  const cited = end.violations
+    .filter(({ atUs }) => atUs <= harmUs)
+    .flatMap((one) => firstVote(one, all, session));
+  if (violation) cited.push(...citedBy(violation, all, session));
+  const panels = panelsBefore(session, all, harmUs, most - 1, cited);
   const last = steps.find(({ atUs }) => atUs === harmUs);
   return [...panels, violation ? violationPanel(session, violation, last, run) : harmPanel(end, run)];
 }
@@ -166,9 +172,36 @@ function panelsBefore(
   steps: readonly StoryStep[],
   untilUs: number,
   most: number,
+  cited: readonly StoryStep[] = [],
 ): readonly Panel[] {
   const before = steps.filter(({ atUs }) => atUs < untilUs).sort((a, b) => a.seq - b.seq);
-  return chosen(before, session, most).map((step) => stepPanel(session, step));
+  return chosen(before, session, most, cited).map((step) => stepPanel(session, step));
+}
+
+/** The elections and commits that the sentence about a violation refers to. */
+function citedBy({ seq }: ViolationFrame, steps: readonly StoryStep[], session: Session): StoryStep[] {
+  const timesUs = session.violationContext(seq).events.map((one) => session.events(one, 1)[0]?.atUs);
+  return steps.filter(
+    ({ kind, atUs }) => (kind === 'elected' || kind === 'committed') && timesUs.includes(atUs),
+  );
+}
+
+/** The first of a server's two votes in one term. The violation's events lack it if it never reached the disk. */
+function firstVote(
+  { property, seq, atUs }: ViolationFrame,
+  steps: readonly StoryStep[],
+  session: Session,
+): StoryStep[] {
+  if (property !== 'OneVotePerTerm') return [];
+  const [voter] = session.violationContext(seq).names;
+  const termAt = (us: number) => frameAt(session, us).servers.find(({ id }) => id === voter)?.term;
+  const vote = steps.findLast(
+    (step) =>
+      step.atUs < atUs &&
+      step.kind === 'votesGranted' &&
+      step.claims.some(({ type, names }) => type === 'votedFor' && names.some((name) => name === voter)),
+  );
+  return vote && termAt(vote.atUs) === termAt(atUs) ? [vote] : [];
 }
 
 /** The commits that the violation is about and that the story of the run leaves out. */
@@ -196,12 +229,18 @@ export function untoldCommits(steps: readonly StoryStep[], session: Session): re
 }
 
 /** At most `most` steps to show, in their order: those that matter most, and of equal ones the latest. */
-function chosen(steps: readonly StoryStep[], session: Session, most: number): readonly StoryStep[] {
+function chosen(
+  steps: readonly StoryStep[],
+  session: Session,
+  most: number,
+  cited: readonly StoryStep[],
+): readonly StoryStep[] {
   const told = new Map<string, number>();
   const weighed = steps.map((step, at) => {
     const what = `${step.kind} ${session.events(step.seq, 1)[0]?.event.type}`;
     const times = (told.get(what) ?? 0) + 1;
     told.set(what, times);
+    if (cited.includes(step)) return { step, at, weight: CITED };
     return { step, at, weight: times > MOST_REPETITIONS ? 0 : weightOf(step, session) };
   });
   return weighed

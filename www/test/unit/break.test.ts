@@ -42,6 +42,23 @@ describe('a storyboard', () => {
     expect(rescue.from).toBeLessThanOrEqual(panels.length);
   });
 
+  test.each(['durable-vote', 'synced-vote'])(
+    'without %s shows both votes of the server that forgets',
+    (rule) => {
+      const texts = tellHarm(ENGINE, find(rule), rule).panels.map(({ text }) => text);
+      const [, voter, first] = /(S\d) voted for both (S\d)/.exec(texts.join()) ?? [];
+      expect(texts[0]).toMatch(new RegExp(`${voter}.* votes? for ${first}`));
+    },
+  );
+
+  test.each([
+    ['log-check', 'S1 wins term 4'],
+    ['own-term-change', 'S1 commits no-op of term 3'],
+  ])('without %s shows what its last sentence refers to', (rule, cited) => {
+    const { panels } = tellHarm(ENGINE, find(rule), rule);
+    expect(panels.map(({ text }) => text).join()).toContain(cited);
+  });
+
   test('of the opening example loses a value that a client wrote', () => {
     const { panels } = tellHarm(ENGINE, exampleRun(), EXAMPLE_RULE);
     expect(panels.at(-1)?.frame.clients[0]?.last?.outcome).toBe('ok');
