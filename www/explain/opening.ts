@@ -1,5 +1,5 @@
-// The hand-written stories of the two introductory scenarios. Each brings in one thing at a time. The times are those of the scenario's
-// events: shown.test.ts checks the claims in every frame.
+// The stories that replace the automatic narration of a few built-in scenarios. Each brings in one thing at a time. The times are those of
+// the scenario's events: shown.test.ts checks the claims in every frame.
 
 import { type Claim, hasRole, mentions, type Statement, type Thing } from './claims.ts';
 import type { StoryStep } from './steps/narration.ts';
@@ -171,8 +171,51 @@ const FIVE_SERVERS: readonly Moment[] = [
   },
 ];
 
+const THREE = ['S1', 'S2', 'S3'];
+const VALUES_OF_THREE: Claim = { ...VALUES, names: THREE };
+const C1_WAITS: Claim = { type: 'client', names: ['C1'], is: 'waiting' };
+
+/** Automatic narration would tell each round of the election and of both writes before the retry. */
+const SENT_TWICE: readonly Moment[] = [
+  { atUs: 0, text: 'Three servers elect a leader.', claims: [mentions(...THREE)] },
+  {
+    atUs: 300_000,
+    text: 'The link from the leader to C1 is cut.',
+    claims: [...hasRole(['S1'], 'leader'), mentions('C1')],
+  },
+  { atUs: 400_000, text: 'C1 asks the leader to store x=1.', claims: [C1_WAITS, mentions(...THREE)] },
+  {
+    atUs: 439_399,
+    text: 'x=1 is committed, but the answer to C1 is lost.',
+    claims: [entry(2, ['S1'], 'committed'), C1_WAITS],
+  },
+  {
+    atUs: 500_000,
+    text: 'Meanwhile C2 reads x, and then changes it to 2.',
+    claims: [VALUES_OF_THREE, mentions('C2')],
+  },
+  {
+    atUs: 700_000,
+    text: 'The link works again, and C1 sends the same request again.',
+    claims: [VALUES_OF_THREE, C1_WAITS],
+  },
+  {
+    atUs: 872_739,
+    text: 'x=1 is in the log twice, but x is still 2.',
+    aside: 'Servers skip a repeated serial number.',
+    claims: [VALUES_OF_THREE, entry(2, ['S1'], 'committed'), entry(4, ['S1'], 'committed'), mentions('C1')],
+  },
+  {
+    atUs: 1_147_395,
+    text: 'C2 reads 2. Applying x=1 again would have undone its write.',
+    claims: [VALUES_OF_THREE, mentions('C2')],
+  },
+];
+
 interface WrittenStory {
   readonly moments: readonly Moment[];
+  /** The stage treats an `opening` as an introduction: it can be skipped, and ends with an invitation. */
+  readonly kind: 'opening' | 'caption';
   /** What it never names. */
   readonly omits: readonly Thing[];
   /** How long each picture stays after its sentence has been read. */
@@ -180,26 +223,27 @@ interface WrittenStory {
 }
 
 const STORIES = new Map<string, WrittenStory>([
-  ['two-may-crash', { moments: TWO_MAY_CRASH, omits: ['no-ops'], lookSeconds: 2 }],
-  ['five-servers', { moments: FIVE_SERVERS, omits: [], lookSeconds: 0 }],
+  ['two-may-crash', { moments: TWO_MAY_CRASH, kind: 'opening', omits: ['no-ops'], lookSeconds: 2 }],
+  ['five-servers', { moments: FIVE_SERVERS, kind: 'opening', omits: [], lookSeconds: 0 }],
+  ['once', { moments: SENT_TWICE, kind: 'caption', omits: [], lookSeconds: 1 }],
 ]);
 
 /** The steps of a built-in scenario that ends at this time, if they are written by hand. */
 export function openingSteps(scenario: string, endUs: number): StoryStep[] | undefined {
   const story = STORIES.get(scenario);
   if (!story) return undefined;
-  const { moments, omits, lookSeconds } = story;
+  const { moments, kind, omits, lookSeconds } = story;
   return moments.map(({ atUs, text, aside = null, claims = [] }, i) => {
     const untilUs = moments[i + 1]?.atUs ?? endUs;
     const unnamed = [...omits, ...moments.slice(i + 1).flatMap(({ names }) => names ?? [])];
-    return { seq: i, atUs, untilUs, kind: 'opening', text, aside, claims, unnamed, lookSeconds };
+    return { seq: i, atUs, untilUs, kind, text, aside, claims, unnamed, lookSeconds };
   });
 }
 
 /** The steps as they are paced. A visitor joins in the middle of the first one, and needs its full time from there. */
 export function splitAtFirstPicture(steps: readonly StoryStep[]): readonly StoryStep[] {
   const [first, ...rest] = steps;
-  if (!first || first.untilUs <= FIRST_PICTURE_US) return steps;
+  if (first?.kind !== 'opening' || first.untilUs <= FIRST_PICTURE_US) return steps;
   return [
     { ...first, untilUs: FIRST_PICTURE_US, lookSeconds: 0 },
     { ...first, atUs: FIRST_PICTURE_US },

@@ -74,6 +74,14 @@ function checkedStage(text: string, atUs: number, size: Action, onStep = (_pictu
   return page;
 }
 
+test('the story of a request that is sent twice is true in every frame, and soon comes to its point', async () => {
+  const page = checkedStage((await scenarioText('once')) ?? '', 0, LAPTOP);
+  page.dispatch({ type: 'playToggled' });
+  const said = page.play(60).map(({ text }) => text);
+  expect(said).toHaveLength(8);
+  expect(said[6]).toContain('in the log twice');
+});
+
 describe.each([
   ['the opening', OPENING, FIRST_PICTURE_US, 'now it is your turn.'],
   ['five-servers', FIVE_SERVERS, 0, 'Now crash the leader.'],
