@@ -64,7 +64,7 @@ const summaryOf = (whole: Frame, ui: Ui, most: number): Frame => {
   let lastFrame = lastSummaries.get(most);
   if (lastFrame?.frame !== frame || lastFrame.key !== key) {
     const servers = choose(frame, focus, most);
-    const { own, any } = placesOf(frame, servers);
+    const { own, any } = placesOf(frame, { ...frame, servers });
     const names = [...frame.servers, ...frame.clients].map(({ id }) => id);
     const place = new Map(names.map((name, i) => [name, i]));
     const nameAt = [...servers, ...frame.clients].map(({ id }) => id);
@@ -186,8 +186,10 @@ const groupBy = (
  * For each server and client, its place among those that are drawn; −1 for none. `own` has only those that are drawn
  * themselves, `any` also those for which another one stands.
  */
-const placesOf = (frame: Frame, servers: readonly ServerFrame[]): { own: number[]; any: number[] } => {
-  const clients = frame.clients.map((_, i) => servers.length + i);
+const placesOf = (frame: Frame, drawn: Frame): { own: number[]; any: number[] } => {
+  const { servers } = drawn;
+  const names = [...servers, ...drawn.clients].map(({ id }) => id);
+  const clients = frame.clients.map(({ id }) => names.indexOf(id));
   const own = frame.servers.map(({ id }) => servers.findIndex((server) => server.id === id));
   const standIn = new Map(servers.flatMap((server, i) => alikeOf(server).map((name) => [name, i])));
   const any = frame.servers.map(({ id }) => standIn.get(id) ?? -1);
@@ -200,7 +202,7 @@ const placesOf = (frame: Frame, servers: readonly ServerFrame[]): { own: number[
  */
 export const summarizeRows = (rows: Float64Array, frame: Frame, summary: Frame): Float64Array => {
   if (frame === summary) return rows;
-  const { own, any } = placesOf(frame, summary.servers);
+  const { own, any } = placesOf(frame, summary);
   const kept = new Float64Array(rows.length);
   let length = 0;
   for (let i = 0; i < rows.length; i += ROW_LENGTH) {
@@ -220,35 +222,44 @@ let lastWindow:
   | { readonly data: SpaceTimeData; readonly key: string; readonly summary: SpaceTimeData }
   | undefined;
 
-/** The same for the space-time diagram. It also draws the servers that led or wanted to lead in its window. */
+/** The same for the space-time diagram, without the servers and clients that are hidden. */
 export const summarizeWindow = (data: SpaceTimeData, ui: Ui): SpaceTimeData => {
-  const { frame, arrows, lanes } = data;
-  if (frame.servers.length <= ONE_BY_ONE) return data;
-  const isInWindow = (span: LaneSpan) =>
-    span.up && span.role !== 'follower' && span.toUs > ui.window.fromUs && span.fromUs < ui.window.toUs;
-  const active = lanes.spans.filter(isInWindow);
-  const leaders = active.filter(({ role }) => role === 'leader');
-  const focus = [...namesInFocus(frame, ui), ...[...leaders, ...active].map(({ server }) => server)];
-  const names = [...new Set(focus)].slice(0, MOST_CHOSEN);
-  const servers = choose(frame, names);
-  const key = servers.map((server) => `${server.id}${shownName(server)}`).join();
+  const { frame: whole, arrows, lanes } = data;
+  const shown = ui.appearance?.shownPart(whole) ?? whole;
+  const isLarge = shown.servers.length > ONE_BY_ONE;
+  if (shown === whole && !isLarge) return data;
+  const servers = isLarge ? chooseInWindow(shown, lanes, ui) : shown.servers;
+  const frame = { ...whole, servers, clients: shown.clients };
+  const key = [
+    ...servers.map((one) => `${one.id}${shownName(one)}`),
+    ...frame.clients.map(({ id }) => id),
+  ].join();
   const last = lastWindow;
   if (last?.key === key && last.data.arrows === arrows && last.data.lanes === lanes) {
-    return { ...data, frame: { ...frame, servers }, arrows: last.summary.arrows, lanes: last.summary.lanes };
+    return { ...data, frame, arrows: last.summary.arrows, lanes: last.summary.lanes };
   }
-  const drawn = { ...frame, servers };
   const summary = {
     ...data,
-    frame: drawn,
-    arrows: summarizeRows(arrows, frame, drawn),
-    lanes: summarizeLanes(lanes, placesOf(frame, servers).own, servers),
+    frame,
+    arrows: summarizeRows(arrows, whole, frame),
+    lanes: summarizeLanes(lanes, placesOf(whole, frame).own, frame),
   };
   lastWindow = { data, key, summary };
   return summary;
 };
 
-const summarizeLanes = (lanes: Lanes, places: readonly number[], servers: readonly ServerFrame[]): Lanes => {
-  const names = new Set<Name | null>([null, ...servers.map(({ id }) => id)]);
+/** Also chooses the servers that led or wanted to lead in the window. */
+const chooseInWindow = (frame: Frame, lanes: Lanes, ui: Ui): ServerFrame[] => {
+  const isInWindow = (span: LaneSpan) =>
+    span.up && span.role !== 'follower' && span.toUs > ui.window.fromUs && span.fromUs < ui.window.toUs;
+  const active = lanes.spans.filter(isInWindow);
+  const leaders = active.filter(({ role }) => role === 'leader');
+  const focus = [...namesInFocus(frame, ui), ...[...leaders, ...active].map(({ server }) => server)];
+  return choose(frame, [...new Set(focus)].slice(0, MOST_CHOSEN));
+};
+
+const summarizeLanes = (lanes: Lanes, places: readonly number[], { servers, clients }: Frame): Lanes => {
+  const names = new Set<Name | null>([null, ...[...servers, ...clients].map(({ id }) => id)]);
   const drawn = <T extends readonly number[]>(all: readonly T[]): T[] =>
     all.flatMap((one) => {
       const place = places[one[0] as number] ?? -1;
@@ -258,6 +269,7 @@ const summarizeLanes = (lanes: Lanes, places: readonly number[], servers: readon
     ...lanes,
     spans: lanes.spans.filter(({ server }) => names.has(server)),
     marks: lanes.marks.filter(({ server }) => names.has(server)),
+    ops: lanes.ops.filter(({ client }) => names.has(client)),
     commits: drawn(lanes.commits),
     writes: drawn(lanes.writes),
   };

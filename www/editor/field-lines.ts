@@ -3,6 +3,7 @@
 import { isPictureName, layersOf, PICTURE_NAMES, wordsOf } from '../diagrams/show.ts';
 import { FIELD_HELP } from '../generated/field-help.ts';
 import { SETTINGS } from '../scenario/language.ts';
+import { likelyNames, type ServerNames, serverId } from '../scenario/server-names.ts';
 import { systemPresets } from '../scenario/system-presets.ts';
 import { fieldLineOf } from '../scene/field-entries.ts';
 import { FIELDS, type Field } from '../scene/fields.ts';
@@ -99,11 +100,16 @@ export function fieldCompletions(
   }
   const field = fieldLineOf(typed)?.field;
   if (!field || value === afterName) return null;
-  if (LIST_FIELDS.includes(field.name)) return commandCompletions(typed, value, context);
+  const names = likelyNames(text);
+  if (LIST_FIELDS.includes(field.name)) return commandCompletions(typed, value, context, names);
   const from = Math.max(value, typed.search(/[^\s,，、;；]*$/));
   const earlier = wordsOf(typed.slice(value, from));
   const { description } = helpOf(field);
-  const options = valuesOf(field, earlier, context).map((option) => ({ detail: '', description, ...option }));
+  const options = valuesOf(field, earlier, context, names).map((option) => ({
+    detail: '',
+    description,
+    ...option,
+  }));
   return { from, options, isRequired: earlier.length === 0 };
 }
 
@@ -111,22 +117,35 @@ export function fieldCompletions(
 function valuesOf(
   field: Field<unknown>,
   earlier: readonly string[],
-  { clients }: ScenarioContext,
+  context: ScenarioContext,
+  names: ServerNames,
 ): { label: string; detail?: string; description?: string }[] {
   const { format } = field;
   const plain = (words: readonly string[]) => words.map((label) => ({ label }));
+  const servers = Array.from({ length: context.servers }, (_, n) => names[n] ?? `S${n + 1}`);
+  const clients = Array.from({ length: context.clients }, (_, n) => `C${n + 1}`);
   if (field === FIELDS.common.pictures) return showWords(earlier);
+  if (field === FIELDS.figure.hide) {
+    const hidden = earlier.map((word) => serverId(word, names));
+    const all = new Set([...(format.words ?? []), ...servers, ...clients]);
+    return plain([...all].filter((word) => !hidden.includes(serverId(word, names))));
+  }
+  if (field === FIELDS.figure.slider && isOfServer(earlier.at(-1))) return plain(servers);
   if (format.words) return plain(format.words.filter((word) => !earlier.includes(word)));
   if (earlier.length > 0) return [];
   if (format === FLAG) return plain(['true', 'false']);
   if (format.choices) return plain(format.choices.map(format.write));
   if (field === FIELDS.figure.chart) return plain(EXPERIMENTS);
   if (field === FIELDS.figure.lang) return plain(['en', 'zh']);
-  if (field === FIELDS.figure.follow) return plain(Array.from({ length: clients }, (_, n) => `C${n + 1}`));
+  if (field === FIELDS.figure.follow) return plain(clients);
+  if (field === FIELDS.common.selection) return plain([...servers, ...clients]);
   if (field !== FIELDS.figure.slider) return [];
   const numeric = SETTINGS.filter(({ kind }) => kind !== 'choice');
   return [{ label: 'servers' }, ...numeric.map(({ name, description }) => ({ label: name, description }))];
 }
+
+const isOfServer = (word: string | undefined): boolean =>
+  SETTINGS.some(({ name, scope }) => name === word && scope.includes('server'));
 
 /** The layers of the latest picture, and then the other pictures. */
 function showWords(earlier: readonly string[]): { label: string; detail: string }[] {
@@ -140,7 +159,12 @@ function showWords(earlier: readonly string[]): { label: string; detail: string 
 }
 
 /** After its label, a button has the commands of a scenario, without their time. */
-function commandCompletions(typed: string, value: number, context: ScenarioContext): FieldCompletions | null {
+function commandCompletions(
+  typed: string,
+  value: number,
+  context: ScenarioContext,
+  names: ServerNames,
+): FieldCompletions | null {
   const commands = /^[^"]*(?:: |：)(.*)$/.exec(typed.slice(value))?.[1];
   if (commands === undefined) return null;
   const system = /(?:^|;)\s*preset\s+(\S*)$/.exec(commands)?.[1];
@@ -152,8 +176,9 @@ function commandCompletions(typed: string, value: number, context: ScenarioConte
     }));
     return { from: typed.length - system.length, options, isRequired: true };
   }
-  const line = `@0ms ${commands.replaceAll(';', '; @0ms ')}`;
-  const found = completionsAt(line, line.length, context);
+  const header = names.length > 0 ? `servers ${names.join(' ')}\n` : '';
+  const scenario = `${header}@0ms ${commands.replaceAll(';', '; @0ms ')}`;
+  const found = completionsAt(scenario, scenario.length, context);
   if (found === null) return null;
   const options = found.words.length === 1 ? [...found.options, PRESET, RESEED] : found.options;
   // A button also takes placeholders such as LEADER, so no list opens before the first letter.

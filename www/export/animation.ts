@@ -123,7 +123,7 @@ export class Animation {
     const { size, stillUs } = this.#script;
     const frame = summarizeBySide(whole, this.#ui);
     const period = this.#periodOf(whole);
-    const captionTexts = captionLines(ofStep ? withNames(this.#ui, ofStep) : captionOf(frame), size);
+    const captionTexts = captionLines(withNames(this.#ui, ofStep || (captionOf(frame) ?? '')), size);
     this.#height = Math.max(this.#height, size.height + captionTexts.length * CAPTION.pitch);
     const drawing = this.#renderer.draw(
       svg`<svg class="picture">${clusterDiagram(whole, this.#ui, () => {})}${captionTexts.map(

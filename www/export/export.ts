@@ -1,7 +1,10 @@
 // Creates the files that the reader can export: diagrams as pictures, the space-time diagram as text, the run as data.
 
+import { appearanceOf } from '../diagrams/appearance/build.ts';
+import type { Appearance } from '../diagrams/appearance.ts';
 import { TraceExcerpt } from '../diagrams/sequence/trace.ts';
 import type { Session } from '../engine/engine.ts';
+import { serverNames } from '../engine/scenario.ts';
 import { finish } from '../engine/sliced.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
 import { count, time } from '../explain/format.ts';
@@ -92,6 +95,13 @@ async function picture(
   }
 }
 
+/** The workbench says S1, but a file has the scenario's names. */
+function appearanceIn(session: Session, { figure }: State): Appearance | undefined {
+  if (figure) return figure.plan.appearance;
+  const names = serverNames(session.scenario());
+  return names.size > 0 ? appearanceOf({ names: Object.fromEntries(names) }) : undefined;
+}
+
 function drawingOf(source: ExportedView, { session, state }: ExportContext) {
   const exported: State = {
     ...state,
@@ -102,13 +112,19 @@ function drawingOf(source: ExportedView, { session, state }: ExportContext) {
     site: null,
   };
   const { frame, ui, spaceTime } = new ViewModelBuilder(session).build(exported, null);
-  return EXPORTED_VIEWS[source].draw({ frame, ui, spaceTime, session, reads: state.reads.table });
+  const named = { ...ui, appearance: appearanceIn(session, state) };
+  return EXPORTED_VIEWS[source].draw({ frame, ui: named, spaceTime, session, reads: state.reads.table });
 }
 
 function textsOf(source: ExportedView, { session, state }: ExportContext): PictureTexts {
   const { reads } = state;
   const { window } = state.scene;
-  return describePicture(source, session.frame(1, 0), { window, reads, fingerprint: session.fingerprint() });
+  return describePicture(source, session.frame(1, 0), {
+    window,
+    reads,
+    fingerprint: session.fingerprint(),
+    appearance: appearanceIn(session, state),
+  });
 }
 
 function diagram(fileStem: string, { state, session }: ExportContext): ExportedFile {
@@ -124,6 +140,7 @@ function diagram(fileStem: string, { state, session }: ExportContext): ExportedF
     finish(TraceExcerpt.between(session, known).read()),
     reader,
     annotations,
+    { appearance: appearanceIn(session, state) },
   );
   return { name: `${fileStem}.mmd`, content: new Blob([text], { type: 'text/plain' }), remark: omitted };
 }
@@ -207,7 +224,7 @@ async function drawAnimation(
   try {
     session.toStart();
     const { ui, scenario } = builder.build(exported, null);
-    const recorder = new Animation(script, ui, renderer);
+    const recorder = new Animation(script, { ...ui, appearance: appearanceIn(session, state) }, renderer);
     for (const us of sampleTimes(script)) {
       while (session.playTo(us, SLICE_MS) < us && !session.isOver()) await pauseIfDue();
       recorder.addFrame(session.frame(1, 0), stepCaptionAt(scenario, session.atUs()));

@@ -3,6 +3,7 @@
 
 import { annotationText } from '../diagrams/annotations/lanes.ts';
 import { namesOf } from '../diagrams/annotations/targets.ts';
+import { nameOf, type Styled, withNames } from '../diagrams/appearance.ts';
 import { isHeartbeat, isReply, type TraceExcerpt, type Transmission } from '../diagrams/sequence/trace.ts';
 import type { EventLookup } from '../engine/causes.ts';
 import { levelOf } from '../engine/trace-reader.ts';
@@ -29,16 +30,17 @@ export function mermaid(
   trace: TraceExcerpt,
   lookup: EventLookup,
   annotations: readonly Annotation[],
+  ui: Styled = {},
 ): Diagram {
   const names = [...frame.servers, ...frame.clients].map(({ id }) => id);
   const all = `${names[0]}${names.length > 1 ? `,${names.at(-1)}` : ''}`;
   const endedBy = new Map(trace.messages.map((message) => [message.end?.seq, message]));
   const steps = trace.events.flatMap((event) => {
     const message = endedBy.get(event.seq);
-    return message ? arrowLine(message, event, names) : noteLine(event, names, all, lookup);
+    return message ? arrowLine(message, event, names, ui) : noteLine(event, names, all, lookup, ui);
   });
   // The sort is stable, so a note follows the events of its instant.
-  steps.push(...annotations.map((annotation) => annotationLine(annotation, names, all)));
+  steps.push(...annotations.map((annotation) => annotationLine(annotation, names, all, ui)));
   steps.sort((a, b) => a.atUs - b.atUs);
   const isMany = steps.filter(({ isRoutine }) => isRoutine !== null).length > MAX_MESSAGES;
   const informative = isMany ? steps.filter(({ isRoutine }) => isRoutine !== true) : steps;
@@ -59,11 +61,17 @@ export function mermaid(
   ].join(' ');
   const lines = [
     'sequenceDiagram',
-    ...names.map((name) => `${name.startsWith('C') ? 'actor' : 'participant'} ${name}`),
+    ...names.map((id) => participantLine(id, nameOf(ui, id))),
     ...shown.map(({ line }) => line),
     ...(omitted === '' ? [] : [`Note over ${all}: ${escapeText(omitted)}`]),
   ];
   return { text: `${lines.join('\n  ')}\n`, omitted: omitted === '' ? null : omitted };
+}
+
+/** A name is only an alias, because it can be a keyword of Mermaid, such as `loop`, or contain a dash. */
+function participantLine(id: string, name: string): string {
+  const line = `${id.startsWith('C') ? 'actor' : 'participant'} ${id}`;
+  return name === id ? line : `${line} as ${escapeText(name)}`;
 }
 
 interface SequenceLine {
@@ -77,12 +85,13 @@ function arrowLine(
   message: Transmission,
   { atUs, event }: TraceEvent,
   names: readonly string[],
+  ui: Styled,
 ): SequenceLine[] {
   const { from, to, packet } = message;
   if (!names.includes(from) || !names.includes(to)) return [];
   const lost = event.type === 'Lost';
   const arrow = lost ? '-x' : isReply(packet) ? '-->>' : '->>';
-  const line = `${from}${arrow}${to}: ${escapeText(messageParts(packet).noun)}${lost ? ', lost' : ''}`;
+  const line = `${from}${arrow}${to}: ${escapeText(withNames(ui, messageParts(packet).noun))}${lost ? ', lost' : ''}`;
   return [{ line, atUs, isRoutine: isHeartbeat(message) }];
 }
 
@@ -91,23 +100,29 @@ function noteLine(
   names: readonly string[],
   all: string,
   lookup: EventLookup,
+  ui: Styled,
 ): SequenceLine[] {
   const { atUs, event: details } = event;
   if (levelOf(details) !== 'story' || SKIPPED_EVENTS.has(details.type)) return [];
-  const actor = nameOf(details);
+  const actor = actorOf(details);
   const over = actor !== null && names.includes(actor) ? actor : all;
   return [
     {
-      line: `Note over ${over}: ${escapeText(`${time(atUs)} · ${describeEvent(event, lookup).what}`)}`,
+      line: `Note over ${over}: ${escapeText(`${time(atUs)} · ${withNames(ui, describeEvent(event, lookup).what)}`)}`,
       atUs,
       isRoutine: null,
     },
   ];
 }
 
-function annotationLine(annotation: Annotation, names: readonly string[], all: string): SequenceLine {
+function annotationLine(
+  annotation: Annotation,
+  names: readonly string[],
+  all: string,
+  ui: Styled,
+): SequenceLine {
   const over = namesOf(annotation.target).filter((name) => names.includes(name));
-  const text = escapeText(annotationText({}, annotation, over.length > 0));
+  const text = escapeText(annotationText(ui, annotation, over.length > 0));
   return { line: `Note over ${over.join() || all}: ${text}`, atUs: annotation.fromUs, isRoutine: null };
 }
 
@@ -115,7 +130,7 @@ function annotationLine(annotation: Annotation, names: readonly string[], all: s
 const SKIPPED_EVENTS: ReadonlySet<Event['type']> = new Set(['Began', 'Invoked', 'Returned']);
 
 /** The server or client that an event is about, if there is exactly one. */
-const nameOf = (event: Event): string | null =>
+const actorOf = (event: Event): string | null =>
   'server' in event ? serverName(event.server) : 'client' in event ? clientName(event.client) : null;
 
 /** Escapes all characters that have a meaning in Mermaid or HTML. */

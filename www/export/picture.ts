@@ -1,6 +1,7 @@
 // Draws a view of the workbench for a file, and describes it, for Export and `raft picture --view`. figure.ts does that for the pictures of `show`.
 
 import { svg, type TemplateResult } from 'lit-html';
+import { nameOf, type Styled } from '../diagrams/appearance.ts';
 import { clusterDiagram } from '../diagrams/cluster/cluster.ts';
 import { drawnCount } from '../diagrams/large-clusters.ts';
 import { minLogsHeight } from '../diagrams/logs/layout.ts';
@@ -76,6 +77,7 @@ function drawTerms({ frame, ui, session }: PictureData): TemplateResult {
       commandsUs: commandTimes(session.scenario()),
       violationsUs: frame.violations.map(({ atUs }) => atUs),
     },
+    { appearance: ui.appearance },
   );
   return svg`<svg class="picture time-lanes run-timeline" width=${width} height=${Math.max(height, rows.height)}>${drawn}</svg>`;
 }
@@ -95,7 +97,7 @@ export function sizesOf(size: Ui['size'], frame: Frame): Ui['size'] {
   };
 }
 
-interface Shown {
+interface Shown extends Styled {
   readonly window: Ui['window'];
   readonly reads: { readonly table: ReadTable | null; readonly running: boolean };
   readonly fingerprint: string;
@@ -110,7 +112,7 @@ export function describePicture(
   const view = EXPORTED_VIEWS[source];
   const when = view.range?.(shown) ?? time(atUs);
   const roles = servers
-    .map(({ id, up, role, term }) => `${id}: ${up ? role : 'down'}, term ${term}`)
+    .map(({ id, up, role, term }) => `${nameOf(shown, id)}: ${up ? role : 'down'}, term ${term}`)
     .join('; ');
   return {
     title: `${view.title}${title === '' ? '' : `: ${title}`}`,

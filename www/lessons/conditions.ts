@@ -6,6 +6,7 @@ import { settingValue } from '../engine/settings.ts';
 import { hasMajority } from '../explain/quorum.ts';
 import type { Frame, ServerFrame } from '../generated/engine.ts';
 import { EXPECTATIONS } from '../generated/language.ts';
+import { type ServerNames, withServerIds } from '../scenario/server-names.ts';
 import { hasContent } from './lines.ts';
 import type { ReaderMove } from './move.ts';
 import type { Since } from './since.ts';
@@ -242,8 +243,8 @@ const clientCondition =
       : session.holds(`${id} ${result}`);
 
 /** Parses a condition: one or more clauses joined by `and`. Throws an error message if it is wrong. */
-export function parseCondition(text: string): ParsedCondition {
-  const clauses = text.split(' and ').map(parseClause);
+export function parseCondition(text: string, names: ServerNames = []): ParsedCondition {
+  const clauses = text.split(' and ').map((clause) => parseClause(withIds(clause, names)));
   return {
     holds: (context) => clauses.every(({ holds }) => holds(context)),
     needsLogs: clauses.some((clause) => clause.needsLogs),
@@ -251,6 +252,10 @@ export function parseCondition(text: string): ParsedCondition {
     needsClock: clauses.some((clause) => clause.needsClock),
   };
 }
+
+/** Only the words after `on` or `voters` are servers. The engine reads the names in expectations itself. */
+const withIds = (clause: string, names: ServerNames): string =>
+  clause.replace(/(?<=(?:^| )(?:on|voters) ).*/, (servers) => withServerIds(servers, names));
 
 function parseClause(text: string): Clause {
   const words = text.trim().split(/ +/);

@@ -1,6 +1,7 @@
 // How the fields of a figure are written. What only the run can tell, such as whether a command is valid, is checked when the figure opens.
 
 import { wordsOf } from '../diagrams/show.ts';
+import { serverId } from '../scenario/server-names.ts';
 import { type Format, withRangeDots } from './formats.ts';
 
 /** The diagrams have room for a name of this many characters. */
@@ -78,7 +79,12 @@ export const LABELS: Format<Texts> = {
 export const NAMES: Format<Texts> = {
   ...TEXTS_IN_YAML,
   expected: `up to ${MAX_TEXTS} names of at most ${LONGEST_NAME} characters, such as “A, B, C” or “S1=leader, C1=client”`,
-  read: (text) => readTexts(text, LONGEST_NAME, (i) => `S${i + 1}`),
+  read(text, names = []) {
+    const texts = readTexts(text, LONGEST_NAME, (i) => `S${i + 1}`);
+    return (
+      texts && Object.fromEntries(Object.entries(texts).map(([key, name]) => [serverId(key, names), name]))
+    );
+  },
   write(names) {
     const isInOrder = Object.keys(names).every((id, i) => id === `S${i + 1}`);
     return isInOrder ? Object.values(names).map(escaped).join(', ') : LABELS.write(names);
@@ -150,14 +156,18 @@ export interface SliderRange {
   readonly to: string;
 }
 
+/** A single `max` is the slider's own word, even if a server has that name. */
+const SLIDER_RANGE = /^([a-z-]+)(?: (\S+))??( max)?\s+(\S{1,20}) ?\.\. ?(\S{1,20})$/;
+
 export const SLIDER: Format<SliderRange> = {
   ...LABELLED_IN_YAML,
   expected: 'a numeric setting and a range, such as “election-timeout 20ms..600ms” or “Size: servers 3..9”',
-  read(text) {
+  read(text, names = []) {
     const [, label, range = ''] = /^(?:(.{1,80})(?:: |：))?(.*)$/s.exec(text.trim()) ?? [];
-    const [, setting, max, from, to] =
-      /^([a-z-]+(?: S\d+)?)( max)?\s+(\S{1,20}) ?\.\. ?(\S{1,20})$/.exec(withRangeDots(range.trim())) ?? [];
-    if (!setting || !from || !to) return undefined;
+    const [, name, word, max, from, to] = SLIDER_RANGE.exec(withRangeDots(range.trim())) ?? [];
+    const server = word && serverId(word, names);
+    if (!name || !from || !to || (server && !/^S\d+$/.test(server))) return undefined;
+    const setting = server ? `${name} ${server}` : name;
     return { ...(label && { label }), setting, ...(max && { isMax: true }), from, to };
   },
   write: ({ label, setting, isMax, from, to }) =>
@@ -170,8 +180,10 @@ export const HIDE: Format<readonly string[]> = {
   expected: `any of ${PARTS.join(', ')}, or single servers and clients, such as S3 or C1`,
   words: PARTS,
   separator: ' ',
-  read(text) {
-    const words = [...new Set(wordsOf(text))];
+  read(text, names = []) {
+    const words = [
+      ...new Set(wordsOf(text).map((word) => (PARTS.includes(word) ? word : serverId(word, names)))),
+    ];
     const isPart = (word: string) => PARTS.includes(word) || /^[SC][1-9]\d{0,2}$/.test(word);
     return words.every(isPart) ? words : undefined;
   },

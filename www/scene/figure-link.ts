@@ -1,6 +1,7 @@
 // Converts between a figure's text and its link. A link has no comments, so it carries the `#|` lines as fields.
 
-import { editScenario, parseScenario } from '../engine/engine.ts';
+import { editScenario, isRefusal, parseScenario } from '../engine/engine.ts';
+import { likelyNames, type ServerNames } from '../scenario/server-names.ts';
 import { asFigureText, withFields } from './edit-figure-text.ts';
 import { FIELDS } from './fields.ts';
 import { readFigureText } from './figure-text.ts';
@@ -32,16 +33,31 @@ const TEXT_FIELDS = [
 /** The text of a figure whose fields come from a link or from attributes. Invalid fields are left out. */
 export function figureTextOf(scenario: string, fields: SceneText): string {
   const valid = new Map<string, string>();
+  const names = likelyNames(scenario);
   for (const { name, format } of TEXT_FIELDS) {
     const value = fields.get(name);
-    if (value !== undefined && format.read(value) !== undefined) valid.set(name, value);
+    if (value !== undefined && format.read(value, names) !== undefined) valid.set(name, value);
   }
   return asFigureText(scenario, valid);
 }
 
+/** A text that the engine refuses has none. */
+export function serverNamesIn(text: string): ServerNames {
+  if (likelyNames(text).length === 0) return []; // most texts, which need not be parsed
+  try {
+    return parseScenario(text).names;
+  } catch (thrown) {
+    if (isRefusal(thrown)) return [];
+    throw thrown;
+  }
+}
+
 /** What the `#|` lines of a text state. Like an element, a figure plays only if it says so. */
 export function figureSceneOf(text: string): StatedScene {
-  const { stated } = readScene(new Map([...readFigureText(text).fields, ['figure', '']]));
+  const { stated } = readScene(
+    new Map([...readFigureText(text).fields, ['figure', '']]),
+    serverNamesIn(text),
+  );
   return withEndOf({ playing: false, ...stated }, () => parseScenario(text).endUs);
 }
 

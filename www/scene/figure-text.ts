@@ -1,5 +1,6 @@
 // A figure as one text: a scenario whose `#| field: value` lines say what is shown. To the engine, these lines are comments.
 
+import { likelyNames, type ServerNames } from '../scenario/server-names.ts';
 import { type FieldEntry, fieldEntries } from './field-entries.ts';
 import { FIELDS, type Field } from './fields.ts';
 import { FLAG } from './formats.ts';
@@ -27,8 +28,9 @@ export function readFigureText(text: string): FigureText {
   const fields = new Map<string, string>();
   const errors: FieldLineError[] = [];
   const entries = fieldEntries(text.split('\n'));
+  const names = entries.length > 0 ? likelyNames(text) : [];
   for (const entry of entries) {
-    const message = addField(fields, entry);
+    const message = addField(fields, entry, names);
     if (message) errors.push({ line: entry.line, message });
   }
   if (FLAG.read(fields.get('figure') ?? '') === false)
@@ -46,6 +48,7 @@ export function textFields(text: string): Map<string, string> {
 function addField(
   fields: Map<string, string>,
   { name, field, hasColon, value, below }: FieldEntry,
+  names: ServerNames,
 ): string | null {
   if (!field) {
     const meant = hasColon || value === '' ? nearMiss(name) : undefined;
@@ -53,9 +56,9 @@ function addField(
   }
   const isFlag = field.format === FLAG;
   if (!hasColon && !(isFlag && value === '')) return `Expected a colon after “${name}”.`;
-  let text = yamlValue(field.format, value, below);
+  let text = yamlValue(field.format, value, below, names);
   // Indented lines that do not fit may be comments. They only get a warning.
-  if (text === undefined) text = yamlValue(field.format, value);
+  if (text === undefined) text = yamlValue(field.format, value, [], names);
   if (text === undefined) return whatItTakes(field);
   if (text === null) {
     fields.delete(name);
@@ -63,7 +66,7 @@ function addField(
   }
   const before = LIST_FIELDS.includes(name) ? fields.get(name) : undefined;
   const whole = before === undefined ? text : `${before}\n${text}`;
-  if (field.format.read(whole) === undefined) return whatItTakes(field);
+  if (field.format.read(whole, names) === undefined) return whatItTakes(field);
   fields.set(name, whole);
   return null;
 }

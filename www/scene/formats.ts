@@ -7,6 +7,7 @@ import type { Fork } from '../engine/engine.ts';
 import type { ReadQuestion } from '../explain/read-reasons.ts';
 import type { Cell } from '../generated/outlook.ts';
 import { PICTURE_LIST } from '../generated/picture-words.ts';
+import { type ServerNames, serverId } from '../scenario/server-names.ts';
 import { nearestSpeed, SPEEDS } from './speed.ts';
 
 export interface Format<Value> {
@@ -22,8 +23,8 @@ export interface Format<Value> {
   item?(text: string, key?: string): string;
   /** Whether it can contain an author's words, in which `#` starts no comment. */
   readonly hasFreeText?: boolean;
-  /** Returns `undefined` if the text is invalid. */
-  read(text: string): Value | undefined;
+  /** Returns `undefined` if the text is invalid. `names` can stand for servers, but a value always has `S1`. */
+  read(text: string, names?: ServerNames): Value | undefined;
   write(value: Value): string;
 }
 
@@ -41,7 +42,7 @@ export function listOf<Item>(item: Format<Item>): Format<readonly Item[]> {
     expected: item.expected,
     separator: '_',
     read(text) {
-      const items = [...new Set(text.split(/_|[,，、;；] ?/))].map(item.read);
+      const items = [...new Set(text.split(/_|[,，、;；] ?/))].map((one) => item.read(one));
       return items.every((one) => one !== undefined) ? items : undefined;
     },
     write: (items) => items.map(item.write).join('_'),
@@ -108,7 +109,9 @@ export const CLIP: Format<Ui['window']> = {
   expected: 'a range such as 100ms..500ms',
   separator: '..',
   read(text) {
-    const [fromUs, toUs, ...rest] = withRangeDots(text).split('..').map(TIME.read);
+    const [fromUs, toUs, ...rest] = withRangeDots(text)
+      .split('..')
+      .map((one) => TIME.read(one));
     if (fromUs === undefined || toUs === undefined || toUs <= fromUs || rest.length > 0) return undefined;
     return { fromUs, toUs };
   },
@@ -142,18 +145,31 @@ export const PICTURES: Format<readonly Picture[]> = {
   write: (pictures) => pictures.join(' '),
 };
 
+/** Two names of 16 characters, even if each character is a surrogate pair. */
+const LONGEST_LINK = 65;
+
+/** A name can contain a dash, so each dash of a link is tried. */
+function readLink(text: string, names: ServerNames): Selection | undefined {
+  for (const { index } of text.matchAll(/-/g)) {
+    const [from, to] = [serverId(text.slice(0, index), names), serverId(text.slice(index + 1), names)];
+    if (/^[SC]\d+$/.test(from) && /^[SC]\d+$/.test(to)) return { type: 'link', from, to };
+  }
+  return undefined;
+}
+
 export const SELECTION: Format<Selection> = {
   expected: 'something in this run, such as S2, or S2.3 for an entry',
-  read(text) {
-    const [name = '', first = '', second = ''] = text.split(/[.-]/);
-    if (/^S\d+$/.test(text)) return { type: 'server', id: name };
-    if (/^C\d+$/.test(text)) return { type: 'client', id: name };
-    if (/^S\d+\.[1-9]\d{0,8}$/.test(text)) return { type: 'entry', server: name, index: Number(first) };
-    if (/^[SC]\d+-[SC]\d+$/.test(text)) return { type: 'link', from: name, to: first };
+  read(text, names = []) {
+    const [word = '', first, second] = text.split('.');
     if (/^event\.\d{1,9}$/.test(text)) return { type: 'event', seq: Number(first) };
     if (/^message(\.\d{1,9}){2}$/.test(text))
       return { type: 'message', id: Number(first), seq: Number(second) };
-    return undefined;
+    const id = serverId(word, names);
+    const withId = id + text.slice(word.length);
+    if (/^S\d+$/.test(withId)) return { type: 'server', id };
+    if (/^C\d+$/.test(withId)) return { type: 'client', id };
+    if (/^S\d+\.[1-9]\d{0,8}$/.test(withId)) return { type: 'entry', server: id, index: Number(first) };
+    return text.length > LONGEST_LINK ? undefined : readLink(text, names);
   },
   write(selection) {
     switch (selection.type) {
@@ -185,9 +201,11 @@ export const CELL: Format<Cell> = {
 export const READ: Format<Partial<ReadQuestion>> = {
   expected: 'a client, a server and a key, such as C1.S3.x',
   separator: '.',
-  read(text) {
-    const [, client, server, key] = /^(C\d+)(?:\.(S\d+)(?:\.(.+))?)?$/.exec(text) ?? [];
-    return client === undefined ? undefined : { client, ...(server && { server }), ...(key && { key }) };
+  read(text, names = []) {
+    const [, client, word, key] = /^(C\d+)(?:\.([^.]+)(?:\.(.+))?)?$/.exec(text) ?? [];
+    const server = word && serverId(word, names);
+    if (client === undefined || (server && !/^S\d+$/.test(server))) return undefined;
+    return { client, ...(server && { server }), ...(key && { key }) };
   },
   write: ({ client = 'C1', server, key }) => [client, server, key].filter(Boolean).join('.'),
 };

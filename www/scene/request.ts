@@ -1,6 +1,7 @@
 // Translates the URLs and attributes of all releases into a scene.
 
 import { unescaped } from '../scenario/link-escapes.ts';
+import type { ServerNames } from '../scenario/server-names.ts';
 import { FLAG } from './formats.ts';
 import {
   ALL_FIELDS,
@@ -19,6 +20,8 @@ export interface SceneRequest {
   readonly attributes?: SceneText;
   /** What stays as it is, unless the URL or an attribute says otherwise. */
   readonly kept?: Partial<Scene>;
+  /** Those of the scenario, as far as they are known. */
+  readonly names?: ServerNames;
 }
 
 /** An embedded stage only plays, unless its page asks for more. Other views have their time controls in place of the stage's. */
@@ -36,14 +39,14 @@ export function controlsFor(attributes: SceneText, isEmbedded: boolean): Scene['
  * change the moment, or make an element play.
  */
 export function requestedScene(
-  { attributes = new Map(), kept }: SceneRequest,
+  { attributes = new Map(), kept, names }: SceneRequest,
   isEmbedded: boolean,
   inUrl: SceneText,
   inText: SceneText = new Map(),
 ): StatedScene {
   const linked = readScene(inUrl).stated;
   const own = readScene(new Map([...inText, ...attributes])).stated;
-  const { stated } = readScene(new Map([...inText, ...attributes, ...inUrl]));
+  const { stated } = readScene(new Map([...inText, ...attributes, ...inUrl]), names);
   let controls = controlsFor(attributes, isEmbedded);
   // The link or the file of a figure can choose the controls of an embed, but not those of the playground's own page.
   if (isEmbedded && !attributes.has('controls')) controls = stated.controls ?? controls;

@@ -1,6 +1,7 @@
 // The scene: one value that says what is shown of a run. Its types, its defaults and its text form all follow from the table in fields.ts.
 
 import { readPictures } from '../diagrams/show.ts';
+import type { ServerNames } from '../scenario/server-names.ts';
 import { FIELDS, type Field, type PANES } from './fields.ts';
 import { AT_END } from './formats.ts';
 
@@ -137,15 +138,18 @@ export function withoutDefaults(scene: Scene, implied: Partial<Scene>): StatedSc
   return stated;
 }
 
-/** Reads the fields. One that is damaged is left out and reported; unknown names are ignored. */
-export function readScene(text: SceneText): { stated: StatedScene; damaged: Field<unknown>[] } {
+/** Reads the fields. One that is damaged is left out and reported; unknown fields are ignored. `names` are those of the scenario. */
+export function readScene(
+  text: SceneText,
+  names: ServerNames = [],
+): { stated: StatedScene; damaged: Field<unknown>[] } {
   const damaged: Field<unknown>[] = [];
   function read<Name extends Section>(section: Name): Partial<Values<Name>> {
     const values: Record<string, unknown> = {};
     for (const [key, field] of rowsOf(section)) {
       const written = text.get(field.name);
       if (written === undefined) continue;
-      const value = field.format.read(written);
+      const value = field.format.read(written, names);
       if (value === undefined) damaged.push(field);
       else values[key] = value;
     }

@@ -1,6 +1,7 @@
 // `#|` lines look like YAML, so authors write YAML. This file turns its scalars, lists and maps into the text that an attribute would have.
 // A YAML library cannot do it: it would refuse `buttons: Crash: crash leader`, and cut `caption: Step #2` short.
 
+import type { ServerNames } from '../scenario/server-names.ts';
 import { FLAG, type Format } from './formats.ts';
 
 export const BLOCK_SCALAR = /^[|>][+\d-]{0,2}(?:\s+#.*)?$/;
@@ -25,10 +26,11 @@ export function yamlValue(
   format: Format<unknown>,
   first: string,
   below: readonly string[] = [],
+  names: ServerNames = [],
 ): string | null | undefined {
   if (below.length === 0 && /^(?:~|null)$/.test(withoutComment(first))) return null;
   for (const text of readings(format, first, below)) {
-    if (format.read(text) !== undefined) return text;
+    if (format.read(text, names) !== undefined) return text;
     if (!ON.test(text) && !OFF.test(text)) continue;
     if (format === FLAG) return String(ON.test(text));
     if (format.choices?.includes('none')) return ON.test(text) ? null : 'none';

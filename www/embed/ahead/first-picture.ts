@@ -1,9 +1,11 @@
 // Entry point of `raft-playground/first-picture`: draws a figure while its page is built.
 
 import { html, nothing } from 'lit-html';
+import { engine } from '../../engine/engine.ts';
 import { escapeXml } from '../../export/svg.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../../scenario/catalog.ts';
 import { FIELDS } from '../../scene/fields.ts';
+import { serverNamesIn } from '../../scene/figure-link.ts';
 import { lineErrorsText, readFigureText, textFields } from '../../scene/figure-text.ts';
 import { isFigure, readScene, type StatedScene, withDefaults } from '../../scene/scene.ts';
 import { ARTICLE_HEIGHT } from '../../state/layout.ts';
@@ -29,11 +31,13 @@ export async function firstPicture(options: FirstPictureOptions = {}): Promise<s
   const atUs = FIELDS.common.atUs.format.read(at);
   if (atUs === undefined) throw new Error(`“at” must be a time such as 600ms, not “${at}”.`);
   const fields = Object.entries(options).filter(([, value]) => value !== undefined && value !== false);
+  await engine();
   const { stated: given, damaged } = readScene(
     new Map([
       ...textFields(text),
       ...fields.map(([name, value]) => [name, value === true ? '' : String(value)] as const),
     ]),
+    serverNamesIn(text),
   );
   const { errors } = readFigureText(text);
   if (errors.length > 0) throw new Error(lineErrorsText(errors));

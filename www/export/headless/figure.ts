@@ -51,7 +51,7 @@ export function plannedFigure(
   fields: Readonly<Record<string, string>>,
   painters: Painters | null,
 ): PlannedFigure {
-  const { stated, damaged } = readScene(new Map(Object.entries(fields)));
+  const { stated, damaged } = readScene(new Map(Object.entries(fields)), session.scenario().names);
   if (damaged.length > 0) throw new Error(damaged.map(invalidField).join(' '));
   const scene = withDefaults({
     narration: 'auto',

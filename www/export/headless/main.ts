@@ -62,7 +62,7 @@ class HeadlessCanvas implements Canvas {
 export function draw(ask: Ask, request: string): string {
   const { view, theme, window, width, height, marksMoment, scene = {}, chart }: Request = JSON.parse(request);
   const session = connect(ask);
-  const { stated } = readScene(new Map(Object.entries(scene)));
+  const { stated } = readScene(new Map(Object.entries(scene)), session.scenario().names);
   const renderer = new CaptionRenderer(theme, new HeadlessCanvas(), stated);
   const frame = session.frame(1, 0);
   const sizes = sizesFor(frame, width, height);
@@ -86,6 +86,7 @@ export function draw(ask: Ask, request: string): string {
     window,
     reads: { table: reads, running: false },
     fingerprint: session.fingerprint(),
+    appearance,
   });
   if (template === null) throw new Error('There is nothing to draw.');
   return renderer.picture(template, texts, marksMoment ? [] : MOMENT);

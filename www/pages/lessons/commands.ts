@@ -7,6 +7,7 @@ import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import type { ConditionContext } from '../../lessons/conditions.ts';
 import type { TaskButton } from '../../lessons/lesson.ts';
 import type { OfferedCommand } from '../../lessons/progress.ts';
+import { type ServerNames, withServerIds } from '../../scenario/server-names.ts';
 
 /** The commands that a task offers at this moment, in order. Before the moment at which its step began, there is no context, and only replays are possible. */
 export const offeredCommands = (
@@ -47,7 +48,7 @@ export class TaskHelper {
 export const PLACEHOLDERS = /\b(LEADER|DEPOSED|OLDEST|FOLLOWERS|FOLLOWER|DOWN|CLIENT|PAIR)\b/g;
 
 /** Replaces the words in capitals. Returns `null` if the cluster has nothing that one of them stands for. */
-export function withNames(text: string, frame: Frame): string | null {
+export function withNames(text: string, frame: Frame, serverNames: ServerNames = []): string | null {
   const followers = followersOf(frame);
   const client = frame.clients.find(({ current }) => current === null) ?? frame.clients[0];
   const { key, value } = suggestWrite(frame);
@@ -70,16 +71,16 @@ export function withNames(text: string, frame: Frame): string | null {
   return isComplete
     ? named
         .split('\n')
-        .map((line) => withOthers(line, named, frame))
+        .map((line) => withOthers(line, named, frame, serverNames))
         .join('\n')
     : null;
 }
 
 /** `OTHERS` are the servers that its line does not name. If that line names none, the other lines of the text count. */
-function withOthers(line: string, text: string, { servers }: Frame): string {
+function withOthers(line: string, text: string, { servers }: Frame, names: ServerNames): string {
   return line.replace(/\bOTHERS\b/g, () => {
-    const own = rangesIn(line);
-    const ranges = own.length > 0 ? own : rangesIn(text);
+    const own = rangesIn(withServerIds(line, names));
+    const ranges = own.length > 0 ? own : rangesIn(withServerIds(text, names));
     const isNamed = (n: number) => ranges.some(([first, last]) => first <= n && n <= last);
     return joined(servers.filter(({ id }) => !isNamed(serverNumber(id)))) ?? '';
   });

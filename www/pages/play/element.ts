@@ -151,8 +151,8 @@ export class RaftPlayground extends HTMLElement {
 
   attributeChangedCallback(name: string, before: string | null, value: string | null): void {
     if (this.#effects === null) return; // loading reads all attributes
-    const hasErrors =
-      this.state.problem?.type === 'fieldsInvalid' || invalidAttributes(sceneAttributes(this)) !== '';
+    const invalid = invalidAttributes(sceneAttributes(this), this.state.written.opened.names);
+    const hasErrors = this.state.problem?.type === 'fieldsInvalid' || invalid !== '';
     if (isLiveField(name) && !hasErrors) void this.#changeField(name);
     else if (before !== value) this.reopen();
   }

@@ -9,8 +9,9 @@ import { DEFAULT_SCENARIO, loadedText, scenarioText } from '../../scenario/catal
 import { fetchText } from '../../scenario/fetch-text.ts';
 import { LONGEST_TEXT } from '../../scenario/link-compression.ts';
 import { FIRST_RELEASE, isRunOf, type LinkNotes, openLink, titleSourceOf } from '../../scenario/links.ts';
+import type { ServerNames } from '../../scenario/server-names.ts';
 import { FIELDS, type Field } from '../../scene/fields.ts';
-import { figureTextOf } from '../../scene/figure-link.ts';
+import { figureTextOf, serverNamesIn } from '../../scene/figure-link.ts';
 import { lineErrorsText, readFigureText, textFields } from '../../scene/figure-text.ts';
 import { requestedScene, type SceneRequest } from '../../scene/request.ts';
 import {
@@ -87,7 +88,8 @@ export class LinkOpener {
       const { isEmbedded } = this.#store.state;
       const inText = textFields(text ?? '');
       const attributes = new Map([...inText, ...(opening.attributes ?? [])]);
-      const stated = requestedScene(opening, isEmbedded, fields, inText);
+      const names = text === undefined ? this.#store.state.written.opened.names : serverNamesIn(text);
+      const stated = requestedScene({ ...opening, names }, isEmbedded, fields, inText);
       const isLink = url.fragment !== '';
       const isLost = text === undefined && found.problem !== undefined;
       // An unreadable link must not cost the reader their run.
@@ -103,9 +105,12 @@ export class LinkOpener {
       }
       const missing = opens ? await this.#restore(stated, text, isCurrent) : [];
       if (!isCurrent()) return;
-      const damaged = [...readScene(fields).damaged, ...missing.filter((field) => fields.has(field.name))];
+      const damaged = [
+        ...readScene(fields, names).damaged,
+        ...missing.filter((field) => fields.has(field.name)),
+      ];
       const invalid =
-        `${lineErrorsText(readFigureText(text ?? '').errors)} ${invalidAttributes(attributes)}`.trim();
+        `${lineErrorsText(readFigureText(text ?? '').errors)} ${invalidAttributes(attributes, names)}`.trim();
       if (found.problem) apply(problem(found.problem));
       else if (invalid !== '') apply(problem({ type: 'fieldsInvalid', reason: invalid }));
       else if (damaged.length > 0) apply(problem({ type: 'fieldsDamaged', fields: damaged }));
@@ -273,8 +278,8 @@ export function figureFields(
 }
 
 /** The message about a figure's invalid attributes. Other elements ignore theirs, as HTML does. */
-export function invalidAttributes(attributes: SceneText): string {
-  const { stated, damaged } = readScene(attributes);
+export function invalidAttributes(attributes: SceneText, names: ServerNames): string {
+  const { stated, damaged } = readScene(attributes, names);
   return attributes.has('show') || hasAuthor(withDefaults(stated)) ? damaged.map(invalidField).join(' ') : '';
 }
 

@@ -22,7 +22,7 @@ export function changeField(store: Store, element: Element, name: string): void 
   if (key === undefined) return;
   const attributes = sceneAttributes(element);
   const controls = controlsFor(attributes, store.state.isEmbedded);
-  const { stated } = readScene(attributes);
+  const { stated } = readScene(attributes, store.state.written.opened.names);
   const scene = withDefaults(stated);
   const { view, editing, tab, sheet } = scene;
   const wasFigure = isFigure(store.state.scene);

@@ -5,6 +5,7 @@ import { PARTS } from '../../panels/on-demand.ts';
 import { LAYOUTS } from '../../panels/page.ts';
 import { preloadScenario } from '../../scenario/catalog.ts';
 import { prefetchText } from '../../scenario/fetch-text.ts';
+import { likelyNames } from '../../scenario/server-names.ts';
 import { textFields } from '../../scene/figure-text.ts';
 import { expectedScene } from '../../scene/request.ts';
 import { type PageScreen, screenOf } from '../../scene/screen.ts';
@@ -27,7 +28,10 @@ export async function loadForOpening(opening: Opening, isEmbedded: boolean): Pro
     if ('name' in source) preloadScenario(source.name);
     if ('src' in source) text = await prefetchText(source.src);
   }
-  const scene = expectedScene({ url, attributes: new Map([...textFields(text), ...attributes]) }, isEmbedded);
+  const scene = expectedScene(
+    { url, attributes: new Map([...textFields(text), ...attributes]), names: likelyNames(text) },
+    isEmbedded,
+  );
   const screen = screenOf({ scene, isEmbedded });
   await loadForFirstPicture(screen);
   if (!screen.controllers.includes('figure')) return;

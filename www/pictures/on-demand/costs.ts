@@ -1,6 +1,7 @@
 // What a commit costs: the round trip from the leader to each follower that votes, and what the cluster has achieved.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { isHidden, nameOf, type Styled } from '../../diagrams/appearance.ts';
 import { settingValue } from '../../engine/settings.ts';
 import { duration } from '../../explain/format.ts';
 import { leaderOf } from '../../explain/quorum.ts';
@@ -17,32 +18,32 @@ export default {
   button: null,
   styles: '',
   paint: 'table',
-  onStage: ({ viewModel }) => costs(viewModel.frame),
+  onStage: ({ viewModel }) => costs(viewModel.frame, viewModel.ui),
 } satisfies PictureDefinition;
 
-function costs(frame: Frame): TemplateResult {
+function costs(frame: Frame, ui: Styled): TemplateResult {
   const leader = leaderOf(frame);
   if (!leader) return html`<div class="lesson-costs"><p>There is no leader.</p></div>`;
-  const followers = leader.configuration.voters.filter((id) => id !== leader.id);
+  const followers = leader.configuration.voters.filter((id) => id !== leader.id && !isHidden(ui, id));
   return html`<div class="lesson-costs">
     <table>
-      <caption>Round trip from ${leader.id}</caption>
-      <tbody>${followers.map((id) => roundTrip(frame, leader, id))}</tbody>
+      <caption>Round trip from ${nameOf(ui, leader.id)}</caption>
+      <tbody>${followers.map((id) => roundTrip(frame, leader, id, ui))}</tbody>
     </table>
-    <dl>${lastWrite(frame)}<div><dt>Committed entries</dt><dd>${leader.commitIndex}</dd></div></dl>
+    <dl>${lastWrite(frame, ui)}<div><dt>Committed entries</dt><dd>${leader.commitIndex}</dd></div></dl>
   </div>`;
 }
 
-function roundTrip({ settings }: Frame, leader: ServerFrame, follower: string): TemplateResult {
+function roundTrip({ settings }: Frame, leader: ServerFrame, follower: string, ui: Styled): TemplateResult {
   const way = (from: string, to: string) => settingValue(settings, 'latency', { from, to }).maxUs;
   const us = way(leader.id, follower) + way(follower, leader.id);
-  return html`<tr><th scope="row">${follower}</th>
+  return html`<tr><th scope="row">${nameOf(ui, follower)}</th>
     <td><span class="length" .style=${`--part:${Math.min(1, us / FULL_ROW_US)}`}></span>${duration(us)}</td></tr>`;
 }
 
 /** How long the first client waited for its last answer. */
-function lastWrite({ clients: [client] }: Frame): TemplateResult | typeof nothing {
+function lastWrite({ clients: [client] }: Frame, ui: Styled): TemplateResult | typeof nothing {
   const { invokedUs = 0, returnedUs = null } = client?.last ?? {};
-  if (!client || returnedUs === null) return nothing;
-  return html`<div><dt>${client.id} waited</dt><dd>${Math.round((returnedUs - invokedUs) / 1000)} ms</dd></div>`;
+  if (!client || returnedUs === null || ui.appearance?.hidden.includes(client.id)) return nothing;
+  return html`<div><dt>${nameOf(ui, client.id)} waited</dt><dd>${Math.round((returnedUs - invokedUs) / 1000)} ms</dd></div>`;
 }

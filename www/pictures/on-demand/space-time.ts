@@ -29,8 +29,8 @@ export default {
 /** Above this height, the lanes of many servers move closer together. */
 const HIGHEST = 440;
 
-function* paint(session: SessionView, scene: Scene, { range }: PaintRequest): Sliced<Painting> {
-  const start = session.frame(1, 0);
+function* paint(session: SessionView, scene: Scene, { range, appearance }: PaintRequest): Sliced<Painting> {
+  const start = appearance.shownPart(session.frame(1, 0));
   const isShort = start.scenarioEndUs !== null && areArrowsVisible(range, NARROW, start.settings);
   const clip = scene.clip || isShort ? clampWindow(range.fromUs, range.toUs) : null;
   if (clip && scene.clip) yield* simulate(session, Math.min(clip.toUs, range.toUs));

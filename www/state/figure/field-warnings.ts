@@ -47,7 +47,7 @@ export function fieldWarnings(
     const last = lastLines.get(name);
     if (last !== line && !LIST_FIELDS.includes(name))
       return `This line is ignored, because a later one sets “${name}” again.`;
-    if (yamlValue(field.format, value, below) === undefined)
+    if (yamlValue(field.format, value, below, scenario.names) === undefined)
       return `The lines below this one are ignored. ${whatItTakes(field)}`;
     const isOverridden = overrides.has(name) && overrides.get(name) !== own.get(name);
     return isOverridden ? undefined : ineffective.get(name);
@@ -56,7 +56,11 @@ export function fieldWarnings(
   const messages = lines.map(strayLine);
   for (const { line, below } of entries) messages.fill(undefined, line - 1, line + below.length);
   for (const entry of valid) messages[entry.line - 1] = warningOf(entry);
-  for (const { line, message } of annotationWarnings(lines, scenario, withDefaults(readScene(fields).stated)))
+  for (const { line, message } of annotationWarnings(
+    lines,
+    scenario,
+    withDefaults(readScene(fields, scenario.names).stated),
+  ))
     messages[line - 1] ??= message;
   return messages.flatMap((message, at) => (message ? { line: at + 1, message } : []));
 }

@@ -2,8 +2,8 @@
 
 import { isChinese } from '../../diagrams/appearance/labels.ts';
 import { PICTURE_NAMES, timeOf, traitsOf } from '../../diagrams/show.ts';
-import { hasCommand, hasSteps } from '../../engine/scenario.ts';
-import { duration } from '../../explain/format.ts';
+import { hasCommand, hasSteps, serverNames } from '../../engine/scenario.ts';
+import { duration, serverName } from '../../explain/format.ts';
 import type { Scenario } from '../../generated/engine.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import { AT_END } from '../../scene/formats.ts';
@@ -35,12 +35,13 @@ const FIGURE_ONLY = [
 
 /** A message for each such field, by its name. It can also have messages for fields that are not set. */
 export function ineffectiveFields(fields: SceneText, scenario: Scenario): Map<string, string> {
-  const scene = withDefaults(readScene(fields).stated);
+  const scene = withDefaults(readScene(fields, scenario.names).stated);
   return new Map([
     ...doubtfulTexts(scene, fields, scenario),
     ...missingParticipants(scene, scenario),
     ...doubtfulMoment(scene, fields, scenario),
     ...(isFigure(scene) ? unusedByPictures(scene, scenario) : []),
+    ...unhidden(scene, scenario),
     ...ofOtherModes(scene),
   ]);
 }
@@ -87,6 +88,25 @@ function* unusedByPictures(scene: Scene, scenario: Scenario): Iterable<FieldMess
     if (scene.playing) yield* noEffect(['playing'], 'in a figure that does not play');
   }
   if (scene.chart !== null) yield* noEffect(['show', 'at', 'clip'], 'with “chart”');
+}
+
+/** The pictures and views that are about the whole cluster, and those that have only servers. */
+const WITHOUT_SERVERS = ['compare', 'reads', 'chart', 'events', 'controls', 'scenario'];
+const WITHOUT_CLIENTS = [...WITHOUT_SERVERS, 'logs', 'terms', 'roles'];
+
+function* unhidden(scene: Scene, scenario: Scenario): Iterable<FieldMessage> {
+  const shown: readonly string[] = scene.view === 'stage' ? statedPictures(scene) : [scene.view];
+  if (shown.length === 0) return;
+  const hidden = (scene.hide ?? []).filter((word) => /^[SC]\d/.test(word));
+  for (const id of hidden) {
+    const [without, kind] = id.startsWith('S') ? [WITHOUT_SERVERS, 'server'] : [WITHOUT_CLIENTS, 'client'];
+    const name = serverNames(scenario).get(id) ?? id;
+    if (shown.every((picture) => without.includes(picture)))
+      yield ['hide', `Hiding ${name} has no effect, because “${shown[0]}” cannot leave out a ${kind}.`];
+  }
+  const all = Array.from({ length: scenario.servers }, (_, i) => serverName(i + 1));
+  if (shown.includes('space-time') && all.every((id) => hidden.includes(id)))
+    yield ['hide', '“space-time” needs a server that is not hidden, so it shows them all.'];
 }
 
 function* doubtfulMoment(scene: Scene, fields: SceneText, scenario: Scenario): Iterable<FieldMessage> {

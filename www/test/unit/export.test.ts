@@ -121,6 +121,14 @@ describe('Mermaid', () => {
     for (const line of text.trimEnd().split('\n').slice(1)) expect(line).toMatch(GRAMMAR);
   });
 
+  test('servers have their names, also one that is a keyword of Mermaid', async () => {
+    const { text } = await diagram('servers Ann loop node-3\nleader Ann\nput x=1\nnote "S1 has it"');
+    expect(text).toContain('participant S1 as Ann\n  participant S2 as loop\n  participant S3 as node-3\n');
+    const words = text.match(/: .*/g)?.join() ?? '';
+    expect(words).toContain('Ann has it');
+    expect(words).not.toMatch(/S\d/);
+  });
+
   test('a long diagram is cut, and the diagram and the page say so', async () => {
     const { text, remark } = await diagram(scenario('four-ways-to-read'));
     expect(text.match(/->>|-x/g)?.length).toBeLessThanOrEqual(MAX_MESSAGES);

@@ -84,3 +84,14 @@ test('an error marks the wrong value, or else the name', () => {
     ['clip', 'Line 5'],
   ]);
 });
+
+test('fields offer and accept the names of the servers', () => {
+  const header = 'servers Ann Bob Cy';
+  expect(labels('#| hide: ann ', header)).toEqual(expect.arrayContaining(['timers', 'Bob', 'Cy', 'C2']));
+  expect(labels('#| hide: ann ', header)).not.toContain('Ann');
+  expect(labels('#| select: ', header)).toContain('Ann');
+  expect(labels('#| slider: fsync ', header)).toEqual(['Ann', 'Bob', 'Cy']);
+  expect(labels('#| buttons: Go: crash Ann ', header)).toContain('Bob');
+  const errors = fieldErrorsIn(Text.of(['#| hide: Cy', '#| select: Dan', header]));
+  expect(errors.map(({ message }) => message)).toEqual([expect.stringContaining('Line 2')]);
+});

@@ -6,6 +6,7 @@ import { type Sliced, seekInSlices } from '../../../engine/sliced.ts';
 import type { Frame } from '../../../generated/engine.ts';
 import { type ParsedCondition, parseCondition } from '../../../lessons/conditions.ts';
 import { Since } from '../../../lessons/since.ts';
+import type { ServerNames } from '../../../scenario/server-names.ts';
 import type { SystemPreset } from '../../../scenario/system-presets.ts';
 import { FIELDS } from '../../../scene/fields.ts';
 import type { FigureButton } from '../../../scene/figure-formats.ts';
@@ -47,12 +48,14 @@ const EVENTS_PER_STEP = 1024;
 export class Buttons {
   readonly all: readonly ParsedButton[];
   readonly #start: Frame;
+  readonly #names: ServerNames;
   /** The events from the figure's start to `seq`, for conditions such as `new-leader`. */
   #read: { session: Session; seq: number; since: Since } | null = null;
 
   /** Throws a `FieldError`. */
   constructor(scene: Scene, presets: readonly SystemPreset[], session: Session) {
     this.#start = session.frame(1, ENTRIES, true);
+    this.#names = session.scenario().names;
     this.all = (scene.buttons ?? []).map((button) => {
       try {
         return this.#parse(button, scene, presets, session);
@@ -70,7 +73,7 @@ export class Buttons {
   ): ParsedButton {
     const start = this.#start;
     const [command = '', condition] = splitUnquoted(action, ' when ');
-    const when = condition === undefined ? null : parseCondition(condition);
+    const when = condition === undefined ? null : parseCondition(condition, this.#names);
     when?.holds({ session, frame: start, start, since: new Since(start) }); // the engine checks its part only now
     const lines = splitUnquoted(command, '[;；]').join('\n');
     const plain = { label, lines, when, preset: null, variation: null, reseeds: false, clip: null };
@@ -90,7 +93,7 @@ export class Buttons {
     }
     if (name !== undefined) return { ...plain, preset: presetNamed(name, presets) };
     // Who will lead or be down is not known yet, so any server stands in.
-    const example = withNames(lines.replace(/\b(LEADER|DEPOSED|DOWN)\b/g, 'FOLLOWER'), start);
+    const example = withNames(lines.replace(/\b(LEADER|DEPOSED|DOWN)\b/g, 'FOLLOWER'), start, this.#names);
     const text = baseOfCases(session.text(), scene, presets);
     if (example !== null && hasSteps(parseScenario(text))) withReadersSteps(text, example.split('\n'));
     else if (example !== null) parseCommands(session.text(), example.replace(/^\s*\+\S+/gm, ''));
@@ -121,7 +124,7 @@ export class Buttons {
       return {
         label: withNames(label, frame) ?? label.replace(PLACEHOLDERS, (word) => word.toLowerCase()),
         isShown: when?.holds({ session, frame, start: this.#start, since }) ?? true,
-        lines: lacksLeader || needed === '' ? null : withNames(needed, frame),
+        lines: lacksLeader || needed === '' ? null : withNames(needed, frame, this.#names),
         isChosen: variation
           ? sessions.every((one) => isInForce([variation], one.scenario()))
           : preset && preset.settings === chosen,
