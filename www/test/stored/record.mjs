@@ -3,6 +3,7 @@
 import 'fake-indexeddb/auto';
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { Window } from 'happy-dom';
 import { openDB } from 'idb';
 import { transformWithOxc } from 'vite';
 
@@ -12,8 +13,9 @@ const git = (/** @type {string[]} */ ...words) => execFileSync('git', words, { e
  * The release's module that mentions `key`, or `null` if it has none.
  * @param {string} commit
  * @param {string} key
+ * @param {string[]} needed Other files in `www/` that it uses.
  */
-async function moduleWith(commit, key) {
+async function moduleWith(commit, key, needed = []) {
   const grep = (/** @type {string} */ text) =>
     git('grep', '-lF', text, commit, '--', 'www', ':!www/test').trim();
   let source;
@@ -22,11 +24,12 @@ async function moduleWith(commit, key) {
   } catch {
     return null;
   }
-  for (const shared of ['shell/storage.ts', 'shell/database.ts'])
+  for (const shared of ['shell/storage.ts', 'shell/database.ts', ...needed])
     if (source.includes(shared)) source = git('show', `${commit}:www/${shared}`) + source;
   // The first releases have their storage code as private functions of the lesson runner.
   source = source
-    .replace(/^import [^;]*;/gm, '')
+    .replace(/^import (?!\{[^;]*'@codemirror)[^;]*;/gm, '')
+    .replace(/(?<=from ')@codemirror\/\w+/g, (name) => import.meta.resolve(name))
     .replace(/^function (rememberDone|storeCompleted)/m, 'export function storeCompleted');
   const { code } = await transformWithOxc(source, 'storage.ts');
   return import(`data:text/javascript,${encodeURIComponent(code)}`);
@@ -65,14 +68,62 @@ async function storePrograms(commit) {
   return undefined;
 }
 
+/** The editor runs in happy-dom. What its text pane imports only to draw is left out. */
+async function prepareEditor() {
+  const window = new Window({ url: 'http://localhost/?editor' });
+  const { document, history, location, MutationObserver } = window;
+  Object.assign(globalThis, { window, document, history, location, MutationObserver });
+  const unused = { completion: () => [], highlighting: [], lineResults: [], withoutFences: String };
+  Object.assign(globalThis, unused, { addressedPage: () => 'editor' });
+  return window;
+}
+
+/**
+ * Writes two drafts in one tab, if the release has the editor. Returns that tab's history entry.
+ * @param {string} commit
+ */
+async function storeDrafts(commit) {
+  const drafts = await moduleWith(commit, 'raft-playground.draft.', ['shell/history.ts']);
+  if (!drafts) return undefined;
+  const { TextPane } = await moduleWith(commit, 'export class TextPane', [
+    'editor/commands.ts',
+    'editor/diff.ts',
+  ]);
+  const window = await prepareEditor();
+  let ids = 0;
+  Object.assign(crypto, { getRandomValues: () => [7, ++ids] });
+  let keeper = new drafts.DraftKeeper({ text: '# Mine\nservers 甲 乙 丙\nleader 甲' });
+  const pane = new TextPane(window.document, { edited: () => keeper.save(pane.text), lineChosen() {} });
+  pane.open(keeper.text);
+  pane.insertLine(3, 'say "été" # a comment');
+  keeper.close();
+
+  Date.now = () => START + 1;
+  keeper = new drafts.DraftKeeper({ text: '# Mine\nservers A B C\nleader A' });
+  pane.replace(keeper.text);
+  pane.insertLine(3, 'not a step');
+  keeper.saveLine(pane.line);
+  keeper.flush();
+  pane.storeUndoHistory();
+  pane.destroy();
+  Date.now = () => START;
+  return window.history.state;
+}
+
+/** @param {'localStorage' | 'sessionStorage'} name */
+function emptyStorage(name) {
+  /** @type {Record<string, string>} */
+  const items = Object.create({
+    getItem: (/** @type {string} */ key) => items[key] ?? null,
+    setItem: (/** @type {string} */ key, /** @type {string} */ text) => Reflect.set(items, key, text),
+    removeItem: (/** @type {string} */ key) => Reflect.deleteProperty(items, key),
+  });
+  Object.defineProperty(globalThis, name, { value: items, configurable: true });
+  return items;
+}
+
 for (const commit of Object.values(JSON.parse(readFileSync('scripts/releases.json', 'utf8'))).flat()) {
-  const items = new Map();
-  const value = {
-    getItem: (/** @type {string} */ key) => items.get(key) ?? null,
-    setItem: items.set.bind(items),
-    removeItem: items.delete.bind(items),
-  };
-  Object.defineProperty(globalThis, 'localStorage', { value, configurable: true });
+  const [items, tabItems] = [emptyStorage('localStorage'), emptyStorage('sessionStorage')];
   globalThis.indexedDB = new IDBFactory();
 
   const lessons = await moduleWith(commit, 'lessons-done');
@@ -89,11 +140,14 @@ for (const commit of Object.values(JSON.parse(readFileSync('scripts/releases.jso
   const traces = (await (kept?.keptTraces.all?.() ?? kept?.keptTraces())) ?? [];
   for (const trace of traces) trace.content = await trace.content.text();
 
+  const editorEntry = await storeDrafts(commit);
+
   const stored = {
-    localStorage: Object.fromEntries(items),
+    localStorage: items,
     databases: await indexedDB.databases(),
     traces,
     programs,
+    ...(editorEntry && { sessionStorage: tabItems, editorEntry }),
   };
   writeFileSync(
     new URL(`${commit.slice(0, 7)}.json`, import.meta.url),

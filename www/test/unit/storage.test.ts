@@ -8,22 +8,10 @@ import { keptTraces } from '../../pages/judge/kept.ts';
 import { importResults, syncResults } from '../../pages/lessons/completed.ts';
 import { ProgramRecords } from '../../pages/write/program-records.ts';
 import { SavedPrograms } from '../../pages/write/saved-programs.ts';
+import { FakeStorage } from '../fake-storage.ts';
 
 const LEGACY = 'raft-playground.own-raft';
 const STARTER = '// starter';
-
-/** As in a browser, the items are the object's own properties. */
-class FakeStorage {
-  getItem(key: string): string | null {
-    return Reflect.get(this as object, key) ?? null;
-  }
-  setItem(key: string, text: string): void {
-    Reflect.set(this, key, text);
-  }
-  removeItem(key: string): void {
-    Reflect.deleteProperty(this, key);
-  }
-}
 
 beforeEach(() => {
   vi.stubGlobal('localStorage', new FakeStorage());
@@ -239,24 +227,27 @@ describe('earlier releases', () => {
     });
   });
 
-  test.each(['fe11f70', 'b6a24a5'])('the programs, traces and lesson results of %s open', async (commit) => {
-    const { localStorage: items, programs, traces } = storedBy(commit);
-    Object.assign(localStorage, items);
-    for (const [name, records] of Object.entries({ programs, traces })) {
-      const old = await openDB(`raft-playground.${name}`, 1, {
-        upgrade: (created) => created.createObjectStore(name, { keyPath: 'id', autoIncrement: true }),
+  test.each(['fe11f70', 'b6a24a5', '93f903e'])(
+    'the programs, traces and lesson results of %s open',
+    async (commit) => {
+      const { localStorage: items, programs, traces } = storedBy(commit);
+      Object.assign(localStorage, items);
+      for (const [name, records] of Object.entries({ programs, traces })) {
+        const old = await openDB(`raft-playground.${name}`, 1, {
+          upgrade: (created) => created.createObjectStore(name, { keyPath: 'id', autoIncrement: true }),
+        });
+        for (const record of records) await old.put(name, record);
+      }
+      const tab = await openTab();
+      expect([tab.text, tab.saved.worked]).toEqual(['function Heartbeat(me) {} // été', 7]);
+      expect(tab.names().slice(1)).toEqual(Array.from({ length: 110 }, (_, n) => `// v${109 - n}`));
+      expect(await keptTraces.all()).toEqual(traces);
+      expect(syncResults()).toMatchObject({
+        completed: ['01-consensus', '06-figure-8'],
+        scores: { '02-elections': { unaided: 1, questions: 2 } },
       });
-      for (const record of records) await old.put(name, record);
-    }
-    const tab = await openTab();
-    expect([tab.text, tab.saved.worked]).toEqual(['function Heartbeat(me) {} // été', 7]);
-    expect(tab.names().slice(1)).toEqual(Array.from({ length: 110 }, (_, n) => `// v${109 - n}`));
-    expect(await keptTraces.all()).toEqual(traces);
-    expect(syncResults()).toMatchObject({
-      completed: ['01-consensus', '06-figure-8'],
-      scores: { '02-elections': { unaided: 1, questions: 2 } },
-    });
-  });
+    },
+  );
 
   test('0.2.0 cannot cut the history, and its later edits are picked up', async () => {
     Object.assign(localStorage, storedBy('49f97a6').localStorage);
