@@ -155,6 +155,16 @@ const keys = () => [
     ['key', 'effect'],
     SHORTCUTS.map(([label, effect]) => [`<kbd>${label}</kbd>`, effect]),
   ),
+  '## In a scenario’s text',
+  table(
+    ['key', 'on macOS', 'effect'],
+    [
+      ['<kbd>Ctrl Space</kbd>', '<kbd>Ctrl Space</kbd>', 'Show completions'],
+      ['<kbd>Ctrl Enter</kbd>', '<kbd>⌘ Enter</kbd>', 'Play to the cursor’s line'],
+      ['<kbd>Shift Alt F</kbd>', '<kbd>⇧ ⌘ F</kbd>', 'Format the text'],
+      ['<kbd>Esc</kbd>', '<kbd>Esc</kbd>', 'Leave the text'],
+    ],
+  ),
 ];
 
 test.each(Object.entries({ flags, json, presets, rules, keys }))(

@@ -1,7 +1,7 @@
 // The CodeMirror commands that the workbench and the page *Editor* share.
 
 import type { ChangeSpec, EditorState, StateEffect, Text } from '@codemirror/state';
-import type { EditorView } from '@codemirror/view';
+import type { EditorView, KeyBinding } from '@codemirror/view';
 import { formatScenario } from '../engine/engine.ts';
 import type { ParseErrorFrame } from '../generated/engine.ts';
 import { setErrors } from './decorations.ts';
@@ -30,12 +30,15 @@ export const changesOf = (doc: Text, hunks: readonly Hunk[]): ChangeSpec[] =>
   });
 
 /** Writes the text in its canonical spelling, as a change of the reader. */
-export function formatText(view: EditorView): boolean {
+function formatText(view: EditorView): boolean {
   const { doc } = view.state;
   const hunks = diffLines(doc.toString().split('\n'), formatted(doc.toString()).split('\n'));
   if (hunks.length > 0) view.dispatch({ changes: changesOf(doc, hunks), userEvent: 'input.format' });
   return true;
 }
+
+/** On macOS, Option with a letter types a character: ⇧⌥F is Ï. */
+export const FORMAT_KEY: KeyBinding = { key: 'Shift-Alt-f', mac: 'Shift-Cmd-f', run: formatText };
 
 /** Underlines the errors. For an error at the end of a line, the word before it is underlined. */
 export function markErrors({ doc }: EditorState, errors: readonly ParseErrorFrame[]): StateEffect<unknown> {

@@ -110,7 +110,7 @@ const currentHelp = ({ state }: EditorView): Node[] =>
 
 const IS_MAC = /Mac|iP/.test(navigator.platform);
 const MOD = IS_MAC ? '⌘' : 'Ctrl+';
-const FORMAT = IS_MAC ? '⇧⌥F' : 'Shift+Alt+F';
+const FORMAT = IS_MAC ? '⇧⌘F' : 'Shift+Alt+F';
 const KEYS = `Ctrl+Space: completions. ${MOD}Enter: play to this line. ${FORMAT}: format. Esc: leave.`;
 
 function helpElements({ label, detail, description }: WordHelp): Node[] {

@@ -7,7 +7,7 @@
 import { history, historyKeymap, standardKeymap } from '@codemirror/commands';
 import { Annotation, EditorState, type Extension, type StateEffect, Transaction } from '@codemirror/state';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
-import { changesOf, formatText, formatted, markErrors, replaceTypedSelection } from './commands.ts';
+import { changesOf, FORMAT_KEY, formatted, markErrors, replaceTypedSelection } from './commands.ts';
 import { completion } from './completion.ts';
 import { decorations, highlightLines, setPlayhead, timeAt, timedCommands } from './decorations.ts';
 import { diffLines, mergeLines } from './diff.ts';
@@ -110,7 +110,7 @@ class EditorSession {
       fieldErrors,
       keymap.of([
         { key: 'Mod-Enter', run: (view) => this.#playTo(view) },
-        { key: 'Shift-Alt-f', run: formatText },
+        FORMAT_KEY,
         { key: 'Escape', run: (view) => leaveEditor(root, view) },
         ...historyKeymap,
         ...standardKeymap,

@@ -6,6 +6,7 @@ import { classes } from '../diagrams/selectable.ts';
 import { time } from '../explain/format.ts';
 import { shortened } from '../explain/operation-result.ts';
 import type { BranchFrame } from '../generated/engine.ts';
+import { belongsToInputMethod } from '../start/input-method.ts';
 import type { Action, Dispatch } from '../state/actions.ts';
 import { type BranchesState, MAX_BRANCH_NAME, type State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
@@ -129,6 +130,7 @@ function branchRow(
 function renameForm(id: number, name: string, dispatch: Dispatch): TemplateResult {
   const key = (event: KeyboardEvent) => {
     event.stopPropagation(); // keys typed here are not shortcuts
+    if (belongsToInputMethod(event)) return;
     if (event.key === 'Escape') {
       event.preventDefault(); // the dialog stays open
       dispatch({ type: 'branchPrompted', prompt: null });

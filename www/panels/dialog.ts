@@ -3,6 +3,7 @@
 import { html, type TemplateResult } from 'lit-html';
 import { directive } from 'lit-html/directive.js';
 import { repeat } from 'lit-html/directives/repeat.js';
+import { belongsToInputMethod } from '../start/input-method.ts';
 import { icons } from './icons.ts';
 import { Popup, type PopupOptions } from './popup.ts';
 
@@ -77,7 +78,7 @@ const behaviour = directive(Dialog);
 
 function closeOnEscapeAndBackdrop(element: HTMLElement, close: () => void): void {
   element.addEventListener('keydown', (event) => {
-    if (event.key !== 'Escape' || event.defaultPrevented || event.isComposing) return;
+    if (event.key !== 'Escape' || event.defaultPrevented || belongsToInputMethod(event)) return;
     event.preventDefault();
     close();
   });

@@ -1,5 +1,6 @@
 // The script of the manual's pages, mainly their search field. The index and its library load when the field first gets the focus.
 
+import { belongsToInputMethod } from './input-method.ts';
 import { showOwnUrl, withOwnUrl } from './own-url.ts';
 import type { ManualSearch, ManualSection } from './search-index.ts';
 
@@ -61,7 +62,7 @@ field.addEventListener('input', showResults);
 list.addEventListener('click', close); // a result on this page only scrolls
 
 area.addEventListener('keydown', async (event) => {
-  if (event.isComposing) return;
+  if (belongsToInputMethod(event)) return;
   if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
     event.preventDefault();
     const stops: HTMLElement[] = [field, ...list.querySelectorAll('a')];

@@ -28,7 +28,7 @@ import {
   placeholder,
   type ViewUpdate,
 } from '@codemirror/view';
-import { changesOf, formatText, markErrors, replaceTypedSelection } from '../../editor/commands.ts';
+import { changesOf, FORMAT_KEY, markErrors, replaceTypedSelection } from '../../editor/commands.ts';
 import { completion } from '../../editor/completion.ts';
 import { highlighting } from '../../editor/decorations.ts';
 import { diffLines } from '../../editor/diff.ts';
@@ -230,7 +230,7 @@ export class TextPane {
       completion(listener.context),
       keymap.of([
         { key: 'Mod-Enter', run: goToLine },
-        { key: 'Shift-Alt-f', run: formatText },
+        FORMAT_KEY,
         { key: 'Escape', run: leave },
         ...historyKeymap,
         ...standardKeymap,

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import type { ParseErrorFrame } from '../../generated/engine.ts';
+import { belongsToInputMethod } from '../../start/input-method.ts';
 import { type Fold, fold, lineCount, unfold } from './text.ts';
 
 /** The text in the editor. */
@@ -36,7 +37,7 @@ export function editor(
     actions.edit({ text: next === null ? value : unfold(next), folded: next });
   };
   const key = (event: KeyboardEvent) => {
-    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || belongsToInputMethod(event)) return;
     event.preventDefault();
     actions.run();
   };

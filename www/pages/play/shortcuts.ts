@@ -16,6 +16,7 @@ import { HEAL } from '../../scenario/commands.ts';
 import { VIEWS } from '../../scene/fields.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { DEFAULT_SPEED } from '../../scene/speed.ts';
+import { belongsToInputMethod } from '../../start/input-method.ts';
 import { type Action, ASK_THE_LOGS, backToQuestion, SHOW_LESSONS } from '../../state/actions.ts';
 import { stepEvidence } from '../../state/evidence.ts';
 import { isTimeHeld, lessonPhase, optionWithNumber } from '../../state/lesson.ts';
@@ -219,7 +220,7 @@ export function belongsToFocus(event: KeyboardEvent, target = event.composedPath
     (!undoes && (event.ctrlKey || event.metaKey)) ||
     event.altKey ||
     event.defaultPrevented ||
-    event.isComposing
+    belongsToInputMethod(event)
   )
     return true;
   // The previous action may have removed the focused element.

@@ -9,6 +9,7 @@ import { PageHistory } from '../../shell/history.ts';
 import { createPage, Page } from '../../shell/page.ts';
 import { keepAcrossReload, wasReloaded } from '../../shell/reload.ts';
 import type { Shared } from '../../shell/share-dialog.ts';
+import { belongsToInputMethod } from '../../start/input-method.ts';
 import { type Course, course, runnable } from './exam.ts';
 import '../../style/later-sheets.ts'; // the pictures of logs need theirs
 import { sheetOf, sheets } from '../../style/sheets.ts';
@@ -382,6 +383,7 @@ class WritePage extends Page {
 
   /** Ctrl+Enter runs the program from anywhere. The editor has its own. */
   readonly #keyPressed = (event: KeyboardEvent): void => {
+    if (belongsToInputMethod(event)) return;
     if (event.key === 'Escape' && this.#state.showsFiles) this.#dispatch({ type: 'filesToggled' });
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || event.defaultPrevented) return;
     event.preventDefault();

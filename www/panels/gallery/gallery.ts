@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { Lazy } from '../../engine/lazy.ts';
 import { screenOf } from '../../scene/screen.ts';
+import { belongsToInputMethod } from '../../start/input-method.ts';
 import type { PageProps } from '../card.ts';
 import { FEATURED, type Featured } from './featured.ts';
 import type { Result, Results } from './find.ts';
@@ -111,7 +112,7 @@ function nothingFound(props: PageProps): TemplateResult {
 /** The keys ↓ and ↑ lead from the field through all that the gallery offers. */
 function moveFocus(event: KeyboardEvent): void {
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  if (step === undefined) return;
+  if (step === undefined || belongsToInputMethod(event)) return;
   const stops = [
     ...(event.currentTarget as Element).querySelectorAll<HTMLElement>(
       'input, summary, button:not(details:not([open]) *)',

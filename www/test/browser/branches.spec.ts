@@ -30,6 +30,10 @@ test('a branch is renamed, compared with another one and deleted', async ({ page
   await expect(sheet.getByLabel('Branch name')).toBeFocused();
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('what? no leader');
+  // In Safari, these end a word of an input method.
+  for (const key of ['Escape', 'Enter'])
+    await sheet.getByLabel('Branch name').dispatchEvent('keydown', { key, keyCode: 229 });
+  await expect(sheet.getByLabel('Branch name')).toHaveValue('what? no leader');
   await page.keyboard.press('Enter');
   await expect(
     sheet.getByRole('button', { name: new RegExp(`^what\\? no leader crash ${first}`) }),

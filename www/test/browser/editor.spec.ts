@@ -159,7 +159,7 @@ test('a text in other spellings runs as it is, and a key formats it', async ({ p
   const editor = await openEditor(page);
   await runs(page);
   expect(await textOf(page)).toContain('@ 1s crash s1,S2');
-  await editor.press('Shift+Alt+F');
+  await editor.press(process.platform === 'darwin' ? 'Shift+Meta+F' : 'Shift+Alt+F');
   const formatted = 'raft 1 # typed\nservers 3\n@1000ms crash S1 S2\n@2500ms heal\n';
   await expect.poll(() => textOf(page)).toBe(formatted);
   await runs(page);
