@@ -1,24 +1,26 @@
 // The text with which the editor opens: the author's figure, with the commands that were given since, or else a new figure of the run.
 
-import { commandText, isRefusal, openSession, parseScenario } from '../../engine/engine.ts';
-import { hasSteps, identityOf, isWithoutEffect } from '../../engine/scenario.ts';
+import { commandText, editScenario, isRefusal, openSession, parseScenario } from '../../engine/engine.ts';
+import { hasSteps, identityOf, isWithoutEffect, startUsOf } from '../../engine/scenario.ts';
 import type { Scenario, TimedCommand } from '../../generated/engine.ts';
 import type { PageProps } from '../../panels/card.ts';
 import { storyUsOf } from '../../panels/share/run.ts';
 import { asFigureText } from '../../scene/edit-figure-text.ts';
+import { figureSceneOf } from '../../scene/figure-link.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
 import { isFigure, type Scene } from '../../scene/scene.ts';
 import { stagePanelOf } from '../../state/state.ts';
 import { sharedText } from '../../state/your-run.ts';
 import { changedText, clipOf, draftOf, fieldsOf, usualPictures } from './options/draft.ts';
 import { type RunSurvey, surveyRun } from './options/survey.ts';
+import { outcomeOf } from './outcome.ts';
 import { inOrder, rewritten, sentencesOf, withScript, withSentences } from './sentences.ts';
 
 export function firstText(props: PageProps): string {
   const { scene, figureText, written } = props.state;
   if (figureText && isFigure(scene)) return figureText;
   const run = sourceOf(props);
-  if (figureText) return withCommandsOf(figureText, run);
+  if (figureText) return withCommandsOf(figureText, run, scene.atUs);
   const isComplete = readFigureText(written.text).isFigure || hasSteps(parseScenario(run));
   return isComplete ? rewritten(written.text, run) : newFigure(props, run);
 }
@@ -87,39 +89,79 @@ function firstPictures(
   return { fields: { pictures: usualPictures(survey) } };
 }
 
-/** Adds the commands that were given while a figure's run was explored. The run has dropped its later lines, but the text keeps them. */
-export function withCommandsOf(text: string, run: string): string {
+/**
+ * Adds the commands that were given while a figure's run was explored, up to `seenUs`. The run has dropped its later lines, but the text
+ * keeps them. If that would give another run, the text becomes the explored run in its timed form.
+ */
+export function withCommandsOf(text: string, run: string, seenUs = 0): string {
   const [figure, explored] = [parseScenario(text), parseScenario(run)];
-  if (startOf(figure) !== startOf(explored)) return rewritten(text, run);
-  const known = new Set(figure.script.map(identityOf));
-  const added = explored.script.filter(
-    (timed) => !known.has(identityOf(timed)) && !isWithoutEffect(timed.command),
-  );
-  const last = added.at(-1);
-  if (!last) return text;
+  // The timed form of steps has settings of its own.
+  const hasOtherSettings =
+    hasSteps(figure) === hasSteps(explored) && identityOf(figure.settings) !== identityOf(explored.settings);
+  if (startOf(figure) !== startOf(explored) || hasOtherSettings) return rewritten(text, run);
+  const added = commandsOnlyIn(explored, figure);
+  if (added.length === 0) return text;
+  let merged: string | null = null;
   try {
-    if (hasSteps(figure)) return withScript(text, { steps: stepsWith(figure, added) });
-    const isPastEnd = last.atUs >= figure.endUs;
-    const kept = figure.script.filter(({ command }) => !(isPastEnd && command.type === 'end'));
-    return withClipExtended(withScript(text, { script: inOrder([...kept, ...added]) }), surveyRun(text, 0));
+    if (hasSteps(figure)) merged = withSteps(text, added, run, seenUs);
+    else merged = withTimedCommands(text, added, explored, seenUs);
   } catch (thrown) {
-    if (!isRefusal(thrown)) throw thrown;
-    return rewritten(text, run); // the new commands do not fit the old ones
+    if (!isRefusal(thrown)) throw thrown; // otherwise the new commands do not fit the old ones
   }
+  if (merged === null && hasSteps(figure) && !figureSceneOf(text).clip)
+    return withFirstClip(rewritten(text, run), startUsOf(figure));
+  return withClipExtended(merged ?? rewritten(text, run), surveyRun(text, 0));
 }
 
 const startOf = ({ protocol, servers, voters, seed, regions }: Scenario): string =>
   identityOf({ protocol, servers, voters, seed, regions });
 
-/** Each command follows the step during which it was given. Its time is 1 µs after the playhead's. */
-function stepsWith({ steps }: Scenario, added: readonly TimedCommand[]): string[] {
-  const lines = steps.map(({ text, kind, result }) => ({
-    text,
-    atUs: result && kind !== 'end' ? result.fromUs : Number.MAX_VALUE,
-  }));
-  for (const { atUs, command } of added)
-    if (command.type !== 'steer') lines.push({ text: commandText(command), atUs: atUs - 1 });
-  return lines.sort((a, b) => a.atUs - b.atUs).map(({ text }) => text);
+function commandsOnlyIn({ script }: Scenario, other: Scenario): TimedCommand[] {
+  const known = new Set(other.script.map(identityOf));
+  return script.filter((timed) => !known.has(identityOf(timed)) && !isWithoutEffect(timed.command));
+}
+
+/** `null` if the figure has a command in the explored part of the run that did not happen there. */
+function withTimedCommands(
+  text: string,
+  added: readonly TimedCommand[],
+  explored: Scenario,
+  seenUs: number,
+): string | null {
+  const figure = parseScenario(text);
+  const lastUs = added.at(-1)?.atUs ?? 0;
+  if (commandsOnlyIn(figure, explored).some(({ atUs }) => atUs <= Math.max(lastUs, seenUs))) return null;
+  const isPastEnd = lastUs >= figure.endUs;
+  const kept = figure.script.filter(({ command }) => !(isPastEnd && command.type === 'end'));
+  return withScript(text, { script: inOrder([...kept, ...added]) });
+}
+
+/**
+ * The commands follow the step during which the first was given. `null` if they have another outcome as steps. For example, steps hold
+ * the timers, so no election follows `crash A`.
+ */
+function withSteps(text: string, added: readonly TimedCommand[], run: string, seenUs: number): string | null {
+  const firstUs = added[0]?.atUs ?? 0;
+  const [played, later]: [string[], string[]] = [[], []];
+  for (const { text: line, kind, result } of parseScenario(text).steps) {
+    const hasBegun = result && kind !== 'end' && result.fromUs < firstUs;
+    if (hasBegun && later.length === 0) played.push(line);
+    else later.push(line);
+  }
+  for (const { command } of added) if (command.type !== 'steer') played.push(commandText(command));
+  const retold = editScenario(text, { steps: played });
+  const outcome = outcomeOf(retold, parseScenario(retold).endUs);
+  if (outcome !== outcomeOf(run, surveyRun(run, seenUs).endUs)) return null;
+  return withScript(text, { steps: [...played, ...later] });
+}
+
+/** Steps have a start and an end. Their timed form would begin with the set-up, and play for ever. */
+function withFirstClip(text: string, fromUs: number): string {
+  const survey = surveyRun(text, 0);
+  const draft = draftOf(text, survey);
+  const clip = clipOf(fromUs, survey.settledUs);
+  const playback = draft.playback === 'endless' ? 'once' : draft.playback;
+  return changedText(draft, { clip, playback, momentUs: figureSceneOf(text).atUs ?? clip.toUs });
 }
 
 /** A clip that its author has not trimmed grows to show the new commands. */

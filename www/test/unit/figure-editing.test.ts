@@ -3,8 +3,9 @@
 // A figure's text as state: its edits, its link, and what a reader cannot do to it.
 
 import { beforeAll, describe, expect, test } from 'vitest';
-import { editScenario, parseScenario } from '../../engine/engine.ts';
-import { withCommandsOf } from '../../pages/editor/first-text.ts';
+import { editScenario, openSession, parseScenario } from '../../engine/engine.ts';
+import { exampleText } from '../../pages/editor/examples.ts';
+import { firstText, withCommandsOf } from '../../pages/editor/first-text.ts';
 import { withWordToggled } from '../../pages/editor/options/choices.ts';
 import { changedText, type DraftChanges, draftOf } from '../../pages/editor/options/draft.ts';
 import { surveyRun } from '../../pages/editor/options/survey.ts';
@@ -16,7 +17,7 @@ import { readFigureText } from '../../scene/figure-text.ts';
 import { withDefaults } from '../../scene/scene.ts';
 import { joinUrl } from '../../scene/url.ts';
 import { element, opened } from '../drawn-figure.ts';
-import { drawnPage, loadPage } from '../drawn-page.ts';
+import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
 import { picker } from '../sample.ts';
 
 beforeAll(loadPage);
@@ -113,6 +114,76 @@ test('among steps, that command becomes a step', async () => {
   expect(withCommandsOf(text, page.text())).toMatch(
     /leader A\n(set .*\n)?put x=1.*\ncrash C # mine\nsay "Later."\n$/,
   );
+});
+
+describe('a figure of an explored run is that run', () => {
+  const STORY = '#| show: logs\nservers A B C # mine\nleader A\nput x=1\n';
+
+  async function exploredAtEnd(text: string) {
+    const page = await pasted(text);
+    page.dispatch({ type: 'scrubbed', atUs: parseScenario(text).endUs });
+    await page.click('Explore this run');
+    return page;
+  }
+
+  async function waitASecond(page: DrawnPage) {
+    page.dispatch({ type: 'scrubbed', atUs: page.view().frame.atUs + 1_000_000 });
+    await page.settle();
+  }
+
+  function expectSameRun(page: DrawnPage): string {
+    const text = firstText({ viewModel: page.view(), state: page.state(), dispatch: page.dispatch });
+    const [made, seen] = [text, page.text()].map((one) => {
+      const session = openSession(one);
+      session.seek(page.view().frame.atUs);
+      const { servers, clients } = session.frame(1, 0);
+      session.free();
+      return { servers, clients };
+    });
+    expect(made).toEqual(seen);
+    return text;
+  }
+
+  test('with an election between two commands', async () => {
+    const page = await exploredAtEnd(exampleText('stale-candidate') ?? '');
+    await page.click('Restart');
+    await waitASecond(page);
+    await page.click('Write');
+    await waitASecond(page);
+    const write = page.view().frame.clients[0]?.last;
+    expect(write?.outcome).toBe('ok');
+    expect(figureSceneOf(expectSameRun(page)).clip?.toUs).toBeGreaterThan(write?.returnedUs ?? Infinity);
+  });
+
+  test('with an election after the last command', async () => {
+    const page = await exploredAtEnd(STORY);
+    await page.click('Crash');
+    await waitASecond(page);
+    expect(expectSameRun(page)).toContain('#| show: logs');
+  });
+
+  test('in steps, if they have the same outcome', async () => {
+    const page = await exploredAtEnd(STORY);
+    for (let n = 0; n < 2; n += 1) {
+      await page.click('Write');
+      await waitASecond(page);
+    }
+    expect(withCommandsOf(STORY, page.text())).toMatch(
+      /# mine\nleader A\nput x=1\n(set .*\n)?put x=2.*\nput x=3.*\n$/,
+    );
+  });
+
+  test('without a later command of the figure that the run has passed', () => {
+    const explored = 'servers 3\n@0ms timeout S1\n@300ms C1 put x=1';
+    expect(withCommandsOf(FIGURE, explored, 500_000)).not.toContain('crash S3');
+    expect(withCommandsOf(FIGURE, `${explored}\n@500ms C1 get x`)).not.toContain('crash S3');
+  });
+
+  test('with a setting that was changed at the start', () => {
+    expect(withCommandsOf(FIGURE, FIGURE.replace('servers 3', 'servers 3\nset pre-vote on'))).toContain(
+      'pre-vote on',
+    );
+  });
 });
 
 test('a clip that was not trimmed grows with the run', () => {
