@@ -34,13 +34,16 @@ export interface EditorDialog {
 const tile = (label: string, image: unknown, choose: () => void, isChosen?: boolean): TemplateResult =>
   html`<button type="button" class="tile" aria-pressed=${isChosen ?? nothing} @click=${choose}><span>${image}</span>${label}</button>`;
 
+const EVICTION_NOTE =
+  'A browser can delete drafts: Safari does after seven days without a visit. To keep one, choose Export, then Save the text.';
+
 export function examplesDialog(
   { signal, redraw }: DialogHost,
   open: (entry: EditorEntry, example?: string) => void,
 ): EditorDialog {
   const thumbnails = new Thumbnails(redraw, signal);
   const drafts = savedDrafts();
-  const deleted = new Set<SavedDraft>();
+  const deleted = new Map<string, SavedDraft>();
   function example([name, label]: (typeof EXAMPLES)[number]): TemplateResult {
     const text = exampleText(name) ?? '';
     return tile(
@@ -53,13 +56,11 @@ export function examplesDialog(
     html`<button type="button" class="share-button" @click=${() => open({ text: emptyCluster(servers) })}>${servers} servers</button>`;
   function row(draft: SavedDraft): TemplateResult {
     const { text, key, savedAt } = draft;
-    const isDeleted = deleted.has(draft);
+    const isDeleted = deleted.has(key);
     const toggle = () => {
-      if (deleted.delete(draft)) storeDraft(draft);
-      else {
-        deleted.add(draft);
-        deleteDraft(draft);
-      }
+      const removed = deleted.get(key);
+      if (!removed) deleted.set(key, deleteDraft(draft));
+      else if (storeDraft(removed) === null) deleted.delete(key);
       redraw();
     };
     const date = new Date(savedAt).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
@@ -69,7 +70,7 @@ export function examplesDialog(
   }
   const view =
     () => html`<div class="share-buttons"><span class="soft">Start empty:</span>${[3, 5].map(empty)}</div>
-    ${drafts.length > 0 ? html`<h3>Your drafts</h3><ul class="drafts">${drafts.map(row)}</ul>` : nothing}
+    ${drafts.length > 0 ? html`<h3>Your drafts</h3><ul class="drafts">${drafts.map(row)}</ul><p class="soft drafts-note">${EVICTION_NOTE}</p>` : nothing}
     <div class="tiles">${EXAMPLES.map(example)}</div>`;
   return { title: 'Examples', view };
 }

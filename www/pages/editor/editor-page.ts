@@ -12,6 +12,7 @@ import { isLocalUrl, snippetText } from '../../panels/share/snippets.ts';
 import { loadFailure } from '../../shell/load-failure.ts';
 import { createPage, Page } from '../../shell/page.ts';
 import { notStored } from '../../shell/storage.ts';
+import { belongsToInputMethod } from '../../start/input-method.ts';
 import { USUAL_WIDTHS } from '../../state/figure/height.ts';
 import '../../style/later-sheets.ts';
 import { sheetOf, sheets } from '../../style/sheets.ts';
@@ -26,7 +27,8 @@ import {
   exportDialog,
   pictureDialog,
 } from './dialogs.ts';
-import { DraftKeeper, type EditorEntry, editorHistory } from './drafts.ts';
+import { DraftKeeper } from './draft-keeper.ts';
+import { type EditorEntry, editorHistory } from './drafts.ts';
 import style from './editor-page.css?inline';
 import { firstText } from './first-text.ts';
 import { LiveText } from './live-text.ts';
@@ -34,6 +36,7 @@ import { kindLabel } from './options/kinds.ts';
 import optionsStyle from './options/options.css?inline';
 import { OptionsPanel } from './options/panel.ts';
 import { figureSnippet } from './publish.ts';
+import type { TextChange } from './text-pane.ts';
 
 /** The figure is enlarged only as long as it keeps this height, which suits the cluster with a sentence and its controls. */
 const USUAL_HEIGHT = 430;
@@ -41,12 +44,11 @@ const USUAL_HEIGHT = 430;
 class EditorPage extends Page {
   readonly #live = new LiveText(
     this.shadowRoot as ShadowRoot,
-    () => this.#edited(),
+    (change) => this.#edited(change),
     () => this.#changed(),
   );
   readonly #composer = new Composer(this.#live, this.root, () => this.render());
-  /** `null` until the first text is open. */
-  #keeper: DraftKeeper | null = null;
+  readonly #keeper = new DraftKeeper(this.#live.pane);
   #options: OptionsPanel | null = null;
   #dialog: (EditorDialog & { readonly close: () => void }) | null = null;
   #notice: string | TemplateResult | null = null;
@@ -66,58 +68,53 @@ class EditorPage extends Page {
     const { pane } = this.#live;
     const arrive = () => this.#arrive().catch(() => this.root.replaceWith(loadFailure()));
     editorHistory.listen(arrive, signal);
-    window.addEventListener('storage', (event) => this.#keeper?.storageChanged(event), { signal });
-    window.addEventListener('beforeunload', () => this.#keeper?.flush(), { signal });
-    window.addEventListener('pagehide', () => pane.storeUndoHistory(), { signal });
+    window.addEventListener('storage', (event) => this.#keeper.storageChanged(event), { signal });
+    window.addEventListener('beforeunload', () => this.#keeper.flush(), { signal });
+    window.addEventListener('pagehide', () => this.#keeper.storeUndoHistory(), { signal });
     window.addEventListener('keydown', (event) => this.#keyPressed(event), { signal });
     document.addEventListener('fullscreenchange', () => document.fullscreenElement || this.#present(false), {
       signal,
     });
     signal.addEventListener('abort', () => {
-      this.#keeper?.close();
+      this.#keeper.close();
       this.#dialog?.close();
       this.#live.stop();
       this.#frameSize.disconnect();
-      pane.storeUndoHistory();
+      this.#keeper.storeUndoHistory();
       pane.destroy();
     });
     void arrive();
   }
 
   async #arrive(): Promise<void> {
-    const { pane } = this.#live;
-    this.#keeper?.close();
+    this.#keeper.close();
     this.#dialog?.close();
     await engine();
     const { atUs, notice = null, ...entry } = await arrival();
     if (!this.isConnected) return;
-    const isFirst = this.#keeper === null;
-    this.#keeper?.close();
-    this.#keeper = new DraftKeeper(entry);
-    if (isFirst) pane.open(this.#keeper.text);
-    else pane.replace(this.#keeper.text);
+    this.#keeper.open(entry);
     this.#notice = notice;
     this.render();
     this.#frameSize.observe(this.root.querySelector('.preview-frame') as Element);
-    if (entry.line) pane.mark(entry.line);
+    if (entry.line) this.#live.pane.mark(entry.line);
     this.#live.start(entry.line ? 'cursor' : (atUs ?? 'fullest'));
   }
 
   /** Another text gets another history entry and another draft. So *Back* and *Undo* both return to this one. */
   readonly #open = (entry: EditorEntry, example?: string): void => {
-    this.#keeper?.flush();
+    this.#keeper.flush();
     editorHistory.push(example ? `?editor=${example}` : '?editor', entry);
     void this.#arrive();
   };
 
-  #edited(): void {
-    this.#keeper?.save(this.#live.pane.text);
+  #edited(change: TextChange): void {
+    this.#keeper.edited(change);
     this.#composer.reset();
     this.#notice = null;
   }
 
   #changed(): void {
-    this.#keeper?.saveLine(this.#live.pane.line);
+    this.#keeper.flushSoon();
     this.requestRender();
   }
 
@@ -127,9 +124,9 @@ class EditorPage extends Page {
   }
 
   #keyPressed(event: KeyboardEvent): void {
-    const { key, ctrlKey, metaKey, shiftKey, defaultPrevented, isComposing } = event;
+    const { key, ctrlKey, metaKey, shiftKey, defaultPrevented } = event;
     const { pane, preview } = this.#live;
-    if (defaultPrevented || isComposing || this.#dialog) return;
+    if (defaultPrevented || belongsToInputMethod(event) || this.#dialog) return;
     if (key === 'Escape') {
       this.#composer.cancel();
       this.#present(false);
@@ -217,7 +214,7 @@ class EditorPage extends Page {
   }
 
   protected view(): unknown {
-    if (!this.#keeper)
+    if (!this.#keeper.isOpen)
       return html`<div class="page centred"><p class="soft" role="status">Starting the editor…</p></div>`;
     const { pane, preview, reading, error } = this.#live;
     const { failure } = this.#keeper;

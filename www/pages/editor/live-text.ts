@@ -18,7 +18,7 @@ import { playheadAt, timeInText } from './case-times.ts';
 import { FigurePreview } from './preview.ts';
 import { errorsOf, lineAtMoment, momentAfter, type Reading, readingOf, type TextErrors } from './reading.ts';
 import { resultsOf } from './results.ts';
-import { TextPane } from './text-pane.ts';
+import { type TextChange, TextPane } from './text-pane.ts';
 
 const TYPING_PAUSE_MS = 150;
 /** Most lines are wrong until their last letter is typed, so errors wait this much longer. */
@@ -40,11 +40,11 @@ export class LiveText {
   #work = new AbortController();
   #running: Promise<void> = Promise.resolve();
 
-  constructor(root: ShadowRoot, edited: () => void, changed: () => void) {
+  constructor(root: ShadowRoot, edited: (change: TextChange) => void, changed: () => void) {
     this.#changed = changed;
     this.pane = new TextPane(root, {
-      edited: (isTyped) => {
-        edited();
+      edited: (isTyped, change) => {
+        edited(change);
         if (isTyped) this.#runAfterPause();
         else this.#runNow();
         changed();

@@ -13,6 +13,7 @@ import {
 } from '@codemirror/commands';
 import {
   Annotation,
+  type ChangeSpec,
   EditorState,
   type Extension,
   type SelectionRange,
@@ -42,10 +43,12 @@ import {
   setLineResults,
 } from '../../editor/line-results.ts';
 import type { ParseErrorFrame } from '../../generated/engine.ts';
-import { Stored } from '../../shell/storage.ts';
+
+/** `replaced`: the author has selected the whole text, and deleted it, or typed or pasted over it. */
+export type TextChange = 'edited' | 'replaced' | 'opened' | 'undoOrRedo';
 
 interface TextListener {
-  edited(isTyped: boolean): void;
+  edited(isTyped: boolean, change: TextChange): void;
   /** The author has put the cursor on a line. */
   lineChosen(): void;
   /** The author has finished typing, so there is no need to wait for a pause. */
@@ -55,11 +58,24 @@ interface TextListener {
 
 /** Marks a move of the cursor that only follows the playhead. */
 const following = Annotation.define<boolean>();
+/** Marks the change to another text. */
+const opening = Annotation.define<boolean>();
 
-const undoHistory = new Stored('raft-playground.editor-undo', 'tab');
 const STORED_FIELDS = { history: historyField };
 
 const lineOf = ({ doc, selection }: EditorState): number => doc.lineAt(selection.main.head).number;
+
+function changeOf(transaction: Transaction): TextChange {
+  const is = (event: string) => transaction.isUserEvent(event);
+  if (transaction.annotation(opening)) return 'opened';
+  if (is('undo') || is('redo')) return 'undoOrRedo';
+  const { doc, selection } = transaction.startState;
+  const { from, to } = selection.main;
+  // A selection with the mouse easily misses a blank line at either end.
+  const isAllSelected = from < to && (doc.sliceString(0, from) + doc.sliceString(to)).trim() === '';
+  const replacesSelection = is('delete') || (is('input') && !is('input.format') && !is('input.drop'));
+  return isAllSelected && replacesSelection && !transaction.newDoc.eq(doc) ? 'replaced' : 'edited';
+}
 
 /** On a phone the text is below the picture. Following *Next* or a click there must not scroll the page away from the picture. */
 function scrollOnlyText(view: EditorView, { head }: SelectionRange): boolean {
@@ -102,8 +118,12 @@ export class TextPane {
     return this.#view.composing;
   }
 
+  get undoDepth(): number {
+    return undoDepth(this.#view.state);
+  }
+
   get canUndo(): boolean {
-    return undoDepth(this.#view.state) > 0;
+    return this.undoDepth > 0;
   }
 
   get canRedo(): boolean {
@@ -117,22 +137,35 @@ export class TextPane {
     this.#view.focus();
   }
 
-  /** Starts with a text. If this tab was left with that text, it gets its undo history back. */
-  open(text: string): void {
+  /** Starts with a text. Returns whether it gets the undo history of `stored`, which must be `toJSON` of the same text. */
+  open(text: string, stored: unknown): boolean {
     const config = { doc: text, extensions: this.#extensions() };
-    const stored = undoHistory.readJson() as { doc?: unknown } | null;
-    let state = EditorState.create(config);
+    let restored: EditorState | undefined;
     try {
-      if (stored?.doc === text) state = EditorState.fromJSON(stored, config, STORED_FIELDS);
+      if ((stored as { doc?: unknown } | null)?.doc === text)
+        restored = EditorState.fromJSON(stored, config, STORED_FIELDS);
     } catch {
       // Another version of CodeMirror has stored it.
     }
-    this.#view.setState(state);
+    this.#view.setState(restored ?? EditorState.create(config));
+    return restored !== undefined;
   }
 
-  storeUndoHistory(): void {
-    if (this.canUndo || this.canRedo)
-      undoHistory.write(JSON.stringify(this.#view.state.toJSON(STORED_FIELDS)));
+  /**
+   * Goes on with another text. That is a step of the undo history even if the texts are equal, because their drafts differ. Returns false
+   * if both are empty, so that there can be no step.
+   */
+  switchTo(text: string): boolean {
+    const { length } = this.#view.state.doc;
+    if (length === 0 && text === '') return false;
+    const changes = this.#changesTo(text);
+    if (changes.length === 0) changes.push({ from: 0, to: length, insert: text });
+    this.#edit({ changes, annotations: opening.of(true) });
+    return true;
+  }
+
+  toJSON(): unknown {
+    return this.#view.state.toJSON(STORED_FIELDS);
   }
 
   destroy(): void {
@@ -141,9 +174,8 @@ export class TextPane {
 
   /** Changes only the lines that differ, so the cursor stays on its own. */
   replace(text: string): void {
-    const { doc } = this.#view.state;
-    const hunks = diffLines(doc.toJSON(), text.split(/\r\n?|\n/));
-    if (hunks.length > 0) this.#edit({ changes: changesOf(doc, hunks) });
+    const changes = this.#changesTo(text);
+    if (changes.length > 0) this.#edit({ changes });
   }
 
   /** Adds a line after another one, or after 0 at the top, and puts the cursor on it. */
@@ -196,6 +228,11 @@ export class TextPane {
     this.#view.dispatch({ effects });
   }
 
+  #changesTo(text: string): ChangeSpec[] {
+    const { doc } = this.#view.state;
+    return changesOf(doc, diffLines(doc.toJSON(), text.split(/\r\n?|\n/)));
+  }
+
   /** Each click is one step of the undo history. */
   #edit(spec: TransactionSpec): void {
     this.#view.dispatch(spec, { annotations: isolateHistory.of('full') });
@@ -245,7 +282,8 @@ export class TextPane {
   #updated({ docChanged, startState, state, transactions }: ViewUpdate): void {
     const has = (event: string) => transactions.some((one) => one.isUserEvent(event));
     if (transactions.some((one) => one.annotation(following))) return;
-    if (docChanged) this.#listener.edited(has('input') || has('delete'));
+    const edit = transactions.find((one) => one.docChanged);
+    if (edit) this.#listener.edited(has('input') || has('delete'), changeOf(edit));
     const isPlaced = docChanged && transactions.some(({ selection }) => selection);
     const hasMoved = !docChanged && lineOf(state) !== lineOf(startState);
     if (isPlaced || hasMoved || has('select.pointer') || has('delete')) this.#listener.lineChosen();

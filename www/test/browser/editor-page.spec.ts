@@ -126,6 +126,49 @@ freshTest('without storage the editor says so, and a reload still keeps the text
   await expect(page.getByRole('alert')).toContainText('no space to store your draft');
   await page.reload();
   await expect(sentence(page)).toContainText('S2 wins');
+  await expect(page.getByRole('alert')).toContainText('no space to store your draft');
+});
+
+test('neither undo nor text that is typed over everything changes another draft', async ({ page }) => {
+  await openEditor(page, '=split-vote');
+  const example = await textOf(page);
+  await textField(page).press('ControlOrMeta+End');
+  await page.keyboard.type('# mine');
+  await openEditor(page, '=split-vote');
+  await press(page, 'Examples');
+  await expect(page.getByRole('dialog')).toContainText('A browser can delete drafts');
+  await page.locator('.draft').click();
+  await expectText(page).toContain('# mine');
+  await page.reload();
+  await press(page, 'Undo');
+  await expectText(page).toBe(example);
+  await press(page, 'Redo');
+  await textField(page).press('ControlOrMeta+a');
+  await page.keyboard.type('title Other');
+  await press(page, 'Examples');
+  await expect(page.locator('.draft')).toHaveText([/^Other/, /split vote/]);
+  await page.locator('.draft').last().click();
+  await expectText(page).toBe(`${example}# mine`);
+});
+
+freshTest('on macOS, the key that the help names formats the text', async ({ page }) => {
+  await page.addInitScript(() => Object.defineProperty(navigator, 'platform', { value: 'MacIntel' }));
+  await openEditor(page, '#raft+1');
+  await textField(page).press('Meta+a');
+  await page.keyboard.insertText('Servers: 3\n');
+  await expect(page.locator('.ed-meaning')).toContainText('⇧⌘F: format');
+  await page.keyboard.press('Shift+Meta+F');
+  await expectText(page).toContain('servers 3');
+});
+
+test('the Escape that ends an input method in Safari leaves a prompt open', async ({ page }) => {
+  await openEditor(page);
+  await sentence(page).click();
+  const field = page.locator('.composer input');
+  await field.dispatchEvent('keydown', { key: 'Escape', keyCode: 229 });
+  await field.press('x');
+  await field.press('Escape');
+  await expect(field).toBeHidden();
 });
 
 test('an input method and the keyboard write a figure on a phone', async ({ page, context }) => {

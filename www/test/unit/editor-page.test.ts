@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 
-// The page *Editor* without its view: the results and moments of lines, the lines that clicks write, and drafts.
+// The page *Editor* without its view: the results and moments of lines, and the lines that clicks write.
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import {
@@ -12,7 +12,6 @@ import {
 } from '../../editor/line-edits.ts';
 import { openSession } from '../../engine/engine.ts';
 import { finish } from '../../engine/sliced.ts';
-import { DraftKeeper, savedDrafts } from '../../pages/editor/drafts.ts';
 import { EXAMPLES, exampleText } from '../../pages/editor/examples.ts';
 import { type Reply, StepOffers } from '../../pages/editor/prompts.ts';
 import { errorsOf, lineAtMoment, momentAfter, readingOf } from '../../pages/editor/reading.ts';
@@ -105,28 +104,4 @@ test('an option changes only its own statement', () => {
   expect(withSwitch(text, 'no-op', false)).toBe(text.replace('\n', '\nset no-op off\n'));
   expect(withSwitch(withSwitch(text, 'no-op', false), 'no-op', true)).toBe(text);
   expect(withSayReplaced('@1s heal; @2s  say "a; say" # b', 'say "c"')).toBe('@1s heal; @2s  say "c" # b');
-});
-
-test('two tabs that edit one draft both keep their text, and a link is stored only when it is edited', () => {
-  localStorage.clear();
-  const first = new DraftKeeper({ text: 'linked' });
-  expect(savedDrafts()).toEqual([]);
-  for (const text of ['a', 'ab']) first.save(text);
-  const second = new DraftKeeper({ text: 'ab', key: savedDrafts()[0]?.key });
-  second.save('ab2');
-  first.save('ab1');
-  for (const keeper of [first, second]) keeper.close();
-  expect(
-    savedDrafts()
-      .map(({ text }) => text)
-      .sort(),
-  ).toEqual(['ab1', 'ab2']);
-});
-
-test('a draft is kept when all of it is replaced, or when undo leads back to another draft', () => {
-  localStorage.clear();
-  const keeper = new DraftKeeper({ text: '' });
-  for (const text of ['a\nb\nc', 'x', 'xy', 'a\nb\nc']) keeper.save(text);
-  keeper.close();
-  expect(new Set(savedDrafts().map(({ text }) => text))).toEqual(new Set(['a\nb\nc', 'xy']));
 });

@@ -1,0 +1,137 @@
+// Decides which draft a change of the text goes to. Each state of the undo history belongs to one draft:
+//
+// * An edit continues the draft of the state before it.
+// * Opening a text, or typing or pasting over all of it, leaves that draft as it is, and continues with another one.
+// * Undo and redo go to the draft of the state that they reach. So they change a draft only by taking back or repeating its own edits.
+
+import { type StorageFailure, Stored } from '../../shell/storage.ts';
+import { type EditorEntry, editorHistory, OpenDraft, upToDate } from './drafts.ts';
+import type { TextChange, TextPane } from './text-pane.ts';
+
+/** Safari refuses more than 100 changes of the history in 30 seconds. */
+const ENTRY_PAUSE_MS = 400;
+
+const undoHistory = new Stored('raft-playground.editor-history', 'tab');
+/** Release 0.7.0 stored only CodeMirror's state. */
+const legacyUndoHistory = new Stored('raft-playground.editor-undo', 'tab');
+
+interface StoredHistory {
+  readonly state: unknown;
+  readonly drafts: readonly EditorEntry[];
+  /** The index in `drafts` for each undo depth, or -1 if it is unknown. */
+  readonly owners: readonly number[];
+}
+
+export class DraftKeeper {
+  readonly #pane: TextPane;
+  /** The draft of the text in the pane; `null` until the first text is open. */
+  #draft: OpenDraft | null = null;
+  /** The draft of each state, by its undo depth. A state without one is treated like a link: editing it starts a new draft. */
+  #owners: (OpenDraft | undefined)[] = [];
+  #depth = 0;
+  /** `null` while the current history entry is not that of the text. */
+  #address: string | null = null;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(pane: TextPane) {
+    this.#pane = pane;
+  }
+
+  get isOpen(): boolean {
+    return this.#draft !== null;
+  }
+
+  /** Why the text in the pane is not stored. */
+  get failure(): StorageFailure | null {
+    return this.#draft?.failure ?? null;
+  }
+
+  /** Puts the text of the current history entry into the pane. */
+  open(entry: EditorEntry): void {
+    let draft = new OpenDraft(upToDate(entry));
+    if (!this.#draft) this.#restoreUndoHistory(draft);
+    else if (this.#pane.switchTo(draft.text)) this.#addState(draft);
+    else draft = this.#draft;
+    draft.save(draft.text);
+    this.#draft = draft;
+    this.#address = location.search + location.hash;
+    this.#writeEntry(entry.line);
+  }
+
+  edited(change: TextChange): void {
+    const before = this.#draft;
+    if (!before || change === 'opened') return;
+    const { text, undoDepth } = this.#pane;
+    if (change === 'undoOrRedo') this.#depth = undoDepth;
+    else this.#addState(change === 'replaced' ? new OpenDraft({ text: '' }) : before);
+    const draft = this.#owners[this.#depth] ?? new OpenDraft({ text });
+    this.#draft = this.#owners[this.#depth] = draft;
+    const { key, isUnsaved } = before.entry;
+    draft.save(text);
+    this.#address &&= '?editor'; // it is no longer the text of the link or the example
+    const isSameRecord = draft === before && draft.entry.key === key && draft.entry.isUnsaved === isUnsaved;
+    if (isSameRecord) this.flushSoon();
+    else this.flush();
+  }
+
+  storageChanged(event: StorageEvent): void {
+    const key = this.#draft?.entry.key;
+    this.#draft?.storageChanged(event);
+    if (this.#draft?.entry.key !== key) this.flush();
+  }
+
+  /** Writes the history entry now. */
+  flush(): void {
+    this.#writeEntry(this.#pane.line);
+  }
+
+  flushSoon(): void {
+    this.#timer ??= setTimeout(() => this.flush(), ENTRY_PAUSE_MS);
+  }
+
+  /** Call this when another entry has become the current one. */
+  close(): void {
+    clearTimeout(this.#timer);
+    this.#address = null;
+  }
+
+  storeUndoHistory(): void {
+    if (!this.#pane.canUndo && !this.#pane.canRedo) return;
+    const drafts = [...new Set(this.#owners)].filter((draft) => draft !== undefined);
+    const stored: StoredHistory = {
+      state: this.#pane.toJSON(),
+      drafts: drafts.map(({ entry }) => entry),
+      owners: Array.from(this.#owners, (draft) => (draft ? drafts.indexOf(draft) : -1)),
+    };
+    undoHistory.write(JSON.stringify(stored));
+  }
+
+  #writeEntry(line: number | undefined): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    if (this.#draft && this.#address) editorHistory.replace(this.#address, { ...this.#draft.entry, line });
+  }
+
+  /** Follows CodeMirror, which joins quick edits into one state, and forgets the oldest states of a long history. */
+  #addState(draft: OpenDraft): void {
+    const depth = this.#pane.undoDepth;
+    const forgotten = depth < this.#depth ? this.#depth + 1 - depth : 0;
+    this.#owners = this.#owners.slice(forgotten, forgotten + depth);
+    this.#owners[depth] = draft;
+    this.#depth = depth;
+  }
+
+  #restoreUndoHistory(draft: OpenDraft): void {
+    const stored = undoHistory.readJson() as Partial<StoredHistory> | null;
+    const isRestored = this.#pane.open(draft.text, stored?.state ?? legacyUndoHistory.readJson());
+    this.#depth = this.#pane.undoDepth;
+    const { drafts = [], owners = [] } = stored ?? {};
+    const left = drafts[owners[this.#depth] ?? -1];
+    // The tab may have been left with an equal text of another draft.
+    if (isRestored && left && left.key === draft.entry.key) {
+      const reopened = drafts.map((entry) => (entry === left ? draft : new OpenDraft(entry)));
+      this.#owners = owners.map((at) => reopened[at]);
+    }
+    this.#owners[this.#depth] = draft;
+  }
+}
