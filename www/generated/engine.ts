@@ -643,7 +643,9 @@ export type LineWarning = {
 /** From 1. */
 line: number,
 /** One or more sentences. */
-message: string, };
+message: string,
+/** The same without a quotation of the line, to stand beside it. Warnings that the page adds quote nothing, and lack this. */
+brief?: string, };
 
 /** Whether the results that clients received are linearizable. */
 export type LinearizableFrame = { "verdict": "yes" } | { "verdict": "no",
@@ -1414,7 +1416,7 @@ toUs: number,
 failed: boolean, stopsRun: boolean,
 /** Empty unless the step is an `action` or a `wait`. */
 sentence: string,
-/** The result in a few words, for the margin of an editor. Empty if the line says it all. */
+/** The result in a few words, for the margin of an editor. Empty if the line says it all. If the run stops here, it has the reason. */
 brief: string,
 /** What happened besides, one sentence each. */
 asides: Array<string>, };

@@ -289,7 +289,7 @@ pub(crate) fn warnings(
     overrides.extend(flags.at.map(|at| ("at".into(), format!("{}ms", at.0 / 1000))));
     let mut all = figure.warnings(scenario, &overrides)?;
     let (_, lines) = Scenario::parse_located(text, js::engine).map_err(|error| error.to_string())?;
-    for LineWarning { line, message } in warnings_of(scenario.clone(), lines) {
+    for LineWarning { line, message, .. } in warnings_of(scenario.clone(), lines) {
         all.push(Problem {
             line: Some(line),
             message,

@@ -9,7 +9,8 @@ pub mod experiments;
 mod shorten;
 
 pub use raft_session::{
-    MAX_EVENTS, Observer, Run, Totals, missing_time_notes, resolve_steps, session, view, warnings,
+    MAX_EVENTS, Observer, Run, Totals, missing_time_notes, resolve_steps, session, step_wording, view,
+    warnings,
 };
 pub use shorten::shorten;
 

@@ -26,6 +26,7 @@ mod link;
 mod manual;
 mod names;
 mod nearest;
+mod no_effect;
 mod parse;
 mod print;
 mod procedure;
@@ -36,6 +37,7 @@ mod scenario;
 mod scope;
 mod setting;
 mod steering;
+mod step_result;
 mod steps;
 mod text;
 mod types;
@@ -60,6 +62,7 @@ pub use experiment::{Experiment, Measure, Varied};
 pub use fault::Fault;
 pub use link::Permalink;
 pub use nearest::nearest;
+pub use no_effect::NoEffect;
 pub use parse::whole::SourceLines;
 pub use procedure::Procedure;
 pub use program::{
@@ -70,6 +73,10 @@ pub use scenario::Scenario;
 pub use scope::{PerLink, PerServer, Scope, link_position};
 pub use setting::{Setting, Settings};
 pub use steering::Steering;
-pub use steps::{EntrySpread, StepAction, StepOutcome, StepResult, ToldStep, Until};
+pub use step_result::{
+    Absence, Account, Advice, Aside, EntrySpread, Headline, Objection, Obstacle, Reason, StepLimit,
+    StepOutcome, StepResult, Victory, VoteCount,
+};
+pub use steps::{StepAction, ToldStep, Until};
 pub use types::{Contact, Delay, DiskMode, LEADER, Link, Ppm, Rate, Storage};
 pub use value::{Field, Value};

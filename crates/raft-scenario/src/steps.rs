@@ -1,8 +1,9 @@
 //! Steps: a scenario without times. `raft_session::resolve_steps` plays them, which gives their results and a timed script.
 
-use crate::{Command, Delay, Expected, Scope, Setting, limits};
-use raft_core::{Duration, Index, NodeId, Span, Term};
-use raft_trace::{ClientId, PacketKind, Text, WorldTime};
+use crate::{Command, Delay, Expected, Scope, Setting, StepOutcome, StepResult, limits};
+use raft_core::{Duration, Index, NodeId, Span};
+use raft_trace::PacketKind;
+use std::sync::Arc;
 
 /// The settings with which a text with steps begins, so that only what it tells happens.
 pub(crate) const DEFAULTS: [Setting; 6] = [
@@ -38,7 +39,7 @@ pub struct ToldStep {
     /// `until stored`: where the step ends early.
     pub until: Option<Until>,
     /// `None` before the steps are resolved, and after the step at which the run stops.
-    pub result: Option<StepResult>,
+    pub result: Option<Arc<StepResult>>,
 }
 
 /// What a step does.
@@ -75,94 +76,6 @@ pub enum Until {
     Committed,
     /// A message of this kind is halfway to its receiver.
     Halfway(PacketKind),
-}
-
-/// What became of a step. [`Scenario::with_names`](crate::Scenario::with_names) puts the author's names into its sentences.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct StepResult {
-    /// When the step began.
-    pub from: WorldTime,
-    /// When it ended. All events at this time belong to it.
-    pub to: WorldTime,
-    /// How it ended.
-    pub outcome: StepOutcome,
-    /// The same in words. Empty for `say`, `expect`, `start` and `end`.
-    pub sentence: String,
-    /// What happened besides, one sentence each.
-    pub asides: Vec<String>,
-}
-
-/// How a step ended.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum StepOutcome {
-    /// It did what it says, and there is nothing to add.
-    Done,
-    /// This server leads this term.
-    Won(NodeId, Term),
-    /// A round of votes had no winner.
-    NoWinner,
-    /// An entry was replicated, or at least appended.
-    Entry(EntrySpread),
-    /// A client has read a value, or none.
-    Read {
-        /// The value.
-        value: Option<Text>,
-        /// Whether the read missed a write that was acknowledged before it began.
-        is_stale: bool,
-    },
-    /// This client has no answer yet.
-    Open(ClientId),
-    /// The leader stepped down before it could answer.
-    Deposed(NodeId),
-    /// A message of this kind is on its way.
-    Halfway(PacketKind),
-    /// Raft forbids it: the logs, the membership or the network leave no way.
-    Impossible,
-    /// It was refused, had no effect, or did not happen for another reason.
-    Failed,
-    /// The simulation reached one of its limits. Even `try` does not go on.
-    Limit,
-}
-
-/// How far an entry has spread.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct EntrySpread {
-    /// Its index.
-    pub index: Index,
-    /// Its term.
-    pub term: Term,
-    /// How many of the leader's voters have it, running or not.
-    pub copies: u32,
-    /// How many voters the leader has.
-    pub voters: u32,
-    /// Whether any server has committed it.
-    pub is_committed: bool,
-}
-
-impl StepOutcome {
-    /// Whether the step did not do what it says.
-    #[must_use]
-    pub fn is_failure(&self) -> bool {
-        matches!(self, Self::Impossible | Self::Failed | Self::Limit)
-    }
-
-    /// The name in JSON.
-    #[must_use]
-    pub fn name(&self) -> &'static str {
-        match self {
-            Self::Done => "done",
-            Self::Won(..) => "won",
-            Self::NoWinner => "no-winner",
-            Self::Entry(_) => "entry",
-            Self::Read { .. } => "read",
-            Self::Open(_) => "open",
-            Self::Deposed(_) => "deposed",
-            Self::Halfway(_) => "halfway",
-            Self::Impossible => "impossible",
-            Self::Failed => "failed",
-            Self::Limit => "limit",
-        }
-    }
 }
 
 impl ToldStep {

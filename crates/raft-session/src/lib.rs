@@ -2,6 +2,7 @@
 //!
 //! * [`Run`]: the simulation loop, with every property checked.
 //! * [`resolve_steps`]: turns a scenario without times into one that a run can play.
+//! * [`step_wording`]: the results of its steps, in English.
 //! * [`session`]: one run that a person plays, rewinds, steers and branches.
 //! * [`view`]: what the page and the terminal show of a run.
 //! * [`warnings`]: the lines of a text that do not do what they say.
@@ -19,6 +20,7 @@ mod read_comparison;
 mod reads;
 mod run;
 pub mod session;
+pub mod step_wording;
 mod steps;
 pub mod view;
 pub mod warnings;

@@ -6,12 +6,32 @@ use raft_core::{Body, ChangeRefusal, NodeId, Note, Role, TransferRefusal};
 use raft_scenario::{Command, Fault, LEADER, Procedure, Scenario};
 use raft_sim::{NoEffect, World};
 use raft_trace::{Event, LostBecause, Order, OrderLostBecause, Packet, Seq, TraceEvent, WorldTime};
+use std::fmt;
 use transfers::Transfers;
 
 /// The trace does not tell `crash leader` from `pause leader`, so these words stand for all such commands.
 const STOP: &str = "stop the leader";
 
-const NOT_CARRIED_OUT: &str = "was not carried out";
+/// What came of an order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OrderOutcome {
+    /// A verb phrase in the past tense: `had no effect`.
+    Active(&'static str),
+    /// A participle, which follows `was` in a sentence: `not carried out`.
+    Passive(&'static str),
+}
+
+/// As the predicate of a sentence.
+impl fmt::Display for OrderOutcome {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            OrderOutcome::Active(words) => f.write_str(words),
+            OrderOutcome::Passive(words) => write!(f, "was {words}"),
+        }
+    }
+}
+
+const NOT_CARRIED_OUT: OrderOutcome = OrderOutcome::Passive("not carried out");
 
 /// An order that was refused, reached no server, was given up, or had no effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,7 +43,7 @@ pub struct RefusedOrder {
     /// Why nothing came of it: `S1 refused, because it is not the leader`.
     pub why: String,
     /// What came of it: `was not carried out`, `had no effect`.
-    pub outcome: &'static str,
+    pub outcome: OrderOutcome,
     /// Whether the trace only says that the leader was to stop, so that `command` is not a line of a scenario.
     is_stop: bool,
     pub(crate) source: OrderSource,
@@ -65,6 +85,12 @@ impl RefusedOrder {
             format!("`{}`", self.command)
         };
         format!("{order} at {at} ms {}: {}.", self.outcome, self.why)
+    }
+
+    /// The same without the order, to stand beside its line.
+    pub(crate) fn brief(&self) -> String {
+        let (OrderOutcome::Active(outcome) | OrderOutcome::Passive(outcome)) = self.outcome;
+        format!("{outcome}: {}.", self.why)
     }
 }
 
@@ -166,7 +192,7 @@ pub fn is_told_by_step(scenario: &Scenario, order: &RefusedOrder) -> bool {
             .result
             .as_ref()
             .filter(|result| (result.from..=result.to).contains(&order.at));
-        result.is_some_and(|result| !result.sentence.is_empty() && (!may_wait || result.outcome.is_failure()))
+        result.is_some_and(|result| !result.accounts.is_empty() && (!may_wait || result.outcome.is_failure()))
     })
 }
 
@@ -181,12 +207,12 @@ pub fn ignored_commands(world: &World, end: WorldTime) -> Vec<RefusedOrder> {
             command: timed.command.to_string(),
             why: why_ignored(&timed.command, reason),
             outcome: match reason {
-                NoEffect::SameValue => "changed no setting",
-                NoEffect::NeverStarted => "never started",
-                NoEffect::Lost(_) => "did not get its message through",
-                NoEffect::NotVoter => "started no election",
-                NoEffect::Incomplete(_) => "was not completed",
-                _ => "had no effect",
+                NoEffect::SameValue => OrderOutcome::Active("changed no setting"),
+                NoEffect::NeverStarted => OrderOutcome::Active("never started"),
+                NoEffect::Lost(_) => OrderOutcome::Active("did not get its message through"),
+                NoEffect::NotVoter => OrderOutcome::Active("started no election"),
+                NoEffect::Incomplete(_) => OrderOutcome::Passive("not completed"),
+                _ => OrderOutcome::Active("had no effect"),
             },
             is_stop: false,
             source: OrderSource::Command(position),
@@ -268,22 +294,31 @@ pub(crate) fn why_lost(because: OrderLostBecause) -> (NodeId, String) {
     }
 }
 
-pub(crate) fn why_refused(note: &Note, server: NodeId) -> Option<String> {
-    let because = match note {
-        Note::ChangeRefused { because } => match because {
-            ChangeRefusal::NotLeader => "it was not the leader",
-            ChangeRefusal::HandingOver => "it was handing over to another leader",
-            ChangeRefusal::ChangeUnderWay => "the previous membership change was not complete",
-            ChangeRefusal::NothingCommitted => "it had not yet committed an entry of its term",
-            ChangeRefusal::NoVoters => "no voter would have been left",
-            ChangeRefusal::NothingToChange => "there was nothing to change",
-            ChangeRefusal::NotCaughtUp => "the learner had not caught up",
-        },
-        Note::TransferRefused { because, .. } => match because {
-            TransferRefusal::NotLeader => "it was not the leader",
-            TransferRefusal::NotAnotherVoter => "only another voter can take over",
-        },
-        _ => return None,
+fn why_refused(note: &Note, server: NodeId) -> Option<String> {
+    match *note {
+        Note::ChangeRefused { because } => Some(why_change_refused(server, because)),
+        Note::TransferRefused { because, .. } => Some(why_transfer_refused(server, because)),
+        _ => None,
+    }
+}
+
+pub(crate) fn why_change_refused(server: NodeId, because: ChangeRefusal) -> String {
+    let because = match because {
+        ChangeRefusal::NotLeader => "it was not the leader",
+        ChangeRefusal::HandingOver => "it was handing over to another leader",
+        ChangeRefusal::ChangeUnderWay => "the previous membership change was not complete",
+        ChangeRefusal::NothingCommitted => "it had not yet committed an entry of its term",
+        ChangeRefusal::NoVoters => "no voter would have been left",
+        ChangeRefusal::NothingToChange => "there was nothing to change",
+        ChangeRefusal::NotCaughtUp => "the learner had not caught up",
     };
-    Some(format!("{server} refused, because {because}"))
+    format!("{server} refused, because {because}")
+}
+
+pub(crate) fn why_transfer_refused(server: NodeId, because: TransferRefusal) -> String {
+    let because = match because {
+        TransferRefusal::NotLeader => "it was not the leader",
+        TransferRefusal::NotAnotherVoter => "only another voter can take over",
+    };
+    format!("{server} refused, because {because}")
 }

@@ -4,6 +4,7 @@ use crate::expectations::check;
 use crate::expected_logs::{OriginCheck, refute_origin};
 use crate::orders::{OrderSource, Orders, RefusedOrder, is_told_by_step};
 use crate::run::Run;
+use crate::step_wording;
 use crate::steps::resolve_steps;
 use raft_scenario::{Expect, Scenario, SourceLines, StepAction};
 use raft_sim::script_order;
@@ -21,6 +22,9 @@ pub struct LineWarning {
     pub line: u32,
     /// One or more sentences.
     pub message: String,
+    /// The same without a quotation of the line, to stand beside it. Warnings that the page adds quote nothing, and lack this.
+    #[cfg_attr(test, ts(as = "Option<String>", optional))]
+    pub brief: String,
 }
 
 /// Runs a scenario to its end, and returns its warnings in the order of their lines.
@@ -100,14 +104,15 @@ impl WarningSearch {
                 false => expect.what.to_string(),
             };
             let written = self.scenario.with_names(&written);
-            let message = if let Some(limit) = self.run.limit() {
-                format!("`expect {written}` was not checked: {limit}.")
+            let (was, brief) = if let Some(limit) = self.run.limit() {
+                ("was ", format!("not checked: {limit}."))
             } else if let Some(why) = check(&self.run, &self.scenario, &expect, self.origin).why {
-                format!("`expect {written}` does not hold: {}.", why.trim_end_matches('.'))
+                ("", format!("does not hold: {}.", why.trim_end_matches('.')))
             } else {
                 continue;
             };
-            insert(&mut self.of_expectations, LineWarning { line, message });
+            let message = format!("`expect {written}` {was}{brief}");
+            insert(&mut self.of_expectations, LineWarning { line, message, brief });
         }
     }
 
@@ -123,20 +128,17 @@ impl WarningSearch {
                 self.scenario.with_names(&refused.text()),
             );
             if !is_told_by_step(&self.scenario, &refused) {
-                insert(&mut warnings, LineWarning { line, message });
+                let brief = self.scenario.with_names(&refused.brief());
+                insert(&mut warnings, LineWarning { line, message, brief });
             }
         }
         if let Some((place, step)) = self.scenario.stopping_step()
             && let Some(result) = &step.result
         {
-            let (line, message) = (
-                self.lines.steps[place],
-                format!(
-                    "The run stops at this step. {}",
-                    self.scenario.with_names(&result.sentence)
-                ),
-            );
-            insert(&mut warnings, LineWarning { line, message });
+            let line = self.lines.steps[place];
+            let brief = self.scenario.with_names(&step_wording::sentence(result));
+            let message = format!("The run stops at this step. {brief}");
+            insert(&mut warnings, LineWarning { line, message, brief });
         }
         warnings
     }

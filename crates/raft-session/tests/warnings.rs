@@ -32,6 +32,21 @@ fn a_refused_command_and_a_false_expectation_are_explained() {
 }
 
 #[test]
+fn the_brief_form_leaves_out_the_line() {
+    let text = "@1ms crash leader\n@2ms heal\n@3ms end\nexpect leader S2";
+    let (scenario, lines) = parsed(text);
+    let found = warnings_of(scenario, lines);
+    assert_eq!(
+        found.iter().map(|warning| &warning.brief).collect::<Vec<_>>(),
+        [
+            "not carried out: there was no leader.",
+            "had no effect: no `partition` or `cut` was in force.",
+            "does not hold: there is no leader.",
+        ]
+    );
+}
+
+#[test]
 fn exactly_the_marked_lines_get_a_warning() {
     for lines in [
         "@100ms crash S2\n@100ms crash S2 #!\n@100ms restart S2",

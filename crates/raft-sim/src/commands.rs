@@ -4,10 +4,9 @@ use crate::World;
 use crate::client::{Client, PendingOperation};
 use crate::disk::difference;
 use crate::environment::SettingChange;
-use crate::no_effect::NoEffect;
 use crate::server::Server;
 use raft_core::{Durable, Duration, NodeId};
-use raft_scenario::{Command, Fault, LEADER, Link, Load, Scope, Setting};
+use raft_scenario::{Command, Fault, LEADER, Link, Load, NoEffect, Scope, Setting};
 use raft_trace::{ClientId, Endpoint, Event, Order, OrderLostBecause, Packet, Seq};
 use std::sync::Arc;
 

@@ -1,8 +1,7 @@
 //! Follows the commands whose effect comes later, to find those for which it never comes.
 
 use crate::client::Client;
-use crate::no_effect::NoEffect;
-use raft_scenario::Command;
+use raft_scenario::{Command, NoEffect};
 use raft_trace::{ClientId, Event, Handling, MessageId, Plan, TraceEvent};
 
 /// Commands are known by their position in the script.

@@ -37,8 +37,8 @@ pub use environment::{RaftStep, SettingChange};
 pub use histories::{random_history, random_history_of};
 pub use library::{Library, Reaction, Stimulus};
 pub use network::Transit;
-pub use no_effect::NoEffect;
 pub use packet_size::{HEADER, bytes_of};
+pub use raft_scenario::NoEffect;
 pub use random::{
     BrokenAssumption, ScenarioRng, random_scenario, random_scenario_without, scenario_breaking,
 };

@@ -4,10 +4,9 @@
 //! not count on earlier commands, so it repeats a change that was lost with its leader.
 
 use crate::World;
-use crate::no_effect::NoEffect;
 use crate::server::Server;
 use raft_core::{Change, NodeId, Raft, Role, Timer};
-use raft_scenario::{Command, Fault, Procedure};
+use raft_scenario::{Command, Fault, NoEffect, Procedure};
 use raft_trace::{Endpoint, WorldTime};
 
 /// A procedure that has begun and is not complete.

@@ -8,14 +8,13 @@ use crate::drawn_times::drawn;
 use crate::environment::{Environment, SettingChange};
 use crate::library::{Library, Stimulus};
 use crate::network::Network;
-use crate::no_effect::NoEffect;
 use crate::operator::Pending;
 use crate::recorder::{Buffer, EventRecorder};
 use crate::seeded_rng::SeededRng;
 use crate::server::Server;
 use crate::wakeups::{Wakeup, Wakeups};
 use raft_core::{Durable, NodeId};
-use raft_scenario::{Command, ConsoleLine, Engine, Scenario, Settings, Timed, limits};
+use raft_scenario::{Command, ConsoleLine, Engine, NoEffect, Scenario, Settings, Timed, limits};
 use raft_trace::{
     ClientId, Endpoint, Event, LostBecause, OpId, Packet, Protocol, Seq, Step, TraceEvent, WorldTime,
 };

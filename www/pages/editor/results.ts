@@ -30,17 +30,15 @@ export function* resultsOf(reading: Reading): Sliced<LineResults> {
     else if (step?.result) add(line, stepResult(step.result));
   }
   if (reading.isTimed) for (const [line, result] of yield* timedResults(reading)) add(line, result);
-  for (const { line, message } of yield* warningsOf(reading.text)) {
-    // A warning begins by quoting its line, which is right beside it here.
-    const text = message.replace(/^`[^`]*` (at [\d.\s]+\S+ )?(was )?/, '').replace(/`([^`]*)`/g, '“$1”');
+  for (const { line, message, brief = message } of yield* warningsOf(reading.text)) {
+    const text = brief.replace(/`([^`]*)`/g, '“$1”');
     if (results.get(line)?.look !== 'failed') results.set(line, { text, look: 'warning' });
   }
   return results;
 }
 
-function stepResult({ brief, sentence, failed, stopsRun }: StepResultFrame): LineResult {
-  // The second sentence has the reason.
-  if (stopsRun) return { text: sentence.split(/(?<=\.) /, 2).join(' '), look: 'failed' };
+function stepResult({ brief, failed, stopsRun }: StepResultFrame): LineResult {
+  if (stopsRun) return { text: brief, look: 'failed' };
   return { text: brief, look: failed ? 'warning' : 'plain' };
 }
 

@@ -1,6 +1,7 @@
 //! The results of a scenario's steps, as text or as JSON.
 
 use raft_lab::experiments::check_expectations;
+use raft_lab::step_wording;
 use raft_scenario::{Scenario, StepAction, StepOutcome, ToldStep};
 use serde::Serialize;
 use std::fmt::Write;
@@ -49,19 +50,19 @@ pub(crate) fn json(scenario: &Scenario) -> Vec<StepJson> {
 }
 
 fn step_json(scenario: &Scenario, step: &ToldStep) -> StepJson {
-    let result = step.result.as_ref();
+    let result = step.result.as_deref();
     StepJson {
         step: scenario.with_names(&step.to_string()),
         outcome: result.map_or("not-reached", |result| result.outcome.name()),
         failed: result.is_some_and(|result| result.outcome.is_failure()),
         stops_run: step.stops_run(),
         sentence: result
-            .map(|result| scenario.with_names(&result.sentence))
+            .map(|result| scenario.with_names(&step_wording::sentence(result)))
             .unwrap_or_default(),
         asides: result
-            .iter()
-            .flat_map(|result| &result.asides)
-            .map(|aside| scenario.with_names(aside))
+            .into_iter()
+            .flat_map(step_wording::asides)
+            .map(|aside| scenario.with_names(&aside))
             .collect(),
         from_us: result.map(|result| result.from.0),
         to_us: result.map(|result| result.to.0),

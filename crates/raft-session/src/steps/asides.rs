@@ -1,9 +1,9 @@
 //! What has happened during a step besides what it says.
 
 use super::player::Player;
-use super::words::{entry_name, grouped, handled, list};
+use super::report::grouped;
 use raft_core::{Index, NodeId, Note, Payload, Role, Term};
-use raft_scenario::StepOutcome;
+use raft_scenario::{Aside, StepOutcome};
 use raft_trace::{ClientId, Endpoint, Event, Handling, OpId, Outcome, PacketKind, Plan};
 
 /// A long `wait` can have hundreds. Violations are told in any case.
@@ -33,7 +33,7 @@ impl Player {
         }
     }
 
-    pub(super) fn asides_since(&mut self, before: &Before, outcome: &StepOutcome) -> Vec<String> {
+    pub(super) fn asides_since(&mut self, before: &Before, outcome: &StepOutcome) -> Vec<Aside> {
         let mut asides = std::mem::take(&mut self.asides);
         self.add_messages(before, outcome, &mut asides);
         self.add_leaders(before, outcome, &mut asides);
@@ -47,32 +47,28 @@ impl Player {
                     asides.extend(self.answer(*client, *op, outcome));
                 }
                 Event::DiskFull { server } => {
-                    asides.push(format!("{server} stops, because its disk is full."));
+                    asides.push(Aside::DiskFull(*server));
                 }
                 _ => {}
             }
         }
         if asides.len() > MAX_ASIDES {
             asides.truncate(MAX_ASIDES);
-            asides.push("More happens than is listed here.".into());
+            asides.push(Aside::More);
         }
         for violation in &self.run.violations()[before.violations..] {
-            asides.push(format!("{}.", violation.to_string().trim_end_matches('.')));
+            asides.push(Aside::Violates(Box::new(violation.clone())));
         }
         asides
     }
 
-    fn add_messages(&self, before: &Before, outcome: &StepOutcome, asides: &mut Vec<String>) {
-        match self.events[before.events..]
-            .iter()
+    fn add_messages(&self, before: &Before, outcome: &StepOutcome, asides: &mut Vec<Aside>) {
+        let events = self.events[before.events..].iter();
+        let lost = events
             .filter(|event| matches!(event.event, Event::Lost { .. }))
-            .count()
-        {
-            0 => {}
-            1 => asides.push("A message that was on its way is lost.".into()),
-            count => asides.push(format!(
-                "The network loses {count} messages that were on their way."
-            )),
+            .count();
+        if lost > 0 {
+            asides.push(Aside::LostOnTheWay(lost));
         }
         let mut waiting = self.run.state().plans;
         for plan in &before.plans {
@@ -81,16 +77,9 @@ impl Player {
                 continue;
             }
             let Plan {
-                handling,
-                kind,
-                from,
-                to,
+                handling, kind, to, ..
             } = *plan;
-            let mut sentence = format!(
-                "The {} from {from} to {to} is {}",
-                kind.map_or("message", PacketKind::name),
-                handled(handling)
-            );
+            let mut is_repeated = false;
             if let (StepOutcome::Entry(entry), Endpoint::Server(id)) = (outcome, to)
                 && handling != Handling::Duplicate
                 && matches!(
@@ -102,13 +91,16 @@ impl Player {
                     .raft(id)
                     .is_some_and(|raft| self.has_entry(raft.log(), entry.index, entry.term))
             {
-                sentence += ", but the leader sends another";
+                is_repeated = true;
             }
-            asides.push(sentence + ".");
+            asides.push(Aside::Taken {
+                plan: *plan,
+                is_repeated,
+            });
         }
     }
 
-    fn add_leaders(&self, before: &Before, outcome: &StepOutcome, asides: &mut Vec<String>) {
+    fn add_leaders(&self, before: &Before, outcome: &StepOutcome, asides: &mut Vec<Aside>) {
         let (mut leaders, mut lacks_quorum) = (before.leaders.clone(), false);
         for (server, note) in self.notes(before.events) {
             match *note {
@@ -118,7 +110,7 @@ impl Player {
                 } => {
                     leaders.push((server, term));
                     if *outcome != StepOutcome::Won(server, term) && self.told_win != Some((server, term)) {
-                        asides.push(format!("{server} wins term {}.", term.0));
+                        asides.push(Aside::Wins(server, term));
                     }
                 }
                 Note::Became { term, .. } => {
@@ -127,15 +119,15 @@ impl Player {
                     };
                     let (_, led) = leaders.remove(place);
                     asides.push(if lacks_quorum {
-                        format!("{server} steps down, because no majority has answered it (CheckQuorum).")
+                        Aside::LosesQuorum(server)
                     } else if term > led {
-                        format!("{server} learns of term {} and steps down.", term.0)
+                        Aside::Deposed(server, term)
                     } else {
-                        format!("{server} steps down, because it is no longer a voter.")
+                        Aside::Retires(server)
                     });
                 }
                 Note::TransferAborted { to } => {
-                    asides.push(format!("{server} gives up the transfer to {to}."));
+                    asides.push(Aside::AbortsTransfer(server, to));
                 }
                 _ => {}
             }
@@ -144,71 +136,66 @@ impl Player {
         if let StepOutcome::Won(winner, _) = *outcome {
             for (id, term) in leaders {
                 if id != winner && self.led_term(id).is_some() && self.topology.runs(id) {
-                    asides.push(format!("{id} still acts as the leader of term {}.", term.0));
+                    asides.push(Aside::StillLeads(id, term));
                 }
             }
         }
     }
 
-    fn add_logs(&self, before: &Before, asides: &mut Vec<String>) {
+    fn add_logs(&self, before: &Before, asides: &mut Vec<Aside>) {
         let (mut truncated, mut restarted) = (Vec::new(), Vec::new());
         for event in &self.events[before.events..] {
             match event.event {
                 Event::Noted {
                     server,
                     note: Note::Truncated { from, through },
-                } => truncated.push((server, (from.0, through.0))),
+                } => truncated.push((server, (from, through))),
                 Event::Restarted { server } => restarted.push(server),
                 Event::Restored { server, through } if !restarted.contains(&server) => {
-                    asides.push(format!(
-                        "{server} installs a snapshot through entry {}.",
-                        through.0
-                    ));
+                    asides.push(Aside::InstallsSnapshot(server, through));
                 }
                 _ => {}
             }
         }
         for ((first, last), ids) in grouped(&truncated) {
-            asides.push(match first == last {
-                true => format!("The old entry {first} is replaced on {}.", list(&ids)),
-                false => format!(
-                    "The old entries {first} to {last} are replaced on {}.",
-                    list(&ids)
-                ),
-            });
+            asides.push(Aside::Replaced(ids, first, last));
         }
     }
 
     /// The entries that were committed, besides that of the result.
-    fn commits(&self, before: &Before, outcome: &StepOutcome) -> Option<String> {
+    fn commits(&self, before: &Before, outcome: &StepOutcome) -> Option<Aside> {
         let (first, mut last) = (before.committed.next(), self.committed);
-        let mut too = "";
-        if matches!(outcome, StepOutcome::Entry(entry) if entry.index == last && entry.is_committed) {
-            (last, too) = (Index(last.0 - 1), " too");
+        let with_own =
+            matches!(outcome, StepOutcome::Entry(entry) if entry.index == last && entry.is_committed);
+        if with_own {
+            last = Index(last.0 - 1);
         }
-        if first != last {
-            let to = if first.next() == last { "and" } else { "to" };
-            return (first < last)
-                .then(|| format!("Entries {} {to} {} are committed{too}.", first.0, last.0));
+        let mut payload = None;
+        if first == last {
+            payload = self
+                .payload(first, self.run.monitor().committed_term(first)?)
+                .cloned();
+            // A no-op and a read's own entry go without saying.
+            let is_own = matches!(outcome, StepOutcome::Read { .. })
+                && self.created.last().is_some_and(|entry| entry.op == self.own_op);
+            if is_own || matches!(payload, Some(Payload::Noop)) {
+                return None;
+            }
         }
-        let payload = self.payload(first, self.run.monitor().committed_term(first)?);
-        // A no-op and a read's own entry go without saying.
-        let is_own = matches!(outcome, StepOutcome::Read { .. })
-            && self.created.last().is_some_and(|entry| entry.op == self.own_op);
-        if is_own || matches!(payload, Some(Payload::Noop)) {
-            return None;
-        }
-        Some(format!("{} is committed{too}.", entry_name(first, payload)))
+        (first <= last).then_some(Aside::Committed {
+            first,
+            last,
+            payload,
+            with_own,
+        })
     }
 
-    fn answer(&self, client: ClientId, op: OpId, outcome: &Outcome) -> Option<String> {
-        let operation = self.operation(op)?;
-        let end = match outcome {
-            Outcome::Ok { value, .. } if operation.reads() => self.read_result(op, value.as_deref()),
-            Outcome::Ok { .. } => "succeeds".into(),
-            Outcome::Failed => "fails".into(),
-            Outcome::Unknown => "ends with an unknown outcome".into(),
-        };
-        Some(format!("{client}’s {operation} {end}."))
+    fn answer(&self, client: ClientId, op: OpId, outcome: &Outcome) -> Option<Aside> {
+        Some(Aside::Answered {
+            client,
+            operation: self.operation(op)?.clone(),
+            outcome: outcome.clone(),
+            is_stale: self.stale.contains(&op),
+        })
     }
 }

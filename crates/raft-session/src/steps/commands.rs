@@ -1,10 +1,9 @@
 //! `wait`, `isolate`, and the commands that could also have a time.
 
-use super::player::{Played, Player, Report, TICK};
-use super::words::{carried_out, list};
-use crate::orders::{why_ignored, why_lost, why_refused};
-use raft_core::{Duration, NodeId};
-use raft_scenario::{Command, Fault, Field, LEADER, Link, Steering, ToldStep, Value};
+use super::player::{Player, TICK};
+use super::report::{Played, Report};
+use raft_core::{Duration, NodeId, Note};
+use raft_scenario::{Absence, Advice, Command, Fault, Headline, LEADER, Link, Objection, Steering, ToldStep};
 use raft_sim::{NoEffect, Transit};
 use raft_trace::{Endpoint, Event, Handling, Plan};
 
@@ -16,14 +15,7 @@ impl Player {
         }
         self.run_to(end)?;
         self.told_win = self.world().leader().map(|leader| (leader, self.term(leader)));
-        let state = match self.told_win {
-            Some((leader, term)) => format!("{leader} leads term {}", term.0),
-            None => "there is no leader".into(),
-        };
-        Ok(Report::done(format!(
-            "After {}, {state}.",
-            Field::Time.text(&Value::Number(time.0 as i64))
-        )))
+        Ok(Report::done(Headline::Waited(time, self.told_win)))
     }
 
     /// An earlier partition stays, and clients reach whom they reached before.
@@ -42,9 +34,8 @@ impl Player {
                 }
             }
         }
-        let is = if ids.len() == 1 { "is" } else { "are" };
         if commands.is_empty() {
-            return Err(Report::failed(format!("{} {is} already isolated.", list(&ids))));
+            return Err(Report::refused(Objection::AlreadyIsolated(ids)));
         }
         // A partition is easier to see than its cuts. It says the same if its groups have all servers and no client.
         let mut groups = self.run.state().groups.to_vec();
@@ -66,10 +57,7 @@ impl Player {
             commands = vec![Command::Partition(groups)];
         }
         self.give(&commands)?;
-        Ok(Report::done(format!(
-            "{} {is} cut off from the other servers.",
-            list(&ids)
-        )))
+        Ok(Report::done(Headline::Isolated(ids)))
     }
 
     pub(super) fn commands(&mut self, written: &[Command], step: &ToldStep) -> Played {
@@ -82,12 +70,8 @@ impl Player {
             }
         }
         let Some(first) = commands.first() else {
-            return Err(Report::failed(format!(
-                "{} is the leader itself.",
-                self.leader()?
-            )));
+            return Err(Report::refused(Objection::IsLeader(self.leader()?)));
         };
-        let sentence = carried_out(&commands);
         match first {
             Command::Client {
                 client,
@@ -109,13 +93,17 @@ impl Player {
             }
             Command::Plan(_) => return self.plan(commands),
             Command::Fault(fault, ids) => return self.fault(*fault, ids),
-            Command::Load { .. } | Command::LoadStop(_) => self.load(commands)?,
-            Command::End => {}
+            Command::Load { .. } | Command::LoadStop(_) => self.load(commands.clone())?,
+            Command::End => return Ok(Report::silent()),
+            Command::Say(..) => {
+                self.give(&commands)?;
+                return Ok(Report::silent());
+            }
             // Naming a client has created it already.
             Command::Clients(count) if *count <= self.scenario.clients => {}
             _ => self.give_with_effect(&commands)?,
         }
-        Ok(Report::done(sentence))
+        Ok(Report::done(Headline::CarriedOut(commands)))
     }
 
     fn load(&mut self, mut commands: Vec<Command>) -> Played<()> {
@@ -141,21 +129,23 @@ impl Player {
         match self.give(commands)? {
             None | Some(NoEffect::SameValue | NoEffect::IdleDisk(_) | NoEffect::Unmatched(_)) => {}
             Some(reason) => {
-                return Err(Report::failed(format!(
-                    "This had no effect: {}.",
-                    why_ignored(&commands[0], reason)
-                )));
+                let command = Box::new(commands[0].clone());
+                return Err(Report::refused(Objection::NoEffect(command, reason)));
             }
         }
         for event in &self.events[since..] {
-            let why = match &event.event {
-                Event::OrderLost { because, .. } => Some(why_lost(*because).1),
-                Event::Noted { server, note } => why_refused(note, *server),
-                _ => None,
-            };
-            if let Some(why) = why {
-                return Err(Report::failed(why + "."));
-            }
+            return Err(Report::refused(match event.event {
+                Event::OrderLost { because, .. } => Objection::OrderLost(because),
+                Event::Noted {
+                    server,
+                    note: Note::ChangeRefused { because },
+                } => Objection::ChangeRefused(server, because),
+                Event::Noted {
+                    server,
+                    note: Note::TransferRefused { because, .. },
+                } => Objection::TransferRefused(server, because),
+                _ => continue,
+            }));
         }
         Ok(())
     }
@@ -188,19 +178,7 @@ impl Player {
                 }
         });
         if affected.is_empty() {
-            let id = named[0];
-            return Err(Report::failed(match (fault, is_up(id), runs(id)) {
-                (Fault::Resume, false, _) => format!("{id} is down, not paused. Write “restart {id}”."),
-                (Fault::Resume, ..) => format!("{id} is not paused."),
-                (Fault::Restart | Fault::PowerOn, _, false) => {
-                    format!("{id} is paused, not down. Write “resume {id}”.")
-                }
-                (Fault::Restart | Fault::PowerOn, ..) => {
-                    format!("{id} is running. Write “crash {id}” first.")
-                }
-                (_, false, _) => format!("{id} is already down."),
-                _ => format!("{id} is already paused."),
-            }));
+            return Err(needless(fault, named[0], self.absence(named[0])));
         }
         let is_asked = |transit: Transit<'_>| {
             let ends = (transit.packet.from(), transit.packet.to());
@@ -211,12 +189,27 @@ impl Player {
         if has_requests {
             self.steer(&Steering::default())?;
         }
-        let commands = [Command::Fault(fault, affected)];
+        let commands = vec![Command::Fault(fault, affected)];
         self.give_with_effect(&commands)?;
         // The story is about what the server answers before it hears from the others.
         if has_requests {
             self.run_to(self.last_arrival())?;
         }
-        Ok(Report::done(carried_out(&commands)))
+        Ok(Report::done(Headline::CarriedOut(commands)))
+    }
+}
+
+/// Why a fault does not affect this server.
+fn needless(fault: Fault, id: NodeId, absence: Option<Absence>) -> Box<Report> {
+    match (fault, absence) {
+        (Fault::Resume, None) => Report::refused(Objection::NotPaused(id)),
+        (Fault::Resume, Some(_)) => {
+            Report::refused(Objection::DownNotPaused(id)).advising(Advice::Restart(id))
+        }
+        (Fault::Restart | Fault::PowerOn, Some(_)) => {
+            Report::refused(Objection::PausedNotDown(id)).advising(Advice::Resume(id))
+        }
+        (_, Some(absence)) => Report::refused(Objection::AlreadyAbsent(id, absence)),
+        (_, None) => Report::refused(Objection::Running(id)).advising(Advice::CrashFirst(id)),
     }
 }

@@ -1,15 +1,17 @@
 //! `elect`, `leader` and `timeout`.
 
 use super::activity::{Activity, Aim, Election};
-use super::player::{Played, Player, Report};
-use super::words::{list, missed};
+use super::player::Player;
+use super::report::{Played, Report};
 use raft_core::{Duration, Index, NodeId};
-use raft_scenario::{Command, Steering, StepAction, StepOutcome, ToldStep, Until};
+use raft_scenario::{
+    Aside, Command, Headline, Objection, Steering, StepAction, StepOutcome, ToldStep, Until, Victory,
+};
 use raft_sim::Transit;
 use raft_trace::{Endpoint, PacketKind};
 
 /// One attempt shows a candidate the latest term, and the next one exceeds it. PreVote and lost replies can need more.
-const ATTEMPTS: [&str; 4] = ["first", "second", "third", "fourth"];
+const MAX_ATTEMPTS: usize = 4;
 
 impl Player {
     pub(super) fn elect(&mut self, candidates: &[NodeId], step: &ToldStep) -> Played {
@@ -61,10 +63,7 @@ impl Player {
                 .iter()
                 .any(|candidate| self.topology.configuration(*candidate).is_voter(id))
             {
-                return Err(Report::impossible(format!(
-                    "{id} is not a voter in {}’s configuration.",
-                    candidates[0]
-                )));
+                return Err(Report::impossible(Objection::NotVoter(id, candidates[0])));
             }
         }
         Ok(())
@@ -90,12 +89,9 @@ impl Player {
             return Ok(());
         }
         let is_stale = self.topology.ids().any(|other| self.term(other) > term);
-        Err(Report::failed(match is_stale {
-            true => format!(
-                "{id} does not stand: it has heard of no later term, and still acts as the leader of term {}.",
-                term.0
-            ),
-            false => format!("{id} is already the leader of term {}.", term.0),
+        Err(Report::refused(match is_stale {
+            true => Objection::StillLeads(id, term),
+            false => Objection::AlreadyLeads(id, term),
         }))
     }
 
@@ -117,8 +113,7 @@ impl Player {
         if let Some(leader) = leader
             && !deaf.is_empty()
         {
-            self.asides
-                .push(format!("{leader}’s heartbeats to {} are lost.", list(&deaf)));
+            self.asides.push(Aside::HeartbeatsLost(leader, deaf));
         }
         let settings = self.world().settings();
         if !settings.pre_vote && !settings.stickiness {
@@ -175,10 +170,7 @@ impl Player {
         if voters.is_empty() {
             return Ok(());
         }
-        self.asides.push(format!(
-            "The timers of {} fire first, and those requests are lost.",
-            list(voters)
-        ));
+        self.asides.push(Aside::TimersFireFirst(voters.to_vec()));
         self.time_out(voters)?;
         self.wait_for_disks(voters)?;
         self.run_to(self.last_arrival())
@@ -232,7 +224,7 @@ impl Player {
                 return self.no_winner(&election, until);
             }
             let tally = self.tally(election.candidates[0], &election)?;
-            if !tally.needs_later_term() || election.attempts == ATTEMPTS.len() {
+            if !tally.needs_later_term() || election.attempts == MAX_ATTEMPTS {
                 return Err(tally.defeat());
             }
             self.stand(&mut election)?;
@@ -295,46 +287,47 @@ impl Player {
     fn take_office(&mut self, winner: NodeId, election: &Election, until: Option<Until>) -> Played {
         let term = self.term(winner);
         self.told_win = Some((winner, term));
-        let mut sentence = format!("{winner} wins term {}", term.0);
-        if election.attempts > 1 {
-            sentence += &format!(", at its {} attempt", ATTEMPTS[election.attempts - 1]);
-        }
-        if election.aim != Aim::OneRound
-            && let Some(missing) = self.tally(winner, election)?.missing_votes(&election.named)
-        {
-            return Err(Report::failed(format!("{sentence}, but {missing}")));
+        let victory = Victory {
+            server: winner,
+            term,
+            attempts: election.attempts,
+        };
+        if election.aim != Aim::OneRound {
+            self.tally(winner, election)?
+                .require_votes(&election.named, &victory)?;
         }
         for &loser in &election.candidates {
             if self.led_term(loser).is_none() {
-                self.asides.push(match self.tally(loser, election) {
+                let account = match self.tally(loser, election) {
                     Ok(tally) => tally.lost_round(),
-                    Err(report) => report.sentence,
-                });
+                    Err(mut report) => report.accounts.remove(0),
+                };
+                self.asides.push(Aside::Rival(Box::new(account)));
             }
         }
+        let wins = Headline::Wins(victory);
         if election.aim == Aim::WinAndReplicate {
             let named = (!election.named.is_empty()).then_some(&election.named[..]);
             let replicated = self.replicate_log(winner, named, None, until)?;
             if until.is_some() || self.led_term(winner).is_none() {
-                return Ok(Report::new(
-                    replicated.outcome,
-                    format!("{sentence}. {}", replicated.sentence),
-                ));
+                return Ok(replicated.after(wins));
             }
         } else if let Some(until) = until {
-            return Err(missed(until, &format!("{sentence}.")));
+            return Err(Report::done(wins).missing(until));
         }
-        Ok(Report::new(StepOutcome::Won(winner, term), sentence + "."))
+        Ok(Report::new(StepOutcome::Won(winner, term), wins))
     }
 
     fn no_winner(&self, election: &Election, until: Option<Until>) -> Played {
-        let mut sentences = Vec::new();
+        let mut report = Report::of(StepOutcome::NoWinner, Vec::new());
         for &candidate in &election.candidates {
-            sentences.push(self.tally(candidate, election)?.lost_round());
+            report
+                .accounts
+                .push(self.tally(candidate, election)?.lost_round());
         }
         match until {
-            Some(until) => Err(missed(until, &sentences.join(" "))),
-            None => Ok(Report::new(StepOutcome::NoWinner, sentences.join(" "))),
+            Some(until) => Err(report.missing(until)),
+            None => Ok(report),
         }
     }
 }

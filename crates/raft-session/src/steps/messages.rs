@@ -2,13 +2,12 @@
 
 use super::activity::{Aim, Election, Subject};
 use super::election::is_vote;
-use super::player::{Played, Player, Report};
-use super::tally::refusal;
-use super::words::handled;
+use super::player::Player;
+use super::report::{Played, Report};
 use raft_core::{IgnoredBecause, NodeId, Note};
-use raft_scenario::{Command, ToldStep};
+use raft_scenario::{Account, Command, Headline, Objection, Reason, StepOutcome, ToldStep};
 use raft_sim::Transit;
-use raft_trace::{Endpoint, Event, Handling, PacketKind, Plan};
+use raft_trace::{Endpoint, Event, Handling};
 
 impl Player {
     /// The message that a command is about: the oldest held one that matches, or else the oldest one on its way.
@@ -28,58 +27,49 @@ impl Player {
 
     /// `drop`, `hold` and `duplicate` mean a message that is held or that `until` has left on its way, and otherwise the next one.
     pub(super) fn plan(&mut self, mut commands: Vec<Command>) -> Played {
-        let mut sentences = Vec::new();
+        let mut report = Report::silent();
         for command in &mut commands {
-            let Command::Plan(Plan {
-                handling,
-                kind,
-                from,
-                to,
-            }) = *command
-            else {
-                continue;
-            };
-            let (mut next, mut is) = ("next ", "will be");
+            let Command::Plan(plan) = *command else { continue };
+            let mut headline = Headline::Plans(plan);
             if let Some(transit) = self.message_for(command)
                 && (transit.is_held || self.left_in_flight.contains(&transit.id))
             {
-                (*command, next, is) = (Command::Handle(handling, transit.id), "", "is");
+                (*command, headline) = (
+                    Command::Handle(plan.handling, transit.id),
+                    Headline::Handles(plan),
+                );
             }
-            let kind = kind.map_or("message", PacketKind::name);
-            sentences.push(format!(
-                "The {next}{kind} from {from} to {to} {is} {}.",
-                handled(handling)
-            ));
+            report.accounts.push(headline.into());
         }
         let since = self.events.len();
         self.give_with_effect(&commands)?;
-        // The sentence has said so.
+        // The report says so.
         let later = self.events.split_off(since);
         self.events.extend(
             later
                 .into_iter()
                 .filter(|event| !matches!(event.event, Event::Lost { .. })),
         );
-        Ok(Report::done(sentences.join(" ")))
+        Ok(report)
     }
 
     pub(super) fn deliver(&mut self, commands: &[Command], step: &ToldStep) -> Played {
         let mut moving = Vec::new();
-        let (mut deliveries, mut sentences, mut ends, mut has_votes) =
+        let (mut deliveries, mut accounts, mut ends, mut has_votes) =
             (Vec::new(), Vec::new(), Vec::new(), false);
         for command in commands {
             let Some(Transit {
                 id, packet, is_held, ..
             }) = self.message_for(command)
             else {
-                return Err(Report::failed("No such message is held or on its way.".into()));
+                return Err(Report::refused(Objection::NoSuchMessage));
             };
             let (from, to, kind) = (packet.from(), packet.to(), packet.kind());
             if let Endpoint::Server(receiver) = to {
                 self.require_running(receiver)?;
             }
             if !self.topology.passes(from, to) {
-                return Err(Report::impossible(format!("{from} cannot reach {to}.")));
+                return Err(Report::impossible(Objection::Unreachable(from, to)));
             }
             // The server that has asked comes first, because it is the actor.
             for end in if kind.is_reply() { [to, from] } else { [from, to] } {
@@ -96,7 +86,7 @@ impl Player {
             moving.extend((!is_held).then_some(id));
             has_votes |= is_vote(kind);
             deliveries.push(Command::Handle(Handling::Deliver, id));
-            sentences.push(format!("{to} gets the {} from {from}.", kind.name()));
+            accounts.push(Headline::Delivers(from, to, kind).into());
         }
         let mut replication = self.replication(&ends, step.with.as_deref(), Subject::Delivery)?;
         if has_votes {
@@ -113,7 +103,7 @@ impl Player {
         let since = self.events.len();
         self.give_with_effect(&deliveries)?;
         for (server, note) in self.notes(since) {
-            sentences.extend(reaction(server, note));
+            accounts.extend(reaction(server, note));
         }
         if has_votes && step.until.is_none() {
             // A late vote can make a leader. As after `elect`, the next step decides who gets its entries.
@@ -132,15 +122,17 @@ impl Player {
             )?;
         } else {
             let report = self.finish_replication(replication, step.until)?;
-            sentences.extend(step.until.and(Some(report.sentence)));
+            if step.until.is_some() {
+                accounts.extend(report.accounts);
+            }
         }
-        Ok(Report::done(sentences.join(" ")))
+        Ok(Report::of(StepOutcome::Done, accounts))
     }
 }
 
 /// What a server makes of a delivered message, unless the asides say it.
-fn reaction(server: NodeId, note: &Note) -> Option<String> {
-    Some(match note {
+fn reaction(server: NodeId, note: &Note) -> Option<Account> {
+    Some(match *note {
         Note::VoteRefused {
             candidate: sender,
             because,
@@ -148,15 +140,16 @@ fn reaction(server: NodeId, note: &Note) -> Option<String> {
         | Note::AppendRefused {
             leader: sender,
             because,
-        } => {
-            format!("{sender} is refused. {}.", refusal(*because, &[server]))
+        } => Account {
+            headline: Headline::IsRefused(sender),
+            reasons: vec![Reason::Refused(vec![server], because)],
+            advice: None,
+        },
+        Note::VoteGranted { candidate } if candidate != server => Headline::Votes(server, candidate).into(),
+        Note::Ignored { because, .. } => {
+            let is_stale = because == IgnoredBecause::StaleTerm;
+            Headline::Ignores { server, is_stale }.into()
         }
-        Note::VoteGranted { candidate } if *candidate != server => format!("{server} votes for {candidate}."),
-        Note::Ignored {
-            because: IgnoredBecause::StaleTerm,
-            ..
-        } => format!("{server} ignores it, because it is from an earlier term."),
-        Note::Ignored { .. } => format!("{server} ignores it."),
         _ => return None,
     })
 }

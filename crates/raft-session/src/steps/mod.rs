@@ -2,6 +2,7 @@
 //!
 //! A step only fires timers, chooses which messages arrive, and gives commands. `player.rs` has these means, and `settle.rs` finds out when
 //! a step is over. `election.rs`, `replication.rs`, `operations.rs`, `messages.rs` and `commands.rs` play the kinds of steps.
+//! Their results are data, which `step_wording` puts into words.
 
 mod activity;
 mod asides;
@@ -11,17 +12,19 @@ mod messages;
 mod operations;
 mod player;
 mod replication;
+mod report;
 mod settle;
 mod spread;
 mod tally;
 mod until;
-mod words;
 
 use activity::Activity;
-use player::{Played, Player, Report, TICK};
-use raft_scenario::{Command, Expect, LEADER, Scenario, StepAction, StepResult, Timed, ToldStep};
+use player::{Player, TICK};
+use raft_scenario::{Command, Expect, LEADER, Objection, Scenario, StepAction, StepResult, Timed, ToldStep};
 use raft_trace::WorldTime;
+use report::{Played, Report};
 use std::fmt;
+use std::sync::Arc;
 
 /// Plays the steps of a scenario, and replaces their results, its script and its expectations. Call it after parsing, and again after a
 /// change of the header or the steps. A scenario without steps stays as it is.
@@ -65,7 +68,7 @@ impl StepResolver {
         let Some(step) = self.steps.get_mut(self.next) else {
             return false;
         };
-        step.result = Some(self.player.result_of(step));
+        step.result = Some(Arc::new(self.player.result_of(step)));
         self.next += 1;
         if step.stops_run() {
             self.next = self.steps.len();
@@ -106,7 +109,7 @@ impl Player {
         let (before, from) = (self.mark(), self.now + TICK);
         let (Ok(mut report) | Err(mut report)) = self.play(step);
         // A step that was refused needs an instant of its own, at which pictures can say so.
-        if !report.sentence.is_empty()
+        if !report.accounts.is_empty()
             && let Err(limit) = self.run_to(from)
         {
             report = limit;
@@ -116,7 +119,7 @@ impl Player {
             from: from.min(self.now),
             to: self.now,
             outcome: report.outcome,
-            sentence: report.sentence,
+            accounts: report.accounts,
             asides,
         }
     }
@@ -145,18 +148,16 @@ impl Player {
             StepAction::Continue => match self.unfinished.take() {
                 Some(Activity::Election(election)) => self.continue_election(election, &step),
                 Some(Activity::Replication(replication)) => self.continue_replication(replication, &step),
-                None => Err(Report::failed(
-                    "There is nothing to continue: no step has ended early with until.".into(),
-                )),
+                None => Err(Report::refused(Objection::NothingToContinue)),
             },
             StepAction::Wait(time) => self.wait(*time),
             StepAction::Isolate(ids) => self.isolate(ids),
             StepAction::Commands(commands) => self.commands(commands, &step),
             StepAction::Expect(_) => {
                 self.make_room(&step.to_string())?;
-                Ok(Report::done(String::new()))
+                Ok(Report::silent())
             }
-            StepAction::Start => Ok(Report::done(String::new())),
+            StepAction::Start => Ok(Report::silent()),
         }
     }
 }

@@ -1,9 +1,10 @@
 //! `put`, `del`, `get` and `retry`.
 
 use super::activity::{Replication, Subject};
-use super::player::{Played, Player, Report, TICK};
+use super::player::{Player, TICK};
+use super::report::{Played, Report};
 use raft_core::{Duration, NodeId, ReadMode, Rule};
-use raft_scenario::{Command, Steering, StepOutcome, ToldStep};
+use raft_scenario::{Advice, Aside, Command, Headline, Objection, Obstacle, Steering, StepOutcome, ToldStep};
 use raft_trace::{ClientId, Endpoint, Event, Handling, OpId, Operation, Outcome, PacketKind, Plan};
 
 impl Player {
@@ -33,10 +34,7 @@ impl Player {
             Some(ReadMode::ReadIndex) | None => false,
         };
         if is_local && !replication.named.is_empty() && mode != Some(ReadMode::Lease) {
-            return Err(Report::failed(format!(
-                "This read involves no other server. To ask {0}, write “via {0}”.",
-                replication.named[0]
-            )));
+            return Err(Report::refused(Objection::LocalRead).advising(Advice::AskVia(replication.named[0])));
         }
         let is_instant =
             is_local && step.until.is_none() && alone.among == [contact] && self.must_keep_messages(contact);
@@ -50,10 +48,7 @@ impl Player {
             if is_local {
                 replication.steering = alone;
             } else if mode == Some(ReadMode::Lease) && self.topology.runs(replication.actor) {
-                self.asides.push(format!(
-                    "{} has no valid lease, so it asks its followers.",
-                    replication.actor
-                ));
+                self.asides.push(Aside::NoLease(replication.actor));
             }
             self.steer(&replication.steering)?;
         }
@@ -84,9 +79,7 @@ impl Player {
                 return Ok(op);
             }
         }
-        Err(Report::failed(format!(
-            "{client} only queues this operation, because its client-window is full."
-        )))
+        Err(Report::refused(Objection::WindowFull(client)))
     }
 
     pub(super) fn retry(&mut self, client: ClientId, step: &ToldStep) -> Played {
@@ -95,7 +88,7 @@ impl Player {
             return match state.last {
                 // A refusal has ended it, and it certainly had no effect.
                 Some((refused, Outcome::Failed)) => self.operate(client, &refused.operation, None, step),
-                _ => Err(Report::failed(format!("{client} has no open operation."))),
+                _ => Err(Report::refused(Objection::NoOpenOperation(client))),
             };
         };
         let contact = self.contact(client, step)?;
@@ -113,18 +106,14 @@ impl Player {
             None => self.leader()?,
         };
         if step.via.is_none() && step.with.as_deref() == Some(&[contact]) {
-            return Err(Report::failed(format!(
-                "{contact} is the leader itself. Write “via {contact}” to ask it, or “to nobody” to reach no follower."
-            )));
+            return Err(Report::refused(Objection::IsLeader(contact)).advising(Advice::ViaOrNobody(contact)));
         }
         if !self.topology.is_up(contact) {
             self.require_running(contact)?;
         }
-        if !self
-            .topology
-            .passes(Endpoint::Client(client), Endpoint::Server(contact))
-        {
-            return Err(Report::impossible(format!("{client} cannot reach {contact}.")));
+        let (from, to) = (Endpoint::Client(client), Endpoint::Server(contact));
+        if !self.topology.passes(from, to) {
+            return Err(Report::impossible(Objection::Unreachable(from, to)));
         }
         Ok(contact)
     }
@@ -210,26 +199,25 @@ impl Player {
         let (actor, outcome) = (replication.actor, self.outcome(op).cloned());
         let reads = self.operation(op).is_some_and(Operation::reads);
         if reads && let Some(Outcome::Ok { value, .. }) = outcome {
-            let sentence = format!("{client} {}.", self.read_result(op, value.as_deref()));
-            return Ok(Report::new(
-                StepOutcome::Read {
-                    value,
-                    is_stale: self.stale.contains(&op),
-                },
-                sentence,
-            ));
+            let is_stale = self.stale.contains(&op);
+            let headline = Headline::Reads {
+                client,
+                value: value.clone(),
+                is_stale,
+            };
+            return Ok(Report::new(StepOutcome::Read { value, is_stale }, headline));
         }
         if let Some(entry) = self.entry_of(replication) {
             let report = self.report_on_entry(replication, entry)?;
             match (outcome, self.is_committed(entry.0, entry.1)) {
                 (Some(Outcome::Ok { .. }), false) => {
-                    self.asides.push(format!("{client} is told that it succeeded."));
+                    self.asides.push(Aside::SucceedsEarly(client));
                 }
                 (Some(Outcome::Failed | Outcome::Unknown), _) => {
-                    self.asides.push(format!("{client} gives up."));
+                    self.asides.push(Aside::GivesUp(client));
                 }
                 (None, is_committed) if is_committed || reads => {
-                    self.asides.push(format!("{client} has no answer yet."));
+                    self.asides.push(Aside::Unanswered(client));
                 }
                 _ => {}
             }
@@ -238,46 +226,33 @@ impl Player {
                 .iter()
                 .filter(|entry| entry.op == Some(op) && self.is_committed(entry.index, entry.term));
             if copies.count() > 1 && !reads && self.world().settings().rules.enforces(Rule::ClientSession) {
-                self.asides
-                    .push("The log has this write more than once, but it takes effect only once.".into());
+                self.asides.push(Aside::TakesEffectOnce);
             }
             return Ok(report);
         }
+        let refusal = |obstacle| Headline::NotServed(actor, client, obstacle);
         match outcome {
             None => Ok(Report::new(
                 StepOutcome::Open(client),
-                format!("{client} has no answer yet{}.", self.why_open(actor, op)),
+                Headline::Unanswered(client, self.why_open(actor, op)),
             )),
-            Some(Outcome::Ok { .. }) => Ok(Report::done(format!("{client} is told that it succeeded."))),
-            Some(_) if replication.term.is_none() => Err(Report::failed(format!(
-                "{actor} does not serve {client}, because it is not the leader."
-            ))),
+            Some(Outcome::Ok { .. }) => Ok(Report::done(Headline::Succeeds(client))),
+            Some(_) if replication.term.is_none() => Err(Report::failed(refusal(Obstacle::NotLeader))),
             Some(_) if self.led_term(actor).is_none() => Ok(Report::new(
                 StepOutcome::Deposed(actor),
-                format!("{actor} does not serve {client}, because it is no longer the leader."),
+                refusal(Obstacle::NoLongerLeader),
             )),
-            Some(Outcome::Failed) => Err(Report::failed(format!(
-                "{actor} refuses, because it is handing over."
-            ))),
-            Some(Outcome::Unknown) => Err(Report::failed(format!("{client} gives up."))),
+            Some(Outcome::Failed) => Err(Report::failed(refusal(Obstacle::HandingOver))),
+            Some(Outcome::Unknown) => Err(Report::failed(Headline::GivesUp(client))),
         }
     }
 
-    /// `reads 1, which is stale`
-    pub(super) fn read_result(&self, op: OpId, value: Option<&str>) -> String {
-        let stale = if self.stale.contains(&op) {
-            ", which is stale"
-        } else {
-            ""
-        };
-        format!("reads {}{stale}", value.unwrap_or("nothing"))
-    }
-
-    /// The reason after a colon, where it is certain.
-    fn why_open(&self, actor: NodeId, op: OpId) -> String {
-        let Some(raft) = self.world().raft(actor) else {
-            return format!(": {actor} is down");
-        };
+    /// `None` where the reason is not certain.
+    fn why_open(&self, actor: NodeId, op: OpId) -> Option<Obstacle> {
+        if let Some(absence) = self.absence(actor) {
+            return Some(Obstacle::Absent(actor, absence));
+        }
+        let raft = self.world().raft(actor)?;
         let confirms = self.led_term(actor).is_some()
             && matches!(
                 self.operation(op),
@@ -293,14 +268,12 @@ impl Player {
                     .steering()
                     .is_some_and(|steering| steering.to.contains(&id))
         };
-        if !self.topology.runs(actor) {
-            format!(": {actor} is paused")
-        } else if confirms && raft.log().term_at(raft.commit_index()) != Some(raft.current_term()) {
-            format!(": {actor} has not committed an entry of its own term")
+        if confirms && raft.log().term_at(raft.commit_index()) != Some(raft.current_term()) {
+            Some(Obstacle::NothingCommitted(actor))
         } else if confirms && !raft_trace::is_quorum(raft.configuration(), replies) {
-            format!(": no majority confirms that {actor} still leads")
+            Some(Obstacle::Unconfirmed(actor))
         } else {
-            String::new()
+            None
         }
     }
 }

@@ -1,9 +1,12 @@
 //! The run in which steps are played, and the script that repeats it.
 
 use super::activity::Activity;
+use super::report::{Played, Report};
 use crate::{ReadStats, Run};
 use raft_core::{Duration, Index, NodeId, Note, Payload, Role, Term};
-use raft_scenario::{Command, Scenario, Steering, StepOutcome, Timed, limits};
+use raft_scenario::{
+    Absence, Advice, Aside, Command, Objection, Scenario, Steering, StepLimit, Timed, limits,
+};
 use raft_sim::{NoEffect, Transit, World};
 use raft_trace::{
     ClientId, Endpoint, Event, MessageId, OpId, PacketKind, Request, Topology, TraceEvent, WorldTime,
@@ -14,40 +17,6 @@ pub(super) const TICK: Duration = Duration::micros(1);
 
 /// How much all steps may simulate, in events. A page resolves steps while it opens a text, so this must take a fraction of a second.
 const MAX_WORK: u64 = 300_000;
-
-/// How a step ended.
-pub(super) struct Report {
-    pub(super) outcome: StepOutcome,
-    pub(super) sentence: String,
-}
-
-/// The error is a step that did not do what it says. Reports are boxed, because each `?` would otherwise add code that copies one.
-pub(super) type Played<T = Box<Report>> = Result<T, Box<Report>>;
-
-impl Report {
-    pub(super) fn new(outcome: StepOutcome, sentence: String) -> Box<Report> {
-        Box::new(Report { outcome, sentence })
-    }
-
-    pub(super) fn done(sentence: String) -> Box<Report> {
-        Report::new(StepOutcome::Done, sentence)
-    }
-
-    pub(super) fn failed(sentence: String) -> Box<Report> {
-        Report::new(StepOutcome::Failed, sentence)
-    }
-
-    pub(super) fn impossible(sentence: String) -> Box<Report> {
-        Report::new(StepOutcome::Impossible, sentence)
-    }
-
-    pub(super) fn limit(limit: &str) -> Box<Report> {
-        Report::new(
-            StepOutcome::Limit,
-            format!("This step did not end: it reached the limit of {limit}."),
-        )
-    }
-}
 
 /// An entry that a leader has created.
 pub(super) struct Created {
@@ -82,10 +51,10 @@ pub(super) struct Player {
     /// The clients that have a load.
     pub(super) loaded: Vec<ClientId>,
     /// What the current step has done on its own account.
-    pub(super) asides: Vec<String>,
+    pub(super) asides: Vec<Aside>,
     /// The operation that the current step reports on.
     pub(super) own_op: Option<OpId>,
-    /// The latest election that a step has reported in its own sentence.
+    /// The latest election that a step has reported in its own account.
     pub(super) told_win: Option<(NodeId, Term)>,
     work: u64,
     /// An upper bound for the length of the timed form, which must stay a valid scenario.
@@ -142,13 +111,13 @@ impl Player {
     pub(super) fn annotate(&mut self, note: &Command) -> Played {
         self.make_room_for(std::slice::from_ref(note))?;
         self.script.push(Timed::new(self.now, note.clone()));
-        Ok(Report::done(String::new()))
+        Ok(Report::silent())
     }
 
     fn make_room_for(&mut self, commands: &[Command]) -> Played<()> {
         // One is kept for `end`.
         if self.script.len() + commands.len() >= limits::COMMANDS {
-            return Err(Report::limit("2,000 timed commands"));
+            return Err(Report::limit(StepLimit::Commands));
         }
         for command in commands {
             self.make_room(&command.to_string())?;
@@ -170,7 +139,7 @@ impl Player {
         self.text_length += self.scenario.with_names(line).len() + TIME;
         // The first `steer` and the `end` need room too.
         if self.text_length + 4 * TIME > limits::TEXT {
-            return Err(Report::limit("64 KiB of timed commands"));
+            return Err(Report::limit(StepLimit::Text));
         }
         Ok(())
     }
@@ -202,7 +171,7 @@ impl Player {
     pub(super) fn run_to(&mut self, until: WorldTime) -> Played<()> {
         // The last second is kept for the commands of the step that reaches this limit.
         if until.0 > limits::TIME.end().0 - Duration::secs(1).0 {
-            return Err(Report::limit("24 simulated hours"));
+            return Err(Report::limit(StepLimit::Time));
         }
         while self.next_at() <= until {
             self.run.step();
@@ -217,7 +186,7 @@ impl Player {
     pub(super) fn count_work(&mut self, events: usize) -> Played<()> {
         self.work += events.max(1) as u64;
         if self.work > MAX_WORK {
-            return Err(Report::limit("300,000 simulated events for all steps"));
+            return Err(Report::limit(StepLimit::Events));
         }
         Ok(())
     }
@@ -288,7 +257,7 @@ impl Player {
     pub(super) fn leader(&self) -> Played<NodeId> {
         self.world()
             .leader()
-            .ok_or_else(|| Report::failed("There is no running leader.".into()))
+            .ok_or_else(|| Report::refused(Objection::NoLeader))
     }
 
     /// The term of a server that considers itself the leader.
@@ -313,12 +282,20 @@ impl Player {
             && (from == to || self.topology.passes(Endpoint::Server(from), Endpoint::Server(to)))
     }
 
-    pub(super) fn require_running(&self, id: NodeId) -> Played<()> {
-        if self.topology.runs(id) {
-            return Ok(());
+    /// Why a server does not run, if it does not.
+    pub(super) fn absence(&self, id: NodeId) -> Option<Absence> {
+        match (self.topology.is_up(id), self.topology.runs(id)) {
+            (false, _) => Some(Absence::Down),
+            (true, false) => Some(Absence::Paused),
+            (true, true) => None,
         }
-        let state = if self.topology.is_up(id) { "paused" } else { "down" };
-        Err(Report::impossible(format!("{id} is {state}.")))
+    }
+
+    pub(super) fn require_running(&self, id: NodeId) -> Played<()> {
+        match self.absence(id) {
+            Some(absence) => Err(Report::impossible(Objection::Absent(id, absence))),
+            None => Ok(()),
+        }
     }
 
     /// The actors and the servers that the author named, or else all whom an actor reaches.
@@ -330,11 +307,12 @@ impl Player {
         for &id in named {
             self.require_running(id)?;
             if !is_reached(id) {
-                let mut sentence = format!("{} cannot reach {id}.", actors[0]);
+                let (from, to) = (Endpoint::Server(actors[0]), Endpoint::Server(id));
+                let mut report = Report::impossible(Objection::Unreachable(from, to));
                 if self.led_term(id).is_some() && self.led_term(actors[0]).is_some() {
-                    sentence += &format!(" To let {id} act as the leader, write “via {id}”.");
+                    report = report.advising(Advice::ActVia(id));
                 }
-                return Err(Report::impossible(sentence));
+                return Err(report);
             }
         }
         Ok(self.servers_where(&|id| actors.contains(&id) || named.contains(&id)))

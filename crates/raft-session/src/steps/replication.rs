@@ -1,10 +1,12 @@
 //! `replicate`, membership changes and transfers, and what they share with the operations of clients: a leader sends its log.
 
 use super::activity::{Activity, Replication, Subject};
-use super::player::{Played, Player, Report};
-use super::words::missed;
+use super::player::Player;
+use super::report::{Played, Report};
 use raft_core::{Change, Index, Instant, NodeId, Rule};
-use raft_scenario::{Command, Procedure, Steering, StepOutcome, Storage, ToldStep, Until};
+use raft_scenario::{
+    Advice, Aside, Command, Headline, Objection, Procedure, Steering, StepOutcome, Storage, ToldStep, Until,
+};
 use raft_sim::Transit;
 use raft_trace::Handling;
 
@@ -24,10 +26,7 @@ impl Player {
         let log = self.world().raft(leader).expect("a leader is up").log();
         let index = through.unwrap_or(log.last_index());
         let Some(term) = log.term_at(index) else {
-            return Err(Report::impossible(format!(
-                "The log of {leader} has no entry {}.",
-                index.0
-            )));
+            return Err(Report::impossible(Objection::NoSuchEntry(leader, index)));
         };
         let mut replication = self.replication(&[leader], named, Subject::Log(index, term))?;
         self.require_members(&replication)?;
@@ -35,7 +34,7 @@ impl Player {
             && replication.members.voters.len() > 1
             && self.followers_in(&replication).is_empty()
         {
-            self.asides.push(format!("{leader} reaches no follower."));
+            self.asides.push(Aside::ReachesNobody(leader));
         }
         replication.steering.through = through;
         self.steer(&replication.steering)?;
@@ -50,9 +49,7 @@ impl Player {
         if let Change::AddVoter(id) = change
             && raft.configuration().voters.contains(id)
         {
-            return Err(Report::failed(format!(
-                "{id} is already a voter. To begin with spare servers, write a header line such as “voters 3”."
-            )));
+            return Err(Report::refused(Objection::AlreadyVoter(*id)).advising(Advice::SpareServers));
         }
         self.steer(&replication.steering)?;
         if self.world().settings().rules.enforces(Rule::OwnTermChange) {
@@ -87,15 +84,12 @@ impl Player {
         self.give(&[Command::Procedure(procedure)])?;
         let mut report = self.finish_replication(replication, step.until)?;
         if !matches!(report.outcome, StepOutcome::Entry(_) | StepOutcome::Halfway(_)) {
-            report = Report::failed("The members do not change.".into());
+            report = Report::failed(Headline::MembersUnchanged);
         }
         // It must not act during later steps, which do not tell it.
         if step.until.is_none() && self.world().procedures().any(|other| other == procedure) {
             self.give(&[Command::Cancel(procedure)])?;
-            return Err(Report::failed(format!(
-                "This does not finish. {}",
-                report.sentence
-            )));
+            return Err(report.failing(Headline::Unfinished));
         }
         Ok(report)
     }
@@ -140,7 +134,7 @@ impl Player {
         self.require_running(id)?;
         match self.led_term(id) {
             Some(_) => Ok(id),
-            None => Err(Report::failed(format!("{id} is not a leader."))),
+            None => Err(Report::refused(Objection::NotLeader(id))),
         }
     }
 
@@ -152,9 +146,7 @@ impl Player {
         subject: Subject,
     ) -> Played<Replication> {
         if let Some(client) = self.loaded.first() {
-            return Err(Report::failed(format!(
-                "This step never ends while a load runs. Write “load {client} stop” first."
-            )));
+            return Err(Report::refused(Objection::LoadRuns).advising(Advice::StopLoad(*client)));
         }
         let (actor, among) = (actors[0], self.participants(actors, named)?);
         Ok(Replication {
@@ -177,9 +169,7 @@ impl Player {
             .iter()
             .find(|id| !self.topology.configuration(*actor).is_member(**id))
         {
-            Some(id) => Err(Report::impossible(format!(
-                "{id} is not a member in {actor}’s configuration."
-            ))),
+            Some(id) => Err(Report::impossible(Objection::NotMember(*id, *actor))),
             None => Ok(()),
         }
     }
@@ -209,7 +199,7 @@ impl Player {
             return self.report_on(&replication);
         };
         if !is_reached(self) {
-            return Err(missed(until, &self.report_on(&replication)?.sentence));
+            return Err(self.report_on(&replication)?.missing(until));
         }
         let report = match self.awaited(&replication, until) {
             Some(message) => self.stop_halfway(message)?,

@@ -1,8 +1,9 @@
 //! Runs a step until nothing changes any more. Heartbeats never end, so a copy of the world looks ahead for the next change.
 
-use super::player::{Played, Player, Report, TICK, led_term};
+use super::player::{Player, TICK, led_term};
+use super::report::{Played, Report};
 use raft_core::{Duration, NodeId, Note, ProgressState, Timer};
-use raft_scenario::{Steering, StepOutcome, limits};
+use raft_scenario::{Headline, Steering, StepOutcome, limits};
 use raft_sim::{Transit, World};
 use raft_trace::{Event, LostBecause, MessageId, PacketKind, TraceEvent, WorldTime};
 
@@ -84,7 +85,7 @@ impl Player {
         self.run_to(at)?;
         Ok(Report::new(
             StepOutcome::Halfway(kind),
-            format!("{from}’s {} is on its way.", kind.name()),
+            Headline::OnItsWay(from, kind),
         ))
     }
 

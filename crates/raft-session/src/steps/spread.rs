@@ -1,10 +1,10 @@
 //! The result of a step that replicates: how far its entry has spread.
 
 use super::activity::{Replication, Subject};
-use super::player::{Played, Player, Report};
-use super::words::{entry_name, list, members};
+use super::player::Player;
+use super::report::{Played, Report};
 use raft_core::{Index, Log, NodeId, Payload, Rule, Term};
-use raft_scenario::{EntrySpread, StepOutcome, Until};
+use raft_scenario::{EntrySpread, Headline, Obstacle, Reason, StepOutcome, Until, Victory};
 use raft_trace::{PacketKind, is_quorum};
 
 impl Player {
@@ -23,7 +23,14 @@ impl Player {
             Subject::Transfer(to) => match self.led_term(to) {
                 Some(term) if Some(term) > replication.term => Ok(Report::new(
                     StepOutcome::Won(to, term),
-                    format!("{actor} hands over to {to}, which wins term {}.", term.0),
+                    Headline::HandsOver(
+                        actor,
+                        Victory {
+                            server: to,
+                            term,
+                            attempts: 1,
+                        },
+                    ),
                 )),
                 _ if self
                     .world()
@@ -32,22 +39,18 @@ impl Player {
                 {
                     Ok(Report::new(
                         StepOutcome::Halfway(PacketKind::TimeoutNow),
-                        format!("{actor} begins to hand over to {to}."),
+                        Headline::BeginsHandover(actor, to),
                     ))
                 }
-                _ => Err(Report::failed(format!(
-                    "The transfer does not finish: {to} wins no election."
-                ))),
+                _ => Err(Report::failed(Headline::TransferFails(to))),
             },
-            Subject::Delivery => Ok(Report::done("Nothing else is on its way.".into())),
+            Subject::Delivery => Ok(Report::done(Headline::NothingFollows)),
             Subject::Log(..) | Subject::Change(_) => match self.entry_of(replication) {
                 Some(entry) => self.report_on_entry(replication, entry),
-                None if self.led_term(actor).is_some() => Ok(Report::done(format!(
-                    "{actor} sends heartbeats. Its log is empty."
-                ))),
+                None if self.led_term(actor).is_some() => Ok(Report::done(Headline::OnlyHeartbeats(actor))),
                 None => Ok(Report::new(
                     StepOutcome::Deposed(actor),
-                    format!("{actor} is no longer the leader."),
+                    Headline::NoLongerLeads(actor),
                 )),
             },
         }
@@ -55,7 +58,7 @@ impl Player {
 
     /// Fails if a server that the author named did not get the entry from a leader that still leads.
     pub(super) fn report_on_entry(&self, replication: &Replication, (index, term): (Index, Term)) -> Played {
-        let report = self.count_copies(replication, index, term);
+        let mut report = self.count_copies(replication, index, term);
         let lacks = |id| {
             self.world()
                 .raft(id)
@@ -68,11 +71,9 @@ impl Player {
         let missing =
             self.servers_where(&|id| replication.named.contains(&id) && lacks(id) && !is_removed(id));
         if !missing.is_empty() && self.led_term(replication.actor) == replication.term {
-            return Err(Report::failed(format!(
-                "{} It does not reach {}.",
-                report.sentence,
-                list(&missing)
-            )));
+            report.outcome = StepOutcome::Failed;
+            report.account().reasons.push(Reason::DoesNotReach(missing));
+            return Err(report);
         }
         Ok(report)
     }
@@ -94,10 +95,13 @@ impl Player {
                 .arriving(&|transit| transit.packet.kind().is_reply() && transit.last_entry() >= index.0)
                 .is_some()
         {
-            report.sentence += &format!(" {actor} is waiting for the acknowledgements.");
+            report
+                .account()
+                .reasons
+                .push(Reason::AwaitsAcknowledgements(actor));
         } else if until == Until::Committed && !followers.is_empty() && self.servers_where(&knows) == [actor]
         {
-            report.sentence += &format!(" Only {actor} knows that.");
+            report.account().reasons.push(Reason::OnlyLeaderKnows(actor));
         }
         report
     }
@@ -107,11 +111,11 @@ impl Player {
         if let (Subject::Change(_), Some(Payload::Configuration(configuration))) =
             (replication.subject, self.payload(index, term))
         {
-            change = Some(&**configuration);
+            change = Some(configuration);
         }
         // The voters that decide on this entry.
         let deciding = match change {
-            Some(configuration) if !self.world().settings().changes_when_applied => configuration,
+            Some(configuration) if !self.world().settings().changes_when_applied => &**configuration,
             _ => &replication.members,
         };
         let voters: Vec<NodeId> = deciding.all_voters().collect();
@@ -126,37 +130,42 @@ impl Player {
             is_committed: self.is_committed(index, term)
                 || leader.commit_index >= index && has_it(&&leader.id),
         };
-        let state = if entry.is_committed {
-            "committed"
-        } else {
-            "not committed"
-        };
-        let name = entry_name(index, self.payload(index, term));
-        let mut sentence = format!("{name} is on {} of {}, {state}", entry.copies, entry.voters);
+        let mut obstacle = None;
         let has_majority = is_quorum(deciding, |id| has_it(&&id));
         if !entry.is_committed
             && has_majority
             && Some(term) < replication.term
             && self.world().settings().rules.enforces(Rule::OwnTermCommit)
         {
-            sentence += ", because it is from an earlier term";
+            obstacle = Some(Obstacle::EarlierTerm);
         } else if !entry.is_committed && !has_majority && deciding.is_joint() {
-            sentence += ", because it needs a majority of both the old and the new voters";
+            obstacle = Some(Obstacle::BothMajorities);
         }
-        sentence.push('.');
+        let payload = self.payload(index, term).cloned();
+        let mut report = Report::new(
+            StepOutcome::Entry(entry),
+            Headline::Entry {
+                spread: entry,
+                payload,
+                obstacle,
+            },
+        );
         if let Some(configuration) = change {
-            sentence += &members(configuration);
+            report
+                .account()
+                .reasons
+                .push(Reason::Members(configuration.clone()));
             let is_unaware = |id| {
                 self.topology.is_up(id)
                     && configuration.is_voter(id)
-                    && self.topology.configuration(id) != configuration
+                    && self.topology.configuration(id) != &**configuration
             };
             let unaware = self.servers_where(&|id| id != replication.actor && is_unaware(id));
             if entry.is_committed && !unaware.is_empty() {
-                sentence += &format!(" It is not yet in force on {}.", list(&unaware));
+                report.account().reasons.push(Reason::NotInForce(unaware));
             }
         }
-        Report::new(StepOutcome::Entry(entry), sentence)
+        report
     }
 
     pub(super) fn payload(&self, index: Index, term: Term) -> Option<&Payload> {

@@ -1,9 +1,10 @@
 //! Who voted for a candidate, and why the others did not.
 
 use super::activity::Election;
-use super::player::{Played, Player, Report};
-use super::words::{grouped, list};
+use super::player::Player;
+use super::report::{Played, Report, grouped};
 use raft_core::{Configuration, NodeId, Note, Refusal, Role, Rule, Rules, Term};
+use raft_scenario::{Absence, Account, Advice, Headline, Objection, Reason, StepOutcome, Victory, VoteCount};
 use raft_trace::{needed_for, voter_lists};
 
 /// A voter's part in one attempt.
@@ -11,21 +12,18 @@ use raft_trace::{needed_for, voter_lists};
 enum Ballot {
     Granted,
     Refused(Refusal),
-    Down,
-    Paused,
-    Unreachable,
-    NotAsked,
-    /// The request or the vote was lost or held.
-    Silent,
+    Absent(Absence),
 }
 
 impl Ballot {
+    const SILENT: Ballot = Ballot::Absent(Absence::Silent);
+
     /// Whether no timing could get this vote.
     fn is_final(self) -> bool {
         match self {
             Ballot::Refused(refusal) => matches!(refusal, Refusal::LogBehind { .. } | Refusal::NoVote),
-            Ballot::Down | Ballot::Paused | Ballot::Unreachable | Ballot::NotAsked => true,
-            Ballot::Granted | Ballot::Silent => false,
+            Ballot::Absent(absence) => absence != Absence::Silent,
+            Ballot::Granted => false,
         }
     }
 
@@ -51,7 +49,7 @@ impl Player {
     pub(super) fn tally(&self, candidate: NodeId, election: &Election) -> Played<VoteTally> {
         self.require_running(candidate)?;
         let configuration = self.topology.configuration(candidate).clone();
-        let mut ballots = vec![Ballot::Silent; self.topology.ids().count() + 1];
+        let mut ballots = vec![Ballot::SILENT; self.topology.ids().count() + 1];
         let (mut has_stood, mut stood_in, mut counts) = (false, None, true);
         let mut granted = Vec::new();
         for (server, note) in self.notes(election.since) {
@@ -61,7 +59,7 @@ impl Player {
                     has_stood |= counts;
                     if role == Role::Candidate {
                         stood_in = Some(term);
-                        ballots.fill(Ballot::Silent);
+                        ballots.fill(Ballot::SILENT);
                         granted.clear();
                     }
                 }
@@ -83,22 +81,18 @@ impl Player {
         }
         if !has_stood {
             return Err(match configuration.is_voter(candidate) {
-                true => Report::failed(format!(
-                    "{candidate} does not stand: it must first apply a membership change."
-                )),
-                false => Report::impossible(format!(
-                    "{candidate} cannot stand: it is not a voter in its own configuration."
-                )),
+                true => Report::refused(Objection::UnappliedChange(candidate)),
+                false => Report::impossible(Objection::CannotStand(candidate)),
             });
         }
         let ballot = |id: NodeId| match ballots[id.0 as usize] {
             Ballot::Granted => Ballot::Granted,
-            _ if !self.topology.is_up(id) => Ballot::Down,
-            _ if !self.topology.runs(id) => Ballot::Paused,
-            _ if !self.topology.connected(candidate, id) => Ballot::Unreachable,
+            _ if !self.topology.is_up(id) => Ballot::Absent(Absence::Down),
+            _ if !self.topology.runs(id) => Ballot::Absent(Absence::Paused),
+            _ if !self.topology.connected(candidate, id) => Ballot::Absent(Absence::Unreachable),
             // A server that has won or given up no longer counts the votes that arrive.
             _ if !counts && granted.contains(&id) => Ballot::Granted,
-            Ballot::Silent if !election.steering.among.contains(&id) => Ballot::NotAsked,
+            Ballot::SILENT if !election.steering.among.contains(&id) => Ballot::Absent(Absence::NotAsked),
             other => other,
         };
         Ok(VoteTally {
@@ -111,7 +105,7 @@ impl Player {
     }
 }
 
-/// Voters whose logs end in the same later term share a sentence, however long their logs are.
+/// Voters whose logs end in the same later term share a reason, however long their logs are.
 fn without_needless_details(mut refusal: Refusal) -> Refusal {
     if let Refusal::LogBehind {
         their_index,
@@ -141,13 +135,12 @@ impl VoteTally {
         })
     }
 
-    /// `2 of 5 votes`. During joint consensus, that is the list of voters which falls short.
-    fn share(&self, counts: fn(Ballot) -> bool, noun: &str) -> String {
+    fn share(&self, counts: fn(Ballot) -> bool) -> VoteCount {
         let voters = self.short_list(counts).unwrap_or(&self.configuration.voters);
-        let share = format!("{} of {} {noun}", self.count(voters, counts), voters.len());
-        match self.configuration.is_joint() {
-            true => format!("{share} among {}", list(voters)),
-            false => share,
+        VoteCount {
+            votes: self.count(voters, counts),
+            voters: voters.to_vec(),
+            is_joint: self.configuration.is_joint(),
         }
     }
 
@@ -161,118 +154,57 @@ impl VoteTally {
     pub(super) fn defeat(&self) -> Box<Report> {
         let is_possible = |ballot: Ballot| !ballot.is_final();
         if self.short_list(is_possible).is_none() {
-            let mut sentence = self.lost_round();
-            if self
-                .ballots
-                .iter()
-                .any(|&(id, ballot)| ballot == Ballot::Refused(Refusal::HearsLeader { leader: Some(id) }))
-            {
-                sentence += " A leader refuses until it restarts, or steps down with “set check-quorum on”.";
+            let mut account = self.lost_round();
+            let is_leader =
+                |&(id, ballot): &_| ballot == Ballot::Refused(Refusal::HearsLeader { leader: Some(id) });
+            if self.ballots.iter().any(is_leader) {
+                account.advice = Some(Advice::CheckQuorum);
             }
-            return Report::failed(sentence);
+            return Report::of(StepOutcome::Failed, vec![account]);
         }
-        Report::impossible(format!(
-            "{} cannot win.{} It can get at most {}.",
-            self.candidate,
-            self.reasons(&|_, ballot| ballot.is_final()),
-            self.share(is_possible, "votes")
-        ))
+        let mut account = self.account(Headline::CannotWin(self.candidate), &|_, ballot| {
+            ballot.is_final()
+        });
+        account.reasons.push(Reason::AtMost(self.share(is_possible)));
+        Report::of(StepOutcome::Impossible, vec![account])
     }
 
-    pub(super) fn lost_round(&self) -> String {
+    pub(super) fn lost_round(&self) -> Account {
         let is_granted = |ballot| ballot == Ballot::Granted;
-        let votes = match self.term {
-            Some(term) => format!("{} in term {}", self.share(is_granted, "votes"), term.0),
-            None => self.share(is_granted, "pre-votes"),
+        let headline = Headline::LosesRound {
+            candidate: self.candidate,
+            term: self.term,
+            votes: self.share(is_granted),
+            had_enough: self.short_list(is_granted).is_none(),
         };
-        let end = match (self.short_list(is_granted), self.term) {
-            (None, _) => "but steps down",
-            (_, Some(_)) => "and does not win",
-            (_, None) => "and starts no election",
-        };
-        let reasons = self.reasons(&|_, ballot| ballot != Ballot::NotAsked);
-        format!("{} gets {votes}, {end}.{reasons}", self.candidate)
+        self.account(headline, &|_, ballot| ballot != Ballot::Absent(Absence::NotAsked))
     }
 
-    /// The end of a sentence about those of these servers that did not vote for the winner.
-    pub(super) fn missing_votes(&self, named: &[NodeId]) -> Option<String> {
+    /// Fails if one of these servers did not vote for the winner.
+    pub(super) fn require_votes(&self, named: &[NodeId], victory: &Victory) -> Played<()> {
         let mut missing = named.to_vec();
         missing.retain(|id| !self.ballots.contains(&(*id, Ballot::Granted)));
         if missing.is_empty() {
-            return None;
+            return Ok(());
         }
-        Some(format!(
-            "without {}.{}",
-            list(&missing),
-            self.reasons(&|id, _| missing.contains(&id))
-        ))
+        let headline = Headline::WinsWithout(victory.clone(), missing.clone());
+        let account = self.account(headline, &|id, _| missing.contains(&id));
+        Err(Report::of(StepOutcome::Failed, vec![account]))
     }
 
-    /// A blank and a sentence for each reason, refusals first.
-    fn reasons(&self, is_told: &dyn Fn(NodeId, Ballot) -> bool) -> String {
-        let (mut refusals, mut others) = (String::new(), String::new());
+    /// Gives the reasons of these voters, refusals first.
+    fn account(&self, headline: Headline, is_told: &dyn Fn(NodeId, Ballot) -> bool) -> Account {
+        let (mut account, mut absences) = (Account::from(headline), Vec::new());
         let mut told = self.ballots.clone();
-        told.retain(|(id, ballot)| *ballot != Ballot::Granted && is_told(*id, *ballot));
+        told.retain(|(id, ballot)| is_told(*id, *ballot));
         for (ballot, ids) in grouped(&told) {
-            let sentences = if matches!(ballot, Ballot::Refused(_)) {
-                &mut refusals
-            } else {
-                &mut others
-            };
-            *sentences += &format!(" {}.", reason(ballot, &ids));
+            match ballot {
+                Ballot::Refused(because) => account.reasons.push(Reason::Refused(ids, because)),
+                Ballot::Absent(absence) => absences.push(Reason::Absent(ids, absence)),
+                Ballot::Granted => {}
+            }
         }
-        refusals + &others
-    }
-}
-
-fn reason(ballot: Ballot, ids: &[NodeId]) -> String {
-    let (who, is) = (list(ids), if ids.len() == 1 { "is" } else { "are" });
-    match ballot {
-        Ballot::Refused(because) => refusal(because, ids),
-        Ballot::Down => format!("{who} {is} down"),
-        Ballot::Paused => format!("{who} {is} paused"),
-        Ballot::Unreachable => format!("{who} {is} unreachable"),
-        Ballot::NotAsked => format!("{who} {is} not asked"),
-        Ballot::Silent | Ballot::Granted => format!("No answer arrives from {who}"),
-    }
-}
-
-/// Why these servers refuse a request. "Its" refers to the sender.
-pub(super) fn refusal(because: Refusal, ids: &[NodeId]) -> String {
-    let who = list(ids);
-    let (is, has, logs_end) = match ids {
-        [_] => ("is", "has", format!("The log of {who} ends")),
-        _ => ("are", "have", format!("The logs of {who} end")),
-    };
-    match because {
-        Refusal::LogBehind {
-            their_term, our_term, ..
-        } if our_term > their_term => match their_term {
-            Term(0) => format!("{logs_end} in term {}, and its own is empty", our_term.0),
-            Term(own) => format!("{logs_end} in term {}, and its own in term {own}", our_term.0),
-        },
-        Refusal::LogBehind {
-            their_index,
-            our_index,
-            ..
-        } => {
-            format!(
-                "{logs_end} at index {}, and its own at index {}",
-                our_index.0, their_index.0
-            )
-        }
-        Refusal::StaleTerm { ours, .. } => format!("{who} {is} already in term {}", ours.0),
-        Refusal::AlreadyVoted { candidate } if ids == [candidate] => format!("{who} has voted for itself"),
-        Refusal::AlreadyVoted { candidate } => format!("{who} {has} voted for {candidate}"),
-        Refusal::NoVote => format!("{who} {has} no vote"),
-        Refusal::HearsLeader { leader: Some(leader) } if ids == [leader] => {
-            format!("{who} still acts as the leader")
-        }
-        Refusal::HearsLeader { leader: Some(leader) } => format!("For {who}, {leader} is still the leader"),
-        Refusal::HearsLeader { leader: None } => format!("{who} may have heard from a leader recently"),
-        Refusal::LogTooShort { prev_log_index, .. } => format!("{who} {has} no entry {}", prev_log_index.0),
-        Refusal::TermMismatch { prev_log_index, .. } => {
-            format!("{who} {has} a different entry {}", prev_log_index.0)
-        }
+        account.reasons.append(&mut absences);
+        account
     }
 }

@@ -1,6 +1,7 @@
 //! The steps of a scenario and their results, as the page gets them.
 
-use raft_scenario::{Command, StepAction, StepOutcome, StepResult, ToldStep};
+use crate::step_wording;
+use raft_scenario::{Command, StepAction, StepResult, ToldStep};
 use serde::Serialize;
 
 /// A line of a text without times.
@@ -32,25 +33,10 @@ pub(super) struct StepResultFrame {
     stops_run: bool,
     /// Empty unless the step is an `action` or a `wait`.
     sentence: String,
-    /// The result in a few words, for the margin of an editor. Empty if the line says it all.
+    /// The result in a few words, for the margin of an editor. Empty if the line says it all. If the run stops here, it has the reason.
     brief: String,
     /// What happened besides, one sentence each.
     asides: Vec<String>,
-}
-
-fn brief(step: &ToldStep, result: &StepResult) -> String {
-    match result.outcome {
-        StepOutcome::Done if !matches!(step.action, StepAction::Wait(_)) => String::new(),
-        StepOutcome::Entry(entry) if entry.is_committed && entry.copies == entry.voters => "committed".into(),
-        StepOutcome::Entry(entry) => {
-            let not = if entry.is_committed { "" } else { "not " };
-            format!("on {} of {}, {not}committed", entry.copies, entry.voters)
-        }
-        _ => {
-            let first = result.sentence.split(". ").next().unwrap_or_default();
-            first.trim_end_matches('.').into()
-        }
-    }
 }
 
 pub(super) fn step_frame(step: &ToldStep) -> ToldStepFrame {
@@ -59,9 +45,9 @@ pub(super) fn step_frame(step: &ToldStep) -> ToldStepFrame {
         to_us: result.to.0,
         failed: result.outcome.is_failure(),
         stops_run: step.stops_run(),
-        sentence: result.sentence.clone(),
-        brief: brief(step, result),
-        asides: result.asides.clone(),
+        sentence: step_wording::sentence(result),
+        brief: step_wording::brief(step, result),
+        asides: step_wording::asides(result),
     };
     ToldStepFrame {
         text: step.to_string(),
@@ -75,6 +61,6 @@ pub(super) fn step_frame(step: &ToldStep) -> ToldStepFrame {
             (_, Some(Command::End)) => "end",
             _ => "action",
         },
-        result: step.result.as_ref().map(result),
+        result: step.result.as_deref().map(result),
     }
 }

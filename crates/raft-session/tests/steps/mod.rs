@@ -7,7 +7,7 @@ mod sessions;
 mod stories;
 
 use raft_scenario::{Scenario, StepResult};
-use raft_session::{Run, resolve_steps};
+use raft_session::{Run, resolve_steps, step_wording};
 use raft_trace::ServerState;
 
 fn resolved(text: &str) -> Scenario {
@@ -23,7 +23,7 @@ fn finished(scenario: &Scenario) -> Run {
 }
 
 fn said(result: &StepResult) -> String {
-    [std::slice::from_ref(&result.sentence), &result.asides]
+    [vec![step_wording::sentence(result)], step_wording::asides(result)]
         .concat()
         .join(" ")
 }

@@ -2,7 +2,7 @@
 
 use super::{finished, resolved, terms};
 use raft_scenario::{Scenario, StepOutcome};
-use raft_session::check_expectations;
+use raft_session::{check_expectations, step_wording};
 use raft_trace::Property;
 use std::fs;
 use std::path::Path;
@@ -88,7 +88,7 @@ fn figure_8_stops_at_the_election_that_raft_forbids() {
     let result = step.result.as_ref().unwrap();
     assert_eq!(result.outcome, StepOutcome::Impossible);
     assert_eq!(
-        scenario.with_names(&result.sentence),
+        scenario.with_names(&step_wording::sentence(result)),
         "E cannot win. The logs of B and C end in term 4, and its own in term 3. A is down. It can get at most 2 of 5 votes."
     );
     assert!(
