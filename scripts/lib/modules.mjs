@@ -47,7 +47,7 @@ export async function buildModules({ profile }, names = MODULES) {
       const task = profile === PUBLISHED.profile ? 'sorted-bindings' : 'bindings'; // the draft need not be small
       await xtask(task, cargoTarget(`${WASM}/${profile}/${name.replaceAll('-', '_')}.wasm`), 'www/pkg');
       if (profile === PUBLISHED.profile && name === ENGINE)
-        await xtask('compress', 'www/pkg/raft_wasm_bg.wasm', 'www/pkg/raft_wasm_bg.wasm.xz');
+        await xtask('compress', 'www/pkg/raft_wasm_bg.wasm', 'www/pkg/raft_wasm_bg.wasm.bin');
     });
   }
 }

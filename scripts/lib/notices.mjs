@@ -53,7 +53,7 @@ export function bundleNotices(modules) {
   for (const id of modules) {
     if (id.startsWith('\0')) continue; // made by a plugin
     const file = id.replace(/\?.*/, '');
-    const crate = /\/www\/pkg\/(\w+)_bg\.wasm(\.xz)?$/.exec(file)?.[1];
+    const crate = /\/www\/pkg\/(\w+)_bg\.wasm(\.bin)?$/.exec(file)?.[1];
     const folder = /^.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0];
     if (crate) crates.add(crate.replaceAll('_', '-'));
     else if (file.endsWith('/quickjs.wasm')) {

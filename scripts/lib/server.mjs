@@ -19,7 +19,7 @@ const TYPES = {
   '.svg': 'image/svg+xml',
   '.gif': 'image/gif',
   '.png': 'image/png',
-  '.xz': 'application/x-xz',
+  '.bin': 'application/octet-stream',
   '.wasm': 'application/wasm', // with another type browsers do not compile it during the download
 };
 

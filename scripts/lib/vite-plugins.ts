@@ -22,7 +22,7 @@ export const preloadEngine: Plugin = {
     order: 'post',
     handler: (_, { bundle = {} }) =>
       Object.keys(bundle)
-        .filter((name) => /\braft_wasm_bg\b.*\.(wasm|xz)$/.test(name))
+        .filter((name) => /\braft_wasm_bg\b.*\.(wasm|bin)$/.test(name))
         .map((name) => ({
           tag: 'link',
           injectTo: 'head-prepend',
@@ -45,7 +45,7 @@ export const compressedEngine: Plugin = {
     filter: { id: /\braft_wasm_bg\.wasm\?url$/ },
     handler(id, importer) {
       const isPublished = this.environment.config.build.outDir.split('/')[0] === PUBLISHED.folder;
-      return isPublished ? this.resolve(id.replace('?url', '.xz?url'), importer) : null;
+      return isPublished ? this.resolve(id.replace('?url', '.bin?url'), importer) : null;
     },
   },
 };
@@ -95,11 +95,13 @@ export const inlineEngine: Plugin = {
   apply: 'build',
   enforce: 'pre',
   load: {
-    filter: { id: /\.wasm(\.xz)?\?url$/ },
+    filter: { id: /\.wasm(\.bin)?\?url$/ },
     handler(id) {
       const isEngine = id.includes('raft_wasm_bg');
       const file = readFileSync(id.replace('?url', ''));
-      const [type, packed] = id.endsWith('.xz?url') ? ['x-xz', file] : ['gzip', gzipSync(file, { level: 9 })];
+      const [type, packed] = id.endsWith('.bin?url')
+        ? ['x-xz', file]
+        : ['gzip', gzipSync(file, { level: 9 })];
       const code = `export default "data:application/${type};base64,${packed.toString('base64')}"`;
       // embed/main.ts imports the engine only to download it.
       return { code, moduleSideEffects: isEngine && 'no-treeshake' };
@@ -208,10 +210,8 @@ export const npmPackage: Plugin = {
     const address = projectAddress();
     const metadata = {
       ...project,
-      ...(address && {
-        homepage: address.homepage,
-        repository: { type: 'git', url: `git+${address.repository}.git` },
-      }),
+      ...(address && { homepage: address.homepage }),
+      ...(address?.repository && { repository: { type: 'git', url: `git+${address.repository}.git` } }),
     };
     const add = (fileName: string, source: string | Uint8Array) =>
       this.emitFile({ type: 'asset', fileName, source });

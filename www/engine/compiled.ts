@@ -5,6 +5,19 @@ import { Lazy } from './lazy.ts';
 /** Fetches a module. The draft of the page replaces this function, because its modules may not be built yet. */
 export const modules = { fetch: (address: string): Promise<Response> => fetch(address) };
 
+/** Fetches a module. The error names the file, because a host may refuse only some types of files. */
+export async function fetchModule(address: string, request = modules.fetch): Promise<Response> {
+  const failure = `${address.split('/').at(-1)} could not be loaded`;
+  const response = await request(address).catch((cause) => {
+    throw new Error(`${failure}. Are you offline?`, { cause });
+  });
+  if (!response.ok) throw new Error(`${failure}: status ${response.status}.`);
+  // Some hosts answer a missing file with their home page.
+  if (response.headers.get('Content-Type')?.startsWith('text/html'))
+    throw new Error(`${failure}: status ${response.status}, but the server sent a web page.`);
+  return response;
+}
+
 const compiling = new Map<string, Lazy<WebAssembly.Module>>();
 
 /** The compiled module at this address. */
@@ -15,8 +28,7 @@ export function compiled(address: string): Promise<WebAssembly.Module> {
 }
 
 async function compile(address: string): Promise<WebAssembly.Module> {
-  const response = address.startsWith('data:') ? unpacked(address) : await modules.fetch(address);
-  if (!response.ok) throw new Error(`The simulation could not be loaded: ${response.status}`);
+  const response = address.startsWith('data:') ? unpacked(address) : await fetchModule(address);
   return WebAssembly.compile(await response.arrayBuffer());
 }
 

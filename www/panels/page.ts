@@ -60,7 +60,7 @@ export function engineFailure(state: State, dispatch: Dispatch): TemplateResult 
   const isMissing = ENGINE.value === null && ENGINE.failures > 0;
   return html`<div class="page centred"><div class="card trouble" role="alert">
     <h2>${isMissing ? 'The simulation could not be loaded' : 'The engine stopped'}</h2>
-    <p>${isMissing ? 'Check your connection.' : 'This is a bug in the playground, not in your scenario. Your scenario is kept.'} The browser console has the details.</p>
+    <p>${isMissing ? '' : 'This is a bug in the playground, not in your scenario. Your scenario is kept. '}The browser console has the details.</p>
     <pre class="mono">${state.failure}</pre>
     <button type="button" class="button primary" @click=${() => dispatch({ type: 'restartRequested' })}>${isMissing ? 'Try again' : 'Restart the scenario'}</button>
   </div></div>`;

@@ -67,13 +67,13 @@ test('the story is there before the script of the page, and the engine takes ove
 
 test('a phone that is held sideways keeps the first picture while the engine loads', async ({ page }) => {
   await page.setViewportSize({ width: 844, height: 390 });
-  const release = await hold(page, /\.(wasm|xz)$/);
+  const release = await hold(page, /\.(wasm|bin)$/);
   await page.goto('./?utm_source=news', { waitUntil: 'domcontentloaded' });
   await expectNoJump(page, release, [[844, 390]]);
 });
 
 test('a click on a server of the first picture selects it once the engine has loaded', async ({ page }) => {
-  const release = await hold(page, /\.(wasm|xz)$/);
+  const release = await hold(page, /\.(wasm|bin)$/);
   await page.goto('./', { waitUntil: 'domcontentloaded' });
   await servers(page).filter({ hasText: 'S2' }).click();
   release();

@@ -92,7 +92,7 @@ test.describe('after one visit', () => {
 for (const [what, files, paths] of [
   ['main script', /assets\/index-.*js/, ['./', '?break', '?embed']],
   ['own script', /assets\/(\w+-page|shared)-/, [...SIDE_PAGES, '?embed']],
-  ['WebAssembly', /\.(wasm|xz)$/, ['./', '?break', '?experiments', '?own', '?embed']],
+  ['WebAssembly', /\.(wasm|bin)$/, ['./', '?break', '?experiments', '?own', '?embed']],
 ] as const)
   test(`a page whose ${what} cannot be loaded says so`, async ({ page }) => {
     await page.route(files, (route) => route.abort());
@@ -104,9 +104,11 @@ for (const [what, files, paths] of [
   });
 
 test('the engine loads at the second attempt', async ({ page }) => {
-  await page.route(/\.(wasm|xz)$/, (route) => route.fulfill({ status: 503 }));
+  await page.route(/\.(wasm|bin)$/, (route) => route.fulfill({ status: 503 }));
   await page.goto('./');
   await expect(page.getByRole('alert')).toContainText('The simulation could not be loaded');
+  await expect(page.getByRole('alert')).toContainText(/raft_wasm_bg\S+ could not be loaded: status 503\./);
+  await expect(page.getByRole('alert')).not.toContainText(/connection|offline/);
   await page.unrouteAll();
   await page.getByRole('button', { name: 'Try again' }).click();
   await expect(cluster(page)).toBeVisible();

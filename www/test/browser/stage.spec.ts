@@ -146,7 +146,7 @@ test.describe('the five controls', () => {
   test('each takes one click, tap or key, also before the engine has loaded @main', async ({ page }) => {
     const control = (name: RegExp) =>
       page.getByRole('group', { name: 'Main controls' }).getByRole('button', { name });
-    const release = await hold(page, /\.(wasm|xz)$/);
+    const release = await hold(page, /\.(wasm|bin)$/);
     await page.goto('./', { waitUntil: 'domcontentloaded' });
     await control(/^Crash S1$/).tap();
     release();
