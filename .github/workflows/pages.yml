@@ -58,6 +58,7 @@ jobs:
       - run: npm run test:slow -- website # builds dist/, and opens it below a sub-path
         env:
           ALL_TOOLS: 1
+          WEBSITE_URL: ${{ needs.address.outputs.url }}
       - if: inputs.fresh
         run: mkdir -p target/empty
       # Runs of this workflow take turns, so the website is still that of the previous run.

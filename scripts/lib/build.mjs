@@ -79,6 +79,7 @@ const PAGE = [
   'scripts/lib',
   '.git/config',
 ];
+const WEBSITE = process.env.WEBSITE_URL;
 
 /**
  * Empties the folder of the website, and bundles the page.
@@ -86,7 +87,7 @@ const PAGE = [
  * @param {Build} build
  */
 export async function buildPage({ folder, mode }) {
-  await buildStep('packages', `${folder}/.stamp`, digest(PAGE), async () => {
+  await buildStep('packages', `${folder}/.stamp`, digest(PAGE, WEBSITE), async () => {
     await installPagePackages(); // another command may have been interrupted while it replaced them
     await bundle('the page', mode, folder);
     mkdirSync(`${folder}/releases`, { recursive: true });
@@ -103,7 +104,9 @@ export async function buildAroundPage(build) {
   const { folder } = build;
   await buildEmbeds(build);
   await buildSite(build);
-  await buildStep('packages', `${folder}/.stamp-offline`, digest(SITE), () => writeServiceWorker(folder));
+  await buildStep('packages', `${folder}/.stamp-offline`, digest(SITE, WEBSITE), () =>
+    writeServiceWorker(folder),
+  );
 }
 
 /**
@@ -113,7 +116,7 @@ export async function buildAroundPage(build) {
  */
 async function buildEmbeds({ folder }) {
   const embed = `${folder}/embed`;
-  await buildStep('packages', `${embed}/.stamp`, digest([...PAGE, 'package.json']), async () => {
+  await buildStep('packages', `${embed}/.stamp`, digest([...PAGE, 'package.json'], WEBSITE), async () => {
     await bundle('the element for other websites', 'embed', embed);
     await bundle('the element as one file', 'whole', embed);
     await bundle('the script for code blocks', 'markdown', embed);
@@ -131,7 +134,7 @@ const SITE = [...PAGE, 'docs', 'bench/README.md', 'README.md', 'CHANGELOG.md', '
  * @param {Build} build
  */
 async function buildSite({ folder }) {
-  await buildStep('packages', `${folder}/start/.stamp`, digest(SITE), async () => {
+  await buildStep('packages', `${folder}/start/.stamp`, digest(SITE, WEBSITE), async () => {
     say('Writing the front page and the documentation');
     const { writeSite } = await import('./site.mjs'); // it needs `node_modules`
     await writeSite(folder);

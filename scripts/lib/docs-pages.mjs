@@ -30,7 +30,7 @@ const LAYOUT_TABLE = /<\/?(table|tr|td)>/g;
  * Writes the pages, the pictures that they show, and the search.
  *
  * @param {string} site the folder of the website
- * @param {{ homepage: string, repository: string } | null} address A link to a file that is no page leads to the repository. If that is not
+ * @param {{ homepage: string, repository: string | null } | null} address A link to a file that is no page leads to the repository. If that is not
  * known, only the text of the link remains.
  * @param {typeof import('../../www/embed/types/first-picture.d.ts')} prerenderer
  */
@@ -210,7 +210,7 @@ function resolved(href, { source, path, pages, address }) {
   const target = posix.join(source === DECISIONS ? 'docs' : dirname(source), file);
   const page = pages.get(target);
   if (page !== undefined) return relative(path, page) + (hash ? `#${hash}` : '');
-  return address ? `${address.repository}/blob/HEAD/${target}` : null;
+  return address?.repository ? `${address.repository}/blob/HEAD/${target}` : null;
 }
 
 /** Copies a picture next to the pages and returns its place. */

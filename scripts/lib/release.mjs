@@ -9,7 +9,7 @@ import { PUBLISHED } from './builds.mjs';
 import { cargoTarget } from './cargo-target.mjs';
 import { NOTICES_FILE, noticesText, programNotices } from './notices.mjs';
 import { installPackages } from './packages.mjs';
-import { projectAddress } from './project-address.mjs';
+import { gitHubAddress } from './project-address.mjs';
 import { releases } from './releases.mjs';
 import { ask, run, Stop, say } from './shell.mjs';
 
@@ -151,7 +151,7 @@ async function crate({ version, dryRun }) {
     throw new Stop(`${folder} or Cargo.toml has changes that are not committed.`);
   const file = `${folder}/Cargo.toml`;
   const manifest = readFileSync(file, 'utf8');
-  writeFileSync(file, withAddress(manifest, projectAddress()));
+  writeFileSync(file, withAddress(manifest, gitHubAddress()));
   try {
     await must('cargo', ['publish', '--locked', '--allow-dirty', '--package', CRATE, ...dryRun]);
   } finally {

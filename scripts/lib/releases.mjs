@@ -8,7 +8,7 @@ import { buildAll } from './build.mjs';
 import { PUBLISHED } from './builds.mjs';
 import { digest, ifChanged } from './if-changed.mjs';
 import { locked } from './lock.mjs';
-import { projectAddress } from './project-address.mjs';
+import { gitHubAddress } from './project-address.mjs';
 import { run, Stop, say } from './shell.mjs';
 
 /** The commits that were published with each version, the newest first. */
@@ -33,7 +33,7 @@ export async function earlierRelease(name = process.argv[3]) {
 }
 
 function earlierBuilds() {
-  const address = projectAddress();
+  const address = gitHubAddress();
   return builds(JSON.parse(readFileSync(RELEASES, 'utf8'))).map((release) => ({
     ...release,
     inputs: digest([], JSON.stringify([release, address])),

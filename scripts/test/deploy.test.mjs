@@ -127,5 +127,17 @@ test.each([
   ['https://github.com/Ann/Ann.github.io.git', 'https://ann.github.io/'],
   ['https://github.com/ann/bob.github.io', 'https://ann.github.io/bob.github.io/'],
 ])('%s is published at %s', (remote, homepage) => {
-  expect(projectAddress(remote).homepage).toBe(homepage);
+  expect(projectAddress(remote, '').homepage).toBe(homepage);
+});
+
+test('a website can have its own address, with or without GitHub', () => {
+  expect(projectAddress('git@github.com:ann/raft.git', 'https://raft.example')).toEqual({
+    repository: 'https://github.com/ann/raft',
+    homepage: 'https://raft.example/',
+  });
+  expect(projectAddress('/srv/raft', 'https://ann.example/raft/')).toEqual({
+    repository: null,
+    homepage: 'https://ann.example/raft/',
+  });
+  expect(() => projectAddress('', 'raft.example')).toThrow('WEBSITE_URL must be a URL');
 });

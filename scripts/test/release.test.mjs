@@ -12,7 +12,7 @@ import { machine, tmpdir, type } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { projectAddress } from '../lib/project-address.mjs';
+import { gitHubAddress } from '../lib/project-address.mjs';
 import { checkGlibc, notesOf, withAddress } from '../lib/release.mjs';
 
 test('the notes of a release are its section of the changelog, once it is released', () => {
@@ -24,13 +24,13 @@ test('the notes of a release are its section of the changelog, once it is releas
 
 test('the published crate names the repository of the clone, if that is on GitHub', () => {
   const manifest = readFileSync('crates/raft-playground-core/Cargo.toml', 'utf8');
-  const published = withAddress(manifest, projectAddress('git@github.com:ann/raft.git'));
+  const published = withAddress(manifest, gitHubAddress('git@github.com:ann/raft.git'));
   const [, fields] = published.split(/^\[.+\]$/m);
   expect(fields.match(/^(repository|homepage)\b.*/gm)).toEqual([
     'repository = "https://github.com/ann/raft"',
     'homepage = "https://ann.github.io/raft/"',
   ]);
-  expect(withAddress(manifest, projectAddress('/srv/raft'))).toBe(manifest);
+  expect(withAddress(manifest, gitHubAddress('/srv/raft'))).toBe(manifest);
 });
 
 test('the action installs the program of a release only if its checksum is right', () => {

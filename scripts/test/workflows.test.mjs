@@ -21,6 +21,10 @@ test('a missing tool fails the slow tests and the checks', () => {
   expectOfJobs(/npm run (test:slow|check)/, 'ALL_TOOLS: 1');
 });
 
+test('the website is built for the address that GitHub Pages reports', () => {
+  expectOfJobs(/upload-pages-artifact/, `WEBSITE_URL: \${{ needs.address.outputs.url }}`);
+});
+
 test('an upload without files fails', () => {
   expectOfJobs(/upload-artifact/, 'if-no-files-found: error');
 });
