@@ -1,6 +1,6 @@
 // Finds the `raft` code blocks in the HTML that site generators make of Markdown.
 
-import { codeIn, codeText, hasOwnText, LINE_NUMBERS } from '../pages/play/code-text.ts';
+import { codeIn, codeText, hasOwnText, hasTokens } from '../pages/play/code-text.ts';
 
 /** Marp replaces `pre` with its own element. */
 export const PRE = 'pre, marp-pre';
@@ -24,6 +24,7 @@ const NO_LANGUAGE = [
   '.language-fallback', // Hugo with `guessSyntax`
   '.language-none', // Prism
   '.language-undefined', // highlight.js
+  '.giallo[data-lang=plain], .giallo > [data-lang=plain]', // Zola
 ].join();
 
 const EDITOR = '[contenteditable]:not([contenteditable="false" i])';
@@ -76,6 +77,5 @@ function languageOf(block: Element, code: Element): 'raft' | 'other' | 'unknown'
   if (block.contains(code.closest(NO_LANGUAGE))) return 'unknown';
   const isNamed = / lang(uage)?-/.test(classes) || code.className !== '' || block.matches('figure');
   // Pygments may name no language at all, but it colours those that it knows.
-  const isColoured = code.querySelector(`span[class]:not(.line, .hll, ${LINE_NUMBERS})`) !== null;
-  return isNamed || isColoured ? 'other' : 'unknown';
+  return isNamed || hasTokens(code) ? 'other' : 'unknown';
 }

@@ -1,6 +1,20 @@
 // Reads a `pre` as its author wrote it, without what highlighters and themes have added.
 
-export const LINE_NUMBERS = '.linenos, .ln, .hljs-ln-numbers';
+/** Highlighters put a line's number in one of these. Some give a whole line such a class, so the text must be a number too. */
+const LINE_NUMBER = [
+  '.ln, .lnt, .giallo-ln, .hljs-ln-numbers, .gutter, [class*=lineno i], [class*=linenumber i], [class*=line-number]',
+  '[aria-hidden=true], [style*=user-select], td:first-child',
+].join();
+
+/** What highlighters wrap each line in. */
+const LINE = '.line, .cl, .hll, .giallo-l, .code-line, .highlight-line, .token-line, [data-line]';
+
+const isLineNumber = (element: Element): boolean =>
+  element.matches(LINE_NUMBER) && !element.matches(LINE) && /^[\d\s]*$/.test(element.textContent);
+
+/** Whether a highlighter has given single words a class, and not only lines and their numbers. */
+export const hasTokens = (code: Element): boolean =>
+  code.querySelector(`span[class]:not(${LINE}, ${LINE_NUMBER})`) !== null;
 
 const CONTROLS = 'button, [role=button], [class*="copy" i], [class*="clipboard" i]';
 
@@ -18,11 +32,14 @@ export function codeText(pre: Element): string {
   return nodes.map(textOf).join('');
 }
 
-/** Highlighters end a line with a newline or a `br`, or give it its own `div` or table row. */
+/** Highlighters end a line with a newline or a `br`, or give it its own block. That may be a `span`, which their style sheet makes a block. */
 function textOf(node: Node): string {
   if (!(node instanceof Element)) return node instanceof Text ? node.data : '';
   if (node.matches('br')) return '\n';
-  if (node.matches(`${LINE_NUMBERS}, ${CONTROLS}, svg, style`)) return '';
+  if (isLineNumber(node) || node.matches(`${CONTROLS}, svg, style`)) return '';
   const text = Array.from(node.childNodes, textOf).join('');
-  return node.matches('div, tr') && !text.endsWith('\n') ? `${text}\n` : text;
+  const next = node.nextSibling;
+  const isBlock =
+    node.matches('div, tr, li') || (node.matches(LINE) && next instanceof Element && next.matches(LINE));
+  return isBlock && !text.endsWith('\n') ? `${text}\n` : text;
 }

@@ -1,4 +1,5 @@
 // A post with one scenario under several labels. generators.spec.ts records what each generator makes of it, for the unit tests.
+// Zola is not among those generators. Its records follow the HTML renderer of Giallo, its highlighter since 0.22.
 
 export const SCENARIO = 'raft 1\n#| names: A, B, C\n\nservers 3\n@1ms cut S1<->S2';
 

@@ -24,6 +24,8 @@ const eachLine = (wrap: (line: string, number: number) => string) =>
 /** Elsewhere, the labels `raft` and none give a figure. */
 const FIGURES: Readonly<Record<string, readonly Label[]>> = {
   'material-for-mkdocs.json': ['raft', 'none', 'text'], // all three have the same HTML
+  'zola.json': ['raft', 'none', 'text'], // so have these
+  'zola-with-line-numbers.json': ['raft', 'none', 'text'],
   'docusaurus.json': ['raft'], // it writes `text` for none
   'slidev.json': ['raft'], // so does this one
   'reveal-js.json': ['raft'], // it guesses a language
@@ -51,6 +53,17 @@ describe('a code block', () => {
       Pandoc: `<pre class="raft"><code>${CODE}</code></pre>`,
       Prism: `<pre class="language-none"><code class="language-none">${CODE}</code></pre>`,
       'highlight.js': `<pre><code class="hljs language-undefined">${CODE}</code></pre>`,
+      'Zola with the language on the pre': `<pre class="giallo" data-lang="plain"><code>${eachLine((line) => `<span class="giallo-l z-hl"><span>${line}</span></span>\n`)}</code></pre>`,
+      'Zola before 0.22, with line numbers': `<pre data-linenos class="language-raft"><code class="language-raft"><table><tbody>${eachLine((line, number) => `<tr><td>${number}</td><td><span>${line}\n</span></td></tr>`)}</tbody></table></code></pre>`,
+      'lines without newlines': `<pre><code>${eachLine((line) => `<span class="line"><span>${line}</span></span>`)}</code></pre>`,
+      'Chroma with line numbers': `<div class="highlight"><pre class="chroma"><code class="language-fallback">${eachLine((line, number) => `<span class="line"><span class="ln">${number}</span><span class="cl">${line}\n</span></span>`)}</code></pre></div>`,
+      'Chroma with inline styles': `<pre><code class="language-fallback">${eachLine((line, number) => `<span style="display:flex"><span style="user-select:none"> ${number}</span><span>${line}\n</span></span>`)}</code></pre>`,
+      'Expressive Code with line numbers': `<div class="expressive-code"><pre data-language="raft"><code>${eachLine((line, number) => `<div class="ec-line"><div class="gutter"><div class="ln">${number}</div></div><div class="code">${line || '\n'}</div></div>`)}</code></pre></div>`,
+      'highlight.js with line numbers': `<pre><code class="language-raft"><table><tbody>${eachLine((line) => `<tr><td class="hljs-ln-numbers"><div class="hljs-ln-n"></div></td><td>${line}</td></tr>`)}</tbody></table></code></pre>`,
+      'Prism with line numbers': `<pre class="line-numbers"><code>${CODE}<span aria-hidden="true" class="line-numbers-rows"><span></span></span></code></pre>`,
+      'rehype-prism-plus': `<pre><code>${eachLine((line) => `<span class="code-line line-number">${line}\n</span>`)}</code></pre>`,
+      'react-syntax-highlighter': `<pre><code>${eachLine((line, number) => `<span class="linenumber">${number}</span>${line}\n`)}</code></pre>`,
+      Prettify: `<pre class="raft"><ol class="linenums">${eachLine((line) => `<li><span class="pln">${line}</span></li>`)}</ol></pre>`,
       'Pygments with line numbers': `<div class="highlight"><pre><code>${eachLine((line, number) => `<span class="linenos">${number}</span>${line}\n`)}</code></pre></div>`,
     }),
   )('is found with its wrappers: %s', (_, html) => {
