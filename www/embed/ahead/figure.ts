@@ -17,7 +17,7 @@ import lettering from '../../style/figure-lettering.css?inline';
 import timeSlider from '../../style/time-slider.css?inline';
 
 /** Without a script, only `color-scheme` can tell the colours of the page. */
-const PLACE = `:host(.as-figure){contain:none}:host(.as-figure:not([theme=light],[theme=dark])){color-scheme:inherit}
+const PLACE = `:host(.as-figure:not([theme=light],[theme=dark])){color-scheme:inherit}
 :host(.as-figure) .filling{position:static;height:100%}:host(.as-figure) .root{flex:1 1 auto}:host(.as-figure) .about a{font-size:var(--size-small)}
 @container (width<${NARROW}px){.figure:first-child{display:none}}@container (width>=${NARROW}px){.figure+.figure{display:none}}`;
 

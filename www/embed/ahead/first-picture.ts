@@ -18,7 +18,7 @@ import { markupOf } from './markup.ts';
 import { STAGE_STYLES } from './styles.ts';
 
 /** The picture is as high as the element will be. Its link only holds the place of the real one. */
-const PLACE = `:host{height:inherit;contain:size;contain-intrinsic-height:${ARTICLE_HEIGHT}px}
+const PLACE = `:host{height:inherit}:host(:not(.as-figure))::before{height:${ARTICLE_HEIGHT}px}
 .filling{position:absolute;inset:0;display:flex;flex-direction:column}.about a{visibility:hidden}`;
 
 export const styles = [STAGE_STYLES, embed, inArticle, PLACE, figureStyles].join('').replaceAll('\n', '');
