@@ -28,7 +28,7 @@ import style from './embed.css?inline';
 import articleStyle from './in-article.css?inline';
 import { applyTheme, toggleSheet } from './page-theme.ts';
 import type { RaftCommandResult } from './raft-playground.d.ts';
-import { hasTurn, isInDeck } from './slides.ts';
+import { directionOf, hasTurn, isInDeck, releaseFocus, takeKey } from './slides.ts';
 import { reportStranded } from './stranded.ts';
 import unseenStyle from './unseen.css?inline';
 import { warnAuthor } from './warn-author.ts';
@@ -90,13 +90,15 @@ export class EmbeddedPlayground extends RaftPlayground {
     new ResizeObserver(
       () => this.#isFigure && this.#setLength('--about-height', footer.offsetHeight),
     ).observe(footer);
+    this.#content.translate = false; // it has the scenario
     this.#poster.className = 'poster';
     this.#poster.alt = '';
     this.#poster.hidden = true;
     this.shadowRoot?.append(this.#poster, this.#content, footer);
     for (const type of TYPING)
       this.addEventListener(type, (event) => {
-        if (belongsToFocus(event as KeyboardEvent)) event.stopPropagation();
+        if (belongsToFocus(event as KeyboardEvent) && !this.#isForDeck(event as KeyboardEvent))
+          event.stopPropagation();
       });
     this.shadowRoot?.adoptedStyleSheets.push(sheet, unseen);
   }
@@ -104,6 +106,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   override connectedCallback(): void {
     super.connectedCallback();
     this.#followHome();
+    this.querySelector('pre')?.setAttribute('translate', 'no');
     window.addEventListener('beforeprint', this.#print);
     window.addEventListener('keydown', this.#presenterKey, { capture: true });
     this.#caption.hidden = this.querySelector(FIRST_PICTURE) !== null; // which has the caption too
@@ -214,21 +217,21 @@ export class EmbeddedPlayground extends RaftPlayground {
 
   /** On a slide, the figure hears a key before the deck does, and keeps it unless it has run out of stops. */
   readonly #presenterKey = (event: KeyboardEvent): void => {
-    const { key, shiftKey, altKey, ctrlKey, metaKey } = event;
-    const by = key === ' ' ? 1 : STOP_KEYS[key];
-    if (!by || shiftKey || altKey || ctrlKey || metaKey || !isInDeck(this)) return;
-    // The remote must still work after the presenter has touched the figure's slider.
-    if (belongsToFocus(event) && !(event.target === this && key.startsWith('Page'))) return;
+    const by = directionOf(event, this);
+    if (!by || !isInDeck(this) || (belongsToFocus(event) && !this.#isForDeck(event))) return;
     const canMove = (one: Element) =>
       one instanceof EmbeddedPlayground && one.state.figure?.plan.hasStopButtons === true && one.#canStep(by);
-    if (!canMove(this) || !hasTurn(this, by, canMove)) return;
-    event.preventDefault();
-    event.stopImmediatePropagation();
-    this.#step(by);
+    if (canMove(this) && hasTurn(this, by, canMove)) takeKey(event, this, () => this.#step(by));
+    else releaseFocus(this);
   };
 
+  /** The remote must still work after the presenter has touched the figure's slider or one of its buttons. */
+  #isForDeck({ target, key, shiftKey }: KeyboardEvent): boolean {
+    return target === this && isInDeck(this) && (key.startsWith('Page') || (key === ' ' && shiftKey));
+  }
+
   protected override takesKeyInArticle(event: KeyboardEvent): boolean {
-    if (!super.takesKeyInArticle(event)) return false;
+    if (!super.takesKeyInArticle(event) || this.#isForDeck(event)) return false;
     if (!this.state.figure?.plan.hasStopButtons || belongsToFocus(event)) return true;
     // At either end, the key goes on to the page, which may be a deck of another kind.
     const by = STOP_KEYS[event.key];

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { shownOp } from '../../diagrams/cluster/client.ts';
-import { hasTurn, isInDeck } from '../../embed/slides.ts';
+import { directionOf, hasTurn, isInDeck } from '../../embed/slides.ts';
 import { readFigure } from '../../export/headless/read-figure.ts';
 import { drawFigure } from '../../state/figure/draw.ts';
 import { panelsOf } from '../../state/figure/panels.ts';
@@ -252,4 +252,17 @@ test.each([
   const one = element(deck, '#it');
   expect(isInDeck(one)).toBe(true);
   expect([hasTurn(one, 1, () => true), hasTurn(one, -1, () => true)]).toEqual(expected);
+});
+
+test.each([
+  [{ key: 'ArrowDown' }, '', 1],
+  [{ key: 'ArrowUp' }, '', -1],
+  [{ key: ' ', shiftKey: true }, '', -1],
+  [{ key: 'ArrowDown', shiftKey: true }, '', undefined],
+  [{ key: 'PageDown', altKey: true }, '', undefined],
+  [{ key: 'ArrowLeft' }, 'rtl', 1],
+  [{ key: 'PageUp' }, 'rtl', -1],
+])('the key %j in a deck with the class “%s” leads by %s', (key, look, by) => {
+  const one = element(`<div class="reveal ${look}"><figure></figure></div>`, 'figure');
+  expect(directionOf(new KeyboardEvent('keydown', key), one)).toBe(by);
 });
