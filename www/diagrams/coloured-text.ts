@@ -1,6 +1,6 @@
 // Draws a text in which some words have the colour of a term.
 
-import { html, svg } from 'lit-html';
+import { html, nothing, svg } from 'lit-html';
 import { withoutDirectionMark } from './text-direction.ts';
 
 export interface ColouredRange {
@@ -8,24 +8,31 @@ export interface ColouredRange {
   readonly to: number;
   /** A class of style/terms.css. */
   readonly colour: string;
+  /** Whether the words are a name or a command, which a browser must not translate. */
+  readonly isLiteral?: boolean;
 }
 
 /** `text` begins at `offset` of the text that the ranges refer to. */
 function split(text: string, ranges: readonly ColouredRange[], offset: number) {
-  const pieces: { words: string; colour?: string }[] = [];
+  const pieces: { words: string; colour?: string; isLiteral?: boolean }[] = [];
   let done = 0;
-  for (const { from, to, colour } of ranges) {
+  for (const { from, to, colour, isLiteral = false } of ranges) {
     if (to <= offset || from >= offset + text.length) continue;
     const start = Math.max(0, from - offset);
-    pieces.push({ words: text.slice(done, start) }, { words: text.slice(start, to - offset), colour });
+    pieces.push(
+      { words: text.slice(done, start) },
+      { words: text.slice(start, to - offset), colour, isLiteral },
+    );
     done = to - offset;
   }
   return [...pieces, { words: text.slice(done) }];
 }
 
 export const colouredHtml = (text: string, ranges: readonly ColouredRange[] = [], offset = 0): unknown[] =>
-  split(text, ranges, offset).map(({ words, colour }) =>
-    colour ? html`<span class="mention ${colour}">${words}</span>` : words,
+  split(text, ranges, offset).map(({ words, colour, isLiteral }) =>
+    colour
+      ? html`<span class="mention ${colour}" translate=${isLiteral ? 'no' : nothing}>${words}</span>`
+      : words,
   );
 
 /** The content of an SVG `text` for each line into which `text` was wrapped. */

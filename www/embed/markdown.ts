@@ -75,6 +75,7 @@ async function loadByOwnUrl(failure: unknown): Promise<void> {
 function update(): void {
   isUpdateRequested = false;
   const blocks = codeBlocks(document);
+  for (const block of blocks.keys()) block.translate = false; // a translation would look like an edit
   // Some generators drop the script from Share's HTML, so this one serves those elements too.
   const element = document.querySelector(ELEMENT);
   const hasNewElement = element !== null && element !== firstElement;

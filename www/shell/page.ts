@@ -7,6 +7,7 @@ import { messageOf } from './errors.ts';
 import { showNotice } from './notice.ts';
 import { oncePerFrame } from './once-per-frame.ts';
 import type { Shared } from './share-dialog.ts';
+import { keepTranslatable } from './translation.ts';
 
 const SHARE_DIALOG = new Lazy(() => import('./share-dialog.ts'));
 
@@ -57,6 +58,7 @@ export abstract class Page extends HTMLElement {
 
   protected render(): void {
     render(this.view(), this.root);
+    keepTranslatable(this.root);
   }
 }
 

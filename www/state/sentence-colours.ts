@@ -40,7 +40,8 @@ export function coloursOf(
     const colour = colourOf(match.groups ?? {});
     if (colour === null) continue;
     const from = withNames(ui, text.slice(0, match.index)).length;
-    ranges.push({ from, to: from + withNames(ui, match[0]).length, colour });
+    const isLiteral = Boolean(match.groups?.server ?? match.groups?.label);
+    ranges.push({ from, to: from + withNames(ui, match[0]).length, colour, isLiteral });
   }
   return ranges;
 }

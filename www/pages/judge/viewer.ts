@@ -7,6 +7,7 @@ import type { Recordings } from '../../generated/recording.ts';
 import { Clipboard } from '../../panels/clipboard.ts';
 import { oncePerFrame } from '../../shell/once-per-frame.ts';
 import { Player } from '../../shell/playback.ts';
+import { keepTranslatable } from '../../shell/translation.ts';
 import { type Continued, comparison } from './comparison.ts';
 import { type Continuation, continuationOf } from './continuation.ts';
 import { sentenceOf } from './explain.ts';
@@ -135,6 +136,7 @@ export class Viewer {
       html`${recordingPage(props, this.#bar(), compared)}<p class="visually-hidden" role="status">${told}</p>`,
       this.element,
     );
+    keepTranslatable(this.element);
     for (const area of this.element.querySelectorAll('[data-area]')) this.#measurer.observe(area);
     this.#scrollLines();
   }

@@ -17,6 +17,7 @@ import { speedAt } from '../../scene/speed.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { Inactivity } from '../../shell/inactivity.ts';
 import { Player } from '../../shell/playback.ts';
+import { keepTranslatable } from '../../shell/translation.ts';
 import { type Action, problem, type Report } from '../../state/actions.ts';
 import { FieldError } from '../../state/figure/field-error.ts';
 import { layoutFor } from '../../state/layout.ts';
@@ -361,6 +362,7 @@ export class RaftPlayground extends HTMLElement {
     try {
       this.#viewModel = this.#buildViewModel();
       render(this.#template(), this.#root);
+      keepTranslatable(this.#root);
       this.#rendered();
     } catch (thrown) {
       this.#effects?.run.broke(thrown);

@@ -1,6 +1,7 @@
 // A figure: its pictures, its sentence and its controls. The pictures take no clicks and no keys, apart from `server-click`.
 
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
+import { keyed } from 'lit-html/directives/keyed.js';
 import { isHidden, labelOf, nameOf, translated } from '../../diagrams/appearance.ts';
 import { colouredHtml } from '../../diagrams/coloured-text.ts';
 import { classes } from '../../diagrams/selectable.ts';
@@ -100,8 +101,10 @@ function sentence(
     !sentences.includes(withAside(drawing.sentence)) && text.length + (aside?.length ?? 0) > LONG;
   // A loop would interrupt a screen reader forever.
   const live = scene.loop && scene.playing ? 'off' : 'polite';
-  return html`<div class=${classes('figure-words', isAutomatic && 'automatic')}>
+  const paragraph = html`<p class=${classes('figure-sentence', isBad && 'bad', isLong && 'long')} dir="auto">${colouredHtml(text, colours)}${aside ? html` <span class=${classes('soft', details !== undefined && 'details')}>${colouredHtml(aside, colours, text.length + 1)}</span>` : nothing}</p>`;
+  // Each sentence gets a new paragraph, because a browser that translates one also reorders its parts.
+  return html`<div class=${classes('figure-words', isAutomatic && 'automatic')} aria-live=${live}>
     ${sentences.map((one) => html`<span data-text=${withHeadline(plan, one)}></span>`)}
-    <p class=${classes('figure-sentence', isBad && 'bad', isLong && 'long')} dir="auto" aria-live=${live}>${colouredHtml(text, colours)}${aside ? html` <span class=${classes('soft', details !== undefined && 'details')}>${colouredHtml(aside, colours, text.length + 1)}</span>` : nothing}</p>
+    ${keyed(`${text} ${aside}`, paragraph)}
   </div>`;
 }

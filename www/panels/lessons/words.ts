@@ -1,6 +1,7 @@
 // What a lesson says at present: a heading, one large text, and perhaps a smaller line.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { keyed } from 'lit-html/directives/keyed.js';
 import { list, verb } from '../../explain/format.ts';
 import { summary } from '../../explain/summary.ts';
 import { type ShownViolation, violationSentence } from '../../explain/violations.ts';
@@ -29,10 +30,15 @@ interface Words {
 export function words(view: LessonView): TemplateResult {
   const { heading, tone, result, text, aside, isBad } = wordsOf(view);
   const lead = result ? html`<strong>${formatInline(result)}</strong> ` : nothing;
+  // Each text gets a new paragraph, because a browser that translates one also reorders its parts.
+  const paragraph = keyed(
+    `${result} ${text}`,
+    html`<p class=${isBad ? 'bad' : ''}>${lead}${formatInline(text)}</p>`,
+  );
   // The smaller line can change many times a second, which is too often to be read aloud.
   return html`<div class="lesson-words ${result ? 'has-result' : ''}">
-    <div role="status"><h2 class=${tone ?? ''}>${heading}</h2> ${hint(view)} <p class=${isBad ? 'bad' : ''}>${lead}${formatInline(text)}</p></div>
-    ${aside ? html`<p class="aside">${formatInline(aside)}</p>` : nothing}
+    <div role="status"><h2 class=${tone ?? ''}>${heading}</h2> ${hint(view)} ${paragraph}</div>
+    ${aside ? keyed(aside, html`<p class="aside">${formatInline(aside)}</p>`) : nothing}
     ${view.phase === 'end' ? links(view) : nothing}
     ${view.phase === 'end' || view.phase === 'verdict' ? unsavedNotice(view.progress) : nothing}
   </div>`;

@@ -1,6 +1,7 @@
 // Draws the sentence of a stage.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { keyed } from 'lit-html/directives/keyed.js';
 import { colouredHtml } from '../../diagrams/coloured-text.ts';
 import type { Sentence } from '../../state/sentence.ts';
 
@@ -14,9 +15,18 @@ function isLong(text: string, aside: string, hasLink: boolean): boolean {
   return (aside !== '' || hasLink) && Math.max(text.length, aside.length) > LONG_LINE;
 }
 
-/** The sentence as a paragraph, with a link at its end. */
-export const stageText = (
+const paragraph = (
   { text, aside, isBad, colours }: Sentence,
-  link: TemplateResult | typeof nothing = nothing,
+  link: TemplateResult | typeof nothing,
 ): TemplateResult =>
   html`<p class="stage-text ${isBad ? 'bad' : ''} ${isLong(text, aside ?? '', link !== nothing) ? 'long' : ''}">${colouredHtml(text, colours)} ${aside || link !== nothing ? html`<span class="aside">${aside && colouredHtml(aside, colours, text.length + 1)}${link}</span>` : nothing}</p>`;
+
+/**
+ * The sentence as a paragraph, with a link at its end. Each sentence gets a new one, because a browser that translates a paragraph also
+ * reorders its parts. One with a link stays, because the link may have the focus.
+ */
+export const stageText = (
+  sentence: Sentence,
+  link: TemplateResult | typeof nothing = nothing,
+): TemplateResult =>
+  html`${keyed(link === nothing && `${sentence.text} ${sentence.aside}`, paragraph(sentence, link))}`;
