@@ -2,7 +2,7 @@
 
 /** Highlighters put a line's number in one of these. Some give a whole line such a class, so the text must be a number too. */
 const LINE_NUMBER = [
-  '.ln, .lnt, .giallo-ln, .hljs-ln-numbers, .gutter, [class*=lineno i], [class*=linenumber i], [class*=line-number]',
+  '.ln, .lnt, .giallo-ln, .hljs-ln-numbers, .gutter, [class*="lineno" i], [class*="linenumber" i], [class*=line-number]',
   '[aria-hidden=true], [style*=user-select], td:first-child',
 ].join();
 
