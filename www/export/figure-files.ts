@@ -9,6 +9,7 @@ import { loadPainters } from '../pictures/load.ts';
 import { type StatedScene, withDefaults } from '../scene/scene.ts';
 import { speedAt } from '../scene/speed.ts';
 import { REST_S } from '../state/export-request.ts';
+import { casesOf } from '../state/figure/forms.ts';
 import { planInSlices, withinClip } from '../state/figure/plan.ts';
 import { loadPresets } from '../state/figure/presets.ts';
 import { advance, type Pace, readingSeconds } from '../state/pace.ts';
@@ -102,7 +103,7 @@ export async function withFigure<Result>(
       }
     };
     const simulateTo = async (atUs: number) => {
-      for (const one of [{ session }, ...plan.cases])
+      for (const one of [{ session }, ...casesOf(plan.form)])
         await finishInSlices(simulate(one.session, withinClip(plan, atUs)));
     };
     await simulateTo(plan.fromUs);
@@ -154,7 +155,7 @@ async function gifFrames(figure: RunningFigure, { signal, speedUp = 1 }: FigureR
       return withPauses([...frames, { atUs, sentence, delayMs, leastStepUs: 0 }]);
     }
     // An author's speed stays as it is, and the runs of cases have other messages than this one.
-    const mayPause = sentence !== '' && figure.scene.speed === null && plan.cases.length === 0;
+    const mayPause = sentence !== '' && figure.scene.speed === null && casesOf(plan.form).length === 0;
     frames.push({ atUs, sentence, delayMs: FRAME_MS, leastStepUs: mayPause ? usualStepUs(moment) : 0 });
     exactUs = advance(paceOf(figure, moment), exactUs, (speedUp * FRAME_MS) / 1000);
     await pauseIfDue();

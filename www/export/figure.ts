@@ -68,7 +68,7 @@ export function figurePicture(
       )
       .join('; ');
   const ofPicture = plan.paintings.find((one) => one.description)?.description;
-  const hasPanels = plan.cases.length + plan.stills.length > 0;
+  const hasPanels = plan.form.kind !== 'run';
   const summary = scene.alt || text.replace('\n', ' ') || (!hasPanels && ofPicture);
   const description = summary ? withAnnotations(summary, pictures) : inWords(pictures, roles);
   return { template, texts: { title: title || 'Raft Playground', description } };

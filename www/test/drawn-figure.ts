@@ -1,6 +1,7 @@
 // A figure in happy-dom, opened from its markup.
 
 import { openingOf } from '../pages/play/opening.ts';
+import { casesOf, type StillsForm } from '../state/figure/forms.ts';
 import type { FigurePlan } from '../state/figure/plan.ts';
 import { advance } from '../state/pace.ts';
 import { drawnPage } from './drawn-page.ts';
@@ -20,9 +21,12 @@ export async function opened(tag: Element) {
     page.dispatch(action);
     return page.settle();
   };
+  const plan = () => page.state().figure?.plan as FigurePlan;
   return {
     ...page,
-    plan: () => page.state().figure?.plan as FigurePlan,
+    plan,
+    cases: () => casesOf(plan().form),
+    stills: () => (plan().form as StillsForm).stills,
     seek: (ms: number) => act({ type: 'scrubbed', atUs: ms * 1000 }),
     sentence: () => page.root.querySelector('.figure-sentence')?.textContent,
     controls: () =>

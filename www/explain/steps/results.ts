@@ -6,6 +6,8 @@ export interface StepSentence {
   readonly atUs: number;
   readonly kind: 'running' | 'waiting' | 'result' | 'stopped';
   readonly text: string;
+  /** The beginning of the text, which a figure sets apart from the details. */
+  readonly headline: string;
   readonly aside: string | null;
 }
 
@@ -20,13 +22,16 @@ export function stepSentences({ steps, script }: Scenario): StepSentence[] {
     const { fromUs, toUs, sentence } = result;
     if (sentence === '') continue;
     // A caption stays during the step that it introduces.
-    if (fromUs < toUs && !captionsUs.has(fromUs - 1))
+    if (fromUs < toUs && !captionsUs.has(fromUs - 1)) {
+      const running = `${text.replace(/^try /, '')} …`;
       sentences.push({
         atUs: fromUs,
         kind: kind === 'wait' ? 'waiting' : 'running',
-        text: `${text.replace(/^try /, '')} …`,
+        text: running,
+        headline: running,
         aside: null,
       });
+    }
     sentences.push(resultSentence(text, result));
   }
   return sentences;
@@ -37,7 +42,14 @@ export function resultSentence(
   { toUs, stopsRun, sentence, asides }: StepResultFrame,
 ): StepSentence {
   const all = stopsRun ? [...asides, `The run stops at “${line}”.`] : asides;
-  return { atUs: toUs, kind: stopsRun ? 'stopped' : 'result', text: sentence, aside: all.join(' ') || null };
+  const [headline = sentence] = sentence.split(/(?<=\.) /);
+  return {
+    atUs: toUs,
+    kind: stopsRun ? 'stopped' : 'result',
+    text: sentence,
+    headline,
+    aside: all.join(' ') || null,
+  };
 }
 
 export const withAside = ({ text, aside }: { text: string; aside?: string | null }): string =>

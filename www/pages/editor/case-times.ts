@@ -10,24 +10,16 @@ function endOfSameStep(from: Scenario, to: Scenario, atUs: number): number {
 }
 
 /** The time in the text's own run that the playhead stands for. */
-export function timeInText(
-  { lockstep, cases: [first] }: FigurePlan,
-  scenario: Scenario,
-  playheadUs: number,
-): number {
-  return lockstep && first
-    ? endOfSameStep(first.scenario, scenario, lockstep.timeIn(0, playheadUs))
-    : playheadUs;
+export function timeInText({ form }: FigurePlan, scenario: Scenario, playheadUs: number): number {
+  if (form.kind !== 'lockstep' || !form.cases[0]) return playheadUs;
+  return endOfSameStep(form.cases[0].scenario, scenario, form.lockstep.timeIn(0, playheadUs));
 }
 
 /** The reverse. Cases are in step only at their stops, so this is the first stop that includes the step. */
-export function playheadAt(
-  { lockstep, stops, cases: [first] }: FigurePlan,
-  scenario: Scenario,
-  atUs: number,
-): number {
-  if (!lockstep || !first) return atUs;
-  const inCaseUs = endOfSameStep(scenario, first.scenario, atUs);
+export function playheadAt({ form, stops }: FigurePlan, scenario: Scenario, atUs: number): number {
+  if (form.kind !== 'lockstep' || !form.cases[0]) return atUs;
+  const { lockstep } = form;
+  const inCaseUs = endOfSameStep(scenario, form.cases[0].scenario, atUs);
   if (inCaseUs <= lockstep.timeIn(0, 0)) return 0;
   return stops.find((stop) => lockstep.timeIn(0, stop.atUs) >= inCaseUs)?.atUs ?? scenario.endUs;
 }

@@ -172,7 +172,8 @@ export class FigurePreview extends RaftPlayground {
     const key = JSON.stringify([this.atUs, this.state.page]);
     if (!box || this.#scrolledFor === key) return;
     this.#scrolledFor = key;
-    const stills = this.figure?.plan.stills ?? [];
+    const form = this.figure?.plan.form;
+    const stills = form?.kind === 'stills' ? form.stills : [];
     const parts = box.querySelectorAll(
       stills.length > 0 ? '[data-figure=caption]' : '.transmission, .lifeline-note',
     );

@@ -16,8 +16,8 @@ import {
 } from '../../state/figure/draw.ts';
 import { fittedHeight } from '../../state/figure/height.ts';
 import { automaticLines, isTimeless } from '../../state/figure/outline.ts';
-import type { Panel } from '../../state/figure/panels.ts';
-import { sentencesBelow, withHeadline } from '../../state/figure/plan.ts';
+import { type Panel, sentencesBelow } from '../../state/figure/panels.ts';
+import { withHeadline } from '../../state/figure/plan.ts';
 import type { FigureState } from '../../state/figure/state.ts';
 import { noticeOf } from '../../state/problems.ts';
 import type { PageProps } from '../card.ts';
@@ -89,7 +89,6 @@ function sentence(
   drawing: FigureDrawing,
   width: number,
 ) {
-  if (plan.stills.length > 0) return nothing;
   const isAutomatic = automaticLines(scene, width) > 0;
   const sentences = sentencesBelow(plan);
   if (!isAutomatic && (sentences.length === 0 || (isTimeless(scene) && scene.narration !== 'own')))

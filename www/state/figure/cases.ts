@@ -53,7 +53,7 @@ export function* openCases(
     } catch (thrown) {
       if (!isRefusal(thrown)) throw thrown;
       // The line of a parse error is in a text that the author has never seen.
-      const reason = thrown.message.replace(/^line \d+, column \d+: /, '');
+      const reason = 'reason' in thrown ? thrown.reason : thrown.message;
       throw new FieldError(FIELDS.figure.cases, `In “${label}”: ${reason}`);
     }
   }

@@ -1,12 +1,12 @@
 // Lays out and draws the pictures of a figure. The element, the prerendered picture, the exports and `raft picture` all use this.
 
 import { type Box, clamp } from '../../diagrams/geometry.ts';
-import { textWidth } from '../../diagrams/text-size.ts';
 import type { Sentence, ToldMoment } from '../sentence.ts';
+import { lettering } from './lettering.ts';
 import { NARROW, PADDING } from './outline.ts';
-import type { SizedDrawing } from './painters.ts';
-import { lettering, type Panel, panelsOf } from './panels.ts';
-import type { FigurePlan, NamedPainting } from './plan.ts';
+import type { NamedPainting, SizedDrawing } from './painters.ts';
+import { type Panel, panelsOf } from './panels.ts';
+import type { FigurePlan } from './plan.ts';
 
 export interface PlacedPicture extends Omit<SizedDrawing, 'height'> {
   readonly name: NamedPainting['name'] | 'heading' | 'caption';
@@ -36,16 +36,15 @@ export function drawFigure(
   width: number,
   fixedHeight?: number,
 ): FigureDrawing {
-  const { panels, sentence } = panelsOf(plan, moment);
+  const { panels, arrangement, sentence } = panelsOf(plan, moment);
   const inner = Math.max(1, width - 2 * PADDING);
-  const columns = columnCount(plan, panels.length, inner);
+  const columns = arrangement === 'grid' ? columnCount(plan, panels.length, inner) : 1;
   const panelWidth = Math.floor((inner - (columns - 1) * PADDING) / columns);
-  // Cases that label themselves are the lanes of one picture.
-  const isSeamless = plan.cases.length > 0 && plan.paintings.every(({ labelsItsCase }) => labelsItsCase);
+  const gap = arrangement === 'lanes' ? 0 : 1.5 * PADDING;
   const pictures: PlacedPicture[] = [];
   let bottom = 0;
   for (let first = 0; first < panels.length; first += columns) {
-    const y = bottom + (first === 0 ? PADDING : isSeamless ? 0 : 1.5 * PADDING);
+    const y = bottom + (first === 0 ? PADDING : gap);
     for (const [i, panel] of panels.slice(first, first + columns).entries()) {
       const place = { x: PADDING + i * (panelWidth + PADDING), y, width: panelWidth };
       for (const picture of drawPanel(plan, panel, place, columns > 1, fixedHeight)) {
@@ -58,10 +57,7 @@ export function drawFigure(
 }
 
 /** As few rows as fit, and then as evenly filled as possible. */
-function columnCount({ cases, paintings, lockstep }: FigurePlan, panels: number, width: number): number {
-  // Cases with steps are stories of their own, so their logs need not line up.
-  const standsBeside = ({ isUpright, column }: NamedPainting) => isUpright || (lockstep && column === 'side');
-  if (cases.length > 0 && !paintings.every(standsBeside)) return 1;
+function columnCount({ paintings }: FigurePlan, panels: number, width: number): number {
   const leastWidth = Math.max(...paintings.map(({ leastWidth = PANEL_WIDTH }) => leastWidth));
   const most = clamp(Math.floor((width + PADDING) / (leastWidth + PADDING)), 1, panels);
   return Math.ceil(panels / Math.ceil(panels / most));
@@ -74,20 +70,20 @@ function drawPanel(
   isInGrid: boolean,
   fixedHeight?: number,
 ): PlacedPicture[] {
-  const { title, frame, ui, paintings } = panel;
+  const { heading, caption, frame, ui, paintings } = panel;
   const { width } = place;
   const sideWidth = Math.round(
     clamp(width - PADDING - MAIN_WIDTH, width * SIDE_SHARE.least, width * SIDE_SHARE.most),
   );
   const pictures: PlacedPicture[] = [];
   let { y } = place;
-  function addTitle(name: 'heading' | 'caption', text = title, leastHeight = 0): void {
+  function addTitle(name: 'heading' | 'caption', text: string, leastHeight = 0): void {
     const { height: needed, svg } = lettering(
       name,
       text,
       width,
       isInGrid || name === 'caption',
-      panel.colours,
+      caption?.colours,
     );
     const height = Math.max(needed, leastHeight);
     const describesItself = paintings.every((painting) => painting.describesItself);
@@ -95,7 +91,8 @@ function drawPanel(
     y += height;
   }
 
-  if (plan.cases.length > 0 && !paintings.every(({ labelsItsCase }) => labelsItsCase)) addTitle('heading');
+  if (heading !== undefined && !paintings.every(({ labelsItsCase }) => labelsItsCase))
+    addTitle('heading', heading);
   const rows = rowsOf(paintings, width);
   for (const [i, row] of rows.entries()) {
     // Of a fixed height, the first row gets twice as much as each other one.
@@ -120,13 +117,9 @@ function drawPanel(
     }
     y += rowHeight;
   }
-  if (plan.stills.length > 0) {
+  if (caption) {
     y += CAPTION_GAP;
-    addTitle('caption');
-  } else if (plan.cases.length > 0 && plan.results.length > 0) {
-    y += CAPTION_GAP;
-    const longest = plan.results.reduce((a, b) => (textWidth(b) > textWidth(a) ? b : a));
-    addTitle('caption', panel.result, lettering('caption', longest, width, true).height);
+    addTitle('caption', caption.text, lettering('caption', caption.longest, width, true).height);
   }
   return pictures;
 }
@@ -140,9 +133,12 @@ export function inWords(pictures: readonly PlacedPicture[], serversOf: (panel: P
       [description, annotations].flat(),
     );
     const isComplete = descriptions.length > 0 && own.every(({ describesItself }) => describesItself);
-    return [panel.title, panel.result ?? '', isComplete ? '' : serversOf(panel), ...descriptions].filter(
-      (part) => part !== '',
-    );
+    return [
+      panel.heading ?? '',
+      panel.caption?.text ?? '',
+      isComplete ? '' : serversOf(panel),
+      ...descriptions,
+    ].filter((part) => part !== '');
   });
   return parts
     .map((part, i) => (i === parts.length - 1 || /[.!?。！？]$/.test(part) ? part : `${part}.`))

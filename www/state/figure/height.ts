@@ -14,7 +14,8 @@ import {
   NARROW,
   PADDING,
 } from './outline.ts';
-import { type FigurePlan, sentencesBelow, withHeadline } from './plan.ts';
+import { sentencesBelow } from './panels.ts';
+import { type FigurePlan, withHeadline } from './plan.ts';
 
 /** The column of a typical blog, and that of a phone. */
 export const USUAL_WIDTHS = { wide: 680, narrow: 358 };

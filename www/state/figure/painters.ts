@@ -63,6 +63,10 @@ export interface Painting {
   draw(ui: Ui, width: number, frame: Frame, room: FigureRoom): SizedDrawing;
 }
 
+export interface NamedPainting extends Painting {
+  readonly name: FigurePicture | 'readouts';
+}
+
 /** What `show` says about one picture. */
 export interface PictureChoice {
   readonly layers: readonly Picture[];

@@ -9,7 +9,7 @@ import { clamp } from '../../diagrams/geometry.ts';
 import { isPictureName, type PictureName, timeOf } from '../../diagrams/show.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { hasCommand, hasSteps, serverNames, startUsOf } from '../../engine/scenario.ts';
-import { finish, type Sliced, seekInSlices } from '../../engine/sliced.ts';
+import { finish, type Sliced } from '../../engine/sliced.ts';
 import { duration, serverName } from '../../explain/format.ts';
 import { stepSentences, withAside } from '../../explain/steps/results.ts';
 import { type Command, type Frame, ONE_BY_ONE, type Scenario } from '../../generated/engine.ts';
@@ -20,7 +20,7 @@ import { layoutOf } from '../../scene/screen.ts';
 import { type AddedSteps, type OpenCase, openCases } from './cases.ts';
 import { senselessFields } from './combinations.ts';
 import { FieldError } from './field-error.ts';
-import { Lockstep } from './lockstep.ts';
+import { casesOf, type FigureForm } from './forms.ts';
 import {
   asksForStops,
   type FigurePicture,
@@ -31,26 +31,21 @@ import {
   statedPictures,
 } from './outline.ts';
 import { type Pacing, pacingOf } from './pacing.ts';
-import { type FigureRoom, layersAfter, type Painters, type Painting, type PaintRequest } from './painters.ts';
-import { paintReadouts } from './readouts.ts';
+import { note, type Planning, paintForm } from './paint.ts';
+import {
+  type FigureRoom,
+  layersAfter,
+  type NamedPainting,
+  type Painters,
+  type Painting,
+  type PaintRequest,
+} from './painters.ts';
 import { type Route, routeOf, saidStops, stopsOfSteps } from './stops.ts';
 import { frameAt, maxStills, type Still, stillsOf, storyboardStops } from './storyboard.ts';
 import type { Variation } from './variation.ts';
 
-export interface NamedPainting extends Painting {
-  readonly name: FigurePicture | 'readouts';
-}
-
-export interface PaintedCase extends OpenCase {
-  readonly paintings: readonly NamedPainting[];
-  readonly scenario: Scenario;
-}
-
-export interface PaintedStill extends Still {
-  readonly paintings: readonly NamedPainting[];
-}
-
 export interface FigurePlan extends Route {
+  readonly form: FigureForm;
   readonly fromUs: number;
   /** `null` if the figure runs on. */
   readonly toUs: number | null;
@@ -64,24 +59,24 @@ export interface FigurePlan extends Route {
   /** In the order of `pictures`, without the tables and those that have failed. With cases, those of one case after another. */
   readonly paintings: readonly NamedPainting[];
   readonly tables: readonly PictureName[];
-  readonly cases: readonly PaintedCase[];
-  /** Set if the cases have steps, unless the author's clip ties them to one time. */
-  readonly lockstep: Lockstep | null;
-  readonly stills: readonly PaintedStill[];
   /** The moments from which the logs take their columns. Empty if the run may go on. */
   readonly series: readonly Frame[];
-  /** That of the playhead's run. */
-  readonly scenario: Scenario;
   readonly appearance: Appearance;
   readonly room: FigureRoom;
   /** The author's sentences within the clip. */
   readonly sentences: readonly string[];
   /** The sentences of steps that the figure shows, in all cases. */
-  readonly results: readonly string[];
+  readonly results: readonly ShownResult[];
   /** Messages about the fields that do not fit the run. The plan does without those. */
   readonly errors: readonly string[];
   /** Frees the sessions of the cases. Afterwards the plan cannot be drawn. */
   free(): void;
+}
+
+interface ShownResult {
+  readonly text: string;
+  /** The beginning of the text. The rest are details. */
+  readonly headline: string;
 }
 
 export interface PlanOptions {
@@ -130,19 +125,6 @@ export function* planInSlices(
   }
 }
 
-interface Planning {
-  readonly session: SessionView;
-  readonly cases: readonly OpenCase[];
-  readonly scene: Scene;
-  readonly painters: Painters;
-  readonly errors: Set<string>;
-}
-
-function note(thrown: unknown, errors: Set<string>): void {
-  if (!(thrown instanceof FieldError)) throw thrown;
-  errors.add(thrown.message);
-}
-
 function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<FigurePlan, 'errors' | 'free'>> {
   const { session, scene, painters, errors } = planning;
   const [scenario, frame] = [session.scenario(), session.frame(0, 3, true)];
@@ -165,35 +147,36 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
   const planned = { pictures, tables, hasClients, isInSteps, stillCount: stops.length };
   for (const message of senselessFields(scene, session, planned)) errors.add(message);
 
-  const moments = yield* stillsOf(stops.slice(0, maxStills(isInSteps)), scene);
-  const appearance = appearanceFor(scene, scenario, hasClients, moments);
+  const stills = yield* stillsOf(stops.slice(0, maxStills(isInSteps)), scene);
+  const appearance = appearanceFor(scene, scenario, hasClients, stills);
   const request = { range, appearance, hasCluster: pictures.includes('cluster') };
-  const stills = yield* paintStills(planning, moments, pictures, request);
-  const cases = stills.length > 0 ? [] : yield* paintCases(planning, pictures, request);
-  const panels = [...cases, ...stills];
-  const paintings =
-    panels.length > 0
-      ? [...new Set(panels.flatMap((one) => one.paintings))]
-      : yield* paintRun(planning, session, pictures, request);
-  const times = timesOf(scene, scenarios, paintings, statedClip, frame);
+  // The set-up is part of the range, because nothing may follow it but the steps of the cases.
+  const lockstepRange =
+    scenarios.slice(1).some(hasSteps) && !statedClip ? { fromUs: 0, toUs: scenario.endUs } : null;
+  const { form, paintings } = yield* paintForm(planning, { pictures, stills, lockstepRange }, request);
+  const times = lockstepRange
+    ? lockstepTimes(scene, paintings, lockstepRange)
+    : timesOf(scene, scenarios, paintings, statedClip, frame);
   const { fromUs, toUs } = times;
   const said = scene.narration === 'none' ? [] : inForce(scenario, ['say'], fromUs, toUs);
+  const cases = casesOf(form);
   const frames = cases.length > 0 ? cases.map((one) => one.session.frame(0, 3, true)) : [frame];
   const largest = frames.reduce((a, b) => (b.servers.length > a.servers.length ? b : a));
   return {
     ...times,
-    ...(yield* playbackOf(planning, scenarios, times)),
-    results: shownResults(scene, scenarios, range).map((text) => withNames({ appearance }, text)),
+    ...(yield* playbackOf(planning, scenarios, times, form)),
+    results: shownResults(scene, scenarios, range).map(({ text, headline }) => ({
+      text: withNames({ appearance }, text),
+      headline: withNames({ appearance }, headline),
+    })),
+    form,
     pictures,
     paintings,
     tables,
-    cases,
-    stills,
     series:
       isInSteps && stills.length === 0
         ? yield* lastFrames(planning, range.toUs)
         : stills.map((still) => still.frame),
-    scenario,
     appearance,
     room: {
       frame: withMostServers(largest, scene),
@@ -210,15 +193,17 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
 /** That of the playhead's run, and those of the cases. */
 type Scenarios = readonly [Scenario, ...Scenario[]];
 
-type Times = Pick<FigurePlan, 'fromUs' | 'toUs' | 'atUs' | 'hasOwnMoment' | 'lockstep'>;
+type Times = Pick<FigurePlan, 'fromUs' | 'toUs' | 'atUs' | 'hasOwnMoment'>;
 
 /** How a figure moves through its times. */
 function* playbackOf(
   { session, scene }: Planning,
   scenarios: Scenarios,
-  { fromUs, toUs, atUs, hasOwnMoment, lockstep }: Times,
+  { fromUs, toUs, atUs, hasOwnMoment }: Times,
+  form: FigureForm,
 ): Sliced<Route & Pick<FigurePlan, 'atUs' | 'hasStopButtons' | 'pace'>> {
   const [scenario] = scenarios;
+  const lockstep = form.kind === 'lockstep' ? form.lockstep : null;
   const hasButtons = hasStopButtons(scene, scenarios.some(hasSteps));
   const route =
     lockstep?.route ??
@@ -238,6 +223,16 @@ function* playbackOf(
   };
 }
 
+function lockstepTimes(
+  scene: Scene,
+  paintings: readonly NamedPainting[],
+  range: PaintRequest['range'],
+): Times {
+  const showsEnd = !hasPlayButton(scene) || paintings.some(({ name }) => timeOf(name) === 'clip');
+  const atUs = showsEnd && !scene.playing ? range.toUs : 0;
+  return { ...range, atUs, hasOwnMoment: atUs > 0 };
+}
+
 function timesOf(
   scene: Scene,
   scenarios: Scenarios,
@@ -245,21 +240,10 @@ function timesOf(
   statedClip: Scene['clip'],
   { scenarioEndUs }: Frame,
 ): Times {
-  const [scenario, ...cases] = scenarios;
+  const [scenario] = scenarios;
   const ofClip = paintings.find(({ name }) => timeOf(name) === 'clip');
   // A still of steps shows what they lead to.
   const showsEnd = scenarios.some(hasSteps) && !hasPlayButton(scene);
-  if (cases.some(hasSteps) && !statedClip) {
-    // The set-up is part of the range, because nothing may follow it but the steps of the cases.
-    const range = { fromUs: 0, toUs: scenario.endUs };
-    const atUs = !scene.playing && (ofClip || showsEnd) ? range.toUs : 0;
-    return {
-      ...range,
-      atUs,
-      hasOwnMoment: atUs > 0,
-      lockstep: new Lockstep(cases, range, !hasOwnStory(scene)),
-    };
-  }
   const { fromUs, toUs } = statedClip ??
     spanOf(paintings) ?? {
       fromUs: startUsOf(scenario),
@@ -273,7 +257,6 @@ function timesOf(
     toUs,
     atUs: scene.playing ? fromUs : pausedUs,
     hasOwnMoment: ownUs !== undefined,
-    lockstep: null,
   };
 }
 
@@ -282,7 +265,7 @@ function shownResults(
   scene: Scene,
   [base, ...cases]: Scenarios,
   { fromUs, toUs }: PaintRequest['range'],
-): string[] {
+): ShownResult[] {
   if (scene.narration === 'none' || isTimeless(scene)) return [];
   // Between an author's sentences, cases move too quickly for their results to be read.
   function sentencesOfCase(one: Scenario) {
@@ -300,7 +283,10 @@ function shownResults(
     .filter(hasSteps)
     .flatMap(saidIn)
     .filter((text) => !shared.includes(text));
-  return [...new Set([...shown.map(withAside), ...own])];
+  return [
+    ...shown.map((one) => ({ text: withAside(one), headline: one.headline })),
+    ...own.map((text) => ({ text, headline: text })),
+  ];
 }
 
 /** The author's clip, as far as the scenario lasts. */
@@ -322,75 +308,11 @@ function spanOf(paintings: readonly Painting[]): Scene['clip'] {
   };
 }
 
-type Request = Omit<PaintRequest, 'layers'>;
-
-function* paintCases(
-  planning: Planning,
-  pictures: readonly FigurePicture[],
-  request: Request,
-): Sliced<PaintedCase[]> {
-  const caseLabels = planning.cases.map(({ label }) => withNames(request, label));
-  const painted: PaintedCase[] = [];
-  for (const [i, { label, session }] of planning.cases.entries()) {
-    yield* seekInSlices(session, planning.session.atUs());
-    const ofCase = { ...request, caseLabel: withNames(request, label), caseLabels, isFirstCase: i === 0 };
-    painted.push({
-      label,
-      session,
-      scenario: session.scenario(),
-      paintings: yield* paintRun(planning, session, pictures, ofCase),
-    });
-  }
-  return painted;
-}
-
 function* lastFrames({ session, cases, scene }: Planning, toUs: number): Sliced<Frame[]> {
   const frames: Frame[] = [];
   for (const one of cases.length > 0 ? cases : [{ session }])
     frames.push(yield* frameAt(one.session, toUs, scene.logFrom));
   return frames;
-}
-
-function* paintStills(
-  planning: Planning,
-  stills: readonly Still[],
-  pictures: readonly FigurePicture[],
-  request: Request,
-): Sliced<PaintedStill[]> {
-  const painted: PaintedStill[] = [];
-  for (const session of new Set(stills.map((still) => still.session))) {
-    const own = stills.filter((still) => still.session === session);
-    const ofRun = { ...request, stills: own.map(({ frame }) => frame) };
-    const paintings = yield* paintRun(planning, session, pictures, ofRun);
-    for (const still of own) painted.push({ ...still, paintings });
-  }
-  return painted;
-}
-
-function* paintRun(
-  { scene, painters, errors }: Planning,
-  session: SessionView,
-  pictures: readonly FigurePicture[],
-  request: Request,
-): Sliced<NamedPainting[]> {
-  const paintings: NamedPainting[] = [];
-  for (const name of pictures) {
-    const paint = painters.get(name)?.paint;
-    if (!paint || paint === 'table') continue;
-    try {
-      const layers = isPictureName(name) ? layersAfter(name, scene.pictures ?? []) : [];
-      const started = paint(session, scene, { ...request, layers });
-      paintings.push({ ...('draw' in started ? started : yield* started), name });
-    } catch (thrown) {
-      note(thrown, errors);
-    }
-  }
-  if (scene.readouts?.length)
-    paintings.push({
-      ...(yield* paintReadouts(session, scene.readouts, request.range.toUs)),
-      name: 'readouts',
-    });
-  return paintings;
 }
 
 export const withinClip = ({ fromUs, toUs }: FigurePlan, atUs: number): number =>
@@ -478,12 +400,8 @@ function inForce(
   return commands;
 }
 
-/** The sentences for which the figure keeps room below its pictures. Stills and cases have their results in the pictures. */
-export function sentencesBelow({ sentences, results, stills, cases }: FigurePlan): readonly string[] {
-  if (stills.length > 0) return [];
-  return cases.length > 0 ? sentences : [...sentences, ...results];
+/** A step's result has its details on a new line. */
+export function withHeadline({ results }: FigurePlan, text: string): string {
+  const headline = results.find((result) => result.text === text)?.headline ?? text;
+  return headline === text ? text : `${headline}\n${text.slice(headline.length).trim()}`;
 }
-
-/** A step's result has its first sentence as a headline, and the details on a new line. */
-export const withHeadline = ({ results }: FigurePlan, text: string): string =>
-  results.includes(text) ? text.replace('. ', '.\n') : text;

@@ -29,7 +29,7 @@ type Page = Awaited<ReturnType<typeof figure>>;
 const textsOf = ({ root }: Page, selector: string) =>
   Array.from(root.querySelectorAll(selector), (one) => one.textContent);
 const inCases = (page: Page, name: Parameters<typeof settingValue>[1]) =>
-  page.plan().cases.map(({ session }) => settingValue(session.scenario().settings, name));
+  page.cases().map(({ session }) => settingValue(session.scenario().settings, name));
 const drag = ({ dispatch }: Page, position: number) =>
   dispatch({ type: 'figureSliderMoved', position, isReleased: false });
 
@@ -148,8 +148,7 @@ test('Reset moves a handle that was dragged away and back', async () => {
 describe('cases', () => {
   test('each is the scenario with its change', async () => {
     const cases = 'Five: servers 5; @500ms crash S5\nSlow: set heartbeat 90ms; seed 4';
-    const [five, slow] = (await figure(`cases="${cases}"`, withLines(RUN, 'set heartbeat 20ms'))).plan()
-      .cases;
+    const [five, slow] = (await figure(`cases="${cases}"`, withLines(RUN, 'set heartbeat 20ms'))).cases();
     expectRun(five?.session, RUN.replace('servers 3', 'servers 5'), 'set heartbeat 20ms', '@500ms crash S5');
     expectRun(slow?.session, RUN, 'set heartbeat 90ms', 'seed 4');
   });
@@ -170,9 +169,7 @@ describe('cases', () => {
     );
     await page.click('Go');
     await page.seek(300);
-    const down = page
-      .plan()
-      .cases.map(({ session }) => session.frame(1, 0).servers.find(({ up }) => !up)?.id);
+    const down = page.cases().map(({ session }) => session.frame(1, 0).servers.find(({ up }) => !up)?.id);
     expect(down).toEqual(['S2', 'S3']);
   });
 
@@ -196,8 +193,8 @@ describe('a storyboard', () => {
   test('has a still for each sentence, and no controls', async () => {
     const page = await example('figure-8');
     const logs = page
-      .plan()
-      .stills.map(({ frame }) => frame.servers.map(({ log }) => log.map(({ term }) => term).join('')));
+      .stills()
+      .map(({ frame }) => frame.servers.map(({ log }) => log.map(({ term }) => term).join('')));
     expect(logs.map((still) => still.join(' '))).toEqual([
       '12 12 1 1 1',
       '12 12 1 1 13',

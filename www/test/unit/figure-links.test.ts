@@ -23,8 +23,8 @@ const figure = (attributes: string, text = RUN) =>
 
 function seen(page: Awaited<ReturnType<typeof figure>>) {
   const { buttons, slider, isChanged } = page.state().figure ?? {};
-  const { toUs, cases } = page.plan();
-  const runs = [page.text(), ...cases.map(({ session }) => session.text())];
+  const { toUs } = page.plan();
+  const runs = [page.text(), ...page.cases().map(({ session }) => session.text())];
   return { runs, toUs, atUs: page.scene().atUs, buttons, slider, isChanged, sentence: page.sentence() };
 }
 

@@ -39,7 +39,7 @@ async function figure(title: string) {
       }
     },
     holds: (expectation: string) => page.session().holds(expectation),
-    inCases: (expectation: string) => page.plan().cases.map(({ session }) => session.holds(expectation)),
+    inCases: (expectation: string) => page.cases().map(({ session }) => session.holds(expectation)),
     words: () => page.root.textContent.replace(/\s+/g, ' '),
   };
 }
@@ -179,7 +179,7 @@ test('only without the check does the server that missed a write win, and erase 
 });
 
 test('Figure 8 has the five panels of the paper', async () => {
-  const { stills } = (await figure('Figure 8 of the paper')).plan();
+  const stills = (await figure('Figure 8 of the paper')).stills();
   const logs = stills.map(({ frame }) =>
     frame.servers.map(({ log }) => log.map(({ term }) => term).join('')).join(' '),
   );
@@ -263,8 +263,8 @@ test('each server costs two messages per write, and every second one tolerates a
 
 test('each system fails over as fast as the table says', async () => {
   const page = await figure('Failover in four systems');
-  expect(page.plan().cases).toHaveLength(4);
-  for (const { label, session } of page.plan().cases) {
+  expect(page.cases()).toHaveLength(4);
+  for (const { label, session } of page.cases()) {
     const [, least, most] = new RegExp(`\\| ${label} \\|.*?\\| (\\d+)–(\\d+)`).exec(ENGLISH) ?? [];
     const hasLeaderAfter = (seconds: number) => {
       session.seek((40 + seconds) * 1e6);

@@ -86,7 +86,7 @@ describe('the stops', () => {
   test.each([STEPS, TOLD, `${TOLD}\ncrash A`, STEPS.replace('put', 'start\nput')])(
     'are the stills of %j',
     async (text) => {
-      const { stills } = (await figure(text, 'storyboard')).plan();
+      const stills = (await figure(text, 'storyboard')).stills();
       const { stops } = (await figure(text)).plan();
       expect(stills.map(({ frame }) => frame.atUs)).toEqual(stops.map(({ atUs }) => atUs));
     },
@@ -156,7 +156,8 @@ test('at a fixed speed, each result stays long enough to be read', async () => {
 });
 
 describe('cases', () => {
-  const results = (page: Figure) => panelsOf(page.plan(), page.view()).panels.map(({ result }) => result);
+  const results = (page: Figure) =>
+    panelsOf(page.plan(), page.view()).panels.map(({ caption }) => caption?.text);
 
   test('can have all the steps, and advance together', async () => {
     const page = await figure(
@@ -174,7 +175,7 @@ describe('cases', () => {
 
   test('stay timed if their commands allow it', async () => {
     const page = await figure('servers 3', 'cases="1: crash S1\n2: timeout S2"');
-    expect(page.plan()).toMatchObject({ lockstep: null, hasStopButtons: false, errors: [] });
+    expect(page.plan()).toMatchObject({ form: { kind: 'cases' }, hasStopButtons: false, errors: [] });
   });
 
   test('have their own sentences below them', async () => {
@@ -207,7 +208,7 @@ describe('a storyboard', () => {
       '13 13 13 13 13',
       '124 124 124 1 13',
     ]);
-    expect(panels[4]?.title).toMatch(/^\(e\) Or: S1 first/);
+    expect(panels[4]?.caption?.text).toMatch(/^\(e\) Or: S1 first/);
   });
 
   test('keeps its servers and entries in place during a partition', async () => {
@@ -215,7 +216,7 @@ describe('a storyboard', () => {
     const { pictures } = drawFigure(page.plan(), page.view(), 680);
     const places = pictures.flatMap(({ servers }) => (servers ? JSON.stringify(servers) : []));
     expect(places).toEqual(Array(5).fill(places[0]));
-    expect(page.plan().stills.map(({ frame }) => frame.cuts.length)).toEqual([0, 8, 8, 8, 0]);
+    expect(page.stills().map(({ frame }) => frame.cuts.length)).toEqual([0, 8, 8, 8, 0]);
     const grids = Array.from(page.root.querySelectorAll('.logs'), (logs) =>
       Array.from(logs.querySelectorAll('.logs > g, .log-row'), (row) => row.getAttribute('transform')),
     );

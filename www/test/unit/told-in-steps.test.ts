@@ -105,16 +105,16 @@ describe('figures', () => {
   });
 
   test('a storyboard has a still for each step', async () => {
-    expect((await figure('storyboard')).plan().stills).toHaveLength(3);
-    const { stills, errors } = (await figure('storyboard', example('figure-8-overwritten.raft'))).plan();
-    expect([stills.length, errors]).toEqual([16, []]);
+    expect((await figure('storyboard')).stills()).toHaveLength(3);
+    const page = await figure('storyboard', example('figure-8-overwritten.raft'));
+    expect([page.stills().length, page.plan().errors]).toEqual([16, []]);
   });
 
   test('each case plays its own further steps to their end, and then those of a button', async () => {
     const page = await figure('cases="B: set latency 50ms; elect B\nC: elect C" buttons="Return: restart A"');
     const results = () => {
       page.dispatch({ type: 'scrubbed', atUs: endOf(page) });
-      return panelsOf(page.plan(), page.view()).panels.map(({ result }) => result);
+      return panelsOf(page.plan(), page.view()).panels.map(({ caption }) => caption?.text);
     };
     expect(results()).toEqual([
       expect.stringContaining('B wins term 2'),

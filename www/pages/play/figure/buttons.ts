@@ -13,6 +13,7 @@ import type { FigureButton } from '../../../scene/figure-formats.ts';
 import type { Scene } from '../../../scene/scene.ts';
 import { baseOfCases } from '../../../state/figure/cases.ts';
 import { FieldError } from '../../../state/figure/field-error.ts';
+import { casesOf, timeInCase } from '../../../state/figure/forms.ts';
 import { changesStart, keepsMoment } from '../../../state/figure/outline.ts';
 import type { FigurePlan } from '../../../state/figure/plan.ts';
 import type { OfferedButton } from '../../../state/figure/state.ts';
@@ -102,14 +103,11 @@ export class Buttons {
   }
 
   /** With cases, conditions and the other words in capitals go by the first one. */
-  *offered(
-    base: Session,
-    { cases, lockstep }: FigurePlan,
-    chosen?: SystemPreset['settings'],
-  ): Sliced<OfferedButton[]> {
+  *offered(base: Session, { form }: FigurePlan, chosen?: SystemPreset['settings']): Sliced<OfferedButton[]> {
+    const cases = casesOf(form);
     const sessions = cases.length > 0 ? cases.map(({ session }) => session) : [base];
     for (const [i, one] of cases.entries())
-      yield* seekInSlices(one.session, lockstep?.timeIn(i, base.atUs()) ?? base.atUs());
+      yield* seekInSlices(one.session, timeInCase(form, i, base.atUs()));
     const [session = base] = sessions;
     const needsEvents = this.all.some(({ when }) => when?.needsEvents);
     const since = needsEvents ? yield* this.#since(session) : new Since(this.#start);

@@ -7,7 +7,7 @@ import type { Settings } from '../../../engine/settings.ts';
 import { type Sliced, seekInSlices } from '../../../engine/sliced.ts';
 import { textWithoutCaptions, withoutCaptions } from '../../../scenario/captions.ts';
 import { withSettings } from '../../../scenario/with-settings.ts';
-import type { FigurePlan } from '../../../state/figure/plan.ts';
+import type { PaintedCase } from '../../../state/figure/forms.ts';
 import {
   isInForce,
   replaces,
@@ -59,7 +59,7 @@ export class UserChanges {
   #variedText: string | null = null;
   #given: GivenCommand[] = [];
 
-  constructor(run: Run, session: Session, preset: string | null, cases: FigurePlan['cases']) {
+  constructor(run: Run, session: Session, preset: string | null, cases: readonly PaintedCase[]) {
     this.#run = run;
     this.#hasCases = cases.length > 0;
     this.session = session;

@@ -10,6 +10,7 @@ import { FIELDS, type Field } from '../../../scene/fields.ts';
 import { hasOwnStory, isFigure, NO_FIGURE, type Scene, type StatedScene } from '../../../scene/scene.ts';
 import { screenOf } from '../../../scene/screen.ts';
 import { type Action, problem } from '../../../state/actions.ts';
+import { casesOf } from '../../../state/figure/forms.ts';
 import { isTimeless, keepsMoment } from '../../../state/figure/outline.ts';
 import { type FigurePlan, planInSlices, withinClip } from '../../../state/figure/plan.ts';
 import { clickCommand } from '../../../state/figure/server-click.ts';
@@ -83,7 +84,7 @@ export class FigureController implements Controller {
     this.#shownPlan = figure?.plan;
     if (!replaced || replaced === figure?.plan) return;
     if (phase !== 'broken') replaced.free(); // a broken engine cannot free memory
-    if (replaced === this.#figure?.plan && replaced.cases.length > 0) this.#planned = null;
+    if (replaced === this.#figure?.plan && 'cases' in replaced.form) this.#planned = null;
   }
 
   /** Plans a figure that a link or an element has just opened, and goes to its moment. */
@@ -161,7 +162,7 @@ export class FigureController implements Controller {
     for (const picture of painters.values()) addPictureStyles(picture);
     const before = this.#figure?.changes.session === session ? this.#figure : null;
     const { preset } = this.#store.state;
-    const changes = before?.changes ?? new UserChanges(this.#run, session, preset, plan.cases);
+    const changes = before?.changes ?? new UserChanges(this.#run, session, preset, casesOf(plan.form));
     const original = before && !changes.isEmpty ? before.original : plan;
     this.#figure = { ...parts, changes, original };
     if (changes.isEmpty) yield* this.#report(this.#figure);
@@ -300,7 +301,7 @@ export class FigureController implements Controller {
   /** The page draws the cases at the playhead, so they must get there first. */
   #goTo({ plan }: OpenFigure, atUs: number): void {
     const run = this.#run;
-    const work = plan.cases.length > 0 ? run.inSlices(simulateCases(plan, atUs)) : null;
+    const work = 'cases' in plan.form ? run.inSlices(simulateCases(plan, atUs)) : null;
     void (work ? work.then(() => run.goTo(atUs)) : run.goTo(atUs));
   }
 
@@ -343,10 +344,11 @@ export class FigureController implements Controller {
     const { changes } = figure;
     yield* changes.give(lines, false);
     yield* this.#showChange(figure, true);
-    const { lockstep } = figure.plan;
+    const { form } = figure.plan;
     if (changes.hasSteps && this.#store.state.prefersStill)
       yield* this.#seek(figure, changes.session.scenario().endUs);
-    else if (lockstep) yield* this.#seek(figure, lockstep.beforeLast(lines.split('\n').length));
+    else if (form.kind === 'lockstep')
+      yield* this.#seek(figure, form.lockstep.beforeLast(lines.split('\n').length));
   }
 
   *#click(figure: OpenFigure, { server, isOut }: Action & { type: 'figureServerClicked' }): Sliced {
@@ -425,7 +427,9 @@ export class FigureController implements Controller {
     yield* this.#replan(figure);
     // A case may not fit the changed run, as when it names a server that the slider has removed.
     const reason =
-      figure.plan.cases.length < figure.original.cases.length ? figure.plan.errors.join(' ') : '';
+      casesOf(figure.plan.form).length < casesOf(figure.original.form).length
+        ? figure.plan.errors.join(' ')
+        : '';
     apply(reason === '' ? { type: 'problemDismissed' } : problem({ type: 'fieldsInvalid', reason }));
     if (plays !== null && !state.prefersStill) apply({ type: 'sceneChanged', changes: { playing: plays } });
   }
@@ -496,13 +500,14 @@ function keptMoment({ changes, plan }: OpenFigure): (other: Session) => number {
   const index = resultsOf(before).findLastIndex(({ fromUs }) => fromUs <= atUs);
   return (other) => {
     const after = other.scenario();
-    if (plan.lockstep || atUs >= before.endUs) return Math.round((atUs / before.endUs) * after.endUs);
+    if (plan.form.kind === 'lockstep' || atUs >= before.endUs)
+      return Math.round((atUs / before.endUs) * after.endUs);
     return index < 0 ? 0 : (resultsOf(after)[index]?.toUs ?? after.endUs);
   };
 }
 
-function* simulateCases({ cases }: FigurePlan, untilUs: number): Sliced {
-  for (const { session } of cases) yield* simulate(session, untilUs);
+function* simulateCases({ form }: FigurePlan, untilUs: number): Sliced {
+  for (const { session } of casesOf(form)) yield* simulate(session, untilUs);
 }
 
 const isAtEnd = ({ plan, changes: { session } }: OpenFigure): boolean =>
