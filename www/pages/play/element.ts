@@ -22,7 +22,7 @@ import { type Action, problem, type Report } from '../../state/actions.ts';
 import { FieldError } from '../../state/figure/field-error.ts';
 import { layoutFor } from '../../state/layout.ts';
 import { lessonPace } from '../../state/lesson.ts';
-import { playsAnswer, type State } from '../../state/state.ts';
+import type { State } from '../../state/state.ts';
 import { isCatchingUp, type ViewModel, ViewModelBuilder } from '../../state/view-model.ts';
 import { sheets } from '../../style/sheets.ts';
 import { helpers } from '../run/helpers.ts';
@@ -31,12 +31,14 @@ import { Announcer } from './announcer.ts';
 import { earlyPresses } from './early-presses.ts';
 import { Effects } from './effects.ts';
 import { FIRST_PICTURE } from './element-content.ts';
+import { EventScroll } from './event-scroll.ts';
 import { openPasted } from './files.ts';
 import { invalidAttributes, type Opening } from './link-opener.ts';
 import { changeField, isLiveField } from './live-fields.ts';
 import { rememberWorkbench } from './memory.ts';
 import { openingOf, sceneAttributes } from './opening.ts';
 import { Places } from './places.ts';
+import { QuestionFocus } from './question-focus.ts';
 import { loadForFirstClick, loadForFirstPicture, loadForOpening, loadRestWhenIdle } from './screen-code.ts';
 import { belongsToFocus, STOP_KEYS, shortcut } from './shortcuts.ts';
 
@@ -78,6 +80,8 @@ export class RaftPlayground extends HTMLElement {
   );
 
   readonly #inactivity = new Inactivity(() => this.#requestRender());
+  readonly #eventScroll = new EventScroll();
+  readonly #questionFocus = new QuestionFocus();
   readonly #store = new Store();
   #places: Places | null = null;
   #isReopening = false;
@@ -92,8 +96,6 @@ export class RaftPlayground extends HTMLElement {
   #loadingRest: Promise<void> | null = null;
   /** Whether the reader did anything since the last rendering. Otherwise only time has passed, and little has to be rendered. */
   #acted = true;
-  #scrolledTo: { box: Element; key: string } | null = null;
-  #wasAsking = false;
 
   constructor() {
     super();
@@ -437,8 +439,8 @@ export class RaftPlayground extends HTMLElement {
     if (story?.isReading && !running) this.#requestRender();
     if (branchComparison !== null && isCatchingUp(branchComparison.frame, frame.atUs)) this.#requestRender();
     this.#announce();
-    this.#scrollEvents();
-    this.#focusAfterQuestion();
+    this.#eventScroll.follow(this.#root, this.state.scene);
+    this.#questionFocus.follow(this.#root, this.state);
   }
 
   #continuePaintings(): void {
@@ -449,15 +451,6 @@ export class RaftPlayground extends HTMLElement {
       if (!(thrown instanceof FieldError)) throw thrown;
       this.#store.apply(problem({ type: 'fieldsInvalid', reason: thrown.message }));
     }
-  }
-
-  /** The focus was in *Ask the logs*. It goes on to the story that plays an answer, or back to the button that opened the view. */
-  #focusAfterQuestion(): void {
-    const isAsking = screenOf(this.state).layout === 'question';
-    const next = playsAnswer(this.state) ? '.stage-controls .primary' : '.ask-logs';
-    if (this.#wasAsking && !isAsking)
-      this.#root.querySelector<HTMLElement>(next)?.focus({ preventScroll: true });
-    this.#wasAsking = isAsking;
   }
 
   /** Called after each rendering of a run. The embedded element overrides it to send events to its page. */
@@ -473,27 +466,6 @@ export class RaftPlayground extends HTMLElement {
   /** Measures the areas of the diagrams, which exist only after the first rendering. Each diagram is drawn at the size of its area. */
   #observeSizes(): void {
     for (const place of this.#root.querySelectorAll('[data-picture]')) this.#sizes.observe(place);
-  }
-
-  /** Scrolls the event list to the selected event or to the playhead, but only once, so that the reader can scroll away. */
-  #scrollEvents(): void {
-    const { selection, level, playing } = this.state.scene;
-    // During playback the list follows its own end. Measuring it in every frame would cost more than the rest of the rendering.
-    const box = playing ? null : this.#root.querySelector<HTMLElement>('#events');
-    const seq = selection?.type === 'event' ? selection.seq : box?.dataset.current;
-    const row = box?.querySelector<HTMLElement>(`[data-seq="${seq}"]`);
-    const key = `${seq} ${selection?.type} ${level} ${box?.clientHeight}`;
-    if (playing) this.#scrolledTo = null;
-    // A list that was hidden is a new element, which begins at its top.
-    if (box && row && (box !== this.#scrolledTo?.box || key !== this.#scrolledTo.key)) {
-      this.#scrolledTo = { box, key };
-      const top = row.getBoundingClientRect().top - box.getBoundingClientRect().top + box.scrollTop;
-      const above = top < box.scrollTop;
-      const below = top + row.offsetHeight > box.scrollTop + box.clientHeight * 0.85;
-      if (above || below)
-        box.scrollTop =
-          top - Math.max(0, Math.min(box.clientHeight * 0.6, box.clientHeight - row.offsetHeight - 8));
-    }
   }
 
   /** Renders at once and at the present size. Printing does not wait for the next frame. */
