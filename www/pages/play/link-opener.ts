@@ -56,6 +56,16 @@ interface Found {
   readonly problem?: Problem;
 }
 
+/** A scene that is being restored. */
+interface Restoring {
+  readonly stated: StatedScene;
+  readonly scene: Scene;
+  readonly text: string | undefined;
+  /** Collects the fields that name something which does not exist. */
+  readonly missing: Field<unknown>[];
+  isCurrent(): boolean;
+}
+
 export class LinkOpener {
   readonly #store: Store;
   readonly #run: Run;
@@ -193,26 +203,14 @@ export class LinkOpener {
     const stated = withEndOf(given, () => run.session?.scenario().endUs ?? 0);
     const scene = withDefaults(stated);
     const missing: Field<unknown>[] = [];
-    const restoreMode = async () => {
-      for (const controller of await this.#modes.load())
-        if (isCurrent()) missing.push(...(await controller.restore(stated, text)));
-    };
+    const restoring = { stated, scene, text, missing, isCurrent };
     while (run.work) await run.work;
     if (!isCurrent()) return [];
     apply({ type: 'sceneEntered', scene });
-    // A lesson finds its moment itself. The other modes are about the moment of the link.
-    if (scene.mode.type === 'lesson') await restoreMode();
-    if (!isCurrent()) return [];
-    const atUs = stated.history?.seq ? Math.max(0, scene.atUs - 1) : scene.atUs; // from there it goes event by event
-    const options = { patienceMs: PATIENCE_MS, isPastEnd: stated.history?.isPastEnd === true };
-    const journey = stated.atUs === undefined && !scene.clip ? 'arrived' : await run.goTo(atUs, options);
-    if (journey === 'arrived' && isCurrent() && stated.history?.knownUs)
-      await restoreFuture(stated.history.knownUs, run);
-    if (journey === 'gave up') apply(problem({ type: 'momentTooFar' }));
-    if (journey === 'arrived' && isCurrent()) missing.push(...restoreHistory(stated, this.#store, run));
-    if (scene.mode.type !== 'lesson') await restoreMode();
-    if (journey !== 'arrived' || !isCurrent() || run.session === null) return missing;
-    if (scene.mode.type === 'lesson') this.#modes.moved();
+    const hasArrived = await (scene.mode.type === 'lesson'
+      ? this.#enterLesson(restoring)
+      : this.#enterRun(restoring));
+    if (!hasArrived || !isCurrent() || run.session === null) return missing;
 
     const { mode: _, atUs: __, history: ___, ...rest } = stated;
     const isMissing = scene.selection !== null && !existsIn(run.session, scene.selection);
@@ -225,10 +223,6 @@ export class LinkOpener {
     apply({
       type: 'sceneChanged',
       changes: {
-        // The window has followed the playhead to just before the link's time.
-        ...(atUs < scene.atUs &&
-          scene.mode.type !== 'lesson' &&
-          !scene.clip && { window: followPlayhead(scene.window, scene.atUs, false) }),
         ...rest,
         view,
         tab,
@@ -240,6 +234,47 @@ export class LinkOpener {
     });
     if (playing && run.session.isOver()) run.seek(startUsOf(run.session.scenario())); // as *Play* does
     return missing;
+  }
+
+  /** A lesson opens its run and finds its step itself. The link's moment is within that step. */
+  async #enterLesson(restoring: Restoring): Promise<boolean> {
+    await this.#restoreMode(restoring);
+    const hasArrived = restoring.isCurrent() && (await this.#goToMoment(restoring));
+    if (hasArrived && restoring.isCurrent()) this.#modes.moved();
+    return hasArrived;
+  }
+
+  /** The other modes are about the moment of the link, so that comes first. */
+  async #enterRun(restoring: Restoring): Promise<boolean> {
+    const { stated, scene, isCurrent } = restoring;
+    const hasArrived = await this.#goToMoment(restoring);
+    await this.#restoreMode(restoring);
+    // The window has followed the playhead to just before the link's time.
+    if (hasArrived && isCurrent() && stated.history?.seq && scene.atUs > 0 && !scene.clip)
+      this.#store.apply({
+        type: 'sceneChanged',
+        changes: { window: followPlayhead(scene.window, scene.atUs, false) },
+      });
+    return hasArrived;
+  }
+
+  async #restoreMode({ stated, text, missing, isCurrent }: Restoring): Promise<void> {
+    for (const controller of await this.#modes.load())
+      if (isCurrent()) missing.push(...(await controller.restore(stated, text)));
+  }
+
+  /** Returns whether the playhead got there. */
+  async #goToMoment({ stated, scene, missing, isCurrent }: Restoring): Promise<boolean> {
+    const run = this.#run;
+    const { seq, isPastEnd, knownUs } = stated.history ?? {};
+    const atUs = seq ? Math.max(0, scene.atUs - 1) : scene.atUs; // from there it goes event by event
+    const options = { patienceMs: PATIENCE_MS, isPastEnd: isPastEnd === true };
+    const journey = stated.atUs === undefined && !scene.clip ? 'arrived' : await run.goTo(atUs, options);
+    if (journey === 'gave up') this.#store.apply(problem({ type: 'momentTooFar' }));
+    if (journey !== 'arrived') return false;
+    if (isCurrent() && knownUs) await restoreFuture(knownUs, run);
+    if (isCurrent()) missing.push(...restoreHistory(stated, this.#store, run));
+    return true;
   }
 
   /** Compares the run's fingerprint with the link's. If they differ, says so and offers the build in which they do not. */
