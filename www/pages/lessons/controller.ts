@@ -12,7 +12,7 @@ import { SHOW_LESSONS } from '../../state/actions.ts';
 import type { Controller, ModeLink, PlayResult } from '../run/controller.ts';
 import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
-import { importResults } from './completed.ts';
+import { importResults, syncResults } from './completed.ts';
 import { LessonCursor } from './cursor.ts';
 import { StepPlayer } from './player.ts';
 import { fitPosition, impliedBy, positionOf } from './position.ts';
@@ -50,7 +50,7 @@ export class LessonController implements Controller {
     this.#cursor = new LessonCursor(store, run, (session) => this.moved(session));
     this.#player = new StepPlayer(store, run, this.#cursor);
     this.#questions = new QuestionFlow(store, this.#cursor);
-    this.#cursor.update({});
+    this.#cursor.update(syncResults());
   }
 
   play(session: Session, toUs: number, budgetMs: number, unseenFrom?: number): PlayResult | null {

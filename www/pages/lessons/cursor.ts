@@ -30,7 +30,6 @@ export class LessonCursor {
   readonly #store: Store;
   readonly #run: Run;
   readonly #onMove: (session: Session) => void;
-  progress: LessonProgress = { ...NO_PROGRESS, ...syncResults() };
   /** The scenario as its author wrote it, and in canonical form. */
   scenario = { text: '', canonical: '' };
   /** The lesson's own run in canonical form: its scenario, with the commands that completed its tasks so far. */
@@ -54,13 +53,13 @@ export class LessonCursor {
     this.#onMove = onMove;
   }
 
+  get progress(): LessonProgress {
+    return this.#store.state.lessonProgress ?? NO_PROGRESS;
+  }
+
   update(change: Partial<LessonProgress>): void {
-    this.progress = { ...this.progress, ...change };
-    this.#store.apply({
-      type: 'lessonProgressChanged',
-      progress: this.progress,
-      mode: positionOf(this.progress),
-    });
+    const progress = { ...this.progress, ...change };
+    this.#store.apply({ type: 'lessonProgressChanged', progress, mode: positionOf(progress) });
   }
 
   /** Opens the lesson's scenario and shows its first screen. */
