@@ -147,6 +147,19 @@ test('a picture can have fixed light or dark colours @slow', async ({ page, brow
   await viewer.context().close();
 });
 
+test('the pictures of the workbench have the names of the servers', async ({ page }) => {
+  await open(page, 'The leader crashes');
+  await runText(page, 'servers Athens Byzantium Cy\n@0ms timeout Athens\n@90ms C1 put x=1\n@200ms end');
+  await page.keyboard.press('End');
+  await openDialog(page);
+  for (const name of [...PICTURES.map((picture) => `${picture}: SVG`), 'Cluster: Animated SVG']) {
+    const { text } = await save(page, name);
+    const words = text.replace(/<style>.*?<\/style>|<[^>]*>/gs, ' ');
+    expect(words, name).toContain('Athens');
+    expect(words, name).not.toMatch(/\bS\d\b/);
+  }
+});
+
 test('the animated cluster moves without scripts, but not if the viewer prefers reduced motion', async ({
   page,
   browser,
