@@ -6,9 +6,9 @@ import { Lazy } from './lazy.ts';
 export const modules = { fetch: (address: string): Promise<Response> => fetch(address) };
 
 /** Fetches a module. The error names the file, because a host may refuse only some types of files. */
-export async function fetchModule(address: string, request = modules.fetch): Promise<Response> {
+export async function fetchModule(address: string): Promise<Response> {
   const failure = `${address.split('/').at(-1)} could not be loaded`;
-  const response = await request(address).catch((cause) => {
+  const response = await modules.fetch(address).catch((cause) => {
     throw new Error(`${failure}. Are you offline?`, { cause });
   });
   if (!response.ok) throw new Error(`${failure}: status ${response.status}.`);

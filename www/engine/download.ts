@@ -5,11 +5,12 @@ import { XzReadableStream } from 'xz-decompress';
 import { fetchModule, inlined, unpacked } from './compiled.ts';
 
 /** The response streams, so the browser decompresses and compiles during the download. */
-export async function downloadEngine(url: string): Promise<Response> {
+export async function downloadEngine(url: string): Promise<Response | string> {
   if (url.startsWith('data:application/x-xz')) return fromXz(inlined(url));
   if (url.startsWith('data:')) return unpacked(url);
-  const response = await fetchModule(url, fetch);
-  return url.endsWith('.bin') && response.body ? fromXz(response.body) : response; // the draft's is not compressed
+  if (!url.endsWith('.bin')) return url; // the draft's, which the bindings fetch unless a test has loaded them
+  const { body } = await fetchModule(url);
+  return fromXz(body ?? new Blob().stream());
 }
 
 const fromXz = (packed: ReadableStream<Uint8Array>): Response =>

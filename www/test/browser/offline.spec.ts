@@ -107,7 +107,7 @@ test('the engine loads at the second attempt', async ({ page }) => {
   await page.route(/\.(wasm|bin)$/, (route) => route.fulfill({ status: 503 }));
   await page.goto('./');
   await expect(page.getByRole('alert')).toContainText('The simulation could not be loaded');
-  await expect(page.getByRole('alert')).toContainText(/raft_wasm_bg\S+ could not be loaded: status 503\./);
+  for (const detail of ['raft_wasm_bg', '503']) await expect(page.getByRole('alert')).toContainText(detail);
   await expect(page.getByRole('alert')).not.toContainText(/connection|offline/);
   await page.unrouteAll();
   await page.getByRole('button', { name: 'Try again' }).click();
