@@ -5,7 +5,7 @@
 //! engine computes for the same texts.
 
 use raft_scenario::Scenario;
-use raft_session::Run;
+use raft_session::{Run, resolve_steps};
 use raft_trace::Protocol;
 use raft_trace::generated::assert_fingerprints;
 use std::fs;
@@ -67,7 +67,9 @@ fn parse(name: &str, text: &str) -> Scenario {
 
 /// The fingerprint of a whole run and its number of events.
 fn run(scenario: &Scenario) -> String {
-    let mut run = Run::new(scenario);
+    let mut scenario = scenario.clone();
+    resolve_steps(&mut scenario);
+    let mut run = Run::new(&scenario);
     run.until(scenario.ends_at());
     format!("{} {}", run.fingerprint(), run.events())
 }
@@ -112,18 +114,29 @@ fn a_run_of_the_last_release_changes_only_with_a_new_version() {
 fn record_this_release() {
     assert!(!releases().contains(&VERSION.into()), "{VERSION} is released");
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let mut lines = String::new();
+    let mut names = Vec::new();
     for kind in ["lessons", "scenarios"] {
         let order = fs::read_to_string(root.join(kind).join("order")).expect("the list is there");
         let entries = order.lines().filter(|line| !line.starts_with('#'));
-        for name in entries.filter_map(|line| line.split_whitespace().next()) {
-            let name = format!("{kind}/{name}");
-            let text = fs::read_to_string(current(&name)).expect("the scenario is there");
-            let file = folder(VERSION).join(format!("{name}.raft"));
-            fs::create_dir_all(file.parent().expect("a folder")).expect("a new folder");
-            fs::write(file, &text).expect("a new file");
-            lines += &format!("{name} {}\n", run(&parse(&name, &text)));
-        }
+        let listed = entries.filter_map(|line| line.split_whitespace().next());
+        names.extend(listed.map(|name| format!("{kind}/{name}")));
+    }
+    let mut stories = Vec::new();
+    for file in fs::read_dir(root.join("examples/steps")).expect("the folder is there") {
+        let name = file.expect("a file").file_name().into_string().expect("a name");
+        stories.extend(
+            name.strip_suffix(".raft")
+                .map(|name| format!("examples/steps/{name}")),
+        );
+    }
+    stories.sort();
+    let mut lines = String::new();
+    for name in names.into_iter().chain(stories) {
+        let text = fs::read_to_string(current(&name)).expect("the scenario is there");
+        let file = folder(VERSION).join(format!("{name}.raft"));
+        fs::create_dir_all(file.parent().expect("a folder")).expect("a new folder");
+        fs::write(file, &text).expect("a new file");
+        lines += &format!("{name} {}\n", run(&parse(&name, &text)));
     }
     for name in ["fingerprints.txt", "today.txt"] {
         fs::write(folder(VERSION).join(name), &lines).expect("a new file");
