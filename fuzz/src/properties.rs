@@ -1,7 +1,7 @@
 //! Properties that must hold for every text. The fuzzer generates the texts. `crates/raft-session/tests/fuzz.rs` runs the seeds and the texts
 //! that once failed, on every compiler.
 
-use raft_scenario::Scenario;
+use raft_scenario::{Outline, Scenario, TextRange};
 use raft_session::session::Session;
 use raft_session::{Run, resolve_steps};
 use raft_trace::WorldTime;
@@ -15,6 +15,7 @@ const DIVIDER: &str = "\n---\n";
 /// A text is either a valid scenario or refused with an error. Printing or formatting a valid scenario and parsing the result gives the
 /// same scenario.
 pub(crate) fn parse(text: &str) {
+    outlines(text);
     match Scenario::parse(text) {
         Ok(scenario) => {
             reads_back(&scenario);
@@ -28,6 +29,49 @@ pub(crate) fn parse(text: &str) {
             let end = line.expect("a line of the text").chars().count() + 1;
             assert!((1..=end).contains(&(error.column as usize)), "{error}");
             assert!(!error.to_string().contains(char::is_control), "{error:?}");
+        }
+    }
+}
+
+/// The outline of any text agrees with the parser, its parts are in order, and each correction can be applied.
+fn outlines(text: &str) {
+    let outline = Outline::of(text);
+    let part = |range: TextRange| &text[range.bytes_in(text)];
+    let mut end = 0;
+    for statement in &outline.statements {
+        let TextRange { from, to } = statement.range;
+        assert!(end <= from && from < to && to <= statement.limit, "{statement:?}");
+        assert!(!part(statement.range).contains('\n'), "{statement:?}");
+        let before = part(TextRange { from: 0, to: from });
+        assert_eq!(before.matches('\n').count() + 1, statement.line as usize);
+        end = from;
+        for word in &statement.words {
+            assert!(
+                end <= word.range.from && word.range.from < word.range.to,
+                "{statement:?}"
+            );
+            end = word.range.to;
+        }
+        assert!(end <= to, "{statement:?}");
+        end = statement.limit;
+        let is_apart = |comment: &TextRange| comment.to <= from || to <= comment.from;
+        assert!(outline.comments.iter().all(is_apart), "{statement:?}");
+    }
+    let parsed = Scenario::parse_with(text, |_| unreachable!("it never runs"));
+    assert_eq!(parsed.is_ok(), outline.errors.is_empty());
+    if let Ok(scenario) = parsed {
+        let steps = outline.statements.iter().filter_map(|statement| statement.step);
+        assert!(steps.eq(0..scenario.steps.len()));
+        let commands = outline
+            .statements
+            .iter()
+            .map(|statement| statement.commands.len());
+        assert_eq!(commands.sum::<usize>(), scenario.script.len());
+    }
+    for error in &outline.errors {
+        assert!(!error.to_string().contains(char::is_control), "{error:?}");
+        if let Some(correction) = &error.correction {
+            assert_ne!(correction.applied_to(text), text);
         }
     }
 }

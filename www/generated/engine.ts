@@ -181,7 +181,7 @@ export type ClientId = number;
 /** What a scenario or a reader does to the cluster. `docs/SCENARIO.md` describes each command. */
 export type Command = { "type": "fault", fault: FaultName, servers: readonly string[], } | { "type": "stall", server: string, us: number, } | { "type": "clockJump", server: string, us: number, } | { "type": "timeout", server: string, } | { "type": "transfer", from: string, to: string, } | { "type": "change",
 /** Only `voters` takes more than one server. */
-change: 'add' | 'learner' | 'remove' | 'voters', servers: readonly string[], via?: string | null, } | { "type": "procedure", procedure: Procedure, } | { "type": "cancel", procedure: Procedure, } | { "type": "recover", servers: readonly string[], } | { "type": "snapshot", server: string, } | { "type": "partition", groups: readonly (readonly string[])[], } | { "type": "heal" } | { "type": "cut", from: string, to: string, } | { "type": "mend", from: string, to: string, } | { "type": "plan", handling: Handling,
+change: 'add' | 'learner' | 'remove' | 'voters', servers: readonly string[], via?: string | null, } | { "type": "procedure", procedure: Procedure, } | { "type": "cancel", procedure: Procedure, } | { "type": "recover", servers: readonly string[], } | { "type": "snapshot", server: string, } | { "type": "partition", groups: readonly (readonly string[])[], } | { "type": "isolate", servers: readonly string[], } | { "type": "heal" } | { "type": "cut", from: string, to: string, } | { "type": "mend", from: string, to: string, } | { "type": "plan", handling: Handling,
 /** `null` for a message of any kind. */
 kind: PacketKind | null, from: string, to: string, } | { "type": "handle", handling: Handling, message: MessageId, } | { "type": "servers", count: number, } | { "type": "clients", count: number, } | { "type": "operation", client: string, operation: Operation, via?: string | null, withinUs?: number | null, } | { "type": "load", client: string, load: Load, } | { "type": "retry", client: string, via?: string | null, } | { "type": "steer",
 /** The whole command, as in a scenario. Only the engine reads it. */
@@ -224,6 +224,11 @@ export type Conflict = {
 index: Index,
 /** The term of the entry. */
 term: Term, };
+
+/** Valid statements to write in place of a part of the text. Offsets count UTF-16 code units. */
+export type Correction = { from: number, to: number, text: string,
+/** The same on one line, for a button. */
+label: string, };
 
 /** A link that is cut in one direction. */
 export type CutFrame = {
@@ -645,7 +650,9 @@ line: number,
 /** One or more sentences. */
 message: string,
 /** The same without a quotation of the line, to stand beside it. Warnings that the page adds quote nothing, and lack this. */
-brief?: string, };
+brief?: string,
+/** What the author probably meant to write. */
+correction?: Correction | null, };
 
 /** Whether the results that clients received are linearizable. */
 export type LinearizableFrame = { "verdict": "yes" } | { "verdict": "no",
@@ -988,6 +995,15 @@ value: string | null,
  * never written, and for other operations. */
 tag: OpId | null, } | { "type": "Failed" } | { "type": "Unknown" };
 
+/** The structure of a text, which may be invalid. */
+export type Outline = { statements: Array<Statement>, comments: Array<Word>,
+/** The names of a line such as `servers A B C`. */
+names: Array<string>, protocol: Protocol,
+/** At most one for each statement. The first is the one that opening the text throws. */
+errors: Array<ParseErrorFrame>,
+/** Those that need no run. */
+warnings: Array<LineWarning>, };
+
 /** A message on the network, of any protocol. */
 export type Packet = { "type": "Raft",
 /** The message. */
@@ -1049,6 +1065,10 @@ found: string,
 expected: string,
 /** The known word that resembles the text most. */
 nearest: string | null,
+/** What the author probably meant to write. */
+correction: Correction | null,
+/** The page of the manual that lists what can stand here: `SCENARIO.md#steps`. */
+manual: string | null,
 /** The message without the line and column. */
 reason: string,
 /** All of this as one sentence. */
@@ -1408,6 +1428,29 @@ missedText: string,
 /** The time at which the newer write was acknowledged. */
 missedUs: number, };
 
+/** A line of the language. A line of the text can have several. */
+export type Statement = { from: number, to: number,
+/** Where the `;`, the comment or the end of the line follows it. */
+limit: number,
+/** From 1. */
+line: number,
+/** A `setting` applies from the start, and a `command` has a time. Among steps, `expect` is a step too. */
+kind: 'header' | 'setting' | 'command' | 'step' | 'expectation' | 'unknown',
+/** Its main word in the canonical spelling: `crash` for `@1s Crash S1`. Empty if it has none. */
+keyword: string,
+/** What it sets, if a later statement can set the same: `seed`, `fsync S1`. */
+subject: string | null,
+/** How many lines of the canonical text it stands for. */
+canonicalLines: number,
+/** The earliest time of a command, or the time of an expectation. */
+atUs: number | null,
+/** Its positions in the scenario's `script`, if it has a time. */
+commands: Array<number>,
+/** Its position in the scenario's `steps`. */
+step: number | null, words: Array<Word>,
+/** The position of the first word after the time or `try`. */
+body: number, };
+
 /** What became of a step. */
 export type StepResultFrame = { fromUs: number,
 /** The sentences are true after all events at this time. The next step begins 1 µs later. */
@@ -1701,6 +1744,9 @@ stale: number,
 staleReads: Array<StaleRead>,
 /** The fingerprint of the run. */
 fingerprint: string, };
+
+/** A word, or a comment. */
+export type Word = { from: number, to: number, kind: 'keyword' | 'time' | 'name' | 'number' | 'text' | 'other' | 'comment', };
 
 /** A time in the simulated world, in µs since the start of the run. In addition, every server has its own clock. */
 export type WorldTime = number;

@@ -554,6 +554,7 @@ export const COMMANDS = [
   'recover',
   'snapshot',
   'partition',
+  'isolate',
   'heal',
   'cut',
   'mend',

@@ -150,6 +150,14 @@ export const COMMANDS: readonly CommandWord[] = [
       'Messages travel only within a group. A server or client not in any group can reach all others.',
   },
   {
+    name: 'isolate',
+    example: 'S1',
+    group: '',
+    protocol: '',
+    label: '',
+    description: 'Cuts these servers off from the other servers. An earlier partition stays.',
+  },
+  {
     name: 'heal',
     example: '',
     group: 'network',

@@ -35,7 +35,10 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     for named in &scenarios {
         let refutations = match &mut library {
             Some(library) => library.check(named)?,
-            None => refutations(named),
+            None => {
+                named.warn_of_doubtful_commands();
+                refutations(named)
+            }
         };
         let broken = refutations.iter().flatten().count();
         let held = refutations.len() - broken;

@@ -1,10 +1,11 @@
 //! `raft format`
 
 use crate::input::{self, Source};
+use crate::mistakes;
 use crate::out::{out, outln};
 use crate::output;
 use crate::picture::Figure;
-use raft_scenario::{Scenario, is_undecoded};
+use raft_scenario::{Outline, Scenario, is_undecoded};
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -58,7 +59,10 @@ fn format(source: &Source, checks: bool) -> Result<bool, String> {
         Some(link) => Figure::read(&text, Some(link))?.text,
         None => text,
     };
-    let mut formatted = Scenario::format(&text).map_err(|e| format!("{}: {e}", source.name))?;
+    let mut formatted = Scenario::format(&text)
+        .map_err(|first| mistakes::errors(&text, first, |error| format!("{}: {error}", source.name)))?;
+    // The canonical spelling can hide the mistake, as it does for `servers US East, EU West`.
+    mistakes::warn_of(&source.name, &Outline::of(&text).warnings);
     if text.contains(is_undecoded) {
         return Err(format!(
             "{}: the encoding is unknown, so formatting would damage the comments. Save the file as UTF-8",

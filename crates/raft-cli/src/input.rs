@@ -1,8 +1,8 @@
 //! The scenarios that a command works on: from files, folders, standard input, links or the command line itself.
 
-use crate::packed;
+use crate::{mistakes, packed};
 use raft_own::js;
-use raft_scenario::{Permalink, Program, Scenario, decode, nearest};
+use raft_scenario::{Outline, Permalink, Program, Scenario, decode, nearest};
 use raft_trace::WorldTime;
 use std::io::Read;
 use std::path::{Path, PathBuf};
@@ -27,6 +27,7 @@ pub(crate) struct Named {
     pub(crate) scenario: Scenario,
     /// As it was written, with its comments.
     pub(crate) text: String,
+    pub(crate) outline: Outline,
     pub(crate) link: Option<Permalink>,
     /// The beginning of the fingerprint that the run had when its link was made.
     pub(crate) expected_fingerprint: Option<String>,
@@ -34,6 +35,16 @@ pub(crate) struct Named {
     pub(crate) release: Option<String>,
     /// Whether its link was cut off or changed.
     pub(crate) is_cut_off: bool,
+}
+
+impl Named {
+    /// Prints the warnings that need a run. Reading the text has printed the others.
+    pub(crate) fn warn_of_doubtful_commands(&self) {
+        mistakes::warn_of(
+            &self.name,
+            &raft_lab::doubtful_commands(&self.scenario, &self.outline),
+        );
+    }
 }
 
 /// A text that an argument names.
@@ -60,8 +71,16 @@ impl Files {
     }
 
     /// Reads every named scenario. A folder stands for its `.raft` files in alphabetical order; if it has none, for those of its
-    /// subfolders.
+    /// subfolders. Prints the warnings that need no run.
     pub(crate) fn read(&self) -> Result<Vec<Named>, String> {
+        let all = self.read_without_warnings()?;
+        for named in &all {
+            mistakes::warn_of(&named.name, &named.outline.warnings);
+        }
+        Ok(all)
+    }
+
+    pub(crate) fn read_without_warnings(&self) -> Result<Vec<Named>, String> {
         let sources = self.sources()?;
         sources.iter().map(parse).collect()
     }
@@ -82,11 +101,7 @@ impl Files {
 
     /// Reads the only scenario.
     pub(crate) fn read_one(&self) -> Result<Named, String> {
-        let mut all = self.read()?;
-        match all.len() {
-            1 => Ok(all.remove(0)),
-            several => Err(format!("expected one scenario, found {several}")),
-        }
+        only(self.read()?)
     }
 
     /// Reads the text of every named scenario.
@@ -126,6 +141,13 @@ impl Files {
             }
         }
         Ok(all)
+    }
+}
+
+pub(crate) fn only(mut all: Vec<Named>) -> Result<Named, String> {
+    match all.len() {
+        1 => Ok(all.remove(0)),
+        several => Err(format!("expected one scenario, found {several}")),
     }
 }
 
@@ -255,7 +277,9 @@ fn parse(source: &Source) -> Result<Named, String> {
     } else {
         ""
     };
-    let mut scenario = scenario.map_err(|e| format!("{}: {reason}{e}", source.name))?;
+    let mut scenario = scenario.map_err(|first| {
+        mistakes::errors(&text, first, |error| format!("{}: {reason}{error}", source.name))
+    })?;
     raft_lab::resolve_steps(&mut scenario);
     scenario.program = scenario
         .program
@@ -266,6 +290,7 @@ fn parse(source: &Source) -> Result<Named, String> {
         expected_fingerprint: link.as_ref().and_then(expected_fingerprint),
         release: link.as_ref().and_then(|link| link.note("by")).map(printable),
         is_cut_off,
+        outline: Outline::of(&text),
         text,
         link,
     })

@@ -17,6 +17,7 @@ mod judge;
 mod library;
 mod link;
 mod markdown;
+mod mistakes;
 mod out;
 mod output;
 mod own;

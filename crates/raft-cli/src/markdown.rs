@@ -8,12 +8,13 @@ mod image;
 mod pictures;
 mod skipped;
 
+use crate::mistakes;
 use crate::picture::{self, Figure, Picture, Problem, View};
 use crate::{link, output};
 use blocks::{Block, line_number};
 use image::{Edit, NewImage};
 use pictures::{PictureFiles, Shown};
-use raft_scenario::{Scenario, decode, is_undecoded};
+use raft_scenario::{ParseError, Scenario, decode, is_undecoded};
 use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -143,7 +144,7 @@ impl Post<'_> {
             );
         }
         for (line, why) in skipped::find(self.file, &blocks.all) {
-            picture::warn(&format!("{}: line {line}", self.name), why);
+            mistakes::warn(&format!("{}: line {line}", self.name), why, None);
         }
         let has_comments =
             !blocks.unpaired.is_empty() || blocks.all.iter().any(|block| !block.body.is_empty());
@@ -172,11 +173,15 @@ impl Post<'_> {
     }
 
     fn scenario_of(&self, block: &Block) -> Result<Scenario, String> {
-        Scenario::parse(&block.text).map_err(|mut error| {
+        let in_file = |mut error: ParseError| {
             let (line, column) = block.place(self.file, error.line, error.column);
             (error.line, error.column) = (line as u32, column as u32);
             format!("{}: {error}", self.name)
-        })
+        };
+        let mut scenario =
+            Scenario::parse(&block.text).map_err(|first| mistakes::errors(&block.text, first, in_file))?;
+        raft_lab::resolve_steps(&mut scenario);
+        Ok(scenario)
     }
 
     /// Draws a block, and prints its warnings.
@@ -191,16 +196,15 @@ impl Post<'_> {
         let (look, ignored) =
             flags::parse(&block.flags).map_err(|error| self.located(block.range.start, &error))?;
         for word in ignored {
-            picture::warn(
+            mistakes::warn(
                 &place(None),
                 &format!("“{word}” is ignored, because it is not a flag of `raft picture`."),
+                None,
             );
         }
         let picture = picture::draw(scenario, figure, &look)
             .map_err(|Problem { line, message }| format!("{}: {message}", place(line)))?;
-        for Problem { line, message } in picture::warnings(&block.text, scenario, figure, &look)? {
-            picture::warn(&place(line), &message);
-        }
+        picture::warn(&block.text, scenario, figure, &look, &place)?;
         Ok(picture)
     }
 

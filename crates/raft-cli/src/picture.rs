@@ -9,15 +9,15 @@ pub(crate) use figure::SceneText;
 pub(crate) use figure_text::{Figure, Kind, Problem};
 pub(crate) use script::SCRIPT;
 
-use crate::input::{Files, time};
+use crate::input::{self, Files, time};
+use crate::mistakes;
 use crate::output;
 use clap::ValueEnum;
 use figure::FigureFlags;
 use raft_lab::experiments::{ReadComparison, ReadTable};
 use raft_lab::session::Session;
-use raft_lab::warnings::{LineWarning, warnings_of};
-use raft_own::js;
-use raft_scenario::{Command, Scenario};
+use raft_lab::warnings::warnings_of;
+use raft_scenario::{Command, Outline, Scenario};
 use raft_trace::WorldTime;
 use raft_trace::linearizability::Verdict;
 use serde::Deserialize;
@@ -129,20 +129,18 @@ enum Theme {
 }
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
-    let named = arguments.file.read_one()?;
+    let named = input::only(arguments.file.read_without_warnings()?)?;
     let file = arguments.output.as_deref().unwrap_or("-");
     output::protect_scenarios("-o", file, arguments.file.names())?;
     let figure = Figure::read(&named.text, named.link.as_ref())?;
-    let place = |problem: &Problem| match problem.line {
+    let place = |line: Option<u32>| match line {
         // The lines of a link are made from its fields, so their numbers would not help.
         Some(line) if named.link.is_none() => format!("{}: line {line}", named.name),
         _ => named.name.clone(),
     };
     let picture = draw(&named.scenario, &figure, &arguments.look)
-        .map_err(|problem| format!("{}: {}", place(&problem), problem.message))?;
-    for warning in warnings(&named.text, &named.scenario, &figure, &arguments.look)? {
-        warn(&place(&warning), &warning.message);
-    }
+        .map_err(|problem| format!("{}: {}", place(problem.line), problem.message))?;
+    warn(&named.text, &named.scenario, &figure, &arguments.look, &place)?;
     output::write(file, picture.svg)?;
     let (_, extension) = file.rsplit_once('.').unwrap_or_default();
     if OTHER_FORMATS.contains(&extension.to_ascii_lowercase().as_str()) {
@@ -151,15 +149,6 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// A warning can quote its text, whose control characters must not reach the terminal.
-pub(crate) fn warn(place: &str, message: &str) {
-    eprintln!(
-        "raft: {place}: warning: {}",
-        message.replace(char::is_control, " ")
-    );
-}
-
-/// A picture and the moment that it shows.
 pub(crate) struct Picture {
     pub(crate) svg: String,
     pub(crate) view: View,
@@ -277,26 +266,30 @@ fn shows_only_logs(scenario: &Scenario, figure: &Figure) -> bool {
     figure.kind == Kind::Figure && scenario.script.is_empty() && !scenario.begins.is_empty()
 }
 
-/// The lines of a scenario's `text` that do not do what they say, in their order.
-pub(crate) fn warnings(
+/// Prints the lines of a scenario's `text` that do not do what they say, in their order. `place` says where a line is.
+pub(crate) fn warn(
     text: &str,
     scenario: &Scenario,
     figure: &Figure,
     flags: &Look,
-) -> Result<Vec<Problem>, String> {
+    place: &dyn Fn(Option<u32>) -> String,
+) -> Result<(), String> {
     let mut overrides = flags.figure.scene(flags.figure.clip);
     overrides.extend(flags.view.map(|view| ("view".into(), name(&view))));
     overrides.extend(flags.at.map(|at| ("at".into(), format!("{}ms", at.0 / 1000))));
-    let mut all = figure.warnings(scenario, &overrides)?;
-    let (_, lines) = Scenario::parse_located(text, js::engine).map_err(|error| error.to_string())?;
-    for LineWarning { line, message, .. } in warnings_of(scenario.clone(), lines) {
-        all.push(Problem {
-            line: Some(line),
-            message,
-        });
+    let mut all = Vec::new();
+    for Problem { line, message } in figure.warnings(scenario, &overrides)? {
+        all.push((line, message, None));
     }
-    all.sort_by_key(|warning| warning.line);
-    Ok(all)
+    for warning in warnings_of(scenario.clone(), Outline::of(text)) {
+        let meant = warning.correction.map(|correction| correction.label);
+        all.push((Some(warning.line), warning.message, meant));
+    }
+    all.sort_by_key(|(line, ..)| *line);
+    for (line, message, meant) in all {
+        mistakes::warn(&place(line), &message, meant.as_deref());
+    }
+    Ok(())
 }
 
 fn compared_reads(scenario: &Scenario) -> Result<ReadTable, &'static str> {

@@ -109,12 +109,15 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
 }
 
 fn simulate(named: &Named, arguments: &Arguments) -> Result<(), String> {
+    named.warn_of_doubtful_commands();
     let mut run = Run::new(&named.scenario);
     let mut figures = RunFigures::default();
     let mut observer = Observer::default();
     let mut history = History::default();
     let to = arguments.to.unwrap_or(WorldTime(u64::MAX));
-    let mut ladder = arguments.ladder.then(|| TextDiagram::new(arguments.from, to));
+    let mut ladder = arguments
+        .ladder
+        .then(|| TextDiagram::new(arguments.from, to).with_names_of(&named.scenario));
     let mut progress = (!arguments.ladder).then(|| Progress::until(named.scenario.ends_at()));
     // Events are written as they happen, so a long run needs no more memory than a short one.
     let mut play = |mut trace: Option<&mut Sink>| {

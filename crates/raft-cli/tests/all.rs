@@ -11,6 +11,7 @@ mod import_cycles;
 mod judge;
 mod links;
 mod markdown;
+mod mistakes;
 mod numbers;
 mod output;
 mod own;

@@ -76,6 +76,8 @@ pub enum Command {
     /// `partition S1 S2 C1 | S3 S4 S5`: messages only reach receivers in the sender's group. An endpoint that is in no
     /// group can reach everyone.
     Partition(Vec<Vec<Endpoint>>),
+    /// `isolate S1 S2`: separates these servers from the other servers. An earlier partition stays.
+    Isolate(Vec<NodeId>),
     /// `heal`: ends the partition and all cuts.
     Heal,
     /// `cut S1->S2`: messages in this direction are lost.

@@ -1,8 +1,9 @@
 //! The error that the parser reports.
 
+use crate::TextRange;
 use std::fmt;
 
-/// The first error in a scenario text.
+/// An error in a scenario text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ParseError {
     /// The line, from 1.
@@ -15,6 +16,38 @@ pub struct ParseError {
     pub expected: String,
     /// The word that the author probably meant.
     pub nearest: Option<String>,
+    /// What the author probably meant to write. The parser has accepted it in this place.
+    pub correction: Option<Box<Correction>>,
+    /// The page of the manual that lists what can stand here: `SCENARIO.md#steps`.
+    pub manual: Option<&'static str>,
+}
+
+/// Whole statements to write in place of a part of the text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Correction {
+    /// What to replace. It is empty if the statements are missing.
+    pub range: TextRange,
+    /// What to write there.
+    pub text: String,
+}
+
+impl Correction {
+    /// The statements on one line, for a message.
+    #[must_use]
+    pub fn label(&self) -> String {
+        self.text
+            .trim_end()
+            .replace('\n', "; ")
+            .replace(char::is_control, " ")
+    }
+
+    /// The text after this correction.
+    #[must_use]
+    pub fn applied_to(&self, text: &str) -> String {
+        let mut corrected = text.to_owned();
+        corrected.replace_range(self.range.bytes_in(text), &self.text);
+        corrected
+    }
 }
 
 impl ParseError {
@@ -26,7 +59,8 @@ impl ParseError {
         } else {
             format!("\"{}\"", self.found)
         };
-        match &self.nearest {
+        let label = self.correction.as_ref().map(|correction| correction.label());
+        match self.nearest.as_ref().or(label.as_ref()) {
             // In quotes, the suggestion would look just like what was found.
             Some(quoted) if quoted.starts_with('"') => {
                 format!("found {found}, expected {}, as in say {quoted}", self.expected)

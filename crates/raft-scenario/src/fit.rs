@@ -1,5 +1,6 @@
 //! Keeps a scenario valid after a change of its header, such as fewer servers.
 
+use crate::text::plain::fits;
 use crate::{CaptionSubject, Command, LEADER, Load, Scenario, limits};
 use raft_core::NodeId;
 use raft_trace::{Endpoint, WorldTime};
@@ -12,13 +13,10 @@ impl Scenario {
         if !(1..=limits::SERVERS).contains(&self.servers) || self.clients > limits::CLIENTS {
             return None;
         }
-        let is_allowed = |c: &char| !c.is_control() && !matches!(c, ';' | '#');
-        self.title = self
-            .title
-            .chars()
-            .filter(is_allowed)
-            .take(limits::TITLE)
-            .collect();
+        self.title.retain(|c| !c.is_control() && !matches!(c, ';' | '#'));
+        if !fits(&self.title, limits::TITLE) {
+            self.title = self.title.chars().take(limits::TITLE).collect();
+        }
         self.resize(self.servers);
         self.remove_missing_names();
         // A script can have thousands of commands: too many to parse the whole text again for each one that goes.

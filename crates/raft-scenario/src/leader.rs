@@ -54,6 +54,7 @@ impl Command {
         match self {
             Command::Fault(_, ids)
             | Command::Recover(ids)
+            | Command::Isolate(ids)
             | Command::Change {
                 change: Change::Voters(ids),
                 ..

@@ -2,7 +2,7 @@
 //! expected of it.
 //!
 //! The language is described in `docs/SCENARIO.md`. [`Scenario::parse`] reads it and reports errors with their
-//! position. `Display` writes it in a canonical form, which parses to the same scenario.
+//! position. An [`Outline`] says where each statement is, and has all errors. `Display` writes it in a canonical form, which parses to the same scenario.
 //!
 //! Start with `scenario.rs`. The files beside it have its parts. `text/` reads and writes single values, `parse/` reads lines, and
 //! `print.rs` writes them.
@@ -27,6 +27,7 @@ mod manual;
 mod names;
 mod nearest;
 mod no_effect;
+mod outline;
 mod parse;
 mod print;
 mod procedure;
@@ -56,14 +57,14 @@ pub use annotation::{AnnotationTarget, ShownAnnotations};
 pub use begin::Begin;
 pub use command::{CaptionSubject, Command, Keys, Load, LoadKind, Pace, Timed};
 pub use decode::{decode, is_undecoded};
-pub use error::ParseError;
+pub use error::{Correction, ParseError};
 pub use expect::{Ending, Expect, Expected, ExpectedOfLogs, Fact};
 pub use experiment::{Experiment, Measure, Varied};
 pub use fault::Fault;
 pub use link::Permalink;
 pub use nearest::nearest;
 pub use no_effect::NoEffect;
-pub use parse::whole::SourceLines;
+pub use outline::{Outline, Statement, StatementKind, TextRange, TextWarning, Word, WordKind};
 pub use procedure::Procedure;
 pub use program::{
     Changes, ConsoleLine, Engine, MakeEngine, Moment, NoChanges, OwnFields, Program, Save, Saved,

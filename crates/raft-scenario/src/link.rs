@@ -361,6 +361,8 @@ fn error(text: &str, at: usize, found: &str, expected: &str) -> ParseError {
         found: found.into(),
         expected: expected.into(),
         nearest: None,
+        correction: None,
+        manual: None,
     }
 }
 

@@ -9,6 +9,9 @@ freeze migrate vmotion
 restore-backup restore rollback roll-back revert
 resume unfreeze thaw wake unpause continue sigcont
 timeout lead leader elect election campaign
+leader lead
+elect election
+wait sleep delay
 transfer move-leader transfer-leader step-down stepdown resign
 join rejoin
 retire decommission
@@ -66,9 +69,9 @@ pub fn nearest<'w>(word: &str, known: &[&'w str]) -> Option<&'w str> {
         .iter()
         .copied()
         .filter(|name| !is_opposite(word, name))
-        .filter(|name| name.len().abs_diff(typed.len()) <= most)
+        .filter(|name| name.chars().count().abs_diff(typed.len()) <= most)
         .map(|name| (distance(&typed, &name.chars().collect::<Vec<_>>()), name))
-        .filter(|&(distance, name)| distance <= most && distance < name.len())
+        .filter(|&(distance, name)| distance <= most && distance < name.chars().count())
         .min_by_key(|&(distance, _)| distance)
         .map(|(_, name)| name)
 }

@@ -125,6 +125,7 @@ impl Display for Command {
             }
             Command::Servers(count) => write!(f, "servers {count}"),
             Command::Clients(count) => write!(f, "clients {count}"),
+            Command::Isolate(servers) => write!(f, "isolate {}", names(servers)),
             Command::Heal => f.write_str("heal"),
             Command::Cut(link) => write!(f, "cut {link}"),
             Command::Mend(link) => write!(f, "mend {link}"),

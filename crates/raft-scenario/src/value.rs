@@ -1,7 +1,7 @@
 //! Values without their Rust types, as the page has them, and the text of a field in which a reader enters one.
 
 use crate::text::cursor::Cursor;
-use crate::text::plain::plain;
+use crate::text::plain::Plain;
 use crate::text::quantity::{quantity, split_unit};
 use crate::text::spelling::{Limit, Range};
 use crate::text::units::{RATES, SHARES, TIMES};
@@ -134,7 +134,7 @@ impl Field {
 
 /// A delay with this rare part, which usually takes no time.
 fn rare(text: &str) -> Option<Delay> {
-    let text = plain(&format!("0 sometimes {text}"), |_| false);
+    let text = Plain::new(&format!("0 sometimes {text}"), |_| false).text;
     let mut cursor = Cursor::new(&text);
     let delay = values::delay(&mut cursor, &limits::TIME).ok()?;
     cursor.end_of_line().is_ok().then_some(delay)

@@ -3,11 +3,14 @@
 mod begin;
 mod clusters;
 mod commands;
+mod corrections;
 mod errors;
 mod experiments;
 mod files;
 mod format;
 mod header;
+mod markup;
+mod outline;
 mod shorthands;
 mod spelling;
 mod steps;

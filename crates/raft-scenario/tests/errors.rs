@@ -50,8 +50,7 @@ fn an_error_names_the_position_the_text_and_the_nearest_word() {
     // The known words are listed only if none is similar.
     assert_eq!(
         refusal("@0ms    dance S1"),
-        "column 9: found \"dance\", expected a client such as C1, or a command: crash, restart, power-off, power-on, wipe, pause, freeze, resume, backup, restore-backup, stall, clock-jump, timeout, transfer, add, \
-         learner, remove, voters, join, retire, failover, cancel, recover, snapshot, partition, heal, cut, mend, drop, hold, deliver, duplicate, servers, clients, load, set, off, on, say, note or end"
+        "column 9: found \"dance\", expected a client such as C1, or a command: for example put, get, crash, restart, partition, heal, set, say or end"
     );
     assert_eq!(
         refusal("sett loss 1%"),
@@ -59,37 +58,28 @@ fn an_error_names_the_position_the_text_and_the_nearest_word() {
     );
     assert_eq!(
         refusal("dance"),
-        "column 1: found \"dance\", expected a time such as @100ms, or a keyword: title, protocol, servers, voters, \
-         clients, seed, region, begin, vary, runs, measure, set, off, on, expect or program"
+        "column 1: found \"dance\", expected a time such as @100ms, or a keyword: for example title, servers, seed, set or expect"
     );
     assert_eq!(
         refusal("set hartbeat 5ms"),
         "column 5: found \"hartbeat\", expected a setting; did you mean \"heartbeat\"?"
     );
-    let rows = crate::setting::rows();
-    let settings: Vec<&str> = rows.iter().map(|row| row.word).collect();
-    let (last, others) = settings.split_last().unwrap();
     assert_eq!(
         refusal("set weather fine"),
-        format!(
-            "column 5: found \"weather\", expected a setting: {} or {last}",
-            others.join(", ")
-        )
+        "column 5: found \"weather\", expected a setting: for example election-timeout, heartbeat, pre-vote, reads, latency, loss or fsync"
     );
-    assert_eq!((settings[0], *last), ("election-timeout", "drift"));
     assert_eq!(
         refusal("expect violation LogMatch"),
-        "column 18: found \"LogMatch\", expected a property: ElectionSafety, LeaderAppendOnly, LogMatching, \
-         LeaderCompleteness, StateMachineSafety, Durability, ReadFreshness, Progress, ExactlyOnce, MonotonicTerm, \
-         OneVotePerTerm, MonotonicCommit, QuorumDurability, ConfigurationOverlap, Atomicity or Linearizability"
+        "column 18: found \"LogMatch\", expected a property: for example ElectionSafety, LogMatching, LeaderCompleteness, \
+         StateMachineSafety or Durability"
     );
     assert_eq!(
         refusal("@1ms C1 put x=1 vai S1"),
         "column 17: found \"vai\", expected acknowledged-by, via, within or the end of the line; did you mean \"via\"?"
     );
     assert_eq!(
-        refusal("@1ms heal now"),
-        "column 11: found \"now\", expected the end of the line"
+        refusal("@1ms heal soon"),
+        "column 11: found \"soon\", expected the end of the line"
     );
     assert_eq!(
         refusal("expect term 1 on S1 att 5ms"),
@@ -525,9 +515,7 @@ fn a_single_command_is_read_for_a_scenario() {
 
 #[test]
 fn a_message_is_named_by_its_number_or_by_kind_and_link() {
-    let which = "expected a message such as m17, or its kind: RequestVote, RequestVoteReply, PreVote, PreVoteReply, \
-                 AppendEntries, Heartbeat, AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, TimeoutNow, ReadIndex, \
-                 ReadIndexReply, Request, Query, Response or message";
+    let which = "expected a message such as m17, or its kind: for example RequestVote, AppendEntries, AppendEntriesReply, Heartbeat or message";
     assert_eq!(
         refusal("@0ms drop append S1->S2"),
         format!("column 11: found \"append\", {which}")
@@ -548,37 +536,49 @@ fn a_message_is_named_by_its_number_or_by_kind_and_link() {
 
 #[test]
 fn every_word_is_in_the_grammar() {
-    let grammar = include_str!("../../../docs/scenario.ebnf");
+    use crate::parse::{command, expect, line, parser::names};
+    let mut words: Vec<String> = Vec::new();
     for line in [
-        "?",
-        "@0ms ?",
-        "set ?",
         "set repair ?",
         "set reads ?",
         "set pre-vote ?",
         "@0ms C1 ?",
-        "@0ms hold ?",
         "@0ms load C1 ?",
         "@0ms load C1 put ?",
         "set contact ?",
-        "expect ?",
-        "expect violation ?",
         "expect role ?",
         "expect C1 ?",
     ] {
         let error = Scenario::parse(&format!("{HEAD}{line}")).unwrap_err();
-        let words = error
+        let listed = error
             .expected
             .rsplit([':', ','])
             .flat_map(|words| words.split(" or "));
-        for word in words
-            .map(str::trim)
-            .filter(|word| !word.is_empty() && !word.contains(' '))
-        {
-            assert!(
-                grammar.contains(&format!("\"{word}\"")),
-                "{word} is not in docs/scenario.ebnf"
-            );
-        }
+        words.extend(
+            listed
+                .map(str::trim)
+                .filter(|word| !word.is_empty() && !word.contains(' '))
+                .map(String::from),
+        );
+    }
+    let kinds = raft_trace::PacketKind::ALL
+        .iter()
+        .map(|kind| kind.name())
+        .collect();
+    let tables = [
+        names(line::LINES),
+        command::command_words(),
+        names(crate::setting::SETTINGS),
+        names(expect::EXPECTS),
+        names(expect::PROPERTIES),
+        kinds,
+    ];
+    words.extend(tables.concat().into_iter().map(String::from));
+    let grammar = include_str!("../../../docs/scenario.ebnf");
+    for word in words {
+        assert!(
+            grammar.contains(&format!("\"{word}\"")),
+            "{word} is not in docs/scenario.ebnf"
+        );
     }
 }

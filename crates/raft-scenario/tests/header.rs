@@ -100,11 +100,11 @@ fn messages_know_the_words_for_programs() {
     for (lines, expected) in [
         ("protocol mine", "raft, two-phase-commit or own"),
         ("protocol own", "own auto-save need a last line program"),
-        ("progam", "expect or program"),
+        ("progam", "did you mean \"program\"?"),
         ("program x", "program on a line of its own"),
     ] {
         let error = Scenario::parse(&format!("raft 1\n{lines}")).unwrap_err();
-        assert!(error.expected.contains(expected), "{error}");
+        assert!(error.reason().contains(expected), "{error}");
     }
 }
 

@@ -122,7 +122,7 @@ set latency 50ms S1 ==> as in "set latency S1 50ms"
 set latency 10毫秒 ==> a unit: 10ms or 10s
 @1s revive S1 ==> did you mean "restart"?
 @1s unfreeze S1 ==> did you mean "resume"?
-@1s unstall S1 ==> or a command: crash,
+@1s unstall S1 ==> or a command: for example
 set latency S3 S4 200ms ==> S1->S2 for one direction, or S1<->S2 for both
 heartbeat 100ms ==> did you mean "set heartbeat"?
 @1s fsync S1 1s ==> did you mean "set fsync"?
@@ -134,7 +134,6 @@ heartbeat 100ms ==> did you mean "set heartbeat"?
 @1s restart all ==> did you mean "S1..S5"?
 @1s add S4 S5 ==> one server at a time
 @1s heal S1<->S2 ==> write "mend S1<->S2"
-@1s transfer S2 ==> leader->S2
 @1s transfer S1<->S2 ==> the leader and its successor
 @1s heal; promote S4 ==> a time before a command
 vary loss S1<->S2 1%, 2% ==> one vary line for S1->S2 and another for S2->S1

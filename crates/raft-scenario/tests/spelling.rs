@@ -25,6 +25,7 @@ const READ: &[(&str, &str)] = &[
     ("@1 s heal", "@1000ms heal"),
     ("@1S heal", "@1000ms heal"),
     ("@0 heal", "@0ms heal"),
+    ("@1s put x=1", "@1000ms C1 put x=1"),
     ("1s heal", "@1000ms heal"),
     ("at 1s heal", "@1000ms heal"),
     ("[1s] heal", "@1000ms heal"),
@@ -170,16 +171,12 @@ const REFUSED: &[(&str, &str)] = &[
         "found \"write\", expected an operation; did you mean \"put\"?",
     ),
     (
-        "@1s put x=1",
-        "found \"put\", expected a client before the operation, such as C1 put x=1",
-    ),
-    (
         "@1s delete x",
-        "found \"delete\", expected a client before the operation, such as C1 put x=1",
+        "found \"delete x\", expected a command; did you mean \"@1s del x\"?",
     ),
     (
         "@1s set x = 1",
-        "found \"x\", expected a client before the operation, such as C1 put x=1",
+        "found \"set x = 1\", expected a command; did you mean \"@1s put x = 1\"?",
     ),
     (
         "@1s x=1",
@@ -187,7 +184,7 @@ const REFUSED: &[(&str, &str)] = &[
     ),
     (
         "set x=1",
-        "found \"x\", expected a client before the operation, such as C1 put x=1",
+        "found \"set x=1\", expected a step; did you mean \"put x=1\"?",
     ),
     (
         "@1s heal; put x=1",
@@ -206,12 +203,12 @@ const REFUSED: &[(&str, &str)] = &[
         "expected a client such as C1, or a command; did you mean \"restart\"?",
     ),
     (
-        "@1s S1 crash",
+        "@1s S1 dances",
         "expected the server after another word, as in crash S1 or leader S1",
     ),
     (
         "expect S1 leader",
-        "expected the server after another word, as in crash S1 or leader S1",
+        "expected an expectation; did you mean \"expect leader S1\"?",
     ),
     (
         "@1s crash node1",

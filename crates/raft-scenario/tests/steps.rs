@@ -50,7 +50,8 @@ elect S1; expect leader S1 at 1s ==> expect applies where it stands
 elect S1; begin S1 log 1 ==> begin before the first step
 elect S1; replicate S2 ==> \"to S2\" for a follower, or \"via S2\" for the leader
 elect S1; replicat ==> did you mean \"replicate\"?
-elect S1; S1 crashes ==> the verb first
+elect S1; S1 crashes ==> did you mean \"crash S1\"?
+elect S1; S1 dances ==> the verb first
 elect S1 S2 ==> by, until or the end of the line
 elect S1 until stored ==> RequestVote
 elect leader ==> a leader does not stand
@@ -70,7 +71,7 @@ servers A C1 ==> cannot be mistaken
 servers A a ==> only once
 servers A B; region A S2 ==> a name that no server has
 servers A B C; voters B C; leader B ==> initial voters first
-servers 3; @200ms crash A ==> as in \"servers A B C\"";
+servers 3; @200ms crash A ==> did you mean \"servers A B C\"?";
 
 #[test]
 fn an_error_in_a_step_says_what_to_write() {

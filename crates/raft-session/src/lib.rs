@@ -9,6 +9,7 @@
 //! * [`check_expectations`], [`RunFigures`] and [`ReadComparison`]: a run's `expect` lines, its metrics, and its reads in each mode.
 #![forbid(unsafe_code)]
 
+mod doubts;
 mod expectations;
 mod expected;
 mod expected_at_start;
@@ -25,6 +26,7 @@ mod steps;
 pub mod view;
 pub mod warnings;
 
+pub use doubts::doubtful_commands;
 pub use expectations::{ExpectationResult, check_expectations, check_expectations_of, impossible_beginning};
 pub use expected_at_start::missing_time_notes;
 pub use figures::{Figures, FiguresAtPlayhead, RaftFigures, RunFigures};

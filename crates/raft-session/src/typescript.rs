@@ -6,6 +6,7 @@ use crate::view::facts::{CommitReason, EntryCopies, ServerRole, Uncommitted};
 use crate::view::frame::{
     BranchComparison, BranchFrame, Frame, Lanes, LinkFrame, ParseErrorFrame, TimelineLanes, ViolationContext,
 };
+use crate::view::outline::OutlineFrame;
 use crate::view::scenario::{ScenarioFrame, TimedCommand};
 use crate::warnings::LineWarning;
 use crate::{Figures, ReadTable};
@@ -33,6 +34,7 @@ fn the_committed_types_are_up_to_date() {
     types.visit::<LinkFrame>();
     types.visit::<ParseErrorFrame>();
     types.visit::<LineWarning>();
+    types.visit::<OutlineFrame>();
     types.visit::<ReadTable>();
     types.visit::<TriedRead>();
     types.visit::<Figures>();

@@ -1,36 +1,21 @@
 //! Finds the lines of a scenario's text that do not do what they say: commands that are refused or have no effect, and false expectations.
 
+use crate::doubts::{Doubts, MAX_CHECKED_EVENTS, statements_of_commands};
 use crate::expectations::check;
 use crate::expected_logs::{OriginCheck, refute_origin};
 use crate::orders::{OrderSource, Orders, RefusedOrder, is_told_by_step};
 use crate::run::Run;
 use crate::step_wording;
 use crate::steps::resolve_steps;
-use raft_scenario::{Expect, Scenario, SourceLines, StepAction};
+pub use crate::view::line_warning::LineWarning;
+use raft_scenario::{Expect, Outline, Scenario};
 use raft_sim::script_order;
 use raft_trace::{Seq, WorldTime};
-use serde::Serialize;
 
-/// Every reader's browser checks an embedded figure, so a huge run is checked only in part.
-const MAX_CHECKED_EVENTS: u64 = 1_000_000;
-
-/// A message for the author of a text. The text still runs.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct LineWarning {
-    /// From 1.
-    pub line: u32,
-    /// One or more sentences.
-    pub message: String,
-    /// The same without a quotation of the line, to stand beside it. Warnings that the page adds quote nothing, and lack this.
-    #[cfg_attr(test, ts(as = "Option<String>", optional))]
-    pub brief: String,
-}
-
-/// Runs a scenario to its end, and returns its warnings in the order of their lines.
+/// Runs a scenario to its end, and returns its warnings in the order of their lines. `outline` is that of its text.
 #[must_use]
-pub fn warnings_of(scenario: Scenario, lines: SourceLines) -> Vec<LineWarning> {
-    let mut search = WarningSearch::new(scenario, lines);
+pub fn warnings_of(scenario: Scenario, outline: Outline) -> Vec<LineWarning> {
+    let mut search = WarningSearch::new(scenario, outline);
     search.origin = refute_origin;
     while search.run_some(u32::MAX) {}
     search.warnings()
@@ -40,8 +25,9 @@ pub fn warnings_of(scenario: Scenario, lines: SourceLines) -> Vec<LineWarning> {
 #[derive(Debug)]
 pub struct WarningSearch {
     scenario: Scenario,
-    lines: SourceLines,
+    outline: Outline,
     run: Run,
+    doubts: Doubts,
     origin: OriginCheck,
     orders: Orders,
     /// For each command that has been carried out: the number that the next event had just before.
@@ -52,27 +38,27 @@ pub struct WarningSearch {
 }
 
 impl WarningSearch {
-    /// Takes the result of [`Scenario::parse_located`].
+    /// Takes a scenario and the outline of its text.
     #[must_use]
-    pub fn new(mut scenario: Scenario, mut lines: SourceLines) -> WarningSearch {
+    pub fn new(mut scenario: Scenario, outline: Outline) -> WarningSearch {
         if scenario.script.is_empty() {
             resolve_steps(&mut scenario);
         }
-        locate_timed_form(&scenario, &mut lines);
+        let expectations = outline
+            .statements
+            .iter()
+            .filter(|statement| statement.keyword == "expect");
+        let lines = expectations.map(|statement| statement.line);
         WarningSearch {
             run: Run::new(&scenario).with_max_events(MAX_CHECKED_EVENTS),
+            doubts: Doubts::new(&scenario, &outline),
             origin: |_, _| None,
             orders: Orders::default(),
             command_starts: Vec::new(),
-            unchecked: scenario
-                .expects
-                .iter()
-                .cloned()
-                .zip(lines.expects.iter().copied())
-                .collect(),
+            unchecked: scenario.expects.iter().cloned().zip(lines).collect(),
             of_expectations: Vec::new(),
             scenario,
-            lines,
+            outline,
         }
     }
 
@@ -92,6 +78,7 @@ impl WarningSearch {
             }
             self.command_starts
                 .resize(self.run.world().commands_done(), start);
+            self.doubts.follow(&self.run, &self.scenario, &self.outline);
         }
         true
     }
@@ -112,7 +99,7 @@ impl WarningSearch {
                 continue;
             };
             let message = format!("`expect {written}` {was}{brief}");
-            insert(&mut self.of_expectations, LineWarning { line, message, brief });
+            insert(&mut self.of_expectations, LineWarning::new(line, message, brief));
         }
     }
 
@@ -120,25 +107,30 @@ impl WarningSearch {
     #[must_use]
     pub fn warnings(&self) -> Vec<LineWarning> {
         let mut warnings = self.of_expectations.clone();
-        let order = script_order(&self.scenario);
+        for warning in self.outline.warnings.iter().chain(&self.doubts.found) {
+            insert(&mut warnings, warning.into());
+        }
+        let (order, statements) = (script_order(&self.scenario), &self.outline.statements);
+        let of_commands = statements_of_commands(&self.scenario, &self.outline);
         for refused in self.orders.unsorted(self.run.world(), self.scenario.ends_at()) {
             let position = order[self.position_in_run(&refused)];
             let (line, message) = (
-                self.lines.script[position],
+                statements[of_commands[position]].line,
                 self.scenario.with_names(&refused.text()),
             );
             if !is_told_by_step(&self.scenario, &refused) {
                 let brief = self.scenario.with_names(&refused.brief());
-                insert(&mut warnings, LineWarning { line, message, brief });
+                insert(&mut warnings, LineWarning::new(line, message, brief));
             }
         }
         if let Some((place, step)) = self.scenario.stopping_step()
             && let Some(result) = &step.result
+            && let Some(statement) = statements.iter().find(|statement| statement.step == Some(place))
         {
-            let line = self.lines.steps[place];
+            let line = statement.line;
             let brief = self.scenario.with_names(&step_wording::sentence(result));
             let message = format!("The run stops at this step. {brief}");
-            insert(&mut warnings, LineWarning { line, message, brief });
+            insert(&mut warnings, LineWarning::new(line, message, brief));
         }
         warnings
     }
@@ -147,20 +139,6 @@ impl WarningSearch {
         match refused.source {
             OrderSource::Command(position) => position,
             OrderSource::Event(seq) => self.command_starts.partition_point(|start| *start <= seq) - 1,
-        }
-    }
-}
-
-/// Gives the commands and expectations into which steps were resolved the lines of those steps.
-fn locate_timed_form(scenario: &Scenario, lines: &mut SourceLines) {
-    for (step, &line) in scenario.steps.iter().zip(&lines.steps) {
-        let Some(result) = &step.result else { break };
-        lines.script.resize(
-            scenario.script.partition_point(|timed| timed.at <= result.to),
-            line,
-        );
-        if matches!(step.action, StepAction::Expect(_)) {
-            lines.expects.push(line);
         }
     }
 }

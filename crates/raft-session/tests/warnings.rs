@@ -1,11 +1,11 @@
 //! A line that does not do what it says gets a warning with its number.
 
-use raft_scenario::{Scenario, SourceLines};
+use raft_scenario::{Outline, Scenario};
 use raft_session::warnings::{WarningSearch, warnings_of};
 use raft_sim::random_scenario;
 
-fn parsed(text: &str) -> (Scenario, SourceLines) {
-    Scenario::parse_located(text, |_| unreachable!("there is no program")).unwrap()
+fn parsed(text: &str) -> (Scenario, Outline) {
+    (Scenario::parse(text).unwrap(), Outline::of(text))
 }
 
 fn warnings(text: &str) -> Vec<String> {
@@ -89,4 +89,109 @@ fn in_random_scenarios_a_warning_names_the_command_of_its_line() {
         }
     }
     assert!(count > 10, "{count}");
+}
+
+/// A text, and after `==>` the start of its only warning and the text with its correction. Without `==>`, it has no warning.
+const DOUBTFUL: &str = "\
+leader B; crash leader A ==> “leader” means B here ==> leader B; crash A
+leader B; try Pause A (leader) ==> “leader” means B here ==> leader B; try pause A)
+leader B; isolate leader A ==> “leader” means B here ==> leader B; isolate A
+leader B; partition leader A | B C ==> “leader” means B here
+@0ms timeout B; @1s stall leader A 1s; @1s put x=1 ==> “leader” means B here
+leader A; crash leader A
+leader B; crash leader and A
+leader B; crash leader, A
+leader B; crash leader & A
+leader A; partition leader B | C
+@0ms timeout A; @1s partition leader B | A C
+leader A; isolate A; partition B | C ==> A is in no group, so it now reaches both ==> leader A; isolate A; partition B | C | A
+@1s isolate A; @2s partition B | C ==> A is in no group ==> @1s isolate A; @2s partition B | C | A
+partition A | B C; partition B | C ==> A is in no group
+partition B | C
+isolate A; heal; partition B | C
+isolate A; partition A B | C
+leader A; crash B; recover B ==> A majority is running ==> leader A; crash B; restart B
+@1s pause B; @1s recover B ==> A majority is running ==> @1s pause B; @1s resume B
+leader A; recover B ==> A majority is running
+leader A; crash A B; recover C
+@1s crash A; @1s crash B; @1s recover C";
+
+#[test]
+fn a_command_that_is_probably_a_mistake_gets_a_warning_and_a_correction() {
+    for row in DOUBTFUL.lines() {
+        let mut parts = row.split(" ==> ");
+        let text = format!("servers A B C\n{}", parts.next().unwrap());
+        let (mut scenario, outline) = parsed(&text);
+        raft_session::resolve_steps(&mut scenario);
+        let found = raft_session::doubtful_commands(&scenario, &outline);
+        let Some(start) = parts.next() else {
+            assert_eq!(found, [], "{row}");
+            continue;
+        };
+        assert!(
+            found.len() == 1 && found[0].message.starts_with(start),
+            "{row}: {found:?}"
+        );
+        assert_eq!(warnings(&text), [format!("2: {}", found[0].message)], "{row}");
+        let corrected = found[0]
+            .correction
+            .as_ref()
+            .map(|correction| correction.applied_to(&text));
+        if let Some(meant) = parts.next() {
+            assert_eq!(corrected, Some(format!("servers A B C\n{meant}")));
+        }
+        if let Some(corrected) = corrected {
+            assert_eq!(warnings(&corrected), [""; 0], "{corrected}");
+        }
+    }
+}
+
+#[test]
+fn no_built_in_scenario_is_doubtful() {
+    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    for folder in [
+        "scenarios",
+        "scenarios/broken",
+        "scenarios/systems",
+        "examples/steps",
+    ] {
+        for file in std::fs::read_dir(root.join(folder)).unwrap() {
+            let path = file.unwrap().path();
+            if path.extension().is_some_and(|extension| extension == "raft") {
+                let (mut scenario, outline) = parsed(&std::fs::read_to_string(&path).unwrap());
+                raft_session::resolve_steps(&mut scenario);
+                assert_eq!(outline.warnings, [], "{path:?}");
+                assert_eq!(
+                    raft_session::doubtful_commands(&scenario, &outline),
+                    [],
+                    "{path:?}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn isolate_with_a_time_keeps_earlier_faults_as_the_step_does() {
+    let network = |text: &str| {
+        let mut scenario = Scenario::parse(text).unwrap();
+        raft_session::resolve_steps(&mut scenario);
+        let mut run = raft_session::Run::new(&scenario);
+        run.until(scenario.ends_at());
+        (run.state().groups, run.state().cuts)
+    };
+    for lines in [
+        "isolate S1",
+        "isolate S1;isolate S2 S3",
+        "partition S1 C1 | S2..S5;isolate S2",
+        "cut S1->S2;isolate leader",
+    ] {
+        let timed = network(&format!("@0ms timeout S1;@1s {}", lines.replace(';', ";@1s ")));
+        assert!(!timed.0.is_empty());
+        assert_eq!(timed, network(&format!("leader S1;{lines}")), "{lines}");
+    }
+    assert_eq!(
+        warnings("@1s isolate S1\n@2s isolate S1"),
+        ["2: `isolate S1` at 2000 ms had no effect: it was already in force."]
+    );
 }

@@ -4,10 +4,11 @@ use crate::World;
 use crate::client::{Client, PendingOperation};
 use crate::disk::difference;
 use crate::environment::SettingChange;
+use crate::isolation::isolation;
 use crate::server::Server;
 use raft_core::{Durable, Duration, NodeId};
 use raft_scenario::{Command, Fault, LEADER, Link, Load, NoEffect, Scope, Setting};
-use raft_trace::{ClientId, Endpoint, Event, Order, OrderLostBecause, Packet, Seq};
+use raft_trace::{ClientId, Endpoint, Event, Order, OrderLostBecause, Packet, Reachability, Seq};
 use std::sync::Arc;
 
 impl World {
@@ -70,6 +71,7 @@ impl World {
                 self.env.network.partition(groups.clone());
                 self.env.record(None, Event::Partitioned { groups });
             }
+            Command::Isolate(ids) => self.isolate(ids),
             Command::Heal => {
                 if self.env.network.heal() {
                     self.env.record(None, Event::Healed);
@@ -122,6 +124,19 @@ impl World {
                 self.env.record(None, Event::Said { text: text.clone() });
             }
             Command::End => self.end(),
+        }
+    }
+
+    fn isolate(&mut self, ids: &[NodeId]) {
+        let network = &self.env.network;
+        let now = Reachability {
+            groups: network.groups().clone(),
+            cuts: network.cuts().iter().map(|cut| (cut.from, cut.to)).collect(),
+        };
+        for command in isolation(ids, self.env.servers, &now.groups, &|from, to| {
+            now.passes(from, to)
+        }) {
+            self.carry_out(&command);
         }
     }
 

@@ -50,7 +50,9 @@ impl World {
             }
             (Command::Retry(..), None) => NoEffect::NothingToRetry,
             (Command::Heal, None) => NoEffect::NothingToHeal,
-            (Command::Cut(_) | Command::Servers(_) | Command::Clients(_), None) => NoEffect::InForce,
+            (Command::Cut(_) | Command::Isolate(_) | Command::Servers(_) | Command::Clients(_), None) => {
+                NoEffect::InForce
+            }
             (Command::Mend(_), None) => NoEffect::NotCut,
             (Command::Plan(_), None) => NoEffect::TooManyPlans,
             (Command::Plan(plan), Some(Event::Planned { .. })) => NoEffect::Unmatched(*plan),

@@ -1,8 +1,9 @@
 //! Converts between the text of the scenario language and the page's objects, so that the page needs no parser and no printer.
 
 use crate::javascript::{JsObject, parse_error, parse_scenario, plain_error, to_object};
-use raft_scenario::Scenario;
+use raft_scenario::{Outline, Scenario};
 use raft_session::view::commands::{self, field_named};
+use raft_session::view::outline::OutlineFrame;
 use raft_session::view::scenario::{CommandFrame, ScenarioFrame, ValueFrame};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -29,6 +30,12 @@ export interface ScenarioChanges
 #[wasm_bindgen(js_name = parseScenario, unchecked_return_type = "Scenario")]
 pub fn scenario_in(text: &str) -> Result<JsValue, JsValue> {
     Ok(to_object(&ScenarioFrame::from(&parse_scenario(text)?)))
+}
+
+/// Where the statements of any text are, and what is wrong with them. It runs nothing.
+#[wasm_bindgen(js_name = readOutline, unchecked_return_type = "Outline")]
+pub fn read_outline(text: &str) -> JsValue {
+    to_object(&OutlineFrame::from(&Outline::of(text)))
 }
 
 /// The commands in some lines, which are for the scenario in `text`. Throws a `ParseErrorFrame`.

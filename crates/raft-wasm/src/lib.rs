@@ -13,7 +13,9 @@ mod steps;
 mod warnings;
 
 pub use experiments::{ReadModes, Run};
-pub use language::{command_text, edit_scenario, parse_commands, parse_value, scenario_in, value_text};
+pub use language::{
+    command_text, edit_scenario, parse_commands, parse_value, read_outline, scenario_in, value_text,
+};
 pub use session::Session;
 pub use steps::StepResolver;
 pub use warnings::WarningSearch;
@@ -25,7 +27,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = "import type { BranchComparison, BranchFrame, Command, Scenario, Setting, Value, Figures, Frame, ViolationContext, LinkFrame, Lanes, Operation, Procedure, ReadTable, TimelineLanes, TraceEvent, TriedRead } from '../generated/engine.ts';
+const TYPES: &str = "import type { BranchComparison, BranchFrame, Command, Scenario, Setting, Value, Figures, Frame, ViolationContext, LinkFrame, Lanes, Operation, Outline, Procedure, ReadTable, TimelineLanes, TraceEvent, TriedRead } from '../generated/engine.ts';
 import type { DiskLogs, EntryFate } from '../generated/outlook.ts';";
 
 /// How many simulation steps run between two looks at the clock. They take well below a millisecond.

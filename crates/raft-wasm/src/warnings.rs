@@ -1,9 +1,8 @@
 //! The warnings about a scenario's text.
 
 use crate::STEPS_PER_CLOCK_CHECK;
-use crate::javascript::{now, parse_error, runnable, to_object};
-use crate::resolved::resolved;
-use raft_scenario::Scenario;
+use crate::javascript::{now, runnable_scenario, to_object};
+use raft_scenario::Outline;
 use raft_session::warnings;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -19,11 +18,10 @@ pub struct WarningSearch(warnings::WarningSearch);
 impl WarningSearch {
     /// Parses a scenario. Throws a `ParseErrorFrame`.
     pub fn open(text: &str) -> Result<WarningSearch, JsValue> {
-        let parsed = Scenario::parse_located(text, raft_program::js::engine);
-        let (scenario, lines) = parsed.map_err(|error| parse_error(&error))?;
+        let scenario = runnable_scenario(text)?;
         Ok(WarningSearch(warnings::WarningSearch::new(
-            runnable(resolved(scenario))?,
-            lines,
+            scenario,
+            Outline::of(text),
         )))
     }
 

@@ -46,7 +46,7 @@ fn title_of(svg: &str) -> Option<String> {
     Some(title)
 }
 
-/// The title and the captions as Markdown: for one moment the latest caption, otherwise all of them.
+/// The title and the captions as Markdown: for one moment of a timed run the latest caption, otherwise all of them.
 pub(super) fn describe(title: &str, scenario: &Scenario, picture: &Picture) -> String {
     let captions = scenario.script.iter().filter(|timed| timed.at <= picture.at);
     let mut captions: Vec<&str> = captions
@@ -55,7 +55,8 @@ pub(super) fn describe(title: &str, scenario: &Scenario, picture: &Picture) -> S
             _ => None,
         })
         .collect();
-    if matches!(picture.view, View::Cluster | View::Stage) {
+    let is_whole_story = !scenario.steps.is_empty() && !picture.is_at_stated;
+    if matches!(picture.view, View::Cluster | View::Stage) && !is_whole_story {
         captions.drain(..captions.len().saturating_sub(1));
     }
     let title = if title.is_empty() { "A run of Raft" } else { title };

@@ -4,9 +4,10 @@ use raft_core::{Index, NodeId, Term};
 use raft_lab::experiments::ReadTable;
 use raft_lab::session::Session;
 use raft_lab::view::commands::{self, MALFORMED, field_named};
+use raft_lab::view::outline::OutlineFrame;
 use raft_lab::view::scenario::{CommandFrame, ScenarioFrame, SettingFrame, ValueFrame};
 use raft_own::js;
-use raft_scenario::Scenario;
+use raft_scenario::{Outline, Scenario};
 use raft_trace::{ClientId, OpId, Seq, WorldTime};
 use rquickjs::function::{MutFn, Rest};
 use rquickjs::{CatchResultExt, CaughtError, Coerced, Context, Ctx, Exception, Function, Object, Runtime};
@@ -146,6 +147,7 @@ fn answer_without_session(question: &str, arguments: &[&str]) -> Result<String, 
     };
     let answer = match question {
         "parseScenario" => json(&ScenarioFrame::from(&scenario()?)),
+        "readOutline" => json(&OutlineFrame::from(&Outline::of(text(0)))),
         "parseCommands" => {
             let commands = scenario()?.parse_commands(text(1))?;
             json(&commands.iter().map(CommandFrame::from).collect::<Vec<_>>())

@@ -113,7 +113,7 @@ fn calm(world: &mut SmallWorld) {
     let mut cures = Vec::new();
     for timed in &world.scenario.script {
         let cure = match &timed.command {
-            Command::Partition(_) | Command::Cut(_) => Command::Heal,
+            Command::Partition(_) | Command::Isolate(_) | Command::Cut(_) => Command::Heal,
             Command::Fault(..) => Command::Fault(Fault::Restart, world.servers()),
             Command::Load { client, .. } => Command::LoadStop(*client),
             Command::Set(Setting::Latency(..)) => Command::Set(Setting::Latency(

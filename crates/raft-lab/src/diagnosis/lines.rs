@@ -209,6 +209,7 @@ fn kind_of_command(command: &Command, had_leader: bool) -> LineKind {
         | Command::Recover(_)
         | Command::Snapshot(_)
         | Command::Partition(_)
+        | Command::Isolate(_)
         | Command::Cut(_)
         | Command::Plan(_)
         | Command::Handle(..)

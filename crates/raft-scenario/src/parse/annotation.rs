@@ -80,7 +80,9 @@ impl Parser<'_> {
         let before = self.scenario.steps.iter().filter(takes_time).count() as u64;
         let at = WorldTime(before + u64::from(!is_note(command)));
         self.annotations.apply(at, command);
-        check_count(&self.annotations, token)
+        let checked = check_count(&self.annotations, token);
+        self.annotations.notes.truncate(limits::NOTES); // so that the next steps are not wrong too
+        checked
     }
 
     /// Timed lines come in any order, so only the whole script can be checked.

@@ -1,7 +1,7 @@
 //! Parses the lines that say what the cluster is: its protocol, servers, clients and regions.
 
 use super::parser::{Keywords, Parser, names};
-use super::survey::name_tokens;
+use super::server_names::{name_tokens, server_names};
 use crate::protocol::OWN;
 use crate::text::values::{self, is_endpoint, named_server, starts_with_endpoint};
 use crate::{ParseError, Region, RegionName, Scenario, limits};
@@ -58,10 +58,17 @@ impl Parser<'_> {
     }
 
     pub(super) fn servers(&mut self) -> Result<(), ParseError> {
-        self.scenario.servers = match name_tokens(&mut self.cursor).len() {
-            0 => self.server_count()?,
-            count => count as u32, // the survey has checked the names and their number
-        };
+        let tokens = name_tokens(&mut self.cursor);
+        if !tokens.is_empty() {
+            server_names(self.plain, &tokens)?;
+            self.scenario.servers = tokens.len() as u32; // their number was just checked
+            return Ok(());
+        }
+        let first = self.token();
+        if self.cursor.peek().text.starts_with(|c: char| c.is_ascii_digit()) || first.text.contains(',') {
+            return Err(first.unexpected("the number of servers, or names that begin with a letter"));
+        }
+        self.scenario.servers = values::small_number(first, 1..=limits::SERVERS)?;
         Ok(())
     }
 
@@ -71,7 +78,8 @@ impl Parser<'_> {
 
     pub(super) fn voters(&mut self) -> Result<(), ParseError> {
         let token = self.cursor.peek();
-        if self.has_steps && starts_with_endpoint(token) {
+        if starts_with_endpoint(token) {
+            self.check_only(token, Some(Protocol::Raft))?;
             let voters = self.server_list()?;
             if voters.iter().any(|id| id.0 as usize > voters.len()) {
                 return Err(

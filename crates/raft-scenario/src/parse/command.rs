@@ -1,14 +1,15 @@
 //! Parses commands: what follows a time.
 
-use super::parser::{Keywords, NO_COMMAND, Parser, limited, names};
+use super::parser::{Keywords, NO_COMMAND, Parser, examples, limited, names};
 use crate::command::ANY_MESSAGE;
 use crate::kind::Kind;
 use crate::nearest::synonym;
 use crate::setting::READS;
-use crate::text::choice::OPERATION;
+use crate::text::choice::{Examples, OPERATION};
 use crate::text::values::{self, Arrow, Participants, is_client, named_server, starts_with_endpoint};
 use crate::{
-    CaptionSubject, Command, Fault, Keys, Link, Load, LoadKind, Pace, ParseError, Procedure, Setting, limits,
+    CaptionSubject, Command, Fault, Keys, LEADER, Link, Load, LoadKind, Pace, ParseError, Procedure, Setting,
+    limits,
 };
 use raft_core::{Change, Duration, Index, NodeId};
 use raft_trace::{ClientId, Endpoint, Handling, Operation, PacketKind, Plan, Text};
@@ -22,6 +23,33 @@ pub(crate) const ALIASES: &[(&str, &str)] = &[
     ("add-voter", "add"),
     ("add-learner", "learner"),
 ];
+
+const USUAL_COMMANDS: [Examples; 2] = {
+    let words = &[
+        "put",
+        "get",
+        "crash",
+        "restart",
+        "partition",
+        "heal",
+        "set",
+        "say",
+        "end",
+    ];
+    examples("SCENARIO.md#commands", words, words)
+};
+
+const USUAL_KINDS: [Examples; 2] = examples(
+    "SCENARIO.md#network-commands",
+    &[
+        "RequestVote",
+        "AppendEntries",
+        "AppendEntriesReply",
+        "Heartbeat",
+        ANY_MESSAGE,
+    ],
+    &["Request", "Response", ANY_MESSAGE],
+);
 
 /// The commands other than faults.
 const COMMANDS: &Keywords<Vec<Command>> = &[
@@ -66,6 +94,7 @@ const COMMANDS: &Keywords<Vec<Command>> = &[
         Ok(each(p.targets(Parser::server_group)?, Command::Snapshot))
     }),
     ("partition", |p| Ok(vec![Command::Partition(p.groups()?)])),
+    ("isolate", |p| Ok(vec![Command::Isolate(p.server_list()?)])),
     ("heal", |p| Ok(vec![p.heal()?])),
     ("cut", |p| Ok(each(p.links()?, Command::Cut))),
     ("mend", |p| Ok(each(p.links()?, Command::Mend))),
@@ -159,6 +188,11 @@ impl Parser<'_> {
         let commands = if is_client(token) {
             let clients = self.client_list()?;
             self.operations_of(clients)?
+        } else if self.is_at_operation() {
+            if self.participants().clients == 0 {
+                return Err(token.unexpected("a command, because this scenario has no client"));
+            }
+            self.operations_of(vec![ClientId(1)])?
         } else if self.cursor.name(&["steer"]).is_some() {
             vec![self.steer()?]
         } else {
@@ -181,6 +215,14 @@ impl Parser<'_> {
         Ok(commands)
     }
 
+    /// Whether an operation without a client comes next. It belongs to C1.
+    pub(super) fn is_at_operation(&self) -> bool {
+        self.cursor
+            .clone()
+            .name(&["put", "del", "get", "retry"])
+            .is_some()
+    }
+
     /// Parses the first word of a command. Returns its position in [`command_words`].
     fn command_word(&mut self) -> Result<usize, ParseError> {
         let words = command_words();
@@ -192,7 +234,7 @@ impl Parser<'_> {
         let mut ahead = self.cursor.clone();
         ahead.token();
         let names_server = starts_with_endpoint(ahead.peek()); // `delete S1` is no operation
-        let chosen = self.name("a client such as C1, or a command:", &words);
+        let chosen = self.name_of_many("a client such as C1, or a command:", &words, &USUAL_COMMANDS);
         chosen.map_err(|error| match synonym(&error.found, &["put", "get", "del"]) {
             Some(_) if error.found == word.text && !names_server => word.unexpected(OPERATION),
             _ => self.suggest_set(error),
@@ -239,7 +281,7 @@ impl Parser<'_> {
         let kinds: Vec<PacketKind> = PacketKind::ALL.iter().copied().filter(is_possible).collect();
         let mut names: Vec<&str> = kinds.iter().map(|kind| kind.name()).collect();
         names.push(ANY_MESSAGE);
-        let chosen = self.name("a message such as m17, or its kind:", &names)?;
+        let chosen = self.name_of_many("a message such as m17, or its kind:", &names, &USUAL_KINDS)?;
         let kind = kinds.get(chosen).copied();
         let plan = |Link { from, to }| {
             Command::Plan(Plan {
@@ -443,8 +485,23 @@ impl Parser<'_> {
         }
     }
 
-    /// Parses `transfer S1->S2`.
-    pub(crate) fn transfer(&mut self) -> Result<Command, ParseError> {
+    /// Parses `transfer S1->S2`, and the ways to say it in words: `transfer S1 to S2`, `transfer to S2` and `transfer S2`.
+    pub(super) fn transfer(&mut self) -> Result<Command, ParseError> {
+        if Arrow::of(self.cursor.peek()).is_some() {
+            return self.transfer_along_arrow();
+        }
+        let (mut from, has_to) = (LEADER, self.cursor.name(&["to"]).is_some());
+        let (token, mut to) = (self.cursor.peek(), self.server()?);
+        if !has_to && self.cursor.name(&["to"]).is_some() {
+            (from, to) = (to, self.server()?);
+        }
+        if from == to {
+            return Err(token.unexpected("a successor other than the leader"));
+        }
+        Ok(Command::Transfer(from, to))
+    }
+
+    fn transfer_along_arrow(&mut self) -> Result<Command, ParseError> {
         let token = self.token();
         let participants = Participants {
             clients: 0,

@@ -1,6 +1,7 @@
 //! Parses expectations: what follows `expect`.
 
-use super::parser::{Keywords, NO_COMMAND, Parser};
+use super::parser::{Keywords, NO_COMMAND, Parser, examples, names};
+use crate::text::choice::Examples;
 use crate::text::cursor::Token;
 use crate::text::values::{self, is_client};
 use crate::{Ending, Expected, ExpectedOfLogs, Fact, ParseError, limits};
@@ -9,7 +10,8 @@ use raft_trace::{Fate, Property};
 
 pub(crate) const EXPECTS: &Keywords<Expected> = &[
     ("violation", |p| {
-        Ok(Expected::Violation(p.choose("a property:", PROPERTIES)?))
+        let chosen = p.name_of_many("a property:", &names(PROPERTIES), &USUAL_PROPERTIES)?;
+        Ok(Expected::Violation((PROPERTIES[chosen].1)(p)?))
     }),
     ("no-violation", |_| Ok(Expected::NoViolation)),
     ("linearizable", |_| Ok(Expected::Linearizable(true))),
@@ -60,6 +62,32 @@ pub(crate) const EXPECTS: &Keywords<Expected> = &[
         Ok(Expected::Logs(ExpectedOfLogs::CanArise(false)))
     }),
 ];
+
+const USUAL_EXPECTS: [Examples; 2] = examples(
+    "SCENARIO.md#expectations",
+    &[
+        "leader",
+        "no-violation",
+        "role",
+        "term",
+        "log",
+        "committed",
+        "state",
+    ],
+    &["no-violation", "linearizable", "state"],
+);
+
+const USUAL_PROPERTIES: [Examples; 2] = examples(
+    "VERIFICATION.md#properties",
+    &[
+        "ElectionSafety",
+        "LogMatching",
+        "LeaderCompleteness",
+        "StateMachineSafety",
+        "Durability",
+    ],
+    &["Atomicity", "Durability"],
+);
 
 const FATES: &Keywords<Fate> = &[
     (Fate::Safe.word(), |_| Ok(Fate::Safe)),
@@ -123,7 +151,8 @@ impl<'a> Parser<'a> {
         let what = if is_client(token) {
             self.ending()?
         } else {
-            self.choose("an expectation:", EXPECTS)?
+            let chosen = self.name_of_many("an expectation:", &names(EXPECTS), &USUAL_EXPECTS)?;
+            (EXPECTS[chosen].1)(self)?
         };
         self.check_protocol(token, what, Expected::protocol)
     }

@@ -1,8 +1,10 @@
 //! Parses the lines of an experiment: `vary`, `runs` and `measure`.
 
-use super::parser::{Cases, Keywords, Parser, VaryLine, names};
+use super::parser::{Cases, Keywords, Parser, VaryLine, examples, names};
+use super::setting::USUAL_SETTINGS;
 use crate::kind::Kind;
 use crate::setting::{ON_OFF, SETTINGS};
+use crate::text::choice::Examples;
 use crate::text::cursor::Token;
 use crate::text::values;
 use crate::{Experiment, Measure, ParseError, Setting, Varied, limits};
@@ -16,6 +18,19 @@ impl Cases {
         }
     }
 }
+
+const USUAL_MEASURES: [Examples; 2] = examples(
+    "SCENARIO.md#experiments",
+    &[
+        "leaderless",
+        "elections",
+        "write-latency",
+        "read-latency",
+        "throughput",
+        "availability",
+    ],
+    &["write-latency", "read-latency", "throughput", "stale-reads"],
+);
 
 /// What can vary beside the settings.
 const HEADER: &Keywords<Varied> = &[
@@ -53,7 +68,8 @@ impl<'a> Parser<'a> {
     }
 
     fn varied_values(&mut self, start: Token<'a>) -> Result<Vec<Varied>, ParseError> {
-        let chosen = self.name("what to vary:", &[&names(HEADER)[..], &names(SETTINGS)].concat())?;
+        let words = [names(HEADER), names(SETTINGS)].concat();
+        let chosen = self.name_of_many("what to vary:", &words, &USUAL_SETTINGS)?;
         let mut values: Vec<Varied> = Vec::new();
         self.varied = VaryLine::default();
         while values.is_empty() || !self.cursor.peek().text.is_empty() {
@@ -89,7 +105,8 @@ impl<'a> Parser<'a> {
     /// Parses what follows `measure`.
     pub(crate) fn measure(&mut self) -> Result<(), ParseError> {
         let token = self.cursor.peek();
-        let measure = Measure::ALL[self.name("a measure:", &Measure::ALL.map(Measure::name))?];
+        let chosen = self.name_of_many("a measure:", &Measure::ALL.map(Measure::name), &USUAL_MEASURES)?;
+        let measure = Measure::ALL[chosen];
         self.experiment(token).measure = self.check_protocol(token, measure, Measure::protocol)?;
         Ok(())
     }

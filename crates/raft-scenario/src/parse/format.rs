@@ -1,7 +1,8 @@
 //! Writes the lines of a text in their canonical spelling, and keeps everything else that the author wrote.
 
 use super::parser::Parser;
-use super::whole::{read_whole, split};
+use super::statements::read_whole;
+use super::whole::split;
 use crate::protocol::PROGRAM;
 use crate::{ParseError, Scenario};
 
@@ -12,22 +13,16 @@ impl Scenario {
     /// Returns the first error and its position.
     pub fn format(text: &str) -> Result<String, ParseError> {
         let (text, program) = split(text);
-        let begin = || {
-            program.map_or_else(Scenario::default, |program| {
-                Scenario::of(program, |_| unreachable!("it never runs"))
-            })
+        let start = Scenario::before(program, |_| unreachable!("it never runs"));
+        let width = Scenario::parse_with_hint(text, &start)?.width();
+        let program = match &start.program {
+            Some(program) => format!("{PROGRAM}\n{}", program.text),
+            None => String::new(),
         };
-        let width = Scenario::parse_from(text, begin())?.width();
-        let program = begin()
-            .program
-            .map_or_else(String::new, |program| format!("{PROGRAM}\n{}", program.text));
-        read_whole(text, begin(), |mut parser| {
+        read_whole(text, start, |mut parser| {
             parser.scenario.settings.clear(); // the defaults of steps
             let mut written = String::new();
-            let start = parser.cursor.clone();
-            parser.optional_first_line()?;
-            let header = parser.header(|parser| parser.spelled(0))?;
-            parser.cursor = start;
+            let mut header = parser.header(&mut |parser| parser.spelled(0));
             let mut before = parser.cursor.rest();
             while parser.cursor.next_line() {
                 let line = parser.cursor.rest();
@@ -37,8 +32,8 @@ impl Scenario {
                     written.push_str("; ");
                 }
                 let (width, separator) = if is_first { (width, "\n") } else { (0, "; ") };
-                match parser.skip_header_line(&header) {
-                    Some(spelled) => written.push_str(&spelled.join(separator)),
+                match parser.skip_header_line(&mut header) {
+                    Some(spelled) => written.push_str(&spelled?.join(separator)),
                     None if parser.is_at_step() => {
                         let step = parser.step()?;
                         written.push_str(&parser.scenario.with_names(&step.to_string()));
@@ -51,7 +46,7 @@ impl Scenario {
             written.truncate(written.trim_end().len());
             written.push('\n');
             Ok(written + &program)
-        })
+        })?
     }
 }
 

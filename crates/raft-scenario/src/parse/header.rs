@@ -4,7 +4,6 @@
 use super::line::{LINES, is_time};
 use super::parser::{Parser, names};
 use super::steps::{is_step, step_words};
-use crate::ParseError;
 use crate::text::cursor::Cursor;
 
 /// The lines that others depend on, in the order of reading: each with its first word, and for `vary` with its second one. All other lines
@@ -23,19 +22,27 @@ const READ_FIRST: &[(&str, &str)] = &[
 ];
 
 /// A line of the header that has been read.
-pub(crate) struct HeaderLine<'a, T> {
+pub(super) struct HeaderLine<'a, T> {
     /// The length of the text from this line on.
     place: usize,
     behind: Cursor<'a>,
-    read: T,
+    /// Whether a line of an unknown kind stands above it. An error in this line may follow from that one.
+    pub(super) follows_unknown: bool,
+    pub(super) read: T,
+}
+
+/// A line of the header that is still to be read.
+struct FoundLine<'a> {
+    word: &'static str,
+    /// Its place in the order of reading.
+    rank: usize,
+    start: Cursor<'a>,
+    follows_unknown: bool,
 }
 
 impl<'a> Parser<'a> {
     /// Calls `read` at the start of each line of the header. Afterwards the cursor is where it was.
-    pub(crate) fn header<T>(
-        &mut self,
-        read: fn(&mut Parser<'a>) -> Result<T, ParseError>,
-    ) -> Result<Vec<HeaderLine<'a, T>>, ParseError> {
+    pub(super) fn header<T>(&mut self, read: &mut dyn FnMut(&mut Parser<'a>) -> T) -> Vec<HeaderLine<'a, T>> {
         let start = self.cursor.clone();
         let found = match self.has_steps {
             true => header_lines_among_steps(start.clone()),
@@ -43,72 +50,81 @@ impl<'a> Parser<'a> {
         };
         let mut lines = Vec::new();
         for rank in 0..=READ_FIRST.len() {
-            for (_, _, line) in found.iter().filter(|(_, own, _)| *own == rank) {
-                self.cursor = line.clone();
+            for line in found.iter().filter(|line| line.rank == rank) {
+                self.cursor = line.start.clone();
                 lines.push(HeaderLine {
-                    place: line.rest().len(),
-                    read: read(self)?,
+                    place: line.start.rest().len(),
+                    follows_unknown: line.follows_unknown,
+                    read: read(self),
                     behind: self.cursor.clone(),
                 });
             }
         }
         self.cursor = start;
         // The results of an experiment follow the order in which its author wrote the two `vary` lines.
-        let varied = found.iter().filter(|(word, ..)| *word == "vary");
+        let varied = found.iter().filter(|line| line.word == "vary");
         if let Some(experiment) = &mut self.scenario.experiment
-            && !varied.map(|(_, rank, _)| rank).is_sorted()
+            && !varied.map(|line| line.rank).is_sorted()
         {
             experiment.vary.reverse();
         }
-        Ok(lines)
+        lines
     }
 
-    /// Skips the line at the cursor if it is one of these. Returns what was read from it.
-    pub(crate) fn skip_header_line<'h, T>(&mut self, lines: &'h [HeaderLine<'a, T>]) -> Option<&'h T> {
-        let line = lines.iter().find(|line| line.place == self.cursor.rest().len())?;
-        self.cursor = line.behind.clone();
-        Some(&line.read)
+    /// Skips the line at the cursor if it is one of these, and takes it from them. Returns what was read from it.
+    pub(super) fn skip_header_line<T>(&mut self, lines: &mut Vec<HeaderLine<'a, T>>) -> Option<T> {
+        let position = lines
+            .iter()
+            .position(|line| line.place == self.cursor.rest().len())?;
+        let line = lines.swap_remove(position);
+        self.cursor = line.behind;
+        Some(line.read)
     }
 }
 
-/// The lines of the header, each with its first word and its place in the order of reading. They end before a line of an unknown kind, so
-/// that this error is reported and not what follows from it.
-fn header_lines(mut ahead: Cursor<'_>) -> Vec<(&'static str, usize, Cursor<'_>)> {
+fn header_lines(mut ahead: Cursor<'_>) -> Vec<FoundLine<'_>> {
     let words = names(LINES);
-    let (mut lines, mut has_begun) = (Vec::new(), false);
+    let (mut lines, mut has_begun, mut follows_unknown) = (Vec::new(), false, false);
     while ahead.next_line() {
-        let start = ahead.clone();
-        let is_command = ahead.name(&["at"]).is_some() || is_time(ahead.peek_word());
-        match ahead.name(&words).filter(|_| !is_command).map(|n| words[n]) {
-            None if ahead.name(&["raft"]).is_some() => {}
-            None if !is_command => break,
+        let (start, mut rest) = (ahead.clone(), ahead.clone());
+        skip_line(&mut ahead);
+        let is_command = rest.name(&["at"]).is_some() || is_time(rest.peek_word());
+        match rest.name(&words).filter(|_| !is_command).map(|n| words[n]) {
+            None if rest.name(&["raft"]).is_some() => {}
+            None if !is_command => follows_unknown = true,
             None | Some("expect") => has_begun = true,
             // Its author may have meant it for the time of the command above, so it is refused.
             Some("set" | "off" | "on") if has_begun => {}
-            Some(word) => lines.push((word, rank(word, &ahead), start)),
+            Some(word) => lines.push(FoundLine {
+                word,
+                rank: rank(word, &rest),
+                start,
+                follows_unknown,
+            }),
         }
-        if is_command {
-            skip_quotation(&mut ahead);
-        }
-        ahead.rest_of_line();
     }
     lines
 }
 
 /// The same for a text with steps. After its first step, the lines that can be commands are steps too.
-fn header_lines_among_steps(mut ahead: Cursor<'_>) -> Vec<(&'static str, usize, Cursor<'_>)> {
+fn header_lines_among_steps(mut ahead: Cursor<'_>) -> Vec<FoundLine<'_>> {
     let (words, step_words) = (names(LINES), step_words());
-    let (mut lines, mut has_begun) = (Vec::new(), false);
+    let (mut lines, mut has_begun, mut follows_unknown) = (Vec::new(), false, false);
     while ahead.next_line() {
         let (start, mut rest) = (ahead.clone(), ahead.clone());
         skip_line(&mut ahead);
         match rest.name(&words).map(|n| words[n]) {
             None if rest.name(&["raft", "say", "note"]).is_some() => {}
             None if is_step(&start, &step_words) => has_begun = true,
-            None => break,
+            None => follows_unknown = true,
             Some("expect") => {}
             Some("set" | "off" | "on" | "servers" | "clients" | "voters" | "begin") if has_begun => {}
-            Some(word) => lines.push((word, rank(word, &rest), start)),
+            Some(word) => lines.push(FoundLine {
+                word,
+                rank: rank(word, &rest),
+                start,
+                follows_unknown,
+            }),
         }
     }
     lines

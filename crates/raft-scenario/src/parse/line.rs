@@ -1,13 +1,14 @@
 //! Parses a line by its first word, and checks what needs the whole text.
 
 use super::command::{ALIASES, OPERATIONS, command_words};
-use super::parser::{Keywords, LAST, Parser, limited, names};
+use super::parser::{Keywords, LAST, Parser, examples, limited, names};
 use super::steps::step_words;
 use crate::protocol::PROGRAM;
+use crate::text::choice::Examples;
 use crate::text::cursor::{Cursor, Token};
 use crate::text::spelling::Time;
 use crate::text::values::{self, is_client};
-use crate::{Command, Expect, ParseError, Scenario, Setting, Timed, limits};
+use crate::{Command, Expect, ParseError, Setting, Timed, limits};
 use raft_core::{Duration, Rule, Span};
 use raft_trace::{Protocol, WorldTime};
 
@@ -31,6 +32,11 @@ pub(crate) const LINES: &Keywords<()> = &[
     ("expect", |p| p.expect()),
 ];
 
+const USUAL_LINES: [Examples; 2] = {
+    let words = &["title", "servers", "seed", "set", "expect"];
+    examples("SCENARIO.md#header", words, words)
+};
+
 /// Whether a line that begins with this word is a command.
 pub(crate) fn is_time(word: Token<'_>) -> bool {
     word.text.starts_with(|c: char| c == '@' || c.is_ascii_digit())
@@ -45,7 +51,10 @@ pub(super) fn is_statement(text: &str) -> bool {
             return next.text.starts_with(|c: char| c.is_ascii_alphabetic());
         }
         // Titles such as "Tuning；5s failover" are older than these commands.
-        if cursor.name(&["join", "retire", "failover", "cancel"]).is_some() {
+        if cursor
+            .name(&["join", "retire", "failover", "cancel", "isolate"])
+            .is_some()
+        {
             return false;
         }
         let is_command =
@@ -67,16 +76,15 @@ pub(super) fn is_statement(text: &str) -> bool {
 }
 
 impl<'a> Parser<'a> {
-    /// Parses `raft 1`, unless the text begins with another statement.
-    pub(crate) fn optional_first_line(&mut self) -> Result<(), ParseError> {
+    /// Whether the text must begin with `raft 1`, because it begins with no other statement.
+    pub(super) fn needs_first_line(&mut self) -> bool {
         self.cursor.next_line();
-        let is_statement =
-            is_time(self.cursor.peek_word()) || self.cursor.clone().name(&names(LINES)).is_some();
-        if is_statement || self.has_steps && self.cursor.peek_word().unknown("", &["raft"]).nearest.is_none()
-        {
-            return Ok(());
-        }
-        self.first_line()
+        let word = self.cursor.peek_word();
+        let is_statement = is_time(word)
+            || self.cursor.clone().name(&names(LINES)).is_some()
+            || self.cursor.clone().name(&["at"]).is_some()
+            || self.has_steps && word.unknown("", &["raft"]).nearest.is_none();
+        !is_statement
     }
 
     /// Whether a line that does not belong to the header is a step.
@@ -112,7 +120,8 @@ impl<'a> Parser<'a> {
             let start = self.cursor.clone();
             let commands = [command_words(), names(ALIASES), names(OPERATIONS)].concat();
             let names = names(LINES);
-            let name = self.cursor.name(&names).map_or("", |n| names[n]);
+            let chosen = self.cursor.name(&names);
+            let name = chosen.map_or("", |n| names[n]);
             match name {
                 "" if is_client(word) || start.clone().name(&commands).is_some() => {
                     return Err(word.unexpected("a time before a command, such as @100ms"));
@@ -123,11 +132,9 @@ impl<'a> Parser<'a> {
                     );
                 }
                 "" => {
-                    self.name(
-                        "a time such as @100ms, or a keyword:",
-                        &[&names[..], &[PROGRAM]].concat(),
-                    )
-                    .map_err(|error| self.suggest_set(error))?;
+                    let words = [&names[..], &[PROGRAM]].concat();
+                    self.name_of_many("a time such as @100ms, or a keyword:", &words, &USUAL_LINES)
+                        .map_err(|error| self.suggest_set(error))?;
                     return Err(word.unexpected("program on a line of its own, with the program below it"));
                 }
                 "expect" => {}
@@ -142,8 +149,7 @@ impl<'a> Parser<'a> {
                 "measure" => self.only_once(word, name.to_owned())?,
                 _ => self.seen.push(name.to_owned()),
             }
-            self.cursor = start;
-            self.choose("a keyword:", LINES)?;
+            (LINES[chosen.expect("other words are refused above")].1)(self)?;
             name
         };
         self.cursor.end_of_line()?;
@@ -182,6 +188,7 @@ impl<'a> Parser<'a> {
         let is_same = |old: &Setting| old.scope() == setting.scope() && setting.replaces(old);
         self.scenario.settings.retain(|old| !is_same(old));
         self.scenario.settings.push(setting);
+        self.latest_settings.push(setting);
         Ok(())
     }
 
@@ -217,7 +224,6 @@ impl<'a> Parser<'a> {
             let expected = format!("at most {} expectations", limits::EXPECTS);
             return Err(self.cursor.peek().unexpected(expected));
         }
-        self.expect_lines.push(self.cursor.peek().line);
         let what = self.expected()?;
         let mut at = None;
         if self.cursor.keyword("at") {
@@ -230,27 +236,36 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
-    /// Checks what needs the whole text: no command and no expectation may come after the `end` command.
-    pub(super) fn finish(mut self) -> Result<Scenario, ParseError> {
-        self.finish_experiment()?;
-        self.finish_begins()?;
-        self.check_timed_annotations()?;
-        let mut script = self.scenario.script.iter();
-        if let Some(end) = script.position(|timed| matches!(timed.command, Command::End)) {
-            let at = self.scenario.script[end].at;
-            let commands = self.scenario.script.iter().zip(&self.command_times);
-            let commands = (0..)
-                .zip(commands)
-                .filter(|(n, (timed, _))| *n > end || timed.latest() > at);
-            let expects = self.expect_times.iter().filter(|(time, _)| *time > at);
-            let mut late = commands
-                .map(|(_, (_, token))| token)
-                .chain(expects.map(|(_, token)| token));
-            if let Some(token) = late.next() {
-                let end = Time(Duration(at.0));
-                return Err(token.unexpected(format!("a time before the end of the scenario at {end}")));
+    /// Checks what needs the whole text.
+    pub(super) fn finish(&mut self) -> Vec<ParseError> {
+        let checks = [
+            self.finish_experiment(),
+            self.finish_begins(),
+            self.check_timed_annotations(),
+        ];
+        let mut errors: Vec<ParseError> = checks.into_iter().filter_map(Result::err).collect();
+        let script = &self.scenario.script;
+        let Some(end) = script
+            .iter()
+            .position(|timed| matches!(timed.command, Command::End))
+        else {
+            return errors;
+        };
+        let at = script[end].at;
+        let expected = format!(
+            "a time before the end of the scenario at {}",
+            Time(Duration(at.0))
+        );
+        for (n, (timed, token)) in script.iter().zip(&self.command_times).enumerate() {
+            if n > end || timed.latest() > at {
+                errors.push(token.unexpected(&expected));
             }
         }
-        Ok(self.scenario)
+        for (time, token) in &self.expect_times {
+            if *time > at {
+                errors.push(token.unexpected(&expected));
+            }
+        }
+        errors
     }
 }

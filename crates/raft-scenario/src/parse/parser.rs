@@ -2,17 +2,29 @@
 //! listing the alternatives in errors, and finding the most similar word.
 
 use super::line::is_statement;
-use crate::text::choice::choice;
+use crate::text::choice::{Examples, choice, long_choice};
 use crate::text::cursor::{Cursor, Token};
-use crate::text::plain::{UTF8, in_original, plain};
-use crate::text::values::{self, Participants, starts_with_endpoint};
-use crate::{ParseError, Scenario, Scope, ShownAnnotations, is_undecoded, limits};
+use crate::text::plain::{Plain, UTF8, fits, in_original};
+use crate::text::values::{self, Participants, is_leader, starts_with_endpoint};
+use crate::{ParseError, Scenario, Scope, Setting, ShownAnnotations, is_undecoded, limits};
 use raft_core::{Duration, NodeId, Rule};
 use raft_trace::{ClientId, Protocol, WorldTime};
 use std::ops::RangeInclusive;
 
 /// Keywords, each with the function that parses what follows it.
 pub(crate) type Keywords<T> = [(&'static str, fn(&mut Parser<'_>) -> Result<T, ParseError>)];
+
+/// Examples for Raft, and for two-phase commit.
+pub(super) const fn examples(
+    manual: &'static str,
+    raft: &'static [&'static str],
+    other: &'static [&'static str],
+) -> [Examples; 2] {
+    [
+        Examples { words: raft, manual },
+        Examples { words: other, manual },
+    ]
+}
 
 /// Why a setting before the first command, or an expectation, cannot name the leader.
 pub(crate) const NO_COMMAND: &str = "only a command with a time can name the leader";
@@ -26,26 +38,22 @@ pub(crate) fn read<T>(
     world: Scenario,
     parse: impl FnOnce(Parser<'_>) -> Result<T, ParseError>,
 ) -> Result<T, ParseError> {
-    read_plain(text, |plain| {
-        let names = world.names.clone();
-        parse(Parser::new(plain, &names, world))
-    })
+    let (plain, names) = (plain(text)?, world.names.clone());
+    parse(Parser::new(&plain, &names, world)).map_err(|error| in_original(text, error))
 }
 
-/// Calls `parse` with the text in the characters of the language.
-pub(crate) fn read_plain<T>(
-    text: &str,
-    parse: impl FnOnce(&str) -> Result<T, ParseError>,
-) -> Result<T, ParseError> {
+/// The text in the characters of the language, unless it is too long.
+pub(super) fn plain(text: &str) -> Result<Plain<'_>, ParseError> {
     if text.len() > limits::TEXT {
         let expected = format!("a scenario of at most {} bytes", limits::TEXT);
         return Err(Cursor::new(text).rest_of_line().unexpected(expected));
     }
-    parse(&plain(text, is_statement)).map_err(|error| in_original(text, error))
+    Ok(Plain::new(text, is_statement))
 }
 
 /// The text that is being parsed, and the scenario so far.
 pub(crate) struct Parser<'a> {
+    pub(super) plain: &'a Plain<'a>,
     pub(crate) cursor: Cursor<'a>,
     pub(crate) scenario: Scenario,
     /// The header words and `vary` targets that have occurred.
@@ -53,8 +61,10 @@ pub(crate) struct Parser<'a> {
     /// The tokens with the times of commands and expectations, for error messages. Both have the order of the scenario.
     pub(crate) command_times: Vec<Token<'a>>,
     pub(crate) expect_times: Vec<(WorldTime, Token<'a>)>,
-    /// The line of each expectation.
-    pub(crate) expect_lines: Vec<u32>,
+    /// The settings of the statement that is being parsed.
+    pub(super) latest_settings: Vec<Setting>,
+    /// A server that this statement lists directly beside `leader`, as in `crash leader S1`.
+    pub(super) beside_leader: Option<NodeId>,
     /// The `begin` lines that name a term: the position of each among all, and the token with its term.
     pub(crate) begin_terms: Vec<(usize, Token<'a>)>,
     /// The first line of the experiment.
@@ -111,16 +121,18 @@ impl Default for Cases {
 }
 
 impl<'a> Parser<'a> {
-    pub(crate) fn new(text: &'a str, names: &'a [String], scenario: Scenario) -> Parser<'a> {
-        let mut cursor = Cursor::new(text);
+    pub(super) fn new(plain: &'a Plain<'a>, names: &'a [String], scenario: Scenario) -> Parser<'a> {
+        let mut cursor = Cursor::new(&plain.text);
         cursor.names = names;
         Parser {
+            plain,
             cursor,
             scenario,
             seen: Vec::new(),
             command_times: Vec::new(),
             expect_times: Vec::new(),
-            expect_lines: Vec::new(),
+            latest_settings: Vec::new(),
+            beside_leader: None,
             begin_terms: Vec::new(),
             experiment_at: None,
             varied: VaryLine::default(),
@@ -197,6 +209,17 @@ impl<'a> Parser<'a> {
         choice(&mut self.cursor, what, names)
     }
 
+    /// The same for many names. An error shows the examples of the scenario's protocol: the first for Raft.
+    pub(crate) fn name_of_many(
+        &mut self,
+        what: &str,
+        names: &[&'static str],
+        examples: &[Examples; 2],
+    ) -> Result<usize, ParseError> {
+        let is_raft = self.scenario.protocol == Protocol::Raft && !self.cases.has_both_protocols;
+        long_choice(&mut self.cursor, what, names, &examples[usize::from(!is_raft)])
+    }
+
     /// Parses one or more items, or ranges of them, up to a keyword, `|` or the end of the line. No item may occur in `named`, which
     /// collects them.
     pub(crate) fn list<T: PartialEq + Copy>(
@@ -213,7 +236,7 @@ impl<'a> Parser<'a> {
             if !list.is_empty() {
                 self.cursor.name(&["and"]); // as in `S1, S2 and S3`
             }
-            let token = self.token();
+            let token = self.listed_token();
             for item in read(self, token)? {
                 if named.contains(&item) {
                     return Err(token.unexpected("each name only once"));
@@ -223,6 +246,21 @@ impl<'a> Parser<'a> {
             }
         }
         Ok(list)
+    }
+
+    /// Takes an item of a list. Notes if only blanks separate it from the next one, and one of the two is `leader`.
+    fn listed_token(&mut self) -> Token<'a> {
+        let token = self.token();
+        let has_comma = self.cursor.rest().trim_start().starts_with(',');
+        let next = self.cursor.peek();
+        if !has_comma && is_leader(token.text) != is_leader(next.text) {
+            let other = if is_leader(token.text) { next } else { token };
+            let between = self.plain.origin_of(token.text).end..self.plain.origin_of(next.text).start;
+            if !self.plain.original[between].contains('&') {
+                self.beside_leader = self.participants().server(other).ok().or(self.beside_leader);
+            }
+        }
+        token
     }
 
     pub(crate) fn server_list(&mut self) -> Result<Vec<NodeId>, ParseError> {
@@ -238,10 +276,13 @@ impl<'a> Parser<'a> {
         let names: Vec<&str> = Rule::ALL.iter().map(|rule| rule.name()).collect();
         match self.cursor.name(&names) {
             Some(n) => Ok(Rule::ALL[n]),
-            None => Err(self
-                .cursor
-                .peek_word()
-                .unknown("a rule such as own-term-commit", &names)),
+            None => Err(ParseError {
+                manual: Some("reference/rules.md"),
+                ..self
+                    .cursor
+                    .peek_word()
+                    .unknown("a rule such as own-term-commit", &names)
+            }),
         }
     }
 
@@ -252,7 +293,7 @@ impl<'a> Parser<'a> {
     ) -> Result<Vec<T>, ParseError> {
         let mut targets = Vec::new();
         loop {
-            let token = self.token();
+            let token = self.listed_token();
             for target in read(self, token)? {
                 if targets.contains(&target) {
                     return Err(token.unexpected("each name only once"));
@@ -283,8 +324,7 @@ pub(crate) fn limited(token: Token<'_>, text: &str, most: usize) -> Result<Strin
     if text.contains(is_undecoded) {
         return Err(token.unexpected(UTF8));
     }
-    let length = text.chars().count();
-    if length == 0 || length > most || text.chars().any(char::is_control) {
+    if text.is_empty() || !fits(text, most) || text.chars().any(char::is_control) {
         return Err(token.unexpected(format!("1 to {most} characters without control characters")));
     }
     Ok(text.to_owned())

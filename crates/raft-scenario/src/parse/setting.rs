@@ -1,17 +1,31 @@
 //! Parses a setting: its word, the link or server for which it is, and its value.
 
-use super::parser::{Parser, names};
+use super::parser::{Parser, examples, names};
 use crate::scope::Scopes;
 use crate::setting::{SETTINGS, Syntax};
-use crate::text::choice::list;
+use crate::text::choice::{Examples, LONGEST_LIST, list};
 use crate::text::cursor::Token;
 use crate::text::values::{Arrow, starts_with_endpoint};
 use crate::{ParseError, RegionName, Scope, Setting};
 
+pub(super) const USUAL_SETTINGS: [Examples; 2] = examples(
+    "reference/settings.md",
+    &[
+        "election-timeout",
+        "heartbeat",
+        "pre-vote",
+        "reads",
+        "latency",
+        "loss",
+        "fsync",
+    ],
+    &["latency", "loss", "fsync"],
+);
+
 impl Parser<'_> {
     /// Parses what follows `set`. Returns one setting for each link or server that it names.
     pub(super) fn settings(&mut self) -> Result<Vec<Setting>, ParseError> {
-        let (word, syntax) = &SETTINGS[self.name("a setting:", &names(SETTINGS))?];
+        let (word, syntax) = &SETTINGS[self.name_of_many("a setting:", &names(SETTINGS), &USUAL_SETTINGS)?];
         let scopes = self.scopes(syntax)?;
         let setting = self.value("set", syntax, scopes[0])?;
         let mut rest = self.cursor.clone();
@@ -133,6 +147,7 @@ fn same_for_all(token: Token<'_>, keyword: &str, setting: &Setting) -> ParseErro
             per_server.push(*word);
         }
     }
+    per_server.truncate(LONGEST_LIST);
     token.unexpected(format!(
         "only a value, because the whole cluster shares this setting: write \"{keyword} {setting}\". A single server can have its own {}",
         list(&per_server)

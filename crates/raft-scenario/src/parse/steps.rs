@@ -3,10 +3,10 @@
 use super::command::{ALIASES, OPERATIONS, command_words};
 use super::line::{LINES, is_time};
 use super::parser::{Keywords, NO_COMMAND, Parser, names};
-use crate::text::choice::OPERATION;
+use crate::text::choice::{Examples, OPERATION, long_choice};
 use crate::text::cursor::{Cursor, Token};
 use crate::text::values::{self, Arrow, is_client, starts_with_endpoint};
-use crate::{Command, LEADER, ParseError, Procedure, Steering, StepAction, ToldStep, Until, limits};
+use crate::{Command, ParseError, Procedure, Steering, StepAction, ToldStep, Until, limits};
 use raft_core::{Index, NodeId};
 use raft_trace::{ClientId, Handling, Operation, PacketKind, Plan, Protocol};
 
@@ -25,7 +25,7 @@ pub(crate) const STEPS: &Keywords<StepAction> = &[
         Ok(StepAction::Wait(p.time(&limits::WAIT)?))
     }),
     ("isolate", |p| Ok(StepAction::Isolate(p.server_list()?))),
-    ("transfer", |p| Ok(StepAction::Commands(vec![p.transfer_step()?]))),
+    ("transfer", |p| Ok(StepAction::Commands(vec![p.transfer()?]))),
     ("start", |_| Ok(StepAction::Start)),
 ];
 
@@ -33,6 +33,27 @@ pub(crate) const STEPS: &Keywords<StepAction> = &[
 pub(crate) const CLAUSES: [&str; 9] = [
     "try", "retry", "to", "by", "through", "until", "stored", "all", "nobody",
 ];
+
+pub(super) const USUAL_STEPS: Examples = Examples {
+    words: &[
+        "leader",
+        "elect",
+        "put",
+        "get",
+        "replicate",
+        "crash",
+        "restart",
+        "partition",
+        "heal",
+        "wait",
+    ],
+    manual: "SCENARIO.md#steps",
+};
+
+const USUAL_ENDS: Examples = Examples {
+    words: &["stored", "committed", "AppendEntries", "AppendEntriesReply"],
+    manual: "SCENARIO.md#steps",
+};
 
 const STANDS: &str = "a leader does not stand for election";
 
@@ -114,19 +135,19 @@ impl Parser<'_> {
             return (STEPS[chosen].1)(self);
         }
         let begins_with = |words: &[&str]| self.cursor.clone().name(words).is_some();
-        if begins_with(&names(OPERATIONS)) || begins_with(&["retry"]) {
+        if self.is_at_operation() {
             self.scenario.clients = self.scenario.clients.max(1);
             return Ok(StepAction::Commands(self.operations_of(vec![ClientId(1)])?));
         }
         if !is_client(first) && !begins_with(&command_words()) && !begins_with(&names(ALIASES)) {
             if starts_with_endpoint(first) {
-                return Err(first.unexpected(format!(
-                    "the verb first, as in \"elect {0}\" or \"crash {0}\"",
-                    first.text
-                )));
+                return Err(ParseError {
+                    manual: Some(USUAL_STEPS.manual),
+                    ..first.unexpected("a step, with the verb first")
+                });
             }
             let words = [step_words(), vec!["expect"]].concat();
-            self.name("a step:", &words)
+            long_choice(&mut self.cursor, "a step:", &words, &USUAL_STEPS)
                 .map_err(|error| self.suggest_set(error))?;
             return Err(first.unexpected("try only once"));
         }
@@ -151,22 +172,6 @@ impl Parser<'_> {
     fn candidate(&mut self) -> Result<NodeId, ParseError> {
         self.no_leader = Some(STANDS);
         self.server()
-    }
-
-    /// Parses `transfer S1->S2`, and the ways to say it in words: `transfer S1 to S2`, `transfer to S2` and `transfer S2`.
-    fn transfer_step(&mut self) -> Result<Command, ParseError> {
-        if Arrow::of(self.cursor.peek()).is_some() {
-            return self.transfer();
-        }
-        let (mut from, has_to) = (LEADER, self.cursor.name(&["to"]).is_some());
-        let (token, mut to) = (self.cursor.peek(), self.server()?);
-        if !has_to && self.cursor.name(&["to"]).is_some() {
-            (from, to) = (to, self.server()?);
-        }
-        if from == to {
-            return Err(token.unexpected("a successor other than the leader"));
-        }
-        Ok(Command::Transfer(from, to))
     }
 
     /// Parses one clause that this step can still take. They come in any order. Returns false if none follows.
@@ -274,7 +279,11 @@ impl Parser<'_> {
                 ends.push(Until::Halfway(kind));
             }
         }
-        Ok(ends[self.name("where the step ends:", &words)?])
+        let chosen = match is_election {
+            true => self.name("where the step ends:", &words)?,
+            false => long_choice(&mut self.cursor, "where the step ends:", &words, &USUAL_ENDS)?,
+        };
+        Ok(ends[chosen])
     }
 
     /// Checks that nothing is left of the line, and that the step fits those before it.
@@ -300,10 +309,11 @@ impl Parser<'_> {
             StepAction::Start if count(|action| matches!(action, StepAction::Start)) > 0 => {
                 first.unexpected("start only once")
             }
-            StepAction::Replicate if starts_with_endpoint(next) => next.unexpected(format!(
-                "\"to {0}\" for a follower, or \"via {0}\" for the leader",
-                next.text
-            )),
+            StepAction::Replicate if starts_with_endpoint(next) && Arrow::of(next).is_none() => next
+                .unexpected(format!(
+                    "\"to {0}\" for a follower, or \"via {0}\" for the leader",
+                    next.text
+                )),
             _ if has_ended && !is_expect(&step.action) => first.unexpected("no step after end"),
             _ if comes("for") => {
                 next.unexpected("no duration: use more steps, as in \"pause S1; wait 5s; resume S1\"")

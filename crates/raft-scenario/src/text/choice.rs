@@ -9,8 +9,18 @@ use crate::ParseError;
 pub(crate) const OPERATION: &str = "a client before the operation, such as C1 put x=1";
 
 /// Explains the order of words in `S1 crash` and `expect S1 leader`, where one of many words could come first.
-const ORDER: &str = "the server after another word, as in crash S1 or leader S1";
+pub(crate) const ORDER: &str = "the server after another word, as in crash S1 or leader S1";
 const MANY: usize = 9;
+
+/// Nobody reads a longer list in an error message.
+pub(crate) const LONGEST_LIST: usize = 10;
+
+/// What an error shows in place of a long list of words.
+pub(crate) struct Examples {
+    pub(crate) words: &'static [&'static str],
+    /// The page of the manual that lists all of them.
+    pub(crate) manual: &'static str,
+}
 
 /// Parses one of these names. Returns its position.
 pub(crate) fn choice(
@@ -18,17 +28,39 @@ pub(crate) fn choice(
     what: &str,
     names: &[&'static str],
 ) -> Result<usize, ParseError> {
-    cursor.name(names).ok_or_else(|| {
-        let word = cursor.peek_word();
-        let error = word.unknown(format!("{what} {}", list(names)), names);
-        match error.nearest {
-            None if cursor.peek().text.contains(EQUALS) => word.unexpected(OPERATION),
-            None if (is_endpoint(word.text) || named_server(word).is_some()) && names.len() > MANY => {
-                word.unexpected(ORDER)
-            }
-            _ => error,
-        }
+    debug_assert!(names.len() <= LONGEST_LIST, "{what} needs examples");
+    cursor
+        .name(names)
+        .ok_or_else(|| none_of(cursor, format!("{what} {}", list(names)), names))
+}
+
+/// The same for many names.
+pub(crate) fn long_choice(
+    cursor: &mut Cursor<'_>,
+    what: &str,
+    names: &[&'static str],
+    examples: &Examples,
+) -> Result<usize, ParseError> {
+    cursor.name(names).ok_or_else(|| ParseError {
+        manual: Some(examples.manual),
+        ..none_of(
+            cursor,
+            format!("{what} for example {}", list(examples.words)),
+            names,
+        )
     })
+}
+
+fn none_of(cursor: &Cursor<'_>, expected: String, names: &[&str]) -> ParseError {
+    let word = cursor.peek_word();
+    let error = word.unknown(expected, names);
+    match error.nearest {
+        None if cursor.peek().text.contains(EQUALS) => word.unexpected(OPERATION),
+        None if (is_endpoint(word.text) || named_server(word).is_some()) && names.len() > MANY => {
+            word.unexpected(ORDER)
+        }
+        _ => error,
+    }
 }
 
 /// Joins names as `a, b or c`.

@@ -1,6 +1,6 @@
 //! Splits the text into tokens. Each token knows its position, so that errors can name it.
 
-use super::plain::{EQUALS, is_letter, printable, quotation, similar};
+use super::plain::{EQUALS, is_letter, is_mark, printable, quotation, similar};
 use super::units::continues;
 use crate::ParseError;
 use crate::nearest::{nearest, synonym};
@@ -13,7 +13,7 @@ const SHOWN: usize = 40;
 pub(crate) struct Token<'a> {
     pub(crate) text: &'a str,
     pub(crate) line: u32,
-    column: u32,
+    pub(crate) column: u32,
     /// The author's names for the servers, which decide what a word means.
     pub(crate) names: &'a [String],
 }
@@ -82,6 +82,8 @@ impl<'a> Token<'a> {
             found: shown(self.text),
             expected: expected.into().chars().map(printable).collect(),
             nearest: None,
+            correction: None,
+            manual: None,
         }
     }
 
@@ -208,14 +210,18 @@ impl<'a> Cursor<'a> {
     pub(crate) fn keyword(&mut self, keyword: &'static str) -> bool {
         let comes = self.name(&[keyword]).is_some();
         if !comes {
-            self.possible.push(keyword);
+            self.possible(&[keyword]);
         }
         comes
     }
 
     /// Records keywords that could have stood here, for the error message.
     pub(crate) fn possible(&mut self, keywords: &[&'static str]) {
-        self.possible.extend(keywords);
+        for keyword in keywords {
+            if !self.possible.contains(keyword) {
+                self.possible.push(keyword);
+            }
+        }
     }
 
     /// Takes the rest of this line, without the blanks around it.
@@ -285,6 +291,11 @@ impl<'a> Cursor<'a> {
         Err(token.unknown(expected, &self.possible))
     }
 
+    /// The text between an earlier position and this one.
+    pub(crate) fn since(&self, earlier: &Cursor<'a>) -> &'a str {
+        &earlier.rest[..earlier.rest.len() - self.rest.len()]
+    }
+
     /// Skips line ends and comments up to the next token. Returns `false` at the end of the text.
     pub(crate) fn next_line(&mut self) -> bool {
         loop {
@@ -317,7 +328,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Skips blanks and the signs that people write between words, as in `servers: 3`, `S1, S2` or `heartbeat = 50ms`.
-    fn skip_separators(&mut self) {
+    pub(crate) fn skip_separators(&mut self) {
         let is_separator = |c| is_blank(c) || matches!(c, ',' | ':') || EQUALS.contains(&c);
         self.take(length_until(self.rest, |c| !is_separator(c)));
     }
@@ -337,7 +348,7 @@ impl<'a> Cursor<'a> {
     }
 }
 
-fn is_quote(c: char) -> bool {
+pub(crate) fn is_quote(c: char) -> bool {
     matches!(similar(c), '"' | '\'')
 }
 
@@ -383,7 +394,7 @@ fn spelled(text: &str, name: &str) -> usize {
             }
         }
     }
-    let ends = !rest.starts_with(|c| is_letter(c) || c == '-');
+    let ends = !rest.starts_with(|c| is_letter(c) || is_mark(c) || c == '-');
     if ends { text.len() - rest.len() } else { 0 }
 }
 

@@ -2,6 +2,7 @@
 
 pub(crate) mod choice;
 pub(crate) mod cursor;
+mod markup;
 pub(crate) mod plain;
 pub(crate) mod quantity;
 pub(crate) mod spelling;

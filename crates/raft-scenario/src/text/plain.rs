@@ -1,7 +1,9 @@
 //! Reads a text as people type, copy and paste it. Word processors, chats and web pages replace quotes, dashes and blanks
 //! by similar characters, and put marks of their own around a text.
 
+use super::markup::{Numbering, after_list_marker, emphasis};
 use crate::{ParseError, is_undecoded};
+use std::ops::Range;
 
 /// Characters of the language, each with those that people and programs write instead.
 const SIMILAR: &[(char, &str)] = &[
@@ -34,69 +36,161 @@ pub(crate) const EQUALS: [char; 2] = ['=', '←'];
 /// Stands for a character that nobody sees.
 const HIDDEN: char = '\0';
 
-/// Writes a text in the characters of the language, except in titles, comments and quotations. Every word stays in its line
-/// and column. `is_statement` decides whether the text after a wide semicolon still belongs to a title.
-pub(crate) fn plain(text: &str, is_statement: fn(&str) -> bool) -> String {
-    let mut plain = String::with_capacity(text.len());
-    for line in text.split_inclusive('\n') {
-        // In Markdown, a line of ``` and the name of a language stands before a text, and another one after it.
-        let fence = line.trim().strip_prefix("```");
-        match fence.is_some_and(|language| !language.contains(' ')) {
-            true => plain.push_str(&line[line.trim_end_matches('\n').len()..]),
-            false => write(line, &mut plain, is_statement),
-        }
-    }
-    plain
+/// A text in the characters of the language, except in titles, comments and quotations. Every word stays in its line and column.
+pub(crate) struct Plain<'a> {
+    pub(crate) original: &'a str,
+    pub(crate) text: String,
+    /// For each byte of `text`: where its character begins in the original.
+    origins: Vec<u32>,
+    /// Decides whether the text after a wide semicolon still belongs to a title.
+    is_statement: fn(&str) -> bool,
+    /// `None` if list markers and emphasis stay in the text.
+    markup: Option<Numbering>,
 }
 
-fn write(line: &str, plain: &mut String, is_statement: fn(&str) -> bool) {
-    let mut rest = line;
-    let mut begins = true; // whether a statement begins here
-    let mut hidden = 0; // how many characters of this word nobody sees
-    while let Some(first) = rest.chars().next() {
-        let is_title = begins && is_title(rest);
-        let behind = &rest[first.len_utf8()..];
-        rest = behind;
-        let c = if first == '。' {
-            full_stop(plain, behind)
-        } else {
-            similar(first)
+impl<'a> Plain<'a> {
+    pub(crate) fn new(original: &'a str, is_statement: fn(&str) -> bool) -> Plain<'a> {
+        Plain::with_markup(original, is_statement, Some(Numbering::of(original)))
+    }
+
+    fn with_markup(
+        original: &'a str,
+        is_statement: fn(&str) -> bool,
+        markup: Option<Numbering>,
+    ) -> Plain<'a> {
+        let mut plain = Plain {
+            original,
+            text: String::with_capacity(original.len()),
+            origins: Vec::with_capacity(original.len()),
+            is_statement,
+            markup,
         };
-        let is_inside = plain.ends_with(is_letter);
-        if c == '/' && behind.starts_with('/') {
-            plain.push('#'); // a comment as in C
-            plain.push_str(&behind[1..]);
-            return;
-        }
-        // How much of the text stays as it is.
-        let copied = match c {
-            '#' => behind.len(),
-            '"' | '\'' if !is_inside || ends_with_say(plain) || is_in_note(plain) => {
-                quotation(first, behind).unwrap_or(0)
+        let mut start = 0;
+        for line in original.split_inclusive('\n') {
+            // In Markdown, a line of ``` and the name of a language stands before a text, and another one after it.
+            let fence = line.trim().strip_prefix("```");
+            if !fence.is_some_and(|language| !language.contains(' ')) {
+                plain.write(line.to_owned(), start);
+            } else if line.ends_with('\n') {
+                plain.push('\n', start + line.len() - 1);
             }
-            _ if is_title => title_length(behind, is_statement),
-            _ => 0,
-        };
-        if !is_letter(c) && c != HIDDEN {
-            plain.extend((0..hidden).map(|_| ' '));
-            hidden = 0;
+            start += line.len();
         }
-        plain.push(match c {
-            '"' | '\'' if copied > 0 => first,
-            '>' if begins => ' ', // a quotation in a mail
-            '-' | '*' if begins && behind.starts_with(' ') => ' ', // a list
-            '\\' if behind.trim_end().is_empty() => ' ', // continues a line in a shell
-            HIDDEN if is_inside => {
-                hidden += 1;
+        plain
+    }
+
+    /// Where a slice of `self.text` begins in it.
+    pub(crate) fn offset_of(&self, slice: &str) -> usize {
+        slice.as_ptr() as usize - self.text.as_ptr() as usize
+    }
+
+    /// The bytes of the original for which a slice of `self.text` stands.
+    pub(crate) fn origin_of(&self, slice: &str) -> Range<usize> {
+        let origin = |at: usize| {
+            self.origins
+                .get(at)
+                .map_or(self.original.len(), |at| *at as usize)
+        };
+        let start = self.offset_of(slice);
+        if slice.is_empty() {
+            return origin(start)..origin(start);
+        }
+        let last = origin(start + slice.len() - 1);
+        origin(start)..last + self.original[last..].chars().next().map_or(0, char::len_utf8)
+    }
+
+    /// A slice of `self.text` as its author typed it.
+    pub(crate) fn as_typed(&self, slice: &str) -> &'a str {
+        &self.original[self.origin_of(slice)]
+    }
+
+    fn push(&mut self, c: char, origin: usize) {
+        self.text.push(c);
+        self.origins.resize(self.text.len(), origin as u32); // the text length is limited
+    }
+
+    fn copy(&mut self, text: &str, origin: usize) {
+        for (at, c) in text.char_indices() {
+            self.push(c, origin + at);
+        }
+    }
+
+    /// Adds a line that begins at this byte of the original.
+    fn write(&mut self, mut line: String, start: usize) {
+        let mut at = 0;
+        let mut begins = true; // whether a statement begins here
+        let mut statement = self.text.len(); // where it began
+        let mut hidden = 0; // how many characters of this word nobody sees
+        while at < line.len() {
+            let marks = self.markup_length(&mut line, at, statement, begins);
+            for (n, _) in line[at..at + marks].char_indices() {
+                self.push(' ', start + at + n);
+            }
+            if marks > 0 {
+                at += marks;
                 continue;
             }
-            HIDDEN => ' ',
-            _ => c,
-        });
-        let (text, behind) = behind.split_at(copied);
-        plain.push_str(text);
-        rest = behind;
-        begins = c == ';' || begins && plain.ends_with([' ', '\t', '\r']);
+            let (rest, origin) = (&line[at..], start + at);
+            let first = rest.chars().next().expect("the line goes on");
+            at += first.len_utf8();
+            let behind = &line[at..];
+            let c = if first == '。' {
+                full_stop(&self.text, behind)
+            } else {
+                similar(first)
+            };
+            let is_inside = self.text.ends_with(is_letter);
+            if c == '/' && behind.starts_with('/') {
+                self.push('#', origin); // a comment as in C
+                return self.copy(&behind[1..], start + at + 1);
+            }
+            // How much of the text stays as it is.
+            let copied = match c {
+                '#' => behind.len(),
+                '"' | '\'' if !is_inside || ends_with_say(&self.text) || is_in_note(&self.text) => {
+                    quotation(first, behind).unwrap_or(0)
+                }
+                _ if begins && is_title(rest) => title_length(behind, self.is_statement),
+                _ => 0,
+            };
+            if !is_letter(c) && c != HIDDEN {
+                for _ in 0..std::mem::take(&mut hidden) {
+                    self.push(' ', origin);
+                }
+            }
+            let written = match c {
+                '"' | '\'' if copied > 0 => first,
+                '>' if begins => ' ', // a quotation in a mail
+                '-' | '*' if begins && behind.starts_with(' ') => ' ', // a list
+                '\\' if behind.trim_end().is_empty() => ' ', // continues a line in a shell
+                HIDDEN if is_inside => {
+                    hidden += 1;
+                    continue;
+                }
+                HIDDEN => ' ',
+                _ => c,
+            };
+            self.push(written, origin);
+            self.copy(&behind[..copied], start + at);
+            at += copied;
+            if c == ';' {
+                statement = self.text.len();
+            }
+            begins = c == ';' || begins && self.text.ends_with([' ', '\t', '\r']);
+        }
+    }
+
+    /// The length of the list marker or the opening emphasis at this byte of a line. Blanks out the marks that close the emphasis.
+    fn markup_length(&self, line: &mut String, at: usize, statement: usize, begins: bool) -> usize {
+        let Some(numbering) = self.markup else { return 0 };
+        if let Some((marks, closing)) = emphasis(&self.text[statement..], &line[at..]) {
+            line.replace_range(at + closing..at + closing + marks, &"   "[..marks]);
+            return marks;
+        }
+        if begins && let Some(item) = after_list_marker(&line[at..], numbering) {
+            return line.len() - at - item.len();
+        }
+        0
     }
 }
 
@@ -137,7 +231,8 @@ fn title_length(text: &str, is_statement: fn(&str) -> bool) -> usize {
         if similar(c) == ';' {
             let next = text[at..].chars().skip(1).map(similar);
             let next: String = next.take_while(|c| !matches!(c, ';' | '#' | '\n')).collect();
-            if is_statement(&plain(&next, is_statement)) {
+            // Titles such as "Plan；1. set up" are older than numbered lists.
+            if is_statement(&Plain::with_markup(&next, is_statement, None).text) {
                 return at;
             }
         }
@@ -191,6 +286,23 @@ pub(crate) fn similar(c: char) -> char {
 
 pub(crate) fn is_letter(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '_' | '.' | 'À'..='ɏ')
+}
+
+/// Combining accents, the voicing marks of kana, and the vowel and tone marks of the scripts from Devanagari to Myanmar.
+pub(crate) fn is_mark(c: char) -> bool {
+    is_accent(c) || matches!(c, '\u{900}'..='\u{109f}')
+}
+
+fn is_accent(c: char) -> bool {
+    matches!(c, '\u{300}'..='\u{36f}' | '\u{3099}' | '\u{309a}')
+}
+
+/// Whether a text has at most this many characters. A decomposed letter, as macOS writes `é` or `한`, counts once.
+pub(crate) fn fits(text: &str, most: usize) -> bool {
+    // No composed letter has more parts. Without a bound, stacked accents could cover a picture.
+    const MOST_PARTS: usize = 4;
+    let is_part = |c: char| is_accent(c) || matches!(c, '\u{1160}'..='\u{11ff}');
+    text.chars().filter(|c| !is_part(*c)).count() <= most && text.chars().count() <= MOST_PARTS * most
 }
 
 /// Whether a text begins with the word `title`.

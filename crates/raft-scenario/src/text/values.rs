@@ -1,11 +1,13 @@
 //! Parses single tokens: times, ranges, shares, numbers, names, links and keys.
 
+use super::choice::LONGEST_LIST;
 use super::cursor::{Cursor, Token};
 use super::plain::similar;
 use super::quantity::{quantity, split_unit, whole, within};
 use super::spelling::{Limit, Name};
 use super::units::{RATES, SHARES, TIMES};
 use crate::limits;
+use crate::nearest::nearest;
 use crate::{Delay, LEADER, Link, ParseError, Ppm, Rate};
 use raft_core::{Duration, NodeId, Span};
 use raft_trace::{ClientId, Endpoint, MessageId};
@@ -208,12 +210,10 @@ impl Participants {
 
     /// `a server (S1 to S5)`, for errors.
     fn a_server(self, token: Token<'_>) -> String {
-        match token.names {
+        match &token.names[..token.names.len().min(self.servers as usize)] {
             [] => format!("a server {}", names('S', self.servers)),
-            own => format!(
-                "a server ({})",
-                own[..own.len().min(self.servers as usize)].join(", ")
-            ),
+            own @ [first, .., last] if own.len() > LONGEST_LIST => format!("a server ({first} to {last})"),
+            own => format!("a server ({})", own.join(", ")),
         }
     }
 
@@ -221,11 +221,14 @@ impl Participants {
         if let Some(id) = named_server(token).filter(|id| id.0 <= self.servers) {
             return Ok(id);
         }
-        find(token, 'S', self.servers).map(NodeId).map_err(|nearest| {
-            let expected = self.a_server(token);
+        find(token, 'S', self.servers).map(NodeId).map_err(|numbered| {
+            let own: Vec<&str> = token.names.iter().map(String::as_str).collect();
+            // `node4` is no typo of `node3`.
+            let is_numbered = token.text.ends_with(|c: char| c.is_ascii_digit());
+            let named = nearest(token.text, &own).filter(|_| !is_numbered && token.text.chars().count() > 2);
             ParseError {
-                nearest,
-                ..token.unexpected(expected)
+                nearest: numbered.or(named.map(str::to_owned)),
+                ..token.unexpected(self.a_server(token))
             }
         })
     }

@@ -61,6 +61,7 @@ pub(super) fn carried_out(commands: &[Command]) -> String {
         Command::Timeout(_)
         | Command::Transfer(..)
         | Command::Change { .. }
+        | Command::Isolate(_)
         | Command::Plan(_)
         | Command::Procedure(_)
         | Command::Cancel(_)

@@ -3,8 +3,8 @@
 use super::player::{Player, TICK};
 use super::report::{Played, Report};
 use raft_core::{Duration, NodeId, Note};
-use raft_scenario::{Absence, Advice, Command, Fault, Headline, LEADER, Link, Objection, Steering, ToldStep};
-use raft_sim::{NoEffect, Transit};
+use raft_scenario::{Absence, Advice, Command, Fault, Headline, LEADER, Objection, Steering, ToldStep};
+use raft_sim::{NoEffect, Transit, isolation};
 use raft_trace::{Endpoint, Event, Handling, Plan};
 
 impl Player {
@@ -21,40 +21,11 @@ impl Player {
     /// An earlier partition stays, and clients reach whom they reached before.
     pub(super) fn isolate(&mut self, named: &[NodeId]) -> Played {
         let ids = self.servers_where(&|id| named.contains(&id));
-        let others = self.servers_where(&|id| !named.contains(&id));
-        let isolated: Vec<Endpoint> = ids.iter().map(|id| Endpoint::Server(*id)).collect();
-        let rest: Vec<Endpoint> = others.iter().map(|id| Endpoint::Server(*id)).collect();
-        let mut commands = Vec::new();
-        for &a in &isolated {
-            for &b in &rest {
-                for (from, to) in [(a, b), (b, a)] {
-                    if self.topology.passes(from, to) {
-                        commands.push(Command::Cut(Link { from, to }));
-                    }
-                }
-            }
-        }
+        let state = self.run.state();
+        let passes = |from, to| self.topology.passes(from, to);
+        let commands = isolation(named, state.servers.len() as u32, &state.groups, &passes);
         if commands.is_empty() {
             return Err(Report::refused(Objection::AlreadyIsolated(ids)));
-        }
-        // A partition is easier to see than its cuts. It says the same if its groups have all servers and no client.
-        let mut groups = self.run.state().groups.to_vec();
-        if groups.is_empty() {
-            groups.push([&isolated[..], &rest].concat());
-        }
-        let grouped = groups.concat();
-        let are_together = groups
-            .iter()
-            .any(|group| isolated.iter().all(|id| group.contains(id)));
-        if are_together
-            && grouped.len() == ids.len() + rest.len()
-            && rest.iter().all(|id| grouped.contains(id))
-        {
-            for group in &mut groups {
-                group.retain(|id| !isolated.contains(id));
-            }
-            groups.insert(0, isolated);
-            commands = vec![Command::Partition(groups)];
         }
         self.give(&commands)?;
         Ok(Report::done(Headline::Isolated(ids)))

@@ -118,6 +118,7 @@ pub fn command(it: &impl Object, scenario: &Scenario) -> Option<Command> {
         "partition" => Command::Partition(it.get("groups").list(&|group| group.list(&endpoint))?),
         "retry" => Command::Retry(client(it)?, server(it, "via")),
         "steer" => scenario.parse_command(&it.text("line")?).ok()?,
+        "isolate" => Command::Isolate(servers(it)?),
         "heal" => Command::Heal,
         "cut" => Command::Cut(link(it)?),
         "mend" => Command::Mend(link(it)?),

@@ -18,6 +18,7 @@ pub use timeline::{IsolationSpan, LeaseSpan, OutageSpan, TermSpan, TimerSpan};
 pub use timer::TimerFrame;
 pub use two_phase::{BallotFrame, PreparedFrame, TwoPhaseFrame};
 
+use super::line_warning::CorrectionFrame;
 use super::scenario::SettingFrame;
 use raft_core::{Index, Role, Term};
 use raft_trace::{MessageId, OpId, Operation, PacketKind, Property, Protocol, Seq};
@@ -550,6 +551,10 @@ pub struct ParseErrorFrame {
     pub expected: String,
     /// The known word that resembles the text most.
     pub nearest: Option<String>,
+    /// What the author probably meant to write.
+    pub correction: Option<CorrectionFrame>,
+    /// The page of the manual that lists what can stand here: `SCENARIO.md#steps`.
+    pub manual: Option<&'static str>,
     /// The message without the line and column.
     pub reason: String,
     /// All of this as one sentence.

@@ -379,6 +379,8 @@ impl From<&ParseError> for ParseErrorFrame {
             found: error.found.clone(),
             expected: error.expected.clone(),
             nearest: error.nearest.clone(),
+            correction: error.correction.as_deref().map(Into::into),
+            manual: error.manual,
             reason: error.reason(),
             message: error.to_string(),
         }

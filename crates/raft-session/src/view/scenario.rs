@@ -173,6 +173,10 @@ pub enum CommandFrame {
         #[cfg_attr(test, ts(type = "readonly (readonly string[])[]"))]
         groups: Vec<Vec<String>>,
     },
+    Isolate {
+        #[cfg_attr(test, ts(type = "readonly string[]"))]
+        servers: Vec<String>,
+    },
     Heal,
     Cut {
         from: String,
@@ -286,6 +290,9 @@ impl From<&Command> for CommandFrame {
                     groups: groups.iter().map(names).collect(),
                 }
             }
+            Command::Isolate(ids) => Self::Isolate {
+                servers: servers(ids),
+            },
             Command::Heal => Self::Heal,
             Command::Cut(link) => Self::Cut {
                 from: name(link.from),

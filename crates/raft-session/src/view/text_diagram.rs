@@ -6,6 +6,7 @@ use super::server_faults::ServerFault;
 use super::time_text::ms;
 use super::{labels, orders};
 use raft_core::{Body, NodeId, Note, Role, Timer};
+use raft_scenario::Scenario;
 use raft_trace::{
     ClientId, ClientState, ClusterState, Endpoint, Event, InFlight, LostBecause, MessageId, Outcome, Packet,
     PacketKind, Reply, Seq, ServerState, TraceEvent, WorldTime,
@@ -33,6 +34,8 @@ const LEGEND: &str = "┃ leader  │ follower, or waiting client  ╎ candidate
 pub struct TextDiagram {
     from: WorldTime,
     to: WorldTime,
+    /// It has the author's names for the servers.
+    scenario: Scenario,
     cluster: ClusterState,
     /// For each server, the event that delivered its last heartbeat.
     last_heartbeat: Vec<Option<Seq>>,
@@ -62,6 +65,7 @@ impl TextDiagram {
         TextDiagram {
             from,
             to,
+            scenario: Scenario::default(),
             cluster: ClusterState::default(),
             last_heartbeat: Vec::new(),
             heartbeat_replies: Vec::new(),
@@ -71,6 +75,13 @@ impl TextDiagram {
             text: String::new(),
             lines: 0,
         }
+    }
+
+    /// The same diagram, in which the servers have the names that this scenario gives them.
+    #[must_use]
+    pub fn with_names_of(self, scenario: &Scenario) -> TextDiagram {
+        let scenario = scenario.world();
+        TextDiagram { scenario, ..self }
     }
 
     /// Adds the next event of the run.
@@ -100,8 +111,10 @@ impl TextDiagram {
             }
             (Event::Lost { because, .. }, Some(message)) => self.arrow(event.at, &message, Some(*because)),
             (other, _) => match self.describe(other, role_before) {
-                Some((Some(endpoint), text)) => self.dot(event.at, endpoint, &text),
-                Some((None, text)) => self.caption(event.at, &text),
+                // A client's lines have only keys and values, which may look like servers.
+                Some((Some(client @ Endpoint::Client(_)), text)) => self.dot(event.at, client, &text),
+                Some((Some(server), text)) => self.dot(event.at, server, &self.scenario.with_names(&text)),
+                Some((None, text)) => self.caption(event.at, &self.scenario.with_names(&text)),
                 None => {}
             },
         }
@@ -320,9 +333,18 @@ impl TextDiagram {
         if let Some(reason) = self.refusals.take(message.id) {
             _ = write!(text, ", {reason}");
         }
+        if !matches!(
+            &message.packet,
+            Packet::Response {
+                reply: Reply::Done { .. },
+                ..
+            }
+        ) {
+            text = self.scenario.with_names(&text);
+        }
         if !self.has_lanes() {
             let (from, to) = link(message);
-            text = format!("{from}->{to} {text}");
+            text = format!("{}->{} {text}", self.name_of(from), self.name_of(to));
         }
         match lost {
             None => {
@@ -419,17 +441,22 @@ impl TextDiagram {
         if self.lines == 0 {
             _ = writeln!(self.text, "{:>TIME$}  {LEGEND}", "");
         }
-        let mut names = vec![' '; self.lanes().len()];
+        let mut names = String::new();
         for endpoint in self.endpoints() {
-            let centre = self.centre(endpoint);
-            for (place, c) in endpoint.to_string().chars().enumerate() {
-                names[centre + place] = c;
-            }
+            let name = shortened(self.name_of(endpoint), self.pitch() - 1);
+            _ = write!(
+                names,
+                "{name}{}",
+                " ".repeat(self.pitch().saturating_sub(columns(&name)))
+            );
         }
-        let names: String = names.into_iter().collect();
         let heading = format!("{:>TIME$}  {names}", "ms");
         self.text.push_str(heading.trim_end());
         self.text.push('\n');
+    }
+
+    fn name_of(&self, endpoint: Endpoint) -> String {
+        self.scenario.with_names(&endpoint.to_string())
     }
 
     /// The lanes without any event.
@@ -463,7 +490,8 @@ impl TextDiagram {
     /// The distance between two lanes.
     fn pitch(&self) -> usize {
         let lanes = self.cluster.servers.len() + self.cluster.clients.len();
-        ((WIDTH - TIME - TEXT - 4) / lanes.max(1)).clamp(3, 8)
+        let longest_name = self.scenario.names.iter().map(|name| columns(name)).max();
+        ((WIDTH - TIME - TEXT - 4) / lanes.max(1)).clamp(3, longest_name.unwrap_or(0).max(7) + 1)
     }
 
     fn centre(&self, endpoint: Endpoint) -> usize {
@@ -473,6 +501,28 @@ impl TextDiagram {
         };
         place * self.pitch()
     }
+}
+
+/// How wide a terminal draws a name. Chinese, Japanese and Korean letters take two columns, and combining accents none.
+fn columns(name: &str) -> usize {
+    let width = |c| match c {
+        '\u{300}'..='\u{36f}' => 0,
+        '\u{2e80}'..='\u{d7af}' => 2,
+        _ => 1,
+    };
+    name.chars().map(width).sum()
+}
+
+/// Leaves out the middle of a name that is too wide, because names such as `server-1` differ at their ends.
+fn shortened(mut name: String, most: usize) -> String {
+    if columns(&name) <= most {
+        return name;
+    }
+    let end = format!("…{}", name.pop().unwrap_or_default());
+    while !name.is_empty() && columns(&name) + columns(&end) > most {
+        name.pop();
+    }
+    name + &end
 }
 
 fn link(message: &InFlight) -> (Endpoint, Endpoint) {

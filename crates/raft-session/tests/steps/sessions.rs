@@ -46,8 +46,7 @@ fn a_setting_at_the_start_resolves_the_steps_anew() {
 #[test]
 fn warnings_name_the_lines_of_steps() {
     let text = "servers A B C\nleader A\ntry heal\nhold PreVote A->B\nexpect leader B\ncrash B\nelect B\nexpect leader C";
-    let (scenario, lines) = Scenario::parse_located(text, |_| unreachable!()).unwrap();
-    let warnings = warnings_of(scenario, lines);
+    let warnings = warnings_of(Scenario::parse(text).unwrap(), raft_scenario::Outline::of(text));
     assert_eq!(
         warnings.iter().map(|warning| warning.line).collect::<Vec<_>>(),
         [4, 5, 7]

@@ -94,7 +94,7 @@ fn heirs(quorum: &Quorum, leader: NodeId) -> impl Iterator<Item = NodeId> {
 fn repairs(trouble: &Trouble, quorum: &Quorum, usual: &Settings) -> Vec<Vec<Command>> {
     let faults = trouble.cause.lines().filter(|line| line.kind == LineKind::Fault);
     let undone = faults.filter_map(|line| match line.resolved() {
-        Command::Partition(_) | Command::Cut(_) => Some(Command::Heal),
+        Command::Partition(_) | Command::Isolate(_) | Command::Cut(_) => Some(Command::Heal),
         Command::Set(setting) => usual_value(&setting, usual).map(Command::Set),
         _ => None,
     });

@@ -1,0 +1,215 @@
+//! An error offers the line that its author meant, or none.
+
+use raft_scenario::{Outline, Scenario};
+
+const HEAD: &str = "servers A B C\nleader A\n";
+
+/// What was typed below the header, and its last statement after the correction. `none`: the meaning is not plain.
+const OFFERS: &str = "\
+A crashes ==> crash A
+A and B crash. ==> crash A B
+The leader goes down ==> crash leader
+B times out ==> timeout B
+crash A; A comes back ==> restart A
+pause A; A comes back ==> resume A
+isolate A; A comes back ==> none
+A becomes leader ==> leader A
+B wins the election ==> elect B
+B votes for A ==> elect A by B
+client writes x=1 ==> put x=1
+C2 reads x ==> C2 get x
+A sends x=1 to B ==> put x=1 via A to B
+put x=1 to C; A sends x=1 to B ==> replicate via A to B
+B put x=1 ==> put x=1 via B
+A -> B: AppendEntries ==> replicate via A to B
+replicate A->B ==> replicate via A to B
+A -> B: RequestVote ==> timeout A to B
+disconnect A ==> isolate A
+disconnect A from B ==> cut A<->B
+crash the leader ==> crash leader
+transfer leadership to B ==> transfer B
+expect x=1 ==> expect state x=1
+expect B is follower ==> expect role follower on B
+expect A is the leader ==> expect leader A
+leeder A ==> leader A
+get a b ==> none
+stop the leader ==> crash leader
+try leeder B untill RequestVote ==> try leader B until RequestVote
+kill B ==> crash B
+sleep 2s ==> wait 2s
+wait 2 seconds. ==> wait 2 seconds
+put x=1, y=2 ==> put y=2
+say Hello there ==> say \"Hello there\"
+failovr ==> none
+send x to B ==> none
+reconnect A ==> none
+delete B ==> remove B
+A does something ==> none
+crash everything ==> none
+crash D ==> none";
+
+#[test]
+fn an_error_offers_the_whole_line() {
+    for row in OFFERS.lines() {
+        let (typed, meant) = row.split_once(" ==> ").unwrap();
+        let text = format!("{HEAD}{typed}");
+        let error = Scenario::parse(&text).expect_err(typed);
+        let Some(correction) = &error.correction else {
+            assert_eq!((meant, &error.nearest), ("none", &None), "{typed}: {error}");
+            continue;
+        };
+        let corrected = correction.applied_to(&text);
+        assert!(Scenario::parse(&corrected).is_ok(), "{corrected}");
+        assert_eq!(
+            corrected.rsplit(['\n', ';']).next().unwrap().trim(),
+            meant,
+            "{typed}"
+        );
+    }
+}
+
+#[test]
+fn a_correction_fits_the_rest_of_the_text() {
+    for (typed, meant) in [
+        (
+            "1. leader A # first\n2. crash B",
+            "servers A B C\n1. leader A # first\n2. crash B",
+        ),
+        (
+            "raft 1\ntitle T\n@1s cut A->D",
+            "raft 1\ntitle T\nservers A B C D\n@1s cut A->D",
+        ),
+        ("servers 4\nleader B", "servers A B C D\nleader B"),
+        (
+            "leader Oslo\ncrash Rome",
+            "servers Oslo Rome A\nleader Oslo\ncrash Rome",
+        ),
+        (
+            "servers A B C\nleader A\nadd D",
+            "servers A B C D\nvoters 3\nleader A\nadd D",
+        ),
+        (
+            "servers 3\nleader S1\nadd S4",
+            "servers 4\nvoters 3\nleader S1\nadd S4",
+        ),
+        ("leader A\nadd D", "servers A B C D\nvoters 3\nleader A\nadd D"),
+        ("servers 1 2 3", "servers 3"),
+        ("servers Node A, Node B", "servers Node-A, Node-B"),
+        ("servers A B C.\ncrash C", "servers A B C\ncrash C"),
+        (
+            "servrs A B C\nleader A\ncrash B",
+            "servers A B C\nleader A\ncrash B",
+        ),
+        ("servers Alice Bob\ncrash Alcie", "servers Alice Bob\ncrash Alice"),
+        ("S1 crashes", "crash S1"),
+        (
+            "say \"😀\"; - **S1 crashes** // 好",
+            "say \"😀\"; - **crash S1** // 好",
+        ),
+        ("@1s  S1 crashes", "@1s  crash S1"),
+    ] {
+        let errors = Outline::of(typed).errors;
+        let [error] = &errors[..] else {
+            panic!("{typed}: {errors:?}")
+        };
+        let corrected = error
+            .correction
+            .as_ref()
+            .map(|correction| correction.applied_to(typed));
+        assert_eq!(corrected.as_deref(), Some(meant), "{error}");
+        assert!(Scenario::parse(meant).is_ok(), "{meant}");
+    }
+}
+
+#[test]
+fn one_vote_elects_nobody_among_five() {
+    let error = Scenario::parse("leader S1\nS2 votes for S3").unwrap_err();
+    assert_eq!(
+        (error.correction, error.manual),
+        (None, Some("SCENARIO.md#steps"))
+    );
+}
+
+#[test]
+fn an_error_names_its_cause() {
+    for (typed, cause) in [
+        (
+            "wait 2 seconds.",
+            "found \".\", expected the end of the line, without a full stop",
+        ),
+        (
+            "servers 1 2 3",
+            "the number of servers, or names that begin with a letter",
+        ),
+        (
+            "put x=1, y=2",
+            "expected acknowledged-by, via, within, to, until or the end of the line",
+        ),
+    ] {
+        let error = Scenario::parse(typed).unwrap_err().to_string();
+        assert!(error.contains(cause), "{error}");
+    }
+}
+
+/// Where a list of words can follow, each with what makes any of those words a valid statement.
+const LISTS: [&str; 11] = [
+    "",
+    "@1s",
+    "set",
+    "vary",
+    "expect",
+    "expect violation",
+    "@1s drop",
+    "heal;",
+    "heal; put x=1 until",
+    "heal; C1",
+    "measure",
+];
+
+#[test]
+fn an_error_lists_at_most_ten_words_and_none_that_is_then_refused() {
+    let endings = [
+        "",
+        " S1",
+        " x",
+        " x=1",
+        " 1",
+        " 1s",
+        " 1%",
+        " \"a\"",
+        " S1 | S2",
+        " S1->S2",
+        " C1->S1",
+        " on",
+        " lease",
+        " follower",
+        " no-violation",
+        " loss 1%",
+    ];
+    for protocol in ["raft", "two-phase-commit"] {
+        for start in LISTS {
+            if protocol != "raft" && start.starts_with("heal") {
+                continue;
+            }
+            let text = |rest: &str| {
+                let measure = if start == "vary" { "measure throughput" } else { "" };
+                format!("raft 1;protocol {protocol};{measure}\n{start} {rest}")
+            };
+            let expected = Scenario::parse(&text("zzz")).unwrap_err().expected;
+            let (_, list) = expected.split_once(": ").expect(&expected);
+            let words: Vec<&str> = list
+                .trim_start_matches("for example ")
+                .split(", ")
+                .flat_map(|part| part.split(" or "))
+                .collect();
+            assert!(words.len() <= 10, "{expected}");
+            for word in words {
+                let is_valid = |ending: &&str| Scenario::parse(&text(&format!("{word}{ending}"))).is_ok();
+                assert!(endings.iter().any(is_valid), "{protocol}: {start} {word}");
+            }
+        }
+    }
+    let names: Vec<String> = (1..=20).map(|n| format!("n{n}")).collect();
+    let error = Scenario::parse(&format!("servers {};crash ?", names.join(" "))).unwrap_err();
+    assert_eq!(error.expected, "a server (n1 to n20)");
+}
