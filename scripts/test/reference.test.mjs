@@ -161,6 +161,7 @@ const keys = () => [
     [
       ['<kbd>Ctrl Space</kbd>', '<kbd>Ctrl Space</kbd>', 'Show completions'],
       ['<kbd>Ctrl Enter</kbd>', '<kbd>⌘ Enter</kbd>', 'Play to the cursor’s line'],
+      ['<kbd>Ctrl .</kbd>', '<kbd>⌘ .</kbd>', 'Write the correction that is offered nearest to the cursor'],
       ['<kbd>Shift Alt F</kbd>', '<kbd>⇧ ⌘ F</kbd>', 'Format the text'],
       ['<kbd>Esc</kbd>', '<kbd>Esc</kbd>', 'Leave the text'],
     ],

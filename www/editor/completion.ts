@@ -10,9 +10,11 @@ import {
 } from '@codemirror/autocomplete';
 import type { EditorState, Extension } from '@codemirror/state';
 import { type EditorView, hoverTooltip, keymap, showPanel, tooltips } from '@codemirror/view';
+import { outlineOfDoc } from './doc-outline.ts';
 import { fieldCompletions, fieldHelp, isFieldLine } from './field-lines.ts';
 import { completionsAt, helpAt, nextWords, type ScenarioContext, type WordHelp } from './grammar.ts';
-import { namesIn, withIds } from './step-words.ts';
+import { IS_MAC } from './line-help.ts';
+import { withIds } from './step-words.ts';
 
 /** Options with a higher boost come first. The library allows values from -99 to 99, which keeps up to 198 options in the tables' order. */
 const MAX_BOOST = 99;
@@ -28,7 +30,7 @@ const completionSource =
       explicit ||
       (word === '' ? isRequired && words.length > 0 : options.every(({ label }) => label !== word));
     if (!isWanted) return null;
-    const names = namesIn(state.doc.toString());
+    const { names } = outlineOfDoc(state.doc);
     const hasNextWord = (label: string) => !nextWords([...words, withIds(label, names)]).has(null);
     return {
       from,
@@ -108,7 +110,6 @@ const currentHelp = ({ state }: EditorView): Node[] =>
       },
   );
 
-const IS_MAC = /Mac|iP/.test(navigator.platform);
 const MOD = IS_MAC ? '⌘' : 'Ctrl+';
 const FORMAT = IS_MAC ? '⇧⌘F' : 'Shift+Alt+F';
 const KEYS = `Ctrl+Space: completions. ${MOD}Enter: play to this line. ${FORMAT}: format. Esc: leave.`;

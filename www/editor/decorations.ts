@@ -11,49 +11,37 @@ import {
   ViewPlugin,
   type ViewUpdate,
 } from '@codemirror/view';
-import { ALIASES } from '../generated/language.ts';
-import { COMMANDS, EXPERIMENT_WORDS, HEADERS, OPERATIONS } from '../scenario/language.ts';
+import { bodyOf } from '../engine/outline.ts';
+import type { Word } from '../generated/engine.ts';
+import { type CommandStatement, outlineOfDoc, timedCommands } from './doc-outline.ts';
 import { fieldParts } from './field-lines.ts';
-import { parseStatements, timeOf } from './merge-edits.ts';
-import { NAME, namesIn, STEP_HELP } from './step-words.ts';
 
-const WORDS = new Set([
-  ...[...HEADERS, ...EXPERIMENT_WORDS, ...OPERATIONS, ...COMMANDS].map(({ name }) => name),
-  ...['raft', 'expect'],
-  ...Object.keys(ALIASES),
-]);
+const CLASSES: Readonly<Record<Word['kind'], string | null>> = {
+  keyword: 'word',
+  time: 'at',
+  name: 'name',
+  number: 'number',
+  text: 'quoted',
+  comment: 'comment',
+  other: null,
+};
 
-/** The highlighted parts of a line, one group per class: comments, texts, times, names, numbers, and words of the language. */
-const PART =
-  /(#.*)|("(?:\\.|[^"\\])*"?|“[^”]*”|「[^」]*」|(?<=^\s*title\s)[^;#]+)|(@\S*)|(?<![\w.-])([SC]\d+(?:(?:<?->|\.\.)[SC]\d+)*)(?![\w.-])|(?<![\w.-])([+-]?\d[\w.%/]*)|((?<![\w.=-])[a-z][\w-]*)/g;
-/** Matches the text before the first word of a statement. Only there, `on` and `off` are commands. */
-const STATEMENT_START = /(^|;|@\S+)\s*$/;
-const CLASSES = ['comment', 'quoted', 'at', 'name', 'number'] as const;
-const PART_DECORATIONS = new Map(
-  [...CLASSES, 'word', 'field'].map((name) => [name, Decoration.mark({ class: `ed-${name}` })]),
-);
+type Part = [from: number, to: number, kind: string];
 
-/** The highlighted parts of a line, each with its class. */
-export function highlightedParts(
-  line: string,
-  names: readonly string[] = [],
-): [from: number, to: number, kind: string][] {
-  const ofField = fieldParts(line);
-  if (ofField) return ofField;
-  const found: [number, number, string][] = [];
-  const mayBeStep = !/^\s*(@|(expect|set|vary|begin)\b)/.test(line);
-  for (const match of line.matchAll(PART)) {
-    const isWord =
-      (WORDS.has(match[0]) || (mayBeStep && Object.hasOwn(STEP_HELP, match[0]))) &&
-      !(/^(on|off)$/.test(match[0]) && !STATEMENT_START.test(line.slice(0, match.index)));
-    const kind = CLASSES.find((_, n) => match[n + 1] !== undefined) ?? (isWord ? 'word' : null);
-    if (kind !== null) found.push([match.index, match.index + match[0].length, kind]);
+/** The highlighted parts of the lines between two offsets, each with its class. */
+export function highlightedParts(doc: Text, start = 0, end = doc.length): Part[] {
+  const { statements, comments } = outlineOfDoc(doc);
+  const isShown = ({ from, to }: Pick<Word, 'from' | 'to'>) => from <= end && start <= to;
+  const parts: Part[] = [];
+  for (const { from, to, kind } of statements.filter(isShown).flatMap(({ words }) => words))
+    if (CLASSES[kind]) parts.push([from, to, CLASSES[kind]]);
+  for (const comment of comments.filter(isShown)) {
+    const line = doc.lineAt(comment.from);
+    const ofField = fieldParts(line.text);
+    if (!ofField) parts.push([comment.from, comment.to, 'comment']);
+    for (const [from, to, kind] of ofField ?? []) parts.push([line.from + from, line.from + to, kind]);
   }
-  for (const { 0: name, index } of line.matchAll(NAME)) {
-    const isFree = !found.some(([from, to]) => from <= index && index < to);
-    if (isFree && names.includes(name)) found.push([index, index + name.length, 'name']);
-  }
-  return found.sort(([a], [b]) => a - b);
+  return parts.sort(([a], [b]) => a - b);
 }
 
 /** Highlights the visible lines. */
@@ -75,18 +63,18 @@ const hangingIndent = (characters: number): Decoration =>
   Decoration.line({ attributes: { style: `--hang: ${Math.min(characters, MAX_INDENT)}ch` } });
 const MAX_INDENT = 12;
 
-function highlightVisible({ visibleRanges, state: { doc } }: EditorView): DecorationSet {
+function highlightVisible({ viewport, state: { doc } }: EditorView): DecorationSet {
   const found: Range<Decoration>[] = [];
-  const names = namesIn(doc.toString());
-  for (const { from, to } of visibleRanges)
-    for (let line = doc.lineAt(from); ; line = doc.line(line.number + 1)) {
-      const hang = /^(?:@\S+\s+|#\|? +)/.exec(line.text)?.[0].length ?? 0;
-      if (hang > 0) found.push(hangingIndent(hang).range(line.from));
-      for (const [start, end, kind] of highlightedParts(line.text, names))
-        found.push((PART_DECORATIONS.get(kind) as Decoration).range(line.from + start, line.from + end));
-      if (line.to >= to || line.number === doc.lines) break;
-    }
-  return Decoration.set(found);
+  for (const [from, to, kind] of highlightedParts(doc, viewport.from, viewport.to))
+    found.push(Decoration.mark({ class: `ed-${kind}` }).range(from, to));
+  const { statements, comments } = outlineOfDoc(doc);
+  const hang = (from: number, length: number) => {
+    if (length > 0 && viewport.from <= from && from <= viewport.to && doc.lineAt(from).from === from)
+      found.push(hangingIndent(length).range(from));
+  };
+  for (const one of statements) if (one.kind === 'command') hang(one.from, bodyOf(one).from - one.from);
+  for (const { from, to } of comments) hang(from, /^#\|? +/.exec(doc.sliceString(from, to))?.[0].length ?? 0);
+  return Decoration.set(found, true);
 }
 
 /** Sets the errors, as ranges of the text. An empty range marks the whole line. */
@@ -132,29 +120,6 @@ const highlightedLines = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-/** The time of a command and its offset in the text. */
-interface TimedCommand {
-  readonly atUs: number;
-  readonly from: number;
-}
-
-let cached: { readonly doc: Text | null; readonly commands: readonly TimedCommand[] } = {
-  doc: null,
-  commands: [],
-};
-
-/** All commands with a time. The result for the latest text is kept, because every frame asks for it. */
-export function timedCommands(doc: Text): readonly TimedCommand[] {
-  if (cached.doc !== doc) cached = { doc, commands: parseTimedCommands(doc.toString()) };
-  return cached.commands;
-}
-
-const parseTimedCommands = (text: string): TimedCommand[] =>
-  parseStatements(text).flatMap((statement) => {
-    const atUs = timeOf(statement.text);
-    return atUs === null ? [] : [{ atUs, from: statement.from }];
-  });
-
 /** The time of the playhead, and the start of the line with the last command that it has passed. */
 interface PlayheadPosition {
   readonly atUs: number;
@@ -169,7 +134,7 @@ const playhead = StateField.define<PlayheadPosition>({
     const atUs = moved?.value ?? old.atUs;
     const last = timedCommands(doc)
       .filter((command) => command.atUs <= atUs)
-      .reduce<TimedCommand | null>(
+      .reduce<CommandStatement | null>(
         (latest, one) => (latest !== null && latest.atUs > one.atUs ? latest : one),
         null,
       );
@@ -180,14 +145,6 @@ const playhead = StateField.define<PlayheadPosition>({
       last === null ? Decoration.none : Decoration.set([lastLine.range(last)]),
     ),
 });
-
-/** The time of the command or expectation in a line. A line without a time has the time of the command before it. */
-export function timeAt(doc: Text, number: number): number {
-  const [own] = parseStatements(doc.line(number).text.replace(/^\s*expect\b.*\bat\s+(?=\S+\s*(#|$))/, '@'));
-  const at = own ? timeOf(own.text) : null;
-  const before = timedCommands(doc).filter(({ from }) => from < doc.line(number).from);
-  return at ?? before[before.length - 1]?.atUs ?? 0;
-}
 
 class CommandMarker extends GutterMarker {
   override elementClass: string;
@@ -206,13 +163,18 @@ const PASSED = new CommandMarker('ed-passed');
 const LAST = new CommandMarker('ed-passed ed-last');
 const COMING = new CommandMarker('ed-coming');
 
+function firstCommandIn(doc: Text, lineStart: number): CommandStatement | undefined {
+  const { number } = doc.lineAt(lineStart);
+  return timedCommands(doc).find(({ line }) => line === number);
+}
+
 /** Shows next to each command whether the playhead has passed it. A click moves the playhead there. */
 const playheadGutter = (goTo: (atUs: number) => void): Extension => [
   playhead,
   gutter({
     class: 'ed-passing',
     lineMarker(view, { from }) {
-      const [command] = parseTimedCommands(view.state.doc.lineAt(from).text);
+      const command = firstCommandIn(view.state.doc, from);
       const { atUs, last } = view.state.field(playhead);
       if (command === undefined) return null;
       return command.atUs > atUs ? COMING : from === last ? LAST : PASSED;
@@ -220,7 +182,7 @@ const playheadGutter = (goTo: (atUs: number) => void): Extension => [
     lineMarkerChange: ({ startState, state }) => startState.field(playhead) !== state.field(playhead),
     domEventHandlers: {
       mousedown(view, { from }) {
-        const [command] = parseTimedCommands(view.state.doc.lineAt(from).text);
+        const command = firstCommandIn(view.state.doc, from);
         if (command) goTo(command.atUs);
         return command !== undefined;
       },

@@ -7,16 +7,22 @@
 import { history, historyKeymap, standardKeymap } from '@codemirror/commands';
 import { Annotation, EditorState, type Extension, type StateEffect, Transaction } from '@codemirror/state';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
+import { finishInSlices } from '../export/time-slices.ts';
+import type { LineWarning } from '../generated/engine.ts';
+import { warningsOf } from '../state/figure/warnings.ts';
 import { changesOf, FORMAT_KEY, formatted, markErrors, replaceTypedSelection } from './commands.ts';
 import { completion } from './completion.ts';
-import { decorations, highlightLines, setPlayhead, timeAt, timedCommands } from './decorations.ts';
+import { decorations, highlightLines, setPlayhead } from './decorations.ts';
 import { diffLines, mergeLines } from './diff.ts';
+import { outlineOfDoc, timeAt, timedCommands } from './doc-outline.ts';
 import css from './editor.css?inline';
 import { fieldErrors } from './field-errors.ts';
 import { isFieldLine } from './field-lines.ts';
+import { lineResults, showLineResults } from './line-results.ts';
 import { mergeEdits } from './merge-edits.ts';
 import type { EditorModel } from './model.ts';
-import { setResults, stepResults, stepsByLine } from './step-results.ts';
+import { addWarnings, errorResults } from './problems.ts';
+import { stepResults, stepsByLine } from './step-results.ts';
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(css);
@@ -33,6 +39,7 @@ class EditorSession {
   #shown = '';
   /** The number of commands that the playhead has passed. */
   #passed = -1;
+  #warningSearch = new AbortController();
   /** Keeps the cursor visible when an element below the text makes the editor smaller. */
   readonly #resizing = new ResizeObserver(() => {
     const view = this.#view;
@@ -51,6 +58,7 @@ class EditorSession {
 
   close(): void {
     this.#resizing.disconnect();
+    this.#warningSearch.abort();
     this.#state = this.#view?.state ?? null;
     this.#view?.destroy();
     this.#view = null;
@@ -71,10 +79,36 @@ class EditorSession {
       model.currentText !== last?.currentText ||
       model.draft !== last?.draft;
     if (changed) this.#rewrite(view, model);
-    if (changed && model.draft === null) view.dispatch({ effects: setResults.of(model.scenario) });
-    if (changed || model.errors !== last?.errors)
-      view.dispatch({ effects: markErrors(view.state, model.errors) });
+    if (changed || model.errors !== last?.errors) this.#showResults(view, model);
     this.#movePlayhead(view, model.atUs, changed);
+  }
+
+  /** Shows the errors of a text that does not run, and the results and warnings of one that does. */
+  #showResults(view: EditorView, { draft, errors: refused, scenario }: EditorModel): void {
+    this.#warningSearch.abort();
+    const { doc } = view.state;
+    const [text, outline] = [doc.toString(), outlineOfDoc(doc)];
+    if (draft !== null || outline.errors.length > 0) {
+      // The page's errors may be about the text before the last key. Only one that no line is to blame for stays.
+      const errors = refused[0]?.expected ? outline.errors : refused;
+      const results = errors.length > 0 ? errorResults(text, errors) : new Map();
+      view.dispatch({ effects: [markErrors(view.state, errors), ...showLineResults(doc, results, true)] });
+      return;
+    }
+    const show = (warnings: readonly LineWarning[]) => {
+      const results = new Map([...stepResults(outline, scenario), ...errorResults(text, [])]);
+      addWarnings(results, warnings);
+      view.dispatch({ effects: [markErrors(view.state, []), ...showLineResults(doc, results, false)] });
+    };
+    show(outline.warnings);
+    // A second run of a reader's program could take as long as the first.
+    if (scenario.program !== null) return;
+    this.#warningSearch = new AbortController();
+    const { signal } = this.#warningSearch;
+    finishInSlices(warningsOf(text), signal).then(
+      (warnings) => signal.aborted || view.state.doc !== doc || show(warnings),
+      (thrown) => signal.aborted || reportError(thrown),
+    );
   }
 
   /** Shows the running scenario. If the reader is typing, only the changes since the last call are merged into the typed text. */
@@ -116,7 +150,7 @@ class EditorSession {
         ...standardKeymap,
       ]),
       decorations(goTo),
-      stepResults,
+      lineResults,
       EditorView.domEventHandlers({ beforeinput: replaceTypedSelection }),
       EditorView.updateListener.of(({ docChanged, transactions, state }) => {
         if (docChanged && !transactions.some((one) => one.annotation(fromPage)))
@@ -129,7 +163,7 @@ class EditorSession {
   #playTo({ state: { doc, selection } }: EditorView): boolean {
     const { draft, scenario, dispatch } = this.#model as EditorModel;
     const { number } = doc.lineAt(selection.main.head);
-    const step = stepsByLine(doc, scenario).get(number)?.at(-1);
+    const step = stepsByLine(outlineOfDoc(doc), scenario).get(number)?.at(-1);
     const [text, atUs] = [doc.toString(), step ? (step.result?.toUs ?? scenario.endUs) : timeAt(doc, number)];
     if (atUs === 0 || draft !== null) dispatch({ type: 'scenarioApplied', text, typed: atUs > 0 });
     if (atUs > 0) dispatch({ type: 'scrubbed', atUs });

@@ -1,9 +1,10 @@
 // Highlights, completes and explains the `#| field: value` lines of a figure. The names and values come from the table in scene/fields.ts.
 
 import { isPictureName, layersOf, PICTURE_NAMES, wordsOf } from '../diagrams/show.ts';
+import { outlineOf } from '../engine/outline.ts';
 import { FIELD_HELP } from '../generated/field-help.ts';
 import { SETTINGS } from '../scenario/language.ts';
-import { likelyNames, type ServerNames, serverId } from '../scenario/server-names.ts';
+import { type ServerNames, serverId } from '../scenario/server-names.ts';
 import { systemPresets } from '../scenario/system-presets.ts';
 import { fieldLineOf } from '../scene/field-entries.ts';
 import { FIELDS, type Field } from '../scene/fields.ts';
@@ -100,7 +101,7 @@ export function fieldCompletions(
   }
   const field = fieldLineOf(typed)?.field;
   if (!field || value === afterName) return null;
-  const names = likelyNames(text);
+  const { names } = outlineOf(text);
   if (LIST_FIELDS.includes(field.name)) return commandCompletions(typed, value, context, names);
   const from = Math.max(value, typed.search(/[^\s,，、;；]*$/));
   const earlier = wordsOf(typed.slice(value, from));
@@ -167,7 +168,9 @@ function commandCompletions(
 ): FieldCompletions | null {
   const commands = /^[^"]*(?:: |：)(.*)$/.exec(typed.slice(value))?.[1];
   if (commands === undefined) return null;
-  const system = /(?:^|;)\s*preset\s+(\S*)$/.exec(commands)?.[1];
+  const open = outlineOf(commands).statements.find(({ limit }) => limit === commands.length);
+  const last = commands.slice(open?.from ?? commands.length);
+  const system = /^preset\s+(\S*)$/.exec(last)?.[1];
   if (system !== undefined) {
     const options = systemPresets().map(({ id, name, summary }) => ({
       label: id,
@@ -177,7 +180,7 @@ function commandCompletions(
     return { from: typed.length - system.length, options, isRequired: true };
   }
   const header = names.length > 0 ? `servers ${names.join(' ')}\n` : '';
-  const scenario = `${header}@0ms ${commands.replaceAll(';', '; @0ms ')}`;
+  const scenario = `${header}@0ms ${last}`;
   const found = completionsAt(scenario, scenario.length, context);
   if (found === null) return null;
   const options = found.words.length === 1 ? [...found.options, PRESET, RESEED] : found.options;

@@ -3,8 +3,9 @@
 // parser decides what is correct. This grammar may accept too much, but a test checks that it accepts every shipped scenario.
 
 import { valueText } from '../engine/engine.ts';
+import { outlineOf, partOf } from '../engine/outline.ts';
 import { propertiesOf } from '../explain/properties.ts';
-import { KINDS, type Protocol } from '../generated/engine.ts';
+import { KINDS, type Protocol, type Statement } from '../generated/engine.ts';
 import { FAULTS } from '../generated/faults.ts';
 import { ALIASES, MEASURES, PROPERTIES } from '../generated/language.ts';
 import { RULES } from '../generated/rules.ts';
@@ -18,8 +19,7 @@ import {
   SETTINGS,
 } from '../scenario/language.ts';
 import { isAvailable, kindsOf } from '../scenario/vocabulary.ts';
-import { parseStatements, TIME } from './merge-edits.ts';
-import { namesIn, STEP_HELP, withIds } from './step-words.ts';
+import { STEP_HELP, withIds } from './step-words.ts';
 
 /** A word with its explanation. */
 export interface WordHelp {
@@ -61,7 +61,7 @@ const GRAMMAR: Readonly<Record<string, string>> = {
   line: 'raft 1 | <header> | <experiment> | set <setting> | (off|on) <rule> | AT <command> | expect <expected> [at TIME] | [try] <step>',
   step: `(elect|leader) SERVER [(by <participants> | <until>)+] | (timeout SERVER+ | continue | <sending>) [<clause>+]
     | replicate [(<clause> | via SERVER | through NUMBER)+] | [CLIENT] (<operation> | retry) [(<clause> | via SERVER | within TIME)+]
-    | wait TIME | isolate SERVER+ | start | <command>`,
+    | wait TIME | start | <command>`,
   sending: `(add|learner|remove|voters) SERVER+ [via SERVER] | (join|retire) SERVER | transfer (LINK | [SERVER] to SERVER)
     | deliver (MESSAGE | <kind> LINK+)`,
   clause: 'to <participants> | <until>',
@@ -81,12 +81,12 @@ const GRAMMAR: Readonly<Record<string, string>> = {
     return `${name} ${targets} (${words.join('|')}) ${rare}`;
   }).join('|'),
   rule: RULES.map(([name]) => name).join('|'),
-  command: `(${FAULTS.map(([name]) => name).join('|')}|recover|timeout|snapshot) SERVER+ | stall SERVER+ TIME
+  command: `(${FAULTS.map(([name]) => name).join('|')}|recover|isolate|timeout|snapshot) SERVER+ | stall SERVER+ TIME
     | clock-jump SERVER+ JUMP | transfer LINK | (cut|mend) LINK+
     | (add|learner|remove|${Object.keys(ALIASES).join('|')}) SERVER [via SERVER]
     | [cancel] ((join|retire) SERVER | failover)
     | voters SERVER+ [via SERVER] | partition <group> (BAR <group>)+ | heal
-    | (drop|hold|deliver|duplicate) (MESSAGE | <kind> LINK+) | (servers|clients) NUMBER | load CLIENT+ (stop | <load>) | CLIENT <operation> <how>
+    | (drop|hold|deliver|duplicate) (MESSAGE | <kind> LINK+) | (servers|clients) NUMBER | load CLIENT+ (stop | <load>) | [CLIENT] <operation> <how>
     | set <setting> | (off|on) <rule> | say QUOTED [about <subject>+] [while <expected>]
     | note [SERVER | CLIENT | LINK | ENTRIES | entry INDEXES] QUOTED | end`,
   subject: 'SERVER | CLIENT | LINK | ENTRY | entry NUMBER',
@@ -106,9 +106,7 @@ const GRAMMAR: Readonly<Record<string, string>> = {
     | entry NUMBER (safe|can-be-lost|will-be-lost)`,
 };
 
-/** Replaces every character of a quoted text, so that the text counts as one word. */
-const QUOTE = '\u201d';
-
+const TIME = String.raw`(?:\d+(?:\.\d+)?\s*(?:us|ms|s|m|min|h))+`;
 const RANGE = `${TIME}(\\.\\.${TIME})?`;
 
 /** The variables of the grammar: their form and their description. */
@@ -143,7 +141,7 @@ const VARIABLES: Record<string, readonly [RegExp, string]> = {
     /^[\w.-]{1,32}=[\w.-]{1,32}$/,
     'A key, = and a value, each up to 32 ASCII letters, digits, _ . or -.',
   ],
-  QUOTED: [new RegExp(`^["${QUOTE}]`), 'A quoted string.'],
+  QUOTED: [/^"/, 'A quoted string.'],
   TEXT: [/./, 'Text up to the end of the line.'],
   BAR: [/^\|$/, 'Starts the next group.'],
 };
@@ -279,15 +277,18 @@ export function nextWords(words: readonly string[]): Set<string | null> {
 
 /** The completions at an offset of the text; `null` in a comment or a quoted text. */
 export function completionsAt(text: string, at: number, context: ScenarioContext): Completions | null {
-  const start = text.lastIndexOf('\n', at - 1) + 1;
-  const ownNames = namesIn(text);
-  const words = wordsBefore(text.slice(start, at))?.map((word) => withIds(word, ownNames));
-  if (words === undefined) return null;
-  const word = /[^\s|;]*$/.exec(text.slice(start, at))?.[0] ?? '';
-  if (word !== '') words.pop();
+  const { names: ownNames, protocol, statements, comments } = outlineOf(text);
+  if (comments.some(({ from, to }) => from < at && at <= to)) return null;
+  const statement = statementAt(statements, at);
+  const begun = statement?.words.filter(({ from }) => from < at) ?? [];
+  const last = begun.at(-1);
+  if (last?.kind === 'text' && (at < last.to || !CLOSED_QUOTATION.test(partOf(text, last)))) return null;
+  const word = last && at <= last.to && partOf(text, last) !== '|' ? text.slice(last.from, at) : '';
+  const count = begun.length - (word === '' ? 0 : 1);
+  const words = statement ? grammarWords(text, statement, count).map((one) => withIds(one, ownNames)) : [];
   const expected = nextWords(words);
-  const protocol: Protocol = /^\s*protocol\s+two-phase-commit/m.test(text) ? 'twoPhaseCommit' : 'raft';
-  const isAllowed = contextFilter(text.slice(0, start), words, protocol);
+  const earlier = statements.filter(({ limit }) => limit < at);
+  const isAllowed = contextFilter(earlier, words, protocol);
   const options = [...expected]
     .filter((name) => name !== null)
     .flatMap((name) => optionsFor(name, words, word, context))
@@ -301,8 +302,9 @@ export function completionsAt(text: string, at: number, context: ScenarioContext
 
 /** Help for the word at an offset of the text. For a value, this is the help for the word that it belongs to. */
 export function helpAt(text: string, at: number): WordHelp | null {
-  const end = at + (/^[^\s|;#]*/.exec(text.slice(at))?.[0].length ?? 0);
-  const words = wordsBefore(text.slice(text.lastIndexOf('\n', at - 1) + 1, end)) ?? [];
+  const statement = statementAt(outlineOf(text).statements, at);
+  if (!statement) return null;
+  const words = grammarWords(text, statement, statement.words.filter(({ from }) => from <= at).length);
   for (let n = words.length - 1; n >= 0; n -= 1) {
     const help = helpFor(words[n] ?? '', words.slice(0, n));
     if (help) return help;
@@ -312,11 +314,23 @@ export function helpAt(text: string, at: number): WordHelp | null {
   return words.length === 1 && form?.test(label) ? { label, detail: '', description } : null;
 }
 
-/** The words of the last statement in a line; `null` if the line ends in a comment or a quoted text. */
-function wordsBefore(line: string): string[] | null {
-  const text = line.replace(/"(?:\\.|[^"\\])*"/g, (quoted) => QUOTE.repeat(quoted.length));
-  if (/["#]/.test(text)) return null;
-  return /[^;]*$/.exec(text)?.[0].match(/\||[^\s|]+/g) ?? [];
+const CLOSED_QUOTATION = /.["'“”‘’«»」』]$/;
+
+const statementAt = (statements: readonly Statement[], at: number): Statement | undefined =>
+  statements.find(({ from, limit }) => from <= at && at <= limit);
+
+/** The first words of a statement, spelled as in the grammar. */
+export function grammarWords(text: string, { words, body, keyword }: Statement, count = Infinity): string[] {
+  const main = words.find(({ kind }, n) => n >= body && kind === 'keyword');
+  const spelled: string[] = [];
+  for (const [n, word] of words.slice(0, count).entries()) {
+    const typed = partOf(text, word);
+    if (word.kind === 'time') spelled.push(typed.replace(/^@?\s*/, '@'));
+    else if (word.kind === 'text') spelled.push('"');
+    else if (word === main && keyword !== '') spelled.push(keyword);
+    else if (words[n + 1]?.kind !== 'time') spelled.push(typed); // not the `at` of `at 1s`
+  }
+  return spelled;
 }
 
 function helpFor(word: string, before: readonly string[]): WordHelp | undefined {
@@ -397,7 +411,7 @@ const REPEATED = /^(title|region|begin|set|off|on|vary)$/;
  * because they can follow a preset. Then come expectations, and either timed commands or steps.
  */
 function contextFilter(
-  textBefore: string,
+  earlier: readonly Statement[],
   words: readonly string[],
   protocol: Protocol,
 ): (label: string) => boolean {
@@ -413,15 +427,14 @@ function contextFilter(
       foreignKinds.includes(label) || (protocol !== 'raft' && /\bleader\b/.test(label));
     return (label) => !(isName && unavailable.includes(label)) && !isForeign(label);
   }
-  const earlier = parseStatements(textBefore).map((statement) => statement.text.split(/\s/)[0] ?? '');
-  const hasCommands = earlier.some((word) => word.startsWith('@') || word === 'expect');
-  const hasTimes = earlier.some((word) => word.startsWith('@'));
-  const hasSteps = !hasTimes && earlier.some(beginsStep);
+  const hasTimes = earlier.some(({ kind }) => kind === 'command');
+  const hasCommands = hasTimes || earlier.some(({ kind }) => kind === 'expectation');
+  const hasSteps = !hasTimes && earlier.some(({ kind }) => kind === 'step');
   return (label) => {
     if (label === 'raft') return earlier.length === 0;
     if (beginsStep(label)) return !hasTimes && protocol === 'raft' && !/^(cancel|failover)$/.test(label);
     if (hasSteps) return /^(set|off|on|expect|voters|servers|clients)$/.test(label);
     if (label.startsWith('@') || label === 'expect') return true;
-    return !hasCommands && (REPEATED.test(label) || !earlier.includes(label));
+    return !hasCommands && (REPEATED.test(label) || earlier.every(({ keyword }) => keyword !== label));
   };
 }

@@ -1,19 +1,43 @@
-// Shows in a column beside the text what each line did.
+// Shows beside each line what it did, or what is wrong with it. Below a wrong line, a button writes what its author probably meant.
 
-import { type EditorState, type Line, type Range, StateEffect, StateField } from '@codemirror/state';
+import {
+  type EditorState,
+  type Extension,
+  type Line,
+  type Range,
+  StateEffect,
+  StateField,
+  type Text,
+} from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view';
+import type { Correction } from '../generated/engine.ts';
+import { lineHelp, setLineHelp } from './line-help.ts';
 
 export interface LineResult {
   readonly text: string;
   /** `failed` stops the run or makes the text invalid. After a `warning`, the run goes on. */
   readonly look: 'plain' | 'warning' | 'failed' | 'unreached';
+  readonly correction?: Correction | null;
+  /** The page of the manual that lists what can stand there: `SCENARIO.md#steps`. */
+  readonly manual?: string | null;
 }
 
 /** By line number, from 1. */
 export type LineResults = ReadonlyMap<number, LineResult>;
 
+const setLineResults = StateEffect.define<{ results: LineResults; keepsOthers: boolean }>();
+
 /** With `keepsOthers`, the plain results of the other lines stay, so that nothing jumps while a line is half typed. */
-export const setLineResults = StateEffect.define<{ results: LineResults; keepsOthers: boolean }>();
+export function showLineResults(
+  doc: Text,
+  results: LineResults,
+  keepsOthers: boolean,
+): StateEffect<unknown>[] {
+  const help = [];
+  for (const [line, { correction = null, manual = null }] of results)
+    if (line <= doc.lines && (correction || manual)) help.push({ at: doc.line(line).to, correction, manual });
+  return [setLineResults.of({ results, keepsOthers }), setLineHelp.of(help)];
+}
 
 /** CSS draws the result, so it is never selected, copied, or in the way of an input method. */
 function decorationOf(result: LineResult, { from, length }: Line): Range<Decoration> {
@@ -24,7 +48,7 @@ function decorationOf(result: LineResult, { from, length }: Line): Range<Decorat
   );
 }
 
-export const lineResults = StateField.define<DecorationSet>({
+const shownResults = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(old, { changes, effects, newDoc }) {
     const given = effects.find((effect) => effect.is(setLineResults))?.value;
@@ -39,8 +63,10 @@ export const lineResults = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 });
 
+export const lineResults: Extension = [shownResults, lineHelp];
+
 export function resultAtCursor(state: EditorState): LineResult | undefined {
   const { from } = state.doc.lineAt(state.selection.main.head);
-  const first = state.field(lineResults).iter(from);
+  const first = state.field(shownResults).iter(from);
   return first.from === from ? first.value?.spec.result : undefined;
 }

@@ -5,46 +5,18 @@
 // of the canonical text can be made in the author's text too.
 
 import { editScenario, isRefusal } from '../engine/engine.ts';
+import {
+  bodyOf,
+  isInHeader,
+  outlineOf,
+  partOf,
+  statementsOf,
+  type WrittenStatement,
+} from '../engine/outline.ts';
+import type { Statement } from '../generated/engine.ts';
 import { isMarkedLine } from '../scene/field-entries.ts';
 import type { ScenarioText } from '../state/state.ts';
 import { diffLines } from './diff.ts';
-
-/** A statement and its offsets, without the spaces around it. */
-export interface Statement {
-  readonly from: number;
-  readonly to: number;
-  readonly text: string;
-}
-
-const HEADER = /^(raft|title|protocol|servers|voters|clients|seed|vary|runs|measure)\b/;
-const UNITS: Readonly<Record<string, number>> = { us: 1, ms: 1000, s: 1e6, m: 60e6, min: 60e6, h: 3600e6 };
-/** The pattern of a time such as `1.5s` or `1m30s`. */
-export const TIME = String.raw`(?:\d+(?:\.\d+)?\s*(?:${Object.keys(UNITS).join('|')}))+`;
-const AT = new RegExp(String.raw`^@\s*(${TIME})(?:\.\.\S+)?(?!\S)`);
-
-/** The statements of a text, in order. Invalid ones are included. A `;` or `#` in quotes does not end a statement, except in a title. */
-export function parseStatements(text: string): Statement[] {
-  const found: Statement[] = [];
-  for (const { 0: all, index, groups } of text.matchAll(
-    /(?<body>[ \t\r\ufeff]*title\b[^;#\n]*|(?:"(?:\\.|[^"\\\n])*"|[^;#\n])+)|#.*|[;\n]/g,
-  )) {
-    const body = groups?.body?.trim() ?? '';
-    if (body === '') continue;
-    const from = index + all.indexOf(body);
-    found.push({ from, to: from + body.length, text: body });
-  }
-  return found;
-}
-
-/** The time of a command in µs, or its earliest time; `null` for other statements. */
-export function timeOf(statement: string): number | null {
-  const time = AT.exec(statement)?.[1];
-  if (time === undefined) return null;
-  let sum = 0;
-  for (const [, number, unit = ''] of time.matchAll(/([\d.]+)\s*([a-z]+)/g))
-    sum += Number(number) * (UNITS[unit] ?? 0);
-  return Math.round(sum);
-}
 
 /**
  * Applies all changes of the run to the author's text. `canonical` is the canonical text when `text` was current, `current` is it now. A
@@ -58,34 +30,45 @@ export function mergeEdits(
 ): string {
   if (canonical === current) return written;
   const [before, after] = [canonicalLines(canonical), canonicalLines(current)];
-  const authorsLines = new Set(canonicalLines(canonicalAtOpening));
-  const formatted = format(written);
-  const spelled = parseStatements(formatted);
-  let text = written;
-  let places = locateLines(parseStatements(text), spelled, before);
-  if (places === null) {
-    text = formatted;
-    places = locateLines(spelled, spelled, before);
+  const authorsLines = new Set(canonicalLines(canonicalAtOpening).map(({ text }) => text));
+  function attempt(text: string): string | null {
+    const places = locateLines(statementsOf(text), before);
+    const merged = places && withEdits(text, editsBetween(text, places, before, after, authorsLines));
+    // Among steps, the place of a line decides what it means, and the header can be in any order.
+    return merged !== null && isTextOf(merged, current) ? merged : null;
   }
-  if (places === null) return withFieldLinesOf(written, current);
+  return attempt(written) ?? attempt(format(written)) ?? withFieldLinesOf(written, current);
+}
+
+/** The edits of the author's `text` that turn the canonical lines `before` into those `after`. `places` has its statement for each. */
+function editsBetween(
+  text: string,
+  places: readonly (Place | undefined)[],
+  before: readonly WrittenStatement[],
+  after: readonly WrittenStatement[],
+  authorsLines: ReadonlySet<string>,
+): Edit[] {
   const edits: Edit[] = [];
-  const atTop: string[] = [];
-  for (const { from, to, lines } of diffLines(before, after)) {
-    const newLines = [...lines];
+  const atTop: WrittenStatement[] = [];
+  let shift = 0;
+  const textsOf = (all: readonly WrittenStatement[]) => all.map((one) => one.text);
+  for (const { from, to, lines } of diffLines(textsOf(before), textsOf(after))) {
+    const newLines = after.slice(from + shift, from + shift + lines.length);
+    shift += lines.length - (to - from);
     const changes: Edit[] = [];
     let anchor = places.slice(0, from).findLast((place) => place !== undefined);
     for (const [n, line] of before.slice(from, to).entries()) {
       const place = places[from + n];
       if (place === undefined) continue;
-      const subject = subjectOf(line);
-      const replacement = subject === null ? -1 : newLines.findIndex((other) => subjectOf(other) === subject);
-      if (replacement < 0) {
-        changes.push(...(authorsLines.has(line) ? commentOut(text, place) : remove(text, place)));
+      const replacement = newLines.find((other) => replaces(other, line));
+      if (!replacement) {
+        changes.push(...(authorsLines.has(line.text) ? commentOut(text, place) : remove(text, place)));
         // Otherwise these would take effect again.
         for (const earlier of place.overrides) changes.push(...commentOut(text, earlier));
         continue;
       }
-      changes.push([place.from, place.to, ...(newLines.splice(replacement, 1) as [string])]);
+      newLines.splice(newLines.indexOf(replacement), 1);
+      changes.push([place.from, place.to, replacement.text]);
       anchor = place;
     }
     if (anchor && newLines.length > 0) edits.push(...addAfter(text, anchor, newLines));
@@ -93,17 +76,18 @@ export function mergeEdits(
     // Without `raft 1`, no statement may precede the new lines.
     if (!anchor) atTop.push(...newLines);
   }
-  const top = parseStatements(text)[0]?.from ?? 0;
-  edits.push([top, top, atTop.map((line) => `${line}\n`).join('')]);
-  // Edits are applied from the end of the text, so that none moves the offsets of another. Of two edits at the same offset, the text of
-  // the first ends up after that of the second.
-  const merged = edits
+  const top = outlineOf(text).statements[0]?.from ?? 0;
+  return [...edits, [top, top, atTop.map((line) => `${line.text}\n`).join('')]];
+}
+
+/**
+ * Edits are applied from the end of the text, so that none moves the offsets of another. Of two edits at the same offset, the text of the
+ * first ends up after that of the second.
+ */
+const withEdits = (text: string, edits: Edit[]): string =>
+  edits
     .sort(([a], [b]) => b - a)
     .reduce((all, [from, to, insert]) => all.slice(0, from) + insert + all.slice(to), text);
-  // Among steps, the place of a line decides what it means, and the header can be in any order.
-  const hasSteps = [...before, ...after].some((line) => kindOf(line) === 'unknown');
-  return !hasSteps || isTextOf(merged, current) ? merged : withFieldLinesOf(written, current);
-}
 
 function isTextOf(text: string, canonical: string): boolean {
   try {
@@ -122,24 +106,26 @@ function withFieldLinesOf(written: string, canonical: string): string {
 
 type Edit = [from: number, to: number, insert: string];
 
-/** The lines of a canonical text, without the spaces that align them. */
-const canonicalLines = (text: string): string[] =>
-  text
-    .trimEnd()
-    .split('\n')
-    .map((line) => line.replace(/^(@\S+) +/, '$1 '));
-
-/** A statement that is in effect, with the earlier ones that it overrides. */
-interface Place extends Statement {
-  readonly overrides: readonly Statement[];
+/** The statements of a canonical text, without the spaces that align them. */
+function canonicalLines(text: string): WrittenStatement[] {
+  return statementsOf(text).map((one) => {
+    const [time] = one.words;
+    return time?.kind === 'time'
+      ? { ...one, text: `${partOf(text, time)} ${partOf(text, bodyOf(one))}` }
+      : one;
+  });
 }
 
-/** The statements that no later one overrides. `spelled` has the same statements in their canonical spelling. */
-function inEffect(statements: readonly Statement[], spelled: readonly Statement[]): Place[] {
+/** A statement that is in effect, with the earlier ones that it overrides. */
+interface Place extends WrittenStatement {
+  readonly overrides: readonly WrittenStatement[];
+}
+
+/** The statements that no later one overrides. */
+function inEffect(statements: readonly WrittenStatement[]): Place[] {
   const places = new Map<string | number, Place>();
   for (const [n, statement] of statements.entries()) {
-    const subject = subjectOf(spelled[n]?.text ?? '');
-    const key = subject === null || subject === 'vary' ? n : subject;
+    const key = statement.subject ?? n;
     const earlier = places.get(key);
     places.delete(key); // so that the later statement determines the order
     places.set(key, { ...statement, overrides: earlier ? [...earlier.overrides, earlier] : [] });
@@ -149,34 +135,34 @@ function inEffect(statements: readonly Statement[], spelled: readonly Statement[
 
 /** The author's statement for each line of the canonical text; `undefined` for defaults that the author left out. `null` if the texts do not match. */
 function locateLines(
-  statements: readonly Statement[],
-  spelled: readonly Statement[],
-  lines: readonly string[],
+  statements: readonly WrittenStatement[],
+  lines: readonly Statement[],
 ): (Place | undefined)[] | null {
   // A shorthand such as `cut S1<->S2` is several canonical lines.
-  if (statements.length !== spelled.length) return null;
-  if (statements.some(({ text }) => text.startsWith('@') && timeOf(text) === null)) return null;
-  const byKind = new Map<string, Place[]>();
-  for (const statement of inEffect(statements, spelled)) {
-    const kind = kindOf(statement.text);
-    byKind.set(kind, [...(byKind.get(kind) ?? []), statement]);
+  if (statements.some((one) => one.canonicalLines > 1)) return null;
+  const groups = new Map<string, Place[]>();
+  for (const place of inEffect(statements)) {
+    const group = groups.get(groupOf(place)) ?? [];
+    groups.set(groupOf(place), group);
+    group.push(place);
   }
-  byKind.get('@')?.sort((a, b) => (timeOf(a.text) ?? 0) - (timeOf(b.text) ?? 0));
-  const places = lines.map((line) => byKind.get(kindOf(line))?.shift());
-  const allPlaced = [...byKind.values()].every((unplaced) => unplaced.length === 0);
-  const allWritten = places.every((place, at) => place !== undefined || HEADER.test(lines[at] ?? ''));
+  groups.get('command')?.sort((a, b) => (a.atUs ?? 0) - (b.atUs ?? 0));
+  const places = lines.map((line) => groups.get(groupOf(line))?.shift());
+  const allPlaced = [...groups.values()].every((unplaced) => unplaced.length === 0);
+  const allWritten = places.every((place, at) => place !== undefined || lines[at]?.kind === 'header');
   return allPlaced && allWritten ? places : null;
 }
 
-/** The kind of a statement. The canonical text keeps the order of statements of one kind, except that commands are ordered by time. */
-const kindOf = (statement: string): string =>
-  HEADER.exec(statement)?.[1] ??
-  /^(?:@|(?:expect|region|begin)\b)/.exec(statement)?.[0] ??
-  (/^(set|on|off)\b/i.test(statement) ? 'set' : 'unknown');
+/** The canonical text keeps the order within each group of statements, except that commands are ordered by time. */
+const groupOf = ({ kind, keyword }: Statement): string => (kind === 'header' ? keyword : kind);
 
-/** What a header or setting line is about. A new line with the same subject replaces the old one. `null` for other lines. */
-const subjectOf = (line: string): string | null =>
-  HEADER.exec(line)?.[1] ?? /^(set|off) \S+( S\d+| \S+>\S+)?/.exec(line.replace(/^on /, 'off '))?.[0] ?? null;
+/** Whether a new line takes the place of an old one, because it sets the same thing. */
+const replaces = (line: Statement, old: Statement): boolean =>
+  old.keyword === 'vary' ? line.keyword === 'vary' : old.subject !== null && line.subject === old.subject;
+
+/** The statements that follow this one in its line. */
+const followersOf = (text: string, { line, from }: Statement): Statement[] =>
+  outlineOf(text).statements.filter((one) => one.line === line && one.from > from);
 
 const endOfLine = (text: string, from: number): number => {
   const end = text.indexOf('\n', from);
@@ -198,12 +184,13 @@ function endOfFieldLines(text: string, end: number): number {
  * Adds lines after the line of a statement, and after the `#|` lines below it. If a command follows on that line, the lines of the header go directly after the statement, because
  * they must precede all commands.
  */
-function addAfter(text: string, { to, text: statement }: Statement, lines: readonly string[]): Edit[] {
+function addAfter(text: string, anchor: Statement, lines: readonly WrittenStatement[]): Edit[] {
+  const { to } = anchor;
   const end = endOfLine(text, to);
-  const isBeforeCommand = /;\s*@/.test(text.slice(to, end));
-  const isHeader = (line: string) => isBeforeCommand && !/^(@|expect\b)/.test(line);
-  const inLine = lines.filter(isHeader).map((line) => `; ${line}`);
-  const below = lines.filter((line) => !isHeader(line)).map((line) => `\n${aligned(line, statement)}`);
+  const isBeforeCommand = followersOf(text, anchor).some(({ kind }) => kind === 'command');
+  const staysInLine = (line: Statement) => isBeforeCommand && isInHeader(line);
+  const inLine = lines.filter(staysInLine).map((line) => `; ${line.text}`);
+  const below = lines.filter((line) => !staysInLine(line)).map((line) => `\n${aligned(line, anchor)}`);
   const afterFields = endOfFieldLines(text, end);
   return [
     [afterFields, afterFields, below.join('')],
@@ -212,13 +199,14 @@ function addAfter(text: string, { to, text: statement }: Statement, lines: reado
 }
 
 /** Turns a statement into a comment. If others follow on the same line, the comment moves to the end of the line. */
-function commentOut(text: string, { from, to, text: statement }: Statement): Edit[] {
+function commentOut(text: string, statement: WrittenStatement): Edit[] {
+  const { from, to, limit } = statement;
   const end = endOfLine(text, to);
-  const next = /^[ \t]*;[ \t]*/.exec(text.slice(to, end));
-  if (next === null) return [[from, from, '# ']];
+  const isLast = limit >= end || outlineOf(text).comments.some((comment) => comment.from === limit);
+  if (isLast) return [[from, from, '# ']];
   return [
-    [from, to + next[0].length, ''],
-    [end, end, ` # ${statement}`],
+    [from, followersOf(text, statement)[0]?.from ?? limit + 1, ''],
+    [end, end, ` # ${statement.text}`],
   ];
 }
 
@@ -232,7 +220,9 @@ function remove(text: string, { from, to }: Statement): Edit[] {
 }
 
 /** Aligns a command with the one before it, by the spaces after its time. */
-function aligned(line: string, before: string): string {
-  const column = /^@\S+ */.exec(before)?.[0].length ?? 0;
-  return line.replace(/^@\S+ /, (time) => time.padEnd(column));
+function aligned(line: WrittenStatement, before: Statement): string {
+  const [time] = line.words;
+  if (time?.kind !== 'time' || before.kind !== 'command') return line.text;
+  const length = time.to - time.from + 1;
+  return line.text.slice(0, length).padEnd(bodyOf(before).from - before.from) + line.text.slice(length);
 }

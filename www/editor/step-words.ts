@@ -1,4 +1,4 @@
-// The words of steps with their help, and the names that a text gives its servers.
+// The words of steps with their help, and the names of servers in them.
 
 import type { STEP_CLAUSES, STEPS } from '../generated/language.ts';
 
@@ -25,13 +25,8 @@ export const STEP_HELP: Readonly<Record<StepWord, readonly [example: string, des
   nobody: ['', 'No other server.'],
 };
 
-/** The names in a line such as `servers A B C`. The text may be unfinished, so the parser cannot be asked. */
-export function namesIn(text: string): string[] {
-  return /(?:^|;)[ \t]*servers[ \t]+(\p{L}[^;#\n]*)/mu.exec(text)?.[1]?.match(/[^\s,，、]+/g) ?? [];
-}
-
 /** A possible name, also as a part of `A->B`, `A..C` or `A:2`, but not of `x=A`. */
-export const NAME = /(?<![\p{L}\p{N}_=-])\p{L}(?:[\p{L}\p{M}\p{N}_=]|-(?!>))*/gu;
+const NAME = /(?<![\p{L}\p{N}_=-])\p{L}(?:[\p{L}\p{M}\p{N}_=]|-(?!>))*/gu;
 
 export const withIds = (word: string, names: readonly string[]): string =>
   word.replace(NAME, (name) => (names.includes(name) ? `S${names.indexOf(name) + 1}` : name));

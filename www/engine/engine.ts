@@ -13,6 +13,7 @@ import init, {
   parseValue,
   ReadModes,
   readLink,
+  readOutline,
   Session,
   StepResolver,
   valueText,
@@ -25,7 +26,16 @@ import { Lazy } from './lazy.ts';
 export type { Field, ScenarioChanges } from '../pkg/raft_wasm.js';
 export type { ReadModes, Session };
 // The page's only ways between the text of the scenario language and typed values. They work as soon as `engine()` has resolved.
-export { commandText, editScenario, formatScenario, parseCommands, parseScenario, parseValue, valueText };
+export {
+  commandText,
+  editScenario,
+  formatScenario,
+  parseCommands,
+  parseScenario,
+  parseValue,
+  readOutline,
+  valueText,
+};
 
 /** What pictures and narration may use of a session. `raft picture` implements it too, in `export/headless/engine.ts`. */
 export interface SessionView extends Pick<Session, ViewMethod> {

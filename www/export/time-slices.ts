@@ -14,10 +14,11 @@ export function timeSlices(): () => Promise<void> {
   };
 }
 
-export async function finishInSlices<Result>(work: Sliced<Result>): Promise<Result> {
+/** Rejects with the signal's reason if that aborts first. */
+export async function finishInSlices<Result>(work: Sliced<Result>, signal?: AbortSignal): Promise<Result> {
   const pauseIfDue = timeSlices();
   for (;;) {
-    const step = work.next();
+    const step = signal?.aborted ? work.throw(signal.reason) : work.next();
     if (step.done) return step.value;
     await pauseIfDue();
   }

@@ -34,6 +34,8 @@ function inWords(command: Command): string | undefined {
       return `let ${command.client} ${isRead(command.operation) ? 'read' : 'write'}`;
     case 'partition':
       return 'split the network';
+    case 'isolate':
+      return `isolated ${list(command.servers)}`;
     case 'heal':
       return 'healed the network';
     case 'clockJump':

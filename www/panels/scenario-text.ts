@@ -3,8 +3,9 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { EditorModel } from '../editor/model.ts';
-import { offsetOf } from '../editor/position.ts';
 import { Lazy } from '../engine/lazy.ts';
+import { outlineOf } from '../engine/outline.ts';
+import { identityOf } from '../engine/scenario.ts';
 import type { ParseErrorFrame } from '../generated/engine.ts';
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
@@ -42,7 +43,7 @@ export function scenarioText(
           ? plainField(model)
           : html`<p class="soft panel">Loading the editor…</p>`
     }
-    ${errors.length > 0 ? html`<ul class="mistakes scroll" tabindex="0" aria-label="Errors">${errors.map((one, n) => errorItem(one, n, draft ?? text, dispatch))}</ul>` : nothing}`;
+    ${errors.length > 0 ? html`<ul class="mistakes scroll" tabindex="0" aria-label="Errors">${errors.map((one, n) => errorItem(one, n, editor.value ? null : draft, dispatch))}</ul>` : nothing}`;
 }
 
 /** The status of the text. It stays the same while a valid change waits to run, so that screen readers do not announce every word. */
@@ -61,26 +62,20 @@ function plainField({ written, currentText, draft, errors, dispatch }: EditorMod
       aria-invalid=${errors.length > 0} .value=${shown} @input=${edit}></textarea>`;
 }
 
-/** The longest list of expected words that an error message shows, in characters. */
-const LONGEST_LIST = 80;
-
-/** The error message. A long list of expected words is left out. */
-const shortMessage = ({ message, expected }: ParseErrorFrame): string => {
-  const list = expected.indexOf(': ');
-  return list < 0 || expected.length < LONGEST_LIST
-    ? message
-    : message.replace(expected, expected.slice(0, list));
-};
-
-/** One error, with a button that inserts the most similar valid word if there is one. */
-function errorItem(error: ParseErrorFrame, n: number, text: string, dispatch: Dispatch): TemplateResult {
-  const { line, column, found, nearest } = error;
-  const from = offsetOf(text, line, column);
-  const to = from + found.length;
-  const correct = () => {
-    if (text.slice(from, to) === found)
-      dispatch({ type: 'draftEdited', text: text.slice(0, from) + nearest + text.slice(to) });
-  };
-  return html`<li><p id=${n === 0 ? 'mistake' : nothing} title=${error.message}>${shortMessage(error)}</p>
-    ${nearest === null ? nothing : html`<button type="button" class="button small" @click=${correct}>Write <span class="mono">${nearest}</span></button>`}</li>`;
+/** One error. The editor offers its correction below its line, so only the `plainText` of the plain field gets a button here. */
+function errorItem(
+  { message, correction }: ParseErrorFrame,
+  n: number,
+  plainText: string | null,
+  dispatch: Dispatch,
+): TemplateResult {
+  const item = html`<p id=${n === 0 ? 'mistake' : nothing}>${message}</p>`;
+  if (correction === null || plainText === null) return html`<li>${item}</li>`;
+  const text = plainText.slice(0, correction.from) + correction.text + plainText.slice(correction.to);
+  // Until the page has read the latest keys, the correction is about an older text.
+  const correct = () =>
+    outlineOf(plainText).errors.some((one) => identityOf(one.correction ?? {}) === identityOf(correction)) &&
+    dispatch({ type: 'draftEdited', text });
+  return html`<li>${item}
+    <button type="button" class="button small" @click=${correct}>Write <span class="mono">${correction.label}</span></button></li>`;
 }

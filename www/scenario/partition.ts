@@ -1,6 +1,7 @@
 // Moves servers and clients between the sides of a divided network.
 
-import type { Command, Frame } from '../generated/engine.ts';
+import { allServers } from '../engine/scenario.ts';
+import type { Command, Frame, Scenario } from '../generated/engine.ts';
 import { HEAL, partition } from './commands.ts';
 
 type Names = readonly string[];
@@ -26,6 +27,22 @@ export function moveCommand(
   if (after.length > 1) return [partition(...(groups ? after : leftToRight(after)))];
   // `heal` also mends the links that were cut one by one.
   return groups && [HEAL, ...cuts.map((link): Command => ({ type: 'cut', ...link }))];
+}
+
+/** The scenario with each `isolate` as the partition that it usually makes. Pictures reserve room for partitions before they happen. */
+export function withIsolationsAsPartitions(scenario: Scenario): Scenario {
+  const whole = [Array.from({ length: allServers(scenario) }, (_, n) => `S${n + 1}`)];
+  let groups: readonly Names[] = whole;
+  const script = scenario.script.map((timed) => {
+    const { command } = timed;
+    if (command.type === 'heal') groups = whole;
+    else if (command.type === 'partition') groups = command.groups;
+    if (command.type !== 'isolate') return timed;
+    const others = groups.map((group) => group.filter((id) => !command.servers.includes(id)));
+    groups = [command.servers, ...others.filter((group) => group.length > 0)];
+    return { ...timed, command: partition(...groups) };
+  });
+  return { ...scenario, script };
 }
 
 /** Where a group is on the ring of all servers, which runs clockwise from the top: the sum of its servers' unit vectors. */

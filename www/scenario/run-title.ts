@@ -97,6 +97,8 @@ function deedOf(command: Command, groups: readonly (readonly string[])[]): Deed 
       return { verb: 'take a snapshot' };
     case 'partition':
       return serversOf(command.groups) === serversOf(groups) ? null : { verb: 'split' }; // else it only moves a client
+    case 'isolate':
+      return { verb: 'isolate', servers: command.servers };
     case 'heal':
       return { verb: 'heal' };
     case 'cut':

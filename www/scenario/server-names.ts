@@ -18,9 +18,10 @@ const NAME = /(?<![\p{L}\p{M}\p{N}_=]|\b(?:get|del) )\p{L}(?:[\p{L}\p{M}\p{N}_=]
 export const withServerIds = (text: string, names: ServerNames): string =>
   text.replace(NAME, (word) => serverId(word, names));
 
-const SERVERS_LINE = /(?:^|[;；])[^\p{L}#\n]*servers\b([^;；#\n]*)/gimu;
+/** A list marker such as `a)` or `Step 1:` can come first. */
+const SERVERS_LINE = /(?:^|[;；])[^\p{L}#\n]*(?:\p{L}{1,4}[^\p{L}#\n]+)?servers\b([^;；#\n]*)/gimu;
 
-/** For a text that is unfinished, or that is read before the engine has loaded. Only the engine can tell which server has which name. */
+/** For a text that is read before the engine has loaded. Only the engine can tell which server has which name. */
 export function likelyNames(text: string): ServerNames {
   const lines = Array.from(text.matchAll(SERVERS_LINE), ([, rest]) => rest).join(' ');
   return lines.match(/\p{L}[\p{L}\p{M}\p{N}_-]*/gu) ?? [];

@@ -1,6 +1,7 @@
 // Converts between a figure's text and its link. A link has no comments, so it carries the `#|` lines as fields.
 
-import { editScenario, isRefusal, parseScenario } from '../engine/engine.ts';
+import { editScenario, parseScenario } from '../engine/engine.ts';
+import { outlineOf } from '../engine/outline.ts';
 import { likelyNames, type ServerNames } from '../scenario/server-names.ts';
 import { asFigureText, withFields } from './edit-figure-text.ts';
 import { FIELDS } from './fields.ts';
@@ -41,15 +42,8 @@ export function figureTextOf(scenario: string, fields: SceneText): string {
   return asFigureText(scenario, valid);
 }
 
-/** A text that the engine refuses has none. */
 export function serverNamesIn(text: string): ServerNames {
-  if (likelyNames(text).length === 0) return []; // most texts, which need not be parsed
-  try {
-    return parseScenario(text).names;
-  } catch (thrown) {
-    if (isRefusal(thrown)) return [];
-    throw thrown;
-  }
+  return likelyNames(text).length === 0 ? [] : outlineOf(text).names; // most texts need not be parsed
 }
 
 /** What the `#|` lines of a text state. Like an element, a figure plays only if it says so. */

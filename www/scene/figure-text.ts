@@ -1,5 +1,6 @@
 // A figure as one text: a scenario whose `#| field: value` lines say what is shown. To the engine, these lines are comments.
 
+import { layersOf, PICTURE_NAMES } from '../diagrams/show.ts';
 import { likelyNames, type ServerNames } from '../scenario/server-names.ts';
 import { type FieldEntry, fieldEntries } from './field-entries.ts';
 import { FIELDS, type Field } from './fields.ts';
@@ -11,6 +12,8 @@ export interface FieldLineError {
   /** From 1. */
   readonly line: number;
   readonly message: string;
+  /** The whole line as its author probably meant it. It is valid. */
+  readonly meant?: string;
 }
 
 export interface FigureText {
@@ -31,7 +34,11 @@ export function readFigureText(text: string): FigureText {
   const names = entries.length > 0 ? likelyNames(text) : [];
   for (const entry of entries) {
     const message = addField(fields, entry, names);
-    if (message) errors.push({ line: entry.line, message });
+    if (!message) continue;
+    const meant = meantLine(entry, names);
+    // The messages about a name and a colon say what to write already.
+    const hint = meant && entry.field && entry.hasColon ? ` Did you mean “${meant}”?` : '';
+    errors.push({ line: entry.line, message: message + hint, ...(meant && { meant }) });
   }
   if (FLAG.read(fields.get('figure') ?? '') === false)
     return { fields: new Map(), errors: [], isFigure: false };
@@ -74,12 +81,38 @@ function addField(
 export const whatItTakes = ({ name, format }: Field<unknown>): string =>
   `“${name}” takes ${format === FLAG ? 'true or false' : format.expected}.`;
 
-/** The field of a figure that a name is a typo of. */
-function nearMiss(name: string): string | undefined {
+/** The line with the typos in its name and in the words of its value corrected, if that makes it valid. */
+function meantLine(entry: FieldEntry, names: ServerNames): string | undefined {
+  const field = entry.field ?? authorsFields().find(({ name }) => name === nearMiss(entry.name));
+  if (!field || entry.below.length > 0) return undefined;
+  const { format } = field;
+  const isValid = (value: string) =>
+    addField(new Map(), { ...entry, name: field.name, field, hasColon: true, value }, names) === null;
+  const known = [...(format.words ?? format.choices?.map(format.write) ?? [])];
+  if (format === FLAG) known.push('true', 'false');
+  if (field === FIELDS.common.pictures) known.push(...PICTURE_NAMES, ...PICTURE_NAMES.flatMap(layersOf));
+  const corrected = entry.value.replace(/[a-z][\w-]*/gi, (word) => nearestWord(word, known) ?? word);
+  const value = [entry.value, corrected].find(isValid);
+  if (value === undefined || (value === '' && format !== FLAG)) return undefined;
+  return `#| ${field.name}: ${value || 'true'}`;
+}
+
+function authorsFields(): Field<unknown>[] {
   const fields: Field<unknown>[] = [FIELDS.figureMode, FIELDS.figure, FIELDS.common].flatMap(Object.values);
+  return fields.filter((field) => field.only !== 'workbench');
+}
+
+/** The field of a figure that a name is a typo of. */
+const nearMiss = (typed: string): string | undefined =>
+  nearestWord(
+    typed,
+    authorsFields().map(({ name }) => name),
+  );
+
+function nearestWord(typed: string, known: readonly string[]): string | undefined {
   // Any short word is one letter away from some short name, and only a long word is recognisable after two typos.
-  const typos = name.length >= 7 ? 2 : name.length >= 3 ? 1 : 0;
-  return fields.find((field) => field.only !== 'workbench' && isWithin(typos, name, field.name))?.name;
+  const typos = typed.length >= 7 ? 2 : typed.length >= 3 ? 1 : 0;
+  return known.includes(typed) ? typed : known.find((word) => isWithin(typos, typed.toLowerCase(), word));
 }
 
 /** Whether this many missing, extra, wrong or swapped letters turn one word into the other. */

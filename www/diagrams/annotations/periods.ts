@@ -2,6 +2,7 @@
 
 import type { Frame, Scenario } from '../../generated/engine.ts';
 import { type Annotation, annotationsOf } from '../../scenario/annotations.ts';
+import { withIsolationsAsPartitions } from '../../scenario/partition.ts';
 import type { Window } from '../geometry.ts';
 
 export interface AnnotatedPeriod {
@@ -19,7 +20,7 @@ export function annotatedPeriods(
 ): AnnotatedPeriod[] {
   const all = annotationsOf(scenario);
   const starts: Pick<AnnotatedPeriod, 'fromUs' | 'groups'>[] = [{ fromUs: 0, groups: null }];
-  for (const { atUs, command } of scenario.script) {
+  for (const { atUs, command } of withIsolationsAsPartitions(scenario).script) {
     if (command.type === 'partition')
       starts.push({ fromUs: atUs, groups: command.groups.map((group) => [...group]) });
     else if (command.type === 'heal') starts.push({ fromUs: atUs, groups: null });

@@ -71,6 +71,7 @@ const call = (name: keyof typeof Page | 'open', ...args: string[]) =>
 
 export const openSession = (text: string): OwnSession => sessionWith(call('open', text));
 export const parseScenario: typeof Page.parseScenario = (text) => call('parseScenario', text);
+export const readOutline: typeof Page.readOutline = (text) => call('readOutline', text);
 export const parseCommands: typeof Page.parseCommands = (text, lines) => call('parseCommands', text, lines);
 export const editScenario: typeof Page.editScenario = (text, changes) =>
   call('editScenario', text, JSON.stringify(changes));

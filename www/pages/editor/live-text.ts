@@ -2,11 +2,11 @@
 
 import { isFieldLine } from '../../editor/field-lines.ts';
 import type { LineResults } from '../../editor/line-results.ts';
-import { parseStatements } from '../../editor/merge-edits.ts';
+import { outlineOf } from '../../engine/outline.ts';
 import { prepareInSlices } from '../../engine/prepare.ts';
 import { startUsOf } from '../../engine/scenario.ts';
 import type { Sliced } from '../../engine/sliced.ts';
-import { timeSlices } from '../../export/time-slices.ts';
+import { finishInSlices } from '../../export/time-slices.ts';
 import { fieldEntries } from '../../scene/field-entries.ts';
 import { CLIP } from '../../scene/formats.ts';
 import { withDefaults } from '../../scene/scene.ts';
@@ -58,7 +58,7 @@ export class LiveText {
   /** The engine refuses an empty text. Here it is a cluster that waits for its first step. */
   get #text(): string {
     const { text } = this.pane;
-    return parseStatements(text).length > 0 ? text : `${text}\nraft 1`;
+    return outlineOf(text).statements.length > 0 ? text : `${text}\nraft 1`;
   }
 
   /** The reading of the text as it is now; `null` while it has errors, or has not been read. */
@@ -82,7 +82,7 @@ export class LiveText {
   /** Does work in slices, unless the text changes first. */
   untilEdited<Result>(work: Sliced<Result>, done: (result: Result) => void): void {
     const { signal } = this.#work;
-    untilAborted(work, signal)
+    finishInSlices(work, signal)
       .then(done)
       .catch((thrown) => this.#failed(thrown, signal));
   }
@@ -193,14 +193,5 @@ export class LiveText {
     const destination = this.#destination;
     if (destination === 'fullest') return null;
     return destination === 'cursor' ? momentAfter(reading, this.pane.line) : destination;
-  }
-}
-
-async function untilAborted<Result>(work: Sliced<Result>, signal: AbortSignal): Promise<Result> {
-  const pauseIfDue = timeSlices();
-  for (;;) {
-    const step = signal.aborted ? work.throw(signal.reason) : work.next();
-    if (step.done) return step.value;
-    await pauseIfDue();
   }
 }

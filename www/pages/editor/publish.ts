@@ -2,8 +2,8 @@
 
 import { withNames } from '../../diagrams/appearance.ts';
 import { isPictureName } from '../../diagrams/show.ts';
-import { parseStatements } from '../../editor/merge-edits.ts';
 import { parseScenario } from '../../engine/engine.ts';
+import { outlineOf } from '../../engine/outline.ts';
 import { hasSteps } from '../../engine/scenario.ts';
 import { figureSentence } from '../../export/figure.ts';
 import { withFigure } from '../../export/figure-files.ts';
@@ -31,7 +31,7 @@ export function publishedText(text: string): string {
 
 /** An author may leave this line out, but a block without a label is recognised only by it. */
 const withFormatLine = (text: string): string =>
-  /^\W*raft\s*\d/i.test(parseStatements(text)[0]?.text ?? '') ? text : `raft 1\n${text}`;
+  outlineOf(text).statements[0]?.keyword === 'raft' ? text : `raft 1\n${text}`;
 
 function usedSentences(text: string): OwnSentence[] {
   const scene = withDefaults(figureSceneOf(text));

@@ -1,16 +1,18 @@
 // Reads the editor's text: its errors, or else its scenario and the moment that each line stands for.
 
-import { Text } from '@codemirror/state';
-import { timeAt, timedCommands } from '../../editor/decorations.ts';
-import { hasOwnTime, isExpectation } from '../../editor/line-edits.ts';
-import type { LineResult, LineResults } from '../../editor/line-results.ts';
-import { parseStatements } from '../../editor/merge-edits.ts';
-import { stepsByLine } from '../../editor/step-results.ts';
-import { parseScenario, resolveSteps } from '../../engine/engine.ts';
+import type { LineResults } from '../../editor/line-results.ts';
+import { errorResults } from '../../editor/problems.ts';
+import { parseScenario } from '../../engine/engine.ts';
+import { outlineOf } from '../../engine/outline.ts';
 import { hasSteps, serverNames } from '../../engine/scenario.ts';
-import type { ParseErrorFrame, Scenario, TimedCommand, ToldStepFrame } from '../../generated/engine.ts';
+import type {
+  ParseErrorFrame,
+  Scenario,
+  Statement,
+  TimedCommand,
+  ToldStepFrame,
+} from '../../generated/engine.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
-import { readFigureText } from '../../scene/figure-text.ts';
 import type { StatedScene } from '../../scene/scene.ts';
 import { scenarioErrors } from '../run/scenario-errors.ts';
 
@@ -44,11 +46,8 @@ export interface TextErrors {
 
 /** `null` if the text is valid. This only parses, so it is quick however long the steps take. */
 export function errorsOf(text: string): TextErrors | null {
-  const places = scenarioErrors(text, { open: resolveSteps });
-  const results = new Map<number, LineResult>();
-  for (const { line, message } of readFigureText(text).errors)
-    results.set(line, { text: message, look: 'failed' });
-  for (const { line, reason } of places) results.set(line, { text: reason, look: 'failed' });
+  const places = scenarioErrors(text);
+  const results = errorResults(text, places);
   return results.size > 0 ? { results, places } : null;
 }
 
@@ -60,8 +59,8 @@ const isTimed = (scenario: Scenario, { clip, atUs }: StatedScene): boolean =>
 export function readingOf(text: string): Reading {
   const scenario = parseScenario(text);
   const scene = figureSceneOf(text);
-  const doc = Text.of(text.split('\n'));
-  const lines = hasSteps(scenario) ? stepLines(doc, scenario) : timedLines(doc, scenario);
+  const { statements } = outlineOf(text);
+  const lines = hasSteps(scenario) ? stepLines(statements, scenario) : timedLines(statements, scenario);
   return {
     text,
     scenario,
@@ -72,46 +71,29 @@ export function readingOf(text: string): Reading {
   };
 }
 
-function stepLines(doc: Text, scenario: Scenario): RunLine[] {
+function stepLines(statements: readonly Statement[], { steps }: Scenario): RunLine[] {
   const lines: RunLine[] = [];
   let atUs = 0;
-  for (const [line, steps] of stepsByLine(doc, scenario))
-    for (const step of steps) {
-      atUs = step.result?.toUs ?? atUs;
-      lines.push({
-        line,
-        atUs,
-        step,
-        isReached: step.result !== null,
-        isExpectation: step.kind === 'expect',
-      });
-    }
+  for (const { line, step: position } of statements) {
+    const step = position === null ? undefined : steps[position];
+    if (!step) continue;
+    atUs = step.result?.toUs ?? atUs;
+    lines.push({ line, atUs, step, isReached: step.result !== null, isExpectation: step.kind === 'expect' });
+  }
   return lines;
 }
 
-function timedLines(doc: Text, { script, endUs }: Scenario): RunLine[] {
+function timedLines(statements: readonly Statement[], { script, endUs }: Scenario): RunLine[] {
   const lines: RunLine[] = [];
-  const add = (line: number, atUs: number, rest: Pick<RunLine, 'isExpectation' | 'timed'>) =>
-    lines.push({ line, atUs: Math.min(atUs, endUs), isReached: atUs <= endUs, ...rest });
-  const written = byTime(timedCommands(doc));
-  const parsed = byTime(script);
-  for (const [atUs, commands] of written)
-    for (const [i, { from }] of commands.entries()) {
-      // Commands of one time keep their order. A statement that stands for several of them spoils the count.
-      const timed = parsed.get(atUs)?.length === commands.length ? parsed.get(atUs)?.[i] : undefined;
-      add(doc.lineAt(from).number, timed?.latestUs ?? atUs, { isExpectation: false, timed });
-    }
-  for (const { from, text } of parseStatements(doc.toString())) {
-    const line = doc.lineAt(from).number;
-    if (isExpectation(text)) add(line, hasOwnTime(text) ? timeAt(doc, line) : endUs, { isExpectation: true });
+  for (const { line, kind, commands, atUs: ownUs } of statements) {
+    if (kind !== 'command' && kind !== 'expectation') continue;
+    // A statement such as `cut S1<->S2` has the result of its last command.
+    const timed = script[commands.at(-1) ?? -1];
+    const atUs = timed?.latestUs ?? ownUs ?? endUs;
+    const isExpectation = kind === 'expectation';
+    lines.push({ line, atUs: Math.min(atUs, endUs), isReached: atUs <= endUs, isExpectation, timed });
   }
-  return lines.sort((a, b) => a.line - b.line);
-}
-
-function byTime<Item extends { readonly atUs: number }>(items: readonly Item[]): Map<number, Item[]> {
-  const groups = new Map<number, Item[]>();
-  for (const item of items) groups.set(item.atUs, [...(groups.get(item.atUs) ?? []), item]);
-  return groups;
+  return lines;
 }
 
 /** The moment after a line; `null` before the first step or command. */

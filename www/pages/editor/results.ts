@@ -2,6 +2,7 @@
 
 import { withNames } from '../../diagrams/appearance.ts';
 import type { LineResult, LineResults } from '../../editor/line-results.ts';
+import { addWarnings } from '../../editor/problems.ts';
 import { openSession, type Session } from '../../engine/engine.ts';
 import { isWithoutEffect } from '../../engine/scenario.ts';
 import { type Sliced, simulate } from '../../engine/sliced.ts';
@@ -30,10 +31,7 @@ export function* resultsOf(reading: Reading): Sliced<LineResults> {
     else if (step?.result) add(line, stepResult(step.result));
   }
   if (reading.isTimed) for (const [line, result] of yield* timedResults(reading)) add(line, result);
-  for (const { line, message, brief = message } of yield* warningsOf(reading.text)) {
-    const text = brief.replace(/`([^`]*)`/g, '“$1”');
-    if (results.get(line)?.look !== 'failed') results.set(line, { text, look: 'warning' });
-  }
+  addWarnings(results, yield* warningsOf(reading.text));
   return results;
 }
 

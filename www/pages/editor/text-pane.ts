@@ -40,7 +40,7 @@ import {
   type LineResults,
   lineResults,
   resultAtCursor,
-  setLineResults,
+  showLineResults,
 } from '../../editor/line-results.ts';
 import type { ParseErrorFrame } from '../../generated/engine.ts';
 
@@ -219,13 +219,15 @@ export class TextPane {
   }
 
   showResults(results: LineResults): void {
-    const effects = [setLineResults.of({ results, keepsOthers: false }), markErrors(this.#view.state, [])];
-    this.#view.dispatch({ effects });
+    const { state } = this.#view;
+    this.#view.dispatch({ effects: [...showLineResults(state.doc, results, false), markErrors(state, [])] });
   }
 
   showErrors(results: LineResults, errors: readonly ParseErrorFrame[]): void {
-    const effects = [setLineResults.of({ results, keepsOthers: true }), markErrors(this.#view.state, errors)];
-    this.#view.dispatch({ effects });
+    const { state } = this.#view;
+    this.#view.dispatch({
+      effects: [...showLineResults(state.doc, results, true), markErrors(state, errors)],
+    });
   }
 
   #changesTo(text: string): ChangeSpec[] {

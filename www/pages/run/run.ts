@@ -116,7 +116,7 @@ export class Run {
       session = this.engine.open(text);
     } catch (thrown) {
       if (!isRefusal(thrown)) throw thrown;
-      apply({ type: 'scenarioRefused', text, errors: scenarioErrors(text, this.engine), typed });
+      apply({ type: 'scenarioRefused', text, errors: scenarioErrors(text, thrown), typed });
       return false;
     }
     const canonical = session.text();

@@ -2,24 +2,20 @@
 
 import { belongsInCluster, belongsInLogs, hasHiddenTarget } from '../../diagrams/annotations/targets.ts';
 import { appearanceOf } from '../../diagrams/appearance/build.ts';
-import type { LineWarning, Scenario } from '../../generated/engine.ts';
+import { outlineOf } from '../../engine/outline.ts';
+import type { LineWarning, Outline, Scenario, TimedCommand } from '../../generated/engine.ts';
 import { type Annotation, annotationsOf } from '../../scenario/annotations.ts';
 import { isFigure, type Scene } from '../../scene/scene.ts';
 import { statedPictures } from './outline.ts';
 
-export function annotationWarnings(
-  lines: readonly string[],
-  scenario: Scenario,
-  scene: Scene,
-): LineWarning[] {
+export function annotationWarnings(text: string, scenario: Scenario, scene: Scene): LineWarning[] {
   if (!isFigure(scene)) return [];
   const notes = annotationsOf(scenario);
   return notes.flatMap((note) => {
     const reason = whyNotShown(note, scene);
     if (reason === null) return [];
-    const nth = notes.filter(({ text }) => text === note.text).indexOf(note);
     return {
-      line: lineOf(note.text, nth, lines),
+      line: lineOf(note, outlineOf(text), scenario),
       message: `No picture shows the note “${note.text}”. ${reason}`,
     };
   });
@@ -40,18 +36,17 @@ function whyNotShown(note: Annotation, scene: Scene): string | null {
   return `Add “${note.target.kind === 'entries' ? 'logs' : 'cluster'}” to “show”.`;
 }
 
-const QUOTE = /["'“”„‘’«»「」＂]/;
-/** Captures the rest of the line after a note's opening quote. */
-const NOTE = new RegExp(String.raw`\bnote\b.*?${QUOTE.source}(?=(.*))`, 'gi');
-
-/** Commands do not know their lines, so this looks for the text. Several notes can have the same. */
-function lineOf(text: string, nth: number, lines: readonly string[]): number {
-  const found = lines.flatMap((line, i) => {
-    if (line.trimStart().startsWith('#')) return [];
-    const texts = Array.from(line.matchAll(NOTE), ([, rest = '']) => rest.replace(/\\(["\\])/g, '$1'));
-    return texts
-      .filter((rest) => rest.startsWith(text) && QUOTE.test(rest.charAt(text.length)))
-      .map(() => i + 1);
-  });
-  return found[nth] ?? found[0] ?? 1;
+/** Each `note` statement is one command. Those of steps are in the order of the text. */
+function lineOf(
+  { text, target, fromUs }: Annotation,
+  { statements }: Outline,
+  { script, steps }: Scenario,
+): number {
+  const isIt = ({ atUs, command }: TimedCommand) =>
+    atUs === fromUs && command.type === 'note' && command.text === text && command.target === target;
+  const notes = statements.filter(({ keyword }) => keyword === 'note');
+  if (steps.length > 0)
+    return notes[script.filter(({ command }) => command.type === 'note').findIndex(isIt)]?.line ?? 1;
+  const position = script.findIndex(isIt);
+  return notes.find(({ commands }) => commands.includes(position))?.line ?? 1;
 }

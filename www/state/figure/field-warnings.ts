@@ -57,7 +57,7 @@ export function fieldWarnings(
   for (const { line, below } of entries) messages.fill(undefined, line - 1, line + below.length);
   for (const entry of valid) messages[entry.line - 1] = warningOf(entry);
   for (const { line, message } of annotationWarnings(
-    lines,
+    text,
     scenario,
     withDefaults(readScene(fields, scenario.names).stated),
   ))

@@ -13,6 +13,7 @@ import { finish, type Sliced } from '../../engine/sliced.ts';
 import { duration, serverName } from '../../explain/format.ts';
 import { stepSentences, withAside } from '../../explain/steps/results.ts';
 import { type Command, type Frame, ONE_BY_ONE, type Scenario } from '../../generated/engine.ts';
+import { withIsolationsAsPartitions } from '../../scenario/partition.ts';
 import type { SystemPreset } from '../../scenario/system-presets.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import { hasOwnStory, isFigure, type Scene } from '../../scene/scene.ts';
@@ -381,7 +382,7 @@ function withMostServers(frame: Frame, { slider }: Scene): Frame {
 
 const partitionsIn = (scenarios: Scenarios, { fromUs, toUs }: Times): Frame['groups'][] =>
   scenarios
-    .flatMap((one) => inForce(one, ['partition', 'heal'], fromUs, toUs))
+    .flatMap((one) => inForce(withIsolationsAsPartitions(one), ['partition', 'heal'], fromUs, toUs))
     .flatMap((one) => (one.type === 'partition' ? [one.groups.map((group) => [...group])] : []));
 
 /** The commands of these types that are in force at some moment of a clip. Each replaces the one before. */

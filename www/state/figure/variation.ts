@@ -1,6 +1,7 @@
 // Another version of a scenario, as a case, a button or the slider of a figure describes it.
 
 import { editScenario, parseCommands, parseScenario } from '../../engine/engine.ts';
+import { outlineOf } from '../../engine/outline.ts';
 import { hasSteps } from '../../engine/scenario.ts';
 import { isSameValue, type Settings, settingValue, targetOf } from '../../engine/settings.ts';
 import type { Scenario, Setting, TimedCommand } from '../../generated/engine.ts';
@@ -22,10 +23,6 @@ export interface Variation {
 
 type Start = Pick<Scenario, 'servers' | 'seed' | 'settings' | 'script'>;
 
-/** Splits at a pattern, except within the quotes of a `say`. */
-export const splitUnquoted = (text: string, pattern: string): string[] =>
-  text.split(new RegExp(`${pattern}(?=(?:[^"]*"[^"]*")*[^"]*$)`)).map((part) => part.trim());
-
 /** Throws an error that lists the presets. */
 export function presetNamed(name: string, presets: readonly SystemPreset[]): SystemPreset {
   const wanted = name.toLowerCase();
@@ -41,21 +38,23 @@ export function readVariation(action: string, text: string, presets: readonly Sy
   const script: TimedCommand[] = [];
   const steps: string[] = [];
   const isInSteps = hasSteps(parseScenario(text));
-  for (const line of splitUnquoted(action, '[;；]')) {
-    const [, word = '', rest = ''] = /^(\S*)\s*(.*)$/s.exec(line) ?? [];
-    if (word === 'preset') {
+  for (const { from, limit, kind, keyword, words } of outlineOf(action).statements) {
+    const line = action.slice(from, limit).trim();
+    const rest = action.slice(words[1]?.from ?? limit, limit).trim();
+    const first = kind === 'command' ? '' : keyword || line.split(/\s/, 1)[0];
+    if (first === 'preset') {
       settings.push(...presetNamed(rest, presets).settings);
       header = { ...header, isPreset: true };
-    } else if (word === 'seed') header = { ...header, seed: rest };
-    else if (word === 'servers') {
+    } else if (first === 'seed') header = { ...header, seed: rest };
+    else if (first === 'servers') {
       header = { ...header, servers: parseScenario(`raft 1\n${line}`).servers };
       text = variedText(text, [header]); // the next commands can name the new servers
-    } else if (isInSteps && line !== '' && (steps.length > 0 || !['set', 'on', 'off'].includes(word))) {
+    } else if (isInSteps && (steps.length > 0 || !['set', 'on', 'off'].includes(first ?? ''))) {
       steps.push(line); // as in a text, a setting after the first step is a step too
-    } else if (word.startsWith('@')) {
+    } else if (kind === 'command') {
       const withoutScript = editScenario(text, { script: [], expects: [] });
       script.push(...parseScenario(`${withoutScript}\n${line}`).script);
-    } else if (line !== '') {
+    } else {
       for (const command of parseCommands(text, line)) {
         if (command.type === 'set') settings.push(command.setting);
         else script.push({ atUs: 0, latestUs: 0, command });
@@ -119,9 +118,14 @@ export function variedText(text: string, variations: readonly Variation[]): stri
 const linesToContinue = (steps: Scenario['steps']): string[] =>
   steps.filter(({ kind }) => kind !== 'expect' && kind !== 'end').map(({ text }) => text);
 
+/** The step with `try` before it, unless it has one or is an expectation. */
+function tried(line: string): string {
+  const [step] = outlineOf(line).statements;
+  return step && (step.body > 0 || step.keyword === 'expect') ? line : `try ${line}`;
+}
+
 /** Appends a reader's steps. None of them stops the run, and the author's run goes on from where it has stopped. Throws a refusal. */
 export function withReadersSteps(text: string, lines: readonly string[]): string {
-  const tried = (line: string) => (/^(try|expect)\s/.test(line) ? line : `try ${line}`);
   const played = parseScenario(text).steps.filter(({ result }) => result !== null);
   const steps = linesToContinue(
     played.map((step) => (step.result?.stopsRun ? { ...step, text: tried(step.text) } : step)),

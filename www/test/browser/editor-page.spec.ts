@@ -338,3 +338,23 @@ for (let seed = 0; seed < Number(process.env.SWEEP ?? 1); seed += 1)
     for (const _ of path) await page.keyboard.press('ControlOrMeta+z');
     await expectText(page).toBe(first);
   });
+
+test('each wrong line offers its correction, by a click or a key', async ({ page }) => {
+  await openEditor(page);
+  await write(page, 'servers A B C\n#| show: sequnce\nleader A\nB crashes\ndance\nget x.');
+  await expect(line(page, 'B crashes')).toHaveAttribute('data-outcome', /did you mean "crash B"/);
+  await expect(page.getByRole('link', { name: 'See the list' })).toHaveAttribute(
+    'href',
+    'docs/scenario.html#steps',
+  );
+  expect(await accessibilityProblems(page)).toEqual([]);
+  await press(page, 'Write #| show: sequence', 'Write crash B');
+  await line(page, 'dance').click();
+  await page.keyboard.press('Shift+Home');
+  await page.keyboard.insertText('put x=1');
+  await expect(line(page, 'get x.')).toHaveAttribute('data-outcome', /full stop/);
+  await page.keyboard.press('ControlOrMeta+.');
+  await expectText(page).toBe('servers A B C\n#| show: sequence\nleader A\ncrash B\nput x=1\nget x');
+  await press(page, 'Undo');
+  await expectText(page).toMatch(/get x\.$/);
+});

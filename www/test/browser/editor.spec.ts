@@ -66,12 +66,24 @@ test('an error is underlined and explained while the last valid text keeps runni
   await expect(region(page)).toContainText('1 error: the last valid text is running');
   await expect(server(page, /^S2, .*follower/)).toBeVisible();
 
-  await page.getByRole('button', { name: 'Write crash' }).click();
+  await page.getByRole('button', { name: 'Write @120ms crash S2' }).click();
   await expect(editor).toContainText('@120ms crash S2');
   await runs(page);
   await expect(errorList(page)).toHaveCount(0);
   await expect(server(page, /^S2, .*crashed/)).toBeVisible();
   expect(await timeMs(page)).toBeCloseTo(before, 0);
+});
+
+test('a warning stands on its line, and a key writes its correction', async ({ page }) => {
+  await open(page);
+  const editor = await openEditor(page);
+  await write(editor, 'servers A B C\nleader A\n// then\ncrash B\nrecover B');
+  const line = (text: string) => editor.locator('.cm-line', { hasText: text });
+  await expect(line('recover B')).toHaveAttribute('data-outcome', /^A majority is running/);
+  await expect(line('crash B')).toHaveAttribute('data-outcome', 'B crashes.');
+  await editor.press('ControlOrMeta+.');
+  await expect(line('restart B')).toHaveAttribute('data-outcome', 'B restarts.');
+  await expect(editor.locator('.ed-help')).toHaveCount(0);
 });
 
 test('all errors are listed, and the changes can be discarded @slow', async ({ page }) => {

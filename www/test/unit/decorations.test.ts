@@ -3,10 +3,14 @@
 import { EditorState, Text } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { expect, test } from 'vitest';
-import { decorations, highlightedParts, setErrors, timeAt, timedCommands } from '../../editor/decorations.ts';
+import { decorations, highlightedParts, setErrors } from '../../editor/decorations.ts';
+import { timeAt, timedCommands } from '../../editor/doc-outline.ts';
+import { startEngine } from '../engine.ts';
+
+startEngine();
 
 const kinds = (line: string) =>
-  highlightedParts(line).map(([from, to, kind]) => `${line.slice(from, to)} ${kind}`);
+  highlightedParts(Text.of([line])).map(([from, to, kind]) => `${line.slice(from, to)} ${kind}`);
 
 test('words are highlighted by their kind', () => {
   expect(kinds('@1.5s  crash S1 S2 # now')).toEqual([
@@ -26,7 +30,7 @@ test('words are highlighted by their kind', () => {
     'S1 name',
     '+5ms number',
   ]);
-  expect(kinds('@1s C1 put x1=2 via S3')).toEqual(['@1s at', 'C1 name', 'put word', '2 number', 'S3 name']);
+  expect(kinds('@1s C1 put x1=2 via S3')).toEqual(['@1s at', 'C1 name', 'put word', 'S3 name']);
   expect(kinds('@1s say "S1; # is \\"down\\"" # so')).toEqual([
     '@1s at',
     'say word',
@@ -36,6 +40,15 @@ test('words are highlighted by their kind', () => {
   expect(kinds('set pre-vote on; off one-vote')).toEqual(['set word', 'off word']);
   expect(kinds('expect term 1 on S2')).toEqual(['expect word', '1 number', 'S2 name']);
   expect(kinds('title The S1 crash of 5')).toEqual(['title word', 'The S1 crash of 5 quoted']);
+  expect(kinds('1. Try elect S1 by S2 // 😀')).toEqual([
+    'Try word',
+    'elect word',
+    'S1 name',
+    'by word',
+    'S2 name',
+    '// 😀 comment',
+  ]);
+  expect(kinds('say “a; #b”；get by')).toEqual(['say word', '“a; #b” quoted', 'get word']);
   expect(kinds('@1s say "open')).toEqual(['@1s at', 'say word', '"open quoted']);
 });
 
@@ -57,7 +70,7 @@ test('a line has its own time, or that of the command before it', () => {
 
 test('no highlighted part is empty', () => {
   for (const line of ['title ', 'title  ', 'title ;', 'title #', 'title', '@', '"', '#', '']) {
-    for (const [from, to] of highlightedParts(line)) expect(to, line).toBeGreaterThan(from);
+    for (const [from, to] of highlightedParts(Text.of([line]))) expect(to, line).toBeGreaterThan(from);
   }
   expect(kinds('title ')).toEqual(['title word']);
 });

@@ -19,7 +19,7 @@ const labels = (typed: string, above?: string) =>
 
 test('the name of a field stands out, and any other line with #| is a comment', () => {
   const kinds = (line: string) =>
-    highlightedParts(line).map(([from, to, kind]) => `${line.slice(from, to)}=${kind}`);
+    highlightedParts(Text.of([line])).map(([from, to, kind]) => `${line.slice(from, to)}=${kind}`);
   expect(kinds('#| show: logs # 1')).toEqual(['#| =comment', 'show=field', ': =comment']);
   expect(kinds('#| loop')).toEqual(['#| =comment', 'loop=field']);
   expect(kinds('#| a remark')).toEqual(['#| a remark=comment']);

@@ -49,7 +49,7 @@ describe('reading', () => {
   ])('%s', (line, message) => {
     expect(readFigureText(`raft 1\n${line}\n`)).toEqual({
       fields: new Map(),
-      errors: message ? [{ line: 2, message }] : [],
+      errors: message ? [expect.objectContaining({ line: 2, message })] : [],
       isFigure: message !== null,
     });
   });

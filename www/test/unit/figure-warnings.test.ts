@@ -47,7 +47,9 @@ test.each([
   ['@100ms restart S2', 'had no effect'],
   ['expect can-win S2', 'does not hold'],
 ])('%j gets a warning, and no error', (lines, message) => {
-  expect(finish(warningsOf(figure(lines)))).toEqual([{ line: 2, message: expect.stringContaining(message) }]);
+  expect(finish(warningsOf(figure(lines)))).toMatchObject([
+    { line: 2, message: expect.stringContaining(message) },
+  ]);
   expect(readFigureText(figure(lines)).errors).toEqual([]);
 });
 

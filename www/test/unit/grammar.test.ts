@@ -3,8 +3,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { completionsAt, helpAt, nextWords } from '../../editor/grammar.ts';
-import { parseStatements } from '../../editor/merge-edits.ts';
-import { namesIn, withIds } from '../../editor/step-words.ts';
+import { withIds } from '../../editor/step-words.ts';
+import { outlineOf, statementsOf } from '../../engine/outline.ts';
 import * as engine from '../../generated/language.ts';
 import { RULES } from '../../generated/rules.ts';
 import { kindsOf } from '../../scenario/vocabulary.ts';
@@ -28,7 +28,7 @@ test('the grammar accepts every statement of the shipped scenarios', () => {
   );
   expect(files.length).toBeGreaterThan(60);
   for (const file of files)
-    for (const { text } of parseStatements(readFileSync(file, 'utf8'))) {
+    for (const { text } of statementsOf(readFileSync(file, 'utf8'))) {
       const words = text.replace(/"(?:\\.|[^"\\])*"/g, '"').match(/\||[^\s|]+/g) ?? [];
       expect(nextWords(words).has(null), text).toBe(true);
     }
@@ -46,7 +46,7 @@ test('all words of the engine are offered where they are allowed', () => {
   const twoPhase = ['vote-timeout', 'ask-again', 'cooperative-termination'];
   expect(new Set([...offered(`${start}set ‸`), ...twoPhase])).toEqual(new Set(settings));
   expect(new Set(offered(`${start}@1s ‸`))).toEqual(
-    new Set([...engine.COMMANDS, ...Object.keys(engine.ALIASES), 'C1']),
+    new Set([...engine.COMMANDS, ...engine.OPERATIONS, ...Object.keys(engine.ALIASES), 'C1']),
   );
   expect(new Set(offered(`${start}@1s C1 ‸`))).toEqual(new Set(engine.OPERATIONS));
   expect(new Set(offered(`${start}expect ‸`))).toEqual(new Set([...engine.EXPECTATIONS, 'C1']));
@@ -102,9 +102,18 @@ test('the grammar knows shorthands and larger units', () => {
 });
 
 test('there are no completions in comments, quotes and titles, or after an unknown word', () => {
-  for (const text of ['# cr‸', '@1s say "cr‸', 'title cr‸', '@1s crsh ‸', '@1s heal # ‸', '1s ‸'])
+  for (const text of [
+    '# cr‸',
+    '@1s say "cr‸',
+    'title cr‸',
+    '@1s crsh ‸',
+    '@1s heal # ‸',
+    '@1s heal // ‸',
+    'say “a;‸b”',
+  ])
     expect(offered(`raft 1\n${text}`), text).toEqual([]);
   expect(offered('raft 1\n@1s say "a;#b"; @2s hea‸')).toContain('heal');
+  expect(offered('raft 1\n- at 1s Crash S1；2s ‸')).toContain('heal');
 });
 
 test('the help for a word depends on its position', () => {
@@ -132,8 +141,8 @@ test('steps are completed with the names of their text', () => {
 test('the grammar accepts every step of the examples', () => {
   for (const file of readdirSync('examples/steps').filter((name) => name.endsWith('.raft'))) {
     const text = readFileSync(`examples/steps/${file}`, 'utf8');
-    for (const statement of parseStatements(text).filter((one) => !one.text.startsWith('servers'))) {
-      const words = withIds(statement.text.replace(/".*"/, '"'), namesIn(text)).split(' ');
+    for (const statement of statementsOf(text).filter((one) => !one.text.startsWith('servers'))) {
+      const words = withIds(statement.text.replace(/".*"/, '"'), outlineOf(text).names).split(' ');
       expect(nextWords(words).has(null), statement.text).toBe(true);
     }
   }

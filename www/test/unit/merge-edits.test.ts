@@ -3,7 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { diffLines, mergeLines } from '../../editor/diff.ts';
-import { mergeEdits, parseStatements, timeOf } from '../../editor/merge-edits.ts';
+import { mergeEdits } from '../../editor/merge-edits.ts';
+import { statementsOf } from '../../engine/outline.ts';
 import { formatScenario, initSync, Session } from '../../pkg/raft_wasm.js';
 import type { ScenarioText } from '../../state/state.ts';
 import { scenarioTexts } from '../scenarios.ts';
@@ -12,6 +13,8 @@ beforeAll(() => {
   initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
 });
 
+const timeOf = (statement: string): number | null =>
+  statementsOf(statement).find(({ kind }) => kind === 'command')?.atUs ?? null;
 const lines = (text: string): string[] => text.split('\n');
 
 test('the difference of two texts has the fewest possible lines', () => {
@@ -56,14 +59,14 @@ test('changes of two texts are merged, and a line that both changed keeps the fi
 
 test('statements end at line ends, ; and #, but not within quotes', () => {
   const text = '# a; b\nraft 1; title A "b;servers 3\n @1s say "a;#\\"b" # "c\n;\r\n@2s heal\r\n';
-  expect(parseStatements(text).map(({ text: one }) => one)).toEqual([
+  expect(statementsOf(text).map(({ text: one }) => one)).toEqual([
     'raft 1',
     'title A "b',
     'servers 3',
     '@1s say "a;#\\"b"',
     '@2s heal',
   ]);
-  for (const { from, to, text: one } of parseStatements(text)) expect(text.slice(from, to)).toBe(one);
+  for (const { from, to, text: one } of statementsOf(text)) expect(text.slice(from, to)).toBe(one);
 });
 
 test('a time is parsed to the microsecond', () => {
@@ -155,7 +158,7 @@ test('the lines of an experiment stay, and a drawn time replaces its range', () 
   session.free();
 });
 
-test('a text in other spellings is formatted before it is changed, and keeps its comments', () => {
+test('a text in other spellings keeps them and its comments', () => {
   const typed = readFileSync('fuzz/seeds/parse/typed.txt', 'utf8');
   const { session, written } = opened(`${typed}# the end`);
   expect(mergeEdits(written, session.text(), formatScenario)).toBe(written.text);
@@ -163,8 +166,8 @@ test('a text in other spellings is formatted before it is changed, and keeps its
   session.command('heal');
   const now = mergeEdits(written, session.text(), formatScenario);
   expectSameRun(now, session);
-  expect(now).toContain('@2500ms partition S1 C1 | S2 S3\n@3000ms heal\n');
-  expect(now).toContain(' # slow\n');
+  expect(now).toContain('2.5s partition {S1, C1} || [S2 S3] \\\n@3000ms heal\n');
+  expect(now).toContain(' // slow\n');
   expect(now).toContain('# the end');
 });
 
@@ -223,7 +226,7 @@ test('undoing a command removes it from the text completely, even after the text
 
 /** Rewrites a scenario without changing its meaning: other units and order of times, joined lines, more comments and blank lines. */
 function rewrite(text: string, draw: (n: number) => number): string {
-  const bodies = parseStatements(text).map(({ text: one }) =>
+  const bodies = statementsOf(text).map(({ text: one }) =>
     one.replace(/^@(\d+)ms\s+/, (_, ms) => (draw(2) === 0 ? `@${ms / 1000}s   ` : `@${ms}000us\t`)),
   );
   const times = [...new Set(bodies.map(timeOf).filter((time) => time !== null))];
@@ -286,8 +289,8 @@ test('the lines of a figure stay together and in place', () => {
   const { written, session } = opened(`${head}@1s crash S1\n#| at: 1s\n`);
   const changed = Session.open('raft 1;servers 3;@1s crash S1;@2s heal').text();
   expect(mergeEdits(written, changed)).toBe(`${head}servers 3\n@1s crash S1\n#| at: 1s\n@2000ms heal\n`);
-  // Without a formatter, these statements cannot be matched with the canonical ones.
-  const unmatched = { ...written, text: `${head}at 1s: crash S1\n` };
+  // Without a formatter, a shorthand cannot be matched with the canonical lines.
+  const unmatched = { ...written, text: `${head}@1s cut S1<->S2\n` };
   expect(lines(mergeEdits(unmatched, changed)).filter((line) => line.startsWith('#|'))).toHaveLength(3);
   session.free();
 });

@@ -4,8 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { COMMANDS, LINES } from '../../generated/language.ts';
 
-/** The editors, whose job is the text. */
-const EDITORS = /^(editor\/|pages\/experiments\/text\.ts|pages\/run\/scenario-errors\.ts)/;
+/** Completion has a table of the words, and an experiment is folded before the engine has loaded. */
+const EDITORS = /^(editor\/grammar\.ts|pages\/experiments\/text\.ts)/;
 
 const SOURCES = readdirSync('www', { recursive: true, encoding: 'utf8' })
   .map((path) => path.replaceAll('\\', '/'))
@@ -37,18 +37,13 @@ test('the signs of reading text are found', () => {
     expect(code).toMatch(KNOWS_UNITS);
 });
 
-test('only the editors read the lines of a scenario', () => {
+test('the page reads the lines of a scenario only through the engine', () => {
   // A button of a lesson has placeholders such as LEADER, so the engine can parse it only when the reader presses it.
   // A scene writes its ranges like the language.
-  // A case of a figure mixes presets, header lines and commands, and passes each kind to the engine.
-  expect(filesWith(READS_A_LINE)).toEqual([
-    'lessons/lesson.ts',
-    'scene/formats.ts',
-    'state/figure/variation.ts',
-  ]);
+  expect(filesWith(READS_A_LINE)).toEqual(['lessons/lesson.ts', 'scene/formats.ts']);
 });
 
-test('only the editors know the units of the language', () => {
+test('only completion knows the units of the language', () => {
   // Lessons, the attributes of the element and the notes of a link have formats of their own, with times in them.
   expect(filesWith(KNOWS_UNITS)).toEqual(['lessons/conditions.ts', 'lessons/lesson.ts', 'scene/formats.ts']);
 });

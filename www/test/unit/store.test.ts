@@ -143,6 +143,8 @@ test('a wrong text is kept with its error and does not change the run', () => {
     found: 'x',
     expected: 'y',
     nearest: null,
+    correction: null,
+    manual: null,
     reason: 'No.',
     message: 'No.',
   };
@@ -221,6 +223,8 @@ test('opening a scenario clears the errors of the last text and the last refusal
     found: 'x',
     expected: 'y',
     nearest: null,
+    correction: null,
+    manual: null,
     reason: 'No.',
     message: 'No.',
   };

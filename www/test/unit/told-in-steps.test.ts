@@ -9,6 +9,7 @@ import { withNames } from '../../diagrams/appearance.ts';
 import { highlightedParts } from '../../editor/decorations.ts';
 import { stepsByLine } from '../../editor/step-results.ts';
 import { editScenario, parseScenario } from '../../engine/engine.ts';
+import { outlineOf } from '../../engine/outline.ts';
 import { serverNames } from '../../engine/scenario.ts';
 import { firstText } from '../../pages/editor/first-text.ts';
 import { changedText, draftOf } from '../../pages/editor/options/draft.ts';
@@ -202,8 +203,8 @@ describe('editing', () => {
   });
 
   test('steps and names are highlighted', () => {
-    const line = 'try put A=A to A 乙 # A';
-    const parts = highlightedParts(line, ['A', '乙']).map(
+    const line = 'servers A 乙\ntry put A=A to A 乙 # A';
+    const parts = highlightedParts(Text.of(line.split('\n')), line.indexOf('try')).map(
       ([from, to, kind]) => `${line.slice(from, to)}:${kind}`,
     );
     expect(parts).toEqual(['try:word', 'put:word', 'to:word', 'A:name', '乙:name', '# A:comment']);
@@ -212,7 +213,7 @@ describe('editing', () => {
 
 test('a header line among the steps does not move their results in the editor', () => {
   const lines = ['servers A B C', 'elect A', 'seed 4', 'crash A', 'title Late'];
-  const steps = stepsByLine(Text.of(lines), parseScenario(lines.join('\n')));
+  const steps = stepsByLine(outlineOf(lines.join('\n')), parseScenario(lines.join('\n')));
   expect(Array.from(steps, ([line, [step]]) => `${line}: ${step?.text}`)).toEqual([
     '2: elect S1',
     '4: crash S1',

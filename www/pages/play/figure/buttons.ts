@@ -1,6 +1,7 @@
 // The buttons of a figure: checks what the author wrote, and says which of them can be pressed at the playhead.
 
 import { parseCommands, parseScenario, type Session } from '../../../engine/engine.ts';
+import { outlineOf, partOf, splitStatements, type TextRange } from '../../../engine/outline.ts';
 import { hasSteps } from '../../../engine/scenario.ts';
 import { type Sliced, seekInSlices } from '../../../engine/sliced.ts';
 import type { Frame } from '../../../generated/engine.ts';
@@ -21,7 +22,6 @@ import {
   isInForce,
   presetNamed,
   readVariation,
-  splitUnquoted,
   type Variation,
   variedText,
   withReadersSteps,
@@ -39,12 +39,26 @@ interface ParsedButton {
   readonly reseeds: boolean;
   /** The part of the author's run that `play 1s..2s` plays. */
   readonly clip: Scene['clip'];
+  /** Whether a command has `leader` in place of a server. */
+  readonly namesLeader: boolean;
 }
 
 /** How many entries of each log a condition can see. */
 const ENTRIES = 64;
 /** Reading this many events takes a few milliseconds. */
 const EVENTS_PER_STEP = 1024;
+
+/** The first such word in some commands that is neither the start of a command nor in a quotation. */
+const argumentNamed = (word: string, commands: string): TextRange | undefined =>
+  outlineOf(commands)
+    .statements.flatMap(({ words }) => words.slice(1))
+    .find((one) => partOf(commands, one) === word);
+
+/** The commands of a button, and the condition that follows `when`. */
+function splitAtWhen(action: string): [commands: string, condition?: string] {
+  const when = argumentNamed('when', action);
+  return when ? [action.slice(0, when.from).trim(), action.slice(when.to).trim()] : [action.trim()];
+}
 
 export class Buttons {
   readonly all: readonly ParsedButton[];
@@ -59,7 +73,8 @@ export class Buttons {
     this.#names = session.scenario().names;
     this.all = (scene.buttons ?? []).map((button) => {
       try {
-        return this.#parse(button, scene, presets, session);
+        const parsed = this.#parse(button, scene, presets, session);
+        return { ...parsed, namesLeader: argumentNamed('leader', parsed.lines) !== undefined };
       } catch (thrown) {
         throw new FieldError(FIELDS.figure.buttons, `In “${button.label}”: ${(thrown as Error).message}`);
       }
@@ -71,12 +86,12 @@ export class Buttons {
     scene: Scene,
     presets: readonly SystemPreset[],
     session: Session,
-  ): ParsedButton {
+  ): Omit<ParsedButton, 'namesLeader'> {
     const start = this.#start;
-    const [command = '', condition] = splitUnquoted(action, ' when ');
+    const [command = '', condition] = splitAtWhen(action);
     const when = condition === undefined ? null : parseCondition(condition, this.#names);
     when?.holds({ session, frame: start, start, since: new Since(start) }); // the engine checks its part only now
-    const lines = splitUnquoted(command, '[;；]').join('\n');
+    const lines = splitStatements(command).join('\n');
     const plain = { label, lines, when, preset: null, variation: null, reseeds: false, clip: null };
     if (command === 'reseed') return { ...plain, reseeds: true };
     if (lines.split('\n').includes('reseed'))
@@ -112,11 +127,8 @@ export class Buttons {
     const needsEvents = this.all.some(({ when }) => when?.needsEvents);
     const since = needsEvents ? yield* this.#since(session) : new Since(this.#start);
     const frame = session.frame(1, this.all.some(({ when }) => when?.needsLogs) ? ENTRIES : 0, true);
-    return this.all.map(({ label, lines, when, preset, variation }) => {
-      const lacksLeader =
-        splitUnquoted(lines, ' leader(?!\\S)').length > 1 &&
-        !variation &&
-        !sessions.some((one) => one.hasLeader());
+    return this.all.map(({ label, lines, namesLeader, when, preset, variation }) => {
+      const lacksLeader = namesLeader && !variation && !sessions.some((one) => one.hasLeader());
       // `restart DOWN; heal` must still heal while all servers are up.
       const needed = frame.servers.every(({ up }) => up) ? lines.replace(/^\S+ DOWN$/gm, '').trim() : lines;
       return {
