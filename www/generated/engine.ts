@@ -590,6 +590,8 @@ server: string | null,
 kind: MarkKind,
 /** A few words about it: `timeout`, `leader of term 2`, `split S1 S2 | S3 S4 S5`. */
 text: string,
+/** The parts of `text`, for the changes and faults that a timeline names. */
+words?: MarkWords,
 /** The property, if it marks a violation. */
 property?: Property, };
 
@@ -744,6 +746,15 @@ needed: number, };
 
 /** The kinds of marks. */
 export type MarkKind = "timeout" | "elected" | "steppedDown" | "truncated" | "crashed" | "poweredOff" | "restarted" | "paused" | "resumed" | "clockJumped" | "disk" | "configuration" | "transfer" | "snapshot" | "cut" | "healed" | "setting" | "said" | "violation" | "decided" | "blocked";
+
+/** The label of a mark in parts, so that a picture can shorten and translate it. */
+export type MarkWords = {
+/** Its shortest form: `disk`. */
+keyword: string,
+/** Its fixed words: `disk stalls`, or the name of a setting. */
+phrase: string,
+/** The words after them: `50`, `ms`. */
+values: Array<string>, };
 
 /** A message between two servers. An RPC is two messages, because the network may lose, delay or repeat each of them. */
 export type Message = {

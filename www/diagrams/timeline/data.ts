@@ -49,7 +49,8 @@ export function timelineData(
 /** The names of rules have no translation. */
 function withoutRuleName(session: SessionView, mark: LaneMark): LaneMark {
   const setting = mark.kind === 'setting' ? session.changedSetting(mark.seq) : null;
-  return setting?.name === 'rule' ? { ...mark, text: `rule ${setting.value}` } : mark;
+  if (setting?.name !== 'rule') return mark;
+  return { ...mark, words: { keyword: 'rule', phrase: 'rule', values: [String(setting.value)] } };
 }
 
 /** Without the rule `both-majorities`, the old voters of a joint configuration do not count. That makes it a direct switch. */

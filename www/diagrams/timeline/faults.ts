@@ -1,7 +1,7 @@
 // What happens to the cluster besides crashes and pauses: partitions, cut links, transfers, snapshots, and changes of members, settings, clocks and disks.
 
 import { filledIn } from '../../explain/format.ts';
-import type { LaneMark, TimelineLanes, WallSpan } from '../../generated/engine.ts';
+import type { LaneMark, MarkWords, TimelineLanes, WallSpan } from '../../generated/engine.ts';
 import { labelOf, nameOf, type Styled, translated, withNames } from '../appearance.ts';
 import type { Window } from '../geometry.ts';
 import type { Row, Sheet } from './sheet.ts';
@@ -31,18 +31,27 @@ function wallTexts(ui: Styled, wall: WallSpan): string[] {
   return [labelOf(ui, label, nameOf(ui, first.from), nameOf(ui, first.to)), short];
 }
 
-/** The engine's text is a phrase with its values, or the words of a `set` command. */
-function inLanguage(ui: Styled, text: string): string {
-  const [, phrase = '', values = ''] = /^([a-z -]*[a-z])(.*)/.exec(text) ?? [];
-  const labels = ui.appearance?.labels;
-  if (labels?.has(`${phrase} #`)) return filledIn(translated(ui, `${phrase} #`), values.trim());
-  return text.replace(phrase, () => translated(ui, phrase)).replace(/\S+/g, (word) => translated(ui, word));
+function phraseInLanguage(ui: Styled, { phrase, values }: MarkWords): string {
+  const label = `${phrase} #`;
+  if (ui.appearance?.labels.has(label)) return filledIn(translated(ui, label), values.join(' '));
+  return wordByWord(ui, [phrase, ...values]);
 }
 
-function markTexts(ui: Styled, { kind, server, text }: LaneMark): string[] {
-  const said = withNames(ui, inLanguage(ui, text));
-  const [word = '', ...values] = text.split(' ');
-  const short = translated(ui, kind === 'transfer' ? kind : word);
+/** A setting with its value can have a label of its own, as `disk lies` has. */
+function settingInLanguage(ui: Styled, { phrase, values }: MarkWords): string {
+  const words = [phrase, ...values];
+  return ui.appearance?.labels.get(words.join(' ')) ?? wordByWord(ui, words);
+}
+
+const wordByWord = (ui: Styled, words: readonly string[]): string =>
+  words.map((word) => translated(ui, word)).join(' ');
+
+function markTexts(ui: Styled, { kind, server, text, words }: LaneMark): string[] {
+  // A recording from another Raft has only texts.
+  const { keyword, phrase, values } = words ?? { keyword: text, phrase: text, values: [] };
+  const inLanguage = kind === 'setting' ? settingInLanguage : phraseInLanguage;
+  const said = withNames(ui, inLanguage(ui, { keyword, phrase, values }));
+  const short = translated(ui, kind === 'transfer' ? kind : keyword);
   if (kind === 'setting' && values.length === 1) return [said];
   if (server === null || kind === 'configuration') return [said, short];
   return [...[said, short].map((one) => labelOf(ui, '#: #', nameOf(ui, server), one)), short];

@@ -383,10 +383,26 @@ pub struct LaneMark {
     pub kind: MarkKind,
     /// A few words about it: `timeout`, `leader of term 2`, `split S1 S2 | S3 S4 S5`.
     pub text: String,
+    /// The parts of `text`, for the changes and faults that a timeline names.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub words: Option<MarkWords>,
     /// The property, if it marks a violation.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub property: Option<Property>,
+}
+
+/// The label of a mark in parts, so that a picture can shorten and translate it.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct MarkWords {
+    /// Its shortest form: `disk`.
+    pub keyword: String,
+    /// Its fixed words: `disk stalls`, or the name of a setting.
+    pub phrase: String,
+    /// The words after them: `50`, `ms`.
+    pub values: Vec<String>,
 }
 
 /// The kinds of marks.

@@ -1,6 +1,7 @@
 //! Short labels for log entries, messages and marks, and the properties of messages that diagrams need. The page writes whole sentences
 //! itself.
 
+use super::frame::MarkWords;
 use super::server_faults::ServerFault;
 use raft_core::{Body, Command, Configuration, Entry, Message, NodeId, Note, Payload, Term};
 use raft_trace::{Endpoint, Event, Operation, Packet, Reply, Request, read_mode_name};
@@ -156,29 +157,43 @@ pub(crate) fn mark(event: &Event) -> String {
             two_phase::Note::AcknowledgementCounted { transaction, .. } => format!("commit {transaction}"),
             _ => String::new(),
         },
-        Event::Noted {
-            note: Note::ConfigurationChanged { configuration, .. },
-            ..
-        } => {
-            let kind = if configuration.is_joint() {
-                "joint"
-            } else {
-                "voters"
-            };
-            format!("{kind} {}", members(configuration))
-        }
-        Event::Noted {
-            note: Note::TransferStarted { to, .. },
-            ..
-        } => format!("transfers to {to}"),
-        Event::Written { write, .. } => write.snapshot.as_ref().map_or_else(String::new, |snapshot| {
-            format!("snapshot ≤ {}", snapshot.last_index.0)
-        }),
         Event::LinkCut { from, to } => format!("cut {from}→{to}"),
         Event::Healed => "heal".into(),
         Event::LinkMended { from, to } => format!("mend {from}→{to}"),
-        Event::SettingChanged { setting } => setting.to_string(),
         Event::Said { text } => text.to_string(),
-        other => ServerFault::of(other).map_or_else(String::new, |fault| fault.label),
+        other => match mark_words(other) {
+            Some(MarkWords { phrase, values, .. }) if values.is_empty() => phrase,
+            Some(MarkWords { phrase, values, .. }) => format!("{phrase} {}", values.join(" ")),
+            None => String::new(),
+        },
     }
+}
+
+/// The parts of the labels that a timeline shortens and translates.
+pub(crate) fn mark_words(event: &Event) -> Option<MarkWords> {
+    let (phrase, values) = match event {
+        Event::Noted {
+            note: Note::ConfigurationChanged { configuration, .. },
+            ..
+        } if configuration.is_joint() => ("joint", members(configuration)),
+        Event::Noted {
+            note: Note::ConfigurationChanged { configuration, .. },
+            ..
+        } => ("voters", members(configuration)),
+        Event::Noted {
+            note: Note::TransferStarted { to, .. },
+            ..
+        } => ("transfers to", to.to_string()),
+        Event::Written { write, .. } => ("snapshot", format!("≤ {}", write.snapshot.as_ref()?.last_index.0)),
+        Event::SettingChanged { setting } => {
+            let (name, values) = setting.split_once(' ')?;
+            (name, values.to_owned())
+        }
+        other => ServerFault::of(other).map(|fault| (fault.phrase, fault.values))?,
+    };
+    Some(MarkWords {
+        keyword: phrase.split(' ').next()?.to_owned(),
+        phrase: phrase.to_owned(),
+        values: values.split_whitespace().map(str::to_owned).collect(),
+    })
 }

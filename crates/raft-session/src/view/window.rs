@@ -213,7 +213,18 @@ impl View<'_> {
             ) => (MarkKind::Disk, Some(id)),
             _ => (mark.kind, lane),
         };
+        let is_named = matches!(
+            kind,
+            MarkKind::Configuration
+                | MarkKind::Transfer
+                | MarkKind::Snapshot
+                | MarkKind::Setting
+                | MarkKind::Disk
+                | MarkKind::ClockJumped
+        );
+        let event = is_named.then(|| self.trace.get(mark.seq)).flatten();
         LaneMark {
+            words: event.and_then(|event| labels::mark_words(&event.event)),
             at_us: mark.at.0,
             seq: mark.seq,
             server: server.map(|id| id.to_string()),
@@ -352,6 +363,7 @@ fn violation_mark(when: When, property: Property) -> LaneMark {
             Property::Linearizability => "not linearizable".into(),
             other => other.to_string(),
         },
+        words: None,
         property: Some(property),
     }
 }
