@@ -432,10 +432,12 @@ fn unusable_input_gives_one_line_of_error() {
         let output = raft(arguments, input);
         assert_eq!(output.status.code(), Some(2), "{arguments:?}");
         let text = stderr(&output);
+        let mut lines = text.trim_end().lines();
         assert!(
-            text.contains(expected) && text.trim_end().lines().count() == 1,
+            lines.next().is_some_and(|line| line.contains(expected)),
             "{arguments:?}: {text}"
         );
+        assert!(lines.all(|line| line.starts_with("  help: ")), "{text}");
     }
 }
 

@@ -71,8 +71,10 @@ fn a_file_that_cannot_be_formatted_stays_as_it_is() {
     let (status, changed, errors) = answer(&output);
     assert_eq!(status, Some(2));
     assert_eq!(changed, format!("{}\n", folder.file("e.raft").display()));
-    assert_eq!(errors.lines().count(), texts.len());
-    for ((name, text, expected), error) in texts.iter().zip(errors.lines()) {
+    let mut errors: Vec<&str> = errors.lines().collect();
+    assert_eq!(errors.remove(1), "  help: write `@1s crash S1`");
+    assert_eq!(errors.len(), texts.len());
+    for ((name, text, expected), error) in texts.iter().zip(errors) {
         let start = format!("raft: {}: {expected}", folder.file(name).display());
         assert!(error.starts_with(&start), "{error}");
         assert_eq!(folder.read(name), *text);
