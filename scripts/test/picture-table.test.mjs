@@ -16,9 +16,7 @@ function keywords() {
   const rows = ALL.map(
     ({ name, words, traits }) => `  "${name}": ${JSON.stringify({ layers: words, ...traits })},\n`,
   );
-  const items = DIAGRAMS.map(({ name, words }) =>
-    words.length > 0 ? `${name} (${words.join(', ')})` : name,
-  );
+  const items = DIAGRAMS.map(({ name }) => name);
   return `// Generated from www/pictures/table.ts by scripts/test/picture-table.test.mjs. Do not edit.
 
 export const PICTURE_WORDS = {\n${rows.join('')}} as const;

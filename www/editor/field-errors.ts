@@ -53,9 +53,7 @@ const checker = ViewPlugin.define((view) => {
     const found = fieldErrorsIn(state.doc).filter(
       ({ from }) => !isCompleting(state) || from < line.from || from > line.to,
     );
-    // A new message takes room from the text, and must not cover the cursor.
-    const appears = found.length > 0 && state.field(errors).messages.length === 0;
-    view.dispatch({ effects: checked.of(found), scrollIntoView: appears && view.hasFocus });
+    view.dispatch({ effects: checked.of(found) });
   }
   let timer = setTimeout(check);
   return {
@@ -69,12 +67,12 @@ const checker = ViewPlugin.define((view) => {
 });
 
 /**
- * One message leaves room for the text on a phone. The panel is there even without errors, because screen readers announce only changes of a
- * region that they know.
+ * Announces the first error. Sighted readers have it below its line. The panel is there even without errors, because screen readers announce
+ * only changes of a region that they know.
  */
 const firstMessage = showPanel.of(() => {
   const dom = document.createElement('div');
-  dom.className = 'ed-field-errors';
+  dom.className = 'ed-field-errors visually-hidden';
   dom.ariaLive = 'polite';
   let shown = '';
   return {

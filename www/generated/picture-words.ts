@@ -14,4 +14,4 @@ export const PICTURE_WORDS = {
 } as const;
 
 /** For error messages. */
-export const PICTURE_LIST = "cluster (leases, values, regions, voters, quorums, links, disks, arrows), logs (indexes, values, state, disks), terms (indexes, disks), roles, timeline (timers, leases, outages, leaders, members), sequence (heartbeats, disks, numbers), space-time or compare";
+export const PICTURE_LIST = "cluster, logs, terms, roles, timeline, sequence, space-time or compare";

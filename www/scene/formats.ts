@@ -28,9 +28,13 @@ export interface Format<Value> {
   write(value: Value): string;
 }
 
+/** Nobody reads a longer list in an error. */
+const MAX_LISTED = 10;
+
 export function oneOf<const Word extends string>(choices: readonly Word[]): Format<Word> {
+  const listed = choices.slice(0, MAX_LISTED).join(', ');
   return {
-    expected: `one of ${choices.join(', ')}`,
+    expected: choices.length > MAX_LISTED ? `a word such as ${listed}` : `one of ${listed}`,
     choices,
     read: (text) => choices.find((word) => word.toLowerCase() === text.trim().toLowerCase()),
     write: (word) => word.toLowerCase(),
@@ -139,7 +143,7 @@ export const SPEED: Format<number> = {
 };
 
 export const PICTURES: Format<readonly Picture[]> = {
-  expected: `pictures, each followed by its layers: ${PICTURE_LIST}`,
+  expected: `pictures (${PICTURE_LIST}), each followed by its layers, such as “logs indexes”`,
   separator: ' ',
   read: readFigurePictures,
   write: (pictures) => pictures.join(' '),

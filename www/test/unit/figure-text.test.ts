@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { asFigureText, withFields } from '../../scene/edit-figure-text.ts';
-import { readFigureText } from '../../scene/figure-text.ts';
+import { FIELDS } from '../../scene/fields.ts';
+import { readFigureText, whatItTakes } from '../../scene/figure-text.ts';
 
 const fieldsOf = (text: string) => Object.fromEntries(readFigureText(text).fields);
 const changed = (text: string, changes: Record<string, string | null>) =>
@@ -52,6 +53,11 @@ describe('reading', () => {
       errors: message ? [expect.objectContaining({ line: 2, message })] : [],
       isFigure: message !== null,
     });
+  });
+
+  test('no error lists more than ten words', () => {
+    for (const field of Object.values(FIELDS).flatMap(Object.values))
+      expect(whatItTakes(field).split(/, | or /).length, field.name).toBeLessThanOrEqual(10);
   });
 
   test('a wrong button leaves the others', () => {
