@@ -61,12 +61,12 @@ const GRAMMAR: Readonly<Record<string, string>> = {
   line: 'raft 1 | <header> | <experiment> | set <setting> | (off|on) <rule> | AT <command> | expect <expected> [at TIME] | [try] <step>',
   step: `(elect|leader) SERVER [(by <participants> | <until>)+] | (timeout SERVER+ | continue | <sending>) [<clause>+]
     | replicate [(<clause> | via SERVER | through NUMBER)+] | [CLIENT] (<operation> | retry) [(<clause> | via SERVER | within TIME)+]
-    | wait TIME | start | <command>`,
+    | wait TIME [without elections] | start | <command>`,
   sending: `(add|learner|remove|voters) SERVER+ [via SERVER] | (join|retire) SERVER | transfer (LINK | [SERVER] to SERVER)
-    | deliver (MESSAGE | <kind> LINK+)`,
+    | deliver (MESSAGE | <kind> LINK+ | <every>)`,
   clause: 'to <participants> | <until>',
   participants: 'SERVER+ | all | nobody',
-  until: `until (stored|committed|${KINDS.join('|')})`,
+  until: `until (received|stored|committed|${KINDS.join('|')})`,
   header: HEADERS.map(({ name, values }) =>
     isLimited(values) ? `${name} ${(values[0] ?? '').toUpperCase()}` : `${name} (${values.join('|')})`,
   ).join('|'),
@@ -86,12 +86,14 @@ const GRAMMAR: Readonly<Record<string, string>> = {
     | (add|learner|remove|${Object.keys(ALIASES).join('|')}) SERVER [via SERVER]
     | [cancel] ((join|retire) SERVER | failover)
     | voters SERVER+ [via SERVER] | partition <group> (BAR <group>)+ | heal
+    | (drop|hold|deliver) <every>
     | (drop|hold|deliver|duplicate) (MESSAGE | <kind> LINK+) | (servers|clients) NUMBER | load CLIENT+ (stop | <load>) | [CLIENT] <operation> <how>
     | set <setting> | (off|on) <rule> | say QUOTED [about <subject>+] [while <expected>]
     | note [SERVER | CLIENT | LINK | ENTRIES | entry INDEXES] QUOTED | end`,
   subject: 'SERVER | CLIENT | LINK | ENTRY | entry NUMBER',
   group: '(SERVER|CLIENT)+',
   kind: [...KINDS, 'message'].join('|'),
+  every: 'all [<kind>] LINK+',
   operation: '(put PAIR | del KEY) [acknowledged-by leader] | get KEY [<mode>]',
   mode: 'stale|leader-local|read-index|lease',
   load: `(put|del|get|mixed SHARE) (every TIME [queue NUMBER] | after TIME) [on KEY | of NUMBER keys]
@@ -177,6 +179,14 @@ for (const { name, example, description } of [...COMMANDS, ...OPERATIONS])
   addHelp('step', name, example, description);
 for (const [name, [example, description]] of Object.entries(STEP_HELP))
   addHelp('step', name, example, description);
+addHelp('hold', 'all', 'S2->S1', 'Every such message is held, until “deliver all”. A kind can follow.');
+addHelp('drop', 'all', 'S2->S1', 'Every such message is lost, until “deliver all”. A kind can follow.');
+addHelp(
+  'deliver',
+  'all',
+  'S2->S1',
+  'Ends “hold all” and “drop all”, and delivers the held messages in order.',
+);
 addHelp('', 'raft', '1', 'The format and its version. This line comes first, and may be left out.');
 addHelp('', 'set', 'loss 10%', 'Changes a setting from the start.');
 addHelp('', 'off', 'own-term-commit', 'Switches a rule of the protocol off from the start.');

@@ -19,9 +19,18 @@ export const STEP_HELP: Readonly<Record<StepWord, readonly [example: string, des
   to: ['S2 S3', 'Only these servers take part. Messages to the others are lost.'],
   by: ['S2 S3', 'Only these servers are asked for their votes.'],
   through: ['4', 'Replicates only up to this index.'],
-  until: ['stored', 'Ends the step early: when the entry is stored or committed, or a message is halfway.'],
+  until: [
+    'stored',
+    'Ends the step early: when the entry is received, stored or committed, or a message is halfway.',
+  ],
+  received: ['', 'The last follower has just received the entry, and has not synced it.'],
   stored: ['', 'The followers have the entry, and the leader does not know yet.'],
   all: ['', 'All servers that can be reached.'],
+  without: [
+    'elections',
+    'No election timer fires. Messages flow, and leases, stickiness and CheckQuorum expire.',
+  ],
+  elections: ['', 'No election timer fires while this time passes.'],
   nobody: ['', 'No other server.'],
 };
 

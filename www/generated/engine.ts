@@ -183,6 +183,8 @@ export type Command = { "type": "fault", fault: FaultName, servers: readonly str
 /** Only `voters` takes more than one server. */
 change: 'add' | 'learner' | 'remove' | 'voters', servers: readonly string[], via?: string | null, } | { "type": "procedure", procedure: Procedure, } | { "type": "cancel", procedure: Procedure, } | { "type": "recover", servers: readonly string[], } | { "type": "snapshot", server: string, } | { "type": "partition", groups: readonly (readonly string[])[], } | { "type": "isolate", servers: readonly string[], } | { "type": "heal" } | { "type": "cut", from: string, to: string, } | { "type": "mend", from: string, to: string, } | { "type": "plan", handling: Handling,
 /** `null` for a message of any kind. */
+kind: PacketKind | null, from: string, to: string, } | { "type": "planAll", handling: Handling,
+/** `null` for messages of all kinds. */
 kind: PacketKind | null, from: string, to: string, } | { "type": "handle", handling: Handling, message: MessageId, } | { "type": "servers", count: number, } | { "type": "clients", count: number, } | { "type": "operation", client: string, operation: Operation, via?: string | null, withinUs?: number | null, } | { "type": "load", client: string, load: Load, } | { "type": "retry", client: string, via?: string | null, } | { "type": "steer",
 /** The whole command, as in a scenario. Only the engine reads it. */
 line: string, } | { "type": "stopLoad", client: string, } | { "type": "set", setting: Setting, } | { "type": "say", text: string,
@@ -1468,12 +1470,18 @@ export type StepResultFrame = { fromUs: number,
 toUs: number,
 /** Whether the step did not do what it says. */
 failed: boolean, stopsRun: boolean,
-/** Empty unless the step is an `action` or a `wait`. */
+/** For the author, with all numbers and with advice. Empty unless the step is an `action` or a `wait`. */
 sentence: string,
-/** The result in a few words, for the margin of an editor. Empty if the line says it all. If the run stops here, it has the reason. */
+/** The result in a few words, for the margin of an editor. Empty if the line says it all. A failure and advice are given in full. */
 brief: string,
-/** What happened besides, one sentence each. */
-asides: Array<string>, };
+/** What happened besides, in that order. */
+asides: Array<string>,
+/** The `sentence` for the readers of a figure. */
+shortSentence: string,
+/** The beginning of both, which a figure sets apart from the details. */
+headline: string,
+/** The `asides` for the readers. */
+shortAsides: Array<string>, };
 
 /** A term: Raft's logical clock (§5.1). A server's term never decreases. */
 export type Term = number;
@@ -1543,7 +1551,7 @@ fired: boolean, };
 export type ToldStepFrame = {
 /** Its canonical spelling, with S1, S2 and so on. The page chooses the names. */
 text: string,
-/** `caption` is a `say` without a condition. */
+/** In a `wait` the cluster runs by itself, so one without elections is an `action`. `caption` is a `say` without a condition. */
 kind: 'action' | 'wait' | 'caption' | 'condition' | 'note' | 'expect' | 'start' | 'end',
 /** `null` after the step at which the run stops. */
 result: StepResultFrame | null, };

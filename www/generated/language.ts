@@ -597,6 +597,9 @@ export const STEP_CLAUSES = [
   'stored',
   'all',
   'nobody',
+  'received',
+  'without',
+  'elections',
 ] as const;
 
 /** Other names of commands, each with the canonical one. */

@@ -187,7 +187,7 @@ export const COMMANDS: readonly CommandWord[] = [
     group: 'network',
     protocol: '',
     label: 'Drop',
-    description: 'The next message of this kind on this link is lost.',
+    description: 'The next message of this kind on this link is lost. With “all”, every one is.',
   },
   {
     name: 'hold',
@@ -195,7 +195,8 @@ export const COMMANDS: readonly CommandWord[] = [
     group: 'network',
     protocol: '',
     label: 'Hold',
-    description: 'The next message of this kind on this link waits until it is delivered or dropped.',
+    description:
+      'The next message of this kind on this link waits until it is delivered or dropped. With “all”, every one does.',
   },
   {
     name: 'deliver',
@@ -204,7 +205,7 @@ export const COMMANDS: readonly CommandWord[] = [
     protocol: '',
     label: 'Deliver',
     description:
-      'The oldest held message of this kind on this link arrives now. If none is held, the next one arrives at once.',
+      'The oldest held message of this kind on this link arrives now. If none is held, the next one arrives at once. With “all”, it ends “hold all” and “drop all”.',
   },
   {
     name: 'duplicate',

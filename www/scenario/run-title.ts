@@ -107,6 +107,8 @@ function deedOf(command: Command, groups: readonly (readonly string[])[]): Deed 
     case 'plan':
     case 'handle':
       return { verb: `${command.handling} a message` };
+    case 'planAll':
+      return { verb: `${command.handling} messages` };
     case 'operation':
       return {
         verb: command.operation.type === 'Get' || command.operation.type === 'Read' ? 'read' : 'write',

@@ -6,7 +6,7 @@ use crate::out::outln;
 use crate::progress::Progress;
 use raft_lab::Run;
 use raft_lab::experiments::{check_expectations_of, impossible_beginning};
-use raft_lab::step_wording;
+use raft_lab::step_wording::{self, Audience};
 use raft_scenario::{StepAction, ToldStep};
 use std::process::ExitCode;
 
@@ -76,7 +76,10 @@ fn refutations(Named { scenario, .. }: &Named) -> Vec<Option<String>> {
         .collect();
     if let Some((place, step)) = scenario.stopping_step() {
         let text = |step: &ToldStep| scenario.with_names(&step.to_string());
-        let why = step.result.as_deref().map(step_wording::sentence);
+        let why = step
+            .result
+            .as_deref()
+            .map(|result| step_wording::sentence(result, Audience::Author));
         let why = scenario.with_names(&why.unwrap_or_default());
         refutations.push(Some(format!("the run stops at `{}`: {why}", text(step))));
         for later in &scenario.steps[place + 1..] {

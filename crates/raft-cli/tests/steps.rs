@@ -29,7 +29,7 @@ fn a_run_that_stops_says_why_and_fails() {
         "{text}"
     );
     assert!(
-        text.contains("  ✗ elect C       C cannot win. The log of B ends at index 2"),
+        text.contains("  ✗ elect C       C cannot win. B’s log ends at index 2, and C’s at index 1."),
         "{text}"
     );
     assert_eq!(raft(&["run", &STOPS.replace("elect", "try elect")]).0, 0);

@@ -87,6 +87,9 @@ pub enum Command {
     /// `drop AppendEntries S1->S2`, `hold message S1->S2`: what will be done to the next message of this kind on this
     /// link.
     Plan(Plan),
+    /// `hold all AppendEntries S1->S2`, `drop all S1->S2`: what is done to all such messages, on their way or not yet sent. `deliver all`
+    /// ends that, and releases those that are held.
+    PlanAll(Plan),
     /// `drop m17`: what is done to this message, if it is on its way.
     Handle(Handling, MessageId),
     /// `servers 6`: starts spare servers until there are this many.

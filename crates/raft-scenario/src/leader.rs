@@ -42,7 +42,8 @@ impl Command {
             Command::Cut(Link { from, to })
             | Command::Mend(Link { from, to })
             | Command::Annotate(AnnotationTarget::Link(Link { from, to }), _)
-            | Command::Plan(Plan { from, to, .. }) => from == to,
+            | Command::Plan(Plan { from, to, .. })
+            | Command::PlanAll(Plan { from, to, .. }) => from == to,
             Command::Set(setting) => matches!(setting.scope(), Scope::Link(Link { from, to }) if from == to),
             _ => false,
         };
@@ -89,7 +90,8 @@ impl Command {
             Command::Cut(Link { from, to })
             | Command::Mend(Link { from, to })
             | Command::Annotate(AnnotationTarget::Link(Link { from, to }), _)
-            | Command::Plan(Plan { from, to, .. }) => (*from, *to) = (by(*from), by(*to)),
+            | Command::Plan(Plan { from, to, .. })
+            | Command::PlanAll(Plan { from, to, .. }) => (*from, *to) = (by(*from), by(*to)),
             Command::Annotate(AnnotationTarget::Endpoint(named), _) => *named = by(*named),
             Command::Client { client, via, .. } | Command::Retry(client, via) => {
                 replace_of_client(*client, via, by);

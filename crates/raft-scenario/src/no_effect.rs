@@ -41,6 +41,10 @@ pub enum NoEffect {
     NeverStarted,
     /// No message matched this plan.
     Unmatched(Plan),
+    /// No message matched this `hold all` or `drop all`.
+    NeverMatched(Plan),
+    /// `deliver all` found no such message held, and no `hold all` or `drop all` to end.
+    NothingHeld,
     /// Too many plans were waiting.
     TooManyPlans,
     /// The procedure was still waiting for the cluster.

@@ -11,7 +11,7 @@ use crate::{
     Load, LoadKind, Pace, Scenario, Setting, Timed,
 };
 use raft_core::{Change, Duration, NodeId, Role, Span};
-use raft_trace::{Endpoint, MessageId, PacketKind, Protocol};
+use raft_trace::{Endpoint, MessageId, PacketKind, Plan, Protocol};
 use std::borrow::Cow;
 use std::fmt::{self, Display, Formatter};
 
@@ -96,6 +96,7 @@ fn time_of(timed: &Timed) -> String {
 }
 
 impl Display for Command {
+    #[expect(clippy::too_many_lines, reason = "one arm for each command")]
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
             Command::Fault(fault, servers) => write!(f, "{} {}", fault.word(), names(servers)),
@@ -133,6 +134,18 @@ impl Display for Command {
                 let kind = plan.kind.map_or(ANY_MESSAGE, PacketKind::name);
                 let (from, to) = (plan.from, plan.to);
                 write!(f, "{} {kind} {}", plan.handling, Link { from, to })
+            }
+            &Command::PlanAll(Plan {
+                handling,
+                kind,
+                from,
+                to,
+            }) => {
+                write!(f, "{handling} all ")?;
+                if let Some(kind) = kind {
+                    write!(f, "{} ", kind.name())?;
+                }
+                Link { from, to }.fmt(f)
             }
             Command::Handle(handling, MessageId(n)) => write!(f, "{handling} m{n}"),
             Command::Client {

@@ -21,7 +21,7 @@ impl Scenario {
         self.steps.clear();
         self.settings.retain(|setting| fits(setting.protocol()));
         self.script.retain(|timed| match &timed.command {
-            Command::Plan(_) | Command::Handle(..) => false,
+            Command::Plan(_) | Command::PlanAll(_) | Command::Handle(..) => false,
             Command::Say(_, Some(condition), _) => fits(condition.protocol()),
             command => fits(command.protocol()),
         });
@@ -51,7 +51,9 @@ impl Command {
             Command::Fault(fault, _) => fault.protocol(),
             Command::Load { load, .. } if load.acknowledged_by_leader => Some(Protocol::Raft),
             Command::Set(setting) => setting.protocol(),
-            Command::Plan(Plan { kind, .. }) => kind.and_then(PacketKind::protocol),
+            Command::Plan(Plan { kind, .. }) | Command::PlanAll(Plan { kind, .. }) => {
+                kind.and_then(PacketKind::protocol)
+            }
             _ => None,
         }
     }

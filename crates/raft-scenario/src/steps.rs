@@ -57,6 +57,8 @@ pub enum StepAction {
     Continue,
     /// `wait 2s`: the cluster runs by itself.
     Wait(Duration),
+    /// `wait 2s without elections`: the same, but no election timer fires.
+    WaitWithoutElections(Duration),
     /// `isolate S1`: separates these servers from the other servers.
     Isolate(Vec<NodeId>),
     /// `start`: figures and the stage begin here.
@@ -70,6 +72,8 @@ pub enum StepAction {
 /// Where a step ends early.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Until {
+    /// The last follower has just received the entry, and has not synced it.
+    Received,
     /// The followers have the entry, and the leader does not know.
     Stored,
     /// The leader has committed the entry, and the followers do not know.
@@ -89,6 +93,12 @@ impl ToldStep {
 }
 
 impl StepAction {
+    /// Whether it only lets time pass.
+    #[must_use]
+    pub fn is_wait(&self) -> bool {
+        matches!(self, StepAction::Wait(_) | StepAction::WaitWithoutElections(_))
+    }
+
     /// The first command of a line that could also have a time.
     #[must_use]
     pub fn command(&self) -> Option<&Command> {

@@ -7,7 +7,7 @@ use crate::parse::command::{ALIASES, OPERATIONS, command_words};
 use crate::parse::expect::{EXPECTS, PROPERTIES};
 use crate::parse::line::LINES;
 use crate::parse::parser::Keywords;
-use crate::parse::steps::{CLAUSES, STEPS};
+use crate::parse::steps::{CLAUSES, STEPS, UNRESERVED};
 use crate::scope::Scopes;
 use crate::setting::rows;
 use crate::{Field, Measure, Value};
@@ -77,7 +77,7 @@ fn language() -> String {
         &mut text,
         "The other words of steps.",
         "STEP_CLAUSES",
-        CLAUSES.into_iter(),
+        CLAUSES.into_iter().chain(UNRESERVED),
     );
     text += "\n/** Other names of commands, each with the canonical one. */\nexport const ALIASES = {\n";
     for (alias, command) in ALIASES {

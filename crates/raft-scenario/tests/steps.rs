@@ -23,6 +23,11 @@ transfer A to B ==> transfer A->B
 cut A <-> B, A→C ==> cut A<->B A->C
 set fsync A B 1s ==> set fsync A B 1000ms
 wait for 2 s ==> wait 2s
+Wait 2 s without Elections ==> wait 2s without elections
+put x=1 until received to B ==> put x=1 to B until received
+hold all messages B -> A ==> hold all B->A
+drop all append-entries-reply B<->A C->A ==> drop all AppendEntriesReply B<->A C->A
+deliver all message A->B to nobody ==> deliver all A->B to nobody
 say \"S1; A # B\" about A:2 B->C while leader A ==> say \"S1; A # B\" about A:2 B->C while leader A
 expect log 1 on A B ==> expect log 1 on A B";
 
@@ -61,6 +66,8 @@ put x=1 through 2 ==> the end of the line
 pause S1 for 1s ==> wait 5s
 leader S1; set x=1 ==> did you mean \"put\"?
 start S1 ==> did you mean \"restart\"?
+duplicate all S1->S2 ==> set duplicate 100%
+wait 1s without leader ==> elections
 start; start ==> only once
 end; heal ==> no step after end
 protocol two-phase-commit; put x=1 ==> only the built-in Raft
@@ -118,6 +125,16 @@ fn the_words_of_steps_are_not_reserved_in_other_texts() {
     assert_eq!(scenario.title, "Failover；crash S1");
     assert_eq!(scenario.script[0].command.to_string(), "crash S1 S2");
     assert!(scenario.steps.is_empty() && scenario.settings.is_empty());
+}
+
+#[test]
+fn servers_can_be_called_like_the_words_that_follow_others() {
+    let steps = "elect without by elections received\nput x=1 to received until received\nwait 1s without elections\n\
+        hold all without->Heartbeat\nhold all Heartbeat->received\nhold all Heartbeat Heartbeat->received\n";
+    let scenario =
+        Scenario::parse(&format!("servers without elections received Heartbeat\n{steps}")).unwrap();
+    assert!(scenario.to_string().ends_with(steps), "{scenario}");
+    assert_eq!(Scenario::parse_text_or_link(&scenario.fragment()), Ok(scenario));
 }
 
 #[test]

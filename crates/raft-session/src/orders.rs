@@ -187,7 +187,10 @@ impl Orders {
 #[must_use]
 pub fn is_told_by_step(scenario: &Scenario, order: &RefusedOrder) -> bool {
     scenario.steps.iter().any(|step| {
-        let may_wait = matches!(step.action.command(), Some(Command::Plan(_) | Command::Stall(..)));
+        let may_wait = matches!(
+            step.action.command(),
+            Some(Command::Plan(_) | Command::PlanAll(_) | Command::Stall(..))
+        );
         let result = step
             .result
             .as_ref()
@@ -250,7 +253,12 @@ pub(crate) fn why_ignored(command: &Command, reason: NoEffect) -> String {
             "the client was still busy with an earlier operation; use another client or raise `client-window`"
                 .into()
         }
-        NoEffect::Unmatched(_) => "it was still waiting for a matching message at the end".into(),
+        NoEffect::Unmatched(_) | NoEffect::NeverMatched(_) => {
+            "it was still waiting for a matching message at the end".into()
+        }
+        NoEffect::NothingHeld => {
+            "no such message was held, and no `hold all` or `drop all` was in force".into()
+        }
         NoEffect::TooManyPlans => "too many commands were already waiting for a message".into(),
         NoEffect::Incomplete(Procedure::Join(id)) => {
             format!("no leader had committed the promotion of {id} by the end")

@@ -5,7 +5,7 @@ use crate::expectations::check;
 use crate::expected_logs::{OriginCheck, refute_origin};
 use crate::orders::{OrderSource, Orders, RefusedOrder, is_told_by_step};
 use crate::run::Run;
-use crate::step_wording;
+use crate::step_wording::{self, Audience};
 use crate::steps::resolve_steps;
 pub use crate::view::line_warning::LineWarning;
 use raft_scenario::{Expect, Outline, Scenario};
@@ -128,7 +128,9 @@ impl WarningSearch {
             && let Some(statement) = statements.iter().find(|statement| statement.step == Some(place))
         {
             let line = statement.line;
-            let brief = self.scenario.with_names(&step_wording::sentence(result));
+            let brief = self
+                .scenario
+                .with_names(&step_wording::sentence(result, Audience::Author));
             let message = format!("The run stops at this step. {brief}");
             insert(&mut warnings, LineWarning::new(line, message, brief));
         }

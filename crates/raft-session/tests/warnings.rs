@@ -52,6 +52,7 @@ fn exactly_the_marked_lines_get_a_warning() {
         "@100ms crash S2\n@100ms crash S2 #!\n@100ms restart S2",
         "@200ms remove S2\n@200ms heal #!\n@200ms remove S2 #!",
         "@300ms restart S2 #!\n\n# a comment\n@1ms crash leader #!",
+        "@100ms hold all PreVote S1->S2 #!\n@100ms deliver all S1->S3 #!\n@100ms drop all S1->S4\n@300ms deliver all S1<->S4",
         "@100ms..900ms heal #!\n@101ms crash S2\n@102ms snapshot S2 #!",
         "@100ms crash S2\r\n@110ms transfer S1->S2 #!\r\n@120ms crash S3",
         "expect no-leader at 200ms #!\nexpect no-leader at 1ms\nexpect cannot-arise #!",

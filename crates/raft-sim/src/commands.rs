@@ -94,6 +94,11 @@ impl World {
                     self.env.network.plan(*plan, &mut self.env.recorder);
                 }
             }
+            Command::PlanAll(plan) => {
+                if self.has(plan.from) && self.has(plan.to) {
+                    self.env.network.plan_all(*plan, &mut self.env.recorder);
+                }
+            }
             Command::Handle(handling, message) => {
                 let copied = self.env.handle(*handling, *message);
                 let copied = match copied {

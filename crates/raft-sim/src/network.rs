@@ -2,6 +2,7 @@
 //! There is a link in each direction between any two endpoints.
 
 mod handling;
+mod standing;
 mod steered;
 
 pub use steered::Transit;
@@ -13,6 +14,7 @@ use crate::seeded_rng::{Purpose, SeededRng};
 use raft_core::{Duration, NodeId};
 use raft_scenario::{Link, Settings, Steering, limits};
 use raft_trace::{Endpoint, Event, Handling, Letter, LostBecause, MessageId, Packet, Plan, Seq, WorldTime};
+use standing::StandingPlan;
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
 use std::sync::Arc;
@@ -36,7 +38,7 @@ pub(crate) struct Network {
     free_slots: Vec<u32>,
     /// When each message leaves the network.
     arrivals: BinaryHeap<Reverse<Arrival>>,
-    /// The slots of messages that the operator holds, and since when.
+    /// The slots of messages that the operator holds, in ascending order, and since when.
     held: Vec<(u32, WorldTime)>,
     /// Servers that currently receive nothing because their processes do not run, one bit each.
     not_receiving: u128,
@@ -49,6 +51,8 @@ pub(crate) struct Network {
     free_at: Vec<WorldTime>,
     /// Plans for messages that are not sent yet, in the order given.
     plans: Vec<Plan>,
+    /// Plans for all matching messages, in the order given.
+    standing: Vec<StandingPlan>,
     /// How many messages the operator has duplicated.
     copies: u32,
     next_message: MessageId,
@@ -96,6 +100,7 @@ impl Network {
             released_at: WorldTime(0),
             free_at: vec![WorldTime(0); servers as usize],
             plans: Vec::new(),
+            standing: Vec::new(),
             copies: 0,
             next_message: MessageId(0),
             steering: None,
@@ -117,11 +122,16 @@ impl Network {
         recorder: &mut EventRecorder,
     ) -> bool {
         let mut planned = self.take_plan(&packet);
-        if self.steering.is_some() && matches!(planned, None | Some(Handling::Duplicate)) {
-            match self.passage(&packet) {
-                Passage::Arrives => {}
-                Passage::Lost => planned = Some(Handling::Drop),
-                Passage::Suppressed => return false,
+        if matches!(planned, None | Some(Handling::Duplicate)) {
+            if self.steering.is_some() {
+                match self.passage(&packet) {
+                    Passage::Arrives => {}
+                    Passage::Lost => planned = Some(Handling::Drop),
+                    Passage::Suppressed => return false,
+                }
+            }
+            if !self.standing.is_empty() {
+                planned = self.apply_standing_plan(&packet).or(planned);
             }
         }
         let (from, to) = (packet.from(), packet.to());
@@ -460,10 +470,18 @@ impl Network {
 
     /// All messages on their way, in no particular order, each with the time since when it is held.
     pub(crate) fn in_flight(&self) -> impl Iterator<Item = (&InTransit, Option<WorldTime>)> {
-        let held = |slot| self.held.iter().find(|(b, _)| *b == slot).map(|(_, at)| *at);
         (0..)
             .zip(&self.in_transit)
-            .filter_map(move |(slot, in_transit)| Some((in_transit.as_ref()?, held(slot))))
+            .filter_map(move |(slot, in_transit)| Some((in_transit.as_ref()?, self.held_since(slot))))
+    }
+
+    /// The position of a slot in [`Network::held`], or else where it belongs.
+    fn held_place(&self, slot: u32) -> Result<usize, usize> {
+        self.held.binary_search_by_key(&slot, |(held, _)| *held)
+    }
+
+    fn held_since(&self, slot: u32) -> Option<WorldTime> {
+        self.held_place(slot).ok().map(|place| self.held[place].1)
     }
 
     /// Plans for messages that are not sent yet, in the order given.
@@ -473,7 +491,10 @@ impl Network {
 
     /// Cancels whatever would have happened to a message next.
     fn unschedule(&mut self, slot: u32) {
-        self.held.retain(|(held, _)| *held != slot);
+        if let Ok(place) = self.held_place(slot) {
+            self.held.remove(place);
+            return;
+        }
         self.undelivered.retain(|waiting| *waiting != slot);
         self.released.retain(|released| *released != slot);
         self.arrivals.retain(|Reverse(arrival)| arrival.slot() != slot);

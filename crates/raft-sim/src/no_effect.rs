@@ -3,7 +3,7 @@
 use crate::World;
 use raft_core::{Duration, NodeId, Role};
 use raft_scenario::{Command, Fault, NoEffect, Procedure, Timed};
-use raft_trace::{Endpoint, Event};
+use raft_trace::{Endpoint, Event, Handling};
 
 impl World {
     /// Why a command that is about to be carried out changes nothing. This covers the commands whose events do not tell.
@@ -18,6 +18,7 @@ impl World {
             Command::LoadStop(id) if self.has(Endpoint::Client(*id)) => {
                 (!self.clients[id.0 as usize - 1].has_load()).then_some(NoEffect::NoLoad)
             }
+            Command::PlanAll(plan) => self.env.network.why_not_plan_all(plan),
             Command::Procedure(procedure) => Some(self.why_incomplete(*procedure)),
             Command::Cancel(procedure) if self.procedures().all(|other| other != *procedure) => {
                 Some(NoEffect::NothingToCancel)
@@ -56,6 +57,9 @@ impl World {
             (Command::Mend(_), None) => NoEffect::NotCut,
             (Command::Plan(_), None) => NoEffect::TooManyPlans,
             (Command::Plan(plan), Some(Event::Planned { .. })) => NoEffect::Unmatched(*plan),
+            (Command::PlanAll(plan), None) if plan.handling != Handling::Deliver => {
+                NoEffect::NeverMatched(*plan)
+            }
             (Command::Handle(..), None) => NoEffect::NotInFlight,
             _ => return None,
         })
@@ -108,6 +112,7 @@ impl World {
                     let waiting = plans.iter().position(|other| *other == plan);
                     is_over && waiting.map(|at| plans.remove(at)).is_some()
                 }
+                NoEffect::NeverMatched(plan) => is_over && self.env.network.has_never_matched(&plan),
                 NoEffect::Incomplete(procedure) => {
                     let waiting = procedures.iter().position(|other| *other == procedure);
                     is_over && waiting.map(|at| procedures.remove(at)).is_some()
@@ -135,6 +140,7 @@ fn is_same_line(a: &Timed, b: &Timed) -> bool {
             (Command::Cut(_), Command::Cut(_))
             | (Command::Mend(_), Command::Mend(_))
             | (Command::LoadStop(_), Command::LoadStop(_)) => true,
+            (Command::PlanAll(a), Command::PlanAll(b)) => (a.handling, a.kind) == (b.handling, b.kind),
             (Command::Set(a), Command::Set(b)) => a.with_scope(b.scope()) == *b,
             _ => false,
         }

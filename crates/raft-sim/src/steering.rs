@@ -5,7 +5,7 @@ use crate::World;
 use crate::wakeups::Wakeup;
 use raft_core::{Duration, NodeId};
 use raft_scenario::Steering;
-use raft_trace::Event;
+use raft_trace::{Endpoint, Event, PacketKind, Plan};
 use std::sync::Arc;
 
 impl World {
@@ -36,6 +36,18 @@ impl World {
     /// The messages on their way, in no particular order.
     pub fn transits(&self) -> impl Iterator<Item = crate::Transit<'_>> {
         self.env.network.transits()
+    }
+
+    /// The plans that wait for their message, oldest first.
+    #[must_use]
+    pub fn plans(&self) -> &[Plan] {
+        self.env.network.plans()
+    }
+
+    /// The `hold all` or `drop all` that applies to such messages.
+    #[must_use]
+    pub fn standing_plan(&self, from: Endpoint, to: Endpoint, kind: PacketKind) -> Option<Plan> {
+        self.env.network.standing_plan(from, to, kind)
     }
 
     /// Whether a running server's disk or state machine has work to finish.

@@ -235,6 +235,10 @@ fn command(servers: u32, clients: u32) -> impl Strategy<Value = Command> {
         link(servers, clients).prop_map(Command::Cut),
         link(servers, clients).prop_map(Command::Mend),
         plan(servers, clients).prop_map(Command::Plan),
+        plan(servers, clients).prop_map(|plan| match plan.handling {
+            Handling::Duplicate => Command::Plan(plan),
+            _ => Command::PlanAll(plan),
+        }),
         (select(Handling::ALL.to_vec()), any::<u32>())
             .prop_map(|(handling, n)| Command::Handle(handling, MessageId(n))),
         (client(clients), operation(), how_to_ask(servers)).prop_map(|(client, operation, (via, within))| {

@@ -93,7 +93,7 @@ export function isLeftOut(
   if (!script.some(({ command }) => command.type === 'steer')) return false;
   const isDropped = script.some(({ atUs, command }) => {
     if (!('handling' in command) || command.handling !== 'drop') return false;
-    return command.type === 'plan'
+    return command.type !== 'handle'
       ? atUs <= end.atUs && command.from === from && command.to === to
       : atUs === end.atUs;
   });

@@ -39,17 +39,10 @@ export function stepSentences({ steps, script }: Scenario): StepSentence[] {
 
 export function resultSentence(
   line: string,
-  { toUs, stopsRun, sentence, asides }: StepResultFrame,
+  { toUs, stopsRun, headline, shortSentence: text, shortAsides: asides }: StepResultFrame,
 ): StepSentence {
   const all = stopsRun ? [...asides, `The run stops at “${line}”.`] : asides;
-  const [headline = sentence] = sentence.split(/(?<=\.) /);
-  return {
-    atUs: toUs,
-    kind: stopsRun ? 'stopped' : 'result',
-    text: sentence,
-    headline,
-    aside: all.join(' ') || null,
-  };
+  return { atUs: toUs, kind: stopsRun ? 'stopped' : 'result', text, headline, aside: all.join(' ') || null };
 }
 
 export const withAside = ({ text, aside }: { text: string; aside?: string | null }): string =>

@@ -7,7 +7,7 @@ test('the editor shows the result of each step, and the stage plays them one by 
   const editor = await openEditor(page);
   await write(editor, 'servers A B C\nleader A\nput x=1 to B\nstart\ncrash A\nelect C\nheal\n');
   const line = (text: string) => editor.locator('.cm-line', { hasText: text });
-  await expect(line('leader A')).toHaveAttribute('data-outcome', 'A wins term 1.');
+  await expect(line('leader A')).toHaveAttribute('data-outcome', 'A wins term 1 with the votes of B and C.');
   await expect(line('elect C')).toHaveAttribute('data-outcome', /^C cannot win.*The run stops here/);
 
   await line('start').click();

@@ -52,9 +52,9 @@ test('all words of the engine are offered where they are allowed', () => {
   expect(new Set(offered(`${start}expect ‸`))).toEqual(new Set([...engine.EXPECTATIONS, 'C1']));
   expect(new Set(offered(`${start}expect violation ‸`))).toEqual(new Set(engine.PROPERTIES));
   expect(offered(`${start}off ‸`)).toEqual(RULES.map(([name]) => name));
-  expect(offered(`${start}@1s drop ‸`)).toEqual([...kindsOf('raft'), 'message']);
+  expect(offered(`${start}@1s drop ‸`)).toEqual(['all', ...kindsOf('raft'), 'message']);
   expect(offered(`${start}protocol two-phase-commit\n@1s drop ‸`).sort()).toEqual(
-    [...kindsOf('twoPhaseCommit'), 'message'].sort(),
+    ['all', ...kindsOf('twoPhaseCommit'), 'message'].sort(),
   );
 });
 
@@ -136,6 +136,18 @@ test('steps are completed with the names of their text', () => {
   expect(offered(`${start}elect B by ‸`)).toEqual(['A', '丙', 'all', 'nobody']);
   expect(offered(`${start}cut ‸`)).toContain('A->丙');
   expect(helpAt('try elect A', 6)?.label).toBe('elect');
+});
+
+test('the words for delays are completed and explained', () => {
+  const start = 'servers A B C\nleader A\n';
+  expect(offered(`${start}wait 2s ‸`)).toEqual(['without']);
+  expect(offered(`${start}wait 2s without ‸`)).toEqual(['elections']);
+  expect(offered(`${start}put x=1 until ‸`)).toContain('received');
+  expect(offered(`${start}hold all ‸`)).toEqual(expect.arrayContaining(['B->A', 'AppendEntriesReply']));
+  expect(offered('@1s drop ‸')).toContain('all');
+  expect(offered('@1s duplicate ‸')).not.toContain('all');
+  expect(helpAt('@1s hold all S1->S2', 10)?.description).toContain('until “deliver all”');
+  expect(helpAt('wait 2s without elections', 10)?.description).toContain('No election timer');
 });
 
 test('the grammar accepts every step of the examples', () => {

@@ -165,7 +165,11 @@ describe('cases', () => {
       'cases="1: elect A; crash B\n2: crash C" buttons="Stop A: crash A"',
     );
     await playToStop(page);
-    expect([counter(page), ...results(page)]).toEqual(['1 of 2', 'A wins term 1.', 'C crashes.']);
+    expect([counter(page), ...results(page)]).toEqual([
+      '1 of 2',
+      expect.stringMatching(/^A wins term 1 with/),
+      'C crashes.',
+    ]);
     await playToStop(page);
     expect(results(page)).toEqual(['B crashes.', 'C crashes.']);
     await page.click('Stop A');

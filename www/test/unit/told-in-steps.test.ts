@@ -49,7 +49,7 @@ describe('narration', () => {
     const pace = page.view().story?.pace ?? [];
     for (const { text, result } of scenario.steps) {
       if (!result?.sentence) continue;
-      const { fromUs, toUs, sentence, asides } = result;
+      const { fromUs, toUs, shortSentence: sentence, shortAsides: asides } = result;
       if (fromUs < toUs) expect(saidAt(page, toUs - 1).text, text).not.toBe(named(sentence));
       expect(saidAt(page, toUs)).toMatchObject({
         text: named(sentence),
@@ -69,14 +69,19 @@ describe('narration', () => {
       await page.press(key);
       said.push(sentenceOf(page.view()).text);
     }
-    const before = ['A wins term 1.', expect.stringContaining('2 of 3'), 'A crashes.', 'Gone.'];
+    const before = [
+      'A wins term 1 with the votes of B and C.',
+      expect.stringContaining('2 of 3'),
+      'A crashes.',
+      'Gone.',
+    ];
     expect(said).toEqual([...before, 'A restarts.', ...before.toReversed()]);
   });
 
   test.each(['auto', 'own'])('narration %s says where the run stops', async (narration) => {
     const page = await figure(`narration="${narration}" controls="none"`, `${STORY}\nelect C\nsay "Never."`);
     const details = page.root.querySelector('.figure-sentence .details')?.textContent;
-    expect(details).toMatch(/^The log of B .* The run stops at “elect C”.$/);
+    expect(details).toMatch(/^B has a longer log, and A is down\. The run stops at “elect C”.$/);
     expect(page.sentence()).toBe(`C cannot win. ${details}`);
   });
 

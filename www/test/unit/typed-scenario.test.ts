@@ -26,6 +26,8 @@ test('each command is the same after it has come to the page and gone back', () 
     'remove S2 via S1',
     'hold message C1->leader',
     'drop m17',
+    'hold all S2->leader',
+    'deliver all Response S1->C1',
     'set latency a<->b 1ms..3ms sometimes 2000ms 0.1%',
     'set bandwidth S1->C2 unlimited',
     'set drift S2 -200ppm',

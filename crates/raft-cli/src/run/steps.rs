@@ -1,7 +1,7 @@
 //! The results of a scenario's steps, as text or as JSON.
 
 use raft_lab::experiments::check_expectations;
-use raft_lab::step_wording;
+use raft_lab::step_wording::{self, Audience};
 use raft_scenario::{Scenario, StepAction, StepOutcome, ToldStep};
 use serde::Serialize;
 use std::fmt::Write;
@@ -57,11 +57,11 @@ fn step_json(scenario: &Scenario, step: &ToldStep) -> StepJson {
         failed: result.is_some_and(|result| result.outcome.is_failure()),
         stops_run: step.stops_run(),
         sentence: result
-            .map(|result| scenario.with_names(&step_wording::sentence(result)))
+            .map(|result| scenario.with_names(&step_wording::sentence(result, Audience::Author)))
             .unwrap_or_default(),
         asides: result
             .into_iter()
-            .flat_map(step_wording::asides)
+            .flat_map(|result| step_wording::asides(result, Audience::Author))
             .map(|aside| scenario.with_names(&aside))
             .collect(),
         from_us: result.map(|result| result.from.0),

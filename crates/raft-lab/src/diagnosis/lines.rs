@@ -212,6 +212,7 @@ fn kind_of_command(command: &Command, had_leader: bool) -> LineKind {
         | Command::Isolate(_)
         | Command::Cut(_)
         | Command::Plan(_)
+        | Command::PlanAll(_)
         | Command::Handle(..)
         | Command::Set(_) => LineKind::Fault,
         Command::Heal

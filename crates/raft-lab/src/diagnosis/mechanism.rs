@@ -236,7 +236,7 @@ impl Mechanism {
 
     /// What it says about this line of a scenario.
     pub(super) fn fit(&self, command: &Command) -> Fit {
-        use Command::{Cut, Handle, Partition, Plan, Set};
+        use Command::{Cut, Handle, Isolate, Partition, Plan, PlanAll, Set};
         let slows_disk = |id: &NodeId| match command {
             Command::Stall(server, _) => server == id,
             Set(Setting::Write(scope, _) | Setting::Fsync(scope, _)) => {
@@ -246,7 +246,7 @@ impl Mechanism {
         };
         let loses_messages = matches!(
             command,
-            Partition(_) | Cut(_) | Plan(_) | Handle(..) | Set(Setting::Loss(..))
+            Partition(_) | Isolate(_) | Cut(_) | Plan(_) | PlanAll(_) | Handle(..) | Set(Setting::Loss(..))
         );
         let needs = |is_such_a_line| {
             if is_such_a_line {

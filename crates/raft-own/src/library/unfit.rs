@@ -25,7 +25,7 @@ fn beyond_settings(scenario: &Scenario) -> Option<&'static str> {
         Command::Change { .. } | Command::Recover(_) | Command::Servers(_) => Some("membership changes"),
         Command::Transfer(..) => Some("`transfer`"),
         Command::Steer(_) => Some("steps: a library keeps its own timers"),
-        Command::Plan(plan)
+        Command::Plan(plan) | Command::PlanAll(plan)
             if plan.kind.is_some()
                 && matches!((plan.from, plan.to), (Endpoint::Server(_), Endpoint::Server(_))) =>
         {

@@ -270,21 +270,30 @@ impl Parser<'_> {
         }))
     }
 
-    /// Parses what follows `drop`: `m17`, `AppendEntries S1->S2` or `message S1->S2`.
+    /// Parses what follows `drop`: `m17`, `AppendEntries S1->S2`, `message S1->S2` or `all S1->S2`.
     pub(crate) fn handle(&mut self, handling: Handling) -> Result<Vec<Command>, ParseError> {
         if let Some(message) = values::message(self.cursor.peek()) {
             self.token();
             return Ok(vec![Command::Handle(handling, message)]);
         }
-        let protocol = self.scenario.protocol;
-        let is_possible = |kind: &PacketKind| kind.protocol().is_none_or(|only| only == protocol);
-        let kinds: Vec<PacketKind> = PacketKind::ALL.iter().copied().filter(is_possible).collect();
-        let mut names: Vec<&str> = kinds.iter().map(|kind| kind.name()).collect();
-        names.push(ANY_MESSAGE);
-        let chosen = self.name_of_many("a message such as m17, or its kind:", &names, &USUAL_KINDS)?;
-        let kind = kinds.get(chosen).copied();
+        let first = self.cursor.peek();
+        let is_all = self.cursor.name(&["all"]).is_some();
+        if is_all && handling == Handling::Duplicate {
+            return Err(first.unexpected("one message: to duplicate all, write \"set duplicate 100%\""));
+        }
+        let next = self.cursor.peek();
+        // A server can be called like a kind of message.
+        let is_kind =
+            next.is_name(ANY_MESSAGE) || PacketKind::ALL.iter().any(|kind| next.is_name(kind.name()));
+        let kind = match is_all {
+            true if Arrow::of(next).is_some() || starts_with_endpoint(next) && !is_kind => None,
+            true if self.cursor.name(&["messages"]).is_some() => None,
+            true => self.message_kind("a link such as S1->S2, or a kind of message:")?,
+            false => self.message_kind("a message such as m17, or its kind:")?,
+        };
+        let command = if is_all { Command::PlanAll } else { Command::Plan };
         let plan = |Link { from, to }| {
-            Command::Plan(Plan {
+            command(Plan {
                 handling,
                 kind,
                 from,
@@ -292,6 +301,17 @@ impl Parser<'_> {
             })
         };
         Ok(each(self.links()?, plan))
+    }
+
+    /// `None` stands for any kind.
+    fn message_kind(&mut self, expected: &str) -> Result<Option<PacketKind>, ParseError> {
+        let protocol = self.scenario.protocol;
+        let is_possible = |kind: &PacketKind| kind.protocol().is_none_or(|only| only == protocol);
+        let kinds: Vec<PacketKind> = PacketKind::ALL.iter().copied().filter(is_possible).collect();
+        let mut names: Vec<&str> = kinds.iter().map(|kind| kind.name()).collect();
+        names.push(ANY_MESSAGE);
+        let chosen = self.name_of_many(expected, &names, &USUAL_KINDS)?;
+        Ok(kinds.get(chosen).copied())
     }
 
     /// Parses `get x` or `get x lease`.

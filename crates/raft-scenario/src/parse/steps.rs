@@ -22,7 +22,12 @@ pub(crate) const STEPS: &Keywords<StepAction> = &[
     ("continue", |_| Ok(StepAction::Continue)),
     ("wait", |p| {
         p.cursor.name(&["for"]);
-        Ok(StepAction::Wait(p.time(&limits::WAIT)?))
+        let time = p.time(&limits::WAIT)?;
+        if !p.cursor.keyword("without") {
+            return Ok(StepAction::Wait(time));
+        }
+        p.name("the word", &["elections"])?;
+        Ok(StepAction::WaitWithoutElections(time))
     }),
     ("isolate", |p| Ok(StepAction::Isolate(p.server_list()?))),
     ("transfer", |p| Ok(StepAction::Commands(vec![p.transfer()?]))),
@@ -33,6 +38,9 @@ pub(crate) const STEPS: &Keywords<StepAction> = &[
 pub(crate) const CLAUSES: [&str; 9] = [
     "try", "retry", "to", "by", "through", "until", "stored", "all", "nobody",
 ];
+
+/// Words of steps that can also be the names of servers.
+pub(crate) const UNRESERVED: [&str; 3] = ["received", "without", "elections"];
 
 pub(super) const USUAL_STEPS: Examples = Examples {
     words: &[
@@ -51,7 +59,13 @@ pub(super) const USUAL_STEPS: Examples = Examples {
 };
 
 const USUAL_ENDS: Examples = Examples {
-    words: &["stored", "committed", "AppendEntries", "AppendEntriesReply"],
+    words: &[
+        "received",
+        "stored",
+        "committed",
+        "AppendEntries",
+        "AppendEntriesReply",
+    ],
     manual: "SCENARIO.md#steps",
 };
 
@@ -195,6 +209,10 @@ impl Parser<'_> {
                             handling: Handling::Deliver,
                             ..
                         })
+                        | Command::PlanAll(Plan {
+                            handling: Handling::Deliver,
+                            ..
+                        })
                 )
             );
         let (usual, other) = match step.action {
@@ -269,8 +287,8 @@ impl Parser<'_> {
         use PacketKind::{PreVote, PreVoteReply, RequestVote, RequestVoteReply};
         let (mut words, mut ends) = (Vec::new(), Vec::new());
         if !is_election {
-            words.extend(["stored", "committed"]);
-            ends.extend([Until::Stored, Until::Committed]);
+            words.extend(["received", "stored", "committed"]);
+            ends.extend([Until::Received, Until::Stored, Until::Committed]);
         }
         for &kind in PacketKind::ALL {
             let is_vote = matches!(kind, RequestVote | RequestVoteReply | PreVote | PreVoteReply);

@@ -3,7 +3,7 @@
 use super::command::ALIASES;
 use super::line::{LINES, is_time};
 use super::parser::names;
-use super::steps::{CLAUSES, step_words};
+use super::steps::{CLAUSES, UNRESERVED, step_words};
 use crate::WordKind;
 use crate::names::BEFORE_DATA;
 use crate::text::cursor::{Cursor, Token, is_quote};
@@ -101,6 +101,13 @@ impl<'a> Words<'a> {
                 continue;
             }
             if has_clauses && !is_data && self.take(&mut cursor, &CLAUSES).is_some() {
+                continue;
+            }
+            if has_clauses
+                && !is_data
+                && !starts_with_endpoint(cursor.peek())
+                && self.take(&mut cursor, &UNRESERVED).is_some()
+            {
                 continue;
             }
             let token = match has_text && !cursor.peek().text.starts_with(is_quote) {

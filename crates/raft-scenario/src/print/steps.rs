@@ -20,6 +20,7 @@ impl Display for ToldStep {
             StepAction::Continue => f.write_str("continue")?,
             StepAction::Start => f.write_str("start")?,
             StepAction::Wait(time) => write!(f, "wait {}", Limit(*time))?,
+            StepAction::WaitWithoutElections(time) => write!(f, "wait {} without elections", Limit(*time))?,
             StepAction::Expect(expected) => write!(f, "expect {expected}")?,
             StepAction::Commands(commands) => {
                 let line = one_line(commands);
@@ -40,6 +41,7 @@ impl Display for ToldStep {
             write!(f, " through {}", index.0)?;
         }
         match self.until {
+            Some(Until::Received) => f.write_str(" until received"),
             Some(Until::Stored) => f.write_str(" until stored"),
             Some(Until::Committed) => f.write_str(" until committed"),
             Some(Until::Halfway(kind)) => write!(f, " until {}", kind.name()),

@@ -1,8 +1,8 @@
 //! What happens during a step besides what it says.
 
-use super::Account;
-use raft_core::{Index, NodeId, Payload, Term};
-use raft_trace::{ClientId, Operation, Outcome, Plan, Violation};
+use super::{Account, Advice, MessageGist, Reason, Victory};
+use raft_core::{Duration, Index, NodeId, Payload, Role, Term};
+use raft_trace::{ClientId, Endpoint, Handling, OpId, Operation, Outcome, Plan, Violation};
 
 /// Something that happened during a step, and that its line does not say.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,10 +11,23 @@ pub enum Aside {
     HeartbeatsLost(NodeId, Vec<NodeId>),
     /// The timers of these voters have fired, because nothing else frees them from their leader.
     TimersFireFirst(Vec<NodeId>),
+    /// An attempt of `elect` has failed because the candidate's term was too low, so it stands again.
+    LostAttempt {
+        /// The candidate.
+        candidate: NodeId,
+        /// The term in which it stood. `None` if it got no further than PreVote.
+        term: Option<Term>,
+        /// Who refused, and why.
+        reasons: Vec<Reason>,
+    },
     /// Another candidate of the step has lost.
     Rival(Box<Account>),
-    /// A server that the step is not about has won this term.
-    Wins(NodeId, Term),
+    /// This server has started an election in this term, although its timer has not fired.
+    Stands(NodeId, Term),
+    /// These candidates or pre-candidates have become followers.
+    Withdraws(Vec<NodeId>, Role, Withdrawal),
+    /// A server that the step is not about has won.
+    Wins(Victory),
     /// This leader has learned of this later term.
     Deposed(NodeId, Term),
     /// No majority has answered this leader (CheckQuorum).
@@ -27,19 +40,44 @@ pub enum Aside {
     AbortsTransfer(NodeId, NodeId),
     /// This leader reaches no follower.
     ReachesNobody(NodeId),
+    /// This leader's lease has run out.
+    LeaseRunsOut(NodeId),
     /// This leader has no valid lease for a read.
-    NoLease(NodeId),
+    NoLease(NodeId, LeaseLack),
+    /// The step has waited for slow or stalled disks.
+    WaitsForDisks {
+        /// Their servers.
+        servers: Vec<NodeId>,
+        /// The longest wait for one write.
+        longest: Duration,
+        /// Whether `until received` would end the step before that.
+        can_end_early: bool,
+    },
+    /// The slow or stalled disks of these servers, which take no part, have finished a write.
+    SlowWriteEnds(Vec<NodeId>),
+    /// The step has waited so long for a message from the first to the second, and for no other one longer.
+    WaitsForMessage(Endpoint, Endpoint, Duration),
     /// So many messages are lost that an earlier step had left on their way.
     LostOnTheWay(usize),
     /// An earlier `drop`, `hold` or `duplicate` has taken its message.
-    Taken {
+    Taken(Handling, MessageGist),
+    /// This message has arrived in place of one that was held or dropped. The plan would take them all.
+    Repeated(MessageGist, Plan),
+    /// `hold all` or `drop all` has taken messages.
+    TakesAll {
         /// The command.
         plan: Plan,
-        /// Whether the receiver has got the step's entry all the same.
-        is_repeated: bool,
+        /// Whether the step would otherwise have waited for them, as all but `wait` do.
+        is_awaited: bool,
     },
-    /// This server has installed a snapshot through this index.
-    InstallsSnapshot(NodeId, Index),
+    /// The link from the first to the second is full, and has lost messages.
+    LinkFull(Endpoint, Endpoint),
+    /// These servers have taken snapshots that the step has not asked for.
+    TakesSnapshot(Vec<NodeId>),
+    /// These servers have installed a snapshot through this index.
+    InstallsSnapshot(Vec<NodeId>, Index),
+    /// A power failure has cost this server its entries from the first index to the second.
+    LosesEntries(NodeId, Index, Index),
     /// These servers have replaced their entries from the first index to the second.
     Replaced(Vec<NodeId>, Index, Index),
     /// Entries were committed, other than the one that the step is about.
@@ -57,6 +95,8 @@ pub enum Aside {
     Answered {
         /// Its client.
         client: ClientId,
+        /// Its number.
+        op: OpId,
         /// The operation.
         operation: Operation,
         /// How it ended.
@@ -70,6 +110,8 @@ pub enum Aside {
     GivesUp(ClientId),
     /// This client still waits, although its entry exists.
     Unanswered(ClientId),
+    /// Clients go on repeating their requests, and the step has ended all the same.
+    EndlessRetries,
     /// The log has the step's write more than once.
     TakesEffectOnce,
     /// This server has stopped, because its disk is full.
@@ -78,4 +120,41 @@ pub enum Aside {
     Violates(Box<Violation>),
     /// Further asides are left out.
     More,
+}
+
+/// Why a candidate has become a follower.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Withdrawal {
+    /// It has heard from this leader.
+    Leader(NodeId),
+    /// It has learned of this later term.
+    Term(Term),
+    /// It has voted for another candidate.
+    Vote,
+}
+
+/// Why a leader has no valid lease.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LeaseLack {
+    /// Leases rely on stickiness, which is off.
+    NoStickiness,
+    /// No majority has answered since its election, or since a setting changed.
+    Unconfirmed,
+    /// Its lease has run out.
+    RanOut,
+    /// It has sent TimeoutNow in this term.
+    HandedOver,
+}
+
+impl Aside {
+    /// What the author can write if they did not mean this to happen.
+    #[must_use]
+    pub fn advice(&self) -> Option<Advice> {
+        match *self {
+            Aside::Repeated(_, plan) => Some(Advice::PlanAll(plan)),
+            Aside::WaitsForDisks { can_end_early, .. } => can_end_early.then_some(Advice::UntilReceived),
+            Aside::NoLease(_, LeaseLack::NoStickiness) => Some(Advice::Stickiness),
+            _ => None,
+        }
+    }
 }

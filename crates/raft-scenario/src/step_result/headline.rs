@@ -1,9 +1,9 @@
 //! What a step did, or could not do.
 
-use super::{Absence, EntrySpread};
+use super::{Absence, EntrySpread, MessageGist};
 use crate::{Command, NoEffect, Until};
 use raft_core::{ChangeRefusal, Duration, Index, NodeId, Payload, Term, TransferRefusal};
-use raft_trace::{ClientId, Endpoint, OrderLostBecause, PacketKind, Plan, Text};
+use raft_trace::{ClientId, Endpoint, Handling, OrderLostBecause, PacketKind, Plan, Text};
 
 /// The first sentence of an [`Account`](super::Account).
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,7 +21,7 @@ pub enum Headline {
         /// The term in which it stood. `None` if it got no further than PreVote.
         term: Option<Term>,
         /// The votes that it got.
-        votes: VoteCount,
+        votes: MajorityCount,
         /// Whether those were enough, so that it must have stepped down since.
         had_enough: bool,
     },
@@ -72,9 +72,13 @@ pub enum Headline {
     /// This will be done to the next such message.
     Plans(Plan),
     /// This was done to a message that was held or on its way.
-    Handles(Plan),
-    /// A message of this kind from the first to the second has arrived.
-    Delivers(Endpoint, Endpoint, PacketKind),
+    Handles(Handling, MessageGist),
+    /// This is done to all such messages from now on.
+    PlansAll(Plan),
+    /// This message has arrived.
+    Delivers(MessageGist),
+    /// So many such messages were held, and have arrived. Further ones pass.
+    DeliversAll(Plan, usize),
     /// A server has refused the delivered request of this one.
     IsRefused(NodeId),
     /// The first server has granted the delivered request of the second.
@@ -86,6 +90,8 @@ pub enum Headline {
         /// Whether the message is from an earlier term.
         is_stale: bool,
     },
+    /// This server has ignored those of the delivered messages that are from an earlier term.
+    IgnoresStale(NodeId),
     /// Nothing follows from the delivered message.
     NothingFollows,
     /// This time has passed, and this server leads, if any does.
@@ -107,19 +113,19 @@ pub struct Victory {
     pub server: NodeId,
     /// Its term.
     pub term: Term,
+    /// The other servers whose votes have reached it.
+    pub voters: Vec<NodeId>,
     /// How often the step let it stand.
     pub attempts: usize,
 }
 
-/// The votes that a candidate got, or can get.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct VoteCount {
-    /// How many.
-    pub votes: usize,
-    /// Who can vote. During joint consensus, this is the list of voters that falls short.
-    pub voters: Vec<NodeId>,
-    /// Whether there is a second list.
-    pub is_joint: bool,
+/// How many voters have voted for a candidate, or have an entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MajorityCount {
+    /// So many, of so many voters.
+    pub voters: (usize, usize),
+    /// The same among the old voters, during joint consensus.
+    pub outgoing: Option<(usize, usize)>,
 }
 
 /// Why an entry is not committed, or a client is not served.
@@ -129,7 +135,13 @@ pub enum Obstacle {
     EarlierTerm,
     /// The entry lacks a majority of the old or of the new voters.
     BothMajorities,
-    /// This server is down or paused.
+    /// These servers have the entry, but have not synced it.
+    Unsynced(Vec<NodeId>),
+    /// This leader has no acknowledgement from these servers, which have the entry.
+    Unacknowledged(NodeId, Vec<NodeId>),
+    /// The leader of the entry has stepped down.
+    SteppedDown(NodeId),
+    /// This server is down, paused or unreachable.
     Absent(NodeId, Absence),
     /// This leader has not committed an entry of its own term (§8).
     NothingCommitted(NodeId),
@@ -137,6 +149,8 @@ pub enum Obstacle {
     Unconfirmed(NodeId),
     /// The server is not the leader.
     NotLeader,
+    /// The server would ask its leader, but knows none. This one leads, if any does.
+    KnowsNoLeader(Option<NodeId>),
     /// The server has stepped down.
     NoLongerLeader,
     /// The leader is transferring its leadership.

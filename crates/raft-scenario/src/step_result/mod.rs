@@ -2,10 +2,12 @@
 
 mod aside;
 mod headline;
+mod message;
 mod reason;
 
-pub use aside::Aside;
-pub use headline::{Headline, Objection, Obstacle, StepLimit, Victory, VoteCount};
+pub use aside::{Aside, LeaseLack, Withdrawal};
+pub use headline::{Headline, MajorityCount, Objection, Obstacle, StepLimit, Victory};
+pub use message::{MessageContent, MessageGist};
 pub use reason::{Absence, Advice, Reason};
 
 use raft_core::{Index, NodeId, Term};
@@ -24,7 +26,7 @@ pub struct StepResult {
     /// The same in detail. Most steps have one account, `timeout S1 S2` can have one for each candidate, and `say`, `note`, `expect`,
     /// `start` and `end` have none.
     pub accounts: Vec<Account>,
-    /// What happened besides.
+    /// What happened besides, in that order.
     pub asides: Vec<Aside>,
 }
 

@@ -1,19 +1,53 @@
 //! Why a step ended as it did, and what its author can do about it.
 
-use super::VoteCount;
-use raft_core::{Configuration, NodeId, Refusal};
-use raft_trace::ClientId;
+use super::MajorityCount;
+use raft_core::{Configuration, Index, NodeId, Refusal, Term};
+use raft_trace::{ClientId, PacketKind, Plan};
 use std::sync::Arc;
 
 /// A reason for a [`Headline`](super::Headline), or a detail of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reason {
-    /// These servers have refused a request.
+    /// These voters have refused, because their logs are longer than the candidate's.
+    LongerLog {
+        /// The voters.
+        servers: Vec<NodeId>,
+        /// Their last index.
+        last: Index,
+        /// The candidate, and its last index.
+        candidate: (NodeId, Index),
+    },
+    /// These voters have refused, because their logs end in a later term than the candidate's.
+    LaterLog {
+        /// The voters.
+        servers: Vec<NodeId>,
+        /// The term of their last entry.
+        last: Term,
+        /// The candidate, and the term of its last entry.
+        candidate: (NodeId, Term),
+    },
+    /// These servers have refused a request for another reason.
     Refused(Vec<NodeId>, Refusal),
     /// These voters have not answered.
     Absent(Vec<NodeId>, Absence),
-    /// The candidate can get no more votes than these.
-    AtMost(VoteCount),
+    /// This candidate can get no more votes than these.
+    AtMost(NodeId, MajorityCount),
+    /// This leader stepped down before it sent TimeoutNow.
+    StepsDownFirst(NodeId),
+    /// The first server sends no TimeoutNow, because the second lacks entries.
+    NotCaughtUp(NodeId, NodeId),
+    /// The TimeoutNow has not reached this server.
+    TimeoutNowLost(NodeId),
+    /// This server has ignored the TimeoutNow.
+    TimeoutNowIgnored(NodeId),
+    /// The leader has no entry.
+    EmptyLog,
+    /// The entry's copies in a joint configuration.
+    JointCopies(MajorityCount),
+    /// These servers have the entry, and have not synced it.
+    Unsynced(Vec<NodeId>),
+    /// These followers have synced it already.
+    Synced(Vec<NodeId>),
     /// The entry has this configuration.
     Members(Arc<Configuration>),
     /// These voters do not use that configuration yet.
@@ -62,4 +96,14 @@ pub enum Advice {
     Resume(NodeId),
     /// `crash S1`
     CrashFirst(NodeId),
+    /// `until Query` or `until Request`, and then `crash S1`, to lose a request in a crash.
+    CrashAfter(NodeId, PacketKind),
+    /// `replicate`, so that a follower learns who leads.
+    ReplicateFirst,
+    /// `hold all …` or `drop all …`
+    PlanAll(Plan),
+    /// `until received`
+    UntilReceived,
+    /// `set stickiness on`, without which there are no leases.
+    Stickiness,
 }

@@ -1,6 +1,6 @@
 //! The commands that take no time.
 
-use super::phrases::{handled, joined, list};
+use super::phrases::{joined, list};
 use raft_scenario::{Command, Fault, Link, Setting};
 
 /// What the commands of one line do, if they take no time.
@@ -54,15 +54,14 @@ pub(super) fn carried_out(commands: &[Command]) -> String {
         Command::Set(setting) => return format!("The setting {who} is now {}", setting.value()),
         Command::Servers(count) => return format!("There are now {count} servers"),
         Command::Clients(count) => return format!("C{count} is ready"),
-        Command::Handle(handling, message) => {
-            return format!("Message m{} is {}", message.0, handled(*handling));
-        }
         // These have results of their own, or need none.
         Command::Timeout(_)
         | Command::Transfer(..)
         | Command::Change { .. }
         | Command::Isolate(_)
         | Command::Plan(_)
+        | Command::PlanAll(_)
+        | Command::Handle(..)
         | Command::Procedure(_)
         | Command::Cancel(_)
         | Command::Client { .. }

@@ -1,14 +1,17 @@
 //! What a step did, or could not do.
 
 use super::commands::carried_out;
-use super::phrases::{absent, are, entry_name, handled, list, planned, reads, share, state};
+use super::phrases::{
+    absent, are, entry_name, handled, have, list, manner, messages, planned, reads, share, state, taken,
+    which, wins,
+};
 use crate::orders::{why_change_refused, why_ignored, why_lost, why_transfer_refused};
-use raft_scenario::{EntrySpread, Field, Headline, Objection, Obstacle, StepLimit, Until, Value, Victory};
+use raft_scenario::{EntrySpread, Field, Headline, Objection, Obstacle, StepLimit, Until, Value};
 
 #[expect(clippy::too_many_lines, reason = "one arm for each headline")]
 pub(super) fn headline(headline: &Headline) -> String {
     match headline {
-        Headline::Wins(victory) => wins(victory),
+        Headline::Wins(victory) => wins(victory) + &manner(victory),
         Headline::WinsWithout(victory, ids) => format!("{}, but without {}", wins(victory), list(ids)),
         Headline::CannotWin(id) => format!("{id} cannot win"),
         Headline::LosesRound {
@@ -19,19 +22,22 @@ pub(super) fn headline(headline: &Headline) -> String {
         } => {
             let (votes, end) = match term {
                 Some(term) => (
-                    format!("{} in term {}", share(votes, "votes"), term.0),
+                    share(votes, &format!(" votes in term {}", term.0)),
                     "and does not win",
                 ),
-                None => (share(votes, "pre-votes"), "and starts no election"),
+                None => (share(votes, " pre-votes"), "and starts no election"),
             };
             let end = if *had_enough { "but steps down" } else { end };
             format!("{candidate} gets {votes}, {end}")
         }
-        Headline::HandsOver(from, Victory { server, term, .. }) => {
-            format!("{from} hands over to {server}, which wins term {}", term.0)
-        }
+        Headline::HandsOver(from, victory) => format!(
+            "{from} hands over to {}, which wins term {}{}",
+            victory.server,
+            victory.term.0,
+            manner(victory)
+        ),
         Headline::BeginsHandover(from, to) => format!("{from} begins to hand over to {to}"),
-        Headline::TransferFails(to) => format!("The transfer does not finish: {to} wins no election"),
+        Headline::TransferFails(to) => format!("The transfer to {to} does not finish"),
         Headline::Entry {
             spread,
             payload,
@@ -44,7 +50,7 @@ pub(super) fn headline(headline: &Headline) -> String {
                 why(", because ", obstacle.as_ref())
             )
         }
-        Headline::OnlyHeartbeats(id) => format!("{id} sends heartbeats. Its log is empty"),
+        Headline::OnlyHeartbeats(id) => format!("{id} sends heartbeats"),
         Headline::NoLongerLeads(id) => format!("{id} is no longer the leader"),
         Headline::MembersUnchanged => "The members do not change".into(),
         Headline::Unfinished => "This does not finish".into(),
@@ -53,7 +59,7 @@ pub(super) fn headline(headline: &Headline) -> String {
             value,
             is_stale,
         } => format!("{client} {}", reads(value.as_deref(), *is_stale)),
-        Headline::Succeeds(client) => format!("{client} is told that it succeeded"),
+        Headline::Succeeds(client) => format!("{client} is told that its write succeeded"),
         Headline::Unanswered(client, obstacle) => {
             format!("{client} has no answer yet{}", why(": ", obstacle.as_ref()))
         }
@@ -66,6 +72,9 @@ pub(super) fn headline(headline: &Headline) -> String {
         ),
         Headline::GivesUp(client) => format!("{client} gives up"),
         Headline::OnItsWay(from, kind) => format!("{from}’s {} is on its way", kind.name()),
+        Headline::EndsBefore(Until::Received) => {
+            "The step ends before an entry has reached all who take part".into()
+        }
         Headline::EndsBefore(Until::Stored) => {
             "The step ends before an entry is stored by all who take part".into()
         }
@@ -74,14 +83,38 @@ pub(super) fn headline(headline: &Headline) -> String {
             format!("The step ends without any {} on its way", kind.name())
         }
         Headline::Plans(plan) => format!("The next {} will be {}", planned(plan), handled(plan.handling)),
-        Headline::Handles(plan) => format!("The {} is {}", planned(plan), handled(plan.handling)),
-        Headline::Delivers(from, to, kind) => format!("{to} gets the {} from {from}", kind.name()),
+        Headline::Handles(handling, gist) => taken(*handling, gist),
+        Headline::PlansAll(plan) => format!(
+            "From now on, every {} is {}",
+            planned(plan),
+            handled(plan.handling)
+        ),
+        Headline::Delivers(gist) => format!(
+            "{} gets the {} from {}{}",
+            gist.to,
+            gist.kind.name(),
+            gist.from,
+            which(gist)
+        ),
+        Headline::DeliversAll(plan, 0) => format!(
+            "From now on, {} from {} to {} arrive again",
+            messages(plan.kind),
+            plan.from,
+            plan.to
+        ),
+        Headline::DeliversAll(plan, count) => format!(
+            "{} gets {count} held {} from {}",
+            plan.to,
+            messages(plan.kind),
+            plan.from
+        ),
         Headline::IsRefused(id) => format!("{id} is refused"),
         Headline::Votes(voter, candidate) => format!("{voter} votes for {candidate}"),
         Headline::Ignores { server, is_stale } => match is_stale {
-            true => format!("{server} ignores it, because it is from an earlier term"),
-            false => format!("{server} ignores it"),
+            true => format!("{server} ignores the message, because it is from an earlier term"),
+            false => format!("{server} ignores the message"),
         },
+        Headline::IgnoresStale(server) => format!("{server} ignores those from an earlier term"),
         Headline::NothingFollows => "Nothing else is on its way".into(),
         Headline::Waited(time, leader) => {
             let time = Field::Time.text(&Value::Number(time.0 as i64));
@@ -105,22 +138,6 @@ pub(super) fn headline(headline: &Headline) -> String {
     }
 }
 
-fn wins(
-    Victory {
-        server,
-        term,
-        attempts,
-    }: &Victory,
-) -> String {
-    let attempt = match attempts {
-        ..=1 => "",
-        2 => ", at its second attempt",
-        3 => ", at its third attempt",
-        _ => ", at its fourth attempt",
-    };
-    format!("{server} wins term {}{attempt}", term.0)
-}
-
 /// `on 2 of 3, committed`
 pub(super) fn copies(entry: &EntrySpread) -> String {
     let not = if entry.is_committed { "" } else { "not " };
@@ -135,6 +152,13 @@ fn why(conjunction: &str, obstacle: Option<&Obstacle>) -> String {
     let clause = match obstacle {
         Obstacle::EarlierTerm => "it is from an earlier term".into(),
         Obstacle::BothMajorities => "it needs a majority of both the old and the new voters".into(),
+        Obstacle::Unsynced(ids) => have(ids) + " not synced it",
+        Obstacle::Unacknowledged(leader, ids) => {
+            format!("{leader} has no acknowledgement from {}", list(ids))
+        }
+        Obstacle::SteppedDown(id) => format!("{id} has stepped down"),
+        Obstacle::KnowsNoLeader(Some(leader)) => format!("it has not yet heard from the leader, {leader}"),
+        Obstacle::KnowsNoLeader(None) => "it knows no leader".into(),
         Obstacle::Absent(id, absence) => absent(&[*id], *absence),
         Obstacle::NothingCommitted(id) => format!("{id} has not committed an entry of its own term"),
         Obstacle::Unconfirmed(id) => format!("no majority confirms that {id} still leads"),

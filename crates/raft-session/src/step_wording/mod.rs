@@ -1,5 +1,7 @@
 //! Puts the results of steps into English. The sentences call the servers S1, S2 and so on, and
 //! [`Scenario::with_names`](raft_scenario::Scenario::with_names) gives them the author's names.
+//!
+//! The other modules return clauses, which lack a full stop and may begin in lower case.
 
 mod accounts;
 mod asides;
@@ -8,37 +10,65 @@ mod headlines;
 mod phrases;
 mod reasons;
 
+pub use phrases::Audience;
+
 use accounts::{clauses, paragraph};
-use raft_scenario::{StepAction, StepOutcome, StepResult, ToldStep};
+use raft_scenario::{Headline, StepOutcome, StepResult, ToldStep};
 
 /// What a step did, or why it could not. Empty if it has no account.
 #[must_use]
-pub fn sentence(result: &StepResult) -> String {
-    paragraph(&clauses(&result.accounts))
+pub fn sentence(result: &StepResult, audience: Audience) -> String {
+    paragraph(&clauses(&result.accounts, audience))
 }
 
-/// What happened besides, one text for each aside.
+/// The beginning of that, which a figure sets apart from the details.
+pub(crate) fn headline(result: &StepResult) -> String {
+    let first = result
+        .accounts
+        .first()
+        .map(|account| headlines::headline(&account.headline));
+    paragraph(first.as_slice())
+}
+
+/// What happened besides, in that order. For the author, an aside can be followed by advice.
 #[must_use]
-pub fn asides(result: &StepResult) -> Vec<String> {
-    result
-        .asides
-        .iter()
-        .map(|aside| asides::aside(aside) + ".")
-        .collect()
+pub fn asides(result: &StepResult, audience: Audience) -> Vec<String> {
+    let mut texts = Vec::new();
+    for aside in &result.asides {
+        texts.push(paragraph(&asides::aside(aside, audience)));
+        if audience == Audience::Author
+            && let Some(advice) = aside.advice()
+        {
+            texts.push(paragraph(&[reasons::advice(advice)]));
+        }
+    }
+    texts
 }
 
-/// The result in a few words, for the margin of an editor. Empty if the line says it all.
+/// The result in a few words, for the margin of an editor. Empty if the line says it all. A failure and advice are given in full, because
+/// the figure beside the editor leaves out what only the author needs.
 pub(crate) fn brief(step: &ToldStep, result: &StepResult) -> String {
-    let mut clauses = clauses(&result.accounts);
-    if step.stops_run() {
-        // The headline and its first reason.
-        clauses.truncate(2);
-        return paragraph(&clauses);
+    let first = result.accounts.first().map(|account| &account.headline);
+    let mut parts = match (&result.outcome, first) {
+        (outcome, _) if outcome.is_failure() => clauses(&result.accounts, Audience::Author),
+        (StepOutcome::Done, _) if !step.action.is_wait() => Vec::new(),
+        (StepOutcome::Entry(entry), _) if entry.is_committed && entry.copies == entry.voters => {
+            vec!["committed".into()]
+        }
+        (StepOutcome::Entry(entry), _) => vec![headlines::copies(entry)],
+        (_, Some(Headline::Wins(victory) | Headline::HandsOver(_, victory))) => vec![phrases::wins(victory)],
+        (_, first) => Vec::from_iter(first.map(headlines::headline)),
+    };
+    let mut is_phrase = !result.outcome.is_failure();
+    for aside in &result.asides {
+        if let Some(advice) = aside.advice() {
+            parts.extend(asides::aside(aside, Audience::Author));
+            parts.push(reasons::advice(advice));
+            is_phrase = false;
+        }
     }
-    match result.outcome {
-        StepOutcome::Done if !matches!(step.action, StepAction::Wait(_)) => String::new(),
-        StepOutcome::Entry(entry) if entry.is_committed && entry.copies == entry.voters => "committed".into(),
-        StepOutcome::Entry(entry) => headlines::copies(&entry),
-        _ => clauses.into_iter().next().unwrap_or_default(),
+    match is_phrase {
+        true => parts.concat(),
+        false => paragraph(&parts),
     }
 }

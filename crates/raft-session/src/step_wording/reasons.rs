@@ -1,20 +1,59 @@
 //! The reasons for a headline, and the advice for the author.
 
-use super::phrases::{absent, are, have, list, share};
+use super::phrases::{Audience, absent, agreeing, are, have, list, share};
 use raft_core::{Configuration, NodeId, Refusal, Term};
-use raft_scenario::{Absence, Advice, Reason};
+use raft_scenario::{Absence, Advice, Command, Reason};
+use raft_trace::Handling;
 
-pub(super) fn reason(reason: &Reason) -> String {
+pub(super) fn reason(reason: &Reason, audience: Audience) -> String {
     match reason {
+        Reason::LongerLog { servers, .. } if audience == Audience::Reader => {
+            agreeing(servers, "has a longer log", "have longer logs")
+        }
+        Reason::LongerLog {
+            servers,
+            last,
+            candidate: (id, own),
+        } => format!(
+            "{} at index {}, and {id}’s at index {}",
+            logs_end(servers),
+            last.0,
+            own.0
+        ),
+        Reason::LaterLog { servers, .. } if audience == Audience::Reader => {
+            logs_end(servers) + " in a later term"
+        }
+        Reason::LaterLog {
+            servers,
+            last,
+            candidate: (id, own),
+        } => match own {
+            Term(0) => format!("{} in term {}, and {id}’s is empty", logs_end(servers), last.0),
+            Term(own) => format!(
+                "{} in term {}, and {id}’s in term {own}",
+                logs_end(servers),
+                last.0
+            ),
+        },
         Reason::Refused(ids, because) => refusal(*because, ids),
-        Reason::Absent(ids, Absence::Silent) => format!("No answer arrives from {}", list(ids)),
+        Reason::Absent(ids, Absence::Silent) => format!("no answer arrives from {}", list(ids)),
         Reason::Absent(ids, absence) => absent(ids, *absence),
-        Reason::AtMost(count) => format!("It can get at most {}", share(count, "votes")),
+        Reason::AtMost(id, count) => format!("{id} can get at most {}", share(count, " votes")),
+        Reason::StepsDownFirst(id) => format!("{id} steps down before it sends TimeoutNow"),
+        Reason::NotCaughtUp(from, to) => {
+            format!("{from} sends no TimeoutNow, because {to} has not acknowledged its whole log")
+        }
+        Reason::TimeoutNowLost(id) => format!("the TimeoutNow does not reach {id}"),
+        Reason::TimeoutNowIgnored(id) => format!("{id} ignores the TimeoutNow"),
+        Reason::EmptyLog => "its log is empty".into(),
+        Reason::JointCopies(count) => format!("the entry is on {}", share(count, "")),
+        Reason::Unsynced(ids) => have(ids) + " not synced the entry",
+        Reason::Synced(ids) => have(ids) + " already synced the entry",
         Reason::Members(configuration) => members(configuration),
-        Reason::NotInForce(ids) => format!("It is not yet in force on {}", list(ids)),
-        Reason::DoesNotReach(ids) => format!("It does not reach {}", list(ids)),
+        Reason::NotInForce(ids) => format!("the change is not yet in force on {}", list(ids)),
+        Reason::DoesNotReach(ids) => format!("the entry does not reach {}", list(ids)),
         Reason::AwaitsAcknowledgements(id) => format!("{id} is waiting for the acknowledgements"),
-        Reason::OnlyLeaderKnows(id) => format!("Only {id} knows that"),
+        Reason::OnlyLeaderKnows(id) => format!("only {id} knows that it is committed"),
     }
 }
 
@@ -31,6 +70,25 @@ pub(super) fn advice(advice: Advice) -> String {
         Advice::Restart(id) => format!("Write “restart {id}”"),
         Advice::Resume(id) => format!("Write “resume {id}”"),
         Advice::CrashFirst(id) => format!("Write “crash {id}” first"),
+        Advice::CrashAfter(id, kind) => format!(
+            "To lose the request in a crash, end this step with “until {}”, and crash {id} after it",
+            kind.name()
+        ),
+        Advice::ReplicateFirst => "Write “replicate” first".into(),
+        Advice::PlanAll(plan) => {
+            let verb = if plan.handling == Handling::Hold {
+                "hold"
+            } else {
+                "lose"
+            };
+            format!("To {verb} every such message, write “{}”", Command::PlanAll(plan))
+        }
+        Advice::UntilReceived => {
+            "To stop before the entry is synced, end the step with “until received”".into()
+        }
+        Advice::Stickiness => {
+            "To give leaders a lease, write “set stickiness on” before the first step".into()
+        }
     }
 }
 
@@ -45,43 +103,35 @@ fn members(configuration: &Configuration) -> String {
     text
 }
 
-/// Why these servers refuse a request. "Its" refers to the sender.
+/// `S2’s log ends`, `the logs of S2 and S3 end`
+fn logs_end(ids: &[NodeId]) -> String {
+    match ids {
+        [id] => format!("{id}’s log ends"),
+        _ => format!("the logs of {} end", list(ids)),
+    }
+}
+
+/// Why these servers refuse a request.
 fn refusal(because: Refusal, ids: &[NodeId]) -> String {
-    let who = list(ids);
-    let (who_is, who_has) = (are(ids), have(ids));
-    let logs_end = match ids {
-        [_] => format!("The log of {who} ends"),
-        _ => format!("The logs of {who} end"),
-    };
     match because {
-        Refusal::LogBehind {
-            their_term, our_term, ..
-        } if our_term > their_term => match their_term {
-            Term(0) => format!("{logs_end} in term {}, and its own is empty", our_term.0),
-            Term(own) => format!("{logs_end} in term {}, and its own in term {own}", our_term.0),
-        },
-        Refusal::LogBehind {
-            their_index,
-            our_index,
-            ..
-        } => {
-            format!(
-                "{logs_end} at index {}, and its own at index {}",
-                our_index.0, their_index.0
-            )
+        Refusal::LogBehind { .. } => agreeing(ids, "has a more up-to-date log", "have more up-to-date logs"),
+        Refusal::StaleTerm { ours, .. } => format!("{} already in term {}", are(ids), ours.0),
+        Refusal::AlreadyVoted { candidate } if ids == [candidate] => {
+            format!("{candidate} has voted for itself")
         }
-        Refusal::StaleTerm { ours, .. } => format!("{who_is} already in term {}", ours.0),
-        Refusal::AlreadyVoted { candidate } if ids == [candidate] => format!("{who} has voted for itself"),
-        Refusal::AlreadyVoted { candidate } => format!("{who_has} voted for {candidate}"),
-        Refusal::NoVote => format!("{who_has} no vote"),
+        Refusal::AlreadyVoted { candidate } => format!("{} voted for {candidate}", have(ids)),
+        Refusal::NoVote => have(ids) + " no vote",
         Refusal::HearsLeader { leader: Some(leader) } if ids == [leader] => {
-            format!("{who} still acts as the leader")
+            format!("{leader} still acts as the leader")
         }
-        Refusal::HearsLeader { leader: Some(leader) } => format!("For {who}, {leader} is still the leader"),
-        Refusal::HearsLeader { leader: None } => format!("{who} may have heard from a leader recently"),
-        Refusal::LogTooShort { prev_log_index, .. } => format!("{who_has} no entry {}", prev_log_index.0),
+        Refusal::HearsLeader { leader: Some(leader) } => format!(
+            "{} {leader} as the leader",
+            agreeing(ids, "still regards", "still regard")
+        ),
+        Refusal::HearsLeader { leader: None } => list(ids) + " may have heard from a leader recently",
+        Refusal::LogTooShort { prev_log_index, .. } => format!("{} no entry {}", have(ids), prev_log_index.0),
         Refusal::TermMismatch { prev_log_index, .. } => {
-            format!("{who_has} a different entry {}", prev_log_index.0)
+            format!("{} a different entry {}", have(ids), prev_log_index.0)
         }
     }
 }

@@ -42,6 +42,8 @@ pub(super) struct Replication {
     pub(super) named: Vec<NodeId>,
     pub(super) steering: Steering,
     pub(super) subject: Subject,
+    /// Where it begins among the player's events.
+    pub(super) since: usize,
 }
 
 #[derive(Clone, Copy)]

@@ -2,20 +2,34 @@
 
 use super::player::{Player, TICK};
 use super::report::{Played, Report};
-use raft_core::{Duration, NodeId, Note};
-use raft_scenario::{Absence, Advice, Command, Fault, Headline, LEADER, Objection, Steering, ToldStep};
+use raft_core::{Duration, Index, NodeId, Note};
+use raft_scenario::{
+    Absence, Advice, Aside, Command, Fault, Headline, LEADER, Objection, Steering, ToldStep,
+};
 use raft_sim::{NoEffect, Transit, isolation};
 use raft_trace::{Endpoint, Event, Handling, Plan};
 
 impl Player {
-    pub(super) fn wait(&mut self, time: Duration) -> Played {
+    /// With a steering, no election timer fires.
+    pub(super) fn wait(&mut self, time: Duration, steering: Option<Steering>) -> Played {
         let end = self.now + TICK + time;
-        if self.world().steering().is_some() {
-            self.give(&[Command::Steer(None)])?;
+        if self.world().steering() != steering.as_ref() {
+            self.give(&[Command::Steer(steering.map(Into::into))])?;
         }
         self.run_to(end)?;
         self.told_win = self.world().leader().map(|leader| (leader, self.term(leader)));
         Ok(Report::done(Headline::Waited(time, self.told_win)))
+    }
+
+    /// The steering that loses no message.
+    pub(super) fn steering_of_all(&self) -> Steering {
+        let all = self.servers_where(&|_| true);
+        Steering {
+            among: all.clone(),
+            from: all.clone(),
+            to: all,
+            through: None,
+        }
     }
 
     /// An earlier partition stays, and clients reach whom they reached before.
@@ -55,14 +69,14 @@ impl Player {
             Command::Change { change, .. } => return self.change_members(change, step),
             Command::Procedure(procedure) => return self.procedure(*procedure, step),
             Command::Transfer(from, to) => return self.transfer(*from, *to, step),
-            Command::Plan(Plan {
-                handling: Handling::Deliver,
-                ..
-            })
-            | Command::Handle(Handling::Deliver, _) => {
-                return self.deliver(&commands, step);
+            Command::Plan(Plan { handling, .. })
+            | Command::PlanAll(Plan { handling, .. })
+            | Command::Handle(handling, _) => {
+                return match handling {
+                    Handling::Deliver => self.deliver(&commands, step),
+                    _ => self.plan(commands),
+                };
             }
-            Command::Plan(_) => return self.plan(commands),
             Command::Fault(fault, ids) => return self.fault(*fault, ids),
             Command::Load { .. } | Command::LoadStop(_) => self.load(commands.clone())?,
             Command::End => return Ok(Report::silent()),
@@ -98,7 +112,13 @@ impl Player {
     pub(super) fn give_with_effect(&mut self, commands: &[Command]) -> Played<()> {
         let since = self.events.len();
         match self.give(commands)? {
-            None | Some(NoEffect::SameValue | NoEffect::IdleDisk(_) | NoEffect::Unmatched(_)) => {}
+            None
+            | Some(
+                NoEffect::SameValue
+                | NoEffect::IdleDisk(_)
+                | NoEffect::Unmatched(_)
+                | NoEffect::NeverMatched(_),
+            ) => {}
             Some(reason) => {
                 let command = Box::new(commands[0].clone());
                 return Err(Report::refused(Objection::NoEffect(command, reason)));
@@ -129,13 +149,7 @@ impl Player {
                 Fault::Crash | Fault::PowerOff | Fault::Wipe | Fault::RestoreBackup
             )
         {
-            let all = self.servers_where(&|_| true);
-            self.steer(&Steering {
-                among: all.clone(),
-                from: all.clone(),
-                to: all,
-                through: None,
-            })?;
+            self.steer(&self.steering_of_all())?;
         }
         let (is_up, runs) = (|id| self.topology.is_up(id), |id| self.topology.runs(id));
         let affected = self.servers_where(&|id| {
@@ -161,12 +175,29 @@ impl Player {
             self.steer(&Steering::default())?;
         }
         let commands = vec![Command::Fault(fault, affected)];
+        let log_ends = (fault == Fault::PowerOff).then(|| self.log_ends());
         self.give_with_effect(&commands)?;
+        if let Some(before) = log_ends {
+            for ((id, old), (_, new)) in before.into_iter().zip(self.log_ends()) {
+                if new < old {
+                    self.mention(Aside::LosesEntries(id, new.next(), old));
+                }
+            }
+        }
         // The story is about what the server answers before it hears from the others.
         if has_requests {
             self.run_to(self.last_arrival())?;
         }
         Ok(Report::done(Headline::CarriedOut(commands)))
+    }
+
+    /// The last index of each server, running or not.
+    fn log_ends(&self) -> Vec<(NodeId, Index)> {
+        let servers = self.run.state().servers;
+        servers
+            .iter()
+            .map(|server| (server.id, server.log.last_index()))
+            .collect()
     }
 }
 

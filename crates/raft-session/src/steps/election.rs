@@ -5,7 +5,7 @@ use super::player::Player;
 use super::report::{Played, Report};
 use raft_core::{Duration, Index, NodeId};
 use raft_scenario::{
-    Aside, Command, Headline, Objection, Steering, StepAction, StepOutcome, ToldStep, Until, Victory,
+    Aside, Command, Headline, Objection, Steering, StepAction, StepOutcome, ToldStep, Until,
 };
 use raft_sim::Transit;
 use raft_trace::{Endpoint, PacketKind};
@@ -46,6 +46,7 @@ impl Player {
         if step.with.is_some() {
             self.choose_voters(&mut election, step.with.as_deref())?;
         }
+        self.witness.roles.ask(&election.candidates);
         self.steer(&election.steering)?;
         self.finish_election(election, step.until)
     }
@@ -113,7 +114,7 @@ impl Player {
         if let Some(leader) = leader
             && !deaf.is_empty()
         {
-            self.asides.push(Aside::HeartbeatsLost(leader, deaf));
+            self.mention(Aside::HeartbeatsLost(leader, deaf));
         }
         let settings = self.world().settings();
         if !settings.pre_vote && !settings.stickiness {
@@ -170,20 +171,22 @@ impl Player {
         if voters.is_empty() {
             return Ok(());
         }
-        self.asides.push(Aside::TimersFireFirst(voters.to_vec()));
+        self.mention(Aside::TimersFireFirst(voters.to_vec()));
         self.time_out(voters)?;
         self.wait_for_disks(voters)?;
         self.run_to(self.last_arrival())
     }
 
     pub(super) fn wait_for_disks(&mut self, ids: &[NodeId]) -> Played<()> {
-        while ids.iter().any(|id| self.world().is_busy(*id)) {
+        let requests = self.witness.requests;
+        while ids.iter().any(|id| self.world().is_busy(*id)) && !self.has_retried_enough(requests) {
             self.run_to(self.next_at())?;
         }
         Ok(())
     }
 
     fn time_out(&mut self, ids: &[NodeId]) -> Played<()> {
+        self.witness.roles.ask(ids);
         let commands: Vec<Command> = ids.iter().map(|id| Command::Timeout(*id)).collect();
         self.give(&commands)?;
         Ok(())
@@ -223,10 +226,11 @@ impl Player {
             if election.aim == Aim::OneRound {
                 return self.no_winner(&election, until);
             }
-            let tally = self.tally(election.candidates[0], &election)?;
+            let tally = self.tally(election.candidates[0], election.since, &election.steering)?;
             if !tally.needs_later_term() || election.attempts == MAX_ATTEMPTS {
                 return Err(tally.defeat());
             }
+            self.mention(tally.lost_attempt());
             self.stand(&mut election)?;
         }
     }
@@ -287,22 +291,18 @@ impl Player {
     fn take_office(&mut self, winner: NodeId, election: &Election, until: Option<Until>) -> Played {
         let term = self.term(winner);
         self.told_win = Some((winner, term));
-        let victory = Victory {
-            server: winner,
-            term,
-            attempts: election.attempts,
-        };
+        let victory = self.victory(winner, term, election.attempts);
         if election.aim != Aim::OneRound {
-            self.tally(winner, election)?
+            self.tally(winner, election.since, &election.steering)?
                 .require_votes(&election.named, &victory)?;
         }
         for &loser in &election.candidates {
             if self.led_term(loser).is_none() {
-                let account = match self.tally(loser, election) {
+                let account = match self.tally(loser, election.since, &election.steering) {
                     Ok(tally) => tally.lost_round(),
                     Err(mut report) => report.accounts.remove(0),
                 };
-                self.asides.push(Aside::Rival(Box::new(account)));
+                self.mention(Aside::Rival(Box::new(account)));
             }
         }
         let wins = Headline::Wins(victory);
@@ -321,9 +321,10 @@ impl Player {
     fn no_winner(&self, election: &Election, until: Option<Until>) -> Played {
         let mut report = Report::of(StepOutcome::NoWinner, Vec::new());
         for &candidate in &election.candidates {
-            report
-                .accounts
-                .push(self.tally(candidate, election)?.lost_round());
+            report.accounts.push(
+                self.tally(candidate, election.since, &election.steering)?
+                    .lost_round(),
+            );
         }
         match until {
             Some(until) => Err(report.missing(until)),

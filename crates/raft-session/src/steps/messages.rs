@@ -1,94 +1,138 @@
-//! `drop`, `hold`, `duplicate` and `deliver`.
+//! `drop`, `hold`, `duplicate` and `deliver`, of one message or of all.
 
 use super::activity::{Aim, Election, Subject};
 use super::election::is_vote;
 use super::player::Player;
 use super::report::{Played, Report};
+use super::tally::reason_of;
 use raft_core::{IgnoredBecause, NodeId, Note};
-use raft_scenario::{Account, Command, Headline, Objection, Reason, StepOutcome, ToldStep};
-use raft_sim::Transit;
-use raft_trace::{Endpoint, Event, Handling};
+use raft_scenario::{
+    Account, Aside, Command, Headline, MessageGist, NoEffect, Objection, StepOutcome, ToldStep,
+};
+use raft_sim::{Transit, World};
+use raft_trace::{Endpoint, Handling, PacketKind, Plan};
+
+/// The messages that a command is about, held ones first and then the oldest. Only `deliver all` can have more than one.
+fn messages_for<'w>(world: &'w World, command: &Command) -> Vec<Transit<'w>> {
+    let matches = |transit: &Transit<'_>| match command {
+        Command::Plan(plan) => {
+            plan.matches(transit.packet) && !(transit.is_held && plan.handling == Handling::Hold)
+        }
+        Command::PlanAll(plan) => plan.matches(transit.packet) && transit.is_held,
+        Command::Handle(_, id) => transit.id == *id,
+        _ => false,
+    };
+    let found = world.transits().filter(matches);
+    match command {
+        Command::PlanAll(_) => found.collect(),
+        _ => Vec::from_iter(found.min_by_key(|transit| (!transit.is_held, transit.id))),
+    }
+}
 
 impl Player {
-    /// The message that a command is about: the oldest held one that matches, or else the oldest one on its way.
-    fn message_for(&self, command: &Command) -> Option<Transit<'_>> {
-        let matches = |transit: &Transit<'_>| match command {
-            Command::Plan(plan) => {
-                plan.matches(transit.packet) && !(transit.is_held && plan.handling == Handling::Hold)
-            }
-            Command::Handle(_, id) => transit.id == *id,
-            _ => false,
-        };
-        self.world()
-            .transits()
-            .filter(matches)
-            .min_by_key(|transit| (!transit.is_held, transit.id))
-    }
-
     /// `drop`, `hold` and `duplicate` mean a message that is held or that `until` has left on its way, and otherwise the next one.
     pub(super) fn plan(&mut self, mut commands: Vec<Command>) -> Played {
         let mut report = Report::silent();
         for command in &mut commands {
-            let Command::Plan(plan) = *command else { continue };
-            let mut headline = Headline::Plans(plan);
-            if let Some(transit) = self.message_for(command)
-                && (transit.is_held || self.left_in_flight.contains(&transit.id))
-            {
-                (*command, headline) = (
-                    Command::Handle(plan.handling, transit.id),
-                    Headline::Handles(plan),
-                );
-            }
-            report.accounts.push(headline.into());
+            let found = messages_for(self.run.world(), command).pop();
+            let (plan, transit) = match (&*command, found) {
+                (&Command::Plan(plan), Some(transit))
+                    if transit.is_held || self.left_in_flight.contains(&transit.id) =>
+                {
+                    (plan, transit)
+                }
+                (&Command::Handle(handling, _), Some(transit)) => {
+                    let MessageGist { kind, from, to, .. } = transit.packet.into();
+                    (
+                        Plan {
+                            handling,
+                            kind: Some(kind),
+                            from,
+                            to,
+                        },
+                        transit,
+                    )
+                }
+                (&Command::Plan(plan), _) => {
+                    report.accounts.push(Headline::Plans(plan).into());
+                    continue;
+                }
+                (&Command::PlanAll(plan), _) => {
+                    report.accounts.push(Headline::PlansAll(plan).into());
+                    continue;
+                }
+                _ => continue,
+            };
+            *command = Command::Handle(plan.handling, transit.id);
+            report
+                .accounts
+                .push(Headline::Handles(plan.handling, transit.packet.into()).into());
+            self.witness.messages.take(plan, &transit);
         }
-        let since = self.events.len();
         self.give_with_effect(&commands)?;
-        // The report says so.
-        let later = self.events.split_off(since);
-        self.events.extend(
-            later
-                .into_iter()
-                .filter(|event| !matches!(event.event, Event::Lost { .. })),
-        );
+        self.witness
+            .asides
+            .retract(&mut |aside| matches!(aside, Aside::LostOnTheWay(_)));
+        self.require_standing(&commands)?;
         Ok(report)
     }
 
-    pub(super) fn deliver(&mut self, commands: &[Command], step: &ToldStep) -> Played {
-        let mut moving = Vec::new();
-        let (mut deliveries, mut accounts, mut ends, mut has_votes) =
-            (Vec::new(), Vec::new(), Vec::new(), false);
+    /// Fails if a line has more links than can have `hold all` or `drop all` at once.
+    fn require_standing(&self, commands: &[Command]) -> Played<()> {
         for command in commands {
-            let Some(Transit {
-                id, packet, is_held, ..
-            }) = self.message_for(command)
-            else {
-                return Err(Report::refused(Objection::NoSuchMessage));
-            };
-            let (from, to, kind) = (packet.from(), packet.to(), packet.kind());
-            if let Endpoint::Server(receiver) = to {
-                self.require_running(receiver)?;
+            if let Command::PlanAll(plan) = command
+                && self
+                    .world()
+                    .standing_plan(plan.from, plan.to, plan.kind.unwrap_or(PacketKind::Heartbeat))
+                    != Some(*plan)
+            {
+                return Err(Report::refused(Objection::NoEffect(
+                    Box::new(command.clone()),
+                    NoEffect::TooManyPlans,
+                )));
             }
-            if !self.topology.passes(from, to) {
-                return Err(Report::impossible(Objection::Unreachable(from, to)));
-            }
-            // The server that has asked comes first, because it is the actor.
-            for end in if kind.is_reply() { [to, from] } else { [from, to] } {
-                match end {
-                    // With `to`, the sender takes part only if it is named.
-                    Endpoint::Server(id)
-                        if end == from
-                            && matches!(to, Endpoint::Server(_))
-                            && step.with.as_ref().is_some_and(|with| !with.contains(&id)) => {}
-                    Endpoint::Server(id) if !ends.contains(&id) => ends.push(id),
-                    _ => {}
-                }
-            }
-            moving.extend((!is_held).then_some(id));
-            has_votes |= is_vote(kind);
-            deliveries.push(Command::Handle(Handling::Deliver, id));
-            accounts.push(Headline::Delivers(from, to, kind).into());
         }
-        let mut replication = self.replication(&ends, step.with.as_deref(), Subject::Delivery)?;
+        Ok(())
+    }
+
+    pub(super) fn deliver(&mut self, commands: &[Command], step: &ToldStep) -> Played {
+        let (mut deliveries, mut accounts, mut messages) = (Vec::new(), Vec::new(), Vec::new());
+        for command in commands {
+            let found = messages_for(self.world(), command);
+            let (delivery, headline) = match (command, &found[..]) {
+                (Command::PlanAll(_), [only]) => (command.clone(), Headline::Delivers(only.packet.into())),
+                (Command::PlanAll(plan), _) => (command.clone(), Headline::DeliversAll(*plan, found.len())),
+                (_, [only]) => (
+                    Command::Handle(Handling::Deliver, only.id),
+                    Headline::Delivers(only.packet.into()),
+                ),
+                _ => return Err(Report::refused(Objection::NoSuchMessage)),
+            };
+            deliveries.push(delivery);
+            accounts.push(headline.into());
+            for transit in &found {
+                self.require_arrival(transit)?;
+            }
+            messages.extend(found);
+        }
+        if messages.is_empty() {
+            self.give_with_effect(&deliveries)?;
+            let report = Report::of(StepOutcome::Done, accounts);
+            return match step.until {
+                Some(until) => Err(report.missing(until)),
+                None => Ok(report),
+            };
+        }
+        accounts.retain(|account: &Account| !matches!(account.headline, Headline::DeliversAll(_, 0)));
+        // Among all that a link has held, votes are the exception.
+        let mut votes = messages.iter().map(|transit| is_vote(transit.packet.kind()));
+        let has_votes = match commands[0] {
+            Command::PlanAll(_) => votes.all(|is_vote| is_vote),
+            _ => votes.any(|is_vote| is_vote),
+        };
+        let has_many = messages.len() > commands.len();
+        let mut replication =
+            self.replication(&actors(&messages, step), step.with.as_deref(), Subject::Delivery)?;
         if has_votes {
             replication
                 .steering
@@ -97,14 +141,12 @@ impl Player {
         }
         // The steering could lose a message that is not held.
         deliveries.insert(0, Command::Steer(Some(replication.steering.clone().into())));
-        for id in moving {
-            deliveries.insert(0, Command::Handle(Handling::Hold, id));
+        for transit in messages.iter().filter(|transit| !transit.is_held) {
+            deliveries.insert(0, Command::Handle(Handling::Hold, transit.id));
         }
         let since = self.events.len();
         self.give_with_effect(&deliveries)?;
-        for (server, note) in self.notes(since) {
-            accounts.extend(reaction(server, note));
-        }
+        accounts.extend(self.reactions(since, has_many));
         if has_votes && step.until.is_none() {
             // A late vote can make a leader. As after `elect`, the next step decides who gets its entries.
             let steering = replication.steering;
@@ -128,28 +170,79 @@ impl Player {
         }
         Ok(Report::of(StepOutcome::Done, accounts))
     }
+
+    fn require_arrival(&self, Transit { packet, .. }: &Transit<'_>) -> Played<()> {
+        let (from, to) = (packet.from(), packet.to());
+        if let Endpoint::Server(receiver) = to {
+            self.require_running(receiver)?;
+        }
+        match self.topology.passes(from, to) {
+            true => Ok(()),
+            false => Err(Report::impossible(Objection::Unreachable(from, to))),
+        }
+    }
+
+    /// What the receivers make of the delivered messages, unless the asides say it. The same reaction to several is told once.
+    fn reactions(&self, since: usize, has_many: bool) -> Vec<Account> {
+        let (mut accounts, mut told) = (Vec::new(), Vec::new());
+        for (server, note) in self.notes(since) {
+            let reaction = (server, std::mem::discriminant(note));
+            if has_many && told.contains(&reaction) {
+                continue;
+            }
+            accounts.push(match *note {
+                Note::VoteRefused {
+                    candidate: sender,
+                    because,
+                }
+                | Note::AppendRefused {
+                    leader: sender,
+                    because,
+                } => Account {
+                    headline: Headline::IsRefused(sender),
+                    reasons: vec![reason_of(
+                        vec![server],
+                        sender,
+                        because,
+                        self.world().settings().rules,
+                    )],
+                    advice: None,
+                },
+                Note::VoteGranted { candidate } if candidate != server => {
+                    Headline::Votes(server, candidate).into()
+                }
+                Note::Ignored { because, .. } => match (because == IgnoredBecause::StaleTerm, has_many) {
+                    (is_stale, false) => Headline::Ignores { server, is_stale }.into(),
+                    (true, true) => Headline::IgnoresStale(server).into(),
+                    (false, true) => continue,
+                },
+                _ => continue,
+            });
+            told.push(reaction);
+        }
+        accounts
+    }
 }
 
-/// What a server makes of a delivered message, unless the asides say it.
-fn reaction(server: NodeId, note: &Note) -> Option<Account> {
-    Some(match *note {
-        Note::VoteRefused {
-            candidate: sender,
-            because,
+/// The servers at the ends of these messages. The one that has asked comes first, because the result is about its log.
+fn actors(messages: &[Transit<'_>], step: &ToldStep) -> Vec<NodeId> {
+    let mut actors = Vec::new();
+    for Transit { packet, .. } in messages {
+        let (from, to) = (packet.from(), packet.to());
+        for end in if packet.kind().is_reply() {
+            [to, from]
+        } else {
+            [from, to]
+        } {
+            let Endpoint::Server(id) = end else { continue };
+            // With `to`, the sender takes part only if it is named.
+            let is_left_out = end == from
+                && matches!(to, Endpoint::Server(_))
+                && step.with.as_ref().is_some_and(|with| !with.contains(&id));
+            if !is_left_out && !actors.contains(&id) {
+                actors.push(id);
+            }
         }
-        | Note::AppendRefused {
-            leader: sender,
-            because,
-        } => Account {
-            headline: Headline::IsRefused(sender),
-            reasons: vec![Reason::Refused(vec![server], because)],
-            advice: None,
-        },
-        Note::VoteGranted { candidate } if candidate != server => Headline::Votes(server, candidate).into(),
-        Note::Ignored { because, .. } => {
-            let is_stale = because == IgnoredBecause::StaleTerm;
-            Headline::Ignores { server, is_stale }.into()
-        }
-        _ => return None,
-    })
+    }
+    actors
 }

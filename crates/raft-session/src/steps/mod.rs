@@ -2,7 +2,7 @@
 //!
 //! A step only fires timers, chooses which messages arrive, and gives commands. `player.rs` has these means, and `settle.rs` finds out when
 //! a step is over. `election.rs`, `replication.rs`, `operations.rs`, `messages.rs` and `commands.rs` play the kinds of steps.
-//! Their results are data, which `step_wording` puts into words.
+//! `witness/` notes what happens besides. The results are data, which `step_wording` puts into words.
 
 mod activity;
 mod asides;
@@ -11,16 +11,20 @@ mod election;
 mod messages;
 mod operations;
 mod player;
+mod queries;
 mod replication;
 mod report;
 mod settle;
 mod spread;
 mod tally;
 mod until;
+mod witness;
 
 use activity::Activity;
 use player::{Player, TICK};
-use raft_scenario::{Command, Expect, LEADER, Objection, Scenario, StepAction, StepResult, Timed, ToldStep};
+use raft_scenario::{
+    Command, Expect, LEADER, Objection, Scenario, StepAction, StepOutcome, StepResult, Timed, ToldStep, Until,
+};
 use raft_trace::WorldTime;
 use report::{Played, Report};
 use std::fmt;
@@ -43,6 +47,8 @@ pub struct StepResolver {
     steps: Vec<ToldStep>,
     next: usize,
     expects: Vec<Expect>,
+    /// The first step that did not end while the player was patient.
+    endless: Option<usize>,
 }
 
 impl StepResolver {
@@ -60,6 +66,7 @@ impl StepResolver {
             steps,
             next: 0,
             expects: Vec::new(),
+            endless: None,
         }
     }
 
@@ -68,7 +75,19 @@ impl StepResolver {
         let Some(step) = self.steps.get_mut(self.next) else {
             return false;
         };
-        step.result = Some(Arc::new(self.player.result_of(step)));
+        self.player.is_impatient = self.endless.is_some_and(|first| first <= self.next);
+        let result = self.player.result_of(step);
+        // Retries can go on for seconds and still come to rest, and a follower can catch up late. Only the limit shows that they do not.
+        // Then all is played once more, and from this step on nothing waits that long.
+        let may_be_endless =
+            step.until == Some(Until::Stored) || !step.action.is_wait() && self.player.has_retries();
+        if result.outcome == StepOutcome::Limit && self.endless.is_none() && may_be_endless {
+            self.endless = Some(std::mem::take(&mut self.next));
+            self.player = Player::new(std::mem::take(&mut self.player.scenario));
+            self.expects.clear();
+            return true;
+        }
+        step.result = Some(Arc::new(result));
         self.next += 1;
         if step.stops_run() {
             self.next = self.steps.len();
@@ -106,7 +125,8 @@ impl fmt::Debug for StepResolver {
 
 impl Player {
     fn result_of(&mut self, step: &ToldStep) -> StepResult {
-        let (before, from) = (self.mark(), self.now + TICK);
+        let from = self.now + TICK;
+        self.witness.begin_step(&step.action, from);
         let (Ok(mut report) | Err(mut report)) = self.play(step);
         // A step that was refused needs an instant of its own, at which pictures can say so.
         if !report.accounts.is_empty()
@@ -114,7 +134,7 @@ impl Player {
         {
             report = limit;
         }
-        let asides = self.asides_since(&before, &report.outcome);
+        let asides = self.finish_asides(&report.outcome);
         StepResult {
             from: from.min(self.now),
             to: self.now,
@@ -150,7 +170,8 @@ impl Player {
                 Some(Activity::Replication(replication)) => self.continue_replication(replication, &step),
                 None => Err(Report::refused(Objection::NothingToContinue)),
             },
-            StepAction::Wait(time) => self.wait(*time),
+            StepAction::Wait(time) => self.wait(*time, None),
+            StepAction::WaitWithoutElections(time) => self.wait(*time, Some(self.steering_of_all())),
             StepAction::Isolate(ids) => self.isolate(ids),
             StepAction::Commands(commands) => self.commands(commands, &step),
             StepAction::Expect(_) => {

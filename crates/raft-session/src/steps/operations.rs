@@ -4,8 +4,13 @@ use super::activity::{Replication, Subject};
 use super::player::{Player, TICK};
 use super::report::{Played, Report};
 use raft_core::{Duration, NodeId, ReadMode, Rule};
-use raft_scenario::{Advice, Aside, Command, Headline, Objection, Obstacle, Steering, StepOutcome, ToldStep};
+use raft_scenario::{
+    Absence, Advice, Aside, Command, Headline, Objection, Obstacle, Steering, StepOutcome, ToldStep,
+};
 use raft_trace::{ClientId, Endpoint, Event, Handling, OpId, Operation, Outcome, PacketKind, Plan};
+
+/// No local read takes longer than this, on any sensible network.
+const LOCAL_READ: Duration = Duration::secs(1);
 
 impl Player {
     pub(super) fn operate(
@@ -15,7 +20,7 @@ impl Player {
         within: Option<Duration>,
         step: &ToldStep,
     ) -> Played {
-        let contact = self.contact(client, step)?;
+        let contact = self.contact(client, operation, step)?;
         let command = Command::Client {
             client,
             operation: operation.clone(),
@@ -47,8 +52,6 @@ impl Player {
         } else {
             if is_local {
                 replication.steering = alone;
-            } else if mode == Some(ReadMode::Lease) && self.topology.runs(replication.actor) {
-                self.asides.push(Aside::NoLease(replication.actor));
             }
             self.steer(&replication.steering)?;
         }
@@ -91,7 +94,7 @@ impl Player {
                 _ => Err(Report::refused(Objection::NoOpenOperation(client))),
             };
         };
-        let contact = self.contact(client, step)?;
+        let contact = self.contact(client, &open.operation, step)?;
         let mut replication = self.serving(contact, self.read_mode(&open.operation), step)?;
         replication.subject = Subject::Operation(client, open.op);
         self.steer(&replication.steering)?;
@@ -100,7 +103,7 @@ impl Player {
     }
 
     /// The server that the client asks. A paused one gets the request when it resumes.
-    fn contact(&self, client: ClientId, step: &ToldStep) -> Played<NodeId> {
+    fn contact(&self, client: ClientId, operation: &Operation, step: &ToldStep) -> Played<NodeId> {
         let contact = match step.via {
             Some(id) => id,
             None => self.leader()?,
@@ -109,7 +112,11 @@ impl Player {
             return Err(Report::refused(Objection::IsLeader(contact)).advising(Advice::ViaOrNobody(contact)));
         }
         if !self.topology.is_up(contact) {
-            self.require_running(contact)?;
+            let kind = self
+                .read_mode(operation)
+                .map_or(PacketKind::Request, |_| PacketKind::Query);
+            let report = Report::impossible(Objection::Absent(contact, Absence::Down));
+            return Err(report.advising(Advice::CrashAfter(contact, kind)));
         }
         let (from, to) = (Endpoint::Client(client), Endpoint::Server(contact));
         if !self.topology.passes(from, to) {
@@ -127,15 +134,20 @@ impl Player {
         }
     }
 
-    /// Who takes part in an operation. The actor is the leader to which the contact or the client passes it on, if they do.
-    fn serving(&self, contact: NodeId, mode: Option<ReadMode>, step: &ToldStep) -> Played<Replication> {
-        let settings = self.world().settings();
-        let is_passed_on = match mode {
+    /// Whether a follower turns to its leader with such an operation.
+    fn is_passed_on(&self, mode: Option<ReadMode>) -> bool {
+        match mode {
             Some(ReadMode::Stale) => false,
             Some(ReadMode::ReadIndex) => true,
-            Some(ReadMode::LeaderLocal | ReadMode::Lease) => settings.read_forwarding,
-            None => settings.forwarding || settings.client_retry.is_some(),
-        };
+            Some(ReadMode::LeaderLocal | ReadMode::Lease) => self.world().settings().read_forwarding,
+            None => self.world().settings().forwarding,
+        }
+    }
+
+    /// Who takes part in an operation. The actor is the leader to which the contact or the client passes it on, if they do.
+    fn serving(&self, contact: NodeId, mode: Option<ReadMode>, step: &ToldStep) -> Played<Replication> {
+        let is_passed_on =
+            self.is_passed_on(mode) || mode.is_none() && self.world().settings().client_retry.is_some();
         let actors = match self.world().raft(contact).and_then(raft_core::Raft::leader) {
             Some(leader) if is_passed_on && leader != contact && self.reaches(contact, leader) => {
                 vec![leader, contact]
@@ -157,7 +169,13 @@ impl Player {
         let Some(&Event::Invoked { op: own, .. }) = events.first().map(|first| &first.event) else {
             return Ok(false);
         };
-        while world.transits().any(|transit| self.moves(&transit)) {
+        // The answer takes a round trip, but the retries of other operations can keep messages on their way for ever.
+        let patience = if self.is_impatient {
+            LOCAL_READ
+        } else {
+            Duration::secs(86_400)
+        };
+        while world.transits().any(|transit| self.moves(&transit)) && world.now() <= at + patience {
             events.clear();
             world.step(&mut events);
             self.count_work(events.len())?;
@@ -211,13 +229,13 @@ impl Player {
             let report = self.report_on_entry(replication, entry)?;
             match (outcome, self.is_committed(entry.0, entry.1)) {
                 (Some(Outcome::Ok { .. }), false) => {
-                    self.asides.push(Aside::SucceedsEarly(client));
+                    self.mention_own_answer(Aside::SucceedsEarly(client));
                 }
                 (Some(Outcome::Failed | Outcome::Unknown), _) => {
-                    self.asides.push(Aside::GivesUp(client));
+                    self.mention_own_answer(Aside::GivesUp(client));
                 }
                 (None, is_committed) if is_committed || reads => {
-                    self.asides.push(Aside::Unanswered(client));
+                    self.mention(Aside::Unanswered(client));
                 }
                 _ => {}
             }
@@ -226,7 +244,7 @@ impl Player {
                 .iter()
                 .filter(|entry| entry.op == Some(op) && self.is_committed(entry.index, entry.term));
             if copies.count() > 1 && !reads && self.world().settings().rules.enforces(Rule::ClientSession) {
-                self.asides.push(Aside::TakesEffectOnce);
+                self.mention(Aside::TakesEffectOnce);
             }
             return Ok(report);
         }
@@ -237,7 +255,7 @@ impl Player {
                 Headline::Unanswered(client, self.why_open(actor, op)),
             )),
             Some(Outcome::Ok { .. }) => Ok(Report::done(Headline::Succeeds(client))),
-            Some(_) if replication.term.is_none() => Err(Report::failed(refusal(Obstacle::NotLeader))),
+            Some(_) if replication.term.is_none() => Err(self.refusal_of_follower(actor, client, op)),
             Some(_) if self.led_term(actor).is_none() => Ok(Report::new(
                 StepOutcome::Deposed(actor),
                 refusal(Obstacle::NoLongerLeader),
@@ -247,12 +265,51 @@ impl Player {
         }
     }
 
+    fn passes_on(&self, op: OpId) -> bool {
+        self.operation(op)
+            .is_some_and(|operation| self.is_passed_on(self.read_mode(operation)))
+    }
+
+    fn refusal_of_follower(&self, follower: NodeId, client: ClientId, op: OpId) -> Box<Report> {
+        let knows_leader = self
+            .world()
+            .raft(follower)
+            .is_some_and(|raft| raft.leader().is_some());
+        if knows_leader || !self.passes_on(op) {
+            return Report::failed(Headline::NotServed(follower, client, Obstacle::NotLeader));
+        }
+        let leader = self.world().leader();
+        let report = Report::failed(Headline::NotServed(
+            follower,
+            client,
+            Obstacle::KnowsNoLeader(leader),
+        ));
+        let would_follow = |leader| {
+            self.topology.connected(leader, follower)
+                && self.topology.configuration(leader).is_member(follower)
+                && self.topology.ids().all(|id| self.term(id) <= self.term(leader))
+        };
+        match leader.is_some_and(would_follow) {
+            true => report.advising(Advice::ReplicateFirst),
+            false => report,
+        }
+    }
+
     /// `None` where the reason is not certain.
     fn why_open(&self, actor: NodeId, op: OpId) -> Option<Obstacle> {
         if let Some(absence) = self.absence(actor) {
             return Some(Obstacle::Absent(actor, absence));
         }
         let raft = self.world().raft(actor)?;
+        if let Some(leader) = raft
+            .leader()
+            .filter(|leader| self.passes_on(op) && !self.reaches(actor, *leader))
+        {
+            return Some(Obstacle::Absent(
+                leader,
+                self.absence(leader).unwrap_or(Absence::Unreachable),
+            ));
+        }
         let confirms = self.led_term(actor).is_some()
             && matches!(
                 self.operation(op),
@@ -263,6 +320,8 @@ impl Player {
             );
         let replies = |id| {
             self.topology.connected(actor, id)
+                && self.block(actor, id, PacketKind::Heartbeat).is_none()
+                && self.block(id, actor, PacketKind::AppendEntriesReply).is_none()
                 && self
                     .world()
                     .steering()

@@ -1,15 +1,17 @@
 //! The run in which steps are played, and the script that repeats it.
 
 use super::activity::Activity;
+use super::queries::led_term;
 use super::report::{Played, Report};
+use super::witness::{Moment, Witness};
 use crate::{ReadStats, Run};
-use raft_core::{Duration, Index, NodeId, Note, Payload, Role, Term};
+use raft_core::{Duration, Index, NodeId, Note, Payload, Term};
 use raft_scenario::{
     Absence, Advice, Aside, Command, Objection, Scenario, Steering, StepLimit, Timed, limits,
 };
 use raft_sim::{NoEffect, Transit, World};
 use raft_trace::{
-    ClientId, Endpoint, Event, MessageId, OpId, PacketKind, Request, Topology, TraceEvent, WorldTime,
+    ClientId, Endpoint, Event, MessageId, OpId, PacketKind, Plan, Request, Topology, TraceEvent, WorldTime,
 };
 
 /// Commands precede messages at equal times, so a command comes this long after the last event.
@@ -40,8 +42,6 @@ pub(super) struct Player {
     /// The events that results can mention.
     pub(super) events: Vec<TraceEvent>,
     pub(super) created: Vec<Created>,
-    /// The highest commit index that any server has had.
-    pub(super) committed: Index,
     /// The latest step that `until` has ended early.
     pub(super) unfinished: Option<Activity>,
     /// The messages that this step has left on their way, heartbeats aside.
@@ -50,8 +50,11 @@ pub(super) struct Player {
     pub(super) halfway: Vec<MessageId>,
     /// The clients that have a load.
     pub(super) loaded: Vec<ClientId>,
-    /// What the current step has done on its own account.
-    pub(super) asides: Vec<Aside>,
+    pub(super) witness: Witness,
+    /// How many violations the asides have told.
+    violations: usize,
+    /// Whether steps give up on what may go on for ever: the retries of clients, and a follower for which `until stored` waits.
+    pub(super) is_impatient: bool,
     /// The operation that the current step reports on.
     pub(super) own_op: Option<OpId>,
     /// The latest election that a step has reported in its own account.
@@ -72,12 +75,13 @@ impl Player {
             stale: Vec::new(),
             events: Vec::new(),
             created: Vec::new(),
-            committed: Index(0),
             unfinished: None,
             left_in_flight: Vec::new(),
             halfway: Vec::new(),
             loaded: Vec::new(),
-            asides: Vec::new(),
+            witness: Witness::default(),
+            violations: 0,
+            is_impatient: false,
             own_op: None,
             told_win: None,
             work: 0,
@@ -209,10 +213,9 @@ impl Player {
                 self.stale.push(op);
             }
             match &event.event {
-                Event::Lost { message, .. } if self.left_in_flight.contains(message) => {
+                Event::Sent { packet, .. } if packet.kind() == PacketKind::TimeoutNow => {
                     self.events.push(event.clone());
                 }
-                Event::Committed { through, .. } => self.committed = self.committed.max(*through),
                 Event::Written { server, write } if led_term(world, *server).is_some() => {
                     let Some(append) = &write.append else { continue };
                     for (index, entry) in (append.first.0..).zip(append.entries.iter()) {
@@ -235,13 +238,28 @@ impl Player {
                 Event::Noted { .. }
                 | Event::Invoked { .. }
                 | Event::Returned { .. }
-                | Event::OrderLost { .. }
-                | Event::Restarted { .. }
-                | Event::Restored { .. }
-                | Event::DiskFull { .. } => self.events.push(event.clone()),
+                | Event::OrderLost { .. } => self.events.push(event.clone()),
                 _ => {}
             }
         }
+        self.witness.observe(&Moment {
+            events: self.run.moment(),
+            world,
+            left_in_flight: &self.left_in_flight,
+            stale: &self.stale,
+        });
+        for violation in &self.run.violations()[self.violations..] {
+            self.witness
+                .asides
+                .add(Aside::Violates(Box::new(violation.clone())));
+            self.violations += 1;
+        }
+    }
+
+    /// Notes what the current step does on its own account.
+    pub(super) fn mention(&mut self, aside: Aside) {
+        self.witness.pass_time(self.now);
+        self.witness.asides.add(aside);
     }
 
     /// What the servers have reported from this position of `events` on.
@@ -298,6 +316,20 @@ impl Player {
         }
     }
 
+    /// The `hold all` or `drop all` that takes such messages.
+    pub(super) fn block(&self, from: NodeId, to: NodeId, kind: PacketKind) -> Option<Plan> {
+        self.world()
+            .standing_plan(Endpoint::Server(from), Endpoint::Server(to), kind)
+    }
+
+    /// One that takes any message which a leader may need to bring this follower up to date.
+    pub(super) fn obstruction(&self, leader: NodeId, follower: NodeId) -> Option<Plan> {
+        self.block(leader, follower, PacketKind::AppendEntries)
+            .or_else(|| self.block(follower, leader, PacketKind::AppendEntriesReply))
+            .or_else(|| self.block(leader, follower, PacketKind::InstallSnapshot))
+            .or_else(|| self.block(leader, follower, PacketKind::Heartbeat))
+    }
+
     /// The actors and the servers that the author named, or else all whom an actor reaches.
     pub(super) fn participants(&self, actors: &[NodeId], named: Option<&[NodeId]>) -> Played<Vec<NodeId>> {
         let is_reached = |id| actors.iter().any(|actor| self.reaches(*actor, id));
@@ -333,9 +365,4 @@ impl Player {
         let waits = matches!(transit.packet.to(), Endpoint::Server(id) if is_paused(id));
         !transit.is_held && (transit.is_doomed || !waits)
     }
-}
-
-pub(super) fn led_term(world: &World, id: NodeId) -> Option<Term> {
-    let raft = world.raft(id)?;
-    (raft.role() == Role::Leader).then(|| raft.current_term())
 }

@@ -8,7 +8,10 @@ use raft_scenario::{
     Advice, Aside, Command, Headline, Objection, Procedure, Steering, StepOutcome, Storage, ToldStep, Until,
 };
 use raft_sim::Transit;
-use raft_trace::Handling;
+use raft_trace::{Handling, PacketKind};
+
+/// How many acknowledgements an impatient `until stored` drops while it waits for a follower. A wiped one may never catch up.
+const MAX_DROPS: usize = 100;
 
 impl Player {
     pub(super) fn replicate(&mut self, step: &ToldStep) -> Played {
@@ -34,7 +37,7 @@ impl Player {
             && replication.members.voters.len() > 1
             && self.followers_in(&replication).is_empty()
         {
-            self.asides.push(Aside::ReachesNobody(leader));
+            self.mention(Aside::ReachesNobody(leader));
         }
         replication.steering.through = through;
         self.steer(&replication.steering)?;
@@ -99,6 +102,7 @@ impl Player {
         self.participants(&[from], Some(&[to]))?;
         let replication = self.replication(&[from, to], step.with.as_deref(), Subject::Transfer(to))?;
         self.steer(&replication.steering)?;
+        self.witness.roles.ask(&[to]);
         self.order(from, Command::Transfer(from, to))?;
         self.finish_replication(replication, step.until)
     }
@@ -161,6 +165,7 @@ impl Player {
                 through: None,
             },
             subject,
+            since: self.events.len(),
         })
     }
 
@@ -177,12 +182,14 @@ impl Player {
     pub(super) fn finish_replication(&mut self, replication: Replication, until: Option<Until>) -> Played {
         let contacts = self.contacts(&replication);
         let is_reached = |player: &Player| until.is_some_and(|until| player.has_reached(&replication, until));
-        let early_reply = |player: &Player| match until {
-            Some(Until::Stored) => player.next_acknowledgement(&replication),
-            _ => None,
-        };
-        let stop = |player: &Player| is_reached(player) || early_reply(player).is_some();
-        while self.settle(&stop)? && !is_reached(self) {
+        for drops in 0.. {
+            let waits = until == Some(Until::Stored) && !(self.is_impatient && drops >= MAX_DROPS);
+            let early_reply = |player: &Player| waits.then(|| player.next_acknowledgement(&replication))?;
+            if !self.settle(&|player| is_reached(player) || early_reply(player).is_some())?
+                || is_reached(self)
+            {
+                break;
+            }
             // The leader must not hear from a quick follower while a slow one still lacks the entry.
             let reply = early_reply(self).expect("it has stopped the step");
             self.give(&[Command::Handle(Handling::Drop, reply)])?;
@@ -195,6 +202,8 @@ impl Player {
         if matches!(replication.subject, Subject::Log(..)) && lacks_round {
             self.heartbeat_round(replication.actor, &is_reached)?;
         }
+        self.offer_early_end(&replication, until);
+        self.mention_obstructions(&replication);
         let Some(until) = until else {
             return self.report_on(&replication);
         };
@@ -216,6 +225,40 @@ impl Player {
         Ok(report)
     }
 
+    /// A follower can lack the entry because of messages that were held or lost in an earlier step.
+    fn mention_obstructions(&mut self, replication: &Replication) {
+        let Some((index, term)) = self.entry_of(replication) else {
+            return;
+        };
+        for &id in &replication.steering.to {
+            if let Some(plan) = self.obstruction(replication.actor, id)
+                && !self.has_received(id, index, term)
+            {
+                self.mention(Aside::TakesAll {
+                    plan,
+                    is_awaited: true,
+                });
+            }
+        }
+    }
+
+    /// Notes if `until received` would have ended the step before it waited for a follower's disk.
+    fn offer_early_end(&mut self, replication: &Replication, until: Option<Until>) {
+        let waited = |aside: &Aside| matches!(aside, Aside::WaitsForDisks { .. });
+        if until != Some(Until::Received)
+            && let Some(place) = self.witness.asides.list.iter().position(waited)
+            && let Some((index, _)) = self.entry_of(replication)
+            && self.has_reached(replication, Until::Received)
+            && self
+                .followers_in(replication)
+                .iter()
+                .any(|id| self.witness.disks.was_slow(*id, index))
+            && let Aside::WaitsForDisks { can_end_early, .. } = &mut self.witness.asides.list[place]
+        {
+            *can_end_early = true;
+        }
+    }
+
     /// When each member that takes part has last heard from a leader.
     fn contacts(&self, replication: &Replication) -> Vec<Option<Instant>> {
         let contact = |id: &NodeId| self.world().raft(*id)?.last_leader_contact();
@@ -229,6 +272,7 @@ impl Player {
                 && steering.to.contains(&id)
                 && configuration.is_member(id)
                 && self.reaches(*actor, id)
+                && self.block(*actor, id, PacketKind::AppendEntries).is_none()
         })
     }
 }

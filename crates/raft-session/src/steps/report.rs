@@ -1,6 +1,5 @@
 //! How a step ended, while it is put together.
 
-use raft_core::NodeId;
 use raft_scenario::{Account, Advice, Headline, Objection, StepLimit, StepOutcome, Until};
 
 pub(super) struct Report {
@@ -71,19 +70,4 @@ impl Report {
     pub(super) fn missing(self: Box<Self>, until: Until) -> Box<Report> {
         self.failing(Headline::EndsBefore(until))
     }
-}
-
-/// The servers with each value, in the order of their ids.
-pub(super) fn grouped<T: Copy + PartialEq>(values: &[(NodeId, T)]) -> Vec<(T, Vec<NodeId>)> {
-    let mut groups: Vec<(T, Vec<NodeId>)> = Vec::new();
-    for &(id, value) in values {
-        let Some((_, ids)) = groups.iter_mut().find(|(other, _)| *other == value) else {
-            groups.push((value, vec![id]));
-            continue;
-        };
-        if let Err(place) = ids.binary_search(&id) {
-            ids.insert(place, id);
-        }
-    }
-    groups
 }

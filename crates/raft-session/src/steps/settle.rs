@@ -1,11 +1,12 @@
 //! Runs a step until nothing changes any more. Heartbeats never end, so a copy of the world looks ahead for the next change.
 
-use super::player::{Player, TICK, led_term};
+use super::player::{Player, TICK};
+use super::queries::led_term;
 use super::report::{Played, Report};
 use raft_core::{Duration, NodeId, Note, ProgressState, Timer};
-use raft_scenario::{Headline, Steering, StepOutcome, limits};
+use raft_scenario::{Aside, Headline, Steering, StepOutcome, limits};
 use raft_sim::{Transit, World};
-use raft_trace::{Event, LostBecause, MessageId, PacketKind, TraceEvent, WorldTime};
+use raft_trace::{Endpoint, Event, LostBecause, MessageId, PacketKind, TraceEvent, WorldTime};
 
 /// A leader notices a lost entry with its second heartbeat, and the first one may have left just too early.
 const QUIET_HEARTBEATS: u32 = 3;
@@ -15,6 +16,9 @@ const QUIET_TRIPS: u64 = 4;
 
 /// How many lost messages a step waits out for one change. With 80 % loss, a repair needs over a hundred attempts.
 const MAX_LOSSES: u32 = 1_000;
+
+/// How often a client may ask each server before a step stops waiting for it, if it would otherwise never end.
+const RETRY_ROUNDS: usize = 3;
 
 /// Whether a step ends before nothing changes any more. It is asked between any two instants.
 pub(super) type Stop<'s> = &'s dyn Fn(&Player) -> bool;
@@ -27,13 +31,37 @@ enum Ahead {
 impl Player {
     /// Returns whether it ended because of `stop`.
     pub(super) fn settle(&mut self, stop: Stop<'_>) -> Played<bool> {
+        let requests = self.witness.requests;
         while !stop(self) {
+            if self.has_retried_enough(requests) {
+                self.mention(Aside::EndlessRetries);
+                return self.run_until(self.last_arrival(), stop);
+            }
             match self.look_ahead()? {
                 Ahead::ChangeAt(at) => self.run_until(at, stop)?,
                 Ahead::QuietThrough(at) => return self.run_until(at.min(self.last_arrival()), stop),
             };
         }
         Ok(true)
+    }
+
+    /// Whether a client repeats a request by itself.
+    pub(super) fn has_retries(&self) -> bool {
+        self.world().settings().client_retry.is_some() && !self.witness.open.is_empty()
+    }
+
+    /// Whether to stop waiting for clients that had sent so many requests when the wait began. A stall ends by itself.
+    pub(super) fn has_retried_enough(&self, requests: usize) -> bool {
+        if !self.is_impatient || !self.has_retries() {
+            return false;
+        }
+        let enough = RETRY_ROUNDS * self.topology.ids().count() * self.witness.open.len();
+        let among = self
+            .world()
+            .steering()
+            .map_or(&[][..], |steering| &steering.among);
+        self.witness.requests > requests + enough
+            && !among.iter().any(|id| self.witness.disks.is_stalled(*id))
     }
 
     /// Returns whether it ended because of `stop`.
@@ -110,6 +138,9 @@ impl Player {
             if is_quiet && !self.has_work(&world, &steering) {
                 return Ok(Ahead::QuietThrough(WorldTime(at.0 - TICK.0)));
             }
+            if is_quiet && self.is_impatient && self.has_retries() {
+                return Ok(Ahead::ChangeAt(at));
+            }
             moment.clear();
             world.step(&mut moment);
             self.count_work(moment.len())?;
@@ -164,6 +195,14 @@ impl Player {
                             heartbeats = 0;
                         }
                     }
+                    // A leader goes back and forth for ever between probing and sending what never arrives.
+                    Event::Noted {
+                        server,
+                        note: Note::Progress { follower, .. },
+                    } if self
+                        .witness
+                        .messages
+                        .has_blocked(Endpoint::Server(*server), Endpoint::Server(*follower)) => {}
                     _ if is_change(event, &steering) => return Ok(Ahead::ChangeAt(at)),
                     _ => {}
                 }
@@ -175,10 +214,15 @@ impl Player {
     /// Whether something is under way that takes as long as it takes, such as a slow disk.
     fn has_work(&self, world: &World, steering: &Steering) -> bool {
         let matters = |kind| !matches!(kind, PacketKind::Heartbeat | PacketKind::AppendEntriesReply);
+        let is_blocked = |Transit { packet, .. }: &Transit<'_>| {
+            world
+                .standing_plan(packet.from(), packet.to(), packet.kind())
+                .is_some()
+        };
         steering.among.iter().any(|id| world.is_busy(*id))
-            || world
-                .transits()
-                .any(|transit| self.moves(&transit) && matters(transit.packet.kind()))
+            || world.transits().any(|transit| {
+                self.moves(&transit) && matters(transit.packet.kind()) && !is_blocked(&transit)
+            })
     }
 
     /// What a leader knows of the followers that take part and can reply.
@@ -193,7 +237,10 @@ impl Player {
             .map_or(&[][..], raft_core::Raft::progress);
         all.iter().filter(move |progress| {
             let id = progress.server;
-            steering.to.contains(&id) && self.reaches(leader, id) && self.reaches(id, leader)
+            steering.to.contains(&id)
+                && self.reaches(leader, id)
+                && self.reaches(id, leader)
+                && self.obstruction(leader, id).is_none()
         })
     }
 

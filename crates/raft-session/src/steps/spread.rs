@@ -3,9 +3,10 @@
 use super::activity::{Replication, Subject};
 use super::player::Player;
 use super::report::{Played, Report};
-use raft_core::{Index, Log, NodeId, Payload, Rule, Term};
-use raft_scenario::{EntrySpread, Headline, Obstacle, Reason, StepOutcome, Until, Victory};
-use raft_trace::{PacketKind, is_quorum};
+use raft_core::{Configuration, Index, Log, NodeId, Note, Payload, Rule, Term};
+use raft_scenario::{EntrySpread, Headline, MajorityCount, Obstacle, Reason, StepOutcome, Until};
+use raft_sim::Transit;
+use raft_trace::{ClusterState, Event, PacketKind, is_quorum};
 
 impl Player {
     pub(super) fn is_committed(&self, index: Index, term: Term) -> bool {
@@ -20,34 +21,15 @@ impl Player {
         let actor = replication.actor;
         match replication.subject {
             Subject::Operation(client, op) => self.report_on_operation(replication, client, op),
-            Subject::Transfer(to) => match self.led_term(to) {
-                Some(term) if Some(term) > replication.term => Ok(Report::new(
-                    StepOutcome::Won(to, term),
-                    Headline::HandsOver(
-                        actor,
-                        Victory {
-                            server: to,
-                            term,
-                            attempts: 1,
-                        },
-                    ),
-                )),
-                _ if self
-                    .world()
-                    .transits()
-                    .any(|transit| transit.is_held && transit.packet.kind() == PacketKind::TimeoutNow) =>
-                {
-                    Ok(Report::new(
-                        StepOutcome::Halfway(PacketKind::TimeoutNow),
-                        Headline::BeginsHandover(actor, to),
-                    ))
-                }
-                _ => Err(Report::failed(Headline::TransferFails(to))),
-            },
+            Subject::Transfer(to) => self.report_on_transfer(replication, to),
             Subject::Delivery => Ok(Report::done(Headline::NothingFollows)),
             Subject::Log(..) | Subject::Change(_) => match self.entry_of(replication) {
                 Some(entry) => self.report_on_entry(replication, entry),
-                None if self.led_term(actor).is_some() => Ok(Report::done(Headline::OnlyHeartbeats(actor))),
+                None if self.led_term(actor).is_some() => {
+                    let mut report = Report::done(Headline::OnlyHeartbeats(actor));
+                    report.account().reasons.push(Reason::EmptyLog);
+                    Ok(report)
+                }
                 None => Ok(Report::new(
                     StepOutcome::Deposed(actor),
                     Headline::NoLongerLeads(actor),
@@ -56,14 +38,48 @@ impl Player {
         }
     }
 
+    fn report_on_transfer(&self, replication: &Replication, to: NodeId) -> Played {
+        let Replication { actor, since, .. } = *replication;
+        if let Some(term) = self.led_term(to).filter(|term| Some(*term) > replication.term) {
+            let headline = Headline::HandsOver(actor, self.victory(to, term, 1));
+            return Ok(Report::new(StepOutcome::Won(to, term), headline));
+        }
+        let kind = PacketKind::TimeoutNow;
+        if self
+            .world()
+            .transits()
+            .any(|transit| transit.is_held && transit.packet.kind() == kind)
+        {
+            return Ok(Report::new(
+                StepOutcome::Halfway(kind),
+                Headline::BeginsHandover(actor, to),
+            ));
+        }
+        let mut report = Report::failed(Headline::TransferFails(to));
+        if let Ok(tally) = self.tally(to, since, &replication.steering) {
+            report.accounts.push(tally.lost_round());
+            return Err(report);
+        }
+        // The player keeps no other messages.
+        let is_sent = self.events[since..]
+            .iter()
+            .any(|event| matches!(event.event, Event::Sent { .. }));
+        let is_ignored = self
+            .notes(since)
+            .any(|(id, note)| id == to && matches!(*note, Note::Ignored { from, .. } if from == actor));
+        report.account().reasons.push(match (is_sent, is_ignored) {
+            (true, true) => Reason::TimeoutNowIgnored(to),
+            (true, false) => Reason::TimeoutNowLost(to),
+            (false, _) if self.led_term(actor) == replication.term => Reason::NotCaughtUp(actor, to),
+            (false, _) => Reason::StepsDownFirst(actor),
+        });
+        Err(report)
+    }
+
     /// Fails if a server that the author named did not get the entry from a leader that still leads.
     pub(super) fn report_on_entry(&self, replication: &Replication, (index, term): (Index, Term)) -> Played {
         let mut report = self.count_copies(replication, index, term);
-        let lacks = |id| {
-            self.world()
-                .raft(id)
-                .is_none_or(|raft| !self.has_entry(raft.log(), index, term))
-        };
+        let lacks = |id| !self.has_received(id, index, term);
         // A change need not reach a server that it removes.
         let is_removed = |id| {
             replication.members.is_member(id) && !self.topology.configuration(replication.actor).is_member(id)
@@ -71,15 +87,21 @@ impl Player {
         let missing =
             self.servers_where(&|id| replication.named.contains(&id) && lacks(id) && !is_removed(id));
         if !missing.is_empty() && self.led_term(replication.actor) == replication.term {
-            report.outcome = StepOutcome::Failed;
+            // The author has asked for it if `hold all` or `drop all` is in the way.
+            let fails = missing
+                .iter()
+                .any(|id| self.obstruction(replication.actor, *id).is_none());
             report.account().reasons.push(Reason::DoesNotReach(missing));
-            return Err(report);
+            if fails {
+                report.outcome = StepOutcome::Failed;
+                return Err(report);
+            }
         }
         Ok(report)
     }
 
     pub(super) fn report_on_early_end(&self, replication: &Replication, until: Until) -> Box<Report> {
-        let (mut index, term) = self.entry_of(replication).expect("it is stored or committed");
+        let (mut index, term) = self.entry_of(replication).expect("the step has reached its end");
         if let (Subject::Change(after), Until::Committed) = (replication.subject, until) {
             index = after.next();
         }
@@ -90,82 +112,161 @@ impl Player {
                 .raft(id)
                 .is_some_and(|raft| raft.commit_index() >= index)
         };
-        if until == Until::Stored
-            && self
-                .arriving(&|transit| transit.packet.kind().is_reply() && transit.last_entry() >= index.0)
-                .is_some()
-        {
-            report
-                .account()
-                .reasons
-                .push(Reason::AwaitsAcknowledgements(actor));
-        } else if until == Until::Committed && !followers.is_empty() && self.servers_where(&knows) == [actor]
-        {
-            report.account().reasons.push(Reason::OnlyLeaderKnows(actor));
+        let account = report.account();
+        let obstacle = match &account.headline {
+            Headline::Entry { obstacle, .. } => obstacle.as_ref(),
+            _ => None,
+        };
+        let is_acknowledged =
+            |transit: &Transit<'_>| transit.packet.kind().is_reply() && transit.last_entry() >= index.0;
+        match until {
+            Until::Received => {
+                let has_synced = |id| self.has_stored(id, index, term);
+                let unsynced =
+                    self.servers_where(&|id| self.has_received(id, index, term) && !has_synced(id));
+                let synced = self.servers_where(&|id| followers.contains(&id) && has_synced(id));
+                if !unsynced.is_empty()
+                    && !matches!(obstacle, Some(Obstacle::Unsynced(told)) if *told == unsynced)
+                {
+                    account.reasons.push(Reason::Unsynced(unsynced));
+                }
+                if !synced.is_empty() {
+                    account.reasons.push(Reason::Synced(synced));
+                }
+            }
+            Until::Stored
+                if !matches!(obstacle, Some(Obstacle::Unacknowledged(..)))
+                    && self.arriving(&is_acknowledged).is_some() =>
+            {
+                account.reasons.push(Reason::AwaitsAcknowledgements(actor));
+            }
+            Until::Committed if !followers.is_empty() && self.servers_where(&knows) == [actor] => {
+                account.reasons.push(Reason::OnlyLeaderKnows(actor));
+            }
+            _ => {}
         }
         report
     }
 
     fn count_copies(&self, replication: &Replication, index: Index, term: Term) -> Box<Report> {
-        let (cluster, mut change) = (self.run.state(), None);
-        if let (Subject::Change(_), Some(Payload::Configuration(configuration))) =
-            (replication.subject, self.payload(index, term))
-        {
-            change = Some(configuration);
-        }
-        // The voters that decide on this entry.
-        let deciding = match change {
-            Some(configuration) if !self.world().settings().changes_when_applied => &**configuration,
-            _ => &replication.members,
-        };
-        let voters: Vec<NodeId> = deciding.all_voters().collect();
-        let has_it = |id: &&NodeId| self.has_entry(&cluster.servers[id.0 as usize - 1].log, index, term);
+        let (cluster, payload) = (self.run.state(), self.payload(index, term));
+        let has_it = |id: NodeId| self.has_entry(&cluster.servers[id.0 as usize - 1].log, index, term);
         // With a rule off, a leader can commit another entry than the one that was committed first.
         let leader = &cluster.servers[replication.actor.0 as usize - 1];
-        let entry = EntrySpread {
+        let is_committed =
+            self.is_committed(index, term) || leader.commit_index >= index && has_it(leader.id);
+        let deciding = self.deciding(replication, (index, term), is_committed);
+        let spread = EntrySpread {
             index,
             term,
-            copies: voters.iter().filter(has_it).count() as u32,
-            voters: voters.len() as u32,
-            is_committed: self.is_committed(index, term)
-                || leader.commit_index >= index && has_it(&&leader.id),
+            copies: deciding.all_voters().filter(|id| has_it(*id)).count() as u32,
+            voters: deciding.all_voters().count() as u32,
+            is_committed,
         };
-        let mut obstacle = None;
-        let has_majority = is_quorum(deciding, |id| has_it(&&id));
-        if !entry.is_committed
-            && has_majority
-            && Some(term) < replication.term
-            && self.world().settings().rules.enforces(Rule::OwnTermCommit)
-        {
-            obstacle = Some(Obstacle::EarlierTerm);
-        } else if !entry.is_committed && !has_majority && deciding.is_joint() {
-            obstacle = Some(Obstacle::BothMajorities);
+        let obstacle = match is_committed {
+            true => None,
+            false if is_quorum(deciding, has_it) => {
+                self.why_uncommitted(replication, &spread, deciding, &cluster)
+            }
+            false => deciding.is_joint().then_some(Obstacle::BothMajorities),
+        };
+        let headline = Headline::Entry {
+            spread,
+            payload: payload.cloned(),
+            obstacle,
+        };
+        let mut report = Report::new(StepOutcome::Entry(spread), headline);
+        let reasons = &mut report.account().reasons;
+        if deciding.is_joint() {
+            let share = |voters: &[NodeId]| (voters.iter().filter(|id| has_it(**id)).count(), voters.len());
+            reasons.push(Reason::JointCopies(MajorityCount {
+                voters: share(&deciding.voters),
+                outgoing: Some(share(&deciding.outgoing)),
+            }));
         }
-        let payload = self.payload(index, term).cloned();
-        let mut report = Report::new(
-            StepOutcome::Entry(entry),
-            Headline::Entry {
-                spread: entry,
-                payload,
-                obstacle,
-            },
-        );
-        if let Some(configuration) = change {
-            report
-                .account()
-                .reasons
-                .push(Reason::Members(configuration.clone()));
+        if let (Subject::Change(_), Some(Payload::Configuration(configuration))) =
+            (replication.subject, payload)
+        {
+            reasons.push(Reason::Members(configuration.clone()));
             let is_unaware = |id| {
                 self.topology.is_up(id)
                     && configuration.is_voter(id)
                     && self.topology.configuration(id) != &**configuration
             };
             let unaware = self.servers_where(&|id| id != replication.actor && is_unaware(id));
-            if entry.is_committed && !unaware.is_empty() {
-                report.account().reasons.push(Reason::NotInForce(unaware));
+            if is_committed && !unaware.is_empty() {
+                reasons.push(Reason::NotInForce(unaware));
             }
         }
         report
+    }
+
+    /// The configuration whose voters decide on an entry, or have decided.
+    fn deciding<'s>(
+        &'s self,
+        replication: &'s Replication,
+        (index, term): (Index, Term),
+        is_committed: bool,
+    ) -> &'s Configuration {
+        if !is_committed && self.led_term(replication.actor).is_some() {
+            return self.topology.configuration(replication.actor);
+        }
+        let Subject::Change(after) = replication.subject else {
+            return &replication.members;
+        };
+        // A change that takes effect only when it is applied is decided by the configuration before it.
+        let last = index.0 - u64::from(self.world().settings().changes_when_applied);
+        for entry in self.created.iter().rev() {
+            if let Payload::Configuration(configuration) = &entry.payload
+                && entry.term == term
+                && (after.0 + 1..=last).contains(&entry.index.0)
+            {
+                return configuration;
+            }
+        }
+        &replication.members
+    }
+
+    /// Why an entry that a majority has is not committed.
+    fn why_uncommitted(
+        &self,
+        replication: &Replication,
+        &EntrySpread { index, term, .. }: &EntrySpread,
+        deciding: &Configuration,
+        cluster: &ClusterState,
+    ) -> Option<Obstacle> {
+        let actor = replication.actor;
+        if Some(term) < replication.term.max(self.led_term(actor))
+            && self.world().settings().rules.enforces(Rule::OwnTermCommit)
+        {
+            return Some(Obstacle::EarlierTerm);
+        }
+        if let Some(absence) = self.absence(actor) {
+            return Some(Obstacle::Absent(actor, absence));
+        }
+        if self.led_term(actor).is_none() {
+            return Some(Obstacle::SteppedDown(actor));
+        }
+        let has_it = |id: NodeId| {
+            deciding.is_voter(id) && self.has_entry(&cluster.servers[id.0 as usize - 1].log, index, term)
+        };
+        let unsynced =
+            self.servers_where(&|id| self.has_received(id, index, term) && !self.has_stored(id, index, term));
+        if !is_quorum(deciding, |id| has_it(id) && !unsynced.contains(&id)) {
+            return Some(Obstacle::Unsynced(unsynced));
+        }
+        let progress = self.world().raft(actor)?.progress();
+        let unheard = self.servers_where(&|id| {
+            has_it(id)
+                && progress
+                    .iter()
+                    .any(|known| known.server == id && known.match_index < index)
+        });
+        match (unheard.is_empty(), unsynced.is_empty()) {
+            (false, _) => Some(Obstacle::Unacknowledged(actor, unheard)),
+            (true, false) => Some(Obstacle::Unsynced(unsynced)),
+            (true, true) => None,
+        }
     }
 
     pub(super) fn payload(&self, index: Index, term: Term) -> Option<&Payload> {

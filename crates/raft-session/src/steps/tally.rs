@@ -1,11 +1,13 @@
 //! Who voted for a candidate, and why the others did not.
 
-use super::activity::Election;
 use super::player::Player;
-use super::report::{Played, Report, grouped};
-use raft_core::{Configuration, NodeId, Note, Refusal, Role, Rule, Rules, Term};
-use raft_scenario::{Absence, Account, Advice, Headline, Objection, Reason, StepOutcome, Victory, VoteCount};
-use raft_trace::{needed_for, voter_lists};
+use super::report::{Played, Report};
+use raft_core::{Configuration, IgnoredBecause, NodeId, Note, Refusal, Role, Rule, Rules, Term};
+use raft_scenario::{
+    Absence, Account, Advice, Aside, Headline, MajorityCount, Objection, Reason, Steering, StepOutcome,
+    Victory,
+};
+use raft_trace::{Event, needed_for, voter_lists};
 
 /// A voter's part in one attempt.
 #[derive(Clone, Copy, PartialEq)]
@@ -45,14 +47,43 @@ pub(super) struct VoteTally {
 }
 
 impl Player {
-    /// The votes of a candidate's latest attempt. Fails if it did not stand.
-    pub(super) fn tally(&self, candidate: NodeId, election: &Election) -> Played<VoteTally> {
+    /// Who has voted for the winner of a term. Votes that arrive after the majority count too.
+    pub(super) fn victory(&self, server: NodeId, term: Term, attempts: usize) -> Victory {
+        let stood = self.events.iter().rposition(|event| {
+            matches!(event.event, Event::Noted { server: id, note: Note::Became { role: Role::Candidate, term: of } } if (id, of) == (server, term))
+        });
+        let (mut granted, mut arrived) = (Vec::new(), Vec::new());
+        for (id, note) in self.notes(stood.map_or(0, |place| place + 1)) {
+            match *note {
+                Note::VoteGranted { candidate } if candidate == server => granted.push(id),
+                _ if id != server => {}
+                Note::VoteCounted { voter } => arrived.push(voter),
+                Note::Ignored {
+                    from,
+                    because: IgnoredBecause::NotWaiting,
+                } if granted.contains(&from) => arrived.push(from),
+                Note::Became { role, .. } if role != Role::Leader => break,
+                _ => {}
+            }
+        }
+        let voters = self.servers_where(&|id| id != server && arrived.contains(&id));
+        Victory {
+            server,
+            term,
+            voters,
+            attempts,
+        }
+    }
+
+    /// The votes of a candidate's latest attempt, from this position of the events on. Fails if it did not stand.
+    pub(super) fn tally(&self, candidate: NodeId, since: usize, steering: &Steering) -> Played<VoteTally> {
+        let rules = self.world().settings().rules;
         self.require_running(candidate)?;
         let configuration = self.topology.configuration(candidate).clone();
         let mut ballots = vec![Ballot::SILENT; self.topology.ids().count() + 1];
         let (mut has_stood, mut stood_in, mut counts) = (false, None, true);
         let mut granted = Vec::new();
-        for (server, note) in self.notes(election.since) {
+        for (server, note) in self.notes(since) {
             match *note {
                 Note::Became { role, term } if server == candidate => {
                     counts = matches!(role, Role::PreCandidate | Role::Candidate);
@@ -74,7 +105,7 @@ impl Player {
                     candidate: refused,
                     because,
                 } if refused == candidate => {
-                    ballots[server.0 as usize] = Ballot::Refused(without_needless_details(because));
+                    ballots[server.0 as usize] = Ballot::Refused(deciding_part(because, rules));
                 }
                 _ => {}
             }
@@ -92,7 +123,7 @@ impl Player {
             _ if !self.topology.connected(candidate, id) => Ballot::Absent(Absence::Unreachable),
             // A server that has won or given up no longer counts the votes that arrive.
             _ if !counts && granted.contains(&id) => Ballot::Granted,
-            Ballot::SILENT if !election.steering.among.contains(&id) => Ballot::Absent(Absence::NotAsked),
+            Ballot::SILENT if !steering.among.contains(&id) => Ballot::Absent(Absence::NotAsked),
             other => other,
         };
         Ok(VoteTally {
@@ -100,24 +131,53 @@ impl Player {
             term: stood_in,
             ballots: configuration.all_voters().map(|id| (id, ballot(id))).collect(),
             configuration,
-            rules: self.world().settings().rules,
+            rules,
         })
     }
 }
 
-/// Voters whose logs end in the same later term share a reason, however long their logs are.
-fn without_needless_details(mut refusal: Refusal) -> Refusal {
+/// Of two logs, keeps only the difference that has decided: their last terms or their lengths. Voters share a reason if that is the same.
+fn deciding_part(mut refusal: Refusal, rules: Rules) -> Refusal {
     if let Refusal::LogBehind {
         their_index,
         their_term,
         our_index,
         our_term,
     } = &mut refusal
-        && our_term > their_term
     {
-        *our_index = *their_index;
+        let is_by_term = match rules.enforces(Rule::TermBeforeIndex) {
+            true => our_term > their_term,
+            false => our_index == their_index,
+        };
+        match is_by_term {
+            true => *our_index = *their_index,
+            false => *our_term = *their_term,
+        }
     }
     refusal
+}
+
+/// Why these servers have refused a request of this sender.
+pub(super) fn reason_of(servers: Vec<NodeId>, sender: NodeId, refusal: Refusal, rules: Rules) -> Reason {
+    match deciding_part(refusal, rules) {
+        Refusal::LogBehind {
+            their_term, our_term, ..
+        } if our_term > their_term => Reason::LaterLog {
+            servers,
+            last: our_term,
+            candidate: (sender, their_term),
+        },
+        Refusal::LogBehind {
+            their_index,
+            our_index,
+            ..
+        } => Reason::LongerLog {
+            servers,
+            last: our_index,
+            candidate: (sender, their_index),
+        },
+        other => Reason::Refused(servers, other),
+    }
 }
 
 impl VoteTally {
@@ -135,12 +195,11 @@ impl VoteTally {
         })
     }
 
-    fn share(&self, counts: fn(Ballot) -> bool) -> VoteCount {
-        let voters = self.short_list(counts).unwrap_or(&self.configuration.voters);
-        VoteCount {
-            votes: self.count(voters, counts),
-            voters: voters.to_vec(),
-            is_joint: self.configuration.is_joint(),
+    fn share(&self, counts: fn(Ballot) -> bool) -> MajorityCount {
+        let share = |voters: &[NodeId]| (self.count(voters, counts), voters.len());
+        MajorityCount {
+            voters: share(&self.configuration.voters),
+            outgoing: voter_lists(&self.configuration, self.rules).nth(1).map(share),
         }
     }
 
@@ -165,7 +224,9 @@ impl VoteTally {
         let mut account = self.account(Headline::CannotWin(self.candidate), &|_, ballot| {
             ballot.is_final()
         });
-        account.reasons.push(Reason::AtMost(self.share(is_possible)));
+        account
+            .reasons
+            .push(Reason::AtMost(self.candidate, self.share(is_possible)));
         Report::of(StepOutcome::Impossible, vec![account])
     }
 
@@ -180,6 +241,15 @@ impl VoteTally {
         self.account(headline, &|_, ballot| ballot != Ballot::Absent(Absence::NotAsked))
     }
 
+    /// Why the candidate stands again.
+    pub(super) fn lost_attempt(&self) -> Aside {
+        Aside::LostAttempt {
+            candidate: self.candidate,
+            term: self.term,
+            reasons: self.reasons(&|_, ballot| matches!(ballot, Ballot::Refused(_))),
+        }
+    }
+
     /// Fails if one of these servers did not vote for the winner.
     pub(super) fn require_votes(&self, named: &[NodeId], victory: &Victory) -> Played<()> {
         let mut missing = named.to_vec();
@@ -192,19 +262,42 @@ impl VoteTally {
         Err(Report::of(StepOutcome::Failed, vec![account]))
     }
 
-    /// Gives the reasons of these voters, refusals first.
     fn account(&self, headline: Headline, is_told: &dyn Fn(NodeId, Ballot) -> bool) -> Account {
-        let (mut account, mut absences) = (Account::from(headline), Vec::new());
+        Account {
+            headline,
+            reasons: self.reasons(is_told),
+            advice: None,
+        }
+    }
+
+    /// The reasons of these voters, refusals first.
+    fn reasons(&self, is_told: &dyn Fn(NodeId, Ballot) -> bool) -> Vec<Reason> {
+        let (mut reasons, mut absences) = (Vec::new(), Vec::new());
         let mut told = self.ballots.clone();
         told.retain(|(id, ballot)| is_told(*id, *ballot));
         for (ballot, ids) in grouped(&told) {
             match ballot {
-                Ballot::Refused(because) => account.reasons.push(Reason::Refused(ids, because)),
+                Ballot::Refused(because) => reasons.push(reason_of(ids, self.candidate, because, self.rules)),
                 Ballot::Absent(absence) => absences.push(Reason::Absent(ids, absence)),
                 Ballot::Granted => {}
             }
         }
-        account.reasons.append(&mut absences);
-        account
+        reasons.append(&mut absences);
+        reasons
     }
+}
+
+/// The servers with each ballot, in the order of their ids.
+fn grouped(values: &[(NodeId, Ballot)]) -> Vec<(Ballot, Vec<NodeId>)> {
+    let mut groups: Vec<(Ballot, Vec<NodeId>)> = Vec::new();
+    for &(id, value) in values {
+        let Some((_, ids)) = groups.iter_mut().find(|(other, _)| *other == value) else {
+            groups.push((value, vec![id]));
+            continue;
+        };
+        if let Err(place) = ids.binary_search(&id) {
+            ids.insert(place, id);
+        }
+    }
+    groups
 }

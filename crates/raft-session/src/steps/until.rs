@@ -2,10 +2,11 @@
 
 use super::activity::{Replication, Subject};
 use super::player::Player;
+use super::queries::op_of;
 use raft_core::{Index, NodeId, Payload, Term};
 use raft_scenario::Until;
 use raft_sim::Transit;
-use raft_trace::{Endpoint, MessageId, OpId, Operation, Packet, PacketKind};
+use raft_trace::{Endpoint, MessageId, Operation, PacketKind};
 
 impl Player {
     /// The entry that the step is about, once it exists.
@@ -42,12 +43,21 @@ impl Player {
                 _ => leader.commit_index() >= index && self.is_committed(index, term),
             };
         }
-        let has_stored = |id: &NodeId| self.has_stored(*id, index, term);
+        let has_it = |id: &NodeId| match until {
+            Until::Received => self.has_received(*id, index, term),
+            _ => self.has_stored(*id, index, term),
+        };
         let followers = self.followers_in(replication);
-        followers.iter().all(has_stored) && (!followers.is_empty() || has_stored(&replication.actor))
+        followers.iter().all(has_it) && (!followers.is_empty() || has_it(&replication.actor))
     }
 
-    fn has_stored(&self, id: NodeId, index: Index, term: Term) -> bool {
+    pub(super) fn has_received(&self, id: NodeId, index: Index, term: Term) -> bool {
+        self.world()
+            .raft(id)
+            .is_some_and(|raft| self.has_entry(raft.log(), index, term))
+    }
+
+    pub(super) fn has_stored(&self, id: NodeId, index: Index, term: Term) -> bool {
         self.world()
             .raft(id)
             .is_some_and(|raft| raft.synced_index() >= index && self.has_entry(raft.log(), index, term))
@@ -95,7 +105,7 @@ impl Player {
                 transit.packet.to() == Endpoint::Server(id) && transit.last_entry() >= index.0
             };
             !self.has_stored(id, index, term)
-                && (self.reaches(id, replication.actor)
+                && (self.reaches(id, replication.actor) && self.obstruction(replication.actor, id).is_none()
                     || self.world().is_busy(id)
                     || self.arriving(&brings_entry).is_some())
         };
@@ -108,13 +118,5 @@ impl Player {
                 && transit.arrives <= self.next_at()
         });
         found.map(|transit| transit.id)
-    }
-}
-
-/// The operation of a message between a client and a server.
-fn op_of(packet: &Packet) -> Option<OpId> {
-    match packet {
-        Packet::Request { op, .. } | Packet::Query { op, .. } | Packet::Response { op, .. } => Some(*op),
-        _ => None,
     }
 }

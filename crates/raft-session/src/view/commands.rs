@@ -122,19 +122,8 @@ pub fn command(it: &impl Object, scenario: &Scenario) -> Option<Command> {
         "heal" => Command::Heal,
         "cut" => Command::Cut(link(it)?),
         "mend" => Command::Mend(link(it)?),
-        "plan" => {
-            let (Link { from, to }, name) = (link(it)?, it.text("kind"));
-            let kind = PacketKind::ALL
-                .iter()
-                .copied()
-                .find(|kind| Some(kind.name()) == name.as_deref());
-            Command::Plan(Plan {
-                handling: handling(it)?,
-                kind,
-                from,
-                to,
-            })
-        }
+        "plan" => Command::Plan(plan(it)?),
+        "planAll" => Command::PlanAll(plan(it)?),
         "handle" => Command::Handle(handling(it)?, MessageId(it.count("message")?)),
         "servers" => Command::Servers(it.count("count")?),
         "clients" => Command::Clients(it.count("count")?),
@@ -209,6 +198,17 @@ fn procedure(it: &impl Object) -> Option<Procedure> {
         "failover" => Some(Procedure::Failover),
         _ => None,
     }
+}
+
+fn plan(it: &impl Object) -> Option<Plan> {
+    let (Link { from, to }, name) = (link(it)?, it.text("kind"));
+    let mut kinds = PacketKind::ALL.iter().copied();
+    Some(Plan {
+        handling: handling(it)?,
+        kind: kinds.find(|kind| Some(kind.name()) == name.as_deref()),
+        from,
+        to,
+    })
 }
 
 fn handling(it: &impl Object) -> Option<Handling> {

@@ -193,6 +193,13 @@ pub enum CommandFrame {
         from: String,
         to: String,
     },
+    PlanAll {
+        handling: Handling,
+        /// `null` for messages of all kinds.
+        kind: Option<PacketKind>,
+        from: String,
+        to: String,
+    },
     Handle {
         handling: Handling,
         message: MessageId,
@@ -303,6 +310,12 @@ impl From<&Command> for CommandFrame {
                 to: name(link.to),
             },
             Command::Plan(plan) => Self::Plan {
+                handling: plan.handling,
+                kind: plan.kind,
+                from: name(plan.from),
+                to: name(plan.to),
+            },
+            Command::PlanAll(plan) => Self::PlanAll {
                 handling: plan.handling,
                 kind: plan.kind,
                 from: name(plan.from),

@@ -1,6 +1,6 @@
 //! The steps of a scenario and their results, as the page gets them.
 
-use crate::step_wording;
+use crate::step_wording::{self, Audience};
 use raft_scenario::{Command, StepAction, StepResult, ToldStep};
 use serde::Serialize;
 
@@ -10,7 +10,7 @@ use serde::Serialize;
 pub(super) struct ToldStepFrame {
     /// Its canonical spelling, with S1, S2 and so on. The page chooses the names.
     text: String,
-    /// `caption` is a `say` without a condition.
+    /// In a `wait` the cluster runs by itself, so one without elections is an `action`. `caption` is a `say` without a condition.
     #[cfg_attr(
         test,
         ts(type = "'action' | 'wait' | 'caption' | 'condition' | 'note' | 'expect' | 'start' | 'end'")
@@ -31,12 +31,18 @@ pub(super) struct StepResultFrame {
     /// Whether the step did not do what it says.
     failed: bool,
     stops_run: bool,
-    /// Empty unless the step is an `action` or a `wait`.
+    /// For the author, with all numbers and with advice. Empty unless the step is an `action` or a `wait`.
     sentence: String,
-    /// The result in a few words, for the margin of an editor. Empty if the line says it all. If the run stops here, it has the reason.
+    /// The result in a few words, for the margin of an editor. Empty if the line says it all. A failure and advice are given in full.
     brief: String,
-    /// What happened besides, one sentence each.
+    /// What happened besides, in that order.
     asides: Vec<String>,
+    /// The `sentence` for the readers of a figure.
+    short_sentence: String,
+    /// The beginning of both, which a figure sets apart from the details.
+    headline: String,
+    /// The `asides` for the readers.
+    short_asides: Vec<String>,
 }
 
 pub(super) fn step_frame(step: &ToldStep) -> ToldStepFrame {
@@ -45,9 +51,12 @@ pub(super) fn step_frame(step: &ToldStep) -> ToldStepFrame {
         to_us: result.to.0,
         failed: result.outcome.is_failure(),
         stops_run: step.stops_run(),
-        sentence: step_wording::sentence(result),
+        sentence: step_wording::sentence(result, Audience::Author),
         brief: step_wording::brief(step, result),
-        asides: step_wording::asides(result),
+        asides: step_wording::asides(result, Audience::Author),
+        short_sentence: step_wording::sentence(result, Audience::Reader),
+        headline: step_wording::headline(result),
+        short_asides: step_wording::asides(result, Audience::Reader),
     };
     ToldStepFrame {
         text: step.to_string(),

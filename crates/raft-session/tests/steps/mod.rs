@@ -1,5 +1,6 @@
 //! Scenarios that are told in steps.
 
+mod asides;
 mod model;
 mod random;
 mod results;
@@ -7,7 +8,8 @@ mod sessions;
 mod stories;
 
 use raft_scenario::{Scenario, StepResult};
-use raft_session::{Run, resolve_steps, step_wording};
+use raft_session::step_wording::{self, Audience};
+use raft_session::{Run, resolve_steps};
 use raft_trace::ServerState;
 
 fn resolved(text: &str) -> Scenario {
@@ -22,8 +24,9 @@ fn finished(scenario: &Scenario) -> Run {
     run
 }
 
-fn said(result: &StepResult) -> String {
-    [vec![step_wording::sentence(result)], step_wording::asides(result)]
+fn said(result: &StepResult, audience: Audience) -> String {
+    let sentence = step_wording::sentence(result, audience);
+    [vec![sentence], step_wording::asides(result, audience)]
         .concat()
         .join(" ")
 }

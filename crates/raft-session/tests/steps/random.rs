@@ -9,19 +9,21 @@ use raft_sim::ScenarioRng;
 use raft_trace::{ClusterState, Outcome, ServerState, Topology};
 
 /// `$` stands for a server, `%` for another one, and `+` for optional participants.
-const PLAIN: &str = "elect $;elect $;elect $;elect $+;leader $;timeout $+;put x=#+;put x=#+;put y=# via $+;replicate+;replicate+ through 2;\
+pub(super) const PLAIN: &str = "elect $;elect $;elect $;elect $+;leader $;timeout $+;put x=#+;put x=#+;put y=# via $+;replicate+;replicate+ through 2;\
     put x=#+ until stored;put x=#+ until committed;put x=# until AppendEntries;continue;crash $;crash leader;restart S1..S5;restart S1..S5;\
     isolate $;cut $->%;heal;heal;get x+;get x read-index via $;retry+";
 
-const OTHERS: &str = "leader $;leader $;remove $+;add $+;learner $;voters $ %+;join $;retire $;transfer $;snapshot $;pause $;resume S1..S5;\
+pub(super) const OTHERS: &str = "leader $;leader $;remove $+;add $+;learner $;voters $ %+;join $;retire $;transfer $;snapshot $;pause $;resume S1..S5;\
     power-off $;wait 400ms;get x lease via $;get x lease;C2 del x;timeout $ %;elect $ until RequestVote;timeout $ until RequestVoteReply;\
-    hold message $->%;deliver message $->%;duplicate message $->%;stall $ 200ms;remove $ until stored;replicate until Heartbeat";
+    hold message $->%;deliver message $->%;duplicate message $->%;stall $ 200ms;remove $ until stored;replicate until Heartbeat;\
+    wait 400ms without elections;put x=#+ until received;hold all $->%;drop all AppendEntries $->%;hold all AppendEntriesReply $<->%;\
+    deliver all $<->%;drop all $->%";
 
-const TIMING: &str = "no-op off;latency 1ms..80ms;fsync 1ms..60ms;storage blocking;storage write-first;inflight 3;repair conflict-hint;max-entries 1";
+pub(super) const TIMING: &str = "no-op off;latency 1ms..80ms;fsync 1ms..60ms;storage blocking;storage write-first;inflight 3;repair conflict-hint;max-entries 1";
 
-const FEATURES: &str = "pre-vote on;stickiness on;check-quorum on;sticky-until own-timeout;membership when-applied;forwarding on;apply 5ms;duplicate 10%";
+pub(super) const FEATURES: &str = "pre-vote on;stickiness on;check-quorum on;sticky-until own-timeout;membership when-applied;forwarding on;apply 5ms;duplicate 10%";
 
-fn random_text(seed: u64, settings: &str, steps: &str) -> String {
+pub(super) fn random_text(seed: u64, settings: &str, steps: &str) -> String {
     let mut rng = ScenarioRng::for_search(seed, 1);
     let mut text = format!("seed {seed}");
     for setting in settings.split(';') {

@@ -3,6 +3,7 @@
 use super::{resolved, said};
 use raft_scenario::StepAction;
 use raft_session::check_expectations;
+use raft_session::step_wording::Audience;
 
 #[test]
 fn each_step_does_what_it_says_or_gives_the_reason() {
@@ -21,8 +22,15 @@ fn each_step_does_what_it_says_or_gives_the_reason() {
             .unwrap();
         match &last.result {
             Some(result)
-                if result.outcome.name() == outcome && scenario.with_names(&said(result)).contains(part) => {}
-            Some(result) => wrong.push(format!("{steps}: {result:?}")),
+                if result.outcome.name() == outcome
+                    && scenario
+                        .with_names(&said(result, Audience::Author))
+                        .contains(part) => {}
+            Some(result) => wrong.push(format!(
+                "{steps} ==> {}: {}",
+                result.outcome.name(),
+                scenario.with_names(&said(result, Audience::Author))
+            )),
             None => wrong.push(format!("{steps}: {:?}", scenario.stopping_step())),
         }
         for result in check_expectations(&scenario) {
@@ -30,4 +38,31 @@ fn each_step_does_what_it_says_or_gives_the_reason() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn readers_get_neither_the_tally_nor_advice() {
+    for (steps, wanted) in [
+        (
+            "leader A; put x=1 to B; crash A; elect C",
+            "C cannot win. B has a longer log, and A is down.",
+        ),
+        (
+            "elect A by B; elect C by B",
+            "C wins term 2 with the vote of B, at its second attempt. A’s heartbeats to C are lost. C’s attempt in term 1 fails: B has voted for A. A still acts as the leader of term 1.",
+        ),
+        (
+            "leader A; stall B 5s; put x=1 to B",
+            "Entry 2 (x=1) is on 2 of 3, committed. The step waits 5s for B’s disk.",
+        ),
+        (
+            "leader A; hold all A->B; put x=1",
+            "Entry 2 (x=1) is on 2 of 3, committed. Messages from A to B are held.",
+        ),
+        ("crash A; resume A", "A is down, not paused."),
+    ] {
+        let scenario = resolved(&format!("servers A B C; {steps}"));
+        let result = scenario.steps.last().unwrap().result.as_ref().unwrap();
+        assert_eq!(scenario.with_names(&said(result, Audience::Reader)), wanted);
+    }
 }

@@ -1,9 +1,10 @@
 //! Steps in a session, in warnings, and in the comparison of reads.
 
-use super::resolved;
+use super::{resolved, said};
 use raft_core::Duration;
 use raft_scenario::Scenario;
 use raft_session::session::Session;
+use raft_session::step_wording::Audience;
 use raft_session::warnings::warnings_of;
 use raft_session::{ReadComparison, Run};
 
@@ -59,4 +60,21 @@ fn each_read_mode_gets_the_time_that_it_needs() {
     let mut comparison = ReadComparison::new(&resolved("leader S1; put x=1; get x stale"));
     while comparison.run_some(u32::MAX) {}
     assert!(comparison.table().ways.iter().all(|way| way.reads.ok == 1));
+}
+
+#[test]
+fn a_step_ends_although_clients_retry_for_ever() {
+    let told = resolved(
+        "set client-retry 100ms; leader S5; C2 put y=1 until stored; try elect S3 by S1; elect S4 until RequestVote
+        put y=5 via S5 to S2 S5; C2 get x to nobody; try C2 del x; expect C2 unknown",
+    );
+    assert_eq!(told.stopping_step(), None);
+    assert!(told.ends_at().0 < 5_000_000, "{:?}", told.ends_at());
+    let result = told.steps[6].result.as_ref().unwrap();
+    let said = said(result, Audience::Author);
+    assert!(
+        said.contains("S5 learns of term 2 and steps down") && said.contains("further retries"),
+        "{said}"
+    );
+    assert!(raft_session::check_expectations(&told)[0].holds);
 }

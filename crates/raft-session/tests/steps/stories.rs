@@ -1,8 +1,9 @@
 //! The stories in `examples/steps`, and Figure 8 under other conditions.
 
 use super::{finished, resolved, terms};
-use raft_scenario::{Scenario, StepOutcome};
-use raft_session::{check_expectations, step_wording};
+use raft_scenario::{Aside, Scenario, StepOutcome};
+use raft_session::check_expectations;
+use raft_session::step_wording::{self, Audience};
 use raft_trace::Property;
 use std::fs;
 use std::path::Path;
@@ -88,14 +89,30 @@ fn figure_8_stops_at_the_election_that_raft_forbids() {
     let result = step.result.as_ref().unwrap();
     assert_eq!(result.outcome, StepOutcome::Impossible);
     assert_eq!(
-        scenario.with_names(&step_wording::sentence(result)),
-        "E cannot win. The logs of B and C end in term 4, and its own in term 3. A is down. It can get at most 2 of 5 votes."
+        scenario.with_names(&step_wording::sentence(result, Audience::Author)),
+        "E cannot win. The logs of B and C end in term 4, and E’s in term 3. A is down. E can get at most 2 of 5 votes."
     );
     assert!(
         scenario.steps[place + 1..]
             .iter()
             .all(|later| later.result.is_none())
     );
+}
+
+#[test]
+fn figure_8_mentions_no_routine() {
+    for step in resolved(OVERWRITTEN).steps {
+        for aside in &step.result.unwrap().asides {
+            use Aside::{Deposed, HeartbeatsLost, LostAttempt, Replaced};
+            assert!(
+                matches!(
+                    aside,
+                    HeartbeatsLost(..) | Deposed(..) | LostAttempt { .. } | Replaced(..)
+                ),
+                "{aside:?}"
+            );
+        }
+    }
 }
 
 #[test]

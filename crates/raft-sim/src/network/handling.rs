@@ -56,10 +56,7 @@ impl Network {
         let slot = self.in_transit.iter().position(is_it)? as u32;
         match handling {
             Handling::Drop => {
-                self.unschedule(slot);
-                let because = LostBecause::Dropped;
-                let in_transit = self.remove(slot)?;
-                recorder.record(in_transit.seq, Event::Lost { message, because });
+                self.drop_now(slot, recorder);
                 None
             }
             Handling::Hold => {
@@ -83,22 +80,28 @@ impl Network {
         }
     }
 
+    pub(super) fn drop_now(&mut self, slot: u32, recorder: &mut EventRecorder) {
+        self.unschedule(slot);
+        if let Some(InTransit { message, seq, .. }) = self.remove(slot) {
+            let because = LostBecause::Dropped;
+            recorder.record(seq, Event::Lost { message, because });
+        }
+    }
+
     /// Holds a message in its slot, even if it would have been lost.
     pub(super) fn hold(&mut self, slot: u32, recorder: &mut EventRecorder) {
-        if self.held.iter().any(|(held, _)| *held == slot) {
-            return;
-        }
+        let Err(place) = self.held_place(slot) else { return };
         self.unschedule(slot);
         if let Some(in_transit) = &mut self.in_transit[slot as usize] {
             in_transit.drop_reason = None;
-            self.held.push((slot, recorder.at));
+            self.held.insert(place, (slot, recorder.at));
             let message = in_transit.message;
             recorder.record(in_transit.seq, Event::Held { message });
         }
     }
 
     /// Delivers a message now, even if it would have been lost.
-    fn deliver_now(&mut self, slot: u32, recorder: &mut EventRecorder) {
+    pub(super) fn deliver_now(&mut self, slot: u32, recorder: &mut EventRecorder) {
         self.unschedule(slot);
         if let Some(in_transit) = &mut self.in_transit[slot as usize] {
             in_transit.drop_reason = None;

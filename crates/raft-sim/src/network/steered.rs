@@ -128,10 +128,11 @@ impl Network {
     /// Loses these messages, unless they are held: halfway if they have not got that far, so that pictures show it.
     fn lose(&mut self, is_lost: &dyn Fn(&Packet) -> bool, at_once: bool, recorder: &mut EventRecorder) {
         for slot in 0..self.in_transit.len() as u32 {
+            let is_held = self.held_since(slot).is_some();
             let Some(in_transit) = &mut self.in_transit[slot as usize] else {
                 continue;
             };
-            if !is_lost(&in_transit.packet) || self.held.iter().any(|(held, _)| *held == slot) {
+            if is_held || !is_lost(&in_transit.packet) {
                 continue;
             }
             let (message, sent) = (in_transit.message, in_transit.seq);

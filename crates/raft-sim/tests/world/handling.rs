@@ -230,3 +230,47 @@ fn plans_do_not_change_other_random_draws() {
     let ways = |run: &Run| run.voyages().iter().map(|v| v.arrives).collect::<Vec<_>>();
     assert_eq!(ways(&dropped), ways(&run(&story.replace("@1s", "@15ms"))));
 }
+
+#[test]
+fn all_messages_are_held_until_they_are_delivered_in_order() {
+    let run = run("@10ms timeout S1\n@200ms hold all S1->S2\n@290ms deliver all S1->S2\n@1s end");
+    let voyages = run.link(S1, S2);
+    let ends = |is_it: &dyn Fn(WorldTime) -> bool| -> Vec<_> {
+        let chosen = voyages.iter().filter(|voyage| is_it(voyage.arrives));
+        chosen.map(|voyage| (voyage.arrives, voyage.end)).collect()
+    };
+    let waited = ends(&|arrives| (ms(200)..ms(290)).contains(&arrives));
+    assert!(!waited.is_empty() && waited.iter().all(|(_, end)| *end == Some((ms(290), Ok(())))));
+    let later = ends(&|arrives| (ms(400)..ms(900)).contains(&arrives));
+    assert!(
+        !later.is_empty()
+            && later
+                .iter()
+                .all(|(arrives, end)| *end == Some((*arrives, Ok(()))))
+    );
+    let released = run.events(|event| match event {
+        Event::Hastened { message } => Some(*message),
+        _ => None,
+    });
+    assert!(
+        released
+            .iter()
+            .map(|(_, id)| id)
+            .eq(held(&run).iter().map(|(_, id)| id))
+    );
+}
+
+#[test]
+fn all_messages_of_one_kind_are_dropped_and_the_others_arrive() {
+    let run = run("@10ms timeout S1\n@200ms drop all AppendEntries S1->S2\n@300ms C1 put x=1\n@1s end");
+    let ends = |kind| -> Vec<_> {
+        let later = sent(&run, kind)
+            .into_iter()
+            .filter(|voyage| voyage.sent.at > ms(200));
+        later.filter_map(|voyage| Some(voyage.end?.1)).collect()
+    };
+    let (entries, heartbeats) = (ends(PacketKind::AppendEntries), ends(PacketKind::Heartbeat));
+    assert!(entries.len() > 1 && entries.iter().all(|end| *end == Err(LostBecause::Dropped)));
+    assert!(heartbeats.len() > 1 && heartbeats.iter().all(Result::is_ok));
+    assert_eq!((run.value(2, "x"), run.value(3, "x")), (None, Some("1")));
+}

@@ -31,6 +31,9 @@ const LOST_PROBE: Duration = Duration::secs(5);
 /// While a leader is new, how often to check whether it still leads.
 const LOOK_AGAIN: Duration = Duration::millis(100);
 
+/// A full link is the operator's doing if they hold this many messages, half of what fits on it.
+const MANY_HELD: usize = 64;
+
 /// Tracks which servers are up and connected, and since when they have made no progress.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ProgressCheck {
@@ -38,6 +41,8 @@ pub(crate) struct ProgressCheck {
     pub(super) topology: Topology,
     /// The messages on links that lose everything. They are lost as on a cut link, not by chance.
     doomed: SortedSet<MessageId>,
+    /// The messages that the operator holds.
+    held: SortedSet<MessageId>,
     pace: Pace,
     committed: Index,
     /// `None` if a leader lasts, or if nothing can be expected until something changes.
@@ -114,13 +119,17 @@ impl ProgressCheck {
             Event::ClockJumped { .. }
             | Event::Ordered { .. }
             | Event::TimerFired { .. }
-            | Event::Planned { .. }
-            | Event::Held { .. }
-            | Event::Hastened { .. }
+            | Event::Planned { .. } => {}
+            Event::Held { message } => _ = self.held.add(*message),
+            Event::Hastened { message }
             | Event::Lost {
+                message,
                 because: LostBecause::Dropped,
+            } => _ = self.held.remove(message),
+            Event::Lost {
+                because: LostBecause::LinkFull,
                 ..
-            } => {}
+            } if self.held.len() >= MANY_HELD => {}
             Event::Sent {
                 message,
                 packet,

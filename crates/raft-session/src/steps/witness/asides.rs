@@ -1,0 +1,89 @@
+//! The asides of one step, in the order in which they happened. Those that are alike become one, in the place of the first.
+
+use raft_core::NodeId;
+use raft_scenario::Aside;
+use std::mem;
+
+/// A long `wait` can have hundreds. Beyond this number, only the first of each kind is told.
+const MAX_ASIDES: usize = 8;
+
+#[derive(Default)]
+pub(crate) struct Asides {
+    pub(crate) list: Vec<Aside>,
+    is_incomplete: bool,
+}
+
+impl Asides {
+    pub(crate) fn add(&mut self, aside: Aside) {
+        if self.list.iter_mut().any(|known| merge(known, &aside)) {
+            return;
+        }
+        let is_alike = |known: &Aside| mem::discriminant(known) == mem::discriminant(&aside);
+        let is_needless = self.list.len() >= MAX_ASIDES && self.list.iter().any(is_alike);
+        if is_needless && !matches!(aside, Aside::Violates(_)) {
+            self.is_incomplete = true;
+        } else {
+            self.list.push(aside);
+        }
+    }
+
+    /// Takes back those that the step reports in another way.
+    pub(crate) fn retract(&mut self, is_told: &mut dyn FnMut(&mut Aside) -> bool) {
+        self.list.retain_mut(|aside| !is_told(aside));
+    }
+
+    pub(crate) fn take(&mut self) -> Vec<Aside> {
+        if mem::take(&mut self.is_incomplete) {
+            self.list.push(Aside::More);
+        }
+        mem::take(&mut self.list)
+    }
+}
+
+/// Returns whether the known aside now covers the new one.
+fn merge(known: &mut Aside, new: &Aside) -> bool {
+    use Aside::{
+        Committed, EndlessRetries, InstallsSnapshot, LeaseRunsOut, LinkFull, LostOnTheWay, NoLease, Replaced,
+        SlowWriteEnds, TakesAll, TakesSnapshot, WaitsForDisks, WaitsForMessage, Withdraws,
+    };
+    match (known, new) {
+        (Committed { last, .. }, Committed { last: later, .. }) => *last = *later,
+        (LostOnTheWay(count), LostOnTheWay(more)) => *count += more,
+        (
+            WaitsForDisks { servers, longest, .. },
+            WaitsForDisks {
+                servers: more,
+                longest: other,
+                ..
+            },
+        ) => {
+            *longest = (*longest).max(*other);
+            add_servers(servers, more);
+        }
+        (WaitsForMessage(from, to, longest), WaitsForMessage(sender, receiver, time)) => {
+            if *time > *longest {
+                (*from, *to, *longest) = (*sender, *receiver, *time);
+            }
+        }
+        (SlowWriteEnds(ids), SlowWriteEnds(more)) | (TakesSnapshot(ids), TakesSnapshot(more)) => {
+            add_servers(ids, more);
+        }
+        (InstallsSnapshot(ids, a), InstallsSnapshot(more, b)) if a == b => add_servers(ids, more),
+        (Replaced(ids, a, b), Replaced(more, c, d)) if (*a, *b) == (*c, *d) => add_servers(ids, more),
+        (Withdraws(ids, a, b), Withdraws(more, c, d)) if (*a, *b) == (*c, *d) => add_servers(ids, more),
+        (LeaseRunsOut(a), LeaseRunsOut(b)) | (NoLease(a, _), NoLease(b, _)) => return a == b,
+        (TakesAll { plan: a, .. }, TakesAll { plan: b, .. }) => return a == b,
+        (LinkFull(a, b), LinkFull(c, d)) => return (*a, *b) == (*c, *d),
+        (EndlessRetries, EndlessRetries) => {}
+        _ => return false,
+    }
+    true
+}
+
+fn add_servers(ids: &mut Vec<NodeId>, more: &[NodeId]) {
+    for id in more {
+        if let Err(place) = ids.binary_search(id) {
+            ids.insert(place, *id);
+        }
+    }
+}

@@ -1,0 +1,145 @@
+//! Follows the run while steps are played, and notes what their author may not expect. It only reads, so it cannot change a run.
+
+mod asides;
+mod disks;
+mod leases;
+mod messages;
+mod moment;
+mod roles;
+
+pub(super) use moment::Moment;
+
+use asides::Asides;
+use disks::Disks;
+use leases::Leases;
+use messages::Messages;
+use raft_core::{Index, NodeId, Note};
+use raft_scenario::{Aside, StepAction};
+use raft_trace::{Endpoint, Event, OpId, Operation, Order, TraceEvent, WorldTime};
+use roles::Roles;
+
+#[derive(Default)]
+pub(super) struct Witness {
+    /// Those of the current step.
+    pub(super) asides: Asides,
+    pub(super) roles: Roles,
+    pub(super) disks: Disks,
+    pub(super) messages: Messages,
+    leases: Leases,
+    /// When the current step began. `None` if it is a `wait`, in which time is meant to pass.
+    acts_since: Option<WorldTime>,
+    /// The operations that have not ended.
+    pub(super) open: Vec<(OpId, Operation)>,
+    /// How many requests the clients have sent.
+    pub(super) requests: usize,
+    /// The highest commit index that any server has had.
+    committed: Index,
+    /// The servers that the current step has told to take a snapshot.
+    told_to_compact: Vec<NodeId>,
+}
+
+impl Witness {
+    pub(super) fn begin_step(&mut self, action: &StepAction, from: WorldTime) {
+        self.acts_since = (!action.is_wait()).then_some(from);
+        self.roles.begin_step(action);
+        self.disks.begin_step();
+        self.messages.begin_step(action);
+        self.told_to_compact.clear();
+    }
+
+    /// A lease can run out after the step's last event.
+    pub(super) fn pass_time(&mut self, now: WorldTime) {
+        self.leases.expire(now, &mut self.asides);
+    }
+
+    pub(super) fn observe(&mut self, moment: &Moment<'_>) {
+        let is_wait = self.acts_since.is_none();
+        self.pass_time(moment.world.now());
+        for TraceEvent { event, at, .. } in moment.events {
+            match event {
+                Event::Noted { server, note } => self.roles.note(*server, note, moment, &mut self.asides),
+                Event::Crashed { server } | Event::PoweredOff { server, .. } => self.roles.stop(*server),
+                _ => {}
+            }
+            if let Some(write) = self.disks.observe(event, *at)
+                && let Some(since) = self.acts_since
+            {
+                let server = write.server;
+                let takes_part = self.roles.is_asked(server)
+                    || moment
+                        .world
+                        .steering()
+                        .is_some_and(|steering| steering.among.contains(&server));
+                self.asides.add(match takes_part {
+                    true => Aside::WaitsForDisks {
+                        servers: vec![server],
+                        longest: *at - write.since.max(since),
+                        can_end_early: false,
+                    },
+                    false => Aside::SlowWriteEnds(vec![server]),
+                });
+            }
+            self.leases.observe(event, moment.world, &mut self.asides);
+            self.messages.observe(event, moment, is_wait, &mut self.asides);
+            self.observe_logs(event, moment);
+            self.observe_clients(event, moment);
+        }
+        self.leases
+            .renew(moment.world, self.roles.leaders(), &mut self.asides);
+        self.messages.end_moment(moment.world);
+    }
+
+    fn observe_logs(&mut self, event: &Event, moment: &Moment<'_>) {
+        let restarts =
+            |id| moment.has(&|event| matches!(*event, Event::Restarted { server } if server == id));
+        let restores =
+            |id| moment.has(&|event| matches!(*event, Event::Restored { server, .. } if server == id));
+        self.asides.add(match *event {
+            Event::Committed { through, .. } if through > self.committed => Aside::Committed {
+                first: std::mem::replace(&mut self.committed, through).next(),
+                last: through,
+                payload: None,
+                with_own: false,
+            },
+            Event::Noted {
+                server,
+                note: Note::Truncated { from, through },
+            } => Aside::Replaced(vec![server], from, through),
+            Event::Restored { server, through } if !restarts(server) => {
+                Aside::InstallsSnapshot(vec![server], through)
+            }
+            Event::Ordered {
+                server,
+                order: Order::Snapshot,
+            } => return self.told_to_compact.push(server),
+            Event::Written { server, ref write }
+                if write.snapshot.is_some()
+                    && !restores(server)
+                    && !self.told_to_compact.contains(&server) =>
+            {
+                Aside::TakesSnapshot(vec![server])
+            }
+            Event::DiskFull { server } => Aside::DiskFull(server),
+            _ => return,
+        });
+    }
+
+    fn observe_clients(&mut self, event: &Event, moment: &Moment<'_>) {
+        match event {
+            Event::Invoked { op, operation, .. } => self.open.push((*op, operation.clone())),
+            Event::Sent { packet, .. } if matches!(packet.from(), Endpoint::Client(_)) => self.requests += 1,
+            Event::Returned { client, op, outcome } => {
+                if let Some(place) = self.open.iter().position(|(open, _)| open == op) {
+                    self.asides.add(Aside::Answered {
+                        client: *client,
+                        op: *op,
+                        operation: self.open.remove(place).1,
+                        outcome: outcome.clone(),
+                        is_stale: moment.stale.contains(op),
+                    });
+                }
+            }
+            _ => {}
+        }
+    }
+}
