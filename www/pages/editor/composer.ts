@@ -19,6 +19,7 @@ interface OpenPrompt {
   readonly prompt: StepPrompt;
   chosen: readonly string[];
   typed: string;
+  hasClause?: boolean;
 }
 
 /** Its message says why an answer cannot be used. */
@@ -232,7 +233,7 @@ export class Composer {
   }
 
   #form(open: OpenPrompt): TemplateResult {
-    const { question, field, choices, shortcuts, verb = 'Add', answer } = open.prompt;
+    const { question, field, choices, shortcuts, clause, verb = 'Add', answer } = open.prompt;
     const answers =
       open.chosen.length === 0 && shortcuts
         ? shortcuts
@@ -240,7 +241,13 @@ export class Composer {
     const submit = (event: SubmitEvent) => {
       event.preventDefault();
       const reply = answers[Number(event.submitter?.getAttribute('value') ?? 0)]?.[1];
-      if (reply) this.#continue(() => reply(open.typed));
+      if (reply) this.#continue(() => withClause(reply(open.typed)));
+    };
+    const withClause = (reply: Reply) =>
+      clause && open.hasClause && typeof reply === 'string' ? `${reply} ${clause[1]}` : reply;
+    const switchClause = () => {
+      open.hasClause = !open.hasClause;
+      this.#render();
     };
     const type = ({ target }: Event) => {
       open.typed = (target as HTMLInputElement).value.replace(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' ').trim();
@@ -248,6 +255,7 @@ export class Composer {
     return html`<form class="share-buttons" aria-label=${question} @submit=${submit}>
       ${field && html`<input type="text" class="field ${field.isLong ? 'long' : 'mono'}" dir="auto" autocomplete="off" autocapitalize="off" enterkeyhint="done" aria-label=${field.label} value=${field.value} @input=${type} />`}
       ${choices.map((id) => toggle(this.#nameOf(id), open.chosen.includes(id), () => this.#choose(open, id)))}
+      ${clause && toggle(clause[0], open.hasClause ?? false, switchClause)}
       <span class="share-buttons answers">${answers.map(([label], i) => html`<button class="share-button ${i === 0 ? 'primary' : ''}" value=${i}>${label}</button>`)}
         <button type="button" class="share-button" @click=${this.cancel}>Cancel</button></span>
     </form>`;

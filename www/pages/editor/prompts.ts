@@ -17,6 +17,8 @@ export interface StepPrompt {
   readonly field?: { readonly label: string; readonly value: string; readonly isLong?: boolean };
   /** The buttons that answer it while nothing is chosen. Enter presses the first. Without them, there is *Add*. */
   readonly shortcuts?: readonly (readonly [label: string, reply: (typed: string) => Reply])[];
+  /** A switch that adds words to the end of the line. */
+  readonly clause?: readonly [label: string, words: string];
   /** Replaces the label *Add*. */
   readonly verb?: string;
   answer(chosen: readonly string[], typed: string): Reply;
@@ -24,7 +26,17 @@ export interface StepPrompt {
 
 export type Offer = readonly [label: string, reply: Reply];
 
+const UNTIL_RECEIVED = ['Stop before the sync', 'until received'] as const;
+
 const quoted = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`;
+
+const WAIT: StepPrompt = {
+  question: 'How much time passes?',
+  field: { label: 'Time', value: '1s' },
+  choices: [],
+  clause: ['Without elections', 'without elections'],
+  answer: (_, typed) => `wait ${typed}`,
+};
 
 /** The offers for one moment of a text. */
 export class StepOffers {
@@ -55,6 +67,8 @@ export class StepOffers {
       ['Read…', this.#read()],
       ['Crash…', oneOf(crashQuestion, this.#ids(), stopOrStart)],
       ['Split…', this.#split()],
+      ['Delay…', this.#delay()],
+      ['Wait…', this.#reading.isTimed ? null : WAIT],
       ['Sentence', this.sentence('')],
       ['Note', this.#note([])],
     ];
@@ -76,6 +90,7 @@ export class StepOffers {
       );
     offers.push(up ? ['Crash', this.#line('crash', id)] : ['Restart', this.#line('restart', id)]);
     if (this.#ids().length > 1) offers.push(['Isolate', this.#partition([id])]);
+    if (this.#ids().length > 1) offers.push(['Delay its messages…', this.#delayFrom(id)]);
     if (up && isRaft) offers.push(['Take a snapshot', this.#line('snapshot', id)]);
     if (isRaft) {
       const isVoter = currentConfiguration(this.#frame).voters.includes(id);
@@ -116,7 +131,8 @@ export class StepOffers {
   #write(via = this.#leader): StepPrompt {
     const field = { label: 'Key and value', value: `x=${this.#freeValue()}` };
     const start = (typed: string) => `put ${typed}${this.#via(via)}`;
-    if (!this.#reading.isTimed) return { ...this.#receivers('Who gets it?', via, 'to', start), field };
+    if (!this.#reading.isTimed)
+      return { ...this.#receivers('Who gets it?', via, 'to', start), field, clause: UNTIL_RECEIVED };
     return {
       question: 'What does the client write?',
       field,
@@ -126,7 +142,8 @@ export class StepOffers {
   }
 
   #replicate(via = this.#leader): StepPrompt {
-    return this.#receivers('Who gets the leader’s log?', via, 'to', () => `replicate${this.#via(via)}`);
+    const start = () => `replicate${this.#via(via)}`;
+    return { ...this.#receivers('Who gets the leader’s log?', via, 'to', start), clause: UNTIL_RECEIVED };
   }
 
   #read(): StepPrompt {
@@ -148,6 +165,31 @@ export class StepOffers {
       shortcuts: [['Heal the network', () => 'heal']],
       answer: (ids) => this.#partition(ids),
     };
+  }
+
+  #delay(): Reply {
+    const ids = this.#ids();
+    return ids.length > 1
+      ? oneOf('Whose messages are delayed or lost?', ids, (id) => this.#delayFrom(id))
+      : null;
+  }
+
+  #delayFrom(from: string): StepPrompt {
+    const others = this.#ids(({ id }) => id !== from);
+    return oneOf(`${this.#names([from])}’s messages to whom?`, others, (to) => {
+      const names = this.#names([from, to]);
+      const line = (verb: string) => () => `${verb} all ${names.join('->')}`;
+      return {
+        question: `What happens to the messages from ${names.join(' to ')}?`,
+        choices: [],
+        shortcuts: [
+          ['Hold all', line('hold')],
+          ['Drop all', line('drop')],
+          ['Deliver all', line('deliver')],
+        ],
+        answer: line('hold'),
+      };
+    });
   }
 
   #partition(side: readonly string[]): string {

@@ -47,10 +47,10 @@ test('clicks build Figure 8, one changed line stops the last candidate, and the 
 
   await line(page, 'put x=4 to nobody').click();
   await press(page, /^Remove line/, 'Write…', 'B', 'C', 'Add');
-  await expect(line(page, /^elect E$/)).toHaveAttribute('data-outcome', /E cannot win/);
+  await expect(line(page, /^elect E$/)).toHaveAttribute('data-outcome', /E cannot win.*at most 2 of 5/);
   await expect(line(page, /^replicate$/)).toHaveAttribute('data-outcome', 'not reached');
   await line(page, /^elect E$/).click();
-  const why = /E cannot win\. The logs of B and C end in term 4, and its own in term 3/;
+  const why = /E cannot win\. The logs of B and C end in a later term, and A is down/;
   await expect(sentence(page)).toHaveText(why);
 
   const fresh = await browser.newPage({ viewport: { width: 712, height: 900 } });
@@ -62,6 +62,17 @@ test('clicks build Figure 8, one changed line stops the last candidate, and the 
   await fresh.goBack();
   await expect(button(fresh, 'Edit this figure')).toBeVisible();
   await fresh.close();
+});
+
+test('clicks hold all messages, stop before a sync, and wait without elections', async ({ page }) => {
+  await openEditor(page);
+  await press(page, 'Examples', '3 servers', 'Server A');
+  await page.getByRole('menuitem', { name: 'Make leader' }).click();
+  await press(page, 'Delay…', 'B', 'A', 'Hold all', 'Write…', 'Stop before the sync', 'B', 'Add');
+  await expect(line(page, 'put x=1 to B until received')).toHaveAttribute('data-outcome', /not committed/);
+  await press(page, 'Wait…', 'Without elections', 'Add', 'Delay…', 'B', 'A', 'Deliver all');
+  await expect(sentence(page)).toContainText('held messages from B');
+  expect(await textOf(page)).toMatch(/hold all B->A\n.*\nwait 1s without elections\ndeliver all B->A/);
 });
 
 test('the cursor is the playhead, and undo takes back one line or click at a time', async ({ page }) => {

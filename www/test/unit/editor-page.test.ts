@@ -38,9 +38,17 @@ describe('each line shows its result', () => {
       ['expect leader A', /^plain: holds/],
       ['expect leader B', /^warning: does not hold/],
       ['crash A'],
-      ['try elect C', /^warning: C cannot win/],
+      ['try elect C', /^warning: C cannot win.*at most 1 of 3 votes/],
       ['elect C', /^failed: C cannot win/],
       ['expect leader C', /^unreached/],
+    ));
+
+  test('with advice', () =>
+    expectResults(
+      ['servers A B C'],
+      ['leader A', /^plain: A wins term 1$/],
+      ['hold AppendEntriesReply B->A'],
+      ['put x=1 to B', /committed\. B still acknowledges .*“hold all AppendEntriesReply B->A”/],
     ));
 
   test('with times, in any order', () =>
@@ -72,7 +80,9 @@ function linesOf(reply: Reply): string[] {
   const chosen = [1, reply.isSingle ? 1 : 2].map((count) =>
     reply.answer(reply.choices.slice(0, count), typed),
   );
-  return [...chosen, ...(reply.shortcuts ?? []).map(([, one]) => one(typed))].flatMap(linesOf);
+  const lines = [...chosen, ...(reply.shortcuts ?? []).map(([, one]) => one(typed))].flatMap(linesOf);
+  const { clause } = reply;
+  return clause ? [...lines, ...lines.map((line) => `${line} ${clause[1]}`)] : lines;
 }
 
 test.each([
