@@ -30,7 +30,7 @@ risk: string | null, };
 export type TroubleFrame = {
 /** What happened and when. */
 effect: string,
-/** Which lines are the cause. They stand between backticks. */
+/** Which lines are the cause. They stand between backticks. Empty if the text has steps, and none is named. */
 cause: string,
 /** How they act, if the events show that. */
 mechanism: string | null,

@@ -48,7 +48,7 @@ function trouble(frame: TroubleFrame, dispatch: Dispatch): TemplateResult {
     goThere(true);
   };
   return html`<li class=${lasts ? 'bad' : ''}>
-    <p><b class=${lasts ? 'verdict-word' : ''}>${lasts ? `Now: ${effect}` : capitalized(effect)}</b><br />${withCode(cause)}${mechanism === null ? nothing : html`<br />${mechanism}`}</p>
+    <p><b class=${lasts ? 'verdict-word' : ''}>${lasts ? `Now: ${effect}` : capitalized(effect)}</b>${cause === '' ? nothing : html`<br />${withCode(cause)}`}${mechanism === null ? nothing : html`<br />${mechanism}`}</p>
     <p class="row">
       ${without === null ? nothing : html`<button type="button" class="button" @click=${() => playWithout(without)}>Play without ${lines === 1 ? 'this line' : 'these lines'}</button>`}
       <button type="button" class="link" @click=${() => goThere(false)}>Go to the beginning</button>

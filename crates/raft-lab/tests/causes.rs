@@ -539,3 +539,33 @@ fn with_a_majority_rule_off_nothing_is_said_about_who_can_lead_or_may_fail() {
         );
     }
 }
+
+/// The causes that the diagnosis of a text with steps gives.
+fn causes_of_steps(steps: &str) -> Vec<String> {
+    let mut scenario = parse(&format!("servers 3;{steps}"));
+    raft_lab::resolve_steps(&mut scenario);
+    let frame = DiagnosisFrame::of(&scenario, scenario.ends_at()).expect("a short run");
+    assert_eq!(frame.remarks, [""; 0], "{steps}");
+    frame.troubles.into_iter().map(|trouble| trouble.cause).collect()
+}
+
+#[test]
+fn of_a_text_with_steps_only_those_steps_are_blamed() {
+    for (steps, causes) in [
+        (
+            "set check-quorum on;set stickiness on;leader S1;timeout S2;isolate S1;wait 600ms",
+            &["The cause is `isolate S1`."][..],
+        ),
+        (
+            "leader S1;put x=1;snapshot S1;isolate leader;wait 2s",
+            &["The cause is `isolate leader`."],
+        ),
+        ("leader S1;crash S2 S3;wait 2s", &["The cause is `crash S2 S3`."]),
+        ("leader S1;put x=1 to nobody;elect S2 by S3;wait 1s", &[]),
+        ("set election-timeout 20ms;leader S1;wait 2s", &[""]),
+    ] {
+        let mut found = causes_of_steps(steps);
+        found.dedup();
+        assert_eq!(found, causes, "{steps}");
+    }
+}

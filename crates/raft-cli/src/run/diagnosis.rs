@@ -27,7 +27,9 @@ pub(crate) fn text(Diagnosed { diagnosis, remedies }: &Diagnosed) -> String {
             trouble.effect_text(),
             mechanism.unwrap_or_default()
         );
-        let _ = writeln!(out, "    {}", trouble.cause.text());
+        if trouble.cause != Cause::NoStep {
+            let _ = writeln!(out, "    {}", trouble.cause.text());
+        }
     }
     if let Some(more @ 1..) = diagnosis.troubles.len().checked_sub(MOST_LINES) {
         let _ = writeln!(out, "  and {more} more with other causes (--json lists them)");
@@ -139,7 +141,7 @@ pub(crate) fn voters(quorum: &Quorum) -> Voters {
 }
 
 pub(crate) fn trouble(trouble: &Trouble) -> TroubleJson {
-    let mut sets = trouble.cause.sets().iter().map(|set| names(set));
+    let mut sets = trouble.cause.written().into_iter();
     let periods = trouble.occurrences.iter().map(|one| PeriodJson {
         from_us: one.period.start.0,
         to_us: one.period.end.0,
@@ -155,7 +157,7 @@ pub(crate) fn trouble(trouble: &Trouble) -> TroubleJson {
         cause: trouble.mechanism.name(),
         blame: match trouble.cause {
             Cause::Lines(_) => "lines",
-            Cause::NoLine => "no-line",
+            Cause::NoLine | Cause::NoStep => "no-line",
             Cause::Chance => "chance",
             Cause::Untried => "too-long",
         },

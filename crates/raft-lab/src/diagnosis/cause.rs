@@ -15,6 +15,8 @@ pub enum Cause {
     Chance,
     /// The trials would take too long, or the run has too many troubles.
     Untried,
+    /// The text has steps, and trials single out none of them. So nothing is claimed.
+    NoStep,
 }
 
 impl Cause {
@@ -28,14 +30,24 @@ impl Cause {
     pub fn sets(&self) -> &[Vec<ScenarioLine>] {
         match self {
             Cause::Lines(sets) => sets,
-            Cause::NoLine | Cause::Chance | Cause::Untried => &[],
+            Cause::NoLine | Cause::Chance | Cause::Untried | Cause::NoStep => &[],
         }
     }
 
-    /// One sentence for each set of lines, or one that says why there is none.
+    /// Its sets as the author has written them. A step can stand for several lines of the timed form.
+    #[must_use]
+    pub fn written(&self) -> Vec<Vec<String>> {
+        let texts = |set: &Vec<ScenarioLine>| {
+            let written = set.chunk_by(|a, b| a.step.is_some() && a.step == b.step);
+            written.map(|lines| lines[0].to_string()).collect()
+        };
+        self.sets().iter().map(texts).collect()
+    }
+
+    /// One sentence for each set of lines, or one that says why there is none. Empty if nothing is claimed.
     #[must_use]
     pub fn text(&self) -> String {
-        let sentence = |(place, set): (usize, &Vec<ScenarioLine>)| {
+        let sentence = |(place, set): (usize, &Vec<String>)| {
             let lines = list(&set.iter().map(quoted).collect::<Vec<_>>());
             match (place, set.len()) {
                 (0, 1) => format!("The cause is {lines}."),
@@ -45,7 +57,8 @@ impl Cause {
             }
         };
         match self {
-            Cause::Lines(sets) => sets
+            Cause::Lines(_) => self
+                .written()
                 .iter()
                 .enumerate()
                 .map(sentence)
@@ -56,6 +69,7 @@ impl Cause {
                 "No single line is to blame. Whether this happens here depends on the seed.".into()
             }
             Cause::Untried => "The cause was not determined.".into(),
+            Cause::NoStep => String::new(),
         }
     }
 

@@ -127,6 +127,8 @@ impl<'a> Reruns<'a> {
         let most = (self.affordable / sets).max(1);
         let others = |count: u64| (1..count.min(most)).map(|n| Luck(from, n));
         let mut sign = Sign::at_same_time(trouble, real, healthy);
+        // Steps set a scene in which several things are about to go wrong. Without one of them, another is not the same trouble.
+        sign.needs_mechanism = self.lines.has_steps;
         let mut lucks: Vec<Luck> = [Luck::OWN].into_iter().chain(others(SEEDS)).collect();
         let mut runs = self.services(later, &lucks[1..], &sign)?;
         runs.push(real.clone());

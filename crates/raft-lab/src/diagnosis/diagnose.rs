@@ -38,6 +38,8 @@ pub struct Diagnosis {
     pub longest_change: Option<Duration>,
     /// How many events the trials for causes may have. Those for remedies may have as many again.
     pub trial_events: u64,
+    /// Whether the author wrote steps, for which no remedy is tried.
+    pub(super) has_steps: bool,
     pub(super) stale_reads: Option<StaleReads>,
     /// The lines that were carried out, each with its leader.
     pub(super) lines: Vec<ScenarioLine>,
@@ -83,6 +85,7 @@ pub fn diagnose(scenario: &Scenario, run: &Run, observer: &Observer, until: Worl
         without_working_leader: observer.without_working_leader(until),
         longest_change: observer.longest_change(),
         trial_events: Budget::of(scenario).0,
+        has_steps: lines.has_steps,
         stale_reads: observer.stale_reads().cloned(),
         lines: lines.all,
     })

@@ -41,7 +41,7 @@ pub struct DiagnosisFrame {
 pub struct TroubleFrame {
     /// What happened and when.
     pub effect: String,
-    /// Which lines are the cause. They stand between backticks.
+    /// Which lines are the cause. They stand between backticks. Empty if the text has steps, and none is named.
     pub cause: String,
     /// How they act, if the events show that.
     pub mechanism: Option<String>,
@@ -85,7 +85,7 @@ impl DiagnosisFrame {
         let diagnosis = diagnose(scenario, &run, &observer, until)?;
         let remedies = remedies(scenario, &run, &diagnosis);
         let trouble = |trouble: &Trouble| {
-            let lines = trouble.cause.lines().count() as u32;
+            let lines = trouble.cause.written().concat().len() as u32;
             TroubleFrame {
                 effect: trouble.effect_text(),
                 cause: trouble.cause.text(),

@@ -92,6 +92,9 @@ impl<'a> Investigation<'a> {
             .into_iter()
             .map(|blamed| (self.trouble(&blamed.spells, blamed.cause), blamed.skipped))
             .collect();
+        if self.reruns.lines.has_steps {
+            troubles.retain(|(trouble, _)| !is_left_by_steps(trouble));
+        }
         troubles.sort_by_key(|(trouble, _)| {
             (
                 trouble.effect == Effect::Behind,
@@ -118,6 +121,7 @@ impl<'a> Investigation<'a> {
         };
         let skipped = std::mem::take(&mut self.reruns.skipped);
         let (cause, skipped) = match found {
+            Ok(Cause::NoLine | Cause::Chance) if self.reruns.lines.has_steps => (Cause::NoStep, Vec::new()),
             Ok(cause) => (cause, skipped),
             Err(limit) => (Cause::Untried, vec![(OpenQuestion::Cause, limit)]),
         };
@@ -162,5 +166,14 @@ impl<'a> Investigation<'a> {
 
     fn trouble(&self, spells: &[Spell], cause: Cause) -> Trouble {
         Trouble::of(spells, cause, &self.real, self.healthy.as_ref())
+    }
+}
+
+/// Steps leave operations open on purpose, and their results say so. That these wait on during a `wait` is no news.
+fn is_left_by_steps(trouble: &Trouble) -> bool {
+    match trouble.effect {
+        Effect::NoAnswer if trouble.operations == 0 => true,
+        Effect::NoAnswer | Effect::NoProgress => trouble.cause == Cause::NoStep,
+        Effect::NoLeader | Effect::Behind | Effect::FewAnswers => false,
     }
 }

@@ -3,11 +3,13 @@
 use super::observer::Observer;
 use raft_core::{Duration, NodeId};
 use raft_scenario::{
-    Command, Delay, DiskMode, Fault, LEADER, Link, Pace, Scenario, Scope, Setting, Settings, Timed,
+    Command, Delay, DiskMode, Fault, LEADER, Link, Pace, Scenario, Scope, Setting, Settings, StepAction,
+    Timed, ToldStep,
 };
 use raft_sim::draw_times;
-use raft_trace::{Endpoint, WorldTime};
+use raft_trace::{Endpoint, Handling, WorldTime};
 use std::fmt::{self, Display, Formatter};
+use std::mem;
 
 /// The time between the operations of a load that is left out. Without any operation, nobody would notice a trouble.
 const GENTLE: Duration = Duration::millis(500);
@@ -19,6 +21,8 @@ pub struct ScenarioLine {
     pub at: Option<WorldTime>,
     /// What the line says.
     pub command: Command,
+    /// The step that has given the command, if the author wrote steps: its position, and its text.
+    pub(super) step: Option<(usize, String)>,
     /// Its position among the settings of the header, followed by the commands.
     pub(super) place: usize,
     /// Who led when it was carried out.
@@ -60,9 +64,12 @@ impl ScenarioLine {
     /// Whether both lines are one fault: the cuts of one moment, one setting for several links, or one load for several clients.
     fn goes_with(&self, other: &ScenarioLine) -> bool {
         let is_of_link = |setting: &Setting| matches!(setting.scope(), Scope::Link(_) | Scope::Regions(..));
+        if let (Some((a, _)), Some((b, _))) = (&self.step, &other.step) {
+            return a == b;
+        }
         self.at == other.at
             && match (&self.command, &other.command) {
-                (Command::Cut(_), Command::Cut(_)) => true,
+                (Command::Cut(_), Command::Cut(_)) | (Command::PlanAll(_), Command::PlanAll(_)) => true,
                 (Command::Load { load: a, .. }, Command::Load { load: b, .. }) => a == b,
                 (Command::Set(a), Command::Set(b)) => a.word() == b.word() && is_of_link(a) && is_of_link(b),
                 _ => false,
@@ -70,9 +77,12 @@ impl ScenarioLine {
     }
 }
 
-/// As in a scenario: `@2000ms crash S1`.
+/// As in a scenario: `@2000ms crash S1`, or the step `isolate S1`.
 impl Display for ScenarioLine {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        if let Some((_, step)) = &self.step {
+            return f.write_str(step);
+        }
         match self.at {
             Some(WorldTime(us)) if us % 1_000 == 0 => write!(f, "@{}ms {}", us / 1_000, self.command),
             Some(WorldTime(us)) => write!(f, "@{us}us {}", self.command),
@@ -88,11 +98,13 @@ pub(super) type LineGroup<'a> = Vec<&'a ScenarioLine>;
 pub(super) struct Lines {
     pub(super) scenario: Scenario,
     pub(super) all: Vec<ScenarioLine>,
+    /// Whether the author wrote steps, of which the scenario is the timed form.
+    pub(super) has_steps: bool,
 }
 
 impl Lines {
     pub(super) fn of(scenario: &Scenario, until: WorldTime, observer: &Observer) -> Lines {
-        let scenario = as_one_run(scenario);
+        let (steps, scenario) = (&scenario.steps, as_one_run(scenario));
         let usual = usual_settings(&scenario);
         let header = scenario
             .settings
@@ -103,7 +115,12 @@ impl Lines {
         let mut all: Vec<ScenarioLine> = Vec::new();
         for (place, (at, command)) in header.chain(script).enumerate() {
             let leader = at.and_then(|at| observer.leader_before(at));
+            let step = at.and_then(|at| step_at(steps, at));
             let kind = match (&command, at) {
+                // The timed form fits only its own header, and the other commands only make the steps happen.
+                _ if !steps.is_empty() && !step.is_some_and(|(_, step)| is_given_by(step, &command)) => {
+                    LineKind::Fixed
+                }
                 (Command::Set(setting), None) => kind_in_header(setting),
                 (Command::Set(setting), Some(_)) if is_repair(setting, &all, &usual) => LineKind::Fixed,
                 (Command::Timeout(_) | Command::Handle(..), Some(at)) if observer.steered.contains(at) => {
@@ -116,13 +133,18 @@ impl Lines {
             all.push(ScenarioLine {
                 at,
                 command,
+                step: step.map(|(place, step)| (place, step.to_string())),
                 place,
                 leader,
                 kind,
                 ends_outage,
             });
         }
-        Lines { scenario, all }
+        Lines {
+            scenario,
+            all,
+            has_steps: !steps.is_empty(),
+        }
     }
 
     pub(super) fn of_kind(&self, kind: LineKind) -> impl Iterator<Item = &ScenarioLine> {
@@ -140,6 +162,21 @@ impl Lines {
             }
         }
         groups
+    }
+}
+
+/// The step that gives the commands of this time, and its position.
+fn step_at(steps: &[ToldStep], at: WorldTime) -> Option<(usize, &ToldStep)> {
+    let lasts_until = |step: &ToldStep| step.result.as_ref().is_some_and(|result| at <= result.to);
+    steps.iter().enumerate().find(|(_, step)| lasts_until(step))
+}
+
+/// Whether a command is what this step says, and not a means to play it.
+fn is_given_by(step: &ToldStep, command: &Command) -> bool {
+    match step.action.command() {
+        Some(Command::Plan(plan) | Command::PlanAll(plan)) if plan.handling == Handling::Deliver => false,
+        Some(written) => mem::discriminant(written) == mem::discriminant(command),
+        None => matches!(step.action, StepAction::Isolate(_)),
     }
 }
 
@@ -194,6 +231,7 @@ fn kind_in_header(setting: &Setting) -> LineKind {
 fn kind_of_command(command: &Command, had_leader: bool) -> LineKind {
     match command {
         Command::Fault(fault, _) if fault.ends_another() || *fault == Fault::Backup => LineKind::Fixed,
+        Command::PlanAll(plan) if plan.handling == Handling::Deliver => LineKind::Fixed,
         Command::Timeout(_) if !had_leader => LineKind::Fixed,
         Command::Load { load, .. } => match load.pace {
             Pace::Every { time, .. } | Pace::After(time) if time < GENTLE => LineKind::Condition,

@@ -41,7 +41,11 @@ impl Diagnosis {
                 .chain(&remedies.not_judged)
                 .map(|open| open.text(self.trial_events)),
         );
-        if remedies.found.is_empty() && remedies.not_judged.is_empty() && !self.troubles.is_empty() {
+        if remedies.found.is_empty()
+            && remedies.not_judged.is_empty()
+            && !self.troubles.is_empty()
+            && !self.has_steps
+        {
             remarks.push("No remedy was found.".into());
         }
         remarks

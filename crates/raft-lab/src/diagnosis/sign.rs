@@ -21,6 +21,8 @@ pub(super) struct Sign<'a> {
     pub(super) is_erratic: bool,
     /// Whether the same trouble of another follower counts too.
     pub(super) on_any_server: bool,
+    /// Whether only spells with the same mechanism count.
+    pub(super) needs_mechanism: bool,
     /// The first part of the period, if the trial must have the trouble there too. So a later fault cannot stand for an earlier one.
     onset: Option<Period>,
     /// An outage that began before this time is another one. So an earlier fault cannot stand for a later one.
@@ -43,6 +45,7 @@ impl<'a> Sign<'a> {
             period: trouble.period(),
             is_erratic: false,
             on_any_server: false,
+            needs_mechanism: false,
             onset: Some(trouble.first..trouble.first + delay),
             earliest: earliest_start(trouble, real),
             enough: 1,
@@ -146,6 +149,8 @@ impl<'a> Sign<'a> {
             }
         });
         spells.retain(|spell| self.on_any_server || self.trouble.is_on_same_server(spell));
+        spells
+            .retain(|spell| !self.needs_mechanism || spell.mechanism.name() == self.trouble.mechanism.name());
         spells
     }
 }
