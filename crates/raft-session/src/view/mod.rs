@@ -25,6 +25,7 @@ mod refusals;
 mod removals;
 pub mod scenario;
 mod server_faults;
+mod setting_frame;
 mod settings;
 mod source;
 mod steps;
