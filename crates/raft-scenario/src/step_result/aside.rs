@@ -9,6 +9,8 @@ use raft_trace::{ClientId, Endpoint, Handling, OpId, Operation, Outcome, Plan, V
 pub enum Aside {
     /// This leader's heartbeats to these candidates are lost, so that they can time out.
     HeartbeatsLost(NodeId, Vec<NodeId>),
+    /// Before a `timeout`, this leader has reached these voters, which would otherwise have been free to vote.
+    HeartbeatsComeFirst(NodeId, Vec<NodeId>),
     /// The timers of these voters have fired, because nothing else frees them from their leader.
     TimersFireFirst(Vec<NodeId>),
     /// An attempt of `elect` has failed because the candidate's term was too low, so it stands again.
@@ -110,6 +112,8 @@ pub enum Aside {
     GivesUp(ClientId),
     /// This client still waits, although its entry exists.
     Unanswered(ClientId),
+    /// A leader has got a delayed acknowledgement, and this operation has not ended even so.
+    StillOpen(ClientId, Operation),
     /// Clients go on repeating their requests, and the step has ended all the same.
     EndlessRetries,
     /// The log has the step's write more than once.
@@ -152,6 +156,12 @@ impl Aside {
     pub fn advice(&self) -> Option<Advice> {
         match *self {
             Aside::Repeated(_, plan) => Some(Advice::PlanAll(plan)),
+            Aside::HeartbeatsComeFirst(leader, ref voters) => Some(Advice::PlanAll(Plan {
+                handling: Handling::Hold,
+                kind: None,
+                from: Endpoint::Server(leader),
+                to: Endpoint::Server(*voters.first()?),
+            })),
             Aside::WaitsForDisks { can_end_early, .. } => can_end_early.then_some(Advice::UntilReceived),
             Aside::NoLease(_, LeaseLack::NoStickiness) => Some(Advice::Stickiness),
             _ => None,

@@ -69,7 +69,7 @@ impl<'a> Plain<'a> {
         for line in original.split_inclusive('\n') {
             // In Markdown, a line of ``` and the name of a language stands before a text, and another one after it.
             let fence = line.trim().strip_prefix("```");
-            if !fence.is_some_and(|language| !language.contains(' ')) {
+            if fence.is_none_or(|language| language.contains(' ')) {
                 plain.write(line.to_owned(), start);
             } else if line.ends_with('\n') {
                 plain.push('\n', start + line.len() - 1);

@@ -14,6 +14,9 @@ use std::slice;
 pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<String> {
     vec![match aside {
         Aside::HeartbeatsLost(leader, ids) => format!("{leader}’s heartbeats to {} are lost", list(ids)),
+        Aside::HeartbeatsComeFirst(leader, ids) => {
+            format!("{leader}’s heartbeats reach {} before the timeout", list(ids))
+        }
         Aside::TimersFireFirst(ids) => format!(
             "the timers of {} fire first, and those requests are lost",
             list(ids)
@@ -135,6 +138,7 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<String> {
         Aside::SucceedsEarly(client) => format!("{client} is told that its write succeeded"),
         Aside::GivesUp(client) => format!("{client} gives up"),
         Aside::Unanswered(client) => format!("{client} has no answer yet"),
+        Aside::StillOpen(client, operation) => format!("{client}’s {operation} still has no answer"),
         Aside::EndlessRetries => "the step does not wait for further retries of the clients".into(),
         Aside::TakesEffectOnce => {
             "the log has this write more than once, but it takes effect only once".into()

@@ -147,7 +147,7 @@ impl Player {
         }
         self.steer(&steering)?;
         if let [leader] = steering.from[..] {
-            self.heartbeat_round(leader, &|_| false)?;
+            self.renew_loyalty(leader, voters)?;
         }
         for &id in &others {
             self.run_to(self.run.now() + self.world().loyal_for(id))?;
@@ -162,6 +162,18 @@ impl Player {
                 among: voters.clone(),
                 ..steering
             };
+        }
+        Ok(())
+    }
+
+    /// A voter that has just restarted, or has long been cut off, would not refuse without this heartbeat.
+    fn renew_loyalty(&mut self, leader: NodeId, voters: &[NodeId]) -> Played<()> {
+        let is_loyal = |player: &Player, id| player.world().loyal_for(id) > Duration(0);
+        let free = self.servers_where(&|id| id != leader && voters.contains(&id) && !is_loyal(self, id));
+        self.heartbeat_round(leader, &|_| false)?;
+        let bound = self.servers_where(&|id| free.contains(&id) && is_loyal(self, id));
+        if !bound.is_empty() {
+            self.mention(Aside::HeartbeatsComeFirst(leader, bound));
         }
         Ok(())
     }

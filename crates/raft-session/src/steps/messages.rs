@@ -131,6 +131,9 @@ impl Player {
             _ => votes.any(|is_vote| is_vote),
         };
         let has_many = messages.len() > commands.len();
+        let acknowledges = messages
+            .iter()
+            .any(|transit| self.acknowledges_to_leader(transit));
         let mut replication =
             self.replication(&actors(&messages, step), step.with.as_deref(), Subject::Delivery)?;
         if has_votes {
@@ -166,9 +169,20 @@ impl Player {
             let report = self.finish_replication(replication, step.until)?;
             if step.until.is_some() {
                 accounts.extend(report.accounts);
+            } else if acknowledges {
+                for (client, _, operation) in self.witness.open.clone() {
+                    self.mention(Aside::StillOpen(client, operation));
+                }
             }
         }
         Ok(Report::of(StepOutcome::Done, accounts))
+    }
+
+    /// Whether an author may expect this message to complete an operation.
+    fn acknowledges_to_leader(&self, Transit { packet, .. }: &Transit<'_>) -> bool {
+        packet.kind() == PacketKind::AppendEntriesReply
+            && packet.accepts() == Some(true)
+            && matches!(packet.to(), Endpoint::Server(id) if self.led_term(id).is_some())
     }
 
     fn require_arrival(&self, Transit { packet, .. }: &Transit<'_>) -> Played<()> {

@@ -15,7 +15,7 @@ use leases::Leases;
 use messages::Messages;
 use raft_core::{Index, NodeId, Note};
 use raft_scenario::{Aside, StepAction};
-use raft_trace::{Endpoint, Event, OpId, Operation, Order, TraceEvent, WorldTime};
+use raft_trace::{ClientId, Endpoint, Event, OpId, Operation, Order, TraceEvent, WorldTime};
 use roles::Roles;
 
 #[derive(Default)]
@@ -29,7 +29,7 @@ pub(super) struct Witness {
     /// When the current step began. `None` if it is a `wait`, in which time is meant to pass.
     acts_since: Option<WorldTime>,
     /// The operations that have not ended.
-    pub(super) open: Vec<(OpId, Operation)>,
+    pub(super) open: Vec<(ClientId, OpId, Operation)>,
     /// How many requests the clients have sent.
     pub(super) requests: usize,
     /// The highest commit index that any server has had.
@@ -126,14 +126,19 @@ impl Witness {
 
     fn observe_clients(&mut self, event: &Event, moment: &Moment<'_>) {
         match event {
-            Event::Invoked { op, operation, .. } => self.open.push((*op, operation.clone())),
+            Event::Invoked {
+                client,
+                op,
+                operation,
+                ..
+            } => self.open.push((*client, *op, operation.clone())),
             Event::Sent { packet, .. } if matches!(packet.from(), Endpoint::Client(_)) => self.requests += 1,
             Event::Returned { client, op, outcome } => {
-                if let Some(place) = self.open.iter().position(|(open, _)| open == op) {
+                if let Some(place) = self.open.iter().position(|(_, open, _)| open == op) {
                     self.asides.add(Aside::Answered {
                         client: *client,
                         op: *op,
-                        operation: self.open.remove(place).1,
+                        operation: self.open.remove(place).2,
                         outcome: outcome.clone(),
                         is_stale: moment.stale.contains(op),
                     });
