@@ -9,50 +9,53 @@ const STORY: [&str; 4] = [
     "say \"1. **A** • _b_\"",
 ];
 
+const BULLETS: [&str; 15] = [
+    "•\t",
+    "•",
+    "◦ ",
+    "▪\t",
+    "\u{f0b7}\t",
+    "o\t",
+    "-\t",
+    "–\u{a0}",
+    "+ ",
+    "*\t",
+    "- [ ] ",
+    "- [x] ",
+    "✅ ",
+    "> • ",
+    "  - ",
+];
+
+/// `N` stands for the number.
+const NUMBERS: [&str; 15] = [
+    "N. ",
+    "N.",
+    "N.\t",
+    "N) ",
+    "(N) ",
+    "N、",
+    "N．",
+    "N\\. ",
+    "N: ",
+    "[N] ",
+    "N\t",
+    "2.N. ",
+    "Step N: ",
+    "N\u{fe0f}\u{20e3} ",
+    "**N.** ",
+];
+
 #[test]
 fn a_list_is_read_whatever_its_markers_are() {
     let meant = Scenario::parse(&STORY.join("\n"));
     assert!(meant.is_ok());
-    let bullets = [
-        "•\t",
-        "•",
-        "◦ ",
-        "▪\t",
-        "\u{f0b7}\t",
-        "o\t",
-        "-\t",
-        "–\u{a0}",
-        "+ ",
-        "*\t",
-        "- [ ] ",
-        "- [x] ",
-        "✅ ",
-        "> • ",
-        "  - ",
-    ];
-    let numbers = [
-        "N. ",
-        "N.",
-        "N.\t",
-        "N) ",
-        "(N) ",
-        "N、",
-        "N．",
-        "N\\. ",
-        "N: ",
-        "[N] ",
-        "N\t",
-        "2.N. ",
-        "Step N: ",
-        "N\u{fe0f}\u{20e3} ",
-        "**N.** ",
-    ];
-    let mut lists: Vec<[String; 4]> = bullets
+    let mut lists: Vec<[String; 4]> = BULLETS
         .iter()
         .map(|bullet| [*bullet; 4].map(String::from))
         .collect();
     for first in [0, 1] {
-        lists.extend(numbers.map(|form| [0, 1, 2, 3].map(|n| form.replace('N', &(first + n).to_string()))));
+        lists.extend(NUMBERS.map(|form| [0, 1, 2, 3].map(|n| form.replace('N', &(first + n).to_string()))));
     }
     for markers in [
         "1. |1. |1. |1. ",

@@ -7,7 +7,7 @@ use super::report::{Played, Report};
 use super::tally::reason_of;
 use raft_core::{IgnoredBecause, NodeId, Note};
 use raft_scenario::{
-    Account, Aside, Command, Headline, MessageGist, NoEffect, Objection, StepOutcome, ToldStep,
+    Account, Aside, Command, Headline, MessageGist, NoEffect, Objection, Steering, StepOutcome, ToldStep,
 };
 use raft_sim::{Transit, World};
 use raft_trace::{Endpoint, Handling, PacketKind, Plan};
@@ -151,20 +151,7 @@ impl Player {
         self.give_with_effect(&deliveries)?;
         accounts.extend(self.reactions(since, has_many));
         if has_votes && step.until.is_none() {
-            // A late vote can make a leader. As after `elect`, the next step decides who gets its entries.
-            let steering = replication.steering;
-            let candidates = steering.from.clone();
-            self.vote(
-                &Election {
-                    candidates,
-                    aim: Aim::OneRound,
-                    named: Vec::new(),
-                    steering,
-                    attempts: 1,
-                    since,
-                },
-                None,
-            )?;
+            self.count_late_votes(replication.steering, since)?;
         } else {
             let report = self.finish_replication(replication, step.until)?;
             if step.until.is_some() {
@@ -176,6 +163,20 @@ impl Player {
             }
         }
         Ok(Report::of(StepOutcome::Done, accounts))
+    }
+
+    /// A late vote can make a leader. As after `elect`, the next step decides who gets its entries.
+    fn count_late_votes(&mut self, steering: Steering, since: usize) -> Played<()> {
+        let election = Election {
+            candidates: steering.from.clone(),
+            aim: Aim::OneRound,
+            named: Vec::new(),
+            steering,
+            attempts: 1,
+            since,
+        };
+        self.vote(&election, None)?;
+        Ok(())
     }
 
     /// Whether an author may expect this message to complete an operation.
