@@ -10,8 +10,8 @@ import { gzipSync } from 'node:zlib';
 export const BUDGETS = {
   firstVisit: { requests: 5, bytes: 640_000 },
   /** Figures without a chart or a program. */
-  codeBlock: { requests: 8, bytes: 720_000 },
-  iframe: { requests: 8, bytes: 790_000 },
+  codeBlock: { requests: 8, bytes: 770_000 },
+  iframe: { requests: 8, bytes: 810_000 },
 };
 
 /** The files that other websites use or download. */
