@@ -1,7 +1,7 @@
 // The row below a wrong or doubtful line: a button that writes the correction, or else a link to the manual's list of words.
 
 import { isolateHistory } from '@codemirror/commands';
-import { type Extension, StateEffect, StateField } from '@codemirror/state';
+import { EditorState, type Extension, StateEffect, StateField } from '@codemirror/state';
 import { Decoration, EditorView, keymap, WidgetType } from '@codemirror/view';
 import type { Correction } from '../generated/engine.ts';
 
@@ -106,7 +106,30 @@ function correct(view: EditorView, offset: number): boolean {
   return true;
 }
 
+/** In px: the height of a row, and a little more. */
+const ROOM_FOR_ROW = 40;
+
+function isBelowCursor({ doc, selection }: EditorState, all: readonly LineHelp[]): boolean {
+  const end = doc.lineAt(selection.main.head).to;
+  return all.some(({ at }) => at === end);
+}
+
+/** Authors mostly type in the last visible line, where a new row would be out of view. */
+const keepInView: Extension = [
+  EditorView.scrollMargins.of(({ state }) =>
+    isBelowCursor(state, state.field(shownHelp)) ? { bottom: ROOM_FOR_ROW } : null,
+  ),
+  EditorState.transactionExtender.of(({ effects, startState: state, docChanged }) => {
+    const given = effects.find((effect) => effect.is(setLineHelp))?.value;
+    if (!given || docChanged || isBelowCursor(state, state.field(shownHelp))) return null;
+    return isBelowCursor(state, given)
+      ? { effects: EditorView.scrollIntoView(state.selection.main.head) }
+      : null;
+  }),
+];
+
 export const lineHelp: Extension = [
   shownHelp,
+  keepInView,
   keymap.of([{ key: 'Mod-.', run: (view) => correct(view, view.state.selection.main.head) }]),
 ];

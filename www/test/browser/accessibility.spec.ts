@@ -110,8 +110,8 @@ const LOOKS: Readonly<Record<string, readonly Look[]>> = {
         const editor = page.getByRole('textbox', { name: 'Scenario' });
         await expect(editor).toBeVisible();
         await editor.press('ControlOrMeta+End');
-        await page.keyboard.type('@9s crsh S1');
-        await expect(page.getByRole('button', { name: 'Write @9s crash S1' })).toBeVisible();
+        await page.keyboard.type('@1s crsh S1');
+        await expect(page.getByRole('button', { name: 'Write @1s crash S1' })).toBeVisible();
       },
     },
     {

@@ -111,8 +111,8 @@ async function* looks(page: Page): AsyncGenerator<string> {
   const editor = await openEditor(page);
   yield 'text';
   await editor.press('ControlOrMeta+End');
-  await page.keyboard.type('@9s crsh S1');
-  await expect(page.getByRole('button', { name: 'Write @9s crash S1' })).toBeVisible();
+  await page.keyboard.type('@1s crsh S1');
+  await expect(page.getByRole('button', { name: 'Write @1s crash S1' })).toBeInViewport({ ratio: 0.9 });
   yield 'mistake';
   await page.getByRole('button', { name: 'Discard changes' }).click();
   await page.getByRole('button', { name: 'Close the scenario' }).click();
