@@ -82,10 +82,13 @@ const TWO_MAY_CRASH: readonly Moment[] = [
   },
   {
     atUs: 966_000,
-    text: 'S1 is back, all five logs agree, and now it is your turn.',
+    text: 'S1 is back, and all five logs agree.',
     claims: [{ type: 'sameLogs', names: ALL }, mentions('C1')],
   },
 ];
+
+/** What the stage says in the fresh run that follows, until the visitor's first command. */
+export const INVITATION = 'Now it is your turn. This is a new cluster, and S3 is its leader.';
 
 const FIVE_SERVERS: readonly Moment[] = [
   {

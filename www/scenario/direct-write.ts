@@ -1,6 +1,6 @@
-// In free play, a write goes straight to a leader, once, and waits for no other write. Three settings make it so. They become lines of the
-// scenario with the first write, so that links replay it and Undo removes them. The engine does not mark them in pictures
-// (`view/write_settings.rs`).
+// In free play, a write goes straight to a leader, once, and waits for no other write. Three settings make it so. The fresh run has them in
+// its header. In other runs they become lines with the first write, so that links replay it and Undo removes them. The engine does not
+// mark them in pictures (`view/write_settings.rs`).
 
 import { givenFor } from '../engine/settings.ts';
 import { leaderOf, reachOf } from '../explain/quorum.ts';
@@ -58,9 +58,12 @@ export function writeSettings({ settings, atUs }: Frame, scenario: Scenario): Co
 /** The clients' usual settings, if these commands start a load after a write. Without retries, a load would never find a new leader. */
 export function loadSettings(commands: readonly Command[], scenario: Scenario, nowUs: number): Command[] {
   if (!commands.some(isLoad)) return [];
+  const isInHeader = scenario.settings.filter(isWriteSetting).length > OF_CLIENTS.length;
   return OF_CLIENTS.flatMap(({ name }) => {
     const last = lastChange(name, scenario, nowUs);
-    return last && preparesWrite(last, scenario.script) ? [setting({ name, value: DEFAULTS[name] })] : [];
+    return (last ? preparesWrite(last, scenario.script) : isInHeader)
+      ? [setting({ name, value: DEFAULTS[name] })]
+      : [];
   });
 }
 

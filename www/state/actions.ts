@@ -157,6 +157,8 @@ export type Report =
       /** `null` if only the start of the scenario was changed with the controls. Then the author's text is kept. */
       readonly written: ScenarioText | null;
       readonly typed: boolean;
+      /** Whether it takes the place of the previous run in the browser's history. */
+      readonly isSequel?: boolean;
       /** The names of its branches, if the scenario was open before. */
       readonly names?: BranchesState['names'];
     }

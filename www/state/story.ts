@@ -4,10 +4,11 @@
 import type { SessionView } from '../engine/engine.ts';
 import { exceptions, settingValue } from '../engine/settings.ts';
 import { mentions } from '../explain/claims.ts';
-import { openingSteps, splitAtFirstPicture } from '../explain/opening.ts';
+import { INVITATION, openingSteps, splitAtFirstPicture } from '../explain/opening.ts';
 import { outcome } from '../explain/outcome.ts';
 import { type Flight, type StoryStep, StoryTeller } from '../explain/steps.ts';
 import type { Frame } from '../generated/engine.ts';
+import { FRESH_RUN, FRESH_RUN_US } from '../scenario/fresh-run.ts';
 import type { Action } from './actions.ts';
 import { type Pace, paceOf, withPromptEffects } from './pace.ts';
 import { runsOn } from './running.ts';
@@ -92,6 +93,8 @@ export class StoryBuilder {
     const at = Math.max(0, (next < 0 ? this.#steps.length : next) - 1);
     const steps = this.#steps.map((step, i) => (i === at ? asOfNow(step, frame, teller) : step));
     if (omitsClients && steps[at]) steps[at] = { ...steps[at], unnamed: ['clients'] };
+    if (text === FRESH_RUN && frame.atUs >= FRESH_RUN_US && steps[at])
+      steps[at] = { ...steps[at], ...outcome(frame), kind: 'outcome', text: INVITATION, aside: null };
     const restUs = isEndless(frame) ? nextRest(steps, teller.commandedUs, frame) : null;
     return {
       steps,

@@ -14,8 +14,9 @@ export function stage(text: string, atUs: number, onStep = () => {}) {
   page.dispatch({ type: 'viewChosen', view: 'stage' });
   page.dispatch({ type: 'scenarioApplied', text });
   page.dispatch({ type: 'scrubbed', atUs });
-  const builder = new ViewModelBuilder(page.session());
+  let builder = new ViewModelBuilder(page.session());
   const view = () => {
+    if (builder.session !== page.session()) builder = new ViewModelBuilder(page.session());
     builder.invalidateAll();
     return builder.build(page.state(), page.effects.run.undoable);
   };
@@ -52,6 +53,7 @@ export function stage(text: string, atUs: number, onStep = () => {}) {
       const { pace = [], restUs = null } = view().story ?? {};
       atUs = advance(pace, atUs, 0.1);
       page.dispatch({ type: 'ticked', atUs: Math.floor(atUs), restUs });
+      if (builder.session !== page.session()) atUs = page.scene().atUs; // the opening has ended
     }
     return said;
   };

@@ -13,11 +13,13 @@ import { prepare } from '../../engine/prepare.ts';
 import { PARTS } from '../../panels/on-demand.ts';
 import { isSameRun, textWithoutCaptions, withoutCaptions } from '../../scenario/captions.ts';
 import { DEFAULT_SCENARIO, loadedText, scenarioText } from '../../scenario/catalog.ts';
+import { FRESH_RUN, FRESH_RUN_US } from '../../scenario/fresh-run.ts';
 import { figureLinkOf } from '../../scene/figure-link.ts';
 import { isGuided } from '../../scene/scene.ts';
 import { screenOf } from '../../scene/screen.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { type Action, problem } from '../../state/actions.ts';
+import { endsOpening } from '../../state/opening.ts';
 import { runsOn } from '../../state/running.ts';
 import { linkedFigure, readersChanges } from '../../state/state.ts';
 import { helpers } from '../run/helpers.ts';
@@ -107,6 +109,11 @@ export class Effects {
     const { moves } = this.#store.state;
     try {
       this.#modes.follow();
+      if (endsOpening(action, this.#store.state, this.run)) {
+        this.run.open(FRESH_RUN, { isSequel: true });
+        this.run.seek(FRESH_RUN_US);
+        return;
+      }
       if (action.type === 'ticked') {
         this.#play(action);
         return;

@@ -88,7 +88,8 @@ export class Places {
   }
 
   #changed(change: Action | Report): void {
-    const isNewRun = change.type === 'scenarioOpened' && change.written !== null && !change.typed;
+    const isNewRun =
+      change.type === 'scenarioOpened' && change.written !== null && !change.typed && !change.isSequel;
     if (change.type === 'figurePasted' || (isNewRun && !this.#effects.opener.isBusy))
       this.#run = Math.random();
     const isPlayback =

@@ -58,6 +58,8 @@ export interface OpenOptions {
   readonly typed?: boolean;
   /** Whether this undoes a change of the scenario, so the current scenario is not kept. */
   readonly isUndo?: boolean;
+  /** Whether it takes the place of the current scenario, so that neither undo nor *Back* returns to that. */
+  readonly isSequel?: boolean;
   readonly isLesson?: boolean;
 }
 
@@ -109,7 +111,13 @@ export class Run {
 
   /** Opens a scenario, or reports its errors and returns false. A scenario with a program needs `prepare` first. */
   open(text: string, options: OpenOptions = {}): boolean {
-    const { written, preset = catalogNameOf(text), typed = false, isUndo = false } = options;
+    const {
+      written,
+      preset = catalogNameOf(text),
+      typed = false,
+      isUndo = false,
+      isSequel = false,
+    } = options;
     const { state, apply } = this.#store;
     let session: Session;
     try {
@@ -127,7 +135,7 @@ export class Run {
     }
     // Undo must not restore a draft that now runs, or one that stays in the editor because only the start of the scenario has changed.
     const kept = typed || written === null ? { ...state, draft: null } : state;
-    if (isUndo) this.#session?.free();
+    if (isUndo || isSequel) this.#session?.free();
     else this.#history.push(this.#session, this.#text, kept, typed);
     const opened = session.scenario();
     const titleSource = options.isLesson ? 'lesson' : titleSourceOf(opened);
@@ -137,6 +145,7 @@ export class Run {
       preset,
       written: written === undefined ? fresh : written,
       typed,
+      isSequel,
     });
     void this.#noteBeginning(session);
     void this.goTo(typed ? state.scene.atUs : startUsOf(opened));

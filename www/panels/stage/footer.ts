@@ -2,8 +2,10 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { startUsOf } from '../../engine/scenario.ts';
+import { FRESH_RUN } from '../../scenario/fresh-run.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { backToQuestion } from '../../state/actions.ts';
+import { showsOnlyOpening } from '../../state/opening.ts';
 import { runsOn } from '../../state/running.ts';
 import { isOwnRun, playsAnswer, stagePanelOf } from '../../state/state.ts';
 import {
@@ -41,7 +43,9 @@ export function footer(props: PageProps): TemplateResult | typeof nothing {
   const invites = isInvitation(props, story);
   const { isWholePage, hasMainControls } = screenOf(state);
   const isFreePlay =
-    isWholePage && (frame.scenarioEndUs === null || hasEnded(frame) || hasSeenOpening(props, story));
+    isWholePage &&
+    !showsOnlyOpening(viewModel, state) &&
+    (frame.scenarioEndUs === null || hasEnded(frame) || hasSeenOpening(props, story));
   const controls = storyControls(props, story, isFreePlay);
   if (!hasMainControls) return controls;
   // The opening adds one idea at a time.
@@ -63,8 +67,10 @@ function storyControls(props: PageProps, story: StoryView, isFreePlay: boolean):
   const goesOn = isFreePlay && (invites || !hasEnded(frame));
   const pauseAt = (atUs: number) => dispatch({ type: 'stepChosen', atUs, playing: false });
   const startUs = startUsOf(viewModel.scenario);
-  const restart = isOwn || goesOn ? nothing : restartButton(props, story);
+  const restart =
+    isOwn || goesOn || showsOnlyOpening(viewModel, state) ? nothing : restartButton(props, story);
   const hasUndo = isOwn || goesOn || (isFreePlay && undoable !== null);
+  const isSkippable = showsOnlyOpening(viewModel, state) || !isAtRest(story, frame);
   const hasSpeed = isFreePlay || (restart === nothing && (state.scene.speed !== null || state.isEmbedded));
   return playback({
     name: 'Story',
@@ -81,7 +87,7 @@ function storyControls(props: PageProps, story: StoryView, isFreePlay: boolean):
     undo: hasUndo ? undoButton(props) : nothing,
     speed: hasSpeed ? speedList(props) : nothing,
     rest: html`${isFreePlay || isOwn || invites ? nothing : progressDots(stopsOf(story, startUs), ({ atUs }) => pauseAt(atUs))}
-      ${restart}${isOpening(story) && !isFreePlay && !isAtRest(story, frame) ? skipButton(props) : nothing}`,
+      ${restart}${isOpening(story) && !isFreePlay && isSkippable ? skipButton(props) : nothing}`,
   });
 }
 
@@ -119,11 +125,13 @@ function skipButton({ viewModel: { frame }, state, dispatch }: PageProps): Templ
   return html`<button type="button" class="tool" title="Skip the introduction" @click=${skip}>Skip</button>`;
 }
 
-/** Whether the opening has come to its end, which invites the reader to crash the leader. */
-const isInvitation = ({ state, viewModel }: PageProps, story: StoryView): boolean =>
-  screenOf(state).hasMainControls && isOpening(story) && isAtRest(story, viewModel.frame);
+/** Whether the opening is over, and the stage invites the reader to crash the leader. */
+function isInvitation({ state, viewModel }: PageProps, story: StoryView): boolean {
+  if (!screenOf(state).hasMainControls || !isAtRest(story, viewModel.frame)) return false;
+  return viewModel.text === FRESH_RUN || (isOpening(story) && !showsOnlyOpening(viewModel, state));
+}
 
-/** What follows the last sentence of the opening. `null` at other times. */
+/** What follows that invitation. `null` at other times. */
 export function lessonsOffer(props: PageProps): TemplateResult | null {
   const {
     viewModel: { story },

@@ -5,6 +5,7 @@ import { hasSteps } from '../../engine/scenario.ts';
 import { addServer } from '../../scenario/members.ts';
 import { screenOf } from '../../scene/screen.ts';
 import type { Dispatch } from '../../state/actions.ts';
+import { showsOnlyOpening } from '../../state/opening.ts';
 import { type Sentence, sentenceOf, showing } from '../../state/sentence.ts';
 import { canChangeMembers, hasCard, playsAnswer, type State, stagePanelOf } from '../../state/state.ts';
 import { isAtRest } from '../../state/story.ts';
@@ -93,7 +94,7 @@ function sentence(props: PageProps, said: Sentence): TemplateResult {
   const invites =
     screenOf(state).hasMainControls && !state.hasSelected && stagePanelOf(state) === null && !said.isBad;
   const { story, frame } = viewModel;
-  const isIdle = story !== null && isAtRest(story, frame);
+  const isIdle = story !== null && isAtRest(story, frame) && !showsOnlyOpening(viewModel, state);
   // An ordinary election needs no help, nor does a run that plays an answer.
   const isStuck = isIdle || story?.steps[story.at]?.kind === 'stalemate' || frame.scenarioEndUs !== null;
   const help =

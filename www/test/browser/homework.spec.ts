@@ -41,22 +41,22 @@ test('in six clicks, an entry is on the leader alone, then beside another, then 
   page,
 }) => {
   await afterOpening(page);
-  const lost = entries(page, /^S\d entry \d+: x=5,/);
+  const lost = entries(page, /^S\d entry \d+: x=1,/);
 
   await button(page, /^Pause$/).click();
-  await control(page, /^Write x=5$/).click();
-  await expect(lost).toHaveAccessibleName(/^S3 entry 7: x=5, term 2, not known to be committed/);
+  await control(page, /^Write x=1$/).click();
+  await expect(lost).toHaveAccessibleName(/^S3 entry 2: x=1, term 1, not known to be committed/);
 
   await control(page, /^Crash S3$/).click();
   await button(page, /^Play$/).click();
   await expect(leader(page)).toBeVisible();
-  await control(page, /^Write x=6$/).click();
-  await expect(entries(page, /^S\d entry 8: x=6,/)).toHaveCount(4);
-  await expect(entries(page, /^S[1245] entry 7: no-op,/)).toHaveCount(4);
-  await expect(lost).toHaveAccessibleName(/^S3 entry 7: x=5, term 2/);
+  await control(page, /^Write x=2$/).click();
+  await expect(entries(page, /^S\d entry 3: x=2,/)).toHaveCount(4);
+  await expect(entries(page, /^S[1245] entry 2: no-op,/)).toHaveCount(4);
+  await expect(lost).toHaveAccessibleName(/^S3 entry 2: x=1, term 1/);
 
   await control(page, /^Restart S3$/).click();
-  await expect(entries(page, /^S3 entry 7: no-op,/)).toBeVisible();
+  await expect(entries(page, /^S3 entry 2: no-op,/)).toBeVisible();
   await expect(lost).toHaveCount(0);
 });
 
@@ -96,7 +96,7 @@ test('the paper’s Figure 8 can be built by clicking: an entry on a majority is
   page,
 }) => {
   await skipOpening(page);
-  const old = entries(page, /^S\d entry 7: x=5, term 2, not known to be committed/);
+  const old = entries(page, /^S\d entry 2: x=1, term 1, not known to be committed/);
   const card = page.getByRole('region', { name: 'Inspector' });
   const waitFor = (wanted: Locator) => playUntil(page, wanted, 'ArrowRight');
   const nameOf = async (one: Locator) => (await one.getAttribute('aria-label')) ?? '';
@@ -110,7 +110,7 @@ test('the paper’s Figure 8 can be built by clicking: an entry on a majority is
 
   // (a) Two servers have the entry.
   await control(page, /^Split$/).click();
-  await control(page, /^Write x=5$/).click();
+  await control(page, /^Write x=1$/).click();
   const next = server(page, /^S[145], .*leader/);
   await waitFor(next);
   await expect(old).toHaveCount(2);
@@ -119,7 +119,7 @@ test('the paper’s Figure 8 can be built by clicking: an entry on a majority is
   const id = (await nameOf(next)).slice(0, 2);
   const rival = server(page, new RegExp(`^${id}, `));
   await rival.click();
-  await chooseMore(page, 'Write x=6 here');
+  await chooseMore(page, 'Write x=2 here');
   await control(page, new RegExp(`^Crash ${id}$`)).click();
 
   // (c) A third leader brings the old entry to a majority, but cannot commit it.
@@ -135,6 +135,6 @@ test('the paper’s Figure 8 can be built by clicking: an entry on a majority is
   for (let reached = await termOf(rival); reached <= term; reached += 1)
     await card.getByRole('button', { name: 'Time out' }).click();
   await page.keyboard.press('Escape');
-  await waitFor(entries(page, /^S\d entry 7: x=6,/).nth(4));
+  await waitFor(entries(page, /^S\d entry 2: x=2,/).nth(4));
   await expect(old).toHaveCount(0);
 });

@@ -56,10 +56,8 @@ test('the first story can be completed by keyboard, and ends with a crash of the
     await rendered(page);
   }
   expect(told.join(' ')).toMatch(/majority.*x=4.*commit/s);
-  await page.keyboard.press('ArrowLeft');
-  await expect(crash).toHaveCount(0);
+  await expect(sentence(page)).toHaveText(/^Now it is your turn/);
   await expect(page.locator('.run-timeline')).toBeVisible();
-  await page.keyboard.press('End');
   await crash.press('Enter');
   await expect(sentence(page)).toContainText('S3 crashed');
 });

@@ -3,9 +3,10 @@
 // The opening, the ways on from it, and a presenter's keys.
 
 import { beforeAll, expect, test } from 'vitest';
-import { FIRST_PICTURE_US } from '../../explain/opening.ts';
+import { FIRST_PICTURE_US, INVITATION } from '../../explain/opening.ts';
 import { wordCount } from '../../explain/steps.ts';
 import { loadedText, OPENING } from '../../scenario/catalog.ts';
+import { FRESH_RUN } from '../../scenario/fresh-run.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
 import { stage } from '../stage.ts';
 
@@ -18,17 +19,17 @@ const names = ({ root }: DrawnPage, selector: string) =>
 test('the opening has twelve sentences, each with time to read and to look, and says what a term is', () => {
   const { dispatch, play } = stage(loadedText(OPENING) ?? '', FIRST_PICTURE_US);
   dispatch({ type: 'playToggled' });
-  const said = play(60);
+  const said = play(75);
   for (const { text, frames } of said) expect(frames / 10, text).toBeGreaterThan(0.3 * wordCount(text) + 1.5);
   const all = said.map(({ text }) => text).join(' ');
-  expect(all.split('. ')).toHaveLength(12);
+  expect(said.map(({ text }) => text).slice(12)).toEqual([INVITATION]);
   expect(all).toContain('a term is a numbered period');
   expect(all).not.toContain('no-op');
 });
 
 test('the progress dot moves with each sentence, and the five controls stay', async () => {
   const page = await opening();
-  for (let step = 0; step < 11; step++) {
+  for (let step = 0; step < 12; step++) {
     expect(names(page, '.stage-progress .past')).toHaveLength(step);
     expect(names(page, '.control:not([data-control=restart])')).toHaveLength(5);
     if (step === 1) expect(names(page, '[data-control=restart]')).toEqual(['Restart S3, S5']);
@@ -36,7 +37,47 @@ test('the progress dot moves with each sentence, and the five controls stay', as
   }
 });
 
-test('Skip leads to the end of the opening, which offers the lessons', async () => {
+test.each<[string, (page: DrawnPage) => Promise<void>]>([
+  ['Skip', (page) => page.click('Skip')],
+  ['the End key', (page) => page.press('End')],
+  [
+    'the last step, with reduced motion,',
+    async (page) => {
+      page.store.apply({ type: 'hostChanged', host: { prefersStill: true } });
+      for (let step = 0; step < 12; step++) await page.press('PageDown');
+    },
+  ],
+])('%s starts a fresh run, in which Undo has nothing to take back', async (_, leave) => {
+  const page = await opening();
+  await leave(page);
+  expect(page.text()).toBe(FRESH_RUN);
+  expect(
+    page.frame().servers.map(({ up, role, lastIndex, commitIndex }) => [up, role, lastIndex, commitIndex]),
+  ).toEqual(['follower', 'follower', 'leader', 'follower', 'follower'].map((role) => [true, role, 1, 1]));
+  expect(page.root.querySelector('.stage-text')?.textContent).toContain(INVITATION);
+  expect(page.view().undoable).toBeNull();
+});
+
+test('the first experiment of the manual adds only the visitor’s commands to the fresh run', () => {
+  const { dispatch, press, session } = stage(loadedText(OPENING) ?? '', FIRST_PICTURE_US);
+  dispatch({ type: 'jumpedToEnd' });
+  expect(press('split').join()).toMatch(/S3 still thinks it is leader/);
+  expect(press('write').join()).toMatch(/x=2 is committed/);
+  expect(press('split').join()).toMatch(/S3 .*steps down.*x=1/);
+  expect(
+    session()
+      .scenario()
+      .script.map(({ command }) => command.type),
+  ).toEqual(['timeout', 'clients', 'partition', 'operation', 'operation', 'heal']);
+});
+
+test('a load in the fresh run gets clients that try again', () => {
+  const { give, text } = stage(FRESH_RUN, 200_000);
+  give('load C1 put every 100ms');
+  expect(text()).toMatch(/@\S+ set client-retry (?!never)/);
+});
+
+test('Skip leads to a sentence that offers the lessons', async () => {
   const page = await opening();
   await page.click('Skip');
   await page.click('start the lessons');
@@ -44,7 +85,7 @@ test('Skip leads to the end of the opening, which offers the lessons', async () 
 });
 
 test.each([[['Skip']], [['Skip', 'Crash']], [['Crash', 'Undo']]])(
-  'after %s, going back into the opening removes no control',
+  'after %s, going back removes no control',
   async (clicks) => {
     const page = await opening();
     for (const label of clicks) await page.click(label);

@@ -43,7 +43,7 @@ test('a command in the opening drops its later crashes', () => {
 });
 
 test.each([
-  ['the opening', OPENING, 1_000_000],
+  ['a link to the end of the opening', OPENING, 1_000_001],
   ['first-value', FIRST, 1_200_000],
 ])(
   'after %s, heartbeats go on under one sentence, and a short link restores the moment',

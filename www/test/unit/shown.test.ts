@@ -83,7 +83,7 @@ test('the story of a request that is sent twice is true in every frame, and soon
 });
 
 describe.each([
-  ['the opening', OPENING, FIRST_PICTURE_US, 'now it is your turn.'],
+  ['the opening', OPENING, FIRST_PICTURE_US, 'Now it is your turn.'],
   ['five-servers', FIVE_SERVERS, 0, 'Now crash the leader.'],
 ])('%s', (_, scenario, startUs, invitation) => {
   test('is true in every frame, and draws each thing from the step that names it, and not before', () => {

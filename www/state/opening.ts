@@ -1,0 +1,29 @@
+// Whether the stage plays the opening, and when the visitor's own run follows it.
+
+import { OPENING } from '../scenario/catalog.ts';
+import { screenOf } from '../scene/screen.ts';
+import type { Action } from './actions.ts';
+import { isOwnRun, type State } from './state.ts';
+import type { ViewModel } from './view-model.ts';
+
+type Undoable = Pick<ViewModel, 'undoable'>;
+
+/** A link to a moment after the opening's end keeps its run, and so does an embed. */
+function isInOpening(state: State, run: Undoable): boolean {
+  if (state.preset !== OPENING || isOwnRun(run.undoable)) return false;
+  const { layout, isWholePage } = screenOf(state);
+  return layout === 'stage' && isWholePage && state.scene.atUs < state.written.opened.endUs;
+}
+
+/** Whether the opening has the stage to itself. Once the visitor has taken over, going back removes no control. */
+export const showsOnlyOpening = (viewModel: ViewModel, state: State): boolean =>
+  isInOpening(state, viewModel) &&
+  viewModel.branches.length === 1 &&
+  viewModel.reachedUs < state.written.opened.endUs;
+
+/** Whether an action plays or skips to the opening's end. */
+export function endsOpening(action: Action, state: State, run: Undoable): boolean {
+  const moves = action.type === 'stepChosen' || (action.type === 'ticked' && state.scene.playing);
+  const ends = action.type === 'jumpedToEnd' || (moves && action.atUs >= state.written.opened.endUs);
+  return ends && state.replay === null && isInOpening(state, run);
+}
