@@ -13,10 +13,11 @@ import { LinkMaker } from '../scenario/links.ts';
 import { TIME } from '../scene/formats.ts';
 import { expectedScene } from '../scene/request.ts';
 import type { Scene } from '../scene/scene.ts';
-import { isFigure } from '../scene/scene.ts';
+import { hasFigureFields, isFigure } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
-import { joinUrl, urlOf } from '../scene/url.ts';
+import { joinUrl, type SceneLink, urlOf } from '../scene/url.ts';
 import { problem } from '../state/actions.ts';
+import { casesOf, timeInCase } from '../state/figure/forms.ts';
 import { isTimeless, roughHeight } from '../state/figure/outline.ts';
 import { neighbourUs } from '../state/figure/stops.ts';
 import { invalidField, noticeOf } from '../state/problems.ts';
@@ -74,6 +75,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   /** The fields that a link or a text can change after the element has chosen its look. */
   #look = '';
   #isStranded = false;
+  #isPastEnd = false;
   readonly #footer = document.createElement('div');
   readonly #sent = new Set<string>();
   #reported = { run: {}, text: '', branch: 0, playing: false, atUs: -1, seq: 0 };
@@ -258,6 +260,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     const { playing } = state.scene;
     const { atUs, seq, branch, violations } = frame;
     this.#poster.hidden = true;
+    this.#isPastEnd = atUs > (frame.scenarioEndUs ?? Infinity);
     const previous = this.#reported;
     if (previous.text === '') toggleSheet(this, unseen, false);
     this.#caption.hidden = false;
@@ -306,7 +309,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     const link = home === '' ? null : this.currentLink();
     this.#linked = link && scene;
     if (home === '') this.#open.hidden = this.#remix.hidden = true;
-    if (link === null) return;
+    if (link === null || this.#reported.text === '') return;
     this.#links ??= new LinkMaker(await engine());
     // The playground may be another release than this script, so it gets the whole text.
     const run = link.run && { text: link.run.text };
@@ -314,7 +317,8 @@ export class EmbeddedPlayground extends RaftPlayground {
     // A single view opens as part of the workbench. The playground has its own speed, and plays a run that has not begun.
     const { view, speed: _, playing: __, ...shown } = link.scene;
     const stage = view === 'stage' ? { view, ...shown } : shown;
-    const url = await urlOf({ run, scene: isFigure(scene) ? link.scene : stage }, this.#links, false);
+    const hasAuthor = isFigure(scene) || (scene.mode.type === 'play' && hasFigureFields(scene));
+    const url = await urlOf(hasAuthor ? this.#onStage() : { run, scene: stage }, this.#links, false);
     const remixed = run && (await this.#links.make(run, {}, false));
     if (this.#linked !== scene) return;
     this.#open.href = scene.chart
@@ -324,6 +328,17 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.#open.hidden = false;
     this.#remix.hidden = scene.mode.type === 'logs';
   };
+
+  /** The run that the reader of a figure sees, with their changes. Of several cases, that is the first. */
+  #onStage(): SceneLink {
+    const { scene, figure } = this.state;
+    const form = figure?.plan.form;
+    const [first] = form ? casesOf(form) : [];
+    const text = first?.session.text() ?? this.#reported.text;
+    const atUs = form ? timeInCase(form, 0, scene.atUs) : scene.atUs;
+    const history = { isPastEnd: this.#isPastEnd || null };
+    return { run: { text }, scene: { view: 'stage', atUs, history } };
+  }
 
   #send(type: string, detail: unknown): void {
     this.dispatchEvent(new CustomEvent(type, { detail, bubbles: true, composed: true }));

@@ -88,13 +88,21 @@ test('server-click works with the pointer and the keyboard', async ({ page }) =>
   expect(await accessibilityProblems(page, '.figure')).toEqual([]);
 });
 
-test('a figure’s link opens it in the playground, and an iframe fits it into any height', async ({
-  page,
-}) => {
-  await post(page, 'names="A, B, C" narration="own" clip="200ms..900ms"');
+test('a figure’s link opens the stage at what its reader sees', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await post(page, 'names="A, B, C" clip="200ms..900ms" buttons="Stop B: crash S2"');
+  await page.getByRole('button', { name: 'Stop B' }).click();
+  await expect(page.getByRole('link')).toHaveAttribute('href', /crash\+S2/);
   const { hash } = new URL((await page.getByRole('link').getAttribute('href')) ?? '');
   await page.goto(`./${hash}`);
-  await expect(page.locator('.figure-sentence')).toHaveText('A leads.');
+  await expect(page.getByRole('button', { name: 'Restart S2' })).toBeVisible();
+});
+
+test('a permalink shows the figure, and an iframe fits it into any height', async ({ page }) => {
+  const hash =
+    '#raft+1/servers+3/0ms+timeout+S1/100ms+say+.qA+leads.q/2s+end/figure=1/narration=own/clip=200ms..900ms';
+  await page.goto(`./${hash}`);
+  await expect(page.locator('.figure-sentence')).toHaveText('A leads');
   await expect(page.getByRole('button', { name: 'Edit this figure' })).toBeVisible();
   await page.setViewportSize({ width: 680, height: 260 });
   await page.goto(`./?embed${hash}`);
@@ -122,7 +130,7 @@ test('Back and Next take keys only with the focus, and have methods', async ({ p
   await expect(counter).toHaveText('1 of 2');
   await page.keyboard.press('ArrowRight');
   await expect(counter).toHaveText('2 of 2');
-  await expect(page.getByRole('link', { name: 'Open in' })).toHaveAttribute('href', /seen=2/);
+  await expect(page.getByRole('link', { name: 'Open in' })).toHaveAttribute('href', /view=stage\/at=2/);
   expect(await accessibilityProblems(page, '.figure')).toEqual([]);
 });
 
