@@ -104,6 +104,13 @@ export class EditorTab {
     return this.#arrive();
   }
 
+  /** The query and fragment in the address bar. */
+  async address(): Promise<string> {
+    await this.keeper.link();
+    this.keeper.flush();
+    return location.search + location.hash;
+  }
+
   /** *Back* or *Forward*. */
   async go(by: -1 | 1): Promise<void> {
     if (!this.#history.entries[this.#history.at + by]) return;

@@ -15,9 +15,14 @@ import { exampleText, FIRST_EXAMPLE } from './examples.ts';
 export interface Arrival extends EditorEntry {
   /** Where the link's playhead was. */
   readonly atUs?: number | undefined;
+  /** The lines that were added to an author's text, from 1. */
+  readonly newLines?: readonly number[];
   /** What is wrong with the address. */
   readonly notice?: string;
 }
+
+const WITHOUT_CHANGES =
+  'This text lacks a reader’s changes. To keep them, open the link without “?editor”, and choose Edit this figure.';
 
 export async function arrival(): Promise<Arrival> {
   if (editorHistory.state) return editorHistory.state;
@@ -44,6 +49,7 @@ async function linked(fragment: string): Promise<Arrival> {
       ? figureTextOf(opened.text, figureFields(new Map(), fields, true, false))
       : opened.text,
     atUs: stated.history?.seenUs ?? stated.atUs,
+    ...(stated.history?.changes && { notice: WITHOUT_CHANGES }),
     ...(!opened.isWhole && { notice: noticeOf({ type: 'linkCutOff' }) }),
   };
 }

@@ -4,7 +4,9 @@
 // * Opening a text, or typing or pasting over all of it, leaves that draft as it is, and continues with another one.
 // * Undo and redo go to the draft of the state that they reach. So they change a draft only by taking back or repeating its own edits.
 
+import { query } from '../../shell/address.ts';
 import { type StorageFailure, Stored } from '../../shell/storage.ts';
+import { addressOf } from './address.ts';
 import { type EditorEntry, editorHistory, OpenDraft, upToDate } from './drafts.ts';
 import type { TextChange, TextPane } from './text-pane.ts';
 
@@ -31,6 +33,8 @@ export class DraftKeeper {
   #depth = 0;
   /** `null` while the current history entry is not that of the text. */
   #address: string | null = null;
+  /** The text that the address leads to, or soon will. */
+  #linked: string | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(pane: TextPane) {
@@ -55,6 +59,9 @@ export class DraftKeeper {
     draft.save(draft.text);
     this.#draft = draft;
     this.#address = location.search + location.hash;
+    // The address of an entry that was left in a hurry can lag behind its draft.
+    const isLinked = draft.entry.key === undefined && (location.hash !== '' || query().get('editor'));
+    this.#linked = isLinked ? draft.text : null;
     this.#writeEntry(entry.line);
   }
 
@@ -68,10 +75,20 @@ export class DraftKeeper {
     this.#draft = this.#owners[this.#depth] = draft;
     const { key, isUnsaved } = before.entry;
     draft.save(text);
-    this.#address &&= '?editor'; // it is no longer the text of the link or the example
     const isSameRecord = draft === before && draft.entry.key === key && draft.entry.isUnsaved === isUnsaved;
     if (isSameRecord) this.flushSoon();
     else this.flush();
+  }
+
+  /** Makes the address a link to the text in the pane. Call this while that is valid. */
+  async link(): Promise<void> {
+    const { text } = this.#pane;
+    if (text === this.#linked) return;
+    this.#linked = text;
+    const address = await addressOf(text);
+    if (text !== this.#linked) return;
+    this.#address &&= address;
+    this.flushSoon();
   }
 
   storageChanged(event: StorageEvent): void {

@@ -30,11 +30,12 @@ import {
 import { DraftKeeper } from './draft-keeper.ts';
 import { type EditorEntry, editorHistory } from './drafts.ts';
 import style from './editor-page.css?inline';
-import { firstText } from './first-text.ts';
+import { firstEntry } from './first-text.ts';
 import { LiveText } from './live-text.ts';
 import { kindLabel } from './options/kinds.ts';
 import optionsStyle from './options/options.css?inline';
 import { OptionsPanel } from './options/panel.ts';
+import { depart, departureOf } from './play-from-here.ts';
 import { figureSnippet } from './publish.ts';
 import type { TextChange } from './text-pane.ts';
 
@@ -90,9 +91,10 @@ class EditorPage extends Page {
     this.#keeper.close();
     this.#dialog?.close();
     await engine();
-    const { atUs, notice = null, ...entry } = await arrival();
+    const { atUs, notice = null, newLines = [], ...entry } = await arrival();
     if (!this.isConnected) return;
     this.#keeper.open(entry);
+    this.#live.pane.showNewLines(newLines);
     this.#notice = notice;
     this.render();
     this.#frameSize.observe(this.root.querySelector('.preview-frame') as Element);
@@ -114,6 +116,7 @@ class EditorPage extends Page {
   }
 
   #changed(): void {
+    if (this.#live.current) void this.#keeper.link();
     this.#keeper.flushSoon();
     this.requestRender();
   }
@@ -179,6 +182,16 @@ class EditorPage extends Page {
     await this.#live.preview.pause();
     const reading = await this.#live.settled();
     if (reading) this.#showDialog((host) => exportDialog(host, reading, tab));
+  }
+
+  async #playFromHere(): Promise<void> {
+    const { pane, preview } = this.#live;
+    await preview.pause();
+    const reading = await this.#live.settled();
+    if (!reading) return;
+    const fragment = depart(await engine(), departureOf(reading, pane.line, preview.atUs));
+    this.#keeper.flush();
+    location.assign(`${location.pathname}#${fragment}`);
   }
 
   #toggleOptions(): void {
@@ -265,6 +278,7 @@ class EditorPage extends Page {
     return html`<div class="editor-tools for-look">
       <button type="button" class="share-button" aria-haspopup="dialog" ?disabled=${error !== null} @click=${() => this.#choosePicture()}>Picture${preview.figure && html`<span class="roomy">: ${name}</span>`}</button>
       <button type="button" class="share-button" aria-expanded=${this.#options !== null} @click=${() => this.#toggleOptions()}>Options</button>
+      <button type="button" class="share-button" aria-label="Play from here" title="Go on from the cursor’s line on the stage" ?disabled=${!reading || error !== null} @click=${() => this.#playFromHere()}>▶ Play<span class="roomy"> from here</span></button>
     </div>`;
   }
 
@@ -288,5 +302,5 @@ export const create = (): HTMLElement => createPage('raft-editor', EditorPage);
 /** Adds the history entry in which the editor has what a playground shows. */
 export async function enterFrom(props: PageProps, leave: () => Promise<void>): Promise<void> {
   await leave();
-  if (!editorHistory.isCurrent) editorHistory.push('?editor', { text: firstText(props) });
+  if (!editorHistory.isCurrent) editorHistory.push('?editor', firstEntry(props));
 }

@@ -1,28 +1,56 @@
 // The text with which the editor opens: the author's figure, with the commands that were given since, or else a new figure of the run.
 
+import { diffLines } from '../../editor/diff.ts';
 import { commandText, editScenario, isRefusal, openSession, parseScenario } from '../../engine/engine.ts';
 import { hasSteps, identityOf, isWithoutEffect, startUsOf } from '../../engine/scenario.ts';
 import type { Scenario, TimedCommand } from '../../generated/engine.ts';
 import type { PageProps } from '../../panels/card.ts';
 import { storyUsOf } from '../../panels/share/run.ts';
-import { asFigureText } from '../../scene/edit-figure-text.ts';
+import { asFigureText, withFields } from '../../scene/edit-figure-text.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
+import { CLIP } from '../../scene/formats.ts';
 import { isFigure, type Scene } from '../../scene/scene.ts';
+import type { FigurePlan } from '../../state/figure/plan.ts';
 import { stagePanelOf } from '../../state/state.ts';
 import { sharedText } from '../../state/your-run.ts';
+import type { Arrival } from './arrival.ts';
 import { changedText, clipOf, draftOf, fieldsOf, usualPictures } from './options/draft.ts';
 import { type RunSurvey, surveyRun } from './options/survey.ts';
 import { outcomeOf } from './outcome.ts';
+import { textBehind } from './play-from-here.ts';
 import { inOrder, rewritten, sentencesOf, withScript, withSentences } from './sentences.ts';
 
-export function firstText(props: PageProps): string {
-  const { scene, figureText, written } = props.state;
-  if (figureText && isFigure(scene)) return figureText;
+export function firstEntry(props: PageProps): Arrival {
+  const { scene, figure, figureText, written } = props.state;
+  if (figureText && isFigure(scene)) {
+    if (!figure?.isChanged) return { text: figureText };
+    const text = withReadersChanges(figureText, props.viewModel.text, figure.plan);
+    return { text, atUs: scene.atUs, newLines: linesOnlyIn(text, figureText) };
+  }
   const run = sourceOf(props);
-  if (figureText) return withCommandsOf(figureText, run, scene.atUs);
+  const own = figureText ?? textBehind(parseScenario(run));
+  if (own) return { text: withCommandsOf(own, run, scene.atUs) };
   const isComplete = readFigureText(written.text).isFigure || hasSteps(parseScenario(run));
-  return isComplete ? rewritten(written.text, run) : newFigure(props, run);
+  return { text: isComplete ? rewritten(written.text, run) : newFigure(props, run) };
+}
+
+/** The figure keeps the end that its reader saw. Their changes may have moved it, or have removed the line `end`. */
+function withReadersChanges(figureText: string, run: string, { fromUs, toUs }: FigurePlan): string {
+  const text = rewritten(figureText, run);
+  const needsClip = figureSceneOf(figureText).clip || !hasSteps(parseScenario(run));
+  if (!needsClip || toUs === null) return text;
+  return withFields(text, new Map([['clip', CLIP.write({ fromUs, toUs })]]));
+}
+
+function linesOnlyIn(text: string, before: string): number[] {
+  const added: number[] = [];
+  let shift = 0;
+  for (const { from, to, lines } of diffLines(before.split('\n'), text.split('\n'))) {
+    for (const i of lines.keys()) added.push(from + shift + i + 1);
+    shift += lines.length - (to - from);
+  }
+  return added;
 }
 
 /** If the stage shows the messages of a read that was only tried, the scenario gets that read. */

@@ -42,6 +42,7 @@ import {
   resultAtCursor,
   showLineResults,
 } from '../../editor/line-results.ts';
+import { markNewLines, newLines } from '../../editor/new-lines.ts';
 import type { ParseErrorFrame } from '../../generated/engine.ts';
 
 /** `replaced`: the author has selected the whole text, and deleted it, or typed or pasted over it. */
@@ -218,6 +219,10 @@ export class TextPane {
     });
   }
 
+  showNewLines(lines: readonly number[]): void {
+    this.#view.dispatch({ effects: markNewLines.of(lines) });
+  }
+
   showResults(results: LineResults): void {
     const { state } = this.#view;
     this.#view.dispatch({ effects: [...showLineResults(state.doc, results, false), markErrors(state, [])] });
@@ -275,6 +280,7 @@ export class TextPane {
         ...standardKeymap,
       ]),
       highlighting,
+      newLines,
       lineResults,
       EditorView.domEventHandlers({ beforeinput: replaceTypedSelection, blur: () => listener.finished() }),
       EditorView.updateListener.of((update) => this.#updated(update)),

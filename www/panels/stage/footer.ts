@@ -1,6 +1,7 @@
 // What the stage puts into the playback controls and the bottom bar: the way through a story, or the tools of free play.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { type Styled, withNames } from '../../diagrams/appearance.ts';
 import { startUsOf } from '../../engine/scenario.ts';
 import { FRESH_RUN } from '../../scenario/fresh-run.ts';
 import { screenOf } from '../../scene/screen.ts';
@@ -86,17 +87,17 @@ function storyControls(props: PageProps, story: StoryView, isFreePlay: boolean):
       : mainButton(props, story),
     undo: hasUndo ? undoButton(props) : nothing,
     speed: hasSpeed ? speedList(props) : nothing,
-    rest: html`${isFreePlay || isOwn || invites ? nothing : progressDots(stopsOf(story, startUs), ({ atUs }) => pauseAt(atUs))}
+    rest: html`${isFreePlay || isOwn || invites ? nothing : progressDots(stopsOf(story, startUs, viewModel.ui), ({ atUs }) => pauseAt(atUs))}
       ${restart}${isOpening(story) && !isFreePlay && isSkippable ? skipButton(props) : nothing}`,
   });
 }
 
 /** The part of the story that gets dots. */
-function stopsOf(story: StoryView, startUs: number): StoryView {
+function stopsOf(story: StoryView, startUs: number, ui: Styled): StoryView {
   const stops = (steps: StoryView['steps']) => steps.filter((step) => isStop(step) && step.atUs >= startUs);
   return {
     ...story,
-    steps: stops(story.steps),
+    steps: stops(story.steps).map((step) => ({ ...step, text: withNames(ui, step.text) })),
     at: Math.max(0, stops(story.steps.slice(0, story.at + 1)).length - 1),
   };
 }

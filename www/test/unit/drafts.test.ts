@@ -82,6 +82,26 @@ describe.each([false, true])('undo, after a reload: %s,', (reloads) => {
   });
 });
 
+describe('the address', () => {
+  test('leads to the text without its comments, which a reload keeps in the same draft', async () => {
+    const tab = await EditorTab.open('?editor', { text: '#| show: logs\nservers A B C\nleader A\n' });
+    tab.type('crash A # mine');
+    const [address, { text }] = [await tab.address(), tab.pane];
+    await tab.reload();
+    expect([tab.pane.text, storedTexts(), await tab.address()]).toEqual([text, [text], address]);
+    const other = await EditorTab.open(address);
+    expect(other.pane.text).toMatch(/^raft 1\n#\| show: logs\nservers A B C\n.*leader A\ncrash A\n?$/s);
+    expect(storedTexts()).toEqual([text]);
+  });
+
+  test('names an example until that is edited, and adds no field to it', async () => {
+    const tab = await EditorTab.open('?editor=split-vote');
+    expect(await tab.address()).toBe('?editor=split-vote');
+    tab.pane.replace('leader S1');
+    expect((await EditorTab.open(await tab.address())).pane.text).toMatch(/^[^#]*leader S1\n?$/);
+  });
+});
+
 test('undo finds its drafts after the oldest steps are forgotten', async () => {
   const tab = await EditorTab.open('?editor', { text: 'a' });
   for (let n = 0; n < 1015; n += 1) tab.pane.replace(`a${n}`);

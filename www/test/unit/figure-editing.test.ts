@@ -5,7 +5,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { editScenario, openSession, parseScenario } from '../../engine/engine.ts';
 import { exampleText } from '../../pages/editor/examples.ts';
-import { firstText, withCommandsOf } from '../../pages/editor/first-text.ts';
+import { firstEntry, withCommandsOf } from '../../pages/editor/first-text.ts';
 import { withWordToggled } from '../../pages/editor/options/choices.ts';
 import { changedText, type DraftChanges, draftOf } from '../../pages/editor/options/draft.ts';
 import { surveyRun } from '../../pages/editor/options/survey.ts';
@@ -132,7 +132,7 @@ describe('a figure of an explored run is that run', () => {
   }
 
   function expectSameRun(page: DrawnPage): string {
-    const text = firstText({ viewModel: page.view(), state: page.state(), dispatch: page.dispatch });
+    const { text } = firstEntry({ viewModel: page.view(), state: page.state(), dispatch: page.dispatch });
     const [made, seen] = [text, page.text()].map((one) => {
       const session = openSession(one);
       session.seek(page.view().frame.atUs);

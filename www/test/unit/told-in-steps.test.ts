@@ -11,7 +11,7 @@ import { stepsByLine } from '../../editor/step-results.ts';
 import { editScenario, parseScenario } from '../../engine/engine.ts';
 import { outlineOf } from '../../engine/outline.ts';
 import { serverNames } from '../../engine/scenario.ts';
-import { firstText } from '../../pages/editor/first-text.ts';
+import { firstEntry } from '../../pages/editor/first-text.ts';
 import { changedText, draftOf } from '../../pages/editor/options/draft.ts';
 import { surveyRun } from '../../pages/editor/options/survey.ts';
 import { publishedText } from '../../pages/editor/publish.ts';
@@ -188,7 +188,7 @@ describe('the playground', () => {
 describe('editing', () => {
   test('Share makes a figure of the steps without times', async () => {
     const page = await stage(WITH_SET_UP);
-    const text = firstText({ viewModel: page.view(), state: page.state(), dispatch: page.dispatch });
+    const text = firstEntry({ viewModel: page.view(), state: page.state(), dispatch: page.dispatch }).text;
     const draft = draftOf(text, surveyRun(text, 0));
     const changed = publishedText(changedText(draft, { playback: 'still' }));
     expect(changed).toContain('start\nput x=1 to B\ncrash A');

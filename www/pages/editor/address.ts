@@ -1,0 +1,15 @@
+// The address of the page *Editor*, which is a link to its text.
+
+import { outlineOf } from '../../engine/outline.ts';
+import { snippetOf } from '../../panels/share/run.ts';
+import { figureLinkOf } from '../../scene/figure-link.ts';
+import { readFigureText } from '../../scene/figure-text.ts';
+
+/** The text must be valid. One that is empty, or too long for a link, gets the page's own address. */
+export async function addressOf(text: string): Promise<string> {
+  if (outlineOf(text).statements.length === 0) return '?editor';
+  const { run, scene } = figureLinkOf(text);
+  // Without fields, the link must not add the line `#| figure` to the text.
+  const { url } = await snippetOf({ run, scene: readFigureText(text).isFigure ? scene : {} }, '', false);
+  return url ? `?editor#${url.fragment}` : '?editor';
+}
