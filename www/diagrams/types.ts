@@ -54,6 +54,8 @@ export interface Ui {
   /** The size at which each diagram is drawn. */
   readonly size: Readonly<Record<'cluster' | 'logs' | 'space-time' | 'timeline', Size>>;
   readonly selection: Selection | null;
+  /** Only the editor hears what is chosen in a figure's logs. */
+  readonly dispatch?: Dispatch;
   /** The playhead. During playback it may be ahead of the frame. */
   readonly atUs: number;
   /** While the stage plays, this collects the parts that move until the next render. */

@@ -17,6 +17,8 @@ export interface LineResult {
   readonly text: string;
   /** `failed` stops the run or makes the text invalid. After a `warning`, the run goes on. */
   readonly look: 'plain' | 'warning' | 'failed' | 'unreached';
+  /** Whether it is that of a step whose messages and changes can be shown. */
+  readonly unfolds?: boolean;
   readonly correction?: Correction | null;
   /** The page of the manual that lists what can stand there: `SCENARIO.md#steps`. */
   readonly manual?: string | null;
@@ -41,11 +43,10 @@ export function showLineResults(
 
 /** CSS draws the result, so it is never selected, copied, or in the way of an input method. */
 function decorationOf(result: LineResult, { from, length }: Line): Range<Decoration> {
-  const { look, text } = result;
-  const style = `--line-length: ${length}; --result-length: ${text.length}`;
-  return Decoration.line({ result, attributes: { class: `ed-${look}`, 'data-outcome': text, style } }).range(
-    from,
-  );
+  const { look, text, unfolds } = result;
+  const style = `--line-length: ${length}; --result-length: ${text.length + (unfolds ? 2 : 0)}`;
+  const attributes = { class: `ed-${look}${unfolds ? ' ed-unfolds' : ''}`, 'data-outcome': text, style };
+  return Decoration.line({ result, attributes }).range(from);
 }
 
 const shownResults = StateField.define<DecorationSet>({
@@ -65,8 +66,11 @@ const shownResults = StateField.define<DecorationSet>({
 
 export const lineResults: Extension = [shownResults, lineHelp];
 
-export function resultAtCursor(state: EditorState): LineResult | undefined {
-  const { from } = state.doc.lineAt(state.selection.main.head);
+export const resultAtCursor = (state: EditorState): LineResult | undefined =>
+  resultOfLine(state, state.doc.lineAt(state.selection.main.head).from);
+
+/** `from` is the start of the line. */
+export function resultOfLine(state: EditorState, from: number): LineResult | undefined {
   const first = state.field(shownResults).iter(from);
   return first.from === from ? first.value?.spec.result : undefined;
 }

@@ -82,7 +82,7 @@ function paint(session: SessionView, scene: Scene, request: PaintRequest): Paint
       const shown = { ...steady(height), annotations, spotlight: { ...ui.spotlight, ...spotlight } };
       let frame = isAtRest ? withoutStrayHeartbeats(whole, isSubject) : whole;
       // A step's result says who was left out, so the fading crosses add nothing.
-      if (isAtRest && hasSteps(scenario)) frame = { ...frame, lost: [] };
+      if (isAtRest && hasSteps(scenario) && ui.selection?.type !== 'message') frame = { ...frame, lost: [] };
       // Arrows have their own crosses, and at rest they stand for the messages in flight.
       if (past.rounds) frame = { ...whole, lost: [], messages: isAtRest ? [] : whole.messages };
       const facts = [
@@ -103,7 +103,7 @@ function paint(session: SessionView, scene: Scene, request: PaintRequest): Paint
 
 /** A figure is about the heartbeats on the links that it points at, or about all if its words mention them. */
 function heartbeatSubjects(
-  { spotlight }: Styled,
+  { spotlight, selection }: Ui,
   { caption, alt }: Scene,
   notes: readonly Annotation[],
 ): IsSubject {
@@ -112,7 +112,8 @@ function heartbeatSubjects(
     alt,
     ...notes.filter(({ target }) => target.kind !== 'link').map(({ text }) => text),
   ];
-  if (spotlight?.hasHeartbeats || mentionsHeartbeats(words.join())) return () => true;
+  if (selection?.type === 'message' || spotlight?.hasHeartbeats || mentionsHeartbeats(words.join()))
+    return () => true;
   const links = [
     ...(spotlight?.links ?? []),
     ...notes.flatMap(({ target }) => (target.kind === 'link' ? target : [])),

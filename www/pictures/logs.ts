@@ -123,7 +123,7 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
         annotations,
         isStill: ui.isStill || !hasPlayButton(scene),
       };
-      const drawn = stageLogs(frame, withSize(shown, 'logs', size), look, () => {});
+      const drawn = stageLogs(frame, withSize(shown, 'logs', size), look, ui.dispatch ?? (() => {}));
       const facts = [
         ...(hasState ? spokenStates(summarizeBySide(frame, ui), ui) : []),
         // The cluster says it too.

@@ -153,7 +153,7 @@ function raftText(ui: Styled, { body }: Message, isProbe = false): string {
   }
 }
 
-function entryText(ui: Styled, { payload }: Entry): string {
+export function entryText(ui: Styled, { payload }: Entry): string {
   if (payload.type === 'noop') return labelOf(ui, 'no-op');
   if (payload.type === 'configuration') return configurationTexts(ui, payload.text)[0] ?? '';
   const { verb, argument } = decoded(payload.text);

@@ -1,11 +1,10 @@
-// Writes lines by clicking: the buttons below the picture, the menu of a server, and the questions that they ask.
+// Writes lines by clicking: the buttons below the picture, the commands of a server, and the questions that they ask.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { withNames } from '../../diagrams/appearance.ts';
 import { lineBeforeCommand, lineBeforeStep, withSayReplaced } from '../../editor/line-edits.ts';
 import { time } from '../../explain/format.ts';
-import { popup } from '../../panels/popup.ts';
 import { toggle } from '../../panels/share/form.ts';
 import { withFields } from '../../scene/edit-figure-text.ts';
 import { LONGEST_NAME, NAMES } from '../../scene/figure-formats.ts';
@@ -31,7 +30,6 @@ export class Composer {
   /** Renders at once, so that the focus can follow. */
   readonly #render: () => void;
   #open: OpenPrompt | null = null;
-  #menu: { readonly id: string; readonly box: DOMRect; readonly offers: readonly Offer[] } | null = null;
   #error = '';
   /** Gets the focus back after a question. */
   #opener: Element | null = null;
@@ -53,24 +51,34 @@ export class Composer {
     return reading && preview.frame && new StepOffers(reading, preview.frame);
   }
 
-  /** Drops the question or the menu, which were about another text. */
+  /** Drops the question, which was about another text. */
   reset(): void {
-    this.#open = this.#menu = null;
+    this.#open = null;
     this.#error = '';
   }
 
   readonly cancel = (): void => {
-    if (this.#open || this.#menu) this.#continue(() => null);
+    if (this.#open) this.#continue(() => null);
   };
 
-  async nameClicked(id: string, box: DOMRect): Promise<void> {
-    if (this.#open) return this.#choose(this.#open, id);
-    const reading = await this.#begin();
-    if (!reading) return;
-    const server = this.#live.preview.frame?.servers.find((one) => one.id === id);
+  /** Answers the open question with a name that was clicked. Returns false if there is no question. */
+  answerWith(id: string): boolean {
+    const open = this.#open;
+    if (open) this.#choose(open, id);
+    return open !== null;
+  }
+
+  /** The commands on the card of a server, a client or a region. */
+  commandsFor(id: string): [label: string, give: () => Promise<void>][] {
+    const { reading, preview } = this.#live;
+    if (!reading) return [];
+    const server = preview.frame?.servers.find((one) => one.id === id);
     const offers = (server && this.#offers?.menu(server)) ?? [];
-    this.#menu = { id, box, offers: [...offers, ['Rename…', this.#renaming(reading, id)]] };
-    this.#render();
+    const give = async (reply: Reply) => {
+      if (await this.#begin()) this.#continue(() => reply);
+    };
+    const renaming: Offer = ['Rename…', this.#renaming(reading, id)];
+    return [...offers, renaming].map(([label, reply]) => [label, () => give(reply)]);
   }
 
   /** Edits the author's sentence that is shown. An automatic one is the start of a new one. */
@@ -124,7 +132,6 @@ export class Composer {
 
   /** Writes the line, or asks the next question. */
   #continue(reply: () => Reply): void {
-    this.#menu = null;
     try {
       const next = reply();
       if (typeof next === 'string') this.#insert(next);
@@ -204,7 +211,6 @@ export class Composer {
       ${this.#heading()}
       <div class="share-buttons" ?hidden=${this.#open !== null}>${this.#offers?.buttons().map(button)}</div>
       ${this.#open && keyed(this.#open, this.#form(this.#open))}
-      ${this.#menuView()}
     </section>`;
   }
 
@@ -260,22 +266,4 @@ export class Composer {
         <button type="button" class="share-button" @click=${this.cancel}>Cancel</button></span>
     </form>`;
   }
-
-  #menuView(): TemplateResult | typeof nothing {
-    if (!this.#menu) return nothing;
-    const { id, box, offers } = this.#menu;
-    const item = ([label, reply]: Offer) =>
-      html`<button type="button" role="menuitem" @click=${() => this.#continue(() => reply)}>${label}</button>`;
-    return html`<div class="menu-veil" @click=${this.cancel}></div>
-      <div class="server-menu" role="menu" aria-label=${this.#nameOf(id)} tabindex="-1" ${popup({ isEmbedded: false, field: 'button' })}
-        .style=${`--x:${box.right}px;--y:${box.top}px;--items:${offers.length}`} @keydown=${moveInMenu}>${offers.map(item)}</div>`;
-  }
-}
-
-function moveInMenu(event: KeyboardEvent): void {
-  const by = { ArrowDown: 1, ArrowUp: -1, Tab: event.shiftKey ? -1 : 1 }[event.key];
-  if (by === undefined) return;
-  event.preventDefault();
-  const items = [...(event.currentTarget as Element).querySelectorAll('button')];
-  items.at((items.indexOf(event.target as HTMLButtonElement) + by) % items.length)?.focus();
 }

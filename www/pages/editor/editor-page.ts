@@ -18,6 +18,7 @@ import '../../style/later-sheets.ts';
 import { sheetOf, sheets } from '../../style/sheets.ts';
 import { STOP_KEYS } from '../play/shortcuts.ts';
 import { arrival } from './arrival.ts';
+import { CardKeeper } from './card-keeper.ts';
 import { Composer } from './composer.ts';
 import {
   type DialogHost,
@@ -31,6 +32,7 @@ import { DraftKeeper } from './draft-keeper.ts';
 import { type EditorEntry, editorHistory } from './drafts.ts';
 import style from './editor-page.css?inline';
 import { firstEntry } from './first-text.ts';
+import insideStyle from './inside.css?inline';
 import { LiveText } from './live-text.ts';
 import { kindLabel } from './options/kinds.ts';
 import optionsStyle from './options/options.css?inline';
@@ -49,6 +51,7 @@ class EditorPage extends Page {
     () => this.#changed(),
   );
   readonly #composer = new Composer(this.#live, this.root, () => this.render());
+  readonly #cards = new CardKeeper(this.#live, this.#composer, this.root, () => this.render());
   readonly #keeper = new DraftKeeper(this.#live.pane);
   #options: OptionsPanel | null = null;
   #dialog: (EditorDialog & { readonly close: () => void }) | null = null;
@@ -57,10 +60,11 @@ class EditorPage extends Page {
   readonly #frameSize = new ResizeObserver(([entry]) => entry && this.#fit(entry.contentRect));
 
   constructor() {
-    super([...sheets, ...[textStyle, optionsStyle, style].map(sheetOf)]);
+    super([...sheets, ...[textStyle, optionsStyle, style, insideStyle].map(sheetOf)]);
     this.#live.preview.listener = {
       played: () => this.#live.followPlayhead(),
-      nameClicked: (id, box) => void this.#composer.nameClicked(id, box),
+      nameClicked: (id, box) => void this.#cards.nameClicked(id, box),
+      entryClicked: (entry, box) => void this.#cards.entryClicked(entry, box),
       sentenceClicked: (text) => void this.#composer.sentenceClicked(text),
     };
   }
@@ -131,6 +135,7 @@ class EditorPage extends Page {
     const { pane, preview } = this.#live;
     if (defaultPrevented || belongsToInputMethod(event) || this.#dialog) return;
     if (key === 'Escape') {
+      this.#cards.close();
       this.#composer.cancel();
       this.#present(false);
     }
@@ -149,6 +154,7 @@ class EditorPage extends Page {
   #present(isPresenting: boolean): void {
     if (isPresenting === this.#isPresenting) return;
     this.#isPresenting = isPresenting;
+    this.#cards.close();
     this.#composer.reset();
     this.#notice = null;
     this.classList.toggle('presenting', isPresenting);
@@ -195,6 +201,7 @@ class EditorPage extends Page {
   }
 
   #toggleOptions(): void {
+    this.#cards.close();
     this.#options = this.#options ? null : new OptionsPanel(this.#live, this.requestRender);
     this.render();
   }
@@ -248,6 +255,7 @@ class EditorPage extends Page {
         <div class="editor">${pane.element}</div>
         <p class="visually-hidden" role="status">${pane.result && preview.paused ? `Line ${pane.line}: ${pane.result.text}` : nothing}</p>
       </div>
+      ${this.#cards.view()}
       ${this.#pictureTools()}${reading && this.#options?.view(reading)}${this.#outputTools()}
       <section class="picture-card" aria-label="Figure" tabindex="-1">
         <div class="preview-frame">${reading && preview}</div>

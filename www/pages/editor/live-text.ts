@@ -7,6 +7,7 @@ import { prepareInSlices } from '../../engine/prepare.ts';
 import { startUsOf } from '../../engine/scenario.ts';
 import type { Sliced } from '../../engine/sliced.ts';
 import { finishInSlices } from '../../export/time-slices.ts';
+import { withFields } from '../../scene/edit-figure-text.ts';
 import { fieldEntries } from '../../scene/field-entries.ts';
 import { CLIP } from '../../scene/formats.ts';
 import { withDefaults } from '../../scene/scene.ts';
@@ -27,7 +28,23 @@ const ERROR_PAUSE_MS = 450;
 /** Where the picture goes after the next run. With `fullest`, it shows as much of a new text as it can. */
 type Destination = 'cursor' | 'fullest' | number;
 
+interface TextWatcher {
+  /** The text has changed, or the cursor or the figure's controls have moved the picture. */
+  left(): void;
+  /** A valid text has been read. */
+  read(): void;
+}
+
+/** A figure with these fields has several panels, and none of them shows every moment of the text's own run. */
+const WITHOUT_PANELS = new Map([
+  ['cases', null],
+  ['storyboard', null],
+]);
+
+const hasPanels = ({ scene }: Reading): boolean => Boolean(scene.cases || scene.storyboard);
+
 export class LiveText {
+  watcher: TextWatcher | null = null;
   readonly pane: TextPane;
   readonly preview = createPage('raft-figure-preview', FigurePreview);
   /** That of the latest valid text. */
@@ -36,6 +53,8 @@ export class LiveText {
   error: { readonly line: number; readonly text: string } | null = null;
   readonly #changed: () => void;
   #destination: Destination = 'fullest';
+  /** Whether the destination is a moment within a step, to which a row or a card has led. */
+  #isInside = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #work = new AbortController();
   #running: Promise<void> = Promise.resolve();
@@ -45,6 +64,8 @@ export class LiveText {
     this.pane = new TextPane(root, {
       edited: (isTyped, change) => {
         edited(change);
+        if (this.#isInside) this.#destination = 'cursor';
+        this.#leave();
         if (isTyped) this.#runAfterPause();
         else this.#runNow();
         changed();
@@ -68,6 +89,7 @@ export class LiveText {
 
   /** Shows a text that has just been put into the pane. */
   start(destination: Destination): void {
+    this.#leave();
     this.#destination = destination;
     this.#runNow();
   }
@@ -94,13 +116,32 @@ export class LiveText {
   }
 
   goTo(destination: Destination): void {
+    this.#leave();
     this.#destination = destination;
     if (this.current) void this.#show(this.current);
     this.#changed();
   }
 
+  /** Shows a moment of the text's own run. The cursor stays. */
+  async lookInside(atUs: number): Promise<void> {
+    this.#destination = atUs;
+    this.#isInside = true;
+    if (this.current) await this.#show(this.current);
+  }
+
+  /** Brings back the cases or the storyboard that {@link lookInside} has left out. */
+  showAllPanels(): void {
+    if (this.#isInside && this.current && hasPanels(this.current)) this.goTo('cursor');
+  }
+
+  #leave(): void {
+    this.#isInside = false;
+    this.watcher?.left();
+  }
+
   /** Moves the cursor to the line of the playhead. */
   followPlayhead(): void {
+    this.#leave();
     const { current, pane, preview } = this;
     if (!current || !preview.figure) return;
     const atUs = timeInText(preview.figure.plan, current.scenario, preview.atUs);
@@ -144,6 +185,7 @@ export class LiveText {
     this.reading = reading;
     this.error = null;
     this.#changed();
+    this.watcher?.read();
     await this.#show(reading);
     // Those of a long timed run take seconds, and nothing else needs them.
     if (!signal.aborted)
@@ -175,7 +217,8 @@ export class LiveText {
     const overrides = new Map<string, string>();
     if (atUs !== null && (atUs < fromUs || atUs > toUs) && !isTimeless(withDefaults(scene)))
       overrides.set('clip', CLIP.write({ fromUs: 0, toUs: Math.max(atUs, scenario.endUs) }));
-    const isShown = await this.preview.show(text, overrides, ({ plan }) => {
+    const shown = this.#isInside && hasPanels(reading) ? withFields(text, WITHOUT_PANELS) : text;
+    const isShown = await this.preview.show(shown, overrides, ({ plan }) => {
       if (atUs !== null) return playheadAt(plan, scenario, atUs);
       const showsEnd = destination === 'fullest' || isFieldLine(text.split('\n')[this.pane.line - 1] ?? '');
       if (!showsEnd) return plan.fromUs;
@@ -185,7 +228,7 @@ export class LiveText {
         (isTimed && !plan.hasStopButtons && plan.hasOwnMoment ? plan.atUs : (lastUs ?? plan.atUs))
       );
     });
-    if (isShown && this.#destination !== 'cursor') this.followPlayhead();
+    if (isShown && this.#destination !== 'cursor' && !this.#isInside) this.followPlayhead();
     this.#changed();
   }
 

@@ -2,9 +2,12 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { nameOf } from '../../diagrams/appearance.ts';
+import type { DiagramAction, Selection } from '../../diagrams/types.ts';
 import type { Frame } from '../../generated/engine.ts';
+import type { PageProps } from '../../panels/card.ts';
 import { liveFigure } from '../../panels/figure/live.ts';
 import type { SceneText } from '../../scene/scene.ts';
+import type { Dispatch } from '../../state/actions.ts';
 import type { PlacedPicture } from '../../state/figure/draw.ts';
 import { USUAL_WIDTHS } from '../../state/figure/height.ts';
 import { PADDING } from '../../state/figure/outline.ts';
@@ -20,6 +23,7 @@ export interface PreviewListener {
   played(atUs: number): void;
   /** `id` is that of a server, a client or a region, and `box` its place in the window. */
   nameClicked(id: string, box: DOMRect): void;
+  entryClicked(entry: Selection, box: DOMRect): void;
   sentenceClicked(text: string): void;
 }
 
@@ -51,6 +55,7 @@ export class FigurePreview extends RaftPlayground {
   listener: PreviewListener | null = null;
   /** The cluster at the playhead. */
   frame: Frame | null = null;
+  #viewModel: ViewModel | null = null;
   #text = '';
   #overrides: SceneText = new Map();
   #picked: ReadonlyMap<string, boolean> = new Map();
@@ -66,6 +71,9 @@ export class FigurePreview extends RaftPlayground {
     super();
     this.shadowRoot?.adoptedStyleSheets.push(sheetOf(style));
     this.addEventListener('click', (event) => this.#clicked(event));
+    this.addEventListener('pointermove', (event) =>
+      this.classList.toggle('on-entry', this.#entryAt(event) !== undefined),
+    );
     this.shadowRoot?.addEventListener('scroll', ({ target }) => keepNamesInView(target as Element), {
       capture: true,
     });
@@ -77,6 +85,22 @@ export class FigurePreview extends RaftPlayground {
 
   get figure(): FigureState | null {
     return this.state.figure;
+  }
+
+  /** Whether it shows the run at the playhead, and not cases or a storyboard. */
+  get hasOnePanel(): boolean {
+    return this.figure?.plan.form.kind === 'run';
+  }
+
+  /** What a card needs; `null` until the picture is drawn. */
+  propsWith(dispatch: Dispatch): PageProps | null {
+    return this.#viewModel && { viewModel: this.#viewModel, state: this.state, dispatch };
+  }
+
+  /** Highlights what a card is about, and inspects it. */
+  select(selection: Selection | null): void {
+    this.act({ type: 'sceneChanged', changes: { selection } });
+    if (selection) this.renderNow();
   }
 
   /** Says which fields do not fit the run. */
@@ -144,7 +168,7 @@ export class FigurePreview extends RaftPlayground {
     if (!this.figure) return super.draw(viewModel);
     const page = { ...this.state.page, width: this.#drawnWidth };
     return liveFigure({
-      viewModel,
+      viewModel: { ...viewModel, ui: { ...viewModel.ui, dispatch: this.#pictureActed } },
       state: { ...this.state, page },
       dispatch: this.act,
       overPictures: (pictures) => {
@@ -159,8 +183,9 @@ export class FigurePreview extends RaftPlayground {
     return Math.min(this.state.page.width, USUAL_WIDTHS.wide);
   }
 
-  protected override shown({ frame }: ViewModel): void {
-    this.frame = frame;
+  protected override shown(viewModel: ViewModel): void {
+    this.#viewModel = viewModel;
+    this.frame = viewModel.frame;
     if (this.atUs !== this.#knownUs && !this.figure?.isChanged) this.listener?.played(this.atUs);
     this.#knownUs = this.atUs;
     this.#scrollToPlayhead();
@@ -207,13 +232,36 @@ export class FigurePreview extends RaftPlayground {
     );
   }
 
-  /** The pictures are inert, so only the position tells which name was clicked. */
+  #entryAt({ clientX: x, clientY: y }: MouseEvent): Element | undefined {
+    if (this.#isPresenting || !this.hasOnePanel) return undefined;
+    return [...(this.shadowRoot?.querySelectorAll('.entry[role=button]') ?? [])].find((entry) => {
+      const { left, right, top, bottom } = entry.getBoundingClientRect();
+      return left <= x && x <= right && top <= y && y <= bottom;
+    });
+  }
+
+  /** The place of the entry to which a click is being passed on. */
+  #clickedBox = new DOMRect();
+
+  readonly #pictureActed = (action: DiagramAction): void => {
+    if (action.type !== 'entrySelected') return;
+    const { server, index } = action;
+    this.listener?.entryClicked({ type: 'entry', server, index }, this.#clickedBox);
+  };
+
+  /** The pictures are inert, so only the position tells which name or entry was clicked. */
   #clicked(event: MouseEvent): void {
     const target = event.composedPath()[0] as Element;
     if (this.#isPresenting || target.closest('button, input')) return;
     const sentence = target.closest('.figure-sentence');
     if (sentence) this.listener?.sentenceClicked(sentence.textContent.trim());
     if (!target.closest('.figure-pictures')) return;
+    const entry = this.#entryAt(event);
+    if (entry) {
+      this.#clickedBox = entry.getBoundingClientRect();
+      entry.dispatchEvent(new MouseEvent('click'));
+      return;
+    }
     const { clientX: x, clientY: y } = event;
     let nearest = { id: '', box: new DOMRect(), distance: TOLERANCE };
     for (const name of this.shadowRoot?.querySelectorAll('[data-name]') ?? []) {

@@ -1,5 +1,6 @@
 // Reads the editor's text: its errors, or else its scenario and the moment that each line stands for.
 
+import type { Ui } from '../../diagrams/types.ts';
 import type { LineResults } from '../../editor/line-results.ts';
 import { errorResults } from '../../editor/problems.ts';
 import { parseScenario } from '../../engine/engine.ts';
@@ -9,6 +10,7 @@ import type {
   ParseErrorFrame,
   Scenario,
   Statement,
+  StepResultFrame,
   TimedCommand,
   ToldStepFrame,
 } from '../../generated/engine.ts';
@@ -95,6 +97,23 @@ function timedLines(statements: readonly Statement[], { script, endUs }: Scenari
   }
   return lines;
 }
+
+/** Whether a step has been reached, and is one in which something can happen. */
+export const isPlayed = (step: ToldStepFrame): step is ToldStepFrame & { result: StepResultFrame } =>
+  (step.kind === 'action' || step.kind === 'wait') && Boolean(step.result?.sentence);
+
+/** The time that the steps of a line take, with both ends; `null` if none is played. */
+export function spanOfLine({ lines }: Reading, line: number): Ui['window'] | null {
+  const results = lines.flatMap((one) =>
+    one.line === line && one.step && isPlayed(one.step) ? one.step.result : [],
+  );
+  const [first, last] = [results[0], results.at(-1)];
+  return first && last ? { fromUs: first.fromUs, toUs: last.toUs } : null;
+}
+
+/** What the picture calls servers and clients. */
+export const pictureNames = ({ names, scene }: Reading): Map<string, string> =>
+  new Map([...names, ...Object.entries(scene.names ?? {})]);
 
 /** The moment after a line; `null` before the first step or command. */
 export const momentAfter = ({ lines }: Reading, line: number): number | null =>

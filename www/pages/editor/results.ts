@@ -10,7 +10,7 @@ import { duration, time } from '../../explain/format.ts';
 import { isRead } from '../../explain/operation.ts';
 import type { OpFrame, StepResultFrame, TimedCommand } from '../../generated/engine.ts';
 import { warningsOf } from '../../state/figure/warnings.ts';
-import type { Reading } from './reading.ts';
+import { isPlayed, type Reading } from './reading.ts';
 
 /** A longer run has results only for its first part. */
 const MOST_EVENTS = 200_000;
@@ -32,6 +32,10 @@ export function* resultsOf(reading: Reading): Sliced<LineResults> {
   }
   if (reading.isTimed) for (const [line, result] of yield* timedResults(reading)) add(line, result);
   addWarnings(results, yield* warningsOf(reading.text));
+  for (const { line, step } of reading.lines) {
+    const result = results.get(line);
+    if (result && step && isPlayed(step)) results.set(line, { ...result, unfolds: true });
+  }
   return results;
 }
 

@@ -33,6 +33,7 @@ import { changesOf, FORMAT_KEY, markErrors, replaceTypedSelection } from '../../
 import { completion } from '../../editor/completion.ts';
 import { highlighting } from '../../editor/decorations.ts';
 import { diffLines } from '../../editor/diff.ts';
+import type { StepRow } from '../../editor/folded-rows.ts';
 import type { ScenarioContext } from '../../editor/grammar.ts';
 import { withoutFences } from '../../editor/line-edits.ts';
 import {
@@ -43,6 +44,13 @@ import {
   showLineResults,
 } from '../../editor/line-results.ts';
 import { markNewLines, newLines } from '../../editor/new-lines.ts';
+import {
+  markRow,
+  setRows,
+  type UnfoldingListener,
+  unfoldedLines,
+  unfolding,
+} from '../../editor/unfolding.ts';
 import type { ParseErrorFrame } from '../../generated/engine.ts';
 
 /** `replaced`: the author has selected the whole text, and deleted it, or typed or pasted over it. */
@@ -89,6 +97,7 @@ function scrollOnlyText(view: EditorView, { head }: SelectionRange): boolean {
 }
 
 export class TextPane {
+  stepListener: UnfoldingListener | null = null;
   readonly #view: EditorView;
   readonly #listener: TextListener;
 
@@ -112,6 +121,11 @@ export class TextPane {
 
   get result(): LineResult | undefined {
     return resultAtCursor(this.#view.state);
+  }
+
+  /** The rows of each unfolded line; `null` while it waits for them. */
+  get unfolded(): ReadonlyMap<number, readonly StepRow[] | null> {
+    return unfoldedLines(this.#view.state);
   }
 
   /** Whether an input method is in the middle of a word. */
@@ -191,6 +205,12 @@ export class TextPane {
     });
   }
 
+  /** Inserts text, and puts the cursor at the end of the line in which that text ends. */
+  insertAt(from: number, insert: string): void {
+    const anchor = this.#view.state.doc.lineAt(from).to + insert.length;
+    this.#edit({ changes: { from, insert }, selection: { anchor }, scrollIntoView: true });
+  }
+
   changeLine(line: number, change: (text: string) => string): void {
     const { from, to, text } = this.#view.state.doc.line(line);
     const insert = change(text);
@@ -221,6 +241,19 @@ export class TextPane {
 
   showNewLines(lines: readonly number[]): void {
     this.#view.dispatch({ effects: markNewLines.of(lines) });
+  }
+
+  /** Highlights a row, and puts the cursor on its line. It neither scrolls nor tells the listener. */
+  markRow(row: StepRow | null, line = this.line): void {
+    this.#view.dispatch({
+      ...(line !== this.line && { selection: { anchor: this.#view.state.doc.line(line).to } }),
+      effects: markRow.of(row),
+      annotations: [following.of(true), Transaction.addToHistory.of(false)],
+    });
+  }
+
+  showRows(line: number, rows: readonly StepRow[]): void {
+    this.#view.dispatch({ effects: setRows(this.#view.state, line, rows) });
   }
 
   showResults(results: LineResults): void {
@@ -282,6 +315,10 @@ export class TextPane {
       highlighting,
       newLines,
       lineResults,
+      unfolding({
+        toggled: () => this.stepListener?.toggled(),
+        rowChosen: (...choice) => this.stepListener?.rowChosen(...choice),
+      }),
       EditorView.domEventHandlers({ beforeinput: replaceTypedSelection, blur: () => listener.finished() }),
       EditorView.updateListener.of((update) => this.#updated(update)),
     ];

@@ -1,4 +1,4 @@
-// The card of the selected server, message or entry: Figure 2 with this moment's values. The stage and the workbench share it.
+// The card of the selected server, message or entry: Figure 2 with this moment's values. The stage, the workbench and the editor share it.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { isTemplateResult } from 'lit-html/directive-helpers.js';
@@ -41,23 +41,31 @@ function placeOn(page: Size): string {
 export function selectionCard(props: PageProps): TemplateResult {
   const { state, dispatch } = props;
   const { ui } = props.viewModel;
-  const { body, actions, more = [], ...content } = contentOf(props);
-  const title = withNames(ui, content.title);
+  const { actions, more = [], ...content } = contentOf(props);
   const { isOnStage } = screenOf(state);
+  return html`<section class="inspect-card ${isOnStage ? placeOn(state.page) : ''}" id="inspector" aria-label="Inspector" aria-describedby="inspected" tabindex="-1"
+      ${isOnStage ? popup({ isEmbedded: state.isEmbedded }) : keepsFocus()}>
+    ${titleAndBody(content, props)}
+    ${actions.length > 0 ? html`<div class="inspect-actions">${renamed(itemButtons(actions, dispatch), ui)}${renamed(moreMenu(more, dispatch), ui)}</div>` : nothing}
+  </section>`;
+}
+
+/** A card without its actions. The editor has its own. */
+export function titleAndBody(
+  { body, ...content }: { readonly title: string; readonly body: TemplateResult | null },
+  { viewModel: { ui }, state, dispatch }: PageProps,
+): TemplateResult {
+  const title = withNames(ui, content.title);
   // Another selection starts at the top, with its sections folded.
   const scrolling = keyed(
     JSON.stringify(state.scene.selection),
     html`<div class="inspect-body scroll" tabindex="0" role="group" aria-label=${title} ${ref(revealFailedCheck)} ${wholeRows()}>${renamed(body, ui)}</div>`,
   );
-  return html`<section class="inspect-card ${isOnStage ? placeOn(state.page) : ''}" id="inspector" aria-label="Inspector" aria-describedby="inspected" tabindex="-1"
-      ${isOnStage ? popup({ isEmbedded: state.isEmbedded }) : keepsFocus()}>
-    <div class="titled">
+  return html`<div class="titled">
       <h2 class="inspect-title" id="inspected" aria-live=${state.scene.playing ? 'off' : 'polite'}>${title}</h2>
       <button type="button" class="tool small" aria-label="Close the inspector" title="Close (Esc)" @click=${() => dispatch({ type: 'selectionCleared' })}>${icons.close}</button>
     </div>
-    ${scrolling}
-    ${actions.length > 0 ? html`<div class="inspect-actions">${renamed(itemButtons(actions, dispatch), ui)}${renamed(moreMenu(more, dispatch), ui)}</div>` : nothing}
-  </section>`;
+    ${body && scrolling}`;
 }
 
 /** Puts the author's names for servers and clients into every string of a template. */
@@ -78,7 +86,7 @@ function revealFailedCheck(body?: Element): void {
 const concluded = ({ text, aside }: Statement): TemplateResult =>
   html`<p class="conclusion"><b>${text}</b> ${aside}</p>`;
 
-function contentOf(props: PageProps): CardContent {
+export function contentOf(props: PageProps): CardContent {
   const { inspection } = props.viewModel;
   switch (inspection?.type) {
     case 'server':

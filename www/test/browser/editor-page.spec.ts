@@ -318,9 +318,9 @@ for (let seed = 0; seed < Number(process.env.SWEEP ?? 1); seed += 1)
     await press(page, 'Options', 'More…');
     for (let n = 0; n < 30; n += 1) {
       const scope = pick(['.composer', '.composer', '.options', '.figure-servers', '.figure-controls']);
-      const isAsking = (await page.locator('.server-menu, .composer form').count()) > 0;
+      const isAsking = (await page.locator('[role=menu], .composer form').count()) > 0;
       const controls = page
-        .locator(isAsking ? '.server-menu, .composer form' : scope)
+        .locator(isAsking ? '[role=menu], .composer form' : scope)
         .locator('button:enabled:visible');
       const name = await controls.evaluateAll(
         async (all: HTMLElement[], at) => {

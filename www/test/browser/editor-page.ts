@@ -18,6 +18,14 @@ export async function press(page: Page, ...names: (string | RegExp)[]): Promise<
   for (const name of names) await button(page, name).click();
 }
 
+/** Clicks the result of a step, and returns its rows. */
+export async function unfold(page: Page, text: string | RegExp): Promise<Locator> {
+  const step = page.locator('.ed-unfolds', { hasText: text });
+  const { width, height } = (await step.boundingBox()) ?? { width: 0, height: 0 };
+  await step.click({ position: { x: width - 20, y: height - 10 } });
+  return line(page, text).locator('+ .ed-step .ed-row');
+}
+
 /** `rest` follows `?editor` in the address. */
 export async function openEditor(page: Page, rest = ''): Promise<void> {
   await page.goto(`./?editor${rest}`);

@@ -1,0 +1,57 @@
+// Computes the rows of the unfolded steps, and again when the text above them changes.
+
+import type { StepRow } from '../../editor/folded-rows.ts';
+import { openSession } from '../../engine/engine.ts';
+import { Lazy } from '../../engine/lazy.ts';
+import type { Sliced } from '../../engine/sliced.ts';
+import { messageOf } from '../../shell/errors.ts';
+import type { LiveText } from './live-text.ts';
+import { pictureNames, type Reading, spanOfLine } from './reading.ts';
+
+const STEP_ROWS = new Lazy(() => import('../../editor/step-rows.ts'));
+
+/** What each list of rows was computed from. */
+const sources = new WeakMap<readonly StepRow[], string>();
+
+const remark = (text: string, atUs: number): StepRow[] => [
+  { who: '', text, detail: '', look: 'repeats', atUs, selection: null, messages: 0 },
+];
+
+export async function updateRows(live: LiveText): Promise<void> {
+  const { pane, current: reading } = live;
+  if (!reading) return;
+  for (const [line, shown] of pane.unfolded) {
+    const span = spanOfLine(reading, line);
+    if (!span) {
+      pane.showRows(line, []);
+      continue;
+    }
+    const names = pictureNames(reading);
+    const source = JSON.stringify([reading.text.split('\n', line), [...names], span]);
+    if (shown && sources.get(shown) === source) continue;
+    try {
+      const { stepRows } = await STEP_ROWS.load();
+      if (live.current !== reading) return;
+      const work = inSession(reading, (session) => stepRows(session, span, { names }));
+      live.untilEdited(work, (found) => {
+        const rows = found.length > 0 ? found : remark('Nothing is sent, and nothing changes.', span.toUs);
+        sources.set(rows, source);
+        if (live.current === reading) pane.showRows(line, rows);
+      });
+    } catch (thrown) {
+      if (live.current === reading) pane.showRows(line, remark(messageOf(thrown), span.toUs));
+    }
+  }
+}
+
+function* inSession<Result>(
+  { text }: Reading,
+  work: (session: ReturnType<typeof openSession>) => Sliced<Result>,
+): Sliced<Result> {
+  const session = openSession(text);
+  try {
+    return yield* work(session);
+  } finally {
+    session.free();
+  }
+}

@@ -1,0 +1,37 @@
+// Where "What if nobody checked this?" writes its `off` line.
+
+import { lineBeforeCommand } from '../../editor/line-edits.ts';
+import { outlineOf } from '../../engine/outline.ts';
+import { TIME } from '../../scene/formats.ts';
+import type { ViewModel } from '../../state/view-model.ts';
+import { isPlayed, type Reading } from './reading.ts';
+
+/** When the check is made. `replayUs` tells a message's checks from those of the request that it answers. */
+export function checkedAtUs(
+  { inspection, frame }: Pick<ViewModel, 'inspection' | 'frame'>,
+  replayUs: number | null,
+): number {
+  if (inspection?.type === 'entry') return inspection.facts?.committedUs ?? frame.atUs;
+  if (inspection?.type !== 'message') return frame.atUs;
+  const { message, request } = inspection;
+  return (request?.replayUs === replayUs ? request : message).atUs ?? frame.atUs;
+}
+
+/** The insertion that turns a rule off: above the step that is under way at a time, or else as a timed command. */
+export function offLine(
+  { text, scenario }: Reading,
+  rule: string,
+  atUs: number,
+): [offset: number, text: string] {
+  const index = scenario.steps.findLastIndex((step) => isPlayed(step) && step.result.fromUs <= atUs);
+  const statement = outlineOf(text).statements.find(({ step }) => step === index);
+  if (statement) {
+    const before = text.slice(text.lastIndexOf('\n', statement.from) + 1, statement.from);
+    return before.trim() === ''
+      ? [statement.from - before.length, `${before}off ${rule}\n`]
+      : [statement.from, `off ${rule}; `];
+  }
+  const line = `@${TIME.write(atUs)} off ${rule}`;
+  const above = text.split('\n', lineBeforeCommand(text, 0, atUs));
+  return above.length > 0 ? [above.join('\n').length, `\n${line}`] : [0, `${line}\n`];
+}
