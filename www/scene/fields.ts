@@ -130,6 +130,8 @@ export const FIELDS = {
   figure: {
     /** `auto` (the default) shows automatic sentences and your `say` lines, and pauses at a violation. `own` shows only your lines. */
     narration: optional('narration', oneOf(['auto', 'own', 'none'])),
+    /** Where *Back* and *Next* stop in a scenario with steps and `say` lines. `say` (the default) stops at these lines and at the end. `all` also stops at each step, unless a `say` directly follows it. */
+    stops: optional('stops', oneOf(['say', 'all'])),
     /** Names for servers, clients and regions, of up to 16 characters each: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario still uses `S1`, or the names of its `servers` line. */
     names: optional('names', NAMES),
     /** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `servers`, `clients`, `heartbeats` and `legend`, or single servers and clients, such as `S3` or `C1`. Like every field, it also takes the names of a line such as `servers A B C`. */

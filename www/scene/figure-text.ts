@@ -102,12 +102,11 @@ function authorsFields(): Field<unknown>[] {
   return fields.filter((field) => field.only !== 'workbench');
 }
 
-/** The field of a figure that a name is a typo of. */
-const nearMiss = (typed: string): string | undefined =>
-  nearestWord(
-    typed,
-    authorsFields().map(({ name }) => name),
-  );
+/** The field of a figure that a name is a typo of. `steps` is a word of its own, and no typo of `stops`. */
+function nearMiss(typed: string): string | undefined {
+  const names = authorsFields().map(({ name }) => name);
+  return typed === 'steps' ? undefined : nearestWord(typed, names);
+}
 
 function nearestWord(typed: string, known: readonly string[]): string | undefined {
   // Any short word is one letter away from some short name, and only a long word is recognisable after two typos.

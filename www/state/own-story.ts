@@ -22,9 +22,16 @@ const MOST_SLOWDOWN = 50;
 export const isSilentAndPaused = ({ figure, scene }: State): boolean =>
   figure !== null && scene.narration === 'none' && !scene.playing;
 
-/** On the way from one of the author's sentences to the next, automatic ones would only hold the reader up. */
+/** Whether Next is playing in a figure with the author's sentences. On the way to the next one, automatic ones would only hold the reader up. */
 export const keepsSentence = ({ figure, scene }: State): boolean =>
   scene.playing && figure?.isAdvancing === true && figure.plan.stops.some(({ isSaid }) => isSaid);
+
+/** With `stops: all`, Next keeps the automatic sentences, but does not wait at a result that the author's sentence replaces. */
+export function withoutReplacedResults(story: StoryView): StoryView {
+  const saidUs = new Set(story.steps.filter(({ kind }) => kind === 'caption').map(({ atUs }) => atUs));
+  const pace = story.pace.map((one) => (saidUs.has(one.fromUs + 1) ? { ...one, speed: Infinity } : one));
+  return { ...story, pace };
+}
 
 export const NO_STORY: StoryView = {
   steps: [],

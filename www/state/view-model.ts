@@ -31,7 +31,7 @@ import { screenOf } from '../scene/screen.ts';
 import { type EventList, EventListBuilder } from './event-list.ts';
 import type { Inspection, Inspector } from './inspection.ts';
 import { OverwrittenEntries } from './overwritten.ts';
-import { isSilentAndPaused, keepsSentence, NO_STORY, ownStory } from './own-story.ts';
+import { isSilentAndPaused, keepsSentence, NO_STORY, ownStory, withoutReplacedResults } from './own-story.ts';
 import { runsOn } from './running.ts';
 import { stageAnnotations } from './stage-annotations.ts';
 import { stageNames } from './stage-names.ts';
@@ -190,7 +190,9 @@ export class ViewModelBuilder {
         ? NO_STORY
         : this.#story.build(this.session, frame, parts.text, options);
     }
-    if (story && (hasOwnStory(state.scene) || keepsSentence(state)))
+    if (story && state.scene.stops === 'all' && !hasOwnStory(state.scene) && keepsSentence(state))
+      story = withoutReplacedResults(story);
+    else if (story && (hasOwnStory(state.scene) || keepsSentence(state)))
       story = ownStory(story, frame, parts.scenario, state.scene);
     this.#still = playsOnStage
       ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, story, parts.scenario) }

@@ -15,7 +15,7 @@ import {
   type SceneText,
   withDefaults,
 } from '../../scene/scene.ts';
-import { hasPlayButton, isTimeless, statedPictures } from './outline.ts';
+import { hasPlayButton, hasStopButtons, isTimeless, statedPictures } from './outline.ts';
 
 type FieldMessage = readonly [name: string, message: string];
 
@@ -28,6 +28,7 @@ const FIGURE_ONLY = [
   'rerun',
   'cases',
   'storyboard',
+  'stops',
   'server-click',
   'readouts',
   'chart',
@@ -70,6 +71,10 @@ function* ofOtherModes(scene: Scene): Iterable<FieldMessage> {
     yield [name, `“${name}” is meant for the links that Share writes, not for a figure’s text.`];
 }
 
+/** Whether the stops matter in a figure with steps. */
+export const usesStops = (scene: Scene): boolean =>
+  hasStopButtons(scene, true) || scene.storyboard || scene.cases !== null;
+
 function* unusedByPictures(scene: Scene, scenario: Scenario): Iterable<FieldMessage> {
   const pictures = statedPictures(scene);
   for (const picture of PICTURE_NAMES) {
@@ -82,6 +87,9 @@ function* unusedByPictures(scene: Scene, scenario: Scenario): Iterable<FieldMess
   if (!hasLogs) yield* noEffect(['index'], 'without the picture “logs” or “terms”');
   if (!pictures.includes('space-time') || scene.clip || hasEnd(scenario))
     yield ['zoom', 'A figure chooses its own range of time. Use “clip” instead of “zoom”.'];
+  const isInSteps = hasSteps(scenario) || scene.cases !== null;
+  if (!isInSteps) yield* noEffect(['stops'], 'in a scenario without steps');
+  else if (!usesStops(scene)) yield* noEffect(['stops'], 'without Back and Next, “cases” or “storyboard”');
   if (!hasPlayButton(scene)) yield* noEffect(['speed'], 'in a figure that does not play');
   if (isTimeless(scene)) {
     if (scene.loop) yield* noEffect(['loop'], 'in a figure that does not play');

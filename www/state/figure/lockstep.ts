@@ -7,6 +7,7 @@ import { clamp } from '../../diagrams/geometry.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import { startUsOf } from '../../engine/scenario.ts';
 import type { Scenario } from '../../generated/engine.ts';
+import { hasOwnStory, type Scene } from '../../scene/scene.ts';
 import { type Pace, readingSeconds } from '../pace.ts';
 import { type Route, type Stop, stopsOfSteps } from './stops.ts';
 
@@ -26,10 +27,10 @@ export class Lockstep {
   readonly #roundUs: number;
   readonly #showsResults: boolean;
 
-  constructor(scenarios: readonly Scenario[], range: Ui['window'], showsResults: boolean) {
-    this.#cases = scenarios.map((scenario) => ({ scenario, legs: legsOf(scenario) }));
+  constructor(scenarios: readonly Scenario[], range: Ui['window'], scene: Scene) {
+    this.#cases = scenarios.map((scenario) => ({ scenario, legs: legsOf(scenario, scene.stops) }));
     this.#range = range;
-    this.#showsResults = showsResults;
+    this.#showsResults = !hasOwnStory(scene);
     const length = Math.max(1, ...this.#cases.map(({ legs }) => legs.length));
     this.#roundUs = (range.toUs - range.fromUs) / length;
     const stops = Array.from({ length }, (_, round) => ({
@@ -79,8 +80,8 @@ export class Lockstep {
   }
 }
 
-function legsOf(scenario: Scenario): Leg[] {
+function legsOf(scenario: Scenario, which: Scene['stops']): Leg[] {
   const fromUs = startUsOf(scenario);
-  const stops = stopsOfSteps(scenario, { fromUs, toUs: scenario.endUs });
+  const stops = stopsOfSteps(scenario, { fromUs, toUs: scenario.endUs }, which);
   return stops.map((stop, i) => ({ ...stop, fromUs: stops[i - 1]?.atUs ?? fromUs }));
 }

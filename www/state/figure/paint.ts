@@ -5,7 +5,7 @@ import { isPictureName } from '../../diagrams/show.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { type Sliced, seekInSlices } from '../../engine/sliced.ts';
-import { hasOwnStory, type Scene } from '../../scene/scene.ts';
+import type { Scene } from '../../scene/scene.ts';
 import type { OpenCase } from './cases.ts';
 import { FieldError } from './field-error.ts';
 import type { FigureForm, PaintedCase, PaintedStill } from './forms.ts';
@@ -56,7 +56,7 @@ export function* paintForm(
     const paintings = cases.flatMap((one) => one.paintings);
     if (!lockstepRange) return { form: { kind: 'cases', cases }, paintings };
     const scenarios = cases.map(({ scenario }) => scenario);
-    const lockstep = new Lockstep(scenarios, lockstepRange, !hasOwnStory(scene));
+    const lockstep = new Lockstep(scenarios, lockstepRange, scene);
     return { form: { kind: 'lockstep', cases, lockstep }, paintings };
   }
   const paintings = yield* paintRun(planning, session, pictures, request);

@@ -144,7 +144,7 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
       ? stated
       : (options.pictures ?? defaultPictures(frame, hasClients || isInSteps || hasNoteOnEntries(scenario)));
   const tables = pictures.filter(isPictureName).filter((name) => painters.get(name)?.paint === 'table');
-  const stops = isStoryboard(scene) ? storyboardStops(session, planning.cases, range) : [];
+  const stops = isStoryboard(scene) ? storyboardStops(session, planning.cases, range, scene.stops) : [];
   const planned = { pictures, tables, hasClients, isInSteps, stillCount: stops.length };
   for (const message of senselessFields(scene, session, planned)) errors.add(message);
 
@@ -212,6 +212,7 @@ function* playbackOf(
       range: { fromUs, toUs: toUs ?? scenario.endUs },
       hasEnd: toUs !== null,
       hasClip: scene.clip !== null,
+      which: scene.stops,
       searches: hasButtons,
     }));
   // A sequence or a timeline opens fully drawn, unless its author asks for Back and Next.
@@ -270,7 +271,7 @@ function shownResults(
   if (scene.narration === 'none' || isTimeless(scene)) return [];
   // Between an author's sentences, cases move too quickly for their results to be read.
   function sentencesOfCase(one: Scenario) {
-    const stops = stopsOfSteps(one, { fromUs, toUs });
+    const stops = stopsOfSteps(one, { fromUs, toUs }, scene.stops);
     if (!stops.some(({ isSaid }) => isSaid)) return stepSentences(one);
     return stepSentences(one).filter(({ atUs }) => stops.some((stop) => stop.atUs === atUs));
   }

@@ -7,6 +7,7 @@ import { type Sliced, simulate } from '../../engine/sliced.ts';
 import { resultSentence, withAside } from '../../explain/steps/results.ts';
 import { StoryTeller } from '../../explain/steps.ts';
 import type { Frame, MessageFrame, Scenario } from '../../generated/engine.ts';
+import type { Scene } from '../../scene/scene.ts';
 
 export interface Stop {
   readonly atUs: number;
@@ -50,11 +51,16 @@ export function resultStops({ steps }: Scenario, range: Ui['window']): Stop[] {
   return within(range, stops);
 }
 
-/** The `say` lines and the last result after them, or else all results. */
-export function stopsOfSteps(scenario: Scenario, range: Ui['window']): Stop[] {
+/** By default, the `say` lines and the last result after them, or else all results. */
+export function stopsOfSteps(scenario: Scenario, range: Ui['window'], which: Scene['stops']): Stop[] {
   const [said, results] = [saidStops(scenario, range), resultStops(scenario, range)];
   const lastUs = said.at(-1)?.atUs;
   if (lastUs === undefined) return results;
+  if (which === 'all') {
+    // A `say` comes 1 µs after the step above it and has the same picture, so the two share a stop.
+    const unsaid = results.filter(({ atUs }) => !said.some((one) => one.atUs === atUs + 1));
+    return [...said, ...unsaid].sort((a, b) => a.atUs - b.atUs);
+  }
   // After a final `say ""`, the steps speak for themselves again. That is where a reader's steps go.
   const silentUs =
     scenario.script.find(({ atUs, command }) => command.type === 'say' && atUs > lastUs)?.atUs ?? Infinity;
@@ -66,13 +72,14 @@ interface RouteRequest {
   readonly range: Ui['window'];
   readonly hasEnd: boolean;
   readonly hasClip: boolean;
+  readonly which: Scene['stops'];
   /** Whether to search for automatic sentences, which takes a pass over the run. */
   readonly searches: boolean;
 }
 
 export function* routeOf(session: SessionView, scenario: Scenario, request: RouteRequest): Sliced<Route> {
-  const { range, hasEnd, hasClip, searches } = request;
-  const stops = hasSteps(scenario) ? stopsOfSteps(scenario, range) : saidStops(scenario, range);
+  const { range, hasEnd, hasClip, which, searches } = request;
+  const stops = hasSteps(scenario) ? stopsOfSteps(scenario, range, which) : saidStops(scenario, range);
   if (!hasSteps(scenario) && searches && (stops.length === 0 || !hasEnd)) {
     const lastUs = stops.at(-1)?.atUs ?? range.fromUs;
     const automatic = yield* automaticStops(session, { ...range, fromUs: lastUs + 1 });

@@ -45,22 +45,24 @@ export function storyboardStops(
   base: SessionView,
   cases: readonly OpenCase[],
   range: Ui['window'],
+  which: Scene['stops'],
 ): StoryboardStop[] {
   const scenario = base.scenario();
-  const shared = hasSteps(scenario) ? stopsOfSteps(scenario, range) : saidStops(scenario, range);
+  const shared = hasSteps(scenario) ? stopsOfSteps(scenario, range, which) : saidStops(scenario, range);
   const stops = shared.map((stop) => ({ ...stop, session: base, label: '' }));
   for (const { session, label } of cases)
-    for (const stop of endingOf(session.scenario(), scenario, range)) stops.push({ ...stop, session, label });
+    for (const stop of endingOf(session.scenario(), scenario, range, which))
+      stops.push({ ...stop, session, label });
   return stops;
 }
 
 /** The stops among the steps that a case adds. A case that adds none shows how it ends. */
-function endingOf(scenario: Scenario, base: Scenario, range: Ui['window']): Stop[] {
+function endingOf(scenario: Scenario, base: Scenario, range: Ui['window'], which: Scene['stops']): Stop[] {
   if (!hasSteps(scenario)) return [];
   const shared = base.steps.filter(({ kind }) => kind !== 'expect' && kind !== 'end').length;
   const fromUs = (scenario.steps[shared - 1]?.result?.toUs ?? (shared > 0 ? Infinity : -1)) + 1;
-  const own = stopsOfSteps(scenario, { ...range, fromUs });
-  return own.length > 0 ? own : stopsOfSteps(scenario, range).slice(-1);
+  const own = stopsOfSteps(scenario, { ...range, fromUs }, which);
+  return own.length > 0 ? own : stopsOfSteps(scenario, range, which).slice(-1);
 }
 
 /** A sentence whose condition does not hold gets no still. */

@@ -49,6 +49,13 @@ describe('the stops', () => {
       '',
       [/One/, /Two/, /^3 of 3: C cannot win.*The run stops/],
     ],
+    [
+      'can be the steps and the sentences',
+      `#| stops: all\n${TOLD}\nnote A "Here"\nsay "Three."\ncrash B\ncrash C`,
+      '',
+      [/^1 of 6: One/, /^2 of 6: .*x=1/, /^3 of 6: Two/, /Three/, /B crashes/, /^6 of 6: C crashes/],
+    ],
+    ['are all steps by an attribute', TOLD, 'stops="all"', [/^1 of 3: One/, /x=1/, /^3 of 3: Two/]],
     ['work with times', `${TIMED}\n@900ms end`, 'controls="steps"', [/^1 of 3: One/, /Two/, /^3 of 3/]],
     ['count a last sentence once', `${TIMED}\n@250ms end`, 'controls="steps"', [/One/, /^2 of 2: Two/]],
     ['end an endless run', TIMED, 'controls="steps"', [/One/, /Two/, /^3 of 3/]],
@@ -83,7 +90,7 @@ describe('the stops', () => {
     }
   });
 
-  test.each([STEPS, TOLD, `${TOLD}\ncrash A`, STEPS.replace('put', 'start\nput')])(
+  test.each([STEPS, TOLD, `${TOLD}\ncrash A`, `#| stops: all\n${TOLD}`, STEPS.replace('put', 'start\nput')])(
     'are the stills of %j',
     async (text) => {
       const stills = (await figure(text, 'storyboard')).stills();
@@ -101,6 +108,16 @@ describe('Next', () => {
     expect([shown(page), page.scene().playing]).toEqual(['2 of 2: One.', true]);
     await page.click('Next');
     expect([shown(page), page.scene().playing]).toEqual(['2 of 2: Two.', false]);
+  });
+
+  test('with all stops, shows neither an earlier sentence nor the result that a sentence replaces', async () => {
+    const page = await figure(TOLD, 'stops="all"');
+    await playToStop(page);
+    await page.click('Next');
+    await page.playTo(page.scene().atUs / 1000 + 10);
+    expect(shown(page)).toBe('3 of 3: put x=2 …');
+    const saidUs = page.plan().stops[2]?.atUs ?? 0;
+    expect(advance(page.view().story?.pace ?? [], saidUs - 1, 0.01)).toBeGreaterThanOrEqual(saidUs);
   });
 
   test('skips at once with reduced motion', async () => {
