@@ -13,7 +13,8 @@ interface LineHelp {
 }
 
 export const IS_MAC = /Mac|iP/.test(navigator.platform);
-const CORRECT_KEY = IS_MAC ? '⌘.' : 'Ctrl+.';
+export const CORRECT_KEY = IS_MAC ? '⌘.' : 'Ctrl+.';
+export const CORRECT_SHORTCUT = IS_MAC ? 'Meta+.' : 'Control+.';
 
 export const setLineHelp = StateEffect.define<readonly LineHelp[]>();
 
@@ -43,7 +44,7 @@ class HelpRow extends WidgetType {
     }
     const button = element('button', 'Write ');
     button.type = 'button';
-    button.ariaKeyShortcuts = IS_MAC ? 'Meta+.' : 'Control+.';
+    button.ariaKeyShortcuts = CORRECT_SHORTCUT;
     button.append(element('code', this.#label));
     button.onmousedown = (event) => event.preventDefault(); // the text keeps the focus
     button.onclick = () => correct(view, view.posAtDOM(row));
@@ -52,7 +53,7 @@ class HelpRow extends WidgetType {
   }
 }
 
-function element<Tag extends keyof HTMLElementTagNameMap>(
+export function element<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
   text: string,
   className = '',

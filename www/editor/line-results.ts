@@ -12,6 +12,7 @@ import {
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view';
 import type { Correction } from '../generated/engine.ts';
 import { lineHelp, setLineHelp } from './line-help.ts';
+import type { LineOffer } from './line-offers.ts';
 
 export interface LineResult {
   readonly text: string;
@@ -22,6 +23,7 @@ export interface LineResult {
   readonly correction?: Correction | null;
   /** The page of the manual that lists what can stand there: `SCENARIO.md#steps`. */
   readonly manual?: string | null;
+  readonly offer?: LineOffer | null;
 }
 
 /** By line number, from 1. */

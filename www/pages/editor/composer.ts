@@ -4,21 +4,24 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { withNames } from '../../diagrams/appearance.ts';
 import { lineBeforeCommand, lineBeforeStep, withSayReplaced } from '../../editor/line-edits.ts';
+import { outlineOf } from '../../engine/outline.ts';
 import { time } from '../../explain/format.ts';
 import { toggle } from '../../panels/share/form.ts';
 import { withFields } from '../../scene/edit-figure-text.ts';
 import { LONGEST_NAME, NAMES } from '../../scene/figure-formats.ts';
 import { TIME } from '../../scene/formats.ts';
+import { withAllStops, wouldLoseStops } from './all-stops.ts';
+import { withLine, withTryIfFailing } from './failing-step.ts';
 import type { LiveText } from './live-text.ts';
 import { toggled } from './options/choices.ts';
-import { type Offer, type Reply, StepOffers, type StepPrompt } from './prompts.ts';
+import { type Offer, type Reply, type Shortcut, StepOffers, type StepPrompt } from './prompts.ts';
 import { errorsOf, lineAtMoment, momentAfter, type Reading } from './reading.ts';
 
 interface OpenPrompt {
   readonly prompt: StepPrompt;
   chosen: readonly string[];
   typed: string;
-  hasClause?: boolean;
+  hasOption?: boolean;
 }
 
 /** Its message says why an answer cannot be used. */
@@ -33,8 +36,12 @@ export class Composer {
   #error = '';
   /** Gets the focus back after a question. */
   #opener: Element | null = null;
+  /** A step is written only after it has been tried. */
+  #writing: Promise<void> = Promise.resolve();
+  readonly #showText: () => void;
 
-  constructor(live: LiveText, root: HTMLElement, render: () => void) {
+  constructor(live: LiveText, root: HTMLElement, render: () => void, showText: () => void) {
+    this.#showText = showText;
     this.#live = live;
     this.#root = root;
     this.#render = render;
@@ -111,6 +118,7 @@ export class Composer {
   async #begin(): Promise<Reading | null> {
     const { preview } = this.#live;
     this.#opener = preview.shadowRoot?.activeElement ?? this.#root.querySelector(':focus');
+    await Promise.allSettled([this.#writing]);
     await preview.pause();
     return this.#live.settled();
   }
@@ -170,10 +178,21 @@ export class Composer {
     if (!current) return;
     const { after, atUs } = this.#place(current);
     const line = atUs === null ? command : `@${TIME.write(atUs)} ${command}`;
-    const errors = errorsOf(pane.text.split('\n').toSpliced(after, 0, line).join('\n'));
+    const errors = errorsOf(withLine(pane.text, after, line));
     const [error] = errors?.results.values() ?? [];
     if (error) throw new WrongAnswer(`This cannot be added: ${error.text}`);
-    pane.insertLine(after, line);
+    if (atUs !== null) pane.insertLine(after, line);
+    else if (outlineOf(line).statements[0]?.keyword === 'say' && wouldLoseStops(current)) {
+      const text = withAllStops(withLine(pane.text, after, line));
+      pane.replace(text, text.split('\n').indexOf(line, after) + 1);
+    } else this.#writing = this.#insertStep(after, line);
+  }
+
+  async #insertStep(after: number, step: string): Promise<void> {
+    const { pane } = this.#live;
+    const { text } = pane;
+    const line = await withTryIfFailing(text, after, step);
+    if (pane.text === text && this.#root.isConnected) pane.insertLine(after, line);
   }
 
   #nameOf(id: string): string {
@@ -218,6 +237,7 @@ export class Composer {
     const { reading, error, pane } = this.#live;
     if (error) {
       const show = () => {
+        this.#showText();
         pane.mark(error.line);
         pane.focus();
       };
@@ -239,20 +259,20 @@ export class Composer {
   }
 
   #form(open: OpenPrompt): TemplateResult {
-    const { question, field, choices, shortcuts, clause, verb = 'Add', answer } = open.prompt;
-    const answers =
+    const { question, field, choices, shortcuts, option, verb = 'Add', answer } = open.prompt;
+    const answers: readonly Shortcut[] =
       open.chosen.length === 0 && shortcuts
         ? shortcuts
-        : [[verb, (typed: string) => answer(open.chosen, typed)] as const];
+        : [[verb, (typed, hasOption) => answer(open.chosen, typed, hasOption)]];
     const submit = (event: SubmitEvent) => {
       event.preventDefault();
       const reply = answers[Number(event.submitter?.getAttribute('value') ?? 0)]?.[1];
-      if (reply) this.#continue(() => withClause(reply(open.typed)));
+      if (reply) this.#continue(() => reply(open.typed, open.hasOption));
     };
-    const withClause = (reply: Reply) =>
-      clause && open.hasClause && typeof reply === 'string' ? `${reply} ${clause[1]}` : reply;
-    const switchClause = () => {
-      open.hasClause = !open.hasClause;
+    const answerButton = ([label, , hint]: Shortcut, i: number) =>
+      html`<button class="share-button ${i === 0 ? 'primary' : ''}" value=${i}>${label}${hint && html` <small>${hint}</small>`}</button>`;
+    const switchOption = () => {
+      open.hasOption = !open.hasOption;
       this.#render();
     };
     const type = ({ target }: Event) => {
@@ -261,8 +281,8 @@ export class Composer {
     return html`<form class="share-buttons" aria-label=${question} @submit=${submit}>
       ${field && html`<input type="text" class="field ${field.isLong ? 'long' : 'mono'}" dir="auto" autocomplete="off" autocapitalize="off" enterkeyhint="done" aria-label=${field.label} value=${field.value} @input=${type} />`}
       ${choices.map((id) => toggle(this.#nameOf(id), open.chosen.includes(id), () => this.#choose(open, id)))}
-      ${clause && toggle(clause[0], open.hasClause ?? false, switchClause)}
-      <span class="share-buttons answers">${answers.map(([label], i) => html`<button class="share-button ${i === 0 ? 'primary' : ''}" value=${i}>${label}</button>`)}
+      ${option && toggle(option, open.hasOption ?? false, switchOption)}
+      <span class="share-buttons answers">${answers.map(answerButton)}
         <button type="button" class="share-button" @click=${this.cancel}>Cancel</button></span>
     </form>`;
   }

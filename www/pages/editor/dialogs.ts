@@ -6,6 +6,7 @@ import { time } from '../../explain/format.ts';
 import { icons } from '../../panels/icons.ts';
 import { fileName } from '../../panels/scenario-file.ts';
 import { copyBox } from '../../panels/share/copy-box.ts';
+import { checkbox } from '../../panels/share/form.ts';
 import { TOO_LONG } from '../../panels/share/run.ts';
 import { deleteDraft, type EditorEntry, type SavedDraft, savedDrafts, storeDraft } from './drafts.ts';
 import { EXAMPLES, emptyCluster, exampleText } from './examples.ts';
@@ -13,7 +14,7 @@ import type { LiveText } from './live-text.ts';
 import { exclusive } from './options/choices.ts';
 import { asKind, type Kind, kindLabel, kindOf, kindsOf } from './options/kinds.ts';
 import { optionValues } from './options/panel.ts';
-import { figureSnippet, titleOf } from './publish.ts';
+import { figureSnippet, linkToPlayhead, titleOf } from './publish.ts';
 import { momentAfter, type Reading } from './reading.ts';
 import { FigureSaver } from './saver.ts';
 import { overviewOf, Thumbnails } from './thumbnails.ts';
@@ -116,13 +117,22 @@ export function exportDialog(
     tab = chosen;
     redraw();
   };
+  const here = linkToPlayhead(live);
+  let seen: { seenUs: number } | undefined;
+  const openHere = (isOn: boolean) => {
+    seen = isOn && here ? { seenUs: here.seenUs } : undefined;
+    redraw();
+  };
   const copying = (isEmbedded: boolean) =>
     copyBox({
-      key: isEmbedded,
+      key: isEmbedded || (seen ?? false),
       formats: isEmbedded ? ['block', 'tag', 'frame'] : ['link', 'markdown'],
       ifTooLong: TOO_LONG,
       playgroundUrl: null,
-      snippet: (withFingerprint) => figureSnippet(text, isEmbedded, withFingerprint),
+      snippet: (withFingerprint) =>
+        figureSnippet(text, isEmbedded, withFingerprint, isEmbedded ? undefined : seen),
+      after: () =>
+        here && !isEmbedded ? checkbox(`Open at ${here.label}`, seen !== undefined, openHere) : nothing,
     });
   const view =
     () => html`<div class="share-buttons" role="group" aria-label="Export as">${exclusive(EXPORT_TABS, tab, choose)}

@@ -37,8 +37,9 @@ import { LiveText } from './live-text.ts';
 import { kindLabel } from './options/kinds.ts';
 import optionsStyle from './options/options.css?inline';
 import { OptionsPanel } from './options/panel.ts';
+import { PhoneBar } from './phone-bar.ts';
 import { depart, departureOf } from './play-from-here.ts';
-import { figureSnippet } from './publish.ts';
+import { figureSnippet, linkToPlayhead } from './publish.ts';
 import type { TextChange } from './text-pane.ts';
 
 /** The figure is enlarged only as long as it keeps this height, which suits the cluster with a sentence and its controls. */
@@ -50,7 +51,13 @@ class EditorPage extends Page {
     (change) => this.#edited(change),
     () => this.#changed(),
   );
-  readonly #composer = new Composer(this.#live, this.root, () => this.render());
+  readonly #phoneBar = new PhoneBar(this.#live.pane, () => this.render());
+  readonly #composer = new Composer(
+    this.#live,
+    this.root,
+    () => this.render(),
+    () => this.#phoneBar.show('text'),
+  );
   readonly #cards = new CardKeeper(this.#live, this.#composer, this.root, () => this.render());
   readonly #keeper = new DraftKeeper(this.#live.pane);
   #options: OptionsPanel | null = null;
@@ -157,6 +164,7 @@ class EditorPage extends Page {
     this.#cards.close();
     this.#composer.reset();
     this.#notice = null;
+    if (isPresenting) this.#live.goTo('first');
     this.classList.toggle('presenting', isPresenting);
     this.render();
     this.root.querySelector<HTMLElement>(isPresenting ? '.picture-card' : '.present')?.focus();
@@ -206,11 +214,10 @@ class EditorPage extends Page {
     this.render();
   }
 
-  async #copy(format: 'link' | 'block'): Promise<void> {
+  async #copy(format: 'link' | 'block', seenUs?: number): Promise<void> {
     const page = location.href.replace(/[?#].*$/s, '');
     const making = this.#live.settled().then(async (reading) => {
-      const moment =
-        format === 'link' && !reading?.scene.playing ? { seenUs: this.#live.preview.atUs } : undefined;
+      const moment = seenUs === undefined ? undefined : { seenUs };
       const text =
         reading &&
         snippetText(
@@ -226,11 +233,16 @@ class EditorPage extends Page {
     if (!(await copyText(making))) return this.#export(format === 'link' ? 'link' : 'embed');
     if (format === 'block')
       this.#notice = html`Copied. Paste it into a post. Your site needs <button type="button" class="link" @click=${() => this.#export('embed')}>one script</button>.`;
-    else
-      this.#notice = isLocalUrl(page)
-        ? 'Copied. The link works only on this computer, where the playground is running.'
-        : 'Copied. The link opens this figure.';
+    else this.#notice = this.#linkNotice(page, seenUs !== undefined);
     this.render();
+  }
+
+  #linkNotice(page: string, isAtPlayhead: boolean): TemplateResult {
+    const here = linkToPlayhead(this.#live);
+    const opens = here ? `at ${isAtPlayhead ? here.label : 'the beginning'}` : 'this figure';
+    return html`Copied. The link opens ${opens}.
+      ${isLocalUrl(page) ? 'It works only on this computer, where the playground is running.' : nothing}
+      ${here && !isAtPlayhead ? html`<button type="button" class="link" @click=${() => this.#copy('link', linkToPlayhead(this.#live)?.seenUs)}>Copy a link to ${here.label}</button>` : nothing}`;
   }
 
   protected view(): unknown {
@@ -247,7 +259,7 @@ class EditorPage extends Page {
       this.#notice = null;
       this.render();
     };
-    return html`<main class="editor-page ${error ? 'invalid' : ''} ${reading?.isTimed ? 'timed' : ''} ${this.#options ? 'with-options' : ''}">
+    return html`<main class="editor-page ${error ? 'invalid' : ''} ${reading?.isTimed ? 'timed' : ''} ${this.#options ? 'with-options' : ''} ${this.#phoneBar.classes}">
       <h1 class="visually-hidden">Editor</h1>
       ${this.#textTools()}
       <div class="text-card">
@@ -270,9 +282,11 @@ class EditorPage extends Page {
   #textTools(): TemplateResult {
     const { pane } = this.#live;
     return html`<div class="editor-tools for-text">
+      ${this.#phoneBar.switchView()}
       <button type="button" class="share-button" aria-haspopup="dialog" @click=${() => this.#showDialog((host) => examplesDialog(host, this.#open))}>Examples</button>
       <button type="button" class="share-button" aria-disabled=${!pane.canUndo} @click=${pane.undo}>Undo</button>
       <button type="button" class="share-button" aria-disabled=${!pane.canRedo} @click=${pane.redo}>Redo</button>
+      ${this.#phoneBar.moreView()}
     </div>`;
   }
 
@@ -284,7 +298,7 @@ class EditorPage extends Page {
     const [first = 'Chart', second, third] = kinds.map(kindLabel);
     const name = second ? `${first} and ${third ? 'more' : second.toLowerCase()}` : first;
     return html`<div class="editor-tools for-look">
-      <button type="button" class="share-button" aria-haspopup="dialog" ?disabled=${error !== null} @click=${() => this.#choosePicture()}>Picture${preview.figure && html`<span class="roomy">: ${name}</span>`}</button>
+      <button type="button" class="share-button" aria-haspopup="dialog" ?disabled=${error !== null} @click=${() => this.#choosePicture()}>Picture${preview.figure && html`<span class="picture-name">: ${name}</span>`}</button>
       <button type="button" class="share-button" aria-expanded=${this.#options !== null} @click=${() => this.#toggleOptions()}>Options</button>
       <button type="button" class="share-button" aria-label="Play from here" title="Go on from the cursor’s line on the stage" ?disabled=${!reading || error !== null} @click=${() => this.#playFromHere()}>▶ Play<span class="roomy"> from here</span></button>
     </div>`;

@@ -25,8 +25,8 @@ const TYPING_PAUSE_MS = 150;
 /** Most lines are wrong until their last letter is typed, so errors wait this much longer. */
 const ERROR_PAUSE_MS = 450;
 
-/** Where the picture goes after the next run. With `fullest`, it shows as much of a new text as it can. */
-type Destination = 'cursor' | 'fullest' | number;
+/** Where the picture goes after the next run. With `fullest`, it shows as much of a new text as it can. `first` is where readers begin. */
+type Destination = 'cursor' | 'fullest' | 'first' | number;
 
 interface TextWatcher {
   /** The text has changed, or the cursor or the figure's controls have moved the picture. */
@@ -220,6 +220,7 @@ export class LiveText {
     const shown = this.#isInside && hasPanels(reading) ? withFields(text, WITHOUT_PANELS) : text;
     const isShown = await this.preview.show(shown, overrides, ({ plan }) => {
       if (atUs !== null) return playheadAt(plan, scenario, atUs);
+      if (destination === 'first') return plan.hasStopButtons ? plan.firstUs : (scene.atUs ?? plan.atUs);
       const showsEnd = destination === 'fullest' || isFieldLine(text.split('\n')[this.pane.line - 1] ?? '');
       if (!showsEnd) return plan.fromUs;
       const lastUs = plan.hasStopButtons ? plan.stops.at(-1)?.atUs : plan.toUs;
@@ -234,7 +235,7 @@ export class LiveText {
 
   #momentOf(reading: Reading): number | null {
     const destination = this.#destination;
-    if (destination === 'fullest') return null;
+    if (destination === 'fullest' || destination === 'first') return null;
     return destination === 'cursor' ? momentAfter(reading, this.pane.line) : destination;
   }
 }

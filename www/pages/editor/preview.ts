@@ -10,7 +10,7 @@ import type { SceneText } from '../../scene/scene.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import type { PlacedPicture } from '../../state/figure/draw.ts';
 import { USUAL_WIDTHS } from '../../state/figure/height.ts';
-import { PADDING } from '../../state/figure/outline.ts';
+import { NARROW, PADDING } from '../../state/figure/outline.ts';
 import type { FigureState } from '../../state/figure/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { sheetOf } from '../../style/sheets.ts';
@@ -36,6 +36,8 @@ const [MARGIN, LEAST_RADIUS] = [6, 22];
 const SCROLL_MARGIN = 60;
 /** How far pictures shrink in a presentation, whose audience cannot scroll. */
 const LEAST_PRESENTED = 0.45;
+/** How far they shrink on a phone, where the logs are below the cluster and would be cut off. */
+const LEAST_NARROW = 0.75;
 
 /** The names of a tall sequence stay at the top while its rows scroll. */
 function keepNamesInView(box: Element): void {
@@ -211,12 +213,13 @@ export class FigurePreview extends RaftPlayground {
     keepNamesInView(box);
   }
 
-  /** Pictures give up the page's enlargement to fit, but never get smaller than readers see them. If that cannot help, they scroll. */
+  /** Pictures give up the page's enlargement to fit, but only on a phone get smaller than readers see them. If that cannot help, they scroll. */
   #limitShrinking(pictures: readonly PlacedPicture[]): void {
     const { page } = this.state;
     const height = PADDING + Math.max(0, ...pictures.map(({ box }) => box.y + box.height));
     const scale = Number(this.style.getPropertyValue('--scale') || 1);
-    const least = this.#isPresenting ? height * LEAST_PRESENTED : height / scale;
+    const share = page.width < NARROW ? LEAST_NARROW : 1 / scale;
+    const least = height * (this.#isPresenting ? LEAST_PRESENTED : share);
     this.style.setProperty('--least-height', `${least > page.height ? height : least}px`);
   }
 

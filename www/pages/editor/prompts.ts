@@ -1,6 +1,8 @@
 // What the editor's buttons and a server's menu ask, and the lines that the answers become.
 
+import { settingValue } from '../../engine/settings.ts';
 import { currentConfiguration } from '../../explain/quorum.ts';
+import { WAYS, WAYS_TO_READ } from '../../explain/ways-to-read.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import type { Reading } from './reading.ts';
 
@@ -16,17 +18,26 @@ export interface StepPrompt {
   readonly isSingle?: boolean;
   readonly field?: { readonly label: string; readonly value: string; readonly isLong?: boolean };
   /** The buttons that answer it while nothing is chosen. Enter presses the first. Without them, there is *Add*. */
-  readonly shortcuts?: readonly (readonly [label: string, reply: (typed: string) => Reply])[];
-  /** A switch that adds words to the end of the line. */
-  readonly clause?: readonly [label: string, words: string];
+  readonly shortcuts?: readonly Shortcut[];
+  /** The label of a switch that changes the line. */
+  readonly option?: string;
   /** Replaces the label *Add*. */
   readonly verb?: string;
-  answer(chosen: readonly string[], typed: string): Reply;
+  answer(chosen: readonly string[], typed: string, hasOption?: boolean): Reply;
 }
+
+export type Shortcut = readonly [
+  label: string,
+  reply: (typed: string, hasOption?: boolean) => Reply,
+  hint?: string,
+];
 
 export type Offer = readonly [label: string, reply: Reply];
 
-const UNTIL_RECEIVED = ['Stop before the sync', 'until received'] as const;
+/** Writes a step. `who` names those who take part besides its actor, and is empty for everyone. */
+type StepWriter = (who: string, typed: string, hasOption?: boolean) => string;
+
+const clause = (word: string, who: string): string => (who === '' ? '' : ` ${word} ${who}`);
 
 const quoted = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`;
 
@@ -34,8 +45,8 @@ const WAIT: StepPrompt = {
   question: 'How much time passes?',
   field: { label: 'Time', value: '1s' },
   choices: [],
-  clause: ['Without elections', 'without elections'],
-  answer: (_, typed) => `wait ${typed}`,
+  option: 'Without elections',
+  answer: (_, typed, isWithout) => `wait ${typed}${isWithout ? ' without elections' : ''}`,
 };
 
 /** The offers for one moment of a text. */
@@ -125,14 +136,17 @@ export class StepOffers {
   #election(word: 'elect' | 'timeout', id: string): Reply {
     if (this.#reading.isTimed) return this.#line('timeout', id);
     const question = `Who gets ${this.#names([id])}’s request for votes?`;
-    return this.#receivers(question, id, word === 'elect' ? 'by' : 'to', () => this.#line(word, id));
+    const round: StepWriter = (who) => this.#line('timeout', id) + clause('to', who);
+    if (word === 'timeout') return this.#receivers(question, id, round);
+    const election: StepWriter = (who, typed, isOneRound) =>
+      isOneRound ? round(who, typed) : this.#line('elect', id) + clause('by', who);
+    return { ...this.#receivers(question, id, election), option: 'One round only' };
   }
 
   #write(via = this.#leader): StepPrompt {
     const field = { label: 'Key and value', value: `x=${this.#freeValue()}` };
     const start = (typed: string) => `put ${typed}${this.#via(via)}`;
-    if (!this.#reading.isTimed)
-      return { ...this.#receivers('Who gets it?', via, 'to', start), field, clause: UNTIL_RECEIVED };
+    if (!this.#reading.isTimed) return { ...this.#replication('Who gets it?', via, start), field };
     return {
       question: 'What does the client write?',
       field,
@@ -142,19 +156,43 @@ export class StepOffers {
   }
 
   #replicate(via = this.#leader): StepPrompt {
-    const start = () => `replicate${this.#via(via)}`;
-    return { ...this.#receivers('Who gets the leader’s log?', via, 'to', start), clause: UNTIL_RECEIVED };
+    return this.#replication('Who gets the leader’s log?', via, () => `replicate${this.#via(via)}`);
+  }
+
+  #replication(question: string, leader: string | undefined, start: (typed: string) => string): StepPrompt {
+    const write: StepWriter = (who, typed, stopsEarly) =>
+      start(typed) + clause('to', who) + (stopsEarly ? ' until received' : '');
+    return { ...this.#receivers(question, leader, write), option: 'Stop before the sync' };
   }
 
   #read(): StepPrompt {
-    const start = (key: string) => `${this.#reading.isTimed ? 'C1 ' : ''}get ${key}`;
     return {
       question: 'Whom does the client ask?',
       field: { label: 'Key', value: 'x' },
       choices: this.#ids(({ up }) => up),
       isSingle: true,
-      shortcuts: [['The leader', start]],
-      answer: (ids, key) => this.#line(`${start(key)} via`, ...ids),
+      shortcuts: [['The leader', (key) => this.#readMode(key)]],
+      answer: ([id], key) => this.#readMode(key, id),
+    };
+  }
+
+  /** The scenario's own mode comes first, and needs no word. `log` has none, so it is offered only as that. */
+  #readMode(key: string, id?: string): Reply {
+    const [name = ''] = this.#names(id ? [id] : []);
+    const line = (mode: string) =>
+      `${this.#reading.isTimed ? 'C1 ' : ''}get ${key}${mode && ` ${mode}`}${clause('via', name)}`;
+    if (this.#frame.protocol !== 'raft') return line('');
+    const usual = settingValue(this.#frame.settings, 'reads');
+    const others = WAYS.filter((way) => way !== usual && way !== 'log').reverse();
+    return {
+      question: `How does ${name || 'the leader'} read ${key}?`,
+      choices: [],
+      shortcuts: [usual, ...others].map((way) => [
+        WAYS_TO_READ[way].name,
+        () => line(way === usual ? '' : way),
+        WAYS_TO_READ[way].isSafe ? WAYS_TO_READ[way].how : 'can be stale',
+      ]),
+      answer: () => line(''),
     };
   }
 
@@ -197,21 +235,16 @@ export class StepOffers {
     return others.length === 0 ? 'heal' : this.#line('partition', ...side, '|', ...others);
   }
 
-  #receivers(
-    question: string,
-    actor: string | undefined,
-    clause: string,
-    start: (typed: string) => string,
-  ): StepPrompt {
+  #receivers(question: string, actor: string | undefined, write: StepWriter): StepPrompt {
     return {
       question,
       choices: this.#ids(({ id, up }) => up && id !== actor),
       shortcuts: [
-        ['Everyone', start],
-        ['Nobody', (typed) => `${start(typed)} ${clause} nobody`],
+        ['Everyone', (typed, hasOption) => write('', typed, hasOption)],
+        ['Nobody', (typed, hasOption) => write('nobody', typed, hasOption)],
       ],
-      answer: (ids, typed) =>
-        this.#line(`${start(typed)} ${clause}`, ...this.#ids(({ id }) => ids.includes(id))),
+      answer: (ids, typed, hasOption) =>
+        write(this.#names(this.#ids(({ id }) => ids.includes(id))).join(' '), typed, hasOption),
     };
   }
 

@@ -4,7 +4,7 @@ import { withNames } from '../../diagrams/appearance.ts';
 import { isPictureName } from '../../diagrams/show.ts';
 import { parseScenario } from '../../engine/engine.ts';
 import { outlineOf } from '../../engine/outline.ts';
-import { hasSteps } from '../../engine/scenario.ts';
+import { hasSteps, startUsOf } from '../../engine/scenario.ts';
 import { figureSentence } from '../../export/figure.ts';
 import { withFigure } from '../../export/figure-files.ts';
 import { snippetOf } from '../../panels/share/run.ts';
@@ -14,7 +14,8 @@ import { asFigureText } from '../../scene/edit-figure-text.ts';
 import { figureLinkOf, figureSceneOf } from '../../scene/figure-link.ts';
 import { type StatedScene, withDefaults } from '../../scene/scene.ts';
 import { elementHeight, reservedStyle, USUAL_WIDTHS } from '../../state/figure/height.ts';
-import { hasInputs } from '../../state/figure/outline.ts';
+import { hasInputs, isTimeless } from '../../state/figure/outline.ts';
+import type { LiveText } from './live-text.ts';
 import { type OwnSentence, sentencesOf, withScript, withSentences } from './sentences.ts';
 
 /** The longest alt text that sentences are added to, as in `raft markdown`. */
@@ -47,6 +48,17 @@ function usedSentences(text: string): OwnSentence[] {
   );
   // A reader's command extends the clip.
   return sentences.slice(first).filter(({ atUs }) => atUs <= clip.toUs || hasInputs(scene));
+}
+
+/** A link opens where readers begin. This is the second choice: the moment that the author sees, if that is another. */
+export function linkToPlayhead({ reading, preview }: LiveText): { label: string; seenUs: number } | null {
+  const { figure, atUs: seenUs } = preview;
+  if (!reading || !figure || reading.scene.playing || isTimeless(withDefaults(reading.scene))) return null;
+  const { clip, atUs = figure.plan.atUs } = reading.scene;
+  const isShown =
+    seenUs >= (clip?.fromUs ?? startUsOf(reading.scenario)) && seenUs <= (clip?.toUs ?? Infinity);
+  if (seenUs === atUs || !isShown) return null;
+  return { label: figure.plan.hasStopButtons ? 'this stop' : 'this moment', seenUs };
 }
 
 /** With `isEmbedded`, it is for another page. Otherwise its link keeps all sentences, because it also serves to go on editing. */

@@ -10,6 +10,8 @@ import { duration, time } from '../../explain/format.ts';
 import { isRead } from '../../explain/operation.ts';
 import type { OpFrame, StepResultFrame, TimedCommand } from '../../generated/engine.ts';
 import { warningsOf } from '../../state/figure/warnings.ts';
+import { skippedStepsResult } from './all-stops.ts';
+import { noteResults } from './note-results.ts';
 import { isPlayed, type Reading } from './reading.ts';
 
 /** A longer run has results only for its first part. */
@@ -31,6 +33,8 @@ export function* resultsOf(reading: Reading): Sliced<LineResults> {
     else if (step?.result) add(line, stepResult(step.result));
   }
   if (reading.isTimed) for (const [line, result] of yield* timedResults(reading)) add(line, result);
+  for (const [line, result] of [...noteResults(reading), ...skippedStepsResult(reading)])
+    if (!results.has(line)) results.set(line, result);
   addWarnings(results, yield* warningsOf(reading.text));
   for (const { line, step } of reading.lines) {
     const result = results.get(line);

@@ -36,6 +36,7 @@ import { diffLines } from '../../editor/diff.ts';
 import type { StepRow } from '../../editor/folded-rows.ts';
 import type { ScenarioContext } from '../../editor/grammar.ts';
 import { withoutFences } from '../../editor/line-edits.ts';
+import { lineOffers, showOffers } from '../../editor/line-offers.ts';
 import {
   type LineResult,
   type LineResults,
@@ -44,6 +45,7 @@ import {
   showLineResults,
 } from '../../editor/line-results.ts';
 import { markNewLines, newLines } from '../../editor/new-lines.ts';
+import { offsetOf } from '../../editor/position.ts';
 import {
   markRow,
   setRows,
@@ -187,10 +189,11 @@ export class TextPane {
     this.#view.destroy();
   }
 
-  /** Changes only the lines that differ, so the cursor stays on its own. */
-  replace(text: string): void {
+  /** Changes only the lines that differ, so the cursor stays on its own, unless `line` names another. */
+  replace(text: string, line?: number): void {
     const changes = this.#changesTo(text);
-    if (changes.length > 0) this.#edit({ changes });
+    const cursor = line && { selection: { anchor: offsetOf(text, line, Infinity) }, scrollIntoView: true };
+    if (changes.length > 0) this.#edit({ changes, ...cursor });
   }
 
   /** Adds a line after another one, or after 0 at the top, and puts the cursor on it. */
@@ -258,7 +261,9 @@ export class TextPane {
 
   showResults(results: LineResults): void {
     const { state } = this.#view;
-    this.#view.dispatch({ effects: [...showLineResults(state.doc, results, false), markErrors(state, [])] });
+    this.#view.dispatch({
+      effects: [...showLineResults(state.doc, results, false), showOffers.of(results), markErrors(state, [])],
+    });
   }
 
   showErrors(results: LineResults, errors: readonly ParseErrorFrame[]): void {
@@ -314,6 +319,7 @@ export class TextPane {
       ]),
       highlighting,
       newLines,
+      lineOffers,
       lineResults,
       unfolding({
         toggled: () => this.stepListener?.toggled(),

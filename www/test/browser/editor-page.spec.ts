@@ -55,6 +55,10 @@ test('clicks build Figure 8, one changed line stops the last candidate, and the 
 
   const fresh = await browser.newPage({ viewport: { width: 712, height: 900 } });
   await fresh.goto(await copied(page, 'link'));
+  await expect(fresh.locator('.figure-stops')).toContainText(/0 of \d+/);
+  await press(page, 'Copy link', 'Copy a link to this stop');
+  await expect(page.locator('.editor-notice')).toContainText('opens at this stop');
+  await fresh.goto(await page.evaluate(() => navigator.clipboard.readText()));
   await expect(sentence(fresh)).toHaveText(why);
   await expect.poll(() => drawn(fresh)).toEqual(await drawn(page));
   await press(fresh, 'Edit this figure');
@@ -185,11 +189,13 @@ test('the Escape that ends an input method in Safari leaves a prompt open', asyn
 test('an input method and the keyboard write a figure on a phone', async ({ page, context }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openEditor(page);
+  await press(page, 'Text');
   await write(page, 'servers 甲 乙 丙\nleader ');
   const tools = await context.newCDPSession(page);
   await tools.send('Input.imeSetComposition', { text: 'yi', selectionStart: 2, selectionEnd: 2 });
   await tools.send('Input.insertText', { text: '乙' });
   await expect(line(page, /^leader 乙$/)).toHaveAttribute('data-outcome', /乙/);
+  await button(page, 'Figure').press('Enter');
   await button(page, 'Server 甲').press('Enter');
   await expect(page.getByRole('menuitem').first()).toBeFocused();
   for (const key of ['ArrowUp', 'Enter']) await page.keyboard.press(key);
@@ -200,8 +206,9 @@ test('an input method and the keyboard write a figure on a phone', async ({ page
   await button(page, 'Note').press('Enter');
   await button(page, '丙').press('Space');
   await answer(page, '跟随者');
+  await press(page, 'Text');
   await expectText(page).toMatch(/leader 乙\nnote 丙 "跟随者"$/);
-  for (const name of ['Options', 'Examples']) {
+  for (const name of ['More buttons', 'Options', 'Examples']) {
     expect(await accessibilityProblems(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
     await press(page, name);
@@ -209,18 +216,73 @@ test('an input method and the keyboard write a figure on a phone', async ({ page
   expect(await accessibilityProblems(page)).toEqual([]);
 });
 
-test('on a phone the picture has the size that readers see, and the text stays in view', async ({ page }) => {
+test('a phone shows the whole picture or the text, with the sentence, Next and the buttons', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./?editor=figure-8-overwritten');
   await press(page, 'Back', 'Back');
   await expect(page.locator('.figure-stops')).toContainText('14 of 16');
-  await expect(page.locator('[data-figure=logs]')).toBeInViewport({ ratio: 0.99 });
-  await expect(page.locator('.cm-activeLine')).toBeInViewport();
-  const scale = await page
-    .locator('.figure-pictures svg')
-    .first()
-    .evaluate((svg: SVGSVGElement) => svg.getScreenCTM()?.a);
-  expect(scale).toBeCloseTo(1);
+  const [logs, cursorLine] = [page.locator('[data-figure=logs]'), page.locator('.cm-activeLine')];
+  for (const [name, shown, hidden] of [
+    ['Figure', logs, cursorLine],
+    ['Text', cursorLine, logs],
+  ] as const) {
+    await press(page, name);
+    for (const part of [shown, sentence(page), button(page, /Next/), page.locator('.composer')])
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+    await expect(hidden).toBeHidden();
+  }
+});
+
+test('on a phone, taps make a split vote, a stale read and a lost election', async ({ browser, baseURL }) => {
+  const page = await browser.newPage({
+    viewport: { width: 390, height: 844 },
+    hasTouch: true,
+    isMobile: true,
+    reducedMotion: 'reduce',
+  });
+  async function tap(names: string): Promise<void> {
+    for (const name of names.split(', ')) {
+      const target = button(page, name === 'Leader alone' ? /^Leader alone/ : name);
+      await expect(target).toBeInViewport({ ratio: 0.99 });
+      await target.tap();
+    }
+  }
+  await page.goto(`${baseURL}?editor`);
+  await tap('Examples, 5 servers, Elect…, A, One round only, B, Add, Elect…, C, One round only, D, Add');
+  await expect(sentence(page)).toContainText('C gets 2 of 5 votes');
+  await tap('Elect…, A, Everyone, Write…, Everyone, Split…, A, Add, Elect…, B, Everyone, Write…, Everyone');
+  await tap('Read…, A, Leader alone');
+  await expect(sentence(page)).toContainText('stale');
+  await tap('Crash…, A, Crash…, A, Elect…, A, Everyone');
+  await expect(sentence(page)).toContainText('A cannot win');
+  await tap('Text');
+  await expectText(page).toMatch(/restart A\ntry elect A\n$/);
+  await tap('Undo');
+  await expectText(page).toMatch(/restart A\n$/);
+  await page.close();
+});
+
+test('a sentence keeps the steps as stops, and a note can end earlier', async ({ page }) => {
+  await openEditor(page);
+  const steps = 'servers A B C\nleader A\nnote A "leads"\nput x=1\ncrash A';
+  await write(page, steps);
+  await press(page, 'Sentence');
+  await answer(page, 'It is gone.');
+  await expect(sentence(page)).toHaveText('It is gone.');
+  await expect(page.locator('.figure-stops')).toContainText('3 of 3');
+  await press(page, 'Undo');
+  await expectText(page).toBe(steps);
+  await write(page, `${steps}\nsay "Typed."`);
+  await expect(page.locator('.figure-stops')).toContainText('1 of 1');
+  await press(page, 'Write #| stops: all');
+  await expect(page.locator('.figure-stops')).toContainText('3 of 3');
+  await line(page, 'leads').click();
+  await press(page, 'End the note after line 5');
+  await expect(line(page, 'leads')).toHaveAttribute('data-outcome', 'shows until line 5');
+  await page.keyboard.press('ControlOrMeta+.');
+  await expectText(page).toContain('put x=1\nnote A ""\ncrash A\nsay');
 });
 
 test('a tall sequence scrolls to its last row, and keeps its names in view', async ({ page }) => {
@@ -246,15 +308,16 @@ test('in a timed text, a new sentence shows at once, and later lines stay', asyn
   await expectText(page).toMatch(/S1\n@301ms say "It has won\."\n@301ms C1 put x=1\n@2s +end/);
 });
 
-test('Present fills the window, and a remote steps through it', async ({ page }) => {
+test('Present fills the window, and a remote steps through it from the start', async ({ page }) => {
   await openEditor(page);
   await line(page, 'put x=2').click();
   await press(page, 'Present');
   await expect(textField(page)).toBeHidden();
+  await expect(page.locator('.figure-stops')).toContainText('0 of 5');
   await page.keyboard.press('PageDown');
-  await expect(sentence(page)).toHaveText('A crashes.');
+  await expect(sentence(page)).toContainText('A wins term 1');
   await page.keyboard.press('Escape');
-  await expect(page.locator('.cm-activeLine')).toHaveText('crash A');
+  await expect(page.locator('.cm-activeLine')).toHaveText('leader A');
   await expect(button(page, 'Present')).toBeFocused();
 });
 

@@ -77,12 +77,13 @@ test.each(EXAMPLES)('in the example %s, the mark finds the moment of each line',
 function linesOf(reply: Reply): string[] {
   if (reply === null || typeof reply === 'string') return reply ? [reply] : [];
   const typed = reply.field?.value || 'a "b" \\ # 北京';
-  const chosen = [1, reply.isSingle ? 1 : 2].map((count) =>
-    reply.answer(reply.choices.slice(0, count), typed),
-  );
-  const lines = [...chosen, ...(reply.shortcuts ?? []).map(([, one]) => one(typed))].flatMap(linesOf);
-  const { clause } = reply;
-  return clause ? [...lines, ...lines.map((line) => `${line} ${clause[1]}`)] : lines;
+  const replies = (hasOption: boolean) => [
+    ...[1, reply.isSingle ? 1 : 2].map((count) =>
+      reply.answer(reply.choices.slice(0, count), typed, hasOption),
+    ),
+    ...(reply.shortcuts ?? []).map(([, one]) => one(typed, hasOption)),
+  ];
+  return [false, true].flatMap(replies).flatMap(linesOf);
 }
 
 test.each([
