@@ -34,6 +34,11 @@ test('names are offered with their colon, once, except for lists', () => {
   expect(offered).not.toContain('tab');
 });
 
+test('a field with choices offers them', () => {
+  expect(labels('#| ')).toContain('stops');
+  expect(labels('#| stops: ')).toEqual(['say', 'all']);
+});
+
 test('show offers the layers of the latest picture, and the pictures that it lacks', () => {
   expect(labels('#| show: ')).not.toContain('links');
   const offered = labels('#| show: cluster values logs indexes ');

@@ -40,6 +40,8 @@ test.each([
   ['#| at: 2s', 'after the end'],
   ['#| at: 10ms\n#| clip: 20ms..90ms', 'outside the clip'],
   ['#| controls: none', 'Choose its moment'],
+  ['#| stops: all', 'without steps'],
+  ['#| steps: true', 'no field “steps”'],
   ['#| step: 2', 'without “lesson”'],
   ['#| tab: events', 'workbench'],
   ['#| panel: reads', 'in a figure'],

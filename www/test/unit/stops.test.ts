@@ -150,7 +150,7 @@ test.each([
   expect((await figure(text, attributes)).controls()).toEqual(controls);
 });
 
-test.each([STEPS, TOLD, `#| controls: steps\n#| playing: true\n${TIMED}`])(
+test.each([STEPS, TOLD, `#| stops: all\n${TOLD}`, `#| controls: steps\n#| playing: true\n${TIMED}`])(
   'a link opens %j at its stop',
   async (text) => {
     const page = await figure(text);
@@ -192,6 +192,13 @@ describe('cases', () => {
     await page.click('Stop A');
     await page.playTo(60_000);
     expect(results(page)).toEqual(['A crashes.', 'A crashes.']);
+  });
+
+  test('can stop at each step as well as at the sentences', async () => {
+    const page = await figure(TOLD, 'stops="all" cases="1: crash B\n2: crash C"');
+    await playToStop(page);
+    const written = expect.stringContaining('x=1');
+    expect([counter(page), ...results(page)]).toEqual(['2 of 4', written, written]);
   });
 
   test('stay timed if their commands allow it', async () => {
