@@ -42,7 +42,7 @@ interface Fold {
 export class FoldedRows {
   readonly #isLarge: boolean;
   readonly #folds: Fold[] = [];
-  /** The heartbeats that have had a row since the last change. */
+  /** The heartbeats that have had a row. */
   readonly #seen = new Set<string>();
   /** The rows that more servers can join, by what they have in common. */
   readonly #open = new Map<string, Fold>();
@@ -81,10 +81,7 @@ export class FoldedRows {
     const key = this.#isLarge ? [shared, one.isReply, one.text, one.detail?.('')].join('\n') : null;
     const alike = key === null ? undefined : this.#open.get(key);
     if (alike && !alike.servers.has(server)) return alike;
-    if (one.look === 'change') {
-      this.#seen.clear();
-      this.#open.clear();
-    }
+    if (one.look === 'change') this.#open.clear();
     const fold = this.#begin(one, false);
     if (key !== null) this.#open.set(key, fold);
     return fold;

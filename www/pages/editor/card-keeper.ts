@@ -140,7 +140,7 @@ export class CardKeeper {
     const props = preview.propsWith(this.#dispatch);
     const open = this.#open;
     if (!open || !props || !current || !(open.selection || open.name)) return nothing;
-    const classes = `editor-card inspect-card ${open.isHigh ? 'high' : ''}`;
+    const classes = `editor-card inspect-card ${open.isHigh ? 'high' : ''} ${open.row ? 'of-row' : ''}`;
     if (!CARD.value)
       return html`<section class=${classes} aria-label="Inspector">${placeholder(CARD)}</section>`;
     const commands = (open.name ? this.#composer.commandsFor(open.name) : []).map(([label, give]) => {
