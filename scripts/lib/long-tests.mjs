@@ -122,6 +122,7 @@ export const LONG_UNIT_TESTS = [
     'scene',
     'sequence',
     'shown',
+    'step-rows',
     'steps',
     'stops',
     'timeline',

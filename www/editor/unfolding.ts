@@ -57,9 +57,10 @@ const unfoldedSteps = StateField.define<readonly UnfoldedStep[]>({
 
 const chosenRow = StateField.define<StepRow | null>({
   create: () => null,
-  update(old, { effects }) {
+  update(old, { effects, docChanged, selection }) {
     const marked = effects.find((effect) => effect.is(markRow));
-    return marked ? marked.value : old;
+    if (marked) return marked.value;
+    return docChanged || selection ? null : old;
   },
 });
 
@@ -67,12 +68,17 @@ const chosenRow = StateField.define<StepRow | null>({
 export const unfoldedLines = (state: EditorState): Map<number, RowList['rows']> =>
   new Map(state.field(unfoldedSteps, false)?.map(({ at, rows }) => [state.doc.lineAt(at).number, rows]));
 
-export const setRows = (
-  state: EditorState,
-  line: number,
-  rows: readonly StepRow[],
-): StateEffect<unknown>[] =>
-  unfoldedLines(state).has(line) ? [changeStep.of({ at: state.doc.line(line).from, to: { rows } })] : [];
+/** A step that is unfolded at the bottom of the text scrolls until this many of its rows show. */
+const REVEALED_ROWS = 5;
+
+export function showRows(view: EditorView, line: number, rows: readonly StepRow[]): void {
+  const before = unfoldedLines(view.state).get(line);
+  if (before === undefined) return; // it has been folded since
+  view.dispatch({ effects: changeStep.of({ at: view.state.doc.line(line).from, to: { rows } }) });
+  if (before !== null) return;
+  const buttons = view.contentDOM.querySelectorAll(`.ed-step[data-line="${line}"] .ed-row`);
+  buttons[Math.min(buttons.length, REVEALED_ROWS) - 1]?.scrollIntoView({ block: 'nearest' });
+}
 
 function toggle(view: EditorView, line: number, listener: UnfoldingListener): void {
   const to = unfoldedLines(view.state).has(line) ? null : {};

@@ -22,7 +22,7 @@ interface OpenCard {
   readonly opener: Element | null;
   /** The row that has opened it. That keeps the focus, so that the arrow keys go on to the next one. */
   readonly row: StepRow | null;
-  /** On a narrow page, it lies over the half of the window that was not clicked. */
+  /** On a narrow page, it lies over the half of the window in which its subject is not. */
   readonly isHigh: boolean;
 }
 
@@ -83,7 +83,8 @@ export class CardKeeper {
     pane.markRow(row, line);
     void CARD.request();
     await this.#live.lookInside(atUs);
-    const card = { selection, name: serverOf(selection), opener: button, row, isHigh: false };
+    const isHigh = selection?.type === 'entry'; // a phone has the logs below the cluster
+    const card = { selection, name: serverOf(selection), opener: button, row, isHigh };
     if (await this.#show(card, request)) button.scrollIntoView({ block: 'nearest' });
   }
 

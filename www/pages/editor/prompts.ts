@@ -1,4 +1,4 @@
-// What the editor's buttons and a server's menu ask, and the lines that the answers become.
+// What the editor's buttons and a server's card ask, and the lines that the answers become.
 
 import { settingValue } from '../../engine/settings.ts';
 import { currentConfiguration } from '../../explain/quorum.ts';

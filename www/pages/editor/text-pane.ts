@@ -48,7 +48,7 @@ import { markNewLines, newLines } from '../../editor/new-lines.ts';
 import { offsetOf } from '../../editor/position.ts';
 import {
   markRow,
-  setRows,
+  showRows,
   type UnfoldingListener,
   unfoldedLines,
   unfolding,
@@ -256,7 +256,7 @@ export class TextPane {
   }
 
   showRows(line: number, rows: readonly StepRow[]): void {
-    this.#view.dispatch({ effects: setRows(this.#view.state, line, rows) });
+    showRows(this.#view, line, rows);
   }
 
   showResults(results: LineResults): void {

@@ -2,7 +2,7 @@
 
 import type { Page } from '@playwright/test';
 import { button, expectText, line, openEditor, press, textField, unfold, write } from './editor-page.ts';
-import { expect, test } from './page.ts';
+import { accessibilityProblems, expect, test } from './page.ts';
 
 const LOST_ELECTION = 'servers A B C\nleader A\nput x=1 to B\ncrash A\ntry elect C';
 
@@ -40,6 +40,7 @@ test('the keyboard unfolds a step, and goes through its rows', async ({ page }) 
   await expect(card(page)).toContainText('C, candidate in term 2');
   await page.keyboard.press('End');
   await expect(card(page)).toContainText('Why B refused its vote');
+  expect(await accessibilityProblems(page)).toEqual([]);
   await page.keyboard.press('Escape');
   await expect(card(page)).toBeHidden();
   await page.keyboard.press('Escape');
@@ -73,6 +74,11 @@ test('servers and entries have cards', async ({ page }) => {
   await expect(card(page)).toContainText('Entry 1 of B');
   await press(page, 'Server B');
   await expect(card(page)).toContainText('B, follower in term 2');
+  await press(page, /Back/);
+  await expect(card(page)).toBeHidden();
+  await press(page, /Next/);
+  await expect(page.locator('.cm-activeLine')).toHaveText('try elect C');
+  await press(page, 'Server B');
   await page.getByRole('menuitem', { name: 'Make leader' }).click();
   await expectText(page).toMatch(/try elect C\nleader B$/);
   await expect(button(page, 'Server B')).toBeFocused();
