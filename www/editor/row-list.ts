@@ -49,10 +49,11 @@ function shownRows(rows: readonly StepRow[], list: RowList, actions: RowActions)
   const button = (row: StepRow) => {
     const { who, text, detail, look } = row;
     const choose = ({ currentTarget }: Event) => actions.choose(row, currentTarget as HTMLElement);
+    const [from, to] = who.split(' → ');
     // Not every screen reader reads an arrow.
-    const spoken = [who.replace(' → ', ' to '), text, detail].filter(Boolean).join(', ');
-    return html`<button type="button" class="ed-row ed-${look}" tabindex=${row === tabStop ? 0 : -1} aria-label=${spoken} aria-current=${row === chosen || nothing}
-      @click=${choose}><b>${who}</b> <span>${text} <i>${detail}</i></span></button>`;
+    const ends = to ? html`${from} <span role="img" aria-label="to">→</span> ${to}` : who;
+    return html`<button type="button" class="ed-row ed-${look}" tabindex=${row === tabStop ? 0 : -1} aria-current=${row === chosen || nothing}
+      @click=${choose}><b>${ends}</b> <span>${text} <i>${detail}</i></span></button>`;
   };
   const left = rows.length - shown.length;
   const showMore = ({ currentTarget }: Event) => {

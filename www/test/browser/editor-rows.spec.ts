@@ -14,7 +14,7 @@ test('a row opens its card, which turns a rule off @main', async ({ page }) => {
   const rows = await unfold(page, 'try elect C');
   await expect(rows).toHaveCount(4);
   const picture = await page.locator('.figure-pictures').boundingBox();
-  await button(page, /^C to B, vote\?/).click();
+  await button(page, /^C to B vote\?/).click();
   await expect(card(page)).toContainText('RequestVote from C to B');
   await expect(page.locator('.figure .message.selected')).toContainText('vote?');
   expect(await page.locator('.figure-pictures').boundingBox()).toEqual(picture);
@@ -52,7 +52,7 @@ test('the keyboard unfolds a step, and goes through its rows', async ({ page }) 
   await expect(page.getByRole('alert')).toContainText('Line 5');
   await expect(page.locator('.ed-row')).toHaveCount(4);
   await page.keyboard.type(' A');
-  await expect(button(page, 'A to C, no: your log is behind')).toBeVisible();
+  await expect(button(page, 'A to C no: your log is behind')).toBeVisible();
 });
 
 test('a long step shows more rows on request', async ({ page }) => {
