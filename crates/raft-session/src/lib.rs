@@ -34,7 +34,7 @@ pub use lost_writes::LostWrites;
 pub use read_comparison::{AnswersRow, READ_MODES, ReadComparison, ReadTable, WayRow, with_read_mode};
 pub use reads::{OperationStats, ReadModeStats, ReadStats, StaleRead, mode_name};
 pub use run::{MAX_EVENTS, Observer, Run, Totals};
-pub use steps::{StepResolver, resolve_steps};
+pub use steps::{StepPlayer, StepResolver, resolve_steps};
 
 #[cfg(test)]
 mod typescript;

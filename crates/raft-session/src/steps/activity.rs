@@ -4,11 +4,13 @@ use raft_core::{Configuration, Index, NodeId, Term};
 use raft_scenario::Steering;
 use raft_trace::{ClientId, OpId};
 
+#[derive(Clone)]
 pub(super) enum Activity {
     Election(Election),
     Replication(Replication),
 }
 
+#[derive(Clone)]
 pub(super) struct Election {
     /// Only `timeout` can have more than one.
     pub(super) candidates: Vec<NodeId>,
@@ -31,6 +33,7 @@ pub(super) enum Aim {
     WinAndReplicate,
 }
 
+#[derive(Clone)]
 pub(super) struct Replication {
     /// The server that replicates, if it leads.
     pub(super) actor: NodeId,

@@ -15,6 +15,7 @@ mod queries;
 mod replication;
 mod report;
 mod settle;
+mod single;
 mod spread;
 mod tally;
 mod until;
@@ -27,6 +28,7 @@ use raft_scenario::{
 };
 use raft_trace::WorldTime;
 use report::{Played, Report};
+pub use single::StepPlayer;
 use std::fmt;
 use std::sync::Arc;
 

@@ -21,6 +21,7 @@ pub(super) const TICK: Duration = Duration::micros(1);
 const MAX_WORK: u64 = 300_000;
 
 /// An entry that a leader has created.
+#[derive(Clone)]
 pub(super) struct Created {
     pub(super) index: Index,
     pub(super) term: Term,
@@ -28,6 +29,7 @@ pub(super) struct Created {
     pub(super) op: Option<OpId>,
 }
 
+#[derive(Clone)]
 pub(super) struct Player {
     /// The header.
     pub(super) scenario: Scenario,

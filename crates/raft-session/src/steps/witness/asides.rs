@@ -7,7 +7,7 @@ use std::mem;
 /// A long `wait` can have hundreds. Beyond this number, only the first of each kind is told.
 const MAX_ASIDES: usize = 8;
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Asides {
     pub(crate) list: Vec<Aside>,
     is_incomplete: bool,

@@ -6,7 +6,7 @@ use raft_trace::{Event, WorldTime};
 /// Every step waits for disks. That matters if a write takes longer than a message, which takes this long by default.
 const ROUTINE: Duration = Duration::millis(10);
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Disks {
     disks: Vec<DiskWork>,
     /// The slow writes that have ended in the current step, each with its last entry.
@@ -23,6 +23,7 @@ struct DiskWork {
     is_stalled: bool,
 }
 
+#[derive(Clone)]
 pub(super) struct SlowWrite {
     pub(super) server: NodeId,
     pub(super) since: WorldTime,

@@ -8,7 +8,7 @@ use raft_sim::World;
 use raft_trace::{Endpoint, Event, MessageId, Packet, PacketKind, WorldTime};
 use std::mem;
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Leases {
     /// The valid leases, and when they run out.
     valid: Vec<(NodeId, WorldTime)>,

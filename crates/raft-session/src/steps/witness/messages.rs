@@ -11,7 +11,7 @@ use raft_trace::{Endpoint, Event, Handling, LostBecause, MessageId, Packet, Pack
 /// Every step waits for messages. That matters if one takes as long as a heartbeat or an election timeout may: ten times the default.
 const SLOW: Duration = Duration::millis(100);
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Messages {
     /// The plans that were waiting before this moment.
     plans: Vec<Plan>,
@@ -27,6 +27,7 @@ pub(crate) struct Messages {
     blocked: Vec<(Endpoint, Endpoint)>,
 }
 
+#[derive(Clone)]
 struct Withheld {
     id: MessageId,
     packet: Packet,

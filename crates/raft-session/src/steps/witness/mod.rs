@@ -18,7 +18,7 @@ use raft_scenario::{Aside, StepAction};
 use raft_trace::{ClientId, Endpoint, Event, OpId, Operation, Order, TraceEvent, WorldTime};
 use roles::Roles;
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Witness {
     /// Those of the current step.
     pub(super) asides: Asides,

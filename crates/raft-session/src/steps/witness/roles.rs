@@ -6,7 +6,7 @@ use raft_core::{NodeId, Note, Raft, Role, Term};
 use raft_scenario::{Aside, StepAction, Victory, Withdrawal};
 use raft_trace::Event;
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Roles {
     /// The servers that are no followers.
     holders: Vec<(NodeId, Role, Term)>,
