@@ -18,7 +18,7 @@ const EDITS = 50;
 const only = process.argv.includes('--programs') ? ['--programs'] : [];
 /** With `--reads`, only Compare reads is. */
 const isReadsOnly = process.argv.includes('--reads');
-/** With `--steps`, only the resolving of steps is. */
+/** With `--steps`, only the resolving of steps and the retelling of runs are. */
 const isStepsOnly = process.argv.includes('--steps');
 const hasNative = !isReadsOnly && !isStepsOnly;
 
@@ -35,6 +35,7 @@ worker.initSync({ module: readFileSync('www/pkg/raft_worker_wasm_bg.wasm') });
 
 if (hasNative && only.length === 0) engine();
 if (!isReadsOnly && only.length === 0) steps();
+if (!isReadsOnly && only.length === 0) retelling();
 if (!isStepsOnly && only.length === 0) await fiveReads();
 if (hasNative) await programs();
 
@@ -75,6 +76,49 @@ function steps() {
     return ms;
   });
   row('  ratio', tenTimes / once);
+}
+
+/** Retells 20 commands as steps, with 100 seeds, and nearly as many as the limit allows. Half of the commands come before the cluster has settled. */
+function retelling() {
+  const header = 'raft 1;clients 2;set storage write-first;set client-retry never;set client-window 100';
+  const round = [
+    'C1 put x=1 via leader',
+    'crash leader',
+    'restart S1..S5',
+    'partition leader C1 | S1..S5 C2',
+    'C2 put x=2 via leader',
+    'heal',
+    'pause S2',
+    'timeout S3',
+    'resume S2',
+    'C1 get x stale via S4',
+  ];
+  console.log('retelling a run as steps:');
+  for (const [count, seeds] of [
+    [20, 100],
+    [190, 10],
+  ]) {
+    const [times, lines] = [[], []];
+    let [atMs, retold] = [0, 0];
+    for (let n = 0; n < count; n += 1) {
+      atMs += n % 2 === 0 ? 600 : 40;
+      lines.push(`@${atMs}ms ${round[n % round.length]}`);
+    }
+    for (let seed = 1; seed <= seeds; seed += 1) {
+      const run = `${header};seed ${seed};@0 timeout S1;${lines.join(';')}`;
+      const time = milliseconds(() => {
+        const work = new worker.RunRetelling(run, (atMs + 600) * 1000);
+        while (work.work() !== undefined);
+        if (work.text()) retold += 1;
+        work.free();
+      });
+      times.push(time);
+    }
+    times.sort((a, b) => a - b);
+    row(`${count} commands, median`, times[seeds / 2], 'ms');
+    row(`  slowest of ${seeds}`, times[seeds - 1], 'ms');
+    row('  retold', retold);
+  }
 }
 
 /** Simulated seconds per second of CPU time: the best of several runs. */

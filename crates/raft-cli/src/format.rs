@@ -1,10 +1,11 @@
 //! `raft format`
 
-use crate::input::{self, Source};
+use crate::input::{self, Named, Source};
 use crate::mistakes;
 use crate::out::{out, outln};
 use crate::output;
 use crate::picture::Figure;
+use raft_retell::{PlayedRun, retell};
 use raft_scenario::{Outline, Scenario, is_undecoded};
 use std::path::Path;
 use std::process::ExitCode;
@@ -18,6 +19,9 @@ pub(crate) struct Arguments {
     /// Only print the files that would change, and exit with status 1 if there are any
     #[arg(long)]
     check: bool,
+    /// Print one scenario as steps that tell the same story, or exit with status 1 and say why there are none. No file is changed
+    #[arg(long, conflicts_with = "check")]
+    steps: bool,
 }
 
 const AFTER_HELP: &str = "\
@@ -27,9 +31,13 @@ standard output.
 
 Example:
   raft format scenarios
-  raft format - < typed.raft > tidy.raft";
+  raft format - < typed.raft > tidy.raft
+  raft format --steps leader-crash";
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
+    if arguments.steps {
+        return print_steps(&arguments.files.read_one()?);
+    }
     let (mut differ, mut failed) = (false, false);
     for source in &arguments.files.sources()? {
         match format(source, arguments.check) {
@@ -44,6 +52,35 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         true => 2,
         false => u8::from(arguments.check && differ),
     }))
+}
+
+fn print_steps(named: &Named) -> Result<ExitCode, String> {
+    if !named.scenario.steps.is_empty() {
+        let formatted = Scenario::format(&named.text).map_err(|error| format!("{}: {error}", named.name))?;
+        out!("{formatted}");
+        return Ok(ExitCode::SUCCESS);
+    }
+    match retell(PlayedRun::of(&named.scenario)) {
+        Ok(retelling) => {
+            out!("{}", retelling.text);
+            match retelling.lost_expectations {
+                0 => {}
+                1 => eprintln!(
+                    "raft: {}: 1 expectation does not hold among steps, and was left out",
+                    named.name
+                ),
+                count => eprintln!(
+                    "raft: {}: {count} expectations do not hold among steps, and were left out",
+                    named.name
+                ),
+            }
+            Ok(ExitCode::SUCCESS)
+        }
+        Err(why) => {
+            eprintln!("raft: {}: {why}", named.name);
+            Ok(ExitCode::from(1))
+        }
+    }
 }
 
 /// Formats one text. Returns whether it was spelled differently.

@@ -8,6 +8,30 @@ const TYPED: &str = "Raft 1 # “x”\n\ntitle Größe\n@ 1s crash s1,S2\n";
 const CANONICAL: &str = "raft 1 # “x”\n\ntitle Größe\n@1000ms crash S1 S2\n";
 
 #[test]
+fn a_run_is_printed_as_steps_and_its_file_stays() {
+    let (folder, timed) = (
+        Folder::new("steps"),
+        "servers A B C\n@0 timeout A\n@1s crash B\n@2s end\n",
+    );
+    folder.write("a.raft", timed.as_bytes());
+    let output = raft(&[
+        "format",
+        "--steps",
+        folder.file("a.raft").to_str().expect("a plain path"),
+    ]);
+    let steps = "raft 1\nservers A B C\nleader A\ncrash B\n";
+    assert_eq!(answer(&output), (Some(0), steps.into(), String::new()));
+    assert_eq!(folder.read("a.raft"), timed.as_bytes());
+
+    let (status, text, error) = answer(&raft(&["format", "--steps", "raft 1;@1s load C1 put every 50ms"]));
+    assert_eq!((status, &*text), (Some(1), ""));
+    assert!(
+        error.contains("This run keeps its times, because a load"),
+        "{error}"
+    );
+}
+
+#[test]
 fn files_are_changed_in_place() {
     let folder = Folder::new("place");
     let wide: Vec<u8> = ["\u{feff}", TYPED]

@@ -75,6 +75,16 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
         ],
     ),
     (
+        "raft-retell",
+        &[
+            "raft-core",
+            "raft-trace",
+            "raft-scenario",
+            "raft-sim",
+            "raft-session",
+        ],
+    ),
+    (
         "raft-hunt",
         &[
             "raft-core",
@@ -128,6 +138,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
             "raft-hunt",
             "raft-lab",
             "raft-own",
+            "raft-retell",
             "raft-scenario",
             "raft-trace",
             "serde",
@@ -146,6 +157,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
             "raft-hunt",
             "raft-lab",
             "raft-own",
+            "raft-retell",
             "raft-import",
             "clap",
             "clap_complete",
@@ -191,6 +203,7 @@ const ENGINE: &[&str] = &[
     "raft-session",
     "raft-explore",
     "raft-lab",
+    "raft-retell",
     "raft-hunt",
 ];
 

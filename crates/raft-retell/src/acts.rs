@@ -1,0 +1,203 @@
+//! Divides a run into acts: something is done, and the cluster reacts until the next thing is done.
+
+use crate::chronicle::{LogEnd, OpKey};
+use raft_core::{Duration, Index, NodeId, Term};
+use raft_scenario::{Command, StepAction};
+use raft_trace::{ClientId, Endpoint, Handling, Operation, Packet, Plan};
+
+/// The order of beats. A moment of the run has an even place, so that a beat can be put just before it.
+pub(crate) type Place = u64;
+
+/// Something that the retelling must mention or bring about.
+pub(crate) enum Beat {
+    Deed(Deed),
+    /// A deed that an earlier command has caused, such as the promotion that `join` orders.
+    Consequence(Deed),
+    /// What changed on a server, and whose message caused it.
+    Change(NodeId, Change, Option<NodeId>),
+    /// A message that is sent here arrives much later.
+    Delay(Plan),
+    /// A line that changes nothing, such as a caption.
+    Remark(StepAction),
+}
+
+/// What needs a step of its own.
+#[derive(Clone, Debug)]
+pub(crate) enum Deed {
+    /// Nothing. The first act only lets the cluster finish what it was doing.
+    Continuation,
+    /// The commands of one line.
+    Commands(Vec<Command>),
+    Operation {
+        client: ClientId,
+        operation: Operation,
+        via: NodeId,
+        /// Only if the answer comes after the client has given up.
+        within: Option<Duration>,
+    },
+    Retry(ClientId, NodeId),
+    /// A client gives up after waiting this long.
+    GiveUp(Duration),
+    /// A delayed message arrives.
+    Arrival(Plan),
+    Victory(Candidacy),
+    Defeat(Candidacy),
+}
+
+/// The command that does this to the next message of the same kind on the same link.
+pub(crate) fn plan_for(packet: &Packet, handling: Handling) -> Plan {
+    Plan {
+        handling,
+        kind: Some(packet.kind()),
+        from: packet.from(),
+        to: packet.to(),
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Candidacy {
+    pub(crate) candidate: NodeId,
+    /// The others that took part: the winner's voters, or those who answered the loser and had not voted for a rival.
+    pub(crate) with: Vec<NodeId>,
+    /// Whether a command fired the timer.
+    pub(crate) is_commanded: bool,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Change {
+    Log(LogEnd),
+    Commit(Index),
+    Leads(bool),
+    Term(Term),
+    /// The server sends the answer that ends this operation.
+    Ends(OpKey),
+}
+
+/// What matters about one server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Standing {
+    pub(crate) log: LogEnd,
+    pub(crate) commit: Index,
+    pub(crate) leads: bool,
+    pub(crate) term: Term,
+}
+
+/// The state of the original run at the end of an act.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Goal {
+    /// Also those that are added later.
+    pub(crate) servers: Vec<Standing>,
+    /// How many elections have been won.
+    pub(crate) victories: usize,
+    /// How many operations have begun.
+    pub(crate) operations: usize,
+    pub(crate) ended: Vec<OpKey>,
+}
+
+impl Goal {
+    pub(crate) fn of(&self, id: NodeId) -> &Standing {
+        &self.servers[id.0 as usize - 1]
+    }
+
+    fn apply(&mut self, id: NodeId, change: Change) {
+        let standing = &mut self.servers[id.0 as usize - 1];
+        match change {
+            Change::Log(end) => standing.log = end,
+            Change::Commit(index) => standing.commit = index,
+            Change::Leads(leads) => standing.leads = leads,
+            Change::Term(term) => standing.term = term,
+            Change::Ends(key) => self.ended.push(key),
+        }
+    }
+}
+
+pub(crate) struct Act {
+    pub(crate) deed: Deed,
+    pub(crate) is_consequence: bool,
+    /// The messages to hold before the deed.
+    pub(crate) delays: Vec<Plan>,
+    pub(crate) goal: Goal,
+    pub(crate) remarks: Vec<StepAction>,
+    /// The servers that take part.
+    involved: Vec<NodeId>,
+}
+
+impl Act {
+    fn new(deed: Deed, is_consequence: bool, mut goal: Goal) -> Act {
+        let mut involved = Vec::new();
+        match &deed {
+            Deed::Operation { via, .. } => {
+                goal.operations += 1;
+                involved.push(*via);
+            }
+            Deed::Victory(_) => goal.victories += 1,
+            Deed::Defeat(candidacy) => {
+                involved.push(candidacy.candidate);
+                involved.extend(&candidacy.with);
+            }
+            _ => {}
+        }
+        Act {
+            deed,
+            is_consequence,
+            delays: Vec::new(),
+            goal,
+            remarks: Vec::new(),
+            involved,
+        }
+    }
+
+    /// Whether what these servers do among themselves could as well have happened before this act.
+    fn is_independent_of(&self, servers: &[NodeId]) -> bool {
+        let overlaps = match &self.deed {
+            // Whether a read is stale depends on all that came before it.
+            Deed::Operation { operation, .. } => !operation.reads(),
+            Deed::Defeat(_) => true,
+            _ => false,
+        };
+        overlaps && !servers.iter().any(|id| self.involved.contains(id))
+    }
+}
+
+/// `start` is the state before the first beat.
+pub(crate) fn acts_of(start: Goal, mut beats: Vec<(Place, Beat)>) -> Vec<Act> {
+    // A deed comes before the changes of its moment.
+    beats.sort_by_key(|(place, beat)| (*place, !matches!(beat, Beat::Deed(_) | Beat::Consequence(_))));
+    let mut acts = vec![Act::new(Deed::Continuation, false, start)];
+    for (_, beat) in beats {
+        let last = acts.len() - 1;
+        match beat {
+            Beat::Deed(deed) => acts.push(Act::new(deed, false, acts[last].goal.clone())),
+            Beat::Consequence(deed) => acts.push(Act::new(deed, true, acts[last].goal.clone())),
+            Beat::Change(id, change @ Change::Term(_), _) => acts[last].goal.apply(id, change),
+            Beat::Change(id, change, cause) => {
+                let servers = [id, cause.unwrap_or(id)];
+                let first = latest_involving(&acts, &servers);
+                for id in servers {
+                    if !acts[first].involved.contains(&id) {
+                        acts[first].involved.push(id);
+                    }
+                }
+                for act in &mut acts[first..] {
+                    act.goal.apply(id, change);
+                }
+            }
+            Beat::Delay(plan) => {
+                let place = match plan.from {
+                    Endpoint::Server(sender) => latest_involving(&acts, &[sender]),
+                    Endpoint::Client(_) => last,
+                };
+                acts[place].delays.push(plan);
+            }
+            Beat::Remark(action) => acts[last].remarks.push(action),
+        }
+    }
+    acts
+}
+
+/// Writes on both sides of a partition overlap in time. As steps, each is finished before the next one begins.
+fn latest_involving(acts: &[Act], servers: &[NodeId]) -> usize {
+    acts.iter()
+        .rposition(|act| !act.is_independent_of(servers))
+        .unwrap_or(0)
+}

@@ -1,0 +1,188 @@
+//! The operations of the clients in the original run.
+
+use super::{Flight, Reader, server_of};
+use crate::acts::{Beat, Change, Deed, Place};
+use crate::chronicle::OpKey;
+use raft_core::{Duration, NodeId};
+use raft_trace::{Event, OpId, Operation, Outcome, Packet, Reply, WorldTime};
+
+struct Pending {
+    key: OpKey,
+    operation: Operation,
+    began: (Place, WorldTime),
+    /// The server that it asked first.
+    contact: NodeId,
+    /// Whether a step stands for it already, and which beat that is.
+    is_told: bool,
+    beat: Option<usize>,
+    /// Where and after how long the client gave up.
+    gave_up: Option<(Place, Duration)>,
+}
+
+impl Pending {
+    fn deed(&self, via: NodeId) -> Beat {
+        Beat::Deed(Deed::Operation {
+            client: self.key.0,
+            operation: self.operation.clone(),
+            via,
+            within: None,
+        })
+    }
+}
+
+/// All operations so far.
+#[derive(Default)]
+pub(super) struct Requests(Vec<(OpId, Pending)>);
+
+impl Requests {
+    fn get(&mut self, op: OpId) -> Option<&mut Pending> {
+        let (_, pending) = self.0.iter_mut().rfind(|(id, _)| *id == op)?;
+        Some(pending)
+    }
+
+    /// Where the latest read began.
+    fn last_read(&self) -> Place {
+        let read = self.0.iter().rfind(|(_, pending)| pending.operation.reads());
+        read.map_or(0, |(_, pending)| pending.began.0)
+    }
+
+    pub(super) fn count_as_told(&mut self) {
+        for (_, pending) in &mut self.0 {
+            (pending.is_told, pending.beat) = (true, None);
+        }
+    }
+}
+
+impl Reader {
+    /// A request has reached a server. Returns where its effects belong.
+    pub(super) fn read_request(&mut self, flight: &Flight, events: &[Event]) -> Place {
+        let (Packet::Request { op, to, .. } | Packet::Query { op, to, .. }) = flight.packet else {
+            return self.now;
+        };
+        let retries = self.followed.run.world().settings().client_retry.is_some();
+        let server = self.watched(to);
+        let Some(pending) = self.requests.get(op) else {
+            return self.now;
+        };
+        // A step goes straight to the server that the client finds in the end.
+        if retries && events.iter().any(is_refusal) {
+            return self.now;
+        }
+        if pending.is_told {
+            if flight.sent > pending.began.0 && events.len() > 1 {
+                let retry = Deed::Retry(pending.key.0, to);
+                self.beats.push((self.now, Beat::Deed(retry)));
+            }
+            return self.now;
+        }
+        let (has_waited, has_changed) = (server.resumed > flight.sent, server.changed > flight.sent);
+        let place = match has_changed && !has_waited {
+            true => self.now,
+            false => flight.sent,
+        };
+        (pending.is_told, pending.beat) = (true, Some(self.beats.len()));
+        self.beats.push((place, pending.deed(to)));
+        if !has_waited {
+            return place;
+        }
+        // Among steps, a server that resumes serves its clients first.
+        if has_changed {
+            self.delay(flight);
+        }
+        self.now
+    }
+
+    pub(super) fn read_operations(&mut self, events: &[Event], arrived: Option<&Flight>) {
+        let at = self.followed.run.now();
+        for (position, event) in events.iter().enumerate() {
+            match event {
+                Event::Invoked { op, operation, .. } => {
+                    let all = &self.followed.chronicle.operations;
+                    if let Some(asked) = all.iter().rfind(|asked| asked.id == *op)
+                        && let Some(contact) = events[position..].iter().find_map(receiver)
+                    {
+                        let pending = Pending {
+                            key: asked.key,
+                            operation: operation.clone(),
+                            began: (self.now, at),
+                            contact,
+                            is_told: false,
+                            beat: None,
+                            gave_up: None,
+                        };
+                        self.requests.0.push((*op, pending));
+                    }
+                }
+                Event::Returned { op, outcome, .. } => {
+                    let last_read = self.requests.last_read();
+                    let Some(pending) = self.requests.get(*op) else {
+                        continue;
+                    };
+                    if let Some(answer) = arrived
+                        && let Some(server) = server_of(answer.packet.from())
+                    {
+                        let ends = Beat::Change(server, Change::Ends(pending.key), None);
+                        // A read that begins before the answer has arrived may miss the write without being stale.
+                        let place = if last_read > answer.sent {
+                            self.now
+                        } else {
+                            answer.sent
+                        };
+                        self.beats.push((place, ends));
+                    } else if *outcome == Outcome::Unknown {
+                        pending.gave_up = Some((self.now, at - pending.began.1));
+                    }
+                }
+                _ => {}
+            }
+        }
+        if let Some(Flight {
+            packet: Packet::Response { op, .. },
+            ..
+        }) = arrived
+        {
+            self.read_late_answer(*op);
+        }
+    }
+
+    /// Among steps a client waits for an hour. It must give up as it did only if it would otherwise get an answer.
+    fn read_late_answer(&mut self, op: OpId) {
+        if let Some(pending) = self.requests.get(op)
+            && let Some((place, patience)) = pending.gave_up.take()
+            && let Some(beat) = pending.beat
+            && let (_, Beat::Deed(Deed::Operation { within, via, .. })) = &mut self.beats[beat]
+        {
+            *within = Some(patience);
+            let ends = Beat::Change(*via, Change::Ends(pending.key), None);
+            self.beats.push((place, Beat::Deed(Deed::GiveUp(patience))));
+            self.beats.push((place, ends));
+        }
+    }
+
+    /// Adds the operations that no server has taken on.
+    pub(super) fn finish_requests(&mut self) {
+        for (_, pending) in self.requests.0.iter().filter(|(_, pending)| !pending.is_told) {
+            self.beats.push((pending.began.0, pending.deed(pending.contact)));
+        }
+    }
+}
+
+fn is_refusal(event: &Event) -> bool {
+    matches!(
+        event,
+        Event::Sent {
+            packet: Packet::Response {
+                reply: Reply::NotLeader { .. },
+                ..
+            },
+            ..
+        }
+    )
+}
+
+fn receiver(event: &Event) -> Option<NodeId> {
+    match event {
+        Event::Sent { packet, .. } => server_of(packet.to()),
+        _ => None,
+    }
+}

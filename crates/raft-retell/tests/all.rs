@@ -1,0 +1,6 @@
+//! The tests of the retelling.
+
+mod clicks;
+mod oracle;
+mod random;
+mod stories;

@@ -1,0 +1,237 @@
+//! Single runs, and the steps that a person would write for them.
+
+use crate::oracle::{read, resolved};
+use raft_retell::{MAX_COMMANDS, PlayedRun, Reteller, Untellable, retell};
+use raft_trace::WorldTime;
+use std::path::Path;
+
+const STAGE: &str = "raft 1;set storage write-first;set client-retry never;set client-window 100";
+
+/// The steps for these commands on the stage, without the header and the first election.
+fn steps(commands: &str) -> String {
+    let run = format!("{STAGE};{commands};@0 timeout S1");
+    let text = retell(PlayedRun::of(&resolved(&run))).unwrap().text;
+    assert_eq!(read(&text), read(&run));
+    let steps = text.strip_prefix("raft 1\nservers 5\nleader S1\n").expect(&text);
+    steps.trim_end().replace('\n', "; ")
+}
+
+fn why_timed(text: &str) -> Untellable {
+    retell(PlayedRun::of(&resolved(text))).unwrap_err()
+}
+
+const SPLIT: &str = "clients 2;@200ms partition S1 S2 C1 | S3 S4 S5 C2;@201ms timeout S3;@800ms C1 put x=1 via S1;@800ms C2 put x=2 via S3";
+
+#[test]
+fn writes_on_both_sides_of_a_partition_are_one_step_each() {
+    assert_eq!(
+        steps(&format!("{SPLIT};@1200ms heal;@2s end")),
+        "partition S1 S2 | S3 S4 S5; timeout S3; replicate; put x=1 via S1; C2 put x=2; heal; replicate"
+    );
+}
+
+#[test]
+fn a_client_that_has_given_up_gets_no_late_answer() {
+    let steps = steps(&format!("{SPLIT};@4s heal;@5s end"));
+    assert!(
+        steps.contains("put x=1 within 2000ms via S1; C2 put x=2; wait 2s without elections; heal"),
+        "{steps}"
+    );
+}
+
+#[test]
+fn a_split_vote_stays_a_split_vote() {
+    let run = "raft 1;servers 4;set latency S1->S4 50ms;set latency S3->S2 50ms;@0 timeout S1 S3;@100ms end";
+    let text = retell(PlayedRun::of(&resolved(run))).unwrap().text;
+    assert_eq!(text, "raft 1\nservers 4\ntimeout S1 to S2\ntimeout S3 to S4\n");
+}
+
+#[test]
+fn a_server_that_fails_again_and_again_does_so_once() {
+    assert_eq!(
+        steps("@200ms partition S1 S2 S3 S4 | S5;@2s C1 put x=1 via S1;@9s end"),
+        "partition S1 S2 S3 S4 | S5; timeout S5; put x=1"
+    );
+}
+
+#[test]
+fn commands_that_achieve_nothing_stay_in_the_story() {
+    assert_eq!(
+        steps(
+            "@200ms C1 put x=1 via S2;@300ms restart S3;@400ms pause S1;@401ms C1 put x=2 via S1;@420ms end"
+        ),
+        "try put x=1 via S2; try restart S3; pause S1; put x=2 via S1"
+    );
+}
+
+#[test]
+fn faults_at_one_instant_are_one_line() {
+    assert_eq!(
+        steps("@200ms crash S3;@200ms crash S5;@300ms restart S3 S5;@300ms end"),
+        "crash S3 S5; restart S3 S5"
+    );
+}
+
+#[test]
+fn a_partition_names_a_client_only_if_it_stops_one() {
+    assert_eq!(
+        steps("@200ms C1 get x stale via S1;@201ms partition S1 S2 S3 S4 | S5 C1;@230ms end"),
+        "get x stale until Query; partition S1 S2 S3 S4 | S5 C1"
+    );
+}
+
+#[test]
+fn an_entry_that_outlives_its_leader_is_sent_before_the_crash() {
+    assert_eq!(
+        steps("set latency 10ms;@200ms C1 put x=1 via S1;@218ms crash S1;@300ms end"),
+        "put x=1 until stored; crash S1"
+    );
+}
+
+#[test]
+fn an_election_that_spans_a_partition_comes_before_it() {
+    let votes = "set latency 10ms;set latency S5<->S4 30ms;set latency S5<->S3 90ms;@200ms crash S1;@260ms timeout S5";
+    let steps = steps(&format!("{votes};@300ms partition S1 S2 | S3 S4 S5;@330ms end"));
+    assert_eq!(steps, "crash S1; timeout S5; partition S1 S2 | S3 S4 S5");
+}
+
+#[test]
+fn entries_that_wait_for_a_paused_server_outlast_their_leader() {
+    assert_eq!(
+        steps("@200ms pause S5;@201ms C1 put x=1 via S1;@260ms crash S1;@270ms resume S5;@290ms end"),
+        "pause S5; hold AppendEntries S1->S5; put x=1; crash S1; resume S5; deliver AppendEntries S1->S5"
+    );
+}
+
+#[test]
+fn the_new_steps_follow_the_authors_text_up_to_where_they_played() {
+    let kept = "#| title: 选举\r\nservers A B C\r\nleader A  # 😀\r\n\r\nCrash **A** // gone\r\n";
+    let text = format!("{kept}# B takes over\r\nleader B\r\nput x=1\r\n");
+    let mut run = resolved(&text);
+    let at = run.steps[1].result.as_ref().unwrap().to;
+    run.steps.clear();
+    run.script.retain(|timed| timed.at <= at);
+    let from = at.0 + 1;
+    let run = resolved(&format!(
+        "{run}@{from}us steer off\n@{from}us timeout C\n@500ms C1 put y=2 via C\n@1s end"
+    ));
+    let played = PlayedRun {
+        text: Some(&text),
+        ..PlayedRun::of(&run)
+    };
+    let retelling = retell(played).unwrap();
+    assert_eq!(
+        retelling.text,
+        format!("{kept}timeout C\r\nreplicate\r\nput y=2\r\n")
+    );
+    assert_eq!(retelling.kept, kept.len());
+}
+
+#[test]
+fn a_text_that_the_run_did_not_begin_with_is_not_used() {
+    let run = resolved(&format!("{STAGE};@0 timeout S1;@1s end"));
+    let played = PlayedRun {
+        text: Some("servers A B C\nleader B\n"),
+        ..PlayedRun::of(&run)
+    };
+    let retelling = retell(played).unwrap();
+    assert_eq!(
+        (&*retelling.text, retelling.kept),
+        ("raft 1\nservers 5\nleader S1\n", 0)
+    );
+}
+
+#[test]
+fn set_up_ends_with_start_and_unseen_commands_are_left_out() {
+    let run = resolved(&format!(
+        "{STAGE};@0 timeout S1;@100ms set heartbeat 40ms;@200ms C1 put x=1 via S1;@400ms crash S2;@900ms crash S3"
+    ));
+    let played = PlayedRun {
+        until: WorldTime(800_000),
+        start: Some(WorldTime(399_000)),
+        ..PlayedRun::of(&run)
+    };
+    assert_eq!(
+        retell(played).unwrap().text,
+        "raft 1\nservers 5\nleader S1\nput x=1\nstart\ncrash S2\n"
+    );
+}
+
+#[test]
+fn captions_and_the_expectations_that_still_hold_are_kept() {
+    let run = "raft 1;title Two leaders;servers 3;@0 timeout S1;@200ms say \"S1 leads\";@300ms isolate S3;@3s end;expect leader S1 at 250ms;expect term 9 on S3";
+    let retelling = retell(PlayedRun::of(&resolved(run))).unwrap();
+    assert_eq!(
+        retelling.text,
+        "raft 1\ntitle Two leaders\nservers 3\nleader S1\nsay \"S1 leads\"\nexpect leader S1\nisolate S3\ntimeout S3\n"
+    );
+    assert_eq!(retelling.lost_expectations, 1);
+}
+
+#[test]
+fn a_run_that_depends_on_durations_keeps_its_times() {
+    for (lines, why) in [
+        ("@1s load C1 put every 50ms", Untellable::Load),
+        ("set stickiness on;@1s C1 get x lease", Untellable::Lease),
+        ("set reads lease;@1s C1 get x", Untellable::Lease),
+        ("set fsync S2 1s;@1s end", Untellable::SlowDisk),
+        ("@1s stall S1 300ms", Untellable::SlowDisk),
+        ("@1s clock-jump S1 +1s", Untellable::ClockJump),
+        (
+            "@1s set election-timeout 1s..2s",
+            Untellable::Changed("election-timeout"),
+        ),
+        ("protocol two-phase-commit;@1s end", Untellable::OtherProtocol),
+    ] {
+        assert_eq!(why_timed(&format!("raft 1;{lines}")), why, "{lines}");
+    }
+}
+
+#[test]
+fn a_run_past_a_limit_is_refused_before_it_is_simulated() {
+    let writes = "@1s C1 put x=1\n".repeat(MAX_COMMANDS + 1);
+    for (lines, why) in [
+        (&*writes, Untellable::TooManyCommands),
+        ("@601s end", Untellable::TooLong),
+    ] {
+        let run = resolved(&format!("raft 1\n{lines}"));
+        assert_eq!(Reteller::new(PlayedRun::of(&run)).unwrap_err(), why);
+    }
+}
+
+#[test]
+fn the_work_comes_in_pieces_and_its_progress_never_falls() {
+    let run = resolved(&format!("{STAGE};{SPLIT};@0 timeout S1;@60s end"));
+    let mut reteller = Reteller::new(PlayedRun::of(&run)).unwrap();
+    let mut progress = Vec::new();
+    while reteller.work().unwrap().is_none() {
+        progress.push(reteller.percent());
+    }
+    assert!(progress.len() > 10 && progress.is_sorted() && progress.iter().all(|percent| *percent <= 100));
+}
+
+#[test]
+fn most_built_in_scenarios_without_durations_become_steps() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scenarios");
+    let (mut retold, mut failed) = (0, Vec::new());
+    for folder in [folder.join("broken"), folder] {
+        for path in std::fs::read_dir(folder)
+            .unwrap()
+            .map(|entry| entry.unwrap().path())
+        {
+            if path.extension().is_none_or(|extension| extension != "raft") {
+                continue;
+            }
+            let scenario = resolved(&std::fs::read_to_string(&path).unwrap());
+            match retell(PlayedRun::of(&scenario)) {
+                Ok(_) => retold += 1,
+                Err(why @ (Untellable::Differs(_) | Untellable::Unplayable)) => {
+                    failed.push(format!("{:?}: {why:?}", path.file_name().unwrap()));
+                }
+                Err(_) => {}
+            }
+        }
+    }
+    println!("{retold} retold, and not {failed:#?}");
+    assert!(retold > failed.len());
+}
