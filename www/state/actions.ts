@@ -164,6 +164,8 @@ export type Report =
     }
   /** The edited text means the same as the running scenario, so the run continues. */
   | { readonly type: 'scenarioReworded'; readonly written: ScenarioText }
+  /** The run that has opened began as this scenario, and the rest of it is the reader's. */
+  | { readonly type: 'originRestored'; readonly written: ScenarioText }
   /** The run begins with logs that cannot arise. */
   | { readonly type: 'beginningNoted'; readonly note: string }
   | {

@@ -142,6 +142,8 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { ...afterOpening(action), figureText: action.written === null ? state.figureText : null };
     case 'beginningNoted':
       return { beginningNote: action.note };
+    case 'originRestored':
+      return { written: action.written };
     case 'scenarioReworded':
       return { written: action.written, draft: null, errors: [], figureText: null };
     case 'scenarioRefused':

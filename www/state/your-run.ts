@@ -9,7 +9,7 @@ import type { Command, Frame, Scenario } from '../generated/engine.ts';
 import { OPENING } from '../scenario/catalog.ts';
 import { TEXTS } from '../scenario/catalog-files.ts';
 import { SCENARIOS } from '../scenario/catalog-titles.ts';
-import { shownTitle, YOUR_RUN } from '../scenario/links.ts';
+import { shownTitle, titleSourceOf, YOUR_RUN } from '../scenario/links.ts';
 import { deedsOf } from '../scenario/run-title.ts';
 import type { State } from './state.ts';
 import type { ViewModel } from './view-model.ts';
@@ -73,18 +73,19 @@ function latestChange({ scenario, text }: Run, state: State): Change | null {
 }
 
 /** `null` if the scenario is unchanged, or if somebody has given it a title. */
-function changeOf(scenario: Scenario, { preset, written: { opened, titleSource } }: State): Change | null {
-  const source = scenario.title === opened.title ? titleSource : 'author';
-  const namesake = source === 'lesson' ? opened : builtIn(scenario.title);
+function changeOf(scenario: Scenario, { written: { opened, titleSource } }: State): Change | null {
+  const source = scenario.title === opened.title ? titleSource : titleSourceOf(scenario);
+  // A run that was restored from its link has a title that the page has made.
+  const name = SCENARIOS.find(({ title }) => title === (source === 'page' ? opened : scenario).title)?.name;
+  const namesake = source === 'lesson' ? opened : builtIn(name);
   // Steps that retell a timed scenario under its title are not a change of it.
   const borrowed = namesake && hasSteps(opened) && !hasSteps(namesake) ? null : namesake;
   const original = borrowed ?? (source === 'page' || scenario.title === '' ? opened : null);
   if (original === null || runOf(scenario) === runOf(original)) return null;
-  return { deeds: deedsOf(scenario, original, preset === OPENING), borrowed };
+  return { deeds: deedsOf(scenario, original, name === OPENING), borrowed };
 }
 
-function builtIn(title: string): Scenario | null {
-  const name = SCENARIOS.find((one) => one.title === title)?.name;
+function builtIn(name: string | undefined): Scenario | null {
   const text = TEXTS[`../../scenarios/${name}.raft`];
   return text === undefined ? null : parseScenario(text);
 }

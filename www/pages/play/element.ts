@@ -209,11 +209,7 @@ export class RaftPlayground extends HTMLElement {
       type: 'hostChanged',
       host: { isQuestionSet: this.guest && this.hasAttribute('logs') },
     });
-    await this.#effects?.opener.open({
-      ...this.opening(),
-      kept,
-      figure: this.#places?.savedFigure ?? null,
-    });
+    await (this.#places ?? this.#effects?.opener)?.open({ ...this.opening(), kept });
   }
 
   /** What the element opens. */
@@ -296,6 +292,11 @@ export class RaftPlayground extends HTMLElement {
   /** Writes the run and its moment into the address, so that *Back* returns here. */
   protected async leave(): Promise<void> {
     await this.#places?.leave();
+  }
+
+  /** Leaves a lesson or another borrowed run for the visitor's own. Returns false if there is none to return to. */
+  protected returnToOwnRun(): boolean {
+    return this.#places?.returnToOwnRun() ?? false;
   }
 
   /** Loads the playground even if it is out of sight. Resolves when its scenario is open. */

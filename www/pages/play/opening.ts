@@ -5,9 +5,9 @@ import { DEFAULT_SCENARIO, OPENING } from '../../scenario/catalog.ts';
 import { textFields } from '../../scene/figure-text.ts';
 import { FLAG, PICTURES, TIME } from '../../scene/formats.ts';
 import { ALL_FIELDS } from '../../scene/scene.ts';
-import type { UrlParts } from '../../scene/url.ts';
 import { splitUrl } from '../../scene/url.ts';
 import { ownText } from './element-content.ts';
+import { type KeptRun, keptRunAt, type RunNotes } from './kept-run.ts';
 import type { Opening } from './link-opener.ts';
 import { prefersWorkbench } from './memory.ts';
 
@@ -25,10 +25,15 @@ export function sceneAttributes(element: Element): Map<string, string> {
   return attributes;
 }
 
-export function openingOf(element: Element, beforeReload?: UrlParts | null): Opening {
+export function openingOf(
+  element: Element,
+  beforeReload?: KeptRun | null,
+): Opening & { readonly notes?: RunNotes } {
   const isPage = element.hasAttribute('linked');
-  const url = beforeReload ?? splitUrl(isPage ? location.href : (element.getAttribute('link') ?? ''));
+  const url = splitUrl(isPage ? location.href : (element.getAttribute('link') ?? ''));
   const attributes = sceneAttributes(element);
+  const kept = isPage && (keptRunAt(beforeReload?.url ?? url) ?? beforeReload);
+  if (kept) return { url: kept.url, attributes, notes: kept };
   const query = new URLSearchParams(url.query);
   const namesRun =
     url.fragment !== '' ||

@@ -1,6 +1,7 @@
 // Keeps the page's URL a link to what it shows, and gives each place an entry in the browser's history: a scenario, the stage or the
-// workbench, the list of lessons, a lesson, a question about logs, a figure.
+// workbench, the list of lessons, a lesson, a question about logs, a figure. It also keeps the visitor's run when they leave it.
 
+import { isRefusal, parseScenario } from '../../engine/engine.ts';
 import { LinkMaker } from '../../scenario/links.ts';
 import { ALL_FIELDS, type ModeName, writeScene } from '../../scene/scene.ts';
 import { screenOf } from '../../scene/screen.ts';
@@ -9,46 +10,52 @@ import { query } from '../../shell/address.ts';
 import { PageHistory } from '../../shell/history.ts';
 import { keepAcrossReload } from '../../shell/reload.ts';
 import type { Action, Report } from '../../state/actions.ts';
+import { playsAnswer } from '../../state/state.ts';
 import type { Store } from '../run/store.ts';
 import type { Effects } from './effects.ts';
+import { type KeptRun, keepRun, type RunNotes, readKeptRun } from './kept-run.ts';
+import type { Opening } from './link-opener.ts';
 
 /** The shortest time between two updates of an entry. */
 const PAUSE_MS = 1000;
 
 /** What an entry of the history stands for. */
-interface Place {
-  /** Entries with the same number show the same run. So *Back* from the workbench to the stage keeps the reader's commands. */
-  readonly run: number | null;
+interface Place extends Pick<RunNotes, 'run'> {
   readonly mode: ModeName;
   readonly lesson: string | null;
   readonly showsLessons: boolean;
   readonly isOnStage: boolean;
 }
 
-/** An entry also keeps the text of its figure, because a URL has no comments. */
-interface Entry extends Place {
-  readonly figure?: { readonly text: string };
-}
+type Entry = Place & RunNotes;
 
 interface Snapshot {
   readonly place: Place;
-  readonly figure: string | null;
+  readonly notes: RunNotes;
   readonly link: () => SceneLink;
+  /** Whether *Play* returns to it. */
+  readonly isOwn: boolean;
+  /** Whether it plays, or only waits for a dialog. */
+  readonly plays: boolean;
 }
 
 const isSame = (a: object | null, b: object | null): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 export class Places {
-  /** What the page showed before a reload. Its URL lags behind, and a very long run has none. */
-  readonly beforeReload: UrlParts | null;
+  /** What the page showed before a reload. Its entry lags behind, and a very long run has no URL. */
+  readonly beforeReload: KeptRun | null;
   readonly #store: Store;
   readonly #effects: Effects;
   readonly #links: LinkMaker;
   readonly #history = new PageHistory<Entry>('play');
-  #run: number;
+  #run = 0;
   #follows = false;
   /** The page after its last action. `null` until the current entry has opened. */
   #last: Snapshot | null = null;
+  /** The last run of a lesson or an answer about logs. */
+  #borrowedText: string | null = null;
+  /** Until its notes are restored, a run must not be recorded. */
+  #opening: Opening | null = null;
   #isDue = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** Entries are written in order, although a long link takes time. */
@@ -61,15 +68,45 @@ export class Places {
     this.#store = store;
     this.#effects = effects;
     this.#links = new LinkMaker(effects.run.engine);
-    this.#run = this.#history.state?.run ?? Math.random(); // a reload keeps it
     this.#history.listen(() => this.#arrive());
     store.subscribe((change) => this.#changed(change));
-    this.beforeReload = keepAcrossReload(import.meta.url, () => this.#immediateUrl());
+    this.beforeReload = keepAcrossReload(import.meta.url, () => this.#immediate());
+    window.addEventListener('pagehide', () => this.#history.isCurrent && this.#keepCurrent());
   }
 
-  /** The figure of the current entry. */
-  get savedFigure(): string | null {
-    return this.#history.state?.figure?.text ?? null;
+  /** Opens a run with its notes. By default, these are those of the current entry. */
+  async open({
+    notes = this.#history.state,
+    ...opening
+  }: Opening & { notes?: RunNotes | null }): Promise<void> {
+    const run = notes?.run ?? Math.random();
+    this.#run = run;
+    this.#opening = opening;
+    await this.#effects.opener.open({ ...opening, figure: notes?.figure?.text ?? null });
+    if (this.#opening !== opening) return;
+    this.#opening = null;
+    if (notes && this.#run === run && this.#store.state.problem === null) this.#restore(notes);
+    if (this.#follows) this.#record();
+  }
+
+  #restore({ origin, isBorrowed }: RunNotes): void {
+    if (isBorrowed) this.#borrowedText = this.#effects.run.text;
+    if (!origin) return;
+    try {
+      const written = { ...origin, opened: parseScenario(origin.canonicalAtOpening) };
+      this.#store.apply({ type: 'originRestored', written });
+    } catch (thrown) {
+      if (!isRefusal(thrown)) throw thrown; // otherwise another release has written it
+    }
+  }
+
+  /** Opens the kept run in place of a borrowed one. Returns false if that is not needed. */
+  returnToOwnRun(): boolean {
+    const kept = readKeptRun();
+    if (kept === null || kept.run === this.#run || this.#snapshot()?.isOwn) return false;
+    this.follow();
+    void this.open({ url: kept.url, attributes: new Map([['playing', '']]), notes: kept });
+    return true;
   }
 
   /** Starts to update the URL. */
@@ -83,6 +120,7 @@ export class Places {
   leave(): Promise<void> {
     const now = this.#snapshot();
     this.#wait();
+    this.#keep(now);
     if (now !== null) this.#write(now, 'replace');
     return this.#writing;
   }
@@ -104,6 +142,9 @@ export class Places {
     const [before, now] = [this.#last, this.#snapshot()];
     if (now === null) return;
     this.#last = now;
+    const { state } = this.#store;
+    if (state.scene.mode.type === 'lesson' || playsAnswer(state)) this.#borrowedText = this.#effects.run.text;
+    if (!now.isOwn) this.#keep(before);
     if (before === null && location.hash === '') this.#write(now, 'replace');
     else if (before !== null && !isSame(before.place, now.place)) {
       if (this.#timer !== undefined) this.#write(before, 'replace');
@@ -115,9 +156,9 @@ export class Places {
   /** `null` while the page loads something, or shows the errors of a text. */
   #snapshot(): Snapshot | null {
     const { state } = this.#store;
-    const { scene, errors, figureText } = state;
+    const { scene, errors, figureText, written, pausedBy } = state;
     const { mode, overlay, view } = scene;
-    const link = errors.length > 0 ? null : this.#effects.link();
+    const link = errors.length > 0 || this.#opening ? null : this.#effects.link();
     const place = {
       run: mode.type === 'lesson' ? null : this.#run,
       mode: mode.type,
@@ -125,7 +166,29 @@ export class Places {
       showsLessons: overlay === 'lessons',
       isOnStage: view === 'stage',
     };
-    return link && { place, figure: figureText, link };
+    const { opened: _, ...origin } = written;
+    const isBorrowed = playsAnswer(state) || this.#effects.run.text === this.#borrowedText;
+    const notes: RunNotes = {
+      run: place.run,
+      ...(figureText && { figure: { text: figureText } }),
+      ...(mode.type === 'play' && { origin }),
+      ...(isBorrowed && { isBorrowed }),
+    };
+    const isOwn = mode.type === 'play' && !isBorrowed;
+    const plays = scene.playing || (overlay !== null && screenOf(state).isLive && pausedBy !== 'user');
+    return link && { place, notes, link, isOwn, plays };
+  }
+
+  /** A visitor who has done nothing has no run to keep. */
+  #keepCurrent(): void {
+    if (this.#follows) this.#keep(this.#snapshot() ?? this.#last);
+  }
+
+  #keep(snapshot: Snapshot | null): void {
+    if (!snapshot?.isOwn) return;
+    const { run, scene } = snapshot.link();
+    const url = this.#uncompressed({ run, scene: { ...scene, overlay: null, playing: snapshot.plays } });
+    keepRun({ ...snapshot.notes, url });
   }
 
   #wait(): void {
@@ -149,8 +212,8 @@ export class Places {
     else if (this.#snapshot() !== null) this.#write(last, 'replace');
   }
 
-  #write({ place, figure, link }: Snapshot, how: 'push' | 'replace'): void {
-    const entry: Entry = { ...place, ...(figure && { figure: { text: figure } }) };
+  #write({ place, notes, link }: Snapshot, how: 'push' | 'replace'): void {
+    const entry: Entry = { ...place, ...notes };
     const arrivals = this.#arrivals;
     const write = async () => {
       const url = await urlOf(link(), this.#links, false);
@@ -163,13 +226,13 @@ export class Places {
     this.#writing = this.#writing.then(write).catch(console.warn); // a failure must not end later updates
   }
 
-  #immediateUrl(): UrlParts | null {
-    const link = this.#follows && this.#history.isCurrent ? this.#snapshot()?.link() : undefined;
-    if (link === undefined) return null;
-    return {
-      query: queryOf(writeScene(link.scene)),
-      fragment: link.run ? this.#links.uncompressed(link.run) : '',
-    };
+  #immediate(): KeptRun | null {
+    const now = this.#follows && this.#history.isCurrent ? this.#snapshot() : null;
+    return now && { ...now.notes, url: this.#uncompressed(now.link()) };
+  }
+
+  #uncompressed({ run, scene }: SceneLink): UrlParts {
+    return { query: queryOf(writeScene(scene)), fragment: run ? this.#links.uncompressed(run) : '' };
   }
 
   /** Shows what the current entry stands for. */
@@ -182,6 +245,7 @@ export class Places {
     if (place === null && url.query === '' && url.fragment === '') return;
     const hasOwnRun = state.scene.mode.type === 'lesson' || state.scene.mode.type === 'figure';
     const isSameRun = place?.run === this.#run && place.mode === 'play' && !hasOwnRun;
+    this.#keepCurrent();
     this.#arrivals += 1;
     this.#wait();
     this.#last = null;
@@ -195,11 +259,9 @@ export class Places {
     }
     // A question about the run that is still open needs no new one.
     const keepsRun = place?.run === this.#run && place.mode === 'logs';
-    this.#run = place?.run ?? Math.random();
-    void this.#effects.opener.open({
+    void this.open({
       url: keepsRun ? { ...url, fragment: '' } : url,
       kept: { playing: state.scene.playing },
-      figure: this.savedFigure,
     });
   }
 }

@@ -52,6 +52,7 @@ export class PlayPage extends RaftPlayground {
       if (this.state.scene.mode.type !== 'logs') void this.actForReader(ASK_THE_LOGS);
       return;
     }
+    if (link === linkTo('play') && this.returnToOwnRun()) return;
     if (link === linkTo('play') && this.state.scene.mode.type === 'logs') this.act({ type: 'modeLeft' });
     if (link === linkTo('lessons')) void this.actForReader(SHOW_LESSONS);
     else void this.actForReader({ type: isGuided(this.state.scene.mode) ? 'modeLeft' : 'overlayClosed' });

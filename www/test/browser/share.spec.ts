@@ -37,7 +37,8 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
   await dialog.getByRole('radio', { name: 'From your first command' }).check();
   await expect(toCopy(page)).toHaveValue(/\/206\d+us\+crash\+S2\/.*\/at=206ms\/play=1$/);
   await page.goto('about:blank');
-  await open(page);
+  await page.goto('./?scenario=first-value');
+  await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
   for (const key of ['n', 's']) await page.keyboard.press(key);
   await expect(dialog.getByRole('radio', { name: 'This moment' })).toBeChecked();
   await expect(toCopy(page)).toHaveValue(

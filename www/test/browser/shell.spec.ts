@@ -58,7 +58,7 @@ test('Back and Forward lead through stage, workbench, lessons and other pages, a
   const crashed = server(page, /^S2, .*crashed/);
   const lessons = page.getByRole('dialog', { name: 'Lessons' });
   await page.goto('./');
-  await expect(server(page, /^S2, /)).toBeVisible();
+  await page.getByRole('button', { name: 'Skip' }).click();
   const place = await page.getByRole('group', { name: 'View' }).boundingBox();
   await view(page, 'Workbench').click();
   await expect(page.getByRole('combobox', { name: 'Views shown' })).toBeVisible();
@@ -92,6 +92,28 @@ test('Back and Forward lead through stage, workbench, lessons and other pages, a
   await page.keyboard.type('split vote resolved');
   await page.keyboard.press('Enter');
   await expect(scenarioTitle(page)).toHaveText('A split vote, resolved in the next term');
+});
+
+test('Play returns to the run after each of the other pages', async ({ page }) => {
+  await page.route('**/raft_worker_wasm_bg*', () => {}); // no search needs to run
+  await page.goto('./');
+  for (const name of ['Skip', 'Crash S3']) await page.getByRole('button', { name, exact: true }).click();
+  for (const pages of [['Intro'], ['Editor'], ['Break Raft'], ['Lessons'], ['Docs', 'Lessons']]) {
+    for (const name of pages) {
+      await goToPage(page, name);
+      await expect(current(page)).toHaveText(name);
+    }
+    if (pages.includes('Lessons')) {
+      await page.getByRole('link', { name: /^Terms and leader election/ }).click();
+      await expect(page.getByRole('heading', { level: 1 })).toContainText('Lesson 2');
+    }
+    await goToPage(page, 'Play');
+    await expect(server(page, /^S3, .*crashed/), pages.join()).toBeVisible();
+    await expect(scenarioTitle(page)).toHaveText('Your run');
+  }
+  await page.getByRole('button', { name: 'Share or embed' }).click();
+  await page.getByRole('radio', { name: 'From your first command' }).check();
+  await expect(page.getByRole('textbox', { name: 'Text to copy' })).toHaveValue(/at=199ms/);
 });
 
 test('each tool says what it is', async ({ page }) => {

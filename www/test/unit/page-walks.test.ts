@@ -1,0 +1,211 @@
+// @vitest-environment happy-dom
+
+// Random walks between the pages of one browser tab. Wherever the visitor goes, *Play* returns to their run as they left it.
+
+import { afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { editScenario } from '../../engine/engine.ts';
+import { openingOf } from '../../pages/play/opening.ts';
+import { Places } from '../../pages/play/places.ts';
+import { actionOf, isPossible, mainActions } from '../../panels/selection-actions.ts';
+import { readersStartUs } from '../../scenario/readers-start.ts';
+import { addressedPage } from '../../shell/address.ts';
+import { ASK_THE_LOGS, SHOW_LESSONS } from '../../state/actions.ts';
+import { loadPage } from '../drawn-page.ts';
+import { type Pick, picker } from '../sample.ts';
+import { unrenderedPage } from '../unrendered-page.ts';
+
+beforeAll(loadPage);
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+  sessionStorage.clear();
+});
+
+/** A tab with its history. Each load of the playground gets a new store, and only storage and the history outlast it. */
+class Tab {
+  page: (ReturnType<typeof unrenderedPage> & { places: Places }) | null = null;
+  readonly #entries: { url: string; state: unknown; load: number }[] = [];
+  #listeners: [type: string, listener: () => void][] = [];
+  #load = 0;
+
+  constructor() {
+    const entries = this.#entries;
+    vi.stubGlobal('history', {
+      get state() {
+        return entries.at(-1)?.state;
+      },
+      pushState: (state: unknown, _: string, url: string) => this.#add(url, state),
+      replaceState: (state: unknown, _: string, url: string) => {
+        entries.pop();
+        this.#add(url, state);
+      },
+    });
+    vi.spyOn(window, 'addEventListener').mockImplementation((type, listener) => {
+      this.#listeners.push([type, listener as () => void]);
+    });
+  }
+
+  #add(url: string, state: unknown): void {
+    this.#entries.push({ url, state: structuredClone(state), load: this.#load });
+    vi.stubGlobal('location', new URL(url, 'https://example.org'));
+  }
+
+  #send(type: string): void {
+    for (const [own, listener] of this.#listeners) if (own === type) listener();
+  }
+
+  async settle(): Promise<void> {
+    await vi.waitUntil(
+      async () => {
+        await vi.dynamicImportSettled();
+        return this.page === null || this.page.effects.link() !== null;
+      },
+      { timeout: 60_000, interval: 1 },
+    );
+  }
+
+  #unload(how: 'navigate' | 'reload'): void {
+    this.#send('pagehide');
+    vi.clearAllTimers();
+    this.#listeners = [];
+    this.page = null;
+    this.#load += 1;
+    vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type: how } as PerformanceNavigationTiming]);
+  }
+
+  /** Starts the playground as its element does, if the address is its own. */
+  async #start(): Promise<void> {
+    if (location.pathname !== '/' || addressedPage() !== 'play') return;
+    const element = document.createElement('div');
+    for (const name of ['linked', 'playing']) element.setAttribute(name, '');
+    const page = unrenderedPage();
+    const places = new Places(page.store, page.effects);
+    this.page = { ...page, places };
+    await places.open(openingOf(element, places.beforeReload));
+    places.follow();
+    await this.settle();
+  }
+
+  /** Follows a link of the bar. */
+  async go(url: string): Promise<void> {
+    await this.page?.places.leave();
+    this.#unload('navigate');
+    this.#add(url, null);
+    await this.#start();
+  }
+
+  async reload(): Promise<void> {
+    this.#unload('reload');
+    await this.#start();
+  }
+
+  /** Returns false at the first entry. */
+  async back(): Promise<boolean> {
+    await this.page?.places.leave(); // the visitor takes longer than the address bar
+    const previous = this.#entries.at(-2);
+    if (!previous) return false;
+    const isLoaded = previous.load === this.#load;
+    if (!isLoaded) this.#unload('navigate');
+    this.#entries.length -= 2;
+    this.#add(previous.url, previous.state);
+    if (isLoaded) this.#send('popstate');
+    else await this.#start();
+    await this.settle();
+    return true;
+  }
+
+  /** Presses *Play* in the bar. */
+  async play(): Promise<void> {
+    const { page } = this;
+    if (page === null) return this.go('/');
+    if (!page.places.returnToOwnRun())
+      page.dispatch({ type: page.scene().mode.type === 'play' ? 'overlayClosed' : 'modeLeft' });
+    await this.settle();
+  }
+}
+
+const EXCURSIONS: Record<string, (tab: Tab) => Promise<unknown>> = {
+  Intro: (tab) => tab.go('/start/'),
+  Editor: (tab) => tab.go('/?editor'),
+  'Break Raft': (tab) => tab.go('/?break'),
+  'a link to a lesson': (tab) => tab.go('/?lesson=02-elections'),
+  'a link to logs': (tab) => tab.go('/?logs=figure-7'),
+  reload: (tab) => tab.reload(),
+  async 'Intro and Back'(tab) {
+    await tab.go('/start/');
+    await tab.back();
+  },
+  async 'Ask the logs'(tab) {
+    if (tab.page) tab.page.dispatch(ASK_THE_LOGS);
+    else await tab.go('/?logs');
+  },
+  async 'a lesson'(tab) {
+    if (tab.page) tab.page.dispatch(SHOW_LESSONS);
+    else await tab.go('/?lesson');
+    await tab.settle();
+    tab.page?.dispatch({ type: 'lessonCommanded', command: { type: 'open', name: '01-consensus' } });
+  },
+  async 'a lesson, left'(tab) {
+    await tab.go('/?lesson=02-elections');
+    tab.page?.dispatch({ type: 'modeLeft' });
+  },
+  async 'a lesson and Back'(tab) {
+    await EXCURSIONS['a lesson']?.(tab);
+    await tab.settle();
+    await tab.back();
+  },
+};
+
+/** The title is left out, because a link has one that says what happened. */
+function runOf({ page }: Tab) {
+  if (page === null) throw new Error('The playground is not shown.');
+  const { atUs, view, mode, overlay } = page.scene();
+  const storyUs = readersStartUs(page.session().scenario(), page.state().written.opened);
+  return {
+    text: editScenario(page.text(), { title: '' }),
+    storyUs,
+    atUs,
+    view,
+    mode,
+    overlay,
+    notice: page.notice(),
+  };
+}
+
+function playOn({ page }: Tab, pick: Pick): string {
+  if (page === null) throw new Error('The playground is not shown.');
+  const { write, crash, restart, split } = mainActions(page.frame());
+  const item = pick([write, crash, restart, split].filter(isPossible));
+  page.dispatch(actionOf(item));
+  page.dispatch({ type: 'scrubbed', atUs: page.scene().atUs + pick([700, 90_000, 400_000]) });
+  return item.label;
+}
+
+test.each(Array.from({ length: 4 * Number(process.env.SWEEP ?? 1) }, (_, seed) => seed))(
+  'Play returns to the run, and knows where the visitor’s story begins: seed %i',
+  async (seed) => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
+    const [tab, pick] = [new Tab(), picker(seed)];
+    await tab.go('/');
+    const skips = seed % 2 === 0;
+    if (skips) tab.page?.dispatch({ type: 'jumpedToEnd' });
+    const path = [skips ? 'Skip' : 'in the opening'];
+    for (let round = 0; round < 5; round += 1) {
+      path.push(playOn(tab, pick));
+      await tab.settle();
+      const left = runOf(tab);
+      expect(left.storyUs, path.join(' › ')).toBe(skips ? 199_000 : 201_000);
+      for (let n = pick([1, 2, 3]); n > 0; n -= 1) {
+        const [name, go] = pick(Object.entries(EXCURSIONS));
+        path.push(name);
+        await go(tab);
+        await tab.settle();
+      }
+      await tab.play();
+      expect(runOf(tab), path.join(' › ')).toEqual(left);
+      path.push('Play');
+    }
+    vi.useRealTimers();
+  },
+  240_000,
+);
