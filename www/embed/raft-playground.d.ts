@@ -85,7 +85,7 @@ export interface RaftPlaygroundAttributes {
   /** Hides the notice about the violation at the event with this number. */
   dismissed?: string;
   /** The open dialog. */
-  dialog?: 'help' | 'verdict' | 'branches' | 'export' | 'lessons' | 'scenarios';
+  dialog?: 'help' | 'verdict' | 'branches' | 'export' | 'lessons' | 'scenarios' | 'why';
   /** Opens the scenario editor of the workbench. */
   edit?: boolean | '';
   /** The selected tab, in a panel of the workbench that holds several views. */

@@ -24,15 +24,20 @@ export function outcome(
   frame: Frame,
   isSettled = true,
 ): Required<Pick<Statement, 'text' | 'aside' | 'claims'>> {
-  const { protocol, servers, clients, cuts } = frame;
-  // Who reaches whom is not a matter of sides then.
-  if (protocol !== 'raft' || cuts.length > 0 || servers.some(({ up, paused }) => up && paused))
-    return { text: summary(frame), aside: null, claims: [] };
-  const { claims = [], ...words } =
-    stuckWrite(frame) ?? noMajority(frame) ?? noLeader(frame) ?? led(frame, isSettled);
+  const { servers, clients } = frame;
+  if (!isAboutSides(frame)) return { text: summary(frame), aside: null, claims: [] };
+  const { claims = [], ...words } = problemOf(frame) ?? led(frame, isSettled);
   // Nothing fades once the story is told.
   return { aside: null, ...words, claims: [...claims, mentions(...idsOf([...servers, ...clients]))] };
 }
+
+/** Whether the sides of the network say who reaches whom. */
+const isAboutSides = ({ protocol, servers, cuts }: Frame): boolean =>
+  protocol === 'raft' && cuts.length === 0 && !servers.some(({ up, paused }) => up && paused);
+
+/** The outcome, if it names a problem. */
+export const problemOf = (frame: Frame): Statement | null =>
+  isAboutSides(frame) ? (stuckWrite(frame) ?? noMajority(frame) ?? noLeader(frame)) : null;
 
 /** The leader that can commit. */
 const ableLeader = (frame: Frame): ServerFrame | undefined =>

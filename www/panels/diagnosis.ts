@@ -72,7 +72,7 @@ function remedy(
 }
 
 /** Opens the same cluster with the lines of a trial. What the author expected was expected of other lines, so it goes. */
-function runAgain(trial: string, dispatch: Dispatch): void {
+export function runAgain(trial: string, dispatch: Dispatch): void {
   const { settings, script } = parseScenario(trial);
   dispatch({ type: 'overlayClosed' });
   dispatch({ type: 'startChanged', changes: { settings, script, expects: [], experiment: null } });

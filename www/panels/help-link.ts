@@ -1,9 +1,10 @@
 // A link to the causes and remedies, while something keeps the cluster from having a leader that lasts, or clients from getting answers.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { hasMajority, leaderOf } from '../explain/quorum.ts';
+import { hasMajority, leaderOf, reachedBy } from '../explain/quorum.ts';
 import { badTiming } from '../explain/timing.ts';
 import type { Frame } from '../generated/engine.ts';
+import { screenOf } from '../scene/screen.ts';
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
 
@@ -18,13 +19,12 @@ export const helpLink = (
   isCalm = !state.scene.playing,
 ): TemplateResult | typeof nothing =>
   state.home !== '' && isCalm && hasTrouble(frame)
-    ? html` <button type="button" class="link" @click=${() => dispatch({ type: 'overlayToggled', overlay: 'verdict' })}>Why, and what helps</button>`
+    ? html` <button type="button" class="link" @click=${() => dispatch({ type: 'overlayToggled', overlay: screenOf(state).isOnStage ? 'why' : 'verdict' })}>Why, and what helps</button>`
     : nothing;
 
-/** Whether no leader can last, or nobody leads although somebody did. With a leader: whether it reaches no majority, a server asks for votes, or a client waits long, or again after it got no result. */
+/** Whether no leader can last, or nobody leads although somebody did. With a leader: whether it reaches no majority, a server that it reaches asks for votes, or a client waits long, or again after it got no result. */
 function hasTrouble(frame: Frame): boolean {
   const { protocol, servers, clients, atUs } = frame;
-  const isCandidate = servers.some(({ up, role }) => up && role === 'candidate');
   const hadLeader = servers.some(({ commitIndex, lastIndex }) => commitIndex + lastIndex > 0);
   const isUnserved = clients.some(({ current, last }) => {
     // A lost request is no trouble once a later one has succeeded.
@@ -34,5 +34,8 @@ function hasTrouble(frame: Frame): boolean {
   const leader = leaderOf(frame);
   if (protocol !== 'raft') return false;
   if (servers.length > 1 && badTiming(frame.settings)?.doLeadersLast === false) return true;
-  return leader ? isCandidate || isUnserved || !hasMajority(frame, leader.id) : hadLeader;
+  if (!leader) return hadLeader;
+  const reached = reachedBy(frame, leader.id);
+  const isChallenged = servers.some(({ id, role }) => role === 'candidate' && reached.includes(id));
+  return isChallenged || isUnserved || !hasMajority(frame, leader.id);
 }

@@ -15,6 +15,7 @@ import { lessonList } from './lessons/list.ts';
 import { SHARE_TITLE, shareForm } from './share/form.ts';
 import { shareableQuestion } from './share/question.ts';
 import { shareableRun } from './share/run.ts';
+import { whyAndWhatHelps } from './stage/why.ts';
 import { propertyList } from './violations.ts';
 
 export function overlay(
@@ -47,6 +48,8 @@ export function overlay(
         viewModel.frame.protocol === 'raft' ? 'Properties of Raft' : 'Properties of two-phase commit',
         html`${diagnosisOf(viewModel, state, dispatch)}${runFigures(viewModel)}${propertyList(viewModel, state, dispatch)}`,
       );
+    case 'why':
+      return show('Why, and what helps', whyAndWhatHelps(props));
     case 'export':
       return show('Pictures and data', exportSheet(viewModel, state, dispatch));
     case 'scenarios':

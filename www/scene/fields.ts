@@ -103,7 +103,10 @@ export const FIELDS = {
     /** Hides the notice about the violation at the event with this number. */
     dismissedViolation: optional('dismissed', COUNT),
     /** The open dialog. */
-    overlay: optional('dialog', oneOf(['help', 'verdict', 'branches', 'export', 'lessons', 'scenarios'])),
+    overlay: optional(
+      'dialog',
+      oneOf(['help', 'verdict', 'branches', 'export', 'lessons', 'scenarios', 'why']),
+    ),
     /** Opens the scenario editor of the workbench. */
     editing: field('edit', FLAG, false, WORKBENCH),
     /** The selected tab, in a panel of the workbench that holds several views. */

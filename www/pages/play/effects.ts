@@ -145,7 +145,7 @@ export class Effects {
         // A report can change the screen too, as when the fields of a figure outlast a lesson that does not exist.
         if (this.#modes.isLoading) void this.#modes.load();
       }
-      if (scene.overlay === 'verdict' && !scene.playing) void this.#diagnose();
+      if ((scene.overlay === 'verdict' || scene.overlay === 'why') && !scene.playing) void this.#diagnose();
     } catch (thrown) {
       this.run.broke(thrown);
     }
