@@ -126,8 +126,7 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
   const isWrong = ui.highlight.entries.has(`${s.id} ${index}`);
   const emphasis = emphasisOfEntry(s.id, cell, ui.spotlight);
   const hasTerm = hasOnlyTerms || (!s.twoPhase && !isHidden(ui, 'term-numbers'));
-  const isSettled =
-    isCommitted && (index <= settledIndex || isUnexplained) && emphasis !== 'marked' && !isWrong;
+  const isSettled = isCommitted && index <= settledIndex && emphasis !== 'marked' && !isWrong;
   const state = [
     isSettled,
     storage,

@@ -1,18 +1,24 @@
 // Decides what stands out in the logs of the stage: the latest entries, those that were overwritten, and a repair.
 
+import { svg } from 'lit-html';
 import { leaderOf } from '../../explain/quorum.ts';
 import type { Frame } from '../../generated/engine.ts';
+import { round } from '../geometry.ts';
 import { selectedLeader } from '../selectable.ts';
 import type { RemovedEntry } from '../spotlight.ts';
-import type { Ui } from '../types.ts';
+import { termClass, type Ui } from '../types.ts';
+import { ENTRIES } from './entries.ts';
 import { columnAt, type LogGrid } from './grid.ts';
 import { lastIndexOf } from './layout.ts';
+import { type LegendItem, sample } from './legend.ts';
 import { isBeingRepaired, progressLayer } from './progress.ts';
 import { removedColumns } from './removed.ts';
 import type { LogLayer } from './rows.ts';
 
 /** This many of the entries that all have committed keep their full colour. */
 const RECENT = 2;
+/** In a log of up to this many entries, all that are committed look alike. */
+const SHORT_LOG = 8;
 
 /** `frame` has the rows that are drawn of `whole`. */
 export function newsIn(whole: Frame, frame: Frame, ui: Ui) {
@@ -37,8 +43,10 @@ export function newsIn(whole: Frame, frame: Frame, ui: Ui) {
     legend: () =>
       (marks.legend?.(frame, ui) ?? []).map((item) => ({ ...item, isShown: followers.length > 0 })),
   };
+  const settledIndex = settledIndexOf(whole);
   return {
-    settledIndex: settledIndexOf(whole),
+    settledIndex,
+    entries: { legend: () => legendInColour(frame, ui, settledIndex) },
     progress,
     lastIndex,
     removed,
@@ -48,13 +56,42 @@ export function newsIn(whole: Frame, frame: Frame, ui: Ui) {
   };
 }
 
-function settledIndexOf({ servers, protocol }: Frame): number {
+function settledIndexOf(frame: Frame): number {
+  const { servers, protocol } = frame;
   // A server that has just started knows of no commit. That is no reason for all other logs to light up.
   const informed = servers.filter(
     ({ up, commitIndex, snapshot, leader }) => up && commitIndex > (leader ? 0 : (snapshot?.lastIndex ?? 0)),
   );
-  if (protocol !== 'raft' || informed.length === 0) return 0;
+  if (protocol !== 'raft' || informed.length === 0 || lastIndexOf(frame) <= SHORT_LOG) return 0;
   return Math.min(...informed.map(({ commitIndex }) => commitIndex)) - RECENT;
+}
+
+/** A sample without this share of its width, so that the previous one shows on its left. */
+const stripe = (look: string, share: number) =>
+  svg`<g transform="translate(${round(6.5 * share)} 0) scale(${round(1 - share)} 1)">${sample(look)}</g>`;
+
+/** The legend of the entries, in the colours of their terms. Of several terms, a sample shows the last three. */
+function legendInColour(frame: Frame, ui: Ui, settledIndex: number): LegendItem[] {
+  const [committed, open] = ENTRIES.legend?.(frame, ui) ?? [];
+  if (!committed || !open || frame.protocol !== 'raft') return [...(ENTRIES.legend?.(frame, ui) ?? [])];
+  const terms = { settled: new Set<number>(), committed: new Set<number>(), open: new Set<number>() };
+  let latest = 1;
+  for (const { log, commitIndex, committedAtStop } of frame.servers)
+    for (const { index, term } of log) {
+      const isCommitted = index <= (committedAtStop ?? commitIndex);
+      terms[!isCommitted ? 'open' : index <= settledIndex ? 'settled' : 'committed'].add(term);
+      latest = Math.max(latest, term);
+    }
+  const lastOf = (all: Set<number>) => (all.size > 0 ? [...all].sort((a, b) => a - b).slice(-3) : [latest]);
+  const stripes = (look: string, all: Set<number>) =>
+    svg`${lastOf(all).map((term, i, { length }) => stripe(`${look} ${termClass(term)}`, i / length))}`;
+  return [
+    { ...committed, mark: stripes('committed', terms.committed) },
+    ...(terms.settled.size > 0
+      ? [{ mark: stripes('committed settled', terms.settled), texts: ['older'] }]
+      : []),
+    { ...open, mark: sample(`open ${termClass(lastOf(terms.open).at(-1) ?? latest)}`) },
+  ];
 }
 
 /** For each row, the entries that the sentence calls removed, or else those that were overwritten earlier. */

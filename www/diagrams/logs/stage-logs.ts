@@ -109,7 +109,7 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
   const rows = rowsOf(frame, leaderOf(whole), ui, look, notes);
   const { aside } = look;
   const news = look.showsNews ? newsIn(whole, frame, ui) : null;
-  const { layers, items, hasIndexes } = layersOf(frame, leaderOf(whole), rows, ui, look, news?.progress);
+  const { layers, items, hasIndexes } = layersOf(frame, leaderOf(whole), rows, ui, look, news);
   const { removedWidth = 0, lastIndex = lastIndexOf(frame) } = news ?? {};
   const planWith = (margin: number) =>
     planFor(frame, rows, styledLegend(items, ui), ui, {
@@ -163,22 +163,23 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
       .glides=${glide(ui.glides ? arrangement : null)}>${content}</svg>`;
 }
 
-/** What is drawn on top of the entries, and the legend. `passing` marks come and go, so the rows keep no room for them. */
+/** What is drawn on top of the entries, and the legend. The marks of `news` come and go, so the rows keep no room for them. */
 function layersOf(
   frame: Frame,
   leader: ServerFrame | undefined,
   rows: readonly Row[],
   ui: Ui,
   look: LogsLook,
-  passing?: LogLayer,
+  news: ReturnType<typeof newsIn> | null,
 ) {
+  const passing = news?.progress;
   const labelled = rows.filter(({ nextIndex }) => nextIndex !== undefined).map(({ server }) => server.id);
   const hasIndexes = !passing && (look.hasIndexes || labelled.length > 0);
   const progress = hasIndexes
     ? [progressLayer(leader, (id) => look.hasIndexes || labelled.includes(id))]
     : [];
   const others = [...(look.layers ?? []), ...(passing ? [passing] : [])];
-  const items = legendItems([...progress, ENTRIES, look.aside ?? {}], frame, ui);
+  const items = legendItems([...progress, news?.entries ?? ENTRIES, look.aside ?? {}], frame, ui);
   if (frame.protocol === 'raft' && !look.hasOnlyTerms) items.push(termItem(frame, ui, look));
   items.push(...legendItems(others, frame, ui));
   return { layers: [...others, ...progress], items, hasIndexes };

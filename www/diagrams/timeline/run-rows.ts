@@ -15,6 +15,6 @@ export function runRows(servers: number, fontSize: number, padding = 2): RunRows
   const top = 7;
   const laneHeight = servers > 0 ? fontSize + padding : Math.max(20, fontSize + 4);
   const pitch = laneHeight + 2;
-  const height = top + (servers > 0 ? servers * pitch + fontSize + 3 : laneHeight + 4);
+  const height = top + (servers > 0 ? servers * pitch + fontSize + 7 : laneHeight + 4);
   return { hasServerLanes: servers > 0, fontSize, top, laneHeight, pitch, height };
 }

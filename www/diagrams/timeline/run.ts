@@ -87,6 +87,7 @@ export function drawRun(layout: RunLayout, moment: RunMoment, ui: Styled = {}): 
     drawServers(sheet, choice, lanes, data);
     drawOutages(sheet, body, notes, data);
     if (faults.length <= MOST_NOTES) drawNoteTexts(sheet, faults, notes);
+    if (data.timers.some((timer) => sheet.shows(timer))) drawTimerKey(sheet, notes, fontSize);
   } else if (data) {
     drawLeaders(sheet, body, data, true);
     drawGaps(sheet, body, null, data);
@@ -127,6 +128,24 @@ function drawTime(sheet: Sheet, { axis, notes, body, fontSize }: RunLayout, x: n
   const end = right + (notes ? MARGIN : TIME_EMS * fontSize);
   const spot = notes ? ({ x, side: 'middle' } as const) : ({ x: end - 2, side: 'end' } as const);
   sheet.label([timeText(atUs)], [{ ...spot, within: [0, end] }], notes ?? body, { look: 'time' });
+}
+
+const TIMER_KEY = { reset: 'election timer', expired: 'runs out' };
+
+/** Says what the wedges are, at an end of the row that the other labels have left free. */
+function drawTimerKey(sheet: Sheet, row: Row, fontSize: number): void {
+  const { left, right } = sheet.scale;
+  const [wedge, gap] = [1.6 * fontSize, fontSize];
+  const widthOf = (text: string) => wedge + 6 + textWidth(text, fontSize);
+  const width = widthOf(TIMER_KEY.reset) + gap + widthOf(TIMER_KEY.expired);
+  let x = [right - width, left].find((x) => sheet.isFree({ ...row, x: x - gap, width: width + 2 * gap }));
+  if (x === undefined) return;
+  const y = baseline(row, fontSize);
+  for (const [look, text] of Object.entries(TIMER_KEY)) {
+    sheet.labels.push(svg`<path class="time-left ${look}" d="M${round(x)} ${y}v${-0.75 * fontSize}L${round(x + wedge)} ${y}Z" />
+      <text class="words plain" x=${round(x + wedge + 6)} y=${y} font-size=${fontSize}>${text}</text>`);
+    x += widthOf(text) + gap;
+  }
 }
 
 const drawTrack = ({ left, right }: TimeScale, { y, height }: Row): TemplateResult =>

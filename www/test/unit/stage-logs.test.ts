@@ -2,6 +2,7 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { ON_STAGE, stageLogs } from '../../diagrams/logs/stage-logs.ts';
+import { termClass } from '../../diagrams/types.ts';
 import { drawElement } from '../../export/headless/elements.ts';
 import { WIDE_LOGS } from '../../panels/stage/shapes.ts';
 import { startEngine } from '../engine.ts';
@@ -15,11 +16,12 @@ const partsOf = (element: Drawn, look: string): Drawn[] =>
     ? [element]
     : element.children.flatMap((child) => partsOf(child, look));
 
-function rowsOf(page: ReturnType<typeof stage>): Drawn[] {
+function logsOf(page: ReturnType<typeof stage>): Drawn {
   const { frame, ui } = page.view();
   const sized = { ...ui, size: { ...ui.size, logs: WIDE_LOGS } };
-  return partsOf(drawElement(stageLogs(frame, sized, ON_STAGE, () => {})), 'log-row');
+  return drawElement(stageLogs(frame, sized, ON_STAGE, () => {}));
 }
+const rowsOf = (page: ReturnType<typeof stage>) => partsOf(logsOf(page), 'log-row');
 const counts = (page: ReturnType<typeof stage>, look: string) =>
   rowsOf(page).map((row) => partsOf(row, look).length);
 
@@ -41,11 +43,26 @@ set client-timeout 10s
 @600ms restart S1
 @1s say "Later"`;
 
-test('entries turn pale once all running servers have committed later ones, also during a restart', () => {
-  expect(counts(stage(OVERWRITING, 190_000), 'settled')).toEqual([0, 0, 0]);
-  expect(counts(stage(OVERWRITING, 600_001), 'settled')).toEqual([0, 2, 2]);
-  expect(counts(stage(OVERWRITING, 900_000), 'settled')).toEqual([2, 2, 2]);
+/** Eight entries until 900 ms, and then nine. */
+const LONG = `raft 1;servers 3;@0ms timeout S1;${[1, 2, 3, 4, 5, 6, 7, 9].map((n) => `@${n}00ms C1 put x=${n} via S1`).join(';')}
+@1100ms crash S3;@1200ms restart S3`;
+
+test('of more than eight entries, those before the last two commits turn pale, also during a restart', () => {
+  expect(counts(stage(LONG, 890_000), 'settled')).toEqual([0, 0, 0]);
+  expect(counts(stage(LONG, 1_090_000), 'settled')).toEqual([7, 7, 7]);
+  expect(counts(stage(LONG, 1_200_001), 'settled')).toEqual([7, 7, 0]);
   expect(counts(stage(OVERWRITING, 900_000), 'empty')).toEqual([0, 0, 0]);
+});
+
+const [FIRST, SECOND] = [1, 2].map(termClass);
+
+test.each([
+  [OVERWRITING, 900_000, [`committed ${FIRST}`, `committed ${SECOND}`, `open ${SECOND}`]],
+  [LONG, 1_090_000, [`committed ${FIRST}`, `committed settled ${FIRST}`, `open ${FIRST}`]],
+])('the legend has the colours of the entries: %#', (text, atUs, looks) => {
+  const [legend] = partsOf(logsOf(stage(text, atUs)), 'log-legend');
+  const samples = ['committed', 'open'].flatMap((look) => (legend ? partsOf(legend, look) : []));
+  expect(samples.map((one) => one.getAttribute('class'))).toEqual(looks);
 });
 
 test('overwritten entries stay until the next command, and follow the playhead', () => {
