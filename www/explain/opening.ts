@@ -30,7 +30,7 @@ const TWO_DOWN: Claim = { type: 'process', names: CRASHED, is: 'down' };
 export const FIRST_PICTURE_US = 201_500;
 
 const TWO_MAY_CRASH: readonly Moment[] = [
-  { atUs: 0, text: 'Five servers keep the same data.', claims: [VALUES] },
+  { atUs: 0, text: 'Each change is copied to five servers.', claims: [VALUES] },
   { atUs: 250_000, text: 'Two crash, and the other three keep working.', claims: [VALUES, TWO_DOWN] },
   { atUs: 360_000, text: 'Each row is a server’s log of changes, which Raft replicates.', claims: [VALUES] },
   {
@@ -88,7 +88,11 @@ const TWO_MAY_CRASH: readonly Moment[] = [
 ];
 
 /** What the stage says in the fresh run that follows, until the visitor's first command. */
-export const INVITATION = 'Now it is your turn. This is a new cluster, and S3 is its leader.';
+export const INVITATION = {
+  text: 'Now it is your turn. This is a new cluster, and S3 is its leader.',
+  aside: null,
+  unnamed: ['no-ops'],
+} as const;
 
 const FIVE_SERVERS: readonly Moment[] = [
   {

@@ -36,10 +36,7 @@ export function bottomBar(
     const drawn = PARTS.timeline.request()?.runTimeline(props, rows);
     return drawn ?? (PARTS.timeline.failures > 0 ? placeholder(PARTS.timeline) : html``);
   };
-  // The opening keeps the room of the timeline that follows it.
-  const room =
-    !hasTimeline && screenOf(props.state).isWholePage ? `--timeline-room:${rows.height}px` : nothing;
-  return html`<div class="stage-footer" .style=${room}>${controls}${playback}
+  return html`<div class="stage-footer">${controls}${playback}
     <div class="timeline-row" .style=${hasTimeline ? `height:${rows.height}px` : nothing}>${diagramArea('timeline', props.viewModel.ui, draw)}${clock}</div>
   </div>`;
 }

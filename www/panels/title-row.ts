@@ -5,6 +5,7 @@ import { shownTitle } from '../scenario/links.ts';
 import type { Overlay } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import { SHOW_LESSONS } from '../state/actions.ts';
+import { showsOnlyOpening } from '../state/opening.ts';
 import type { State } from '../state/state.ts';
 import { backButton } from './ask-buttons.ts';
 import type { PageProps } from './card.ts';
@@ -18,10 +19,11 @@ const WORKBENCH = lines('M2 2.5h12v11H2zM8 2.5v7M2 9.5h12');
 
 export function titleRow(props: PageProps, title: TemplateResult, tools: Content): TemplateResult {
   const { isEmbedded, isQuestionSet } = props.state;
+  const toolsWait = showsOnlyOpening(props.viewModel, props.state);
   return html`<div class="bar title-row" role=${isEmbedded ? nothing : 'region'} aria-label=${isEmbedded ? nothing : 'Tools'}>
     ${backButton(props)}
     ${title}
-    ${tools}${isQuestionSet ? nothing : html`${withoutBar(props)}${viewSwitch(props)}`}
+    ${toolsWait ? nothing : tools}${isQuestionSet || toolsWait ? nothing : html`${withoutBar(props)}${viewSwitch(props)}`}
   </div>`;
 }
 

@@ -94,7 +94,7 @@ export class StoryBuilder {
     const steps = this.#steps.map((step, i) => (i === at ? asOfNow(step, frame, teller) : step));
     if (omitsClients && steps[at]) steps[at] = { ...steps[at], unnamed: ['clients'] };
     if (text === FRESH_RUN && frame.atUs >= FRESH_RUN_US && steps[at])
-      steps[at] = { ...steps[at], ...outcome(frame), kind: 'outcome', text: INVITATION, aside: null };
+      steps[at] = { ...steps[at], ...outcome(frame), kind: 'outcome', ...INVITATION };
     const restUs = isEndless(frame) ? nextRest(steps, teller.commandedUs, frame) : null;
     return {
       steps,

@@ -2,17 +2,14 @@
 
 import type { Size } from '../../diagrams/types.ts';
 import { FIRST_PICTURE } from '../../pages/play/element-content.ts';
-import { prefersWorkbench } from '../../pages/play/memory.ts';
+import { keptRun, prefersWorkbench } from '../../pages/play/memory.ts';
 import { isLow, isStacked } from '../../panels/stage/shapes.ts';
-import { hasRoomForLanes, timelineRows } from '../../panels/stage/timeline-rows.ts';
 import { placeBar } from '../../shell/bar.ts';
 import { loadFailure } from '../../shell/load-failure.ts';
 import { layoutFor } from '../../state/layout.ts';
 
 /** Other websites add these parameters to their links. Any other one may choose what the page shows. */
 const TRACKING = /^(utm_\w+|ref|\w+clid)$/;
-/** The size of the opening's cluster. */
-const SERVERS = 5;
 
 placeBar();
 document
@@ -22,13 +19,10 @@ const picture = document.querySelector(FIRST_PICTURE);
 const isPlain =
   location.hash === '' &&
   [...new URLSearchParams(location.search).keys()].every((name) => TRACKING.test(name));
-if (isPlain && !prefersWorkbench()) {
+if (isPlain && !prefersWorkbench() && keptRun.read() === null) {
   const measure = () => ({ width: innerWidth, height: picture?.parentElement?.clientHeight ?? innerHeight });
-  const arrange = (size: Size) => {
+  const arrange = (size: Size) =>
     picture?.querySelector('.stage-picture')?.classList.toggle('stacked', isStacked(size));
-    const { height } = timelineRows(size, hasRoomForLanes(size) ? SERVERS : 0, true);
-    picture?.querySelector<HTMLElement>('.stage-footer')?.style.setProperty('--timeline-room', `${height}px`);
-  };
   const size = measure();
   picture?.firstElementChild?.classList.add(layoutFor(size), ...(isLow(size) ? ['low'] : []));
   arrange(size);

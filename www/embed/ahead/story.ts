@@ -81,7 +81,7 @@ async function draw(): Promise<string> {
   const { frame } = viewModel;
   const props = { viewModel, state: INITIAL_STATE, dispatch: () => {} };
   const shown = showing(sentenceOf(viewModel), viewModel);
-  return markupOf(html`<div slot="first-picture" class="unconfirmed"><div class="page stage whole story">
+  return markupOf(html`<div slot="first-picture" class="unconfirmed"><div class="page stage whole story opening">
     <section class="bar title-row" aria-label="Tools">${scenarioTitle(props)}</section>
     <main class="stage-main">
       <div class="stage-footer">${mainControls(props)}${starting}<div class="timeline-row"></div></div>

@@ -10,6 +10,7 @@ import { ON_STAGE, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { screenOf } from '../../scene/screen.ts';
+import { showsOnlyOpening } from '../../state/opening.ts';
 import type { State } from '../../state/state.ts';
 import { type PageProps, renderIfChanged } from '../card.ts';
 import { openSite } from '../cluster-card.ts';
@@ -82,20 +83,20 @@ function diagramSizes(
   shapes: Shapes | undefined,
   hasAside: boolean,
 ): Record<keyof Shapes, Size> {
-  const { story, frame, ui } = viewModel;
+  const { frame, ui } = viewModel;
   const { cluster, logs } = ui.size;
   const zoom = zoomOf(cluster, state);
   if (!shapes) return { cluster: reduced(cluster, zoom), logs: reduced(logs, zoom) };
   const filling = (name: keyof Shapes) =>
     reduced(ui.size[name], clamp(centredIn(ui.size[name], USUAL[name]).zoom, zoom, Math.max(zoom, 1.4)));
-  const isOpening = story?.steps[story.at]?.kind === 'opening';
+  const isOpening = showsOnlyOpening(viewModel, state);
   const shape = sizeFor(shapes.cluster, cluster);
   if (isOpening && !hasAside) return { cluster: shape, logs: sizeFor(shapes.logs, logs) };
   // The cluster keeps the shape of the opening, unless it needs all of its area.
   const keepsShape =
     drawnCount(frame) <= FEW && (shape.height <= cluster.height || (isOpening && holdsStill(state.page)));
   // Beside a card, the logs lose columns and keep their scale.
-  const wholeLogs = { width: LOGS_TO_CLUSTER * cluster.width, height: logs.height };
+  const wholeLogs = { width: (isOpening ? 1 : LOGS_TO_CLUSTER) * cluster.width, height: logs.height };
   const hasColumns = holdsStill(state.page) && !isStacked(state.page);
   return {
     cluster: keepsShape ? shape : filling('cluster'),

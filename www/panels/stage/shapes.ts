@@ -23,6 +23,7 @@ export type Shapes = Readonly<Record<'cluster' | 'logs', readonly Shape[]>>;
 /** The logs of a wide page have room for ten entries. */
 export const WIDE_LOGS: Size = { width: 510, height: 236 };
 
+/** The opening's logs never have more than six entries. */
 export const STORY_SHAPES: Shapes = {
   cluster: [
     shape(372, 328, READABLE_ZOOM),
@@ -32,7 +33,7 @@ export const STORY_SHAPES: Shapes = {
     shape(340, 250, 0.82),
     shape(340, 190, 0.9),
   ],
-  logs: [shape(WIDE_LOGS.width, WIDE_LOGS.height, 1.1), shape(320, 152, 0.8), shape(210, 152, 0)],
+  logs: [shape(330, 250, 1.1), shape(320, 152, 0.8), shape(210, 152, 0)],
 };
 
 /** The size of the diagram for an area. If no shape fits, the diagram is not scaled. */

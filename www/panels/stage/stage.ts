@@ -31,7 +31,7 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   const controls = hasPlayback ? footer(props) : nothing;
   // The bottom bar precedes the picture, whose servers and entries are many Tab stops.
   return stagePage(props, {
-    look: isWholePage ? 'story' : '',
+    look: isWholePage ? `story ${showsOnlyOpening(viewModel, state) ? 'opening' : ''}` : '',
     bar: hasToolbar || playsAnswer(state) ? bar(props) : nothing,
     main: html`${hasMainControls ? controls : nothing}${picture(props, said)}${sentence(props, said)}${hasMainControls ? nothing : controls}`,
   });

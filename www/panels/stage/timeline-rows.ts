@@ -1,4 +1,4 @@
-// Decides how high the timeline is. The first picture keeps this room too, so that the cluster stays where it is.
+// Decides how high the timeline is.
 
 import { type RunRows, runRows } from '../../diagrams/timeline/run-rows.ts';
 import type { Size } from '../../diagrams/types.ts';

@@ -17,6 +17,7 @@ test('on a phone, pasted logs have their answers after two clicks, and an answer
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page);
+  await button(page, 'Skip').click();
   await button(page, 'Ask the logs').click();
   await button(page, 'Paste…').click();
   await expect(page.getByRole('textbox', { name: 'Logs as text' })).toBeFocused();
@@ -114,7 +115,7 @@ freshTest('the view and its module load when it is first used', async ({ page })
   const requests: string[] = [];
   page.on('request', (request) => requests.push(request.url()));
   await open(page);
-  await button(page, 'Continue').click();
+  await button(page, 'Skip').click();
   expect(requests.filter((url) => /outlook|ask-runner/.test(url))).toEqual([]);
   await button(page, 'Ask the logs').click();
   await expect(page.getByRole('grid')).toBeVisible();

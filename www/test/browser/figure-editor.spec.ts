@@ -30,6 +30,7 @@ async function startCluster(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('./');
   await expect(page.locator('[slot=first-picture]')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Skip' }).click();
   await page.getByRole('combobox', { name: 'Servers', exact: true }).selectOption('3');
   await expect(page.locator('.server')).toHaveCount(3);
 }

@@ -28,18 +28,19 @@ async function visit(page: Page): Promise<void> {
 
 test('a first visit shows the stage, and a later one what was used last', async ({ page }) => {
   await visit(page);
-  await expect(sentence(page)).toHaveText(/^Five servers keep the same data/);
+  await expect(sentence(page)).toHaveText(/^Each change is copied to five servers/);
   await expect(page.getByRole('tab')).toHaveCount(0);
+  await expect(page.locator('.title-row').locator('button, select')).toHaveText(['Scenarios']);
+  await button(page, 'Skip').click();
   await button(page, 'Workbench').click();
   await expect(story(page)).toHaveCount(0);
   await expect(page.getByRole('combobox', { name: 'Views shown' })).toBeVisible();
-  await page.goto('about:blank');
-  await page.goto('./');
-  await expect(page.getByRole('combobox', { name: 'Views shown' })).toBeVisible();
-  await button(page, 'Stage').click();
-  await expect(story(page)).toBeVisible();
-  await page.goto('about:blank');
-  await visit(page);
+  const tab = await page.context().newPage();
+  await tab.goto('./');
+  await expect(tab.getByRole('combobox', { name: 'Views shown' })).toBeVisible();
+  await button(tab, 'Stage').click();
+  await expect(story(tab)).toBeVisible();
+  await visit(await page.context().newPage());
 });
 
 test('the first story can be completed by keyboard, and ends with a crash of the leader', async ({

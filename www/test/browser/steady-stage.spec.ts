@@ -1,8 +1,8 @@
-// From 1024 px on, nothing that the user opens moves the cluster.
+// From 1024 px on, nothing that the user opens moves the cluster. It moves once, when the opening ends.
 
 import type { Locator, Page } from '@playwright/test';
 import { REFUSED_VOTE } from '../refused-vote.ts';
-import { expect, rendered, server, test } from './page.ts';
+import { expect, playUntil, rendered, server, test } from './page.ts';
 
 test.use({ isFirstVisit: true });
 
@@ -58,9 +58,13 @@ for (const [width, height, tag] of [
     await expect(button(page, 'Skip')).toBeVisible();
     const atFirst = await edges(page);
     expect(atFirst).toHaveLength(5 * 4);
+    await server(page, /^S1, /).click();
+    await expect(page.locator('.inspect-card')).toBeVisible();
+    await expectUnmoved(page, atFirst, 'a card in the opening');
     await button(page, 'Skip').click();
     await expect(server(page, /^S3, .*leader/)).toBeVisible();
-    await expectUnmoved(page, atFirst, 'the end of the opening');
+    await button(page, 'Write x=1').click(); // the client then has messages to show
+    await playUntil(page, page.locator('.message .content'), 'ArrowRight');
     await openEach(page);
     await button(page, 'Split').click();
     await expect(page.locator('.island')).toHaveCount(2);

@@ -22,7 +22,7 @@ test('the opening has twelve sentences, each with time to read and to look, and 
   const said = play(75);
   for (const { text, frames } of said) expect(frames / 10, text).toBeGreaterThan(0.3 * wordCount(text) + 1.5);
   const all = said.map(({ text }) => text).join(' ');
-  expect(said.map(({ text }) => text).slice(12)).toEqual([INVITATION]);
+  expect(said.map(({ text }) => text).slice(12)).toEqual([INVITATION.text]);
   expect(all).toContain('a term is a numbered period');
   expect(all).not.toContain('no-op');
 });
@@ -54,7 +54,7 @@ test.each<[string, (page: DrawnPage) => Promise<void>]>([
   expect(
     page.frame().servers.map(({ up, role, lastIndex, commitIndex }) => [up, role, lastIndex, commitIndex]),
   ).toEqual(['follower', 'follower', 'leader', 'follower', 'follower'].map((role) => [true, role, 1, 1]));
-  expect(page.root.querySelector('.stage-text')?.textContent).toContain(INVITATION);
+  expect(page.root.querySelector('.stage-text')?.textContent).toContain(INVITATION.text);
   expect(page.view().undoable).toBeNull();
 });
 
