@@ -40,12 +40,24 @@ export function download(name: string, content: Blob): void {
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }
 
-/** A file name of letters and digits, in any script. 60 of them stay below the 255 bytes that file systems allow. */
-export const fileStemOf = (title: string): string =>
-  title
+/** With four bytes for each, this many characters and a suffix stay below the 255 bytes that file systems allow. */
+const LONGEST_STEM = 50;
+/** Windows has devices with these names, whatever the extension. */
+const RESERVED_NAME = /^(con|prn|aux|nul|(com|lpt)\p{N})$/u;
+
+/** A file name of letters and digits, in any script. A long title ends after a whole word, if it has one that fits. */
+export function fileStemOf(title: string): string {
+  const plain = title
     .toLowerCase()
-    .replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')
-    .replace(/^-|-$/g, '')
-    .slice(0, 60) || 'run';
+    .normalize()
+    .replace(/['’\p{Default_Ignorable_Code_Point}]/gu, '');
+  const words = plain.match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}]*/gu) ?? ['run'];
+  const characters = [...words.join('-')];
+  let end = LONGEST_STEM;
+  const lastGap = characters.lastIndexOf('-', end);
+  if (characters.length > end && lastGap > end / 2) end = lastGap;
+  const stem = characters.slice(0, end).join('');
+  return RESERVED_NAME.test(stem) ? `raft-${stem}` : stem;
+}
 
 export const kB = ({ size }: Blob): string => `${(size / 1000).toFixed(size < 10_000 ? 1 : 0)} kB`;

@@ -30,6 +30,7 @@ import { History } from './jsonl.ts';
 import { mermaid } from './mermaid.ts';
 import { OffscreenRenderer } from './offscreen.ts';
 import { describePicture, EXPORTED_VIEWS, sizesOf } from './picture.ts';
+import { withTextOfRun } from './published.ts';
 import type { PictureTexts } from './renderer.ts';
 import { SLICE_MS, timeSlices } from './time-slices.ts';
 
@@ -88,7 +89,7 @@ async function picture(
     const template = drawingOf(source, context);
     if (template === null) return 'There are no reads to compare yet.';
     const text = renderer.picture(template, textsOf(source, context));
-    const content = isPng ? await pngOf(text) : svgBlob(text);
+    const content = isPng ? await pngOf(text) : svgBlob(withTextOfRun(text, context.session));
     return { name: `${fileStem}.${format}`, content, remark: null };
   } finally {
     renderer.remove();

@@ -1,4 +1,4 @@
-// Makes an SVG, PNG or GIF file of a figure, from a session of its own.
+// Makes SVG, PNG or GIF files of a figure, from a session of its own.
 
 import { followPlayhead } from '../diagrams/geometry.ts';
 import { openSession } from '../engine/engine.ts';
@@ -22,11 +22,12 @@ import { figureSentence, figureSvg, type PlannedFigure, sentenceLines } from './
 import { type GifFrame, thinned, withPauses } from './gif-frames.ts';
 import { OffscreenRenderer } from './offscreen.ts';
 import type { PictureRenderer } from './renderer.ts';
+import { withText } from './svg-text.ts';
 import { finishInSlices, SLICE_MS, timeSlices } from './time-slices.ts';
 
 export type FigureFormat = 'svg' | 'png' | 'gif';
 
-interface FigureRequest {
+export interface FigureRequest {
   readonly format: FigureFormat;
   readonly width: number;
   readonly theme: 'light' | 'dark';
@@ -34,8 +35,10 @@ interface FigureRequest {
   readonly atUs: number;
   /** How many times as fast as the element a GIF plays. */
   readonly speedUp?: number;
+  /** The text with which the editor opens an SVG again. */
+  readonly carriedText?: string;
   readonly signal: AbortSignal;
-  /** Gets the progress of a GIF, from 0 to 1. */
+  /** Gets the progress of a GIF or of all stops, from 0 to 1. */
   report(progress: number): void;
 }
 
@@ -117,6 +120,47 @@ export async function withFigure<Result>(
 
 /** Throws an error whose message is for the author. */
 export function figureFile(text: string, stated: StatedScene, request: FigureRequest): Promise<Blob> {
+  return withRenderer(text, stated, request, async (figure, renderer) => {
+    const { format, atUs, width, carriedText } = request;
+    if (format === 'gif') return gifOf(figure, renderer, request);
+    await figure.simulateTo(atUs);
+    const svg = figureSvg(renderer, figure, figure.momentAt(atUs), width);
+    if (format === 'png') return pngOf(svg);
+    return svgBlob(carriedText === undefined ? svg : withText(svg, carriedText));
+  });
+}
+
+/** A PNG of each stop. All have the same size, so nothing jumps from one slide to the next. */
+export function stopPictures(
+  text: string,
+  stated: StatedScene,
+  request: Omit<FigureRequest, 'format'>,
+): Promise<Blob[]> {
+  return withRenderer(text, stated, request, async (figure, renderer) => {
+    const { width, signal, report } = request;
+    const { stops } = figure.plan;
+    let lines = 0;
+    for (const { atUs } of stops) {
+      await figure.simulateTo(atUs);
+      lines = Math.max(lines, sentenceLines(figureSentence(figure, figure.momentAt(atUs)), width).length);
+    }
+    const pictures: Blob[] = [];
+    for (const { atUs } of stops) {
+      pictures.push(await pngOf(figureSvg(renderer, figure, figure.momentAt(atUs), width, lines)));
+      signal.throwIfAborted();
+      report(pictures.length / stops.length);
+    }
+    return pictures;
+  });
+}
+
+/** Runs a figure until its pictures are complete, and provides what draws them. */
+function withRenderer<Result>(
+  text: string,
+  stated: StatedScene,
+  request: Pick<FigureRequest, 'theme' | 'signal'>,
+  use: (figure: RunningFigure, renderer: PictureRenderer) => Promise<Result>,
+): Promise<Result> {
   return withFigure(text, stated, async (figure) => {
     const { errors, tables, paintings } = figure.plan;
     if (errors.length > 0) throw new Error(errors.join(' '));
@@ -129,10 +173,7 @@ export function figureFile(text: string, stated: StatedScene, request: FigureReq
     }
     const renderer = new OffscreenRenderer(request.theme, [sheetOf(figure.styles)], figure.scene);
     try {
-      if (request.format === 'gif') return await gifOf(figure, renderer, request);
-      await figure.simulateTo(request.atUs);
-      const svg = figureSvg(renderer, figure, figure.momentAt(request.atUs), request.width);
-      return request.format === 'png' ? await pngOf(svg) : svgBlob(svg);
+      return await use(figure, renderer);
     } finally {
       renderer.remove();
     }

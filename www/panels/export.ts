@@ -100,7 +100,7 @@ export function exportSheet(viewModel: ViewModel, state: State, dispatch: Dispat
   return html`<div class="export-head"><h3>Pictures</h3><label>for pages
       <select class="field" @change=${choose}>${THEMES.map(([value, words]) => html`<option value=${value} .selected=${value === theme}>${words}</option>`)}</select></label></div>
     <ul class="export-rows">${pictures.map(row)}</ul>
-    <p class="soft">The animation shows the time range of the space-time diagram, at the current speed. Zoom the diagram or change the speed to adjust it.</p>
+    <p class="soft">A still SVG contains the scenario, so you can drop it here to open it again. The animation shows the time range of the space-time diagram, at the current speed. Zoom the diagram or change the speed to adjust it.</p>
     <div class="export-head"><h3>Data</h3></div>
     <ul class="export-rows">${DATA.map(row)}</ul>
     <p role="status">${busy ? 'Creating the file…' : (status ?? nothing)}</p>`;

@@ -1,6 +1,7 @@
 // Reads scenarios from files and from the clipboard. If a file is not a scenario, the page says why, and the current run continues.
 
 import { engine } from '../engine/engine.ts';
+import { textIn } from '../export/svg-text.ts';
 import { LONGEST_TEXT } from '../scenario/link-compression.ts';
 import { readFigureText } from '../scene/figure-text.ts';
 import type { Action, Dispatch } from '../state/actions.ts';
@@ -30,15 +31,40 @@ async function textOf(file: File): Promise<string | null | undefined> {
   return text !== undefined && text.length > LONGEST_TEXT ? null : text;
 }
 
+/** Far more than any exported picture has. */
+const LARGEST_SVG = 10_000_000;
+
+/** The text of a scenario file, or the one that an exported SVG carries. */
+export async function scenarioIn(file: File): Promise<{ text: string } | { reason: string }> {
+  if (file.type === 'image/svg+xml' || /\.svg$/i.test(file.name)) return scenarioInSvg(file);
+  if (file.type.startsWith('image/'))
+    return { reason: `“${file.name}” contains no scenario. Of the exported pictures, only an SVG does.` };
+  const text = await textOf(file);
+  if (typeof text === 'string') return { text };
+  return {
+    reason:
+      text === null
+        ? `“${file.name}” is too large: it is ${Math.ceil(file.size / 1024)} KiB, and a scenario can be at most 64 KiB.`
+        : `“${file.name}” is not a text file. A scenario is plain text that begins with “raft 1”.`,
+  };
+}
+
+async function scenarioInSvg(file: File): Promise<{ text: string } | { reason: string }> {
+  if (file.size > LARGEST_SVG) return { reason: `“${file.name}” is too large to be an exported figure.` };
+  const text = textIn(await file.text().catch(() => ''));
+  if (text === null)
+    return {
+      reason: `“${file.name}” contains no scenario. It comes from another program or an earlier release, or an optimiser has removed its metadata.`,
+    };
+  if (text.length > LONGEST_TEXT)
+    return { reason: `The scenario in “${file.name}” is too large: it can be at most 64 KiB.` };
+  return { text };
+}
+
 /** The action that opens a file, or that explains why it is refused. */
 export async function readFile(file: File): Promise<Action> {
-  const text = await textOf(file);
-  if (text === null)
-    return refusal(
-      `“${file.name}” is too large: it is ${Math.ceil(file.size / 1024)} KiB, and a scenario can be at most 64 KiB.`,
-    );
-  if (text !== undefined) return opening(text);
-  return refusal(`“${file.name}” is not a text file. A scenario is plain text that begins with “raft 1”.`);
+  const found = await scenarioIn(file);
+  return 'text' in found ? opening(found.text) : refusal(found.reason);
 }
 
 /** The action for a dropped or pasted text. `null` if it is not a scenario, because the text was probably not meant for the playground. */

@@ -16,10 +16,13 @@ fn output(arguments: &[&str]) -> String {
     stdout(&output)
 }
 
+/// The picture without the text that it carries, which also has the fields that change no still.
 fn draw(text: &str, flags: &str) -> String {
     let mut arguments = vec!["picture", text];
     arguments.extend(flags.split_whitespace());
-    output(&arguments)
+    let svg = output(&arguments);
+    let (picture, _) = svg.split_once(" <metadata data-raft-text=").expect(&svg);
+    picture.into()
 }
 
 #[test]

@@ -18,6 +18,7 @@ import { withinClip } from '../../state/figure/plan.ts';
 import { CaptionRenderer } from '../caption.ts';
 import { figureSvg } from '../figure.ts';
 import { DEFAULT_SIZES, describePicture, EXPORTED_VIEWS, type PictureData, sizesOf } from '../picture.ts';
+import { withTextOfRun } from '../published.ts';
 import type { Canvas } from '../renderer.ts';
 import { drawElement, type HeadlessElement } from './elements.ts';
 import { type Ask, connect } from './engine.ts';
@@ -59,9 +60,15 @@ class HeadlessCanvas implements Canvas {
 }
 
 /** Returns a picture as an SVG document. */
-export function draw(ask: Ask, request: string): string {
-  const { view, theme, window, width, height, marksMoment, scene = {}, chart }: Request = JSON.parse(request);
+export function draw(ask: Ask, json: string): string {
+  const request: Request = JSON.parse(json);
   const session = connect(ask);
+  const fields = new Map(Object.entries(request.scene ?? {}));
+  return withTextOfRun(pictureOf(ask, session, request), session, fields);
+}
+
+function pictureOf(ask: Ask, session: SessionView, request: Request): string {
+  const { view, theme, window, width, height, marksMoment, scene = {}, chart } = request;
   const { stated } = readScene(new Map(Object.entries(scene)), session.scenario().names);
   const renderer = new CaptionRenderer(theme, new HeadlessCanvas(), stated);
   const frame = session.frame(1, 0);

@@ -4,7 +4,6 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { summaryOf } from '../../editor/line-edits.ts';
 import { time } from '../../explain/format.ts';
 import { icons } from '../../panels/icons.ts';
-import { fileName } from '../../panels/scenario-file.ts';
 import { copyBox } from '../../panels/share/copy-box.ts';
 import { checkbox } from '../../panels/share/form.ts';
 import { TOO_LONG } from '../../panels/share/run.ts';
@@ -14,7 +13,7 @@ import type { LiveText } from './live-text.ts';
 import { exclusive } from './options/choices.ts';
 import { asKind, type Kind, kindLabel, kindOf, kindsOf } from './options/kinds.ts';
 import { optionValues } from './options/panel.ts';
-import { figureSnippet, linkToPlayhead, titleOf } from './publish.ts';
+import { figureFileStem, figureSnippet, linkToPlayhead } from './publish.ts';
 import { momentAfter, type Reading } from './reading.ts';
 import { FigureSaver } from './saver.ts';
 import { overviewOf, Thumbnails } from './thumbnails.ts';
@@ -41,6 +40,7 @@ const EVICTION_NOTE =
 export function examplesDialog(
   { signal, redraw }: DialogHost,
   open: (entry: EditorEntry, example?: string) => void,
+  openFile: (file: File) => void,
 ): EditorDialog {
   const thumbnails = new Thumbnails(redraw, signal);
   const drafts = savedDrafts();
@@ -69,8 +69,13 @@ export function examplesDialog(
     return html`<li><button type="button" class="draft" ?disabled=${isDeleted} @click=${() => open({ text, key })}><span>${summaryOf(text) || 'Empty'}</span><span class="soft">${date}</span></button>
       <button type="button" class="tool small" aria-label=${label} title=${label} @click=${toggle}>${isDeleted ? icons.undo : icons.close}</button></li>`;
   }
+  function fileChosen({ target }: Event): void {
+    const [file] = (target as HTMLInputElement).files ?? [];
+    if (file) openFile(file);
+  }
   const view =
-    () => html`<div class="share-buttons"><span class="soft">Start empty:</span>${[3, 5].map(empty)}</div>
+    () => html`<div class="share-buttons"><span class="soft">Start empty:</span>${[3, 5].map(empty)}
+      <label class="share-button share-file">Open an SVG or a text<input type="file" class="visually-hidden" accept=".svg,.raft,.txt" @change=${fileChosen} /></label></div>
     ${drafts.length > 0 ? html`<h3>Your drafts</h3><ul class="drafts">${drafts.map(row)}</ul><p class="soft drafts-note">${EVICTION_NOTE}</p>` : nothing}
     <div class="tiles">${EXAMPLES.map(example)}</div>`;
   return { title: 'Examples', view };
@@ -107,7 +112,9 @@ export function exportDialog(
   const { text } = reading;
   const { draft } = optionValues(reading);
   const { atUs } = live.preview;
-  const saver = new FigureSaver(draft, atUs, redraw, signal);
+  const stem = figureFileStem(text);
+  const stopCount = live.preview.figure?.plan.stops.length ?? 0;
+  const saver = new FigureSaver({ draft, atUs, stem, stopCount }, redraw, signal);
   const { line } = live.pane;
   let moment = momentAfter(reading, line) === atUs ? `after line ${line}` : `at ${time(atUs)}`;
   if (atUs < draft.clip.fromUs && (draft.story || reading.scene.clip)) moment = 'at which the figure starts';
@@ -136,7 +143,7 @@ export function exportDialog(
     });
   const view =
     () => html`<div class="share-buttons" role="group" aria-label="Export as">${exclusive(EXPORT_TABS, tab, choose)}
-      <a class="link" download=${fileName(titleOf(text))} href="data:text/plain;charset=utf-8,${encodeURIComponent(text.toWellFormed())}">Save the text</a></div>
+      <a class="link" download="${stem}.raft" href="data:text/plain;charset=utf-8,${encodeURIComponent(text.toWellFormed())}">Save the text</a></div>
     ${tab === 'picture' ? saver.render(moment) : copying(tab === 'embed')}`;
   return { title: 'Export', view };
 }

@@ -8,6 +8,7 @@ import type { PageProps } from '../../panels/card.ts';
 import { copyText } from '../../panels/clipboard.ts';
 import { dialog } from '../../panels/dialog.ts';
 import { icons } from '../../panels/icons.ts';
+import { scenarioIn } from '../../panels/scenario-file.ts';
 import { isLocalUrl, snippetText } from '../../panels/share/snippets.ts';
 import { loadFailure } from '../../shell/load-failure.ts';
 import { createPage, Page } from '../../shell/page.ts';
@@ -84,6 +85,9 @@ class EditorPage extends Page {
     window.addEventListener('beforeunload', () => this.#keeper.flush(), { signal });
     window.addEventListener('pagehide', () => this.#keeper.storeUndoHistory(), { signal });
     window.addEventListener('keydown', (event) => this.#keyPressed(event), { signal });
+    // CodeMirror would insert the content of a dropped file, so this comes first.
+    for (const type of ['dragover', 'drop'] as const)
+      window.addEventListener(type, (event) => this.#dragged(event), { signal, capture: true });
     document.addEventListener('fullscreenchange', () => document.fullscreenElement || this.#present(false), {
       signal,
     });
@@ -118,6 +122,23 @@ class EditorPage extends Page {
     this.#keeper.flush();
     editorHistory.push(example ? `?editor=${example}` : '?editor', entry);
     void this.#arrive();
+  };
+
+  #dragged(event: DragEvent): void {
+    if (!event.dataTransfer?.types.includes('Files')) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const [file] = event.dataTransfer.files; // empty until it is dropped
+    if (file && this.#keeper.isOpen) void this.#openFile(file);
+  }
+
+  readonly #openFile = async (file: File): Promise<void> => {
+    const found = await scenarioIn(file);
+    if (!this.isConnected) return;
+    if ('text' in found) return this.#open({ text: found.text.replace(/\r\n?/g, '\n') });
+    this.#dialog?.close();
+    this.#notice = found.reason;
+    this.render();
   };
 
   #edited(change: TextChange): void {
@@ -283,7 +304,7 @@ class EditorPage extends Page {
     const { pane } = this.#live;
     return html`<div class="editor-tools for-text">
       ${this.#phoneBar.switchView()}
-      <button type="button" class="share-button" aria-haspopup="dialog" @click=${() => this.#showDialog((host) => examplesDialog(host, this.#open))}>Examples</button>
+      <button type="button" class="share-button" aria-haspopup="dialog" @click=${() => this.#showDialog((host) => examplesDialog(host, this.#open, this.#openFile))}>Examples</button>
       <button type="button" class="share-button" aria-disabled=${!pane.canUndo} @click=${pane.undo}>Undo</button>
       <button type="button" class="share-button" aria-disabled=${!pane.canRedo} @click=${pane.redo}>Redo</button>
       ${this.#phoneBar.moreView()}

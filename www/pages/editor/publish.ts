@@ -1,12 +1,16 @@
 // What an author copies: the figure's text without what readers never see, its link, its alt text, and the room that it needs.
 
+import { appearanceOf } from '../../diagrams/appearance/build.ts';
 import { withNames } from '../../diagrams/appearance.ts';
 import { isPictureName } from '../../diagrams/show.ts';
 import { parseScenario } from '../../engine/engine.ts';
 import { outlineOf } from '../../engine/outline.ts';
-import { hasSteps, startUsOf } from '../../engine/scenario.ts';
+import { serverNames, startUsOf } from '../../engine/scenario.ts';
+import { stepSentences } from '../../explain/steps/results.ts';
+import { fileStemOf } from '../../export/download.ts';
 import { figureSentence } from '../../export/figure.ts';
 import { withFigure } from '../../export/figure-files.ts';
+import { publishingChanges } from '../../export/published.ts';
 import { snippetOf } from '../../panels/share/run.ts';
 import type { Snippet } from '../../panels/share/snippets.ts';
 import { PICTURES } from '../../pictures/table.ts';
@@ -14,41 +18,36 @@ import { asFigureText } from '../../scene/edit-figure-text.ts';
 import { figureLinkOf, figureSceneOf } from '../../scene/figure-link.ts';
 import { type StatedScene, withDefaults } from '../../scene/scene.ts';
 import { elementHeight, reservedStyle, USUAL_WIDTHS } from '../../state/figure/height.ts';
-import { hasInputs, isTimeless } from '../../state/figure/outline.ts';
+import { isTimeless } from '../../state/figure/outline.ts';
 import type { LiveText } from './live-text.ts';
-import { type OwnSentence, sentencesOf, withScript, withSentences } from './sentences.ts';
+import { sentencesOf, withScript } from './sentences.ts';
 
 /** The longest alt text that sentences are added to, as in `raft markdown`. */
 const LONGEST_ALT = 400;
 
 export const titleOf = (text: string): string => parseScenario(text).title || 'A run of Raft';
 
+/** The title, or else the first sentence: the author's own, or the result of the first step. */
+export function figureFileStem(text: string): string {
+  const published = publishedText(text);
+  const scenario = parseScenario(published);
+  const said = sentencesOf(published).map(({ command }) => command.text);
+  const results = stepSentences(scenario).filter(({ kind }) => kind === 'result');
+  const sentences = [...said, ...results.map(({ headline }) => headline)];
+  const appearance = appearanceOf({ names: Object.fromEntries(serverNames(scenario)) });
+  const named = sentences.map((one) => withNames({ appearance }, one).replace(/([.!?]\s|[。！？]).*/s, ''));
+  return fileStemOf([scenario.title, ...named].find((name) => /[\p{L}\p{N}]/u.test(name)) ?? titleOf(text));
+}
+
 /** Leaves out the `expect` lines, and the sentences that the figure never shows. */
 export function publishedText(text: string): string {
-  // Among steps a sentence takes 1 µs, so removing one would shift the clip.
-  const used = hasSteps(parseScenario(text)) ? text : withSentences(text, usedSentences(text));
-  return asFigureText(withFormatLine(withScript(used, { expects: [] })), new Map());
+  const changes = publishingChanges(parseScenario(text), withDefaults(figureSceneOf(text)));
+  return asFigureText(withFormatLine(withScript(text, changes)), new Map());
 }
 
 /** An author may leave this line out, but a block without a label is recognised only by it. */
 const withFormatLine = (text: string): string =>
   outlineOf(text).statements[0]?.keyword === 'raft' ? text : `raft 1\n${text}`;
-
-function usedSentences(text: string): OwnSentence[] {
-  const scene = withDefaults(figureSceneOf(text));
-  const { narration, clip, storyboard, pictures } = scene;
-  const sentences = sentencesOf(text);
-  // These pictures are divided by the sentences, even if they do not show them.
-  if (storyboard || pictures?.includes('arrows')) return sentences;
-  if (narration === 'none') return [];
-  if (!clip) return sentences;
-  const first = Math.max(
-    0,
-    sentences.findLastIndex(({ atUs }) => atUs <= clip.fromUs),
-  );
-  // A reader's command extends the clip.
-  return sentences.slice(first).filter(({ atUs }) => atUs <= clip.toUs || hasInputs(scene));
-}
 
 /** A link opens where readers begin. This is the second choice: the moment that the author sees, if that is another. */
 export function linkToPlayhead({ reading, preview }: LiveText): { label: string; seenUs: number } | null {

@@ -1,14 +1,20 @@
-// The buttons that save a figure as SVG, PNG or GIF, and the progress of a GIF.
+// The buttons that copy a figure as an image, or save it as files, and their progress.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { download, fileStemOf, kB } from '../../export/download.ts';
-import { type FigureFormat, figureFile, GifTooLong } from '../../export/figure-files.ts';
+import { download, kB } from '../../export/download.ts';
+import {
+  type FigureFormat,
+  type FigureRequest,
+  figureFile,
+  GifTooLong,
+  stopPictures,
+} from '../../export/figure-files.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { withDefaults } from '../../scene/scene.ts';
 import { isTimeless } from '../../state/figure/outline.ts';
 import { choiceRow, exclusive } from './options/choices.ts';
 import { changedText, type FigureDraft, isStill } from './options/draft.ts';
-import { titleOf } from './publish.ts';
+import { publishedText } from './publish.ts';
 import { Thumbnails } from './thumbnails.ts';
 
 const WIDTHS = [
@@ -22,9 +28,17 @@ const COLOURS = [
   ['dark', 'Dark'],
 ] as const;
 
+interface SavedFigure {
+  readonly draft: FigureDraft;
+  /** The moment of a still. */
+  readonly atUs: number;
+  /** The name of its files, without the extension. */
+  readonly stem: string;
+  readonly stopCount: number;
+}
+
 export class FigureSaver {
-  readonly #draft: FigureDraft;
-  readonly #atUs: number;
+  readonly #figure: SavedFigure;
   readonly #thumbnails: Thumbnails;
   readonly #redraw: () => void;
   #width = 680;
@@ -36,10 +50,9 @@ export class FigureSaver {
   /** How much faster the refused GIF would have to play. */
   #speedUp: number | null = null;
 
-  constructor(draft: FigureDraft, atUs: number, redraw: () => void, signal: AbortSignal) {
-    this.#draft = draft;
-    this.#atUs = atUs;
-    this.#theme = draft.theme || 'light';
+  constructor(figure: SavedFigure, redraw: () => void, signal: AbortSignal) {
+    this.#figure = figure;
+    this.#theme = figure.draft.theme || 'light';
     this.#redraw = redraw;
     this.#thumbnails = new Thumbnails(redraw, signal);
     signal.addEventListener('abort', () => this.#running?.abort());
@@ -47,8 +60,8 @@ export class FigureSaver {
 
   /** `moment` says in words what a still shows. */
   render(moment: string): TemplateResult {
-    const draft = this.#draft;
-    const look = { width: this.#width, theme: this.#theme, atUs: this.#atUs };
+    const { draft, atUs } = this.#figure;
+    const look = { width: this.#width, theme: this.#theme, atUs };
     const still = this.#thumbnails.image(JSON.stringify(look), () => ({
       text: draft.text,
       scene: figureSceneOf(draft.text),
@@ -58,41 +71,109 @@ export class FigureSaver {
       this.#theme = theme;
       this.#redraw();
     };
-    const formats: FigureFormat[] = isStill(draft) ? ['png', 'svg'] : ['png', 'svg', 'gif'];
     const gifHint = isStill(draft)
       ? 'For a GIF, choose another playback in Options.'
       : 'A GIF plays the whole figure.';
-    const button = (format: FigureFormat, i: number) =>
-      html`<button type="button" class="share-button ${i === 0 ? 'primary' : ''}" aria-disabled=${this.#running !== null}
-        @click=${() => this.#save(format)}>Save ${format.toUpperCase()}</button>`;
     const chooseWidth = (width: number) => {
       this.#width = width;
       this.#redraw();
-    };
-    const cancel = ({ target }: Event) => {
-      (target as Element).closest('.share-copy')?.querySelector('button')?.focus(); // *Cancel* is about to go
-      this.#running?.abort();
-    };
-    const speedUp = this.#speedUp;
-    const fit = ({ target }: Event) => {
-      (target as Element).closest('.share-copy')?.querySelector('button')?.focus(); // this button is about to go
-      void this.#save('gif', speedUp ?? 1);
     };
     return html`<div class="export-still">${still}</div>
       ${isTimeless(withDefaults(draft.fields)) ? nothing : html`<p class="soft">A PNG or SVG shows the moment <b>${moment}</b>. ${gifHint}</p>`}
       ${choiceRow('Width', exclusive(WIDTHS, this.#width, chooseWidth))}
       ${choiceRow('Colours', exclusive(COLOURS, this.#theme, chooseTheme))}
       <div class="share-copy">
-        <div class="share-buttons">${formats.map(button)}</div>
-        ${this.#running ? html`<div class="share-buttons"><progress aria-label="Creating the file" value=${this.#progress}></progress><button type="button" class="share-button" @click=${cancel}>Cancel</button></div>` : nothing}
-        <p class=${this.#status.isError ? 'share-warning' : 'soft'} role="status">${this.#status.text}</p>
-        ${speedUp && html`<div class="share-buttons"><button type="button" class="share-button" @click=${fit}>Save it ${speedUp}× as fast</button></div>`}
+        <div class="share-buttons">${this.#buttons()}</div>
+        <p class="soft">An SVG contains the figure’s text, with its comments. Drop it on the editor to edit it again.</p>
+        ${this.#outcome()}
       </div>`;
   }
 
-  async #save(format: FigureFormat, speedUp = 1): Promise<void> {
+  #buttons(): TemplateResult[] {
+    const { draft, stopCount } = this.#figure;
+    const actions: [label: string, act: () => void][] = [
+      ['Copy image', () => this.#copyImage()],
+      ['Save PNG', () => this.#save('png')],
+      ['Save SVG', () => this.#save('svg')],
+    ];
+    if (!isStill(draft)) actions.push(['Save GIF', () => this.#save('gif')]);
+    if (stopCount > 1 && !isTimeless(withDefaults(draft.fields)))
+      actions.push(['Save all stops', () => this.#saveStops()]);
+    return actions.map(
+      ([label, act], i) =>
+        html`<button type="button" class="share-button ${i === 0 ? 'primary' : ''}" aria-disabled=${this.#running !== null} @click=${act}>${label}</button>`,
+    );
+  }
+
+  #outcome(): TemplateResult {
+    // These buttons disappear when they are pressed, so the focus needs another place.
+    const leaving =
+      (act: () => void) =>
+      ({ target }: Event) => {
+        (target as Element).closest('.share-copy')?.querySelector('button')?.focus();
+        act();
+      };
+    const speedUp = this.#speedUp;
+    const cancel = leaving(() => this.#running?.abort());
+    const fit = leaving(() => this.#save('gif', speedUp ?? 1));
+    return html`${this.#running ? html`<div class="share-buttons"><progress aria-label="Creating the file" value=${this.#progress}></progress><button type="button" class="share-button" @click=${cancel}>Cancel</button></div>` : nothing}
+      <p class=${this.#status.isError ? 'share-warning' : 'soft'} role="status">${this.#status.text}</p>
+      ${speedUp && html`<div class="share-buttons"><button type="button" class="share-button" @click=${fit}>Save it ${speedUp}× as fast</button></div>`}`;
+  }
+
+  #save(format: FigureFormat, speedUp = 1): Promise<void> {
+    return this.#run(async (request) => {
+      const { draft, stem } = this.#figure;
+      // A GIF needs an end.
+      const needsEnd = format === 'gif' && draft.playback === 'endless';
+      const text = needsEnd ? changedText(draft, { playback: 'loop' }) : draft.text;
+      const carried = format === 'svg' ? { carriedText: publishedText(text) } : {};
+      const content = await figureFile(text, figureSceneOf(text), {
+        ...request,
+        ...carried,
+        format,
+        speedUp,
+      });
+      request.signal.throwIfAborted();
+      download(`${stem}.${format}`, content);
+      return `Saved ${stem}.${format}, ${kB(content)}.`;
+    });
+  }
+
+  #saveStops(): Promise<void> {
+    return this.#run(async (request) => {
+      const { draft, stem } = this.#figure;
+      const pictures = await stopPictures(draft.text, figureSceneOf(draft.text), request);
+      // With leading zeros, every program sorts the files in order.
+      const digits = String(pictures.length).length;
+      const files = pictures.map(
+        (png, i) => new File([png], `${stem}-${String(i + 1).padStart(digits, '0')}.png`),
+      );
+      for (const file of files) {
+        request.signal.throwIfAborted();
+        download(file.name, file);
+        await new Promise((resolve) => setTimeout(resolve, 150)); // Chromium ignores more than ten downloads a second
+      }
+      return `Saved ${files.length} PNG files, one for each stop.`;
+    });
+  }
+
+  #copyImage(): Promise<void> {
+    return this.#run(async (request) => {
+      const { text } = this.#figure.draft;
+      const drawing = figureFile(text, figureSceneOf(text), { ...request, format: 'png' }).then((png) => {
+        request.signal.throwIfAborted();
+        return png;
+      });
+      const [isCopied] = await Promise.all([copyImage(drawing), drawing]);
+      if (!isCopied) throw new Error('The browser did not allow copying. Choose Save PNG instead.');
+      return 'Copied. Paste it into a post, a slide or a chat.';
+    });
+  }
+
+  /** `work` starts within the click, and returns what to tell the author. */
+  async #run(work: (request: Omit<FigureRequest, 'format'>) => Promise<string>): Promise<void> {
     if (this.#running) return;
-    const draft = this.#draft;
     this.#speedUp = null;
     this.#running = new AbortController();
     this.#status = { text: '', isError: false };
@@ -103,25 +184,8 @@ export class FigureSaver {
     };
     report(0);
     try {
-      // A GIF needs an end.
-      const text =
-        format === 'gif' && draft.playback === 'endless'
-          ? changedText(draft, { playback: 'loop' })
-          : draft.text;
-      const request = {
-        format,
-        width: this.#width,
-        theme: this.#theme,
-        atUs: this.#atUs,
-        speedUp,
-        signal,
-        report,
-      } as const;
-      const content = await figureFile(text, figureSceneOf(text), request);
-      signal.throwIfAborted();
-      const name = `${fileStemOf(titleOf(text))}.${format}`;
-      download(name, content);
-      this.#status.text = `Saved ${name}, ${kB(content)}.`;
+      const { atUs } = this.#figure;
+      this.#status.text = await work({ width: this.#width, theme: this.#theme, atUs, signal, report });
     } catch (thrown) {
       if (thrown instanceof GifTooLong) this.#speedUp = thrown.speedUp;
       this.#status = {
@@ -131,5 +195,15 @@ export class FigureSaver {
     }
     this.#running = null;
     this.#redraw();
+  }
+}
+
+/** Returns whether the browser allows it. Safari does so only within the click, so the image may still be in the making. */
+async function copyImage(png: Promise<Blob>): Promise<boolean> {
+  try {
+    await navigator.clipboard.write([new ClipboardItem({ 'image/png': png })]);
+    return true;
+  } catch {
+    return false;
   }
 }

@@ -214,6 +214,6 @@ function asFile(title: string, { viewModel, state, dispatch }: PageProps): Templ
   };
   return html`<h3>As a file</h3>
     <div class="row wrap"><a class="button" download=${fileName(title)} title=${fileName(title)} href="data:text/plain;charset=utf-8,${encodeURIComponent(sharedText(viewModel, state))}">Save as a file</a>
-      <label class="button share-file">Open a file<input type="file" class="visually-hidden" accept=".raft,.txt,text/plain" @change=${open} /></label>
+      <label class="button share-file">Open a file<input type="file" class="visually-hidden" accept=".raft,.svg,.txt,text/plain" @change=${open} /></label>
       <span class="soft">You can also drop or paste a file or its text anywhere on the page.</span></div>`;
 }

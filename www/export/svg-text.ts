@@ -1,0 +1,21 @@
+// The text that an SVG file carries, so that the editor can open the file again.
+
+/**
+ * The text is an attribute, so a page that inlines the SVG cannot show or find it. Percent-encoding keeps the control characters and line
+ * ends that XML would refuse or change. It is one line at the end, so another text changes no other line of a committed file.
+ */
+export function withText(svg: string, text: string): string {
+  const end = svg.lastIndexOf('</svg>');
+  const encoded = encodeURIComponent(text.toWellFormed());
+  return `${svg.slice(0, end)} <metadata data-raft-text="${encoded}"/>\n${svg.slice(end)}`;
+}
+
+/** `null` if the SVG has no text, or a damaged one. */
+export function textIn(svg: string): string | null {
+  const encoded = /\sdata-raft-text="([^"]+)"/.exec(svg)?.[1];
+  try {
+    return encoded === undefined ? null : decodeURIComponent(encoded);
+  } catch {
+    return null;
+  }
+}
