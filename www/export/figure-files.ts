@@ -3,15 +3,19 @@
 import { followPlayhead } from '../diagrams/geometry.ts';
 import { openSession } from '../engine/engine.ts';
 import { Lazy } from '../engine/lazy.ts';
+import { hasSteps } from '../engine/scenario.ts';
 import { leaderWait } from '../engine/settings.ts';
 import { seekInSlices, simulate } from '../engine/sliced.ts';
+import type { Scenario } from '../generated/engine.ts';
 import { loadPainters } from '../pictures/load.ts';
 import { type StatedScene, withDefaults } from '../scene/scene.ts';
 import { speedAt } from '../scene/speed.ts';
 import { REST_S } from '../state/export-request.ts';
 import { casesOf } from '../state/figure/forms.ts';
+import { panelsOf } from '../state/figure/panels.ts';
 import { planInSlices, withinClip } from '../state/figure/plan.ts';
 import { loadPresets } from '../state/figure/presets.ts';
+import { stopsOfSteps } from '../state/figure/stops.ts';
 import { advance, type Pace, readingSeconds } from '../state/pace.ts';
 import type { ToldMoment } from '../state/sentence.ts';
 import { INITIAL_STATE } from '../state/state.ts';
@@ -19,7 +23,8 @@ import { ViewModelBuilder } from '../state/view-model.ts';
 import { sheetOf } from '../style/sheets.ts';
 import { pngOf, rasterize, svgBlob } from './download.ts';
 import { figureSentence, figureSvg, type PlannedFigure, sentenceLines } from './figure.ts';
-import { type GifFrame, thinned, withPauses } from './gif-frames.ts';
+import { beginningWith, FRAME_MS, type GifFrame, thinned, withPauses } from './gif-frames.ts';
+import { framesOfSteps } from './gif-steps.ts';
 import { OffscreenRenderer } from './offscreen.ts';
 import type { PictureRenderer } from './renderer.ts';
 import { withText } from './svg-text.ts';
@@ -43,6 +48,7 @@ export interface FigureRequest {
 }
 
 interface RunningFigure extends PlannedFigure {
+  readonly scenario: Scenario;
   /** Those of its pictures, which the page may not have shown yet. */
   readonly styles: string;
   /** Blocks until the run has reached that time, so a far moment needs `simulateTo` first. */
@@ -52,11 +58,11 @@ interface RunningFigure extends PlannedFigure {
 
 const GIF = new Lazy(() => import('./gif.ts'));
 
-/** GIF counts in hundredths of a second, and this is 20 frames a second. */
-const FRAME_MS = 50;
 /** At the usual speed, a message crosses in this many frames, and an election timer runs out in this many. */
 const USUAL_FRAMES = { message: 12, timer: 80 };
-/** With the budget below, this stays within the 10 MB that GitHub accepts. */
+/** GitHub accepts 10 MB. */
+const LARGEST_GIF = 9_500_000;
+/** With the budget below, a clip that moves all the time stays within that size. */
 const LONGEST_GIF_S = 45;
 /** The size that a GIF should stay below, for each second that it lasts. */
 const BYTES_PER_S = 200_000;
@@ -111,7 +117,7 @@ export async function withFigure<Result>(
     };
     await simulateTo(plan.fromUs);
     const styles = Array.from(painters.values(), (picture) => picture.styles).join('');
-    return await use({ plan, scene, styles, momentAt, simulateTo });
+    return await use({ plan, scene, scenario: session.scenario(), styles, momentAt, simulateTo });
   } finally {
     free();
     session.free();
@@ -180,8 +186,43 @@ function withRenderer<Result>(
   });
 }
 
-/** The frames of the clip, at the pace of the element. Throws if it is too long. */
-async function gifFrames(figure: RunningFigure, { signal, speedUp = 1 }: FigureRequest): Promise<GifFrame[]> {
+async function gifFrames(figure: RunningFigure, request: FigureRequest): Promise<GifFrame[]> {
+  const { plan, scenario } = figure;
+  const isInSteps = hasSteps(scenario) || plan.form.kind === 'lockstep';
+  const frames = isInSteps ? await stepFrames(figure, request) : await clipFrames(figure, request);
+  // A picture of the whole clip, such as a sequence diagram, is nearly empty until its end.
+  if (plan.hasOwnMoment) return beginningWith(frames, () => false);
+  return beginningWith(frames, ({ delayMs, sentence }) => (isInSteps ? delayMs > FRAME_MS : sentence !== ''));
+}
+
+async function stepFrames(figure: RunningFigure, { signal }: FigureRequest): Promise<GifFrame[]> {
+  const { plan, scenario } = figure;
+  const range = { fromUs: plan.firstUs, toUs: plan.toUs ?? scenario.endUs };
+  // It also rests after the steps that Next skips, because their results appear on the way.
+  const results = plan.form.kind === 'lockstep' ? [] : stopsOfSteps(scenario, range, 'all');
+  const rests = [...new Map([...results, ...plan.stops].map((stop) => [stop.atUs, stop])).values()];
+  rests.sort((a, b) => a.atUs - b.atUs);
+  function sampleAt(atUs: number) {
+    const moment = figure.momentAt(atUs);
+    const captions = panelsOf(plan, moment).panels.flatMap(({ caption }) => caption?.text ?? []);
+    return { sentence: figureSentence(figure, moment), captions, pace: paceOf(figure, moment) };
+  }
+  await figure.simulateTo(range.toUs);
+  const pauseIfDue = timeSlices();
+  const frames: GifFrame[] = [];
+  for (const frame of framesOfSteps(range.fromUs, rests, sampleAt)) {
+    frames.push(frame);
+    await pauseIfDue();
+    signal.throwIfAborted();
+  }
+  return frames;
+}
+
+/** The frames of a timed clip, at the pace of the element. Throws if it is too long. */
+async function clipFrames(
+  figure: RunningFigure,
+  { signal, speedUp = 1 }: FigureRequest,
+): Promise<GifFrame[]> {
   const { plan } = figure;
   const pauseIfDue = timeSlices();
   const frames: GifFrame[] = [];
@@ -233,13 +274,14 @@ async function gifOf(
   const { GifWriter } = await GIF.load();
   const sentences = new Set(frames.map(({ sentence }) => sentence));
   const lines = Math.max(...[...sentences].map((sentence) => sentenceLines(sentence, width).length));
-  const budget = (BYTES_PER_S * frames.reduce((sum, { delayMs }) => sum + delayMs, 0)) / 1000;
+  const seconds = frames.reduce((sum, { delayMs }) => sum + delayMs, 0) / 1000;
+  const budget = Math.min(BYTES_PER_S * seconds, LARGEST_GIF);
   const pauseIfDue = timeSlices();
   const canvas = document.createElement('canvas');
   // A further attempt fills the rest of the progress bar.
   let progress = 0;
   for (const { pixelRatio, stride } of QUALITIES) {
-    const gif = new GifWriter(figure.scene.loop);
+    const gif = new GifWriter();
     const before = progress;
     const shown = thinned(frames, stride * FRAME_MS);
     for (const [i, { atUs, delayMs }] of shown.entries()) {

@@ -1,5 +1,8 @@
 // Turns the time that a figure gives its reader into long frames.
 
+/** GIF counts in hundredths of a second, and this is 20 frames a second. */
+export const FRAME_MS = 50;
+
 export interface GifFrame {
   readonly atUs: number;
   readonly sentence: string;
@@ -29,6 +32,18 @@ export function withPauses(frames: readonly GifFrame[]): GifFrame[] {
     else kept.push({ ...frame, atUs: Math.max(dueUs, beforeUs) });
   }
   return kept;
+}
+
+/**
+ * Previews and paused GIFs show only the first frame, so that should say something. A GIF loops, so the frames before the first telling one
+ * can follow the last. If there is none, the outcome comes first.
+ */
+export function beginningWith(
+  frames: readonly GifFrame[],
+  isTelling: (frame: GifFrame) => boolean,
+): GifFrame[] {
+  const first = frames.findIndex(isTelling); // -1 is the last
+  return [...frames.slice(first), ...frames.slice(0, first)];
 }
 
 /** Joins short frames until each lasts this long. The last frame and the pauses stay. */

@@ -1,4 +1,4 @@
-// Encodes an animated GIF, one frame at a time. Each frame has only the pixels that changed, in a palette of its own.
+// Encodes a looping GIF, one frame at a time. Each frame has only the pixels that changed, in a palette of its own.
 
 import { GIFEncoder, nearestColorIndex } from 'gifenc';
 
@@ -28,15 +28,10 @@ function paletteOf(counts: ReadonlyMap<number, number>, ofAreas: ReadonlySet<num
 
 export class GifWriter {
   readonly #encoder = GIFEncoder();
-  readonly #loops: boolean;
   /** What a viewer shows after the frames so far. */
   #shown: Uint32Array | null = null;
   /** The last frame. It is written once the picture changes, because only then is its delay known. */
   #pending: Parameters<ReturnType<typeof GIFEncoder>['writeFrame']> | null = null;
-
-  constructor(loops: boolean) {
-    this.#loops = loops;
-  }
 
   /** The number of bytes so far, without the last frame. */
   get size(): number {
@@ -83,7 +78,7 @@ export class GifWriter {
     const options = {
       palette: [...palette, [0, 0, 0]],
       delay: delayMs,
-      repeat: this.#loops ? 0 : -1,
+      repeat: 0,
       transparent: !isFirst,
       transparentIndex: palette.length,
       dispose: KEEP,

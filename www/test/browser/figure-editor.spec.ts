@@ -16,6 +16,7 @@ import {
   sentence,
   textOf,
   toCopy,
+  write,
 } from './editor-page.ts';
 import { expect, leader, test } from './page.ts';
 
@@ -182,8 +183,11 @@ test('a GIF plays the clip, can be cancelled, and is refused if it is too long',
   const { delay = [] } = await sharp(gif).metadata();
   expect(gif.length).toBeLessThan(200 * delay.reduce((sum, ms) => sum + ms));
   expect(await sharp(gif).metadata()).toMatchObject({ width: 1360, pages: 16, loop: 0 });
-  // The preview rests at the end of the clip, so the PNG shows the last frame.
-  const last = await sharp(gif, { page: 15 }).removeAlpha().raw().toBuffer();
+  // The preview rests at the end of the clip, so the PNG shows the frame on which the GIF rests.
+  const last = await sharp(gif, { page: delay.indexOf(Math.max(...delay)) })
+    .removeAlpha()
+    .raw()
+    .toBuffer();
   const still = await sharp(await saved(page, 'PNG'))
     .removeAlpha()
     .raw()
@@ -192,6 +196,25 @@ test('a GIF plays the clip, can be cancelled, and is refused if it is too long',
   expect(last.filter((value, i) => Math.abs(value - (still[i] ?? 0)) > 16).length / last.length).toBeLessThan(
     0.0005,
   );
+});
+
+test('a figure is copied as an image, and its SVG opens again as a new draft', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await openEditor(page);
+  const text = 'raft 1\n#| show: cluster\n# ]]> </metadata> --\nservers A B C\nsay "北京 leads."\nleader A\n';
+  await write(page, `${text}expect leader A\n`);
+  await press(page, 'Export', 'Copy image');
+  await expect(status(page)).toHaveText(/^Copied/);
+  expect(await page.evaluate(async () => (await navigator.clipboard.read())[0]?.types)).toEqual([
+    'image/png',
+  ]);
+  const buffer = await saved(page, 'SVG');
+  await expect(status(page)).toHaveText(/^Saved 北京-leads\.svg/);
+  await press(page, 'Close', 'Examples');
+  await page.getByLabel('Open an SVG').setInputFiles({ name: 'a.svg', mimeType: 'image/svg+xml', buffer });
+  await expect.poll(() => textOf(page)).toBe(text);
+  await page.goBack();
+  await expect.poll(() => textOf(page)).toContain('expect leader A');
 });
 
 test('replaced entries are struck out in a file too', async ({ page }) => {

@@ -4,7 +4,8 @@ import sharp from 'sharp';
 import { beforeAll, expect, test } from 'vitest';
 import { sentenceLines } from '../../export/figure.ts';
 import { GifWriter } from '../../export/gif.ts';
-import { type GifFrame, thinned, withPauses } from '../../export/gif-frames.ts';
+import { beginningWith, type GifFrame, thinned, withPauses } from '../../export/gif-frames.ts';
+import { framesOfSteps } from '../../export/gif-steps.ts';
 import { draw } from '../../export/headless/main.ts';
 import { isLocalUrl, snippetText } from '../../panels/share/snippets.ts';
 import { ENGINE, startEngine } from '../engine.ts';
@@ -18,10 +19,10 @@ test('a GIF keeps similar colours apart, so that nothing leaves a trail', async 
       i % 4 < 3 && i >= at && i < at + 60 ? 254 : 255,
     ),
   );
-  const gif = new GifWriter(false);
+  const gif = new GifWriter();
   for (const data of frames) gif.add({ data, width, height }, 50);
   const decoded = sharp(await gif.finish().arrayBuffer(), { animated: true });
-  expect(await decoded.metadata()).toMatchObject({ loop: 1, delay: [50, 100, 50] });
+  expect(await decoded.metadata()).toMatchObject({ loop: 0, delay: [50, 100, 50] });
   expect([...(await decoded.ensureAlpha().raw().toBuffer())]).toEqual(
     frames.toSpliced(2, 1).flatMap((frame) => [...frame]),
   );
@@ -38,6 +39,22 @@ test('slow motion becomes one long frame, followed by even steps', () => {
     all.map(({ atUs, delayMs }) => `${atUs}: ${delayMs}`).join(', ');
   expect(timing(withPauses(frames))).toBe('0: 2800, 400: 50, 800: 50, 1200: 50, 1600: 50, 2000: 2000');
   expect(timing(thinned(withPauses(frames), 100))).toBe('0: 2800, 400: 100, 1200: 100, 2000: 2000');
+});
+
+test('twenty slow steps fit a GIF, which begins with the first result and rests on each', () => {
+  const rests = Array.from({ length: 20 }, (_, i) => ({ atUs: (i + 1) * 60e6, text: '' }));
+  const sampleAt = (atUs: number) => ({
+    sentence: atUs > 0 && atUs % 60e6 === 0 ? `Result ${atUs / 60e6}.` : 'wait …',
+    captions: [],
+    pace: [{ fromUs: 0, speed: 0.001 }],
+  });
+  const isRest = ({ delayMs }: GifFrame) => delayMs >= 1500;
+  const frames = beginningWith([...framesOfSteps(0, rests, sampleAt)], isRest);
+  expect(frames[0]?.sentence).toBe('Result 1.');
+  expect(frames.filter(isRest).map(({ atUs }) => atUs)).toEqual(rests.map(({ atUs }) => atUs));
+  expect(frames.length).toBeGreaterThan(400);
+  expect(frames.length).toBeLessThanOrEqual(620);
+  expect(beginningWith(frames, () => false)[0]).toBe(frames.at(-1));
 });
 
 test('lines of equal length break no word', () => {
