@@ -1,6 +1,5 @@
 // The frames of a GIF of steps. It rests after each step, which costs no bytes, so only the motion between the rests has a limit.
 
-import { REST_S } from '../state/export-request.ts';
 import type { Stop } from '../state/figure/stops.ts';
 import { advance, type Pace, readingSeconds } from '../state/pace.ts';
 import { FRAME_MS, type GifFrame } from './gif-frames.ts';
@@ -15,8 +14,8 @@ export interface Sample {
 
 /** The moving frames of one step, and of all steps. A step that needs more plays faster. */
 const MOST_FRAMES = { step: 80, all: 600 };
-/** Long enough to notice a step that has no new sentence, and to read the shortest one. */
-const LEAST_REST_S = { silent: 0.6, told: 1.5 };
+/** Long enough to notice a step that has no new sentence, to read the shortest one, and to see that the story is over. */
+const LEAST_REST_S = { silent: 0.6, told: 1.5, last: 3 };
 
 export function* framesOfSteps(
   fromUs: number,
@@ -32,7 +31,7 @@ export function* framesOfSteps(
     const texts = [sentence, ...captions].filter((text) => text !== '');
     const unread = texts.filter((text) => !read.includes(text)).join(' ');
     let least = unread === '' ? LEAST_REST_S.silent : LEAST_REST_S.told;
-    if (i === rests.length - 1) least = Math.max(least, REST_S);
+    if (i === rests.length - 1) least = LEAST_REST_S.last;
     const delayMs = 1000 * Math.max(least, readingSeconds(unread));
     yield { atUs, sentence, delayMs, leastStepUs: 0 };
     read = texts;

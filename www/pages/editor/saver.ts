@@ -80,11 +80,11 @@ export class FigureSaver {
     };
     return html`<div class="export-still">${still}</div>
       ${isTimeless(withDefaults(draft.fields)) ? nothing : html`<p class="soft">A PNG or SVG shows the moment <b>${moment}</b>. ${gifHint}</p>`}
+      <p class="soft">An SVG contains the figure’s text, with its comments. Drop it on the editor to edit it again.</p>
       ${choiceRow('Width', exclusive(WIDTHS, this.#width, chooseWidth))}
       ${choiceRow('Colours', exclusive(COLOURS, this.#theme, chooseTheme))}
-      <div class="share-copy">
+      <div class="share-copy export-actions">
         <div class="share-buttons">${this.#buttons()}</div>
-        <p class="soft">An SVG contains the figure’s text, with its comments. Drop it on the editor to edit it again.</p>
         ${this.#outcome()}
       </div>`;
   }
