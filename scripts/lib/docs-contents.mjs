@@ -22,6 +22,7 @@ export const CONTENTS = {
     'docs/SCENARIO.md': 'Scenario language',
     'docs/reference/settings.md': 'Settings',
     'docs/reference/fields.md': 'Fields, pictures and layers',
+    'docs/reference/results.md': 'Labels of results',
     'docs/SCENE.md': 'Attributes and URL options',
     'docs/reference/flags.md': 'Commands and flags',
     'docs/reference/json.md': 'JSON output',

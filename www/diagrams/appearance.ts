@@ -17,6 +17,10 @@ export interface Appearance {
   readonly names: ReadonlyMap<string, string>;
   /** The labels that differ from the English ones. */
   readonly labels: ReadonlyMap<string, string>;
+  /** The sentences of steps with these labels, by their English text. */
+  readonly results: ReadonlyMap<string, string>;
+  /** What is said before the first step, in a language that has no automatic narration. */
+  readonly opening: string | undefined;
   /** The words of `hide`. Ask `isHidden`. */
   readonly hidden: readonly string[];
   readonly layers: readonly ClusterLayer[];
@@ -99,9 +103,13 @@ export interface Styled {
 export const nameOf = ({ appearance, names }: Styled, id: string): string =>
   (appearance?.names ?? names)?.get(id) ?? id;
 
-/** Puts the author's names into a generated text. Keys and values, as in `x=S1`, stay. */
+/** The sentence of a step in the figure's language. Other texts stay. */
+export const reworded = ({ appearance }: Styled, text: string): string =>
+  appearance?.results.get(text) ?? text;
+
+/** Puts the author's names into a generated text, after rewording it. Keys and values, as in `x=S1`, stay. */
 export const withNames = (ui: Styled, text: string): string =>
-  ui.appearance || ui.names ? text.replace(/=?\b[SC]\d+\b=?/g, (id) => nameOf(ui, id)) : text;
+  ui.appearance || ui.names ? reworded(ui, text).replace(/=?\b[SC]\d+\b=?/g, (id) => nameOf(ui, id)) : text;
 
 /** Translates a text if it is one of the labels. For texts from the engine or from explain/. */
 export const translated = ({ appearance }: Styled, text: string): string =>

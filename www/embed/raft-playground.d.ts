@@ -132,7 +132,7 @@ export interface RaftPlaygroundAttributes {
   'server-click'?: 'crash' | 'cut';
   /** Shows numbers beside the picture: any of `quorum`, `messages-per-write` and `write-latency`. */
   readouts?: string;
-  /** The language of a figure's labels: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, and anything else English. This field alone does not make a figure. */
+  /** The language of a figure's labels, and of the results of its steps: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, and anything else English. This field alone does not make a figure. */
   lang?: string;
   /** Replaces single labels, such as `leader=primary, follower=replica`. */
   labels?: string;

@@ -1481,7 +1481,9 @@ shortSentence: string,
 /** The beginning of both, which a figure sets apart from the details. */
 headline: string,
 /** The `asides` for the readers. */
-shortAsides: Array<string>, };
+shortAsides: Array<string>,
+/** The clauses of `shortSentence` and of `shortAsides`, for a figure with other labels. Each is a text, or `[label, values]`. */
+phrases: [sentence: unknown[], asides: unknown[]], };
 
 /** A term: Raft's logical clock (§5.1). A server's term never decreases. */
 export type Term = number;

@@ -40,7 +40,7 @@ export const FIELD_HELP: Readonly<Record<string, string>> = {
   'storyboard': "Draws a still for each say line of the clip, up to twelve, instead of an animation. A scenario with steps gets one for each stop, up to 26.",
   'server-click': "What a click on a server does: crash crashes or restarts it, and cut cuts it off or reconnects it.",
   'readouts': "Shows numbers beside the picture: any of quorum, messages-per-write and write-latency.",
-  'lang': "The language of a figure's labels: zh, zh-CN and zh-Hans give simplified Chinese, and anything else English. This field alone does not make a figure.",
+  'lang': "The language of a figure's labels, and of the results of its steps: zh, zh-CN and zh-Hans give simplified Chinese, and anything else English. This field alone does not make a figure.",
   'labels': "Replaces single labels, such as leader=primary, follower=replica.",
   'chart': "Shows the chart of a built-in experiment, such as batching. If it is empty, the experiment is the element's content.",
   'panel': "Opens Timeouts or Compare reads on a stage that has the main controls.",

@@ -1,5 +1,6 @@
 // Loads the pictures of table.ts one by one. What a page does not show is not loaded.
 
+import { isChinese } from '../diagrams/appearance/labels.ts';
 import { PICTURE_NAMES, type PictureName } from '../diagrams/show.ts';
 import { Lazy } from '../engine/lazy.ts';
 import type { Scene } from '../scene/scene.ts';
@@ -18,6 +19,9 @@ export const BUNDLED = new Map<FigurePicture, PictureDefinition>([
 
 const FILES = import.meta.glob<PictureDefinition>('./on-demand/*.ts', { import: 'default' });
 const CHART = new Lazy(async () => (await import('./chart-experiment.ts')).loadChart());
+export const WORDING = new Lazy(() => import('../state/figure/wording.ts'));
+
+export const needsWording = ({ lang, labels }: Scene): boolean => isChinese(lang ?? '') || Boolean(labels);
 
 function loaderOf(name: PictureName): Lazy<PictureDefinition> {
   const bundled = BUNDLED.get(name);
@@ -36,5 +40,9 @@ export async function loadPainters(scene: Scene): Promise<Painters> {
   const loading = statedPictures(scene).map(
     async (name) => [name, await (name === 'chart' ? CHART : LOADERS[name]).load()] as const,
   );
-  return new Map([...BUNDLED, ...(await Promise.all(loading))]);
+  const [pictures, wording] = await Promise.all([
+    Promise.all(loading),
+    needsWording(scene) ? WORDING.load() : undefined,
+  ]);
+  return Object.assign(new Map([...BUNDLED, ...pictures]), { wording });
 }

@@ -161,7 +161,7 @@ export const FIELDS = {
     serverClick: optional('server-click', oneOf(['crash', 'cut']), { inFragment: 'click' }),
     /** Shows numbers beside the picture: any of `quorum`, `messages-per-write` and `write-latency`. */
     readouts: optional('readouts', someOf(['quorum', 'messages-per-write', 'write-latency'])),
-    /** The language of a figure's labels: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, and anything else English. This field alone does not make a figure. */
+    /** The language of a figure's labels, and of the results of its steps: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, and anything else English. This field alone does not make a figure. */
     lang: optional('lang', IDENTIFIER),
     /** Replaces single labels, such as `leader=primary, follower=replica`. */
     labels: optional('labels', LABELS),

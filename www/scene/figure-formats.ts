@@ -6,10 +6,10 @@ import { type Format, withRangeDots } from './formats.ts';
 
 /** The diagrams have room for a name of this many characters. */
 export const LONGEST_NAME = 16;
-/** Some labels are short phrases. */
-const LONGEST_LABEL = 40;
+/** Some labels are sentences. */
+const LONGEST_LABEL = 120;
 /** More than there are labels, or servers, clients and regions. */
-const MAX_TEXTS = 500;
+const MAX_TEXTS = 1000;
 /** Each button is checked again after every event. */
 const MAX_BUTTONS = 50;
 /** In characters. That is room for several commands with a sentence each. */
@@ -35,6 +35,11 @@ const escaped = (text: string): string => text.replace(/[\\,，、;；=＝]/g, '
 /** The key of an item. The full-width equals sign can also be part of a name, so it counts only after an ASCII key. */
 const KEY = /^[^\\=]*(?==)|^[\s!-[\]-~]+(?=＝)/;
 
+/** The key of a label can have escapes too. In a list of names, such an item is a name without a key. */
+const ESCAPED_KEY = /^(?:\\.|[^\\=])*(?==)/;
+
+const unescaped = (text: string): string => text.trim().replace(/\\([\\,，、;；=＝])/g, '$1');
+
 /** Commas always separate items. `、` and semicolons can also be part of a text, as in `S1=甲、乙` or `A;B, C`. */
 function itemsOf(list: string): string[] {
   const items = list.match(/(?:\\.|[^,，、;；])+/g) ?? [];
@@ -49,12 +54,12 @@ function readTexts(list: string, longest: number, keyAt?: (i: number) => string)
   if (items.length > MAX_TEXTS) return undefined;
   const texts = new Map<string, string>();
   for (const item of items) {
-    const stated = KEY.exec(item)?.[0];
+    const stated = KEY.exec(item)?.[0] ?? (keyAt ? undefined : ESCAPED_KEY.exec(item)?.[0]);
     const key = stated ?? keyAt?.(texts.size);
     const written = stated === undefined ? item : item.slice(stated.length + 1);
-    const text = written.trim().replace(/\\([\\,，、;；=＝])/g, '$1');
-    if (!key || text === '' || [...text].length > longest || texts.has(key.trim())) return undefined;
-    texts.set(key.trim(), text);
+    const text = unescaped(written);
+    if (!key || text === '' || [...text].length > longest || texts.has(unescaped(key))) return undefined;
+    texts.set(unescaped(key), text);
   }
   return Object.fromEntries(texts);
 }
@@ -63,7 +68,8 @@ const TEXTS_IN_YAML = {
   separator: ', ',
   hasFreeText: true,
   // An item of a list can bring its own key, as in `[S1=leader]`.
-  item: (text: string, key?: string) => (key ? `${key}=${escaped(text)}` : escaped(text).replace('\\=', '=')),
+  item: (text: string, key?: string) =>
+    key ? `${escaped(key)}=${escaped(text)}` : escaped(text).replace('\\=', '='),
 };
 
 export const LABELS: Format<Texts> = {
@@ -72,7 +78,7 @@ export const LABELS: Format<Texts> = {
   read: (text) => readTexts(text, LONGEST_LABEL),
   write: (texts) =>
     Object.entries(texts)
-      .map(([key, text]) => `${key}=${escaped(text)}`)
+      .map(([key, text]) => `${escaped(key)}=${escaped(text)}`)
       .join(', '),
 };
 

@@ -1,6 +1,6 @@
 // Gives the servers, entries and terms in a generated sentence the colours that they have in the picture.
 
-import { type Styled, withNames } from '../diagrams/appearance.ts';
+import { reworded, type Styled, withNames } from '../diagrams/appearance.ts';
 import type { ColouredRange } from '../diagrams/coloured-text.ts';
 import { serverColour, termClass } from '../diagrams/types.ts';
 import type { Claim, PlacedEntry } from '../explain/claims.ts';
@@ -8,15 +8,16 @@ import type { Frame } from '../generated/engine.ts';
 
 /** The results of steps exist only as text. A quotation is matched so that it is skipped: it has the author's words. */
 const MENTION =
-  /“.*?”|(?<label>[^\s(]+=\S*[^\s.,:;)]|\bno-op\b|\bdel \w+)|\b(?<server>S\d+)\b|\b[Tt]erm (?<term>\d+)|\b[Ee]ntr(?:y|ies) (?<first>\d+)(?:(?:–| to | and )(?<last>\d+))?/g;
+  /“.*?”|(?<label>[^\s(（。]+=[^\s）]*[^\s.,:;)）]|\bno-op\b|\bdel \w+)|\b(?<server>S\d+)\b|(?:\b[Tt]erm|任期) (?<term>\d+)|(?:\b[Ee]ntr(?:y|ies)|条目) (?<first>\d+)(?:(?:–| to | and | 和 )(?<last>\d+))?/g;
 
-/** `text` has the ids of servers. The ranges refer to the same text with the author's names. */
+/** `english` has the ids of servers. The ranges refer to the same text with the author's names and labels. */
 export function coloursOf(
-  text: string,
+  english: string,
   frame: Frame,
   ui: Styled,
   claims: readonly Claim[] = [],
 ): ColouredRange[] {
+  const text = reworded(ui, english);
   const matches = [...text.matchAll(MENTION)];
   const named = matches.flatMap(({ groups }) => groups?.server ?? []);
 

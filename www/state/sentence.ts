@@ -41,12 +41,25 @@ function generatedPart(said: Sentence, caption: string | null): string {
   return aside === caption ? text : withAside(said);
 }
 
+const OF_STEPS: readonly StepKind[] = ['running', 'waiting', 'result', 'stopped', 'caption'];
+
 /** Why the run cannot go on, a new violation, or else the current step of the story. */
-function chooseSentence({ story, violation, frame }: ToldMoment): Sentence {
+function chooseSentence({ story, violation, frame, ui }: ToldMoment): Sentence {
   if (frame.live && frame.limit !== null) return { text: frame.limit, isBad: true };
-  const step = story?.steps[story.at];
+  // Automatic narration is English, so within the steps another language keeps to their own sentences.
+  const opening =
+    story?.isOwn || frame.atUs > (frame.scenarioEndUs ?? -1) ? undefined : ui.appearance?.opening;
+  const step =
+    opening === undefined
+      ? story?.steps[story.at]
+      : story?.steps.findLast(({ kind }, i) => i <= story.at && OF_STEPS.includes(kind));
+  if (story && opening !== undefined) {
+    if (!step) return { text: opening };
+    if (step.kind === 'caption') return frame.said === '' || frame.saidHolds === false ? { text: '' } : step;
+    if (step.kind === 'waiting') return step;
+  }
   if (step?.kind === 'stopped') return { ...step, isBad: true };
-  if (step && (story.isOwn || step.kind === 'running')) return step;
+  if (step && (story?.isOwn || step.kind === 'running')) return step;
   if (story && step?.kind === 'result') {
     // A result names the violations of its step itself.
     const previous = story.steps.findLast(({ kind, atUs }) => kind === 'result' && atUs < step.atUs);

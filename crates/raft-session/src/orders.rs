@@ -2,10 +2,11 @@
 
 mod transfers;
 
-use raft_core::{Body, ChangeRefusal, NodeId, Note, Role, TransferRefusal};
+use crate::step_wording::{why_change_refused, why_lost, why_transfer_refused};
+use raft_core::{Body, NodeId, Note, Role};
 use raft_scenario::{Command, Fault, LEADER, Procedure, Scenario};
 use raft_sim::{NoEffect, World};
-use raft_trace::{Event, LostBecause, Order, OrderLostBecause, Packet, Seq, TraceEvent, WorldTime};
+use raft_trace::{Event, LostBecause, Order, Packet, Seq, TraceEvent, WorldTime};
 use std::fmt;
 use transfers::Transfers;
 
@@ -141,7 +142,7 @@ impl Orders {
             }
             Event::OrderLost { order, because } => {
                 let (server, why) = why_lost(*because);
-                self.refuse(event.seq, event.at, order, server, why);
+                self.refuse(event.seq, event.at, order, server, why.to_string());
             }
             Event::Noted { server, note } => self.note(*server, note, event.cause),
             _ => {}
@@ -291,42 +292,10 @@ fn command(order: &Order, server: NodeId) -> String {
     }
 }
 
-/// The server for which the order was, and why it did nothing.
-pub(crate) fn why_lost(because: OrderLostBecause) -> (NodeId, String) {
-    match because {
-        OrderLostBecause::NoLeader => (LEADER, "there was no leader".into()),
-        OrderLostBecause::Down { server } => (server, format!("{server} was down")),
-        OrderLostBecause::Paused { server } => (server, format!("{server} was paused")),
-        OrderLostBecause::NoBackup { server } => (server, format!("{server} had no backup")),
-        OrderLostBecause::IsLeader { server } => (server, format!("{server} was the leader itself")),
-    }
-}
-
 fn why_refused(note: &Note, server: NodeId) -> Option<String> {
     match *note {
-        Note::ChangeRefused { because } => Some(why_change_refused(server, because)),
-        Note::TransferRefused { because, .. } => Some(why_transfer_refused(server, because)),
+        Note::ChangeRefused { because } => Some(why_change_refused(server, because).to_string()),
+        Note::TransferRefused { because, .. } => Some(why_transfer_refused(server, because).to_string()),
         _ => None,
     }
-}
-
-pub(crate) fn why_change_refused(server: NodeId, because: ChangeRefusal) -> String {
-    let because = match because {
-        ChangeRefusal::NotLeader => "it was not the leader",
-        ChangeRefusal::HandingOver => "it was handing over to another leader",
-        ChangeRefusal::ChangeUnderWay => "the previous membership change was not complete",
-        ChangeRefusal::NothingCommitted => "it had not yet committed an entry of its term",
-        ChangeRefusal::NoVoters => "no voter would have been left",
-        ChangeRefusal::NothingToChange => "there was nothing to change",
-        ChangeRefusal::NotCaughtUp => "the learner had not caught up",
-    };
-    format!("{server} refused, because {because}")
-}
-
-pub(crate) fn why_transfer_refused(server: NodeId, because: TransferRefusal) -> String {
-    let because = match because {
-        TransferRefusal::NotLeader => "it was not the leader",
-        TransferRefusal::NotAnotherVoter => "only another voter can take over",
-    };
-    format!("{server} refused, because {because}")
 }

@@ -10,7 +10,13 @@ import type { NamedRegion } from './regions.ts';
 
 type Pairs = Readonly<Record<string, string>>;
 
-export interface AppearanceFields {
+/** How a figure with other labels tells its steps. See `Appearance`. */
+export interface StepWording {
+  readonly results?: readonly (readonly [english: string, worded: string])[];
+  readonly opening?: string;
+}
+
+export interface AppearanceFields extends StepWording {
   readonly names?: Pairs;
   readonly lang?: string;
   readonly labels?: Pairs;
@@ -41,6 +47,8 @@ function build(fields: AppearanceFields): Appearance {
   return {
     names,
     labels: labelsFor(lang, new Map(Object.entries(labels))),
+    results: new Map(fields.results),
+    opening: fields.opening,
     hidden: hide,
     layers: layerDrawings(show, named),
     shownPart: hiding(hide),

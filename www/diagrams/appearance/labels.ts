@@ -376,14 +376,15 @@ const NOUNS: readonly Label[] = [
   'snapshot',
 ];
 
-/** The labels that differ from the English ones, for a language and the author's replacements. */
-export function labelsFor(lang: string, own: ReadonlyMap<string, string>): Map<string, string> {
-  const inLanguage = (label: Label): string => (isChinese(lang) ? CHINESE[label] : label);
+/** The labels that differ from the English ones, for a language and the author's replacements. `more` has further labels in Chinese. */
+export function labelsFor(lang: string, own: ReadonlyMap<string, string>, more = {}): Map<string, string> {
+  const chinese = { ...CHINESE, ...more };
+  const inLanguage = (label: Label): string => (isChinese(lang) ? chinese[label] : label);
   const nouns = new Map(NOUNS.map((noun) => [inLanguage(noun), own.get(noun)]));
   const anyNoun = new RegExp([...nouns.keys()].join('|'), 'g');
   const labels = new Map<string, string>();
   if (own.has('term')) labels.set('t#', '#'); // "t" abbreviates nothing then
-  for (const label of Object.keys(CHINESE) as Label[]) {
+  for (const label of Object.keys(chinese) as Label[]) {
     const text =
       own.get(label) ??
       own.get(FORMER[label] ?? label) ??

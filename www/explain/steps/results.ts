@@ -1,6 +1,7 @@
 // The sentences of a scenario with steps: each step's line while it runs, and its result when it ends.
 
 import type { Scenario, StepResultFrame } from '../../generated/engine.ts';
+import { filledIn } from '../format.ts';
 
 export interface StepSentence {
   readonly atUs: number;
@@ -10,6 +11,13 @@ export interface StepSentence {
   readonly headline: string;
   readonly aside: string | null;
 }
+
+/** These are labels, with a step's line for the `#`. */
+export const RUNNING = '# …';
+export const STOPS = 'The run stops at “#”';
+
+export const runningLine = (line: string, label = RUNNING): string =>
+  filledIn(label, line.replace(/^try /, ''));
 
 /** In the order of time. The author's captions are events of the run, so they are not among them. */
 export function stepSentences({ steps, script }: Scenario): StepSentence[] {
@@ -23,7 +31,7 @@ export function stepSentences({ steps, script }: Scenario): StepSentence[] {
     if (sentence === '') continue;
     // A caption stays during the step that it introduces.
     if (fromUs < toUs && !captionsUs.has(fromUs - 1)) {
-      const running = `${text.replace(/^try /, '')} …`;
+      const running = runningLine(text);
       sentences.push({
         atUs: fromUs,
         kind: kind === 'wait' ? 'waiting' : 'running',
@@ -41,7 +49,7 @@ export function resultSentence(
   line: string,
   { toUs, stopsRun, headline, shortSentence: text, shortAsides: asides }: StepResultFrame,
 ): StepSentence {
-  const all = stopsRun ? [...asides, `The run stops at “${line}”.`] : asides;
+  const all = stopsRun ? [...asides, `${filledIn(STOPS, line)}.`] : asides;
   return { atUs: toUs, kind: stopsRun ? 'stopped' : 'result', text, headline, aside: all.join(' ') || null };
 }
 

@@ -17,6 +17,7 @@ import { hasOwnStory, readScene, type Scene, withDefaults } from '../../scene/sc
 import type { FigurePicture } from '../../state/figure/outline.ts';
 import type { Paintable, Painter, Painters } from '../../state/figure/painters.ts';
 import { planFigure } from '../../state/figure/plan.ts';
+import * as wording from '../../state/figure/wording.ts';
 import { ownStory } from '../../state/own-story.ts';
 import { invalidField } from '../../state/problems.ts';
 import type { ToldMoment } from '../../state/sentence.ts';
@@ -33,7 +34,7 @@ export interface FinishedSweep extends Plan {
 export function allPainters(sweep: FinishedSweep | null): Painters {
   const painters = new Map<FigurePicture, Paintable>(PICTURE_NAMES.map((name) => [name, PICTURES[name]]));
   if (sweep) painters.set('chart', { paint: chartPainter(sweep), styles: CHART_STYLES });
-  return painters;
+  return Object.assign(painters, { wording });
 }
 
 function chartPainter(sweep: FinishedSweep): Painter {
@@ -60,7 +61,7 @@ export function plannedFigure(
     view: painters ? 'stage' : 'workbench',
     controls: 'none',
   });
-  const plan = planFigure(session, scene, painters ?? new Map(), {
+  const plan = planFigure(session, scene, painters ?? Object.assign(new Map(), { wording }), {
     presets: scene.cases ? systemPresets() : [],
   });
   if (plan.errors.length > 0) throw new Error(plan.errors.join(' '));

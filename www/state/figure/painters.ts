@@ -10,6 +10,7 @@ import type { Sliced } from '../../engine/sliced.ts';
 import type { Frame } from '../../generated/engine.ts';
 import type { Scene } from '../../scene/scene.ts';
 import type { FigurePicture } from './outline.ts';
+import type * as Wording from './wording.ts';
 
 /** The pictures have room for this cluster, whole and in each of these partitions. */
 export interface FigureRoom {
@@ -109,4 +110,7 @@ export interface Paintable {
 }
 
 /** The pictures that have loaded. */
-export type Painters = ReadonlyMap<FigurePicture, Paintable>;
+export interface Painters extends ReadonlyMap<FigurePicture, Paintable> {
+  /** Loaded for a scene with other labels than the English ones. */
+  readonly wording?: typeof Wording | undefined;
+}

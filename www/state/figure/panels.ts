@@ -1,6 +1,6 @@
 // Divides a figure into panels: one for each case, one for each still of a storyboard, or else a single one.
 
-import { withNames } from '../../diagrams/appearance.ts';
+import { reworded, withNames } from '../../diagrams/appearance.ts';
 import type { ColouredRange } from '../../diagrams/coloured-text.ts';
 import { firstIndexAtEnd } from '../../diagrams/logs/layout.ts';
 import { inDirectionOf } from '../../diagrams/text-direction.ts';
@@ -112,7 +112,7 @@ function stillPanels({ stills }: StillsForm, playheadUi: Ui): ShownPanels {
   const panels = stills.map(({ frame, label, text, isSilent, paintings }, i) => {
     const { ui, sentence } = told(frame, { ...playheadUi, isStill: true }, text);
     const letter = `(${String.fromCharCode('a'.charCodeAt(0) + i)})`;
-    const caption = [label, isSilent ? '' : text].filter((part) => part !== '').join(': ');
+    const caption = [label, isSilent ? '' : reworded(ui, text)].filter((part) => part !== '').join(': ');
     const title = inDirectionOf(withNames(ui, caption), `${letter} ${caption}`.trim());
     const colours = sentence.colours?.length ? coloursOf(title, frame, ui) : [];
     const named = withNames(ui, title);

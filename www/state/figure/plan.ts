@@ -2,7 +2,7 @@
 
 import { annotatedPeriods } from '../../diagrams/annotations/periods.ts';
 import { namesOf } from '../../diagrams/annotations/targets.ts';
-import { appearanceOf } from '../../diagrams/appearance/build.ts';
+import { appearanceOf, type StepWording } from '../../diagrams/appearance/build.ts';
 import { isLabel } from '../../diagrams/appearance/labels.ts';
 import { type Appearance, withNames } from '../../diagrams/appearance.ts';
 import { clamp } from '../../diagrams/geometry.ts';
@@ -130,7 +130,7 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
   const { session, scene, painters, errors } = planning;
   const [scenario, frame] = [session.scenario(), session.frame(0, 3, true)];
   const scenarios: Scenarios = [scenario, ...planning.cases.map((one) => one.session.scenario())];
-  for (const error of unknownKeys(scene, scenario)) note(error, errors);
+  for (const error of unknownKeys(scene, scenario, painters)) note(error, errors);
   const statedClip = clipOf(planning, frame);
   const range = statedClip ?? {
     fromUs: Math.min(...scenarios.map(startUsOf)),
@@ -149,7 +149,13 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
   for (const message of senselessFields(scene, session, planned)) errors.add(message);
 
   const stills = yield* stillsOf(stops.slice(0, maxStills(isInSteps)), scene);
-  const appearance = appearanceFor(scene, scenario, hasClients, stills);
+  const appearance = appearanceFor(
+    scene,
+    scenario,
+    hasClients,
+    stills,
+    painters.wording?.stepWording(scenarios, scene),
+  );
   const request = { range, appearance, hasCluster: pictures.includes('cluster') };
   // The set-up is part of the range, because nothing may follow it but the steps of the cases.
   const lockstepRange =
@@ -341,6 +347,7 @@ function appearanceFor(
   scenario: Scenario,
   hasClients: boolean,
   stills: readonly Still[],
+  wording?: StepWording,
 ): Appearance {
   const layers = new Set(layersAfter('cluster', scene.pictures ?? []));
   if (stills.some(({ needsLinks }) => needsLinks)) layers.add('links');
@@ -350,12 +357,13 @@ function appearanceFor(
     regions: scenario.regions,
     lang: scene.lang ?? '',
     labels: scene.labels ?? {},
+    ...wording,
     hide: hasClients || layoutOf(scene) !== 'figure' ? hide : [...hide, 'clients'],
     show: [...layers],
   });
 }
 
-function unknownKeys({ labels, names }: Scene, { regions }: Scenario): FieldError[] {
+function unknownKeys({ labels, names }: Scene, { regions }: Scenario, { wording }: Painters): FieldError[] {
   const errors: FieldError[] = [];
   // A name for a server that does not exist is harmless, and a slider may add that server.
   const isKnown = (key: string) => /^[SC]\d+$/.test(key) || regions.some(({ name }) => name === key);
@@ -367,7 +375,7 @@ function unknownKeys({ labels, names }: Scene, { regions }: Scenario): FieldErro
         `“${name}” is not a server, a client or a region of this scenario.`,
       ),
     );
-  const label = Object.keys(labels ?? {}).find((key) => !isLabel(key));
+  const label = Object.keys(labels ?? {}).find((key) => !isLabel(key) && !wording?.isResultLabel(key));
   if (label !== undefined) errors.push(new FieldError(FIELDS.figure.labels, `There is no label “${label}”.`));
   return errors;
 }

@@ -1,11 +1,12 @@
 //! Joins a headline, its reasons and its advice.
 
-use super::phrases::Audience;
-use super::{headlines, reasons};
+use super::phrase::Phrase;
+use super::phrases::{Audience, series};
+use super::{author, headlines, reasons};
 use raft_scenario::{Account, Reason};
 
 /// One clause for each sentence.
-pub(super) fn clauses(accounts: &[Account], audience: Audience) -> Vec<String> {
+pub(super) fn clauses(accounts: &[Account], audience: Audience) -> Vec<Phrase> {
     let mut clauses = Vec::new();
     for account in accounts {
         clauses.push(headlines::headline(&account.headline));
@@ -14,15 +15,15 @@ pub(super) fn clauses(accounts: &[Account], audience: Audience) -> Vec<String> {
                 account
                     .reasons
                     .iter()
-                    .map(|reason| reasons::reason(reason, audience)),
+                    .map(|reason| Phrase::Text(author::reason(reason))),
             );
-            clauses.extend(account.advice.map(reasons::advice));
+            clauses.extend(account.advice.map(author::advice).map(Phrase::Text));
             continue;
         }
         clauses.extend(causes(&account.reasons));
         for reason in &account.reasons {
             if !is_cause(reason) && !matches!(reason, Reason::AtMost(..)) {
-                clauses.push(reasons::reason(reason, audience));
+                clauses.push(reasons::reason(reason));
             }
         }
     }
@@ -30,16 +31,10 @@ pub(super) fn clauses(accounts: &[Account], audience: Audience) -> Vec<String> {
 }
 
 /// `S2 has a longer log, and S1 is down`
-pub(super) fn causes(reasons: &[Reason]) -> Option<String> {
+pub(super) fn causes(reasons: &[Reason]) -> Option<Phrase> {
     let causes = reasons.iter().filter(|reason| is_cause(reason));
-    let mut causes: Vec<String> = causes
-        .map(|cause| reasons::reason(cause, Audience::Reader))
-        .collect();
-    let last = causes.pop()?;
-    Some(match causes.is_empty() {
-        true => last,
-        false => format!("{}, and {last}", causes.join(", ")),
-    })
+    let causes: Vec<Phrase> = causes.map(reasons::reason).collect();
+    (!causes.is_empty()).then(|| series(&causes, "#, #", "#, and #"))
 }
 
 /// Whether it says why. The others are details.
@@ -67,12 +62,13 @@ fn is_cause(reason: &Reason) -> bool {
 }
 
 /// Makes a sentence of each clause.
-pub(super) fn paragraph(clauses: &[String]) -> String {
+pub(super) fn paragraph(clauses: &[Phrase]) -> String {
     let mut text = String::new();
     for clause in clauses {
         if !text.is_empty() {
             text.push(' ');
         }
+        let clause = clause.to_string();
         let mut letters = clause.chars();
         text.extend(letters.next().map(|first| first.to_ascii_uppercase()));
         text += letters.as_str();

@@ -1,8 +1,10 @@
 //! What happened during a step besides what it says.
 
 use super::accounts::{causes, clauses};
+use super::phrase::{Phrase, say};
 use super::phrases::{
-    Audience, agreeing, are, entries, entry_name, handled, list, manner, messages, reads, taken, wins,
+    Audience, agreeing, all_planned, entries, entry_name, handled, list, manner, number, operation_name,
+    reads, taken, wins,
 };
 use raft_core::{Duration, NodeId, Role};
 use raft_scenario::{Aside, LeaseLack, MessageContent, MessageGist, Withdrawal};
@@ -11,14 +13,14 @@ use std::slice;
 
 /// One clause for each sentence. Only a rival can have more than one.
 #[expect(clippy::too_many_lines, reason = "one arm for each aside")]
-pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<String> {
+pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
     vec![match aside {
-        Aside::HeartbeatsLost(leader, ids) => format!("{leader}’s heartbeats to {} are lost", list(ids)),
+        Aside::HeartbeatsLost(leader, ids) => say!("#’s heartbeats to # are lost", *leader, list(ids)),
         Aside::HeartbeatsComeFirst(leader, ids) => {
-            format!("{leader}’s heartbeats reach {} before the timeout", list(ids))
+            say!("#’s heartbeats reach # before the timeout", *leader, list(ids))
         }
-        Aside::TimersFireFirst(ids) => format!(
-            "the timers of {} fire first, and those requests are lost",
+        Aside::TimersFireFirst(ids) => say!(
+            "the timers of # fire first, and those requests are lost",
             list(ids)
         ),
         Aside::LostAttempt {
@@ -27,86 +29,92 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<String> {
             reasons,
         } => {
             let attempt = match term {
-                Some(term) => format!("{candidate}’s attempt in term {} fails", term.0),
-                None => format!("{candidate} gets too few pre-votes at first"),
+                Some(term) => say!("#’s attempt in term # fails", *candidate, *term),
+                None => say!("# gets too few pre-votes at first", *candidate),
             };
             match causes(reasons) {
-                Some(causes) => format!("{attempt}: {causes}"),
+                Some(causes) => say!("#: #", attempt, causes),
                 None => attempt,
             }
         }
         Aside::Rival(account) => return clauses(slice::from_ref(account), audience),
-        Aside::Stands(id, term) => format!("{id} starts an election in term {}", term.0),
+        Aside::Stands(id, term) => say!("# starts an election in term #", *id, *term),
         Aside::Withdraws(ids, role, because) => withdraws(ids, *role, *because),
-        Aside::Wins(victory) => wins(victory) + &manner(victory),
-        Aside::Deposed(id, term) => format!("{id} learns of term {} and steps down", term.0),
-        Aside::LosesQuorum(id) => {
-            format!("{id} steps down, because no majority has answered it (CheckQuorum)")
-        }
-        Aside::Retires(id) => format!("{id} steps down, because it is no longer a voter"),
-        Aside::StillLeads(id, term) => format!("{id} still acts as the leader of term {}", term.0),
-        Aside::AbortsTransfer(from, to) => format!("{from} gives up the transfer to {to}"),
-        Aside::ReachesNobody(id) => format!("{id} reaches no follower"),
-        Aside::LeaseRunsOut(id) => format!("{id}’s lease runs out"),
+        Aside::Wins(victory) => manner(wins(victory), victory),
+        Aside::Deposed(id, term) => say!("# learns of term # and steps down", *id, *term),
+        Aside::LosesQuorum(id) => say!(
+            "# steps down, because no majority has answered it (CheckQuorum)",
+            *id
+        ),
+        Aside::Retires(id) => say!("# steps down, because it is no longer a voter", *id),
+        Aside::StillLeads(id, term) => say!("# still acts as the leader of term #", *id, *term),
+        Aside::AbortsTransfer(from, to) => say!("# gives up the transfer to #", *from, *to),
+        Aside::ReachesNobody(id) => say!("# reaches no follower", *id),
+        Aside::LeaseRunsOut(id) => say!("#’s lease runs out", *id),
         Aside::NoLease(id, lack) => {
             let lack = match lack {
-                LeaseLack::NoStickiness => "has no lease without stickiness",
+                LeaseLack::NoStickiness => "# has no lease without stickiness",
                 LeaseLack::Unconfirmed => {
-                    "has had no lease since its election or the last change of a setting"
+                    "# has had no lease since its election or the last change of a setting"
                 }
-                LeaseLack::RanOut => "no longer has a valid lease",
-                LeaseLack::HandedOver => "gave up its lease when it sent TimeoutNow",
+                LeaseLack::RanOut => "# no longer has a valid lease",
+                LeaseLack::HandedOver => "# gave up its lease when it sent TimeoutNow",
             };
-            format!("{id} {lack}, so it asks its followers")
+            say!("#, so it asks its followers", say!(lack, *id))
         }
         Aside::WaitsForDisks { servers, longest, .. } => match servers[..] {
-            [id] => format!("the step waits {} for {id}’s disk", rounded(*longest)),
-            _ => format!(
-                "the step waits for the disks of {}, up to {} for a write",
+            [id] => say!("the step waits # for #’s disk", rounded(*longest), id),
+            _ => say!(
+                "the step waits for the disks of #, up to # for a write",
                 list(servers),
                 rounded(*longest)
             ),
         },
-        Aside::SlowWriteEnds(ids) => agreeing(ids, "finishes a slow write", "finish slow writes"),
-        Aside::WaitsForMessage(from, to, time) => format!(
-            "the step waits {} for a message from {from} to {to}",
-            rounded(*time)
+        Aside::SlowWriteEnds(ids) => agreeing(ids, "# finishes a slow write", "# finish slow writes"),
+        Aside::WaitsForMessage(from, to, time) => say!(
+            "the step waits # for a message from # to #",
+            rounded(*time),
+            *from,
+            *to
         ),
-        Aside::LostOnTheWay(1) => "a message that was on its way is lost".into(),
-        Aside::LostOnTheWay(count) => format!("the network loses {count} messages that were on their way"),
+        Aside::LostOnTheWay(1) => say!("a message that was on its way is lost"),
+        Aside::LostOnTheWay(count) => say!("the network loses # messages that were on their way", *count),
         Aside::Taken(handling, gist) => taken(*handling, gist),
         Aside::Repeated(gist, _) => repeated(gist),
         Aside::TakesAll { plan, is_awaited } => {
-            let (messages, handled) = (messages(plan.kind), handled(plan.handling));
-            let end = match *is_awaited && audience == Audience::Author {
-                true => ", and the step does not wait for them",
-                false => "",
-            };
-            format!("{messages} from {} to {} are {handled}{end}", plan.from, plan.to)
+            let taken = say!("# are #", all_planned(plan), handled(plan.handling));
+            match *is_awaited && audience == Audience::Author {
+                true => Phrase::Text(format!("{taken}, and the step does not wait for them")),
+                false => taken,
+            }
         }
-        Aside::LinkFull(from, to) => {
-            format!("the link from {from} to {to} is full, so further messages are lost")
-        }
+        Aside::LinkFull(from, to) => say!(
+            "the link from # to # is full, so further messages are lost",
+            *from,
+            *to
+        ),
         Aside::TakesSnapshot(ids) => agreeing(
             ids,
-            "compacts its log into a snapshot",
-            "compact their logs into snapshots",
+            "# compacts its log into a snapshot",
+            "# compact their logs into snapshots",
         ),
-        Aside::InstallsSnapshot(ids, through) => format!(
-            "{} a snapshot through entry {}",
-            agreeing(ids, "installs", "install"),
-            through.0
-        ),
+        Aside::InstallsSnapshot(ids, through) => {
+            let label = number(
+                ids,
+                "# installs a snapshot through entry #",
+                "# install a snapshot through entry #",
+            );
+            say!(label, list(ids), *through)
+        }
         Aside::LosesEntries(id, first, last) => {
-            format!("{id} loses {}, which it had not synced", entries(*first, *last))
+            say!("# loses #, which it had not synced", *id, entries(*first, *last))
         }
         Aside::Replaced(ids, first, last) => {
-            let is = if first == last { "is" } else { "are" };
-            format!(
-                "the old {} {is} replaced on {}",
-                entries(*first, *last),
-                list(ids)
-            )
+            let label = match first == last {
+                true => "the old # is replaced on #",
+                false => "the old # are replaced on #",
+            };
+            say!(label, entries(*first, *last), list(ids))
         }
         Aside::Committed {
             first,
@@ -114,10 +122,15 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<String> {
             payload,
             with_own,
         } => {
-            let too = if *with_own { " too" } else { "" };
+            let label = match (first == last, with_own) {
+                (true, false) => "# is committed",
+                (true, true) => "# is committed too",
+                (false, false) => "# are committed",
+                (false, true) => "# are committed too",
+            };
             match first == last {
-                true => format!("{} is committed{too}", entry_name(*first, payload.as_ref())),
-                false => format!("{} are committed{too}", entries(*first, *last)),
+                true => say!(label, entry_name(*first, payload.as_ref())),
+                false => say!(label, entries(*first, *last)),
             }
         }
         Aside::Answered {
@@ -127,64 +140,75 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<String> {
             is_stale,
             ..
         } => {
-            let end = match outcome {
-                Outcome::Ok { value, .. } if operation.reads() => reads(value.as_deref(), *is_stale),
-                Outcome::Ok { .. } => "succeeds".into(),
-                Outcome::Failed => "fails".into(),
-                Outcome::Unknown => "ends with an unknown outcome".into(),
-            };
-            format!("{client}’s {operation} {end}")
+            let name = say!("#’s #", *client, operation_name(operation, false));
+            match outcome {
+                Outcome::Ok { value, .. } if operation.reads() => reads(&name, value.as_deref(), *is_stale),
+                Outcome::Ok { .. } => say!("# succeeds", name),
+                Outcome::Failed => say!("# fails", name),
+                Outcome::Unknown => say!("# ends with an unknown outcome", name),
+            }
         }
-        Aside::SucceedsEarly(client) => format!("{client} is told that its write succeeded"),
-        Aside::GivesUp(client) => format!("{client} gives up"),
-        Aside::Unanswered(client) => format!("{client} has no answer yet"),
-        Aside::StillOpen(client, operation) => format!("{client}’s {operation} still has no answer"),
-        Aside::EndlessRetries => "the step does not wait for further retries of the clients".into(),
+        Aside::SucceedsEarly(client) => say!("# is told that its write succeeded", *client),
+        Aside::GivesUp(client) => say!("# gives up", *client),
+        Aside::Unanswered(client) => say!("# has no answer yet", *client),
+        Aside::StillOpen(client, operation) => say!(
+            "# still has no answer",
+            say!("#’s #", *client, operation_name(operation, false))
+        ),
+        Aside::EndlessRetries => say!("the step does not wait for further retries of the clients"),
         Aside::TakesEffectOnce => {
-            "the log has this write more than once, but it takes effect only once".into()
+            say!("the log has this write more than once, but it takes effect only once")
         }
-        Aside::DiskFull(id) => format!("{id} stops, because its disk is full"),
-        Aside::Violates(violation) => violation.to_string().trim_end_matches('.').into(),
-        Aside::More => "more happens than is listed here".into(),
+        Aside::DiskFull(id) => say!("# stops, because its disk is full", *id),
+        Aside::Violates(violation) => {
+            let evidence = violation.evidence.to_string();
+            say!(
+                "# is violated: #",
+                say!(violation.property().name()),
+                evidence.trim_end_matches('.')
+            )
+        }
+        Aside::More => say!("more happens than is listed here"),
     }]
 }
 
-fn withdraws(ids: &[NodeId], role: Role, because: Withdrawal) -> String {
-    let pre = if role == Role::PreCandidate { "pre-" } else { "" };
-    let (role, it, s) = match ids {
-        [_] => (format!("a {pre}candidate"), "it", "s"),
-        _ => (format!("{pre}candidates"), "they", ""),
+fn withdraws(ids: &[NodeId], role: Role, because: Withdrawal) -> Phrase {
+    let withdraws = match role {
+        Role::PreCandidate => agreeing(
+            ids,
+            "# is no longer a pre-candidate",
+            "# are no longer pre-candidates",
+        ),
+        _ => agreeing(ids, "# is no longer a candidate", "# are no longer candidates"),
     };
     let cause = match because {
-        Withdrawal::Leader(leader) => format!("hear{s} from the leader, {leader}"),
-        Withdrawal::Term(term) => format!("learn{s} of term {}", term.0),
-        Withdrawal::Vote => format!("vote{s} for another server"),
+        Withdrawal::Leader(leader) => say!(
+            number(ids, "it hears from the leader, #", "they hear from the leader, #"),
+            leader
+        ),
+        Withdrawal::Term(term) => say!(number(ids, "it learns of term #", "they learn of term #"), term),
+        Withdrawal::Vote => say!(number(
+            ids,
+            "it votes for another server",
+            "they vote for another server"
+        )),
     };
-    format!("{} no longer {role}, because {it} {cause}", are(ids))
+    say!("#, because #", withdraws, cause)
 }
 
-fn repeated(
-    &MessageGist {
-        kind,
-        from,
-        to,
-        content,
-        answers_heartbeat,
-    }: &MessageGist,
-) -> String {
-    match content {
+fn repeated(gist: &MessageGist) -> Phrase {
+    match gist.content {
         MessageContent::Entries(first, last) => {
-            format!("{from} sends {} to {to} again", entries(first, last))
+            say!("# sends # to # again", gist.from, entries(first, last), gist.to)
         }
         MessageContent::Acknowledges(index) => {
-            let reply = if answers_heartbeat {
-                "its reply to a heartbeat"
-            } else {
-                "a later reply"
+            let label = match gist.answers_heartbeat {
+                true => "# still acknowledges entry #, in its reply to a heartbeat",
+                false => "# still acknowledges entry #, in a later reply",
             };
-            format!("{from} still acknowledges entry {}, in {reply}", index.0)
+            say!(label, gist.from, index)
         }
-        _ => format!("a later {} from {from} reaches {to}", kind.name()),
+        _ => say!("a later # from # reaches #", gist.kind, gist.from, gist.to),
     }
 }
 

@@ -1,15 +1,21 @@
 //! Puts the results of steps into English. The sentences call the servers S1, S2 and so on, and
 //! [`Scenario::with_names`](raft_scenario::Scenario::with_names) gives them the author's names.
 //!
-//! The other modules return clauses, which lack a full stop and may begin in lower case.
+//! The other modules return clauses, which lack a full stop and may begin in lower case. A clause is made of labels, which
+//! `www/diagrams/appearance/labels-results.ts` translates.
 
 mod accounts;
 mod asides;
+mod author;
 mod commands;
 mod headlines;
+mod objections;
+mod phrase;
 mod phrases;
 mod reasons;
 
+pub(crate) use objections::{why_change_refused, why_lost, why_transfer_refused};
+pub(crate) use phrase::Phrase;
 pub use phrases::Audience;
 
 use accounts::{clauses, paragraph};
@@ -39,10 +45,19 @@ pub fn asides(result: &StepResult, audience: Audience) -> Vec<String> {
         if audience == Audience::Author
             && let Some(advice) = aside.advice()
         {
-            texts.push(paragraph(&[reasons::advice(advice)]));
+            texts.push(paragraph(&[Phrase::Text(author::advice(advice))]));
         }
     }
     texts
+}
+
+/// The clauses of the readers' sentence, and those of their asides. The first clause is the headline.
+pub(crate) fn phrases(result: &StepResult) -> (Vec<Phrase>, Vec<Phrase>) {
+    let mut besides = Vec::new();
+    for aside in &result.asides {
+        besides.extend(asides::aside(aside, Audience::Reader));
+    }
+    (clauses(&result.accounts, Audience::Reader), besides)
 }
 
 /// The result in a few words, for the margin of an editor. Empty if the line says it all. A failure and advice are given in full, because
@@ -53,9 +68,9 @@ pub(crate) fn brief(step: &ToldStep, result: &StepResult) -> String {
         (outcome, _) if outcome.is_failure() => clauses(&result.accounts, Audience::Author),
         (StepOutcome::Done, _) if !step.action.is_wait() => Vec::new(),
         (StepOutcome::Entry(entry), _) if entry.is_committed && entry.copies == entry.voters => {
-            vec!["committed".into()]
+            vec![Phrase::Text("committed".into())]
         }
-        (StepOutcome::Entry(entry), _) => vec![headlines::copies(entry)],
+        (StepOutcome::Entry(entry), _) => vec![Phrase::Text(author::copies(entry))],
         (_, Some(Headline::Wins(victory) | Headline::HandsOver(_, victory))) => vec![phrases::wins(victory)],
         (_, first) => Vec::from_iter(first.map(headlines::headline)),
     };
@@ -63,12 +78,12 @@ pub(crate) fn brief(step: &ToldStep, result: &StepResult) -> String {
     for aside in &result.asides {
         if let Some(advice) = aside.advice() {
             parts.extend(asides::aside(aside, Audience::Author));
-            parts.push(reasons::advice(advice));
+            parts.push(Phrase::Text(author::advice(advice)));
             is_phrase = false;
         }
     }
     match is_phrase {
-        true => parts.concat(),
+        true => parts.iter().map(Phrase::to_string).collect(),
         false => paragraph(&parts),
     }
 }

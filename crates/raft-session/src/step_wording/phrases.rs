@@ -1,9 +1,9 @@
 //! Parts that several sentences share.
 
+use super::phrase::{Phrase, ToPhrase, say};
 use raft_core::{Index, NodeId, Payload};
 use raft_scenario::{Absence, MajorityCount, MessageContent, MessageGist, Victory};
-use raft_trace::{Handling, PacketKind, Plan, Request};
-use std::fmt::Display;
+use raft_trace::{Handling, Operation, PacketKind, Plan, Request, read_mode_name};
 
 /// For whom a result is worded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,157 +18,194 @@ pub enum Audience {
 const MAX_LISTED: usize = 9;
 
 /// `S1, S2 and S3`
-pub(super) fn list<T: Display>(items: &[T]) -> String {
-    joined(items.iter().map(ToString::to_string).collect())
+pub(super) fn list(ids: &[impl ToPhrase]) -> Phrase {
+    joined(ids.iter().map(ToPhrase::to_phrase).collect())
 }
 
-pub(super) fn joined(mut names: Vec<String>) -> String {
+pub(super) fn joined(mut names: Vec<Phrase>) -> Phrase {
     if names.len() > MAX_LISTED {
         let others = names.split_off(3).len();
-        names.push(format!("{others} others"));
+        names.push(say!("# others", others));
     }
-    match names.split_last() {
-        Some((last, others)) if !others.is_empty() => format!("{} and {last}", others.join(", ")),
-        _ => names.concat(),
+    series(&names, "#, #", "# and #")
+}
+
+/// Joins the parts with one label, and adds the last part with another.
+pub(super) fn series(parts: &[Phrase], between: &str, before_last: &str) -> Phrase {
+    match parts {
+        [] => Phrase::Text(String::new()),
+        [only] => only.clone(),
+        [others @ .., last] => say!(before_last, series(others, between, between), *last),
     }
 }
 
-/// The servers, and what follows them in the singular or the plural.
-pub(super) fn agreeing(ids: &[NodeId], one: &str, several: &str) -> String {
-    format!("{} {}", list(ids), if ids.len() == 1 { one } else { several })
+/// The label in the singular or the plural.
+pub(super) fn number(ids: &[NodeId], one: &'static str, several: &'static str) -> &'static str {
+    if ids.len() == 1 { one } else { several }
 }
 
-/// `S1 is`, `S1 and S2 are`
-pub(super) fn are(ids: &[NodeId]) -> String {
-    agreeing(ids, "is", "are")
-}
-
-/// `S1 has`, `S1 and S2 have`
-pub(super) fn have(ids: &[NodeId]) -> String {
-    agreeing(ids, "has", "have")
+/// The same, with the servers as its only value.
+pub(super) fn agreeing(ids: &[NodeId], one: &'static str, several: &'static str) -> Phrase {
+    say!(number(ids, one, several), list(ids))
 }
 
 /// `S1 is down`
-pub(super) fn absent(ids: &[NodeId], absence: Absence) -> String {
-    are(ids) + " " + state(absence)
-}
-
-pub(super) fn state(absence: Absence) -> &'static str {
+pub(super) fn absent(ids: &[NodeId], absence: Absence) -> Phrase {
     match absence {
-        Absence::Down => "down",
-        Absence::Paused => "paused",
-        Absence::Unreachable => "unreachable",
-        Absence::NotAsked => "not asked",
-        Absence::Silent => "silent",
+        Absence::Down => agreeing(ids, "# is down", "# are down"),
+        Absence::Paused => agreeing(ids, "# is paused", "# are paused"),
+        Absence::Unreachable => agreeing(ids, "# is unreachable", "# are unreachable"),
+        Absence::NotAsked => agreeing(ids, "# is not asked", "# are not asked"),
+        Absence::Silent => agreeing(ids, "# is silent", "# are silent"),
     }
 }
 
-/// `2 of 5 votes`. The noun begins with a blank, or is empty.
-pub(super) fn share(MajorityCount { voters, outgoing }: &MajorityCount, noun: &str) -> String {
-    let share = format!("{} of {}{noun}", voters.0, voters.1);
-    match outgoing {
-        Some((count, of)) => format!("{share} among the new voters and {count} of {of} among the old"),
-        None => share,
+/// `2 of 5 votes`
+pub(super) fn votes(count: &MajorityCount) -> Phrase {
+    say!("# of # votes", count.voters.0, count.voters.1)
+}
+
+/// During joint consensus, this adds the count among the old voters.
+pub(super) fn share(count: &MajorityCount, among_new: Phrase) -> Phrase {
+    match count.outgoing {
+        Some((count, of)) => say!(
+            "# among the new voters and # of # among the old",
+            among_new,
+            count,
+            of
+        ),
+        None => among_new,
     }
 }
 
 /// `S1 wins term 2`
-pub(super) fn wins(Victory { server, term, .. }: &Victory) -> String {
-    format!("{server} wins term {}", term.0)
+pub(super) fn wins(victory: &Victory) -> Phrase {
+    say!("# wins term #", victory.server, victory.term)
 }
 
-/// What follows `wins term 2`: ` with the vote of S2, at its second attempt`.
-pub(super) fn manner(Victory { voters, attempts, .. }: &Victory) -> String {
-    let votes = match voters.len() {
-        0 => "",
-        1 => " with the vote of ",
-        _ => " with the votes of ",
+/// Adds how it was won: `… with the vote of S2, at its second attempt`.
+pub(super) fn manner(wins: Phrase, Victory { voters, attempts, .. }: &Victory) -> Phrase {
+    let wins = match voters.is_empty() {
+        true => wins,
+        false => say!(
+            number(voters, "# with the vote of #", "# with the votes of #"),
+            wins,
+            list(voters)
+        ),
     };
-    let attempt = match attempts {
-        ..=1 => "",
-        2 => ", at its second attempt",
-        3 => ", at its third attempt",
-        _ => ", at its fourth attempt",
+    let label = match attempts {
+        ..=1 => return wins,
+        2 => "#, at its second attempt",
+        3 => "#, at its third attempt",
+        _ => "#, at its fourth attempt",
     };
-    format!("{votes}{}{attempt}", list(voters))
+    say!(label, wins)
 }
 
 /// `entry 2`, `entries 2 and 3`, `entries 2 to 5`
-pub(super) fn entries(Index(first): Index, Index(last): Index) -> String {
-    match last - first {
-        0 => format!("entry {first}"),
-        1 => format!("entries {first} and {last}"),
-        _ => format!("entries {first} to {last}"),
+pub(super) fn entries(first: Index, last: Index) -> Phrase {
+    match last.0 - first.0 {
+        0 => say!("entry #", first),
+        1 => say!("entries # and #", first, last),
+        _ => say!("entries # to #", first, last),
     }
 }
 
-/// What follows a message: `, which acknowledges entry 2`. Empty if its kind says it all.
-pub(super) fn which(gist: &MessageGist) -> String {
-    match (gist.content, gist.answers_heartbeat) {
-        (MessageContent::Entries(first, last), _) => format!(", which carries {}", entries(first, last)),
-        (MessageContent::Refuses, true) => ", which refuses a heartbeat".into(),
-        (MessageContent::Refuses, false) => ", which is a refusal".into(),
-        (_, true) => ", which answers a heartbeat".into(),
-        (MessageContent::Acknowledges(index), false) => format!(", which acknowledges entry {}", index.0),
-        (MessageContent::Plain | MessageContent::Snapshot(_), false) => String::new(),
-    }
+/// What a message does: `acknowledges entry 2`. `None` if its kind says it all.
+pub(super) fn which(gist: &MessageGist) -> Option<Phrase> {
+    Some(match (gist.content, gist.answers_heartbeat) {
+        (MessageContent::Entries(first, last), _) => say!("carries #", entries(first, last)),
+        (MessageContent::Refuses, true) => say!("refuses a heartbeat"),
+        (MessageContent::Refuses, false) => say!("is a refusal"),
+        (_, true) => say!("answers a heartbeat"),
+        (MessageContent::Acknowledges(index), false) => say!("acknowledges entry #", index),
+        (MessageContent::Plain | MessageContent::Snapshot(_), false) => return None,
+    })
 }
 
 /// `The AppendEntries from S1 to S2, which carries entry 2, is held`
-pub(super) fn taken(handling: Handling, gist: &MessageGist) -> String {
-    let (kind, which) = (gist.kind.name(), which(gist));
-    let comma = if which.is_empty() { "" } else { "," };
-    format!(
-        "The {kind} from {} to {}{which}{comma} is {}",
-        gist.from,
-        gist.to,
-        handled(handling)
-    )
-}
-
-/// `AppendEntries messages`, `messages`
-pub(super) fn messages(kind: Option<PacketKind>) -> String {
-    match kind {
-        Some(kind) => format!("{} messages", kind.name()),
-        None => "messages".into(),
+pub(super) fn taken(handling: Handling, gist: &MessageGist) -> Phrase {
+    let message = say!("# from # to #", gist.kind, gist.from, gist.to);
+    match which(gist) {
+        Some(which) => say!("The #, which #, is #", message, which, handled(handling)),
+        None => say!("The # is #", message, handled(handling)),
     }
 }
 
-/// `reads 1, which is stale`
-pub(super) fn reads(value: Option<&str>, is_stale: bool) -> String {
-    let stale = if is_stale { ", which is stale" } else { "" };
-    format!("reads {}{stale}", value.unwrap_or("nothing"))
+/// `AppendEntries messages`, `messages`
+pub(super) fn messages(kind: Option<PacketKind>) -> Phrase {
+    match kind {
+        Some(kind) => say!("# messages", kind),
+        None => say!("messages"),
+    }
 }
 
-/// `AppendEntries from S1 to S2`
-pub(super) fn planned(Plan { kind, from, to, .. }: &Plan) -> String {
-    format!("{} from {from} to {to}", kind.map_or("message", PacketKind::name))
+/// `C1 reads 1, which is stale`
+pub(super) fn reads(reader: &dyn ToPhrase, value: Option<&str>, is_stale: bool) -> Phrase {
+    let reads = match value {
+        Some(value) => say!("# reads #", reader.to_phrase(), value),
+        None => say!("# reads nothing", reader.to_phrase()),
+    };
+    match is_stale {
+        true => say!("#, which is stale", reads),
+        false => reads,
+    }
+}
+
+/// The next message that a plan takes: `AppendEntries from S1 to S2`.
+pub(super) fn planned(plan: &Plan) -> Phrase {
+    say!(
+        "# from # to #",
+        say!(plan.kind.map_or("message", PacketKind::name)),
+        plan.from,
+        plan.to
+    )
+}
+
+/// All that it takes: `AppendEntries messages from S1 to S2`.
+pub(super) fn all_planned(plan: &Plan) -> Phrase {
+    say!("# from # to #", messages(plan.kind), plan.from, plan.to)
 }
 
 /// `Entry 2 (x=1)`
-pub(super) fn entry_name(Index(index): Index, payload: Option<&Payload>) -> String {
+pub(super) fn entry_name(index: Index, payload: Option<&Payload>) -> Phrase {
     let content = match payload {
-        Some(Payload::Noop) => Some("no-op".into()),
-        Some(Payload::Configuration(_)) => Some("membership".into()),
+        Some(Payload::Noop) => Some(say!("no-op")),
+        Some(Payload::Configuration(_)) => Some(say!("membership")),
         Some(Payload::Command(command)) => {
-            Request::decode(command).map(|request| request.operation.to_string())
+            Request::decode(command).map(|request| operation_name(&request.operation, true))
         }
         None => None,
     };
     match content {
-        Some(content) => format!(
-            "Entry {index} ({})",
-            content.strip_prefix("put ").unwrap_or(&content)
-        ),
-        None => format!("Entry {index}"),
+        Some(content) => say!("Entry # (#)", index, content),
+        None => say!("Entry #", index),
     }
 }
 
-pub(super) fn handled(handling: Handling) -> &'static str {
-    match handling {
+/// Every result names an operation like this: `put x=1`, `get x lease`. In an entry, a write is only `x=1`.
+pub(super) fn operation_name(operation: &Operation, is_entry: bool) -> Phrase {
+    let write = |key: &str, value: Option<&str>| match value {
+        Some(value) if is_entry => Phrase::Text(format!("{key}={value}")),
+        Some(value) => say!("put #", format!("{key}={value}")),
+        None => say!("del #", key),
+    };
+    match operation {
+        Operation::Put { key, value } => write(key, Some(value)),
+        Operation::Del { key } => write(key, None),
+        Operation::LeaderWrite { key, value } => {
+            say!("# acknowledged-by leader", write(key, value.as_deref()))
+        }
+        Operation::Get { key } => say!("get #", &**key),
+        Operation::Read { key, mode } => say!("get # #", &**key, say!(read_mode_name(*mode))),
+    }
+}
+
+pub(super) fn handled(handling: Handling) -> Phrase {
+    say!(match handling {
         Handling::Drop => "lost",
         Handling::Hold => "held",
         Handling::Deliver => "delivered",
         Handling::Duplicate => "duplicated",
-    }
+    })
 }

@@ -1,137 +1,101 @@
-//! The reasons for a headline, and the advice for the author.
+//! The reasons for a headline, as readers get them.
 
-use super::phrases::{Audience, absent, agreeing, are, have, list, share};
-use raft_core::{Configuration, NodeId, Refusal, Term};
-use raft_scenario::{Absence, Advice, Command, Reason};
-use raft_trace::Handling;
+use super::phrase::{Phrase, say};
+use super::phrases::{absent, agreeing, list, number, share, votes};
+use raft_core::{Configuration, NodeId, Refusal};
+use raft_scenario::{Absence, Reason};
 
-pub(super) fn reason(reason: &Reason, audience: Audience) -> String {
+pub(super) fn reason(reason: &Reason) -> Phrase {
     match reason {
-        Reason::LongerLog { servers, .. } if audience == Audience::Reader => {
-            agreeing(servers, "has a longer log", "have longer logs")
-        }
-        Reason::LongerLog {
+        Reason::LongerLog { servers, .. } => agreeing(servers, "# has a longer log", "# have longer logs"),
+        Reason::LaterLog { servers, .. } => agreeing(
             servers,
-            last,
-            candidate: (id, own),
-        } => format!(
-            "{} at index {}, and {id}’s at index {}",
-            logs_end(servers),
-            last.0,
-            own.0
+            "#’s log ends in a later term",
+            "the logs of # end in a later term",
         ),
-        Reason::LaterLog { servers, .. } if audience == Audience::Reader => {
-            logs_end(servers) + " in a later term"
-        }
-        Reason::LaterLog {
-            servers,
-            last,
-            candidate: (id, own),
-        } => match own {
-            Term(0) => format!("{} in term {}, and {id}’s is empty", logs_end(servers), last.0),
-            Term(own) => format!(
-                "{} in term {}, and {id}’s in term {own}",
-                logs_end(servers),
-                last.0
-            ),
-        },
         Reason::Refused(ids, because) => refusal(*because, ids),
-        Reason::Absent(ids, Absence::Silent) => format!("no answer arrives from {}", list(ids)),
+        Reason::Absent(ids, Absence::Silent) => say!("no answer arrives from #", list(ids)),
         Reason::Absent(ids, absence) => absent(ids, *absence),
-        Reason::AtMost(id, count) => format!("{id} can get at most {}", share(count, " votes")),
-        Reason::StepsDownFirst(id) => format!("{id} steps down before it sends TimeoutNow"),
-        Reason::NotCaughtUp(from, to) => {
-            format!("{from} sends no TimeoutNow, because {to} has not acknowledged its whole log")
-        }
-        Reason::TimeoutNowLost(id) => format!("the TimeoutNow does not reach {id}"),
-        Reason::TimeoutNowIgnored(id) => format!("{id} ignores the TimeoutNow"),
-        Reason::EmptyLog => "its log is empty".into(),
-        Reason::JointCopies(count) => format!("the entry is on {}", share(count, "")),
-        Reason::Unsynced(ids) => have(ids) + " not synced the entry",
-        Reason::Synced(ids) => have(ids) + " already synced the entry",
-        Reason::Members(configuration) => members(configuration),
-        Reason::NotInForce(ids) => format!("the change is not yet in force on {}", list(ids)),
-        Reason::DoesNotReach(ids) => format!("the entry does not reach {}", list(ids)),
-        Reason::AwaitsAcknowledgements(id) => format!("{id} is waiting for the acknowledgements"),
-        Reason::OnlyLeaderKnows(id) => format!("only {id} knows that it is committed"),
-    }
-}
-
-pub(super) fn advice(advice: Advice) -> String {
-    match advice {
-        Advice::ActVia(id) => format!("To let {id} act as the leader, write “via {id}”"),
-        Advice::AskVia(id) => format!("To ask {id}, write “via {id}”"),
-        Advice::ViaOrNobody(id) => format!("Write “via {id}” to ask it, or “to nobody” to reach no follower"),
-        Advice::CheckQuorum => {
-            "A leader refuses until it restarts, or steps down with “set check-quorum on”".into()
-        }
-        Advice::SpareServers => "To begin with spare servers, write a header line such as “voters 3”".into(),
-        Advice::StopLoad(client) => format!("Write “load {client} stop” first"),
-        Advice::Restart(id) => format!("Write “restart {id}”"),
-        Advice::Resume(id) => format!("Write “resume {id}”"),
-        Advice::CrashFirst(id) => format!("Write “crash {id}” first"),
-        Advice::CrashAfter(id, kind) => format!(
-            "To lose the request in a crash, end this step with “until {}”, and crash {id} after it",
-            kind.name()
+        Reason::AtMost(id, count) => say!("# can get at most #", *id, share(count, votes(count))),
+        Reason::StepsDownFirst(id) => say!("# steps down before it sends TimeoutNow", *id),
+        Reason::NotCaughtUp(from, to) => say!(
+            "# sends no TimeoutNow, because # has not acknowledged its whole log",
+            *from,
+            *to
         ),
-        Advice::ReplicateFirst => "Write “replicate” first".into(),
-        Advice::PlanAll(plan) => {
-            let verb = if plan.handling == Handling::Hold {
-                "hold"
-            } else {
-                "lose"
-            };
-            format!("To {verb} every such message, write “{}”", Command::PlanAll(plan))
-        }
-        Advice::UntilReceived => {
-            "To stop before the entry is synced, end the step with “until received”".into()
-        }
-        Advice::Stickiness => {
-            "To give leaders a lease, write “set stickiness on” before the first step".into()
-        }
+        Reason::TimeoutNowLost(id) => say!("the TimeoutNow does not reach #", *id),
+        Reason::TimeoutNowIgnored(id) => say!("# ignores the TimeoutNow", *id),
+        Reason::EmptyLog => say!("its log is empty"),
+        Reason::JointCopies(count) => say!(
+            "the entry is on #",
+            share(count, say!("# of #", count.voters.0, count.voters.1))
+        ),
+        Reason::Unsynced(ids) => agreeing(ids, "# has not synced the entry", "# have not synced the entry"),
+        Reason::Synced(ids) => agreeing(
+            ids,
+            "# has already synced the entry",
+            "# have already synced the entry",
+        ),
+        Reason::Members(configuration) => members(configuration),
+        Reason::NotInForce(ids) => say!("the change is not yet in force on #", list(ids)),
+        Reason::DoesNotReach(ids) => say!("the entry does not reach #", list(ids)),
+        Reason::AwaitsAcknowledgements(id) => say!("# is waiting for the acknowledgements", *id),
+        Reason::OnlyLeaderKnows(id) => say!("only # knows that it is committed", *id),
     }
 }
 
-fn members(configuration: &Configuration) -> String {
-    let mut text = format!("Voters: {}", list(&configuration.voters));
+fn members(configuration: &Configuration) -> Phrase {
+    let mut phrase = say!("Voters: #", list(&configuration.voters));
     if configuration.is_joint() {
-        text += &format!(", jointly with {}", list(&configuration.outgoing));
+        phrase = say!("#, jointly with #", phrase, list(&configuration.outgoing));
     }
     if !configuration.learners.is_empty() {
-        text += &format!(". Learners: {}", list(&configuration.learners));
+        phrase = say!("#. Learners: #", phrase, list(&configuration.learners));
     }
-    text
-}
-
-/// `S2’s log ends`, `the logs of S2 and S3 end`
-fn logs_end(ids: &[NodeId]) -> String {
-    match ids {
-        [id] => format!("{id}’s log ends"),
-        _ => format!("the logs of {} end", list(ids)),
-    }
+    phrase
 }
 
 /// Why these servers refuse a request.
-fn refusal(because: Refusal, ids: &[NodeId]) -> String {
+fn refusal(because: Refusal, ids: &[NodeId]) -> Phrase {
+    let who = list(ids);
     match because {
-        Refusal::LogBehind { .. } => agreeing(ids, "has a more up-to-date log", "have more up-to-date logs"),
-        Refusal::StaleTerm { ours, .. } => format!("{} already in term {}", are(ids), ours.0),
-        Refusal::AlreadyVoted { candidate } if ids == [candidate] => {
-            format!("{candidate} has voted for itself")
+        Refusal::LogBehind { .. } => {
+            agreeing(ids, "# has a more up-to-date log", "# have more up-to-date logs")
         }
-        Refusal::AlreadyVoted { candidate } => format!("{} voted for {candidate}", have(ids)),
-        Refusal::NoVote => have(ids) + " no vote",
-        Refusal::HearsLeader { leader: Some(leader) } if ids == [leader] => {
-            format!("{leader} still acts as the leader")
-        }
-        Refusal::HearsLeader { leader: Some(leader) } => format!(
-            "{} {leader} as the leader",
-            agreeing(ids, "still regards", "still regard")
+        Refusal::StaleTerm { ours, .. } => say!(
+            number(ids, "# is already in term #", "# are already in term #"),
+            who,
+            ours
         ),
-        Refusal::HearsLeader { leader: None } => list(ids) + " may have heard from a leader recently",
-        Refusal::LogTooShort { prev_log_index, .. } => format!("{} no entry {}", have(ids), prev_log_index.0),
-        Refusal::TermMismatch { prev_log_index, .. } => {
-            format!("{} a different entry {}", have(ids), prev_log_index.0)
+        Refusal::AlreadyVoted { candidate } if ids == [candidate] => say!("# has voted for itself", who),
+        Refusal::AlreadyVoted { candidate } => say!(
+            number(ids, "# has voted for #", "# have voted for #"),
+            who,
+            candidate
+        ),
+        Refusal::NoVote => agreeing(ids, "# has no vote", "# have no vote"),
+        Refusal::HearsLeader { leader: Some(leader) } if ids == [leader] => {
+            say!("# still acts as the leader", who)
         }
+        Refusal::HearsLeader { leader: Some(leader) } => say!(
+            number(
+                ids,
+                "# still regards # as the leader",
+                "# still regard # as the leader"
+            ),
+            who,
+            leader
+        ),
+        Refusal::HearsLeader { leader: None } => say!("# may have heard from a leader recently", who),
+        Refusal::LogTooShort { prev_log_index, .. } => say!(
+            number(ids, "# has no entry #", "# have no entry #"),
+            who,
+            prev_log_index
+        ),
+        Refusal::TermMismatch { prev_log_index, .. } => say!(
+            number(ids, "# has a different entry #", "# have a different entry #"),
+            who,
+            prev_log_index
+        ),
     }
 }

@@ -1,6 +1,6 @@
 //! The steps of a scenario and their results, as the page gets them.
 
-use crate::step_wording::{self, Audience};
+use crate::step_wording::{self, Audience, Phrase};
 use raft_scenario::{Command, StepAction, StepResult, ToldStep};
 use serde::Serialize;
 
@@ -43,6 +43,9 @@ pub(super) struct StepResultFrame {
     headline: String,
     /// The `asides` for the readers.
     short_asides: Vec<String>,
+    /// The clauses of `shortSentence` and of `shortAsides`, for a figure with other labels. Each is a text, or `[label, values]`.
+    #[cfg_attr(test, ts(type = "[sentence: unknown[], asides: unknown[]]"))]
+    phrases: (Vec<Phrase>, Vec<Phrase>),
 }
 
 pub(super) fn step_frame(step: &ToldStep) -> ToldStepFrame {
@@ -57,6 +60,7 @@ pub(super) fn step_frame(step: &ToldStep) -> ToldStepFrame {
         short_sentence: step_wording::sentence(result, Audience::Reader),
         headline: step_wording::headline(result),
         short_asides: step_wording::asides(result, Audience::Reader),
+        phrases: step_wording::phrases(result),
     };
     ToldStepFrame {
         text: step.to_string(),

@@ -1,0 +1,91 @@
+//! Why a step makes no sense, or an order was refused.
+
+use super::phrase::{Phrase, say};
+use super::phrases::{absent, agreeing};
+use crate::orders::why_ignored;
+use raft_core::{ChangeRefusal, NodeId, TransferRefusal};
+use raft_scenario::{Absence, LEADER, Objection};
+use raft_trace::OrderLostBecause;
+
+pub(super) fn objection(objection: &Objection) -> Phrase {
+    match *objection {
+        Objection::NoLeader => say!("There is no running leader"),
+        Objection::Absent(id, absence) => absent(&[id], absence),
+        Objection::Unreachable(from, to) => say!("# cannot reach #", from, to),
+        Objection::NotLeader(id) => say!("# is not a leader", id),
+        Objection::IsLeader(id) => say!("# is the leader itself", id),
+        Objection::AlreadyLeads(id, term) => say!("# is already the leader of term #", id, term),
+        Objection::StillLeads(id, term) => say!(
+            "# does not stand: it has heard of no later term, and still acts as the leader of term #",
+            id,
+            term
+        ),
+        Objection::UnappliedChange(id) => {
+            say!("# does not stand: it must first apply a membership change", id)
+        }
+        Objection::CannotStand(id) => say!("# cannot stand: it is not a voter in its own configuration", id),
+        Objection::NotVoter(id, of) => say!("# is not a voter in #’s configuration", id, of),
+        Objection::NotMember(id, of) => say!("# is not a member in #’s configuration", id, of),
+        Objection::AlreadyVoter(id) => say!("# is already a voter", id),
+        Objection::NoSuchEntry(id, index) => say!("The log of # has no entry #", id, index),
+        Objection::ChangeRefused(id, because) => why_change_refused(id, because),
+        Objection::TransferRefused(id, because) => why_transfer_refused(id, because),
+        Objection::OrderLost(because) => why_lost(because).1,
+        Objection::NoEffect(ref command, reason) => {
+            say!("This had no effect: #", why_ignored(command, reason))
+        }
+        Objection::LocalRead => say!("This read involves no other server"),
+        Objection::WindowFull(client) => say!(
+            "# only queues this operation, because its client-window is full",
+            client
+        ),
+        Objection::NoOpenOperation(client) => say!("# has no open operation", client),
+        Objection::LoadRuns => say!("This step never ends while a load runs"),
+        Objection::NothingToContinue => {
+            say!("There is nothing to continue: no step has ended early with until")
+        }
+        Objection::NoSuchMessage => say!("No such message is held or on its way"),
+        Objection::AlreadyIsolated(ref ids) => {
+            agreeing(ids, "# is already isolated", "# are already isolated")
+        }
+        Objection::AlreadyAbsent(id, Absence::Down) => say!("# is already down", id),
+        Objection::AlreadyAbsent(id, Absence::Paused) => say!("# is already paused", id),
+        Objection::AlreadyAbsent(id, absence) => absent(&[id], absence),
+        Objection::DownNotPaused(id) => say!("# is down, not paused", id),
+        Objection::NotPaused(id) => say!("# is not paused", id),
+        Objection::PausedNotDown(id) => say!("# is paused, not down", id),
+        Objection::Running(id) => say!("# is running", id),
+    }
+}
+
+/// The server for which the order was, and why it did nothing.
+pub(crate) fn why_lost(because: OrderLostBecause) -> (NodeId, Phrase) {
+    match because {
+        OrderLostBecause::NoLeader => (LEADER, say!("there was no leader")),
+        OrderLostBecause::Down { server } => (server, say!("# was down", server)),
+        OrderLostBecause::Paused { server } => (server, say!("# was paused", server)),
+        OrderLostBecause::NoBackup { server } => (server, say!("# had no backup", server)),
+        OrderLostBecause::IsLeader { server } => (server, say!("# was the leader itself", server)),
+    }
+}
+
+pub(crate) fn why_change_refused(server: NodeId, because: ChangeRefusal) -> Phrase {
+    let because = match because {
+        ChangeRefusal::NotLeader => "it was not the leader",
+        ChangeRefusal::HandingOver => "it was handing over to another leader",
+        ChangeRefusal::ChangeUnderWay => "the previous membership change was not complete",
+        ChangeRefusal::NothingCommitted => "it had not yet committed an entry of its term",
+        ChangeRefusal::NoVoters => "no voter would have been left",
+        ChangeRefusal::NothingToChange => "there was nothing to change",
+        ChangeRefusal::NotCaughtUp => "the learner had not caught up",
+    };
+    say!("# refused, because #", server, say!(because))
+}
+
+pub(crate) fn why_transfer_refused(server: NodeId, because: TransferRefusal) -> Phrase {
+    let because = match because {
+        TransferRefusal::NotLeader => "it was not the leader",
+        TransferRefusal::NotAnotherVoter => "only another voter can take over",
+    };
+    say!("# refused, because #", server, say!(because))
+}
