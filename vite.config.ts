@@ -17,6 +17,7 @@ import {
   siteBar,
   withoutCharts,
   withoutPrograms,
+  withoutRetelling,
 } from './scripts/lib/vite-plugins.ts';
 
 const common: UserConfig = {
@@ -117,7 +118,7 @@ const markdown: UserConfig = {
 /** The page as one file. */
 const single: UserConfig = {
   ...common,
-  plugins: [withoutCharts, withoutPrograms, compressedEngine, inlineEngine, singleFilePage],
+  plugins: [withoutCharts, withoutPrograms, withoutRetelling, compressedEngine, inlineEngine, singleFilePage],
   build: {
     ...target,
     emptyOutDir: false,

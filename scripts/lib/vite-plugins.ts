@@ -158,6 +158,18 @@ export const withoutCharts: Plugin = {
   },
 };
 
+/** Leaves out the retelling of runs, which needs the same module as the charts. */
+export const withoutRetelling: Plugin = {
+  name: 'without-retelling',
+  apply: 'build',
+  enforce: 'pre',
+  load: {
+    filter: { id: /\beditor\/retell\.ts$/ },
+    handler: () =>
+      'export const retell = async () => ({ type: "timed", reason: "The playground as one file cannot retell it as steps." });',
+  },
+};
+
 /** Leaves out Vite's code that loads several files at once, because other bundlers cannot follow it. */
 export const plainImports: Plugin = {
   name: 'plain-imports',

@@ -1,6 +1,7 @@
 // The buttons that lead to *Ask the logs*, and back to it from a run that plays one of its answers.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { screenOf } from '../scene/screen.ts';
 import { ASK_THE_LOGS, backToQuestion } from '../state/actions.ts';
 import { playsAnswer } from '../state/state.ts';
 import type { PageProps } from './card.ts';
@@ -12,7 +13,7 @@ type Props = Omit<PageProps, 'viewModel'>;
 export const askButton = ({ state, dispatch }: Props): TemplateResult | typeof nothing =>
   state.isQuestionSet
     ? nothing
-    : html`<button type="button" class="button ask-logs" aria-label="Ask the logs" title="Who can win, what is safe, how did this arise? (Q)" @click=${() => dispatch(ASK_THE_LOGS)}>${state.page.width < (playsAnswer(state) ? 480 : 375) ? 'Ask' : 'Ask the logs'}</button>`;
+    : html`<button type="button" class="button ask-logs" aria-label="Ask the logs" title="Who can win, what is safe, how did this arise? (Q)" @click=${() => dispatch(ASK_THE_LOGS)}>${state.page.width < (playsAnswer(state) || screenOf(state).isOnStage ? 480 : 375) ? 'Ask' : 'Ask the logs'}</button>`;
 
 export const BACK_TO_QUESTION = 'Back to the question';
 

@@ -34,6 +34,8 @@ export interface ChallengeView {
   /** The commands that the reader has asked for. */
   readonly hints: readonly TimedCommand[];
   readonly attempt: Attempt;
+  /** Opens the reader's run in the editor, once they have given a command. */
+  readonly editLink: string | null;
 }
 
 export interface ChallengeActions {
@@ -79,6 +81,7 @@ function task(view: ChallengeView, actions: ChallengeActions): TemplateResult {
     <div class="buttons">
       ${hints.length < all ? html`<button type="button" class="button" @click=${actions.hint}>${hints.length === 0 ? 'Give me a hint' : 'Next hint'}</button>` : nothing}
       ${showSolution}
+      ${view.editLink && html`<a class="button" target="_blank" href=${view.editLink}>Edit this run</a>`}
       <button type="button" class="button" @click=${actions.again}>Start again</button>
       <button type="button" class="button ${attempt.isDone ? 'primary' : ''}" @click=${actions.share}>Challenge somebody</button>
     </div>`;

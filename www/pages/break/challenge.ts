@@ -2,7 +2,7 @@
 // `?break=RULE&challenge=5` opens the challenge to do it with five commands.
 
 import type { TemplateResult } from 'lit-html';
-import { engine, parseScenario } from '../../engine/engine.ts';
+import { ENGINE, engine, parseScenario } from '../../engine/engine.ts';
 import { timedSettings } from '../../engine/scenario.ts';
 import { RULES } from '../../generated/rules.ts';
 import { COUNT, oneOf } from '../../scene/formats.ts';
@@ -18,6 +18,7 @@ import { RaftPlayground } from '../play/element.ts';
 import breakSheet from './break.css?inline';
 import challengeSheet from './challenge.css?inline';
 import { type Attempt, type ChallengeActions, type ChallengeView, challengePage } from './challenge-view.ts';
+import { linksTo } from './run-links.ts';
 import { type FoundRun, startSearch } from './search.ts';
 import { commandsOf, commandsUsed, solutionOf, startOf } from './solution.ts';
 
@@ -112,6 +113,7 @@ class ChallengePage extends Page {
 
   /** Called whenever the playground shows something new. */
   #follow({ text, scenario, frame }: ViewModel): void {
+    if (text !== this.#run?.text) this.requestRender();
     this.#run = { text, atUs: frame.atUs };
     const solution = this.#solution;
     if (solution === null) return;
@@ -123,6 +125,11 @@ class ChallengePage extends Page {
     if (JSON.stringify(attempt) === JSON.stringify(this.#attempt)) return;
     this.#attempt = attempt;
     this.requestRender();
+  }
+
+  get #editLink(): string | null {
+    const run = this.#attempt.commands > 0 ? this.#run : null;
+    return run && ENGINE.value ? linksTo(ENGINE.value, run.text).edit : null;
   }
 
   protected view(): TemplateResult {
@@ -137,6 +144,7 @@ class ChallengePage extends Page {
       resumed: this.#round === 0 ? this.#resumed : null,
       hints: solution === null ? [] : commandsOf(solution.text).slice(0, this.#hints),
       attempt: this.#attempt,
+      editLink: this.#editLink,
     };
     const actions: ChallengeActions = {
       follow: ({ detail }) => this.#follow(detail),

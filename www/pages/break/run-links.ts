@@ -9,5 +9,5 @@ export interface RunLinks {
 
 export function linksTo({ linkOf }: Pick<Engine, 'linkOf'>, text: string): RunLinks {
   const link = linkOf(text);
-  return { play: `./#${link}/view=stage`, edit: `./?edit#${link}` };
+  return { play: `./#${link}/view=stage`, edit: `./?editor&steps#${link}` };
 }

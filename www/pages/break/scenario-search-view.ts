@@ -46,7 +46,7 @@ export function scenarioCard(own: SearchedScenario, actions: ScenarioActions): T
 }
 
 const buttonsTo = ({ play, edit }: RunLinks): TemplateResult =>
-  html`<a class="button primary" href=${play}>▶ Play it</a><a class="button" href=${edit}>Edit</a>`;
+  html`<a class="button primary" href=${play}>▶ Play it</a><a class="button" href=${edit}>Edit this run</a>`;
 
 /** The result in words. */
 function answer({

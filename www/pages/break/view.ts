@@ -178,7 +178,7 @@ function challenge(rule: string, report: SearchReport | undefined): TemplateResu
 const buttons = (links: RunLinks): TemplateResult =>
   html`<div class="buttons">
     <a class="button primary" href=${links.play}>▶ Play it</a>
-    <a class="button" href=${links.edit}>Edit</a>
+    <a class="button" href=${links.edit}>Edit this run</a>
   </div>`;
 
 /** How the run goes with the rule on. `sentence` states the rule. */

@@ -1,6 +1,7 @@
 // Finds the text with which the editor opens: that of the history entry, a link, an example, or the latest draft.
 
-import { engine } from '../../engine/engine.ts';
+import { engine, parseScenario } from '../../engine/engine.ts';
+import { hasSteps } from '../../engine/scenario.ts';
 import { openLink } from '../../scenario/links.ts';
 import { figureTextOf } from '../../scene/figure-link.ts';
 import { isFigure, readScene, withDefaults } from '../../scene/scene.ts';
@@ -9,8 +10,10 @@ import { query } from '../../shell/address.ts';
 import { messageOf } from '../../shell/errors.ts';
 import { noticeOf } from '../../state/problems.ts';
 import { figureFields } from '../play/link-opener.ts';
+import { scenarioErrors } from '../run/scenario-errors.ts';
 import { type EditorEntry, editorHistory, savedDrafts } from './drafts.ts';
 import { exampleText, FIRST_EXAMPLE } from './examples.ts';
+import { surveyRun } from './options/survey.ts';
 
 export interface Arrival extends EditorEntry {
   /** Where the link's playhead was. */
@@ -44,12 +47,18 @@ async function linked(fragment: string): Promise<Arrival> {
   if (!opened?.text) throw new Error(noticeOf({ type: 'noScenarioInLink' }));
   const fields = fieldsIn(query(), opened.notes);
   const { stated } = readScene(fields);
+  const atUs = stated.history?.seenUs ?? stated.atUs;
+  const { text: run, isWhole } = opened;
+  if (query().has('steps') && isWhole && scenarioErrors(run).length === 0 && !hasSteps(parseScenario(run))) {
+    const played = { run, untilUs: Math.max(atUs ?? 0, surveyRun(run, 0).settledUs) };
+    return { text: run, source: { form: 'pending', played } };
+  }
   return {
     text: isFigure(withDefaults(stated))
       ? figureTextOf(opened.text, figureFields(new Map(), fields, true, false))
       : opened.text,
-    atUs: stated.history?.seenUs ?? stated.atUs,
+    atUs,
     ...(stated.history?.changes && { notice: WITHOUT_CHANGES }),
-    ...(!opened.isWhole && { notice: noticeOf({ type: 'linkCutOff' }) }),
+    ...(!isWhole && { notice: noticeOf({ type: 'linkCutOff' }) }),
   };
 }

@@ -45,6 +45,10 @@ export class DraftKeeper {
     return this.#draft !== null;
   }
 
+  get entry(): EditorEntry | undefined {
+    return this.#draft?.entry;
+  }
+
   /** Why the text in the pane is not stored. */
   get failure(): StorageFailure | null {
     return this.#draft?.failure ?? null;

@@ -2,6 +2,7 @@
 
 import { PageHistory } from '../../shell/history.ts';
 import { requestPersistence, type StorageFailure, Stored, storedWithPrefix } from '../../shell/storage.ts';
+import type { PlayedRun } from './retell.ts';
 
 const PREFIX = 'raft-playground.draft.';
 
@@ -20,8 +21,22 @@ export interface EditorEntry {
   /** The key of its draft. An example or a link has none until it is edited. */
   readonly key?: string | undefined;
   readonly writer?: string;
-  /** Whether the text has edits that the browser refused to store. */
+  /** Whether the text is yet to be stored, because it is new or the browser has refused. */
   readonly isUnsaved?: boolean;
+  readonly source?: RunSource | undefined;
+}
+
+/** The run that a text was made from. */
+export interface RunSource {
+  /** A `pending` text has times, and waits for its steps. */
+  readonly form: 'pending' | 'steps' | 'times';
+  readonly played: PlayedRun;
+  /** The `#|` lines that its steps get. */
+  readonly fields?: readonly (readonly [name: string, value: string])[];
+  /** Why it has no steps. */
+  readonly reason?: string;
+  /** Its other form, as the author left it. */
+  readonly other?: EditorEntry;
 }
 
 export const editorHistory = new PageHistory<EditorEntry>('editor');
@@ -51,6 +66,12 @@ export function deleteDraft(listed: SavedDraft): SavedDraft {
 export const storeDraft = ({ key, ...record }: SavedDraft): StorageFailure | null =>
   new Stored(key).write(JSON.stringify(record));
 
+/** Makes a text a draft as soon as it opens, unless there is one with this very text. */
+export function asDraft<Entry extends EditorEntry>(entry: Entry): Entry {
+  const key = entry.key ?? savedDrafts().find(({ text }) => text === entry.text)?.key;
+  return { ...entry, key, isUnsaved: key === undefined };
+}
+
 /** A history entry can lag a moment behind its draft. */
 export function upToDate(entry: EditorEntry): EditorEntry {
   const draft = draftAt(entry.key);
@@ -67,8 +88,10 @@ export class OpenDraft {
   #savedAt: number;
   #isUnsaved: boolean;
   readonly #writer: string;
+  readonly #source: RunSource | undefined;
 
-  constructor({ text, key, writer = newId(), isUnsaved = false }: EditorEntry) {
+  constructor({ text, key, writer = newId(), isUnsaved = false, source }: EditorEntry) {
+    this.#source = source;
     this.text = this.#stored = text;
     this.#key = key;
     this.#savedAt = draftAt(key)?.savedAt ?? 0;
@@ -77,10 +100,9 @@ export class OpenDraft {
   }
 
   get entry(): EditorEntry {
-    const { text } = this;
+    const entry = { text: this.text, writer: this.#writer, source: this.#source };
     // After a failure the stored draft is the older one, and must not win after a reload.
-    if (this.#isUnsaved) return { text, writer: this.#writer, isUnsaved: true };
-    return { text, key: this.#key, writer: this.#writer };
+    return this.#isUnsaved ? { ...entry, isUnsaved: true } : { ...entry, key: this.#key };
   }
 
   /** Stores the text if it has changed, or if the last attempt failed. */

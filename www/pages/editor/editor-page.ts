@@ -41,6 +41,7 @@ import { OptionsPanel } from './options/panel.ts';
 import { PhoneBar } from './phone-bar.ts';
 import { depart, departureOf } from './play-from-here.ts';
 import { figureSnippet, linkToPlayhead } from './publish.ts';
+import { formsBar, RunForms } from './run-forms.ts';
 import type { TextChange } from './text-pane.ts';
 
 /** The figure is enlarged only as long as it keeps this height, which suits the cluster with a sentence and its controls. */
@@ -61,6 +62,8 @@ class EditorPage extends Page {
   );
   readonly #cards = new CardKeeper(this.#live, this.#composer, this.root, () => this.render());
   readonly #keeper = new DraftKeeper(this.#live.pane);
+  readonly #forms = new RunForms(this.requestRender);
+  #arrivals = 0;
   #options: OptionsPanel | null = null;
   #dialog: (EditorDialog & { readonly close: () => void }) | null = null;
   #notice: string | TemplateResult | null = null;
@@ -94,6 +97,7 @@ class EditorPage extends Page {
     signal.addEventListener('abort', () => {
       this.#keeper.close();
       this.#dialog?.close();
+      this.#forms.cancel();
       this.#live.stop();
       this.#frameSize.disconnect();
       this.#keeper.storeUndoHistory();
@@ -105,9 +109,11 @@ class EditorPage extends Page {
   async #arrive(): Promise<void> {
     this.#keeper.close();
     this.#dialog?.close();
+    this.#forms.cancel();
+    const turn = ++this.#arrivals;
     await engine();
-    const { atUs, notice = null, newLines = [], ...entry } = await arrival();
-    if (!this.isConnected) return;
+    const { atUs, notice = null, newLines = [], ...entry } = await this.#forms.settled(await arrival());
+    if (!this.isConnected || turn !== this.#arrivals) return;
     this.#keeper.open(entry);
     this.#live.pane.showNewLines(newLines);
     this.#notice = notice;
@@ -267,6 +273,8 @@ class EditorPage extends Page {
   }
 
   protected view(): unknown {
+    const progress = this.#forms.progressView();
+    if (progress) return progress;
     if (!this.#keeper.isOpen)
       return html`<div class="page centred"><p class="soft" role="status">Starting the editor…</p></div>`;
     const { pane, preview, reading, error } = this.#live;
@@ -285,6 +293,7 @@ class EditorPage extends Page {
       ${this.#textTools()}
       <div class="text-card">
         ${failure && html`<p class="share-warning" role="alert">${notStored(failure, 'your draft')} Copy the text before you close this tab.</p>`}
+        ${formsBar(this.#keeper.entry, this.#open)}
         <div class="editor">${pane.element}</div>
         <p class="visually-hidden" role="status">${pane.result && preview.paused ? `Line ${pane.line}: ${pane.result.text}` : nothing}</p>
       </div>

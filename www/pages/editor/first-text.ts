@@ -1,7 +1,7 @@
-// The text with which the editor opens: the author's figure, with the commands that were given since, or else a new figure of the run.
+// The text with which the editor opens: a figure with its reader's changes, or a run with its exact times, which run-forms.ts retells.
 
 import { diffLines } from '../../editor/diff.ts';
-import { commandText, editScenario, isRefusal, openSession, parseScenario } from '../../engine/engine.ts';
+import { isRefusal, openSession, parseScenario } from '../../engine/engine.ts';
 import { hasSteps, identityOf, isWithoutEffect, startUsOf } from '../../engine/scenario.ts';
 import type { Scenario, TimedCommand } from '../../generated/engine.ts';
 import type { PageProps } from '../../panels/card.ts';
@@ -10,29 +10,61 @@ import { asFigureText, withFields } from '../../scene/edit-figure-text.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
 import { CLIP } from '../../scene/formats.ts';
-import { isFigure, type Scene } from '../../scene/scene.ts';
+import { isFigure, type Scene, writeScene } from '../../scene/scene.ts';
 import type { FigurePlan } from '../../state/figure/plan.ts';
-import { stagePanelOf } from '../../state/state.ts';
+import { isOwnRun, type State, stagePanelOf } from '../../state/state.ts';
 import { sharedText } from '../../state/your-run.ts';
 import type { Arrival } from './arrival.ts';
+import { asDraft } from './drafts.ts';
 import { changedText, clipOf, draftOf, fieldsOf, usualPictures } from './options/draft.ts';
 import { type RunSurvey, surveyRun } from './options/survey.ts';
-import { outcomeOf } from './outcome.ts';
 import { textBehind } from './play-from-here.ts';
 import { inOrder, rewritten, sentencesOf, withScript, withSentences } from './sentences.ts';
 
 export function firstEntry(props: PageProps): Arrival {
-  const { scene, figure, figureText, written } = props.state;
-  if (figureText && isFigure(scene)) {
-    if (!figure?.isChanged) return { text: figureText };
-    const text = withReadersChanges(figureText, props.viewModel.text, figure.plan);
-    return { text, atUs: scene.atUs, newLines: linesOnlyIn(text, figureText) };
-  }
+  const { scene, figure, figureText } = props.state;
+  if (!figureText || !isFigure(scene)) return runEntry(props);
+  if (!figure?.isChanged) return { text: figureText };
+  const text = withReadersChanges(figureText, props.viewModel.text, figure.plan);
+  return asDraft({ text, atUs: scene.atUs, newLines: linesOnlyIn(text, figureText) });
+}
+
+function runEntry(props: PageProps): Arrival {
   const run = sourceOf(props);
-  const own = figureText ?? textBehind(parseScenario(run));
-  if (own) return { text: withCommandsOf(own, run, scene.atUs) };
-  const isComplete = readFigureText(written.text).isFigure || hasSteps(parseScenario(run));
-  return { text: isComplete ? rewritten(written.text, run) : newFigure(props, run) };
+  const scenario = parseScenario(run);
+  const own = authorsText(props.state, scenario);
+  // A command would have replaced the steps by times.
+  if (hasSteps(scenario)) return { text: own ? rewritten(own, run) : run };
+  if (!own) return newFigure(props, run);
+  const survey = surveyRun(run, props.state.scene.atUs);
+  const played = { run, untilUs: seenUntilUs(props, run, survey) };
+  const authors = parseScenario(own);
+  if (!hasSteps(authors)) {
+    const text = withCommandsOf(own, run, props.state.scene.atUs);
+    const entry = { text, source: { form: 'times', played }, newLines: linesOnlyIn(text, own) } as const;
+    return text === own ? entry : asDraft(entry);
+  }
+  const text = withFirstClip(rewritten(own, run), startUsOf(authors));
+  const continues = startOf(authors) === startOf(scenario);
+  return { text, source: { form: 'pending', played: continues ? { ...played, text: own } : played } };
+}
+
+/** The text that the run began as, if somebody wrote it as a figure or a story. */
+function authorsText({ figureText, written, preset, scene }: State, run: Scenario): string | null {
+  if (scene.mode.type === 'lesson') return null;
+  if (figureText) return figureText;
+  if (hasSteps(written.opened) || readFigureText(written.text).isFigure) return written.text;
+  return preset === null ? textBehind(run) : null;
+}
+
+/** A run that the visitor plays ends where they have stopped. One that they only watch is whole, unless it is a lesson's. */
+function seenUntilUs({ viewModel, state }: PageProps, run: string, { settledUs }: RunSurvey): number {
+  const seenUs = Math.max(state.scene.atUs, viewModel.reachedUs);
+  const { script } = parseScenario(run);
+  const hasTriedRead = state.stagePanels.fiveReads !== null && run !== sharedText(viewModel, state);
+  const isPlayed = isOwnRun(viewModel.undoable) || state.scene.mode.type === 'lesson';
+  const goesOn = script.some(({ atUs }) => atUs > seenUs) || seenUs === 0;
+  return hasTriedRead || (goesOn && !isPlayed) ? Math.max(seenUs, settledUs) : seenUs;
 }
 
 /** The figure keeps the end that its reader saw. Their changes may have moved it, or have removed the line `end`. */
@@ -69,18 +101,19 @@ function sourceOf({ viewModel, state }: PageProps): string {
   }
 }
 
-/** A loop of what the sender has done, in the pictures that they were looking at. */
-function newFigure(props: PageProps, run: string): string {
+/** With times, it is a loop of what the visitor has done, in the pictures that they were looking at. */
+function newFigure(props: PageProps, run: string): Arrival {
   const { state, viewModel } = props;
   const { messagesOf, atUs, mode, names, labels, lang } = state.scene;
   // The shared run may lack captions, which shifts the numbers of its events but not their times.
   const invokedUs = typeof messagesOf === 'number' ? viewModel.trace.event(messagesOf)?.atUs : undefined;
   const survey = surveyRun(run, atUs, invokedUs);
-  const { fields, toUs = survey.settledUs } = firstPictures(props, survey, invokedUs);
-  const clip = clipOf(storyUsOf(props), toUs);
+  const { fields, toUs } = firstPictures(props, survey, invokedUs);
+  const startUs = storyUsOf(props);
+  const clip = clipOf(startUs, toUs ?? survey.settledUs);
   const sentences = sentencesOf(run);
   const first = sentences.findIndex(({ command }) => command.text !== '');
-  return asFigureText(
+  const text = asFigureText(
     withSentences(run, first < 0 ? [] : sentences.slice(first)),
     fieldsOf({
       fields: {
@@ -98,6 +131,10 @@ function newFigure(props: PageProps, run: string): string {
       theme: '',
     }),
   );
+  const played = { run, untilUs: seenUntilUs(props, run, survey), ...(startUs > 0 && { startUs }) };
+  // Steps have other times, so they would compare the reads at another moment.
+  const form = toUs === undefined ? 'pending' : 'times';
+  return { text, source: { form, played, ...(fields.follow && { fields: [...writeScene(fields)] }) } };
 }
 
 /** A comparison is about one moment, which is `toUs`. */
@@ -118,26 +155,21 @@ function firstPictures(
 }
 
 /**
- * Adds the commands that were given while a figure's run was explored, up to `seenUs`. The run has dropped its later lines, but the text
- * keeps them. If that would give another run, the text becomes the explored run in its timed form.
+ * Adds the commands that were given while a figure with times was explored, up to `seenUs`. The run has dropped its later lines, but the
+ * text keeps them. If that would give another run, the text becomes the explored run.
  */
 export function withCommandsOf(text: string, run: string, seenUs = 0): string {
   const [figure, explored] = [parseScenario(text), parseScenario(run)];
-  // The timed form of steps has settings of its own.
-  const hasOtherSettings =
-    hasSteps(figure) === hasSteps(explored) && identityOf(figure.settings) !== identityOf(explored.settings);
+  const hasOtherSettings = identityOf(figure.settings) !== identityOf(explored.settings);
   if (startOf(figure) !== startOf(explored) || hasOtherSettings) return rewritten(text, run);
   const added = commandsOnlyIn(explored, figure);
   if (added.length === 0) return text;
   let merged: string | null = null;
   try {
-    if (hasSteps(figure)) merged = withSteps(text, added, run, seenUs);
-    else merged = withTimedCommands(text, added, explored, seenUs);
+    merged = withTimedCommands(text, added, explored, seenUs);
   } catch (thrown) {
     if (!isRefusal(thrown)) throw thrown; // otherwise the new commands do not fit the old ones
   }
-  if (merged === null && hasSteps(figure) && !figureSceneOf(text).clip)
-    return withFirstClip(rewritten(text, run), startUsOf(figure));
   return withClipExtended(merged ?? rewritten(text, run), surveyRun(text, 0));
 }
 
@@ -162,25 +194,6 @@ function withTimedCommands(
   const isPastEnd = lastUs >= figure.endUs;
   const kept = figure.script.filter(({ command }) => !(isPastEnd && command.type === 'end'));
   return withScript(text, { script: inOrder([...kept, ...added]) });
-}
-
-/**
- * The commands follow the step during which the first was given. `null` if they have another outcome as steps. For example, steps hold
- * the timers, so no election follows `crash A`.
- */
-function withSteps(text: string, added: readonly TimedCommand[], run: string, seenUs: number): string | null {
-  const firstUs = added[0]?.atUs ?? 0;
-  const [played, later]: [string[], string[]] = [[], []];
-  for (const { text: line, kind, result } of parseScenario(text).steps) {
-    const hasBegun = result && kind !== 'end' && result.fromUs < firstUs;
-    if (hasBegun && later.length === 0) played.push(line);
-    else later.push(line);
-  }
-  for (const { command } of added) if (command.type !== 'steer') played.push(commandText(command));
-  const retold = editScenario(text, { steps: played });
-  const outcome = outcomeOf(retold, parseScenario(retold).endUs);
-  if (outcome !== outcomeOf(run, surveyRun(run, seenUs).endUs)) return null;
-  return withScript(text, { steps: [...played, ...later] });
 }
 
 /** Steps have a start and an end. Their timed form would begin with the set-up, and play for ever. */

@@ -27,7 +27,7 @@ const REMEMBERED = 8;
 export function departureOf(reading: Reading, line: number, playheadUs: number): Departure {
   if (reading.isTimed) {
     const text = commandsUntil(reading, playheadUs);
-    return { text, run: text, atUs: playheadUs };
+    return { text, run: withFieldNames(editScenario(text, {}), reading), atUs: playheadUs };
   }
   const text = stepsUntil(reading, line);
   const { script, endUs } = parseScenario(text);
@@ -37,7 +37,17 @@ export function departureOf(reading: Reading, line: number, playheadUs: number):
   if (script.some(({ command }) => command.type === 'say' || command.type === 'note'))
     add({ type: 'say', text: '' });
   add({ type: 'steer', line: 'steer off' });
-  return { text, run: editScenario(text, { script: open, expects: [] }), atUs };
+  return { text, run: withFieldNames(editScenario(text, { script: open, expects: [] }), reading), atUs };
+}
+
+/** The stage has no field `names`, but it shows those of the line `servers`. They go there if the language allows them. */
+function withFieldNames(run: string, { scene, scenario }: Reading): string {
+  const size = outlineOf(run).statements.find(({ subject }) => subject === 'servers');
+  if (!size || !scene.names || scenario.names.length > 0) return run;
+  const names = Array.from({ length: scenario.servers }, (_, i) => scene.names?.[`S${i + 1}`]);
+  const named = `${run.slice(0, size.from)}servers ${names.join(' ')}${run.slice(size.to)}`;
+  const outline = outlineOf(named);
+  return outline.errors.length === 0 && identityOf(outline.names) === identityOf(names) ? named : run;
 }
 
 function commandsUntil({ text, scenario }: Reading, untilUs: number): string {

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { screenOf } from '../../scene/screen.ts';
 import type { PageProps } from '../card.ts';
+import { editRunButton } from '../edit-run.ts';
 import { isRoomy, problemText, stagePage } from '../stage/parts.ts';
 import { titleButton, titleRow } from '../title-row.ts';
 import { backButton, helpButton, largeButton, stageControls, taskControls } from './buttons.ts';
@@ -35,7 +36,11 @@ function bar(props: PageProps, view: LessonView | null): TemplateResult {
     'All lessons (L)',
   );
   const leave = html`<button type="button" class="button quiet" @click=${() => dispatch({ type: 'modeLeft' })}>Leave the lesson</button>`;
-  return titleRow(props, title, html`<span class="spring"></span>${isRoomy(state) ? leave : nothing}`);
+  return titleRow(
+    props,
+    title,
+    html`<span class="spring"></span>${editRunButton(props)}${isRoomy(state) ? leave : nothing}`,
+  );
 }
 
 export function lessonLine(props: PageProps): TemplateResult | typeof nothing {

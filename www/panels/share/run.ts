@@ -24,6 +24,7 @@ import { VIEW_NAMES } from '../../state/layout.ts';
 import { linkedFigure, readersChanges, stagePanelOf } from '../../state/state.ts';
 import { sharedText, sharedTitle } from '../../state/your-run.ts';
 import type { PageProps } from '../card.ts';
+import { EDIT_RUN } from '../edit-run.ts';
 import { fileName, readFile } from '../scenario-file.ts';
 import { type Chosen, checkbox, type Shareable, selectOption } from './form.ts';
 import { isArticle, isEmbedding, type ShareFormat, type Snippet } from './snippets.ts';
@@ -93,12 +94,15 @@ export function shareableRun(props: PageProps, shown: SceneLink): Shareable<Opti
 /** An embed has no editor, so it links to that of its playground. */
 function editorButton({ state, dispatch }: PageProps, { run }: SceneLink): TemplateResult | typeof nothing {
   const { scene, isEmbedded, playgroundUrl } = state;
-  if (isGuided(scene.mode) || run === null) return nothing;
-  const label = isFigure(scene) ? 'Edit the figure' : 'Make a figure';
+  if (scene.mode.type === 'logs') return nothing;
+  const label = isFigure(scene) ? 'Edit this figure' : EDIT_RUN;
   if (!isEmbedded)
     return html`<button type="button" class="share-button" @click=${() => dispatch({ type: 'editorRequested' })}>${label}</button>`;
-  if (!playgroundUrl) return nothing;
-  const href = joinUrl(playgroundUrl, { query: 'editor', fragment: ENGINE.value?.linkOf(run.text) ?? '' });
+  if (!playgroundUrl || run === null) return nothing;
+  const href = joinUrl(playgroundUrl, {
+    query: 'editor&steps',
+    fragment: ENGINE.value?.linkOf(run.text) ?? '',
+  });
   return html`<a class="link" target="_blank" rel="noopener" href=${href}>${label}</a>`;
 }
 

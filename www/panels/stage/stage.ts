@@ -12,6 +12,7 @@ import { isAtRest } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { askButton } from '../ask-buttons.ts';
 import type { PageProps } from '../card.ts';
+import { editRunButton } from '../edit-run.ts';
 import { helpLink } from '../help-link.ts';
 import { replayButton } from '../notice.ts';
 import { undoButton } from '../playback.ts';
@@ -43,7 +44,7 @@ function bar(props: PageProps): TemplateResult {
   return titleRow(
     props,
     scenarioTitle(props),
-    html`<span class="spring"></span>${undo}${screenOf(state).isWholePage && !playsAnswer(state) ? serverCount(props) : nothing}${askButton(props)}`,
+    html`<span class="spring"></span>${undo}${screenOf(state).isWholePage && !playsAnswer(state) ? serverCount(props) : nothing}${askButton(props)}${showsOnlyOpening(viewModel, state) || playsAnswer(state) ? nothing : editRunButton(props)}`,
   );
 }
 

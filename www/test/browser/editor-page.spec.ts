@@ -329,7 +329,7 @@ function missing(texts: readonly string[], others: readonly string[]): string[] 
 
 freshTest('the playground as one file has the editor', async ({ page }) => {
   await page.goto(`${pathToFileURL(`${SITE}/raft-playground.html`)}#raft+1/leader+S1/view=stage`);
-  await press(page, /^Share/, 'Make a figure', 'Crash…', 'S2');
+  await press(page, 'Edit this run', 'Crash…', 'S2');
   await page.reload();
   await expect(sentence(page)).toHaveText('S2 crashes.');
   await page.goBack();

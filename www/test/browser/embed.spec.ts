@@ -350,9 +350,9 @@ test('Share leads to the playground, not to the page around the element', async 
   await page.getByRole('button', { name: /^Share/ }).click();
   await expect.poll(text).toContain(`${new URL('..', script)}#raft+1/`);
   await page.getByRole('button', { name: 'Embed', exact: true }).click();
-  await expect(page.getByRole('link', { name: 'Make a figure' })).toHaveAttribute(
+  await expect(page.getByRole('link', { name: 'Edit this run' })).toHaveAttribute(
     'href',
-    /\/\?editor#raft\+1\//,
+    /\/\?editor&steps#raft\+1\//,
   );
   await page.getByRole('button', { name: 'Copy HTML' }).click();
   await expect.poll(text).toContain(`src="${script}"`);

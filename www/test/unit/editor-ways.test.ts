@@ -4,17 +4,29 @@
 
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { parseScenario } from '../../engine/engine.ts';
+import { outlineOf } from '../../engine/outline.ts';
+import type { Arrival } from '../../pages/editor/arrival.ts';
+import {
+  type EditorEntry,
+  OpenDraft,
+  type RunSource,
+  savedDrafts,
+  storeDraft,
+} from '../../pages/editor/drafts.ts';
 import { EXAMPLES, exampleText } from '../../pages/editor/examples.ts';
 import { firstEntry } from '../../pages/editor/first-text.ts';
 import { depart, departureOf, textBehind } from '../../pages/editor/play-from-here.ts';
 import { momentAfter, readingOf } from '../../pages/editor/reading.ts';
+import { otherForm, RunForms } from '../../pages/editor/run-forms.ts';
 import { readFile } from '../../panels/scenario-file.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
 import { ENGINE } from '../engine.ts';
 
 beforeAll(loadPage);
-beforeEach(() => sessionStorage.clear());
+beforeEach(() => {
+  for (const storage of [localStorage, sessionStorage]) storage.clear();
+});
 
 const STORY = `#| show: logs
 servers A B C   # mine
@@ -69,6 +81,15 @@ describe('Play from here', () => {
     expect(textBehind(parseScenario('servers A B C\n@1s crash A'))).toBeNull();
   });
 
+  test.each([
+    ['A, B, 丙', ['A', 'B', '丙']],
+    ['node 1, node 2, node 3', []],
+    ['S2=B', []],
+  ])('gives the stage the names of a field if it can: %s', (field, names) => {
+    const { run } = departureAt(`#| names: ${field}\nservers 3\nleader S1`, 3);
+    expect(parseScenario(run)).toMatchObject({ servers: 3, names });
+  });
+
   test('only tries a step that fails, and starts a header that has no step', () => {
     expect(departureAt(STORY, 9).text).toBe(`${linesOf(STORY, 7)}try elect C\n`);
     expect(departureAt(STORY, 1).text).toBe(`${linesOf(STORY, 2)}start\n`);
@@ -94,6 +115,69 @@ describe('Play from here', () => {
         [],
       ]);
     }
+  });
+});
+
+describe('Edit this run', () => {
+  const retold = (entry: Arrival) => new RunForms(() => {}).settled(entry);
+  const kindsOf = (text: string) => outlineOf(text).statements.map(({ kind }) => kind);
+
+  test('adds the new steps to the author’s text, marks them, and leaves the draft alone', async () => {
+    const draft = { key: 'raft-playground.draft.1', text: STORY, savedAt: 1, writer: '' };
+    storeDraft(draft);
+    const page = await playFrom(STORY, 7);
+    await waitASecond(page);
+    await page.click('Restart A');
+    const entry = await retold(entryOf(page));
+    expect(entry.text.slice(0, linesOf(STORY, 7).length)).toBe(linesOf(STORY, 7));
+    expect(entry.newLines?.map((line) => entry.text.split('\n')[line - 1]).join()).toMatch(
+      /leader B.*restart A/,
+    );
+    expect(entry.newLines?.[0]).toBe(8);
+    new OpenDraft(entry).save(entry.text);
+    expect(savedDrafts()).toEqual([expect.objectContaining({ text: entry.text }), draft]);
+    expect((await retold(entryOf(page))).key).toBe(savedDrafts()[0]?.key);
+  });
+
+  test('keeps the names of a field', async () => {
+    const text = '#| names: A, B, C\nservers 3\nleader S1\n';
+    const page = await playFrom(text, 3);
+    await page.click('Crash A');
+    expect((await retold(entryOf(page))).text).toBe(`${text}crash S1\n`);
+  });
+
+  test('offers the exact times, and the way back to the edited steps', async () => {
+    const page = await playFrom(STORY, 4);
+    await page.click('Crash A');
+    const steps = await retold(entryOf(page));
+    const other = (entry: EditorEntry) => otherForm(entry, entry.source as RunSource);
+    const times = other({ ...steps, text: `${steps.text}heal\n` });
+    expect(parseScenario(times.text).script).toEqual(page.view().scenario.script);
+    expect(other(times)).toMatchObject({ text: `${steps.text}heal\n`, source: { form: 'steps' } });
+  });
+
+  test('gives a load its times and a reason', async () => {
+    const page = await drawnPage('#raft+1/100ms+load+C1+put+every+50ms/1s+end/view=stage');
+    const { text, source } = await retold(entryOf(page));
+    expect(source).toMatchObject({ form: 'times', reason: expect.stringContaining('load') });
+    expect(kindsOf(text)).toContain('command');
+  });
+
+  test('keeps the times when it is cancelled, and still offers steps', async () => {
+    const timed = entryOf(await playFrom(STORY, 7));
+    const forms = new RunForms(() => {});
+    const waiting = forms.settled(timed);
+    forms.cancel();
+    const entry = await waiting;
+    expect([entry.text, entry.notice, entry.source?.form]).toEqual([timed.text, undefined, 'times']);
+    expect(kindsOf((await retold(otherForm(entry, entry.source as RunSource))).text)).toContain('step');
+  });
+
+  test('takes all of a run that is only watched, but of a lesson only what was seen', async () => {
+    const watched = await drawnPage('?scenario=leader-crash&view=stage');
+    expect(entryOf(watched).source?.played.untilUs).toBe(watched.view().scenario.endUs);
+    const lesson = await drawnPage('?lesson=02-elections&step=3');
+    expect(entryOf(lesson).source?.played.untilUs).toBe(lesson.scene().atUs);
   });
 });
 

@@ -105,18 +105,7 @@ test('a command given while exploring a figure keeps its clip, its later sentenc
   expect(withCommandsOf(FIGURE, explored)).toBe(FIGURE.replace('@400ms', '@300ms C1 put x=1\n@400ms'));
 });
 
-test('among steps, that command becomes a step', async () => {
-  const text = '#| show: logs\nservers A B C\nleader A\ncrash C # mine\nsay "Later."\n';
-  const page = await pasted(text);
-  page.dispatch({ type: 'scrubbed', atUs: parseScenario(text).steps[0]?.result?.toUs ?? 0 });
-  await page.click('Explore this run');
-  await page.click('Write');
-  expect(withCommandsOf(text, page.text())).toMatch(
-    /leader A\n(set .*\n)?put x=1.*\ncrash C # mine\nsay "Later."\n$/,
-  );
-});
-
-describe('a figure of an explored run is that run', () => {
+describe('the timed form of an explored run is that run', () => {
   const STORY = '#| show: logs\nservers A B C # mine\nleader A\nput x=1\n';
 
   async function exploredAtEnd(text: string) {
@@ -160,17 +149,6 @@ describe('a figure of an explored run is that run', () => {
     await page.click('Crash');
     await waitASecond(page);
     expect(expectSameRun(page)).toContain('#| show: logs');
-  });
-
-  test('in steps, if they have the same outcome', async () => {
-    const page = await exploredAtEnd(STORY);
-    for (let n = 0; n < 2; n += 1) {
-      await page.click('Write');
-      await waitASecond(page);
-    }
-    expect(withCommandsOf(STORY, page.text())).toMatch(
-      /# mine\nleader A\nput x=1\n(set .*\n)?put x=2.*\nput x=3.*\n$/,
-    );
   });
 
   test('without a later command of the figure that the run has passed', () => {
