@@ -35,6 +35,8 @@ export class DraftKeeper {
   #address: string | null = null;
   /** The text that the address leads to, or soon will. */
   #linked: string | null = null;
+  /** From `beforeunload` until the next edit, which shows that the page has stayed. */
+  #isLeaving = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(pane: TextPane) {
@@ -71,6 +73,7 @@ export class DraftKeeper {
 
   edited(change: TextChange): void {
     const before = this.#draft;
+    this.#isLeaving = false;
     if (!before || change === 'opened') return;
     const { text, undoDepth } = this.#pane;
     if (change === 'undoOrRedo') this.#depth = undoDepth;
@@ -106,6 +109,12 @@ export class DraftKeeper {
     this.#writeEntry(this.#pane.line);
   }
 
+  /** Like `flush`, but keeps the address. If that changes during a reload, Chromium loads the old one without its entry. */
+  leave(): void {
+    this.#isLeaving = true;
+    this.flush();
+  }
+
   flushSoon(): void {
     this.#timer ??= setTimeout(() => this.flush(), ENTRY_PAUSE_MS);
   }
@@ -130,7 +139,9 @@ export class DraftKeeper {
   #writeEntry(line: number | undefined): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    if (this.#draft && this.#address) editorHistory.replace(this.#address, { ...this.#draft.entry, line });
+    if (!this.#draft || !this.#address) return;
+    const address = this.#isLeaving ? location.search + location.hash : this.#address;
+    editorHistory.replace(address, { ...this.#draft.entry, line });
   }
 
   /** Follows CodeMirror, which joins quick edits into one state, and forgets the oldest states of a long history. */

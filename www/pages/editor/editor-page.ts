@@ -85,7 +85,7 @@ class EditorPage extends Page {
     const arrive = () => this.#arrive().catch(() => this.root.replaceWith(loadFailure()));
     editorHistory.listen(arrive, signal);
     window.addEventListener('storage', (event) => this.#keeper.storageChanged(event), { signal });
-    window.addEventListener('beforeunload', () => this.#keeper.flush(), { signal });
+    window.addEventListener('beforeunload', () => this.#keeper.leave(), { signal });
     window.addEventListener('pagehide', () => this.#keeper.storeUndoHistory(), { signal });
     window.addEventListener('keydown', (event) => this.#keyPressed(event), { signal });
     // CodeMirror would insert the content of a dropped file, so this comes first.
