@@ -47,16 +47,7 @@ test.describe('from a first visit, clicks make', () => {
 
   test('a silent loop of an election among A, B and C', async ({ page }) => {
     await startCluster(page);
-    await press(
-      page,
-      'Share or embed',
-      'Edit this run',
-      'Use the exact times',
-      'Options',
-      'None',
-      'Term numbers',
-      'Roles',
-    );
+    await press(page, 'Edit this run', 'Use the exact times', 'Options', 'None', 'Term numbers', 'Roles');
     await rename(page, { S1: 'A', S2: 'B', S3: 'C' });
     const figure = await publish(page);
     await expect(figure).toContainText('#| loop: true');
