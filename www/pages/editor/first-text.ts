@@ -63,7 +63,7 @@ function seenUntilUs({ viewModel, state }: PageProps, run: string, { settledUs }
   const { script } = parseScenario(run);
   const hasTriedRead = state.stagePanels.fiveReads !== null && run !== sharedText(viewModel, state);
   const isPlayed = isOwnRun(viewModel.undoable) || state.scene.mode.type === 'lesson';
-  const goesOn = script.some(({ atUs }) => atUs > seenUs) || seenUs === 0;
+  const goesOn = script.some(({ atUs }) => atUs > seenUs) || script.length === 0 || seenUs === 0;
   return hasTriedRead || (goesOn && !isPlayed) ? Math.max(seenUs, settledUs) : seenUs;
 }
 
