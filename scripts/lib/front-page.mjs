@@ -62,12 +62,18 @@ export async function writeFrontPage(site, address, prerenderer) {
   );
 }
 
+/** That of www/start/article.css on a wide screen. */
+const TEXT_SIZE = 19;
+
 async function articleHtml(page, prerenderer) {
   const marked = new Marked({ renderer: { heading } });
   const tokens = marked.lexer(readFileSync(page.source, 'utf8'));
   const blocks = tokens.filter((token) => token.type === 'code' && token.lang === 'raft');
   for (const [at, block] of blocks.entries())
-    Object.assign(block, { type: 'html', text: await liveFigure(block.text, at + 1, page, prerenderer) });
+    Object.assign(block, {
+      type: 'html',
+      text: await liveFigure(block.text, at + 1, page, prerenderer, TEXT_SIZE),
+    });
   return withFormerAnchors(marked.parser(tokens), page.source);
 }
 

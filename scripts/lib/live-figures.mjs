@@ -17,10 +17,12 @@ export const figuresHead = (path) => `<link rel="preload" as="style" href="${upF
  * @param {{ source: string, path: string }} page
  * @param {typeof import('../../www/embed/types/first-picture.d.ts')} prerenderer
  */
-export async function liveFigure(text, number, { source, path }, { firstPicture }) {
-  const picture = await firstPicture({ text, stylesheet: upFrom(path) + FIGURE_STYLES }).catch((cause) => {
-    throw new Error(`${source}, figure ${number}: ${cause.message}`, { cause });
-  });
+export async function liveFigure(text, number, { source, path }, { firstPicture }, textSize = 16) {
+  const picture = await firstPicture({ text, textSize, stylesheet: upFrom(path) + FIGURE_STYLES }).catch(
+    (cause) => {
+      throw new Error(`${source}, figure ${number}: ${cause.message}`, { cause });
+    },
+  );
   return `<figure><raft-playground id="fig-${number}"><pre hidden>${escaped(text)}</pre>${picture}</raft-playground></figure>\n`;
 }
 

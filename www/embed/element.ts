@@ -20,6 +20,7 @@ import { problem } from '../state/actions.ts';
 import { casesOf, timeInCase } from '../state/figure/forms.ts';
 import { isTimeless, roughHeight } from '../state/figure/outline.ts';
 import { neighbourUs } from '../state/figure/stops.ts';
+import type { Surroundings } from '../state/figure/surroundings.ts';
 import { invalidField, noticeOf } from '../state/problems.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
@@ -27,7 +28,7 @@ import { sheetOf } from '../style/sheets.ts';
 import figureStyle from './as-figure.css?inline';
 import style from './embed.css?inline';
 import articleStyle from './in-article.css?inline';
-import { applyTheme, toggleSheet } from './page-theme.ts';
+import { followPage, toggleSheet } from './page-theme.ts';
 import type { RaftCommandResult } from './raft-playground.d.ts';
 import { directionOf, hasTurn, isInDeck, releaseFocus, takeKey } from './slides.ts';
 import { reportStranded } from './stranded.ts';
@@ -76,6 +77,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   #look = '';
   #isStranded = false;
   #isPastEnd = false;
+  #prerenderedSize: number | undefined;
   readonly #footer = document.createElement('div');
   readonly #sent = new Set<string>();
   #reported = { run: {}, text: '', branch: 0, playing: false, atUs: -1, seq: 0 };
@@ -85,9 +87,10 @@ export class EmbeddedPlayground extends RaftPlayground {
     const footer = this.#footer;
     footer.className = 'about';
     footer.part = 'caption';
+    this.#remix.className = 'remix';
     footer.append(this.#caption, this.#open, this.#remix);
     for (const type of ['pointerover', 'pointerdown', 'focusin', 'click'])
-      footer.addEventListener(type, this.#setLinks);
+      for (const link of [this.#open, this.#remix]) link.addEventListener(type, this.#setLinks);
     // A caption can wrap.
     new ResizeObserver(
       () => this.#isFigure && this.#setLength('--about-height', footer.offsetHeight),
@@ -120,7 +123,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     super.disconnectedCallback();
     window.removeEventListener('beforeprint', this.#print);
     window.removeEventListener('keydown', this.#presenterKey, { capture: true });
-    applyTheme(this, null);
+    followPage(this, { theme: null });
   }
 
   protected override ready(): Promise<void> {
@@ -165,9 +168,32 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.#look = lookOf(scene);
     this.#caption.textContent = this.getAttribute('caption') ?? scene.caption;
     const theme = this.getAttribute('theme') ?? scene.theme ?? (this.#isFigure ? 'page' : null);
-    applyTheme(this, this.isConnected ? theme : null);
-    this.#footer.classList.toggle('covered', this.#isFigure && this.querySelector(FIRST_PICTURE) !== null);
+    const picture = this.querySelector<HTMLElement>(FIRST_PICTURE);
+    if (picture) this.#prerenderedSize = Number(picture.dataset.textSize) || undefined;
+    const measured = isInArticle ? this.#pageMeasured : undefined;
+    if (this.isConnected) followPage(this, { theme, measured, prerenderedSize: this.#prerenderedSize });
+    this.#footer.classList.toggle('covered', this.#isFigure && picture !== null);
     if (this.#isFigure) this.#setLength('--rough-height', roughHeight(scene, innerWidth));
+  }
+
+  readonly #pageMeasured = (surroundings: Surroundings): void => {
+    const known = this.state.surroundings;
+    if (known?.textSize !== surroundings.textSize || known.hasCard !== surroundings.hasCard)
+      this.setHost({ surroundings });
+  };
+
+  /** The link stands in the row of a figure's controls, or else beside the caption. */
+  #placeLink(label: string, lang: string): void {
+    const link = this.#open;
+    const isInRow = link.isConnected && link.parentElement !== this.#footer;
+    const place = isInRow ? link.parentElement : this.shadowRoot?.querySelector<HTMLElement>('.figure-link');
+    if (place && !isInRow) place.append(link);
+    else if (!link.isConnected) this.#caption.after(link);
+    const text = place?.dataset.label ?? label;
+    // A browser that translates the page changes the text, so it cannot be compared.
+    if (link.dataset.label === text && link.ariaLabel === label) return;
+    link.dataset.label = text;
+    Object.assign(link, { textContent: text, ariaLabel: label, lang });
   }
 
   #setLength(name: string, pixels: number): void {
@@ -268,9 +294,10 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.#reported = { run, text, branch, playing, atUs, seq };
     if (lookOf(state.scene) !== this.#look) this.#chooseLook();
     this.#footer.classList.toggle('covered', false);
-    const open = this.#isFigure ? labelOf(viewModel.ui, OPEN) : OPEN;
-    if (this.#open.textContent !== open)
-      Object.assign(this.#open, { textContent: open, lang: state.scene.lang || 'en' });
+    this.#placeLink(
+      this.#isFigure ? labelOf(viewModel.ui, OPEN) : OPEN,
+      (this.#isFigure && state.scene.lang) || 'en',
+    );
     if (isOtherText || state.scene.mode !== this.#linked?.mode || (screenOf(state).isInArticle && !playing))
       void this.#setLinks();
     if (isOtherText || previous.playing !== playing || (!playing && previous.atUs !== atUs))
@@ -296,9 +323,8 @@ export class EmbeddedPlayground extends RaftPlayground {
     // A link resolves a relative URL, and has no protocol if the URL is invalid.
     const home = this.getAttribute('home') ?? EmbeddedPlayground.home;
     const { href, protocol } = Object.assign(document.createElement('a'), { href: home });
-    this.setPlaygroundUrl(
-      home !== '' && /^(https?|file):/.test(protocol) ? href.replace(/[?#].*$/s, '') : '',
-    );
+    const isValid = home !== '' && /^(https?|file):/.test(protocol);
+    this.setHost({ playgroundUrl: isValid ? href.replace(/[?#].*$/s, '') : '' });
     void this.#setLinks();
   }
 

@@ -35,6 +35,9 @@ export function embed(element: HTMLElement, query: URLSearchParams): void {
     // The page around the frame shows through beside the link, if both are light or both are dark.
     document.body.style.background = 'none';
     document.documentElement.style.colorScheme = query.get('theme') ?? '';
+    // The frame cannot see that page, so the figure keeps its own background and type.
+    element.style.setProperty('--card', 'var(--paper)');
+    element.style.setProperty('--font', 'var(--sans)');
   }
   // The document's sheet makes the element a block, which would leave no room for its caption and links.
   element.style.display = 'flex';

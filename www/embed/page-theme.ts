@@ -1,28 +1,31 @@
-// Makes elements light or dark like the page around them. Many dark pages declare no `color-scheme`, so the colour of their text decides.
+// Gives elements the colours and the type of the page around them. Many dark pages declare no `color-scheme`, so their colours decide.
 
+import type { Surroundings } from '../state/figure/surroundings.ts';
 import { sheetOf } from '../style/sheets.ts';
+import {
+  ancestorsOf,
+  groundOf,
+  isDarkScheme,
+  isLightText,
+  modelParagraph,
+  schemeFor,
+} from './page-colours.ts';
 
 const sheetFor = (scheme: string) => sheetOf(`@media screen{:host{color-scheme:${scheme}}}`);
 const [LIGHT, DARK] = [sheetFor('light'), sheetFor('dark')];
+const prefersDark = matchMedia('(prefers-color-scheme: dark)');
 
-const followers = new Set<Element>();
-const themes = new WeakMap<Element, string | null>();
-let pixel: CanvasRenderingContext2D | null = null;
-
-/** A canvas converts any CSS colour, such as `oklch(…)`, to RGB. */
-function isLight(colour: string): boolean {
-  let rgb: Iterable<string | number> | undefined = /^rgba?\((.*)\)/.exec(colour)?.[1]?.split(',');
-  if (!rgb) {
-    pixel ??= document.createElement('canvas').getContext('2d', { willReadFrequently: true });
-    if (!pixel) return false;
-    pixel.fillStyle = colour;
-    pixel.clearRect(0, 0, 1, 1);
-    pixel.fillRect(0, 0, 1, 1);
-    rgb = pixel.getImageData(0, 0, 1, 1).data;
-  }
-  const [red = 0, green = 0, blue = 0] = Array.from(rgb, Number);
-  return 0.3 * red + 0.59 * green + 0.11 * blue > 128;
+export interface Follower {
+  /** A figure's text or link can name a theme too, so the attribute alone does not tell. */
+  readonly theme: string | null;
+  /** Only an element in an article has this. It is called whenever the page may have changed. */
+  readonly measured?: ((surroundings: Surroundings) => void) | undefined;
+  /** The text size for which its picture was prerendered. It then inherits its type, as that picture did. */
+  readonly prerenderedSize?: number | undefined;
 }
+
+const followers = new Map<Element, Follower>();
+const ownSheets = new WeakMap<Element, { readonly sheet: CSSStyleSheet; text: string }>();
 
 export function toggleSheet({ shadowRoot }: Element, sheet: CSSStyleSheet, isOn: boolean): void {
   if (!shadowRoot || shadowRoot.adoptedStyleSheets.includes(sheet) === isOn) return;
@@ -30,30 +33,61 @@ export function toggleSheet({ shadowRoot }: Element, sheet: CSSStyleSheet, isOn:
   shadowRoot.adoptedStyleSheets = isOn ? [...others, sheet] : others;
 }
 
-function update(element: Element): void {
-  const follows = followers.has(element);
-  const isDark = follows && isLight(getComputedStyle(element.parentElement ?? document.body).color);
-  toggleSheet(element, DARK, isDark || themes.get(element) === 'dark');
-  toggleSheet(element, LIGHT, (follows && !isDark) || themes.get(element) === 'light');
+function setOwnStyle(element: Element, text: string): void {
+  const own = ownSheets.get(element) ?? { sheet: new CSSStyleSheet(), text: '' };
+  ownSheets.set(element, own);
+  if (own.text !== text) own.sheet.replaceSync(text);
+  own.text = text;
+  toggleSheet(element, own.sheet, true);
+}
+
+function setScheme(element: Element, scheme: string | null): void {
+  toggleSheet(element, DARK, scheme === 'dark');
+  toggleSheet(element, LIGHT, scheme === 'light');
+}
+
+function update(element: Element, { theme, measured, prerenderedSize }: Follower): void {
+  const text = getComputedStyle(modelParagraph(element));
+  const ground = groundOf(element, prefersDark.matches);
+  const fitting = ground && schemeFor(ground);
+  const isLight = isLightText(text.color);
+  setScheme(element, theme === 'page' ? (isLight || fitting === 'dark' ? 'dark' : 'light') : theme);
+  if (!measured) return;
+  const style = getComputedStyle(element);
+  const isLegible = fitting === (isDarkScheme(element, prefersDark.matches) ? 'dark' : 'light');
+  const type = `--raft-font:${text.fontFamily};--raft-text-size:${text.fontSize};--raft-align:${text.textAlign}`;
+  setOwnStyle(
+    element,
+    `:host{${prerenderedSize ? '' : type}}@media screen{:host{--raft-ground:${isLegible ? `rgb(${ground})` : 'initial'}}}`,
+  );
+  measured({
+    textSize: prerenderedSize ?? (Number.parseFloat(style.fontSize) || 16),
+    hasCard: !isLegible || style.getPropertyValue('--card') !== '',
+  });
 }
 
 function updateAll(): void {
-  for (const element of followers) update(element);
+  for (const [element, follower] of followers) update(element, follower);
 }
 
-/** A page's theme switch changes an attribute of `html` or `body`, and may fade its colours. */
-const switches = new MutationObserver(updateAll);
-matchMedia('(prefers-color-scheme: dark)').addEventListener('change', updateAll);
-document.addEventListener('transitionend', ({ propertyName }) => propertyName === 'color' && updateAll());
+// A page changes an attribute of an ancestor or swaps a style sheet, and may fade its colours.
+const changes = new MutationObserver(updateAll);
+prefersDark.addEventListener('change', updateAll);
+document.addEventListener('transitionend', ({ propertyName }) => {
+  if (/^(color|background-color|font-size)$/.test(propertyName)) updateAll();
+});
+document.addEventListener('load', ({ target }) => target instanceof HTMLLinkElement && updateAll(), true);
 window.addEventListener('load', updateAll);
+window.addEventListener('resize', updateAll);
 
-/** A figure's text or link can name a theme too, so the attribute alone does not tell. */
-export function applyTheme(element: Element, theme: string | null): void {
-  themes.set(element, theme);
-  if (theme === 'page') {
-    followers.add(element);
-    for (const root of [document.documentElement, document.body])
-      switches.observe(root, { attributes: true });
-  } else followers.delete(element);
-  update(element);
+export function followPage(element: Element, follower: Follower): void {
+  if (follower.theme !== 'page' && !follower.measured) {
+    followers.delete(element);
+    setScheme(element, follower.theme);
+    return;
+  }
+  followers.set(element, follower);
+  for (const ancestor of ancestorsOf(element)) changes.observe(ancestor, { attributes: true });
+  changes.observe(document.head, { attributes: true, childList: true, characterData: true, subtree: true });
+  update(element, follower);
 }

@@ -34,7 +34,7 @@ export class CaptionRenderer extends PictureRenderer {
     const drawn = this.draw(
       svg`<svg class="picture">${caption.map(
         (line, i) =>
-          svg`<text class="export-caption" font-size=${FONT_SIZE} x=${width / 2} y=${height + FONT_SIZE + i * LINE_HEIGHT}>${line}</text>`,
+          svg`<text class="export-caption" font-size=${FONT_SIZE} x=${PADDING} y=${height + FONT_SIZE + i * LINE_HEIGHT}>${line}</text>`,
       )}</svg>`,
     );
     const size = { width, height: height + caption.length * LINE_HEIGHT + PADDING };

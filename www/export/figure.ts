@@ -52,11 +52,10 @@ export function figurePicture(
   const lines = sentenceLines(text, width);
   const headlines = sentenceLines(text.split('\n')[0] ?? '', width).length;
   const room = Math.max(lines.length, leastLines ?? 0) * LINE_HEIGHT;
-  const top = height + (room - lines.length * LINE_HEIGHT) / 2;
   const look = sentence.isBad ? 'bad' : '';
   const template = svg`<svg class="picture" width=${width} height=${Math.ceil(height + room + (room > 0 ? PADDING : 0))}>
     ${pictures.map(({ box, svg: picture }) => svg`<g transform="translate(${box.x} ${box.y})">${picture}</g>`)}
-    ${colouredLines(text, lines, sentence.colours).map((line, i) => svg`<text class="export-sentence ${i < headlines ? look : 'details'}" font-size=${i < headlines ? FONT_SIZE : DETAILS_SIZE} x=${width / 2} y=${top + FONT_SIZE + i * LINE_HEIGHT}>${line}</text>`)}
+    ${colouredLines(text, lines, sentence.colours).map((line, i) => svg`<text class="export-sentence ${i < headlines ? look : 'details'}" font-size=${i < headlines ? FONT_SIZE : DETAILS_SIZE} x=${PADDING} y=${height + FONT_SIZE + i * LINE_HEIGHT}>${line}</text>`)}
   </svg>`;
   const { title } = moment.frame;
   const roles = ({ frame }: Panel) =>

@@ -2,6 +2,7 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { isHidden, operationText } from '../diagrams/appearance.ts';
+import { clamp } from '../diagrams/geometry.ts';
 import { lostWritesIn, spokenLosses } from '../diagrams/history/lost-writes.ts';
 import type { LostWrite } from '../diagrams/history/types.ts';
 import { drawnCount, summarizeBySide } from '../diagrams/large-clusters.ts';
@@ -15,7 +16,7 @@ import type { Ui } from '../diagrams/types.ts';
 import type { SessionView } from '../engine/engine.ts';
 import type { Frame } from '../generated/engine.ts';
 import type { Scene } from '../scene/scene.ts';
-import { hasPlayButton, NARROW, PADDING } from '../state/figure/outline.ts';
+import { hasPlayButton } from '../state/figure/outline.ts';
 import type { Painting, PaintRequest, PictureChoice } from '../state/figure/painters.ts';
 import styles from '../style/logs-layers.css?inline';
 import { FigureAnnotations, notedEntriesIn } from './annotations.ts';
@@ -23,6 +24,7 @@ import { filledArea, withSize } from './areas.ts';
 import { refuseTogether, requireRaft, requireServers } from './checks.ts';
 import type { PictureDefinition, StageRequest } from './definition.ts';
 import { keptFor } from './kept.ts';
+import { entriesLegend, latestTerm, stopFrames } from './logs-legend.ts';
 
 const LAYERS = {
   indexes: { label: 'Indexes', about: "The leader's nextIndex and matchIndex.", look: { hasIndexes: true } },
@@ -59,7 +61,7 @@ export const terms: PictureDefinition = {
 };
 
 /** Logs that have a wide figure to themselves are enlarged, to match the size of its other text. */
-const ZOOM = 1.3;
+const ZOOM = { fromWidth: 500, most: 1.3 };
 /** The heights of a log alone and with a cluster, of the legend, and of the indexes together with a line of replaced entries. */
 const HEIGHTS = { row: 34, compactRow: 29, legend: 38, rest: 34 };
 
@@ -94,8 +96,17 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
   requireServers(base.hasOnlyTerms ? 'terms' : 'logs', scenario, request);
   refuseTogether(layers, 'state', 'values');
   if (hasState) requireRaft('state', scenario);
-  const chosen = chosenLook(base, request);
+  const stops = stopFrames(session, scene, request);
+  const chosen = chosenLook(
+    { ...base, ...(scenario.protocol === 'raft' && { entries: entriesLegend(stops) }) },
+    request,
+  );
   const lostWrites = lostWritesIn(session);
+  const hasLegend =
+    !stops ||
+    layers.length > 0 ||
+    latestTerm(stops, false) > 0 ||
+    stops.some((one) => lostWrites(one).length > 0);
   const notes = new FigureAnnotations(session, scenario, request);
   const withNoted = notedEntriesIn(session, notes, request.stills);
   const row = hasState ? STATE_ROW : hasCluster ? HEIGHTS.compactRow : HEIGHTS.row;
@@ -111,8 +122,8 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
         isPlain: hasCluster || isHidden(ui, 'roles'),
         hasCopies: !chosen.hasOnlyTerms && frame.protocol === 'raft' && !isHidden(ui, 'legend'),
       };
-      const zoom = width + 2 * PADDING >= NARROW ? ZOOM : 1;
-      const legend = isHidden(ui, 'legend') ? 0 : HEIGHTS.legend;
+      const zoom = clamp(width / ZOOM.fromWidth, 1, ZOOM.most);
+      const legend = isHidden(ui, 'legend') || !hasLegend ? 0 : HEIGHTS.legend;
       const { annotations, height: added, spoken } = notes.inLogs(frame, ui, room, Math.floor(width / zoom));
       const needed =
         drawnCount(request.appearance.shownPart(room.frame)) * row + HEIGHTS.rest + legend + added;

@@ -13,6 +13,7 @@ import { screenOf } from '../scene/screen.ts';
 import type { SceneLink } from '../scene/url.ts';
 import type { Answered } from './ask/asking.ts';
 import type { FigureState } from './figure/state.ts';
+import type { Surroundings } from './figure/surroundings.ts';
 import type { Divider, Layout } from './layout.ts';
 import type { Problem } from './problems.ts';
 import type { StagePanels } from './stage-panels.ts';
@@ -76,6 +77,8 @@ export interface Host {
   readonly isQuestionSet: boolean;
   /** Whether the reader prefers reduced motion. */
   readonly prefersStill: boolean;
+  /** What an embedded figure knows about the page around it. */
+  readonly surroundings?: Surroundings;
 }
 
 export interface State extends Host {

@@ -24,11 +24,20 @@ export function annotateLogs(
 ): LogAnnotations {
   const all = [own, ...reserved];
   const lanes = all.flatMap((one) => one.lanes);
-  const room = (server: string | null, side: Lane['side']) =>
+  const reservedRoom = (server: string | null, side: Lane['side']) =>
     Math.max(
       0,
       ...lanes.filter((lane) => lane.server === server && lane.side === side).map(({ height }) => height),
     );
+  // In a figure, the rows part only while a note stands between them. Until then its room is below the logs.
+  function room(server: string | null, side: Lane['side']): number {
+    const lane = own.lanes.find((one) => one.server === server && one.side === side);
+    const isUsed = lane !== undefined && annotationsAt([...lane.labels.keys()], frame.atUs).length > 0;
+    return isUsed || server === null || !ui.appearance ? reservedRoom(server, side) : 0;
+  }
+  let unused = 0;
+  for (const { id } of frame.servers)
+    for (const side of ['above', 'below'] as const) unused += reservedRoom(id, side) - room(id, side);
   const inLanes = annotationsAt(
     own.lanes.flatMap(({ labels }) => [...labels.keys()]),
     frame.atUs,
@@ -50,7 +59,7 @@ export function annotateLogs(
   return {
     top: room(null, 'above'),
     beforeLegend: room(null, 'below'),
-    bottom: room(null, 'below') + Math.max(...all.map(({ key }) => key.height)),
+    bottom: unused + room(null, 'below') + Math.max(...all.map(({ key }) => key.height)),
     above: (server) => room(server, 'above'),
     below: (server) => room(server, 'below'),
     subjects: notedIndexes([...inLanes, ...inKey], frame),

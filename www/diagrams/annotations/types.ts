@@ -2,7 +2,7 @@
 
 import type { LogGrid } from '../logs/grid.ts';
 
-/** The heights are the same at every moment. */
+/** The sum of the heights is the same at every moment. */
 export interface LogAnnotations {
   /** Above the indexes, and below the last row. A part of the latter is before the legend. */
   readonly top: number;

@@ -21,7 +21,7 @@ import { layOutInRows, rowsHeight } from './rows.ts';
 import { serverLook } from './server-looks.ts';
 
 /** The radii that a figure's height allows for, and those to which servers shrink in a crowded partition. */
-const RADII = { planned: [29, 27, 25], crowded: [23, 21, 19, 17] };
+const RADII = { planned: [29, 26, 25], crowded: [23, 21, 19, 17] };
 /** In a low picture of a fixed height, servers lose their labels before the whole drawing is scaled down. */
 const BARE_RADII = [20, 17, 14, 11, 9];
 /** A higher ring would not fit on a phone's screen together with its sentence. */
@@ -30,6 +30,13 @@ const HIGHEST_RING = 520;
 /** In the column of an article, the labels are about as large as its captions. */
 const zoomAt = (width: number, { isOnStage, isEnlarged }: ClusterUi): number =>
   isOnStage && !isEnlarged ? clamp(width / 500, 1, 1.25) : 1;
+
+/** In an article, a circle is only larger than its term needs if its name then fits into it. */
+function plannedLooks(zones: readonly Zone[], ui: ClusterUi) {
+  const looks = RADII.planned.map((r) => serverLook(r, 2, zones, ui));
+  const [large, usual] = looks.map(({ namesBelow }) => namesBelow.size);
+  return ui.isOnStage && !ui.isEnlarged && large === usual ? looks.slice(1) : looks;
+}
 
 const needsRows = ({ appearance }: Styled): boolean => appearance?.layers.some(({ room }) => room) ?? false;
 
@@ -101,10 +108,7 @@ function layOutAbove(footer: number, zones: readonly Zone[], size: Size, hasCapt
 }
 
 function layOut(zones: readonly Zone[], size: Size, hasCaption: boolean, ui: ClusterUi) {
-  const looks = [
-    ...RADII.planned.map((r) => serverLook(r, 2, zones, ui)),
-    ...RADII.crowded.map((r) => serverLook(r, 1, zones, ui)),
-  ];
+  const looks = [...plannedLooks(zones, ui), ...RADII.crowded.map((r) => serverLook(r, 1, zones, ui))];
   if (rowsHeight(zones, size.width, ui) > size.height)
     looks.push(...BARE_RADII.map((r) => serverLook(r, 0, zones, ui)));
   const ring = needsRows(ui) ? undefined : fitZones(zones, size, hasCaption, looks);
@@ -157,10 +161,11 @@ function ringHeight(zones: readonly Zone[], width: number, least: number, ui: Cl
   // From the highest server to the lowest. On a flatter ring, links would graze the servers beside them.
   const ofLayers = ui.appearance?.layers.map((layer) => layer.ringHeight?.(count) ?? 0) ?? [];
   const span =
-    count < 3 || zones.length > 1 ? 0 : Math.max(Math.min(35 * count, 130 + 12 * count), ...ofLayers);
+    count < 3 || zones.length > 1
+      ? 0
+      : Math.max(count === 3 ? 88 : Math.min(35 * count, 130 + 12 * count), ...ofLayers);
   const clients = zones.some(({ clients }) => clients.length > 0) ? 34 : 0;
-  for (const r of RADII.planned) {
-    const look = serverLook(r, 2, zones, ui);
+  for (const look of plannedLooks(zones, ui)) {
     const first = Math.max(least, cellOf(look).height + span + clients + 12);
     for (let height = first; height <= HIGHEST_RING; height += 12)
       if (fitZones(zones, { width, height }, false, [look])) return height;

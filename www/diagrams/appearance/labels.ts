@@ -349,6 +349,7 @@ const CHINESE = {
   Next: '下一步',
   Time: '时间',
   'Open in the playground': '在演练场中打开',
+  Open: '打开',
 } as const;
 
 export type Label = keyof typeof CHINESE;

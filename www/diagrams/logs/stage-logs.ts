@@ -57,6 +57,8 @@ export interface LogsLook {
   /** Whether the leader's nextIndex and matchIndex are drawn. */
   readonly hasIndexes?: boolean;
   readonly aside?: LogAside;
+  /** Replaces the legend's usual items for entries. */
+  readonly entries?: Pick<LogLayer, 'legend'>;
   /** Whether the logs are in groups, like the islands of the cluster beside them. */
   readonly isGrouped?: boolean;
   /** Whether a cluster is shown too, which takes the notes on servers. */
@@ -179,7 +181,11 @@ function layersOf(
     ? [progressLayer(leader, (id) => look.hasIndexes || labelled.includes(id))]
     : [];
   const others = [...(look.layers ?? []), ...(passing ? [passing] : [])];
-  const items = legendItems([...progress, news?.entries ?? ENTRIES, look.aside ?? {}], frame, ui);
+  const items = legendItems(
+    [...progress, news?.entries ?? look.entries ?? ENTRIES, look.aside ?? {}],
+    frame,
+    ui,
+  );
   if (frame.protocol === 'raft' && !look.hasOnlyTerms) items.push(termItem(frame, ui, look));
   items.push(...legendItems(others, frame, ui));
   return { layers: [...others, ...progress], items, hasIndexes };

@@ -8,7 +8,7 @@ import { figureCard } from '../../panels/figure/figure.ts';
 import { PICTURE_STYLES } from '../../pictures/styles.ts';
 import { type StatedScene, withDefaults, withEndOf } from '../../scene/scene.ts';
 import { USUAL_WIDTHS } from '../../state/figure/height.ts';
-import { NARROW } from '../../state/figure/outline.ts';
+import { hasControls, NARROW } from '../../state/figure/outline.ts';
 import { withinClip } from '../../state/figure/plan.ts';
 import { momentOf } from '../../state/moment.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
@@ -16,15 +16,23 @@ import figure from '../../style/figure.css?inline';
 import lettering from '../../style/figure-lettering.css?inline';
 import timeSlider from '../../style/time-slider.css?inline';
 
-/** Without a script, only `color-scheme` can tell the colours of the page. */
+/**
+ * Without a script, only `color-scheme` can tell the colours of the page. Many dark pages declare none, so the figure gets a
+ * background if the page's text is as light or as dark as that.
+ */
 const PLACE = `:host(.as-figure:not([theme=light],[theme=dark])){color-scheme:inherit}
-:host(.as-figure) .filling{position:static;height:100%}:host(.as-figure) .root{flex:1 1 auto}:host(.as-figure) .about a{font-size:var(--size-small)}
+:host(.as-figure) .filling{position:static;height:100%}:host(.as-figure) .root{flex:1 1 auto}
+.root{border-radius:var(--radius);background:var(--card);background:light-dark(rgb(from currentcolor 255 255 255/calc(g - 128)),rgb(from currentcolor 30 32 36/calc(128 - g)))}
 @container (width<${NARROW}px){.figure:first-child{display:none}}@container (width>=${NARROW}px){.figure+.figure{display:none}}`;
 
 export const figureStyles = [...PICTURE_STYLES, timeSlider, figure, lettering, PLACE].join('');
 
 /** Throws an error for the author if the scenario or a field is invalid. */
-export async function prerenderedFigure(text: string, given: StatedScene): Promise<TemplateResult> {
+export async function prerenderedFigure(
+  text: string,
+  given: StatedScene,
+  textSize: number,
+): Promise<{ drawn: TemplateResult; hasControls: boolean }> {
   const session = await openRun(text);
   let parts: FigureParts | undefined;
   try {
@@ -40,7 +48,7 @@ export async function prerenderedFigure(text: string, given: StatedScene): Promi
     const moment = await momentOf(text, { ...stated, atUs, playing: false });
     const props = {
       viewModel: { ...moment, ui: { ...moment.ui, appearance: plan.appearance } },
-      state: { ...INITIAL_STATE, scene },
+      state: { ...INITIAL_STATE, scene, surroundings: { textSize, hasCard: false } },
       dispatch: () => {},
     };
     const shown = {
@@ -50,7 +58,8 @@ export async function prerenderedFigure(text: string, given: StatedScene): Promi
       isChanged: false,
       hasPlayed: false,
     };
-    return html`${figureCard(props, shown, USUAL_WIDTHS.wide)}${figureCard(props, shown, USUAL_WIDTHS.narrow)}`;
+    const drawn = html`${figureCard(props, shown, USUAL_WIDTHS.wide)}${figureCard(props, shown, USUAL_WIDTHS.narrow)}`;
+    return { drawn, hasControls: hasControls(scene) };
   } finally {
     parts?.plan.free();
     session.free();

@@ -8,6 +8,7 @@ import { FIELDS } from '../../scene/fields.ts';
 import { serverNamesIn } from '../../scene/figure-link.ts';
 import { lineErrorsText, readFigureText, textFields } from '../../scene/figure-text.ts';
 import { isFigure, readScene, type StatedScene, withDefaults } from '../../scene/scene.ts';
+import { PLAIN_PAGE } from '../../state/figure/surroundings.ts';
 import { ARTICLE_HEIGHT } from '../../state/layout.ts';
 import { invalidField } from '../../state/problems.ts';
 import embed from '../embed.css?inline';
@@ -24,7 +25,7 @@ const PLACE = `:host{height:inherit}:host(:not(.as-figure))::before{height:${ART
 export const styles = [STAGE_STYLES, embed, inArticle, PLACE, figureStyles].join('').replaceAll('\n', '');
 
 export async function firstPicture(options: FirstPictureOptions = {}): Promise<string> {
-  const { scenario = DEFAULT_SCENARIO, at = '0', stylesheet } = options;
+  const { scenario = DEFAULT_SCENARIO, at = '0', stylesheet, textSize = PLAIN_PAGE.textSize } = options;
   const text = options.text ?? (await scenarioText(scenario));
   if (text === null)
     throw new Error(`There is no scenario named “${scenario}”. Pass your own scenario as “text”.`);
@@ -45,13 +46,17 @@ export async function firstPicture(options: FirstPictureOptions = {}): Promise<s
   const stated: StatedScene = { controls: 'play', ...given };
   const { theme, caption } = stated;
   const asFigure = isFigure(withDefaults(stated));
-  const stage = await prerenderedFigure(text, asFigure ? stated : { view: 'stage', controls: 'play', atUs });
+  const { drawn, hasControls } = await prerenderedFigure(
+    text,
+    asFigure ? stated : { view: 'stage', controls: 'play', atUs },
+    textSize,
+  );
   const style = stylesheet
     ? `<link rel="stylesheet" href="${escapeXml(stylesheet)}">`
     : `<style>${styles}</style>`;
   // In a shadow root, the styles of the picture and those of the page do not meet.
-  return markupOf(html`<span slot="first-picture" theme=${theme ?? nothing} class=${asFigure ? 'as-figure' : nothing}><template shadowrootmode="open"><div class="filling">
-    <div class="root" lang="en" dir="ltr">${stage}</div>
-    <div class="about"><span>${caption}</span><a>Open in the playground</a></div>
+  return markupOf(html`<span slot="first-picture" data-text-size=${textSize} theme=${theme ?? nothing} class=${asFigure ? 'as-figure' : nothing}><template shadowrootmode="open"><div class="filling">
+    <div class="root" lang="en" dir="ltr">${drawn}</div>
+    <div class="about"><span>${caption}</span>${hasControls ? nothing : html`<a>Open in the playground</a>`}</div>
   </div></template></span>`).replace('<div', () => `${style}<div`);
 }

@@ -10,6 +10,8 @@ export interface FirstPictureOptions extends Omit<RaftPlaygroundAttributes, 'src
   text?: string;
   /** The address of a file with {@link styles}. Without it, the HTML contains them. */
   stylesheet?: string;
+  /** The size of your page's text in pixels, with which the labels grow. Default: 16. */
+  textSize?: number;
 }
 
 /** Returns HTML for the inside of `<raft-playground view="stage">`. Rejects if the scenario or a field is wrong. */

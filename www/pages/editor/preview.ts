@@ -216,7 +216,7 @@ export class FigurePreview extends RaftPlayground {
   /** Pictures give up the page's enlargement to fit, but only on a phone get smaller than readers see them. If that cannot help, they scroll. */
   #limitShrinking(pictures: readonly PlacedPicture[]): void {
     const { page } = this.state;
-    const height = PADDING + Math.max(0, ...pictures.map(({ box }) => box.y + box.height));
+    const height = Math.max(PADDING, ...pictures.map(({ box }) => box.y + box.height)) - PADDING;
     const scale = Number(this.style.getPropertyValue('--scale') || 1);
     const share = page.width < NARROW ? LEAST_NARROW : 1 / scale;
     const least = height * (this.#isPresenting ? LEAST_PRESENTED : share);

@@ -22,7 +22,7 @@ import { type Action, problem, type Report } from '../../state/actions.ts';
 import { FieldError } from '../../state/figure/field-error.ts';
 import { layoutFor } from '../../state/layout.ts';
 import { lessonPace } from '../../state/lesson.ts';
-import type { State } from '../../state/state.ts';
+import type { Host, State } from '../../state/state.ts';
 import { isCatchingUp, type ViewModel, ViewModelBuilder } from '../../state/view-model.ts';
 import { sheets } from '../../style/sheets.ts';
 import { helpers } from '../run/helpers.ts';
@@ -217,8 +217,8 @@ export class RaftPlayground extends HTMLElement {
     return openingOf(this, this.#places?.beforeReload);
   }
 
-  protected setPlaygroundUrl(playgroundUrl: string): void {
-    this.#store.apply({ type: 'hostChanged', host: { playgroundUrl } });
+  protected setHost(host: Partial<Host>): void {
+    this.#store.apply({ type: 'hostChanged', host });
   }
 
   #changed(change: Action | Report): void {

@@ -1,10 +1,11 @@
-// The controls of a figure: play, reset and the time slider, and the author's slider and buttons.
+// The controls of a figure: play, reset and the time slider, the author's slider and buttons, and the place of its link.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import { labelOf, withNames } from '../../diagrams/appearance.ts';
+import { labelOf, type Styled, withNames } from '../../diagrams/appearance.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import { screenOf } from '../../scene/screen.ts';
+import { arrangeControls } from '../../state/figure/control-rows.ts';
 import { hasInputs, hasPlayButton, keepsMoment, movesByItself } from '../../state/figure/outline.ts';
 import type { FigureSlider, FigureState, OfferedButton } from '../../state/figure/state.ts';
 import { isTold } from '../../state/story.ts';
@@ -14,10 +15,14 @@ import { playButton } from '../playback.ts';
 import { stopButtons } from './stop-buttons.ts';
 import { timeSlider } from './time-slider.ts';
 
-export function figureControls(props: PageProps, figure: FigureState): TemplateResult | typeof nothing {
+export function figureControls(
+  props: PageProps,
+  figure: FigureState,
+  width: number,
+): TemplateResult | typeof nothing {
   const {
     viewModel: { ui, frame },
-    state: { scene },
+    state: { scene, surroundings },
     dispatch,
   } = props;
   const {
@@ -33,14 +38,25 @@ export function figureControls(props: PageProps, figure: FigureState): TemplateR
   if (!hasPlayer && !hasReset && !hasStopButtons) return nothing;
   const seek = (atUs: number) => dispatch({ type: 'scrubbed', atUs });
   const hasTime = hasPlayer && !hasStopButtons && toUs !== null && screenOf(props.state).hasPlayback;
+  const { hasInputsBelow, hasShortLink } = arrangeControls(figure.plan, scene, width);
+  const inputs = html`${slider && settingSlider(props, slider)}
+    ${buttons.length > 0 ? html`<div class="figure-buttons">${buttons.map((button, index) => authorButton(props, button, index))}</div>` : nothing}`;
   return html`<div class="figure-controls" @pointerdown=${keepsMoment(scene) ? holdPictures : nothing} @pointerleave=${releasePictures}>
     ${hasStopButtons ? stopButtons(figure.plan, ui, isAdvancing, (by) => dispatch({ type: 'figureStepped', by })) : nothing}
     ${hasPlayer ? playButton(props, afterStory(props) ?? { isAtEnd: frame.atUs >= (toUs ?? Infinity) }) : nothing}
     ${hasTime ? timeSlider({ fromUs, toUs, atUs: ui.atUs, motion: ui.motion }, seek, labelOf(ui, 'Time')) : nothing}
-    ${slider && settingSlider(props, slider)}
-    ${hasReset ? resetButton(props, isChanged) : nothing}
-    ${buttons.length > 0 ? html`<div class="figure-buttons">${buttons.map((button, index) => authorButton(props, button, index))}</div>` : nothing}
+    ${hasInputsBelow ? nothing : inputs}
+    <div class="figure-end">${hasReset ? resetButton(props, isChanged) : nothing}${surroundings ? linkPlace(ui, hasShortLink) : nothing}</div>
+    ${hasInputsBelow ? html`<div class="figure-inputs">${inputs}</div>` : nothing}
   </div>`;
+}
+
+/** The embedded element puts its link here, with this text. */
+function linkPlace(ui: Styled, isShort: boolean): TemplateResult {
+  const [long, short] = ['Open in the playground', 'Open'] as const;
+  // An author who has translated only the long label must not get an English word.
+  const mayShorten = labelOf(ui, long) === long || labelOf(ui, short) !== short;
+  return html`<span class="figure-link" data-label=${labelOf(ui, isShort && mayShorten ? short : long)}></span>`;
 }
 
 /** A default figure rests when its story is told, even if its run has no end. */
@@ -68,7 +84,8 @@ function releasePictures(event: PointerEvent): void {
 function resetButton({ viewModel: { ui }, dispatch }: PageProps, isChanged: boolean): TemplateResult {
   const reset = ({ currentTarget }: Event) => {
     // The button disappears, and the focus must not.
-    (currentTarget as Element).parentElement
+    (currentTarget as Element)
+      .closest('.figure-controls')
       ?.querySelector<HTMLElement>('input, button:not(.reset)')
       ?.focus();
     dispatch({ type: 'figureReset' });

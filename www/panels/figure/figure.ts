@@ -11,14 +11,16 @@ import {
   drawFigure,
   type FigureDrawing,
   inWords,
+  leastDrawnWidth,
   type PlacedPicture,
   withAnnotations,
 } from '../../state/figure/draw.ts';
 import { fittedHeight } from '../../state/figure/height.ts';
-import { automaticLines, isTimeless } from '../../state/figure/outline.ts';
+import { automaticLines, isTimeless, NARROW, PADDING } from '../../state/figure/outline.ts';
 import { type Panel, sentencesBelow } from '../../state/figure/panels.ts';
 import { withHeadline } from '../../state/figure/plan.ts';
 import type { FigureState } from '../../state/figure/state.ts';
+import { contentWidth, ON_CARD, pictureScale } from '../../state/figure/surroundings.ts';
 import { noticeOf } from '../../state/problems.ts';
 import type { PageProps } from '../card.ts';
 import { problemButtons } from '../notice.ts';
@@ -27,6 +29,8 @@ import { serverButtons } from './server-buttons.ts';
 
 /** A longer automatic sentence is set in smaller type, so that it fits its lines. */
 const LONG = 110;
+/** On a phone, the lines hold that many letters up to this size. */
+const LONG_TEXT_SIZE = 17;
 
 export interface FigureProps extends PageProps {
   /** The editor lays its own buttons over the pictures. */
@@ -41,22 +45,33 @@ export function figureCard(
   table?: TemplateResult,
 ): TemplateResult {
   const { viewModel, state, dispatch } = props;
-  const { problem, scene } = state;
+  const { problem, scene, surroundings = ON_CARD } = state;
   const { isDefaultFigure } = screenOf(state);
-  const height = isDefaultFigure ? fittedHeight(scene, width, state.page.height) : undefined;
-  const drawing = drawFigure(figure.plan, viewModel, width, height);
-  return html`<div class=${classes('figure', isDefaultFigure && 'fitted')} lang=${scene.lang || nothing}>
+  const { drawnWidth, zoom } = pictureScale(width, surroundings, leastDrawnWidth(figure.plan, width));
+  const height = isDefaultFigure
+    ? fittedHeight(scene, { width, height: state.page.height }, surroundings, zoom)
+    : undefined;
+  const drawing = drawFigure(figure.plan, viewModel, drawnWidth, height);
+  return html`<div class=${classes('figure', isDefaultFigure && 'fitted', surroundings.hasCard && 'on-card')} lang=${scene.lang || nothing}>
     ${problem && html`<p class="figure-problem" role="alert" lang="en">${noticeOf(problem)} ${problemButtons(problem, dispatch)}</p>`}
-    ${pictures(props, drawing, width)}${table}
+    ${pictures(props, drawing, drawnWidth, zoom)}${table}
     ${sentence(props, figure, drawing, width)}
-    ${figureControls(props, figure)}
+    ${figureControls(props, figure, contentWidth(width, surroundings))}
   </div>`;
 }
 
 /** One SVG holds all pictures, so they shrink together if the page gives the figure less height than it needs. */
-function pictures(props: FigureProps, { pictures, height }: FigureDrawing, width: number): TemplateResult {
+function pictures(
+  props: FigureProps,
+  drawing: FigureDrawing,
+  drawnWidth: number,
+  zoom: number,
+): TemplateResult {
+  const { pictures } = drawing;
+  // Without the drawing's margins, the pictures line up with the text.
+  const [width, height] = [drawnWidth - 2 * PADDING, Math.max(0, drawing.height - 2 * PADDING)];
   const layer = (content: unknown) =>
-    html`<svg width=${width} height=${height} viewBox="0 0 ${width} ${height}">${content}</svg>`;
+    html`<svg width=${Math.round(width * zoom)} height=${Math.ceil(height * zoom)} viewBox="${PADDING} ${PADDING} ${width} ${height}">${content}</svg>`;
   const placed = ({ name, box, svg: picture }: PlacedPicture) =>
     svg`<g data-figure=${name} transform="translate(${box.x} ${box.y})">${picture}</g>`;
   const { alt, serverClick } = props.state.scene;
@@ -84,7 +99,7 @@ function description({ frame, ui }: Panel): string {
 
 /** All of the author's sentences lie invisibly below the current one, so the place is as high as the longest. */
 function sentence(
-  { state: { scene } }: PageProps,
+  { state: { scene, surroundings = ON_CARD } }: PageProps,
   { plan }: FigureState,
   drawing: FigureDrawing,
   width: number,
@@ -96,14 +111,15 @@ function sentence(
   const { isBad, colours } = drawing.sentence;
   const [headline = '', details] = withHeadline(plan, withAside(drawing.sentence)).split('\n');
   const { text, aside } = details ? { text: headline, aside: details } : drawing.sentence;
+  const long = width < NARROW ? LONG * Math.min(1, LONG_TEXT_SIZE / surroundings.textSize) : LONG;
   const isLong =
-    !sentences.includes(withAside(drawing.sentence)) && text.length + (aside?.length ?? 0) > LONG;
+    !sentences.includes(withAside(drawing.sentence)) && text.length + (aside?.length ?? 0) > long;
   // A loop would interrupt a screen reader forever.
   const live = scene.loop && scene.playing ? 'off' : 'polite';
   const paragraph = html`<p class=${classes('figure-sentence', isBad && 'bad', isLong && 'long')} dir="auto">${colouredHtml(text, colours)}${aside ? html` <span class=${classes('soft', details !== undefined && 'details')}>${colouredHtml(aside, colours, text.length + 1)}</span>` : nothing}</p>`;
   // Each sentence gets a new paragraph, because a browser that translates one also reorders its parts.
   return html`<div class=${classes('figure-words', isAutomatic && 'automatic')} aria-live=${live}>
-    ${sentences.map((one) => html`<span data-text=${withHeadline(plan, one)}></span>`)}
+    ${sentences.map((one) => html`<span data-text=${one}></span>`)}
     ${keyed(`${text} ${aside}`, paragraph)}
   </div>`;
 }

@@ -5,7 +5,7 @@ import type { Sentence, ToldMoment } from '../sentence.ts';
 import { lettering } from './lettering.ts';
 import { NARROW, PADDING } from './outline.ts';
 import type { NamedPainting, SizedDrawing } from './painters.ts';
-import { type Panel, panelsOf } from './panels.ts';
+import { type Panel, panelsInGrid, panelsOf } from './panels.ts';
 import type { FigurePlan } from './plan.ts';
 
 export interface PlacedPicture extends Omit<SizedDrawing, 'height'> {
@@ -24,8 +24,8 @@ export interface FigureDrawing {
 
 /** The part of the width that the side column gets. */
 const SIDE_SHARE = { least: 0.4, most: 0.46 };
-/** It gets its larger share if that leaves the main column as much room as on a phone. */
-const MAIN_WIDTH = 340;
+/** It gets its larger share if that leaves the main column this much room. */
+const MAIN_WIDTH = 290;
 /** Unless a picture knows better, a panel is about as wide as on a phone. */
 const PANEL_WIDTH = 300;
 const CAPTION_GAP = 6;
@@ -56,11 +56,19 @@ export function drawFigure(
   return { pictures, height: bottom + PADDING, sentence };
 }
 
+const leastPanelWidth = ({ paintings }: FigurePlan): number =>
+  Math.max(...paintings.map(({ leastWidth = PANEL_WIDTH }) => leastWidth));
+
 /** As few rows as fit, and then as evenly filled as possible. */
-function columnCount({ paintings }: FigurePlan, panels: number, width: number): number {
-  const leastWidth = Math.max(...paintings.map(({ leastWidth = PANEL_WIDTH }) => leastWidth));
-  const most = clamp(Math.floor((width + PADDING) / (leastWidth + PADDING)), 1, panels);
+function columnCount(plan: FigurePlan, panels: number, width: number): number {
+  const most = clamp(Math.floor((width + PADDING) / (leastPanelWidth(plan) + PADDING)), 1, panels);
   return Math.ceil(panels / Math.ceil(panels / most));
+}
+
+/** The least width at which as many panels stand side by side as at this one. */
+export function leastDrawnWidth(plan: FigurePlan, width: number): number {
+  const columns = columnCount(plan, panelsInGrid(plan), width - 2 * PADDING);
+  return columns > 1 ? columns * (leastPanelWidth(plan) + PADDING) + PADDING : 0;
 }
 
 function drawPanel(

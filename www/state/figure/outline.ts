@@ -8,8 +8,12 @@ export type FigurePicture = PictureName | 'chart';
 
 /** A narrower figure stacks its pictures and controls. style/figure.css has the same sizes as this file. */
 export const NARROW = 560;
+/** Around a drawing, between its pictures, and inside a card. */
 export const PADDING = 12;
-export const HEIGHTS = { sentenceLine: 24, controlRow: 44, link: 28, gaps: 12 };
+/** Each but the link's includes the gap above it. The link has a line of its own only in a figure without controls. */
+export const HEIGHTS = { sentenceGap: 8, controlRow: 44, link: 28 };
+/** The height of a sentence's line, in em. */
+export const LEADING = 1.4;
 
 /** Empty if the scene leaves the choice to the scenario. */
 export function statedPictures(scene: Scene): FigurePicture[] {
@@ -50,6 +54,8 @@ export function hasStopButtons(scene: Scene, hasSteps: boolean): boolean {
 export const hasInputs = ({ buttons, slider, serverClick }: Scene): boolean =>
   slider !== null || serverClick !== null || Boolean(buttons?.length);
 
+export const hasControls = (scene: Scene): boolean => hasPlayButton(scene) || hasInputs(scene);
+
 /** Whether the playhead, the end and the user's commands stay when the start of the run changes. */
 export const keepsMoment = ({ rerun, cases }: Scene): boolean => rerun || cases !== null;
 
@@ -78,10 +84,5 @@ export const USUAL_HEIGHT = 280;
 /** The room that an element keeps for its figure while it loads. */
 export function roughHeight(scene: Scene, width: number): number {
   const lines = scene.narration === 'own' ? 1 : automaticLines(scene, width);
-  return (
-    USUAL_HEIGHT +
-    2 * PADDING +
-    lines * HEIGHTS.sentenceLine +
-    (hasPlayButton(scene) ? HEIGHTS.controlRow : 0)
-  );
+  return Math.round(USUAL_HEIGHT + lines * 16 * LEADING + (hasControls(scene) ? HEIGHTS.controlRow : 0));
 }

@@ -72,6 +72,13 @@ export function panelsOf(plan: FigurePlan, moment: ToldMoment): ShownPanels {
   }
 }
 
+/** How many panels could stand side by side. */
+export function panelsInGrid(plan: FigurePlan): number {
+  const { form } = plan;
+  if (form.kind === 'stills') return form.stills.length;
+  return form.kind !== 'run' && arrangementOf(form, plan) === 'grid' ? form.cases.length : 1;
+}
+
 /** The sentences for which the figure keeps room below its panels. */
 export function sentencesBelow({ form, sentences, results }: FigurePlan): readonly string[] {
   switch (form.kind) {

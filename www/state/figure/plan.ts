@@ -25,6 +25,7 @@ import { casesOf, type FigureForm } from './forms.ts';
 import {
   asksForStops,
   type FigurePicture,
+  hasInputs,
   hasPlayButton,
   hasStopButtons,
   isStoryboard,
@@ -43,6 +44,7 @@ import {
 } from './painters.ts';
 import { type Route, routeOf, saidStops, stopsOfSteps } from './stops.ts';
 import { frameAt, maxStills, type Still, stillsOf, storyboardStops } from './storyboard.ts';
+import { hasEntries, isAboutClients } from './unasked.ts';
 import type { Variation } from './variation.ts';
 
 export interface FigurePlan extends Route {
@@ -139,10 +141,10 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
   const hasClients = scenarios.some((one) => usesClients(scene, one));
   const isInSteps = scenarios.some(hasSteps);
   const stated = statedPictures(scene);
-  const pictures =
-    stated.length > 0
-      ? stated
-      : (options.pictures ?? defaultPictures(frame, hasClients || isInSteps || hasNoteOnEntries(scenario)));
+  const needsLogs = (isInSteps ? yield* stepsNeedLogs(planning) : hasClients) || hasNoteOnEntries(scenario);
+  const pictures = stated.length > 0 ? stated : (options.pictures ?? defaultPictures(frame, needsLogs));
+  const showsClients =
+    hasClients && (stated.length > 0 || scenarios.some((one) => isAboutClients(scene, one)));
   const tables = pictures.filter(isPictureName).filter((name) => painters.get(name)?.paint === 'table');
   const stops = isStoryboard(scene) ? storyboardStops(session, planning.cases, range, scene.stops) : [];
   const planned = { pictures, tables, hasClients, isInSteps, stillCount: stops.length };
@@ -152,7 +154,7 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
   const appearance = appearanceFor(
     scene,
     scenario,
-    hasClients,
+    showsClients,
     stills,
     painters.wording?.stepWording(scenarios, scene),
   );
@@ -325,6 +327,12 @@ function* lastFrames({ session, cases, scene }: Planning, toUs: number): Sliced<
 
 export const withinClip = ({ fromUs, toUs }: FigurePlan, atUs: number): number =>
   clamp(atUs, fromUs, toUs ?? Infinity);
+
+/** A reader's input may add entries. */
+function* stepsNeedLogs({ session, cases, scene }: Planning): Sliced<boolean> {
+  if (hasInputs(scene) || statedPictures(scene).length > 0) return true;
+  return yield* hasEntries([session, ...cases.map((one) => one.session)]);
+}
 
 function defaultPictures({ servers }: Frame, needsLogs: boolean): FigurePicture[] {
   const hasValues = servers.some(({ log }) => log.some(({ kind }) => kind === 'command'));

@@ -26,7 +26,14 @@ async function expectReadable(page: Page, text: string, attributes: Record<strin
 }
 
 async function expectClear(page: Page, what: string): Promise<void> {
-  for (const width of [680, 390]) {
+  for (const [width, textSize] of [
+    [680, 16],
+    [680, 19],
+    [680, 22],
+    [390, 16],
+    [390, 22],
+  ] as const) {
+    await page.evaluate((size) => document.body.style.setProperty('font-size', `${size}px`), textSize);
     await page.setViewportSize({ width, height: 2000 });
     await rendered(page);
     const found = [
@@ -34,7 +41,7 @@ async function expectClear(page: Page, what: string): Promise<void> {
       ...(await smallFigureTexts(page)),
       ...(await coveredByNotes(page)),
     ];
-    expect.soft(found, `${what} at ${width} px`).toEqual([]);
+    expect.soft(found, `${what} at ${width} px, beside text of ${textSize} px`).toEqual([]);
   }
 }
 

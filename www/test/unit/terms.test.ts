@@ -3,15 +3,17 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { TERM_COLOURS, termClass } from '../../diagrams/types.ts';
+import { LEGIBLE_GROUNDS, schemeFor } from '../../embed/page-colours.ts';
 
 type Rgb = readonly [number, number, number];
 
 const sheets = ['tokens', 'terms'].map((name) => readFileSync(`www/style/${name}.css`, 'utf8')).join('\n');
+const inArticle = readFileSync('www/embed/in-article.css', 'utf8') + sheets;
 
 /** The colour of a custom property in a theme, as linear RGB. */
-const colour = (name: string, theme: 'light' | 'dark'): Rgb => {
+const colour = (name: string, theme: 'light' | 'dark', tokens = sheets): Rgb => {
   const own = /^term-\d/.exec(name)?.[0]; // the colours of a term are defined in its class
-  const sheet = own === undefined ? sheets : (sheets.split(`.${own} {`)[1] ?? '');
+  const sheet = own === undefined ? tokens : (sheets.split(`.${own} {`)[1] ?? '');
   const property =
     { '': 'term', '-on': 'on-term', '-text': 'term-text' }[name.replace(/^term-\d/, '')] ?? name;
   const [, light, dark] =
@@ -65,7 +67,7 @@ const distance = (a: Rgb, b: Rgb): number =>
   Math.hypot(...oklab(a).map((v, i) => v - (oklab(b)[i] as number)));
 
 for (const theme of ['light', 'dark'] as const) {
-  const card = colour('card', theme);
+  const card = colour('paper', theme);
   const terms = Array.from({ length: TERM_COLOURS }, (_, i) => i);
 
   test(`the colours of terms have enough contrast on a ${theme} page`, () => {
@@ -81,6 +83,15 @@ for (const theme of ['light', 'dark'] as const) {
       expect(contrast(text, card), `--term-${i}-text on a card`).toBeGreaterThanOrEqual(4.5);
       expect(contrast(text, soft), `--term-${i}-text on its tint`).toBeGreaterThanOrEqual(4.5);
     }
+  });
+
+  test(`a figure's text has enough contrast on any ${theme} page on which it has no card`, () => {
+    const worst = LEGIBLE_GROUNDS[theme];
+    const texts = ['ink', 'ink-soft', 'ink-faint', 'accent', 'good', 'bad', 'warn', 'cut'];
+    for (const name of [...texts, ...terms.map((i) => `term-${i}-text`)])
+      expect(contrast(colour(name, theme, inArticle), [worst, worst, worst]), name).toBeGreaterThanOrEqual(
+        4.5,
+      );
   });
 
   test(`no term has the hue of an error or a fault on a ${theme} page`, () => {
@@ -106,6 +117,17 @@ for (const theme of ['light', 'dark'] as const) {
     }
   });
 }
+
+test('warm, grey and dark pages need no card, but those between do', () => {
+  const grounds = [
+    [253, 246, 227],
+    [238, 238, 238],
+    [51, 51, 51],
+    [136, 136, 136],
+    [30, 90, 200],
+  ] as const;
+  expect(grounds.map(schemeFor)).toEqual(['light', 'light', 'dark', null, null]);
+});
 
 test('terms use the colours in turn, and term 0 has no colour', () => {
   expect([0, 1, 2, 8, 9].map(termClass)).toEqual(['term-none', 'term-0', 'term-1', 'term-7', 'term-0']);

@@ -1,0 +1,56 @@
+// Finds what the legend of a figure's logs has to explain.
+
+import { sample } from '../diagrams/logs/legend.ts';
+import type { LogLayer } from '../diagrams/logs/rows.ts';
+import { termClass } from '../diagrams/types.ts';
+import type { SessionView } from '../engine/engine.ts';
+import { hasSteps } from '../engine/scenario.ts';
+import { finish } from '../engine/sliced.ts';
+import type { Frame } from '../generated/engine.ts';
+import type { Scene } from '../scene/scene.ts';
+import { hasInputs } from '../state/figure/outline.ts';
+import type { PaintRequest } from '../state/figure/painters.ts';
+import { stopsOfSteps } from '../state/figure/stops.ts';
+import { frameAt } from '../state/figure/storyboard.ts';
+
+/** The frames at a figure's stops; `null` if it can rest anywhere. */
+export function stopFrames(
+  session: SessionView,
+  scene: Scene,
+  { stills, range }: PaintRequest,
+): readonly Frame[] | null {
+  const scenario = session.scenario();
+  if (scene.cases) return null; // with different legends, their rows would not line up
+  if (stills) return stills;
+  if (!hasSteps(scenario) || hasInputs(scene) || scene.clip || scenario.protocol !== 'raft') return null;
+  return stopsOfSteps(scenario, range, scene.stops).map(({ atUs }) => finish(frameAt(session, atUs, null)));
+}
+
+/** The latest term of an entry that is drawn as committed, or as not committed; 0 if there is none. */
+export function latestTerm(frames: readonly Frame[], isCommitted: boolean): number {
+  let latest = 0;
+  for (const { log, committedAtStop, commitIndex } of frames.flatMap(({ servers }) => servers))
+    for (const { index, term } of log)
+      if (index <= (committedAtStop ?? commitIndex) === isCommitted) latest = Math.max(latest, term);
+  return latest;
+}
+
+/** The items for entries, in the colours of the frame's own entries where it has such. */
+export function entriesLegend(stops: readonly Frame[] | null): Pick<LogLayer, 'legend'> {
+  function item(frame: Frame, isCommitted: boolean, texts: string[]) {
+    const ofStops = stops && latestTerm(stops, isCommitted);
+    const term = latestTerm([frame], isCommitted) || ofStops || latestTerm([frame], !isCommitted);
+    const mark = sample(`${isCommitted ? 'committed' : 'open'} ${termClass(term)}`);
+    return ofStops === 0 ? [] : [{ mark, texts }];
+  }
+  return {
+    legend: (frame) =>
+      // Where every entry is committed, there is no difference to explain.
+      stops && latestTerm(stops, false) === 0
+        ? []
+        : [
+            ...item(frame, true, ['committed']),
+            ...item(frame, false, ['not known to be committed', 'unconfirmed']),
+          ],
+  };
+}
