@@ -1,6 +1,12 @@
 /// <reference types="vitest/config" />
 import { defineConfig, type UserConfig } from 'vite';
-import { embedChunks, inlineRuntime, pageChunks, referToElement } from './scripts/lib/chunks.ts';
+import {
+  compileAhead,
+  embedChunks,
+  inlineRuntime,
+  pageChunks,
+  referToElement,
+} from './scripts/lib/chunks.ts';
 import { firstPicture } from './scripts/lib/first-picture.ts';
 import { thirdPartyNotices } from './scripts/lib/notices.mjs';
 import { projectAddress } from './scripts/lib/project-address.mjs';
@@ -69,7 +75,7 @@ const published: UserConfig = {
 const embed: UserConfig = {
   ...common,
   ...published,
-  plugins: [compressedEngine, inlineEngine, plainImports, npmPackage, inlineRuntime],
+  plugins: [compressedEngine, inlineEngine, plainImports, npmPackage, inlineRuntime, compileAhead],
   build: {
     ...target,
     rolldownOptions: {

@@ -5,14 +5,15 @@ import { resolve } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
 
 const ENGINE = 'engine/wasm-url.ts';
-/** What most figures need. */
-const FIGURE = [
-  'panels/figure/live.ts',
-  'pages/play/figure/controller.ts',
+/** What every figure needs. */
+const PLAIN_FIGURE = ['panels/figure/live.ts', 'pages/play/figure/controller.ts'];
+/** The pictures that `show` chooses most often. */
+const PICTURES = [
   'pictures/on-demand/roles.ts',
   'pictures/on-demand/sequence.ts',
   'pictures/on-demand/timeline.ts',
 ];
+const FIGURE = [...PLAIN_FIGURE, ...PICTURES];
 /** What fewer figures need. Most of it belongs to the workbench and the stage's panels too. */
 const EXTRAS = [
   'pages/play/figure/slider.ts',
@@ -59,8 +60,9 @@ export const embedChunks = (): Rolldown.CodeSplittingOptions =>
   chunks({
     engine: (isUsedBy) => isUsedBy(ENGINE),
     first: (isUsedBy) =>
-      isUsedBy('embed/element.ts', 'embed/text-links.ts', ...FIGURE) ||
-      (isUsedBy(...EXTRAS) && isUsedBy(...FIRST_CLICK, PRESETS)),
+      isUsedBy('embed/element.ts', 'embed/text-links.ts', ...PLAIN_FIGURE) ||
+      (isUsedBy(...EXTRAS) && isUsedBy(...FIRST_CLICK, ...PICTURES, PRESETS)),
+    pictures: (isUsedBy) => isUsedBy(...PICTURES),
     extras: (isUsedBy) => isUsedBy(...EXTRAS),
     presets: (isUsedBy) => isUsedBy(PRESETS),
   });
@@ -111,6 +113,22 @@ export const inlineRuntime: Plugin = {
     const helpers = Object.values(runtime.modules)[0]?.code;
     const names = imported.replace(/\w+ as /g, '');
     return code.replace(statement, () => `const {${names}} = (() => {${helpers}\nreturn {${names}};})();`);
+  },
+};
+
+/**
+ * Lets V8 compile the element's code in the background while the engine downloads. Otherwise the first drawing stops to compile each
+ * function. The hint counts only at the top of the file, where Vite also adds code, so it cannot be a banner.
+ */
+export const compileAhead: Plugin = {
+  name: 'compile-ahead',
+  generateBundle: {
+    order: 'post',
+    handler(_, bundle) {
+      for (const file of Object.values(bundle))
+        if (file.type === 'chunk' && file.name === 'first')
+          file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
+    },
   },
 };
 
