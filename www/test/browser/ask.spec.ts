@@ -36,7 +36,7 @@ test('on a phone, pasted logs have their answers after two clicks, and an answer
   );
   await expect(page).toHaveURL(/\?logs=124\/12\/12\/1\/13&cell=S2\.2$/);
   await button(page, 'Close').click();
-  await expect(scenarioTitle(page)).toHaveText('Raft in one minute');
+  await expect(scenarioTitle(page)).toHaveText('Your run');
 });
 
 test('the keyboard edits the table, and Back of the browser returns from an answer', async ({ page }) => {
