@@ -1,6 +1,7 @@
 // The buttons that copy a figure as an image, or save it as files, and their progress.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { Lazy } from '../../engine/lazy.ts';
 import { download, kB } from '../../export/download.ts';
 import {
   type FigureFormat,
@@ -16,6 +17,8 @@ import { choiceRow, exclusive } from './options/choices.ts';
 import { changedText, type FigureDraft, isStill } from './options/draft.ts';
 import { publishedText } from './publish.ts';
 import { Thumbnails } from './thumbnails.ts';
+
+const ZIP = new Lazy(() => import('client-zip'));
 
 const WIDTHS = [
   [390, 'Phone, 390 px'],
@@ -149,12 +152,10 @@ export class FigureSaver {
       const files = pictures.map(
         (png, i) => new File([png], `${stem}-${String(i + 1).padStart(digits, '0')}.png`),
       );
-      for (const file of files) {
-        request.signal.throwIfAborted();
-        download(file.name, file);
-        await new Promise((resolve) => setTimeout(resolve, 150)); // Chromium ignores more than ten downloads a second
-      }
-      return `Saved ${files.length} PNG files, one for each stop.`;
+      const zip = await (await ZIP.load()).downloadZip(files).blob();
+      request.signal.throwIfAborted();
+      download(`${stem}.zip`, zip);
+      return `Saved ${stem}.zip, ${kB(zip)}, with a PNG for each of the ${files.length} stops.`;
     });
   }
 
