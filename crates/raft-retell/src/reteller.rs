@@ -257,6 +257,10 @@ fn text_of(opening: &Opening, steps: &[ToldStep]) -> String {
         ..0,
         missing_clients(steps).map(|count| format!("clients {count}")),
     );
+    // Without any step, the text would have the timers of a scenario with times.
+    if steps.is_empty() && opening.scenario.steps.is_empty() {
+        lines.push("start".into());
+    }
     for line in lines {
         if !text.is_empty() && !text.ends_with('\n') {
             text += newline;

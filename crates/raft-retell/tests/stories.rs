@@ -158,6 +158,15 @@ fn set_up_ends_with_start_and_unseen_commands_are_left_out() {
 }
 
 #[test]
+fn a_run_in_which_nothing_has_happened_yet_holds_its_timers() {
+    let run = resolved("raft 1;servers 3;@100ms end");
+    assert_eq!(
+        retell(PlayedRun::of(&run)).unwrap().text,
+        "raft 1\nservers 3\nstart\n"
+    );
+}
+
+#[test]
 fn captions_and_the_expectations_that_still_hold_are_kept() {
     let run = "raft 1;title Two leaders;servers 3;@0 timeout S1;@200ms say \"S1 leads\";@300ms isolate S3;@3s end;expect leader S1 at 250ms;expect term 9 on S3";
     let retelling = retell(PlayedRun::of(&resolved(run))).unwrap();
