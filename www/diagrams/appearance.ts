@@ -8,9 +8,10 @@ import type { Label } from './appearance/labels.ts';
 import type { ClusterLayout } from './cluster/layout.ts';
 import type { Zone } from './cluster/zones.ts';
 import type { Box, Size } from './geometry.ts';
+import type { Link } from './history/types.ts';
 import { isNamed, type Spotlight } from './spotlight.ts';
 
-export type Hideable = 'timers' | 'term-numbers' | 'roles' | 'clients' | 'heartbeats' | 'legend';
+export type Hideable = 'timers' | 'term-numbers' | 'roles' | 'clients' | 'heartbeats' | 'legend' | 'arrows';
 
 export interface Appearance {
   /** The author's names for servers, clients and regions, by their names in the scenario. */
@@ -86,10 +87,16 @@ export interface PlacedLayer {
   draw(texts: readonly Box[]): unknown;
 }
 
+export interface NotedLinks {
+  /** The links that have one of the author's notes at this moment. */
+  linksAt(frame: Frame): readonly Link[];
+}
+
 export interface ClusterUi extends Styled {
   readonly isOnStage: boolean;
   readonly isEnlarged?: boolean;
   readonly isStill?: boolean;
+  readonly annotations?: NotedLinks | undefined;
 }
 
 /** The part of `Ui` that these functions read. */

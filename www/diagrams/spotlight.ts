@@ -1,8 +1,8 @@
 // What a picture must show, so that the sentence beside it can be seen. A step of a story, a screen of a lesson and a panel each have one.
 
 import type { Thing } from '../explain/claims.ts';
-import type { LogCell } from '../generated/engine.ts';
-import type { LostWrite, Quorums, Round, RoundLink } from './history/types.ts';
+import type { LogCell, MessageFrame } from '../generated/engine.ts';
+import type { Link, LostWrite, Quorums, Round, RoundLink } from './history/types.ts';
 
 /** Whether a text is about this entry of a server's log. */
 export type Mark = (server: string, entry: LogCell) => boolean;
@@ -38,6 +38,8 @@ export interface Spotlight {
   /** What the layers `arrows` and `quorums` draw. */
   readonly rounds?: readonly Round[];
   readonly quorums?: Quorums;
+  /** The words on the messages in flight that would otherwise be shapes. */
+  readonly messageName?: (message: MessageFrame) => string;
   /** Their clients are red. */
   readonly lostWrites?: readonly LostWrite[];
   /** These things have not been named yet, so they are not drawn. All else keeps its place. */
@@ -48,10 +50,7 @@ export interface Spotlight {
 export const mentionsHeartbeats = (text: string): boolean => /heartbeat|心跳/i.test(text);
 
 /** The latest message that the layer `arrows` draws on a link. */
-export const arrowOn = (
-  link: Omit<RoundLink, 'fate'>,
-  { rounds = [] }: Spotlight = {},
-): RoundLink | undefined =>
+export const arrowOn = (link: Link, { rounds = [] }: Spotlight = {}): RoundLink | undefined =>
   rounds.flatMap(({ links }) => links).findLast(({ from, to }) => from === link.from && to === link.to);
 
 export const isNamed = (thing: Thing, spotlight: Spotlight | undefined): boolean =>

@@ -19,7 +19,7 @@ import {
   type ServerFrame,
 } from '../generated/engine.ts';
 import type { LogAnnotations } from './annotations/types.ts';
-import type { Appearance, ClusterLayer } from './appearance.ts';
+import type { Appearance, ClusterLayer, NotedLinks } from './appearance.ts';
 import type { ClusterLayout } from './cluster/layout.ts';
 import type { Point, Size, SpaceTimeLayout } from './geometry.ts';
 import type { Motion } from './motion.ts';
@@ -125,7 +125,7 @@ export const UNTOUCHED = {
 } as const satisfies Partial<Ui>;
 
 /** Adds the author's notes to the cluster and the logs. Its code, in annotations/, is not part of a first visit. */
-export interface Annotator extends ClusterLayer {
+export interface Annotator extends ClusterLayer, NotedLinks {
   /** The servers and clients that the notes are about. A large cluster draws them one by one. */
   readonly names: readonly Name[];
   /** The log indexes that must be in view. */

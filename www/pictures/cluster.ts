@@ -1,6 +1,7 @@
 // The picture `cluster`.
 
-import { spokenRounds } from '../diagrams/appearance/arrows.ts';
+import { linksOf } from '../diagrams/annotations/targets.ts';
+import { STEP_ARROWS, spokenRounds } from '../diagrams/appearance/arrows.ts';
 import { clusterHeight, needsFullWidth } from '../diagrams/appearance/cluster-layout.ts';
 import { CLUSTER_LAYERS, layerSpotlight } from '../diagrams/appearance/layers.ts';
 import { spokenQuorums } from '../diagrams/appearance/quorums.ts';
@@ -11,6 +12,7 @@ import { centredIn, centreOf } from '../diagrams/cluster/layout.ts';
 import { lostWritesIn, spokenLosses } from '../diagrams/history/lost-writes.ts';
 import { quorumsIn } from '../diagrams/history/quorums.ts';
 import { type RoundOptions, roundsIn, sentenceTimes } from '../diagrams/history/rounds.ts';
+import { messageName, stepArrowsIn, withoutDrawn } from '../diagrams/history/step-arrows.ts';
 import { alikeOf, summarizeBySide } from '../diagrams/large-clusters.ts';
 import { mentionsHeartbeats, type Spotlight } from '../diagrams/spotlight.ts';
 import type { Ui } from '../diagrams/types.ts';
@@ -51,6 +53,9 @@ function paint(session: SessionView, scene: Scene, request: PaintRequest): Paint
   if (layers.includes('quorums')) requireRaft('quorums', scenario);
   refuseTogether(layers, 'quorums', 'voters');
   const pastAt = pastOf(session, layers, { appearance }, range.fromUs);
+  const stepArrowsAt =
+    appearance.layers.includes(STEP_ARROWS) &&
+    stepArrowsIn(session, { appearance }, { startUs: range.fromUs, stopsAtAll: scene.stops === 'all' });
   const notes = new FigureAnnotations(session, scenario, request);
   const restsUs = [
     ...sentenceTimes(scenario),
@@ -66,7 +71,17 @@ function paint(session: SessionView, scene: Scene, request: PaintRequest): Paint
       const isAtRest = isStill || restsUs.includes(whole.atUs);
       const isSubject = heartbeatSubjects(ui, scene, notes.shownIn(whole));
       const past = pastAt(whole, { includesFlights: isAtRest, isSubject });
-      const spotlight = { ...layerSpotlight(layers, whole, scenario), ...past };
+      // A selected message is shown by itself.
+      const stepArrows =
+        stepArrowsAt &&
+        ui.selection?.type !== 'message' &&
+        stepArrowsAt(whole, linksOf(notes.shownIn(whole)));
+      const spotlight: Spotlight = {
+        ...layerSpotlight(layers, whole, scenario),
+        ...past,
+        ...(stepArrowsAt && { messageName: (message) => messageName(message, { appearance }) }),
+        ...(stepArrows && { rounds: stepArrows }),
+      };
       // The sentence's spotlight must not change the height.
       const steady = (height: number) =>
         withSize({ ...ui, isStill, spotlight, annotations: undefined }, 'cluster', { width, height });
@@ -85,8 +100,13 @@ function paint(session: SessionView, scene: Scene, request: PaintRequest): Paint
       if (isAtRest && hasSteps(scenario) && ui.selection?.type !== 'message') frame = { ...frame, lost: [] };
       // Arrows have their own crosses, and at rest they stand for the messages in flight.
       if (past.rounds) frame = { ...whole, lost: [], messages: isAtRest ? [] : whole.messages };
+      if (stepArrows)
+        frame = withoutDrawn(
+          withoutStrayHeartbeats(whole, () => false),
+          stepArrows,
+        );
       const facts = [
-        ...spokenRounds(past.rounds ?? [], ui),
+        ...spokenRounds(spotlight.rounds ?? [], ui),
         ...spokenLosses(past.lostWrites ?? [], ui),
         ...(past.quorums ? spokenQuorums(past.quorums, ui) : []),
       ];
@@ -114,10 +134,7 @@ function heartbeatSubjects(
   ];
   if (selection?.type === 'message' || spotlight?.hasHeartbeats || mentionsHeartbeats(words.join()))
     return () => true;
-  const links = [
-    ...(spotlight?.links ?? []),
-    ...notes.flatMap(({ target }) => (target.kind === 'link' ? target : [])),
-  ];
+  const links = [...(spotlight?.links ?? []), ...linksOf(notes)];
   return ({ from, to }) => links.some((link) => link.from === from && link.to === to);
 }
 

@@ -180,7 +180,7 @@ export const SLIDER: Format<SliderRange> = {
     `${label ? `${label}: ` : ''}${setting}${isMax ? ' max' : ''} ${from}..${to}`,
 };
 
-const PARTS = ['timers', 'term-numbers', 'roles', 'servers', 'clients', 'heartbeats', 'legend'];
+const PARTS = ['timers', 'term-numbers', 'roles', 'servers', 'clients', 'heartbeats', 'legend', 'arrows'];
 
 export const HIDE: Format<readonly string[]> = {
   expected: `any of ${PARTS.join(', ')}, or single servers and clients, such as S3 or C1`,

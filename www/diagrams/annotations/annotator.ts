@@ -19,7 +19,7 @@ import { layOutKey } from './key.ts';
 import { type LogLanes, layOutLanes } from './log-lanes.ts';
 import { addedHeight, annotateLogs, notedIndexes } from './logs.ts';
 import { type AnnotatedPeriod, annotatedPeriods, notesIn } from './periods.ts';
-import { belongsInCluster, belongsInLogs, namesOf } from './targets.ts';
+import { belongsInCluster, belongsInLogs, linksOf, namesOf } from './targets.ts';
 
 export type AnnotatedRun = readonly AnnotatedPeriod[];
 
@@ -41,6 +41,7 @@ export function annotatorOf(run: AnnotatedRun, { margins, runs = [] }: AddedRoom
   return {
     names: [...new Set(notesIn(run).flatMap(({ target }) => namesOf(target)))],
     indexesAt: (frame) => notedIndexes(annotationsAt(notesIn(run), frame.atUs), frame),
+    linksAt: ({ atUs }) => linksOf(annotationsAt(notesIn(run), atUs)),
     layOutCluster(whole, ui) {
       const period = run.find(({ fromUs, untilUs }) => fromUs <= whole.atUs && whole.atUs < untilUs);
       const key = [

@@ -11,10 +11,11 @@ import { NARROWEST_CLIENT, pathOf } from '../cluster/message-paths.ts';
 import { boxesOf } from '../cluster/server-room.ts';
 import { isLand } from '../cluster/zones.ts';
 import { type Box, pointOnPath } from '../geometry.ts';
-import { boxAround } from '../keep-clear.ts';
+import { boxAround, type Place } from '../keep-clear.ts';
 import { grown, type Segment, segmentsOf } from '../segments.ts';
 import { freeNumber, type Key, type KeyItem, layOutKey, numberLabel, showTogether } from './key.ts';
 import { type AnnotationLabel, annotationLabel, breaksWord, pointerStart } from './label.ts';
+import { placeOnArrow } from './on-arrow.ts';
 import { type Anchor, findPlace, type Placement, type Surroundings } from './search.ts';
 
 /** The heights that notes add to a cluster. */
@@ -32,6 +33,7 @@ export interface ClusterPlaces {
 }
 
 const LABEL_WIDTHS = [230, 150, 110, 80];
+const NARROWEST_ON_ARROW = 58;
 /** A note stands in the way of messages only if that shortens its line by this much. */
 const OVER_LINK_COST = 25;
 const MOST_LINES = 3;
@@ -49,6 +51,22 @@ export function placeInCluster(
   allowed: Margins,
   buttons: readonly Box[],
 ): ClusterPlaces {
+  const offArrow = ({ placed }: ClusterPlaces) =>
+    notes.filter((note) => note.target.kind === 'link' && !placed.get(note)?.isOnArrow);
+  const places = placeInOrder(notes, view, allowed, buttons);
+  const late = offArrow(places);
+  if (late.length === 0 || notes.length === 1) return places;
+  // A note that has found its arrow taken may fit if it chooses first.
+  const again = placeInOrder([...new Set([...late, ...notes])], view, allowed, buttons);
+  return offArrow(again).length < late.length ? again : places;
+}
+
+function placeInOrder(
+  notes: readonly Annotation[],
+  view: LayerView,
+  allowed: Margins,
+  buttons: readonly Box[],
+): ClusterPlaces {
   const { layout, ui } = view;
   const area = { x: 1, y: 1, width: layout.size.width - 2, height: contentBottom(view) - 1 };
   const bounds = { ...area, y: area.y - allowed.top, height: area.height + allowed.top + allowed.bottom };
@@ -58,18 +76,30 @@ export function placeInCluster(
   const links = notes.length > 0 ? linkSegments(layout) : [];
   for (const note of notes) {
     const others = [...placed].filter(([other]) => showTogether(note, other)).map(([, place]) => place);
-    const pointers = others.map(({ label, anchor }): Segment => [pointerStart(label, anchor), anchor]);
+    const pointers = others
+      .filter(({ isOnArrow }) => !isOnArrow)
+      .map(({ label, anchor }): Segment => [pointerStart(label, anchor), anchor]);
     const solids = [...solidBoxes(note.target, layout), ...others.map(({ label }) => label)];
     const around: Surroundings = { area, bounds, reserved, solids, lines: [...pointers, ...links] };
     const anchors = anchorsOf(note.target, layout);
-    const ways = waysToWrap(withNames(ui, note.text), area.width);
-    const noted = notes
-      .filter((other) => showTogether(note, other))
-      .flatMap(({ target }) => (target.kind === 'link' ? segmentsBetween(target, layout) : []));
-    const overLinks = { ...around, lines: [...pointers, ...noted] };
-    let place = findPlace(ways, anchors, around);
+    const text = withNames(ui, note.text);
+    const ways = waysToWrap(text, area.width, LABEL_WIDTHS);
+    const own = segmentsOfNote(note, layout);
+    const beside = notes.filter((other) => other !== note && showTogether(note, other));
+    const noted = beside.flatMap((other) => segmentsOfNote(other, layout));
+    const tips = beside.flatMap(({ target }) => arrowOf(target, layout).slice(-1));
+    const overLinks = { ...around, lines: [...pointers, ...noted, ...own] };
+    const onArrow = placeOnArrow(
+      waysToWrap(text, area.width, [...LABEL_WIDTHS, NARROWEST_ON_ARROW]),
+      arrowOf(note.target, layout),
+      around,
+      [...pointers, ...noted],
+      tips,
+      hasArrowLayer(ui),
+    );
+    let place = onArrow || findPlace(ways, anchors, around);
     // Unless a layer draws them, links are only ways for messages, which go around a note.
-    if (!hasLinkLayer(ui) && !hasArrowLayer(ui)) {
+    if (!onArrow && !hasLinkLayer(ui) && !hasArrowLayer(ui)) {
       const nearer = findPlace(ways, anchors, overLinks);
       if (nearer && nearer.cost + OVER_LINK_COST < (place?.cost ?? Infinity)) place = nearer;
     }
@@ -88,9 +118,9 @@ export function placeInCluster(
   return { placed, key, needed: { top, bottom, key: key.height } };
 }
 
-function waysToWrap(text: string, room: number): AnnotationLabel[] {
+function waysToWrap(text: string, room: number, widths: readonly number[]): AnnotationLabel[] {
   const ways: AnnotationLabel[] = [];
-  for (const width of LABEL_WIDTHS) {
+  for (const width of widths) {
     const label = annotationLabel(text, Math.min(width, room));
     if (ways.length > 0 && (label.lines.length > MOST_LINES || breaksWord(label, text))) break;
     if (label.lines.length !== ways.at(-1)?.lines.length) ways.push(label);
@@ -139,6 +169,15 @@ function segmentsBetween(link: { from: string; to: string }, layout: ClusterLayo
   return path ? segmentsOf(path) : [];
 }
 
+const segmentsOfNote = ({ target }: Annotation, layout: ClusterLayout): Segment[] =>
+  target.kind === 'link' ? segmentsBetween(target, layout) : [];
+
+/** The part of a link that is always drawn. Other targets have none. */
+function arrowOf(target: AnnotationTarget, layout: ClusterLayout): Place[] {
+  const path = target.kind === 'link' && pathOf(layout, target);
+  return path ? clearPart(path, solidBoxes(target, layout)) : [];
+}
+
 /** The ways that messages and arrows can take. */
 function linkSegments(layout: ClusterLayout): Segment[] {
   const segments: Segment[] = [];
@@ -155,8 +194,7 @@ function anchorsOf(target: AnnotationTarget, layout: ClusterLayout): Anchor[] {
   if (target.kind === 'link') {
     const path = pathOf(layout, target);
     if (!path) return [];
-    // Only this part of the link is always drawn.
-    const points = clearPart(path, solidBoxes(target, layout));
+    const points = arrowOf(target, layout);
     return [0.5, 0.35, 0.65, 0.2, 0.8].flatMap((share) => {
       const at = points[Math.floor(share * points.length)] ?? pointOnPath(path, share);
       return [-90, 90].map((side) => ({ ...at, turn: at.turn + side, cost: 80 * Math.abs(share - 0.5) }));

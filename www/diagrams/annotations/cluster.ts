@@ -3,7 +3,7 @@
 import { svg } from 'lit-html';
 import type { Frame } from '../../generated/engine.ts';
 import { type Annotation, annotationsAt } from '../../scenario/annotations.ts';
-import { clearPart, marksAbove, withoutServers } from '../appearance/arrow-paths.ts';
+import { type BoxOnArrow, clearPart, marksAbove, withoutServers } from '../appearance/arrow-paths.ts';
 import type { LayerView, PlacedLayer } from '../appearance.ts';
 import { layoutOf } from '../cluster/cluster.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
@@ -16,7 +16,6 @@ import { arrowOn } from '../spotlight.ts';
 import type { Ui } from '../types.ts';
 import { type ClusterPlaces, contentBottom, type Margins, placeInCluster } from './cluster-places.ts';
 import { drawAnnotation, pointerPath, pointerStart } from './label.ts';
-import type { Placement } from './search.ts';
 import { spokenAnnotation } from './spoken.ts';
 
 export const NO_MARGINS: Margins = { top: 0, bottom: 0, key: 0 };
@@ -129,15 +128,17 @@ function movedDown(layout: ClusterLayout, by: number, addedHeight: number): Clus
 export function shownInCluster({ places, top, keyTop }: AnnotatedCluster, view: LayerView): PlacedLayer {
   const shown = <Value>(all: ReadonlyMap<Annotation, Value>) =>
     annotationsAt([...all.keys()], view.whole.atUs).map((note) => [note, all.get(note) as Value] as const);
-  const placed = shown(places.placed).map(([note, { label, anchor }]) => ({
+  const placed = shown(places.placed).map(([note, { label, anchor, isOnArrow = false }]) => ({
     note,
-    label: lowered(label, top),
+    label: { ...lowered(label, top), isOnArrow },
     anchor: lowered(anchor, top),
   }));
   const keyed = shown(places.key.labels).map(([note, label]) => ({ note, label: lowered(label, keyTop) }));
   return {
     boxes: [...placed, ...keyed].map(({ label }) => label),
-    outlines: placed.flatMap(({ label, anchor }) => dotted(pointerStart(label, anchor), anchor)),
+    outlines: placed.flatMap(({ label, anchor }) =>
+      label.isOnArrow ? [] : dotted(pointerStart(label, anchor), anchor),
+    ),
     draw: (texts) => [
       placed.map((one) =>
         drawAnnotation(
@@ -165,13 +166,13 @@ function dotted(from: Point, to: Point): Box[] {
 /** An idle link is invisible, so a note draws its link as an arrow, unless the layer `arrows` has one there. */
 function pointerOf(
   { target }: Annotation,
-  { label, anchor }: Omit<Placement, 'cost'>,
+  { label, anchor }: { label: BoxOnArrow; anchor: Point },
   { layout, ui }: LayerView,
   texts: readonly Box[],
 ): string {
   const path = target.kind === 'link' && pathOf(layout, target);
   if (!path) return pointerPath(label, anchor, withoutServers(texts, layout));
-  const pointer = pointerPath(label, anchor, texts);
+  const pointer = label.isOnArrow ? '' : pointerPath(label, anchor, texts);
 
   const points = arrowOn(target, ui.spotlight) ? [] : clearPart(path, texts);
   const [before, tip] = points.slice(-2);

@@ -25,7 +25,7 @@ export function annotationLabel(text: string, maxWidth: number): AnnotationLabel
 }
 
 /** Whether the label is too narrow for one of its words. Chinese and Japanese can break between any letters. */
-export const breaksWord = ({ lines }: AnnotationLabel, text: string): boolean =>
+export const breaksWord = ({ lines }: Pick<AnnotationLabel, 'lines'>, text: string): boolean =>
   text.split(/[\s\u3000-\u9fff\uff00-\uffef]+/).some((word) => !lines.some((line) => line.includes(word)));
 
 /** Where the line to `anchor` leaves a label. It avoids the rounded corners. */

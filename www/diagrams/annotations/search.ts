@@ -25,6 +25,8 @@ export interface Placement {
   readonly label: AnnotationLabel & Point;
   readonly anchor: Anchor;
   readonly cost: number;
+  /** Then it needs no line. */
+  readonly isOnArrow?: boolean;
 }
 
 const DISTANCES = [12, 22, 34, 48, 64, 84, 108, 136];

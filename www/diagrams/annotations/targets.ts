@@ -1,7 +1,14 @@
 // Decides which notes the cluster and the logs draw.
 
-import type { Annotation, AnnotationTarget } from '../../scenario/annotations.ts';
+import type { Scenario } from '../../generated/engine.ts';
+import {
+  type Annotation,
+  type AnnotationTarget,
+  annotationsAt,
+  annotationsOf,
+} from '../../scenario/annotations.ts';
 import { isHidden, type Styled } from '../appearance.ts';
+import type { Link } from '../history/types.ts';
 
 /** The servers and clients of a target. */
 export function namesOf(target: AnnotationTarget): string[] {
@@ -15,6 +22,14 @@ export function namesOf(target: AnnotationTarget): string[] {
     case 'entries':
       return target.server === null ? [] : [target.server];
   }
+}
+
+export const linksOf = (notes: readonly Annotation[]): Link[] =>
+  notes.flatMap(({ target }) => (target.kind === 'link' ? target : []));
+
+export function mostLinkNotes(scenario: Scenario): number {
+  const notes = annotationsOf(scenario);
+  return Math.max(0, ...notes.map(({ fromUs }) => linksOf(annotationsAt(notes, fromUs)).length));
 }
 
 export const hasHiddenTarget = ({ target }: Annotation, { appearance }: Styled): boolean =>

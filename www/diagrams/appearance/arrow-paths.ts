@@ -12,6 +12,7 @@ import {
   type Point,
   pointOnPath,
   type Size,
+  shorten,
 } from '../geometry.ts';
 import { boxAround, type Place } from '../keep-clear.ts';
 import { crosses, type Segment, sidesOf } from '../segments.ts';
@@ -50,20 +51,37 @@ export function pathThrough(points: readonly Point[]): Path | undefined {
   );
 }
 
+/** A path to the right of this one, with its middle so much farther away than its ends. */
+export function bowed({ start, control, end }: Path, by: number): Path {
+  const [from, to] = shorten(start, end, 0, 0, 10);
+  const out = 1 + (2 * by) / 10;
+  return {
+    start: from,
+    control: { x: control.x + out * (from.x - start.x), y: control.y + out * (from.y - start.y) },
+    end: to,
+  };
+}
+
+/** The box of a note that may interrupt an arrow. */
+export interface BoxOnArrow extends Box {
+  readonly isOnArrow?: boolean;
+}
+
 /** An arrow starts and ends beyond the texts that are in the way of its ends. */
-export function clearPart(path: Path, texts: readonly Box[]): Place[] {
+export function clearPart(path: Path, texts: readonly BoxOnArrow[]): Place[] {
   const points = SAMPLES.map((t) => pointOnPath(path, t));
-  const isCovered = (at: Place, size: Size) => texts.some((box) => overlap(box, boxAround(at, size)));
-  const last = points.findLastIndex((at) => !isCovered(at, TIP));
-  const first = points.slice(0, last / 2).findLastIndex((at) => isCovered(at, { width: 2, height: 2 }));
+  const last = points.findLastIndex((at) => !texts.some((box) => overlap(box, boxAround(at, TIP))));
+  const hidesStart = (at: Place) =>
+    texts.some((box) => !box.isOnArrow && overlap(box, boxAround(at, { width: 2, height: 2 })));
+  const first = points.slice(0, last / 2).findLastIndex(hidesStart);
   return points.slice(first + 1, last + 1);
 }
 
-/** A box beside an arrow that touches no other box or line; `undefined` if there is none. */
+/** A box beside an arrow that `fits`, and touches no line; `undefined` if there is none. */
 export function boxBeside(
   points: readonly Place[],
   shape: Size,
-  taken: readonly Box[],
+  fits: (box: Box) => boolean,
   lines: readonly Segment[],
   area: Size,
   gap = 3,
@@ -79,12 +97,7 @@ export function boxBeside(
       const box = boxAround({ x: at.x + aside * dx, y: at.y + aside * dy }, shape);
       const isInside =
         box.x >= 0 && box.y >= 0 && box.x + box.width <= area.width && box.y + box.height <= area.height;
-      if (
-        isInside &&
-        !taken.some((other) => overlap(box, other)) &&
-        !lines.some((line) => crosses(line, box))
-      )
-        return box;
+      if (isInside && !lines.some((line) => crosses(line, box)) && fits(box)) return box;
     }
   }
   return undefined;

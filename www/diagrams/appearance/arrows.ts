@@ -1,51 +1,47 @@
 // The layer `arrows`: messages as labelled arrows that stay. Rounds that share their links are numbered, and a key below has their words.
 
 import { svg, type TemplateResult } from 'lit-html';
-import { type ClusterLayer, type LayerView, labelOf, nameOf, type Styled } from '../appearance.ts';
+import {
+  type ClusterLayer,
+  type LayerView,
+  labelOf,
+  nameOf,
+  type PlacedLayer,
+  type Styled,
+} from '../appearance.ts';
 import { pathOf } from '../cluster/message-paths.ts';
-import { type Box, overlap, type Path, round, type Size } from '../geometry.ts';
-import { MOST_ROUNDS, type Round, type RoundLink } from '../history/types.ts';
-import { boxAround, freePlace, lineWithGaps, type Place } from '../keep-clear.ts';
+import { type Box, overlap, type Point, round, type Size } from '../geometry.ts';
+import { MOST_ROUNDS, type Round } from '../history/types.ts';
+import { boxAround, lineWithGaps } from '../keep-clear.ts';
 import { grown, segmentsOf } from '../segments.ts';
 import { classes } from '../selectable.ts';
-import { fitted, textWidth } from '../text-size.ts';
+import { fitted } from '../text-size.ts';
 import { termClass } from '../types.ts';
 import {
-  boxBeside,
-  clearPart,
-  discAround,
-  marksAbove,
-  pathThrough,
-  shores,
-  TIP,
-  withoutServers,
-} from './arrow-paths.ts';
+  type Arrow,
+  FONT_SIZE,
+  LINE,
+  labelArrows,
+  type RoundLabel,
+  WRAPPED_LINE,
+  widthOf,
+} from './arrow-labels.ts';
+import { bowed, clearPart, discAround, marksAbove, shores, TIP, withoutServers } from './arrow-paths.ts';
 
-const FONT_SIZE = 11.5;
-const LINE = 16;
+/** How far the second arrow that goes the same way bows out. */
+const BOW = 26;
 const KEY_GAP = 14;
 /** The share of its way that the arrow of a message in flight covers. */
 const IN_FLIGHT = 0.85;
 
-interface Arrow {
-  readonly path: Path;
-  /** The part that is drawn. */
-  readonly points: readonly Place[];
-  /** The latest of its rounds, and the numbers of all. */
-  readonly round: Round;
-  readonly numbers: readonly number[];
-  readonly fate: RoundLink['fate'];
-}
+// An arrow to the next higher server ends below its labels.
+const ringHeight = (servers: number): number => (servers < 4 ? 165 : 240);
 
-interface RoundLabel {
-  readonly text: string;
-  readonly box: Box;
-  readonly round: Round;
-}
+/** Draws nothing, and makes the links long enough for many notes. */
+export const LONG_LINKS: ClusterLayer = { ringHeight, place: () => ({ boxes: [], draw: () => [] }) };
 
 export const ARROWS: ClusterLayer = {
-  // An arrow to the next higher server ends below its labels.
-  ringHeight: (servers) => (servers < 4 ? 165 : 240),
+  ringHeight,
   drawsArrows: true,
   // A picture that moves keeps the room for the longest key.
   footer: ({ isStill, spotlight }, width) =>
@@ -54,74 +50,55 @@ export const ARROWS: ClusterLayer = {
   reserved: () => [],
   place(view, texts, outlines = []) {
     const rounds = view.ui.spotlight?.rounds ?? [];
-    const { size, servers, r } = view.layout;
-    const arrows = arrowsOf(rounds, view, [...texts, ...marksAbove(view)]);
-    const key = keyOf(rounds, size, view.ui.isStill ?? false);
-    const taken = [
-      ...withoutServers(texts, view.layout),
-      ...outlines,
-      ...shores(view.layout).map((shore) => grown(shore, 3)), // a client's bridge ends there in a dot
-      ...key.map(({ box }) => box),
-      ...arrows.flatMap(({ points }) => points.slice(-1).map((tip) => boxAround(tip, TIP))),
-      ...servers.flatMap((at) => discAround(at, r + 7)),
-    ];
-    const labels = [...key, ...labelArrows(arrows, key.length > 0, taken, size)];
-    return {
-      boxes: labels.map(({ box }) => box),
-      draw: (all) => [
-        ...arrows.map((arrow) => drawArrow(arrow, all)),
-        ...labels.map(
-          ({ text, box, round: one }) =>
-            svg`<text class="round-label ${colourOf(one)}" x=${round(box.x + box.width / 2)} y=${round(box.y + 12)} font-size=${FONT_SIZE}>${text}</text>`,
-        ),
-      ],
-    };
+    const key = keyOf(rounds, view.layout.size, view.ui.isStill ?? false);
+    const arrows = arrowsOf(rounds, view, texts);
+    const taken = [...obstaclesIn(view, texts, outlines), ...key.map(({ box }) => box)];
+    const labels = labelArrows(arrows, key.length > 0 ? 'numbers' : 'words', taken, view.layout.size);
+    return placed(arrows, [...key, ...labels]);
   },
 };
 
-const lengthOf = ({ start, end }: Path): number => Math.hypot(end.x - start.x, end.y - start.y);
-const widthOf = (text: string): number => textWidth(text, FONT_SIZE, true);
+/** The arrows of a step (history/step-arrows.ts). There is at most one each way, so they need no key, and no more height. */
+export const STEP_ARROWS: ClusterLayer = {
+  drawsArrows: true,
+  reserved: () => [],
+  place(view, texts, outlines = []) {
+    const taken = obstaclesIn(view, texts, outlines);
+    const labelsOf = (some: readonly Arrow[]) => labelArrows(some, 'near words', taken, view.layout.size);
+    const arrows = arrowsOf(view.ui.spotlight?.rounds ?? [], view, texts);
+    const labels = labelsOf(arrows);
+    // An "ok" gives its room to a request that has found none for its words.
+    const unsaid = arrows.filter((one) => !one.isNoted && !labels.some((label) => label.round === one.round));
+    const givesWay = ({ round: { kind, term }, from, to, fate, isNoted }: Arrow) =>
+      kind === 'reply' &&
+      term !== null &&
+      fate === 'arrived' &&
+      !isNoted &&
+      unsaid.some((one) => one.from === to && one.to === from);
+    const fewer = arrows.filter((one) => !givesWay(one));
+    return fewer.length < arrows.length ? placed(fewer, labelsOf(fewer)) : placed(arrows, labels);
+  },
+};
 
-/** A label stands beside its arrow, or else in a gap of it. A reason is given once, and other arrows of its round only say "no". */
-function labelArrows(
-  arrows: readonly Arrow[],
-  isNumbered: boolean,
-  obstacles: readonly Box[],
-  area: Size,
-): RoundLabel[] {
-  const taken = [...obstacles];
-  const lines = arrows.flatMap(({ path }) => segmentsOf(path));
-  const labels = new Map<Arrow, RoundLabel>();
-  const isSaid = (text: string) => [...labels.values()].some((label) => label.text === text);
-  const beside = (arrow: Arrow, shape: Size) => boxBeside(arrow.points, shape, taken, lines, area);
-  const anywhere = (arrow: Arrow, shape: Size) => {
-    // Words that are longer than their arrow can reach over the curves of its servers.
-    for (let gap = 7; !isNumbered && gap < 36 && shape.width > lengthOf(arrow.path); gap += 4) {
-      const box = boxBeside(arrow.points, shape, taken, lines, area, gap);
-      if (box) return box;
-    }
-    const at = freePlace(pathThrough(arrow.points) ?? arrow.path, 0.5, shape, taken, area);
-    return at && boxAround(at, shape);
-  };
-  for (const [find, isBrief] of [
-    [beside, false],
-    [anywhere, false],
-    [beside, true],
-    [anywhere, true],
-  ] as const)
-    for (const arrow of arrows) {
-      const { text: whole, brief } = arrow.round;
-      const text = isNumbered ? arrow.numbers.join(', ') : isBrief ? brief : whole;
-      if (labels.has(arrow) || (!isBrief && isSaid(text))) continue;
-      const box = find(arrow, { width: widthOf(text) + 4, height: LINE });
-      if (!box) continue;
-      // The words of a broadcast need not be on each of its arrows.
-      if (isSaid(text) && !arrow.points.some((at) => overlap(grown(box, 6), boxAround(at, TIP)))) continue;
-      labels.set(arrow, { text, box, round: arrow.round });
-      taken.push(box);
-    }
-  return arrows.flatMap((arrow) => labels.get(arrow) ?? []);
-}
+const obstaclesIn = ({ layout }: LayerView, texts: readonly Box[], outlines: readonly Box[]): Box[] => [
+  ...withoutServers(texts, layout),
+  ...outlines,
+  ...shores(layout).map((shore) => grown(shore, 3)), // a client's bridge ends there in a dot
+  ...layout.servers.flatMap((at) => discAround(at, layout.r + 7)),
+];
+
+const placed = (arrows: readonly Arrow[], labels: readonly RoundLabel[]): PlacedLayer => ({
+  boxes: labels.map(({ box }) => box),
+  draw: (texts) => [
+    ...arrows.map((arrow) => drawArrow(arrow, texts)),
+    ...labels.flatMap(({ lines, box, round: one }) =>
+      lines.map(
+        (line, i) =>
+          svg`<text class="round-label ${colourOf(one)}" x=${round(box.x + box.width / 2)} y=${round(box.y + 12 + i * WRAPPED_LINE)} font-size=${FONT_SIZE}>${line}</text>`,
+      ),
+    ),
+  ],
+});
 
 /** Words are clear if each link has one arrow, or if there is only a request and its reply. */
 function needsNumbers(rounds: readonly Round[]): boolean {
@@ -162,7 +139,7 @@ function flowedKey(rounds: readonly Round[], width: number, widestItem: number) 
 function keyOf(rounds: readonly Round[], size: Size, canGrow: boolean): RoundLabel[] {
   return keyLines(rounds, size.width, canGrow).flatMap((line, i, { length }) =>
     line.items.map(({ text, x, width, round: one }) => ({
-      text,
+      lines: [text],
       round: one,
       box: {
         x: (size.width - line.width) / 2 + x,
@@ -177,30 +154,42 @@ function keyOf(rounds: readonly Round[], size: Size, canGrow: boolean): RoundLab
 const colourOf = ({ kind, term }: Round): string =>
   kind === 'granted' || kind === 'refused' ? kind : termClass(term ?? 0);
 
-/** One arrow for each direction of a link. It has the look of its latest round, unless an earlier one is a snapshot. */
-function arrowsOf(rounds: readonly Round[], { layout }: LayerView, texts: readonly Box[]): Arrow[] {
+/** One arrow for the requests that go one way, and one for the answers. It has the look of its latest round, unless an earlier one is a snapshot. */
+function arrowsOf(rounds: readonly Round[], view: LayerView, lettering: readonly Box[]): Arrow[] {
+  const { layout, whole, ui } = view;
+  const texts = [...lettering, ...marksAbove(view)];
   const arrows = new Map<string, Arrow>();
+  const noted = ui.annotations?.linksAt(whole) ?? [];
+  const ways = new Set<string>();
   for (const [i, one] of rounds.entries())
     for (const { from, to, fate } of one.links) {
-      const path = pathOf(layout, { from, to });
-      if (!path) continue;
-      const earlier = arrows.get(`${from} ${to}`);
+      const direct = pathOf(layout, { from, to });
+      if (!direct) continue;
+      const key = `${from} ${to} ${one.kind === 'request' || one.kind === 'snapshot'}`;
+      const earlier = arrows.get(key);
+      const path = earlier?.path ?? (ways.has(`${from} ${to}`) ? bowed(direct, BOW) : direct);
+      ways.add(`${from} ${to}`);
       const points = earlier?.points ?? clearPart(path, texts);
 
       const numbers = [...(earlier?.numbers ?? []), i + 1];
-      arrows.set(`${from} ${to}`, {
+      arrows.set(key, {
+        from,
+        to,
         path,
         points,
         round: earlier?.round.kind === 'snapshot' ? earlier.round : one,
         numbers,
         fate,
+        isNoted: noted.some((link) => link.from === from && link.to === to),
       });
     }
-  return [...arrows].map(([key, arrow]) => {
-    const back = arrows.get(key.split(' ').reverse().join(' '));
+  const all = [...arrows.values()];
+  const meet = (a: Point, b: Point) => Math.hypot(a.x - b.x, a.y - b.y) < 1;
+  return all.map((arrow) => {
     // Where both directions share an arch, each has the half at its receiver.
-    const isShared =
-      back && Math.hypot(back.path.start.x - arrow.path.end.x, back.path.start.y - arrow.path.end.y) < 1;
+    const isShared = all.some(
+      ({ path }) => meet(path.start, arrow.path.end) && meet(path.end, arrow.path.start),
+    );
     const { length } = arrow.points;
     const early = arrow.points.findIndex(
       (at, i) => i + 1 >= IN_FLIGHT * length && !texts.some((box) => overlap(box, boxAround(at, TIP))),
@@ -213,13 +202,15 @@ function arrowsOf(rounds: readonly Round[], { layout }: LayerView, texts: readon
   });
 }
 
-function drawArrow({ round: one, fate, points }: Arrow, texts: readonly Box[]): TemplateResult {
+function drawArrow({ round: one, fate, path, points }: Arrow, texts: readonly Box[]): TemplateResult {
   const tip = points.at(-1);
   if (!tip) return svg``;
+  // Dashes begin anew in each piece, so a straight arrow is one piece.
+  const shaft = segmentsOf(path).length === 1 ? [...points.slice(0, 1), tip] : points;
   const isBulky = one.kind === 'snapshot';
   const head = isBulky ? 'M7 0L-6 -7V7Z' : 'M3 0L-6 -4V4Z';
   return svg`<g class=${classes('round', colourOf(one), one.kind === 'reply' && 'answer', isBulky && 'bulky', `is-${fate}`)}>
-    <path class="shaft" d=${lineWithGaps(points, isBulky ? texts.map((box) => grown(box, 2)) : texts)} />
+    <path class="shaft" d=${lineWithGaps(shaft, isBulky ? texts.map((box) => grown(box, 2)) : texts)} />
     <path class="tip" d=${fate === 'lost' ? 'M-4 -4l8 8m0 -8l-8 8' : head} transform="translate(${round(tip.x)} ${round(tip.y)}) rotate(${round(tip.turn)})" /></g>`;
 }
 

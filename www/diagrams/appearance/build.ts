@@ -1,6 +1,7 @@
 // Builds the appearance of a figure's pictures from the fields of its scene.
 
 import type { Appearance } from '../appearance.ts';
+import { LONG_LINKS, STEP_ARROWS } from './arrows.ts';
 import { cachedLayouts } from './cluster-layout.ts';
 import { hiding } from './hiding.ts';
 import { fitLabels } from './label-room.ts';
@@ -23,6 +24,10 @@ export interface AppearanceFields extends StepWording {
   readonly hide?: readonly string[];
   /** The words of `show`. Those that name no layer of the cluster are ignored. */
   readonly show?: readonly string[];
+  /** Whether the cluster has the arrows that tell each step's result. */
+  readonly hasStepArrows?: boolean;
+  /** The most notes on links that show together. */
+  readonly linkNotes?: number;
   /** The regions of the scenario. */
   readonly regions?: readonly NamedRegion[];
 }
@@ -44,13 +49,16 @@ function build(fields: AppearanceFields): Appearance {
   const { lang = '', labels = {}, hide = [], show = [], regions = [] } = fields;
   const names = new Map(Object.entries(fields.names ?? {}));
   const named = regions.map(({ name, members }) => ({ name, title: names.get(name) ?? name, members }));
+  const layers = layerDrawings(show, named);
+  if (fields.hasStepArrows) layers.push(STEP_ARROWS);
+  if ((fields.linkNotes ?? 0) > 2) layers.push(LONG_LINKS);
   return {
     names,
     labels: labelsFor(lang, new Map(Object.entries(labels))),
     results: new Map(fields.results),
     opening: fields.opening,
     hidden: hide,
-    layers: layerDrawings(show, named),
+    layers,
     shownPart: hiding(hide),
     layOutCluster: cachedLayouts(),
     fitLabels,

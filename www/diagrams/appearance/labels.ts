@@ -149,6 +149,7 @@ const CHINESE = {
   // The layers `arrows`, `quorums` and `state`.
   RequestVote: 'RequestVote',
   PreVote: 'PreVote',
+  'forwards “#”': '转发“#”',
   'committed #: #': '提交 #：#',
   'elected #: #': '选出 #：#',
   'in both: #': '交集：#',

@@ -8,6 +8,7 @@ import { areApart } from '../cluster/layout.ts';
 import { leads, linkEmphasis, linkPath, wireOf } from '../cluster/links.ts';
 import { isBlocked } from '../cluster/partition-sides.ts';
 import { type Box, round } from '../geometry.ts';
+import type { Link } from '../history/types.ts';
 import { freePlace } from '../keep-clear.ts';
 import { classes } from '../selectable.ts';
 import { serverColour } from '../types.ts';
@@ -30,13 +31,15 @@ function connection(
   a: ServerFrame,
   b: ServerFrame,
   texts: readonly Box[],
-  { frame, layout, ui }: LayerView,
+  { whole, frame, layout, ui }: LayerView,
 ): TemplateResult | undefined {
   if (areApart(a.id, b.id, layout)) return undefined; // the islands show that
   const [there, back] = [!isBlocked(a.id, b.id, frame), !isBlocked(b.id, a.id, frame)];
   const path = there ? linkPath(a.id, b.id, layout) : linkPath(b.id, a.id, layout);
   let state = there && back ? 'works' : there || back ? 'one-way' : 'broken';
   if (!a.up || !b.up) state = 'down';
+  const joins = ({ from, to }: Link) => [a.id, b.id].every((id) => id === from || id === to);
+  if (state === 'works' && ui.annotations?.linksAt(whole).some(joins)) return undefined; // the note's arrow shows that
   const isLed = state === 'works' && (leads(a, b) || leads(b, a));
   // On a ring with an even number of servers, links cross in their middles.
   const middle = frame.servers.length % 2 === 0 && frame.servers.length > 2 ? 0.38 : 0.5;

@@ -70,7 +70,9 @@ export function placeMessages(scene: Scene, lettering: readonly Box[], atUs: num
   const flying = withQueues(scene, atUs).flatMap(({ message, waiting }) => {
     const path = pathOf(layout, message);
     const isWaiting = waiting > 0;
-    const words = isWaiting ? labelOf(ui, '# waiting', waiting) : contentOf(message, frame, ui);
+    const words = isWaiting
+      ? labelOf(ui, '# waiting', waiting)
+      : contentOf(message, frame, ui) || (ui.spotlight?.messageName?.(message) ?? '');
     return path ? { message, path, words, isWaiting, progress: progressOf(message, atUs) } : [];
   });
   const worded = new Map<MessageFrame, { at: Place; words: string; box: Box }>();

@@ -10,6 +10,7 @@ import {
   bodyOf,
   isHeartbeat,
   isReply,
+  opOf,
   TraceExcerpt,
   type Transmission,
   termOf,
@@ -45,41 +46,45 @@ export function roundsIn(
   const scenario = session.scenario();
   const times = sentenceTimes(scenario).filter((us) => us > startUs);
   const isInSteps = hasSteps(scenario);
+  // The last messages of a set-up arrive just as it ends.
+  const beforeUs = isInSteps ? startUs : startUs - 1;
   let known = { seq: -1, messages: [] as Transmission[] };
   return (
     { seq, atUs, servers, messages: inFlight },
     { includesFlights = false, isSubject = () => false } = {},
   ) => {
-    if (known.seq !== seq) known = { seq, messages: sentBefore(session, seq, atUs, ui) };
+    if (known.seq !== seq) known = { seq, messages: traceBefore(session, seq, atUs, ui).messages };
     const since = (us: number) => known.messages.filter(({ end }) => end !== null && end.atUs > us);
     const said = times.filter((us) => us <= atUs);
-    const newer = since(said.at(-1) ?? startUs - 1);
-    const ended = newer.length > 0 ? newer : since(said.at(-2) ?? startUs - 1);
+    const newer = since(said.at(-1) ?? beforeUs);
+    const ended = newer.length > 0 ? newer : since(said.at(-2) ?? beforeUs);
     // A slow or held message can be older than all that has been read.
     const flying = (includesFlights ? inFlight.slice(0, MOST_FLIGHTS) : []).flatMap(
       (one) =>
         known.messages.find(({ sent }) => sent.seq === one.seq) ??
-        sentBefore(session, one.seq + 1, atUs, ui, 1),
+        traceBefore(session, one.seq + 1, atUs, ui, 1).messages,
     );
     const down = servers.filter(({ up }) => !up).map(({ id }) => id);
     const messages = withoutRoutine(withoutRejectedAppends([...ended, ...flying]), down, isSubject);
-    return roundsOf(isInSteps ? withoutSettledRequests(messages, down) : messages, ui);
+    const told = isInSteps ? withoutSettledRequests(messages, down) : messages;
+    return roundsOf(told, ui, wordsOf).slice(-MOST_ROUNDS);
   };
 }
 
-/** In the order of their arrival. */
-function sentBefore(
+/** The messages are in the order of their arrival. */
+export function traceBefore(
   session: SessionView,
   seq: number,
   atUs: number,
   ui: Styled,
   events = MOST_EVENTS,
-): Transmission[] {
+): { trace: TraceExcerpt; messages: Transmission[] } {
   const first = Math.max(0, seq - events);
-  const { messages } = finish(new TraceExcerpt(session, first, atUs).read(seq - first));
+  const trace = finish(new TraceExcerpt(session, first, atUs).read(seq - first));
   const isShown = (one: Transmission) =>
     !isHidden(ui, one.from) && !isHidden(ui, one.to) && !(isHidden(ui, 'heartbeats') && isHeartbeat(one));
-  return messages.filter(isShown).sort((a, b) => (a.end?.seq ?? seq) - (b.end?.seq ?? seq));
+  const messages = trace.messages.filter(isShown).sort((a, b) => (a.end?.seq ?? seq) - (b.end?.seq ?? seq));
+  return { trace, messages };
 }
 
 /** A heartbeat makes a difference if it confirms a read, repairs a log, is refused, or does not get through to a running server. */
@@ -119,9 +124,9 @@ function withoutSettledRequests(messages: readonly Transmission[], down: readonl
   });
 }
 
-const hasType = (message: Transmission, ...types: Body['type'][]): boolean =>
+export const hasType = (message: Transmission, ...types: Body['type'][]): boolean =>
   types.some((type) => bodyOf(message)?.type === type);
-const asksForVote = (message: Transmission): boolean => hasType(message, 'RequestVote', 'PreVote');
+export const asksForVote = (message: Transmission): boolean => hasType(message, 'RequestVote', 'PreVote');
 const isVote = (message: Transmission): boolean => hasType(message, 'RequestVoteReply', 'PreVoteReply');
 
 /** A snapshot implies the rejected appends that led to it, and those that go on until it arrives. */
@@ -138,15 +143,20 @@ function withoutRejectedAppends(messages: readonly Transmission[]): Transmission
   );
 }
 
-function roundsOf(messages: readonly Transmission[], ui: Styled): Round[] {
+/** The words of a message, and shorter ones if there are any. */
+type Wording = (message: Transmission, ui: Styled) => { text: string; brief?: string };
+
+export function roundsOf(messages: readonly Transmission[], ui: Styled, wording: Wording): Round[] {
   const rounds = new Map<string, Round>();
   for (const message of messages) {
     const { from, to, request, packet, end } = message;
-    const [text, term, kind] = [textOf(message, ui), termOf(message), kindOf(message)];
-    const key = [text, term, isReply(packet) ? to : from, request && textOf(request, ui)].join();
+    const [term, kind] = [termOf(message), kindOf(message)];
+    const { text: said, brief = said } = wording(message, ui);
+    const text = isPassedOn(message, messages) ? labelOf(ui, 'forwards “#”', said) : said;
+    const key = [text, term, isReply(packet) ? to : from, request && wording(request, ui).text].join();
     const round = rounds.get(key) ?? {
       text,
-      brief: kind === 'refused' ? labelOf(ui, 'no') : text,
+      brief: kind === 'refused' ? labelOf(ui, 'no') : brief,
       term,
       kind,
       links: [],
@@ -157,7 +167,16 @@ function roundsOf(messages: readonly Transmission[], ui: Styled): Round[] {
     if (!link) round.links.push({ from, to, fate });
     else if (fate !== 'flying') link.fate = fate;
   }
-  return [...rounds.values()].slice(-MOST_ROUNDS);
+  return [...rounds.values()];
+}
+
+/** Whether a follower passes on a client's request to the leader, or the leader's answer to the client. */
+function isPassedOn(message: Transmission, all: readonly Transmission[]): boolean {
+  const { packet, from } = message;
+  if (packet.type === 'Forwarded') return !isReply(packet);
+  const isItsAnswer = (one: Transmission) =>
+    one.packet.type === 'Forwarded' && isReply(one.packet) && one.to === from && opOf(one) === opOf(message);
+  return packet.type === 'Response' && all.some(isItsAnswer);
 }
 
 function kindOf(message: Transmission): Round['kind'] {
@@ -169,7 +188,9 @@ function kindOf(message: Transmission): Round['kind'] {
   return isReply(message.packet) ? 'reply' : 'request';
 }
 
-function textOf(message: Transmission, ui: Styled): string {
+function wordsOf(message: Transmission, ui: Styled): { text: string } {
   const type = bodyOf(message)?.type;
-  return type === 'RequestVote' || type === 'PreVote' ? labelOf(ui, type) : messageText(ui, message);
+  return {
+    text: type === 'RequestVote' || type === 'PreVote' ? labelOf(ui, type) : messageText(ui, message),
+  };
 }

@@ -24,7 +24,7 @@ export const MOST_ROUNDS = 6;
 /** Equal messages that one server or client has sent to others, or their replies. */
 export interface Round {
   readonly text: string;
-  /** The text without its reason. */
+  /** A shorter text, such as a refusal without its reason. */
   readonly brief: string;
   /** `null` for the messages of clients. */
   readonly term: number | null;
@@ -33,9 +33,13 @@ export interface Round {
   readonly links: RoundLink[];
 }
 
-export interface RoundLink {
+/** One direction between two servers or clients. */
+export interface Link {
   readonly from: string;
   readonly to: string;
+}
+
+export interface RoundLink extends Link {
   fate: 'arrived' | 'lost' | 'flying';
 }
 

@@ -1,7 +1,7 @@
 // Works out what stays the same while a figure plays: its clip, its pictures, and the room that they need.
 
 import { annotatedPeriods } from '../../diagrams/annotations/periods.ts';
-import { namesOf } from '../../diagrams/annotations/targets.ts';
+import { mostLinkNotes, namesOf } from '../../diagrams/annotations/targets.ts';
 import { appearanceOf, type StepWording } from '../../diagrams/appearance/build.ts';
 import { isLabel } from '../../diagrams/appearance/labels.ts';
 import { type Appearance, withNames } from '../../diagrams/appearance.ts';
@@ -156,6 +156,7 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
     scenario,
     showsClients,
     stills,
+    isInSteps && stated.length === 0,
     painters.wording?.stepWording(scenarios, scene),
   );
   const request = { range, appearance, hasCluster: pictures.includes('cluster') };
@@ -355,6 +356,7 @@ function appearanceFor(
   scenario: Scenario,
   hasClients: boolean,
   stills: readonly Still[],
+  hasStepArrows: boolean,
   wording?: StepWording,
 ): Appearance {
   const layers = new Set(layersAfter('cluster', scene.pictures ?? []));
@@ -368,6 +370,8 @@ function appearanceFor(
     ...wording,
     hide: hasClients || layoutOf(scene) !== 'figure' ? hide : [...hide, 'clients'],
     show: [...layers],
+    linkNotes: mostLinkNotes(scenario),
+    hasStepArrows: hasStepArrows && !hide.includes('arrows'),
   });
 }
 

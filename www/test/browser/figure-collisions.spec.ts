@@ -74,6 +74,23 @@ for (const file of readdirSync(FOLDER).filter((name) => name.endsWith('.raft')))
       await expectReadable(page, readFileSync(`${FOLDER}/${file}`, 'utf8'), { lang });
   });
 
+const STEPS = 'examples/steps';
+
+for (const file of sample(
+  readdirSync(STEPS).filter((name) => name.endsWith('.raft')),
+  4,
+))
+  test(`the arrows at each stop of ${file}`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto('./?embed');
+    await expectReadable(page, readFileSync(`${STEPS}/${file}`, 'utf8'), { figure: '' });
+    const next = page.getByRole('button', { name: 'Next' });
+    for (let stop = 1; await next.isEnabled(); stop++) {
+      await next.click();
+      await expectClear(page, `stop ${stop}`);
+    }
+  });
+
 /** Every kind of state and arrow that the examples do not have. */
 const BUSY = `raft 1
 servers 7

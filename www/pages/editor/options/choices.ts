@@ -21,9 +21,10 @@ import { THEMES } from '../../../panels/share/run.ts';
 import type { PictureButton } from '../../../pictures/definition.ts';
 import { PICTURES } from '../../../pictures/table.ts';
 import { CASES, type FigureButton, FOLLOW } from '../../../scene/figure-formats.ts';
+import { figureSceneOf } from '../../../scene/figure-link.ts';
 import { type Scene, withDefaults } from '../../../scene/scene.ts';
 import { SPEEDS, speedLabel } from '../../../scene/speed.ts';
-import { isTimeless } from '../../../state/figure/outline.ts';
+import { isTimeless, statedPictures } from '../../../state/figure/outline.ts';
 import { layersAfter } from '../../../state/figure/painters.ts';
 import { withScript } from '../sentences.ts';
 import { type EditDraft, type FigureDraft, usesField } from './draft.ts';
@@ -183,11 +184,15 @@ function pictureRows(props: ChoiceProps, scene: Scene): TemplateResult {
     (isCommon || showsMore) && (survey.isRaft || !needsRaft);
   const part = (word: Hideable, label: string) =>
     toggle(label, !hide.includes(word), () => setFields(props, { hide: unlessEmpty(toggled(hide, word)) }));
+  const hasStepArrows =
+    draft.story !== null && statedPictures(withDefaults(figureSceneOf(draft.text))).length === 0;
   const rowOf = (name: PictureName) => {
     const shown: readonly string[] = layersAfter(name, show);
     const buttons = Object.entries(PICTURES[name].layers)
       .filter(([word, layer]) => isOffered(layer) || shown.includes(word))
+      .filter(([word]) => !(word === 'arrows' && hasStepArrows))
       .map(([word, { label }]) => toggle(label, shown.includes(word), () => choose(name, word as Picture)));
+    if (name === 'cluster' && hasStepArrows) buttons.push(part('arrows', 'Arrows'));
     if (name === 'cluster')
       buttons.push(part('timers', 'Timers'), part('term-numbers', 'Term numbers'), part('roles', 'Roles'));
     if (traitsOf(name).field === 'follow') buttons.unshift(operationChoice(props, scene));

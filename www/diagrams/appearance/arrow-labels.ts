@@ -1,0 +1,122 @@
+// Places the words or numbers of the arrows in the cluster.
+
+import { breaksWord } from '../annotations/label.ts';
+import { type Box, clamp, isInBox, overlap, type Path, type Size } from '../geometry.ts';
+import type { Round, RoundLink } from '../history/types.ts';
+import { boxAround, freePlace, type Place } from '../keep-clear.ts';
+import { grown, segmentsOf } from '../segments.ts';
+import { balanced, textWidth } from '../text-size.ts';
+import { boxBeside, pathThrough, TIP } from './arrow-paths.ts';
+
+export const FONT_SIZE = 11.5;
+/** The height of a label, and what each further line adds. */
+export const LINE = 16;
+export const WRAPPED_LINE = 13;
+const NARROWEST_LINE = 56;
+/** How far a near label may be from its arrow. One that is lost at a shore is too short to have room beside it. */
+const REACH = { usual: 20, lost: 36 };
+
+export interface Arrow extends RoundLink {
+  readonly path: Path;
+  /** The part that is drawn. */
+  readonly points: readonly Place[];
+  /** The latest of its rounds, and the numbers of all. */
+  readonly round: Round;
+  readonly numbers: readonly number[];
+  /** Whether one of the author's notes replaces its words. */
+  readonly isNoted: boolean;
+}
+
+export interface RoundLabel {
+  readonly lines: readonly string[];
+  readonly box: Box;
+  readonly round: Round;
+}
+
+const lengthOf = ({ start, end }: Path): number => Math.hypot(end.x - start.x, end.y - start.y);
+export const widthOf = (text: string): number => textWidth(text, FONT_SIZE, true);
+
+/** A text on one line, and then on more. */
+function waysToWrap(text: string): string[][] {
+  const ways = [[text]];
+  for (const share of [0.7, 0.45, 0.3]) {
+    const lines = balanced(text, Math.max(share * textWidth(text, FONT_SIZE), NARROWEST_LINE), FONT_SIZE);
+    if (lines.length > (ways.at(-1)?.length ?? 0) && !breaksWord({ lines }, text)) ways.push(lines);
+  }
+  return ways;
+}
+
+function distanceTo({ points }: Arrow, { x, y, width, height }: Box): number {
+  return Math.min(
+    ...points.map((at) => Math.hypot(at.x - clamp(at.x, x, x + width), at.y - clamp(at.y, y, y + height))),
+  );
+}
+
+/** Whether a label here is read as that of this arrow, and leaves enough of it in sight. */
+function belongsTo(arrow: Arrow, box: Box, all: readonly Arrow[]): boolean {
+  const distance = distanceTo(arrow, box);
+  const hidden = arrow.points.filter((at) => isInBox(at, box)).length;
+  return (
+    distance <= (arrow.fate === 'lost' ? REACH.lost : REACH.usual) &&
+    hidden <= 0.7 * arrow.points.length &&
+    all.every((other) => other.round === arrow.round || distanceTo(other, box) > Math.max(0, distance - 2))
+  );
+}
+
+/**
+ * A label stands beside its arrow, or else in a gap of it. A reason is given once, and other arrows of its round only say "no".
+ * `near words` are left out rather than placed where they could be taken for those of another arrow.
+ */
+export function labelArrows(
+  arrows: readonly Arrow[],
+  style: 'numbers' | 'words' | 'near words',
+  obstacles: readonly Box[],
+  area: Size,
+): RoundLabel[] {
+  const [isNumbered, isNear] = [style === 'numbers', style === 'near words'];
+  const tips = arrows.flatMap(({ points }) => points.slice(-1).map((tip) => boxAround(tip, TIP)));
+  const taken = [...obstacles, ...tips];
+  const segments = arrows.flatMap(({ path }) => segmentsOf(path));
+  const labels = new Map<Arrow, RoundLabel>();
+  const said = new Set<string>();
+  const fitsAt = (arrow: Arrow) => (box: Box) =>
+    !taken.some((other) => overlap(box, other)) && (!isNear || belongsTo(arrow, box, arrows));
+  const beside = (arrow: Arrow, shape: Size, gap?: number) =>
+    boxBeside(arrow.points, shape, fitsAt(arrow), segments, area, gap);
+  function anywhere(arrow: Arrow, shape: Size): Box | undefined {
+    // Words that are longer than their arrow can reach over the curves of its servers.
+    const mayStray = isNear || (!isNumbered && shape.width > lengthOf(arrow.path));
+    for (let gap = 7; mayStray && gap < 36; gap += 4) {
+      const box = beside(arrow, shape, gap);
+      if (box) return box;
+    }
+    const at = freePlace(pathThrough(arrow.points) ?? arrow.path, 0.5, shape, taken, area);
+    return at && fitsAt(arrow)(boxAround(at, shape)) ? boxAround(at, shape) : undefined;
+  }
+  function label(arrow: Arrow, text: string, find: typeof anywhere): void {
+    for (const lines of waysToWrap(text)) {
+      const height = LINE + (lines.length - 1) * WRAPPED_LINE;
+      const box = find(arrow, { width: Math.max(...lines.map(widthOf)) + 4, height });
+      if (!box) continue;
+      // The words of a broadcast need not be on each of its arrows.
+      if (said.has(text) && !arrow.points.some((at) => overlap(grown(box, 6), boxAround(at, TIP)))) return;
+      labels.set(arrow, { lines, box, round: arrow.round });
+      said.add(text);
+      taken.push(box);
+      return;
+    }
+  }
+  for (const [find, isBrief] of [
+    [beside, false],
+    [anywhere, false],
+    [beside, true],
+    [anywhere, true],
+  ] as const)
+    for (const arrow of arrows) {
+      const { text: whole, brief } = arrow.round;
+      const text = isNumbered ? arrow.numbers.join(', ') : isBrief ? brief : whole;
+      if (labels.has(arrow) || (arrow.isNoted && !isNumbered) || (!isBrief && said.has(text))) continue;
+      label(arrow, text, find);
+    }
+  return arrows.flatMap((arrow) => labels.get(arrow) ?? []);
+}

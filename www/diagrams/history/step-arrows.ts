@@ -1,0 +1,237 @@
+// Chooses the few messages that tell the result of a step. A figure with steps draws them as arrows, unless its author uses `show`.
+
+import type { SessionView } from '../../engine/engine.ts';
+import type { Frame, MessageFrame, PacketKind, Scenario } from '../../generated/engine.ts';
+import type { Label } from '../appearance/labels.ts';
+import { labelOf, type Styled } from '../appearance.ts';
+import { isLeftOut } from '../sequence/content.ts';
+import {
+  bodyOf,
+  firstSeqAt,
+  hasJustLeft,
+  isHeartbeat,
+  isRefusal,
+  isReply,
+  isVote,
+  type Transmission,
+  termOf,
+  unwrapped,
+} from '../sequence/trace.ts';
+import { entryText, messageText } from '../sequence/words.ts';
+import { asksForVote, hasType, roundsOf, traceBefore } from './rounds.ts';
+import type { Link, Round } from './types.ts';
+
+/** A step with more arrows does without those that the others imply. */
+const FEW = 4;
+/** The steps before the last one of a stop are drawn as long as there are no more arrows than this. */
+const MOST = 6;
+/** The events that are read: those before a stop, where a late reply has its request, and the most in all. */
+const EVENTS = { before: 300, most: 3000 };
+
+type Step = Scenario['steps'][number];
+
+export interface StepArrowOptions {
+  /** The start of the clip. */
+  readonly startUs: number;
+  /** Whether each step is a stop, even between `say` lines. */
+  readonly stopsAtAll: boolean;
+}
+
+/** Returns a function that gives the arrows at a stop, and `null` while a step runs. The messages on `noted` links are always drawn. */
+export function stepArrowsIn(
+  session: SessionView,
+  ui: Styled,
+  options: StepArrowOptions,
+): (frame: Frame, noted: readonly Link[]) => Round[] | null {
+  let run = { key: '', scenario: session.scenario() };
+  const known = new Map<number, Round[]>();
+  return (frame, noted) => {
+    // A reader can add steps.
+    const key = `${frame.branch} ${frame.version}`;
+    if (key !== run.key) {
+      run = { key, scenario: session.scenario() };
+      known.clear();
+    }
+    const { scenario } = run;
+    const { atUs } = frame;
+    const isRunning = ({ result }: Step) => result && result.fromUs <= atUs && atUs < result.toUs;
+    if (atUs > scenario.endUs || scenario.steps.some(isRunning)) return null;
+    const rounds =
+      known.get(atUs) ??
+      roundsOf(
+        messagesAt(session, scenario, frame, stepsOfStop(scenario, atUs, options), noted, ui),
+        ui,
+        wordsOf,
+      );
+    known.set(atUs, rounds);
+    return rounds;
+  };
+}
+
+/** The latest first. A result is about its own step, and a `say` line about all steps since the one before. */
+function stepsOfStop({ steps }: Scenario, atUs: number, { startUs, stopsAtAll }: StepArrowOptions): Step[] {
+  const found: Step[] = [];
+  let isSaid = false;
+  for (const step of steps.toReversed()) {
+    const { kind, result } = step;
+    if (!result || result.toUs > atUs) continue;
+    if (result.toUs <= startUs || (kind === 'caption' && found.length > 0)) break;
+    if (kind === 'caption') isSaid = !stopsAtAll;
+    if (result.sentence === '') continue;
+    found.push(step);
+    if (!isSaid) break;
+  }
+  return found;
+}
+
+const goesAlong = (one: Link, other: Link): boolean => one.from === other.from && one.to === other.to;
+const isReverse = (one: Link, other: Link): boolean => one.from === other.to && one.to === other.from;
+const isLost = ({ end }: Transmission): boolean => end?.event.type === 'Lost';
+
+function messagesAt(
+  session: SessionView,
+  scenario: Scenario,
+  frame: Frame,
+  steps: readonly Step[],
+  noted: readonly Link[],
+  ui: Styled,
+): Transmission[] {
+  const { seq, atUs, servers, groups } = frame;
+  const first = firstSeqAt(session, steps.at(-1)?.result?.fromUs ?? atUs);
+  const events = Math.min(seq - first + EVENTS.before, EVENTS.most);
+  const { trace, messages } = traceBefore(session, seq, atUs, ui, events);
+  const isDown = (id: string) => servers.some((server) => server.id === id && !server.up);
+  const isApart = ({ from, to }: Link) =>
+    (groups ?? []).filter((group) => group.includes(from) !== group.includes(to)).length > 1;
+  function isShown(one: Transmission): boolean {
+    // A crashed server explains its silence, and a step's `to` is no loss.
+    if (isLost(one)) return !isDown(one.to) && !isLeftOut(trace, scenario, one);
+    if (one.end === null) return one.isHeld || !hasJustLeft(one, atUs);
+    return !isApart(one); // it has arrived before the partition
+  }
+  const isNoted = (one: Link) => noted.some((link) => goesAlong(link, one));
+  let chosen: Transmission[] = [];
+  for (const { kind, result } of steps) {
+    if (!result) continue;
+    const own = messages.filter((one) => {
+      const us = (one.end ?? one.sent).atUs;
+      return result.fromUs <= us && us <= result.toUs;
+    });
+    const subject = subjectOf(own, kind === 'wait' || chosen.length > 0);
+    const shown = own.filter((one) => isShown(one) && (subject.includes(one) || isNoted(one) || one.isHeld));
+    const told = withoutImplied(oneEachWay(shown), isNoted, isApart);
+    const sharesLink = told.some((one) =>
+      chosen.some((later) => goesAlong(one, later) || isReverse(one, later)),
+    );
+    if (chosen.length > 0 && (sharesLink || chosen.length + told.length > MOST)) break;
+    chosen = [...told, ...chosen];
+  }
+  return chosen;
+}
+
+const isOfClient = ({ packet }: Transmission): boolean =>
+  packet.type !== 'Raft' && packet.type !== 'TwoPhase';
+
+/** What a step is about: its last election, or else all but the routine heartbeats. */
+function subjectOf(messages: readonly Transmission[], isWaiting: boolean): readonly Transmission[] {
+  const requests = messages.filter(asksForVote);
+  if (requests.length > 0) {
+    const term = Math.max(...requests.map((one) => termOf(one) ?? 0));
+    const attempt = requests.filter((one) => termOf(one) === term);
+    // A candidate's real election replaces its pre-vote.
+    const last = attempt.filter(
+      (one) => !attempt.some((later) => later.from === one.from && later.sent.atUs > one.sent.atUs),
+    );
+    const isAnswer = (vote: Transmission) =>
+      last.some((one) => isReverse(one, vote) && one.sent.seq < vote.sent.seq);
+    return messages.filter(
+      (one) => last.includes(one) || (isVote(one) && isAnswer(one)) || hasType(one, 'TimeoutNow'),
+    );
+  }
+  if (messages.some(({ packet }) => unwrapped(packet).type === 'Query')) return messages;
+  const news = messages.filter(
+    (one) => !isHeartbeat(one) || messages.some((reply) => reply.request === one && isRefusal(reply)),
+  );
+  if (news.length > 0) return news;
+  // One round of heartbeats is the step itself. More are time that passes.
+  const isRoutine = isWaiting || oneEachWay(messages).length < messages.length;
+  return isRoutine ? messages.filter(isLost) : messages;
+}
+
+/** Of the messages that go the same way, the one with the highest rank is drawn, and of those the latest. */
+function rankOf(message: Transmission): number {
+  if (message.end === null && message.isHeld) return 4;
+  if (hasType(message, 'InstallSnapshot', 'TimeoutNow') || isVote(message)) return 3;
+  if (isOfClient(message)) return isReply(message.packet) ? 1 : 3;
+  if (isHeartbeat(message)) return 0;
+  return message.request && isHeartbeat(message.request) ? 1 : 2;
+}
+
+const oneEachWay = (messages: readonly Transmission[]): Transmission[] =>
+  messages.filter(
+    (one, i) =>
+      !messages.some((other, k) => goesAlong(one, other) && (rankOf(other) - rankOf(one) || k - i) > 0),
+  );
+
+/** Leaves out what the picture says anyway. `isApart` tells the links that a partition cuts. */
+function withoutImplied(
+  messages: readonly Transmission[],
+  isNoted: (link: Link) => boolean,
+  isApart: (link: Link) => boolean,
+): Transmission[] {
+  const hasArrived = ({ end }: Transmission) => end?.event.type === 'Delivered';
+  // A client shows its own write, and an append implies it.
+  const isPlainWrite =
+    messages.some((one) => hasType(one, 'AppendEntries') && !isHeartbeat(one)) &&
+    !messages.some(({ packet }) => packet.type === 'Forwarded' || packet.type === 'Query');
+  const kept = messages.filter((one) => {
+    if (isNoted(one)) return true;
+    if (isOfClient(one)) return !(isPlainWrite && hasArrived(one));
+    // The islands show who was not reached, unless that is all that happens.
+    return !(
+      isLost(one) &&
+      isApart(one) &&
+      messages.some((other) => !isOfClient(other) && hasArrived(other))
+    );
+  });
+  if (kept.length <= FEW) return kept;
+  // A vote implies its request, and an append its "ok".
+  return kept.filter((one) => {
+    const back = kept.find((other) => isReverse(one, other));
+    if (!back || isNoted(one) || !hasArrived(one) || isOfClient(one)) return true;
+    if (asksForVote(one)) return !isVote(back);
+    return !isReply(one.packet) || isVote(one) || isRefusal(one);
+  });
+}
+
+/** Where there is little room, and on the further arrows of a broadcast, an append says only what it carries. */
+function wordsOf(message: Transmission, ui: Styled): { text: string; brief?: string } {
+  const text = messageText(ui, message);
+  if (message.isHeld && message.end === null) return { text: labelOf(ui, '# (held)', text), brief: text };
+  const body = bodyOf(message);
+  const entries = body?.type === 'AppendEntries' ? body.entries : [];
+  if (entries.length > 1) return { text, brief: labelOf(ui, '# entries', entries.length) };
+  return entries[0] ? { text, brief: entryText(ui, entries[0]) } : { text };
+}
+
+/** Arrows have their own crosses, and stand for the messages in flight. One that has only just left belongs to the next step. */
+export function withoutDrawn(frame: Frame, rounds: readonly Round[]): Frame {
+  const flying = rounds.flatMap(({ links }) => links).filter(({ fate }) => fate === 'flying');
+  const isUnderWay = ({ sentUs, arrivesUs, heldUs }: MessageFrame) =>
+    heldUs !== null || 3 * (frame.atUs - sentUs) >= arrivesUs - sentUs;
+  const messages = frame.messages.filter(
+    (one) => isUnderWay(one) && !flying.some((link) => goesAlong(link, one)),
+  );
+  return { ...frame, lost: [], messages };
+}
+
+const NAMES: Partial<Record<PacketKind, Label>> = {
+  AppendEntries: 'no-op', // all other entries have words anyway
+  Heartbeat: 'heartbeat',
+  TimeoutNow: 'TimeoutNow',
+  ReadIndex: 'ReadIndex?',
+};
+
+/** What a message in flight says if the stage draws it as a shape. */
+export const messageName = ({ kind, success }: MessageFrame, ui: Styled): string =>
+  labelOf(ui, NAMES[kind] ?? (success === false ? 'no' : 'ok'));
