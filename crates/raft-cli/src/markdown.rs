@@ -5,6 +5,7 @@ mod blocks;
 mod encoding;
 mod flags;
 mod image;
+mod live;
 mod pictures;
 mod skipped;
 
@@ -31,6 +32,9 @@ pub(crate) struct Arguments {
     /// The playground URL that the pictures link to. Leave it empty for no links.
     #[arg(long, value_name = "URL")]
     home: Option<String>,
+    /// Mark each figure's link, so that markdown.js replaces the picture with the live figure. Later runs keep the marks.
+    #[arg(long)]
+    live: bool,
 }
 
 const AFTER_HELP: &str = "\
@@ -55,8 +59,16 @@ Example:
 const FIGURES_PER_REPORT: usize = 10;
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
-    let Arguments { post, output, home } = arguments;
+    let Arguments {
+        post,
+        output,
+        home,
+        live,
+    } = arguments;
     let home = checked_home(home.as_deref())?;
+    if *live && home.is_empty() {
+        return Err("--live needs the pictures' links, so --home cannot be empty".into());
+    }
     let is_piped = post.as_os_str() == "-";
     let name = if is_piped {
         "standard input".into()
@@ -80,6 +92,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         name: &name,
         file: &file,
         home,
+        is_live: *live,
         old_pictures: PictureFiles::of(if is_piped { output } else { post }),
         pictures: PictureFiles::of(if is_stream { post } else { output }),
     };
@@ -118,6 +131,8 @@ struct Post<'a> {
     name: &'a str,
     file: &'a str,
     home: &'a str,
+    /// Whether all figures get the mark for `markdown.js`.
+    is_live: bool,
     /// Those next to the input.
     old_pictures: PictureFiles<'a>,
     /// Those next to the output.
@@ -185,7 +200,13 @@ impl Post<'_> {
     }
 
     /// Draws a block, and prints its warnings.
-    fn picture_of(&self, block: &Block, scenario: &Scenario, figure: &Figure) -> Result<Picture, String> {
+    fn picture_of(
+        &self,
+        block: &Block,
+        scenario: &Scenario,
+        figure: &Figure,
+        shown: &Shown,
+    ) -> Result<Picture, String> {
         let place = |line: Option<u32>| {
             let in_file = match line {
                 Some(line) => block.place(self.file, line, 1).0,
@@ -193,7 +214,7 @@ impl Post<'_> {
             };
             format!("{}: line {in_file}", self.name)
         };
-        let (look, ignored) =
+        let (mut look, ignored) =
             flags::parse(&block.flags).map_err(|error| self.located(block.range.start, &error))?;
         for word in ignored {
             mistakes::warn(
@@ -202,8 +223,22 @@ impl Post<'_> {
                 None,
             );
         }
-        let picture = picture::draw(scenario, figure, &look)
+        let is_marked = !self.home.is_empty() && live::is_marked(self.file, block, shown);
+        look.is_live = is_marked || self.is_live && !live::has_authors_link(shown);
+        let mut picture = picture::draw(scenario, figure, &look)
             .map_err(|Problem { line, message }| format!("{}: {message}", place(line)))?;
+        let stays = |why| {
+            mistakes::warn(
+                &place(None),
+                &format!("This picture will not come alive, because {why}."),
+                None,
+            )
+        };
+        if look.is_live && !live::mark(&mut picture, &look) {
+            stays("it is not a figure. Add `--view stage` after the word `raft`");
+        } else if self.is_live && !look.is_live {
+            stays("you have written its link or its markup yourself");
+        }
         picture::warn(&block.text, scenario, figure, &look, &place)?;
         Ok(picture)
     }
@@ -218,7 +253,7 @@ impl Post<'_> {
         shown: &Shown,
     ) -> Result<(String, Vec<Edit>), String> {
         let in_line = |error: String| self.located(block.range.start, &error);
-        let picture = self.picture_of(block, scenario, figure)?;
+        let picture = self.picture_of(block, scenario, figure, shown)?;
         let link = self.link(scenario, &picture).map_err(in_line)?;
         let describe = |title: &str| alt::describe(title, scenario, &picture);
         let stated_alt = figure.value("alt").filter(|alt| !alt.is_empty());

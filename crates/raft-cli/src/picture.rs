@@ -76,6 +76,9 @@ pub(crate) struct Look {
     height: Option<u32>,
     #[command(flatten)]
     figure: FigureFlags,
+    /// Whether `markdown.js` will replace the picture with the live figure, which needs room for its controls.
+    #[arg(skip)]
+    pub(crate) is_live: bool,
 }
 
 impl Look {
@@ -93,6 +96,13 @@ impl Look {
             }
         }
         look
+    }
+
+    /// The colour scheme, unless it follows the viewer's system.
+    pub(crate) fn fixed_theme(&self) -> Option<String> {
+        self.theme
+            .filter(|theme| *theme != Theme::Both)
+            .map(|theme| name(&theme))
     }
 
     /// The fields of a figure that these flags replace. `fields` are those that the flags set.
@@ -119,7 +129,7 @@ pub(crate) enum View {
     Stage,
 }
 
-#[derive(Clone, Copy, Default, ValueEnum, Deserialize)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, ValueEnum, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum Theme {
     Light,
@@ -155,6 +165,8 @@ pub(crate) struct Picture {
     pub(crate) at: WorldTime,
     /// Whether the author has chosen that moment.
     pub(crate) is_at_stated: bool,
+    /// The moment in the picture. A figure keeps `at` within its clip, and some of its pictures choose their own.
+    pub(crate) drawn_at: WorldTime,
     /// The fields of a link with which the page shows the same figure. Empty for a plain diagram.
     pub(crate) notes: SceneText,
     /// The fingerprint of the whole run. `None` if the run has too many events to draw its end.
@@ -200,14 +212,11 @@ pub(crate) fn draw(scenario: &Scenario, figure: &Figure, flags: &Look) -> Result
         .zoom
         .filter(|_| !has_range_flag)
         .map_or((from, to), Into::into);
-    let chart = match scene.get("chart") {
-        Some(name) if view == View::Stage => {
-            let experiment =
-                chart::built_in(name).and_then(|named| chart::results(named.as_ref().unwrap_or(scenario)));
-            Some(experiment.map_err(|message| figure.problem_in("chart", message))?)
-        }
-        _ => None,
-    };
+    let experiment = scene.get("chart").filter(|_| view == View::Stage);
+    let chart = experiment
+        .map(|name| chart::results(chart::built_in(name)?.as_ref().unwrap_or(scenario)))
+        .transpose()
+        .map_err(|message| figure.problem_in("chart", message))?;
     let request = serde_json::json!({
         "view": name(&view),
         "scene": scene,
@@ -217,8 +226,10 @@ pub(crate) fn draw(scenario: &Scenario, figure: &Figure, flags: &Look) -> Result
         "height": look.height,
         "window": { "fromUs": window.0.0, "toUs": window.1.0 },
         "marksMoment": look.at.is_some(),
+        "isLive": look.is_live,
     });
-    let svg = script::draw(session, reads, request.to_string()).map_err(|message| figure.located(message))?;
+    let (svg, drawn_at) =
+        script::draw(session, reads, request.to_string()).map_err(|message| figure.located(message))?;
     if view == View::Stage || !scene.is_empty() {
         overrides.insert("view".into(), name(&view));
     }
@@ -227,6 +238,7 @@ pub(crate) fn draw(scenario: &Scenario, figure: &Figure, flags: &Look) -> Result
         view,
         at,
         is_at_stated: look.at.is_some(),
+        drawn_at,
         notes: figure.notes(scenario).chain(overrides).collect(),
         fingerprint,
     })

@@ -339,3 +339,93 @@ fn a_long_post_reports_progress_and_a_huge_block_is_refused_before_any_drawing()
     );
     assert_eq!(messages(&folder, &(huge + "#| figure: false\n")).0, Some(0));
 }
+
+const STORY: &str = "```raft\nraft 1\nservers A B C\nleader A\nput x=1\ncrash A\n```\n";
+
+/// Runs the command with `--live`, and returns the post and the warnings.
+fn process_live(folder: &Folder, post: &str, home: &str) -> (String, String) {
+    write(folder.file("post.md"), post).unwrap();
+    let arguments = ["markdown", "post.md", "-o", "post.md", "--live", "--home", home];
+    let output = raft(&folder.file("."), &arguments);
+    (read_to_string(folder.file("post.md")).unwrap(), stderr(&output))
+}
+
+/// The value of a field in the first link.
+fn note<'a>(post: &'a str, name: &str) -> Option<&'a str> {
+    let (_, rest) = post.split_once(&format!("/{name}="))?;
+    rest.split(['/', ')']).next()
+}
+
+fn height(svg: &str) -> u32 {
+    let (_, rest) = svg.split_once(" height=\"").unwrap();
+    rest.split('"').next().unwrap().parse().unwrap()
+}
+
+#[test]
+fn a_live_picture_has_a_mark_and_room_for_the_controls_which_later_runs_keep() {
+    let folder = Folder::new("live");
+    let plain = process(&folder, STORY, HOME);
+    let plain_picture = picture(&folder, 1);
+    assert_eq!((note(&plain, "live"), note(&plain, "seen")), (None, None));
+
+    let (live, warnings) = process_live(&folder, &plain, HOME);
+    let live_picture = picture(&folder, 1);
+    assert_eq!(warnings, "");
+    let seen = note(&live, "seen").unwrap();
+    assert_eq!(
+        live.replace("/live=1", "").replace(&format!("/seen={seen}"), ""),
+        plain
+    );
+    assert!(height(&live_picture) >= height(&plain_picture) + 30);
+
+    assert_eq!(process(&folder, &live, HOME), live);
+    assert_eq!(picture(&folder, 1), live_picture);
+    let longer = process(&folder, &live.replace("crash A\n", "crash A\nelect B\n"), HOME);
+    assert_eq!(note(&longer, "live"), Some("1"));
+    assert_ne!(note(&longer, "seen"), Some(seen));
+    assert_eq!(process(&folder, &live.replace("/live=1", ""), HOME), plain);
+    assert_eq!(picture(&folder, 1), plain_picture);
+}
+
+#[test]
+fn a_live_link_has_the_moment_and_the_theme_of_its_picture() {
+    let folder = Folder::new("live-moment");
+    for (flags, lines, seen, theme) in [
+        ("--view stage", "", "50ms", None),
+        ("--view stage --at 70ms --theme dark", "", "70ms", Some("dark")),
+        ("--theme both", "#| at: 10ms\n#| clip: 20ms..90ms\n", "20ms", None),
+        ("", "#| show: timeline\n#| theme: light\n", "100ms", Some("light")),
+    ] {
+        let post =
+            format!("```raft {flags}\nraft 1\n{lines}@0ms timeout S1\n@50ms say \"won\"\n@100ms end\n```\n");
+        let (live, _) = process_live(&folder, &post, HOME);
+        assert_eq!(
+            (note(&live, "seen"), note(&live, "theme")),
+            (Some(seen), theme),
+            "{post}"
+        );
+        assert_eq!(note(&live, "figure"), Some("1"));
+    }
+}
+
+#[test]
+fn live_says_which_pictures_it_cannot_mark() {
+    let folder = Folder::new("live-refused");
+    let (post, warnings) = process_live(&folder, &block("Terms"), HOME);
+    assert!(
+        warnings.contains("line 1") && warnings.contains("it is not a figure"),
+        "{warnings}"
+    );
+    assert_eq!(post, process(&folder, &block("Terms"), HOME));
+
+    let own = process(&folder, STORY, "")
+        .replace("![", "[![")
+        .replace(".svg)", ".svg)](mine.html)");
+    let (post, warnings) = process_live(&folder, &own, HOME);
+    assert!(warnings.contains("its link or its markup yourself"), "{warnings}");
+    assert_eq!(post, own);
+
+    let (post, error) = process_live(&folder, STORY, "");
+    assert!(error.contains("--home cannot be empty"), "{error}");
+    assert_eq!(post, STORY);
+}

@@ -17,6 +17,7 @@ import { USUAL_WIDTHS } from '../../state/figure/height.ts';
 import { withinClip } from '../../state/figure/plan.ts';
 import { CaptionRenderer } from '../caption.ts';
 import { figureSvg } from '../figure.ts';
+import { livePictureSvg } from '../live-picture.ts';
 import { DEFAULT_SIZES, describePicture, EXPORTED_VIEWS, type PictureData, sizesOf } from '../picture.ts';
 import { withTextOfRun } from '../published.ts';
 import type { Canvas } from '../renderer.ts';
@@ -39,6 +40,8 @@ interface Request {
   readonly window: Ui['window'];
   /** Whether diagrams of a range mark the moment. */
   readonly marksMoment: boolean;
+  /** Whether a figure leaves room for the controls of the live figure. */
+  readonly isLive?: boolean;
 }
 
 /** The usual height of a server's log, and of what is above and below all logs. */
@@ -68,7 +71,7 @@ export function draw(ask: Ask, json: string): string {
 }
 
 function pictureOf(ask: Ask, session: SessionView, request: Request): string {
-  const { view, theme, window, width, height, marksMoment, scene = {}, chart } = request;
+  const { view, theme, window, width, height, marksMoment, scene = {}, chart, isLive } = request;
   const { stated } = readScene(new Map(Object.entries(scene)), session.scenario().names);
   const renderer = new CaptionRenderer(theme, new HeadlessCanvas(), stated);
   const frame = session.frame(1, 0);
@@ -79,7 +82,9 @@ function pictureOf(ask: Ask, session: SessionView, request: Request): string {
     // Without `--at`, a sequence or space-time diagram is complete, and a comparison chooses its moment.
     session.seek(plan.hasOwnMoment && !marksMoment ? plan.atUs : withinClip(plan, frame.atUs));
     const moment = toldMoment(session, figure.scene, dataOf(session, window, sizes, stated).ui);
-    return figureSvg(renderer, figure, moment, width ?? USUAL_WIDTHS.wide);
+    const column = width ?? USUAL_WIDTHS.wide;
+    if (isLive) return livePictureSvg(renderer, figure, moment, column, session.scenario());
+    return figureSvg(renderer, figure, moment, column);
   }
   const reads: ReadTable | null = view === 'reads' ? JSON.parse(ask(0, 'reads')) : null;
   const data = dataOf(session, window, sizes, stated);

@@ -51,8 +51,16 @@ enum Link {
 }
 
 impl Image {
-    pub(super) fn links_to_run(&self) -> bool {
-        matches!(self.link, Some(Link::ToRun { .. }))
+    /// Where the link around the image has its URL, if it leads to a run.
+    pub(super) fn run_url(&self) -> Option<Range<usize>> {
+        match &self.link {
+            Some(Link::ToRun { url, .. }) => Some(url.clone()),
+            _ => None,
+        }
+    }
+
+    pub(super) fn has_authors_link(&self) -> bool {
+        matches!(self.link, Some(Link::Other))
     }
 
     /// The edits that turn this image into the new one. A link of the author's stays.

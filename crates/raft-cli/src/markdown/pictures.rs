@@ -101,7 +101,7 @@ impl<'a> PictureFiles<'a> {
         }
         let best = candidates.into_iter().min_by_key(|(number, image)| {
             let is_taken = number.is_some_and(|number| taken.contains(&number));
-            (!image.links_to_run(), number.is_none(), is_taken, *number)
+            (image.run_url().is_none(), number.is_none(), is_taken, *number)
         });
         if let Some((number, image)) = best {
             return (number, Shown::Image(image));

@@ -13,16 +13,24 @@ use rquickjs::function::{MutFn, Rest};
 use rquickjs::{CatchResultExt, CaughtError, Coerced, Context, Ctx, Exception, Function, Object, Runtime};
 use serde_json::Value;
 use serde_json::to_string as json;
+use std::cell::RefCell;
 use std::error::Error;
+use std::rc::Rc;
 
 /// `scripts/test/picture-script.test.mjs` writes this file.
 pub(crate) const SCRIPT: &str = include_str!("../../../../www/generated/pictures.js");
 
-/// Draws the moment at which the session is.
-pub(super) fn draw(session: Session, reads: Option<ReadTable>, request: String) -> Result<String, String> {
-    let mut sessions = vec![Some(session)];
+/// Draws the moment at which the session is, unless a figure chooses another. Returns the picture and its moment.
+pub(super) fn draw(
+    session: Session,
+    reads: Option<ReadTable>,
+    request: String,
+) -> Result<(String, WorldTime), String> {
+    let sessions = Rc::new(RefCell::new(vec![Some(session)]));
+    let shared = Rc::clone(&sessions);
     let ask = move |context: Ctx<'_>, id: i32, question: String, arguments: Rest<Coerced<String>>| {
         let arguments: Vec<&str> = arguments.iter().map(|text| text.as_str()).collect();
+        let mut sessions = shared.borrow_mut();
         let answer = match question.as_str() {
             "reads" => json(&reads).map_err(Into::into),
             "open" => open(&mut sessions, &arguments.concat()),
@@ -48,7 +56,9 @@ pub(super) fn draw(session: Session, reads: Option<ReadTable>, request: String) 
                 other => other.to_string(),
             })
         });
-    drawn.map_err(|error| format!("the picture cannot be drawn: {error}"))
+    let svg = drawn.map_err(|error| format!("the picture cannot be drawn: {error}"))?;
+    let at = sessions.borrow()[0].as_ref().map(Session::at);
+    Ok((svg, at.expect("the script frees only its own sessions")))
 }
 
 /// Answers what the script asks about the run, as JSON. `raft-wasm` describes the questions. A list of servers comes last.
