@@ -44,7 +44,7 @@ export function figurePicture(
   moment: ToldMoment,
   width: number,
   leastLines?: number,
-): { template: TemplateResult; texts: PictureTexts } {
+): { template: TemplateResult; texts: PictureTexts; height: number } {
   const { plan, scene } = figure;
   const ui = { ...moment.ui, isStill: leastLines === undefined };
   const { pictures, height, sentence } = drawFigure(plan, { ...moment, ui }, width);
@@ -53,7 +53,8 @@ export function figurePicture(
   const headlines = sentenceLines(text.split('\n')[0] ?? '', width).length;
   const room = Math.max(lines.length, leastLines ?? 0) * LINE_HEIGHT;
   const look = sentence.isBad ? 'bad' : '';
-  const template = svg`<svg class="picture" width=${width} height=${Math.ceil(height + room + (room > 0 ? PADDING : 0))}>
+  const wholeHeight = Math.ceil(height + room + (room > 0 ? PADDING : 0));
+  const template = svg`<svg class="picture" width=${width} height=${wholeHeight}>
     ${pictures.map(({ box, svg: picture }) => svg`<g transform="translate(${box.x} ${box.y})">${picture}</g>`)}
     ${colouredLines(text, lines, sentence.colours).map((line, i) => svg`<text class="export-sentence ${i < headlines ? look : 'details'}" font-size=${i < headlines ? FONT_SIZE : DETAILS_SIZE} x=${PADDING} y=${height + FONT_SIZE + i * LINE_HEIGHT}>${line}</text>`)}
   </svg>`;
@@ -70,5 +71,5 @@ export function figurePicture(
   const hasPanels = plan.form.kind !== 'run';
   const summary = scene.alt || text.replace('\n', ' ') || (!hasPanels && ofPicture);
   const description = summary ? withAnnotations(summary, pictures) : inWords(pictures, roles);
-  return { template, texts: { title: title || 'Raft Playground', description } };
+  return { template, texts: { title: title || 'Raft Playground', description }, height: wholeHeight };
 }

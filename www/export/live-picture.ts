@@ -19,7 +19,7 @@ export function livePictureSvg(
 ): string {
   const scene = { ...figure.scene, controls: figure.scene.statedControls ?? 'play' };
   const plan = { ...figure.plan, hasStopButtons: hasStopButtons(scene, hasSteps(scenario)) };
-  const height = elementHeight(plan, moment, scene, width);
-  const { template, texts } = figurePicture(figure, moment, width);
+  const { template, texts, height: ownHeight } = figurePicture(figure, moment, width);
+  const height = Math.max(ownHeight, elementHeight(plan, moment, scene, width));
   return renderer.picture(svg`<svg class="picture" width=${width} height=${height}>${template}</svg>`, texts);
 }
