@@ -1,11 +1,14 @@
 // Measures how long a new visitor waits on a slow phone: for the playground's first picture, its engine and the answer to a tap, and for
-// the README's code block in a blog.
+// the README's figure in a blog, as a code block and as a marked picture.
 // Headless Chromium slows down its processor and its network. The files are compressed with gzip, as most hosts do.
+// The picture is drawn by the debug build of `raft`, which `npm test` makes.
 //
 // `--visits N`   the number of visits (7). Each begins with an empty cache. The result is the median.
 // `--slower N`   how many times slower than this machine the phone computes (4)
 // `--against DIR` compares `dist/` with the `dist/` of another checkout, on slow 4G. Their visits alternate.
+// `--blog`       measures only the blog, with 3 visits
 
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -13,15 +16,19 @@ import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { chromium, devices } from '@playwright/test';
 import { requireBrowser } from './lib/browser.mjs';
+import { cargoTarget } from './lib/cargo-target.mjs';
 import { serve } from './lib/server.mjs';
 
 const { values: options } = parseArgs({
   options: {
-    visits: { type: 'string', default: '7' },
+    visits: { type: 'string' },
+    blog: { type: 'boolean', default: false },
     slower: { type: 'string', default: '4' },
     against: { type: 'string' },
   },
 });
+
+const VISITS = Number(options.visits ?? (options.blog ? 3 : 7));
 
 const MBIT = 1e6 / 8;
 const NETWORKS = {
@@ -32,11 +39,19 @@ const NETWORKS = {
 };
 
 const MEASURES = {
-  painted: 'first picture painted',
-  drawn: 'engine has taken over',
-  answered: 'tap 1 s later answered in',
+  ...(!options.blog && {
+    painted: 'first picture painted',
+    drawn: 'engine has taken over',
+    answered: 'tap 1 s later answered in',
+  }),
   block: 'code block drawn',
+  picture: 'marked picture visible',
 };
+
+// An earlier release may not understand today's block, so both draw the one from its checkout.
+const README = join(options.against ?? 'dist', '..', 'README.md');
+const [BLOCK, TEXT] = /^```raft\n(.*?)^```/ms.exec(readFileSync(README, 'utf8'));
+const PICTURE = markedPicture();
 
 const sites = await Promise.all(['dist', ...(options.against ? [options.against] : [])].map(publish));
 const browser = await chromium.launch({
@@ -47,13 +62,15 @@ try {
   for (const [name, network] of Object.entries(NETWORKS)) {
     if (options.against && name !== 'slow 4G') continue;
     const visits = sites.map(() => []);
-    for (let n = 0; n < Number(options.visits); n += 1)
-      for (const [i, { address }] of sites.entries())
-        visits[i].push({
-          ...(await visitPlayground(address, network)),
-          block: await visitBlog(address, network),
-        });
-    console.log(`\nMedians of ${options.visits} visits on ${name}, in seconds:`);
+    for (let n = 0; n < VISITS; n += 1)
+      for (const [i, { address }] of sites.entries()) {
+        const playground = options.blog ? {} : await visitPlayground(address, network);
+        const block = await visitBlog(address, network);
+        // The other checkout may have no marked pictures, so the comparison is with its code block.
+        const picture = i === 0 ? await visitPicture(address, network) : block;
+        visits[i].push({ ...playground, block, picture });
+      }
+    console.log(`\nMedians of ${VISITS} visits on ${name}, in seconds:`);
     if (options.against) printRow('', ['dist', 'other', 'ratio']);
     for (const [key, label] of Object.entries(MEASURES)) {
       const numbers = visits.map((ofSite) => median(ofSite.map((times) => times[key])) / 1000);
@@ -76,15 +93,32 @@ function printRow(label, cells) {
   console.log(`  ${label.padEnd(26)}${cells.map((cell) => cell.padStart(7)).join('')}`);
 }
 
-/** Serves a compressed copy of a website, with a post that has the README's code block. */
+/** A marked picture of the README's code block, and the URL of its link. */
+function markedPicture() {
+  const folder = mkdtempSync(join(tmpdir(), 'first-visit-'));
+  try {
+    const post = join(folder, 'post.md');
+    writeFileSync(post, `${BLOCK}\n`);
+    const flags = ['-o', post, '--live', '--home', 'https://playground.example/'];
+    execFileSync(cargoTarget('debug/raft'), ['markdown', post, ...flags]);
+    const [url] = /https:\/\/playground\.example\/[^)\s]*/.exec(readFileSync(post, 'utf8'));
+    return { url, svg: readFileSync(join(folder, 'post.1.svg')) };
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** Serves a compressed copy of a website, with a post for each form of the README's figure. */
 async function publish(site) {
   const folder = compressed(site);
-  // An earlier release may not understand today's block, so both draw the one from its checkout.
-  const readme = join(options.against ?? 'dist', '..', 'README.md');
-  const [, text] = /^```raft\n(.*?)^```/ms.exec(readFileSync(readme, 'utf8'));
-  const post = `<!doctype html><meta charset="utf-8"><meta name="viewport" content="width=device-width"><link rel="icon" href="data:,">
-    <script type="module" src="embed/markdown.js"></script><pre><code class="language-raft">${text}</code></pre>`;
-  writeFileSync(join(folder, 'post.html'), gzipSync(post));
+  const head = `<!doctype html><meta charset="utf-8"><meta name="viewport" content="width=device-width"><link rel="icon" href="data:,">
+    <script type="module" src="embed/markdown.js"></script>`;
+  const files = {
+    'post.html': `${head}<pre><code class="language-raft">${TEXT}</code></pre>`,
+    'picture.html': `${head}<p><a href="${PICTURE.url}"><img src="post.svg" alt="" style="max-width:100%" elementtiming="picture"></a></p>`,
+    'post.svg': PICTURE.svg,
+  };
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), gzipSync(content));
   return { folder, ...(await serve(folder, '0', { 'Content-Encoding': 'gzip' })) };
 }
 
@@ -121,6 +155,19 @@ async function visitBlog(address, network) {
   const drawn = await page.evaluate(() => window.seen('.figure-pictures svg'));
   await page.context().close();
   return drawn;
+}
+
+async function visitPicture(address, network) {
+  const page = await open(`${address}picture.html`, network);
+  const painted = await page.evaluate(
+    () =>
+      new Promise((resolve) => {
+        const observer = new PerformanceObserver((list) => resolve(list.getEntries()[0].startTime));
+        observer.observe({ type: 'element', buffered: true });
+      }),
+  );
+  await page.context().close();
+  return painted;
 }
 
 /** Taps on a server one second after the engine has drawn it. Returns the times in milliseconds. */

@@ -2,6 +2,7 @@
 
 import '../engine/wasm-url.ts'; // downloads together with the element
 import { EmbeddedPlayground } from './element.ts';
+import { PICTURES_CHANGED } from './live-links.ts';
 import { followTextLink } from './text-links.ts';
 
 /** The address of the project's website; empty if the build does not know it. */
@@ -13,4 +14,7 @@ EmbeddedPlayground.home = home ?? PUBLISHED_AT;
 if (customElements.get('raft-playground') === undefined) {
   customElements.define('raft-playground', EmbeddedPlayground);
   document.addEventListener('click', followTextLink);
+  document.addEventListener(PICTURES_CHANGED, () => {
+    import('./live-pictures.ts').then((module) => module.updateLivePictures(), console.error);
+  });
 }

@@ -1,7 +1,9 @@
-// Entry point of markdown.js, which turns the page's `raft` code blocks into figures. It works as a module and as a classic script.
+// Entry point of markdown.js, which turns the page's `raft` code blocks and marked pictures into figures.
+// It works as a module and as a classic script.
 //
 // A block may belong to React or Vue, so it is hidden and never removed. Its figure stands next to it.
 
+import { LIVE_LINK, PICTURES_CHANGED } from './live-links.ts';
 import { codeBlocks, PRE } from './markdown-blocks.ts';
 
 const ELEMENT = 'raft-playground';
@@ -23,6 +25,7 @@ const shown = new Map<HTMLElement, { readonly text: string; readonly element: HT
 let engine: 'unused' | 'loading' | 'loaded' | 'failed' = 'unused';
 let failures = 0;
 let firstElement: Element | null = null;
+let hasHadPictures = false;
 let isUpdateRequested = false;
 
 async function loadEngine(): Promise<void> {
@@ -77,7 +80,7 @@ function update(): void {
   const blocks = codeBlocks(document);
   for (const block of blocks.keys()) block.translate = false; // a translation would look like an edit
   // Some generators drop the script from Share's HTML, so this one serves those elements too.
-  const element = document.querySelector(ELEMENT);
+  const element = document.querySelector(`${ELEMENT}, ${LIVE_LINK} img`);
   const hasNewElement = element !== null && element !== firstElement;
   const hasNewBlock = [...blocks].some(([block, text]) => shown.get(block)?.text !== text);
   firstElement = element;
@@ -103,6 +106,8 @@ function show(blocks: ReadonlyMap<HTMLElement, string>): void {
   }
   // This also finds the copies that a page makes when it restores its HTML, as reveal.js does after its scroll view.
   for (const element of document.querySelectorAll(`[${MARK}]`)) if (!wanted.has(element)) element.remove();
+  if (document.querySelector(LIVE_LINK)) hasHadPictures = true;
+  if (hasHadPictures) document.dispatchEvent(new Event(PICTURES_CHANGED));
 }
 
 function figureFor(block: HTMLElement, text: string): HTMLElement {
@@ -147,9 +152,9 @@ function setHidden(block: HTMLElement, isHidden: boolean): void {
 
 /** Most changes of a page, such as a ticking clock, need no search for blocks. */
 function concernsBlocks({ target, addedNodes, removedNodes }: MutationRecord): boolean {
-  const relevant = `${PRE}, ${ELEMENT}, [${MARK}]`;
+  const relevant = `${PRE}, ${ELEMENT}, [${MARK}], ${LIVE_LINK}`;
   const parent = target instanceof Element ? target : target.parentElement;
-  if (parent?.closest(PRE)) return true;
+  if (parent?.closest(`${PRE}, ${LIVE_LINK}`)) return true;
   return [...addedNodes, ...removedNodes].some(
     (node) => node instanceof Element && (node.matches(relevant) || node.querySelector(relevant)),
   );

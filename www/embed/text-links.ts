@@ -4,6 +4,7 @@
 //   <button data-raft-for="election" data-raft-command="crash leader">Crash the leader</button>
 
 import { EmbeddedPlayground } from './element.ts';
+import { FIGURE_WANTED } from './live-links.ts';
 
 const CONTROL = '[data-raft-at], [data-raft-command], [data-raft-play]';
 
@@ -30,6 +31,7 @@ export function followTextLink(event: MouseEvent): void {
     return;
   }
   event.preventDefault();
+  target.dispatchEvent(new Event(FIGURE_WANTED));
   target.scrollIntoView({ block: 'nearest' });
   void target.obey(control.dataset);
 }

@@ -25,6 +25,7 @@ import { pngOf, rasterize, svgBlob } from './download.ts';
 import { figureSentence, figureSvg, type PlannedFigure, sentenceLines } from './figure.ts';
 import { beginningWith, FRAME_MS, type GifFrame, thinned, withPauses } from './gif-frames.ts';
 import { framesOfSteps } from './gif-steps.ts';
+import { livePictureSvg } from './live-picture.ts';
 import { OffscreenRenderer } from './offscreen.ts';
 import type { PictureRenderer } from './renderer.ts';
 import { withText } from './svg-text.ts';
@@ -42,6 +43,8 @@ export interface FigureRequest {
   readonly speedUp?: number;
   /** The text with which the editor opens an SVG again. */
   readonly carriedText?: string;
+  /** Whether an SVG leaves room for the controls of the live figure that replaces it. */
+  readonly isLive?: boolean;
   readonly signal: AbortSignal;
   /** Gets the progress of a GIF or of all stops, from 0 to 1. */
   report(progress: number): void;
@@ -130,7 +133,10 @@ export function figureFile(text: string, stated: StatedScene, request: FigureReq
     const { format, atUs, width, carriedText } = request;
     if (format === 'gif') return gifOf(figure, renderer, request);
     await figure.simulateTo(atUs);
-    const svg = figureSvg(renderer, figure, figure.momentAt(atUs), width);
+    const moment = figure.momentAt(atUs);
+    const svg = request.isLive
+      ? livePictureSvg(renderer, figure, moment, width, figure.scenario)
+      : figureSvg(renderer, figure, moment, width);
     if (format === 'png') return pngOf(svg);
     return svgBlob(carriedText === undefined ? svg : withText(svg, carriedText));
   });

@@ -13,6 +13,7 @@ import {
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { withDefaults } from '../../scene/scene.ts';
 import { isTimeless } from '../../state/figure/outline.ts';
+import { livePictureField, livePictureLine } from './live-picture.ts';
 import { choiceRow, exclusive } from './options/choices.ts';
 import { changedText, type FigureDraft, isStill } from './options/draft.ts';
 import { publishedText } from './publish.ts';
@@ -52,6 +53,8 @@ export class FigureSaver {
   #status = { text: '', isError: false };
   /** How much faster the refused GIF would have to play. */
   #speedUp: number | null = null;
+  /** The Markdown for the live picture that has just been saved. */
+  #liveLine: string | null = null;
 
   constructor(figure: SavedFigure, redraw: () => void, signal: AbortSignal) {
     this.#figure = figure;
@@ -102,6 +105,7 @@ export class FigureSaver {
     if (!isStill(draft)) actions.push(['Save GIF', () => this.#save('gif')]);
     if (stopCount > 1 && !isTimeless(withDefaults(draft.fields)))
       actions.push(['Save all stops', () => this.#saveStops()]);
+    actions.push(['Save live picture', () => this.#saveLivePicture()]);
     return actions.map(
       ([label, act], i) =>
         html`<button type="button" class="share-button ${i === 0 ? 'primary' : ''}" aria-disabled=${this.#running !== null} @click=${act}>${label}</button>`,
@@ -119,8 +123,13 @@ export class FigureSaver {
     const speedUp = this.#speedUp;
     const cancel = leaving(() => this.#running?.abort());
     const fit = leaving(() => this.#save('gif', speedUp ?? 1));
+    const report = (text: string) => {
+      this.#status = { text, isError: false };
+      this.#redraw();
+    };
     return html`${this.#running ? html`<div class="share-buttons"><progress aria-label="Creating the file" value=${this.#progress}></progress><button type="button" class="share-button" @click=${cancel}>Cancel</button></div>` : nothing}
       <p class=${this.#status.isError ? 'share-warning' : 'soft'} role="status">${this.#status.text}</p>
+      ${this.#liveLine && livePictureField(this.#liveLine, report)}
       ${speedUp && html`<div class="share-buttons"><button type="button" class="share-button" @click=${fit}>Save it ${speedUp}× as fast</button></div>`}`;
   }
 
@@ -159,6 +168,24 @@ export class FigureSaver {
     });
   }
 
+  #saveLivePicture(): Promise<void> {
+    return this.#run(async (request) => {
+      const { draft, stem } = this.#figure;
+      const text = publishedText(draft.text);
+      const content = await figureFile(text, figureSceneOf(text), {
+        ...request,
+        format: 'svg',
+        carriedText: text,
+        isLive: true,
+      });
+      const line = await livePictureLine(draft.text, `${stem}.svg`, request);
+      request.signal.throwIfAborted();
+      download(`${stem}.svg`, content);
+      this.#liveLine = line;
+      return `Saved ${stem}.svg, ${kB(content)}. Put it beside your post, and paste this line into the post.`;
+    });
+  }
+
   #copyImage(): Promise<void> {
     return this.#run(async (request) => {
       const { text } = this.#figure.draft;
@@ -176,6 +203,7 @@ export class FigureSaver {
   async #run(work: (request: Omit<FigureRequest, 'format'>) => Promise<string>): Promise<void> {
     if (this.#running) return;
     this.#speedUp = null;
+    this.#liveLine = null;
     this.#running = new AbortController();
     this.#status = { text: '', isError: false };
     const { signal } = this.#running;

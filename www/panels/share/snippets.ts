@@ -52,10 +52,10 @@ export function snippetText(format: ShareFormat, snippet: Snippet, page: string)
   if (format === 'tag') return tag(snippet, page);
   if (url === null) return null;
   if (format === 'frame') return frame(snippet, url, page);
-  return format === 'link'
-    ? joinUrl(page, url)
-    : `[${title.replace(/[\\[\]*_~`<!&]/g, '\\$&')}](${joinUrl(page, url)})`;
+  return format === 'link' ? joinUrl(page, url) : `[${markdownText(title)}](${joinUrl(page, url)})`;
 }
+
+export const markdownText = (text: string): string => text.replace(/[\\[\]*_~`<!&]/g, '\\$&');
 
 /** The tag that loads one of the playground's scripts for other websites. */
 export const scriptTag = (name: 'markdown.js' | 'raft-playground.js', page: string): string =>

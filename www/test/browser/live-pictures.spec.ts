@@ -1,0 +1,179 @@
+// markdown.js replaces the pictures of `raft markdown --live`, and those of the editor, with live figures.
+
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { SITE } from '../../../scripts/lib/builds.mjs';
+import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
+import { serve } from '../../../scripts/lib/server.mjs';
+import { openEditor, press, saved } from './editor-page.ts';
+import { expect, expectProblems, freshTest, test } from './page.ts';
+
+const HOME = 'https://playground.example/';
+const STORY = 'raft 1\nservers A B C\nleader A\nput x=1\nsay "One."\ncrash A\nelect B\nsay "Two."';
+
+let folder: string;
+let host: Awaited<ReturnType<typeof serve>>;
+let blog: typeof host;
+let url: string;
+
+const urlIn = (markdown: string): string => /\]\((http[^)]*)\)/.exec(markdown)?.[1] ?? '';
+
+test.beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'blog-'));
+  blog = await serve(folder, '0');
+  host = await serve(SITE, '0', { 'Access-Control-Allow-Origin': '*' });
+  const post = join(folder, 'post.md');
+  writeFileSync(post, `\`\`\`raft\n${STORY}\n\`\`\`\n`);
+  execFileSync(cargoTarget('debug/raft'), ['markdown', post, '-o', post, '--live', '--home', HOME]);
+  url = urlIn(readFileSync(post, 'utf8'));
+});
+
+test.afterAll(() => {
+  blog.close();
+  host.close();
+  rmSync(folder, { recursive: true });
+});
+
+const IMAGE = '<img src="post.1.svg" alt="A story">';
+const picture = (id: string, image = IMAGE, href = url) => `<p id="${id}"><a href="${href}">${image}</a></p>`;
+const figure = (page: Page, id: string) => page.locator(`#${id} raft-playground`);
+const image = (page: Page, id: string) => page.locator(`#${id} img[src$=".svg"]`);
+
+/** Opens a post without the script. Its images have loaded, unless they are lazy. */
+async function openPost(page: Page, width: number, content: string, css = ''): Promise<void> {
+  writeFileSync(
+    join(folder, 'index.html'),
+    `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,">
+    <style>main{width:${width}px} img{max-width:100%} ${css}</style><main>${content}</main>`,
+  );
+  await page.goto(blog.address);
+}
+
+const addScript = (page: Page) =>
+  page.addScriptTag({ type: 'module', url: `${host.address}embed/markdown.js` });
+
+const topsOf = (page: Page, selector: string) =>
+  page.locator(selector).evaluateAll((all) => all.map((one) => one.getBoundingClientRect().top + scrollY));
+
+freshTest('a figure replaces its picture at the same moment, and the text stays @main', async ({ page }) => {
+  const foreign: string[] = [];
+  await page.route(`${HOME}**`, (route) => {
+    foreign.push(route.request().url());
+    return route.abort();
+  });
+  const pictures = {
+    plain: IMAGE,
+    large: IMAGE,
+    block: `<picture>${IMAGE}</picture>`,
+    middle: `<span>${IMAGE}</span>`,
+  };
+  const withQuery = url.replace('#', '?src=other.raft&scenario=figure-8#');
+  await openPost(
+    page,
+    680,
+    Object.entries(pictures)
+      .map(
+        ([id, markup]) =>
+          `<div class="${id}">${picture(id, markup, withQuery)}<p class="text">Text</p></div>`,
+      )
+      .join(''),
+    '.large{font:22px/2 serif} .block img{display:block;margin:2em auto} .middle{font:13px/1 serif} .middle img{vertical-align:middle}',
+  );
+  const before = await topsOf(page, '.text');
+  await addScript(page);
+  for (const id of Object.keys(pictures)) {
+    await expect(figure(page, id)).toBeVisible();
+    await expect(image(page, id)).toBeHidden();
+    await expect(figure(page, id).locator('.figure-sentence')).toHaveText('Two.');
+  }
+  for (const [i, top] of (await topsOf(page, '.text')).entries())
+    expect(Math.abs(top - (before[i] ?? 0))).toBeLessThanOrEqual(2);
+  await figure(page, 'plain').getByRole('button', { name: 'Back' }).click();
+  await expect(figure(page, 'plain').locator('.figure-sentence')).not.toHaveText('Two.');
+  expect(foreign).toEqual([]);
+
+  // A framework removes only its own nodes, and a live preview edits them.
+  await page.locator('#large > a').evaluate((link) => link.remove());
+  await page.locator('#block > a').evaluate((link) => link.setAttribute('href', 'other.html'));
+  await expect(page.locator('raft-playground')).toHaveCount(2);
+  await expect(image(page, 'block')).toBeVisible();
+});
+
+test('in a narrow column, only a picture below the viewport is replaced unasked', async ({ page }) => {
+  const lazy = IMAGE.replace('.svg"', '.svg?lazy" loading="lazy"');
+  const gap = (height: number) => `<div style="height:${height}px"></div>`;
+  const content = `${picture('tap')}${picture('key')}${picture('text')}<button data-raft-for="text" data-raft-at="0ms">Start</button>`;
+  await openPost(page, 358, `${content}${gap(1000)}${picture('below')}${gap(9000)}${picture('lazy', lazy)}`);
+  const before = await topsOf(page, '#key, #text');
+  await addScript(page);
+  const buttons = page.getByRole('button', { name: 'Make interactive' });
+  await expect(figure(page, 'below')).toBeVisible();
+  await expect(buttons).toHaveCount(3);
+  await expect(figure(page, 'tap')).toBeHidden();
+  expect(await topsOf(page, '#key, #text')).toEqual(before);
+
+  await page.getByRole('button', { name: 'Start' }).click();
+  await expect(figure(page, 'text')).toBeVisible();
+  await buttons.last().press('Enter');
+  await expect(figure(page, 'key').getByRole('button', { name: 'Back' })).toBeFocused();
+  await image(page, 'tap').click();
+  await expect(figure(page, 'tap').locator('.figure-sentence')).toBeVisible();
+  await expect(buttons).toHaveCount(0);
+
+  await page
+    .locator('#lazy')
+    .evaluate((one) => scrollBy(0, one.getBoundingClientRect().top - innerHeight - 200));
+  await expect(figure(page, 'lazy')).toBeVisible();
+});
+
+test('a picture stays if its link is unreadable, cut off, invalid or unmarked', async ({ page }) => {
+  const broken = [
+    `${HOME}#section/live=1`,
+    url.replace('/crash+A', ''),
+    `${HOME}#raft+1/servers+many/live=1`,
+    `${url}/show=nothing`,
+  ];
+  let refusals = 0;
+  page.on('console', (message) => {
+    if (message.text().startsWith('This picture stays')) refusals += 1;
+  });
+  const links = [...broken, url.replace('/live=1', '')];
+  await openPost(page, 680, links.map((href, i) => picture(`p${i}`, IMAGE, href)).join('') + picture('good'));
+  await addScript(page);
+  await expect(figure(page, 'good')).toBeVisible();
+  await expect.poll(() => refusals).toBe(broken.length);
+  await expect(page.locator('raft-playground')).toHaveCount(1);
+  await expect(page.locator('main a > img:visible')).toHaveCount(links.length);
+  expectProblems(page);
+});
+
+freshTest('a picture stays, without a notice, until the engine can be loaded', async ({ page }) => {
+  await page.route('**/raft-playground*', (route) => route.abort());
+  await openPost(page, 680, picture('one'));
+  const failure = page.waitForEvent('console', (message) => message.text().includes('TypeError'));
+  await addScript(page);
+  await failure;
+  await expect(image(page, 'one')).toBeVisible();
+  await expect(page.locator('raft-playground, [role=alert]')).toHaveCount(0);
+  await page.unroute('**/raft-playground*');
+  await page.evaluate(() => dispatchEvent(new Event('online')));
+  await expect(figure(page, 'one')).toBeVisible();
+  expectProblems(page);
+});
+
+test('the editor saves a live picture, and shows its line of Markdown', async ({ page }) => {
+  await openEditor(page, url.slice(url.indexOf('#')).replace('/live=1', ''));
+  const sentence = await page.locator('.figure-sentence').innerText();
+  await press(page, 'Export', 'Dark');
+  writeFileSync(join(folder, 'one.svg'), await saved(page, 'live picture'));
+  const line = await page.getByLabel('Line of Markdown').inputValue();
+  expect(line).toMatch(/^\[!\[.+\]\(one\.svg\)\]\(http.*\/theme=dark.*\/live=1\)$/);
+
+  await openPost(page, 680, picture('one', '<img src="one.svg" alt="">', urlIn(line)));
+  await addScript(page);
+  await expect(figure(page, 'one')).toBeVisible();
+  await expect(figure(page, 'one').locator('.figure-sentence')).toHaveText(sentence);
+});
