@@ -99,6 +99,7 @@ export function pictureDialog({ live, signal, redraw, close }: DialogHost, readi
 
 const EXPORT_TABS = [
   ['picture', 'Picture or GIF'],
+  ['live', 'Live picture'],
   ['embed', 'Embed'],
   ['link', 'Link'],
 ] as const;
@@ -144,6 +145,6 @@ export function exportDialog(
   const view =
     () => html`<div class="share-buttons" role="group" aria-label="Export as">${exclusive(EXPORT_TABS, tab, choose)}
       <a class="link" download="${stem}.raft" href="data:text/plain;charset=utf-8,${encodeURIComponent(text.toWellFormed())}">Save the text</a></div>
-    ${tab === 'picture' ? saver.render(moment) : copying(tab === 'embed')}`;
+    ${tab === 'picture' || tab === 'live' ? saver.render(moment, tab === 'live') : copying(tab === 'embed')}`;
   return { title: 'Export', view };
 }

@@ -1,8 +1,7 @@
-// The line of Markdown for a picture that `markdown.js` replaces with the live figure, and the field that offers it.
+// The line of Markdown for a picture that `markdown.js` replaces with the live figure, and its part of *Export*.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { engine } from '../../engine/engine.ts';
-import { copyField } from '../../panels/clipboard.ts';
 import { localWarning } from '../../panels/share/copy-box.ts';
 import { isLocalUrl, markdownText, scriptTag } from '../../panels/share/snippets.ts';
 import { LinkMaker } from '../../scenario/links.ts';
@@ -26,14 +25,10 @@ export async function livePictureLine(
   return `[![${description}](${file})](${joinUrl(playgroundUrl(), url)}/live=1)`;
 }
 
-export function livePictureField(line: string, report: (status: string) => void): TemplateResult {
-  async function copy({ target }: Event): Promise<void> {
-    const field = (target as Element).closest('.share-copy')?.querySelector('textarea');
-    if (field) report(await copyField(field));
-  }
-  return html`<textarea class="mono share-text" aria-label="Line of Markdown" readonly rows="2" .value=${line}></textarea>
-    <div class="share-buttons"><button type="button" class="share-button" @click=${copy}>Copy Markdown</button></div>
-    <p class="soft aside">The picture shows at once, also on GitHub and in feeds. On a site with this script, it becomes the live figure:
+export const aboutLivePictures = (): TemplateResult =>
+  html`<p class="soft">A live picture is an SVG inside a link. It shows at once, also on GitHub and in feeds. On a site with this script, it becomes the live figure:
       <code class="mono share-script">${scriptTag('markdown.js', playgroundUrl())}</code></p>
-    ${isLocalUrl(playgroundUrl()) ? localWarning('markdown') : nothing}`;
-}
+    ${isLocalUrl(playgroundUrl()) ? localWarning('block') : nothing}`;
+
+export const lineField = (line: string): TemplateResult =>
+  html`<textarea class="mono share-text" aria-label="Line of Markdown" readonly rows="2" .value=${line}></textarea>`;

@@ -10,10 +10,11 @@ import {
   GifTooLong,
   stopPictures,
 } from '../../export/figure-files.ts';
+import { copyField } from '../../panels/clipboard.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { withDefaults } from '../../scene/scene.ts';
 import { isTimeless } from '../../state/figure/outline.ts';
-import { livePictureField, livePictureLine } from './live-picture.ts';
+import { aboutLivePictures, lineField, livePictureLine } from './live-picture.ts';
 import { choiceRow, exclusive } from './options/choices.ts';
 import { changedText, type FigureDraft, isStill } from './options/draft.ts';
 import { publishedText } from './publish.ts';
@@ -31,6 +32,8 @@ const COLOURS = [
   ['light', 'Light'],
   ['dark', 'Dark'],
 ] as const;
+
+type SaverAction = [label: string, act: (event: Event) => void];
 
 interface SavedFigure {
   readonly draft: FigureDraft;
@@ -64,8 +67,8 @@ export class FigureSaver {
     signal.addEventListener('abort', () => this.#running?.abort());
   }
 
-  /** `moment` says in words what a still shows. */
-  render(moment: string): TemplateResult {
+  /** `moment` says in words what a still shows. With `isLive`, it offers only the picture that `markdown.js` brings to life. */
+  render(moment: string, isLive: boolean): TemplateResult {
     const { draft, atUs } = this.#figure;
     const look = { width: this.#width, theme: this.#theme, atUs };
     const still = this.#thumbnails.image(JSON.stringify(look), () => ({
@@ -84,20 +87,24 @@ export class FigureSaver {
       this.#width = width;
       this.#redraw();
     };
+    const shows = isLive
+      ? html`The picture and the figure show the moment <b>${moment}</b>.`
+      : html`A PNG or SVG shows the moment <b>${moment}</b>. ${gifHint}`;
     return html`<div class="export-still">${still}</div>
-      ${isTimeless(withDefaults(draft.fields)) ? nothing : html`<p class="soft">A PNG or SVG shows the moment <b>${moment}</b>. ${gifHint}</p>`}
-      <p class="soft">An SVG contains the figure’s text, with its comments. Drop it on the editor to edit it again.</p>
+      ${isTimeless(withDefaults(draft.fields)) ? nothing : html`<p class="soft">${shows}</p>`}
+      ${isLive ? aboutLivePictures() : html`<p class="soft">An SVG contains the figure’s text, with its comments. Drop it on the editor to edit it again.</p>`}
       ${choiceRow('Width', exclusive(WIDTHS, this.#width, chooseWidth))}
       ${choiceRow('Colours', exclusive(COLOURS, this.#theme, chooseTheme))}
       <div class="share-copy export-actions">
-        <div class="share-buttons">${this.#buttons()}</div>
+        <div class="share-buttons">${this.#buttons(isLive ? this.#liveActions() : this.#fileActions())}</div>
         ${this.#outcome()}
+        ${isLive && this.#liveLine ? lineField(this.#liveLine) : nothing}
       </div>`;
   }
 
-  #buttons(): TemplateResult[] {
+  #fileActions(): SaverAction[] {
     const { draft, stopCount } = this.#figure;
-    const actions: [label: string, act: () => void][] = [
+    const actions: SaverAction[] = [
       ['Copy image', () => this.#copyImage()],
       ['Save PNG', () => this.#save('png')],
       ['Save SVG', () => this.#save('svg')],
@@ -105,7 +112,22 @@ export class FigureSaver {
     if (!isStill(draft)) actions.push(['Save GIF', () => this.#save('gif')]);
     if (stopCount > 1 && !isTimeless(withDefaults(draft.fields)))
       actions.push(['Save all stops', () => this.#saveStops()]);
-    actions.push(['Save live picture', () => this.#saveLivePicture()]);
+    return actions;
+  }
+
+  #liveActions(): SaverAction[] {
+    const actions: SaverAction[] = [['Save SVG', () => this.#saveLivePicture()]];
+    if (this.#liveLine) actions.push(['Copy its line of Markdown', (event) => this.#copyLine(event)]);
+    return actions;
+  }
+
+  async #copyLine({ target }: Event): Promise<void> {
+    const field = (target as Element).closest('.share-copy')?.querySelector('textarea');
+    if (field) this.#status = { text: await copyField(field), isError: false };
+    this.#redraw();
+  }
+
+  #buttons(actions: readonly SaverAction[]): TemplateResult[] {
     return actions.map(
       ([label, act], i) =>
         html`<button type="button" class="share-button ${i === 0 ? 'primary' : ''}" aria-disabled=${this.#running !== null} @click=${act}>${label}</button>`,
@@ -123,13 +145,8 @@ export class FigureSaver {
     const speedUp = this.#speedUp;
     const cancel = leaving(() => this.#running?.abort());
     const fit = leaving(() => this.#save('gif', speedUp ?? 1));
-    const report = (text: string) => {
-      this.#status = { text, isError: false };
-      this.#redraw();
-    };
     return html`${this.#running ? html`<div class="share-buttons"><progress aria-label="Creating the file" value=${this.#progress}></progress><button type="button" class="share-button" @click=${cancel}>Cancel</button></div>` : nothing}
       <p class=${this.#status.isError ? 'share-warning' : 'soft'} role="status">${this.#status.text}</p>
-      ${this.#liveLine && livePictureField(this.#liveLine, report)}
       ${speedUp && html`<div class="share-buttons"><button type="button" class="share-button" @click=${fit}>Save it ${speedUp}× as fast</button></div>`}`;
   }
 

@@ -167,8 +167,8 @@ freshTest('a picture stays, without a notice, until the engine can be loaded', a
 test('the editor saves a live picture, and shows its line of Markdown', async ({ page }) => {
   await openEditor(page, url.slice(url.indexOf('#')).replace('/live=1', ''));
   const sentence = await page.locator('.figure-sentence').innerText();
-  await press(page, 'Export', 'Dark');
-  writeFileSync(join(folder, 'one.svg'), await saved(page, 'live picture'));
+  await press(page, 'Export', 'Live picture', 'Dark');
+  writeFileSync(join(folder, 'one.svg'), await saved(page, 'SVG'));
   const line = await page.getByLabel('Line of Markdown').inputValue();
   expect(line).toMatch(/^\[!\[.+\]\(one\.svg\)\]\(http.*\/theme=dark.*\/live=1\)$/);
 
