@@ -11,7 +11,7 @@ const TIME = '(?:\\d[\\d.]*(?:us|ms|s|min|m|h))+';
 
 export function textMateGrammar(): object {
   const value = [
-    { name: 'string.quoted.double.raft', match: '["“](?:\\\\.|[^\\\\"”])*["”]' },
+    { name: 'string.quoted.double.raft', match: '["“](?:\\\\.|[^\\\\"”])*["”]|「[^」]*」' },
     { name: 'variable.other.raft', match: '\\b[SC]\\d+(?:(?:->|<->|\\.\\.)[SC]\\d+)?\\b' },
     { name: 'constant.numeric.raft', match: `\\b(?:${TIME}|\\d[\\d.]*(?:%|ppm|[kMG]?(?:B|bit)/s)?)\\b` },
     { name: 'support.constant.raft', match: `\\b${oneOf([...words.PROPERTIES, ...words.MEASURES])}` },
@@ -56,6 +56,8 @@ export function textMateGrammar(): object {
         name: 'keyword.other.raft',
         match: `(?<![\\w-])${oneOf([...words.COMMANDS, ...Object.keys(words.ALIASES), ...words.OPERATIONS, ...words.EXPECTATIONS, ...words.STEPS, ...words.STEP_CLAUSES, 'about', 'while'])}`,
       },
+      // A server or a key can be called `as`.
+      { name: 'keyword.other.raft', match: '(?<=\\s)as(?=\\s*["“「])' },
       ...value,
     ],
   };

@@ -18,6 +18,8 @@ test('it colours settings, rules, commands and servers', () => {
   expect(coloured('set election-timeout 150ms')).toContain('meta.setting.raft');
   expect(coloured('off own-term-commit')).toContain('meta.rule.raft');
   expect(coloured('elect A')).toEqual(['keyword.other.raft', 'variable.other.raft']);
+  expect(coloured('x as "Ann"')).toContain('keyword.other.raft');
+  expect(coloured('x as y')).toEqual([]);
   expect(coloured('servers Athens Byzantium')).toContain('meta.names.raft');
   expect(coloured('off unknown-rule')).not.toContain('meta.rule.raft');
   expect(coloured('@100ms crash S1')).toEqual(

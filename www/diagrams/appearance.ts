@@ -3,7 +3,7 @@
 import { nothing } from 'lit-html';
 import { filledIn } from '../explain/format.ts';
 import { isRead, operationLabel, writtenValue } from '../explain/operation.ts';
-import type { Frame, Operation, ServerFrame } from '../generated/engine.ts';
+import type { Frame, ServerFrame, WordedOperation } from '../generated/engine.ts';
 import type { Label } from './appearance/labels.ts';
 import type { ClusterLayout } from './cluster/layout.ts';
 import type { Zone } from './cluster/zones.ts';
@@ -126,8 +126,9 @@ export const translated = ({ appearance }: Styled, text: string): string =>
 export const labelOf = (ui: Styled, label: Label, ...values: (string | number)[]): string =>
   filledIn(translated(ui, label), ...values);
 
-/** `x=1`, `del x` or `get x`, in the figure's language. */
-export function operationText(ui: Styled, op: Operation): string {
+/** `x=1`, `del x` or `get x`, in the figure's language, or the author's words. */
+export function operationText(ui: Styled, op: WordedOperation): string {
+  if (op.words) return op.words;
   if (writtenValue(op) !== null) return operationLabel(op);
   return labelOf(ui, isRead(op) ? 'get #' : 'del #', op.key);
 }

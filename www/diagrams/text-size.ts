@@ -72,14 +72,14 @@ export const fitted = (texts: readonly string[], room: number, size = 11, isBold
   fittedBy((text) => textWidth(text, size, isBold), texts, room);
 
 /** A space, or a Japanese or Chinese letter. Their punctuation must not start a line. */
-const CAN_START_LINE = /[ \u3041-\u30fa\u3400-\u9fff]/;
+export const CAN_START_LINE = /[ \u3041-\u30fa\u3400-\u9fff]/;
 
 /** Breaks a text into lines, which all keep its direction. A word that is longer than a line is broken anywhere. */
-export function wrapped(text: string, room: number, size: number): string[] {
+export function wrapped(text: string, room: number, size: number, widthOf = textWidth): string[] {
   const lines: string[] = [];
   let rest = text.trim().replace(/[ \t\r\n]+/g, ' ');
   while (rest !== '') {
-    const { length } = fittingPrefix(rest, room, (letter) => textWidth(letter, size));
+    const { length } = fittingPrefix(rest, room, (letter) => widthOf(letter, size));
     let end = length;
     while (end > 0 && end < rest.length && !CAN_START_LINE.test(rest.charAt(end))) end -= 1;
     if (end === 0) end = length;

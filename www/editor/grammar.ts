@@ -60,7 +60,8 @@ const isLimited = ([first = '']: readonly string[]): boolean => /^(number|text)$
 const GRAMMAR: Readonly<Record<string, string>> = {
   line: 'raft 1 | <header> | <experiment> | set <setting> | (off|on) <rule> | AT <command> | expect <expected> [at TIME] | [try] <step>',
   step: `(elect|leader) SERVER [(by <participants> | <until>)+] | (timeout SERVER+ | continue | <sending>) [<clause>+]
-    | replicate [(<clause> | via SERVER | through NUMBER)+] | [CLIENT] (<operation> | retry) [(<clause> | via SERVER | within TIME)+]
+    | replicate [(<clause> | via SERVER | through NUMBER)+] | [CLIENT] retry [(<clause> | via SERVER | within TIME)+]
+    | [CLIENT] <operation> [(<clause> | via SERVER | within TIME | <words>)+]
     | wait TIME [without elections] | start | <command>`,
   sending: `(add|learner|remove|voters) SERVER+ [via SERVER] | (join|retire) SERVER | transfer (LINK | [SERVER] to SERVER)
     | deliver (MESSAGE | <kind> LINK+ | <every>)`,
@@ -87,7 +88,7 @@ const GRAMMAR: Readonly<Record<string, string>> = {
     | [cancel] ((join|retire) SERVER | failover)
     | voters SERVER+ [via SERVER] | partition <group> (BAR <group>)+ | heal
     | (drop|hold|deliver) <every>
-    | (drop|hold|deliver|duplicate) (MESSAGE | <kind> LINK+) | (servers|clients) NUMBER | load CLIENT+ (stop | <load>) | [CLIENT] <operation> <how>
+    | (drop|hold|deliver|duplicate) (MESSAGE | <kind> LINK+) | (servers|clients) NUMBER | load CLIENT+ (stop | <load>) | [CLIENT] <operation> ([<words>] <how> | via SERVER <words> [within TIME] | <how> <words>)
     | set <setting> | (off|on) <rule> | say QUOTED [about <subject>+] [while <expected>]
     | note [SERVER | CLIENT | LINK | ENTRIES | entry INDEXES] QUOTED | end`,
   subject: 'SERVER | CLIENT | LINK | ENTRY | entry NUMBER',
@@ -95,6 +96,7 @@ const GRAMMAR: Readonly<Record<string, string>> = {
   kind: [...KINDS, 'message'].join('|'),
   every: 'all [<kind>] LINK+',
   operation: '(put PAIR | del KEY) [acknowledged-by leader] | get KEY [<mode>]',
+  words: 'as QUOTED',
   mode: 'stale|leader-local|read-index|lease',
   load: `(put|del|get|mixed SHARE) (every TIME [queue NUMBER] | after TIME) [on KEY | of NUMBER keys]
     [acknowledged-by leader] <how>`,
@@ -179,6 +181,12 @@ for (const { name, example, description } of [...COMMANDS, ...OPERATIONS])
   addHelp('step', name, example, description);
 for (const [name, [example, description]] of Object.entries(STEP_HELP))
   addHelp('step', name, example, description);
+addHelp(
+  'clause',
+  'as',
+  '"Ann takes the lock"',
+  'Pictures and sentences use these words for the operation, up to 30 characters. The run stays the same.',
+);
 addHelp('hold', 'all', 'S2->S1', 'Every such message is held, until “deliver all”. A kind can follow.');
 addHelp('drop', 'all', 'S2->S1', 'Every such message is lost, until “deliver all”. A kind can follow.');
 addHelp(
@@ -344,6 +352,7 @@ export function grammarWords(text: string, { words, body, keyword }: Statement, 
 }
 
 function helpFor(word: string, before: readonly string[]): WordHelp | undefined {
+  if (word === 'as') return nextWords(before).has(word) ? HELP.get('clause as') : undefined;
   const isInStep = before.length === 0 || beginsStep(before[0] ?? '');
   return HELP.get(`${helpScope(before)} ${word}`) ?? (isInStep ? HELP.get(`step ${word}`) : undefined);
 }

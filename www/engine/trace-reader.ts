@@ -4,9 +4,9 @@ import {
   type Event,
   type Note,
   ONE_BY_ONE,
-  type Operation,
   type Scenario,
   type TraceEvent,
+  type WordedOperation,
 } from '../generated/engine.ts';
 import type { EventLookup } from './causes.ts';
 import { NO_SCENARIO } from './scenario.ts';
@@ -18,7 +18,7 @@ export type EventLevel = 'story' | 'messages' | 'everything';
 export interface TraceSource {
   events(fromSeq: number, count: number): TraceEvent[];
   eventCount(): number;
-  operation(op: number): Operation | null;
+  operation(op: number): WordedOperation | null;
   scenario(): Scenario;
 }
 
@@ -50,7 +50,7 @@ export class TraceReader implements EventLookup {
     return this.#chunk(Math.floor(seq / this.#chunkSize))[seq % this.#chunkSize] ?? null;
   }
 
-  operation(op: number): Operation | null {
+  operation(op: number): WordedOperation | null {
     return this.#source.operation(op);
   }
 

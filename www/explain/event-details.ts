@@ -7,7 +7,7 @@ import { clientName, duration, entries, list, serverName } from './format.ts';
 import { type Delivery, deliveryText, interventionText, orderNoteText } from './interventions.ts';
 import { messageNoun } from './message-names.ts';
 import { describeMessage, readModeSummary } from './messages.ts';
-import { operation } from './operation.ts';
+import { queuedOperation, wanted } from './operation.ts';
 import { whyChangeRefused, whyOrdered, whyRecovered } from './orders.ts';
 import { refusal } from './refusals.ts';
 import { ifOn, offText } from './rule-sentences.ts';
@@ -40,7 +40,7 @@ export function describeDetail(
     case 'Recovered':
       return { what: interventionText(event), why: whyRecovered(event) };
     case 'Sent':
-      return describeMessage(event.packet, off);
+      return describeMessage(event.packet, off, lookup);
     case 'Duplicated':
     case 'Delivered':
     case 'Lost':
@@ -49,12 +49,12 @@ export function describeDetail(
       return describeDelivery(event, cause, lookup);
     case 'Queued':
       return {
-        what: `${clientName(event.client)} also wants to ${operation(event.operation)}.`,
+        what: `${clientName(event.client)} also wants to ${wanted(queuedOperation(event, atUs, lookup))}.`,
         why: 'The client is still waiting for the results of earlier operations, so this one begins later.',
       };
     case 'Invoked':
       return {
-        what: `${clientName(event.client)} wants to ${operation(event.operation)}.`,
+        what: `${clientName(event.client)} wants to ${wanted(lookup.operation(event.op) ?? event.operation)}.`,
         why: event.operation.type === 'Read' ? readModeSummary(event.operation.mode, off) : null,
       };
     case 'Partitioned':

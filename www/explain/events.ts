@@ -8,7 +8,7 @@ import { describeDetail, describeNote } from './event-details.ts';
 import { type Explanation, undescribed } from './explanation.ts';
 import { clientName, count, serverName } from './format.ts';
 import { LEADER_ALONE } from './messages.ts';
-import { operation } from './operation.ts';
+import { operation, wanted } from './operation.ts';
 import { ifOn } from './rule-sentences.ts';
 import { type RuleName, type RulesOff, rulesOffAt } from './rules-off.ts';
 import { twoPhaseReason } from './two-phase.ts';
@@ -53,7 +53,7 @@ function describe(traceEvent: TraceEvent, lookup: EventLookup): Explanation {
     case 'Invoked':
       if (event.operation.type === 'Read') break;
       return {
-        what: `${clientName(event.client)} wants to ${operation(event.operation)}.`,
+        what: `${clientName(event.client)} wants to ${wanted(lookup.operation(event.op) ?? event.operation)}.`,
         why: 'Only a leader accepts commands, so the client must find it (§8).',
       };
     case 'Returned':

@@ -118,7 +118,9 @@ export function orderNoteText(server: string, note: OrderNote): string {
 /** What happens to a message after it was sent. */
 export function deliveryText(event: Delivery, cause: number | null, lookup: EventLookup): string {
   const packet = packetOf(cause, lookup);
-  const { the: message, to } = packet ? messageNoun(packet) : { the: `Message ${event.message}`, to: '' };
+  const { the: message, to } = packet
+    ? messageNoun(packet, lookup)
+    : { the: `Message ${event.message}`, to: '' };
   const messageTo = `${message}${to && ` to ${to}`}`;
   switch (event.type) {
     case 'Duplicated':

@@ -1,18 +1,22 @@
 // Names a message in a few words.
 
+import type { EventLookup } from '../engine/causes.ts';
 import type { Message, Packet } from '../generated/engine.ts';
 import { undescribed } from './explanation.ts';
 import { clientName, entries, serverName } from './format.ts';
 import { twoPhaseNoun } from './two-phase-names.ts';
 
 /** The name of a message, such as `S1’s heartbeat`, and its receiver. */
-export function messageNoun(packet: Packet): { the: string; to: string } {
-  const { from, noun, to } = messageParts(packet);
+export function messageNoun(packet: Packet, lookup?: EventLookup): { the: string; to: string } {
+  const { from, noun, to } = messageParts(packet, lookup);
   return { the: `${from}’s ${noun}`, to };
 }
 
-/** The sender, the receiver and the name of a message, such as `heartbeat`. */
-export function messageParts(packet: Packet): { from: string; noun: string; to: string } {
+/** The sender, the receiver and the name of a message, such as `heartbeat`. `lookup` knows the author's words for a request. */
+export function messageParts(
+  packet: Packet,
+  lookup?: EventLookup,
+): { from: string; noun: string; to: string } {
   switch (packet.type) {
     case 'Raft':
       return {
@@ -25,19 +29,19 @@ export function messageParts(packet: Packet): { from: string; noun: string; to: 
     case 'Request':
       return {
         from: clientName(packet.from),
-        noun: `request “${plainCommand(packet.command)}”`,
+        noun: `request “${lookup?.operation(packet.op)?.words ?? plainCommand(packet.command)}”`,
         to: serverName(packet.to),
       };
     case 'Query':
       return {
         from: clientName(packet.from),
-        noun: `request “get ${packet.key}”`,
+        noun: `request “${lookup?.operation(packet.op)?.words ?? `get ${packet.key}`}”`,
         to: serverName(packet.to),
       };
     case 'Response':
       return { from: serverName(packet.from), noun: 'reply', to: clientName(packet.to) };
     case 'Forwarded':
-      return { ...messageParts(packet.packet), to: serverName(packet.to) };
+      return { ...messageParts(packet.packet, lookup), to: serverName(packet.to) };
     default:
       return undescribed(packet);
   }

@@ -1,25 +1,29 @@
 // Describes messages: a sentence for the moment when one is sent, and a short name for later events.
 
+import type { EventLookup } from '../engine/causes.ts';
 import type { Message, Packet, ReadMode, Reply } from '../generated/engine.ts';
 import { type Explanation, undescribed } from './explanation.ts';
 import { clientName, entries, serverName } from './format.ts';
 import { messageNoun, plainCommand } from './message-names.ts';
+import { wanted } from './operation.ts';
 import { ifOn } from './rule-sentences.ts';
 import { ALL_ON, type RuleName, type RulesOff } from './rules-off.ts';
 import { describeTwoPhaseMessage } from './two-phase.ts';
 
 /** Describes a message at the moment when it is sent. `off`: the rules that are off. */
-export function describeMessage(packet: Packet, off: RulesOff = ALL_ON): Explanation {
+export function describeMessage(packet: Packet, off: RulesOff = ALL_ON, lookup?: EventLookup): Explanation {
   switch (packet.type) {
     case 'Raft':
       return describeRaftMessage(packet.message, off);
     case 'TwoPhase':
       return describeTwoPhaseMessage(packet.message);
-    case 'Request':
+    case 'Request': {
+      const asked = lookup?.operation(packet.op);
       return {
-        what: `${clientName(packet.from)} asks ${serverName(packet.to)} to ${plainCommand(packet.command)}.`,
+        what: `${clientName(packet.from)} asks ${serverName(packet.to)} to ${asked?.words ? wanted(asked) : plainCommand(packet.command)}.`,
         why: null,
       };
+    }
     case 'Query':
       return {
         what: `${clientName(packet.from)} asks ${serverName(packet.to)} for the value of ${packet.key}.`,

@@ -1,10 +1,17 @@
 // Writes a client's operation as in the scenario language.
 
-import type { LogCell, Operation } from '../generated/engine.ts';
+import type { EventLookup } from '../engine/causes.ts';
+import type { Event, LogCell, Operation, WordedOperation } from '../generated/engine.ts';
 import { undescribed } from './explanation.ts';
+import { clientName } from './format.ts';
 
-/** An operation as text: `put x=1`. */
-export function operation(op: Operation): string {
+/** What a client wants, after "to": `put x=1`, or `write “Ann takes the lock”`. */
+export const wanted = (op: WordedOperation): string =>
+  op.words ? `${isRead(op) ? 'run' : 'write'} ${operation(op)}` : operation(op);
+
+/** An operation as text: `put x=1`, or the author's words in quotes. */
+export function operation(op: WordedOperation): string {
+  if (op.words) return `“${op.words}”`;
   switch (op.type) {
     case 'Put':
       return `put ${op.key}=${op.value}`;
@@ -26,8 +33,9 @@ export const writtenValue = (op: Operation): string | null => ('value' in op ? o
 
 export const isRead = ({ type }: Operation): boolean => type === 'Get' || type === 'Read';
 
-/** An operation in as few characters as possible: `x=1`, `del x`, `get x`. */
-export function operationLabel(op: Operation): string {
+/** An operation in as few characters as possible: `x=1`, `del x`, `get x`, or the author's words in quotes. */
+export function operationLabel(op: WordedOperation): string {
+  if (op.words) return operation(op);
   if (isRead(op)) return `get ${op.key}`;
   const value = writtenValue(op);
   return value === null ? `del ${op.key}` : `${op.key}=${value}`;
@@ -36,3 +44,17 @@ export function operationLabel(op: Operation): string {
 /** Whether an entry comes from a `begin` line. Such an entry only repeats its index and term: `k8=6`. */
 export const isInitialEntry = ({ operation: op, index, term }: LogCell): boolean =>
   op?.type === 'Put' && op.key === `k${index}` && op.value === String(term);
+
+/** A queued operation has no number yet, so its words come from the command that has queued it. */
+export function queuedOperation(
+  { client, operation: op }: Extract<Event, { type: 'Queued' }>,
+  atUs: number,
+  lookup: EventLookup,
+): WordedOperation {
+  for (const { command, atUs: fromUs, latestUs } of lookup.scenario().script.toReversed()) {
+    if (command.type !== 'operation' || command.client !== clientName(client)) continue;
+    if (fromUs <= atUs && atUs <= latestUs && operation(command.operation) === operation(op))
+      return command.words ? { ...op, words: command.words } : op;
+  }
+  return op;
+}

@@ -83,6 +83,6 @@ const RECORD_LABELS = { committed: 'commit', aborted: 'abort', ended: 'end' } as
 
 /** A log record, short enough for a cell. A prepared write is `x=1?`. */
 export function recordText({ record, operation, text }: LogCell): string {
-  if (record === 'prepared') return operation ? `${operationLabel(operation)}?` : text;
+  if (record === 'prepared') return operation ? `${operation.words ?? operationLabel(operation)}?` : text;
   return record ? RECORD_LABELS[record] : text;
 }

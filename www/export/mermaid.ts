@@ -37,7 +37,7 @@ export function mermaid(
   const endedBy = new Map(trace.messages.map((message) => [message.end?.seq, message]));
   const steps = trace.events.flatMap((event) => {
     const message = endedBy.get(event.seq);
-    return message ? arrowLine(message, event, names, ui) : noteLine(event, names, all, lookup, ui);
+    return message ? arrowLine(message, event, names, lookup, ui) : noteLine(event, names, all, lookup, ui);
   });
   // The sort is stable, so a note follows the events of its instant.
   steps.push(...annotations.map((annotation) => annotationLine(annotation, names, all, ui)));
@@ -85,13 +85,19 @@ function arrowLine(
   message: Transmission,
   { atUs, event }: TraceEvent,
   names: readonly string[],
+  lookup: EventLookup,
   ui: Styled,
 ): SequenceLine[] {
   const { from, to, packet } = message;
   if (!names.includes(from) || !names.includes(to)) return [];
   const lost = event.type === 'Lost';
   const arrow = lost ? '-x' : isReply(packet) ? '-->>' : '->>';
-  const line = `${from}${arrow}${to}: ${escapeText(withNames(ui, messageParts(packet).noun))}${lost ? ', lost' : ''}`;
+  const { noun } = messageParts(packet, lookup);
+  const said =
+    message.words && message.from.startsWith('S') && packet.type !== 'Forwarded'
+      ? `${noun} (“${message.words}”)`
+      : noun;
+  const line = `${from}${arrow}${to}: ${escapeText(message.words ? said : withNames(ui, noun))}${lost ? ', lost' : ''}`;
   return [{ line, atUs, isRoutine: isHeartbeat(message) }];
 }
 

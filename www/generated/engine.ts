@@ -185,7 +185,9 @@ change: 'add' | 'learner' | 'remove' | 'voters', servers: readonly string[], via
 /** `null` for a message of any kind. */
 kind: PacketKind | null, from: string, to: string, } | { "type": "planAll", handling: Handling,
 /** `null` for messages of all kinds. */
-kind: PacketKind | null, from: string, to: string, } | { "type": "handle", handling: Handling, message: MessageId, } | { "type": "servers", count: number, } | { "type": "clients", count: number, } | { "type": "operation", client: string, operation: Operation, via?: string | null, withinUs?: number | null, } | { "type": "load", client: string, load: Load, } | { "type": "retry", client: string, via?: string | null, } | { "type": "steer",
+kind: PacketKind | null, from: string, to: string, } | { "type": "handle", handling: Handling, message: MessageId, } | { "type": "servers", count: number, } | { "type": "clients", count: number, } | { "type": "operation", client: string, operation: Operation, via?: string | null, withinUs?: number | null,
+/** What the author calls it. */
+words?: string, } | { "type": "load", client: string, load: Load, } | { "type": "retry", client: string, via?: string | null, } | { "type": "steer",
 /** The whole command, as in a scenario. Only the engine reads it. */
 line: string, } | { "type": "stopLoad", client: string, } | { "type": "set", setting: Setting, } | { "type": "say", text: string,
 /** What must hold for the caption to be true. Only the engine reads it. */
@@ -695,10 +697,10 @@ index: Index,
 term: Term,
 /** The kind of entry. */
 kind: EntryKind,
-/** A short form of the content: `x=1`, `del x`, `get x`, `no-op`, `S1 S2 S3 → S1 S2 S4`. */
+/** The author's words, or else a short form of the content: `x=1`, `del x`, `get x`, `no-op`, `S1 S2 S3 → S1 S2 S4`. */
 text: string,
 /** The client's operation. For a `prepared` record, the change that the transaction makes. */
-operation?: Operation,
+operation?: WordedOperation,
 /** The members, if the entry is a configuration. */
 configuration?: ConfigurationFrame,
 /** The kind of record, in two-phase commit. */
@@ -807,7 +809,7 @@ entryTerm?: Term,
 /** The members, if its only entry is a configuration. */
 configuration?: ConfigurationFrame,
 /** The operation, if it is a client's request. */
-operation?: Operation,
+operation?: WordedOperation,
 /** The value, if it answers a read that found one. */
 value?: string, };
 
@@ -927,8 +929,8 @@ client: string,
 /** Its number among the operations of its client, from 1. */
 nth: number,
 /** What the client asks for. */
-operation: Operation,
-/** The same as in a scenario, to show it: `put x=1`. */
+operation: WordedOperation,
+/** To show it: the author's words, or else as in a scenario: `put x=1`. */
 text: string,
 /** The event that started it. */
 seq: Seq,
@@ -1768,6 +1770,27 @@ fingerprint: string, };
 
 /** A word, or a comment. */
 export type Word = { from: number, to: number, kind: 'keyword' | 'time' | 'name' | 'number' | 'text' | 'other' | 'comment', };
+
+/** An operation as people get to see it. */
+export type WordedOperation = {
+/** What the author calls it. */
+words?: string, } & ({ "type": "Put",
+/** The key. */
+key: string,
+/** The new value. */
+value: string, } | { "type": "Del",
+/** The key. */
+key: string, } | { "type": "LeaderWrite",
+/** The key. */
+key: string,
+/** The new value. `None` deletes the key. */
+value: string | null, } | { "type": "Get",
+/** The key. */
+key: string, } | { "type": "Read",
+/** The key. */
+key: string,
+/** How up to date the answer must be. */
+mode: ReadMode, });
 
 /** A time in the simulated world, in µs since the start of the run. In addition, every server has its own clock. */
 export type WorldTime = number;

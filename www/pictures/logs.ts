@@ -7,17 +7,20 @@ import { lostWritesIn, spokenLosses } from '../diagrams/history/lost-writes.ts';
 import type { LostWrite } from '../diagrams/history/types.ts';
 import { drawnCount, summarizeBySide } from '../diagrams/large-clusters.ts';
 import { STATE_MACHINES, STATE_ROW, spokenStates, VALUES } from '../diagrams/logs/asides.ts';
+import { CELL_LINE } from '../diagrams/logs/cell-text.ts';
+import { COUNT_WIDTH } from '../diagrams/logs/copies.ts';
 import { COMMIT_INDEX, DETAILS, STORAGE } from '../diagrams/logs/details.ts';
 import { sample } from '../diagrams/logs/legend.ts';
-import type { LogLayer } from '../diagrams/logs/rows.ts';
+import { headWidth, type LogLayer } from '../diagrams/logs/rows.ts';
 import { type LogsLook, stageLogs } from '../diagrams/logs/stage-logs.ts';
+import { linesOfEntries } from '../diagrams/logs/wrapping.ts';
 import type { LayerDefinition } from '../diagrams/show.ts';
 import type { Ui } from '../diagrams/types.ts';
 import type { SessionView } from '../engine/engine.ts';
 import type { Frame } from '../generated/engine.ts';
 import type { Scene } from '../scene/scene.ts';
 import { hasPlayButton } from '../state/figure/outline.ts';
-import type { Painting, PaintRequest, PictureChoice } from '../state/figure/painters.ts';
+import type { FigureRoom, Painting, PaintRequest, PictureChoice } from '../state/figure/painters.ts';
 import styles from '../style/logs-layers.css?inline';
 import { FigureAnnotations, notedEntriesIn } from './annotations.ts';
 import { filledArea, withSize } from './areas.ts';
@@ -110,23 +113,33 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
   const notes = new FigureAnnotations(session, scenario, request);
   const withNoted = notedEntriesIn(session, notes, request.stills);
   const row = hasState ? STATE_ROW : hasCluster ? HEIGHTS.compactRow : HEIGHTS.row;
+  const linesAt = (width: number, isPlain: boolean, ui: Ui, { frame }: FigureRoom): number => {
+    const beside = headWidth(frame, !isPlain, ui) + COUNT_WIDTH + (chosen.aside?.width(width) ?? 0) + 2;
+    return linesOfEntries(scenario, ui.series ?? [frame], width - beside, ui);
+  };
   return {
     ...(!hasState && { column: 'side' }),
     leastWidth: base.hasOnlyTerms ? 200 : chosen.aside ? 360 : 300,
     draw(ui, width, given, room) {
       const frame = ui.logFollows ? withNoted(given) : given;
       const lost = lostWrites(frame);
+      const zoom = clamp(width / ZOOM.fromWidth, 1, ZOOM.most);
+      const isPlain = hasCluster || isHidden(ui, 'roles');
+      const lines = chosen.hasOnlyTerms ? 1 : linesAt(Math.floor(width / zoom), isPlain, ui, room);
       const look = {
         ...chosen,
         layers: layersWithLosses(chosen, lost),
-        isPlain: hasCluster || isHidden(ui, 'roles'),
+        isPlain,
+        lines,
         hasCopies: !chosen.hasOnlyTerms && frame.protocol === 'raft' && !isHidden(ui, 'legend'),
       };
-      const zoom = clamp(width / ZOOM.fromWidth, 1, ZOOM.most);
       const legend = isHidden(ui, 'legend') || !hasLegend ? 0 : HEIGHTS.legend;
       const { annotations, height: added, spoken } = notes.inLogs(frame, ui, room, Math.floor(width / zoom));
       const needed =
-        drawnCount(request.appearance.shownPart(room.frame)) * row + HEIGHTS.rest + legend + added;
+        drawnCount(request.appearance.shownPart(room.frame)) * (row + (lines - 1) * CELL_LINE) +
+        HEIGHTS.rest +
+        legend +
+        added;
       const size = { width: Math.floor(width / zoom), height: Math.min(needed, room.height ?? needed) };
       const height = Math.round(size.height * zoom);
       const shown = {

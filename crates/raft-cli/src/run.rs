@@ -122,10 +122,10 @@ fn simulate(named: &Named, arguments: &Arguments) -> Result<(), String> {
     // Events are written as they happen, so a long run needs no more memory than a short one.
     let mut play = |mut trace: Option<&mut Sink>| {
         let mut written = Ok(());
-        run.observe_with_settings(named.scenario.ends_at(), |event, settings| {
+        run.observe_with_world(named.scenario.ends_at(), |event, world| {
             progress.iter_mut().for_each(|progress| progress.observe(event));
             figures.observe(event);
-            observer.observe(event, settings);
+            observer.observe(event, world.settings());
             history.observe(event);
             if let Some(trace) = &mut trace
                 && written.is_ok()
@@ -133,7 +133,7 @@ fn simulate(named: &Named, arguments: &Arguments) -> Result<(), String> {
                 written = write_line(trace, event);
             }
             if let Some(ladder) = &mut ladder {
-                ladder.observe(event);
+                ladder.observe(event, world.words());
                 out!("{}", ladder.take());
             }
         });

@@ -199,6 +199,7 @@ fn write(via: Option<NodeId>) -> Command {
         },
         via,
         within: None,
+        words: None,
     }
 }
 
@@ -211,5 +212,6 @@ fn read(id: NodeId, mode: ReadMode) -> Command {
         },
         via: Some(id),
         within: None,
+        words: None,
     }
 }

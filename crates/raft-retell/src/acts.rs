@@ -3,7 +3,7 @@
 use crate::chronicle::{LogEnd, OpKey};
 use raft_core::{Duration, Index, NodeId, Term};
 use raft_scenario::{Command, StepAction};
-use raft_trace::{ClientId, Endpoint, Handling, Operation, Packet, Plan};
+use raft_trace::{ClientId, Endpoint, Handling, Operation, Packet, Plan, Text};
 
 /// The order of beats. A moment of the run has an even place, so that a beat can be put just before it.
 pub(crate) type Place = u64;
@@ -31,6 +31,7 @@ pub(crate) enum Deed {
     Operation {
         client: ClientId,
         operation: Operation,
+        words: Option<Text>,
         via: NodeId,
         /// Only if the answer comes after the client has given up.
         within: Option<Duration>,

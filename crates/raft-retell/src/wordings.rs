@@ -72,12 +72,14 @@ pub(crate) fn of_deed(draft: &Draft, act: &Act, Aim { goal, is_exact, .. }: Aim<
         Deed::Operation {
             client,
             operation,
+            words,
             via,
             within,
         } => {
             let ask = Command::Client {
                 client: *client,
                 operation: operation.clone(),
+                words: words.clone(),
                 via: None,
                 // Waiting for a client to give up lets other things happen too. The exact steps do without that.
                 within: within.map(|time| if is_exact { Duration::millis(1) } else { time }),

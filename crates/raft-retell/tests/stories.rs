@@ -31,6 +31,13 @@ fn writes_on_both_sides_of_a_partition_are_one_step_each() {
 }
 
 #[test]
+fn an_operation_keeps_its_words() {
+    let run =
+        r#"@200ms put x=1 as "Ann" via S1;@400ms put x=1 via S1 as "Bob";@600ms put x=1 via S1;@1s end"#;
+    assert_eq!(steps(run), r#"put x=1 as "Ann"; put x=1 as "Bob"; put x=1"#);
+}
+
+#[test]
 fn a_client_that_has_given_up_gets_no_late_answer() {
     let steps = steps(&format!("{SPLIT};@4s heal;@5s end"));
     assert!(

@@ -106,6 +106,8 @@ pub enum Command {
         via: Option<NodeId>,
         /// How long the client tries. `None`: as long as [`Settings::client_timeout`](crate::Settings::client_timeout).
         within: Option<Duration>,
+        /// `as "Ann takes the lock"`: what pictures and sentences call the operation. It has no effect on the run.
+        words: Option<Text>,
     },
     /// `C1 retry via S2`: a client sends its latest open operation again, to this server or else to the leader.
     Retry(ClientId, Option<NodeId>),

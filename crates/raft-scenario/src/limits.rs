@@ -37,6 +37,8 @@ pub const TITLE: usize = 80;
 pub const SAY: usize = 280;
 /// Characters of a `note`.
 pub const NOTE: usize = 60;
+/// Characters of the words after `as`.
+pub const WORDS: usize = 30;
 /// Notes that show at once.
 pub const NOTES: usize = 6;
 /// Notes in a text. A figure places all of them before its first picture.

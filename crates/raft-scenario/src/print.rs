@@ -153,8 +153,12 @@ impl Display for Command {
                 operation,
                 via,
                 within,
+                words,
             } => {
                 write!(f, "{client} {operation}")?;
+                if let Some(words) = words {
+                    write!(f, " as {}", quoted(words))?;
+                }
                 how_to_ask(*via, *within, f)
             }
             Command::Retry(client, via) => {

@@ -14,3 +14,4 @@ mod outline;
 mod shorthands;
 mod spelling;
 mod steps;
+mod words;

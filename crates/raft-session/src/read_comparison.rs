@@ -332,6 +332,7 @@ impl Trial {
                         operation,
                         via,
                         within,
+                        words: None,
                     },
                 )
             }));

@@ -282,9 +282,14 @@ impl Run {
         until: WorldTime,
         mut observe: impl FnMut(&TraceEvent, &Settings),
     ) {
+        self.observe_with_world(until, |event, world| observe(event, world.settings()));
+    }
+
+    /// Like [`Run::observe_until`], and also passes the world after each event's moment.
+    pub fn observe_with_world(&mut self, until: WorldTime, mut observe: impl FnMut(&TraceEvent, &World)) {
         while self.observe_some(until, 1, |_| ()) {
             for event in &self.moment {
-                observe(event, self.world.settings());
+                observe(event, &self.world);
             }
         }
     }

@@ -33,3 +33,4 @@ mod steps;
 mod text_diagram;
 mod tried_read;
 mod warnings;
+mod words;

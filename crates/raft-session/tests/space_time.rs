@@ -306,7 +306,7 @@ fn an_operation_is_found_by_its_number() {
     let mut asked = 0;
     for event in session.trace().iter_from(Seq(0)) {
         if let Event::Invoked { op, operation, .. } = event.event {
-            assert_eq!(session.operation(op), Some(&operation));
+            assert_eq!(session.operation(op).unwrap().operation, operation);
             asked += 1;
         }
     }

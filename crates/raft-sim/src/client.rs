@@ -7,7 +7,7 @@ use crate::wakeups::Wakeup;
 use raft_core::{Duration, NodeId, Rule};
 use raft_scenario::{Contact, Load, limits};
 use raft_trace::{
-    ClientId, ClientState, Event, Invocation, OpId, Operation, Outcome, Packet, Reply, Request, Seq,
+    ClientId, ClientState, Event, Invocation, OpId, Operation, Outcome, Packet, Reply, Request, Seq, Text,
     WorldTime,
 };
 
@@ -39,6 +39,8 @@ pub(crate) struct PendingOperation {
     pub(crate) via: Option<NodeId>,
     /// How long to try. `None`: as the settings say.
     pub(crate) within: Option<Duration>,
+    /// What the author calls it.
+    pub(crate) words: Option<Text>,
 }
 
 /// An operation that is under way.
@@ -151,6 +153,7 @@ impl Client {
                 operation,
                 via: load.via,
                 within: load.within,
+                words: None,
             };
             self.invoke(pending, cause, env);
             // At fixed intervals, one operation at a time begins. Otherwise as many as can be under way.
@@ -262,6 +265,9 @@ impl Client {
         };
         let op = env.next_op;
         env.next_op = OpId(op.0 + 1);
+        if let Some(words) = pending.words {
+            env.words.add(op, words);
+        }
         self.begun += 1;
         let invoked = env.record(
             cause,

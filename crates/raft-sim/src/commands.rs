@@ -282,12 +282,14 @@ impl World {
                 operation,
                 via,
                 within,
+                words,
                 ..
             } => {
                 let pending = PendingOperation {
                     operation: operation.clone(),
                     via: known(*via),
                     within: *within,
+                    words: words.clone(),
                 };
                 client.invoke(pending, None, env);
             }

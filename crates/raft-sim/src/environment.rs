@@ -6,7 +6,9 @@ use crate::seeded_rng::SeededRng;
 use crate::wakeups::{Armed, Wakeup, Wakeups};
 use raft_core::{Duration, Index, Input, Instant, NodeId, Output, Raft, Timer};
 use raft_scenario::{Setting, Settings};
-use raft_trace::{Event, Handling, Letter, MessageId, OpId, Packet, Protocol, Seq, Step, Text, WorldTime};
+use raft_trace::{
+    Event, Handling, Letter, MessageId, OpId, OperationWords, Packet, Protocol, Seq, Step, Text, WorldTime,
+};
 use std::sync::Arc;
 
 /// Everything in the simulation except the servers and clients themselves.
@@ -30,6 +32,8 @@ pub(crate) struct Environment {
     pub(crate) voters: u32,
     /// The id of the next operation that a client begins.
     pub(crate) next_op: OpId,
+    /// What the author calls the operations that have begun.
+    pub(crate) words: OperationWords,
     /// The author's latest comment.
     pub(crate) said: Option<Text>,
     /// Why the engine of a program has refused to go on, if it has.

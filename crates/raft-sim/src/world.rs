@@ -100,6 +100,7 @@ impl World {
                 servers,
                 voters: scenario.voters.unwrap_or(servers),
                 next_op: OpId(0),
+                words: raft_trace::OperationWords::default(),
                 said: None,
                 refusal: None,
                 outputs: Buffer(Vec::new()),
@@ -147,6 +148,12 @@ impl World {
     #[must_use]
     pub fn setting_changes(&self) -> &[SettingChange] {
         &self.env.changes
+    }
+
+    /// What the author calls the operations that have begun.
+    #[must_use]
+    pub fn words(&self) -> &raft_trace::OperationWords {
+        &self.env.words
     }
 
     /// The settings in force.

@@ -247,6 +247,7 @@ fn command(servers: u32, clients: u32) -> impl Strategy<Value = Command> {
                 operation,
                 via,
                 within,
+                words: None,
             }
         }),
         (client(clients), load(servers)).prop_map(|(client, load)| Command::Load { client, load }),

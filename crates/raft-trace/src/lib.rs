@@ -37,6 +37,7 @@ mod types;
 pub mod typescript;
 mod utf16;
 mod violation;
+mod words;
 
 pub use cluster::{ClientState, ClusterState, InFlight, Invocation};
 pub use event::{Event, Order, OrderLostBecause, TraceEvent};
@@ -65,3 +66,4 @@ pub use types::{
 };
 pub use utf16::Utf16;
 pub use violation::{Evidence, TwoPhaseEvidence, Violation};
+pub use words::{OperationWords, WordedOperation, WordedPayload};

@@ -283,7 +283,7 @@ impl Session {
     }
 
     /// A client's operation, or `null` if there is none with this number.
-    #[wasm_bindgen(unchecked_return_type = "Operation | null")]
+    #[wasm_bindgen(unchecked_return_type = "WordedOperation | null")]
     pub fn operation(&self, op: u32) -> JsValue {
         to_object(&self.0.operation(OpId(op)))
     }

@@ -26,7 +26,7 @@ const isLost = ({ op }: OpFrame, { spotlight }: Styled): boolean =>
 function partsOf(op: OpFrame, ui: Styled): [subject: string, word: Label, sign: string] {
   const { operation, outcome, value, stale } = op;
   const [{ key }, written] = [operation, writtenValue(operation)];
-  const subject = isRead(operation) ? `${key}?` : operationText(ui, operation);
+  const subject = isRead(operation) && !operation.words ? `${key}?` : operationText(ui, operation);
   if (outcome === 'waiting') return [subject, 'waits', '…'];
   if (outcome === 'failed') return [subject, 'failed', '✗'];
   if (outcome === 'unknown') return [subject, 'unknown', '?'];

@@ -1,6 +1,6 @@
 // What pictures show of the past. A frame does not have it.
 
-import type { Majority, Operation } from '../../generated/engine.ts';
+import type { Majority, WordedOperation } from '../../generated/engine.ts';
 
 /** The voters that were counted for a decision, in one set or in the two of joint consensus. */
 export interface Quorum {
@@ -13,7 +13,7 @@ export interface Quorum {
 
 export interface Quorums {
   /** For the latest write that was committed. */
-  readonly commit: (Quorum & { readonly operation: Operation }) | null;
+  readonly commit: (Quorum & { readonly operation: WordedOperation }) | null;
   /** For the latest election that was won. */
   readonly election: Quorum | null;
 }
@@ -54,5 +54,5 @@ export interface LogPosition {
 export interface LostWrite {
   readonly position: LogPosition | null;
   readonly op: number;
-  readonly operation: Operation;
+  readonly operation: WordedOperation;
 }

@@ -102,6 +102,8 @@ function membersText({ voters, outgoing }: ConfigurationFrame, ui: Styled): stri
   return `${outgoing.length > 0 ? `${list(outgoing)}→` : ''}${list(voters)}`;
 }
 
+export const hasWords = ({ operation }: LogCell): boolean => operation?.words !== undefined;
+
 export function entryTexts(cell: LogCell, ui: Styled): string[] {
   const text = entryText(cell, ui);
   if (!cell.configuration) return [text];
@@ -138,6 +140,7 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
     emphasis,
     hasTerm,
     isUnexplained,
+    hasWords(cell),
     ui.appearance,
     ui.names?.size,
   ];
@@ -153,7 +156,7 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
     return svg`<g class=${classes('entry', s.twoPhase ? serverColour(s) : termClass(term), isCommitted ? 'committed' : 'open', isSettled && 'settled', emphasis, isChosen && 'selected')}
         role="button" tabindex=${isTabStop ? 0 : -1} @click=${select} @keydown=${select}
         aria-label=${`${nameOf(ui, s.id)} entry ${description}${isWrong ? ', involved in the violation' : ''}${spokenEmphasis(emphasis)}`}>
-      ${cellShapes({ term: hasTerm ? term : undefined, texts: hasOnlyTerms ? undefined : texts, isRound, isWrong }, grid)}
+      ${cellShapes({ term: hasTerm ? term : undefined, texts: hasOnlyTerms ? undefined : texts, isProse: hasWords(cell), isRound, isWrong }, grid)}
       <title>${description}</title>
     </g>`;
   });

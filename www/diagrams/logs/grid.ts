@@ -11,7 +11,8 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { clamp, type Point, round, type Size } from '../geometry.ts';
-import { fittedBy, monospaceWidth, textWidth } from '../text-size.ts';
+import { monospaceWidth, textWidth } from '../text-size.ts';
+import { CELL_LINE, type CellText, cellLines, wrappedWidth } from './cell-text.ts';
 
 export interface LogGrid {
   /** The x coordinate of the first column, right of the row heads. */
@@ -126,6 +127,8 @@ export interface CellContent {
   readonly term?: number | undefined;
   /** The ways to write the text, the longest first. */
   readonly texts?: readonly string[] | undefined;
+  /** Whether the text is in the words of the author. */
+  readonly isProse?: boolean;
   readonly isRound?: boolean;
   readonly isWrong?: boolean;
 }
@@ -136,9 +139,23 @@ export const STACKED_CELL = 24;
 const dividerAt = (term: number | undefined, fontSize: number): number =>
   term === undefined ? 0 : Math.round(textWidth(String(term), fontSize, true) + 5);
 
-/** The width that a cell needs for a text, and for a term before it. */
-export const cellWidth = (term: number | undefined, text: string, fontSize: number): number =>
-  Math.ceil(dividerAt(term, fontSize) + monospaceWidth(text, fontSize) + TEXT_PADDING);
+/** The width that a cell needs for a text in at most this many lines, and for a term before it. */
+export const cellWidth = (term: number | undefined, text: CellText, fontSize: number, lines = 1): number =>
+  Math.ceil(dividerAt(term, fontSize) + wrappedWidth(text, lines, fontSize) + TEXT_PADDING);
+
+/** The lines of a cell, and whether its term has a line above them. If the text needs that line too, the term stands before it. */
+function linesOf({ term, texts = [], isProse, isRound }: CellContent, { cell, fontSize }: LogGrid) {
+  const available = Math.floor(cell.height / CELL_LINE);
+  const within = (room: number, most: number): string[] => {
+    const text = texts.find((one) => monospaceWidth(one, fontSize) <= room) ?? texts.at(-1);
+    return text ? cellLines({ text, isProse }, room, isRound ? 1 : most, fontSize) : [];
+  };
+  const room = cell.width - TEXT_PADDING;
+  const beside = () => ({ lines: within(room - dividerAt(term, fontSize), available), isStacked: false });
+  if (term === undefined || texts.length === 0 || cell.height < STACKED_CELL) return beside();
+  const lines = within(room, available);
+  return lines.length < available ? { lines, isStacked: true } : beside();
+}
 
 /** The font size of a term that has the cell to itself. */
 export const termSize = (term: number, { cell, fontSize }: LogGrid): number =>
@@ -151,7 +168,8 @@ export const termSize = (term: number, { cell, fontSize }: LogGrid): number =>
   );
 
 /** The shapes of a cell, with its corner at the origin. The classes of the group around them choose the signs. */
-export function cellShapes({ term, texts, isRound, isWrong }: CellContent, grid: LogGrid): TemplateResult {
+export function cellShapes(content: CellContent, grid: LogGrid): TemplateResult {
+  const { term, texts, isProse, isRound, isWrong } = content;
   const {
     cell: { width, height },
     fontSize,
@@ -160,16 +178,21 @@ export function cellShapes({ term, texts, isRound, isWrong }: CellContent, grid:
   const radius = round(isRound ? Math.min(9, y) : Math.min(fontSize / 2.75, height / 4));
   const margin = round(clamp((grid.column - width) / 2, 2, 3.5));
   const outer = { width: round(width + 2 * margin), height: round(height + 2 * margin) };
-  const isStacked = term !== undefined && texts !== undefined && height >= STACKED_CELL;
+  const { lines, isStacked } = linesOf(content, grid);
   const divider = isStacked ? 0 : texts ? dividerAt(term, fontSize) : width;
-  const spread = isStacked ? Math.min(0.2 * height, 7) : 0;
-  const termAt = { x: (isStacked ? width : divider) / 2, y: y - 1.1 * spread };
-  const text =
-    texts && fittedBy((one) => monospaceWidth(one, fontSize), texts, width - divider - TEXT_PADDING);
+  // Lines are a little closer than their height, which leaves a margin above and below them.
+  const pitch = CELL_LINE - 0.5;
+  const rise = (Math.max(0, lines.length - 1) * pitch) / 2;
+  const spread = isStacked ? Math.min(0.2 * (height - 2 * rise), 7) : 0;
+  const termAt = { x: (isStacked ? width : divider) / 2, y: isStacked ? y - rise - 1.1 * spread : y };
+  const look = isProse ? 'content prose' : 'content';
+  const drawn = lines.map((line, i) =>
+    label(line, { x: (divider + width) / 2, y: y - rise + 0.85 * spread + i * pitch }, fontSize, look),
+  );
   return svg`<rect class="body" width=${width} height=${height} rx=${radius} />
     ${term === undefined ? nothing : label(String(term), termAt, texts ? fontSize : termSize(term, grid), 'of-term')}
     ${texts && divider > 0 ? svg`<path class="term-divider" d="M${divider} ${round(0.15 * height)}V${round(0.85 * height)}" />` : nothing}
-    ${text ? label(text, { x: (divider + width) / 2, y: y + 0.85 * spread }, fontSize, 'content') : nothing}
+    ${drawn}
     <rect class="focus" x=${-margin} y=${-margin} width=${outer.width} height=${outer.height} rx=${round(radius + margin)} />
     ${isWrong ? svg`<path class="violation-mark" d="M${-margin} ${-margin}h${outer.width}v${outer.height}h${-outer.width}zm-3 -3l6 6m0 -6l-6 6" />` : nothing}`;
 }

@@ -34,7 +34,7 @@ export const removedFrom = ({ id }: Pick<ServerFrame, 'id'>, { spotlight }: Ui):
 export const hasReplaced = (s: ServerFrame, ui: Ui): boolean =>
   removedFrom(s, ui).some(({ index }) => index <= s.lastIndex);
 
-const textOf = ({ text }: RemovedEntry, ui: Ui): string => withNames(ui, translated(ui, text));
+export const textOf = ({ text }: RemovedEntry, ui: Ui): string => withNames(ui, translated(ui, text));
 
 /** One cell, which can stand for several entries. */
 function struckOut(
@@ -82,7 +82,7 @@ export function removedColumns(entries: readonly RemovedEntry[], ui: Ui) {
   const texts = ['no-op', ...entries.map((entry) => textOf(entry, ui))];
   const column = Math.min(
     room,
-    GAP + Math.max(...texts.map((text) => cellWidth(undefined, text, FONT_SIZE))),
+    GAP + Math.max(...texts.map((text) => cellWidth(undefined, { text }, FONT_SIZE))),
   );
   const firsts = indexes.slice(0, Math.max(NAMED, Math.floor(room / column)));
   const width = firsts.length * column;

@@ -1,18 +1,21 @@
 // Chooses the columns of the logs on a stage: the end of the logs, unless the spotlight is on earlier entries.
 
 import { isInitialEntry } from '../../explain/operation.ts';
-import type { Frame, LogCell } from '../../generated/engine.ts';
+import type { Frame } from '../../generated/engine.ts';
 import { clamp } from '../geometry.ts';
 import { summarizeBySide } from '../large-clusters.ts';
 import { textWidth } from '../text-size.ts';
 import type { Ui } from '../types.ts';
-import { entryText } from './entries.ts';
+import { entryText, hasWords } from './entries.ts';
 import { cellWidth, extraWidth, type LogGrid } from './grid.ts';
 import { lastIndexOf, STAGE_COLUMNS } from './layout.ts';
+import { removedFrom, textOf } from './removed.ts';
 import { FONT_SIZE, GAP, headWidth } from './rows.ts';
 
 export interface Columns extends Pick<LogGrid, 'left' | 'from' | 'count' | 'column' | 'widened'> {
   readonly isNarrow?: boolean;
+  /** Whether a column is widened for a long command. */
+  readonly hasLongText?: boolean;
   /** The width on the right for the number of later entries, or for a leader's count. */
   readonly after: number;
   /** What the widened columns in view add to the width. */
@@ -29,6 +32,10 @@ export interface Demands {
   readonly hasIndexes?: boolean | undefined;
   /** Whether the rows are high enough for a term above its text. */
   readonly isStacked: boolean;
+  /** How many lines of text fit into a cell, if its term stands before them. */
+  readonly cellLines: number;
+  /** Into how many lines a long text is broken. Without it, only very long ones get a second line. */
+  readonly lines?: number | undefined;
   /** The width that must stay free after the last entry. */
   readonly margin: number;
   /** The width of the removed entries beside the logs. They share the margin, but not the room of a counter. */
@@ -44,7 +51,11 @@ export interface Demands {
 }
 
 /** Columns have room for this from the start, so that the first writes do not move them. */
-const USUAL_TEXT = 'no-op';
+export const USUAL_TEXT = { text: 'no-op' };
+/** Texts of up to this width share the width of their columns, so that `x=9` and `x=10` do not make them uneven. */
+const SHORT_TEXT = { text: 'x=12345' };
+/** Logs that scroll break a wider text into two lines. */
+const LONG_TEXT = { text: 'colour=magenta' };
 /** The widths of a column that shows only terms. */
 const TERM_COLUMN = { least: 19, most: 48 };
 /** Entries rather show only their terms than get smaller than this. */
@@ -75,6 +86,7 @@ function usedColumns(frame: Frame, demands: Demands): Columns {
   const last = Math.max(lastIndexOf(frame), ...demands.subjects, ...marked.map((one) => one.nextIndex));
   const count = clamp(last + 1 - columns.from, 1, columns.count);
   if (count === columns.count) return columns;
+  if (columns.hasLongText) return { ...columns, count };
   const wide = Math.min(
     (columns.column * columns.count) / count,
     columns.isNarrow ? TERM_COLUMN.most : STILL_COLUMN,
@@ -83,7 +95,7 @@ function usedColumns(frame: Frame, demands: Demands): Columns {
 }
 
 function fittingColumns(frame: Frame, demands: Demands): Columns {
-  const { width, subjects, hasOnlyTerms, isStacked } = demands;
+  const { width, subjects, hasOnlyTerms } = demands;
   const cells = frame.servers.flatMap(({ log }) => log);
   const last = Math.max(lastIndexOf(frame), ...subjects);
   // Long names must not squeeze the columns of a figure.
@@ -92,31 +104,31 @@ function fittingColumns(frame: Frame, demands: Demands): Columns {
   const keepsSize = demands.ui.appearance !== undefined;
   const span =
     subjects.length > 0 ? Math.min(STAGE_COLUMNS, Math.max(...subjects) - Math.min(...subjects) + 1) : 0;
-  const widthOf = (cell: LogCell) =>
-    cellWidth(cell.record || isStacked ? undefined : cell.term, entryText(cell, demands.ui), FONT_SIZE) + GAP;
-  const widest = keepsSize
-    ? Math.floor((width - arrange(frame, demands, width, 0).needed) / fewest)
-    : Infinity;
-  const column = Math.max(
-    cellWidth(isStacked ? undefined : 1, USUAL_TEXT, FONT_SIZE) + GAP,
-    Math.min(widest, Math.max(0, ...cells.filter((cell) => !cell.configuration).map(widthOf))),
-  );
-  // A configuration has a long text and round corners, and widens only its own column.
-  const widened = new Map<number, number>();
-  for (const cell of cells) {
-    const extra = cell.configuration ? Math.min(widest, widthOf(cell) + GAP) - column : 0;
-    if (extra > (widened.get(cell.index) ?? 0)) widened.set(cell.index, extra);
+  const halfRoom = Math.floor((width - arrange(frame, demands, width, 0).needed) / 2);
+  const within = (widest: number): Columns => {
+    const { column, widened, hasLongText } = widthsOf(
+      frame,
+      demands,
+      widest,
+      keepsSize ? halfRoom : Infinity,
+    );
+    const roomy = arrange(frame, demands, column, Math.max(span, FEW_COLUMNS.count), widened);
+    const isRoomy = roomy.needed * (keepsSize ? 1 : FEW_COLUMNS.scale) <= width;
+    const chosen = isRoomy ? roomy : arrange(frame, demands, column, Math.max(span, fewest), widened);
+    return { ...chosen, hasLongText };
+  };
+  const fits = ({ needed }: Columns) => needed * (keepsSize ? 1 : LEAST_SCALE) <= width;
+  // One column can have all but a short neighbour. If the subjects need more, long texts are shortened before any entry loses its text.
+  let widest = 2 * halfRoom - cellWidth(1, SHORT_TEXT, FONT_SIZE) - GAP;
+  let usual = within(widest);
+  while (usual.hasLongText && (!fits(usual) || usual.column < narrowestColumn(demands))) {
+    widest = Math.floor(0.9 * widest);
+    usual = within(widest);
   }
-  const roomy = arrange(frame, demands, column, Math.max(span, FEW_COLUMNS.count), widened);
-  const usual =
-    roomy.needed * (keepsSize ? 1 : FEW_COLUMNS.scale) <= width
-      ? roomy
-      : arrange(frame, demands, column, Math.max(span, fewest), widened);
   const saysNothing =
     (usual.count < last || cells.some(isInitialEntry)) &&
     cells.every((cell) => cell.kind === 'noop' || isInitialEntry(cell));
-  const needsTerms =
-    frame.protocol === 'raft' && (saysNothing || usual.needed * (keepsSize ? 1 : LEAST_SCALE) > width);
+  const needsTerms = frame.protocol === 'raft' && (saysNothing || !fits(usual));
   if (!hasOnlyTerms && !needsTerms) return usual;
   const highest = String(Math.max(last, ...cells.map(({ term }) => term)));
   const narrow = arrange(
@@ -126,6 +138,44 @@ function fittingColumns(frame: Frame, demands: Demands): Columns {
     keepsSize ? fewest : hasOnlyTerms ? STAGE_COLUMNS : clamp(last, fewest, STAGE_COLUMNS),
   );
   return { ...narrow, column: Math.min(narrow.column, TERM_COLUMN.most), isNarrow: true };
+}
+
+const narrowestColumn = ({ isStacked }: Demands): number =>
+  cellWidth(isStacked ? undefined : 1, USUAL_TEXT, FONT_SIZE) + GAP;
+
+/**
+ * The width that all columns have, and what some need besides. A long command widens only its own column, up to `widestText`. So does a
+ * configuration, which has a long text and round corners, up to `widestOther`.
+ */
+function widthsOf({ servers }: Frame, demands: Demands, widestText: number, widestOther: number) {
+  const { ui, isStacked, cellLines } = demands;
+  let column = narrowestColumn(demands);
+  const own: [index: number, width: number][] = [];
+  const long: typeof own = [];
+  const short = cellWidth(undefined, SHORT_TEXT, FONT_SIZE);
+  const veryLong = cellWidth(undefined, LONG_TEXT, FONT_SIZE);
+  for (const cell of servers.flatMap(({ log }) => log)) {
+    const text = { text: entryText(cell, ui), isProse: hasWords(cell) };
+    const term = cell.record ? undefined : cell.term;
+    const widthIn = (lines: number) =>
+      cellWidth(isStacked && lines < cellLines ? undefined : term, text, FONT_SIZE, lines) + GAP;
+    const plain = cellWidth(undefined, text, FONT_SIZE);
+    if (cell.configuration) own.push([cell.index, Math.min(widestOther, widthIn(1) + GAP)]);
+    else if (cell.record || plain <= short) column = Math.max(column, Math.min(widestOther, widthIn(1)));
+    else {
+      const lines = Math.min(cellLines, demands.lines ?? (plain > veryLong ? 2 : 1));
+      long.push([cell.index, Math.min(widestText, widthIn(1), widthIn(lines))]);
+    }
+  }
+  // A removed entry stays in its column, unless the logs have columns for those.
+  for (const entry of demands.removedWidth > 0 ? [] : servers.flatMap((s) => removedFrom(s, ui))) {
+    const plain = cellWidth(undefined, { text: textOf(entry, ui) }, FONT_SIZE);
+    if (plain > short) long.push([entry.index, Math.min(widestText, plain + GAP)]);
+  }
+  const widened = new Map<number, number>();
+  for (const [index, width] of [...own, ...long])
+    if (width - column > (widened.get(index) ?? 0)) widened.set(index, width - column);
+  return { column, widened, hasLongText: long.some(([, width]) => width > column) };
 }
 
 /** As many columns of at least this width as fit, and `fewest` in any case. */

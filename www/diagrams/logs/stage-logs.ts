@@ -16,6 +16,7 @@ import { classes } from '../selectable.ts';
 import { emphasisOfEntry, isNamed } from '../spotlight.ts';
 import { fitted } from '../text-size.ts';
 import type { Dispatch, Ui } from '../types.ts';
+import { CELL_LINE } from './cell-text.ts';
 import { COUNT_WIDTH, countsLayer, leadersCounts } from './copies.ts';
 import { ENTRIES } from './entries.ts';
 import {
@@ -56,6 +57,8 @@ export interface LogsLook {
   readonly hasOnlyTerms?: boolean;
   /** Whether the leader's nextIndex and matchIndex are drawn. */
   readonly hasIndexes?: boolean;
+  /** Into how many lines long entries are broken. The rows are high enough for them. */
+  readonly lines?: number;
   readonly aside?: LogAside;
   /** Replaces the legend's usual items for entries. */
   readonly entries?: Pick<LogLayer, 'legend'>;
@@ -262,6 +265,10 @@ function subjectsOf(
   return Number.isFinite(first) ? indexes.filter((index) => index >= first) : indexes;
 }
 
+/** The least height of a cell with its term above its lines. A figure of a fixed height may have no room for all of them. */
+const stackedHeight = (room: number, { lines = 1 }: LogsLook): number =>
+  STACKED_CELL + CELL_LINE * clamp(Math.floor((room - STACKED_CELL) / CELL_LINE), 0, lines - 1);
+
 type Plan = ReturnType<typeof planFor>;
 
 /** The sizes and places of everything. The drawing is larger than the diagram, and so scaled down, if it does not fit otherwise. */
@@ -281,7 +288,9 @@ function planFor(
   const triangles = hasIndexes ? TRIANGLES : 0;
   const between = Math.max(triangles, aside?.spaceBetween ?? 0);
   // A line under an entry needs more space than its outline.
-  const stackedRow = STACKED_CELL + Math.max(between, isPlain && !look.layers?.length ? 3 : 7);
+  const space = Math.max(between, isPlain && !look.layers?.length ? 3 : 7);
+  const stackedCell = stackedHeight((given.height - HEADER_HEIGHT - added) / count - space, look);
+  const stackedRow = stackedCell + space;
   const isStacked =
     !hasOnlyTerms &&
     frame.protocol === 'raft' &&
@@ -300,9 +309,9 @@ function planFor(
     const lines = Math.floor((free - count * easyRow - 3) / LEGEND_LINE);
     const legend = logLegend(items, width, showsNews ? Math.min(lines, 3) : lines);
     const legendHeight = legend.height > 0 ? legend.height + 3 : 0;
-    const row = Math.min((free - legendHeight) / count, isPlain ? 36 : 50);
+    const row = Math.min((free - legendHeight) / count, Math.max(lowestRow, isPlain ? 36 : 50));
     const cellHeight = round(
-      Math.max(isStacked ? STACKED_CELL : 13, Math.min(row * (isPlain ? 0.84 : 0.74), row - between)),
+      Math.max(isStacked ? stackedCell : 13, Math.min(row * (isPlain ? 0.84 : 0.74), row - between)),
     );
     const demands = {
       ...look,
@@ -311,10 +320,11 @@ function planFor(
       isPlain,
       hasOnlyTerms,
       isStacked,
+      cellLines: Math.floor(cellHeight / CELL_LINE),
       subjects,
       ui,
     };
-    const { after, extra, needed, isNarrow = false, ...chosen } = columnsFor(frame, demands);
+    const { after, extra, needed, isNarrow = false, hasLongText, ...chosen } = columnsFor(frame, demands);
     const cell = { width: round(chosen.column - GAP), height: cellHeight };
     const grid: LogGrid = { ...chosen, row, cell, fontSize: FONT_SIZE };
     const right = grid.left + grid.count * grid.column + extra + after;

@@ -5,7 +5,7 @@ import { annotationLabel } from '../annotations/label.ts';
 import { hasHiddenTarget } from '../annotations/targets.ts';
 import { isHidden, type Styled, withNames } from '../appearance.ts';
 import { type Box, clamp, type Point } from '../geometry.ts';
-import { balanced, textWidth } from '../text-size.ts';
+import { balanced, CAN_START_LINE, textWidth } from '../text-size.ts';
 import type { Name } from '../types.ts';
 import type { SequenceArrow } from './fold.ts';
 import { isShown, type Lifeline, type Sequence } from './model.ts';
@@ -206,7 +206,9 @@ export class SequenceLayout {
     if (sharesLabel) above.isFaint &&= arrow.isSurplus;
 
     // A label stands beside its sender, between two lifelines if it fits there.
-    const longestWord = Math.max(...text.split(' ').map((word) => textWidth(word, this.fontSize)));
+    // The author's words can be a whole sentence without spaces.
+    const parts = text.split(arrow.message.words ? CAN_START_LINE : ' ');
+    const longestWord = Math.max(...parts.map((word) => textWidth(word, this.fontSize)));
     const number = this.#steps ? STEP_WIDTH : 0;
     const room = Math.min(
       Math.max(right - left - 8, longestWord + 1 + number, NARROW_GAP + number),

@@ -6,9 +6,9 @@ import type {
   LogCell,
   Majority,
   Note,
-  Operation,
   TraceEvent,
   TransferRefusal,
+  WordedOperation,
 } from '../../generated/engine.ts';
 import type { Annotation } from '../../scenario/annotations.ts';
 import { type MemberChange, type MemberStatus, statusIn } from '../history/members.ts';
@@ -62,7 +62,7 @@ type NoteContent =
       readonly cell: LogCell | undefined;
     }
   | { readonly kind: 'lease'; readonly isNew: boolean; readonly count: readonly Majority[] }
-  | { readonly kind: 'write-lost'; readonly operation: Operation }
+  | { readonly kind: 'write-lost'; readonly operation: WordedOperation }
   | { readonly kind: 'still-leader'; readonly count: readonly Majority[] }
   | { readonly kind: 'partition'; readonly groups: readonly (readonly Name[])[] }
   | { readonly kind: 'link-cut' | 'link-restored'; readonly from: Name; readonly to: Name }

@@ -18,6 +18,7 @@ export type SequenceSource = Pick<
   | 'eventCount'
   | 'lookAhead'
   | 'invocation'
+  | 'operation'
   | 'lanes'
   | 'roleAt'
   | 'majoritiesAt'
@@ -41,6 +42,8 @@ export interface Transmission {
   request: Transmission | null;
   /** Why a vote or entries are refused. */
   refusal?: Refusal | undefined;
+  /** The author's words for the operation that it carries, if that is only one. */
+  words?: string | undefined;
 }
 
 /** The engine decodes its trace in chunks of this many events. */
@@ -164,6 +167,8 @@ export class TraceExcerpt {
       request: original?.request ?? null,
     };
     message.refusal = original ? original.refusal : this.#refusalOf(message);
+    const op = carriedOperation(packet);
+    if (op !== undefined) message.words = this.source.operation(op)?.words;
     this.#messages.set(sent.seq, message);
     return message;
   }
@@ -294,6 +299,17 @@ export function opOf({ packet }: Transmission): number | null {
 
 /** The client and the number with which a command begins, such as `C1.7`. */
 export const idOf = (command: string): string | undefined => /C\d+\.\d+/.exec(command)?.[0];
+
+function carriedOperation(message: Packet): number | undefined {
+  const packet = unwrapped(message);
+  if (packet.type === 'Request' || packet.type === 'Query') return packet.op;
+  if (packet.type === 'TwoPhase' && packet.message.body.type === 'Prepare')
+    return packet.message.transaction.number;
+  if (packet.type !== 'Raft' || packet.message.body.type !== 'AppendEntries') return undefined;
+  const [first, second] = packet.message.body.entries;
+  const id = first?.payload.type === 'command' && !second ? idOf(first.payload.text) : undefined;
+  return id === undefined ? undefined : Number(id.split('.')[1]);
+}
 
 /** The number of the event that delivered a message; infinite if none did. */
 export const arrivalOf = ({ end }: Transmission): number =>

@@ -5,7 +5,15 @@ import { duration, serverName } from '../../explain/format.ts';
 import { plainCommand } from '../../explain/message-names.ts';
 import { shortened } from '../../explain/operation-result.ts';
 import { changeText } from '../../explain/two-phase-names.ts';
-import type { Entry, Majority, Message, Refusal, Reply, TwoPhaseBody } from '../../generated/engine.ts';
+import type {
+  Entry,
+  Majority,
+  Message,
+  Refusal,
+  Reply,
+  TwoPhaseBody,
+  WordedOperation,
+} from '../../generated/engine.ts';
 import { annotationText } from '../annotations/lanes.ts';
 import { spokenAnnotation } from '../annotations/spoken.ts';
 import { isHidden, labelOf, nameOf, operationText, type Styled, withNames } from '../appearance.ts';
@@ -36,6 +44,9 @@ export function arrowText(ui: Styled, arrow: SequenceArrow): string {
 
 export function messageText(ui: Styled, message: Transmission): string {
   const packet = unwrapped(message.packet);
+  const { words } = message;
+  if (words && packet.type === 'Raft') return labelOf(ui, 'append #', `“${words}”`);
+  if (words) return packet.type === 'TwoPhase' ? labelOf(ui, 'prepare #', `“${words}”`) : words;
   switch (packet.type) {
     case 'Raft':
       if (message.refusal) return noBecause(ui, refusalText(ui, message.refusal, message.from));
@@ -237,8 +248,11 @@ function appliedText(
 ): string {
   if (entries > 1) return labelOf(ui, '# entries', entries);
   if (!cell?.operation) return labelOf(ui, 'entry #', index);
-  return shortened(operationText(ui, cell.operation), MAX_VALUE_LENGTH);
+  return quotedOperation(ui, cell.operation);
 }
+
+const quotedOperation = (ui: Styled, operation: WordedOperation): string =>
+  operation.words ? `“${operation.words}”` : shortened(operationText(ui, operation), MAX_VALUE_LENGTH);
 
 export function noteText(ui: Styled, note: SequenceNote): string {
   const hidesTerms = isHidden({ appearance: ui.appearance }, 'term-numbers');
@@ -291,7 +305,7 @@ export function noteText(ui: Styled, note: SequenceNote): string {
     case 'lease':
       return labelOf(ui, note.isNew ? '#: lease begins' : '#: lease extended', countText(ui, note.count));
     case 'write-lost':
-      return labelOf(ui, '# is lost', shortened(operationText(ui, note.operation), MAX_VALUE_LENGTH));
+      return labelOf(ui, '# is lost', quotedOperation(ui, note.operation));
     case 'still-leader':
       return labelOf(ui, '#: still the leader', countText(ui, note.count));
     case 'partition':

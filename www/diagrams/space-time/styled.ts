@@ -44,7 +44,8 @@ function markText({ kind, text, server, atUs }: LaneMark, { spans }: Lanes, ui: 
 }
 
 function opText({ operation, text }: OpFrame, ui: Ui): string {
-  if (!['get #', 'put #', 'del #'].some((label) => ui.appearance?.labels.has(label))) return text;
+  if (operation.words || !['get #', 'put #', 'del #'].some((label) => ui.appearance?.labels.has(label)))
+    return text;
   const short = operationText(ui, operation);
   return writtenValue(operation) === null ? short : labelOf(ui, 'put #', short);
 }

@@ -3,6 +3,7 @@
 import { isRead, writtenValue } from '../../explain/operation.ts';
 import type { LaneSpan, OpFrame, OutageSpan, TermSpan } from '../../generated/engine.ts';
 import { isHidden, labelOf, nameOf, type Styled } from '../appearance.ts';
+import { fitted } from '../text-size.ts';
 
 /** `1.9 ms`, `189 ms`, `10.9 s`, `12.5 min`. Whole milliseconds are rounded down, as `raft run` does. */
 export function lengthText(us: number): string {
@@ -30,6 +31,9 @@ export function spanTexts(ui: Styled, { up, removed, outage, role, term }: LaneS
   // A bare number would look like a new term.
   return [labelOf(ui, '#, #', name, labelOf(ui, 'stays in term #', term)), name, labelOf(ui, 'pre-vote')];
 }
+
+/** Where the author's words do not fit, they are shortened to this width. */
+const SHORT_WORDS = 64;
 
 /** `isLost`: the term ends without having had a working leader. */
 export function termTexts(
@@ -68,12 +72,15 @@ export function operationTexts(ui: Styled, op: OpFrame, isLost: boolean): string
   const hasRead = reads && outcome === 'ok';
   const shown = hasRead ? value : written;
   const pair = shown !== null ? `${key}=${shown}` : hasRead ? labelOf(ui, 'no #', key) : key;
-  const full = labelOf(ui, reads ? 'reads #' : written === null ? 'deletes #' : 'writes #', pair);
-  if (outcome === 'ok' && !stale && !isLost) return shown === null ? [full] : [full, pair];
+  const { words } = operation;
+  const plain = labelOf(ui, reads ? 'reads #' : written === null ? 'deletes #' : 'writes #', pair);
+  const full = words && hasRead ? labelOf(ui, '#: #', words, pair) : (words ?? plain);
+  const short = words && !hasRead ? fitted([words], SHORT_WORDS) : pair;
+  if (outcome === 'ok' && !stale && !isLost) return shown === null && !words ? [full] : [full, short];
   const result = labelOf(
     ui,
     isLost ? 'lost' : stale ? 'stale' : outcome === 'failed' ? 'failed' : 'no answer',
   );
-  const texts = [labelOf(ui, '#: #', full, result), labelOf(ui, '#: #', pair, result), result];
+  const texts = [labelOf(ui, '#: #', full, result), labelOf(ui, '#: #', short, result), result];
   return isLost ? [labelOf(ui, '#: #', full, labelOf(ui, 'acknowledged, then lost')), ...texts] : texts;
 }

@@ -2,11 +2,11 @@
 // that a client sends one after another are one step. After an incident, one request of a slow load is told, to show what has changed.
 
 import { settingValue } from '../../engine/settings.ts';
-import type { Event, Frame, Operation, Outcome, TraceEvent } from '../../generated/engine.ts';
+import type { Event, Frame, Outcome, TraceEvent, WordedOperation } from '../../generated/engine.ts';
 import { type Claim, mentions, type Statement, sentence } from '../claims.ts';
 import { committedSentence } from '../commit-reasons.ts';
 import { allServers, clientName, inWords, list, serverName, verb } from '../format.ts';
-import { isRead, operationLabel, writtenValue } from '../operation.ts';
+import { isRead, operationLabel, queuedOperation, wanted, writtenValue } from '../operation.ts';
 import { isMajority, shareOf } from '../quorum.ts';
 import { type StaleCause, staleCause, staleSentence } from '../stale-answer.ts';
 import type { Narration } from './narration.ts';
@@ -24,7 +24,7 @@ const MOST_LISTED = 3;
 
 interface Request {
   readonly client: string;
-  readonly operation: Operation;
+  readonly operation: WordedOperation;
   readonly atUs: number;
   readonly seq: number;
   readonly isOfLoad: boolean;
@@ -54,7 +54,8 @@ interface OpenEntry {
 }
 
 /** What an operation does, after "to": `write x=1`. */
-function wish(operation: Operation): string {
+function wish(operation: WordedOperation): string {
+  if (operation.words) return wanted(operation);
   const { key } = operation;
   if (isRead(operation)) return `read ${key}`;
   const value = writtenValue(operation);
@@ -105,7 +106,7 @@ export class Operations {
     const followsIncident = last?.isOfLoad === true && last.atUs < this.#story.incidentUs;
     const request: Request = {
       client: clientName(client),
-      operation,
+      operation: this.#story.lookup.operation(op) ?? operation,
       atUs,
       seq,
       isOfLoad,
@@ -122,9 +123,10 @@ export class Operations {
     if (!isRead(operation) && !isOfLoad) this.#example ??= request;
   }
 
-  #queued(traceEvent: TraceEvent, { client, operation }: Of<'Queued'>): void {
+  #queued(traceEvent: TraceEvent, event: Of<'Queued'>): void {
     if (!this.#story.script.isByHand(traceEvent.atUs)) return;
-    const name = clientName(client);
+    const name = clientName(event.client);
+    const operation = queuedOperation(event, traceEvent.atUs, this.#story.lookup);
     this.#story.tell(traceEvent, 'requested', [], () => ({
       text: `${name} will ${wish(operation)} after its earlier request.`,
       claims: [mentions(name)],
@@ -472,7 +474,7 @@ export class Operations {
     return {
       ...sentence(
         [client],
-        `has its answer: ${writtenValue(operation) === null ? `${operation.key} is deleted` : `${operationLabel(operation)} is written`}.`,
+        `has its answer: ${writtenValue(operation) === null && !operation.words ? `${operation.key} is deleted` : `${operationLabel(operation)} is written`}.`,
       ),
       aside: operation.type === 'LeaderWrite' ? 'It did not wait for a majority.' : null,
     };

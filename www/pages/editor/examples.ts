@@ -19,6 +19,7 @@ export const EXAMPLES: readonly (readonly [name: string, label: string])[] = [
   ['election-votes', 'An election'],
   ['split-vote', 'A split vote'],
   ['write', 'A write'],
+  ['lock', 'A lock, in your own words'],
   ['parts-of-a-log', 'The parts of a log'],
   ['figure-8-overwritten', 'Figure 8'],
   ['stale-read', 'A stale read'],

@@ -27,7 +27,7 @@ function titleOf({ state: { scene }, viewModel }: PageProps): string {
     return `Messages of the read: ${WAYS_TO_READ[scene.messagesOf].name}`;
   const event = viewModel.trace.event(scene.messagesOf ?? -1)?.event;
   return event?.type === 'Invoked'
-    ? `Messages of ${clientName(event.client)}’s ${operation(event.operation)}`
+    ? `Messages of ${clientName(event.client)}’s ${operation(viewModel.trace.operation(event.op) ?? event.operation)}`
     : 'Messages';
 }
 

@@ -173,3 +173,17 @@ test('a text that is scaled down is found', async ({ page }) => {
     .evaluate((token) => token.setAttribute('transform', 'scale(0.5)'));
   expect(await smallFigureTexts(page)).toContain('S1: 6.0 px');
 });
+
+const AUTHORS_WORDS = {
+  en: ['Ann takes the lock', 'Bob waits while Ann holds it', 'Who has the lock?'],
+  zh: ['小安加锁', '小明在租约到期之后重新申请这把锁，并且等待多数派确认', '锁在谁手里？'],
+};
+
+for (const show of ['cluster logs', 'logs values', 'cluster arrows disks', 'sequence', 'timeline'])
+  test(`the author’s words in ${show}`, async ({ page }) => {
+    await page.goto('./?embed');
+    for (const [lang, [first, second, read]] of Object.entries(AUTHORS_WORDS)) {
+      const text = `servers A B C\nleader A\nput lock=Ann as "${first}"\nget lock as "${read}"\nput lock=Bob as "${second}" to B`;
+      await expectReadable(page, text, { show, lang, at: 'end' });
+    }
+  });

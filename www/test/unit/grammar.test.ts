@@ -86,6 +86,7 @@ test('only words that are allowed at a position are offered', () => {
     'leader-local',
     'read-index',
     'lease',
+    'as',
     'via',
     'within',
   ]);

@@ -92,3 +92,13 @@ test('a configuration widens only its own column', () => {
   const [usual = 0] = widthsAt(90_000);
   expect(widthsAt(300_000).map((width) => Math.sign(width - usual))).toEqual([0, 1, 0]);
 });
+
+test('a long entry leaves the columns before it as they are', () => {
+  const text =
+    'raft 1;servers 3;@0ms timeout S1;@100ms put x=1 via S1;@300ms put lock=A as "Ann takes the lock" via S1;@1s end';
+  const widthsAt = (ms: number) =>
+    partsOf(rowsOf(stage(text, ms * 1000))[0] as Drawn, 'body').map((body) => body.getAttribute('width'));
+  const before = widthsAt(250);
+  expect(before).toHaveLength(2);
+  expect(widthsAt(500)).toEqual([...before, expect.not.stringMatching(`^${before[0]}$`)]);
+});

@@ -35,11 +35,13 @@ pub(super) fn simpler_commands(command: &Command) -> Vec<Command> {
             operation,
             via: Some(_),
             within,
+            words,
         } => vec![Command::Client {
             client: *client,
             operation: operation.clone(),
             via: None,
             within: *within,
+            words: words.clone(),
         }],
         _ => Vec::new(),
     }

@@ -95,6 +95,7 @@ pub(crate) fn get(world: &mut SmallWorld, client: u32, mode: ReadMode, via: Node
         },
         via: Some(via),
         within: None,
+        words: None,
     });
 }
 
@@ -128,5 +129,6 @@ pub(crate) fn write(world: &mut SmallWorld, client: u32, via: Option<NodeId>) {
         },
         via,
         within: None,
+        words: None,
     });
 }

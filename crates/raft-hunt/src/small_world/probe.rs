@@ -78,6 +78,7 @@ impl Probe {
             operation,
             via,
             within,
+            words: None,
         });
         what
     }

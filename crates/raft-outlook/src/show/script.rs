@@ -310,6 +310,7 @@ impl Script {
             },
             via: Some(leader),
             within: None,
+            words: None,
         });
     }
 

@@ -245,6 +245,7 @@ impl Script {
                 },
                 via: Some(id),
                 within: None,
+                words: None,
             };
             self.at(self.until, read);
         }

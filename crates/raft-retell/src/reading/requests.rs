@@ -4,11 +4,12 @@ use super::{Flight, Reader, server_of};
 use crate::acts::{Beat, Change, Deed, Place};
 use crate::chronicle::OpKey;
 use raft_core::{Duration, NodeId};
-use raft_trace::{Event, OpId, Operation, Outcome, Packet, Reply, WorldTime};
+use raft_trace::{Event, OpId, Operation, Outcome, Packet, Reply, Text, WorldTime};
 
 struct Pending {
     key: OpKey,
     operation: Operation,
+    words: Option<Text>,
     began: (Place, WorldTime),
     /// The server that it asked first.
     contact: NodeId,
@@ -24,6 +25,7 @@ impl Pending {
         Beat::Deed(Deed::Operation {
             client: self.key.0,
             operation: self.operation.clone(),
+            words: self.words.clone(),
             via,
             within: None,
         })
@@ -104,6 +106,7 @@ impl Reader {
                         let pending = Pending {
                             key: asked.key,
                             operation: operation.clone(),
+                            words: self.followed.run.world().words().get(*op),
                             began: (self.now, at),
                             contact,
                             is_told: false,

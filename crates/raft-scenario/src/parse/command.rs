@@ -260,14 +260,31 @@ impl Parser<'_> {
             let via = self.via()?;
             return Ok(each(clients, |client| Command::Retry(client, via)));
         }
-        let operation = self.choose("an operation:", OPERATIONS)?;
-        let (via, within) = (self.via()?, self.within()?);
+        let (mut operation, mut words) = (self.choose("an operation:", OPERATIONS)?, None);
+        if self.words(&mut words)? {
+            self.refine(&mut operation)?;
+        }
+        let via = self.via()?;
+        self.words(&mut words)?;
+        let within = self.within()?;
+        self.words(&mut words)?;
         Ok(each(clients, |client| Command::Client {
             client,
             operation: operation.clone(),
             via,
             within,
+            words: words.clone(),
         }))
+    }
+
+    /// Parses the optional `as "Ann takes the lock"`. Returns whether it came.
+    pub(super) fn words(&mut self, words: &mut Option<Text>) -> Result<bool, ParseError> {
+        if words.is_some() || self.cursor.name(&["as"]).is_none() {
+            return Ok(false);
+        }
+        let (text, token) = self.cursor.quoted()?;
+        *words = Some(limited(token, text.trim(), limits::WORDS)?.into());
+        Ok(true)
     }
 
     /// Parses what follows `drop`: `m17`, `AppendEntries S1->S2`, `message S1->S2` or `all S1->S2`.

@@ -4,7 +4,7 @@
 use super::line::{LINES, is_time};
 use super::parser::{Parser, names};
 use super::steps::{is_step, step_words};
-use crate::text::cursor::Cursor;
+use crate::text::cursor::{Cursor, is_quote};
 
 /// The lines that others depend on, in the order of reading: each with its first word, and for `vary` with its second one. All other lines
 /// follow in the order of the text.
@@ -133,7 +133,9 @@ fn header_lines_among_steps(mut ahead: Cursor<'_>) -> Vec<FoundLine<'_>> {
 /// Skips a line of any kind.
 pub(super) fn skip_line(line: &mut Cursor<'_>) {
     let has_prefix = is_time(line.peek_word()) || line.clone().name(&["at", "try"]).is_some();
-    if has_prefix {
+    if let Some(behind) = behind_words(line) {
+        *line = behind;
+    } else if has_prefix {
         skip_quotation(line);
     } else {
         skip_authors_words(line);
@@ -147,6 +149,21 @@ fn rank(word: &str, rest: &Cursor<'_>) -> usize {
         *first == word && (second.is_empty() || rest.clone().name(&[second]).is_some())
     };
     READ_FIRST.iter().position(is_it).unwrap_or(READ_FIRST.len())
+}
+
+/// The position after `as "…"`, if the line has that clause.
+fn behind_words<'a>(line: &Cursor<'a>) -> Option<Cursor<'a>> {
+    let mut ahead = line.clone();
+    if !line.clone().rest_of_line().text.contains(is_quote) || ahead.name(&["title"]).is_some() {
+        return None;
+    }
+    while !ahead.is_at_words() {
+        if ahead.token_before_quotation().text.is_empty() {
+            return None;
+        }
+    }
+    ahead.name(&["as"]);
+    ahead.quoted().ok().map(|_| ahead)
 }
 
 /// Skips a command up to the end of its quoted text, in which `;` and `#` do not end the line.

@@ -300,7 +300,9 @@ impl<'a> Parser<'a> {
                 }
                 targets.push(target);
             }
-            if self.cursor.name(&["and"]).is_none() && !starts_with_endpoint(self.cursor.peek()) {
+            let has_more = self.cursor.name(&["and"]).is_some()
+                || starts_with_endpoint(self.cursor.peek()) && !self.cursor.is_at_words();
+            if !has_more {
                 return Ok(targets);
             }
         }

@@ -234,7 +234,10 @@ impl Parser<'_> {
         } else if let StepAction::Commands(commands) = &mut step.action
             && let [
                 Command::Client {
-                    operation, within, ..
+                    operation,
+                    within,
+                    words,
+                    ..
                 },
             ] = &mut commands[..]
         {
@@ -242,6 +245,7 @@ impl Parser<'_> {
             if within.is_none() {
                 *within = self.within()?;
             }
+            self.words(words)?;
             self.refine(operation)?;
             return Ok(self.cursor.rest().len() < before);
         } else {
@@ -256,7 +260,7 @@ impl Parser<'_> {
     }
 
     /// Parses a read mode or `acknowledged-by leader` that follows another clause.
-    fn refine(&mut self, operation: &mut Operation) -> Result<(), ParseError> {
+    pub(super) fn refine(&mut self, operation: &mut Operation) -> Result<(), ParseError> {
         let key = operation.key().clone();
         match operation {
             Operation::Get { .. } => *operation = self.read_of(key)?,

@@ -89,9 +89,14 @@ impl<'a> Words<'a> {
     fn arguments(&mut self, mut cursor: Cursor<'a>) {
         let has_text = matches!(self.keyword, "say" | "note");
         let has_clauses = self.time.is_none() && !LINES.iter().any(|(word, _)| *word == self.keyword);
-        let mut is_data = matches!(self.keyword, "put" | "get" | "del");
+        let is_operation = matches!(self.keyword, "put" | "get" | "del");
+        let mut is_data = is_operation;
         while !cursor.peek().text.is_empty() {
-            if has_text && cursor.is_at_quotation() {
+            let has_words = is_operation && !is_data && cursor.is_at_words();
+            if has_words {
+                self.take(&mut cursor, &["as"]);
+            }
+            if has_words || has_text && cursor.is_at_quotation() {
                 let start = cursor.clone();
                 let token = cursor.quoted().map(|(_, token)| token).unwrap_or_else(|_| {
                     cursor = start;

@@ -1,8 +1,10 @@
 //! What happens during a step besides what it says.
 
 use super::{Account, Advice, MessageGist, Reason, Victory};
-use raft_core::{Duration, Index, NodeId, Payload, Role, Term};
-use raft_trace::{ClientId, Endpoint, Handling, OpId, Operation, Outcome, Plan, Violation};
+use raft_core::{Duration, Index, NodeId, Role, Term};
+use raft_trace::{
+    ClientId, Endpoint, Handling, OpId, Outcome, Plan, Violation, WordedOperation, WordedPayload,
+};
 
 /// Something that happened during a step, and that its line does not say.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -89,7 +91,7 @@ pub enum Aside {
         /// The last of them.
         last: Index,
         /// The content of a single one.
-        payload: Option<Payload>,
+        payload: Option<WordedPayload>,
         /// Whether the step's own entry was committed with them.
         with_own: bool,
     },
@@ -100,7 +102,7 @@ pub enum Aside {
         /// Its number.
         op: OpId,
         /// The operation.
-        operation: Operation,
+        operation: WordedOperation,
         /// How it ended.
         outcome: Outcome,
         /// Whether it is a stale read.
@@ -113,7 +115,7 @@ pub enum Aside {
     /// This client still waits, although its entry exists.
     Unanswered(ClientId),
     /// A leader has got a delayed acknowledgement, and this operation has not ended even so.
-    StillOpen(ClientId, Operation),
+    StillOpen(ClientId, WordedOperation),
     /// Clients go on repeating their requests, and the step has ended all the same.
     EndlessRetries,
     /// The log has the step's write more than once.

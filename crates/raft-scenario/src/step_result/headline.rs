@@ -2,7 +2,7 @@
 
 use super::{Absence, EntrySpread, MessageGist};
 use crate::{Command, NoEffect, Until};
-use raft_core::{ChangeRefusal, Duration, Index, NodeId, Payload, Term, TransferRefusal};
+use raft_core::{ChangeRefusal, Duration, Index, NodeId, Term, TransferRefusal};
 use raft_trace::{ClientId, Endpoint, Handling, OrderLostBecause, PacketKind, Plan, Text};
 
 /// The first sentence of an [`Account`](super::Account).
@@ -36,7 +36,7 @@ pub enum Headline {
         /// Its position and its copies.
         spread: EntrySpread,
         /// Its content, unless the servers began with it.
-        payload: Option<Payload>,
+        payload: Option<raft_trace::WordedPayload>,
         /// Why it is not committed, unless it simply has too few copies.
         obstacle: Option<Obstacle>,
     },

@@ -235,6 +235,12 @@ impl<'a> Cursor<'a> {
         self.peek().text.starts_with(is_quote)
     }
 
+    /// Whether `as "…"` comes next. Without the quotation, `as` can be a server or a key.
+    pub(crate) fn is_at_words(&self) -> bool {
+        let mut ahead = self.ahead();
+        ahead.name(&["as"]).is_some() && ahead.is_at_quotation()
+    }
+
     /// Takes the next token, but not a quotation that follows without a blank, as in `S1“文字”`.
     pub(crate) fn token_before_quotation(&mut self) -> Token<'a> {
         let length = length_until(self.peek().text, is_quote);

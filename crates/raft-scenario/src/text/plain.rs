@@ -147,7 +147,7 @@ impl<'a> Plain<'a> {
             // How much of the text stays as it is.
             let copied = match c {
                 '#' => behind.len(),
-                '"' | '\'' if !is_inside || ends_with_say(&self.text) || is_in_note(&self.text) => {
+                '"' | '\'' if !is_inside || expects_quotation(&self.text) || is_in_note(&self.text) => {
                     quotation(first, behind).unwrap_or(0)
                 }
                 _ if begins && is_title(rest) => title_length(behind, self.is_statement),
@@ -204,10 +204,11 @@ fn full_stop(before: &str, behind: &str) -> char {
     }
 }
 
-fn ends_with_say(text: &str) -> bool {
+/// Whether a text ends with a keyword that a quotation can follow without a blank.
+fn expects_quotation(text: &str) -> bool {
     text.as_bytes()
         .last_chunk::<3>()
-        .is_some_and(|word| word.eq_ignore_ascii_case(b"say"))
+        .is_some_and(|word| word.eq_ignore_ascii_case(b"say") || word.eq_ignore_ascii_case(b" as"))
 }
 
 /// Whether the last statement is a `note`, with or without a time.

@@ -178,7 +178,11 @@ impl Session {
         self.current = index;
         self.play_some(at, moments);
         let comparison = BranchComparison {
-            logs: log_differences(&state.cluster.servers, &self.state.cluster.servers),
+            logs: log_differences(
+                &state.cluster.servers,
+                &self.state.cluster.servers,
+                [own.words(), self.history.words()],
+            ),
             frame: self.frame(log_from, log_count),
         };
         (self.current, self.at, self.state) = (current, at, state);

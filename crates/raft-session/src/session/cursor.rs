@@ -47,6 +47,7 @@ impl Session {
         }
         Facts {
             cluster: &self.cursor.state.cluster,
+            words: self.history.words(),
             configuration: self.history.timeline().leadership.configuration_before(seq),
             rules: Rules::ALL,
             loss: None,

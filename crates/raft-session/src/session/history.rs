@@ -216,6 +216,11 @@ impl History {
         self.live.world().setting_changes()
     }
 
+    /// What the author calls the operations so far.
+    pub(crate) fn words(&self) -> &raft_trace::OperationWords {
+        self.live.world().words()
+    }
+
     /// The position after the last event.
     pub(crate) fn end(&self) -> Seq {
         Seq(self.trace.len())

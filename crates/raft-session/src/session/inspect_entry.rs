@@ -57,7 +57,7 @@ impl Session {
             }
         }
         Some(EntryInspection {
-            entry: cell((index, entry)),
+            entry: cell((index, entry), self.history.words()),
             copies: facts.copies(index, entry.term),
             leader: leader.map(|id| id.to_string()),
             confirmed,

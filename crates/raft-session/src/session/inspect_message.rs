@@ -7,7 +7,8 @@ use crate::view::frame::LogCell;
 use raft_core::{Body, Duration, Index, Input, NodeId, ReadId};
 use raft_sim::World;
 use raft_trace::{
-    Endpoint, Event, LostBecause, MessageId, OpId, Packet, PacketKind, Seq, TraceEvent, WorldTime,
+    Endpoint, Event, LostBecause, MessageId, OpId, OperationWords, Packet, PacketKind, Seq, TraceEvent,
+    WorldTime,
 };
 use serde::Serialize;
 use two_phase::TransactionId;
@@ -84,7 +85,7 @@ impl Session {
             id: message,
             seq,
             sent_us: sent.at.0,
-            entries: carried_entries(&packet),
+            entries: carried_entries(&packet, self.history.words()),
             packet,
             delivery: if is_held {
                 MessageDelivery::Held
@@ -246,7 +247,7 @@ impl MessageInspection {
     }
 }
 
-fn carried_entries(packet: &Packet) -> Vec<LogCell> {
+fn carried_entries(packet: &Packet, words: &OperationWords) -> Vec<LogCell> {
     let mut cells = Vec::new();
     if let Packet::Raft { message } = packet
         && let Body::AppendEntries {
@@ -256,7 +257,10 @@ fn carried_entries(packet: &Packet) -> Vec<LogCell> {
         } = &message.body
     {
         for (offset, entry) in (1..=LISTED_ENTRIES).zip(entries.iter()) {
-            cells.push(cell((Index(prev_log_index.0.saturating_add(offset)), entry)));
+            cells.push(cell(
+                (Index(prev_log_index.0.saturating_add(offset)), entry),
+                words,
+            ));
         }
     }
     cells

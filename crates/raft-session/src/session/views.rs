@@ -8,7 +8,7 @@ use crate::view::frame::{Frame, LaneMark, Lanes, TimelineLanes, ViolationContext
 use raft_core::{Index, NodeId, Term};
 use raft_outlook::{DiskLogs, EntryFate};
 use raft_scenario::Setting;
-use raft_trace::{ClientId, OpId, Operation, Seq, WorldTime};
+use raft_trace::{ClientId, OpId, Seq, WordedOperation, WorldTime};
 
 impl Session {
     fn view(&self) -> View<'_> {
@@ -18,6 +18,7 @@ impl Session {
             trace: self.history.trace(),
             timeline: self.history.timeline(),
             setting_changes: self.history.setting_changes(),
+            words: self.history.words(),
             violations: self.history.violations(),
             linearizable: self.history.linearizable(),
             known_until: self.history.known_until(),
@@ -129,9 +130,9 @@ impl Session {
 
     /// The operation with this number in the current branch.
     #[must_use]
-    pub fn operation(&self, id: OpId) -> Option<&Operation> {
+    pub fn operation(&self, id: OpId) -> Option<WordedOperation> {
         let op = self.history.timeline().get_op(id)?;
-        Some(&op.operation)
+        Some(self.history.words().worded(id, op.operation.clone()))
     }
 
     /// The event that starts a client's `nth` operation, counted from 1, if the known history has it.

@@ -3,7 +3,9 @@
 use super::phrase::{Phrase, ToPhrase, say};
 use raft_core::{Index, NodeId, Payload};
 use raft_scenario::{Absence, MajorityCount, MessageContent, MessageGist, Victory};
-use raft_trace::{Handling, Operation, PacketKind, Plan, Request, read_mode_name};
+use raft_trace::{
+    Handling, Operation, PacketKind, Plan, Request, WordedOperation, WordedPayload, read_mode_name,
+};
 
 /// For whom a result is worded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -168,12 +170,14 @@ pub(super) fn all_planned(plan: &Plan) -> Phrase {
 }
 
 /// `Entry 2 (x=1)`
-pub(super) fn entry_name(index: Index, payload: Option<&Payload>) -> Phrase {
-    let content = match payload {
+pub(super) fn entry_name(index: Index, payload: Option<&WordedPayload>) -> Phrase {
+    let content = match payload.map(|it| &it.payload) {
         Some(Payload::Noop) => Some(say!("no-op")),
         Some(Payload::Configuration(_)) => Some(say!("membership")),
         Some(Payload::Command(command)) => {
-            Request::decode(command).map(|request| operation_name(&request.operation, true))
+            let words = payload.and_then(|it| it.words.clone());
+            Request::decode(command)
+                .map(|Request { operation, .. }| operation_name(&WordedOperation { operation, words }, true))
         }
         None => None,
     };
@@ -183,14 +187,17 @@ pub(super) fn entry_name(index: Index, payload: Option<&Payload>) -> Phrase {
     }
 }
 
-/// Every result names an operation like this: `put x=1`, `get x lease`. In an entry, a write is only `x=1`.
-pub(super) fn operation_name(operation: &Operation, is_entry: bool) -> Phrase {
+/// Every result names an operation like this: `put x=1`, `get x lease`, or in the author's words. In an entry, a write is only `x=1`.
+pub(super) fn operation_name(worded: &WordedOperation, is_entry: bool) -> Phrase {
+    if worded.words.is_some() {
+        return Phrase::Text(worded.to_string());
+    }
     let write = |key: &str, value: Option<&str>| match value {
         Some(value) if is_entry => Phrase::Text(format!("{key}={value}")),
         Some(value) => say!("put #", format!("{key}={value}")),
         None => say!("del #", key),
     };
-    match operation {
+    match &worded.operation {
         Operation::Put { key, value } => write(key, Some(value)),
         Operation::Del { key } => write(key, None),
         Operation::LeaderWrite { key, value } => {

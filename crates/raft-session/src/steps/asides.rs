@@ -44,10 +44,10 @@ impl Player {
                     return first < last;
                 }
                 let term = self.run.monitor().committed_term(*first);
-                *payload = term.and_then(|term| self.payload(*first, term)).cloned();
+                *payload = term.and_then(|term| self.payload(*first, term));
                 let is_own_read = matches!(outcome, StepOutcome::Read { .. })
                     && self.created.last().is_some_and(|entry| entry.op == self.own_op);
-                !is_own_read && !matches!(payload, Some(Payload::Noop))
+                !is_own_read && payload.as_ref().is_none_or(|it| it.payload != Payload::Noop)
             }
             _ => true,
         }

@@ -62,8 +62,9 @@ impl Player {
                 client,
                 operation,
                 within,
+                words,
                 ..
-            } => return self.operate(*client, operation, *within, step),
+            } => return self.operate(*client, operation, words.clone(), *within, step),
             Command::Annotate(..) => return self.annotate(first),
             Command::Retry(client, _) => return self.retry(*client, step),
             Command::Change { change, .. } => return self.change_members(change, step),

@@ -7,7 +7,7 @@ use raft_core::{Duration, NodeId, ReadMode, Rule};
 use raft_scenario::{
     Absence, Advice, Aside, Command, Headline, Objection, Obstacle, Steering, StepOutcome, ToldStep,
 };
-use raft_trace::{ClientId, Endpoint, Event, Handling, OpId, Operation, Outcome, PacketKind, Plan};
+use raft_trace::{ClientId, Endpoint, Event, Handling, OpId, Operation, Outcome, PacketKind, Plan, Text};
 
 /// No local read takes longer than this, on any sensible network.
 const LOCAL_READ: Duration = Duration::secs(1);
@@ -17,6 +17,7 @@ impl Player {
         &mut self,
         client: ClientId,
         operation: &Operation,
+        words: Option<Text>,
         within: Option<Duration>,
         step: &ToldStep,
     ) -> Played {
@@ -26,6 +27,7 @@ impl Player {
             operation: operation.clone(),
             via: Some(contact),
             within,
+            words,
         };
         let mode = self.read_mode(operation);
         let mut replication = self.serving(contact, mode, step)?;
@@ -90,7 +92,10 @@ impl Player {
         let Some(open) = state.others.last().or(state.current.as_ref()) else {
             return match state.last {
                 // A refusal has ended it, and it certainly had no effect.
-                Some((refused, Outcome::Failed)) => self.operate(client, &refused.operation, None, step),
+                Some((refused, Outcome::Failed)) => {
+                    let words = self.world().words().get(refused.op);
+                    self.operate(client, &refused.operation, words, None, step)
+                }
                 _ => Err(Report::refused(Objection::NoOpenOperation(client))),
             };
         };

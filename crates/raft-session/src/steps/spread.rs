@@ -6,7 +6,7 @@ use super::report::{Played, Report};
 use raft_core::{Configuration, Index, Log, NodeId, Note, Payload, Rule, Term};
 use raft_scenario::{EntrySpread, Headline, MajorityCount, Obstacle, Reason, StepOutcome, Until};
 use raft_sim::Transit;
-use raft_trace::{ClusterState, Event, PacketKind, is_quorum};
+use raft_trace::{ClusterState, Event, PacketKind, WordedPayload, is_quorum};
 
 impl Player {
     pub(super) fn is_committed(&self, index: Index, term: Term) -> bool {
@@ -172,7 +172,7 @@ impl Player {
         };
         let headline = Headline::Entry {
             spread,
-            payload: payload.cloned(),
+            payload: payload.clone(),
             obstacle,
         };
         let mut report = Report::new(StepOutcome::Entry(spread), headline);
@@ -184,9 +184,10 @@ impl Player {
                 outgoing: Some(share(&deciding.outgoing)),
             }));
         }
-        if let (Subject::Change(_), Some(Payload::Configuration(configuration))) =
-            (replication.subject, payload)
-        {
+        if let (Subject::Change(_), Some(Payload::Configuration(configuration))) = (
+            replication.subject,
+            payload.as_ref().map(|worded| &worded.payload),
+        ) {
             reasons.push(Reason::Members(configuration.clone()));
             let is_unaware = |id| {
                 self.topology.is_up(id)
@@ -269,11 +270,14 @@ impl Player {
         }
     }
 
-    pub(super) fn payload(&self, index: Index, term: Term) -> Option<&Payload> {
+    pub(super) fn payload(&self, index: Index, term: Term) -> Option<WordedPayload> {
         let found = self
             .created
             .iter()
-            .rfind(|entry| (entry.index, entry.term) == (index, term));
-        found.map(|entry| &entry.payload)
+            .rfind(|entry| (entry.index, entry.term) == (index, term))?;
+        Some(WordedPayload {
+            payload: found.payload.clone(),
+            words: found.op.and_then(|op| self.world().words().get(op)),
+        })
     }
 }

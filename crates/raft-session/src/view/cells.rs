@@ -4,10 +4,17 @@ use super::frame::{ConfigurationFrame, EntryKind, LogCell};
 use super::names::names;
 use super::{contents, labels};
 use raft_core::{Configuration, Entry, Index, Payload};
-use raft_trace::ServerState;
+use raft_trace::{OperationWords, ServerState};
 
-pub(super) fn cells(server: &ServerState, log_from: Index, log_count: u32) -> Vec<LogCell> {
-    entries(server, log_from, log_count).map(cell).collect()
+pub(super) fn cells(
+    server: &ServerState,
+    log_from: Index,
+    log_count: u32,
+    words: &OperationWords,
+) -> Vec<LogCell> {
+    entries(server, log_from, log_count)
+        .map(|entry| cell(entry, words))
+        .collect()
 }
 
 pub(super) fn entries(
@@ -20,8 +27,8 @@ pub(super) fn entries(
     (first.0..end).map(Index).zip(server.log.iter_from(first))
 }
 
-pub(crate) fn cell((index, entry): (Index, &Entry)) -> LogCell {
-    let (operation, record) = contents::command(entry);
+pub(crate) fn cell((index, entry): (Index, &Entry), words: &OperationWords) -> LogCell {
+    let (operation, record) = contents::command(entry, words);
     LogCell {
         index,
         term: entry.term,
@@ -32,7 +39,7 @@ pub(crate) fn cell((index, entry): (Index, &Entry)) -> LogCell {
         },
         text: match (&operation, record) {
             (Some(operation), None) => labels::operation(operation), // saves decoding it again
-            _ => labels::entry(entry),
+            _ => labels::entry(entry, words),
         },
         operation,
         configuration: contents::members(entry).map(configuration),

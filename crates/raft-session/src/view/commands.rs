@@ -132,6 +132,7 @@ pub fn command(it: &impl Object, scenario: &Scenario) -> Option<Command> {
             operation: operation(&it.get("operation"))?,
             via: server(it, "via"),
             within: it.time("withinUs"),
+            words: it.text("words").map(Text::from),
         },
         "load" => Command::Load {
             client: client(it)?,

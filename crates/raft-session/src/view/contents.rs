@@ -1,23 +1,26 @@
 //! What log entries and messages contain, as values. The page decides by these, and only displays the labels.
 
 use raft_core::{Body, Configuration, Entry, Index, Payload};
-use raft_trace::{Operation, Packet, Reply, Request};
+use raft_trace::{OpId, Operation, OperationWords, Packet, Reply, Request, WordedOperation};
 use two_phase::{Change, Record};
 
 /// The operation in an entry, and the kind of record if it is one of two-phase commit.
-pub(super) fn command(entry: &Entry) -> (Option<Operation>, Option<&'static str>) {
+pub(super) fn command(
+    entry: &Entry,
+    words: &OperationWords,
+) -> (Option<WordedOperation>, Option<&'static str>) {
     if let Payload::Command(command) = &entry.payload
         && let Some(request) = Request::decode(command)
     {
-        return (Some(request.operation), None);
+        return (Some(words.worded(request.op, request.operation)), None);
     }
     match Record::decode(entry) {
-        Some(Record::Prepared(_, Change { key, value })) => {
+        Some(Record::Prepared(id, Change { key, value })) => {
             let operation = match value {
                 Some(value) => Operation::Put { key, value },
                 None => Operation::Del { key },
             };
-            (Some(operation), Some("prepared"))
+            (Some(words.worded(OpId(id.number), operation)), Some("prepared"))
         }
         Some(Record::Committed(_)) => (None, Some("committed")),
         Some(Record::Aborted(_)) => (None, Some("aborted")),
@@ -47,14 +50,14 @@ pub(super) fn only_entry(packet: &Packet) -> Option<(Index, &Entry)> {
     None
 }
 
-pub(super) fn requested(packet: &Packet) -> Option<Operation> {
+pub(super) fn requested(packet: &Packet, words: &OperationWords) -> Option<WordedOperation> {
     match packet {
-        Packet::Request { command, .. } => Some(Request::decode(command)?.operation),
-        Packet::Query { key, mode, .. } => Some(Operation::Read {
-            key: key.clone(),
-            mode: *mode,
-        }),
-        Packet::Forwarded { packet, .. } => requested(packet),
+        Packet::Request { op, command, .. } => Some(words.worded(*op, Request::decode(command)?.operation)),
+        Packet::Query { op, key, mode, .. } => {
+            let (key, mode) = (key.clone(), *mode);
+            Some(words.worded(*op, Operation::Read { key, mode }))
+        }
+        Packet::Forwarded { packet, .. } => requested(packet, words),
         _ => None,
     }
 }

@@ -21,7 +21,7 @@ pub use two_phase::{BallotFrame, PreparedFrame, TwoPhaseFrame};
 use super::line_warning::CorrectionFrame;
 use super::scenario::SettingFrame;
 use raft_core::{Index, Role, Term};
-use raft_trace::{MessageId, OpId, Operation, PacketKind, Property, Protocol, Seq};
+use raft_trace::{MessageId, OpId, PacketKind, Property, Protocol, Seq, WordedOperation};
 use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;
@@ -166,7 +166,7 @@ pub struct MessageFrame {
     /// The operation, if it is a client's request.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
-    pub operation: Option<Operation>,
+    pub operation: Option<WordedOperation>,
     /// The value, if it answers a read that found one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
@@ -466,8 +466,8 @@ pub struct OpFrame {
     /// Its number among the operations of its client, from 1.
     pub nth: u32,
     /// What the client asks for.
-    pub operation: Operation,
-    /// The same as in a scenario, to show it: `put x=1`.
+    pub operation: WordedOperation,
+    /// To show it: the author's words, or else as in a scenario: `put x=1`.
     pub text: String,
     /// The event that started it.
     pub seq: Seq,

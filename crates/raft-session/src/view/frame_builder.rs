@@ -15,8 +15,8 @@ use raft_core::{Configuration, Duration, Index, NodeId, Role, Term};
 use raft_scenario::{Command, ParseError, Scenario};
 use raft_trace::linearizability::Verdict;
 use raft_trace::{
-    ClientId, ClientState, Endpoint, InFlight, Invocation, Outcome, Progress, ServerState, TwoPhaseState,
-    Violation, WorldTime,
+    ClientId, ClientState, Endpoint, InFlight, Invocation, OperationWords, Outcome, Progress, ServerState,
+    TwoPhaseState, Violation, WorldTime,
 };
 use std::sync::Arc;
 
@@ -26,7 +26,12 @@ const LOST_SHOWN: Duration = Duration::millis(30);
 impl<'a> View<'a> {
     pub(crate) fn frame(&self, log_from: Index, log_count: u32) -> Frame {
         Frame {
-            messages: self.cluster.in_flight.iter().map(message).collect(),
+            messages: self
+                .cluster
+                .in_flight
+                .iter()
+                .map(|flying| message(flying, self.words))
+                .collect(),
             ..self.frame_without_messages(log_from, log_count)
         }
     }
@@ -85,6 +90,7 @@ impl<'a> View<'a> {
     pub(crate) fn facts(&self) -> Facts<'a> {
         Facts {
             cluster: self.cluster,
+            words: self.words,
             configuration: self.timeline.leadership.configuration_before(self.seq),
             rules: self.rules(),
             loss: self.total_loss(),
@@ -115,7 +121,7 @@ impl<'a> View<'a> {
             // Decoding entries costs far more than comparing them.
             let shown = |server| entries(server, log_from, log_count);
             if previous.replace(s).is_none_or(|other| shown(other).ne(shown(s))) {
-                log = Arc::new(cells(s, log_from, log_count));
+                log = Arc::new(cells(s, log_from, log_count, self.words));
             }
             frame.log.clone_from(&log);
             frame
@@ -178,7 +184,8 @@ impl<'a> View<'a> {
         let current = client.others.last().or(client.current.as_ref());
         ClientFrame {
             id: client.id.to_string(),
-            current: current.map(|current| in_progress(client.id, self.timeline.nth_of(current.op), current)),
+            current: current
+                .map(|current| in_progress(client.id, self.timeline.nth_of(current.op), current, self.words)),
             waiting: client.waiting,
             last: last.map(|(ended, _)| self.op_frame(ended.op)),
         }
@@ -264,13 +271,14 @@ fn pair((key, value): (&str, &str)) -> PairFrame {
 }
 
 /// An operation in progress. The known history may already contain its result, but the playhead is before that.
-fn in_progress(client: ClientId, nth: u32, current: &Invocation) -> OpFrame {
+fn in_progress(client: ClientId, nth: u32, current: &Invocation, words: &OperationWords) -> OpFrame {
+    let operation = words.worded(current.op, current.operation.clone());
     OpFrame {
         op: current.op,
         client: client.to_string(),
         nth,
-        operation: current.operation.clone(),
-        text: current.operation.to_string(),
+        text: operation.label(),
+        operation,
         seq: current.seq,
         invoked_us: current.at.0,
         returned_us: None,
@@ -280,7 +288,7 @@ fn in_progress(client: ClientId, nth: u32, current: &Invocation) -> OpFrame {
     }
 }
 
-fn message(flying: &InFlight) -> MessageFrame {
+fn message(flying: &InFlight, words: &OperationWords) -> MessageFrame {
     let packet = &flying.packet;
     let (entry_index, entry) = contents::only_entry(packet).unzip();
     MessageFrame {
@@ -296,11 +304,11 @@ fn message(flying: &InFlight) -> MessageFrame {
         arrives_us: flying.arrives.0,
         held_us: flying.held.map(|since| since.0),
         copy: flying.original.is_some(),
-        text: labels::packet(packet),
+        text: labels::packet(packet, words),
         entry_index,
         entry_term: entry.map(|entry| entry.term),
         configuration: entry.and_then(contents::members).map(configuration),
-        operation: contents::requested(packet),
+        operation: contents::requested(packet, words),
         value: contents::value_read(packet),
     }
 }
@@ -329,19 +337,22 @@ pub(crate) fn violation(violation: &Violation) -> ViolationFrame {
 
 /// The first entry in which the logs of a server differ between two branches. Entries that either log has replaced by a snapshot are not
 /// compared.
-fn log_difference(here: &ServerState, there: &ServerState) -> Option<LogDifference> {
+fn log_difference(
+    here: &ServerState,
+    there: &ServerState,
+    words: [&OperationWords; 2],
+) -> Option<LogDifference> {
     let first = here.log.base().0.max(there.log.base().0).next();
     let (mut a, mut b) = (here.log.iter_from(first), there.log.iter_from(first));
     let mut index = first;
     loop {
         let (here_entry, there_entry) = (a.next(), b.next());
         if here_entry != there_entry {
-            let cell = |entry| cell((index, entry));
             return Some(LogDifference {
                 server: here.id.to_string(),
                 index,
-                here: here_entry.map(cell),
-                there: there_entry.map(cell),
+                here: here_entry.map(|entry| cell((index, entry), words[0])),
+                there: there_entry.map(|entry| cell((index, entry), words[1])),
             });
         }
         here_entry?;
@@ -349,14 +360,20 @@ fn log_difference(here: &ServerState, there: &ServerState) -> Option<LogDifferen
     }
 }
 
-/// The differences between the logs of two branches. A server that one branch lacks has an empty log there.
-pub(crate) fn log_differences(here: &[ServerState], there: &[ServerState]) -> Vec<LogDifference> {
+/// The differences between the logs of two branches. A server that one branch lacks has an empty log there. Each branch has its own
+/// `words`.
+pub(crate) fn log_differences(
+    here: &[ServerState],
+    there: &[ServerState],
+    words: [&OperationWords; 2],
+) -> Vec<LogDifference> {
     let mut differences = Vec::new();
     for i in 0..here.len().max(there.len()) {
         let missing = ServerState::new(NodeId(i as u32 + 1), 0);
         differences.extend(log_difference(
             here.get(i).unwrap_or(&missing),
             there.get(i).unwrap_or(&missing),
+            words,
         ));
     }
     differences

@@ -1,34 +1,40 @@
 //! Short labels for log entries, messages and marks, and the properties of messages that diagrams need. The page writes whole sentences
 //! itself.
 
+use super::contents;
 use super::frame::MarkWords;
 use super::server_faults::ServerFault;
-use raft_core::{Body, Command, Configuration, Entry, Message, NodeId, Note, Payload, Term};
-use raft_trace::{Endpoint, Event, Operation, Packet, Reply, Request, read_mode_name};
-use two_phase::{Decision, Record};
+use raft_core::{Body, Configuration, Entry, Message, NodeId, Note, Payload, Term};
+use raft_trace::{Endpoint, Event, OpId, Operation, OperationWords, Packet, Reply, Request, WordedOperation};
+use two_phase::{Change, Decision, Record, TransactionId};
 
-/// The content of an entry: `x=1`, `del x`, `get x`, `no-op`.
-pub(crate) fn entry(entry: &Entry) -> String {
+/// The content of an entry: `x=1`, `del x`, `get x`, `no-op`, or the author's words.
+pub(crate) fn entry(entry: &Entry, words: &OperationWords) -> String {
     match &entry.payload {
         Payload::Noop => "no-op".into(),
         Payload::Configuration(configuration) => members(configuration),
         Payload::Command(command) => match Request::decode(command) {
-            Some(request) => operation(&request.operation),
-            None => {
-                Record::decode(entry).map_or_else(|| format!("{command:?}"), |record| self::record(&record))
-            }
+            Some(request) => operation(&words.worded(request.op, request.operation)),
+            None => Record::decode(entry)
+                .map_or_else(|| format!("{command:?}"), |record| self::record(&record, words)),
         },
     }
 }
 
 /// A record of two-phase commit: `prepared x=1`, `committed C1.7`, `aborted C1.7`, `ended C1.7`.
-fn record(record: &Record) -> String {
+fn record(record: &Record, words: &OperationWords) -> String {
     match record {
-        Record::Prepared(_, change) => format!("prepared {change}"),
+        Record::Prepared(id, change) => format!("prepared {}", change_label(*id, change, words)),
         Record::Committed(id) => format!("committed {id}"),
         Record::Aborted(id) => format!("aborted {id}"),
         Record::Ended(id) => format!("ended {id}"),
     }
+}
+
+fn change_label(id: TransactionId, change: &Change, words: &OperationWords) -> String {
+    words
+        .get(OpId(id.number))
+        .map_or_else(|| change.to_string(), |words| words.to_string())
 }
 
 /// The members of a configuration: `S1 S2 S3`, or `S1 S2 S3 → S1 S2 S4` during a change. Learners follow in parentheses.
@@ -44,29 +50,31 @@ fn members(configuration: &Configuration) -> String {
     text
 }
 
-pub(super) fn operation(operation: &Operation) -> String {
-    match operation {
-        Operation::Put { key, value } => format!("{key}={value}"),
-        other => other.to_string(),
+pub(super) fn operation(worded: &WordedOperation) -> String {
+    match &worded.operation {
+        Operation::Put { key, value } if worded.words.is_none() => format!("{key}={value}"),
+        _ => worded.label(),
     }
 }
 
 /// The content of a message: `x=1`, `3 entries`, `put x=1`, `not leader`. Empty if the kind of message says everything.
-pub(crate) fn packet(packet: &Packet) -> String {
+pub(crate) fn packet(packet: &Packet, words: &OperationWords) -> String {
     match packet {
         Packet::Raft { message } => match &message.body {
             Body::AppendEntries { entries, .. } => match &entries[..] {
                 [] => String::new(),
-                [one] => entry(one),
+                [one] => entry(one, words),
                 many => format!("{} entries", many.len()),
             },
             _ => String::new(),
         },
-        Packet::TwoPhase { message } => two_phase(&message.body),
+        Packet::TwoPhase { message } => two_phase(message, words),
         Packet::Library { .. } => String::new(),
-        Packet::Request { command, .. } => request(command),
-        Packet::Forwarded { packet, .. } => self::packet(packet),
-        Packet::Query { key, mode, .. } => format!("get {key} {}", read_mode_name(*mode)),
+        Packet::Request { command, .. } => {
+            contents::requested(packet, words).map_or_else(|| format!("{command:?}"), |it| it.label())
+        }
+        Packet::Forwarded { packet, .. } => self::packet(packet, words),
+        Packet::Query { .. } => contents::requested(packet, words).map_or_else(String::new, |it| it.label()),
         Packet::Response { reply, .. } => match reply {
             Reply::Done { value: None, .. } => "done".into(),
             Reply::Done {
@@ -81,9 +89,9 @@ pub(crate) fn packet(packet: &Packet) -> String {
     }
 }
 
-fn two_phase(body: &two_phase::Body) -> String {
-    match body {
-        two_phase::Body::Prepare { change } => change.to_string(),
+fn two_phase(message: &two_phase::Message, words: &OperationWords) -> String {
+    match &message.body {
+        two_phase::Body::Prepare { change } => change_label(message.transaction, change, words),
         two_phase::Body::Vote { refused: None } => "yes".into(),
         two_phase::Body::Vote { refused: Some(_) } => "no".into(),
         two_phase::Body::Decided { decision } => match decision {
@@ -94,10 +102,6 @@ fn two_phase(body: &two_phase::Body) -> String {
             String::new()
         }
     }
-}
-
-fn request(command: &Command) -> String {
-    Request::decode(command).map_or_else(|| format!("{command:?}"), |r| r.operation.to_string())
 }
 
 /// The number of entries that a message carries.

@@ -217,6 +217,10 @@ pub enum CommandFrame {
         via: Option<String>,
         #[cfg_attr(test, ts(optional = nullable))]
         within_us: Option<u64>,
+        /// What the author calls it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(test, ts(optional))]
+        words: Option<String>,
     },
     Load {
         client: String,
@@ -329,11 +333,13 @@ impl From<&Command> for CommandFrame {
                 operation,
                 via,
                 within,
+                words,
             } => Self::Operation {
                 client: client(*id),
                 operation: operation.clone(),
                 via: via.map(server),
                 within_us: within.map(|Duration(us)| us),
+                words: words.as_deref().map(String::from),
             },
             Command::Load { client: id, load } => Self::Load {
                 client: client(*id),

@@ -5,7 +5,7 @@ use raft_outlook::RunMoment;
 use raft_scenario::Scenario;
 use raft_sim::SettingChange;
 use raft_trace::linearizability::Verdict;
-use raft_trace::{ClusterState, Monitor, Seq, Trace, Violation, WorldTime};
+use raft_trace::{ClusterState, Monitor, OperationWords, Seq, Trace, Violation, WorldTime};
 
 /// One branch of a session, and the playhead on it.
 pub(crate) struct View<'a> {
@@ -18,6 +18,8 @@ pub(crate) struct View<'a> {
     pub(crate) timeline: &'a Timeline,
     /// The changes of settings in `trace`.
     pub(crate) setting_changes: &'a [SettingChange],
+    /// What the author calls the operations in `trace`.
+    pub(crate) words: &'a OperationWords,
     /// Every violation in `trace`.
     pub(crate) violations: &'a [Violation],
     /// Whether the results of clients in `trace` are linearizable.

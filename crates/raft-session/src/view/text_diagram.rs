@@ -8,8 +8,8 @@ use super::{labels, orders};
 use raft_core::{Body, NodeId, Note, Role, Timer};
 use raft_scenario::Scenario;
 use raft_trace::{
-    ClientId, ClientState, ClusterState, Endpoint, Event, InFlight, LostBecause, MessageId, Outcome, Packet,
-    PacketKind, Reply, Seq, ServerState, TraceEvent, WorldTime,
+    ClientId, ClientState, ClusterState, Endpoint, Event, InFlight, LostBecause, MessageId, OperationWords,
+    Outcome, Packet, PacketKind, Reply, Seq, ServerState, TraceEvent, WorldTime,
 };
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -36,6 +36,7 @@ pub struct TextDiagram {
     to: WorldTime,
     /// It has the author's names for the servers.
     scenario: Scenario,
+    words: OperationWords,
     cluster: ClusterState,
     /// For each server, the event that delivered its last heartbeat.
     last_heartbeat: Vec<Option<Seq>>,
@@ -66,6 +67,7 @@ impl TextDiagram {
             from,
             to,
             scenario: Scenario::default(),
+            words: OperationWords::default(),
             cluster: ClusterState::default(),
             last_heartbeat: Vec::new(),
             heartbeat_replies: Vec::new(),
@@ -84,10 +86,15 @@ impl TextDiagram {
         TextDiagram { scenario, ..self }
     }
 
-    /// Adds the next event of the run.
-    pub fn observe(&mut self, event: &TraceEvent) {
+    /// Adds the next event of the run. `words` are those of the world in which it has happened.
+    pub fn observe(&mut self, event: &TraceEvent, words: &OperationWords) {
         if event.at > self.to {
             return;
+        }
+        if let Event::Invoked { op, .. } = event.event
+            && let Some(words) = words.get(op)
+        {
+            self.words.add(op, words);
         }
         let ended = self.ended_message(&event.event);
         let heartbeat = ended.as_ref().is_some_and(|message| self.is_heartbeat(message));
@@ -159,7 +166,7 @@ impl TextDiagram {
 
     /// Whether the last message that was lost on this link had the same content.
     fn is_lost_again(&mut self, message: &InFlight) -> bool {
-        let (link, text) = (link(message), message_text(&message.packet));
+        let (link, text) = (link(message), message_text(&message.packet, &self.words));
         self.lost.insert(link, text.clone()) == Some(text)
     }
 
@@ -216,8 +223,13 @@ impl TextDiagram {
                 server(*id, &format!("installs snapshot through {}", through.0))
             }
             Event::Invoked {
-                client, operation, ..
-            } => Some((Some(Endpoint::Client(*client)), format!("{client} {operation}"))),
+                client,
+                op,
+                operation,
+            } => {
+                let operation = self.words.worded(*op, operation.clone());
+                Some((Some(Endpoint::Client(*client)), format!("{client} {operation}")))
+            }
             Event::Returned { client, outcome, .. } => Some((
                 Some(Endpoint::Client(*client)),
                 self.result_text(*client, outcome),
@@ -286,7 +298,8 @@ impl TextDiagram {
             Outcome::Failed => "failed".into(),
             Outcome::Unknown => "unknown".into(),
         };
-        format!("{client} {}: {result}", invocation.operation)
+        let operation = self.words.worded(invocation.op, invocation.operation.clone());
+        format!("{client} {operation}: {result}")
     }
 }
 
@@ -329,7 +342,7 @@ impl TextDiagram {
             Vec::new()
         };
         let took = at - message.sent_at;
-        let mut text = message_text(&message.packet);
+        let mut text = message_text(&message.packet, &self.words);
         if let Some(reason) = self.refusals.take(message.id) {
             _ = write!(text, ", {reason}");
         }
@@ -544,10 +557,10 @@ fn client_lane(client: &ClientState) -> char {
 }
 
 /// The kind and content of a message: `AppendEntries x=1`, `RequestVoteReply: no`, `Response: 5`.
-fn message_text(packet: &Packet) -> String {
+fn message_text(packet: &Packet, words: &OperationWords) -> String {
     let mut text = packet.kind().name().to_owned();
     let refused = packet.accepts() == Some(false);
-    match (labels::packet(packet), packet) {
+    match (labels::packet(packet, words), packet) {
         (
             content,
             Packet::Response {

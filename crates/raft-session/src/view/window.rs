@@ -275,12 +275,13 @@ impl View<'_> {
             Some((_, Outcome::Ok { value, .. })) => value.as_ref().map(ToString::to_string),
             _ => None,
         };
+        let operation = self.words.worded(id, op.operation.clone());
         OpFrame {
             op: id,
             client: op.client.to_string(),
             nth: self.timeline.nth_of(id),
-            operation: op.operation.clone(),
-            text: op.operation.to_string(),
+            text: operation.label(),
+            operation,
             seq: op.invoked_seq,
             invoked_us: op.invoked_at.0,
             returned_us: returned.map(|(at, _)| at.0),

@@ -183,6 +183,7 @@ impl ScenarioBuilder {
             },
             via: Some(target),
             within: None,
+            words: None,
         };
         self.at(at, put);
         let off = at + self.rng.number(5_000, 80_000);

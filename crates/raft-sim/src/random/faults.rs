@@ -205,6 +205,7 @@ impl ScenarioBuilder {
                 operation,
                 via,
                 within,
+                words: None,
             },
         );
     }

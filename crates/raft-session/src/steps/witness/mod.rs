@@ -15,7 +15,7 @@ use leases::Leases;
 use messages::Messages;
 use raft_core::{Index, NodeId, Note};
 use raft_scenario::{Aside, StepAction};
-use raft_trace::{ClientId, Endpoint, Event, OpId, Operation, Order, TraceEvent, WorldTime};
+use raft_trace::{ClientId, Endpoint, Event, OpId, Order, TraceEvent, WordedOperation, WorldTime};
 use roles::Roles;
 
 #[derive(Clone, Default)]
@@ -29,7 +29,7 @@ pub(super) struct Witness {
     /// When the current step began. `None` if it is a `wait`, in which time is meant to pass.
     acts_since: Option<WorldTime>,
     /// The operations that have not ended.
-    pub(super) open: Vec<(ClientId, OpId, Operation)>,
+    pub(super) open: Vec<(ClientId, OpId, WordedOperation)>,
     /// How many requests the clients have sent.
     pub(super) requests: usize,
     /// The highest commit index that any server has had.
@@ -131,7 +131,10 @@ impl Witness {
                 op,
                 operation,
                 ..
-            } => self.open.push((*client, *op, operation.clone())),
+            } => {
+                let operation = moment.world.words().worded(*op, operation.clone());
+                self.open.push((*client, *op, operation));
+            }
             Event::Sent { packet, .. } if matches!(packet.from(), Endpoint::Client(_)) => self.requests += 1,
             Event::Returned { client, op, outcome } => {
                 if let Some(place) = self.open.iter().position(|(_, open, _)| open == op) {

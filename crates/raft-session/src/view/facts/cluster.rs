@@ -5,7 +5,7 @@ use crate::view::frame::LogCell;
 use crate::view::names::names;
 use raft_core::{Configuration, Index, NodeId, Role, Rules, Term};
 use raft_trace::server_set::{ServerSet, contains, servers_where};
-use raft_trace::{ClusterState, LinkLoss, Quorums, ServerState};
+use raft_trace::{ClusterState, LinkLoss, OperationWords, Quorums, ServerState};
 use serde::Serialize;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -16,6 +16,7 @@ use ts_rs::TS;
 #[derive(Clone, Debug)]
 pub struct Facts<'a> {
     pub(crate) cluster: &'a ClusterState,
+    pub(crate) words: &'a OperationWords,
     /// The [current](raft_trace::Membership::current) configuration.
     pub(crate) configuration: Arc<Configuration>,
     /// The rules by which majorities are counted.
@@ -60,7 +61,7 @@ impl<'a> Facts<'a> {
     pub fn log(&self, id: NodeId, from: Index, count: u32) -> Vec<LogCell> {
         self.cluster
             .server(id)
-            .map_or_else(Vec::new, |server| cells(server, from, count))
+            .map_or_else(Vec::new, |server| cells(server, from, count, self.words))
     }
 
     /// The leader with the highest term. One of an earlier term may not know yet that it has been replaced.

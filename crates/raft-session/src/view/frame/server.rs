@@ -4,7 +4,7 @@ use super::quorum::Needed;
 use super::timer::TimerFrame;
 use super::two_phase::TwoPhaseFrame;
 use raft_core::{Index, ProgressState, Role, Term};
-use raft_trace::Operation;
+use raft_trace::WordedOperation;
 use serde::Serialize;
 use std::sync::Arc;
 #[cfg(test)]
@@ -174,12 +174,12 @@ pub struct LogCell {
     pub term: Term,
     /// The kind of entry.
     pub kind: EntryKind,
-    /// A short form of the content: `x=1`, `del x`, `get x`, `no-op`, `S1 S2 S3 → S1 S2 S4`.
+    /// The author's words, or else a short form of the content: `x=1`, `del x`, `get x`, `no-op`, `S1 S2 S3 → S1 S2 S4`.
     pub text: String,
     /// The client's operation. For a `prepared` record, the change that the transaction makes.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
-    pub operation: Option<Operation>,
+    pub operation: Option<WordedOperation>,
     /// The members, if the entry is a configuration.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
