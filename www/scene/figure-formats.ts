@@ -8,8 +8,8 @@ import { type Format, withRangeDots } from './formats.ts';
 export const LONGEST_NAME = 16;
 /** Some labels are sentences. */
 const LONGEST_LABEL = 120;
-/** More than there are labels, or servers, clients and regions. */
-const MAX_TEXTS = 1000;
+/** More than there are labels, and more than there are servers, clients and regions. */
+const MAX_TEXTS = { labels: 1000, names: 500 };
 /** Each button is checked again after every event. */
 const MAX_BUTTONS = 50;
 /** In characters. That is room for several commands with a sentence each. */
@@ -51,7 +51,7 @@ function itemsOf(list: string): string[] {
 /** Reads `key=text, key=text`. A backslash escapes the next character. `keyAt` gives the key of an item that has none. */
 function readTexts(list: string, longest: number, keyAt?: (i: number) => string): Texts | undefined {
   const items = itemsOf(list.trim());
-  if (items.length > MAX_TEXTS) return undefined;
+  if (items.length > (keyAt ? MAX_TEXTS.names : MAX_TEXTS.labels)) return undefined;
   const texts = new Map<string, string>();
   for (const item of items) {
     const stated = KEY.exec(item)?.[0] ?? (keyAt ? undefined : ESCAPED_KEY.exec(item)?.[0]);
@@ -183,7 +183,7 @@ export const SLIDER: Format<SliderRange> = {
 const PARTS = ['timers', 'term-numbers', 'roles', 'servers', 'clients', 'heartbeats', 'legend', 'arrows'];
 
 export const HIDE: Format<readonly string[]> = {
-  expected: `any of ${PARTS.join(', ')}, or single servers and clients, such as S3 or C1`,
+  expected: `any of ${PARTS.join(', ')}, or servers and clients such as S3 and C1`,
   words: PARTS,
   separator: ' ',
   read(text, names = []) {

@@ -1,7 +1,7 @@
 // Chooses the few messages that tell the result of a step. A figure with steps draws them as arrows, unless its author uses `show`.
 
 import type { SessionView } from '../../engine/engine.ts';
-import type { Frame, MessageFrame, PacketKind, Scenario } from '../../generated/engine.ts';
+import type { Frame, MessageFrame, PacketKind, Scenario, ToldStepFrame } from '../../generated/engine.ts';
 import type { Label } from '../appearance/labels.ts';
 import { labelOf, type Styled } from '../appearance.ts';
 import { isLeftOut } from '../sequence/content.ts';
@@ -28,8 +28,6 @@ const MOST = 6;
 /** The events that are read: those before a stop, where a late reply has its request, and the most in all. */
 const EVENTS = { before: 300, most: 3000 };
 
-type Step = Scenario['steps'][number];
-
 export interface StepArrowOptions {
   /** The start of the clip. */
   readonly startUs: number;
@@ -54,7 +52,7 @@ export function stepArrowsIn(
     }
     const { scenario } = run;
     const { atUs } = frame;
-    const isRunning = ({ result }: Step) => result && result.fromUs <= atUs && atUs < result.toUs;
+    const isRunning = ({ result }: ToldStepFrame) => result && result.fromUs <= atUs && atUs < result.toUs;
     if (atUs > scenario.endUs || scenario.steps.some(isRunning)) return null;
     const rounds =
       known.get(atUs) ??
@@ -69,8 +67,12 @@ export function stepArrowsIn(
 }
 
 /** The latest first. A result is about its own step, and a `say` line about all steps since the one before. */
-function stepsOfStop({ steps }: Scenario, atUs: number, { startUs, stopsAtAll }: StepArrowOptions): Step[] {
-  const found: Step[] = [];
+function stepsOfStop(
+  { steps }: Scenario,
+  atUs: number,
+  { startUs, stopsAtAll }: StepArrowOptions,
+): ToldStepFrame[] {
+  const found: ToldStepFrame[] = [];
   let isSaid = false;
   for (const step of steps.toReversed()) {
     const { kind, result } = step;
@@ -92,7 +94,7 @@ function messagesAt(
   session: SessionView,
   scenario: Scenario,
   frame: Frame,
-  steps: readonly Step[],
+  steps: readonly ToldStepFrame[],
   noted: readonly Link[],
   ui: Styled,
 ): Transmission[] {

@@ -35,6 +35,7 @@ import style from './editor-page.css?inline';
 import { firstEntry } from './first-text.ts';
 import insideStyle from './inside.css?inline';
 import { LiveText } from './live-text.ts';
+import narrowStyle from './narrow.css?inline';
 import { kindLabel } from './options/kinds.ts';
 import optionsStyle from './options/options.css?inline';
 import { OptionsPanel } from './options/panel.ts';
@@ -71,7 +72,7 @@ class EditorPage extends Page {
   readonly #frameSize = new ResizeObserver(([entry]) => entry && this.#fit(entry.contentRect));
 
   constructor() {
-    super([...sheets, ...[textStyle, optionsStyle, style, insideStyle].map(sheetOf)]);
+    super([...sheets, ...[textStyle, optionsStyle, style, narrowStyle, insideStyle].map(sheetOf)]);
     this.#live.preview.listener = {
       played: () => this.#live.followPlayhead(),
       nameClicked: (id, box) => void this.#cards.nameClicked(id, box),

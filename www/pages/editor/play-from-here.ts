@@ -11,7 +11,7 @@ import { Stored } from '../../shell/storage.ts';
 import type { Reading } from './reading.ts';
 import { withScript } from './sentences.ts';
 
-export interface Departure {
+export interface PlayOn {
   /** The author's text, up to where they play on. */
   readonly text: string;
   /** The same with times, without an end, and with the timers running from `atUs` on. */
@@ -24,7 +24,7 @@ const departures = new Stored('raft-playground.played-from', 'tab');
 const REMEMBERED = 8;
 
 /** `line` is the cursor's, and `playheadUs` the moment in the picture, which can lie between the lines of a text with times. */
-export function departureOf(reading: Reading, line: number, playheadUs: number): Departure {
+export function departureOf(reading: Reading, line: number, playheadUs: number): PlayOn {
   if (reading.isTimed) {
     const text = commandsUntil(reading, playheadUs);
     return { text, run: withFieldNames(editScenario(text, {}), reading), atUs: playheadUs };
@@ -67,12 +67,12 @@ function stepsUntil({ text, lines }: Reading, cursorLine: number): string {
 }
 
 /** Remembers the text, and returns the fragment of a link that plays on from it. */
-export function depart({ linkOf }: Pick<Engine, 'linkOf'>, { text, run, atUs }: Departure): string {
+export function depart({ linkOf }: Pick<Engine, 'linkOf'>, { text, run, atUs }: PlayOn): string {
   departures.write(JSON.stringify([{ text, run }, ...remembered()].slice(0, REMEMBERED)));
   return `${linkOf(run)}/view=stage/at=${TIME.write(atUs)}/play=1`;
 }
 
-function remembered(): Omit<Departure, 'atUs'>[] {
+function remembered(): Omit<PlayOn, 'atUs'>[] {
   const stored = departures.readJson();
   if (!Array.isArray(stored)) return [];
   return stored.filter((one) => typeof one?.text === 'string' && typeof one.run === 'string');
