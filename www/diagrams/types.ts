@@ -4,7 +4,7 @@
 //
 // A diagram is drawn in CSS pixels, exactly as large as `ui.size` says, so that text keeps its size on every screen.
 // Colours come from classes and the custom properties of style/tokens.css, never from style attributes, which a page's
-// security policy may forbid. `termClass(n)` names the class that sets `--term` (fill), `--on-term` (text on the fill),
+// security policy may forbid. `termClass(n)` names the class that sets `--term` (fill), `--term-line`, `--on-term` (text on the fill),
 // `--term-soft` (a tint) and `--term-text` (coloured text on the page). The styles of each diagram are in the file of
 // its name in style/.
 

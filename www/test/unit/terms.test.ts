@@ -20,8 +20,17 @@ const colour = (name: string, theme: 'light' | 'dark', tokens = sheets): Rgb => 
     sheet.match(new RegExp(`--${property}: light-dark\\((#\\w{6}), (#\\w{6})\\)`)) ?? [];
   const hex = theme === 'light' ? light : dark;
   if (!hex) throw new Error(`no --${name} in the style sheets`);
-  return [1, 3, 5].map((i) => linear(Number.parseInt(hex.slice(i, i + 2), 16) / 255)) as unknown as Rgb;
+  return fromHex(hex);
 };
+
+const fromHex = (hex: string): Rgb =>
+  [1, 3, 5].map((i) => linear(Number.parseInt(hex.slice(i, i + 2), 16) / 255)) as unknown as Rgb;
+
+/** A line has the colour of its term's fill, unless the term has its own. */
+function lineColour(term: number, theme: 'light' | 'dark'): Rgb {
+  const own = new RegExp(`\\.term-${term} {\\s+--term-line[^}]*`).exec(sheets)?.[0];
+  return own ? colour('line', theme, own.replace('--term-line', '--line')) : colour(`term-${term}`, theme);
+}
 
 const linear = (v: number): number => (v <= 0.04045 ? v / 12.92 : ((v + 0.055) / 1.055) ** 2.4);
 const gamma = (v: number): number => (v <= 0.0031308 ? 12.92 * v : 1.055 * v ** (1 / 2.4) - 0.055);
@@ -66,6 +75,9 @@ const oklab = ([r, g, b]: Rgb): number[] => {
 const distance = (a: Rgb, b: Rgb): number =>
   Math.hypot(...oklab(a).map((v, i) => v - (oklab(b)[i] as number)));
 
+/** A warm, a grey and a cool page of each scheme. */
+const PAGES = { light: ['#fdf6e3', '#eeeeee', '#e8eef7'], dark: ['#32302f', '#333333', '#002b36'] };
+
 for (const theme of ['light', 'dark'] as const) {
   const card = colour('paper', theme);
   const terms = Array.from({ length: TERM_COLOURS }, (_, i) => i);
@@ -92,6 +104,24 @@ for (const theme of ['light', 'dark'] as const) {
       expect(contrast(colour(name, theme, inArticle), [worst, worst, worst]), name).toBeGreaterThanOrEqual(
         4.5,
       );
+  });
+
+  test(`the lines of terms stand out from any ${theme} page without a card, with any colour vision`, () => {
+    const worst = LEGIBLE_GROUNDS[theme];
+    for (const i of terms) {
+      const line = lineColour(i, theme);
+      expect(contrast(line, [worst, worst, worst]), `term-${i}`).toBeGreaterThanOrEqual(3);
+      for (const [vision, matrix] of Object.entries(VISIONS)) {
+        const seen = simulate(matrix, line);
+        const next = simulate(matrix, lineColour((i + 1) % TERM_COLOURS, theme));
+        expect(distance(seen, next), `${i} and the next, ${vision}`).toBeGreaterThan(0.1);
+        for (const page of PAGES[theme])
+          expect(
+            distance(seen, simulate(matrix, fromHex(page))),
+            `${i} on ${page}, ${vision}`,
+          ).toBeGreaterThan(0.2);
+      }
+    }
   });
 
   test(`no term has the hue of an error or a fault on a ${theme} page`, () => {
