@@ -35,11 +35,11 @@ export function latestTerm(frames: readonly Frame[], isCommitted: boolean): numb
   return latest;
 }
 
-/** The items for entries, in the colours of the frame's own entries where it has such. */
+/** The items for entries, in the colours of the frame's own entries. The colour of a later term would match nothing in sight. */
 export function entriesLegend(stops: readonly Frame[] | null): Pick<LogLayer, 'legend'> {
   function item(frame: Frame, isCommitted: boolean, texts: string[]) {
     const ofStops = stops && latestTerm(stops, isCommitted);
-    const term = latestTerm([frame], isCommitted) || ofStops || latestTerm([frame], !isCommitted);
+    const term = latestTerm([frame], isCommitted) || latestTerm([frame], !isCommitted) || (ofStops ?? 0);
     const mark = sample(`${isCommitted ? 'committed' : 'open'} ${termClass(term)}`);
     return ofStops === 0 ? [] : [{ mark, texts }];
   }

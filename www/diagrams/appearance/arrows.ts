@@ -10,8 +10,8 @@ import {
   type Styled,
 } from '../appearance.ts';
 import { pathOf } from '../cluster/message-paths.ts';
-import { type Box, overlap, type Point, round, type Size } from '../geometry.ts';
-import { MOST_ROUNDS, type Round } from '../history/types.ts';
+import { type Box, overlap, type Path, type Point, round, type Size } from '../geometry.ts';
+import { type Link, MOST_ROUNDS, type Round } from '../history/types.ts';
 import { boxAround, lineWithGaps } from '../keep-clear.ts';
 import { grown, segmentsOf } from '../segments.ts';
 import { classes } from '../selectable.ts';
@@ -65,7 +65,7 @@ export const STEP_ARROWS: ClusterLayer = {
   place(view, texts, outlines = []) {
     const taken = obstaclesIn(view, texts, outlines);
     const labelsOf = (some: readonly Arrow[]) => labelArrows(some, 'near words', taken, view.layout.size);
-    const arrows = arrowsOf(view.ui.spotlight?.rounds ?? [], view, texts);
+    const arrows = arrowsOf(view.ui.spotlight?.rounds ?? [], view, texts, true);
     const labels = labelsOf(arrows);
     // An "ok" gives its room to a request that has found none for its words.
     const unsaid = arrows.filter((one) => !one.isNoted && !labels.some((label) => label.round === one.round));
@@ -154,8 +154,34 @@ function keyOf(rounds: readonly Round[], size: Size, canGrow: boolean): RoundLab
 const colourOf = ({ kind, term }: Round): string =>
   kind === 'granted' || kind === 'refused' ? kind : termClass(term ?? 0);
 
+/** Messages keep to the right, but a request is read before its answer, so the two swap lanes if it would be the lower one. */
+function laneOf(
+  link: Link,
+  rounds: readonly Round[],
+  noted: readonly Link[],
+  layout: LayerView['layout'],
+): Path | null {
+  const back = { from: link.to, to: link.from };
+  const [own, other] = [pathOf(layout, link), pathOf(layout, back)];
+  if (!own || !other || own.endsAtShore) return own;
+  const has = (links: readonly Link[], { from, to }: Link) =>
+    links.some((one) => one.from === from && one.to === to);
+  if (has(noted, link) || has(noted, back)) return own;
+  const kindOf = (way: Link) => rounds.find(({ links, term }) => term !== null && has(links, way))?.kind;
+  const [lower, upper] = (own.end.x > own.start.x ? [link, back] : [back, link]).map(kindOf);
+  const swaps = lower === 'request' && upper !== undefined && upper !== 'request';
+  return swaps && Math.abs(own.end.x - own.start.x) > 1
+    ? { start: other.end, control: other.control, end: other.start }
+    : own;
+}
+
 /** One arrow for the requests that go one way, and one for the answers. It has the look of its latest round, unless an earlier one is a snapshot. */
-function arrowsOf(rounds: readonly Round[], view: LayerView, lettering: readonly Box[]): Arrow[] {
+function arrowsOf(
+  rounds: readonly Round[],
+  view: LayerView,
+  lettering: readonly Box[],
+  isOfStep = false,
+): Arrow[] {
   const { layout, whole, ui } = view;
   const texts = [...lettering, ...marksAbove(view)];
   const arrows = new Map<string, Arrow>();
@@ -163,7 +189,7 @@ function arrowsOf(rounds: readonly Round[], view: LayerView, lettering: readonly
   const ways = new Set<string>();
   for (const [i, one] of rounds.entries())
     for (const { from, to, fate } of one.links) {
-      const direct = pathOf(layout, { from, to });
+      const direct = isOfStep ? laneOf({ from, to }, rounds, noted, layout) : pathOf(layout, { from, to });
       if (!direct) continue;
       const key = `${from} ${to} ${one.kind === 'request' || one.kind === 'snapshot'}`;
       const earlier = arrows.get(key);

@@ -8,6 +8,7 @@ import { cellOf, hasEnoughSpace, isSpacious, type ServerLayout } from './server-
 const MAX_ROUND = 6;
 /** How many times as wide as high a ring may be. The roundest one that fits is chosen. */
 const ASPECTS = [1.5, 1.9, 2.4, 3.2];
+const TRIANGLE_ASPECTS = [2.4, 1.9];
 /** Servers with a larger radius rather shrink than stand on a flat ring. */
 const FLATTENS_UP_TO = 25;
 
@@ -18,10 +19,10 @@ export function inRing(count: number, box: Box, look: ServerLayout): Point[] | u
   if (room.x <= 0 || room.y <= 0) return undefined;
   const longest = count > 4 ? Infinity : look.r * (1.5 + 0.7 * count); // few servers stay close together
   // A figure is low, so its three servers stand wide apart to give their messages some way to go.
-  const roundest = look.margins && count === 3 ? 1 : 0;
+  const ofLarge = look.margins && count === 3 ? TRIANGLE_ASPECTS : ASPECTS.slice(0, 2);
   // The exponent of a superellipse: 2 is an ellipse, larger values approach a rectangle.
   for (const exponent of count > MAX_ROUND && look.r < 18 ? [2, 3, 5] : [2])
-    for (const aspect of look.r > FLATTENS_UP_TO ? ASPECTS.slice(roundest, 2) : ASPECTS) {
+    for (const aspect of look.r > FLATTENS_UP_TO ? ofLarge : ASPECTS) {
       const wide = Math.min(room.x, (room.y / 1.8) * aspect, longest * 1.15);
       const high = Math.min(room.y / 1.8, room.x * 1.7, longest);
       const unit = unitRing(Math.round((50 * wide) / high), count, exponent);

@@ -28,6 +28,22 @@ test('the legend names only what some stop draws, in its colour', () => {
   expect(root.querySelector('.log-legend .open.term-0')).not.toBeNull();
 });
 
+test('the legend does not show the colour of a term that is still to come', () => {
+  const { root } = steps('servers A B C; leader A; put x=1; crash A; leader B; put x=2 to nobody').draw(200);
+  expect(root.querySelector('.log-legend .open.term-0')).not.toBeNull();
+});
+
+test('a request is drawn above its answer, whichever way it goes', () => {
+  for (const candidate of ['B', 'C']) {
+    const { root } = atEnd(steps(`servers A B C; leader A; crash A; elect ${candidate}`));
+    const yOf = (text: string) =>
+      Number(
+        [...root.querySelectorAll('.round-label')].find((one) => one.textContent === text)?.getAttribute('y'),
+      );
+    expect(yOf('vote?')).toBeLessThan(yOf('yes'));
+  }
+});
+
 test('labels of 11 px have 13 px beside text of 19 px', () => {
   expect(11 * pictureScale(680, { textSize: 19, hasCard: false }).zoom).toBeGreaterThanOrEqual(13);
   expect(pictureScale(680, { textSize: 16, hasCard: false }).zoom).toBe(1);
