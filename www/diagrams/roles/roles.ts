@@ -171,6 +171,6 @@ function drawToken({ servers }: Token, { tokenWidth }: RolesLayout, ui: Ui): Tem
   const [width, height] = [round(tokenWidth - 2), TOKEN_HEIGHT - 2];
   return svg`<g class=${classes('token', server.up ? server.role : 'is-down', termClass(isOneTerm ? server.term : 0))}>
     <rect x=${-width / 2} y=${-height / 2} width=${width} height=${height} rx=${height / 2} />
-    <text class="name" data-name=${editableName(ui, isOne ? server.id : undefined)} y=${hasTerm ? -1 : 4} font-size=${NAME_SIZE}>${fitted([name], tokenWidth - 4, NAME_SIZE, true)}</text>
+    <text class="name" data-name=${editableName(ui, isOne ? server.id : undefined)} y=${hasTerm ? -1 : 4} font-size=${NAME_SIZE}>${fitted([name], tokenWidth - 8, NAME_SIZE, true)}</text>
     ${hasTerm ? svg`<text class="in-term" y="10.5" font-size="11">${fitted(terms, width - 12)}</text>` : nothing}</g>`;
 }

@@ -167,6 +167,8 @@ for (const show of sample(
 test('a text that is scaled down is found', async ({ page }) => {
   await page.goto('./?embed');
   await expectReadable(page, 'raft 1', { figure: '', show: 'roles' });
+  await page.evaluate(() => document.body.style.setProperty('font-size', '16px'));
+  await rendered(page);
   await page
     .locator('.token')
     .first()
