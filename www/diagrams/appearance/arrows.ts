@@ -217,10 +217,11 @@ function arrowsOf(
       ({ path }) => meet(path.start, arrow.path.end) && meet(path.end, arrow.path.start),
     );
     const { length } = arrow.points;
+    const headAt = (at: Point) => grown(boxAround(at, TIP), arrow.round.kind === 'snapshot' ? 6 : 0);
     const early = arrow.points.findIndex(
-      (at, i) => i + 1 >= IN_FLIGHT * length && !texts.some((box) => overlap(box, boxAround(at, TIP))),
+      (at, i) => i + 1 >= IN_FLIGHT * length && !texts.some((box) => overlap(box, headAt(at))),
     );
-    const isOnItsWay = arrow.fate === 'flying' && arrow.numbers.length === 1;
+    const isOnItsWay = arrow.fate === 'flying' && arrow.numbers.length === 1 && early >= 0;
     return {
       ...arrow,
       points: arrow.points.slice(isShared ? length / 2 : 0, isOnItsWay ? early + 1 : length),
