@@ -107,8 +107,8 @@ function correct(view: EditorView, offset: number): boolean {
   return true;
 }
 
-/** In px: the height of a row, and a little more. */
-const ROOM_FOR_ROW = 40;
+/** In px: the height of a row, and of the message above it, which wraps twice on a phone. */
+const ROOM_FOR_ROW = 100;
 
 function isBelowCursor({ doc, selection }: EditorState, all: readonly LineHelp[]): boolean {
   const end = doc.lineAt(selection.main.head).to;

@@ -176,9 +176,10 @@ class StepReader {
     }
     const [first, second] = append?.entries ?? [];
     if (!append || !first) return null;
+    const words = this.#trace.triggerOf(traced)?.words;
     const text = second
       ? `appends ${append.entries.length} entries`
-      : `appends ${entryText(this.#ui, first)} as entry ${append.first}`;
+      : `appends ${words ? `“${words}”` : entryText(this.#ui, first)} as entry ${append.first}`;
     return { text, selection: entry(append.first) };
   }
 

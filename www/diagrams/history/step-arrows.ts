@@ -213,7 +213,7 @@ function wordsOf(message: Transmission, ui: Styled): { text: string; brief?: str
   const body = bodyOf(message);
   const entries = body?.type === 'AppendEntries' ? body.entries : [];
   if (entries.length > 1) return { text, brief: labelOf(ui, '# entries', entries.length) };
-  return entries[0] ? { text, brief: entryText(ui, entries[0]) } : { text };
+  return entries[0] ? { text, brief: message.words ?? entryText(ui, entries[0]) } : { text };
 }
 
 /** Arrows have their own crosses, and stand for the messages in flight. One that has only just left belongs to the next step. */

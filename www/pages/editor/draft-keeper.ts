@@ -82,6 +82,8 @@ export class DraftKeeper {
     this.#draft = this.#owners[this.#depth] = draft;
     const { key, isUnsaved } = before.entry;
     draft.save(text);
+    // A browser takes a visit to the current address for a reload, so that of an example would open this draft.
+    if (this.#address?.startsWith('?editor=')) this.#address = '?editor';
     const isSameRecord = draft === before && draft.entry.key === key && draft.entry.isUnsaved === isUnsaved;
     if (isSameRecord) this.flushSoon();
     else this.flush();

@@ -144,10 +144,11 @@ test('an author’s text stays text in an SVG and in both snippets, which ignore
   for (const figure of [await openArticle(page, both), page.frameLocator('iframe')]) {
     await expect(figure.locator('.figure-sentence')).toHaveText(MARKUP);
     await expect(figure.locator('[data-name=S1]')).toHaveText('"><i>');
-    await expect(figure.locator('.figure')).toHaveCSS('background-color', 'rgb(255, 255, 255)');
+    await expect(figure.locator('.figure')).toHaveCSS('color', 'rgb(31, 30, 27)');
   }
+  await expect(page.frameLocator('iframe').locator('.figure')).toHaveCSS('background-color', 'rgb(255, 255, 255)');
   const onDark = await openArticle(page, tag, 'background:#111;color:#eee');
-  await expect(onDark.locator('.figure')).toHaveCSS('background-color', 'rgb(30, 32, 36)');
+  await expect(onDark.locator('.figure')).toHaveCSS('color', 'rgb(236, 234, 228)');
 });
 
 test('the editor names a slider that it does not offer itself, and the way to a GIF', async ({ page }) => {

@@ -136,3 +136,7 @@ test('with times, “off” is a timed command', () => {
     '\n@10ms off one-vote',
   ]);
 });
+
+test('rows name an entry in the author’s words', () => {
+  expect(lastRows('servers A B\nleader A\nput x=1 as "Ann"')).toContain('A | appends “Ann” as entry 2');
+});
