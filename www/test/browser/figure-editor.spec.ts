@@ -146,7 +146,10 @@ test('an author’s text stays text in an SVG and in both snippets, which ignore
     await expect(figure.locator('[data-name=S1]')).toHaveText('"><i>');
     await expect(figure.locator('.figure')).toHaveCSS('color', 'rgb(31, 30, 27)');
   }
-  await expect(page.frameLocator('iframe').locator('.figure')).toHaveCSS('background-color', 'rgb(255, 255, 255)');
+  await expect(page.frameLocator('iframe').locator('.figure')).toHaveCSS(
+    'background-color',
+    'rgb(255, 255, 255)',
+  );
   const onDark = await openArticle(page, tag, 'background:#111;color:#eee');
   await expect(onDark.locator('.figure')).toHaveCSS('color', 'rgb(236, 234, 228)');
 });
