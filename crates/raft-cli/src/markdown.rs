@@ -232,7 +232,7 @@ impl Post<'_> {
                 &place(None),
                 &format!("This picture will not come alive, because {why}."),
                 None,
-            )
+            );
         };
         if look.is_live && !live::mark(&mut picture, &look) {
             stays("it is not a figure. Add `--view stage` after the word `raft`");

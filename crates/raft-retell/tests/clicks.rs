@@ -176,7 +176,7 @@ impl Visitor {
             "split" if !state.groups.is_empty() => self.give("heal"),
             "split" => self.split(&state, main),
             "timeout" if any.up && !any.paused && any.role != Role::Leader => {
-                self.give(&format!("timeout {}", any.id))
+                self.give(&format!("timeout {}", any.id));
             }
             "pause" if any.up && !any.paused => self.give(&format!("pause {}", any.id)),
             "resume" if !paused.is_empty() => {

@@ -159,7 +159,7 @@ fn add_to_line(line: &mut Vec<Command>, command: &Command) -> bool {
             ids.extend(more);
         }
         (Command::Cut(_), Command::Cut(_)) | (Command::Mend(_), Command::Mend(_)) => {
-            line.push(command.clone())
+            line.push(command.clone());
         }
         _ => return false,
     }
