@@ -101,7 +101,7 @@ fn a_figure_in_a_post_gets_its_alt_text_and_a_link_that_draws_the_same_picture()
     );
     let without_checksum = |svg: String| -> Vec<String> {
         svg.lines()
-            .filter(|line| !line.contains("<metadata"))
+            .filter(|line| !line.contains("<metadata") && *line != "</svg>")
             .map(Into::into)
             .collect()
     };

@@ -1,6 +1,6 @@
 //! Why a run keeps its times.
 
-use crate::Difference;
+use crate::proof::Difference;
 use raft_core::{Duration, ReadMode};
 use raft_scenario::{Command, Delay, Scenario, Setting, Storage};
 use raft_trace::{Operation, Protocol};

@@ -9,11 +9,13 @@ mod asides;
 mod author;
 mod commands;
 mod headlines;
+mod no_effect;
 mod objections;
 mod phrase;
 mod phrases;
 mod reasons;
 
+pub(crate) use no_effect::why_ignored;
 pub(crate) use objections::{why_change_refused, why_lost, why_transfer_refused};
 pub(crate) use phrase::Phrase;
 pub use phrases::Audience;

@@ -1,8 +1,8 @@
 //! Why a step makes no sense, or an order was refused.
 
+use super::no_effect::why_ignored;
 use super::phrase::{Phrase, say};
 use super::phrases::{absent, agreeing};
-use crate::orders::why_ignored;
 use raft_core::{ChangeRefusal, NodeId, TransferRefusal};
 use raft_scenario::{Absence, LEADER, Objection};
 use raft_trace::OrderLostBecause;
