@@ -1,7 +1,7 @@
 //! Divides a run into acts: something is done, and the cluster reacts until the next thing is done.
 
 use crate::chronicle::{LogEnd, OpKey};
-use raft_core::{Duration, Index, NodeId, Term};
+use raft_core::{Index, NodeId, Term};
 use raft_scenario::{Command, StepAction};
 use raft_trace::{ClientId, Endpoint, Handling, Operation, Packet, Plan, Text};
 
@@ -15,7 +15,7 @@ pub(crate) enum Beat {
     Consequence(Deed),
     /// What changed on a server, and whose message caused it.
     Change(NodeId, Change, Option<NodeId>),
-    /// A message that is sent here arrives much later.
+    /// A message that is sent here arrives much later, or too late to matter.
     Delay(Plan),
     /// A line that changes nothing, such as a caption.
     Remark(StepAction),
@@ -33,12 +33,10 @@ pub(crate) enum Deed {
         operation: Operation,
         words: Option<Text>,
         via: NodeId,
-        /// Only if the answer comes after the client has given up.
-        within: Option<Duration>,
+        /// Whether an answer comes after the client has given up.
+        is_answered_late: bool,
     },
     Retry(ClientId, NodeId),
-    /// A client gives up after waiting this long.
-    GiveUp(Duration),
     /// A delayed message arrives.
     Arrival(Plan),
     Victory(Candidacy),
@@ -115,7 +113,7 @@ impl Goal {
 pub(crate) struct Act {
     pub(crate) deed: Deed,
     pub(crate) is_consequence: bool,
-    /// The messages to hold before the deed.
+    /// The messages to hold or drop before the deed.
     pub(crate) delays: Vec<Plan>,
     pub(crate) goal: Goal,
     pub(crate) remarks: Vec<StepAction>,

@@ -4,6 +4,7 @@ use crate::acts::{Act, Deed};
 use crate::draft::{Aim, Distance, Draft};
 use crate::wordings::{self, command, step};
 use raft_scenario::{Command, StepAction, ToldStep};
+use raft_trace::Handling;
 
 /// The most steps that finish one act. Followers that lag by different amounts need one each.
 const MAX_AFTERMATH: usize = 6;
@@ -12,7 +13,9 @@ const MAX_AFTERMATH: usize = 6;
 pub(crate) fn tell_next(draft: &mut Draft, acts: &[Act], aim: Aim<'_>) -> usize {
     let act = &acts[0];
     for plan in &act.delays {
-        add_if_possible(draft, command(Command::Plan(*plan)));
+        if plan.handling == Handling::Hold || !aim.is_exact {
+            add_if_possible(draft, command(Command::Plan(*plan)));
+        }
     }
     let has_consequences = matches!(
         &act.deed,

@@ -74,15 +74,15 @@ pub(crate) fn of_deed(draft: &Draft, act: &Act, Aim { goal, is_exact, .. }: Aim<
             operation,
             words,
             via,
-            within,
+            is_answered_late,
         } => {
             let ask = Command::Client {
                 client: *client,
                 operation: operation.clone(),
                 words: words.clone(),
                 via: None,
-                // Waiting for a client to give up lets other things happen too. The exact steps do without that.
-                within: within.map(|time| if is_exact { Duration::millis(1) } else { time }),
+                // `drop` may take the answer to another operation. So in the exact steps, the client gives up at once.
+                within: (*is_answered_late && is_exact).then_some(Duration::millis(1)),
             };
             let kind = match operation {
                 Operation::Read { .. } => PacketKind::Query,
@@ -107,10 +107,6 @@ pub(crate) fn of_deed(draft: &Draft, act: &Act, Aim { goal, is_exact, .. }: Aim<
             all.push(Vec::new());
             all
         }
-        Deed::GiveUp(patience) => vec![
-            Vec::new(),
-            vec![step(StepAction::WaitWithoutElections(*patience))],
-        ],
         Deed::Arrival(plan) => {
             let deliver = command(Command::Plan(*plan));
             vec![

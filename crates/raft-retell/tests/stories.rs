@@ -41,7 +41,7 @@ fn an_operation_keeps_its_words() {
 fn a_client_that_has_given_up_gets_no_late_answer() {
     let steps = steps(&format!("{SPLIT};@4s heal;@5s end"));
     assert!(
-        steps.contains("put x=1 within 2000ms via S1; C2 put x=2; wait 2s without elections; heal"),
+        steps.ends_with("put x=1 via S1; C2 put x=2; drop Response S1->C1; heal; replicate"),
         "{steps}"
     );
 }

@@ -1,23 +1,22 @@
 //! The operations of the clients in the original run.
 
 use super::{Flight, Reader, server_of};
-use crate::acts::{Beat, Change, Deed, Place};
+use crate::acts::{Beat, Change, Deed, Place, plan_for};
 use crate::chronicle::OpKey;
-use raft_core::{Duration, NodeId};
-use raft_trace::{Event, OpId, Operation, Outcome, Packet, Reply, Text, WorldTime};
+use raft_core::NodeId;
+use raft_trace::{Event, Handling, OpId, Operation, Outcome, Packet, Reply, Text};
 
 struct Pending {
     key: OpKey,
     operation: Operation,
     words: Option<Text>,
-    began: (Place, WorldTime),
+    began: Place,
     /// The server that it asked first.
     contact: NodeId,
     /// Whether a step stands for it already, and which beat that is.
     is_told: bool,
     beat: Option<usize>,
-    /// Where and after how long the client gave up.
-    gave_up: Option<(Place, Duration)>,
+    has_given_up: bool,
 }
 
 impl Pending {
@@ -27,7 +26,7 @@ impl Pending {
             operation: self.operation.clone(),
             words: self.words.clone(),
             via,
-            within: None,
+            is_answered_late: false,
         })
     }
 }
@@ -45,7 +44,7 @@ impl Requests {
     /// Where the latest read began.
     fn last_read(&self) -> Place {
         let read = self.0.iter().rfind(|(_, pending)| pending.operation.reads());
-        read.map_or(0, |(_, pending)| pending.began.0)
+        read.map_or(0, |(_, pending)| pending.began)
     }
 
     pub(super) fn count_as_told(&mut self) {
@@ -71,7 +70,7 @@ impl Reader {
             return self.now;
         }
         if pending.is_told {
-            if flight.sent > pending.began.0 && events.len() > 1 {
+            if flight.sent > pending.began && events.len() > 1 {
                 let retry = Deed::Retry(pending.key.0, to);
                 self.beats.push((self.now, Beat::Deed(retry)));
             }
@@ -95,7 +94,6 @@ impl Reader {
     }
 
     pub(super) fn read_operations(&mut self, events: &[Event], arrived: Option<&Flight>) {
-        let at = self.followed.run.now();
         for (position, event) in events.iter().enumerate() {
             match event {
                 Event::Invoked { op, operation, .. } => {
@@ -107,11 +105,11 @@ impl Reader {
                             key: asked.key,
                             operation: operation.clone(),
                             words: self.followed.run.world().words().get(*op),
-                            began: (self.now, at),
+                            began: self.now,
                             contact,
                             is_told: false,
                             beat: None,
-                            gave_up: None,
+                            has_given_up: false,
                         };
                         self.requests.0.push((*op, pending));
                     }
@@ -133,39 +131,35 @@ impl Reader {
                         };
                         self.beats.push((place, ends));
                     } else if *outcome == Outcome::Unknown {
-                        pending.gave_up = Some((self.now, at - pending.began.1));
+                        pending.has_given_up = true;
                     }
                 }
                 _ => {}
             }
         }
-        if let Some(Flight {
-            packet: Packet::Response { op, .. },
-            ..
-        }) = arrived
-        {
-            self.read_late_answer(*op);
+        if let Some(flight) = arrived {
+            self.read_late_answer(flight);
         }
     }
 
-    /// Among steps a client waits for an hour. It must give up as it did only if it would otherwise get an answer.
-    fn read_late_answer(&mut self, op: OpId) {
-        if let Some(pending) = self.requests.get(op)
-            && let Some((place, patience)) = pending.gave_up.take()
+    /// Among steps a client never gives up. An answer that came too late for it is dropped instead, so no step needs a time.
+    fn read_late_answer(&mut self, flight: &Flight) {
+        if let Packet::Response { op, .. } = flight.packet
+            && let Some(pending) = self.requests.get(op)
+            && std::mem::take(&mut pending.has_given_up)
             && let Some(beat) = pending.beat
-            && let (_, Beat::Deed(Deed::Operation { within, via, .. })) = &mut self.beats[beat]
+            && let (_, Beat::Deed(Deed::Operation { is_answered_late, .. })) = &mut self.beats[beat]
         {
-            *within = Some(patience);
-            let ends = Beat::Change(*via, Change::Ends(pending.key), None);
-            self.beats.push((place, Beat::Deed(Deed::GiveUp(patience))));
-            self.beats.push((place, ends));
+            *is_answered_late = true;
+            let plan = plan_for(&flight.packet, Handling::Drop);
+            self.beats.push((flight.sent, Beat::Delay(plan)));
         }
     }
 
     /// Adds the operations that no server has taken on.
     pub(super) fn finish_requests(&mut self) {
         for (_, pending) in self.requests.0.iter().filter(|(_, pending)| !pending.is_told) {
-            self.beats.push((pending.began.0, pending.deed(pending.contact)));
+            self.beats.push((pending.began, pending.deed(pending.contact)));
         }
     }
 }
