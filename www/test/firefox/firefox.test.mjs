@@ -180,7 +180,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
       await app.click('button', /^Edit the scenario$/);
       await app.typeOver(/^Scenario$/, 'raft 1\nservers 3\n@100ms crsh S1\n');
       await app.find('text', /line 3, column 8/i);
-      await app.click('button', /^Write crash$/);
+      await app.click('button', /^Write @100ms crash S1$/);
       await app.find('status', /^This text is running$/);
       assert.equal(await app.count('button', /^S\d, /), 3);
       await app.click('button', /^S2, /);

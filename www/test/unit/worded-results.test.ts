@@ -51,9 +51,9 @@ async function sentencesAtStops(page: Awaited<ReturnType<typeof figure>>): Promi
 describe('the table', () => {
   test('has exactly the labels of the engine', () => {
     const directory = 'crates/raft-session/src/step_wording';
-    const files = readdirSync(directory).filter(
-      (name) => !['mod.rs', 'author.rs', 'phrase.rs'].includes(name),
-    );
+    // These have no labels. What `author.rs` and `no_effect.rs` say is for authors, and stays in English.
+    const withoutLabels = ['mod.rs', 'phrase.rs', 'author.rs', 'no_effect.rs'];
+    const files = readdirSync(directory).filter((name) => !withoutLabels.includes(name));
     const code = files.map((name) => read(`${directory}/${name}`).replace(/\/\/.*|#\[.*/g, '')).join('');
     // A string with braces belongs to `format!`.
     const labels = Array.from(code.matchAll(/"(.*?)"/g), ([, text = '']) => text).filter(
