@@ -37,6 +37,7 @@ const FORMER_ANCHORS = {
     ],
   },
   'docs/EMBEDDING.md': {
+    'captions-and-notes': ['your-own-sentences'],
     'a-cluster-to-play-with': ['a-slider-and-a-button'],
     'where-the-script-goes': ['markdown'],
     'setting-fields': ['figures'],

@@ -185,7 +185,7 @@ addHelp(
   'clause',
   'as',
   '"Ann takes the lock"',
-  'Pictures and sentences use these words for the operation, up to 30 characters. The run stays the same.',
+  'Pictures and results use these words for the operation, up to 30 characters. The run stays the same.',
 );
 addHelp('hold', 'all', 'S2->S1', 'Every such message is held, until “deliver all”. A kind can follow.');
 addHelp('drop', 'all', 'S2->S1', 'Every such message is lost, until “deliver all”. A kind can follow.');

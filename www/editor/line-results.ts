@@ -21,7 +21,7 @@ export interface LineResult {
   /** Whether it is that of a step whose messages and changes can be shown. */
   readonly unfolds?: boolean;
   readonly correction?: Correction | null;
-  /** The page of the manual that lists what can stand there: `SCENARIO.md#steps`. */
+  /** The page of the manual that lists what can stand there: `SCENARIO.md#header`. */
   readonly manual?: string | null;
   readonly offer?: LineOffer | null;
 }

@@ -1082,7 +1082,7 @@ expected: string,
 nearest: string | null,
 /** What the author probably meant to write. */
 correction: Correction | null,
-/** The page of the manual that lists what can stand here: `SCENARIO.md#steps`. */
+/** The page of the manual that lists what can stand here: `SCENARIO.md#header`. */
 manual: string | null,
 /** The message without the line and column. */
 reason: string,

@@ -154,7 +154,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     output::write(file, picture.svg)?;
     let (_, extension) = file.rsplit_once('.').unwrap_or_default();
     if OTHER_FORMATS.contains(&extension.to_ascii_lowercase().as_str()) {
-        eprintln!("raft: {file} is an SVG file, despite its name; Share in the playground saves PNG and GIF");
+        eprintln!("raft: {file} is an SVG file, despite its name; Export in the editor saves PNG and GIF");
     }
     Ok(ExitCode::SUCCESS)
 }

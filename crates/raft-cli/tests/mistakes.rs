@@ -25,7 +25,7 @@ raft: the command line: line 2, column 1: found \"leeder\", expected a step; did
   help: write `leader A`
 raft: the command line: line 4, column 1: found \"B crashes\", expected a step; did you mean \"crash B\"?
 raft: the command line: line 5, column 1: found \"dance\", expected a step: for example leader, elect, put, get, replicate, crash, restart, partition, heal or wait
-  help: the manual has the whole list, in docs/SCENARIO.md#steps
+  help: the manual has the whole list, in docs/STEPS.md
 ";
     assert_eq!((status, &*errors), (2, expected));
 }

@@ -18,7 +18,7 @@ pub struct ParseError {
     pub nearest: Option<String>,
     /// What the author probably meant to write. The parser has accepted it in this place.
     pub correction: Option<Box<Correction>>,
-    /// The page of the manual that lists what can stand here: `SCENARIO.md#steps`.
+    /// The page of the manual that lists what can stand here: `SCENARIO.md#header`.
     pub manual: Option<&'static str>,
 }
 

@@ -126,7 +126,7 @@ fn one_vote_elects_nobody_among_five() {
     let error = Scenario::parse("leader S1\nS2 votes for S3").unwrap_err();
     assert_eq!(
         (error.correction, error.manual),
-        (None, Some("SCENARIO.md#steps"))
+        (None, Some("STEPS.md"))
     );
 }
 

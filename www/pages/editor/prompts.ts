@@ -80,7 +80,7 @@ export class StepOffers {
       ['Split…', this.#split()],
       ['Delay…', this.#delay()],
       ['Wait…', this.#reading.isTimed ? null : WAIT],
-      ['Sentence', this.sentence('')],
+      ['Caption', this.sentence('')],
       ['Note', this.#note([])],
     ];
   }
@@ -116,8 +116,8 @@ export class StepOffers {
 
   sentence(value: string): StepPrompt {
     return {
-      question: 'Write a sentence. You can click the servers that it is about.',
-      field: { label: 'Sentence', value, isLong: true },
+      question: 'Write a caption. You can click the servers that it is about.',
+      field: { label: 'Caption', value, isLong: true },
       choices: this.#ids(),
       answer: (ids, typed) => `say ${quoted(typed)}${ids.length > 0 ? this.#line(' about', ...ids) : ''}`,
     };

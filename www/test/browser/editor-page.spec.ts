@@ -268,7 +268,7 @@ test('a sentence keeps the steps as stops, and a note can end earlier', async ({
   await openEditor(page);
   const steps = 'servers A B C\nleader A\nnote A "leads"\nput x=1\ncrash A';
   await write(page, steps);
-  await press(page, 'Sentence');
+  await press(page, 'Caption');
   await answer(page, 'It is gone.');
   await expect(sentence(page)).toHaveText('It is gone.');
   await expect(page.locator('.figure-stops')).toContainText('3 of 3');
@@ -296,7 +296,7 @@ test('in a timed text, a new sentence shows at once, and later lines stay', asyn
   await openEditor(page, '#raft+1/servers+3/100ms+timeout+S1/2s+end/at=300.4ms');
   const automatic = await sentence(page).innerText();
   await sentence(page).click();
-  await expect(page.getByRole('textbox', { name: 'Sentence' })).toHaveValue(automatic);
+  await expect(page.getByRole('textbox', { name: 'Caption' })).toHaveValue(automatic);
   await page.keyboard.press('Escape');
   await expect(button(page, 'Undo')).toBeDisabled();
   for (const text of ['It leads.', 'It has won.']) {
@@ -420,7 +420,7 @@ test('each wrong line offers its correction, by a click or a key', async ({ page
   await expect(line(page, 'B crashes')).toHaveAttribute('data-outcome', /did you mean "crash B"/);
   await expect(page.getByRole('link', { name: 'See the list' })).toHaveAttribute(
     'href',
-    'docs/scenario.html#steps',
+    'docs/steps.html',
   );
   expect(await accessibilityProblems(page)).toEqual([]);
   await press(page, 'Write #| show: sequence', 'Write crash B');

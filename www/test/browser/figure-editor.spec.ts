@@ -37,7 +37,7 @@ async function startCluster(page: Page): Promise<void> {
 }
 
 async function say(page: Page, text: string): Promise<void> {
-  await press(page, 'Sentence');
+  await press(page, 'Caption');
   await answer(page, text);
   await expect(sentence(page)).toHaveText(text);
 }

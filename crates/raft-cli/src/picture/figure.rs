@@ -13,7 +13,7 @@ pub(super) struct FigureFlags {
     /// The pictures on the stage, each followed by its layers, such as "cluster links logs" or "sequence"
     #[arg(long, value_name = "PICTURES")]
     show: Option<String>,
-    /// The stage's sentence: auto, own (only `say` lines) or none
+    /// The narration: auto, own (only `say` lines) or none
     #[arg(long, value_name = "KIND")]
     narration: Option<String>,
     /// Limit the sequence diagram to one operation: "C1 2" is the second one of C1

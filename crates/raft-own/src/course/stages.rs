@@ -5,7 +5,7 @@ use raft_hunt::{Standard, Theme};
 use raft_scenario::{Expect, Expected, Program, Scenario};
 use raft_trace::StepRule;
 
-/// Each stage: its section of the paper, and its scenario.
+/// Each stage: its section of the paper or the thesis, and its scenario.
 #[rustfmt::skip] // a table: one row, one stage
 const SCENARIOS: [(&str, &str); 14] = [
     ("§5.2", include_str!("../../../../scenarios/own/01-elect.raft")),
@@ -21,7 +21,7 @@ const SCENARIOS: [(&str, &str); 14] = [
     ("§5.3", include_str!("../../../../scenarios/own/11-fast-backup.raft")),
     ("§7", include_str!("../../../../scenarios/own/12-snapshots.raft")),
     ("§8", include_str!("../../../../scenarios/own/13-reads.raft")),
-    ("§6", include_str!("../../../../scenarios/own/14-members.raft")),
+    ("thesis 4.1", include_str!("../../../../scenarios/own/14-members.raft")),
 ];
 
 /// Runs that a random search seldom finds, with their stages. They have no goals, because a correct program may refuse what happens in them.

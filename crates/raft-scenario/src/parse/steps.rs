@@ -55,7 +55,7 @@ pub(super) const USUAL_STEPS: Examples = Examples {
         "heal",
         "wait",
     ],
-    manual: "SCENARIO.md#steps",
+    manual: "STEPS.md",
 };
 
 const USUAL_ENDS: Examples = Examples {
@@ -66,7 +66,7 @@ const USUAL_ENDS: Examples = Examples {
         "AppendEntries",
         "AppendEntriesReply",
     ],
-    manual: "SCENARIO.md#steps",
+    manual: "STEPS.md",
 };
 
 const STANDS: &str = "a leader does not stand for election";

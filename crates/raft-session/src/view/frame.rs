@@ -569,7 +569,7 @@ pub struct ParseErrorFrame {
     pub nearest: Option<String>,
     /// What the author probably meant to write.
     pub correction: Option<CorrectionFrame>,
-    /// The page of the manual that lists what can stand here: `SCENARIO.md#steps`.
+    /// The page of the manual that lists what can stand here: `SCENARIO.md#header`.
     pub manual: Option<&'static str>,
     /// The message without the line and column.
     pub reason: String,

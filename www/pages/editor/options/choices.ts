@@ -136,7 +136,7 @@ export function choices(props: ChoiceProps): TemplateResult {
     edit({ playback }),
   );
   return html`${props.survey.isRaft ? clusterRows(props) : nothing}${pictureRows(props, scene)}
-    ${scene.storyboard ? nothing : choiceRow('Sentences', narration)}
+    ${scene.storyboard ? nothing : choiceRow('Narration', narration)}
     ${isTimeless(scene) ? nothing : choiceRow('Playback', playback)}
     ${isTimeless(scene) ? nothing : readerRow(props, scene)}
     ${showsMore && props.survey.isRaft && !isTimeless(scene) ? comparisonRows(props, scene) : nothing}
@@ -352,6 +352,6 @@ function wordRows(props: ChoiceProps, { caption, alt }: Scene): TemplateResult {
       <input type="text" class="field" dir="auto" maxlength=${LONGEST_WORDS} placeholder=${hint} .value=${value ?? ''} @input=${typed} @change=${changed} /></label>`;
   };
   return html`${row('Title', parseScenario(draft.text).title, 'A run of Raft', (title) => write(withScript(draft.text, { title })))}
-    ${row('Caption', caption, 'Shown below the figure', (caption) => setFields(props, { caption: caption || null }))}
-    ${row('Alt text', alt, 'By default, the title and the sentences', (alt) => setFields(props, { alt: alt || null }))}`;
+    ${row('Figure caption', caption, 'Shown below the figure', (caption) => setFields(props, { caption: caption || null }))}
+    ${row('Alt text', alt, 'By default, the title and the captions', (alt) => setFields(props, { alt: alt || null }))}`;
 }
