@@ -5,6 +5,7 @@ import { basename, dirname, posix } from 'node:path';
 import { Marked, Renderer } from 'marked';
 import { bundleScript } from './bundle-script.mjs';
 import { CONTENTS } from './docs-contents.mjs';
+import { EDITIONS } from './front-page.mjs';
 import { escaped, htmlPage, summary, upFrom } from './html.mjs';
 import { editorUrl, figuresHead, liveFigure } from './live-figures.mjs';
 import { MOVED, withFormerAnchors } from './moved-urls.mjs';
@@ -15,13 +16,23 @@ const DECISIONS = 'docs/decisions';
 const FIRST = 'docs/README.md';
 const PREVIEW = 'start/pictures/playground.png';
 
+const STEPS = 'docs/STEPS.md';
+
+/**
+ * On these pages each `raft` block gets a figure, with these fields. A step's figure opens at its end, because all begin with the same
+ * idle servers.
+ */
+const LIVE_PAGES = { [STEPS]: { figure: '', at: 'end' } };
+
+/** The Markdown files write this for the URL of the website. */
+const PLACEHOLDER = 'https://your.host/raft/';
+
+const ARTICLES = new Map(EDITIONS.map(({ source, path }) => [source, `${path}index.html`]));
+
 const TITLES = Object.assign({}, ...Object.values(CONTENTS));
 
 /** A link or a picture in HTML within Markdown. */
 const ADDRESS_IN_HTML = /\b(src|srcset|href)="([^"]+)"/g;
-
-/** A link that has a target only on the website, such as the article, whose source is useless on GitHub. */
-const LINK_TO_PAGE = /\bdata-page="([^"]+)"/g;
 
 /** On GitHub, only a table can put two things side by side. Here they stack, so that they fit a phone. */
 const LAYOUT_TABLE = /<\/?(table|tr|td)>/g;
@@ -37,7 +48,9 @@ const LAYOUT_TABLE = /<\/?(table|tr|td)>/g;
 export async function writeDocs(site, address, prerenderer) {
   const sources = markdownFiles();
   const pages = new Map(sources.map((source) => [source, pathOf(source)]));
-  const texts = new Map(sources.map((source) => [source, readFileSync(source, 'utf8')]));
+  const url = address?.homepage ?? PLACEHOLDER;
+  const read = (source) => readFileSync(source, 'utf8').replaceAll(PLACEHOLDER, () => url);
+  const texts = new Map(sources.map((source) => [source, read(source)]));
   pages.set(DECISIONS, 'docs/decisions/index.html');
   texts.set(DECISIONS, listOfDecisions(texts));
   const sections = [];
@@ -48,10 +61,10 @@ export async function writeDocs(site, address, prerenderer) {
     sections.push(...sectionsOf(html, source, path, page));
     const title = `${page} · Docs`;
     const body = `<div class="docs">
-${searchField(path)}
-<main class="text">
+${searchField(path, url)}
+<main class="text${source === STEPS ? ' steps' : ''}">
 <a class="to-pages" href="#pages">All pages of the docs</a>
-${withFormerAnchors(html, source)}</main>
+${withFormerAnchors(source === STEPS ? withIndex(html) : html, source)}</main>
 ${navigation(pages, path)}
 </div>`;
     mkdirSync(dirname(`${site}/${path}`), { recursive: true });
@@ -139,10 +152,11 @@ async function render(text, place, prerenderer) {
         const content = this.parser.parseInline(tokens);
         return href === null ? content : `<a href="${escaped(href)}">${content}</a>`;
       },
-      code({ text: code, lang }) {
+      code({ text: code, lang, figure }) {
         const block = `<pre tabindex="0"><code>${escaped(code)}\n</code></pre>\n`;
         if (lang !== 'raft') return block;
-        return `<div class="editable">${block}<a class="edit" href="${editorUrl(`${code}\n`, place.path)}">Edit</a></div>\n`;
+        const editable = `<div class="editable">${block}<a class="edit" href="${editorUrl(`${code}\n`, place.path)}">Edit</a></div>\n`;
+        return figure ? `<div class="example">${editable}${figure}</div>\n` : editable;
       },
       // A wide table scrolls by itself, so the page does not.
       table(token) {
@@ -155,26 +169,45 @@ async function render(text, place, prerenderer) {
   const tokens = marked.lexer(text);
   const first = tokens.find(({ type }) => type === 'paragraph');
   marked.walkTokens(tokens, (token) => resolveUrls(token, place));
-  const stills = stillsIn(tokens);
-  for (const [at, { still, code }] of stills.entries())
-    Object.assign(still, { type: 'html', text: await liveFigure(code, at + 1, place, prerenderer) });
+  const figures = await addFigures(tokens, place, prerenderer);
   return {
     html: marked.parser(tokens),
     description: summary(plain(first.text)),
-    head: stills.length > 0 ? figuresHead(place.path) : '',
+    head: figures > 0 ? figuresHead(place.path) : '',
   };
 }
 
-/** An image right after a `raft` block stands in for its figure on GitHub, which runs no scripts. */
-function stillsIn(tokens) {
+/**
+ * Puts live figures after `raft` blocks, and returns their number. An image right after a block stands in for its figure on GitHub, which
+ * runs no scripts, so the figure replaces it.
+ */
+async function addFigures(tokens, place, prerenderer) {
   const blocks = tokens.filter(({ type }) => type !== 'space');
-  const stills = [];
+  const fields = LIVE_PAGES[place.source];
+  let count = 0;
   for (const [at, block] of blocks.entries()) {
     const next = blocks[at + 1];
-    if (block.lang === 'raft' && next?.tokens?.length === 1 && next.tokens[0].type === 'image')
-      stills.push({ still: next, code: block.text });
+    const hasStill = next?.tokens?.length === 1 && next.tokens[0].type === 'image';
+    if (block.lang !== 'raft' || !(hasStill || fields)) continue;
+    count += 1;
+    if (hasStill) tokens.splice(tokens.indexOf(next), 1);
+    block.figure = await liveFigure(block.text, count, place, prerenderer, 16, fields);
   }
-  return stills;
+  return count;
+}
+
+/** Adds a list of a page's headings above its first section, with a row for each section that has subsections. */
+function withIndex(html) {
+  const sections = [];
+  for (const [, depth, link] of html.matchAll(/<h([23]) id="[^"]*">(.*?)<\/h\d>/g)) {
+    if (depth === '2') sections.push({ link, parts: [] });
+    else sections.at(-1).parts.push(link);
+  }
+  const row = (title, links) => `<dt>${title}</dt><dd>${links.join(' ')}</dd>\n`;
+  const rows = sections.filter(({ parts }) => parts.length > 0).map(({ link, parts }) => row(link, parts));
+  const others = sections.filter(({ parts }) => parts.length === 0).map(({ link }) => link);
+  const index = `<nav class="index" aria-label="On this page"><dl>\n${rows.join('')}${row('Details', others)}</dl></nav>\n`;
+  return html.replace('<h2 ', (start) => index + start);
 }
 
 function resolveUrls(token, place) {
@@ -186,8 +219,7 @@ function resolveUrls(token, place) {
         ADDRESS_IN_HTML,
         (_, name, href) => `${name}="${name === 'href' ? resolved(href, place) : picture(href, place)}"`,
       )
-      .replace(LAYOUT_TABLE, '')
-      .replace(LINK_TO_PAGE, (_, page) => `href="${relative(place.path, page)}"`);
+      .replace(LAYOUT_TABLE, '');
 }
 
 /** The same names for headings as on GitHub, so that links work on both. */
@@ -208,7 +240,7 @@ function resolved(href, { source, path, pages, address }) {
   if (/^(#|[a-z]+:)/.test(href)) return href;
   const [file, hash] = href.split('#');
   const target = posix.join(source === DECISIONS ? 'docs' : dirname(source), file);
-  const page = pages.get(target);
+  const page = pages.get(target) ?? ARTICLES.get(target);
   if (page !== undefined) return relative(path, page) + (hash ? `#${hash}` : '');
   return address?.repository ? `${address.repository}/blob/HEAD/${target}` : null;
 }
@@ -239,8 +271,8 @@ function navigation(pages, path) {
   return `<nav id="pages" aria-label="Docs">\n${groups.join('')}${notices}\n</nav>`;
 }
 
-/** @type {(path: string) => string} */
-const searchField = (path) => `<div class="search" role="search" data-site="${upFrom(path)}">
+/** @type {(path: string, url: string) => string} */
+const searchField = (path, url) => `<div class="search" role="search" data-site="${upFrom(path)}" data-url="${escaped(url)}">
 <input type="search" placeholder="Search the docs" aria-label="Search the docs" autocomplete="off" autocapitalize="off" spellcheck="false" />
 <div class="results"><p role="status"></p><ul></ul></div>
 <script type="module" src="${relative(path, 'docs/search.js')}"></script>

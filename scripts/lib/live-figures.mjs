@@ -16,14 +16,20 @@ export const figuresHead = (path) => `<link rel="preload" as="style" href="${upF
  * @param {number} number of the figure on its page, from 1
  * @param {{ source: string, path: string }} page
  * @param {typeof import('../../www/embed/types/first-picture.d.ts')} prerenderer
+ * @param {number} textSize
+ * @param {Record<string, string>} fields override those of the text
  */
-export async function liveFigure(text, number, { source, path }, { firstPicture }, textSize = 16) {
-  const picture = await firstPicture({ text, textSize, stylesheet: upFrom(path) + FIGURE_STYLES }).catch(
-    (cause) => {
-      throw new Error(`${source}, figure ${number}: ${cause.message}`, { cause });
-    },
-  );
-  return `<figure><raft-playground id="fig-${number}"><pre hidden>${escaped(text)}</pre>${picture}</raft-playground></figure>\n`;
+export async function liveFigure(text, number, page, prerenderer, textSize = 16, fields = {}) {
+  const picture = await prerendered({ ...fields, text, textSize }, `figure ${number}`, page, prerenderer);
+  const attributes = Object.entries(fields).map(([name, value]) => ` ${name}="${escaped(value)}"`);
+  return `<figure><raft-playground id="fig-${number}"${attributes.join('')}><pre hidden>${escaped(text)}</pre>${picture}</raft-playground></figure>\n`;
+}
+
+/** The HTML of a figure's first picture. It needs no script. `name` says in an error which figure is wrong. */
+export function prerendered(options, name, { source, path }, { firstPicture }) {
+  return firstPicture({ ...options, stylesheet: upFrom(path) + FIGURE_STYLES }).catch((cause) => {
+    throw new Error(`${source}, ${name}: ${cause.message}`, { cause });
+  });
 }
 
 /** Opens a text in the editor. Only the deflated form of a link (docs/SCENARIO.md) keeps its comments and spacing. */

@@ -97,17 +97,45 @@ const FORMER_ANCHORS = {
 };
 
 /**
+ * For each Markdown file, the anchors whose text is now on another page, and their new URLs. The manual's script goes there. Without
+ * scripts, they lead to the heading under which they are listed here.
+ *
+ * @type {Record<string, Record<string, Record<string, string>>>}
+ */
+const ON_OTHER_PAGES = {
+  'docs/OWN.md': { 'in-the-playground': { 'what-the-browser-stores': 'storage.html' } },
+  'docs/SCENARIO.md': {
+    steps: {
+      steps: 'steps.html',
+      'details-of-steps': 'steps.html#how-steps-are-played',
+      results: 'steps.html#results',
+      'delays-disks-and-leases': 'steps.html#delays-disks-and-leases',
+      'from-times-to-steps': 'steps.html#from-times-to-steps',
+    },
+  },
+};
+
+/**
  * Adds the former anchors to a page, so that they work without scripts.
  *
  * @type {(html: string, source: string) => string}
  */
 export function withFormerAnchors(html, source) {
   let page = html;
-  for (const [id, former] of Object.entries(FORMER_ANCHORS[source] ?? {})) {
+  /** @type {(id: string, anchor: string) => void} */
+  function insertBefore(id, anchor) {
     const tag = new RegExp(`<[\\w-]+ id="${id}"`);
     if (!tag.test(page)) throw new Error(`${source} has no #${id}. Update scripts/lib/moved-urls.mjs.`);
-    const anchors = former.map((name) => `<a id="${name}"></a>`).join('');
-    page = page.replace(tag, `${anchors}$&`);
+    page = page.replace(tag, `${anchor}$&`);
+  }
+  for (const [id, former] of Object.entries(FORMER_ANCHORS[source] ?? {}))
+    for (const name of former) insertBefore(id, `<a id="${name}"></a>`);
+  for (const [id, moved] of Object.entries(ON_OTHER_PAGES[source] ?? {})) {
+    for (const [name, url] of Object.entries(moved)) {
+      const attributes = `id="${name}" data-moved="${url}"`;
+      if (name === id) page = page.replace(`id="${id}"`, attributes);
+      else insertBefore(id, `<a ${attributes}></a>`);
+    }
   }
   return page;
 }

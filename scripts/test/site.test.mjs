@@ -59,8 +59,8 @@ function pagesOf(site) {
 }
 
 const addressesIn = (html) =>
-  [...html.matchAll(/<[^>]*?\s(?:href|src|srcset)="[^>]*>/g)].flatMap(([tag]) =>
-    [...tag.matchAll(/\s(?:href|src|srcset)="([^"]*)"/g)].map(([, address]) =>
+  [...html.matchAll(/<[^>]*?\s(?:href|src|srcset|data-moved)="[^>]*>/g)].flatMap(([tag]) =>
+    [...tag.matchAll(/\s(?:href|src|srcset|data-moved)="([^"]*)"/g)].map(([, address]) =>
       address.replaceAll('&amp;', '&'),
     ),
   );
@@ -125,14 +125,31 @@ test('the repository has only pictures that the website or a recipe shows', () =
   expect(pictures.filter((name) => !isShown(name))).toEqual([]);
 });
 
-test('each recipe is live, and its link opens its text in the editor', async () => {
-  const blocks = readFileSync('docs/EMBEDDING.md', 'utf8').matchAll(/\n\n```raft\n([^`]+)```/g);
-  const texts = Array.from(blocks, ([, text]) => text);
-  const html = readFileSync(join(sites.published, 'docs/embedding.html'), 'utf8');
-  expect(html.match(/<raft-playground /g)).toHaveLength(texts.length);
-  expect(html).not.toContain('pictures/recipe-');
-  const links = Array.from(html.matchAll(/\?editor(#[^"]+)">Edit</g), ([, link]) => openLink(ENGINE, link));
-  expect(await Promise.all(links)).toMatchObject(texts.map((text) => ({ text, isWhole: true })));
+const editedTexts = (html) =>
+  Promise.all(Array.from(html.matchAll(/\?editor(#[^"]+)"/g), ([, link]) => openLink(ENGINE, link)));
+
+test.each(['EMBEDDING', 'STEPS'])(
+  'each example in %s is live, and its link opens its text in the editor',
+  async (name) => {
+    const blocks = readFileSync(`docs/${name}.md`, 'utf8').matchAll(/\n\n```raft\n([^`]+)```/g);
+    const texts = Array.from(blocks, ([, text]) => text);
+    const html = readFileSync(join(sites.published, `docs/${name.toLowerCase()}.html`), 'utf8');
+    expect(html.match(/<raft-playground /g)).toHaveLength(texts.length);
+    expect(html).not.toContain('pictures/recipe-');
+    const links = html.match(/<a class="edit"[^>]*>/g).join('');
+    expect(await editedTexts(links)).toMatchObject(texts.map((text) => ({ text, isWhole: true })));
+  },
+);
+
+test('the page of steps lists all its headings', () => {
+  const html = readFileSync(join(sites.published, 'docs/steps.html'), 'utf8');
+  const headings = Array.from(html.matchAll(/<h[23] id="([^"]+)"/g), ([, id]) => `#${id}`);
+  expect(addressesIn(/<nav class="index".*?<\/nav>/s.exec(html)[0]).sort()).toEqual(headings.sort());
+});
+
+test('the manual names the website if the build knows it, for readers without scripts', () => {
+  const script = (site) => /src=&quot;(.*)embed\/markdown/.exec(readFileSync(join(site, 'docs/embedding.html'), 'utf8'))[1];
+  expect([script(sites.published), script(sites.elsewhere)]).toEqual([ADDRESS.homepage, 'https://your.host/raft/']);
 });
 
 test('the manual links to today’s anchors, because GitHub has no others', () => {
@@ -140,7 +157,7 @@ test('the manual links to today’s anchors, because GitHub has no others', () =
   for (const { path, html } of pagesOf(sites.published)) {
     for (const [, file, id] of html.matchAll(/href="([\w./-]+\.html)?#([^"]+)"/g)) {
       const target = file ? readFileSync(join(sites.published, posix.dirname(path), file), 'utf8') : html;
-      if (target.includes(`<a id="${id}"></a>`)) dead.push(`${path}: #${id}`);
+      if (target.includes(`<a id="${id}"`)) dead.push(`${path}: #${id}`);
     }
   }
   expect(dead).toEqual([]);
@@ -164,20 +181,15 @@ test('the sidebar lists every page of the manual', () => {
   expect(files.filter((name) => !listed.includes(`docs/${name}`))).toEqual([]);
 });
 
-test('the published URLs of the manual keep working', () => {
-  const names =
-    `architecture bench benchmarks changelog cli contributing decisions/index embedding glossary index layers lessons libraries own
-    pictures playground project releasing scenario scene sections traces verification`.split(/\s+/);
-  expect(names.filter((name) => !existsSync(join(sites.published, `docs/${name}.html`)))).toEqual([]);
-});
-
-test.each([
-  ['embedding', 'automatic-narration figures hiding-parts labels layers-of-the-cluster markdown names time'],
-  ['scene', 'fields in-a-figure in-a-lesson in-every-mode written-by-share'],
-  ['playground', 'making-a-figure'],
-])('%s.html has the published anchors whose text has moved', (name, ids) => {
-  const isDead = (id) => problem(sites.published, 'docs/index.html', `${name}.html#${id}`) !== null;
-  expect(ids.split(' ').filter(isDead)).toEqual([]);
+test('each published page of the manual still has its anchors', () => {
+  const lines = readFileSync('scripts/test/published-anchors.txt', 'utf8').match(/^[^#\n].*/gm);
+  const urls = lines.flatMap((line) => {
+    const [page, ...ids] = line.split(' ');
+    return [page, ...ids.map((id) => `${page}#${id}`)];
+  });
+  expect(urls).toContain('scenario.html#details-of-steps');
+  const dead = urls.filter((url) => problem(sites.published, 'docs/index.html', url));
+  expect(dead, 'Add them to scripts/lib/moved-urls.mjs').toEqual([]);
 });
 
 test('each language of the article names both, and keeps the anchors of the former index', () => {

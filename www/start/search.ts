@@ -8,9 +8,17 @@ const area = document.querySelector('.search') as HTMLElement;
 const field = area.querySelector('input') as HTMLInputElement;
 const status = area.querySelector('[role=status]') as HTMLElement;
 const list = area.querySelector('ul') as HTMLElement;
-const site = area.dataset.site ?? '';
+const { site, url: writtenUrl } = area.dataset as { site: string; url: string };
 
-showOwnUrl(site);
+/** The text of this anchor is now on another page (scripts/lib/moved-urls.mjs). */
+function followMovedAnchor(): void {
+  const target = document.getElementById(location.hash.slice(1))?.dataset.moved;
+  if (target) location.replace(target);
+}
+
+followMovedAnchor();
+addEventListener('hashchange', followMovedAnchor);
+showOwnUrl(writtenUrl, site);
 
 let loading: Promise<ManualSearch> | undefined;
 
@@ -19,7 +27,7 @@ async function load(): Promise<ManualSearch> {
     import('./search-index.ts'),
     fetch(`${site}docs/search.json`),
   ]);
-  return searchOf(JSON.parse(withOwnUrl(await response.text(), site)));
+  return searchOf(JSON.parse(withOwnUrl(await response.text(), writtenUrl, site)));
 }
 
 async function showResults(): Promise<void> {
