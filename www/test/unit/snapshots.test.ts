@@ -6,6 +6,7 @@ import { basename, dirname } from 'node:path';
 import { html, type TemplateResult } from 'lit-html';
 import { beforeAll, expect, test } from 'vitest';
 import { checkGenerated } from '../../../scripts/lib/generated.mjs';
+import { pictureExample, TIMED_WRITE } from '../../../scripts/lib/picture-examples.mjs';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import { logsDiagram } from '../../diagrams/logs/logs.ts';
 import { PICTURE_NAMES, type PictureName } from '../../diagrams/show.ts';
@@ -66,46 +67,17 @@ function figure(text: string, width = 680): string {
 
 // Pictures and layers
 
-const FAILOVER = `servers 3
-region north S1
-region south S2 S3
-set stickiness on
-set reads lease
-set election-timeout 150ms..200ms
-set latency 10ms
-set fsync 5ms
-@0ms   timeout S1
-@100ms C1 put x=1 via S1
-@200ms partition S1 | S2 S3 C1
-@500ms C1 put x=2 via S2
-@600ms end`;
-
-const WRITE = `servers 3
-set latency 10ms
-set fsync 3ms
-@0ms   timeout S1
-@100ms C1 put x=1 via S1
-@220ms end`;
-
-/** The text that shows each picture. Each layer of the picture must add something to it. */
-const TEXTS: Readonly<Record<PictureName, string>> = {
-  cluster: FAILOVER,
-  logs: FAILOVER,
-  terms: FAILOVER,
-  roles: FAILOVER,
-  timeline: FAILOVER,
-  sequence: `${WRITE}\n#| clip: 95ms..220ms`,
-  'space-time': WRITE,
-  compare: FAILOVER,
-  costs: WRITE,
-  reads: WRITE.replace('@220ms', '@150ms C1 get x via S2\n@220ms'),
+/** Only lessons show these, so the manual has no example of them. */
+const TABLES: Readonly<Partial<Record<PictureName, string>>> = {
+  costs: TIMED_WRITE,
+  reads: TIMED_WRITE.replace('@220ms', '@150ms C1 get x via S2\n@220ms'),
 };
 
 /** A picture that is a table has HTML in place of a drawing. */
-function table(name: PictureName): string {
-  const session = ENGINE.open(TEXTS[name]);
+function table(name: PictureName, text: string): string {
+  const session = ENGINE.open(text);
   session.seek(session.scenario().endUs);
-  const modes = ReadModes.open(TEXTS[name]);
+  const modes = ReadModes.open(text);
   while (modes.runSome(1000)) {}
   const state = update(INITIAL_STATE, { type: 'readsCompared', table: modes.table(), running: false });
   const viewModel = new ViewModelBuilder(session).build(state, null);
@@ -124,13 +96,15 @@ function table(name: PictureName): string {
 }
 
 for (const name of PICTURE_NAMES) {
-  const { paint, layers } = PICTURES[name];
-  const shown = (words: string) => figure(`${TEXTS[name]}\n#| show: ${words}\n#| narration: none`);
-  snapshot(`pictures/${name}`, () => (paint === 'table' ? table(name) : shown(name)));
-  for (const layer of Object.keys(layers))
+  const tableText = TABLES[name];
+  snapshot(`pictures/${name}`, () =>
+    tableText ? table(name, tableText) : figure(pictureExample(name).text),
+  );
+  for (const layer of Object.keys(PICTURES[name].layers))
     snapshot(`pictures/${name}.${layer}`, () => {
-      const drawn = shown(`${name} ${layer}`);
-      expect(drawn, 'the text does not show this layer').not.toBe(shown(name));
+      const { text } = pictureExample(`${name} ${layer}`);
+      const drawn = figure(text);
+      expect(drawn, 'the text does not show this layer').not.toBe(figure(`${text}#| show: ${name}`));
       return drawn;
     });
 }
@@ -171,7 +145,9 @@ leader A`;
 snapshot('figures/cases.steps', () => figure(CASES_WITH_STEPS));
 snapshot('figures/cases.phone', () => figure(CASES_WITH_STEPS, PHONE));
 snapshot('figures/cases.times', () =>
-  figure(`${WRITE}\n#| show: cluster\n#| cases: Three: servers 3\n#| cases: Five: servers 5; @90ms crash S5`),
+  figure(
+    `${TIMED_WRITE}\n#| show: cluster\n#| cases: Three: servers 3\n#| cases: Five: servers 5; @90ms crash S5`,
+  ),
 );
 
 // Examples and recipes
