@@ -13,6 +13,7 @@ export const CONTENTS = {
     'docs/PLAYGROUND.md': 'Use the playground',
     'docs/STEPS.md': 'Steps',
     'docs/EMBEDDING.md': 'Make and embed figures',
+    'docs/CHEATSHEET.md': 'Cheat sheet',
     'docs/PICTURES.md': 'Export images and data',
     'docs/CLI.md': 'Use the command line',
     'docs/OWN.md': 'Write your own Raft',
