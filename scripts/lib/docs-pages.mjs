@@ -10,6 +10,7 @@ import { escaped, htmlPage, summary, upFrom } from './html.mjs';
 import { editorUrl, figuresHead, liveFigure } from './live-figures.mjs';
 import { MOVED, withFormerAnchors } from './moved-urls.mjs';
 import { NOTICES_FILE } from './notices.mjs';
+import { addThumbnails } from './thumbnails.mjs';
 
 const DECISIONS = 'docs/decisions';
 /** The first page. It is for readers of the website, who have nothing to install. */
@@ -17,12 +18,14 @@ const FIRST = 'docs/README.md';
 const PREVIEW = 'start/pictures/playground.png';
 
 const STEPS = 'docs/STEPS.md';
+const CHEAT_SHEET = 'docs/CHEATSHEET.md';
+const FIELDS = 'docs/reference/fields.md';
 
 /**
  * On these pages each `raft` block gets a figure, with these fields. A step's figure opens at its end, because all begin with the same
  * idle servers.
  */
-const LIVE_PAGES = { [STEPS]: { figure: '', at: 'end' } };
+const LIVE_PAGES = { [STEPS]: { figure: '', at: 'end' }, [CHEAT_SHEET]: { figure: '' } };
 
 /** The Markdown files write this for the URL of the website. */
 const PLACEHOLDER = 'https://your.host/raft/';
@@ -77,8 +80,20 @@ ${navigation(pages, path)}
     );
   }
   writeRedirects(site, address);
+  writeFileSync(`${site}/llms.txt`, forAssistants(texts.get(CHEAT_SHEET), pages, address));
   writeFileSync(`${site}/docs/search.json`, JSON.stringify(sections));
   await bundleScript(site, 'www/start/search.ts', { entryFileNames: 'docs/search.js' });
+}
+
+/** The cheat sheet as Markdown for the root of the website, with links to the website's pages. */
+function forAssistants(markdown, pages, address) {
+  const place = { source: CHEAT_SHEET, path: 'llms.txt', pages, address };
+  const text = markdown
+    .replaceAll('\\|', '|') // nobody renders its tables, and the backslash would be copied into figures
+    .replace(/(?<=\]\()[^)]+/g, (href) => (address?.homepage ?? '') + resolved(href, place));
+  if (address) return text;
+  const hint = `> Replace \`${PLACEHOLDER}\` below with the URL of this file, without \`llms.txt\`.`;
+  return text.replace('\n\n', `\n\n${hint}\n\n`);
 }
 
 /** A static host cannot redirect. A refresh would lose the anchor, so it is only for readers without scripts. */
@@ -169,6 +184,7 @@ async function render(text, place, prerenderer) {
   const tokens = marked.lexer(text);
   const first = tokens.find(({ type }) => type === 'paragraph');
   marked.walkTokens(tokens, (token) => resolveUrls(token, place));
+  if (place.source === FIELDS) await addThumbnails(tokens, place, prerenderer);
   const figures = await addFigures(tokens, place, prerenderer);
   return {
     html: marked.parser(tokens),
@@ -272,7 +288,10 @@ function navigation(pages, path) {
 }
 
 /** @type {(path: string, url: string) => string} */
-const searchField = (path, url) => `<div class="search" role="search" data-site="${upFrom(path)}" data-url="${escaped(url)}">
+const searchField = (
+  path,
+  url,
+) => `<div class="search" role="search" data-site="${upFrom(path)}" data-url="${escaped(url)}">
 <input type="search" placeholder="Search the docs" aria-label="Search the docs" autocomplete="off" autocapitalize="off" spellcheck="false" />
 <div class="results"><p role="status"></p><ul></ul></div>
 <script type="module" src="${relative(path, 'docs/search.js')}"></script>
@@ -287,7 +306,10 @@ function sectionsOf(html, source, path, page) {
   // The changelog, the presets and the contributors' pages mention everything, but are seldom the answer.
   const isPrimary =
     !/CHANGELOG|presets/.test(source) && (source in CONTENTS.Guides || source in CONTENTS.Reference);
-  const prose = html.replace(/<figure>.*?<\/raft-playground>|<a class="edit".*?<\/a>/gs, '');
+  const prose = html.replace(
+    /<figure>.*?<\/raft-playground>|<template.*?<\/template>|<a class="edit".*?<\/a>/gs,
+    '',
+  );
   const sections = prose.matchAll(/<h\d(?: id="([^"]*)")?>(.*?)<\/h\d>(.*?)(?=<h\d|$)/gs);
   return Array.from(sections, ([, id, heading, text]) => ({
     url: id ? `${path}#${id}` : path,

@@ -4,6 +4,7 @@ import { join, posix } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import * as prerenderer from '../../www/embed/ahead/first-picture.ts';
 import { exampleText } from '../../www/pages/editor/examples.ts';
+import { PICTURES } from '../../www/pictures/table.ts';
 import { openLink } from '../../www/scenario/links.ts';
 import { FIGURES } from '../../www/scenario/logs/prepared.ts';
 import { searchOf } from '../../www/start/search-index.ts';
@@ -128,7 +129,7 @@ test('the repository has only pictures that the website or a recipe shows', () =
 const editedTexts = (html) =>
   Promise.all(Array.from(html.matchAll(/\?editor(#[^"]+)"/g), ([, link]) => openLink(ENGINE, link)));
 
-test.each(['EMBEDDING', 'STEPS'])(
+test.each(['EMBEDDING', 'STEPS', 'CHEATSHEET'])(
   'each example in %s is live, and its link opens its text in the editor',
   async (name) => {
     const blocks = readFileSync(`docs/${name}.md`, 'utf8').matchAll(/\n\n```raft\n([^`]+)```/g);
@@ -141,6 +142,33 @@ test.each(['EMBEDDING', 'STEPS'])(
   },
 );
 
+test('each picture and layer of the reference has a thumbnail, which opens in the editor', async () => {
+  const html = readFileSync(join(sites.published, 'docs/reference/fields.html'), 'utf8');
+  const thumbnails = html.match(/<div class="thumbnail">.*/g);
+  for (const one of thumbnails) expect(one).toMatch(/<div role="img" aria-label="[^"]+">.*<svg/);
+  const shown = (await editedTexts(thumbnails.join(''))).map(({ text }) => /show: (.*)/.exec(text)[1]);
+  const wanted = Object.entries(PICTURES)
+    .filter(([, { paint }]) => paint !== 'table')
+    .flatMap(([name, { layers }]) => [name, ...Object.keys(layers).map((layer) => `${name} ${layer}`)])
+    .filter((show) => !show.startsWith('terms ')); // these layers are those of `logs`
+  expect(shown.sort()).toEqual(wanted.sort());
+});
+
+test('llms.txt is the cheat sheet, with links that work', () => {
+  const [published, elsewhere] = Object.values(sites).map((site) =>
+    readFileSync(join(site, 'llms.txt'), 'utf8'),
+  );
+  const linksIn = (text) => text.match(/(?<=\]\()[^)]+/g);
+  expect(
+    linksIn(elsewhere).filter((url) => url.startsWith('http') || problem(sites.elsewhere, 'llms.txt', url)),
+  ).toEqual([]);
+  expect(linksIn(published)).toEqual(linksIn(elsewhere).map((url) => new URL(url, ADDRESS.homepage).href));
+  expect(published).toContain(`src="${ADDRESS.homepage}embed/markdown.js"`);
+  expect(published).not.toContain('your.host');
+  expect(published).not.toContain('\\|');
+  expect(elsewhere).toContain('> Replace `https://your.host/raft/`');
+});
+
 test('the page of steps lists all its headings', () => {
   const html = readFileSync(join(sites.published, 'docs/steps.html'), 'utf8');
   const headings = Array.from(html.matchAll(/<h[23] id="([^"]+)"/g), ([, id]) => `#${id}`);
@@ -148,8 +176,12 @@ test('the page of steps lists all its headings', () => {
 });
 
 test('the manual names the website if the build knows it, for readers without scripts', () => {
-  const script = (site) => /src=&quot;(.*)embed\/markdown/.exec(readFileSync(join(site, 'docs/embedding.html'), 'utf8'))[1];
-  expect([script(sites.published), script(sites.elsewhere)]).toEqual([ADDRESS.homepage, 'https://your.host/raft/']);
+  const script = (site) =>
+    /src=&quot;(.*)embed\/markdown/.exec(readFileSync(join(site, 'docs/embedding.html'), 'utf8'))[1];
+  expect([script(sites.published), script(sites.elsewhere)]).toEqual([
+    ADDRESS.homepage,
+    'https://your.host/raft/',
+  ]);
 });
 
 test('the manual links to today’s anchors, because GitHub has no others', () => {

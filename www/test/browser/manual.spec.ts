@@ -8,13 +8,30 @@ import { serve } from '../../../scripts/lib/server.mjs';
 import { expect, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';
 
-test('an anchor whose text is on another page leads there, and Back does not return to it', async ({ page }) => {
+test('an anchor whose text is on another page leads there, and Back does not return to it', async ({
+  page,
+}) => {
   await page.goto('./docs/');
   await page.goto('./docs/scenario.html#details-of-steps', { waitUntil: 'commit' });
   await expect(page).toHaveURL(/docs\/steps\.html#how-steps-are-played$/);
   await expect(page.getByRole('heading', { name: 'How steps are played' })).toBeInViewport();
   await page.goBack();
   await expect(page).toHaveURL(/docs\/$/);
+});
+
+test('a step’s figure opens at its result, and a thumbnail opens in the editor', async ({ page }) => {
+  await page.goto('./docs/steps.html#leader');
+  const figure = page.locator('#fig-1');
+  await expect(figure.locator('[slot=first-picture]')).toHaveCount(0);
+  await expect(figure.getByRole('button', { name: 'Next' })).toBeDisabled();
+  await figure.getByRole('button', { name: 'Back' }).click();
+  await expect(figure.getByRole('button', { name: 'Next' })).toBeEnabled();
+
+  await page.goto('./docs/reference/fields.html#layers');
+  const thumbnail = page.getByRole('img', { name: 'A leader with a bar for its lease' });
+  await expect(thumbnail.locator('svg:visible').first()).toContainText('lease');
+  await thumbnail.click({ force: true }); // its link covers it
+  await expect(page.locator('.cm-content')).toContainText('#| show: cluster leases');
 });
 
 test('the manual and its search show the URL of their own copy', async ({ page }) => {

@@ -124,6 +124,8 @@ for (const colorScheme of inTurn(['light', 'dark'] as const, 0))
         'docs/',
         'docs/scenario.html',
         'docs/verification.html',
+        'docs/steps.html',
+        'docs/reference/fields.html',
         'start/break.html',
         'start/lessons/02-elections.html',
         'start/scenarios/broken/one-vote.html',
