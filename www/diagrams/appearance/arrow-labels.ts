@@ -15,6 +15,8 @@ export const WRAPPED_LINE = 13;
 const NARROWEST_LINE = 56;
 /** How far a near label may be from its arrow. One that is lost at a shore is too short to have room beside it. */
 const REACH = { usual: 20, lost: 36 };
+/** The share of an arrow that its label may hide. */
+const MOST_HIDDEN = 0.7;
 
 export interface Arrow extends RoundLink {
   readonly path: Path;
@@ -58,7 +60,7 @@ function belongsTo(arrow: Arrow, box: Box, all: readonly Arrow[]): boolean {
   const hidden = arrow.points.filter((at) => isInBox(at, box)).length;
   return (
     distance <= (arrow.fate === 'lost' ? REACH.lost : REACH.usual) &&
-    hidden <= 0.7 * arrow.points.length &&
+    hidden <= MOST_HIDDEN * arrow.points.length &&
     all.every((other) => other.round === arrow.round || distanceTo(other, box) > Math.max(0, distance - 2))
   );
 }
@@ -84,8 +86,8 @@ export function labelArrows(
   const beside = (arrow: Arrow, shape: Size, gap?: number) =>
     boxBeside(arrow.points, shape, fitsAt(arrow), segments, area, gap);
   function anywhere(arrow: Arrow, shape: Size): Box | undefined {
-    // Words that are longer than their arrow can reach over the curves of its servers.
-    const mayStray = isNear || (!isNumbered && shape.width > lengthOf(arrow.path));
+    // Words that would hide most of their arrow can reach over the curves of its servers.
+    const mayStray = isNear || (!isNumbered && shape.width > MOST_HIDDEN * lengthOf(arrow.path));
     for (let gap = 7; mayStray && gap < 36; gap += 4) {
       const box = beside(arrow, shape, gap);
       if (box) return box;

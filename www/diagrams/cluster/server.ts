@@ -35,6 +35,9 @@ const RING_DISTANCE = 5.5;
  * scripts of a frame.
  */
 const TIMER_STEPS = 240;
+/** The least radius of a circle with room for "term 1", and the least width of the ring around a server without a vote. */
+const TERM_RADIUS = 22;
+const RING_WIDTH = 3;
 
 export interface ServerProps extends Subject {
   readonly at: Point;
@@ -54,9 +57,7 @@ export const server = (props: ServerProps): TemplateResult => {
   const select = dispatching(dispatch, { type: 'serverSelected', id: s.id });
   const memberRole = membership(s, asKnownTo(s.id, frame));
   const isNonVoter = s.removed || memberRole === 'learner' || memberRole === 'not a member';
-  // An author's name shrinks with its circle, and must keep 11 px.
-  const least = hasNameBelow(s, layout) ? 0 : Math.min(1, 11 / (layout.nameSize ?? Infinity));
-  const r = isNonVoter ? round(layout.r * Math.max(0.8, least)) : layout.r;
+  const r = isNonVoter ? nonVoterRadius(props) : layout.r;
   const role = !s.up ? 'crashed' : s.twoPhase?.prepared.some(({ blocked }) => blocked) ? 'blocked' : s.role;
   const details = new Set([
     spokenName(s, ui),
@@ -79,6 +80,14 @@ export const server = (props: ServerProps): TemplateResult => {
     ${labels.lines.map(({ drawn }) => drawn)}
   </g>`;
 };
+
+/** A server without a vote shrinks, as far as its name and its term allow. */
+function nonVoterRadius({ server: s, layout }: ServerProps): number {
+  // An author's name shrinks with its circle, and must keep 11 px.
+  const forName = hasNameBelow(s, layout) ? 0 : layout.r * Math.min(1, 11 / (layout.nameSize ?? Infinity));
+  const forTerm = layout.r >= TERM_RADIUS + RING_WIDTH ? TERM_RADIUS : 0;
+  return round(Math.max(0.8 * layout.r, forName, forTerm));
+}
 
 /**
  * The name and term inside the circle, as large as it allows. In the smallest circles the term stands beside the name.
@@ -111,7 +120,7 @@ const nameAndTerm = ({ server: s, layout, ui }: ServerProps, r: number): Templat
 const termText = (term: number, r: number, size: number, ui: Styled): string =>
   labelOf(
     ui,
-    textWidth(labelOf(ui, 'term #', term), size) <= (r < 22 ? 1.5 : 1.72) * r ? 'term #' : 't#',
+    textWidth(labelOf(ui, 'term #', term), size) <= (r < TERM_RADIUS ? 1.5 : 1.72) * r ? 'term #' : 't#',
     term,
   );
 
