@@ -58,8 +58,10 @@ export const ARROWS: ClusterLayer = {
   },
 };
 
-/** The arrows of a step (history/step-arrows.ts). There is at most one each way, so they need no key, and no more height. */
+/** The arrows of a step (history/step-arrows.ts). There is at most one each way, so they need no key. */
 export const STEP_ARROWS: ClusterLayer = {
+  // From five servers on, some stand below a neighbour, whose labels would leave little of their arrows.
+  ringHeight: (servers) => (servers < 5 ? 0 : 210),
   drawsArrows: true,
   reserved: () => [],
   place(view, texts, outlines = []) {

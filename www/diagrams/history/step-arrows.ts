@@ -113,6 +113,8 @@ function messagesAt(
   }
   const isNoted = (one: Link) => noted.some((link) => goesAlong(link, one));
   let chosen: Transmission[] = [];
+  // Even a message that is not drawn, as in `put x=1 to nobody`, outdates the earlier ones on its link.
+  const later: Transmission[] = [];
   for (const { kind, result } of steps) {
     if (!result) continue;
     const own = messages.filter((one) => {
@@ -122,11 +124,10 @@ function messagesAt(
     const subject = subjectOf(own, kind === 'wait' || chosen.length > 0);
     const shown = own.filter((one) => isShown(one) && (subject.includes(one) || isNoted(one) || one.isHeld));
     const told = withoutImplied(oneEachWay(shown), isNoted, isApart);
-    const sharesLink = told.some((one) =>
-      chosen.some((later) => goesAlong(one, later) || isReverse(one, later)),
-    );
-    if (chosen.length > 0 && (sharesLink || chosen.length + told.length > MOST)) break;
+    const isOutdated = told.some((one) => later.some((next) => goesAlong(one, next) || isReverse(one, next)));
+    if (isOutdated || (chosen.length > 0 && chosen.length + told.length > MOST)) break;
     chosen = [...told, ...chosen];
+    later.push(...told, ...subject);
   }
   return chosen;
 }
@@ -197,11 +198,12 @@ function withoutImplied(
     );
   });
   if (kept.length <= FEW) return kept;
-  // A vote implies its request, and an append its "ok".
+  // A vote implies its request, a refusal its heartbeat, and an append its "ok".
   return kept.filter((one) => {
     const back = kept.find((other) => isReverse(one, other));
     if (!back || isNoted(one) || !hasArrived(one) || isOfClient(one)) return true;
     if (asksForVote(one)) return !isVote(back);
+    if (isHeartbeat(one) && isRefusal(back)) return false;
     return !isReply(one.packet) || isVote(one) || isRefusal(one);
   });
 }

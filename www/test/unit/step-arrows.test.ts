@@ -45,9 +45,39 @@ test.each([
     ['A to B: vote?', 'B to A: yes', 'C to D: vote?', 'D to C: yes'],
   ],
   [`${THREE}\nput x=1 to B\ncrash A\nsay "Down."`, ['A to B: append x=1', 'B to A: ok']],
+  [`${THREE}\nput x=1 to nobody\nsay "A waits."`, []],
+  [`${THREE}\nput x=1\nput x=2 to nobody\nsay "A waits."`, []],
 ])('the arrows of %j', (text, expected) => {
   expect(arrows(text)).toEqual(expected);
 });
+
+test('a refusal stands for its heartbeat if there are many arrows', () => {
+  const deposed = `${THREE}\nisolate A\nleader B\nheal\nget x read-index via A`;
+  expect(arrows(deposed)).toEqual([
+    'A to C1: not the leader',
+    'B to A: no: your term is old',
+    'C to A: no: your term is old',
+    'C1 to A: get x',
+  ]);
+});
+
+test.each([390, 680])(
+  'among five servers, the labels of a candidate leave room for its votes, at %i px',
+  (width) => {
+    const { root } = lastStop(`${FIVE}\nput x=1 to B C\ncrash A\ntry elect E`, {}, width);
+    const shafts = [...root.querySelectorAll('.round .shaft')];
+    expect(shafts).toHaveLength(3);
+    for (const shaft of shafts) {
+      const numbers =
+        shaft
+          .getAttribute('d')
+          ?.match(/[\d.]+/g)
+          ?.map(Number) ?? [];
+      const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = [...numbers.slice(0, 2), ...numbers.slice(-2)];
+      expect(Math.hypot(x2 - x1, y2 - y1)).toBeGreaterThan(20);
+    }
+  },
+);
 
 test('a held message has an arrow, and keeps its words during later steps', () => {
   const held = `${THREE}\nhold all AppendEntriesReply B->A\nput x=1 to B`;
@@ -68,7 +98,7 @@ test('while a step runs, there are no arrows, and each message says what it is',
   expect([...said].sort()).toEqual(['heartbeat', 'ok', 'x=1']);
 });
 
-test('`show` and `hide` remove the arrows, and these add no height', () => {
+test('`show` and `hide` remove the arrows, and these add no height to three servers', () => {
   const hidden = lastStop(BEHIND, { hide: 'arrows' });
   expect(hidden.texts('.round')).toEqual([]);
   expect(lastStop(BEHIND, { show: 'cluster logs' }).texts('.round')).toEqual([]);
