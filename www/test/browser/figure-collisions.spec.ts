@@ -74,17 +74,26 @@ for (const file of readdirSync(FOLDER).filter((name) => name.endsWith('.raft')))
       await expectReadable(page, readFileSync(`${FOLDER}/${file}`, 'utf8'), { lang });
   });
 
-const STEPS = 'examples/steps';
+const examplesIn = (folder: string): string[] =>
+  readdirSync(folder)
+    .filter((name) => name.endsWith('.raft'))
+    .map((name) => `${folder}/${name}`);
 
-for (const file of sample(
-  readdirSync(STEPS).filter((name) => name.endsWith('.raft')),
-  4,
-))
-  test(`the arrows at each stop of ${file}`, async ({ page }) => {
+/** A text with times has no steps, a storyboard shows all its stops at once, and a timeline is veiled on purpose before its end. */
+const isCheckedAtStops = (file: string): boolean =>
+  !/^(@|#\| (storyboard|show: timeline))/m.test(readFileSync(file, 'utf8'));
+
+for (const file of [
+  ...sample(examplesIn('examples/steps'), 4),
+  ...examplesIn(FOLDER).filter(isCheckedAtStops),
+])
+  test(`each stop of ${file}${file.startsWith(FOLDER) ? ' @slow' : ''}`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto('./?embed');
-    await expectReadable(page, readFileSync(`${STEPS}/${file}`, 'utf8'), { figure: '' });
+    const fromStart = readFileSync(file, 'utf8').replace('#| at: end\n', '');
+    await expectReadable(page, fromStart, { figure: '', controls: 'steps' });
     const next = page.getByRole('button', { name: 'Next' });
+    await expect(next).toBeEnabled();
     for (let stop = 1; await next.isEnabled(); stop++) {
       await next.click();
       await expectClear(page, `stop ${stop}`);
