@@ -12,6 +12,7 @@ export const EDITIONS = [
     source: 'www/start/article.md',
     path: 'start/',
     title: 'How Raft works',
+    contentsTitle: 'Contents',
     description:
       'An interactive explanation of the Raft consensus algorithm. Crash the leader, cut the network and pull the plug on a cluster in your browser.',
   },
@@ -20,6 +21,7 @@ export const EDITIONS = [
     source: 'www/start/article.zh.md',
     path: 'start/zh/',
     title: 'Raft 是如何工作的',
+    contentsTitle: '目录',
     description:
       'Raft 共识算法的交互式图解。在浏览器里运行一个集群，亲手让 Leader 宕机、切断网络、拔掉电源。',
   },
@@ -35,9 +37,9 @@ const SHEETS = ['style/tokens', 'shell/bar', 'start/start', 'start/text', 'start
  * @param {typeof import('../../www/embed/types/first-picture.d.ts')} prerenderer
  */
 export async function writeFrontPage(site, address, prerenderer) {
-  for (const { source, ...edition } of EDITIONS) {
+  for (const { source, contentsTitle, ...edition } of EDITIONS) {
     const up = upFrom(edition.path);
-    const article = await articleHtml({ source, path: edition.path }, prerenderer);
+    const article = await articleHtml({ source, path: edition.path }, contentsTitle, prerenderer);
     const head = [
       // Search engines accept only absolute URLs here.
       ...EDITIONS.map(
@@ -65,21 +67,37 @@ export async function writeFrontPage(site, address, prerenderer) {
 /** That of www/start/article.css on a wide screen. */
 const TEXT_SIZE = 19;
 
-async function articleHtml(page, prerenderer) {
+/** The N of each figure's anchor `#fig-N`, from top to bottom. Other websites link to them, so a new figure takes the next unused number. */
+const FIGURE_NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 18, 19, 17];
+
+async function articleHtml(page, contentsTitle, prerenderer) {
   const marked = new Marked({ renderer: { heading } });
   const tokens = marked.lexer(readFileSync(page.source, 'utf8'));
   const blocks = tokens.filter((token) => token.type === 'code' && token.lang === 'raft');
+  if (blocks.length !== FIGURE_NUMBERS.length)
+    throw new Error(
+      `${page.source} has ${blocks.length} figures. Update FIGURE_NUMBERS in scripts/lib/front-page.mjs.`,
+    );
   for (const [at, block] of blocks.entries())
     Object.assign(block, {
       type: 'html',
-      text: await liveFigure(block.text, at + 1, page, prerenderer, TEXT_SIZE),
+      text: await liveFigure(block.text, FIGURE_NUMBERS[at], page, prerenderer, TEXT_SIZE),
     });
+  const sections = tokens.filter((token) => token.type === 'heading' && token.depth === 2);
+  tokens.splice(tokens.indexOf(sections[0]), 0, { type: 'html', text: contents(contentsTitle, sections) });
   return withFormerAnchors(marked.parser(tokens), page.source);
+}
+
+function contents(title, sections) {
+  const items = sections.map(({ text }) => `<li>${sectionLink(text)}</li>`);
+  return `<nav class="contents" aria-labelledby="contents"><div><p id="contents">${title}</p><ol>${items.join('')}</ol></div></nav>\n`;
 }
 
 /** A section's heading links to itself. */
 function heading({ text, depth }) {
   if (depth === 1) return false;
-  const id = (text.toLowerCase().match(/[\p{L}\p{N}_]+/gu) ?? ['section']).join('-');
-  return `<h${depth} id="${id}"><a href="#${id}">${escaped(text)}</a></h${depth}>\n`;
+  return `<h${depth} id="${anchorOf(text)}">${sectionLink(text)}</h${depth}>\n`;
 }
+
+const anchorOf = (title) => (title.toLowerCase().match(/[\p{L}\p{N}_]+/gu) ?? ['section']).join('-');
+const sectionLink = (title) => `<a href="#${anchorOf(title)}">${escaped(title)}</a>`;

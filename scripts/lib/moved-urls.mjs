@@ -83,7 +83,7 @@ const FORMER_ANCHORS = {
   'www/start/article.md': {
     'fig-1': ['cluster'],
     'why-copies-must-agree': ['split-brain'],
-    'one-leader-per-term': ['election'],
+    'at-most-one-leader-per-term': ['one-leader-per-term', 'election'],
     'breaking-ties': ['timeouts'],
     'when-is-a-write-done': ['commit'],
     'majorities-overlap': ['overlap'],
@@ -94,7 +94,7 @@ const FORMER_ANCHORS = {
     'what-more-servers-cost': ['size'],
     'raft-in-production': ['systems'],
   },
-  'www/start/article.zh.md': { 选票瓜分: ['打破平局'] },
+  'www/start/article.zh.md': { '每个任期至多一个-leader': ['每个任期一个-leader'], 选票瓜分: ['打破平局'] },
 };
 
 /**

@@ -234,6 +234,17 @@ test('each language of the article names both, and keeps the anchors of the form
   }
 });
 
+test.each([
+  ['start/', 'Failover in four systems'],
+  ['start/zh/', '四个系统的故障切换'],
+])('%s lists its sections, and keeps the published anchors of its figures', (path, seventeenth) => {
+  const html = readFileSync(join(sites.published, path, 'index.html'), 'utf8');
+  const links = Array.from(html.matchAll(/<h2 id=".+?">(.+?)<\/h2>/g), ([, link]) => `<li>${link}</li>`);
+  expect(links.length).toBeGreaterThan(10);
+  expect(html).toContain(`<ol>${links.join('')}</ol>`);
+  expect(/id="fig-17".*?^title (.+?)$/ms.exec(html)?.[1]).toBe(seventeenth);
+});
+
 test('the search finds flags, rules, half-typed and misspelt words, and has no dead link', () => {
   const sections = JSON.parse(readFileSync(join(sites.published, 'docs/search.json'), 'utf8'));
   expect(sections.filter(({ url }) => problem(sites.published, 'index.html', url))).toEqual([]);

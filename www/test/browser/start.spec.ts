@@ -13,7 +13,7 @@ import {
   test,
 } from './page.ts';
 
-const FIGURES = 17;
+const FIGURES = 19;
 const pictures = (page: Page) => page.locator('.figure-pictures:visible');
 const heights = (page: Page) =>
   page.locator('figure').evaluateAll((all) => all.map((one) => one.clientHeight));
@@ -58,6 +58,11 @@ for (const [path, width, colorScheme] of sample(
         const id = `#${await figure.getAttribute('id')}`;
         await figure.scrollIntoViewIfNeeded();
         expect.soft(await collisions(page, id), id).toEqual([]);
+        const next = figure.getByRole('button', { name: /^(Next|下一步)/ });
+        for (let stop = 1; (await next.count()) > 0 && (await next.isEnabled()); stop++) {
+          await next.click();
+          expect.soft(await collisions(page, id), `${id}, stop ${stop}`).toEqual([]);
+        }
         for (const button of await figure.locator('.button, .figure-servers button').all()) {
           if (await button.isDisabled()) continue;
           await button.click();

@@ -46,14 +46,13 @@ async function figure(title: string) {
 
 test('the article is short, its figures are code blocks, and the reader can change most of them', () => {
   const prose = ENGLISH.replace(BLOCK, (block) => block.match(/".*"/g)?.join(' ') ?? '');
-  expect(prose.split(/\s+/).length).toBeLessThan(2700);
+  expect(prose.split(/\s+/).length).toBeLessThan(3300);
   expect(ENGLISH + CHINESE).not.toContain('<raft-playground');
   expect(ENGLISH).not.toMatch(/^#\| buttons: .*: play /m);
   expect(INTERACTIVE.length).toBeGreaterThan(FIGURES.size / 2);
 });
 
-test.each([...FIGURES.keys()])('the expectations of “%s” hold', (title) => {
-  const text = textOf(title);
+function checkExpectations(text: string): void {
   const session = ENGINE.open(text);
   const { endUs, steps } = session.scenario();
   expect.hasAssertions();
@@ -69,6 +68,29 @@ test.each([...FIGURES.keys()])('the expectations of “%s” hold', (title) => {
     session.seek(ms ? 1000 * Number(ms) : endUs);
     expect(session.holds(expectation), line).toBe(true);
   }
+}
+
+test.each([...FIGURES.keys()])('the expectations of “%s” hold', (title) => checkExpectations(textOf(title)));
+
+/** For each misconception, its example and the expectations there that refute it. */
+const COUNTEREXAMPLES = new Map([
+  ['figure-8-overwritten', ['log 1 2 on A B C', 'log 1 3 on B C D E']],
+  ['longest-log-loses', ['log 1 1 1 on A', 'log 1 2 on B C', 'no-leader', 'leader C']],
+  ['stale-read', ['role leader on A B', 'not-linearizable']],
+  ['retry-takes-effect-once', ['state x=1']],
+  ['isolated-server', ['no-leader']],
+]);
+
+test('each misconception links to its counterexample', () => {
+  const linked = Array.from(ENGLISH.matchAll(/^\d\. .*?(?:\?editor=([\w-]+)|$)/gm), ([, name]) => name);
+  expect(linked).toEqual([...COUNTEREXAMPLES.keys()]);
+});
+
+test.each([...COUNTEREXAMPLES])('%s refutes a misconception, with every rule on', (name, refutations) => {
+  const text = exampleText(name) ?? '';
+  for (const expectation of refutations) expect(text).toContain(`\nexpect ${expectation}\n`);
+  expect(text).not.toMatch(/^off /m);
+  checkExpectations(text);
 });
 
 test.each(INTERACTIVE)(
@@ -115,6 +137,8 @@ test('the backup takes over in both cases, and the broken network leaves two val
   const page = await figure('Split brain');
   expect(page.inCases('state x=3 on S2')).toEqual([true, true]);
   expect(page.inCases('state x=2 on S1')).toEqual([false, true]);
+  expect(page.words()).toContain('cut off');
+  expect(page.words()).not.toContain('majority'); // the article has not introduced the word yet
 });
 
 test('a stalled server reaches the same state once it has the same log', async () => {
@@ -228,7 +252,7 @@ test.each([
   ['to B', true],
   ['to B C', false],
 ])('in the closing exercise, the last candidate wins after `put x=4 %s`: %s', (receivers, wins) => {
-  const text = exampleText(/\?editor=([\w-]+)/.exec(ENGLISH)?.[1] ?? '') ?? '';
+  const text = exampleText(/in the editor\]\(.*?=([\w-]+)/.exec(ENGLISH)?.[1] ?? '') ?? '';
   const session = ENGINE.open(text.replace('put x=4 to nobody', `put x=4 ${receivers}`));
   session.seek(session.scenario().endUs);
   expect(session.hasLeader()).toBe(wins);
@@ -259,6 +283,33 @@ test('each server costs two messages per write, and every second one tolerates a
     const [mayFail, messages] = [Math.floor((servers - 1) / 2), 2 * (servers - 1)];
     expect(page.words()).toMatch(new RegExp(`${mayFail} ?may fail ?${messages} ?messages per write`));
   }
+});
+
+test('the voters change one at a time, and the second change is refused until the first is committed', async () => {
+  const page = await figure('Replacing a server');
+  const voters = [];
+  for (const { atUs } of page.plan().stops) {
+    await page.seek(atUs / 1000);
+    voters.push(/voters: \d of \d \w+/.exec(page.words())?.[0]);
+  }
+  expect(voters).toEqual([
+    'voters: 3 of 3 reachable',
+    'voters: 3 of 3 reachable',
+    'voters: 2 of 4 confirmed',
+    'voters: 4 of 4 reachable',
+    'voters: 3 of 3 reachable',
+  ]);
+  expect(page.words()).toContain('not a member');
+});
+
+test('the leader takes a snapshot, and only the follower that is behind gets it', async () => {
+  const page = await figure('Catching up from a snapshot');
+  const lengths = [];
+  for (const { atUs } of page.plan().stops) {
+    await page.seek(atUs / 1000);
+    lengths.push(page.view().frame.servers.map(({ log }) => log.length));
+  }
+  expect(lengths.map((logs) => logs.join(' '))).toEqual(['3 3 1', '0 3 1', '1 4 1', '1 4 0', '1 4 1']);
 });
 
 test('each system fails over as fast as the table says', async () => {
