@@ -2,6 +2,7 @@
 
 import { isRefusal, programOf, resolveInSlices, type Session } from './engine.ts';
 import { Lazy } from './lazy.ts';
+import { outlineOf } from './outline.ts';
 
 const PROGRAMS = new Lazy(async () => {
   const programs = await import('./programs.ts');
@@ -11,7 +12,10 @@ const PROGRAMS = new Lazy(async () => {
 
 /** Loads what runs programs if this scenario has one. `null`: the engine can open the scenario now. */
 export function prepare(text: string): Promise<unknown> | null {
-  return PROGRAMS.value !== null || programOf(text) === null ? null : PROGRAMS.load();
+  if (PROGRAMS.value !== null) return null;
+  // A program needs `protocol own`. The outline is at hand, whereas `programOf` reads the whole scenario with its results.
+  const namesProtocol = outlineOf(text).statements.some(({ keyword }) => keyword === 'protocol');
+  return namesProtocol && programOf(text) !== null ? PROGRAMS.load() : null;
 }
 
 /** Like {@link prepare}, and plays the text's steps in slices, so that opening the text does not block the page. */

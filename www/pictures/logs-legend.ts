@@ -13,7 +13,7 @@ import type { PaintRequest } from '../state/figure/painters.ts';
 import { stopsOfSteps } from '../state/figure/stops.ts';
 import { frameAt } from '../state/figure/storyboard.ts';
 
-/** The frames at a figure's stops; `null` if it can rest anywhere. */
+/** The frames at a figure's stops, until they have shown all that a legend can explain; `null` if the figure can rest anywhere. */
 export function stopFrames(
   session: SessionView,
   scene: Scene,
@@ -23,7 +23,12 @@ export function stopFrames(
   if (scene.cases) return null; // with different legends, their rows would not line up
   if (stills) return stills;
   if (!hasSteps(scenario) || hasInputs(scene) || scene.clip || scenario.protocol !== 'raft') return null;
-  return stopsOfSteps(scenario, range, scene.stops).map(({ atUs }) => finish(frameAt(session, atUs, null)));
+  const frames: Frame[] = [];
+  for (const { atUs } of stopsOfSteps(scenario, range, scene.stops)) {
+    frames.push(finish(frameAt(session, atUs, null)));
+    if (latestTerm(frames, true) > 0 && latestTerm(frames, false) > 0) break;
+  }
+  return frames;
 }
 
 /** The latest term of an entry that is drawn as committed, or as not committed; 0 if there is none. */

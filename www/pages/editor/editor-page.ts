@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { isPictureName } from '../../diagrams/show.ts';
 import textStyle from '../../editor/editor.css?inline';
 import { engine } from '../../engine/engine.ts';
+import { whenIdle } from '../../engine/lazy.ts';
 import type { PageProps } from '../../panels/card.ts';
 import { copyText } from '../../panels/clipboard.ts';
 import { dialog } from '../../panels/dialog.ts';
@@ -155,10 +156,14 @@ class EditorPage extends Page {
   }
 
   #changed(): void {
-    if (this.#live.current) void this.#keeper.link();
+    void whenIdle().then(this.#link); // the picture and the results come first
     this.#keeper.flushSoon();
     this.requestRender();
   }
+
+  readonly #link = (): void => {
+    if (this.isConnected && this.#live.current) void this.#keeper.link();
+  };
 
   #fit({ width, height }: DOMRectReadOnly): void {
     const scale = Math.max(1, Math.min(width / USUAL_WIDTHS.wide, height / USUAL_HEIGHT));

@@ -151,6 +151,7 @@ export class FigurePreview extends RaftPlayground {
     this.keepsPicture = false;
     // The editor's buttons need the servers of a new text at once. A mere move can wait for the next frame.
     if (isOpen && this.frame) this.act({ type: 'paused' });
+    else if (this.frame) this.renderUnmeasured();
     else this.renderNow();
     return true;
   }
@@ -163,7 +164,12 @@ export class FigurePreview extends RaftPlayground {
 
   protected override opening(): Opening {
     const attributes = new Map([['figure', ''], ...this.#overrides]);
-    return { url: { query: '', fragment: '' }, source: { text: this.#text }, attributes };
+    return {
+      url: { query: '', fragment: '' },
+      source: { text: this.#text },
+      attributes,
+      hasOwnWarnings: true,
+    };
   }
 
   protected override draw(viewModel: ViewModel): TemplateResult {

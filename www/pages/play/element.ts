@@ -469,6 +469,11 @@ export class RaftPlayground extends HTMLElement {
     for (const place of this.#root.querySelectorAll('[data-picture]')) this.#sizes.observe(place);
   }
 
+  /** Renders at once, at the size that was measured last. That forces no layout. */
+  protected renderUnmeasured(): void {
+    this.#render();
+  }
+
   /** Renders at once and at the present size. Printing does not wait for the next frame. */
   protected renderNow(): void {
     this.#render(); // creates the areas of the diagrams

@@ -47,6 +47,8 @@ export interface Opening extends SceneRequest {
   readonly source?: ScenarioSource;
   /** The figure's text as its author wrote it. A URL has no comments. */
   readonly figure?: string | null;
+  /** The host shows the text's warnings itself. */
+  readonly hasOwnWarnings?: boolean;
 }
 
 /** The scenario of an opening, as far as it could be found. */
@@ -128,7 +130,8 @@ export class LinkOpener {
       const isWritten = isLink
         ? fields.has('figure')
         : !name && opening.source && !('name' in opening.source);
-      if (opens && text !== undefined && isWritten) void helpers.warnAuthor?.(text, attributes);
+      if (opens && text !== undefined && isWritten && !opening.hasOwnWarnings)
+        void helpers.warnAuthor?.(text, attributes);
       if ((opens && !found.problem) || found.problem?.type === 'unknownScenario')
         this.#compare(found, url).catch(() => {}); // the run of a lesson may be no scenario
     });
