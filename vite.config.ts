@@ -12,6 +12,7 @@ import { thirdPartyNotices } from './scripts/lib/notices.mjs';
 import { projectAddress } from './scripts/lib/project-address.mjs';
 import {
   compressedEngine,
+  engineFile,
   framePage,
   inlineEngine,
   linkPreview,
@@ -75,7 +76,15 @@ const published: UserConfig = {
 const embed: UserConfig = {
   ...common,
   ...published,
-  plugins: [compressedEngine, inlineEngine, plainImports, npmPackage, inlineRuntime, compileAhead],
+  plugins: [
+    compressedEngine,
+    inlineEngine,
+    engineFile,
+    plainImports,
+    npmPackage,
+    inlineRuntime,
+    compileAhead,
+  ],
   build: {
     ...target,
     rolldownOptions: {

@@ -60,7 +60,7 @@ export const embedChunks = (): Rolldown.CodeSplittingOptions =>
   chunks({
     engine: (isUsedBy) => isUsedBy(ENGINE),
     first: (isUsedBy) =>
-      isUsedBy('embed/element.ts', 'embed/text-links.ts', ...PLAIN_FIGURE) ||
+      isUsedBy('embed/define.ts', ...PLAIN_FIGURE) ||
       (isUsedBy(...EXTRAS) && isUsedBy(...FIRST_CLICK, ...PICTURES, PRESETS)),
     pictures: (isUsedBy) => isUsedBy(...PICTURES),
     extras: (isUsedBy) => isUsedBy(...EXTRAS),
@@ -136,12 +136,16 @@ export const compileAhead: Plugin = {
 export const referToElement: Plugin = {
   name: 'refer-to-element',
   enforce: 'pre',
+  config({ build }) {
+    const file = readdirSync(`${build?.outDir}/assets`).find((name) => name.endsWith('.bin'));
+    return { define: { ENGINE_FILE: JSON.stringify(file ? `assets/${file}` : '') } };
+  },
   resolveId(source) {
     if (source === './main.ts') return { id: './raft-playground.js', external: true };
     const chunk = { './preload.ts': 'preload', [`../${ENGINE}`]: 'engine' }[source];
     if (chunk === undefined) return null;
     const assets = readdirSync(`${this.environment.config.build.outDir}/assets`);
-    const file = assets.find((name) => name.startsWith(`${chunk}-`));
+    const file = assets.find((name) => name.startsWith(`${chunk}-`) && name.endsWith('.js'));
     if (file === undefined) this.error(`The element has no chunk “${chunk}”.`);
     return { id: `./assets/${file}`, external: true };
   },

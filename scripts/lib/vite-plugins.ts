@@ -50,6 +50,16 @@ export const compressedEngine: Plugin = {
   },
 };
 
+/** Adds the compressed engine as a file too, which markdown.js can stream. */
+export const engineFile: Plugin = {
+  name: 'engine-file',
+  generateBundle() {
+    const id = [...this.getModuleIds()].find((one) => one.endsWith('.wasm.bin?url'));
+    if (id)
+      this.emitFile({ type: 'asset', name: 'engine.bin', source: readFileSync(id.replace('?url', '')) });
+  },
+};
+
 const PLACE_OF_BAR = /<!-- bar -->/;
 
 /** Puts the bar of the website above the playground. */

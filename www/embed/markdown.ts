@@ -6,6 +6,9 @@
 import { LIVE_LINK, PICTURES_CHANGED } from './live-links.ts';
 import { codeBlocks, PRE } from './markdown-blocks.ts';
 
+/** The compressed engine's path from this script; empty in the draft, which has none. */
+declare const ENGINE_FILE: string;
+
 const ELEMENT = 'raft-playground';
 /** Marks what this script has added. */
 const MARK = 'data-raft-block';
@@ -43,13 +46,31 @@ async function loadEngine(): Promise<void> {
   show(codeBlocks(document));
 }
 
-/** The build points these imports at the element's files. The first two only save time, so their failures do not matter. */
+/** The build points the imports at the element's files. All but the last only save time, so their failures do not matter. */
 async function loadElement(): Promise<void> {
+  const download = downloadEngine();
+  const preloading = import('./preload.ts');
+  preloading.then((module) => module.preloadFigures(codeBlocks(document).values())).catch(() => {});
+  try {
+    const response = await download;
+    if (ownUrl && response?.ok && response.body) {
+      const { startEngine, defineElement } = await preloading;
+      await startEngine(response.body);
+      defineElement(ownUrl);
+      return;
+    }
+  } catch {
+    // The page's policy may forbid the download. The element's script contains the engine too.
+  }
   import('../engine/wasm-url.ts').catch(() => {});
-  import('./preload.ts')
-    .then((module) => module.preloadFigures(codeBlocks(document).values()))
-    .catch(() => {});
   await import('./main.ts').catch(loadByOwnUrl);
+}
+
+/** As a file of its own, the engine is decompressed and compiled while it arrives. Inside a script, that begins after the last byte. */
+function downloadEngine(): Promise<Response> | null {
+  const hasElementScript = document.querySelector('script[src*="raft-playground."]') !== null;
+  if (!ownUrl || !ENGINE_FILE || hasElementScript) return null;
+  return fetch(new URL(ENGINE_FILE, ownUrl));
 }
 
 function retry(): void {

@@ -13,5 +13,5 @@ export async function downloadEngine(url: string): Promise<Response | string> {
   return fromXz(body ?? new Blob().stream());
 }
 
-const fromXz = (packed: ReadableStream<Uint8Array>): Response =>
+export const fromXz = (packed: ReadableStream<Uint8Array>): Response =>
   new Response(new XzReadableStream(packed), { headers: { 'Content-Type': 'application/wasm' } });

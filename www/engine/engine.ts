@@ -20,7 +20,7 @@ import init, {
   version,
   WarningSearch,
 } from '../pkg/raft_wasm.js';
-import { downloadEngine } from './download.ts';
+import { downloadEngine, fromXz } from './download.ts';
 import { Lazy } from './lazy.ts';
 
 export type { Field, ScenarioChanges } from '../pkg/raft_wasm.js';
@@ -89,7 +89,16 @@ export type Engine = Readonly<typeof FUNCTIONS>;
 /** What the engine throws when it refuses a request. Anything else that it throws is a failure of the engine itself. */
 export type Refused = ParseErrorFrame | { readonly message: string };
 
+let isStarted = false;
+
+/** Starts the engine from a download of its `.bin` file that is already under way. */
+export async function startEngine(packed: ReadableStream<Uint8Array>): Promise<void> {
+  await init({ module_or_path: fromXz(packed) });
+  isStarted = true;
+}
+
 export const ENGINE = new Lazy<Engine>(async () => {
+  if (isStarted) return FUNCTIONS;
   const { default: wasm } = await import('./wasm-url.ts');
   await init({ module_or_path: await downloadEngine(wasm) });
   return FUNCTIONS;

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { SITE } from '../../../scripts/lib/builds.mjs';
+import { PUBLISHED, SITE } from '../../../scripts/lib/builds.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import type { RaftPlaygroundElement } from '../../embed/raft-playground.d.ts';
 import { expect, expectProblems, freshTest, test } from './page.ts';
@@ -83,7 +83,7 @@ test('a classic script works too, and waits for hydration', async ({ page }) => 
 });
 
 test('if the engine cannot be loaded, the block stays and says why', async ({ page }) => {
-  await page.route('**/raft-playground*', (route) => route.abort());
+  await page.route('**/{raft-playground*,assets/*.bin}', (route) => route.abort());
   await openPost(page, block('one', 'servers 3'));
   await expect(page.getByRole('alert')).toContainText('raft-playground.js could not be loaded');
   await expect(page.locator('#one')).toBeVisible();
@@ -91,7 +91,7 @@ test('if the engine cannot be loaded, the block stays and says why', async ({ pa
 });
 
 for (const [what, files] of Object.entries({
-  script: '**/raft-playground*',
+  script: '**/{raft-playground*,assets/*.bin}',
   imports: '**/{assets/*,*.whole.js*}',
   WebAssembly: '**/{assets/engine-*,*.whole.js*}',
 }))
@@ -107,6 +107,24 @@ for (const [what, files] of Object.entries({
     await expect(page.getByRole('alert')).toHaveCount(0);
     expectProblems(page);
   });
+
+for (const [what, answer] of Object.entries({
+  'is missing': { status: 404 },
+  'is answered with a home page': { contentType: 'text/html', body: '<h1>Home</h1>' },
+}))
+  freshTest(
+    `if the engine’s own file ${what}, the figure gets the engine from a script`,
+    async ({ page }) => {
+      test.skip(SITE !== PUBLISHED.folder, 'The draft has no such file.');
+      await page.route('**/embed/assets/*.bin', (route) => route.fulfill(answer));
+      const script = page.waitForRequest('**/assets/engine-*.js');
+      await openPost(page, block('one', 'servers 3'));
+      await script;
+      await expect(servers(page)).toHaveCount(3);
+      await expect(page.getByRole('alert')).toHaveCount(0);
+      if ('status' in answer) expectProblems(page);
+    },
+  );
 
 /** Runs in the page. The engine's bindings register each object that they create, and unregister it when it is freed. */
 function countEngineObjects(): void {

@@ -151,14 +151,15 @@ test('a picture stays if its link is unreadable, cut off, invalid or unmarked', 
 });
 
 freshTest('a picture stays, without a notice, until the engine can be loaded', async ({ page }) => {
-  await page.route('**/raft-playground*', (route) => route.abort());
+  const engine = '**/{raft-playground*,assets/*.bin}';
+  await page.route(engine, (route) => route.abort());
   await openPost(page, 680, picture('one'));
   const failure = page.waitForEvent('console', (message) => message.text().includes('TypeError'));
   await addScript(page);
   await failure;
   await expect(image(page, 'one')).toBeVisible();
   await expect(page.locator('raft-playground, [role=alert]')).toHaveCount(0);
-  await page.unroute('**/raft-playground*');
+  await page.unroute(engine);
   await page.evaluate(() => dispatchEvent(new Event('online')));
   await expect(figure(page, 'one')).toBeVisible();
   expectProblems(page);

@@ -149,7 +149,7 @@ for (const [name, generator] of Object.entries(GENERATORS))
         const requests: string[] = [];
         page.on('request', (request) => requests.push(request.url()));
         await page.goto(blog.address + urlOf('start'), { waitUntil: 'networkidle' });
-        expect(requests.filter((url) => url.endsWith('/raft-playground.js'))).toEqual([]);
+        expect(requests.filter((url) => /\/(raft-playground\.js|engine-.*)$/.test(url))).toEqual([]);
         await page.evaluate(() => Object.assign(window, { isFirstDocument: true }));
         for (const form of [...FORMS, 'Markdown'] as const) {
           await page.getByRole('link', { name: `To ${form}` }).click();
