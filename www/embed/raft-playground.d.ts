@@ -62,7 +62,7 @@ export interface RaftPlaygroundAttributes {
   controls?: 'all' | 'explore' | 'time' | 'play' | 'steps' | 'none';
   /** The colours of an embed. `page` follows the colour of the surrounding text, and is the default for a figure. Other embeds follow the user's system. */
   theme?: 'light' | 'dark' | 'page';
-  /** A sentence below an embed. */
+  /** The figure caption: a text below an embed. */
   caption?: string;
   /** Describes a figure for readers who cannot see it. */
   alt?: string;
@@ -70,7 +70,7 @@ export interface RaftPlaygroundAttributes {
   at?: string;
   /** Plays while visible, unless the user prefers reduced motion. */
   playing?: boolean | '';
-  /** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The workbench defaults to `1/10`, and the stage to a pace at which its sentences can be read. */
+  /** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The workbench defaults to `1/10`, and the stage to a pace at which its captions can be read. */
   speed?: string;
   /** Offers a replay from this time to `at`. */
   since?: string;
@@ -102,7 +102,7 @@ export interface RaftPlaygroundAttributes {
   stale?: string;
   /** Shows the run as a figure. A field in a `#|` line, or any figure field, implies this. `#| figure: false` leaves a code block as code. */
   figure?: boolean | '';
-  /** `auto` (the default) shows automatic sentences and your `say` lines, and pauses at a violation. `own` shows only your lines. */
+  /** `auto` (the default) shows the narration and your captions, and pauses at a violation. `own` shows only your captions. */
   narration?: 'auto' | 'own' | 'none';
   /** Where *Back* and *Next* stop in a scenario with steps and `say` lines. `say` (the default) stops at these lines and at the end. `all` also stops at each step, unless a `say` directly follows it. */
   stops?: 'say' | 'all';

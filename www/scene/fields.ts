@@ -80,7 +80,7 @@ export const FIELDS = {
     controls: field('controls', oneOf(['all', 'explore', 'time', 'play', 'steps', 'none']), 'all', EMBED),
     /** The colours of an embed. `page` follows the colour of the surrounding text, and is the default for a figure. Other embeds follow the user's system. */
     theme: optional('theme', oneOf(['light', 'dark', 'page']), EMBED),
-    /** A sentence below an embed. */
+    /** The figure caption: a text below an embed. */
     caption: optional('caption', TEXT, EMBED),
     /** Describes a figure for readers who cannot see it. */
     alt: optional('alt', TEXT, EMBED),
@@ -88,7 +88,7 @@ export const FIELDS = {
     atUs: field('at', MOMENT, 0),
     /** Plays while visible, unless the user prefers reduced motion. */
     playing: field('playing', FLAG, false, { inFragment: 'play' }),
-    /** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The workbench defaults to `1/10`, and the stage to a pace at which its sentences can be read. */
+    /** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The workbench defaults to `1/10`, and the stage to a pace at which its captions can be read. */
     speed: optional('speed', SPEED),
     /** Offers a replay from this time to `at`. */
     sinceUs: optional('since', TIME),
@@ -131,7 +131,7 @@ export const FIELDS = {
 
   /** In a figure */
   figure: {
-    /** `auto` (the default) shows automatic sentences and your `say` lines, and pauses at a violation. `own` shows only your lines. */
+    /** `auto` (the default) shows the narration and your captions, and pauses at a violation. `own` shows only your captions. */
     narration: optional('narration', oneOf(['auto', 'own', 'none'])),
     /** Where *Back* and *Next* stop in a scenario with steps and `say` lines. `say` (the default) stops at these lines and at the end. `all` also stops at each step, unless a `say` directly follows it. */
     stops: optional('stops', oneOf(['say', 'all'])),
