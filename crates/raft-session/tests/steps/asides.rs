@@ -123,6 +123,8 @@ impl Oracle {
         let timers_run = matches!(step.action, StepAction::Wait(_));
         let is_elected =
             |id| matches!(step.action, StepAction::Elect(own) | StepAction::Leader(own) if own == id);
+        let takes_over =
+            |id| matches!(step.action.command(), Some(Command::Transfer(_, target)) if *target == id);
         match *event {
             Event::Crashed { server } | Event::PoweredOff { server, .. } => _ = self.roles.remove(&server),
             Event::TimerFired {
@@ -150,6 +152,11 @@ impl Oracle {
                         _ if timers_run => {}
                         (Some(Role::Candidate | Role::PreCandidate), Role::Follower) => {
                             self.sights.push((*at, Sight::Withdraws(server)));
+                        }
+                        // As with `elect`, a candidate that stands again has not given up.
+                        (_, Role::Candidate) if takes_over(server) => {
+                            self.sights
+                                .retain(|(_, sight)| *sight != Sight::Withdraws(server));
                         }
                         (_, Role::Leader) if !step.action.is_wait() => self
                             .sights
