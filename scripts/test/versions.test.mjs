@@ -16,3 +16,11 @@ test('each earlier release has its recorded runs, and a folder on the website fo
   const folders = builds(commits).map(({ name, commit }) => `${name} ${commit.slice(0, 7)}`);
   expect(folders.slice(0, 3)).toEqual(['0.1.0 6b04c45', '0.2.0 70f335c', '0.2.0-bd70c6d bd70c6d']);
 });
+
+test('the manual pins the package and the action to this version', () => {
+  const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
+  const pinned = ['docs/EMBEDDING.md', 'docs/CLI.md'].map(
+    (page) => /raft-playground@v?([\d.]+)/.exec(readFileSync(page, 'utf8'))?.[1],
+  );
+  expect(pinned).toEqual([version, version]);
+});
