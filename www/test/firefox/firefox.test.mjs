@@ -187,6 +187,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
       await app.click('button', /^Crash$/);
       assert.match(await app.text('.cm-content'), /^raft 1servers 3@\d+(us|ms) crash S2@100ms crash S1$/);
       await (await app.find('field', /^Scenario$/)).focus();
+      await app.page.keyboard.press('ArrowDown'); // the correction has left the cursor on its line
       await app.page.keyboard.type('@2s rest');
       await app.find('option', /^restart/);
     },
