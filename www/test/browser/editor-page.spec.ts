@@ -351,6 +351,7 @@ test('the editor, the embed and the file of an example show the same @slow', asy
     const embed = await openArticle(
       article,
       `<script type="module" src="embed/raft-playground.js"></script><raft-playground><pre>${text}</pre></raft-playground>`,
+      'max-width:656px', // the inside of the editor's card, which is 680 px wide
     );
     await expect(embed.locator('.figure')).toBeVisible();
     await embed.evaluate((one, currentTime) => void Object.assign(one, { currentTime }), ms);
@@ -418,10 +419,7 @@ test('each wrong line offers its correction, by a click or a key', async ({ page
   await openEditor(page);
   await write(page, 'servers A B C\n#| show: sequnce\nleader A\nB crashes\ndance\nget x.');
   await expect(line(page, 'B crashes')).toHaveAttribute('data-outcome', /did you mean "crash B"/);
-  await expect(page.getByRole('link', { name: 'See the list' })).toHaveAttribute(
-    'href',
-    'docs/steps.html',
-  );
+  await expect(page.getByRole('link', { name: 'See the list' })).toHaveAttribute('href', 'docs/steps.html');
   expect(await accessibilityProblems(page)).toEqual([]);
   await press(page, 'Write #| show: sequence', 'Write crash B');
   await line(page, 'dance').click();

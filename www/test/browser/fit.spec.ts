@@ -256,6 +256,8 @@ test('every view can be shown alone at every size', async ({ page }) => {
     }
     await page.keyboard.press('v');
     await expect(page.getByRole('group', { name: 'Cluster' })).toBeVisible();
+    await page.keyboard.press('v'); // leaves the stage, to which the next visit would return
+    await expect(page.getByRole('main').locator('.card').first()).toBeVisible();
   }
 });
 
