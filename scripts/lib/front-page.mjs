@@ -46,6 +46,8 @@ export async function writeFrontPage(site, address, prerenderer) {
         ({ lang, path }) => `<link rel="alternate" hreflang="${lang}" href="${address ?? up}${path}" />`,
       ),
       figuresHead(edition.path),
+      // On a phone, the first figure's button comes last in the HTML but is shown first. An earlier paint would shift the picture.
+      '<link rel="expect" href="#contents" blocking="render" />',
     ];
     const page = {
       ...edition,
