@@ -44,7 +44,7 @@ function textsOf(quorums: Quorums, ui: Styled) {
 }
 
 export const QUORUMS: ClusterLayer = {
-  room: { above: 11, below: 11, beside: 4, edge: 20 },
+  room: { above: 11, below: 11, beside: 3, edge: 20 },
   // In this order, each set is one piece.
   rank(id, { spotlight }) {
     const { commit, election } = spotlight?.quorums ?? NONE;

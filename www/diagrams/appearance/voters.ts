@@ -183,7 +183,7 @@ export function outlineEdges(members: readonly string[], isNew: boolean, view: L
 function outlineCorners(members: readonly string[], isNew: boolean, { layout, ui }: LayerView): Point[][] {
   const cell = cellWithLayers(layout, ui);
   // The two sets differ by a few pixels on each side, so that their outlines never coincide.
-  const half = cell.width / 2 + (isNew ? -2 : 2);
+  const half = cell.width / 2 + (isNew ? -1 : 2);
   const seats = layout.servers.map((at, i) => ({ ...at, isMember: members.includes(layout.names[i] ?? '') }));
   const shapes: Point[][] = [];
   for (const y of new Set(seats.map((seat) => seat.y))) {
