@@ -14,7 +14,12 @@ const MEASURED: &[&str] = &["s", "s:", "states/s"];
 const BENCHMARK: &str = "raft bench";
 
 /// Commands without shown output that end quickly. The others search or measure for minutes.
-const QUICK: &[&str] = &["(raft format ", "raft picture ", "raft markdown ", "raft own --new "];
+const QUICK: &[&str] = &[
+    "(raft format ",
+    "raft picture ",
+    "raft markdown ",
+    "raft own --new ",
+];
 
 #[test]
 fn examples_print_what_the_documentation_shows() {

@@ -124,10 +124,7 @@ fn a_correction_fits_the_rest_of_the_text() {
 #[test]
 fn one_vote_elects_nobody_among_five() {
     let error = Scenario::parse("leader S1\nS2 votes for S3").unwrap_err();
-    assert_eq!(
-        (error.correction, error.manual),
-        (None, Some("STEPS.md"))
-    );
+    assert_eq!((error.correction, error.manual), (None, Some("STEPS.md")));
 }
 
 #[test]

@@ -73,7 +73,13 @@ test('an attribute can give a line its effect', () => {
 test('the figures of the examples, the manual and the article get no warning', () => {
   const files = readdirSync('examples/figures').filter((name) => name.endsWith('.raft'));
   const texts = files.map((name) => readFileSync(`examples/figures/${name}`, 'utf8'));
-  for (const post of ['README.md', 'docs/STEPS.md', 'docs/EMBEDDING.md', 'www/start/article.md', 'www/start/article.zh.md'])
+  for (const post of [
+    'README.md',
+    'docs/STEPS.md',
+    'docs/EMBEDDING.md',
+    'www/start/article.md',
+    'www/start/article.zh.md',
+  ])
     texts.push(...(readFileSync(post, 'utf8').match(/(?<=^```raft\n).*?(?=^```)/gms) ?? []));
   expect(texts.length).toBeGreaterThan(30);
   for (const text of texts) expect.soft(finish(warningsOf(text)), text).toEqual([]);
