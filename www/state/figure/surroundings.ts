@@ -16,8 +16,8 @@ export const ON_CARD: Surroundings = { textSize: 16, hasCard: true };
 
 /** The column of a typical blog, and that of a phone. */
 export const USUAL_WIDTHS = { wide: 680, narrow: 358 };
-/** The text of a slide can be much larger than its labels need to be. */
-const MOST_ZOOM = 1.4;
+/** The text of a slide can be much larger than its labels need to be. With more, five servers and their caption overflow a slide of Marp. */
+const MOST_ZOOM = 1.3;
 
 /** The width of a figure's pictures, sentence and controls. */
 export const contentWidth = (width: number, { hasCard }: Surroundings): number =>
