@@ -88,6 +88,8 @@ struct Oracle {
     roles: BTreeMap<NodeId, Role>,
     votes: BTreeMap<NodeId, Vec<NodeId>>,
     refusals: Vec<NodeId>,
+    /// The votes and refusals that have arrived, by sender and candidate. A result calls the other servers unreachable.
+    answered: Vec<(NodeId, NodeId)>,
     writes: Vec<(NodeId, WriteId, WorldTime)>,
     leases: Vec<(NodeId, WorldTime)>,
     plans: Vec<Plan>,
@@ -98,6 +100,7 @@ struct Oracle {
 impl Oracle {
     fn play(&mut self, run: &mut Run, step: &ToldStep, result: &StepResult) {
         self.refusals.clear();
+        self.answered.clear();
         loop {
             let next = run.world().next_at().unwrap();
             for (leader, end) in self.leases.extract_if(.., |(_, end)| *end <= next.min(result.to)) {
@@ -131,6 +134,8 @@ impl Oracle {
                 server,
                 timer: Timer::Election,
             } if is_elected(server) => {
+                self.refusals.retain(|id| self.answered.contains(&(*id, server)));
+                self.answered.clear();
                 self.sights
                     .extend(self.refusals.drain(..).map(|id| (*at, Sight::Refusal(id))));
                 self.sights
@@ -141,6 +146,10 @@ impl Oracle {
                     if is_elected(candidate) && self.roles.get(&candidate) == Some(&Role::Candidate) =>
                 {
                     self.refusals.push(server);
+                }
+                // It has refused only a late request of an earlier step.
+                Note::VoteGranted { candidate } if is_elected(candidate) => {
+                    self.refusals.retain(|id| *id != server);
                 }
                 Note::VoteCounted { voter } if voter != server => {
                     self.votes.entry(server).or_default().push(voter);
@@ -243,8 +252,13 @@ impl Oracle {
                 let Some(new) = self.messages.get(&message) else {
                     return;
                 };
-                let is_repeated =
-                    |id: &mut MessageId| self.messages.get(id).is_some_and(|old| says_as_much(new, old));
+                if matches!(new.body, Body::RequestVoteReply { .. }) {
+                    self.answered.push((new.from, new.to));
+                }
+                // A message that was sent before the withheld one does not repeat it.
+                let is_repeated = |id: &mut MessageId| {
+                    *id < message && self.messages.get(id).is_some_and(|old| says_as_much(new, old))
+                };
                 if self.withheld.extract_if(.., is_repeated).count() > 0 {
                     self.sights.push((*at, Sight::Repeated(new.from, new.to)));
                 }
