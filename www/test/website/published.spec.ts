@@ -67,6 +67,31 @@ test('a blog on another origin shows the element and a frame', async ({ page }) 
   await expect(firstServer(page.frameLocator('iframe'))).toBeVisible();
 });
 
+test('the manual’s script URLs, current and pinned, draw its first figure on another origin', async ({
+  page,
+}) => {
+  await page.goto(`${site}docs/embedding.html`);
+  await expect(page.getByRole('main')).toContainText(`${site}releases/`);
+  const manual = (await page.getByRole('main').textContent()) ?? '';
+  const urls = new Set(manual.match(/https?:\S+\/embed\/markdown\.js/g));
+  expect([...urls].map((url) => url.replace(site, ''))).toEqual([
+    'embed/markdown.js',
+    expect.stringMatching(/^releases\/[\d.]+\/embed\/markdown\.js$/),
+  ]);
+
+  const figure = /```raft\n(.*?)```/s.exec(manual)?.[1];
+  for (const url of urls) {
+    writeFileSync(
+      join(folder, 'post.html'),
+      `<!doctype html><title>Post</title><link rel="icon" href="data:,"><script type="module" src="${url}"></script>
+      <pre><code class="language-raft">${figure}</code></pre>`,
+    );
+    await page.goto(new URL(`post.html?${url}`, blog).href);
+    await page.getByRole('button', { name: /Next/ }).click();
+    await expect(page.locator('raft-playground')).toContainText('A wins term 1');
+  }
+});
+
 /** What follows the `#` of the link that the page shares. It ends with the fingerprint of the page's own run. */
 async function sharedLink(page: Page): Promise<string> {
   await expect(firstServer(page)).toBeVisible();
