@@ -19,10 +19,11 @@ export function sequenceOfRead(session: SessionView, { scene, stagePanels }: Sta
 }
 
 /** Runs a row of Compare reads in a copy.  */
-function sequenceOfRow(session: SessionView, reads: FiveReads, { commands, read }: ReadRow): Sequence | null {
-  const { beganUs, endedUs } = read;
-  if (beganUs === null) return null;
+function sequenceOfRow(session: SessionView, reads: FiveReads, { commands }: ReadRow): Sequence | null {
   return atMomentOf(reads, session, (copy) => {
+    // The row's own times may not fit this copy. A read at a scenario's `end` begins 1 µs after it, and playing a row removes that `end`.
+    const { beganUs, endedUs } = copy.tryRead(commands);
+    if (beganUs === null) return null;
     copy.branchWith(commands);
     copy.seek(endedUs);
     const op = copy

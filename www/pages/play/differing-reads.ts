@@ -19,8 +19,8 @@ export interface Difference {
   readonly commands: readonly Command[];
   /** When the server that is cut off first answers with an old value. */
   readonly atUs: number;
-  /** The question to ask then. */
-  readonly wish: Partial<ReadQuestion>;
+  /** The question to ask then. It is complete, because a link cannot name a server without a client. */
+  readonly question: ReadQuestion;
 }
 
 /** A network in which one side can commit a write that a server on another side does not get. */
@@ -58,7 +58,7 @@ export function differenceAt(session: SessionView, key: string): Difference | nu
     return copy.tryRead(readCommands(frame, questionAt(frame, wish), 'stale')).missed !== null;
   };
   const written = firstFrame(session, commands, isDone);
-  return written && { commands, atUs: written.atUs, wish };
+  return written && { commands, atUs: written.atUs, question: questionAt(written, wish) };
 }
 
 /** Keeps the reader's own split if it has a majority. Restarts the servers that are needed. */

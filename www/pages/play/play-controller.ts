@@ -151,7 +151,7 @@ export class PlayController implements Controller {
     }
     this.#branchWith(difference.commands, false);
     this.#run.seek(difference.atUs);
-    this.#pauseAndAsk(difference.wish);
+    this.#pauseAndAsk(difference.question);
   }
 
   /** Gives commands and drops the rest of the script, as for a command in the past. */

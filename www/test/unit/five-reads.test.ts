@@ -7,6 +7,7 @@ import { WAYS } from '../../explain/ways-to-read.ts';
 import { READ_CASES } from '../../scenario/read-question.ts';
 import type { Action } from '../../state/actions.ts';
 import { askFiveWays } from '../../state/five-ways.ts';
+import { sequenceOfRead } from '../../state/sequences.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { scenarioTexts } from '../scenarios.ts';
@@ -289,4 +290,29 @@ test('a link restores the panel with its question and its answers, wherever its 
     server: 'S1',
     key: 'x',
   });
+});
+
+test('the link of a read that the button made stale names the client on the cut-off side', async () => {
+  const text = 'raft 1;clients 2;@100ms timeout S1;@400ms C1 put x=1;@600ms partition S1 S2 C2 | S3 S4 S5 C1';
+  const author = await opened(text, 1_190_000);
+  author.dispatch({ type: 'readsMadeToDiffer' });
+  const reads = await shown(author, ({ canDiffer }) => !canDiffer);
+  expect(reads.question.client).toBe('C2');
+  expect(verdicts(reads)).toBe('stale stale unanswered unanswered unanswered');
+  const reader = unrenderedPage();
+  await reader.open(await author.url());
+  expect(words(await shown(reader, ({ atUs }) => atUs > 0))).toEqual(words(reads));
+});
+
+test.each([
+  ['in the middle of a run', 900_000],
+  ['at the end of a scenario', 1_000_000],
+])('while a row is played, each row shows its messages %s', async (_, atUs) => {
+  const page = await opened('raft 1\n@0ms timeout S1\n@400ms C1 put x=1\n@1s end', atUs);
+  page.dispatch({ type: 'readPlayed', way: 'read-index' });
+  await shown(page, ({ played }) => played !== null);
+  for (const way of WAYS) {
+    page.dispatch({ type: 'sceneChanged', changes: { messagesOf: way } });
+    expect(sequenceOfRead(page.session(), page.state()), way).not.toBeNull();
+  }
 });

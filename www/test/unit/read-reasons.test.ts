@@ -190,7 +190,7 @@ test('with the usual timeouts, the ways can be made to differ at any moment', ()
       const copy = page.session().copy();
       copy.branchWith(difference?.commands ?? []);
       copy.seek(difference?.atUs ?? 0);
-      expect(hasStale(askFiveWays(copy, difference?.wish ?? {}).rows), copy.text()).toBe(true);
+      expect(hasStale(askFiveWays(copy, difference?.question ?? {}).rows), copy.text()).toBe(true);
       copy.free();
       made += 1;
     }
