@@ -116,6 +116,8 @@ test('large valid fields on a long run', async ({ page }) => {
   const scenes = sample(LARGE_SCENES, 11);
   test.setTimeout(60_000 + scenes.length * 5000);
   for (const [n, scene] of scenes.entries()) {
+    // Each page's engine reserves gigabytes of address space until Chromium collects the page. A tab runs out after about a hundred loads.
+    if (n % 20 === 19) await page.requestGC();
     await page.goto(`./?case=${n}#raft+1/1s+end`);
     await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
     await watchForHangs(page);
