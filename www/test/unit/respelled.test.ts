@@ -115,10 +115,13 @@ test.each(SEEDS)('each result is on the line of its statement, seed %i', async (
   expect(new Set([...found.keys()].filter(isOfStatement)), text).toEqual(
     new Set([...expected.keys()].map(lineOf)),
   );
+  const isAlone = (line: number) => places.filter((place) => place.line === lineOf(line)).length === 1;
   for (const [line, result] of expected) {
-    const isAlone = places.filter((place) => place.line === lineOf(line)).length === 1;
-    if (isAlone)
-      expect(found.get(lineOf(line) ?? 0), text).toMatchObject({ text: result.text, look: result.look });
+    // A note's result names the last line that shows it, and a line with several statements shows the moment after all of them.
+    const until = /^shows until line (\d+)$/.exec(result.text)?.[1];
+    if (!isAlone(line) || (until && !isAlone(Number(until)))) continue;
+    const words = until ? `shows until line ${lineOf(Number(until))}` : result.text;
+    expect(found.get(lineOf(line) ?? 0), text).toMatchObject({ text: words, look: result.look });
   }
 });
 
