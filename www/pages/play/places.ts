@@ -13,7 +13,7 @@ import type { Action, Report } from '../../state/actions.ts';
 import { playsAnswer } from '../../state/state.ts';
 import type { Store } from '../run/store.ts';
 import type { Effects } from './effects.ts';
-import { type KeptRun, keepRun, type RunNotes, readKeptRun } from './kept-run.ts';
+import { type KeptRun, keepRun, keptRunAt, type RunNotes, readKeptRun } from './kept-run.ts';
 import type { Opening } from './link-opener.ts';
 
 /** The shortest time between two updates of an entry. */
@@ -85,13 +85,13 @@ export class Places {
     await this.#effects.opener.open({ ...opening, figure: notes?.figure?.text ?? null });
     if (this.#opening !== opening) return;
     this.#opening = null;
-    if (notes && this.#run === run && this.#store.state.problem === null) this.#restore(notes);
+    if (notes && this.#run === run && this.#store.state.problem === null) this.#restore(notes, opening.url);
     if (this.#follows) this.#record();
   }
 
-  #restore({ origin, isBorrowed }: RunNotes): void {
+  #restore({ origin, isBorrowed }: RunNotes, { fragment }: UrlParts): void {
     if (isBorrowed) this.#borrowedText = this.#effects.run.text;
-    if (!origin) return;
+    if (!origin || fragment === '') return; // without a run in the URL, another run may be open
     try {
       const written = { ...origin, opened: parseScenario(origin.canonicalAtOpening) };
       this.#store.apply({ type: 'originRestored', written });
@@ -171,7 +171,7 @@ export class Places {
     const notes: RunNotes = {
       run: place.run,
       ...(figureText && { figure: { text: figureText } }),
-      ...(mode.type === 'play' && { origin }),
+      ...((mode.type === 'play' || mode.type === 'logs') && { origin }),
       ...(isBorrowed && { isBorrowed }),
     };
     const isOwn = mode.type === 'play' && !isBorrowed;
@@ -259,10 +259,11 @@ export class Places {
     }
     // A question about the run that is still open needs no new one.
     const keepsRun = place?.run === this.#run && place.mode === 'logs';
-    void this.open({
-      url: keepsRun ? { ...url, fragment: '' } : url,
-      kept: { playing: state.scene.playing },
-    });
+    const kept = { playing: state.scene.playing };
+    // A question that names no run opens above the visitor's own, as it does when the page loads.
+    const below = place?.mode === 'logs' && !keepsRun ? keptRunAt(url) : null;
+    if (below) void this.open({ url: below.url, kept, notes: below });
+    else void this.open({ url: keepsRun ? { ...url, fragment: '' } : url, kept });
   }
 }
 

@@ -209,3 +209,22 @@ test.each(Array.from({ length: 4 * Number(process.env.SWEEP ?? 1) }, (_, seed) =
   },
   240_000,
 );
+
+test.each([
+  ['Ask the logs', 'Intro and Back'],
+  ['a link to logs', 'a lesson and Back'],
+])('Play returns to the run after %s, then %s', async (...names) => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
+  const tab = new Tab();
+  await tab.go('/');
+  playOn(tab, picker(0));
+  await tab.settle();
+  const left = runOf(tab);
+  for (const name of names) {
+    await EXCURSIONS[name]?.(tab);
+    await tab.settle();
+  }
+  await tab.play();
+  expect(runOf(tab)).toEqual(left);
+  vi.useRealTimers();
+});
