@@ -11,6 +11,12 @@ for argument do
   esac
 done
 
+# In an optimised profile, Cargo does not say that debug assertions are off. The `-Copt-level=0` below would turn them on.
+case " $* " in
+*" debug-assertions="*) ;;
+*" opt-level="*) set -- "$@" -Cdebug-assertions=off ;;
+esac
+
 # Optimising the code of tests and examples takes longer than running it. The model checker's tests contain the checker itself.
 case " $* " in
 *" raft_explore "*) exec "$@" ;;
