@@ -1,4 +1,4 @@
-// The compiler wrapper must keep a profile's debug assertions: with them, the slow part `limits` plays only the start of each scenario.
+// The compiler wrapper must not turn debug assertions on or off. If they are on, the slow part `limits` plays only the start of each scenario.
 
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
