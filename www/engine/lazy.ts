@@ -3,11 +3,17 @@
 /** Sends `settled` whenever something has loaded or failed, so that pages can render again. */
 export const lateLoads = new EventTarget();
 
-/** Resolves when the page has nothing else to do. Safari cannot tell. */
+/**
+ * A browser may never report that it is idle: an animation can keep it busy, and on a loaded machine Chromium sometimes stays silent on a
+ * still page too. A second lets the first picture come first, and is over before most readers scroll.
+ */
+const IDLE_TIMEOUT_MS = 1000;
+
+/** Resolves when the page has nothing else to do, or after a second. Safari cannot tell, so it always waits that long. */
 export const whenIdle = (): Promise<unknown> =>
   new Promise((resolve) => {
-    if ('requestIdleCallback' in globalThis) requestIdleCallback(resolve);
-    else setTimeout(resolve, 1000);
+    if ('requestIdleCallback' in globalThis) requestIdleCallback(resolve, { timeout: IDLE_TIMEOUT_MS });
+    else setTimeout(resolve, IDLE_TIMEOUT_MS);
   });
 
 const NOT_LOADED = 'A file could not be loaded. Are you offline?';

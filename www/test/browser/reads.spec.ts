@@ -76,7 +76,7 @@ freshTest('nothing runs after the comparison is complete', async ({ page }) => {
     Object.assign(window, { counts });
     const ask = window.requestIdleCallback;
     window.requestIdleCallback = (...given) => {
-      if (given[1]?.timeout) counts.idle += 1; // the page also preloads its parts when idle, but sets no timeout
+      if (given[1]?.timeout === 50) counts.idle += 1; // the page also preloads its parts when idle, with a longer timeout
       return ask.apply(window, given);
     };
   });
