@@ -11,8 +11,8 @@ afterEach(() => {
 });
 
 /** Makes the browser idle after this long. A callback with a timeout is called by then in any case. */
-function becomeIdleAfter(idleMs) {
-  vi.stubGlobal('requestIdleCallback', (callback, { timeout = Infinity } = {}) => {
+function becomeIdleAfter(idleMs: number) {
+  vi.stubGlobal('requestIdleCallback', (callback: () => void, { timeout = Infinity } = {}) => {
     const delayMs = Math.min(idleMs, timeout);
     if (delayMs < Infinity) setTimeout(callback, delayMs);
   });
