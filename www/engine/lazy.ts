@@ -4,12 +4,12 @@
 export const lateLoads = new EventTarget();
 
 /**
- * A browser may never report that it is idle: an animation can keep it busy, and on a loaded machine Chromium sometimes stays silent on a
- * still page too. A second lets the first picture come first, and is over before most readers scroll.
+ * An idle callback without a timeout may never run. An animation can keep the browser busy, and under CPU load Chromium sometimes skips idle
+ * callbacks even on a static page. One second gives the visible content a head start, and passes before most readers scroll.
  */
 const IDLE_TIMEOUT_MS = 1000;
 
-/** Resolves when the page has nothing else to do, or after a second. Safari cannot tell, so it always waits that long. */
+/** Resolves when the page has nothing else to do, or after a second. Safari has no idle callbacks, so it always waits that long. */
 export const whenIdle = (): Promise<unknown> =>
   new Promise((resolve) => {
     if ('requestIdleCallback' in globalThis) requestIdleCallback(resolve, { timeout: IDLE_TIMEOUT_MS });
