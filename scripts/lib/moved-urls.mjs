@@ -11,6 +11,7 @@ export const MOVED = { 'docs/layers.html': 'embedding.html#pictures' };
  */
 const FORMER_ANCHORS = {
   'CHANGELOG.md': {
+    '080': ['080-not-released-yet'],
     '070': ['070-not-released-yet'],
     '050': ['050-not-released-yet'],
     '040': ['040-not-released-yet'],

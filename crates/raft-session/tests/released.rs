@@ -1,13 +1,14 @@
 //! Texts that were released keep working, because links and files outside the project contain them.
 //!
-//! `released/` has a folder for each release. It holds the scenarios that came with that release and, in `fingerprints.txt`, what
-//! its engine computed for each of them: name, fingerprint and number of events. These files never change. `today.txt` has what the current
-//! engine computes for the same texts.
+//! `released/` has a folder for each release. Its `fingerprints.txt` lists the scenarios that came with that release, and what its engine
+//! computed for each of them: name, fingerprint and number of events. It holds only the texts that were new or changed in that release.
+//! These files never change. `today.txt` has what the current engine computes for the same texts.
 
 use raft_scenario::Scenario;
 use raft_session::{Run, resolve_steps};
 use raft_trace::Protocol;
 use raft_trace::generated::assert_fingerprints;
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -26,11 +27,19 @@ fn folder(version: &str) -> PathBuf {
         .join(version)
 }
 
-/// The versions that have a folder.
+/// The versions that have a folder, oldest first.
 fn releases() -> Vec<String> {
     let folders = fs::read_dir(folder("")).expect("tests/released");
     let name = |entry: std::io::Result<fs::DirEntry>| entry.ok()?.file_name().into_string().ok();
-    folders.filter_map(name).collect()
+    let mut versions: Vec<String> = folders.filter_map(name).collect();
+    versions.sort_by_key(|version| Vec::from_iter(version.split('.').map(|part| part.parse::<u32>().ok())));
+    versions
+}
+
+/// A scenario's text in a release, from the latest folder up to that release which has it.
+fn text_in(version: &str, name: &str) -> Option<String> {
+    let mut earlier = releases().into_iter().rev().skip_while(|one| one != version);
+    earlier.find_map(|one| fs::read_to_string(folder(&one).join(format!("{name}.raft"))).ok())
 }
 
 /// Every scenario of one release.
@@ -41,8 +50,7 @@ fn released(version: &str) -> Vec<Released> {
         .lines()
         .map(|line| {
             let name = line.split(' ').next().expect("a name").to_string();
-            let text = fs::read_to_string(folder.join(format!("{name}.raft")))
-                .expect("the release has this scenario");
+            let text = text_in(version, &name).expect("the release has this scenario");
             let line = line.to_string();
             Released { name, text, line }
         })
@@ -78,12 +86,16 @@ fn run(scenario: &Scenario) -> String {
 /// are told, and can open the release that made them.
 #[test]
 fn released_texts_run_as_recorded() {
+    let mut runs = BTreeMap::new(); // most texts are in many releases
     for version in &releases() {
         let file = folder(version).join("today.txt");
-        let lines = released(version).into_iter();
-        let found: String = lines
-            .map(|Released { name, text, .. }| format!("{name} {}\n", run(&parse(&name, &text))))
-            .collect();
+        let mut found = String::new();
+        for Released { name, text, .. } in released(version) {
+            let today = runs
+                .entry(text)
+                .or_insert_with_key(|text| run(&parse(&name, text)));
+            found += &format!("{name} {today}\n");
+        }
         assert_eq!(changed_without_new_version(VERSION, version, &found), None);
         assert_fingerprints(&file, &found);
     }
@@ -130,12 +142,15 @@ fn record_this_release() {
         );
     }
     stories.sort();
+    fs::create_dir(folder(VERSION)).expect("a new folder");
     let mut lines = String::new();
     for name in names.into_iter().chain(stories) {
         let text = fs::read_to_string(current(&name)).expect("the scenario is there");
-        let file = folder(VERSION).join(format!("{name}.raft"));
-        fs::create_dir_all(file.parent().expect("a folder")).expect("a new folder");
-        fs::write(file, &text).expect("a new file");
+        if text_in(VERSION, &name).as_ref() != Some(&text) {
+            let file = folder(VERSION).join(format!("{name}.raft"));
+            fs::create_dir_all(file.parent().expect("a folder")).expect("a new folder");
+            fs::write(file, &text).expect("a new file");
+        }
         lines += &format!("{name} {}\n", run(&parse(&name, &text)));
     }
     for name in ["fingerprints.txt", "today.txt"] {
