@@ -42,7 +42,23 @@ put x=1, y=2 ==> put y=2
 say Hello there ==> say \"Hello there\"
 failovr ==> none
 send x to B ==> none
-reconnect A ==> none
+reconnect A ==> heal
+reconnect A to B ==> mend A<->B
+heartbeat ==> replicate
+send heartbeats to B ==> replicate to B
+A sends heartbeat ==> replicate via A
+commit ==> replicate
+isolate A from B ==> cut A<->B
+put name=John Smith ==> put name=John-Smith
+put city=new york to B ==> put city=new-york to B
+put x=1 B ==> none
+put x=1 stored ==> none
+put x=2 on B ==> put x=2 to B
+get x from B ==> get x via B
+crash B then restart B ==> restart B
+crash B, and then restart B ==> restart B
+put x=1 to B; replicate x to C ==> replicate to C
+replicate x to C ==> none
 delete B ==> remove B
 A does something ==> none
 crash everything ==> none
@@ -209,4 +225,26 @@ fn an_error_lists_at_most_ten_words_and_none_that_is_then_refused() {
     let names: Vec<String> = (1..=20).map(|n| format!("n{n}")).collect();
     let error = Scenario::parse(&format!("servers {};crash ?", names.join(" "))).unwrap_err();
     assert_eq!(error.expected, "a server (n1 to n20)");
+}
+
+#[test]
+fn an_error_explains_what_a_correction_cannot_show() {
+    for (typed, part) in [
+        (
+            "put name=John Smith",
+            "a value without spaces. To show other words",
+        ),
+        (
+            "put x=2 on B",
+            "or \"via\" before the server that the client asks",
+        ),
+        ("crash B then restart B", "each step on a line of its own"),
+        (
+            "add server D",
+            r#"List D in the line "servers", keep it spare with "voters 3", and write "add D""#,
+        ),
+    ] {
+        let error = Scenario::parse(&format!("{HEAD}{typed}")).expect_err(typed);
+        assert!(error.expected.contains(part), "{error}");
+    }
 }

@@ -1,7 +1,7 @@
 //! Finds what the author of a wrong statement meant. A correction is only offered if the parser accepts it in its place.
 
 use super::doubts::joined_names;
-use super::missing_servers::{is_named_by_field, missing_servers};
+use super::missing_servers::{is_named_by_field, missing_servers, undeclared_spare};
 use super::phrases::rephrased;
 use super::split::{SplitStatement, SplitText};
 use crate::protocol::PROGRAM;
@@ -135,12 +135,14 @@ fn correct_one(
     }
     let mut phrases = rephrased(split, position, sentence);
     if statement.read.is_header && statement.words.keyword == "servers" {
-        phrases.extend(joined_names(split, statement).map(|(_, line)| line));
+        phrases.extend(joined_names(split, statement).map(|(_, line)| (line, None)));
     }
-    for phrase in phrases {
+    for (phrase, expected) in phrases {
         if let Some(lines) = offer(error, split.correction_of(statement, &phrase)) {
             error.nearest = nearest.filter(|word| sentence.replacen(&error.found, word, 1) == phrase);
-            if error.nearest.is_none() {
+            if let Some(expected) = expected {
+                error.expected = expected.into();
+            } else if error.nearest.is_none() {
                 blame_whole_statement(split, statement, error);
             }
             return Some(lines);
@@ -152,6 +154,13 @@ fn correct_one(
     {
         error.expected += ", or a header that has it";
         return Some(lines);
+    }
+    if let Some(name) = undeclared_spare(split, statement) {
+        let keyword = statement.words.keyword;
+        error.expected += &format!(
+            ". List {name} in the line \"servers\", keep it spare with \"voters {}\", and write \"{keyword} {name}\"",
+            split.voters
+        );
     }
     if nearest.is_none() && is_named_by_field(split, error) {
         error.expected += ". To use names in commands, list them in the header, as in \"servers A B C\"";

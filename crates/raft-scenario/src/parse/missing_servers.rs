@@ -7,6 +7,9 @@ use crate::{Correction, ParseError, TextRange, WordKind};
 /// The smallest cluster that survives a crash.
 const USUAL_SIZE: usize = 3;
 
+/// These commands need a spare server.
+const ADDING: [&str; 3] = ["add", "learner", "join"];
+
 /// The `servers` line, and the `voters` line if a server is added later. `wrong` has the positions of the statements with errors.
 pub(super) fn missing_servers(
     split: &SplitText<'_>,
@@ -52,6 +55,16 @@ pub(super) fn missing_servers(
     })
 }
 
+/// The `D` of `add server D`, if the header lacks it. No single correction helps, because two lines must change.
+pub(super) fn undeclared_spare<'a>(split: &SplitText<'_>, statement: &SplitStatement<'a>) -> Option<&'a str> {
+    let words = &statement.words;
+    let [_, .., (noun, _), (name, _)] = words.all[..] else {
+        return None;
+    };
+    let is_added = ADDING.contains(&words.keyword) && matches!(noun, "server" | "node");
+    (is_added && looks_like_name(name) && !split.names.iter().any(|own| own == name)).then_some(name)
+}
+
 /// Whether an unknown server has its name from a line such as `#| names: alice, bob`. That field only changes the pictures.
 pub(super) fn is_named_by_field(split: &SplitText<'_>, error: &ParseError) -> bool {
     let has_name = |line: &str| {
@@ -87,7 +100,7 @@ fn unknown_names<'a>(split: &SplitText<'a>, wrong: &[usize]) -> (Vec<&'a str>, V
             if !matches!(kind, WordKind::Other | WordKind::Name) || words.data.contains(&word) {
                 continue;
             }
-            let is_added = matches!(words.keyword, "add" | "learner" | "join") && n == words.body + 1;
+            let is_added = ADDING.contains(&words.keyword) && n == words.body + 1;
             for name in word.split(|c: char| !c.is_alphanumeric()) {
                 let is_known = used.contains(&name)
                     || spare.contains(&name)

@@ -1,15 +1,15 @@
 //! Turns the sentences that people write in place of statements into statements. The language has none of them: they are only offered.
 
 use super::split::{SplitStatement, SplitText};
-use crate::WordKind;
 use crate::text::cursor::{Cursor, Token};
 use crate::text::values::{self, Arrow, is_client, starts_with_endpoint};
+use crate::{WordKind, nearest};
 
 /// Each line has a sentence, and after `=` the statement that it means. If several lines match, the first whose statement is valid counts.
 ///
 /// In a sentence, `/` separates alternatives, and `?` ends an optional word. `$a` and `$b` are one or more servers, `$l` is a link from `$a`
 /// to `$b`, `$c` a client, `$p` and `$q` are pairs such as `x=1`, `$k` and `$v` any word, and `$r` is the rest of the line. A word with `!`
-/// is a condition on the text above, see [`holds`].
+/// is a condition on the text above, see [`holds`]. After `#` follows what the error expects, if the statement alone does not explain it.
 const PHRASES: &str = "\
 $a crash/crashes/crashed/dies/died/fails/failed/stops = crash $a
 $a goes/go/went/is/are/gets down/offline/killed/crashed = crash $a
@@ -36,10 +36,14 @@ $a is/are/gets/get isolated/disconnected/partitioned = isolate $a
 $a is/are/gets/get cut off = isolate $a
 disconnect/unplug $a = isolate $a
 cut off $a = isolate $a
-disconnect/cut $a from $b = cut $a<->$b
+disconnect/cut/isolate $a from $b = cut $a<->$b
 partition/separate/split $a from $b = partition $a | $b
 heal/repair/restore/fix network/partition = heal
 network/partition heals = heal
+reconnect/connect $a to/with $b = mend $a<->$b
+reconnect/rejoin/unisolate $a = heal
+$a reconnects/reconnect/rejoins = heal
+reconnect = heal
 client/clients? writes/write/puts/put/sets/sends $p $r = put $p $r
 client? reads/read/gets/get $k $r = get $k $r
 client? deletes/delete $k $r !key = del $k $r
@@ -48,8 +52,16 @@ $c reads/read/gets $k $r = $c get $k $r
 $a sends/replicates $p to $b !written = replicate via $a to $b
 $a sends/replicates $p to $b = put $p via $a to $b
 replicate $p to $b !written = replicate to $b
+replicate $k to $b !named = replicate to $b
+replicate $p !written = replicate
+replicate $k !named = replicate
+send? heartbeat/heartbeats/commit = replicate
+send? heartbeat/heartbeats to $b = replicate to $b
+commit $p !written = replicate
+commit $k !named = replicate
+$a sends? heartbeat/heartbeats/commits/replicates = replicate via $a
 $a replicates to $b = replicate via $a to $b
-$a sends heartbeat/AppendEntries/entries to $b = replicate via $a to $b
+$a sends heartbeat/heartbeats/AppendEntries/entries to $b = replicate via $a to $b
 $a put/puts/write/writes $p $r = put $p via $a $r
 $a get/gets/read/reads $k $r = get $k via $a $r
 $l AppendEntries/heartbeat = replicate via $a to $b
@@ -57,6 +69,9 @@ $l RequestVote = timeout $a to $b
 replicate $l $r = replicate via $a to $b $r
 set $p !key = put $p
 put $p $q = put $p; put $q
+put $p on/at/in $a = put $p to $a # \"to\" before the followers that get the entry, or \"via\" before the server that the client asks
+get $k on/at/from $a = get $k via $a
+put $p $v $r !word = put $p-$v $r # a value without spaces. To show other words, add them in quotes after \"as\"
 put/write/set $k to? $v !key = put $k=$v
 transfer/move leadership to $b = transfer $b
 transfer/move leadership from? $a to $b = transfer $a->$b
@@ -74,8 +89,11 @@ const FILLERS: [&str; 11] = [
 /// What a sentence has in place of each variable.
 type Values = Vec<(&'static str, String)>;
 
+/// A statement that the author may have meant, and what the error should say that it expected.
+pub(super) type Rephrasing = (String, Option<&'static str>);
+
 /// What the author may have meant by the statement at this position. `sentence` is its body.
-pub(super) fn rephrased(split: &SplitText<'_>, position: usize, sentence: &str) -> Vec<String> {
+pub(super) fn rephrased(split: &SplitText<'_>, position: usize, sentence: &str) -> Vec<Rephrasing> {
     let mut cursor = Cursor::new(sentence);
     cursor.names = split.names;
     let (mut tokens, mut has_fillers) = (Vec::new(), false);
@@ -91,24 +109,31 @@ pub(super) fn rephrased(split: &SplitText<'_>, position: usize, sentence: &str) 
     let mut meant = Vec::new();
     let words = &split.statements[position].words.all;
     if has_fillers && words.iter().all(|(_, kind)| *kind != WordKind::Text) {
-        meant.push(text_of(&tokens));
+        for joint in [", and then ", " and then ", ", then ", " then "] {
+            if sentence.contains(joint) {
+                meant.push((
+                    sentence.replace(joint, "; "),
+                    Some("each step on a line of its own"),
+                ));
+            }
+        }
+        meant.push((text_of(&tokens), None));
     }
-    meant.extend(server_count(&tokens));
+    meant.extend(server_count(&tokens).map(|line| (line, None)));
     for line in PHRASES.lines() {
         let (pattern, statement) = line.split_once(" = ").expect("each line has both parts");
+        let (statement, expected) = match statement.split_once(" # ") {
+            Some((statement, expected)) => (statement, Some(expected)),
+            None => (statement, None),
+        };
         let Some(values) = matched(pattern, &tokens) else {
             continue;
         };
         let mut conditions = pattern.split(' ').filter(|word| word.starts_with('!'));
         if conditions.all(|condition| holds(condition, &values, split, position)) {
             let fill = |text: String, (name, value): &(&str, String)| text.replace(name, value);
-            meant.push(
-                values
-                    .iter()
-                    .fold(statement.to_owned(), fill)
-                    .trim_end()
-                    .to_owned(),
-            );
+            let filled = values.iter().fold(statement.to_owned(), fill);
+            meant.push((filled.trim_end().to_owned(), expected));
         }
     }
     meant
@@ -221,6 +246,33 @@ fn holds(condition: &str, values: &Values, split: &SplitText<'_>, position: usiz
             earlier
                 .iter()
                 .any(|one| one.words.keyword == "put" && one.words.data.iter().any(is_same))
+        }
+        "!named" => {
+            let is_same = |pair: &&str| pair.split(['=', ' ']).next() == Some(value("$k"));
+            earlier
+                .iter()
+                .any(|one| one.words.keyword == "put" && one.words.data.iter().any(is_same))
+        }
+        // In `put x=1 B` and `put x=1 stored`, a keyword is missing instead.
+        "!word" => {
+            let mut cursor = Cursor::new(value("$v"));
+            cursor.names = split.names;
+            let word = cursor.token();
+            let is_clause = nearest(
+                word.text,
+                &[
+                    "to",
+                    "via",
+                    "as",
+                    "until",
+                    "within",
+                    "nobody",
+                    "stored",
+                    "committed",
+                ],
+            )
+            .is_some();
+            !starts_with_endpoint(word) && !is_clause && word.text.chars().all(char::is_alphabetic)
         }
         // `delete S1` is about a server, and `set heartbeet 5` about a setting.
         "!key" => {
