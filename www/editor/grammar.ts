@@ -102,7 +102,7 @@ const GRAMMAR: Readonly<Record<string, string>> = {
     [acknowledged-by leader] <how>`,
   how: '[via SERVER] [within TIME]',
   expected: `violation <property> | no-violation | linearizable | not-linearizable | leader SERVER | no-leader
-    | CLIENT (ok|failed|unknown|read KEY|read-nothing) | <fact> [on SERVER+]
+    | CLIENT (ok|failed|unknown|open|read KEY|read-nothing) | <fact> [on SERVER+]
     | can-win (SERVER+|nobody) | can-arise | cannot-arise`,
   property: PROPERTIES.join('|'),
   fact: `role (follower|pre-candidate|candidate|leader) | term NUMBER | voted-for (SERVER|nobody) | log (empty | NUMBER+)

@@ -66,6 +66,8 @@ pub enum Ending {
     Failed,
     /// `unknown`: it may have taken effect.
     Unknown,
+    /// `open`: the client still waits for an answer.
+    Open,
     /// `read 1`: a get returned this value.
     Read(Text),
     /// `read-nothing`: a get returned no value.

@@ -279,6 +279,7 @@ impl Display for Ending {
             Ending::Ok => f.write_str("ok"),
             Ending::Failed => f.write_str("failed"),
             Ending::Unknown => f.write_str("unknown"),
+            Ending::Open => f.write_str("open"),
             Ending::Read(value) => write!(f, "read {value}"),
             Ending::ReadNothing => f.write_str("read-nothing"),
         }

@@ -80,7 +80,8 @@ pub(crate) fn check(
             expected_logs::refute(expected, moment, origin)
         }),
         Expected::Client(client, ending) if is_told(scenario) && latest_is_open(run, *client) => {
-            (*ending != Ending::Unknown).then(|| format!("the latest operation of {client} has no answer"))
+            (!matches!(ending, Ending::Unknown | Ending::Open))
+                .then(|| format!("the latest operation of {client} has no answer"))
         }
         what => run.refute(what),
     };

@@ -76,6 +76,12 @@ fn leader(cluster: &ClusterState) -> Option<NodeId> {
 }
 
 fn refute_ending(client: ClientId, expected: &Ending, cluster: &ClusterState) -> Option<String> {
+    if *expected == Ending::Open {
+        let is_waiting = cluster
+            .client(client)
+            .is_some_and(|state| state.current.is_some());
+        return (!is_waiting).then(|| format!("{client} has no open operation"));
+    }
     let Some((invocation, outcome)) = cluster.client(client).and_then(|client| client.last.as_ref()) else {
         return Some(format!("no operation of {client} has ended"));
     };

@@ -147,3 +147,13 @@ fn an_expectation_is_checked_after_all_events_of_its_time() {
         .collect();
     assert_eq!(holds, [true, false]);
 }
+
+#[test]
+fn with_times_an_unanswered_operation_is_open_and_not_unknown() {
+    assert!(check("C1 open at 801ms").0);
+    assert!(!check("C1 unknown at 801ms").0);
+    assert_eq!(
+        check("C1 open").1,
+        "expect C1 open does not hold: C1 has no open operation"
+    );
+}

@@ -382,6 +382,7 @@ fn ending() -> impl Strategy<Value = Ending> {
         Just(Ending::Ok),
         Just(Ending::Failed),
         Just(Ending::Unknown),
+        Just(Ending::Open),
         word().prop_map(Ending::Read),
         Just(Ending::ReadNothing),
     ]

@@ -35,7 +35,7 @@ fn beyond_settings(scenario: &Scenario) -> Option<&'static str> {
     });
     let is_checked = |expect: &Expect| match &expect.what {
         Expected::Servers { fact, .. } => matches!(fact, Fact::Role(_) | Fact::Term(_)),
-        Expected::Client(_, ending) => matches!(ending, Ending::Ok | Ending::Unknown),
+        Expected::Client(_, ending) => matches!(ending, Ending::Ok | Ending::Unknown | Ending::Open),
         what => !matches!(what, Expected::Linearizable(_) | Expected::Logs(_)),
     };
     let of_header = [

@@ -139,6 +139,7 @@ const ENDINGS: &Keywords<Ending> = &[
     ("ok", |_| Ok(Ending::Ok)),
     ("failed", |_| Ok(Ending::Failed)),
     ("unknown", |_| Ok(Ending::Unknown)),
+    ("open", |_| Ok(Ending::Open)),
     ("read", |p| Ok(Ending::Read(values::key(p.token(), "a value")?))),
     ("read-nothing", |_| Ok(Ending::ReadNothing)),
 ];
