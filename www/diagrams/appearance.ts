@@ -114,9 +114,12 @@ export const nameOf = ({ appearance, names }: Styled, id: string): string =>
 export const reworded = ({ appearance }: Styled, text: string): string =>
   appearance?.results.get(text) ?? text;
 
-/** Puts the author's names into a generated text, after rewording it. Keys and values, as in `x=S1`, stay. */
+/** A quotation is matched so that it is skipped: it has the author's words, unless it is introduced as a line of the scenario. */
+const ID = /(?<![Ww]rite |stops at )“.*?”|\bas "(?:\\.|[^"\\])*"|=?\b[SC]\d+\b=?/g;
+
+/** Puts the author's names into a generated text, after rewording it. Keys, values and the author's words, as in `x=S1`, stay. */
 export const withNames = (ui: Styled, text: string): string =>
-  ui.appearance || ui.names ? reworded(ui, text).replace(/=?\b[SC]\d+\b=?/g, (id) => nameOf(ui, id)) : text;
+  ui.appearance || ui.names ? reworded(ui, text).replace(ID, (id) => nameOf(ui, id)) : text;
 
 /** Translates a text if it is one of the labels. For texts from the engine or from explain/. */
 export const translated = ({ appearance }: Styled, text: string): string =>

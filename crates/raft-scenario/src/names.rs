@@ -1,9 +1,13 @@
 //! Writes the author's names for the servers, from a line such as `servers A B C`.
 
 use crate::Scenario;
+use std::ops::Range;
 
 /// A key or a value follows these words. It may look like a server.
 pub(crate) const BEFORE_DATA: [&str; 5] = ["get", "del", "read", "reads", "no-state"];
+
+/// After these words, a sentence quotes a line of the language. Any other quotation has the author's own words.
+const BEFORE_LINE: [&str; 3] = ["write ", "Write ", "mean "];
 
 impl Scenario {
     /// A line of the scenario or a sentence about it, with the author's names in place of S1, S2 and so on. Keys, values and quoted text
@@ -13,10 +17,10 @@ impl Scenario {
         if self.names.is_empty() {
             return text.to_owned();
         }
-        if let (Some(first), Some(last)) = (text.find('"'), text.rfind('"')) {
-            return self.with_names(&text[..first])
-                + &text[first..=last]
-                + &self.with_names(&text[last + 1..]);
+        if let Some(quoted) = quotation(text) {
+            return self.with_names(&text[..quoted.start])
+                + &text[quoted.clone()]
+                + &self.with_names(&text[quoted.end..]);
         }
         let mut named = String::new();
         let (mut previous, mut is_load) = ("", false);
@@ -53,4 +57,17 @@ impl Scenario {
             rest = behind;
         }
     }
+}
+
+/// The first quotation of the author's words: a string in a line, or the name of an operation in a sentence.
+fn quotation(text: &str) -> Option<Range<usize>> {
+    for (start, mark) in text.match_indices(['"', '“']) {
+        if mark == "\"" {
+            return Some(start..text.rfind('"')? + 1);
+        }
+        if !BEFORE_LINE.iter().any(|word| text[..start].ends_with(word)) {
+            return Some(start..start + text[start..].find('”')? + '”'.len_utf8());
+        }
+    }
+    None
 }

@@ -151,7 +151,7 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
     if (!s.twoPhase) facts.push(`term ${term}`, isCommitted ? 'committed' : 'not known to be committed');
     if (!s.twoPhase && isCommitted && !isApplied) facts.push('not applied yet');
     if (!ui.isRecorded) facts.push(STORAGE_NAMES[storage]);
-    const description = withNames(ui, facts.join(', '));
+    const description = isRound ? withNames(ui, facts.join(', ')) : facts.join(', ');
     const select = dispatching(dispatch, { type: 'entrySelected', server: s.id, index });
     return svg`<g class=${classes('entry', s.twoPhase ? serverColour(s) : termClass(term), isCommitted ? 'committed' : 'open', isSettled && 'settled', emphasis, isChosen && 'selected')}
         role="button" tabindex=${isTabStop ? 0 : -1} @click=${select} @keydown=${select}
