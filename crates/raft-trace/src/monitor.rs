@@ -110,6 +110,15 @@ impl Monitor {
         Some(link.term)
     }
 
+    /// The highest index that any server has committed, and the configuration whose voters decided that.
+    #[must_use]
+    pub fn latest_commit(&self) -> (Index, &std::sync::Arc<raft_core::Configuration>) {
+        (
+            self.quorum_durability.committed(),
+            self.quorum_durability.configuration(),
+        )
+    }
+
     /// Stores the parts that the servers' logs have in common only once. This saves memory in long runs and has no
     /// other effect.
     pub fn share_memory(&mut self) {

@@ -211,6 +211,8 @@ pub enum Evidence {
         index: Index,
         /// The number of voters whose disks hold the entry.
         disks: u32,
+        /// How many of those have not synced it, because they sync later.
+        unsynced: u32,
         /// The number of voters.
         voters: u32,
     },
@@ -222,6 +224,8 @@ pub enum Evidence {
         index: Index,
         /// The number of voters whose disks still hold it.
         disks: u32,
+        /// How many of those have not synced it, because they sync later.
+        unsynced: u32,
         /// The number of voters.
         voters: u32,
     },
@@ -469,21 +473,25 @@ impl fmt::Display for Evidence {
                 server,
                 index,
                 disks,
+                unsynced,
                 voters,
             } => write!(
                 f,
-                "{server} committed the entry at index {}, which is on the disks of only {disks} of {voters} voters.",
-                index.0
+                "{server} committed the entry at index {}, which is {}.",
+                index.0,
+                copies(*disks, *unsynced, *voters)
             ),
             Evidence::LostFromDisk {
                 server,
                 index,
                 disks,
+                unsynced,
                 voters,
             } => write!(
                 f,
-                "{server} lost the committed entry at index {}, which is now on the disks of only {disks} of {voters} voters.",
-                index.0
+                "{server} lost the committed entry at index {}, which is now {}.",
+                index.0,
+                copies(*disks, *unsynced, *voters)
             ),
             Evidence::MajoritiesApart {
                 leader,
@@ -531,4 +539,16 @@ fn voters(configuration: &Configuration, f: &mut fmt::Formatter<'_>) -> fmt::Res
 fn names(servers: &[NodeId]) -> String {
     let names: Vec<String> = servers.iter().map(ToString::to_string).collect();
     names.join(", ")
+}
+
+/// Where a committed entry is.
+fn copies(disks: u32, unsynced: u32, voters: u32) -> String {
+    match unsynced {
+        0 => format!("on the disks of only {disks} of {voters} voters"),
+        _ if unsynced == disks => format!("on only {disks} of {voters} voters, and not synced to any disk"),
+        _ => format!(
+            "on only {disks} of {voters} voters, and synced on {}",
+            disks - unsynced
+        ),
+    }
 }

@@ -24,6 +24,10 @@ impl QuorumDurability {
         self.committed.0
     }
 
+    pub(super) fn configuration(&self) -> &Arc<Configuration> {
+        &self.configuration
+    }
+
     /// Records that `server` was the first to commit this entry, using this configuration.
     pub(super) fn commit(
         &mut self,
@@ -38,12 +42,13 @@ impl QuorumDurability {
         for id in (1..).map(NodeId).take(servers.len()) {
             self.held.set(id, self.is_on(id, servers));
         }
-        let (disks, voters) = self.minority()?;
+        let (disks, unsynced, voters) = self.minority(servers)?;
         let index = committed.0;
         Some(Evidence::NotOnDisks {
             server,
             index,
             disks,
+            unsynced,
             voters,
         })
     }
@@ -67,12 +72,13 @@ impl QuorumDurability {
         if !held || holds {
             return None;
         }
-        let (disks, voters) = self.minority()?;
+        let (disks, unsynced, voters) = self.minority(servers)?;
         let index = self.committed.0;
         Some(Evidence::LostFromDisk {
             server,
             index,
             disks,
+            unsynced,
             voters,
         })
     }
@@ -82,14 +88,21 @@ impl QuorumDurability {
         servers[position(server)].has_on_disk(index, link)
     }
 
-    /// The number of disks that hold the entry and the number of voters, if these disks are not a majority. `None`
-    /// before the first commit.
-    fn minority(&self) -> Option<(u32, u32)> {
+    /// The number of disks that hold the entry, how many of them have not synced it, and the number of voters, if these disks are not a
+    /// majority. `None` before the first commit.
+    fn minority(&self, servers: &[MonitoredServer]) -> Option<(u32, u32, u32)> {
         let has = |voter: &&NodeId| self.held.contains(**voter);
         let mut lists = [&self.configuration.voters, &self.configuration.outgoing].into_iter();
         let missing = lists
             .find(|voters| !voters.is_empty() && 2 * voters.iter().filter(has).count() <= voters.len())?;
-        Some((missing.iter().filter(has).count() as u32, missing.len() as u32))
+        let (index, link) = self.committed;
+        let is_unsynced = |voter: &&NodeId| servers[position(**voter)].durable.log.get(index) != Some(link);
+        let holders = || missing.iter().filter(has);
+        Some((
+            holders().count() as u32,
+            holders().filter(is_unsynced).count() as u32,
+            missing.len() as u32,
+        ))
     }
 }
 

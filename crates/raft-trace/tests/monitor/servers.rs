@@ -333,7 +333,7 @@ fn a_committed_entry_is_on_the_disks_of_a_majority() {
         &Evidence::NotOnDisks {
             server: S1,
             index: Index(2),
-            disks: 2,
+            disks: 2, unsynced: 0,
             voters: 5,
         },
         "QuorumDurability is violated: S1 committed the entry at index 2, which is on the disks of only 2 of 5 voters.",
@@ -358,7 +358,7 @@ fn a_committed_entry_stays_on_the_disks_of_a_majority() {
         &Evidence::LostFromDisk {
             server: S3,
             index: Index(1),
-            disks: 1,
+            disks: 1, unsynced: 0,
             voters: 3,
         },
         "QuorumDurability is violated: S3 lost the committed entry at index 1, which is now on the disks of only 1 of 3 voters.",
@@ -401,7 +401,7 @@ fn a_joint_configuration_needs_both_majorities_of_disks_also_to_be_left() {
         &Evidence::NotOnDisks {
             server: S1,
             index: Index(2),
-            disks: 1,
+            disks: 1, unsynced: 0,
             voters: 3,
         },
         "QuorumDurability is violated: S1 committed the entry at index 2, which is on the disks of only 1 of 3 voters.",
