@@ -25,6 +25,7 @@ export const LONG_RUST_TESTS = [
   'own::referee::',
   'runs::who_watches_',
   // Oracles and model checkers
+  'changes::no_change_is_left_untold_in_',
   'diagnosis_oracle::',
   'every_missing_rule_leads_',
   'every_run::',

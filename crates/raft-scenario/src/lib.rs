@@ -75,8 +75,9 @@ pub use scope::{PerLink, PerServer, Scope, link_position};
 pub use setting::{Setting, Settings};
 pub use steering::Steering;
 pub use step_result::{
-    Absence, Account, Advice, Aside, EntrySpread, Headline, LeaseLack, MajorityCount, MessageContent,
-    MessageGist, Objection, Obstacle, Reason, StepLimit, StepOutcome, StepResult, Victory, Withdrawal,
+    Absence, Account, Advice, Aside, EntryRange, EntrySpread, Headline, LeaseLack, MajorityCount,
+    MessageContent, MessageGist, Objection, Obstacle, Reason, ServerChange, StepLimit, StepOutcome,
+    StepResult, Victory, Withdrawal,
 };
 pub use steps::{StepAction, ToldStep, Until};
 pub use types::{Contact, Delay, DiskMode, LEADER, Link, Ppm, Rate, Storage};

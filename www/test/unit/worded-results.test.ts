@@ -21,7 +21,7 @@ const EXAMPLES = readdirSync('examples/steps').filter((name) => name.endsWith('.
 const ROWS = read('crates/raft-session/tests/steps/results.txt')
   .split('\n')
   .filter((row) => row.includes(' ==> '))
-  .map((row) => `raft 1; servers A B C; ${row.split(' ==> ')[0]}`);
+  .map((row) => `raft 1; ${row.startsWith('servers') ? '' : 'servers A B C; '}${row.split(' ==> ')[0]}`);
 const STORY = 'servers A B C\nleader A\nput x=1 to B\nget x leader-local\ncrash A\nelect C';
 
 const figure = (attributes: string, text = STORY) =>

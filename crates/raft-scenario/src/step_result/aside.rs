@@ -1,15 +1,13 @@
 //! What happens during a step besides what it says.
 
-use super::{Account, Advice, MessageGist, Reason, Victory};
+use super::{Account, Advice, EntryRange, MessageGist, Reason, ServerChange, Victory};
 use raft_core::{Duration, Index, NodeId, Role, Term};
-use raft_trace::{
-    ClientId, Endpoint, Handling, OpId, Outcome, Plan, Violation, WordedOperation, WordedPayload,
-};
+use raft_trace::{ClientId, Endpoint, Handling, OpId, Outcome, Plan, Violation, WordedOperation};
 
 /// Something that happened during a step, and that its line does not say.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Aside {
-    /// This leader's heartbeats to these candidates are lost, so that they can time out.
+    /// This leader's heartbeats to these servers are lost, so that they can time out or vote.
     HeartbeatsLost(NodeId, Vec<NodeId>),
     /// Before a `timeout`, this leader has reached these voters, which would otherwise have been free to vote.
     HeartbeatsComeFirst(NodeId, Vec<NodeId>),
@@ -26,8 +24,8 @@ pub enum Aside {
     },
     /// Another candidate of the step has lost.
     Rival(Box<Account>),
-    /// This server has started an election in this term, although its timer has not fired.
-    Stands(NodeId, Term),
+    /// These servers differ after the step, and nothing else in the result says so.
+    Changes(Vec<NodeId>, ServerChange),
     /// These candidates or pre-candidates have become followers.
     Withdraws(Vec<NodeId>, Role, Withdrawal),
     /// A server that the step is not about has won.
@@ -63,6 +61,10 @@ pub enum Aside {
     WaitsForMessage(Endpoint, Endpoint, Duration),
     /// So many messages are lost that an earlier step had left on their way.
     LostOnTheWay(usize),
+    /// `until stored` has dropped the acknowledgements of these followers, while it waited for others.
+    AcknowledgementsLost(Vec<NodeId>),
+    /// The first server has acknowledged this entry to the second, and does not have it.
+    FalseAcknowledgement(NodeId, NodeId, Index),
     /// An earlier `drop`, `hold` or `duplicate` has taken its message.
     Taken(Handling, MessageGist),
     /// This message has arrived in place of one that was held or dropped. The plan would take them all.
@@ -80,18 +82,12 @@ pub enum Aside {
     TakesSnapshot(Vec<NodeId>),
     /// These servers have installed a snapshot through this index.
     InstallsSnapshot(Vec<NodeId>, Index),
-    /// A power failure has cost this server its entries from the first index to the second.
-    LosesEntries(NodeId, Index, Index),
     /// These servers have replaced their entries from the first index to the second.
     Replaced(Vec<NodeId>, Index, Index),
     /// Entries were committed, other than the one that the step is about.
     Committed {
-        /// The first of them.
-        first: Index,
-        /// The last of them.
-        last: Index,
-        /// The content of a single one.
-        payload: Option<WordedPayload>,
+        /// The entries.
+        entries: EntryRange,
         /// Whether the step's own entry was committed with them.
         with_own: bool,
     },

@@ -135,6 +135,8 @@ pub enum Obstacle {
     EarlierTerm,
     /// The entry lacks a majority of the old or of the new voters.
     BothMajorities,
+    /// It lacks a majority of the new voters, and the old ones do not count.
+    NewMajority,
     /// These servers have the entry, but have not synced it.
     Unsynced(Vec<NodeId>),
     /// This leader has no acknowledgement from these servers, which have the entry.

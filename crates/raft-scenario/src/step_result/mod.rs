@@ -1,11 +1,13 @@
 //! What became of a step, as data. `raft_session::step_wording` puts it into words.
 
 mod aside;
+mod change;
 mod headline;
 mod message;
 mod reason;
 
 pub use aside::{Aside, LeaseLack, Withdrawal};
+pub use change::{EntryRange, ServerChange};
 pub use headline::{Headline, MajorityCount, Objection, Obstacle, StepLimit, Victory};
 pub use message::{MessageContent, MessageGist};
 pub use reason::{Absence, Advice, Reason};
@@ -26,7 +28,7 @@ pub struct StepResult {
     /// The same in detail. Most steps have one account, `timeout S1 S2` can have one for each candidate, and `say`, `note`, `expect`,
     /// `start` and `end` have none.
     pub accounts: Vec<Account>,
-    /// What happened besides, in that order.
+    /// What happened besides, in that order. What the step has changed stands together, before its consequences.
     pub asides: Vec<Aside>,
 }
 

@@ -52,8 +52,10 @@ pub enum Reason {
     Members(Arc<Configuration>),
     /// These voters do not use that configuration yet.
     NotInForce(Vec<NodeId>),
-    /// The entry has not reached these servers, which the author had named.
+    /// The entry has not reached these servers.
     DoesNotReach(Vec<NodeId>),
+    /// This leader sends these followers no further entries until they reply.
+    AwaitsReply(NodeId, Vec<NodeId>),
     /// The acknowledgements are on their way to this leader.
     AwaitsAcknowledgements(NodeId),
     /// Only this leader knows that the entry is committed.
@@ -104,6 +106,10 @@ pub enum Advice {
     PlanAll(Plan),
     /// `until received`
     UntilReceived,
+    /// `until stored`, to stop in a joint configuration.
+    StayJoint,
+    /// `set inflight 2`
+    Inflight(u32),
     /// `set stickiness on`, without which there are no leases.
     Stickiness,
 }

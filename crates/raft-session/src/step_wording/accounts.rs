@@ -56,6 +56,7 @@ fn is_cause(reason: &Reason) -> bool {
         | Reason::Members(_)
         | Reason::NotInForce(_)
         | Reason::DoesNotReach(_)
+        | Reason::AwaitsReply(..)
         | Reason::AwaitsAcknowledgements(_)
         | Reason::OnlyLeaderKnows(_) => false,
     }

@@ -1,17 +1,18 @@
 //! What happened during a step besides what it says.
 
 use super::accounts::{causes, clauses};
+use super::changes::change;
 use super::phrase::{Phrase, say};
 use super::phrases::{
     Audience, agreeing, all_planned, entries, entry_name, handled, list, manner, number, operation_name,
     reads, taken, wins,
 };
 use raft_core::{Duration, NodeId, Role};
-use raft_scenario::{Aside, LeaseLack, MessageContent, MessageGist, Withdrawal};
+use raft_scenario::{Aside, EntryRange, LeaseLack, MessageContent, MessageGist, Withdrawal};
 use raft_trace::Outcome;
 use std::slice;
 
-/// One clause for each sentence. Only a rival can have more than one.
+/// One clause for each sentence.
 #[expect(clippy::too_many_lines, reason = "one arm for each aside")]
 pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
     vec![match aside {
@@ -38,7 +39,7 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
             }
         }
         Aside::Rival(account) => return clauses(slice::from_ref(account), audience),
-        Aside::Stands(id, term) => say!("# starts an election in term #", *id, *term),
+        Aside::Changes(ids, how) => return change(ids, how),
         Aside::Withdraws(ids, role, because) => withdraws(ids, *role, *because),
         Aside::Wins(victory) => manner(wins(victory), victory),
         Aside::Deposed(id, term) => say!("# learns of term # and steps down", *id, *term),
@@ -79,6 +80,17 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
         ),
         Aside::LostOnTheWay(1) => say!("a message that was on its way is lost"),
         Aside::LostOnTheWay(count) => say!("the network loses # messages that were on their way", *count),
+        Aside::AcknowledgementsLost(ids) => agreeing(
+            ids,
+            "the acknowledgement from # is lost while other followers catch up",
+            "the acknowledgements from # are lost while other followers catch up",
+        ),
+        Aside::FalseAcknowledgement(follower, leader, index) => say!(
+            "# has acknowledged #’s entry #, but does not have it",
+            *follower,
+            *leader,
+            *index
+        ),
         Aside::Taken(handling, gist) => taken(*handling, gist),
         Aside::Repeated(gist, _) => repeated(gist),
         Aside::TakesAll { plan, is_awaited } => {
@@ -106,9 +118,6 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
             );
             say!(label, list(ids), *through)
         }
-        Aside::LosesEntries(id, first, last) => {
-            say!("# loses #, which it had not synced", *id, entries(*first, *last))
-        }
         Aside::Replaced(ids, first, last) => {
             let label = match first == last {
                 true => "the old # is replaced on #",
@@ -117,9 +126,7 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
             say!(label, entries(*first, *last), list(ids))
         }
         Aside::Committed {
-            first,
-            last,
-            payload,
+            entries: EntryRange { first, last, payload },
             with_own,
         } => {
             let label = match (first == last, with_own) {

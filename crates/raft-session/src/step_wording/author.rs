@@ -77,6 +77,10 @@ pub(super) fn advice(advice: Advice) -> String {
         Advice::UntilReceived => {
             "To stop before the entry is synced, end the step with “until received”".into()
         }
+        Advice::StayJoint => "To stop in the joint configuration, end the step with “until stored”".into(),
+        Advice::Inflight(count) => {
+            format!("To send it without waiting, write “set inflight {count}” before the first step")
+        }
         Advice::Stickiness => {
             "To give leaders a lease, write “set stickiness on” before the first step".into()
         }

@@ -153,6 +153,7 @@ fn why(label: &str, clause: Phrase, obstacle: Option<&Obstacle>) -> Phrase {
     let cause = match obstacle {
         Obstacle::EarlierTerm => say!("it is from an earlier term"),
         Obstacle::BothMajorities => say!("it needs a majority of both the old and the new voters"),
+        Obstacle::NewMajority => say!("it needs a majority of the new voters"),
         Obstacle::Unsynced(ids) => agreeing(ids, "# has not synced it", "# have not synced it"),
         Obstacle::Unacknowledged(leader, ids) => say!("# has no acknowledgement from #", *leader, list(ids)),
         Obstacle::SteppedDown(id) => say!("# has stepped down", *id),

@@ -7,6 +7,7 @@
 mod accounts;
 mod asides;
 mod author;
+mod changes;
 mod commands;
 mod headlines;
 mod no_effect;

@@ -171,7 +171,14 @@ pub(super) fn all_planned(plan: &Plan) -> Phrase {
 
 /// `Entry 2 (x=1)`
 pub(super) fn entry_name(index: Index, payload: Option<&WordedPayload>) -> Phrase {
-    let content = match payload.map(|it| &it.payload) {
+    match entry_content(payload) {
+        Some(content) => say!("Entry # (#)", index, content),
+        None => say!("Entry #", index),
+    }
+}
+
+pub(super) fn entry_content(payload: Option<&WordedPayload>) -> Option<Phrase> {
+    match payload.map(|it| &it.payload) {
         Some(Payload::Noop) => Some(say!("no-op")),
         Some(Payload::Configuration(_)) => Some(say!("membership")),
         Some(Payload::Command(command)) => {
@@ -180,10 +187,6 @@ pub(super) fn entry_name(index: Index, payload: Option<&WordedPayload>) -> Phras
                 .map(|Request { operation, .. }| operation_name(&WordedOperation { operation, words }, true))
         }
         None => None,
-    };
-    match content {
-        Some(content) => say!("Entry # (#)", index, content),
-        None => say!("Entry #", index),
     }
 }
 

@@ -39,12 +39,17 @@ pub(super) fn reason(reason: &Reason) -> Phrase {
         Reason::Members(configuration) => members(configuration),
         Reason::NotInForce(ids) => say!("the change is not yet in force on #", list(ids)),
         Reason::DoesNotReach(ids) => say!("the entry does not reach #", list(ids)),
+        Reason::AwaitsReply(leader, ids) => say!(
+            "# is still waiting for # to reply to an earlier message",
+            *leader,
+            list(ids)
+        ),
         Reason::AwaitsAcknowledgements(id) => say!("# is waiting for the acknowledgements", *id),
         Reason::OnlyLeaderKnows(id) => say!("only # knows that it is committed", *id),
     }
 }
 
-fn members(configuration: &Configuration) -> Phrase {
+pub(super) fn members(configuration: &Configuration) -> Phrase {
     let mut phrase = say!("Voters: #", list(&configuration.voters));
     if configuration.is_joint() {
         phrase = say!("#, jointly with #", phrase, list(&configuration.outgoing));

@@ -1,11 +1,11 @@
 //! Completes the asides of a step. The witness has noted them as they happened, and only now is it known what the step reports itself.
 
 use super::player::Player;
-use raft_core::{Index, Payload};
+use super::report::Report;
 use raft_scenario::{Aside, StepOutcome};
 
 impl Player {
-    pub(super) fn finish_asides(&mut self, outcome: &StepOutcome) -> Vec<Aside> {
+    pub(super) fn finish_asides(&mut self, Report { outcome, accounts }: &Report) -> Vec<Aside> {
         if let StepOutcome::Won(winner, _) = *outcome {
             for id in self.servers_where(&|id| id != winner && self.topology.runs(id)) {
                 if let Some(term) = self.led_term(id) {
@@ -17,6 +17,12 @@ impl Player {
         let mut asides = self.witness.asides.take();
         asides.retain_mut(|aside| self.complete(aside, outcome));
         self.own_op = None;
+        let implied = self.take_implied(accounts, &asides);
+        let mut consequences =
+            asides.split_off(asides.iter().position(is_consequence).unwrap_or(asides.len()));
+        asides.extend(consequences.extract_if(.., |aside| matches!(aside, Aside::Replaced(..))));
+        asides.append(&mut self.take_changes(&implied, outcome));
+        asides.append(&mut consequences);
         asides
     }
 
@@ -32,23 +38,6 @@ impl Player {
                 true
             }
             Aside::Answered { op, .. } => Some(*op) != self.own_op,
-            Aside::Committed {
-                first,
-                last,
-                payload,
-                with_own,
-            } => {
-                *with_own = matches!(outcome, StepOutcome::Entry(entry) if entry.index == *last && entry.is_committed);
-                *last = Index(last.0 - u64::from(*with_own));
-                if first != last {
-                    return first < last;
-                }
-                let term = self.run.monitor().committed_term(*first);
-                *payload = term.and_then(|term| self.payload(*first, term));
-                let is_own_read = matches!(outcome, StepOutcome::Read { .. })
-                    && self.created.last().is_some_and(|entry| entry.op == self.own_op);
-                !is_own_read && payload.as_ref().is_none_or(|it| it.payload != Payload::Noop)
-            }
             _ => true,
         }
     }
@@ -62,4 +51,19 @@ impl Player {
             None => self.mention(answer),
         }
     }
+}
+
+/// Whether this follows from the changes of logs and commit indexes, and so is told after them.
+fn is_consequence(aside: &Aside) -> bool {
+    matches!(
+        aside,
+        Aside::Answered { .. }
+            | Aside::Unanswered(_)
+            | Aside::StillOpen(..)
+            | Aside::TakesEffectOnce
+            | Aside::TakesSnapshot(_)
+            | Aside::Retires(_)
+            | Aside::Violates(_)
+            | Aside::More
+    )
 }

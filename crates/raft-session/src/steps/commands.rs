@@ -2,10 +2,8 @@
 
 use super::player::{Player, TICK};
 use super::report::{Played, Report};
-use raft_core::{Duration, Index, NodeId, Note};
-use raft_scenario::{
-    Absence, Advice, Aside, Command, Fault, Headline, LEADER, Objection, Steering, ToldStep,
-};
+use raft_core::{Duration, NodeId, Note};
+use raft_scenario::{Absence, Advice, Command, Fault, Headline, LEADER, Objection, Steering, ToldStep};
 use raft_sim::{NoEffect, Transit, isolation};
 use raft_trace::{Endpoint, Event, Handling, Plan};
 
@@ -176,29 +174,12 @@ impl Player {
             self.steer(&Steering::default())?;
         }
         let commands = vec![Command::Fault(fault, affected)];
-        let log_ends = (fault == Fault::PowerOff).then(|| self.log_ends());
         self.give_with_effect(&commands)?;
-        if let Some(before) = log_ends {
-            for ((id, old), (_, new)) in before.into_iter().zip(self.log_ends()) {
-                if new < old {
-                    self.mention(Aside::LosesEntries(id, new.next(), old));
-                }
-            }
-        }
         // The story is about what the server answers before it hears from the others.
         if has_requests {
             self.run_to(self.last_arrival())?;
         }
         Ok(Report::done(Headline::CarriedOut(commands)))
-    }
-
-    /// The last index of each server, running or not.
-    fn log_ends(&self) -> Vec<(NodeId, Index)> {
-        let servers = self.run.state().servers;
-        servers
-            .iter()
-            .map(|server| (server.id, server.log.last_index()))
-            .collect()
     }
 }
 

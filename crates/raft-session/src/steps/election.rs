@@ -3,15 +3,19 @@
 use super::activity::{Activity, Aim, Election};
 use super::player::Player;
 use super::report::{Played, Report};
-use raft_core::{Duration, Index, NodeId};
+use raft_core::{Duration, Index, NodeId, Note, Role, Rule};
 use raft_scenario::{
     Aside, Command, Headline, Objection, Steering, StepAction, StepOutcome, ToldStep, Until,
 };
 use raft_sim::Transit;
-use raft_trace::{Endpoint, PacketKind};
+use raft_trace::{Endpoint, Event, PacketKind};
 
 /// One attempt shows a candidate the latest term, and the next one exceeds it. PreVote and lost replies can need more.
 const MAX_ATTEMPTS: usize = 4;
+
+/// After a win, a step hears out the other voters, so that their terms do not depend on the latencies. But a wait this long can cost the
+/// winner its leadership.
+const LONG_WAIT: Duration = Duration::millis(100);
 
 impl Player {
     pub(super) fn elect(&mut self, candidates: &[NodeId], step: &ToldStep) -> Played {
@@ -108,7 +112,10 @@ impl Player {
                     && self.topology.configuration(leader).is_member(id)
             })
         };
-        let deaf = self.servers_where(&|id| candidates.contains(&id) && hears(id));
+        let waits = self.waits_for_voters(election.aim);
+        let all_lose = waits && election.aim != Aim::OneRound;
+        let deaf = self
+            .servers_where(&|id| (all_lose || candidates.contains(&id)) && Some(id) != leader && hears(id));
         let loyal =
             self.servers_where(&|id| election.aim == Aim::OneRound && !candidates.contains(&id) && hears(id));
         if let Some(leader) = leader
@@ -116,10 +123,10 @@ impl Player {
         {
             self.mention(Aside::HeartbeatsLost(leader, deaf));
         }
-        let settings = self.world().settings();
-        if !settings.pre_vote && !settings.stickiness {
+        if !waits {
             return Ok(());
         }
+        let settings = self.world().settings();
         // CheckQuorum needs two looks, at most, to see that nobody answers.
         let looks = Duration(2 * (settings.election_timeouts().max.0 + settings.heartbeat.0));
         let patience = looks.max(Duration(
@@ -164,6 +171,14 @@ impl Player {
             };
         }
         Ok(())
+    }
+
+    /// `elect` waits only if a voter would refuse. `timeout` waits for its candidates, whose timers run whatever the rules.
+    fn waits_for_voters(&self, aim: Aim) -> bool {
+        let settings = self.world().settings();
+        let counts = |rule| aim == Aim::OneRound || self.enforces(rule);
+        settings.pre_vote && counts(Rule::PreVoteStickiness)
+            || settings.stickiness && counts(Rule::LeaderStickiness)
     }
 
     /// A voter that has just restarted, or has long been cut off, would not refuse without this heartbeat.
@@ -249,6 +264,46 @@ impl Player {
 
     /// Plays one round of votes. Returns a report if `until` ends it early.
     pub(super) fn vote(&mut self, election: &Election, until: Option<Until>) -> Played<Option<Box<Report>>> {
+        if election.aim == Aim::OneRound || until.is_some() {
+            return self.collect_votes(election, until);
+        }
+        let start = self.clone();
+        self.collect_votes(election, None)?;
+        // `leader` goes on to wait for its followers anyway, so the wait matters only if it has deposed the winner.
+        if self.has_won_long_ago(election, start.events.len())
+            && (election.aim == Aim::Win || self.winner(election).is_none())
+        {
+            self.go_back_to(start);
+            self.settle(&|player| player.winner(election).is_some())?;
+        }
+        Ok(None)
+    }
+
+    /// Whether the candidate has won since this position of the events, long ago, and with the vote of each server that the author named.
+    fn has_won_long_ago(&self, election: &Election, since: usize) -> bool {
+        let (mut missing, candidate) = (election.named.clone(), election.candidates[0]);
+        for event in &self.events[since..] {
+            match event.event {
+                Event::Noted {
+                    server,
+                    note: Note::VoteCounted { voter },
+                } if server == candidate => missing.retain(|id| *id != voter),
+                Event::Noted {
+                    server,
+                    note: Note::Became {
+                        role: Role::Leader, ..
+                    },
+                } if server == candidate => {
+                    return missing.is_empty() && self.now - event.at >= LONG_WAIT;
+                }
+                _ => {}
+            }
+        }
+        false
+    }
+
+    /// Waits for every vote, also for those that the winner does not need.
+    fn collect_votes(&mut self, election: &Election, until: Option<Until>) -> Played<Option<Box<Report>>> {
         let candidates = &election.candidates;
         let awaited = |player: &Player| {
             let is_own = |end| matches!(end, Endpoint::Server(id) if candidates.contains(&id));
@@ -264,7 +319,6 @@ impl Player {
             found.map(|transit| transit.id)
         };
         let is_idle = |player: &Player, ids: &[NodeId]| !ids.iter().any(|id| player.world().is_busy(*id));
-        // Voters that the winner does not need are heard out too, so that their terms do not depend on the latencies.
         let is_decided = |player: &Player| {
             player.winner(election).is_some()
                 && is_idle(player, &election.named)
@@ -321,6 +375,9 @@ impl Player {
         if election.aim == Aim::WinAndReplicate {
             let named = (!election.named.is_empty()).then_some(&election.named[..]);
             let replicated = self.replicate_log(winner, named, None, until)?;
+            if let StepOutcome::Entry(entry) = replicated.outcome {
+                self.implied.replicated = Some((entry.index, entry.term));
+            }
             if until.is_some() || self.led_term(winner).is_none() {
                 return Ok(replicated.after(wins));
             }

@@ -2,12 +2,15 @@
 //!
 //! A step only fires timers, chooses which messages arrive, and gives commands. `player.rs` has these means, and `settle.rs` finds out when
 //! a step is over. `election.rs`, `replication.rs`, `operations.rs`, `messages.rs` and `commands.rs` play the kinds of steps.
-//! `witness/` notes what happens besides. The results are data, which `step_wording` puts into words.
+//! `changes.rs` compares the cluster before and after a step, and `witness/` notes what no comparison shows, such as causes and waits.
+//! The results are data, which `step_wording` puts into words.
 
 mod activity;
 mod asides;
+mod changes;
 mod commands;
 mod election;
+mod implied;
 mod messages;
 mod operations;
 mod player;
@@ -81,8 +84,8 @@ impl StepResolver {
         let result = self.player.result_of(step);
         // Retries can go on for seconds and still come to rest, and a follower can catch up late. Only the limit shows that they do not.
         // Then all is played once more, and from this step on nothing waits that long.
-        let may_be_endless =
-            step.until == Some(Until::Stored) || !step.action.is_wait() && self.player.has_retries();
+        let may_be_endless = step.until == Some(Until::Stored)
+            || !step.action.is_wait() && (self.player.has_retries() || self.player.witness.is_circling());
         if result.outcome == StepOutcome::Limit && self.endless.is_none() && may_be_endless {
             self.endless = Some(std::mem::take(&mut self.next));
             self.player = Player::new(std::mem::take(&mut self.player.scenario));
@@ -136,7 +139,7 @@ impl Player {
         {
             report = limit;
         }
-        let asides = self.finish_asides(&report.outcome);
+        let asides = self.finish_asides(&report);
         StepResult {
             from: from.min(self.now),
             to: self.now,

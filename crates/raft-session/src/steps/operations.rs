@@ -231,7 +231,7 @@ impl Player {
             return Ok(Report::new(StepOutcome::Read { value, is_stale }, headline));
         }
         if let Some(entry) = self.entry_of(replication) {
-            let report = self.report_on_entry(replication, entry)?;
+            let report = self.report_on_entry(replication, entry);
             match (outcome, self.is_committed(entry.0, entry.1)) {
                 (Some(Outcome::Ok { .. }), false) => {
                     self.mention_own_answer(Aside::SucceedsEarly(client));
@@ -248,10 +248,10 @@ impl Player {
                 .created
                 .iter()
                 .filter(|entry| entry.op == Some(op) && self.is_committed(entry.index, entry.term));
-            if copies.count() > 1 && !reads && self.world().settings().rules.enforces(Rule::ClientSession) {
+            if copies.count() > 1 && !reads && self.enforces(Rule::ClientSession) {
                 self.mention(Aside::TakesEffectOnce);
             }
-            return Ok(report);
+            return report;
         }
         let refusal = |obstacle| Headline::NotServed(actor, client, obstacle);
         match outcome {
@@ -332,9 +332,16 @@ impl Player {
                     .steering()
                     .is_some_and(|steering| steering.to.contains(&id))
         };
-        if confirms && raft.log().term_at(raft.commit_index()) != Some(raft.current_term()) {
+        if confirms
+            && self.enforces(Rule::OwnTermRead)
+            && raft.log().term_at(raft.commit_index()) != Some(raft.current_term())
+        {
             Some(Obstacle::NothingCommitted(actor))
-        } else if confirms && !raft_trace::is_quorum(raft.configuration(), replies) {
+        } else if confirms
+            && self.enforces(Rule::ReadRound)
+            && self.enforces(Rule::ReadMajority)
+            && !self.suffices(Rule::ReadMajority, raft.configuration(), &replies)
+        {
             Some(Obstacle::Unconfirmed(actor))
         } else {
             None

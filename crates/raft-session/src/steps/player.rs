@@ -1,11 +1,13 @@
 //! The run in which steps are played, and the script that repeats it.
 
 use super::activity::Activity;
+use super::changes::ClusterSummary;
+use super::implied::Implied;
 use super::queries::led_term;
 use super::report::{Played, Report};
 use super::witness::{Moment, Witness};
 use crate::{ReadStats, Run};
-use raft_core::{Duration, Index, NodeId, Note, Payload, Term};
+use raft_core::{Configuration, Duration, Index, NodeId, Note, Payload, Rule, Term};
 use raft_scenario::{
     Absence, Advice, Aside, Command, Objection, Scenario, Steering, StepLimit, Timed, limits,
 };
@@ -13,6 +15,7 @@ use raft_sim::{NoEffect, Transit, World};
 use raft_trace::{
     ClientId, Endpoint, Event, MessageId, OpId, PacketKind, Plan, Request, Topology, TraceEvent, WorldTime,
 };
+use std::sync::Arc;
 
 /// Commands precede messages at equal times, so a command comes this long after the last event.
 pub(super) const TICK: Duration = Duration::micros(1);
@@ -53,9 +56,15 @@ pub(super) struct Player {
     /// The clients that have a load.
     pub(super) loaded: Vec<ClientId>,
     pub(super) witness: Witness,
+    /// The cluster before the current step.
+    pub(super) before: ClusterSummary,
+    pub(super) implied: Implied,
+    /// The highest index that each configuration has committed, in ascending order.
+    pub(super) commits: Vec<(Index, Arc<Configuration>)>,
     /// How many violations the asides have told.
     violations: usize,
-    /// Whether steps give up on what may go on for ever: the retries of clients, and a follower for which `until stored` waits.
+    /// Whether steps give up on what may go on for ever: the retries of clients, a follower for which `until stored` waits, and
+    /// a repair that goes in circles.
     pub(super) is_impatient: bool,
     /// The operation that the current step reports on.
     pub(super) own_op: Option<OpId>,
@@ -82,6 +91,9 @@ impl Player {
             halfway: Vec::new(),
             loaded: Vec::new(),
             witness: Witness::default(),
+            before: ClusterSummary::default(),
+            implied: Implied::default(),
+            commits: Vec::new(),
             violations: 0,
             is_impatient: false,
             own_op: None,
@@ -93,6 +105,7 @@ impl Player {
         player.run.step();
         player.observe();
         player.act(WorldTime(0), Command::Steer(Some(Steering::default().into())));
+        player.before = player.summary();
         player
     }
 
@@ -189,6 +202,18 @@ impl Player {
         Ok(())
     }
 
+    /// Returns to an earlier copy. The work since then still counts.
+    pub(super) fn go_back_to(&mut self, earlier: Player) {
+        *self = Player {
+            work: self.work,
+            ..earlier
+        };
+    }
+
+    pub(super) fn enforces(&self, rule: Rule) -> bool {
+        self.world().settings().rules.enforces(rule)
+    }
+
     pub(super) fn count_work(&mut self, events: usize) -> Played<()> {
         self.work += events.max(1) as u64;
         if self.work > MAX_WORK {
@@ -243,6 +268,11 @@ impl Player {
                 | Event::OrderLost { .. } => self.events.push(event.clone()),
                 _ => {}
             }
+        }
+        let (committed, configuration) = self.run.monitor().latest_commit();
+        match self.commits.last_mut() {
+            Some((through, known)) if known == configuration => *through = committed,
+            _ => self.commits.push((committed, configuration.clone())),
         }
         self.witness.observe(&Moment {
             events: self.run.moment(),

@@ -8,7 +8,7 @@ use raft_scenario::{
     Advice, Aside, Command, Headline, Objection, Procedure, Steering, StepOutcome, Storage, ToldStep, Until,
 };
 use raft_sim::Transit;
-use raft_trace::{Handling, PacketKind};
+use raft_trace::{Handling, Operation, PacketKind};
 
 /// How many acknowledgements an impatient `until stored` drops while it waits for a follower. A wiped one may never catch up.
 const MAX_DROPS: usize = 100;
@@ -55,7 +55,7 @@ impl Player {
             return Err(Report::refused(Objection::AlreadyVoter(*id)).advising(Advice::SpareServers));
         }
         self.steer(&replication.steering)?;
-        if self.world().settings().rules.enforces(Rule::OwnTermChange) {
+        if self.enforces(Rule::OwnTermChange) {
             self.settle(&|player| {
                 player
                     .world()
@@ -191,7 +191,8 @@ impl Player {
                 break;
             }
             // The leader must not hear from a quick follower while a slow one still lacks the entry.
-            let reply = early_reply(self).expect("it has stopped the step");
+            let (reply, follower) = early_reply(self).expect("it has stopped the step");
+            self.mention(Aside::AcknowledgementsLost(vec![follower]));
             self.give(&[Command::Handle(Handling::Drop, reply)])?;
         }
         let lacks_round = self
@@ -202,6 +203,7 @@ impl Player {
         if matches!(replication.subject, Subject::Log(..)) && lacks_round {
             self.heartbeat_round(replication.actor, &is_reached)?;
         }
+        self.imply_replication(&replication);
         self.offer_early_end(&replication, until);
         self.mention_obstructions(&replication);
         let Some(until) = until else {
@@ -223,6 +225,24 @@ impl Player {
             .collect();
         self.end_early(Activity::Replication(replication));
         Ok(report)
+    }
+
+    /// Followers adopt the term of the leader that the step lets act, and that leader appends the step's entry.
+    fn imply_replication(&mut self, replication: &Replication) {
+        if matches!(replication.subject, Subject::Delivery | Subject::Transfer(_)) {
+            return;
+        }
+        self.implied.terms.extend(replication.term);
+        let Some((index, term)) = self.entry_of(replication) else {
+            return;
+        };
+        match replication.subject {
+            Subject::Operation(_, op) if self.operation(op).is_some_and(Operation::reads) => {
+                self.implied.routine.push((index, term))
+            }
+            Subject::Operation(..) => self.implied.appended = Some((replication.actor, index)),
+            _ => {}
+        }
     }
 
     /// A follower can lack the entry because of messages that were held or lost in an earlier step.

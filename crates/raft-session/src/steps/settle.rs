@@ -37,6 +37,9 @@ impl Player {
                 self.mention(Aside::EndlessRetries);
                 return self.run_until(self.last_arrival(), stop);
             }
+            if self.is_impatient && self.witness.is_circling() {
+                return self.run_until(self.last_arrival(), stop);
+            }
             match self.look_ahead()? {
                 Ahead::ChangeAt(at) => self.run_until(at, stop)?,
                 Ahead::QuietThrough(at) => return self.run_until(at.min(self.last_arrival()), stop),

@@ -3,10 +3,10 @@
 use super::activity::{Replication, Subject};
 use super::player::Player;
 use super::report::{Played, Report};
-use raft_core::{Configuration, Index, Log, NodeId, Note, Payload, Rule, Term};
-use raft_scenario::{EntrySpread, Headline, MajorityCount, Obstacle, Reason, StepOutcome, Until};
+use raft_core::{Configuration, Index, Log, NodeId, Note, Payload, ProgressState, Rule, Term};
+use raft_scenario::{Advice, EntrySpread, Headline, MajorityCount, Obstacle, Reason, StepOutcome, Until};
 use raft_sim::Transit;
-use raft_trace::{ClusterState, Event, PacketKind, WordedPayload, is_quorum};
+use raft_trace::{ClusterState, Event, PacketKind, WordedPayload, needed_for, voter_lists};
 
 impl Player {
     pub(super) fn is_committed(&self, index: Index, term: Term) -> bool {
@@ -70,8 +70,9 @@ impl Player {
         report.account().reasons.push(match (is_sent, is_ignored) {
             (true, true) => Reason::TimeoutNowIgnored(to),
             (true, false) => Reason::TimeoutNowLost(to),
-            (false, _) if self.led_term(actor) == replication.term => Reason::NotCaughtUp(actor, to),
-            (false, _) => Reason::StepsDownFirst(actor),
+            (false, _) if self.led_term(actor) != replication.term => Reason::StepsDownFirst(actor),
+            (false, _) if self.enforces(Rule::TransferCaughtUp) => Reason::NotCaughtUp(actor, to),
+            (false, _) => Reason::TimeoutNowLost(to),
         });
         Err(report)
     }
@@ -84,14 +85,25 @@ impl Player {
         let is_removed = |id| {
             replication.members.is_member(id) && !self.topology.configuration(replication.actor).is_member(id)
         };
-        let missing =
-            self.servers_where(&|id| replication.named.contains(&id) && lacks(id) && !is_removed(id));
+        let (actor, mut unheard) = (replication.actor, self.followers_in(replication));
+        unheard.retain(|&id| {
+            lacks(id)
+                && (!self.reaches(id, actor)
+                    || self.block(id, actor, PacketKind::AppendEntriesReply).is_some())
+        });
+        let missing = self.servers_where(&|id| {
+            unheard.contains(&id) || replication.named.contains(&id) && lacks(id) && !is_removed(id)
+        });
         if !missing.is_empty() && self.led_term(replication.actor) == replication.term {
             // The author has asked for it if `hold all` or `drop all` is in the way.
             let fails = missing
                 .iter()
-                .any(|id| self.obstruction(replication.actor, *id).is_none());
+                .any(|id| replication.named.contains(id) && self.obstruction(actor, *id).is_none());
             report.account().reasons.push(Reason::DoesNotReach(missing));
+            if let Some(&first) = unheard.first() {
+                report.account().advice = self.wider_window(actor, first, index);
+                report.account().reasons.push(Reason::AwaitsReply(actor, unheard));
+            }
             if fails {
                 report.outcome = StepOutcome::Failed;
                 return Err(report);
@@ -100,9 +112,26 @@ impl Player {
         Ok(report)
     }
 
+    /// If a follower lacks only this entry, one more message in flight would bring it.
+    fn wider_window(&self, leader: NodeId, follower: NodeId, index: Index) -> Option<Advice> {
+        let raft = self.world().raft(leader)?;
+        let progress = raft
+            .progress()
+            .iter()
+            .find(|progress| progress.server == follower)?;
+        let is_next = self.has_received(follower, index.prev(), raft.log().term_at(index.prev())?);
+        let is_waiting = progress.state() == ProgressState::Replicate && progress.match_index < index.prev();
+        (is_next && is_waiting).then(|| Advice::Inflight(raft.config().inflight + 1))
+    }
+
     pub(super) fn report_on_early_end(&self, replication: &Replication, until: Until) -> Box<Report> {
         let (mut index, term) = self.entry_of(replication).expect("the step has reached its end");
+        let mut advice = None;
         if let (Subject::Change(after), Until::Committed) = (replication.subject, until) {
+            let is_joint = |it: WordedPayload| matches!(it.payload, Payload::Configuration(members) if members.is_joint());
+            if index > after.next() && self.payload(after.next(), term).is_some_and(is_joint) {
+                advice = Some(Advice::StayJoint);
+            }
             index = after.next();
         }
         let mut report = self.count_copies(replication, index, term);
@@ -113,6 +142,7 @@ impl Player {
                 .is_some_and(|raft| raft.commit_index() >= index)
         };
         let account = report.account();
+        account.advice = advice;
         let obstacle = match &account.headline {
             Headline::Entry { obstacle, .. } => obstacle.as_ref(),
             _ => None,
@@ -155,7 +185,11 @@ impl Player {
         let leader = &cluster.servers[replication.actor.0 as usize - 1];
         let is_committed =
             self.is_committed(index, term) || leader.commit_index >= index && has_it(leader.id);
-        let deciding = self.deciding(replication, (index, term), is_committed);
+        let mut deciding = self.deciding(replication, index, is_committed).clone();
+        let is_joint = deciding.is_joint();
+        if !self.enforces(Rule::BothMajorities) {
+            deciding.outgoing.clear();
+        }
         let spread = EntrySpread {
             index,
             term,
@@ -165,10 +199,12 @@ impl Player {
         };
         let obstacle = match is_committed {
             true => None,
-            false if is_quorum(deciding, has_it) => {
-                self.why_uncommitted(replication, &spread, deciding, &cluster)
+            false if self.suffices(Rule::CommitMajority, &deciding, &has_it) => {
+                self.why_uncommitted(replication, &spread, &deciding, &cluster)
             }
-            false => deciding.is_joint().then_some(Obstacle::BothMajorities),
+            false if !is_joint || !self.enforces(Rule::CommitMajority) => None,
+            false if deciding.is_joint() => Some(Obstacle::BothMajorities),
+            false => Some(Obstacle::NewMajority),
         };
         let headline = Headline::Entry {
             spread,
@@ -177,7 +213,8 @@ impl Player {
         };
         let mut report = Report::new(StepOutcome::Entry(spread), headline);
         let reasons = &mut report.account().reasons;
-        if deciding.is_joint() {
+        // An earlier commit owes nothing to these majorities.
+        if deciding.is_joint() && !(is_committed && index <= self.before.committed) {
             let share = |voters: &[NodeId]| (voters.iter().filter(|id| has_it(**id)).count(), voters.len());
             reasons.push(Reason::JointCopies(MajorityCount {
                 voters: share(&deciding.voters),
@@ -202,30 +239,36 @@ impl Player {
         report
     }
 
-    /// The configuration whose voters decide on an entry, or have decided.
+    /// The configuration whose voters have committed an entry in this step, or else the leader's.
     fn deciding<'s>(
         &'s self,
         replication: &'s Replication,
-        (index, term): (Index, Term),
+        index: Index,
         is_committed: bool,
     ) -> &'s Configuration {
-        if !is_committed && self.led_term(replication.actor).is_some() {
-            return self.topology.configuration(replication.actor);
+        if is_committed
+            && index > self.before.committed
+            && let Some((_, configuration)) = self.commits.iter().find(|(through, _)| *through >= index)
+        {
+            return configuration;
         }
-        let Subject::Change(after) = replication.subject else {
-            return &replication.members;
-        };
-        // A change that takes effect only when it is applied is decided by the configuration before it.
-        let last = index.0 - u64::from(self.world().settings().changes_when_applied);
-        for entry in self.created.iter().rev() {
-            if let Payload::Configuration(configuration) = &entry.payload
-                && entry.term == term
-                && (after.0 + 1..=last).contains(&entry.index.0)
-            {
-                return configuration;
-            }
+        match self.topology.is_up(replication.actor) {
+            true => self.topology.configuration(replication.actor),
+            false => &replication.members,
         }
-        &replication.members
+    }
+
+    /// Whether these voters are enough for a decision, under the rules that are on.
+    pub(super) fn suffices(
+        &self,
+        decision: Rule,
+        configuration: &Configuration,
+        counts: &dyn Fn(NodeId) -> bool,
+    ) -> bool {
+        let rules = self.world().settings().rules;
+        voter_lists(configuration, rules).all(|voters| {
+            voters.iter().filter(|id| counts(**id)).count() >= needed_for(decision, voters.len(), rules)
+        })
     }
 
     /// Why an entry that a majority has is not committed.
@@ -237,9 +280,7 @@ impl Player {
         cluster: &ClusterState,
     ) -> Option<Obstacle> {
         let actor = replication.actor;
-        if Some(term) < replication.term.max(self.led_term(actor))
-            && self.world().settings().rules.enforces(Rule::OwnTermCommit)
-        {
+        if Some(term) < replication.term.max(self.led_term(actor)) && self.enforces(Rule::OwnTermCommit) {
             return Some(Obstacle::EarlierTerm);
         }
         if let Some(absence) = self.absence(actor) {
@@ -251,9 +292,19 @@ impl Player {
         let has_it = |id: NodeId| {
             deciding.is_voter(id) && self.has_entry(&cluster.servers[id.0 as usize - 1].log, index, term)
         };
-        let unsynced =
-            self.servers_where(&|id| self.has_received(id, index, term) && !self.has_stored(id, index, term));
-        if !is_quorum(deciding, |id| has_it(id) && !unsynced.contains(&id)) {
+        let must_sync = |id| {
+            self.enforces(if id == actor {
+                Rule::SyncedOwnCopy
+            } else {
+                Rule::SyncedAck
+            })
+        };
+        let unsynced = self.servers_where(&|id| {
+            must_sync(id) && self.has_received(id, index, term) && !self.has_stored(id, index, term)
+        });
+        if !self.suffices(Rule::CommitMajority, deciding, &|id| {
+            has_it(id) && !unsynced.contains(&id)
+        }) {
             return Some(Obstacle::Unsynced(unsynced));
         }
         let progress = self.world().raft(actor)?.progress();

@@ -216,7 +216,7 @@ impl VoteTally {
             let mut account = self.lost_round();
             let is_leader =
                 |&(id, ballot): &_| ballot == Ballot::Refused(Refusal::HearsLeader { leader: Some(id) });
-            if self.ballots.iter().any(is_leader) {
+            if self.ballots.iter().any(is_leader) && self.rules.enforces(Rule::CheckQuorum) {
                 account.advice = Some(Advice::CheckQuorum);
             }
             return Report::of(StepOutcome::Failed, vec![account]);

@@ -96,8 +96,8 @@ impl Player {
         }
     }
 
-    /// An acknowledgement of the step's entry that would reach the leader at the next instant.
-    pub(super) fn next_acknowledgement(&self, replication: &Replication) -> Option<MessageId> {
+    /// An acknowledgement of the step's entry that would reach the leader at the next instant, and its sender.
+    pub(super) fn next_acknowledgement(&self, replication: &Replication) -> Option<(MessageId, NodeId)> {
         let (index, term) = self.entry_of(replication)?;
         // A follower that cannot reply is never repaired, so it is not waited for.
         let is_catching_up = |&id: &NodeId| {
@@ -116,7 +116,10 @@ impl Player {
             transit.packet.to() == Endpoint::Server(replication.actor)
                 && transit.last_entry() >= index.0
                 && transit.arrives <= self.next_at()
-        });
-        found.map(|transit| transit.id)
+        })?;
+        match found.packet.from() {
+            Endpoint::Server(follower) => Some((found.id, follower)),
+            Endpoint::Client(_) => None,
+        }
     }
 }

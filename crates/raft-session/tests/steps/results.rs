@@ -14,7 +14,12 @@ fn each_step_does_what_it_says_or_gives_the_reason() {
     {
         let (steps, wanted) = row.split_once(" ==> ").unwrap();
         let (outcome, part) = wanted.split_once(": ").unwrap();
-        let scenario = resolved(&format!("servers A B C; {steps}"));
+        let header = if steps.starts_with("servers") {
+            ""
+        } else {
+            "servers A B C; "
+        };
+        let scenario = resolved(&format!("{header}{steps}"));
         let last = scenario
             .steps
             .iter()
@@ -23,9 +28,7 @@ fn each_step_does_what_it_says_or_gives_the_reason() {
         match &last.result {
             Some(result)
                 if result.outcome.name() == outcome
-                    && scenario
-                        .with_names(&said(result, Audience::Author))
-                        .contains(part) => {}
+                    && (scenario.with_names(&said(result, Audience::Author)) + "$").contains(part) => {}
             Some(result) => wrong.push(format!(
                 "{steps} ==> {}: {}",
                 result.outcome.name(),

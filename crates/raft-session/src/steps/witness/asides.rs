@@ -43,11 +43,11 @@ impl Asides {
 /// Returns whether the known aside now covers the new one.
 fn merge(known: &mut Aside, new: &Aside) -> bool {
     use Aside::{
-        Committed, EndlessRetries, InstallsSnapshot, LeaseRunsOut, LinkFull, LostOnTheWay, NoLease, Replaced,
-        SlowWriteEnds, TakesAll, TakesSnapshot, WaitsForDisks, WaitsForMessage, Withdraws,
+        AcknowledgementsLost, EndlessRetries, FalseAcknowledgement, InstallsSnapshot, LeaseRunsOut, LinkFull,
+        LostOnTheWay, NoLease, Replaced, SlowWriteEnds, TakesAll, TakesSnapshot, WaitsForDisks,
+        WaitsForMessage, Withdraws,
     };
     match (known, new) {
-        (Committed { last, .. }, Committed { last: later, .. }) => *last = *later,
         (LostOnTheWay(count), LostOnTheWay(more)) => *count += more,
         (
             WaitsForDisks { servers, longest, .. },
@@ -65,7 +65,9 @@ fn merge(known: &mut Aside, new: &Aside) -> bool {
                 (*from, *to, *longest) = (*sender, *receiver, *time);
             }
         }
-        (SlowWriteEnds(ids), SlowWriteEnds(more)) | (TakesSnapshot(ids), TakesSnapshot(more)) => {
+        (AcknowledgementsLost(ids), AcknowledgementsLost(more))
+        | (SlowWriteEnds(ids), SlowWriteEnds(more))
+        | (TakesSnapshot(ids), TakesSnapshot(more)) => {
             add_servers(ids, more);
         }
         (InstallsSnapshot(ids, a), InstallsSnapshot(more, b)) if a == b => add_servers(ids, more),
@@ -74,6 +76,7 @@ fn merge(known: &mut Aside, new: &Aside) -> bool {
         (LeaseRunsOut(a), LeaseRunsOut(b)) | (NoLease(a, _), NoLease(b, _)) => return a == b,
         (TakesAll { plan: a, .. }, TakesAll { plan: b, .. }) => return a == b,
         (LinkFull(a, b), LinkFull(c, d)) => return (*a, *b) == (*c, *d),
+        (FalseAcknowledgement(a, ..), FalseAcknowledgement(b, ..)) => return a == b,
         (EndlessRetries, EndlessRetries) => {}
         _ => return false,
     }

@@ -15,8 +15,12 @@ use leases::Leases;
 use messages::Messages;
 use raft_core::{Index, NodeId, Note};
 use raft_scenario::{Aside, StepAction};
+use raft_sim::World;
 use raft_trace::{ClientId, Endpoint, Event, OpId, Order, TraceEvent, WordedOperation, WorldTime};
 use roles::Roles;
+
+/// One false acknowledgement may be a late one, and two may come from different followers.
+const CIRCLES: usize = 3;
 
 #[derive(Clone, Default)]
 pub(super) struct Witness {
@@ -32,8 +36,8 @@ pub(super) struct Witness {
     pub(super) open: Vec<(ClientId, OpId, WordedOperation)>,
     /// How many requests the clients have sent.
     pub(super) requests: usize,
-    /// The highest commit index that any server has had.
-    committed: Index,
+    /// How often the current step has seen a leader count an entry that its follower lacks.
+    false_acknowledgements: usize,
     /// The servers that the current step has told to take a snapshot.
     told_to_compact: Vec<NodeId>,
 }
@@ -45,6 +49,12 @@ impl Witness {
         self.disks.begin_step();
         self.messages.begin_step(action);
         self.told_to_compact.clear();
+        self.false_acknowledgements = 0;
+    }
+
+    /// Whether a leader keeps believing a follower and finding out that it lacks the entry.
+    pub(super) fn is_circling(&self) -> bool {
+        self.false_acknowledgements >= CIRCLES
     }
 
     /// A lease can run out after the step's last event.
@@ -95,12 +105,18 @@ impl Witness {
         let restores =
             |id| moment.has(&|event| matches!(*event, Event::Restored { server, .. } if server == id));
         self.asides.add(match *event {
-            Event::Committed { through, .. } if through > self.committed => Aside::Committed {
-                first: std::mem::replace(&mut self.committed, through).next(),
-                last: through,
-                payload: None,
-                with_own: false,
-            },
+            Event::Noted {
+                server,
+                note:
+                    Note::Progress {
+                        follower,
+                        match_index,
+                        ..
+                    },
+            } if lacks(moment.world, follower, server, match_index) => {
+                self.false_acknowledgements += 1;
+                Aside::FalseAcknowledgement(follower, server, match_index)
+            }
             Event::Noted {
                 server,
                 note: Note::Truncated { from, through },
@@ -150,4 +166,13 @@ impl Witness {
             _ => {}
         }
     }
+}
+
+/// Whether a running follower lacks this entry of a leader.
+fn lacks(world: &World, follower: NodeId, leader: NodeId, index: Index) -> bool {
+    let (Some(follower), Some(leader)) = (world.raft(follower), world.raft(leader)) else {
+        return false;
+    };
+    let (own, wanted) = (follower.log(), leader.log());
+    index >= own.base().0.max(wanted.base().0) && own.term_at(index) != wanted.term_at(index)
 }

@@ -12,6 +12,8 @@ pub(crate) struct Roles {
     holders: Vec<(NodeId, Role, Term)>,
     /// The servers that the current step has told to stand.
     asked: Vec<NodeId>,
+    /// The roles in which they have stood.
+    candidacies: Vec<(NodeId, Role, Term)>,
     /// While the timers run, candidates come and go as a matter of routine.
     timers_run: bool,
 }
@@ -19,6 +21,7 @@ pub(crate) struct Roles {
 impl Roles {
     pub(super) fn begin_step(&mut self, action: &StepAction) {
         self.asked.clear();
+        self.candidacies.clear();
         self.timers_run = matches!(action, StepAction::Wait(_));
     }
 
@@ -29,6 +32,10 @@ impl Roles {
 
     pub(super) fn is_asked(&self, id: NodeId) -> bool {
         self.asked.contains(&id)
+    }
+
+    pub(crate) fn candidacies(&self) -> &[(NodeId, Role, Term)] {
+        &self.candidacies
     }
 
     pub(super) fn leaders(&self) -> impl Iterator<Item = (NodeId, Term)> {
@@ -56,11 +63,11 @@ impl Roles {
         if role != Role::Follower {
             self.holders.push((server, role, term));
         }
+        if self.is_asked(server) && matches!(role, Role::Candidate | Role::PreCandidate) {
+            self.candidacies.push((server, role, term));
+        }
         match (old, role) {
             (_, Role::Leader) => {
-                asides.retract(
-                    &mut |aside| matches!(*aside, Aside::Stands(id, stood) if (id, stood) == (server, term)),
-                );
                 // Further votes may follow, so the voters are added when the step ends.
                 let (voters, attempts) = (Vec::new(), 1);
                 asides.add(Aside::Wins(Victory {
@@ -106,8 +113,7 @@ impl Roles {
                 ids.retain(|id| *id != server);
                 ids.is_empty()
             }),
-            (_, Role::Candidate) => asides.add(Aside::Stands(server, term)),
-            (_, Role::PreCandidate) => {}
+            (_, Role::Candidate | Role::PreCandidate) => {}
         }
     }
 }

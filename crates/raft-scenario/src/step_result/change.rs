@@ -1,0 +1,48 @@
+//! How a server differs after a step.
+
+use raft_core::{Configuration, Index, Role, Term};
+use raft_trace::WordedPayload;
+
+/// A change of a server that its step does not imply.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ServerChange {
+    /// It is down.
+    Stops,
+    /// It is up again.
+    Restarts,
+    /// It has this role in this term.
+    Becomes(Role, Term),
+    /// It is in this later term.
+    TermRises(Term),
+    /// It is in this earlier term.
+    TermFalls(Term),
+    /// It no longer has the entries from the first index to the second.
+    Loses(Index, Index),
+    /// The same, because others have taken their place.
+    Discards(Index, Index),
+    /// The same, because of a power failure.
+    LosesUnsynced(Index, Index),
+    /// It has created these entries.
+    Appends(EntryRange),
+    /// It has received these entries.
+    Gets(EntryRange),
+    /// Its commit index now covers these entries, as that of another server did before the step.
+    MarksCommitted(EntryRange),
+    /// It has this lower commit index.
+    CommitFalls(Index),
+    /// It uses this configuration.
+    Reconfigures(Configuration),
+    /// The same, in place of the joint configuration that led to it.
+    LeavesJoint(Configuration),
+}
+
+/// Consecutive entries.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EntryRange {
+    /// The first of them.
+    pub first: Index,
+    /// The last of them.
+    pub last: Index,
+    /// The content of a single one.
+    pub payload: Option<WordedPayload>,
+}

@@ -1,0 +1,66 @@
+//! How servers differ after a step.
+
+use super::phrase::{Phrase, ToPhrase, say};
+use super::phrases::{agreeing, entries, entry_content, list, number};
+use super::reasons::members;
+use raft_core::{NodeId, Role};
+use raft_scenario::{EntryRange, ServerChange};
+
+/// One clause for each sentence.
+pub(super) fn change(ids: &[NodeId], change: &ServerChange) -> Vec<Phrase> {
+    let plain = |one, several| agreeing(ids, one, several);
+    let with =
+        |one, several, value: &dyn ToPhrase| say!(number(ids, one, several), list(ids), value.to_phrase());
+    let mut clauses = vec![match change {
+        ServerChange::Stops => plain("# stops", "# stop"),
+        ServerChange::Restarts => plain("# restarts", "# restart"),
+        ServerChange::Becomes(role, term) => match role {
+            Role::Follower => plain("# becomes a follower", "# become followers"),
+            Role::PreCandidate => plain("# asks for pre-votes", "# ask for pre-votes"),
+            Role::Candidate => with(
+                "# starts an election in term #",
+                "# start elections in term #",
+                term,
+            ),
+            Role::Leader => with("# wins term #", "# win term #", term),
+        },
+        ServerChange::TermRises(term) => with("# moves to term #", "# move to term #", term),
+        ServerChange::TermFalls(term) => with("# falls back to term #", "# fall back to term #", term),
+        ServerChange::Loses(first, last) => with("# loses #", "# lose #", &entries(*first, *last)),
+        ServerChange::Discards(first, last) => with(
+            "# discards its conflicting #",
+            "# discard their conflicting #",
+            &entries(*first, *last),
+        ),
+        ServerChange::LosesUnsynced(first, last) => with(
+            "# loses #, which it had not synced",
+            "# lose #, which they had not synced",
+            &entries(*first, *last),
+        ),
+        ServerChange::Appends(range) => with("# appends #", "# append #", &named(range)),
+        ServerChange::Gets(range) => with("# receives #", "# receive #", &named(range)),
+        ServerChange::MarksCommitted(range) => {
+            with("# marks # as committed", "# mark # as committed", &named(range))
+        }
+        ServerChange::CommitFalls(index) => say!("the commit index of # falls to #", list(ids), *index),
+        ServerChange::Reconfigures(_) => plain("# changes its configuration", "# change their configuration"),
+        ServerChange::LeavesJoint(_) => plain(
+            "# leaves the joint configuration",
+            "# leave the joint configuration",
+        ),
+    }];
+    if let ServerChange::Reconfigures(configuration) | ServerChange::LeavesJoint(configuration) = change
+        && !configuration.voters.is_empty()
+    {
+        clauses.push(members(configuration));
+    }
+    clauses
+}
+
+/// `entry 2 (x=1)`, `entries 2 to 5`
+fn named(range: &EntryRange) -> Phrase {
+    match entry_content(range.payload.as_ref()) {
+        Some(content) => say!("entry # (#)", range.first, content),
+        None => entries(range.first, range.last),
+    }
+}
