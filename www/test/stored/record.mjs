@@ -1,4 +1,5 @@
-// Writes COMMIT.json for each release, by running that release's own storage code: `node www/test/stored/record.mjs`.
+// Writes COMMIT.json for a release, by running that release's own storage code: `node www/test/stored/record.mjs VERSION [SITE]`.
+// From 0.8.0 on, it needs SITE: the folder with that release's built website.
 
 import 'fake-indexeddb/auto';
 import { execFileSync } from 'node:child_process';
@@ -6,6 +7,15 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { Window } from 'happy-dom';
 import { openDB } from 'idb';
 import { transformWithOxc } from 'vite';
+import { recordVisit } from './record-visit.mjs';
+
+const [version = '', site] = process.argv.slice(2);
+const commits = JSON.parse(readFileSync('scripts/releases.json', 'utf8'))[version];
+const needsSite = version.localeCompare('0.8.0', 'en', { numeric: true }) >= 0;
+if (!commits || needsSite !== Boolean(site))
+  throw new Error('Name a version in scripts/releases.json, and from 0.8.0 on the folder of its website.');
+// Playwright needs the real clock and globals, so this comes first.
+const visit = site ? await recordVisit(site) : undefined;
 
 const git = (/** @type {string[]} */ ...words) => execFileSync('git', words, { encoding: 'utf8' });
 
@@ -122,7 +132,7 @@ function emptyStorage(name) {
   return items;
 }
 
-for (const commit of Object.values(JSON.parse(readFileSync('scripts/releases.json', 'utf8'))).flat()) {
+for (const commit of commits) {
   const [items, tabItems] = [emptyStorage('localStorage'), emptyStorage('sessionStorage')];
   globalThis.indexedDB = new IDBFactory();
 
@@ -140,7 +150,7 @@ for (const commit of Object.values(JSON.parse(readFileSync('scripts/releases.jso
   const traces = (await (kept?.keptTraces.all?.() ?? kept?.keptTraces())) ?? [];
   for (const trace of traces) trace.content = await trace.content.text();
 
-  const editorEntry = await storeDrafts(commit);
+  const editorEntry = visit ? undefined : await storeDrafts(commit);
 
   const stored = {
     localStorage: items,
@@ -148,6 +158,7 @@ for (const commit of Object.values(JSON.parse(readFileSync('scripts/releases.jso
     traces,
     programs,
     ...(editorEntry && { sessionStorage: tabItems, editorEntry }),
+    visit,
   };
   writeFileSync(
     new URL(`${commit.slice(0, 7)}.json`, import.meta.url),

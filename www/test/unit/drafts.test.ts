@@ -7,6 +7,9 @@ import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vi
 import { ENGINE as LAZY_ENGINE } from '../../engine/engine.ts';
 import { deleteDraft, savedDrafts, storeDraft } from '../../pages/editor/drafts.ts';
 import { exampleText } from '../../pages/editor/examples.ts';
+import { scenarioIn } from '../../panels/scenario-file.ts';
+import { fingerprintOf } from '../../scenario/links.ts';
+import { figureLinkOf } from '../../scene/figure-link.ts';
 import { EditorTab } from '../editor-tab.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { FakeStorage } from '../fake-storage.ts';
@@ -203,6 +206,34 @@ describe('release 0.7.0', () => {
     await tab.reload();
     for (let n = 0; n < 3; n += 1) tab.pane.undo();
     expect([tab.pane.text, storedTexts()]).toEqual([OLDER, [NEWER, OLDER]]);
+  });
+});
+
+describe('release 0.8.0', () => {
+  const { visit } = JSON.parse(readFileSync('www/test/stored/234d29f.json', 'utf8'));
+  const [older, newer] = visit.typed;
+
+  test('its drafts open whole, and its tab keeps the undo history', async () => {
+    Object.assign(localStorage, visit.localStorage);
+    expect((await EditorTab.open()).pane.text).toBe(newer);
+    const tab = await EditorTab.open(visit.editor.address, visit.editor.entry, visit.sessionStorage);
+    expect([tab.pane.text, { ...localStorage }]).toEqual([newer, visit.localStorage]);
+    tab.pane.undo();
+    tab.type('!');
+    expect(storedTexts()).toEqual([`${older}!`, newer]);
+  });
+
+  test('its SVG has the whole text', async () => {
+    expect(await scenarioIn(new File([visit.svg], 'mine.svg'))).toEqual({ text: newer });
+  });
+
+  test('its live picture links to the same run and fields', async () => {
+    const fragment = visit.liveLine.slice(visit.liveLine.indexOf('#'), -1);
+    const { text } = (await EditorTab.open(`?editor${fragment}`)).pane;
+    const { run, scene } = figureLinkOf(newer);
+    expect(figureLinkOf(text)).toEqual({ run, scene: { ...scene, theme: 'light' } });
+    const [fingerprint] = await Promise.all([fingerprintOf(ENGINE, text), vi.advanceTimersByTimeAsync(2000)]);
+    expect(fragment).toContain(`/is=${fingerprint?.slice(0, 8)}/`);
   });
 });
 
