@@ -13,7 +13,7 @@ export interface RunNotes {
   readonly figure?: { readonly text: string };
   /** The scenario as it was opened. All other commands are the visitor's. */
   readonly origin?: Omit<ScenarioText, 'opened'>;
-  /** Whether it is left over from a lesson or an answer about logs. It becomes the visitor's when they change it. */
+  /** Whether it is only watched, such as a link or what is left of a lesson. It becomes the visitor's when they change it. */
   readonly isBorrowed?: true;
 }
 

@@ -10,11 +10,12 @@ import { query } from '../../shell/address.ts';
 import { PageHistory } from '../../shell/history.ts';
 import { keepAcrossReload } from '../../shell/reload.ts';
 import type { Action, Report } from '../../state/actions.ts';
-import { playsAnswer } from '../../state/state.ts';
+import { isOwnRun, playsAnswer } from '../../state/state.ts';
 import type { Store } from '../run/store.ts';
 import type { Effects } from './effects.ts';
 import { type KeptRun, keepRun, keptRunAt, type RunNotes, readKeptRun } from './kept-run.ts';
 import type { Opening } from './link-opener.ts';
+import { lastCommandIn } from './restored-commands.ts';
 
 /** The shortest time between two updates of an entry. */
 const PAUSE_MS = 1000;
@@ -35,6 +36,8 @@ interface Snapshot {
   readonly link: () => SceneLink;
   /** Whether *Play* returns to it. */
   readonly isOwn: boolean;
+  /** Whether the visitor has given a command in it. */
+  readonly hasCommands: boolean;
   /** Whether it plays, or only waits for a dialog. */
   readonly plays: boolean;
 }
@@ -52,7 +55,7 @@ export class Places {
   #follows = false;
   /** The page after its last action. `null` until the current entry has opened. */
   #last: Snapshot | null = null;
-  /** The last run of a lesson or an answer about logs. */
+  /** The last run that the visitor has only watched: a lesson, an answer about logs, a link or a built-in scenario. */
   #borrowedText: string | null = null;
   /** Until its notes are restored, a run must not be recorded. */
   #opening: Opening | null = null;
@@ -82,9 +85,12 @@ export class Places {
     const run = notes?.run ?? Math.random();
     this.#run = run;
     this.#opening = opening;
+    const { identity } = this.#effects.run;
     await this.#effects.opener.open({ ...opening, figure: notes?.figure?.text ?? null });
     if (this.#opening !== opening) return;
     this.#opening = null;
+    if (this.#effects.run.identity !== identity)
+      this.#borrowedText = !notes && readKeptRun() ? this.#effects.run.text : null;
     if (notes && this.#run === run && this.#store.state.problem === null) this.#restore(notes, opening.url);
     if (this.#follows) this.#record();
   }
@@ -94,6 +100,7 @@ export class Places {
     if (!origin || fragment === '') return; // without a run in the URL, another run may be open
     try {
       const written = { ...origin, opened: parseScenario(origin.canonicalAtOpening) };
+      this.#effects.run.restoreUndo(lastCommandIn(this.#effects.run.text, written));
       this.#store.apply({ type: 'originRestored', written });
     } catch (thrown) {
       if (!isRefusal(thrown)) throw thrown; // otherwise another release has written it
@@ -130,11 +137,19 @@ export class Places {
       change.type === 'scenarioOpened' && change.written !== null && !change.typed && !change.isSequel;
     if (change.type === 'figurePasted' || (isNewRun && !this.#effects.opener.isBusy))
       this.#run = Math.random();
+    if (isNewRun && change.preset !== null && !this.#effects.opener.isBusy) this.#presetOpened();
     const isPlayback =
       this.#store.state.scene.playing && (change.type === 'playheadMoved' || change.type === 'ticked');
     if (!this.#follows || isPlayback || this.#isDue) return;
     this.#isDue = true;
     queueMicrotask(() => this.#record());
+  }
+
+  /** A built-in scenario takes the place of the visitor's run only if they lose no commands by that. */
+  #presetOpened(): void {
+    const { text, undoable } = this.#effects.run;
+    if (isOwnRun(undoable)) return; // undo has returned to it
+    if (this.#last?.hasCommands || this.#last?.notes.isBorrowed) this.#borrowedText = text;
   }
 
   #record(): void {
@@ -145,6 +160,8 @@ export class Places {
     const { state } = this.#store;
     if (state.scene.mode.type === 'lesson' || playsAnswer(state)) this.#borrowedText = this.#effects.run.text;
     if (!now.isOwn) this.#keep(before);
+    // A run stays the visitor's if they undo the command that made it theirs.
+    else if (before?.notes.isBorrowed && before.place.run === now.place.run) this.#borrowedText = null;
     if (before === null && location.hash === '') this.#write(now, 'replace');
     else if (before !== null && !isSame(before.place, now.place)) {
       if (this.#timer !== undefined) this.#write(before, 'replace');
@@ -176,7 +193,7 @@ export class Places {
     };
     const isOwn = mode.type === 'play' && !isBorrowed;
     const plays = scene.playing || (overlay !== null && screenOf(state).isLive && pausedBy !== 'user');
-    return link && { place, notes, link, isOwn, plays };
+    return link && { place, notes, link, isOwn, hasCommands: isOwnRun(this.#effects.run.undoable), plays };
   }
 
   /** A visitor who has done nothing has no run to keep. */

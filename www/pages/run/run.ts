@@ -15,7 +15,7 @@ import { type ScenarioText, UNDO_SCENARIO_CHANGE } from '../../state/state.ts';
 import { noteOnBeginning } from './beginning.ts';
 import type { Controller } from './controller.ts';
 import { scenarioErrors } from './scenario-errors.ts';
-import { type PreviousScenario, ScenarioHistory } from './scenario-history.ts';
+import { type PreviousScenario, type RestoredCommand, ScenarioHistory } from './scenario-history.ts';
 import type { Store } from './store.ts';
 
 /** How long the engine may simulate within one frame of the page. */
@@ -61,6 +61,7 @@ export interface OpenOptions {
   /** Whether it takes the place of the current scenario, so that neither undo nor *Back* returns to that. */
   readonly isSequel?: boolean;
   readonly isLesson?: boolean;
+  readonly restoredCommand?: RestoredCommand | null;
 }
 
 export class Run {
@@ -106,7 +107,13 @@ export class Run {
 
   /** What undo would remove: the last command, otherwise the last change of the scenario. */
   get undoable(): string | null {
-    return this.#session?.undoable() ?? (this.#history.isEmpty ? null : UNDO_SCENARIO_CHANGE);
+    const { restoredCommand, isEmpty } = this.#history;
+    return this.#session?.undoable() ?? restoredCommand?.label ?? (isEmpty ? null : UNDO_SCENARIO_CHANGE);
+  }
+
+  /** Lets undo take back commands that the session was opened with. One that was only resumed still knows its commands. */
+  restoreUndo(last: RestoredCommand | null): void {
+    if (this.#session?.undoable() === undefined) this.#history.restoredCommand = last;
   }
 
   /** Opens a scenario, or reports its errors and returns false. A scenario with a program needs `prepare` first. */
@@ -137,6 +144,7 @@ export class Run {
     const kept = typed || written === null ? { ...state, draft: null } : state;
     if (isUndo || isSequel) this.#session?.free();
     else this.#history.push(this.#session, this.#text, kept, typed);
+    this.#history.restoredCommand = options.restoredCommand ?? null;
     const opened = session.scenario();
     const titleSource = options.isLesson ? 'lesson' : titleSourceOf(opened);
     const fresh: ScenarioText = { text, canonical, canonicalAtOpening: canonical, opened, titleSource };
@@ -216,14 +224,24 @@ export class Run {
       this.moved();
       return;
     }
+    if (this.#history.restoredCommand) {
+      this.#undoRestored(this.#history.restoredCommand);
+      return;
+    }
     const previous = this.#history.pop();
     if (!previous) return;
-    const { text, atUs, preset, written } = previous;
+    const { text, atUs, preset, written, restoredCommand } = previous;
     const draft = previous.draft ?? this.#store.state.draft;
     if (previous.session) this.#resume(previous, 'drop');
-    else if (this.open(text, { preset, written, isUndo: true })) void this.goTo(atUs);
+    else if (this.open(text, { preset, written, restoredCommand, isUndo: true })) void this.goTo(atUs);
     this.#history.endTyping();
     if (draft !== null) this.#store.dispatch({ type: 'draftEdited', text: draft });
+  }
+
+  #undoRestored({ beforeUs, undone }: RestoredCommand): void {
+    const { text, preset, previous } = undone();
+    if (this.open(text, { preset, written: null, restoredCommand: previous, isUndo: true }))
+      void this.goTo(beforeUs, { isPastEnd: true });
   }
 
   /** The selected event, or the one that sent the selected message. A selection holds only its number, which can mean another event on another branch. */
@@ -238,10 +256,14 @@ export class Run {
     if (previous) this.#resume(previous, current);
   }
 
-  #resume({ session, preset, written, branches }: PreviousScenario, current: 'keep' | 'drop'): void {
+  #resume(
+    { session, preset, written, branches, restoredCommand }: PreviousScenario,
+    current: 'keep' | 'drop',
+  ): void {
     if (session === null) return;
     if (current === 'keep') this.#history.push(this.#session, this.#text, this.#store.state, false);
     else this.#session?.free();
+    this.#history.restoredCommand = restoredCommand;
     this.#show(session, { type: 'scenarioOpened', preset, written, typed: false, names: branches.names });
     this.moved();
   }

@@ -6,15 +6,26 @@ import type { State } from '../../state/state.ts';
 /** How many previous scenarios are kept. */
 const MOST_PREVIOUS = 20;
 
+/** A command that the visitor gave before the session was opened, so that the session cannot undo it. */
+export interface RestoredCommand {
+  readonly label: string;
+  readonly beforeUs: number;
+  /** The run without it. */
+  undone(): { text: string; preset: string | null; previous: RestoredCommand | null };
+}
+
 /** A scenario that another one replaced. */
 export interface PreviousScenario extends Pick<State, 'preset' | 'written' | 'draft' | 'branches'> {
   readonly text: string;
   readonly atUs: number;
+  readonly restoredCommand: RestoredCommand | null;
   /** The run with its branches. Only the most recent scenario keeps it, because a run takes much memory. */
   readonly session: Session | null;
 }
 
 export class ScenarioHistory {
+  /** The last one of the current run. */
+  restoredCommand: RestoredCommand | null = null;
   #previous: PreviousScenario[] = [];
   /** Whether the current run began while its text was being typed. */
   #isTyping = false;
@@ -36,7 +47,17 @@ export class ScenarioHistory {
     if (typed && this.#isTyping && session?.undoable() === undefined) session?.free();
     else if (session !== null) {
       const { preset, written, draft, branches } = state;
-      const current = { text, session, preset, written, draft, atUs: session.atUs(), branches };
+      const { restoredCommand } = this;
+      const current = {
+        text,
+        session,
+        preset,
+        written,
+        draft,
+        atUs: session.atUs(),
+        branches,
+        restoredCommand,
+      };
       this.#previous = [...this.#previous.map(withoutRun), current].slice(-MOST_PREVIOUS);
     }
     this.#isTyping = typed;

@@ -2,7 +2,8 @@
 
 // Random walks between the pages of one browser tab. Wherever the visitor goes, *Play* returns to their run as they left it.
 
-import { afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { editScenario } from '../../engine/engine.ts';
 import { openingOf } from '../../pages/play/opening.ts';
 import { Places } from '../../pages/play/places.ts';
@@ -15,7 +16,9 @@ import { type Pick, picker } from '../sample.ts';
 import { unrenderedPage } from '../unrendered-page.ts';
 
 beforeAll(loadPage);
+beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true }));
 afterEach(() => {
+  vi.useRealTimers();
   vi.restoreAllMocks();
   vi.unstubAllGlobals();
   sessionStorage.clear();
@@ -124,12 +127,19 @@ class Tab {
   }
 }
 
+const COUNTEREXAMPLE = '/#raft+1/scenario=broken.sone-vote/view=stage';
+
 const EXCURSIONS: Record<string, (tab: Tab) => Promise<unknown>> = {
   Intro: (tab) => tab.go('/start/'),
   Editor: (tab) => tab.go('/?editor'),
   'Break Raft': (tab) => tab.go('/?break'),
   'a link to a lesson': (tab) => tab.go('/?lesson=02-elections'),
   'a link to logs': (tab) => tab.go('/?logs=figure-7'),
+  'a counterexample': (tab) => tab.go(COUNTEREXAMPLE),
+  async 'a built-in scenario'(tab) {
+    await tab.play();
+    tab.page?.dispatch({ type: 'presetChosen', name: 'leader-crash' });
+  },
   reload: (tab) => tab.reload(),
   async 'Intro and Back'(tab) {
     await tab.go('/start/');
@@ -163,6 +173,7 @@ function runOf({ page }: Tab) {
   const storyUs = readersStartUs(page.session().scenario(), page.state().written.opened);
   return {
     text: editScenario(page.text(), { title: '' }),
+    undoable: page.effects.run.undoable,
     storyUs,
     atUs,
     view,
@@ -184,7 +195,6 @@ function playOn({ page }: Tab, pick: Pick): string {
 test.each(Array.from({ length: 4 * Number(process.env.SWEEP ?? 1) }, (_, seed) => seed))(
   'Play returns to the run, and knows where the visitor’s story begins: seed %i',
   async (seed) => {
-    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
     const [tab, pick] = [new Tab(), picker(seed)];
     await tab.go('/');
     const skips = seed % 2 === 0;
@@ -205,16 +215,18 @@ test.each(Array.from({ length: 4 * Number(process.env.SWEEP ?? 1) }, (_, seed) =
       expect(runOf(tab), path.join(' › ')).toEqual(left);
       path.push('Play');
     }
-    vi.useRealTimers();
   },
   240_000,
 );
 
 test.each([
   ['Ask the logs', 'Intro and Back'],
+  ['Break Raft', 'a counterexample'],
+  ['a counterexample', 'reload'],
+  ['a counterexample', 'Intro and Back'],
+  ['a built-in scenario', 'Editor'],
   ['a link to logs', 'a lesson and Back'],
 ])('Play returns to the run after %s, then %s', async (...names) => {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
   const tab = new Tab();
   await tab.go('/');
   playOn(tab, picker(0));
@@ -226,5 +238,58 @@ test.each([
   }
   await tab.play();
   expect(runOf(tab)).toEqual(left);
-  vi.useRealTimers();
+});
+
+test('a command makes a counterexample the visitor’s run, even if they undo it', async () => {
+  const tab = new Tab();
+  await tab.go('/');
+  await tab.go(COUNTEREXAMPLE);
+  playOn(tab, picker(0));
+  await tab.settle();
+  tab.page?.dispatch({ type: 'undoRequested' });
+  await tab.settle();
+  const left = runOf(tab);
+  await tab.go('/start/');
+  await tab.play();
+  expect(runOf(tab)).toEqual(left);
+});
+
+test.each([
+  '/',
+  '/?scenario=leader-crash&view=stage',
+  '/#raft+1/leader+S1/put+x=1/crash+S1/view=stage/at=100ms',
+])('Undo takes back one command at a time, wherever the visitor has been: %s', async (url) => {
+  const [tab, pick] = [new Tab(), picker(url.length)];
+  await tab.go(url);
+  const earlier = [];
+  for (const name of ['reload', 'Editor', 'a lesson', 'reload']) {
+    earlier.push(runOf(tab).text);
+    playOn(tab, pick);
+    await tab.settle();
+    await EXCURSIONS[name]?.(tab);
+    await tab.settle();
+    await tab.play();
+  }
+  while (earlier.length > 0) {
+    tab.page?.dispatch({ type: 'undoRequested' });
+    await tab.settle();
+    if (earlier.length === 3) await tab.reload();
+    expect(runOf(tab).text).toBe(earlier.pop());
+  }
+  expect(runOf(tab).undoable).toBeNull();
+});
+
+test('Play returns to a run that release 0.8.0 has kept', async () => {
+  const { visit } = JSON.parse(readFileSync('www/test/stored/234d29f.json', 'utf8'));
+  for (const [key, text] of Object.entries<string>(visit.sessionStorage)) sessionStorage.setItem(key, text);
+  const tab = new Tab();
+  await tab.play();
+  expect(runOf(tab)).toMatchObject({
+    text: expect.stringMatching(/servers 甲 乙 丙.*put x=1.*Only 乙 has it.*crash 甲\n$/s),
+    undoable: 'crash S1',
+    storyUs: 194_000,
+    atUs: 194_006,
+    view: 'stage',
+    notice: null,
+  });
 });

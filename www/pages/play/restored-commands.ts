@@ -1,0 +1,35 @@
+// Undo for a run that was opened again from its link, as after a reload. The new session takes all commands for the author's, but the
+// scenario as it was first opened tells which are the visitor's.
+
+import { commandText, editScenario, parseScenario } from '../../engine/engine.ts';
+import type { Command } from '../../generated/engine.ts';
+import { catalogNameOf } from '../../scenario/catalog.ts';
+import { hasSameHeader, readersCommands } from '../../scenario/readers-start.ts';
+import type { ScenarioText } from '../../state/state.ts';
+import type { RestoredCommand } from '../run/scenario-history.ts';
+
+/** The engine adds these to a command, to end the author's captions and steps. */
+const isEnding = (command: Command): boolean =>
+  command.type === 'steer' || ((command.type === 'say' || command.type === 'note') && command.text === '');
+
+/** Commands of the same time come from one click, so they are undone together. */
+export function lastCommandIn(text: string, origin: ScenarioText): RestoredCommand | null {
+  const run = parseScenario(text);
+  const added = [...readersCommands(run, origin.opened)];
+  const given = added.filter(({ command }) => !isEnding(command));
+  const atUs = given.at(-1)?.atUs;
+  if (!atUs) return null; // no click gives a command at time 0
+  const last = given.filter((timed) => timed.atUs === atUs);
+  return {
+    label: last.map(({ command }) => commandText(command)).join('; '),
+    beforeUs: atUs - 1,
+    undone() {
+      // This also brings back the author's steps and captions, which the first command has removed.
+      if (last.length === given.length && hasSameHeader(run, origin.opened))
+        return { text: origin.canonicalAtOpening, preset: catalogNameOf(origin.text), previous: null };
+      const script = run.script.filter((timed) => timed.atUs !== atUs || !added.includes(timed));
+      const before = editScenario(text, { script });
+      return { text: before, preset: null, previous: lastCommandIn(before, origin) };
+    },
+  };
+}
