@@ -94,6 +94,7 @@ export const LONG_UNIT_TESTS = [
     'cards',
     'direct-actions',
     'drafts',
+    'editor-walks',
     'editor-ways',
     'export',
     'figure',

@@ -1,12 +1,12 @@
 // The contents of the editor's dialogs: *Examples*, *Picture* and *Export*.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { summaryOf } from '../../editor/line-edits.ts';
 import { time } from '../../explain/format.ts';
 import { icons } from '../../panels/icons.ts';
 import { copyBox } from '../../panels/share/copy-box.ts';
 import { checkbox } from '../../panels/share/form.ts';
 import { TOO_LONG } from '../../panels/share/run.ts';
+import { draftNames } from './draft-names.ts';
 import { deleteDraft, type EditorEntry, type SavedDraft, savedDrafts, storeDraft } from './drafts.ts';
 import { EXAMPLES, emptyCluster, exampleText } from './examples.ts';
 import type { LiveText } from './live-text.ts';
@@ -44,6 +44,7 @@ export function examplesDialog(
 ): EditorDialog {
   const thumbnails = new Thumbnails(redraw, signal);
   const drafts = savedDrafts();
+  const names = draftNames(drafts.map(({ text }) => text));
   const deleted = new Map<string, SavedDraft>();
   function example([name, label]: (typeof EXAMPLES)[number]): TemplateResult {
     const text = exampleText(name) ?? '';
@@ -55,7 +56,8 @@ export function examplesDialog(
   }
   const empty = (servers: number) =>
     html`<button type="button" class="share-button" @click=${() => open({ text: emptyCluster(servers) })}>${servers} servers</button>`;
-  function row(draft: SavedDraft): TemplateResult {
+  function row(draft: SavedDraft, at: number): TemplateResult {
+    const { summary, difference } = names[at] ?? {};
     const { text, key, savedAt } = draft;
     const isDeleted = deleted.has(key);
     const toggle = () => {
@@ -66,7 +68,7 @@ export function examplesDialog(
     };
     const date = new Date(savedAt).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
     const label = `${isDeleted ? 'Restore' : 'Delete'} the draft of ${date}`;
-    return html`<li><button type="button" class="draft" ?disabled=${isDeleted} @click=${() => open({ text, key })}><span>${summaryOf(text) || 'Empty'}</span><span class="soft">${date}</span></button>
+    return html`<li><button type="button" class="draft" ?disabled=${isDeleted} @click=${() => open({ text, key })}><span>${summary}${difference && html` <small class="soft">${difference}</small>`}</span><span class="soft">${date}</span></button>
       <button type="button" class="tool small" aria-label=${label} title=${label} @click=${toggle}>${isDeleted ? icons.undo : icons.close}</button></li>`;
   }
   function fileChosen({ target }: Event): void {

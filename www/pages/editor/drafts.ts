@@ -24,6 +24,8 @@ export interface EditorEntry {
   /** Whether the text is yet to be stored, because it is new or the browser has refused. */
   readonly isUnsaved?: boolean;
   readonly source?: RunSource | undefined;
+  /** The text that was on the stage, if this is a copy of it with the visitor's commands. */
+  readonly original?: EditorEntry | undefined;
 }
 
 /** The run that a text was made from. */
@@ -72,6 +74,11 @@ export function asDraft<Entry extends EditorEntry>(entry: Entry): Entry {
   return { ...entry, key, isUnsaved: key === undefined };
 }
 
+/** An entry that was left earlier, with the text that its draft has now. */
+export function reopened(entry: EditorEntry): EditorEntry {
+  return { ...entry, text: draftAt(entry.key)?.text ?? entry.text };
+}
+
 /** A history entry can lag a moment behind its draft. */
 export function upToDate(entry: EditorEntry): EditorEntry {
   const draft = draftAt(entry.key);
@@ -88,10 +95,10 @@ export class OpenDraft {
   #savedAt: number;
   #isUnsaved: boolean;
   readonly #writer: string;
-  readonly #source: RunSource | undefined;
+  readonly #madeFrom: Pick<EditorEntry, 'source' | 'original'>;
 
-  constructor({ text, key, writer = newId(), isUnsaved = false, source }: EditorEntry) {
-    this.#source = source;
+  constructor({ text, key, writer = newId(), isUnsaved = false, source, original }: EditorEntry) {
+    this.#madeFrom = { source, original };
     this.text = this.#stored = text;
     this.#key = key;
     this.#savedAt = draftAt(key)?.savedAt ?? 0;
@@ -100,7 +107,7 @@ export class OpenDraft {
   }
 
   get entry(): EditorEntry {
-    const entry = { text: this.text, writer: this.#writer, source: this.#source };
+    const entry = { text: this.text, writer: this.#writer, ...this.#madeFrom };
     // After a failure the stored draft is the older one, and must not win after a reload.
     return this.#isUnsaved ? { ...entry, isUnsaved: true } : { ...entry, key: this.#key };
   }

@@ -31,7 +31,7 @@ import {
   pictureDialog,
 } from './dialogs.ts';
 import { DraftKeeper } from './draft-keeper.ts';
-import { type EditorEntry, editorHistory } from './drafts.ts';
+import { type EditorEntry, editorHistory, reopened } from './drafts.ts';
 import style from './editor-page.css?inline';
 import { firstEntry } from './first-text.ts';
 import insideStyle from './inside.css?inline';
@@ -235,8 +235,10 @@ class EditorPage extends Page {
     const { pane, preview } = this.#live;
     await preview.pause();
     const reading = await this.#live.settled();
-    if (!reading) return;
-    const fragment = depart(await engine(), departureOf(reading, pane.line, preview.atUs));
+    const { entry } = this.#keeper;
+    if (!reading || !entry) return;
+    const { line } = pane;
+    const fragment = depart(await engine(), departureOf(reading, line, preview.atUs), { ...entry, line });
     this.#keeper.flush();
     location.assign(`${location.pathname}#${fragment}`);
   }
@@ -297,8 +299,10 @@ class EditorPage extends Page {
     return html`<main class="editor-page ${error ? 'invalid' : ''} ${reading?.isTimed ? 'timed' : ''} ${this.#options ? 'with-options' : ''} ${this.#phoneBar.classes}">
       <h1 class="visually-hidden">Editor</h1>
       ${this.#textTools()}
+      ${this.#originalBar('above-figure')}
       <div class="text-card">
         ${failure && html`<p class="share-warning" role="alert">${notStored(failure, 'your draft')} Copy the text before you close this tab.</p>`}
+        ${this.#originalBar('above-text')}
         ${formsBar(this.#keeper.entry, this.#open)}
         <div class="editor">${pane.element}</div>
         <p class="visually-hidden" role="status">${pane.result && preview.paused ? `Line ${pane.line}: ${pane.result.text}` : nothing}</p>
@@ -313,6 +317,14 @@ class EditorPage extends Page {
       </section>
       ${this.#composer.view()}
     </main>${shown && dialog(shown.title, shown.view(), shown.close, `for-${shown.title.toLowerCase()}`)}`;
+  }
+
+  /** It appears twice, because a phone shows either the text or the figure. */
+  #originalBar(place: 'above-text' | 'above-figure'): TemplateResult | typeof nothing {
+    const original = this.#keeper.entry?.original;
+    if (!original) return nothing;
+    return html`<p class="copy-note ${place}" role="status">This is a copy with your changes from the stage.
+      <button type="button" class="link" @click=${() => this.#open(reopened(original))}>Open the original</button></p>`;
   }
 
   #textTools(): TemplateResult {

@@ -15,10 +15,10 @@ import type { FigurePlan } from '../../state/figure/plan.ts';
 import { isOwnRun, type State, stagePanelOf } from '../../state/state.ts';
 import { sharedText } from '../../state/your-run.ts';
 import type { Arrival } from './arrival.ts';
-import { asDraft } from './drafts.ts';
+import { asDraft, reopened } from './drafts.ts';
 import { changedText, clipOf, draftOf, fieldsOf, usualPictures } from './options/draft.ts';
 import { type RunSurvey, surveyRun } from './options/survey.ts';
-import { textBehind } from './play-from-here.ts';
+import { type Departure, departureBehind, isUnchanged } from './play-from-here.ts';
 import { inOrder, rewritten, sentencesOf, withScript, withSentences } from './sentences.ts';
 
 export function firstEntry(props: PageProps): Arrival {
@@ -31,11 +31,22 @@ export function firstEntry(props: PageProps): Arrival {
 
 function runEntry(props: PageProps): Arrival {
   const run = sourceOf(props);
+  const departure = authorsText(props.state);
+  if (!departure) return hasSteps(parseScenario(run)) ? { text: run } : newFigure(props, run);
+  const { viewModel, state } = props;
+  const { text, entry } = departure;
+  const hasTriedRead = run !== sharedText(viewModel, state);
+  const isChanged = hasTriedRead || !isUnchanged(viewModel.scenario, parseScenario(departure.run));
+  if (entry && !isChanged) return reopened(entry);
+  const copy = continuedEntry(props, run, text, entry?.text ?? text);
+  return isChanged ? { ...copy, original: entry ?? { text } } : copy;
+}
+
+/** The author's text `own` with what the visitor has done. It keeps all fields of their `whole` text, even those below its last step. */
+function continuedEntry(props: PageProps, run: string, own: string, whole: string): Arrival {
   const scenario = parseScenario(run);
-  const own = authorsText(props.state, scenario);
   // A command would have replaced the steps by times.
-  if (hasSteps(scenario)) return { text: own ? rewritten(own, run) : run };
-  if (!own) return newFigure(props, run);
+  if (hasSteps(scenario)) return { text: rewritten(own, run) };
   const survey = surveyRun(run, props.state.scene.atUs);
   const played = { run, untilUs: seenUntilUs(props, run, survey) };
   const authors = parseScenario(own);
@@ -44,17 +55,22 @@ function runEntry(props: PageProps): Arrival {
     const entry = { text, source: { form: 'times', played }, newLines: linesOnlyIn(text, own) } as const;
     return text === own ? entry : asDraft(entry);
   }
-  const text = withFirstClip(rewritten(own, run), startUsOf(authors));
+  const { fields } = readFigureText(whole);
+  const text = withFirstClip(withFields(rewritten(own, run), fields), startUsOf(authors));
   const continues = startOf(authors) === startOf(scenario);
-  return { text, source: { form: 'pending', played: continues ? { ...played, text: own } : played } };
+  return {
+    text,
+    source: { form: 'pending', played: continues ? { ...played, text: own } : played, fields: [...fields] },
+  };
 }
 
 /** The text that the run began as, if somebody wrote it as a figure or a story. */
-function authorsText({ figureText, written, preset, scene }: State, run: Scenario): string | null {
+function authorsText({ figureText, written, preset, scene }: State): Departure | null {
   if (scene.mode.type === 'lesson') return null;
-  if (figureText) return figureText;
-  if (hasSteps(written.opened) || readFigureText(written.text).isFigure) return written.text;
-  return preset === null ? textBehind(run) : null;
+  const { text, opened, canonicalAtOpening: run } = written;
+  if (figureText || readFigureText(text).isFigure) return { text: figureText ?? text, run };
+  const departure = preset === null ? departureBehind(opened) : null;
+  return departure ?? (hasSteps(opened) ? { text, run } : null);
 }
 
 /** A run that the visitor plays ends where they have stopped. One that they only watch is whole, unless it is a lesson's. */

@@ -5,18 +5,23 @@ import { type Engine, editScenario, parseScenario } from '../../engine/engine.ts
 import { outlineOf } from '../../engine/outline.ts';
 import { hasSteps, identityOf } from '../../engine/scenario.ts';
 import type { Command, Scenario, TimedCommand } from '../../generated/engine.ts';
-import { titleSourceOf } from '../../scenario/links.ts';
+import { hasSameHeader } from '../../scenario/readers-start.ts';
 import { TIME } from '../../scene/formats.ts';
 import { Stored } from '../../shell/storage.ts';
-import type { Reading } from './reading.ts';
-import { withScript } from './sentences.ts';
+import type { EditorEntry } from './drafts.ts';
+import { isPlayed, momentAfter, type Reading } from './reading.ts';
 
-export interface PlayOn {
-  /** The author's text, up to where they play on. */
+interface PlayOn {
+  /** The author's text, as far as it can be played. */
   readonly text: string;
-  /** The same with times, without an end, and with the timers running from `atUs` on. */
+  /** What the stage opens. */
   readonly run: string;
   readonly atUs: number;
+}
+
+export interface Departure extends Omit<PlayOn, 'atUs'> {
+  /** The editor as it was left. Release 0.8.0 did not store this. */
+  readonly entry?: EditorEntry;
 }
 
 const departures = new Stored('raft-playground.played-from', 'tab');
@@ -25,11 +30,26 @@ const REMEMBERED = 8;
 
 /** `line` is the cursor's, and `playheadUs` the moment in the picture, which can lie between the lines of a text with times. */
 export function departureOf(reading: Reading, line: number, playheadUs: number): PlayOn {
+  const { text, scenario, lines } = reading;
   if (reading.isTimed) {
-    const text = commandsUntil(reading, playheadUs);
-    return { text, run: withFieldNames(editScenario(text, {}), reading), atUs: playheadUs };
+    const script = scenario.script.filter(({ command }) => command.type !== 'end');
+    return {
+      text,
+      run: withFieldNames(editScenario(text, { script, expects: [] }), reading),
+      atUs: playheadUs,
+    };
   }
-  const text = stepsUntil(reading, line);
+  if (!lines.some((one) => one.line > line && one.step && isPlayed(one.step))) return afterLastStep(reading);
+  return {
+    text,
+    run: withFieldNames(editScenario(text, {}), reading),
+    atUs: momentAfter(reading, line) ?? 0,
+  };
+}
+
+/** No step is left to play, so the timers run. That needs the timed form of the steps. */
+function afterLastStep(reading: Reading): PlayOn {
+  const text = playableSteps(reading);
   const { script, endUs } = parseScenario(text);
   const atUs = endUs + 1;
   const open = script.filter(({ command }) => command.type !== 'end');
@@ -50,13 +70,8 @@ function withFieldNames(run: string, { scene, scenario }: Reading): string {
   return outline.errors.length === 0 && identityOf(outline.names) === identityOf(names) ? named : run;
 }
 
-function commandsUntil({ text, scenario }: Reading, untilUs: number): string {
-  const script = scenario.script.filter(({ atUs, command }) => atUs <= untilUs && command.type !== 'end');
-  return withScript(text, { script, expects: [] });
-}
-
-function stepsUntil({ text, lines }: Reading, cursorLine: number): string {
-  const last = lineBeforeStep(text, cursorLine);
+function playableSteps({ text, lines }: Reading): string {
+  const last = lineBeforeStep(text, Infinity);
   const stop = lines.find(({ line, step }) => line <= last && step?.result?.stopsRun);
   const kept = `${text.split('\n', stop?.line ?? last).join('\n')}\n`;
   // Nothing can follow a failed step, unless it is only tried.
@@ -67,33 +82,40 @@ function stepsUntil({ text, lines }: Reading, cursorLine: number): string {
 }
 
 /** Remembers the text, and returns the fragment of a link that plays on from it. */
-export function depart({ linkOf }: Pick<Engine, 'linkOf'>, { text, run, atUs }: PlayOn): string {
-  departures.write(JSON.stringify([{ text, run }, ...remembered()].slice(0, REMEMBERED)));
+export function depart(
+  { linkOf }: Pick<Engine, 'linkOf'>,
+  { text, run, atUs }: PlayOn,
+  entry: EditorEntry,
+): string {
+  departures.write(JSON.stringify([{ text, run, entry }, ...remembered()].slice(0, REMEMBERED)));
   return `${linkOf(run)}/view=stage/at=${TIME.write(atUs)}/play=1`;
 }
 
-function remembered(): Omit<PlayOn, 'atUs'>[] {
+function remembered(): Departure[] {
   const stored = departures.readJson();
   if (!Array.isArray(stored)) return [];
   return stored.filter((one) => typeof one?.text === 'string' && typeof one.run === 'string');
 }
 
-/** The author's text that a run continues. If they have gone back in time, the run has only the first part of it. */
-export function textBehind(played: Scenario): string | null {
-  let best = { text: null as string | null, shared: -1 };
-  for (const { text, run } of remembered()) {
-    const left = parseScenario(run);
-    const hasOtherTitle = titleSourceOf(played) === 'author' && played.title !== left.title;
-    if (hasOtherTitle || startOf(left) !== startOf(played)) continue;
-    const differs = left.script.findIndex((timed, i) => !isSameCommand(timed, played.script[i]));
-    const shared = differs < 0 ? left.script.length : differs;
-    if (differs !== 0 && shared > best.shared) best = { text, shared };
-  }
-  return best.text;
-}
+/** Whether a run is still the one that was opened. */
+export const isUnchanged = (run: Scenario, opened: Scenario): boolean =>
+  hasSameHeader(run, opened) &&
+  run.script.length === opened.script.length &&
+  opened.script.every((timed, i) => isSameCommand(timed, run.script[i]));
 
-const startOf = ({ protocol, servers, names, voters, seed, regions, settings }: Scenario): string =>
-  identityOf({ protocol, servers, names, voters, seed, regions, settings });
+/** The departure that a run comes from. `opened` is the run before the visitor's commands, unless only its link is known. */
+export function departureBehind(opened: Scenario): Departure | null {
+  let best = { departure: null as Departure | null, shared: -1 };
+  for (const departure of remembered()) {
+    const left = parseScenario(departure.run);
+    if (isUnchanged(opened, left)) return departure;
+    if (hasSteps(opened) || !hasSameHeader(opened, left)) continue;
+    const differs = left.script.findIndex((timed, i) => !isSameCommand(timed, opened.script[i]));
+    const shared = differs < 0 ? left.script.length : differs;
+    if (differs !== 0 && shared > best.shared) best = { departure, shared };
+  }
+  return best.departure;
+}
 
 /** A run that someone has played has a time in place of each range of times. */
 const isSameCommand = ({ atUs, latestUs, command }: TimedCommand, played?: TimedCommand): boolean =>

@@ -61,10 +61,13 @@ function retoldEntry(timed: Arrival, source: RunSource, retelling: Retelling): A
   const { text, keptLength } = retelling;
   const linesIn = (part: string) => (part === '' ? 0 : part.trimEnd().split('\n').length);
   const [kept, all] = [linesIn(text.slice(0, keptLength)), linesIn(text)];
+  const figure = source.fields ? withFields(text, new Map(source.fields)) : text;
+  const firstNew = kept + 1 + linesIn(figure) - all; // new fields go above the new steps
   return asDraft({
-    text: source.fields ? withFields(text, new Map(source.fields)) : text,
+    text: figure,
+    original: timed.original,
     source: { ...source, form: 'steps', other: withoutSource(timed) },
-    newLines: kept === 0 ? [] : Array.from({ length: all - kept }, (_, i) => kept + i + 1),
+    newLines: kept === 0 ? [] : Array.from({ length: all - kept }, (_, i) => firstNew + i),
   });
 }
 

@@ -72,4 +72,6 @@ test('the first experiment becomes steps, which are edited, played on and passed
   await press(page, 'Examples');
   await expect(page.locator('.draft')).toHaveCount(2);
   await expect(button(page, 'Use the exact times')).toBeAttached();
+  await press(page, 'Close', 'Open the original');
+  await expectText(page).toBe(text);
 });

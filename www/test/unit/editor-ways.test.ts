@@ -6,6 +6,7 @@ import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { parseScenario } from '../../engine/engine.ts';
 import { outlineOf } from '../../engine/outline.ts';
 import type { Arrival } from '../../pages/editor/arrival.ts';
+import { draftNames } from '../../pages/editor/draft-names.ts';
 import {
   type EditorEntry,
   OpenDraft,
@@ -15,13 +16,14 @@ import {
 } from '../../pages/editor/drafts.ts';
 import { EXAMPLES, exampleText } from '../../pages/editor/examples.ts';
 import { firstEntry } from '../../pages/editor/first-text.ts';
-import { depart, departureOf, textBehind } from '../../pages/editor/play-from-here.ts';
+import { depart, departureBehind, departureOf } from '../../pages/editor/play-from-here.ts';
 import { momentAfter, readingOf } from '../../pages/editor/reading.ts';
 import { otherForm, RunForms } from '../../pages/editor/run-forms.ts';
 import { readFile } from '../../panels/scenario-file.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
 import { ENGINE } from '../engine.ts';
+import { sample } from '../sample.ts';
 
 beforeAll(loadPage);
 beforeEach(() => {
@@ -46,7 +48,8 @@ function departureAt(text: string, line: number) {
   return departureOf(reading, line, momentAfter(reading, line) ?? 0);
 }
 
-const playFrom = (text: string, line: number) => drawnPage(`#${depart(ENGINE, departureAt(text, line))}`);
+const playFrom = (text: string, line: number) =>
+  drawnPage(`#${depart(ENGINE, departureAt(text, line), { text, line })}`);
 const entryOf = (page: DrawnPage) =>
   firstEntry({ viewModel: page.view(), state: page.state(), dispatch: page.dispatch });
 
@@ -63,8 +66,17 @@ async function pasted(text: string) {
 }
 
 describe('Play from here', () => {
-  test('runs the timers from the cursor’s line on, with the author’s names', async () => {
-    const page = await playFrom(STORY, 7);
+  test('plays the remaining steps, and leads back to the same text and line', async () => {
+    const page = await playFrom(STORY, 3);
+    expect(page.scene()).toMatchObject({ view: 'stage', playing: true });
+    expect(page.frame().servers[0]).toMatchObject({ role: 'leader', up: true });
+    await waitASecond(page);
+    expect(page.frame().servers[0]?.up).toBe(false);
+    expect(entryOf(page)).toEqual({ text: STORY, line: 3 });
+  });
+
+  test('runs the timers after the last step, with the author’s names', async () => {
+    const page = await playFrom(linesOf(STORY, 7), 7);
     expect(page.scene()).toMatchObject({ view: 'stage', mode: { type: 'play' }, playing: true });
     expect(page.frame().servers.map(({ role, up }) => up && role)).toEqual([false, 'follower', 'follower']);
     await waitASecond(page);
@@ -72,13 +84,13 @@ describe('Play from here', () => {
     expect(page.frame().servers[1]?.role).toBe('leader');
   });
 
-  test('keeps the text up to that line, also after a reload and another departure', async () => {
+  test('finds the text from the link alone, also after another departure', async () => {
     const page = await playFrom(STORY, 7);
     await page.click('Restart A');
     const reloaded = await drawnPage(await page.url());
-    await playFrom(STORY, 3);
-    expect(textBehind(reloaded.view().scenario)).toBe(linesOf(STORY, 7));
-    expect(textBehind(parseScenario('servers A B C\n@1s crash A'))).toBeNull();
+    await playFrom(linesOf(STORY, 3), 3);
+    expect(departureBehind(reloaded.view().scenario)?.text).toBe(STORY);
+    expect(departureBehind(parseScenario('servers A B C\n@1s crash A'))).toBeNull();
   });
 
   test.each([
@@ -92,28 +104,26 @@ describe('Play from here', () => {
 
   test('only tries a step that fails, and starts a header that has no step', () => {
     expect(departureAt(STORY, 9).text).toBe(`${linesOf(STORY, 7)}try elect C\n`);
-    expect(departureAt(STORY, 1).text).toBe(`${linesOf(STORY, 2)}start\n`);
+    expect(departureAt(linesOf(STORY, 2), 1).text).toBe(`${linesOf(STORY, 2)}start\n`);
   });
 
-  test('continues a text with times, without its later lines', async () => {
+  test('continues a text with times, and keeps its later lines', async () => {
     const text = 'servers 3\n@0ms timeout S1 # first\n@300ms crash S3\n@800ms crash S2\n@2s end\n';
     const page = await playFrom(text, 3);
     await waitASecond(page);
-    await page.click('Restart S3');
+    await page.click('Crash S1');
     expect(entryOf(page).text).toMatch(
-      /^servers 3\n@0ms timeout S1 # first\n@300ms crash S3\n@\w+ restart S3\n$/,
+      /^servers 3\n@0ms timeout S1 # first\n@300ms crash S3\n@800ms crash S2\n@\w+ crash S1\n@2s end\n$/,
     );
   });
 
-  test.each(EXAMPLES.map(([name]) => name))('gives a run without an end from each line of %s', (name) => {
+  test.each(EXAMPLES.map(([name]) => name))('leads back to %s from each of its lines', async (name) => {
     const text = exampleText(name) ?? '';
-    for (const line of text.split('\n').keys()) {
-      const { run, atUs } = departureAt(text, line + 1);
-      const { script, steps } = parseScenario(run);
-      expect([steps, script.filter((one) => one.command.type === 'end' || one.atUs > atUs)]).toEqual([
-        [],
-        [],
-      ]);
+    const lines = text.split('\n').map((_, i) => i + 1);
+    for (const line of sample(lines, 4)) {
+      const page = await playFrom(text, line);
+      expect([page.notice(), entryOf(page)]).toEqual([null, { text, line }]);
+      expect(page.scene().atUs).toBe(departureAt(text, line).atUs);
     }
   });
 });
@@ -125,7 +135,7 @@ describe('Edit this run', () => {
   test('adds the new steps to the author’s text, marks them, and leaves the draft alone', async () => {
     const draft = { key: 'raft-playground.draft.1', text: STORY, savedAt: 1, writer: '' };
     storeDraft(draft);
-    const page = await playFrom(STORY, 7);
+    const page = await playFrom(linesOf(STORY, 7), 7);
     await waitASecond(page);
     await page.click('Restart A');
     const entry = await retold(entryOf(page));
@@ -137,6 +147,24 @@ describe('Edit this run', () => {
     new OpenDraft(entry).save(entry.text);
     expect(savedDrafts()).toEqual([expect.objectContaining({ text: entry.text }), draft]);
     expect((await retold(entryOf(page))).key).toBe(savedDrafts()[0]?.key);
+  });
+
+  test('gives a copy all fields, the way to its original, and another name', async () => {
+    const text = 'title My story\nservers A B C\nleader A\nput x=1 to B\ncrash A\n#| show: logs\n';
+    const page = await playFrom(text, 3);
+    await page.click('Crash A');
+    const copy = await retold(entryOf(page));
+    expect(copy).toMatchObject({
+      text: '#| show: logs\ntitle My story\nservers A B C\nleader A\ncrash A\n',
+      newLines: [5],
+      original: { text, line: 3 },
+    });
+    expect(draftNames([text, copy.text, linesOf(copy.text, 4), 'leader S1'])).toEqual([
+      { summary: 'My story', difference: 'line 4: put x=1 to B' },
+      { summary: 'My story', difference: 'line 5: crash A' },
+      { summary: 'My story', difference: 'ends at line 4' },
+      { summary: 'leader S1', difference: '' },
+    ]);
   });
 
   test('keeps the names of a field', async () => {
@@ -164,7 +192,9 @@ describe('Edit this run', () => {
   });
 
   test('keeps the times when it is cancelled, and still offers steps', async () => {
-    const timed = entryOf(await playFrom(STORY, 7));
+    const page = await playFrom(STORY, 7);
+    await page.click('Restart A');
+    const timed = entryOf(page);
     const forms = new RunForms(() => {});
     const waiting = forms.settled(timed);
     forms.cancel();
