@@ -120,8 +120,28 @@ export class EditorTab {
   }
 
   reload(): Promise<void> {
-    this.keeper.flush();
-    this.keeper.storeUndoHistory();
+    this.keeper.leave();
+    return this.#load();
+  }
+
+  /** A reload for which the browser has an earlier address and state of the entry. */
+  reloadAt(address: string, state: unknown): Promise<void> {
+    this.keeper.leave();
+    this.#history.replaceState(state, '', address);
+    const load = { type: 'reload', name: location.href } as PerformanceNavigationTiming;
+    vi.spyOn(performance, 'getEntriesByType').mockReturnValueOnce([load]);
+    return this.#load();
+  }
+
+  /** Goes to another page, and presses *Editor* there. */
+  leaveAndReturn(): Promise<void> {
+    this.keeper.leave();
+    this.#history.pushState(null, '', '?editor');
+    return this.#load();
+  }
+
+  #load(): Promise<void> {
+    this.keeper.storeForTab();
     this.close();
     this.#editor = createEditor();
     return this.#arrive();
@@ -134,7 +154,7 @@ export class EditorTab {
 
   async #arrive(): Promise<void> {
     this.keeper.close();
-    const { notice, ...entry } = await arrival();
+    const { notice, ...entry } = await arrival(!this.keeper.isOpen);
     if (notice) throw new Error(notice);
     this.keeper.open(entry);
   }

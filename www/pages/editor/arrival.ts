@@ -14,6 +14,7 @@ import { scenarioErrors } from '../run/scenario-errors.ts';
 import { type EditorEntry, editorHistory, savedDrafts } from './drafts.ts';
 import { exampleText, FIRST_EXAMPLE } from './examples.ts';
 import { surveyRun } from './options/survey.ts';
+import { entryBeforeReload, readTabEntry } from './tab-entry.ts';
 
 export interface Arrival extends EditorEntry {
   /** Where the link's playhead was. */
@@ -27,8 +28,10 @@ export interface Arrival extends EditorEntry {
 const WITHOUT_CHANGES =
   'This text lacks a reader’s changes. To keep them, open the link without “?editor”, and choose Edit this figure.';
 
-export async function arrival(): Promise<Arrival> {
-  if (editorHistory.state) return editorHistory.state;
+/** `isFirst` is false if the editor already has a text. */
+export async function arrival(isFirst: boolean): Promise<Arrival> {
+  const entry = (isFirst && entryBeforeReload()) || editorHistory.state;
+  if (entry) return entry;
   if (location.hash !== '')
     return linked(location.hash).catch((thrown) => ({ ...latest(), notice: messageOf(thrown) }));
   const name = query().get('editor');
@@ -37,9 +40,16 @@ export async function arrival(): Promise<Arrival> {
   return text ? { text } : { ...latest(), notice: `There is no example “${name.slice(0, 40)}”.` };
 }
 
+/** What the tab has worked on last, or else the newest draft. */
 function latest(): EditorEntry {
-  const [draft] = savedDrafts();
-  return draft ? { text: draft.text, key: draft.key } : { text: exampleText(FIRST_EXAMPLE) ?? '' };
+  const left = readTabEntry()?.entry;
+  if (left?.isUnsaved) return left;
+  const drafts = savedDrafts();
+  const own = drafts.find(({ key }) => key === left?.key);
+  if (own) return { ...left, text: own.text };
+  if (drafts[0]) return { text: drafts[0].text, key: drafts[0].key };
+  const isUnedited = left && left.key === undefined; // otherwise its draft was deleted
+  return isUnedited ? left : { text: exampleText(FIRST_EXAMPLE) ?? '' };
 }
 
 async function linked(fragment: string): Promise<Arrival> {

@@ -8,10 +8,13 @@ import { query } from '../../shell/address.ts';
 import { type StorageFailure, Stored } from '../../shell/storage.ts';
 import { addressOf } from './address.ts';
 import { type EditorEntry, editorHistory, OpenDraft, upToDate } from './drafts.ts';
+import { keepTabEntry } from './tab-entry.ts';
 import type { TextChange, TextPane } from './text-pane.ts';
 
 /** Safari refuses more than 100 changes of the history in 30 seconds. */
 const ENTRY_PAUSE_MS = 400;
+/** A reload can lag a few changes of the address behind. */
+const RECENT_ADDRESSES = 10;
 
 const undoHistory = new Stored('raft-playground.editor-history', 'tab');
 /** Release 0.7.0 stored only CodeMirror's state. */
@@ -33,6 +36,8 @@ export class DraftKeeper {
   #depth = 0;
   /** `null` while the current history entry is not that of the text. */
   #address: string | null = null;
+  /** Those that the current history entry has had. */
+  #recentAddresses: string[] = [];
   /** The text that the address leads to, or soon will. */
   #linked: string | null = null;
   /** From `beforeunload` until the next edit, which shows that the page has stayed. */
@@ -66,7 +71,8 @@ export class DraftKeeper {
     this.#draft = draft;
     this.#address = location.search + location.hash;
     // The address of an entry that was left in a hurry can lag behind its draft.
-    const isLinked = draft.entry.key === undefined && (location.hash !== '' || query().get('editor'));
+    const { key, isUnsaved } = draft.entry;
+    const isLinked = key === undefined && !isUnsaved && (location.hash !== '' || query().get('editor'));
     this.#linked = isLinked ? draft.text : null;
     this.#writeEntry(entry.line);
   }
@@ -111,10 +117,15 @@ export class DraftKeeper {
     this.#writeEntry(this.#pane.line);
   }
 
-  /** Like `flush`, but keeps the address. If that changes during a reload, Chromium loads the old one without its entry. */
-  leave(): void {
+  /**
+   * Like `flush`, but keeps the address. If that changes during a reload, Chromium loads the old one without its entry. Returns false if
+   * the link *Editor* would not lead back to all texts that the author has written.
+   */
+  leave(): boolean {
     this.#isLeaving = true;
     this.flush();
+    const kept = this.#keepEntry() ? this.#draft : null;
+    return !this.#owners.some((draft) => draft !== kept && draft?.entry.isUnsaved);
   }
 
   flushSoon(): void {
@@ -125,9 +136,12 @@ export class DraftKeeper {
   close(): void {
     clearTimeout(this.#timer);
     this.#address = null;
+    this.#recentAddresses = [];
   }
 
-  storeUndoHistory(): void {
+  /** Stores the text and its undo history for the tab's next visit. */
+  storeForTab(): void {
+    this.#keepEntry();
     if (!this.#pane.canUndo && !this.#pane.canRedo) return;
     const drafts = [...new Set(this.#owners)].filter((draft) => draft !== undefined);
     const stored: StoredHistory = {
@@ -138,12 +152,22 @@ export class DraftKeeper {
     undoHistory.write(JSON.stringify(stored));
   }
 
+  #keepEntry(): boolean {
+    if (!this.#draft) return false;
+    return keepTabEntry({
+      entry: { ...this.#draft.entry, line: this.#pane.line },
+      addresses: this.#recentAddresses,
+    });
+  }
+
   #writeEntry(line: number | undefined): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     if (!this.#draft || !this.#address) return;
     const address = this.#isLeaving ? location.search + location.hash : this.#address;
     editorHistory.replace(address, { ...this.#draft.entry, line });
+    if (address !== this.#recentAddresses.at(-1))
+      this.#recentAddresses = [...this.#recentAddresses, address].slice(-RECENT_ADDRESSES);
   }
 
   /** Follows CodeMirror, which joins quick edits into one state, and forgets the oldest states of a long history. */

@@ -87,8 +87,10 @@ class EditorPage extends Page {
     const arrive = () => this.#arrive().catch(() => this.root.replaceWith(loadFailure()));
     editorHistory.listen(arrive, signal);
     window.addEventListener('storage', (event) => this.#keeper.storageChanged(event), { signal });
-    window.addEventListener('beforeunload', () => this.#keeper.leave(), { signal });
-    window.addEventListener('pagehide', () => this.#keeper.storeUndoHistory(), { signal });
+    window.addEventListener('beforeunload', (event) => this.#keeper.leave() || event.preventDefault(), {
+      signal,
+    });
+    window.addEventListener('pagehide', () => this.#keeper.storeForTab(), { signal });
     window.addEventListener('keydown', (event) => this.#keyPressed(event), { signal });
     // CodeMirror would insert the content of a dropped file, so this comes first.
     for (const type of ['dragover', 'drop'] as const)
@@ -102,7 +104,7 @@ class EditorPage extends Page {
       this.#forms.cancel();
       this.#live.stop();
       this.#frameSize.disconnect();
-      this.#keeper.storeUndoHistory();
+      this.#keeper.storeForTab();
       pane.destroy();
     });
     void arrive();
@@ -114,7 +116,8 @@ class EditorPage extends Page {
     this.#forms.cancel();
     const turn = ++this.#arrivals;
     await engine();
-    const { atUs, notice = null, newLines = [], ...entry } = await this.#forms.settled(await arrival());
+    const found = await arrival(!this.#keeper.isOpen);
+    const { atUs, notice = null, newLines = [], ...entry } = await this.#forms.settled(found);
     if (!this.isConnected || turn !== this.#arrivals) return;
     this.#keeper.open(entry);
     this.#live.pane.showNewLines(newLines);

@@ -139,9 +139,28 @@ freshTest('without storage the editor says so, and a reload still keeps the text
   await press(page, 'Server S2');
   await page.getByRole('menuitem', { name: 'Make leader' }).click();
   await expect(page.getByRole('alert')).toContainText('no space to store your draft');
+  const questions: string[] = [];
+  page.on('dialog', (dialog) => {
+    questions.push(dialog.type());
+    void dialog.accept();
+  });
   await page.reload();
+  expect(questions).toEqual(['beforeunload']);
   await expect(sentence(page)).toContainText('S2 wins');
   await expect(page.getByRole('alert')).toContainText('no space to store your draft');
+});
+
+test('a reload opens the latest text, even if the browser has lost the history entry', async ({ page }) => {
+  await openEditor(page, '#raft+1/leader+S1');
+  const address = page.url();
+  await write(page, 'leader S2 # mine');
+  await expect(page).toHaveURL(/leader\+S2/);
+  await page.evaluate((earlier) => {
+    history.replaceState(null, '', earlier);
+    history.replaceState = () => {};
+  }, address);
+  await page.reload();
+  await expectText(page).toBe('leader S2 # mine');
 });
 
 test('neither undo nor text that is typed over everything changes another draft', async ({ page }) => {

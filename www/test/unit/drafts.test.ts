@@ -36,8 +36,8 @@ function chooseDraft(tab: EditorTab, text: string): Promise<void> {
   return tab.choose({ text, key: savedDrafts().find((draft) => draft.text === text)?.key });
 }
 
-function fillStorage() {
-  return vi.spyOn(localStorage, 'setItem').mockThrow(new DOMException('', 'QuotaExceededError'));
+function fillStorage(storage = localStorage) {
+  return vi.spyOn(storage, 'setItem').mockThrow(new DOMException('', 'QuotaExceededError'));
 }
 
 test('an example is stored when it is edited, and then the editor asks for persistent storage', async () => {
@@ -170,6 +170,51 @@ test('the warning stays with a text until it is stored', async () => {
   fault.mockRestore();
   await tab.reload();
   expect([tab.keeper.failure, storedTexts()]).toEqual([null, ['a1', 'a12']]);
+});
+
+test.each(['example', 'earlier link'])(
+  'a reload of an %s that the entry had opens the latest text',
+  async (which) => {
+    const tab = await EditorTab.open('?editor=split-vote');
+    if (which !== 'example') tab.type('heal\n');
+    const [address, state] = [await tab.address(), history.state];
+    tab.type('heal # mine');
+    await tab.address();
+    const { text } = tab.pane;
+    for (const known of [state, null]) {
+      await tab.reloadAt(address, known);
+      expect([tab.pane.text, storedTexts()]).toEqual([text, [text]]);
+    }
+    await tab.reloadAt('?editor=roles', null);
+    expect(tab.pane.text).toBe(exampleText('roles'));
+  },
+);
+
+test('the link Editor returns to the tab’s own draft, unless that is deleted', async () => {
+  const tab = await EditorTab.open('?editor', { text: 'a' });
+  tab.type('1');
+  const own = savedDrafts();
+  (await EditorTab.open('?editor', { text: 'b' })).type('1');
+  tab.activate();
+  await tab.leaveAndReturn();
+  expect(tab.pane.text).toBe('a1');
+  own.forEach(deleteDraft);
+  await tab.leaveAndReturn();
+  expect(tab.pane.text).toBe('b1');
+});
+
+test('the tab keeps a text that cannot be stored, or asks before it leaves', async () => {
+  const tab = await EditorTab.open('?editor', { text: 'a' });
+  fillStorage();
+  tab.type('1');
+  expect(tab.keeper.leave()).toBe(true);
+  await tab.leaveAndReturn();
+  expect([tab.pane.text, tab.keeper.failure]).toEqual(['a1', 'full']);
+  const fault = fillStorage(sessionStorage);
+  expect(tab.keeper.leave()).toBe(false);
+  fault.mockRestore();
+  await tab.choose({ text: 'b' });
+  expect(tab.keeper.leave(), 'the tab keeps only one text').toBe(false);
 });
 
 test('restoring a draft brings back what another tab wrote after the list was opened', async () => {
