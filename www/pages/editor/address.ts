@@ -13,3 +13,10 @@ export async function addressOf(text: string): Promise<string> {
   const { url } = await snippetOf({ run, scene: readFigureText(text).isFigure ? scene : {} }, '', false);
   return url ? `?editor#${url.fragment}` : '?editor';
 }
+
+/** The fragment of a text that is only a link to a run: a URL, a link in Markdown, or the line of a live picture. */
+export function fragmentIn(pasted: string): string | null {
+  const line = pasted.trim();
+  const url = /^\[.*\]\((\S+)\)$/.exec(line)?.[1] ?? line.replace(/^<(.*)>$/, '$1');
+  return /^[^\s#]*(#raft(?:\+|%2)\S+)$/.exec(url)?.[1] ?? null;
+}

@@ -1,17 +1,17 @@
 // Finds the text with which the editor opens: that of the history entry, a link, an example, or the latest draft.
 
-import { engine, parseScenario } from '../../engine/engine.ts';
+import { type Engine, engine, isRefusal, parseScenario } from '../../engine/engine.ts';
 import { hasSteps } from '../../engine/scenario.ts';
 import { openLink } from '../../scenario/links.ts';
-import { figureTextOf } from '../../scene/figure-link.ts';
-import { isFigure, readScene, withDefaults } from '../../scene/scene.ts';
+import { figureSceneOf, figureTextOf } from '../../scene/figure-link.ts';
+import { isFigure, readScene, withDefaults, writeScene } from '../../scene/scene.ts';
 import { fieldsIn } from '../../scene/url.ts';
 import { query } from '../../shell/address.ts';
 import { messageOf } from '../../shell/errors.ts';
 import { noticeOf } from '../../state/problems.ts';
 import { figureFields } from '../play/link-opener.ts';
 import { scenarioErrors } from '../run/scenario-errors.ts';
-import { type EditorEntry, editorHistory, savedDrafts } from './drafts.ts';
+import { asDraft, type EditorEntry, editorHistory, type SavedDraft, savedDrafts } from './drafts.ts';
 import { exampleText, FIRST_EXAMPLE } from './examples.ts';
 import { surveyRun } from './options/survey.ts';
 import { entryBeforeReload, readTabEntry } from './tab-entry.ts';
@@ -33,7 +33,7 @@ export async function arrival(isFirst: boolean): Promise<Arrival> {
   const entry = (isFirst && entryBeforeReload()) || editorHistory.state;
   if (entry) return entry;
   if (location.hash !== '')
-    return linked(location.hash).catch((thrown) => ({ ...latest(), notice: messageOf(thrown) }));
+    return linked(location.hash, query()).catch((thrown) => ({ ...latest(), notice: messageOf(thrown) }));
   const name = query().get('editor');
   if (!name) return latest();
   const text = exampleText(name);
@@ -52,23 +52,48 @@ function latest(): EditorEntry {
   return isUnedited ? left : { text: exampleText(FIRST_EXAMPLE) ?? '' };
 }
 
-async function linked(fragment: string): Promise<Arrival> {
+/** A pasted link becomes a draft at once, as a pasted text does. Rejects if it has no scenario. */
+export const pastedEntry = async (fragment: string): Promise<Arrival> =>
+  asDraft(await linked(fragment, new URLSearchParams()));
+
+async function linked(fragment: string, parameters: URLSearchParams): Promise<Arrival> {
   const opened = await openLink(await engine(), fragment);
   if (!opened?.text) throw new Error(noticeOf({ type: 'noScenarioInLink' }));
-  const fields = fieldsIn(query(), opened.notes);
+  const fields = fieldsIn(parameters, opened.notes);
   const { stated } = readScene(fields);
   const atUs = stated.history?.seenUs ?? stated.atUs;
   const { text: run, isWhole } = opened;
-  if (query().has('steps') && isWhole && scenarioErrors(run).length === 0 && !hasSteps(parseScenario(run))) {
+  if (
+    parameters.has('steps') &&
+    isWhole &&
+    scenarioErrors(run).length === 0 &&
+    !hasSteps(parseScenario(run))
+  ) {
     const played = { run, untilUs: Math.max(atUs ?? 0, surveyRun(run, 0).settledUs) };
     return { text: run, source: { form: 'pending', played } };
   }
+  const text = isFigure(withDefaults(stated))
+    ? figureTextOf(run, figureFields(new Map(), fields, true, false))
+    : run;
+  const draft = draftWithSameLink(await engine(), text);
   return {
-    text: isFigure(withDefaults(stated))
-      ? figureTextOf(opened.text, figureFields(new Map(), fields, true, false))
-      : opened.text,
+    text: draft?.text ?? text,
+    key: draft?.key,
     atUs,
     ...(stated.history?.changes && { notice: WITHOUT_CHANGES }),
     ...(!isWhole && { notice: noticeOf({ type: 'linkCutOff' }) }),
   };
+}
+
+/** A link has no comments, but the draft that it was made from does. */
+function draftWithSameLink({ linkOf }: Pick<Engine, 'linkOf'>, text: string): SavedDraft | undefined {
+  const fieldsOf = (one: string) => JSON.stringify([...writeScene(figureSceneOf(one))]);
+  return savedDrafts().find((draft) => {
+    try {
+      return linkOf(draft.text) === linkOf(text) && fieldsOf(draft.text) === fieldsOf(text);
+    } catch (thrown) {
+      if (isRefusal(thrown)) return false; // an invalid text has no link
+      throw thrown;
+    }
+  });
 }

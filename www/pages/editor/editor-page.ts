@@ -17,9 +17,11 @@ import { notStored } from '../../shell/storage.ts';
 import { belongsToInputMethod } from '../../start/input-method.ts';
 import { USUAL_WIDTHS } from '../../state/figure/height.ts';
 import '../../style/later-sheets.ts';
+import { messageOf } from '../../shell/errors.ts';
 import { sheetOf, sheets } from '../../style/sheets.ts';
 import { STOP_KEYS } from '../play/shortcuts.ts';
-import { arrival } from './arrival.ts';
+import { fragmentIn } from './address.ts';
+import { arrival, pastedEntry } from './arrival.ts';
 import { CardKeeper } from './card-keeper.ts';
 import { Composer } from './composer.ts';
 import {
@@ -92,9 +94,10 @@ class EditorPage extends Page {
     });
     window.addEventListener('pagehide', () => this.#keeper.storeForTab(), { signal });
     window.addEventListener('keydown', (event) => this.#keyPressed(event), { signal });
-    // CodeMirror would insert the content of a dropped file, so this comes first.
+    // CodeMirror would insert a dropped file or a pasted link, so these come first.
     for (const type of ['dragover', 'drop'] as const)
       window.addEventListener(type, (event) => this.#dragged(event), { signal, capture: true });
+    window.addEventListener('paste', (event) => this.#pasted(event), { signal, capture: true });
     document.addEventListener('fullscreenchange', () => document.fullscreenElement || this.#present(false), {
       signal,
     });
@@ -141,6 +144,24 @@ class EditorPage extends Page {
     event.stopPropagation();
     const [file] = event.dataTransfer.files; // empty until it is dropped
     if (file && this.#keeper.isOpen) void this.#openFile(file);
+  }
+
+  /** A link opens, unless it is pasted into a field or into a line, such as a comment. */
+  async #pasted(event: ClipboardEvent): Promise<void> {
+    const { pane } = this.#live;
+    const path = event.composedPath();
+    const isText = path.includes(pane.element) ? !pane.pastesWholeLine : path[0] instanceof HTMLInputElement;
+    const fragment = fragmentIn(event.clipboardData?.getData('text') ?? '');
+    if (!fragment || isText || this.#dialog || !this.#keeper.isOpen) return;
+    event.preventDefault();
+    event.stopPropagation();
+    try {
+      const entry = await pastedEntry(fragment);
+      if (this.isConnected) this.#open(entry);
+    } catch (thrown) {
+      this.#notice = messageOf(thrown);
+      this.render();
+    }
   }
 
   readonly #openFile = async (file: File): Promise<void> => {

@@ -121,6 +121,15 @@ export class TextPane {
     return lineOf(this.#view.state);
   }
 
+  /** Whether what is pasted now would be alone on its line. */
+  get pastesWholeLine(): boolean {
+    const { doc, selection } = this.#view.state;
+    const { from, to } = selection.main;
+    return (
+      (doc.sliceString(doc.lineAt(from).from, from) + doc.sliceString(to, doc.lineAt(to).to)).trim() === ''
+    );
+  }
+
   get result(): LineResult | undefined {
     return resultAtCursor(this.#view.state);
   }

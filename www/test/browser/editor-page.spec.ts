@@ -163,6 +163,25 @@ test('a reload opens the latest text, even if the browser has lost the history e
   await expectText(page).toBe('leader S2 # mine');
 });
 
+test('a pasted link opens as a draft, unless it is part of a line or damaged', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  async function pasteAfter(text: string, link: string): Promise<void> {
+    await write(page, text);
+    await page.evaluate((copy) => navigator.clipboard.writeText(copy), link);
+    await page.keyboard.press('ControlOrMeta+v');
+  }
+  const url = 'https://a.example/#raft+1/title+Linked/leader+S2/show=logs/figure=1';
+  await openEditor(page);
+  await pasteAfter('# from ', url);
+  await expectText(page).toBe(`# from ${url}`);
+  await pasteAfter('\n', '#raft+1/deflate=AA/length=9');
+  await expect(page.locator('.editor-notice')).toContainText('damaged');
+  await pasteAfter('\n', `[![A figure](a.svg)](${url}/live=1)`);
+  await expectText(page).toMatch(/#\| show: logs.*leader S2/s);
+  await press(page, 'Examples');
+  await expect(page.locator('.draft').first()).toHaveText(/^Linked/);
+});
+
 test('neither undo nor text that is typed over everything changes another draft', async ({ page }) => {
   await openEditor(page, '=split-vote');
   const example = await textOf(page);

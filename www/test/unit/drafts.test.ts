@@ -5,8 +5,10 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { ENGINE as LAZY_ENGINE } from '../../engine/engine.ts';
+import { fragmentIn } from '../../pages/editor/address.ts';
+import { pastedEntry } from '../../pages/editor/arrival.ts';
 import { deleteDraft, savedDrafts, storeDraft } from '../../pages/editor/drafts.ts';
-import { exampleText } from '../../pages/editor/examples.ts';
+import { EXAMPLES, exampleText } from '../../pages/editor/examples.ts';
 import { scenarioIn } from '../../panels/scenario-file.ts';
 import { fingerprintOf } from '../../scenario/links.ts';
 import { figureLinkOf } from '../../scene/figure-link.ts';
@@ -92,9 +94,36 @@ describe('the address', () => {
     const [address, { text }] = [await tab.address(), tab.pane];
     await tab.reload();
     expect([tab.pane.text, storedTexts(), await tab.address()]).toEqual([text, [text], address]);
+    vi.stubGlobal('localStorage', new FakeStorage()); // another browser
     const other = await EditorTab.open(address);
     expect(other.pane.text).toMatch(/^raft 1\n#\| show: logs\nservers A B C\n.*leader A\ncrash A\n?$/s);
-    expect(storedTexts()).toEqual([text]);
+    expect(storedTexts()).toEqual([]);
+  });
+
+  test.each(EXAMPLES.map(([name]) => name))(
+    'of a draft of %s opens that draft in a second tab',
+    async (name) => {
+      const tab = await EditorTab.open(`?editor=${name}`);
+      tab.type('# mine');
+      const [address, { text }] = [await tab.address(), tab.pane];
+      (await EditorTab.open('?editor', { text: '' })).type('not a step');
+      expect((await EditorTab.open(address)).keeper.entry).toMatchObject({
+        text,
+        key: tab.keeper.entry?.key,
+      });
+      expect((await EditorTab.open(`${address}/figure=1/alt=Other`)).pane.text).not.toContain('# mine');
+    },
+  );
+
+  test.each([
+    [' https://a.example/?editor#raft+1/leader+S1\n', '#raft+1/leader+S1'],
+    ['<https://a.example/#raft%2B1>', '#raft%2B1'],
+    ['[![No. #1 (a)](a.svg)](https://a.example/#raft+1/live=1)', '#raft+1/live=1'],
+    ['# from https://a.example/#raft+1', null],
+    ['https://a.example/#raft+1\nleader S1', null],
+    ['#raft-notes', null],
+  ])('in the pasted text %j is %s', (pasted, fragment) => {
+    expect(fragmentIn(pasted)).toBe(fragment);
   });
 
   test('names an example until that is edited, and adds no field to it', async () => {
@@ -273,8 +302,8 @@ describe('release 0.8.0', () => {
   });
 
   test('its live picture links to the same run and fields', async () => {
-    const fragment = visit.liveLine.slice(visit.liveLine.indexOf('#'), -1);
-    const { text } = (await EditorTab.open(`?editor${fragment}`)).pane;
+    const fragment = fragmentIn(visit.liveLine) ?? '';
+    const { text } = await pastedEntry(fragment);
     const { run, scene } = figureLinkOf(newer);
     expect(figureLinkOf(text)).toEqual({ run, scene: { ...scene, theme: 'light' } });
     const [fingerprint] = await Promise.all([fingerprintOf(ENGINE, text), vi.advanceTimersByTimeAsync(2000)]);
