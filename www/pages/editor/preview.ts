@@ -36,7 +36,9 @@ const [MARGIN, LEAST_RADIUS] = [6, 22];
 const SCROLL_MARGIN = 60;
 /** How far pictures shrink in a presentation, whose audience cannot scroll. */
 const LEAST_PRESENTED = 0.45;
-/** How far they shrink on a phone, where the logs are below the cluster and would be cut off. */
+/** How far they shrink if they show one moment, so that no part of it is cut off. */
+const LEAST_WHOLE = 0.55;
+/** How far a sequence or a storyboard shrinks on a phone. */
 const LEAST_NARROW = 0.75;
 
 /** The names of a tall sequence stay at the top while its rows scroll. */
@@ -219,12 +221,15 @@ export class FigurePreview extends RaftPlayground {
     keepNamesInView(box);
   }
 
-  /** Pictures give up the page's enlargement to fit, but only on a phone get smaller than readers see them. If that cannot help, they scroll. */
+  /** Pictures shrink to fit, and scroll if that cannot help. Those that scroll with the playhead anyway stay larger. */
   #limitShrinking(pictures: readonly PlacedPicture[]): void {
     const { page } = this.state;
     const height = Math.max(PADDING, ...pictures.map(({ box }) => box.y + box.height)) - PADDING;
     const scale = Number(this.style.getPropertyValue('--scale') || 1);
-    const share = page.width < NARROW ? LEAST_NARROW : 1 / scale;
+    const plan = this.figure?.plan;
+    let share = LEAST_WHOLE / scale;
+    if (plan?.form.kind === 'stills' || plan?.pictures.includes('sequence'))
+      share = page.width < NARROW ? LEAST_NARROW : 1 / scale;
     const least = height * (this.#isPresenting ? LEAST_PRESENTED : share);
     this.style.setProperty('--least-height', `${least > page.height ? height : least}px`);
   }

@@ -323,6 +323,28 @@ test('a sentence keeps the steps as stops, and a note can end earlier', async ({
   await expectText(page).toContain('put x=1\nnote A ""\ncrash A\nsay');
 });
 
+test('logs below the cluster are in view on a laptop', async ({ page }) => {
+  await openEditor(page);
+  await write(
+    page,
+    `#| caption: Long entries
+servers A B C
+leader A
+put x=1 as "Reserve the seat by the window" to B
+note B "Only this follower has the entry"
+put y=2 as "Pay for it with a credit card"`,
+  );
+  await expect(sentence(page)).toContainText('credit card');
+  for (const size of [
+    { width: 1366, height: 768 },
+    { width: 1280, height: 720 },
+  ]) {
+    await page.setViewportSize(size);
+    for (const name of ['cluster', 'logs'])
+      await expect(page.locator(`[data-figure=${name}]`)).toBeInViewport({ ratio: 0.99 });
+  }
+});
+
 test('a tall sequence scrolls to its last row, and keeps its names in view', async ({ page }) => {
   await page.goto('./?editor#raft+1/leader+S1/put+x=1/put+x=2/crash+S1/figure=1/show=sequence');
   await expect(page.locator('.lifeline-note', { hasText: 'crashed' })).toBeInViewport();
