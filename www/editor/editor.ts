@@ -96,7 +96,7 @@ class EditorSession {
       return;
     }
     const show = (warnings: readonly LineWarning[]) => {
-      const results = new Map([...stepResults(outline, scenario), ...errorResults(text, [])]);
+      const results = new Map([...stepResults(outline, scenario, 'full'), ...errorResults(text, [])]);
       addWarnings(results, warnings);
       view.dispatch({ effects: [markErrors(view.state, []), ...showLineResults(doc, results, false)] });
     };

@@ -1,8 +1,8 @@
-// The results of steps, as the workbench shows them at the ends of their lines.
+// The results of steps, as the workbench and the page *Editor* show them at the ends of their lines.
 
 import { withNames } from '../diagrams/appearance.ts';
 import { serverNames } from '../engine/scenario.ts';
-import type { Outline, Scenario, ToldStepFrame } from '../generated/engine.ts';
+import type { Outline, Scenario, StepResultFrame, ToldStepFrame } from '../generated/engine.ts';
 import type { LineResult } from './line-results.ts';
 
 /** The steps of a valid text by their line numbers. */
@@ -15,16 +15,37 @@ export function stepsByLine({ statements }: Outline, { steps }: Scenario): Map<n
   return lines;
 }
 
-export function stepResults(outline: Outline, scenario: Scenario): Map<number, LineResult> {
+/** The page *Editor* has them `brief`, because its picture shows the sentence. */
+export function stepResults(
+  outline: Outline,
+  scenario: Scenario,
+  length: 'brief' | 'full',
+): Map<number, LineResult> {
   const names = serverNames(scenario);
   const lines = new Map<number, LineResult>();
   for (const [line, steps] of stepsByLine(outline, scenario)) {
     const results = steps.flatMap(({ result }) => result ?? []);
-    const sentences = results.flatMap(({ sentence, asides }) => [sentence, ...asides]);
-    const stops = results.some(({ stopsRun }) => stopsRun);
-    if (stops) sentences.push('The run stops here.');
-    const look = results.length === 0 ? 'unreached' : stops ? 'failed' : 'plain';
-    lines.set(line, { text: withNames({ names }, sentences.join(' ').trim()), look });
+    const text = length === 'brief' ? briefText(steps) : fullText(results);
+    const look = lookOf(results);
+    if (text !== '' || look !== 'plain') lines.set(line, { text: withNames({ names }, text), look });
   }
   return lines;
+}
+
+function lookOf(results: readonly StepResultFrame[]): LineResult['look'] {
+  if (results.length === 0) return 'unreached';
+  if (results.some(({ stopsRun }) => stopsRun)) return 'failed';
+  return results.some(({ failed }) => failed) ? 'warning' : 'plain';
+}
+
+function briefText(steps: readonly ToldStepFrame[]): string {
+  const parts: string[] = [];
+  for (const { kind, result } of steps) if (result) parts.push(kind === 'expect' ? 'holds' : result.brief);
+  return parts.length === 0 ? 'not reached' : parts.filter(Boolean).join('; ');
+}
+
+function fullText(results: readonly StepResultFrame[]): string {
+  const sentences = results.flatMap(({ sentence, asides }) => [sentence, ...asides]);
+  if (results.some(({ stopsRun }) => stopsRun)) sentences.push('The run stops here.');
+  return sentences.join(' ').trim();
 }
