@@ -17,9 +17,11 @@ import { notStored } from '../../shell/storage.ts';
 import { belongsToInputMethod } from '../../start/input-method.ts';
 import { USUAL_WIDTHS } from '../../state/figure/height.ts';
 import '../../style/later-sheets.ts';
+import { messageOf } from '../../shell/errors.ts';
 import { sheetOf, sheets } from '../../style/sheets.ts';
 import { STOP_KEYS } from '../play/shortcuts.ts';
-import { arrival } from './arrival.ts';
+import { fragmentIn } from './address.ts';
+import { arrival, pastedEntry } from './arrival.ts';
 import { CardKeeper } from './card-keeper.ts';
 import { Composer } from './composer.ts';
 import {
@@ -31,7 +33,7 @@ import {
   pictureDialog,
 } from './dialogs.ts';
 import { DraftKeeper } from './draft-keeper.ts';
-import { type EditorEntry, editorHistory } from './drafts.ts';
+import { type EditorEntry, editorHistory, reopened } from './drafts.ts';
 import style from './editor-page.css?inline';
 import { firstEntry } from './first-text.ts';
 import insideStyle from './inside.css?inline';
@@ -87,12 +89,15 @@ class EditorPage extends Page {
     const arrive = () => this.#arrive().catch(() => this.root.replaceWith(loadFailure()));
     editorHistory.listen(arrive, signal);
     window.addEventListener('storage', (event) => this.#keeper.storageChanged(event), { signal });
-    window.addEventListener('beforeunload', () => this.#keeper.leave(), { signal });
-    window.addEventListener('pagehide', () => this.#keeper.storeUndoHistory(), { signal });
+    window.addEventListener('beforeunload', (event) => this.#keeper.leave() || event.preventDefault(), {
+      signal,
+    });
+    window.addEventListener('pagehide', () => this.#keeper.storeForTab(), { signal });
     window.addEventListener('keydown', (event) => this.#keyPressed(event), { signal });
-    // CodeMirror would insert the content of a dropped file, so this comes first.
+    // CodeMirror would insert a dropped file or a pasted link, so these come first.
     for (const type of ['dragover', 'drop'] as const)
       window.addEventListener(type, (event) => this.#dragged(event), { signal, capture: true });
+    window.addEventListener('paste', (event) => this.#pasted(event), { signal, capture: true });
     document.addEventListener('fullscreenchange', () => document.fullscreenElement || this.#present(false), {
       signal,
     });
@@ -102,7 +107,7 @@ class EditorPage extends Page {
       this.#forms.cancel();
       this.#live.stop();
       this.#frameSize.disconnect();
-      this.#keeper.storeUndoHistory();
+      this.#keeper.storeForTab();
       pane.destroy();
     });
     void arrive();
@@ -114,7 +119,8 @@ class EditorPage extends Page {
     this.#forms.cancel();
     const turn = ++this.#arrivals;
     await engine();
-    const { atUs, notice = null, newLines = [], ...entry } = await this.#forms.settled(await arrival());
+    const found = await arrival(!this.#keeper.isOpen);
+    const { atUs, notice = null, newLines = [], ...entry } = await this.#forms.settled(found);
     if (!this.isConnected || turn !== this.#arrivals) return;
     this.#keeper.open(entry);
     this.#live.pane.showNewLines(newLines);
@@ -138,6 +144,24 @@ class EditorPage extends Page {
     event.stopPropagation();
     const [file] = event.dataTransfer.files; // empty until it is dropped
     if (file && this.#keeper.isOpen) void this.#openFile(file);
+  }
+
+  /** A link opens, unless it is pasted into a field or into a line, such as a comment. */
+  async #pasted(event: ClipboardEvent): Promise<void> {
+    const { pane } = this.#live;
+    const path = event.composedPath();
+    const isText = path.includes(pane.element) ? !pane.pastesWholeLine : path[0] instanceof HTMLInputElement;
+    const fragment = fragmentIn(event.clipboardData?.getData('text') ?? '');
+    if (!fragment || isText || this.#dialog || !this.#keeper.isOpen) return;
+    event.preventDefault();
+    event.stopPropagation();
+    try {
+      const entry = await pastedEntry(fragment);
+      if (this.isConnected) this.#open(entry);
+    } catch (thrown) {
+      this.#notice = messageOf(thrown);
+      this.render();
+    }
   }
 
   readonly #openFile = async (file: File): Promise<void> => {
@@ -235,8 +259,10 @@ class EditorPage extends Page {
     const { pane, preview } = this.#live;
     await preview.pause();
     const reading = await this.#live.settled();
-    if (!reading) return;
-    const fragment = depart(await engine(), departureOf(reading, pane.line, preview.atUs));
+    const { entry } = this.#keeper;
+    if (!reading || !entry) return;
+    const { line } = pane;
+    const fragment = depart(await engine(), departureOf(reading, line, preview.atUs), { ...entry, line });
     this.#keeper.flush();
     location.assign(`${location.pathname}#${fragment}`);
   }
@@ -297,8 +323,10 @@ class EditorPage extends Page {
     return html`<main class="editor-page ${error ? 'invalid' : ''} ${reading?.isTimed ? 'timed' : ''} ${this.#options ? 'with-options' : ''} ${this.#phoneBar.classes}">
       <h1 class="visually-hidden">Editor</h1>
       ${this.#textTools()}
+      ${this.#originalBar('above-figure')}
       <div class="text-card">
         ${failure && html`<p class="share-warning" role="alert">${notStored(failure, 'your draft')} Copy the text before you close this tab.</p>`}
+        ${this.#originalBar('above-text')}
         ${formsBar(this.#keeper.entry, this.#open)}
         <div class="editor">${pane.element}</div>
         <p class="visually-hidden" role="status">${pane.result && preview.paused ? `Line ${pane.line}: ${pane.result.text}` : nothing}</p>
@@ -313,6 +341,14 @@ class EditorPage extends Page {
       </section>
       ${this.#composer.view()}
     </main>${shown && dialog(shown.title, shown.view(), shown.close, `for-${shown.title.toLowerCase()}`)}`;
+  }
+
+  /** It appears twice, because a phone shows either the text or the figure. */
+  #originalBar(place: 'above-text' | 'above-figure'): TemplateResult | typeof nothing {
+    const original = this.#keeper.entry?.original;
+    if (!original) return nothing;
+    return html`<p class="copy-note ${place}" role="status">This is a copy with your changes from the stage.
+      <button type="button" class="link" @click=${() => this.#open(reopened(original))}>Open the original</button></p>`;
   }
 
   #textTools(): TemplateResult {

@@ -139,9 +139,47 @@ freshTest('without storage the editor says so, and a reload still keeps the text
   await press(page, 'Server S2');
   await page.getByRole('menuitem', { name: 'Make leader' }).click();
   await expect(page.getByRole('alert')).toContainText('no space to store your draft');
+  const questions: string[] = [];
+  page.on('dialog', (dialog) => {
+    questions.push(dialog.type());
+    void dialog.accept();
+  });
   await page.reload();
+  expect(questions).toEqual(['beforeunload']);
   await expect(sentence(page)).toContainText('S2 wins');
   await expect(page.getByRole('alert')).toContainText('no space to store your draft');
+});
+
+test('a reload opens the latest text, even if the browser has lost the history entry', async ({ page }) => {
+  await openEditor(page, '#raft+1/leader+S1');
+  const address = page.url();
+  await write(page, 'leader S2 # mine');
+  await expect(page).toHaveURL(/leader\+S2/);
+  await page.evaluate((earlier) => {
+    history.replaceState(null, '', earlier);
+    history.replaceState = () => {};
+  }, address);
+  await page.reload();
+  await expectText(page).toBe('leader S2 # mine');
+});
+
+test('a pasted link opens as a draft, unless it is part of a line or damaged', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  async function pasteAfter(text: string, link: string): Promise<void> {
+    await write(page, text);
+    await page.evaluate((copy) => navigator.clipboard.writeText(copy), link);
+    await page.keyboard.press('ControlOrMeta+v');
+  }
+  const url = 'https://a.example/#raft+1/title+Linked/leader+S2/show=logs/figure=1';
+  await openEditor(page);
+  await pasteAfter('# from ', url);
+  await expectText(page).toBe(`# from ${url}`);
+  await pasteAfter('\n', '#raft+1/deflate=AA/length=9');
+  await expect(page.locator('.editor-notice')).toContainText('damaged');
+  await pasteAfter('\n', `[![A figure](a.svg)](${url}/live=1)`);
+  await expectText(page).toMatch(/#\| show: logs.*leader S2/s);
+  await press(page, 'Examples');
+  await expect(page.locator('.draft').first()).toHaveText(/^Linked/);
 });
 
 test('neither undo nor text that is typed over everything changes another draft', async ({ page }) => {
@@ -283,6 +321,28 @@ test('a sentence keeps the steps as stops, and a note can end earlier', async ({
   await expect(line(page, 'leads')).toHaveAttribute('data-outcome', 'shows until line 5');
   await page.keyboard.press('ControlOrMeta+.');
   await expectText(page).toContain('put x=1\nnote A ""\ncrash A\nsay');
+});
+
+test('logs below the cluster are in view on a laptop', async ({ page }) => {
+  await openEditor(page);
+  await write(
+    page,
+    `#| caption: Long entries
+servers A B C
+leader A
+put x=1 as "Reserve the seat by the window" to B
+note B "Only this follower has the entry"
+put y=2 as "Pay for it with a credit card"`,
+  );
+  await expect(sentence(page)).toContainText('credit card');
+  for (const size of [
+    { width: 1366, height: 768 },
+    { width: 1280, height: 720 },
+  ]) {
+    await page.setViewportSize(size);
+    for (const name of ['cluster', 'logs'])
+      await expect(page.locator(`[data-figure=${name}]`)).toBeInViewport({ ratio: 0.99 });
+  }
 });
 
 test('a tall sequence scrolls to its last row, and keeps its names in view', async ({ page }) => {

@@ -5,8 +5,13 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { ENGINE as LAZY_ENGINE } from '../../engine/engine.ts';
+import { fragmentIn } from '../../pages/editor/address.ts';
+import { pastedEntry } from '../../pages/editor/arrival.ts';
 import { deleteDraft, savedDrafts, storeDraft } from '../../pages/editor/drafts.ts';
-import { exampleText } from '../../pages/editor/examples.ts';
+import { EXAMPLES, exampleText } from '../../pages/editor/examples.ts';
+import { scenarioIn } from '../../panels/scenario-file.ts';
+import { fingerprintOf } from '../../scenario/links.ts';
+import { figureLinkOf } from '../../scene/figure-link.ts';
 import { EditorTab } from '../editor-tab.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { FakeStorage } from '../fake-storage.ts';
@@ -33,8 +38,8 @@ function chooseDraft(tab: EditorTab, text: string): Promise<void> {
   return tab.choose({ text, key: savedDrafts().find((draft) => draft.text === text)?.key });
 }
 
-function fillStorage() {
-  return vi.spyOn(localStorage, 'setItem').mockThrow(new DOMException('', 'QuotaExceededError'));
+function fillStorage(storage = localStorage) {
+  return vi.spyOn(storage, 'setItem').mockThrow(new DOMException('', 'QuotaExceededError'));
 }
 
 test('an example is stored when it is edited, and then the editor asks for persistent storage', async () => {
@@ -89,9 +94,36 @@ describe('the address', () => {
     const [address, { text }] = [await tab.address(), tab.pane];
     await tab.reload();
     expect([tab.pane.text, storedTexts(), await tab.address()]).toEqual([text, [text], address]);
+    vi.stubGlobal('localStorage', new FakeStorage()); // another browser
     const other = await EditorTab.open(address);
     expect(other.pane.text).toMatch(/^raft 1\n#\| show: logs\nservers A B C\n.*leader A\ncrash A\n?$/s);
-    expect(storedTexts()).toEqual([text]);
+    expect(storedTexts()).toEqual([]);
+  });
+
+  test.each(EXAMPLES.map(([name]) => name))(
+    'of a draft of %s opens that draft in a second tab',
+    async (name) => {
+      const tab = await EditorTab.open(`?editor=${name}`);
+      tab.type('# mine');
+      const [address, { text }] = [await tab.address(), tab.pane];
+      (await EditorTab.open('?editor', { text: '' })).type('not a step');
+      expect((await EditorTab.open(address)).keeper.entry).toMatchObject({
+        text,
+        key: tab.keeper.entry?.key,
+      });
+      expect((await EditorTab.open(`${address}/figure=1/alt=Other`)).pane.text).not.toContain('# mine');
+    },
+  );
+
+  test.each([
+    [' https://a.example/?editor#raft+1/leader+S1\n', '#raft+1/leader+S1'],
+    ['<https://a.example/#raft%2B1>', '#raft%2B1'],
+    ['[![No. #1 (a)](a.svg)](https://a.example/#raft+1/live=1)', '#raft+1/live=1'],
+    ['# from https://a.example/#raft+1', null],
+    ['https://a.example/#raft+1\nleader S1', null],
+    ['#raft-notes', null],
+  ])('in the pasted text %j is %s', (pasted, fragment) => {
+    expect(fragmentIn(pasted)).toBe(fragment);
   });
 
   test('names an example until that is edited, and adds no field to it', async () => {
@@ -169,6 +201,51 @@ test('the warning stays with a text until it is stored', async () => {
   expect([tab.keeper.failure, storedTexts()]).toEqual([null, ['a1', 'a12']]);
 });
 
+test.each(['example', 'earlier link'])(
+  'a reload of an %s that the entry had opens the latest text',
+  async (which) => {
+    const tab = await EditorTab.open('?editor=split-vote');
+    if (which !== 'example') tab.type('heal\n');
+    const [address, state] = [await tab.address(), history.state];
+    tab.type('heal # mine');
+    await tab.address();
+    const { text } = tab.pane;
+    for (const known of [state, null]) {
+      await tab.reloadAt(address, known);
+      expect([tab.pane.text, storedTexts()]).toEqual([text, [text]]);
+    }
+    await tab.reloadAt('?editor=roles', null);
+    expect(tab.pane.text).toBe(exampleText('roles'));
+  },
+);
+
+test('the link Editor returns to the tab’s own draft, unless that is deleted', async () => {
+  const tab = await EditorTab.open('?editor', { text: 'a' });
+  tab.type('1');
+  const own = savedDrafts();
+  (await EditorTab.open('?editor', { text: 'b' })).type('1');
+  tab.activate();
+  await tab.leaveAndReturn();
+  expect(tab.pane.text).toBe('a1');
+  own.forEach(deleteDraft);
+  await tab.leaveAndReturn();
+  expect(tab.pane.text).toBe('b1');
+});
+
+test('the tab keeps a text that cannot be stored, or asks before it leaves', async () => {
+  const tab = await EditorTab.open('?editor', { text: 'a' });
+  fillStorage();
+  tab.type('1');
+  expect(tab.keeper.leave()).toBe(true);
+  await tab.leaveAndReturn();
+  expect([tab.pane.text, tab.keeper.failure]).toEqual(['a1', 'full']);
+  const fault = fillStorage(sessionStorage);
+  expect(tab.keeper.leave()).toBe(false);
+  fault.mockRestore();
+  await tab.choose({ text: 'b' });
+  expect(tab.keeper.leave(), 'the tab keeps only one text').toBe(false);
+});
+
 test('restoring a draft brings back what another tab wrote after the list was opened', async () => {
   const tab = await EditorTab.open('?editor', { text: 'a' });
   tab.type('1');
@@ -203,6 +280,34 @@ describe('release 0.7.0', () => {
     await tab.reload();
     for (let n = 0; n < 3; n += 1) tab.pane.undo();
     expect([tab.pane.text, storedTexts()]).toEqual([OLDER, [NEWER, OLDER]]);
+  });
+});
+
+describe('release 0.8.0', () => {
+  const { visit } = JSON.parse(readFileSync('www/test/stored/234d29f.json', 'utf8'));
+  const [older, newer] = visit.typed;
+
+  test('its drafts open whole, and its tab keeps the undo history', async () => {
+    Object.assign(localStorage, visit.localStorage);
+    expect((await EditorTab.open()).pane.text).toBe(newer);
+    const tab = await EditorTab.open(visit.editor.address, visit.editor.entry, visit.sessionStorage);
+    expect([tab.pane.text, { ...localStorage }]).toEqual([newer, visit.localStorage]);
+    tab.pane.undo();
+    tab.type('!');
+    expect(storedTexts()).toEqual([`${older}!`, newer]);
+  });
+
+  test('its SVG has the whole text', async () => {
+    expect(await scenarioIn(new File([visit.svg], 'mine.svg'))).toEqual({ text: newer });
+  });
+
+  test('its live picture links to the same run and fields', async () => {
+    const fragment = fragmentIn(visit.liveLine) ?? '';
+    const { text } = await pastedEntry(fragment);
+    const { run, scene } = figureLinkOf(newer);
+    expect(figureLinkOf(text)).toEqual({ run, scene: { ...scene, theme: 'light' } });
+    const [fingerprint] = await Promise.all([fingerprintOf(ENGINE, text), vi.advanceTimersByTimeAsync(2000)]);
+    expect(fragment).toContain(`/is=${fingerprint?.slice(0, 8)}/`);
   });
 });
 

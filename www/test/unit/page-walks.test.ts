@@ -2,127 +2,25 @@
 
 // Random walks between the pages of one browser tab. Wherever the visitor goes, *Play* returns to their run as they left it.
 
-import { afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { editScenario } from '../../engine/engine.ts';
-import { openingOf } from '../../pages/play/opening.ts';
-import { Places } from '../../pages/play/places.ts';
-import { actionOf, isPossible, mainActions } from '../../panels/selection-actions.ts';
 import { readersStartUs } from '../../scenario/readers-start.ts';
-import { addressedPage } from '../../shell/address.ts';
 import { ASK_THE_LOGS, SHOW_LESSONS } from '../../state/actions.ts';
 import { loadPage } from '../drawn-page.ts';
-import { type Pick, picker } from '../sample.ts';
-import { unrenderedPage } from '../unrendered-page.ts';
+import { picker } from '../sample.ts';
+import { playOn, Tab } from '../site-tab.ts';
 
 beforeAll(loadPage);
+beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true }));
 afterEach(() => {
+  vi.useRealTimers();
   vi.restoreAllMocks();
   vi.unstubAllGlobals();
   sessionStorage.clear();
 });
 
-/** A tab with its history. Each load of the playground gets a new store, and only storage and the history outlast it. */
-class Tab {
-  page: (ReturnType<typeof unrenderedPage> & { places: Places }) | null = null;
-  readonly #entries: { url: string; state: unknown; load: number }[] = [];
-  #listeners: [type: string, listener: () => void][] = [];
-  #load = 0;
-
-  constructor() {
-    const entries = this.#entries;
-    vi.stubGlobal('history', {
-      get state() {
-        return entries.at(-1)?.state;
-      },
-      pushState: (state: unknown, _: string, url: string) => this.#add(url, state),
-      replaceState: (state: unknown, _: string, url: string) => {
-        entries.pop();
-        this.#add(url, state);
-      },
-    });
-    vi.spyOn(window, 'addEventListener').mockImplementation((type, listener) => {
-      this.#listeners.push([type, listener as () => void]);
-    });
-  }
-
-  #add(url: string, state: unknown): void {
-    this.#entries.push({ url, state: structuredClone(state), load: this.#load });
-    vi.stubGlobal('location', new URL(url, 'https://example.org'));
-  }
-
-  #send(type: string): void {
-    for (const [own, listener] of this.#listeners) if (own === type) listener();
-  }
-
-  async settle(): Promise<void> {
-    await vi.waitUntil(
-      async () => {
-        await vi.dynamicImportSettled();
-        return this.page === null || this.page.effects.link() !== null;
-      },
-      { timeout: 60_000, interval: 1 },
-    );
-  }
-
-  #unload(how: 'navigate' | 'reload'): void {
-    this.#send('pagehide');
-    vi.clearAllTimers();
-    this.#listeners = [];
-    this.page = null;
-    this.#load += 1;
-    vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type: how } as PerformanceNavigationTiming]);
-  }
-
-  /** Starts the playground as its element does, if the address is its own. */
-  async #start(): Promise<void> {
-    if (location.pathname !== '/' || addressedPage() !== 'play') return;
-    const element = document.createElement('div');
-    for (const name of ['linked', 'playing']) element.setAttribute(name, '');
-    const page = unrenderedPage();
-    const places = new Places(page.store, page.effects);
-    this.page = { ...page, places };
-    await places.open(openingOf(element, places.beforeReload));
-    places.follow();
-    await this.settle();
-  }
-
-  /** Follows a link of the bar. */
-  async go(url: string): Promise<void> {
-    await this.page?.places.leave();
-    this.#unload('navigate');
-    this.#add(url, null);
-    await this.#start();
-  }
-
-  async reload(): Promise<void> {
-    this.#unload('reload');
-    await this.#start();
-  }
-
-  /** Returns false at the first entry. */
-  async back(): Promise<boolean> {
-    await this.page?.places.leave(); // the visitor takes longer than the address bar
-    const previous = this.#entries.at(-2);
-    if (!previous) return false;
-    const isLoaded = previous.load === this.#load;
-    if (!isLoaded) this.#unload('navigate');
-    this.#entries.length -= 2;
-    this.#add(previous.url, previous.state);
-    if (isLoaded) this.#send('popstate');
-    else await this.#start();
-    await this.settle();
-    return true;
-  }
-
-  /** Presses *Play* in the bar. */
-  async play(): Promise<void> {
-    const { page } = this;
-    if (page === null) return this.go('/');
-    if (!page.places.returnToOwnRun())
-      page.dispatch({ type: page.scene().mode.type === 'play' ? 'overlayClosed' : 'modeLeft' });
-    await this.settle();
-  }
-}
+const COUNTEREXAMPLE = '/#raft+1/scenario=broken.sone-vote/view=stage';
 
 const EXCURSIONS: Record<string, (tab: Tab) => Promise<unknown>> = {
   Intro: (tab) => tab.go('/start/'),
@@ -130,6 +28,11 @@ const EXCURSIONS: Record<string, (tab: Tab) => Promise<unknown>> = {
   'Break Raft': (tab) => tab.go('/?break'),
   'a link to a lesson': (tab) => tab.go('/?lesson=02-elections'),
   'a link to logs': (tab) => tab.go('/?logs=figure-7'),
+  'a counterexample': (tab) => tab.go(COUNTEREXAMPLE),
+  async 'a built-in scenario'(tab) {
+    await tab.play();
+    tab.page?.dispatch({ type: 'presetChosen', name: 'leader-crash' });
+  },
   reload: (tab) => tab.reload(),
   async 'Intro and Back'(tab) {
     await tab.go('/start/');
@@ -163,6 +66,7 @@ function runOf({ page }: Tab) {
   const storyUs = readersStartUs(page.session().scenario(), page.state().written.opened);
   return {
     text: editScenario(page.text(), { title: '' }),
+    undoable: page.effects.run.undoable,
     storyUs,
     atUs,
     view,
@@ -172,19 +76,9 @@ function runOf({ page }: Tab) {
   };
 }
 
-function playOn({ page }: Tab, pick: Pick): string {
-  if (page === null) throw new Error('The playground is not shown.');
-  const { write, crash, restart, split } = mainActions(page.frame());
-  const item = pick([write, crash, restart, split].filter(isPossible));
-  page.dispatch(actionOf(item));
-  page.dispatch({ type: 'scrubbed', atUs: page.scene().atUs + pick([700, 90_000, 400_000]) });
-  return item.label;
-}
-
 test.each(Array.from({ length: 4 * Number(process.env.SWEEP ?? 1) }, (_, seed) => seed))(
   'Play returns to the run, and knows where the visitor’s story begins: seed %i',
   async (seed) => {
-    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
     const [tab, pick] = [new Tab(), picker(seed)];
     await tab.go('/');
     const skips = seed % 2 === 0;
@@ -205,16 +99,18 @@ test.each(Array.from({ length: 4 * Number(process.env.SWEEP ?? 1) }, (_, seed) =
       expect(runOf(tab), path.join(' › ')).toEqual(left);
       path.push('Play');
     }
-    vi.useRealTimers();
   },
   240_000,
 );
 
 test.each([
   ['Ask the logs', 'Intro and Back'],
+  ['Break Raft', 'a counterexample'],
+  ['a counterexample', 'reload'],
+  ['a counterexample', 'Intro and Back'],
+  ['a built-in scenario', 'Editor'],
   ['a link to logs', 'a lesson and Back'],
 ])('Play returns to the run after %s, then %s', async (...names) => {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
   const tab = new Tab();
   await tab.go('/');
   playOn(tab, picker(0));
@@ -226,5 +122,58 @@ test.each([
   }
   await tab.play();
   expect(runOf(tab)).toEqual(left);
-  vi.useRealTimers();
+});
+
+test('a command makes a counterexample the visitor’s run, even if they undo it', async () => {
+  const tab = new Tab();
+  await tab.go('/');
+  await tab.go(COUNTEREXAMPLE);
+  playOn(tab, picker(0));
+  await tab.settle();
+  tab.page?.dispatch({ type: 'undoRequested' });
+  await tab.settle();
+  const left = runOf(tab);
+  await tab.go('/start/');
+  await tab.play();
+  expect(runOf(tab)).toEqual(left);
+});
+
+test.each([
+  '/',
+  '/?scenario=leader-crash&view=stage',
+  '/#raft+1/leader+S1/put+x=1/crash+S1/view=stage/at=100ms',
+])('Undo takes back one command at a time, wherever the visitor has been: %s', async (url) => {
+  const [tab, pick] = [new Tab(), picker(url.length)];
+  await tab.go(url);
+  const earlier = [];
+  for (const name of ['reload', 'Editor', 'a lesson', 'reload']) {
+    earlier.push(runOf(tab).text);
+    playOn(tab, pick);
+    await tab.settle();
+    await EXCURSIONS[name]?.(tab);
+    await tab.settle();
+    await tab.play();
+  }
+  while (earlier.length > 0) {
+    tab.page?.dispatch({ type: 'undoRequested' });
+    await tab.settle();
+    if (earlier.length === 3) await tab.reload();
+    expect(runOf(tab).text).toBe(earlier.pop());
+  }
+  expect(runOf(tab).undoable).toBeNull();
+});
+
+test('Play returns to a run that release 0.8.0 has kept', async () => {
+  const { visit } = JSON.parse(readFileSync('www/test/stored/234d29f.json', 'utf8'));
+  for (const [key, text] of Object.entries<string>(visit.sessionStorage)) sessionStorage.setItem(key, text);
+  const tab = new Tab();
+  await tab.play();
+  expect(runOf(tab)).toMatchObject({
+    text: expect.stringMatching(/servers 甲 乙 丙.*put x=1.*Only 乙 has it.*crash 甲\n$/s),
+    undoable: 'crash S1',
+    storyUs: 194_000,
+    atUs: 194_006,
+    view: 'stage',
+    notice: null,
+  });
 });
