@@ -97,3 +97,15 @@ test('stepping through the evidence starts again after the last event', () => {
   expect(stepEvidence(violation, -1)).toMatchObject({ at: 1, seq: 5 });
   expect(stepEvidence({ ...violation, at: 0 }, -1)).toMatchObject({ at: 2, seq: 9 });
 });
+
+test('logs that contradict each other are marked where they differ, wherever the playhead is', () => {
+  const session = open('broken/log-check');
+  session.playTo(1e7, 1e6, 0);
+  const frame = session.frame(1, 8);
+  const marked = () => session.violationContext(violationAt(frame)?.seq ?? 0).entries;
+  const texts = () =>
+    marked().map(({ server, index }) => frame.servers.find(({ id }) => id === server)?.log[index - 1]?.text);
+  expect(texts()).toEqual(['x=1', 'no-op']);
+  session.toStart();
+  expect(texts()).toEqual(['x=1', 'no-op']);
+});

@@ -6,7 +6,7 @@ use super::source::View;
 use raft_core::{Body, Index, NodeId, Note, Payload, Role, Term, Write};
 use raft_scenario::{Command, Fault};
 use raft_trace::linearizability::{Anomaly, Contradiction, Verdict};
-use raft_trace::{Event, Evidence, OpId, Packet, Request, Seq, TwoPhaseEvidence};
+use raft_trace::{ClusterState, Event, Evidence, OpId, Packet, Request, Seq, TwoPhaseEvidence};
 
 /// Recognizes an earlier event that belongs to the context. Only the first match counts.
 type Matcher = Box<dyn Fn(&Event) -> bool>;
@@ -25,7 +25,7 @@ impl View<'_> {
     pub(crate) fn violation_context(&self, seq: Seq) -> ViolationContext {
         let mut context = ContextBuilder::default();
         for violation in self.violations.iter().filter(|v| v.seq == seq) {
-            context.add_evidence(&violation.evidence, self);
+            context.add_evidence(&violation.evidence, seq, self);
             context.add_lost_disks(&violation.evidence, self);
         }
         if let Verdict::No { since, because } = self.linearizable
@@ -35,12 +35,29 @@ impl View<'_> {
         }
         context.into_frame(seq, self)
     }
+
+    /// The last index up to `through` at which two logs had different entries just after an event. `None` if one of these entries was
+    /// already gone.
+    fn last_difference(&self, [one, other]: [NodeId; 2], through: Index, seq: Seq) -> Option<Index> {
+        // At the playhead, the logs may not differ yet, or no longer.
+        let mut cluster = ClusterState::default();
+        for event in self.trace.iter_from(Seq(0)).take(seq.0 as usize + 1) {
+            cluster.apply(&event);
+        }
+        let (one, other) = (&cluster.server(one)?.log, &cluster.server(other)?.log);
+        for index in (1..=through.0).rev().map(Index) {
+            if one.get(index)? != other.get(index)? {
+                return Some(index);
+            }
+        }
+        None
+    }
 }
 
 /// Evidence of each kind.
 impl ContextBuilder {
     #[expect(clippy::too_many_lines, reason = "one arm for each kind of evidence")]
-    fn add_evidence(&mut self, evidence: &Evidence, view: &View) {
+    fn add_evidence(&mut self, evidence: &Evidence, seq: Seq, view: &View) {
         match *evidence {
             Evidence::TwoLeaders { term, first, second } => {
                 self.servers.extend([first, second]);
@@ -58,8 +75,9 @@ impl ContextBuilder {
                 term,
                 other,
             } => {
-                self.add_entry(server, index);
-                self.add_entry(other, index);
+                let differing = view.last_difference([server, other], index, seq).unwrap_or(index);
+                self.add_entry(server, differing);
+                self.add_entry(other, differing);
                 self.add_write(other, move |write| appends(write, index, Some(term)));
             }
             Evidence::LeaderLacks {
