@@ -66,14 +66,19 @@ export function answerText(
   return text('#, after #', brief, roughly(tookUs(read)));
 }
 
+/** The different answers that are not stale. There are several only while the key is being written. */
+const freshValues = (rows: readonly ReadRow[]): (string | null)[] => [
+  ...new Set(having('fresh', rows).map(({ read }) => valueIn(read))),
+];
+
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'all five'];
 
 /** What some ways got, after a subject that counts them: `answer 10`, `gets no answer`. */
 function deedOf(rows: readonly ReadRow[], key: string): string {
   const s = rows.length === 1 ? 's' : '';
-  const [value, ...others] = new Set(having('fresh', rows).map(({ read }) => valueIn(read)));
+  const [value, ...others] = freshValues(rows);
   if (value === undefined) return `get${s} no answer`;
-  if (others.length > 0) return 'give a current value';
+  if (others.length > 0) return 'give a correct answer';
   return value === null ? `find${s} no ${key}` : `answer${s} ${value}`;
 }
 
@@ -110,6 +115,8 @@ export function comparisonOf(rows: readonly ReadRow[], question: ReadQuestion): 
 }
 
 function whyNoneIsStale(rows: readonly ReadRow[], question: ReadQuestion): string {
+  if (freshValues(rows).length > 1)
+    return `${question.key} is being written, and a read during a write may return the old or the new value.`;
   const has = (kind: Reason['kind']) => rows.some(({ reason }) => reason.kind === kind);
   const waiting = having('unanswered', rows).at(-1);
   if (waiting?.reason.kind === 'no-majority') {

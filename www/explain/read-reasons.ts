@@ -2,7 +2,7 @@
 
 import { settingValue } from '../engine/settings.ts';
 import type { Frame, ReadMessage, ServerFrame, TriedRead } from '../generated/engine.ts';
-import { list } from './format.ts';
+import { duration, list } from './format.ts';
 import { hasMajority, isMajority, leaderOf, majorities, reachedBy } from './quorum.ts';
 import { rulesOffIn } from './rules-off.ts';
 import { type StaleCause, staleCause } from './stale-answer.ts';
@@ -22,7 +22,11 @@ export type Silence = 'down' | 'paused' | 'apart' | 'refuses' | 'silent';
 type Lack = 'no leader' | 'no lease' | 'lease expired' | null;
 
 /** `server` is the one that answered, or else the one that should have. */
-export type Reason = { readonly server: string } & (
+export type Reason = {
+  readonly server: string;
+  /** How much later than the others an answered read began, so that the leader could get its first lease. */
+  readonly delayUs?: number;
+} & (
   | { readonly kind: 'stale'; readonly cause: StaleCause | null }
   /** It answered from its own data. */
   | { readonly kind: 'alone' }
@@ -159,6 +163,13 @@ function silenceOf(trial: Trial): Silence {
 
 /** A reason in a few words. */
 export function reasonText(reason: Reason, way: Way, question: ReadQuestion): string {
+  if (reason.delayUs === undefined) return causeText(reason, way, question);
+  const delay = duration(reason.delayUs);
+  if (reason.kind === 'alone') return `waited ${delay} for the first lease`;
+  return `${delay} later: ${causeText(reason, way, question)}`;
+}
+
+function causeText(reason: Reason, way: Way, question: ReadQuestion): string {
   const { server } = reason;
   const { client, key } = question;
   switch (reason.kind) {

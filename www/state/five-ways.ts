@@ -49,7 +49,10 @@ function ask(moment: SessionView, frame: Frame, question: ReadQuestion, way: Way
       copy.seek(atUs);
       return copy.frame(1, 0, true);
     });
-  return { way, commands, read, reason: reasonOf({ way, read, question, frame, frameAt }) };
+  let reason = reasonOf({ way, read, question, frame, frameAt });
+  const wait = commands.find((command) => command.type === 'wait');
+  if (wait && read.outcome?.type === 'Ok') reason = { ...reason, delayUs: wait.us };
+  return { way, commands, read, reason };
 }
 
 /** Does something with a copy of the present moment, and frees the copy. */

@@ -146,7 +146,11 @@ test('each reason is true of the run in which its row is played', () => {
   const seen = new Set<string>();
   for (let seed = 0; seed < SEEDS; seed += 1)
     for (const { page, wish } of randomMoments(seed)) {
-      const { rows, question } = askFiveWays(page.session(), wish);
+      const { rows, question, comparison } = askFiveWays(page.session(), wish);
+      if (/only in latency|Each takes/.test(comparison.aside ?? ''))
+        expect(new Set(rows.map(({ read }) => read.outcome?.type === 'Ok' && read.outcome.value)).size).toBe(
+          1,
+        );
       for (const row of rows) {
         const { commands, read, reason } = row;
         const replay = page.session().copy();
@@ -157,6 +161,8 @@ test('each reason is true of the run in which its row is played', () => {
         const about = `seed ${seed}, ${row.way}: ${JSON.stringify(reason)}\n${replay.text()}`;
         expect(holds(reason, { row, question, asked, answered: replay.frame(1, 0, true) }), about).toBe(true);
         expect(UNANSWERED.includes(reason.kind), about).toBe(verdictOf(read) === 'unanswered');
+        if (verdictOf(read) !== 'unanswered')
+          expect((read.beganUs ?? 0) - (rows[0]?.read.beganUs ?? 0), about).toBe(reason.delayUs ?? 0);
         seen.add(reason.kind === 'stale' ? `stale ${reason.cause?.kind}` : reason.kind);
         replay.free();
       }
@@ -208,7 +214,7 @@ test('a forwarded read is attributed to the leader that answered it', () => {
       ?.reason;
   };
   for (const way of ['log', 'leader-local', 'lease'] as const)
-    expect(reasonAt(500_000, way)).toEqual({ kind: 'forwarded', server: 'S1', via: 'S2' });
+    expect(reasonAt(500_000, way)).toMatchObject({ kind: 'forwarded', server: 'S1', via: 'S2' });
   expect(reasonAt(3_000_000, 'leader-local')).toMatchObject({
     kind: 'stale',
     server: 'S1',
