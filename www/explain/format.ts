@@ -89,3 +89,5 @@ export const capitalized = (text: string): string => text.charAt(0).toUpperCase(
 /** A label with a value in place of each `#`. */
 export const filledIn = (label: string, ...values: (string | number)[]): string =>
   label.replace(/#/g, (sign) => String(values.shift() ?? sign));
+
+export const isServer = (name: string): boolean => name.startsWith('S');

@@ -4,7 +4,7 @@
 import { type EventLookup, packetOf } from '../engine/causes.ts';
 import type { Change, Event, Note, Order } from '../generated/engine.ts';
 import { undescribed } from './explanation.ts';
-import { duration, list, serverName, verb } from './format.ts';
+import { duration, isServer, list, serverName, verb } from './format.ts';
 import { messageNoun } from './message-names.ts';
 
 type Of<T extends Event['type']> = Extract<Event, { type: T }>;
@@ -36,7 +36,7 @@ export function interventionText(event: Intervention, isFreeze = false): string 
     case 'DiskStalled':
       return `${serverName(event.server)}’s disk stalls for ${duration(event.byUs)}.`;
     case 'Partitioned':
-      return `The network is split: ${event.groups.map((group) => list(group)).join(' | ')}.`;
+      return partitionText(event.groups);
     case 'Healed':
       return 'The network is healed.';
     case 'ServersAdded':
@@ -46,6 +46,16 @@ export function interventionText(event: Intervention, isFreeze = false): string 
     default:
       return undescribed(event);
   }
+}
+
+/** A partition replaces the one before it. So one that separates only clients reunites the servers. */
+function partitionText(groups: readonly (readonly string[])[]): string {
+  const [side, other] = groups.filter((group) => group.some(isServer));
+  if (other) return `The network is split: ${groups.map((group) => list(group)).join(' | ')}.`;
+  const clients = groups.filter((group) => group !== side).flat();
+  return side && clients.length > 0
+    ? `The partition separates only ${list(clients)} from ${list(side.filter(isServer))}.`
+    : 'No partition separates the servers.';
 }
 
 /** A verb, and the words after it. */

@@ -105,7 +105,7 @@ function noLeader(frame: Frame): Statement | null {
   // The entries of a busy leader do the work of heartbeats.
   const isBusy = leader?.log.some(({ kind, term }) => kind === 'command' && term === leader.term);
   if (timing?.doLeadersLast === false && !isBusy)
-    return { text: 'Leadership is unstable.', aside: timing.cause };
+    return { text: 'There is no stable leader.', aside: timing.cause };
   if (leader) return null;
   const side = frame.groups === null ? 'There is' : 'The majority has';
   return {

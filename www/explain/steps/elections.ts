@@ -169,6 +169,8 @@ export class Elections {
     const isOpen = last !== null && !last.isWon;
     const isNext = last === null || term > last.term;
     const timing = badTiming(story.script.settingsAt(traceEvent.atUs));
+    const isLed = story.cluster.servers.some(({ role }) => role === 'leader');
+    const whyDeposed = isLed ? timing?.whyDeposed : null;
     if (isNext) {
       const isRepeated = this.#changes === story.changes;
       this.#election = { term, isWon: false, failed: isOpen ? term - 1 : null };
@@ -178,13 +180,13 @@ export class Elections {
       story.isRestless =
         (isRepeated || (story.script.isOpen && story.hadLeader)) && timing?.doLeadersLast === false;
       if (story.isRestless) this.#election = null; // the story no longer follows who wins
-      const text = story.isRestless ? 'Leadership is unstable.' : 'One election after another fails.';
+      const text = story.isRestless ? 'There is no stable leader.' : 'One election after another fails.';
       if (story.isRestless || this.#failures === MOST_FAILURES)
-        story.tell(traceEvent, 'stalemate', [], () => ({ text, aside: timing?.cause ?? null }));
+        story.tell(traceEvent, 'stalemate', [], () => ({ text, aside: whyDeposed ?? timing?.cause ?? null }));
     }
     if (this.#isOldNews) return;
     const wasUndecided = this.#defeats.follow(name, term);
-    const isTooShort = timing?.doLeadersLast === false;
+    const isTooShort = Boolean(whyDeposed);
     const why = this.#whyCandidate(traceEvent, isTooShort);
     const failed = this.#election?.term === term ? this.#election.failed : null;
     const words = (names: readonly string[]): Statement => {
@@ -251,9 +253,11 @@ export class Elections {
     const { name: candidate, role } = cluster.server(to);
     const isCurrent = this.#election?.term === term && cluster.server(from).term === term;
     if (!isCurrent || role !== 'candidate' || !this.#isInDetail(to, traceEvent)) return;
+    const off = rulesOffAt(traceEvent, this.#story.lookup);
+    const votesOnce = !['one-vote', 'durable-vote', 'synced-vote'].some((rule) => off.has(rule));
     const say = (names: readonly string[]): Statement => ({
       ...sentence(names, `${verb(names, 'votes', 'vote')} for ${candidate}.`),
-      aside: 'A server votes only once per term.',
+      aside: votesOnce ? 'A server votes only once per term.' : null,
       claims: [{ type: 'votedFor', names, candidate }],
     });
     this.#story.tell(traceEvent, 'votesGranted', [serverName(from)], say, {

@@ -2,7 +2,7 @@
 
 import type { Event, Note, ServerRole, TraceEvent, Write } from '../../generated/engine.ts';
 import { type Claim, mentions, sentence } from '../claims.ts';
-import { entries, list, serverName, verb } from '../format.ts';
+import { entries, isServer, list, serverName, verb } from '../format.ts';
 import {
   type Delivery,
   deliveryText,
@@ -130,7 +130,11 @@ export class Incidents {
       leader && !rival && sides.some((side) => side.includes(leader.name) && !deciding.includes(side));
     const one = isInMinority ? 'The leader has no majority.' : 'One side has a majority.';
     // After a recovery, the old and the new cluster have different voters.
-    const aside = ['Neither side has a majority.', one][deciding.length] ?? 'Each side has a majority.';
+    let aside = ['Neither side has a majority.', one][deciding.length] ?? 'Each side has a majority.';
+    // A server in no group counts for both sides, but they cannot decide independently.
+    const between = cluster.servers.map(({ name }) => name).filter((name) => !sides.flat().includes(name));
+    if (deciding.length > 1 && between.length > 0)
+      aside = `${list(between)} ${verb(between, 'is', 'are')} between the two sides.`;
     this.#tell(
       traceEvent,
       [],
@@ -306,8 +310,6 @@ export class Incidents {
     this.#tell(traceEvent, [name], () => ({ text }), `configuration ${index}`);
   }
 }
-
-const isServer = (name: string): boolean => name.startsWith('S');
 
 /** The servers of each group, the fewest first. None if all servers are together. */
 function sidesOf(groups: Groups): Groups {

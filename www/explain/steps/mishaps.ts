@@ -14,6 +14,7 @@ const MISHAPS = {
   Crashed: ['crashed', 'crashed', 'down'],
   PoweredOff: ['lost power', 'lost power', 'down'],
   Restarted: ['restarted', 'restarted', 'up'],
+  PowerCycled: ['lost power and restarted', 'lost power and restarted', 'up'],
   Paused: ['is paused', 'are paused', 'paused'],
   Frozen: [{ its: 'machine freezes, and its clock with it' }, 'freeze, and their clocks with them', 'paused'],
   Resumed: ['resumed', 'resumed', 'up'],
@@ -32,6 +33,8 @@ export class Mishaps {
   readonly #story: Narration;
   /** The servers that were leaders when they stopped, as they were then. */
   readonly #stoppedLeaders = new Map<number, ServerRole>();
+  /** When each server last lost power. */
+  readonly #poweredOffUs = new Map<number, number>();
 
   constructor(story: Narration) {
     this.#story = story;
@@ -44,6 +47,7 @@ export class Mishaps {
       case 'Crashed':
       case 'PoweredOff':
         if (previous?.role === 'leader') this.#stoppedLeaders.set(event.server, previous);
+        if (event.type === 'PoweredOff') this.#poweredOffUs.set(event.server, traceEvent.atUs);
         // A server that restarts in the same moment is told by what happens to it in between.
         if (![...this.#story.rest(traceEvent)].some(restarts(event.server))) this.#befalls(traceEvent, event);
         break;
@@ -66,7 +70,9 @@ export class Mishaps {
   /** Tells what befalls a server. The same for several servers becomes one step. */
   #befalls(traceEvent: TraceEvent, { type, server }: Extract<Event, { type: Mishap }>): void {
     if (type === 'Crashed' && this.#retired(traceEvent, serverName(server))) return;
-    const [ofOne, ofSeveral, is] = MISHAPS[type];
+    const isPowerCycle = type === 'Restarted' && this.#poweredOffUs.get(server) === traceEvent.atUs;
+    const topic = isPowerCycle ? 'PowerCycled' : type;
+    const [ofOne, ofSeveral, is] = MISHAPS[topic];
     const left = this.#story.cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
     const forgets = type === 'Restarted' && this.#story.cluster.isRaft && this.#story.hadLeader;
     const say: Say = (names) => ({
@@ -77,7 +83,7 @@ export class Mishaps {
         mentions(...(is === 'down' ? left : [])),
       ],
     });
-    this.#story.tell(traceEvent, 'incident', [serverName(server)], say, { topic: type });
+    this.#story.tell(traceEvent, 'incident', [serverName(server)], say, { topic });
   }
 
   /** Tells that a removed server stops. Returns false if this is an ordinary crash. */

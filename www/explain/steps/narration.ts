@@ -207,7 +207,9 @@ export class Narration {
     // A command of the reader begins a step of its own, however soon it follows the one before.
     const last = previous && previous.atUs < atUs && this.script.isByHand(atUs) ? undefined : previous;
     if (last?.kind === 'caption') {
-      const silentUs = TURNING_POINTS.has(kind) ? SHORTEST_US - 1 : TOGETHER_US;
+      // A caption cannot have told a fault that comes after it.
+      const isFault = kind === 'incident' && this.lookup.event(seq)?.cause === null;
+      const silentUs = isFault || TURNING_POINTS.has(kind) ? SHORTEST_US - 1 : TOGETHER_US;
       if (atUs - last.atUs <= silentUs) return; // the author tells this moment
     }
     const joins =

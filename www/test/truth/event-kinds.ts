@@ -475,6 +475,13 @@ export const NETWORK_KINDS: Kinds = {
   'A partition or a cut link blocked it.': wasBlocked,
   'The network is split: {any}.': ([groups = ''], { frame }) =>
     groups === frame.groups?.map((group) => group.join(', ').replace(/, (?=[^,]*$)/, ' and ')).join(' | '),
+  'No partition separates the servers.': (_, { frame }) =>
+    (frame.groups ?? []).flat().every((name) => name.startsWith('C')) || frame.groups?.length === 1,
+  'The partition separates only {names} from {names}.': ([clients, servers], { frame }) =>
+    sameNames(namesIn(servers), frame.groups?.flat().filter((name) => name.startsWith('S')) ?? []) &&
+    namesIn(clients).every((id) =>
+      frame.groups?.find((group) => group.includes(id))?.every((name) => name.startsWith('C')),
+    ),
   'The network is healed.': (_, { frame }) => frame.groups === null && frame.cuts.length === 0,
   'The link from {any} to {any} is cut.': ([from, to], { frame }) =>
     frame.cuts.some((cut) => cut.from === from && cut.to === to),

@@ -49,6 +49,8 @@ const reachedBy = (frame: Frame, id: string): string[] =>
   frame.servers
     .filter((one) => one.up && !isBlocked(id, one.id, { ...frame, cuts: [] }))
     .map((one) => one.id);
+const areServersApart = (frame: Frame): boolean =>
+  frame.servers.some((a) => frame.servers.some((b) => isBlocked(a.id, b.id, { ...frame, cuts: [] })));
 const isAsking: Claim = (frame, ids) =>
   names(ids).every((id) => client(frame, id)?.current ?? client(frame, id)?.last);
 
@@ -115,13 +117,18 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     (frame, id = '') => !canDecide(frame, reachedBy(frame, id), 'election'),
   ],
   [
-    /^Leadership is unstable\.|^The timeout is shorter than the heartbeat/,
+    /^There is no stable leader\.|^The timeout is shorter than the heartbeat/,
     (frame) => longest(frame, 'election-timeout') < longest(frame, 'heartbeat'),
   ],
   [/^The timeout is shorter than the (.+) between heartbeats\./, isSetTo('heartbeat')],
   [
     /^The timeout expires before/,
     (frame) => longest(frame, 'election-timeout') < 2 * settingValue(frame.settings, 'latency').maxUs,
+  ],
+  [
+    /^Servers often time out before an election can finish\./,
+    ({ settings }) =>
+      settingValue(settings, 'election-timeout').minUs < 2 * settingValue(settings, 'latency').maxUs,
   ],
   [/^No server is running\./, ({ servers }) => servers.every(({ up }) => !up)],
   [
@@ -195,7 +202,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
   ],
   [/^(.+) (?:crashed|lost power)\./, each(({ up }) => !up)],
   [/^(S\d)’s disk is full/, each(({ up }) => !up)],
-  [/^(.+) restarted\./, each(({ up }) => up)],
+  [/^(.+?)(?: lost power and)? restarted\./, each(({ up }) => up)],
   [/^(.+) becomes? a new cluster\./, each(({ configuration }) => !configuration.outgoing.length)],
   [/^(.+) gets? an empty disk\./, each(({ syncedIndex }) => syncedIndex === 0)],
   [/^(S\d) is paused\./, each(({ paused }) => paused)],
@@ -262,7 +269,14 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
   [/^(?:A leader now sends a heartbeat every|Heartbeat:) (.+)\./, isSetTo('heartbeat')],
   [/^(?:A message now takes|Latency:) (.+)\./, isSetTo('latency')],
   [/^Nobody has won term \d+, so (.+) become candidates together\./, isCandidate],
-  [/^The network is split:/, ({ groups }) => groups !== null],
+  [/^The network is split:/, (frame) => areServersApart(frame)],
+  [/^No partition separates the servers\./, (frame) => !areServersApart(frame)],
+  [
+    /^The partition separates only (.+) from (.+)\./,
+    (frame, clients, servers) =>
+      !areServersApart(frame) &&
+      names(clients).every((a) => names(servers).every((b) => isBlocked(a, b, frame))),
+  ],
   [
     /^(S\d) reaches only (\w+) of \w+ .+, so it cannot commit (.+)\./,
     (frame, id = '', count, entry) => {
@@ -384,6 +398,10 @@ const ASIDES: readonly (readonly [RegExp, Claim])[] = [
     /^All \w+ servers have the same log\./,
     ({ servers }) =>
       new Set(servers.map(({ lastIndex, log }) => `${lastIndex} ${log.at(-1)?.term}`)).size === 1,
+  ],
+  [
+    /^(.+) (?:is|are) between the two sides\./,
+    ({ groups }, ids) => names(ids).every((id) => groups?.flat().includes(id) === false),
   ],
   [/^One side has a majority\./, (frame) => sidesWithMajority(frame) === 1],
   [/^Each side has a majority\./, (frame) => sidesWithMajority(frame) === 2],

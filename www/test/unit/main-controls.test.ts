@@ -120,6 +120,21 @@ test.each([
   }
 });
 
+test('timeouts that are too short do not blame heartbeats while nobody leads', () => {
+  const { view, dispatch, frame, watch } = stage(FIRST, 1_200_000);
+  const choose = (name: string) => {
+    for (const choice of TIMEOUT_CHOICES.filter((one) => one.name === name))
+      dispatch({ type: 'commandGiven', commands: choiceCommands(choice, view()), plays: true });
+  };
+  choose('Too alike');
+  dispatch({ type: 'scrubbed', atUs: 2_200_000 });
+  expect(frame().servers.filter(({ up, role }) => up && role === 'leader')).toEqual([]);
+  choose('Too short');
+  const said = watch().slice(1);
+  expect(said).toContain('There is no stable leader. Servers often time out before an election can finish.');
+  expect(said.join()).not.toContain('heartbeat');
+});
+
 test('Split puts the leader into the minority, and Write shows what each side can do', () => {
   const { press, labels, frame, session } = stage(FIRST, 1_200_000);
   const run = session();

@@ -58,8 +58,8 @@ test.each([
   [
     202,
     ['Skip', '>set election-timeout 20ms..30ms'],
-    'Leadership is unstable.',
-    'You changed the timeouts. The timeout is shorter than the 50 ms between heartbeats.',
+    'There is no stable leader.',
+    'You changed the timeouts. Servers often time out before an election can finish.',
     ['Replay without it'],
   ],
 ])('at %i ms, %j has one problem, its cause and a way out', async (atMs, moves, problem, cause, ways) => {
