@@ -6,6 +6,7 @@ import { drawnCount } from '../diagrams/large-clusters.ts';
 import { DETAILS } from '../diagrams/logs/details.ts';
 import { lastIndexOf } from '../diagrams/logs/layout.ts';
 import { BESIDE_CLUSTER, minStageLogsHeight, stageLogs } from '../diagrams/logs/stage-logs.ts';
+import { classes } from '../diagrams/selectable.ts';
 import { type Size, type Ui, UNTOUCHED } from '../diagrams/types.ts';
 import { LOG_ENTRIES, type Panel } from './storyboard.ts';
 
@@ -31,10 +32,10 @@ export function pictures(panels: readonly Panel[]): TemplateResult {
 
 /** One step. Messages would make the small picture hard to read. */
 function picture(panel: Panel, at: number, hasLogs: boolean): TemplateResult {
-  const { frame, text, aside, isHarm } = panel;
+  const { frame, text, aside, isHarm, isCommand } = panel;
   const cluster = stillCluster({ ...panel, frame: { ...frame, messages: [] } }, PICTURE);
   const height = minStageLogsHeight(drawnCount(frame)) + SPARE_HEIGHT;
-  return html`<li class=${isHarm ? 'harm' : ''}>
+  return html`<li class=${classes(isHarm && 'harm', isCommand && 'given')}>
     <p class="step"><span class="number" aria-hidden="true">${isHarm ? '✗' : at + 1}</span><b>${text}</b></p>
     <div class="small-cluster" inert>${cluster}${hasLogs ? stillLogs(panel, { ...PICTURE, height }) : nothing}</div>
     ${aside === null ? nothing : html`<p class="aside">${aside}</p>`}

@@ -7,9 +7,11 @@ import { headline } from '../explain/harm.ts';
 import { entriesAt } from '../explain/steps/cluster.ts';
 import { type StepKind, type StoryStep, StoryTeller } from '../explain/steps.ts';
 import { highlightOf } from '../explain/violation-highlight.ts';
-import { type Highlight, NO_HIGHLIGHT } from '../explain/violations.ts';
+import { type Highlight, NO_HIGHLIGHT, withSpaces } from '../explain/violations.ts';
 import type { Frame, ViolationFrame } from '../generated/engine.ts';
 import type { FoundRun } from '../generated/search.ts';
+import { tellCommands } from './storyboard-commands.ts';
+import { miscounted } from './storyboard-messages.ts';
 
 /** One picture of the storyboard. */
 export interface Panel {
@@ -21,6 +23,8 @@ export interface Panel {
   readonly highlight: Highlight;
   /** Whether a property is violated in this picture. */
   readonly isViolation?: boolean;
+  /** Whether it shows a command of the scenario, rather than what follows from it. */
+  readonly isCommand?: boolean;
   /** Whether this is the moment of the harm. */
   readonly isHarm: boolean;
 }
@@ -42,7 +46,7 @@ export interface Storyboard {
   readonly first: number;
 }
 
-/** The most pictures of a storyboard. */
+/** The most pictures of a storyboard, besides those of its commands. */
 const MOST_PANELS = 8;
 /** With fewer pictures than this, less important steps are shown too. */
 const FEWEST_PANELS = 4;
@@ -95,8 +99,8 @@ export const WEIGHTS: Readonly<Record<StepKind, number>> = {
 export function tellRun(
   engine: Pick<Engine, 'open'>,
   run: FoundRun,
-  most = MOST_PANELS,
-  step: WrongEvent | null = null,
+  most: number,
+  step: WrongEvent | null,
 ): Storyboard {
   const session = engine.open(run.text);
   try {
@@ -110,6 +114,16 @@ export function tellRun(
     const panels = step === null ? told : withWrongStep(told, step, session);
     const first = step === null ? panels.length - 1 : panels.findIndex(({ seq }) => seq === step.seq);
     return { text: run.text, panels, events: panels.map(({ seq }) => withCauses(session, seq)), first };
+  } finally {
+    session.free();
+  }
+}
+
+/** The pictures of a counterexample, with its commands. */
+export function tellCounterexample(engine: Pick<Engine, 'open'>, run: FoundRun): readonly Panel[] {
+  const session = engine.open(run.text);
+  try {
+    return panelsWithCommands(engine, session, storyOf(session), run);
   } finally {
     session.free();
   }
@@ -146,11 +160,48 @@ export function storyOf(session: Session): readonly StoryStep[] {
   return story.steps;
 }
 
-export function panelsOf(
+/** The pictures of a run that was shrunk. The harm needs each of its commands, so each has a picture. */
+export function panelsWithCommands(
+  engine: Pick<Engine, 'open'>,
   session: Session,
   steps: readonly StoryStep[],
   run: FoundRun,
-  most = MOST_PANELS,
+): readonly Panel[] {
+  const commands = commandPanels(engine, session);
+  const timesUs = commands.map(({ frame }) => frame.atUs);
+  // At the time of a command, the story would repeat it. Only a violation is news.
+  const effects = steps.flatMap((step): StoryStep | [] => {
+    if (!timesUs.includes(step.atUs)) return step;
+    return isViolation(step) ? { ...step, kind: 'violation', text: '', aside: null } : [];
+  });
+  const panels = panelsOf(session, effects, run, MOST_PANELS);
+  const harm = panels.at(-1) as Panel;
+  const messages = miscounted(session, harm.seq).map((step) => stepPanel(session, step));
+  const others = panels.filter(({ seq }) => seq !== messages[0]?.seq); // the story may have told that vote
+  // The sort is stable, so causes precede their effects.
+  return [...commands, ...messages, ...others]
+    .filter(({ frame }) => frame.atUs <= harm.frame.atUs)
+    .sort((a, b) => a.frame.atUs - b.frame.atUs);
+}
+
+export const commandPanels = (engine: Pick<Engine, 'open'>, session: Session): Panel[] =>
+  tellCommands(engine, session, frameAt).map(({ text, frame }) => ({
+    seq: frame.seq - 1,
+    frame,
+    text,
+    aside: null,
+    highlight: NO_HIGHLIGHT,
+    isCommand: true,
+    isHarm: false,
+  }));
+
+const isViolation = ({ kind }: StoryStep): boolean => kind === 'violation' || kind === 'violating';
+
+function panelsOf(
+  session: Session,
+  steps: readonly StoryStep[],
+  run: FoundRun,
+  most: number,
 ): readonly Panel[] {
   session.toEnd();
   const end = session.frame(1, LOG_ENTRIES);
@@ -260,15 +311,20 @@ export const isCommand = ({ kind, seq }: StoryStep, session: Session): boolean =
   kind === 'incident' && session.events(seq, 1)[0]?.cause === null;
 
 /** The picture of a step. If the step only names a violation, the sentence says what happened. */
-function stepPanel(session: Session, { seq, atUs, kind, text, aside }: StoryStep): Panel {
+function stepPanel(session: Session, step: StoryStep): Panel {
+  const { seq, atUs, kind, text, aside } = step;
   const frame = frameAt(session, atUs);
   const violation = kind === 'violation' ? frame.violations.at(-1) : undefined;
   const told =
     violation === undefined
       ? { text, aside }
-      : { text: violation.evidence, aside: [aside, text].filter(Boolean).join(' ') };
-  const isViolation = kind === 'violation' || kind === 'violating';
-  return { seq, frame, ...told, highlight: NO_HIGHLIGHT, isViolation, isHarm: false };
+      : {
+          text: violation.evidence,
+          aside: [aside, text || `This violates ${withSpaces(violation.property)}.`]
+            .filter(Boolean)
+            .join(' '),
+        };
+  return { seq, frame, ...told, highlight: NO_HIGHLIGHT, isViolation: isViolation(step), isHarm: false };
 }
 
 /** The last picture: what happens at this moment, and why it is a violation. */

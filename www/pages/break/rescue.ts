@@ -1,26 +1,31 @@
 // Shows how a run that does harm without a rule goes with the rule on.
 
 import { type Engine, editScenario, parseScenario, type Session } from '../../engine/engine.ts';
+import { identityOf } from '../../engine/scenario.ts';
+import { serverName } from '../../explain/format.ts';
+import { outcome } from '../../explain/outcome.ts';
+import { leaderOf } from '../../explain/quorum.ts';
 import type { StoryStep } from '../../explain/steps.ts';
 import { NO_HIGHLIGHT } from '../../explain/violations.ts';
 import { withSettings } from '../../scenario/with-settings.ts';
 import {
+  commandPanels,
   frameAt,
-  isCommand,
   type Panel,
-  panelsOf,
+  panelsWithCommands,
   storyOf,
   untoldCommits,
   WEIGHTS,
 } from '../../shell/storyboard.ts';
+import { differenceOf } from './difference.ts';
 import type { FoundRun } from './search.ts';
 
 /** How the same run goes with the rule on. */
 export interface Rescue {
-  /** The number of the first picture from which on it goes differently. The first picture has the number 1. */
+  /** The number of the first picture whose sentence is different. The first picture has the number 1. */
   readonly from: number;
-  /** The first thing that happens instead, in one or two sentences; `null` if there is nothing to tell. */
-  readonly instead: string | null;
+  /** The refusal that leads to this, or else what that picture says instead. */
+  readonly instead: string;
   /** The same moments with the rule on. */
   readonly panels: readonly Panel[];
 }
@@ -35,58 +40,83 @@ export function tellHarm(engine: Pick<Engine, 'open'>, run: FoundRun, rule: stri
   const session = engine.open(run.text);
   try {
     const steps = storyOf(session);
-    const panels = panelsOf(session, steps, run);
-    const rescue = rescueOf(engine, steps, panels, withRule(run.text, rule));
+    const panels = panelsWithCommands(engine, session, steps, run);
+    const rescue = rescueOf(engine, session, steps, panels, withRule(run.text, rule));
     return { panels, rescue };
   } finally {
     session.free();
   }
 }
 
-/** Runs the same scenario with the rule on, and compares the steps of both runs. */
+/** Runs the same scenario with the rule on, and tells the moment of each picture again. */
 function rescueOf(
   engine: Pick<Engine, 'open'>,
-  steps: readonly StoryStep[],
+  broken: Session,
+  brokenSteps: readonly StoryStep[],
   panels: readonly Panel[],
   text: string,
 ): Rescue {
   const session = engine.open(text);
   try {
-    const others = storyOf(session);
-    const here = new Set(steps.map(({ text }) => text));
-    const there = new Set([...others, ...untoldCommits(others, session)].map(({ text }) => text));
-    const isMissing = ({ text, isViolation, isHarm }: Panel) => isHarm || isViolation || !there.has(text);
-    const isNew = (step: StoryStep) => !here.has(step.text) && !isCommand(step, session);
-    const instead = others.find((step) => WEIGHTS[step.kind] > 1 && isNew(step));
-    return {
-      from: panels.findIndex(isMissing) + 1,
-      instead: instead ? sentences(instead) : null,
-      panels: panels.map((panel, at) =>
-        samePanel(session, panel, panels[at - 1], others.filter(isNew), there),
-      ),
-    };
+    const story = storyOf(session);
+    const commands = commandPanels(engine, session);
+    const steps = [...story, ...untoldCommits(story, session)];
+    const known = new Set(brokenSteps.map((step) => step.text));
+    const news = story.filter((step) => WEIGHTS[step.kind] > 1 && !known.has(step.text));
+    const rescued = panels.map((panel, i) => {
+      const command = panel.isCommand && commands.shift();
+      if (command) return command;
+      const { atUs } = panel.frame;
+      const fromUs = panels[i - 1]?.frame.atUs ?? 0;
+      // A rule that waits for the disk delays a step without preventing it.
+      const untilUs = panels[i + 1]?.frame.atUs ?? Infinity;
+      const same = steps.find(
+        (step) => step.text === panel.text && fromUs <= step.atUs && step.atUs <= untilUs,
+      );
+      const [instead] = news
+        .filter((step) => fromUs < step.atUs && step.atUs <= atUs)
+        .sort((a, b) => WEIGHTS[b.kind] - WEIGHTS[a.kind]);
+      return samePanel(session, broken, panel, same ?? instead);
+    });
+    const first = panels.findIndex(
+      (panel, i) => panel.isHarm || panel.isViolation || panel.text !== rescued[i]?.text,
+    );
+    const different = rescued[first] as Panel; // at the latest, the picture of the harm
+    const refusal = news.findLast(({ kind, atUs }) => kind === 'refused' && atUs <= different.frame.atUs);
+    const { text: what, aside } = refusal ?? different;
+    return { from: first + 1, instead: aside ? `${what} ${aside}` : what, panels: rescued };
   } finally {
     session.free();
   }
 }
 
-const sentences = ({ text, aside }: StoryStep): string => [text, aside].filter(Boolean).join(' ');
-
-/** The same moment with the rule on: the same step, or else the most important one since the picture before. */
-function samePanel(
-  session: Session,
-  panel: Panel,
-  before: Panel | undefined,
-  others: readonly StoryStep[],
-  there: ReadonlySet<string>,
-): Panel {
+/** A picture with the rule on. `step` is the same step in that run, or else what has happened instead since the picture before. */
+function samePanel(session: Session, broken: Session, panel: Panel, step: StoryStep | undefined): Panel {
   const frame = frameAt(session, panel.frame.atUs);
-  const same = { seq: frame.seq - 1, frame, highlight: NO_HIGHLIGHT, isHarm: false };
-  if (!panel.isHarm && there.has(panel.text)) return { ...same, text: panel.text, aside: panel.aside };
-  const fromUs = before?.frame.atUs ?? 0;
-  const since = others.filter(({ atUs }) => atUs > fromUs && atUs <= panel.frame.atUs);
-  const [most] = since.sort((a, b) => WEIGHTS[b.kind] - WEIGHTS[a.kind]);
-  return { ...same, text: most?.text ?? 'This does not happen.', aside: most?.aside ?? null };
+  const told = (text: string, aside: string | null, shown = frame): Panel => ({
+    seq: shown.seq - 1,
+    frame: shown,
+    text,
+    aside,
+    highlight: NO_HIGHLIGHT,
+    isHarm: false,
+  });
+  const isViolation = panel.isHarm || panel.isViolation;
+  const [cause] = broken.events(panel.seq, 1);
+  const subject = cause && 'server' in cause.event ? serverName(cause.event.server) : null;
+  const difference = differenceOf(panel.frame, frame, subject ?? leaderOf(frame)?.id);
+  const holds = isViolation && frame.violations.length === 0 ? 'No property is violated.' : null;
+  if (isViolation && step?.text === panel.text && step.atUs === frame.atUs)
+    return told(step.text, difference ?? holds);
+  if (step) return told(step.text, step.aside ?? holds, frameAt(session, step.atUs));
+  // The story of a run does not tell each message that a storyboard names.
+  if (
+    !isViolation &&
+    cause?.event.type === 'Sent' &&
+    identityOf([cause]) === identityOf(session.events(panel.seq, 1))
+  )
+    return told(panel.text, panel.aside);
+  return difference ? told(difference, holds) : told(holds ?? outcome(frame).text, null);
 }
 
 /** The scenario with this rule on. Then it expects no violation. */

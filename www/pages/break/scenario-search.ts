@@ -4,7 +4,7 @@ import { type Engine, isParseError, isRefusal } from '../../engine/engine.ts';
 import { openLink } from '../../scenario/links.ts';
 import { carriedScenario } from '../../shell/carried.ts';
 import { messageOf } from '../../shell/errors.ts';
-import { type Panel, tellRun } from '../../shell/storyboard.ts';
+import { type Panel, tellCounterexample } from '../../shell/storyboard.ts';
 import { linksTo, type RunLinks } from './run-links.ts';
 import { type FoundRun, type SearchReport, startSearch } from './search.ts';
 import { commandsOf } from './solution.ts';
@@ -108,7 +108,7 @@ export class ScenarioSearch {
     if (run !== null && run.text !== found?.run.text)
       found = {
         run,
-        panels: tellRun(engine, run).panels,
+        panels: tellCounterexample(engine, run),
         links: linksTo(engine, run.text),
         before: commandsOf(scenario).length,
       };

@@ -148,7 +148,7 @@ function result(view: BreakView, rule: string, actions: BreakActions): TemplateR
       <p class="missing"><b>Switched off:</b> <span>${sentence}</span> <span class="soft">${section}</span></p>
       ${shown ? pictures(shown.board.panels) : html`<div class="board waiting" aria-hidden="true">${[1, 2, 3, 4].map(() => html`<div></div>`)}</div>`}
     </section>
-    ${shown ? rescue(shown.board, shown.rescued, sentence, view.compares, actions) : nothing}`;
+    ${shown ? rescue(shown.board, shown.rescued, view.compares, actions) : nothing}`;
 }
 
 /** Switches between the shortest run and the shortest one in which nothing is luck, if both are known. */
@@ -181,21 +181,18 @@ const buttons = (links: RunLinks): TemplateResult =>
     <a class="button" href=${links.edit}>Edit this run</a>
   </div>`;
 
-/** How the run goes with the rule on. `sentence` states the rule. */
+/** How the run goes with the rule on. */
 function rescue(
   { rescue: { from, instead, panels } }: Storyboard,
   links: RunLinks,
-  sentence: string,
   compares: boolean,
   actions: BreakActions,
 ): TemplateResult {
-  const start =
-    from === panels.length ? 'The last step does not happen' : `From step ${from} on, the runs diverge`;
-  const because = `${sentence.slice(0, 1).toLowerCase()}${sentence.slice(1)}`;
+  const step = from === panels.length ? 'The last step' : `Step ${from}`;
   return html`<section class="card rescue" aria-labelledby="rescue">
     <div class="top">
       <div><h2 id="rescue">The same run with the rule on</h2>
-        <p>${start}${instead === null ? `, because ${because}` : `: ${instead}`}</p></div>
+        <p>${step} goes differently: ${instead}</p></div>
       <div class="buttons">
         <button type="button" class="button" aria-expanded=${compares} @click=${actions.compare}>${compares ? 'Hide the steps' : 'Compare step by step'}</button>
         <a class="button" href=${links.play}>Play it with the rule on</a>

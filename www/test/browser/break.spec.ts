@@ -29,7 +29,7 @@ test('the page is accessible, also with the keyboard and on a phone', async ({ p
   await expect(page).toHaveURL(/\?break=election-majority$/);
   await page.setViewportSize({ width: 390, height: 844 });
   await page.getByRole('combobox', { name: 'Disabled rule' }).selectOption('read-round');
-  await expect(page.getByRole('heading', { name: 'A read returns a stale value' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'A read is served from stale state' })).toBeVisible();
   expect(await accessibilityProblems(page)).toEqual([]);
 });
 

@@ -4,12 +4,15 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { parseScenario } from '../../engine/engine.ts';
 import { headline } from '../../explain/harm.ts';
+import type { ServerFrame } from '../../generated/engine.ts';
+import { RULES } from '../../generated/rules.ts';
 import { EXAMPLE_RULE, exampleRun } from '../../pages/break/example.ts';
 import { tellHarm, withRule } from '../../pages/break/rescue.ts';
 import { beginSearch, type FoundRun, type SearchTask } from '../../pages/break/search-task.ts';
 import { commandsOf, commandsUsed, solutionOf, startOf } from '../../pages/break/solution.ts';
 import { effort } from '../../pages/break/words.ts';
 import { ENGINE, startEngine } from '../engine.ts';
+import { sample } from '../sample.ts';
 
 const module = new WebAssembly.Module(readFileSync('www/pkg/raft_worker_wasm_bg.wasm'));
 
@@ -45,7 +48,9 @@ describe('a storyboard', () => {
   test.each(['durable-vote', 'synced-vote'])(
     'without %s shows both votes of the server that forgets',
     (rule) => {
-      const texts = tellHarm(ENGINE, find(rule), rule).panels.map(({ text }) => text);
+      const texts = tellHarm(ENGINE, find(rule), rule)
+        .panels.filter(({ isCommand }) => !isCommand)
+        .map(({ text }) => text);
       const [, voter, first] = /(S\d) voted for both (S\d)/.exec(texts.join()) ?? [];
       expect(texts[0]).toMatch(new RegExp(`${voter}.* votes? for ${first}`));
     },
@@ -70,9 +75,83 @@ describe('a storyboard', () => {
   test('shows every read that returns an old value, with its command', () => {
     const run = find('read-round');
     const { panels } = tellHarm(ENGINE, run, 'read-round');
-    expect(panels.map(({ text }) => text).join('\n')).toMatch(/to read/);
+    expect(panels.map(({ text }) => text).join('\n')).toMatch(/Let C\d read x/);
     expect(panels.at(-1)?.aside).toMatch(/answered C\d's read/);
   });
+});
+
+describe('the words of a storyboard', () => {
+  const boardOf = (rule: string) => tellHarm(ENGINE, find(rule), rule);
+
+  test('show a power failure, although the servers restart at once', () => {
+    const text =
+      'raft 1; servers 3; off synced-ack; set fsync 30ms; @0ms timeout S1; @125ms power-off S1 S2 S3; @125ms restart S2 S3; @900ms end';
+    const { panels } = tellHarm(ENGINE, { ...exampleRun(), text }, 'synced-ack');
+    const commands = panels.filter(({ isCommand }) => isCommand);
+    expect(commands.map(({ text, frame }) => [text, frame.servers.filter(({ up }) => up).length])).toEqual([
+      ['Let S1 time out.', 3],
+      ['Power off S1, S2 and S3.', 0],
+      ['Restart S2 and S3.', 2],
+    ]);
+  });
+
+  test.each([
+    ['votes-of-this-term', /its vote in term (\d)\..*counts S\d’s vote from term \1 in term/],
+    ['stale-ack', /its acknowledgement in term (\d)\..*counts S\d’s acknowledgement from term \1/],
+    ['count-voters-once', /its vote in term.*counts S\d’s vote a second time/],
+  ])('without %s name the message that should not count', (rule, words) => {
+    expect(
+      boardOf(rule)
+        .panels.map(({ text }) => text)
+        .join(),
+    ).toMatch(words);
+  });
+
+  test('keep a step that also happens with the rule on, and say what differs', () => {
+    const rule = 'commit-what-was-sent';
+    const { panels, rescue } = boardOf(rule);
+    expect(headline(find(rule))).toBe('Two servers commit conflicting entries');
+    expect(rescue.panels.at(-1)?.text).toBe(panels.at(-1)?.text);
+    expect(rescue.instead).toMatch(/steps down\. S\d has not committed entry \d\.$/);
+  });
+
+  /** What a sentence says about the server with which it begins. */
+  const CLAIMS: readonly [RegExp, (server: ServerFrame, n: number) => boolean][] = [
+    [/^S\d (?:wins|is the leader in) term (\d+)/, ({ role, term }, n) => role === 'leader' && term === n],
+    [/^S\d is a candidate in term (\d+)/, ({ role, term }, n) => role === 'candidate' && term === n],
+    [
+      /^S\d (?:learns of|is a follower in) term (\d+)/,
+      ({ role, term }, n) => role === 'follower' && term === n,
+    ],
+    [/^S\d has not committed entry (\d+)/, ({ commitIndex }, n) => commitIndex < n],
+    [/^S\d has committed entry (\d+)/, ({ commitIndex }, n) => commitIndex >= n],
+    [/^S\d has no entry (\d+)/, ({ lastIndex }, n) => lastIndex < n],
+    [/^S\d has entry (\d+)/, ({ lastIndex }, n) => lastIndex >= n],
+  ];
+
+  test.each(sample(RULES, 9).map(([rule]) => rule))(
+    'without %s have each command, and fit their pictures',
+    (rule) => {
+      const run = find(rule);
+      const { panels, rescue } = tellHarm(ENGINE, run, rule);
+      expect(panels.at(-1)?.isHarm).toBe(true);
+      for (const board of [panels, rescue.panels]) {
+        expect(board.filter(({ isCommand }) => isCommand)).toHaveLength(run.commands);
+        const timesUs = board.map(({ frame }) => frame.atUs);
+        expect(timesUs).toEqual(timesUs.toSorted((a, b) => a - b));
+      }
+      for (const { text, aside, frame } of [...panels, ...rescue.panels])
+        for (const sentence of [text, aside ?? ''])
+          for (const [pattern, holds] of CLAIMS) {
+            const [, n] = pattern.exec(sentence) ?? [];
+            const server = frame.servers.find(({ id }) => sentence.startsWith(id));
+            if (n) expect(server && holds(server, Number(n)), sentence).toBe(true);
+          }
+      for (const { aside, frame } of rescue.panels)
+        if (frame.violations.length === 0) expect(aside ?? '').not.toContain('This violates');
+    },
+    300_000,
+  );
 });
 
 test('with the rule on, the same run violates nothing', () => {
