@@ -11,7 +11,15 @@ import type { Box, Size } from './geometry.ts';
 import type { Link } from './history/types.ts';
 import { isNamed, type Spotlight } from './spotlight.ts';
 
-export type Hideable = 'timers' | 'term-numbers' | 'roles' | 'clients' | 'heartbeats' | 'legend' | 'arrows';
+export type Hideable =
+  | 'timers'
+  | 'term-numbers'
+  | 'roles'
+  | 'clients'
+  | 'heartbeats'
+  | 'legend'
+  | 'arrows'
+  | 'rules';
 
 export interface Appearance {
   /** The author's names for servers, clients and regions, by their names in the scenario. */

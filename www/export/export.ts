@@ -124,6 +124,7 @@ function textsOf(source: ExportedView, { session, state }: ExportContext): Pictu
     window,
     reads,
     fingerprint: session.fingerprint(),
+    scenario: session.scenario(),
     appearance: appearanceIn(session, state),
   });
 }

@@ -70,6 +70,7 @@ export function figurePicture(
   const ofPicture = plan.paintings.find((one) => one.description)?.description;
   const hasPanels = plan.form.kind !== 'run';
   const summary = scene.alt || text.replace('\n', ' ') || (!hasPanels && ofPicture);
-  const description = summary ? withAnnotations(summary, pictures) : inWords(pictures, roles);
+  const shown = summary ? withAnnotations(summary, pictures) : inWords(pictures, roles);
+  const description = plan.rulesOff && !scene.alt ? `${plan.rulesOff}. ${shown}` : shown;
   return { template, texts: { title: title || 'Raft Playground', description }, height: wholeHeight };
 }

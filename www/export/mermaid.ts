@@ -3,10 +3,11 @@
 
 import { annotationText } from '../diagrams/annotations/lanes.ts';
 import { namesOf } from '../diagrams/annotations/targets.ts';
-import { nameOf, type Styled, withNames } from '../diagrams/appearance.ts';
+import { isHidden, nameOf, type Styled, withNames } from '../diagrams/appearance.ts';
 import { isHeartbeat, isReply, type TraceExcerpt, type Transmission } from '../diagrams/sequence/trace.ts';
 import type { EventLookup } from '../engine/causes.ts';
 import { levelOf } from '../engine/trace-reader.ts';
+import { disabledRules, disabledRulesText } from '../explain/disabled-rules.ts';
 import { describeEvent } from '../explain/events.ts';
 import { clientName, serverName, time } from '../explain/format.ts';
 import { messageParts } from '../explain/message-names.ts';
@@ -59,9 +60,11 @@ export function mermaid(
           `Messages from ${time(informative[end]?.atUs ?? 0)} on are left out, because the diagram would be too long.`,
         ]),
   ].join(' ');
+  const rulesOff = isHidden(ui, 'rules') ? '' : disabledRulesText(disabledRules(lookup.scenario()));
   const lines = [
     'sequenceDiagram',
     ...names.map((id) => participantLine(id, nameOf(ui, id))),
+    ...(rulesOff === '' ? [] : [`Note over ${all}: ${escapeText(rulesOff)}`]),
     ...shown.map(({ line }) => line),
     ...(omitted === '' ? [] : [`Note over ${all}: ${escapeText(omitted)}`]),
   ];

@@ -1,7 +1,7 @@
 // Draws a view of the workbench for a file, and describes it, for Export and `raft picture --view`. figure.ts does that for the pictures of `show`.
 
 import { svg, type TemplateResult } from 'lit-html';
-import { nameOf, type Styled } from '../diagrams/appearance.ts';
+import { isHidden, nameOf, type Styled, translated } from '../diagrams/appearance.ts';
 import { clusterDiagram } from '../diagrams/cluster/cluster.ts';
 import { drawnCount } from '../diagrams/large-clusters.ts';
 import { minLogsHeight } from '../diagrams/logs/layout.ts';
@@ -13,8 +13,9 @@ import { commandTimes, drawRun, layOutRun } from '../diagrams/timeline/run.ts';
 import { runRows } from '../diagrams/timeline/run-rows.ts';
 import type { SpaceTimeData, Ui } from '../diagrams/types.ts';
 import type { SessionView } from '../engine/engine.ts';
+import { disabledRules, disabledRulesText } from '../explain/disabled-rules.ts';
 import { time } from '../explain/format.ts';
-import type { Frame, ReadTable } from '../generated/engine.ts';
+import type { Frame, ReadTable, Scenario } from '../generated/engine.ts';
 import type { ExportedView } from '../state/export-request.ts';
 import type { PictureTexts } from './renderer.ts';
 
@@ -101,6 +102,7 @@ interface Shown extends Styled {
   readonly window: Ui['window'];
   readonly reads: { readonly table: ReadTable | null; readonly running: boolean };
   readonly fingerprint: string;
+  readonly scenario: Scenario;
 }
 
 /** The title and the description of a picture. */
@@ -114,7 +116,9 @@ export function describePicture(
   const roles = servers
     .map(({ id, up, role, term }) => `${nameOf(shown, id)}: ${up ? role : 'down'}, term ${term}`)
     .join('; ');
+  const rules = isHidden(shown, 'rules') ? [] : disabledRules(shown.scenario);
   return {
+    rulesOff: disabledRulesText(rules, (text) => translated(shown, text)),
     title: `${view.title}${title === '' ? '' : `: ${title}`}`,
     description: `${when}. ${roles}. Seed ${seed}, fingerprint ${shown.fingerprint} at ${time(atUs)}. Made with Raft Playground.`,
   };

@@ -1,6 +1,7 @@
 // Turns drawn diagrams into SVG documents that look the same in every program, even without support for custom properties.
 
 import { svg, type TemplateResult } from 'lit-html';
+import { wrapped } from '../diagrams/text-size.ts';
 import type { Size } from '../diagrams/types.ts';
 import type { Theme } from '../state/export-request.ts';
 import { hashedName, RESET, SCOPE, scoped } from './scope.ts';
@@ -10,6 +11,8 @@ import { type ClassNames, escapeXml, type SvgElement, svgLines } from './svg.ts'
 export interface PictureTexts {
   readonly title: string;
   readonly description: string;
+  /** The line about disabled rules, if the picture does not have it. It is drawn below. */
+  readonly rulesOff?: string;
 }
 
 /** The properties that an exported class may set, with their initial values. */
@@ -38,6 +41,7 @@ const CONTAINERS = new Set(['svg', 'g', 'defs', 'clipPath', 'pattern', 'title', 
 const LOOK_ATTRIBUTES = ['font-size', 'opacity', 'fill', 'stroke'];
 /** Nobody can zoom into a file. */
 const ZOOM_HINT = 'zoom-hint';
+const NOTICE = { size: 14, leading: 22, margin: 12 };
 const TRANSPARENT = /^(none|rgba\(.*, 0\))$/;
 
 /** The declarations of a class, for the light and for the dark theme. */
@@ -113,11 +117,18 @@ export class PictureRenderer implements ClassNames {
 
   /** Returns a document of these lines, with all classes created so far. */
   document(
-    { width, height }: Size,
-    { title, description }: PictureTexts,
+    size: Size,
+    { title, description, rulesOff = '' }: PictureTexts,
     lines: readonly string[],
     css = '',
   ): string {
+    const { width } = size;
+    const notice = wrapped(rulesOff, width - 2 * NOTICE.margin, NOTICE.size).map(
+      (line, i) =>
+        svg`<text class="export-rules" font-size=${NOTICE.size} x=${NOTICE.margin} y=${size.height + NOTICE.size + i * NOTICE.leading}>${line}</text>`,
+    );
+    const height = size.height + notice.length * NOTICE.leading;
+    const below = svgLines(this.draw(svg`<svg class="picture">${notice}</svg>`), this).slice(1, -1);
     const background = this.draw(svg`<svg class="picture"><rect class="paper" /></svg>`).firstElementChild;
     const backgroundClass = background && this.classOf(background);
     const dark = this.#darkRules && `@media (prefers-color-scheme:dark){${this.#darkRules}}`;
@@ -126,7 +137,7 @@ export class PictureRenderer implements ClassNames {
  <desc id="desc">${escapeXml(description)}</desc>
  <style>${RESET}${this.#rules}${dark}${css}</style>
  <rect class="${backgroundClass}" width="100%" height="100%"/>
-${lines.join('\n')}
+${[...lines, ...below].join('\n')}
 </svg>
 `);
   }

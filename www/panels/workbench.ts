@@ -24,6 +24,7 @@ import { helpLink } from './help-link.ts';
 import { problemButtons, replayButton } from './notice.ts';
 import { openDialog, openWhatIf } from './on-demand.ts';
 import { eventSteps, playback, speedList, undoButton } from './playback.ts';
+import { rulesOffLine } from './rules-off.ts';
 import { panelSentence, stagePanel } from './stage/panel.ts';
 import { isLow } from './stage/shapes.ts';
 import { tabs } from './tabs.ts';
@@ -62,7 +63,7 @@ export function workbench(
   const hasCaptionInTitle = hasToolbar && layout === 'wide';
   return html`<div class="page ${layout} ${view === 'workbench' ? '' : 'alone'} ${isWholePage ? 'whole' : ''} ${state.page.height < SHORT ? 'short' : ''} ${hasFive(state) ? 'with-controls' : ''}">
     ${hasToolbar ? header(parts, hasCaptionInTitle ? caption : nothing) : nothing}${hasPlayback ? footer(parts) : nothing}
-    ${lessonLine}${openWhatIf(parts)}${notes(parts, hasCaptionInTitle ? nothing : caption)}
+    ${rulesOffLine(parts)}${lessonLine}${openWhatIf(parts)}${notes(parts, hasCaptionInTitle ? nothing : caption)}
     <div class="main" role=${state.isEmbedded ? nothing : 'main'}>${views}</div>
     ${openDialog(parts)}
   </div>`;

@@ -180,7 +180,17 @@ export const SLIDER: Format<SliderRange> = {
     `${label ? `${label}: ` : ''}${setting}${isMax ? ' max' : ''} ${from}..${to}`,
 };
 
-const PARTS = ['timers', 'term-numbers', 'roles', 'servers', 'clients', 'heartbeats', 'legend', 'arrows'];
+const PARTS = [
+  'timers',
+  'term-numbers',
+  'roles',
+  'servers',
+  'clients',
+  'heartbeats',
+  'legend',
+  'arrows',
+  'rules',
+];
 
 export const HIDE: Format<readonly string[]> = {
   expected: `any of ${PARTS.join(', ')}, or servers and clients such as S3 and C1`,

@@ -54,6 +54,11 @@ const CHINESE = {
   'waits for disk': '等待磁盘',
   'disk stalls': '磁盘卡顿',
 
+  // Rules that are off.
+  'Raft rule off: #': '已关闭 Raft 规则：#',
+  'Raft rules off: #': '已关闭 Raft 规则：#',
+  '# (for part of the run)': '#（部分时段）',
+
   // Clients.
   idle: '空闲',
   waits: '等待中',

@@ -98,6 +98,7 @@ function pictureOf(ask: Ask, session: SessionView, request: Request): string {
     window,
     reads: { table: reads, running: false },
     fingerprint: session.fingerprint(),
+    scenario: session.scenario(),
     appearance,
   });
   if (template === null) throw new Error('There is nothing to draw.');

@@ -23,6 +23,7 @@ import { serverCard } from './server.ts';
 
 import { wholeRows } from './whole-rows.ts';
 
+export { labelOf as ruleLabel } from '../../scenario/rules.ts';
 export { whatIfNote } from './what-if.ts';
 
 /** From this width on, a low page has the cluster, the logs and the card side by side. */

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { type Styled, withNames } from '../../diagrams/appearance.ts';
 import { startUsOf } from '../../engine/scenario.ts';
+import { disabledRules } from '../../explain/disabled-rules.ts';
 import { FRESH_RUN } from '../../scenario/fresh-run.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { backToQuestion } from '../../state/actions.ts';
@@ -153,7 +154,10 @@ function mainButton({ viewModel, state, dispatch }: PageProps, story: StoryView)
   if (!hasEnded(viewModel.frame))
     return { ...button('Continue', () => dispatch(continueStory(state, story))), key: '→' };
   if (playsAnswer(state)) return button(BACK_TO_QUESTION, () => dispatch(backToQuestion(state)));
-  if (state.preset === null)
+  const [broken] = disabledRules(viewModel.scenario);
+  if (broken && state.preset !== null && state.home !== '')
+    return breakLink(state, 'Try another rule', { rule: broken.name, look: 'button primary' });
+  if (broken || state.preset === null)
     return button('Play again', () =>
       dispatch({ type: 'stepChosen', atUs: startUsOf(viewModel.scenario), playing: true }),
     );

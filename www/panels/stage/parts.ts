@@ -9,6 +9,7 @@ import { hasCard, type State } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { problemButtons } from '../notice.ts';
 import { openDialog, openWhatIf } from '../on-demand.ts';
+import { rulesOffLine } from '../rules-off.ts';
 import { isLow } from './shapes.ts';
 
 /** A page of less than this width has no room for the list of systems in its toolbar, nor for a menu in a corner of the cluster. */
@@ -26,7 +27,7 @@ export function stagePage(
   { bar, main, look = '' }: { bar: Content; main: Content; look?: string },
 ): TemplateResult {
   return html`<div class="page stage ${state.layout} ${isLow(state.page) ? 'low' : ''} ${screenOf(state).isWholePage ? 'whole' : ''} ${look}">
-    ${bar}${openWhatIf({ viewModel, state, dispatch })}
+    ${bar}${rulesOffLine({ viewModel, state, dispatch })}${openWhatIf({ viewModel, state, dispatch })}
     <div class="stage-main ${hasCard(state) ? 'with-card' : ''}" role=${state.isEmbedded ? nothing : 'main'}>${main}</div>
     ${openDialog({ viewModel, state, dispatch })}
   </div>`;

@@ -9,7 +9,7 @@ import { type Panel, panelsInGrid, panelsOf } from './panels.ts';
 import type { FigurePlan } from './plan.ts';
 
 export interface PlacedPicture extends Omit<SizedDrawing, 'height'> {
-  readonly name: NamedPainting['name'] | 'heading' | 'caption';
+  readonly name: NamedPainting['name'] | 'heading' | 'caption' | 'rules';
   readonly describesItself: boolean;
   readonly box: Box;
   readonly panel: Panel;
@@ -42,12 +42,19 @@ export function drawFigure(
   const panelWidth = Math.floor((inner - (columns - 1) * PADDING) / columns);
   const gap = arrangement === 'lanes' ? 0 : 1.5 * PADDING;
   const pictures: PlacedPicture[] = [];
-  let bottom = 0;
+  let top = 0;
+  if (plan.rulesOff && panels[0]) {
+    const { svg, height } = lettering('rules', plan.rulesOff, inner, false);
+    const box = { x: PADDING, y: PADDING, width: inner, height };
+    pictures.push({ name: 'rules', describesItself: true, svg, box, panel: panels[0] });
+    top = height;
+  }
+  let bottom = top;
   for (let first = 0; first < panels.length; first += columns) {
     const y = bottom + (first === 0 ? PADDING : gap);
     for (const [i, panel] of panels.slice(first, first + columns).entries()) {
       const place = { x: PADDING + i * (panelWidth + PADDING), y, width: panelWidth };
-      for (const picture of drawPanel(plan, panel, place, columns > 1, fixedHeight)) {
+      for (const picture of drawPanel(plan, panel, place, columns > 1, fixedHeight && fixedHeight - top)) {
         pictures.push(picture);
         bottom = Math.max(bottom, picture.box.y + picture.box.height);
       }

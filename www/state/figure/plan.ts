@@ -4,12 +4,13 @@ import { annotatedPeriods } from '../../diagrams/annotations/periods.ts';
 import { mostLinkNotes, namesOf } from '../../diagrams/annotations/targets.ts';
 import { appearanceOf, type StepWording } from '../../diagrams/appearance/build.ts';
 import { isLabel } from '../../diagrams/appearance/labels.ts';
-import { type Appearance, withNames } from '../../diagrams/appearance.ts';
+import { type Appearance, isHidden, translated, withNames } from '../../diagrams/appearance.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { isPictureName, type PictureName, timeOf } from '../../diagrams/show.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { hasCommand, hasSteps, serverNames, startUsOf } from '../../engine/scenario.ts';
 import { finish, type Sliced } from '../../engine/sliced.ts';
+import { disabledRules, disabledRulesText } from '../../explain/disabled-rules.ts';
 import { duration, serverName } from '../../explain/format.ts';
 import { stepSentences, withAside } from '../../explain/steps/results.ts';
 import { type Command, type Frame, ONE_BY_ONE, type Scenario } from '../../generated/engine.ts';
@@ -65,6 +66,8 @@ export interface FigurePlan extends Route {
   /** The moments from which the logs take their columns. Empty if the run may go on. */
   readonly series: readonly Frame[];
   readonly appearance: Appearance;
+  /** The line that names the rules which are off, or empty. */
+  readonly rulesOff: string;
   readonly room: FigureRoom;
   /** The author's sentences within the clip. */
   readonly sentences: readonly string[];
@@ -188,6 +191,7 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
         ? yield* lastFrames(planning, range.toUs)
         : stills.map((still) => still.frame),
     appearance,
+    rulesOff: rulesOffText(scenarios, statedClip, appearance),
     room: {
       frame: withMostServers(largest, scene),
       annotations: scenarios.map((one) => annotatedPeriods(one, range)).filter(({ length }) => length > 0),
@@ -202,6 +206,18 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
 
 /** That of the playhead's run, and those of the cases. */
 type Scenarios = readonly [Scenario, ...Scenario[]];
+
+/** The label of a case says what sets it apart, so this names only the rules that are off in all of them. */
+function rulesOffText([base, ...cases]: Scenarios, clip: Scene['clip'], appearance: Appearance): string {
+  if (isHidden({ appearance }, 'rules')) return '';
+  const [first = [], ...others] = (cases.length > 0 ? cases : [base]).map((one) =>
+    disabledRules(one, clip?.toUs),
+  );
+  const shared = first.filter(({ name }) =>
+    others.every((rules) => rules.some((rule) => rule.name === name)),
+  );
+  return disabledRulesText(shared, (text) => translated({ appearance }, text));
+}
 
 type Times = Pick<FigurePlan, 'fromUs' | 'toUs' | 'atUs' | 'hasOwnMoment'>;
 

@@ -251,3 +251,10 @@ test('the comparison of the read modes can be saved as a picture @slow', async (
   expect((await colours(page, await viewer.locator('img').screenshot())).size).toBeGreaterThan(20);
   await viewer.context().close();
 });
+
+test('a picture of a run with a rule off names that rule', async ({ page }) => {
+  await page.goto('./?scenario=broken/synced-ack&view=workbench');
+  await openDialog(page);
+  for (const name of PICTURES)
+    expect((await save(page, `${name} as SVG`)).text).toContain('>Raft rule off: synced-ack<');
+});

@@ -1,0 +1,19 @@
+// The line above the stage and the workbench that names the rules which are off.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { disabledRules, disabledRulesText } from '../explain/disabled-rules.ts';
+import type { PageProps } from './card.ts';
+import { PARTS } from './on-demand.ts';
+
+export function rulesOffLine({
+  viewModel: { scenario, text },
+  state,
+}: PageProps): TemplateResult | typeof nothing {
+  // The note of a replay names its rule itself.
+  const named = state.whatIf?.text === text ? state.whatIf.rule : null;
+  const rules = disabledRules(scenario).filter(({ name }) => name !== named);
+  if (rules.length === 0 || state.scene.hide?.includes('rules')) return nothing;
+  // The labels come with the cards. Until then, a rule has its name in the scenario.
+  const words = disabledRulesText(rules, PARTS.cards.request()?.ruleLabel);
+  return html`<section class="rules-off" aria-label="Disabled rules">${words}</section>`;
+}
