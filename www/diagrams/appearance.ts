@@ -110,7 +110,7 @@ export interface ClusterUi extends Styled {
 /** The part of `Ui` that these functions read. */
 export interface Styled {
   readonly appearance?: Appearance | undefined;
-  /** The scenario's names for its servers, on a stage without an appearance. */
+  /** The scenario's names for its servers, on the stage and in the workbench. */
   readonly names?: Appearance['names'] | undefined;
   readonly spotlight?: Spotlight;
 }

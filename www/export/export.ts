@@ -96,7 +96,7 @@ async function picture(
   }
 }
 
-/** The workbench says S1, but a file has the scenario's names. */
+/** A file has the scenario's names, even those that are too long for the stage. */
 function appearanceIn(session: Session, { figure }: State): Appearance | undefined {
   if (figure) return figure.plan.appearance;
   const names = serverNames(session.scenario());

@@ -6,6 +6,7 @@ import type { Action, Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
 import type { UpdatedPart } from '../state/update-schedule.ts';
 import type { ViewModel } from '../state/view-model.ts';
+import { withServerNames } from './renamed.ts';
 
 /** What each part of the page needs to render. */
 export interface PageProps {
@@ -20,9 +21,9 @@ export type SitePlace = 'beside' | 'corner' | 'below';
 /** Renders a part again only if its revision has changed since the last render. */
 export const renderIfChanged = (
   part: UpdatedPart,
-  { revisions }: ViewModel,
+  { revisions, ui }: ViewModel,
   draw: () => TemplateResult,
-): TemplateResult => html`${guard([revisions[part]], draw)}`;
+): TemplateResult => html`${guard([revisions[part]], () => withServerNames(draw(), ui))}`;
 
 export const toolButton = (
   words: string,

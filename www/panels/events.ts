@@ -12,6 +12,7 @@ import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { eventCauses } from './event-causes.ts';
 import { icons } from './icons.ts';
+import { withServerNames } from './renamed.ts';
 
 const LEVELS: readonly { id: EventLevel; label: string; title: string }[] = [
   { id: 'story', label: 'Story', title: 'Elections, faults, commits and client operations' },
@@ -50,7 +51,10 @@ export function events(viewModel: ViewModel, state: State, dispatch: Dispatch): 
       all,
       ({ seq }, at) => (state.scene.playing ? at : seq), // while time runs, rows are reused for other events, which is faster
       (event, at) =>
-        row(event, all[at - 1], at >= past.length, event === current, viewModel, state, dispatch),
+        withServerNames(
+          row(event, all[at - 1], at >= past.length, event === current, viewModel, state, dispatch),
+          viewModel.ui,
+        ),
     )}</ol>
     ${more.after ? extendButton('Later', 'after', dispatch) : nothing}
   </div>`;

@@ -12,6 +12,7 @@ import { runFigures } from './figures.ts';
 import { gallery } from './gallery/gallery.ts';
 import { help } from './help.ts';
 import { lessonList } from './lessons/list.ts';
+import { withServerNames } from './renamed.ts';
 import { SHARE_TITLE, shareForm } from './share/form.ts';
 import { shareableQuestion } from './share/question.ts';
 import { shareableRun } from './share/run.ts';
@@ -30,6 +31,8 @@ export function overlay(
   const scope = keepsBar && state.sharing === null ? 'page' : 'window';
   const show = (title: string, body: TemplateResult, look = '') =>
     dialog(title, body, close, look, state.isEmbedded ? 'embed' : scope);
+  const showOfRun: typeof show = (title, body, look) =>
+    show(title, withServerNames(body, viewModel.ui), look);
   if (state.sharing !== null) {
     const question = state.scene.mode.type === 'logs' ? state.asking : null;
     const { playgroundUrl } = state;
@@ -44,12 +47,12 @@ export function overlay(
     case 'help':
       return show('Help', help(viewModel, dispatch));
     case 'verdict':
-      return show(
+      return showOfRun(
         viewModel.frame.protocol === 'raft' ? 'Properties of Raft' : 'Properties of two-phase commit',
         html`${diagnosisOf(viewModel, state, dispatch)}${runFigures(viewModel)}${propertyList(viewModel, state, dispatch)}`,
       );
     case 'why':
-      return show('Why, and what helps', whyAndWhatHelps(props));
+      return showOfRun('Why, and what helps', whyAndWhatHelps(props));
     case 'export':
       return show('Pictures and data', exportSheet(viewModel, state, dispatch));
     case 'scenarios':
@@ -57,7 +60,7 @@ export function overlay(
     case 'lessons':
       return show('Lessons', lessonList(props), 'broadest');
     case 'branches':
-      return show(
+      return showOfRun(
         'Branches',
         branches(viewModel, state, dispatch),
         state.branches.comparedWith === null ? 'broad' : 'broadest',

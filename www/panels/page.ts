@@ -9,6 +9,7 @@ import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { styled, withPart } from './on-demand.ts';
 import { placeholder } from './placeholder.ts';
+import { withServerNames } from './renamed.ts';
 import { stage } from './stage/stage.ts';
 
 /** The stage is in the main script, because a first visit shows it. */
@@ -27,7 +28,7 @@ export function page(viewModel: ViewModel, state: State, dispatch: Dispatch): Te
   const { workbench, lesson, question, figure } = LAYOUTS;
   switch (screenOf(state).layout) {
     case 'stage':
-      return stage(viewModel, state, dispatch);
+      return withServerNames(stage(viewModel, state, dispatch), viewModel.ui);
     case 'figure':
       return figure.request()?.liveFigure(props) ?? waitingFor(figure);
     case 'lesson':
@@ -39,7 +40,8 @@ export function page(viewModel: ViewModel, state: State, dispatch: Dispatch): Te
     case 'workbench': {
       const isInLesson = state.scene.mode.type === 'lesson';
       const line = isInLesson ? withPart(lesson, ({ lessonLine }) => lessonLine(props)) : nothing;
-      return workbench.request()?.workbench(viewModel, state, dispatch, line) ?? waitingFor(workbench);
+      const drawn = workbench.request()?.workbench(viewModel, state, dispatch, line);
+      return withServerNames(drawn, viewModel.ui) ?? waitingFor(workbench);
     }
   }
 }

@@ -28,6 +28,7 @@ import { hasReads } from '../scenario/read-modes.ts';
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
+import { withServerNames } from './renamed.ts';
 
 export function reads(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const { scenario, frame } = viewModel;
@@ -35,7 +36,7 @@ export function reads(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   const { table } = state.reads;
   if (table === null)
     return html`${progress(state.reads)}<p class="soft pad">Running the scenario once for each read mode…</p>`;
-  return html`${guard([state.reads, state.scene.staleReadsOf, state.scene.selection, scenario], () => comparisonTable(table, viewModel, state, dispatch))}`;
+  return html`${guard([state.reads, state.scene.staleReadsOf, state.scene.selection, scenario], () => withServerNames(comparisonTable(table, viewModel, state, dispatch), viewModel.ui))}`;
 }
 
 /** The progress of the runs; nothing after they have ended. */

@@ -33,8 +33,8 @@ import type { Inspection, Inspector } from './inspection.ts';
 import { OverwrittenEntries } from './overwritten.ts';
 import { isSilentAndPaused, keepsSentence, NO_STORY, ownStory, withoutReplacedResults } from './own-story.ts';
 import { runsOn } from './running.ts';
+import { shownNames } from './shown-names.ts';
 import { stageAnnotations } from './stage-annotations.ts';
-import { stageNames } from './stage-names.ts';
 import { isOwnRun, playsAnswer, type State, uiOf } from './state.ts';
 import { mayShow, stillUntilUs } from './still-until.ts';
 import { StoryBuilder, type StoryView } from './story.ts';
@@ -210,7 +210,7 @@ export class ViewModelBuilder {
       undoable,
       ui: {
         ...uiOf(state),
-        names: stageNames(state, parts.scenario),
+        ...shownNames(state, parts.scenario),
         annotations: stageAnnotations(state, parts.scenario),
         window: spaceTime.window,
         atUs: playing ? state.scene.atUs : frame.atUs,

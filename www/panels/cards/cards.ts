@@ -1,11 +1,10 @@
 // The card of the selected server, message or entry: Figure 2 with this moment's values. The stage, the workbench and the editor share it.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { isTemplateResult } from 'lit-html/directive-helpers.js';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { ref } from 'lit-html/directives/ref.js';
 import { withNames } from '../../diagrams/appearance.ts';
-import type { Size, Ui } from '../../diagrams/types.ts';
+import type { Size } from '../../diagrams/types.ts';
 import type { Statement } from '../../explain/claims.ts';
 import { capitalized } from '../../explain/format.ts';
 import { screenOf } from '../../scene/screen.ts';
@@ -13,6 +12,7 @@ import type { PageProps } from '../card.ts';
 import { notAvailable } from '../facts.ts';
 import { icons } from '../icons.ts';
 import { keepsFocus, popup } from '../popup.ts';
+import { renamed } from '../renamed.ts';
 import { itemButtons } from '../selection-actions.ts';
 import { holdsStill, isLow, isStacked } from '../stage/shapes.ts';
 import { entryCard } from './entry.ts';
@@ -67,13 +67,6 @@ export function titleAndBody(
       <button type="button" class="tool small" aria-label="Close the inspector" title="Close (Esc)" @click=${() => dispatch({ type: 'selectionCleared' })}>${icons.close}</button>
     </div>
     ${body && scrolling}`;
-}
-
-/** Puts the author's names for servers and clients into every string of a template. */
-function renamed(part: unknown, ui: Ui): unknown {
-  if (typeof part === 'string') return withNames(ui, part);
-  if (Array.isArray(part)) return part.map((one) => renamed(one, ui));
-  return isTemplateResult(part) ? { ...part, values: renamed(part.values, ui) } : part;
 }
 
 /** A small card scrolls to the check that decides. `scrollIntoView` would also scroll the page around an embed. */

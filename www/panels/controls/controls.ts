@@ -8,6 +8,7 @@ import type { Dispatch } from '../../state/actions.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { PARTS, withPart } from '../on-demand.ts';
+import { withServerNames } from '../renamed.ts';
 import { type TabItem, tabs } from '../tabs.ts';
 import { faults } from './faults.ts';
 import { type Content, field, type Panel, timeTag } from './panel.ts';
@@ -28,14 +29,15 @@ export function controlsPanel(viewModel: ViewModel, state: State, dispatch: Disp
     find === ''
       ? groupContent(group, panel)
       : withPart(PARTS.settings, ({ searchResults }) => searchResults(find, panel));
+  const named = withServerNames(content, viewModel.ui);
   return html`<div class="controls-view">
     <div class="find"><h2 class=${wide ? '' : 'visually-hidden'}>Controls</h2>${wide ? nothing : groupList(groups, group, panel)}${searchField(panel)}</div>
     ${wide ? tabs('Controls', groups, group, 'controls', chooseGroup(panel)) : nothing}
     ${keyed(
       group,
       wide
-        ? html`<div class="panel scroll ${group}" id="controls" role="tabpanel" aria-labelledby="controls-${group}" tabindex="0">${content}</div>`
-        : html`<div class="panel scroll ${group}" id="controls" role="region" aria-label="${GROUPS[group]}" tabindex="0">${content}</div>`,
+        ? html`<div class="panel scroll ${group}" id="controls" role="tabpanel" aria-labelledby="controls-${group}" tabindex="0">${named}</div>`
+        : html`<div class="panel scroll ${group}" id="controls" role="region" aria-label="${GROUPS[group]}" tabindex="0">${named}</div>`,
     )}
     ${wide ? lastCommand(panel) : nothing}
   </div>`;

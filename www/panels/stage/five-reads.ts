@@ -14,6 +14,7 @@ import type { Dispatch } from '../../state/actions.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
 import type { PageProps } from '../card.ts';
 import { lines } from '../icons.ts';
+import { withServerNames } from '../renamed.ts';
 import { panelFrame } from './panel-frame.ts';
 
 const SEQUENCE_ICON = lines('M2 4.5h12m-3-3 3 3-3 3M14 11.5H2m3-3-3 3 3 3');
@@ -35,7 +36,7 @@ function answers(reads: FiveReads, props: PageProps): TemplateResult {
   const now = (100 * (viewModel.frame.atUs - beganUs)) / lengthUs;
   return html`<div class="read-head">${heading(reads, props)}<span class="soft if-wide">Choose a row to play it.</span></div>
     <div class="read-rows" .style=${`--now:${round(Math.min(Math.max(now, 0), 100))}%`}>
-      ${guard([reads], () => reads.rows.map((one) => row(one, reads, lengthUs, dispatch)))}
+      ${guard([reads], () => reads.rows.map((one) => withServerNames(row(one, reads, lengthUs, dispatch), viewModel.ui)))}
     </div>
     <p class="visually-hidden" role="status">${state.scene.playing ? '' : `${text} ${aside}`}</p>`;
 }

@@ -146,3 +146,53 @@ describe('hide', () => {
     expect(warnings(`#| show: ${show}\n#| hide: ${hide}\n${TIMED}`)).toEqual([message]),
   );
 });
+
+describe('the playground', () => {
+  const RUN =
+    'raft+1/servers+A+B+C/0ms+timeout+A/100ms+C1+put+x=1+via+A/160ms+partition+A+|+B+C/170ms+crash+C/180ms+C1+get+x/900ms+end';
+
+  /** The texts for readers and screen readers that still number a server. */
+  function numbered(root: Element): string[] {
+    const texts = [...root.querySelectorAll('*')].flatMap((one) => [
+      one.getAttribute('aria-label'),
+      one.getAttribute('title'),
+      ...[...one.childNodes].map((node) => (node.nodeType === Node.TEXT_NODE ? node.textContent : null)),
+    ]);
+    return texts.flatMap((text) => (text && /\bS[123]\b/.test(text) ? text : []));
+  }
+
+  async function shown(fields: string) {
+    const page = await drawnPage(`?at=190ms&${fields}#${RUN}`);
+    await page.settle(); // the first rendering asks for more code
+    expect([page.notice(), page.frame().atUs]).toEqual([null, 190_000]);
+    return page;
+  }
+
+  test.each([
+    'view=workbench',
+    'view=workbench&select=A',
+    'view=workbench&select=A-B',
+    'view=workbench&select=C1',
+    'view=workbench&dialog=verdict',
+    'view=stage&select=B.2',
+    'view=stage&select=A-B',
+    'view=stage&panel=reads',
+    'view=stage&panel=timeouts',
+  ])('has the names with %s', async (fields) => {
+    expect(numbered((await shown(fields)).root)).toEqual([]);
+  });
+
+  test('has them in all controls, whose values stay those of the engine', async () => {
+    const { root, settle } = await shown('view=workbench');
+    const tabs = root.querySelectorAll<HTMLElement>('.controls-view [role=tab]');
+    const values = new Set<string>();
+    for (const tab of tabs) {
+      tab.click();
+      await settle();
+      expect(numbered(root), tab.textContent).toEqual([]);
+      for (const option of root.querySelectorAll('option'))
+        if (option.textContent === 'B') values.add(option.value);
+    }
+    expect([...values]).toEqual(['S2']);
+  });
+});
