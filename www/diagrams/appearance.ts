@@ -11,7 +11,15 @@ import type { Box, Size } from './geometry.ts';
 import type { Link } from './history/types.ts';
 import { isNamed, type Spotlight } from './spotlight.ts';
 
-export type Hideable = 'timers' | 'term-numbers' | 'roles' | 'clients' | 'heartbeats' | 'legend' | 'arrows';
+export type Hideable =
+  | 'timers'
+  | 'term-numbers'
+  | 'roles'
+  | 'clients'
+  | 'heartbeats'
+  | 'legend'
+  | 'arrows'
+  | 'rules';
 
 export interface Appearance {
   /** The author's names for servers, clients and regions, by their names in the scenario. */
@@ -102,7 +110,7 @@ export interface ClusterUi extends Styled {
 /** The part of `Ui` that these functions read. */
 export interface Styled {
   readonly appearance?: Appearance | undefined;
-  /** The scenario's names for its servers, on a stage without an appearance. */
+  /** The scenario's names for its servers, on the stage and in the workbench. */
   readonly names?: Appearance['names'] | undefined;
   readonly spotlight?: Spotlight;
 }
