@@ -63,16 +63,8 @@ fn print_steps(named: &Named) -> Result<ExitCode, String> {
     match retell(PlayedRun::of(&named.scenario)) {
         Ok(retelling) => {
             out!("{}", retelling.text);
-            match retelling.lost_expectations {
-                0 => {}
-                1 => eprintln!(
-                    "raft: {}: 1 expectation does not hold among steps, and was left out",
-                    named.name
-                ),
-                count => eprintln!(
-                    "raft: {}: {count} expectations do not hold among steps, and were left out",
-                    named.name
-                ),
+            for notice in retelling.notices() {
+                eprintln!("raft: {}: {notice}", named.name);
             }
             Ok(ExitCode::SUCCESS)
         }

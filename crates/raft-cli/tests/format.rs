@@ -32,6 +32,14 @@ fn a_run_is_printed_as_steps_and_its_file_stays() {
 }
 
 #[test]
+fn what_the_steps_do_not_keep_is_reported() {
+    let (status, text, error) = answer(&raft(&["format", "--steps", "dropped-append"]));
+    assert_eq!(status, Some(0));
+    assert!(text.contains("\n# say ") && !text.contains("\nsay "), "{text}");
+    assert!(error.contains("captions or notes are now comments"), "{error}");
+}
+
+#[test]
 fn files_are_changed_in_place() {
     let folder = Folder::new("place");
     let wide: Vec<u8> = ["\u{feff}", TYPED]

@@ -1,6 +1,6 @@
 //! Divides a run into acts: something is done, and the cluster reacts until the next thing is done.
 
-use crate::chronicle::{LogEnd, OpKey};
+use crate::chronicle::{LogEnd, OpKey, Reign};
 use raft_core::{Index, NodeId, Term};
 use raft_scenario::{Command, StepAction};
 use raft_trace::{ClientId, Endpoint, Handling, Operation, Packet, Plan, Text};
@@ -17,6 +17,8 @@ pub(crate) enum Beat {
     Change(NodeId, Change, Option<NodeId>),
     /// A message that is sent here arrives much later, or too late to matter.
     Delay(Plan),
+    /// A server stops, or links close. The servers have these commit indexes just before.
+    Fault(Vec<Index>),
     /// A line that changes nothing, such as a caption.
     Remark(StepAction),
 }
@@ -33,14 +35,24 @@ pub(crate) enum Deed {
         operation: Operation,
         words: Option<Text>,
         via: NodeId,
-        /// Whether an answer comes after the client has given up.
-        is_answered_late: bool,
+        silence: Option<Silence>,
     },
     Retry(ClientId, NodeId),
     /// A delayed message arrives.
     Arrival(Plan),
     Victory(Candidacy),
     Defeat(Candidacy),
+}
+
+/// Why a client gets no answer, where a plain step would give it one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Silence {
+    /// It does not reach the server.
+    CutOff,
+    /// The answer comes after it has given up.
+    GaveUp,
+    /// The run ends while the request or the answer is in flight. This plan holds that message.
+    InFlight(Plan),
 }
 
 /// The command that does this to the next message of the same kind on the same link.
@@ -81,6 +93,15 @@ pub(crate) struct Standing {
     pub(crate) term: Term,
 }
 
+impl Standing {
+    pub(crate) const EMPTY: Standing = Standing {
+        log: (Index(0), Reign::Before(Term(0))),
+        commit: Index(0),
+        leads: false,
+        term: Term(0),
+    };
+}
+
 /// The state of the original run at the end of an act.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Goal {
@@ -91,6 +112,8 @@ pub(crate) struct Goal {
     /// How many operations have begun.
     pub(crate) operations: usize,
     pub(crate) ended: Vec<OpKey>,
+    /// The commit index of each server just before the next fault. Empty if none follows.
+    pub(crate) commits_at_fault: Vec<Index>,
 }
 
 impl Goal {
@@ -163,6 +186,7 @@ pub(crate) fn acts_of(start: Goal, mut beats: Vec<(Place, Beat)>) -> Vec<Act> {
     // A deed comes before the changes of its moment.
     beats.sort_by_key(|(place, beat)| (*place, !matches!(beat, Beat::Deed(_) | Beat::Consequence(_))));
     let mut acts = vec![Act::new(Deed::Continuation, false, start)];
+    let mut last_fault = 0;
     for (_, beat) in beats {
         let last = acts.len() - 1;
         match beat {
@@ -187,6 +211,12 @@ pub(crate) fn acts_of(start: Goal, mut beats: Vec<(Place, Beat)>) -> Vec<Act> {
                     Endpoint::Client(_) => last,
                 };
                 acts[place].delays.push(plan);
+            }
+            Beat::Fault(commits) => {
+                for act in &mut acts[last_fault..last] {
+                    act.goal.commits_at_fault.clone_from(&commits);
+                }
+                last_fault = last;
             }
             Beat::Remark(action) => acts[last].remarks.push(action),
         }

@@ -2,46 +2,78 @@
 
 use crate::acts::{Act, Deed};
 use crate::draft::{Aim, Distance, Draft};
-use crate::wordings::{self, command, step};
+use crate::wordings::{self, Wording, command, step};
 use raft_scenario::{Command, StepAction, ToldStep};
 use raft_trace::Handling;
 
 /// The most steps that finish one act. Followers that lag by different amounts need one each.
 const MAX_AFTERMATH: usize = 6;
 
-/// Tells the first of these acts, and returns how many that covers. `join S6` also covers the orders that follow from it.
+/// Tells the first of these acts, and returns how many that covers.
 pub(crate) fn tell_next(draft: &mut Draft, acts: &[Act], aim: Aim<'_>) -> usize {
     let act = &acts[0];
     for plan in &act.delays {
-        if plan.handling == Handling::Hold || !aim.is_exact {
+        if plan.handling == Handling::Hold || !aim.is_exact() {
             add_if_possible(draft, command(Command::Plan(*plan)));
         }
     }
-    let has_consequences = matches!(
-        &act.deed,
-        Deed::Commands(commands) if matches!(commands[0], Command::Procedure(_) | Command::Transfer(..))
-    );
-    let follows = |next: &&Act| has_consequences && next.is_consequence && next.delays.is_empty();
-    let mut covered = 1 + acts[1..].iter().take_while(follows).count();
-    let mut best = None;
-    if covered > 1 {
-        let goal = &acts[covered - 1].goal;
-        best = best_wording(draft, act, Aim { goal, ..aim })
-            .filter(|(distance, told)| distance.total() == 0 && has_same_servers_up(told, &acts[1..covered]));
-    }
-    if best.is_none() {
-        covered = 1;
-        best = best_wording(draft, act, aim);
-    }
-    if let Some((_, told)) = best {
+    let mut covered = 1;
+    if let Some((count, told)) = with_consequences(draft, acts, aim).or_else(|| with_rivals(draft, acts, aim))
+    {
+        (covered, *draft) = (count, told);
+    } else if let Some((_, told)) = best_wording(draft, wordings::of_deed(draft, act, aim), aim) {
         *draft = told;
     }
     for remark in acts[..covered].iter().flat_map(|act| &act.remarks) {
-        if !matches!(remark, StepAction::Expect(what) if draft.player.run().refute(what).is_some()) {
-            add_if_possible(draft, step(remark.clone()));
+        match remark.command() {
+            Some(Command::Say(text, ..) | Command::Annotate(_, text)) if !text.is_empty() => {
+                draft.captions.push((draft.steps.len(), step(remark.clone())));
+            }
+            _ => add_if_possible(draft, step(remark.clone())),
         }
     }
     covered
+}
+
+/// Tells a command such as `join S6` together with the acts that follow from it, and counts them.
+fn with_consequences(draft: &Draft, acts: &[Act], aim: Aim<'_>) -> Option<(usize, Draft)> {
+    let has_consequences = matches!(
+        &acts[0].deed,
+        Deed::Commands(commands) if matches!(commands[0], Command::Procedure(_) | Command::Transfer(..))
+    );
+    let follows = |next: &&Act| next.is_consequence && next.delays.is_empty();
+    let last = acts[1..].iter().take_while(follows).count();
+    if !has_consequences || last == 0 {
+        return None;
+    }
+    let aim = Aim {
+        goal: &acts[last].goal,
+        ..aim
+    };
+    let (distance, told) = best_wording(draft, wordings::of_deed(draft, &acts[0], aim), aim)?;
+    (distance.total() == 0 && has_same_servers_up(&told, &acts[1..=last])).then_some((last + 1, told))
+}
+
+/// Tells several victories in one term as `timeout S1 S2`, and counts them. In a step of its own, a later one would get the next term.
+fn with_rivals(draft: &Draft, acts: &[Act], aim: Aim<'_>) -> Option<(usize, Draft)> {
+    let term_of = |act: &Act| aim.original.leaders[act.goal.victories - 1].1;
+    let mut winners = Vec::new();
+    for act in acts {
+        match &act.deed {
+            Deed::Victory(victory) if term_of(act) == term_of(&acts[0]) => winners.push(victory.candidate),
+            _ => break,
+        }
+    }
+    let count = winners.len();
+    if count < 2 {
+        return None;
+    }
+    let aim = Aim {
+        goal: &acts[count - 1].goal,
+        ..aim
+    };
+    let (distance, told) = best_wording(draft, vec![vec![step(StepAction::Timeout(winners))]], aim)?;
+    (distance.total() == 0).then_some((count, told))
 }
 
 fn add_if_possible(draft: &mut Draft, step: ToldStep) {
@@ -62,9 +94,9 @@ fn has_same_servers_up(draft: &Draft, consequences: &[Act]) -> bool {
 }
 
 /// The first wording that reaches the goal, with the steps that it needs for that, or else the one that comes closest.
-fn best_wording(draft: &Draft, act: &Act, aim: Aim<'_>) -> Option<(Distance, Draft)> {
+fn best_wording(draft: &Draft, wordings: Vec<Wording>, aim: Aim<'_>) -> Option<(Distance, Draft)> {
     let (mut finished, mut overshooting) = (Vec::new(), Vec::new());
-    for wording in wordings::of_deed(draft, act, aim) {
+    for wording in wordings {
         let Some(told) = draft.with(&wording) else {
             continue;
         };

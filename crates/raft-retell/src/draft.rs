@@ -2,7 +2,7 @@
 
 use crate::acts::Goal;
 use crate::chronicle::Chronicle;
-use raft_core::{NodeId, Raft, Role, Term};
+use raft_core::{Index, NodeId, Raft, Role, Term};
 use raft_scenario::{Command, Scenario, StepAction, StepOutcome, ToldStep};
 use raft_session::StepPlayer;
 use raft_trace::{ClusterState, Endpoint};
@@ -27,14 +27,41 @@ impl Distance {
     }
 }
 
+/// Whether followers and clients may learn of a commit earlier than they did. Preventing that takes more steps.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Precision {
+    /// They may.
+    Loose,
+    /// A follower may, if it did learn of it before the next fault.
+    AtFaults,
+    /// They may not.
+    Exact,
+}
+
 /// What a draft is measured by.
 #[derive(Clone, Copy)]
 pub(crate) struct Aim<'a> {
     pub(crate) goal: &'a Goal,
     /// The whole original run.
     pub(crate) original: &'a Chronicle,
-    /// Whether followers and clients must not learn of a commit earlier than they did. That takes more steps, and rarely matters.
-    pub(crate) is_exact: bool,
+    pub(crate) precision: Precision,
+}
+
+impl Aim<'_> {
+    pub(crate) fn is_exact(self) -> bool {
+        self.precision == Precision::Exact
+    }
+
+    /// The lowest and the highest commit index that a follower should have.
+    fn follower_commits(self, id: NodeId) -> (Index, Index) {
+        let wanted = self.goal.of(id).commit;
+        match (self.precision, self.goal.commits_at_fault.get(id.0 as usize - 1)) {
+            (Precision::Exact, _) => (wanted, wanted),
+            // The goal can be higher, because it includes the messages that are in flight at the fault.
+            (Precision::AtFaults, Some(&at_fault)) => (wanted.min(at_fault), at_fault),
+            (Precision::AtFaults, None) | (Precision::Loose, _) => (wanted, Index(u64::MAX)),
+        }
+    }
 }
 
 #[derive(Clone)]
@@ -42,6 +69,8 @@ pub(crate) struct Draft {
     pub(crate) player: StepPlayer,
     pub(crate) chronicle: Chronicle,
     pub(crate) steps: Vec<ToldStep>,
+    /// The timed captions and notes, which are not played. Each has the number of steps before it.
+    pub(crate) captions: Vec<(usize, ToldStep)>,
 }
 
 impl Draft {
@@ -51,6 +80,7 @@ impl Draft {
             player: StepPlayer::new(scenario),
             chronicle: Chronicle::default(),
             steps: Vec::new(),
+            captions: Vec::new(),
         };
         for step in &scenario.steps {
             draft.play(step.clone());
@@ -148,9 +178,13 @@ impl Draft {
             } else if !leads && wanted.leads {
                 distance.excess += SERIOUS;
             }
-            if server.commit_index < wanted.commit {
+            let (lowest, highest) = match leads {
+                true => (wanted.commit, wanted.commit),
+                false => aim.follower_commits(server.id),
+            };
+            if server.commit_index < lowest {
                 distance.missing += SLIGHT;
-            } else if server.commit_index > wanted.commit && (leads || aim.is_exact) {
+            } else if server.commit_index > highest {
                 distance.excess += 2 * SLIGHT;
             }
             // Terms can be lower than they were. But no server may have a term that would depose a leader, unless it had.
@@ -173,7 +207,7 @@ impl Draft {
                 None if has_ended => distance.missing += SERIOUS,
                 None => {}
                 Some(_) if !is_right => distance.excess += FINAL,
-                Some(_) if !has_ended && aim.is_exact => distance.excess += SLIGHT,
+                Some(_) if !has_ended && aim.is_exact() => distance.excess += SLIGHT,
                 Some(_) => {}
             }
         }

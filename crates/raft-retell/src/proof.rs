@@ -1,11 +1,13 @@
 //! Compares two runs. A retelling is used only if it does not differ from the original.
 
+use crate::acts::Standing;
 use crate::chronicle::{Answer, Chronicle, Reign};
-use raft_core::{Configuration, Index, NodeId, Payload, Role};
+use crate::faults::{FaultMoment, Target};
+use raft_core::{Configuration, Index, NodeId, Note, Payload, Role};
 use raft_scenario::Scenario;
 use raft_session::Run;
 use raft_trace::linearizability::Verdict;
-use raft_trace::{ClientId, Endpoint, Operation, Property, Request, Topology, Violation, WorldTime};
+use raft_trace::{ClientId, Endpoint, Event, Operation, Property, Request, Topology, Violation, WorldTime};
 use std::mem::{Discriminant, discriminant};
 use std::sync::Arc;
 
@@ -35,6 +37,9 @@ pub(crate) struct FollowedRun {
     pub(crate) run: Run<()>,
     pub(crate) chronicle: Chronicle,
     pub(crate) topology: Topology,
+    /// Also of the servers that are added later.
+    pub(crate) standings: Vec<Standing>,
+    pub(crate) faults: Vec<FaultMoment>,
 }
 
 impl FollowedRun {
@@ -43,6 +48,8 @@ impl FollowedRun {
             run: Run::with_observer(scenario, ()),
             chronicle: Chronicle::default(),
             topology: Topology::default(),
+            standings: vec![Standing::EMPTY; scenario.all_servers() as usize],
+            faults: Vec::new(),
         }
     }
 
@@ -52,18 +59,74 @@ impl FollowedRun {
             return false;
         }
         self.run.step();
+        let may_be_fault = self.run.moment().iter().any(|event| may_be_fault(&event.event));
+        let before = may_be_fault.then(|| self.topology.clone());
         let loss = &self.run.world().settings().loss;
         for event in self.run.moment() {
             self.chronicle.observe(&event.event);
             self.topology.observe_with_loss(&event.event, loss);
         }
+        if let Some(before) = before {
+            self.note_fault(&before);
+        }
+        for event in self.run.moment() {
+            if let Some(id) = changed_server(&event.event) {
+                self.standings[id.0 as usize - 1] = self.standing(id);
+            }
+        }
         true
+    }
+
+    /// The standings must still be those before this moment.
+    fn note_fault(&mut self, before: &Topology) {
+        let (after, mut targets) = (&self.topology, Vec::new());
+        for id in before.ids() {
+            if before.is_up(id) && !after.is_up(id) || before.runs(id) && !after.runs(id) {
+                targets.push(Target::Server(id));
+            }
+            for other in before.ids() {
+                let (from, to) = (Endpoint::Server(id), Endpoint::Server(other));
+                if before.passes(from, to) && !after.passes(from, to) {
+                    targets.push(Target::Link(id, other));
+                }
+            }
+        }
+        if !targets.is_empty() {
+            let are_up = before.ids().map(|id| before.is_up(id));
+            self.faults.push(FaultMoment {
+                at: self.run.now(),
+                targets,
+                servers: are_up.zip(self.standings.iter().copied()).collect(),
+            });
+        }
+    }
+
+    fn standing(&self, id: NodeId) -> Standing {
+        let FollowedRun { run, chronicle, .. } = self;
+        match run.world().raft(id) {
+            Some(raft) => Standing {
+                log: chronicle.end_of(raft.log()),
+                commit: raft.commit_index(),
+                leads: raft.role() == Role::Leader,
+                term: raft.current_term(),
+            },
+            None => {
+                let stopped = &run.state().servers[id.0 as usize - 1];
+                Standing {
+                    log: chronicle.end_of(&stopped.log),
+                    commit: Index(0),
+                    leads: false,
+                    term: stopped.term,
+                }
+            }
+        }
     }
 
     pub(crate) fn gist(&self) -> Gist {
         let (chronicle, topology) = (&self.chronicle, &self.topology);
         let mut gist = Gist {
             leaders: chronicle.leaders.iter().map(|(id, _)| *id).collect(),
+            faults: self.faults.clone(),
             leading: Vec::new(),
             logs: Vec::new(),
             operations: Vec::new(),
@@ -99,8 +162,43 @@ impl FollowedRun {
     }
 }
 
+fn may_be_fault(event: &Event) -> bool {
+    matches!(
+        event,
+        Event::Crashed { .. }
+            | Event::PoweredOff { .. }
+            | Event::Wiped { .. }
+            | Event::BackupRestored { .. }
+            | Event::Paused { .. }
+            | Event::Frozen { .. }
+            | Event::Partitioned { .. }
+            | Event::LinkCut { .. }
+    )
+}
+
+/// The server whose [`Standing`] this event may change.
+fn changed_server(event: &Event) -> Option<NodeId> {
+    match *event {
+        Event::Written { server, .. }
+        | Event::Committed { server, .. }
+        | Event::Crashed { server }
+        | Event::PoweredOff { server, .. }
+        | Event::Wiped { server, .. }
+        | Event::BackupRestored { server, .. }
+        | Event::Restarted { server }
+        | Event::BeganWith { server, .. }
+        | Event::Noted {
+            server,
+            note: Note::Became { .. },
+        } => Some(server),
+        _ => None,
+    }
+}
+
 /// What a retelling must keep.
 pub(crate) struct Gist {
+    /// The state at a fault may differ, as long as the retelling says so.
+    pub(crate) faults: Vec<FaultMoment>,
     leaders: Vec<NodeId>,
     leading: Vec<NodeId>,
     /// For each server: the last index of its snapshot, and the entries after it.

@@ -3,18 +3,22 @@
 use crate::acts::Act;
 use crate::choice::tell_next;
 use crate::chronicle::Chronicle;
-use crate::draft::{Aim, Draft};
+use crate::draft::{Aim, Draft, Precision};
 use crate::opening::Opening;
 use crate::proof::Gist;
 use crate::reading::Reader;
+use crate::retelling::{Retelling, prove};
+use crate::rules::RuleTrials;
 use crate::untellable::{self, MAX_COMMANDS, MAX_DURATION, MAX_EVENTS, Untellable};
-use raft_scenario::{Command, Scenario, StepAction, Timed, ToldStep, limits};
-use raft_session::resolve_steps;
-use raft_trace::{ClientId, Endpoint, WorldTime};
+use raft_scenario::{Command, Scenario, StepAction, Timed, limits};
+use raft_trace::WorldTime;
 use std::fmt;
 
 /// How many moments of the original are read in one piece. That takes a few milliseconds.
 const MOMENTS: usize = 2_000;
+
+/// The drafts that are written, until one is proved and agrees at each fault. Otherwise the nearest one is used.
+const ATTEMPTS: [Precision; 3] = [Precision::AtFaults, Precision::Exact, Precision::Loose];
 
 /// What to retell.
 #[derive(Clone, Copy, Debug)]
@@ -42,17 +46,6 @@ impl<'a> PlayedRun<'a> {
     }
 }
 
-/// A text with steps that has been proved to tell the same story as a run.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Retelling {
-    /// The whole text.
-    pub text: String,
-    /// How many bytes at its beginning are the author's.
-    pub kept: usize,
-    /// How many expectations of the run it lacks, because they do not hold among steps.
-    pub lost_expectations: usize,
-}
-
 /// Retells a run at once.
 ///
 /// # Errors
@@ -70,7 +63,7 @@ pub fn retell(played: PlayedRun<'_>) -> Result<Retelling, Untellable> {
 pub struct Reteller {
     opening: Opening,
     until: WorldTime,
-    expectations: usize,
+    rules: RuleTrials,
     phase: Phase,
 }
 
@@ -86,7 +79,10 @@ struct Writing {
     /// How many of them the draft tells.
     told: usize,
     draft: Draft,
-    is_exact: bool,
+    /// The draft's position in [`ATTEMPTS`].
+    attempt: usize,
+    /// The best result of the earlier drafts.
+    nearest: Option<Retelling>,
 }
 
 impl Reteller {
@@ -128,20 +124,15 @@ impl Reteller {
         }
         opening.scenario.clients = opening.scenario.clients.max(run.clients_at(until));
 
+        run.expects
+            .retain(|expect| !opening.is_authors && expect.at.map_or(is_whole, |at| at <= until));
         let mut remarks = Vec::new();
-        if !opening.is_authors {
-            for expect in run
-                .expects
-                .iter()
-                .filter(|expect| expect.at.map_or(is_whole, |at| at <= until))
-            {
-                remarks.push((
-                    expect.at.unwrap_or(until),
-                    StepAction::Expect(expect.what.clone()),
-                ));
-            }
+        for expect in &run.expects {
+            remarks.push((
+                expect.at.unwrap_or(until),
+                StepAction::Expect(expect.what.clone()),
+            ));
         }
-        let expectations = remarks.len();
         if let Some(start) = played.start.filter(|start| start.0 > 0 && !opening.is_authors) {
             remarks.push((WorldTime(start.0 - 1), StepAction::Start));
         }
@@ -149,10 +140,10 @@ impl Reteller {
         // Without an end, the run would stop five seconds after its last command.
         run.script.push(Timed::new(WorldTime(until.0 + 1), Command::End));
         Ok(Reteller {
+            rules: RuleTrials::new(run.clone(), until),
             phase: Phase::Reading(Box::new(Reader::new(run, &opening, until, remarks))),
             opening,
             until,
-            expectations,
         })
     }
 
@@ -173,42 +164,40 @@ impl Reteller {
             }
             Phase::Writing(writing) => writing,
         };
-        if let Some(act) = writing.acts.get(writing.told) {
+        if self.rules.work(MOMENTS, &writing.gist)? {
+            return Ok(None);
+        }
+        // A draft with too many steps goes on to the proof, which refuses it.
+        if let Some(act) = writing.acts.get(writing.told)
+            && writing.draft.steps.len() <= limits::STEPS
+        {
             let aim = Aim {
                 goal: &act.goal,
                 original: &writing.original,
-                is_exact: writing.is_exact,
+                precision: ATTEMPTS[writing.attempt],
             };
             writing.told += tell_next(&mut writing.draft, &writing.acts[writing.told..], aim);
-            return match writing.draft.steps.len() > limits::STEPS {
-                true => Err(Untellable::Unplayable),
-                false => Ok(None),
-            };
+            return Ok(None);
         }
-        let steps = &writing.draft.steps[self.opening.scenario.steps.len()..];
-        let text = text_of(&self.opening, steps);
-        match prove(&text, &writing.gist) {
-            Ok(()) => {
-                let kept = steps
-                    .iter()
-                    .filter(|step| matches!(step.action, StepAction::Expect(_)));
-                Ok(Some(Retelling {
-                    text,
-                    kept: if self.opening.is_authors {
-                        self.opening.text.len()
-                    } else {
-                        0
-                    },
-                    lost_expectations: self.expectations - kept.count(),
-                }))
+        let is_last = writing.attempt + 1 == ATTEMPTS.len();
+        match prove(&self.opening, &writing.draft, &writing.gist, &self.rules) {
+            Ok(retelling) if retelling.differing_faults.is_empty() => return Ok(Some(retelling)),
+            Ok(retelling) => {
+                let count = retelling.differing_faults.len();
+                if (writing.nearest.as_ref()).is_none_or(|other| count < other.differing_faults.len()) {
+                    writing.nearest = Some(retelling);
+                }
             }
-            Err(why) if writing.is_exact => Err(why),
-            Err(_) => {
-                (writing.told, writing.is_exact) = (0, true);
-                writing.draft = Draft::new(&self.opening.scenario);
-                Ok(None)
-            }
+            Err(why) if is_last && writing.nearest.is_none() => return Err(why),
+            Err(_) => {}
         }
+        if is_last {
+            return Ok(writing.nearest.take());
+        }
+        writing.attempt += 1;
+        writing.told = 0;
+        writing.draft = Draft::new(&self.opening.scenario);
+        Ok(None)
     }
 
     /// How much of the work is done, from 0 to 100. It never falls.
@@ -217,7 +206,7 @@ impl Reteller {
         match &self.phase {
             Phase::Reading(reader) => (30 * reader.followed.run.now().0 / self.until.0.max(1)) as u32,
             Phase::Writing(writing) => {
-                let (from, share) = if writing.is_exact { (80, 20) } else { (30, 50) };
+                let (from, share) = [(30, 50), (80, 10), (90, 10)][writing.attempt];
                 (from + share * writing.told / writing.acts.len()) as u32
             }
         }
@@ -244,56 +233,8 @@ impl Writing {
             acts,
             told: 0,
             draft,
-            is_exact: false,
+            attempt: 0,
+            nearest: None,
         })
-    }
-}
-
-fn text_of(opening: &Opening, steps: &[ToldStep]) -> String {
-    let mut text = opening.text.clone();
-    let newline = if text.contains("\r\n") { "\r\n" } else { "\n" };
-    let mut lines: Vec<String> = steps.iter().map(ToString::to_string).collect();
-    lines.splice(
-        ..0,
-        missing_clients(steps).map(|count| format!("clients {count}")),
-    );
-    // Without any step, the text would have the timers of a scenario with times.
-    if steps.is_empty() && opening.scenario.steps.is_empty() {
-        lines.push("start".into());
-    }
-    for line in lines {
-        if !text.is_empty() && !text.ends_with('\n') {
-            text += newline;
-        }
-        text += &opening.scenario.with_names(&line);
-        text += newline;
-    }
-    text
-}
-
-/// An operation creates its client, but a partition or a cut does not.
-fn missing_clients(steps: &[ToldStep]) -> Option<u32> {
-    for id in (2..=limits::CLIENTS).rev() {
-        let commands = steps.iter().filter_map(|step| step.action.command());
-        let naming: Vec<&Command> = commands
-            .filter(|one| one.names(Endpoint::Client(ClientId(id))))
-            .collect();
-        if let Some(first) = naming.first() {
-            return (!matches!(first, Command::Client { .. })).then_some(id);
-        }
-    }
-    None
-}
-
-/// Reads and plays the text as anybody else would, and compares the run with the original.
-fn prove(text: &str, original: &Gist) -> Result<(), Untellable> {
-    let mut scenario = Scenario::parse(text).map_err(|_| Untellable::Unplayable)?;
-    resolve_steps(&mut scenario);
-    if scenario.stopping_step().is_some() {
-        return Err(Untellable::Unplayable);
-    }
-    match original.difference(&Gist::of(&scenario)) {
-        Some(difference) => Err(Untellable::Differs(difference)),
-        None => Ok(()),
     }
 }

@@ -1,7 +1,7 @@
 //! Why a run keeps its times.
 
 use crate::proof::Difference;
-use raft_core::{Duration, ReadMode};
+use raft_core::{Duration, ReadMode, Rule};
 use raft_scenario::{Command, Delay, Scenario, Setting, Storage};
 use raft_trace::{Operation, Protocol};
 use std::fmt;
@@ -41,6 +41,8 @@ pub enum Untellable {
     Changed(&'static str),
     /// The best steps that were found tell another story.
     Differs(Difference),
+    /// Turning this rule on does not affect the steps as it affects the run.
+    Rule(Rule),
     /// The steps that were found are no valid text, or stop early.
     Unplayable,
 }
@@ -72,6 +74,11 @@ impl fmt::Display for Untellable {
                 };
                 write!(f, "no steps were found that end with {what}")
             }
+            Untellable::Rule(rule) => write!(
+                f,
+                "no steps were found that depend on “off {}” as it does",
+                rule.name()
+            ),
             Untellable::Unplayable => f.write_str("its steps would exceed the limits of a scenario"),
         }?;
         f.write_str(".")

@@ -1,6 +1,6 @@
 //! The steps that may tell a deed, or finish what follows from it. Each list begins with what a person would write.
 
-use crate::acts::{Act, Candidacy, Deed, Goal, plan_for};
+use crate::acts::{Act, Candidacy, Deed, Goal, Silence, plan_for};
 use crate::draft::{Aim, Draft};
 use raft_core::{Duration, Index, NodeId, Role};
 use raft_scenario::{Command, StepAction, ToldStep, Until};
@@ -61,7 +61,8 @@ fn via(draft: &Draft, server: NodeId) -> Option<NodeId> {
     (draft.player.run().world().leader() != Some(server)).then_some(server)
 }
 
-pub(crate) fn of_deed(draft: &Draft, act: &Act, Aim { goal, is_exact, .. }: Aim<'_>) -> Vec<Wording> {
+pub(crate) fn of_deed(draft: &Draft, act: &Act, aim: Aim<'_>) -> Vec<Wording> {
+    let goal = aim.goal;
     let mut wordings = Vec::new();
     if act.is_consequence {
         wordings.push(Vec::new());
@@ -74,7 +75,7 @@ pub(crate) fn of_deed(draft: &Draft, act: &Act, Aim { goal, is_exact, .. }: Aim<
             operation,
             words,
             via,
-            is_answered_late,
+            silence,
         } => {
             let ask = Command::Client {
                 client: *client,
@@ -82,7 +83,7 @@ pub(crate) fn of_deed(draft: &Draft, act: &Act, Aim { goal, is_exact, .. }: Aim<
                 words: words.clone(),
                 via: None,
                 // `drop` may take the answer to another operation. So in the exact steps, the client gives up at once.
-                within: (*is_answered_late && is_exact).then_some(Duration::millis(1)),
+                within: (*silence == Some(Silence::GaveUp) && aim.is_exact()).then_some(Duration::millis(1)),
             };
             let kind = match operation {
                 Operation::Read { .. } => PacketKind::Query,
@@ -99,7 +100,16 @@ pub(crate) fn of_deed(draft: &Draft, act: &Act, Aim { goal, is_exact, .. }: Aim<
             for kind in [kind, PacketKind::Response] {
                 all.push(among(&plain, None, Some(Until::Halfway(kind))));
             }
-            all.push(vec![command(lose), plain]);
+            match *silence {
+                Some(Silence::CutOff) => all.insert(0, vec![command(lose), plain]),
+                // Otherwise the next step that takes time delivers it.
+                Some(Silence::InFlight(hold)) if aim.is_exact() => {
+                    for wording in &mut all {
+                        wording.insert(0, command(Command::Plan(hold)));
+                    }
+                }
+                _ => all.push(vec![command(lose), plain]),
+            }
             all
         }
         Deed::Retry(client, via) => {
@@ -177,8 +187,8 @@ fn of_request(draft: &Draft, request: Command, server: NodeId, goal: &Goal) -> V
     vec![
         vec![tried(plain.clone())],
         among(&plain, to.clone(), None),
-        among(&plain, to.clone(), Some(Until::Stored)),
-        among(&plain, to, Some(Until::Committed)),
+        among(&plain, to.clone(), Some(Until::Committed)),
+        among(&plain, to, Some(Until::Stored)),
         among(&plain, Some(Vec::new()), None),
     ]
 }

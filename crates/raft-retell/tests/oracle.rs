@@ -5,12 +5,14 @@ use raft_session::{Run, resolve_steps};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
+/// An entry is the number of the election that its term had, and its text.
+type Logs = BTreeMap<u64, Vec<(Option<usize>, String)>>;
+
 #[derive(Debug, Default, PartialEq)]
 pub(crate) struct Reading {
     leaders: Vec<u64>,
     leading: BTreeSet<u64>,
-    /// An entry is the number of the election that its term had, and its text.
-    logs: BTreeMap<u64, Vec<(Option<usize>, String)>>,
+    logs: Logs,
     /// For each client: each operation, and its answer if it got one.
     operations: BTreeMap<u64, Vec<(Value, Option<String>)>>,
     down: BTreeSet<u64>,
@@ -27,6 +29,14 @@ pub(crate) fn resolved(text: &str) -> Scenario {
 
 /// It knows crashes, pauses and partitions, but no other faults and no snapshots.
 pub(crate) fn read(text: &str) -> Reading {
+    read_with_faults(text).0
+}
+
+/// The logs and the commit indexes just before a fault.
+type AtFault = (Logs, BTreeMap<u64, u64>);
+
+pub(crate) fn read_with_faults(text: &str) -> (Reading, Vec<AtFault>) {
+    let (mut commits, mut faults) = (BTreeMap::new(), Vec::new());
     let scenario = resolved(text);
     let (mut reading, mut terms, mut open) = (Reading::default(), Vec::new(), BTreeMap::new());
     let mut run = Run::new(&scenario);
@@ -35,17 +45,29 @@ pub(crate) fn read(text: &str) -> Reading {
             event.event,
             raft_trace::Event::Sent { .. } | raft_trace::Event::TimerSet { .. }
         ) {
-            reading.add(
-                &serde_json::to_value(&event.event).unwrap(),
-                &mut terms,
-                &mut open,
+            let event = serde_json::to_value(&event.event).unwrap();
+            let (kind, server) = (
+                event["type"].as_str().unwrap(),
+                event["server"].as_u64().unwrap_or_default(),
             );
+            let separated = (kind == "Partitioned").then(|| reading.separated.clone());
+            reading.add(&event, &mut terms, &mut open);
+            if matches!(kind, "Crashed" | "Paused")
+                || separated.is_some_and(|old| !reading.separated.is_subset(&old))
+            {
+                faults.push((reading.logs.clone(), commits.clone()));
+            }
+            match kind {
+                "Committed" => drop(commits.insert(server, event["through"].as_u64().unwrap())),
+                "Crashed" => drop(commits.remove(&server)),
+                _ => {}
+            }
         }
     });
     for violation in run.violations() {
         reading.violated.insert(violation.property().to_string());
     }
-    reading
+    (reading, faults)
 }
 
 impl Reading {

@@ -1,7 +1,7 @@
 //! Random clicks on the stage nearly always become steps, and never false ones.
 
 use crate::clicks::{Kind, Play, random_play};
-use crate::oracle::{read, resolved};
+use crate::oracle::{read, read_with_faults, resolved};
 use raft_retell::{PlayedRun, Retelling, Untellable, difference, retell};
 use raft_sim::ScenarioRng;
 
@@ -21,7 +21,7 @@ fn retold(play: &Play) -> Result<Retelling, Untellable> {
 }
 
 fn check(kind: Kind, least_percent: usize) {
-    let (mut ratios, mut failures) = (Vec::new(), Vec::new());
+    let (mut ratios, mut failures, mut differing) = (Vec::new(), Vec::new(), 0);
     for seed in 1..=RUNS {
         let play = random_play(seed, kind, None);
         let retelling = match retold(&play) {
@@ -32,7 +32,16 @@ fn check(kind: Kind, least_percent: usize) {
             }
         };
         let (text, own) = (&retelling.text, play.text.unwrap_or_default());
-        assert_eq!(read(text), read(&play.run), "seed {seed}\n{}\n{text}", play.run);
+        let ((end, faults), (original_end, original_faults)) =
+            (read_with_faults(text), read_with_faults(&play.run));
+        assert_eq!(end, original_end, "seed {seed}\n{}\n{text}", play.run);
+        assert_eq!(
+            retelling.differing_faults.is_empty(),
+            faults == original_faults,
+            "seed {seed}\n{}\n{text}",
+            play.run
+        );
+        differing += u64::from(faults != original_faults);
         assert_eq!(&text[..retelling.kept], own, "seed {seed}");
         let new = resolved(text).steps.len() - play.text.map_or(0, |own| resolved(own).steps.len());
         assert!(
@@ -45,11 +54,12 @@ fn check(kind: Kind, least_percent: usize) {
     ratios.sort_unstable();
     let median = ratios[ratios.len() / 2];
     println!(
-        "{kind:?}: {} of {RUNS} retold, {median} steps for 100 commands\n{failures:#?}",
+        "{kind:?}: {} of {RUNS} retold, {differing} differ at a fault, {median} steps for 100 commands\n{failures:#?}",
         ratios.len()
     );
     assert!(100 * ratios.len() >= least_percent * RUNS as usize);
     assert!(median <= 200);
+    assert!(100 * differing <= 8 * RUNS);
 }
 
 #[test]

@@ -1,7 +1,9 @@
 //! Single runs, and the steps that a person would write for them.
 
 use crate::oracle::{read, resolved};
-use raft_retell::{MAX_COMMANDS, PlayedRun, Reteller, Untellable, retell};
+use raft_core::Rule;
+use raft_retell::{MAX_COMMANDS, PlayedRun, Reteller, Retelling, Untellable, retell};
+use raft_session::check_expectations;
 use raft_trace::WorldTime;
 use std::path::Path;
 
@@ -14,6 +16,10 @@ fn steps(commands: &str) -> String {
     assert_eq!(read(&text), read(&run));
     let steps = text.strip_prefix("raft 1\nservers 5\nleader S1\n").expect(&text);
     steps.trim_end().replace('\n', "; ")
+}
+
+fn retold(text: &str) -> Retelling {
+    retell(PlayedRun::of(&resolved(text))).unwrap()
 }
 
 fn why_timed(text: &str) -> Untellable {
@@ -91,7 +97,7 @@ fn a_partition_names_a_client_only_if_it_stops_one() {
 fn an_entry_that_outlives_its_leader_is_sent_before_the_crash() {
     assert_eq!(
         steps("set latency 10ms;@200ms C1 put x=1 via S1;@218ms crash S1;@300ms end"),
-        "put x=1 until stored; crash S1"
+        "put x=1 until stored; # At this point in the original run, S2, S3, S4 and S5 did not have entry 2.; crash S1"
     );
 }
 
@@ -99,14 +105,17 @@ fn an_entry_that_outlives_its_leader_is_sent_before_the_crash() {
 fn an_election_that_spans_a_partition_comes_before_it() {
     let votes = "set latency 10ms;set latency S5<->S4 30ms;set latency S5<->S3 90ms;@200ms crash S1;@260ms timeout S5";
     let steps = steps(&format!("{votes};@300ms partition S1 S2 | S3 S4 S5;@330ms end"));
-    assert_eq!(steps, "crash S1; timeout S5; partition S1 S2 | S3 S4 S5");
+    assert_eq!(
+        steps,
+        "crash S1; timeout S5; # At this point in the original run, S5 did not have entry 2.; partition S1 S2 | S3 S4 S5"
+    );
 }
 
 #[test]
 fn entries_that_wait_for_a_paused_server_outlast_their_leader() {
     assert_eq!(
         steps("@200ms pause S5;@201ms C1 put x=1 via S1;@260ms crash S1;@270ms resume S5;@290ms end"),
-        "pause S5; hold AppendEntries S1->S5; put x=1; crash S1; resume S5; deliver AppendEntries S1->S5"
+        "pause S5; hold AppendEntries S1->S5; put x=1 until committed; continue to nobody; crash S1; resume S5; deliver AppendEntries S1->S5"
     );
 }
 
@@ -174,14 +183,99 @@ fn a_run_in_which_nothing_has_happened_yet_holds_its_timers() {
 }
 
 #[test]
-fn captions_and_the_expectations_that_still_hold_are_kept() {
-    let run = "raft 1;title Two leaders;servers 3;@0 timeout S1;@200ms say \"S1 leads\";@300ms isolate S3;@3s end;expect leader S1 at 250ms;expect term 9 on S3";
-    let retelling = retell(PlayedRun::of(&resolved(run))).unwrap();
+fn captions_and_the_expectations_that_no_longer_hold_become_comments() {
+    let run = r#"servers A B C;@0 timeout A;@200ms drop AppendEntries A->C;@200ms put x=1 via A
+        @245ms say "B has x=1; C does not.";@246ms note C "behind";@400ms say "";@600ms end
+        expect log 1 on C at 247ms;expect leader A"#;
+    let retelling = retold(run);
     assert_eq!(
         retelling.text,
-        "raft 1\ntitle Two leaders\nservers 3\nleader S1\nsay \"S1 leads\"\nexpect leader S1\nisolate S3\ntimeout S3\n"
+        r#"raft 1
+servers A B C
+leader A
+put x=1
+# say "B has x=1; C does not."
+# note C "behind"
+# expect log 1 on C
+expect leader A
+"#
     );
-    assert_eq!(retelling.lost_expectations, 1);
+    assert_eq!(
+        retelling.notices(),
+        [
+            "2 captions or notes are now comments, because they may not be true of the steps.",
+            "“expect log 1 on C” does not hold for the steps, so it is now a comment."
+        ]
+    );
+}
+
+#[test]
+fn followers_do_not_learn_of_a_commit_that_only_the_crashed_leader_knew() {
+    let run = "set latency 10ms;@180ms C1 put x=1 via S1;@220ms crash S1";
+    assert_eq!(
+        steps(&format!("{run};@221ms end")),
+        "put x=1 until committed; crash S1"
+    );
+    assert_eq!(
+        steps(&format!("{run};@300ms end")),
+        "put x=1 until committed; continue to nobody; crash S1"
+    );
+}
+
+#[test]
+fn a_difference_at_a_fault_is_told_with_the_authors_names() {
+    let retelling = retold(
+        "servers A B C;set latency 10ms;@0 timeout A;@200ms put x=1 via A;@215ms crash A;@300ms end;expect no-violation",
+    );
+    let end =
+        "# At this point in the original run, B and C did not have entry 2.\ncrash A\nexpect no-violation\n";
+    assert!(retelling.text.ends_with(end), "{}", retelling.text);
+    assert_eq!(
+        retelling.notices(),
+        ["The steps differ from the original run at “crash A”. A comment above it says how."]
+    );
+}
+
+#[test]
+fn the_write_of_a_client_that_is_cut_off_stays_open() {
+    let steps =
+        steps("@300ms partition S1 C1 | S2 S3 S4 S5;@301ms timeout S3;@1s C1 put x=1 via leader;@1500ms end");
+    assert!(steps.ends_with("drop Request C1->S3; put x=1"), "{steps}");
+}
+
+#[test]
+fn a_run_can_end_at_any_moment_of_a_write_during_an_election() {
+    for end in (306..=350).step_by(4) {
+        let run = format!(
+            "set latency 10ms;@200ms crash S1;@280ms timeout S2;@300ms C1 put x=1 via S3;@{end}ms end"
+        );
+        assert!(steps(&run).contains("put x=1 via S3"));
+    }
+}
+
+#[test]
+fn two_leaders_of_one_term_are_elected_in_one_step() {
+    let run = "servers 2;clients 0;seed 14;off one-vote;@210ms end;expect violation ElectionSafety";
+    assert_eq!(
+        retold(run).text,
+        "raft 1\nservers 2\noff one-vote\ntimeout S2 S1\nexpect violation ElectionSafety\n"
+    );
+}
+
+#[test]
+fn steps_depend_on_a_rule_as_the_run_does() {
+    for off in ["off", "@100ms off"] {
+        let run = format!("servers A B C;set pre-vote on;{off} pre-vote-stickiness;@10ms timeout A");
+        assert_eq!(
+            why_timed(&format!("{run};@200ms cut A->C;@1s end")),
+            Untellable::Rule(Rule::PreVoteStickiness)
+        );
+        assert!(
+            retold(&format!("{run};@1s end"))
+                .text
+                .contains("off pre-vote-stickiness")
+        );
+    }
 }
 
 #[test]
@@ -226,6 +320,22 @@ fn the_work_comes_in_pieces_and_its_progress_never_falls() {
     assert!(progress.len() > 10 && progress.is_sorted() && progress.iter().all(|percent| *percent <= 100));
 }
 
+/// Like `raft check`.
+fn passes(text: &str) -> bool {
+    let scenario = resolved(text);
+    scenario.stopping_step().is_none() && check_expectations(&scenario).iter().all(|result| result.holds)
+}
+
+fn check_built_in(text: &str) {
+    assert!(
+        passes(text) && !text.contains("\nsay ") && !text.contains("\nnote "),
+        "{text}"
+    );
+    if text.contains("\noff ") {
+        assert!(!passes(&text.replace("\noff ", "\non ")), "{text}");
+    }
+}
+
 #[test]
 fn most_built_in_scenarios_without_durations_become_steps() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scenarios");
@@ -240,8 +350,11 @@ fn most_built_in_scenarios_without_durations_become_steps() {
             }
             let scenario = resolved(&std::fs::read_to_string(&path).unwrap());
             match retell(PlayedRun::of(&scenario)) {
-                Ok(_) => retold += 1,
-                Err(why @ (Untellable::Differs(_) | Untellable::Unplayable)) => {
+                Ok(retelling) => {
+                    check_built_in(&retelling.text);
+                    retold += 1;
+                }
+                Err(why @ (Untellable::Differs(_) | Untellable::Rule(_) | Untellable::Unplayable)) => {
                     failed.push(format!("{:?}: {why:?}", path.file_name().unwrap()));
                 }
                 Err(_) => {}

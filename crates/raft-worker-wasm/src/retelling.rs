@@ -75,6 +75,22 @@ impl RunRetelling {
         kept.map_or(0, |kept| kept.encode_utf16().count())
     }
 
+    /// How many timed captions and notes have become comments.
+    #[wasm_bindgen(js_name = lostCaptions)]
+    #[must_use]
+    pub fn lost_captions(&self) -> usize {
+        self.retelling().map_or(0, |retelling| retelling.lost_captions)
+    }
+
+    /// Sentences that say how the steps differ from the run. Empty if they do not.
+    #[must_use]
+    pub fn caveats(&self) -> String {
+        self.retelling()
+            .map(Retelling::notices)
+            .unwrap_or_default()
+            .join(" ")
+    }
+
     /// Why the run keeps its times. Empty if it does not.
     #[must_use]
     pub fn reason(&self) -> String {

@@ -35,6 +35,12 @@ export interface RunSource {
   readonly fields?: readonly (readonly [name: string, value: string])[];
   /** Why it has no steps. */
   readonly reason?: string;
+  /** Whether the author has chosen *Use steps*. */
+  readonly wantsSteps?: boolean;
+  /** Whether it has timed captions or notes, which its steps have only as comments. */
+  readonly hasCaptions?: boolean;
+  /** How its steps differ from it. */
+  readonly caveats?: string;
   /** Its other form, as the author left it. */
   readonly other?: EditorEntry;
 }

@@ -14,8 +14,16 @@ export interface PlayedRun {
 }
 
 export type Retelling =
-  /** The first `keptLength` code units are the author's text, up to the last step that the run has played. */
-  | { readonly type: 'steps'; readonly text: string; readonly keptLength: number }
+  | {
+      readonly type: 'steps';
+      readonly text: string;
+      /** So many code units at its beginning are the author's text, up to the last step that the run has played. */
+      readonly keptLength: number;
+      /** How many timed captions and notes have become comments. */
+      readonly lostCaptions: number;
+      /** Sentences that say how the steps differ from the run. */
+      readonly caveats: string;
+    }
   /** `reason` is a sentence. */
   | { readonly type: 'timed'; readonly reason: string };
 
@@ -45,7 +53,14 @@ export function* retellTask({
     }
     const steps = retelling.text();
     if (steps === undefined) yield { type: 'timed', reason: retelling.reason() };
-    else yield { type: 'steps', text: steps, keptLength: retelling.keptLength() };
+    else
+      yield {
+        type: 'steps',
+        text: steps,
+        keptLength: retelling.keptLength(),
+        lostCaptions: retelling.lostCaptions(),
+        caveats: retelling.caveats(),
+      };
   } finally {
     retelling.free();
   }

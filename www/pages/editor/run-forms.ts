@@ -58,12 +58,14 @@ export class RunForms {
 function retoldEntry(timed: Arrival, source: RunSource, retelling: Retelling): Arrival {
   if (retelling.type === 'timed')
     return asDraft({ ...timed, source: { ...source, form: 'times', reason: retelling.reason } });
-  const { text, keptLength } = retelling;
+  const { text, keptLength, lostCaptions, caveats } = retelling;
+  if (lostCaptions > 0 && !source.wantsSteps)
+    return asDraft({ ...timed, source: { ...source, form: 'times', hasCaptions: true } });
   const linesIn = (part: string) => (part === '' ? 0 : part.trimEnd().split('\n').length);
   const [kept, all] = [linesIn(text.slice(0, keptLength)), linesIn(text)];
   return asDraft({
     text: source.fields ? withFields(text, new Map(source.fields)) : text,
-    source: { ...source, form: 'steps', other: withoutSource(timed) },
+    source: { ...source, form: 'steps', caveats, other: withoutSource(timed) },
     newLines: kept === 0 ? [] : Array.from({ length: all - kept }, (_, i) => kept + i + 1),
   });
 }
@@ -72,9 +74,16 @@ const withoutSource = ({ source: _, ...entry }: EditorEntry): EditorEntry => ent
 
 /** Each form is a draft of its own, and keeps its edits. */
 export function otherForm(entry: EditorEntry, source: RunSource): EditorEntry {
-  if (!source.other) return { ...entry, source: { ...source, form: 'pending' } };
+  if (!source.other) return { ...entry, source: { ...source, form: 'pending', wantsSteps: true } };
   const form = source.form === 'steps' ? 'times' : 'steps';
   return { ...source.other, source: { ...source, form, other: withoutSource(entry) } };
+}
+
+function aboutForm({ form, caveats = '', hasCaptions }: RunSource): string {
+  if (form === 'steps') return `The run, retold as steps. ${caveats}`;
+  if (hasCaptions)
+    return 'The run keeps its exact times, because its captions and notes may not be true of steps.';
+  return 'The run, with its exact times.';
 }
 
 export function formsBar(
@@ -83,10 +92,7 @@ export function formsBar(
 ): TemplateResult | typeof nothing {
   if (!entry?.source) return nothing;
   const { source } = entry;
-  const [about, offer] =
-    source.form === 'steps'
-      ? ['The run, retold as steps.', 'Use the exact times']
-      : ['The run, with its exact times.', 'Use steps'];
-  return html`<p class="run-form" role="status">${about}
+  const offer = source.form === 'steps' ? 'Use the exact times' : 'Use steps';
+  return html`<p class="run-form" role="status">${aboutForm(source)}
     ${source.reason ?? html`<button type="button" class="link" @click=${() => open(otherForm(entry, source))}>${offer}</button>`}</p>`;
 }

@@ -1,11 +1,11 @@
 //! The commands of the original run that become steps.
 
-use super::Reader;
+use super::{Flight, Reader};
 use crate::acts::{Beat, Deed};
 use crate::untellable::{Treatment, treatment};
 use raft_core::{NodeId, Note};
 use raft_scenario::{Command, Fault, LEADER, StepAction};
-use raft_trace::{Endpoint, Event, Handling, LostBecause, Order, Packet, WorldTime};
+use raft_trace::{Endpoint, Event, Handling, LostBecause, Order, WorldTime};
 
 #[derive(Default)]
 pub(super) struct Commands {
@@ -13,17 +13,6 @@ pub(super) struct Commands {
     latest: Option<(usize, WorldTime)>,
     /// The position of each partition among the beats, and whether a client's message was lost during it.
     partitions: Vec<(usize, bool)>,
-}
-
-impl Commands {
-    pub(super) fn note_loss(&mut self, packet: &Packet, because: LostBecause) {
-        if because == LostBecause::Cut
-            && (is_client(packet.from()) || is_client(packet.to()))
-            && let Some((_, stops_a_client)) = self.partitions.last_mut()
-        {
-            *stops_a_client = true;
-        }
-    }
 }
 
 /// A command with the server that it means in place of `leader`. Without a leader it stays, and fails as a step too.
@@ -35,6 +24,16 @@ pub(super) fn with_leader(command: Command, leader: Option<NodeId>) -> Option<Co
 }
 
 impl Reader {
+    pub(super) fn note_loss(&mut self, Flight { packet, sent }: &Flight, because: LostBecause) {
+        if because == LostBecause::Cut
+            && let Some((position, stops_a_client)) = self.commands.partitions.last_mut()
+        {
+            // A step refuses to send a request across a partition. It drops that request instead.
+            let was_in_flight = *sent < self.beats[*position].0;
+            *stops_a_client |= is_client(packet.to()) || is_client(packet.from()) && was_in_flight;
+        }
+    }
+
     pub(super) fn read_commands(&mut self, command: Option<&Command>, events: &[Event]) {
         let Some(command) = command else {
             return self.read_orders(events);
@@ -49,8 +48,13 @@ impl Reader {
             )
         };
         let is_step = match command {
-            Command::Say(..) | Command::Annotate(..) => {
-                if self.told.0.is_none_or(|end| self.followed.run.now() > end) {
+            Command::Say(text, ..) | Command::Annotate(_, text) => {
+                // An empty one ends an earlier one, and only those among the author's steps are shown.
+                let is_needed = match self.told.0 {
+                    Some(end) => self.followed.run.now() > end,
+                    None => !text.is_empty(),
+                };
+                if is_needed {
                     let remark = StepAction::Commands(vec![command.clone()]);
                     self.beats.push((self.now, Beat::Remark(remark)));
                 }

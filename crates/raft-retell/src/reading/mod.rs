@@ -5,12 +5,11 @@ mod elections;
 mod requests;
 
 use crate::acts::{Act, Beat, Change, Deed, Goal, Place, Standing, acts_of, plan_for};
-use crate::chronicle::Reign;
 use crate::opening::Opening;
 use crate::proof::FollowedRun;
 use commands::Commands;
 use elections::Elections;
-use raft_core::{Index, NodeId, Note, Role, Term};
+use raft_core::NodeId;
 use raft_scenario::{Scenario, StepAction};
 use raft_trace::{Endpoint, Event, Handling, MessageId, Packet, PacketKind, Topology, WorldTime};
 use requests::Requests;
@@ -62,12 +61,7 @@ impl Reader {
         remarks: Vec<(WorldTime, StepAction)>,
     ) -> Reader {
         let empty = Watched {
-            standing: Standing {
-                log: (Index(0), Reign::Before(Term(0))),
-                commit: Index(0),
-                leads: false,
-                term: Term(0),
-            },
+            standing: Standing::EMPTY,
             changed: 0,
             resumed: 0,
         };
@@ -115,12 +109,17 @@ impl Reader {
             self.before_commands
                 .push((self.now, self.followed.topology.clone()));
         }
+        let faults = self.followed.faults.len();
         self.followed.step(at);
         let events: Vec<Event> = (self.followed.run.moment().iter())
             .map(|event| event.event.clone())
             .collect();
         let command = command.and_then(|command| commands::with_leader(command, leader));
         self.read_commands(command.as_ref(), &events);
+        if let Some(fault) = self.followed.faults.get(faults) {
+            let commits = fault.servers.iter().map(|(_, standing)| standing.commit);
+            self.beats.push((self.now, Beat::Fault(commits.collect())));
+        }
         self.read_moment(&events, command.is_some());
         true
     }
@@ -137,6 +136,7 @@ impl Reader {
             victories: chronicle.leaders.len(),
             operations: chronicle.operations.len(),
             ended: ended.map(|asked| asked.key).collect(),
+            commits_at_fault: Vec::new(),
         });
         self.beats.clear();
         self.commands = Commands::default();
@@ -153,7 +153,7 @@ impl Reader {
                 _ => {}
             }
         }
-        let changes = self.changes(events);
+        let changes = self.changes();
         let mut place = self.now;
         if let Some(flight) = &arrived {
             place = match flight.packet.kind() {
@@ -196,7 +196,7 @@ impl Reader {
                 }
                 Event::Lost { message, because } => {
                     if let Some(flight) = self.flights.remove(message) {
-                        self.commands.note_loss(&flight.packet, *because);
+                        self.note_loss(&flight, *because);
                     }
                 }
                 _ => {}
@@ -205,24 +205,10 @@ impl Reader {
     }
 
     /// How the servers differ from the moment before.
-    fn changes(&mut self, events: &[Event]) -> Vec<(NodeId, Change)> {
+    fn changes(&mut self) -> Vec<(NodeId, Change)> {
         let mut changes = Vec::new();
-        for event in events {
-            let (Event::Written { server, .. }
-            | Event::Committed { server, .. }
-            | Event::Crashed { server }
-            | Event::PoweredOff { server, .. }
-            | Event::Restarted { server }
-            | Event::BeganWith { server, .. }
-            | Event::Noted {
-                server,
-                note: Note::Became { .. },
-            }) = *event
-            else {
-                continue;
-            };
-            let new = self.standing(server);
-            let old = std::mem::replace(&mut self.servers[server.0 as usize - 1].standing, new);
+        for (id, (watched, &new)) in (1..).zip(self.servers.iter_mut().zip(&self.followed.standings)) {
+            let old = std::mem::replace(&mut watched.standing, new);
             let all = [
                 (new.log != old.log, Change::Log(new.log)),
                 (new.commit != old.commit, Change::Commit(new.commit)),
@@ -231,32 +217,11 @@ impl Reader {
             ];
             for (differs, change) in all {
                 if differs {
-                    changes.push((server, change));
+                    changes.push((NodeId(id), change));
                 }
             }
         }
         changes
-    }
-
-    fn standing(&self, id: NodeId) -> Standing {
-        let FollowedRun { run, chronicle, .. } = &self.followed;
-        match run.world().raft(id) {
-            Some(raft) => Standing {
-                log: chronicle.end_of(raft.log()),
-                commit: raft.commit_index(),
-                leads: raft.role() == Role::Leader,
-                term: raft.current_term(),
-            },
-            None => {
-                let stopped = &run.state().servers[id.0 as usize - 1];
-                Standing {
-                    log: chronicle.end_of(&stopped.log),
-                    commit: Index(0),
-                    leads: false,
-                    term: stopped.term,
-                }
-            }
-        }
     }
 
     /// Where the effects of a message belong. Among steps, a leader's messages do not outlast its crash or a partition.

@@ -1,10 +1,10 @@
 //! The operations of the clients in the original run.
 
 use super::{Flight, Reader, server_of};
-use crate::acts::{Beat, Change, Deed, Place, plan_for};
+use crate::acts::{Beat, Change, Deed, Place, Silence, plan_for};
 use crate::chronicle::OpKey;
 use raft_core::NodeId;
-use raft_trace::{Event, Handling, OpId, Operation, Outcome, Packet, Reply, Text};
+use raft_trace::{Endpoint, Event, Handling, OpId, Operation, Outcome, Packet, Reply, Text};
 
 struct Pending {
     key: OpKey,
@@ -13,6 +13,7 @@ struct Pending {
     began: Place,
     /// The server that it asked first.
     contact: NodeId,
+    reaches_contact: bool,
     /// Whether a step stands for it already, and which beat that is.
     is_told: bool,
     beat: Option<usize>,
@@ -20,13 +21,13 @@ struct Pending {
 }
 
 impl Pending {
-    fn deed(&self, via: NodeId) -> Beat {
+    fn deed(&self, via: NodeId, silence: Option<Silence>) -> Beat {
         Beat::Deed(Deed::Operation {
             client: self.key.0,
             operation: self.operation.clone(),
             words: self.words.clone(),
             via,
-            is_answered_late: false,
+            silence,
         })
     }
 }
@@ -82,7 +83,7 @@ impl Reader {
             false => flight.sent,
         };
         (pending.is_told, pending.beat) = (true, Some(self.beats.len()));
-        self.beats.push((place, pending.deed(to)));
+        self.beats.push((place, pending.deed(to, None)));
         if !has_waited {
             return place;
         }
@@ -101,12 +102,14 @@ impl Reader {
                     if let Some(asked) = all.iter().rfind(|asked| asked.id == *op)
                         && let Some(contact) = events[position..].iter().find_map(receiver)
                     {
+                        let (client, server) = (Endpoint::Client(asked.key.0), Endpoint::Server(contact));
                         let pending = Pending {
                             key: asked.key,
                             operation: operation.clone(),
                             words: self.followed.run.world().words().get(*op),
                             began: self.now,
                             contact,
+                            reaches_contact: self.followed.topology.passes(client, server),
                             is_told: false,
                             beat: None,
                             has_given_up: false,
@@ -148,18 +151,30 @@ impl Reader {
             && let Some(pending) = self.requests.get(op)
             && std::mem::take(&mut pending.has_given_up)
             && let Some(beat) = pending.beat
-            && let (_, Beat::Deed(Deed::Operation { is_answered_late, .. })) = &mut self.beats[beat]
+            && let (_, Beat::Deed(Deed::Operation { silence, .. })) = &mut self.beats[beat]
         {
-            *is_answered_late = true;
+            *silence = Some(Silence::GaveUp);
             let plan = plan_for(&flight.packet, Handling::Drop);
             self.beats.push((flight.sent, Beat::Delay(plan)));
         }
     }
 
-    /// Adds the operations that no server has taken on.
+    /// Adds the operations that no server has taken on, and marks those that the end of the run has cut short.
     pub(super) fn finish_requests(&mut self) {
-        for (_, pending) in self.requests.0.iter().filter(|(_, pending)| !pending.is_told) {
-            self.beats.push((pending.began, pending.deed(pending.contact)));
+        for (_, pending) in self.requests.0.iter_mut().filter(|(_, pending)| !pending.is_told) {
+            let silence = (!pending.reaches_contact).then_some(Silence::CutOff);
+            pending.beat = Some(self.beats.len());
+            self.beats
+                .push((pending.began, pending.deed(pending.contact, silence)));
+        }
+        for Flight { packet, .. } in self.flights.values() {
+            if let Packet::Request { op, .. } | Packet::Query { op, .. } | Packet::Response { op, .. } =
+                *packet
+                && let Some(beat) = self.requests.get(op).and_then(|pending| pending.beat)
+                && let (_, Beat::Deed(Deed::Operation { silence, .. })) = &mut self.beats[beat]
+            {
+                silence.get_or_insert(Silence::InFlight(plan_for(packet, Handling::Hold)));
+            }
         }
     }
 }
