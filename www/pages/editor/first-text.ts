@@ -16,6 +16,7 @@ import { isOwnRun, type State, stagePanelOf } from '../../state/state.ts';
 import { sharedText } from '../../state/your-run.ts';
 import type { Arrival } from './arrival.ts';
 import { asDraft } from './drafts.ts';
+import { withoutIdleLines } from './idle-lines.ts';
 import { changedText, clipOf, draftOf, fieldsOf, usualPictures } from './options/draft.ts';
 import { type RunSurvey, surveyRun } from './options/survey.ts';
 import { textBehind } from './play-from-here.ts';
@@ -61,7 +62,7 @@ function authorsText({ figureText, written, preset, scene }: State, run: Scenari
 function seenUntilUs({ viewModel, state }: PageProps, run: string, { settledUs }: RunSurvey): number {
   const seenUs = Math.max(state.scene.atUs, viewModel.reachedUs);
   const { script } = parseScenario(run);
-  const hasTriedRead = state.stagePanels.fiveReads !== null && run !== sharedText(viewModel, state);
+  const hasTriedRead = triedRead(state) !== undefined;
   const isPlayed = isOwnRun(viewModel.undoable) || state.scene.mode.type === 'lesson';
   const goesOn = script.some(({ atUs }) => atUs > seenUs) || script.length === 0 || seenUs === 0;
   return hasTriedRead || (goesOn && !isPlayed) ? Math.max(seenUs, settledUs) : seenUs;
@@ -85,17 +86,21 @@ function linesOnlyIn(text: string, before: string): number[] {
   return added;
 }
 
+function triedRead({ stagePanels: { fiveReads }, scene }: State) {
+  return fiveReads?.rows.find(({ way }) => way === scene.messagesOf && way !== fiveReads.played);
+}
+
 /** If the stage shows the messages of a read that was only tried, the scenario gets that read. */
 function sourceOf({ viewModel, state }: PageProps): string {
   const text = sharedText(viewModel, state);
   const reads = state.stagePanels.fiveReads;
-  const tried = reads?.rows.find(({ way }) => way === state.scene.messagesOf && way !== reads.played);
-  if (!reads || !tried) return text;
+  const tried = triedRead(state);
+  if (!reads || !tried) return withoutIdleLines(text, state);
   const session = openSession(text);
   try {
     session.seek(reads.atUs);
     session.branchWith(tried.commands);
-    return session.text();
+    return withoutIdleLines(session.text(), state);
   } finally {
     session.free();
   }
