@@ -17,14 +17,17 @@ type Labels = ReadonlyMap<string, string>;
 const CHINESE: Readonly<Record<string, string>> = Object.assign({}, ...Object.values(RESULT_LABELS));
 const OPENING = '# servers start without a leader';
 
-export const isResultLabel = (text: string): boolean => Object.hasOwn(CHINESE, text);
+/** The key of a property can also be one word, such as `ElectionSafety`. */
+const ALIASES = new Map(Object.keys(RESULT_LABELS.Names).map((key) => [key.replaceAll(' ', ''), key]));
+
+export const isResultLabel = (text: string): boolean => Object.hasOwn(CHINESE, text) || ALIASES.has(text);
 
 /** The first scenario is that of the playhead, and the others are those of the cases. */
 export function stepWording(
   scenarios: readonly [Scenario, ...Scenario[]],
   { lang, labels: stated }: Pick<Scene, 'lang' | 'labels'>,
 ): StepWording {
-  const own = new Map(Object.entries(stated ?? {}));
+  const own = new Map(Object.entries(stated ?? {}).map(([key, text]) => [ALIASES.get(key) ?? key, text]));
   const labels = labelsFor(lang ?? '', own, CHINESE);
   const results: [string, string][] = [];
   for (const { text, result } of scenarios.flatMap(({ steps }) => steps))

@@ -72,12 +72,7 @@ describe('the table', () => {
       const used = Array.from(text.matchAll(/#(\d)?/g), ([, number], i) => Number(number ?? i + 1));
       return used.sort().join() !== Array.from(key.matchAll(/#/g), (_, i) => i + 1).join();
     });
-    expect(differing.map(([key]) => key)).toEqual([
-      'This had no effect: #',
-      '# …',
-      '# is violated: #',
-      'The run stops at “#”',
-    ]);
+    expect(differing.map(([key]) => key)).toEqual(['This had no effect: #', '# …', 'The run stops at “#”']);
   });
 
   test('an author can write every key', () => {
@@ -150,6 +145,16 @@ describe('labels', () => {
       'C1 reads 1.',
       'A stürzt ab.',
     ]);
+  });
+
+  test('name a property in one word or in several', () => {
+    const scenario = parseScenario('raft 1; servers 3; off one-vote; elect S1 by S2; timeout S3 to S2');
+    for (const key of ['ElectionSafety', 'Election Safety']) {
+      expect(isResultLabel(key)).toBe(true);
+      expect(stepWording([scenario], { lang: null, labels: { [key]: 'Rule 1' } }).results?.join()).toContain(
+        'Rule 1 is violated',
+      );
+    }
   });
 
   test('with an unknown key get a warning', async () => {

@@ -2,7 +2,9 @@
 
 use super::{Account, Advice, EntryRange, MessageGist, Reason, ServerChange, Victory};
 use raft_core::{Duration, Index, NodeId, Role, Term};
-use raft_trace::{ClientId, Endpoint, Handling, OpId, Outcome, Plan, Violation, WordedOperation};
+use raft_trace::{
+    ClientId, Endpoint, Handling, OpId, Outcome, Plan, Violation, WordedOperation, WordedPayload,
+};
 
 /// Something that happened during a step, and that its line does not say.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,6 +46,8 @@ pub enum Aside {
     ReachesNobody(NodeId),
     /// This leader's lease has run out.
     LeaseRunsOut(NodeId),
+    /// A change of a setting or a rule has ended this leader's lease.
+    LeaseEnds(NodeId),
     /// This leader has no valid lease for a read.
     NoLease(NodeId, LeaseLack),
     /// The step has waited for slow or stalled disks.
@@ -118,8 +122,19 @@ pub enum Aside {
     TakesEffectOnce,
     /// This server has stopped, because its disk is full.
     DiskFull(NodeId),
+    /// This client's write was acknowledged. Now no server has it, or a leader goes on without it.
+    WriteLost(ClientId, WordedOperation),
+    /// This server has served this client, while another one leads the same term.
+    ServedBy(NodeId, ClientId),
     /// A property is violated.
-    Violates(Box<Violation>),
+    Violates {
+        /// How.
+        violation: Box<Violation>,
+        /// The command that a new leader lacks.
+        payload: Option<WordedPayload>,
+        /// Whether an `expect` line names this property.
+        is_expected: bool,
+    },
     /// Further asides are left out.
     More,
 }
@@ -162,6 +177,7 @@ impl Aside {
             })),
             Aside::WaitsForDisks { can_end_early, .. } => can_end_early.then_some(Advice::UntilReceived),
             Aside::NoLease(_, LeaseLack::NoStickiness) => Some(Advice::Stickiness),
+            Aside::LeaseEnds(_) => Some(Advice::RenewLease),
             _ => None,
         }
     }

@@ -54,7 +54,7 @@ pub enum Headline {
         client: ClientId,
         /// The value.
         value: Option<Text>,
-        /// Whether the read missed a write that was acknowledged before it began.
+        /// Whether the read missed a write that was acknowledged before it began, and that is not lost.
         is_stale: bool,
     },
     /// This client's write has succeeded without an entry of this step.

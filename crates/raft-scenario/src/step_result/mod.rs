@@ -28,7 +28,7 @@ pub struct StepResult {
     /// The same in detail. Most steps have one account, `timeout S1 S2` can have one for each candidate, and `say`, `note`, `expect`,
     /// `start` and `end` have none.
     pub accounts: Vec<Account>,
-    /// What happened besides, in that order. What the step has changed stands together, before its consequences.
+    /// What happened besides, in that order. What the step has changed stands together, before its consequences. Harm comes last.
     pub asides: Vec<Aside>,
 }
 

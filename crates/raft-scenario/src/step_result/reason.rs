@@ -108,6 +108,8 @@ pub enum Advice {
     UntilReceived,
     /// `until stored`, to stop in a joint configuration.
     StayJoint,
+    /// `replicate`, to get a new lease.
+    RenewLease,
     /// `set inflight 2`
     Inflight(u32),
     /// `set stickiness on`, without which there are no leases.

@@ -2,12 +2,13 @@
 
 use super::accounts::{causes, clauses};
 use super::changes::change;
+use super::harm::{harm, property};
 use super::phrase::{Phrase, say};
 use super::phrases::{
     Audience, agreeing, all_planned, entries, entry_name, handled, list, manner, number, operation_name,
-    reads, taken, wins,
+    reads, rounded, taken, wins,
 };
-use raft_core::{Duration, NodeId, Role};
+use raft_core::{NodeId, Role};
 use raft_scenario::{Aside, EntryRange, LeaseLack, MessageContent, MessageGist, Withdrawal};
 use raft_trace::Outcome;
 use std::slice;
@@ -52,6 +53,7 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
         Aside::AbortsTransfer(from, to) => say!("# gives up the transfer to #", *from, *to),
         Aside::ReachesNobody(id) => say!("# reaches no follower", *id),
         Aside::LeaseRunsOut(id) => say!("#’s lease runs out", *id),
+        Aside::LeaseEnds(id) => say!("this ends #’s lease", *id),
         Aside::NoLease(id, lack) => {
             let lack = match lack {
                 LeaseLack::NoStickiness => "# has no lease without stickiness",
@@ -167,14 +169,20 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
             say!("the log has this write more than once, but it takes effect only once")
         }
         Aside::DiskFull(id) => say!("# stops, because its disk is full", *id),
-        Aside::Violates(violation) => {
-            let evidence = violation.evidence.to_string();
-            say!(
-                "# is violated: #",
-                say!(violation.property().name()),
-                evidence.trim_end_matches('.')
-            )
+        Aside::WriteLost(client, operation) => {
+            say!("#’s write # is lost", *client, operation_name(operation, true))
         }
+        Aside::ServedBy(id, client) => say!("# is the leader that serves #", *id, *client),
+        Aside::Violates {
+            violation, payload, ..
+        } => match audience {
+            Audience::Author => Phrase::Text(violation.to_string().trim_end_matches('.').into()),
+            Audience::Reader => say!(
+                "# is violated: #",
+                property(violation),
+                harm(violation, payload.as_ref())
+            ),
+        },
         Aside::More => say!("more happens than is listed here"),
     }]
 }
@@ -216,15 +224,5 @@ fn repeated(gist: &MessageGist) -> Phrase {
             say!(label, gist.from, index)
         }
         _ => say!("a later # from # reaches #", gist.kind, gist.from, gist.to),
-    }
-}
-
-/// `40ms`, `1.5s`, `5s`
-fn rounded(Duration(micros): Duration) -> String {
-    let (millis, tenths) = ((micros + 500) / 1_000, (micros + 50_000) / 100_000);
-    match (millis, tenths % 10) {
-        (..1_000, _) => format!("{}ms", millis.max(1)),
-        (_, 0) => format!("{}s", tenths / 10),
-        (_, tenth) => format!("{}.{tenth}s", tenths / 10),
     }
 }

@@ -77,6 +77,7 @@ pub(super) fn advice(advice: Advice) -> String {
         Advice::UntilReceived => {
             "To stop before the entry is synced, end the step with “until received”".into()
         }
+        Advice::RenewLease => "To renew it, write “replicate”".into(),
         Advice::StayJoint => "To stop in the joint configuration, end the step with “until stored”".into(),
         Advice::Inflight(count) => {
             format!("To send it without waiting, write “set inflight {count}” before the first step")

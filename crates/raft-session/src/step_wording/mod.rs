@@ -9,12 +9,14 @@ mod asides;
 mod author;
 mod changes;
 mod commands;
+mod harm;
 mod headlines;
 mod no_effect;
 mod objections;
 mod phrase;
 mod phrases;
 mod reasons;
+mod summary;
 
 pub(crate) use no_effect::why_ignored;
 pub(crate) use objections::{why_change_refused, why_lost, why_transfer_refused};
@@ -22,12 +24,16 @@ pub(crate) use phrase::Phrase;
 pub use phrases::Audience;
 
 use accounts::{clauses, paragraph};
-use raft_scenario::{Headline, StepOutcome, StepResult, ToldStep};
+use raft_scenario::{Aside, Headline, StepOutcome, StepResult, ToldStep};
+use summary::Summary;
 
 /// What a step did, or why it could not. Empty if it has no account.
 #[must_use]
 pub fn sentence(result: &StepResult, audience: Audience) -> String {
-    paragraph(&clauses(&result.accounts, audience))
+    match audience {
+        Audience::Author => paragraph(&clauses(&result.accounts, audience)),
+        Audience::Reader => paragraph(&Summary::of(result).clauses),
+    }
 }
 
 /// The beginning of that, which a figure sets apart from the details.
@@ -42,12 +48,17 @@ pub(crate) fn headline(result: &StepResult) -> String {
 /// What happened besides, in that order. For the author, an aside can be followed by advice.
 #[must_use]
 pub fn asides(result: &StepResult, audience: Audience) -> Vec<String> {
+    if audience == Audience::Reader {
+        let told = Summary::of(result)
+            .asides
+            .into_iter()
+            .filter(|clauses| !clauses.is_empty());
+        return told.map(|clauses| paragraph(&clauses)).collect();
+    }
     let mut texts = Vec::new();
     for aside in &result.asides {
         texts.push(paragraph(&asides::aside(aside, audience)));
-        if audience == Audience::Author
-            && let Some(advice) = aside.advice()
-        {
+        if let Some(advice) = aside.advice() {
             texts.push(paragraph(&[Phrase::Text(author::advice(advice))]));
         }
     }
@@ -56,15 +67,12 @@ pub fn asides(result: &StepResult, audience: Audience) -> Vec<String> {
 
 /// The clauses of the readers' sentence, and those of their asides. The first clause is the headline.
 pub(crate) fn phrases(result: &StepResult) -> (Vec<Phrase>, Vec<Phrase>) {
-    let mut besides = Vec::new();
-    for aside in &result.asides {
-        besides.extend(asides::aside(aside, Audience::Reader));
-    }
-    (clauses(&result.accounts, Audience::Reader), besides)
+    let Summary { clauses, asides } = Summary::of(result);
+    (clauses, asides.concat())
 }
 
-/// The result in a few words, for the margin of an editor. Empty if the line says it all. A failure and advice are given in full, because
-/// the figure beside the editor leaves out what only the author needs.
+/// The result in a few words, for the margin of an editor. Empty if the line says it all. It adds what the figure beside the editor
+/// leaves out: the details of a failure, advice, further asides, and all violated properties.
 pub(crate) fn brief(step: &ToldStep, result: &StepResult) -> String {
     let first = result.accounts.first().map(|account| &account.headline);
     let mut parts = match (&result.outcome, first) {
@@ -77,15 +85,25 @@ pub(crate) fn brief(step: &ToldStep, result: &StepResult) -> String {
         (_, Some(Headline::Wins(victory) | Headline::HandsOver(_, victory))) => vec![phrases::wins(victory)],
         (_, first) => Vec::from_iter(first.map(headlines::headline)),
     };
-    let mut is_phrase = !result.outcome.is_failure();
-    for aside in &result.asides {
-        if let Some(advice) = aside.advice() {
+    let (summary, plain) = (Summary::of(result), parts.len());
+    if !result.outcome.is_failure() {
+        parts.extend(clauses(&result.accounts, Audience::Reader).split_off(summary.clauses.len()));
+        let advice = result.accounts.iter().filter_map(|account| account.advice);
+        parts.extend(advice.map(author::advice).map(Phrase::Text));
+    }
+    let mut violated = Vec::new();
+    for (aside, told) in result.asides.iter().zip(&summary.asides) {
+        if let Aside::Violates { violation, .. } = aside {
+            violated.push(harm::property(violation));
+        } else if told.is_empty() || aside.advice().is_some() {
             parts.extend(asides::aside(aside, Audience::Author));
-            parts.push(Phrase::Text(author::advice(advice)));
-            is_phrase = false;
+            parts.extend(aside.advice().map(author::advice).map(Phrase::Text));
         }
     }
-    match is_phrase {
+    if !violated.is_empty() {
+        parts.push(Phrase::Text(format!("violates {}", phrases::joined(violated))));
+    }
+    match !result.outcome.is_failure() && parts.len() == plain {
         true => parts.iter().map(Phrase::to_string).collect(),
         false => paragraph(&parts),
     }

@@ -1,7 +1,7 @@
 //! Parts that several sentences share.
 
 use super::phrase::{Phrase, ToPhrase, say};
-use raft_core::{Index, NodeId, Payload};
+use raft_core::{Duration, Index, NodeId, Payload};
 use raft_scenario::{Absence, MajorityCount, MessageContent, MessageGist, Victory};
 use raft_trace::{
     Handling, Operation, PacketKind, Plan, Request, WordedOperation, WordedPayload, read_mode_name,
@@ -218,4 +218,14 @@ pub(super) fn handled(handling: Handling) -> Phrase {
         Handling::Deliver => "delivered",
         Handling::Duplicate => "duplicated",
     })
+}
+
+/// `40ms`, `1.5s`, `5s`
+pub(super) fn rounded(Duration(micros): Duration) -> String {
+    let (millis, tenths) = ((micros + 500) / 1_000, (micros + 50_000) / 100_000);
+    match (millis, tenths % 10) {
+        (..1_000, _) => format!("{}ms", millis.max(1)),
+        (_, 0) => format!("{}s", tenths / 10),
+        (_, tenth) => format!("{}.{tenth}s", tenths / 10),
+    }
 }

@@ -2,10 +2,13 @@
 
 use super::player::Player;
 use super::report::Report;
+use raft_core::Payload;
 use raft_scenario::{Aside, StepOutcome};
+use raft_trace::Evidence;
 
 impl Player {
-    pub(super) fn finish_asides(&mut self, Report { outcome, accounts }: &Report) -> Vec<Aside> {
+    pub(super) fn finish_asides(&mut self, report: &mut Report) -> Vec<Aside> {
+        let outcome = &report.outcome.clone();
         if let StepOutcome::Won(winner, _) = *outcome {
             for id in self.servers_where(&|id| id != winner && self.topology.runs(id)) {
                 if let Some(term) = self.led_term(id) {
@@ -16,13 +19,16 @@ impl Player {
         self.witness.pass_time(self.now);
         let mut asides = self.witness.asides.take();
         asides.retain_mut(|aside| self.complete(aside, outcome));
+        let mut harm = self.lost_writes(report, &mut asides);
+        harm.extend(asides.extract_if(.., |aside| matches!(aside, Aside::Violates { .. })));
         self.own_op = None;
-        let implied = self.take_implied(accounts, &asides);
+        let implied = self.take_implied(&report.accounts, &asides);
         let mut consequences =
             asides.split_off(asides.iter().position(is_consequence).unwrap_or(asides.len()));
         asides.extend(consequences.extract_if(.., |aside| matches!(aside, Aside::Replaced(..))));
         asides.append(&mut self.take_changes(&implied, outcome));
         asides.append(&mut consequences);
+        asides.append(&mut harm);
         asides
     }
 
@@ -38,6 +44,19 @@ impl Player {
                 true
             }
             Aside::Answered { op, .. } => Some(*op) != self.own_op,
+            Aside::Violates {
+                violation, payload, ..
+            } => {
+                if let Evidence::LeaderLacks {
+                    index, entry_term, ..
+                } = violation.evidence
+                {
+                    *payload = self
+                        .payload(index, entry_term)
+                        .filter(|it| matches!(it.payload, Payload::Command(_)));
+                }
+                true
+            }
             _ => true,
         }
     }
@@ -63,7 +82,6 @@ fn is_consequence(aside: &Aside) -> bool {
             | Aside::TakesEffectOnce
             | Aside::TakesSnapshot(_)
             | Aside::Retires(_)
-            | Aside::Violates(_)
             | Aside::More
     )
 }

@@ -3,7 +3,9 @@
 use super::player::{Player, TICK};
 use super::report::{Played, Report};
 use raft_core::{Duration, NodeId, Note};
-use raft_scenario::{Absence, Advice, Command, Fault, Headline, LEADER, Objection, Steering, ToldStep};
+use raft_scenario::{
+    Absence, Advice, Aside, Command, Fault, Headline, LEADER, Objection, Steering, ToldStep,
+};
 use raft_sim::{NoEffect, Transit, isolation};
 use raft_trace::{Endpoint, Event, Handling, Plan};
 
@@ -85,9 +87,26 @@ impl Player {
             }
             // Naming a client has created it already.
             Command::Clients(count) if *count <= self.scenario.clients => {}
+            Command::Set(_) => self.set(&commands)?,
             _ => self.give_with_effect(&commands)?,
         }
         Ok(Report::done(Headline::CarriedOut(commands)))
+    }
+
+    /// A server that gets new settings gives up its lease.
+    fn set(&mut self, commands: &[Command]) -> Played<()> {
+        let holders = self.servers_where(&|id| {
+            self.world()
+                .lease(id)
+                .is_some_and(|lease| lease.held_until() > self.now)
+        });
+        self.give_with_effect(commands)?;
+        for id in holders {
+            if self.world().lease(id).is_none() && self.world().settings().stickiness {
+                self.mention(Aside::LeaseEnds(id));
+            }
+        }
+        Ok(())
     }
 
     fn load(&mut self, mut commands: Vec<Command>) -> Played<()> {

@@ -11,6 +11,7 @@ mod changes;
 mod commands;
 mod election;
 mod implied;
+mod lost_writes;
 mod messages;
 mod operations;
 mod player;
@@ -27,7 +28,8 @@ mod witness;
 use activity::Activity;
 use player::{Player, TICK};
 use raft_scenario::{
-    Command, Expect, LEADER, Objection, Scenario, StepAction, StepOutcome, StepResult, Timed, ToldStep, Until,
+    Aside, Command, Expect, Expected, LEADER, Objection, Scenario, StepAction, StepOutcome, StepResult,
+    Timed, ToldStep, Until,
 };
 use raft_trace::WorldTime;
 use report::{Played, Report};
@@ -77,11 +79,11 @@ impl StepResolver {
 
     /// Returns false if no step was left to play.
     pub fn play_next(&mut self) -> bool {
-        let Some(step) = self.steps.get_mut(self.next) else {
+        let Some(step) = self.steps.get(self.next) else {
             return false;
         };
         self.player.is_impatient = self.endless.is_some_and(|first| first <= self.next);
-        let result = self.player.result_of(step);
+        let mut result = self.player.result_of(step);
         // Retries can go on for seconds and still come to rest, and a follower can catch up late. Only the limit shows that they do not.
         // Then all is played once more, and from this step on nothing waits that long.
         let may_be_endless = step.until == Some(Until::Stored)
@@ -92,6 +94,18 @@ impl StepResolver {
             self.expects.clear();
             return true;
         }
+        for aside in &mut result.asides {
+            if let Aside::Violates {
+                violation,
+                is_expected,
+                ..
+            } = aside
+            {
+                let line = StepAction::Expect(Expected::Violation(violation.property()));
+                *is_expected = self.steps.iter().any(|step| step.action == line);
+            }
+        }
+        let step = &mut self.steps[self.next];
         step.result = Some(Arc::new(result));
         self.next += 1;
         if step.stops_run() {
@@ -139,7 +153,7 @@ impl Player {
         {
             report = limit;
         }
-        let asides = self.finish_asides(&report);
+        let asides = self.finish_asides(&mut report);
         StepResult {
             from: from.min(self.now),
             to: self.now,

@@ -221,6 +221,14 @@ impl Player {
         self.own_op = Some(op);
         let (actor, outcome) = (replication.actor, self.outcome(op).cloned());
         let reads = self.operation(op).is_some_and(Operation::reads);
+        let has_rival = |term| {
+            self.topology
+                .ids()
+                .any(|id| id != actor && self.led_term(id) == Some(term))
+        };
+        if matches!(outcome, Some(Outcome::Ok { .. })) && replication.term.is_some_and(has_rival) {
+            self.mention(Aside::ServedBy(actor, client));
+        }
         if reads && let Some(Outcome::Ok { value, .. }) = outcome {
             let is_stale = self.stale.contains(&op);
             let headline = Headline::Reads {

@@ -3,6 +3,7 @@
 use super::activity::Activity;
 use super::changes::ClusterSummary;
 use super::implied::Implied;
+use super::lost_writes::AcknowledgedWrite;
 use super::queries::led_term;
 use super::report::{Played, Report};
 use super::witness::{Moment, Witness};
@@ -47,6 +48,8 @@ pub(super) struct Player {
     /// The events that results can mention.
     pub(super) events: Vec<TraceEvent>,
     pub(super) created: Vec<Created>,
+    /// The writes that have succeeded, in that order.
+    pub(super) writes: Vec<AcknowledgedWrite>,
     /// The latest step that `until` has ended early.
     pub(super) unfinished: Option<Activity>,
     /// The messages that this step has left on their way, heartbeats aside.
@@ -86,6 +89,7 @@ impl Player {
             stale: Vec::new(),
             events: Vec::new(),
             created: Vec::new(),
+            writes: Vec::new(),
             unfinished: None,
             left_in_flight: Vec::new(),
             halfway: Vec::new(),
@@ -239,6 +243,7 @@ impl Player {
             {
                 self.stale.push(op);
             }
+            self.writes.extend(self.acknowledged_write(&event.event));
             match &event.event {
                 Event::Sent { packet, .. } if packet.kind() == PacketKind::TimeoutNow => {
                     self.events.push(event.clone());
@@ -281,9 +286,11 @@ impl Player {
             stale: &self.stale,
         });
         for violation in &self.run.violations()[self.violations..] {
-            self.witness
-                .asides
-                .add(Aside::Violates(Box::new(violation.clone())));
+            self.witness.asides.add(Aside::Violates {
+                violation: Box::new(violation.clone()),
+                payload: None,
+                is_expected: false,
+            });
             self.violations += 1;
         }
     }

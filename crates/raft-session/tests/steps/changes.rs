@@ -335,16 +335,29 @@ fn tells(change: &ServerChange, server: &ServerState, difference: Difference) ->
     }
 }
 
-/// Checks the reasons of a result against the rule that is off, and its counts against its verdict.
+/// Checks the reasons of a result against the rule that is off, its counts against its verdict, and its length.
 fn check_reasons(result: &StepResult, off: Option<Rule>) -> Result<(), String> {
     let mut own = result.clone();
-    own.asides.retain(|aside| !matches!(aside, Aside::Violates(_)));
+    own.asides
+        .retain(|aside| !matches!(aside, Aside::Violates { .. }));
     let words = said(&own, Audience::Author);
     if CITATIONS
         .iter()
         .any(|(rule, part)| Some(*rule) == off && words.contains(part))
     {
         return Err("it cites the rule that is off".into());
+    }
+    let short = said(result, Audience::Reader);
+    if short.split(' ').count() > 30 || short.matches("is violated").count() > 1 {
+        return Err(format!("readers get too much: {short}"));
+    }
+    if off.is_none()
+        && own
+            .asides
+            .iter()
+            .any(|aside| matches!(aside, Aside::WriteLost(..)))
+    {
+        return Err("Raft loses no write".into());
     }
     let is_majority = |(copies, voters): (usize, usize)| 2 * copies > voters;
     for reason in result.accounts.iter().flat_map(|account| &account.reasons) {

@@ -52,7 +52,7 @@ fn readers_get_neither_the_tally_nor_advice() {
         ),
         (
             "elect A by B; elect C by B",
-            "C wins term 2 with the vote of B, at its second attempt. A’s heartbeats to C are lost. C’s attempt in term 1 fails: B has voted for A. A still acts as the leader of term 1.",
+            "C wins term 2 with the vote of B, at its second attempt. A’s heartbeats to C are lost. A still acts as the leader of term 1.",
         ),
         (
             "leader A; stall B 5s; put x=1 to B",
@@ -67,5 +67,60 @@ fn readers_get_neither_the_tally_nor_advice() {
         let scenario = resolved(&format!("servers A B C; {steps}"));
         let result = scenario.steps.last().unwrap().result.as_ref().unwrap();
         assert_eq!(scenario.with_names(&said(result, Audience::Reader)), wanted);
+    }
+}
+
+#[test]
+fn readers_get_the_harm_in_plain_words_and_one_property() {
+    const LOSS: &str = "off up-to-date-vote; leader A; put x=1 to B; crash A; elect C";
+    const RIVALS: &str = "off one-vote; elect A by B; timeout C to B";
+    for (start, steps, wanted) in [
+        (
+            LOSS,
+            "",
+            "Leader Completeness is violated: C leads without the committed x=1.",
+        ),
+        (
+            LOSS,
+            "get x",
+            "C1’s write x=1 is lost. State Machine Safety is violated",
+        ),
+        (
+            LOSS,
+            "get x; expect violation MonotonicCommit",
+            "Monotonic Commit is violated",
+        ),
+        (
+            LOSS,
+            "replicate; get x",
+            "C1 reads nothing. C1’s write x=1 is lost.",
+        ),
+        (
+            "leader A; put x=1 to B",
+            "get x stale via C",
+            "C1 reads nothing, which is stale.",
+        ),
+        (
+            "set sync-every 1s; leader A; put x=1",
+            "power-off A B C",
+            "C1’s write x=1 is lost.",
+        ),
+        (
+            RIVALS,
+            "",
+            "Election Safety is violated: A and C have both won term 1.",
+        ),
+        (RIVALS, "put x=1 via A to B", "A is the leader that serves C1."),
+        (
+            "set stickiness on; leader A",
+            "off lease-drift",
+            "This ends A’s lease.",
+        ),
+    ] {
+        let scenario = resolved(&format!("servers A B C; {start}; {steps}"));
+        let mut results = scenario.steps.iter().filter_map(|step| step.result.as_ref());
+        let last = results.rfind(|result| !result.accounts.is_empty()).unwrap();
+        let words = scenario.with_names(&said(last, Audience::Reader));
+        assert!(words.contains(wanted), "{steps}: {words}");
     }
 }

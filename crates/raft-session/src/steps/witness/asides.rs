@@ -20,7 +20,7 @@ impl Asides {
         }
         let is_alike = |known: &Aside| mem::discriminant(known) == mem::discriminant(&aside);
         let is_needless = self.list.len() >= MAX_ASIDES && self.list.iter().any(is_alike);
-        if is_needless && !matches!(aside, Aside::Violates(_)) {
+        if is_needless && !matches!(aside, Aside::Violates { .. }) {
             self.is_incomplete = true;
         } else {
             self.list.push(aside);

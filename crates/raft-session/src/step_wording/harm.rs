@@ -1,0 +1,69 @@
+//! A violation in a few plain words, for the readers of a figure. Its author gets the checker's evidence.
+
+use super::phrase::{Phrase, say};
+use super::phrases::{entries, entry_content, rounded};
+use raft_trace::{Evidence, Violation, WordedPayload};
+
+/// `Leader Completeness`
+pub(super) fn property(violation: &Violation) -> Phrase {
+    let mut name = String::new();
+    for letter in violation.property().name().chars() {
+        if letter.is_ascii_uppercase() && !name.is_empty() {
+            name.push(' ');
+        }
+        name.push(letter);
+    }
+    say!(&name)
+}
+
+pub(super) fn harm(violation: &Violation, payload: Option<&WordedPayload>) -> Phrase {
+    match violation.evidence {
+        Evidence::TwoLeaders { term, first, second } => {
+            say!("# and # have both won term #", first, second, term)
+        }
+        Evidence::LeaderRewrote { leader, .. } => say!("# rewrites its own log", leader),
+        Evidence::LogsDiffer { index, .. } => say!("logs with the same term at index # differ", index),
+        Evidence::LeaderLacks { leader, index, .. } => say!(
+            "# leads without the committed #",
+            leader,
+            entry_content(payload).unwrap_or(entries(index, index))
+        ),
+        Evidence::CommittedDiffers { index, .. } => {
+            say!("two different entries are committed at index #", index)
+        }
+        Evidence::TermForgotten {
+            server, told: term, ..
+        }
+        | Evidence::TermWentBack {
+            server, before: term, ..
+        } => say!("# forgets term #", server, term),
+        Evidence::VoteForgotten {
+            server, candidate, ..
+        } => say!("# forgets its vote for #", server, candidate),
+        Evidence::EntryForgotten { server, .. } => say!("# loses an entry that it has acknowledged", server),
+        Evidence::ReadStale { server, .. } => say!("# answers from an old state", server),
+        Evidence::NoProgress { since, leader, .. } => match leader {
+            Some(_) => say!("no client is served for #", rounded(violation.at - since)),
+            None => say!("there is no leader for #", rounded(violation.at - since)),
+        },
+        Evidence::NoLastingLeader { waited, .. } => say!("there is no stable leader for #", rounded(waited)),
+        Evidence::AppliedTwice { client, .. } => say!("#’s operation takes effect twice", client),
+        Evidence::VotedTwice {
+            server,
+            first,
+            second,
+            ..
+        } => say!("# votes for both # and #", server, first, second),
+        Evidence::CommitWentBack { server, to, .. } => say!("the commit index of # falls to #", server, to),
+        Evidence::CommittedRemoved { server, .. } => say!("# removes a committed entry", server),
+        Evidence::NotOnDisks { index, .. } | Evidence::LostFromDisk { index, .. } => {
+            say!("too few disks hold the committed entry #", index)
+        }
+        Evidence::MajoritiesApart { .. } => say!("the old and the new voters can decide separately"),
+        Evidence::ChangedTooEarly { leader, .. } => say!("# changes the voters too early", leader),
+        // Only Raft plays steps.
+        Evidence::NotLinearizable { .. } | Evidence::TwoPhase { .. } => {
+            say!("no single copy could give these answers")
+        }
+    }
+}

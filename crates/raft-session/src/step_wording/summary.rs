@@ -1,0 +1,156 @@
+//! Chooses what the readers of a figure are told of a result. Its author gets all of it.
+
+use super::accounts::clauses;
+use super::asides;
+use super::harm::property;
+use super::phrase::{Phrase, say};
+use super::phrases::Audience;
+use raft_scenario::{Aside, ServerChange, StepResult};
+
+/// About three lines below a picture on a phone.
+const MAX_WORDS: usize = 30;
+
+/// Clauses get their words in this order.
+#[derive(Clone, Copy, PartialEq)]
+enum Weight {
+    Harm,
+    /// The reasons of the headline follow these.
+    Answer,
+    Change,
+    Circumstance,
+}
+
+pub(crate) struct Summary {
+    /// The first is the headline.
+    pub(crate) clauses: Vec<Phrase>,
+    /// The clauses of each aside, or none if it is left out.
+    pub(crate) asides: Vec<Vec<Phrase>>,
+}
+
+struct Budget(usize);
+
+impl Budget {
+    fn spend(&mut self, clauses: &[Phrase]) -> bool {
+        let words: usize = clauses
+            .iter()
+            .map(|clause| clause.to_string().split(' ').count())
+            .sum();
+        let fits = words <= self.0;
+        if fits {
+            self.0 -= words;
+        }
+        fits
+    }
+}
+
+impl Summary {
+    pub(crate) fn of(result: &StepResult) -> Summary {
+        let mut told = clauses(&result.accounts, Audience::Reader);
+        let mut budget = Budget(MAX_WORDS);
+        let mut kept = told.len().min(1);
+        if !budget.spend(&told[..kept]) {
+            budget.0 = 0;
+        }
+        let named = named_violation(&result.asides);
+        let mut besides = vec![Vec::new(); result.asides.len()];
+        let mut weights = vec![Weight::Harm, Weight::Answer];
+        // Beside harm, lesser news would only distract.
+        if !result
+            .asides
+            .iter()
+            .any(|aside| matches!(aside, Aside::WriteLost(..)))
+        {
+            weights.push(Weight::Change);
+            weights.extend(named.is_none().then_some(Weight::Circumstance));
+        }
+        for weight in weights {
+            for (place, aside) in result.asides.iter().enumerate() {
+                if weight_of(aside) != weight
+                    || matches!(aside, Aside::Violates { .. }) && named != Some(place)
+                {
+                    continue;
+                }
+                let mut wordings = vec![asides::aside(aside, Audience::Reader)];
+                if let Aside::Violates { violation, .. } = aside {
+                    wordings.push(vec![say!("# is violated", property(violation))]);
+                }
+                besides[place] = wordings
+                    .into_iter()
+                    .find(|one| budget.spend(one))
+                    .unwrap_or_default();
+            }
+            while weight == Weight::Answer && kept < told.len() && budget.spend(&told[kept..=kept]) {
+                kept += 1;
+            }
+        }
+        told.truncate(kept);
+        Summary {
+            clauses: told,
+            asides: besides,
+        }
+    }
+}
+
+/// The position of the expected violation, or else of the first in the order of the paper's Figure 3.
+fn named_violation(asides: &[Aside]) -> Option<usize> {
+    let ranks = asides
+        .iter()
+        .enumerate()
+        .filter_map(|(place, aside)| match aside {
+            Aside::Violates {
+                violation,
+                is_expected,
+                ..
+            } => Some((!is_expected, violation.property(), place)),
+            _ => None,
+        });
+    ranks.min().map(|(.., place)| place)
+}
+
+fn weight_of(aside: &Aside) -> Weight {
+    use Aside as A;
+    match aside {
+        A::WriteLost(..) | A::ServedBy(..) | A::Violates { .. } | A::Answered { is_stale: true, .. } => {
+            Weight::Harm
+        }
+        A::Answered { .. } | A::SucceedsEarly(_) | A::GivesUp(_) | A::Unanswered(_) | A::Wins(_) => {
+            Weight::Answer
+        }
+        A::Changes(_, ServerChange::MarksCommitted(_) | ServerChange::TermRises(_))
+        | A::HeartbeatsLost(..)
+        | A::HeartbeatsComeFirst(..)
+        | A::TimersFireFirst(_)
+        | A::LostAttempt { .. }
+        | A::Withdraws(..)
+        | A::NoLease(..)
+        | A::WaitsForDisks { .. }
+        | A::SlowWriteEnds(_)
+        | A::WaitsForMessage(..)
+        | A::LostOnTheWay(_)
+        | A::AcknowledgementsLost(_)
+        | A::TakesAll { .. }
+        | A::LinkFull(..)
+        | A::TakesSnapshot(_)
+        | A::EndlessRetries
+        | A::More => Weight::Circumstance,
+        A::Changes(..)
+        | A::Rival(_)
+        | A::Deposed(..)
+        | A::LosesQuorum(_)
+        | A::Retires(_)
+        | A::StillLeads(..)
+        | A::AbortsTransfer(..)
+        | A::ReachesNobody(_)
+        | A::LeaseRunsOut(_)
+        | A::LeaseEnds(_)
+        | A::FalseAcknowledgement(..)
+        | A::Taken(..)
+        | A::Repeated(..)
+        | A::InstallsSnapshot(..)
+        | A::Replaced(..)
+        | A::Committed { .. }
+        | A::StillOpen(..)
+        | A::TakesEffectOnce
+        | A::DiskFull(_) => Weight::Change,
+    }
+}
