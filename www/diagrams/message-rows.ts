@@ -12,6 +12,7 @@ export interface Arrow {
   readonly kind: number;
   readonly refused: boolean;
   readonly copy: boolean;
+  readonly isHeartbeat: boolean;
   readonly term: number;
   readonly sentUs: number;
   readonly endUs: number;
@@ -29,8 +30,8 @@ export const FATE_COLUMN = 8;
 export const HELD_FATE = 4;
 /** The fate of a message that arrived, if a trace does not say which of several equal ones it was. */
 export const GUESSED_FATE = 5;
-/** Added to the kind of a reply that refuses, and to the kind of a copy. */
-export const [REFUSED, COPY] = [100, 200];
+/** Added to the kind of a reply that refuses, of a copy, and of a heartbeat or the successful reply to one. */
+export const [REFUSED, COPY, HEARTBEAT] = [100, 200, 400];
 /**
  * The least width in pixels at which arrows can be told apart. Below `routine`, heartbeats and their replies are
  * hidden; below `any`, all messages.
@@ -47,7 +48,8 @@ export const arrowAt = (rows: Float64Array, row: number): Arrow => {
     to: value(3),
     kind: kind % REFUSED,
     refused: kind % COPY >= REFUSED,
-    copy: kind >= COPY,
+    copy: kind % HEARTBEAT >= COPY,
+    isHeartbeat: kind >= HEARTBEAT,
     term: value(5),
     sentUs: value(6),
     endUs: value(7),

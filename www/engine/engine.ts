@@ -46,7 +46,7 @@ export interface SessionView extends Pick<Session, ViewMethod> {
 type ViewMethod =
   | 'free' | 'tryRead' | 'branchWith' | 'seek' | 'lookAhead' | 'stepBack' | 'isOver' | 'seq' | 'atUs'
   | 'scenario' | 'text' | 'fingerprint' | 'frame' | 'flights' | 'arrows' | 'lanes' | 'violationMarks'
-  | 'events' | 'eventCount' | 'operation' | 'invocation' | 'committed' | 'changedSetting'
+  | 'events' | 'messages' | 'eventCount' | 'operation' | 'invocation' | 'committed' | 'changedSetting'
   | 'violationContext' | 'roleAt' | 'logAt' | 'sidesAt' | 'majoritiesAt' | 'canElectAt' | 'copiesAt'
   | 'wasCommittedAt' | 'whyCommittedAt' | 'whyUncommitted' | 'timelineLanes';
 

@@ -737,7 +737,9 @@ term: Term | null,
 /** The time at which it was lost. */
 lostUs: number,
 /** Whether it was lost at the receiver. Otherwise it was lost on the way. */
-onArrival: boolean, };
+onArrival: boolean,
+/** Whether it only shows that its sender is alive. A recording of another Raft does not say. */
+isHeartbeat?: boolean, };
 
 /** A count among one set of voters. */
 export type Majority = {
@@ -774,6 +776,23 @@ body: Body, };
 /** What becomes of a message. */
 export type MessageDelivery = "handled" | "lost" | "held" | "waiting" | "discarded";
 
+/** What is known of a message at the event that sends it. If its arrival or loss tells more, that event has facts too. */
+export type MessageFacts = {
+/** The event. */
+seq: Seq,
+/** What the message is for. */
+purpose: MessagePurpose,
+/** Whether it only shows that its sender is alive: a heartbeat, or a successful reply to one. */
+isHeartbeat: boolean,
+/** Where a reply is sent: the event that delivered its request. */
+answers: Seq | null,
+/** Where a reply is sent: why it refuses a vote or entries. Programs give no reasons. */
+refusal: Refusal | null,
+/** Where it arrives: whether that changes more than a timer at its receiver. */
+hasEffect: boolean,
+/** Where it is lost: why a step has dropped it without a `drop` command. */
+stepLoss: StepLoss | null, };
+
 /** A message in flight. */
 export type MessageFrame = {
 /** The id of the message. */
@@ -800,6 +819,10 @@ arrivesUs: number,
 heldUs: number | null,
 /** Whether the network created it as a copy of another message. */
 copy: boolean,
+/** Whether it only shows that its sender is alive. A recording of another Raft does not say. */
+isHeartbeat?: boolean,
+/** The commit index, if it was sent only to tell that. */
+commit?: Index,
 /** A few words about the content: `x=1`, `3 entries`, `put x=1`, `not leader`. May be empty. */
 text: string,
 /** The index of its entry, if it has exactly one. */
@@ -844,6 +867,9 @@ checks: Array<RaftCheck>,
 reply: Packet | null,
 /** The first events of the moment in which it is handled. */
 effects: Array<TraceEvent>, };
+
+/** What a message is for. A reply has the purpose of its request, except that the reply to a commit is only a sign of life. */
+export type MessagePurpose = "heartbeat" | "readRound" | "commit" | "probe" | "entries" | "snapshot" | "vote" | "other";
 
 /** A voter whose copy the leader cannot count yet. */
 export type MissingCopy = {
@@ -1465,6 +1491,9 @@ commands: Array<number>,
 step: number | null, words: Array<Word>,
 /** The position of the first word after the time or `try`. */
 body: number, };
+
+/** Why a step loses a message. */
+export type StepLoss = "leftOut" | "senderStopped";
 
 /** What became of a step. */
 export type StepResultFrame = { fromUs: number,

@@ -119,7 +119,7 @@ fn simulate(named: &Named, arguments: &Arguments) -> Result<(), String> {
         .ladder
         .then(|| TextDiagram::new(arguments.from, to).with_names_of(&named.scenario));
     let mut progress = (!arguments.ladder).then(|| Progress::until(named.scenario.ends_at()));
-    // Events are written as they happen, so a long run needs no more memory than a short one.
+    // Events are written as they happen, so a long run needs little more memory than a short one.
     let mut play = |mut trace: Option<&mut Sink>| {
         let mut written = Ok(());
         run.observe_with_world(named.scenario.ends_at(), |event, world| {
@@ -133,7 +133,7 @@ fn simulate(named: &Named, arguments: &Arguments) -> Result<(), String> {
                 written = write_line(trace, event);
             }
             if let Some(ladder) = &mut ladder {
-                ladder.observe(event, world.words());
+                ladder.observe(event, world);
                 out!("{}", ladder.take());
             }
         });

@@ -50,6 +50,12 @@ pub(crate) struct ForwardedReads {
 }
 
 impl Raft {
+    /// Whether this leader has reads that it cannot answer yet.
+    #[must_use]
+    pub fn has_pending_reads(&self) -> bool {
+        !self.reads.is_empty()
+    }
+
     /// Handles a read from a client of this server.
     pub(crate) fn read(&mut self, id: ReadId, mode: ReadMode, out: &mut Vec<Output>) {
         let (leads, index) = (self.role == Role::Leader, self.commit_index);

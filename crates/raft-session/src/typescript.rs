@@ -1,13 +1,13 @@
 //! Generates the page's TypeScript types from the Rust types.
 
 use crate::session::{EntryInspection, MessageInspection, TriedRead};
-use crate::view::ONE_BY_ONE;
 use crate::view::facts::{CommitReason, EntryCopies, ServerRole, Uncommitted};
 use crate::view::frame::{
     BranchComparison, BranchFrame, Frame, Lanes, LinkFrame, ParseErrorFrame, TimelineLanes, ViolationContext,
 };
 use crate::view::outline::OutlineFrame;
 use crate::view::scenario::{ScenarioFrame, TimedCommand};
+use crate::view::{MessageFacts, ONE_BY_ONE};
 use crate::warnings::LineWarning;
 use crate::{Figures, ReadTable};
 use raft_core::Entry;
@@ -25,6 +25,7 @@ fn the_committed_types_are_up_to_date() {
     types.visit::<CommitReason>();
     types.visit::<Uncommitted>();
     types.visit::<MessageInspection>();
+    types.visit::<MessageFacts>();
     types.visit::<EntryInspection>();
     types.visit::<Lanes>();
     types.visit::<TimelineLanes>();

@@ -17,6 +17,7 @@ mod inspect;
 mod inspect_oracle;
 mod large;
 mod look_ahead;
+mod messages;
 mod outlook;
 mod past_end;
 mod procedures;

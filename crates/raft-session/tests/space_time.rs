@@ -4,7 +4,7 @@ use raft_core::Index;
 use raft_session::session::Session;
 use raft_session::view::ARROW_FIELDS;
 use raft_session::view::frame::{Lanes, MarkKind, OpOutcome, Outage};
-use raft_trace::{ClusterState, Endpoint, Event, LostBecause, Packet, PacketKind, Trace};
+use raft_trace::{ClusterState, Endpoint, Event, LostBecause, Packet, PacketKind};
 use raft_trace::{Seq, WorldTime};
 
 const STORY: &str = r#"raft 1
@@ -36,9 +36,9 @@ fn played(text: &str, ms: u64) -> Session {
 }
 
 /// Every message of a trace in the format of `Session::arrows`.
-fn arrows(trace: &Trace, servers: u32) -> Vec<[f64; ARROW_FIELDS]> {
+fn arrows(session: &Session, servers: u32) -> Vec<[f64; ARROW_FIELDS]> {
     let mut rows: Vec<[f64; ARROW_FIELDS]> = Vec::new();
-    for event in trace.iter_from(Seq(0)) {
+    for event in session.trace().iter_from(Seq(0)) {
         let (seq, now) = (f64::from(event.seq.0), event.at.0 as f64);
         match event.event {
             Event::Sent { packet, arrives, .. } => {
@@ -67,6 +67,15 @@ fn arrows(trace: &Trace, servers: u32) -> Vec<[f64; ARROW_FIELDS]> {
             Event::Held { message } => rows[message.0 as usize][8] = 4.0,
             Event::Hastened { message } => rows[message.0 as usize][7..9].copy_from_slice(&[now, 0.0]),
             _ => {}
+        }
+    }
+    for facts in session.messages(Seq(0), u32::MAX) {
+        if let Event::Sent { message, .. }
+        | Event::Duplicated { message, .. }
+        | Event::Delivered { message } = session.trace().get(facts.seq).unwrap().event
+        {
+            let kind = &mut rows[message.0 as usize][4];
+            *kind = *kind % 400.0 + if facts.is_heartbeat { 400.0 } else { 0.0 };
         }
     }
     rows
@@ -106,7 +115,7 @@ fn content(packet: &Packet) -> (f64, f64, f64) {
 #[test]
 fn a_window_has_every_message_that_is_in_flight_in_it() {
     let session = played(STORY, 2_400);
-    let all = arrows(session.trace(), 5);
+    let all = arrows(&session, 5);
     assert!(all.len() > 500 && (0..4).all(|fate| all.iter().any(|a| a[8] == f64::from(fate))));
     for (from, to) in [
         (0, 2_500_000),
@@ -133,7 +142,7 @@ fn a_held_message_is_in_flight_until_it_is_delivered() {
          @500ms hold message S1->S2\n@530ms hold message S1->S3\n@1800ms deliver message S1->S2\n@2600ms deliver message S1->S3",
         3_000,
     );
-    let all = arrows(session.trace(), 3);
+    let all = arrows(&session, 3);
     let long = all.iter().filter(|a| a[7] - a[6] > 1e6).count();
     assert!(long >= 2, "{long} were held for more than a second");
     for from in (0..3_000_000).step_by(40_000) {

@@ -13,7 +13,7 @@ fn diagram(scenario: &Scenario, from_ms: u64, to_ms: u64) -> String {
     let mut diagram = TextDiagram::new(WorldTime(from_ms * 1000), WorldTime(to_ms * 1000));
     let mut run = Run::new(scenario);
     run.observe_with_world(scenario.ends_at(), |event, world| {
-        diagram.observe(event, world.words());
+        diagram.observe(event, world);
     });
     diagram.finish()
 }

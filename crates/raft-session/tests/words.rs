@@ -92,7 +92,7 @@ fn messages_use_the_words_in_both_protocols() {
         let scenario = resolved(&format!("servers 3; {start}; @1s put x=1 as \"Ann\"; @2s end"));
         let mut diagram = TextDiagram::new(WorldTime(0), scenario.ends_at());
         Run::new(&scenario).observe_with_world(scenario.ends_at(), |event, world| {
-            diagram.observe(event, world.words());
+            diagram.observe(event, world);
         });
         let text = diagram.finish();
         assert!(

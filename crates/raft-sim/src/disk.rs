@@ -92,7 +92,7 @@ impl Disk {
     }
 
     /// Messages that wait until a write is durable, oldest first, each with the event that led to it.
-    pub(crate) fn waiting(&self) -> impl Iterator<Item = (&Packet, Seq)> {
+    pub(crate) fn waiting(&self) -> impl DoubleEndedIterator<Item = (&Packet, Seq)> {
         self.waiting.iter().map(|(_, message, cause)| (message, *cause))
     }
 
@@ -215,10 +215,12 @@ impl Disk {
         Some((through, synced))
     }
 
-    /// Removes the next message for which all writes are durable.
-    pub(crate) fn release(&mut self, safe: WriteId) -> Option<Packet> {
+    /// Removes the next message for which all writes are durable. Returns it with the event that led to it.
+    pub(crate) fn release(&mut self, safe: WriteId) -> Option<(Packet, Seq)> {
         self.waiting.front().filter(|(needs, ..)| *needs <= safe)?;
-        self.waiting.pop_front().map(|(_, message, _)| message)
+        self.waiting
+            .pop_front()
+            .map(|(_, message, cause)| (message, cause))
     }
 
     /// The process died. Messages that waited for a write are lost.
@@ -386,11 +388,11 @@ mod tests {
         disk.issue(write(2), Seq(2));
         assert_eq!(disk.hold(message(2), Seq(0)), None);
         let safe = finish(&mut disk).unwrap();
-        assert_eq!(disk.release(safe), Some(message(1)));
+        assert_eq!(disk.release(safe), Some((message(1), Seq(0))));
         assert_eq!(disk.release(safe), None);
         begin(&mut disk);
         let safe = finish(&mut disk).unwrap();
-        assert_eq!(disk.release(safe), Some(message(2)));
+        assert_eq!(disk.release(safe), Some((message(2), Seq(0))));
     }
 
     #[test]

@@ -44,5 +44,6 @@ pub use raft_scenario::NoEffect;
 pub use random::{
     BrokenAssumption, ScenarioRng, random_scenario, random_scenario_without, scenario_breaking,
 };
+pub use recorder::Remark;
 pub use server::Lease;
 pub use world::World;

@@ -78,6 +78,8 @@ pub(crate) struct InTransit {
     is_handled: bool,
     /// Why the message will be lost on its way. `None` if it will arrive.
     pub(crate) drop_reason: Option<LostBecause>,
+    /// Whether it is the steering that drops it, and not the operator.
+    pub(crate) is_left_out: bool,
 }
 
 impl Network {
@@ -122,16 +124,19 @@ impl Network {
         recorder: &mut EventRecorder,
     ) -> bool {
         let mut planned = self.take_plan(&packet);
+        let mut is_left_out = false;
         if matches!(planned, None | Some(Handling::Duplicate)) {
             if self.steering.is_some() {
                 match self.passage(&packet) {
                     Passage::Arrives => {}
-                    Passage::Lost => planned = Some(Handling::Drop),
+                    Passage::Lost => (planned, is_left_out) = (Some(Handling::Drop), true),
                     Passage::Suppressed => return false,
                 }
             }
-            if !self.standing.is_empty() {
-                planned = self.apply_standing_plan(&packet).or(planned);
+            if !self.standing.is_empty()
+                && let Some(handling) = self.apply_standing_plan(&packet)
+            {
+                (planned, is_left_out) = (Some(handling), false);
             }
         }
         let (from, to) = (packet.from(), packet.to());
@@ -175,6 +180,7 @@ impl Network {
             original: None,
             is_handled: false,
             drop_reason,
+            is_left_out,
         };
         let drop_reason = match planned {
             Some(Handling::Hold) => {
@@ -248,6 +254,7 @@ impl Network {
             original: Some(original.message),
             is_handled: false,
             drop_reason: None,
+            is_left_out: false,
         }
     }
 

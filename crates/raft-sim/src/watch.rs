@@ -2,6 +2,7 @@
 
 use crate::World;
 use crate::environment::RaftStep;
+use crate::recorder::Remark;
 use raft_core::{NodeId, Raft};
 use raft_trace::{Packet, Seq};
 
@@ -16,6 +17,15 @@ impl World {
         std::mem::take(&mut self.env.watched_steps.0)
     }
 
+    /// The remark on an event of the last step.
+    #[must_use]
+    #[inline]
+    pub fn remark(&self, event: Seq) -> Option<Remark> {
+        let remarks = &self.env.recorder.remarks.0;
+        let place = remarks.binary_search_by_key(&event, |(seq, _)| *seq).ok()?;
+        Some(remarks[place].1)
+    }
+
     /// The built-in Raft of a server that is up.
     #[must_use]
     pub fn raft(&self, server: NodeId) -> Option<&Raft> {
@@ -23,7 +33,7 @@ impl World {
     }
 
     /// The messages that wait for a server's disk, oldest first, each with the event that the server responded to.
-    pub fn waiting_for_disk(&self, server: NodeId) -> impl Iterator<Item = (&Packet, Seq)> {
+    pub fn waiting_for_disk(&self, server: NodeId) -> impl DoubleEndedIterator<Item = (&Packet, Seq)> {
         self.servers[server.0 as usize - 1].disk.waiting()
     }
 }

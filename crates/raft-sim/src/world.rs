@@ -9,7 +9,7 @@ use crate::environment::{Environment, SettingChange};
 use crate::library::{Library, Stimulus};
 use crate::network::Network;
 use crate::operator::Pending;
-use crate::recorder::{Buffer, EventRecorder};
+use crate::recorder::{Buffer, EventRecorder, Remark};
 use crate::seeded_rng::SeededRng;
 use crate::server::Server;
 use crate::wakeups::{Wakeup, Wakeups};
@@ -89,6 +89,7 @@ impl World {
                     at: WorldTime(0),
                     next: Seq(0),
                     events: Buffer(Vec::new()),
+                    remarks: Buffer(Vec::new()),
                 },
                 network: Network::new(servers, clients),
                 wakeups: Wakeups::new(servers, clients),
@@ -211,6 +212,7 @@ impl World {
             return false;
         };
         self.env.recorder.at = at;
+        self.env.recorder.remarks.0.clear();
         let before = out.len();
         mem::swap(&mut self.env.recorder.events.0, out);
         match next {
@@ -251,6 +253,7 @@ impl World {
             return None;
         }
         self.env.recorder.at = at;
+        self.env.recorder.remarks.0.clear();
         let before = out.len();
         mem::swap(&mut self.env.recorder.events.0, out);
         let no_effect = self.execute(command);
@@ -372,6 +375,9 @@ impl World {
         };
         let message = in_transit.message;
         if let Some(because) = drop_reason {
+            if in_transit.is_left_out && because == LostBecause::Dropped {
+                self.env.recorder.remark(Remark::LeftOut);
+            }
             self.env.record(in_transit.seq, Event::Lost { message, because });
             return;
         }

@@ -11,7 +11,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = "import type { CommitReason, EntryCopies, EntryInspection, LogCell, Majority, MessageInspection, Reach, Rule, ServerRole, Uncommitted, ViolationFrame } from '../generated/engine.ts';";
+const TYPES: &str = "import type { CommitReason, EntryCopies, EntryInspection, LogCell, Majority, MessageFacts, MessageInspection, Reach, Rule, ServerRole, Uncommitted, ViolationFrame } from '../generated/engine.ts';";
 
 #[wasm_bindgen]
 impl Session {
@@ -92,6 +92,12 @@ impl Session {
                 .facts()
                 .why_uncommitted(NodeId(server), Index(index.into())),
         )
+    }
+
+    /// The facts of the messages that are sent, delivered or lost in `count` events from the number `from_seq` on.
+    #[wasm_bindgen(unchecked_return_type = "MessageFacts[]")]
+    pub fn messages(&self, from_seq: u32, count: u32) -> JsValue {
+        to_object(&self.0.messages(Seq(from_seq), count))
     }
 
     /// The message that this event sent or duplicated, and what becomes of it in this run.

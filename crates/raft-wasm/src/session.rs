@@ -252,8 +252,8 @@ impl Session {
 
     /// The messages in flight at any moment between two times, as rows of ten numbers: number of the event that sent it, message number,
     /// sender's lane, receiver's lane (servers from 0, then clients), kind (position in `MESSAGES`; plus 100 if the reply rejects the
-    /// request; plus 200 for a duplicate), term or 0, times of sending and arrival (µs), fate (0 in flight, 1 delivered, 2 lost half way,
-    /// 3 lost on arrival), number of entries.
+    /// request; plus 200 for a duplicate; plus 400 for a heartbeat), term or 0, times of sending and arrival (µs), fate (0 in flight,
+    /// 1 delivered, 2 lost half way, 3 lost on arrival), number of entries.
     pub fn arrows(&self, from_us: f64, to_us: f64) -> Vec<f64> {
         self.0.arrows(time(from_us), time(to_us))
     }

@@ -45,6 +45,7 @@ function sessionWith(id: number): OwnSession {
     timelineLanes: (fromUs, toUs, withTimers) => ask('timelineLanes', fromUs, toUs, Number(withTimers)),
     violationMarks: (...args) => ask('violationMarks', ...args),
     events: (...args) => ask('events', ...args),
+    messages: (...args) => ask('messages', ...args),
     eventCount: () => ask('eventCount'),
     operation: (op) => ask('operation', op),
     invocation: (...args) => ask('invocation', ...args) ?? undefined,

@@ -115,6 +115,7 @@ fn answer(
         "timelineLanes" => json(&session.timeline_lanes(time(0), time(1), number(2) > 0)),
         "violationMarks" => json(&session.violation_marks(time(0), time(1))),
         "events" => json(&session.events(seq, count(1))),
+        "messages" => json(&session.messages(seq, count(1))),
         "eventCount" => json(&session.trace().len()),
         "operation" => json(&session.operation(OpId(count(0)))),
         "invocation" => json(&session.invocation(ClientId(count(0)), count(1))),

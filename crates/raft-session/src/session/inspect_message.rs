@@ -4,14 +4,10 @@ use super::Session;
 use crate::view::cell;
 use crate::view::facts::{LISTED_ENTRIES, RaftCheck, ReplayedStep, message_checks};
 use crate::view::frame::LogCell;
-use raft_core::{Body, Duration, Index, Input, NodeId, ReadId};
+use raft_core::{Body, Duration, Index, Input};
 use raft_sim::World;
-use raft_trace::{
-    Endpoint, Event, LostBecause, MessageId, OpId, OperationWords, Packet, PacketKind, Seq, TraceEvent,
-    WorldTime,
-};
+use raft_trace::{Event, LostBecause, MessageId, OperationWords, Packet, Seq, TraceEvent, WorldTime};
 use serde::Serialize;
-use two_phase::TransactionId;
 
 /// A message is followed for at most this many events. Simulating them takes about one frame of the page.
 const MAX_EVENTS: u32 = 50_000;
@@ -79,7 +75,7 @@ impl Session {
         else {
             return None;
         };
-        let (_, packet) = self.original(seq)?;
+        let packet = self.packet(seq)?;
         let (ended, is_held) = self.history.timeline().arrows().end_of(self.trace(), &sent)?;
         let mut inspection = MessageInspection {
             id: message,
@@ -111,64 +107,19 @@ impl Session {
     /// The request that is answered by the reply which this event sent or duplicated.
     #[must_use]
     pub fn inspect_request(&self, seq: Seq) -> Option<MessageInspection> {
-        let (seq, reply) = self.original(seq)?;
-        let (Endpoint::Server(server), true) = (reply.from(), reply.kind().is_reply()) else {
-            return None;
-        };
-        let request = if request_id(&reply).is_some() {
-            self.request_with_id(seq, &reply)?
-        } else {
-            self.trace().get(self.trigger(seq, server, &reply)?)?.cause?
-        };
-        self.inspect_message(request)
-            .filter(|request| can_answer(&reply, &request.packet))
+        let arrival = self.messages(seq, 1).first()?.answers?;
+        self.inspect_message(self.trace().get(arrival)?.cause?)
     }
 
-    /// The event that first sent the message of this event, and the message.
-    fn original(&self, seq: Seq) -> Option<(Seq, Packet)> {
+    /// The message that this event sent or duplicated.
+    fn packet(&self, seq: Seq) -> Option<Packet> {
         match self.trace().get(seq)?.event {
-            Event::Sent { packet, .. } => Some((seq, packet)),
+            Event::Sent { packet, .. } => Some(packet),
             Event::Duplicated { message, .. } => {
-                self.original(self.history.timeline().arrows().original_of(message)?)
+                self.packet(self.history.timeline().arrows().original_of(message)?)
             }
             _ => None,
         }
-    }
-
-    /// The event that a server responded to with this reply. If the reply waited for the disk, the trace names only the sync as its cause.
-    fn trigger(&self, sent: Seq, server: NodeId, reply: &Packet) -> Option<Seq> {
-        let cause = self.trace().get(sent)?.cause?;
-        if let Event::Delivered { .. } = self.trace().get(cause)?.event {
-            return Some(cause);
-        }
-        let start = self.trace().moment_before(Seq(sent.0 + 1))?;
-        let world = self.world_at(start);
-        // The waiting messages leave first, in order.
-        let earlier = self.events(start, sent.0 - start.0);
-        let released = earlier
-            .iter()
-            .filter(|event| event.cause == Some(cause) && matches!(event.event, Event::Sent { .. }));
-        let (waiting, trigger) = world.waiting_for_disk(server).nth(released.count())?;
-        (waiting.kind() == reply.kind()).then_some(trigger)
-    }
-
-    /// The request with the reply's id that was delivered last.
-    fn request_with_id(&self, sent: Seq, reply: &Packet) -> Option<Seq> {
-        let (mut attempts, mut delivered) = (Vec::new(), None);
-        for event in self.trace().iter_from(Seq(sent.0.saturating_sub(MAX_EVENTS))) {
-            match (&event.event, event.cause) {
-                _ if event.seq == sent => break,
-                (Event::Sent { packet, .. }, _) if can_answer(reply, packet) => attempts.push(event.seq),
-                (Event::Duplicated { .. }, Some(cause)) if attempts.contains(&cause) => {
-                    attempts.push(event.seq);
-                }
-                (Event::Delivered { .. }, Some(cause)) if attempts.contains(&cause) => {
-                    delivered = Some(cause);
-                }
-                _ => {}
-            }
-        }
-        delivered
     }
 
     /// The position before all events at this time, but after the servers have started.
@@ -264,41 +215,4 @@ fn carried_entries(packet: &Packet, words: &OperationWords) -> Vec<LogCell> {
         }
     }
     cells
-}
-
-fn can_answer(reply: &Packet, request: &Packet) -> bool {
-    !request.kind().is_reply()
-        && request.from() == reply.to()
-        && request.to() == reply.from()
-        && request_id(request) == request_id(reply)
-}
-
-/// Ties a request to a reply that can come many steps later.
-#[derive(PartialEq)]
-enum RequestId {
-    Operation(OpId),
-    Read(ReadId),
-    Prepare(TransactionId),
-    Decision(TransactionId),
-}
-
-fn request_id(packet: &Packet) -> Option<RequestId> {
-    match packet {
-        Packet::Request { op, .. } | Packet::Query { op, .. } | Packet::Response { op, .. } => {
-            Some(RequestId::Operation(*op))
-        }
-        Packet::Forwarded { packet, .. } => request_id(packet),
-        Packet::Raft { message } => match message.body {
-            Body::ReadIndex { id } | Body::ReadIndexReply { id, .. } => Some(RequestId::Read(id)),
-            _ => None,
-        },
-        Packet::TwoPhase { message } => match packet.kind() {
-            PacketKind::Prepare | PacketKind::Vote => Some(RequestId::Prepare(message.transaction)),
-            PacketKind::Decision | PacketKind::Acknowledgement => {
-                Some(RequestId::Decision(message.transaction))
-            }
-            _ => None,
-        },
-        Packet::Library { .. } => None,
-    }
 }

@@ -11,13 +11,8 @@ use raft_trace::{ClusterState, Seq, TraceEvent};
 pub(crate) type Simulation = Run<Timeline>;
 
 impl Observer for Timeline {
-    fn observe(&mut self, moment: &[TraceEvent]) {
-        moment.iter().for_each(|event| self.push(event));
-    }
-
     fn inspect(&mut self, moment: &[TraceEvent], world: &World) {
-        self.leadership.observe(moment, world);
-        self.leases.inspect(world);
+        self.push_moment(moment, world);
     }
 }
 

@@ -2,9 +2,9 @@
 
 use super::Session;
 use crate::expected::is_true;
-use crate::view::View;
 use crate::view::facts::Facts;
 use crate::view::frame::{Frame, LaneMark, Lanes, TimelineLanes, ViolationContext};
+use crate::view::{MessageFacts, View};
 use raft_core::{Index, NodeId, Term};
 use raft_outlook::{DiskLogs, EntryFate};
 use raft_scenario::Setting;
@@ -57,7 +57,7 @@ impl Session {
     /// 3. the lane of the sender: servers count from 0, clients follow
     /// 4. the lane of the receiver
     /// 5. its kind: the position in [`PacketKind`](raft_trace::PacketKind), plus 100 for a reply that refuses, plus 200 for a
-    ///    copy
+    ///    copy, plus 400 for a [heartbeat](MessageFacts::is_heartbeat)
     /// 6. the term of the sender, or 0
     /// 7. the time at which it was sent, in µs
     /// 8. the time at which it arrives or is lost, in µs
@@ -71,10 +71,23 @@ impl Session {
     }
 
     /// The messages in flight at the playhead, in the format of [`arrows`](Session::arrows). Number 9 differs: it is the time since which
-    /// the user holds the message, in µs, or -1.
+    /// the user holds the message, in µs, or -1. Number 5 does not mark heartbeats.
     #[must_use]
     pub fn messages_in_flight(&self) -> Vec<f64> {
         self.view().messages_in_flight()
+    }
+
+    /// The facts of the messages that are sent, delivered or lost in `count` events from `from` on.
+    #[must_use]
+    pub fn messages(&self, from: Seq, count: u32) -> Vec<MessageFacts> {
+        let (trace, arrows) = (self.trace(), self.history.timeline().arrows());
+        let mut found = Vec::new();
+        for event in &self.events(from, count) {
+            if let Some(facts) = arrows.facts(trace, event) {
+                found.push(facts);
+            }
+        }
+        found
     }
 
     /// The lanes of the space-time diagram from `from` to `to`, from the whole known history of the current branch.

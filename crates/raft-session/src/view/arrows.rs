@@ -1,10 +1,13 @@
-//! An index of the messages in a trace, for the arrows of the space-time diagram.
+//! An index of the messages in a trace, for every picture that shows messages.
 //!
 //! Most events concern messages. So the index stores only what the sending event does not tell: the messages that did not arrive at the
-//! announced time. Everything else is read from the trace when a diagram needs it.
+//! announced time, and what the [`Dissector`] finds. Everything else is read from the trace when a diagram needs it.
 
+use super::dissector::Dissector;
+use super::exchange::{Exchange, Gist};
 use super::labels;
 use raft_core::SharedVec;
+use raft_sim::World;
 use raft_trace::{
     Endpoint, Event, LostBecause, MessageId, Packet, PacketKind, Seq, Trace, TraceEvent, WorldTime,
 };
@@ -27,6 +30,8 @@ pub(crate) struct Arrows {
     /// The number of messages sent.
     messages: u32,
     blocks: SharedVec<Block>,
+    /// The `kinds` of the last block, which would be slow to reach for each message.
+    kinds: u64,
     in_flight: Vec<Flight>,
     /// The messages that were lost, each at the [usual time](Flight::usual_end).
     lost: SharedVec<(MessageId, Fate)>,
@@ -38,6 +43,7 @@ pub(crate) struct Arrows {
     copies: SharedVec<(MessageId, Seq)>,
     /// The longest time in flight that any message announced when it was sent, in µs.
     longest_flight: u64,
+    pub(super) dissector: Dissector,
 }
 
 /// Facts about a block of events, for windows that are too long to be read completely.
@@ -61,6 +67,7 @@ struct Flight {
     fate: Fate,
     /// Whether the user held it or delivered it early.
     manipulated: bool,
+    exchange: Exchange,
 }
 
 /// One message as an arrow in the diagram.
@@ -79,6 +86,7 @@ pub(crate) struct Arrow {
     pub(crate) kind: PacketKind,
     pub(crate) refused: bool,
     pub(crate) copy: bool,
+    pub(crate) is_heartbeat: bool,
     pub(crate) fate: Fate,
 }
 
@@ -105,9 +113,10 @@ impl Fate {
 }
 
 impl Arrows {
-    /// Adds the next event of the trace.
-    pub(crate) fn push(&mut self, event: &TraceEvent) {
+    /// Adds the next event of the trace. `world` is the state after the event's moment.
+    pub(crate) fn push(&mut self, event: &TraceEvent, world: &World) {
         if event.seq.0.is_multiple_of(BLOCK) {
+            self.kinds = 0;
             self.blocks.push(Block {
                 from: event.at,
                 messages: self.messages,
@@ -116,27 +125,40 @@ impl Arrows {
         }
         let at = event.at;
         match &event.event {
-            Event::Began { servers, .. } | Event::ServersAdded { servers } => self.servers = *servers,
+            Event::Began { servers, .. } | Event::ServersAdded { servers } => {
+                self.servers = *servers;
+                self.dissector.set_servers(*servers);
+            }
             Event::Sent {
                 message,
                 packet,
                 arrives,
-            } => self.sent(*message, event, *arrives, kind_bit(packet)),
+            } => {
+                let gist = Gist::of(packet);
+                self.dissector.sent(*message, event, packet, gist, world);
+                self.sent(*message, event, *arrives, kind_bit(gist), gist.exchange);
+            }
             Event::Duplicated {
                 message,
                 original,
                 arrives,
             } => {
-                let sent_seq = self.flight_mut(*original).sent_seq;
+                let Flight {
+                    sent_seq, exchange, ..
+                } = *self.flight_mut(*original);
+                self.dissector.duplicated(*message, *original);
                 self.copies
                     .push((*message, self.original_of(*original).unwrap_or(sent_seq)));
-                self.sent(*message, event, *arrives, 0);
+                self.sent(*message, event, *arrives, 0, exchange);
             }
-            Event::Delivered { message } => self.ended(*message, at, Fate::Delivered),
+            Event::Delivered { message } => {
+                let exchange = self.ended(*message, at, Fate::Delivered);
+                self.dissector.delivered(*message, event.seq, exchange, world);
+            }
             Event::Lost {
                 message,
                 because: LostBecause::Suppressed,
-            } => self.ended(*message, at, Fate::Suppressed),
+            } => _ = self.ended(*message, at, Fate::Suppressed),
             Event::Lost { message, because } => {
                 let on_arrival = *because != LostBecause::Dropped && at >= self.flight_mut(*message).end_at;
                 let fate = if on_arrival {
@@ -145,6 +167,7 @@ impl Arrows {
                     Fate::Lost
                 };
                 self.ended(*message, at, fate);
+                self.dissector.lost(*message, world.remark(event.seq));
             }
             Event::Held { message } => {
                 let flight = self.flight_mut(*message);
@@ -154,11 +177,12 @@ impl Arrows {
                 let flight = self.flight_mut(*message);
                 (flight.end_at, flight.fate, flight.manipulated) = (at, Fate::InFlight, true);
             }
-            _ => {}
+            Event::TimerSet { .. } => {}
+            _ => self.dissector.observe(event),
         }
     }
 
-    fn sent(&mut self, id: MessageId, event: &TraceEvent, arrives: WorldTime, kind: u64) {
+    fn sent(&mut self, id: MessageId, event: &TraceEvent, arrives: WorldTime, kind: u64, exchange: Exchange) {
         debug_assert_eq!(id.0, self.messages);
         self.messages += 1;
         self.longest_flight = self.longest_flight.max((arrives - event.at).0);
@@ -169,14 +193,18 @@ impl Arrows {
             end_at: arrives,
             fate: Fate::InFlight,
             manipulated: false,
+            exchange,
         });
-        let current = self.blocks.len() - 1; // the first event of a run starts a block
-        if let Some(block) = self.blocks.get_mut(current) {
-            block.kinds |= kind;
+        if self.kinds & kind != kind {
+            self.kinds |= kind;
+            let current = self.blocks.len() - 1; // the first event of a run starts a block
+            if let Some(block) = self.blocks.get_mut(current) {
+                block.kinds = self.kinds;
+            }
         }
     }
 
-    fn ended(&mut self, id: MessageId, at: WorldTime, fate: Fate) {
+    fn ended(&mut self, id: MessageId, at: WorldTime, fate: Fate) -> Exchange {
         let place = self.in_flight.partition_point(|flight| flight.id < id);
         let flight = self.in_flight.remove(place);
         if !flight.manipulated && at == Flight::usual_end(flight.sent_at, flight.end_at, fate) {
@@ -194,6 +222,7 @@ impl Arrows {
                 insert_id(&mut self.overdue, id);
             }
         }
+        flight.exchange
     }
 
     fn flight_mut(&mut self, id: MessageId) -> &mut Flight {
@@ -210,6 +239,7 @@ impl Arrows {
     pub(crate) fn heap_bytes(&self) -> u64 {
         let overdue = self.overdue.capacity() * size_of::<MessageId>();
         (self.in_flight.capacity() * size_of::<Flight>() + overdue) as u64
+            + self.dissector.heap_bytes()
             + self.blocks.len() * size_of::<Block>() as u64
             + self.lost.len() * size_of::<(MessageId, Fate)>() as u64
             + self.irregular.len() * size_of::<Flight>() as u64
@@ -386,6 +416,7 @@ impl Arrows {
             sent_at: event.at,
             sent_seq: event.seq,
             copy: matches!(event.event, Event::Duplicated { .. }),
+            is_heartbeat: self.dissector.meaning(id).is_heartbeat(),
             end_at,
             fate,
             ..content
@@ -430,14 +461,15 @@ impl Arrow {
             kind: packet.kind(),
             refused: packet.accepts() == Some(false),
             copy: false,
+            is_heartbeat: false,
             fate: Fate::InFlight,
         }
     }
 }
 
 /// Two bits per kind of message: one for messages that refuse a request, and one for the others.
-fn kind_bit(packet: &Packet) -> u64 {
-    1 << (packet.kind() as u64 * 2 + u64::from(packet.accepts() == Some(false)))
+fn kind_bit(gist: Gist) -> u64 {
+    1 << (gist.kind as u64 * 2 + u64::from(gist.is_refusal))
 }
 
 /// The item with this id in a list that is sorted by id.

@@ -149,6 +149,13 @@ pub struct MessageFrame {
     pub held_us: Option<u64>,
     /// Whether the network created it as a copy of another message.
     pub copy: bool,
+    /// Whether it only shows that its sender is alive. A recording of another Raft does not say.
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub is_heartbeat: bool,
+    /// The commit index, if it was sent only to tell that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub commit: Option<Index>,
     /// A few words about the content: `x=1`, `3 entries`, `put x=1`, `not leader`. May be empty.
     pub text: String,
     /// The index of its entry, if it has exactly one.
@@ -194,6 +201,9 @@ pub struct LostFrame {
     pub lost_us: u64,
     /// Whether it was lost at the receiver. Otherwise it was lost on the way.
     pub on_arrival: bool,
+    /// Whether it only shows that its sender is alive. A recording of another Raft does not say.
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub is_heartbeat: bool,
 }
 
 /// A link that is cut in one direction.

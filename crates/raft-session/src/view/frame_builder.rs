@@ -8,15 +8,16 @@ use super::frame::{
     MessageFrame, OpFrame, OpOutcome, PairFrame, ParseErrorFrame, ProgressFrame, ServerFrame, SnapshotFrame,
     TimerFrame, TwoPhaseFrame, ViolationFrame, VoteFrame,
 };
+use super::meaning::{Meaning, Upshot};
 use super::names::names;
 use super::source::View;
 use super::{contents, labels};
-use raft_core::{Configuration, Duration, Index, NodeId, Role, Term};
+use raft_core::{Body, Configuration, Duration, Index, NodeId, Role, Term};
 use raft_scenario::{Command, ParseError, Scenario};
 use raft_trace::linearizability::Verdict;
 use raft_trace::{
-    ClientId, ClientState, Endpoint, InFlight, Invocation, OperationWords, Outcome, Progress, ServerState,
-    TwoPhaseState, Violation, WorldTime,
+    ClientId, ClientState, Endpoint, InFlight, Invocation, OperationWords, Outcome, Packet, Progress,
+    ServerState, TwoPhaseState, Violation, WorldTime,
 };
 use std::sync::Arc;
 
@@ -30,7 +31,7 @@ impl<'a> View<'a> {
                 .cluster
                 .in_flight
                 .iter()
-                .map(|flying| message(flying, self.words))
+                .map(|flying| message(flying, self.meaning_in_flight(flying), self.words))
                 .collect(),
             ..self.frame_without_messages(log_from, log_count)
         }
@@ -150,6 +151,23 @@ impl<'a> View<'a> {
         Some(lease.percent_left(self.at)).filter(|left| *left > 0)
     }
 
+    /// The playhead must not look ahead to the message's arrival, but it can see whether a reply counts towards a commit.
+    fn meaning_in_flight(&self, flying: &InFlight) -> Meaning {
+        let meaning = self.timeline.arrows().dissector.meaning(flying.id).as_sent();
+        if let Packet::Raft { message } = &flying.packet
+            && let Body::AppendEntriesReply { index, .. } = message.body
+            && let Some(leader) = self.cluster.server(message.to)
+            && leader.commit_index < index
+            && leader
+                .progress
+                .iter()
+                .any(|known| known.server == message.from && known.match_index < index)
+        {
+            return meaning.with(Upshot::Committed);
+        }
+        meaning
+    }
+
     /// The messages that were lost shortly before the playhead.
     fn lost(&self) -> Vec<LostFrame> {
         let from = WorldTime(self.at.0.saturating_sub(LOST_SHOWN.0));
@@ -175,6 +193,7 @@ impl<'a> View<'a> {
             term: (arrow.term > 0).then_some(Term(arrow.term.into())),
             lost_us: arrow.end_at.0,
             on_arrival: arrow.fate == Fate::LostOnArrival,
+            is_heartbeat: arrow.is_heartbeat,
         };
         lost.map(frame).collect()
     }
@@ -288,7 +307,7 @@ fn in_progress(client: ClientId, nth: u32, current: &Invocation, words: &Operati
     }
 }
 
-fn message(flying: &InFlight, words: &OperationWords) -> MessageFrame {
+fn message(flying: &InFlight, meaning: Meaning, words: &OperationWords) -> MessageFrame {
     let packet = &flying.packet;
     let (entry_index, entry) = contents::only_entry(packet).unzip();
     MessageFrame {
@@ -304,6 +323,8 @@ fn message(flying: &InFlight, words: &OperationWords) -> MessageFrame {
         arrives_us: flying.arrives.0,
         held_us: flying.held.map(|since| since.0),
         copy: flying.original.is_some(),
+        is_heartbeat: meaning.is_heartbeat(),
+        commit: meaning.commit_in(packet),
         text: labels::packet(packet, words),
         entry_index,
         entry_term: entry.map(|entry| entry.term),

@@ -1,6 +1,6 @@
 //! What the page and the terminal show of a run.
 //!
-//! The trace is the source of everything but leases. [`Timeline`] indexes it event by event. [`View`] combines the index with a position in the trace and
+//! The trace is the source of everything but leases and the simulator's remarks. [`Timeline`] indexes it event by event. [`View`] combines the index with a position in the trace and
 //! computes the plain data in [`frame`]. [`TextDiagram`] draws a trace for the terminal.
 
 mod arrows;
@@ -8,6 +8,8 @@ mod caption;
 mod cells;
 pub mod commands;
 mod contents;
+mod dissector;
+mod exchange;
 pub mod facts;
 pub mod frame;
 mod frame_builder;
@@ -15,6 +17,8 @@ mod labels;
 mod leadership;
 mod leases;
 pub mod line_warning;
+mod meaning;
+mod message_facts;
 mod names;
 mod object;
 mod operations;
@@ -40,6 +44,8 @@ mod window;
 mod write_settings;
 
 pub use frame::ONE_BY_ONE;
+pub use meaning::MessagePurpose;
+pub use message_facts::{MessageFacts, StepLoss};
 pub use object::Object;
 pub use text_diagram::TextDiagram;
 pub use window::ARROW_FIELDS;

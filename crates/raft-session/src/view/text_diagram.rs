@@ -1,15 +1,17 @@
 //! The space-time diagram as text, 100 columns wide. Each server and client has a lane, time runs downwards, and every event has a line.
 
+use super::arrows::Arrows;
 use super::frame::ONE_BY_ONE;
-use super::refusals::Refusals;
+use super::refusals::{refusal_in, refusal_text};
 use super::server_faults::ServerFault;
 use super::time_text::ms;
 use super::{labels, orders};
-use raft_core::{Body, NodeId, Note, Role, Timer};
+use raft_core::{NodeId, Note, Refusal, Role, Timer};
 use raft_scenario::Scenario;
+use raft_sim::World;
 use raft_trace::{
-    ClientId, ClientState, ClusterState, Endpoint, Event, InFlight, LostBecause, MessageId, OperationWords,
-    Outcome, Packet, PacketKind, Reply, Seq, ServerState, TraceEvent, WorldTime,
+    ClientId, ClientState, ClusterState, Endpoint, Event, InFlight, LostBecause, OperationWords, Outcome,
+    Packet, PacketKind, Reply, Seq, ServerState, TraceEvent, WorldTime,
 };
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -38,13 +40,13 @@ pub struct TextDiagram {
     scenario: Scenario,
     words: OperationWords,
     cluster: ClusterState,
-    /// For each server, the event that delivered its last heartbeat.
-    last_heartbeat: Vec<Option<Seq>>,
-    /// The replies to heartbeats that are in flight.
-    heartbeat_replies: Vec<MessageId>,
+    arrows: Arrows,
+    /// The events of a moment wait for its end, because what a message is can depend on its effects.
+    moment: Vec<TraceEvent>,
     /// For each link, the last message that was lost on it since one arrived.
     lost: BTreeMap<(Endpoint, Endpoint), String>,
-    refusals: Refusals,
+    /// The reasons of refusals: by the arrival of the request, and then by the event that sent the reply.
+    refusals: BTreeMap<Seq, Refusal>,
     omitted: Omitted,
     text: String,
     lines: usize,
@@ -69,10 +71,10 @@ impl TextDiagram {
             scenario: Scenario::default(),
             words: OperationWords::default(),
             cluster: ClusterState::default(),
-            last_heartbeat: Vec::new(),
-            heartbeat_replies: Vec::new(),
+            arrows: Arrows::default(),
+            moment: Vec::new(),
             lost: BTreeMap::new(),
-            refusals: Refusals::default(),
+            refusals: BTreeMap::new(),
             omitted: Omitted::default(),
             text: String::new(),
             lines: 0,
@@ -86,37 +88,55 @@ impl TextDiagram {
         TextDiagram { scenario, ..self }
     }
 
-    /// Adds the next event of the run. `words` are those of the world in which it has happened.
-    pub fn observe(&mut self, event: &TraceEvent, words: &OperationWords) {
+    /// Adds the next event of the run. `world` is the state after the event's moment.
+    pub fn observe(&mut self, event: &TraceEvent, world: &World) {
         if event.at > self.to {
             return;
         }
         if let Event::Invoked { op, .. } = event.event
-            && let Some(words) = words.get(op)
+            && let Some(words) = world.words().get(op)
         {
             self.words.add(op, words);
         }
+        self.arrows.push(event, world);
+        self.moment.push(event.clone());
+        if event.seq.0 + 1 == world.seq().0 {
+            for event in std::mem::take(&mut self.moment) {
+                self.draw(&event);
+            }
+        }
+    }
+
+    fn draw(&mut self, event: &TraceEvent) {
         let ended = self.ended_message(&event.event);
-        let heartbeat = ended.as_ref().is_some_and(|message| self.is_heartbeat(message));
+        let heartbeat = ended
+            .as_ref()
+            .is_some_and(|message| self.arrows.dissector.meaning(message.id).is_heartbeat());
+        let refusal = ended
+            .as_ref()
+            .and_then(|message| self.refusals.remove(&message.seq));
         let role_before = self.role_of(&event.event);
         if let Event::ServersAdded { .. } | Event::ClientsAdded { .. } = event.event {
             self.write_omitted();
             self.lines = self.lines.next_multiple_of(PAGE); // the new lanes need a new heading
         }
         self.cluster.apply(event);
-        self.refusals.observe(&event.event);
-        self.follow_heartbeats(event, ended.as_ref(), heartbeat);
+        self.follow_refusals(event);
         if event.at < self.from {
             return;
         }
         match (&event.event, ended) {
             (Event::Delivered { .. }, Some(_)) if heartbeat => self.omit(|omitted| omitted.arrived += 1),
-            (Event::Lost { .. }, Some(_)) if heartbeat => self.omit(|omitted| omitted.lost += 1),
-            (Event::Delivered { .. }, Some(message)) => self.arrow(event.at, &message, None),
+            (Event::Lost { because, .. }, Some(_)) if heartbeat || *because == LostBecause::Suppressed => {
+                self.omit(|omitted| omitted.lost += 1)
+            }
+            (Event::Delivered { .. }, Some(message)) => self.arrow(event.at, &message, refusal, None),
             (Event::Lost { .. }, Some(message)) if self.is_lost_again(&message) => {
                 self.omit(|omitted| omitted.lost += 1);
             }
-            (Event::Lost { because, .. }, Some(message)) => self.arrow(event.at, &message, Some(*because)),
+            (Event::Lost { because, .. }, Some(message)) => {
+                self.arrow(event.at, &message, refusal, Some(*because))
+            }
             (other, _) => match self.describe(other, role_before) {
                 // A client's lines have only keys and values, which may look like servers.
                 Some((Some(client @ Endpoint::Client(_)), text)) => self.dot(event.at, client, &text),
@@ -156,44 +176,27 @@ impl TextDiagram {
         }
     }
 
-    /// Whether a message is a heartbeat or the reply to one.
-    fn is_heartbeat(&self, message: &InFlight) -> bool {
-        message.packet.kind() == PacketKind::Heartbeat
-            || self
-                .heartbeat_replies
-                .contains(&message.original.unwrap_or(message.id))
-    }
-
     /// Whether the last message that was lost on this link had the same content.
     fn is_lost_again(&mut self, message: &InFlight) -> bool {
         let (link, text) = (link(message), message_text(&message.packet, &self.words));
         self.lost.insert(link, text.clone()) == Some(text)
     }
 
-    fn follow_heartbeats(&mut self, event: &TraceEvent, ended: Option<&InFlight>, heartbeat: bool) {
-        match (&event.event, ended) {
-            (Event::Began { servers, .. } | Event::ServersAdded { servers }, _) => {
-                self.last_heartbeat.resize(*servers as usize, None);
-            }
-            (Event::Delivered { .. }, Some(message)) if heartbeat => {
-                if let Endpoint::Server(NodeId(n)) = message.packet.to() {
-                    self.last_heartbeat[n as usize - 1] = Some(event.seq);
-                }
-            }
-            (Event::Sent { message, packet, .. }, _) => {
-                if let Packet::Raft { message: reply } = packet
-                    && let Body::AppendEntriesReply { success: true, .. } = reply.body
-                    && event.cause.is_some()
-                    && self.last_heartbeat[reply.from.0 as usize - 1] == event.cause
-                {
-                    self.heartbeat_replies.push(*message);
-                }
-            }
-            _ => {}
+    /// Passes the reason of a refusal on from the request to its reply, and to the copies of that.
+    fn follow_refusals(&mut self, event: &TraceEvent) {
+        if let (Some(refusal), Some(arrival)) = (refusal_in(&event.event), event.cause) {
+            self.refusals.insert(arrival, refusal);
         }
-        if let (Event::Delivered { message } | Event::Lost { message, .. }, Some(_)) = (&event.event, ended) {
-            // If a copy of the reply is still in flight, it will get a line of its own.
-            self.heartbeat_replies.retain(|reply| reply != message);
+        let refusal = match event.event {
+            Event::Duplicated { .. } => event.cause.and_then(|sent| self.refusals.get(&sent).copied()),
+            _ => self
+                .arrows
+                .dissector
+                .request_arrival(event)
+                .and_then(|arrival| self.refusals.remove(&arrival)),
+        };
+        if let Some(refusal) = refusal {
+            self.refusals.insert(event.seq, refusal);
         }
     }
 
@@ -335,16 +338,27 @@ impl TextDiagram {
     }
 
     /// A line for a message that arrives or is lost.
-    fn arrow(&mut self, at: WorldTime, message: &InFlight, lost: Option<LostBecause>) {
+    fn arrow(
+        &mut self,
+        at: WorldTime,
+        message: &InFlight,
+        refusal: Option<Refusal>,
+        lost: Option<LostBecause>,
+    ) {
         let lanes = if self.has_lanes() {
             self.arrow_lanes(at, message, lost)
         } else {
             Vec::new()
         };
+        let meaning = self.arrows.dissector.meaning(message.id);
         let took = at - message.sent_at;
         let mut text = message_text(&message.packet, &self.words);
-        if let Some(reason) = self.refusals.take(message.id) {
-            _ = write!(text, ", {reason}");
+        if let Some(refusal) = refusal {
+            _ = write!(text, ", {}", refusal_text(refusal));
+        } else if meaning.is_refusal() && message.packet.kind() == PacketKind::ReadIndexReply {
+            text.push_str(", it does not lead");
+        } else if let Some(index) = meaning.commit_in(&message.packet) {
+            _ = write!(text, " commit {}", index.0);
         }
         if !matches!(
             &message.packet,

@@ -12,6 +12,7 @@ use super::server_faults::ServerFault;
 use super::stops::Stops;
 use super::timers::Timers;
 use raft_core::{Index, NodeId, Note, Role, SharedVec, Term, Timer, Write, WriteId};
+use raft_sim::World;
 use raft_trace::{ClientId, Event, OpId, Operation, Reachability, Seq, TraceEvent, WorldTime};
 use two_phase::{Record, TransactionId};
 
@@ -96,14 +97,30 @@ struct Lane {
 }
 
 impl Timeline {
-    /// Adds the next event of the trace.
-    pub(crate) fn push(&mut self, event: &TraceEvent) {
-        let (seq, at) = (event.seq, event.at);
-        self.arrows.push(event);
-        self.timers.push(event);
-        if let Event::Sent { .. } | Event::Delivered { .. } | Event::TimerSet { .. } = event.event {
-            return; // these are most events, and nothing below needs them
+    /// Adds the events of the next moment. `world` is the state after it.
+    pub(crate) fn push_moment(&mut self, moment: &[TraceEvent], world: &World) {
+        // Most moments only pass messages and set timers, which few parts of the index need.
+        let mut is_routine = true;
+        for event in moment {
+            self.arrows.push(event, world);
+            match event.event {
+                Event::Sent { .. } | Event::Delivered { .. } => {}
+                Event::TimerSet { .. } => self.timers.push(event),
+                _ => {
+                    is_routine = false;
+                    self.push(event);
+                }
+            }
         }
+        if !is_routine {
+            self.leadership.observe(moment, world);
+        }
+        self.leases.inspect(world);
+    }
+
+    fn push(&mut self, event: &TraceEvent) {
+        let (seq, at) = (event.seq, event.at);
+        self.timers.push(event);
         self.leases.push(event);
         self.stops.push(event);
         self.removals.push(event);

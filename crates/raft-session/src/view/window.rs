@@ -39,7 +39,7 @@ impl View<'_> {
             .among(self.cluster.servers.len(), self.trace, from, to);
         // A message can represent its neighbours of the same kind. So heartbeats do not hide entries.
         let group = |a: &Arrow| {
-            let kind = a.kind as usize * 2 + usize::from(a.refused);
+            let kind = a.kind as usize * 3 + usize::from(a.refused) + 2 * usize::from(a.is_heartbeat);
             (kind * 18 + usize::from(a.from_lane)) * 18 + usize::from(a.to_lane)
         };
         let (arrows, _) = thin(arrows, MAX_ARROWS, window, group, |a| a.sent_at);
@@ -325,7 +325,12 @@ fn row(arrow: &Arrow) -> [f64; ARROW_FIELDS] {
         f64::from(arrow.id.0),
         f64::from(arrow.from_lane),
         f64::from(arrow.to_lane),
-        f64::from(arrow.kind as u16 + 100 * u16::from(arrow.refused) + 200 * u16::from(arrow.copy)),
+        f64::from(
+            arrow.kind as u16
+                + 100 * u16::from(arrow.refused)
+                + 200 * u16::from(arrow.copy)
+                + 400 * u16::from(arrow.is_heartbeat),
+        ),
         f64::from(arrow.term),
         arrow.sent_at.0 as f64,
         arrow.end_at.0 as f64,

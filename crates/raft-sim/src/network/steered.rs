@@ -2,7 +2,7 @@
 
 use super::Network;
 use crate::arrival::Arrival;
-use crate::recorder::EventRecorder;
+use crate::recorder::{EventRecorder, Remark};
 use raft_core::{Body, NodeId};
 use raft_scenario::Steering;
 use raft_trace::{Endpoint, Event, LostBecause, MessageId, Packet, PacketKind, WorldTime};
@@ -108,7 +108,7 @@ impl Network {
         if let Some(steering) = &steering {
             self.lose(
                 &|packet| passage(steering, packet) != Passage::Arrives,
-                false,
+                Remark::LeftOut,
                 recorder,
             );
         }
@@ -121,12 +121,12 @@ impl Network {
             let is_its = |packet: &Packet| {
                 packet.from() == Endpoint::Server(server) && matches!(packet.to(), Endpoint::Server(_))
             };
-            self.lose(&is_its, true, recorder);
+            self.lose(&is_its, Remark::SenderStopped, recorder);
         }
     }
 
     /// Loses these messages, unless they are held: halfway if they have not got that far, so that pictures show it.
-    fn lose(&mut self, is_lost: &dyn Fn(&Packet) -> bool, at_once: bool, recorder: &mut EventRecorder) {
+    fn lose(&mut self, is_lost: &dyn Fn(&Packet) -> bool, why: Remark, recorder: &mut EventRecorder) {
         for slot in 0..self.in_transit.len() as u32 {
             let is_held = self.held_since(slot).is_some();
             let Some(in_transit) = &mut self.in_transit[slot as usize] else {
@@ -137,13 +137,18 @@ impl Network {
             }
             let (message, sent) = (in_transit.message, in_transit.seq);
             let halfway = WorldTime(in_transit.sent_at.0.midpoint(in_transit.arrives.0));
+            in_transit.is_left_out |= in_transit.drop_reason.is_none();
+            let is_left_out = in_transit.is_left_out;
             let because = match in_transit.packet.kind() {
                 PacketKind::Heartbeat => LostBecause::Suppressed,
                 _ => *in_transit.drop_reason.get_or_insert(LostBecause::Dropped),
             };
             self.unschedule(slot);
-            if at_once || because == LostBecause::Suppressed || halfway <= recorder.at {
+            if why == Remark::SenderStopped || because == LostBecause::Suppressed || halfway <= recorder.at {
                 self.remove(slot);
+                if is_left_out {
+                    recorder.remark(why);
+                }
                 recorder.record(sent, Event::Lost { message, because });
             } else {
                 self.arrivals.push(Reverse(Arrival::new(halfway, message, slot)));

@@ -3,6 +3,7 @@
 use super::Server;
 use crate::disk::Synced;
 use crate::environment::Environment;
+use crate::recorder::Remark;
 use crate::seeded_rng::Purpose;
 use crate::wakeups::{Armed, Wakeup};
 use raft_core::{Body, Duration, Entries, Index, Message, WriteId};
@@ -85,7 +86,10 @@ impl Server {
 
     /// The process learns that its disk has synced.
     pub(super) fn on_synced(&mut self, through: WriteId, synced: Seq, env: &mut Environment) {
-        while let Some(packet) = self.disk.release(through) {
+        while let Some((packet, trigger)) = self.disk.release(through) {
+            if packet.kind().is_reply() {
+                env.recorder.remark(Remark::Answers(trigger));
+            }
             self.post(packet, synced, env);
         }
         self.on_durable(through, synced, env);
