@@ -20,7 +20,9 @@ const only = process.argv.includes('--programs') ? ['--programs'] : [];
 const isReadsOnly = process.argv.includes('--reads');
 /** With `--steps`, only the resolving of steps and the retelling of runs are. */
 const isStepsOnly = process.argv.includes('--steps');
-const hasNative = !isReadsOnly && !isStepsOnly;
+/** With `--history`, only the history in WebAssembly is. */
+const isHistoryOnly = process.argv.includes('--history');
+const hasNative = !isReadsOnly && !isStepsOnly && !isHistoryOnly;
 
 const bench = ['run', '--release', '--quiet', '-p', 'raft-cli', '--', 'bench', ...only];
 const native = !hasNative
@@ -33,10 +35,12 @@ const { memory } = initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') 
 const worker = await import('../www/pkg/raft_worker_wasm.js');
 worker.initSync({ module: readFileSync('www/pkg/raft_worker_wasm_bg.wasm') });
 
-if (hasNative && only.length === 0) engine();
-if (!isReadsOnly && only.length === 0) steps();
-if (!isReadsOnly && only.length === 0) retelling();
-if (!isStepsOnly && only.length === 0) await fiveReads();
+const isAll = hasNative && only.length === 0;
+if (isAll) engine();
+if (isHistoryOnly) history();
+if (isAll || isStepsOnly) steps();
+if (isAll || isStepsOnly) retelling();
+if (isAll || isReadsOnly) await fiveReads();
 if (hasNative) await programs();
 
 function engine() {
@@ -148,6 +152,27 @@ function history() {
   row(`seek, worst of ${SEEKS}`, times[SEEKS - 1], 'ms');
   edits(session);
   session.free();
+  messageQueries();
+}
+
+/** Asks about the messages near the end of a run, and of one that is ten times as long. The two take turns, and the best time counts. */
+function messageQueries() {
+  const runs = [6, 60].map((minutes) => {
+    const session = Session.open(SCENARIO);
+    session.seek(minutes * MINUTE);
+    return { minutes, session, best: Number.POSITIVE_INFINITY };
+  });
+  for (let round = 0; round < 50; round += 1) {
+    for (const run of runs) {
+      const ms = milliseconds(() => run.session.messages(run.session.eventCount() - 10_000, 10_000));
+      run.best = Math.min(run.best, ms);
+    }
+  }
+  console.log('the messages of the last 10,000 events:');
+  for (const { minutes, session, best } of runs) {
+    row(`after ${minutes} minutes`, best, 'ms');
+    session.free();
+  }
 }
 
 /** Simulates an hour of a scenario. Prints the speed and the memory. */
