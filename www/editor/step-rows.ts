@@ -1,11 +1,9 @@
 // The rows into which a step unfolds: its messages in the order of their arrival, and the changes between them.
 
 import { nameOf, type Styled } from '../diagrams/appearance.ts';
-import { isLeftOut } from '../diagrams/sequence/content.ts';
 import { catchUpOf, commitOf, noteOf } from '../diagrams/sequence/notes.ts';
 import {
   isClient,
-  isHeartbeat,
   isRefusal,
   isReply,
   type SequenceSource,
@@ -16,7 +14,7 @@ import { entryText, messageText, noteText } from '../diagrams/sequence/words.ts'
 import type { Selection, Ui } from '../diagrams/types.ts';
 import { type Sliced, simulate } from '../engine/sliced.ts';
 import { clientName, serverName, serverNumber } from '../explain/format.ts';
-import { type LostBecause, ONE_BY_ONE, type Scenario, type TraceEvent } from '../generated/engine.ts';
+import { type LostBecause, ONE_BY_ONE, type TraceEvent } from '../generated/engine.ts';
 import { FoldedRows, type Happening, type StepRow } from './folded-rows.ts';
 
 const EVENTS_PER_SLICE = 64;
@@ -25,7 +23,7 @@ const EVENTS_PER_SLICE = 64;
 export function* stepRows(source: SequenceSource, range: Ui['window'], ui: Styled): Sliced<StepRow[]> {
   yield* simulate(source, range.toUs);
   const trace = yield* TraceExcerpt.between(source, range).read(Infinity);
-  const reader = new StepReader(trace, source.scenario(), range, ui);
+  const reader = new StepReader(trace, range, ui);
   const receivers = new Set(trace.messages.map(({ to }) => to).filter((to) => !isClient(to)));
   const rows = new FoldedRows(receivers.size > ONE_BY_ONE);
   for (const traced of trace.events) {
@@ -38,15 +36,13 @@ export function* stepRows(source: SequenceSource, range: Ui['window'], ui: Style
 
 class StepReader {
   readonly #trace: TraceExcerpt;
-  readonly #scenario: Scenario;
   readonly #range: Ui['window'];
   readonly #ui: Styled;
   /** By the event that sent them. */
   readonly #messages: ReadonlyMap<number | null, Transmission>;
 
-  constructor(trace: TraceExcerpt, scenario: Scenario, range: Ui['window'], ui: Styled) {
+  constructor(trace: TraceExcerpt, range: Ui['window'], ui: Styled) {
     this.#trace = trace;
-    this.#scenario = scenario;
     this.#range = range;
     this.#ui = ui;
     this.#messages = new Map(trace.messages.map((one) => [one.sent.seq, one]));
@@ -86,7 +82,7 @@ class StepReader {
       from: nameOf(this.#ui, message.from),
       to: nameOf(this.#ui, message.to),
       isReply: isReply(packet),
-      isRoutine: isHeartbeat(message) && !(message.request ?? message).isProbe && !isHeld && !effects.length,
+      isRoutine: message.isHeartbeat && !isHeld && !effects.length,
       text,
       detail,
       lostBecause,
@@ -100,7 +96,7 @@ class StepReader {
   #whyLost(message: Transmission): LostBecause | null {
     const { end, to } = message;
     if (end?.event.type !== 'Lost') return null;
-    if (!isLeftOut(this.#trace, this.#scenario, message)) return end.event.because;
+    if (message.stepLoss !== 'leftOut') return end.event.because;
     const isDown = !isClient(to) && this.#trace.source.roleAt(end.seq, serverNumber(to))?.isUp === false;
     return isDown ? 'receiverDown' : 'suppressed';
   }
@@ -118,19 +114,10 @@ class StepReader {
       case 'suppressed':
         return 'Lost, because this step leaves it out';
       case 'dropped':
-        return message.end && this.#senderStops(message, message.end)
+        return message.stepLoss === 'senderStopped'
           ? `Lost, because ${nameOf(this.#ui, message.from)} crashes`
           : 'Dropped by a “drop” step';
     }
-  }
-
-  #senderStops({ from }: Transmission, end: TraceEvent): boolean {
-    for (const { atUs, event } of this.#trace.before(end)) {
-      if (atUs < end.atUs) break;
-      if ((event.type === 'Crashed' || event.type === 'PoweredOff') && serverName(event.server) === from)
-        return true;
-    }
-    return false;
   }
 
   /** What a receiver does that is too common for a row of its own. */

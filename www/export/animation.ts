@@ -209,7 +209,7 @@ export class Animation {
   }
 
   #addMessage(message: MessageFrame, period: Period, atUs: number): void {
-    if (this.#script.withoutHeartbeats && isHeartbeat(message)) return;
+    if (this.#script.withoutHeartbeats && message.isHeartbeat) return;
     const key = `${message.id} ${period.fromUs}`;
     const first = this.#messages.get(key)?.first ?? message;
     this.#messages.set(key, { period, first, last: message, lastSeenUs: atUs });
@@ -411,9 +411,6 @@ export class Animation {
 
 const scaled = (scale: string, lines: readonly string[]): string[] =>
   scale === '' ? [...lines] : [`<g transform="${scale}">`, ...lines, '</g>'];
-
-const isHeartbeat = ({ kind, success }: MessageFrame): boolean =>
-  kind === 'Heartbeat' || (kind === 'AppendEntriesReply' && success === true);
 
 /** Breaks the caption of the scenario into lines that fit. */
 export function captionLines(caption: string | null, { width }: Size): string[] {

@@ -4,7 +4,8 @@
 import { annotationText } from '../diagrams/annotations/lanes.ts';
 import { namesOf } from '../diagrams/annotations/targets.ts';
 import { nameOf, type Styled, withNames } from '../diagrams/appearance.ts';
-import { isHeartbeat, isReply, type TraceExcerpt, type Transmission } from '../diagrams/sequence/trace.ts';
+import { isReply, type TraceExcerpt, type Transmission } from '../diagrams/sequence/trace.ts';
+import { messageText } from '../diagrams/sequence/words.ts';
 import type { EventLookup } from '../engine/causes.ts';
 import { levelOf } from '../engine/trace-reader.ts';
 import { describeEvent } from '../explain/events.ts';
@@ -92,13 +93,13 @@ function arrowLine(
   if (!names.includes(from) || !names.includes(to)) return [];
   const lost = event.type === 'Lost';
   const arrow = lost ? '-x' : isReply(packet) ? '-->>' : '->>';
-  const { noun } = messageParts(packet, lookup);
+  const noun = message.purpose === 'commit' ? messageText({}, message) : messageParts(packet, lookup).noun;
   const said =
     message.words && message.from.startsWith('S') && packet.type !== 'Forwarded'
       ? `${noun} (“${message.words}”)`
       : noun;
   const line = `${from}${arrow}${to}: ${escapeText(message.words ? said : withNames(ui, noun))}${lost ? ', lost' : ''}`;
-  return [{ line, atUs, isRoutine: isHeartbeat(message) }];
+  return [{ line, atUs, isRoutine: message.isHeartbeat }];
 }
 
 function noteLine(

@@ -16,10 +16,10 @@ export function figure(text: string, fields: Record<string, string> = {}) {
   const scene = withDefaults({ narration: 'none', controls: 'play', ...stated });
   const session = ENGINE.open(text);
   const plan = planFigure(session, scene, allPainters(null));
-  function draw(ms = (stated.atUs ?? plan.atUs) / 1000, width = 390) {
+  function draw(ms = (stated.atUs ?? plan.atUs) / 1000, width = 390, isStill = false) {
     const atUs = Math.round(ms * 1000);
     session.seek(atUs);
-    const moment = toldMoment(session, scene, aUi(0, 0, { atUs }));
+    const moment = toldMoment(session, scene, aUi(0, 0, { atUs, isStill }));
     const { pictures, height } = drawFigure(plan, moment, width);
     const markup = pictures.map(({ svg }) => markupOf(svg)).join('');
     const root = document.createElement('div');

@@ -227,6 +227,7 @@ const CHINESE = {
   'Sequence diagram': '时序图',
   others: '其他节点',
   'append #': '追加 #',
+  'commit #': '提交 #',
   'have entry #?': '有条目 # 吗？',
   'pre-vote?': 'PreVote？',
   'ReadIndex?': 'ReadIndex？',

@@ -61,7 +61,7 @@ export const CLUSTER_LAYERS: Readonly<Record<string, LayerDefinition & Effect>> 
   arrows: {
     label: 'Arrows',
     about:
-      'The messages since the last `say` line or step, as labelled arrows that stay. A vote is green, a refusal red, and other replies are dashed. A lost message ends in a cross, and one in flight in a hollow head. Routine heartbeats are left out. Rounds that share a link get numbers and a key, up to the last six. Without a sentence, the arrows start with the clip.',
+      'The messages since the last `say` line or step, as labelled arrows that stay. A vote is green, a refusal red, and other replies are dashed. A lost message ends in a cross, and one in flight in a hollow head. Routine heartbeats are left out. Rounds that share a link get numbers and a key. Of more than six, acknowledgements go first, and then the oldest. Without a sentence, the arrows start with the clip.',
     drawing: () => ARROWS,
   },
 };

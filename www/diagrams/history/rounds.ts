@@ -8,26 +8,35 @@ import type { IsSubject } from '../appearance/stray-heartbeats.ts';
 import { isHidden, labelOf, type Styled } from '../appearance.ts';
 import {
   bodyOf,
-  isHeartbeat,
+  isLost,
   isReply,
+  isVote,
   opOf,
   TraceExcerpt,
   type Transmission,
   termOf,
-  unwrapped,
 } from '../sequence/trace.ts';
 import { messageText } from '../sequence/words.ts';
-import { MOST_ROUNDS, type Round } from './types.ts';
+import { chooseMessages, confirmsRead, isLeftOut } from './choice.ts';
+import { type Link, MOST_ROUNDS, type Round } from './types.ts';
 
 /** Enough for all rounds among nine servers, and few enough to read again in each frame. */
 const MOST_EVENTS = 500;
 /** One for each direction of each link among nine servers. */
 const MOST_FLIGHTS = 72;
 
-/** The times of the author's sentences, or else those of the steps' results. */
+/** The times of the author's sentences, and those of the steps' results where the author has stopped speaking or never speaks. */
 export function sentenceTimes({ script, steps }: Scenario): number[] {
-  const said = script.flatMap(({ latestUs, command }) => (command.type === 'say' ? latestUs : []));
-  return said.length > 0 ? said : steps.flatMap(({ result }) => (result?.sentence ? result.toUs : []));
+  const says = script.flatMap(({ latestUs, command }) =>
+    command.type === 'say' ? { ...command, latestUs } : [],
+  );
+  const said = says.filter(({ text }) => text !== '' || steps.length === 0).map(({ latestUs }) => latestUs);
+  const lastUs = said.at(-1);
+  const silentUs =
+    lastUs === undefined ? 0 : (says.find(({ latestUs }) => latestUs > lastUs)?.latestUs ?? Infinity);
+  const results = steps.flatMap(({ result }) => (result?.sentence ? result.toUs : []));
+  // A `say` comes 1 µs after the step above it.
+  return [...said, ...results.filter((us) => us + 1 >= silentUs)];
 }
 
 export interface RoundOptions {
@@ -53,7 +62,7 @@ export function roundsIn(
     { seq, atUs, servers, messages: inFlight },
     { includesFlights = false, isSubject = () => false } = {},
   ) => {
-    if (known.seq !== seq) known = { seq, messages: traceBefore(session, seq, atUs, ui).messages };
+    if (known.seq !== seq) known = { seq, messages: traceBefore(session, seq, atUs, ui) };
     const since = (us: number) => known.messages.filter(({ end }) => end !== null && end.atUs > us);
     const said = times.filter((us) => us <= atUs);
     const newer = since(said.at(-1) ?? beforeUs);
@@ -62,12 +71,20 @@ export function roundsIn(
     const flying = (includesFlights ? inFlight.slice(0, MOST_FLIGHTS) : []).flatMap(
       (one) =>
         known.messages.find(({ sent }) => sent.seq === one.seq) ??
-        traceBefore(session, one.seq + 1, atUs, ui, 1).messages,
+        traceBefore(session, one.seq + 1, atUs, ui, 1),
     );
     const down = servers.filter(({ up }) => !up).map(({ id }) => id);
-    const messages = withoutRoutine(withoutRejectedAppends([...ended, ...flying]), down, isSubject);
-    const told = isInSteps ? withoutSettledRequests(messages, down) : messages;
-    return roundsOf(told, ui, wordsOf).slice(-MOST_ROUNDS);
+    const all = withoutRejectedAppends([...ended, ...flying]);
+    const told = isInSteps ? withoutSettledRequests(all, down) : all;
+    function isWanted(one: Transmission, news: readonly Transmission[]): boolean {
+      // A request to a crashed server would be lost even if the step did not leave it out.
+      if (isLeftOut(one)) return down.includes(one.to) && !isReply(one.packet);
+      if (confirmsRead(one) || (news.length === 0 && one.end !== null)) return true;
+      const isBlocked = isLost(one) && !down.includes(one.to);
+      return (isBlocked || isSubject(one)) && !news.some((other) => goesAlong(one, other));
+    }
+    const room = { groups: MOST_ROUNDS, groupOf: (one: Transmission) => roundKey(one, told, ui, wordsOf) };
+    return roundsOf(chooseMessages(told, scenario, { isWanted, room }), ui, wordsOf);
   };
 }
 
@@ -78,34 +95,12 @@ export function traceBefore(
   atUs: number,
   ui: Styled,
   events = MOST_EVENTS,
-): { trace: TraceExcerpt; messages: Transmission[] } {
+): Transmission[] {
   const first = Math.max(0, seq - events);
   const trace = finish(new TraceExcerpt(session, first, atUs).read(seq - first));
   const isShown = (one: Transmission) =>
-    !isHidden(ui, one.from) && !isHidden(ui, one.to) && !(isHidden(ui, 'heartbeats') && isHeartbeat(one));
-  const messages = trace.messages.filter(isShown).sort((a, b) => (a.end?.seq ?? seq) - (b.end?.seq ?? seq));
-  return { trace, messages };
-}
-
-/** A heartbeat makes a difference if it confirms a read, repairs a log, is refused, or does not get through to a running server. */
-function withoutRoutine(
-  messages: readonly Transmission[],
-  down: readonly string[],
-  isSubject: IsSubject,
-): readonly Transmission[] {
-  if (messages.some(({ packet }) => unwrapped(packet).type === 'Query')) return messages;
-  const refused = new Set(messages.filter((one) => kindOf(one) === 'refused').map(({ request }) => request));
-  const isNews = (one: Transmission) =>
-    !isHeartbeat(one) || one.isProbe || one.request?.isProbe || one.isHeld || refused.has(one);
-  const isBlocked = (one: Transmission) => one.end?.event.type === 'Lost' && !down.includes(one.to);
-  const news = messages.filter(isNews);
-  const hasNews = ({ from, to }: Transmission) => news.some((one) => one.from === from && one.to === to);
-  return messages.filter(
-    (one) =>
-      isNews(one) ||
-      (news.length === 0 && one.end !== null) ||
-      (!hasNews(one) && (isBlocked(one) || isSubject(one))),
-  );
+    !isHidden(ui, one.from) && !isHidden(ui, one.to) && !(isHidden(ui, 'heartbeats') && one.isHeartbeat);
+  return trace.messages.filter(isShown).sort((a, b) => (a.end?.seq ?? seq) - (b.end?.seq ?? seq));
 }
 
 /** A step is about its result: only a candidate's last attempt counts, a vote implies its request, and a crashed server explains its silence. */
@@ -124,10 +119,10 @@ function withoutSettledRequests(messages: readonly Transmission[], down: readonl
   });
 }
 
+export const goesAlong = (one: Link, other: Link): boolean => one.from === other.from && one.to === other.to;
 export const hasType = (message: Transmission, ...types: Body['type'][]): boolean =>
   types.some((type) => bodyOf(message)?.type === type);
 export const asksForVote = (message: Transmission): boolean => hasType(message, 'RequestVote', 'PreVote');
-const isVote = (message: Transmission): boolean => hasType(message, 'RequestVoteReply', 'PreVoteReply');
 
 /** A snapshot implies the rejected appends that led to it, and those that go on until it arrives. */
 function withoutRejectedAppends(messages: readonly Transmission[]): Transmission[] {
@@ -149,11 +144,11 @@ type Wording = (message: Transmission, ui: Styled) => { text: string; brief?: st
 export function roundsOf(messages: readonly Transmission[], ui: Styled, wording: Wording): Round[] {
   const rounds = new Map<string, Round>();
   for (const message of messages) {
-    const { from, to, request, packet, end } = message;
+    const { from, to, end } = message;
     const [term, kind] = [termOf(message), kindOf(message)];
     const { text: said, brief = said } = wording(message, ui);
     const text = isPassedOn(message, messages) ? labelOf(ui, 'forwards “#”', said) : said;
-    const key = [text, term, isReply(packet) ? to : from, request && wording(request, ui).text].join();
+    const key = roundKey(message, messages, ui, wording);
     const round = rounds.get(key) ?? {
       text,
       brief: kind === 'refused' ? labelOf(ui, 'no') : brief,
@@ -168,6 +163,12 @@ export function roundsOf(messages: readonly Transmission[], ui: Styled, wording:
     else if (fate !== 'flying') link.fate = fate;
   }
   return [...rounds.values()];
+}
+
+function roundKey(message: Transmission, all: readonly Transmission[], ui: Styled, wording: Wording): string {
+  const { from, to, request, packet } = message;
+  const texts = [wording(message, ui).text, request && wording(request, ui).text];
+  return [texts, isPassedOn(message, all), termOf(message), isReply(packet) ? to : from].join();
 }
 
 /** Whether a follower passes on a client's request to the leader, or the leader's answer to the client. */

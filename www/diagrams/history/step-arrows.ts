@@ -4,29 +4,29 @@ import type { SessionView } from '../../engine/engine.ts';
 import type { Frame, MessageFrame, PacketKind, Scenario, ToldStepFrame } from '../../generated/engine.ts';
 import type { Label } from '../appearance/labels.ts';
 import { labelOf, type Styled } from '../appearance.ts';
-import { isLeftOut } from '../sequence/content.ts';
 import {
   bodyOf,
   firstSeqAt,
   hasJustLeft,
-  isHeartbeat,
+  isLost,
   isRefusal,
   isReply,
+  isRoutine,
   isVote,
   type Transmission,
   termOf,
-  unwrapped,
 } from '../sequence/trace.ts';
 import { entryText, messageText } from '../sequence/words.ts';
-import { asksForVote, hasType, roundsOf, traceBefore } from './rounds.ts';
+import { chooseMessages, confirmsRead, isLeftOut, messagesOf } from './choice.ts';
+import { asksForVote, goesAlong, hasType, roundsOf, traceBefore } from './rounds.ts';
 import type { Link, Round } from './types.ts';
 
 /** A step with more arrows does without those that the others imply. */
 const FEW = 4;
 /** The steps before the last one of a stop are drawn as long as there are no more arrows than this. */
 const MOST = 6;
-/** The events that are read: those before a stop, where a late reply has its request, and the most in all. */
-const EVENTS = { before: 300, most: 3000 };
+/** Of a stop with more events, only the last are read. */
+const MOST_EVENTS = 3000;
 
 export interface StepArrowOptions {
   /** The start of the clip. */
@@ -86,9 +86,7 @@ function stepsOfStop(
   return found;
 }
 
-const goesAlong = (one: Link, other: Link): boolean => one.from === other.from && one.to === other.to;
 const isReverse = (one: Link, other: Link): boolean => one.from === other.to && one.to === other.from;
-const isLost = ({ end }: Transmission): boolean => end?.event.type === 'Lost';
 
 function messagesAt(
   session: SessionView,
@@ -100,14 +98,13 @@ function messagesAt(
 ): Transmission[] {
   const { seq, atUs, servers, groups } = frame;
   const first = firstSeqAt(session, steps.at(-1)?.result?.fromUs ?? atUs);
-  const events = Math.min(seq - first + EVENTS.before, EVENTS.most);
-  const { trace, messages } = traceBefore(session, seq, atUs, ui, events);
+  const messages = traceBefore(session, seq, atUs, ui, Math.min(seq - first, MOST_EVENTS));
   const isDown = (id: string) => servers.some((server) => server.id === id && !server.up);
   const isApart = ({ from, to }: Link) =>
     (groups ?? []).filter((group) => group.includes(from) !== group.includes(to)).length > 1;
   function isShown(one: Transmission): boolean {
     // A crashed server explains its silence, and a step's `to` is no loss.
-    if (isLost(one)) return !isDown(one.to) && !isLeftOut(trace, scenario, one);
+    if (isLost(one)) return !isDown(one.to) && !isLeftOut(one);
     if (one.end === null) return one.isHeld || !hasJustLeft(one, atUs);
     return !isApart(one); // it has arrived before the partition
   }
@@ -115,13 +112,9 @@ function messagesAt(
   let chosen: Transmission[] = [];
   // Even a message that is not drawn, as in `put x=1 to nobody`, outdates the earlier ones on its link.
   const later: Transmission[] = [];
-  for (const { kind, result } of steps) {
-    if (!result) continue;
-    const own = messages.filter((one) => {
-      const us = (one.end ?? one.sent).atUs;
-      return result.fromUs <= us && us <= result.toUs;
-    });
-    const subject = subjectOf(own, kind === 'wait' || chosen.length > 0);
+  for (const step of steps) {
+    const own = messagesOf(step, messages);
+    const subject = subjectOf(own, scenario, step.kind === 'wait' || chosen.length > 0);
     const shown = own.filter((one) => isShown(one) && (subject.includes(one) || isNoted(one) || one.isHeld));
     const told = withoutImplied(oneEachWay(shown), isNoted, isApart);
     const isOutdated = told.some((one) => later.some((next) => goesAlong(one, next) || isReverse(one, next)));
@@ -132,11 +125,16 @@ function messagesAt(
   return chosen;
 }
 
+const isEmpty = (message: Transmission): boolean => isRoutine(message) || message.purpose === 'probe';
 const isOfClient = ({ packet }: Transmission): boolean =>
   packet.type !== 'Raft' && packet.type !== 'TwoPhase';
 
 /** What a step is about: its last election, or else all but the routine heartbeats. */
-function subjectOf(messages: readonly Transmission[], isWaiting: boolean): readonly Transmission[] {
+function subjectOf(
+  messages: readonly Transmission[],
+  scenario: Scenario,
+  isWaiting: boolean,
+): readonly Transmission[] {
   const requests = messages.filter(asksForVote);
   if (requests.length > 0) {
     const term = Math.max(...requests.map((one) => termOf(one) ?? 0));
@@ -145,20 +143,13 @@ function subjectOf(messages: readonly Transmission[], isWaiting: boolean): reado
     const last = attempt.filter(
       (one) => !attempt.some((later) => later.from === one.from && later.sent.atUs > one.sent.atUs),
     );
-    const isAnswer = (vote: Transmission) =>
-      last.some((one) => isReverse(one, vote) && one.sent.seq < vote.sent.seq);
-    return messages.filter(
-      (one) => last.includes(one) || (isVote(one) && isAnswer(one)) || hasType(one, 'TimeoutNow'),
-    );
+    return messages.filter((one) => last.includes(one.request ?? one) || hasType(one, 'TimeoutNow'));
   }
-  if (messages.some(({ packet }) => unwrapped(packet).type === 'Query')) return messages;
-  const news = messages.filter(
-    (one) => !isHeartbeat(one) || messages.some((reply) => reply.request === one && isRefusal(reply)),
-  );
+  const news = chooseMessages(messages, scenario, { isWanted: (one) => confirmsRead(one) || isLeftOut(one) });
   if (news.length > 0) return news;
   // One round of heartbeats is the step itself. More are time that passes.
-  const isRoutine = isWaiting || oneEachWay(messages).length < messages.length;
-  return isRoutine ? messages.filter(isLost) : messages;
+  const isIdle = isWaiting || oneEachWay(messages).length < messages.length;
+  return isIdle ? messages.filter(isLost) : messages;
 }
 
 /** Of the messages that go the same way, the one with the highest rank is drawn, and of those the latest. */
@@ -166,8 +157,8 @@ function rankOf(message: Transmission): number {
   if (message.end === null && message.isHeld) return 4;
   if (hasType(message, 'InstallSnapshot', 'TimeoutNow') || isVote(message)) return 3;
   if (isOfClient(message)) return isReply(message.packet) ? 1 : 3;
-  if (isHeartbeat(message)) return 0;
-  return message.request && isHeartbeat(message.request) ? 1 : 2;
+  if (!isEmpty(message.request ?? message)) return 2;
+  return isRefusal(message) || message.purpose === 'commit' ? 1 : 0;
 }
 
 const oneEachWay = (messages: readonly Transmission[]): Transmission[] =>
@@ -185,7 +176,7 @@ function withoutImplied(
   const hasArrived = ({ end }: Transmission) => end?.event.type === 'Delivered';
   // A client shows its own write, and an append implies it.
   const isPlainWrite =
-    messages.some((one) => hasType(one, 'AppendEntries') && !isHeartbeat(one)) &&
+    messages.some((one) => hasType(one, 'AppendEntries') && !isEmpty(one)) &&
     !messages.some(({ packet }) => packet.type === 'Forwarded' || packet.type === 'Query');
   const kept = messages.filter((one) => {
     if (isNoted(one)) return true;
@@ -203,7 +194,7 @@ function withoutImplied(
     const back = kept.find((other) => isReverse(one, other));
     if (!back || isNoted(one) || !hasArrived(one) || isOfClient(one)) return true;
     if (asksForVote(one)) return !isVote(back);
-    if (isHeartbeat(one) && isRefusal(back)) return false;
+    if (isEmpty(one) && isRefusal(back)) return false;
     return !isReply(one.packet) || isVote(one) || isRefusal(one);
   });
 }
@@ -237,5 +228,5 @@ const NAMES: Partial<Record<PacketKind, Label>> = {
 };
 
 /** What a message in flight says if the stage draws it as a shape. */
-export const messageName = ({ kind, success }: MessageFrame, ui: Styled): string =>
-  labelOf(ui, NAMES[kind] ?? (success === false ? 'no' : 'ok'));
+export const messageName = ({ kind, success, commit }: MessageFrame, ui: Styled): string =>
+  commit ? labelOf(ui, 'commit #', commit) : labelOf(ui, NAMES[kind] ?? (success === false ? 'no' : 'ok'));

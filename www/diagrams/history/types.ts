@@ -18,7 +18,7 @@ export interface Quorums {
   readonly election: Quorum | null;
 }
 
-/** More numbers would not fit between the servers. The earlier rounds are left out. */
+/** More numbers would not fit between the servers. */
 export const MOST_ROUNDS = 6;
 
 /** Equal messages that one server or client has sent to others, or their replies. */

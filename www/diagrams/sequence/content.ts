@@ -1,13 +1,12 @@
 // Picks the messages and notes of an excerpt that are worth showing.
 
 import type { Sliced } from '../../engine/sliced.ts';
-import { serverName } from '../../explain/format.ts';
-import type { Scenario } from '../../generated/engine.ts';
+import { chooseMessages, messagesOf } from '../history/choice.ts';
 import { OperationMessages } from './follow.ts';
 import { effectsOf } from './heartbeats.ts';
 import { lossNotes } from './losses.ts';
 import { catchUpOf, commitOf, noteOf, type SequenceNote } from './notes.ts';
-import { isHeartbeat, type TraceExcerpt, type Transmission } from './trace.ts';
+import { isRoutine, type TraceExcerpt, type Transmission } from './trace.ts';
 
 export interface SequenceLayers {
   /** The layer `heartbeats`. */
@@ -21,8 +20,7 @@ export type Content = Pick<OperationMessages, 'all' | 'decisive' | 'surplus' | '
 /** Everything but idle heartbeats. A heartbeat is not idle if it confirms a read, has an effect, or the network interferes with it. */
 export function* clipContent(trace: TraceExcerpt, { hasDisks }: SequenceLayers): Sliced<Content> {
   const [decisive, surplus] = [new Set<Transmission>(), new Set<Transmission>()];
-  const all = new Set(trace.messages.filter((one) => !isHeartbeat(one) || one.isHeld || isLostOnTheWay(one)));
-  for (const message of trace.messages) if ((message.request ?? message).isProbe) all.add(message);
+  const all = new Set(chooseMessages(trace.messages, trace.source.scenario(), { isWanted: isLostOnTheWay }));
   const notes = new Map<number, SequenceNote>();
   for (const traced of trace.events) {
     const { event } = traced;
@@ -40,8 +38,11 @@ export function* clipContent(trace: TraceExcerpt, { hasDisks }: SequenceLayers):
     const late = isLate ? trace.triggerOf(traced) : null;
     if (late) surplus.add(late);
     // A leader that has stepped down learns nothing from the refusals of its last heartbeats.
-    if (late?.request && isHeartbeat(late.request) && !late.isHeld && !all.has(late.request))
+    const asked = late?.isHeld ? null : late?.request;
+    if (late && asked && isRoutine(asked) && asked.purpose !== 'readRound' && !asked.isHeld) {
       all.delete(late);
+      all.delete(asked);
+    }
     const commit = event.type === 'Committed' ? commitOf(trace, traced, event.through) : null;
     const note = commit?.note ?? noteOf(trace, traced) ?? catchUpOf(trace, traced);
     if (note) notes.set(note.seq, note);
@@ -54,8 +55,7 @@ export function* clipContent(trace: TraceExcerpt, { hasDisks }: SequenceLayers):
   }
   for (const { request, sent } of all) {
     const cause = request ?? trace.triggerOf(sent);
-    // A trigger without an end has arrived before the excerpt, and would be drawn as still on its way.
-    if (cause && (request || cause.end)) all.add(cause);
+    if (cause && trace.has(cause)) all.add(cause);
   }
   return { all, decisive, surplus, notes: [...notes.values()] };
 }
@@ -68,40 +68,31 @@ export function withLayers(
 ): Content {
   const notes = [...content.notes, ...lossNotes(trace)];
   if (!hasHeartbeats) return { ...content, notes };
-  for (const message of trace.messages) if (isHeartbeat(message.request ?? message)) content.all.add(message);
+  const strays = strayHeartbeats(trace);
+  for (const message of trace.messages) {
+    const request = message.request ?? message;
+    if ((isRoutine(request) || request.purpose === 'probe') && !strays.has(request)) content.all.add(message);
+  }
   for (const { note, causes } of effectsOf(trace)) {
     const same = notes.findIndex(({ kind, seq }) => kind === 'learns-commit' && seq === note.seq);
     notes[same < 0 ? notes.length : same] = note;
     for (const message of causes) {
       content.all.add(message);
+      if (message.request && trace.has(message.request)) content.all.add(message.request);
       content.decisive.add(message);
     }
   }
   return { ...content, notes };
 }
 
+/** The heartbeats without effect that happen to fall into a step which is about other messages. */
+function strayHeartbeats({ messages, source }: TraceExcerpt): Set<Transmission> {
+  const strays = source.scenario().steps.flatMap((step) => {
+    const own = messagesOf(step, messages);
+    return step.kind === 'wait' || own.every(({ isHeartbeat }) => isHeartbeat) ? [] : own;
+  });
+  return new Set(strays.filter(({ purpose, hasEffect }) => purpose === 'heartbeat' && !hasEffect));
+}
+
 const isLostOnTheWay = ({ end }: Transmission): boolean =>
   end?.event.type === 'Lost' && end.event.because !== 'receiverDown';
-
-/** Whether a step leaves a message out, because its receiver takes no part. That is how the story is told, and no event in it. */
-export function isLeftOut(
-  trace: TraceExcerpt,
-  { script }: Scenario,
-  { from, to, end }: Transmission,
-): boolean {
-  if (end?.event.type !== 'Lost' || end.event.because !== 'dropped') return false;
-  if (!script.some(({ command }) => command.type === 'steer')) return false;
-  const isDropped = script.some(({ atUs, command }) => {
-    if (!('handling' in command) || command.handling !== 'drop') return false;
-    return command.type !== 'handle'
-      ? atUs <= end.atUs && command.from === from && command.to === to
-      : atUs === end.atUs;
-  });
-  if (isDropped) return false;
-  for (const { atUs, event } of trace.before(end)) {
-    if (atUs < end.atUs) break;
-    if ((event.type === 'Crashed' || event.type === 'PoweredOff') && serverName(event.server) === from)
-      return false;
-  }
-  return true;
-}

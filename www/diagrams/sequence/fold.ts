@@ -6,9 +6,10 @@ import {
   arrivalOf,
   bodyOf,
   isClient,
-  isHeartbeat,
+  isLost,
   isRefusal,
   isReply,
+  isRoutine,
   opOf,
   signature,
   type Transmission,
@@ -92,7 +93,8 @@ function withCatchUps({ arrows, notes }: Rows, isWanted = (_last: Transmission) 
     const last = chain.at(-1);
     const reply = last && replyTo(last);
     const follows =
-      reply && (isRefusal(reply) || last.message.isProbe || message.sent.cause === arrivalOf(reply));
+      reply &&
+      (isRefusal(reply) || last.message.purpose === 'probe' || message.sent.cause === arrivalOf(reply));
     const isInterrupted = (note: SequenceNote) =>
       note.seq > (last?.message.sent.seq ?? 0) &&
       note.seq < message.sent.seq &&
@@ -187,12 +189,12 @@ function withRepeatedLosses({ arrows, notes }: Rows): Rows {
   for (const arrow of arrows) {
     const { from, to, message, count } = arrow;
     const reply = isReply(message.packet) ? message : replies.get(message)?.message;
-    if (reply && isHeartbeat(reply) && isLost(reply)) continue;
+    if (reply?.isHeartbeat && isLost(reply)) continue;
     const last = lastOnLink.get(from + to);
     if (last && isLost(last.message) && isLost(message)) {
       const isSame = signature(last.message) === signature(message);
       if (isSame) last.count += count;
-      if (isSame || isHeartbeat(message)) continue;
+      if (isSame || isRoutine(message)) continue;
     }
     const copy = { ...arrow };
     kept.push(copy);
@@ -200,8 +202,6 @@ function withRepeatedLosses({ arrows, notes }: Rows): Rows {
   }
   return { arrows: kept, notes };
 }
-
-const isLost = ({ end }: Transmission): boolean => end?.event.type === 'Lost';
 
 /** One arrow with two heads for a server's request and the consent that promptly comes back. */
 function withRoundTrips({ arrows, notes }: Rows): Rows {

@@ -22,7 +22,6 @@ import {
   bodyOf,
   idOf,
   isClient,
-  isHeartbeat,
   isReply,
   opOf,
   type TraceExcerpt,
@@ -88,7 +87,7 @@ export class OperationMessages {
     this.all.add(message);
     this.decisive.add(message);
     this.surplus.delete(message);
-    if (message.request) this.#needs(message.request);
+    if (message.request && this.#trace.has(message.request)) this.#needs(message.request);
   }
 
   /** Earlier attempts to reach a server that was counted are not surplus: they explain the wait. */
@@ -173,7 +172,9 @@ export class OperationMessages {
     const confirmation = confirmationBy(trace, replies);
     // The leader also replicates other clients' entries meanwhile. Those matter only if their replies were counted.
     const lastRound = confirmation ? Math.max(...confirmation.replies.map(roundOf)) : Infinity;
-    const attempts = this.#add((one) => fresh.has(one) && isHeartbeat(one) && roundOf(one) <= lastRound);
+    const attempts = this.#add(
+      (one) => fresh.has(one) && one.purpose !== 'entries' && roundOf(one) <= lastRound,
+    );
     if (confirmation) this.#decide(confirmation, attempts);
   }
 }
@@ -216,8 +217,7 @@ function roundOf(message: Transmission): number {
 /** Identifies a read that a follower has forwarded. Each follower numbers its own. */
 function readIdOf(message: Transmission): string | null {
   const body = bodyOf(message);
-  if (body?.type === 'ReadIndex') return `${message.from} ${body.id}`;
-  return body?.type === 'ReadIndexReply' ? `${message.to} ${body.id}` : null;
+  return body?.type === 'ReadIndex' ? `${message.from} ${body.id}` : null;
 }
 
 const includesCommand = (entries: readonly Entry[], id: string | undefined): boolean =>

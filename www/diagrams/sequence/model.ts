@@ -5,9 +5,10 @@ import { finish, type Sliced, simulate } from '../../engine/sliced.ts';
 import { serverName, serverNumber } from '../../explain/format.ts';
 import { ONE_BY_ONE } from '../../generated/engine.ts';
 import { isHidden, type Styled } from '../appearance.ts';
+import { isLeftOut } from '../history/choice.ts';
 import type { Name, Ui } from '../types.ts';
 import { annotationRows, bannersOf } from './author.ts';
-import { type Content, clipContent, isLeftOut, type SequenceLayers, withLayers } from './content.ts';
+import { type Content, clipContent, type SequenceLayers, withLayers } from './content.ts';
 import { bySeq, folded, isLandmark, MAX_ROWS, type SequenceArrow, withoutMiddle } from './fold.ts';
 import { OperationMessages } from './follow.ts';
 import { noteOf, type SequenceNote } from './notes.ts';
@@ -17,9 +18,7 @@ import {
   firstSeqAt,
   hasJustLeft,
   isClient,
-  isHeartbeat,
   isReply,
-  isSuppressed,
   MAX_EVENTS,
   type SequenceSource,
   signature,
@@ -176,10 +175,10 @@ function* clipSequence(
   return assemble(head, content, request);
 }
 
-/** With a hidden heartbeat goes its reply, even a refusal. A probe is no heartbeat to the reader. */
+/** With a hidden heartbeat goes its reply, even a refusal. */
 export function isShown(author: Styled, message: Transmission): boolean {
-  const request = message.request ?? message;
-  if (isHidden(author, 'heartbeats') && isHeartbeat(request) && !request.isProbe) return false;
+  const isOfHeartbeat = message.purpose === 'heartbeat' || message.purpose === 'readRound';
+  if (isHidden(author, 'heartbeats') && isOfHeartbeat) return false;
   return !isHidden(author, message.from) && !isHidden(author, message.to);
 }
 
@@ -188,7 +187,7 @@ function assemble(trace: TraceExcerpt, content: Content, request: SequenceReques
   const { range, follow, hasBanners } = request;
   const [scenario, isOperation] = [source.scenario(), follow !== null];
   const all = [...content.all]
-    .filter((one) => !isSuppressed(one) && !isLeftOut(trace, scenario, one))
+    .filter((one) => !isLeftOut(one))
     // What leaves as the last step ends would belong to a further one.
     .filter((one) => !(hasSteps(scenario) && hasJustLeft(one, scenario.endUs)))
     .sort((a, b) => bySeq(a.sent, b.sent));

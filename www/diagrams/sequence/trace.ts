@@ -1,10 +1,9 @@
-// Reads the part of a trace that a sequence diagram shows, and pairs each message with its arrival and its request.
-// The Mermaid export uses the same messages.
+// Reads the part of a trace that a picture shows, with what the engine knows about each message.
 
 import type { SessionView } from '../../engine/engine.ts';
 import { type Sliced, simulate } from '../../engine/sliced.ts';
 import { clientName, serverName } from '../../explain/format.ts';
-import type { Body, Packet, Refusal, TraceEvent } from '../../generated/engine.ts';
+import type { Body, MessageFacts, Packet, TraceEvent } from '../../generated/engine.ts';
 import { type MemberChange, memberHistory } from '../history/members.ts';
 import type { Name, Ui } from '../types.ts';
 
@@ -15,6 +14,7 @@ export type SequenceSource = Pick<
   | 'seek'
   | 'frame'
   | 'events'
+  | 'messages'
   | 'eventCount'
   | 'lookAhead'
   | 'invocation'
@@ -27,7 +27,7 @@ export type SequenceSource = Pick<
 >;
 
 /** One message on its way through the network. */
-export interface Transmission {
+export interface Transmission extends Omit<MessageFacts, 'seq' | 'answers'> {
   readonly packet: Packet;
   readonly from: Name;
   readonly to: Name;
@@ -36,12 +36,8 @@ export interface Transmission {
   /** `Delivered` or `Lost`; `null` if it is still in flight when the excerpt ends. */
   end: TraceEvent | null;
   isHeld: boolean;
-  /** An empty AppendEntries that searches for the last matching entry: it fails the consistency check, or follows one that did. */
-  isProbe?: boolean;
-  /** For a reply to a request for a vote, to entries, to a snapshot or to a client: the message that it answers. */
-  request: Transmission | null;
-  /** Why a vote or entries are refused. */
-  refusal?: Refusal | undefined;
+  /** For a reply: the message that it answers, which may have arrived before the excerpt. */
+  readonly request: Transmission | null;
   /** The author's words for the operation that it carries, if that is only one. */
   words?: string | undefined;
 }
@@ -51,18 +47,15 @@ const CHUNK = 512;
 /** Reading this many events takes about half a second, and no diagram could show more. */
 export const MAX_EVENTS = 100_000;
 
-/** A reply can wait for a slow disk, but hardly for more events than this. */
-const EVENTS_BEFORE_REPLY = 2000;
-
 /** Consecutive events of a trace, and the messages that are sent or arrive during them. */
 export class TraceExcerpt {
   readonly source: SequenceSource;
   readonly events: TraceEvent[] = [];
   readonly #chunks = new Map<number, TraceEvent[]>();
-  /** By the number of the event that sent them. */
+  readonly #facts = new Map<number, Map<number, MessageFacts>>();
+  /** All that were looked up, by the number of the event that sent them. */
   readonly #messages = new Map<number, Transmission>();
-  /** The delivered requests that have no reply yet, by link. */
-  readonly #unanswered = new Map<string, Transmission[]>();
+  readonly #inside = new Set<Transmission>();
   readonly #first: number;
   readonly #toUs: number;
   readonly #op: number | undefined;
@@ -104,10 +97,15 @@ export class TraceExcerpt {
       this.#track(next);
       if (next.event.type === 'Returned' && next.event.op === this.#op) this.isCutShort = false;
     }
-    this.messages = [...this.#messages.values()]
+    this.messages = [...this.#inside]
       .filter((one) => !isSuppressed(one))
       .sort((a, b) => a.sent.seq - b.sent.seq);
     return this;
+  }
+
+  /** Whether a message is sent, held, delivered or lost during the excerpt. */
+  has(message: Transmission): boolean {
+    return this.#inside.has(message);
   }
 
   /** The fraction of the excerpt that lies before an event. */
@@ -157,16 +155,10 @@ export class TraceExcerpt {
     const [from, to] = endsOf(packet);
     const next = this.event(sent.seq + 1);
     const isHeld = next?.event.type === 'Held' && next.cause === sent.seq;
-    const message: Transmission = {
-      packet,
-      from,
-      to,
-      sent,
-      end: null,
-      isHeld,
-      request: original?.request ?? null,
-    };
-    message.refusal = original ? original.refusal : this.#refusalOf(message);
+    const { seq: _, answers, ...facts } = this.#factsAt(sent.seq) as MessageFacts;
+    const arrival = this.event(answers);
+    const request = arrival && this.#ended(arrival);
+    const message: Transmission = { ...facts, packet, from, to, sent, end: null, isHeld, request };
     const op = carriedOperation(packet);
     if (op !== undefined) message.words = this.source.operation(op)?.words;
     this.#messages.set(sent.seq, message);
@@ -175,59 +167,29 @@ export class TraceExcerpt {
 
   #track(event: TraceEvent): void {
     const { type } = event.event;
-    if (type === 'Sent' || type === 'Duplicated') {
-      const message = this.#message(event.seq);
-      if (message && type === 'Sent') message.request = this.#takeRequest(message);
-      if (message?.request && type === 'Sent') message.refusal = this.#refusalOf(message);
-      if (message) this.#markProbe(message);
-    } else if (type === 'Held' || type === 'Delivered' || type === 'Lost') {
-      const message = this.#message(event.cause);
-      if (message === null) return;
-      if (type === 'Held') message.isHeld = true;
-      else message.end = event;
-      if (type === 'Delivered' && !isReply(message.packet))
-        this.#waiting(message.from, message.to).push(message);
-    }
+    let message: Transmission | null = null;
+    if (type === 'Sent' || type === 'Duplicated') message = this.#message(event.seq);
+    else if (type === 'Delivered' || type === 'Lost') message = this.#ended(event);
+    else if (type === 'Held') message = this.#message(event.cause);
+    if (message === null) return;
+    message.isHeld ||= type === 'Held';
+    this.#inside.add(message);
   }
 
-  /** A reply has no reason in it, but its sender notes one when the request arrives. */
-  #refusalOf(reply: Transmission): Refusal | undefined {
-    if (!isRefusal(reply)) return undefined;
-    for (const { seq, cause, event } of this.before(reply.sent)) {
-      if (seq < reply.sent.seq - EVENTS_BEFORE_REPLY) break;
-      if (event.type !== 'Noted' || serverName(event.server) !== reply.from) continue;
-      if (reply.request && cause !== arrivalOf(reply.request)) continue;
-      const { note } = event;
-      if (note.type !== (isVote(reply) ? 'VoteRefused' : 'AppendRefused')) continue;
-      if (serverName('candidate' in note ? note.candidate : note.leader) === reply.to) return note.because;
-    }
-    return undefined;
+  /** The message that this event delivers or loses, with what that tells about it. */
+  #ended(end: TraceEvent): Transmission | null {
+    const message = this.#message(end.cause);
+    if (message === null) return null;
+    const { purpose, isHeartbeat, hasEffect, stepLoss } = this.#factsAt(end.seq) ?? message;
+    return Object.assign(message, { end, purpose, isHeartbeat, hasEffect, stepLoss });
   }
 
-  #markProbe(message: Transmission): void {
-    const [append, reply] = message.request
-      ? [message.request, message]
-      : [message, this.triggerOf(message.sent)];
-    if (reply === null || reply.from !== append.to || !isHeartbeat(append)) return;
-    const body = bodyOf(reply);
-    // A rejection from a later term says nothing about the log.
-    if (body?.type === 'AppendEntriesReply' && !body.success && termOf(reply) === termOf(append))
-      append.isProbe = true;
-  }
-
-  #waiting(from: Name, to: Name): Transmission[] {
-    const waiting = this.#unanswered.get(from + to) ?? [];
-    this.#unanswered.set(from + to, waiting);
-    return waiting;
-  }
-
-  /** The cause of a reply that waited for the disk is the last write of its batch. So such a reply is matched by content. */
-  #takeRequest(reply: Transmission): Transmission | null {
-    if (!isReply(reply.packet)) return null;
-    const waiting = this.#waiting(reply.to, reply.from);
-    let at = waiting.findIndex(({ end }) => end?.seq === reply.sent.cause);
-    if (at < 0) at = waiting.findIndex((request) => answers(reply, request));
-    return at < 0 ? null : (waiting.splice(at, 1)[0] ?? null);
+  #factsAt(seq: number): MessageFacts | undefined {
+    const first = seq - (seq % CHUNK);
+    const chunk =
+      this.#facts.get(first) ?? new Map(this.source.messages(first, CHUNK).map((one) => [one.seq, one]));
+    this.#facts.set(first, chunk);
+    return chunk.get(seq);
   }
 }
 
@@ -240,16 +202,6 @@ export function firstSeqAt(source: SequenceSource, atUs: number): number {
     else high = middle;
   }
   return low;
-}
-
-function answers(reply: Transmission, request: Transmission): boolean {
-  const [answer, append] = [bodyOf(reply), bodyOf(request)];
-  if (answer?.type === 'RequestVoteReply' || answer?.type === 'InstallSnapshotReply')
-    return answer.type === `${append?.type}Reply` && termOf(reply) === termOf(request);
-  if (answer?.type !== 'AppendEntriesReply' || append?.type !== 'AppendEntries')
-    return opOf(reply) !== null && opOf(reply) === opOf(request);
-  const index = append.prevLogIndex + (answer.success ? append.entries.length : 0);
-  return answer.round === append.round && answer.index === index;
 }
 
 function endsOf(packet: Packet): readonly [from: Name, to: Name] {
@@ -321,14 +273,11 @@ export const hasJustLeft = ({ sent, end }: Transmission, atUs: number): boolean 
   3 * (atUs - sent.atUs) < sent.event.arrivesUs - sent.atUs &&
   (end?.atUs ?? Infinity) > atUs;
 
-/** Heartbeats and the successful replies to them: the most frequent messages, and the least informative. */
-export function isHeartbeat(message: Transmission): boolean {
-  const body = bodyOf(message);
-  if (body?.type === 'AppendEntries') return body.entries.length === 0;
-  return (
-    body?.type === 'AppendEntriesReply' && body.success && (!message.request || isHeartbeat(message.request))
-  );
-}
+/** Heartbeats, commits and the successful replies to them: what a leader's timer causes again and again. */
+export const isRoutine = ({ isHeartbeat, purpose }: Transmission): boolean =>
+  isHeartbeat || purpose === 'commit';
+
+export const isLost = ({ end }: Transmission): boolean => end?.event.type === 'Lost';
 
 /** The event that starts a client's operation, counted from 1; `null` if the run has none until this time. */
 export function* findInvocation(
@@ -344,7 +293,7 @@ export function* findInvocation(
 }
 
 /** Whether it is a heartbeat that is not part of a scenario's step. */
-export const isSuppressed = ({ end }: Transmission): boolean =>
+const isSuppressed = ({ end }: Transmission): boolean =>
   end?.event.type === 'Lost' && end.event.because === 'suppressed';
 
 /** The fields in which repeats of a message may differ. Its ends are compared as lifelines. */
@@ -358,6 +307,7 @@ export function signature(message: Transmission | undefined): string {
   );
   return [
     content,
+    message.purpose === 'commit',
     message.sent.event.type,
     message.end?.event.type,
     message.isHeld,

@@ -9,6 +9,7 @@ import type {
   Entry,
   Majority,
   Message,
+  MessagePurpose,
   Refusal,
   Reply,
   TwoPhaseBody,
@@ -50,7 +51,7 @@ export function messageText(ui: Styled, message: Transmission): string {
   switch (packet.type) {
     case 'Raft':
       if (message.refusal) return noBecause(ui, refusalText(ui, message.refusal, message.from));
-      return raftText(ui, packet.message, message.isProbe);
+      return raftText(ui, packet.message, message.purpose);
     case 'TwoPhase':
       return twoPhaseText(ui, packet.message.body);
     case 'Request':
@@ -130,7 +131,7 @@ function replyText(ui: Styled, reply: Reply, key: string | null): string {
   }
 }
 
-function raftText(ui: Styled, { body }: Message, isProbe = false): string {
+function raftText(ui: Styled, { body }: Message, purpose: MessagePurpose): string {
   switch (body.type) {
     case 'RequestVote':
       return labelOf(ui, 'vote?');
@@ -140,7 +141,8 @@ function raftText(ui: Styled, { body }: Message, isProbe = false): string {
     case 'PreVoteReply':
       return labelOf(ui, body.granted ? 'yes' : 'no');
     case 'AppendEntries': {
-      if (isProbe) return labelOf(ui, 'have entry #?', body.prevLogIndex);
+      if (purpose === 'commit') return labelOf(ui, 'commit #', body.leaderCommit);
+      if (purpose === 'probe') return labelOf(ui, 'have entry #?', body.prevLogIndex);
       const [first] = body.entries;
       if (first === undefined) return labelOf(ui, 'heartbeat');
       return labelOf(

@@ -23,10 +23,9 @@ const IN_FLIGHT = 0;
 /** The largest number of arrows that a browser draws smoothly. */
 const MAX_ARROWS = 1500;
 
-const [HEARTBEAT, APPEND_REPLY] = [KINDS.indexOf('Heartbeat'), KINDS.indexOf('AppendEntriesReply')];
-/** Heartbeats and their replies: the most frequent messages, and the least informative. */
-const isRoutine = ({ kind, refused }: Arrow): boolean =>
-  kind === HEARTBEAT || (kind === APPEND_REPLY && !refused);
+const [EMPTY_APPEND, APPEND_REPLY] = [KINDS.indexOf('Heartbeat'), KINDS.indexOf('AppendEntriesReply')];
+/** Arrows have no labels, so a commit or a probe is faint too. Otherwise it would seem to carry entries. */
+const isFaint = ({ kind, isHeartbeat }: Arrow): boolean => isHeartbeat || kind === EMPTY_APPEND;
 
 const ZOOM_HINT = 'zoom in to see messages';
 
@@ -40,7 +39,9 @@ export const visibleArrows = (
   const averageWidth = (totalUs / Math.max(1, all.length)) * pixelsPerUs(layout.scale);
   if (all.length === 0 || (all.length <= MAX_ARROWS && averageWidth >= MIN_ARROW_WIDTH.routine))
     return { arrows: all, hint: null };
-  const informative = all.filter((arrow) => !isRoutine(arrow));
+  let informative = all.filter((arrow) => !isFaint(arrow));
+  if (informative.length > MAX_ARROWS)
+    informative = informative.filter(({ kind, refused }) => kind !== APPEND_REPLY || refused);
   if (informative.length > MAX_ARROWS || averageWidth < MIN_ARROW_WIDTH.any)
     return { arrows: [], hint: ZOOM_HINT };
   return { arrows: informative, hint: informative.length < all.length ? 'zoom in to see heartbeats' : null };
@@ -88,7 +89,7 @@ export const drawArrows = (
     const classNames = lookOf(
       arrow.term,
       arrow.kind,
-      (isRoutine(arrow) ? ROUTINE_FLAG : 0) +
+      (isFaint(arrow) ? ROUTINE_FLAG : 0) +
         (arrow.refused ? REFUSED_FLAG : 0) +
         (isLost(arrow) ? LOST_FLAG : 0),
     );

@@ -2,7 +2,6 @@
 
 import { writtenValue } from '../../explain/operation.ts';
 import type { LaneMark, Lanes, OpFrame } from '../../generated/engine.ts';
-import { arrowsWithoutHeartbeats } from '../appearance/heartbeats.ts';
 import { isHidden, labelOf, operationText, withNames } from '../appearance.ts';
 import { arrowAt, arrowCount, ROW_LENGTH } from '../message-rows.ts';
 import type { SpaceTimeData, Ui } from '../types.ts';
@@ -10,18 +9,18 @@ import { SIGNS } from './markers.ts';
 
 export function styledWindow(data: SpaceTimeData, ui: Ui): SpaceTimeData {
   if (!ui.appearance) return data;
-  const { frame, lanes } = data;
+  const { frame, lanes, arrows: rows } = data;
   const clients = isHidden(ui, 'clients') ? [] : frame.clients;
-  const rows = isHidden(ui, 'heartbeats') ? arrowsWithoutHeartbeats(data.arrows) : data.arrows;
-  const hasLanes = Array.from({ length: arrowCount(rows) }, (_, i) => {
-    const { from, to } = arrowAt(rows, i);
+  const isShown = Array.from({ length: arrowCount(rows) }, (_, i) => {
+    const { from, to, isHeartbeat } = arrowAt(rows, i);
+    if (isHeartbeat && isHidden(ui, 'heartbeats')) return false;
     return Math.max(from, to) < frame.servers.length + clients.length;
   });
   const marks = lanes.marks.filter(({ kind }) => kind !== 'timeout' || !isHidden(ui, 'timers'));
   return {
     ...data,
     frame: { ...frame, clients },
-    arrows: hasLanes.includes(false) ? rows.filter((_, i) => hasLanes[Math.floor(i / ROW_LENGTH)]) : rows,
+    arrows: isShown.includes(false) ? rows.filter((_, i) => isShown[Math.floor(i / ROW_LENGTH)]) : rows,
     lanes: {
       ...lanes,
       marks: marks.map((mark) => ({ ...mark, text: markText(mark, lanes, ui) })),

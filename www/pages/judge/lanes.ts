@@ -1,6 +1,6 @@
 // The lanes and arrows of a recording, in the form that the space-time diagram and the timeline draw.
 
-import { GUESSED_FATE, HELD_FATE, REFUSED } from '../../diagrams/message-rows.ts';
+import { GUESSED_FATE, HEARTBEAT, HELD_FATE, REFUSED } from '../../diagrams/message-rows.ts';
 import type { Name, Ui } from '../../diagrams/types.ts';
 import {
   KINDS,
@@ -131,7 +131,9 @@ export class RunLanes {
       const { from, to, kind = PLAIN_KIND, success, term, entries, sent } = message;
       const [sentUs, [endUs, fate]] = [replay.timeOf(sent), endOf(replay, message, usualUs)];
       if (sentUs > toUs || endUs < fromUs || lane(to) < 0) return;
-      const look = KINDS.indexOf(kind) + (success === false ? REFUSED : 0);
+      // A trace does not say which request a reply answers, and most answer heartbeats.
+      const isFaint = kind === 'Heartbeat' || kind === 'AppendEntriesReply';
+      const look = KINDS.indexOf(kind) + (success === false ? REFUSED : isFaint ? HEARTBEAT : 0);
       rows.push(sent, id, lane(from), lane(to), look, term, sentUs, endUs, fate, entries);
     });
     return new Float64Array(rows);

@@ -32,7 +32,7 @@ export default {
     heartbeats: {
       label: 'Heartbeats',
       about:
-        'Also the heartbeats, with notes where a follower commits, where a server applies, and where a lease is extended.',
+        'Also the heartbeats, with notes where a follower commits, where a server applies, and where a lease is extended. A step with other messages shows only the heartbeats that have an effect.',
     },
     disks: {
       label: 'Disks',

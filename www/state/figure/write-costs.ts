@@ -29,10 +29,8 @@ export class WriteCosts {
   readonly #session: SessionView;
   readonly #writes: Write[] = [];
   #seq = 0;
-  /** The AppendEntries with the latest write that are in flight, by message number. */
-  readonly #carriers = new Map<number, Message>();
-  /** Those that have arrived and have no reply yet, by the event of their arrival. */
-  readonly #unanswered = new Map<number, Message>();
+  /** The events that send, duplicate or deliver an AppendEntries with the latest write. */
+  readonly #carriers = new Set<number | null>();
 
   constructor(session: SessionView) {
     this.#session = session;
@@ -42,7 +40,9 @@ export class WriteCosts {
   *read(untilSeq: number): Sliced {
     while (this.#seq < untilSeq) {
       const count = Math.min(untilSeq - this.#seq, EVENTS_PER_STEP);
-      for (const event of this.#session.events(this.#seq, count)) this.#add(event);
+      const answers = new Map(this.#session.messages(this.#seq, count).map((one) => [one.seq, one.answers]));
+      for (const event of this.#session.events(this.#seq, count))
+        this.#add(event, answers.get(event.seq) ?? null);
       this.#seq += count;
       yield this.#seq / untilSeq;
     }
@@ -60,44 +60,27 @@ export class WriteCosts {
     };
   }
 
-  #add(traced: TraceEvent): void {
+  #add(traced: TraceEvent, answers: number | null): void {
     const { event, seq } = traced;
     if (event.type === 'Invoked' && !isRead(event.operation)) {
       this.#writes.push({ op: event.op, invoked: traced, command: null, acknowledged: null, sent: [] });
       this.#carriers.clear();
-      this.#unanswered.clear();
     }
     const write = this.#writes.at(-1);
     if (!write) return;
     if (event.type === 'Returned') {
       if (event.op === write.op && event.outcome.type === 'Ok') write.acknowledged = traced;
-    } else if (event.type === 'Duplicated') {
+    } else if (event.type === 'Duplicated' || event.type === 'Delivered') {
       // Nobody sends the network's copy, but it gets a reply.
-      const original = this.#carriers.get(event.original);
-      if (original) this.#carriers.set(event.message, original);
-    } else if (event.type === 'Delivered') {
-      const carrier = this.#carriers.get(event.message);
-      if (carrier) this.#unanswered.set(seq, carrier);
+      if (this.#carriers.has(traced.cause)) this.#carriers.add(seq);
     } else if (event.type === 'Sent') {
       const packet = unwrapped(event.packet);
       if (packet.type === 'Request' && packet.op === write.op) write.command = packet.command;
       if (packet.type !== 'Raft') return;
       const isCarrier = carries(packet.message, write.command);
-      if (isCarrier) this.#carriers.set(event.message, packet.message);
-      if (isCarrier || this.#takeRequest(packet.message, traced.cause)) write.sent.push(seq);
+      if (isCarrier) this.#carriers.add(seq);
+      if (isCarrier || this.#carriers.has(answers)) write.sent.push(seq);
     }
-  }
-
-  /** The cause of a reply that has waited for the disk is not its request, so such a reply is matched by its content. */
-  #takeRequest({ from, to, body }: Message, cause: number | null): boolean {
-    if (body.type !== 'AppendEntriesReply') return false;
-    if (cause !== null && this.#unanswered.delete(cause)) return true;
-    for (const [seq, { from: leader, to: follower, body: append }] of this.#unanswered) {
-      if (append.type !== 'AppendEntries' || leader !== to || follower !== from) continue;
-      const index = append.prevLogIndex + (body.success ? append.entries.length : 0);
-      if (body.round === append.round && body.index === index) return this.#unanswered.delete(seq);
-    }
-    return false;
   }
 }
 

@@ -6,7 +6,6 @@ import { render, type TemplateResult } from 'lit-html';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { type AppearanceFields, appearanceOf } from '../../diagrams/appearance/build.ts';
 import { clusterHeight } from '../../diagrams/appearance/cluster-layout.ts';
-import { arrowsWithoutHeartbeats } from '../../diagrams/appearance/heartbeats.ts';
 import { labelOf, withNames } from '../../diagrams/appearance.ts';
 import { clusterDiagram, layoutOf } from '../../diagrams/cluster/cluster.ts';
 import { areApart } from '../../diagrams/cluster/layout.ts';
@@ -126,9 +125,13 @@ describe('hide', () => {
       expect(messages(ms, { hide: ['heartbeats'] })).toEqual([]);
     }
     expect(messages(128, { hide: ['heartbeats'] })).toHaveLength(2);
-    const rows = arrowsWithoutHeartbeats(figure(WRITE, 400, {}).arrows);
-    const kinds = Array.from({ length: arrowCount(rows) }, (_, i) => KINDS[arrowAt(rows, i).kind]);
-    expect(kinds).not.toContain('Heartbeat');
+    const rows = figure(WRITE, 400, {}).arrows;
+    const arrows = Array.from({ length: arrowCount(rows) }, (_, i) => arrowAt(rows, i));
+    const kinds = arrows.filter(({ isHeartbeat }) => !isHeartbeat).map(({ kind }) => KINDS[kind]);
+    expect(
+      kinds.filter((kind) => kind === 'Heartbeat'),
+      'two commits to each follower',
+    ).toHaveLength(4);
     expect(kinds.filter((kind) => kind === 'AppendEntriesReply')).toHaveLength(4);
   });
 });

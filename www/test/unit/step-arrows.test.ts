@@ -95,7 +95,7 @@ test('while a step runs, there are no arrows, and each message says what it is',
     expect(texts('.message .content')).toHaveLength(texts('.message').length);
     for (const text of texts('.message .content')) said.add(text);
   }
-  expect([...said].sort()).toEqual(['heartbeat', 'ok', 'x=1']);
+  expect([...said].sort()).toEqual(['commit 2', 'heartbeat', 'ok', 'x=1']);
 });
 
 test('`show` and `hide` remove the arrows, and these add no height to three servers', () => {
