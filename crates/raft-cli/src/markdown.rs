@@ -35,6 +35,12 @@ pub(crate) struct Arguments {
     /// Mark each figure's link, so that markdown.js replaces the picture with the live figure. Later runs keep the marks.
     #[arg(long)]
     live: bool,
+    /// Write the pictures to this directory instead of next to the output file
+    #[arg(long, value_name = "DIR", requires = "pictures_url")]
+    pictures: Option<PathBuf>,
+    /// The URL at which your site serves the pictures' directory, such as `/images/`
+    #[arg(long, value_name = "URL")]
+    pictures_url: Option<String>,
 }
 
 const AFTER_HELP: &str = "\
@@ -49,11 +55,12 @@ it alone. Flags of `raft picture` can follow the word `raft`:
   @1s end
   ```
 
-The pictures are written next to the output file. A comment in it keeps the scenario, so it can be edited
-and drawn again. Captions and any other text that you add stay as they are.
+A comment in the output keeps the scenario, so it can be edited and drawn again. Captions and any other
+text that you add stay as they are.
 
 Example:
-  raft markdown README.md -o README.md";
+  raft markdown README.md -o README.md
+  raft markdown content/post.md -o content/post.md --live --pictures static/images --pictures-url /images/";
 
 /// Drawing this many takes a few seconds.
 const FIGURES_PER_REPORT: usize = 10;
@@ -64,6 +71,8 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         output,
         home,
         live,
+        pictures: directory,
+        pictures_url,
     } = arguments;
     let home = checked_home(home.as_deref())?;
     if *live && home.is_empty() {
@@ -75,26 +84,22 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     } else {
         post.display().to_string()
     };
-    let mut bytes = Vec::new();
-    let read = if is_piped {
-        std::io::stdin().read_to_end(&mut bytes).map(|_| bytes)
-    } else {
-        std::fs::read(post)
-    };
-    let bytes = read.map_err(|error| format!("{name}: {error}"))?;
+    let bytes = read(post, is_piped).map_err(|error| format!("{name}: {error}"))?;
     let file = decode(&bytes).ok_or_else(|| format!("{name}: this is not a text file"))?;
     let output = output.as_deref().unwrap_or(Path::new("-"));
     let is_stream = output::is_stdout(output) || output.exists() && !output.is_file();
     if is_piped && is_stream {
         return Err("there is nowhere to write the pictures: name the output file with -o".into());
     }
+    let url = checked_prefix(pictures_url.as_deref().unwrap_or_default())?;
+    let files_of = |post| PictureFiles::new(post, directory.as_deref(), &url);
     let source = Post {
         name: &name,
         file: &file,
         home,
         is_live: *live,
-        old_pictures: PictureFiles::of(if is_piped { output } else { post }),
-        pictures: PictureFiles::of(if is_stream { post } else { output }),
+        old_pictures: files_of(if is_piped { output } else { post }),
+        pictures: files_of(if is_stream { post } else { output }),
     };
     let Drawn { edits, pictures } = source.draw(is_stream || output::is_same_file(post, output))?;
     let text = edited(&file, edits);
@@ -106,6 +111,11 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         })?
     };
     // Nothing is written if there is an error in any scenario.
+    if let Some(directory) = directory
+        && !pictures.is_empty()
+    {
+        output::create_directory(directory)?;
+    }
     for (path, svg) in pictures {
         output::write(path, svg)?;
     }
@@ -113,17 +123,42 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     Ok(ExitCode::SUCCESS)
 }
 
+fn read(post: &Path, is_piped: bool) -> std::io::Result<Vec<u8>> {
+    if !is_piped {
+        return std::fs::read(post);
+    }
+    let mut bytes = Vec::new();
+    std::io::stdin().read_to_end(&mut bytes)?;
+    Ok(bytes)
+}
+
 /// The address of the playground: the given one, or else that of the project's website.
 fn checked_home(given: Option<&str>) -> Result<&str, String> {
     let home = given.or(link::HOME).ok_or(
         "the playground's URL is unknown: add --home https://…/, or --home '' for pictures without links",
     )?;
-    if home.contains(|c: char| c.is_whitespace() || c.is_control() || "<>()#".contains(c)) {
+    check_url("--home", home)?;
+    Ok(home)
+}
+
+/// What precedes the name of a picture in its URL.
+fn checked_prefix(given: &str) -> Result<String, String> {
+    check_url("--pictures-url", given)?;
+    let slash = if given.is_empty() || given.ends_with('/') {
+        ""
+    } else {
+        "/"
+    };
+    Ok(format!("{given}{slash}"))
+}
+
+fn check_url(flag: &str, url: &str) -> Result<(), String> {
+    if url.contains(|c: char| c.is_whitespace() || c.is_control() || "<>()#".contains(c)) {
         return Err(format!(
-            "--home {home}: expected a URL without #, spaces or brackets"
+            "{flag} {url}: expected a URL without #, spaces or brackets"
         ));
     }
-    Ok(home)
+    Ok(())
 }
 
 struct Post<'a> {
@@ -133,9 +168,9 @@ struct Post<'a> {
     home: &'a str,
     /// Whether all figures get the mark for `markdown.js`.
     is_live: bool,
-    /// Those next to the input.
+    /// Those of the input.
     old_pictures: PictureFiles<'a>,
-    /// Those next to the output.
+    /// Those of the output.
     pictures: PictureFiles<'a>,
 }
 
@@ -223,6 +258,10 @@ impl Post<'_> {
                 None,
             );
         }
+        if matches!(shown, Shown::Elsewhere) {
+            let message = "The post shows this picture from another directory. To update it there, add --pictures and --pictures-url.";
+            mistakes::warn(&place(None), message, None);
+        }
         let is_marked = !self.home.is_empty() && live::is_marked(self.file, block, shown);
         look.is_live = is_marked || self.is_live && !live::has_authors_link(shown);
         let mut picture = picture::draw(scenario, figure, &look)
@@ -260,7 +299,7 @@ impl Post<'_> {
         let alt = stated_alt.map_or_else(|| describe(&scenario.title), alt::as_markdown);
         let mut new = NewImage {
             alt: &alt,
-            file_name,
+            url: &self.pictures.url(file_name),
             link: link.as_deref(),
         };
         let edits = match shown {
@@ -276,14 +315,14 @@ impl Post<'_> {
             }
             Shown::Image(image) => {
                 let old_alt = &self.file[image.alt.clone()];
-                let old_svg = self.old_pictures.existing(&image.file_name).unwrap_or_default();
+                let old_svg = self.old_pictures.shown_by(image);
                 if stated_alt.is_none() && !alt::is_generated(old_alt, &old_svg.unwrap_or_default(), describe)
                 {
                     new.alt = old_alt;
                 }
                 image.update(&new)
             }
-            Shown::ByAuthor => Vec::new(),
+            Shown::ByAuthor | Shown::Elsewhere => Vec::new(),
         };
         Ok((alt::record(&picture.svg, &alt), edits))
     }

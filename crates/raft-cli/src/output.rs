@@ -50,6 +50,11 @@ pub(crate) fn write(path: impl AsRef<Path>, content: impl AsRef<[u8]>) -> Result
     write_with(path, |file| file.write_all(content.as_ref()))
 }
 
+/// Also creates its parents. It may exist already.
+pub(crate) fn create_directory(path: &Path) -> Result<(), String> {
+    fs::create_dir_all(path).map_err(|error| format!("{}: {error}", path.display()))
+}
+
 /// Creates or replaces a regular file atomically. Pipes and devices are written directly, and `-` is standard output.
 pub(crate) fn write_with(
     path: impl AsRef<Path>,

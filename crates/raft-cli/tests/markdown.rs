@@ -429,3 +429,40 @@ fn live_says_which_pictures_it_cannot_mark() {
     assert!(error.contains("--home cannot be empty"), "{error}");
     assert_eq!(post, STORY);
 }
+
+/// Runs the command with a directory for the pictures, and returns the result.
+fn process_for_site(folder: &Folder, post: &str, output: &str) -> String {
+    let pictures = ["--pictures", "static/images", "--pictures-url", "/images"];
+    folder.markdown(&[&[post, "-o", output, "--home", HOME], &pictures[..]].concat());
+    read_to_string(folder.file(output)).unwrap()
+}
+
+#[test]
+fn pictures_move_to_the_directory_of_a_site_and_are_updated_there() {
+    let folder = Folder::new("site");
+    let beside = process(&folder, &block("Old"), HOME);
+    let moved = process_for_site(&folder, "post.md", "post.md");
+    assert_eq!(moved, beside.replace("(post.1.svg)", "(/images/post.1.svg)"));
+
+    write(folder.file("post.md"), moved.replace("title Old", "title New")).unwrap();
+    assert!(!process_for_site(&folder, "post.md", "post.md").contains("Old"));
+    assert!(
+        read_to_string(folder.file("static/images/post.1.svg"))
+            .unwrap()
+            .contains("New")
+    );
+
+    let without_flags = raft(&folder.file("."), &["markdown", "post.md", "--home", HOME]);
+    assert!(stderr(&without_flags).contains("add --pictures and --pictures-url"));
+}
+
+#[test]
+fn posts_of_the_same_name_keep_their_own_pictures_in_one_directory() {
+    let folder = Folder::new("namesakes");
+    for (title, number) in [("Ann", 1), ("Bob", 2), ("Ann", 1), ("Bob", 2)] {
+        std::fs::create_dir_all(folder.file(title)).unwrap();
+        write(folder.file("source.md"), block(title)).unwrap();
+        let post = process_for_site(&folder, "source.md", &format!("{title}/index.md"));
+        assert!(post.contains(&format!("(/images/index.{number}.svg)")), "{post}");
+    }
+}

@@ -11,7 +11,7 @@ pub(super) type Edit = (Range<usize>, String);
 pub(super) struct NewImage<'a> {
     /// As Markdown.
     pub(super) alt: &'a str,
-    pub(super) file_name: &'a str,
+    pub(super) url: &'a str,
     pub(super) link: Option<&'a str>,
 }
 
@@ -25,18 +25,18 @@ impl NewImage<'_> {
     }
 
     fn source(&self) -> String {
-        let name = self.file_name;
-        if name.chars().all(|c| c.is_alphanumeric() || "._-".contains(c)) {
-            name.into()
+        let url = self.url;
+        if url.chars().all(|c| c.is_alphanumeric() || "._-/:".contains(c)) {
+            url.into()
         } else {
-            format!("<{name}>")
+            format!("<{url}>")
         }
     }
 }
 
 /// An image in the file.
 pub(super) struct Image {
-    pub(super) file_name: String,
+    pub(super) url: String,
     pub(super) alt: Range<usize>,
     source: Range<usize>,
     whole: Range<usize>,
@@ -51,6 +51,12 @@ enum Link {
 }
 
 impl Image {
+    /// `/images/` and `post.1.svg` for `/images/post.1.svg`.
+    pub(super) fn prefix_and_name(&self) -> (&str, &str) {
+        self.url
+            .split_at(self.url.rfind('/').map_or(0, |slash| slash + 1))
+    }
+
     /// Where the link around the image has its URL, if it leads to a run.
     pub(super) fn run_url(&self) -> Option<Range<usize>> {
         match &self.link {
@@ -67,7 +73,7 @@ impl Image {
     pub(super) fn update(&self, new: &NewImage) -> Vec<Edit> {
         let Range { start, end } = self.whole;
         let mut edits = vec![(self.alt.clone(), new.alt.into())];
-        if self.file_name != new.file_name {
+        if self.url != new.url {
             edits.push((self.source.clone(), new.source()));
         }
         match (&self.link, new.link) {
@@ -108,7 +114,7 @@ pub(super) fn find(file: &str) -> Vec<Image> {
                     continue;
                 };
                 found.push(Image {
-                    file_name: dest_url.into_string(),
+                    url: dest_url.into_string(),
                     alt: whole.start + "![".len()..source.start - "](".len(),
                     source,
                     whole,

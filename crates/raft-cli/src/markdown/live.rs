@@ -11,7 +11,7 @@ pub(super) fn is_marked(file: &str, block: &Block, shown: &Shown) -> bool {
     match shown {
         Shown::NotYet => false,
         Shown::Image(image) => image.run_url().is_some_and(|url| file[url].contains(MARK)),
-        Shown::ByAuthor => block.body.iter().any(|part| file[part.clone()].contains(MARK)),
+        Shown::ByAuthor | Shown::Elsewhere => block.body.iter().any(|part| file[part.clone()].contains(MARK)),
     }
 }
 
@@ -20,7 +20,7 @@ pub(super) fn has_authors_link(shown: &Shown) -> bool {
     match shown {
         Shown::NotYet => false,
         Shown::Image(image) => image.has_authors_link(),
-        Shown::ByAuthor => true,
+        Shown::ByAuthor | Shown::Elsewhere => true,
     }
 }
 

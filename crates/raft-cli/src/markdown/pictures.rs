@@ -3,6 +3,7 @@
 use super::alt;
 use super::blocks::Block;
 use super::image::Image;
+use raft_scenario::decode;
 use std::collections::BTreeSet;
 use std::fs;
 use std::io::ErrorKind;
@@ -14,22 +15,49 @@ pub(super) enum Shown<'a> {
     Image(&'a Image),
     /// In the author's own markup, such as `<img src="post.1.svg" width="300">`.
     ByAuthor,
+    /// From a directory that this run was not told about.
+    Elsewhere,
 }
 
-/// `post.1.svg`, `post.2.svg` and so on, next to `post.md`.
+/// `post.1.svg`, `post.2.svg` and so on, for `post.md`.
 pub(super) struct PictureFiles<'a> {
     post: &'a Path,
     stem: String,
+    /// Where they are, if not next to the post.
+    directory: Option<&'a Path>,
+    /// What precedes a name in its URL.
+    prefix: &'a str,
 }
 
 impl<'a> PictureFiles<'a> {
-    pub(super) fn of(post: &'a Path) -> Self {
+    pub(super) fn new(post: &'a Path, directory: Option<&'a Path>, prefix: &'a str) -> Self {
         let stem = post.file_stem().unwrap_or_default().to_string_lossy().into();
-        PictureFiles { post, stem }
+        PictureFiles {
+            post,
+            stem,
+            directory,
+            prefix,
+        }
     }
 
     pub(super) fn path(&self, name: &str) -> PathBuf {
-        self.post.with_file_name(name)
+        match self.directory {
+            Some(directory) => directory.join(name),
+            None => self.post.with_file_name(name),
+        }
+    }
+
+    pub(super) fn url(&self, name: &str) -> String {
+        format!("{}{name}", self.prefix)
+    }
+
+    /// The picture that an image shows so far. An earlier run may have put it next to the post.
+    pub(super) fn shown_by(&self, image: &Image) -> Option<String> {
+        let (prefix, name) = image.prefix_and_name();
+        let directory = if prefix.is_empty() { None } else { self.directory };
+        PictureFiles::new(self.post, directory, prefix)
+            .existing(name)
+            .ok()?
     }
 
     /// The picture with this name, if `raft` has drawn it. Fails if another file has the name.
@@ -71,7 +99,15 @@ impl<'a> PictureFiles<'a> {
             _ => false,
         };
         taken.extend(self.mentioned(file).filter(must_stay));
-        let mut free = (1..).filter(|number| !taken.contains(number));
+        // Posts that share a directory can have the same name, such as `index.md`. A picture there is this post's only if it shows it.
+        let earlier = self.directory.map(|_| fs::read(self.post).unwrap_or_default());
+        let earlier = earlier.as_deref().map(|bytes| decode(bytes).unwrap_or_default());
+        let is_foreign = |name: String| {
+            earlier
+                .as_ref()
+                .is_some_and(|post| self.path(&name).exists() && !post.contains(&self.url(&name)))
+        };
+        let mut free = (1..).filter(|number| !taken.contains(number) && !is_foreign(self.name(*number)));
         let mut assigned = Vec::new();
         for (number, shown) in kept {
             let number = number.or_else(|| free.next()).expect("an endless range");
@@ -89,13 +125,26 @@ impl<'a> PictureFiles<'a> {
         taken: &BTreeSet<usize>,
     ) -> (Option<usize>, Shown<'i>) {
         let mut candidates = Vec::new();
+        let mut otherwise = Shown::ByAuthor;
         for image in images {
             let is_inside = block.body.iter().any(|part| part.contains(&image.alt.start));
-            if is_inside && let Some((stem, number)) = split_name(&image.file_name) {
-                if stem == self.stem {
-                    candidates.push((Some(number), image));
-                } else if self.existing(&image.file_name).is_ok() {
-                    candidates.push((None, image)); // the post had another name
+            let (prefix, name) = image.prefix_and_name();
+            if is_inside && let Some((stem, number)) = split_name(name) {
+                let is_ours = stem == self.stem;
+                if prefix == self.prefix {
+                    if is_ours {
+                        candidates.push((Some(number), image));
+                    } else if self.existing(name).is_ok() {
+                        candidates.push((None, image)); // the post had another name
+                    }
+                } else if self.prefix.is_empty() {
+                    if is_ours {
+                        otherwise = Shown::Elsewhere;
+                    }
+                } else if is_ours || image.run_url().is_some() {
+                    // The picture moves, and its name may be taken in the new directory.
+                    let keeps_name = is_ours && (self.directory.is_none() || !self.path(name).exists());
+                    candidates.push((keeps_name.then_some(number), image));
                 }
             }
         }
@@ -111,7 +160,7 @@ impl<'a> PictureFiles<'a> {
             .iter()
             .flat_map(|part| self.mentioned(&file[part.clone()]));
         match mentioned.find(|number| !taken.contains(number)) {
-            Some(number) => (Some(number), Shown::ByAuthor),
+            Some(number) => (Some(number), otherwise),
             None => (None, Shown::NotYet),
         }
     }
@@ -130,11 +179,8 @@ impl<'a> PictureFiles<'a> {
     }
 }
 
-/// `post` and 1 for `post.1.svg`. `None` for a file in another directory.
+/// `post` and 1 for `post.1.svg`.
 fn split_name(name: &str) -> Option<(&str, usize)> {
-    if name.contains('/') {
-        return None;
-    }
     let (stem, number) = name.strip_suffix(".svg")?.rsplit_once('.')?;
     Some((stem, number.parse().ok()?))
 }
