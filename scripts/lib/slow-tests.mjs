@@ -60,7 +60,7 @@ const PARTS = {
     }),
   generators: () =>
     usingBuild(PUBLISHED, async () => {
-      await allSettled([buildAll(PUBLISHED), installGenerators()]);
+      await allSettled([buildAll(PUBLISHED), compileRustTests(), installGenerators()]);
       return [await chromiumTests('generators', { SITE: PUBLISHED.folder })];
     }),
   website: () =>

@@ -46,6 +46,10 @@ const isMarkedPicture = (link: HTMLAnchorElement): boolean =>
   link.querySelector('figcaption') === null && // it would disappear with the link
   !link.isContentEditable;
 
+/** An image without a source is complete too, while it waits for a script that loads it lazily. */
+const hasFailed = (image: HTMLImageElement): boolean =>
+  image.complete && image.naturalWidth === 0 && Boolean(image.getAttribute('src'));
+
 class LivePicture {
   readonly #link: HTMLAnchorElement;
   readonly #fragment: string;
@@ -114,7 +118,8 @@ class LivePicture {
     button.addEventListener('click', this.#clicked, { signal });
     this.#link.addEventListener('click', this.#clicked, { signal });
     this.#figure.addEventListener(FIGURE_WANTED, () => this.#replace(), { signal });
-    this.#link.addEventListener('load', () => this.#replaceIfUnnoticed(), { signal, capture: true });
+    for (const type of ['load', 'error'])
+      this.#link.addEventListener(type, () => this.#replaceIfUnnoticed(), { signal, capture: true });
     for (const image of this.#link.querySelectorAll('img')) {
       this.#sizes.observe(image);
       this.#sight.observe(image);
@@ -142,7 +147,9 @@ class LivePicture {
 
   #replaceIfUnnoticed(): void {
     const image = this.#image;
-    if (!image || image.offsetWidth === 0 || image.naturalWidth < NARROWEST_PICTURE) this.#button.remove();
+    if (image && hasFailed(image)) this.#replace();
+    else if (!image || image.offsetWidth === 0 || image.naturalWidth < NARROWEST_PICTURE)
+      this.#button.remove();
     else if (this.#replaceInPlace(image)) return;
     else if (image.getBoundingClientRect().top >= innerHeight) this.#replace();
     else this.#offerButton(image);
@@ -198,7 +205,8 @@ class LivePicture {
     const isBlock = wrappers.some((one) => !getComputedStyle(one).display.startsWith('inline'));
     const { verticalAlign, marginTop, marginBottom, marginLeft, cssFloat } = getComputedStyle(image);
     // A picture that its column has scaled down may get its full width later.
-    const width = Math.max(image.offsetWidth, image.hasAttribute('width') ? 0 : image.naturalWidth);
+    let width = Math.max(image.offsetWidth, image.hasAttribute('width') ? 0 : image.naturalWidth);
+    if (hasFailed(image)) width = 0; // its box is that of the alt text
     const sides = isBlock && marginLeft !== '0px' ? 'auto' : '0';
     this.#figure.style.cssText = `display:${isBlock ? 'block' : 'inline-block'};overflow:hidden;box-sizing:border-box;
       width:${width < NARROWEST_PICTURE ? '100%' : `${width}px`};max-width:100%;height:${height};

@@ -115,7 +115,8 @@ export function exportDialog(
   const { atUs } = live.preview;
   const stem = figureFileStem(text);
   const stopCount = live.preview.figure?.plan.stops.length ?? 0;
-  const saver = new FigureSaver({ draft, atUs, stem, stopCount }, redraw, signal);
+  const firstUs = reading.scene.atUs ?? live.preview.figure?.plan.atUs ?? 0;
+  const saver = new FigureSaver({ draft, atUs, firstUs, stem, stopCount }, redraw, signal);
   const { line } = live.pane;
   let moment = momentAfter(reading, line) === atUs ? `after line ${line}` : `at ${time(atUs)}`;
   if (atUs < draft.clip.fromUs && (draft.story || reading.scene.clip)) moment = 'at which the figure starts';

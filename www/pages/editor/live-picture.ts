@@ -11,18 +11,57 @@ import { figureSnippet, publishedText } from './publish.ts';
 
 const playgroundUrl = (): string => location.href.replace(/[?#].*$/s, '');
 
+/** A generator gives a post another URL than its file, and repeats it on the home page. Only a URL from the site's root works for both. */
+const USUAL_FOLDER = '/images/';
+
+/** The URL of the pictures' folder, as it was typed. The author's next figure goes there too. */
+let folder = USUAL_FOLDER;
+
+export interface LivePicture {
+  readonly file: string;
+  /** As Markdown. */
+  readonly alt: string;
+  readonly link: string;
+}
+
 /** The link has the moment and the theme of the picture, as that of `raft markdown --live` does. */
-export async function livePictureLine(
+export async function livePictureOf(
   text: string,
   file: string,
   { atUs, theme }: { readonly atUs: number; readonly theme: 'light' | 'dark' },
-): Promise<string> {
+): Promise<LivePicture> {
   const { run, scene } = figureLinkOf(publishedText(text), { seenUs: atUs });
   const url = await urlOf({ run, scene: { ...scene, theme } }, new LinkMaker(await engine()), true);
   if (url === null) throw new Error('This figure is too long for a link. Choose Embed instead.');
   const { alt, title } = await figureSnippet(text, true, false);
   const description = markdownText((alt ?? title).replace(/\s+/g, ' '));
-  return `[![${description}](${file})](${joinUrl(playgroundUrl(), url)}/live=1)`;
+  return { file, alt: description, link: `${joinUrl(playgroundUrl(), url)}/live=1` };
+}
+
+function lineOf({ file, alt, link }: LivePicture): string {
+  // These characters would end the URL in Markdown.
+  const prefix = folder.trim().replace(/[ ()<>]/g, (one) => `%${one.charCodeAt(0).toString(16)}`);
+  const slash = prefix === '' || prefix.endsWith('/') ? '' : '/';
+  return `[![${alt}](${prefix}${slash}${file})](${link})`;
+}
+
+function whereToPut(): TemplateResult {
+  const url = folder.trim();
+  if (url === '')
+    return html`Put the SVG beside your Markdown file. This suits GitHub, but not most site generators.`;
+  if (url !== USUAL_FOLDER) return html`Put the SVG in the folder that your site serves at this URL.`;
+  return html`Put the SVG in <code class="mono">static/images</code> for Hugo, or <code class="mono">source/images</code> for Hexo.
+    For Eleventy, use <code class="mono">images</code> and <code class="mono">addPassthroughCopy('images')</code>.`;
+}
+
+export function folderRow(redraw: () => void): TemplateResult {
+  const typed = ({ target }: Event) => {
+    folder = (target as HTMLInputElement).value;
+    redraw();
+  };
+  return html`<label class="share-row"><span class="soft">Folder URL</span>
+      <input type="text" class="field" inputmode="url" autocapitalize="off" spellcheck="false" aria-describedby="where-to-put" .value=${folder} @input=${typed} /></label>
+    <p class="soft" id="where-to-put">${whereToPut()}</p>`;
 }
 
 export const aboutLivePictures = (): TemplateResult =>
@@ -30,5 +69,5 @@ export const aboutLivePictures = (): TemplateResult =>
       <code class="mono share-script">${scriptTag('markdown.js', playgroundUrl())}</code></p>
     ${isLocalUrl(playgroundUrl()) ? localWarning('block') : nothing}`;
 
-export const lineField = (line: string): TemplateResult =>
-  html`<textarea class="mono share-text" aria-label="Line of Markdown" readonly rows="2" .value=${line}></textarea>`;
+export const lineField = (picture: LivePicture): TemplateResult =>
+  html`<textarea class="mono share-text" aria-label="Line of Markdown" readonly rows="2" .value=${lineOf(picture)}></textarea>`;

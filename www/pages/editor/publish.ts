@@ -11,6 +11,7 @@ import { fileStemOf } from '../../export/download.ts';
 import { figureSentence } from '../../export/figure.ts';
 import { withFigure } from '../../export/figure-files.ts';
 import { publishingChanges } from '../../export/published.ts';
+import { hashedName } from '../../export/scope.ts';
 import { snippetOf } from '../../panels/share/run.ts';
 import type { Snippet } from '../../panels/share/snippets.ts';
 import { PICTURES } from '../../pictures/table.ts';
@@ -27,8 +28,12 @@ const LONGEST_ALT = 400;
 
 export const titleOf = (text: string): string => parseScenario(text).title || 'A run of Raft';
 
-/** The title, or else the first sentence: the author's own, or the result of the first step. */
-export function figureFileStem(text: string): string {
+/**
+ * The title, or else the first sentence: the author's own, or the result of the first step. Many figures begin alike, so that gets a hash.
+ *
+ * @param look what else decides the content of a file whose name must be unique, even among figures with the same title
+ */
+export function figureFileStem(text: string, look = ''): string {
   const published = publishedText(text);
   const scenario = parseScenario(published);
   const said = sentencesOf(published).map(({ command }) => command.text);
@@ -36,7 +41,9 @@ export function figureFileStem(text: string): string {
   const sentences = [...said, ...results.map(({ headline }) => headline)];
   const appearance = appearanceOf({ names: Object.fromEntries(serverNames(scenario)) });
   const named = sentences.map((one) => withNames({ appearance }, one).replace(/([.!?]\s|[。！？]).*/s, ''));
-  return fileStemOf([scenario.title, ...named].find((name) => /[\p{L}\p{N}]/u.test(name)) ?? titleOf(text));
+  const name = [scenario.title, ...named].find((one) => /[\p{L}\p{N}]/u.test(one)) ?? titleOf(text);
+  if (name === scenario.title && look === '') return fileStemOf(name);
+  return `${fileStemOf(name)}-${hashedName(published + look).slice(-6)}`;
 }
 
 /** Leaves out the `expect` lines, and the sentences that the figure never shows. */

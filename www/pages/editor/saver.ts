@@ -11,13 +11,14 @@ import {
   stopPictures,
 } from '../../export/figure-files.ts';
 import { copyField } from '../../panels/clipboard.ts';
+import { checkbox } from '../../panels/share/form.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { withDefaults } from '../../scene/scene.ts';
 import { isTimeless } from '../../state/figure/outline.ts';
-import { aboutLivePictures, lineField, livePictureLine } from './live-picture.ts';
+import { aboutLivePictures, folderRow, type LivePicture, lineField, livePictureOf } from './live-picture.ts';
 import { choiceRow, exclusive } from './options/choices.ts';
 import { changedText, type FigureDraft, isStill } from './options/draft.ts';
-import { publishedText } from './publish.ts';
+import { figureFileStem, publishedText } from './publish.ts';
 import { Thumbnails } from './thumbnails.ts';
 
 const ZIP = new Lazy(() => import('client-zip'));
@@ -39,6 +40,8 @@ interface SavedFigure {
   readonly draft: FigureDraft;
   /** The moment of a still. */
   readonly atUs: number;
+  /** Where readers begin. A live picture shows this moment, unless its author prefers `atUs`. */
+  readonly firstUs: number;
   /** The name of its files, without the extension. */
   readonly stem: string;
   readonly stopCount: number;
@@ -56,8 +59,9 @@ export class FigureSaver {
   #status = { text: '', isError: false };
   /** How much faster the refused GIF would have to play. */
   #speedUp: number | null = null;
-  /** The Markdown for the live picture that has just been saved. */
-  #liveLine: string | null = null;
+  /** The live picture that has just been saved. */
+  #livePicture: LivePicture | null = null;
+  #opensAtPlayhead = false;
 
   constructor(figure: SavedFigure, redraw: () => void, signal: AbortSignal) {
     this.#figure = figure;
@@ -69,7 +73,8 @@ export class FigureSaver {
 
   /** `moment` says in words what a still shows. With `isLive`, it offers only the picture that `markdown.js` brings to life. */
   render(moment: string, isLive: boolean): TemplateResult {
-    const { draft, atUs } = this.#figure;
+    const { draft } = this.#figure;
+    const atUs = isLive ? this.#liveUs : this.#figure.atUs;
     const look = { width: this.#width, theme: this.#theme, atUs };
     const still = this.#thumbnails.image(JSON.stringify(look), () => ({
       text: draft.text,
@@ -88,18 +93,31 @@ export class FigureSaver {
       this.#redraw();
     };
     const shows = isLive
-      ? html`The picture and the figure show the moment <b>${moment}</b>.`
-      : html`A PNG or SVG shows the moment <b>${moment}</b>. ${gifHint}`;
+      ? this.#liveMoment(moment)
+      : html`<p class="soft">A PNG or SVG shows the moment <b>${moment}</b>. ${gifHint}</p>`;
     return html`<div class="export-still">${still}</div>
-      ${isTimeless(withDefaults(draft.fields)) ? nothing : html`<p class="soft">${shows}</p>`}
+      ${isTimeless(withDefaults(draft.fields)) ? nothing : shows}
       ${isLive ? aboutLivePictures() : html`<p class="soft">An SVG contains the figure’s text, with its comments. Drop it on the editor to edit it again.</p>`}
       ${choiceRow('Width', exclusive(WIDTHS, this.#width, chooseWidth))}
       ${choiceRow('Colours', exclusive(COLOURS, this.#theme, chooseTheme))}
+      ${isLive ? folderRow(this.#redraw) : nothing}
       <div class="share-copy export-actions">
         <div class="share-buttons">${this.#buttons(isLive ? this.#liveActions() : this.#fileActions())}</div>
         ${this.#outcome()}
-        ${isLive && this.#liveLine ? lineField(this.#liveLine) : nothing}
+        ${isLive && this.#livePicture ? lineField(this.#livePicture) : nothing}
       </div>`;
+  }
+
+  get #liveUs(): number {
+    return this.#opensAtPlayhead ? this.#figure.atUs : this.#figure.firstUs;
+  }
+
+  #liveMoment(moment: string): TemplateResult | typeof nothing {
+    if (this.#figure.atUs === this.#figure.firstUs) return nothing;
+    return checkbox(`Open at the moment ${moment}`, this.#opensAtPlayhead, (isOn) => {
+      this.#opensAtPlayhead = isOn;
+      this.#redraw();
+    });
   }
 
   #fileActions(): SaverAction[] {
@@ -117,7 +135,7 @@ export class FigureSaver {
 
   #liveActions(): SaverAction[] {
     const actions: SaverAction[] = [['Save SVG', () => this.#saveLivePicture()]];
-    if (this.#liveLine) actions.push(['Copy its line of Markdown', (event) => this.#copyLine(event)]);
+    if (this.#livePicture) actions.push(['Copy its line of Markdown', (event) => this.#copyLine(event)]);
     return actions;
   }
 
@@ -186,8 +204,11 @@ export class FigureSaver {
   }
 
   #saveLivePicture(): Promise<void> {
-    return this.#run(async (request) => {
-      const { draft, stem } = this.#figure;
+    return this.#run(async (still) => {
+      const { draft } = this.#figure;
+      const request = { ...still, atUs: this.#liveUs };
+      // The pictures of all posts share one folder.
+      const stem = figureFileStem(draft.text, [request.atUs, request.width, request.theme].join());
       const text = publishedText(draft.text);
       const content = await figureFile(text, figureSceneOf(text), {
         ...request,
@@ -195,11 +216,11 @@ export class FigureSaver {
         carriedText: text,
         isLive: true,
       });
-      const line = await livePictureLine(draft.text, `${stem}.svg`, request);
+      const picture = await livePictureOf(draft.text, `${stem}.svg`, request);
       request.signal.throwIfAborted();
       download(`${stem}.svg`, content);
-      this.#liveLine = line;
-      return `Saved ${stem}.svg, ${kB(content)}. Put it beside your post, and paste this line into the post.`;
+      this.#livePicture = picture;
+      return `Saved ${stem}.svg, ${kB(content)}. Paste this line into your post.`;
     });
   }
 
@@ -220,7 +241,7 @@ export class FigureSaver {
   async #run(work: (request: Omit<FigureRequest, 'format'>) => Promise<string>): Promise<void> {
     if (this.#running) return;
     this.#speedUp = null;
-    this.#liveLine = null;
+    this.#livePicture = null;
     this.#running = new AbortController();
     this.#status = { text: '', isError: false };
     const { signal } = this.#running;

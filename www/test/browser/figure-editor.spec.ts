@@ -213,7 +213,7 @@ test('a figure is copied as an image, and its SVG opens again as a new draft', a
     'image/png',
   ]);
   const buffer = await saved(page, 'SVG');
-  await expect(status(page)).toHaveText(/^Saved 北京-leads\.svg/);
+  await expect(status(page)).toHaveText(/^Saved 北京-leads-\w{6}\.svg/);
   await press(page, 'Close', 'Examples');
   await page.getByLabel('Open an SVG').setInputFiles({ name: 'a.svg', mimeType: 'image/svg+xml', buffer });
   await expect.poll(() => textOf(page)).toBe(text);

@@ -8,7 +8,7 @@ import type { Page } from '@playwright/test';
 import { SITE } from '../../../scripts/lib/builds.mjs';
 import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
-import { openEditor, press, saved } from './editor-page.ts';
+import { openEditor, press, saved, sentence, write } from './editor-page.ts';
 import { expect, expectProblems, freshTest, test } from './page.ts';
 
 const HOME = 'https://playground.example/';
@@ -165,16 +165,40 @@ freshTest('a picture stays, without a notice, until the engine can be loaded', a
   expectProblems(page);
 });
 
-test('the editor saves a live picture, and shows its line of Markdown', async ({ page }) => {
-  await openEditor(page, url.slice(url.indexOf('#')).replace('/live=1', ''));
-  const sentence = await page.locator('.figure-sentence').innerText();
-  await press(page, 'Export', 'Live picture', 'Dark');
-  writeFileSync(join(folder, 'one.svg'), await saved(page, 'SVG'));
-  const line = await page.getByLabel('Line of Markdown').inputValue();
-  expect(line).toMatch(/^\[!\[.+\]\(one\.svg\)\]\(http.*\/theme=dark.*\/live=1\)$/);
-
-  await openPost(page, 680, picture('one', '<img src="one.svg" alt="">', urlIn(line)));
+test('a figure takes over from an image that is not found', async ({ page }) => {
+  const missing = '<img src="missing.svg" alt="A story about three servers, one of which crashes">';
+  const lazy = picture('lazy', '<img src="later.svg" alt="" loading="lazy">');
+  await openPost(page, 680, `${picture('one', missing)}<div style="height:9000px"></div>${lazy}`);
   await addScript(page);
   await expect(figure(page, 'one')).toBeVisible();
-  await expect(figure(page, 'one').locator('.figure-sentence')).toHaveText(sentence);
+  await expect(figure(page, 'one')).toHaveCSS('width', '680px');
+  await page.locator('#lazy').evaluate((one) => one.scrollIntoView());
+  await expect(figure(page, 'lazy')).toBeVisible();
+  expectProblems(page);
+});
+
+test('the editor’s live picture opens at the first stop, unless its author chooses another', async ({
+  page,
+}) => {
+  await openEditor(page);
+  await write(page, STORY);
+  await expect(sentence(page)).toHaveText('Two.');
+  await press(page, 'Export', 'Live picture', 'Dark');
+  const field = page.getByLabel('Line of Markdown');
+  async function save(id: string): Promise<string> {
+    writeFileSync(join(folder, `${id}.svg`), await saved(page, 'SVG'));
+    return picture(id, `<img src="${id}.svg" alt="">`, urlIn(await field.inputValue()));
+  }
+  const first = await save('first');
+  await expect(field).toHaveValue(/^\[!\[.+\]\(\/images\/one-\w+\.svg\)\]\(http.*\/theme=dark.*\/live=1\)$/);
+  await page.getByLabel('Folder URL').fill('/my (old) blog');
+  await expect(field).toHaveValue(/\]\(\/my%20%28old%29%20blog\/one-/);
+  await page.getByLabel('Open at the moment after line 8').check();
+
+  await openPost(page, 680, first + (await save('last')));
+  await addScript(page);
+  await expect(figure(page, 'first').getByRole('button', { name: 'Back' })).toBeDisabled();
+  await expect(figure(page, 'first').getByRole('button', { name: 'Next' })).toBeEnabled();
+  await expect(figure(page, 'last')).toBeVisible();
+  await expect(figure(page, 'last').locator('.figure-sentence')).toHaveText('Two.');
 });

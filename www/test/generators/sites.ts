@@ -144,6 +144,11 @@ export function buildSite(
     for (const [placeholder, url] of Object.entries(urls)) text = text.replaceAll(placeholder, url);
     writeFileSync(file, text);
   }
+  runIn(folder, command);
+}
+
+/** Runs a shell command that can use the installed generators. */
+export function runIn(folder: string, command: string): void {
   const PATH = [resolve(INSTALLED, 'node_modules/.bin'), resolve(INSTALLED, 'python/bin'), process.env.PATH];
   const { status, stdout, stderr } = spawnSync(command, {
     shell: true,
@@ -152,5 +157,5 @@ export function buildSite(
     stdio: ['ignore', 'pipe', 'pipe'],
     encoding: 'utf8',
   });
-  if (status !== 0) throw new Error(`${name} could not build the posts:\n${stdout}${stderr}`);
+  if (status !== 0) throw new Error(`“${command}” failed in ${folder}:\n${stdout}${stderr}`);
 }

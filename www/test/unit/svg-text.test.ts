@@ -65,13 +65,21 @@ test('a file without a scenario is refused with the reason', async () => {
 
 test.each([
   ['title Who has the lock?\nsay "Ann asks."\nleader A', 'who-has-the-lock'],
-  ['say "Ann’s lock isn\'t lost. Bob waits."\nleader A', 'anns-lock-isnt-lost'],
-  ['title 🔒\nsay "领导者宕机了。然后呢？"\nleader A', '领导者宕机了'],
-  ['#| clip: 50ms..1s\n@1ms say "Hidden."\n@50ms say "Shown."\n@1s end', 'shown'],
-  ['crash B', 'b-crashes'],
-  ['@1s end', 'a-run-of-raft'],
+  ['say "Ann’s lock isn\'t lost. Bob waits."\nleader A', 'anns-lock-isnt-lost-\\w{6}'],
+  ['title 🔒\nsay "领导者宕机了。然后呢？"\nleader A', '领导者宕机了-\\w{6}'],
+  ['#| clip: 50ms..1s\n@1ms say "Hidden."\n@50ms say "Shown."\n@1s end', 'shown-\\w{6}'],
+  ['crash B', 'b-crashes-\\w{6}'],
+  ['@1s end', 'a-run-of-raft-\\w{6}'],
 ])('the file of %j is named %s', (text, stem) => {
-  expect(figureFileStem(`raft 1\nservers A B C\n${text}`)).toBe(stem);
+  expect(figureFileStem(`raft 1\nservers A B C\n${text}`)).toMatch(new RegExp(`^${stem}$`));
+});
+
+test('different figures get different names, and the same figure keeps its name', () => {
+  const text = 'servers A B C\nleader A\nput x=1\n';
+  const untitled = [text, `${text}crash A`, `#| show: logs\n${text}`].map((one) => figureFileStem(one));
+  const live = ['light', 'dark'].map((look) => figureFileStem(`title Mine\n${text}`, look));
+  expect(new Set([...untitled, ...live]).size).toBe(5);
+  expect(figureFileStem(text)).toBe(untitled[0]);
 });
 
 test.each([
