@@ -68,6 +68,7 @@ const CHINESE = {
   written: '已写入',
   read: '已读取',
   stale: '旧值',
+  wrong: '有误',
   '# more to do': '还有 # 个',
   '# more': '另 # 个',
   'get #': '读 #',
@@ -111,6 +112,7 @@ const CHINESE = {
   // Logs.
   'no-op': '空操作',
   joint: '联合共识',
+  config: '配置',
   '1 learner': '1 个 Learner',
   '# learners': '# 个 Learner',
   '1 voter': '1 个投票者',
@@ -365,7 +367,11 @@ export const isChinese = (lang: string): boolean =>
   /^zh([-_](CN|SG|Hans([-_]\w+)?))?(\.UTF-?8)?$/i.test(lang);
 
 /** The earlier wording of a label. Published figures use it as a key. */
-const FORMER: Partial<Record<Label, string>> = { '# of # confirmed': '# of # copies', '#=#': '# is #' };
+const FORMER: Partial<Record<Label, string>> = {
+  '# of # confirmed': '# of # copies',
+  '#=#': '# is #',
+  wrong: 'stale',
+};
 
 export const isLabel = (text: string): boolean =>
   Object.hasOwn(CHINESE, text) || Object.values(FORMER).includes(text);

@@ -33,7 +33,8 @@ function partsOf(op: OpFrame, ui: Styled): [subject: string, word: Label, sign: 
   if (isLost(op, ui)) return [subject, 'lost', '✗'];
   if (!isRead(operation)) return [subject, written === null ? 'done' : 'written', '✓'];
   const answer = value === null ? labelOf(ui, 'no #', key) : labelOf(ui, '#=#', key, value);
-  return stale ? [answer, 'stale', '✗'] : [answer, 'read', '✓'];
+  // The engine also flags a read that misses a lost write, which "stale" would understate.
+  return stale ? [answer, 'wrong', '✗'] : [answer, 'read', '✓'];
 }
 
 /** The latest operation, even if an older one is still open. A stale answer stays in sight while the operation that was queued behind it runs. */
@@ -102,7 +103,7 @@ export function client({ client: c, room, at, isInMinority, ui, dispatch }: Clie
   const op = shownOp(c);
   const emphasis = emphasisOf(c.id, ui.spotlight);
   const result = op
-    ? `${operationResult(op)}${op.stale ? ', stale' : ''}${c.waiting > 0 ? `, ${c.waiting} more to do` : ''}`
+    ? `${operationResult(op)}${op.stale ? ', wrong' : ''}${c.waiting > 0 ? `, ${c.waiting} more to do` : ''}`
     : 'idle';
   const lines = clientLines(c, room, ui);
   const [first, second] = lines;

@@ -212,7 +212,7 @@ const PLAIN_NOTES = {
   healed: 'network healed',
   blocked: 'blocked',
   'gives-up': 'gives up',
-  stale: 'stale',
+  stale: 'wrong',
   'local-read': 'reads its own copy',
   'lease-read': 'lease read: asks nobody',
   unsynced: 'not on disk yet',

@@ -103,7 +103,7 @@ const drawBar = (
   const room = Math.min(scale.right, to) - start - 10;
   const isStale = op.stale || ui.highlight.stale === op.op;
   const result = isStale
-    ? `${operationResult({ ...op, text: op.operation.words ?? labelOf(ui, 'get #', op.operation.key) }, labelOf(ui, 'none'))} ✗ ${labelOf(ui, 'stale')}`
+    ? `${operationResult({ ...op, text: op.operation.words ?? labelOf(ui, 'get #', op.operation.key) }, labelOf(ui, 'none'))} ✗ ${labelOf(ui, 'wrong')}`
     : operationResult(op, labelOf(ui, 'none'));
   const fits = labelWidth(result) <= room && height >= MIN_TEXT_HEIGHT;
   const shownText =

@@ -79,7 +79,7 @@ export function operationTexts(ui: Styled, op: OpFrame, isLost: boolean): string
   if (outcome === 'ok' && !stale && !isLost) return shown === null && !words ? [full] : [full, short];
   const result = labelOf(
     ui,
-    isLost ? 'lost' : stale ? 'stale' : outcome === 'failed' ? 'failed' : 'no answer',
+    isLost ? 'lost' : stale ? 'wrong' : outcome === 'failed' ? 'failed' : 'no answer',
   );
   const texts = [labelOf(ui, '#: #', full, result), labelOf(ui, '#: #', short, result), result];
   return isLost ? [labelOf(ui, '#: #', full, labelOf(ui, 'acknowledged, then lost')), ...texts] : texts;
