@@ -38,6 +38,7 @@ export interface Appearance {
   layOutCluster(frame: Frame, size: Size, ui: ClusterUi): ClusterLayout;
   /** The lines below a server, wrapped or shortened to the room that it has. */
   fitLabels(labels: readonly string[], startsWithRole: boolean, subject: LabelledServer): readonly string[];
+  hasLabelsBeside(subject: LabelledServer): boolean;
 }
 
 export interface LabelledServer extends Omit<LayerView, 'whole'> {

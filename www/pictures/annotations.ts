@@ -16,6 +16,7 @@ import type { Frame, Scenario } from '../generated/engine.ts';
 import { type Annotation, annotationsAt } from '../scenario/annotations.ts';
 import type { FigureRoom, PaintRequest } from '../state/figure/painters.ts';
 import { withSize } from './areas.ts';
+import type { LogChanges } from './logs-changes.ts';
 
 export interface PictureAnnotations {
   readonly annotations: Annotator | undefined;
@@ -95,14 +96,15 @@ export class FigureAnnotations {
   }
 }
 
-/** A frame has only the end of long logs. Returns a function that gives it the earlier entries that notes are about instead. */
+/** A frame has only the end of long logs. Returns a function that gives it the earlier entries that have notes or changes instead. */
 export function notedEntriesIn(
   session: SessionView,
   notes: FigureAnnotations,
+  changes: LogChanges,
   stills: readonly Frame[] = [],
 ): (frame: Frame) => Frame {
   function fetched(frame: Frame): Frame {
-    const [first = Infinity] = notedIndexes(notes.shownIn(frame), frame);
+    const first = Math.min(...notedIndexes(notes.shownIn(frame), frame), ...(changes.get(frame.atUs) ?? []));
     if (first > lastIndexOf(frame) - STAGE_COLUMNS) return frame;
     const playheadUs = session.atUs();
     if (playheadUs === frame.atUs) return session.frame(first, STAGE_COLUMNS);

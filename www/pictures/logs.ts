@@ -27,6 +27,7 @@ import { filledArea, withSize } from './areas.ts';
 import { refuseTogether, requireRaft, requireServers } from './checks.ts';
 import type { PictureDefinition, StageRequest } from './definition.ts';
 import { keptFor } from './kept.ts';
+import { changesOfStills } from './logs-changes.ts';
 import { entriesLegend, latestTerm, stopFrames } from './logs-legend.ts';
 
 const LAYERS = {
@@ -111,7 +112,8 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
     latestTerm(stops, false) > 0 ||
     stops.some((one) => lostWrites(one).length > 0);
   const notes = new FigureAnnotations(session, scenario, request);
-  const withNoted = notedEntriesIn(session, notes, request.stills);
+  const changes = changesOfStills(session, scene, request);
+  const withNoted = notedEntriesIn(session, notes, changes, request.stills);
   const row = hasState ? STATE_ROW : hasCluster ? HEIGHTS.compactRow : HEIGHTS.row;
   const linesAt = (width: number, isPlain: boolean, ui: Ui, { frame }: FigureRoom): number => {
     const beside = headWidth(frame, !isPlain, ui) + COUNT_WIDTH + (chosen.aside?.width(width) ?? 0) + 2;
@@ -131,6 +133,7 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
         layers: layersWithLosses(chosen, lost),
         isPlain,
         lines,
+        changed: changes.get(frame.atUs),
         hasCopies: !chosen.hasOnlyTerms && frame.protocol === 'raft' && !isHidden(ui, 'legend'),
       };
       const legend = isHidden(ui, 'legend') || !hasLegend ? 0 : HEIGHTS.legend;

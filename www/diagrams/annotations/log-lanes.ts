@@ -67,6 +67,9 @@ export function layOutLanes(
     const owner = servers.length === 1 && servers[0] === named ? null : named;
     const own = note.target.kind === 'instant' ? [] : lanes.filter(({ server }) => server === owner);
     if (named === null) own.reverse(); // below the last log, it would seem to be about that one
+    // A lane between two logs leaves a gap while it is empty, which a note on the first name can avoid.
+    if (owner === servers[0] && rangeOf(note).first === 0)
+      own.unshift(...lanes.filter(({ server, side }) => server === null && side === 'above'));
     const label = annotationLabel(withNames(ui, note.text), Math.min(width, WIDEST_LABEL));
     const free = own.filter(({ labels }) => ![...labels.keys()].some((other) => shareEntries(note, other)));
     const lane = free.find((one) => !isCrowded(one, note, label)) ?? free[0];

@@ -24,20 +24,11 @@ export function annotateLogs(
 ): LogAnnotations {
   const all = [own, ...reserved];
   const lanes = all.flatMap((one) => one.lanes);
-  const reservedRoom = (server: string | null, side: Lane['side']) =>
+  const room = (server: string | null, side: Lane['side']) =>
     Math.max(
       0,
       ...lanes.filter((lane) => lane.server === server && lane.side === side).map(({ height }) => height),
     );
-  // In a figure, the rows part only while a note stands between them. Until then its room is below the logs.
-  function room(server: string | null, side: Lane['side']): number {
-    const lane = own.lanes.find((one) => one.server === server && one.side === side);
-    const isUsed = lane !== undefined && annotationsAt([...lane.labels.keys()], frame.atUs).length > 0;
-    return isUsed || server === null || !ui.appearance ? reservedRoom(server, side) : 0;
-  }
-  let unused = 0;
-  for (const { id } of frame.servers)
-    for (const side of ['above', 'below'] as const) unused += reservedRoom(id, side) - room(id, side);
   const inLanes = annotationsAt(
     own.lanes.flatMap(({ labels }) => [...labels.keys()]),
     frame.atUs,
@@ -59,7 +50,7 @@ export function annotateLogs(
   return {
     top: room(null, 'above'),
     beforeLegend: room(null, 'below'),
-    bottom: unused + room(null, 'below') + Math.max(...all.map(({ key }) => key.height)),
+    bottom: room(null, 'below') + Math.max(...all.map(({ key }) => key.height)),
     above: (server) => room(server, 'above'),
     below: (server) => room(server, 'below'),
     subjects: notedIndexes([...inLanes, ...inKey], frame),
@@ -86,7 +77,13 @@ export function notedIndexes(notes: readonly Annotation[], frame: Frame): number
 }
 
 /** `edge` is the side of the lane that touches the entries. */
-function drawLane({ labels, side }: Lane, atUs: number, edge: number, { grid, left }: LogPlaces, ui: Ui) {
+function drawLane(
+  { labels, side }: Lane,
+  atUs: number,
+  edge: number,
+  { grid, left, rows }: LogPlaces,
+  ui: Ui,
+) {
   const notes = annotationsAt([...labels.keys()], atUs).sort((a, b) => rangeOf(a).first - rangeOf(b).first);
   const items = notes.map((note) => {
     const label = labels.get(note) as AnnotationLabel;
@@ -99,7 +96,10 @@ function drawLane({ labels, side }: Lane, atUs: number, edge: number, { grid, le
     const label = { ...item, y: side === 'below' ? edge + POINTER_ROOM : edge - POINTER_ROOM - item.height };
     const depth = from < to ? outwards * BRACKET : 0;
     const bracket = `M${round(from)} ${round(edge)}v${depth}H${round(to)}v${-depth}`;
-    const anchor = { x: clamp(label.x + label.width / 2, from, to), y: edge + depth };
+    // There is no index above the names, so a line from above all logs goes on to the first one.
+    const isOverName = side === 'above' && rangeOf(note).first === 0;
+    const y = isOverName ? Math.max(edge, Math.min(...rows.map(({ top }) => top))) : edge + depth;
+    const anchor = { x: clamp(label.x + label.width / 2, from, to), y };
     return drawAnnotation(label, spokenAnnotation(note, ui), bracket + pointerPath(label, anchor));
   });
 }

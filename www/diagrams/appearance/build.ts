@@ -4,7 +4,7 @@ import type { Appearance } from '../appearance.ts';
 import { LONG_LINKS, STEP_ARROWS } from './arrows.ts';
 import { cachedLayouts } from './cluster-layout.ts';
 import { hiding } from './hiding.ts';
-import { fitLabels } from './label-room.ts';
+import { fitLabels, hasLabelsBeside } from './label-room.ts';
 import { labelsFor } from './labels.ts';
 import { layerDrawings } from './layers.ts';
 import type { NamedRegion } from './regions.ts';
@@ -62,5 +62,6 @@ function build(fields: AppearanceFields): Appearance {
     shownPart: hiding(hide),
     layOutCluster: cachedLayouts(),
     fitLabels,
+    hasLabelsBeside,
   };
 }

@@ -25,6 +25,18 @@ export function labelRoom(id: string, layout: ClusterLayout): number {
   return room;
 }
 
+/** On a ring of four, labels below the top server would take half of its arrows to the opposite one. They stand to its right instead. */
+export function hasLabelsBeside({ server, layout, ui }: LabelledServer): boolean {
+  const { servers, grounds, margins, size, r } = layout;
+  const layers = ui.appearance?.layers ?? [];
+  if (servers.length !== 4 || !margins || !layers.some(({ drawsArrows }) => drawsArrows)) return false;
+  // Notes, islands and the layers of rows count on the usual place.
+  if (ui.annotations || grounds.length > 1 || layers.some(({ room }) => room)) return false;
+  const { x, y } = centreOf(server.id, layout);
+  const isOnTop = servers.filter((other) => other.y > y + r).length === 3;
+  return isOnTop && x + r + margins.text + MOST_EXTRA <= size.width;
+}
+
 export function fitLabels(
   labels: readonly string[],
   startsWithRole: boolean,

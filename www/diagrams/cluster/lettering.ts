@@ -31,7 +31,7 @@ export function letteringOf(scene: Scene): Lettering {
   const ofServer = (at: Point, i: number): Box[] => [
     boxAround(at, { width: side, height: side }),
     ...signAbove(frame.servers[i] as ServerFrame, at, layout),
-    ...(labels[i]?.lines ?? []).map(({ y, width }) => lineBox({ x: at.x, y: at.y + y }, width)),
+    ...(labels[i]?.lines ?? []).map(({ x = 0, y, width }) => lineBox({ x: at.x + x, y: at.y + y }, width)),
   ];
   const boxes = [
     ...layout.servers.flatMap(ofServer),

@@ -25,8 +25,9 @@ export interface Subject {
   readonly ui: Ui;
 }
 
-/** One line. It is centred, and `y` is its baseline below the centre of the circle. */
+/** One line. It is centred on `x`, and `y` is its baseline below the centre of the circle. */
 interface Line {
+  readonly x?: number;
   readonly y: number;
   readonly width: number;
   readonly drawn: TemplateResult;
@@ -89,7 +90,19 @@ export function labelsOf(subject: Subject): ServerLabels {
     spoken.push(said);
   }
   if (s.up && hasValueInside(ui, layout.r)) spoken.push(valueText(s, ui));
-  return { lines, spoken };
+  return { lines: ui.appearance?.hasLabelsBeside(subject) ? movedBeside(lines, layout) : lines, spoken };
+}
+
+/** The lines end at about the height of the centre, above the arrows to the next server. */
+function movedBeside(lines: readonly Line[], { r }: ServerLayout): Line[] {
+  const x = Math.round(r + 10 + Math.max(...lines.map(({ width }) => width)) / 2);
+  const rise = Math.min(lines.at(-1)?.y ?? 0, (lines[0]?.y ?? 0) + r);
+  return lines.map(({ y, width, drawn }) => ({
+    x,
+    y: y - rise,
+    width,
+    drawn: svg`<g transform="translate(${x} ${-rise})">${drawn}</g>`,
+  }));
 }
 
 /** The lines that the spotlight asks for, the most important last. */

@@ -83,33 +83,32 @@ export function storageOf(index: number, s: ServerFrame): EntryStorage {
 /** The text for which a column should have room. Of a configuration, that is the number of learners or voters, and in a figure the voters. */
 export function entryText(cell: LogCell, ui: Styled): string {
   if (cell.record) return translated(ui, recordText(cell));
-  if (!cell.configuration)
-    return cell.operation && ui.appearance ? operationText(ui, cell.operation) : translated(ui, cell.text);
-  const { voters, outgoing, learners } = cell.configuration;
-  if (learners.length > 0 && outgoing.length === 0)
-    return labelOf(ui, learners.length === 1 ? '1 learner' : '# learners', learners.length);
-  if ((ui.appearance || ui.names) && voters.length <= ONE_BY_ONE) return membersText(cell.configuration, ui);
-  if (outgoing.length > 0) return labelOf(ui, 'joint');
-  return labelOf(ui, voters.length === 1 ? '1 voter' : '# voters', voters.length);
+  if (cell.configuration) return configurationTexts(cell.configuration, ui)[0];
+  return cell.operation && ui.appearance ? operationText(ui, cell.operation) : translated(ui, cell.text);
 }
 
-/** `1,2,3→1,2,4` for a joint configuration. A name of one letter replaces its number. */
-function membersText({ voters, outgoing }: ConfigurationFrame, ui: Styled): string {
-  // One number alone would look like a term or a value.
-  if (voters.length === 1 && outgoing.length === 0) return labelOf(ui, '1 voter');
-  const list = (ids: readonly string[]) =>
-    ids.map((id) => (nameOf(ui, id).length === 1 ? nameOf(ui, id) : id.slice(1))).join();
-  return `${outgoing.length > 0 ? `${list(outgoing)}→` : ''}${list(voters)}`;
+/** The longest first: `voters 1,2,4` and `3 voters`, or `voters A,B→A,C` and `joint`. */
+export function configurationTexts(
+  { voters, outgoing, learners }: ConfigurationFrame,
+  ui: Styled,
+): [string, ...string[]] {
+  const isJoint = outgoing.length > 0;
+  if (!isJoint && learners.length > 0)
+    return [labelOf(ui, learners.length === 1 ? '1 learner' : '# learners', learners.length)];
+  if (!isJoint && voters.length === 1) return [labelOf(ui, '1 voter')];
+  const brief = isJoint ? labelOf(ui, 'joint') : labelOf(ui, '# voters', voters.length);
+  if (!(ui.appearance || ui.names) || voters.length > ONE_BY_ONE) return [brief];
+  const list = (ids: readonly string[]) => ids.map((id) => nameOf(ui, id).replace(/^S(?=\d+$)/, '')).join();
+  return [`${labelOf(ui, 'voters')} ${isJoint ? `${list(outgoing)}→` : ''}${list(voters)}`, brief];
 }
 
 export const hasWords = ({ operation }: LogCell): boolean => operation?.words !== undefined;
 
 export function entryTexts(cell: LogCell, ui: Styled): string[] {
-  const text = entryText(cell, ui);
-  if (!cell.configuration) return [text];
-  if (ui.appearance || ui.names) return [text, text.replaceAll(',', '')];
-  const { voters, outgoing } = cell.configuration;
-  return [cell.text, text, ...(outgoing.length > 0 ? [] : [`${voters.length}×S`])];
+  if (!cell.configuration) return [entryText(cell, ui)];
+  const texts = configurationTexts(cell.configuration, ui);
+  if (cell.configuration.outgoing.length === 0) texts.push(labelOf(ui, 'config'));
+  return ui.appearance || ui.names ? texts : [cell.text, ...texts];
 }
 
 function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
@@ -184,10 +183,12 @@ function snapshotBlock(s: ServerFrame, { grid, ui, dispatch }: LogsView): Templa
   const width = snapshotWidth(s, grid);
   if (s.snapshot === null || width < GAP) return nothing;
   const { lastIndex, lastTerm } = s.snapshot;
+  const name = labelOf(ui, 'snapshot');
+  const term = isHidden(ui, 'term-numbers') ? undefined : lastTerm;
   // The lines above the cell would cover the indexes or the previous row.
   const isCramped = ui.isOnStage && grid.row - grid.cell.height < 7;
   return svg`<g class="snapshot ${termClass(lastTerm)}" transform=${translate(cellAt(grid.from, grid))} @click=${dispatching(dispatch, { type: 'serverSelected', id: s.id })}>
-    ${cellShapes({ texts: [`${labelOf(ui, 'snapshot')} ≤ ${lastIndex}`, `≤ ${lastIndex}`, ''] }, { ...grid, cell: { ...grid.cell, width } })}
+    ${cellShapes({ term, texts: [`${name} ≤ ${lastIndex}`, name, `≤ ${lastIndex}`, ''] }, { ...grid, cell: { ...grid.cell, width } })}
     ${isCramped ? nothing : svg`<path class="pile" d="M3 -3H${round(width - 3)}M6 -5.5H${round(width - 6)}" />`}
     <title>This snapshot replaces all entries up to ${lastIndex}, the last one of term ${lastTerm}</title>
   </g>`;

@@ -6,7 +6,7 @@ import { clamp } from '../geometry.ts';
 import { summarizeBySide } from '../large-clusters.ts';
 import { textWidth } from '../text-size.ts';
 import type { Ui } from '../types.ts';
-import { entryText, hasWords } from './entries.ts';
+import { configurationTexts, entryText, hasWords } from './entries.ts';
 import { cellWidth, extraWidth, type LogGrid } from './grid.ts';
 import { lastIndexOf, STAGE_COLUMNS } from './layout.ts';
 import { removedFrom, textOf } from './removed.ts';
@@ -48,6 +48,8 @@ export interface Demands {
   readonly widestColumn: number;
   /** The indexes that must be in view. */
   readonly subjects: readonly number[];
+  /** Those of them that differ from the previous panel. They stay in view even if the text has to shrink. */
+  readonly changed?: readonly number[] | undefined;
 }
 
 /** Columns have room for this from the start, so that the first writes do not move them. */
@@ -56,6 +58,8 @@ export const USUAL_TEXT = { text: 'no-op' };
 const SHORT_TEXT = { text: 'x=12345' };
 /** Logs that scroll break a wider text into two lines. */
 const LONG_TEXT = { text: 'colour=magenta' };
+/** A longer list of voters would push the other entries out of view. */
+const WIDEST_CONFIGURATION = 180;
 /** The widths of a column that shows only terms. */
 const TERM_COLUMN = { least: 19, most: 48 };
 /** Entries rather show only their terms than get smaller than this. */
@@ -135,7 +139,11 @@ function fittingColumns(frame: Frame, demands: Demands): Columns {
     frame,
     demands,
     Math.max(TERM_COLUMN.least, textWidth(highest, FONT_SIZE, true) + GAP),
-    keepsSize ? fewest : hasOnlyTerms ? STAGE_COLUMNS : clamp(last, fewest, STAGE_COLUMNS),
+    keepsSize
+      ? Math.max(fewest, demands.changed?.length ? span : 0)
+      : hasOnlyTerms
+        ? STAGE_COLUMNS
+        : clamp(last, fewest, STAGE_COLUMNS),
   );
   return { ...narrow, column: Math.min(narrow.column, TERM_COLUMN.most), isNarrow: true };
 }
@@ -145,7 +153,7 @@ const narrowestColumn = ({ isStacked }: Demands): number =>
 
 /**
  * The width that all columns have, and what some need besides. A long command widens only its own column, up to `widestText`. So does a
- * configuration, which has a long text and round corners, up to `widestOther`.
+ * configuration, which otherwise only counts its voters, up to `widestOther`.
  */
 function widthsOf({ servers }: Frame, demands: Demands, widestText: number, widestOther: number) {
   const { ui, isStacked, cellLines } = demands;
@@ -157,11 +165,16 @@ function widthsOf({ servers }: Frame, demands: Demands, widestText: number, wide
   for (const cell of servers.flatMap(({ log }) => log)) {
     const text = { text: entryText(cell, ui), isProse: hasWords(cell) };
     const term = cell.record ? undefined : cell.term;
-    const widthIn = (lines: number) =>
-      cellWidth(isStacked && lines < cellLines ? undefined : term, text, FONT_SIZE, lines) + GAP;
+    const widthIn = (lines: number, content = text) =>
+      cellWidth(isStacked && lines < cellLines ? undefined : term, content, FONT_SIZE, lines) + GAP;
     const plain = cellWidth(undefined, text, FONT_SIZE);
-    if (cell.configuration) own.push([cell.index, Math.min(widestOther, widthIn(1) + GAP)]);
-    else if (cell.record || plain <= short) column = Math.max(column, Math.min(widestOther, widthIn(1)));
+    if (cell.configuration) {
+      const [full = 0, brief = full] = configurationTexts(cell.configuration, ui).map(
+        (one) => widthIn(1, { text: one, isProse: false }) + GAP,
+      );
+      if (brief < full && full <= Math.min(widestText, WIDEST_CONFIGURATION)) long.push([cell.index, full]);
+      else own.push([cell.index, Math.min(widestOther, brief)]);
+    } else if (cell.record || plain <= short) column = Math.max(column, Math.min(widestOther, widthIn(1)));
     else {
       const lines = Math.min(cellLines, demands.lines ?? (plain > veryLong ? 2 : 1));
       long.push([cell.index, Math.min(widestText, widthIn(1), widthIn(lines))]);

@@ -60,6 +60,8 @@ export interface LogsLook {
   /** Into how many lines long entries are broken. The rows are high enough for them. */
   readonly lines?: number;
   readonly aside?: LogAside;
+  /** In a storyboard, the first and last index that differ from the previous panel. */
+  readonly changed?: readonly number[] | undefined;
   /** Replaces the legend's usual items for entries. */
   readonly entries?: Pick<LogLayer, 'legend'>;
   /** Whether the logs are in groups, like the islands of the cluster beside them. */
@@ -189,7 +191,7 @@ function layersOf(
     frame,
     ui,
   );
-  if (frame.protocol === 'raft' && !look.hasOnlyTerms) items.push(termItem(frame, ui, look));
+  if (frame.protocol === 'raft' && !look.hasOnlyTerms) items.push(termItem(ui, look));
   items.push(...legendItems(others, frame, ui));
   return { layers: [...others, ...progress], items, hasIndexes };
 }
@@ -248,7 +250,7 @@ const addedHeight = (rows: readonly Row[]): number =>
 function subjectsOf(
   rows: readonly Row[],
   ui: Ui,
-  { showsNews }: LogsLook,
+  { showsNews, changed = [] }: LogsLook,
   noted: readonly number[] = [],
 ): number[] {
   const first = Math.min(
@@ -261,7 +263,7 @@ function subjectsOf(
     ...(showsNews ? [] : removedFrom(server, ui).map(({ index }) => index)),
     ...(nextIndex === undefined ? [] : [nextIndex]),
   ]);
-  indexes.push(...noted);
+  indexes.push(...noted, ...changed);
   return Number.isFinite(first) ? indexes.filter((index) => index >= first) : indexes;
 }
 
@@ -361,23 +363,25 @@ function stageRow(
   view: LogsView,
 ): TemplateResult {
   const { from, count, row, left } = view.grid;
-  const [before, after] = [Math.min(s.lastIndex, from - 1), s.lastIndex + 1 - from - count];
+  const compacted = s.snapshot?.lastIndex ?? 0;
+  const before = Math.min(s.lastIndex, from - 1) - compacted;
+  const after = s.lastIndex - Math.max(compacted, from + count - 1);
+  // A snapshot has no entries to count, but a log with one out of view must not look empty.
+  const hiddenSnapshot =
+    compacted > 0 && before === 0 ? label('…', { x: left - 2, y: row / 2 }, FONT_SIZE, 'soft end') : nothing;
   const counter = (side: string, n: number, x: number) =>
     n > 0
       ? label(`+${n}`, { x, y: row / 2 }, FONT_SIZE, `${side} soft ${side === 'before' ? 'end' : 'start'}`)
       : nothing;
   const name = `Log of ${spokenName(s, view.ui)}${before > 0 ? `, ${before} earlier entries not shown` : ''}${after > 0 ? `, ${after} later entries not shown` : ''}`;
   const head = svg`${look.isPlain ? rowHead(shownName(s, view.ui), view.grid) : serverHead(s, view.grid, view.ui)}
-    ${counter('before', before, left - 2)}${counter('after', after, columnAt(from + count, view.grid) + 2)}${look.aside?.draw(s, right, asideWidth, view)}`;
+    ${hiddenSnapshot}${counter('before', before, left - 2)}${counter('after', after, columnAt(from + count, view.grid) + 2)}${look.aside?.draw(s, right, asideWidth, view)}`;
   return logRow(s, y, head, name, view);
 }
 
-function termItem({ servers }: Frame, ui: Ui, { isPlain }: LogsLook): LegendItem {
-  // The mark has room for one digit.
-  const shortTerms = servers.map(({ log }) => log.findLast(({ term }) => term < 10)?.term ?? 1);
-  return {
-    mark: label(String(Math.max(...shortTerms)), { x: 0, y: 0 }, FONT_SIZE, 'term-sample soft strong'),
-    texts: isPlain ? ['term of the entry', 'term'] : ['term'],
-    isShown: !isHidden(ui, 'term-numbers'),
-  };
-}
+/** A digit as its mark would be read as the value of the item before it. */
+const termItem = (ui: Ui, { isPlain }: LogsLook): LegendItem => ({
+  mark: svg`<rect class="body" x="-6.5" y="-6" width="13" height="12" rx="2" />${label('n', { x: 0, y: -1 }, FONT_SIZE, 'term-sample soft strong')}`,
+  texts: isPlain ? ['term of the entry', 'term'] : ['term'],
+  isShown: !isHidden(ui, 'term-numbers'),
+});

@@ -3,7 +3,8 @@
 import { svg } from 'lit-html';
 import type { OutageSpan, TermSpan, TimelineLanes } from '../../generated/engine.ts';
 import { labelOf } from '../appearance.ts';
-import { type Box, round } from '../geometry.ts';
+import { type Box, clamp, round, type Window } from '../geometry.ts';
+import { textWidth } from '../text-size.ts';
 import { termClass } from '../types.ts';
 import type { Row, Sheet } from './sheet.ts';
 import { drawStretches, merged, type Stretch } from './stretches.ts';
@@ -26,32 +27,82 @@ export function drawLeaders(sheet: Sheet, row: Row, data: TimelineLanes, withTer
   drawStretches(sheet, row, merged(sheet, stretches).filter(isVisible));
 }
 
-/** A narrower term has no room for its number. */
-const LEAST_TERM = 14;
+/** One term, or several that are too short to have a number each. */
+interface TermRange extends Window {
+  readonly first: number;
+  readonly last: number;
+}
 
-/** Puts a bracket over the election and the leader of each term. */
-export function drawTerms(sheet: Sheet, row: Row, data: TimelineLanes): void {
+const numbersOf = ({ first, last }: TermRange): string => (first === last ? `${first}` : `${first}–${last}`);
+
+/** The least space between two numbers. */
+const TERM_GAP = 6;
+
+/** Where the numbers of a range begin and end. They may be wider than its bracket. */
+function numbersExtent(sheet: Sheet, range: TermRange): { left: number; right: number } {
+  const width = textWidth(numbersOf(range), sheet.onlySize ?? sheet.fontSize, true);
+  const middle = (sheet.x(range.fromUs) + sheet.x(range.toUs)) / 2;
+  const left = clamp(middle - width / 2, sheet.scale.left, sheet.scale.right - width);
+  return { left, right: left + width };
+}
+
+function termRanges(sheet: Sheet, data: TimelineLanes): TermRange[] {
   const terms: TermSpan[] = [];
   for (const span of data.terms.filter((one) => one.term > 0 && sheet.shows(one))) {
     const last = terms.at(-1);
     if (last?.term === span.term) last.toUs = span.toUs;
     else terms.push({ ...span });
   }
-  for (const span of terms) {
-    const { x, width } = sheet.box(span, row);
-    if (width < LEAST_TERM) continue;
-    const look = termClass(span.term);
-    const d = `M${round(x + 1.5)} ${row.y + row.height - 3}v-4h${round(width - 3)}v4`;
-    sheet.shapes.push(svg`<path class="extent ${look}" d=${d} />`);
-    const texts = [labelOf(sheet.ui, 'term #', span.term), String(span.term)];
-    const spot = { x: x + width / 2, side: 'middle', within: [x, x + width] } as const;
-    sheet.label(
-      texts,
-      [spot],
-      { y: row.y, height: row.height - 9 },
-      { look: `of-term ${look}`, isBold: true },
-    );
+  const ranges: TermRange[] = [];
+  for (const { term, fromUs, toUs } of terms) {
+    let range = { first: term, last: term, fromUs, toUs };
+    for (let before = ranges.at(-1); before; before = ranges.at(-1)) {
+      if (numbersExtent(sheet, before).right + TERM_GAP <= numbersExtent(sheet, range).left) break;
+      range = {
+        first: Math.min(before.first, range.first),
+        last: Math.max(before.last, range.last),
+        fromUs: before.fromUs,
+        toUs,
+      };
+      ranges.pop();
+    }
+    ranges.push(range);
   }
+  return ranges;
+}
+
+/** Puts a bracket over the election and the leader of each term. */
+export function drawTerms(sheet: Sheet, row: Row, data: TimelineLanes): void {
+  const ranges = termRanges(sheet, data);
+  const above = { y: row.y, height: row.height - 9 };
+  for (const [i, range] of ranges.entries()) {
+    const { first, last } = range;
+    const { x, width } = sheet.box(range, row);
+    const look = termClass(first === last ? first : 0);
+    const inset = Math.min(1.5, width / 2);
+    const d = `M${round(x + inset)} ${row.y + row.height - 3}v-4h${round(width - 2 * inset)}v4`;
+    sheet.shapes.push(svg`<path class="extent ${look}" d=${d} />`);
+    const next = ranges[i + 1];
+    const right = Math.min(x + width, next ? numbersExtent(sheet, next).left - TERM_GAP : Infinity);
+    const words =
+      first === last ? labelOf(sheet.ui, 'term #', first) : labelOf(sheet.ui, 'terms #–#', first, last);
+    const spot = { x: x + width / 2, side: 'middle' } as const;
+    const style = { look: `of-term ${look}`, isBold: true };
+    if (!sheet.label([words], [{ ...spot, within: [x, right] }], above, style))
+      sheet.label([numbersOf(range)], [spot], above, style);
+  }
+}
+
+/** How far a note's line keeps from the start of the next term. */
+const NOTE_MARGIN = 6;
+
+/** Where a note points. One at the very end of a term would seem to be about the next, so it moves a little into its own. */
+export function withinTerm(sheet: Sheet, atUs: number, x: number, { terms }: TimelineLanes): number {
+  const i = terms.findIndex(({ fromUs, toUs }) => fromUs <= atUs && atUs < toUs);
+  const [own, next] = [terms[i], terms[i + 1]];
+  if (!own || !next || own.term === next.term) return x;
+  const { x: left, width } = sheet.box(own, { y: 0, height: 0 });
+  return round(Math.min(x, left + Math.max(width / 2, width - NOTE_MARGIN)));
 }
 
 export const hasStaleLeader = ({ fromUs }: OutageSpan, { lanes }: TimelineLanes): boolean =>

@@ -29,7 +29,7 @@ import {
   type TimelineChoice,
   type TimelineLayout,
 } from './layout.ts';
-import { drawBrackets, drawGaps, drawLeaders, drawTerms } from './leaders.ts';
+import { drawBrackets, drawGaps, drawLeaders, drawTerms, withinTerm } from './leaders.ts';
 import { drawHandovers } from './leases.ts';
 import { drawMembers, isSpelledOut, type MemberSpan, memberSpans } from './members.ts';
 import { drawServers } from './servers.ts';
@@ -60,7 +60,12 @@ export function drawTimeline(
   const { height, axis, notes: notesRow, leaders, outages, cluster } = layout;
   const sheet = new Sheet(ui, layout.scale);
   const { notes, members } = contentOf(sheet, choice, data);
-  const annotations = layout.annotations.filter(({ annotation }) => data.annotations.includes(annotation));
+  const annotations = layout.annotations
+    .filter(({ annotation }) => data.annotations.includes(annotation))
+    .map((one) => ({
+      ...one,
+      anchor: { ...one.anchor, x: withinTerm(sheet, one.annotation.fromUs, one.anchor.x, data) },
+    }));
   for (const { label, anchor } of annotations) {
     sheet.occupy(label);
     if (anchor.y < label.y) sheet.keepClear(anchor.x);

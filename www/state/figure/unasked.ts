@@ -10,14 +10,21 @@ import type { Scene } from '../../scene/scene.ts';
 import { frameAt } from './storyboard.ts';
 
 const CLIENT = /\bC\d+\b|client|客户端/i;
+const LOG = /\b(no-?op|logs?|entry|entries)\b|日志|条目|空操作/i;
 
-/** Whether any server has an entry after any step. */
+/** Whether any server has an entry after any step. A new leader's lone no-op counts only if the story speaks of logs. */
 export function* hasEntries(sessions: readonly SessionView[]): Sliced<boolean> {
-  for (const session of sessions)
-    for (const { result } of session.scenario().steps.toReversed()) {
-      const frame = result && (yield* frameAt(session, result.toUs, null));
-      if (frame?.servers.some(({ lastIndex }) => lastIndex > 0)) return true;
+  for (const session of sessions) {
+    const { steps } = session.scenario();
+    const isAboutLogs = steps.some(({ text, result }) => LOG.test(`${text} ${result?.sentence ?? ''}`));
+    for (const { result } of steps.toReversed()) {
+      if (!result) continue;
+      const { servers } = yield* frameAt(session, result.toUs, null);
+      const count = servers.reduce((sum, { lastIndex }) => sum + lastIndex, 0);
+      const isLoneNoOp = count === 1 && servers.some(({ log }) => log[0]?.kind === 'noop');
+      if (count > 0 && (isAboutLogs || !isLoneNoOp)) return true;
     }
+  }
   return false;
 }
 

@@ -187,7 +187,12 @@ describe('layers', () => {
     ]);
     const done = figure(JOINT, 300, fields);
     expect(done.cluster().spoken('.voters')).toEqual(['voters S1, S2, S4: 3 of 3 reachable ✓']);
-    expect(done.logs().texts('.leader .content')).toEqual(['no-op', '1 learner', '1,2,3→1,2,4', '1,2,4']);
+    expect(done.logs().texts('.leader .content')).toEqual([
+      'no-op',
+      '1 learner',
+      'voters 1,2,3→1,2,4',
+      'voters 1,2,4',
+    ]);
   });
 
   test('an entry and a vote reach the disk with the fsync, and a power failure empties the memory', () => {

@@ -24,7 +24,7 @@ const attributes = (root: ParentNode, selector: string, name: string) =>
   Array.from(root.querySelectorAll(selector), (one) => one.getAttribute(name));
 const spoken = (root: ParentNode) => attributes(root, '.annotation', 'aria-label');
 
-test('notes come and go, and only the logs below one make way for it', () => {
+test('notes come and go, and the logs stay in place', () => {
   const { draw } = figure(NOTED);
   const moments = [190, 200, 300, 400].map((ms) => draw(ms));
   expect(moments.map(({ texts }) => texts('.annotation'))).toEqual([
@@ -35,9 +35,10 @@ test('notes come and go, and only the logs below one make way for it', () => {
   ]);
   const places = moments.map(({ root, height }) => [height, attributes(root, '.server', 'transform')].join());
   expect(new Set(places).size).toBe(1);
-  const [before, noted, parted, after] = moments.map(({ root }) => attributes(root, '.log-row', 'transform'));
-  expect([noted, after, parted?.slice(0, 2)]).toEqual([before, before, before?.slice(0, 2)]);
-  expect(parted?.[2]).not.toBe(before?.[2]);
+  const [before, noted, between, after] = moments.map(({ root }) =>
+    attributes(root, '.log-row', 'transform'),
+  );
+  expect([noted, between, after]).toEqual([before, before, before]);
   const [, alone, withOthers] = moments.map(({ root }) => root.querySelector('.annotation rect')?.outerHTML);
   expect(withOthers).toBe(alone);
 });

@@ -169,7 +169,7 @@ describe('the cluster', () => {
         ...led({}),
         clients: [aClient(1, { last, current: anOp('C1', 'put x=3', { invokedUs }) })],
       }).texts('.operation');
-    expect([said(9), said(10)]).toEqual([['x=1 · stale'], ['x=3 · waits']]);
+    expect([said(9), said(10)]).toEqual([['x=1 · wrong'], ['x=3 · waits']]);
   });
 });
 
@@ -257,8 +257,8 @@ describe('the logs', () => {
     ]);
   });
 
-  test('explain the term with one that an entry has', () => {
-    expect(logs(led(withLog('1:x=1 2:x=2 10:x=3'))).texts('.term-sample')).toEqual(['2']);
+  test('explain the term without a digit, which would read as a value', () => {
+    expect(logs(led(withLog('1:x=1 2:x=2 10:x=3'))).texts('.term-sample')).toEqual(['n']);
   });
 
   test('draw the entries of a crashed server as it knew them when it stopped', () => {

@@ -1,0 +1,76 @@
+// Finds where the logs of a storyboard differ from one panel to the next, so that those columns are not cropped.
+
+import { lastIndexOf, STAGE_COLUMNS } from '../diagrams/logs/layout.ts';
+import type { SessionView } from '../engine/engine.ts';
+import { hasSteps } from '../engine/scenario.ts';
+import { finish } from '../engine/sliced.ts';
+import type { Frame, ServerFrame } from '../generated/engine.ts';
+import type { Scene } from '../scene/scene.ts';
+import type { PaintRequest } from '../state/figure/painters.ts';
+import { stopsOfSteps } from '../state/figure/stops.ts';
+import { frameAt } from '../state/figure/storyboard.ts';
+
+/** The first and last index that each still must show, by its time. */
+export type LogChanges = ReadonlyMap<number, readonly number[]>;
+
+export function changesOfStills(session: SessionView, scene: Scene, request: PaintRequest): LogChanges {
+  const { stills = [], appearance } = request;
+  const changes = new Map<number, number[]>();
+  if (scene.logFrom !== null) return changes;
+  const between = (before: Frame, after: Frame) => changedRange(before, appearance.shownPart(after));
+  for (const [i, still] of stills.entries()) {
+    const before = stills[i - 1] ?? stopBefore(still, session, scene, request);
+    const next = stills[i + 1];
+    if (before) changes.set(still.atUs, between(before, still));
+    else if (next) {
+      // The first panel shows what is about to change.
+      const [first = Infinity] = between(still, next);
+      if (first < lastIndexOf(still)) changes.set(still.atUs, [first]);
+    }
+  }
+  return changes;
+}
+
+/** The stills of a case follow those that all cases share, which another painting draws. */
+function stopBefore(
+  still: Frame,
+  session: SessionView,
+  scene: Scene,
+  { range }: PaintRequest,
+): Frame | undefined {
+  const scenario = session.scenario();
+  if (!hasSteps(scenario)) return undefined;
+  const stop = stopsOfSteps(scenario, range, scene.stops).findLast(({ atUs }) => atUs < still.atUs);
+  return stop && finish(frameAt(session, stop.atUs, null));
+}
+
+/** Of a range that no logs have enough columns for, only its end. */
+function changedRange(before: Frame, after: Frame): number[] {
+  const indexes = after.servers.flatMap((server) =>
+    changedIndexes(
+      before.servers.find(({ id }) => id === server.id),
+      server,
+    ),
+  );
+  if (indexes.length === 0) return [];
+  const [first, last] = [Math.min(...indexes), Math.max(...indexes)];
+  return last - first < STAGE_COLUMNS ? [first, last] : [last];
+}
+
+const committedIn = (server: ServerFrame): number => server.committedAtStop ?? server.commitIndex;
+
+function changedIndexes(before: ServerFrame | undefined, after: ServerFrame): number[] {
+  const indexes: number[] = [];
+  const oldEnd = before?.lastIndex ?? 0;
+  if (after.lastIndex > oldEnd) indexes.push(oldEnd + 1, after.lastIndex);
+  if (after.lastIndex < oldEnd) indexes.push(after.lastIndex + 1);
+  for (const { index, term, text } of after.log) {
+    const old = before?.log.find((cell) => cell.index === index);
+    if (old && (old.term !== term || old.text !== text)) indexes.push(index);
+  }
+  if (before && committedIn(after) > committedIn(before)) indexes.push(committedIn(after));
+  const compacted = after.snapshot?.lastIndex ?? 0;
+  if (compacted <= (before?.snapshot?.lastIndex ?? 0)) return indexes;
+  // A new snapshot needs two columns for its label, however many entries it replaces.
+  return [Math.max(1, compacted - 1), compacted, ...indexes.filter((index) => index > compacted)];
+}

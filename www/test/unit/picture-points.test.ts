@@ -1,0 +1,127 @@
+// @vitest-environment happy-dom
+// A picture shows the point of its story, and needs no key.
+
+import { beforeAll, describe, expect, test } from 'vitest';
+import { startEngine } from '../engine.ts';
+import { figure } from '../painted-figure.ts';
+import { picker, sample } from '../sample.ts';
+
+beforeAll(startEngine);
+
+const WIDTHS = [358, 700, 1100];
+
+/** The drawing at each `say`. */
+function atStops(text: string, width: number, fields: Record<string, string> = {}) {
+  const { draw, session } = figure(text, fields);
+  const stops = session.scenario().script.filter(({ command }) => command.type === 'say');
+  return stops.map(({ atUs }) => draw(atUs / 1000, width));
+}
+
+const textsIn = (root: Element | undefined, selector: string): string[] =>
+  Array.from(root?.querySelectorAll(selector) ?? [], (one) => one.textContent.trim());
+
+const numbersIn = (element: Element | null | undefined, attribute: string): number[] =>
+  (element?.getAttribute(attribute)?.match(/-?[\d.]+/g) ?? []).map(Number);
+
+describe('the logs of a storyboard', () => {
+  const panelsOf = (text: string, width: number, show = 'logs') => [
+    ...figure(text, { show, storyboard: 'true' }).draw(0, width).root.querySelectorAll('svg.logs'),
+  ];
+
+  test.each([2, 20])('show a new snapshot with its term, although %i entries follow it', (later) => {
+    const text = `servers A B C; set no-op off; leader A; ${'put x=1; '.repeat(5)}${'put y=2 to nobody; '.repeat(later)}
+      say "Before"; snapshot A; say "After"`;
+    for (const width of WIDTHS) {
+      const [before, after] = panelsOf(text, width, 'logs state');
+      expect(textsIn(before, '.log-index')).toContain('5');
+      expect(textsIn(after, '.snapshot text').join(' ')).toMatch(/^1 snapshot/);
+      expect(textsIn(after, '.leader .before')).toEqual([]);
+    }
+  });
+
+  const STEPS = ['put x=1 to B', 'put colour=magenta to B', 'put y=2 to B', 'put z=3 to nobody', 'replicate'];
+  const SEEDS = Array.from({ length: 40 }, (_, i) => i + 1);
+
+  test.each(sample(SEEDS, 20))('crop no entry that is new since the previous panel (seed %i)', (seed) => {
+    const pick = picker(seed);
+    const stop = (i: number) => `${pick(STEPS)}; ${pick(STEPS)}; ${pick(STEPS)}; say "Stop ${i}"`;
+    const text = `servers A B C; leader A; ${[1, 2, 3].map(stop).join('; ')}; put x=9; say "All"`;
+    const { series } = figure(text, { storyboard: 'true' }).plan;
+    expect(series).toHaveLength(4);
+    for (const width of WIDTHS)
+      for (const [i, panel] of panelsOf(text, width, pick(['logs', 'logs state', 'cluster logs'])).entries())
+        for (const [k, before] of series[i - 1]?.servers.entries() ?? [])
+          for (const { index } of series[i]?.servers[k]?.log.slice(before.lastIndex) ?? [])
+            expect(textsIn(panel, '.log-index'), `${text} at ${width}`).toContain(`${index}`);
+  });
+});
+
+test.each([
+  ['servers 4; leader S4; remove S1', 'voters 2,3,4'],
+  ['servers Ann Bob Cy; leader Ann; remove Cy', 'voters Ann,Bob'],
+  ['servers Frankfurt Singapore Stockholm Oslo; leader Frankfurt; remove Oslo', '3 voters'],
+])('a configuration says that it lists voters: %s', (text, entry) => {
+  for (const width of WIDTHS)
+    expect(atStops(`${text}; say "Done"`, width, { show: 'logs' })[0]?.texts('.content')).toContain(entry);
+});
+
+test.each(['A', 'B', 'B:1'])('the logs stay in place when a note on %s goes', (target) => {
+  const text = `servers A B C; leader A; note ${target} "here"; say "One"; put x=1; say "Two"`;
+  const [noted, plain] = atStops(text, 700, { show: 'logs' }).map(({ root }) =>
+    Array.from(root.querySelectorAll('svg.logs > g, .log-row'), (row) => numbersIn(row, 'transform')[1]),
+  );
+  expect(noted).toHaveLength(4);
+  expect(plain).toEqual(noted);
+});
+
+describe('a split vote of four servers', () => {
+  const TEXT = 'servers A B C D; timeout A to C; timeout B to D; say "Nobody wins."; timeout A';
+
+  test('has no logs for the winner’s no-op, unless the story speaks of it', () => {
+    expect(figure(TEXT).plan.pictures).toEqual(['cluster']);
+    expect(figure(`${TEXT}; say "A appends a no-op."`).plan.pictures).toEqual(['cluster', 'logs']);
+  });
+
+  test.each(WIDTHS)('has an arrow that reaches the top server at %i px', (width) => {
+    const root = atStops(TEXT, width)[0]?.root;
+    const yOf = (element: Element) => numbersIn(element, 'transform')[1] ?? 0;
+    const [a = 0, , c = 0] = Array.from(root?.querySelectorAll('.server') ?? [], yOf);
+    const tips = Array.from(root?.querySelectorAll('.round .tip') ?? [], yOf);
+    expect(tips).toHaveLength(4);
+    expect(Math.min(...tips) - a).toBeCloseTo(c - Math.max(...tips), -1);
+  });
+});
+
+describe('a timeline', () => {
+  const drawn = (middle: string, width: number) =>
+    atStops(`servers A B C D; leader B; wait 600ms; ${middle}; leader D; wait 600ms; say "End"`, width, {
+      show: 'timeline leaders',
+    })[0];
+
+  test.each(WIDTHS)('numbers a short term, and a note at its end points into it, at %i px', (width) => {
+    const picture = drawn('timeout A to B; timeout C to D; note A "split vote"', width);
+    expect(picture?.texts('.of-term')).toEqual(['term 1', '2', 'term 3']);
+    const [left = 0, , , length = 0] = numbersIn(picture?.root.querySelectorAll('.extent')[1], 'd');
+    const [pointer] = numbersIn(picture?.root.querySelector('.annotation path'), 'd');
+    expect(pointer).toBeGreaterThan(left);
+    expect(pointer).toBeLessThan(left + length);
+  });
+
+  test('gives a range to terms that have no room for a number each', () => {
+    const picture = drawn('timeout A to B; timeout A to B; timeout A to B', 358);
+    expect(picture?.texts('.of-term')).toEqual(['term 1', '2–4', 'term 5']);
+  });
+});
+
+test.each(['cluster', 'timeline', 'sequence', 'space-time'])(
+  '%s does not call the read of a lost write stale',
+  (show) => {
+    const text =
+      'servers A B C; leader A; put x=1 to B; crash A; off up-to-date-vote; elect C; get x; say "Lost"';
+    const words = (fields = {}) =>
+      atStops(text, 700, { show, ...fields })[0]?.markup.replace(/class="[^"]*"/g, '');
+    expect(words()).toContain('wrong');
+    expect(words()).not.toContain('stale');
+    expect(words({ labels: 'stale=veraltet' })).toContain('veraltet');
+  },
+);
