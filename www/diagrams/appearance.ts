@@ -8,7 +8,7 @@ import type { Label } from './appearance/labels.ts';
 import type { ClusterLayout } from './cluster/layout.ts';
 import type { Zone } from './cluster/zones.ts';
 import type { Box, Size } from './geometry.ts';
-import type { Link } from './history/types.ts';
+import type { Link } from './past.ts';
 import { isNamed, type Spotlight } from './spotlight.ts';
 
 export type Hideable = 'timers' | 'term-numbers' | 'roles' | 'clients' | 'heartbeats' | 'legend' | 'arrows';

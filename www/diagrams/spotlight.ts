@@ -2,7 +2,7 @@
 
 import type { Thing } from '../explain/claims.ts';
 import type { LogCell, MessageFrame } from '../generated/engine.ts';
-import type { Link, LostWrite, Quorums, Round, RoundLink } from './history/types.ts';
+import type { Link, LostWrite, Quorums, Round, RoundLink } from './past.ts';
 
 /** Whether a text is about this entry of a server's log. */
 export type Mark = (server: string, entry: LogCell) => boolean;

@@ -1,20 +1,14 @@
 // The rows into which a step unfolds: its messages in the order of their arrival, and the changes between them.
 
 import { nameOf, type Styled } from '../diagrams/appearance.ts';
-import { catchUpOf, commitOf, noteOf } from '../diagrams/sequence/notes.ts';
-import {
-  isClient,
-  isRefusal,
-  isReply,
-  type SequenceSource,
-  TraceExcerpt,
-  type Transmission,
-} from '../diagrams/sequence/trace.ts';
 import { entryText, messageText, noteText } from '../diagrams/sequence/words.ts';
+import { isClient, isRefusal, isReply, type Transmission } from '../diagrams/transmission.ts';
 import type { Selection, Ui } from '../diagrams/types.ts';
 import { type Sliced, simulate } from '../engine/sliced.ts';
 import { clientName, serverName, serverNumber } from '../explain/format.ts';
 import { type LostBecause, ONE_BY_ONE, type TraceEvent } from '../generated/engine.ts';
+import { type SequenceSource, TraceExcerpt } from '../history/excerpt.ts';
+import { catchUpOf, commitOf, noteOf } from '../history/sequence/notes.ts';
 import { FoldedRows, type Happening, type StepRow } from './folded-rows.ts';
 
 const EVENTS_PER_SLICE = 64;

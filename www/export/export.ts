@@ -2,13 +2,13 @@
 
 import { appearanceOf } from '../diagrams/appearance/build.ts';
 import type { Appearance } from '../diagrams/appearance.ts';
-import { TraceExcerpt } from '../diagrams/sequence/trace.ts';
 import type { Session } from '../engine/engine.ts';
 import { serverNames } from '../engine/scenario.ts';
 import { finish } from '../engine/sliced.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
 import { count, time } from '../explain/format.ts';
 import { stepCaptionAt } from '../explain/steps/results.ts';
+import { TraceExcerpt } from '../history/excerpt.ts';
 import { annotationsOf } from '../scenario/annotations.ts';
 import {
   animationRange,

@@ -4,8 +4,8 @@
 import { annotationText } from '../diagrams/annotations/lanes.ts';
 import { namesOf } from '../diagrams/annotations/targets.ts';
 import { nameOf, type Styled, withNames } from '../diagrams/appearance.ts';
-import { isReply, type TraceExcerpt, type Transmission } from '../diagrams/sequence/trace.ts';
 import { messageText } from '../diagrams/sequence/words.ts';
+import { isReply, type Transmission } from '../diagrams/transmission.ts';
 import type { EventLookup } from '../engine/causes.ts';
 import { levelOf } from '../engine/trace-reader.ts';
 import { describeEvent } from '../explain/events.ts';
@@ -13,6 +13,7 @@ import { clientName, serverName, time } from '../explain/format.ts';
 import { messageParts } from '../explain/message-names.ts';
 import { shortened } from '../explain/operation-result.ts';
 import type { Event, Frame, TraceEvent } from '../generated/engine.ts';
+import type { TraceExcerpt } from '../history/excerpt.ts';
 import type { Annotation } from '../scenario/annotations.ts';
 
 /** Larger diagrams are unreadable, and code hosts reject texts of more than 50,000 characters. */

@@ -1,8 +1,9 @@
 // Finds the sequence diagram of a row of Compare reads, and keeps it as long as the row.
 
-import { type Sequence, sequenceOf } from '../diagrams/sequence/model.ts';
+import type { Sequence } from '../diagrams/sequence/types.ts';
 import type { SessionView } from '../engine/engine.ts';
 import type { ReadRow } from '../explain/five-reads.ts';
+import { sequenceOf } from '../history/sequence/model.ts';
 import { inCopy } from './five-ways.ts';
 import type { FiveReads } from './stage-panels.ts';
 import type { State } from './state.ts';

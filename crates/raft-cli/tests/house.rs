@@ -245,6 +245,7 @@ const PAGE_FOLDERS: &[&str] = &[
     "explain",
     "scenario",
     "diagrams",
+    "history",
     "lessons",
     "scene",
     "state",
@@ -477,6 +478,18 @@ fn folders_of_the_page_import_only_from_folders_below() {
         }
     }
     assert_eq!(wrong, Vec::<String>::new());
+}
+
+#[test]
+fn diagrams_take_no_session() {
+    for file in files(&root().join("www/diagrams"), &["ts"]) {
+        let source = read(&file);
+        let mut code = source
+            .lines()
+            .filter(|line| !line.trim_start().starts_with(['/', '*']));
+        let found = code.find(|line| line.contains("Session"));
+        assert_eq!(found, None, "{}: read the run in www/history", shown(&file));
+    }
 }
 
 /// The type that a line of Rust or TypeScript declares outside all blocks.

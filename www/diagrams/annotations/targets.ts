@@ -8,7 +8,7 @@ import {
   annotationsOf,
 } from '../../scenario/annotations.ts';
 import { isHidden, type Styled } from '../appearance.ts';
-import type { Link } from '../history/types.ts';
+import type { Link } from '../past.ts';
 
 /** The servers and clients of a target. */
 export function namesOf(target: AnnotationTarget): string[] {

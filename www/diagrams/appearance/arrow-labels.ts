@@ -2,8 +2,8 @@
 
 import { breaksWord } from '../annotations/label.ts';
 import { type Box, clamp, isInBox, overlap, type Path, type Size } from '../geometry.ts';
-import type { Round, RoundLink } from '../history/types.ts';
 import { boxAround, freePlace, type Place } from '../keep-clear.ts';
+import type { Round, RoundLink } from '../past.ts';
 import { grown, segmentsOf } from '../segments.ts';
 import { balanced, textWidth } from '../text-size.ts';
 import { boxBeside, pathThrough, TIP } from './arrow-paths.ts';

@@ -11,8 +11,8 @@ import {
 } from '../appearance.ts';
 import { pathOf } from '../cluster/message-paths.ts';
 import { type Box, overlap, type Path, type Point, round, type Size } from '../geometry.ts';
-import { type Link, MOST_ROUNDS, type Round } from '../history/types.ts';
 import { boxAround, lineWithGaps } from '../keep-clear.ts';
+import { type Link, MOST_ROUNDS, type Round } from '../past.ts';
 import { grown, segmentsOf } from '../segments.ts';
 import { classes } from '../selectable.ts';
 import { fitted } from '../text-size.ts';

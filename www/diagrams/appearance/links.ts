@@ -8,8 +8,8 @@ import { areApart } from '../cluster/layout.ts';
 import { leads, linkEmphasis, linkPath, wireOf } from '../cluster/links.ts';
 import { isBlocked } from '../cluster/partition-sides.ts';
 import { type Box, round } from '../geometry.ts';
-import type { Link } from '../history/types.ts';
 import { freePlace } from '../keep-clear.ts';
+import type { Link } from '../past.ts';
 import { classes } from '../selectable.ts';
 import { serverColour } from '../types.ts';
 

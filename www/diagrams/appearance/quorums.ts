@@ -12,8 +12,8 @@ import {
 import { centreOf } from '../cluster/layout.ts';
 import { isLand } from '../cluster/zones.ts';
 import { type Box, clamp, round } from '../geometry.ts';
-import type { Quorum, Quorums } from '../history/types.ts';
 import { alikeOf } from '../large-clusters.ts';
+import type { Quorum, Quorums } from '../past.ts';
 import { classes } from '../selectable.ts';
 import { countText } from '../sequence/words.ts';
 import { fitted, lineBox, textWidth } from '../text-size.ts';

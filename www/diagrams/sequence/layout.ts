@@ -6,12 +6,10 @@ import { hasHiddenTarget } from '../annotations/targets.ts';
 import { isHidden, type Styled, withNames } from '../appearance.ts';
 import { type Box, clamp, type Point } from '../geometry.ts';
 import { balanced, CAN_START_LINE, textWidth } from '../text-size.ts';
+import { isClient, isShown } from '../transmission.ts';
 import type { Name } from '../types.ts';
-import type { SequenceArrow } from './fold.ts';
-import { isShown, type Lifeline, type Sequence } from './model.ts';
-import { isAuthors, type SequenceNote } from './notes.ts';
 import { rowsOf, type SequenceRow, withAuthorsFirst } from './order.ts';
-import { isClient } from './trace.ts';
+import { isAuthors, type Lifeline, type Sequence, type SequenceArrow, type SequenceNote } from './types.ts';
 import { arrowText, lifelineName, messageText, noteText, spokenText } from './words.ts';
 
 /** Lines of text, centred in a box. */

@@ -3,10 +3,9 @@
 // A message takes time, but a horizontal arrow is easier to read. So an arrow is drawn where it is sent or where it arrives, if that keeps
 // cause and effect in order on both lifelines. Any other arrow takes two rows, and runs down from the first to the second.
 
+import { arrivalOf, bodyOf, hasJustLeft, isReply, isVote, termOf } from '../transmission.ts';
 import type { Name } from '../types.ts';
-import { bySeq, type SequenceArrow } from './fold.ts';
-import { isAuthors, type SequenceNote } from './notes.ts';
-import { arrivalOf, bodyOf, hasJustLeft, isReply, isVote, termOf } from './trace.ts';
+import { bySeq, isAuthors, type SequenceArrow, type SequenceNote } from './types.ts';
 
 export type SequenceRow = {
   readonly seq: number;

@@ -8,6 +8,7 @@ import { clamp, type Point, round } from '../geometry.ts';
 import { lineWithGaps } from '../keep-clear.ts';
 import { moving } from '../motion.ts';
 import { classes } from '../selectable.ts';
+import { termOf } from '../transmission.ts';
 import { TWO_PHASE_TERM, termClass, type Ui } from '../types.ts';
 import {
   BANNER_PADDING,
@@ -19,10 +20,7 @@ import {
   type TextBlock,
   TIME_SIZE,
 } from './layout.ts';
-import type { Lifeline, Sequence } from './model.ts';
-import { OTHERS } from './model.ts';
-import type { SequenceNote } from './notes.ts';
-import { termOf } from './trace.ts';
+import { type Lifeline, OTHERS, type Sequence, type SequenceNote } from './types.ts';
 
 const layouts = new WeakMap<Sequence, { appearance: Appearance | undefined; layout: SequenceLayout }>();
 

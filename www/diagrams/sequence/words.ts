@@ -18,12 +18,10 @@ import type {
 import { annotationText } from '../annotations/lanes.ts';
 import { spokenAnnotation } from '../annotations/spoken.ts';
 import { isHidden, labelOf, nameOf, operationText, type Styled, withNames } from '../appearance.ts';
-import { configurationTexts, type MemberChange, singleChange } from '../history/members.ts';
+import { configurationTexts, type MemberChange, singleChange } from '../members.ts';
+import { type Transmission, unwrapped } from '../transmission.ts';
 import type { Name } from '../types.ts';
-import type { SequenceArrow } from './fold.ts';
-import { OTHERS } from './model.ts';
-import type { SequenceNote } from './notes.ts';
-import { type Transmission, unwrapped } from './trace.ts';
+import { OTHERS, type SequenceArrow, type SequenceNote } from './types.ts';
 
 /** A longer key or value would take several lines on a phone. */
 const MAX_VALUE_LENGTH = 20;

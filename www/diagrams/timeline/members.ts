@@ -5,7 +5,7 @@ import { serverNumber } from '../../explain/format.ts';
 import type { Configuration, TimelineLanes } from '../../generated/engine.ts';
 import { labelOf, type Styled } from '../appearance.ts';
 import type { Window } from '../geometry.ts';
-import { configurationKey, configurationTexts, type MemberHistory, statusIn } from '../history/members.ts';
+import { configurationKey, configurationTexts, type MemberHistory, statusIn } from '../members.ts';
 import { fittingText } from './band.ts';
 import type { Row, Sheet } from './sheet.ts';
 

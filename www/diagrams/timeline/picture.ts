@@ -7,13 +7,8 @@ import type { Annotation } from '../../scenario/annotations.ts';
 import { drawAnnotation } from '../annotations/label.ts';
 import { spokenAnnotation } from '../annotations/spoken.ts';
 import { labelOf, nameOf, type Styled } from '../appearance.ts';
-import {
-  configurationTexts,
-  type MemberChange,
-  type MemberHistory,
-  singleChange,
-} from '../history/members.ts';
 import { lineWithGaps } from '../keep-clear.ts';
+import { configurationTexts, type MemberChange, type MemberHistory, singleChange } from '../members.ts';
 import { rowsOf } from '../space-time/client-lanes.ts';
 import { fitted, textWidth } from '../text-size.ts';
 import type { TimelineAnnotation } from './annotations.ts';

@@ -1,10 +1,10 @@
 // What the timeline in the bottom bar shows of a simulated run.
 
 import type { TemplateResult } from 'lit-html';
-import { causeUs } from '../../diagrams/timeline/causes.ts';
 import { commandTimes } from '../../diagrams/timeline/run.ts';
 import type { RunRows } from '../../diagrams/timeline/run-rows.ts';
 import type { TimerSpan } from '../../generated/engine.ts';
+import { causeUs } from '../../history/band-causes.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { stagePanelOf } from '../../state/state.ts';
 import { windowChoice } from '../../state/timeline-window.ts';

@@ -1,7 +1,6 @@
 // The picture `roles`: the paper's Figure 4.
 
 import { html } from 'lit-html';
-import { movesIn } from '../../diagrams/history/moves.ts';
 import { layOutRoles, type RolesLayout } from '../../diagrams/roles/layout.ts';
 import { rolesDiagram } from '../../diagrams/roles/roles.ts';
 import { type RoleStates, roleStates } from '../../diagrams/roles/states.ts';
@@ -11,6 +10,7 @@ import { hasCommand, timedSettings } from '../../engine/scenario.ts';
 import { settingValue } from '../../engine/settings.ts';
 import { serverName } from '../../explain/format.ts';
 import { type Frame, ONE_BY_ONE, type Scenario } from '../../generated/engine.ts';
+import { movesIn } from '../../history/moves.ts';
 import { hasInputs } from '../../state/figure/outline.ts';
 import styles from '../../style/roles.css?inline';
 import { FINE_PRINT, fittedArea } from '../areas.ts';

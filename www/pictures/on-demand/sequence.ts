@@ -2,18 +2,14 @@
 
 import type { TemplateResult } from 'lit-html';
 import { isHidden } from '../../diagrams/appearance.ts';
-import {
-  type Sequence,
-  type SequenceRequest,
-  sequenceInSlices,
-  sequenceOf,
-} from '../../diagrams/sequence/model.ts';
 import { sequenceDiagram } from '../../diagrams/sequence/sequence.ts';
+import type { Sequence } from '../../diagrams/sequence/types.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import type { Sliced } from '../../engine/sliced.ts';
 import { duration } from '../../explain/format.ts';
 import type { Frame } from '../../generated/engine.ts';
+import { type SequenceRequest, sequenceInSlices, sequenceOf } from '../../history/sequence/model.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import type { Scene } from '../../scene/scene.ts';
 import { FieldError } from '../../state/figure/field-error.ts';

@@ -6,7 +6,6 @@ import { notesIn } from '../../diagrams/annotations/periods.ts';
 import { isHidden } from '../../diagrams/appearance.ts';
 import { clamp, type Window } from '../../diagrams/geometry.ts';
 import type { LayerDefinition } from '../../diagrams/show.ts';
-import { timelineData, withLastState } from '../../diagrams/timeline/data.ts';
 import {
   hasLayer,
   SERVER_LAYERS,
@@ -24,6 +23,7 @@ import { leaderWait } from '../../engine/settings.ts';
 import { type Sliced, simulate } from '../../engine/sliced.ts';
 import { clientName, serverName } from '../../explain/format.ts';
 import type { Scenario, TimedCommand, TimelineLanes } from '../../generated/engine.ts';
+import { timelineData, withLastState } from '../../history/timeline.ts';
 import { annotationsOf } from '../../scenario/annotations.ts';
 import { preparesWrite } from '../../scenario/direct-write.ts';
 import { FIELDS } from '../../scene/fields.ts';

@@ -1,6 +1,6 @@
 // Reads from the trace what each write costs: the AppendEntries that carry it, their replies, and the time until it is acknowledged.
 
-import { unwrapped } from '../../diagrams/sequence/trace.ts';
+import { unwrapped } from '../../diagrams/transmission.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { finish, type Sliced } from '../../engine/sliced.ts';
 import { isRead } from '../../explain/operation.ts';

@@ -3,12 +3,12 @@
 // The author's words for operations, and the columns of logs that have long entries.
 
 import { beforeAll, expect, test } from 'vitest';
-import { TraceExcerpt } from '../../diagrams/sequence/trace.ts';
 import { completionsAt, helpAt } from '../../editor/grammar.ts';
 import { editScenario, parseScenario } from '../../engine/engine.ts';
 import { TraceReader } from '../../engine/trace-reader.ts';
 import { describeEvent } from '../../explain/events.ts';
 import { mermaid } from '../../export/mermaid.ts';
+import { TraceExcerpt } from '../../history/excerpt.ts';
 import { startEngine } from '../engine.ts';
 import { figure } from '../painted-figure.ts';
 import { storyOf, told } from '../stories.ts';

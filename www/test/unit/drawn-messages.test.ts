@@ -5,13 +5,13 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { appearanceOf } from '../../diagrams/appearance/build.ts';
 import { arrowAt, arrowCount } from '../../diagrams/message-rows.ts';
-import { TraceExcerpt } from '../../diagrams/sequence/trace.ts';
 import { styledWindow } from '../../diagrams/space-time/styled.ts';
 import { stepRows } from '../../editor/step-rows.ts';
 import { finish } from '../../engine/sliced.ts';
 import { TraceReader } from '../../engine/trace-reader.ts';
 import { mermaid } from '../../export/mermaid.ts';
 import { KINDS } from '../../generated/engine.ts';
+import { TraceExcerpt } from '../../history/excerpt.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { aUi } from '../frames.ts';
 import { figure } from '../painted-figure.ts';
@@ -126,6 +126,7 @@ describe('with a slow disk, acknowledgements leave when the fsync ends', () => {
     session.seek(650_000);
     const data = {
       frame: session.frame(1, 0),
+      chain: new Set<number>(),
       lanes: session.lanes(490_000, 650_000),
       arrows: session.arrows(490_000, 650_000),
     };

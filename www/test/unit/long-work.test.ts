@@ -3,9 +3,9 @@
 // No figure blocks its page. These tests count the events that one call to the engine handles, so the machine's speed does not matter.
 
 import { beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { MAX_ROWS } from '../../diagrams/sequence/fold.ts';
-import { sequenceInSlices, sequenceOf } from '../../diagrams/sequence/model.ts';
 import type { Session } from '../../engine/engine.ts';
+import { MAX_ROWS } from '../../history/sequence/fold.ts';
+import { sequenceInSlices, sequenceOf } from '../../history/sequence/model.ts';
 import { ALL_FIELDS } from '../../scene/scene.ts';
 import { element, opened } from '../drawn-figure.ts';
 import { loadPage } from '../drawn-page.ts';

@@ -1,13 +1,13 @@
 // What the pictures say about the past, held against a plain forward reading of the trace of random runs.
 
 import { beforeAll, expect, test } from 'vitest';
-import { lostWritesIn } from '../../diagrams/history/lost-writes.ts';
-import { movesIn } from '../../diagrams/history/moves.ts';
-import { quorumsIn } from '../../diagrams/history/quorums.ts';
-import { roundsIn } from '../../diagrams/history/rounds.ts';
-import { sequenceOf } from '../../diagrams/sequence/model.ts';
 import type { Session } from '../../engine/engine.ts';
 import type { Frame, Message, TraceEvent } from '../../generated/engine.ts';
+import { lostWritesIn } from '../../history/lost-writes.ts';
+import { movesIn } from '../../history/moves.ts';
+import { quorumsIn } from '../../history/quorums.ts';
+import { roundsIn } from '../../history/rounds.ts';
+import { sequenceOf } from '../../history/sequence/model.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { sample } from '../sample.ts';
 import { scenarioTexts } from '../scenarios.ts';

@@ -1,7 +1,6 @@
 // The axis of the timeline below the stage, and where a click on it leads.
 
 import { beforeAll, expect, test } from 'vitest';
-import { causeUs } from '../../diagrams/timeline/causes.ts';
 import {
   isWellInside,
   runAxis,
@@ -9,6 +8,7 @@ import {
   windowAround,
   xOnAxis,
 } from '../../diagrams/timeline/run-axis.ts';
+import { causeUs } from '../../history/band-causes.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 
 beforeAll(startEngine);

@@ -3,14 +3,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { appearanceOf } from '../../diagrams/appearance/build.ts';
-import { MAX_FOLDED_ROWS } from '../../diagrams/sequence/fold.ts';
 import { SequenceLayout } from '../../diagrams/sequence/layout.ts';
-import { type SequenceRequest, sequenceInSlices } from '../../diagrams/sequence/model.ts';
-import { bodyOf, isRefusal, TraceExcerpt } from '../../diagrams/sequence/trace.ts';
+import { bodyOf, isRefusal } from '../../diagrams/transmission.ts';
 import { serverNames, startUsOf } from '../../engine/scenario.ts';
 import { finish } from '../../engine/sliced.ts';
 import { TraceReader } from '../../engine/trace-reader.ts';
 import { mermaid } from '../../export/mermaid.ts';
+import { TraceExcerpt } from '../../history/excerpt.ts';
+import { MAX_FOLDED_ROWS } from '../../history/sequence/fold.ts';
+import { type SequenceRequest, sequenceInSlices } from '../../history/sequence/model.ts';
 import { annotationsOf } from '../../scenario/annotations.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { sample } from '../sample.ts';

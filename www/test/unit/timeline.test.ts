@@ -2,11 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { memberHistory } from '../../diagrams/history/members.ts';
 import { firstPicture } from '../../embed/ahead/first-picture.ts';
 import { markupOf } from '../../embed/ahead/markup.ts';
 import { serverName } from '../../explain/format.ts';
 import { SETTINGS } from '../../generated/language.ts';
+import { memberHistory } from '../../history/members.ts';
 import { loadPainters } from '../../pictures/load.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
 import { readScene, withDefaults } from '../../scene/scene.ts';

@@ -1,24 +1,24 @@
 // Collects the messages that have arrived or been lost since the author's last sentence, and those in flight.
 
-import type { SessionView } from '../../engine/engine.ts';
-import { hasSteps } from '../../engine/scenario.ts';
-import { finish } from '../../engine/sliced.ts';
-import type { Body, Frame, Scenario } from '../../generated/engine.ts';
-import type { IsSubject } from '../appearance/stray-heartbeats.ts';
-import { isHidden, labelOf, type Styled } from '../appearance.ts';
+import type { IsSubject } from '../diagrams/appearance/stray-heartbeats.ts';
+import { isHidden, labelOf, type Styled } from '../diagrams/appearance.ts';
+import { type Link, MOST_ROUNDS, type Round } from '../diagrams/past.ts';
+import { messageText } from '../diagrams/sequence/words.ts';
 import {
   bodyOf,
   isLost,
   isReply,
   isVote,
   opOf,
-  TraceExcerpt,
   type Transmission,
   termOf,
-} from '../sequence/trace.ts';
-import { messageText } from '../sequence/words.ts';
+} from '../diagrams/transmission.ts';
+import type { SessionView } from '../engine/engine.ts';
+import { hasSteps } from '../engine/scenario.ts';
+import { finish } from '../engine/sliced.ts';
+import type { Body, Frame, Scenario } from '../generated/engine.ts';
 import { chooseMessages, confirmsRead, isLeftOut } from './choice.ts';
-import { type Link, MOST_ROUNDS, type Round } from './types.ts';
+import { TraceExcerpt } from './excerpt.ts';
 
 /** Enough for all rounds among nine servers, and few enough to read again in each frame. */
 const MOST_EVENTS = 500;

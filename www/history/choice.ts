@@ -1,7 +1,7 @@
 // Chooses which messages a picture shows, and which of them go first when room is short.
 
-import type { Scenario, ToldStepFrame } from '../../generated/engine.ts';
-import { bodyOf, isRefusal, isRoutine, type Transmission } from '../sequence/trace.ts';
+import { bodyOf, isRefusal, isRoutine, type Transmission } from '../diagrams/transmission.ts';
+import type { Scenario, ToldStepFrame } from '../generated/engine.ts';
 
 interface Wishes {
   /** Whether the picture is about a message that is routine, or that a step leaves out. It shows the `news` anyway. */

@@ -1,11 +1,13 @@
 // Reads the part of a trace that a picture shows, with what the engine knows about each message.
 
-import type { SessionView } from '../../engine/engine.ts';
-import { type Sliced, simulate } from '../../engine/sliced.ts';
-import { clientName, serverName } from '../../explain/format.ts';
-import type { Body, MessageFacts, Packet, TraceEvent } from '../../generated/engine.ts';
-import { type MemberChange, memberHistory } from '../history/members.ts';
-import type { Name, Ui } from '../types.ts';
+import type { MemberChange } from '../diagrams/members.ts';
+import { type Transmission, unwrapped } from '../diagrams/transmission.ts';
+import type { Name, Ui } from '../diagrams/types.ts';
+import type { SessionView } from '../engine/engine.ts';
+import { type Sliced, simulate } from '../engine/sliced.ts';
+import { clientName, serverName } from '../explain/format.ts';
+import type { MessageFacts, Packet, TraceEvent } from '../generated/engine.ts';
+import { memberHistory } from './members.ts';
 
 export type SequenceSource = Pick<
   SessionView,
@@ -25,22 +27,6 @@ export type SequenceSource = Pick<
   | 'logAt'
   | 'timelineLanes'
 >;
-
-/** One message on its way through the network. */
-export interface Transmission extends Omit<MessageFacts, 'seq' | 'answers'> {
-  readonly packet: Packet;
-  readonly from: Name;
-  readonly to: Name;
-  /** `Sent`, or `Duplicated` for a copy that the network made. */
-  readonly sent: TraceEvent;
-  /** `Delivered` or `Lost`; `null` if it is still in flight when the excerpt ends. */
-  end: TraceEvent | null;
-  isHeld: boolean;
-  /** For a reply: the message that it answers, which may have arrived before the excerpt. */
-  readonly request: Transmission | null;
-  /** The author's words for the operation that it carries, if that is only one. */
-  words?: string | undefined;
-}
 
 /** The engine decodes its trace in chunks of this many events. */
 const CHUNK = 512;
@@ -218,37 +204,6 @@ function endsOf(packet: Packet): readonly [from: Name, to: Name] {
   }
 }
 
-export const isClient = (name: Name): boolean => name.startsWith('C');
-
-/** A packet without the envelope in which a follower forwards it. */
-export const unwrapped = (packet: Packet): Exclude<Packet, { type: 'Forwarded' }> =>
-  packet.type === 'Forwarded' ? unwrapped(packet.packet) : packet;
-
-export const isReply = (packet: Packet): boolean =>
-  unwrapped(packet).type === 'Response' ||
-  (packet.type === 'Raft' && packet.message.body.type.endsWith('Reply'));
-
-export const bodyOf = ({ packet }: Transmission): Body | null =>
-  packet.type === 'Raft' ? packet.message.body : null;
-
-/** Whether it is the reply to a request for a vote or a pre-vote. */
-export const isVote = (message: Transmission): boolean => 'granted' in (bodyOf(message) ?? {});
-
-export function isRefusal(message: Transmission): boolean {
-  const body = bodyOf(message);
-  if (body?.type === 'InstallSnapshotReply') return body.index === 0;
-  return body !== null && ('granted' in body ? !body.granted : 'success' in body && !body.success);
-}
-
-export const termOf = ({ packet }: Transmission): number | null =>
-  packet.type === 'Raft' ? packet.message.term : null;
-
-/** The operation of a client's request, or of the reply to it. */
-export function opOf({ packet }: Transmission): number | null {
-  const inner = unwrapped(packet);
-  return 'op' in inner ? inner.op : null;
-}
-
 /** The client and the number with which a command begins, such as `C1.7`. */
 export const idOf = (command: string): string | undefined => /C\d+\.\d+/.exec(command)?.[0];
 
@@ -262,22 +217,6 @@ function carriedOperation(message: Packet): number | undefined {
   const id = first?.payload.type === 'command' && !second ? idOf(first.payload.text) : undefined;
   return id === undefined ? undefined : Number(id.split('.')[1]);
 }
-
-/** The number of the event that delivered a message; infinite if none did. */
-export const arrivalOf = ({ end }: Transmission): number =>
-  end?.event.type === 'Delivered' ? end.seq : Infinity;
-
-/** Whether a message has covered less than a third of its way. One that a step stops at is halfway. */
-export const hasJustLeft = ({ sent, end }: Transmission, atUs: number): boolean =>
-  'arrivesUs' in sent.event &&
-  3 * (atUs - sent.atUs) < sent.event.arrivesUs - sent.atUs &&
-  (end?.atUs ?? Infinity) > atUs;
-
-/** Heartbeats, commits and the successful replies to them: what a leader's timer causes again and again. */
-export const isRoutine = ({ isHeartbeat, purpose }: Transmission): boolean =>
-  isHeartbeat || purpose === 'commit';
-
-export const isLost = ({ end }: Transmission): boolean => end?.event.type === 'Lost';
 
 /** The event that starts a client's operation, counted from 1; `null` if the run has none until this time. */
 export function* findInvocation(
@@ -295,22 +234,3 @@ export function* findInvocation(
 /** Whether it is a heartbeat that is not part of a scenario's step. */
 const isSuppressed = ({ end }: Transmission): boolean =>
   end?.event.type === 'Lost' && end.event.because === 'suppressed';
-
-/** The fields in which repeats of a message may differ. Its ends are compared as lifelines. */
-const VARYING_FIELDS = new Set(['from', 'to', 'round', 'leaderCommit']);
-
-/** Equal for messages with the same content and fate. */
-export function signature(message: Transmission | undefined): string {
-  if (message === undefined) return '';
-  const content = JSON.stringify(message.packet, (field, value) =>
-    VARYING_FIELDS.has(field) ? undefined : value,
-  );
-  return [
-    content,
-    message.purpose === 'commit',
-    message.sent.event.type,
-    message.end?.event.type,
-    message.isHeld,
-    message.refusal?.type,
-  ].join();
-}

@@ -1,11 +1,13 @@
 // The notes of the layer `heartbeats`: where followers commit, where servers apply, and where a lease is extended.
 
+import type { SequenceNote } from '../../diagrams/sequence/types.ts';
+import { bodyOf, type Transmission, termOf } from '../../diagrams/transmission.ts';
+import type { Name } from '../../diagrams/types.ts';
 import { serverName, serverNumber } from '../../explain/format.ts';
 import { isMajority } from '../../explain/quorum.ts';
 import type { LeaseSpan, LogCell, TraceEvent } from '../../generated/engine.ts';
-import type { Name } from '../types.ts';
-import { countAt, type SequenceNote } from './notes.ts';
-import { bodyOf, type TraceExcerpt, type Transmission, termOf } from './trace.ts';
+import type { TraceExcerpt } from '../excerpt.ts';
+import { countAt } from './notes.ts';
 
 /** A note, and the messages that led to it. */
 export interface Effect {

@@ -1,12 +1,11 @@
 // Chooses the few messages that tell the result of a step. A figure with steps draws them as arrows, unless its author uses `show`.
 
-import type { SessionView } from '../../engine/engine.ts';
-import type { Frame, MessageFrame, PacketKind, Scenario, ToldStepFrame } from '../../generated/engine.ts';
-import type { Label } from '../appearance/labels.ts';
-import { labelOf, type Styled } from '../appearance.ts';
+import type { Label } from '../diagrams/appearance/labels.ts';
+import { labelOf, type Styled } from '../diagrams/appearance.ts';
+import type { Link, Round } from '../diagrams/past.ts';
+import { entryText, messageText } from '../diagrams/sequence/words.ts';
 import {
   bodyOf,
-  firstSeqAt,
   hasJustLeft,
   isLost,
   isRefusal,
@@ -15,11 +14,12 @@ import {
   isVote,
   type Transmission,
   termOf,
-} from '../sequence/trace.ts';
-import { entryText, messageText } from '../sequence/words.ts';
+} from '../diagrams/transmission.ts';
+import type { SessionView } from '../engine/engine.ts';
+import type { Frame, MessageFrame, PacketKind, Scenario, ToldStepFrame } from '../generated/engine.ts';
 import { chooseMessages, confirmsRead, isLeftOut, messagesOf } from './choice.ts';
+import { firstSeqAt } from './excerpt.ts';
 import { asksForVote, goesAlong, hasType, roundsOf, traceBefore } from './rounds.ts';
-import type { Link, Round } from './types.ts';
 
 /** A step with more arrows does without those that the others imply. */
 const FEW = 4;

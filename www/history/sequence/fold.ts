@@ -1,7 +1,6 @@
 // Shortens a long sequence diagram, so that it reaches its end. Each way of folding applies only if the gentler ones are not enough.
 
-import type { Name } from '../types.ts';
-import { isAuthors, type SequenceNote } from './notes.ts';
+import { bySeq, isAuthors, type SequenceArrow, type SequenceNote } from '../../diagrams/sequence/types.ts';
 import {
   arrivalOf,
   bodyOf,
@@ -13,26 +12,7 @@ import {
   opOf,
   signature,
   type Transmission,
-} from './trace.ts';
-
-export interface SequenceArrow {
-  readonly message: Transmission;
-  /** Lifelines. In a large cluster, one of them may stand for many servers. */
-  readonly from: Name;
-  readonly to: Name;
-  /** Whether a majority was complete without this message. */
-  readonly isSurplus: boolean;
-  /** Whether the diagram has a later message on the same link that arrives first. */
-  isOvertaken: boolean;
-  /** Whether it was sent before the operation began, like the old reply that confirms a read when a rule is off. */
-  isEarlier: boolean;
-  /** How often the same message was sent, with the same result. */
-  count: number;
-  /** If it stands for all rounds in which a follower catches up: their number. */
-  readonly rounds?: number | undefined;
-  /** If it stands for the reply too. */
-  readonly reply?: Transmission;
-}
+} from '../../diagrams/transmission.ts';
 
 /** Both are in the order of events. */
 export interface Rows {
@@ -47,7 +27,6 @@ export const MAX_FOLDED_ROWS = 2 * MAX_ROWS;
 
 const lengthOf = ({ arrows, notes }: Rows): number =>
   arrows.length + notes.filter((one) => !isAuthors(one)).length;
-export const bySeq = (a: { seq: number }, b: { seq: number }): number => a.seq - b.seq;
 
 export function folded(all: Rows): Rows {
   let rows = withCatchUps(all, isOfNewMember);

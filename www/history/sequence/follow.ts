@@ -3,32 +3,25 @@
 // The causes in the trace are not enough. They name only the last reply of a majority, and they lead to another operation wherever a
 // server batches entries, reads or disk writes. So messages are matched by what they carry: the operation, its entry, or its round.
 
+import type { SequenceNote } from '../../diagrams/sequence/types.ts';
+import {
+  arrivalOf,
+  bodyOf,
+  isClient,
+  isReply,
+  opOf,
+  type Transmission,
+  termOf,
+  unwrapped,
+} from '../../diagrams/transmission.ts';
+import type { Name } from '../../diagrams/types.ts';
 import type { Sliced } from '../../engine/sliced.ts';
 import { serverNumber } from '../../explain/format.ts';
 import { isMajority } from '../../explain/quorum.ts';
 import { transactionName } from '../../explain/two-phase-names.ts';
 import type { Entry } from '../../generated/engine.ts';
-import type { Name } from '../types.ts';
-import {
-  commitOf,
-  countAt,
-  type QuorumDecision,
-  quorumDecision,
-  type SequenceNote,
-  syncOf,
-} from './notes.ts';
-import {
-  arrivalOf,
-  bodyOf,
-  idOf,
-  isClient,
-  isReply,
-  opOf,
-  type TraceExcerpt,
-  type Transmission,
-  termOf,
-  unwrapped,
-} from './trace.ts';
+import { idOf, type TraceExcerpt } from '../excerpt.ts';
+import { commitOf, countAt, type QuorumDecision, quorumDecision, syncOf } from './notes.ts';
 
 export class OperationMessages {
   readonly all = new Set<Transmission>();

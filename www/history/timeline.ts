@@ -1,20 +1,15 @@
 // Completes the engine's lanes with what only the picture `timeline` shows.
 
-import type { SessionView } from '../../engine/engine.ts';
-import { timedSettings } from '../../engine/scenario.ts';
-import { serverNumber } from '../../explain/format.ts';
-import type { Configuration, LaneMark, TimelineLanes } from '../../generated/engine.ts';
-import type { Styled } from '../appearance.ts';
-import type { Window } from '../geometry.ts';
-import {
-  configurationKey,
-  type MemberChange,
-  type MemberHistory,
-  memberHistory,
-  statusIn,
-} from '../history/members.ts';
-import { hasLayer, type TimelineChoice } from './layout.ts';
-import type { TimelineData } from './picture.ts';
+import type { Styled } from '../diagrams/appearance.ts';
+import type { Window } from '../diagrams/geometry.ts';
+import { configurationKey, type MemberChange, type MemberHistory, statusIn } from '../diagrams/members.ts';
+import { hasLayer, type TimelineChoice } from '../diagrams/timeline/layout.ts';
+import type { TimelineData } from '../diagrams/timeline/picture.ts';
+import type { SessionView } from '../engine/engine.ts';
+import { timedSettings } from '../engine/scenario.ts';
+import { serverNumber } from '../explain/format.ts';
+import type { Configuration, LaneMark, TimelineLanes } from '../generated/engine.ts';
+import { memberHistory } from './members.ts';
 
 /** Adds the configurations and the author's notes until `nowUs`. */
 export function timelineData(

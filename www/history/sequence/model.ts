@@ -1,30 +1,34 @@
 // Decides what a sequence diagram shows: its lifelines, arrows and notes. The result depends neither on the playhead nor on the size.
 
+import type { Styled } from '../../diagrams/appearance.ts';
+import {
+  bySeq,
+  OTHERS,
+  type Sequence,
+  type SequenceArrow,
+  type SequenceNote,
+} from '../../diagrams/sequence/types.ts';
+import {
+  arrivalOf,
+  hasJustLeft,
+  isClient,
+  isReply,
+  isShown,
+  signature,
+  type Transmission,
+} from '../../diagrams/transmission.ts';
+import type { Name, Ui } from '../../diagrams/types.ts';
 import { hasSteps, startUsOf } from '../../engine/scenario.ts';
 import { finish, type Sliced, simulate } from '../../engine/sliced.ts';
 import { serverName, serverNumber } from '../../explain/format.ts';
 import { ONE_BY_ONE } from '../../generated/engine.ts';
-import { isHidden, type Styled } from '../appearance.ts';
-import { isLeftOut } from '../history/choice.ts';
-import type { Name, Ui } from '../types.ts';
+import { isLeftOut } from '../choice.ts';
+import { findInvocation, firstSeqAt, MAX_EVENTS, type SequenceSource, TraceExcerpt } from '../excerpt.ts';
 import { annotationRows, bannersOf } from './author.ts';
 import { type Content, clipContent, type SequenceLayers, withLayers } from './content.ts';
-import { bySeq, folded, isLandmark, MAX_ROWS, type SequenceArrow, withoutMiddle } from './fold.ts';
+import { folded, isLandmark, MAX_ROWS, withoutMiddle } from './fold.ts';
 import { OperationMessages } from './follow.ts';
-import { noteOf, type SequenceNote } from './notes.ts';
-import {
-  arrivalOf,
-  findInvocation,
-  firstSeqAt,
-  hasJustLeft,
-  isClient,
-  isReply,
-  MAX_EVENTS,
-  type SequenceSource,
-  signature,
-  TraceExcerpt,
-  type Transmission,
-} from './trace.ts';
+import { noteOf } from './notes.ts';
 
 /** What the appearance hides does not count for the length of a diagram. */
 export interface SequenceRequest extends SequenceLayers, Pick<Styled, 'appearance'> {
@@ -35,31 +39,6 @@ export interface SequenceRequest extends SequenceLayers, Pick<Styled, 'appearanc
   readonly hasBanners?: boolean;
 }
 
-export interface Lifeline {
-  readonly id: Name;
-  /** The term in which it leads when the diagram begins. The notes tell what changes. */
-  readonly ledTerm: number | null;
-  readonly isUp: boolean;
-}
-
-export interface Sequence {
-  readonly lifelines: readonly Lifeline[];
-  /** In the order of sending. */
-  readonly arrows: readonly SequenceArrow[];
-  readonly notes: readonly SequenceNote[];
-  /** Whether it follows one operation. Then times count from `fromUs`. */
-  readonly isOperation: boolean;
-  readonly hasSteps: boolean;
-  /** Steps have an order, but their times mean nothing unless one of them waits. */
-  readonly hasTimes: boolean;
-  /** Whether simulating further would add nothing. */
-  readonly isComplete: boolean;
-  readonly fromUs: number;
-  readonly toUs: number;
-}
-
-/** The lifeline that stands for most servers of a large cluster. */
-export const OTHERS = 'others';
 /** In a large cluster, this many servers have a lifeline of their own. */
 const NAMED_SERVERS = 4;
 /** The events of a clip are read in portions of this size. */
@@ -173,13 +152,6 @@ function* clipSequence(
     if (note && isLandmark(note)) content.notes.push(note, gapAfter(note));
   }
   return assemble(head, content, request);
-}
-
-/** With a hidden heartbeat goes its reply, even a refusal. */
-export function isShown(author: Styled, message: Transmission): boolean {
-  const isOfHeartbeat = message.purpose === 'heartbeat' || message.purpose === 'readRound';
-  if (isHidden(author, 'heartbeats') && isOfHeartbeat) return false;
-  return !isHidden(author, message.from) && !isHidden(author, message.to);
 }
 
 function assemble(trace: TraceExcerpt, content: Content, request: SequenceRequest): Sequence {

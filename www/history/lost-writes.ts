@@ -1,13 +1,14 @@
 // The writes that a client was told are done, and that the cluster has lost since, as the metric `lost-writes` counts them.
 
-import type { SessionView } from '../../engine/engine.ts';
-import { hasCommand } from '../../engine/scenario.ts';
-import { finish } from '../../engine/sliced.ts';
-import { serverName } from '../../explain/format.ts';
-import type { Command, Frame, OpFrame } from '../../generated/engine.ts';
-import { labelOf, operationText, type Styled } from '../appearance.ts';
-import { idOf, opOf, TraceExcerpt, unwrapped } from '../sequence/trace.ts';
-import type { LogPosition, LostWrite } from './types.ts';
+import { labelOf, operationText, type Styled } from '../diagrams/appearance.ts';
+import type { LogPosition, LostWrite } from '../diagrams/past.ts';
+import { opOf, unwrapped } from '../diagrams/transmission.ts';
+import type { SessionView } from '../engine/engine.ts';
+import { hasCommand } from '../engine/scenario.ts';
+import { finish } from '../engine/sliced.ts';
+import { serverName } from '../explain/format.ts';
+import type { Command, Frame, OpFrame } from '../generated/engine.ts';
+import { idOf, TraceExcerpt } from './excerpt.ts';
 
 /** The logs of a figure have no more columns. */
 const MOST_WRITES = 12;

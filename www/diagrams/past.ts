@@ -1,6 +1,6 @@
 // What pictures show of the past. A frame does not have it.
 
-import type { Majority, WordedOperation } from '../../generated/engine.ts';
+import type { Majority, Role, WordedOperation } from '../generated/engine.ts';
 
 /** The voters that were counted for a decision, in one set or in the two of joint consensus. */
 export interface Quorum {
@@ -55,4 +55,28 @@ export interface LostWrite {
   readonly position: LogPosition | null;
   readonly op: number;
   readonly operation: WordedOperation;
+}
+
+export type MoveReason =
+  | 'times out'
+  | 'times out again'
+  | 'wins a pre-vote'
+  | 'is told to take over'
+  | 'wins a majority'
+  | 'finds a leader'
+  | 'finds a higher term'
+  | 'grants a vote'
+  | 'loses its majority'
+  | 'is removed'
+  | 'restarts';
+
+/** A change of role, or another election. A follower that only adopts a term does not move. */
+export interface Move {
+  readonly server: string;
+  readonly from: Role | 'down';
+  readonly to: Role;
+  /** The server's term afterwards. */
+  readonly term: number;
+  readonly reason: MoveReason;
+  readonly seq: number;
 }

@@ -1,7 +1,7 @@
 // Where a click on a band of the timeline leads: to the moment that caused it.
 
-import type { SessionView } from '../../engine/engine.ts';
-import type { Window } from '../geometry.ts';
+import type { Window } from '../diagrams/geometry.ts';
+import type { SessionView } from '../engine/engine.ts';
 
 /**
  * A leader comes from its timeout. An election, a crash and an outage go to their own start. `server` is the clicked lane, or `null` for

@@ -1,8 +1,8 @@
 // Notes on a client's lifeline, where a write that it was told is done gets lost.
 
-import { lostOperations } from '../history/lost-writes.ts';
-import type { SequenceNote } from './notes.ts';
-import type { TraceExcerpt } from './trace.ts';
+import type { SequenceNote } from '../../diagrams/sequence/types.ts';
+import type { TraceExcerpt } from '../excerpt.ts';
+import { lostOperations } from '../lost-writes.ts';
 
 /** Each write takes several rows, so a diagram has room for no more. */
 const MOST_NOTES = 12;

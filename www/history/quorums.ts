@@ -1,12 +1,12 @@
 // Finds who was counted when the latest write was committed, and when the latest leader won.
 
-import type { SessionView } from '../../engine/engine.ts';
-import { serverName, serverNumber } from '../../explain/format.ts';
-import { isRead } from '../../explain/operation.ts';
-import type { Frame, Lanes, Operation } from '../../generated/engine.ts';
-import { confirmationsOf, countAt } from '../sequence/notes.ts';
+import type { Quorums } from '../diagrams/past.ts';
+import type { SessionView } from '../engine/engine.ts';
+import { serverName, serverNumber } from '../explain/format.ts';
+import { isRead } from '../explain/operation.ts';
+import type { Frame, Lanes, Operation } from '../generated/engine.ts';
 import { eventsAt, latest } from './latest.ts';
-import type { Quorums } from './types.ts';
+import { confirmationsOf, countAt } from './sequence/notes.ts';
 
 export function quorumsIn(session: SessionView): (frame: Frame) => Quorums {
   const commit = latest(session, (lanes, seq) => lastCommit(session, lanes, seq));

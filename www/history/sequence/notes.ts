@@ -1,82 +1,12 @@
 // The notes of a sequence diagram: what happens on a server or in the network between the messages.
 
+import { statusIn } from '../../diagrams/members.ts';
+import type { NoteContent, SequenceNote } from '../../diagrams/sequence/types.ts';
+import { bodyOf, type Transmission, termOf } from '../../diagrams/transmission.ts';
+import type { Name } from '../../diagrams/types.ts';
 import { clientName, serverName, serverNumber } from '../../explain/format.ts';
-import type {
-  ChangeRefusal,
-  LogCell,
-  Majority,
-  Note,
-  TraceEvent,
-  TransferRefusal,
-  WordedOperation,
-} from '../../generated/engine.ts';
-import type { Annotation } from '../../scenario/annotations.ts';
-import { type MemberChange, type MemberStatus, statusIn } from '../history/members.ts';
-import type { Name } from '../types.ts';
-import { bodyOf, type TraceExcerpt, type Transmission, termOf } from './trace.ts';
-
-type NoteContent =
-  | {
-      readonly kind:
-        | 'restarts'
-        | 'pauses'
-        | 'resumes'
-        | 'loses-disk'
-        | 'steps-down'
-        | 'aborts-transfer'
-        | 'healed'
-        | 'blocked'
-        | 'gives-up'
-        | 'stale'
-        | 'local-read'
-        | 'lease-read'
-        | 'unsynced'
-        | 'omitted'
-        | 'no-messages';
-    }
-  | { readonly kind: 'crashes'; readonly isRemoved?: boolean }
-  | { readonly kind: 'starts-election' | 'elected'; readonly term: number }
-  | { readonly kind: 'truncates' | 'learns-commit'; readonly index: number }
-  | { readonly kind: 'snapshot'; readonly index: number; readonly isReceived: boolean }
-  | { readonly kind: 'changes-members'; readonly change: MemberChange }
-  | { readonly kind: 'status'; readonly status: MemberStatus }
-  | {
-      readonly kind: 'refuses';
-      readonly what: 'change' | 'transfer';
-      readonly because: ChangeRefusal | TransferRefusal;
-    }
-  | { readonly kind: 'transfers'; readonly to: Name }
-  | { readonly kind: 'repeats'; readonly what: 'elections' | 'operations'; readonly times: number }
-  | { readonly kind: 'banner'; readonly text: string }
-  | { readonly kind: 'annotation'; readonly annotation: Annotation }
-  | { readonly kind: 'recovers'; readonly voters: number[] }
-  | { readonly kind: 'backs-up'; readonly follower: Name; readonly index: number }
-  | { readonly kind: 'synced'; readonly afterUs: number }
-  | { readonly kind: 'commits'; readonly index: number; readonly count: readonly Majority[] }
-  /** `cell` is the last of the entries. */
-  | {
-      readonly kind: 'applies';
-      readonly commits: boolean;
-      readonly entries: number;
-      readonly index: number;
-      readonly cell: LogCell | undefined;
-    }
-  | { readonly kind: 'lease'; readonly isNew: boolean; readonly count: readonly Majority[] }
-  | { readonly kind: 'write-lost'; readonly operation: WordedOperation }
-  | { readonly kind: 'still-leader'; readonly count: readonly Majority[] }
-  | { readonly kind: 'partition'; readonly groups: readonly (readonly Name[])[] }
-  | { readonly kind: 'link-cut' | 'link-restored'; readonly from: Name; readonly to: Name }
-  | { readonly kind: 'no-operation'; readonly client: Name; readonly nth: number };
-
-export type SequenceNote = NoteContent & {
-  /** Its lifeline; `null` if it spans the diagram. */
-  readonly on: Name | null;
-  /** Its place among the events. A fraction puts it between two of them. */
-  readonly seq: number;
-  readonly atUs: number;
-};
-
-export const isAuthors = ({ kind }: SequenceNote): boolean => kind === 'banner' || kind === 'annotation';
+import type { Majority, Note, TraceEvent } from '../../generated/engine.ts';
+import type { TraceExcerpt } from '../excerpt.ts';
 
 /** A leader's decision, and the replies that it counted for it. */
 export interface QuorumDecision {

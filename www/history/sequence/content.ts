@@ -1,12 +1,14 @@
 // Picks the messages and notes of an excerpt that are worth showing.
 
+import type { SequenceNote } from '../../diagrams/sequence/types.ts';
+import { isRoutine, type Transmission } from '../../diagrams/transmission.ts';
 import type { Sliced } from '../../engine/sliced.ts';
-import { chooseMessages, messagesOf } from '../history/choice.ts';
+import { chooseMessages, messagesOf } from '../choice.ts';
+import type { TraceExcerpt } from '../excerpt.ts';
 import { OperationMessages } from './follow.ts';
 import { effectsOf } from './heartbeats.ts';
 import { lossNotes } from './losses.ts';
-import { catchUpOf, commitOf, noteOf, type SequenceNote } from './notes.ts';
-import { isRoutine, type TraceExcerpt, type Transmission } from './trace.ts';
+import { catchUpOf, commitOf, noteOf } from './notes.ts';
 
 export interface SequenceLayers {
   /** The layer `heartbeats`. */

@@ -1,9 +1,9 @@
 // Finds the latest thing of some kind before a frame. It searches the engine's index of the trace, so idle time costs little.
 
-import type { SessionView } from '../../engine/engine.ts';
-import { finish } from '../../engine/sliced.ts';
-import type { Frame, Lanes } from '../../generated/engine.ts';
-import { TraceExcerpt } from '../sequence/trace.ts';
+import type { SessionView } from '../engine/engine.ts';
+import { finish } from '../engine/sliced.ts';
+import type { Frame, Lanes } from '../generated/engine.ts';
+import { TraceExcerpt } from './excerpt.ts';
 
 /** A position in a run. */
 export type Moment = Pick<Frame, 'seq' | 'atUs'>;

@@ -1,12 +1,12 @@
 // The author's words in a sequence diagram: a banner for each `say`, and the notes.
 
+import { annotationsIn } from '../../diagrams/annotations/lanes.ts';
+import { namesOf } from '../../diagrams/annotations/targets.ts';
+import type { Window } from '../../diagrams/geometry.ts';
+import type { SequenceNote } from '../../diagrams/sequence/types.ts';
 import type { Scenario } from '../../generated/engine.ts';
 import { annotationsOf } from '../../scenario/annotations.ts';
-import { annotationsIn } from '../annotations/lanes.ts';
-import { namesOf } from '../annotations/targets.ts';
-import type { Window } from '../geometry.ts';
-import type { SequenceNote } from './notes.ts';
-import { firstSeqAt, type SequenceSource } from './trace.ts';
+import { firstSeqAt, type SequenceSource } from '../excerpt.ts';
 
 /** A banner heads the events of its instant. The caption that is showing when the diagram begins comes first. */
 export function bannersOf(

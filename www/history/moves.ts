@@ -1,34 +1,12 @@
 // Finds how each server got into its role.
 
-import type { SessionView } from '../../engine/engine.ts';
-import { serverNumber } from '../../explain/format.ts';
-import type { LaneSpan, Lanes, Role, TraceEvent } from '../../generated/engine.ts';
-import { bodyOf, type TraceExcerpt } from '../sequence/trace.ts';
+import type { Move, MoveReason } from '../diagrams/past.ts';
+import { bodyOf } from '../diagrams/transmission.ts';
+import type { SessionView } from '../engine/engine.ts';
+import { serverNumber } from '../explain/format.ts';
+import type { LaneSpan, Lanes, Role, TraceEvent } from '../generated/engine.ts';
+import type { TraceExcerpt } from './excerpt.ts';
 import { eventsAt, lanesBackwards, type Moment, tracked } from './latest.ts';
-
-export type MoveReason =
-  | 'times out'
-  | 'times out again'
-  | 'wins a pre-vote'
-  | 'is told to take over'
-  | 'wins a majority'
-  | 'finds a leader'
-  | 'finds a higher term'
-  | 'grants a vote'
-  | 'loses its majority'
-  | 'is removed'
-  | 'restarts';
-
-/** A change of role, or another election. A follower that only adopts a term does not move. */
-export interface Move {
-  readonly server: string;
-  readonly from: Role | 'down';
-  readonly to: Role;
-  /** The server's term afterwards. */
-  readonly term: number;
-  readonly reason: MoveReason;
-  readonly seq: number;
-}
 
 /** The last move of each server that has made one. */
 export function movesIn(session: SessionView): (now: Moment) => readonly Move[] {
