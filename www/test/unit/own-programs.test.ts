@@ -2,8 +2,11 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
+import { bodyOf } from '../../diagrams/transmission.ts';
 import { Machines } from '../../engine/quickjs.ts';
+import { finish } from '../../engine/sliced.ts';
 import type { Call, Course, StageReport } from '../../generated/own.ts';
+import { TraceExcerpt } from '../../history/excerpt.ts';
 import { type OwnTask, writeTask } from '../../pages/write/write-task.ts';
 import { initSync, linkOf, Run, readLink, runProgramsWith, Session } from '../../pkg/raft_wasm.js';
 import { sample } from '../sample.ts';
@@ -172,5 +175,21 @@ test('the messages and entries of a program have fields, but no checks', () => {
   expect(requests[0]?.packet).toMatchObject({ message: { body: { type: 'RequestVote' } } });
   for (const request of requests) expect(request).toMatchObject({ delivery: 'handled', checks: [] });
   expect(session.inspectEntry(1, 1)).toMatchObject({ leader: 'S1', checks: [] });
+  session.free();
+});
+
+test('a program’s replies are told apart even if all of them wait for a slow disk', () => {
+  const session = Session.open(
+    `raft 1\nprotocol own\nset fsync 80ms\nset election-timeout 1s..2s\n@0ms timeout S1\n@500ms C1 put x=1\nprogram\n${COMPLETE}`,
+  );
+  const { messages } = finish(new TraceExcerpt(session, 0, 900_000).read());
+  const replies = messages.filter((one) => bodyOf(one)?.type === 'AppendEntriesReply');
+  expect(new Set(replies.map(({ purpose }) => purpose))).toEqual(new Set(['entries', 'heartbeat']));
+  for (const { request, to, isHeartbeat } of replies) {
+    const append = request && bodyOf(request);
+    expect(request?.from).toBe(to);
+    expect(isHeartbeat).toBe(append?.type === 'AppendEntries' && append.entries.length === 0);
+  }
+  expect(messages.map(({ purpose }) => purpose)).toContain('commit');
   session.free();
 });
