@@ -17,7 +17,7 @@ import { captionOf } from '../scenario/captions.ts';
 import { REST_S } from '../state/export-request.ts';
 import { glideOf, type Period, scaleOf } from './glides.ts';
 import type { PictureRenderer, PictureTexts } from './renderer.ts';
-import { svgLines } from './svg.ts';
+import { type ClassNames, svgLines } from './svg.ts';
 
 /** The part of the run to animate, and how. */
 export interface AnimationScript {
@@ -97,6 +97,8 @@ export class Animation {
   readonly #script: AnimationScript;
   readonly #ui: Ui;
   readonly #renderer: PictureRenderer;
+  /** Only a browser plays an animation, so its limited size is not spent on presentation attributes. */
+  readonly #classes: ClassNames = { classOf: (element) => this.#renderer.classOf(element) };
   readonly #parts = new Map<string, Part>();
   readonly #timers = new Map<string, Timer>();
   readonly #messages = new Map<string, Flight>();
@@ -145,7 +147,7 @@ export class Animation {
     const distanceUs = Math.abs(frame.atUs - stillUs);
     if (distanceUs < this.#stillPicture.distanceUs) {
       const lines = [cluster, ...captionElements].flatMap((element) =>
-        svgLines(element, this.#renderer, ['title']),
+        svgLines(element, this.#classes, ['title']),
       );
       this.#stillPicture = { distanceUs, lines };
     }
@@ -172,7 +174,7 @@ export class Animation {
   #addPart(element: Element, scale: string, name?: Name): void {
     const classes = element.getAttribute('class')?.split(' ') ?? [];
     if (classes.includes('message')) return; // messages and timers are animated separately
-    const lines = svgLines(element, this.#renderer, ['timer', 'title']);
+    const lines = svgLines(element, this.#classes, ['timer', 'title']);
     if (lines.length === 0) return;
     const layer = Math.max(
       0,
@@ -371,7 +373,7 @@ export class Animation {
     const drawing = message(placedHalfWay(m, path, this.#ui), { ...this.#ui, selection: null }, () => {});
     const drawn = this.#renderer.draw(svg`<svg class="picture cluster">${drawing}</svg>`);
     const shape = [...(drawn.firstElementChild?.children ?? [])]
-      .flatMap((child) => svgLines(child, this.#renderer, ['title', 'focus']))
+      .flatMap((child) => svgLines(child, this.#classes, ['title', 'focus']))
       .filter((line) => !line.startsWith('<title'))
       .map((line) => line.trim())
       .join('');

@@ -5,7 +5,7 @@ import { wrapped } from '../diagrams/text-size.ts';
 import type { Size } from '../diagrams/types.ts';
 import type { Theme } from '../state/export-request.ts';
 import { hashedName, RESET, SCOPE, scoped } from './scope.ts';
-import { type ClassNames, escapeXml, type SvgElement, svgLines } from './svg.ts';
+import { type ClassNames, escapeXml, type SvgElement, styleAttributes, svgLines } from './svg.ts';
 
 /** The title and description of a picture, for screen readers. */
 export interface PictureTexts {
@@ -67,6 +67,7 @@ export class PictureRenderer implements ClassNames {
    */
   readonly #classByKey = new Map<string, string | null>();
   readonly #classByRule = new Map<string, string>();
+  readonly #attributesByClass = new Map<string, ReadonlyMap<string, string>>();
   #rules = '';
   #darkRules = '';
   #keys = new WeakMap<SvgElement, string>();
@@ -79,6 +80,11 @@ export class PictureRenderer implements ClassNames {
 
   classOf(element: SvgElement): string | null {
     return this.#classByKey.get(this.#keys.get(element) ?? '') ?? null;
+  }
+
+  /** Some programs, such as MuPDF, ignore style sheets. The classes stay, because a page's rules would win over attributes. */
+  attributesOf(className: string): ReadonlyMap<string, string> | undefined {
+    return this.#attributesByClass.get(className);
   }
 
   /** Draws a diagram. The result can be read until the next call. */
@@ -136,7 +142,7 @@ export class PictureRenderer implements ClassNames {
  <title id="title">${escapeXml(title)}</title>
  <desc id="desc">${escapeXml(description)}</desc>
  <style>${RESET}${this.#rules}${dark}${css}</style>
- <rect class="${backgroundClass}" width="100%" height="100%"/>
+ <rect${styleAttributes(backgroundClass ?? '', this)} width="100%" height="100%"/>
 ${[...lines, ...below].join('\n')}
 </svg>
 `);
@@ -160,11 +166,22 @@ ${[...lines, ...below].join('\n')}
     const name = key.includes(SCOPE) ? `${SCOPE}-${hashedName(key)}` : hashedName(key);
     this.#classByRule.set(key, name);
     this.#rules += `.${name}{${light}}`;
+    if (this.#theme !== 'both') this.#attributesByClass.set(name, asAttributes(light));
     const lightDeclarations = new Set(light.split(';'));
     const darkOnly = dark.split(';').filter((one) => !lightDeclarations.has(one));
     if (darkOnly.length > 0) this.#darkRules += `.${name}{${darkOnly.join(';')}}`;
     return name;
   }
+}
+
+function asAttributes(rule: string): Map<string, string> {
+  const attributes = new Map<string, string>();
+  // The name of a font can contain an entity, which ends in a semicolon too.
+  for (const [, name = '', value = ''] of rule.matchAll(/([\w-]+):((?:&\w+;|[^;])*)/g))
+    attributes.set(name, TRANSPARENT.test(value) ? 'none' : value.replace(/(\d)px/g, '$1'));
+  // A program without `paint-order` would paint a halo over its text.
+  if (attributes.delete('paint-order')) attributes.delete('stroke');
+  return attributes;
 }
 
 /** The declarations that make an element look as it does here; `null` if it is invisible. */

@@ -16,6 +16,8 @@ export interface SvgElement {
 export interface ClassNames {
   /** The class of an element: empty if it needs none, `null` if the element is invisible. */
   classOf(element: SvgElement): string | null;
+  /** The declarations of a class that its elements repeat as attributes. The values are escaped. */
+  attributesOf?(className: string): ReadonlyMap<string, string> | undefined;
 }
 
 /** The classes of invisible elements that only serve the pointer and the keyboard. */
@@ -48,7 +50,7 @@ function write(element: SvgElement, depth: number, lines: string[], options: Wri
   const className = options.classNames?.classOf(element);
   if (className === null) return;
   const name = element.localName;
-  const start = `${' '.repeat(depth)}<${name}${attributes(element, className)}`;
+  const start = `${' '.repeat(depth)}<${name}${attributes(element, className, options)}`;
   if (TEXT_ELEMENTS.has(name)) lines.push(`${start}>${contentOf(element, options)}</${name}>`);
   else if (element.firstElementChild === null) lines.push(`${start}/>`);
   else {
@@ -73,7 +75,7 @@ function spans(text: SvgElement, { classNames }: WriteOptions): string {
   for (const span of text.children) {
     const words = escapeXml(span.textContent ?? '');
     const className = span.getAttribute('class') && (classNames?.classOf(span) ?? span.getAttribute('class'));
-    content += className ? `<tspan class="${className}">${words}</tspan>` : words;
+    content += className ? `<tspan${styleAttributes(className, classNames)}>${words}</tspan>` : words;
   }
   return content;
 }
@@ -83,9 +85,21 @@ const isEmpty = (element: SvgElement): boolean =>
   element.getAttribute('d') === '' ||
   (TEXT_ELEMENTS.has(element.localName) && element.textContent?.trim() === '');
 
-function attributes(element: SvgElement, className: string | undefined): string {
-  let all = className ? ` class="${className}"` : '';
+export function styleAttributes(className: string, classNames: ClassNames | undefined): string {
+  let all = ` class="${className}"`;
+  for (const [name, value] of classNames?.attributesOf?.(className) ?? []) all += ` ${name}="${value}"`;
+  return all;
+}
+
+function attributes(
+  element: SvgElement,
+  className: string | undefined,
+  { classNames }: WriteOptions,
+): string {
+  let all = className ? styleAttributes(className, classNames) : '';
+  const ofClass = classNames?.attributesOf?.(className ?? '');
   for (const name of element.getAttributeNames()) {
+    if (ofClass?.has(name)) continue;
     const value = element.getAttribute(name)?.trim().replace(/\s+/g, ' ') ?? '';
     if (!(className === undefined ? INPUT_ATTRIBUTES : PAGE_ATTRIBUTES).test(name))
       all += ` ${name}="${escapeXml(value)}"`;

@@ -1,12 +1,15 @@
 // Figures outside the playground: snippets, GIF files, and the pictures of the command line.
 
+import { svg as svgTemplate } from 'lit-html';
 import sharp from 'sharp';
 import { beforeAll, expect, test } from 'vitest';
 import { sentenceLines } from '../../export/figure.ts';
 import { GifWriter } from '../../export/gif.ts';
 import { beginningWith, type GifFrame, thinned, withPauses } from '../../export/gif-frames.ts';
 import { framesOfSteps } from '../../export/gif-steps.ts';
+import { drawElement } from '../../export/headless/elements.ts';
 import { draw } from '../../export/headless/main.ts';
+import { PAINT_PROPERTIES, PictureRenderer } from '../../export/renderer.ts';
 import { isLocalUrl, snippetText } from '../../panels/share/snippets.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 
@@ -97,6 +100,25 @@ test('a tag stays one block of HTML in Markdown', () => {
   );
   expect(tag).toMatch(/^<raft-playground buttons="A: heal&#10;B: heal" .*>$/m);
   expect(tag).not.toMatch(/\n\s*\n|[{}]/);
+});
+
+test('an SVG with a fixed theme needs no CSS for its colours', () => {
+  const style: Record<string, string> = {
+    ...PAINT_PROPERTIES,
+    opacity: '1',
+    fill: 'rgba(0, 0, 0, 0)',
+    stroke: 'rgb(255, 0, 0)',
+    'stroke-width': '2px',
+  };
+  const renderer = new PictureRenderer('light', {
+    draw: drawElement,
+    styleOf: () => ({ getPropertyValue: (name) => style[name] ?? '' }),
+    setLight: () => {},
+  });
+  const drawn = svgTemplate`<svg width="9" height="9"><circle r="4" stroke="blue" /></svg>`;
+  const file = renderer.picture(drawn, { title: '', description: '' });
+  expect(file).toMatch(/<circle class="\w+" fill="none" stroke="#ff0000" stroke-width="2" r="4"\/>/);
+  expect(file, 'the background').toMatch(/<rect class="\w+" fill=/);
 });
 
 /** The texts that `raft picture` draws. The WebAssembly engine stands in for the native one. */
