@@ -30,6 +30,7 @@ import style from './embed.css?inline';
 import articleStyle from './in-article.css?inline';
 import { followPage, toggleSheet } from './page-theme.ts';
 import type { RaftCommandResult } from './raft-playground.d.ts';
+import { fitToSlide } from './slide-room.ts';
 import { directionOf, hasTurn, isInDeck, releaseFocus, takeKey } from './slides.ts';
 import { reportStranded } from './stranded.ts';
 import unseenStyle from './unseen.css?inline';
@@ -95,6 +96,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     new ResizeObserver(
       () => this.#isFigure && this.#setLength('--about-height', footer.offsetHeight),
     ).observe(footer);
+    new ResizeObserver(this.#fit).observe(this);
     this.#content.translate = false; // it has the scenario
     this.#poster.className = 'poster';
     this.#poster.alt = '';
@@ -113,6 +115,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.#followHome();
     this.querySelector('pre')?.setAttribute('translate', 'no');
     window.addEventListener('beforeprint', this.#print);
+    window.addEventListener('load', this.#fit); // images take room too
     window.addEventListener('keydown', this.#presenterKey, { capture: true });
     this.#caption.hidden = this.querySelector(FIRST_PICTURE) !== null; // which has the caption too
     this.#chooseLook();
@@ -122,6 +125,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     window.removeEventListener('beforeprint', this.#print);
+    window.removeEventListener('load', this.#fit);
     window.removeEventListener('keydown', this.#presenterKey, { capture: true });
     followPage(this, { theme: null });
   }
@@ -175,6 +179,10 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.#footer.classList.toggle('covered', this.#isFigure && picture !== null);
     if (this.#isFigure) this.#setLength('--rough-height', roughHeight(scene, innerWidth));
   }
+
+  readonly #fit = (): void => {
+    if (this.#isFigure) fitToSlide(this);
+  };
 
   readonly #pageMeasured = (surroundings: Surroundings): void => {
     const known = this.state.surroundings;
@@ -293,6 +301,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     const isOtherText = previous.text !== text || previous.branch !== branch;
     this.#reported = { run, text, branch, playing, atUs, seq };
     if (lookOf(state.scene) !== this.#look) this.#chooseLook();
+    if (isOtherText) this.#fit();
     this.#footer.classList.toggle('covered', false);
     this.#placeLink(
       this.#isFigure ? labelOf(viewModel.ui, OPEN) : OPEN,

@@ -8,6 +8,7 @@ export const PRE = 'pre, marp-pre';
 /** What generators put around a block, for its line numbers, title and copy button. A class such as `language-en` is not enough. */
 const WRAPPER = [
   '.highlight, .highlighter-rouge, .theme-code-block, .slidev-code-wrapper, .expressive-code',
+  '.code-toolbar, div.sourceCode, .code-copy-outer-scaffold', // Prism, Pandoc, Quarto
   '.language-raft, .language-text, div[class*="language-"]:has(> span.lang + pre)',
 ].join();
 

@@ -21,7 +21,16 @@ const RETRY_MS = 3000;
 
 /** Only a classic script has `currentScript`, and only while it first runs. A bundled script has no URL of its own. */
 const classicUrl = (document.currentScript as HTMLScriptElement | null)?.src;
-const ownUrl = classicUrl ?? document.querySelector<HTMLScriptElement>('script[src*="markdown.js"]')?.src;
+const ownUrl = classicUrl ?? moduleUrl();
+
+/** Other scripts have this name too, such as a plugin of reveal.js. In doubt there is no URL, and relative imports find the element. */
+function moduleUrl(): string | undefined {
+  const modules = document.querySelectorAll<HTMLScriptElement>('script[type=module]');
+  const urls = Array.from(modules, ({ src }) => src.replace(/[?#].*/, '')).filter((url) =>
+    url.endsWith('/markdown.js'),
+  );
+  return new Set(urls).size === 1 ? urls[0] : undefined;
+}
 
 /** The figure of each block, or the reason why it has none. */
 const shown = new Map<HTMLElement, { readonly text: string; readonly element: HTMLElement }>();

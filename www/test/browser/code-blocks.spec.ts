@@ -29,11 +29,15 @@ const block = (id: string, text: string) =>
   `<pre id="${id}"><code class="language-raft">raft 1\n${text}\n</code></pre>`;
 const servers = (page: Page) => page.locator('raft-playground .server');
 
-async function openPost(page: Page, content: string, { type = 'module', root = '' } = {}): Promise<void> {
+async function openPost(
+  page: Page,
+  content: string,
+  { type = 'module', root = '', head = '' } = {},
+): Promise<void> {
   writeFileSync(
     join(folder, 'index.html'),
     `<!doctype html><html ${root}><meta charset="utf-8"><link rel="icon" href="data:,">
-    <script type="${type}" src="${host.address}embed/markdown.js"></script><main>${content}</main>`,
+    ${head}<script type="${type}" src="${host.address}embed/markdown.js"></script><main>${content}</main>`,
   );
   await page.goto(blog.address);
 }
@@ -227,4 +231,45 @@ freshTest('lines without effect get a warning in the console, and readers see no
   await expect(servers(page)).toHaveCount(3);
   await expect(page.locator('raft-playground')).toHaveJSProperty('currentTime', 99);
   await expect(page.locator('raft-playground .notice')).toBeHidden();
+});
+
+test('another script named markdown.js is not taken for this one', async ({ page }) => {
+  writeFileSync(join(folder, 'markdown.js'), '');
+  // Only a retry needs the script's URL in every build.
+  const files = '**/{raft-playground.js,assets/*.bin}';
+  await page.route(files, (route) => route.abort());
+  await openPost(page, block('one', 'servers 3'), { head: '<script src="markdown.js"></script>' });
+  await expect(page.getByRole('alert')).toContainText('could not be loaded');
+  await page.evaluate(() => dispatchEvent(new Event('online')));
+  await expect(servers(page)).toHaveCount(3);
+  await page.unroute(files);
+  expectProblems(page);
+});
+
+test('figures shrink to the room that is left on their slide, unless it scrolls', async ({ page }) => {
+  const steps = 'servers 5\nleader S1\nput x=1\nsay "Done"';
+  const slide = (style = '') => `<section style="display:flow-root;${style}"><p>Before</p>
+    <div style="display:grid;grid-template-columns:1fr 1fr">${`<div>${block('', steps)}</div>`.repeat(2)}</div><p>After</p></section>`;
+  await openPost(
+    page,
+    `<div class="reveal" style="--slide-height:600px;font-size:40px"><div class="slides" style="width:960px;scale:0.5">
+    ${slide()}${slide('overflow:auto')}</div></div>`,
+  );
+  await expect(servers(page)).toHaveCount(20);
+  const heightOf = (n: number) =>
+    page
+      .locator('.slides > section')
+      .nth(n)
+      .evaluate((one) => one.scrollHeight);
+  await expect.poll(() => heightOf(0)).toBe(600);
+  expect(await heightOf(1)).toBeGreaterThan(600);
+});
+
+test('a client whose read is refused has the colour of ordinary text, not of an error', async ({ page }) => {
+  await openPost(page, block('one', 'servers 3\nleader S1\ntry get x leader-local via S2\nsay "Refused"'));
+  const neutral = await page
+    .locator('.log-index')
+    .first()
+    .evaluate((text) => getComputedStyle(text).fill);
+  await expect(page.locator('.client.failed .body')).toHaveCSS('stroke', neutral);
 });

@@ -52,6 +52,8 @@ describe('a code block', () => {
       'no language': `<pre><code>${CODE}</code></pre>`,
       Pandoc: `<pre class="raft"><code>${CODE}</code></pre>`,
       Prism: `<pre class="language-none"><code class="language-none">${CODE}</code></pre>`,
+      'Prism with a toolbar': `<div class="code-toolbar"><pre class="language-raft"><code>${CODE}</code></pre><div class="toolbar"><button>Copy</button></div></div>`,
+      Quarto: `<div class="code-copy-outer-scaffold"><div class="sourceCode"><pre class="sourceCode raft"><code class="sourceCode">${CODE}</code></pre></div><button title="Copy"></button></div>`,
       'highlight.js': `<pre><code class="hljs language-undefined">${CODE}</code></pre>`,
       'Zola with the language on the pre': `<pre class="giallo" data-lang="plain"><code>${eachLine((line) => `<span class="giallo-l z-hl"><span>${line}</span></span>\n`)}</code></pre>`,
       'Zola before 0.22, with line numbers': `<pre data-linenos class="language-raft"><code class="language-raft"><table><tbody>${eachLine((line, number) => `<tr><td>${number}</td><td><span>${line}\n</span></td></tr>`)}</tbody></table></code></pre>`,
