@@ -51,15 +51,19 @@ function update(element: Element, { theme, measured, prerenderedSize }: Follower
   const ground = groundOf(element, prefersDark.matches);
   const fitting = ground && schemeFor(ground);
   const isLight = isLightText(text.color);
-  setScheme(element, theme === 'page' ? (isLight || fitting === 'dark' ? 'dark' : 'light') : theme);
+  const scheme = theme === 'page' ? (isLight || fitting === 'dark' ? 'dark' : 'light') : theme;
+  setScheme(element, scheme);
   if (!measured) return;
   const style = getComputedStyle(element);
   const isLegible = fitting === (isDarkScheme(element, prefersDark.matches) ? 'dark' : 'light');
   const type = `--raft-font:${text.fontFamily};--raft-text-size:${text.fontSize};--raft-align:${text.textAlign}`;
-  setOwnStyle(
-    element,
-    `:host{${prerenderedSize ? '' : type}}@media screen{:host{--raft-ground:${isLegible ? `rgb(${ground})` : 'initial'}}}`,
-  );
+  const onGround = `--raft-ground:${isLegible ? `rgb(${ground})` : 'initial'}`;
+  // Paper is white, but a deck prints its background.
+  const colours =
+    scheme === 'dark' && element.closest('.reveal-print, [data-marpit-svg]')
+      ? `:host{${onGround}}@media print{:host(:defined){color-scheme:dark}}`
+      : `@media screen{:host{${onGround}}}`;
+  setOwnStyle(element, `:host{${prerenderedSize ? '' : type}}${colours}`);
   measured({
     textSize: prerenderedSize ?? (Number.parseFloat(style.fontSize) || 16),
     hasCard: !isLegible || style.getPropertyValue('--card') !== '',

@@ -59,7 +59,9 @@ function roomOn(slide: HTMLElement): number {
   const style = getComputedStyle(slide);
   if (/auto|scroll/.test(style.overflowY)) return Infinity;
   // A slide of reveal.js is as high as its content.
-  let height = Number.parseFloat(style.getPropertyValue('--slide-height')) || slide.clientHeight;
+  let height =
+    Number.parseFloat(style.getPropertyValue('--slide-height')) ||
+    (slide.closest('.reveal .slides') ?? slide).clientHeight;
   // For printing, it centres each slide once, perhaps before the figure is there.
   const paper = slide.closest('.pdf-page');
   if (paper) height = Math.min(height, paper.clientHeight - slide.offsetTop);

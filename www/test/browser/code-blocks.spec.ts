@@ -266,10 +266,21 @@ test('figures shrink to the room that is left on their slide, unless it scrolls'
 });
 
 test('a client whose read is refused has the colour of ordinary text, not of an error', async ({ page }) => {
-  await openPost(page, block('one', 'servers 3\nleader S1\ntry get x leader-local via S2\nsay "Refused"'));
+  await openPost(page, block('one', 'servers 3\nleader S1\nstart\nget x leader-local via S2\nsay "Refused"'));
+  await page.getByRole('button', { name: 'Next' }).click();
   const neutral = await page
     .locator('.log-index')
     .first()
     .evaluate((text) => getComputedStyle(text).fill);
   await expect(page.locator('.client.failed .body')).toHaveCSS('stroke', neutral);
+});
+
+test('a dark deck prints its background, so its figures stay dark on paper', async ({ page }) => {
+  await openPost(page, block('one', 'servers 3'), {
+    root: 'class="reveal-print" style="background:#111;color:#fff"',
+  });
+  await expect(servers(page)).toHaveCount(3);
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.locator('raft-playground')).toHaveCSS('color-scheme', 'dark');
+  await page.emulateMedia({ media: null });
 });
