@@ -18,7 +18,7 @@ import type { Arrival } from './arrival.ts';
 import { asDraft, reopened } from './drafts.ts';
 import { changedText, clipOf, draftOf, fieldsOf, usualPictures } from './options/draft.ts';
 import { type RunSurvey, surveyRun } from './options/survey.ts';
-import { type Departure, departureBehind, isUnchanged } from './play-from-here.ts';
+import { departureBehind, isUnchanged, type PlayedText } from './play-from-here.ts';
 import { inOrder, rewritten, sentencesOf, withScript, withSentences } from './sentences.ts';
 
 export function firstEntry(props: PageProps): Arrival {
@@ -65,7 +65,7 @@ function continuedEntry(props: PageProps, run: string, own: string, whole: strin
 }
 
 /** The text that the run began as, if somebody wrote it as a figure or a story. */
-function authorsText({ figureText, written, preset, scene }: State): Departure | null {
+function authorsText({ figureText, written, preset, scene }: State): PlayedText | null {
   if (scene.mode.type === 'lesson') return null;
   const { text, opened, canonicalAtOpening: run } = written;
   if (figureText || readFigureText(text).isFigure) return { text: figureText ?? text, run };

@@ -19,7 +19,7 @@ interface PlayOn {
   readonly atUs: number;
 }
 
-export interface Departure extends Omit<PlayOn, 'atUs'> {
+export interface PlayedText extends Omit<PlayOn, 'atUs'> {
   /** The editor as it was left. Release 0.8.0 did not store this. */
   readonly entry?: EditorEntry;
 }
@@ -91,7 +91,7 @@ export function depart(
   return `${linkOf(run)}/view=stage/at=${TIME.write(atUs)}/play=1`;
 }
 
-function remembered(): Departure[] {
+function remembered(): PlayedText[] {
   const stored = departures.readJson();
   if (!Array.isArray(stored)) return [];
   return stored.filter((one) => typeof one?.text === 'string' && typeof one.run === 'string');
@@ -104,8 +104,8 @@ export const isUnchanged = (run: Scenario, opened: Scenario): boolean =>
   opened.script.every((timed, i) => isSameCommand(timed, run.script[i]));
 
 /** The departure that a run comes from. `opened` is the run before the visitor's commands, unless only its link is known. */
-export function departureBehind(opened: Scenario): Departure | null {
-  let best = { departure: null as Departure | null, shared: -1 };
+export function departureBehind(opened: Scenario): PlayedText | null {
+  let best = { departure: null as PlayedText | null, shared: -1 };
   for (const departure of remembered()) {
     const left = parseScenario(departure.run);
     if (isUnchanged(opened, left)) return departure;
