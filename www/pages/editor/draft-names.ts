@@ -36,8 +36,9 @@ function linesOf(whole: string): Line[] {
   ];
 }
 
-/** -1 if the lines are equal. */
+/** If they differ only in their places, the first line that has moved. -1 if they are equal. */
 function firstDifference(ours: readonly Line[], theirs: readonly Line[]): number {
   const longer = ours.length > theirs.length ? ours : theirs;
-  return longer.findIndex((_, i) => ours[i]?.text !== theirs[i]?.text);
+  const at = longer.findIndex((_, i) => ours[i]?.text !== theirs[i]?.text);
+  return at >= 0 ? at : ours.findIndex(({ number }, i) => number !== theirs[i]?.number);
 }
